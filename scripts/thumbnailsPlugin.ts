@@ -42,7 +42,7 @@ async function renderModules(): Promise<Record<'drawPictures' | 'drawStops', str
     const drawPictures = generateModuleCode(await drawing.renderHomeThumbnails(), [])
     return {
       drawPictures,
-      drawStops: generateModuleCode(await drawing.renderLectureItemThumbnails(), await loadCssModules(server)),
+      drawStops: generateModuleCode(await drawing.renderRunAndPageThumbnails(), await loadCssModules(server)),
     }
   } finally {
     await server.close()

@@ -1,6 +1,6 @@
 import { Suspense } from 'react'
 import { findLabById, LABS } from '../labs/registry.ts'
-import { isEmbedded, isLecturePreview } from '../store/embedded.ts'
+import { isEmbedded, isLecturePreviewIframe } from '../store/embedded.ts'
 import { useSession } from '../store/session/session.ts'
 import { useIsPresenting, useView } from '../store/view.ts'
 import styles from './App.module.css'
@@ -10,7 +10,7 @@ import { createPaneCommands } from './commands/paneCommands.ts'
 import { type DialogName, useDialogs } from './dialogs/dialogStore.ts'
 import { AppHeader } from './header/AppHeader.tsx'
 import { useCurrentProtocolLayer } from './layer/useCurrentProtocolLayer.ts'
-import { useIsChoosingStep } from './lecture/editor/choosingStep.ts'
+import { useIsChoosingLectureStep } from './lecture/editor/choosingStep.ts'
 import { LECTURE_ROUTING } from './lecture/lectureRouting.ts'
 import { useSpeakerViewSync } from './lecture/speaker/useSpeakerViewSync.ts'
 import { BlankScreen } from './presenter/BlankScreen.tsx'
@@ -29,7 +29,7 @@ import { TourOverlay } from './tour/TourOverlay.tsx'
 
 const searchParams = new URLSearchParams(location.search)
 const isSpeaker = searchParams.has('speaker')
-const isMirror = searchParams.has('follow') || isLecturePreview
+const isMirror = searchParams.has('follow') || isLecturePreviewIframe
 
 /** The root component. Renders the embedded player, the speaker view or the full app, depending on the URL. */
 export function App() {
@@ -48,13 +48,13 @@ const EditorPage = lazyComponent(
   async () => (await import('./lecture/editor/components/LectureEditorPage.tsx')).LectureEditorPage,
 )
 const PracticePage = lazyComponent(async () => (await import('./practice/PracticePage.tsx')).PracticePage)
-const ChooseStepBar = lazyComponent(
-  async () => (await import('./lecture/editor/components/ChooseStepBar.tsx')).ChooseStepBar,
+const AddStepToLectureBar = lazyComponent(
+  async () => (await import('./lecture/editor/components/AddStepToLectureBar.tsx')).AddStepToLectureBar,
 )
 const SpeakerView = lazyComponent(async () => (await import('./lecture/speaker/SpeakerView.tsx')).SpeakerView)
 const EmbeddedPage = lazyComponent(async () => (await import('./embed/EmbeddedPage.tsx')).EmbeddedPage)
 const LabPage = lazyComponent(async () => (await loadLabRunPage()).LabRunPage)
-const LabExtraPage = lazyComponent(async () => (await import('./shell/LabExtraPage.tsx')).LabExtraPage)
+const LabPageHost = lazyComponent(async () => (await import('./shell/LabPageHost.tsx')).LabPageHost)
 const LectureBar = lazyComponent(async () => (await import('./lecture/LectureNavigationBar.tsx')).LectureNavigationBar)
 const LayerPage = lazyComponent(async () => (await import('./layer/ProtocolLayerPage.tsx')).ProtocolLayerPage)
 
@@ -86,14 +86,14 @@ function AppShell() {
   const layer = useCurrentProtocolLayer()
   const panes = layer?.views.panes.filter(({ id }) => id === 'Checks' || layer.lens.panes.includes(id))
   usePageTitle(page, lab)
-  const isChoosingStep = useIsChoosingStep() && page?.kind !== 'editor'
+  const isChoosingStep = useIsChoosingLectureStep() && page?.kind !== 'editor'
   const dialog = useDialogs((dialogs) => dialogs.open)
   return (
     <div className={`${styles.app} ${presenting ? styles.presenting : ''}`}>
       {!presenting && (
         <div className={styles.top}>
           <AppHeader lab={lab} page={page} views={views} />
-          <Suspense>{isChoosingStep && <ChooseStepBar />}</Suspense>
+          <Suspense>{isChoosingStep && <AddStepToLectureBar />}</Suspense>
         </div>
       )}
       <NoticeList />
@@ -117,7 +117,7 @@ function AppShell() {
       )}
       {page?.kind === 'lab' && lab && (
         <Suspense fallback={<LoadingIndicator />}>
-          <LabExtraPage key={page.id} lab={lab} page={page} />
+          <LabPageHost key={page.id} lab={lab} page={page} />
           <LectureBar />
         </Suspense>
       )}
@@ -136,7 +136,7 @@ function AppShell() {
         {dialog === 'export-lecture' && <LectureExportDialog />}
         {dialog === 'export-problems' && <ProblemExportDialog />}
       </Suspense>
-      {!isLecturePreview && <AppUpdatePrompt />}
+      {!isLecturePreviewIframe && <AppUpdatePrompt />}
       <BlankScreen />
     </div>
   )

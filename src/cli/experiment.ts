@@ -1,7 +1,7 @@
 import type { Experiment, ParameterValues } from '../experiments/experiment.ts'
 import { describeAllowedValues, validateCliParameters } from '../experiments/parameterValues.ts'
 import { experimentNames, loadExperiment } from '../experiments/registry.ts'
-import { parameterValuesOfSweep, validateSweepParameterValues } from '../experiments/sweeps.ts'
+import { parameterValuesOfSweep, validateEveryRunOfSweep } from '../experiments/sweeps.ts'
 import { type CliOptionSpec, type CliOptionValues, formatDidYouMean } from './arguments.ts'
 import { readInputText } from './input.ts'
 import { writeJsonLine } from './output.ts'
@@ -73,7 +73,7 @@ function resolveSweepPoints(
   const { name, sweeps = [] } = experiment
   const sweep = /^\d{1,3}$/.test(given) ? sweeps[Number(given) - 1] : undefined
   if (sweep !== undefined) {
-    const errors = validateSweepParameterValues(experiment, sweep, values)
+    const errors = validateEveryRunOfSweep(experiment, sweep, values)
     if (errors.length > 0) throw new InputError(errors)
     return parameterValuesOfSweep(sweep, values)
   }

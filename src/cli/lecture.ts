@@ -1,10 +1,10 @@
-import { countIncludedStops, type LectureDocument, listLectureScreens } from '../engine/lecture/lecture.ts'
+import { countNonOptionalLectureStops, type LectureDocument, listLectureScreens } from '../engine/lecture/lecture.ts'
 import { LECTURE_LIMITS } from '../engine/lecture/lectureSchema.ts'
 import { serializeScenario } from '../engine/scenario/parse.ts'
 import type { Scenario } from '../engine/scenario/scenario.ts'
 import { readLecture } from '../loading/readLecture.ts'
 import { checkLectureClaims } from '../page-models/checkLecture.ts'
-import { PAGE_FACT_LOADERS } from '../page-models/pageFacts.ts'
+import { PAGE_RESULTS_CALCULATOR_LOADERS } from '../page-models/pageFacts.ts'
 import { readInputText } from './input.ts'
 import { listBuiltInScenarioNames, resolvePublicFile } from './installation.ts'
 import { writeJsonLine } from './output.ts'
@@ -18,7 +18,7 @@ const MAX_FILE_BYTES = 4 * LECTURE_LIMITS.characters
 export async function runLectureCommand(file: string): Promise<number> {
   const read = await readLecture(await readInputText(file, MAX_FILE_BYTES), {
     scenarios: listBuiltInScenarioNames(),
-    pages: Object.keys(PAGE_FACT_LOADERS),
+    pages: Object.keys(PAGE_RESULTS_CALCULATOR_LOADERS),
     loadKeySteps: async (name) => (await loadStopScenario(name)).beats,
     loadScenario: loadStopScenario,
   })
@@ -29,7 +29,7 @@ export async function runLectureCommand(file: string): Promise<number> {
   const { title } = lecture
   await writeJsonLine({
     title,
-    stops: countIncludedStops(lecture),
+    stops: countNonOptionalLectureStops(lecture),
     screens: listLectureScreens(lecture).length,
     failures,
   })

@@ -2,11 +2,11 @@ import { availableParallelism } from 'node:os'
 import { Worker } from 'node:worker_threads'
 import {
   buffersToTransferWithTask,
-  type ChunkResult,
   type ChunkWordCounts,
   countWordsInChunks,
   createSameThreadWordCounter,
   TEXT_CHUNK_BYTES,
+  type TextChunkResult,
   type TextSource,
   WebWorkerRequestQueue,
   type WordCountOptions,
@@ -39,7 +39,7 @@ export async function countWordsInParallel(
 }
 
 function connectWorker(worker: Worker, settings: WordCountOptions) {
-  const thread = new WebWorkerRequestQueue<WordCountTask, ChunkResult<ChunkWordCounts>>((task) => {
+  const thread = new WebWorkerRequestQueue<WordCountTask, TextChunkResult<ChunkWordCounts>>((task) => {
     const message: WordCountWorkerTask = { ...task, how: settings }
     worker.postMessage(message, buffersToTransferWithTask(task))
   })

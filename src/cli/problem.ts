@@ -2,11 +2,11 @@ import { type ValidationError, validationError } from '../engine/scenario/valida
 import { QUIZ_FORMATS, type QuizFormatName } from '../problems/export/quizFormats.ts'
 import {
   generateProblemVariants,
-  MAX_FIRST_VARIANT_SEED,
+  MAX_PROBLEM_EXPORT_SEED,
   maxVariantCount,
   type ProblemVariants,
+  type ProblemVariantsRequest,
   TooFewVariantsError,
-  type VariantRequest,
 } from '../problems/export/variants.ts'
 import { PROBLEM_TYPES } from '../problems/problemTypes.ts'
 import { type CliOptionSpec, type CliOptionValues, formatDidYouMean } from './arguments.ts'
@@ -17,7 +17,7 @@ import { CliProgressReporter } from './progress.ts'
 const ALL_TYPES = 'all'
 
 export const problemCliOptions = {
-  seed: { default: '1', description: `seed of the first problem, from 0 to ${MAX_FIRST_VARIANT_SEED}` },
+  seed: { default: '1', description: `seed of the first problem, from 0 to ${MAX_PROBLEM_EXPORT_SEED}` },
   count: {
     default: '1',
     description: `number of different problems of each type: at most ${maxVariantCount(1)}, or ${maxVariantCount(PROBLEM_TYPES.length)} with the type all`,
@@ -29,7 +29,7 @@ export const problemCliOptions = {
   output: { default: '-', description: 'file to write or overwrite; - is standard output' },
 } satisfies Record<string, CliOptionSpec>
 
-interface ProblemRequest extends VariantRequest {
+interface ProblemRequest extends ProblemVariantsRequest {
   readonly format: QuizFormatName | 'json'
   readonly output: string
 }
@@ -48,7 +48,7 @@ export async function runProblemCommand(typeId: string, options: CliOptionValues
   return 0
 }
 
-async function generateWithProgress(request: VariantRequest): Promise<ProblemVariants[]> {
+async function generateWithProgress(request: ProblemVariantsRequest): Promise<ProblemVariants[]> {
   const progress = new CliProgressReporter()
   try {
     return await generateProblemVariants(request, (fraction) => progress.reportFraction(fraction))
@@ -84,7 +84,7 @@ export function parseProblemRequest(typeId: string, options: CliOptionValues, is
   }
   checkName('TYPE', typeId, [...PROBLEM_TYPES.map(({ id }) => id), ALL_TYPES])
   const types = PROBLEM_TYPES.filter(({ id }) => typeId === ALL_TYPES || id === typeId)
-  const firstSeed = parseInteger('seed', 0, MAX_FIRST_VARIANT_SEED)
+  const firstSeed = parseInteger('seed', 0, MAX_PROBLEM_EXPORT_SEED)
   const count = parseInteger('count', 1, maxVariantCount(Math.max(1, types.length)))
   const [format, output] = [given('format'), given('output')]
   checkName('--format', format, ['json', ...Object.keys(QUIZ_FORMATS)])

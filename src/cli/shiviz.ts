@@ -1,5 +1,5 @@
-import { createShivizLog } from '../narration/shivizLog.ts'
 import { getLoadedProtocol } from '../narration/registry.ts'
+import { createShivizLog } from '../narration/shivizLog.ts'
 import { writeStdout } from './output.ts'
 import { InputError } from './portable/inputError.ts'
 import { loadScenarioFromText } from './portable/loadScenario.ts'

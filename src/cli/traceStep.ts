@@ -1,6 +1,4 @@
-import type { StepNote } from '../engine/record/stepNote.ts'
-import { differingEntries } from '../engine/record/difference.ts'
-import { findPseudocodeLine, narrateStepAsText } from '../narration/stepSentence.ts'
+import { diffLargeValues } from '../engine/record/difference.ts'
 import {
   lastPseudocodeLineId,
   type MessageRecord,
@@ -8,9 +6,11 @@ import {
   type Step,
   stateChangesOf,
 } from '../engine/record/step.ts'
+import type { StepNote } from '../engine/record/stepNote.ts'
 import type { Scenario } from '../engine/scenario/scenario.ts'
 import type { TraceStep } from '../libraryTypes.ts'
 import type { AnyProtocol } from '../narration/registry.ts'
+import { findPseudocodeLine, narrateStepAsText } from '../narration/stepSentence.ts'
 
 /** The fields of a sent message that are printed in the trace line of the step that sent it. */
 type SentMessage = Pick<MessageRecord, 'id' | 'to' | 'message' | 'dueAt_us'>
@@ -65,7 +65,7 @@ export function createTraceStepFormatter(
 
 /** Reduces the change of a large field to the entries that differ. */
 function omitUnchangedEntries(change: StateFieldChange, maxValues: number | undefined): TraceStep['changes'][number] {
-  const difference = differingEntries(change.before, change.after, maxValues)
+  const difference = diffLargeValues(change.before, change.after, maxValues)
   return difference === undefined ? change : { ...change, ...difference, partial: true }
 }
 

@@ -1,4 +1,4 @@
-import { MAX_NODES_CHECKED_BY_DEFAULT, type ViolationTrackingOptions } from '../engine/run/violations.ts'
+import { MAX_NODES_FOR_PER_STEP_CHECKS, type ViolationTrackingOptions } from '../engine/run/violations.ts'
 import type { CliOptionSpec, CliOptionValues } from './arguments.ts'
 import { runVerbOnScenario } from './scenarioInput.ts'
 
@@ -28,7 +28,7 @@ interface CliSubcommandWithOwnSyntax extends Pick<CliSubcommand, 'operand' | 'ne
 const FILE_OPERAND = { operand: 'FILE', needsOperand: true } as const
 
 const violations: CliOptionSpec = {
-  description: `report the first violation of each invariant, even in runs with more than ${MAX_NODES_CHECKED_BY_DEFAULT.toLocaleString('en')} nodes`,
+  description: `report the first violation of each invariant, even in runs with more than ${MAX_NODES_FOR_PER_STEP_CHECKS.toLocaleString('en')} nodes`,
 }
 
 const violationOptions = (options: CliOptionValues): ViolationTrackingOptions =>

@@ -1,9 +1,9 @@
 import { isUtf8 } from 'node:buffer'
 import { parentPort } from 'node:worker_threads'
 import {
-  type ChunkResult,
   ChunkWordCounter,
   type ChunkWordCounts,
+  type TextChunkResult,
   type WordCountOptions,
   type WordCountTask,
 } from '../protocols/mapreduce/data/parallelWordCount.ts'
@@ -18,6 +18,6 @@ const counter = new ChunkWordCounter()
 parentPort?.on('message', ({ index, piece, spent, how }: WordCountWorkerTask) => {
   const table = counter.count(piece, how, spent)
   const isPlain = isUtf8(piece.bytes) && !piece.bytes.includes(0)
-  const done: ChunkResult<ChunkWordCounts> = { index, piece, table, isPlain }
+  const done: TextChunkResult<ChunkWordCounts> = { index, piece, table, isPlain }
   parentPort?.postMessage(done, [piece.bytes.buffer, table.records.buffer, table.letters.buffer])
 })

@@ -8,7 +8,7 @@ const STEP = 0.01
  * The shortest and the longest distance along x over which a function changes noticeably. For example, both are 5 for
  * exp(−x / 5). `integrateToInfinity` uses them to choose its range of x.
  */
-export interface IntegrandScales {
+export interface IntegrandLengthScales {
   readonly shortest: number
   readonly longest: number
 }
@@ -18,7 +18,7 @@ export interface IntegrandScales {
  * and `longest` may differ by many orders of magnitude. f must be smooth, and must fall toward 0 at least as fast as
  * exp(−x / longest).
  */
-export function integrateToInfinity(f: (x: number) => number, { shortest, longest }: IntegrandScales): number {
+export function integrateToInfinity(f: (x: number) => number, { shortest, longest }: IntegrandLengthScales): number {
   const from = Math.log(shortest * 1e-12)
   const steps = Math.ceil((Math.log(longest * 800) - from) / STEP)
   let sum = 0

@@ -5,7 +5,7 @@ import type { ParameterValidationError } from './experiment.ts'
  * Returns an error if a value is greater than `max`, rounded down. `context` follows that limit in the message, as in
  * "at most 500 with 3 replicas".
  */
-export function validateAtMostRoundedDown(
+export function validateParameterAtMost(
   path: string,
   value: number,
   max: number,

@@ -1,5 +1,5 @@
 /** Defines a numeric parameter that also accepts fractions. */
-export function decimalParameter<Name extends string>(
+export function defineDecimalParameter<Name extends string>(
   name: Name,
   meaning: string,
   defaultValue: number,
@@ -10,18 +10,18 @@ export function decimalParameter<Name extends string>(
 }
 
 /** Defines a parameter that accepts only integers. */
-export function integerParameter<Name extends string>(
+export function defineIntegerParameter<Name extends string>(
   name: Name,
   meaning: string,
   defaultValue: number,
   max: number,
   min = 1,
 ) {
-  return { ...decimalParameter(name, meaning, defaultValue, max, min), integer: true } as const
+  return { ...defineDecimalParameter(name, meaning, defaultValue, max, min), integer: true } as const
 }
 
 /** Defines a parameter that accepts one of the given options. */
-export function choiceParameter<Name extends string, Option extends string>(
+export function defineChoiceParameter<Name extends string, Option extends string>(
   name: Name,
   meaning: string,
   defaultValue: NoInfer<Option>,
@@ -30,7 +30,7 @@ export function choiceParameter<Name extends string, Option extends string>(
   return { kind: 'choice', name, meaning, default: defaultValue, options } as const
 }
 
-export const SEED_PARAMETER = integerParameter(
+export const SEED_PARAMETER = defineIntegerParameter(
   'seed',
   'Seed of the random number generator. The same seed gives the same result.',
   1,

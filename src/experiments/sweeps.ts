@@ -20,7 +20,7 @@ export function parameterValuesOfSweep(sweep: ParameterSweep, values: ParameterV
  * Validates the parameter values of each run in a sweep, and returns the errors of the first invalid run. The sweep
  * overrides some of the user's values, so a run can be invalid even if the user's values are valid.
  */
-export function validateSweepParameterValues(
+export function validateEveryRunOfSweep(
   experiment: Experiment,
   sweep: ParameterSweep,
   values: ParameterValues,
@@ -36,7 +36,7 @@ export function validateSweepParameterValues(
  * Whether the sweep keeps the user's value for the parameter `name`. False for the parameter that the sweep varies, and
  * for the parameters in `fixed`.
  */
-export function isParameterUnchangedBySweep({ parameter, fixed = {} }: ParameterSweep, name: string): boolean {
+export function doesSweepKeepParameter({ parameter, fixed = {} }: ParameterSweep, name: string): boolean {
   return name !== parameter && !Object.hasOwn(fixed, name)
 }
 

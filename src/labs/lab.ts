@@ -1,10 +1,10 @@
 import type { ComponentType, ReactNode } from 'react'
 import type { Frame } from '../engine/record/frame.ts'
 import type { Scenario } from '../engine/scenario/scenario.ts'
-import type { LabQuizQuestions } from '../features/predict/question.ts'
-import type { LabExplanations } from '../features/why/labExplanations.ts'
+import type { LabQuizQuestionLoader } from '../features/predict/question.ts'
+import type { LabGlossaryAndWordTracing } from '../features/why/labExplanations.ts'
 import type { TimelineLaneProvider } from '../scene/timeline/spaceTimeLayout.ts'
-import type { ProtocolLayerView } from '../store/layerLens.ts'
+import type { SingleLayerViewOfStackRun } from '../store/layerLens.ts'
 import type { LoadedRun } from '../store/session/openRun.ts'
 import type { ElementSize } from '../ui/hooks/useElementSize.ts'
 import type { SidebarPane } from '../ui/panes/sidebarPane.ts'
@@ -87,7 +87,7 @@ export interface Lab {
    * Loads the views that show a single layer of this lab's runs. Each view reuses the figure of another lab, such as
    * the Chord ring for the Chord layer.
    */
-  loadLenses?(): Promise<readonly ProtocolLayerView[]>
+  loadLenses?(): Promise<readonly SingleLayerViewOfStackRun[]>
 }
 
 /** The scenarios and pages of a lab. */
@@ -138,7 +138,7 @@ export interface StuckRunFix {
 }
 
 /** If a scenario cannot be opened because its code has an error, the page shows this valid scenario in its place. */
-export interface StandInForRefusedCode {
+export interface PlaceholderForInvalidCode {
   readonly scenario: Scenario
   /** Opens the editor with the code that has the error. Call it once `scenario` is open. */
   showEditor(): void
@@ -146,8 +146,8 @@ export interface StandInForRefusedCode {
 
 /** The components and settings that a lab provides for showing a run. */
 export interface LabViews<State = unknown, Config = unknown>
-  extends LabExplanations<State, Config>,
-    LabQuizQuestions<Config>,
+  extends LabGlossaryAndWordTracing<State, Config>,
+    LabQuizQuestionLoader<Config>,
     TimelineLaneProvider<State, Config> {
   /** The figure with its actions and View menu, shown below the narration. */
   readonly Stage: ComponentType
@@ -194,7 +194,7 @@ export interface LabViews<State = unknown, Config = unknown>
    */
   readonly refusedCode?: {
     readonly path: string
-    prepare(refused: Scenario<Config>): Promise<StandInForRefusedCode | undefined>
+    prepare(refused: Scenario<Config>): Promise<PlaceholderForInvalidCode | undefined>
   }
   /**
    * Returns a short explanation of why a property is violated, which appears below the narration. Define it if the

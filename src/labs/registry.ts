@@ -39,7 +39,7 @@ export const LABS: readonly Lab[] = [
     id: 'quorum',
     title: 'Quorums',
     firstScenario: 'quorum-sliders',
-    loadContents: async () => expandContents((await import('./quorum/contents.ts')).quorumContents),
+    loadContents: async () => expandContents((await import('./quorum/contents.ts')).buildQuorumLabContents),
     load: async () => (await import('./quorum/views.ts')).quorumViews,
   },
   {
@@ -74,14 +74,14 @@ export const LABS: readonly Lab[] = [
     id: 'tiers',
     title: 'Cloud tiers',
     firstScenario: 'tiers-fan-out',
-    loadContents: async () => expandContents((await import('./tiers/contents.ts')).tiersContents),
-    load: async () => (await import('./tiers/views.ts')).tiersViews,
+    loadContents: async () => expandContents((await import('./tiers/contents.ts')).buildWebTiersLabContents),
+    load: async () => (await import('./tiers/views.ts')).webTiersViews,
   },
   {
     id: 'threads',
     title: 'Concurrency',
     firstScenario: 'threads-counter',
-    loadContents: async () => expandContents((await import('./threads/contents.ts')).threadsContents),
+    loadContents: async () => expandContents((await import('./threads/contents.ts')).buildThreadsLabContents),
     load: async () => (await import('./threads/views.ts')).threadsViews,
   },
   {

@@ -3,16 +3,16 @@ import { editScenarioConfig } from '../store/session/editConfig.ts'
 import { editScenario } from '../store/session/editScenario.ts'
 
 /** A cursor beyond the end of any run, which selects its last step. */
-export const LAST_STEP = Number.MAX_SAFE_INTEGER
+export const LAST_STEP_CURSOR = Number.MAX_SAFE_INTEGER
 
 /** Runs the changed scenario and shows its last step. `setting` names the change in error messages and in Undo. */
 export function editAndShowOutcome<Config>(setting: string, change: (scenario: Scenario<Config>) => Scenario): void {
-  editScenario(setting, change, LAST_STEP)
+  editScenario(setting, change, LAST_STEP_CURSOR)
 }
 
 /** Like `editAndShowOutcome`, for a change of some values in the scenario's `config`. */
 export function editConfigAndShowOutcome<Config extends object>(setting: string, values: Partial<Config>): void {
-  editScenarioConfig(setting, values, LAST_STEP)
+  editScenarioConfig(setting, values, LAST_STEP_CURSOR)
 }
 
 /**

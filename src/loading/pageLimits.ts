@@ -5,7 +5,7 @@ import type { AnyProtocol } from '../narration/registry.ts'
 const MAX_NODES = 100_000
 
 /** Returns the reason why the page cannot show the scenario, or undefined if it can. */
-export function describeScenarioTooLargeForPage(protocol: AnyProtocol, scenario: Scenario): string | undefined {
+export function explainWhyScenarioIsTooLarge(protocol: AnyProtocol, scenario: Scenario): string | undefined {
   const count = protocol.format.nodeCount?.(scenario) ?? 0
   if (count <= MAX_NODES) return protocol.describeTooLargeForPage?.(scenario)
   const [found, limit] = [count, MAX_NODES].map((number) => number.toLocaleString('en'))
@@ -14,6 +14,6 @@ export function describeScenarioTooLargeForPage(protocol: AnyProtocol, scenario:
 
 /** Throws a RangeError with a user-facing message if the scenario is too large for the page. */
 export function assertScenarioFitsInBrowser(protocol: AnyProtocol, scenario: Scenario): void {
-  const reason = describeScenarioTooLargeForPage(protocol, scenario)
+  const reason = explainWhyScenarioIsTooLarge(protocol, scenario)
   if (reason !== undefined) throw new RangeError(reason)
 }

@@ -20,4 +20,3 @@ export function defineMilestones<Labels extends LabelTable>(labels: Labels): Mil
   ])
   return Object.fromEntries(factories)
 }
-

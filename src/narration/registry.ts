@@ -13,7 +13,7 @@ const loaders: Readonly<Record<string, () => Promise<unknown>>> = {
   mesos: async () => (await import('./mesos/protocol.ts')).narratedMesosProtocol,
   mapreduce: async () => (await import('./mapreduce/protocol.ts')).narratedMapReduceProtocol,
   spark: async () => (await import('./spark/protocol.ts')).loadNarratedSparkProtocol(),
-  tiers: async () => (await import('./tiers/protocol.ts')).narratedTiersProtocol,
+  tiers: async () => (await import('./tiers/protocol.ts')).narratedWebTiersProtocol,
   threads: async () => (await import('./threads/protocol.ts')).narratedThreadsProtocol,
   stack: async () => (await import('./stack/protocol.ts')).narratedWholeStackProtocol,
   custom: async () => (await import('./custom/protocol.ts')).loadNarratedCustomProtocol(),

@@ -1,10 +1,10 @@
 import type { Address } from '../engine/kernel/role.ts'
-import { type NarrationLabels, narrateStepAsText } from './stepSentence.ts'
+import { buildEventHistory, type LogicalEvent } from '../engine/logical-time/eventHistory.ts'
 import { Recorder } from '../engine/record/recorder.ts'
 import type { Recording } from '../engine/record/recording.ts'
 import type { Protocol } from '../engine/run/protocol.ts'
 import type { Scenario } from '../engine/scenario/scenario.ts'
-import { buildEventHistory, type LogicalEvent } from '../engine/logical-time/eventHistory.ts'
+import { type NarrationLabels, narrateStepAsText } from './stepSentence.ts'
 
 /**
  * ShiViz reads the first line of a file as the pattern of an event, and the second line as the separator between

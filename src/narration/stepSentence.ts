@@ -1,10 +1,10 @@
 import type { LossReason } from '../engine/kernel/observer.ts'
-import { type Address } from '../engine/kernel/role.ts'
-import { messageInSentence, nodeInSentence, say } from './sentence.ts'
-import { type Sentence, type StepNote, sentenceToText } from '../engine/record/stepNote.ts'
+import type { Address } from '../engine/kernel/role.ts'
 import { brokenLinks, hasOverlappingGroups, type NetworkPartition } from '../engine/network/partition.ts'
-import type { ProtocolNarration, PseudocodeProcedure } from '../engine/run/protocol.ts'
 import type { MessageRecord, Step } from '../engine/record/step.ts'
+import { type Sentence, type StepNote, sentenceToText } from '../engine/record/stepNote.ts'
+import type { ProtocolNarration, PseudocodeProcedure } from '../engine/run/protocol.ts'
+import { messageInSentence, nodeInSentence, say } from './sentence.ts'
 
 /** The parts of a protocol that the narration needs to describe messages and events. */
 export interface NarrationLabels {

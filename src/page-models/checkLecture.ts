@@ -7,9 +7,9 @@ import { findFailedResultChecks, type RunResultSnapshot, resultSnapshotOfFrame }
 import type { Scenario, ScenarioKeyStep } from '../engine/scenario/scenario.ts'
 import { UserCodeError } from '../engine/scenario/userCodeError.ts'
 import { formatValueForError } from '../engine/scenario/validationError.ts'
-import { describeScenarioTooLargeForPage } from '../loading/pageLimits.ts'
+import { explainWhyScenarioIsTooLarge } from '../loading/pageLimits.ts'
 import { getLoadedProtocol } from '../narration/registry.ts'
-import { PAGE_FACT_LOADERS } from './pageFacts.ts'
+import { PAGE_RESULTS_CALCULATOR_LOADERS } from './pageFacts.ts'
 
 export interface FailedLectureClaim {
   /** The position of the key step in the file, such as `sections[0].stops[2].beats[1]`. */
@@ -51,7 +51,7 @@ const checkStop = async (stop: LectureStop, loadScenario: ScenarioLoader) =>
 /** Returns, for each key step, the reason why its claim fails, or undefined if the claim holds. */
 function checkRun(scenario: Scenario, keySteps: readonly ScenarioKeyStep[]): (string | undefined)[] {
   const protocol = getLoadedProtocol(scenario.lab)
-  const tooLarge = describeScenarioTooLargeForPage(protocol, scenario)
+  const tooLarge = explainWhyScenarioIsTooLarge(protocol, scenario)
   if (tooLarge !== undefined) return keySteps.map(() => tooLarge)
   const maxSteps = recordingStepLimit(protocol)
   const recorder = new Recorder(protocol, scenario)
@@ -67,7 +67,7 @@ function checkRun(scenario: Scenario, keySteps: readonly ScenarioKeyStep[]): (st
 }
 
 async function checkPage({ page = '', beats }: LectureStop): Promise<(string | undefined)[]> {
-  const computeFacts = await PAGE_FACT_LOADERS[page]?.()
+  const computeFacts = await PAGE_RESULTS_CALCULATOR_LOADERS[page]?.()
   if (computeFacts === undefined) return beats.map(() => `there is no page ${JSON.stringify(page)}`)
   const reasons: (string | undefined)[] = []
   for (const keyStep of beats) reasons.push(describeFailedChecks(keyStep, await computeFacts(keyStep.at)))

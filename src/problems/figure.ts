@@ -1,12 +1,12 @@
 /** A named color for a shape, such as `wrong` for a mistake. The page and the exports each choose the actual colors. */
-export type FigureTone = 'ink' | 'muted' | 'track' | 'paper' | 'key' | 'changed' | 'new' | 'wrong'
+export type FigureColorName = 'ink' | 'muted' | 'track' | 'paper' | 'key' | 'changed' | 'new' | 'wrong'
 
 export const DEFAULT_FIGURE_TEXT_SIZE = 16
 export const DEFAULT_FIGURE_STROKE_WIDTH = 1.75
 
 interface Paint {
-  readonly stroke?: FigureTone
-  readonly fill?: FigureTone
+  readonly stroke?: FigureColorName
+  readonly fill?: FigureColorName
   readonly strokeWidth?: number
   readonly isDashed?: boolean
 }
@@ -18,7 +18,7 @@ export interface FigurePoint {
 
 interface TextStyle {
   readonly size?: number
-  readonly tone?: FigureTone
+  readonly tone?: FigureColorName
   readonly anchor?: 'start' | 'middle' | 'end'
   readonly isBold?: boolean
 }

@@ -1,18 +1,18 @@
-import { invalidInput, type ParsedInput } from '../engine/text/parsedInput.ts'
+import { invalidInputResult, type ParsedInput } from '../engine/text/parsedInput.ts'
 import { parsePastedIntegers } from '../engine/text/pastedList.ts'
 import { normalizePastedText, parsePastedNumber } from '../engine/text/pastedNumber.ts'
 import type { PracticeProblem, ProblemPart, ProblemPartValue, SubmittedPartValues } from './problem.ts'
 
 type ParsedPartValue = ParsedInput<ProblemPartValue>
 
-export interface PartMark {
+export interface GradedAnswerPart {
   readonly isCorrect: boolean
   /** A sentence that explains the student's mistake. Present only if the value is a common mistake. */
   readonly diagnosis?: string
 }
 
 interface ProblemMarks {
-  readonly parts: readonly PartMark[]
+  readonly parts: readonly GradedAnswerPart[]
   readonly correctCount: number
 
   readonly isCorrect: boolean
@@ -30,30 +30,30 @@ const EMPTY_LIST = /^(?:none|no \w+|nothing|empty|∅|[-–—]|\{\s*\}|\[\s*\])
 const accept = (value: ProblemPartValue): ParsedPartValue => ({ ok: true, value })
 
 /** Reads a student's entry. Only the value counts, so "N49", " 49 " and "node 49" are the same answer. */
-export function parsePartValue({ input }: Pick<ProblemPart, 'input'>, text: string): ParsedPartValue {
+export function parseStudentAnswer({ input }: Pick<ProblemPart, 'input'>, text: string): ParsedPartValue {
   const entry = normalizePastedText(text).trim().toLowerCase()
   if (input.kind === 'choice') {
     const option = input.options.find((candidate) => normalizePastedText(candidate).trim().toLowerCase() === entry)
-    return option === undefined ? invalidInput('Choose an answer.') : accept(option)
+    return option === undefined ? invalidInputResult('Choose an answer.') : accept(option)
   }
   const numbers = entry.replace(/\.$/, '').replace(NAME_BEFORE_NUMBER, ' ').trim()
   return input.kind === 'number' ? parseNumberEntry(numbers) : parseListEntry(numbers, input.kind)
 }
 
 function parseNumberEntry(entry: string): ParsedPartValue {
-  if (entry === '') return invalidInput('Enter a number.')
+  if (entry === '') return invalidInputResult('Enter a number.')
   const parsed = parsePastedNumber(entry, [[UNIT, 1]])
   // Reject a decimal comma, as in "4,9", because the student may have meant two numbers.
   const isClear = parsed.ok && (Number.isInteger(parsed.value) || !/,\d+(?![\d.])/.test(entry))
-  return isClear ? parsed : invalidInput('Enter one number, written in digits.')
+  return isClear ? parsed : invalidInputResult('Enter one number, written in digits.')
 }
 
 function parseListEntry(entry: string, kind: 'list' | 'set'): ParsedPartValue {
   if (EMPTY_LIST.test(entry)) return accept([])
   // In a set, "3-5" could mean a range, so only a list accepts a hyphen between its items.
   if (kind === 'set' && /\d\s*[-–]\s*\d/.test(entry))
-    return invalidInput('Write out every number, separated by commas.')
-  if (!/[\p{L}\d]/u.test(entry)) return invalidInput('Enter numbers separated by commas, or “none”.')
+    return invalidInputResult('Write out every number, separated by commas.')
+  if (!/[\p{L}\d]/u.test(entry)) return invalidInputResult('Enter numbers separated by commas, or “none”.')
   // The items are small numbers, so a comma never separates thousands.
   const parsed = parsePastedIntegers(entry.replace(PATH_SEPARATOR, ',').replaceAll(',', ', '), ITEM_RANGE)
   if (!parsed.ok) return parsed
@@ -63,8 +63,8 @@ function parseListEntry(entry: string, kind: 'list' | 'set'): ParsedPartValue {
 
 const toSortedSet = (values: readonly number[]): number[] => [...new Set(values)].sort((a, b) => a - b)
 
-/** Writes a value in a form that `parsePartValue` reads. */
-export function formatPartValue(value: ProblemPartValue): string {
+/** Writes a value in a form that `parseStudentAnswer` reads. */
+export function formatStudentAnswer(value: ProblemPartValue): string {
   return typeof value === 'object' ? value.join(', ') || 'none' : String(value)
 }
 
@@ -75,8 +75,11 @@ function isExpectedValue({ input, expected }: ProblemPart, value: ProblemPartVal
 }
 
 /** Grades each part separately. `values` has the student's value for each part, and a missing value is incorrect. */
-export function markProblem(problem: Pick<PracticeProblem, 'parts'>, values: SubmittedPartValues): ProblemMarks {
-  const parts = problem.parts.map((part, index): PartMark => {
+export function gradeProblemAnswers(
+  problem: Pick<PracticeProblem, 'parts'>,
+  values: SubmittedPartValues,
+): ProblemMarks {
+  const parts = problem.parts.map((part, index): GradedAnswerPart => {
     const value = values[index]
     if (value === undefined) return { isCorrect: false }
     if (isExpectedValue(part, value)) return { isCorrect: true }

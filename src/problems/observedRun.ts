@@ -18,12 +18,12 @@ interface ObservedRun<Observation> {
 }
 
 /** Returns the fields that start the scenario file of every problem: format version, lab, title and network. */
-export function problemScenarioHeader(lab: string, title: string, latency_ms = 10): Record<string, unknown> {
+export function createProblemScenarioHeader(lab: string, title: string, latency_ms = 10): Record<string, unknown> {
   return { schema: SCENARIO_SCHEMA_VERSION, lab, title, network: { latency_ms } }
 }
 
 /** Runs a problem's scenario. `observe` must copy the values that it returns, because the run changes the states. */
-export function runAndObserve<S, M, T, C, Observation>(
+export function runScenarioAndObserveSteps<S, M, T, C, Observation>(
   protocol: LabProtocol<S, M, T, C>,
   document: Readonly<Record<string, unknown>>,
   observe: (world: RunningWorld<S>) => Observation,

@@ -11,10 +11,10 @@ type ProblemPartInput =
   | { readonly kind: 'number' | 'list' | 'set' }
   | { readonly kind: 'choice'; readonly options: readonly string[] }
 
-export const NUMBER_PART_INPUT: ProblemPartInput = { kind: 'number' }
+export const NUMERIC_ANSWER_INPUT: ProblemPartInput = { kind: 'number' }
 
 /** Returns a `diagnose` function for a list of common wrong values, each with the sentence that explains it. */
-export function diagnoseFromMistakeList(
+export function createKnownMistakeExplainer(
   mistakes: readonly (readonly [ProblemPartValue, string])[],
 ): ProblemPart['diagnose'] {
   return (value) => mistakes.find(([wrong]) => wrong === value)?.[1]

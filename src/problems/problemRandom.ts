@@ -4,7 +4,7 @@ import { RandomStream } from '../engine/kernel/random.ts'
  * Random choices for a problem generator. Do not change these methods: a seed must give the same problem in every
  * release.
  */
-export interface ProblemRandom {
+export interface ProblemRandomGenerator {
   /** Returns an integer from `min` to `max`, both included. */
   integer(min: number, max: number): number
   pick<Item>(items: readonly Item[]): Item
@@ -15,7 +15,7 @@ export interface ProblemRandom {
 }
 
 /** Each type has its own random stream, so one seed gives unrelated problems of different types. */
-export function createProblemRandom(type: string, seed: number): ProblemRandom {
+export function createProblemRandomGenerator(type: string, seed: number): ProblemRandomGenerator {
   const stream = new RandomStream(seed, `problem/${type}`)
   const integer = (min: number, max: number) => min + stream.below(max - min + 1)
   return {

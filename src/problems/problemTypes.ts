@@ -14,13 +14,13 @@ export const PROBLEM_TYPES: readonly ProblemType[] = [
     'chord-owner',
     'Chord',
     'Key ownership',
-    async () => (await import('./chord/ownerProblem.ts')).generateOwnerProblem,
+    async () => (await import('./chord/ownerProblem.ts')).generateKeyOwnerProblem,
   ),
   defineType(
     'chord-fingers',
     'Chord',
     'Finger table',
-    async () => (await import('./chord/fingerProblem.ts')).generateFingerProblem,
+    async () => (await import('./chord/fingerProblem.ts')).generateFingerTableProblem,
   ),
   defineType(
     'chord-lookup',
@@ -59,7 +59,7 @@ export const PROBLEM_TYPES: readonly ProblemType[] = [
   ),
   defineType('spark-stages', 'Spark', 'How many stages?', async () => {
     await loadProtocol('spark')
-    return (await import('./spark/stageProblem.ts')).generateStageProblem
+    return (await import('./spark/stageProblem.ts')).generateSparkStagesProblem
   }),
   defineType('clocks-timestamps', 'Logical clocks', 'Timestamps', async () => {
     await loadProtocol('custom')

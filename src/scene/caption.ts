@@ -1,9 +1,9 @@
-import { type Address } from '../engine/kernel/role.ts'
-import { nodeInSentence } from '../narration/sentence.ts'
-import { type Sentence, sentenceToText } from '../engine/record/stepNote.ts'
+import type { Address } from '../engine/kernel/role.ts'
 import type { Frame } from '../engine/record/frame.ts'
-import { type NarrationLabels, narrateStep } from '../narration/stepSentence.ts'
+import { type Sentence, sentenceToText } from '../engine/record/stepNote.ts'
 import type { Scenario } from '../engine/scenario/scenario.ts'
+import { nodeInSentence } from '../narration/sentence.ts'
+import { type NarrationLabels, narrateStep } from '../narration/stepSentence.ts'
 
 /** The approximate number of characters that fit into two lines of narration. */
 const MAX_CAPTION_LENGTH = 140

@@ -1,7 +1,7 @@
 import type { Recording } from '../engine/record/recording.ts'
 
-/** The input of `deriveKeySteps`: which steps it must or should choose as key steps, and how many. */
-export interface KeyStepSelectionCriteria {
+/** The input of `chooseKeyStepsAutomatically`: which steps it must or should choose as key steps, and how many. */
+export interface KeyStepSelectionOptions {
   /** These steps always become key steps. The earliest of them is the first key step. */
   readonly required: readonly number[]
   /** The first candidates for further key steps. They take priority over milestones. */
@@ -15,7 +15,7 @@ export interface KeyStepSelectionCriteria {
 }
 
 /** Chooses key steps that cover each kind of milestone and are spread over the run. Returns them in order. */
-export function deriveKeySteps(recording: Recording, plan: KeyStepSelectionCriteria): number[] {
+export function chooseKeyStepsAutomatically(recording: Recording, plan: KeyStepSelectionOptions): number[] {
   const chosen = new Set(plan.required)
   const start = Math.min(...chosen)
   const milestones = recording.milestones.filter(({ step }) => step > start)

@@ -2,13 +2,16 @@ import type { Property } from '../engine/checker/property.ts'
 import type { Recording } from '../engine/record/recording.ts'
 import { findPropertyStatusChanges } from './timeline/propertyHistory.ts'
 
-export interface FirstViolation {
+export interface FirstInvariantViolation {
   readonly property: Property
   readonly step: number
 }
 
 /** Returns the first violation of each safety (`always`) property, ordered by step. */
-export const findFirstViolations = (recording: Recording, properties: readonly Property[]): FirstViolation[] =>
+export const findFirstInvariantViolations = (
+  recording: Recording,
+  properties: readonly Property[],
+): FirstInvariantViolation[] =>
   properties
     .flatMap((property, i) => {
       if (property.kind !== 'always') return []

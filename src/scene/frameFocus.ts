@@ -59,7 +59,7 @@ export function visibleStateChanges(
 }
 
 /** Returns the change that the step on screen made to one field of a node, or undefined if the field did not change. */
-export function findFieldChangeInDisplayedStep(
+export function findFieldChangeInCurrentStep(
   focus: DisplayedStepDetails,
   node: Address,
   field: string,

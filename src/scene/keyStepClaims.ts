@@ -1,13 +1,13 @@
 import type { Address } from '../engine/kernel/role.ts'
-import type { Sentence, SentenceSegment } from '../engine/record/stepNote.ts'
-import { changedValueInSentence, nodeInSentence } from '../narration/sentence.ts'
-import { sentenceToText } from '../engine/record/stepNote.ts'
 import { findStepNumbersOfKeySteps } from '../engine/record/keySteps.ts'
 import type { Recording } from '../engine/record/recording.ts'
+import type { Sentence, SentenceSegment } from '../engine/record/stepNote.ts'
+import { sentenceToText } from '../engine/record/stepNote.ts'
 import type { ScenarioKeyStep } from '../engine/scenario/scenario.ts'
+import { changedValueInSentence, nodeInSentence } from '../narration/sentence.ts'
 
 /** A key step together with its step number in a recorded run. */
-export interface LocatedKeyStep {
+export interface KeyStepWithStepNumber {
   readonly step: number
   readonly definition: ScenarioKeyStep
   /**
@@ -27,7 +27,7 @@ export function locateKeySteps(
   recording: Recording,
   keySteps: readonly ScenarioKeyStep[],
   byEvent: boolean,
-): LocatedKeyStep[] {
+): KeyStepWithStepNumber[] {
   const steps = findStepNumbersOfKeySteps(recording, keySteps, byEvent)
   return keySteps
     .flatMap((definition, i) => (steps[i] === undefined ? [] : { step: steps[i], definition }))
@@ -38,11 +38,11 @@ export function locateKeySteps(
  * Matches a letter or digit. Next to such a character, `*` and `[` are ordinary text and not markup. Writing systems
  * without spaces, such as Chinese, are not matched, because their markup is always next to a letter.
  */
-export const HEADLINE_WORD_CHARACTER = /[\p{Script=Latin}\p{Script=Greek}\p{Script=Cyrillic}\p{N}_]/u
-const WORD = HEADLINE_WORD_CHARACTER.source
+export const WORD_CHARACTER_PATTERN = /[\p{Script=Latin}\p{Script=Greek}\p{Script=Cyrillic}\p{N}_]/u
+const WORD = WORD_CHARACTER_PATTERN.source
 
 /** Matches `*highlighted text*` in a headline. It does not match the multiplication signs in `2*f+1` or `2 * f`. */
-export const HEADLINE_HIGHLIGHT = new RegExp(
+export const HEADLINE_HIGHLIGHT_PATTERN = new RegExp(
   String.raw`((?<!${WORD}|[)\]*])\*(?!\s)[^*]+(?<!\s)\*(?!${WORD}|\*))`,
   'gu',
 )
@@ -64,7 +64,7 @@ export function parseKeyStepHeadline(claim: string, addresses?: readonly Address
   }
   const parseText = (text: string) => text.split(NODE_NAME).map((part, i) => (i % 2 === 1 ? parseNode(part) : part))
   return claim
-    .split(HEADLINE_HIGHLIGHT)
+    .split(HEADLINE_HIGHLIGHT_PATTERN)
     .flatMap((part, i) => (i % 2 === 1 ? [changedValueInSentence(part.slice(1, -1))] : parseText(part)))
     .filter((segment) => segment !== '')
 }

@@ -1,11 +1,11 @@
-import type { Sentence, SentenceSegment } from '../engine/record/stepNote.ts'
 import type { Frame } from '../engine/record/frame.ts'
-import type { NarrationLabels } from '../narration/stepSentence.ts'
 import type { MessageRecord } from '../engine/record/step.ts'
+import type { Sentence, SentenceSegment } from '../engine/record/stepNote.ts'
+import type { NarrationLabels } from '../narration/stepSentence.ts'
 import { visibleStateChanges } from './frameFocus.ts'
 
 /** A node, call, key or changed value that a narration sentence refers to. */
-export interface MentionedItem {
+export interface ItemMentionedInNarration {
   readonly kind: 'node' | 'call' | 'key' | 'change'
   readonly text: string
 }
@@ -28,7 +28,7 @@ const hasWord = (text: string | undefined, word: string) => text?.split(/[\s,:()
 
 /** Finds what to highlight for a node, call, key or changed value that the narration of a frame mentions. */
 export function findNarrationHighlightTargets(
-  { kind, text }: MentionedItem,
+  { kind, text }: ItemMentionedInNarration,
   frame: Frame,
   names: NarrationLabels,
 ): NarrationHighlightTargets {
@@ -36,7 +36,7 @@ export function findNarrationHighlightTargets(
   const lines = (step?.notes ?? [])
     .filter(
       ({ says = [], sends = [], value }) =>
-        hasWord(value, text) || listMentionedItems([...says, ...sends]).some((item) => item.text === text),
+        hasWord(value, text) || listItemsMentionedInSentence([...says, ...sends]).some((item) => item.text === text),
     )
     .flatMap(({ line }) => line ?? [])
   if (kind === 'node') {
@@ -82,13 +82,13 @@ export function findNarrationHighlightTargets(
  * Converts a part of a narration sentence to the item that it mentions. A value that is marked as `wrong` gets the kind
  * `change`.
  */
-export function sentenceSegmentToMentionedItem(segment: Exclude<SentenceSegment, string>): MentionedItem {
-  const kind = 'wrong' in segment ? 'change' : (Object.keys(segment)[0] as MentionedItem['kind'])
+export function sentenceSegmentToMentionedItem(segment: Exclude<SentenceSegment, string>): ItemMentionedInNarration {
+  const kind = 'wrong' in segment ? 'change' : (Object.keys(segment)[0] as ItemMentionedInNarration['kind'])
   return { kind, text: String(Object.values(segment)[0]) }
 }
 
 /** Returns the nodes, calls, keys and changed values that a sentence mentions, without duplicates. */
-export function listMentionedItems(sentence: Sentence): MentionedItem[] {
+export function listItemsMentionedInSentence(sentence: Sentence): ItemMentionedInNarration[] {
   const all = sentence.filter((segment) => typeof segment === 'object').map(sentenceSegmentToMentionedItem)
   return [...new Map(all.map((item) => [`${item.kind} ${item.text}`, item])).values()]
 }

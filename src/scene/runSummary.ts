@@ -1,11 +1,11 @@
 import { isPropertyViolated, type Property } from '../engine/checker/property.ts'
-import { sentenceToText } from '../engine/record/stepNote.ts'
-import { findPseudocodeLine } from '../narration/stepSentence.ts'
 import type { Recording } from '../engine/record/recording.ts'
+import { sentenceToText } from '../engine/record/stepNote.ts'
 import { type PseudocodeProcedure, propertySuiteOf } from '../engine/run/protocol.ts'
 import type { Scenario } from '../engine/scenario/scenario.ts'
 import { formatCountWithSeparators } from '../engine/text/plural.ts'
 import type { AnyProtocol } from '../narration/registry.ts'
+import { findPseudocodeLine } from '../narration/stepSentence.ts'
 
 const LIST = new Intl.ListFormat('en-US')
 
@@ -69,11 +69,7 @@ function formatFaults({ steps, messages }: Recording): string {
   return faults.length === 0 ? '' : `In this run, ${LIST.format(faults)}.`
 }
 
-function formatInvariants(
-  recording: Recording,
-  properties: readonly Property[],
-  hidden: readonly string[],
-): string {
+function formatInvariants(recording: Recording, properties: readonly Property[], hidden: readonly string[]): string {
   const { verdicts: final, config } = recording.frame(recording.length)
   const history = [final, ...recording.verdictChanges.map(({ verdicts }) => verdicts)]
   const labelsWhere = (test: (property: Property, index: number) => boolean) =>

@@ -1,11 +1,11 @@
+import { groupItemsBy } from '../engine/groupItemsBy.ts'
 import type { MessageId } from '../engine/kernel/instruction.ts'
 import type { Address } from '../engine/kernel/role.ts'
 import type { Frame } from '../engine/record/frame.ts'
-import { findPseudocodeLine } from '../narration/stepSentence.ts'
 import type { Recording } from '../engine/record/recording.ts'
 import { lastPseudocodeLineId } from '../engine/record/step.ts'
 import type { PseudocodeProcedure } from '../engine/run/protocol.ts'
-import { groupItemsBy } from '../engine/groupItemsBy.ts'
+import { findPseudocodeLine } from '../narration/stepSentence.ts'
 import { messagesMentionedInNarration } from './visibleMessages.ts'
 
 type AnyRecording = Recording

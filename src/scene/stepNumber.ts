@@ -1,10 +1,10 @@
-import type { StepToPositionMapping } from './timeline/stepAxis.ts'
+import type { StepToTimelinePositionMapping } from './timeline/stepAxis.ts'
 
 /**
  * Formats a step number for display. Background events (such as regular heartbeats) get no whole number: the second one
  * after step 8 is shown as "8.2". Links, files and embed messages use the raw index `step` instead.
  */
-export function formatStepNumber(positions: StepToPositionMapping, step: number): string {
+export function formatStepNumber(positions: StepToTimelinePositionMapping, step: number): string {
   const position = positions.timelinePositionOf(step)
   const whole = Math.floor(position)
   const number = whole.toLocaleString('en')

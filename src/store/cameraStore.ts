@@ -6,7 +6,7 @@ import type { Point } from '../scene/graphics/geometry.ts'
 export const ZOOM_STEP_FACTOR = 2
 
 /** The zoom and pan commands of the visible figure. */
-export interface CameraControls {
+export interface ZoomAndPanControls {
   /** Zooms around the center of the viewport. A factor below 1 zooms out. */
   zoomBy(factor: number): void
   /** Shows the whole figure. */
@@ -22,12 +22,12 @@ interface CameraStore {
   readonly camera: Camera
   /** The maximum zoom factor. 1 means that the visible figure cannot be zoomed. */
   readonly maxZoom: number
-  readonly controls: CameraControls | undefined
+  readonly controls: ZoomAndPanControls | undefined
   /** Whether the camera keeps the node of the current event visible. */
   readonly following: boolean
   move: (camera: Camera) => void
   /** Registers the controls of the visible figure. Pass undefined if no zoomable figure is visible. */
-  attach: (controls: CameraControls | undefined, maxZoom: number) => void
+  attach: (controls: ZoomAndPanControls | undefined, maxZoom: number) => void
   follow: (on: boolean) => void
 }
 

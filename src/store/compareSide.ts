@@ -1,13 +1,13 @@
 import { createContext } from 'react'
 
-export const COMPARED_RUN_NAMES = ['A', 'B'] as const
-export type ComparedRunName = (typeof COMPARED_RUN_NAMES)[number]
+export const COMPARED_RUN_LETTERS = ['A', 'B'] as const
+export type ComparedRunLetter = (typeof COMPARED_RUN_LETTERS)[number]
 
 /**
  * Tells a figure which of the two compared runs it shows. Undefined outside the comparison page. A figure that has
  * state of its own uses this name to keep the state of the two runs separate.
  */
-export const ComparedRunNameContext = createContext<ComparedRunName | undefined>(undefined)
+export const ComparedRunLetterContext = createContext<ComparedRunLetter | undefined>(undefined)
 
 /** The URL segment of the comparison page, which every lab has. */
 export const COMPARISON_PAGE_ID = 'versus'

@@ -2,8 +2,8 @@ import { cancelDrag } from './dragStore.ts'
 import { sendRequestToOpenMenu } from './menuRequest.ts'
 import { abortPlayback, usePlayer } from './player/player.ts'
 import { keyStepsUseLogicalTime, mainSession, type SessionState } from './session/session.ts'
-import { resetSidebarForNewLesson } from './sidebar.ts'
-import { LOGICAL_TIME_CLOSED, mainView, type ViewState } from './view.ts'
+import { resetSidebarForNewScenario } from './sidebar.ts'
+import { LOGICAL_TIME_DIAGRAM_CLOSED, mainView, type ViewState } from './view.ts'
 
 /**
  * Makes the stores react to changes of the main run. Each entry point calls this before it opens a run. Further calls
@@ -16,7 +16,7 @@ export function connectStores(): void {
 
 function onSessionChange(session: SessionState, { opened: before }: SessionState): void {
   const { opened } = session
-  resetSidebarForNewLesson(opened, before)
+  resetSidebarForNewScenario(opened, before)
   if (opened?.frame === before?.frame) return
   // Another step is now shown. Cancel any drag and any request to open a menu, because both applied to the previous
   // step.
@@ -25,7 +25,11 @@ function onSessionChange(session: SessionState, { opened: before }: SessionState
   if (mainView.getState().switchesChangedAtStep.length > 0) mainView.setState({ switchesChangedAtStep: [] })
   // Discard the user's settings for the logical time diagram, so that the next key step can apply its own.
   const followsKeySteps = usePlayer.getState().steppingMode === 'keySteps' && keyStepsUseLogicalTime(session)
-  if (followsKeySteps && opened?.cursor !== before?.cursor && mainView.getState().logicalTime !== LOGICAL_TIME_CLOSED)
+  if (
+    followsKeySteps &&
+    opened?.cursor !== before?.cursor &&
+    mainView.getState().logicalTime !== LOGICAL_TIME_DIAGRAM_CLOSED
+  )
     mainView.setState({ logicalTime: undefined })
 }
 

@@ -10,10 +10,10 @@ const embedOption = query.get('embed') ?? globalThis.document?.documentElement.d
 export const isEmbedded = embedOption !== undefined
 
 /** Whether the page runs in an iframe that previews one screen of a lecture (see `LectureScreenPreview`). */
-export const isLecturePreview = query.has('preview')
+export const isLecturePreviewIframe = query.has('preview')
 
 /** Whether the page is the iframe from which a lecture is exported. */
-export const isCaptureFrame = query.get('preview') === 'capture'
+export const isLectureExportIframe = query.get('preview') === 'capture'
 
 /** The theme at page load. `?embed=light` forces the light theme, for slides that are always white. */
 export const initialTheme = embedOption === 'light' || embedOption === 'dark' ? embedOption : 'system'

@@ -68,9 +68,9 @@ export const useNotices = create<Notices>()((set, get) => {
 type NoticeOptions = Omit<Notice, 'id' | 'kind' | 'title' | 'lines'>
 
 /** The options of a notice about the open scenario or page. */
-export const SHOW_UNTIL_NAVIGATION: NoticeOptions = { clearsOnNavigation: true }
+export const NOTICE_UNTIL_PAGE_CHANGES: NoticeOptions = { clearsOnNavigation: true }
 /** The options of a notice about the current step. */
-export const SHOW_UNTIL_NEXT_STEP: NoticeOptions = { clearsOnNavigation: true, clearsOnStep: true }
+export const NOTICE_UNTIL_STEP_CHANGES: NoticeOptions = { clearsOnNavigation: true, clearsOnStep: true }
 
 const createNoticeShower =
   (kind: Notice['kind']) =>

@@ -20,4 +20,4 @@ interface PresentedStop {
 }
 
 /** The stop of a lecture that is on screen. The lecture sets both fields, and clears them when the user leaves it. */
-export const usePresentedStop = create<PresentedStop>()(() => ({ topic: undefined, page: undefined }))
+export const useCurrentLectureStopStore = create<PresentedStop>()(() => ({ topic: undefined, page: undefined }))

@@ -4,14 +4,14 @@ import { useSyncExternalStore } from 'react'
  * The read-only interface of a store. Several runs can be open at once, so each run passes its own stores to its
  * components through React contexts.
  */
-export interface ReadableRunStore<State> {
+export interface ReadOnlyStore<State> {
   getState(): State
   subscribe(onChange: () => void): () => void
 }
 
 /** Selects a value from `store`, and renders the component again when that value changes. */
-export function useRunStore<State, Selected>(
-  store: ReadableRunStore<State>,
+export function useStoreSelector<State, Selected>(
+  store: ReadOnlyStore<State>,
   select: (state: State) => Selected,
 ): Selected {
   const getSelected = () => select(store.getState())
@@ -22,10 +22,10 @@ export function useRunStore<State, Selected>(
  * Creates a read-only store whose state is `derive` applied to the state of `source`. The result is cached until
  * `source` changes.
  */
-export function deriveRunStore<State>(
-  source: ReadableRunStore<State>,
+export function deriveReadOnlyStore<State>(
+  source: ReadOnlyStore<State>,
   derive: (state: State) => State,
-): ReadableRunStore<State> {
+): ReadOnlyStore<State> {
   let cached: { readonly input: State; readonly output: State } | undefined
   return {
     subscribe: source.subscribe,

@@ -30,7 +30,7 @@ export const useSidebar = create<Sidebar>()((set) => ({
  * Returns the sidebar to its first tab when another lab opens. Also leaves the "Try it" tab when another built-in
  * scenario opens.
  */
-export function resetSidebarForNewLesson(opened: LoadedRun | undefined, before: LoadedRun | undefined): void {
+export function resetSidebarForNewScenario(opened: LoadedRun | undefined, before: LoadedRun | undefined): void {
   const name = opened?.source.builtIn
   const isOtherLesson = name !== undefined && name !== before?.source.builtIn
   if (opened?.scenario.lab !== before?.scenario.lab || (isOtherLesson && useSidebar.getState().tab === 'try'))

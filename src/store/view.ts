@@ -2,11 +2,11 @@ import { createContext, use } from 'react'
 import { createStore } from 'zustand'
 import type { MessageId } from '../engine/kernel/instruction.ts'
 import type { Address } from '../engine/kernel/role.ts'
-import type { Sentence } from '../engine/record/stepNote.ts'
 import type { LectureDocument } from '../engine/lecture/lecture.ts'
-import type { ProtocolLayerView } from './layerLens.ts'
+import type { Sentence } from '../engine/record/stepNote.ts'
+import type { SingleLayerViewOfStackRun } from './layerLens.ts'
 import type { PaneId } from './paneId.ts'
-import { type ReadableRunStore, useRunStore } from './runStore.ts'
+import { type ReadOnlyStore, useStoreSelector } from './runStore.ts'
 
 /** A page without a timeline that is shown instead of the open run: the home page, a lecture, or a page of a lab. */
 export type PageRoute =
@@ -53,7 +53,7 @@ export interface ViewState {
    * In a run that combines several systems, the one system (layer) that the user has opened. Undefined if the whole run
    * is shown.
    */
-  readonly lens: ProtocolLayerView | undefined
+  readonly lens: SingleLayerViewOfStackRun | undefined
   /** The pane that the user chose among the panes that share one area. */
   readonly pane: PaneId | undefined
   /** Replaces the narration while the user prepares an action that is not part of the run yet. */
@@ -89,7 +89,7 @@ export interface ViewState {
 }
 
 /** The value of `logicalTime` after the user has closed a diagram that the scenario opens with. */
-export const LOGICAL_TIME_CLOSED = 'clocks-closed'
+export const LOGICAL_TIME_DIAGRAM_CLOSED = 'clocks-closed'
 
 const NONE: ReadonlySet<MessageId> = new Set()
 
@@ -134,13 +134,13 @@ export const createViewStore = (initial?: Partial<ViewState>) =>
 /** The view of the main run. It also holds the current page. */
 export const mainView = createViewStore()
 
-export const ViewStoreContext = createContext<ReadableRunStore<ViewState>>(mainView)
+export const ViewStoreContext = createContext<ReadOnlyStore<ViewState>>(mainView)
 
 /** Returns the view store of the component's run, to read it in an effect or event handler without subscribing. */
 export const useViewStore = () => use(ViewStoreContext)
 
 /** Selects from the view of the run that the component belongs to. */
-export const useView = <Selected>(select: (view: ViewState) => Selected) => useRunStore(useViewStore(), select)
+export const useView = <Selected>(select: (view: ViewState) => Selected) => useStoreSelector(useViewStore(), select)
 
 /** Whether presenter mode is on. */
 export const useIsPresenting = (): boolean => useView((view) => view.presenting)

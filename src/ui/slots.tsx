@@ -2,7 +2,7 @@ import { type ComponentType, createContext, use } from 'react'
 import type { MessageId } from '../engine/kernel/instruction.ts'
 import type { MessageRecord } from '../engine/record/step.ts'
 import type { CodeMutation } from '../engine/scenario/codeMutations.ts'
-import type { MentionedItem } from '../scene/mention.ts'
+import type { ItemMentionedInNarration } from '../scene/mention.ts'
 import type { SpaceTimeLayout } from '../scene/timeline/spaceTimeLayout.ts'
 import type { StepAxis } from '../scene/timeline/stepAxis.ts'
 import type { LoadedRun } from '../store/session/openRun.ts'
@@ -37,7 +37,7 @@ export interface FeatureSlotProps {
    * glossary
    * term.
    */
-  HoverActions: { opened: LoadedRun; mention: MentionedItem | undefined }
+  HoverActions: { opened: LoadedRun; mention: ItemMentionedInNarration | undefined }
   /** Appears beside a line of pseudocode that the user can disable or replace. `text` is the original line. */
   ListingLineMenu: { mutation: CodeMutation; variant: PseudocodeLineVariant; text: string }
 }

@@ -16,7 +16,7 @@ export interface TryItTabOptions<Run = LoadedRun> {
    */
   readonly examples?: Readonly<Partial<Record<'disable', string>>>
   /** Returns how the Try it tab opens the lab's job editor in this run, or why it cannot. */
-  planJobEditor?(opened: Run): TryItActionOrWhyNot
+  planJobEditor?(opened: Run): TryItActionOrUnavailableReason
 }
 
 /** The current run and the parts of its lab that the entries of the Try it tab read. */
@@ -30,7 +30,7 @@ export interface TryItTabContext {
  * Either a function that starts a feature in this run, or the reason why the feature cannot start. Undefined if the lab
  * does not have the feature.
  */
-export type TryItActionOrWhyNot = { start(): void } | { readonly obstacle: string } | undefined
+export type TryItActionOrUnavailableReason = { start(): void } | { readonly obstacle: string } | undefined
 
 /** A built-in scenario that an entry of the Try it tab opens if it cannot be tried in the current run. */
 export interface TryItExampleScenario {
@@ -49,5 +49,5 @@ export interface TryItEntryDefinition {
   readonly Icon: LucideIcon
   /** The fallback for labs that have no example of their own. */
   readonly example?: TryItExampleScenario
-  plan(context: TryItTabContext): TryItActionOrWhyNot
+  plan(context: TryItTabContext): TryItActionOrUnavailableReason
 }

@@ -1,5 +1,5 @@
 import type { MessageId } from '../engine/kernel/instruction.ts'
-import { createDuplicateNameNumberer, eventNames, kindOfHandlerInput, messageName } from '../engine/run/eventNames.ts'
+import { createRepeatedNameSuffixer, eventNames, kindOfHandlerInput, messageName } from '../engine/run/eventNames.ts'
 import { ScenarioRun } from '../engine/run/run.ts'
 import { attachEventTraceToRun } from '../engine/run/runTrace.ts'
 import type { Scenario } from '../engine/scenario/scenario.ts'
@@ -9,7 +9,7 @@ import { getLoadedProtocol } from '../narration/registry.ts'
  * Translates the step and message numbers in old links into names that still work. The numbers are those that a
  * built-in scenario had in the first release.
  */
-export interface NamesForLegacyNumbers {
+export interface NamesOfOldStepAndMessageNumbers {
   event(step: number): string | undefined
   message(id: MessageId): string | undefined
   /** Returns the step that sent a message. */
@@ -37,18 +37,20 @@ interface FirstReleaseRun {
  * the step that sent it. `steps` has each step's message id, or a description if no message arrived. `variants` has the
  * step at each position of the variant comparison page.
  */
-export async function loadNamesForLegacyNumbers(scenario: string): Promise<NamesForLegacyNumbers | undefined> {
+export async function loadNamesForLegacyNumbers(
+  scenario: string,
+): Promise<NamesOfOldStepAndMessageNumbers | undefined> {
   const { default: runs } = await import('./firstRelease.json')
   const run = (runs as Readonly<Record<string, FirstReleaseRun>>)[scenario]
   if (run === undefined) return undefined
-  const nameMessage = createDuplicateNameNumberer()
+  const nameMessage = createRepeatedNameSuffixer()
   const messages = new Map(
     run.messages.split('|').map((entry) => {
       const [, id, description] = /^(\d+) (.*)$/.exec(entry) ?? []
       return [Number(id), nameMessage(description ?? '')]
     }),
   )
-  const nameEvent = createDuplicateNameNumberer()
+  const nameEvent = createRepeatedNameSuffixer()
   const events = run.steps.split('|').map((description) => messages.get(Number(description)) ?? nameEvent(description))
   const sentSteps = run.sent.split('|').map(Number)
   const positions = run.variants?.split('|').map(Number) ?? []
@@ -75,7 +77,7 @@ const ADDED_TIMER_KINDS: Readonly<Record<string, string>> = { mapreduce: 'mapped
 export function deriveNamesForLegacyNumbers(
   scenario: Scenario,
   step: number,
-): Pick<NamesForLegacyNumbers, 'event' | 'message'> | undefined {
+): Pick<NamesOfOldStepAndMessageNumbers, 'event' | 'message'> | undefined {
   const addedKind = ADDED_TIMER_KINDS[scenario.lab]
   if (addedKind === undefined) return undefined
   const isLater = (timer: unknown) => kindOfHandlerInput(timer) === addedKind

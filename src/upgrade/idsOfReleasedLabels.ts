@@ -1,10 +1,10 @@
-import { addNumbersToRepeatedMilestones, createDuplicateLabelNumberer } from '../engine/record/milestoneNames.ts'
+import { addNumbersToRepeatedMilestones, createRepeatedLabelSuffixer } from '../engine/record/milestoneNames.ts'
 import { Recorder } from '../engine/record/recorder.ts'
 import { recordingStepLimit } from '../engine/record/recordingStepLimit.ts'
 import { remapUserActionsByEventName } from '../engine/run/realignActions.ts'
 import type { Scenario } from '../engine/scenario/scenario.ts'
 import { getLoadedProtocol } from '../narration/registry.ts'
-import { formatReleasedLabel, releasedLabelsOf } from './releasedLabels.ts'
+import { formatOldMilestoneLabel, getFirstReleaseMilestoneLabels } from './releasedLabels.ts'
 
 /** How long to record before the page gets a chance to draw. */
 const TIME_SLICE_ms = 30
@@ -13,16 +13,16 @@ const TIME_SLICE_ms = 30
  * Maps milestone labels of the first release to today's milestone ids. An id cannot be computed from the label alone,
  * so this function records the run until it has seen all `wanted` labels.
  */
-export async function findIdsOfReleasedLabels(
+export async function findMilestoneIdsForOldLabels(
   scenario: Scenario,
   wanted: readonly string[],
 ): Promise<ReadonlyMap<string, string>> {
   const ids = new Map<string, string>()
-  const labels = releasedLabelsOf(scenario)
+  const labels = getFirstReleaseMilestoneLabels(scenario)
   // A lab that is newer than the first release has no old labels, except for numbered marks such as "again (2)".
   if (labels === undefined && !wanted.some((label) => label.endsWith(')'))) return ids
   const protocol = getLoadedProtocol(scenario.lab)
-  const numberLabel = createDuplicateLabelNumberer()
+  const numberLabel = createRepeatedLabelSuffixer()
   try {
     const recorder = new Recorder(protocol, remapUserActionsByEventName(protocol, scenario).scenario)
     const { recording } = recorder
@@ -31,7 +31,7 @@ export async function findIdsOfReleasedLabels(
       const known = recording.milestones.length
       if (recorder.advance(1)) break
       for (const { kind, args, id } of addNumbersToRepeatedMilestones(recording.milestones).slice(known)) {
-        const label = kind === 'mark' ? String(args[0]) : formatReleasedLabel(labels?.[kind], args)
+        const label = kind === 'mark' ? String(args[0]) : formatOldMilestoneLabel(labels?.[kind], args)
         const numbered = label && numberLabel(label)
         if (numbered && wanted.includes(numbered)) ids.set(numbered, id)
       }

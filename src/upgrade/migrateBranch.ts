@@ -2,7 +2,7 @@ import { type EventTraceOfRun, eventNames, messageNames } from '../engine/run/ev
 import { withEventNames } from '../engine/run/realignActions.ts'
 import { ScenarioRun } from '../engine/run/run.ts'
 import { runAndTraceEvents } from '../engine/run/runTrace.ts'
-import { formatAction } from '../engine/run/skippedActions.ts'
+import { formatActionWithNumber } from '../engine/run/skippedActions.ts'
 import { validateScenario } from '../engine/scenario/parse.ts'
 import {
   SCENARIO_SCHEMA_VERSION,
@@ -15,7 +15,7 @@ import { getLoadedProtocol, scenarioFormats } from '../narration/registry.ts'
 import {
   deriveNamesForLegacyNumbers,
   loadNamesForLegacyNumbers,
-  type NamesForLegacyNumbers,
+  type NamesOfOldStepAndMessageNumbers,
 } from './firstReleaseNames.ts'
 
 /**
@@ -81,7 +81,7 @@ export interface UserActionMigrationResult {
   readonly migrated: readonly MigratedAction[]
 }
 
-type Names = Pick<NamesForLegacyNumbers, 'event' | 'message'>
+type Names = Pick<NamesOfOldStepAndMessageNumbers, 'event' | 'message'>
 
 /** An action with the numbers of the first release, and the same action with the current numbers. */
 interface Translation {
@@ -136,7 +136,7 @@ export async function migrateLegacyUserActions(scenario: Scenario): Promise<User
 export function formatMigratedAction({ index, before, after }: MigratedAction): string {
   const message =
     after.message === undefined ? '' : `, on message ${Number(after.message)} (${String(after.message_name)})`
-  return `${formatAction(before, index)} was at step ${stepOf(before)} in an earlier version of Clusterscope. It now happens after step ${stepOf(after)}${message}.`
+  return `${formatActionWithNumber(before, index)} was at step ${stepOf(before)} in an earlier version of Clusterscope. It now happens after step ${stepOf(after)}${message}.`
 }
 
 const stepOf = ({ at_step = 0 }: ScenarioAction): number => at_step
@@ -171,7 +171,7 @@ function hasEffect(action: ScenarioAction, scenario: Scenario): boolean {
 function translate(
   action: ScenarioAction,
   scenario: Scenario,
-  trunk: NamesForLegacyNumbers,
+  trunk: NamesOfOldStepAndMessageNumbers,
   earlier: readonly Translation[],
 ): ScenarioAction | undefined {
   const run = outlineRun(scenario)

@@ -210,12 +210,12 @@ const LABELS_BY_LAB: Readonly<Record<string, LabelsByKind>> = {
 }
 
 /** Returns the first release's label for each kind of milestone, or undefined if that release did not have the lab. */
-export function releasedLabelsOf({ lab, config }: Scenario): LabelsByKind | undefined {
+export function getFirstReleaseMilestoneLabels({ lab, config }: Scenario): LabelsByKind | undefined {
   return lab === 'quorum' && Object(config).scheme === 'leader' ? QUORUM_WITH_LEADER : LABELS_BY_LAB[lab]
 }
 
-/** Fills a label from `releasedLabelsOf` with a milestone's arguments. */
-export function formatReleasedLabel(
+/** Fills a label from `getFirstReleaseMilestoneLabels` with a milestone's arguments. */
+export function formatOldMilestoneLabel(
   label: LabelsByKind[string] | undefined,
   args: readonly unknown[],
 ): string | undefined {

@@ -4,7 +4,7 @@
 
 import type { LectureStop } from '../engine/lecture/lecture.ts'
 import type { Scenario, ScenarioAction, ScenarioKeyStep } from '../engine/scenario/scenario.ts'
-import { type BuiltInScenarioFinder, markSavedBranch } from './markSavedBranch.ts'
+import { addMissingChangedAtStepField, type BuiltInScenarioFinder } from './addMissingChangedAtStepField.ts'
 
 /**
  * Upgrades a scenario file, which must be ready to run.
@@ -20,7 +20,7 @@ export async function upgradeScenarioFile(
   const { migrateLegacyUserActions, formatMigratedAction } = await import('./migrateBranch.ts')
   const { scenario, migrated } = await migrateLegacyUserActions(written)
   return {
-    scenario: await upgradeKeySteps(findBuiltIn ? await markSavedBranch(scenario, findBuiltIn) : scenario),
+    scenario: await upgradeKeySteps(findBuiltIn ? await addMissingChangedAtStepField(scenario, findBuiltIn) : scenario),
     lines: migrated.map(formatMigratedAction),
   }
 }
@@ -50,7 +50,7 @@ export async function upgradeLectureStop(
 async function findIds(keySteps: readonly ScenarioKeyStep[], scenario: Scenario): Promise<ReadonlyMap<string, string>> {
   const labels = listPossibleLabels(keySteps, scenario.actions)
   if (labels.length === 0) return new Map()
-  return (await import('./idsOfReleasedLabels.ts')).findIdsOfReleasedLabels(scenario, labels)
+  return (await import('./idsOfReleasedLabels.ts')).findMilestoneIdsForOldLabels(scenario, labels)
 }
 
 function withIds<Owner extends Pick<Scenario, 'beats'>>(owner: Owner, ids: ReadonlyMap<string, string>): Owner {

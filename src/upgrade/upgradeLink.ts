@@ -20,7 +20,7 @@ interface Fork {
  * @returns the branches with named actions, and the name of the event at the cursor. Undefined if no number has
  * changed.
  */
-export async function nameStepsOfOldLink<Branch extends Fork>(
+export async function findEventNamesForOldLink<Branch extends Fork>(
   { branches, branch, cursor }: { branches: readonly Branch[]; branch: number; cursor: number },
   builtIn: string | undefined,
   scenario: Scenario,
@@ -55,5 +55,5 @@ function stepsSharedWithOriginal(branches: readonly Fork[], id: number): number 
 }
 
 /** Returns the name of the event that a first release's link to Chord's variant comparison page points at. */
-export const nameEventOfOldVariantsLink = async (builtIn: string, position: number): Promise<string | undefined> =>
+export const findEventNameForOldVariantsLink = async (builtIn: string, position: number): Promise<string | undefined> =>
   (await loadNamesForLegacyNumbers(builtIn))?.variantComparisonEvent(position)

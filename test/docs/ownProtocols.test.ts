@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { check, run } from '../../src/index.ts'
-import { PROTOCOL_LIMITS } from '../../src/protocols/custom/runtime/limits.ts'
+import { CUSTOM_PROTOCOL_LIMITS } from '../../src/protocols/custom/runtime/limits.ts'
 import { readPage, samplesOf } from './support/pages.ts'
 
 const page = readPage('docs/own-protocols.md')
@@ -25,7 +25,7 @@ test('each step of the tutorial has the outcome that the page describes', { tags
 test('the table of limits has the limits of the sandbox', () => {
   const table = readFileSync(page.path, 'utf8').split('## Limits')[1]
   const listed = [...table.matchAll(/\| ([\d,]+)\b/g)].map(([, number]) => Number(number.replaceAll(',', '')))
-  const limits = PROTOCOL_LIMITS
+  const limits = CUSTOM_PROTOCOL_LIMITS
   expect(listed.slice(0, -1)).toEqual([
     limits.sourceCharacters,
     limits.nodes,

@@ -1,10 +1,10 @@
 import type { Page } from '@playwright/test'
 import { formatMachineKeyCount, listPhysicalMachinesOnRing } from '../../src/labs/chord/layout/virtualNodeMachines.ts'
-import { FINGER_CHECK_LABELS } from '../../src/labs/chord/model/fingerSearch.ts'
+import { FINGER_CHECK_RESULT_LABELS } from '../../src/labs/chord/model/fingerSearch.ts'
 import { findLookupComparison, formatLookupProgress } from '../../src/labs/chord/model/lookupComparison.ts'
 import { describeWrongLookup } from '../../src/labs/chord/model/wrongLookupResult.ts'
 import { LABS } from '../../src/labs/registry.ts'
-import { machinesOfVirtualNodes } from '../../src/protocols/chord/virtualNodes.ts'
+import { mapVirtualNodesToMachines } from '../../src/protocols/chord/virtualNodes.ts'
 import { chord, dht } from './locators/chord.ts'
 import { common } from './locators/common.ts'
 import { enterPresenterMode, expect, open, showInvariants, test } from './support/fixtures.ts'
@@ -33,8 +33,8 @@ test('C4 (CS162 slide 29): a lookup with fingers is compared hop by hop with a l
   await page.keyboard.press('ArrowRight')
   await expect(page.locator('[data-inspected="80"]')).toBeVisible()
   expect(await fingerResults(page).allInnerTexts()).toEqual([
-    ...Array.from({ length: 6 }, () => FINGER_CHECK_LABELS.untried),
-    FINGER_CHECK_LABELS.yes,
+    ...Array.from({ length: 6 }, () => FINGER_CHECK_RESULT_LABELS.untried),
+    FINGER_CHECK_RESULT_LABELS.yes,
   ])
   await expect(page.locator('[data-lit-interval="16 80"]')).toBeVisible()
   await open(page, '#/chord/chord-lookup-42/4')
@@ -180,7 +180,7 @@ test('the pseudocode beside a finger table, virtual nodes, invariants per varian
     await open(page, '#/chord/chord-virtual-nodes')
     await expect(page.locator('[data-machine]')).toHaveCount(5)
     const { recording, scenario } = await modelOf('chord-virtual-nodes')
-    const [first] = listPhysicalMachinesOnRing(recording.frame(0), machinesOfVirtualNodes(scenario))
+    const [first] = listPhysicalMachinesOnRing(recording.frame(0), mapVirtualNodesToMachines(scenario))
     await expect(page.locator('[data-machine="A"]')).toContainText(formatMachineKeyCount(first))
     await expect(page.locator('[data-machine-arc^="A "]')).toHaveCount(4)
   })

@@ -1,6 +1,9 @@
 import type { Page } from '@playwright/test'
 import { sentenceToText } from '../../src/engine/record/stepNote.ts'
-import { LOOKUP_SECTION_STEPS, narrateLookupMethod } from '../../src/labs/chord/pages/directory/queries/designSteps.ts'
+import {
+  LOOKUP_METHOD_TOUR_STEPS,
+  narrateLookupMethod,
+} from '../../src/labs/chord/pages/directory/queries/designSteps.ts'
 import { directoryPageUrlCodec } from '../../src/page-models/chord/directory/directoryState.ts'
 import { computeKeyPlacement, narrateKeyPlacement } from '../../src/page-models/chord/directory/keyPlacement.ts'
 import { measureLookupSystem } from '../../src/page-models/chord/directory/measureLookupSystem.ts'
@@ -154,7 +157,7 @@ test('D4 (CS162 slides 11 and 12): the page steps from a central directory to a 
   // A small ring is measured quickly. The unit tests check the figures of larger rings.
   await open(page, '#/chord/directory/queries/5/directory/none')
   await expect(figure(page, 'directory entries')).toContainText('32')
-  for (const [i, { design, trouble }] of LOOKUP_SECTION_STEPS.entries()) {
+  for (const [i, { design, trouble }] of LOOKUP_METHOD_TOUR_STEPS.entries()) {
     if (i > 0) await page.keyboard.press('ArrowRight')
     await expectQueriesNarration(page, { power: 5, design, trouble })
   }

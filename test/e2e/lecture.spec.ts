@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test'
 import { listLectureScreens } from '../../src/engine/lecture/lecture.ts'
-import { PAGE_FACT_LOADERS } from '../../src/page-models/pageFacts.ts'
+import { PAGE_RESULTS_CALCULATOR_LOADERS } from '../../src/page-models/pageFacts.ts'
 import { compressForUrl } from '../../src/store/url/urlCompression.ts'
 import { LECTURE_IDS, publicLecture } from '../support/lectures.ts'
 import { common } from './locators/common.ts'
@@ -70,7 +70,7 @@ test('every page keeps its headline if the key step spells the settings differen
   page,
 }) => {
   test.slow()
-  const stops = Object.keys(PAGE_FACT_LOADERS).map((path) => ({
+  const stops = Object.keys(PAGE_RESULTS_CALCULATOR_LOADERS).map((path) => ({
     title: path,
     page: path,
     beats: ['/', '', '//'].map((at) => ({ at, claim: `${path} at “${at}”` })),

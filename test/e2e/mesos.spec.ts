@@ -1,10 +1,14 @@
 import type { Page } from '@playwright/test'
 import { sentenceToText } from '../../src/engine/record/stepNote.ts'
-import { narrateOfferDraft } from '../../src/labs/mesos/answer/narration.ts'
-import { describeAgentMap } from '../../src/labs/mesos/components/agent-map/summary.ts'
+import { narrateUnsentOfferAnswer } from '../../src/labs/mesos/answer/narration.ts'
+import { summarizeAgentUsage } from '../../src/labs/mesos/components/agent-map/summary.ts'
 import { getActiveFrameworkStyles } from '../../src/labs/mesos/model/frameworkStyle.ts'
 import { findOffersAwaitingUser } from '../../src/labs/mesos/model/openOffers.ts'
-import { describeFrameworkStatus, describeOfferDecision, explainOfferDecision } from '../../src/labs/mesos/text.ts'
+import {
+  describeFrameworkStatus,
+  explainWhyFrameworkWasPicked,
+  summarizeOfferRanking,
+} from '../../src/labs/mesos/text.ts'
 import { ALLOCATION_MODULES } from '../../src/protocols/mesos/allocator/modules.ts'
 import { formatResourceAmount, formatResourceShare, formatResources } from '../../src/protocols/mesos/resources.ts'
 import { publicText } from '../support/scenarios.ts'
@@ -141,14 +145,14 @@ test('DRF (NSDI 2011, section 4.1): the offer history explains why each framewor
   const [last, ...earlier] = recording.frame(step).state('master').ledger.toReversed()
   await open(page, `#/mesos/mesos-drf/${step}`)
   await selectMaster(page)
-  await expect(ui.ledger(page)).toContainText(describeOfferDecision(last, 'drf'))
+  await expect(ui.ledger(page)).toContainText(summarizeOfferRanking(last, 'drf'))
   await ui.ledger(page).getByRole('button').click()
   const why = ui.ledgerTable(page, 'A')
   await expect(why.getByRole('row', { name: /^A / })).toHaveText(`A${formatResourceShare(8 / 18)}12`)
   await expect(why.getByRole('columnheader').last()).toBeInViewport()
-  await expect(page.getByText(explainOfferDecision(last, 'drf'))).toBeInViewport()
+  await expect(page.getByText(explainWhyFrameworkWasPicked(last, 'drf'))).toBeInViewport()
   await expect(ui.earlierOffers(page).getByRole('listitem')).toHaveText(
-    earlier.map((decision) => describeOfferDecision(decision, 'drf')),
+    earlier.map((decision) => summarizeOfferRanking(decision, 'drf')),
   )
 
   await test.step('an earlier offer expands to show the shares at that time', async () => {
@@ -228,12 +232,14 @@ test('a user answers the offer by mouse and by keyboard', { tag: '@quick' }, asy
   const model = await modelOf('mesos-answer-yourself')
   const end = model.recording.frame(model.lastStep)
   const [answer] = findOffersAwaitingUser(end)
-  const preview = (draft) => sentenceToText(narrateOfferDraft(answer, draft, (task) => `H${task.at(-1)}`))
+  const preview = (draft) => sentenceToText(narrateUnsentOfferAnswer(answer, draft, (task) => `H${task.at(-1)}`))
   await open(page, `#/mesos/mesos-answer-yourself/${model.lastStep}`)
   await ui.ticket(page).click()
   const sheet = ui.answerSheet(page, 'Hadoop')
   await expect(ui.task(sheet, 'task 1')).toBeFocused()
-  await expect(ui.offerReason(page)).toContainText(explainOfferDecision(end.state('master').ledger.at(-1), 'drf'))
+  await expect(ui.offerReason(page)).toContainText(
+    explainWhyFrameworkWasPicked(end.state('master').ledger.at(-1), 'drf'),
+  )
 
   await test.step('dragging a task over an agent previews the remaining resources', async () => {
     const from = await ui.task(sheet, 'task 1').boundingBox()
@@ -377,7 +383,7 @@ test('a user builds a new cluster on the page by adding an agent, a framework an
 test('hundreds of agents are drawn as squares, and clicking one shows its tasks', async ({ page }) => {
   const allocated = Array(200).fill({ status: 'member', held: [{ framework: 'Hadoop', share: 1 }] })
   await open(page, '#/mesos/mesos-200-agents/2604')
-  await expect(page.getByText(describeAgentMap(allocated))).toBeVisible()
+  await expect(page.getByText(summarizeAgentUsage(allocated))).toBeVisible()
   // This step involves S151, which is outlined. S150 is to its left.
   const outline = await page.locator('svg rect[data-node="S151"]').boundingBox()
   if (outline === null) throw new Error('S151 has no outline')

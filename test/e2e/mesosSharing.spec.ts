@@ -1,4 +1,4 @@
-import { REMEDY_LABELS } from '../../src/labs/mesos/pages/sharing/text.ts'
+import { STARVATION_REMEDY_LABELS } from '../../src/labs/mesos/pages/sharing/text.ts'
 import { common } from './locators/common.ts'
 import { comparison as ui } from './locators/mesos.ts'
 import { enterPresenterMode, expect, open, test } from './support/fixtures.ts'
@@ -26,15 +26,15 @@ test('M9 (CS162 slide 62): a framework starves among small ones, and a remedy is
     const plot = await page.locator('svg:has(> [data-future])').boundingBox()
     expect(((line?.y ?? 0) - (plot?.y ?? 0)) / (plot?.height ?? 1)).toBeCloseTo(0.5, 1)
     await ui.applyRemedy(page).click()
-    await expect(narration).toContainText(REMEDY_LABELS.quota)
+    await expect(narration).toContainText(STARVATION_REMEDY_LABELS.quota)
     await expect(ui.remedy(page, 'quota')).toHaveAttribute('data-applied')
     await expect(agents('quota')).toContainText('180')
     await expect(agents('refuse')).toHaveText(/^[4-9]\d$/)
     await ui.time(page).fill('220')
     await expect(page).toHaveURL(/#\/mesos\/sharing\/220\/nothing\/quota@180$/)
-    await expect(narration).toContainText(REMEDY_LABELS.quota)
+    await expect(narration).toContainText(STARVATION_REMEDY_LABELS.quota)
     await ui.undoRemedy(page).click()
-    await expect(narration).not.toContainText(REMEDY_LABELS.quota)
+    await expect(narration).not.toContainText(STARVATION_REMEDY_LABELS.quota)
   })
 
   await test.step('the keyboard moves between events, time steps and agents', async () => {

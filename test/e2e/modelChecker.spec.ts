@@ -1,7 +1,7 @@
-import { findPseudocodeLine } from '../../src/narration/stepSentence.ts'
 import { withPseudocodeLineVariant } from '../../src/features/model-check/codeMutations.ts'
 import { CounterexampleSearch } from '../../src/features/model-check/counterexampleSearch.ts'
 import { loadProtocol } from '../../src/narration/registry.ts'
+import { findPseudocodeLine } from '../../src/narration/stepSentence.ts'
 import { BranchTree } from '../../src/store/session/branchTree.ts'
 import { SLOPPY_PUT_DOCUMENT } from '../support/earlyTimeout.ts'
 import { read } from '../support/scenarios.ts'

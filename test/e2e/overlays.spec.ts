@@ -1,6 +1,6 @@
 import { buildOverlayViewModel } from '../../src/labs/overlays/model/overlayViewModel.ts'
-import { CANDIDATE_STATUS_LABELS } from '../../src/labs/overlays/model/progressTable.ts'
-import { getPrefixRoutingReason } from '../../src/labs/overlays/model/routingReason.ts'
+import { KADEMLIA_CANDIDATE_LABELS } from '../../src/labs/overlays/model/progressTable.ts'
+import { getPrefixNextHopReason } from '../../src/labs/overlays/model/routingReason.ts'
 import { dht, overlays } from './locators/chord.ts'
 import { common } from './locators/common.ts'
 import { expect, open, test } from './support/fixtures.ts'
@@ -59,7 +59,7 @@ test('the figures of Pastry, Tapestry and Kademlia', async ({ page }) => {
     const put = { do: 'put', from, key: 22, value: 'V22', at_step: 14 }
     const { recording, lastStep } = (await modelOf('overlays-tapestry-lookup')).withActions(put)
     const { hops, task } = buildOverlayViewModel(recording.frame(lastStep)).request
-    await expect(page.locator('[data-station="23"]')).toContainText(getPrefixRoutingReason(hops.at(-1), task).label)
+    await expect(page.locator('[data-station="23"]')).toContainText(getPrefixNextHopReason(hops.at(-1), task).label)
     await expect(page.locator('[data-node]:has([data-badge="pointer"])')).toHaveText(['23', '29'])
   })
 
@@ -68,6 +68,6 @@ test('the figures of Pastry, Tapestry and Kademlia', async ({ page }) => {
     await expect(page.locator('[data-candidate="23"] [data-marked]')).toHaveCount(2)
     await expect(page.locator('[data-node]:has([data-badge="stored"])')).toHaveText(['21', '23'])
     await setTableView(page)
-    await expect(page.getByRole('row', { name: `23 3 29 ${CANDIDATE_STATUS_LABELS.answered}` })).toBeVisible()
+    await expect(page.getByRole('row', { name: `23 3 29 ${KADEMLIA_CANDIDATE_LABELS.answered}` })).toBeVisible()
   })
 })

@@ -1,9 +1,9 @@
 import { sentenceToText } from '../../src/engine/record/stepNote.ts'
 import { createLookupScenario } from '../../src/labs/overlays/pages/compare/model/lookupScenario.ts'
 import { describeDhtLookupStep, narrateDhtComparison } from '../../src/labs/overlays/pages/compare/model/narration.ts'
-import { buildDhtNetworks, measureDhtMeanMetrics } from '../../src/page-models/overlays/compare/dhtNetworks.ts'
+import { buildDhtNetworks, measureMeanDhtLookupCosts } from '../../src/page-models/overlays/compare/dhtNetworks.ts'
 import { compareDhtLookups } from '../../src/page-models/overlays/compare/lookupComparison.ts'
-import { getPercentCorrect } from '../../src/page-models/overlays/compare/lookupMetrics.ts'
+import { getPercentOfCorrectDhtLookups } from '../../src/page-models/overlays/compare/lookupMetrics.ts'
 import { dhtComparisonUrlCodec, validateIdOrName } from '../../src/page-models/overlays/compare/urlState.ts'
 import { overlayComparison as controls } from './locators/chord.ts'
 import { common } from './locators/common.ts'
@@ -59,8 +59,8 @@ test('D5 (CS162 slide 12): one lookup steps through five overlays, with differen
     await page.keyboard.press('Escape')
     const halved = await modelAt({ nodes: 64, fail: 50, key: 'a/b & 5%+ü' })
     await expectSentence(halved, 0)
-    const [chordMeans] = await measureDhtMeanMetrics(halved.networks, noPause)
-    const percent = new RegExp(`(^|\\D)${getPercentCorrect(chordMeans)}\\s?%`)
+    const [chordMeans] = await measureMeanDhtLookupCosts(halved.networks, noPause)
+    const percent = new RegExp(`(^|\\D)${getPercentOfCorrectDhtLookups(chordMeans)}\\s?%`)
     await expect(column('chord').locator('[data-count="right"]')).toContainText(percent)
     await common.tableViewToggle(page).check()
     await expect(page.locator('[data-count="right"] td').first()).toContainText(percent)

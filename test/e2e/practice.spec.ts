@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test'
-import { formatPartValue } from '../../src/problems/marking.ts'
+import { formatStudentAnswer } from '../../src/problems/marking.ts'
 import type { PracticeProblem, ProblemPart } from '../../src/problems/problem.ts'
 import { PROBLEM_TYPES } from '../../src/problems/problemTypes.ts'
 import { stripHeadlineMarkup } from '../../src/scene/keyStepClaims.ts'
@@ -34,7 +34,7 @@ function wrongValue({ input, expected }: ProblemPart) {
 /** Fills in the right answer, except for the parts with the given indexes. */
 async function fillIn(page: Page, { parts }: PracticeProblem, wrong: number[] = []) {
   for (const [index, part] of parts.entries()) {
-    const text = formatPartValue(wrong.includes(index) ? wrongValue(part) : part.expected)
+    const text = formatStudentAnswer(wrong.includes(index) ? wrongValue(part) : part.expected)
     const row = practice.parts(page).nth(index)
     if (part.input.kind === 'choice') await row.getByRole('radio', { name: text, exact: true }).check()
     else await row.getByRole('textbox').fill(text)

@@ -2,7 +2,7 @@ import type { Page } from '@playwright/test'
 import { quorumCalculatorUrlCodec } from '../../src/labs/quorum/pages/explore/exploreSettings.ts'
 import {
   describeQuorumPair,
-  formatReplicaIndices,
+  formatReplicaNamesByIndex,
   quorumPairFromBitmasks,
 } from '../../src/labs/quorum/pages/explore/quorumPair.ts'
 import { explorePage, quorum, showStaleness } from './locators/quorum.ts'
@@ -42,7 +42,9 @@ test('the Explore page opens from the menu, and its sliders change the chance of
     await explorePage.menuItem(page).click()
     await expect(explorePage.heading(page)).toBeVisible()
     await expect(explorePage.overlapHeading(page)).toContainText('W + R − N = 1')
-    await expect(explorePage.leastOverlapFigure(page)).toHaveAccessibleName(new RegExp(formatReplicaIndices([0, 1])))
+    await expect(explorePage.leastOverlapFigure(page)).toHaveAccessibleName(
+      new RegExp(formatReplicaNamesByIndex([0, 1])),
+    )
     await expect(probability(page, 'counted')).toHaveText('0')
     await expect(page.locator('[data-cell]')).toHaveCount(9)
     await expect(staleCells(page)).toHaveCount(0)
@@ -83,7 +85,7 @@ test('pairs and sizes by keyboard and pointer, lost replicas, links, and layout'
     await expect(pairSentence(page)).toHaveText(describeQuorumPair(quorumPairFromBitmasks(0b011, 0b100, 0)))
     await page.keyboard.press('ArrowDown')
     await expect(pairSentence(page)).toHaveText(describeQuorumPair(quorumPairFromBitmasks(0b101, 0b100, 0)))
-    await expect(explorePage.chosenPairFigure(page)).toHaveAccessibleName(new RegExp(formatReplicaIndices([0, 2])))
+    await expect(explorePage.chosenPairFigure(page)).toHaveAccessibleName(new RegExp(formatReplicaNamesByIndex([0, 2])))
     await expect(page.locator('[data-cell][data-at="true"]')).toHaveAttribute('data-cell', '1 2')
     await page.locator('[data-cell="2 0"]').hover()
     await expect(pairSentence(page)).toHaveText(describeQuorumPair(quorumPairFromBitmasks(0b110, 0b001, 0)))

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test'
 import { historyOperationsOfKey } from '../../src/labs/quorum/history/historyOperations.ts'
-import { describeHistoryInterval, explainHistoryViolation } from '../../src/labs/quorum/history/historyText.ts'
+import { describeOperationInHistory, explainHistoryViolation } from '../../src/labs/quorum/history/historyText.ts'
 import { common } from './locators/common.ts'
 import { historyPane, quorum } from './locators/quorum.ts'
 import { expect, open, showInvariants, test } from './support/fixtures.ts'
@@ -38,7 +38,7 @@ test('a violated invariant opens the history at the step that is not linearizabl
   await page.keyboard.press('ArrowLeft')
   await expect(verdict(page)).toHaveAttribute('data-linearizable', 'true')
   await expect(operation(page, BOB)).toHaveAccessibleName(
-    describeHistoryInterval(operations[BOB - 1], 'pending', model.recording),
+    describeOperationInHistory(operations[BOB - 1], 'pending', model.recording),
   )
   await page.keyboard.press('Home')
   await expect(historyPane.emptyVerdict(verdict(page))).toBeVisible()

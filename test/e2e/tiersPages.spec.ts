@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import type { Page } from '@playwright/test'
-import { dataGrowthHeadline } from '../../src/labs/tiers/pages/data-growth/headline.ts'
+import { formatDataGrowthHeadline } from '../../src/labs/tiers/pages/data-growth/headline.ts'
 import {
   describeBreakEven,
   describeLoadProfile,
@@ -112,9 +112,9 @@ test('S1: a faster disk delays the year in which a scan exceeds a day, and more 
       ],
   }
   await open(page, '#/tiers/deluge')
-  await expectNarration(page, dataGrowthHeadline(dataGrowthUrlCodec.defaults))
+  await expectNarration(page, formatDataGrowthHeadline(dataGrowthUrlCodec.defaults))
   await dataGrowth.diskRate(page).press('ArrowRight')
-  await expectNarration(page, dataGrowthHeadline(faster))
+  await expectNarration(page, formatDataGrowthHeadline(faster))
   await dataGrowth.machines(page).press('ArrowRight')
   await expect(dataGrowth.clusterScanTime(page, 200)).toHaveText(formatReadableDuration(4.2 * 60))
   await dataGrowth.size(page).click()

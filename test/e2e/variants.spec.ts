@@ -1,8 +1,8 @@
 import type { Page } from '@playwright/test'
 import { formatRingCount, formatRingMembers } from '../../src/labs/chord/model/ringCycles.ts'
-import { summarizeVariantsAt } from '../../src/labs/chord/pages/variants/summarizeVariants.ts'
-import { variantStepAt } from '../../src/labs/chord/pages/variants/variantComparison.ts'
-import { describeScriptPosition, describeVariantSummaries } from '../../src/labs/chord/pages/variants/variantText.ts'
+import { summarizeVariantsAtPosition } from '../../src/labs/chord/pages/variants/summarizeVariants.ts'
+import { variantStepAtTimelinePosition } from '../../src/labs/chord/pages/variants/variantComparison.ts'
+import { describeActionAtPosition, describeVariantSummaries } from '../../src/labs/chord/pages/variants/variantText.ts'
 import { formatStepNumber } from '../../src/scene/stepNumber.ts'
 import { comparisonOf } from '../unit/labs/chord/compare/support.ts'
 import { dht, variants } from './locators/chord.ts'
@@ -65,7 +65,7 @@ const modelOfPage = async (name = 'chord-broken-two-rings') => comparisonOf((awa
 
 async function expectSummary(page: Page, position: number) {
   await expect(page.getByTestId('summary')).toHaveText(
-    describeVariantSummaries(summarizeVariantsAt(await modelOfPage(), position)),
+    describeVariantSummaries(summarizeVariantsAtPosition(await modelOfPage(), position)),
   )
 }
 
@@ -121,7 +121,7 @@ test('three variants run one scenario: waiting, violations, the slider, and the 
     await expect(common.timeline(page).locator('p').first()).toHaveText(new RegExp(`^\\D*${position}\\D+45`))
     await expect(page.locator(`[data-lane="paper"] [data-broken="${position}"]`)).toBeAttached()
     await expect(page.locator('[data-lane="corrected"] [data-broken]')).toHaveCount(0)
-    await expect(page.getByText(describeScriptPosition(model, Number(position)))).toBeVisible()
+    await expect(page.getByText(describeActionAtPosition(model, Number(position)))).toBeVisible()
     await page.keyboard.press('ArrowLeft')
     await expectSummary(page, Number(position) - 1)
   })
@@ -137,7 +137,7 @@ test('three variants run one scenario: waiting, violations, the slider, and the 
     await expectPosition(page, 45)
     const valueText = await slider.getAttribute('aria-valuetext')
     expect(valueText).toMatch(/^\D*45\D+45/)
-    expect(valueText).toContain(describeScriptPosition(model, 45))
+    expect(valueText).toContain(describeActionAtPosition(model, 45))
     await expect(page).toHaveURL(/chord-broken-two-rings\/45\/x$/)
   })
 
@@ -160,7 +160,7 @@ test('three variants run one scenario: waiting, violations, the slider, and the 
   await test.step('the table view shows the rings and verdicts of the three variants', async () => {
     await openVariants(page, `${TWO_RINGS}/45`)
     await common.tableViewToggle(page).check()
-    const frames = model.columns.map(({ recording }, i) => recording.frame(variantStepAt(model, i, 45)))
+    const frames = model.columns.map(({ recording }, i) => recording.frame(variantStepAtTimelinePosition(model, i, 45)))
     await expect(page.locator('[data-row="rings"] td')).toHaveText(
       frames.map((frame) => `${formatRingCount(frame)}: ${formatRingMembers(frame)}`),
     )

@@ -1,11 +1,11 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
-import { narrateStepAsText } from '../../src/narration/stepSentence.ts'
 import { Recorder } from '../../src/engine/record/recorder.ts'
 import { isRoutineStep, lastPseudocodeLineId } from '../../src/engine/record/step.ts'
 import { eventNames } from '../../src/engine/run/eventNames.ts'
 import { simulate } from '../../src/engine/run/simulation.ts'
 import { getLoadedProtocol } from '../../src/narration/registry.ts'
+import { narrateStepAsText } from '../../src/narration/stepSentence.ts'
 import { publicScenario, shortScenarioNames } from '../support/scenarios.ts'
 
 // Each built-in scenario has two golden files, and each has its own update command, so that a rewording cannot hide

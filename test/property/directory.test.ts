@@ -3,11 +3,11 @@ import { expect, test } from 'vitest'
 import {
   canApplyMembershipChange,
   DIRECTORY_KEY_COUNT_LIMITS,
-  DIRECTORY_RING_SIZE,
+  DIRECTORY_PAGE_ID_SPACE_SIZE,
   directoryPageUrlCodec,
   LOG2_NODE_COUNT_LIMITS,
   MAX_DIRECTORY_PAGE_SEED,
-  nodesAfterChanges,
+  nodesAfterJoinsAndLeaves,
 } from '../../src/page-models/chord/directory/directoryState.ts'
 import {
   keysMovedByConsistentHashing,
@@ -58,7 +58,10 @@ test('modulo hashing moves exactly the keys whose remainder changes', () => {
 
 const changes = fc
   .array(
-    fc.record({ do: fc.constantFrom('add' as const, 'remove' as const), id: fc.nat({ max: DIRECTORY_RING_SIZE - 1 }) }),
+    fc.record({
+      do: fc.constantFrom('add' as const, 'remove' as const),
+      id: fc.nat({ max: DIRECTORY_PAGE_ID_SPACE_SIZE - 1 }),
+    }),
     {
       maxLength: 60,
     },
@@ -66,7 +69,7 @@ const changes = fc
   .map((wanted) => {
     const possible: typeof wanted = []
     for (const one of wanted) {
-      if (canApplyMembershipChange(nodesAfterChanges(possible, possible.length), one)) possible.push(one)
+      if (canApplyMembershipChange(nodesAfterJoinsAndLeaves(possible, possible.length), one)) possible.push(one)
     }
     return possible
   })
@@ -78,7 +81,7 @@ const urlStates = fc.oneof(
       keys: fc.record({
         keys: fc.integer(DIRECTORY_KEY_COUNT_LIMITS),
         seed: fc.nat({ max: MAX_DIRECTORY_PAGE_SEED }),
-        key: fc.nat({ max: DIRECTORY_RING_SIZE - 1 }),
+        key: fc.nat({ max: DIRECTORY_PAGE_ID_SPACE_SIZE - 1 }),
         changes: fc.constant(made),
         cursor: fc.nat({ max: made.length }),
       }),
@@ -120,7 +123,7 @@ test('any URL parses to a valid state that survives a round trip', () => {
       const place = directoryPageUrlCodec.read(rest)
       const { keys } = place
       keys.changes.forEach((change, i) => {
-        expect(canApplyMembershipChange(nodesAfterChanges(keys.changes, i), change)).toBe(true)
+        expect(canApplyMembershipChange(nodesAfterJoinsAndLeaves(keys.changes, i), change)).toBe(true)
       })
       expect(directoryPageUrlCodec.parse(directoryPageUrlCodec.format(place))).toEqual({ state: place, errors: [] })
     }),

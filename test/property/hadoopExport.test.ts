@@ -1,12 +1,12 @@
 /** @module-tag slow */
 import fc from 'fast-check'
 import { beforeAll, expect, test } from 'vitest'
-import { loadSandbox } from '../../src/protocols/mapreduce/user-functions/sandbox.ts'
+import { loadMapReduceSandbox } from '../../src/protocols/mapreduce/user-functions/sandbox.ts'
 import { runPipe, simulatedOutput } from '../support/exportedJob.ts'
 import { inputCount } from '../support/inputCount.ts'
 import { read } from '../support/scenarios.ts'
 
-beforeAll(() => loadSandbox())
+beforeAll(() => loadMapReduceSandbox())
 
 const WORDS = ['a', 'rose', 'Zoo', '7', '007', '3.10', '-2.5', '[1]', '{}', '"q"', '$(x)', 'é', '漢', '😀', '\ufeff']
 const text = fc

@@ -5,7 +5,7 @@ import { ScenarioRun } from '../../src/engine/run/run.ts'
 import { validateScenario } from '../../src/engine/scenario/parse.ts'
 import { type Scenario, type ScenarioAction, toScenarioDocument } from '../../src/engine/scenario/scenario.ts'
 import { getLoadedProtocol, scenarioFormats } from '../../src/narration/registry.ts'
-import { type BranchOrigin, BranchTree } from '../../src/store/session/branchTree.ts'
+import { type BranchDefinition, BranchTree } from '../../src/store/session/branchTree.ts'
 import { formatLink, parseLink } from '../../src/store/url/link.ts'
 import { compressForUrl, decompressFromUrl } from '../../src/store/url/urlCompression.ts'
 import { inputCount } from '../support/inputCount.ts'
@@ -41,7 +41,7 @@ const linkTargetsIn = (names: readonly string[]) =>
 function originOf(
   tree: BranchTree,
   { parent, fork, kind, node }: { parent: number; fork: number; kind: number; node: number },
-): BranchOrigin {
+): BranchDefinition {
   const branch = tree.branch(parent % tree.branches.length)
   const run = new ScenarioRun(getLoadedProtocol(branch.scenario.lab), branch.scenario)
   const { addresses } = run.kernel

@@ -1,7 +1,7 @@
 /** @module-tag slow */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { checkCut, largestConsistentCut } from '../../src/engine/logical-time/consistentCut.ts'
+import { checkCutConsistency, largestConsistentCut } from '../../src/engine/logical-time/consistentCut.ts'
 import { buildEventHistory } from '../../src/engine/logical-time/eventHistory.ts'
 import { causalOrderOf, findCausalPath } from '../../src/engine/logical-time/happensBefore.ts'
 import { inputCount } from '../support/inputCount.ts'
@@ -107,7 +107,7 @@ test('a cut is consistent exactly if it contains the causal past of its events',
       )
       const closed = [...inside].filter((index) => [...events[index].past].every((cause) => inside.has(cause)))
       const idsWhere = (condition) => messages.filter(condition).map(({ id }) => id)
-      const { isConsistent, receivedButNotSent, inFlight } = checkCut(history, cut)
+      const { isConsistent, receivedButNotSent, inFlight } = checkCutConsistency(history, cut)
       expect(isConsistent).toBe(closed.length === inside.size)
       expect(receivedButNotSent.map(({ record }) => record.id)).toEqual(
         idsWhere(({ send, receive }) => inside.has(receive) && !inside.has(send)),

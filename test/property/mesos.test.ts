@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { ScenarioRun } from '../../src/engine/run/run.ts'
 import { simulate } from '../../src/engine/run/simulation.ts'
 import { narratedMesosProtocol } from '../../src/narration/mesos/protocol.ts'
-import { findStuckMesosWork } from '../../src/narration/mesos/stuck.ts'
+import { diagnoseStuckMesosTasks } from '../../src/narration/mesos/stuck.ts'
 import { describeFailure } from './laws.ts'
 import { mesosLaws } from './mesos.ts'
 import { faultFreeClusters, faultyClusters, repairedClusters } from './mesosArbitraries.ts'
@@ -51,7 +51,7 @@ describe('the generated clusters meet the conditions of the laws', { tags: ['slo
 
   test('some faulty clusters end with a claim about a task', () => {
     const claims = finishedRuns(faultyClusters).flatMap((world) =>
-      findStuckMesosWork(world).flatMap(({ claim }) => claim ?? []),
+      diagnoseStuckMesosTasks(world).flatMap(({ claim }) => claim ?? []),
     )
     expect(claims.length).toBeGreaterThanOrEqual(2)
   })

@@ -1,12 +1,12 @@
 import { outcomeOfVerdict } from '../../src/engine/checker/property.ts'
-import { sentenceToText } from '../../src/engine/record/stepNote.ts'
 import type { World } from '../../src/engine/kernel/world.ts'
+import { sentenceToText } from '../../src/engine/record/stepNote.ts'
 import { ScenarioRun } from '../../src/engine/run/run.ts'
 import { simulate } from '../../src/engine/run/simulation.ts'
 import { parseScenario, serializeScenario } from '../../src/engine/scenario/parse.ts'
 import type { Scenario } from '../../src/engine/scenario/scenario.ts'
 import { narratedMesosProtocol } from '../../src/narration/mesos/protocol.ts'
-import { findStuckMesosWork } from '../../src/narration/mesos/stuck.ts'
+import { diagnoseStuckMesosTasks } from '../../src/narration/mesos/stuck.ts'
 import { scenarioFormats } from '../../src/narration/registry.ts'
 import { leadingMasterState } from '../../src/protocols/mesos/leader.ts'
 import { type Resources, resourcesFit, sumResources } from '../../src/protocols/mesos/resources.ts'
@@ -291,7 +291,7 @@ export const mesosLaws: readonly Law[] = [
             state === 'finished'
           )
         })
-      for (const { claim, says } of findStuckMesosWork(kernel)) {
+      for (const { claim, says } of diagnoseStuckMesosTasks(kernel)) {
         if (claim === undefined) continue
         const { kind, framework } = claim
         const tasks = kind === 'tasksWait' ? Object.keys(tasksOf(framework)) : [claim.task]

@@ -1,18 +1,18 @@
 import { isDeepStrictEqual } from 'node:util'
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { sentenceToText } from '../../src/engine/record/stepNote.ts'
 import { Recorder } from '../../src/engine/record/recorder.ts'
 import type { Step } from '../../src/engine/record/step.ts'
+import { sentenceToText } from '../../src/engine/record/stepNote.ts'
 import type { Scenario } from '../../src/engine/scenario/scenario.ts'
-import { explainCorrectAnswer, formatAnswersCsv } from '../../src/features/predict/answers.ts'
+import { explainCorrectAnswer, formatQuizAnswersAsCsv } from '../../src/features/predict/answers.ts'
 import {
   limitQuizChoices,
   type QuizChoice,
   type QuizContext,
   type QuizQuestion,
 } from '../../src/features/predict/question.ts'
-import { generateQuestion, selectQuizSteps } from '../../src/features/predict/selectQuestions.ts'
+import { generateQuizQuestionForStep, selectStepsToAskAbout } from '../../src/features/predict/selectQuestions.ts'
 import chord from '../../src/labs/chord/questions.ts'
 import mapreduce from '../../src/labs/mapreduce/questions.ts'
 import mesos from '../../src/labs/mesos/questions.ts'
@@ -36,11 +36,11 @@ function quizOf(scenario: Scenario) {
     config: scenario.config,
   }
   const labGenerators = { chord, quorum, mesos, mapreduce, threads }[scenario.lab] ?? []
-  const ask = (step: number) => generateQuestion(step, trace, labGenerators) ?? []
+  const ask = (step: number) => generateQuizQuestionForStep(step, trace, labGenerators) ?? []
   return {
     trace,
     all: () => trace.recording.steps.flatMap(({ index }) => ask(index)),
-    series: () => selectQuizSteps(trace, labGenerators).flatMap(ask),
+    series: () => selectStepsToAskAbout(trace, labGenerators).flatMap(ask),
   }
 }
 
@@ -145,5 +145,5 @@ test('each letter is the correct answer about equally often', () => {
 test('a title that looks like a formula is escaped in the CSV results', () => {
   const { trace, series } = quizOf(publicScenario('chord-join-50'))
   const answers = series().map((question) => ({ question, choice: question.right }))
-  expect(formatAnswersCsv('="a"', answers, trace)).toContain(`\r\n"'=""a""",11,`)
+  expect(formatQuizAnswersAsCsv('="a"', answers, trace)).toContain(`\r\n"'=""a""",11,`)
 })

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { forReading, produceNextState } from '../../src/engine/record/draft.ts'
+import { produceNextState, unwrapDraftForReading } from '../../src/engine/record/draft.ts'
 import { changedTableKeys, copyAsSharedTable, tableEntries } from '../../src/engine/record/sharedTable.ts'
 
 const tableOf = (size) => Object.fromEntries(Array.from({ length: size }, (_, i) => [`k${i}`, { count: i }]))
@@ -55,8 +55,8 @@ test('a small record stays plain', () => {
 test('forReading skips the draft only until the handler may have changed the value', () => {
   const before = { table: tableOf(2) }
   produceNextState(before, ({ table }) => {
-    expect(forReading(table)).toBe(before.table)
+    expect(unwrapDraftForReading(table)).toBe(before.table)
     table.k1.count = 9
-    expect(forReading(table).k1.count).toBe(9)
+    expect(unwrapDraftForReading(table).k1.count).toBe(9)
   })
 })

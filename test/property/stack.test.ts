@@ -3,7 +3,7 @@ import { beforeAll, describe, expect, test } from 'vitest'
 import { ScenarioRun } from '../../src/engine/run/run.ts'
 import { propertyOutcomesByName } from '../../src/engine/run/runFacts.ts'
 import { simulate } from '../../src/engine/run/simulation.ts'
-import { NARRATED_LAYERS } from '../../src/narration/stack/layers.ts'
+import { NARRATED_PROTOCOLS_BY_LAYER } from '../../src/narration/stack/layers.ts'
 import { narratedWholeStackProtocol } from '../../src/narration/stack/protocol.ts'
 import { ringIdOfMachineOrWord, scenarioForSubprotocol } from '../../src/protocols/stack/parts.ts'
 import { publicScenario, publicText, read, validationErrors } from '../support/scenarios.ts'
@@ -84,7 +84,10 @@ test('a crash is also survived with 4 to 8 machines and varying delays, whether 
 describe('each layer gives the same result as when it runs alone', () => {
   const alone = (part, actions, config = {}) => {
     const scenario = scenarioForSubprotocol(faultFreeScenario, part)
-    return simulate(NARRATED_LAYERS[part], read({ ...scenario, config: { ...scenario.config, ...config }, actions }))
+    return simulate(
+      NARRATED_PROTOCOLS_BY_LAYER[part],
+      read({ ...scenario, config: { ...scenario.config, ...config }, actions }),
+    )
   }
 
   test('MapReduce has the same output and counters, and every map task is data-local', () => {

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import { Recorder } from '../../src/engine/record/recorder.ts'
 import { simulate } from '../../src/engine/run/simulation.ts'
-import { narratedTiersProtocol } from '../../src/narration/tiers/protocol.ts'
+import { narratedWebTiersProtocol } from '../../src/narration/tiers/protocol.ts'
 import { tiersScenario } from '../support/tiers.ts'
 import { type Law, law } from './laws.ts'
 
@@ -34,7 +34,7 @@ export const tiersLaws: readonly Law[] = [
     randomCases(normalActions),
     ([config, actions, seed]) => {
       const updates = [0, 0, 0, 0]
-      for (const one of simulate(narratedTiersProtocol, tiersScenario(config, actions, { seed })).operations) {
+      for (const one of simulate(narratedWebTiersProtocol, tiersScenario(config, actions, { seed })).operations) {
         if (one.do === 'update') updates[one.key]++
         assert.deepEqual([one.version, one.missing], [updates[one.key], 0])
       }
@@ -50,9 +50,9 @@ export const tiersLaws: readonly Law[] = [
         actions.map((one, i) => ({ ...one, at_ms: 7 * i })),
         { seed, network: { latency_ms: 1, loss: 0.1, duplication: 0.1 } },
       )
-      const recorder = new Recorder(narratedTiersProtocol, scenario)
+      const recorder = new Recorder(narratedWebTiersProtocol, scenario)
       assert.ok(recorder.advance(50_000))
-      const result = simulate(narratedTiersProtocol, scenario)
+      const result = simulate(narratedWebTiersProtocol, scenario)
       assert.deepEqual(recorder.result(), result)
       assert.ok(result.copies.every(({ cached }) => cached <= config.cacheSize))
     },

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { readLecture } from '../../src/loading/readLecture.ts'
-import { PAGE_FACT_LOADERS } from '../../src/page-models/pageFacts.ts'
+import { PAGE_RESULTS_CALCULATOR_LOADERS } from '../../src/page-models/pageFacts.ts'
 import { publicScenarioNames, publicText } from './scenarios.ts'
 
 const FOLDER = new URL('../../public/lectures/', import.meta.url)
@@ -11,7 +11,7 @@ export const LECTURE_IDS = readdirSync(FOLDER).map((file) => file.replace('.json
 export async function publicLecture(id: string) {
   const read = await readLecture(readFileSync(new URL(`${id}.json`, FOLDER), 'utf8'), {
     scenarios: publicScenarioNames,
-    pages: Object.keys(PAGE_FACT_LOADERS),
+    pages: Object.keys(PAGE_RESULTS_CALCULATOR_LOADERS),
     loadKeySteps: async (name) => JSON.parse(publicText(name)).beats,
   })
   if (!read.ok) throw new Error(JSON.stringify(read.errors))

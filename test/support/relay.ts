@@ -1,10 +1,10 @@
-import { createPropertySuite, verdictFromOffenders } from '../../src/engine/checker/property.ts'
+import { createPropertySuite, verdictFromViolatingItems } from '../../src/engine/checker/property.ts'
 import { createScenarioMilestone } from '../../src/engine/kernel/milestone.ts'
-import { type Address, type TimerId } from '../../src/engine/kernel/role.ts'
-import { messageInSentence, nodeInSentence, say } from '../../src/narration/sentence.ts'
+import type { Address, TimerId } from '../../src/engine/kernel/role.ts'
 import type { Protocol } from '../../src/engine/run/protocol.ts'
 import type { Scenario, ScenarioAction } from '../../src/engine/scenario/scenario.ts'
 import { narrateFacts } from '../../src/narration/narrateFacts.ts'
+import { messageInSentence, nodeInSentence, say } from '../../src/narration/sentence.ts'
 
 /**
  * A small protocol that uses every feature of the engine: both kinds of timers, cancellation, choices, operations,
@@ -55,7 +55,7 @@ export const relay: RelayProtocol = {
         meaning: 'Every live node has heard an even number of words.',
         kind: 'eventually',
         check: (world) =>
-          verdictFromOffenders(
+          verdictFromViolatingItems(
             world.addresses.filter((at) => world.status(at) === 'up' && (world.state(at)?.heard.length ?? 0) % 2 === 1),
           ),
       },

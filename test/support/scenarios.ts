@@ -12,10 +12,10 @@ import { formatErrorLines } from '../../src/engine/scenario/validationError.ts'
 import { narratedChordProtocol } from '../../src/narration/chord/protocol.ts'
 import { scenarioFormats } from '../../src/narration/registry.ts'
 import type { ChordState } from '../../src/protocols/chord/messages.ts'
-import { loadSandbox } from '../../src/protocols/mapreduce/user-functions/sandbox.ts'
+import { loadMapReduceSandbox } from '../../src/protocols/mapreduce/user-functions/sandbox.ts'
 
 // Some scenarios define their own functions, so load the interpreter first, as the page does.
-await loadSandbox()
+await loadMapReduceSandbox()
 
 /** The ring of CS162 slides 10 to 28: m = 6. */
 export const LECTURE_NODES = [4, 8, 15, 20, 32, 35, 44, 58] as const

@@ -5,10 +5,10 @@ import { Dialog } from '../dialogs/Dialog.tsx'
 import { useDialogs } from '../dialogs/dialogStore.ts'
 import { loadLabsWithContents } from '../shell/labLoaders.ts'
 import styles from './CommandPalette.module.css'
-import type { PaletteListProps } from './PaletteList.tsx'
+import type { CommandPaletteListProps } from './CommandPaletteList.tsx'
 
 interface Loaded {
-  readonly List: ComponentType<PaletteListProps>
+  readonly List: ComponentType<CommandPaletteListProps>
   readonly listed: readonly LabWithContents[]
 }
 
@@ -28,8 +28,8 @@ export function CommandPalette({ labs, commands }: CommandPaletteProps) {
   // retry.
   useEffect(() => {
     if (!isOpen || loaded !== undefined) return
-    Promise.all([import('./PaletteList.tsx'), loadLabsWithContents(labs)]).then(
-      ([{ PaletteList }, listed]) => setLoaded({ List: PaletteList, listed }),
+    Promise.all([import('./CommandPaletteList.tsx'), loadLabsWithContents(labs)]).then(
+      ([{ CommandPaletteList }, listed]) => setLoaded({ List: CommandPaletteList, listed }),
       () => {
         close()
         showErrorNotice('Could not load the list of commands', [

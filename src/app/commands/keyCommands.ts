@@ -1,11 +1,11 @@
 import { TOGGLE_QUIZ_MODE_COMMAND } from '../../features/predict/quizControls.ts'
 import { WHAT_IF_COMMANDS } from '../../features/what-if/whatIfStore.ts'
 import { WHY_PANEL_COMMANDS } from '../../features/why/whyStore.ts'
-import { setActiveProtocolLayer } from '../../store/activeLayer.ts'
+import { setVisibleStackLayer } from '../../store/activeLayer.ts'
 import { useCamera, ZOOM_STEP_FACTOR } from '../../store/cameraStore.ts'
 import { openComparisonPage } from '../../store/compareSide.ts'
 import { isEmbedded } from '../../store/embedded.ts'
-import { applyKeyStepSwitches, findDisplayedKeyStep } from '../../store/player/keyStepDisplay.ts'
+import { applyViewTogglesOfKeyStep, findDisplayedKeyStep } from '../../store/player/keyStepDisplay.ts'
 import { getPageNavigationHandlers } from '../../store/player/pageStepHandlers.ts'
 import { usePlayer } from '../../store/player/player.ts'
 import { mainSession } from '../../store/session/session.ts'
@@ -20,9 +20,9 @@ import { endTour, isTourActive } from '../tour/tourStore.ts'
 import {
   type AppCommand,
   type CommandSpec,
+  createRunCommandCondition,
   defineCommand,
   defineCommands,
-  enabledIfActiveRun,
   featureCommandToAppCommand,
   getActiveRun,
   isRunActive,
@@ -33,10 +33,10 @@ const view = mainView.getState
 const camera = useCamera.getState
 const undoHistory = () => mainSession.getState().undoHistory
 
-const canUndo = enabledIfActiveRun(() => entryToUndo(undoHistory()) !== undefined)
-const canRedo = enabledIfActiveRun(() => entryToRedo(undoHistory()) !== undefined)
-const canZoom = enabledIfActiveRun(() => camera().controls !== undefined)
-const isViewFieldSet = (field: keyof ViewState) => enabledIfActiveRun(() => view()[field] !== undefined)
+const canUndo = createRunCommandCondition(() => entryToUndo(undoHistory()) !== undefined)
+const canRedo = createRunCommandCondition(() => entryToRedo(undoHistory()) !== undefined)
+const canZoom = createRunCommandCondition(() => camera().controls !== undefined)
+const isViewFieldSet = (field: keyof ViewState) => createRunCommandCondition(() => view()[field] !== undefined)
 const zoomBy = (factor: number) => ({ repeats: true, run: () => camera().controls?.zoomBy(factor), enabled: canZoom })
 
 /**
@@ -50,7 +50,7 @@ function onEscape(title: string, run: () => void, enabled: () => boolean): Comma
 function togglePseudocode(): void {
   const run = getActiveRun()
   const keyStep = run && findDisplayedKeyStep(run, usePlayer.getState())
-  const { pane } = applyKeyStepSwitches(view(), keyStep?.definition.show)
+  const { pane } = applyViewTogglesOfKeyStep(view(), keyStep?.definition.show)
   view().showPane(pane === 'Code' ? undefined : 'Code')
 }
 
@@ -124,7 +124,7 @@ export const keyboardCommands: readonly AppCommand[] = [
     ),
     'leave-layer': onEscape(
       'Leave this layer and show all layers',
-      () => setActiveProtocolLayer(undefined),
+      () => setVisibleStackLayer(undefined),
       isViewFieldSet('lens'),
     ),
     'leave-presenter': onEscape(

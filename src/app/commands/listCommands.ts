@@ -8,7 +8,7 @@ import { mainSession } from '../../store/session/session.ts'
 import { mainView } from '../../store/view.ts'
 import { describeBranchOrigin } from '../../ui/timeline/timelineText.ts'
 import { createDialogOpener } from '../dialogs/dialogStore.ts'
-import { ADD_STEP_COMMAND, listEditorCommands } from '../lecture/editor/editorCommands.ts'
+import { ADD_TO_LECTURE_COMMAND, listLectureEditorCommands } from '../lecture/editor/editorCommands.ts'
 import { lectureCommands } from '../lecture/lectureCommands.ts'
 import {
   copyEmbedCode,
@@ -24,9 +24,9 @@ import { toggleTheme } from '../shell/useTheme.ts'
 import { startTour } from '../tour/tourStore.ts'
 import {
   type AppCommand,
+  createRunCommandCondition,
   defineCommand,
   defineCommands,
-  enabledIfActiveRun,
   getActiveRun,
   isRunActive,
 } from './appCommand.ts'
@@ -63,8 +63,8 @@ const otherCommands: readonly AppCommand[] = [
       enabled: isRunActive,
     },
     'add-to-lecture': {
-      title: ADD_STEP_COMMAND.label,
-      run: ADD_STEP_COMMAND.run,
+      title: ADD_TO_LECTURE_COMMAND.label,
+      run: ADD_TO_LECTURE_COMMAND.run,
       enabled: () => isRunActive() || mainView.getState().page?.kind === 'lab',
     },
     'take-along': {
@@ -111,7 +111,7 @@ export function listCommands(
       run: () => openPracticePage(),
     }),
     ...lectureCommands,
-    ...listEditorCommands().map(({ id, label, run }) =>
+    ...listLectureEditorCommands().map(({ id, label, run }) =>
       defineCommand('lectures', id, { title: label, keywords: 'editor draft', run }),
     ),
     ...labs.flatMap(createOpenCommands),
@@ -124,7 +124,7 @@ export function createGoToStepCommand(step: number): AppCommand {
   return defineCommand('steps', `step-${step}`, {
     title: `Go to step ${step}`,
     run: () => seekToStep(getActiveRun()?.recording.stopAt(step)),
-    enabled: enabledIfActiveRun(({ recording, length }) => step <= recording.timelinePositionOf(length)),
+    enabled: createRunCommandCondition(({ recording, length }) => step <= recording.timelinePositionOf(length)),
   })
 }
 

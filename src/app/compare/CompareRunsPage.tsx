@@ -1,7 +1,7 @@
 import { useCallback, useEffect, useEffectEvent, useMemo, useRef, useState } from 'react'
 import type { LabPageProps } from '../../labs/lab.ts'
-import { COMPARED_RUN_NAMES } from '../../store/compareSide.ts'
-import { SHOW_UNTIL_NAVIGATION, showErrorNotice } from '../../store/notices.ts'
+import { COMPARED_RUN_LETTERS } from '../../store/compareSide.ts'
+import { NOTICE_UNTIL_PAGE_CHANGES, showErrorNotice } from '../../store/notices.ts'
 import { mainSession } from '../../store/session/session.ts'
 import { UNDO_MERGE_WINDOW_ms } from '../../store/session/undoHistory.ts'
 import { formatLink, MAX_LINK_LENGTH } from '../../store/url/link.ts'
@@ -16,7 +16,7 @@ import {
   parseComparisonUrlState,
 } from './compareUrlState.ts'
 import { RunComparison } from './RunComparison.tsx'
-import { type BothSides, mapBothSides } from './runPairing.ts'
+import { type ComparedPair, mapComparedPair } from './runPairing.ts'
 import { useLoadedComparedRun } from './useLoadedComparedRun.ts'
 
 /**
@@ -45,7 +45,7 @@ export function CompareRunsPage({ lab, urlState, saveUrlState, runs }: LabPagePr
     // share one entry.
     if (performance.now() - lastChoice_ms.current > UNDO_MERGE_WINDOW_ms) history.pushState(null, '', location.href)
     lastChoice_ms.current = performance.now()
-    updateComparison((old) => ({ ...old, paths: mapBothSides(old.paths, (kept, i) => (i === side ? path : kept)) }))
+    updateComparison((old) => ({ ...old, paths: mapComparedPair(old.paths, (kept, i) => (i === side ? path : kept)) }))
   }
   const linkError = a.error ?? b.error
   const progress = a.progress ?? b.progress
@@ -53,7 +53,7 @@ export function CompareRunsPage({ lab, urlState, saveUrlState, runs }: LabPagePr
     return (
       <div className={styles.wrong} role="alert">
         <h1>
-          {COMPARED_RUN_NAMES[a.error ? 0 : 1]}: {linkError.title}
+          {COMPARED_RUN_LETTERS[a.error ? 0 : 1]}: {linkError.title}
         </h1>
         <p>{linkError.lines.join(' ')}</p>
         <a href={`#/${lab}`}>Open the lab</a>
@@ -75,7 +75,7 @@ export function CompareRunsPage({ lab, urlState, saveUrlState, runs }: LabPagePr
       {progress && (
         <p className={styles.progress}>
           Simulating: {formatNumberWithSeparators(progress.steps)} steps
-          <Button onClick={() => mapBothSides([a, b], (load) => load.progress?.stop())}>Stop and compare</Button>
+          <Button onClick={() => mapComparedPair([a, b], (load) => load.progress?.stop())}>Stop and compare</Button>
         </p>
       )}
     </div>
@@ -93,7 +93,7 @@ const fitsInLink = (path: string | undefined): path is string =>
  * Returns two paths: a suitable run to compare with, and the open run. Returns undefined if they are too long for a
  * link.
  */
-function pathsFromSession(lab: string): BothSides<string> | undefined {
+function pathsFromSession(lab: string): ComparedPair<string> | undefined {
   const { opened, undoHistory } = mainSession.getState()
   if (opened?.scenario.lab !== lab) return [`/${lab}`, `/${lab}`]
   const [a, b] = [findPathOfRunToCompare(opened, undoHistory), formatLink(opened)]
@@ -104,6 +104,6 @@ function notifyTooLarge(): void {
   showErrorNotice(
     'This run is too large to compare',
     ['Both runs must fit into one link. Choose a smaller run.'],
-    SHOW_UNTIL_NAVIGATION,
+    NOTICE_UNTIL_PAGE_CHANGES,
   )
 }

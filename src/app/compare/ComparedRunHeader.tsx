@@ -1,6 +1,6 @@
 import { ChevronDown, Maximize2, SlidersHorizontal } from 'lucide-react'
 import { useEffect } from 'react'
-import type { ComparedRunName } from '../../store/compareSide.ts'
+import type { ComparedRunLetter } from '../../store/compareSide.ts'
 import { redirectEditsToOtherRun } from '../../store/session/editScenario.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { formatLink } from '../../store/url/link.ts'
@@ -15,7 +15,7 @@ import { RunChoiceMenuItems } from './RunMenuItems.tsx'
 import type { LoadedComparedRun } from './useLoadedComparedRun.ts'
 
 interface Props {
-  readonly name: ComparedRunName
+  readonly name: ComparedRunLetter
   readonly side: LoadedComparedRun
   readonly other: LoadedComparedRun
   readonly opened: LoadedRun

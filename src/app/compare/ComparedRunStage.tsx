@@ -1,9 +1,9 @@
 import { useMemo, useRef } from 'react'
-import { type Address } from '../../engine/kernel/role.ts'
+import type { Address } from '../../engine/kernel/role.ts'
 import { sentenceToText } from '../../engine/record/stepNote.ts'
 import type { LabViews } from '../../labs/lab.ts'
 import { captionBeforeFirstStep, captionForFrame } from '../../scene/caption.ts'
-import type { ComparedRunName } from '../../store/compareSide.ts'
+import type { ComparedRunLetter } from '../../store/compareSide.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { createViewStore, ViewStoreContext } from '../../store/view.ts'
 import { StaticNarration } from '../../ui/narration/Narration.tsx'
@@ -13,7 +13,7 @@ import styles from './CompareSide.module.css'
 import { useNodeBoundingBoxes } from './useNodeBoundingBoxes.ts'
 
 interface Props {
-  readonly name: ComparedRunName
+  readonly name: ComparedRunLetter
   readonly views: LabViews
   readonly opened: LoadedRun
   readonly waits: boolean

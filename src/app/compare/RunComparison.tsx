@@ -1,19 +1,19 @@
 import { useMemo } from 'react'
-import { COMPARED_RUN_NAMES, ComparedRunNameContext } from '../../store/compareSide.ts'
+import { COMPARED_RUN_LETTERS, ComparedRunLetterContext } from '../../store/compareSide.ts'
 import { createSessionStore, SessionStoreContext } from '../../store/session/session.ts'
 import { useIsPresenting, useView } from '../../store/view.ts'
 import { ComparedRunHeader } from './ComparedRunHeader.tsx'
 import { ComparedRunStage } from './ComparedRunStage.tsx'
 import styles from './CompareRunsPage.module.css'
 import { summarizeComparison } from './compareText.ts'
-import { DifferenceTable } from './DifferenceTable.tsx'
 import { diffFrames } from './frameDifferences.ts'
 import { RunComparisonTimeline } from './RunComparisonTimeline.tsx'
-import { alignRunPair, type BothSides, mapBothSides } from './runPairing.ts'
+import { RunDifferenceTable } from './RunDifferenceTable.tsx'
+import { alignRunPair, type ComparedPair, mapComparedPair } from './runPairing.ts'
 import type { LoadedComparedRun } from './useLoadedComparedRun.ts'
 
 interface Props {
-  readonly sides: BothSides<LoadedComparedRun>
+  readonly sides: ComparedPair<LoadedComparedRun>
   /** The position on the shared timeline that the URL asks for, if any. */
   readonly requestedPosition: number | undefined
   onSeek(position: number): void
@@ -29,7 +29,7 @@ export function RunComparison({ sides, requestedPosition, onSeek, onChoose }: Pr
   const position = Math.min(alignment.length, requestedPosition ?? alignment.positionOf(1, sides[1].opened.cursor))
   const runs = useMemo(
     () =>
-      mapBothSides(sides, ({ opened }, i) => {
+      mapComparedPair(sides, ({ opened }, i) => {
         const cursor = alignment.cursorAt(i, position)
         return { ...opened, cursor, frame: opened.recording.frame(cursor, revealsFuture) }
       }),
@@ -37,16 +37,16 @@ export function RunComparison({ sides, requestedPosition, onSeek, onChoose }: Pr
   )
   // Create new stores whenever the position changes. Updating the existing stores would take an extra render, so the
   // two figures would lag behind the timeline.
-  const sessions = useMemo(() => mapBothSides(runs, createSessionStore), [runs])
+  const sessions = useMemo(() => mapComparedPair(runs, createSessionStore), [runs])
   const differences = useMemo(() => diffFrames(sides, [runs[0].frame, runs[1].frame]), [sides, runs])
   return (
     <div className={styles.comparison} data-position={position}>
-      {mapBothSides(sides, (side, i) => {
-        const run = { name: COMPARED_RUN_NAMES[i], opened: runs[i], waits: alignment.isWaitingAt(i, position) }
+      {mapComparedPair(sides, (side, i) => {
+        const run = { name: COMPARED_RUN_LETTERS[i], opened: runs[i], waits: alignment.isWaitingAt(i, position) }
         return (
           <SessionStoreContext key={i} value={sessions[i]}>
             <section className={styles.side} aria-label={`Run ${run.name}`} data-step={run.opened.cursor}>
-              <ComparedRunNameContext value={run.name}>
+              <ComparedRunLetterContext value={run.name}>
                 <ComparedRunHeader
                   {...run}
                   side={side}
@@ -57,12 +57,12 @@ export function RunComparison({ sides, requestedPosition, onSeek, onChoose }: Pr
                   }}
                 />
                 <ComparedRunStage {...run} views={side.views} marked={differences.nodes} />
-              </ComparedRunNameContext>
+              </ComparedRunLetterContext>
             </section>
           </SessionStoreContext>
         )
       })}
-      <DifferenceTable
+      <RunDifferenceTable
         differences={differences}
         summary={summarizeComparison(sides, pairing, position, differences, revealsFuture)}
       />

@@ -3,7 +3,7 @@ import { findParameterChanges, serializeRunParameters } from '../../store/sessio
 import { describeBranch } from '../../ui/timeline/controls/BranchMenuItems.tsx'
 import { formatNumberWithSeparators } from '../../ui/timeline/timelineText.ts'
 import type { FrameDifferences } from './frameDifferences.ts'
-import type { AlignedRunPair, BothSides } from './runPairing.ts'
+import type { AlignedRunPair, ComparedPair } from './runPairing.ts'
 import type { LoadedComparedRun } from './useLoadedComparedRun.ts'
 
 const getOriginalName = ({ opened }: LoadedComparedRun) =>
@@ -22,7 +22,7 @@ export function formatComparedRunTitle(side: LoadedComparedRun, other: LoadedCom
 
 /** Describes where the runs diverge and how many invariants and nodes differ at the current step. */
 export function summarizeComparison(
-  sides: BothSides<LoadedComparedRun>,
+  sides: ComparedPair<LoadedComparedRun>,
   { divergences }: AlignedRunPair,
   position: number,
   { nodes, checks, isPartial }: FrameDifferences,

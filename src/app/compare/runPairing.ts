@@ -2,15 +2,15 @@ import type { Recording } from '../../engine/record/recording.ts'
 import { isRoutineStep, type Step } from '../../engine/record/step.ts'
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
 import type { AnyProtocol } from '../../narration/registry.ts'
-import { alignRuns, type SharedTimelineOfRuns } from '../../scene/timeline/runAlignment.ts'
+import { alignRunsOnSharedTimeline, type SharedTimelineOfRuns } from '../../scene/timeline/runAlignment.ts'
 import { longestCommonSubsequence, type MatchedIndexes } from './longestCommonSubsequence.ts'
 
-export type BothSides<T> = readonly [T, T]
+export type ComparedPair<T> = readonly [T, T]
 
-export const mapBothSides = <T, U>([a, b]: BothSides<T>, transform: (one: T, side: 0 | 1) => U): BothSides<U> => [
-  transform(a, 0),
-  transform(b, 1),
-]
+export const mapComparedPair = <T, U>(
+  [a, b]: ComparedPair<T>,
+  transform: (one: T, side: 0 | 1) => U,
+): ComparedPair<U> => [transform(a, 0), transform(b, 1)]
 
 export interface ComparedRun {
   readonly protocol: AnyProtocol
@@ -40,38 +40,40 @@ const MAX_LCS_CELLS = 4_000_000
  * First it matches the actions that occur in both runs. Then it matches equal events between those actions. This way,
  * one extra step in one run does not make all later steps differ.
  */
-export function alignRunPair(runs: BothSides<ComparedRun>): AlignedRunPair {
-  const stops = mapBothSides(runs, ({ recording }) => recording.steps.filter((step) => !isRoutineStep(step)))
-  const events = mapBothSides(runs, ({ protocol }, side) => stops[side].map((step) => getEventKey(step, protocol)))
-  const actionStarts = mapBothSides(runs, ({ scenario }, side) => findActionStarts(stops[side], scenario.actions))
+export function alignRunPair(runs: ComparedPair<ComparedRun>): AlignedRunPair {
+  const stops = mapComparedPair(runs, ({ recording }) => recording.steps.filter((step) => !isRoutineStep(step)))
+  const events = mapComparedPair(runs, ({ protocol }, side) => stops[side].map((step) => getEventKey(step, protocol)))
+  const actionStarts = mapComparedPair(runs, ({ scenario }, side) => findActionStarts(stops[side], scenario.actions))
   const shared = longestCommonSubsequence(
-    ...mapBothSides(actionStarts, (all) => all.map(({ name }) => name)),
+    ...mapComparedPair(actionStarts, (all) => all.map(({ name }) => name)),
     MAX_LCS_CELLS,
-  ).map((match) => mapBothSides(match, (i, side) => actionStarts[side][i] as ActionStart))
+  ).map((match) => mapComparedPair(match, (i, side) => actionStarts[side][i] as ActionStart))
   const syncPoints = findSyncPoints(
     events,
-    shared.map((action) => mapBothSides(action, ({ stop }) => stop)),
+    shared.map((action) => mapComparedPair(action, ({ stop }) => stop)),
   )
-  const alignment = alignRuns(
-    mapBothSides(stops, (steps, side) =>
+  const alignment = alignRunsOnSharedTimeline(
+    mapComparedPair(stops, (steps, side) =>
       [0, ...syncPoints.map((syncPoint) => syncPoint[side])].map((from, i, all) =>
         steps.slice(from, all[i + 1]).map(({ index }) => index),
       ),
     ),
   )
   const actions = shared.map(([{ step, label }]) => ({ position: alignment.positionOf(0, step), label }))
-  const stepKeys = mapBothSides(stops, (steps, side) => steps.map(({ sent }, i) => `${events[side][i]} ${sent.length}`))
+  const stepKeys = mapComparedPair(stops, (steps, side) =>
+    steps.map(({ sent }, i) => `${events[side][i]} ${sent.length}`),
+  )
   return { alignment, actions, divergences: findDivergences(alignment, stepKeys) }
 }
 
 /** Returns the index pairs at which the runs are aligned: the shared actions and the equal events between them. */
-function findSyncPoints(events: BothSides<readonly string[]>, actions: readonly MatchedIndexes[]): MatchedIndexes[] {
-  const ends = [...actions, mapBothSides(events, ({ length }) => length)]
+function findSyncPoints(events: ComparedPair<readonly string[]>, actions: readonly MatchedIndexes[]): MatchedIndexes[] {
+  const ends = [...actions, mapComparedPair(events, ({ length }) => length)]
   return ends.flatMap((end, i) => {
-    const from = mapBothSides<number, number>(ends[i - 1] ?? [-1, -1], (stop) => stop + 1)
-    const between = mapBothSides(events, (all, side) => all.slice(from[side], end[side]))
+    const from = mapComparedPair<number, number>(ends[i - 1] ?? [-1, -1], (stop) => stop + 1)
+    const between = mapComparedPair(events, (all, side) => all.slice(from[side], end[side]))
     const met = longestCommonSubsequence(...between, MAX_LCS_CELLS / ends.length).map((match) =>
-      mapBothSides(match, (stop, side) => from[side] + stop),
+      mapComparedPair(match, (stop, side) => from[side] + stop),
     )
     return i < actions.length ? [...met, end] : met
   })
@@ -79,12 +81,12 @@ function findSyncPoints(events: BothSides<readonly string[]>, actions: readonly 
 
 function findDivergences(
   alignment: SharedTimelineOfRuns,
-  stepKeys: BothSides<readonly string[]>,
+  stepKeys: ComparedPair<readonly string[]>,
 ): AlignedRunPair['divergences'] {
   const divergences: { from: number; to: number }[] = []
   const done: [number, number] = [0, 0]
   for (let position = 1; position <= alignment.length; position++) {
-    const [a, b] = mapBothSides(stepKeys, (all, side) =>
+    const [a, b] = mapComparedPair(stepKeys, (all, side) =>
       alignment.isWaitingAt(side, position) ? undefined : all[done[side]++],
     )
     if (a === b) continue

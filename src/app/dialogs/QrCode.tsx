@@ -6,7 +6,7 @@ import styles from './QrCode.module.css'
 const MAX_QR_LINK_LENGTH = 600
 
 /** Returns the reason why an audience cannot open the link by QR code, or undefined if it can. */
-export function explainQrUnavailable(link: string | undefined): string | undefined {
+export function explainWhyNoQrCode(link: string | undefined): string | undefined {
   if (link === undefined || link.length > MAX_QR_LINK_LENGTH)
     return 'The link to this run is too long for a QR code. Show a built-in scenario instead, or save this one as a file and share the file.'
   return isLocalOnlyLink(link)
@@ -35,7 +35,7 @@ interface QrCodeProps {
 
 /** Shows the QR code of a link with a caption, or the reason why there is no code. */
 export function QrCode({ link, className = '', children }: QrCodeProps) {
-  const reason = explainQrUnavailable(link)
+  const reason = explainWhyNoQrCode(link)
   const path = useQrPath(reason === undefined ? link : undefined)
   if (reason !== undefined) return <p>{reason}</p>
   return (

@@ -4,14 +4,14 @@ import { listenToWindow } from '../../ui/dom/listenToWindow.ts'
 import { getCurrentLink } from '../routing/links.ts'
 import { Dialog } from './Dialog.tsx'
 import { useDialogs } from './dialogStore.ts'
-import { explainQrUnavailable, formatReadableUrl, QrCode } from './QrCode.tsx'
+import { explainWhyNoQrCode, formatReadableUrl, QrCode } from './QrCode.tsx'
 import styles from './QrDialog.module.css'
 
 /** Shows a QR code that opens the current step on the audience's phones. */
 export function QrDialog() {
   const { close, show } = useDialogs.getState()
   const [link] = useState(getCurrentLink)
-  const hasCode = explainQrUnavailable(link) === undefined
+  const hasCode = explainWhyNoQrCode(link) === undefined
   // R opens the dialog, so R also closes it. The keys of a presentation remote close it too, because a remote has no
   // Esc key.
   useEffect(() => {

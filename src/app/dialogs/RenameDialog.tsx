@@ -1,7 +1,7 @@
 import type { FormEvent } from 'react'
 import { useSession } from '../../store/session/session.ts'
 import { Button } from '../../ui/controls/Button.tsx'
-import { refuseTextLongerThan } from '../../ui/controls/TooLongNote.tsx'
+import { createMaxLengthInputValidator } from '../../ui/controls/TextTooLongWarning.tsx'
 import { renameScenario } from '../routing/newScenario.ts'
 import { Dialog } from './Dialog.tsx'
 import { useDialogs } from './dialogStore.ts'
@@ -22,7 +22,7 @@ export function RenameDialog() {
       <form className={styles.form} onSubmit={submit}>
         <label>
           Name
-          <input name="name" defaultValue={title} onInput={refuseTextLongerThan(120)} required />
+          <input name="name" defaultValue={title} onInput={createMaxLengthInputValidator(120)} required />
         </label>
         <Button type="submit" weight="solid">
           Rename

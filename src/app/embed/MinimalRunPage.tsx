@@ -1,7 +1,7 @@
 import { ChevronLeft, ChevronRight } from 'lucide-react'
 import { type CSSProperties, type ReactNode, useEffect } from 'react'
-import { LogicalTimeSwitch } from '../../features/logical-time/logicalTimeFeature.tsx'
-import { useChangedDiagramHeadline } from '../../features/logical-time/settings.ts'
+import { FigureOrLogicalTimeDiagram } from '../../features/logical-time/logicalTimeFeature.tsx'
+import { useHeadlineForEditedDiagram } from '../../features/logical-time/settings.ts'
 import type { LabViews } from '../../labs/lab.ts'
 import { keyStepsOfRun } from '../../store/player/keySteps.ts'
 import { usePlayer } from '../../store/player/player.ts'
@@ -17,7 +17,7 @@ import { formatNumberWithSeparators } from '../../ui/timeline/timelineText.ts'
 import { type AppCommand, isRunActive } from '../commands/appCommand.ts'
 import { keyboardCommands } from '../commands/keyCommands.ts'
 import { findCommandForKeyEvent } from '../commands/keyEvents.ts'
-import { InFlightScope, KeyStepSwitchesScope } from '../presenter/KeyStepScope.tsx'
+import { KeyStepTogglesProvider, MessageInFlightProvider } from '../presenter/KeyStepScope.tsx'
 import { useInertWhileNavigating } from '../routing/pendingNavigation.ts'
 import { CompactTimelineSlider, KeyStepProgressTrack } from '../run-page/PresenterBar.tsx'
 import { NoticeList } from '../shell/NoticeList.tsx'
@@ -92,7 +92,7 @@ function RunView({ opened, views, home }: { opened: LoadedRun; views: LabViews; 
   const keySteps = isKeyStepMode ? keyStepsOfRun(opened) : []
   const isAtEnd = recording.stopAfter(cursor) <= cursor
   const run = useInertWhileNavigating()
-  const diagramHeadline = useChangedDiagramHeadline()
+  const diagramHeadline = useHeadlineForEditedDiagram()
   return (
     <TimelineLaneProviderContext value={views}>
       <main ref={run} className={styles.run} data-ready="true" data-step={cursor} data-steps={length}>
@@ -102,13 +102,13 @@ function RunView({ opened, views, home }: { opened: LoadedRun; views: LabViews; 
           <StepNarration opened={opened} headline={diagramHeadline} />
         </div>
         <div className={styles.figure}>
-          <KeyStepSwitchesScope>
-            <InFlightScope>
-              <LogicalTimeSwitch>
+          <KeyStepTogglesProvider>
+            <MessageInFlightProvider>
+              <FigureOrLogicalTimeDiagram>
                 <views.Stage />
-              </LogicalTimeSwitch>
-            </InFlightScope>
-          </KeyStepSwitchesScope>
+              </FigureOrLogicalTimeDiagram>
+            </MessageInFlightProvider>
+          </KeyStepTogglesProvider>
         </div>
         <footer className={styles.bar}>
           <Button aria-label="Step back" title="Step back (←)" disabled={cursor === 0} onClick={back}>

@@ -9,7 +9,7 @@ import {
   createDocumentFormats,
   DEFAULT_SPEAKER_NOTES_CHOICE,
   type ExportFormat,
-  keepNotesIf,
+  keepSpeakerNotesIf,
   type SpeakerNotesChoice,
 } from './exportFormats.ts'
 import { useLectureToExport } from './openLectureExport.ts'
@@ -45,7 +45,7 @@ function listChoices(lecture: LectureDocument, notesChoice: SpeakerNotesChoice):
     make: async (progress) => {
       const builder = new LectureHtmlBuilder()
       const screens = await captureLecture(lecture, async ({ svg }) => builder.extractStyles(svg), progress)
-      return [builder.build(title, keepNotesIf(notesChoice.inSlides, screens))]
+      return [builder.build(title, keepSpeakerNotesIf(notesChoice.inSlides, screens))]
     },
   }
   const file: ExportFormat = {

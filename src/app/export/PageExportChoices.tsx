@@ -1,5 +1,5 @@
 import type { ReactElement } from 'react'
-import { captureShownScreen, inLightPresenterMode } from './captureScreen.ts'
+import { captureShownScreen, runInLightThemePresenterMode } from './captureScreen.ts'
 import { ExportChoices } from './ExportChoices.tsx'
 import { createDocumentFormats, createImageFormats } from './exportFormats.ts'
 import { captureElementImage, rasterizeForSlide } from './stageImage.ts'
@@ -8,7 +8,9 @@ import { captureElementImage, rasterizeForSlide } from './stageImage.ts'
 export function PageExportChoices(): ReactElement {
   const [title = ''] = document.title.split(' · ')
   const { powerPoint, pdfSlides } = createDocumentFormats(title, async () => {
-    const { headline, highlights, altText, picture } = await inLightPresenterMode(() => captureShownScreen(title))
+    const { headline, highlights, altText, picture } = await runInLightThemePresenterMode(() =>
+      captureShownScreen(title),
+    )
     return [
       {
         topic: headline === title ? '' : title,

@@ -3,7 +3,7 @@ import { createShivizLog, MAX_SHIVIZ_STEPS } from '../../narration/shivizLog.ts'
 import { getVisibleRun } from '../../store/activeLayer.ts'
 import { usePlayer } from '../../store/player/player.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
-import { pasteInteger } from '../../ui/controls/pasteHandlers.ts'
+import { handlePasteIntoIntegerField } from '../../ui/controls/pasteHandlers.ts'
 import { createStandaloneHtml } from '../standalone/standaloneRun.ts'
 import {
   captureAnimationFrames,
@@ -20,7 +20,7 @@ import {
 } from './exportFormats.ts'
 import { SpeakerNotesOptions } from './SpeakerNotesOptions.tsx'
 import { scenarioWithShownKeySteps } from './shownKeySteps.ts'
-import { captureStageImage } from './stageImage.ts'
+import { captureRunFigureImage } from './stageImage.ts'
 import { exportTrace } from './trace.ts'
 
 const htmlFormat = (opened: LoadedRun): ExportFormat => ({
@@ -80,7 +80,7 @@ export function RunExportChoices({ opened }: { opened: LoadedRun }): ReactElemen
       {label}{' '}
       <input
         type="number"
-        onPaste={pasteInteger}
+        onPaste={handlePasteIntoIntegerField}
         min={0}
         max={opened.length}
         value={value}
@@ -95,7 +95,7 @@ export function RunExportChoices({ opened }: { opened: LoadedRun }): ReactElemen
   )
   const choices: readonly ExportChoice[] = [
     { name: 'Interactive run', hint: 'A single file that works offline', formats: [htmlFormat(opened)] },
-    { name: 'Image of the current step', formats: createImageFormats(() => captureStageImage(title)) },
+    { name: 'Image of the current step', formats: createImageFormats(() => captureRunFigureImage(title)) },
     { name: 'Key steps', hint: 'Headline, figure and question', formats: Object.values(documentFormats) },
     {
       name: 'Animation',

@@ -15,7 +15,7 @@ const START_TIMEOUT_ms = 60_000
  * Starts a second copy of the app in an invisible iframe of the size of a projector. Slides therefore look the same on
  * every device, and the export cannot change the user's run, draft or browser history.
  */
-export function openCaptureFrame(): { readonly capture: LectureScreenCapturer; close(): void } {
+export function openScreenCaptureIframe(): { readonly capture: LectureScreenCapturer; close(): void } {
   const frame = document.createElement('iframe')
   frame.src = '?preview=capture'
   frame.inert = true

@@ -1,6 +1,6 @@
 import { type LectureDocument, listLectureScreens } from '../../engine/lecture/lecture.ts'
-import { formatTopicLine, keyStepOfScreen } from '../lecture/lectureScreens.ts'
-import { openCaptureFrame } from './captureFrame.ts'
+import { findKeyStepOfScreen, formatTopicLine } from '../lecture/lectureScreens.ts'
+import { openScreenCaptureIframe } from './captureFrame.ts'
 import type { ExportedScreen } from './exportedScreen.ts'
 import type { ProgressReporter } from './progressReporter.ts'
 import type { SvgImage } from './stageImage.ts'
@@ -18,12 +18,12 @@ export async function captureLecture<Picture>(
   const screens = listLectureScreens(lecture)
   if (screens.length === 0) throw new Error('this lecture has no screens. Add a stop, or include an optional stop.')
   const exported: ExportedScreen<Picture>[] = []
-  const frame = openCaptureFrame()
+  const frame = openScreenCaptureIframe()
   try {
     for (const [i, screen] of screens.entries()) {
       await progress.report(i / screens.length)
       const topic = formatTopicLine(lecture, screen)
-      const keyStep = keyStepOfScreen(lecture, screen)
+      const keyStep = findKeyStepOfScreen(lecture, screen)
       if (keyStep === undefined) {
         const { title = '', summary } = lecture.sections[screen.section] ?? {}
         exported.push({ topic, headline: title, summary })

@@ -3,7 +3,7 @@ import type { LoadedRun } from '../../store/session/openRun.ts'
 import { mainView } from '../../store/view.ts'
 import { getViewportRect } from '../../ui/dom/cssZoom.ts'
 import { finishAnimations, unionOfRects } from '../shell/dom.ts'
-import { EXCLUDED_FROM_IMAGES } from './domToSvg.ts'
+import { NOT_EXPORTED_SELECTOR } from './domToSvg.ts'
 import type { TextRange } from './exportedScreen.ts'
 import { findHeadlineHighlights } from './headlineHighlights.ts'
 import { captureAreaImage, type SvgImage } from './stageImage.ts'
@@ -30,7 +30,7 @@ export const waitForPaint = (): Promise<void> =>
   })
 
 /** Runs `capture` in presenter mode and the light theme, and then restores the user's mode and theme. */
-export async function inLightPresenterMode<Result>(capture: () => Promise<Result>): Promise<Result> {
+export async function runInLightThemePresenterMode<Result>(capture: () => Promise<Result>): Promise<Result> {
   const root = document.documentElement
   const { theme } = root.dataset
   const { presenting, present } = mainView.getState()
@@ -71,7 +71,7 @@ export async function captureShownScreen(title: string): Promise<CapturedScreen>
 
 /** Returns the largest visible elements that contain none of the `omitted` elements. */
 function findContentParts(element: Element, omitted: readonly Element[]): Element[] {
-  if (omitted.includes(element) || element.matches(EXCLUDED_FROM_IMAGES)) return []
+  if (omitted.includes(element) || element.matches(NOT_EXPORTED_SELECTOR)) return []
   if (omitted.some((part) => element.contains(part)) || getComputedStyle(element).display === 'contents')
     return [...element.children].flatMap((child) => findContentParts(child, omitted))
   const { width, height } = element.getBoundingClientRect()

@@ -5,10 +5,10 @@ import { currentKeyStepHeadline, keyStepsOfRun } from '../../store/player/keySte
 import { usePlayer } from '../../store/player/player.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { mainSession } from '../../store/session/session.ts'
-import { captureShownScreen, inLightPresenterMode, waitForPaint } from './captureScreen.ts'
+import { captureShownScreen, runInLightThemePresenterMode, waitForPaint } from './captureScreen.ts'
 import type { ExportedScreen } from './exportedScreen.ts'
 import type { ProgressReporter } from './progressReporter.ts'
-import { captureStageImage, rasterizeForSlide, readSvgPixels } from './stageImage.ts'
+import { captureRunFigureImage, rasterizeForSlide, readSvgPixels } from './stageImage.ts'
 import { useImageCaptureStatus } from './useImageCaptureStatus.ts'
 
 export const MAX_EXPORT_FRAMES = 100
@@ -52,7 +52,7 @@ export async function captureKeyStepsForExport(
   // A key step's `show` and `in_flight` apply only in Key steps mode.
   const { steppingMode, setSteppingMode } = usePlayer.getState()
   if (keySteps.length > 0) setSteppingMode('keySteps')
-  return inLightPresenterMode(async () => {
+  return runInLightThemePresenterMode(async () => {
     const screens: ExportedScreen[] = []
     for await (const now of visitSteps(opened, [...new Set(steps)].slice(0, MAX_EXPORT_FRAMES), progress)) {
       const claim = currentKeyStepHeadline(now)
@@ -102,7 +102,7 @@ export async function* captureAnimationFrames(
   progress: ProgressReporter,
 ): AsyncGenerator<ImageData> {
   for await (const { scenario } of visitSteps(opened, steps, progress)) {
-    const picture = await captureStageImage(scenario.title)
+    const picture = await captureRunFigureImage(scenario.title)
     yield await readSvgPixels(picture, Math.min(1, MAX_FRAME_WIDTH_px / picture.width))
   }
 }

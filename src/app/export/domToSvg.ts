@@ -8,7 +8,7 @@ interface Origin {
 }
 
 /** Controls and screen reader text, which the image leaves out. */
-export const EXCLUDED_FROM_IMAGES =
+export const NOT_EXPORTED_SELECTOR =
   '[data-control], [data-view-menu], [data-asks-why], [role="note"][data-explains], .visually-hidden, fieldset, [role="status"], dialog'
 
 /**
@@ -18,7 +18,7 @@ export const EXCLUDED_FROM_IMAGES =
 export function convertDomToSvg(element: Element, origin: Origin): SVGElement {
   const group = createSvgElement('g', {})
   const style = getComputedStyle(element)
-  if (style.display === 'none' || element.matches(EXCLUDED_FROM_IMAGES)) return group
+  if (style.display === 'none' || element.matches(NOT_EXPORTED_SELECTOR)) return group
   if (style.opacity !== '1') group.setAttribute('opacity', style.opacity)
   const { left, top, width, height } = getViewportRect(element)
   const [x, y] = [left - origin.left, top - origin.top]

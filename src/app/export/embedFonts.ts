@@ -36,7 +36,7 @@ export async function embedFontFaces(svg: Element): Promise<string> {
  * Firefox lays out SVG text at a much larger size and then scales it down. Without these rules, it would pick the
  * narrow letter shapes meant for large text, which leaves gaps in a sentence.
  */
-export function fontOpticalSizingCss(svg: Element): string {
+export function createOpticalSizeCss(svg: Element): string {
   const sizes = new Set([...svg.querySelectorAll('[font-size]')].map((text) => text.getAttribute('font-size') ?? ''))
   return [...sizes]
     .map((size) => `[font-size="${size}"]{font-variation-settings:"opsz" ${Number.parseFloat(size)}}`)

@@ -39,7 +39,7 @@ export function createDocumentFormats(
       type: 'application/vnd.openxmlformats-officedocument.presentationml.presentation',
       make: async (progress) => {
         const { createSlideDeck } = await import('./slides.ts')
-        return [await createSlideDeck(title, keepNotesIf(inSlides, await capture(progress)))]
+        return [await createSlideDeck(title, keepSpeakerNotesIf(inSlides, await capture(progress)))]
       },
     },
     pdfSlides: {
@@ -47,7 +47,7 @@ export function createDocumentFormats(
       label: 'PDF slides',
       make: async (progress) => {
         const { createSlidesPdf } = await import('./pdf/slidesPdf.ts')
-        return [await createSlidesPdf(title, keepNotesIf(inSlides, await capture(progress)), rasterizeText)]
+        return [await createSlidesPdf(title, keepSpeakerNotesIf(inSlides, await capture(progress)), rasterizeText)]
       },
     },
     pdfHandout: {
@@ -56,7 +56,7 @@ export function createDocumentFormats(
       nameSuffix: 'handout',
       make: async (progress) => {
         const { createHandoutPdf } = await import('./pdf/handoutPdf.ts')
-        return [await createHandoutPdf(title, keepNotesIf(inHandout, await capture(progress)), rasterizeText)]
+        return [await createHandoutPdf(title, keepSpeakerNotesIf(inHandout, await capture(progress)), rasterizeText)]
       },
     },
   }
@@ -70,7 +70,7 @@ export function createImageFormats(capture: () => Promise<SvgImage>): readonly E
   ]
 }
 
-export const keepNotesIf = <Picture>(
+export const keepSpeakerNotesIf = <Picture>(
   hasNotes: boolean,
   screens: readonly ExportedScreen<Picture>[],
 ): readonly ExportedScreen<Picture>[] =>

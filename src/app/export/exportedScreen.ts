@@ -20,7 +20,7 @@ export interface ExportedScreen<Picture = PaletteImage> {
 }
 
 /** The name of the author and of the application in the metadata of exported files. */
-export const EXPORT_CREATOR = 'Clusterscope'
+export const EXPORT_AUTHOR_NAME = 'Clusterscope'
 
 /** Returns the largest size that fits in the box and keeps the aspect ratio. */
 export function scaleToFit({ width, height }: ElementSize, box: ElementSize): ElementSize {

@@ -2,7 +2,7 @@ import type { ElementSize } from '../../ui/hooks/useElementSize.ts'
 import { type ExportedScreen, scaleToFit } from './exportedScreen.ts'
 
 /** A rectangle in points. The origin is the top left corner of the page. */
-export interface PageBox extends ElementSize {
+export interface PageRectangle extends ElementSize {
   readonly x: number
   readonly y: number
 }
@@ -20,7 +20,12 @@ export const EXPORT_COLORS = {
 export const SLIDE_SIZE = { width: 960, height: 540 } as const
 
 const MARGIN = 36
-const row = (y: number, height: number): PageBox => ({ x: MARGIN, y, width: SLIDE_SIZE.width - 2 * MARGIN, height })
+const row = (y: number, height: number): PageRectangle => ({
+  x: MARGIN,
+  y,
+  width: SLIDE_SIZE.width - 2 * MARGIN,
+  height,
+})
 
 export const SLIDE_BOXES = {
   topic: row(16, 22),
@@ -31,10 +36,10 @@ export const SLIDE_BOXES = {
   sectionTopic: row(150, 30),
   sectionTitle: row(184, 120),
   sectionSummary: row(312, 150),
-} as const satisfies Record<string, PageBox>
+} as const satisfies Record<string, PageRectangle>
 
 /** Centers a picture in the slide's picture area. */
-export function placeSlidePicture(picture: ElementSize): PageBox {
+export function placeSlidePicture(picture: ElementSize): PageRectangle {
   const box = SLIDE_BOXES.picture
   const size = scaleToFit(picture, box)
   return { x: box.x + (box.width - size.width) / 2, y: box.y + (box.height - size.height) / 2, ...size }

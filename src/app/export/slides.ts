@@ -2,9 +2,15 @@ import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate'
 import PptxGenJS from 'pptxgenjs'
 import { stripControlCharacters } from '../../ui/dom/xml.ts'
 import { encodeBase64 } from '../shell/base64.ts'
-import { EXPORT_CREATOR, type ExportedScreen, formatSpeakerNotes } from './exportedScreen.ts'
+import { EXPORT_AUTHOR_NAME, type ExportedScreen, formatSpeakerNotes } from './exportedScreen.ts'
 import { encodePalettePng } from './paletteImage.ts'
-import { chooseSlideFontSizes, EXPORT_COLORS, type PageBox, placeSlidePicture, SLIDE_BOXES } from './slideLayout.ts'
+import {
+  chooseSlideFontSizes,
+  EXPORT_COLORS,
+  type PageRectangle,
+  placeSlidePicture,
+  SLIDE_BOXES,
+} from './slideLayout.ts'
 
 const POINTS_PER_INCH = 72
 const KEY_STEP_MASTER = 'Key step'
@@ -17,7 +23,7 @@ export async function createSlideDeck(
 ): Promise<Uint8Array<ArrayBuffer>> {
   const file = new PptxGenJS()
   file.title = stripControlCharacters(title)
-  file.author = EXPORT_CREATOR
+  file.author = EXPORT_AUTHOR_NAME
   file.company = ''
   file.subject = ''
   file.layout = 'LAYOUT_WIDE'
@@ -28,14 +34,14 @@ export async function createSlideDeck(
   return repairArchive((await file.write({ outputType: 'uint8array' })) as Uint8Array)
 }
 
-const toInches = ({ x, y, width, height }: PageBox) => ({
+const toInches = ({ x, y, width, height }: PageRectangle) => ({
   x: x / POINTS_PER_INCH,
   y: y / POINTS_PER_INCH,
   w: width / POINTS_PER_INCH,
   h: height / POINTS_PER_INCH,
 })
 
-function defineMaster(file: PptxGenJS, title: string, box: PageBox, valign: 'top' | 'middle'): void {
+function defineMaster(file: PptxGenJS, title: string, box: PageRectangle, valign: 'top' | 'middle'): void {
   const style = { align: 'left', valign, margin: 0, fontFace: 'Georgia', color: EXPORT_COLORS.text } as const
   file.defineSlideMaster({
     title,
@@ -48,7 +54,7 @@ function addSlide(file: PptxGenJS, screen: ExportedScreen): void {
   const { topic, headline, summary, question, picture, altText = headline } = screen
   const sizes = chooseSlideFontSizes(screen)
   const slide = file.addSlide({ masterName: picture ? KEY_STEP_MASTER : SECTION_MASTER })
-  const addText = (text: string | undefined, box: PageBox, style: PptxGenJS.TextPropsOptions) =>
+  const addText = (text: string | undefined, box: PageRectangle, style: PptxGenJS.TextPropsOptions) =>
     text && slide.addText(stripControlCharacters(text), { ...toInches(box), margin: 0, ...style })
   const muted = { color: EXPORT_COLORS.mutedText }
   slide.addText(stripControlCharacters(headline), { placeholder: 'headline', fontSize: sizes.headline })
@@ -74,7 +80,7 @@ function repairArchive(archive: Uint8Array): Uint8Array<ArrayBuffer> {
   const edit = (name: string, change: (xml: string) => string) => {
     parts[name] = strToU8(change(strFromU8(parts[name] ?? new Uint8Array())))
   }
-  edit('docProps/app.xml', (xml) => xml.replace(/(?<=<Application>)[^<]*/, EXPORT_CREATOR))
+  edit('docProps/app.xml', (xml) => xml.replace(/(?<=<Application>)[^<]*/, EXPORT_AUTHOR_NAME))
   edit('[Content_Types].xml', (xml) =>
     xml.replace(/<Override [^>]*PartName="\/([^"]*)"[^>]*>/g, (entry, name: string) => (name in parts ? entry : '')),
   )

@@ -2,7 +2,7 @@ import { serializeSvg } from '../../ui/dom/xml.ts'
 import type { ElementSize } from '../../ui/hooks/useElementSize.ts'
 import { finishAnimations } from '../shell/dom.ts'
 import { convertDomToSvg } from './domToSvg.ts'
-import { embedFontFaces, fontOpticalSizingCss } from './embedFonts.ts'
+import { createOpticalSizeCss, embedFontFaces } from './embedFonts.ts'
 import { scaleToFit } from './exportedScreen.ts'
 import { createPaletteImage, type PaletteImage } from './paletteImage.ts'
 import { collectSvgDefs, createSvgElement, toRgbColor } from './standaloneSvg.ts'
@@ -13,7 +13,7 @@ export interface SvgImage extends ElementSize {
 }
 
 /** Captures the run's figure and narration as an SVG image, as they appear on screen. */
-export async function captureStageImage(title: string): Promise<SvgImage> {
+export async function captureRunFigureImage(title: string): Promise<SvgImage> {
   const stage = document.querySelector('[data-stage]')
   if (stage === null) throw new Error('this page has no figure.')
   return captureElementImage(stage, title)
@@ -32,7 +32,7 @@ export async function captureAreaImage(elements: readonly Element[], area: DOMRe
   const definitions = collectSvgDefs(drawing)
   const fontRules = `text{font-feature-settings:${fontFeatureSettings}}`
   definitions.append(
-    createSvgElement('style', {}, fontRules + fontOpticalSizingCss(drawing) + (await embedFontFaces(drawing))),
+    createSvgElement('style', {}, fontRules + createOpticalSizeCss(drawing) + (await embedFontFaces(drawing))),
   )
   const svg = createSvgElement(
     'svg',

@@ -1,6 +1,6 @@
 import { Download, MessageCircleQuestion, Monitor, Settings2 } from 'lucide-react'
 import { Suspense } from 'react'
-import { setPredicting, useIsPredicting } from '../../features/predict/quizControls.ts'
+import { setPredictMode, useIsInPredictMode } from '../../features/predict/quizControls.ts'
 import type { LabViews, LabWithContents } from '../../labs/lab.ts'
 import { useSession } from '../../store/session/session.ts'
 import type { PageRoute } from '../../store/view.ts'
@@ -19,8 +19,8 @@ import { NavigationMenus } from './NavigationMenus.tsx'
 import { ScenarioPicker } from './ScenarioPicker.tsx'
 import { useCurrentTopic } from './useCurrentTopic.ts'
 
-const EditorToolbar = lazyComponent(
-  async () => (await import('../lecture/editor/components/EditorToolbar.tsx')).EditorToolbar,
+const LectureEditorToolbar = lazyComponent(
+  async () => (await import('../lecture/editor/components/LectureEditorToolbar.tsx')).LectureEditorToolbar,
 )
 
 /** The problem type that the Practice button opens, by topic ID. Core topics have several types and are not listed. */
@@ -56,7 +56,7 @@ export function AppHeader({ lab, page, views }: Props) {
       <NavigationMenus page={page} />
       {lab && <ScenarioPicker lab={lab} page={page} />}
       {views && !isChallenge && <SettingsMenu views={views} />}
-      <Suspense>{page?.kind === 'editor' && <EditorToolbar placement="header" />}</Suspense>
+      <Suspense>{page?.kind === 'editor' && <LectureEditorToolbar placement="header" />}</Suspense>
       <span className={styles.tools}>
         {isRun && <PredictButton />}
         {offersPractice && (
@@ -89,13 +89,13 @@ export function AppHeader({ lab, page, views }: Props) {
 }
 
 function PredictButton() {
-  const predicting = useIsPredicting()
+  const predicting = useIsInPredictMode()
   return (
     <Button
       weight="quiet"
       aria-pressed={predicting}
       title="Predict the next step before you see it (Q)"
-      onClick={() => setPredicting(!predicting)}
+      onClick={() => setPredictMode(!predicting)}
     >
       <MessageCircleQuestion size={18} />
       <span className={styles.label}>Predict</span>

@@ -1,6 +1,6 @@
 import { Menu, Share } from 'lucide-react'
 import { DropdownMenu } from 'radix-ui'
-import { setPredicting, useIsPredicting } from '../../features/predict/quizControls.ts'
+import { setPredictMode, useIsInPredictMode } from '../../features/predict/quizControls.ts'
 import type { Lab } from '../../labs/lab.ts'
 import { openComparisonPage } from '../../store/compareSide.ts'
 import type { PageRoute } from '../../store/view.ts'
@@ -9,7 +9,7 @@ import { userManualUrl } from '../../ui/manualUrl.ts'
 import menu from '../../ui/menus/ContextMenu.module.css'
 import type { MenuItem } from '../../ui/menus/ContextMenu.tsx'
 import { createDialogOpener, type DialogName } from '../dialogs/dialogStore.ts'
-import { ADD_STEP_COMMAND } from '../lecture/editor/editorCommands.ts'
+import { ADD_TO_LECTURE_COMMAND } from '../lecture/editor/editorCommands.ts'
 import { openSpeakerView } from '../lecture/speaker/openSpeakerView.ts'
 import { enterPresenterMode } from '../presenter/presenterMode.ts'
 import { copyEmbedCode, copyLinkToCurrentStep, copyPageLink } from '../routing/links.ts'
@@ -25,14 +25,14 @@ const SHARE_ITEMS: readonly MenuItem[] = [
   dialogItem('Show a QR code (R)', 'qr'),
   { label: 'Copy embed code', run: () => void copyEmbedCode() },
   { label: 'Save scenario as a file', run: downloadScenario },
-  ADD_STEP_COMMAND,
+  ADD_TO_LECTURE_COMMAND,
   dialogItem('Export…', 'take-along'),
 ]
 
 const SHARE_PAGE_ITEMS: readonly MenuItem[] = [
   { label: 'Copy link to this page', run: () => void copyPageLink('this page with these settings') },
   dialogItem('Show a QR code (R)', 'qr'),
-  ADD_STEP_COMMAND,
+  ADD_TO_LECTURE_COMMAND,
 ]
 
 const SHARE_PROBLEM_ITEMS: readonly MenuItem[] = [
@@ -88,7 +88,7 @@ export function ShareMenu({ page }: { page: PageRoute | undefined }) {
  * fit on a phone.
  */
 export function MainMenu({ lab, page }: { lab: Lab | undefined; page: PageRoute | undefined }) {
-  const predicting = useIsPredicting()
+  const predicting = useIsInPredictMode()
   return (
     <AppMenu
       trigger={
@@ -107,7 +107,7 @@ export function MainMenu({ lab, page }: { lab: Lab | undefined; page: PageRoute 
           PRESENT_ITEM,
           {
             label: predicting ? 'Stop predicting (Q)' : 'Predict the next step (Q)',
-            run: () => setPredicting(!predicting),
+            run: () => setPredictMode(!predicting),
           },
           { label: 'Compare with another run (D)', run: () => openComparisonPage(lab.id) },
         ])}

@@ -4,7 +4,7 @@ import { TOPICS } from '../../labs/topics.ts'
 import type { PageRoute } from '../../store/view.ts'
 import { Button } from '../../ui/controls/Button.tsx'
 import menu from '../../ui/menus/ContextMenu.module.css'
-import { listEditorCommands } from '../lecture/editor/editorCommands.ts'
+import { listLectureEditorCommands } from '../lecture/editor/editorCommands.ts'
 import { useLecture } from '../lecture/lectureStore.ts'
 import { LECTURE_1, LECTURE_2 } from '../lecture/lectureTitles.ts'
 import { AppMenu } from '../shell/AppMenu.tsx'
@@ -64,7 +64,7 @@ export function NavigationMenus({ page }: { page: PageRoute | undefined }) {
 
 /** A separate component, so that the drafts are listed again each time the menu opens. */
 function EditorMenuItems({ className = '' }: { className?: string }) {
-  return listEditorCommands().map(({ id, label, run }) => (
+  return listLectureEditorCommands().map(({ id, label, run }) => (
     <DropdownMenu.Item key={id} className={`${menu.item} ${styles.link} ${className}`} onSelect={run}>
       {label}
     </DropdownMenu.Item>

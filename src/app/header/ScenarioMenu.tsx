@@ -10,7 +10,7 @@ import { openNewScenario } from '../routing/newScenario.ts'
 import { navigateToPath } from '../routing/openPath.ts'
 import { downloadScenario, openFilePicker } from '../routing/scenarioFiles.ts'
 import { AppMenuContent, AppMenuItem } from '../shell/AppMenu.tsx'
-import { buildScenarioPickerSections, MAX_THUMBNAILS } from './pickerSections.ts'
+import { buildScenarioPickerSections, MAX_PICKER_THUMBNAILS } from './pickerSections.ts'
 import styles from './ScenarioMenu.module.css'
 
 export interface ScenarioMenuProps {
@@ -40,7 +40,7 @@ export function ScenarioMenu({ lab, topic, current, isRun }: ScenarioMenuProps) 
                   data-entry={name}
                   onSelect={() => navigateToPath(`/${lab.id}/${name}`)}
                 >
-                  {section === 0 && i < MAX_THUMBNAILS && (
+                  {section === 0 && i < MAX_PICKER_THUMBNAILS && (
                     <MenuThumbnail path={`/${lab.id}/${name}`} thumbnails={thumbnails} />
                   )}
                   {label}

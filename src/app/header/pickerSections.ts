@@ -3,7 +3,7 @@ import type { LabWithContents } from '../../labs/lab.ts'
 import { findTopic, type Topic } from '../../labs/topics.ts'
 
 /** The number of entries in the first section that get a thumbnail. They fill one row. */
-export const MAX_THUMBNAILS = 4
+export const MAX_PICKER_THUMBNAILS = 4
 
 const EXERCISES_HEADING = 'Exercises'
 

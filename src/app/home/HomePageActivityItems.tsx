@@ -1,11 +1,11 @@
 import { FolderOpen, ListChecks, Pencil, Table2, Target } from 'lucide-react'
-import { setPredicting } from '../../features/predict/quizControls.ts'
+import { setPredictMode } from '../../features/predict/quizControls.ts'
 import { openBuiltInScenario } from '../routing/links.ts'
 import { openNewScenario } from '../routing/newScenario.ts'
 import { openFilePicker } from '../routing/scenarioFiles.ts'
 
 function startPredicting(): void {
-  setPredicting(true)
+  setPredictMode(true)
   openBuiltInScenario('chord', 'chord-lookup-37')
 }
 

@@ -1,6 +1,6 @@
 import type { SVGProps } from 'react'
 import type { ElementSize } from '../../ui/hooks/useElementSize.ts'
-import { LECTURE_ITEM_THUMBNAIL_SIZE } from './thumbnailData.ts'
+import { RUN_THUMBNAIL_SIZE } from './thumbnailData.ts'
 
 interface Props extends SVGProps<SVGSVGElement> {
   /** The content of the SVG element, which the build has rendered. Never pass user input. */
@@ -10,7 +10,7 @@ interface Props extends SVGProps<SVGSVGElement> {
 }
 
 /** Shows a thumbnail that was drawn at build time. */
-export function PrerenderedSvg({ markup, size = LECTURE_ITEM_THUMBNAIL_SIZE, ...attributes }: Props) {
+export function PrerenderedSvg({ markup, size = RUN_THUMBNAIL_SIZE, ...attributes }: Props) {
   return (
     <svg
       {...attributes}

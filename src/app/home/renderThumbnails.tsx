@@ -7,7 +7,7 @@ import { TOPICS } from '../../labs/topics.ts'
 import { readScenario } from '../../loading/readScenario.ts'
 import { getLoadedProtocol } from '../../narration/registry.ts'
 import { locateKeySteps } from '../../scene/keyStepClaims.ts'
-import { buildScenarioPickerSections, MAX_THUMBNAILS } from '../header/pickerSections.ts'
+import { buildScenarioPickerSections, MAX_PICKER_THUMBNAILS } from '../header/pickerSections.ts'
 import { loadLabsWithContents } from '../shell/labLoaders.ts'
 import { chordTopicThumbnail } from './covers/chordCover.tsx'
 import { hdfsTopicThumbnail } from './covers/hdfsCover.tsx'
@@ -19,7 +19,7 @@ import { HOME_PAGE_SCENARIO } from './homeContent.ts'
 import {
   formatPageThumbnailPath,
   type HomeThumbnails,
-  LECTURE_ITEM_THUMBNAIL_SIZE,
+  RUN_THUMBNAIL_SIZE,
   type ThumbnailsByPath,
 } from './thumbnailData.ts'
 
@@ -48,7 +48,7 @@ const scenarioLoaders = import.meta.glob<string>('/public/scenarios/*.json', { q
  * Renders a thumbnail for each run or page in the lectures, and for the first lessons of each topic. The result is
  * keyed by URL path. The thumbnail of a run shows its middle key step.
  */
-export async function renderLectureItemThumbnails(): Promise<ThumbnailsByPath> {
+export async function renderRunAndPageThumbnails(): Promise<ThumbnailsByPath> {
   const labs = await loadLabsWithContents(LABS)
   const stopPaths = listStopPaths(labs)
   const lessonPaths = listFirstLessonPaths(labs).filter(
@@ -76,7 +76,7 @@ function listFirstLessonPaths(labs: readonly LabWithContents[]): string[] {
   return TOPICS.flatMap((topic) => {
     const lab = labs.find(({ id }) => id === topic.lab)
     const entries = (lab && buildScenarioPickerSections(lab, topic)[0]?.entries) ?? []
-    return entries.slice(0, MAX_THUMBNAILS).map(({ name }) => `/${topic.lab}/${name}`)
+    return entries.slice(0, MAX_PICKER_THUMBNAILS).map(({ name }) => `/${topic.lab}/${name}`)
   })
 }
 
@@ -87,7 +87,7 @@ async function renderThumbnail(path: string, labs: readonly LabWithContents[]): 
   if (page?.runs !== undefined) return renderThumbnail(page.runs[0], labs)
   if (page !== undefined) {
     const draw = await page.loadThumbnail?.()
-    const drawing = await draw?.(urlState.join('/'), LECTURE_ITEM_THUMBNAIL_SIZE)
+    const drawing = await draw?.(urlState.join('/'), RUN_THUMBNAIL_SIZE)
     return drawing === undefined ? undefined : renderToStaticMarkup(drawing)
   }
   const thumbnail = thumbnails.find((candidate) => candidate.lab === lab)
@@ -110,7 +110,7 @@ async function renderRunThumbnail({ Drawing }: LabThumbnail, name: string): Prom
   const { config, beats = [] } = scenario
   const placed = locateKeySteps(recording, beats, true)
   const frame = recording.frame(placed[placed.length >> 1]?.step ?? 0)
-  return renderToStaticMarkup(<Drawing frame={frame} config={config} {...LECTURE_ITEM_THUMBNAIL_SIZE} />)
+  return renderToStaticMarkup(<Drawing frame={frame} config={config} {...RUN_THUMBNAIL_SIZE} />)
 }
 
 /** Renders the thumbnails of the home page. Only the build calls this. */

@@ -24,4 +24,4 @@ export function formatPageThumbnailPath(page: string, keySteps: readonly { reado
 }
 
 /** The size at which thumbnails are rendered, large enough for a lab's shapes. The page scales them down. */
-export const LECTURE_ITEM_THUMBNAIL_SIZE = { width: 300, height: 150 } as const
+export const RUN_THUMBNAIL_SIZE = { width: 300, height: 150 } as const

@@ -2,8 +2,8 @@ import { ArrowLeft } from 'lucide-react'
 import { useEffect, useMemo } from 'react'
 import type { Lab, LabViews } from '../../labs/lab.ts'
 import { LABS } from '../../labs/registry.ts'
-import { setActiveProtocolLayer } from '../../store/activeLayer.ts'
-import type { ProtocolLayerView } from '../../store/layerLens.ts'
+import { setVisibleStackLayer } from '../../store/activeLayer.ts'
+import type { SingleLayerViewOfStackRun } from '../../store/layerLens.ts'
 import { useIsPresenting } from '../../store/view.ts'
 import { LabRunPage } from '../run-page/LabRunPage.tsx'
 import { loadLabViews } from '../shell/labLoaders.ts'
@@ -49,7 +49,7 @@ function focusIfLost(selector: string): void {
 /**
  * A navigation bar that shows the current layer and links to the whole run and to the other layers at the same step.
  */
-function LayerBar({ lens, whole }: { lens: ProtocolLayerView; whole: string }) {
+function LayerBar({ lens, whole }: { lens: SingleLayerViewOfStackRun; whole: string }) {
   const presenting = useIsPresenting()
   // Preload the labs of the other layers. Otherwise the view of all layers would appear briefly when the user switches
   // layers. A load error is ignored here and reported when the user opens that layer.
@@ -62,13 +62,13 @@ function LayerBar({ lens, whole }: { lens: ProtocolLayerView; whole: string }) {
         type="button"
         className={styles.back}
         title="Return to the view of all layers at this step (Esc)"
-        onClick={() => setActiveProtocolLayer(undefined)}
+        onClick={() => setVisibleStackLayer(undefined)}
       >
         <ArrowLeft size="1.15em" />
         Back to the {whole.toLowerCase()}
       </button>
       {lens.all().map((item) => (
-        <button key={item.id} type="button" aria-current={item === lens} onClick={() => setActiveProtocolLayer(item)}>
+        <button key={item.id} type="button" aria-current={item === lens} onClick={() => setVisibleStackLayer(item)}>
           {item.title}
         </button>
       ))}

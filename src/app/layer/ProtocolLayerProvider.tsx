@@ -1,13 +1,13 @@
 import { type ReactNode, useMemo } from 'react'
 import type { Address } from '../../engine/kernel/role.ts'
-import type { ProtocolLayerView } from '../../store/layerLens.ts'
-import { deriveRunStore } from '../../store/runStore.ts'
+import type { SingleLayerViewOfStackRun } from '../../store/layerLens.ts'
+import { deriveReadOnlyStore } from '../../store/runStore.ts'
 import { performAction } from '../../store/session/performAction.ts'
 import { mainSession, SessionStoreContext, useLoadedRun } from '../../store/session/session.ts'
-import { WholeStackLayerContext } from '../../ui/stage/stackLayerContext.ts'
+import { StackLayerNodeMenuContext } from '../../ui/stage/stackLayerContext.ts'
 
 interface ProtocolLayerProviderProps {
-  lens: ProtocolLayerView | undefined
+  lens: SingleLayerViewOfStackRun | undefined
   children: ReactNode
 }
 
@@ -19,7 +19,10 @@ export function ProtocolLayerProvider({ lens, children }: ProtocolLayerProviderP
   const layerSession = useMemo(
     () =>
       lens
-        ? deriveRunStore(mainSession, (whole) => ({ ...whole, opened: whole.opened && lens.project(whole.opened) }))
+        ? deriveReadOnlyStore(mainSession, (whole) => ({
+            ...whole,
+            opened: whole.opened && lens.project(whole.opened),
+          }))
         : mainSession,
     [lens],
   )
@@ -39,7 +42,7 @@ export function ProtocolLayerProvider({ lens, children }: ProtocolLayerProviderP
   )
   return (
     <SessionStoreContext value={layerSession}>
-      <WholeStackLayerContext value={layerContext}>{children}</WholeStackLayerContext>
+      <StackLayerNodeMenuContext value={layerContext}>{children}</StackLayerNodeMenuContext>
     </SessionStoreContext>
   )
 }

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import type { LabViews } from '../../labs/lab.ts'
-import type { ProtocolLayerView } from '../../store/layerLens.ts'
-import { deriveRunStore } from '../../store/runStore.ts'
+import type { SingleLayerViewOfStackRun } from '../../store/layerLens.ts'
+import { deriveReadOnlyStore } from '../../store/runStore.ts'
 import { mainSession, SessionStoreContext } from '../../store/session/session.ts'
 import { mainView, ViewStoreContext } from '../../store/view.ts'
 import { InvariantsPane } from '../../ui/invariants/InvariantsPane.tsx'
@@ -13,9 +13,13 @@ import { TimelineLaneProviderContext } from '../../ui/narration/useNodeChipStyle
  * Also returns `WholeRunScope`, a wrapper whose children see the whole run. The invariants and the parameters need this
  * wrapper.
  */
-export function createProtocolLayerViews(lens: ProtocolLayerView, layerLabViews: LabViews, wholeRunViews: LabViews) {
+export function createProtocolLayerViews(
+  lens: SingleLayerViewOfStackRun,
+  layerLabViews: LabViews,
+  wholeRunViews: LabViews,
+) {
   const source = { ...wholeRunViews, glossary: { ...wholeRunViews.glossary, ...layerLabViews.glossary } }
-  const wholeRunView = deriveRunStore(mainView, (view) =>
+  const wholeRunView = deriveReadOnlyStore(mainView, (view) =>
     view.selected === undefined ? view : { ...view, selected: lens.part.toGlobal(view.selected) },
   )
 

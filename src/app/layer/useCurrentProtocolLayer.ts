@@ -1,11 +1,11 @@
 import type { LabViews } from '../../labs/lab.ts'
 import { findLabById } from '../../labs/registry.ts'
-import type { ProtocolLayerView } from '../../store/layerLens.ts'
+import type { SingleLayerViewOfStackRun } from '../../store/layerLens.ts'
 import { useView } from '../../store/view.ts'
 import { useLabViews } from '../shell/labLoaders.ts'
 
 export interface CurrentProtocolLayer {
-  readonly lens: ProtocolLayerView
+  readonly lens: SingleLayerViewOfStackRun
   /** The views of the layer's own lab. */
   readonly views: LabViews
 }

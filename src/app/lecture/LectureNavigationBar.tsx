@@ -1,11 +1,11 @@
-import { usePresentedStop } from '../../store/presentedStop.ts'
+import { useCurrentLectureStopStore } from '../../store/presentedStop.ts'
 import { useIsPresenting, useView } from '../../store/view.ts'
-import { KeyStepDotsTrack } from '../../ui/timeline/scrubber/KeyStepDotsTrack.tsx'
+import { KeyStepProgressDots } from '../../ui/timeline/scrubber/KeyStepProgressDots.tsx'
 import { PresenterFooter } from '../presenter/PresenterFooter.tsx'
 
 /** The footer of a lab page in presenter mode or during a lecture. In a lecture, it shows the page's key steps. */
 export function LectureNavigationBar() {
-  const page = usePresentedStop((stop) => stop.page)
+  const page = useCurrentLectureStopStore((stop) => stop.page)
   const presenting = useIsPresenting()
   const settings = useView(({ page }) => (page?.kind === 'lab' ? page.rest : undefined))
   if (page === undefined && !presenting) return null
@@ -18,7 +18,7 @@ export function LectureNavigationBar() {
       question={keyStep?.at === settings ? keyStep?.question : undefined}
       progress={
         page && (
-          <KeyStepDotsTrack
+          <KeyStepProgressDots
             claims={page.keySteps.map(({ claim }) => claim)}
             currentIndex={page.currentIndex}
             onSelect={page.onSelect}

@@ -1,6 +1,6 @@
 import { Download, Link, Pencil, Play } from 'lucide-react'
 import { useMemo } from 'react'
-import { countIncludedStops, type LectureDocument, listLectureScreens } from '../../engine/lecture/lecture.ts'
+import { countNonOptionalLectureStops, type LectureDocument, listLectureScreens } from '../../engine/lecture/lecture.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import { mainView, type PageRoute } from '../../store/view.ts'
 import { Button } from '../../ui/controls/Button.tsx'
@@ -11,7 +11,7 @@ import { editLecture } from './editor/openDraft.ts'
 import styles from './LecturePage.module.css'
 import { LectureSectionOverview } from './LectureSectionOverview.tsx'
 import { copyLectureLink } from './lectureLink.ts'
-import { countScreensBefore, withStopIncluded } from './lectureScreens.ts'
+import { countScreensBefore, withLectureStopIncluded } from './lectureScreens.ts'
 import { useLecture } from './lectureStore.ts'
 import { openLectureAt, presentLecture } from './presentLecture.ts'
 
@@ -27,7 +27,7 @@ export function LecturePage({ page }: { page: Extract<PageRoute, { kind: 'lectur
     useMemo(() => ({ forward: () => continueLecture(lecture, current) }), [lecture, current]),
   )
   const setIncluded = (section: number, stop: number, isIncluded: boolean) =>
-    useLecture.setState({ id, lecture: withStopIncluded(lecture, section, stop, isIncluded), screen: current })
+    useLecture.setState({ id, lecture: withLectureStopIncluded(lecture, section, stop, isIncluded), screen: current })
   return (
     <main className={styles.page} tabIndex={-1} data-ready="true" data-lecture={id.split('/')[0]}>
       <SharedSvgDefs />
@@ -36,8 +36,8 @@ export function LecturePage({ page }: { page: Extract<PageRoute, { kind: 'lectur
           <h1>{lecture.title}</h1>
           {lecture.summary && <p className={styles.summary}>{lecture.summary}</p>}
           <p className={styles.count} role="status">
-            {formatCount(countIncludedStops(lecture), 'stop')}, {formatCount(screens.length, 'screen')}. A stop is one
-            run or page. Each press of → shows the next screen.
+            {formatCount(countNonOptionalLectureStops(lecture), 'stop')}, {formatCount(screens.length, 'screen')}. A
+            stop is one run or page. Each press of → shows the next screen.
           </p>
         </div>
         <div className={styles.actions}>

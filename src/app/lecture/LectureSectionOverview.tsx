@@ -2,7 +2,7 @@ import { useState } from 'react'
 import type { LectureSection, LectureStop } from '../../engine/lecture/lecture.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import styles from './LecturePage.module.css'
-import { StopThumbnail } from './StopThumbnail.tsx'
+import { LectureStopThumbnail } from './StopThumbnail.tsx'
 
 interface LectureSectionOverviewProps {
   readonly section: LectureSection
@@ -75,7 +75,10 @@ function StopCard({ stop, isCurrent, onOpen }: { stop: LectureStop; isCurrent: b
   return (
     <button type="button" className={styles.stop} aria-current={isCurrent ? 'step' : undefined} onClick={onOpen}>
       <span className={styles.frame}>
-        <StopThumbnail stop={stop} fallback={<span>{stop.page === undefined ? 'Run' : 'Interactive page'}</span>} />
+        <LectureStopThumbnail
+          stop={stop}
+          fallback={<span>{stop.page === undefined ? 'Run' : 'Interactive page'}</span>}
+        />
       </span>
       <b>{stop.title}</b>
       {stop.question && <span>{stop.question}</span>}

@@ -5,7 +5,7 @@ import { PrerenderedSvg } from '../home/PrerenderedSvg.tsx'
 import { formatPageThumbnailPath } from '../home/thumbnailData.ts'
 
 /** A small picture of a stop's run or page, or `fallback` if there is none. */
-export function StopThumbnail({ stop, fallback }: { stop: LectureStop; fallback: ReactNode }) {
+export function LectureStopThumbnail({ stop, fallback }: { stop: LectureStop; fallback: ReactNode }) {
   const svg = findThumbnailOfStop(stop)
   return svg === undefined ? fallback : <PrerenderedSvg markup={svg} />
 }

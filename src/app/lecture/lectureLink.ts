@@ -3,13 +3,13 @@ import { showErrorNotice } from '../../store/notices.ts'
 import { MAX_LINK_LENGTH } from '../../store/url/link.ts'
 import { compressForUrl } from '../../store/url/urlCompression.ts'
 import { copyAndNotify, toAbsoluteLink } from '../routing/links.ts'
-import { formatLectureItemTitle } from './editor/draftList.ts'
-import { OWN_LECTURE_ID } from './lectureStore.ts'
+import { formatTitleOrUntitled } from './editor/draftList.ts'
+import { USER_LECTURE_ID } from './lectureStore.ts'
 import { findBuiltInLectureId } from './loadLecture.ts'
 
 /** Returns the URL path that opens a lecture's overview. Unless the lecture is built in, the path holds all of it. */
 export function formatLecturePath(lecture: LectureDocument): string {
-  return `/${findBuiltInLectureId(lecture) ?? `${OWN_LECTURE_ID}/~${compressForUrl(toLectureFile(lecture))}`}`
+  return `/${findBuiltInLectureId(lecture) ?? `${USER_LECTURE_ID}/~${compressForUrl(toLectureFile(lecture))}`}`
 }
 
 /** Copies the link to a lecture, unless the link is so long that the app would refuse to open it. */
@@ -19,6 +19,6 @@ export function copyLectureLink(lecture: LectureDocument): void {
     showErrorNotice('This lecture is too large for a link', ['Save the lecture as a file and share the file instead.'])
     return
   }
-  const description = `a copy of “${formatLectureItemTitle(lecture)}”, including the speaker notes`
+  const description = `a copy of “${formatTitleOrUntitled(lecture)}”, including the speaker notes`
   void copyAndNotify('link', toAbsoluteLink(path), description)
 }

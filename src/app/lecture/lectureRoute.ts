@@ -7,10 +7,10 @@ import { decompressFromUrl } from '../../store/url/urlCompression.ts'
 import type { PageRoute } from '../../store/view.ts'
 import type { LinkOpeningError } from '../routing/linkTarget.ts'
 import { navigateToPath } from '../routing/openPath.ts'
-import { connectLecture } from './connectLecture.ts'
 import { formatLecturePath } from './lectureLink.ts'
-import { OWN_LECTURE_ID, useLecture } from './lectureStore.ts'
+import { USER_LECTURE_ID, useLecture } from './lectureStore.ts'
 import { loadBuiltInLecture, readLectureText, showLectureWarnings } from './loadLecture.ts'
+import { syncLectureWithPage } from './syncLectureWithPage.ts'
 
 const LINK_PROBLEMS = {
   truncated: 'The link is incomplete.',
@@ -28,11 +28,11 @@ const refuseLink = (...lines: string[]): LinkOpeningError => ({
  * is a title screen. `/lecture` is the user's own lecture that is open in this tab.
  */
 export async function loadLectureRoute(path: string): Promise<PageRoute | LinkOpeningError> {
-  connectLecture()
+  syncLectureWithPage()
   if (path.length > MAX_LINK_LENGTH) return refuseLink(LINK_PROBLEMS.tooLarge)
   const [, name = path.slice(1), sectionNumber] = /^\/(.*)\/section-(\d{1,3})$/.exec(path) ?? []
   const open = useLecture.getState()
-  const isOpen = open.id === name || (name === OWN_LECTURE_ID && open.id.startsWith(`${OWN_LECTURE_ID}/`))
+  const isOpen = open.id === name || (name === USER_LECTURE_ID && open.id.startsWith(`${USER_LECTURE_ID}/`))
   const id = isOpen ? open.id : name
   const lecture = (isOpen ? open.lecture : undefined) ?? (await loadLectureByName(name))
   if ('lines' in lecture) return lecture
@@ -43,7 +43,7 @@ export async function loadLectureRoute(path: string): Promise<PageRoute | LinkOp
 async function loadLectureByName(name: string): Promise<LectureDocument | LinkOpeningError> {
   const [id = '', data] = name.split('/')
   try {
-    if (id !== OWN_LECTURE_ID) return await loadBuiltInLecture(id)
+    if (id !== USER_LECTURE_ID) return await loadBuiltInLecture(id)
     if (data === undefined) {
       return { title: 'This lecture is not open in this tab', lines: ['Open the lecture file or its link again.'] }
     }
@@ -61,10 +61,10 @@ export async function openLectureFile(text: string, isCurrent: () => boolean): P
   const read = await readLectureText(text)
   if (!read.ok) return formatErrorLines(read.errors)
   if (!isCurrent()) return []
-  connectLecture()
+  syncLectureWithPage()
   // A URL that holds the lecture stays valid in the browser's history after another lecture is opened.
   const link = formatLecturePath(read.lecture)
-  const id = link.length <= MAX_LINK_LENGTH ? link.slice(1) : OWN_LECTURE_ID
+  const id = link.length <= MAX_LINK_LENGTH ? link.slice(1) : USER_LECTURE_ID
   useLecture.setState({ id, lecture: read.lecture, screen: undefined, isActive: false })
   navigateToPath(`/${id}`)
   showLectureWarnings(read.warnings, (page) => page?.kind === 'lecture' && page.id === id)

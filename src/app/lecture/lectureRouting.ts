@@ -1,4 +1,4 @@
-import type { LectureRouting } from '../routing/PathOpener.ts'
+import type { LectureRouting } from '../routing/UrlPathOpener.ts'
 import { LECTURE_POSITION_KEY } from './lectureStore.ts'
 
 /** Connects lectures to the URL. Their code is loaded only when a lecture is needed. */

@@ -1,13 +1,15 @@
 import { type LectureDocument, type LectureScreen, listLectureScreens } from '../../engine/lecture/lecture.ts'
 import type { ScenarioKeyStep } from '../../engine/scenario/scenario.ts'
-import { stopOfScreen } from './lectureStore.ts'
+import { findLectureStopOfScreen } from './lectureStore.ts'
 
-export function keyStepOfScreen(lecture: LectureDocument, screen: LectureScreen): ScenarioKeyStep | undefined {
-  return screen.stop === undefined ? undefined : stopOfScreen(lecture, screen)?.beats[screen.keyStep]
+export function findKeyStepOfScreen(lecture: LectureDocument, screen: LectureScreen): ScenarioKeyStep | undefined {
+  return screen.stop === undefined ? undefined : findLectureStopOfScreen(lecture, screen)?.beats[screen.keyStep]
 }
 
-export function hasScreen(lecture: LectureDocument, screen: LectureScreen): boolean {
-  return (screen.stop === undefined ? lecture.sections[screen.section] : keyStepOfScreen(lecture, screen)) !== undefined
+export function lectureHasScreen(lecture: LectureDocument, screen: LectureScreen): boolean {
+  return (
+    (screen.stop === undefined ? lecture.sections[screen.section] : findKeyStepOfScreen(lecture, screen)) !== undefined
+  )
 }
 
 /** Orders two screens of a lecture. A section's title screen comes before its stops. */
@@ -32,11 +34,11 @@ export function findAdjacentScreen(
   direction: -1 | 1,
 ): LectureScreen | undefined {
   const inStop = screen.stop === undefined ? undefined : { ...screen, keyStep: screen.keyStep + direction }
-  return inStop && hasScreen(lecture, inStop) ? inStop : findScreenBeyondStop(lecture, screen, direction)
+  return inStop && lectureHasScreen(lecture, inStop) ? inStop : findScreenOutsideCurrentStop(lecture, screen, direction)
 }
 
 /** Returns the nearest screen after (1) or before (-1) the stop that contains `screen`. Optional stops are skipped. */
-export function findScreenBeyondStop(
+export function findScreenOutsideCurrentStop(
   lecture: LectureDocument,
   screen: LectureScreen,
   direction: -1 | 1,
@@ -50,12 +52,12 @@ export function findScreenBeyondStop(
 
 /** Returns "Section · Stop title", or the lecture's title for the title screen of a section. */
 export function formatTopicLine(lecture: LectureDocument, screen: LectureScreen): string {
-  const stop = stopOfScreen(lecture, screen)
+  const stop = findLectureStopOfScreen(lecture, screen)
   return stop === undefined ? lecture.title : `${lecture.sections[screen.section]?.title} · ${stop.title}`
 }
 
 /** Returns a copy of the lecture in which one stop is included in the presentation or left out of it. */
-export function withStopIncluded(
+export function withLectureStopIncluded(
   lecture: LectureDocument,
   sectionIndex: number,
   stopIndex: number,

@@ -4,7 +4,7 @@ import { isEmbedded } from '../../store/embedded.ts'
 import { showInfoNotice } from '../../store/notices.ts'
 import { mainView } from '../../store/view.ts'
 import { useImageCaptureStatus } from '../export/useImageCaptureStatus.ts'
-import { hasScreen } from './lectureScreens.ts'
+import { lectureHasScreen } from './lectureScreens.ts'
 import { LECTURE_POSITION_KEY, type LectureProgress, useLecture } from './lectureStore.ts'
 import { findBuiltInLectureId, loadBuiltInLecture, readLectureText } from './loadLecture.ts'
 
@@ -70,7 +70,7 @@ export async function readStoredLecture(): Promise<
     const read = text === null ? { lecture: await loadBuiltInLecture(position.id) } : await readLectureText(text)
     if (!('lecture' in read)) return undefined
     const { lecture } = read
-    return { ...position, lecture, screen: screen && hasScreen(lecture, screen) ? screen : undefined }
+    return { ...position, lecture, screen: screen && lectureHasScreen(lecture, screen) ? screen : undefined }
   } catch {
     return undefined
   }

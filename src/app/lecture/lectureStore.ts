@@ -4,13 +4,13 @@ import { getVisibleRun } from '../../store/activeLayer.ts'
 import { lectureKeyStepsOf } from '../../store/player/lectureKeySteps.ts'
 import { getPageNavigationHandlers } from '../../store/player/pageStepHandlers.ts'
 import { usePlayer } from '../../store/player/player.ts'
-import { nextPlaybackStop } from '../../store/player/stops.ts'
+import { getNextStepForPlayback } from '../../store/player/stops.ts'
 import { builtInScenarioNameOf, type LoadedRun } from '../../store/session/openRun.ts'
 import { mainSession } from '../../store/session/session.ts'
 import { mainView } from '../../store/view.ts'
 
 /** The name in the URL of a lecture that is not built in. */
-export const OWN_LECTURE_ID = 'lecture'
+export const USER_LECTURE_ID = 'lecture'
 
 /** The key in `sessionStorage` of the position in the lecture. */
 export const LECTURE_POSITION_KEY = 'clusterscope.lecture'
@@ -31,7 +31,7 @@ export interface LectureProgress {
 }
 
 export const useLecture = create<LectureProgress>()(() => ({
-  id: OWN_LECTURE_ID,
+  id: USER_LECTURE_ID,
   lecture: undefined,
   screen: undefined,
   isActive: false,
@@ -41,7 +41,7 @@ export const useLecture = create<LectureProgress>()(() => ({
 export const leaveLecture = (): void => useLecture.setState({ isActive: false })
 
 /** Returns the stop that a screen belongs to, or undefined for the title screen of a section. */
-export function stopOfScreen(lecture: LectureDocument, screen: LectureScreen): LectureStop | undefined {
+export function findLectureStopOfScreen(lecture: LectureDocument, screen: LectureScreen): LectureStop | undefined {
   return screen.stop === undefined ? undefined : lecture.sections[screen.section]?.stops[screen.stop]
 }
 
@@ -56,7 +56,7 @@ export function isLectureScreenShown(): boolean {
   const { lecture, screen, isActive } = useLecture.getState()
   if (!isActive || lecture === undefined || screen === undefined) return false
   const { page } = mainView.getState()
-  const stop = stopOfScreen(lecture, screen)
+  const stop = findLectureStopOfScreen(lecture, screen)
   // A section's title screen always counts, because the app also shows it in place of a stop that failed to load.
   if (page?.kind === 'section' || stop === undefined) return page?.kind === 'section'
   if (page !== undefined) return page.kind === 'lab' && `${page.lab}/${page.id}` === stop.page
@@ -76,7 +76,7 @@ export function followsLectureKeySteps(run: LoadedRun): boolean {
  * Whether → (1) or ← (-1) goes to another screen of the lecture. In All messages mode and in a changed run, these keys
  * first go through the steps of the run or page.
  */
-export function isLectureStep(direction: -1 | 1): boolean {
+export function doesStepChangeLectureScreen(direction: -1 | 1): boolean {
   if (!isInLecture()) return false
   const { page } = mainView.getState()
   const player = usePlayer.getState()
@@ -87,13 +87,13 @@ export function isLectureStep(direction: -1 | 1): boolean {
   const run = getVisibleRun()
   if (run === undefined || followsLectureKeySteps(run)) return true
   if (direction < 0) return player.isAtStart()
-  return !player.isWaitingForRecording() && (nextPlaybackStop(run) <= run.cursor || player.isPastKeySteps())
+  return !player.isWaitingForRecording() && (getNextStepForPlayback(run) <= run.cursor || player.isPastKeySteps())
 }
 
 let stepper: ((direction: -1 | 1) => void) | undefined
 
 /** Registers the implementation of `stepThroughLecture`. It is loaded only when the first lecture is opened. */
-export function setLectureStepper(step: (direction: -1 | 1) => void): void {
+export function registerLectureStepHandler(step: (direction: -1 | 1) => void): void {
   stepper = step
 }
 

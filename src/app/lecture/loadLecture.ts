@@ -6,20 +6,20 @@ import { formatErrorLines } from '../../engine/scenario/validationError.ts'
 import type { ScenarioLintWarning } from '../../engine/scenario/warning.ts'
 import { LABS } from '../../labs/registry.ts'
 import { type LectureReadResult, readLecture } from '../../loading/readLecture.ts'
-import { PAGE_FACT_LOADERS } from '../../page-models/pageFacts.ts'
+import { PAGE_RESULTS_CALCULATOR_LOADERS } from '../../page-models/pageFacts.ts'
 import { fetchTextFile } from '../../store/loading/scenarioFiles.ts'
 import { showInfoNotice } from '../../store/notices.ts'
 import { mainView, type PageRoute } from '../../store/view.ts'
-import { loadScenarioOfStop } from './loadScenarioOfStop.ts'
+import { loadScenarioOfLectureStop } from './loadScenarioOfLectureStop.ts'
 
 /** Reads a lecture file. The text is untrusted. Rejects only if a part of the app cannot be loaded. */
 export async function readLectureText(text: string, { isBuiltIn = false } = {}): Promise<LectureReadResult> {
   const labs = await Promise.all(LABS.map(({ loadContents }) => loadContents()))
   return readLecture(text, {
     scenarios: labs.flatMap(({ scenarios, blankScenario }) => [...scenarios.map(({ name }) => name), blankScenario]),
-    pages: Object.keys(PAGE_FACT_LOADERS),
+    pages: Object.keys(PAGE_RESULTS_CALCULATOR_LOADERS),
     loadKeySteps,
-    ...(!isBuiltIn && { loadScenario: loadScenarioOfStop }),
+    ...(!isBuiltIn && { loadScenario: loadScenarioOfLectureStop }),
   })
 }
 

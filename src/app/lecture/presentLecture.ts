@@ -3,26 +3,30 @@ import { showErrorNotice } from '../../store/notices.ts'
 import { mainView } from '../../store/view.ts'
 import { enterPresenterMode } from '../presenter/presenterMode.ts'
 import { addHistoryEntry } from '../routing/links.ts'
-import { connectLecture } from './connectLecture.ts'
-import { OWN_LECTURE_ID, useLecture } from './lectureStore.ts'
+import { USER_LECTURE_ID, useLecture } from './lectureStore.ts'
 import { findBuiltInLectureId } from './loadLecture.ts'
-import { showScreen } from './showScreen.ts'
+import { showScreenOfOpenLecture } from './showScreenOfOpenLecture.ts'
+import { syncLectureWithPage } from './syncLectureWithPage.ts'
 import { waitUntilScreenIsDrawn } from './waitUntilScreenIsDrawn.ts'
 
 /** Makes a lecture the open lecture of this tab. */
 function selectLecture(lecture: LectureDocument): void {
-  connectLecture()
+  syncLectureWithPage()
   if (useLecture.getState().lecture === lecture) return
   const { page } = mainView.getState()
   const overviewId = page?.kind === 'lecture' && page.lecture === lecture ? page.id : undefined
-  useLecture.setState({ id: overviewId ?? findBuiltInLectureId(lecture) ?? OWN_LECTURE_ID, lecture, screen: undefined })
+  useLecture.setState({
+    id: overviewId ?? findBuiltInLectureId(lecture) ?? USER_LECTURE_ID,
+    lecture,
+    screen: undefined,
+  })
 }
 
 /** Opens a screen of a lecture without switching to presenter mode. The Back button returns to the current page. */
 export function openLectureAt(lecture: LectureDocument, screen: LectureScreen): void {
   selectLecture(lecture)
   addHistoryEntry()
-  void showScreen(screen)
+  void showScreenOfOpenLecture(screen)
 }
 
 /** Starts presenter mode in this window, by default at the first screen of the lecture. */
@@ -42,11 +46,11 @@ export function presentLecture(lecture: LectureDocument, screen = listLectureScr
 export function jumpToLectureScreen(lecture: LectureDocument, screen: LectureScreen): Promise<string | undefined> {
   selectLecture(lecture)
   mainView.getState().present(true)
-  return showScreen(screen)
+  return showScreenOfOpenLecture(screen)
 }
 
 /** Like `jumpToLectureScreen`, but resolves when the screen is completely drawn, and rejects if it cannot be shown. */
-export async function showLectureScreen(lecture: LectureDocument, screen: LectureScreen): Promise<void> {
+export async function showLectureScreenAndWait(lecture: LectureDocument, screen: LectureScreen): Promise<void> {
   const problem = await jumpToLectureScreen(lecture, screen)
   if (problem !== undefined) throw new Error(problem)
   await waitUntilScreenIsDrawn(() => useLecture.getState().screen === screen)

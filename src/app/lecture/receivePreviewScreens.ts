@@ -1,6 +1,6 @@
 import type { LectureDocument, LectureScreen } from '../../engine/lecture/lecture.ts'
 import { listenToWindow } from '../../ui/dom/listenToWindow.ts'
-import { hasScreen } from './lectureScreens.ts'
+import { lectureHasScreen } from './lectureScreens.ts'
 import { jumpToLectureScreen } from './presentLecture.ts'
 
 export interface LecturePreviewMessage {
@@ -17,7 +17,7 @@ export function receivePreviewScreens(): () => void {
   const stop = listenToWindow({
     message: ({ data, origin, source }: MessageEvent<LecturePreviewMessage | undefined>) => {
       if (source !== window.parent || origin !== location.origin || data?.kind !== 'lecture-preview') return
-      if (hasScreen(data.lecture, data.screen)) void jumpToLectureScreen(data.lecture, data.screen)
+      if (lectureHasScreen(data.lecture, data.screen)) void jumpToLectureScreen(data.lecture, data.screen)
     },
   })
   window.parent.postMessage({ kind: 'lecture-preview-ready' }, '/')

@@ -1,10 +1,10 @@
 import { usePlayer } from '../../store/player/player.ts'
 import { mainSession } from '../../store/session/session.ts'
 import { mainView } from '../../store/view.ts'
-import { connectLecture } from './connectLecture.ts'
 import { readStoredLecture } from './lectureStorage.ts'
 import { followsLectureKeySteps, isInLecture, useLecture } from './lectureStore.ts'
-import { showScreen } from './showScreen.ts'
+import { showScreenOfOpenLecture } from './showScreenOfOpenLecture.ts'
+import { syncLectureWithPage } from './syncLectureWithPage.ts'
 
 /**
  * Continues the lecture after a reload. The URL holds the run or page, so `openUrl` shows the same step again, even in
@@ -14,7 +14,7 @@ export async function restoreLecture(openUrl: () => Promise<void>): Promise<void
   const stored = await readStoredLecture()
   if (stored === undefined) return openUrl()
   const { presenting, ...progress } = stored
-  connectLecture()
+  syncLectureWithPage()
   useLecture.setState({ ...progress, isLoading: true })
   await openUrl()
   const { page } = mainView.getState()
@@ -29,7 +29,8 @@ export async function restoreLecture(openUrl: () => Promise<void>): Promise<void
   if (presenting) mainView.getState().present(true)
   // The URL of a run is written with a delay, so the stored screen can be newer than the URL.
   const run = page === undefined ? mainSession.getState().opened : undefined
-  if (run && stored.screen && followsLectureKeySteps(run) && wasPageReloaded()) await showScreen(stored.screen)
+  if (run && stored.screen && followsLectureKeySteps(run) && wasPageReloaded())
+    await showScreenOfOpenLecture(stored.screen)
 }
 
 function wasPageReloaded(): boolean {

@@ -1,13 +1,13 @@
 import type { LectureDocument, LectureScreen } from '../../engine/lecture/lecture.ts'
-import { SHOW_UNTIL_NEXT_STEP, showInfoNotice, useNotices } from '../../store/notices.ts'
+import { NOTICE_UNTIL_STEP_CHANGES, showInfoNotice, useNotices } from '../../store/notices.ts'
 import { usePlayer } from '../../store/player/player.ts'
-import { playbackStopsInKeyStepMode } from '../../store/player/stops.ts'
+import { listStepsVisitedInKeyStepMode } from '../../store/player/stops.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { mainSession } from '../../store/session/session.ts'
 import { mainView } from '../../store/view.ts'
-import { findAdjacentScreen, findScreenBeyondStop, keyStepOfScreen } from './lectureScreens.ts'
+import { findAdjacentScreen, findKeyStepOfScreen, findScreenOutsideCurrentStop } from './lectureScreens.ts'
 import { followsLectureKeySteps, LECTURE_END_TITLE, useLecture } from './lectureStore.ts'
-import { findStepOfKeyStep, showScreen } from './showScreen.ts'
+import { findStepOfKeyStep, showScreenOfOpenLecture } from './showScreenOfOpenLecture.ts'
 
 /** Goes to the next (1) or previous (-1) screen of the lecture. This implements `stepThroughLecture`. */
 export function stepToAdjacentScreen(direction: -1 | 1): void {
@@ -18,17 +18,17 @@ export function stepToAdjacentScreen(direction: -1 | 1): void {
   const run = isLoading || mainView.getState().page !== undefined ? undefined : mainSession.getState().opened
   const target = findTarget(lecture, screen, run, direction)
   if (target === undefined) {
-    if (direction > 0) showInfoNotice(LECTURE_END_TITLE, [], { ...SHOW_UNTIL_NEXT_STEP, isBesideTopicLine: true })
+    if (direction > 0) showInfoNotice(LECTURE_END_TITLE, [], { ...NOTICE_UNTIL_STEP_CHANGES, isBesideTopicLine: true })
     return
   }
   if (run === undefined || target.section !== screen.section || target.stop !== screen.stop) {
-    return void showScreen(target)
+    return void showScreenOfOpenLecture(target)
   }
   useNotices.getState().clearStepNotices()
   useLecture.setState({ screen: target })
-  const step = findStepOfKeyStep(run, keyStepOfScreen(lecture, target))
-  if (step === undefined) void showScreen(target)
-  else if (step === playbackStopsInKeyStepMode(run).find((next) => next > run.cursor)) usePlayer.getState().forward()
+  const step = findStepOfKeyStep(run, findKeyStepOfScreen(lecture, target))
+  if (step === undefined) void showScreenOfOpenLecture(target)
+  else if (step === listStepsVisitedInKeyStepMode(run).find((next) => next > run.cursor)) usePlayer.getState().forward()
   else usePlayer.getState().seek(step)
 }
 
@@ -40,8 +40,8 @@ function findTarget(
 ): LectureScreen | undefined {
   if (run === undefined) return findAdjacentScreen(lecture, screen, direction)
   // The lecturer has gone through all messages or through a changed run, so the stop is finished.
-  if (!followsLectureKeySteps(run)) return findScreenBeyondStop(lecture, screen, direction)
+  if (!followsLectureKeySteps(run)) return findScreenOutsideCurrentStop(lecture, screen, direction)
   // The lecturer may have moved away from the key step by single messages, and now moves back toward it.
-  const step = findStepOfKeyStep(run, keyStepOfScreen(lecture, screen)) ?? run.cursor
+  const step = findStepOfKeyStep(run, findKeyStepOfScreen(lecture, screen)) ?? run.cursor
   return (step - run.cursor) * direction > 0 ? screen : findAdjacentScreen(lecture, screen, direction)
 }

@@ -1,4 +1,4 @@
-import { PAGE_FACT_LOADERS } from '../../page-models/pageFacts.ts'
+import { PAGE_RESULTS_CALCULATOR_LOADERS } from '../../page-models/pageFacts.ts'
 import { whenRunMeetsCondition } from '../../store/player/steppingMode.ts'
 import { mainView } from '../../store/view.ts'
 import { finishAnimations } from '../shell/dom.ts'
@@ -19,7 +19,7 @@ const BUSY_SELECTOR =
 export async function waitUntilScreenIsDrawn(isWanted: () => boolean): Promise<void> {
   const { page } = mainView.getState()
   if (page === undefined) await whenRunMeetsCondition(({ isRecording }) => !isRecording || !isWanted())
-  else if (page.kind === 'lab') await (await PAGE_FACT_LOADERS[`${page.lab}/${page.id}`]?.())?.(page.rest)
+  else if (page.kind === 'lab') await (await PAGE_RESULTS_CALCULATOR_LOADERS[`${page.lab}/${page.id}`]?.())?.(page.rest)
   await document.fonts.ready
   const start_ms = performance.now()
   const quiet_ms = page?.kind === 'lab' ? QUIET_ms.page : QUIET_ms.run

@@ -1,14 +1,14 @@
 import { type FormEvent, useId, useState } from 'react'
 import { flushSync } from 'react-dom'
-import { markProblem, parsePartValue } from '../../problems/marking.ts'
+import { gradeProblemAnswers, parseStudentAnswer } from '../../problems/marking.ts'
 import type { PracticeProblem, ProblemPart } from '../../problems/problem.ts'
 import { Button } from '../../ui/controls/Button.tsx'
-import { describeTooLongText } from '../../ui/controls/TooLongNote.tsx'
+import { describeTooLongText } from '../../ui/controls/TextTooLongWarning.tsx'
 import styles from './Answer.module.css'
 import { requestAnswerFocus } from './answerFocus.ts'
 import { NewProblemButton } from './NewProblemButton.tsx'
 import { ProblemText } from './ProblemText.tsx'
-import { MAX_ENTRY_LENGTH, withDraftAnswer, withSubmittedAnswer } from './practiceProgress.ts'
+import { MAX_ANSWER_FIELD_LENGTH, withDraftAnswer, withSubmittedAnswer } from './practiceProgress.ts'
 import { updatePracticeProgress } from './practiceStore.ts'
 
 const LIST_HINTS = {
@@ -29,15 +29,15 @@ export function AnswerForm({ problem, draft }: { problem: PracticeProblem; draft
 
   function submit(event: FormEvent<HTMLFormElement>): void {
     event.preventDefault()
-    const parsed = problem.parts.map((part, index) => parsePartValue(part, entries[index] ?? ''))
+    const parsed = problem.parts.map((part, index) => parseStudentAnswer(part, entries[index] ?? ''))
     const values = parsed.flatMap((entry) => (entry.ok ? [entry.value] : []))
-    if (values.length < parsed.length || entries.some(({ length }) => length > MAX_ENTRY_LENGTH)) {
+    if (values.length < parsed.length || entries.some(({ length }) => length > MAX_ANSWER_FIELD_LENGTH)) {
       // The errors must be on the page before the focus moves, so that a screen reader reads the field's error.
       flushSync(() => setErrors(parsed.map((entry) => (entry.ok ? undefined : entry.error))))
       event.currentTarget.querySelector<HTMLElement>('[data-unreadable] input')?.focus()
       return
     }
-    const { isCorrect } = markProblem(problem, values)
+    const { isCorrect } = gradeProblemAnswers(problem, values)
     requestAnswerFocus(problem, 'result')
     updatePracticeProgress((progress) => withSubmittedAnswer(progress, problem, entries, isCorrect))
   }
@@ -53,7 +53,7 @@ export function AnswerForm({ problem, draft }: { problem: PracticeProblem; draft
             key={index}
             part={part}
             text={entries[index] ?? ''}
-            error={describeTooLongText(entries[index] ?? '', MAX_ENTRY_LENGTH) ?? errors[index]}
+            error={describeTooLongText(entries[index] ?? '', MAX_ANSWER_FIELD_LENGTH) ?? errors[index]}
             hintId={`${id}-${part.input.kind}`}
             isLastOfKind={problem.parts.findLast(({ input }) => input.kind === part.input.kind) === part}
             onChange={(text) => changeEntry(index, text)}

@@ -9,9 +9,9 @@ import { NewProblemButton } from './NewProblemButton.tsx'
 import styles from './PracticePage.module.css'
 import { ProblemSheet } from './ProblemSheet.tsx'
 import { ProblemTypeList } from './ProblemTypeList.tsx'
-import { findTypeProgress } from './practiceProgress.ts'
+import { findProblemTypeProgress } from './practiceProgress.ts'
 import { formatProblemPath, parsePracticeRoute } from './practiceRoute.ts'
-import { chooseNewProblemSeed, followPracticeInOtherTabs, usePracticeProgress } from './practiceStore.ts'
+import { chooseNewProblemSeed, syncPracticeWithOtherTabs, usePracticeProgress } from './practiceStore.ts'
 
 interface LoadedProblem {
   readonly type: ProblemType
@@ -26,7 +26,7 @@ export function PracticePage({ rest }: { rest: string }) {
   const seed = route.ok ? route.seed : undefined
   const loaded = useLoadedProblem(route.type, seed)
   const presenting = useIsPresenting()
-  useEffect(followPracticeInOtherTabs, [])
+  useEffect(syncPracticeWithOtherTabs, [])
   useEffect(() => {
     if (route.ok && route.seed === undefined) continuePractice(route.type)
   }, [route])
@@ -67,7 +67,7 @@ function continuePractice(named: ProblemType | undefined): void {
   const progress = usePracticeProgress.getState()
   const type = named ?? PROBLEM_TYPES.find(({ id }) => id === progress.types.at(-1)?.type) ?? PROBLEM_TYPES[0]
   if (type === undefined) return
-  const seed = findTypeProgress(progress, type.id)?.seed ?? chooseNewProblemSeed(type.id)
+  const seed = findProblemTypeProgress(progress, type.id)?.seed ?? chooseNewProblemSeed(type.id)
   // The incomplete URL must not stay in the history, or the Back button would lead here again.
   location.replace(`#${formatProblemPath(type.id, seed)}`)
 }

@@ -1,12 +1,12 @@
 import {
   DEFAULT_FIGURE_STROKE_WIDTH,
   DEFAULT_FIGURE_TEXT_SIZE,
+  type FigureColorName,
   type FigureShape,
-  type FigureTone,
   type ProblemFigure,
 } from '../../problems/figure.ts'
 
-const LINE_COLORS: Readonly<Record<FigureTone, string>> = {
+const LINE_COLORS: Readonly<Record<FigureColorName, string>> = {
   ink: 'var(--ink)',
   muted: 'var(--ink-3)',
   track: 'var(--band-a)',
@@ -18,7 +18,7 @@ const LINE_COLORS: Readonly<Record<FigureTone, string>> = {
 }
 
 /** Text needs more contrast than a line. */
-const TEXT_COLORS: Readonly<Record<FigureTone, string>> = {
+const TEXT_COLORS: Readonly<Record<FigureColorName, string>> = {
   ...LINE_COLORS,
   key: 'var(--key-ink)',
   changed: 'var(--chg-ink)',

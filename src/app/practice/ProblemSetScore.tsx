@@ -1,13 +1,18 @@
 import { Check, X } from 'lucide-react'
 import type { PracticeProblem } from '../../problems/problem.ts'
 import styles from './ProblemSetScore.module.css'
-import { countCorrectResults, findPracticeAnswer, findSetOfProblem, PROBLEMS_PER_SET } from './practiceProgress.ts'
+import {
+  countCorrectResults,
+  findPracticeAnswer,
+  findResultsOfProblemSet,
+  PROBLEMS_PER_SET,
+} from './practiceProgress.ts'
 import { usePracticeProgress } from './practiceStore.ts'
 
 /** Students practice in sets of five problems. This shows the problem's position in its set, and the results so far. */
 export function ProblemSetScore({ problem }: { problem: PracticeProblem }) {
   const progress = usePracticeProgress()
-  const results = findSetOfProblem(progress, problem)
+  const results = findResultsOfProblemSet(progress, problem)
   const markedIndex = results.findIndex(({ seed }) => seed === problem.seed)
   const current = markedIndex === -1 ? results.length : markedIndex
   if (markedIndex === -1 && findPracticeAnswer(progress, problem)?.isSubmitted) {

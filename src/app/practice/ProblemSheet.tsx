@@ -1,10 +1,10 @@
 import { useEffect, useId, useMemo, useRef } from 'react'
-import { parsePartValue } from '../../problems/marking.ts'
+import { parseStudentAnswer } from '../../problems/marking.ts'
 import type { PracticeProblem, ProblemPartValue, ProblemType } from '../../problems/problem.ts'
 import { parseKeyStepHeadline } from '../../scene/keyStepClaims.ts'
 import { StaticNarration } from '../../ui/narration/Narration.tsx'
 import { AnswerForm } from './AnswerForm.tsx'
-import { MarkedAnswer } from './MarkedAnswer.tsx'
+import { GradedPracticeAnswer } from './GradedPracticeAnswer.tsx'
 import styles from './PracticePage.module.css'
 import { ProblemFigureView } from './ProblemFigureView.tsx'
 import { ProblemSetScore } from './ProblemSetScore.tsx'
@@ -57,7 +57,7 @@ export function ProblemSheet({ type, problem }: { type: ProblemType; problem: Pr
         </details>
       </div>
       {submitted ? (
-        <MarkedAnswer problem={problem} values={submitted} />
+        <GradedPracticeAnswer problem={problem} values={submitted} />
       ) : (
         <AnswerForm problem={problem} draft={answer?.entries} />
       )}
@@ -71,7 +71,7 @@ function readSubmittedValues(
 ): (ProblemPartValue | undefined)[] | undefined {
   if (!answer?.isSubmitted) return undefined
   return parts.map((part, index) => {
-    const parsed = parsePartValue(part, answer.entries[index] ?? '')
+    const parsed = parseStudentAnswer(part, answer.entries[index] ?? '')
     return parsed.ok ? parsed.value : undefined
   })
 }

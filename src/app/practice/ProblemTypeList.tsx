@@ -5,7 +5,7 @@ import { PROBLEM_TYPES } from '../../problems/problemTypes.ts'
 import { Button } from '../../ui/controls/Button.tsx'
 import { InstructorMenu } from './InstructorMenu.tsx'
 import styles from './ProblemTypeList.module.css'
-import { countCorrectResults, findTypeProgress } from './practiceProgress.ts'
+import { countCorrectResults, findProblemTypeProgress } from './practiceProgress.ts'
 import { resetPracticeProgress, usePracticeProgress } from './practiceStore.ts'
 
 /** The problem types by topic, each with the score of its latest set. A narrow screen shows them on request. */
@@ -49,7 +49,7 @@ export function ProblemTypeList({ current }: { current: ProblemType | undefined 
 }
 
 function ProblemTypeLink({ type, isCurrent, onFollow }: { type: ProblemType; isCurrent: boolean; onFollow(): void }) {
-  const { seed, results = [] } = usePracticeProgress((progress) => findTypeProgress(progress, type.id)) ?? {}
+  const { seed, results = [] } = usePracticeProgress((progress) => findProblemTypeProgress(progress, type.id)) ?? {}
   return (
     <li>
       <a

@@ -7,7 +7,7 @@ import type { PracticeProblem, ProblemPart, ProblemPartValue } from '../../probl
 import { formatLink } from '../../store/url/link.ts'
 
 /** Returns the URL path that opens the problem's run at the key step that shows the student's mistake or the right value. */
-export async function findPathToPartStep(
+export async function findUrlOfExplainingStep(
   problem: PracticeProblem,
   part: ProblemPart,
   entered: ProblemPartValue | undefined,

@@ -1,7 +1,7 @@
 import * as v from 'valibot'
 
 export const PROBLEMS_PER_SET = 5
-export const MAX_ENTRY_LENGTH = 200
+export const MAX_ANSWER_FIELD_LENGTH = 200
 /** The answers to older problems are dropped, so that the stored text stays small. */
 const MAX_STORED_ANSWERS = 200
 
@@ -46,15 +46,15 @@ function keepValidItems<Item>(schema: v.GenericSchema<Item>, items: unknown): It
   return Array.isArray(items) ? items.filter((item) => v.is(schema, item)) : []
 }
 
-export const findTypeProgress = ({ types }: PracticeProgress, typeId: string): TypeProgress | undefined =>
+export const findProblemTypeProgress = ({ types }: PracticeProgress, typeId: string): TypeProgress | undefined =>
   types.find(({ type }) => type === typeId)
 
 export const findPracticeAnswer = ({ answers }: PracticeProgress, id: ProblemId): PracticeAnswer | undefined =>
   answers.find(({ type, seed }) => type === id.type && seed === id.seed)
 
 /** Returns the results of the set that a problem belongs to. After five results, another problem starts a new set. */
-export function findSetOfProblem(progress: PracticeProgress, { type, seed }: ProblemId): PracticeSetResults {
-  const results = findTypeProgress(progress, type)?.results ?? []
+export function findResultsOfProblemSet(progress: PracticeProgress, { type, seed }: ProblemId): PracticeSetResults {
+  const results = findProblemTypeProgress(progress, type)?.results ?? []
   return results.length < PROBLEMS_PER_SET || results.some((result) => result.seed === seed) ? results : []
 }
 
@@ -72,7 +72,7 @@ function withAnswer(progress: PracticeProgress, answer: PracticeAnswer): Practic
 }
 
 export function withOpenProblem(progress: PracticeProgress, { type, seed }: ProblemId): PracticeProgress {
-  return withTypeProgress(progress, { type, seed, results: findTypeProgress(progress, type)?.results ?? [] })
+  return withTypeProgress(progress, { type, seed, results: findProblemTypeProgress(progress, type)?.results ?? [] })
 }
 
 /** Stores an unsent answer. A submitted answer is final. */
@@ -93,7 +93,7 @@ export function withSubmittedAnswer(
   isCorrect: boolean,
 ): PracticeProgress {
   if (findPracticeAnswer(progress, { type, seed })?.isSubmitted) return progress
-  const set = findSetOfProblem(progress, { type, seed })
+  const set = findResultsOfProblemSet(progress, { type, seed })
   const results = set.some((result) => result.seed === seed) ? set : [...set, { seed, isCorrect }]
   return withAnswer(withTypeProgress(progress, { type, seed, results }), { type, seed, entries, isSubmitted: true })
 }

@@ -17,7 +17,7 @@ const readProgress = (): PracticeProgress => storedProgress.read('') ?? NO_PRACT
 export const usePracticeProgress = create<PracticeProgress>(readProgress)
 
 /** Shows the answers that the student types in other tabs, until the returned function is called. */
-export function followPracticeInOtherTabs(): () => void {
+export function syncPracticeWithOtherTabs(): () => void {
   const showStored = () => usePracticeProgress.setState(readProgress())
   showStored()
   return storedProgress.watchOtherTabs(showStored)

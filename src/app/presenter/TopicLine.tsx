@@ -1,9 +1,9 @@
-import { usePresentedStop } from '../../store/presentedStop.ts'
+import { useCurrentLectureStopStore } from '../../store/presentedStop.ts'
 import styles from './PresenterFrame.module.css'
 
 /** The first line of a projected page, such as "Mesos · Sharing a cluster". A lecture's topic replaces `topic`. */
 export function TopicLine({ topic }: { topic: string }) {
-  const lectureTopic = usePresentedStop((stop) => stop.topic)
+  const lectureTopic = useCurrentLectureStopStore((stop) => stop.topic)
   return (
     <p className={styles.topic} data-topic-line>
       {lectureTopic ?? topic}

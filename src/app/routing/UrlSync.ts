@@ -5,7 +5,7 @@ import { mainSession } from '../../store/session/session.ts'
 import { mainView } from '../../store/view.ts'
 import { combineCleanups, listenToWindow } from '../../ui/dom/listenToWindow.ts'
 import { clearNoticesOnNavigation } from './clearNotices.ts'
-import { type LectureRouting, PathOpener } from './PathOpener.ts'
+import { type LectureRouting, UrlPathOpener } from './UrlPathOpener.ts'
 import { HOME_PATH, UrlWriter } from './UrlWriter.ts'
 
 /**
@@ -14,10 +14,10 @@ import { HOME_PATH, UrlWriter } from './UrlWriter.ts'
  */
 export class UrlSync {
   readonly writer = new UrlWriter()
-  readonly opener: PathOpener
+  readonly opener: UrlPathOpener
 
   constructor(labs: readonly Lab[], lectures?: LectureRouting) {
-    this.opener = new PathOpener(labs, lectures, this.writer)
+    this.opener = new UrlPathOpener(labs, lectures, this.writer)
   }
 
   /** Opens the current URL and starts to listen for changes. Returns a function that stops listening. */

@@ -6,7 +6,7 @@ import { mainSession } from '../../store/session/session.ts'
 import { entryToUndo, type UndoEntry } from '../../store/session/undoHistory.ts'
 import { formatLink } from '../../store/url/link.ts'
 import { mainView } from '../../store/view.ts'
-import { UNLINKED_HISTORY_STATE } from './linkTarget.ts'
+import { TOO_LARGE_FOR_LINK_MARKER } from './linkTarget.ts'
 import { formatPagePath } from './pagePath.ts'
 
 /** The minimum time between two URL updates. Browsers allow only about 100 updates in 10 to 30 seconds. */
@@ -96,7 +96,7 @@ export class UrlWriter {
     try {
       if (mode === 'push' && path !== getPathFromUrl()) history.pushState(null, '', `#${path}`)
       this.replace(path)
-      if (path === this.#unlinked?.path && history.state === null) history.replaceState(UNLINKED_HISTORY_STATE, '')
+      if (path === this.#unlinked?.path && history.state === null) history.replaceState(TOO_LARGE_FOR_LINK_MARKER, '')
     } catch {
       // The browser is throttling URL updates. Try again later with the current step.
       this.writtenPath = getPathFromUrl()
@@ -112,7 +112,7 @@ export class UrlWriter {
     if (this.#stored !== scenario) {
       this.#stored = scenario
       import('./unlinkedScenario.ts')
-        .then(({ keepUnlinkedScenario }) => keepUnlinkedScenario(scenario, isNew))
+        .then(({ storeScenarioTooLargeForLink }) => storeScenarioTooLargeForLink(scenario, isNew))
         .catch(() => showLoadErrorNotice('a part of the app'))
     }
     const placeholderPath = `/${opened.scenario.lab}`

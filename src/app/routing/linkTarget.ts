@@ -3,10 +3,10 @@ import { findSimilarNames, formatSuggestions } from '../../engine/text/similarNa
 import type { Lab, LabWithContents } from '../../labs/lab.ts'
 import { loadProtocol } from '../../narration/registry.ts'
 import { isEmbedded } from '../../store/embedded.ts'
-import type { ProtocolLayerView } from '../../store/layerLens.ts'
+import type { SingleLayerViewOfStackRun } from '../../store/layerLens.ts'
 import { loadBuiltInScenario } from '../../store/loading/builtInScenarios.ts'
 import { prepareScenarioInBrowser } from '../../store/loading/scenarioFiles.ts'
-import { scenariosOpeningInKeyStepMode } from '../../store/player/steppingMode.ts'
+import { scenarioNamesForKeyStepMode } from '../../store/player/steppingMode.ts'
 import type { ScenarioSource } from '../../store/session/openRun.ts'
 import { type ParsedLink, parseLink } from '../../store/url/link.ts'
 import { loadLabViews, loadLabWithContents } from '../shell/labLoaders.ts'
@@ -21,7 +21,7 @@ export interface LinkTarget {
   readonly source: ScenarioSource
   /** False if the link names only a lab or a scenario. The run then opens at the start of the lesson. */
   readonly hasStep: boolean
-  readonly lens?: ProtocolLayerView
+  readonly lens?: SingleLayerViewOfStackRun
 }
 
 /** The reason why a link cannot be opened, as text for a notice. */
@@ -35,7 +35,7 @@ export interface LinkOpeningError {
 }
 
 /** Marks a browser history entry whose scenario is too large for a link. Its URL names only the lab. */
-export const UNLINKED_HISTORY_STATE = 'unlinked'
+export const TOO_LARGE_FOR_LINK_MARKER = 'unlinked'
 
 const LAB_LOAD_ERROR: LinkOpeningError = {
   title: 'Could not load the lab for this link',
@@ -78,11 +78,11 @@ async function loadRun(path: string, labs: readonly Lab[]): Promise<LinkTarget |
     const titles = labs.map(({ id, title }) => `${title} (${id})`)
     return { title: `There is no lab named “${link.lab}”`, lines: [`Available labs: ${titles.join(', ')}.`] }
   }
-  for (const { name, opensInKeySteps } of lab.scenarios) if (opensInKeySteps) scenariosOpeningInKeyStepMode.add(name)
+  for (const { name, opensInKeySteps } of lab.scenarios) if (opensInKeySteps) scenarioNamesForKeyStepMode.add(name)
   const hasStep = Boolean(path.split('/')[3])
   let written = link.scenario.kind === 'own' ? link.scenario.scenario : undefined
-  if (link.scenario.kind === 'first' && history.state === UNLINKED_HISTORY_STATE)
-    written = (await import('./unlinkedScenario.ts').catch(() => undefined))?.readUnlinkedScenario(lab.id)
+  if (link.scenario.kind === 'first' && history.state === TOO_LARGE_FOR_LINK_MARKER)
+    written = (await import('./unlinkedScenario.ts').catch(() => undefined))?.readScenarioTooLargeForLink(lab.id)
   if (written !== undefined) {
     const own = await prepareScenarioInBrowser(await withOriginalKeySteps(written))
     if (!own.ok) return { title: 'Could not open the scenario in this link', lines: own.lines }

@@ -1,7 +1,7 @@
 import { useEffect } from 'react'
 import type { Lab } from '../../labs/lab.ts'
 import { formatStepNumber } from '../../scene/stepNumber.ts'
-import { isLecturePreview } from '../../store/embedded.ts'
+import { isLecturePreviewIframe } from '../../store/embedded.ts'
 import { showErrorNotice, showInfoNotice } from '../../store/notices.ts'
 import { steppingModeForLink } from '../../store/player/steppingMode.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
@@ -9,9 +9,9 @@ import { mainSession } from '../../store/session/session.ts'
 import { formatLink } from '../../store/url/link.ts'
 import { mainView } from '../../store/view.ts'
 import { navigateToPath, setUrlWriterBeforeNavigation } from './openPath.ts'
-import type { LectureRouting } from './PathOpener.ts'
 import { formatPagePath } from './pagePath.ts'
 import { startNavigation } from './pendingNavigation.ts'
+import type { LectureRouting } from './UrlPathOpener.ts'
 import { UrlSync } from './UrlSync.ts'
 
 let sync: UrlSync | undefined
@@ -21,7 +21,7 @@ export function useUrlSync(labs: readonly Lab[], lectures?: LectureRouting): voi
   useEffect(() => {
     // A lecture preview runs in an iframe, which shares the browser history with its parent. So it must not change
     // URLs.
-    if (isLecturePreview) return
+    if (isLecturePreviewIframe) return
     const started = new UrlSync(labs, lectures)
     sync = started
     setUrlWriterBeforeNavigation(() => started.writer.flush())

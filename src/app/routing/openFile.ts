@@ -13,14 +13,14 @@ import { readScenario } from '../../loading/readScenario.ts'
 import { loadProtocol, scenarioFormats } from '../../narration/registry.ts'
 import { readTextFile } from '../../store/loading/readTextFile.ts'
 import { prepareScenarioInBrowser } from '../../store/loading/scenarioFiles.ts'
-import { SHOW_UNTIL_NAVIGATION, showErrorNotice, showInfoNotice, useNotices } from '../../store/notices.ts'
+import { NOTICE_UNTIL_PAGE_CHANGES, showErrorNotice, showInfoNotice, useNotices } from '../../store/notices.ts'
 import { stopPlayback } from '../../store/player/player.ts'
 import { showRunInDefaultSteppingMode } from '../../store/player/steppingMode.ts'
 import { mainSession } from '../../store/session/session.ts'
 import { mainView } from '../../store/view.ts'
 import { upgradeScenarioFile } from '../../upgrade/upgradeFile.ts'
 import { loadLabsWithContents, loadLabViews } from '../shell/labLoaders.ts'
-import { findBuiltInByTitle } from './findBuiltInByTitle.ts'
+import { findBuiltInScenarioByTitle } from './findBuiltInScenarioByTitle.ts'
 import { openLabPage } from './links.ts'
 import { openScenario, showScenarioWarnings } from './openScenario.ts'
 
@@ -35,7 +35,7 @@ export async function openFile(file: File, others: readonly File[], isCurrent: (
   // Dismiss the errors about the previous file.
   useNotices.getState().clearPageNotices()
   const showError = (lines: readonly string[]) =>
-    void showErrorNotice(`Could not open ${file.name}`, lines, SHOW_UNTIL_NAVIGATION)
+    void showErrorNotice(`Could not open ${file.name}`, lines, NOTICE_UNTIL_PAGE_CHANGES)
   let text: string
   let parsed: ScenarioParseResult | PageRoute
   try {
@@ -98,11 +98,11 @@ function replaceInput(scenario: Scenario): boolean {
   return edit(() => scenario, 0, 'text').length === 0
 }
 
-/** Calls `findEditorForRefusedCode` with the text of a scenario file. Rejects if the text is not JSON. */
+/** Calls `findEditorForInvalidCode` with the text of a scenario file. Rejects if the text is not JSON. */
 async function findEditorForRefusedText(text: string) {
   if (text.length > MAX_SCENARIO_CHARACTERS) return undefined
   const document: unknown = JSON.parse(text)
-  return (await import('./refusedCode.ts')).findEditorForRefusedCode(document)
+  return (await import('./refusedCode.ts')).findEditorForInvalidCode(document)
 }
 
 /** A lab page and its URL state. */
@@ -162,7 +162,7 @@ async function createScenarioFromText(name: string, text: string): Promise<Scena
 async function openStoredScenario(written: Scenario, isCurrent: () => boolean): Promise<boolean> {
   // If the upgrade's code cannot be loaded, the file still opens, and its skipped actions are reported.
   const { scenario = written, lines = [] } =
-    (await upgradeScenarioFile(written, findBuiltInByTitle).catch(() => undefined)) ?? {}
+    (await upgradeScenarioFile(written, findBuiltInScenarioByTitle).catch(() => undefined)) ?? {}
   let editor: ReturnType<typeof findEditorForRefusedText> | undefined
   const findEditor = () => {
     editor = findEditorForRefusedText(serializeScenario(scenario)).catch(() => undefined)
@@ -175,7 +175,7 @@ async function openStoredScenario(written: Scenario, isCurrent: () => boolean): 
   void showRunInDefaultSteppingMode()
   if (lines.length > 0 && isCurrent()) {
     const title = 'This file was converted from an earlier version of Clusterscope'
-    showInfoNotice(title, lines, SHOW_UNTIL_NAVIGATION)
+    showInfoNotice(title, lines, NOTICE_UNTIL_PAGE_CHANGES)
   }
   return true
 }

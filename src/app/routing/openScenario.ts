@@ -3,11 +3,11 @@ import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { UserCodeError } from '../../engine/scenario/userCodeError.ts'
 import { thrownErrorMessage } from '../../engine/text/errorMessage.ts'
 import { getLoadedProtocol } from '../../narration/registry.ts'
-import { setActiveProtocolLayer } from '../../store/activeLayer.ts'
-import { SHOW_UNTIL_NAVIGATION, showErrorNotice, showInfoNotice } from '../../store/notices.ts'
+import { setVisibleStackLayer } from '../../store/activeLayer.ts'
+import { NOTICE_UNTIL_PAGE_CHANGES, showErrorNotice, showInfoNotice } from '../../store/notices.ts'
 import { stopPlayback } from '../../store/player/player.ts'
 import type { ScenarioSource } from '../../store/session/openRun.ts'
-import { mainSession, type SessionPosition } from '../../store/session/session.ts'
+import { type BranchAndStepToOpen, mainSession } from '../../store/session/session.ts'
 import { mainView } from '../../store/view.ts'
 import { finishNavigation } from './pendingNavigation.ts'
 
@@ -20,7 +20,7 @@ export async function showScenarioWarnings(source?: string): Promise<void> {
   const tree = mainSession.getState().opened?.tree
   // The scenario is open and works even if this module cannot be loaded.
   const loaded = await import('./warningNotice.ts').catch(() => undefined)
-  loaded?.showWarningNotice(tree, source)
+  loaded?.showScenarioWarningNotice(tree, source)
 }
 
 /**
@@ -33,7 +33,7 @@ export async function showScenarioWarnings(source?: string): Promise<void> {
 export async function openScenario(
   scenario: Scenario,
   source: ScenarioSource,
-  place?: SessionPosition,
+  place?: BranchAndStepToOpen,
   onCodeError?: () => void,
   { throwsErrors = false } = {},
 ): Promise<{ readonly stepExists: boolean } | undefined> {
@@ -46,7 +46,7 @@ export async function openScenario(
       : remapUserActionsByEventName(getLoadedProtocol(scenario.lab), scenario)
     // The previous run may have shown only one of its layers. The new run may not have that layer, so return to the
     // normal view.
-    setActiveProtocolLayer(undefined)
+    setVisibleStackLayer(undefined)
     const opening = mainSession.getState().open(placed.scenario, source, place)
     // Clear the selected node, the word that the user followed through MapReduce, and the logical time diagram. They
     // belong to the previous scenario.
@@ -63,7 +63,7 @@ export async function openScenario(
           ({ at_step }) =>
             `The action at step ${at_step} was saved after an event that no longer occurs, so its effect may differ.`,
         ),
-        SHOW_UNTIL_NAVIGATION,
+        NOTICE_UNTIL_PAGE_CHANGES,
       )
     }
     return opened

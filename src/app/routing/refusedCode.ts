@@ -5,7 +5,7 @@ import { formatErrorLines } from '../../engine/scenario/validationError.ts'
 import { findLabById } from '../../labs/registry.ts'
 import { scenarioFormats } from '../../narration/registry.ts'
 import { isEmbedded } from '../../store/embedded.ts'
-import { SHOW_UNTIL_NAVIGATION, showErrorNotice } from '../../store/notices.ts'
+import { NOTICE_UNTIL_PAGE_CHANGES, showErrorNotice } from '../../store/notices.ts'
 import { mainView } from '../../store/view.ts'
 import { loadLabViews } from '../shell/labLoaders.ts'
 import { openScenario } from './openScenario.ts'
@@ -16,7 +16,7 @@ import { openScenario } from './openScenario.ts'
  *
  * @param document a scenario that is invalid, or whose code threw an error before its run could open.
  */
-export async function findEditorForRefusedCode(document: unknown): Promise<(() => Promise<void>) | undefined> {
+export async function findEditorForInvalidCode(document: unknown): Promise<(() => Promise<void>) | undefined> {
   const lab = findLabById(Object(document).lab)
   const checked = validateScenario(document, scenarioFormats)
   if (lab === undefined || isEmbedded) return undefined
@@ -35,6 +35,6 @@ export async function findEditorForRefusedCode(document: unknown): Promise<(() =
     if ((await openScenario(standIn.scenario, { builtIn: undefined })) === undefined) return
     standIn.showEditor()
     const lines = [...formatErrorLines(errors), 'The code is open in the editor, where you can fix it.']
-    showErrorNotice('The code of this scenario has an error', lines, SHOW_UNTIL_NAVIGATION)
+    showErrorNotice('The code of this scenario has an error', lines, NOTICE_UNTIL_PAGE_CHANGES)
   }
 }

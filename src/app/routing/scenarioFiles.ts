@@ -1,5 +1,5 @@
 import { serializeScenario } from '../../engine/scenario/parse.ts'
-import { SHOW_UNTIL_NAVIGATION, showErrorNotice } from '../../store/notices.ts'
+import { NOTICE_UNTIL_PAGE_CHANGES, showErrorNotice } from '../../store/notices.ts'
 import { mainSession } from '../../store/session/session.ts'
 import { downloadFile } from '../../ui/dom/download.ts'
 import { startNavigation } from './pendingNavigation.ts'
@@ -29,7 +29,7 @@ export async function openFirstFile(files: readonly File[]): Promise<void> {
     showErrorNotice(
       `Could not open ${file.name}`,
       ['Check your connection, then reload the page.'],
-      SHOW_UNTIL_NAVIGATION,
+      NOTICE_UNTIL_PAGE_CHANGES,
     )
   })
 }

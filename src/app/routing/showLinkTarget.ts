@@ -1,8 +1,13 @@
 import type { Recording } from '../../engine/record/recording.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import { formatStepNumber } from '../../scene/stepNumber.ts'
-import { setActiveProtocolLayer } from '../../store/activeLayer.ts'
-import { SHOW_UNTIL_NAVIGATION, SHOW_UNTIL_NEXT_STEP, showErrorNotice, showInfoNotice } from '../../store/notices.ts'
+import { setVisibleStackLayer } from '../../store/activeLayer.ts'
+import {
+  NOTICE_UNTIL_PAGE_CHANGES,
+  NOTICE_UNTIL_STEP_CHANGES,
+  showErrorNotice,
+  showInfoNotice,
+} from '../../store/notices.ts'
 import { stopPlayback, usePlayer } from '../../store/player/player.ts'
 import {
   applySteppingModeFromLink,
@@ -65,7 +70,7 @@ export async function showLinkTarget(
     }
     // Select the linked layer only if the run was opened. After a failure, the previous run is still on screen and may
     // have no layers.
-    if (mainSession.getState().opened?.scenario.lab === scenario.lab) setActiveProtocolLayer(target.lens)
+    if (mainSession.getState().opened?.scenario.lab === scenario.lab) setVisibleStackLayer(target.lens)
     showLinkedDiagram()
   })
   const failedToOpen = opening !== undefined && (await opening) === undefined
@@ -146,7 +151,7 @@ function notifyRunChanged(step: number | undefined): void {
         ? 'Manual actions, such as a crash, may now happen at a different step.'
         : `The link points to an event that no longer occurs. You are seeing step ${recording ? formatStepNumber(recording, cursor) : cursor} instead.`,
     ],
-    SHOW_UNTIL_NAVIGATION,
+    NOTICE_UNTIL_PAGE_CHANGES,
   )
 }
 
@@ -154,5 +159,5 @@ function notifyStepMissing(step: number): void {
   const { length } = mainSession.getState().opened ?? { length: 0 }
   const lines = [`The run has only ${formatCount(length, 'step')}. Showing the last step instead.`]
   const action = { label: 'Go to step 0', run: () => usePlayer.getState().seek(0) }
-  showErrorNotice(`This run has no step ${step}`, lines, { ...SHOW_UNTIL_NEXT_STEP, action })
+  showErrorNotice(`This run has no step ${step}`, lines, { ...NOTICE_UNTIL_STEP_CHANGES, action })
 }

@@ -2,7 +2,7 @@ import { validateScenario } from '../../engine/scenario/parse.ts'
 import { type Scenario, toScenarioDocument } from '../../engine/scenario/scenario.ts'
 import { scenarioFormats } from '../../narration/registry.ts'
 import { DraftStore } from '../../store/drafts/DraftStore.ts'
-import { isEmbedded, isLecturePreview } from '../../store/embedded.ts'
+import { isEmbedded, isLecturePreviewIframe } from '../../store/embedded.ts'
 import { showInfoNotice } from '../../store/notices.ts'
 
 /**
@@ -12,9 +12,9 @@ import { showInfoNotice } from '../../store/notices.ts'
 const stored = new DraftStore<Record<string, unknown>>('unlinkedScenario', Object, () => sessionStorage)
 
 /** Stores the scenario for a reload. Tells the user if `isNew` is true or the scenario cannot be stored. */
-export function keepUnlinkedScenario(scenario: Scenario, isNew: boolean): void {
+export function storeScenarioTooLargeForLink(scenario: Scenario, isNew: boolean): void {
   // In an iframe, do not store anything, because the storage is shared with the parent page.
-  const canStore = !isEmbedded && !isLecturePreview
+  const canStore = !isEmbedded && !isLecturePreviewIframe
   // Delete the older scenario first. Otherwise a reload would show it if the new scenario is too large to store.
   if (canStore) stored.delete('')
   const isStored = canStore && stored.write('', { ...toScenarioDocument(scenario) })
@@ -25,7 +25,7 @@ export function keepUnlinkedScenario(scenario: Scenario, isNew: boolean): void {
 }
 
 /** Returns the stored scenario if it is valid and belongs to `lab`. That lab's protocol must be loaded. */
-export function readUnlinkedScenario(lab: string): Scenario | undefined {
+export function readScenarioTooLargeForLink(lab: string): Scenario | undefined {
   const document = stored.read('')
   const read = document?.lab === lab ? validateScenario(document, scenarioFormats) : undefined
   return read?.ok ? read.scenario : undefined

@@ -5,7 +5,7 @@ import type { BranchTree } from '../../store/session/branchTree.ts'
 import { mainSession } from '../../store/session/session.ts'
 
 /** Shows the warnings of the current branch, unless the user has opened a run other than `tree` in the meantime. */
-export function showWarningNotice(tree: BranchTree | undefined, source?: string): void {
+export function showScenarioWarningNotice(tree: BranchTree | undefined, source?: string): void {
   const { opened } = mainSession.getState()
   if (opened === undefined || opened.tree !== tree) return
   const lines = formatErrorLines(findScenarioWarnings(tree.branch(opened.branch).scenario, source))

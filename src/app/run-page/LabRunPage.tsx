@@ -1,7 +1,7 @@
 import { type ComponentType, type CSSProperties, Fragment, type ReactNode, useMemo, useRef } from 'react'
 import { createPortal } from 'react-dom'
-import { LogicalTimeSwitch } from '../../features/logical-time/logicalTimeFeature.tsx'
-import { useChangedDiagramHeadline, useLogicalTimeSettings } from '../../features/logical-time/settings.ts'
+import { FigureOrLogicalTimeDiagram } from '../../features/logical-time/logicalTimeFeature.tsx'
+import { useHeadlineForEditedDiagram, useLogicalTimeSettings } from '../../features/logical-time/settings.ts'
 import type { Lab, LabViews, LabWithContents } from '../../labs/lab.ts'
 import { useCurrentPanel } from '../../store/panel.ts'
 import { usePlayer } from '../../store/player/player.ts'
@@ -17,17 +17,17 @@ import { FigureZoomContext } from '../../ui/stage/zoom/figureZoom.ts'
 import { formatStepPosition } from '../../ui/timeline/controls/stepCounterText.ts'
 import { Timeline } from '../../ui/timeline/Timeline.tsx'
 import { RUN_PAGE_FEATURES } from '../features.ts'
-import { InFlightScope, KeyStepSwitchesScope } from '../presenter/KeyStepScope.tsx'
+import { KeyStepTogglesProvider, MessageInFlightProvider } from '../presenter/KeyStepScope.tsx'
 import { useInertWhileNavigating } from '../routing/pendingNavigation.ts'
 import sidebar from '../sidebar/Sidebar.module.css'
 import { Sidebar } from '../sidebar/Sidebar.tsx'
-import { selectSidebarPanes, withChosenEventsPane } from '../sidebar/selectPanes.ts'
+import { selectSidebarPanes, withSelectedEventsPane } from '../sidebar/selectPanes.ts'
 import { SummaryCard } from '../summary/SummaryCard.tsx'
 import { SUMMARY_PANE, useSummaryCardContainer } from '../summary/useSummaryCardContainer.ts'
+import { BackToExerciseLink } from './BackToExerciseLink.tsx'
 import styles from './LabRunPage.module.css'
 import { LabContext } from './labContext.ts'
 import { PresenterBar } from './PresenterBar.tsx'
-import { RunOriginLink } from './RunOriginLink.tsx'
 import { StuckRunNotice } from './StuckRunNotice.tsx'
 import { TopicBreadcrumb } from './TopicBreadcrumb.tsx'
 import { usePrintScaling } from './usePrintScaling.ts'
@@ -58,9 +58,9 @@ interface Props {
 /** The page for a run of any lab: narration and figure, with the sidebar beside them and the timeline below. */
 export function LabRunPage(props: Props) {
   return (
-    <KeyStepSwitchesScope>
+    <KeyStepTogglesProvider>
       <RunPageLayout {...props} />
-    </KeyStepSwitchesScope>
+    </KeyStepTogglesProvider>
   )
 }
 
@@ -72,7 +72,7 @@ function RunPageLayout({ lab, views, WholeRunScope = Fragment, children }: Props
   // When presenting in Key steps mode, only the key step's headline is shown, so `StuckRunNotice` is hidden.
   const isKeyStepMode = usePlayer((player) => player.steppingMode === 'keySteps')
   const logicalTime = useLogicalTimeSettings()
-  const diagramHeadline = useChangedDiagramHeadline()
+  const diagramHeadline = useHeadlineForEditedDiagram()
   const pageZoom = usePresenterZoom()
   const figure = useRef<HTMLDivElement>(null)
   usePrintScaling(figure)
@@ -91,7 +91,7 @@ function RunPageLayout({ lab, views, WholeRunScope = Fragment, children }: Props
   const hasSummary = summaryTarget === 'sidebar' && (!presenting || pane === 'Summary')
   const runPanes = hasSummary ? [SUMMARY_PANE, ...labPanes] : labPanes
   const hasChosenEvents = !presenting && Boolean(logicalTime?.events?.length)
-  const panes = panel ? [panel] : hasChosenEvents ? withChosenEventsPane(runPanes) : runPanes
+  const panes = panel ? [panel] : hasChosenEvents ? withSelectedEventsPane(runPanes) : runPanes
   const { revealsFuture } = opened.frame
   // Hide the sidebar while the user predicts the next step, because the lab's panes would reveal the answer.
   const showsSidebar = revealsFuture || presenting || panel !== undefined
@@ -102,9 +102,9 @@ function RunPageLayout({ lab, views, WholeRunScope = Fragment, children }: Props
   const Intro = hasIntro ? views.intro?.Screen : undefined
   const editor = presenting ? undefined : views.editor
   const topicLine = (
-    <RunOriginLink opened={opened}>
+    <BackToExerciseLink opened={opened}>
       <TopicBreadcrumb opened={opened} lessons={views.lessons} />
-    </RunOriginLink>
+    </BackToExerciseLink>
   )
   return (
     <TimelineLaneProviderContext value={views}>
@@ -154,11 +154,11 @@ function RunPageLayout({ lab, views, WholeRunScope = Fragment, children }: Props
                   style={{ '--zoom': zoom } as CSSProperties}
                 >
                   <FigureZoomContext value={zoom}>
-                    <InFlightScope>
-                      <LogicalTimeSwitch>
+                    <MessageInFlightProvider>
+                      <FigureOrLogicalTimeDiagram>
                         <views.Stage />
-                      </LogicalTimeSwitch>
-                    </InFlightScope>
+                      </FigureOrLogicalTimeDiagram>
+                    </MessageInFlightProvider>
                   </FigureZoomContext>
                 </div>
               </section>

@@ -1,17 +1,17 @@
 import { useRef, useState } from 'react'
-import type { LocatedKeyStep } from '../../scene/keyStepClaims.ts'
+import type { KeyStepWithStepNumber } from '../../scene/keyStepClaims.ts'
 import { keyStepsOfRun } from '../../store/player/keySteps.ts'
 import { lectureKeyStepsOf } from '../../store/player/lectureKeySteps.ts'
 import { usePlayer } from '../../store/player/player.ts'
-import { nextPlaybackStop } from '../../store/player/stops.ts'
-import { usePresentedStop } from '../../store/presentedStop.ts'
+import { getNextStepForPlayback } from '../../store/player/stops.ts'
+import { useCurrentLectureStopStore } from '../../store/presentedStop.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { useLoadedRun } from '../../store/session/session.ts'
 import { useRunSummaryAvailability } from '../../store/summary.ts'
 import { useView } from '../../store/view.ts'
 import { useElementSize } from '../../ui/hooks/useElementSize.ts'
-import { DEFAULT_PLOT_SIZE, useStepAxis, useTimelineMarkers } from '../../ui/timeline/axisHooks.ts'
-import { KeyStepDotsTrack } from '../../ui/timeline/scrubber/KeyStepDotsTrack.tsx'
+import { DEFAULT_TIMELINE_PLOT_SIZE, useStepAxis, useTimelineMarkers } from '../../ui/timeline/axisHooks.ts'
+import { KeyStepProgressDots } from '../../ui/timeline/scrubber/KeyStepProgressDots.tsx'
 import { TimelineSlider } from '../../ui/timeline/scrubber/TimelineSlider.tsx'
 import type { TimelineSliderSizes } from '../../ui/timeline/scrubber/TimelineSliderTrack.tsx'
 import { useVisibleStepRange } from '../../ui/timeline/useVisibleStepRange.ts'
@@ -26,7 +26,7 @@ const NONE: readonly never[] = []
 export function PresenterBar() {
   const opened = useLoadedRun()
   const mode = usePlayer((player) => player.steppingMode)
-  const isInLecture = usePresentedStop((stop) => stop.topic !== undefined)
+  const isInLecture = useCurrentLectureStopStore((stop) => stop.topic !== undefined)
   const isSummaryAvailable = useRunSummaryAvailability(({ isAvailable }) => isAvailable)
   const isSummaryOpen = useView((view) => view.pane === 'Summary')
   if (opened === undefined) return <PresenterFooter />
@@ -36,14 +36,14 @@ export function PresenterBar() {
   // A lecture may list its key steps in any order, and several of them may show the same step.
   const lecture = mode === 'keySteps' && opened.branch === 0 ? lectureKeyStepsOf(opened) : undefined
   const isWaiting = player.isWaitingForRecording()
-  const isAtEnd = !isWaiting && !isInLecture && nextPlaybackStop(opened) <= cursor
+  const isAtEnd = !isWaiting && !isInLecture && getNextStepForPlayback(opened) <= cursor
   return (
     <PresenterFooter
       question={keySteps.find(({ step }) => step === cursor)?.definition.question}
       status={isWaiting ? 'Simulating…' : isAtEnd ? 'End of run' : undefined}
       progress={
         lecture?.current ? (
-          <KeyStepDotsTrack
+          <KeyStepProgressDots
             claims={lecture.stop.beats.map(({ claim }) => claim)}
             currentIndex={lecture.stop.beats.indexOf(lecture.current)}
             onSelect={lecture.onSelect}
@@ -64,9 +64,15 @@ export function PresenterBar() {
 }
 
 /** The track of a run's key steps. A click on a dot moves the cursor to that key step. */
-export function KeyStepProgressTrack({ keySteps, cursor }: { keySteps: readonly LocatedKeyStep[]; cursor: number }) {
+export function KeyStepProgressTrack({
+  keySteps,
+  cursor,
+}: {
+  keySteps: readonly KeyStepWithStepNumber[]
+  cursor: number
+}) {
   return (
-    <KeyStepDotsTrack
+    <KeyStepProgressDots
       claims={keySteps.map(({ definition }) => definition.claim)}
       currentIndex={keySteps.findLastIndex(({ step }) => step <= cursor)}
       onSelect={(index) => usePlayer.getState().seek(keySteps[index]?.step ?? cursor)}
@@ -85,7 +91,7 @@ export function CompactTimelineSlider({ opened, look = TRACK_SIZES }: CompactTim
   const size = useElementSize(box)
   const [dragging, setDragging] = useState(false)
   const stepRange = useVisibleStepRange(opened, dragging)
-  const axis = useStepAxis(opened, stepRange, size?.width || DEFAULT_PLOT_SIZE.width)
+  const axis = useStepAxis(opened, stepRange, size?.width || DEFAULT_TIMELINE_PLOT_SIZE.width)
   const milestones = useTimelineMarkers(opened, axis, { labels: false, dotGap: MIN_DOT_GAP, fonts: true })
   const trackY = (size?.height || 96) / 2
   return (

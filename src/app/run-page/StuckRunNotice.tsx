@@ -2,9 +2,9 @@ import { useMemo } from 'react'
 import { sentenceToText } from '../../engine/record/stepNote.ts'
 import { propertySuiteOf } from '../../engine/run/protocol.ts'
 import type { LabViews } from '../../labs/lab.ts'
-import { findFirstViolations } from '../../scene/firstViolations.ts'
+import { findFirstInvariantViolations } from '../../scene/firstViolations.ts'
 import { formatStepNumber } from '../../scene/stepNumber.ts'
-import { userCodeFailureHeadline } from '../../store/player/keySteps.ts'
+import { getHeadlineForUserCodeError } from '../../store/player/keySteps.ts'
 import { usePlayer } from '../../store/player/player.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { performAction } from '../../store/session/performAction.ts'
@@ -45,7 +45,7 @@ function NoticeOfLab({ opened, views, presenting }: StuckRunNoticeProps) {
   const [first, ...others] = hidesVerdicts ? [] : userError === undefined ? atEnd : [userError]
   const violation = useViolationMessage(opened, isAtEnd, hidesVerdicts ? undefined : views.describeViolation)
   const isKeyStepMode = usePlayer((player) => player.steppingMode === 'keySteps')
-  const repeatsHeadline = isKeyStepMode && violation === undefined && userCodeFailureHeadline(opened) !== undefined
+  const repeatsHeadline = isKeyStepMode && violation === undefined && getHeadlineForUserCodeError(opened) !== undefined
   const labRemedy = first && views.remedy?.(opened)
   const remedy = labRemedy ?? first?.remedy
   const applyRemedy = () => {
@@ -82,7 +82,7 @@ function useViolationMessage(
 ): { says: string; isBroken: boolean } | undefined {
   const canCheck = recording.complete && describeViolation !== undefined
   const violations = useMemo(
-    () => (canCheck ? findFirstViolations(recording, propertySuiteOf(protocol, recording).properties) : []),
+    () => (canCheck ? findFirstInvariantViolations(recording, propertySuiteOf(protocol, recording).properties) : []),
     [canCheck, recording, protocol],
   )
   if (!canCheck) return undefined

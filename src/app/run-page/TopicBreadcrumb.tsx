@@ -1,14 +1,14 @@
 import type { LabLessons } from '../../labs/lesson.ts'
 import { findTopicOfScenario } from '../../labs/topics.ts'
 import { getCachedBuiltInScenario } from '../../store/loading/builtInScenarios.ts'
-import { usePresentedStop } from '../../store/presentedStop.ts'
+import { useCurrentLectureStopStore } from '../../store/presentedStop.ts'
 import { hasEditedCode } from '../../store/session/editDescription.ts'
 import { builtInScenarioNameOf, type LoadedRun } from '../../store/session/openRun.ts'
 import styles from './TopicBreadcrumb.module.css'
 
 /** The line above the narration, such as "Chord · Finger tables · slide 29". */
 export function TopicBreadcrumb({ opened, lessons }: { opened: LoadedRun; lessons: LabLessons | undefined }) {
-  const lectureTopic = usePresentedStop((stop) => stop.topic)
+  const lectureTopic = useCurrentLectureStopStore((stop) => stop.topic)
   if (lectureTopic !== undefined)
     return (
       <p className={styles.topic} data-topic-line>

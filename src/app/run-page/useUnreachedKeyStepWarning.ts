@@ -1,7 +1,7 @@
 import { useEffect } from 'react'
 import { unreachedKeyStepWarnings } from '../../engine/record/keySteps.ts'
-import { hasKeyStepsOfOriginal } from '../../store/loading/builtInScenarios.ts'
-import { SHOW_UNTIL_NAVIGATION, showInfoNotice } from '../../store/notices.ts'
+import { hasSameKeyStepsAsBuiltIn } from '../../store/loading/builtInScenarios.ts'
+import { NOTICE_UNTIL_PAGE_CHANGES, showInfoNotice } from '../../store/notices.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 
 /**
@@ -14,13 +14,13 @@ export function useUnreachedKeyStepWarning(opened: LoadedRun | undefined): void 
   const scenario = opened?.scenario
   const protocol = opened?.protocol
   useEffect(() => {
-    if (recording === undefined || scenario?.beats === undefined || hasKeyStepsOfOriginal(scenario)) return
+    if (recording === undefined || scenario?.beats === undefined || hasSameKeyStepsAsBuiltIn(scenario)) return
     // Skip a run that the user has changed. In a link, such a run has actions with `at_event`, which only the app
     // writes.
     if (scenario.changed_at_step !== undefined || scenario.actions.some(({ at_event }) => at_event)) return
     if (protocol?.progress?.userCodeFailure?.(recording.frame(recording.length)) !== undefined) return
     const lines = unreachedKeyStepWarnings(recording, scenario.beats)
     if (lines.length === 0) return
-    showInfoNotice('Some key steps do not occur in this run', lines, SHOW_UNTIL_NAVIGATION)
+    showInfoNotice('Some key steps do not occur in this run', lines, NOTICE_UNTIL_PAGE_CHANGES)
   }, [recording, scenario, protocol])
 }

@@ -1,5 +1,5 @@
 import type { Scenario } from '../../engine/scenario/scenario.ts'
-import { CHOSEN_EVENTS_PANE } from '../../features/logical-time/logicalTimeFeature.tsx'
+import { LOGICAL_TIME_EVENTS_PANE } from '../../features/logical-time/logicalTimeFeature.tsx'
 import type { LabViews } from '../../labs/lab.ts'
 import type { PaneId } from '../../store/paneId.ts'
 import { sidebarTabOf } from '../../store/sidebar.ts'
@@ -34,6 +34,6 @@ export function selectSidebarPanes(
 }
 
 /** Replaces the panes of the Step tab with the events that the user has chosen in the logical time diagram. */
-export function withChosenEventsPane(panes: readonly SidebarPane[]): readonly SidebarPane[] {
-  return [CHOSEN_EVENTS_PANE, ...panes.filter(({ id }) => id === 'Settings' || sidebarTabOf(id) !== 'step')]
+export function withSelectedEventsPane(panes: readonly SidebarPane[]): readonly SidebarPane[] {
+  return [LOGICAL_TIME_EVENTS_PANE, ...panes.filter(({ id }) => id === 'Settings' || sidebarTabOf(id) !== 'step')]
 }

@@ -1,5 +1,5 @@
 import { sha256 } from '@noble/hashes/sha2.js'
-import { EXPORT_CREATOR, type ExportedScreen } from '../export/exportedScreen.ts'
+import { EXPORT_AUTHOR_NAME, type ExportedScreen } from '../export/exportedScreen.ts'
 import { encodeBase64 } from '../shell/base64.ts'
 import { escapeHtmlText, toScriptSafeJson } from './htmlEscaping.ts'
 import viewerCss from './lectureViewer.css?raw'
@@ -62,7 +62,7 @@ export class LectureHtmlBuilder {
 <meta charset="utf-8">
 <meta http-equiv="Content-Security-Policy" content="${policy.join('; ')}">
 <meta name="viewport" content="width=device-width, initial-scale=1">
-<meta name="generator" content="${EXPORT_CREATOR}">
+<meta name="generator" content="${EXPORT_AUTHOR_NAME}">
 <title>${escapeHtmlText(title)}</title>
 <link rel="icon" href="data:,">
 <style>${style}</style>

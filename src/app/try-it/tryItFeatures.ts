@@ -12,13 +12,13 @@ import { openComparisonPage } from '../../store/compareSide.ts'
 import { sendRequestToOpenMenu } from '../../store/menuRequest.ts'
 import { usePlayer } from '../../store/player/player.ts'
 import { builtInScenarioNameOf } from '../../store/session/openRun.ts'
-import type { TryItActionOrWhyNot, TryItEntryDefinition, TryItTabContext } from '../../ui/tryIt.ts'
+import type { TryItActionOrUnavailableReason, TryItEntryDefinition, TryItTabContext } from '../../ui/tryIt.ts'
 import { RUN_PAGE_FEATURES } from '../features.ts'
 import { navigateToPath } from '../routing/openPath.ts'
 
 const seek = (step: number) => usePlayer.getState().seek(step)
 
-function planDrop({ opened: { recording, cursor }, views }: TryItTabContext): TryItActionOrWhyNot {
+function planDrop({ opened: { recording, cursor }, views }: TryItTabContext): TryItActionOrUnavailableReason {
   if (views.tryIt?.hasNoNetwork) return undefined
   const point = searchFramesFromCursor(recording, cursor, suggestMessageToDrop)
   if (point === undefined) return { obstacle: 'No node sends a message in this run.' }
@@ -35,7 +35,7 @@ function planDrop({ opened: { recording, cursor }, views }: TryItTabContext): Tr
   }
 }
 
-function planCrash({ opened: { recording, cursor }, views }: TryItTabContext): TryItActionOrWhyNot {
+function planCrash({ opened: { recording, cursor }, views }: TryItTabContext): TryItActionOrUnavailableReason {
   const step = suggestStepForFault(recording, cursor)
   const nodes = suggestNodesToCrash(recording, step)
   if (nodes.length === 0) return { obstacle: 'No node is running at this step.' }
@@ -52,7 +52,7 @@ function planCrash({ opened: { recording, cursor }, views }: TryItTabContext): T
   }
 }
 
-function planChallenge({ opened, scenarios }: TryItTabContext): TryItActionOrWhyNot {
+function planChallenge({ opened, scenarios }: TryItTabContext): TryItActionOrUnavailableReason {
   const { lab } = opened.scenario
   const challenges = scenarios.filter(({ name }) => name.startsWith(`${lab}-challenge-`))
   const topic = findTopicOfScenario(opened.scenario, builtInScenarioNameOf(opened))
@@ -63,7 +63,7 @@ function planChallenge({ opened, scenarios }: TryItTabContext): TryItActionOrWhy
 /** Returns a plan that opens the exercise page with one of the given ids, if the run's topic has such a page. */
 const planExercise =
   (...pages: string[]) =>
-  ({ opened }: TryItTabContext): TryItActionOrWhyNot => {
+  ({ opened }: TryItTabContext): TryItActionOrUnavailableReason => {
     const topic = findTopicOfScenario(opened.scenario, builtInScenarioNameOf(opened))
     const exercise = EXERCISE_PAGES.find((link) => link.topic === topic?.id && pages.includes(link.page))
     return exercise && { start: () => navigateToPath(`/${exercise.lab}/${exercise.page}`) }

@@ -1,10 +1,10 @@
 import type { Address } from '../kernel/role.ts'
-import type { StepNote } from '../record/stepNote.ts'
 import { isSameData } from '../record/difference.ts'
 import { produceNextState } from '../record/draft.ts'
 import { lastIndexAtMost, type Recording } from '../record/recording.ts'
-import { type HandlerInvocation, HandlerRerunExplainer } from '../record/rerunExplainer.ts'
+import { type HandlerInvocation, HandlerRerunner } from '../record/rerunExplainer.ts'
 import { isRoutineStep, type MessageRecord, type Step, stateChangesOf } from '../record/step.ts'
+import type { StepNote } from '../record/stepNote.ts'
 import type { Protocol } from '../run/protocol.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import {
@@ -15,7 +15,6 @@ import {
   valueAtStatePath,
 } from './readTracking.ts'
 import { StateWriteIndex } from './writeIndex.ts'
-
 
 /** A cause of the step that is being explained: an earlier step whose write to the node's state changed the outcome. */
 export interface OutcomeChangingWrite {
@@ -62,19 +61,15 @@ const MAX_CANDIDATES = 12
  */
 export class CauseAnalyzer {
   readonly #recording: Recording
-  readonly #handlers: HandlerRerunExplainer<unknown, unknown, unknown, unknown>
+  readonly #handlers: HandlerRerunner<unknown, unknown, unknown, unknown>
   readonly #writeIndex: StateWriteIndex
   /** Caches the origin of each step: the first step in the chain of messages and timers that led to it. */
   readonly #origins = new Map<number, number>()
   #faults: RunFaults | undefined
 
-  constructor(
-    recording: Recording,
-    protocol: Protocol<unknown, unknown, unknown, unknown>,
-    scenario: Scenario,
-  ) {
+  constructor(recording: Recording, protocol: Protocol<unknown, unknown, unknown, unknown>, scenario: Scenario) {
     this.#recording = recording
-    this.#handlers = new HandlerRerunExplainer(protocol, scenario)
+    this.#handlers = new HandlerRerunner(protocol, scenario)
     this.#writeIndex = new StateWriteIndex(recording)
   }
 
@@ -255,11 +250,7 @@ export class CauseAnalyzer {
 }
 
 /** Returns the last of `steps` that matches and does not come after step `cursor`. */
-function findLastStep(
-  steps: readonly Step[],
-  cursor: number,
-  matches: (step: Step) => boolean,
-): Step | undefined {
+function findLastStep(steps: readonly Step[], cursor: number, matches: (step: Step) => boolean): Step | undefined {
   let position = lastIndexAtMost(steps, cursor, ({ index }) => index)
   while (position >= 0 && !matches(steps[position] as Step)) position--
   return steps[position]

@@ -46,7 +46,7 @@ const trackedLists = new WeakMap<object, TrackedList<unknown>>()
  * Lets a handler search or extend a long list without recording a read of every item. The handler must never modify the
  * list in place. Returns undefined unless the list comes from `createReadTrackingCopy`.
  */
-export const asTrackedList = <T>(list: readonly T[]): TrackedList<T> | undefined =>
+export const asReadTrackedList = <T>(list: readonly T[]): TrackedList<T> | undefined =>
   trackedLists.get(list) as TrackedList<T> | undefined
 
 /**

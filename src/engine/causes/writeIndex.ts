@@ -4,7 +4,6 @@ import { lastIndexAtMost, type Recording } from '../record/recording.ts'
 import type { Step } from '../record/step.ts'
 import { isArrayOrPlainObject, type StatePath, type TrackedFieldReads } from './readTracking.ts'
 
-
 /** The steps that changed one part of a node's state, with the same information for the parts inside it. */
 interface PartWrites {
   readonly path: StatePath

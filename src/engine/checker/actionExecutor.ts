@@ -5,7 +5,7 @@ import { instructionsForAction } from '../run/run.ts'
 import type { Scenario, ScenarioAction } from '../scenario/scenario.ts'
 import type { ModelCheckerActions } from './checkerScript.ts'
 import type { ModelCheckSpec } from './modelCheckSpec.ts'
-import { type NodeInputApplier, prependChoices, type SuccessorState } from './nodeInputs.ts'
+import { type NodeEventExecutor, prependRandomChoices, type SuccessorState } from './nodeInputs.ts'
 import { FIRST_SCRIPT_SLOT, PARTITION_SLOT, type StateVector } from './stateVector.ts'
 import type { StateVectorCodec } from './stateVectorCodec.ts'
 
@@ -18,7 +18,7 @@ export class ModelCheckActionExecutor<S, M, T, C> {
   readonly #spec: ModelCheckSpec<S, M, T>
   readonly #script: ModelCheckerActions
   readonly #stateCodec: StateVectorCodec<S, M, T, C>
-  readonly #inputs: NodeInputApplier<S, M, T, C>
+  readonly #inputs: NodeEventExecutor<S, M, T, C>
   /** Caches the instructions of actions that do not depend on the state, by action and then by time. */
   readonly #instructions: Record<'act' | 'may', InstructionCache<C>> = { act: new Map(), may: new Map() }
   /** Caches the integer id of each command, because looking the id up requires hashing the whole command. */
@@ -30,7 +30,7 @@ export class ModelCheckActionExecutor<S, M, T, C> {
     spec: ModelCheckSpec<S, M, T>,
     script: ModelCheckerActions,
     stateCodec: StateVectorCodec<S, M, T, C>,
-    inputs: NodeInputApplier<S, M, T, C>,
+    inputs: NodeEventExecutor<S, M, T, C>,
   ) {
     this.#protocol = protocol
     this.#scenario = scenario
@@ -58,7 +58,7 @@ export class ModelCheckActionExecutor<S, M, T, C> {
     let successors: readonly SuccessorState[] = [{ row: begun, choices: [] }]
     for (const instruction of instructions ?? []) {
       const executed: SuccessorState[] = []
-      for (const next of successors) executed.push(...prependChoices(next, this.execute(next.row, instruction)))
+      for (const next of successors) executed.push(...prependRandomChoices(next, this.execute(next.row, instruction)))
       successors = executed
     }
     return successors

@@ -2,7 +2,12 @@ import { isSameData } from '../record/difference.ts'
 import type { ScenarioAction } from '../scenario/scenario.ts'
 import { DEFAULT_MODEL_CHECK_BOUNDS, type ModelCheckBounds } from './modelCheckSpec.ts'
 import { MAX_RANDOM_CHOICE_OUTCOMES } from './nodeTransitions.ts'
-import { type ModelCheckQuery, reductionMethodOf, resolveModelCheckSpec, symmetryClassesOf } from './stateSpace.ts'
+import {
+  choosePartialOrderReduction,
+  type ModelCheckQuery,
+  resolveModelCheckSpec,
+  symmetryClassesOf,
+} from './stateSpace.ts'
 
 const REDUCTION_RULES = {
   ampleSets:
@@ -17,7 +22,7 @@ export function describeModelCheckAssumptions<S, M, T, C>(query: Omit<ModelCheck
   const { may = [] } = scenario
   const spec = resolveModelCheckSpec(query)
   const { rules = [], may: usual, mayDescription, hasUnlimitedRounds = false, isFullyAsynchronous, isFifo } = spec
-  const method = reductionMethodOf(query, spec)
+  const method = choosePartialOrderReduction(query, spec)
   const bounds = { ...DEFAULT_MODEL_CHECK_BOUNDS, ...query.bounds }
   const { losses, duplicates, crashes } = bounds
   const faultLimits = [

@@ -13,7 +13,7 @@ interface ActionSequence {
 }
 
 /** Actions that affect nodes or the network regardless of what the nodes are doing. */
-export const ENVIRONMENT_ACTIONS = ['crash', 'fail', 'recover', 'partition', 'heal', 'advance']
+export const ENVIRONMENT_ACTION_VERBS = ['crash', 'fail', 'recover', 'partition', 'heal', 'advance']
 
 /**
  * Groups equal user actions into one sequence, because swapping equal actions changes nothing. Each of `extraActions`
@@ -53,7 +53,7 @@ export class ModelCheckerActions {
   ) {
     const parts: { node: Address | undefined; actions: ScenarioAction[] }[] = []
     for (const action of planned) {
-      const [node] = ENVIRONMENT_ACTIONS.includes(action.do) ? [] : nodesOf(action)
+      const [node] = ENVIRONMENT_ACTION_VERBS.includes(action.do) ? [] : nodesOf(action)
       const part = node === undefined ? undefined : parts.find((part) => part.node === node)
       if (part === undefined) parts.push({ node, actions: [action] })
       else part.actions.push(action)

@@ -18,5 +18,5 @@ export function isTimerEarly(
 export const getEarlyTimeoutCount = (vector: StateVector): number => vector[EARLY_TIMEOUTS_SLOT] as number
 
 /** Returns a copy of the state in which one more timer has fired early. */
-export const countEarlyTimeout = (vector: StateVector): StateVector =>
+export const incrementEarlyTimeoutCount = (vector: StateVector): StateVector =>
   vector.with(EARLY_TIMEOUTS_SLOT, getEarlyTimeoutCount(vector) + 1)

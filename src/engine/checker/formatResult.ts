@@ -12,7 +12,7 @@ const LIMIT_REASONS: Readonly<Record<ModelCheckLimitKind, string>> = {
   approximation: 'the search has merged states that may behave differently',
 }
 
-export const MAY_NOT_BE_SHORTEST_TEXT = 'A shorter counterexample may exist.'
+export const SHORTER_COUNTEREXAMPLE_NOTICE = 'A shorter counterexample may exist.'
 
 /** Describes the result of a search that found no violation. The text claims no more than the search has checked. */
 export function formatNoViolationMessage(explored: ModelCheckResult): string {

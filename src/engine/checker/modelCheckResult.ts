@@ -1,6 +1,6 @@
 import type { Address } from '../kernel/role.ts'
-import type { LivenessLimitKind } from './modelCheckSpec.ts'
 import type { ScenarioAction } from '../scenario/scenario.ts'
+import type { UndecidedLivenessReason } from './modelCheckSpec.ts'
 
 /** One transition of a model checker trace, in decoded form. */
 export type ModelCheckTransition<M, T> =
@@ -14,7 +14,14 @@ export type ModelCheckTransition<M, T> =
  * that an operation never finished. `timers` means that deciding a liveness property needs more timer events than the
  * search allows. `choices` means that a handler has too many combinations of random choices.
  */
-export type ModelCheckLimitKind = 'choices' | 'states' | 'depth' | 'memory' | 'settling' | 'timers' | LivenessLimitKind
+export type ModelCheckLimitKind =
+  | 'choices'
+  | 'states'
+  | 'depth'
+  | 'memory'
+  | 'settling'
+  | 'timers'
+  | UndecidedLivenessReason
 
 /** The result of a search so far. */
 export interface ModelCheckResult {

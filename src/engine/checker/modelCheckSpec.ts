@@ -25,7 +25,7 @@ export type TimerCategory = 'work' | 'timeout' | 'periodic' | 'watch' | 'never'
  * Why a search cannot tell whether a liveness property stays false. `user` means that a node waits for the user's
  * decision. `approximation` means that the search has merged this state with others that may behave differently.
  */
-export type LivenessLimitKind = 'user' | 'approximation'
+export type UndecidedLivenessReason = 'user' | 'approximation'
 
 /** A protocol's settings for the model checker. They select the relevant transitions and merge equivalent states. */
 export interface ModelCheckSpec<S, M, T> {
@@ -82,7 +82,7 @@ export interface ModelCheckSpec<S, M, T> {
    * Called for a state in which a liveness property is false. If the real system could make the property true in a way
    * that the search does not model, returns the reason. Such a state never counts as a violation.
    */
-  findLivenessLimit?(world: World<S>): LivenessLimitKind | undefined
+  findLivenessLimit?(world: World<S>): UndecidedLivenessReason | undefined
   /** Returns the part of a completed operation that matters to the property. By default, the whole result matters. */
   relevantResult?(operation: UserOperation, history: readonly UserOperation[]): unknown
   /** Whether the property depends only on node states, so the history of user operations is not tracked. */

@@ -7,15 +7,19 @@ import { EnabledTransitions, type TakenTransition, type TransitionList } from '.
 import { LivenessGraph } from './livenessGraph.ts'
 import { ESTIMATED_HEAP_BYTES, MemoryBudget, MemoryLimitError } from './memoryBudget.ts'
 import type { ModelCheckLimitKind, ModelCheckResult, ModelCheckTrace } from './modelCheckResult.ts'
-import { DEFAULT_MODEL_CHECK_BOUNDS, type LivenessLimitKind, type ModelCheckBounds } from './modelCheckSpec.ts'
+import { DEFAULT_MODEL_CHECK_BOUNDS, type ModelCheckBounds, type UndecidedLivenessReason } from './modelCheckSpec.ts'
 import type { SuccessorState } from './nodeInputs.ts'
 import { AmpleSetReducer } from './reduction/ampleSets.ts'
-import { createCounterexample, type FoundCounterexample, shortestSearchBounds } from './reduction/counterexample.ts'
-import { RandomRunProbe } from './reduction/randomRuns.ts'
-import { removeTransitions } from './reduction/removeTransitions.ts'
+import {
+  boundsForShortestTraceSearch,
+  createCounterexample,
+  type FoundCounterexample,
+} from './reduction/counterexample.ts'
+import { RandomRunViolationFinder } from './reduction/randomRuns.ts'
+import { shortenCounterexamplePath } from './reduction/shortenCounterexamplePath.ts'
 import { SleepSetReducer } from './reduction/sleepSets.ts'
 import { StateKeyHasher } from './reduction/stateKeyHasher.ts'
-import { createStateSpace, type ModelCheckQuery, reductionMethodOf, type StateSpace } from './stateSpace.ts'
+import { choosePartialOrderReduction, createStateSpace, type ModelCheckQuery, type StateSpace } from './stateSpace.ts'
 import {
   decodeTransition,
   encodeTransition,
@@ -63,7 +67,7 @@ export class ModelChecker<S, M, T, C> {
   readonly #enabled: EnabledTransitions<S, M, T, C>
   readonly #space: StateSpace<S, M, T, C>
   readonly #sleep: SleepSetReducer<S, M, T, C> | undefined
-  readonly #probe: RandomRunProbe<S, M, T, C> | undefined
+  readonly #probe: RandomRunViolationFinder<S, M, T, C> | undefined
   readonly #ample: AmpleSetReducer<S, M, T, C> | undefined
   /**
    * The cycle proviso: every state must lead to a fully expanded state, or else a cycle of ample sets could postpone a
@@ -98,7 +102,7 @@ export class ModelChecker<S, M, T, C> {
   /**
    * For each state in which the liveness property is false but the search cannot tell if it stays false, the reason.
    */
-  readonly #livenessLimits = new Map<number, LivenessLimitKind>()
+  readonly #livenessLimits = new Map<number, UndecidedLivenessReason>()
   /** The number of visited states in which some node has not started yet. Results do not count these states. */
   #startupStates = 0
   #wasFalse = false
@@ -130,11 +134,11 @@ export class ModelChecker<S, M, T, C> {
     this.#enabled = new EnabledTransitions(space, this.#bounds, query.settles === true)
     this.#space = space
     this.#keys = new StateKeyHasher(space, this.#enabled)
-    const method = reductionMethodOf(query, spec)
+    const method = choosePartialOrderReduction(query, spec)
     if (method === 'ampleSets') this.#ample = new AmpleSetReducer(space, this.#enabled, this.#verdicts)
     if (method === 'sleepSets') this.#sleep = new SleepSetReducer(space, this.#memory)
     if (spec.reduction?.triesRandomRuns && method !== undefined && !query.skipsAmpleSets)
-      this.#probe = new RandomRunProbe(space, this.#enabled, this.#ample)
+      this.#probe = new RandomRunViolationFinder(space, this.#enabled, this.#ample)
     if (properties.some(({ kind, alwaysIn }) => kind === 'eventually' && alwaysIn?.(scenario.config) !== true)) {
       this.#liveness = new LivenessGraph()
       this.#isLimitedByTimers = query.areTimersStopped === true
@@ -223,7 +227,7 @@ export class ModelChecker<S, M, T, C> {
     const isShortest = (this.#ample === undefined && typeof place === 'number') || path.length === 0
     this.#counterexample = createCounterexample(this.#space, path, property, isShortest)
     if (isShortest) return
-    const bounds = shortestSearchBounds(this.#bounds)
+    const bounds = boundsForShortestTraceSearch(this.#bounds)
     const exact = new ModelChecker({ ...this.#query, bounds, skipsAmpleSets: true })
     let result = exact.search(() => true)
     for (; result.outcome === 'unfinished'; result = exact.search(() => true)) yield
@@ -235,7 +239,7 @@ export class ModelChecker<S, M, T, C> {
     if (this.#liveness !== undefined) return
     const isViolation = (row: StateVector) => this.#verdicts.findFalse(row) === property
     let shortest: readonly TakenTransition[] = path
-    for (shortest of removeTransitions(path, this.#space, this.#enabled, isViolation)) yield
+    for (shortest of shortenCounterexamplePath(path, this.#space, this.#enabled, isViolation)) yield
     // The exact search found no violation within `result.depth` transitions, so a path with one more is a shortest one.
     this.#counterexample = createCounterexample(this.#space, shortest, property, shortest.length <= result.depth + 1)
   }

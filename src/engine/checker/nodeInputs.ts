@@ -15,7 +15,7 @@ export interface SuccessorState {
 const NO_MESSAGE = -1
 
 /** Applies an event at one node, such as a message or a crash, to the state of the whole system. */
-export class NodeInputApplier<S, M, T, C> {
+export class NodeEventExecutor<S, M, T, C> {
   readonly #protocol: Protocol<S, M, T, C>
   readonly #stateCodec: StateVectorCodec<S, M, T, C>
   /** Assigns an index in `#historyCache` to each pair of an operation history and a node's transition. */
@@ -107,7 +107,7 @@ export class NodeInputApplier<S, M, T, C> {
   }
 }
 
-export const prependChoices = (
+export const prependRandomChoices = (
   { choices }: SuccessorState,
   successors: readonly SuccessorState[],
 ): readonly SuccessorState[] =>

@@ -52,7 +52,7 @@ export function outcomeOfVerdict({ holds, isUndecided }: PropertyVerdict): Prope
 }
 
 /** Returns a verdict that holds if the list of offending nodes or keys is empty. */
-export function verdictFromOffenders(where: readonly Address[]): PropertyVerdict {
+export function verdictFromViolatingItems(where: readonly Address[]): PropertyVerdict {
   return where.length === 0 ? VERDICT_HOLDS : { holds: false, where }
 }
 

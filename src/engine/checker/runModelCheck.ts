@@ -5,7 +5,7 @@ import { UserCodeError } from '../scenario/userCodeError.ts'
 import { formatCountWithSeparators } from '../text/plural.ts'
 import { describeModelCheckAssumptions } from './assumptions.ts'
 import { ReplayableCodeError, SearchCodeError } from './codeError.ts'
-import { formatNoViolationMessage, MAY_NOT_BE_SHORTEST_TEXT } from './formatResult.ts'
+import { formatNoViolationMessage, SHORTER_COUNTEREXAMPLE_NOTICE } from './formatResult.ts'
 import { MemoryLimitError } from './memoryBudget.ts'
 import { ModelChecker } from './modelChecker.ts'
 import type { ModelCheckResult } from './modelCheckResult.ts'
@@ -40,7 +40,7 @@ export function runModelCheck<S, M, T, C>(
   const bounds = describeModelCheckBounds(query)
   const finding =
     outcome === 'violated'
-      ? `${explored.property} is violated after ${formatCountWithSeparators(explored.depth, 'transition')}.${explored.mayNotBeShortest ? ` ${MAY_NOT_BE_SHORTEST_TEXT}` : ''}`
+      ? `${explored.property} is violated after ${formatCountWithSeparators(explored.depth, 'transition')}.${explored.mayNotBeShortest ? ` ${SHORTER_COUNTEREXAMPLE_NOTICE}` : ''}`
       : formatNoViolationMessage(explored)
   return {
     outcome,
@@ -111,7 +111,7 @@ function buildCounterexample<S, M, T, C>(
     ...scenario,
     title: `${scenario.title}: counterexample to “${found?.label}”`.slice(0, 120),
     summary: mayNotBeShortest
-      ? `This run of “${scenario.title}” violates the invariant “${found?.label}”. ${MAY_NOT_BE_SHORTEST_TEXT}`
+      ? `This run of “${scenario.title}” violates the invariant “${found?.label}”. ${SHORTER_COUNTEREXAMPLE_NOTICE}`
       : `This is the shortest run of “${scenario.title}” that violates the invariant “${found?.label}”. The model checker ${method}.`,
     expect: endsWithViolation ? [{ property: property as string, outcome: 'violated' }] : [],
   }

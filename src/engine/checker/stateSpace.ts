@@ -102,7 +102,7 @@ export function resolveModelCheckSpec<S, M, T, C>(
 }
 
 /** Returns the method of partial-order reduction that a search uses, if any. */
-export function reductionMethodOf<S, M, T, C>(
+export function choosePartialOrderReduction<S, M, T, C>(
   { isPlain, settles, skipsAmpleSets }: Omit<ModelCheckQuery<S, M, T, C>, 'run'>,
   { reduction }: ModelCheckSpec<S, M, T>,
 ): 'ampleSets' | 'sleepSets' | undefined {

@@ -17,7 +17,7 @@ import {
   type StateVector,
 } from './stateVector.ts'
 import { ValueInterningTable } from './storage/internTable.ts'
-import { ReadTrackingWorld, type StateReader } from './trackedWorld.ts'
+import { ReadTrackingWorld, type StateVectorReader } from './trackedWorld.ts'
 
 /**
  * The model checker's clock advances by this amount after each action that reads the clock. This gives later puts later
@@ -29,7 +29,7 @@ const TICK_us = 1000
  * Encodes the initial state as a state vector, and decodes the integers of any state vector into nodes, messages and
  * timers.
  */
-export class StateVectorCodec<S, M, T, C> implements StateReader<S> {
+export class StateVectorCodec<S, M, T, C> implements StateVectorReader<S> {
   readonly nodeTransitions: NodeTransitionCache<S, M, T, C>
   readonly histories: OperationHistoryTable
   readonly partitions = new ValueInterningTable<NetworkPartition | undefined>()

@@ -1,17 +1,15 @@
 import type { KernelInstruction } from '../kernel/instruction.ts'
-import type { ModelCheckTransition } from './modelCheckResult.ts'
 import type { Protocol } from '../run/protocol.ts'
 import type { Scenario, ScenarioAction } from '../scenario/scenario.ts'
 import { ModelCheckActionExecutor } from './actionExecutor.ts'
 import type { ModelCheckerActions } from './checkerScript.ts'
-import { countEarlyTimeout, isTimerEarly } from './earlyTimeouts.ts'
+import { incrementEarlyTimeoutCount, isTimerEarly } from './earlyTimeouts.ts'
+import type { ModelCheckTransition } from './modelCheckResult.ts'
 import type { ModelCheckSpec, TimerCategory } from './modelCheckSpec.ts'
-import { NodeInputApplier, prependChoices, type SuccessorState } from './nodeInputs.ts'
+import { NodeEventExecutor, prependRandomChoices, type SuccessorState } from './nodeInputs.ts'
 import type { TimerHandlerInput } from './nodeTransitions.ts'
 import { consumeFaultBudget, isSameVector, type StateVector, type TransitionKind } from './stateVector.ts'
 import type { StateVectorCodec } from './stateVectorCodec.ts'
-
-
 
 /** An action is abandoned if it has not finished after this many message deliveries and timeouts. */
 const MAX_INPUTS_PER_ACTION = 5_000
@@ -19,7 +17,7 @@ const MAX_INPUTS_PER_ACTION = 5_000
 /** Computes the successors of a model checker state. */
 export class SuccessorStateGenerator<S, M, T, C> {
   readonly #spec: ModelCheckSpec<S, M, T>
-  readonly #inputs: NodeInputApplier<S, M, T, C>
+  readonly #inputs: NodeEventExecutor<S, M, T, C>
   readonly #actions: ModelCheckActionExecutor<S, M, T, C>
   readonly #stateCodec: StateVectorCodec<S, M, T, C>
   readonly #settles: boolean
@@ -37,7 +35,7 @@ export class SuccessorStateGenerator<S, M, T, C> {
     settles: boolean,
   ) {
     this.#spec = spec
-    this.#inputs = new NodeInputApplier(protocol, stateCodec)
+    this.#inputs = new NodeEventExecutor(protocol, stateCodec)
     this.#actions = new ModelCheckActionExecutor(protocol, scenario, spec, script, stateCodec, this.#inputs)
     this.#stateCodec = stateCodec
     this.#settles = settles
@@ -164,7 +162,7 @@ export class SuccessorStateGenerator<S, M, T, C> {
     if (!this.#spec.isFullyAsynchronous && !isTimerEarly(category, hasMessages, this.#stateCodec.timersOf(vector)))
       return successors
     return successors.map((next) =>
-      isSameVector(next.row, vector) ? next : { ...next, row: countEarlyTimeout(next.row) },
+      isSameVector(next.row, vector) ? next : { ...next, row: incrementEarlyTimeoutCount(next.row) },
     )
   }
 
@@ -180,7 +178,7 @@ export class SuccessorStateGenerator<S, M, T, C> {
       const input = timer ?? one.row.slice(messagesAt).find((message) => this.#stateCodec.isHeartbeat(message))
       if (input === undefined) done.push(one)
       else
-        for (const next of prependChoices(one, this.#inputs.apply(one.row, input, timer === undefined)))
+        for (const next of prependRandomChoices(one, this.#inputs.apply(one.row, input, timer === undefined)))
           open.push({ ...next, inputs: [...inputs, input] })
     }
     return done
@@ -213,7 +211,7 @@ export class SuccessorStateGenerator<S, M, T, C> {
         continue
       }
       this.onIntermediate?.(one.next.row)
-      for (const after of prependChoices(one.next, this.#inputs.apply(one.next.row, input, first !== undefined)))
+      for (const after of prependRandomChoices(one.next, this.#inputs.apply(one.next.row, input, first !== undefined)))
         open.push({ next: after, queue: keepSendOrder(left, after.row.slice(messagesAt)) })
     }
     return done

@@ -7,10 +7,9 @@ import { ScenarioRun } from '../run/run.ts'
 import type { Scenario, ScenarioAction } from '../scenario/scenario.ts'
 import { UserCodeError } from '../scenario/userCodeError.ts'
 import { toCanonicalJson } from '../text/canonical.ts'
-import type { ModelCheckTrace } from './modelCheckResult.ts'
+import type { ModelCheckTrace, ModelCheckTransition } from './modelCheckResult.ts'
 import { isModelCheckerOperationId, modelCheckerOperationId } from './nodeTransitions.ts'
 import { type ModelCheckQuery, resolveModelCheckSpec } from './stateSpace.ts'
-import type { ModelCheckTransition } from './modelCheckResult.ts'
 
 /**
  * Converts a model checker trace into a scenario. The scenario repeats the original run up to the step where the search

@@ -6,7 +6,7 @@ import type { NodeSnapshot } from './nodeTransitions.ts'
 import type { StateVector } from './stateVector.ts'
 
 /** Decodes the parts of one model checker state on demand, because most readers need only a few of them. */
-export interface StateReader<S> {
+export interface StateVectorReader<S> {
   timeOf(vector: StateVector): Microseconds
   /** Returns the addresses of the nodes that exist. */
   addressesIn(vector: StateVector): readonly Address[]
@@ -20,7 +20,7 @@ export class ReadTrackingWorld<S> implements RunningWorld<S> {
   readonly config: unknown
   readonly networkPartition: NetworkPartition | undefined
   readonly operations: readonly UserOperation[]
-  readonly #reader: StateReader<S>
+  readonly #reader: StateVectorReader<S>
   readonly #vector: StateVector
   #addresses: readonly Address[] | undefined
   /** Whether the clock has been read. The next two flags record the same for the nodes and the messages in flight. */
@@ -29,7 +29,7 @@ export class ReadTrackingWorld<S> implements RunningWorld<S> {
   wereMessagesRead = false
 
   constructor(
-    reader: StateReader<S>,
+    reader: StateVectorReader<S>,
     vector: StateVector,
     parts: Pick<ReadTrackingWorld<S>, 'config' | 'networkPartition' | 'operations'>,
   ) {

@@ -1,5 +1,5 @@
 import type { Fact } from '../kernel/fact.ts'
-import { createOperationSummarizer, putInInvocationOrder } from '../kernel/operationChanges.ts'
+import { createOperationSummarizer, upsertInInvocationOrder } from '../kernel/operationChanges.ts'
 import type { Address, HandlerContext } from '../kernel/role.ts'
 import type { UserOperation, World } from '../kernel/world.ts'
 
@@ -66,7 +66,7 @@ function listOperationsOfPart(part: Subprotocol, operations: readonly UserOperat
       () => [],
       (list, operation) => {
         if (part.toLocal(operation.node) !== undefined)
-          putInInvocationOrder(list, toSubprotocolOperation(part, operation))
+          upsertInInvocationOrder(list, toSubprotocolOperation(part, operation))
       },
     )
     operationListers.set(part, lister)

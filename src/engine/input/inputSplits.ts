@@ -5,12 +5,12 @@ export interface InputSplitByteRange {
 }
 
 /** As in Hadoop, the last split of a file may be up to 10% larger than the split size. */
-export const INPUT_SPLIT_SLOP = 1.1
+export const MAX_LAST_SPLIT_SIZE_RATIO = 1.1
 
 /** Returns the number of splits for a file of this size. An empty file has one split, as in Hadoop. */
 export function countInputSplits(bytes: number, splitBytes: number): number {
   let fullSplits = Math.max(0, Math.floor(bytes / splitBytes) - 1)
-  while ((bytes - fullSplits * splitBytes) / splitBytes > INPUT_SPLIT_SLOP) fullSplits++
+  while ((bytes - fullSplits * splitBytes) / splitBytes > MAX_LAST_SPLIT_SIZE_RATIO) fullSplits++
   return fullSplits + 1
 }
 

@@ -45,7 +45,7 @@ export function createOperationSummarizer<T>(
 }
 
 /** Adds an operation to a list in invocation order, or replaces the list's earlier version of the operation. */
-export function putInInvocationOrder(list: UserOperation[], operation: UserOperation): void {
+export function upsertInInvocationOrder(list: UserOperation[], operation: UserOperation): void {
   const position = list.findLastIndex(({ id }) => id <= operation.id)
   if (list[position]?.id === operation.id) list[position] = operation
   else list.splice(position + 1, 0, operation)

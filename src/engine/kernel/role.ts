@@ -88,4 +88,3 @@ export interface Behavior<S, M, T, C> {
    */
   isBackground?(message: M): boolean
 }
-

@@ -5,11 +5,11 @@
 export type Microseconds = number
 
 /** Converts a scenario's milliseconds to the kernel's microseconds. */
-export function fromMilliseconds(ms: number): Microseconds {
+export function millisecondsToMicroseconds(ms: number): Microseconds {
   return Math.round(ms * 1000)
 }
 
 /** Converts a scenario's seconds to the kernel's microseconds. */
-export function fromSeconds(s: number): Microseconds {
+export function secondsToMicroseconds(s: number): Microseconds {
   return Math.round(s * 1_000_000)
 }

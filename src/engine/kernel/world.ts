@@ -66,4 +66,4 @@ export interface RunningWorld<S> extends World<S> {
 }
 
 /** Returns the id by which node states and messages refer to an operation. */
-export const idKnownToNodes = ({ id, idInNodeStates }: UserOperation): OperationId => idInNodeStates ?? id
+export const operationIdKnownToNodes = ({ id, idInNodeStates }: UserOperation): OperationId => idInNodeStates ?? id

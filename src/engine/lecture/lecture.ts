@@ -52,7 +52,7 @@ export function listLectureScreens({ sections }: Pick<LectureDocument, 'sections
   })
 }
 
-export function countIncludedStops({ sections }: LectureDocument): number {
+export function countNonOptionalLectureStops({ sections }: LectureDocument): number {
   return sections.flatMap(({ stops }) => stops).filter(({ optional }) => !optional).length
 }
 

@@ -1,5 +1,5 @@
 import * as v from 'valibot'
-import { keyStepSchema, limitedListSchema, resultChecksSchema, textSchema } from '../scenario/schema.ts'
+import { expectedResultValuesSchema, keyStepSchema, limitedListSchema, textSchema } from '../scenario/schema.ts'
 import {
   isObject,
   optionalField,
@@ -21,7 +21,7 @@ const keyStep = strictObjectSchema({
     textSchema(2_000),
   ),
   check: v.optional(
-    resultChecksSchema('Conditions that the run or page must meet for the headline to be true.', 0),
+    expectedResultValuesSchema('Conditions that the run or page must meet for the headline to be true.', 0),
     [],
   ),
 })

@@ -1,4 +1,4 @@
-import { putInInvocationOrder } from '../kernel/operationChanges.ts'
+import { upsertInInvocationOrder } from '../kernel/operationChanges.ts'
 import type { UserOperation } from '../kernel/world.ts'
 import { checkLinearizability, type HistoryEntry } from './checkLinearizability.ts'
 
@@ -24,7 +24,7 @@ export class GrowingKeyHistory {
 
   /** Adds a new operation, or replaces a pending operation that has returned. */
   update(operation: UserOperation): void {
-    putInInvocationOrder(this.operations, operation)
+    upsertInInvocationOrder(this.operations, operation)
     if (operation.returned_us !== undefined) this.returned++
   }
 

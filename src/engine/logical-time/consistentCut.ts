@@ -6,7 +6,7 @@ import type { EventHistory, LogicalEvent, LogicalMessage } from './eventHistory.
  */
 export type EventCut = readonly number[]
 
-export interface CutVerdict {
+export interface CutConsistencyResult {
   readonly isConsistent: boolean
   /** The messages that make the cut inconsistent: it includes the receive event but not the send event. */
   readonly receivedButNotSent: readonly LogicalMessage[]
@@ -18,7 +18,7 @@ function isInsideCut(cut: EventCut, event: LogicalEvent): boolean {
   return event.position <= (cut[event.nodeIndex] ?? 0)
 }
 
-export function checkCut(history: EventHistory, cut: EventCut): CutVerdict {
+export function checkCutConsistency(history: EventHistory, cut: EventCut): CutConsistencyResult {
   const receivedButNotSent: LogicalMessage[] = []
   const inFlight: LogicalMessage[] = []
   for (const message of history.messages) {

@@ -1,5 +1,5 @@
 import type { RandomStream } from '../kernel/random.ts'
-import { fromMilliseconds, type Microseconds } from '../kernel/time.ts'
+import { type Microseconds, millisecondsToMicroseconds } from '../kernel/time.ts'
 
 /** A distribution of one-way delays. All time parameters are in milliseconds. */
 export type LatencyDistribution =
@@ -23,11 +23,11 @@ export type LatencySampler = (random: RandomStream) => Microseconds
 
 export function createLatencySampler(latency: LatencyDistribution): LatencySampler {
   if (typeof latency === 'number') {
-    const constant = fromMilliseconds(latency)
+    const constant = millisecondsToMicroseconds(latency)
     return () => constant
   }
   const sample = createUnroundedDelaySampler(latency)
-  return (random) => fromMilliseconds(Math.min(sample(random), MAX_DELAY_ms))
+  return (random) => millisecondsToMicroseconds(Math.min(sample(random), MAX_DELAY_ms))
 }
 
 /** Returns a function that draws raw delays in milliseconds, without rounding or an upper limit. */

@@ -24,7 +24,7 @@ export function isSameData(a: unknown, b: unknown): boolean {
  * entries are reduced recursively. Returns undefined if both versions are small or have different types, because the
  * full versions then show the change best.
  */
-export function differingEntries(
+export function diffLargeValues(
   before: unknown,
   after: unknown,
   maxLeaves = MAX_SMALL_VALUE_LEAVES,
@@ -36,7 +36,7 @@ export function differingEntries(
   for (const name in old) {
     if (!(name in current)) found.before[name] = old[name]
     else if (!isSameData(old[name], current[name])) {
-      const inner = differingEntries(old[name], current[name])
+      const inner = diffLargeValues(old[name], current[name])
       found.before[name] = inner === undefined ? old[name] : inner.before
       found.after[name] = inner === undefined ? current[name] : inner.after
     }

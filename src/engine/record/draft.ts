@@ -148,7 +148,7 @@ export function isStateDraftProxy(value: unknown): boolean {
  * quickly.
  * The result is also part of earlier recorded states, so never modify it or store its nested objects.
  */
-export function forReading<V extends object>(value: V): Readonly<V> {
+export function unwrapDraftForReading<V extends object>(value: V): Readonly<V> {
   const draft = draftOf(value)
   return draft?.isUntouched ? (draft.base as V) : value
 }

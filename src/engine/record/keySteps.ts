@@ -27,10 +27,7 @@ export function findStepNumbersOfKeySteps(
 }
 
 /** Returns one warning for each key step that a complete recording does not reach. */
-export function unreachedKeyStepWarnings(
-  recording: Recording,
-  keySteps: readonly ScenarioKeyStep[],
-): string[] {
+export function unreachedKeyStepWarnings(recording: Recording, keySteps: readonly ScenarioKeyStep[]): string[] {
   const steps = findStepNumbersOfKeySteps(recording, keySteps, true)
   return keySteps.flatMap(({ at }, i) =>
     steps[i] === undefined

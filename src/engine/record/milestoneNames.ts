@@ -1,4 +1,4 @@
-import { createDuplicateNameNumberer } from '../run/eventNames.ts'
+import { createRepeatedNameSuffixer } from '../run/eventNames.ts'
 import type { RecordedMilestone } from './recording.ts'
 
 /** The milestones that have been processed so far, and the functions that add "#2" or "(2)" to later repetitions. */
@@ -15,8 +15,8 @@ const numbered = new WeakMap<readonly RecordedMilestone[], Numbered>()
 export function addNumbersToRepeatedMilestones(all: readonly RecordedMilestone[]): readonly RecordedMilestone[] {
   const known = numbered.get(all) ?? {
     milestones: [],
-    numberId: createDuplicateNameNumberer(),
-    numberLabel: createDuplicateLabelNumberer(),
+    numberId: createRepeatedNameSuffixer(),
+    numberLabel: createRepeatedLabelSuffixer(),
   }
   numbered.set(all, known)
   for (const milestone of all.slice(known.milestones.length)) {
@@ -26,7 +26,7 @@ export function addNumbersToRepeatedMilestones(all: readonly RecordedMilestone[]
 }
 
 /** Returns a function that appends ` (2)`, ` (3)` and so on to repeated labels. */
-export function createDuplicateLabelNumberer(): (label: string) => string {
+export function createRepeatedLabelSuffixer(): (label: string) => string {
   const counts = new Map<string, number>()
   return (label) => {
     const count = (counts.get(label) ?? 0) + 1

@@ -3,11 +3,11 @@ import type { Fact } from '../kernel/fact.ts'
 import type { MessageId } from '../kernel/instruction.ts'
 import type { Milestone } from '../kernel/milestone.ts'
 import type { LossReason, StepEvent } from '../kernel/observer.ts'
-import type { Sentence, StepNote } from './stepNote.ts'
 import type { Microseconds } from '../kernel/time.ts'
 import type { NodeStatus } from '../kernel/world.ts'
 import type { NetworkPartition } from '../network/partition.ts'
 import type { Step } from './step.ts'
+import type { Sentence, StepNote } from './stepNote.ts'
 import type { StepReport } from './stepReport.ts'
 
 const NO_MESSAGES: readonly MessageId[] = []

@@ -8,7 +8,6 @@ import type { MessageId } from '../kernel/instruction.ts'
 import type { Milestone } from '../kernel/milestone.ts'
 import type { KernelObserver, LossReason, StepEvent } from '../kernel/observer.ts'
 import type { Address } from '../kernel/role.ts'
-import type { StepNote } from './stepNote.ts'
 import type { Microseconds } from '../kernel/time.ts'
 import type { UserOperation } from '../kernel/world.ts'
 import { type Protocol, propertySuiteOf } from '../run/protocol.ts'
@@ -27,10 +26,11 @@ import type { Scenario } from '../scenario/scenario.ts'
 import { produceNextState } from './draft.ts'
 import { RecordedStep, type StepExplainer } from './recordedStep.ts'
 import { Recording } from './recording.ts'
-import { HandlerRerunExplainer } from './rerunExplainer.ts'
+import { HandlerRerunner } from './rerunExplainer.ts'
 import { assertMessageSharesNoState } from './sharedState.ts'
 import type { MessageRecord } from './step.ts'
-import { defaultCrashNote, StepReporter } from './stepReport.ts'
+import type { StepNote } from './stepNote.ts'
+import { createDefaultCrashNote, StepFactCollector } from './stepReport.ts'
 import { changesTopology, milestoneOfStep } from './verdictMilestone.ts'
 
 /** The starting point of a branch: the first `cursor` steps of another recording. */
@@ -63,7 +63,7 @@ export class Recorder<S, M, T, C> {
    * Collects the facts of a crash step. They must be stored, because they do not come from a handler that could be
    * rerun.
    */
-  #crashReport: StepReporter | undefined
+  #crashReport: StepFactCollector | undefined
   #defaultCrashNote: StepNote | undefined
   #sent: MessageId[] | undefined
   #touched = -1
@@ -88,7 +88,7 @@ export class Recorder<S, M, T, C> {
     this.#scenario = scenario
     this.#suite = propertySuiteOf(protocol, scenario)
     this.#run = new ScenarioRun(protocol, scenario)
-    this.#explainer = new HandlerRerunExplainer(protocol, scenario)
+    this.#explainer = new HandlerRerunner(protocol, scenario)
     const { kernel } = this.#run
     if (fork === undefined) {
       this.recording = new Recording(protocol.display?.bookkeeping)
@@ -160,8 +160,8 @@ export class Recorder<S, M, T, C> {
         this.#message = event.messageId === null ? undefined : recording.message(event.messageId)
         this.#step = new RecordedStep(event, current(), kernel.now_us, this.#causeOf(event), this.#explainer)
         if (event.kind !== 'crash') return
-        this.#crashReport = new StepReporter(this.#protocol.narration?.facts)
-        this.#defaultCrashNote = defaultCrashNote(this.#protocol.narration, event, kernel)
+        this.#crashReport = new StepFactCollector(this.#protocol.narration?.facts)
+        this.#defaultCrashNote = createDefaultCrashNote(this.#protocol.narration, event, kernel)
       },
       handle: (node, state, handler) => {
         const next = produceNextState(state, handler, this.#protocol.tableFields)

@@ -1,18 +1,18 @@
 import type { Fact } from '../kernel/fact.ts'
 import type { Address, Behavior, HandlerContext } from '../kernel/role.ts'
-import type { Sentence, StepNote } from './stepNote.ts'
 import type { FactNarration, Protocol } from '../run/protocol.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import { produceNextState } from './draft.ts'
 import type { RecordedStep, StepExplainer } from './recordedStep.ts'
-import { EMPTY_STEP_REPORT, type StepReport, StepReporter } from './stepReport.ts'
+import type { Sentence, StepNote } from './stepNote.ts'
+import { EMPTY_STEP_REPORT, StepFactCollector, type StepReport } from './stepReport.ts'
 
 /**
  * Recomputes a step's facts by rerunning its handler on the recorded state. A role depends only on its state, its input
  * and the values that the kernel returned (random choices and operation ids), so it reports the same facts again. The
  * rerun has no side effects.
  */
-export class HandlerRerunExplainer<S, M, T, C> implements StepExplainer<S> {
+export class HandlerRerunner<S, M, T, C> implements StepExplainer<S> {
   readonly #behavior: Behavior<S, M, T, C>
   readonly #narration: FactNarration | undefined
   readonly #tableFields: readonly string[] | undefined
@@ -34,7 +34,7 @@ export class HandlerRerunExplainer<S, M, T, C> implements StepExplainer<S> {
   /** Runs a handler, which may mutate `state`, and returns its report. Sent messages go only to the `send` callback. */
   rerun(invocation: HandlerInvocation, state: S, send?: (to: Address, message: M) => void): StepReport {
     const { kind, node, from, input, answers } = invocation
-    const reporter = new StepReporter(this.#narration)
+    const reporter = new StepFactCollector(this.#narration)
     const role = this.#behavior.role(node as Address)
     const ctx = { ...createReportingContext<M, T>(node as Address, reporter, answers ?? []), ...(send && { send }) }
     if (kind === 'timer') role.onTimer(state, input as T, ctx)
@@ -64,7 +64,7 @@ export type HandlerInvocation = Pick<RecordedStep<unknown>, 'kind' | 'node' | 'f
 /** Returns a context that collects facts and has no other effects. */
 function createReportingContext<M, T>(
   self: Address,
-  reporter: StepReporter,
+  reporter: StepFactCollector,
   answers: readonly number[],
 ): HandlerContext<M, T> {
   const note = (fact: Fact) => reporter.add(fact, self)

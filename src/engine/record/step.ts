@@ -4,11 +4,11 @@ import type { MessageId } from '../kernel/instruction.ts'
 import type { Milestone } from '../kernel/milestone.ts'
 import type { LossReason, StepEvent } from '../kernel/observer.ts'
 import type { Address } from '../kernel/role.ts'
-import type { StepNote } from './stepNote.ts'
 import type { Microseconds } from '../kernel/time.ts'
 import type { NodeStatus } from '../kernel/world.ts'
 import type { NetworkPartition } from '../network/partition.ts'
 import { isSameData } from './difference.ts'
+import type { StepNote } from './stepNote.ts'
 
 /** One executed event with its effects. Steps count from 1, and step 0 is the initial state. */
 export interface Step<S = unknown> extends StepEvent {

@@ -1,9 +1,9 @@
 import type { Fact } from '../kernel/fact.ts'
 import type { StepEvent } from '../kernel/observer.ts'
 import type { Address } from '../kernel/role.ts'
-import type { StepNote } from './stepNote.ts'
 import type { World } from '../kernel/world.ts'
 import type { FactNarration, ProtocolNarration } from '../run/protocol.ts'
+import type { StepNote } from './stepNote.ts'
 
 /** The facts that a step reported, and the narration (sentences and pseudocode lines) for these facts. */
 export interface StepReport {
@@ -14,7 +14,7 @@ export interface StepReport {
 export const EMPTY_STEP_REPORT: StepReport = { facts: [], notes: [] }
 
 /** Collects the facts of one step and narrates them. */
-export class StepReporter implements StepReport {
+export class StepFactCollector implements StepReport {
   readonly facts: Fact[] = []
   readonly notes: StepNote[] = []
   readonly #narration: FactNarration | undefined
@@ -35,7 +35,7 @@ export class StepReporter implements StepReport {
  * Returns the lab's default narration of a crash, for use if the step has no other. `world` is the system before the
  * crash.
  */
-export function defaultCrashNote<S, M>(
+export function createDefaultCrashNote<S, M>(
   narration: ProtocolNarration<S, M> | undefined,
   { kind, node }: StepEvent,
   world: World<S>,

@@ -1,7 +1,6 @@
 import type { IncrementalChecker, PropertySuite, PropertyVerdict } from '../checker/property.ts'
 import type { MessageId } from '../kernel/instruction.ts'
 import type { KernelObserver, LossReason, StepEvent } from '../kernel/observer.ts'
-import type { StepNote } from './stepNote.ts'
 import type { Microseconds } from '../kernel/time.ts'
 import type { NodeStatus, UserOperation } from '../kernel/world.ts'
 import { type Protocol, propertySuiteOf } from '../run/protocol.ts'
@@ -16,7 +15,8 @@ import type { Scenario } from '../scenario/scenario.ts'
 import { produceNextState } from './draft.ts'
 import { appendRemarkToNotes } from './rerunExplainer.ts'
 import type { MessageRecord, Step } from './step.ts'
-import { defaultCrashNote, StepReporter } from './stepReport.ts'
+import type { StepNote } from './stepNote.ts'
+import { createDefaultCrashNote, StepFactCollector } from './stepReport.ts'
 import { changesTopology, milestoneOfStep } from './verdictMilestone.ts'
 
 /** The fields of a message that are reported with the step that sends it. */
@@ -59,7 +59,7 @@ export class StepStream<S, M, T, C> {
   #done: StreamedStep<S> | undefined
   // The event of the current step.
   #event: StepEvent | undefined
-  #report = new StepReporter(undefined)
+  #report = new StepFactCollector(undefined)
   #defaultCrashNote: StepNote | undefined
   #sent: SentMessage[] = []
   #before: S | undefined
@@ -150,8 +150,8 @@ export class StepStream<S, M, T, C> {
     this.#event = event
     this.#causedBy = this.#causes.get(event.messageId ?? event.timerSeq ?? 0) ?? null
     if (event.timerSeq !== null) this.#causes.delete(event.timerSeq)
-    this.#report = new StepReporter(this.#protocol.narration?.facts)
-    this.#defaultCrashNote = defaultCrashNote(this.#protocol.narration, event, this.#run.kernel)
+    this.#report = new StepFactCollector(this.#protocol.narration?.facts)
+    this.#defaultCrashNote = createDefaultCrashNote(this.#protocol.narration, event, this.#run.kernel)
     this.#sent = []
     this.#before = undefined
     this.#after = undefined

@@ -1,6 +1,6 @@
 import type { KernelInstruction } from '../kernel/instruction.ts'
 import type { Address } from '../kernel/role.ts'
-import { fromMilliseconds } from '../kernel/time.ts'
+import { millisecondsToMicroseconds } from '../kernel/time.ts'
 import type { NetworkPartition } from '../network/partition.ts'
 import type { ScenarioAction } from '../scenario/scenario.ts'
 
@@ -24,7 +24,7 @@ export function commonActionToInstruction(action: ScenarioAction): KernelInstruc
     case 'duplicate':
       return { do: action.do, message: action.message as number }
     case 'delay':
-      return { do: 'delay', message: action.message as number, by_us: fromMilliseconds(action.ms as number) }
+      return { do: 'delay', message: action.message as number, by_us: millisecondsToMicroseconds(action.ms as number) }
     default:
       return undefined
   }

@@ -51,7 +51,7 @@ export function messageName({ messages }: EventTraceOfRun, id: MessageId): strin
 export function eventNames(run: EventTraceOfRun): string[] {
   const names = messageNames(run)
   const ofMessages = new Map(run.messages.map(({ id }, i) => [id, names[i]]))
-  const name = createDuplicateNameNumberer()
+  const name = createRepeatedNameSuffixer()
   return run.steps.map(
     (event) => (isMessageArrival(event) && ofMessages.get(event.messageId as MessageId)) || name(baseEventName(event)),
   )
@@ -59,11 +59,11 @@ export function eventNames(run: EventTraceOfRun): string[] {
 
 /** Returns the names of all messages, in sending order. */
 export function messageNames({ messages }: EventTraceOfRun): string[] {
-  return messages.map(baseMessageName).map(createDuplicateNameNumberer())
+  return messages.map(baseMessageName).map(createRepeatedNameSuffixer())
 }
 
 /** Returns a function that appends ` #2`, ` #3` and so on to repeated names. */
-export function createDuplicateNameNumberer(): (baseName: string) => string {
+export function createRepeatedNameSuffixer(): (baseName: string) => string {
   const counts = new Map<string, number>()
   return (baseName) => {
     const count = (counts.get(baseName) ?? 0) + 1

@@ -1,6 +1,6 @@
 import type { PropertyOutcome, PropertyVerdict } from '../checker/property.ts'
-import { sentenceToText } from '../record/stepNote.ts'
 import type { Microseconds } from '../kernel/time.ts'
+import { sentenceToText } from '../record/stepNote.ts'
 import type { Scenario, ScenarioAction } from '../scenario/scenario.ts'
 import { type ChallengeGoalVerdict, evaluateChallengeGoal } from './goal.ts'
 import { type Protocol, propertySuiteOf } from './protocol.ts'

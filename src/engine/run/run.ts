@@ -2,7 +2,7 @@ import type { KernelInstruction } from '../kernel/instruction.ts'
 import { Kernel } from '../kernel/kernel.ts'
 import { createScenarioMilestone, type Milestone } from '../kernel/milestone.ts'
 import { RandomStream } from '../kernel/random.ts'
-import { fromMilliseconds, fromSeconds, type Microseconds } from '../kernel/time.ts'
+import { type Microseconds, millisecondsToMicroseconds, secondsToMicroseconds } from '../kernel/time.ts'
 import type { World } from '../kernel/world.ts'
 import type { Scenario, ScenarioAction } from '../scenario/scenario.ts'
 import { commonActionToInstruction } from './commonActions.ts'
@@ -109,7 +109,8 @@ export class ScenarioRun<S, M, T, C> {
     const actions = scenario.actions.map((action, index): IndexedAction => ({ action, index }))
     this.#planned = actions.filter(({ action }) => action.at_step === undefined)
     this.#userActionsByStep = groupUserActionsByStep(actions, protocol.script?.uninterruptedSteps?.(scenario) ?? 0)
-    this.#until_us = scenario.until_ms === undefined ? Number.POSITIVE_INFINITY : fromMilliseconds(scenario.until_ms)
+    this.#until_us =
+      scenario.until_ms === undefined ? Number.POSITIVE_INFINITY : millisecondsToMicroseconds(scenario.until_ms)
   }
 
   /**
@@ -203,7 +204,7 @@ export class ScenarioRun<S, M, T, C> {
     const actions = this.#userActionsByStep.size > 0 ? this.#userActionsByStep.get(this.kernel.steps) : undefined
     if (actions !== undefined) {
       this.#userActionsByStep.delete(this.kernel.steps)
-      for (const { action } of actions) this.kernel.moveTo(fromMilliseconds(action.at_ms ?? 0))
+      for (const { action } of actions) this.kernel.moveTo(millisecondsToMicroseconds(action.at_ms ?? 0))
       const given = actions.flatMap((entry) => [...this.#instructionsFor(entry)])
       this.#urgent = [...given, ...this.#urgent.slice(this.#nextUrgent)]
       this.#nextUrgent = 0
@@ -243,7 +244,7 @@ export class ScenarioRun<S, M, T, C> {
       if (planned === undefined) return false
       const { action } = planned
       if (action.at_ms !== undefined) {
-        const at_us = Math.max(fromMilliseconds(action.at_ms), this.kernel.now_us)
+        const at_us = Math.max(millisecondsToMicroseconds(action.at_ms), this.kernel.now_us)
         if (at_us > this.#until_us || this.kernel.nextDue_us <= at_us) return false
         this.kernel.advanceTo(at_us)
       } else if (!this.kernel.settled && !this.#shouldStopWaiting) return false
@@ -327,7 +328,7 @@ export function instructionsForAction<S, M, T, C>(
   scenario: Scenario,
   world: World<S>,
 ): Iterable<KernelInstruction<C>> {
-  if (action.do === 'advance') return [{ do: 'advance', duration_us: fromSeconds(action.seconds as number) }]
+  if (action.do === 'advance') return [{ do: 'advance', duration_us: secondsToMicroseconds(action.seconds as number) }]
   // If the target is "all" or the name of a machine, the protocol expands it to several nodes. The exception is a node
   // that has this exact name.
   const mayMeanMany =

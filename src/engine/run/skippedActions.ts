@@ -16,13 +16,13 @@ export function formatSkippedActions(skipped: readonly SkippedAction[], max: num
       step === undefined
         ? 'the run ended before the action’s start time'
         : `the node or message that the action needs was not available after step ${step}`
-    return `${formatAction(action, index)} was skipped: ${reason}.`
+    return `${formatActionWithNumber(action, index)} was skipped: ${reason}.`
   })
   return skipped.length > max ? [...lines, `${skipped.length - max} more skipped actions are not listed.`] : lines
 }
 
 /** For example `Action 2 (drop, message 157)`. */
-export function formatAction(action: ScenarioAction, index: number): string {
+export function formatActionWithNumber(action: ScenarioAction, index: number): string {
   const targets = ['message', 'node', 'framework', 'agent'].flatMap((field) => {
     const value = action[field]
     return typeof value === 'string' || typeof value === 'number' ? [`${field} ${value}`] : []

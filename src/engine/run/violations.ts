@@ -15,10 +15,10 @@ export interface ViolationTrackingOptions {
  * By default, invariants are checked after every step only in systems with at most this many nodes. In a larger system,
  * the checks can cost much more than the run itself.
  */
-export const MAX_NODES_CHECKED_BY_DEFAULT = 1000
+export const MAX_NODES_FOR_PER_STEP_CHECKS = 1000
 
 export function shouldTrackViolations({ violations }: ViolationTrackingOptions, nodeCount: number): boolean {
-  return violations ?? nodeCount <= MAX_NODES_CHECKED_BY_DEFAULT
+  return violations ?? nodeCount <= MAX_NODES_FOR_PER_STEP_CHECKS
 }
 
 /** Whether a verdict is a violation. Undecided verdicts and verdicts outside the property's assumptions are not. */

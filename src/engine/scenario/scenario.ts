@@ -175,7 +175,7 @@ export function toScenarioDocument(scenario: Scenario): Omit<Scenario, 'files'> 
 }
 
 /** Records that the user changed the run at `step`, so the key steps' headlines may be wrong from there on. */
-export function withChangeAtStep(scenario: Scenario, step: number): Scenario {
+export function markScenarioChangedAtStep(scenario: Scenario, step: number): Scenario {
   const isEarlier = step < (scenario.changed_at_step ?? Number.POSITIVE_INFINITY)
   return scenario.beats !== undefined && isEarlier ? { ...scenario, changed_at_step: step } : scenario
 }

@@ -191,7 +191,7 @@ export function commonActionSchemas<A extends Schema, B extends Schema = A>(addr
   ] as const
 }
 
-export const resultChecksSchema = (meaning: string, minimum = 1) =>
+export const expectedResultValuesSchema = (meaning: string, minimum = 1) =>
   withDescription(
     meaning,
     v.pipe(
@@ -225,7 +225,7 @@ export const keyStepSchema = strictObjectSchema({
     'The headline of the key step. Write `*phrase*` to highlight a phrase, and `[N3]` to draw node N3. Asterisks and brackets that touch a word, as in `2*f+1` and `a[50]`, are text.',
     textSchema(200),
   ),
-  check: resultChecksSchema(
+  check: expectedResultValuesSchema(
     'Conditions that the run must meet for the headline to be true. If a condition is not met, the headline is not shown.',
   ),
   question: optionalField('A question that the lecturer can ask the class at this key step.', textSchema(200)),
@@ -259,7 +259,7 @@ const goal = strictObjectSchema({
       v.array(
         strictObjectSchema({
           says: withDescription('A short description of the condition.', textSchema(100)),
-          check: resultChecksSchema('The checks that decide whether the condition is met.'),
+          check: expectedResultValuesSchema('The checks that decide whether the condition is met.'),
           ever: optionalField(
             'If true, the condition is met if it holds at any step of the run, not only at the end.',
             v.boolean(),

@@ -8,10 +8,10 @@ export type ParsedInput<Value> =
 const MAX_QUOTED_LENGTH = 20
 
 /** Puts the user's text in quotation marks for an error message, and shortens it if it is long. */
-export const quoteEntry = (entry: string): string =>
+export const quoteUserInput = (entry: string): string =>
   `“${entry.length > MAX_QUOTED_LENGTH ? `${entry.slice(0, MAX_QUOTED_LENGTH)}…` : entry}”`
 
-export const invalidInput = (error: string): ParsedInput<never> => ({ ok: false, error })
+export const invalidInputResult = (error: string): ParsedInput<never> => ({ ok: false, error })
 
 /** Declares a URL parameter that is parsed with the same function as the matching form field. */
 export function urlFieldFromParser<Value>(

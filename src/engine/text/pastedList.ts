@@ -1,4 +1,4 @@
-import { invalidInput, type ParsedInput, quoteEntry } from './parsedInput.ts'
+import { invalidInputResult, type ParsedInput, quoteUserInput } from './parsedInput.ts'
 import { normalizePastedText, parsePastedNumber, removeDigitGrouping } from './pastedNumber.ts'
 
 export interface IntegerRange {
@@ -15,7 +15,7 @@ interface IntegerListRules extends IntegerRange {
 }
 
 /** A name and the numbers that follow it. The numbers before the first name have no name. */
-export interface NamedIntegers {
+export interface NamedIntegerList {
   readonly name: string | undefined
   readonly values: number[]
 }
@@ -49,8 +49,8 @@ const COMMA_GROUPS = /(?<![\d.]|\d,)[1-9]\d{0,2}(?:,\d{3})+(?!,?\d)/g
 const hasZeroGroup = (digits: string) => digits.includes(',000')
 
 const askAboutGroups = (digits: string) =>
-  invalidInput(
-    `${quoteEntry(digits)} could be one number or a list. Write ${digits.replace(/\D/g, '')} or ${digits.replace(/\D/g, ', ')}.`,
+  invalidInputResult(
+    `${quoteUserInput(digits)} could be one number or a list. Write ${digits.replace(/\D/g, '')} or ${digits.replace(/\D/g, ', ')}.`,
   )
 
 /**
@@ -72,7 +72,7 @@ function joinThousands(text: string, max: number): ParsedInput<string> {
 function findItemNumberError(text: string): string | undefined {
   const [marker] = /(?<![\d\p{L}])\d+\.(?=[ \t]+\S)|(?<=^|;)[ \t]*\d+\)(?=[ \t]+\S)/mu.exec(text) ?? []
   if (marker !== undefined)
-    return `${quoteEntry(marker.trim())} could be a value or the number of an item. Separate the values with commas.`
+    return `${quoteUserInput(marker.trim())} could be a value or the number of an item. Separate the values with commas.`
   const rows = text.split(/[\r\n;]+/).filter((line) => /^[\s|]*\d+[\s|,]+\d+[\s|]*$/.test(line))
   const firsts = rows.map((row) => Number(/\d+/.exec(row)?.[0]))
   const isCounting = [0, 1].some((start) => firsts.every((first, i) => first === start + i))
@@ -95,13 +95,15 @@ function parseIntegerEntry(entry: string, { min, max }: IntegerRange): ParsedInp
   const digits = entry.replace(LABEL, '').replace(/^([\da-f]+)h$/i, '0x$1')
   const isBinary = /^0b[01]+$/.test(digits)
   if (!isBinary && /^(?=.*\d)(?=.*[a-f])[\da-f]{1,8}$/i.test(digits))
-    return invalidInput(`${quoteEntry(entry)} is not a whole number. For a hexadecimal number, write 0x${digits}.`)
+    return invalidInputResult(
+      `${quoteUserInput(entry)} is not a whole number. For a hexadecimal number, write 0x${digits}.`,
+    )
   const parsed = parsePastedNumber(isBinary ? String(Number(digits)) : digits)
   // Also reject text such as "12.000", because it could mean 12 or 12000.
   if (!parsed.ok || !Number.isInteger(parsed.value) || /^\d+\.\d{3}$/.test(digits))
-    return invalidInput(`${quoteEntry(entry)} is not a whole number.`)
+    return invalidInputResult(`${quoteUserInput(entry)} is not a whole number.`)
   return parsed.value < min || parsed.value > max
-    ? invalidInput(`${quoteEntry(entry)} is not between ${min} and ${max}.`)
+    ? invalidInputResult(`${quoteUserInput(entry)} is not between ${min} and ${max}.`)
     : parsed
 }
 
@@ -144,29 +146,29 @@ export function parseNamedIntegers(
   text: string,
   rules: IntegerListRules,
   names?: RegExp,
-): ParsedInput<NamedIntegers[]> {
+): ParsedInput<NamedIntegerList[]> {
   const { minCount = 0, maxCount = Number.POSITIVE_INFINITY, isDistinct = false } = rules
-  if (text.length > MAX_PASTED_CHARACTERS) return invalidInput('The list is too long.')
+  if (text.length > MAX_PASTED_CHARACTERS) return invalidInputResult('The list is too long.')
   const plain = removeListMarkers(normalizePastedText(text))
   const itemNumberError = findItemNumberError(plain)
-  const joined = itemNumberError === undefined ? joinThousands(plain, rules.max) : invalidInput(itemNumberError)
+  const joined = itemNumberError === undefined ? joinThousands(plain, rules.max) : invalidInputResult(itemNumberError)
   if (!joined.ok) return joined
-  const groups: NamedIntegers[] = []
+  const groups: NamedIntegerList[] = []
   const seen = new Set<number>()
   let count = 0
   for (const { text: entry, kind } of classifyEntries(joined.value, names)) {
     if (kind === 'name' || groups.length === 0) groups.push({ name: kind === 'name' ? entry : undefined, values: [] })
     if (kind === 'name') continue
     if (++count > maxCount)
-      return invalidInput(maxCount === 1 ? 'Enter only one number.' : `Enter at most ${maxCount} numbers.`)
+      return invalidInputResult(maxCount === 1 ? 'Enter only one number.' : `Enter at most ${maxCount} numbers.`)
     const parsed = parseIntegerEntry(entry, rules)
     if (!parsed.ok) return parsed
-    if (isDistinct && seen.has(parsed.value)) return invalidInput(`${quoteEntry(entry)} appears twice.`)
+    if (isDistinct && seen.has(parsed.value)) return invalidInputResult(`${quoteUserInput(entry)} appears twice.`)
     seen.add(parsed.value)
     groups.at(-1)?.values.push(parsed.value)
   }
   return count < minCount && groups.every(({ name }) => name === undefined)
-    ? invalidInput(minCount === 1 ? 'Enter a number.' : `Enter at least ${minCount} numbers.`)
+    ? invalidInputResult(minCount === 1 ? 'Enter a number.' : `Enter at least ${minCount} numbers.`)
     : { ok: true, value: groups }
 }
 
@@ -177,7 +179,9 @@ export function parsePastedIntegers(text: string, rules: IntegerListRules): Pars
   const name = parsed.value.find((group) => group.name !== undefined)?.name
   if (name === undefined) return { ok: true, value: parsed.value[0]?.values ?? [] }
   const asNumber = parseIntegerEntry(name, rules)
-  return asNumber.ok ? invalidInput(`${quoteEntry(name)} seems to be a name. Enter only the numbers.`) : asNumber
+  return asNumber.ok
+    ? invalidInputResult(`${quoteUserInput(name)} seems to be a name. Enter only the numbers.`)
+    : asNumber
 }
 
 /** Parses exactly one whole number, in any form that `parsePastedIntegers` accepts. */

@@ -1,7 +1,7 @@
-import { invalidInput, type ParsedInput, quoteEntry } from './parsedInput.ts'
+import { invalidInputResult, type ParsedInput, quoteUserInput } from './parsedInput.ts'
 
 /** The units that may follow a number, such as "MB". Each has a pattern and the factor to multiply the number by. */
-export type NumberUnits = readonly (readonly [pattern: RegExp, factor: number])[]
+export type UnitConversionTable = readonly (readonly [pattern: RegExp, factor: number])[]
 
 const MAX_NUMBER_TEXT_LENGTH = 100
 const SUPERSCRIPT = /[⁰¹²³⁴-⁹⁻]+/g
@@ -33,15 +33,15 @@ export function removeDigitGrouping(digits: string): string {
  * Parses one number with an optional unit, such as "1.5", "1,5", "10,000", "1e10", "2^32" or "512 MB". A comma before
  * exactly three digits separates thousands, and any other comma is a decimal comma.
  */
-export function parsePastedNumber(text: string, units: NumberUnits = []): ParsedInput<number> {
+export function parsePastedNumber(text: string, units: UnitConversionTable = []): ParsedInput<number> {
   const entry = normalizePastedText(text).trim().replace(/\s+/g, ' ')
-  if (entry === '') return invalidInput('Enter a number.')
+  if (entry === '') return invalidInputResult('Enter a number.')
   const match = entry.length > MAX_NUMBER_TEXT_LENGTH ? null : NUMBER_AND_UNIT.exec(entry)
   const [, sign, digits = '?', exponent, power = 1, unit = ''] = match ?? []
   const base = Number(removeDigitGrouping(digits).replace(',', '.') + (exponent ? `e${exponent}` : ''))
   const factor = unit === '' ? 1 : (units.find(([pattern]) => pattern.test(unit))?.[1] ?? Number.NaN)
   const size = base ** Number(power) * factor
-  if (!Number.isFinite(size)) return invalidInput(`${quoteEntry(entry)} is not a number.`)
+  if (!Number.isFinite(size)) return invalidInputResult(`${quoteUserInput(entry)} is not a number.`)
   // Rounding keeps 7% from becoming 0.07000000000000001.
   const value = factor < 1 ? Number(size.toPrecision(15)) : size
   return { ok: true, value: sign === '-' ? 0 - value : value }
@@ -55,5 +55,5 @@ const SIZE_UNITS = [
 ]
 
 /** The units from bytes to PB, for a field whose own unit has `unitBytes` bytes. 1 KB is 1,024 bytes. */
-export const binarySizeUnits = (unitBytes: number): NumberUnits =>
+export const binarySizeUnits = (unitBytes: number): UnitConversionTable =>
   SIZE_UNITS.map((pattern, power) => [pattern, 1024 ** power / unitBytes])

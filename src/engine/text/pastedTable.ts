@@ -1,4 +1,4 @@
-import { invalidInput, type ParsedInput, quoteEntry } from './parsedInput.ts'
+import { invalidInputResult, type ParsedInput, quoteUserInput } from './parsedInput.ts'
 import { MAX_PASTED_CHARACTERS, removeListMarkers, splitPastedList } from './pastedList.ts'
 import { normalizePastedText, parsePastedNumber } from './pastedNumber.ts'
 
@@ -61,7 +61,7 @@ function matchHeader(titles: readonly string[], columns: readonly PastedTableCol
     const found = columns.findLastIndex(({ header }) => header.test(title))
     const index = found < 0 && i === 0 ? 0 : found
     if (index < 0 || indexes.includes(index))
-      return invalidInput(`The pasted column ${quoteEntry(title)} does not fit. ${listColumns(columns)}`)
+      return invalidInputResult(`The pasted column ${quoteUserInput(title)} does not fit. ${listColumns(columns)}`)
     indexes.push(index)
   }
   return { ok: true, value: indexes }
@@ -72,12 +72,12 @@ const listColumns = (columns: readonly PastedTableColumn[]) =>
 
 function findAmbiguity(rows: readonly string[][], delimiter: string | undefined): string | undefined {
   const total = rows.flat().find((cell) => /^(?:total|sum|capacity|cluster)\b/i.test(cell))
-  if (total !== undefined) return `The row ${quoteEntry(total)} seems to hold totals. Paste the table without it.`
+  if (total !== undefined) return `The row ${quoteUserInput(total)} seems to hold totals. Paste the table without it.`
   const cells = rows.flat().filter((cell) => DECIMAL_COMMA.test(cell))
   const grouped = cells.filter((cell) => /^[1-9]\d{0,2},\d{3}(?![\d,.])/.test(cell))
   // Spreadsheets that separate cells with semicolons write decimal commas.
   if (grouped[0] !== undefined && (delimiter === ';' || grouped.length < cells.length))
-    return `The comma in ${quoteEntry(grouped[0])} is ambiguous. Remove it, or use a decimal point.`
+    return `The comma in ${quoteUserInput(grouped[0])} is ambiguous. Remove it, or use a decimal point.`
   const isLoose = delimiter === undefined || delimiter === ','
   const isRagged = rows.some(({ length }) => length !== rows[0]?.length)
   const isOneColumn = delimiter === ',' && rows.every((cells) => /^\d+,\d+$/.test(cells.join()))
@@ -95,7 +95,7 @@ export function parsePastedTable(
   columns: readonly PastedTableColumn[],
   firstColumn = 0,
 ): ParsedInput<PastedRows> | undefined {
-  if (text.length > MAX_PASTED_CHARACTERS) return invalidInput('The pasted table is too large.')
+  if (text.length > MAX_PASTED_CHARACTERS) return invalidInputResult('The pasted table is too large.')
   const lines = removeListMarkers(normalizePastedText(text))
     .split(/\r\n?|\n/)
     .filter((line) => !/^[\s|:,;-]*$|^sep=.$/.test(line))
@@ -115,16 +115,16 @@ export function parsePastedTable(
     body.length > 1 &&
     body.every(([name = '']) => !isNumeric(name) && columns.slice(1).some(({ header }) => header.test(name)))
   if (isTransposed)
-    return invalidInput(`The pasted table seems to have its titles in the rows. ${listColumns(columns)}`)
+    return invalidInputResult(`The pasted table seems to have its titles in the rows. ${listColumns(columns)}`)
   const ambiguity = findAmbiguity(body, delimiter)
-  if (ambiguity !== undefined) return invalidInput(ambiguity)
+  if (ambiguity !== undefined) return invalidInputResult(ambiguity)
   const titles = used.map((i) => (hasHeader ? (table[0]?.[i] ?? '') : ''))
   const targets = hasHeader
     ? matchHeader(titles, columns)
     : { ok: true as const, value: used.map((i) => firstColumn + i - (used[0] ?? 0)) }
   if (!targets.ok) return targets
   if (targets.value.some((index) => index >= columns.length))
-    return invalidInput(`The pasted table has too many columns. ${listColumns(columns)}`)
+    return invalidInputResult(`The pasted table has too many columns. ${listColumns(columns)}`)
   const toRow = (cells: readonly string[]) =>
     columns.map((_, column) => {
       const position = targets.value.indexOf(column)

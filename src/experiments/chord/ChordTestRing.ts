@@ -5,7 +5,7 @@ import { DEFAULT_NETWORK } from '../../engine/network/network.ts'
 import { SCENARIO_SCHEMA_VERSION, type Scenario } from '../../engine/scenario/scenario.ts'
 import { narratedChordProtocol } from '../../narration/chord/protocol.ts'
 import type { ChordConfig } from '../../protocols/chord/config.ts'
-import { chordInitialNodesInBatches } from '../../protocols/chord/initialNodes.ts'
+import { createInitialChordNodesInBatches } from '../../protocols/chord/initialNodes.ts'
 import type { ChordCommand, ChordMessage, ChordState, ChordTimer } from '../../protocols/chord/messages.ts'
 import { ITEMS_PER_BATCH, pickDistinctRandomIntegers } from '../../protocols/dht/distinctIntegers.ts'
 import { type DhtId, findKeyOwnerIndex } from '../../protocols/dht/identifiers.ts'
@@ -21,7 +21,7 @@ type ChordNodes = Extract<ChordConfig['nodes'], { readonly count: number }>
 export const NO_OP_YIELD: YieldToEventLoop = async () => {}
 
 /** Returns the seed for ring number `index` of an experiment. Different experiment seeds give different rings. */
-export function seedForRing(seed: number, index: number): number {
+export function seedOfTestRing(seed: number, index: number): number {
   return seed * 100_003 + index
 }
 
@@ -68,7 +68,7 @@ export async function createPopulatedChordKernel(
   const kernel: ChordKernel = new Kernel(narratedChordProtocol.behavior(scenario), scenario.network, seed)
   const slices = countBuildSlices(fullConfig)
   let done = 0
-  for (const member of chordInitialNodesInBatches(fullConfig, new RandomStream(seed, 'workload'))) {
+  for (const member of createInitialChordNodesInBatches(fullConfig, new RandomStream(seed, 'workload'))) {
     if (member !== undefined) kernel.addNode(...member)
     if (member === undefined || kernel.addresses.length % ITEMS_PER_BATCH === 0) await yieldControl(++done / slices)
   }

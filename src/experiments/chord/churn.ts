@@ -1,12 +1,12 @@
 import { bisectLeft } from 'd3-array'
-import { fromSeconds } from '../../engine/kernel/time.ts'
+import { secondsToMicroseconds } from '../../engine/kernel/time.ts'
 import { ITEMS_PER_BATCH } from '../../protocols/dht/distinctIntegers.ts'
 import { type DhtId, findKeyOwnerIndex } from '../../protocols/dht/identifiers.ts'
 import { chartAxisFromZero, defineMetricCurve } from '../chartSpecs.ts'
 import { defineExperiment } from '../defineExperiment.ts'
 import type { ParameterSweep } from '../experiment.ts'
 import { exceedsOtherParameterError } from '../parameterErrors.ts'
-import { decimalParameter, integerParameter, SEED_PARAMETER } from '../parameters.ts'
+import { defineDecimalParameter, defineIntegerParameter, SEED_PARAMETER } from '../parameters.ts'
 import { arithmeticMean } from '../statistics.ts'
 import {
   ChordTestRing,
@@ -15,10 +15,10 @@ import {
   toChordLookupOutcome,
 } from './ChordTestRing.ts'
 import {
-  CHORD_LOOKUP_METRICS,
-  chordLookupHistogram,
-  chordLookupSeries,
-  SUCCESSOR_LIST_PARAMETER,
+  buildChordHistogramSeries,
+  CHORD_METRIC_DESCRIPTIONS,
+  defineChordLookupHistogram,
+  SUCCESSOR_COUNT_PARAMETER,
 } from './lookupMetrics.ts'
 import { CHORD_SERIES_NAMES } from './seriesNames.ts'
 
@@ -76,27 +76,27 @@ export default defineExperiment({
   summary:
     'Churn means that nodes keep joining and leaving, here at equal rates. Every node stabilizes periodically. One lookup starts per second, and a hop takes 50 to 600 ms.',
   figures: {
-    ...CHORD_LOOKUP_METRICS,
+    ...CHORD_METRIC_DESCRIPTIONS,
     failedPer10000: 'Number of lookups, out of 10,000, that got no answer or a wrong answer.',
     nodes: 'Number of live nodes at the end.',
   },
   parameters: [
-    integerParameter('nodes', 'Number of nodes at the start.', 1000, 100_000, 10),
-    SUCCESSOR_LIST_PARAMETER,
-    decimalParameter(
+    defineIntegerParameter('nodes', 'Number of nodes at the start.', 1000, 100_000, 10),
+    SUCCESSOR_COUNT_PARAMETER,
+    defineDecimalParameter(
       'rate',
       'Number of nodes that join per second. Nodes leave voluntarily at the same rate.',
       0.05,
       10,
     ),
-    decimalParameter('stabilizeMin_s', 'Shortest interval between a node’s stabilization rounds.', 15, 3600, 0.1),
-    decimalParameter('stabilizeMax_s', 'Longest interval between a node’s stabilization rounds.', 45, 3600, 0.1),
-    integerParameter('lookups', 'Number of lookups. On average, one starts every second.', 2000, 100_000),
+    defineDecimalParameter('stabilizeMin_s', 'Shortest interval between a node’s stabilization rounds.', 15, 3600, 0.1),
+    defineDecimalParameter('stabilizeMax_s', 'Longest interval between a node’s stabilization rounds.', 45, 3600, 0.1),
+    defineIntegerParameter('lookups', 'Number of lookups. On average, one starts every second.', 2000, 100_000),
     SEED_PARAMETER,
   ],
   charts: [
-    chordLookupHistogram('Hops', CHORD_SERIES_NAMES.pathLength),
-    chordLookupHistogram('Timeouts', CHORD_SERIES_NAMES.timeouts),
+    defineChordLookupHistogram('Hops', CHORD_SERIES_NAMES.pathLength),
+    defineChordLookupHistogram('Timeouts', CHORD_SERIES_NAMES.timeouts),
   ],
   sweeps: [
     rateSweep('Path length vs. churn rate', 'meanPath', 'Mean hops', 'path'),
@@ -151,7 +151,7 @@ export default defineExperiment({
         failedPer10000: (10_000 * failed) / lookups,
         nodes: ring.live.length,
       },
-      series: chordLookupSeries(lengths, timeouts),
+      series: buildChordHistogramSeries(lengths, timeouts),
       ...(lengths.length === 0 && { note: NO_LOOKUP_ANSWERED_NOTE }),
     }
   },
@@ -179,7 +179,7 @@ class ChurningRing extends ChordTestRing {
 
   /** Runs the simulation for the given number of virtual seconds. */
   async advanceTime(seconds: number, yieldControl: () => Promise<void>): Promise<void> {
-    const until_us = this.kernel.now_us + fromSeconds(seconds)
+    const until_us = this.kernel.now_us + secondsToMicroseconds(seconds)
     let steps = 0
     while (this.kernel.nextDue_us <= until_us) {
       this.kernel.step()

@@ -7,14 +7,14 @@ import {
 } from '../chartSpecs.ts'
 import { defineExperiment } from '../defineExperiment.ts'
 import type { ParameterValues, ReferenceSeries } from '../experiment.ts'
-import { decimalParameter, integerParameter, SEED_PARAMETER } from '../parameters.ts'
+import { defineDecimalParameter, defineIntegerParameter, SEED_PARAMETER } from '../parameters.ts'
 import { arithmeticMean, percentileOfSorted, sampleVariance, sortSamples, verticalLineAt } from '../statistics.ts'
-import { buildChordTestRing, NO_LOOKUP_ANSWERED_NOTE, seedForRing } from './ChordTestRing.ts'
+import { buildChordTestRing, NO_LOOKUP_ANSWERED_NOTE, seedOfTestRing } from './ChordTestRing.ts'
 import {
-  CHORD_LOOKUP_METRICS,
-  chordLookupHistogram,
-  chordLookupSeries,
-  SUCCESSOR_LIST_PARAMETER,
+  buildChordHistogramSeries,
+  CHORD_METRIC_DESCRIPTIONS,
+  defineChordLookupHistogram,
+  SUCCESSOR_COUNT_PARAMETER,
 } from './lookupMetrics.ts'
 import { CHORD_SERIES_LABELS, CHORD_SERIES_NAMES } from './seriesNames.ts'
 
@@ -64,7 +64,7 @@ export default defineExperiment({
   summary:
     'Some of the nodes crash at once, and no stabilization runs. When a node does not reply, the lookup tries another node.',
   figures: {
-    ...CHORD_LOOKUP_METRICS,
+    ...CHORD_METRIC_DESCRIPTIONS,
     p1Path: '1st percentile of hops per lookup.',
     p99Path: '99th percentile of hops per lookup.',
     correct: 'Fraction of lookups that found the live node responsible for the key.',
@@ -74,16 +74,16 @@ export default defineExperiment({
     highestRing: 'Mean number of timeouts per lookup in the ring with the most timeouts.',
   },
   parameters: [
-    integerParameter('nodes', 'Number of nodes in each ring.', 1000, 100_000, 2),
-    SUCCESSOR_LIST_PARAMETER,
-    decimalParameter('failed', 'Fraction of nodes that crash.', 0.5, 0.95),
-    integerParameter(
+    defineIntegerParameter('nodes', 'Number of nodes in each ring.', 1000, 100_000, 2),
+    SUCCESSOR_COUNT_PARAMETER,
+    defineDecimalParameter('failed', 'Fraction of nodes that crash.', 0.5, 0.95),
+    defineIntegerParameter(
       'lookups',
       'Number of lookups. Each starts at a random live node and looks for a random key.',
       30_000,
       1_000_000,
     ),
-    integerParameter(
+    defineIntegerParameter(
       'rings',
       'Number of separate rings to simulate. The lookups are divided among them. All rings together can have at most 200,000 nodes.',
       60,
@@ -92,8 +92,8 @@ export default defineExperiment({
     SEED_PARAMETER,
   ],
   charts: [
-    chordLookupHistogram('Hops', CHORD_SERIES_NAMES.pathLength, CHORD_SERIES_NAMES.publishedPath),
-    chordLookupHistogram('Timeouts', CHORD_SERIES_NAMES.timeouts, CHORD_SERIES_NAMES.publishedTimeouts),
+    defineChordLookupHistogram('Hops', CHORD_SERIES_NAMES.pathLength, CHORD_SERIES_NAMES.publishedPath),
+    defineChordLookupHistogram('Timeouts', CHORD_SERIES_NAMES.timeouts, CHORD_SERIES_NAMES.publishedTimeouts),
     defineLineChart(
       'Variation in timeouts between rings',
       linearChartAxis('Mean timeouts per lookup in one ring'),
@@ -142,7 +142,7 @@ export default defineExperiment({
       const yieldWithProgress = () => yieldControl(asked / lookups)
       const ring = await buildChordTestRing(
         { nodes: { count: nodes, placement: 'random' }, successors: values.successors },
-        seedForRing(seed, i),
+        seedOfTestRing(seed, i),
         yieldWithProgress,
       )
       const dead = Math.min(nodes - 1, Math.round(nodes * values.failed))
@@ -176,7 +176,7 @@ export default defineExperiment({
         highestRing: means.at(-1) as number,
       },
       series: [
-        ...chordLookupSeries(lengths, timeouts),
+        ...buildChordHistogramSeries(lengths, timeouts),
         { name: CHORD_SERIES_NAMES.singleRings, points: means.map((one, i) => [one, (i + 1) / means.length]) },
       ],
       reference: publishedMeans(values),

@@ -2,9 +2,9 @@ import { keysMovedByModuloHashing } from '../../protocols/chord/keyAssignment.ts
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import { defineLineChart, defineMetricCurve, fractionChartAxis, linearChartAxis, log2ChartAxis } from '../chartSpecs.ts'
 import { defineExperiment } from '../defineExperiment.ts'
-import { integerParameter, SEED_PARAMETER } from '../parameters.ts'
+import { defineIntegerParameter, SEED_PARAMETER } from '../parameters.ts'
 import { arithmeticMean } from '../statistics.ts'
-import { buildChordTestRing, type ChordTestRing, seedForRing } from './ChordTestRing.ts'
+import { buildChordTestRing, type ChordTestRing, seedOfTestRing } from './ChordTestRing.ts'
 import { CHORD_SERIES_NAMES } from './seriesNames.ts'
 
 /**
@@ -31,8 +31,8 @@ export default defineExperiment({
       'The fraction of keys that the new node should get: 1 / (N + 1), where N is the number of nodes before the join.',
   },
   parameters: [
-    integerParameter('nodes', 'Number of nodes before the new node joins.', 100, 100_000),
-    integerParameter('keys', 'Number of keys. Their identifiers are random.', 10_000, 100_000),
+    defineIntegerParameter('nodes', 'Number of nodes before the new node joins.', 100, 100_000),
+    defineIntegerParameter('keys', 'Number of keys. Their identifiers are random.', 10_000, 100_000),
     SEED_PARAMETER,
   ],
   charts: [
@@ -76,7 +76,7 @@ export default defineExperiment({
     for (let i = 0; i < rings; i++) {
       const ring = await buildChordTestRing(
         { variant: 'lecture', nodes: { count: nodes, placement: 'random' }, keys: { count: keys } },
-        seedForRing(seed, i),
+        seedOfTestRing(seed, i),
         (share) => yieldControl((i + 0.8 * share) / rings),
       )
       const stored = ring.live.flatMap((id) => keysOf(ring, id))

@@ -4,8 +4,8 @@ import { shuffledCopy } from '../../protocols/shuffledCopy.ts'
 import { chartAxisFromZero, defineLineChart, fractionChartAxis } from '../chartSpecs.ts'
 import { defineExperiment } from '../defineExperiment.ts'
 import type { ReferenceSeries } from '../experiment.ts'
-import { validateAtMostRoundedDown } from '../parameterErrors.ts'
-import { integerParameter, SEED_PARAMETER } from '../parameters.ts'
+import { validateParameterAtMost } from '../parameterErrors.ts'
+import { defineIntegerParameter, SEED_PARAMETER } from '../parameters.ts'
 import { arithmeticMean, percentileOfSorted, sortSamples } from '../statistics.ts'
 import { buildChordTestRing } from './ChordTestRing.ts'
 import { CHORD_SERIES_NAMES } from './seriesNames.ts'
@@ -40,9 +40,9 @@ export default defineExperiment({
     empty: 'Fraction of machines that store no keys.',
   },
   parameters: [
-    integerParameter('nodes', 'Number of machines.', 10_000, 100_000),
-    integerParameter('keys', 'Number of keys. Their identifiers are random.', 500_000, 1_000_000),
-    integerParameter('virtualNodes', 'Number of virtual nodes per machine.', 1, 100),
+    defineIntegerParameter('nodes', 'Number of machines.', 10_000, 100_000),
+    defineIntegerParameter('keys', 'Number of keys. Their identifiers are random.', 500_000, 1_000_000),
+    defineIntegerParameter('virtualNodes', 'Number of virtual nodes per machine.', 1, 100),
     SEED_PARAMETER,
   ],
   charts: [
@@ -83,7 +83,7 @@ export default defineExperiment({
   ],
   validate({ nodes, virtualNodes }) {
     const context = `with ${nodes} machines (${MAX_IDENTIFIERS} virtual nodes in total)`
-    return validateAtMostRoundedDown('virtualNodes', virtualNodes, MAX_IDENTIFIERS / nodes, context)
+    return validateParameterAtMost('virtualNodes', virtualNodes, MAX_IDENTIFIERS / nodes, context)
   },
   async run(values, yieldControl) {
     const { nodes, virtualNodes } = values

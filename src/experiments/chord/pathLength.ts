@@ -2,10 +2,10 @@ import { range } from 'd3-array'
 import { chartAxisFromZero, defineMetricCurve, log2ChartAxis } from '../chartSpecs.ts'
 import { defineExperiment } from '../defineExperiment.ts'
 import { valueAboveLimitError } from '../parameterErrors.ts'
-import { integerParameter, SEED_PARAMETER } from '../parameters.ts'
+import { defineIntegerParameter, SEED_PARAMETER } from '../parameters.ts'
 import { arithmeticMean, percentileOfSorted, relativeFrequencies, sortSamples, verticalLineAt } from '../statistics.ts'
-import { buildChordTestRing, seedForRing } from './ChordTestRing.ts'
-import { chordLookupHistogram } from './lookupMetrics.ts'
+import { buildChordTestRing, seedOfTestRing } from './ChordTestRing.ts'
+import { defineChordLookupHistogram } from './lookupMetrics.ts'
 import { CHORD_SERIES_LABELS, CHORD_SERIES_NAMES } from './seriesNames.ts'
 
 /** A new random ring is built after this many lookups, because small rings differ a lot from each other. */
@@ -37,17 +37,17 @@ export default defineExperiment({
     rings: 'Number of random rings measured.',
   },
   parameters: [
-    integerParameter('nodes', 'Number of nodes in the ring.', 1024, 100_000),
-    integerParameter(
+    defineIntegerParameter('nodes', 'Number of nodes in the ring.', 1024, 100_000),
+    defineIntegerParameter(
       'lookups',
       'Number of lookups. Each starts at a random node and looks for a random key.',
       20_000,
       1_000_000,
     ),
-    integerParameter('bits', 'Number of bits in an identifier.', 32, 32, 3),
+    defineIntegerParameter('bits', 'Number of bits in an identifier.', 32, 32, 3),
     SEED_PARAMETER,
   ],
-  charts: [chordLookupHistogram('Hops', CHORD_SERIES_NAMES.distribution, CHORD_SERIES_NAMES.halfLogN)],
+  charts: [defineChordLookupHistogram('Hops', CHORD_SERIES_NAMES.distribution, CHORD_SERIES_NAMES.halfLogN)],
   sweeps: [
     {
       title: 'Mean path length vs. number of nodes',
@@ -71,7 +71,7 @@ export default defineExperiment({
       const yieldWithProgress = () => yieldControl(lengths.length / lookups)
       const ring = await buildChordTestRing(
         { bits, nodes: { count: nodes, placement: 'random' } },
-        seedForRing(seed, i),
+        seedOfTestRing(seed, i),
         yieldWithProgress,
       )
       const until = Math.round((lookups * (i + 1)) / rings)

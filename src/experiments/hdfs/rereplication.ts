@@ -8,7 +8,7 @@ import {
   log10ChartAxis,
 } from '../chartSpecs.ts'
 import { defineExperiment } from '../defineExperiment.ts'
-import { decimalParameter, integerParameter, SEED_PARAMETER } from '../parameters.ts'
+import { defineDecimalParameter, defineIntegerParameter, SEED_PARAMETER } from '../parameters.ts'
 import { cumulativeDistribution, verticalLineAt } from '../statistics.ts'
 
 /** The replication factor. Each block in this experiment has lost one of its replicas. */
@@ -28,11 +28,17 @@ export default defineExperiment({
   title: 'Re-replication',
   summary: 'How long it takes to restore every block of a crashed datanode to full replication.',
   parameters: [
-    integerParameter('nodes', 'Number of surviving datanodes.', 226, 10_000, REPLICAS),
-    integerParameter('blocks', 'Number of blocks on the crashed datanode.', 15_000, 100_000),
-    decimalParameter('block_mb', 'Mean block size in MB. Sizes vary from 50% to 150% of the mean.', 40, 10_000, 0.1),
-    decimalParameter('clone_mb_s', 'Speed of one block transfer, in MB/s.', 6.25, 10_000, 0.01),
-    integerParameter('concurrent', 'Maximum number of concurrent transfers in the cluster.', 91, 1000),
+    defineIntegerParameter('nodes', 'Number of surviving datanodes.', 226, 10_000, REPLICAS),
+    defineIntegerParameter('blocks', 'Number of blocks on the crashed datanode.', 15_000, 100_000),
+    defineDecimalParameter(
+      'block_mb',
+      'Mean block size in MB. Sizes vary from 50% to 150% of the mean.',
+      40,
+      10_000,
+      0.1,
+    ),
+    defineDecimalParameter('clone_mb_s', 'Speed of one block transfer, in MB/s.', 6.25, 10_000, 0.01),
+    defineIntegerParameter('concurrent', 'Maximum number of concurrent transfers in the cluster.', 91, 1000),
     SEED_PARAMETER,
   ],
   figures: { seconds: 'Time from the start of the first transfer to the end of the last, in seconds.' },

@@ -5,7 +5,7 @@ import { executeMapTask, type JobProcessingOptions } from '../../protocols/mapre
 import { chartAxisFromZero, defineLineChart, log10ChartAxis } from '../chartSpecs.ts'
 import { defineExperiment } from '../defineExperiment.ts'
 import type { YieldToEventLoop } from '../experiment.ts'
-import { integerParameter } from '../parameters.ts'
+import { defineIntegerParameter } from '../parameters.ts'
 
 const WITH = { name: 'with combiner', label: 'With a combiner' }
 const WITHOUT = { name: 'without', label: 'Without a combiner' }
@@ -29,8 +29,8 @@ export default defineExperiment({
       default: 'texts/declaration.txt',
       options: ['texts/declaration.txt', 'texts/sonnets.txt'],
     },
-    integerParameter('splits', 'Number of input splits. One map task processes each split.', 4, 1000),
-    integerParameter('reducers', 'Number of reducers. Each reducer fetches data from every map task.', 3, 100),
+    defineIntegerParameter('splits', 'Number of input splits. One map task processes each split.', 4, 1000),
+    defineIntegerParameter('reducers', 'Number of reducers. Each reducer fetches data from every map task.', 3, 100),
   ],
   figures: { bytesWith: 'Bytes shuffled with a combiner.', bytesWithout: 'Bytes shuffled without a combiner.' },
   charts: [

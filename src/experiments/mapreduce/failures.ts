@@ -1,9 +1,9 @@
 import { chartAxisFromZero, linearChartAxis } from '../chartSpecs.ts'
 import {
   createSortBenchmarkExperiment,
+  MAPREDUCE_PAPER_CITATION,
   SIMULATED_JOB_TIME_CURVE,
-  SORT_BENCHMARK_KILLED_WORKERS,
-  SORT_PAPER_REFERENCE,
+  SORT_JOB_CRASHED_WORKER_COUNT,
 } from './sortBenchmark.ts'
 
 /**
@@ -19,21 +19,21 @@ export default createSortBenchmarkExperiment(
       {
         title: 'Job time vs. crashed workers',
         parameter: 'killed',
-        values: [0, SORT_BENCHMARK_KILLED_WORKERS, 10, 20, 40],
+        values: [0, SORT_JOB_CRASHED_WORKER_COUNT, 10, 20, 40],
         figures: [SIMULATED_JOB_TIME_CURVE],
         x: linearChartAxis('Crashed workers (out of 44)'),
         y: chartAxisFromZero('Job time (s)'),
         reference: [
           {
-            ...SORT_PAPER_REFERENCE,
+            ...MAPREDUCE_PAPER_CITATION,
             points: [
               [0, 891],
-              [SORT_BENCHMARK_KILLED_WORKERS, 933],
+              [SORT_JOB_CRASHED_WORKER_COUNT, 933],
             ],
           },
         ],
       },
     ],
   },
-  { killed: SORT_BENCHMARK_KILLED_WORKERS },
+  { killed: SORT_JOB_CRASHED_WORKER_COUNT },
 )

@@ -9,8 +9,8 @@ import {
   log10ChartAxis,
 } from '../chartSpecs.ts'
 import { defineExperiment, type ParameterValuesOf } from '../defineExperiment.ts'
-import { decimalParameter, integerParameter, SEED_PARAMETER } from '../parameters.ts'
-import { mapReduceExperimentScenario, runMapReduceJob } from './runJob.ts'
+import { defineDecimalParameter, defineIntegerParameter, SEED_PARAMETER } from '../parameters.ts'
+import { createMapReduceJobScenario, runMapReduceJob } from './runJob.ts'
 
 const LOCALITY_LEVELS = [
   { figure: 'dataLocal', locality: 'node', name: 'on a node with the block', label: 'Block on the same node' },
@@ -29,12 +29,12 @@ const Y = fractionChartAxis('Fraction of map tasks')
 const LINE = 'a b\n'
 
 const PARAMETERS = [
-  integerParameter('workers', 'Number of workers. Each is also a datanode.', 40, 200),
-  integerParameter('racks', 'Number of racks. The workers are spread evenly over them.', 4, 50),
-  integerParameter('replicas', 'Number of replicas of each block.', 3, 10),
-  integerParameter('maps', 'Number of map tasks. Each reads a different block.', 1000, 2000),
-  integerParameter('slots', 'Number of map tasks that a worker can run at once.', 2, 16),
-  decimalParameter(
+  defineIntegerParameter('workers', 'Number of workers. Each is also a datanode.', 40, 200),
+  defineIntegerParameter('racks', 'Number of racks. The workers are spread evenly over them.', 4, 50),
+  defineIntegerParameter('replicas', 'Number of replicas of each block.', 3, 10),
+  defineIntegerParameter('maps', 'Number of map tasks. Each reads a different block.', 1000, 2000),
+  defineIntegerParameter('slots', 'Number of map tasks that a worker can run at once.', 2, 16),
+  defineDecimalParameter(
     'spread',
     'Variation in worker speed: with 0.5, speeds range from 0.5 to 1.5 times normal.',
     0.5,
@@ -123,5 +123,5 @@ function scenarioOf(values: Values): Scenario {
     })),
     costs: { task_start_s: 20 },
   }
-  return mapReduceExperimentScenario('Locality', seed, config, [{ do: 'submit' }])
+  return createMapReduceJobScenario('Locality', seed, config, [{ do: 'submit' }])
 }

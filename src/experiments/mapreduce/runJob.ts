@@ -9,7 +9,7 @@ import { formatJobFailure } from '../../protocols/mapreduce/text/failures.ts'
 const STEPS_PER_YIELD = 2000
 
 /** Returns a validated scenario for a job in a data center network. */
-export function mapReduceExperimentScenario(
+export function createMapReduceJobScenario(
   title: string,
   seed: number,
   config: object,

@@ -5,28 +5,28 @@ import { reducerForKey } from '../../protocols/mapreduce/data/partitioners.ts'
 import { chartAxisFromZero, defineLineChart, defineMetricCurve, fractionChartAxis } from '../chartSpecs.ts'
 import { defineExperiment, type ExperimentMeasurement, type ParameterValuesOf } from '../defineExperiment.ts'
 import type { Experiment, ParameterValues, YieldToEventLoop } from '../experiment.ts'
-import { unmetRequirementError, validateAtMostRoundedDown } from '../parameterErrors.ts'
-import { integerParameter, SEED_PARAMETER } from '../parameters.ts'
+import { unmetRequirementError, validateParameterAtMost } from '../parameterErrors.ts'
+import { defineIntegerParameter, SEED_PARAMETER } from '../parameters.ts'
 import { cumulativeDistribution, verticalLineAt } from '../statistics.ts'
-import { mapReduceExperimentScenario, runMapReduceJob } from './runJob.ts'
+import { createMapReduceJobScenario, runMapReduceJob } from './runJob.ts'
 
 const SORT_BENCHMARK_SOURCE = 'Dean and Ghemawat 2004, sections 5.3 to 5.5'
 /**
  * The default job is 40 times smaller than the paper's, which has 1,746 workers, 15,000 map tasks and 4,000 reducers.
  */
 const PARAMETERS = [
-  integerParameter('maps', 'Number of map tasks. Each takes 22 s.', 375, 1000),
-  integerParameter('reducers', 'Number of reducers. Each takes 230 s after the map phase.', 100, 100),
-  integerParameter('workers', 'Number of workers. Each runs one map task and one reducer at a time.', 44, 200, 2),
-  integerParameter('slow', 'Number of stragglers: workers that take 4.7 times as long as the others.', 1, 200, 0),
-  integerParameter(
+  defineIntegerParameter('maps', 'Number of map tasks. Each takes 22 s.', 375, 1000),
+  defineIntegerParameter('reducers', 'Number of reducers. Each takes 230 s after the map phase.', 100, 100),
+  defineIntegerParameter('workers', 'Number of workers. Each runs one map task and one reducer at a time.', 44, 200, 2),
+  defineIntegerParameter('slow', 'Number of stragglers: workers that take 4.7 times as long as the others.', 1, 200, 0),
+  defineIntegerParameter(
     'killed',
     'Number of workers that crash. A crashed worker loses its tasks and restarts immediately.',
     0,
     200,
     0,
   ),
-  integerParameter('killedAt_s', 'Time of the crashes, in seconds after the job starts.', 180, 10_000),
+  defineIntegerParameter('killedAt_s', 'Time of the crashes, in seconds after the job starts.', 180, 10_000),
   {
     kind: 'switch',
     name: 'speculative',
@@ -38,14 +38,14 @@ const PARAMETERS = [
 type Values = ParameterValuesOf<typeof PARAMETERS>
 
 /** The name, label and source of a reference series with job times from the MapReduce paper. */
-export const SORT_PAPER_REFERENCE = { name: 'the paper', label: 'MapReduce paper', source: SORT_BENCHMARK_SOURCE }
+export const MAPREDUCE_PAPER_CITATION = { name: 'the paper', label: 'MapReduce paper', source: SORT_BENCHMARK_SOURCE }
 
 /** The curve of a sweep that plots the job time. */
 export const SIMULATED_JOB_TIME_CURVE = defineMetricCurve('makespan_s', 'measured', 'Simulated')
 
 const DONE = { name: 'reduces done', label: 'Reducers finished' }
 /** The MapReduce paper kills 200 workers during its sort job. This simulation is 40 times smaller, so it kills 5. */
-export const SORT_BENCHMARK_KILLED_WORKERS = 5
+export const SORT_JOB_CRASHED_WORKER_COUNT = 5
 
 /** The job times in the paper, each with the equivalent parameter values at this scale. */
 const PAPER_RESULTS = [
@@ -60,7 +60,7 @@ const PAPER_RESULTS = [
     name: '200 of 1,746 workers killed',
     label: 'Paper: 200 of 1,746 workers crash',
     value: 933,
-    when: { speculative: true, slow: 1, killed: SORT_BENCHMARK_KILLED_WORKERS },
+    when: { speculative: true, slow: 1, killed: SORT_JOB_CRASHED_WORKER_COUNT },
   },
 ] as const
 const LATEST_s = Math.max(...PAPER_RESULTS.map(({ value }) => value))
@@ -104,12 +104,7 @@ export function createSortBenchmarkExperiment(
         return [unmetRequirementError('maps', expected, values.maps)]
       }
       const maxKilled = Math.max(0, values.workers - values.slow - 1)
-      return validateAtMostRoundedDown(
-        'killed',
-        values.killed,
-        maxKilled,
-        'with these numbers of workers and stragglers',
-      )
+      return validateParameterAtMost('killed', values.killed, maxKilled, 'with these numbers of workers and stragglers')
     },
     run: runSortJob,
   })
@@ -179,7 +174,7 @@ function sortScenario(values: Values): Scenario {
     ...victims.map((node) => ({ do: 'crash', node, at_ms: 1000 * killedAt_s })),
     ...victims.map((node) => ({ do: 'recover', node, at_ms: 1000 * killedAt_s + 1000 })),
   ]
-  return mapReduceExperimentScenario('Sort', seed, config, actions)
+  return createMapReduceJobScenario('Sort', seed, config, actions)
 }
 
 const KEY_LETTERS = 5

@@ -1,5 +1,5 @@
 import { chartAxisFromZero, linearChartAxis } from '../chartSpecs.ts'
-import { createSortBenchmarkExperiment, SIMULATED_JOB_TIME_CURVE, SORT_PAPER_REFERENCE } from './sortBenchmark.ts'
+import { createSortBenchmarkExperiment, MAPREDUCE_PAPER_CITATION, SIMULATED_JOB_TIME_CURVE } from './sortBenchmark.ts'
 
 const SLOW = [0, 1, 2, 4, 8]
 
@@ -18,7 +18,7 @@ export default createSortBenchmarkExperiment({
     figures: [SIMULATED_JOB_TIME_CURVE],
     x: linearChartAxis('Stragglers (out of 44 workers)'),
     y: chartAxisFromZero('Job time (s)'),
-    reference: [{ ...SORT_PAPER_REFERENCE, points: [[1, speculative ? 891 : 1283]] }],
+    reference: [{ ...MAPREDUCE_PAPER_CITATION, points: [[1, speculative ? 891 : 1283]] }],
     fixed: { speculative },
   })),
 })

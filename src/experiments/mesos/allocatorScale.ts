@@ -6,7 +6,7 @@ import { AllocationSorter, frameworkWithoutResources } from '../../protocols/mes
 import { type AgentResources, sumResources } from '../../protocols/mesos/resources.ts'
 import { defineLineChart, log10ChartAxis } from '../chartSpecs.ts'
 import { defineExperiment } from '../defineExperiment.ts'
-import { integerParameter, SEED_PARAMETER } from '../parameters.ts'
+import { defineIntegerParameter, SEED_PARAMETER } from '../parameters.ts'
 
 /** The x values of the chart that counts how often the allocator compares two frameworks. */
 const FRAMEWORK_COUNTS = [1, 2, 5, 10, 20, 50, 100, 200, 500, 1000]
@@ -34,8 +34,8 @@ export default defineExperiment({
   summary:
     'Measures how long the master takes to offer all agents to frameworks. Also counts how often the master compares two frameworks to decide which one gets an agent.',
   parameters: [
-    integerParameter('agents', 'Number of agents to allocate in one round.', 2000, 50_000),
-    integerParameter('frameworks', 'Number of frameworks that share the agents.', 200, 1000),
+    defineIntegerParameter('agents', 'Number of agents to allocate in one round.', 2000, 50_000),
+    defineIntegerParameter('frameworks', 'Number of frameworks that share the agents.', 200, 1000),
     { ...SEED_PARAMETER, meaning: 'Random seed that determines the sizes of the agents.' },
   ],
   figures: {

@@ -3,11 +3,11 @@ import { RandomStream } from '../../engine/kernel/random.ts'
 import { SCENARIO_LIMITS } from '../../engine/scenario/schema.ts'
 import { chartAxisFromZero, defineMetricCurve, fractionChartAxis } from '../chartSpecs.ts'
 import { defineExperiment, type ParameterValuesOf } from '../defineExperiment.ts'
-import { validateAtMostRoundedDown } from '../parameterErrors.ts'
-import { choiceParameter, decimalParameter, integerParameter, SEED_PARAMETER } from '../parameters.ts'
+import { validateParameterAtMost } from '../parameterErrors.ts'
+import { defineChoiceParameter, defineDecimalParameter, defineIntegerParameter, SEED_PARAMETER } from '../parameters.ts'
 import { arithmeticMean } from '../statistics.ts'
 import { JOB_COMPLETION_CHART, jobCompletionSeries } from './jobTimes.ts'
-import { mesosExperimentScenario, runAndCollectTaskAttempts, type TimedTaskAttempt } from './runCluster.ts'
+import { createMesosExperimentScenario, runAndCollectTaskAttempts, type TimedTaskAttempt } from './runCluster.ts'
 
 /** The number of replicas of each block, as in HDFS. */
 const REPLICAS = 3
@@ -22,24 +22,29 @@ const SOURCE = 'Hindman et al. 2011, section 6.3'
 const WAITS_s = [0, 0.25, 0.5, 1, 2, 5]
 
 const PARAMETERS = [
-  choiceParameter(
+  defineChoiceParameter(
     'scheduler',
     'static: each framework has its own partition of the agents. mesos: all frameworks share all agents through offers.',
     'mesos',
     ['static', 'mesos'],
   ),
-  decimalParameter(
+  defineDecimalParameter(
     'wait_s',
     'Seconds that a job waits for an agent that stores its input. With 0, the job accepts any offer.',
     5,
     600,
   ),
-  integerParameter('nodes', 'Number of agents. Each agent runs four tasks at a time.', 93, 500, REPLICAS),
-  integerParameter('frameworks', 'Number of frameworks that share the agents.', 16, 20),
-  integerParameter('jobs', 'Total number of jobs.', 200, 1000),
-  integerParameter('tasks', 'Number of tasks per job. Each task reads one block, which has three replicas.', 10, 1000),
-  decimalParameter('task_s', 'Average task duration in seconds.', 10, 1000, 1),
-  decimalParameter(
+  defineIntegerParameter('nodes', 'Number of agents. Each agent runs four tasks at a time.', 93, 500, REPLICAS),
+  defineIntegerParameter('frameworks', 'Number of frameworks that share the agents.', 16, 20),
+  defineIntegerParameter('jobs', 'Total number of jobs.', 200, 1000),
+  defineIntegerParameter(
+    'tasks',
+    'Number of tasks per job. Each task reads one block, which has three replicas.',
+    10,
+    1000,
+  ),
+  defineDecimalParameter('task_s', 'Average task duration in seconds.', 10, 1000, 1),
+  defineDecimalParameter(
     'load',
     'How much work arrives, as a fraction of the work that the cluster can handle.',
     0.85,
@@ -92,10 +97,10 @@ export default defineExperiment({
     },
   ],
   validate: ({ tasks, jobs }) =>
-    validateAtMostRoundedDown('tasks', tasks, SCENARIO_LIMITS.actions / jobs, 'tasks per job with this number of jobs'),
+    validateParameterAtMost('tasks', tasks, SCENARIO_LIMITS.actions / jobs, 'tasks per job with this number of jobs'),
   async run(values, yieldControl) {
     const tasks = workload(values)
-    const scenario = mesosExperimentScenario(clusterOf(values), tasks, values.seed)
+    const scenario = createMesosExperimentScenario(clusterOf(values), tasks, values.seed)
     const attempts = await runAndCollectTaskAttempts(scenario, tasks.length, yieldControl)
     const attemptByTask = new Map(attempts.map((attempt) => [attempt.task, attempt]))
     const runOf = ({ task }: (typeof tasks)[number]) => attemptByTask.get(task.name) as TimedTaskAttempt

@@ -3,19 +3,19 @@ import { MESOS_LIMITS } from '../../protocols/mesos/scenario/config.ts'
 import { chartAxisFromZero, defineMetricCurve, log10ChartAxis } from '../chartSpecs.ts'
 import { defineExperiment } from '../defineExperiment.ts'
 import { unmetRequirementError } from '../parameterErrors.ts'
-import { decimalParameter, integerParameter, SEED_PARAMETER } from '../parameters.ts'
+import { defineDecimalParameter, defineIntegerParameter, SEED_PARAMETER } from '../parameters.ts'
 import { arithmeticMean } from '../statistics.ts'
 import {
   cpuSecondsLostInCrashes,
   createGranularityWorkload,
-  type GranularityWorkloadJob,
+  FRAMEWORK_WITH_LARGE_JOBS,
+  FRAMEWORK_WITH_SMALL_JOBS,
   granularityWorkloadToActions,
-  LARGE_JOB_FRAMEWORK,
-  SMALL_JOB_FRAMEWORK,
+  type JobInGranularityExperiment,
   TASK_SLOTS_PER_AGENT,
 } from './granularityWorkload.ts'
 import { JOB_COMPLETION_CHART, jobCompletionSeries } from './jobTimes.ts'
-import { mesosExperimentScenario, runAndCollectTaskAttempts, type TimedTaskAttempt } from './runCluster.ts'
+import { createMesosExperimentScenario, runAndCollectTaskAttempts, type TimedTaskAttempt } from './runCluster.ts'
 
 const TASK_DURATIONS_s = [10, 20, 50, 100, 200]
 /**
@@ -28,23 +28,23 @@ export default defineExperiment({
   summary:
     'Splits large jobs into either a few long tasks or many short tasks. Measures how long the small jobs of a second framework must wait, and how much work is lost when agents crash.',
   parameters: [
-    decimalParameter(
+    defineDecimalParameter(
       'task_s',
       'Task granularity: the duration of each task of a large job, in seconds.',
       10,
       10_000,
       1,
     ),
-    decimalParameter(
+    defineDecimalParameter(
       'job_s',
       'Size of a large job: the number of seconds for which it keeps all agents busy.',
       200,
       10_000,
       10,
     ),
-    integerParameter('jobs', 'Number of large jobs. A small job arrives every 15 s.', 5, 50),
-    integerParameter('agents', 'Number of agents. Each agent runs four tasks at a time.', 20, 500),
-    integerParameter(
+    defineIntegerParameter('jobs', 'Number of large jobs. A small job arrives every 15 s.', 5, 50),
+    defineIntegerParameter('agents', 'Number of agents. Each agent runs four tasks at a time.', 20, 500),
+    defineIntegerParameter(
       'crashes',
       'Number of times that an agent crashes during the run. Each crashed agent recovers after one minute.',
       10,
@@ -95,13 +95,13 @@ export default defineExperiment({
     const { large, small, crashes } = load
     const cluster = {
       agents: { count: values.agents, cpus: TASK_SLOTS_PER_AGENT, mem_gb: TASK_SLOTS_PER_AGENT },
-      frameworks: [{ name: LARGE_JOB_FRAMEWORK }, { name: SMALL_JOB_FRAMEWORK }],
+      frameworks: [{ name: FRAMEWORK_WITH_LARGE_JOBS }, { name: FRAMEWORK_WITH_SMALL_JOBS }],
     }
-    const scenario = mesosExperimentScenario(cluster, granularityWorkloadToActions(load), values.seed)
+    const scenario = createMesosExperimentScenario(cluster, granularityWorkloadToActions(load), values.seed)
     const tasks = sum([...large, ...small], (job) => job.tasks)
     const attempts = await runAndCollectTaskAttempts(scenario, tasks, yieldControl)
     const byJob = group(attempts, ({ task }) => task.slice(0, task.indexOf('.')))
-    const timesOf = (jobs: readonly GranularityWorkloadJob[], at: (all: readonly TimedTaskAttempt[]) => number) =>
+    const timesOf = (jobs: readonly JobInGranularityExperiment[], at: (all: readonly TimedTaskAttempt[]) => number) =>
       jobs.map(({ name, at_s }) => at(byJob.get(name) ?? []) - at_s)
     const firstStart = (all: readonly TimedTaskAttempt[]) => Math.min(...all.map(({ started_s }) => started_s))
     const lastEnd = (all: readonly TimedTaskAttempt[]) => Math.max(...all.map(({ ended_s }) => ended_s))

@@ -3,8 +3,8 @@ import { RandomStream } from '../../engine/kernel/random.ts'
 import type { MesosActionInput, TimedTaskAttempt } from './runCluster.ts'
 
 export const TASK_SLOTS_PER_AGENT = 4
-export const LARGE_JOB_FRAMEWORK = 'Hadoop'
-export const SMALL_JOB_FRAMEWORK = 'Spark'
+export const FRAMEWORK_WITH_LARGE_JOBS = 'Hadoop'
+export const FRAMEWORK_WITH_SMALL_JOBS = 'Spark'
 
 /**
  * The time between the arrivals of two large jobs, as a multiple of a job's duration. With 1.25, a job of 200 s is
@@ -18,7 +18,7 @@ const SMALL_JOB = { every_s: 15, tasks: 4, task_s: 5 }
 
 type WorkloadValues = Readonly<Record<'task_s' | 'job_s' | 'jobs' | 'agents' | 'crashes' | 'seed', number>>
 
-export interface GranularityWorkloadJob {
+export interface JobInGranularityExperiment {
   readonly name: string
   readonly framework: string
   readonly at_s: number
@@ -27,24 +27,24 @@ export interface GranularityWorkloadJob {
 }
 
 /** Returns the large jobs. Shorter tasks (`task_s`) mean more tasks per job, so the total work stays the same. */
-function largeJobs(values: WorkloadValues): GranularityWorkloadJob[] {
+function largeJobs(values: WorkloadValues): JobInGranularityExperiment[] {
   const { job_s } = values
   const work_s = job_s * values.agents * TASK_SLOTS_PER_AGENT
   const tasks = Math.max(1, Math.round(work_s / values.task_s))
   return range(values.jobs).map((i) => ({
     name: `large ${i + 1}`,
-    framework: LARGE_JOB_FRAMEWORK,
+    framework: FRAMEWORK_WITH_LARGE_JOBS,
     at_s: 1 + i * job_s * JOB_INTERVAL_FACTOR,
     tasks,
     task_s: work_s / tasks,
   }))
 }
 
-function smallJobs(end_s: number): GranularityWorkloadJob[] {
+function smallJobs(end_s: number): JobInGranularityExperiment[] {
   const { every_s, tasks, task_s } = SMALL_JOB
   return Array.from({ length: Math.floor(end_s / every_s) }, (_, i) => ({
     name: `small ${i + 1}`,
-    framework: SMALL_JOB_FRAMEWORK,
+    framework: FRAMEWORK_WITH_SMALL_JOBS,
     at_s: 3 + i * every_s,
     tasks,
     task_s,
@@ -58,8 +58,8 @@ interface Crash {
 
 /** The jobs that arrive at the cluster, and the agent crashes. */
 interface GranularityWorkload {
-  readonly large: readonly GranularityWorkloadJob[]
-  readonly small: readonly GranularityWorkloadJob[]
+  readonly large: readonly JobInGranularityExperiment[]
+  readonly small: readonly JobInGranularityExperiment[]
   readonly crashes: readonly Crash[]
 }
 

@@ -16,7 +16,7 @@ export type MesosActionInput = v.InferInput<typeof mesosActionSchema>
  * Builds the scenario for an experiment. Only the schema is checked. The other scenario checks are skipped, because an
  * experiment may have more tasks than the page can show.
  */
-export function mesosExperimentScenario(
+export function createMesosExperimentScenario(
   config: MesosConfigInput,
   actions: readonly MesosActionInput[],
   seed: number,

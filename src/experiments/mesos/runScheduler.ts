@@ -9,10 +9,10 @@ import type { MesosConfig, SchedulerArchitecture } from '../../protocols/mesos/s
 import { namesOf, toAgentSpecs } from '../../protocols/mesos/scenario/specs.ts'
 import { frameworkStateOf } from '../../protocols/mesos/world.ts'
 import {
-  getSchedulerJobMix,
+  createScenarioForWorkload,
+  getSchedulerWorkloadByName,
   jobArrivalTimes,
-  type SchedulerWorkload,
-  schedulerWorkloadScenario,
+  type SchedulerWorkloadSettings,
 } from './schedulerWorkloads.ts'
 
 /**
@@ -49,7 +49,7 @@ interface PlacementConflict {
 /** The result of running a workload under one architecture. */
 export interface SchedulerRunResult {
   readonly scheduler: SchedulerArchitecture
-  readonly load: SchedulerWorkload['load']
+  readonly load: SchedulerWorkloadSettings['load']
   readonly machines: readonly string[]
   readonly tasks: readonly TaskExecutionInterval[]
   /** The tasks that count toward the mean waiting time: all tasks except those of a large batch job. */
@@ -77,9 +77,9 @@ export interface SchedulerMetrics {
 /** Runs a workload in the simulation engine under one architecture. */
 export function runSchedulerWorkload(
   scheduler: SchedulerArchitecture,
-  workload: SchedulerWorkload,
+  workload: SchedulerWorkloadSettings,
 ): SchedulerRunResult {
-  const scenario = schedulerWorkloadScenario(scheduler, workload)
+  const scenario = createScenarioForWorkload(scheduler, workload)
   const run = new ScenarioRun(narratedMesosProtocol, scenario)
   run.toEnd()
   const arrivals = jobArrivalTimes(workload)
@@ -106,7 +106,7 @@ export function runSchedulerWorkload(
   }
   const jobs = new Set(tasks.map(({ framework, arrived_us }) => `${framework} ${arrived_us}`)).size
   const decisions = { static: jobs, global: 1, mesos: answers, sharedState: answers }[scheduler]
-  const { batch } = getSchedulerJobMix(workload.load)
+  const { batch } = getSchedulerWorkloadByName(workload.load)
   const awaited = tasks.filter(({ framework }) => framework !== batch)
   const machines = namesOf(toAgentSpecs((scenario.config as MesosConfig).agents))
   return {

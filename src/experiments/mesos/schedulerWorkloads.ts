@@ -6,8 +6,8 @@ import type { SchedulerArchitecture } from '../../protocols/mesos/scenario/confi
 import { mesosScenarioFormat } from '../../protocols/mesos/scenario/format.ts'
 
 /** The frameworks that share the cluster. */
-export const WORKLOAD_FRAMEWORKS = ['Hadoop', 'MPI'] as const
-type WorkloadFramework = (typeof WORKLOAD_FRAMEWORKS)[number]
+export const WORKLOAD_FRAMEWORK_NAMES = ['Hadoop', 'MPI'] as const
+type WorkloadFramework = (typeof WORKLOAD_FRAMEWORK_NAMES)[number]
 
 type PerFramework<T> = Readonly<Record<WorkloadFramework, T>>
 
@@ -45,7 +45,7 @@ const burst = (at_s: number, tasks: readonly [number, number], least_s: readonly
 const BURSTS = [burst(0, [5, 3], [5, 4]), burst(8, [11, 2], [3, 7]), burst(17, [2, 6], [2, 6])]
 
 /** The workloads on which the four scheduler architectures are compared. */
-export const SCHEDULER_JOB_MIXES = {
+export const SCHEDULER_WORKLOADS_BY_NAME = {
   /** The two frameworks are busy at different times. */
   bursts: { varies_s: 3, thinks_s: { Hadoop: 1, MPI: 2 }, bursts: BURSTS },
   /** Each framework always has enough work for half of the cluster. */
@@ -58,8 +58,8 @@ export const SCHEDULER_JOB_MIXES = {
   slow: { varies_s: 3, thinks_s: { Hadoop: 1, MPI: 8 }, bursts: BURSTS },
 } as const satisfies Readonly<Record<string, Load>>
 
-export type SchedulerJobMixName = keyof typeof SCHEDULER_JOB_MIXES
-export const SCHEDULER_JOB_MIX_NAMES = typedKeys(SCHEDULER_JOB_MIXES)
+export type SchedulerWorkloadName = keyof typeof SCHEDULER_WORKLOADS_BY_NAME
+export const SCHEDULER_WORKLOAD_NAMES = typedKeys(SCHEDULER_WORKLOADS_BY_NAME)
 
 /** A fixed amount of Hadoop work divided into `tasks` equal tasks, plus occasional small MPI jobs (CS162 slide 52). */
 const loadWithTaskCount = (tasks: number): Load => ({
@@ -68,20 +68,20 @@ const loadWithTaskCount = (tasks: number): Load => ({
   thinks_s: { Hadoop: 0, MPI: 0 },
   bursts: [burst(0, [tasks, 0], [1000 / tasks, 0]), ...[45, 75, 105].map((at_s) => burst(at_s, [0, 2], [0, 10]))],
 })
-export const JOB_MIXES_BY_GRANULARITY = { coarse: loadWithTaskCount(10), fine: loadWithTaskCount(100) }
-export type TaskGranularity = keyof typeof JOB_MIXES_BY_GRANULARITY
+export const WORKLOADS_BY_TASK_GRANULARITY = { coarse: loadWithTaskCount(10), fine: loadWithTaskCount(100) }
+export type TaskGranularity = keyof typeof WORKLOADS_BY_TASK_GRANULARITY
 
 /** The input for comparing schedulers: the name of a job mix (`load`), the number of machines and the random seed. */
-export interface SchedulerWorkload {
-  readonly load: SchedulerJobMixName | TaskGranularity
+export interface SchedulerWorkloadSettings {
+  readonly load: SchedulerWorkloadName | TaskGranularity
   readonly nodes: number
   readonly seed: number
 }
 
-export const getSchedulerJobMix = (load: SchedulerWorkload['load']): Load =>
-  ({ ...SCHEDULER_JOB_MIXES, ...JOB_MIXES_BY_GRANULARITY })[load]
+export const getSchedulerWorkloadByName = (load: SchedulerWorkloadSettings['load']): Load =>
+  ({ ...SCHEDULER_WORKLOADS_BY_NAME, ...WORKLOADS_BY_TASK_GRANULARITY })[load]
 
-const LOAD_TITLES: Readonly<Record<SchedulerWorkload['load'], string>> = {
+const LOAD_TITLES: Readonly<Record<SchedulerWorkloadSettings['load'], string>> = {
   coarse: 'A few long tasks',
   fine: 'Many short tasks',
   bursts: 'Bursty load',
@@ -98,21 +98,21 @@ const SCHEDULER_TITLES: Readonly<Record<SchedulerArchitecture, string>> = {
 const jobName = (burst: number) => `job ${burst + 1}`
 
 /** Returns the arrival time of each job, in microseconds. */
-export const jobArrivalTimes = ({ load }: SchedulerWorkload): ReadonlyMap<string, number> =>
-  new Map(getSchedulerJobMix(load).bursts.map(({ at_s }, i) => [jobName(i), at_s * 1e6]))
+export const jobArrivalTimes = ({ load }: SchedulerWorkloadSettings): ReadonlyMap<string, number> =>
+  new Map(getSchedulerWorkloadByName(load).bursts.map(({ at_s }, i) => [jobName(i), at_s * 1e6]))
 
 /**
  * Returns a scenario that runs the workload with the given scheduler. The jobs are the same for every scheduler. Each
  * task occupies a whole machine.
  */
-export function schedulerWorkloadScenario(
+export function createScenarioForWorkload(
   scheduler: SchedulerArchitecture,
-  { load, nodes, seed }: SchedulerWorkload,
+  { load, nodes, seed }: SchedulerWorkloadSettings,
 ): Scenario {
-  const { thinks_s, bursts, varies_s } = getSchedulerJobMix(load)
+  const { thinks_s, bursts, varies_s } = getSchedulerWorkloadByName(load)
   const random = new RandomStream(seed, 'workload')
   const jobs = bursts.flatMap(({ at_s, tasks, least_s }, i) =>
-    WORKLOAD_FRAMEWORKS.filter((framework) => tasks[framework] > 0).map((framework) => ({
+    WORKLOAD_FRAMEWORK_NAMES.filter((framework) => tasks[framework] > 0).map((framework) => ({
       at_s,
       framework,
       task: {
@@ -133,7 +133,7 @@ export function schedulerWorkloadScenario(
     network: { latency_ms: 0 },
     config: {
       agents: { count: nodes, cpus: 1, mem_gb: 1 },
-      frameworks: WORKLOAD_FRAMEWORKS.map((name) => ({
+      frameworks: WORKLOAD_FRAMEWORK_NAMES.map((name) => ({
         name,
         decision_s: thinks_s[name],
         tasks: jobs.filter(({ at_s, framework }) => at_s === 0 && framework === name).map(({ task }) => task),

@@ -2,9 +2,9 @@ import type { SchedulerArchitecture } from '../../protocols/mesos/scenario/confi
 import { chartAxisFromZero, defineLineChart, fractionChartAxis } from '../chartSpecs.ts'
 import { defineExperiment } from '../defineExperiment.ts'
 import type { CurvePoints } from '../experiment.ts'
-import { choiceParameter, integerParameter, SEED_PARAMETER } from '../parameters.ts'
+import { defineChoiceParameter, defineIntegerParameter, SEED_PARAMETER } from '../parameters.ts'
 import { runSchedulerWorkload, SCHEDULER_ARCHITECTURES, type SchedulerRunResult } from './runScheduler.ts'
-import { SCHEDULER_JOB_MIX_NAMES } from './schedulerWorkloads.ts'
+import { SCHEDULER_WORKLOAD_NAMES } from './schedulerWorkloads.ts'
 
 /**
  * Compares static partitioning, a global scheduler, resource offers and shared state on the same workload (CS162 slides
@@ -16,18 +16,18 @@ export default defineExperiment({
   summary:
     'Runs the same workload under four scheduler architectures and compares cluster utilization and task waiting time.',
   parameters: [
-    integerParameter('nodes', 'Number of machines. A larger cluster gets proportionally more tasks.', 8, 100, 4),
-    choiceParameter(
+    defineIntegerParameter('nodes', 'Number of machines. A larger cluster gets proportionally more tasks.', 8, 100, 4),
+    defineChoiceParameter(
       'scheduler',
       'The scheduler architecture that the summary numbers describe. The chart always shows all four architectures.',
       'mesos',
       SCHEDULER_ARCHITECTURES,
     ),
-    choiceParameter(
+    defineChoiceParameter(
       'load',
       'bursts: the two frameworks are busy at different times. even: both have the same load all the time. slow: like bursts, but MPI needs 8 s per scheduling decision instead of 2 s.',
       'bursts',
-      SCHEDULER_JOB_MIX_NAMES,
+      SCHEDULER_WORKLOAD_NAMES,
     ),
     SEED_PARAMETER,
   ],

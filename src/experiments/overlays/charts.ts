@@ -1,7 +1,7 @@
 import { range } from 'd3-array'
 import { chartAxisFromZero, defineLineChart, log2ChartAxis } from '../chartSpecs.ts'
 import type { ExperimentAxis, ExperimentChartSpec, ParameterSweep } from '../experiment.ts'
-import { COMPARED_DHTS, type ComparedDhtName, comparedDhtTitle } from './dhtAdapters.ts'
+import { COMPARED_DHT_NAMES, type ComparedDhtName, getDhtDisplayName } from './dhtAdapters.ts'
 
 const SIZES = range(9).map((i) => 2 ** (i + 4))
 
@@ -19,13 +19,13 @@ export interface TheoreticalCurve {
  * Copies each metric description once per DHT, and puts the DHT's name in front of the key. For example, `Hops` becomes
  * `chordHops`, `canHops` and so on.
  */
-export const describeMetricsPerDht = (meanings: Readonly<Record<string, string>>): Record<string, string> =>
+export const copyMetricDescriptionsPerDht = (meanings: Readonly<Record<string, string>>): Record<string, string> =>
   Object.fromEntries(
-    COMPARED_DHTS.flatMap((name) => Object.entries(meanings).map(([figure, meaning]) => [name + figure, meaning])),
+    COMPARED_DHT_NAMES.flatMap((name) => Object.entries(meanings).map(([figure, meaning]) => [name + figure, meaning])),
   )
 
-export const dhtComparisonChart = (title: string, x: ExperimentAxis, share: string): ExperimentChartSpec =>
-  defineLineChart(title, x, chartAxisFromZero(share), COMPARED_DHTS.map(comparedDhtTitle))
+export const defineDhtComparisonChart = (title: string, x: ExperimentAxis, share: string): ExperimentChartSpec =>
+  defineLineChart(title, x, chartAxisFromZero(share), COMPARED_DHT_NAMES.map(getDhtDisplayName))
 
 export type SweptParameter = Pick<ParameterSweep, 'parameter' | 'x'> & { readonly values: readonly number[] }
 
@@ -36,7 +36,7 @@ export const NODE_COUNT_SWEEP: SweptParameter = {
 }
 
 /** Defines a sweep that plots one metric for all five DHTs. */
-export function dhtComparisonSweep(
+export function defineDhtComparisonSweep(
   title: string,
   figure: string,
   y: ExperimentAxis,
@@ -47,9 +47,9 @@ export function dhtComparisonSweep(
     ...swept,
     title,
     y,
-    figures: COMPARED_DHTS.map((name) => {
+    figures: COMPARED_DHT_NAMES.map((name) => {
       const index = formulas.findIndex(({ dht }) => dht === name)
-      return { figure: name + figure, name: comparedDhtTitle(name), referenceIndex: index < 0 ? undefined : index }
+      return { figure: name + figure, name: getDhtDisplayName(name), referenceIndex: index < 0 ? undefined : index }
     }),
     reference: formulas.map(({ name, label, source, at }) => ({
       name,

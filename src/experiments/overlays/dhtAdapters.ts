@@ -5,7 +5,7 @@ import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { narratedChordProtocol } from '../../narration/chord/protocol.ts'
 import { createChordRouter } from '../../protocols/chord/checks/lookupStatistics.ts'
 import type { ChordConfig } from '../../protocols/chord/config.ts'
-import { chordInitialNodes } from '../../protocols/chord/initialNodes.ts'
+import { createInitialChordNodes } from '../../protocols/chord/initialNodes.ts'
 import type { ChordCommand, ChordState } from '../../protocols/chord/messages.ts'
 import { chordSettingsOf } from '../../protocols/chord/settings.ts'
 import { successorListOf } from '../../protocols/chord/state.ts'
@@ -14,17 +14,17 @@ import type { OverlayRouter } from '../../protocols/dht/simulateLookup.ts'
 import { OVERLAY_NAMES, type OverlayName } from '../../protocols/overlays/config.ts'
 import type { OverlayCommand } from '../../protocols/overlays/messages.ts'
 import { OVERLAYS_BY_NAME } from '../../protocols/overlays/overlaysByName.ts'
-import type { OverlayPeer } from '../../protocols/overlays/peer.ts'
+import type { OverlayNodeState } from '../../protocols/overlays/peer.ts'
 import { computeOverlayMembers } from '../../protocols/overlays/population.ts'
 import { createOverlayBehavior } from '../../protocols/overlays/role.ts'
 import { getOverlaySettings } from '../../protocols/overlays/settings.ts'
 import { DEFAULT_TEST_RING_CONFIG, scenarioWithoutActions } from '../chord/ChordTestRing.ts'
 import type { DhtWorkload } from './workload.ts'
 
-export const COMPARED_DHTS = ['chord', ...OVERLAY_NAMES] as const
-export type ComparedDhtName = (typeof COMPARED_DHTS)[number]
+export const COMPARED_DHT_NAMES = ['chord', ...OVERLAY_NAMES] as const
+export type ComparedDhtName = (typeof COMPARED_DHT_NAMES)[number]
 
-export const comparedDhtTitle = (name: ComparedDhtName): string =>
+export const getDhtDisplayName = (name: ComparedDhtName): string =>
   name === 'chord' ? 'Chord' : OVERLAYS_BY_NAME[name].title
 
 type Command = ChordCommand | OverlayCommand
@@ -73,7 +73,7 @@ function chordAdapter({ nodes: count, placement, bits, successors, seed }: DhtWo
     scenario,
     behavior: narratedChordProtocol.behavior(scenario),
     router: createChordRouter(chordSettingsOf(scenario)),
-    computeTables: (ids) => chordInitialNodes({ ...config, nodes: [...ids] }, new RandomStream(seed, 'workload')),
+    computeTables: (ids) => createInitialChordNodes({ ...config, nodes: [...ids] }, new RandomStream(seed, 'workload')),
     *join(id, via, members) {
       const sorted = sortIdsAscending(members)
       yield [id, { do: 'join', via }]
@@ -97,7 +97,7 @@ function chordAdapter({ nodes: count, placement, bits, successors, seed }: DhtWo
   }
 }
 
-function overlayAdapter(name: OverlayName, workload: DhtWorkload): DhtAdapter<OverlayPeer> {
+function overlayAdapter(name: OverlayName, workload: DhtWorkload): DhtAdapter<OverlayNodeState> {
   const { nodes: count, placement, seed, successors: _successors, ...settings } = workload
   const scenario = scenarioWithoutActions(
     'overlays',

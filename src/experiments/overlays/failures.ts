@@ -1,11 +1,11 @@
 import { max } from 'd3-array'
 import { chartAxisFromZero, fractionChartAxis, linearChartAxis } from '../chartSpecs.ts'
 import { defineExperiment } from '../defineExperiment.ts'
-import { decimalParameter, integerParameter } from '../parameters.ts'
+import { defineDecimalParameter, defineIntegerParameter } from '../parameters.ts'
 import {
-  describeMetricsPerDht,
-  dhtComparisonChart,
-  dhtComparisonSweep,
+  copyMetricDescriptionsPerDht,
+  defineDhtComparisonChart,
+  defineDhtComparisonSweep,
   NODE_COUNT_SWEEP,
   type SweptParameter,
   type TheoreticalCurve,
@@ -47,7 +47,7 @@ export default defineExperiment({
   summary:
     'The same nodes crash at the same time in all five DHTs. Lookups then run on routing tables that have not been repaired.',
   figures: {
-    ...describeMetricsPerDht({
+    ...copyMetricDescriptionsPerDht({
       Right: 'Fraction of lookups that return the live node responsible for the key.',
       Hops: 'Mean number of hops per completed lookup, including the last hop. The value is 0 if no lookup completed.',
       Timeouts: 'Mean number of messages per lookup that go to crashed nodes.',
@@ -58,8 +58,8 @@ export default defineExperiment({
   },
   parameters: dhtExperimentParameters(
     [
-      decimalParameter('failed', 'Fraction of the nodes that crash.', 0.3, 0.9),
-      integerParameter(
+      defineDecimalParameter('failed', 'Fraction of the nodes that crash.', 0.3, 0.9),
+      defineIntegerParameter(
         'lookups',
         'Number of lookups. Each one starts at a random live node and looks for a random key.',
         500,
@@ -69,17 +69,27 @@ export default defineExperiment({
     SUCCESSORS,
   ),
   charts: [
-    dhtComparisonChart('Lookups that are correct within x hops', chartAxisFromZero('Hops'), 'Fraction of all lookups'),
+    defineDhtComparisonChart(
+      'Lookups that are correct within x hops',
+      chartAxisFromZero('Hops'),
+      'Fraction of all lookups',
+    ),
   ],
   sweeps: [
-    dhtComparisonSweep('Correct lookups vs. fraction of crashed nodes', 'Right', CORRECT_AXIS, FAILED_SWEEP, FORMULAS),
-    dhtComparisonSweep(
+    defineDhtComparisonSweep(
+      'Correct lookups vs. fraction of crashed nodes',
+      'Right',
+      CORRECT_AXIS,
+      FAILED_SWEEP,
+      FORMULAS,
+    ),
+    defineDhtComparisonSweep(
       'Timeouts vs. fraction of crashed nodes',
       'Timeouts',
       chartAxisFromZero('Mean timeouts per lookup'),
       FAILED_SWEEP,
     ),
-    dhtComparisonSweep('Correct lookups vs. number of nodes', 'Right', CORRECT_AXIS, NODE_COUNT_SWEEP),
+    defineDhtComparisonSweep('Correct lookups vs. number of nodes', 'Right', CORRECT_AXIS, NODE_COUNT_SWEEP),
   ],
   validate: validateDhtWorkload,
   run: (values, yieldControl) =>

@@ -1,11 +1,11 @@
 import { log2ChartAxis } from '../chartSpecs.ts'
 import { defineExperiment } from '../defineExperiment.ts'
-import { integerParameter } from '../parameters.ts'
+import { defineIntegerParameter } from '../parameters.ts'
 import { arithmeticMean, cumulativeDistribution } from '../statistics.ts'
 import {
-  describeMetricsPerDht,
-  dhtComparisonChart,
-  dhtComparisonSweep,
+  copyMetricDescriptionsPerDht,
+  defineDhtComparisonChart,
+  defineDhtComparisonSweep,
   NODE_COUNT_SWEEP,
   type TheoreticalCurve,
 } from './charts.ts'
@@ -34,7 +34,7 @@ export default defineExperiment({
   summary:
     'Counts all messages that one join causes, including acknowledgments. No keys are stored, so none are transferred.',
   figures: {
-    ...describeMetricsPerDht({ Nodes: 'Mean number of existing nodes that receive a message.' }),
+    ...copyMetricDescriptionsPerDht({ Nodes: 'Mean number of existing nodes that receive a message.' }),
     chordMessages:
       'Mean number of messages per join, including stabilization and filling the new node’s finger table. Updates to the finger tables of other nodes are not counted.',
     canMessages:
@@ -46,7 +46,7 @@ export default defineExperiment({
     kademliaMessages: 'Mean number of messages per join. The new node looks up its own ID and then fills its buckets.',
   },
   parameters: dhtExperimentParameters([
-    integerParameter(
+    defineIntegerParameter(
       'joins',
       'Number of joins to measure. Each join starts from the same network of N nodes and contacts a random member.',
       20,
@@ -54,10 +54,14 @@ export default defineExperiment({
     ),
   ]),
   charts: [
-    dhtComparisonChart('Messages per join', log2ChartAxis('Messages'), 'Fraction of joins with at most x messages'),
+    defineDhtComparisonChart(
+      'Messages per join',
+      log2ChartAxis('Messages'),
+      'Fraction of joins with at most x messages',
+    ),
   ],
   sweeps: [
-    dhtComparisonSweep(
+    defineDhtComparisonSweep(
       'Messages per join vs. number of nodes',
       'Messages',
       log2ChartAxis('Mean messages per join'),

@@ -2,7 +2,7 @@ import type { ExperimentMeasurement } from '../defineExperiment.ts'
 import type { CurvePoints, ExperimentSeries, ParameterValues, YieldToEventLoop } from '../experiment.ts'
 import { buildDhtNodeStates } from './buildTables.ts'
 import { DhtTestbed } from './DhtTestbed.ts'
-import { COMPARED_DHTS, comparedDhtTitle, createDhtAdapter } from './dhtAdapters.ts'
+import { COMPARED_DHT_NAMES, createDhtAdapter, getDhtDisplayName } from './dhtAdapters.ts'
 import { toDhtWorkload } from './parameters.ts'
 import { type DhtLookupRequest, generateLookupRequests, workloadNodeIds } from './workload.ts'
 
@@ -29,7 +29,7 @@ export async function measureEachDht(
   const { lookups: count = 0, failed = 0 } = values
   const workload = toDhtWorkload(values)
   const ids = workloadNodeIds(workload)
-  const names = COMPARED_DHTS.filter((name) => values.overlay === 'all' || values.overlay === name)
+  const names = COMPARED_DHT_NAMES.filter((name) => values.overlay === 'all' || values.overlay === name)
   const summary: Record<string, number> = {}
   const series: ExperimentSeries[] = []
   let lookups: readonly DhtLookupRequest[] | undefined
@@ -43,7 +43,7 @@ export async function measureEachDht(
     lookups ??= generateLookupRequests(workload, testbed.live, count)
     const { figures, points } = await measure(testbed, lookups, half(1))
     for (const [figure, value] of Object.entries(figures)) summary[name + figure] = value
-    series.push({ name: comparedDhtTitle(name), points })
+    series.push({ name: getDhtDisplayName(name), points })
   }
   return { summary, series }
 }

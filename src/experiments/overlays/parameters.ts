@@ -1,8 +1,8 @@
 import type { ValidationError } from '../../engine/scenario/validationError.ts'
 import type { ExperimentParameter, ParameterValues } from '../experiment.ts'
 import { unmetRequirementError } from '../parameterErrors.ts'
-import { choiceParameter, integerParameter, SEED_PARAMETER } from '../parameters.ts'
-import { COMPARED_DHTS } from './dhtAdapters.ts'
+import { defineChoiceParameter, defineIntegerParameter, SEED_PARAMETER } from '../parameters.ts'
+import { COMPARED_DHT_NAMES } from './dhtAdapters.ts'
 import type { DhtWorkload } from './workload.ts'
 
 const MAX_BITS = 32
@@ -17,28 +17,28 @@ export const DEFAULT_DIGITS_PER_ID = MAX_BITS / DEFAULT_DIGIT_BITS
 /** Returns the shared workload parameters together with an experiment's own parameters. */
 export function dhtExperimentParameters<Own extends ExperimentParameter = never>(own: readonly Own[], successors = 1) {
   return [
-    integerParameter('nodes', 'Number of nodes. All DHTs use the same nodes.', 1024, 4096, 8),
+    defineIntegerParameter('nodes', 'Number of nodes. All DHTs use the same nodes.', 1024, 4096, 8),
     ...own,
-    choiceParameter('overlay', 'The DHT to measure.', 'all', ['all', ...COMPARED_DHTS]),
-    choiceParameter(
+    defineChoiceParameter('overlay', 'The DHT to measure.', 'all', ['all', ...COMPARED_DHT_NAMES]),
+    defineChoiceParameter(
       'placement',
       'How node IDs are chosen: by hashing the node names, at random, or evenly spaced. Even spacing gives CAN equal zones if the number of nodes is a power of 2.',
       'hash',
       ['hash', 'random', 'even'],
     ),
-    choiceParameter(
+    defineChoiceParameter(
       'tables',
       'How the routing tables are built: either computed directly from the list of nodes, or filled by simulating every join.',
       'computed',
       ['computed', 'joined'],
     ),
-    integerParameter('successors', 'Chord: r, the length of a successor list.', successors, 64),
-    integerParameter('dimensions', 'CAN: d, the number of dimensions.', 2, 4),
-    integerParameter('digitBits', 'Pastry and Tapestry: b, the number of bits per digit.', DEFAULT_DIGIT_BITS, 4),
-    integerParameter('leaves', 'Pastry: L, the size of a leaf set.', 8, 32, 2),
-    integerParameter('backups', 'Tapestry: backup nodes per routing table entry.', 2, 4, 0),
-    integerParameter('k', 'Kademlia: the size of a k-bucket.', 20, 20, 2),
-    integerParameter('alpha', 'Kademlia: the number of nodes queried in parallel.', 3, 8),
+    defineIntegerParameter('successors', 'Chord: r, the length of a successor list.', successors, 64),
+    defineIntegerParameter('dimensions', 'CAN: d, the number of dimensions.', 2, 4),
+    defineIntegerParameter('digitBits', 'Pastry and Tapestry: b, the number of bits per digit.', DEFAULT_DIGIT_BITS, 4),
+    defineIntegerParameter('leaves', 'Pastry: L, the size of a leaf set.', 8, 32, 2),
+    defineIntegerParameter('backups', 'Tapestry: backup nodes per routing table entry.', 2, 4, 0),
+    defineIntegerParameter('k', 'Kademlia: the size of a k-bucket.', 20, 20, 2),
+    defineIntegerParameter('alpha', 'Kademlia: the number of nodes queried in parallel.', 3, 8),
     SEED_PARAMETER,
   ]
 }

@@ -1,12 +1,12 @@
 import { simulateDhtLookup } from '../../protocols/dht/simulateLookup.ts'
 import { chartAxisFromZero, log2ChartAxis } from '../chartSpecs.ts'
 import { defineExperiment } from '../defineExperiment.ts'
-import { integerParameter } from '../parameters.ts'
+import { defineIntegerParameter } from '../parameters.ts'
 import { arithmeticMean, relativeFrequencies } from '../statistics.ts'
 import {
-  describeMetricsPerDht,
-  dhtComparisonChart,
-  dhtComparisonSweep,
+  copyMetricDescriptionsPerDht,
+  defineDhtComparisonChart,
+  defineDhtComparisonSweep,
   NODE_COUNT_SWEEP,
   type TheoreticalCurve,
 } from './charts.ts'
@@ -57,22 +57,22 @@ export default defineExperiment({
   summary:
     'Runs the same lookups on the same nodes in each DHT and counts the hops to the responsible node, including the last hop.',
   figures: {
-    ...describeMetricsPerDht({ Hops: 'Mean number of hops to the responsible node.' }),
+    ...copyMetricDescriptionsPerDht({ Hops: 'Mean number of hops to the responsible node.' }),
     chordForwardings:
       'Mean number of hops, not counting the last hop. The experiment chord/path-length counts hops in this way.',
     kademliaHops: 'Mean number of hops to the closest node. In Kademlia, one hop is a query and its reply.',
   },
   parameters: dhtExperimentParameters([
-    integerParameter(
+    defineIntegerParameter(
       'lookups',
       'Number of lookups. Each one starts at a random node and looks for a random key.',
       1000,
       100_000,
     ),
   ]),
-  charts: [dhtComparisonChart('Hops per lookup', chartAxisFromZero('Hops'), 'Fraction of lookups')],
+  charts: [defineDhtComparisonChart('Hops per lookup', chartAxisFromZero('Hops'), 'Fraction of lookups')],
   sweeps: [
-    dhtComparisonSweep(
+    defineDhtComparisonSweep(
       'Mean path length vs. number of nodes',
       'Hops',
       log2ChartAxis('Mean hops'),

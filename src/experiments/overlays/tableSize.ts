@@ -2,9 +2,9 @@ import { log2ChartAxis } from '../chartSpecs.ts'
 import { defineExperiment } from '../defineExperiment.ts'
 import { arithmeticMean, relativeFrequencies } from '../statistics.ts'
 import {
-  describeMetricsPerDht,
-  dhtComparisonChart,
-  dhtComparisonSweep,
+  copyMetricDescriptionsPerDht,
+  defineDhtComparisonChart,
+  defineDhtComparisonSweep,
   NODE_COUNT_SWEEP,
   type TheoreticalCurve,
 } from './charts.ts'
@@ -53,7 +53,7 @@ export default defineExperiment({
   summary:
     'Counts how many other nodes each node has in its routing tables. A node that appears in several entries is counted once.',
   figures: {
-    ...describeMetricsPerDht({ Most: 'Largest number of entries at any node.' }),
+    ...copyMetricDescriptionsPerDht({ Most: 'Largest number of entries at any node.' }),
     chordEntries: 'Mean entries per node: fingers, successors and the predecessor.',
     canEntries: 'Mean neighbors per node, not counting neighbors of neighbors.',
     pastryEntries: 'Mean entries per node: routing table and leaf set.',
@@ -62,9 +62,9 @@ export default defineExperiment({
       'Mean number of contacts in all buckets of a node. Spare contacts, which wait for a free place in a bucket, are not counted.',
   },
   parameters: dhtExperimentParameters([]),
-  charts: [dhtComparisonChart('Entries per node', log2ChartAxis('Entries'), 'Fraction of nodes')],
+  charts: [defineDhtComparisonChart('Entries per node', log2ChartAxis('Entries'), 'Fraction of nodes')],
   sweeps: [
-    dhtComparisonSweep(
+    defineDhtComparisonSweep(
       'Entries per node vs. number of nodes',
       'Entries',
       log2ChartAxis('Mean entries per node'),

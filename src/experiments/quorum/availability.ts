@@ -9,11 +9,11 @@ import {
   log10ChartAxis,
 } from '../chartSpecs.ts'
 import { defineExperiment } from '../defineExperiment.ts'
-import { decimalParameter, integerParameter, SEED_PARAMETER } from '../parameters.ts'
+import { defineDecimalParameter, defineIntegerParameter, SEED_PARAMETER } from '../parameters.ts'
 import { probabilityOfAtLeastKSuccesses } from './probability.ts'
 import { logarithmicallySpacedValues, tabulateFunction } from './samplePoints.ts'
 import { createQuorumReference, createQuorumSeries, QUORUM_SERIES_NAMES } from './seriesNames.ts'
-import { validateParameterLimit } from './sizeParameters.ts'
+import { validateAtMostOtherParameter } from './sizeParameters.ts'
 
 const TRIALS_PER_YIELD = 5000
 
@@ -24,10 +24,10 @@ export default defineExperiment({
   summary:
     'How likely is it that at least q of n replicas are up, if each replica is down with probability p? The experiment also shows the load on each replica.',
   parameters: [
-    integerParameter('n', 'Number of replicas.', 3, 100),
-    integerParameter('q', 'Quorum size: the number of replicas that an operation needs.', 2, 100),
-    decimalParameter('p', 'Probability that a replica is down.', 0.01, 1),
-    integerParameter('trials', 'Number of random trials.', 100_000, 1_000_000),
+    defineIntegerParameter('n', 'Number of replicas.', 3, 100),
+    defineIntegerParameter('q', 'Quorum size: the number of replicas that an operation needs.', 2, 100),
+    defineDecimalParameter('p', 'Probability that a replica is down.', 0.01, 1),
+    defineIntegerParameter('trials', 'Number of random trials.', 100_000, 1_000_000),
     SEED_PARAMETER,
   ],
   figures: {
@@ -64,7 +64,7 @@ export default defineExperiment({
       fixed: { q: 1, trials: 1 },
     },
   ],
-  validate: (values) => validateParameterLimit(values, ['q'], 'n'),
+  validate: (values) => validateAtMostOtherParameter(values, ['q'], 'n'),
   async run(values, yieldControl) {
     const { n, q, p, trials } = values
     const random = new RandomStream(values.seed, 'choices')

@@ -1,5 +1,5 @@
-import { binomialCoefficient, quorumMissProbability } from '../../protocols/quorum/combinatorics.ts'
-import { type IntegrandScales, integrateToInfinity } from '../integrate.ts'
+import { binomialCoefficient, probabilityOfDisjointQuorums } from '../../protocols/quorum/combinatorics.ts'
+import { type IntegrandLengthScales, integrateToInfinity } from '../integrate.ts'
 import type { ExponentialDelayRates } from './latencyFits.ts'
 import { exponentialRoundTripDistribution, probabilityOfAtLeastKSuccesses } from './probability.ts'
 import type { QuorumSystemSizes } from './wars.ts'
@@ -39,7 +39,7 @@ export function computeExactStaleness(
     exponentialRoundTripDistribution(rates.W, rates.A),
     exponentialRoundTripDistribution(rates.R, rates.S),
   ]
-  const missChance = quorumMissProbability(n, w, r)
+  const missChance = probabilityOfDisjointQuorums(n, w, r)
   const staleAt0 =
     missChance === 0 ? 0 : missChance * afterTheAcks({ n, w, r }, rates, scales) * beforeTheWrite(n, r, rates, scales)
   return {
@@ -53,7 +53,11 @@ export function computeExactStaleness(
  * Considers R replicas that have not acknowledged when the put returns. Returns the probability that the write has not
  * even reached any of them by then. The integral runs over `put`, the time at which the put returns.
  */
-function afterTheAcks({ n, w, r }: QuorumSystemSizes, rates: ExponentialDelayRates, scales: IntegrandScales): number {
+function afterTheAcks(
+  { n, w, r }: QuorumSystemSizes,
+  rates: ExponentialDelayRates,
+  scales: IntegrandLengthScales,
+): number {
   const { longerThan, density } = exponentialRoundTripDistribution(rates.W, rates.A)
   const chance = (put: number) => {
     const later = longerThan(put)
@@ -69,7 +73,7 @@ function afterTheAcks({ n, w, r }: QuorumSystemSizes, rates: ExponentialDelayRat
  * At one replica, the read arrives first with probability `share`. The delay of such a read is exponentially
  * distributed with the rate `rates.R + rates.W`.
  */
-function beforeTheWrite(n: number, r: number, rates: ExponentialDelayRates, scales: IntegrandScales): number {
+function beforeTheWrite(n: number, r: number, rates: ExponentialDelayRates, scales: IntegrandLengthScales): number {
   const all = exponentialRoundTripDistribution(rates.R, rates.S)
   const overtaking = exponentialRoundTripDistribution(rates.R + rates.W, rates.S)
   const share = rates.R / (rates.R + rates.W)
@@ -78,7 +82,7 @@ function beforeTheWrite(n: number, r: number, rates: ExponentialDelayRates, scal
   return share ** r * r * binomialCoefficient(n, r) * integrateToInfinity(chance, scales)
 }
 
-function scalesOf(rates: ExponentialDelayRates): IntegrandScales {
+function scalesOf(rates: ExponentialDelayRates): IntegrandLengthScales {
   const all = Object.values(rates)
   return { shortest: 1 / (2 * Math.max(...all)), longest: 1 / Math.min(...all) }
 }

@@ -1,9 +1,9 @@
 import { defineExperiment } from '../defineExperiment.ts'
 import type { ReferenceSeries } from '../experiment.ts'
-import { validateAtMostRoundedDown } from '../parameterErrors.ts'
-import { choiceParameter, decimalParameter, integerParameter, SEED_PARAMETER } from '../parameters.ts'
+import { validateParameterAtMost } from '../parameterErrors.ts'
+import { defineChoiceParameter, defineDecimalParameter, defineIntegerParameter, SEED_PARAMETER } from '../parameters.ts'
 import { FAN_OUT_CHARTS, FAN_OUT_SWEEPS } from './fanOutCharts.ts'
-import { type FanOutSamples, SHARD_LATENCY_MODELS, simulateFanOut } from './fanOutTrials.ts'
+import { type FanOutLatencyResults, SHARD_LATENCY_MODELS, simulateFanOut } from './fanOutTrials.ts'
 import { logarithmicallySpacedValues, tabulateFunction } from './samplePoints.ts'
 import { createQuorumReference, createQuorumSeries } from './seriesNames.ts'
 import { exponentialRateParameter } from './sizeParameters.ts'
@@ -18,8 +18,8 @@ export default defineExperiment({
   summary:
     'A request goes to k shards and must wait for the slowest one. Hedging (sending a second request when a shard is slow) lowers the latency but adds load.',
   parameters: [
-    integerParameter('shards', 'Number of shards that each request queries in parallel.', 100, 1000),
-    choiceParameter(
+    defineIntegerParameter('shards', 'Number of shards that each request queries in parallel.', 100, 1000),
+    defineChoiceParameter(
       'fit',
       'Latency distribution of one shard: exponential, or based on read latencies measured in a production system.',
       'exponential',
@@ -29,14 +29,14 @@ export default defineExperiment({
       'rate',
       'Speed of one shard: 1 divided by its mean latency in ms. Used only with the exponential distribution.',
     ),
-    decimalParameter(
+    defineDecimalParameter(
       'hedge',
       'How long to wait before sending a second (hedged) request to a slow shard. For example, 0.95 waits for the shard’s 95th percentile latency. The value 1 turns hedging off.',
       0.95,
       1,
       0.01,
     ),
-    integerParameter('trials', 'Number of simulated requests.', 20_000, 1_000_000),
+    defineIntegerParameter('trials', 'Number of simulated requests.', 20_000, 1_000_000),
     SEED_PARAMETER,
   ],
   figures: {
@@ -57,7 +57,7 @@ export default defineExperiment({
   charts: FAN_OUT_CHARTS,
   sweeps: FAN_OUT_SWEEPS,
   validate: ({ shards, trials }) =>
-    validateAtMostRoundedDown('trials', trials, MAX_WORK / shards, `with ${shards} shards`),
+    validateParameterAtMost('trials', trials, MAX_WORK / shards, `with ${shards} shards`),
   async run(values, yieldControl) {
     const { shards, rate, hedge } = values
     const model = { shards, service: values.fit, rate, hedge }
@@ -79,7 +79,7 @@ export default defineExperiment({
   },
 })
 
-function summaryOf({ shard_ms, plain_ms, hedged_ms, ...rest }: FanOutSamples) {
+function summaryOf({ shard_ms, plain_ms, hedged_ms, ...rest }: FanOutLatencyResults) {
   const slowShard_ms = shard_ms.percentile(0.99)
   return {
     mean_ms: rest.meanHedged_ms,

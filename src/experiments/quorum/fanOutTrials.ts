@@ -8,7 +8,7 @@ export const SHARD_LATENCY_MODELS = ['exponential', 'SSD', 'YMMR'] as const
 type ShardLatencyModel = (typeof SHARD_LATENCY_MODELS)[number]
 
 /** The settings for simulating requests that each query many shards in parallel and wait for the slowest. */
-export interface FanOutModel {
+export interface FanOutSimulationSettings {
   readonly shards: number
   readonly service: ShardLatencyModel
   /** The rate of the exponential latency model, per millisecond. */
@@ -24,7 +24,7 @@ export interface FanOutModel {
  * The results of many simulated requests, with and without hedging. Both variants use the same random latencies for the
  * original requests, so any difference is caused by hedging.
  */
-export interface FanOutSamples {
+export interface FanOutLatencyResults {
   /** The latency of a single shard. */
   readonly shard_ms: EmpiricalDistribution
   /** The latency of the slowest shard, without hedging. */
@@ -48,11 +48,11 @@ const RESPONSES_PER_YIELD = 20_000
  * stops.
  */
 export async function simulateFanOut(
-  model: FanOutModel,
+  model: FanOutSimulationSettings,
   trials: number,
   seed: number,
   yieldControl: YieldToEventLoop,
-): Promise<FanOutSamples> {
+): Promise<FanOutLatencyResults> {
   const { shards, hedge } = model
   const drawLatency = shardLatencySampler(model)
   const workload = new RandomStream(seed, 'workload')
@@ -98,7 +98,7 @@ export async function simulateFanOut(
 }
 
 /** Returns a function that draws the latency of one shard. */
-function shardLatencySampler({ service, rate }: FanOutModel): (random: RandomStream) => number {
+function shardLatencySampler({ service, rate }: FanOutSimulationSettings): (random: RandomStream) => number {
   if (service === 'exponential') return createUnroundedDelaySampler({ kind: 'exponential', mean: 1 / rate })
   const { legs } = quorumDelayModelForPreset(service, { W: rate, A: rate, R: rate, S: rate })
   const [request, reply] = [createUnroundedDelaySampler(legs.R), createUnroundedDelaySampler(legs.S)]

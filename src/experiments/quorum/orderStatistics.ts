@@ -3,11 +3,11 @@ import { integersBetween } from '../../engine/text/collections.ts'
 import { chartAxisFromZero, defineLineChart, defineMetricCurve, linearChartAxis } from '../chartSpecs.ts'
 import { defineExperiment } from '../defineExperiment.ts'
 import { integrateToInfinity } from '../integrate.ts'
-import { integerParameter, SEED_PARAMETER } from '../parameters.ts'
+import { defineIntegerParameter, SEED_PARAMETER } from '../parameters.ts'
 import { probabilityOfAtLeastKSuccesses } from './probability.ts'
 import { tabulateFunction } from './samplePoints.ts'
 import { createQuorumReference, createQuorumSeries, QUORUM_SERIES_NAMES } from './seriesNames.ts'
-import { validateParameterLimit } from './sizeParameters.ts'
+import { validateAtMostOtherParameter } from './sizeParameters.ts'
 
 const TRIALS_PER_YIELD = 2000
 
@@ -18,15 +18,15 @@ export default defineExperiment({
   summary:
     'The mean time until k of n replicas have replied, when each one-way delay is exponentially distributed with mean 1.',
   parameters: [
-    integerParameter('n', 'Number of replicas that receive the request.', 3, 100),
-    integerParameter('k', 'Number of replies to wait for.', 2, 100),
-    integerParameter(
+    defineIntegerParameter('n', 'Number of replicas that receive the request.', 3, 100),
+    defineIntegerParameter('k', 'Number of replies to wait for.', 2, 100),
+    defineIntegerParameter(
       'legs',
       'Number of messages sent one after another to get one reply. A round trip has 2: the request and the reply.',
       2,
       20,
     ),
-    integerParameter('trials', 'Number of simulated operations.', 100_000, 1_000_000),
+    defineIntegerParameter('trials', 'Number of simulated operations.', 100_000, 1_000_000),
     SEED_PARAMETER,
   ],
   figures: {
@@ -53,7 +53,7 @@ export default defineExperiment({
       fixed: { k: 1, legs: 2 },
     },
   ],
-  validate: (values) => validateParameterLimit(values, ['k'], 'n'),
+  validate: (values) => validateAtMostOtherParameter(values, ['k'], 'n'),
   async run(values, yieldControl) {
     const { n, k, legs, trials } = values
     const random = new RandomStream(values.seed, 'latency')

@@ -1,13 +1,13 @@
 import { RandomStream } from '../../engine/kernel/random.ts'
 import { integersBetween } from '../../engine/text/collections.ts'
-import { binomialCoefficient, quorumMissProbability } from '../../protocols/quorum/combinatorics.ts'
+import { binomialCoefficient, probabilityOfDisjointQuorums } from '../../protocols/quorum/combinatorics.ts'
 import { defineExperiment } from '../defineExperiment.ts'
-import { integerParameter, SEED_PARAMETER } from '../parameters.ts'
+import { defineIntegerParameter, SEED_PARAMETER } from '../parameters.ts'
 import { wilsonConfidenceInterval95 } from '../statistics.ts'
 import { QUORUM_OVERLAP_CHARTS, QUORUM_OVERLAP_SWEEPS } from './overlapCharts.ts'
 import { tabulateFunction } from './samplePoints.ts'
 import { createQuorumReference, createQuorumSeries } from './seriesNames.ts'
-import { quorumSizeParameters, validateParameterLimit } from './sizeParameters.ts'
+import { quorumSizeParameters, validateAtMostOtherParameter } from './sizeParameters.ts'
 import { countStaleQuorumPairs, estimateRareMissProbability, simulateQuorumMisses } from './staleReads.ts'
 import { probabilityOfReadingLastKVersions } from './versionStaleness.ts'
 
@@ -38,8 +38,19 @@ export default defineExperiment({
     'How often does a read quorum miss the latest write? You can also let some replicas lose that write. The answer is found by counting, by a formula and by simulation.',
   parameters: [
     ...quorumSizeParameters(MAX_REPLICAS),
-    integerParameter('lost', 'Number of replicas that lose the latest write after it returns.', 0, MAX_REPLICAS, 0),
-    integerParameter('trials', 'Number of random pairs of a write quorum and a read quorum.', 200_000, 10_000_000),
+    defineIntegerParameter(
+      'lost',
+      'Number of replicas that lose the latest write after it returns.',
+      0,
+      MAX_REPLICAS,
+      0,
+    ),
+    defineIntegerParameter(
+      'trials',
+      'Number of random pairs of a write quorum and a read quorum.',
+      200_000,
+      10_000_000,
+    ),
     SEED_PARAMETER,
   ],
   figures: {
@@ -60,13 +71,13 @@ export default defineExperiment({
   charts: QUORUM_OVERLAP_CHARTS,
   sweeps: QUORUM_OVERLAP_SWEEPS,
   validate: (values) => [
-    ...validateParameterLimit(values, ['w', 'r'], 'n'),
-    ...validateParameterLimit(values, ['lost'], 'w'),
+    ...validateAtMostOtherParameter(values, ['w', 'r'], 'n'),
+    ...validateAtMostOtherParameter(values, ['lost'], 'w'),
   ],
   async run({ n, w, r, lost, trials, seed }, yieldControl) {
     const random = new RandomStream(seed, 'choices')
     const held = w - lost
-    const probability = quorumMissProbability(n, held, r)
+    const probability = probabilityOfDisjointQuorums(n, held, r)
     const pairs = binomialCoefficient(n, w) * binomialCoefficient(n, r)
     const stale = n <= MAX_ENUMERATED_N ? countStaleQuorumPairs(n, w, r, lost) : pairs * probability
     const misses = await simulateQuorumMisses(n, held, r, trials, random, (share) => yieldControl(0.5 * share))
@@ -107,7 +118,7 @@ export default defineExperiment({
         createQuorumReference(
           'staleFormula',
           'Bailis et al. 2012, section 3.1, with W − k replicas',
-          losses.map((k) => [k, quorumMissProbability(n, w - k, r)]),
+          losses.map((k) => [k, probabilityOfDisjointQuorums(n, w - k, r)]),
         ),
       ],
     }

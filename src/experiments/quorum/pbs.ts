@@ -1,15 +1,15 @@
 import { RandomStream } from '../../engine/kernel/random.ts'
 import { defineExperiment } from '../defineExperiment.ts'
 import type { ExperimentSeries, ReferenceSeries } from '../experiment.ts'
-import { validateAtMostRoundedDown } from '../parameterErrors.ts'
-import { choiceParameter, integerParameter, SEED_PARAMETER } from '../parameters.ts'
+import { validateParameterAtMost } from '../parameterErrors.ts'
+import { defineChoiceParameter, defineIntegerParameter, SEED_PARAMETER } from '../parameters.ts'
 import { computeExactStaleness, type ExactStalenessDistributions } from './exactWars.ts'
 import { LATENCY_PRESETS, quorumDelayModelForPreset } from './latencyFits.ts'
 import { BOUNDED_STALENESS_CHARTS, BOUNDED_STALENESS_SWEEPS } from './pbsCharts.ts'
 import { PUBLISHED_STALENESS_METRICS, STALENESS_METRIC_DESCRIPTIONS } from './pbsMetrics.ts'
 import { logarithmicallySpacedValues, quadraticallySpacedValues, tabulateFunction } from './samplePoints.ts'
 import { createQuorumReference, createQuorumSeries } from './seriesNames.ts'
-import { exponentialRateParameter, quorumSizeParameters, validateParameterLimit } from './sizeParameters.ts'
+import { exponentialRateParameter, quorumSizeParameters, validateAtMostOtherParameter } from './sizeParameters.ts'
 import { probabilityOfReadingLastKVersions, simulateVersionStaleness } from './versionStaleness.ts'
 import { type QuorumStalenessSamples, simulateQuorumStaleness } from './wars.ts'
 
@@ -30,7 +30,7 @@ const rateParameter = <Name extends string>(name: Name, meaning: string) =>
 
 const PARAMETERS = [
   ...quorumSizeParameters(50),
-  choiceParameter(
+  defineChoiceParameter(
     'fit',
     'Distribution of message delays. SSD and DISK are based on measurements at the company LinkedIn, and YMMR at the company Yammer. WAN is DISK plus a 75 ms wide-area network delay.',
     'exponential',
@@ -40,7 +40,7 @@ const PARAMETERS = [
   rateParameter('rateA', 'Speed of write acknowledgments'),
   rateParameter('rateR', 'Speed of read requests'),
   rateParameter('rateS', 'Speed of read responses'),
-  integerParameter('trials', 'Number of simulated writes, each followed by a read.', 100_000, 10_000_000),
+  defineIntegerParameter('trials', 'Number of simulated writes, each followed by a read.', 100_000, 10_000_000),
   SEED_PARAMETER,
 ] as const
 
@@ -59,8 +59,8 @@ export default defineExperiment({
   charts: BOUNDED_STALENESS_CHARTS,
   sweeps: BOUNDED_STALENESS_SWEEPS,
   validate: (values) => [
-    ...validateParameterLimit(values, ['w', 'r'], 'n'),
-    ...validateAtMostRoundedDown('trials', values.trials, MAX_WORK / values.n, `with ${values.n} replicas`),
+    ...validateAtMostOtherParameter(values, ['w', 'r'], 'n'),
+    ...validateParameterAtMost('trials', values.trials, MAX_WORK / values.n, `with ${values.n} replicas`),
   ],
   async run(values, yieldControl) {
     const { n, w, r, seed } = values

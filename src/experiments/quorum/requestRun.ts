@@ -19,7 +19,7 @@ export interface SingleKeyQuorumSystem {
 }
 
 /** One entry in a list of requests. Each entry starts when the previous one has finished. */
-export type QuorumListEntry =
+export type QuorumScriptStep =
   | { readonly do: 'crash' | 'recover'; readonly nodes: readonly string[] }
   | { readonly do: 'put'; readonly value: string; readonly level?: QuorumLevel | undefined }
   | { readonly do: 'get'; readonly level?: QuorumLevel | undefined; readonly from?: readonly string[] | undefined }
@@ -50,7 +50,11 @@ const KEY = 'x'
 export const numberedReplicaNames = (count: number): string[] => range(count).map((i) => `N${i + 1}`)
 
 /** Returns the entries for a put that reaches only some replicas, because the others are down during the put. */
-export function putReachingOnly(reached: readonly string[], all: readonly string[], value: string): QuorumListEntry[] {
+export function createPartialPutSteps(
+  reached: readonly string[],
+  all: readonly string[],
+  value: string,
+): QuorumScriptStep[] {
   const nodes = all.filter((name) => !reached.includes(name))
   return [
     { do: 'crash', nodes },
@@ -63,7 +67,7 @@ export function putReachingOnly(reached: readonly string[], all: readonly string
 export function runQuorumRequests(
   title: string,
   { nodes, votes, w, r }: SingleKeyQuorumSystem,
-  entries: readonly QuorumListEntry[],
+  entries: readonly QuorumScriptStep[],
 ): QuorumRequestRun {
   const document = {
     schema: SCENARIO_SCHEMA_VERSION,
@@ -103,12 +107,15 @@ export function runQuorumRequests(
 }
 
 /** Replaces the headlines of some key steps. `claims` maps the name of a step to its new headline. */
-export function withQuorumKeyStepClaims(run: QuorumRequestRun, claims: ReadonlyMap<string, string>): QuorumRequestRun {
+export function replaceQuorumKeyStepHeadlines(
+  run: QuorumRequestRun,
+  claims: ReadonlyMap<string, string>,
+): QuorumRequestRun {
   const keySteps = run.scenario.beats.map((step) => ({ ...step, claim: claims.get(step.at) ?? step.claim }))
   return { ...run, scenario: { ...run.scenario, beats: keySteps } }
 }
 
-function toActions(entry: QuorumListEntry): Record<string, unknown>[] {
+function toActions(entry: QuorumScriptStep): Record<string, unknown>[] {
   if (entry.do === 'put')
     return [{ do: 'put', client: 'writer', key: KEY, value: entry.value, ...(entry.level && { w: entry.level }) }]
   if (entry.do !== 'get') return entry.nodes.map((node) => ({ do: entry.do, node }))

@@ -1,6 +1,6 @@
 import { cumsum } from 'd3-array'
 import type { RandomStream } from '../../engine/kernel/random.ts'
-import { quorumMissProbability } from '../../protocols/quorum/combinatorics.ts'
+import { probabilityOfDisjointQuorums } from '../../protocols/quorum/combinatorics.ts'
 import type { YieldToEventLoop } from '../experiment.ts'
 import type { QuorumSystemSizes } from './wars.ts'
 
@@ -11,7 +11,7 @@ const TRIALS_PER_YIELD = 10_000
  * fails to do so only if its read quorum misses all k write quorums.
  */
 export function probabilityOfReadingLastKVersions({ n, w, r }: QuorumSystemSizes, k: number): number {
-  return 1 - quorumMissProbability(n, w, r) ** k
+  return 1 - probabilityOfDisjointQuorums(n, w, r) ** k
 }
 
 /**

@@ -5,7 +5,7 @@ import { integersBetween } from '../../engine/text/collections.ts'
  * `readWrite` requires R + W > N, so that every read overlaps every write. `both` also requires W > N/2, so that any
  * two writes overlap (Gifford 1979). With weighted voting, N is the total number of votes.
  */
-export type QuorumPairRule = 'readWrite' | 'both'
+export type RequiredQuorumOverlaps = 'readWrite' | 'both'
 
 export const sumOfVotes = (votes: readonly number[]): number => sum(votes)
 
@@ -14,14 +14,14 @@ export function findViolatedQuorumCondition(
   total: number,
   w: number,
   r: number,
-  rule: QuorumPairRule,
+  rule: RequiredQuorumOverlaps,
 ): 'readWrite' | 'writeWrite' | undefined {
   if (r + w <= total) return 'readWrite'
   return rule === 'both' && 2 * w <= total ? 'writeWrite' : undefined
 }
 
 /** Returns the legal values of R for each W from 1 to `total`. */
-export function listLegalQuorumPairs(total: number, rule: QuorumPairRule): { w: number; reads: number[] }[] {
+export function listLegalQuorumSizes(total: number, rule: RequiredQuorumOverlaps): { w: number; reads: number[] }[] {
   const sizes = integersBetween(1, total)
   return sizes.map((w) => ({ w, reads: sizes.filter((r) => !findViolatedQuorumCondition(total, w, r, rule)) }))
 }
@@ -63,7 +63,7 @@ export function worstFailureOrder(votes: readonly number[]): number[] {
 }
 
 /** Returns the largest number of replicas that can be down, whichever they are, while `need` votes remain. */
-export function countToleratedVoterFailures(votes: readonly number[], need: number): number {
+export function countToleratedReplicaFailures(votes: readonly number[], need: number): number {
   let left = sumOfVotes(votes)
   return worstFailureOrder(votes).findIndex((i) => {
     left -= votes[i] as number
@@ -72,7 +72,7 @@ export function countToleratedVoterFailures(votes: readonly number[], need: numb
 }
 
 /** Returns the indices of a quorum that has as few votes as possible, and so leaves the most votes to other quorums. */
-export function findLightestQuorum(votes: readonly number[], need: number): number[] {
+export function findQuorumWithFewestVotes(votes: readonly number[], need: number): number[] {
   const setsByVotes = new Map<number, number[]>([[0, []]])
   votes.forEach((count, i) => {
     for (const [total, set] of new Map(setsByVotes))

@@ -12,7 +12,7 @@ export interface QuorumSystemSizes {
 }
 
 /** The settings for simulating stale reads: the number of replicas, the quorum sizes and the message delays. */
-export type QuorumStalenessModel = QuorumSystemSizes & QuorumDelayModel
+export type StalenessSimulationSettings = QuorumSystemSizes & QuorumDelayModel
 
 /** The results of simulating many puts, each followed by a get. */
 export interface QuorumStalenessSamples {
@@ -34,7 +34,7 @@ const SIMULATION_SHARE = 0.8
  * with the progress. If it throws, the simulation stops.
  */
 export async function simulateQuorumStaleness(
-  model: QuorumStalenessModel,
+  model: StalenessSimulationSettings,
   trials: number,
   seed: number,
   yieldControl: YieldToEventLoop,
@@ -75,7 +75,7 @@ type TrialArrays = Readonly<Record<keyof QuorumStalenessSamples, Float64Array>>
  * 0 if that t is negative, so there is no need to simulate each t separately.
  */
 function createTrialRunner(
-  { n, w, r, legs, remote_ms }: QuorumStalenessModel,
+  { n, w, r, legs, remote_ms }: StalenessSimulationSettings,
   random: RandomStream,
   into: TrialArrays,
 ) {

@@ -8,11 +8,11 @@ import {
 } from '../chartSpecs.ts'
 import { defineExperiment } from '../defineExperiment.ts'
 import type { ParameterSweep } from '../experiment.ts'
-import { decimalParameter, integerParameter, SEED_PARAMETER } from '../parameters.ts'
+import { defineDecimalParameter, defineIntegerParameter, SEED_PARAMETER } from '../parameters.ts'
 import { probabilityOfAtLeastKSuccesses } from '../quorum/probability.ts'
 import { wilsonConfidenceInterval95 } from '../statistics.ts'
 import { raftTimingParameters } from './cluster.ts'
-import { trialCompletionCurve } from './completionCurve.ts'
+import { fractionFinishedOverTime } from './completionCurve.ts'
 import { type AvailabilityTrialResult, createAvailabilityTrial } from './outages.ts'
 
 const MAJORITY = { name: 'chance of a majority', label: 'probability that a majority is up' }
@@ -32,10 +32,10 @@ export default defineExperiment({
   summary:
     'Measures the fraction of writes that succeed before a deadline while servers crash and recover. Compares it with the probability that a majority of the servers is up.',
   parameters: [
-    integerParameter('servers', 'Number of servers. They crash independently.', 5, MAX_RAFT_SERVERS),
-    decimalParameter('down', 'Fraction of the time that each server is down.', 0.2, 0.9),
-    decimalParameter('repair_s', 'Mean time until a crashed server recovers.', 10, 3600, 0.1),
-    decimalParameter(
+    defineIntegerParameter('servers', 'Number of servers. They crash independently.', 5, MAX_RAFT_SERVERS),
+    defineDecimalParameter('down', 'Fraction of the time that each server is down.', 0.2, 0.9),
+    defineDecimalParameter('repair_s', 'Mean time until a crashed server recovers.', 10, 3600, 0.1),
+    defineDecimalParameter(
       'patience_ms',
       'The deadline: the total time that a client waits for a reply. The client waits 10% of this time for each server, then tries the next server.',
       300,
@@ -43,7 +43,7 @@ export default defineExperiment({
       50,
     ),
     ...raftTimingParameters(150),
-    integerParameter('requests', 'Number of writes, each simulated in a separate cluster.', 2000, 100_000),
+    defineIntegerParameter('requests', 'Number of writes, each simulated in a separate cluster.', 2000, 100_000),
     SEED_PARAMETER,
   ],
   figures: {
@@ -99,7 +99,7 @@ export default defineExperiment({
         majority: all.filter(({ hasMajority }) => hasMajority).length / all.length,
         led: all.filter(({ hasLeader }) => hasLeader).length / all.length,
       },
-      series: [{ name: 'served', points: trialCompletionCurve(times, all.length, values.patience_ms) }],
+      series: [{ name: 'served', points: fractionFinishedOverTime(times, all.length, values.patience_ms) }],
       reference: [
         {
           ...MAJORITY,

@@ -3,11 +3,11 @@ import * as v from 'valibot'
 import { Kernel } from '../../engine/kernel/kernel.ts'
 import type { Microseconds } from '../../engine/kernel/time.ts'
 import { type RaftConfig, raftConfigSchema } from '../../protocols/raft/config.ts'
-import { raftInitialNodes } from '../../protocols/raft/initialNodes.ts'
-import { raftBehavior } from '../../protocols/raft/protocol.ts'
+import { createInitialRaftNodes } from '../../protocols/raft/initialNodes.ts'
+import { createRaftBehavior } from '../../protocols/raft/protocol.ts'
 import type { RaftCommand, RaftMessage, RaftNodeState, RaftTimer } from '../../protocols/raft/state.ts'
 import type { ParameterValuesOf } from '../defineExperiment.ts'
-import { decimalParameter } from '../parameters.ts'
+import { defineDecimalParameter } from '../parameters.ts'
 
 export type RaftTestCluster = Kernel<RaftNodeState, RaftMessage, RaftTimer, RaftCommand>
 
@@ -18,22 +18,22 @@ export type RaftTestCluster = Kernel<RaftNodeState, RaftMessage, RaftTimer, Raft
 export const RAFT_DELAYS_FITTED_TO_PAPER = { delay_ms: 2.25, jitter_ms: 0.5, disk_ms: 10 } as const
 
 export const raftTimingParameters = (spread_ms: number) => [
-  decimalParameter(
+  defineDecimalParameter(
     'timeout_ms',
     'Minimum election timeout. The heartbeat interval is half of this time.',
     150,
     1000,
     5,
   ),
-  decimalParameter('spread_ms', 'Maximum random time that is added to each election timeout.', spread_ms, 1000),
-  decimalParameter('delay_ms', 'Minimum one-way message delay.', RAFT_DELAYS_FITTED_TO_PAPER.delay_ms, 100, 0.01),
-  decimalParameter(
+  defineDecimalParameter('spread_ms', 'Maximum random time that is added to each election timeout.', spread_ms, 1000),
+  defineDecimalParameter('delay_ms', 'Minimum one-way message delay.', RAFT_DELAYS_FITTED_TO_PAPER.delay_ms, 100, 0.01),
+  defineDecimalParameter(
     'jitter_ms',
     'Maximum random time that is added to each message delay.',
     RAFT_DELAYS_FITTED_TO_PAPER.jitter_ms,
     100,
   ),
-  decimalParameter(
+  defineDecimalParameter(
     'disk_ms',
     'Time to write a vote or log entries to disk before replying.',
     RAFT_DELAYS_FITTED_TO_PAPER.disk_ms,
@@ -50,7 +50,7 @@ export const raftExperimentServerNames = (values: RaftExperimentParameterValues)
   range(values.servers).map((i) => `S${i + 1}`)
 
 /** Returns a function that creates a running cluster for a seed. The cluster uses the same roles as the Raft lab. */
-export function raftClusterFactory(
+export function createRaftClusterFactory(
   values: RaftExperimentParameterValues,
   more: Partial<RaftConfig>,
 ): (seed: number) => RaftTestCluster {
@@ -64,10 +64,10 @@ export function raftClusterFactory(
   })
   const min = values.delay_ms
   const latency_ms = { kind: 'uniform', min, max: min + values.jitter_ms } as const
-  const roles = raftBehavior(config)
+  const roles = createRaftBehavior(config)
   return (seed) => {
     const cluster = new Kernel(roles, { latency_ms, loss: 0, duplication: 0 }, seed)
-    for (const [name, state] of raftInitialNodes(config)) cluster.addNode(name, state)
+    for (const [name, state] of createInitialRaftNodes(config)) cluster.addNode(name, state)
     for (const node of config.servers) cluster.execute({ do: 'command', node, command: { do: 'start' } })
     return cluster
   }

@@ -6,7 +6,7 @@ const INTERVALS = 200
  * Returns the fraction of trials that have finished by each time up to `end`. Trials that never finish have no entry in
  * `times`, so the curve may stay below 1.
  */
-export const trialCompletionCurve = (times: readonly number[], trials: number, end: number): CurvePoints =>
+export const fractionFinishedOverTime = (times: readonly number[], trials: number, end: number): CurvePoints =>
   Array.from({ length: INTERVALS + 1 }, (_, i) => {
     const by = end * (i / INTERVALS)
     return [by, times.filter((time) => time <= by).length / trials]

@@ -1,5 +1,5 @@
 import { RandomStream } from '../../engine/kernel/random.ts'
-import { fromMilliseconds } from '../../engine/kernel/time.ts'
+import { millisecondsToMicroseconds } from '../../engine/kernel/time.ts'
 import { MAX_RAFT_SERVERS } from '../../protocols/raft/config.ts'
 import type { RaftServerState } from '../../protocols/raft/state.ts'
 import {
@@ -11,16 +11,16 @@ import {
 } from '../chartSpecs.ts'
 import { defineExperiment, type ParameterValuesOf } from '../defineExperiment.ts'
 import type { ParameterSweep } from '../experiment.ts'
-import { choiceParameter, integerParameter, SEED_PARAMETER } from '../parameters.ts'
+import { defineChoiceParameter, defineIntegerParameter, SEED_PARAMETER } from '../parameters.ts'
 import { arithmeticMean, percentileOfSorted, sortSamples } from '../statistics.ts'
 import {
+  createRaftClusterFactory,
   RAFT_DELAYS_FITTED_TO_PAPER,
-  raftClusterFactory,
   raftExperimentServerNames,
   raftTimingParameters,
   runClusterUntil,
 } from './cluster.ts'
-import { trialCompletionCurve } from './completionCurve.ts'
+import { fractionFinishedOverTime } from './completionCurve.ts'
 
 /** A trial stops if no leader has been elected after this time, as in the Raft paper's experiment. */
 const MAX_LEADERLESS_TIME_ms = 10_000
@@ -41,7 +41,7 @@ function createLeaderCrashTrial(values: Values): () => LeaderCrashResult {
   const logs = Object.fromEntries(
     names.map((name, i) => [name, Array<number>(values.logs === 'equal' ? 1 : names.length - i).fill(1)]),
   )
-  const clusterOf = raftClusterFactory(values, { leader, logs, term: 1 })
+  const clusterOf = createRaftClusterFactory(values, { leader, logs, term: 1 })
   const random = new RandomStream(values.seed, 'workload')
   return () => {
     const cluster = clusterOf(random.below(2 ** 31))
@@ -51,8 +51,8 @@ function createLeaderCrashTrial(values: Values): () => LeaderCrashResult {
     // leader crashes at a random time before the next heartbeat. The time without a leader is therefore counted from
     // such a random time, `crash_us`.
     cluster.execute({ do: 'crash', node: leader })
-    const crash_us = random.below(fromMilliseconds(values.timeout_ms / 2))
-    const isElected = runClusterUntil(cluster, crash_us + fromMilliseconds(MAX_LEADERLESS_TIME_ms), () =>
+    const crash_us = random.below(millisecondsToMicroseconds(values.timeout_ms / 2))
+    const isElected = runClusterUntil(cluster, crash_us + millisecondsToMicroseconds(MAX_LEADERLESS_TIME_ms), () =>
       servers.some(({ role }) => role === 'leader'),
     )
     return {
@@ -75,15 +75,15 @@ const CURVES = {
 } satisfies Partial<ParameterSweep>
 
 const PARAMETERS = [
-  integerParameter('servers', 'Number of servers, including the leader that crashes.', 5, MAX_RAFT_SERVERS, 3),
+  defineIntegerParameter('servers', 'Number of servers, including the leader that crashes.', 5, MAX_RAFT_SERVERS, 3),
   ...raftTimingParameters(5),
-  choiceParameter(
+  defineChoiceParameter(
     'logs',
     'Whether the servers’ logs have equal lengths. If they differ, some candidates cannot win.',
     'different',
     ['different', 'equal'],
   ),
-  integerParameter('trials', 'Number of leader crashes, each simulated in a separate cluster.', 1000, 100_000),
+  defineIntegerParameter('trials', 'Number of leader crashes, each simulated in a separate cluster.', 1000, 100_000),
   SEED_PARAMETER,
 ] as const
 type Values = ParameterValuesOf<typeof PARAMETERS>
@@ -180,7 +180,7 @@ export default defineExperiment({
       series: [
         {
           name: 'elected',
-          points: trialCompletionCurve(times.slice(0, elected), trials.length, percentileOfSorted(times, 1)),
+          points: fractionFinishedOverTime(times.slice(0, elected), trials.length, percentileOfSorted(times, 1)),
         },
       ],
       ...(unelected > 0 && {

@@ -1,11 +1,11 @@
 import { RandomStream } from '../../engine/kernel/random.ts'
-import { fromMilliseconds, fromSeconds, type Microseconds } from '../../engine/kernel/time.ts'
+import { type Microseconds, millisecondsToMicroseconds, secondsToMicroseconds } from '../../engine/kernel/time.ts'
 import { findRaftLeader, serversReachingMajority } from '../../protocols/raft/cluster.ts'
 import type { RaftRequestOutcome } from '../../protocols/raft/state.ts'
 import {
+  createRaftClusterFactory,
   type RaftExperimentParameterValues,
   type RaftTestCluster,
-  raftClusterFactory,
   raftExperimentServerNames,
   runClusterUntil,
 } from './cluster.ts'
@@ -29,9 +29,12 @@ export interface AvailabilityTrialResult {
 
 /** Returns a function that sends one put to a new cluster, so that all requests are independent trials. */
 export function createAvailabilityTrial(values: OutageValues): () => AvailabilityTrialResult {
-  const clusterOf = raftClusterFactory(values, { clients: [CLIENT], retry_ms: values.patience_ms / CLIENT_ATTEMPTS })
+  const clusterOf = createRaftClusterFactory(values, {
+    clients: [CLIENT],
+    retry_ms: values.patience_ms / CLIENT_ATTEMPTS,
+  })
   const random = new RandomStream(values.seed, 'workload')
-  const sent_us = fromMilliseconds(WARM_UP_TIMEOUTS * (values.timeout_ms + values.spread_ms))
+  const sent_us = millisecondsToMicroseconds(WARM_UP_TIMEOUTS * (values.timeout_ms + values.spread_ms))
   return () => {
     const cluster = clusterOf(random.below(2 ** 31))
     const run = withOutages(cluster, values, random)
@@ -42,7 +45,7 @@ export function createAvailabilityTrial(values: OutageValues): () => Availabilit
     }
     cluster.execute({ do: 'command', node: CLIENT, command: PUT })
     const isServed = run(
-      sent_us + fromMilliseconds(values.patience_ms),
+      sent_us + millisecondsToMicroseconds(values.patience_ms),
       () => (cluster.operations[0]?.result as RaftRequestOutcome | undefined)?.status === 'ok',
     )
     return { ...found, time_ms: isServed ? (cluster.now_us - sent_us) / 1000 : undefined }
@@ -63,7 +66,9 @@ function withOutages(
   const isUp = (node: string) => cluster.status(node) === 'up'
   const nextChangeTime = (node: string) => {
     const mean_s = isUp(node) ? (repair_s * (1 - down)) / down : repair_s
-    return down === 0 ? Number.POSITIVE_INFINITY : cluster.now_us + fromSeconds(-mean_s * Math.log(1 - random.float()))
+    return down === 0
+      ? Number.POSITIVE_INFINITY
+      : cluster.now_us + secondsToMicroseconds(-mean_s * Math.log(1 - random.float()))
   }
   const changes = raftExperimentServerNames(values).map((node) => {
     if (random.float() < down) cluster.execute({ do: 'crash', node })

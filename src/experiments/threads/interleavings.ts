@@ -4,14 +4,14 @@ import { SCENARIO_SCHEMA_VERSION } from '../../engine/scenario/scenario.ts'
 import { formatThreadsOutcome } from '../../narration/threads/outcomeText.ts'
 import { THREAD_PROGRAMS } from '../../protocols/threads/code.ts'
 import { MAX_THREAD_ROUNDS, THREAD_PROGRAM_NAMES, type ThreadProgramName } from '../../protocols/threads/config.ts'
-import { formatThreadRange, threadsScenarioFormat } from '../../protocols/threads/format.ts'
+import { formatAllowedThreadCount, threadsScenarioFormat } from '../../protocols/threads/format.ts'
 import { threadInterleavingsOf } from '../../protocols/threads/interleavings.ts'
 import { parseThreadsOutcome } from '../../protocols/threads/releasedCodes.ts'
 import { chartAxisFromZero, defineLineChart, linearChartAxis } from '../chartSpecs.ts'
 import { defineExperiment } from '../defineExperiment.ts'
 import type { ParameterValues } from '../experiment.ts'
 import { unmetRequirementError } from '../parameterErrors.ts'
-import { choiceParameter, integerParameter } from '../parameters.ts'
+import { defineChoiceParameter, defineIntegerParameter } from '../parameters.ts'
 
 /** The search stops after this many states, because they take about half a gigabyte of memory. */
 const MAX_STATES = 500_000
@@ -31,7 +31,7 @@ export default defineExperiment({
   title: 'All interleavings of a program',
   summary: 'Counts the interleavings of a multithreaded program, and how many of them end in an error or a deadlock.',
   parameters: [
-    choiceParameter(
+    defineChoiceParameter(
       'program',
       'The program and its variant.',
       'counter-plain',
@@ -39,14 +39,14 @@ export default defineExperiment({
         Object.keys(THREAD_PROGRAMS[name].variants).map((variant) => `${name}-${variant}`),
       ),
     ),
-    integerParameter(
+    defineIntegerParameter(
       'threads',
       'Number of threads, such as philosophers or customers. Enter 0 to use the program’s default.',
       0,
       7,
       0,
     ),
-    integerParameter('rounds', 'How many times each thread repeats its work.', 1, MAX_THREAD_ROUNDS),
+    defineIntegerParameter('rounds', 'How many times each thread repeats its work.', 1, MAX_THREAD_ROUNDS),
   ],
   figures: {
     states: 'Number of reachable states.',
@@ -68,7 +68,7 @@ export default defineExperiment({
     // Only the number of threads can be invalid, because the other parameters are fully checked by their own bounds.
     const [program] = String(values.program).split('-')
     const { threads } = THREAD_PROGRAMS[program as ThreadProgramName]
-    return [unmetRequirementError('threads', formatThreadRange(threads), values.threads)]
+    return [unmetRequirementError('threads', formatAllowedThreadCount(threads), values.threads)]
   },
   async run(values, yieldControl) {
     const read = scenarioOf(values)

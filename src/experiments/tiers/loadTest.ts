@@ -4,18 +4,18 @@ import { RandomStream } from '../../engine/kernel/random.ts'
 import type { Address } from '../../engine/kernel/role.ts'
 import type { UserOperation } from '../../engine/kernel/world.ts'
 import type { NetworkConfig } from '../../engine/network/network.ts'
-import { TIERS_USERS, type TiersConfig } from '../../protocols/tiers/config.ts'
+import { WEB_TIERS_USERS, type WebTiersConfig } from '../../protocols/tiers/config.ts'
 import { SLOW_REPLY_THRESHOLD_ms } from '../../protocols/tiers/latencies.ts'
 import { rangeFromOne } from '../../protocols/tiers/names.ts'
-import { createInitialTiersNodes } from '../../protocols/tiers/population.ts'
-import { getTiersResponse } from '../../protocols/tiers/properties.ts'
-import { createTiersBehavior } from '../../protocols/tiers/protocol.ts'
-import { getRequestLatency_ms, getTiersCacheStats, type TiersCacheStats } from '../../protocols/tiers/result.ts'
+import { createInitialWebTiersNodes } from '../../protocols/tiers/population.ts'
+import { getWebTiersResponse } from '../../protocols/tiers/properties.ts'
+import { createWebTiersBehavior } from '../../protocols/tiers/protocol.ts'
+import { getRequestLatency_ms, getWebTiersCacheStats, type WebTiersCacheStats } from '../../protocols/tiers/result.ts'
 import { percentileOfSorted, sortSamples } from '../statistics.ts'
 
 /** The settings for sending many requests to one cloud service. */
 export interface MultiTierLoadTestConfig {
-  readonly config: TiersConfig
+  readonly config: WebTiersConfig
   readonly network: NetworkConfig
   readonly seed: number
   readonly requests: number
@@ -25,7 +25,7 @@ export interface MultiTierLoadTestConfig {
 }
 
 /** The statistics of the requests that a load test has sent so far. */
-export interface MultiTierLoadTestStats extends TiersCacheStats {
+export interface MultiTierLoadTestStats extends WebTiersCacheStats {
   readonly sent: number
   readonly answered: number
   /** The number of requests that were never answered. It is 0 until all requests have ended. */
@@ -42,7 +42,7 @@ export const DATA_CENTER_NETWORK: NetworkConfig = { latency_ms: 1, loss: 0, dupl
 const REQUEST_INTERVAL_us = 20_000
 
 /** Returns the probability that at least one of the `fanOut` replies is slow. */
-export const slowRequestProbability = ({ slow, fanOut }: Pick<TiersConfig, 'slow' | 'fanOut'>): number =>
+export const slowRequestProbability = ({ slow, fanOut }: Pick<WebTiersConfig, 'slow' | 'fanOut'>): number =>
   1 - (1 - slow) ** fanOut
 
 /** Starts a load test in the simulation kernel, with the same roles as the lab uses. */
@@ -50,8 +50,8 @@ export function startMultiTierLoadTest(loadTest: MultiTierLoadTestConfig): {
   /** Sends the next request. Returns false once all requests have ended. */ next(): boolean
   tally(): MultiTierLoadTestStats
 } {
-  const kernel = new Kernel(createTiersBehavior(loadTest), loadTest.network, loadTest.seed)
-  for (const [name, state] of createInitialTiersNodes(loadTest.config)) kernel.addNode(name, state)
+  const kernel = new Kernel(createWebTiersBehavior(loadTest), loadTest.network, loadTest.seed)
+  for (const [name, state] of createInitialWebTiersNodes(loadTest.config)) kernel.addNode(name, state)
   for (const node of loadTest.down ?? []) kernel.execute({ do: 'crash', node })
   const nextKey = zipfKeySampler(loadTest)
   let sent = 0
@@ -63,7 +63,7 @@ export function startMultiTierLoadTest(loadTest: MultiTierLoadTestConfig): {
       }
       kernel.execute({
         do: 'command',
-        node: TIERS_USERS[sent++ % TIERS_USERS.length] as string,
+        node: WEB_TIERS_USERS[sent++ % WEB_TIERS_USERS.length] as string,
         command: { do: 'request', key: nextKey() },
       })
       while (kernel.nextDue_us <= sent * REQUEST_INTERVAL_us) kernel.step()
@@ -72,19 +72,19 @@ export function startMultiTierLoadTest(loadTest: MultiTierLoadTestConfig): {
     },
     tally() {
       const times = latencyStats(kernel.operations)
-      return { sent, lost: kernel.settled ? sent - times.answered : 0, ...getTiersCacheStats(kernel), ...times }
+      return { sent, lost: kernel.settled ? sent - times.answered : 0, ...getWebTiersCacheStats(kernel), ...times }
     },
   }
 }
 
 function latencyStats(
   operations: readonly UserOperation[],
-): Omit<MultiTierLoadTestStats, keyof TiersCacheStats | 'sent' | 'lost'> {
+): Omit<MultiTierLoadTestStats, keyof WebTiersCacheStats | 'sent' | 'lost'> {
   const times = sortSamples(operations.flatMap((operation) => getRequestLatency_ms(operation) ?? []))
   return {
     answered: times.length,
     slow: times.filter((ms) => ms >= SLOW_REPLY_THRESHOLD_ms).length,
-    incomplete: operations.filter((operation) => getTiersResponse(operation)?.missing).length,
+    incomplete: operations.filter((operation) => getWebTiersResponse(operation)?.missing).length,
     percentiles_ms: times.length === 0 ? [] : rangeFromOne(100).map((i) => percentileOfSorted(times, i / 100)),
   }
 }

@@ -1,4 +1,4 @@
-import { createTiersConfig, TIERS_LIMITS } from '../../protocols/tiers/config.ts'
+import { createWebTiersConfig, WEB_TIERS_LIMITS } from '../../protocols/tiers/config.ts'
 import { SLOW_REPLY_THRESHOLD_ms } from '../../protocols/tiers/latencies.ts'
 import {
   chartAxisFromZero,
@@ -9,8 +9,8 @@ import {
   log10ChartAxis,
 } from '../chartSpecs.ts'
 import { defineExperiment } from '../defineExperiment.ts'
-import { validateAtMostRoundedDown } from '../parameterErrors.ts'
-import { decimalParameter, integerParameter, SEED_PARAMETER } from '../parameters.ts'
+import { validateParameterAtMost } from '../parameterErrors.ts'
+import { defineDecimalParameter, defineIntegerParameter, SEED_PARAMETER } from '../parameters.ts'
 import { DATA_CENTER_NETWORK, slowRequestProbability, startMultiTierLoadTest } from './loadTest.ts'
 
 /** Limits the running time: the fan-out times the number of requests may not exceed this value. */
@@ -25,35 +25,35 @@ export default defineExperiment({
   summary:
     'Measures the latency of requests that wait for k shards, the cache hit rate, and how evenly the load is spread over the shards.',
   parameters: [
-    integerParameter('k', 'Fan-out: the number of shards that each request reads.', 100, TIERS_LIMITS.shards),
-    integerParameter(
+    defineIntegerParameter('k', 'Fan-out: the number of shards that each request reads.', 100, WEB_TIERS_LIMITS.shards),
+    defineIntegerParameter(
       'shards',
       'The total number of shards. If k is larger than this number, k shards are used.',
       8,
-      TIERS_LIMITS.shards,
+      WEB_TIERS_LIMITS.shards,
     ),
-    integerParameter('replicas', 'The number of replicas of each shard.', 2, TIERS_LIMITS.replicas),
-    integerParameter(
+    defineIntegerParameter('replicas', 'The number of replicas of each shard.', 2, WEB_TIERS_LIMITS.replicas),
+    defineIntegerParameter(
       'cache',
       'The number of keys that each replica can cache. There are 100 keys in total.',
       100,
       100,
       0,
     ),
-    decimalParameter(
+    defineDecimalParameter(
       'skew',
       'How strongly requests favor popular keys. Key i is requested with a probability proportional to 1 / i^skew, so 0 makes all keys equally popular.',
       1,
       4,
     ),
-    decimalParameter('slow', 'The probability that a replica’s reply is slow.', 0.01, 1),
-    decimalParameter(
+    defineDecimalParameter('slow', 'The probability that a replica’s reply is slow.', 0.01, 1),
+    defineDecimalParameter(
       'hedge',
       'How many milliseconds the web server waits for a replica before it also asks a second replica (a hedged request). 0 turns hedged requests off.',
       0,
       100,
     ),
-    integerParameter(
+    defineIntegerParameter(
       'requests',
       'The total number of requests. They are sent at a rate of 50 per second.',
       5000,
@@ -114,9 +114,9 @@ export default defineExperiment({
       reference: [],
     },
   ],
-  validate: ({ requests, k }) => validateAtMostRoundedDown('requests', requests, MAX_WORK / k, `with k = ${k}`),
+  validate: ({ requests, k }) => validateParameterAtMost('requests', requests, MAX_WORK / k, `with k = ${k}`),
   async run({ k, shards, replicas, cache, skew, slow: slowChance, hedge, requests, seed }, yieldControl) {
-    const config = createTiersConfig({
+    const config = createWebTiersConfig({
       fanOut: k,
       shards: Math.max(k, shards),
       replicas,

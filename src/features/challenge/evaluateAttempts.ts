@@ -1,7 +1,7 @@
 import { recordingStepLimit } from '../../engine/record/recordingStepLimit.ts'
 import { type ChallengeGoalVerdict, evaluateChallengeGoal } from '../../engine/run/goal.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
-import { countChallengeActionsLeft, userActionsInBranch } from '../../store/session/allowedMoves.ts'
+import { countRemainingChallengeMoves, userActionsInBranch } from '../../store/session/allowedMoves.ts'
 import type { Branch, BranchId } from '../../store/session/branchTree.ts'
 import type { SessionSnapshot } from '../../store/session/openRun.ts'
 
@@ -37,7 +37,7 @@ export function evaluateChallengeAttempt(
   const { allowed, solution } = scenario
   // Check that the moves are allowed. The UI refuses forbidden moves, but a branch can also come from a link or from
   // the model checker.
-  const left = allowed === undefined ? Infinity : countChallengeActionsLeft(allowed, moves)
+  const left = allowed === undefined ? Infinity : countRemainingChallengeMoves(allowed, moves)
   const isSampleSolution = id !== 0 && moves[0] === solution?.[0]
   return { ...verdict, met: verdict.met && left !== undefined, branch: id, moves, isOver: !left, isSampleSolution }
 }

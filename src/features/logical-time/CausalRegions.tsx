@@ -1,12 +1,12 @@
 import type { LogicalEvent } from '../../engine/logical-time/eventHistory.ts'
 import { happensBefore } from '../../engine/logical-time/happensBefore.ts'
-import { EVENT_RADIUS, type EventDiagramLayout, pathAcrossLanes } from './diagramLayout.ts'
-import styles from './EventDiagram.module.css'
+import { createSvgPathAcrossLanes, EVENT_DOT_RADIUS, type LogicalTimeDiagramLayout } from './diagramLayout.ts'
+import styles from './LogicalTimeDiagram.module.css'
 
-const PADDING = EVENT_RADIUS + 10
+const PADDING = EVENT_DOT_RADIUS + 10
 
 /** Shades the causal past and the causal future of an event. The events between the regions are concurrent with it. */
-export function CausalRegions({ layout, event }: { layout: EventDiagramLayout; event: LogicalEvent }) {
+export function CausalRegions({ layout, event }: { layout: LogicalTimeDiagramLayout; event: LogicalEvent }) {
   const { history } = layout
   const edgeOnLane = (lane: number, neighbor: LogicalEvent | undefined, offset: number, fallbackX: number) => {
     if (lane === event.nodeIndex) return layout.placeOf(event).x
@@ -19,7 +19,8 @@ export function CausalRegions({ layout, event }: { layout: EventDiagramLayout; e
     const firstEffect = events.find((other) => happensBefore(event, other))
     return edgeOnLane(lane, firstEffect, -PADDING, layout.width)
   })
-  const regionTo = (edgeX: number, xs: readonly number[]) => `M${pathAcrossLanes(layout, xs)}H${edgeX}V${layout.top}Z`
+  const regionTo = (edgeX: number, xs: readonly number[]) =>
+    `M${createSvgPathAcrossLanes(layout, xs)}H${edgeX}V${layout.top}Z`
   return (
     <g>
       <path className={styles.past} d={regionTo(0, pastXs)} />

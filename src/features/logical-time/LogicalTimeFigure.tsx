@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { checkCut, largestConsistentCut } from '../../engine/logical-time/consistentCut.ts'
+import { checkCutConsistency, largestConsistentCut } from '../../engine/logical-time/consistentCut.ts'
 import type { LogicalEvent } from '../../engine/logical-time/eventHistory.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
@@ -8,23 +8,23 @@ import { useIsPresenting } from '../../store/view.ts'
 import { Button } from '../../ui/controls/Button.tsx'
 import { LabeledCheckbox } from '../../ui/controls/LabeledCheckbox.tsx'
 import { SegmentedControl } from '../../ui/controls/SegmentedControl.tsx'
-import { MAX_LABELED_VECTOR_LENGTH } from './diagramLayout.ts'
+import { MAX_DRAWN_VECTOR_CLOCK_SIZE } from './diagramLayout.ts'
 import {
   buildLogicalTimeModel,
-  cutAfterStep,
-  eventLetters,
+  createCutAfterStep,
+  formatEventAsLetters,
   type LogicalTimeModel,
   MAX_DIAGRAM_NODES,
 } from './diagramModel.ts'
-import { EventDiagram } from './EventDiagram.tsx'
-import { describeLogicalEvent, type ExplainedAnswer, explainCausalOrder, explainCut } from './eventText.ts'
+import { type AnswerWithReason, describeLogicalEvent, explainCausalOrder, explainCutConsistency } from './eventText.ts'
+import { LogicalTimeDiagram } from './LogicalTimeDiagram.tsx'
 import styles from './LogicalTimeFigure.module.css'
 import {
   closeLogicalTime,
   type LogicalTimeSettings,
   showLogicalTime,
   type TimestampKind,
-  useKeyStepLogicalTime,
+  useLogicalTimeSettingsOfKeyStep,
 } from './settings.ts'
 
 const TIMESTAMP_LABELS: Readonly<Record<TimestampKind, string>> = { none: 'None', lamport: 'Lamport', vector: 'Vector' }
@@ -33,16 +33,16 @@ const TIMESTAMP_LABELS: Readonly<Record<TimestampKind, string>> = { none: 'None'
 export function LogicalTimeFigure({ settings }: { settings: LogicalTimeSettings }) {
   const opened = useLoadedRun()
   const presenting = useIsPresenting()
-  const isAtKeyStep = useKeyStepLogicalTime() !== undefined
+  const isAtKeyStep = useLogicalTimeSettingsOfKeyStep() !== undefined
   if (opened === undefined) return null
   const model = buildLogicalTimeModel(opened, settings)
   const { history, chosen, cut } = model
-  const verdict = cut && checkCut(history, cut)
+  const verdict = cut && checkCutConsistency(history, cut)
   const update = (change: Partial<LogicalTimeSettings>) => showLogicalTime({ ...settings, ...change })
   // Choosing a third event replaces the second one, so that the user can compare one event with several others.
   const choose = (event: LogicalEvent) => {
     const next = chosen.includes(event) ? chosen.filter((other) => other !== event) : [...chosen.slice(0, 1), event]
-    update({ events: next.map(eventLetters) })
+    update({ events: next.map(formatEventAsLetters) })
   }
   return (
     <section className={styles.figure} aria-label="Logical time diagram">
@@ -63,14 +63,14 @@ export function LogicalTimeFigure({ settings }: { settings: LogicalTimeSettings 
               data-control
               label="Cut"
               checked={cut !== undefined}
-              onChange={() => update({ cut: cut ? undefined : cutAfterStep(history, opened.cursor) })}
+              onChange={() => update({ cut: cut ? undefined : createCutAfterStep(history, opened.cursor) })}
             />
           </>
         )}
         {chosen[0] && (
           <p className={styles.legend}>
-            <span data-region="past">Causal past of {eventLetters(chosen[0])}</span>
-            <span data-region="future">Causal future of {eventLetters(chosen[0])}</span>
+            <span data-region="past">Causal past of {formatEventAsLetters(chosen[0])}</span>
+            <span data-region="future">Causal future of {formatEventAsLetters(chosen[0])}</span>
           </p>
         )}
         {verdict !== undefined && verdict.inFlight.length > 0 && chosen.length === 0 && (
@@ -84,7 +84,7 @@ export function LogicalTimeFigure({ settings }: { settings: LogicalTimeSettings 
           </Button>
         )}
       </div>
-      <EventDiagram
+      <LogicalTimeDiagram
         opened={opened}
         model={model}
         timestamps={settings.timestamps}
@@ -106,7 +106,7 @@ export function LogicalTimeFigure({ settings }: { settings: LogicalTimeSettings 
         {cut && verdict && (
           <Answer
             kind={verdict.isConsistent ? 'consistent' : 'inconsistent'}
-            text={explainCut(verdict, opened.protocol)}
+            text={explainCutConsistency(verdict, opened.protocol)}
           >
             {!verdict.isConsistent && !presenting && (
               <Button onClick={() => update({ cut: largestConsistentCut(history, cut) })} data-control>
@@ -134,7 +134,7 @@ export function LogicalTimeFigure({ settings }: { settings: LogicalTimeSettings 
 
 interface AnswerProps {
   kind: 'order' | 'consistent' | 'inconsistent'
-  text: ExplainedAnswer
+  text: AnswerWithReason
   children: ReactNode
 }
 
@@ -149,11 +149,11 @@ function Answer({ kind, text, children }: AnswerProps) {
   )
 }
 
-function explainChosenEvents(opened: LoadedRun, { history, chosen }: LogicalTimeModel): ExplainedAnswer {
+function explainChosenEvents(opened: LoadedRun, { history, chosen }: LogicalTimeModel): AnswerWithReason {
   const [first, second] = chosen as [LogicalEvent, LogicalEvent?]
   if (second !== undefined) return explainCausalOrder(history, first, second)
   return {
-    answer: `Event ${eventLetters(first)}: ${describeLogicalEvent(first, opened)}.`,
+    answer: `Event ${formatEventAsLetters(first)}: ${describeLogicalEvent(first, opened)}.`,
     reason: 'The events outside both shaded regions are concurrent with it.',
   }
 }
@@ -164,7 +164,7 @@ function describeLimits({ history, limit }: LogicalTimeModel, timestamps: Timest
     const reason = limit === 'steps' ? 'the run is too long' : `it can show at most ${MAX_DIAGRAM_NODES} nodes`
     texts.push(`The diagram ends after ${formatCount(history.events.length, 'event')}, because ${reason}.`)
   }
-  if (timestamps === 'vector' && history.nodes.length > MAX_LABELED_VECTOR_LENGTH)
+  if (timestamps === 'vector' && history.nodes.length > MAX_DRAWN_VECTOR_CLOCK_SIZE)
     texts.push(`Vectors with ${history.nodes.length} entries do not fit here. Choose an event to see its vector.`)
   return texts
 }

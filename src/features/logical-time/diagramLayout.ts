@@ -10,9 +10,9 @@ import { type MessageArrowPaths, messageArrowPaths } from '../../scene/timeline/
 import type { ElementSize } from '../../ui/hooks/useElementSize.ts'
 import type { TimestampKind } from './settings.ts'
 
-export const EVENT_RADIUS = 13
+export const EVENT_DOT_RADIUS = 13
 /** Longer vectors do not fit beside the events, so only the sidebar shows them. */
-export const MAX_LABELED_VECTOR_LENGTH = 12
+export const MAX_DRAWN_VECTOR_CLOCK_SIZE = 12
 
 /** The minimum distance in pixels between two events of one node. A cut's drag handle must fit between them. */
 const MIN_LANE_GAP = 46
@@ -25,37 +25,37 @@ const LANE_MARGIN = 36
 const CHARACTER_WIDTH = 8.4
 const ARROW_SCALE = 1.3
 
-export interface PlacedEvent extends Point {
+export interface LogicalEventPosition extends Point {
   /**
    * Whether the timestamp is above the event. It goes on the side where it does not cover the event's message arrow.
    */
   readonly isLabelAbove: boolean
 }
 
-export interface EventDiagramLayout extends ElementSize {
+export interface LogicalTimeDiagramLayout extends ElementSize {
   readonly history: EventHistory
   /** The upper edge of the drawing, which is centered in the available space. */
   readonly top: number
   readonly laneHeight: number
   readonly laneYs: readonly number[]
-  placeOf(event: LogicalEvent): PlacedEvent
+  placeOf(event: LogicalEvent): LogicalEventPosition
 }
 
 /** Returns the timestamp to draw beside an event, or an empty string. */
 export function formatEventTimestamp({ lamport, vector }: LogicalEvent, kind: TimestampKind): string {
   if (kind === 'lamport') return String(lamport)
-  return kind === 'vector' && vector.length <= MAX_LABELED_VECTOR_LENGTH ? formatVectorTimestamp(vector) : ''
+  return kind === 'vector' && vector.length <= MAX_DRAWN_VECTOR_CLOCK_SIZE ? formatVectorTimestamp(vector) : ''
 }
 
 /**
  * Places the events from left to right in the order of the run. The diagram is larger than `space` only if the events
  * do not fit.
  */
-export function layOutEventDiagram(
+export function layOutLogicalTimeDiagram(
   history: EventHistory,
   timestamps: TimestampKind,
   space: ElementSize,
-): EventDiagramLayout {
+): LogicalTimeDiagramLayout {
   const gaps = Math.max(1, history.nodes.length - 1)
   const laneHeight = clamp((space.height - 2 * LANE_MARGIN - 8) / gaps, MIN_LANE_HEIGHT, MAX_LANE_HEIGHT)
   const lanesHeight = laneHeight * (history.nodes.length - 1)
@@ -121,8 +121,8 @@ function placeColumns(
 }
 
 /** Returns the arrow of a message. A message that is never received ends before its receiver. */
-export function layOutEventArrow(
-  layout: EventDiagramLayout,
+export function layOutLogicalMessageArrow(
+  layout: LogicalTimeDiagramLayout,
   { record, send, receive, isLost }: LogicalMessage,
 ): MessageArrowPaths {
   const from = layout.placeOf(send)
@@ -132,12 +132,19 @@ export function layOutEventArrow(
   const to =
     receive === undefined
       ? { x: from.x + MIN_LANE_GAP * 0.35, y: receiverY + shortOfReceiver }
-      : pointAtDistanceBeforeEnd(from, layout.placeOf(receive), EVENT_RADIUS - 4)
-  return messageArrowPaths({ from, to, bump: isToSelf && receive ? EVENT_RADIUS * 1.5 : 0, lost: isLost }, ARROW_SCALE)
+      : pointAtDistanceBeforeEnd(from, layout.placeOf(receive), EVENT_DOT_RADIUS - 4)
+  return messageArrowPaths(
+    { from, to, bump: isToSelf && receive ? EVENT_DOT_RADIUS * 1.5 : 0, lost: isLost },
+    ARROW_SCALE,
+  )
 }
 
 /** Returns where a cut crosses each lane: as close to the preferred position as the neighboring events allow. */
-export function layOutCut(layout: EventDiagramLayout, cut: EventCut, preferredXs?: readonly number[]): number[] {
+export function computeCutPositionsOnLanes(
+  layout: LogicalTimeDiagramLayout,
+  cut: EventCut,
+  preferredXs?: readonly number[],
+): number[] {
   const margin = MIN_LANE_GAP / 2
   const ranges = layout.history.eventsByNode.map((events, lane) => {
     const [last, next] = [events[(cut[lane] as number) - 1], events[cut[lane] as number]]
@@ -152,7 +159,10 @@ export function layOutCut(layout: EventDiagramLayout, cut: EventCut, preferredXs
 }
 
 /** Returns an SVG path, without its initial command letter, that runs down through one position on each lane. */
-export function pathAcrossLanes({ laneYs, laneHeight, height }: EventDiagramLayout, xs: readonly number[]): string {
+export function createSvgPathAcrossLanes(
+  { laneYs, laneHeight, height }: LogicalTimeDiagramLayout,
+  xs: readonly number[],
+): string {
   const reach = laneHeight * 0.3
   const parts = laneYs.map((y, lane) => {
     const [x, previousX] = [xs[lane], xs[lane - 1]]

@@ -26,8 +26,8 @@ export interface LogicalTimeModel extends LimitedHistory {
 const ALPHABET = 'abcdefghijklmnopqrstuvwxyz'
 
 /** Names the events like the columns of a spreadsheet: a to z, and then aa, ab and so on. */
-export function eventLetters({ index }: Pick<LogicalEvent, 'index'>): string {
-  const prefix = index < ALPHABET.length ? '' : eventLetters({ index: Math.floor(index / ALPHABET.length) - 1 })
+export function formatEventAsLetters({ index }: Pick<LogicalEvent, 'index'>): string {
+  const prefix = index < ALPHABET.length ? '' : formatEventAsLetters({ index: Math.floor(index / ALPHABET.length) - 1 })
   return prefix + ALPHABET[index % ALPHABET.length]
 }
 
@@ -37,7 +37,7 @@ export function buildLogicalTimeModel(
 ): LogicalTimeModel {
   const { history, limit } = limitedHistoryOf(recording, frame.revealsFuture ? length : cursor)
   const chosen = [...new Set(settings.events)].flatMap(
-    (letters) => history.events.find((event) => eventLetters(event) === letters) ?? [],
+    (letters) => history.events.find((event) => formatEventAsLetters(event) === letters) ?? [],
   )
   const counts = settings.cut
   const cut = counts && history.eventsByNode.map((events, node) => Math.min(counts[node] ?? 0, events.length))
@@ -45,7 +45,7 @@ export function buildLogicalTimeModel(
 }
 
 /** Returns the cut of all events up to a step. It is consistent, because the run passed through this state. */
-export function cutAfterStep(history: EventHistory, step: number): EventCut {
+export function createCutAfterStep(history: EventHistory, step: number): EventCut {
   return history.eventsByNode.map((events) => events.findLastIndex((event) => event.step <= step) + 1)
 }
 

@@ -1,20 +1,20 @@
-import type { CutVerdict } from '../../engine/logical-time/consistentCut.ts'
+import type { CutConsistencyResult } from '../../engine/logical-time/consistentCut.ts'
 import type { EventHistory, LogicalEvent, LogicalMessage } from '../../engine/logical-time/eventHistory.ts'
 import { causalOrderOf, findCausalPath } from '../../engine/logical-time/happensBefore.ts'
-import type { NarrationLabels } from '../../narration/stepSentence.ts'
 import type { Recording } from '../../engine/record/recording.ts'
 import { formatCount } from '../../engine/text/plural.ts'
+import type { NarrationLabels } from '../../narration/stepSentence.ts'
 import { formatNodeName } from '../../scene/nodeName.ts'
 import { describeStepEvent } from '../../ui/timeline/timelineText.ts'
-import { eventLetters } from './diagramModel.ts'
+import { formatEventAsLetters } from './diagramModel.ts'
 
 /** A statement below the logical time diagram, such as "The cut is consistent.", and the reason why it is true. */
-export interface ExplainedAnswer {
+export interface AnswerWithReason {
   readonly answer: string
   readonly reason: string
 }
 
-export interface RunWithLabels {
+export interface RecordingWithMessageLabels {
   readonly recording: Recording
   readonly protocol: NarrationLabels
 }
@@ -29,7 +29,7 @@ function formatShortList(items: readonly string[]): string {
 }
 
 /** Describes an event, such as `P2 sends “m3” to P1`. */
-export function describeLogicalEvent(event: LogicalEvent, { recording, protocol }: RunWithLabels): string {
+export function describeLogicalEvent(event: LogicalEvent, { recording, protocol }: RecordingWithMessageLabels): string {
   const node = formatNodeName(event.node)
   const [first] = event.messages
   if (first === undefined) {
@@ -47,10 +47,10 @@ export function describeLogicalEvent(event: LogicalEvent, { recording, protocol 
 }
 
 /** Says whether one of two different events happens before the other, and why. */
-export function explainCausalOrder(history: EventHistory, first: LogicalEvent, second: LogicalEvent): ExplainedAnswer {
+export function explainCausalOrder(history: EventHistory, first: LogicalEvent, second: LogicalEvent): AnswerWithReason {
   const [earlier, later] = causalOrderOf(first, second) === 'after' ? [second, first] : [first, second]
-  const path = findCausalPath(history, earlier, later)?.map(eventLetters)
-  const [a, b] = [eventLetters(earlier), eventLetters(later)]
+  const path = findCausalPath(history, earlier, later)?.map(formatEventAsLetters)
+  const [a, b] = [formatEventAsLetters(earlier), formatEventAsLetters(later)]
   if (path === undefined) {
     return {
       answer: `Events ${a} and ${b} are concurrent.`,
@@ -68,26 +68,33 @@ export function explainCausalOrder(history: EventHistory, first: LogicalEvent, s
 }
 
 /** Explains what the vector timestamps of two different events prove. */
-export function explainVectorOrder({ nodes }: EventHistory, first: LogicalEvent, second: LogicalEvent): string {
+export function explainVectorClockComparison(
+  { nodes }: EventHistory,
+  first: LogicalEvent,
+  second: LogicalEvent,
+): string {
   const largerAt = (a: LogicalEvent, b: LogicalEvent) =>
     nodes.filter((_, entry) => (a.vector[entry] as number) > (b.vector[entry] as number)).map(formatNodeName)
   const order = causalOrderOf(first, second)
   const [earlier, later] = order === 'after' ? [second, first] : [first, second]
-  const [a, b] = [eventLetters(earlier), eventLetters(later)]
+  const [a, b] = [formatEventAsLetters(earlier), formatEventAsLetters(later)]
   return order === 'concurrent'
     ? `Event ${a} has the larger entry for ${formatShortList(largerAt(first, second))}, and event ${b} for ${formatShortList(largerAt(second, first))}. So neither event happens before the other.`
     : `No entry of event ${a} is larger than the same entry of event ${b}. So event ${a} happens before event ${b}.`
 }
 
 /** Explains what the Lamport timestamps of two different events prove. */
-export function explainLamportOrder(first: LogicalEvent, second: LogicalEvent): string {
+export function explainLamportClockComparison(first: LogicalEvent, second: LogicalEvent): string {
   if (first.lamport === second.lamport) return 'Two events with equal timestamps are always concurrent.'
   const [low, high] = first.lamport < second.lamport ? [first, second] : [second, first]
-  return `${low.lamport} < ${high.lamport} shows only that event ${eventLetters(high)} does not happen before event ${eventLetters(low)}. It does not tell whether the events are concurrent.`
+  return `${low.lamport} < ${high.lamport} shows only that event ${formatEventAsLetters(high)} does not happen before event ${formatEventAsLetters(low)}. It does not tell whether the events are concurrent.`
 }
 
 /** Says whether a cut is consistent, and names the messages that cross it. */
-export function explainCut({ receivedButNotSent, inFlight }: CutVerdict, labels: NarrationLabels): ExplainedAnswer {
+export function explainCutConsistency(
+  { receivedButNotSent, inFlight }: CutConsistencyResult,
+  labels: NarrationLabels,
+): AnswerWithReason {
   const nameOf = ({ record }: LogicalMessage) =>
     `“${labels.label(record.message)}” from ${formatNodeName(record.from)} to ${formatNodeName(record.to)}`
   const [offender, ...others] = receivedButNotSent
@@ -95,7 +102,7 @@ export function explainCut({ receivedButNotSent, inFlight }: CutVerdict, labels:
     const more = others.length > 0 ? ` The same is true of ${formatCount(others.length, 'other message')}.` : ''
     return {
       answer: 'The cut is inconsistent.',
-      reason: `Message ${nameOf(offender)} is received inside the cut (event ${eventLetters(offender.receive)}) but sent outside it (event ${eventLetters(offender.send)}).${more}`,
+      reason: `Message ${nameOf(offender)} is received inside the cut (event ${formatEventAsLetters(offender.receive)}) but sent outside it (event ${formatEventAsLetters(offender.send)}).${more}`,
     }
   }
   const crossing =

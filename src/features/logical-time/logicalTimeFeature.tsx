@@ -6,7 +6,7 @@ import type { RunPageFeature } from '../../ui/slots.tsx'
 import { showLogicalTime, useLogicalTimeSettings } from './settings.ts'
 
 const LazyFigure = lazy(async () => ({ default: (await import('./LogicalTimeFigure.tsx')).LogicalTimeFigure }))
-const LazyPane = lazy(async () => ({ default: (await import('./ChosenEventsPane.tsx')).ChosenEventsPane }))
+const LazyPane = lazy(async () => ({ default: (await import('./LogicalTimeEventsPane.tsx')).LogicalTimeEventsPane }))
 
 /** "Logical time": timestamps, happens-before and cuts on a large space-time diagram of the run. */
 export const logicalTimeFeature: RunPageFeature = {
@@ -25,7 +25,7 @@ export const logicalTimeFeature: RunPageFeature = {
 }
 
 /** Replaces the panes of the Step tab while the user has chosen events in the diagram. */
-export const CHOSEN_EVENTS_PANE: SidebarPane = {
+export const LOGICAL_TIME_EVENTS_PANE: SidebarPane = {
   id: 'Events',
   label: 'Events',
   kind: 'state',
@@ -37,7 +37,7 @@ export const CHOSEN_EVENTS_PANE: SidebarPane = {
 }
 
 /** Shows the logical time diagram while it is open, and otherwise its children: the lab's own figure. */
-export function LogicalTimeSwitch({ children }: { children: ReactNode }) {
+export function FigureOrLogicalTimeDiagram({ children }: { children: ReactNode }) {
   const settings = useLogicalTimeSettings()
   if (settings === undefined) return children
   return (

@@ -2,7 +2,7 @@ import type { KeyStepLogicalTime } from '../../engine/scenario/scenario.ts'
 import { findDisplayedKeyStep } from '../../store/player/keyStepDisplay.ts'
 import { usePlayer, useSteppingMode } from '../../store/player/player.ts'
 import { keyStepsUseLogicalTime, mainSession, useLoadedRun, useSession } from '../../store/session/session.ts'
-import { LOGICAL_TIME_CLOSED, mainView, useView } from '../../store/view.ts'
+import { LOGICAL_TIME_DIAGRAM_CLOSED, mainView, useView } from '../../store/view.ts'
 
 /**
  * The kind of timestamps, the chosen events and the cut. They may come from a link, so the run may not have these
@@ -36,11 +36,11 @@ export function showLogicalTime(settings: LogicalTimeSettings = DEFAULT_SETTINGS
 
 export function closeLogicalTime(): void {
   const isOpenByDefault = keyStepsUseLogicalTime(mainSession.getState())
-  mainView.setState({ logicalTime: isOpenByDefault ? LOGICAL_TIME_CLOSED : undefined })
+  mainView.setState({ logicalTime: isOpenByDefault ? LOGICAL_TIME_DIAGRAM_CLOSED : undefined })
 }
 
 /** Returns the settings of the displayed key step, if it has any. */
-export function useKeyStepLogicalTime(): LogicalTimeSettings | undefined {
+export function useLogicalTimeSettingsOfKeyStep(): LogicalTimeSettings | undefined {
   const opened = useLoadedRun()
   const steppingMode = useSteppingMode()
   const targetKeyStep = usePlayer((player) => player.targetKeyStep)
@@ -54,8 +54,8 @@ export function useKeyStepLogicalTime(): LogicalTimeSettings | undefined {
 export function useLogicalTimeSettings(): LogicalTimeSettings | undefined {
   const segment = useView((view) => view.logicalTime)
   const isOpenByDefault = useSession(keyStepsUseLogicalTime)
-  const ofKeyStep = useKeyStepLogicalTime()
-  if (segment === LOGICAL_TIME_CLOSED) return undefined
+  const ofKeyStep = useLogicalTimeSettingsOfKeyStep()
+  if (segment === LOGICAL_TIME_DIAGRAM_CLOSED) return undefined
   if (segment !== undefined) return parseLogicalTimeSettings(segment)
   return ofKeyStep ?? (isOpenByDefault ? DEFAULT_SETTINGS : undefined)
 }
@@ -64,9 +64,9 @@ export function useLogicalTimeSettings(): LogicalTimeSettings | undefined {
  * A key step's headline may describe a particular cut or pair of events. If the user has changed them, that headline
  * could be false, so this hook returns a general sentence to show instead.
  */
-export function useChangedDiagramHeadline(): string | undefined {
+export function useHeadlineForEditedDiagram(): string | undefined {
   const shown = useLogicalTimeSettings()
-  const ofKeyStep = useKeyStepLogicalTime()
+  const ofKeyStep = useLogicalTimeSettingsOfKeyStep()
   if (shown === undefined || ofKeyStep === undefined) return undefined
   if (ofKeyStep.cut !== undefined && ofKeyStep.cut.join() !== shown.cut?.join())
     return 'A cut is consistent if every message that is received inside the cut is also sent inside it.'

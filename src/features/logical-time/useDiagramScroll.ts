@@ -3,7 +3,7 @@ import type { Point } from '../../scene/graphics/geometry.ts'
 import { type ElementSize, useElementSize } from '../../ui/hooks/useElementSize.ts'
 
 /** The width of the column of node names, which stays in place while the diagram scrolls. */
-export const NODE_NAMES_WIDTH = 72
+export const NODE_NAME_COLUMN_WIDTH = 72
 /**
  * Only the part of the diagram near the scroll position is drawn. That part moves in jumps of this many pixels, so most
  * scroll events cause no render.
@@ -33,7 +33,7 @@ export function useDiagramScroll(): DiagramScroll {
     ({ x, y }) => {
       const element = box.current
       if (element === null) return
-      element.scrollLeft = scrollOffsetShowing(x, element.scrollLeft, element.clientWidth - NODE_NAMES_WIDTH)
+      element.scrollLeft = scrollOffsetShowing(x, element.scrollLeft, element.clientWidth - NODE_NAME_COLUMN_WIDTH)
       if (y !== undefined) element.scrollTop = scrollOffsetShowing(y, element.scrollTop, element.clientHeight)
       onScroll()
     },
@@ -50,7 +50,7 @@ export function useDiagramScroll(): DiagramScroll {
 }
 
 /** Calls `reveal` whenever the coordinates of `position` change. */
-export function useRevealedPosition(reveal: DiagramScroll['reveal'], position: Partial<Point> | undefined): void {
+export function useScrollToPosition(reveal: DiagramScroll['reveal'], position: Partial<Point> | undefined): void {
   const { x, y } = position ?? {}
   useLayoutEffect(() => {
     if (x !== undefined) reveal({ x, y })

@@ -13,8 +13,8 @@ import { useNodeChipStyle } from '../../ui/narration/useNodeChipStyle.ts'
 import type { ModelCheckProgress, NarratedCounterexample } from './counterexampleSearch.ts'
 import styles from './ModelCheckPanel.module.css'
 import {
-  counterexampleOfReport,
   type FaultBudget,
+  getCounterexampleFromReport,
   isShowingCounterexample,
   useModelCheckStore,
 } from './modelCheckStore.ts'
@@ -65,7 +65,7 @@ export function ModelCheckPanel() {
     opened && propertySuiteOf(opened.protocol, opened.scenario).properties.find(({ name }) => name === target?.property)
   if (opened === undefined || target === undefined || property === undefined) return null
   const found = report?.kind === 'failed' ? undefined : report?.found
-  const counterexample = counterexampleOfReport(report)
+  const counterexample = getCounterexampleFromReport(report)
   const isWorking = report === undefined || report.kind === 'working'
   const canContinue = found?.outcome === 'unfinished' || found?.limit === 'states' || found?.limit === 'depth'
   const { settles, isFullyAsynchronous } = defaultModelCheckSettings(opened.protocol, opened.scenario, property.name)

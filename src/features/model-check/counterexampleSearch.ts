@@ -7,15 +7,15 @@ import { DEFAULT_MODEL_CHECK_BOUNDS, type ModelCheckBounds } from '../../engine/
 import { describeModelCheckBounds, type ReportedModelCheckBounds } from '../../engine/checker/reportedBounds.ts'
 import type { ModelCheckQuery } from '../../engine/checker/stateSpace.ts'
 import { convertTraceToScenario } from '../../engine/checker/traceToScenario.ts'
-import type { Sentence } from '../../engine/record/stepNote.ts'
-import { narrateStep, narrateStepDecision } from '../../narration/stepSentence.ts'
 import { Recorder } from '../../engine/record/recorder.ts'
 import { isRoutineStep } from '../../engine/record/step.ts'
+import type { Sentence } from '../../engine/record/stepNote.ts'
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { UserCodeError, type UserCodePosition } from '../../engine/scenario/userCodeError.ts'
 import type { AnyProtocol } from '../../narration/registry.ts'
+import { narrateStep, narrateStepDecision } from '../../narration/stepSentence.ts'
 import { formatStepNumber } from '../../scene/stepNumber.ts'
-import type { BranchOrigin } from '../../store/session/branchTree.ts'
+import type { BranchDefinition } from '../../store/session/branchTree.ts'
 
 /** A request to search for a violation of a property, starting at a given step. */
 export interface ModelCheckRequest {
@@ -38,7 +38,7 @@ export interface ModelCheckProgress extends ModelCheckResult {
  * if the property is already violated at the starting step.
  */
 export interface NarratedCounterexample {
-  readonly origin: Omit<BranchOrigin, 'parent'>
+  readonly origin: Omit<BranchDefinition, 'parent'>
   /**
    * The noun for one whole operation, such as "turn", if the lab counts operations instead of steps (see
    * `ModelCheckSpec.move`).

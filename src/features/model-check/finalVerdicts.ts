@@ -9,7 +9,7 @@ import type { AnyProtocol } from '../../narration/registry.ts'
  * The verdict of each property at the end of a run, with the original code (`written`) and with the modified code
  * (`changed`).
  */
-export interface VerdictsBeforeAndAfterCodeChange {
+export interface VerdictsOfOriginalAndEditedCode {
   readonly written: readonly PropertyVerdict[]
   readonly changed: readonly PropertyVerdict[]
 }
@@ -20,7 +20,7 @@ const MAX_STEPS = 200_000
 export function compareVerdictsForCodeChange(
   protocol: AnyProtocol,
   mutated: Scenario,
-): VerdictsBeforeAndAfterCodeChange {
+): VerdictsOfOriginalAndEditedCode {
   const { without: _without, instead: _instead, ...whole } = mutated
   const checkAtEnd = (scenario: Scenario) => {
     const run = new ScenarioRun(protocol, scenario)

@@ -6,10 +6,10 @@ import styles from './FinalVerdictIcons.module.css'
 import { ModelCheckButton } from './ModelCheckButton.tsx'
 import { ModelCheckPanel } from './ModelCheckPanel.tsx'
 import { useModelCheckStore } from './modelCheckStore.ts'
-import { PseudocodeMutationMenu } from './PseudocodeMutationMenu.tsx'
-import { MODEL_CHECK_TRY_IT_ENTRIES } from './tryItEntries.ts'
-import type { VerdictChangedByMutation } from './useVerdictsChangedByMutation.ts'
-import { useVerdictsChangedByMutation } from './useVerdictsChangedByMutation.ts'
+import { PseudocodeLineEditMenu } from './PseudocodeLineEditMenu.tsx'
+import { TRY_IT_ENTRIES_FOR_MODEL_CHECKER } from './tryItEntries.ts'
+import type { VerdictChangedByCodeEdit } from './useVerdictsChangedByCodeEdit.ts'
+import { useVerdictsChangedByCodeEdit } from './useVerdictsChangedByCodeEdit.ts'
 
 /**
  * Adds two tools to the run page. "Can this break?" searches for a violation of an invariant. A menu disables or
@@ -18,14 +18,14 @@ import { useVerdictsChangedByMutation } from './useVerdictsChangedByMutation.ts'
  */
 export const modelCheckFeature: RunPageFeature = {
   InvariantList: CheckableInvariantList,
-  ListingLineMenu: PseudocodeMutationMenu,
-  tryIt: MODEL_CHECK_TRY_IT_ENTRIES,
+  ListingLineMenu: PseudocodeLineEditMenu,
+  tryIt: TRY_IT_ENTRIES_FOR_MODEL_CHECKER,
 }
 
 /** While the user model-checks an invariant, the list shows only that invariant and the result of the check. */
 function CheckableInvariantList({ opened, rows }: InvariantListProps) {
   const checked = useModelCheckStore(({ target }) => target?.property)
-  const changes = useVerdictsChangedByMutation(opened)
+  const changes = useVerdictsChangedByCodeEdit(opened)
   const ends = checked === undefined ? changes : undefined
   // Invariants that the user's changes to the code affect come first.
   const sorted = rows
@@ -72,7 +72,7 @@ function FinalVerdictHeader({ isSame }: { isSame: boolean }) {
 }
 
 /** Shows whether a property holds at the end of the run, with the original code and with the modified code. */
-function FinalVerdictIcons({ end }: { end: VerdictChangedByMutation }) {
+function FinalVerdictIcons({ end }: { end: VerdictChangedByCodeEdit }) {
   return (
     <span className={styles.marks}>
       {(['written', 'changed'] as const).map((code) => {

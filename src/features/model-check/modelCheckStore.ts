@@ -54,7 +54,7 @@ interface ModelCheckState {
 }
 
 /** Returns the run that leads to a violation or to an error in the user's code, if the search has found one. */
-export const counterexampleOfReport = (
+export const getCounterexampleFromReport = (
   report: ModelCheckWorkerReport | undefined,
 ): NarratedCounterexample | undefined =>
   report?.kind === 'failed' ? report.counterexample : report?.found.counterexample
@@ -125,7 +125,7 @@ export const useModelCheckStore = create<ModelCheckState>()((set, get) => {
 
     showCounterexample() {
       const { target, report } = get()
-      const counterexample = counterexampleOfReport(report)
+      const counterexample = getCounterexampleFromReport(report)
       const { opened, addBranch, switchTo } = mainSession.getState()
       if (target === undefined || counterexample === undefined || opened === undefined) return
       // Reuse the existing branch if this counterexample was opened before.
@@ -164,7 +164,7 @@ function watchOpenCheck(): () => void {
   })
   // Pause playback at the counterexample's violation. Otherwise it would play on to the end of the run.
   const stopCursor = mainSession.subscribe(({ opened }, before) => {
-    const counterexample = counterexampleOfReport(useModelCheckStore.getState().report)
+    const counterexample = getCounterexampleFromReport(useModelCheckStore.getState().report)
     if (counterexample === undefined || opened === undefined || opened.cursor === before.opened?.cursor) return
     const isShown = isShowingCounterexample(opened, counterexample)
     if (isShown && opened.cursor === counterexample.steps.at(-1)?.step) usePlayer.setState({ playing: false })

@@ -1,4 +1,4 @@
-import { formatNoViolationMessage, MAY_NOT_BE_SHORTEST_TEXT } from '../../engine/checker/formatResult.ts'
+import { formatNoViolationMessage, SHORTER_COUNTEREXAMPLE_NOTICE } from '../../engine/checker/formatResult.ts'
 import type { Property } from '../../engine/checker/property.ts'
 import { formatCountWithSeparators } from '../../engine/text/plural.ts'
 import type { ModelCheckProgress } from './counterexampleSearch.ts'
@@ -20,7 +20,7 @@ export function formatModelCheckAnswer(found: ModelCheckProgress, { kind }: Prop
   const length = last === undefined || (first === '1' && !move) ? count : `${count} (${range})`
   const answer =
     kind === 'always' ? `Yes, it can be violated in ${length}.` : `Yes, it can become permanently false in ${length}.`
-  return found.mayNotBeShortest ? `${answer} ${MAY_NOT_BE_SHORTEST_TEXT}` : answer
+  return found.mayNotBeShortest ? `${answer} ${SHORTER_COUNTEREXAMPLE_NOTICE}` : answer
 }
 
 export const formatModelCheckProgress = (found: ModelCheckProgress | undefined): string =>

@@ -5,10 +5,10 @@ import { sendRequestToOpenMenu } from '../../store/menuRequest.ts'
 import { jumpToStep } from '../../store/player/player.ts'
 import { useSidebar } from '../../store/sidebar.ts'
 import { mainView } from '../../store/view.ts'
-import type { TryItActionOrWhyNot, TryItEntryDefinition, TryItTabContext } from '../../ui/tryIt.ts'
+import type { TryItActionOrUnavailableReason, TryItEntryDefinition, TryItTabContext } from '../../ui/tryIt.ts'
 import { useModelCheckStore } from './modelCheckStore.ts'
 
-export const MODEL_CHECK_TRY_IT_ENTRIES: readonly TryItEntryDefinition[] = [
+export const TRY_IT_ENTRIES_FOR_MODEL_CHECKER: readonly TryItEntryDefinition[] = [
   {
     id: 'disable',
     title: 'Disable a line of code',
@@ -27,7 +27,7 @@ export const MODEL_CHECK_TRY_IT_ENTRIES: readonly TryItEntryDefinition[] = [
 
 function planDisableLine({
   opened: { recording, cursor, protocol, listing, scenario },
-}: TryItTabContext): TryItActionOrWhyNot {
+}: TryItTabContext): TryItActionOrUnavailableReason {
   const lines = (protocol.format.mutations ?? [])
     .filter(({ canDisable, whyUnavailable }) => canDisable && !whyUnavailable?.(scenario.config))
     .map(({ line }) => line)
@@ -51,7 +51,7 @@ function planDisableLine({
 function planModelCheck({
   opened: { recording, cursor, protocol, scenario },
   views,
-}: TryItTabContext): TryItActionOrWhyNot {
+}: TryItTabContext): TryItActionOrUnavailableReason {
   const step = suggestStepForFault(recording, cursor)
   const { verdicts } = recording.frame(step)
   const hidden = views.hiddenProperties?.(scenario.config) ?? []

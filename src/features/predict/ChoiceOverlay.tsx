@@ -1,6 +1,6 @@
 import styles from './ChoiceOverlay.module.css'
 import type { QuizQuestion } from './question.ts'
-import { CHOICE_LETTERS } from './quizControls.ts'
+import { QUIZ_CHOICE_LETTERS } from './quizControls.ts'
 import type { QuizState } from './useQuiz.ts'
 import { useQuizChoiceOutlines } from './useQuizChoiceOutlines.ts'
 
@@ -20,7 +20,7 @@ export function QuizChoiceOverlay({ quiz, question, figure }: Props) {
         const choiceOutlines = outlines.filter(({ label }) => label === choice.label)
         const state = guess === undefined ? 'open' : choice.isRight ? 'right' : 'wrong'
         const badgeText = {
-          open: choices.length <= CHOICE_LETTERS.length && CHOICE_LETTERS[index],
+          open: choices.length <= QUIZ_CHOICE_LETTERS.length && QUIZ_CHOICE_LETTERS[index],
           right: '✓',
           wrong: '✕',
         }[state]

@@ -3,12 +3,12 @@ import { useIsPresenting } from '../../store/view.ts'
 import { Button } from '../../ui/controls/Button.tsx'
 import type { FeatureSlotProps } from '../../ui/slots.tsx'
 import { QuizChoiceOverlay } from './ChoiceOverlay.tsx'
+import { ExitPredictModeButton } from './ExitPredictModeButton.tsx'
 import styles from './Quiz.module.css'
 import { QuizChoiceList } from './QuizChoiceList.tsx'
 import { QuizFeedback } from './QuizFeedback.tsx'
 import { QuizPane } from './QuizPane.tsx'
-import type { QuestionGenerator } from './question.ts'
-import { StopPredictingButton } from './StopPredictingButton.tsx'
+import type { QuizQuestionGenerator } from './question.ts'
 import type { QuizState } from './useQuiz.ts'
 import { useQuiz } from './useQuiz.ts'
 
@@ -21,7 +21,7 @@ export function PredictionQuizView({
   questionGenerators,
   figure,
   sidebarClass,
-}: FeatureSlotProps['PageOverlay'] & { questionGenerators: readonly QuestionGenerator[] }) {
+}: FeatureSlotProps['PageOverlay'] & { questionGenerators: readonly QuizQuestionGenerator[] }) {
   const quiz = useQuiz(opened, questionGenerators)
   const presenting = useIsPresenting()
   return (
@@ -62,7 +62,7 @@ function PresenterQuizBar({ quiz }: { quiz: QuizState }) {
             Next question (N)
           </Button>
         )}
-        <StopPredictingButton />
+        <ExitPredictModeButton />
       </aside>
     </div>
   )

@@ -1,12 +1,12 @@
 import styles from './Quiz.module.css'
-import { CHOICE_LETTERS } from './quizControls.ts'
+import { QUIZ_CHOICE_LETTERS } from './quizControls.ts'
 import type { QuizState } from './useQuiz.ts'
 
 /**
  * Shows a button for every choice, including choices that have no shape in the figure. Up to three choices get letters.
  */
 export function QuizChoiceList({ quiz: { choices, highlight, choiceProps } }: { quiz: QuizState }) {
-  const isLettered = choices.length <= CHOICE_LETTERS.length
+  const isLettered = choices.length <= QUIZ_CHOICE_LETTERS.length
   return (
     <div
       className={styles.choices}
@@ -23,7 +23,7 @@ export function QuizChoiceList({ quiz: { choices, highlight, choiceProps } }: { 
           onFocus={() => highlight(choice)}
           onBlur={() => highlight(undefined)}
         >
-          {isLettered && <kbd>{CHOICE_LETTERS[i]}</kbd>}{' '}
+          {isLettered && <kbd>{QUIZ_CHOICE_LETTERS[i]}</kbd>}{' '}
           {choice.line ? <code>{choice.label}</code> : <span>{choice.label}</span>}{' '}
           {choice.detail && <small>{choice.detail}</small>}
         </button>

@@ -5,13 +5,13 @@ import { Button } from '../../ui/controls/Button.tsx'
 import { HiddenAnswerPlaceholder } from '../../ui/controls/HiddenAnswerPlaceholder.tsx'
 import { downloadFile } from '../../ui/dom/download.ts'
 import { askQuizQuestion, setQuizAnswers } from './answerStore.ts'
-import { formatAnswersCsv } from './answers.ts'
+import { formatQuizAnswersAsCsv } from './answers.ts'
+import { ExitPredictModeButton } from './ExitPredictModeButton.tsx'
 import styles from './Quiz.module.css'
 import { QuizChoiceList } from './QuizChoiceList.tsx'
 import { QuizFeedback } from './QuizFeedback.tsx'
 import { QuizPseudocode } from './QuizPseudocode.tsx'
-import { CHOICE_LETTERS } from './quizControls.ts'
-import { StopPredictingButton } from './StopPredictingButton.tsx'
+import { QUIZ_CHOICE_LETTERS } from './quizControls.ts'
 import type { QuizState } from './useQuiz.ts'
 
 /** Spreadsheets recognize a CSV file as UTF-8 only if it starts with a byte order mark. */
@@ -19,7 +19,7 @@ const BYTE_ORDER_MARK = '\uFEFF'
 
 function QuizResults({ quiz: { answers, steps, context }, title }: { quiz: QuizState; title: string }) {
   const save = () =>
-    downloadFile('predictions.csv', 'text/csv', BYTE_ORDER_MARK, formatAnswersCsv(title, answers, context))
+    downloadFile('predictions.csv', 'text/csv', BYTE_ORDER_MARK, formatQuizAnswersAsCsv(title, answers, context))
   const startOver = () => {
     setQuizAnswers(context.recording, [])
     if (steps[0] !== undefined) askQuizQuestion(context.recording, steps[0])
@@ -97,7 +97,7 @@ export function QuizPane({ quiz, title }: { quiz: QuizState; title: string }) {
           {question && guess && (
             <Button onClick={() => askQuizQuestion(context.recording, question.step)}>Replay this step</Button>
           )}
-          {isOpen && question && question.choices.length > CHOICE_LETTERS.length && (
+          {isOpen && question && question.choices.length > QUIZ_CHOICE_LETTERS.length && (
             <Button weight="quiet" onClick={() => quiz.setNarrowed(!isNarrowed)}>
               {isNarrowed ? 'Show all answers' : 'Show only three choices'}
             </Button>
@@ -127,7 +127,7 @@ function QuizProgress({ quiz: { steps, answers, question, context } }: { quiz: Q
             <b>{points}</b> of {answers.length} correct
           </p>
         )}
-        <StopPredictingButton />
+        <ExitPredictModeButton />
       </div>
       <div className={styles.steps} role="group" aria-label="Questions">
         {steps.map((step, i) => {

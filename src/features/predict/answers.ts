@@ -27,7 +27,7 @@ export function explainCorrectAnswer(
 }
 
 /** Formats the answers as CSV (RFC 4180), with one row per answer. */
-export function formatAnswersCsv(title: string, answers: readonly QuizAnswer[], context: QuizContext): string {
+export function formatQuizAnswersAsCsv(title: string, answers: readonly QuizAnswer[], context: QuizContext): string {
   const rows = answers.map(({ question, choice }) => [
     quoteCsvField(title),
     question.step,

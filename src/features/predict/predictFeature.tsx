@@ -7,7 +7,7 @@ import { mainView } from '../../store/view.ts'
 import { TimelineLaneProviderContext } from '../../ui/narration/useNodeChipStyle.ts'
 import type { FeatureSlotProps, RunPageFeature } from '../../ui/slots.tsx'
 import type { PredictionQuizView } from './PredictionQuizView.tsx'
-import type { LabQuizQuestions, QuestionGenerator } from './question.ts'
+import type { LabQuizQuestionLoader, QuizQuestionGenerator } from './question.ts'
 
 /** Predict mode: hides the steps after the current one, and asks the user what the next step does. */
 export const predictionQuizFeature: RunPageFeature = {
@@ -19,11 +19,11 @@ export const predictionQuizFeature: RunPageFeature = {
  * retry.
  */
 function LazyPredictView(props: FeatureSlotProps['PageOverlay']) {
-  const loadQuestions = (use(TimelineLaneProviderContext) as (TimelineLaneProvider & LabQuizQuestions) | undefined)
+  const loadQuestions = (use(TimelineLaneProviderContext) as (TimelineLaneProvider & LabQuizQuestionLoader) | undefined)
     ?.loadQuestions
   const isCovered = useCurrentPanel(({ id }) => id !== undefined)
   const [loaded, setLoaded] = useState<
-    { View: typeof PredictionQuizView; generators: readonly QuestionGenerator[] } | 'failed'
+    { View: typeof PredictionQuizView; generators: readonly QuizQuestionGenerator[] } | 'failed'
   >()
   useEffect(() => {
     Promise.all([import('./PredictionQuizView.tsx'), loadQuestions?.()]).then(

@@ -1,10 +1,10 @@
-import { type Address } from '../../engine/kernel/role.ts'
-import { messageInSentence, nodeInSentence, say } from '../../narration/sentence.ts'
-import { type Sentence } from '../../engine/record/stepNote.ts'
-import { findPseudocodeLine, type NarrationLabels } from '../../narration/stepSentence.ts'
+import type { Address } from '../../engine/kernel/role.ts'
 import type { Recording } from '../../engine/record/recording.ts'
 import type { Step } from '../../engine/record/step.ts'
+import type { Sentence } from '../../engine/record/stepNote.ts'
 import type { PseudocodeProcedure } from '../../engine/run/protocol.ts'
+import { messageInSentence, nodeInSentence, say } from '../../narration/sentence.ts'
+import { findPseudocodeLine, type NarrationLabels } from '../../narration/stepSentence.ts'
 import type { FieldLabels } from '../../scene/fieldNames.ts'
 
 /** One possible answer to a Predict question. */
@@ -50,11 +50,11 @@ export interface QuizContext<Config = unknown> {
 }
 
 /** A step in which a node runs a handler, unlike a step such as a network partition. */
-export type StepOnNode = Step & { readonly node: Address }
+export type StepExecutedByNode = Step & { readonly node: Address }
 
 /** Generates one kind of question about a step. Returns undefined if that kind does not apply to the step. */
-export type QuestionGenerator<Config = unknown> = (
-  step: StepOnNode,
+export type QuizQuestionGenerator<Config = unknown> = (
+  step: StepExecutedByNode,
   context: QuizContext<Config>,
 ) => QuizQuestionDraft | undefined
 
@@ -67,15 +67,12 @@ export function createQuizChoiceForNode(address: Address, isRight: boolean): Qui
  * Returns the pseudocode procedure in which a step begins. A question shows this procedure, because showing the one in
  * which the step ends could reveal the answer.
  */
-export function findProcedureWhereStepBegins(
-  step: Step,
-  { listing }: QuizContext,
-): PseudocodeProcedure | undefined {
+export function findProcedureWhereStepBegins(step: Step, { listing }: QuizContext): PseudocodeProcedure | undefined {
   return findPseudocodeLine(listing, step.notes.find(({ line }) => line !== undefined)?.line ?? '')?.procedure
 }
 
 /** Describes the event that triggers a step, without revealing the step's result. */
-export function describeStepTrigger(step: StepOnNode, context: QuizContext): Sentence {
+export function describeStepTrigger(step: StepExecutedByNode, context: QuizContext): Sentence {
   if (step.kind === 'message' && step.from !== null && step.from !== step.node)
     return say`${nodeInSentence(step.node)} receives ${messageInSentence(context.names.label(step.input))} from ${nodeInSentence(step.from)}.`
   const procedure = findProcedureWhereStepBegins(step, context)
@@ -102,7 +99,7 @@ export function limitQuizChoices(choices: readonly QuizChoice[], max: number, st
 }
 
 /** Lets a lab add its own questions to Predict mode, in which the user guesses the next step. */
-export interface LabQuizQuestions<Config = unknown> {
+export interface LabQuizQuestionLoader<Config = unknown> {
   /** Loads the lab's own questions, which take precedence over the generic questions. */
-  readonly loadQuestions?: () => Promise<{ default: readonly QuestionGenerator<Config>[] }>
+  readonly loadQuestions?: () => Promise<{ default: readonly QuizQuestionGenerator<Config>[] }>
 }

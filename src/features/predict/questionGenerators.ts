@@ -1,7 +1,7 @@
-import { messageInSentence, say } from '../../narration/sentence.ts'
-import { sentenceToText } from '../../engine/record/stepNote.ts'
-import { findPseudocodeLine } from '../../narration/stepSentence.ts'
 import { lastPseudocodeLineId, type Step } from '../../engine/record/step.ts'
+import { sentenceToText } from '../../engine/record/stepNote.ts'
+import { messageInSentence, say } from '../../narration/sentence.ts'
+import { findPseudocodeLine } from '../../narration/stepSentence.ts'
 import { formatFieldName } from '../../scene/fieldNames.ts'
 import { visibleStateChanges } from '../../scene/frameFocus.ts'
 import { parsePseudocodeCondition } from './parseCondition.ts'
@@ -10,8 +10,8 @@ import {
   describeStepTrigger,
   findProcedureWhereStepBegins,
   messagesSentByStep,
-  type QuestionGenerator,
   type QuizContext,
+  type QuizQuestionGenerator,
 } from './question.ts'
 
 /** Wrong choices are taken from the events within this many steps before and after the question. */
@@ -22,7 +22,7 @@ const stepsNear = ({ index }: Step, { recording }: QuizContext) =>
 
 const byName = new Intl.Collator('en', { numeric: true })
 
-export const generateWhoReceivesQuestion: QuestionGenerator = (step, context) => {
+export const generateQuestionAboutReceiver: QuizQuestionGenerator = (step, context) => {
   if (step.sendsMore) return undefined
   const receivers = new Set(messagesSentByStep(step, context).map(({ to }) => to))
   // Skip the question if the incoming message's label already reveals the receiver.
@@ -40,7 +40,7 @@ export const generateWhoReceivesQuestion: QuestionGenerator = (step, context) =>
   }
 }
 
-export const generateConditionQuestion: QuestionGenerator = (step, context) => {
+export const generateQuestionAboutCondition: QuizQuestionGenerator = (step, context) => {
   const id = step.notes.findLast(({ outcome }) => outcome !== undefined)?.line
   const line = findPseudocodeLine(context.listing, id ?? '')?.line
   const condition = line && parsePseudocodeCondition(line.text)
@@ -56,7 +56,7 @@ export const generateConditionQuestion: QuestionGenerator = (step, context) => {
   }
 }
 
-export const generateCodeLineQuestion: QuestionGenerator = (step, context) => {
+export const generateQuestionAboutLineThatRuns: QuizQuestionGenerator = (step, context) => {
   const lines = findProcedureWhereStepBegins(step, context)?.lines ?? []
   const last = lines.findIndex(({ id }) => id === lastPseudocodeLineId(step))
   const outermost = lines[0]?.indent ?? 0
@@ -74,7 +74,7 @@ export const generateCodeLineQuestion: QuestionGenerator = (step, context) => {
   }
 }
 
-export const generateLineResultQuestion: QuestionGenerator = (step, context) => {
+export const generateQuestionAboutLineResult: QuizQuestionGenerator = (step, context) => {
   const line = findPseudocodeLine(context.listing, lastPseudocodeLineId(step) ?? '')?.line
   if (line === undefined) return undefined
   const valuesOf = ({ notes }: Step) =>
@@ -90,7 +90,7 @@ export const generateLineResultQuestion: QuestionGenerator = (step, context) => 
   }
 }
 
-export const generateStateChangeQuestion: QuestionGenerator = (step, context) => {
+export const generateQuestionAboutStateChange: QuizQuestionGenerator = (step, context) => {
   const fieldsOf = (one: Step) =>
     visibleStateChanges(one, context.recording).map(({ field }) =>
       formatFieldName(field, context.names.display?.fieldLabels),

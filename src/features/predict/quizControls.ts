@@ -3,7 +3,7 @@ import { closePanel } from '../../store/panel.ts'
 import { mainView, useView } from '../../store/view.ts'
 import type { FeatureCommand } from '../featureCommand.ts'
 
-export const CHOICE_LETTERS = ['A', 'B', 'C'] as const
+export const QUIZ_CHOICE_LETTERS = ['A', 'B', 'C'] as const
 
 /** The part of the quiz that keyboard shortcuts use. The rest of the quiz code is loaded only in Predict mode. */
 interface QuizControls {
@@ -15,10 +15,10 @@ interface QuizControls {
 
 export const useQuizControls = create<QuizControls>()(() => ({}))
 
-export const useIsPredicting = (): boolean => useView((view) => !view.revealsFuture)
+export const useIsInPredictMode = (): boolean => useView((view) => !view.revealsFuture)
 
 /** Turns Predict mode on or off. The quiz needs the sidebar, so starting it closes any open panel. */
-export function setPredicting(on: boolean): void {
+export function setPredictMode(on: boolean): void {
   if (on) closePanel()
   mainView.setState({ revealsFuture: !on })
 }
@@ -29,11 +29,11 @@ export const TOGGLE_QUIZ_MODE_COMMAND: FeatureCommand = {
   group: 'view',
   keys: ['q'],
   keywords: 'quiz question',
-  run: () => setPredicting(mainView.getState().revealsFuture),
+  run: () => setPredictMode(mainView.getState().revealsFuture),
 }
 
 export const QUIZ_COMMANDS: readonly FeatureCommand[] = [
-  ...CHOICE_LETTERS.map(
+  ...QUIZ_CHOICE_LETTERS.map(
     (letter, index): FeatureCommand => ({
       id: `answer-${letter}`,
       title: `Choose answer ${letter} in Predict`,

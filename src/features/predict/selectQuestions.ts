@@ -1,16 +1,16 @@
 import {
   limitQuizChoices,
-  type QuestionGenerator,
   type QuizContext,
   type QuizQuestion,
-  type StepOnNode,
+  type QuizQuestionGenerator,
+  type StepExecutedByNode,
 } from './question.ts'
 import {
-  generateCodeLineQuestion,
-  generateConditionQuestion,
-  generateLineResultQuestion,
-  generateStateChangeQuestion,
-  generateWhoReceivesQuestion,
+  generateQuestionAboutCondition,
+  generateQuestionAboutLineResult,
+  generateQuestionAboutLineThatRuns,
+  generateQuestionAboutReceiver,
+  generateQuestionAboutStateChange,
 } from './questionGenerators.ts'
 
 const MAX_CHOICES = 12
@@ -26,37 +26,37 @@ const MAX_SCANNED_STEPS = 300
  */
 const GENERATOR_ORDERS = [
   [
-    generateCodeLineQuestion,
-    generateConditionQuestion,
-    generateLineResultQuestion,
-    generateWhoReceivesQuestion,
-    generateStateChangeQuestion,
+    generateQuestionAboutLineThatRuns,
+    generateQuestionAboutCondition,
+    generateQuestionAboutLineResult,
+    generateQuestionAboutReceiver,
+    generateQuestionAboutStateChange,
   ],
   [
-    generateConditionQuestion,
-    generateLineResultQuestion,
-    generateCodeLineQuestion,
-    generateStateChangeQuestion,
-    generateWhoReceivesQuestion,
+    generateQuestionAboutCondition,
+    generateQuestionAboutLineResult,
+    generateQuestionAboutLineThatRuns,
+    generateQuestionAboutStateChange,
+    generateQuestionAboutReceiver,
   ],
   [
-    generateWhoReceivesQuestion,
-    generateLineResultQuestion,
-    generateCodeLineQuestion,
-    generateConditionQuestion,
-    generateStateChangeQuestion,
+    generateQuestionAboutReceiver,
+    generateQuestionAboutLineResult,
+    generateQuestionAboutLineThatRuns,
+    generateQuestionAboutCondition,
+    generateQuestionAboutStateChange,
   ],
 ]
 
 function firstValidQuestion(
   index: number,
   context: QuizContext,
-  generators: readonly QuestionGenerator[],
+  generators: readonly QuizQuestionGenerator[],
 ): QuizQuestion | undefined {
   const step = context.recording.step(index)
   if (step === undefined || step.node === null) return undefined
   for (const generate of generators) {
-    const draft = generate(step as StepOnNode, context)
+    const draft = generate(step as StepExecutedByNode, context)
     if (draft === undefined) continue
     const { choices } = draft
     const [right, second] = choices.filter(({ isRight }) => isRight)
@@ -68,10 +68,10 @@ function firstValidQuestion(
 }
 
 /** Returns the question for a step: the lab's own question if there is one, otherwise a generic question. */
-export function generateQuestion(
+export function generateQuizQuestionForStep(
   index: number,
   context: QuizContext,
-  labGenerators: readonly QuestionGenerator[],
+  labGenerators: readonly QuizQuestionGenerator[],
 ): QuizQuestion | undefined {
   const kind = context.recording.step(index)?.kind
   // A student cannot predict the scenario's next scripted action, so such steps get no generic question.
@@ -83,7 +83,7 @@ export function generateQuestion(
 }
 
 /** Returns the steps that the quiz asks about, in ascending order. */
-export function selectQuizSteps(context: QuizContext, labGenerators: readonly QuestionGenerator[]): number[] {
+export function selectStepsToAskAbout(context: QuizContext, labGenerators: readonly QuizQuestionGenerator[]): number[] {
   const { recording } = context
   const stops: number[] = []
   for (let at = 0; stops.length < MAX_SCANNED_STEPS && recording.stopAfter(at) > at; ) {
@@ -95,7 +95,7 @@ export function selectQuizSteps(context: QuizContext, labGenerators: readonly Qu
     MAX_LAB_QUESTIONS,
   )
   const others = sampleEvenly(stops, 3 * QUESTIONS_PER_QUIZ).filter(
-    (stop) => !chosen.includes(stop) && generateQuestion(stop, context, labGenerators),
+    (stop) => !chosen.includes(stop) && generateQuizQuestionForStep(stop, context, labGenerators),
   )
   return [...chosen, ...sampleEvenly(others, QUESTIONS_PER_QUIZ - chosen.length)].sort((a, b) => a - b)
 }

@@ -5,14 +5,14 @@ import { useSteppingMode } from '../../store/player/player.ts'
 import { type LoadedRun, scenarioOfCurrentBranch } from '../../store/session/openRun.ts'
 import { mainView, useIsPresenting, useView } from '../../store/view.ts'
 import { askQuizQuestion, askQuizQuestionAboutNextStep, submitQuizAnswer, useQuizAnswers } from './answerStore.ts'
-import { limitQuizChoices, type QuestionGenerator, type QuizChoice, type QuizContext } from './question.ts'
-import { CHOICE_LETTERS, useQuizControls } from './quizControls.ts'
-import { generateQuestion, selectQuizSteps } from './selectQuestions.ts'
+import { limitQuizChoices, type QuizChoice, type QuizContext, type QuizQuestionGenerator } from './question.ts'
+import { QUIZ_CHOICE_LETTERS, useQuizControls } from './quizControls.ts'
+import { generateQuizQuestionForStep, selectStepsToAskAbout } from './selectQuestions.ts'
 
 /** The current question and the state of the whole quiz. */
 export type QuizState = ReturnType<typeof useQuiz>
 
-export function useQuiz(opened: LoadedRun, labGenerators: readonly QuestionGenerator[]) {
+export function useQuiz(opened: LoadedRun, labGenerators: readonly QuizQuestionGenerator[]) {
   const { recording, protocol, listing, isRecording, cursor, frame } = opened
   const { config } = scenarioOfCurrentBranch(opened)
   const context = useMemo((): QuizContext => {
@@ -22,7 +22,7 @@ export function useQuiz(opened: LoadedRun, labGenerators: readonly QuestionGener
     return { recording, names: protocol, listing: hasModifiedCode ? [] : listing, config }
   }, [recording, protocol, listing, config])
   const quizSteps = useMemo(
-    () => (isRecording ? [] : selectQuizSteps(context, labGenerators)),
+    () => (isRecording ? [] : selectStepsToAskAbout(context, labGenerators)),
     [context, labGenerators, isRecording],
   )
 
@@ -38,11 +38,11 @@ export function useQuiz(opened: LoadedRun, labGenerators: readonly QuestionGener
   // one was explicitly asked (`posed`).
   const step = posed?.step ?? (isKeyStepMode && currentKeyStepHeadline(opened) ? undefined : frame.next?.index)
   const question = useMemo(
-    () => (step === undefined ? undefined : generateQuestion(step, context, labGenerators)),
+    () => (step === undefined ? undefined : generateQuizQuestionForStep(step, context, labGenerators)),
     [step, context, labGenerators],
   )
   const all = question?.choices ?? []
-  const choices = presenting || isNarrowed ? limitQuizChoices(all, CHOICE_LETTERS.length, step ?? 0) : all
+  const choices = presenting || isNarrowed ? limitQuizChoices(all, QUIZ_CHOICE_LETTERS.length, step ?? 0) : all
   const guess = step === cursor ? all.find(({ label }) => label === posed?.guess) : undefined
   const isOpen = question !== undefined && guess === undefined
   const isPosed = posed !== undefined
@@ -61,7 +61,7 @@ export function useQuiz(opened: LoadedRun, labGenerators: readonly QuestionGener
   }
   useLayoutEffect(() => {
     const byLetter = (index: number) =>
-      choices.length > CHOICE_LETTERS.length ? setNarrowed(true) : choose(choices[index])
+      choices.length > QUIZ_CHOICE_LETTERS.length ? setNarrowed(true) : choose(choices[index])
     useQuizControls.setState({ choose: isOpen ? byLetter : undefined, goToNextQuestion })
     return () => useQuizControls.setState({}, true)
   })

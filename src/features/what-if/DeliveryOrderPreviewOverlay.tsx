@@ -1,7 +1,7 @@
 import { pointOnMessageArrow } from '../../scene/timeline/spaceTimeLayout.ts'
 import { useLoadedRun } from '../../store/session/session.ts'
 import type { FeatureSlotProps } from '../../ui/slots.tsx'
-import { useLaneY } from '../../ui/timeline/diagram/useLaneY.ts'
+import { useLaneYLookup } from '../../ui/timeline/diagram/useLaneYLookup.ts'
 import { getFractionalStepOfPlayhead, getPlaybackPosition } from '../../ui/timeline/scrubber/playhead.ts'
 import { ARRIVAL_BADGE_RADIUS, ArrivalOrderBadge } from './ArrivalOrderBadge.tsx'
 import styles from './DeliveryOrderPreviewOverlay.module.css'
@@ -17,7 +17,7 @@ export function DeliveryOrderPreviewOverlay({
   trackY,
 }: FeatureSlotProps['TimelineOverlay']) {
   const opened = useLoadedRun()
-  const laneYOf = useLaneY(lanes, trackY)
+  const laneYOf = useLaneYLookup(lanes, trackY)
   const order = usePreviewedDeliveryOrder((preview) => preview.order)
   if (opened === undefined || order.length === 0) return null
   const spacing = Math.max(MIN_BADGE_SPACING, axis.spacing)

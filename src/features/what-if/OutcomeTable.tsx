@@ -1,6 +1,6 @@
-import type { DeliveryOrderOutcome, ReorderedMessage } from './deliveryOrders.ts'
 import { formatNodeName } from '../../scene/nodeName.ts'
 import { DataTable } from '../../ui/stage/TableView.tsx'
+import type { DeliveryOrderOutcome, ReorderedMessage } from './deliveryOrders.ts'
 import { formatOutcomeHeading, type WhatIfOutcome } from './outcomes.ts'
 import styles from './WhatIfPanel.module.css'
 

@@ -1,5 +1,4 @@
 import { use, useEffect, useMemo, useRef } from 'react'
-import type { DeliveryOrderOutcome } from './deliveryOrders.ts'
 import { propertySuiteOf } from '../../engine/run/protocol.ts'
 import { usePlayer } from '../../store/player/player.ts'
 import { type LoadedRun, scenarioOfCurrentBranch } from '../../store/session/openRun.ts'
@@ -8,11 +7,12 @@ import { useIsPresenting, useView } from '../../store/view.ts'
 import { useKeyboardFocusWhileOpen } from '../../ui/hooks/useKeyboardFocusWhileOpen.ts'
 import { TimelineLaneProviderContext } from '../../ui/narration/useNodeChipStyle.ts'
 import { PanelCloseButton } from '../PanelCloseButton.tsx'
-import { branchOriginForDeliveryOrder } from './deliveryOrderBranch.ts'
+import { defineBranchWithDeliveryOrder } from './deliveryOrderBranch.ts'
+import type { DeliveryOrderOutcome } from './deliveryOrders.ts'
 import { WhatIfOutcomeCard } from './OutcomeCard.tsx'
 import { WhatIfOutcomeTable } from './OutcomeTable.tsx'
-import { groupByOutcome, summarizeOutcomes, type WhatIfOutcome } from './outcomes.ts'
-import type { ReorderingSummary } from './simulateOrders.ts'
+import { groupDeliveryOrdersByOutcome, summarizeOutcomes, type WhatIfOutcome } from './outcomes.ts'
+import type { MessagesToReorder } from './simulateOrders.ts'
 import { useWhatIfSimulation } from './useWhatIfSimulation.ts'
 import styles from './WhatIfPanel.module.css'
 import { WhatIfProgress } from './WhatIfProgress.tsx'
@@ -32,7 +32,11 @@ function WhatIfContent({ opened }: { opened: LoadedRun }) {
   const lab = use(TimelineLaneProviderContext)
   const outcomes = useMemo(
     () =>
-      groupByOutcome(results, propertySuiteOf(protocol, scenario).properties, lab?.hiddenProperties?.(scenario.config)),
+      groupDeliveryOrdersByOutcome(
+        results,
+        propertySuiteOf(protocol, scenario).properties,
+        lab?.hiddenProperties?.(scenario.config),
+      ),
     [results, protocol, lab, scenario],
   )
   useOutcomeNarration(state === 'done' ? reordering : undefined, outcomes)
@@ -44,7 +48,7 @@ function WhatIfContent({ opened }: { opened: LoadedRun }) {
     const player = usePlayer.getState()
     player.seek(cursor)
     player.setSteppingMode('events')
-    mainSession.getState().addBranch(branchOriginForDeliveryOrder(opened, result.order))
+    mainSession.getState().addBranch(defineBranchWithDeliveryOrder(opened, result.order))
     player.play()
   }
   return (
@@ -84,7 +88,7 @@ function WhatIfContent({ opened }: { opened: LoadedRun }) {
 }
 
 /** Shows a summary of the outcomes above the figure while the panel is open. */
-function useOutcomeNarration(reordering: ReorderingSummary | undefined, outcomes: readonly WhatIfOutcome[]): void {
+function useOutcomeNarration(reordering: MessagesToReorder | undefined, outcomes: readonly WhatIfOutcome[]): void {
   const overrideNarration = useView((view) => view.overrideNarration)
   useEffect(() => {
     if (reordering === undefined) return

@@ -2,17 +2,17 @@ import type { MessageId } from '../../engine/kernel/instruction.ts'
 import { messageName } from '../../engine/run/eventNames.ts'
 import { withEventNames } from '../../engine/run/realignActions.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
-import type { BranchOrigin } from '../../store/session/branchTree.ts'
+import type { BranchDefinition } from '../../store/session/branchTree.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 
 /**
  * Describes a new branch that forks at the current step and delivers the in-flight messages in the given order, one per
  * step.
  */
-export function branchOriginForDeliveryOrder(
+export function defineBranchWithDeliveryOrder(
   { branch, cursor, recording }: Pick<LoadedRun, 'branch' | 'cursor' | 'recording'>,
   order: readonly MessageId[],
-): BranchOrigin {
+): BranchDefinition {
   const [action, ...later] = order.map((message, i): ScenarioAction => {
     const first = withEventNames({ do: 'deliver', message, at_step: cursor }, recording)
     const before = order[i - 1]

@@ -1,15 +1,15 @@
+import { permutationsOf } from '../../engine/checker/nodePermutation.ts'
+import { isPropertyViolated } from '../../engine/checker/property.ts'
 import type { Fact } from '../../engine/kernel/fact.ts'
 import type { MessageId } from '../../engine/kernel/instruction.ts'
 import type { Milestone } from '../../engine/kernel/milestone.ts'
 import { noopObserver } from '../../engine/kernel/observer.ts'
-import { type Address } from '../../engine/kernel/role.ts'
+import type { Address } from '../../engine/kernel/role.ts'
 import { type StepNote, sentenceToText } from '../../engine/record/stepNote.ts'
 import { kindOfHandlerInput } from '../../engine/run/eventNames.ts'
 import { type Protocol, propertySuiteOf } from '../../engine/run/protocol.ts'
 import { ScenarioRun } from '../../engine/run/run.ts'
 import { actionsBeforeStep, type Scenario } from '../../engine/scenario/scenario.ts'
-import { permutationsOf } from '../../engine/checker/nodePermutation.ts'
-import { isPropertyViolated } from '../../engine/checker/property.ts'
 
 /** A message in flight whose position in the delivery order is varied. */
 export interface ReorderedMessage {

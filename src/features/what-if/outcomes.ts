@@ -1,8 +1,8 @@
 import type { Property } from '../../engine/checker/property.ts'
-import type { DeliveryOrderOutcome } from './deliveryOrders.ts'
-import { errorInSentence } from '../../narration/sentence.ts'
-import { type Sentence } from '../../engine/record/stepNote.ts'
 import { groupItemsBy } from '../../engine/groupItemsBy.ts'
+import type { Sentence } from '../../engine/record/stepNote.ts'
+import { errorInSentence } from '../../narration/sentence.ts'
+import type { DeliveryOrderOutcome } from './deliveryOrders.ts'
 
 /** A group of delivery orders that reach the same milestones and violate the same properties. */
 export interface WhatIfOutcome {
@@ -19,7 +19,7 @@ export interface WhatIfOutcome {
  *
  * @param hidden the names of properties that do not apply to this scenario.
  */
-export function groupByOutcome(
+export function groupDeliveryOrdersByOutcome(
   results: readonly DeliveryOrderOutcome[],
   properties: readonly Property[],
   hidden: readonly string[] = [],

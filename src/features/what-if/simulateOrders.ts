@@ -1,12 +1,8 @@
-import {
-  DeliveryOrderEnumerator,
-  type DeliveryOrderOutcome,
-  type ReorderedMessage,
-} from './deliveryOrders.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { thrownErrorMessage } from '../../engine/text/errorMessage.ts'
 import { prepareScenario } from '../../loading/prepareScenario.ts'
 import { getLoadedProtocol } from '../../narration/registry.ts'
+import { DeliveryOrderEnumerator, type DeliveryOrderOutcome, type ReorderedMessage } from './deliveryOrders.ts'
 
 /**
  * A scenario, and the step after which its in-flight messages are reordered. The scenario must include the contents of
@@ -18,7 +14,7 @@ export interface WhatIfRequest {
 }
 
 /** The messages that are reordered after a step, and the resulting number of delivery orders. */
-export interface ReorderingSummary {
+export interface MessagesToReorder {
   readonly messages: readonly ReorderedMessage[]
   /** The number of in-flight messages that keep their original delays. */
   readonly others: number
@@ -27,8 +23,8 @@ export interface ReorderingSummary {
 }
 
 /** A progress report of the simulation. The first report has `reordering`, and later reports have the new `results`. */
-export interface WhatIfReport {
-  readonly reordering?: ReorderingSummary
+export interface WhatIfProgressReport {
+  readonly reordering?: MessagesToReorder
   readonly results?: readonly DeliveryOrderOutcome[]
   readonly error?: string
 }
@@ -39,7 +35,7 @@ const REPORT_INTERVAL_ms = 100
 /** Simulates every order in which the in-flight messages can arrive, and reports the results in batches. */
 export async function simulateDeliveryOrders(
   { scenario, step }: WhatIfRequest,
-  report: (report: WhatIfReport) => void,
+  report: (report: WhatIfProgressReport) => void,
 ): Promise<void> {
   try {
     await prepareScenario(scenario)

@@ -1,11 +1,11 @@
 import { useMemo, useState } from 'react'
-import type { DeliveryOrderOutcome } from './deliveryOrders.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { useWorkerTask } from '../../ui/hooks/useWorkerTask.ts'
-import type { simulateDeliveryOrders, WhatIfReport } from './simulateOrders.ts'
+import type { DeliveryOrderOutcome } from './deliveryOrders.ts'
+import type { simulateDeliveryOrders, WhatIfProgressReport } from './simulateOrders.ts'
 
 /** The progress and results of simulating all delivery orders after a step. */
-interface SimulationState extends WhatIfReport {
+interface SimulationState extends WhatIfProgressReport {
   readonly results: readonly DeliveryOrderOutcome[]
   readonly state: 'working' | 'done' | 'cancelled' | 'failed'
 }
@@ -20,7 +20,7 @@ const createWorker = () => new Worker(new URL('./whatIfWorker.ts', import.meta.u
 export function useWhatIfSimulation(scenario: Scenario, step: number): WhatIfSimulation {
   const [simulation, setSimulation] = useState(INITIAL_SIMULATION)
   const request = useMemo(() => ({ scenario, step }), [scenario, step])
-  const addReport = (report: WhatIfReport) => setSimulation((before) => withReport(before, report))
+  const addReport = (report: WhatIfProgressReport) => setSimulation((before) => withReport(before, report))
   useWorkerTask<typeof simulateDeliveryOrders>(createWorker, simulation.state === 'working' ? request : undefined, {
     onProgress: addReport,
     onError: (message) => addReport({ error: message || 'the simulator did not load. Check your connection' }),
@@ -28,7 +28,7 @@ export function useWhatIfSimulation(scenario: Scenario, step: number): WhatIfSim
   return { ...simulation, cancel: () => setSimulation({ ...simulation, state: 'cancelled' }) }
 }
 
-function withReport(before: SimulationState, report: WhatIfReport): SimulationState {
+function withReport(before: SimulationState, report: WhatIfProgressReport): SimulationState {
   if (report.results === undefined) return { ...before, ...report, ...('error' in report && { state: 'failed' }) }
   const results = [...before.results, ...report.results]
   return { ...before, results, state: results.length === before.reordering?.total ? 'done' : 'working' }

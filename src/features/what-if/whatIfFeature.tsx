@@ -2,7 +2,7 @@ import { Split } from 'lucide-react'
 import { searchFramesFromCursor } from '../../scene/startingPoints.ts'
 import { jumpToStep } from '../../store/player/player.ts'
 import type { FeatureSlotProps, RunPageFeature } from '../../ui/slots.tsx'
-import type { TryItActionOrWhyNot, TryItTabContext } from '../../ui/tryIt.ts'
+import type { TryItActionOrUnavailableReason, TryItTabContext } from '../../ui/tryIt.ts'
 import { ArrivalOrderBadge } from './ArrivalOrderBadge.tsx'
 import { DeliveryOrderPreviewOverlay } from './DeliveryOrderPreviewOverlay.tsx'
 import { WhatIfPanel } from './WhatIfPanel.tsx'
@@ -44,7 +44,7 @@ function PreviewedPositionBadge({ message, ...position }: FeatureSlotProps['Mess
   return number > 0 && <ArrivalOrderBadge {...position} number={number} />
 }
 
-function planDeliveryOrders({ opened: { recording, cursor }, views }: TryItTabContext): TryItActionOrWhyNot {
+function planDeliveryOrders({ opened: { recording, cursor }, views }: TryItTabContext): TryItActionOrUnavailableReason {
   if (views.tryIt?.hasNoNetwork) return undefined
   const point = searchFramesFromCursor(recording, cursor, (frame) => isWhatIfAvailable({ frame }) || undefined)
   if (point === undefined) return { obstacle: 'This run sends only one message at a time.' }

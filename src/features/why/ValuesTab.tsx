@@ -2,14 +2,14 @@ import { type ReactNode, useState } from 'react'
 import { valueAtStatePath } from '../../engine/causes/readTracking.ts'
 import { captionForFrame } from '../../scene/caption.ts'
 import { formatFieldPath } from '../../scene/fieldNames.ts'
-import { listMentionedItems } from '../../scene/mention.ts'
+import { listItemsMentionedInSentence } from '../../scene/mention.ts'
 import { formatNodeName } from '../../scene/nodeName.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { useView } from '../../store/view.ts'
 import { Button } from '../../ui/controls/Button.tsx'
-import { showCausesOfMentionedItem } from './askWhyAbout.ts'
-import { useLabExplanations } from './labExplanations.ts'
-import { findChangedStatePaths, formatShortValue } from './stateValues.ts'
+import { showCausesOfItemInNarration } from './askWhyAbout.ts'
+import { useLabGlossaryAndWordTracing } from './labExplanations.ts'
+import { findPathsOfChangedStateValues, formatShortValue } from './stateValues.ts'
 import styles from './WhyPanel.module.css'
 import { openQuestionInWhyPanel } from './whyStore.ts'
 
@@ -20,7 +20,7 @@ const PAGE_SIZE = 16
  */
 export function WhyPanelValuesTab({ opened }: { opened: LoadedRun }) {
   const { frame, protocol } = opened
-  const { wordTracing } = useLabExplanations()
+  const { wordTracing } = useLabGlossaryAndWordTracing()
   const selected = useView((view) => view.selected)
   const followWord = useView((view) => view.followWord)
   const node = (selected !== undefined && frame.status(selected) ? selected : frame.last?.node) ?? undefined
@@ -31,12 +31,12 @@ export function WhyPanelValuesTab({ opened }: { opened: LoadedRun }) {
   return (
     <>
       <ButtonGroup title="Mentioned in this step">
-        {listMentionedItems(captionForFrame(frame, protocol, '')).map((mention, i) => (
+        {listItemsMentionedInSentence(captionForFrame(frame, protocol, '')).map((mention, i) => (
           <Button
             key={i}
             data-mention={mention.kind}
             data-text={mention.text}
-            onClick={() => showCausesOfMentionedItem(mention, opened)}
+            onClick={() => showCausesOfItemInNarration(mention, opened)}
           >
             {mention.text}
           </Button>
@@ -51,7 +51,7 @@ export function WhyPanelValuesTab({ opened }: { opened: LoadedRun }) {
       </ButtonGroup>
       {node !== undefined && (
         <ButtonGroup title={`Values that have changed at ${formatNodeName(node)}`}>
-          {findChangedStatePaths(frame, node).map((path, i) => (
+          {findPathsOfChangedStateValues(frame, node).map((path, i) => (
             <Button key={i} onClick={() => openQuestionInWhyPanel({ value: { node, path } })}>
               {formatFieldPath(path, protocol.display?.fieldLabels)}{' '}
               <b>{formatShortValue(valueAtStatePath(frame.state(node), path))}</b>

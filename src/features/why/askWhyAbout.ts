@@ -1,12 +1,12 @@
-import { findNarrationHighlightTargets, type MentionedItem } from '../../scene/mention.ts'
+import { findNarrationHighlightTargets, type ItemMentionedInNarration } from '../../scene/mention.ts'
 import { getVisibleRun } from '../../store/activeLayer.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { mainView } from '../../store/view.ts'
-import { findStatePathOfField } from './stateValues.ts'
+import { findFieldPathInNodeState } from './stateValues.ts'
 import { openQuestionInWhyPanel } from './whyStore.ts'
 
 /** Opens the causes of an item that the narration mentions. For a node, opens the list of its values instead. */
-export function showCausesOfMentionedItem(mention: MentionedItem, { frame, protocol }: LoadedRun): void {
+export function showCausesOfItemInNarration(mention: ItemMentionedInNarration, { frame, protocol }: LoadedRun): void {
   if (mention.kind === 'node') showCausesOfNodeField(mention.text, '')
   else openQuestionInWhyPanel({ step: findNarrationHighlightTargets(mention, frame, protocol).origin ?? 0 })
 }
@@ -18,7 +18,7 @@ export function showCausesOfMentionedItem(mention: MentionedItem, { frame, proto
 export function showCausesOfNodeField(address: string | undefined, name: string): void {
   const frame = getVisibleRun()?.frame
   const node = frame?.addresses.find((candidate) => String(candidate) === address)
-  const path = node === undefined ? undefined : findStatePathOfField(frame?.state(node), name)
+  const path = node === undefined ? undefined : findFieldPathInNodeState(frame?.state(node), name)
   if (node !== undefined && path === undefined) mainView.getState().select(node)
   openQuestionInWhyPanel(
     node === undefined || path === undefined

@@ -1,7 +1,10 @@
 import type { CauseAnalyzer, OutcomeChangingWrite } from '../../engine/causes/causeAnalyzer.ts'
 import { valueAtStatePath } from '../../engine/causes/readTracking.ts'
-import { errorInSentence, say } from '../../narration/sentence.ts'
+import type { Recording } from '../../engine/record/recording.ts'
+import { isRoutineStep, type Step } from '../../engine/record/step.ts'
 import { type Sentence, type StepNote, sentenceToText } from '../../engine/record/stepNote.ts'
+import type { PseudocodeProcedure } from '../../engine/run/protocol.ts'
+import { errorInSentence, say } from '../../narration/sentence.ts'
 import {
   findPseudocodeLine,
   messageNounPhrase,
@@ -9,14 +12,10 @@ import {
   narrateStep,
   nodeNounPhrase,
 } from '../../narration/stepSentence.ts'
-import type { Recording } from '../../engine/record/recording.ts'
-import { isRoutineStep, type Step } from '../../engine/record/step.ts'
-import type { PseudocodeProcedure } from '../../engine/run/protocol.ts'
 import { type FieldLabels, formatFieldPath } from '../../scene/fieldNames.ts'
 import { formatNodeName } from '../../scene/nodeName.ts'
 import { formatStepNumber } from '../../scene/stepNumber.ts'
 import { formatShortValue } from './stateValues.ts'
-
 
 /** One step in a chain of causes or effects in the "Why?" panel. */
 export interface CausalChainEntry {

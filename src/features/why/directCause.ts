@@ -1,8 +1,8 @@
-import { say } from '../../narration/sentence.ts'
-import { type Sentence } from '../../engine/record/stepNote.ts'
-import { narrateStep, nodeNounPhrase } from '../../narration/stepSentence.ts'
 import type { Step } from '../../engine/record/step.ts'
+import type { Sentence } from '../../engine/record/stepNote.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
+import { say } from '../../narration/sentence.ts'
+import { narrateStep, nodeNounPhrase } from '../../narration/stepSentence.ts'
 import type { CausalAnalysisContext } from './causalChain.ts'
 
 type DirectCauseContext = Pick<CausalAnalysisContext, 'causes' | 'recording' | 'names'> & {
@@ -29,8 +29,7 @@ export function describeDirectCause(step: Step | undefined, run: DirectCauseCont
   ]
 }
 
-const timerKindOf = ({ input }: Step): unknown =>
-  (input as { readonly kind?: unknown } | null | undefined)?.kind
+const timerKindOf = ({ input }: Step): unknown => (input as { readonly kind?: unknown } | null | undefined)?.kind
 
 /**
  * Some timers only simulate how long some work takes, and do not exist in the real system. For each `kind` of such a
@@ -65,10 +64,7 @@ function timerFired(step: Step): Sentence {
  * Returns the step that sent this step's message, caused the message's loss, or set this step's timer. If there is
  * none, returns the latest earlier step whose state change affected this step.
  */
-export function findDirectCause(
-  step: Step,
-  { causes, recording }: DirectCauseContext,
-): Step | undefined {
+export function findDirectCause(step: Step, { causes, recording }: DirectCauseContext): Step | undefined {
   const cause = causes.obstacle(step) ?? causes.trigger(step) ?? causes.sendingCommand(step)
   if (cause !== undefined || step.kind !== 'message') return cause
   // The message was sent in a step that playback skips, such as a heartbeat. That step is a useful answer only if it

@@ -5,7 +5,7 @@ import { TimelineLaneProviderContext } from '../../ui/narration/useNodeChipStyle
 import type { CausalChainEntry } from './causalChain.ts'
 
 /** The lab-specific content of the "Why?" panel. */
-export interface LabExplanations<State = unknown, Config = unknown> {
+export interface LabGlossaryAndWordTracing<State = unknown, Config = unknown> {
   readonly glossary: Glossary
   /**
    * Present if the lab can follow a word of its input through the run, as MapReduce can. `listWords` returns the words
@@ -18,6 +18,6 @@ export interface LabExplanations<State = unknown, Config = unknown> {
   }
 }
 
-export function useLabExplanations(): LabExplanations {
+export function useLabGlossaryAndWordTracing(): LabGlossaryAndWordTracing {
   return { glossary: {}, ...use(TimelineLaneProviderContext) }
 }

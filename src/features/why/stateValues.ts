@@ -17,7 +17,7 @@ export function formatShortValue(value: unknown): string | undefined {
 }
 
 /** Returns the paths of the values in a node's state that differ from the initial state. */
-export function findChangedStatePaths(frame: Frame, node: Address): StatePath[] {
+export function findPathsOfChangedStateValues(frame: Frame, node: Address): StatePath[] {
   const differing = (first: unknown, now: unknown, path: StatePath): StatePath[] => {
     if (isSameData(first, now)) return []
     if (!isArrayOrPlainObject(now) || Array.isArray(now) || path.length === MAX_PATH_DEPTH) return [path]
@@ -34,7 +34,7 @@ export function findChangedStatePaths(frame: Frame, node: Address): StatePath[] 
  * top-level key. For a name
  * such as `copy K14`, it then looks for the key `K14` inside each top-level field.
  */
-export function findStatePathOfField(state: unknown, name: string): StatePath | undefined {
+export function findFieldPathInNodeState(state: unknown, name: string): StatePath | undefined {
   if (!isArrayOrPlainObject(state)) return undefined
   const last = name.slice(name.indexOf(' ') + 1)
   return [[name], ...Object.keys(state).map((field) => [field, last])].find(

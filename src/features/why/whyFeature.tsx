@@ -1,18 +1,18 @@
 import { findNarrationHighlightTargets } from '../../scene/mention.ts'
 import { Button } from '../../ui/controls/Button.tsx'
 import type { FeatureSlotProps, RunPageFeature } from '../../ui/slots.tsx'
-import { showCausesOfMentionedItem, showCausesOfNodeField } from './askWhyAbout.ts'
-import { CausalChainOverlay } from './CausalChainOverlay.tsx'
-import { DirectCauseSection, WhyButton } from './DirectCauseSection.tsx'
+import { showCausesOfItemInNarration, showCausesOfNodeField } from './askWhyAbout.ts'
+import { CausalChainTimelineOverlay } from './CausalChainTimelineOverlay.tsx'
 import { WhyPanel } from './WhyPanel.tsx'
+import { OpenWhyPanelButton, WhyThisStepSection } from './WhyThisStepSection.tsx'
 import { openQuestionInWhyPanel } from './whyStore.ts'
 
 /** "Why?": shows the causes and effects of a step, a message or a value. */
 export const whyPanelFeature: RunPageFeature = {
   panel: { id: 'Why', label: 'Why?', Content: WhyPanel, kind: 'state' },
-  NarrationAction: () => <WhyButton label="Why this step?" />,
-  SidebarFooter: DirectCauseSection,
-  TimelineOverlay: CausalChainOverlay,
+  NarrationAction: () => <OpenWhyPanelButton label="Why this step?" />,
+  SidebarFooter: WhyThisStepSection,
+  TimelineOverlay: CausalChainTimelineOverlay,
   HoverActions: WhyHoverActions,
   messageMenuItems: ({ sentStep }) => [
     { label: 'Why was it sent?', run: () => openQuestionInWhyPanel({ step: sentStep }) },
@@ -23,7 +23,7 @@ export const whyPanelFeature: RunPageFeature = {
 function WhyHoverActions({ opened, mention }: FeatureSlotProps['HoverActions']) {
   if (mention === undefined)
     return <Button onClick={() => openQuestionInWhyPanel({ tab: 'terms' })}>Open the glossary</Button>
-  const askCauses = () => showCausesOfMentionedItem(mention, opened)
+  const askCauses = () => showCausesOfItemInNarration(mention, opened)
   if (mention.kind === 'node') return <Button onClick={askCauses}>Explain this node’s state</Button>
   const askEffects = () =>
     openQuestionInWhyPanel({

@@ -31,8 +31,8 @@ export const chordContents: LabContentsDefinition = {
       id: 'directory',
       title: 'Which node has the key?',
       hint: 'From a central directory to consistent hashing',
-      load: async () => (await import('./pages/directory/DirectoryPage.tsx')).DirectoryPage,
-      loadThumbnail: async () => (await import('./pages/directory/drawThumbnail.tsx')).drawDirectoryThumbnail,
+      load: async () => (await import('./pages/directory/KeyDirectoryIntroPage.tsx')).KeyDirectoryIntroPage,
+      loadThumbnail: async () => (await import('./pages/directory/drawThumbnail.tsx')).drawDirectoryPageThumbnail,
     },
     {
       id: 'lookup-success',

@@ -1,6 +1,6 @@
+import { describeStepTrigger, type QuizChoice, type QuizQuestionGenerator } from '../../features/predict/question.ts'
+import { generateQuestionAboutReceiver } from '../../features/predict/questionGenerators.ts'
 import { say } from '../../narration/sentence.ts'
-import { describeStepTrigger, type QuestionGenerator, type QuizChoice } from '../../features/predict/question.ts'
-import { generateWhoReceivesQuestion } from '../../features/predict/questionGenerators.ts'
 import type { ChordConfig } from '../../protocols/chord/config.ts'
 import type { ChordState } from '../../protocols/chord/messages.ts'
 import { sortIdsAscending } from '../../protocols/dht/identifiers.ts'
@@ -12,7 +12,7 @@ import { CHORD_POINTER_NAMES } from './model/pointerChanges.ts'
  */
 const POINTER_UPDATE_LINES = /^(?:join|stabilize|notify|rectify)\./
 
-const askPointer: QuestionGenerator<ChordConfig> = (step, trace) => {
+const askPointer: QuizQuestionGenerator<ChordConfig> = (step, trace) => {
   if (step.kind !== 'message' || !step.notes.some(({ line = '' }) => POINTER_UPDATE_LINES.test(line))) return undefined
   const stateOf = (id: number, cursor: number) => trace.recording.stateAt(id, cursor) as ChordState | undefined
   const stateBefore = step.before as ChordState | undefined
@@ -42,13 +42,13 @@ const askPointer: QuestionGenerator<ChordConfig> = (step, trace) => {
 }
 
 /** The user needs the finger table to predict the next hop, so the question lists the fingers. */
-const askHop: QuestionGenerator<ChordConfig> = (step, trace) => {
+const askHop: QuizQuestionGenerator<ChordConfig> = (step, trace) => {
   const stateBefore = step.before as ChordState | undefined
   if (step.kind !== 'message' || stateBefore === undefined) return undefined
   if (trace.config.routing === 'successor') return undefined
   const fingers = [...new Set(stateBefore.fingers)].filter((id) => id !== null)
   if (fingers.length < 2 || !step.notes.some(({ line }) => /^(?:find|lookup)\./.test(line ?? ''))) return undefined
-  const draft = generateWhoReceivesQuestion(step, trace)
+  const draft = generateQuestionAboutReceiver(step, trace)
   return draft && { ...draft, given: `The fingers of node ${step.node} point to nodes ${fingers.join(', ')}.` }
 }
 

@@ -6,8 +6,8 @@ import { chordGlossaryTerms } from '../../scene/glossary/chord.ts'
 import { commonGlossaryTerms } from '../../scene/glossary/common.ts'
 import { dhtGlossaryTerms } from '../../scene/glossary/dht.ts'
 import type { Glossary } from '../../scene/glossary/terms.ts'
-import { createDhtCommands } from '../dht/commands.ts'
-import { dhtTimelineLanes } from '../dht/lanes.ts'
+import { createDhtPaletteCommands } from '../dht/commands.ts'
+import { listDhtNodesForTimeline } from '../dht/lanes.ts'
 import { defineLabViews } from '../lab.ts'
 import {
   createCodePane,
@@ -24,7 +24,7 @@ import { listChordToggles } from './model/ringToggles.ts'
 import { ChordCodePane } from './panes/ChordCodePane.tsx'
 import { ChordInspector } from './panes/ChordInspector.tsx'
 import { ChordParameters } from './settings/ChordParameters.tsx'
-import { RingSettings } from './settings/RingSettings.tsx'
+import { RingNodesAndBitsForm } from './settings/RingNodesAndBitsForm.tsx'
 import { suggestSuccessorListFix } from './successorListRemedy.ts'
 import type { ChordFrame } from './typedRun.ts'
 
@@ -35,7 +35,7 @@ export const chordViews = defineLabViews<ChordState, ChordConfig>({
   Stage: ChordStage,
   listToggles: ({ config }) => listChordToggles(config),
   Parameters: ChordParameters,
-  QuickSettings: RingSettings,
+  QuickSettings: RingNodesAndBitsForm,
   lessons: chordLessons,
   remedy: suggestSuccessorListFix,
   loadQuestions: () => import('./questions.ts'),
@@ -47,8 +47,8 @@ export const chordViews = defineLabViews<ChordState, ChordConfig>({
   glossary: chordGlossary,
   tryIt: { examples: { disable: 'chord-join-50' } },
   legend: chordLegend,
-  commands: createDhtCommands('chord', 'Run stabilization on all nodes'),
-  lanes: dhtTimelineLanes,
+  commands: createDhtPaletteCommands('chord', 'Run stabilization on all nodes'),
+  lanes: listDhtNodesForTimeline,
   hiddenProperties: inapplicableChordProperties,
   laneState(frame: ChordFrame, address: Address) {
     if (frame.status(address) === undefined) return 'absent'

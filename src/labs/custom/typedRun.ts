@@ -4,4 +4,4 @@ import { useTypedLabRun } from '../../ui/hooks/useTypedLabRun.ts'
 
 export type CustomScenario = Scenario<CustomConfig>
 
-export const useCustomRun = () => useTypedLabRun<CustomNodeState, CustomConfig>('custom')
+export const useCustomProtocolRun = () => useTypedLabRun<CustomNodeState, CustomConfig>('custom')

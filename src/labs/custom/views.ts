@@ -4,9 +4,9 @@ import { logicalClockGlossaryTerms } from '../../scene/glossary/logicalClocks.ts
 import { defaultTimelineLaneProvider } from '../../scene/timeline/defaultLanes.ts'
 import type { LabViews } from '../lab.ts'
 import { createCodePane, createInvariantsPane, createSidebarPane } from '../sidebarPanes.tsx'
-import { CustomParameters } from './components/CustomParameters.tsx'
+import { CustomProtocolNetworkFields } from './components/CustomProtocolNetworkFields.tsx'
 import { CustomStage } from './components/CustomStage.tsx'
-import { useIsEditorAheadOfRun } from './editor/editorVisibility.ts'
+import { useEditorShowsUnrunCode } from './editor/editorVisibility.ts'
 import { EDIT_PROTOCOL_COMMAND, PROTOCOL_EDITOR_VIEWS } from './editor/protocolEditorViews.tsx'
 import { customLegend } from './legend.tsx'
 import { customLessons } from './lessons.ts'
@@ -20,10 +20,10 @@ export const customViews: LabViews = {
   editor: PROTOCOL_EDITOR_VIEWS,
   refusedCode: {
     path: 'config.source',
-    prepare: async (refused) => (await import('./editor/openProtocolFile.ts')).prepareRefusedProtocol(refused),
+    prepare: async (refused) => (await import('./editor/openProtocolFile.ts')).prepareDraftOfInvalidProtocol(refused),
   },
   commands: [EDIT_PROTOCOL_COMMAND],
-  Parameters: CustomParameters,
+  Parameters: CustomProtocolNetworkFields,
   panes: [
     createCodePane(CustomCodePane),
     createSidebarPane('State', CustomStatePane),
@@ -32,7 +32,7 @@ export const customViews: LabViews = {
   lessons: customLessons,
   // A user's invariant returns only true or false, so the notice about a violation cannot give a reason.
   describeViolation: () => undefined,
-  useHidesVerdicts: useIsEditorAheadOfRun,
+  useHidesVerdicts: useEditorShowsUnrunCode,
   glossary: { ...commonGlossaryTerms, ...exampleProtocolGlossaryTerms, ...logicalClockGlossaryTerms },
   legend: customLegend,
   ...defaultTimelineLaneProvider,

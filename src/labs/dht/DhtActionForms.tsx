@@ -8,7 +8,7 @@ import { MoreActionsMenu } from '../../ui/menus/MoreActionsMenu.tsx'
 import { crashRandomNodes } from './crashRandomNodes.ts'
 import {
   createIdentifierField,
-  findHashedNodeName,
+  findNodeNameById,
   hashNamesAndPerformAction,
   parseIdentifierOrName,
   useHashedNames,
@@ -51,7 +51,7 @@ export function DhtActionForms({ bits, world, live, selected, keys, routingChoic
     () =>
       live
         .slice(0, MAX_NODE_OPTIONS + 1)
-        .map((id) => ({ value: String(id), text: `${id} ${findHashedNodeName(names, id) ?? ''}`.trim() })),
+        .map((id) => ({ value: String(id), text: `${id} ${findNodeNameById(names, id) ?? ''}`.trim() })),
     [live, names],
   )
   const nodeField = options.length > MAX_NODE_OPTIONS ? identifier : ({ kind: 'choice', options } as const)

@@ -1,7 +1,7 @@
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import type { DisplayedStepDetails } from '../../scene/frameFocus.ts'
 import pane from '../../ui/panes/NodeInspector.module.css'
-import { getStoredKeyChange } from './storedKeyChange.ts'
+import { getOldAndNewStoredKeys } from './storedKeyChange.ts'
 
 /**
  * A list of up to this many keys is always shown in full. A longer list shows only as many keys as fit in
@@ -11,7 +11,7 @@ const MIN_SHOWN_KEYS = 3
 const MAX_TOTAL_DIGITS = 10
 
 /** Ends a shortened list with a text such as "and 3 more". Renders nothing if the list is complete. */
-export function OmittedItemCount({ count }: { count: number }) {
+export function OmittedItemCountLabel({ count }: { count: number }) {
   return count > 0 && <span className={pane.none}>and {count} more</span>
 }
 
@@ -27,7 +27,7 @@ export function StoredKeyList<K extends object>({
   focus: DisplayedStepDetails
   formatTooltip(keys: K): string
 }) {
-  const { before, after, all } = getStoredKeyChange(focus, id, keys)
+  const { before, after, all } = getOldAndNewStoredKeys(focus, id, keys)
   if (all.length === 0) return <span className={pane.none}>none</span>
   const shown =
     all.length <= MIN_SHOWN_KEYS
@@ -45,7 +45,7 @@ export function StoredKeyList<K extends object>({
           </span>
         )
       })}
-      <OmittedItemCount count={all.length - shown.length} />
+      <OmittedItemCountLabel count={all.length - shown.length} />
     </span>
   )
 }

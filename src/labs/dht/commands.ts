@@ -10,7 +10,7 @@ const DEFAULT_FAILURE_SEED = 1
  * Returns a DHT lab's entries in the command palette. `maintenanceTitle` is the lab's name for one round of
  * maintenance.
  */
-export const createDhtCommands = (lab: string, maintenanceTitle: string): readonly LabCommand[] => [
+export const createDhtPaletteCommands = (lab: string, maintenanceTitle: string): readonly LabCommand[] => [
   {
     id: `${lab}-fail-half`,
     title: 'Crash half of the nodes',

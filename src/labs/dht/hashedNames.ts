@@ -11,7 +11,7 @@ import { hashNameToId, isHexOrBinaryNumber, isNumeral } from '../../protocols/dh
 import { scenarioOfCurrentBranch } from '../../store/session/openRun.ts'
 import { performAction } from '../../store/session/performAction.ts'
 import { mainSession, useSession } from '../../store/session/session.ts'
-import type { ClarifyingQuestion } from '../../ui/controls/actionFields.ts'
+import type { QuestionAboutAmbiguousInput } from '../../ui/controls/actionFields.ts'
 
 /** Returns the names of the nodes and keys in the current branch. */
 export function useHashedNames(): readonly NamedIdentifier[] {
@@ -19,7 +19,7 @@ export function useHashedNames(): readonly NamedIdentifier[] {
   return useMemo(() => (scenario === undefined ? [] : listNamedIdentifiers(scenario)), [scenario])
 }
 
-export const findHashedNodeName = (names: readonly NamedIdentifier[], id: DhtId): string | undefined =>
+export const findNodeNameById = (names: readonly NamedIdentifier[], id: DhtId): string | undefined =>
   names.find(({ kind, identifier }) => kind === 'node' && identifier === id)?.name
 
 /** Creates a form field that accepts an identifier or a name. */
@@ -35,7 +35,7 @@ export const createIdentifierField = (bits: number) =>
  * question for a name that the scenario already uses, because the user has already confirmed that name or seen a
  * warning about it.
  */
-function confirmUnlessKnown(text: string, bits: number): ClarifyingQuestion | undefined {
+function confirmUnlessKnown(text: string, bits: number): QuestionAboutAmbiguousInput | undefined {
   const { opened } = mainSession.getState()
   const scenario = opened && scenarioOfCurrentBranch(opened)
   if (scenario !== undefined && listNamedIdentifiers(scenario).some(({ name }) => name === text)) return undefined
@@ -67,7 +67,7 @@ export const hashNamesAndPerformAction = (action: ScenarioAction, bits: number, 
  * Returns the question that a form asks if the text is not a valid identifier but resembles one. The user can correct
  * the text or use it as a name. Returns undefined for other text.
  */
-function createIdentifierQuestion(text: string, notation: IdentifierNotation): ClarifyingQuestion | undefined {
+function createIdentifierQuestion(text: string, notation: IdentifierNotation): QuestionAboutAmbiguousInput | undefined {
   const lookalike = isNumeral(text) ? undefined : detectNameResemblingId(text, notation)
   if (lookalike === undefined) return undefined
   const { isList, intended } = lookalike

@@ -5,7 +5,7 @@ import { sortIdsAscending } from '../../protocols/dht/identifiers.ts'
 import { nodeOfStep } from '../../scene/timeline/laneFolding.ts'
 
 /** Returns the nodes that take part in a run, sorted by identifier. */
-export function dhtTimelineLanes(recording: Recording, length: number): readonly Address[] {
+export function listDhtNodesForTimeline(recording: Recording, length: number): readonly Address[] {
   const participants = new Set<DhtId>()
   for (const step of recording.steps.slice(0, length)) {
     const node = nodeOfStep(recording, step)

@@ -1,14 +1,14 @@
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import type { DisplayedStepDetails } from '../../scene/frameFocus.ts'
-import { findFieldChangeInDisplayedStep } from '../../scene/frameFocus.ts'
+import { findFieldChangeInCurrentStep } from '../../scene/frameFocus.ts'
 
 /**
  * Returns a node's stored keys before and after the displayed step. `all` lists the keys that are in either version.
  *
  * @param keys the keys that the node stores now.
  */
-export function getStoredKeyChange<Keys extends object>(focus: DisplayedStepDetails, id: DhtId, keys: Keys) {
-  const change = findFieldChangeInDisplayedStep(focus, id, 'keys')
+export function getOldAndNewStoredKeys<Keys extends object>(focus: DisplayedStepDetails, id: DhtId, keys: Keys) {
+  const change = findFieldChangeInCurrentStep(focus, id, 'keys')
   const before = (change?.before ?? keys) as Keys
   const after = (change?.after ?? keys) as Keys
   return { before, after, all: [...new Set([...Object.keys(before), ...Object.keys(after)])] }

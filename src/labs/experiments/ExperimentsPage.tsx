@@ -3,8 +3,8 @@ import type { Experiment } from '../../experiments/experiment.ts'
 import { experimentNames, loadExperiment } from '../../experiments/registry.ts'
 import type { LabPageProps } from '../lab.ts'
 import { runCancelable } from '../runCancelable.ts'
+import { ExperimentFormAndResults } from './ExperimentFormAndResults.tsx'
 import styles from './ExperimentsPage.module.css'
-import { ExperimentWorkbench } from './ExperimentWorkbench.tsx'
 
 /** The page on which the user picks one of a lab's experiments, runs it in a web worker, and sees its charts. */
 export function ExperimentsPage(props: LabPageProps) {
@@ -19,7 +19,7 @@ export function ExperimentsPage(props: LabPageProps) {
       </p>
     )
   }
-  return <ExperimentWorkbench key={props.lab} experiments={loaded} {...props} />
+  return <ExperimentFormAndResults key={props.lab} experiments={loaded} {...props} />
 }
 
 /** Returns the names of a lab's experiments. The MapReduce lab also includes the HDFS experiments. */

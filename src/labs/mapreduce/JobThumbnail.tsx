@@ -1,8 +1,8 @@
 import type { MapReduceConfig } from '../../protocols/mapreduce/config.ts'
 import type { MapReduceState } from '../../protocols/mapreduce/state.ts'
-import { categoryStyleOf } from '../../scene/graphics/categoryStyle.ts'
+import { getCategoryStyleForIndex } from '../../scene/graphics/categoryStyle.ts'
 import { curveToSvgPath, type PixelRect, pointOnCurve } from '../../scene/graphics/geometry.ts'
-import { HdfsPreview } from '../hdfs/components/HdfsPreview.tsx'
+import { HdfsThumbnail } from '../hdfs/components/HdfsThumbnail.tsx'
 import type { LabThumbnail, LabThumbnailProps } from '../lab.ts'
 import boxes from './components/boxes/boxes.module.css'
 import { DocumentShape, reducerFillStyle } from './components/shapes.tsx'
@@ -14,7 +14,7 @@ type ThumbnailProps = LabThumbnailProps<MapReduceState, MapReduceConfig>
 
 /** A small version of the stage without text. It shows the job's columns, or HDFS if the scenario has no job. */
 function JobThumbnail(props: ThumbnailProps) {
-  return props.config.input === undefined ? <HdfsPreview {...props} /> : <JobPreview {...props} />
+  return props.config.input === undefined ? <HdfsThumbnail {...props} /> : <JobPreview {...props} />
 }
 
 function JobPreview({ frame, config, width, height }: ThumbnailProps) {
@@ -107,7 +107,7 @@ function ShuffleLine({ curve, status, reducer, isNext }: ThumbnailShuffleLine) {
     <>
       <path
         className={`${styles.path} ${isNext ? styles.next : status === 'here' ? styles.here : styles.coming}`}
-        stroke={!isNext && status === 'here' ? `var(--cat-${categoryStyleOf(reducer)})` : undefined}
+        stroke={!isNext && status === 'here' ? `var(--cat-${getCategoryStyleForIndex(reducer)})` : undefined}
         d={curveToSvgPath(curve)}
       />
       {isNext && <circle className={styles.message} cx={at.x} cy={at.y} r={6} />}

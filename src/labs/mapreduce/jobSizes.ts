@@ -8,7 +8,7 @@ import { jobInputFiles } from '../../protocols/mapreduce/data/inputFiles.ts'
 import type { MapReduceScenario } from './typedRun.ts'
 
 /** Returns the contents of a job's input files. */
-export const inputContentsOf = ({
+export const contentsOfJobInputFiles = ({
   config,
   files,
 }: {
@@ -16,7 +16,7 @@ export const inputContentsOf = ({
   files?: MapReduceScenario['files']
 }): ByteString[] => jobInputFiles(config, files).map(({ data }) => data)
 
-export const totalLengthOf = (files: readonly ByteString[]): number => sum(files, ({ length }) => length)
+export const totalBytesOfFiles = (files: readonly ByteString[]): number => sum(files, ({ length }) => length)
 
 /** Returns the total number of splits that the files are divided into. */
 export function countSplitsOfFiles(files: readonly ByteString[], splitBytes: number): number {
@@ -33,7 +33,7 @@ export function findSplitSizeForMapCount(
   maps: number,
   otherwise: 'more' | 'fewer',
 ): number | undefined {
-  const bytes = totalLengthOf(files)
+  const bytes = totalBytesOfFiles(files)
   const lines = sum(files, (data) => splitTextIntoLines(data).length)
   const maxSplits = Math.min(MAPREDUCE_LIMITS.splits, lines)
   const [first, step] = otherwise === 'more' ? [maps, 1] : [Math.min(maps, maxSplits), -1]
@@ -85,7 +85,7 @@ export function withWorkerCount(config: MapReduceConfig, count: number): MapRedu
 }
 
 /** Returns the smallest number of workers that still includes every worker named in the scenario's actions. */
-export function minWorkerCount({ config, actions }: MapReduceScenario): number {
+export function minWorkerCountForActions({ config, actions }: MapReduceScenario): number {
   const names = workerConfigsOf(config).map(({ name }) => name)
   return actions.reduce((count, { node }) => Math.max(count, names.indexOf(String(node)) + 1), 1)
 }

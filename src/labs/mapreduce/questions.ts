@@ -1,8 +1,8 @@
 import type { ByteString } from '../../engine/input/utf8.ts'
-import { nodeInSentence, say } from '../../narration/sentence.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import { javaStringHash } from '../../engine/text/javaStringHash.ts'
-import type { QuestionGenerator } from '../../features/predict/question.ts'
+import type { QuizQuestionGenerator } from '../../features/predict/question.ts'
+import { nodeInSentence, say } from '../../narration/sentence.ts'
 import type { MapReduceConfig } from '../../protocols/mapreduce/config.ts'
 import { keyAsText, withoutTuplePrefix } from '../../protocols/mapreduce/data/keys.ts'
 import { parsePairs } from '../../protocols/mapreduce/data/pairs.ts'
@@ -68,7 +68,7 @@ function explainPartitioner(
   ]
 }
 
-const askReducer: QuestionGenerator<MapReduceConfig> = (step, { recording, config }) => {
+const askReducer: QuizQuestionGenerator<MapReduceConfig> = (step, { recording, config }) => {
   const had = doneMaps(step.before).map(({ task }) => task)
   const map = doneMaps(step.after).find(({ task }) => !had.includes(task))
   // Ask nothing about a recorded Hadoop Streaming job. It can hash any part of a key, which the question does not

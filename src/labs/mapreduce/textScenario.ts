@@ -4,10 +4,10 @@ import { MAPREDUCE_LIMITS, type MapReduceConfig } from '../../protocols/mapreduc
 import { recordedJobOf } from '../../protocols/mapreduce/recorded/schema.ts'
 import {
   configuredSplitBytes,
+  contentsOfJobInputFiles,
   countSplitsOfFiles,
   findSplitSizeForMapCount,
-  inputContentsOf,
-  totalLengthOf,
+  totalBytesOfFiles,
 } from './jobSizes.ts'
 import type { MapReduceScenario } from './typedRun.ts'
 
@@ -70,8 +70,8 @@ export function createScenarioFromInput(
   input: NonNullable<MapReduceConfig['input']>,
   open: MapReduceScenario | undefined,
 ): MapReduceScenario {
-  const contents = inputContentsOf({ config: { input } })
-  const bytes = totalLengthOf(contents)
+  const contents = contentsOfJobInputFiles({ config: { input } })
+  const bytes = totalBytesOfFiles(contents)
   if (bytes > MAPREDUCE_LIMITS.bytes) {
     throw new RangeError(
       `The text is ${(bytes / 1e6).toFixed(1)} MB, but a simulated job can read at most ${MAPREDUCE_LIMITS.bytes / 1e6} MB. For a longer text, use the page “Word counts and job output”.`,
@@ -80,11 +80,11 @@ export function createScenarioFromInput(
   // A recorded Hadoop Streaming job can only replay its original input, so the new scenario does not keep such a job.
   const current = open?.config?.input && !recordedJobOf(open?.config) ? open : undefined
   const base = current?.config
-  const files = current === undefined ? [] : inputContentsOf(current)
+  const files = current === undefined ? [] : contentsOfJobInputFiles(current)
   const splits = base === undefined ? DEFAULT_MAPPERS : countSplitsOfFiles(files, configuredSplitBytes(base))
   const mappers = contents.length > 1 ? contents.length : Math.min(splits, DEFAULT_MAPPERS * 2)
   const part = findSplitSizeForMapCount(contents, mappers, 'fewer')
-  const before = totalLengthOf(files) || DEFAULT_INPUT_BYTES
+  const before = totalBytesOfFiles(files) || DEFAULT_INPUT_BYTES
   const config = {
     ...(base ?? DEFAULT_CONFIG),
     input,
@@ -129,7 +129,7 @@ export function createScenarioFromDroppedText(
  * Returns as many whole lines from the start of a text as the figure can show. If the first line is too long, returns
  * its first words.
  */
-export function truncateToFitFigure(text: string): string {
+export function truncateTextForJobFigure(text: string): string {
   const data = encodeUtf8(text)
   if (data.length <= MAX_SHOWN_BYTES) return text
   const lineEnd = Math.max(data.lastIndexOf('\n', MAX_SHOWN_BYTES), data.lastIndexOf('\r', MAX_SHOWN_BYTES))

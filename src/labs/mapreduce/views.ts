@@ -19,19 +19,19 @@ import {
 import { MapReduceStage } from './components/MapReduceStage.tsx'
 import { MapReduceParameters } from './controls/MapReduceParameters.tsx'
 import { listMapReduceToggles } from './controls/useMapReduceToggles.ts'
-import { countOccurrences } from './follow-word/countOccurrences.ts'
+import { countOccurrencesFromValues } from './follow-word/countOccurrencesFromValues.ts'
 import { FollowedWordPane } from './follow-word/FollowedWordPane.tsx'
 import { findEventsOfWord } from './follow-word/wordEvents.ts'
 import { followedWordExplainer } from './follow-word/wordExplainer.ts'
-import { requestJobEditor } from './functions/RequestedJobEditor.tsx'
+import { requestJobEditor } from './functions/OnDemandJobEditor.tsx'
 import { mapReduceLessons } from './lessons.ts'
-import { shapeOfEachJob } from './model/displayedJob.ts'
+import { processingOptionsOfEachJob } from './model/displayedJob.ts'
 import { JobCodePane } from './panes/JobCodePane.tsx'
 import { JobInvariants } from './panes/JobInvariants.tsx'
 import { JobStatePane } from './panes/JobStatePane.tsx'
 import { mapReduceLegend } from './text/legend.tsx'
 import { createScenarioFromDroppedText } from './textScenario.ts'
-import { formatMapReduceTimelineRow, mapReduceTaskBars, nodesOnMapReduceTimeline } from './timeline/taskBars.ts'
+import { buildTaskTimelineBars, formatMapReduceTimelineRow, listMapReduceTimelineLanes } from './timeline/taskBars.ts'
 import type { MapReduceScenario } from './typedRun.ts'
 
 /** The maximum stroke width of a line between two lanes. */
@@ -44,11 +44,11 @@ function wordTimelineMarkers(
   config: MapReduceConfig,
   word: string,
 ): readonly StepInvolvingFollowedWord[] {
-  const events = findEventsOfWord(recording, length, word, ...shapeOfEachJob(config))
+  const events = findEventsOfWord(recording, length, word, ...processingOptionsOfEachJob(config))
   return events.map(({ step, address, kind, map, values }) => {
     if (kind !== 'shuffle') return { step, address }
     const source = events.findLast((event) => event.kind === 'combine' && event.map === map && event.step < step)
-    const width = Math.min(MAX_STROKE_PX, 0.5 + 1.5 * countOccurrences(values))
+    const width = Math.min(MAX_STROKE_PX, 0.5 + 1.5 * countOccurrencesFromValues(values))
     return { step, address, ...(source && { source: { step: source.step, address: source.address, width } }) }
   })
 }
@@ -87,10 +87,10 @@ export const mapReduceViews = defineLabViews<MapReduceState, MapReduceConfig>({
   glossary: mapReduceGlossary,
   wordTracing: followedWordExplainer,
   legend: mapReduceLegend,
-  lanes: nodesOnMapReduceTimeline,
+  lanes: listMapReduceTimelineLanes,
   laneState: (frame, address) =>
     frame.status(address) === undefined ? 'absent' : frame.status(address) === 'up' ? 'member' : 'down',
-  bars: mapReduceTaskBars,
+  bars: buildTaskTimelineBars,
   formatLane: formatMapReduceTimelineRow,
   touches: wordTimelineMarkers,
   createTextScenario: createScenarioFromDroppedText,

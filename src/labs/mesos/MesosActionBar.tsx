@@ -21,7 +21,7 @@ import { ActionBar } from '../../ui/stage/ActionBar.tsx'
 import { openOfferAnswerEditor } from './answer/draft.ts'
 import styles from './MesosActionBar.module.css'
 import { findOffersAwaitingUser } from './model/openOffers.ts'
-import { getMesosParticipants } from './model/participants.ts'
+import { getMesosAgentsAndFrameworks } from './model/participants.ts'
 import { MESOS_TOGGLES } from './toggles.ts'
 import { useMesosRun } from './typedRun.ts'
 
@@ -82,7 +82,7 @@ export function MesosActionBar({ children }: { children?: ReactNode }) {
   const opened = useMesosRun()
   if (opened === undefined) return null
   const world = opened.frame
-  const { agents, frameworks } = getMesosParticipants(world)
+  const { agents, frameworks } = getMesosAgentsAndFrameworks(world)
   const live = frameworks.filter((name) => world.status(name) === 'up')
   const names = namesOf(agents)
   // Whether an offer is waiting for the user's answer. The Answer and Decline buttons then need the space, so the agent

@@ -4,12 +4,12 @@ import { mesosLeaderOf } from '../../protocols/mesos/leader.ts'
 import { namesOf } from '../../protocols/mesos/scenario/specs.ts'
 import { getDisplayedStepDetails } from '../../scene/frameFocus.ts'
 import type { Point } from '../../scene/graphics/geometry.ts'
-import { STAGE_PHONE_BREAKPOINT_px } from '../../ui/stage/fitFigure.ts'
+import { STAGE_PHONE_BREAKPOINT_px } from '../../ui/stage/fitFigureIntoStage.ts'
 import { MessageMenu } from '../../ui/stage/MessageMenu.tsx'
 import { StageFigure } from '../../ui/stage/StageFigure.tsx'
 import { SummaryCardContainer } from '../../ui/stage/SummaryCardContainer.tsx'
 import { useStage } from '../../ui/stage/useStage.ts'
-import { findOfferAnsweredByDraft, openOfferAnswerEditor, useOfferAnswerDraft } from './answer/draft.ts'
+import { findOfferAnsweredByDraft, openOfferAnswerEditor, useUnsentOfferAnswer } from './answer/draft.ts'
 import { OfferAnswerEditor } from './answer/OfferAnswerEditor.tsx'
 import { AnimatedOfferCards } from './components/AnimatedOfferCards.tsx'
 import {
@@ -25,7 +25,7 @@ import { layOutMesosStage } from './layout/stageLayout.ts'
 import bar from './MesosActionBar.module.css'
 import { MesosActionBar, OfferAnswerButtons } from './MesosActionBar.tsx'
 import { findOffersAwaitingUser } from './model/openOffers.ts'
-import { findManualFramework, getMesosParticipants } from './model/participants.ts'
+import { findManualFramework, getMesosAgentsAndFrameworks } from './model/participants.ts'
 import { getMesosNodeMenu } from './nodeActions.ts'
 import { MESOS_TOGGLES } from './toggles.ts'
 import { type MesosFrame, useMesosRun } from './typedRun.ts'
@@ -38,7 +38,7 @@ const ANSWER_BAR_HEIGHT = 60
 /** Shows the cluster. While the user answers an offer, shows the editor for that answer instead. */
 export function MesosStage() {
   const frame = useMesosRun()?.frame
-  const draft = useOfferAnswerDraft().draft
+  const draft = useUnsentOfferAnswer().draft
   const answer = useMemo(() => frame && findOfferAnsweredByDraft(draft, frame), [draft, frame])
   const isWaitingForUser = frame !== undefined && findOffersAwaitingUser(frame).length > 0
   return (
@@ -73,14 +73,14 @@ function ClusterStage({ frame }: { frame: MesosFrame }) {
     // If the user answers a framework's offers, always reserve space for the buttons, so that the figure does not move.
     const hasManualFrameworks = findManualFramework(frame) !== undefined
     const bottomSpace = narrow ? (hasManualFrameworks ? ANSWER_BAR_HEIGHT : 8) : presenting ? 12 : ACTION_BAR_HEIGHT
-    return layOutMesosStage(getMesosParticipants(frame), size, narrow ? Math.min(0.9, zoom) : zoom, bottomSpace)
+    return layOutMesosStage(getMesosAgentsAndFrameworks(frame), size, narrow ? Math.min(0.9, zoom) : zoom, bottomSpace)
   }, [frame, size, zoom, presenting])
   const shapes = useMemo(
     () => layout && buildMesosShapes(frame, focus, layout, chosen, toggles),
     [frame, focus, layout, chosen, toggles],
   )
 
-  const { frameworks, agents } = getMesosParticipants(frame)
+  const { frameworks, agents } = getMesosAgentsAndFrameworks(frame)
   const leader = mesosLeaderOf(frame)
   const ids = [...frameworks, leader, ...namesOf(agents)]
   const squares = layout?.map

@@ -2,20 +2,24 @@ import type { MesosNodeState } from '../../protocols/mesos/state.ts'
 import { getDisplayedStepDetails } from '../../scene/frameFocus.ts'
 import { SvgGroupWithHiddenText } from '../../ui/stage/ThumbnailParts.tsx'
 import type { LabThumbnail, LabThumbnailProps } from '../lab.ts'
-import { AgentBars } from './components/AgentBars.tsx'
+import { AgentResourceBars } from './components/AgentResourceBars.tsx'
 import { getOfferCardOutline } from './layout/offerCardOutline.ts'
 import { buildMesosShapes } from './layout/shapes.ts'
-import { layOutAgentsWithLargeBars, type MesosParticipants, type MesosStageLayout } from './layout/stageLayout.ts'
+import {
+  layOutAgentsWithLargeBars,
+  type MesosAgentsAndFrameworks,
+  type MesosStageLayout,
+} from './layout/stageLayout.ts'
 import styles from './MesosThumbnail.module.css'
 import { getFrameworkFill } from './model/frameworkStyle.ts'
-import { getMesosParticipants } from './model/participants.ts'
+import { getMesosAgentsAndFrameworks } from './model/participants.ts'
 
 /** The number of agents that fit in a thumbnail. */
 const MAX_AGENTS = 4
 
 /** Places the agents on the left, and the master on the right with an offer card above it. */
 function layOutMesosThumbnail(
-  participants: MesosParticipants,
+  participants: MesosAgentsAndFrameworks,
   width: number,
   height: number,
   zoom: number,
@@ -46,7 +50,7 @@ const LINES = [0, 1, 2] as const
 
 /** A small drawing of the agents, the master and an offer, without text. */
 function MesosThumbnail({ frame, width, height }: LabThumbnailProps<MesosNodeState>) {
-  const layout = layOutMesosThumbnail(getMesosParticipants(frame), width, height, ZOOM)
+  const layout = layOutMesosThumbnail(getMesosAgentsAndFrameworks(frame), width, height, ZOOM)
   const shapes = buildMesosShapes(frame, getDisplayedStepDetails(frame), layout, undefined, { files: false })
   const { master, ticket } = layout
   const middle = ticket.x + ticket.width / 2
@@ -57,7 +61,7 @@ function MesosThumbnail({ frame, width, height }: LabThumbnailProps<MesosNodeSta
       <SvgGroupWithHiddenText>
         <g className={styles.tagless}>
           {shapes.agents.map((agent) => (
-            <AgentBars key={agent.name} mark={agent} layout={layout} />
+            <AgentResourceBars key={agent.name} mark={agent} layout={layout} />
           ))}
         </g>
       </SvgGroupWithHiddenText>

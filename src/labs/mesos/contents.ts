@@ -36,7 +36,7 @@ export const mesosContents: LabContentsDefinition = {
       id: 'four',
       title: 'Four scheduler architectures',
       hint: 'Static partitioning, global scheduler, Mesos offers, shared state',
-      load: async () => (await import('./pages/schedulers/SchedulersPage.tsx')).SchedulersPage,
+      load: async () => (await import('./pages/schedulers/SchedulerArchitecturesPage.tsx')).SchedulerArchitecturesPage,
       loadThumbnail: async () => (await import('./pages/schedulers/thumbnails.tsx')).drawSchedulersThumbnail,
     },
     {

@@ -1,19 +1,19 @@
 import texts from 'virtual:lessons/mesos'
 import { createBuiltInLessons } from '../builtInLessons.ts'
 import type { LabLessons, Lesson } from '../lesson.ts'
-import { findFrameworkFavoredByRegistration } from './model/registrationOrder.ts'
+import { findFrameworkWithHeadStart } from './model/registrationOrder.ts'
 import { withAgentCount } from './parameters/resizeCluster.ts'
-import { performActionAtKeyStep, rerunWithMesosConfig, startAnsweringFirstOffer } from './suggestions.ts'
+import { openEditorForFirstOffer, performActionAtKeyStep, rerunWithMesosConfig } from './suggestions.ts'
 import type { MesosRun, MesosScenario } from './typedRun.ts'
 
 /**
- * Caches `findFrameworkFavoredByRegistration`, which runs two simulations. The summary card needs it on every render.
+ * Caches `findFrameworkWithHeadStart`, which runs two simulations. The summary card needs it on every render.
  */
 const favoredFrameworks = new WeakMap<MesosScenario, string | undefined>()
 
 /** Returns the lesson for a run in which one framework gets the whole cluster because it registered first. */
 function findRegistrationLesson(edited: MesosScenario): Lesson | undefined {
-  if (!favoredFrameworks.has(edited)) favoredFrameworks.set(edited, findFrameworkFavoredByRegistration(edited))
+  if (!favoredFrameworks.has(edited)) favoredFrameworks.set(edited, findFrameworkWithHeadStart(edited))
   const framework = favoredFrameworks.get(edited)
   if (framework === undefined) return undefined
   return {
@@ -63,8 +63,8 @@ export const mesosLessons: LabLessons<MesosRun> = {
         framework: 'Torch',
         task: { cpus: 4, mem_gb: 12, gpus: 1, duration_s: 12, count: 2 },
       }),
-    'mesos-place-tasks': startAnsweringFirstOffer,
-    'mesos-answer-yourself': startAnsweringFirstOffer,
+    'mesos-place-tasks': openEditorForFirstOffer,
+    'mesos-answer-yourself': openEditorForFirstOffer,
   }),
   // The settings of a challenge cannot be changed.
   forEdited: (opened) =>

@@ -1,13 +1,17 @@
-import { nodeInSentence, say } from '../../narration/sentence.ts'
 import { sentenceToText } from '../../engine/record/stepNote.ts'
-import { narrateStepDecision } from '../../narration/stepSentence.ts'
-import { createQuizChoiceForNode, messagesSentByStep, type QuestionGenerator } from '../../features/predict/question.ts'
+import {
+  createQuizChoiceForNode,
+  messagesSentByStep,
+  type QuizQuestionGenerator,
+} from '../../features/predict/question.ts'
 import { masterAsSentenceSubject } from '../../narration/mesos/phrases.ts'
+import { nodeInSentence, say } from '../../narration/sentence.ts'
+import { narrateStepDecision } from '../../narration/stepSentence.ts'
 import { formatShortList, type MesosMessage } from '../../protocols/mesos/messages.ts'
 import { addResources, formatResources, isLargeEnoughToOffer } from '../../protocols/mesos/resources.ts'
 import type { MesosNodeState } from '../../protocols/mesos/state.ts'
 
-const askWhichFramework: QuestionGenerator = (step, trace) => {
+const askWhichFramework: QuizQuestionGenerator = (step, trace) => {
   const master = step.before as MesosNodeState | undefined
   const offer = messagesSentByStep(step, trace).find(({ message }) => (message as MesosMessage).kind === 'offer')
   if (master?.role !== 'master' || offer === undefined) return undefined
@@ -26,7 +30,7 @@ const askWhichFramework: QuestionGenerator = (step, trace) => {
   }
 }
 
-const askWhichAgent: QuestionGenerator = (step, trace) => {
+const askWhichAgent: QuizQuestionGenerator = (step, trace) => {
   const offer = step.input as MesosMessage
   if (step.kind !== 'message' || offer.kind !== 'offer' || offer.tasks !== undefined) return undefined
   const [launch] = messagesSentByStep(step, trace)

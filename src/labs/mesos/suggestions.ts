@@ -8,7 +8,7 @@ import { whenRunIsFullyRecorded } from '../../store/player/steppingMode.ts'
 import { editScenarioConfig } from '../../store/session/editConfig.ts'
 import { performAction } from '../../store/session/performAction.ts'
 import { mainSession } from '../../store/session/session.ts'
-import { LAST_STEP } from '../showOutcome.ts'
+import { LAST_STEP_CURSOR } from '../showOutcome.ts'
 import { openOfferAnswerEditor } from './answer/draft.ts'
 import { findOffersAwaitingUser } from './model/openOffers.ts'
 import type { MesosRun } from './typedRun.ts'
@@ -18,14 +18,14 @@ import type { MesosRun } from './typedRun.ts'
  * The last step would be less useful, because all agents are empty by then.
  */
 export function rerunWithMesosConfig(description: string, change: (config: MesosConfig) => MesosConfig): void {
-  editScenarioConfig(description, change, LAST_STEP)
+  editScenarioConfig(description, change, LAST_STEP_CURSOR)
   void whenRunIsFullyRecorded(({ recording }) => usePlayer.getState().seek(firstTasksPlacedStep(recording)))
 }
 
 /** Returns the last step at which a task reaches its agent, among the steps before the first task ends. */
 function firstTasksPlacedStep({ steps }: Recording): number {
   const kinds = steps.map(({ input }) => kindOfHandlerInput(input))
-  return kinds.lastIndexOf('runTask', kinds.indexOf('taskEnds')) + 1 || LAST_STEP
+  return kinds.lastIndexOf('runTask', kinds.indexOf('taskEnds')) + 1 || LAST_STEP_CURSOR
 }
 
 /**
@@ -41,7 +41,7 @@ export function performActionAtKeyStep(at: string, action: ScenarioAction): void
 }
 
 /** Opens the answer editor for the first offer that waits for the user. */
-export function startAnsweringFirstOffer(): void {
+export function openEditorForFirstOffer(): void {
   const run = mainSession.getState().opened as MesosRun | undefined
   const [answer] = run === undefined ? [] : findOffersAwaitingUser(run.frame)
   if (answer !== undefined) openOfferAnswerEditor(answer)

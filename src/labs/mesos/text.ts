@@ -3,7 +3,7 @@ import { formatCount } from '../../engine/text/plural.ts'
 import { ALLOCATION_MODULES } from '../../protocols/mesos/allocator/modules.ts'
 import { formatShortList, type MesosMessage } from '../../protocols/mesos/messages.ts'
 import { formatResources, resourceKindsOf } from '../../protocols/mesos/resources.ts'
-import type { AllocatorName } from '../../protocols/mesos/scenario/config.ts'
+import type { AllocationModuleName } from '../../protocols/mesos/scenario/config.ts'
 import {
   type AgentState,
   type AllocationDecision,
@@ -133,9 +133,9 @@ export const FRAMEWORK_SKIP_REASON_LABELS = {
  * Names the framework that got an offer and compares it with the others: "to MPI (0%); Hadoop 20%". For a skipped
  * framework, gives the reason instead of its share.
  */
-export function describeOfferDecision(
+export function summarizeOfferRanking(
   { picked, standings, passed }: AllocationDecision,
-  allocator: AllocatorName,
+  allocator: AllocationModuleName,
 ): string {
   const module = ALLOCATION_MODULES[allocator]
   const own = standings.find(({ framework }) => framework === picked)
@@ -150,7 +150,10 @@ export function describeOfferDecision(
 }
 
 /** Explains why the master chose this framework over the runner-up. */
-export function explainOfferDecision({ reason, standings }: AllocationDecision, allocator: AllocatorName): string {
+export function explainWhyFrameworkWasPicked(
+  { reason, standings }: AllocationDecision,
+  allocator: AllocationModuleName,
+): string {
   if (reason === null)
     return standings.length === 1
       ? 'No other framework had registered.'

@@ -16,14 +16,14 @@ import { MesosCodePane } from './panes/MesosCodePane.tsx'
 import { MesosInspector } from './panes/MesosInspector.tsx'
 import { PlacementGoalPane } from './panes/PlacementGoalPane.tsx'
 import { hasUserControlledFramework } from './parameters/frameworkSettings.ts'
-import { MesosParameters } from './parameters/MesosParameters.tsx'
+import { MesosParameterControls } from './parameters/MesosParameterControls.tsx'
 import { MESOS_TOGGLES } from './toggles.ts'
 
 /** The components and settings of the Mesos lab's page. */
 export const mesosViews = defineLabViews<MesosNodeState, MesosConfig>({
   Stage: MesosStage,
   listToggles: () => MESOS_TOGGLES,
-  Parameters: MesosParameters,
+  Parameters: MesosParameterControls,
   lessons: mesosLessons,
   hasOpenEndedOperations: true,
   loadQuestions: () => import('./questions.ts'),

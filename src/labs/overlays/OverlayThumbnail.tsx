@@ -1,5 +1,5 @@
-import type { OverlayPeer } from '../../protocols/overlays/peer.ts'
-import { type PixelRect, rectAround, rectCenter } from '../../scene/graphics/geometry.ts'
+import type { OverlayNodeState } from '../../protocols/overlays/peer.ts'
+import { type PixelRect, rectCenter, rectCenteredAt } from '../../scene/graphics/geometry.ts'
 import { SvgGroupWithHiddenText, ThumbnailMessages } from '../../ui/stage/ThumbnailParts.tsx'
 import type { LabThumbnail, LabThumbnailProps } from '../lab.ts'
 import { CanKeyMarkers } from './components/can/CanKeyMarkers.tsx'
@@ -23,7 +23,7 @@ function composeBareFigure(picture: OverlayViewModel, bounds: PixelRect): Overla
   const { rules, request } = picture
   if (rules.overlay === 'can') {
     const side = Math.min(bounds.width, bounds.height)
-    const plan = layOutCanFigure(picture, rectAround(rectCenter(bounds), side), { ...bounds, width: 0 })
+    const plan = layOutCanFigure(picture, rectCenteredAt(rectCenter(bounds), side), { ...bounds, width: 0 })
     return {
       plan,
       background: (
@@ -56,7 +56,7 @@ function composeBareFigure(picture: OverlayViewModel, bounds: PixelRect): Overla
 }
 
 /** Draws a frame at a small size and without text. */
-function OverlayThumbnail({ frame, width, height }: LabThumbnailProps<OverlayPeer>) {
+function OverlayThumbnail({ frame, width, height }: LabThumbnailProps<OverlayNodeState>) {
   const picture = buildOverlayViewModel(frame)
   const { plan, background } = composeBareFigure(picture, {
     x: 16,
@@ -80,4 +80,4 @@ function OverlayThumbnail({ frame, width, height }: LabThumbnailProps<OverlayPee
   )
 }
 
-export default { lab: 'overlays', Drawing: OverlayThumbnail } satisfies LabThumbnail<OverlayPeer>
+export default { lab: 'overlays', Drawing: OverlayThumbnail } satisfies LabThumbnail<OverlayNodeState>

@@ -1,8 +1,8 @@
 import type { OverlayConfig } from '../../protocols/overlays/config.ts'
-import type { OverlayPeer } from '../../protocols/overlays/peer.ts'
+import type { OverlayNodeState } from '../../protocols/overlays/peer.ts'
 import { inapplicableOverlayProperties } from '../../protocols/overlays/properties.ts'
-import { createDhtCommands } from '../dht/commands.ts'
-import { dhtTimelineLanes } from '../dht/lanes.ts'
+import { createDhtPaletteCommands } from '../dht/commands.ts'
+import { listDhtNodesForTimeline } from '../dht/lanes.ts'
 import { defineLabViews } from '../lab.ts'
 import {
   createCodePane,
@@ -24,7 +24,7 @@ import { OverlayInspector } from './panes/OverlayInspector.tsx'
 const hiddenProperties = (config: OverlayConfig) => inapplicableOverlayProperties(config.overlay)
 
 /** The views of the lab for CAN, Pastry, Tapestry and Kademlia. */
-export const overlayViews = defineLabViews<OverlayPeer, OverlayConfig>({
+export const overlayViews = defineLabViews<OverlayNodeState, OverlayConfig>({
   Stage: OverlayStage,
   listToggles: ({ config }) => TOGGLES_BY_DHT[config.overlay],
   Parameters: OverlayParameters,
@@ -37,8 +37,8 @@ export const overlayViews = defineLabViews<OverlayPeer, OverlayConfig>({
   glossary: overlayGlossary,
   tryIt: { examples: { disable: 'overlays-can-join' } },
   legend: overlayLegend,
-  commands: createDhtCommands('overlays', 'Repair all nodes'),
-  lanes: dhtTimelineLanes,
+  commands: createDhtPaletteCommands('overlays', 'Repair all nodes'),
+  lanes: listDhtNodesForTimeline,
   hiddenProperties,
   laneState: getOverlayNodeStatus,
 })

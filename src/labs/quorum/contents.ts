@@ -1,6 +1,6 @@
 import type { LabContentsDefinition } from '../lab.ts'
 
-export const quorumContents: LabContentsDefinition = {
+export const buildQuorumLabContents: LabContentsDefinition = {
   scenarioGroups: {
     'Read and write quorums': [
       'quorum-sliders',

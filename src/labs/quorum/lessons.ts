@@ -5,9 +5,9 @@ import { usePlayer } from '../../store/player/player.ts'
 import { whenRunIsFullyRecorded } from '../../store/player/steppingMode.ts'
 import { createBuiltInLessons } from '../builtInLessons.ts'
 import type { LabLessons } from '../lesson.ts'
-import { editAndShowOutcome, LAST_STEP } from '../showOutcome.ts'
+import { editAndShowOutcome, LAST_STEP_CURSOR } from '../showOutcome.ts'
 import { withQuorumConfig } from './actions/scenarioEdits.ts'
-import { quorumSliderLesson } from './sliders/sliderLesson.ts'
+import { buildQuorumSliderLesson } from './sliders/sliderLesson.ts'
 import { isWorstCaseQuorumRun } from './sliders/sliderRun.ts'
 import type { QuorumRun, QuorumScenario } from './typedRun.ts'
 
@@ -21,7 +21,7 @@ function rerun(change: (scenario: QuorumScenario) => QuorumScenario, operation?:
   editAndShowOutcome('the scenario', change)
   if (operation === undefined) return
   void whenRunIsFullyRecorded(({ recording }) =>
-    usePlayer.getState().seek(recording.operationRecords[operation]?.returnedStep ?? LAST_STEP),
+    usePlayer.getState().seek(recording.operationRecords[operation]?.returnedStep ?? LAST_STEP_CURSOR),
   )
 }
 
@@ -67,9 +67,9 @@ export const quorumLessons: LabLessons<QuorumRun> = {
       'quorum-cap-stock': setConfig({ unreachable: 'answerLocal' }, 2),
       'quorum-cap-views': setConfig({ unreachable: 'refuse' }, 3),
     }),
-    'quorum-sliders': quorumSliderLesson({ n: 3, w: 2, r: 2 }),
+    'quorum-sliders': buildQuorumSliderLesson({ n: 3, w: 2, r: 2 }),
   },
-  forEdited: (opened) => (isWorstCaseQuorumRun(opened) ? quorumSliderLesson(opened.scenario.config) : undefined),
+  forEdited: (opened) => (isWorstCaseQuorumRun(opened) ? buildQuorumSliderLesson(opened.scenario.config) : undefined),
   fallback: {
     suggestion: {
       question: 'For which values of N, W and R can a read be stale?',

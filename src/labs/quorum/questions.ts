@@ -1,11 +1,11 @@
-import { messageInSentence, say } from '../../narration/sentence.ts'
 import {
   createQuizChoiceForNode,
   describeStepTrigger,
   messagesSentByStep,
-  type QuestionGenerator,
+  type QuizQuestionGenerator,
 } from '../../features/predict/question.ts'
 import { clientAtSentenceStart } from '../../narration/quorum/phrases.ts'
+import { messageInSentence, say } from '../../narration/sentence.ts'
 import {
   didOperationSucceed,
   findNewestPut,
@@ -19,7 +19,7 @@ import {
 } from '../../protocols/quorum/messages.ts'
 import { isQuorumPut, quorumOperationsOnKey, verdictOnQuorumGet } from './model/typedFrame.ts'
 
-const askOverlap: QuestionGenerator = (step, trace) => {
+const askOverlap: QuizQuestionGenerator = (step, trace) => {
   const { recording } = trace
   const invoked = recording.operationRecords.find(({ invokedStep }) => invokedStep === step.index)
   const get = invoked?.operation.description as QuorumRequest | undefined
@@ -43,7 +43,7 @@ const askOverlap: QuestionGenerator = (step, trace) => {
   }
 }
 
-const askStale: QuestionGenerator = (step, trace) => {
+const askStale: QuizQuestionGenerator = (step, trace) => {
   const { recording } = trace
   const get = recording.operationRecords.find(({ returnedStep }) => returnedStep === step.index)?.operation
   const evaluation = verdictOnQuorumGet(get)

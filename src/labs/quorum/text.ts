@@ -18,7 +18,7 @@ export const formatOrdinal = (position: number) => `${position}${SUFFIXES[RULES.
 export type ReadRepairPolicy = QuorumConfig['read']
 
 /** Returns the short label that is drawn on a message in the figure. */
-export function shortQuorumMessageLabel(message: QuorumMessage, read: ReadRepairPolicy = 'none'): string {
+export function formatShortQuorumMessageLabel(message: QuorumMessage, read: ReadRepairPolicy = 'none'): string {
   const text = truncateLabel(formatQuorumMessage(message), 10)
   if (message.kind === 'repair') return `${read === 'writeBack' ? 'write back' : 'repair'} ${text}`
   if (message.kind === 'write' && message.home !== undefined) return `${text} for ${truncateLabel(message.home, 8)}`
@@ -35,7 +35,7 @@ export function formatGetResult(status: QuorumOperationStatus, copy: ReplicaValu
 }
 
 /** Formats a version for the inspector: its vector clock, or its timestamp in milliseconds of virtual time. */
-export function formatVersion({ clock, timestamp_us, writer }: WriteVersion): string {
+export function formatWriteVersion({ clock, timestamp_us, writer }: WriteVersion): string {
   return clock === undefined ? `written at ${timestamp_us / 1000} ms by ${writer}` : formatVectorClock(clock)
 }
 

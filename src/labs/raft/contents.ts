@@ -12,7 +12,7 @@ export const raftContents: LabContentsDefinition = {
       id: 'figure-8',
       title: 'Figure 8 of the Raft paper',
       hint: 'Why an entry from an older term can be lost even after a majority stores it',
-      load: async () => (await import('./pages/figure-8/Figure8Page.tsx')).Figure8Page,
+      load: async () => (await import('./pages/figure-8/RaftFigure8Page.tsx')).RaftFigure8Page,
     },
     {
       id: 'leaders',

@@ -3,7 +3,7 @@ import { SvgGroupWithHiddenText } from '../../ui/stage/ThumbnailParts.tsx'
 import type { LabThumbnail } from '../lab.ts'
 import { LineageGraph } from './components/LineageGraph.tsx'
 import { layOutLineage } from './layout/lineageLayout.ts'
-import { buildLineageModel, buildLineageOutline } from './model/lineageModel.ts'
+import { buildLineageModel, buildLineageOfWholeRun } from './model/lineageModel.ts'
 
 const FIGURE_SIZE = { width: 630, height: 400 }
 const MARGIN = 8
@@ -11,7 +11,7 @@ const MARGIN = 8
 export default {
   lab: 'spark',
   Drawing({ frame, width, height }) {
-    const [outline, model] = [buildLineageOutline(frame), buildLineageModel(frame)]
+    const [outline, model] = [buildLineageOfWholeRun(frame), buildLineageModel(frame)]
     const layout = layOutLineage(outline, model, FIGURE_SIZE)
     // The thumbnail hides all text, so it is cropped to the partitions and leaves out the headers and the footer.
     const columns = layout.slots.filter(({ isFold }) => !isFold)

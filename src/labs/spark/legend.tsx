@@ -1,6 +1,6 @@
 import type { LegendEntry } from '../lab.ts'
 import styles from './components/lineage.module.css'
-import { formatFileShapePath } from './components/PartitionBox.tsx'
+import { fileIconSvgPath } from './components/PartitionBox.tsx'
 
 const partitionEntry = (status: string, name: string, meaning: string): LegendEntry => ({
   drawing: (
@@ -51,7 +51,7 @@ export const sparkLegend: readonly LegendEntry[] = [
     drawing: (
       <path
         className={styles.file}
-        d={[2, 17].map((y) => formatFileShapePath({ x: 27, y, width: 10, height: 13 })).join('')}
+        d={[2, 17].map((y) => fileIconSvgPath({ x: 27, y, width: 10, height: 13 })).join('')}
       />
     ),
     name: 'Shuffle file',

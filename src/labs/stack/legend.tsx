@@ -1,7 +1,7 @@
 import type { LegendEntry } from '../lab.ts'
-import { type ItemTileStyle, StackTile } from './components/StackTile.tsx'
+import { StackTile, type StackTileStyle } from './components/StackTile.tsx'
 
-const tile = (tone: ItemTileStyle, label: string, round: number) => (
+const tile = (tone: StackTileStyle, label: string, round: number) => (
   <StackTile box={{ x: 6, y: 4, width: 52, height: 24 }} tone={tone} round={round} wordings={[label]} />
 )
 

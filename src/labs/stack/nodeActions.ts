@@ -1,10 +1,10 @@
 import type { Address } from '../../engine/kernel/role.ts'
-import { isMachineUp, mapReduceLayerOf, wordCountsWrittenToStore } from '../../protocols/stack/layers.ts'
+import { getMapReduceClusterInStack, isMachineUp, wordCountsWrittenToStore } from '../../protocols/stack/layers.ts'
 import { nodesOnMachine } from '../../protocols/stack/parts.ts'
 import { performAction } from '../../store/session/performAction.ts'
 import type { MenuItem } from '../../ui/menus/ContextMenu.tsx'
 import { createActionMenuItem } from '../../ui/stage/nodeMenu.ts'
-import { layerOfNode, machineHostingNode, STACK_LAYER_TITLES } from './model/layerNodes.ts'
+import { findMachineOfNode, layerOfNode, STACK_LAYER_TITLES } from './model/layerNodes.ts'
 import type { WholeStackViewModel } from './model/stackViewModel.ts'
 import { openLayerInLab } from './zoom/openLayerInLab.ts'
 
@@ -12,14 +12,15 @@ import { openLayerInLab } from './zoom/openLayerInLab.ts'
 export const crashOrRecoverMachine = (verb: 'crash' | 'recover', node: string): boolean =>
   performAction({ do: verb, node }, nodesOnMachine(node).length)
 
-export const canSubmitJob = ({ frame }: WholeStackViewModel): boolean => mapReduceLayerOf(frame).client.phase === 'idle'
+export const canSubmitJob = ({ frame }: WholeStackViewModel): boolean =>
+  getMapReduceClusterInStack(frame).client.phase === 'idle'
 
 const MAX_READ_ITEMS = 4
 
 /** Returns the menu items for a node, with the most common action first. */
-export function stackNodeActions(node: Address, model: WholeStackViewModel): MenuItem[] {
+export function buildStackNodeMenu(node: Address, model: WholeStackViewModel): MenuItem[] {
   const { frame, config, machines } = model
-  const [name, layer] = [machineHostingNode(node, config), layerOfNode(node)]
+  const [name, layer] = [findMachineOfNode(node, config), layerOfNode(node)]
   const items: MenuItem[] = []
   if (name !== undefined)
     items.push(

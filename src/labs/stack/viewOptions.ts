@@ -1,1 +1,1 @@
-export const STACK_VIEW_OPTIONS = [{ name: 'upkeep', label: 'Heartbeats', on: false }] as const
+export const STACK_VIEW_TOGGLES = [{ name: 'upkeep', label: 'Heartbeats', on: false }] as const

@@ -16,7 +16,7 @@ import { StackLayersPane } from './panes/StackLayersPane.tsx'
 import { StackParameters } from './panes/StackParameters.tsx'
 import { StackStatePane } from './panes/StackStatePane.tsx'
 import type { WholeStackScenario } from './typedRun.ts'
-import { STACK_VIEW_OPTIONS } from './viewOptions.ts'
+import { STACK_VIEW_TOGGLES } from './viewOptions.ts'
 
 /** The names of the timeline lanes. “MapReduce” is too long, so that lane is called “Job”. */
 const LANES = { ...STACK_LAYER_TITLES, mapreduce: 'Job' }
@@ -44,7 +44,7 @@ const hasNoCrash = (scenario: WholeStackScenario) => !hasCrash(scenario)
 
 export const wholeStackViews = defineLabViews<unknown, WholeStackConfig>({
   Stage: StackStage,
-  listToggles: () => STACK_VIEW_OPTIONS,
+  listToggles: () => STACK_VIEW_TOGGLES,
   Parameters: StackParameters,
   panes: [
     createCodePane(CodePane, { appliesTo: hasNoCrash }),

@@ -1,6 +1,6 @@
 import type { LabContentsDefinition } from '../lab.ts'
 
-export const threadsContents: LabContentsDefinition = {
+export const buildThreadsLabContents: LabContentsDefinition = {
   scenarioGroups: {
     'Shared data': [
       'threads-counter',

@@ -1,13 +1,13 @@
-import { messageInSentence, nodeInSentence, say } from '../../narration/sentence.ts'
 import { lastPseudocodeLineId } from '../../engine/record/step.ts'
-import { findProcedureWhereStepBegins, type QuestionGenerator } from '../../features/predict/question.ts'
-import { generateLineResultQuestion } from '../../features/predict/questionGenerators.ts'
+import { findProcedureWhereStepBegins, type QuizQuestionGenerator } from '../../features/predict/question.ts'
+import { generateQuestionAboutLineResult } from '../../features/predict/questionGenerators.ts'
+import { messageInSentence, nodeInSentence, say } from '../../narration/sentence.ts'
 
 // Asks for the result of the line that a thread runs. The prompt names the line instead of the simulated message to the
 // shared memory, because the page never shows such messages.
 
-const askResult: QuestionGenerator = (step, trace) => {
-  const draft = generateLineResultQuestion(step, trace)
+const askResult: QuizQuestionGenerator = (step, trace) => {
+  const draft = generateQuestionAboutLineResult(step, trace)
   const line = findProcedureWhereStepBegins(step, trace)?.lines.find(({ id }) => id === lastPseudocodeLineId(step))
   return (
     draft &&
@@ -18,7 +18,7 @@ const askResult: QuestionGenerator = (step, trace) => {
   )
 }
 
-const askTurn: QuestionGenerator = (step, trace) => ({
+const askTurn: QuizQuestionGenerator = (step, trace) => ({
   kind: 'line',
   prompt: say`Thread ${nodeInSentence(step.node)} is scheduled next. Which line does it run?`,
   choices: (findProcedureWhereStepBegins(step, trace)?.lines ?? []).map(({ id, text }, i) => ({

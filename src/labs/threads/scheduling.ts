@@ -1,6 +1,6 @@
 import type { Address } from '../../engine/kernel/role.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
-import { programSetupOf, ThreadProgramCode } from '../../protocols/threads/code.ts'
+import { ConfiguredThreadProgram, programSetupOf } from '../../protocols/threads/code.ts'
 import type { ThreadsSnapshot } from '../../protocols/threads/snapshot.ts'
 import { usePlayer } from '../../store/player/player.ts'
 import { performAction } from '../../store/session/performAction.ts'
@@ -18,7 +18,7 @@ function performBetweenLines(action: ScenarioAction): boolean {
   const { opened } = mainSession.getState()
   if (opened === undefined) return false
   const { recording, cursor, scenario } = opened
-  const started = ThreadProgramCode.of(programSetupOf(scenario)).threads.length
+  const started = ConfiguredThreadProgram.of(programSetupOf(scenario)).threads.length
   const at_step = lastStepOfCodeLine(recording, Math.max(started, cursor))
   usePlayer.getState().seek(at_step)
   if (!performAction({ ...action, at_step })) return false
@@ -41,14 +41,14 @@ export const runNextLineOfThread = (node: string): boolean => performBetweenLine
 export const scheduleThreadsRandomly = (): boolean => performBetweenLines({ do: 'chance' })
 
 /** Reruns the scenario so that the threads take turns in the given order, and goes back to the start. */
-export function applyInterleaving(order: readonly Address[]): void {
+export function rerunWithInterleaving(order: readonly Address[]): void {
   // Presenter mode shows the list of interleavings only at the end of a run. Turn the list on explicitly, so that it
   // stays visible after the jump to the start.
   mainView.getState().setToggle('orders', true)
   editThreadsScenario('the interleaving', (old) => ({ ...old, actions: order.map((node) => ({ do: 'run', node })) }), 0)
 }
 
-export function threadMenuItems({ threads }: ThreadsSnapshot, name: string): MenuItem[] {
+export function buildThreadMenu({ threads }: ThreadsSnapshot, name: string): MenuItem[] {
   const phase = threads.find((thread) => thread.name === name)?.phase
   return [
     {

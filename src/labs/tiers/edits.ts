@@ -1,14 +1,14 @@
-import type { TiersConfig } from '../../protocols/tiers/config.ts'
+import type { WebTiersConfig } from '../../protocols/tiers/config.ts'
 import { editScenario } from '../../store/session/editScenario.ts'
-import type { TiersScenario } from './typedRun.ts'
+import type { WebTiersScenario } from './typedRun.ts'
 
 /**
  * Reruns the open scenario with changed settings. Raising the fan-out adds shards if needed, and lowering the shard
  * count
  * lowers the fan-out.
  */
-export function editTiersSettings(description: string, values: Partial<TiersConfig>): void {
-  editScenario<TiersConfig>(description, (scenario) => {
+export function editWebTiersSettings(description: string, values: Partial<WebTiersConfig>): void {
+  editScenario<WebTiersConfig>(description, (scenario) => {
     const config = { ...scenario.config, ...values }
     const shards = Math.max(config.shards, values.fanOut ?? 1)
     // A hedged request needs a second replica.
@@ -22,7 +22,7 @@ export function editTiersSettings(description: string, values: Partial<TiersConf
  * Returns the lowest numbers of shards and replicas that the user may choose. Every replica that an action refers to
  * must still exist. For example, an action on replica `3b` requires 3 shards and 2 replicas.
  */
-export function minShardAndReplicaCounts({ actions }: TiersScenario): Partial<TiersConfig> {
+export function minShardAndReplicaCounts({ actions }: WebTiersScenario): Partial<WebTiersConfig> {
   const named = actions
     .flatMap(({ node, groups }) => [node, groups].flat(2))
     .map(String)

@@ -5,7 +5,7 @@ const bar = (look: string, y: number, width: number) => (
   <rect key={look} className={styles[look]} x={4} y={y} width={width} height={10} rx={2} />
 )
 
-export const tiersLegend: readonly LegendEntry[] = [
+export const webTiersLegend: readonly LegendEntry[] = [
   {
     drawing: [bar('answered', 4, 24), bar('longest', 18, 56)],
     name: 'Reply time',

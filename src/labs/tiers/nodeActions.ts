@@ -1,6 +1,6 @@
 import type { Address } from '../../engine/kernel/role.ts'
 import type { World } from '../../engine/kernel/world.ts'
-import type { TiersNodeState } from '../../protocols/tiers/messages.ts'
+import type { WebTiersNodeState } from '../../protocols/tiers/messages.ts'
 import type { MenuItem } from '../../ui/menus/ContextMenu.tsx'
 import { buildNodeMenu, createActionMenuItem } from '../../ui/stage/nodeMenu.ts'
 
@@ -9,7 +9,7 @@ const HINTS = {
   recover: 'Restart the node; the contents of its memory are lost',
 }
 
-export function tiersNodeActions(node: Address, world: World<TiersNodeState>): MenuItem[] {
+export function buildWebTiersNodeMenu(node: Address, world: World<WebTiersNodeState>): MenuItem[] {
   return buildNodeMenu(world, node, HINTS, (crash) => {
     if (node === 'jobs')
       return [

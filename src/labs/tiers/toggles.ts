@@ -1,1 +1,1 @@
-export const TIERS_TOGGLES = [{ name: 'crowd', label: 'Load test results', on: true }] as const
+export const WEB_TIERS_TOGGLES = [{ name: 'crowd', label: 'Load test results', on: true }] as const

@@ -1,11 +1,11 @@
 import type { Scenario } from '../../engine/scenario/scenario.ts'
-import type { TiersConfig } from '../../protocols/tiers/config.ts'
-import type { TiersNodeState } from '../../protocols/tiers/messages.ts'
+import type { WebTiersConfig } from '../../protocols/tiers/config.ts'
+import type { WebTiersNodeState } from '../../protocols/tiers/messages.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { useTypedLabRun, useTypedLabScenario } from '../../ui/hooks/useTypedLabRun.ts'
 
-export type TiersScenario = Scenario<TiersConfig>
-export type TiersRun = LoadedRun<TiersNodeState, TiersConfig>
+export type WebTiersScenario = Scenario<WebTiersConfig>
+export type WebTiersRun = LoadedRun<WebTiersNodeState, WebTiersConfig>
 
-export const useTiersRun = () => useTypedLabRun<TiersNodeState, TiersConfig>('tiers')
-export const useTiersScenario = () => useTypedLabScenario<TiersConfig>('tiers')
+export const useWebTiersRun = () => useTypedLabRun<WebTiersNodeState, WebTiersConfig>('tiers')
+export const useWebTiersScenario = () => useTypedLabScenario<WebTiersConfig>('tiers')

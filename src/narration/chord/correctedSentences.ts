@@ -1,12 +1,16 @@
-import { changedValueInSentence, messageInSentence, say } from '../sentence.ts'
-import type { CorrectedChordFact } from '../../protocols/chord/facts.ts'
+import type { ZaveChordFact } from '../../protocols/chord/facts.ts'
 import { formatNodeIds } from '../../protocols/chord/messages.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
-import { describeMissingDhtReply, dhtNodeWithNoun as node, dhtNodeAsSubject as subject } from '../dht/sentences.ts'
+import {
+  describeMissingDhtReply,
+  dhtNodeInSentence as node,
+  dhtNodeAtSentenceStart as subject,
+} from '../dht/sentences.ts'
 import type { FactSentences } from '../narrateFacts.ts'
+import { changedValueInSentence, messageInSentence, say } from '../sentence.ts'
 import { formatSuccessorList } from './phrases.ts'
 
-export const correctedChordSentences: FactSentences<CorrectedChordFact, DhtId> = {
+export const zaveChordSentences: FactSentences<ZaveChordFact, DhtId> = {
   successorListAdopted: ({ source, list, isChanged }, self) => ({
     line: source === 'successor' ? 'sfs.copy' : 'sfp.adopt',
     value: formatNodeIds(list),

@@ -1,8 +1,8 @@
-import { changedValueInSentence, messageInSentence, say } from '../sentence.ts'
 import type { ChordFingerFact } from '../../protocols/chord/facts.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
-import { dhtNodeWithNoun as node, dhtNodeAsSubject as subject } from '../dht/sentences.ts'
+import { dhtNodeInSentence as node, dhtNodeAtSentenceStart as subject } from '../dht/sentences.ts'
 import type { FactSentences } from '../narrateFacts.ts'
+import { changedValueInSentence, messageInSentence, say } from '../sentence.ts'
 
 const formatFingerRange = ({ first, last, firstFinger }: Record<'first' | 'last' | 'firstFinger', number>): string =>
   first === last ? `finger ${first + firstFinger}` : `fingers ${first + firstFinger} to ${last + firstFinger}`

@@ -1,22 +1,22 @@
-import { changedValueInSentence, keyInSentence, messageInSentence, say } from '../sentence.ts'
-import { type Sentence, type SentenceSegment, type StepExplanation } from '../../engine/record/stepNote.ts'
+import type { Sentence, SentenceSegment, StepExplanation } from '../../engine/record/stepNote.ts'
 import type { ChordLookupFact } from '../../protocols/chord/facts.ts'
 import {
   type ChordQuery,
-  chordMessageLabel,
-  chordQueryLabel,
+  formatChordMessageLabel,
+  formatChordQueryLabel,
   type PendingChordRequest,
 } from '../../protocols/chord/messages.ts'
 import { formatFingerHopInterval } from '../../protocols/chord/node/routing.ts'
-import type { TracedChordHop } from '../../protocols/chord/node/traceHop.ts'
+import type { ChordHopWithSearchDetails } from '../../protocols/chord/node/traceHop.ts'
 import { type DhtId, inHalfOpenInterval } from '../../protocols/dht/identifiers.ts'
 import {
   describeIgnoredDhtReply,
   describeMissingDhtReply,
-  dhtNodeWithNoun as node,
-  dhtNodeAsSubject as subject,
+  dhtNodeInSentence as node,
+  dhtNodeAtSentenceStart as subject,
 } from '../dht/sentences.ts'
 import type { FactSentences } from '../narrateFacts.ts'
+import { changedValueInSentence, keyInSentence, messageInSentence, say } from '../sentence.ts'
 import { describeChordNextHop, formatKeysForSentence } from './phrases.ts'
 
 export const chordLookupSentences: FactSentences<ChordLookupFact, DhtId> = {
@@ -46,7 +46,7 @@ export const chordLookupSentences: FactSentences<ChordLookupFact, DhtId> = {
       says: query.do === 'finger' && query.origin === self ? undefined : reason,
       sends: isAsking
         ? say`asks ${node(next)} for the next hop`
-        : say`${query.path.length > 1 ? 'forwards' : 'sends'} ${messageInSentence(chordQueryLabel(query))} to ${node(next)}${owner && !isRetry ? ', the key’s owner' : ''}`,
+        : say`${query.path.length > 1 ? 'forwards' : 'sends'} ${messageInSentence(formatChordQueryLabel(query))} to ${node(next)}${owner && !isRetry ? ', the key’s owner' : ''}`,
     }
     return [test, ...annotateFingerSearch(query, hop, self), forwarding]
   },
@@ -74,7 +74,7 @@ export const chordLookupSentences: FactSentences<ChordLookupFact, DhtId> = {
     value: `${next}`,
     says: say`${subject(self)} learns from ${node(from)} that ${node(next)} ${owner ? 'is responsible for' : 'is the next hop for'} ${keyInSentence(query.key)}`,
     sends: owner
-      ? say`sends ${messageInSentence(chordQueryLabel(query))} to ${node(next)}`
+      ? say`sends ${messageInSentence(formatChordQueryLabel(query))} to ${node(next)}`
       : say`asks ${node(next)} for the next hop`,
   }),
   hopTimedOut: ({ to, timeout_us, adviser }, self) => ({
@@ -90,7 +90,7 @@ export const chordLookupSentences: FactSentences<ChordLookupFact, DhtId> = {
       origin === self ? undefined : say`tells ${node(origin)} that the request for ${keyInSentence(key)} has failed`,
   }),
   queryDiscarded: ({ query }, self) => ({
-    says: say`${subject(self)} discards ${messageInSentence(chordQueryLabel(query))}, because it has no successor yet`,
+    says: say`${subject(self)} discards ${messageInSentence(formatChordQueryLabel(query))}, because it has no successor yet`,
   }),
   queryFailed: ({ query: { do: verb, key }, isReported }, self) => ({
     says: isReported
@@ -105,7 +105,7 @@ export const chordLookupSentences: FactSentences<ChordLookupFact, DhtId> = {
     const reply =
       verb === 'put'
         ? say`confirms the write to ${node(origin)}`
-        : say`replies with ${messageInSentence(chordMessageLabel(answer))} to ${node(origin)}, where the request started`
+        : say`replies with ${messageInSentence(formatChordMessageLabel(answer))} to ${node(origin)}, where the request started`
     return {
       says: say`${subject(self)} ${isReplica ? 'holds a replica of' : 'is responsible for'} ${keyInSentence(key)}${describeReadOrWrite(answer.query, oldValue)}`,
       sends: origin === self ? undefined : reply,
@@ -129,7 +129,7 @@ export const chordLookupSentences: FactSentences<ChordLookupFact, DhtId> = {
 }
 
 /** Says why a node chose this next hop. `sought` names the key or identifier that the query looks for. */
-function describeHopChoice(sought: SentenceSegment, hop: TracedChordHop): Sentence {
+function describeHopChoice(sought: SentenceSegment, hop: ChordHopWithSearchDetails): Sentence {
   if (hop.tested === undefined)
     return say`${sought} lies ${hop.owner ? 'between itself and' : 'beyond'} its successor, ${node(hop.next)}`
   return hop.fingerRule === 'atMostKey'
@@ -138,7 +138,7 @@ function describeHopChoice(sought: SentenceSegment, hop: TracedChordHop): Senten
 }
 
 /** Annotates the pseudocode of `closest_preceding_node` with the fingers that it tested and the result of each test. */
-function annotateFingerSearch({ routing }: ChordQuery, hop: TracedChordHop, self: DhtId): StepExplanation[] {
+function annotateFingerSearch({ routing }: ChordQuery, hop: ChordHopWithSearchDetails, self: DhtId): StepExplanation[] {
   const { next, tested, passedIndex } = hop
   if (tested === undefined)
     return hop.owner || routing === undefined ? [] : [{ line: 'lookup.successor', value: `n′ = ${next}` }]

@@ -1,10 +1,14 @@
-import { changedValueInSentence, messageInSentence, say } from '../sentence.ts'
-import { type StepExplanation } from '../../engine/record/stepNote.ts'
+import type { StepExplanation } from '../../engine/record/stepNote.ts'
 import type { ChordMaintenanceFact } from '../../protocols/chord/facts.ts'
 import { formatNodeIds } from '../../protocols/chord/messages.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
-import { describeMissingDhtReply, dhtNodeWithNoun as node, dhtNodeAsSubject as subject } from '../dht/sentences.ts'
+import {
+  describeMissingDhtReply,
+  dhtNodeInSentence as node,
+  dhtNodeAtSentenceStart as subject,
+} from '../dht/sentences.ts'
 import type { FactSentences } from '../narrateFacts.ts'
+import { changedValueInSentence, messageInSentence, say } from '../sentence.ts'
 import { formatSuccessorList } from './phrases.ts'
 
 const TIMEOUT_OUTCOMES = {

@@ -1,7 +1,7 @@
 import type { ChordFact } from '../../protocols/chord/facts.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import { countLookupHops } from '../../protocols/dht/lookupResults.ts'
-import { dhtMarks } from '../dht/milestones.ts'
+import { dhtTimelineMarks } from '../dht/milestones.ts'
 import type { FactMarks } from '../narrateFacts.ts'
 import { chordMilestones, predecessorChangedMilestone, successorChangedMilestone } from './milestones.ts'
 
@@ -11,8 +11,8 @@ const routineIf = (isRoutine: boolean) => (isRoutine ? 'routine' : undefined)
 const routineIfPeriodic = ({ isPeriodic }: { isPeriodic: boolean }) => routineIf(isPeriodic)
 const markDead = ({ dead }: { dead: DhtId }, self: DhtId) => chordMilestones.drop(self, dead)
 
-export const chordMarks: FactMarks<ChordFact, DhtId> = {
-  ...dhtMarks,
+export const chordTimelineMarks: FactMarks<ChordFact, DhtId> = {
+  ...dhtTimelineMarks,
 
   queryAnswered({ answer: { query, owner, value } }) {
     if (query.do === 'lookup') return chordMilestones.findOwner(owner, countLookupHops(owner, query))

@@ -1,9 +1,9 @@
-import { changedValueInSentence, messageInSentence, say } from '../sentence.ts'
 import type { ChordMembershipFact } from '../../protocols/chord/facts.ts'
-import { chordMessageLabel, formatNodeIds } from '../../protocols/chord/messages.ts'
+import { formatChordMessageLabel, formatNodeIds } from '../../protocols/chord/messages.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
-import { dhtNodeWithNoun as node, dhtNodeAsSubject as subject } from '../dht/sentences.ts'
+import { dhtNodeInSentence as node, dhtNodeAtSentenceStart as subject } from '../dht/sentences.ts'
 import type { FactSentences } from '../narrateFacts.ts'
+import { changedValueInSentence, messageInSentence, say } from '../sentence.ts'
 import { describeChordNextHop, formatSuccessorList } from './phrases.ts'
 
 export const chordMembershipSentences: FactSentences<ChordMembershipFact, DhtId> = {
@@ -72,7 +72,7 @@ export const chordMembershipSentences: FactSentences<ChordMembershipFact, DhtId>
     { says: say`It can try again after the ring has stabilized` },
   ],
   ignoredBeforeJoin: ({ message }, self) => ({
-    says: say`${subject(self)} ignores ${messageInSentence(chordMessageLabel(message))}, because it has not joined a ring`,
+    says: say`${subject(self)} ignores ${messageInSentence(formatChordMessageLabel(message))}, because it has not joined a ring`,
   }),
   leaveStarted: (_, self) => ({ says: say`${subject(self)} leaves the ring` }),
   leaveSentToSuccessor: ({ successor, hasOnlyKeys }, self) => ({

@@ -1,6 +1,6 @@
-import { type Milestone } from '../../engine/kernel/milestone.ts'
-import { defineMilestones } from '../defineMilestones.ts'
+import type { Milestone } from '../../engine/kernel/milestone.ts'
 import { formatHopCount } from '../../protocols/dht/lookupResults.ts'
+import { defineMilestones } from '../defineMilestones.ts'
 
 export const chordMilestones = defineMilestones({
   createRing: (_node: number) => `Ring created`,

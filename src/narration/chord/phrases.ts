@@ -1,9 +1,9 @@
-import { say } from '../sentence.ts'
-import { type Sentence } from '../../engine/record/stepNote.ts'
+import type { Sentence } from '../../engine/record/stepNote.ts'
 import { type ChordKeyValueStore, formatKeysForLabel, formatNodeIds } from '../../protocols/chord/messages.ts'
-import type { TracedChordHop } from '../../protocols/chord/node/traceHop.ts'
+import type { ChordHopWithSearchDetails } from '../../protocols/chord/node/traceHop.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
-import { dhtNodeWithNoun as node } from '../dht/sentences.ts'
+import { dhtNodeInSentence as node } from '../dht/sentences.ts'
+import { say } from '../sentence.ts'
 
 /** Formats a successor list for a sentence: "[15, 20, 32]". */
 export const formatSuccessorList = (ids: readonly DhtId[]): string => `[${formatNodeIds(ids)}]`
@@ -15,7 +15,12 @@ export function formatKeysForSentence(keys: ChordKeyValueStore): string {
 }
 
 /** Describes a next hop and the pointer that it comes from: "node 20 (finger 6)" or "node 96 (its successor)". */
-export function describeChordNextHop({ next, successor, fingerIndex, firstFinger }: TracedChordHop): Sentence {
+export function describeChordNextHop({
+  next,
+  successor,
+  fingerIndex,
+  firstFinger,
+}: ChordHopWithSearchDetails): Sentence {
   if (next === successor) return say`${node(next)} (its successor)`
   return say`${node(next)} (${fingerIndex < 0 ? 'from its successor list' : `finger ${fingerIndex + firstFinger}`})`
 }

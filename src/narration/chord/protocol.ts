@@ -1,35 +1,35 @@
-import { say } from '../sentence.ts'
 import type { ChordConfig } from '../../protocols/chord/config.ts'
 import type { ChordFact } from '../../protocols/chord/facts.ts'
 import { clearChordRequests } from '../../protocols/chord/node/requests.ts'
 import { chordProtocol } from '../../protocols/chord/protocol.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import { createDhtWhatIfSimulator } from '../../protocols/dht/trialRun.ts'
-import { dhtSentences, dhtNodeWithNoun as node } from '../dht/sentences.ts'
+import { dhtSentences, dhtNodeInSentence as node } from '../dht/sentences.ts'
 import type { FactSentences } from '../narrateFacts.ts'
 import { narrateFacts, withNarration } from '../narrateFacts.ts'
-import { correctedChordSentences } from './correctedSentences.ts'
+import { say } from '../sentence.ts'
+import { zaveChordSentences } from './correctedSentences.ts'
 import { chordFingerSentences } from './fingerSentences.ts'
 import { chordLookupSentences } from './lookupSentences.ts'
 import { chordMaintenanceSentences } from './maintenanceSentences.ts'
-import { chordMarks } from './marks.ts'
+import { chordTimelineMarks } from './marks.ts'
 import { chordMembershipSentences } from './membershipSentences.ts'
 import { CHORD_PROPERTY_MILESTONES } from './repairMilestones.ts'
 import { chordStorageSentences } from './storageSentences.ts'
-import { findChordProblems } from './stuckWork.ts'
+import { findUnfinishedChordWork } from './stuckWork.ts'
 
 const sentences: FactSentences<ChordFact, DhtId> = {
   ...dhtSentences,
   ...chordLookupSentences,
   ...chordFingerSentences,
   ...chordMaintenanceSentences,
-  ...correctedChordSentences,
+  ...zaveChordSentences,
   ...chordMembershipSentences,
   ...chordStorageSentences,
 }
 
 export const narratedChordProtocol = withNarration(chordProtocol, {
-  facts: narrateFacts(sentences, chordMarks),
+  facts: narrateFacts(sentences, chordTimelineMarks),
   milestonesOfProperty: (name) => CHORD_PROPERTY_MILESTONES[name],
   // The lecture's basic Chord has no timeouts (slide 13), so a query without a request number is never retried.
   explainLoss: (message, from) =>
@@ -39,6 +39,10 @@ export const narratedChordProtocol = withNarration(chordProtocol, {
   stuck(world, scenario) {
     const config = scenario.config as ChordConfig
     const manual = { ...scenario, config: { ...config, maintenance: 'manual' } }
-    return findChordProblems(world, config, createDhtWhatIfSimulator(chordProtocol, world, manual, clearChordRequests))
+    return findUnfinishedChordWork(
+      world,
+      config,
+      createDhtWhatIfSimulator(chordProtocol, world, manual, clearChordRequests),
+    )
   },
 })

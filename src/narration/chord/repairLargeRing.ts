@@ -7,7 +7,7 @@ import { phasesOfMaintenanceRound } from '../../protocols/chord/settings.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
 
 /** Actions that repair a ring, with the label of the button that runs them. */
-export type ChordRingRemedy = NonNullable<StuckWork['remedy']>
+export type ChordRingRepairSuggestion = NonNullable<StuckWork['remedy']>
 
 /** If more nodes than this have wrong pointers, maintenance runs on the whole ring. */
 const MAX_NODES_FOR_LOCAL_REPAIR = 16
@@ -32,7 +32,7 @@ export function findRepairForLargeRing(
   actions: readonly ScenarioAction[],
   settings: ChordConfig,
   after: (actions: readonly ScenarioAction[]) => ChordRingAnalysis | undefined,
-): ChordRingRemedy | undefined {
+): ChordRingRepairSuggestion | undefined {
   const view = after(actions)
   if (view === undefined) return undefined
   const wrong = nodesWithWrongPointers(view)

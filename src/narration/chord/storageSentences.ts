@@ -1,9 +1,13 @@
-import { changedValueInSentence, messageInSentence, say } from '../sentence.ts'
 import type { ChordStorageFact } from '../../protocols/chord/facts.ts'
 import { formatKeysForLabel } from '../../protocols/chord/messages.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
-import { dhtNodeListWithNoun, dhtNodeWithNoun as node, dhtNodeAsSubject as subject } from '../dht/sentences.ts'
+import {
+  dhtNodeListInSentence,
+  dhtNodeInSentence as node,
+  dhtNodeAtSentenceStart as subject,
+} from '../dht/sentences.ts'
 import type { FactSentences } from '../narrateFacts.ts'
+import { changedValueInSentence, messageInSentence, say } from '../sentence.ts'
 import { formatKeysForSentence } from './phrases.ts'
 
 export const chordStorageSentences: FactSentences<ChordStorageFact, DhtId> = {
@@ -26,7 +30,7 @@ export const chordStorageSentences: FactSentences<ChordStorageFact, DhtId> = {
   replicasSent: ({ keys, holders }) => ({
     line: 'replicate.send',
     value: holders.join(', '),
-    sends: say`replicates ${messageInSentence(formatKeysForSentence(keys))} to ${dhtNodeListWithNoun(holders)}`,
+    sends: say`replicates ${messageInSentence(formatKeysForSentence(keys))} to ${dhtNodeListInSentence(holders)}`,
   }),
   replicasReceived: ({ keys, from, isNew }, self) => ({
     line: 'replicate.keep',

@@ -1,6 +1,5 @@
-import { keyInSentence, say } from '../sentence.ts'
-import { type Sentence } from '../../engine/record/stepNote.ts'
 import type { UserOperation, World } from '../../engine/kernel/world.ts'
+import type { Sentence } from '../../engine/record/stepNote.ts'
 import type { StuckWork } from '../../engine/run/protocol.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { nodesWithWrongPointers } from '../../protocols/chord/checks/properties.ts'
@@ -11,8 +10,13 @@ import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import { dhtNodesWithStatus } from '../../protocols/dht/liveNodes.ts'
 import type { DhtLookupResult } from '../../protocols/dht/lookupResults.ts'
 import type { DhtWhatIfSimulator } from '../../protocols/dht/trialRun.ts'
-import { dhtNodeWithNoun as node, PARTITIONED_NETWORK_PROBLEM, dhtNodeAsSubject as subject } from '../dht/sentences.ts'
-import type { ChordRingRemedy } from './repairLargeRing.ts'
+import {
+  dhtNodeInSentence as node,
+  PARTITIONED_NETWORK_PROBLEM,
+  dhtNodeAtSentenceStart as subject,
+} from '../dht/sentences.ts'
+import { keyInSentence, say } from '../sentence.ts'
+import type { ChordRingRepairSuggestion } from './repairLargeRing.ts'
 import { findRepairForLargeRing } from './repairLargeRing.ts'
 
 /**
@@ -25,7 +29,7 @@ const MAX_NODES_FOR_FULL_TRIAL = 64
  * Appends to `actions` the least maintenance that makes all successors and predecessors correct. Returns undefined if
  * maintenance does not help.
  */
-type Repair = (label: string, actions: readonly ScenarioAction[]) => ChordRingRemedy | undefined
+type Repair = (label: string, actions: readonly ScenarioAction[]) => ChordRingRepairSuggestion | undefined
 
 /** The numbers of maintenance rounds to try, in this order. If the largest number fails, no repair is suggested. */
 const ROUNDS = [1, 2, 4, 8, 16] as const
@@ -38,7 +42,7 @@ const MAX_NODES_FOR_PAIR_TRIALS = 4
  * Returns the problems left at the end of a run: a network partition, incomplete joins, wrong pointers and unanswered
  * operations. Each suggested repair is first tested on a copy of the ring.
  */
-export function findChordProblems(
+export function findUnfinishedChordWork(
   world: World<ChordState>,
   config: ChordConfig,
   trial: DhtWhatIfSimulator<ChordState>,
@@ -66,7 +70,7 @@ export function findChordProblems(
   return found
 }
 
-const NOTHING: ChordRingRemedy = { label: '', actions: [] }
+const NOTHING: ChordRingRepairSuggestion = { label: '', actions: [] }
 
 /** Returns the operations that got no result, unless a later identical operation succeeded. */
 function unanswered({ operations }: World<ChordState>): UserOperation[] {
@@ -99,7 +103,7 @@ function retryRemedy(
   { description }: UserOperation,
   { members }: ChordRingAnalysis,
   before: readonly ScenarioAction[] | undefined,
-): ChordRingRemedy | undefined {
+): ChordRingRepairSuggestion | undefined {
   const { do: verb, key: sought, from, ...rest } = description as ChordOperation & { value?: string }
   const origin = members.includes(from) ? from : members[0]
   if (before === undefined || origin === undefined) return undefined
@@ -165,9 +169,9 @@ function createRepair(world: World<ChordState>, config: ChordConfig, trial: DhtW
   }
   if (isLarge(world)) return (label, actions) => findRepairForLargeRing(label, actions, config, after)
   return (label, actions) =>
-    ROUNDS.map((rounds): ChordRingRemedy => ({ label, actions: [...actions, { do: 'maintain', rounds }] })).find(
-      (remedy) => isIdeal(after(remedy.actions)),
-    )
+    ROUNDS.map(
+      (rounds): ChordRingRepairSuggestion => ({ label, actions: [...actions, { do: 'maintain', rounds }] }),
+    ).find((remedy) => isIdeal(after(remedy.actions)))
 }
 
 const isLarge = (world: World<ChordState>) => world.addresses.length > MAX_NODES_FOR_FULL_TRIAL
@@ -180,7 +184,7 @@ function findSmallestRemedy(
   wrong: readonly DhtId[],
   trial: DhtWhatIfSimulator<ChordState>,
   repaired: Repair,
-): ChordRingRemedy | undefined {
+): ChordRingRepairSuggestion | undefined {
   const { live, states, members } = view
 
   const outside = live.filter((id) => states.get(id)?.successor === null)
@@ -221,7 +225,7 @@ function recovery(
   world: World<ChordState>,
   repaired: Repair,
   joins: readonly ScenarioAction[] = [],
-): ChordRingRemedy | undefined {
+): ChordRingRepairSuggestion | undefined {
   const crashed = dhtNodesWithStatus(world, 'crashed')
   if (crashed.length === 0) return undefined
   const label = crashed.length === 1 ? `Recover node ${crashed[0]}` : `Recover ${crashed.length} nodes`

@@ -1,5 +1,5 @@
-import { defineMilestones } from '../defineMilestones.ts'
 import { loadCustomProtocol } from '../../protocols/custom/protocol.ts'
+import { defineMilestones } from '../defineMilestones.ts'
 import { narrateFacts, withNarration } from '../narrateFacts.ts'
 import { customSentences, describeCustomEvent } from './sentences.ts'
 import { explainStoppedRun } from './stoppedRun.ts'

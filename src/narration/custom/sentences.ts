@@ -1,9 +1,7 @@
 import type { StepEvent } from '../../engine/kernel/observer.ts'
-import { type Address } from '../../engine/kernel/role.ts'
-import { changedValueInSentence, messageInSentence, say } from '../sentence.ts'
-import { type Sentence, type StepExplanation } from '../../engine/record/stepNote.ts'
+import type { Address } from '../../engine/kernel/role.ts'
 import { isSameData } from '../../engine/record/difference.ts'
-import { nodeNounPhrase } from '../stepSentence.ts'
+import type { Sentence, StepExplanation } from '../../engine/record/stepNote.ts'
 import { isObject } from '../../engine/scenario/schemaHelpers.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import type { CustomFact, CustomHandlerRun } from '../../protocols/custom/facts.ts'
@@ -17,9 +15,10 @@ import {
 import type { ProtocolEffect, ProtocolHandlerInput, ProtocolJson } from '../../protocols/custom/runtime/types.ts'
 import type { CustomCommand, CustomNodeState, CustomTimer } from '../../protocols/custom/state.ts'
 import { explanation } from '../explanation.ts'
-import { joinSentences } from '../sentence.ts'
 import type { FactSentences } from '../narrateFacts.ts'
 import { nodesInSentence } from '../nodesInSentence.ts'
+import { changedValueInSentence, joinSentences, messageInSentence, say } from '../sentence.ts'
+import { nodeNounPhrase } from '../stepSentence.ts'
 
 /** A sentence lists at most this many fields, messages, receivers or timers, and says only how many more there are. */
 const MAX_NAMED_ITEMS = 3

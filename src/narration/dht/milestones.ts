@@ -1,6 +1,6 @@
-import { defineMilestones } from '../defineMilestones.ts'
 import { formatCountWithSeparators } from '../../engine/text/plural.ts'
 import type { DhtFact } from '../../protocols/dht/facts.ts'
+import { defineMilestones } from '../defineMilestones.ts'
 import type { FactMarks } from '../narrateFacts.ts'
 
 /** The milestones of the actions that Chord and the other overlays share. */
@@ -8,6 +8,6 @@ const dhtMilestones = defineMilestones({
   failNodes: (count: number) => formatCountWithSeparators(count, 'node crashes', 'nodes crash'),
 })
 
-export const dhtMarks: FactMarks<DhtFact> = {
+export const dhtTimelineMarks: FactMarks<DhtFact> = {
   crashedWithOthers: ({ count, isLast }) => (isLast ? dhtMilestones.failNodes(count) : 'routine'),
 }

@@ -1,19 +1,18 @@
-import { type Address } from '../../engine/kernel/role.ts'
-import { nodeInSentence, say } from '../sentence.ts'
-import { type Sentence } from '../../engine/record/stepNote.ts'
+import type { Address } from '../../engine/kernel/role.ts'
+import type { Sentence } from '../../engine/record/stepNote.ts'
 import type { StuckWork } from '../../engine/run/protocol.ts'
 import type { DhtFact } from '../../protocols/dht/facts.ts'
-import { joinSentences } from '../sentence.ts'
 import type { FactSentences } from '../narrateFacts.ts'
+import { joinSentences, nodeInSentence, say } from '../sentence.ts'
 
 /** Returns "Node 4", for the start of a sentence. */
-export const dhtNodeAsSubject = (id: Address): Sentence => say`Node ${nodeInSentence(id)}`
+export const dhtNodeAtSentenceStart = (id: Address): Sentence => say`Node ${nodeInSentence(id)}`
 
 /** Returns "node 4", for the middle of a sentence. */
-export const dhtNodeWithNoun = (id: Address): Sentence => say`node ${nodeInSentence(id)}`
+export const dhtNodeInSentence = (id: Address): Sentence => say`node ${nodeInSentence(id)}`
 
 /** Returns "node 4", "nodes 4 and 8" or "nodes 4, 8 and 12". */
-export const dhtNodeListWithNoun = (ids: readonly Address[]): Sentence =>
+export const dhtNodeListInSentence = (ids: readonly Address[]): Sentence =>
   say`${ids.length === 1 ? 'node ' : 'nodes '}${joinSentences(ids.map((id) => [nodeInSentence(id)]))}`
 
 export const PARTITIONED_NETWORK_PROBLEM: StuckWork = {
@@ -22,14 +21,14 @@ export const PARTITIONED_NETWORK_PROBLEM: StuckWork = {
 }
 
 export const describeMissingDhtReply = (self: Address, from: Address): Sentence =>
-  say`${dhtNodeAsSubject(self)} gets no reply from ${dhtNodeWithNoun(from)}`
+  say`${dhtNodeAtSentenceStart(self)} gets no reply from ${dhtNodeInSentence(from)}`
 
 export const describeIgnoredDhtReply = (self: Address, from: Address, reason: string): Sentence =>
-  say`${dhtNodeAsSubject(self)} ignores the reply from ${dhtNodeWithNoun(from)}, because ${reason}`
+  say`${dhtNodeAtSentenceStart(self)} ignores the reply from ${dhtNodeInSentence(from)}, because ${reason}`
 
 export const dhtSentences = {
   duplicateDiscarded: ({ from }, self) => ({
-    says: say`${dhtNodeAsSubject(self)} discards the duplicate, because it has already received this message from ${dhtNodeWithNoun(from)}`,
+    says: say`${dhtNodeAtSentenceStart(self)} discards the duplicate, because it has already received this message from ${dhtNodeInSentence(from)}`,
   }),
   // Each crash is a step of its own, but only the last one gets a sentence, which describes all of them.
   crashedWithOthers: ({ count, liveBefore, isLast }) =>

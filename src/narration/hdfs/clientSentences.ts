@@ -1,4 +1,3 @@
-import { changedValueInSentence, messageInSentence, nodeInSentence, say } from '../sentence.ts'
 import type { HdfsClientFact } from '../../protocols/hdfs/facts.ts'
 import { formatHdfsFailure } from '../../protocols/hdfs/failures.ts'
 import { formatDataSize, formatDataSizeLabel, formatFileSize } from '../../protocols/hdfs/fileData.ts'
@@ -7,6 +6,7 @@ import type { HdfsUserCommand } from '../../protocols/mapreduce/messages.ts'
 import { NAMENODE } from '../../protocols/mapreduce/state.ts'
 import { explanation } from '../explanation.ts'
 import type { FactSentences } from '../narrateFacts.ts'
+import { changedValueInSentence, messageInSentence, nodeInSentence, say } from '../sentence.ts'
 import { nodeAsSentenceObject, nodeAsSentenceSubject } from './nodePhrases.ts'
 
 const namenode = nodeInSentence(NAMENODE)

@@ -1,4 +1,3 @@
-import { changedValueInSentence, messageInSentence, nodeInSentence, say } from '../sentence.ts'
 import { PRIMARY_LEASE_DURATION_s } from '../../protocols/hdfs/datanode/recordAppend.ts'
 import type { DatanodeFact } from '../../protocols/hdfs/facts.ts'
 import { type FileData, formatDataSizeLabel } from '../../protocols/hdfs/fileData.ts'
@@ -7,6 +6,7 @@ import { NAMENODE } from '../../protocols/mapreduce/state.ts'
 import { formatTruncatedList } from '../../protocols/mapreduce/text/phrases.ts'
 import { explanation } from '../explanation.ts'
 import type { FactSentences } from '../narrateFacts.ts'
+import { changedValueInSentence, messageInSentence, nodeInSentence, say } from '../sentence.ts'
 import { nodeAsSentenceObject } from './nodePhrases.ts'
 
 const namenode = nodeInSentence(NAMENODE)

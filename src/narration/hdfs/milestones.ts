@@ -1,5 +1,5 @@
-import { defineMilestones } from '../defineMilestones.ts'
 import type { HdfsFact } from '../../protocols/hdfs/facts.ts'
+import { defineMilestones } from '../defineMilestones.ts'
 import type { FactMarks } from '../narrateFacts.ts'
 
 const milestones = defineMilestones({
@@ -15,7 +15,7 @@ const milestones = defineMilestones({
 
 const routine = () => 'routine' as const
 
-export const hdfsMarks: FactMarks<HdfsFact> = {
+export const hdfsTimelineMarks: FactMarks<HdfsFact> = {
   fileWritten: ({ file }) => milestones.fileWritten(file),
   leaseRecovered: ({ file }) => milestones.leaseRecovered(file),
   recordAppended: ({ file }) => milestones.recordAppended(file),

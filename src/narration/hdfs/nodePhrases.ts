@@ -1,7 +1,7 @@
-import { type Address } from '../../engine/kernel/role.ts'
-import { nodeInSentence, say } from '../sentence.ts'
-import { type Sentence } from '../../engine/record/stepNote.ts'
+import type { Address } from '../../engine/kernel/role.ts'
+import type { Sentence } from '../../engine/record/stepNote.ts'
 import { MAPREDUCE_CLIENT, MAPREDUCE_MASTER, NAMENODE } from '../../protocols/mapreduce/state.ts'
+import { nodeInSentence, say } from '../sentence.ts'
 
 const isRoleName = (address: Address) =>
   address === MAPREDUCE_CLIENT || address === MAPREDUCE_MASTER || address === NAMENODE

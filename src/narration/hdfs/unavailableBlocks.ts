@@ -1,10 +1,10 @@
-import { say } from '../sentence.ts'
 import type { StuckWork } from '../../engine/run/protocol.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import { formatBlockPositionInFile } from '../../protocols/hdfs/text/blockOrdinal.ts'
 import type { MapReduceCluster } from '../../protocols/mapreduce/cluster.ts'
 import { formatTruncatedList } from '../../protocols/mapreduce/text/phrases.ts'
 import { nodesInSentence } from '../nodesInSentence.ts'
+import { say } from '../sentence.ts'
 
 /** Describes the blocks whose replicas are all on crashed datanodes, and suggests which datanodes to recover. */
 export function describeUnavailableBlocks({ namenode, workers }: MapReduceCluster): StuckWork[] {

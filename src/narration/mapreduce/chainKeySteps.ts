@@ -12,7 +12,7 @@ const PHASES = [
 ]
 
 /** Chooses key steps that are spread evenly over the jobs of a chain. Returns undefined if no chained job finishes. */
-export function outlineChainedJobs(milestones: readonly RecordedMilestone[]): LabeledStep[] | undefined {
+export function chooseKeyStepsOfJobChain(milestones: readonly RecordedMilestone[]): LabeledStep[] | undefined {
   const ends = milestones.filter(({ kind }) => kind === 'chainedJobDone').map(({ step }) => step)
   if (ends.length === 0) return undefined
   const phases = PHASES.slice(0, Math.max(1, Math.floor(MAX_KEY_STEPS / ends.length)))

@@ -1,10 +1,10 @@
-import { changedValueInSentence, nodeInSentence, say } from '../sentence.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import type { JobClientFact } from '../../protocols/mapreduce/facts.ts'
 import { MAPREDUCE_CLIENT, MAPREDUCE_MASTER } from '../../protocols/mapreduce/state.ts'
 import { formatJobFailure } from '../../protocols/mapreduce/text/failures.ts'
 import { explanation } from '../explanation.ts'
 import type { FactSentences } from '../narrateFacts.ts'
+import { changedValueInSentence, nodeInSentence, say } from '../sentence.ts'
 import { formatJobInChain } from './jobPhrases.ts'
 
 const client = nodeInSentence(MAPREDUCE_CLIENT)

@@ -1,4 +1,4 @@
-import type { ChainPosition } from '../../protocols/mapreduce/state.ts'
+import type { JobPositionInChain } from '../../protocols/mapreduce/state.ts'
 import { formatTruncatedList } from '../../protocols/mapreduce/text/phrases.ts'
 import { mapReduceTaskNoun, mapReduceTaskNumber } from '../../protocols/mapreduce/text/taskNames.ts'
 
@@ -13,6 +13,6 @@ export function formatMapReduceTasks(ids: readonly string[], shown = 3): string 
 }
 
 /** Returns "job 2 of 3" for a job in a chain, and otherwise "the job". */
-export function formatJobInChain(chain: ChainPosition | undefined): string {
+export function formatJobInChain(chain: JobPositionInChain | undefined): string {
   return chain === undefined ? 'the job' : `job ${chain.job} of ${chain.jobCount}`
 }

@@ -1,5 +1,4 @@
-import { changedValueInSentence, nodeInSentence, say } from '../sentence.ts'
-import { type Sentence } from '../../engine/record/stepNote.ts'
+import type { Sentence } from '../../engine/record/stepNote.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import { hadoopTaskCounters } from '../../protocols/mapreduce/counters.ts'
 import type { JobMasterFact } from '../../protocols/mapreduce/facts.ts'
@@ -16,6 +15,7 @@ import { formatMapReduceTask } from '../../protocols/mapreduce/text/taskNames.ts
 import { explanation } from '../explanation.ts'
 import type { FactSentences } from '../narrateFacts.ts'
 import { nodesInSentence } from '../nodesInSentence.ts'
+import { changedValueInSentence, nodeInSentence, say } from '../sentence.ts'
 import { formatJobInChain, formatMapReduceTasks } from './jobPhrases.ts'
 
 const master = nodeInSentence(MAPREDUCE_MASTER)

@@ -1,5 +1,5 @@
-import { defineMilestones } from '../defineMilestones.ts'
 import type { JobFact } from '../../protocols/mapreduce/facts.ts'
+import { defineMilestones } from '../defineMilestones.ts'
 import type { FactMarks } from '../narrateFacts.ts'
 
 export const mapReduceMilestones = defineMilestones({
@@ -29,7 +29,7 @@ export const mapReduceMilestones = defineMilestones({
 const routine = () => 'routine' as const
 const routineIfLate = ({ isLate }: { isLate: boolean }) => (isLate ? 'routine' : undefined)
 
-export const mapReduceJobMarks: FactMarks<JobFact> = {
+export const mapReduceTimelineMarks: FactMarks<JobFact> = {
   inputWritten: () => mapReduceMilestones.inputWritten(),
   jobResubmitted: () => mapReduceMilestones.rerunJob(),
   jobAbortedByClient: () => mapReduceMilestones.jobFailed(),

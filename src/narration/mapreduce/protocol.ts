@@ -2,13 +2,13 @@ import type { MapReduceFact } from '../../protocols/mapreduce/facts.ts'
 import { mapReduceProtocol } from '../../protocols/mapreduce/protocol.ts'
 import { hdfsClientSentences } from '../hdfs/clientSentences.ts'
 import { datanodeSentences } from '../hdfs/datanodeSentences.ts'
-import { hdfsMarks } from '../hdfs/milestones.ts'
+import { hdfsTimelineMarks } from '../hdfs/milestones.ts'
 import { namenodeSentences } from '../hdfs/namenodeSentences.ts'
 import { narrateFacts, withNarration } from '../narrateFacts.ts'
-import { outlineChainedJobs } from './chainKeySteps.ts'
+import { chooseKeyStepsOfJobChain } from './chainKeySteps.ts'
 import { jobClientSentences } from './clientSentences.ts'
 import { jobMasterSentences } from './masterSentences.ts'
-import { mapReduceJobMarks } from './milestones.ts'
+import { mapReduceTimelineMarks } from './milestones.ts'
 import { findStuckMapReduceWork, findUserFunctionFailure } from './stuckWork.ts'
 import { jobWorkerSentences } from './workerSentences.ts'
 
@@ -22,10 +22,10 @@ export const narratedMapReduceProtocol = withNarration(mapReduceProtocol, {
       ...jobMasterSentences,
       ...jobWorkerSentences,
     },
-    { ...hdfsMarks, ...mapReduceJobMarks },
+    { ...hdfsTimelineMarks, ...mapReduceTimelineMarks },
   ),
   lessonStartsAt: 'inputWritten',
-  outline: outlineChainedJobs,
+  outline: chooseKeyStepsOfJobChain,
   stuck: findStuckMapReduceWork,
   userCodeFailure: findUserFunctionFailure,
 })

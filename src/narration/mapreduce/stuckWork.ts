@@ -1,5 +1,4 @@
-import { type Address } from '../../engine/kernel/role.ts'
-import { nodeInSentence, say } from '../sentence.ts'
+import type { Address } from '../../engine/kernel/role.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import { areSeparatedByPartition } from '../../engine/network/partition.ts'
 import type { StuckWork } from '../../engine/run/protocol.ts'
@@ -12,6 +11,7 @@ import { formatTruncatedList } from '../../protocols/mapreduce/text/phrases.ts'
 import { findCombinerOutputMismatch } from '../../protocols/mapreduce/user-functions/combinerMismatch.ts'
 import { explanation } from '../explanation.ts'
 import { describeUnavailableBlocks } from '../hdfs/unavailableBlocks.ts'
+import { nodeInSentence, say } from '../sentence.ts'
 
 /**
  * Returns the work that is still unfinished when the simulation has nothing left to do. Each item may suggest actions

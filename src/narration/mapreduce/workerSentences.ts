@@ -1,8 +1,7 @@
-import { type Address } from '../../engine/kernel/role.ts'
-import { changedValueInSentence, messageInSentence, nodeInSentence, say } from '../sentence.ts'
-import { type Sentence } from '../../engine/record/stepNote.ts'
+import type { Address } from '../../engine/kernel/role.ts'
+import type { Sentence } from '../../engine/record/stepNote.ts'
 import { formatCount } from '../../engine/text/plural.ts'
-import { PREVIEW_LINE_LIMITS } from '../../protocols/mapreduce/constants.ts'
+import { MAP_PREVIEW_LINE_LIMITS } from '../../protocols/mapreduce/constants.ts'
 import type { JobWorkerFact } from '../../protocols/mapreduce/facts.ts'
 import { MAPREDUCE_MASTER, type MapOutputPartition } from '../../protocols/mapreduce/state.ts'
 import { formatJobFailure } from '../../protocols/mapreduce/text/failures.ts'
@@ -10,6 +9,7 @@ import { formatEmittedPairs, formatPartitionPreview } from '../../protocols/mapr
 import { formatMapReduceTask } from '../../protocols/mapreduce/text/taskNames.ts'
 import { explanation } from '../explanation.ts'
 import type { FactSentences } from '../narrateFacts.ts'
+import { changedValueInSentence, messageInSentence, nodeInSentence, say } from '../sentence.ts'
 import { formatMapReduceTasks } from './jobPhrases.ts'
 
 const master = nodeInSentence(MAPREDUCE_MASTER)
@@ -94,7 +94,7 @@ export const jobWorkerSentences: FactSentences<JobWorkerFact> = {
     const line = 'map.map'
     if (pairs === null)
       return { line, says: say`${theWorker(self)} runs map task ${task}, but ${changedValueInSentence('map() fails')}` }
-    if (lineCount > PREVIEW_LINE_LIMITS.counted) {
+    if (lineCount > MAP_PREVIEW_LINE_LIMITS.counted) {
       const value = formatCount(lineCount, 'line')
       const says = say`${theWorker(self)} ${changedValueInSentence(`runs map() on ${value}`)} for map task ${task} and emits ${formatEmittedPairs(pairs.slice(0, 3))} …`
       return { line, value, says }

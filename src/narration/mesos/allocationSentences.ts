@@ -1,6 +1,5 @@
-import { type Address } from '../../engine/kernel/role.ts'
-import { changedValueInSentence, errorInSentence, nodeInSentence, say } from '../sentence.ts'
-import { type Sentence } from '../../engine/record/stepNote.ts'
+import type { Address } from '../../engine/kernel/role.ts'
+import type { Sentence } from '../../engine/record/stepNote.ts'
 import { typedKeys } from '../../engine/text/collections.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import {
@@ -20,9 +19,10 @@ import {
   RESOURCE_LABELS,
 } from '../../protocols/mesos/resources.ts'
 import type { FactSentences } from '../narrateFacts.ts'
+import { changedValueInSentence, errorInSentence, nodeInSentence, say } from '../sentence.ts'
 import {
   formatMesosTask,
-  formatPlacedTaskNames,
+  formatNamesOfPlacedTasks,
   formatTaskLaunches,
   formatTotalResources,
   masterAsSentenceSubject as master,
@@ -83,7 +83,7 @@ export const mesosAllocationSentences: FactSentences<MesosAllocationFact> = {
     says: say`${master(self)} rejects ${nodeInSentence(framework)}’s reply, because the offer is no longer open`,
   }),
   launchesRefused: ({ framework, launches }) => ({
-    sends: say`tells ${nodeInSentence(framework)} that ${formatPlacedTaskNames(launches)} cannot run`,
+    sends: say`tells ${nodeInSentence(framework)} that ${formatNamesOfPlacedTasks(launches)} cannot run`,
   }),
   offerDeclined: ({ framework, parts, refuse_us }, self) => [
     { line: 'decline.back', value: formatTotalResources(parts) },
@@ -169,14 +169,14 @@ export const mesosAllocationSentences: FactSentences<MesosAllocationFact> = {
   ],
   conflictsFound: ({ framework, launches }) => ({
     line: 'accept.conflict',
-    value: formatPlacedTaskNames(launches),
+    value: formatNamesOfPlacedTasks(launches),
     outcome: true,
     sends: say`reports ${errorInSentence(launches.length === 1 ? `a conflict on agent ${launches[0]?.agent}` : `${launches.length} conflicts`)} to ${nodeInSentence(framework)}`,
   }),
 }
 
 /** Says which nodes must register before the master makes offers. Returns undefined if there are none. */
-export function describeAllocationPause(
+export function describeWaitForRegistrations(
   self: Address,
   frameworks: readonly string[],
   agentCount: number,
@@ -188,7 +188,7 @@ export function describeAllocationPause(
 }
 
 function describeNoOffer(fact: MesosAllocationFact & { kind: 'noOfferMade' }, self: Address): Sentence {
-  const pause = describeAllocationPause(self, fact.awaitedFrameworks, fact.awaitedAgentCount)
+  const pause = describeWaitForRegistrations(self, fact.awaitedFrameworks, fact.awaitedAgentCount)
   if (pause !== undefined) return pause
   if (fact.hasFreeResources)
     return say`${master(self)} makes no offer in this round, because no framework currently wants the free resources${fact.hasQuotas ? ' that are not reserved by a quota' : ''}`

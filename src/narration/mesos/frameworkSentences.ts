@@ -1,10 +1,10 @@
-import { type Address } from '../../engine/kernel/role.ts'
-import { changedValueInSentence, messageInSentence, nodeInSentence, say } from '../sentence.ts'
+import type { Address } from '../../engine/kernel/role.ts'
 import type { MesosFrameworkFact } from '../../protocols/mesos/facts.ts'
 import { formatAgentList, formatShortList } from '../../protocols/mesos/messages.ts'
 import type { OfferedResourceList } from '../../protocols/mesos/resources.ts'
 import { MAX_LAUNCH_ATTEMPTS } from '../../protocols/mesos/state.ts'
 import type { FactSentences } from '../narrateFacts.ts'
+import { changedValueInSentence, messageInSentence, nodeInSentence, say } from '../sentence.ts'
 import {
   formatMesosTask,
   formatNumberOfTasks,

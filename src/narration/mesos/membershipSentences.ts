@@ -1,13 +1,13 @@
-import { type Address } from '../../engine/kernel/role.ts'
-import { changedValueInSentence, nodeInSentence, say } from '../sentence.ts'
-import { type Sentence } from '../../engine/record/stepNote.ts'
+import type { Address } from '../../engine/kernel/role.ts'
+import type { Sentence } from '../../engine/record/stepNote.ts'
 import type { MesosMembershipFact } from '../../protocols/mesos/facts.ts'
 import { MAX_MISSED_AGENT_REPORTS } from '../../protocols/mesos/master/agents.ts'
 import { ZOOKEEPER_SESSION_TIMEOUT_us } from '../../protocols/mesos/master/leadership.ts'
 import { formatShortList } from '../../protocols/mesos/messages.ts'
 import { formatResources } from '../../protocols/mesos/resources.ts'
 import type { FactSentences } from '../narrateFacts.ts'
-import { describeAllocationPause } from './allocationSentences.ts'
+import { changedValueInSentence, nodeInSentence, say } from '../sentence.ts'
+import { describeWaitForRegistrations } from './allocationSentences.ts'
 import { formatTaskWithJob, masterAsSentenceSubject as master } from './phrases.ts'
 
 export const mesosMembershipSentences: FactSentences<MesosMembershipFact> = {
@@ -22,7 +22,7 @@ export const mesosMembershipSentences: FactSentences<MesosMembershipFact> = {
       says: say`${master(self)} ${changedValueInSentence('becomes the leader')}. It has a list of the agents, but not of their tasks`,
       sends: say`asks all agents and frameworks to register again`,
     },
-    ...noteIfAny(describeAllocationPause(self, [], awaitedAgentCount)),
+    ...noteIfAny(describeWaitForRegistrations(self, [], awaitedAgentCount)),
   ],
   leaderCrashed: ({ hasStandby }, self) => ({ says: describeLeadingMasterCrash(self, hasStandby) }),
   registrySent: (_, self) => ({
@@ -136,7 +136,7 @@ export const mesosMembershipSentences: FactSentences<MesosMembershipFact> = {
         ? say`${master(self)} ${changedValueInSentence('re-registers')} framework ${nodeInSentence(framework)}`
         : say`${master(self)} registers framework ${changedValueInSentence(framework)}`,
     },
-    ...noteIfAny(describeAllocationPause(self, awaitedFrameworks, 0)),
+    ...noteIfAny(describeWaitForRegistrations(self, awaitedFrameworks, 0)),
   ],
   frameworkAlreadyAdmitted: ({ framework }, self) => ({
     says: say`${master(self)} has already registered framework ${nodeInSentence(framework)}`,

@@ -1,6 +1,6 @@
-import { defineMilestones } from '../defineMilestones.ts'
 import type { Address } from '../../engine/kernel/role.ts'
 import type { MesosFact } from '../../protocols/mesos/facts.ts'
+import { defineMilestones } from '../defineMilestones.ts'
 import type { FactMarks } from '../narrateFacts.ts'
 
 const mesosMilestones = defineMilestones({
@@ -35,7 +35,7 @@ const routine = () => 'routine' as const
 const routineIf = (condition: boolean) => (condition ? 'routine' : undefined)
 const declined = (_: unknown, self: Address) => mesosMilestones.decline(self)
 
-export const mesosMarks: FactMarks<MesosFact> = {
+export const mesosMilestonesByFact: FactMarks<MesosFact> = {
   offerMade: ({ decision }) => mesosMilestones.offer(decision.picked),
   offerTimedOut: ({ framework }) => mesosMilestones.rescindOffer(framework),
   partitionOffered: ({ framework }) => mesosMilestones.offerPartition(framework),

@@ -1,9 +1,9 @@
-import { type Address } from '../../engine/kernel/role.ts'
-import { nodeInSentence, say } from '../sentence.ts'
-import { type Sentence } from '../../engine/record/stepNote.ts'
+import type { Address } from '../../engine/kernel/role.ts'
+import type { Sentence } from '../../engine/record/stepNote.ts'
 import { formatShortList } from '../../protocols/mesos/messages.ts'
 import { formatResources, type Resources, sumResources } from '../../protocols/mesos/resources.ts'
 import type { MesosTaskPlacement } from '../../protocols/mesos/state.ts'
+import { nodeInSentence, say } from '../sentence.ts'
 
 /** Returns a master's name as the subject of a sentence: "The master", or "Master 2" for the node `master 2`. */
 export function masterAsSentenceSubject(address: Address): Sentence {
@@ -34,7 +34,7 @@ export function formatMesosTask(name: string): string {
 
 export const formatTotalResources = (parts: readonly Resources[]): string => formatResources(sumResources(parts))
 
-export const formatPlacedTaskNames = (launches: readonly MesosTaskPlacement[]): string =>
+export const formatNamesOfPlacedTasks = (launches: readonly MesosTaskPlacement[]): string =>
   formatShortList(launches.map(({ task }) => task))
 
 export const formatNumberOfTasks = (count: number): string => (count === 1 ? '1 task' : `${count || 'no'} tasks`)

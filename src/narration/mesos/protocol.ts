@@ -1,31 +1,31 @@
-import { nodeInSentence, say } from '../sentence.ts'
-import { type Sentence } from '../../engine/record/stepNote.ts'
+import type { Sentence } from '../../engine/record/stepNote.ts'
 import type { MesosFact } from '../../protocols/mesos/facts.ts'
 import { hasStandbyMaster, leadingMasterState, mesosLeaderOf } from '../../protocols/mesos/leader.ts'
 import { MAX_MISSED_AGENT_REPORTS } from '../../protocols/mesos/master/agents.ts'
 import { MAX_UNANSWERED_HEARTBEATS } from '../../protocols/mesos/master/frameworks.ts'
-import { isMesosMaintenance, mesosProtocol } from '../../protocols/mesos/protocol.ts'
+import { isMesosBackgroundMessage, mesosProtocol } from '../../protocols/mesos/protocol.ts'
 import type { MesosWorld } from '../../protocols/mesos/world.ts'
 import { narrateFacts, withNarration } from '../narrateFacts.ts'
+import { nodeInSentence, say } from '../sentence.ts'
 import { mesosAgentSentences } from './agentSentences.ts'
 import { mesosAllocationSentences } from './allocationSentences.ts'
 import { mesosFrameworkSentences } from './frameworkSentences.ts'
 import { describeLeadingMasterCrash, mesosMembershipSentences } from './membershipSentences.ts'
-import { mesosMarks } from './milestones.ts'
+import { mesosMilestonesByFact } from './milestones.ts'
 import { masterAsSentenceSubject } from './phrases.ts'
-import { findStuckMesosWork } from './stuck.ts'
+import { diagnoseStuckMesosTasks } from './stuck.ts'
 
 export const narratedMesosProtocol = withNarration(mesosProtocol, {
   facts: narrateFacts<MesosFact>(
     { ...mesosAllocationSentences, ...mesosMembershipSentences, ...mesosAgentSentences, ...mesosFrameworkSentences },
-    mesosMarks,
+    mesosMilestonesByFact,
   ),
-  stuck: findStuckMesosWork,
+  stuck: diagnoseStuckMesosTasks,
   lessonStartsAt: 'offer',
   explainCrash: (node, world) => describeMesosCrash(String(node), world),
   // The loss of these messages is not worth showing, because they are sent again anyway. For example, a new master
   // repeats its announcement until every node has registered.
-  isLossRoutine: (message) => message.kind === 'newMaster' || isMesosMaintenance(message),
+  isLossRoutine: (message) => message.kind === 'newMaster' || isMesosBackgroundMessage(message),
 })
 
 /** Returns a sentence that says which node crashes, which node will detect the crash, and when. */

@@ -1,5 +1,4 @@
-import { nodeInSentence, say } from '../sentence.ts'
-import { type Sentence } from '../../engine/record/stepNote.ts'
+import type { Sentence } from '../../engine/record/stepNote.ts'
 import type { StuckWork } from '../../engine/run/protocol.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { resourcesLeftUnderQuotaLimit, resourcesMissingForGuarantee } from '../../protocols/mesos/allocator/quota.ts'
@@ -31,6 +30,7 @@ import {
   isWithinMesosRole,
 } from '../../protocols/mesos/state.ts'
 import { frameworkStateOf, type MesosWorld, mesosNodesWithRole } from '../../protocols/mesos/world.ts'
+import { nodeInSentence, say } from '../sentence.ts'
 
 /**
  * The statement that an explanation makes about a framework's unfinished tasks, such as "task 1 is waiting". It is
@@ -40,7 +40,7 @@ type StuckTaskClaim =
   | { readonly kind: 'tasksWait'; readonly framework: string }
   | { readonly kind: 'taskWaits' | 'finishedUnnoticed'; readonly framework: string; readonly task: string }
 
-export interface StuckMesosWork extends StuckWork {
+export interface StuckMesosTaskDiagnosis extends StuckWork {
   readonly claim?: StuckTaskClaim | undefined
 }
 
@@ -48,7 +48,7 @@ export interface StuckMesosWork extends StuckWork {
  * Explains, for each framework, why its tasks are unfinished and which actions would help. Returns an empty list while
  * the simulation can still make progress.
  */
-export function findStuckMesosWork(world: MesosWorld): StuckMesosWork[] {
+export function diagnoseStuckMesosTasks(world: MesosWorld): StuckMesosTaskDiagnosis[] {
   if (mesosHasPendingWork(world)) return []
   const waiting = mesosNodesWithRole(world, 'framework')
     .filter(([name, state]) => world.status(name) !== 'stopped' && unfinishedMesosTasks(state).length > 0)
@@ -107,7 +107,7 @@ function diagnoseUnreachable(
     : undefined
 }
 
-function diagnoseFramework(name: string, world: MesosWorld): StuckMesosWork {
+function diagnoseFramework(name: string, world: MesosWorld): StuckMesosTaskDiagnosis {
   const f = frameworkStateOf(world, name)
   const master = leadingMasterState(world)
   const unreachable = diagnoseUnreachable(name, world)

@@ -1,9 +1,13 @@
-import { changedValueInSentence, messageInSentence, nodeInSentence, say } from '../sentence.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
-import { CAN_AXES, formatCanPoint, formatCanZone } from '../../protocols/overlays/can/zones.ts'
+import { COORDINATE_AXIS_NAMES, formatCanPoint, formatCanZone } from '../../protocols/overlays/can/zones.ts'
 import type { CanOverlayFact } from '../../protocols/overlays/facts.ts'
-import { describeMissingDhtReply, dhtNodeWithNoun as node, dhtNodeAsSubject as subject } from '../dht/sentences.ts'
+import {
+  describeMissingDhtReply,
+  dhtNodeInSentence as node,
+  dhtNodeAtSentenceStart as subject,
+} from '../dht/sentences.ts'
 import type { FactSentences } from '../narrateFacts.ts'
+import { changedValueInSentence, messageInSentence, nodeInSentence, say } from '../sentence.ts'
 import { formatShortNodeList, overlayNodesInSentence, targetKeyOrIdInSentence } from './phrases.ts'
 
 const LINE_OF_UPDATE = {
@@ -33,7 +37,7 @@ export const canOverlaySentences: FactSentences<CanOverlayFact, DhtId> = {
       says: say`It ${changedValueInSentence(isWhole ? 'gives up one of its zones' : 'splits its zone in half')}`,
       sends: say`gives ${isWhole ? 'that zone' : 'one half'} to ${node(to)}`,
     }
-    return isWhole ? gift : [{ line: 'split.halve', value: CAN_AXES[splitAxis] }, gift]
+    return isWhole ? gift : [{ line: 'split.halve', value: COORDINATE_AXIS_NAMES[splitAxis] }, gift]
   },
   zoneReceived: ({ zone }, self) => ({
     line: 'join.zone',

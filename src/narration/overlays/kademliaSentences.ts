@@ -1,4 +1,3 @@
-import { changedValueInSentence, keyInSentence, messageInSentence, say } from '../sentence.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import type { KademliaOverlayFact } from '../../protocols/overlays/facts.ts'
 import { getBucketIndex } from '../../protocols/overlays/kademlia/buckets.ts'
@@ -6,10 +5,11 @@ import { formatOverlayKeyOperation } from '../../protocols/overlays/messages.ts'
 import {
   describeIgnoredDhtReply,
   describeMissingDhtReply,
-  dhtNodeWithNoun as node,
-  dhtNodeAsSubject as subject,
+  dhtNodeInSentence as node,
+  dhtNodeAtSentenceStart as subject,
 } from '../dht/sentences.ts'
 import type { FactSentences } from '../narrateFacts.ts'
+import { changedValueInSentence, keyInSentence, messageInSentence, say } from '../sentence.ts'
 import {
   describeFailedOverlayOperation,
   formatShortNodeList,

@@ -1,11 +1,11 @@
 import type { Milestone } from '../../engine/kernel/milestone.ts'
-import { defineMilestones } from '../defineMilestones.ts'
 import type { PropertyMilestones } from '../../engine/run/protocol.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import { countLookupHops, type DhtLookupResult, formatHopCount } from '../../protocols/dht/lookupResults.ts'
 import type { OverlayFact } from '../../protocols/overlays/facts.ts'
 import type { OverlayKeyOperation } from '../../protocols/overlays/peer.ts'
-import { dhtMarks } from '../dht/milestones.ts'
+import { defineMilestones } from '../defineMilestones.ts'
+import { dhtTimelineMarks } from '../dht/milestones.ts'
 import type { FactMarks } from '../narrateFacts.ts'
 
 /** The milestones of CAN, Pastry, Tapestry and Kademlia. */
@@ -50,8 +50,8 @@ function markAnswer({ task, answer }: { task: OverlayKeyOperation; answer: DhtLo
 const markJoin = ({ via }: { via: DhtId }, self: DhtId) => milestones.sendJoin(self, via)
 const routine = () => 'routine' as const
 
-export const overlayMarks: FactMarks<OverlayFact, DhtId> = {
-  ...dhtMarks,
+export const overlayTimelineMarks: FactMarks<OverlayFact, DhtId> = {
+  ...dhtTimelineMarks,
   duplicateDiscarded: routine,
   nothingChanged: routine,
   hopAcknowledged: routine,

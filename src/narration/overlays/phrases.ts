@@ -1,13 +1,13 @@
-import { errorInSentence, keyInSentence, messageInSentence, say } from '../sentence.ts'
-import { type Sentence, type SentenceSegment } from '../../engine/record/stepNote.ts'
+import type { Sentence, SentenceSegment } from '../../engine/record/stepNote.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import { formatOverlayKeyOperation } from '../../protocols/overlays/messages.ts'
 import type { OverlayKeyOperation } from '../../protocols/overlays/peer.ts'
-import { dhtNodeListWithNoun, dhtNodeAsSubject as subject } from '../dht/sentences.ts'
+import { dhtNodeListInSentence, dhtNodeAtSentenceStart as subject } from '../dht/sentences.ts'
+import { errorInSentence, keyInSentence, messageInSentence, say } from '../sentence.ts'
 
 /** Returns "node 4", "nodes 4 and 8" or "nodes 4, 8 and 12". For more than three nodes, returns only their count. */
 export const overlayNodesInSentence = (ids: readonly DhtId[]): Sentence =>
-  ids.length === 0 || ids.length > 3 ? [`${ids.length || 'no'} nodes`] : dhtNodeListWithNoun(ids)
+  ids.length === 0 || ids.length > 3 ? [`${ids.length || 'no'} nodes`] : dhtNodeListInSentence(ids)
 
 /** Formats a list of nodes for display beside a pseudocode line: "4, 8", "5 nodes" or "none". */
 export const formatShortNodeList = (ids: readonly DhtId[]): string =>

@@ -1,9 +1,13 @@
-import { changedValueInSentence, keyInSentence, say } from '../sentence.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import type { PrefixOverlayFact } from '../../protocols/overlays/facts.ts'
 import { formatIdDigits, sharedPrefixLength } from '../../protocols/overlays/prefix/digits.ts'
-import { describeMissingDhtReply, dhtNodeWithNoun as node, dhtNodeAsSubject as subject } from '../dht/sentences.ts'
+import {
+  describeMissingDhtReply,
+  dhtNodeInSentence as node,
+  dhtNodeAtSentenceStart as subject,
+} from '../dht/sentences.ts'
 import type { FactSentences } from '../narrateFacts.ts'
+import { changedValueInSentence, keyInSentence, say } from '../sentence.ts'
 import {
   formatShortNodeList,
   overlayKeysInSentence,

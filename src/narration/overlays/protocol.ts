@@ -1,16 +1,16 @@
-import { errorInSentence, say } from '../sentence.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import { createDhtWhatIfSimulator } from '../../protocols/dht/trialRun.ts'
 import { isWrongOverlayAnswer, type OverlayAnswerVerdict } from '../../protocols/overlays/checkAnswer.ts'
 import type { OverlayFact } from '../../protocols/overlays/facts.ts'
 import { clearPendingOverlayWork } from '../../protocols/overlays/peer.ts'
 import { overlayProtocol } from '../../protocols/overlays/protocol.ts'
-import { dhtSentences, dhtNodeWithNoun as node } from '../dht/sentences.ts'
+import { dhtSentences, dhtNodeInSentence as node } from '../dht/sentences.ts'
 import type { FactSentences } from '../narrateFacts.ts'
 import { narrateFacts, withNarration } from '../narrateFacts.ts'
+import { errorInSentence, say } from '../sentence.ts'
 import { canOverlaySentences } from './canSentences.ts'
 import { kademliaOverlaySentences } from './kademliaSentences.ts'
-import { OVERLAY_PROPERTY_MILESTONES, overlayMarks } from './milestones.ts'
+import { OVERLAY_PROPERTY_MILESTONES, overlayTimelineMarks } from './milestones.ts'
 import { prefixOverlaySentences } from './prefixSentences.ts'
 import { sharedOverlaySentences } from './sharedSentences.ts'
 import { findUnfinishedOverlayWork } from './stuckWork.ts'
@@ -25,7 +25,7 @@ const sentences: FactSentences<OverlayFact, DhtId> = {
 }
 
 export const narratedOverlayProtocol = withNarration(overlayProtocol, {
-  facts: narrateFacts(sentences, overlayMarks),
+  facts: narrateFacts(sentences, overlayTimelineMarks),
   milestonesOfProperty: (name) => OVERLAY_PROPERTY_MILESTONES[name],
   stuck: (world, scenario) =>
     findUnfinishedOverlayWork(

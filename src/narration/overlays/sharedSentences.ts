@@ -1,10 +1,14 @@
-import { changedValueInSentence, errorInSentence, keyInSentence, messageInSentence, say } from '../sentence.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import type { SharedOverlayFact } from '../../protocols/overlays/facts.ts'
 import { formatOverlayKeyOperation, formatOverlayMessage } from '../../protocols/overlays/messages.ts'
 import type { OverlayKeyOperation } from '../../protocols/overlays/peer.ts'
-import { describeIgnoredDhtReply, dhtNodeWithNoun as node, dhtNodeAsSubject as subject } from '../dht/sentences.ts'
+import {
+  describeIgnoredDhtReply,
+  dhtNodeInSentence as node,
+  dhtNodeAtSentenceStart as subject,
+} from '../dht/sentences.ts'
 import type { FactSentences } from '../narrateFacts.ts'
+import { changedValueInSentence, errorInSentence, keyInSentence, messageInSentence, say } from '../sentence.ts'
 import {
   describeFailedOverlayOperation,
   formatShortNodeList,

@@ -1,17 +1,21 @@
-import { messageInSentence, say } from '../sentence.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import type { StuckWork } from '../../engine/run/protocol.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { type DhtId, sortIdsAscending } from '../../protocols/dht/identifiers.ts'
 import { liveDhtNodes } from '../../protocols/dht/liveNodes.ts'
-import { toCheckedDhtLookup } from '../../protocols/dht/lookupResults.ts'
+import { summarizeLookupWithVerdict } from '../../protocols/dht/lookupResults.ts'
 import type { DhtWhatIfSimulator } from '../../protocols/dht/trialRun.ts'
-import { OverlayGlobalView } from '../../protocols/overlays/globalView.ts'
-import type { OverlayPeer } from '../../protocols/overlays/peer.ts'
-import { dhtNodeWithNoun as node, PARTITIONED_NETWORK_PROBLEM, dhtNodeAsSubject as subject } from '../dht/sentences.ts'
+import { GlobalViewOfOverlay } from '../../protocols/overlays/globalView.ts'
+import type { OverlayNodeState } from '../../protocols/overlays/peer.ts'
+import {
+  dhtNodeInSentence as node,
+  PARTITIONED_NETWORK_PROBLEM,
+  dhtNodeAtSentenceStart as subject,
+} from '../dht/sentences.ts'
+import { messageInSentence, say } from '../sentence.ts'
 import { overlayNodesInSentence } from './phrases.ts'
 
-type TrialRun = DhtWhatIfSimulator<OverlayPeer>
+type TrialRun = DhtWhatIfSimulator<OverlayNodeState>
 
 /**
  * A suggested repair is first tested in a simulation, but only up to this many nodes. A larger simulation would block
@@ -21,8 +25,8 @@ const MAX_TRIAL_NODES = 32
 const MAX_REPAIR_ROUNDS = 4
 
 /** Returns the work that is unfinished at the end of a run, with suggested remedies. */
-export function findUnfinishedOverlayWork(world: World<OverlayPeer>, trial: TrialRun): StuckWork[] {
-  const view = new OverlayGlobalView(world)
+export function findUnfinishedOverlayWork(world: World<OverlayNodeState>, trial: TrialRun): StuckWork[] {
+  const view = new GlobalViewOfOverlay(world)
   const [member] = sortIdsAscending(view.members.keys())
   if (member === undefined)
     return [
@@ -44,7 +48,7 @@ export function findUnfinishedOverlayWork(world: World<OverlayPeer>, trial: Tria
   return found.length > 0 && world.networkPartition ? [PARTITIONED_NETWORK_PROBLEM] : found
 }
 
-function findOutdatedNodes(view: OverlayGlobalView): DhtId[] {
+function findOutdatedNodes(view: GlobalViewOfOverlay): DhtId[] {
   const properties = [...view.overlay.properties, 'NoDeadEntries' as const]
   return sortIdsAscending(
     new Set([
@@ -55,7 +59,7 @@ function findOutdatedNodes(view: OverlayGlobalView): DhtId[] {
   )
 }
 
-function suggestRepair(view: OverlayGlobalView, outdated: readonly DhtId[], via: DhtId, trial: TrialRun): StuckWork {
+function suggestRepair(view: GlobalViewOfOverlay, outdated: readonly DhtId[], via: DhtId, trial: TrialRun): StuckWork {
   const says = say`Routing tables or keys are out of date at ${overlayNodesInSentence(outdated)}`
   const repair: ScenarioAction = { do: 'repair', node: 'all' }
   if (view.members.size > MAX_TRIAL_NODES) return { says, remedy: { label: 'Repair all', actions: [repair] } }
@@ -66,7 +70,7 @@ function suggestRepair(view: OverlayGlobalView, outdated: readonly DhtId[], via:
     for (let rounds = 1; rounds <= MAX_REPAIR_ROUNDS; rounds++) {
       const actions = Array<ScenarioAction>(rounds).fill(action)
       const after = trial(actions)
-      if (after !== undefined && findOutdatedNodes(new OverlayGlobalView(after)).length === 0)
+      if (after !== undefined && findOutdatedNodes(new GlobalViewOfOverlay(after)).length === 0)
         return { says, remedy: { label, actions } }
     }
   }
@@ -74,8 +78,10 @@ function suggestRepair(view: OverlayGlobalView, outdated: readonly DhtId[], via:
 }
 
 /** Returns the requests that got no answer, except those that were repeated later. */
-function findUnansweredRequests({ world, members }: OverlayGlobalView, member: DhtId): StuckWork[] {
-  const latest = new Map(world.operations.map(toCheckedDhtLookup).map((item) => [`${item.do}(${item.key})`, item]))
+function findUnansweredRequests({ world, members }: GlobalViewOfOverlay, member: DhtId): StuckWork[] {
+  const latest = new Map(
+    world.operations.map(summarizeLookupWithVerdict).map((item) => [`${item.do}(${item.key})`, item]),
+  )
   return [...latest].flatMap(([requestText, { do: verb, key: asked, from, owner }]) => {
     if (owner !== null) return []
     const says = say`${messageInSentence(requestText)} from ${node(from)} got no reply`

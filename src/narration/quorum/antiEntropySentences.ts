@@ -1,10 +1,10 @@
-import { changedValueInSentence, messageInSentence, nodeInSentence, say } from '../sentence.ts'
-import { type Sentence } from '../../engine/record/stepNote.ts'
+import type { Sentence } from '../../engine/record/stepNote.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import { MERKLE_ROOT_PATH } from '../../protocols/quorum/anti-entropy/merkle.ts'
-import type { AntiEntropyCost, AntiEntropyFact, IncomingReplicaWrite } from '../../protocols/quorum/facts.ts'
+import type { AntiEntropyCost, AntiEntropyFact, WriteArrivingAtReplica } from '../../protocols/quorum/facts.ts'
 import { formatReplicaValue } from '../../protocols/quorum/messages.ts'
 import type { FactSentences } from '../narrateFacts.ts'
+import { changedValueInSentence, messageInSentence, nodeInSentence, say } from '../sentence.ts'
 
 const IN_SYNC = messageInSentence('“in sync”')
 
@@ -12,7 +12,7 @@ const IN_SYNC = messageInSentence('“in sync”')
 const formatCost = ({ spent, keys }: AntiEntropyCost) =>
   `Anti-entropy sent ${formatCount(spent.hashes, 'hash', 'hashes')} and ${formatCount(spent.copies, 'value')}; a full transfer would send ${formatCount(keys, 'value')}`
 
-function describeUpdates(updates: readonly IncomingReplicaWrite[]): Sentence {
+function describeUpdates(updates: readonly WriteArrivingAtReplica[]): Sentence {
   const [first] = updates
   if (first === undefined) return say`finds no newer values to store`
   const change = `key ${first.key} from ${formatReplicaValue(first.old)} to ${formatReplicaValue(first.copy)}`

@@ -1,6 +1,5 @@
-import { type Address } from '../../engine/kernel/role.ts'
-import { changedValueInSentence, errorInSentence, messageInSentence, nodeInSentence, say } from '../sentence.ts'
-import { type Sentence, type StepExplanation } from '../../engine/record/stepNote.ts'
+import type { Address } from '../../engine/kernel/role.ts'
+import type { Sentence, StepExplanation } from '../../engine/record/stepNote.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import type { QuorumClientFact } from '../../protocols/quorum/facts.ts'
 import {
@@ -14,6 +13,7 @@ import {
 import { formatVectorClock } from '../../protocols/quorum/versions.ts'
 import { countVotes, type QuorumLevel, sendersOfReplies, takeQuorumOfReplies } from '../../protocols/quorum/votes.ts'
 import type { FactSentences } from '../narrateFacts.ts'
+import { changedValueInSentence, errorInSentence, messageInSentence, nodeInSentence, say } from '../sentence.ts'
 import {
   clientAtSentenceStart,
   clientInSentence,

@@ -1,19 +1,19 @@
-import { changedValueInSentence, keyInSentence, messageInSentence, nodeInSentence, say } from '../sentence.ts'
 import type { LeaderSchemeFact } from '../../protocols/quorum/facts.ts'
 import { formatQuorumMessage, formatReplicaValue } from '../../protocols/quorum/messages.ts'
 import type { FactSentences } from '../narrateFacts.ts'
+import { changedValueInSentence, keyInSentence, messageInSentence, nodeInSentence, say } from '../sentence.ts'
 import {
   clientAtSentenceStart,
   clientInSentence,
-  formatReplyProgress,
-  formatVersionCheck,
+  formatRepliesReceivedOfNeeded,
+  formatVersionComparison,
   keyUpdateInSentence,
   quorumCallInSentence,
   quorumOutcomeInSentence,
   replicasInSentence,
   replicaValueInSentence,
 } from './phrases.ts'
-import { WRITE_ACCEPTED_NOTE } from './replicaSentences.ts'
+import { WRITE_NOT_REFUSED_EXPLANATION } from './replicaSentences.ts'
 
 export const leaderSchemeSentences: FactSentences<LeaderSchemeFact> = {
   requestSentToLeader: ({ op, to }, self) => ({
@@ -92,7 +92,7 @@ export const leaderSchemeSentences: FactSentences<LeaderSchemeFact> = {
     says: say`The leader ${nodeInSentence(self)} ignores a duplicate request to write the value ${value}`,
   }),
   putOrdered: ({ key, copy, waitsForFollowers }, self) => ({
-    ...WRITE_ACCEPTED_NOTE,
+    ...WRITE_NOT_REFUSED_EXPLANATION,
     says: waitsForFollowers
       ? say`The leader ${nodeInSentence(self)} assigns sequence number ${String(copy.version.index)} to the write of ${keyInSentence(key)} = ${copy.value}`
       : undefined,
@@ -117,10 +117,10 @@ export const leaderSchemeSentences: FactSentences<LeaderSchemeFact> = {
     says: say`Replica ${nodeInSentence(self)} starts to replicate the writes that it acknowledged as the leader`,
   }),
   forwardedPutReceived: (fact, self) => [
-    WRITE_ACCEPTED_NOTE,
+    WRITE_NOT_REFUSED_EXPLANATION,
     {
       line: 'follow.store',
-      value: formatVersionCheck(fact),
+      value: formatVersionComparison(fact),
       outcome: fact.isNewer,
       says: fact.isNewer
         ? say`Follower ${nodeInSentence(self)} updates ${keyUpdateInSentence(fact)}`
@@ -139,7 +139,11 @@ export const leaderSchemeSentences: FactSentences<LeaderSchemeFact> = {
         says: say`${learns} also stored the value ${formatReplicaValue(copy)}. The write is already complete`,
       }
     const outcome = acks.length > ackAfter
-    const check = { line: 'lead.wait', value: formatReplyProgress(acks.length - 1, ackAfter, 'follower'), outcome }
+    const check = {
+      line: 'lead.wait',
+      value: formatRepliesReceivedOfNeeded(acks.length - 1, ackAfter, 'follower'),
+      outcome,
+    }
     if (!outcome)
       return {
         ...check,
@@ -176,7 +180,7 @@ export const leaderSchemeSentences: FactSentences<LeaderSchemeFact> = {
   }),
   latestValueMerged: ({ from, copy, newest, count, need }, self) => ({
     line: 'take.adopt',
-    value: formatReplyProgress(count, need, 'replica'),
+    value: formatRepliesReceivedOfNeeded(count, need, 'replica'),
     says: say`Replica ${nodeInSentence(self)} receives the value ${formatReplicaValue(copy)} from ${nodeInSentence(from)} and keeps the newest, ${formatReplicaValue(newest)}`,
   }),
   becameLeader: ({ term }) => ({

@@ -1,12 +1,12 @@
-import { type Milestone } from '../../engine/kernel/milestone.ts'
-import { defineMilestones } from '../defineMilestones.ts'
+import type { Milestone } from '../../engine/kernel/milestone.ts'
 import type { Address } from '../../engine/kernel/role.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import type { QuorumFact } from '../../protocols/quorum/facts.ts'
 import { type QuorumOperationState, truncateQuorumLabel } from '../../protocols/quorum/messages.ts'
 import { listSiblingValues, type ReplicaValue } from '../../protocols/quorum/versions.ts'
+import { defineMilestones } from '../defineMilestones.ts'
 import type { FactMarks } from '../narrateFacts.ts'
-import { formatReplyProgress } from './phrases.ts'
+import { formatRepliesReceivedOfNeeded } from './phrases.ts'
 
 /**
  * Formats the result of a get: NIL if there is no value, or else its concurrent values (siblings) separated by " | ".
@@ -19,7 +19,7 @@ const milestones = defineMilestones({
   putSent: (value: string) => `${formatPut(value)} sent`,
   putOk: (value: string, acks: number) => `${formatPut(value)} ok, ${formatCount(acks, 'ack')}`,
   putOkBelowQuorum: (value: string, acks: number, needed: number) =>
-    `${formatPut(value)} ok, ${formatReplyProgress(acks, needed, 'ack')}`,
+    `${formatPut(value)} ok, ${formatRepliesReceivedOfNeeded(acks, needed, 'ack')}`,
   putOkViaLeader: (value: string, replicas: number) => `${formatPut(value)} ok, ${formatCount(replicas, 'ack')}`,
   putFailed: (value: string) => `${formatPut(value)} fails`,
   putUnavailable: (value: string) => `${formatPut(value)} unavailable`,
@@ -60,7 +60,7 @@ function markFailure({ op }: { op: QuorumOperationState }): Milestone {
 
 const markResult = ({ copy }: { copy?: ReplicaValue | null }) => milestones.getOk(...listSiblingValues(copy))
 
-export const quorumMarks: FactMarks<QuorumFact> = {
+export const quorumTimelineMarks: FactMarks<QuorumFact> = {
   putStarted: ({ op }) => milestones.putSent(op.value),
   putSucceeded: ({ op }) => milestones.putOk(op.value, op.acks.length),
   putFailed: markFailure,

@@ -1,13 +1,20 @@
-import { type Address } from '../../engine/kernel/role.ts'
-import { changedValueInSentence, errorInSentence, keyInSentence, messageInSentence, nodeInSentence, say } from '../sentence.ts'
-import { type Sentence } from '../../engine/record/stepNote.ts'
+import type { Address } from '../../engine/kernel/role.ts'
+import type { Sentence } from '../../engine/record/stepNote.ts'
 import { formatCount } from '../../engine/text/plural.ts'
-import type { IncomingReplicaWrite } from '../../protocols/quorum/facts.ts'
+import type { WriteArrivingAtReplica } from '../../protocols/quorum/facts.ts'
 import { formatReplicaValue, type QuorumOperationState, type QuorumRequest } from '../../protocols/quorum/messages.ts'
 import type { ReplicaValue, ReplicaValueOrNil } from '../../protocols/quorum/versions.ts'
 import type { QuorumSizeInVotes } from '../../protocols/quorum/votes.ts'
 import { countVotes } from '../../protocols/quorum/votes.ts'
-import { joinSentences } from '../sentence.ts'
+import {
+  changedValueInSentence,
+  errorInSentence,
+  joinSentences,
+  keyInSentence,
+  messageInSentence,
+  nodeInSentence,
+  say,
+} from '../sentence.ts'
 
 /** A sentence names at most this many replicas. For a longer list, it gives only the count. */
 const MAX_NAMES = 5
@@ -39,7 +46,7 @@ export function clientInSentence(name: Address): Sentence {
 }
 
 /** Formats progress toward a quorum: "1 of 2 acks". */
-export function formatReplyProgress(have: number, need: number, noun: string): string {
+export function formatRepliesReceivedOfNeeded(have: number, need: number, noun: string): string {
   return `${have} of ${formatCount(need, noun)}`
 }
 
@@ -49,9 +56,9 @@ export function formatQuorumProgress(
   { need, votes }: QuorumSizeInVotes,
   noun: string,
 ): string {
-  if (votes === undefined) return formatReplyProgress(senders.length, need, noun)
+  if (votes === undefined) return formatRepliesReceivedOfNeeded(senders.length, need, noun)
   const have = countVotes(senders, votes)
-  return have > need ? `${have} votes (${need} needed)` : formatReplyProgress(have, need, 'vote')
+  return have > need ? `${have} votes (${need} needed)` : formatRepliesReceivedOfNeeded(have, need, 'vote')
 }
 
 /** Formats the size of a quorum: "2 acks", or "4 votes" with weighted voting. */
@@ -61,10 +68,10 @@ export const formatQuorumSize = ({ need, votes }: QuorumSizeInVotes, noun: strin
 export const replicaValueInSentence = (copy: ReplicaValueOrNil) => messageInSentence(formatReplicaValue(copy))
 
 /** Describes how a write changes a stored value: "key x from V1 to V2". */
-export const keyUpdateInSentence = ({ key, old, copy }: IncomingReplicaWrite): Sentence =>
+export const keyUpdateInSentence = ({ key, old, copy }: WriteArrivingAtReplica): Sentence =>
   say`${keyInSentence(key)} ${changedValueInSentence(`from ${formatReplicaValue(old)} to ${formatReplicaValue(copy)}`)}`
 
-export const formatVersionCheck = ({ old, copy }: IncomingReplicaWrite): string =>
+export const formatVersionComparison = ({ old, copy }: WriteArrivingAtReplica): string =>
   `${formatReplicaValue(copy)} newer than ${formatReplicaValue(old)}`
 
 /** Names an operation in a sentence: "put(x, V1)" or "get(x)". */

@@ -1,23 +1,23 @@
-import { errorInSentence, say } from '../sentence.ts'
-import { type Sentence } from '../../engine/record/stepNote.ts'
 import type { UserOperation, World } from '../../engine/kernel/world.ts'
+import type { Sentence } from '../../engine/record/stepNote.ts'
 import type { QuorumFact } from '../../protocols/quorum/facts.ts'
 import { findPutByVersion, type QuorumOperationVerdict } from '../../protocols/quorum/invariants/checkOperation.ts'
 import { didLastResultBreakLinearizability } from '../../protocols/quorum/invariants/linearizability.ts'
 import type { QuorumRequest } from '../../protocols/quorum/messages.ts'
 import { quorumProtocol } from '../../protocols/quorum/protocol.ts'
 import { narrateFacts, withNarration } from '../narrateFacts.ts'
+import { errorInSentence, say } from '../sentence.ts'
 import { antiEntropySentences } from './antiEntropySentences.ts'
 import { quorumClientSentences } from './clientSentences.ts'
 import { leaderSchemeSentences } from './leaderSentences.ts'
-import { quorumMarks } from './milestones.ts'
+import { quorumTimelineMarks } from './milestones.ts'
 import { quorumReplicaSentences } from './replicaSentences.ts'
 import { findUnfinishedQuorumWork } from './stuckWork.ts'
 
 export const narratedQuorumProtocol = withNarration(quorumProtocol, {
   facts: narrateFacts<QuorumFact>(
     { ...quorumClientSentences, ...quorumReplicaSentences, ...antiEntropySentences, ...leaderSchemeSentences },
-    quorumMarks,
+    quorumTimelineMarks,
   ),
   stuck: findUnfinishedQuorumWork,
   remark: explainWrongQuorumRead,

@@ -1,14 +1,14 @@
-import { changedValueInSentence, keyInSentence, messageInSentence, nodeInSentence, say } from '../sentence.ts'
-import { type StepExplanation } from '../../engine/record/stepNote.ts'
+import type { StepExplanation } from '../../engine/record/stepNote.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import type { QuorumReplicaFact } from '../../protocols/quorum/facts.ts'
 import { MAX_HANDOFF_ATTEMPTS } from '../../protocols/quorum/hintedHandoff.ts'
 import { formatReplicaValue } from '../../protocols/quorum/messages.ts'
 import { haveSameVersions, listVersions } from '../../protocols/quorum/versions.ts'
 import type { FactSentences } from '../narrateFacts.ts'
+import { changedValueInSentence, keyInSentence, messageInSentence, nodeInSentence, say } from '../sentence.ts'
 import {
   clientInSentence,
-  formatVersionCheck,
+  formatVersionComparison,
   keyUpdateInSentence,
   replicasInSentence,
   replicaValueInSentence,
@@ -17,7 +17,11 @@ import {
 /**
  * Highlights the pseudocode line "if write fails" as false. Every write that a replica accepts starts with this note.
  */
-export const WRITE_ACCEPTED_NOTE: StepExplanation = { line: 'write.refuse', value: 'write fails', outcome: false }
+export const WRITE_NOT_REFUSED_EXPLANATION: StepExplanation = {
+  line: 'write.refuse',
+  value: 'write fails',
+  outcome: false,
+}
 
 export const quorumReplicaSentences: FactSentences<QuorumReplicaFact> = {
   refusalsScheduled: ({ count }, self) => ({
@@ -31,7 +35,7 @@ export const quorumReplicaSentences: FactSentences<QuorumReplicaFact> = {
     says: say`Replica ${nodeInSentence(self)} loses its disk, and with it ${changedValueInSentence(formatCount(valueCount, 'stored value'))}`,
   }),
   writeRefused: ({ key, old, copy }, self) => ({
-    ...WRITE_ACCEPTED_NOTE,
+    ...WRITE_NOT_REFUSED_EXPLANATION,
     outcome: true,
     says: say`Replica ${nodeInSentence(self)} fails to store the value ${formatReplicaValue(copy)}, so ${keyInSentence(key)} ${changedValueInSentence(`stays ${formatReplicaValue(old)}`)}`,
   }),
@@ -39,8 +43,8 @@ export const quorumReplicaSentences: FactSentences<QuorumReplicaFact> = {
   valueStored(fact, self) {
     const { key, copy, stored, checksVersion } = fact
     return [
-      WRITE_ACCEPTED_NOTE,
-      checksVersion ? { line: 'write.if', value: formatVersionCheck(fact), outcome: true } : {},
+      WRITE_NOT_REFUSED_EXPLANATION,
+      checksVersion ? { line: 'write.if', value: formatVersionComparison(fact), outcome: true } : {},
       {
         line: 'write.store',
         says:
@@ -51,10 +55,10 @@ export const quorumReplicaSentences: FactSentences<QuorumReplicaFact> = {
     ]
   },
   valueKept: (fact, self) => [
-    WRITE_ACCEPTED_NOTE,
+    WRITE_NOT_REFUSED_EXPLANATION,
     {
       line: 'write.if',
-      value: formatVersionCheck(fact),
+      value: formatVersionComparison(fact),
       outcome: false,
       says: haveSameVersions(fact.old, fact.copy)
         ? say`Replica ${nodeInSentence(self)} already stores this version of ${keyInSentence(fact.key)}, so nothing changes`
@@ -62,7 +66,7 @@ export const quorumReplicaSentences: FactSentences<QuorumReplicaFact> = {
     },
   ],
   unorderedUpdateApplied: (fact, self) => [
-    WRITE_ACCEPTED_NOTE,
+    WRITE_NOT_REFUSED_EXPLANATION,
     {
       line: 'apply.store',
       says: haveSameVersions(fact.old, fact.copy)
@@ -82,7 +86,7 @@ export const quorumReplicaSentences: FactSentences<QuorumReplicaFact> = {
   }),
 
   hintReceived: ({ home, key, copy, isNew, isSloppy }, self) => [
-    WRITE_ACCEPTED_NOTE,
+    WRITE_NOT_REFUSED_EXPLANATION,
     {
       line: 'write.hint',
       value: `${formatReplicaValue(copy)} for ${home}`,

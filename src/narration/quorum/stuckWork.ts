@@ -1,8 +1,7 @@
-import { type Address } from '../../engine/kernel/role.ts'
-import { keyInSentence, nodeInSentence, say } from '../sentence.ts'
-import { type Sentence } from '../../engine/record/stepNote.ts'
+import type { Address } from '../../engine/kernel/role.ts'
 import type { UserOperation, World } from '../../engine/kernel/world.ts'
 import { areSeparatedByPartition } from '../../engine/network/partition.ts'
+import type { Sentence } from '../../engine/record/stepNote.ts'
 import type { StuckWork } from '../../engine/run/protocol.ts'
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { findClientOperation } from '../../protocols/quorum/client/operations.ts'
@@ -22,6 +21,7 @@ import type {
 import { valueStoredOnReplica } from '../../protocols/quorum/messages.ts'
 import { replicasOfUsedKeys } from '../../protocols/quorum/result.ts'
 import { hasNewerVersion, hasVersionOrNewer, listVersions } from '../../protocols/quorum/versions.ts'
+import { keyInSentence, nodeInSentence, say } from '../sentence.ts'
 import { clientInSentence, quorumCallInSentence, replicasInSentence, replicaValueInSentence } from './phrases.ts'
 
 type QuorumWorld = World<QuorumNodeState>

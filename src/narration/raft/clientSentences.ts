@@ -1,7 +1,7 @@
-import { changedValueInSentence, errorInSentence, messageInSentence, nodeInSentence, say } from '../sentence.ts'
 import type { RaftClientFact } from '../../protocols/raft/facts.ts'
 import { formatRaftRequest } from '../../protocols/raft/labels.ts'
 import type { FactSentences } from '../narrateFacts.ts'
+import { changedValueInSentence, errorInSentence, messageInSentence, nodeInSentence, say } from '../sentence.ts'
 
 export const raftClientSentences: FactSentences<RaftClientFact, string> = {
   requestQueued: ({ asked, awaitedSeq }, self) => ({

@@ -1,6 +1,6 @@
-import { changedValueInSentence, nodeInSentence, say } from '../sentence.ts'
 import type { RaftElectionCause, RaftElectionFact } from '../../protocols/raft/facts.ts'
 import type { FactSentences } from '../narrateFacts.ts'
+import { changedValueInSentence, nodeInSentence, say } from '../sentence.ts'
 import {
   describeMajorityCount,
   formatMajorityCount,

@@ -1,13 +1,12 @@
-import { changedValueInSentence, nodeInSentence, say } from '../sentence.ts'
-import { type Sentence, type StepExplanation } from '../../engine/record/stepNote.ts'
+import type { Sentence, StepExplanation } from '../../engine/record/stepNote.ts'
 import type { RaftReplicationFact } from '../../protocols/raft/facts.ts'
-import { joinSentences } from '../sentence.ts'
+import { changedValueInSentence, joinSentences, nodeInSentence, say } from '../sentence.ts'
 import { formatLogEntryRange, formatRaftTermChange, highlightStaleTermCheck, raftMessageInSentence } from './phrases.ts'
 
 type Handled = Extract<RaftReplicationFact, { kind: 'leaderMessageHandled' }>
 
 /** Describes in one sentence everything that AppendEntries or InstallSnapshot did to its receiver. */
-export function describeLeaderMessage(fact: Handled, self: string): StepExplanation[] {
+export function describeHandledLeaderMessage(fact: Handled, self: string): StepExplanation[] {
   const { leaderId, message, reply, termChange, checksTerm, isNewLeader } = fact
   const notes = checksTerm
     ? [highlightStaleTermCheck(message.kind === 'appendEntries' ? 'append' : 'install', message.term, reply.term)]

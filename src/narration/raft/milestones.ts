@@ -1,6 +1,6 @@
-import { defineMilestones } from '../defineMilestones.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import type { RaftFact } from '../../protocols/raft/facts.ts'
+import { defineMilestones } from '../defineMilestones.ts'
 import type { FactMarks } from '../narrateFacts.ts'
 
 const milestones = defineMilestones({
@@ -20,7 +20,7 @@ const milestones = defineMilestones({
 
 const routine = () => 'routine' as const
 
-export const raftMarks: FactMarks<RaftFact, string> = {
+export const raftTimelineMarks: FactMarks<RaftFact, string> = {
   steppedDown: (_, self) => milestones.stepDown(self),
   becameCandidate: ({ term }, self) => milestones.becomeCandidate(self, term),
   becameLeader: ({ term }, self) => milestones.becomeLeader(self, term),

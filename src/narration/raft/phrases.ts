@@ -1,11 +1,11 @@
-import { messageInSentence } from '../sentence.ts'
-import { type StepExplanation } from '../../engine/record/stepNote.ts'
-import type { RaftMajorityCount, RaftTermChange } from '../../protocols/raft/facts.ts'
-import { raftMessageLabel } from '../../protocols/raft/labels.ts'
+import type { StepExplanation } from '../../engine/record/stepNote.ts'
+import type { RaftTermChange, ServersCountedTowardMajority } from '../../protocols/raft/facts.ts'
+import { formatRaftMessageLabel } from '../../protocols/raft/labels.ts'
 import { formatCountTowardMajority } from '../../protocols/raft/log.ts'
 import type { RaftMessage } from '../../protocols/raft/state.ts'
+import { messageInSentence } from '../sentence.ts'
 
-export const raftMessageInSentence = (message: RaftMessage) => messageInSentence(raftMessageLabel(message))
+export const raftMessageInSentence = (message: RaftMessage) => messageInSentence(formatRaftMessageLabel(message))
 
 export const formatLogEntryRange = (first: number, last: number): string =>
   first === last ? `entry ${last}` : `entries ${first} to ${last}`
@@ -14,11 +14,13 @@ export const formatRaftTermChange = ({ term, wasLeader }: RaftTermChange): strin
   `${wasLeader ? 'becomes a follower in' : 'moves to'} term ${term}`
 
 /** Returns "3 of 5", or "1 of 3 and 3 of 5" for a joint configuration. */
-export const formatMajorityCount = ({ configuration, servers }: RaftMajorityCount, separator = ' and '): string =>
-  formatCountTowardMajority(configuration, (name) => servers.includes(name), separator)
+export const formatMajorityCount = (
+  { configuration, servers }: ServersCountedTowardMajority,
+  separator = ' and ',
+): string => formatCountTowardMajority(configuration, (name) => servers.includes(name), separator)
 
 /** Returns "3 of 5 servers", or "1 of 3 old and 3 of 5 new servers" for a joint configuration. */
-export const describeMajorityCount = (count: RaftMajorityCount): string =>
+export const describeMajorityCount = (count: ServersCountedTowardMajority): string =>
   `${formatMajorityCount(count, ' old and ')}${count.configuration.old ? ' new' : ''} servers`
 
 export const highlightStaleTermCheck = (procedure: string, term: number, currentTerm: number): StepExplanation => ({

@@ -1,4 +1,3 @@
-import { nodeInSentence, say } from '../sentence.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import type { StuckWork } from '../../engine/run/protocol.ts'
 import {
@@ -11,16 +10,17 @@ import type { RaftFact } from '../../protocols/raft/facts.ts'
 import { isRaftHeartbeat, raftProtocol } from '../../protocols/raft/protocol.ts'
 import type { RaftNodeState } from '../../protocols/raft/state.ts'
 import { narrateFacts, withNarration } from '../narrateFacts.ts'
+import { nodeInSentence, say } from '../sentence.ts'
 import { raftClientSentences } from './clientSentences.ts'
 import { raftElectionSentences } from './electionSentences.ts'
-import { raftMarks } from './milestones.ts'
+import { raftTimelineMarks } from './milestones.ts'
 import { raftReplicationSentences } from './replicationSentences.ts'
 import { raftServerSentences } from './serverSentences.ts'
 
 export const narratedRaftProtocol = withNarration(raftProtocol, {
   facts: narrateFacts<RaftFact, string>(
     { ...raftElectionSentences, ...raftReplicationSentences, ...raftServerSentences, ...raftClientSentences },
-    raftMarks,
+    raftTimelineMarks,
   ),
   stuck: explainMissingRaftLeader,
   isLossRoutine: isRaftHeartbeat,

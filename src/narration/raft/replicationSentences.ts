@@ -1,14 +1,14 @@
-import { changedValueInSentence, messageInSentence, nodeInSentence, say } from '../sentence.ts'
 import type { RaftBroadcastCause, RaftReplicationFact } from '../../protocols/raft/facts.ts'
-import { formatRaftCommand, formatRaftRequest, raftMessageLabel } from '../../protocols/raft/labels.ts'
+import { formatRaftCommand, formatRaftMessageLabel, formatRaftRequest } from '../../protocols/raft/labels.ts'
 import type { FactSentences } from '../narrateFacts.ts'
-import { describeLeaderMessage } from './followerSentences.ts'
+import { changedValueInSentence, messageInSentence, nodeInSentence, say } from '../sentence.ts'
+import { describeHandledLeaderMessage } from './followerSentences.ts'
 import { describeMajorityCount, formatLogEntryRange, formatMajorityCount, raftMessageInSentence } from './phrases.ts'
 
 const withArticle = (label: string) => say`${label === 'heartbeat' ? 'a ' : ''}${messageInSentence(label)}`
 
 /** The pseudocode line that sends AppendEntries to all followers, for each cause. */
-export const RAFT_BROADCAST_LINES: Record<RaftBroadcastCause, string> = {
+export const RAFT_LINE_ID_BY_BROADCAST_CAUSE: Record<RaftBroadcastCause, string> = {
   elected: 'count.tell',
   clientRequest: 'serve.send',
   changeRequest: 'change.catchUp',
@@ -17,7 +17,7 @@ export const RAFT_BROADCAST_LINES: Record<RaftBroadcastCause, string> = {
 }
 
 export const raftReplicationSentences: FactSentences<RaftReplicationFact, string> = {
-  leaderMessageHandled: describeLeaderMessage,
+  leaderMessageHandled: describeHandledLeaderMessage,
 
   requestRedirected: ({ client, role, redirect }, self) => ({
     line: 'serve.redirect',
@@ -56,12 +56,12 @@ export const raftReplicationSentences: FactSentences<RaftReplicationFact, string
     sends: say`sends ${raftMessageInSentence(reply)} to ${nodeInSentence(client)}`,
   }),
   entriesSent: ({ follower, message }) => ({
-    sends: say`sends ${withArticle(raftMessageLabel(message))} to ${nodeInSentence(follower)}`,
+    sends: say`sends ${withArticle(formatRaftMessageLabel(message))} to ${nodeInSentence(follower)}`,
   }),
   entriesBroadcast({ cause, messages }) {
-    const [label = '', ...others] = new Set(messages.map(raftMessageLabel))
+    const [label = '', ...others] = new Set(messages.map(formatRaftMessageLabel))
     return {
-      line: RAFT_BROADCAST_LINES[cause],
+      line: RAFT_LINE_ID_BY_BROADCAST_CAUSE[cause],
       sends: say`sends ${others.length === 0 ? withArticle(label) : 'AppendEntries'} to its followers`,
     }
   },

@@ -1,15 +1,15 @@
-import { changedValueInSentence, nodeInSentence, say } from '../sentence.ts'
 import type { RaftServerFact } from '../../protocols/raft/facts.ts'
-import { encodeRaftCommand } from '../../protocols/raft/labels.ts'
+import { formatRaftCommandCompactly } from '../../protocols/raft/labels.ts'
 import type { FactSentences } from '../narrateFacts.ts'
+import { changedValueInSentence, nodeInSentence, say } from '../sentence.ts'
 import { formatLogEntryRange } from './phrases.ts'
-import { RAFT_BROADCAST_LINES } from './replicationSentences.ts'
+import { RAFT_LINE_ID_BY_BROADCAST_CAUSE } from './replicationSentences.ts'
 
 export const raftServerSentences: FactSentences<RaftServerFact, string> = {
   changePostponed: ({ currentTerm }) => ({ line: 'change.ownTerm', value: `no commit in term ${currentTerm}` }),
   configurationAppended: ({ command, cause }) => ({
-    line: RAFT_BROADCAST_LINES[cause],
-    sends: [changedValueInSentence(`appends ${encodeRaftCommand(command)}`)],
+    line: RAFT_LINE_ID_BY_BROADCAST_CAUSE[cause],
+    sends: [changedValueInSentence(`appends ${formatRaftCommandCompactly(command)}`)],
   }),
   removedFromCluster: () => ({ line: 'change.leave', sends: [changedValueInSentence('steps down')] }),
   snapshotRequested: (_, self) => ({

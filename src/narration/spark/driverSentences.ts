@@ -1,19 +1,18 @@
-import { changedValueInSentence, errorInSentence, nodeInSentence, say } from '../sentence.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import type { SparkDriverFact } from '../../protocols/spark/facts.ts'
 import type { Rdd } from '../../protocols/spark/program/types.ts'
 import type { SparkTask } from '../../protocols/spark/state.ts'
 import { findCachedInputOfTask } from '../../protocols/spark/state.ts'
 import { explanation } from '../explanation.ts'
-import { joinSentences } from '../sentence.ts'
 import type { FactSentences } from '../narrateFacts.ts'
+import { changedValueInSentence, errorInSentence, joinSentences, nodeInSentence, say } from '../sentence.ts'
 import {
-  executorInSentence,
+  DRIVER_AS_SENTENCE_SUBJECT,
+  executorAsSentenceSubject,
+  formatExecutorDataCounts,
   formatRddName,
   formatSparkTask,
-  formatStoredData,
   sparkProgramLineId,
-  THE_DRIVER,
 } from './phrases.ts'
 
 const MAX_RESULT_CHARACTERS = 40
@@ -22,8 +21,8 @@ export const sparkDriverSentences: FactSentences<SparkDriverFact> = {
   programStarted: ({ application }) => ({
     says:
       application === 1
-        ? say`${THE_DRIVER} starts the program. The executors are idle until the program calls an action`
-        : say`${THE_DRIVER} starts the program again. A new application cannot use the earlier cache or shuffle files`,
+        ? say`${DRIVER_AS_SENTENCE_SUBJECT} starts the program. The executors are idle until the program calls an action`
+        : say`${DRIVER_AS_SENTENCE_SUBJECT} starts the program again. A new application cannot use the earlier cache or shuffle files`,
   }),
   rddsDefined({ rdds }) {
     const last = rdds.at(-1) as Rdd
@@ -70,11 +69,11 @@ export const sparkDriverSentences: FactSentences<SparkDriverFact> = {
       : cached === undefined
         ? ''
         : `${tasks.length > 1 ? ' on the executors that' : ', which'} cached ${formatRddName(lineage[cached.rdd] as Rdd)} earlier`
-    return explanation`${THE_DRIVER} launches ${launched}${reason}`
+    return explanation`${DRIVER_AS_SENTENCE_SUBJECT} launches ${launched}${reason}`
   },
   taskSucceeded({ task: { executor, stage, shuffle }, missingTasks }) {
     if (missingTasks > 0)
-      return explanation`${executorInSentence(executor)} ${shuffle === null ? 'returns its result' : 'reports its shuffle file'} to the driver. Stage ${stage} still needs ${formatCount(missingTasks, 'task')}`
+      return explanation`${executorAsSentenceSubject(executor)} ${shuffle === null ? 'returns its result' : 'reports its shuffle file'} to the driver. Stage ${stage} still needs ${formatCount(missingTasks, 'task')}`
     return shuffle === null
       ? []
       : explanation`${changedValueInSentence(`Stage ${stage} ends`)}, because all its shuffle files are written`
@@ -94,31 +93,33 @@ export const sparkDriverSentences: FactSentences<SparkDriverFact> = {
   }),
 
   taskResent: ({ task }) =>
-    explanation`${THE_DRIVER} has no result of ${formatSparkTask(task)} yet. A message may be lost, so it sends the task to executor ${nodeInSentence(task.executor)} again`,
+    explanation`${DRIVER_AS_SENTENCE_SUBJECT} has no result of ${formatSparkTask(task)} yet. A message may be lost, so it sends the task to executor ${nodeInSentence(task.executor)} again`,
   taskStillRunning: ({ task }) =>
-    explanation`${executorInSentence(task.executor)} is alive, so the driver keeps waiting`,
+    explanation`${executorAsSentenceSubject(task.executor)} is alive, so the driver keeps waiting`,
   fetchFailureReported: ({ task, source }) =>
-    explanation`${executorInSentence(task.executor)} reports that it could not fetch its input from executor ${nodeInSentence(source)}`,
+    explanation`${executorAsSentenceSubject(task.executor)} reports that it could not fetch its input from executor ${nodeInSentence(source)}`,
   executorTimedOut: ({ executor }) =>
-    explanation`${executorInSentence(executor)} does not reply, so the driver marks it lost`,
+    explanation`${executorAsSentenceSubject(executor)} does not reply, so the driver marks it lost`,
   executorLost({ executor, cachedPartitions, shuffleFiles }) {
-    const lost = formatStoredData(cachedPartitions, shuffleFiles)
+    const lost = formatExecutorDataCounts(cachedPartitions, shuffleFiles)
     return {
       says:
         lost === ''
-          ? say`${executorInSentence(executor)} held no data that the driver knew of`
-          : say`${THE_DRIVER} marks the data on executor ${nodeInSentence(executor)} as missing: ${errorInSentence(lost)}`,
+          ? say`${executorAsSentenceSubject(executor)} held no data that the driver knew of`
+          : say`${DRIVER_AS_SENTENCE_SUBJECT} marks the data on executor ${nodeInSentence(executor)} as missing: ${errorInSentence(lost)}`,
     }
   },
   lostExecutorsProbed: ({ count }) =>
-    explanation`${THE_DRIVER} ${count > 0 ? 'asks each lost executor to restart' : 'needs no executor to restart'}`,
+    explanation`${DRIVER_AS_SENTENCE_SUBJECT} ${count > 0 ? 'asks each lost executor to restart' : 'needs no executor to restart'}`,
   executorRegistered: ({ executor }) =>
-    explanation`${executorInSentence(executor)} has restarted without its data, and can run tasks again`,
+    explanation`${executorAsSentenceSubject(executor)} has restarted without its data, and can run tasks again`,
   jobAborted: ({ task, failures }) =>
-    explanation`${THE_DRIVER} ${errorInSentence('aborts the job')}, because ${formatSparkTask(task)} failed ${failures} times`,
-  driverIgnoredMessage: () => explanation`${THE_DRIVER} ignores a duplicated or outdated message`,
-  driverCrashed: () => explanation`${THE_DRIVER} crashes. Only the driver knows the lineage, so the program fails`,
-  driverRecovered: () => explanation`${THE_DRIVER} restarts. It can run the program again, but only from the beginning`,
+    explanation`${DRIVER_AS_SENTENCE_SUBJECT} ${errorInSentence('aborts the job')}, because ${formatSparkTask(task)} failed ${failures} times`,
+  driverIgnoredMessage: () => explanation`${DRIVER_AS_SENTENCE_SUBJECT} ignores a duplicated or outdated message`,
+  driverCrashed: () =>
+    explanation`${DRIVER_AS_SENTENCE_SUBJECT} crashes. Only the driver knows the lineage, so the program fails`,
+  driverRecovered: () =>
+    explanation`${DRIVER_AS_SENTENCE_SUBJECT} restarts. It can run the program again, but only from the beginning`,
 }
 
 function describeNewRdds(rdds: readonly Rdd[]): string {

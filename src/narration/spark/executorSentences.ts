@@ -1,23 +1,22 @@
-import { changedValueInSentence, errorInSentence, nodeInSentence, say } from '../sentence.ts'
-import { type Sentence } from '../../engine/record/stepNote.ts'
+import type { Sentence } from '../../engine/record/stepNote.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import { sumOfField } from '../../protocols/collections.ts'
 import type { SparkExecutorFact } from '../../protocols/spark/facts.ts'
 import type { Rdd } from '../../protocols/spark/program/types.ts'
-import type { PlannedPartition, SparkTask } from '../../protocols/spark/state.ts'
+import type { PartitionToCompute, SparkTask } from '../../protocols/spark/state.ts'
 import { findCachedInputOfTask } from '../../protocols/spark/state.ts'
 import { explanation } from '../explanation.ts'
-import { joinSentences } from '../sentence.ts'
 import type { FactSentences } from '../narrateFacts.ts'
+import { changedValueInSentence, errorInSentence, joinSentences, nodeInSentence, say } from '../sentence.ts'
 import {
-  executorInSentence,
+  executorAsSentenceSubject,
+  formatExecutorDataCounts,
   formatRddPartition,
   formatSparkTask,
-  formatStoredData,
   sparkProgramLineId,
 } from './phrases.ts'
 
-type RddPartition = Pick<PlannedPartition, 'rdd' | 'partition'>
+type RddPartition = Pick<PartitionToCompute, 'rdd' | 'partition'>
 
 function lookUpIn(lineage: readonly Rdd[]) {
   const rddOf = ({ rdd }: RddPartition) => lineage[rdd] as Rdd
@@ -59,19 +58,19 @@ export const sparkExecutorSentences: FactSentences<SparkExecutorFact> = {
       ])
     return {
       line: sparkProgramLineId(rddOf(task.computes[0] ?? task).line),
-      says: say`${executorInSentence(self)} starts ${formatSparkTask(task)}. It ${joinSentences(reads)}`,
+      says: say`${executorAsSentenceSubject(self)} starts ${formatSparkTask(task)}. It ${joinSentences(reads)}`,
     }
   },
   blocksServed: ({ reader, block, records }, self) => ({
     says:
       records === undefined
-        ? say`${executorInSentence(self)} has restarted, so it no longer has the data that executor ${nodeInSentence(reader)} requests`
+        ? say`${executorAsSentenceSubject(self)} has restarted, so it no longer has the data that executor ${nodeInSentence(reader)} requests`
         : records === 0
-          ? say`${executorInSentence(self)} has no records for the task of executor ${nodeInSentence(reader)}, so it sends an empty block`
-          : say`${executorInSentence(self)} sends ${formatCount(records, 'record')} to executor ${nodeInSentence(reader)}, from ${block === null ? 'its cache' : `the shuffle block for partition ${block}`}`,
+          ? say`${executorAsSentenceSubject(self)} has no records for the task of executor ${nodeInSentence(reader)}, so it sends an empty block`
+          : say`${executorAsSentenceSubject(self)} sends ${formatCount(records, 'record')} to executor ${nodeInSentence(reader)}, from ${block === null ? 'its cache' : `the shuffle block for partition ${block}`}`,
   }),
   blocksReceived: ({ from, records, isComplete }, self) =>
-    explanation`${executorInSentence(self)} receives ${formatCount(records, 'record')} from executor ${nodeInSentence(from)}. ${isComplete ? 'The task has all its input now, so it starts to compute' : 'The task waits for the rest of its input'}`,
+    explanation`${executorAsSentenceSubject(self)} receives ${formatCount(records, 'record')} from executor ${nodeInSentence(from)}. ${isComplete ? 'The task has all its input now, so it starts to compute' : 'The task waits for the rest of its input'}`,
   taskComputed({ report: { task, written }, lineage }, self) {
     const { rddOf, nameOf } = lookUpIn(lineage)
     const { computes } = task
@@ -91,31 +90,31 @@ export const sparkExecutorSentences: FactSentences<SparkExecutorFact> = {
       task.shuffle === null ? 'sends the task’s result to the driver' : `writes ${records} to a shuffle file`
     return [
       ...[...computes, lost ?? task].map((item) => ({ line: sparkProgramLineId(rddOf(item).line) })),
-      explanation`${executorInSentence(self)} ${work}. It ${output}`,
+      explanation`${executorAsSentenceSubject(self)} ${work}. It ${output}`,
     ]
   },
 
   outdatedTaskRefused: (_, self) =>
-    explanation`${executorInSentence(self)} refuses a task that was planned before its restart, and registers again`,
+    explanation`${executorAsSentenceSubject(self)} refuses a task that was planned before its restart, and registers again`,
   duplicateTaskAnswered: ({ task, isRunning }, self) =>
-    explanation`${executorInSentence(self)} already has ${formatSparkTask(task)}, so it replies ${isRunning ? 'that the task is still running' : 'with the same outcome again'}`,
+    explanation`${executorAsSentenceSubject(self)} already has ${formatSparkTask(task)}, so it replies ${isRunning ? 'that the task is still running' : 'with the same outcome again'}`,
   fetchRetried: ({ source }, self) =>
-    explanation`${executorInSentence(self)} has no reply from executor ${nodeInSentence(source)}, so it sends its fetch request again`,
+    explanation`${executorAsSentenceSubject(self)} has no reply from executor ${nodeInSentence(source)}, so it sends its fetch request again`,
   fetchFailed: ({ task, source, cause }, self) =>
-    explanation`${executorInSentence(source)} ${cause === 'timeout' ? 'does not reply' : 'has lost the data'}, so ${errorInSentence(`${formatSparkTask(task)} fails`)} on executor ${nodeInSentence(self)}`,
+    explanation`${executorAsSentenceSubject(source)} ${cause === 'timeout' ? 'does not reply' : 'has lost the data'}, so ${errorInSentence(`${formatSparkTask(task)} fails`)} on executor ${nodeInSentence(self)}`,
   restartRequested: (_, self) =>
-    explanation`${executorInSentence(self)} learns that the driver marked it lost, so it registers as a new, empty executor`,
+    explanation`${executorAsSentenceSubject(self)} learns that the driver marked it lost, so it registers as a new, empty executor`,
   executorIgnoredMessage: (_, self) =>
-    explanation`${executorInSentence(self)} ignores a duplicated or outdated message`,
+    explanation`${executorAsSentenceSubject(self)} ignores a duplicated or outdated message`,
   executorCrashed({ cachedPartitions, shuffleFiles }, self) {
-    const data = formatStoredData(cachedPartitions, shuffleFiles)
+    const data = formatExecutorDataCounts(cachedPartitions, shuffleFiles)
     return {
       says:
         data === ''
-          ? say`${executorInSentence(self)} crashes. It held no cached partitions or shuffle files`
-          : say`${executorInSentence(self)} crashes and loses ${errorInSentence(data)}. The driver does not know this yet`,
+          ? say`${executorAsSentenceSubject(self)} crashes. It held no cached partitions or shuffle files`
+          : say`${executorAsSentenceSubject(self)} crashes and loses ${errorInSentence(data)}. The driver does not know this yet`,
     }
   },
   executorRecovered: (_, self) =>
-    explanation`${executorInSentence(self)} restarts with no cache and no shuffle files, and registers with the driver`,
+    explanation`${executorAsSentenceSubject(self)} restarts with no cache and no shuffle files, and registers with the driver`,
 }

@@ -1,6 +1,6 @@
-import { defineMilestones } from '../defineMilestones.ts'
 import type { SparkFact } from '../../protocols/spark/facts.ts'
 import type { Rdd } from '../../protocols/spark/program/types.ts'
+import { defineMilestones } from '../defineMilestones.ts'
 import type { FactMarks } from '../narrateFacts.ts'
 import { findRecomputedPartitions } from './executorSentences.ts'
 
@@ -18,7 +18,7 @@ const milestones = defineMilestones({
 
 const routine = () => 'routine' as const
 
-export const sparkMarks: FactMarks<SparkFact> = {
+export const sparkTimelineMarks: FactMarks<SparkFact> = {
   rddsDefined({ rdds }) {
     const { iteration, line } = rdds.at(-1) as Rdd
     return iteration > 0 ? undefined : milestones.rddDefined(line)
@@ -51,7 +51,7 @@ const OMITTED_KINDS: readonly (readonly string[])[] = [[], ['rddDefined'], ['rdd
  * Chooses the key steps for a program that the user has edited. Returns undefined if there are too few or too many
  * milestones.
  */
-export function outlineSparkRun<Item extends { readonly kind: string }>(
+export function chooseSparkKeySteps<Item extends { readonly kind: string }>(
   milestones: readonly Item[],
 ): Item[] | undefined {
   return OMITTED_KINDS.map((omitted) => milestones.filter(({ kind }, i) => i === 0 || !omitted.includes(kind))).find(

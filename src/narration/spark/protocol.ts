@@ -1,4 +1,3 @@
-import { nodeInSentence, say } from '../sentence.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import type { StuckWork } from '../../engine/run/protocol.ts'
 import { lostSparkExecutors } from '../../protocols/spark/driver/role.ts'
@@ -7,16 +6,17 @@ import { isWaitingForExecutors } from '../../protocols/spark/progress.ts'
 import { loadSparkProtocol } from '../../protocols/spark/protocol.ts'
 import { SPARK_DRIVER, type SparkState, sparkDriverOf } from '../../protocols/spark/state.ts'
 import { narrateFacts, withNarration } from '../narrateFacts.ts'
+import { nodeInSentence, say } from '../sentence.ts'
 import { sparkDriverSentences } from './driverSentences.ts'
 import { sparkExecutorSentences } from './executorSentences.ts'
-import { outlineSparkRun, sparkMarks } from './milestones.ts'
+import { chooseSparkKeySteps, sparkTimelineMarks } from './milestones.ts'
 
 export const loadNarratedSparkProtocol = async () =>
   withNarration(await loadSparkProtocol(), {
-    facts: narrateFacts<SparkFact>({ ...sparkDriverSentences, ...sparkExecutorSentences }, sparkMarks),
+    facts: narrateFacts<SparkFact>({ ...sparkDriverSentences, ...sparkExecutorSentences }, sparkTimelineMarks),
     stuck: findStuckWork,
     isLossRoutine: ({ kind }) => kind === 'restartExecutor',
-    outline: outlineSparkRun,
+    outline: chooseSparkKeySteps,
   })
 
 function findStuckWork(world: World<SparkState>): StuckWork[] {

@@ -9,10 +9,10 @@ import { narratedMesosProtocol } from '../mesos/protocol.ts'
 import { narrateFacts } from '../narrateFacts.ts'
 import { narratedQuorumProtocol } from '../quorum/protocol.ts'
 import { wholeStackMarks } from './milestones.ts'
-import { renameInNote } from './renameInNote.ts'
+import { renameNodesAndLineInNote } from './renameNodesAndLineInNote.ts'
 import { wholeStackSentences } from './sentences.ts'
 
-export const NARRATED_LAYERS = {
+export const NARRATED_PROTOCOLS_BY_LAYER = {
   mapreduce: narratedMapReduceProtocol,
   mesos: narratedMesosProtocol,
   chord: narratedChordProtocol,
@@ -31,7 +31,9 @@ const stackNarration = narrateFacts(wholeStackSentences, wholeStackMarks)
 function unwrap({ part: name, fact }: SubprotocolFact, self: Address) {
   const part = SUBPROTOCOLS_BY_NAME[name as SubprotocolName]
   const narration =
-    fact.kind in wholeStackSentences ? stackNarration : NARRATED_LAYERS[name as SubprotocolName].narration?.facts
+    fact.kind in wholeStackSentences
+      ? stackNarration
+      : NARRATED_PROTOCOLS_BY_LAYER[name as SubprotocolName].narration?.facts
   return { part, narration, fact, node: part.toLocal(self) as Address }
 }
 
@@ -59,7 +61,7 @@ function isOnTimeline(kind: string, part: Subprotocol, node: Address): boolean {
 
 /** Converts the node names and the pseudocode line of a layer's note to those of the whole stack. */
 const toGlobalNote = (part: Subprotocol, note: StepNote): StepNote =>
-  renameInNote(
+  renameNodesAndLineInNote(
     note,
     (line) => `${part.name}/${line}`,
     (local) => ({ node: part.toGlobal(local), ...(part.labelOf && { label: part.labelOf(local) }) }),

@@ -1,5 +1,5 @@
-import { defineMilestones } from '../defineMilestones.ts'
 import type { WholeStackFact } from '../../protocols/stack/facts.ts'
+import { defineMilestones } from '../defineMilestones.ts'
 import type { FactMarks } from '../narrateFacts.ts'
 
 /** The milestones that exist only in the lab that combines all systems. */

@@ -1,8 +1,8 @@
 import type { SubprotocolName } from '../../protocols/stack/addresses.ts'
-import { isMaintenanceRequest } from '../../protocols/stack/nodes.ts'
+import { isReplicaMaintenanceRequest } from '../../protocols/stack/nodes.ts'
 import { wholeStackProtocol } from '../../protocols/stack/protocol.ts'
 import { withNarration } from '../narrateFacts.ts'
-import { layerFactNarration, NARRATED_LAYERS } from './layers.ts'
+import { layerFactNarration, NARRATED_PROTOCOLS_BY_LAYER } from './layers.ts'
 import { findStuckWorkInLayers } from './stuckWork.ts'
 
 export const narratedWholeStackProtocol = withNarration(wholeStackProtocol, {
@@ -11,8 +11,8 @@ export const narratedWholeStackProtocol = withNarration(wholeStackProtocol, {
   lessonStartsAt: 'inputWritten',
   isLossRoutine: ({ kind, part, body, isHandover }) =>
     isHandover
-      ? isMaintenanceRequest(body)
+      ? isReplicaMaintenanceRequest(body)
       : kind === 'ping' ||
         (part === 'chord' && kind !== 'query' && kind !== 'notify') ||
-        NARRATED_LAYERS[part as SubprotocolName].narration?.isLossRoutine?.(body) === true,
+        NARRATED_PROTOCOLS_BY_LAYER[part as SubprotocolName].narration?.isLossRoutine?.(body) === true,
 })

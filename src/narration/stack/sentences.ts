@@ -1,8 +1,15 @@
-import { changedValueInSentence, errorInSentence, keyInSentence, messageInSentence, nodeInSentence, say } from '../sentence.ts'
 import { formatShortList } from '../../protocols/mesos/messages.ts'
 import { STORE_CLIENT_ADDRESS } from '../../protocols/stack/addresses.ts'
 import type { WholeStackFact } from '../../protocols/stack/facts.ts'
 import type { FactSentences } from '../narrateFacts.ts'
+import {
+  changedValueInSentence,
+  errorInSentence,
+  keyInSentence,
+  messageInSentence,
+  nodeInSentence,
+  say,
+} from '../sentence.ts'
 
 const THE_STORE_CLIENT = say`The ${nodeInSentence(STORE_CLIENT_ADDRESS)} client`
 

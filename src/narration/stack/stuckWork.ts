@@ -1,19 +1,24 @@
-import { say } from '../sentence.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import type { StuckWork } from '../../engine/run/protocol.ts'
 import { formatJobFailure, type JobFailure } from '../../protocols/mapreduce/text/failures.ts'
-import { isMachineUp, machineNamesInWorld, mapReduceLayerOf, WHOLE_STACK_LAYERS } from '../../protocols/stack/layers.ts'
-import { LAYER_HEALTH_PROPERTIES, wholeStackProperties } from '../../protocols/stack/properties.ts'
+import {
+  getMapReduceClusterInStack,
+  isMachineUp,
+  machineNamesInWorld,
+  WHOLE_STACK_LAYERS,
+} from '../../protocols/stack/layers.ts'
+import { HEALTH_PROPERTY_NAME_BY_LAYER, wholeStackProperties } from '../../protocols/stack/properties.ts'
+import { say } from '../sentence.ts'
 
 export function findStuckWorkInLayers(world: World): StuckWork[] {
-  const { phase, why } = mapReduceLayerOf(world).client
+  const { phase, why } = getMapReduceClusterInStack(world).client
   if (phase === 'idle') return []
   if (phase === 'failed') return [{ says: say`The job has failed: ${formatJobFailure(why as JobFailure)}` }]
   const broken = WHOLE_STACK_LAYERS.find(
-    (layer) => !wholeStackProperties.checkProperty(world, LAYER_HEALTH_PROPERTIES[layer]).holds,
+    (layer) => !wholeStackProperties.checkProperty(world, HEALTH_PROPERTY_NAME_BY_LAYER[layer]).holds,
   )
   const label = wholeStackProperties.properties.find(
-    ({ name }) => broken && name === LAYER_HEALTH_PROPERTIES[broken],
+    ({ name }) => broken && name === HEALTH_PROPERTY_NAME_BY_LAYER[broken],
   )?.label
   if (label === undefined) return []
   const down = machineNamesInWorld(world).filter((name) => !isMachineUp(world, name))

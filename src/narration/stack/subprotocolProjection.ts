@@ -1,18 +1,18 @@
-import { renameInNote } from './renameInNote.ts'
-import type { StepEvent } from '../../engine/kernel/observer.ts'
-import { type Address } from '../../engine/kernel/role.ts'
-import { type StepNote, sentenceToText } from '../../engine/record/stepNote.ts'
-import { type NarrationLabels, narrateStep } from '../stepSentence.ts'
-import { RecordedStep, type StepExplainer } from '../../engine/record/recordedStep.ts'
-import { type OperationRecord, Recording } from '../../engine/record/recording.ts'
-import { isRoutineStep, type MessageRecord, type Step, type TimerRecord } from '../../engine/record/step.ts'
-import type { StepReport } from '../../engine/record/stepReport.ts'
 import {
   isSubprotocolFact,
   type Subprotocol,
   type SubprotocolEnvelope,
   toSubprotocolOperation,
 } from '../../engine/compose/protocolPart.ts'
+import type { StepEvent } from '../../engine/kernel/observer.ts'
+import type { Address } from '../../engine/kernel/role.ts'
+import { RecordedStep, type StepExplainer } from '../../engine/record/recordedStep.ts'
+import { type OperationRecord, Recording } from '../../engine/record/recording.ts'
+import { isRoutineStep, type MessageRecord, type Step, type TimerRecord } from '../../engine/record/step.ts'
+import { type StepNote, sentenceToText } from '../../engine/record/stepNote.ts'
+import type { StepReport } from '../../engine/record/stepReport.ts'
+import { type NarrationLabels, narrateStep } from '../stepSentence.ts'
+import { renameNodesAndLineInNote } from './renameNodesAndLineInNote.ts'
 
 /** Selects which subprotocol to display, in a run that combines several protocols. */
 export interface SubprotocolSelection {
@@ -206,7 +206,7 @@ export class SubprotocolProjection implements StepExplainer<unknown> {
 
 /** Converts the node names and the pseudocode line of a note to those of the subprotocol's own lab. */
 const toLocalNote = (part: Subprotocol, note: StepNote): StepNote =>
-  renameInNote(
+  renameNodesAndLineInNote(
     note,
     (line) => line.slice(part.name.length + 1),
     (node) => ({ node: part.toLocal(node) ?? node }),

@@ -1,12 +1,12 @@
-import { type Address } from '../../engine/kernel/role.ts'
-import { changedValueInSentence, errorInSentence, nodeInSentence, say } from '../sentence.ts'
-import { type Sentence } from '../../engine/record/stepNote.ts'
-import type { ThreadsFact } from '../../protocols/threads/facts.ts'
+import type { Address } from '../../engine/kernel/role.ts'
+import type { Sentence } from '../../engine/record/stepNote.ts'
+import type { ThreadLabFact } from '../../protocols/threads/facts.ts'
 import { nodesInSentence } from '../nodesInSentence.ts'
+import { changedValueInSentence, errorInSentence, nodeInSentence, say } from '../sentence.ts'
 
 /** Describes a thread's access to shared memory. The sentence omits its subject, the thread's name. */
 export function describeMemoryAccess(
-  { access: { op, on }, answer, guard, lockNoun }: ThreadsFact & { kind: 'accessAnswered' },
+  { access: { op, on }, answer, guard, lockNoun }: ThreadLabFact & { kind: 'accessAnswered' },
   thread: Address,
 ): Sentence {
   const { before, value, waits, holder, woken } = answer

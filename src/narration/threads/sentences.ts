@@ -1,18 +1,18 @@
-import { type Address } from '../../engine/kernel/role.ts'
-import { changedValueInSentence, errorInSentence, messageInSentence, nodeInSentence, say } from '../sentence.ts'
+import type { Address } from '../../engine/kernel/role.ts'
 import { formatCount } from '../../engine/text/plural.ts'
-import type { ThreadsFact } from '../../protocols/threads/facts.ts'
+import type { ThreadLabFact } from '../../protocols/threads/facts.ts'
 import type { ThreadsMessage } from '../../protocols/threads/state.ts'
 import { formatThreadsMessage } from '../../protocols/threads/text.ts'
 import { explanation } from '../explanation.ts'
 import type { FactSentences } from '../narrateFacts.ts'
+import { changedValueInSentence, errorInSentence, messageInSentence, nodeInSentence, say } from '../sentence.ts'
 import { describeMemoryAccess } from './memoryAccessText.ts'
 import { THREADS_OUTCOME_TEXTS } from './outcomeText.ts'
 
 const subject = (self: Address) => say`Thread ${nodeInSentence(self)}`
 const quote = (message: ThreadsMessage) => messageInSentence(formatThreadsMessage(message))
 
-export const threadsSentences: FactSentences<ThreadsFact> = {
+export const threadFactSentences: FactSentences<ThreadLabFact> = {
   threadStarted: (_, self) => explanation`${subject(self)} is ready to run`,
   threadWoken: (_, self) => explanation`${subject(self)} is unblocked and can run again`,
   threadBlocked: ({ line }) => ({ line, value: 'blocked' }),

@@ -1,11 +1,11 @@
-import { nodeInSentence, say } from '../sentence.ts'
-import { type Sentence } from '../../engine/record/stepNote.ts'
 import type { World } from '../../engine/kernel/world.ts'
+import type { Sentence } from '../../engine/record/stepNote.ts'
 import type { StuckWork } from '../../engine/run/protocol.ts'
 import { type ThreadStatus, ThreadsSnapshot } from '../../protocols/threads/snapshot.ts'
 import type { ThreadsNodeState } from '../../protocols/threads/state.ts'
 import { explanation } from '../explanation.ts'
 import { nodesInSentence } from '../nodesInSentence.ts'
+import { nodeInSentence, say } from '../sentence.ts'
 
 /** Describes the object or message that a thread is waiting for: "fork 2 (held by P2)". */
 export function describeWhatThreadWaitsFor({ memory }: ThreadsSnapshot, { waitsAt }: ThreadStatus): string {

@@ -1,6 +1,6 @@
-import { defineMilestones } from '../defineMilestones.ts'
 import type { Address } from '../../engine/kernel/role.ts'
-import type { TiersFact } from '../../protocols/tiers/facts.ts'
+import type { WebTiersFact } from '../../protocols/tiers/facts.ts'
+import { defineMilestones } from '../defineMilestones.ts'
 import type { FactMarks } from '../narrateFacts.ts'
 
 const milestones = defineMilestones({
@@ -22,7 +22,7 @@ const milestones = defineMilestones({
   publishIndex: () => 'Index rebuilt',
 })
 
-export const tiersMarks: FactMarks<TiersFact> = {
+export const webTiersTimelineMarks: FactMarks<WebTiersFact> = {
   responseReceived: ({ message, key, missing }, self) =>
     message.kind === 'page'
       ? milestones.receivePage(self, key)

@@ -1,23 +1,23 @@
-import { errorInSentence, messageInSentence, nodeInSentence, say } from '../sentence.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import type { StuckWork } from '../../engine/run/protocol.ts'
-import type { TiersNodeState } from '../../protocols/tiers/messages.ts'
-import { getTiersRequest, wasPageJudgedStale } from '../../protocols/tiers/properties.ts'
-import { tiersProtocol } from '../../protocols/tiers/protocol.ts'
+import type { WebTiersNodeState } from '../../protocols/tiers/messages.ts'
+import { getWebTiersRequest, wasStaleRead } from '../../protocols/tiers/properties.ts'
+import { webTiersProtocol } from '../../protocols/tiers/protocol.ts'
 import { getRequestLatency_ms } from '../../protocols/tiers/result.ts'
 import { narrateFacts, withNarration } from '../narrateFacts.ts'
-import { tiersMarks } from './milestones.ts'
-import { tiersSentences } from './sentences.ts'
+import { errorInSentence, messageInSentence, nodeInSentence, say } from '../sentence.ts'
+import { webTiersTimelineMarks } from './milestones.ts'
+import { webTiersSentences } from './sentences.ts'
 
-export const narratedTiersProtocol = withNarration(tiersProtocol, {
-  facts: narrateFacts(tiersSentences, tiersMarks),
+export const narratedWebTiersProtocol = withNarration(webTiersProtocol, {
+  facts: narrateFacts(webTiersSentences, webTiersTimelineMarks),
   stuck: findTiersStuckWork,
   remark: (operation) =>
-    say` after ${Math.round(getRequestLatency_ms(operation) ?? 0)} ms${wasPageJudgedStale(operation) ? say`. This is ${errorInSentence('a stale read')}: a newer version was confirmed before the request` : ''}`,
+    say` after ${Math.round(getRequestLatency_ms(operation) ?? 0)} ms${wasStaleRead(operation) ? say`. This is ${errorInSentence('a stale read')}: a newer version was confirmed before the request` : ''}`,
 })
 
 /** Returns the requests that got no reply, except those that the user repeated later. */
-function findTiersStuckWork(world: World<TiersNodeState>): StuckWork[] {
+function findTiersStuckWork(world: World<WebTiersNodeState>): StuckWork[] {
   const repairActions = [
     ...(world.networkPartition === undefined ? [] : [{ do: 'heal' }]),
     ...world.addresses
@@ -30,10 +30,10 @@ function findTiersStuckWork(world: World<TiersNodeState>): StuckWork[] {
   return [...latest.values()]
     .filter((item) => item.returned_us === undefined)
     .map((item) => ({
-      says: say`User ${nodeInSentence(item.node)} has received no reply to ${messageInSentence(`${getTiersRequest(item).do}(${getTiersRequest(item).key})`)}`,
+      says: say`User ${nodeInSentence(item.node)} has received no reply to ${messageInSentence(`${getWebTiersRequest(item).do}(${getWebTiersRequest(item).key})`)}`,
       remedy: {
         label: repairActions.length > 0 ? 'Repair all failures and retry' : 'Retry the request',
-        actions: [...repairActions, { ...getTiersRequest(item), user: item.node }],
+        actions: [...repairActions, { ...getWebTiersRequest(item), user: item.node }],
       },
     }))
 }

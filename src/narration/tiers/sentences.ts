@@ -1,13 +1,20 @@
-import { type Address } from '../../engine/kernel/role.ts'
-import { changedValueInSentence, errorInSentence, keyInSentence, messageInSentence, nodeInSentence, say } from '../sentence.ts'
-import type { MissingReplies, TiersFact } from '../../protocols/tiers/facts.ts'
+import type { Address } from '../../engine/kernel/role.ts'
+import type { MissingReplies, WebTiersFact } from '../../protocols/tiers/facts.ts'
 import { INDEX_REBUILD_ms } from '../../protocols/tiers/latencies.ts'
-import { formatTiersMessage, type TiersMessage } from '../../protocols/tiers/messages.ts'
+import { formatWebTiersMessage, type WebTiersMessage } from '../../protocols/tiers/messages.ts'
 import { DATABASE_NODE, INDEX_NODE } from '../../protocols/tiers/names.ts'
 import { explanation } from '../explanation.ts'
 import type { FactSentences } from '../narrateFacts.ts'
+import {
+  changedValueInSentence,
+  errorInSentence,
+  keyInSentence,
+  messageInSentence,
+  nodeInSentence,
+  say,
+} from '../sentence.ts'
 
-const quote = (message: TiersMessage) => messageInSentence(formatTiersMessage(message))
+const quote = (message: WebTiersMessage) => messageInSentence(formatWebTiersMessage(message))
 const webServer = (self: Address) => say`Web server ${nodeInSentence(self)}`
 const replica = (self: Address) => say`Replica ${nodeInSentence(self)}`
 const INDEX = nodeInSentence(INDEX_NODE)
@@ -19,7 +26,7 @@ function formatMissingReplies({ verb, count, next }: MissingReplies): string {
   return next === DATABASE_NODE ? 'the database' : `${noun} ${next}`
 }
 
-export const tiersSentences: FactSentences<TiersFact> = {
+export const webTiersSentences: FactSentences<WebTiersFact> = {
   requestSent: ({ message, key }, self) => ({
     line: 'user.send',
     says: say`User ${nodeInSentence(self)} sends ${quote(message)} to the load balancer, to ${message.kind === 'update' ? 'write a new version of' : 'read'} page ${key}`,

@@ -3,10 +3,10 @@ import { narratedChordProtocol } from '../../narration/chord/protocol.ts'
 import { fingerStart } from '../../protocols/chord/node/fixFingers.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import type { ProblemFigure } from '../figure.ts'
-import { runAndObserve } from '../observedRun.ts'
+import { runScenarioAndObserveSteps } from '../observedRun.ts'
 import type { PracticeProblem, ProblemPart, ProblemPartValue, SubmittedPartValues } from '../problem.ts'
-import { NUMBER_PART_INPUT } from '../problem.ts'
-import { createProblemRandom, type ProblemRandom } from '../problemRandom.ts'
+import { NUMERIC_ANSWER_INPUT } from '../problem.ts'
+import { createProblemRandomGenerator, type ProblemRandomGenerator } from '../problemRandom.ts'
 import {
   createPracticeRing,
   firstNodeAtOrAfter,
@@ -16,8 +16,13 @@ import {
 } from './ring.ts'
 import { drawPracticeRing, type RingProblemArrow } from './ringFigure.ts'
 import { createRingScenario, createStartKeyStep, joinAndStabilizeActions } from './ringScenario.ts'
-import { describeFingerRule, describePracticeRing, formatFingerStartSum, formatIdsWithNoun } from './ringText.ts'
-import { diagnoseSuccessorMistake } from './successorMistakes.ts'
+import {
+  describeFingerRule,
+  describePracticeRing,
+  formatFingerStartCalculation,
+  formatIdsWithNoun,
+} from './ringText.ts'
+import { explainWrongSuccessor } from './successorMistakes.ts'
 
 interface FingerTask extends PracticeRing {
   readonly node: DhtId
@@ -25,8 +30,8 @@ interface FingerTask extends PracticeRing {
 
 const TYPE = 'chord-fingers'
 
-export function generateFingerProblem(seed: number): PracticeProblem {
-  const task = chooseTask(createProblemRandom(TYPE, seed))
+export function generateFingerTableProblem(seed: number): PracticeProblem {
+  const task = chooseTask(createProblemRandomGenerator(TYPE, seed))
   const { bits, nodes, node } = task
   const others = nodes.filter((other) => other !== node)
   // The node joins during the run, so that its table starts empty and the student can watch it being filled.
@@ -40,14 +45,16 @@ export function generateFingerProblem(seed: number): PracticeProblem {
       ...[...others, node].map((id) => ({ do: 'fixFingers', node: id })),
     ],
   )
-  const run = runAndObserve(narratedChordProtocol, scenario, (world) => [...(world.state(node)?.fingers ?? [])])
+  const run = runScenarioAndObserveSteps(narratedChordProtocol, scenario, (world) => [
+    ...(world.state(node)?.fingers ?? []),
+  ])
   const fingers = run.last
   const parts = fingers.map(
     (finger, i): ProblemPart => ({
       label: `Finger ${i}`,
-      input: NUMBER_PART_INPUT,
+      input: NUMERIC_ANSWER_INPUT,
       expected: finger,
-      working: formatFingerStartSum(task, node, i),
+      working: formatFingerStartCalculation(task, node, i),
       explanation: `Finger ${i} is node ${finger}, the first node at or after ID ${startOf(task, i)}.`,
       diagnose: (value) => (value === finger ? undefined : diagnoseFinger(task, i, value)),
       at: run.firstStepWhere((table) => table.length > i),
@@ -75,7 +82,7 @@ const startOf = ({ bits, node }: FingerTask, finger: number): DhtId => fingerSta
  * Chooses a ring and a node whose finger table has at least three different entries. A student who forgets to wrap
  * around the ring gets one entry wrong.
  */
-function chooseTask(random: ProblemRandom): FingerTask {
+function chooseTask(random: ProblemRandomGenerator): FingerTask {
   const bits = random.integer(5, 6)
   for (;;) {
     const ring = createPracticeRing(random, bits, random.integer(6, 8))
@@ -96,7 +103,7 @@ function diagnoseFinger(task: FingerTask, i: number, value: ProblemPartValue): s
   const sum = node + 2 ** i
   if (value === start)
     return `ID ${start} is the start of the finger, but no node has this ID. Go clockwise to the next node.`
-  const successorMistake = diagnoseSuccessorMistake(task, start, `ID ${start}`, value)
+  const successorMistake = explainWrongSuccessor(task, start, `ID ${start}`, value)
   const mistakes = successorMistake === undefined ? [] : [successorMistake]
   if (sum !== start && (value === nodes[0] || value === nodes.at(-1)) && mistakes.length === 0)
     mistakes.push(

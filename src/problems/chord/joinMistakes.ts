@@ -1,30 +1,34 @@
 import { type DhtId, inHalfOpenInterval } from '../../protocols/dht/identifiers.ts'
 import type { ProblemPartValue } from '../problem.ts'
-import { firstChangedFinger, type JoinAnswer, type JoinTask } from './joinTask.ts'
+import { type ChordJoinAnswer, type ChordJoinQuestion, firstChangedFinger } from './joinTask.ts'
 
-import { formatFingerStartSum } from './ringText.ts'
-import { diagnoseSuccessorMistake, diagnoseUnknownNode } from './successorMistakes.ts'
+import { formatFingerStartCalculation } from './ringText.ts'
+import { explainIfNodeNotOnRing, explainWrongSuccessor } from './successorMistakes.ts'
 
-export function diagnoseJoinSuccessor(task: JoinTask, value: ProblemPartValue): string | undefined {
+export function explainWrongJoinSuccessor(task: ChordJoinQuestion, value: ProblemPartValue): string | undefined {
   if (value === task.joining) return 'A node is its own successor only if it is alone on the ring.'
-  return diagnoseSuccessorMistake(task, task.joining, `node ${task.joining}`, value)
+  return explainWrongSuccessor(task, task.joining, `node ${task.joining}`, value)
 }
 
-export function diagnoseJoinPredecessor(
-  task: JoinTask,
-  { successor, predecessor }: JoinAnswer,
+export function explainWrongJoinPredecessor(
+  task: ChordJoinQuestion,
+  { successor, predecessor }: ChordJoinAnswer,
   value: ProblemPartValue,
 ): string | undefined {
   const { bits, joining } = task
   if (typeof value !== 'number') return undefined
   if (value === joining) return 'A node is its own predecessor only if it is alone on the ring.'
-  if (value !== successor) return diagnoseUnknownNode(task, value)
+  if (value !== successor) return explainIfNodeNotOnRing(task, value)
   return predecessor > joining
     ? `Node ${value} is the successor. No node has a lower ID than ${joining}, so go counterclockwise and wrap around from ID 0 to ID ${2 ** bits - 1}.`
     : `Node ${value} is the successor. The predecessor is the next node counterclockwise.`
 }
 
-export function diagnoseMovedKeys(task: JoinTask, answer: JoinAnswer, value: ProblemPartValue): string | undefined {
+export function explainWrongMovedKeys(
+  task: ChordJoinQuestion,
+  answer: ChordJoinAnswer,
+  value: ProblemPartValue,
+): string | undefined {
   if (typeof value !== 'object') return undefined
   const { joining, keys } = task
   const { successor, predecessor, movedKeys } = answer
@@ -45,9 +49,9 @@ export function diagnoseMovedKeys(task: JoinTask, answer: JoinAnswer, value: Pro
     : `Key ${missing} moves too, because node ${joining} is now the first node after it.`
 }
 
-export function diagnoseChangedTables(
-  task: JoinTask,
-  { successor, changedTables }: JoinAnswer,
+export function explainWrongChangedFingerTables(
+  task: ChordJoinQuestion,
+  { successor, changedTables }: ChordJoinAnswer,
   value: ProblemPartValue,
 ): string | undefined {
   if (typeof value !== 'object') return undefined
@@ -58,7 +62,7 @@ export function diagnoseChangedTables(
     return `Node ${extra} gets a new predecessor, but the predecessor is not part of the finger table.`
   if (extra !== undefined)
     return (
-      diagnoseUnknownNode(task, extra) ??
+      explainIfNodeNotOnRing(task, extra) ??
       `The table of node ${extra} stays the same, because none of its fingers starts in the range of node ${joining}.`
     )
   const missing = changedTables.find((node) => !value.includes(node))
@@ -68,7 +72,7 @@ export function diagnoseChangedTables(
 }
 
 /** Names the first finger of `node` that points to the new node, and its start. */
-export function describeChangedFinger(task: JoinTask, node: DhtId): string {
+export function describeChangedFinger(task: ChordJoinQuestion, node: DhtId): string {
   const finger = firstChangedFinger(task, node)
-  return `Finger ${finger} of node ${node} starts at ${formatFingerStartSum(task, node, finger)}`
+  return `Finger ${finger} of node ${node} starts at ${formatFingerStartCalculation(task, node, finger)}`
 }

@@ -2,51 +2,57 @@ import type { World } from '../../engine/kernel/world.ts'
 import { narratedChordProtocol } from '../../narration/chord/protocol.ts'
 import type { ChordState } from '../../protocols/chord/messages.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
-import type { FigureTone, ProblemFigure } from '../figure.ts'
-import { runAndObserve } from '../observedRun.ts'
+import type { FigureColorName, ProblemFigure } from '../figure.ts'
+import { runScenarioAndObserveSteps } from '../observedRun.ts'
 import type { PracticeProblem, ProblemPart } from '../problem.ts'
-import { NUMBER_PART_INPUT } from '../problem.ts'
-import { createProblemRandom } from '../problemRandom.ts'
+import { NUMERIC_ANSWER_INPUT } from '../problem.ts'
+import { createProblemRandomGenerator } from '../problemRandom.ts'
 import {
   describeChangedFinger,
-  diagnoseChangedTables,
-  diagnoseJoinPredecessor,
-  diagnoseJoinSuccessor,
-  diagnoseMovedKeys,
+  explainWrongChangedFingerTables,
+  explainWrongJoinPredecessor,
+  explainWrongJoinSuccessor,
+  explainWrongMovedKeys,
 } from './joinMistakes.ts'
-import { chooseJoinTask, firstChangedFinger, type JoinAnswer, type JoinTask, ringAfterJoin } from './joinTask.ts'
+import {
+  type ChordJoinAnswer,
+  type ChordJoinQuestion,
+  chooseChordJoinQuestion,
+  firstChangedFinger,
+  ringAfterJoin,
+} from './joinTask.ts'
 import { lastNodeBefore } from './ring.ts'
 import { drawPracticeRing } from './ringFigure.ts'
 import { createRingScenario, createStartKeyStep, joinAndStabilizeActions } from './ringScenario.ts'
-import { describeFingerRule, describePracticeRing, formatIdsWithNoun, KEY_OWNERSHIP_RULE } from './ringText.ts'
+import { describeFingerRule, describePracticeRing, formatIdsWithNoun, KEY_OWNERSHIP_RULE_TEXT } from './ringText.ts'
 
 const TYPE = 'chord-join'
 
 export function generateJoinProblem(seed: number): PracticeProblem {
-  const task = chooseJoinTask(createProblemRandom(TYPE, seed))
+  const task = chooseChordJoinQuestion(createProblemRandomGenerator(TYPE, seed))
   const { bits, nodes, keys, joining } = task
   const scenario = createRingScenario(`Node ${joining} joins the ring`, task, keys, [
     ...joinAndStabilizeActions(joining, lastNodeBefore(task, joining)),
     { do: 'fixFingers', node: 'all' },
   ])
-  const run = runAndObserve(narratedChordProtocol, scenario, (world) => observeJoin(task, world))
-  const answer = run.last as JoinAnswer
+  const run = runScenarioAndObserveSteps(narratedChordProtocol, scenario, (world) => observeJoin(task, world))
+  const answer = run.last as ChordJoinAnswer
   const { successor, predecessor, movedKeys, changedTables } = answer
   const range = `(${predecessor}, ${joining}]`
   const successorPart: ProblemPart = {
     label: `Successor of node ${joining}`,
-    input: NUMBER_PART_INPUT,
+    input: NUMERIC_ANSWER_INPUT,
     expected: successor,
     explanation: `The successor of node ${joining} is node ${successor}, the next node clockwise.`,
-    diagnose: (value) => diagnoseJoinSuccessor(task, value),
+    diagnose: (value) => explainWrongJoinSuccessor(task, value),
     at: run.firstStepWhere((seen) => seen.successor === successor),
   }
   const predecessorPart: ProblemPart = {
     label: `Predecessor of node ${joining}`,
-    input: NUMBER_PART_INPUT,
+    input: NUMERIC_ANSWER_INPUT,
     expected: predecessor,
     explanation: `The predecessor of node ${joining} is node ${predecessor}, the next node counterclockwise.`,
-    diagnose: (value) => diagnoseJoinPredecessor(task, answer, value),
+    diagnose: (value) => explainWrongJoinPredecessor(task, answer, value),
     at: run.firstStepWhere((seen) => seen.predecessor === predecessor),
   }
   const keysPart: ProblemPart = {
@@ -54,7 +60,7 @@ export function generateJoinProblem(seed: number): PracticeProblem {
     input: { kind: 'set' },
     expected: movedKeys,
     explanation: `Node ${joining} now owns the range ${range}, so it takes over ${formatIdsWithNoun('key', movedKeys)} from node ${successor}.`,
-    diagnose: (value) => diagnoseMovedKeys(task, answer, value),
+    diagnose: (value) => explainWrongMovedKeys(task, answer, value),
     at: run.firstStepWhere((seen) => seen.movedKeys.length > 0),
   }
   const tablesPart: ProblemPart = {
@@ -62,7 +68,7 @@ export function generateJoinProblem(seed: number): PracticeProblem {
     input: { kind: 'set' },
     expected: changedTables,
     explanation: `The tables of ${formatIdsWithNoun('node', changedTables)} change, because each has a finger that starts in ${range}.`,
-    diagnose: (value) => diagnoseChangedTables(task, answer, value),
+    diagnose: (value) => explainWrongChangedFingerTables(task, answer, value),
     at: 'end',
   }
   const keyStepOf = ({ at, explanation }: ProblemPart, label: string, path: string, equals: number | string) => ({
@@ -90,7 +96,7 @@ export function generateJoinProblem(seed: number): PracticeProblem {
     })),
     keyStepOf(tablesPart, 'All tables correct', 'properties.FingersCorrect', 'holds'),
   ].filter(({ at }) => at !== run.lastStep)
-  const rules = `Answer for the time when all pointers and fingers are correct again. ${KEY_OWNERSHIP_RULE} ${describeFingerRule(task)}`
+  const rules = `Answer for the time when all pointers and fingers are correct again. ${KEY_OWNERSHIP_RULE_TEXT} ${describeFingerRule(task)}`
   return {
     type: TYPE,
     seed,
@@ -106,7 +112,7 @@ export function generateJoinProblem(seed: number): PracticeProblem {
   }
 }
 
-function observeJoin({ nodes, joining }: JoinTask, world: World<ChordState>) {
+function observeJoin({ nodes, joining }: ChordJoinQuestion, world: World<ChordState>) {
   const state = world.state(joining)
   return {
     successor: state?.successor,
@@ -117,11 +123,11 @@ function observeJoin({ nodes, joining }: JoinTask, world: World<ChordState>) {
   }
 }
 
-function describeRingWithKeys(task: JoinTask): string {
+function describeRingWithKeys(task: ChordJoinQuestion): string {
   return `${describePracticeRing(task)} It stores the ${formatIdsWithNoun('key', task.keys)}.`
 }
 
-function drawBeforeJoin(task: JoinTask): ProblemFigure {
+function drawBeforeJoin(task: ChordJoinQuestion): ProblemFigure {
   return drawPracticeRing({
     ring: task,
     description: describeRingWithKeys(task),
@@ -130,14 +136,14 @@ function drawBeforeJoin(task: JoinTask): ProblemFigure {
   })
 }
 
-function drawAfterJoin(task: JoinTask, { movedKeys, changedTables }: JoinAnswer): ProblemFigure {
+function drawAfterJoin(task: ChordJoinQuestion, { movedKeys, changedTables }: ChordJoinAnswer): ProblemFigure {
   const { joining } = task
   const ring = ringAfterJoin(task)
   return drawPracticeRing({
     ring,
     description: `${describePracticeRing(ring)} Node ${joining} now stores the ${formatIdsWithNoun('key', movedKeys)}. Arrows show the new fingers from the ${formatIdsWithNoun('node', changedTables)} to node ${joining}.`,
     mainNode: joining,
-    nodeTones: new Map<DhtId, FigureTone>([[joining, 'new']]),
+    nodeTones: new Map<DhtId, FigureColorName>([[joining, 'new']]),
     keys: task.keys.map((id) => ({ id, tone: movedKeys.includes(id) ? 'new' : 'muted' })),
     arrows: changedTables.map((from) => ({ from, to: joining, tone: 'changed' })),
     legend: [

@@ -1,9 +1,9 @@
 import { type DhtId, inOpenInterval } from '../../protocols/dht/identifiers.ts'
 import { fingersOnPracticeRing, firstNodeAtOrAfter, type PracticeRing } from './ring.ts'
 import { formatIdsWithNoun } from './ringText.ts'
-import { diagnoseUnknownNode } from './successorMistakes.ts'
+import { explainIfNodeNotOnRing } from './successorMistakes.ts'
 
-export interface LookupTask extends PracticeRing {
+export interface LookupPathQuestion extends PracticeRing {
   readonly from: DhtId
   readonly key: DhtId
 }
@@ -11,7 +11,7 @@ export interface LookupTask extends PracticeRing {
 const distinctFingers = (ring: PracticeRing, node: DhtId): DhtId[] => [...new Set(fingersOnPracticeRing(ring, node))]
 
 /** Gives the reason why `node` forwards the lookup to `next`. The text ends with the next node. */
-export function explainLookupHop(task: LookupTask, node: DhtId, next: DhtId): string {
+export function explainLookupHop(task: LookupPathQuestion, node: DhtId, next: DhtId): string {
   const { key } = task
   return next === firstNodeAtOrAfter(task, key)
     ? `Key ${key} lies in (${node}, ${next}], so node ${node} forwards the lookup to its successor, node ${next}.`
@@ -19,8 +19,8 @@ export function explainLookupHop(task: LookupTask, node: DhtId, next: DhtId): st
 }
 
 /** Explains the first difference between the student's path and the right path. */
-export function diagnoseLookupPath(
-  task: LookupTask,
+export function explainWrongLookupPath(
+  task: LookupPathQuestion,
   path: readonly DhtId[],
   entered: readonly number[],
 ): string | undefined {
@@ -38,12 +38,12 @@ export function diagnoseLookupPath(
       ? `Node ${node} is the predecessor of key ${key}. The path has one more hop, to the owner.`
       : `Your path stops at node ${node}, which does not own key ${key}.`
   return (
-    diagnoseUnknownNode(task, chosen) ??
+    explainIfNodeNotOnRing(task, chosen) ??
     (isLastHop ? explainLookupHop(task, node, right) : diagnoseFingerHop(task, node, right, chosen))
   )
 }
 
-function diagnoseFingerHop(task: LookupTask, node: DhtId, right: DhtId, chosen: DhtId): string {
+function diagnoseFingerHop(task: LookupPathQuestion, node: DhtId, right: DhtId, chosen: DhtId): string {
   const { key } = task
   const fingers = distinctFingers(task, node)
   if (chosen === node) return `Node ${node} does not forward the lookup to itself.`

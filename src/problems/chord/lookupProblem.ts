@@ -1,17 +1,17 @@
 import { narratedChordProtocol } from '../../narration/chord/protocol.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
-import { toCheckedDhtLookup } from '../../protocols/dht/lookupResults.ts'
+import { summarizeLookupWithVerdict } from '../../protocols/dht/lookupResults.ts'
 import type { ProblemFigure } from '../figure.ts'
-import { runAndObserve } from '../observedRun.ts'
+import { runScenarioAndObserveSteps } from '../observedRun.ts'
 import type { PracticeProblem, ProblemPart, ProblemPartValue, SubmittedPartValues } from '../problem.ts'
-import { NUMBER_PART_INPUT } from '../problem.ts'
-import { createProblemRandom, type ProblemRandom } from '../problemRandom.ts'
-import { diagnoseLookupPath, explainLookupHop, type LookupTask } from './lookupHops.ts'
+import { NUMERIC_ANSWER_INPUT } from '../problem.ts'
+import { createProblemRandomGenerator, type ProblemRandomGenerator } from '../problemRandom.ts'
+import { explainLookupHop, explainWrongLookupPath, type LookupPathQuestion } from './lookupHops.ts'
 import { createPracticeRing, fingersOnPracticeRing, firstNodeAtOrAfter, lastNodeBefore } from './ring.ts'
 import { drawPracticeRing, type RingProblemArrow } from './ringFigure.ts'
 import { createRingScenario, createStartKeyStep } from './ringScenario.ts'
 import { describePracticeRing, formatIdsWithNoun } from './ringText.ts'
-import { diagnoseSuccessorMistake } from './successorMistakes.ts'
+import { explainWrongSuccessor } from './successorMistakes.ts'
 
 const TYPE = 'chord-lookup'
 const BITS = 6
@@ -24,12 +24,12 @@ const RULES = [
 ].join(' ')
 
 export function generateLookupProblem(seed: number): PracticeProblem {
-  const task = chooseTask(createProblemRandom(TYPE, seed))
+  const task = chooseTask(createProblemRandomGenerator(TYPE, seed))
   const { bits, nodes, from, key } = task
   const scenario = createRingScenario(`Node ${from} looks up key ${key}`, task, [key], [{ do: 'lookup', from, key }])
-  const run = runAndObserve(narratedChordProtocol, scenario, (world) => ({
+  const run = runScenarioAndObserveSteps(narratedChordProtocol, scenario, (world) => ({
     steps: world.steps,
-    path: world.operations.flatMap((operation) => toCheckedDhtLookup(operation).path),
+    path: world.operations.flatMap((operation) => summarizeLookupWithVerdict(operation).path),
   }))
   const { path } = run.last
   const owner = path.at(-1) as DhtId
@@ -47,18 +47,18 @@ export function generateLookupProblem(seed: number): PracticeProblem {
   const parts: ProblemPart[] = [
     {
       label: `First hop from node ${from}`,
-      input: NUMBER_PART_INPUT,
+      input: NUMERIC_ANSWER_INPUT,
       expected: path[1] as DhtId,
       explanation: explainLookupHop(task, from, path[1] as DhtId),
-      diagnose: (value) => (typeof value === 'number' ? diagnoseLookupPath(task, path, [from, value]) : undefined),
+      diagnose: (value) => (typeof value === 'number' ? explainWrongLookupPath(task, path, [from, value]) : undefined),
       at: run.firstStepWhere(({ steps }) => steps === 1),
     },
     {
       label: `Owner of key ${key}`,
-      input: NUMBER_PART_INPUT,
+      input: NUMERIC_ANSWER_INPUT,
       expected: owner,
       explanation: `Key ${key} belongs to node ${owner}, the first node at or after the key.`,
-      diagnose: (value) => diagnoseSuccessorMistake(task, key, `key ${key}`, value),
+      diagnose: (value) => explainWrongSuccessor(task, key, `key ${key}`, value),
       at: 'end',
     },
     {
@@ -66,7 +66,7 @@ export function generateLookupProblem(seed: number): PracticeProblem {
       input: { kind: 'list' },
       expected: path,
       explanation: `The path is ${pathText}. Fingers lead to the key’s predecessor, node ${path.at(-2)}, which forwards the lookup to the owner.`,
-      diagnose: (value) => (typeof value === 'object' ? diagnoseLookupPath(task, path, value) : undefined),
+      diagnose: (value) => (typeof value === 'object' ? explainWrongLookupPath(task, path, value) : undefined),
       at: 'end',
       findStepOfMistake(value) {
         const hops = listEnteredHops(task, value)
@@ -104,7 +104,7 @@ export function generateLookupProblem(seed: number): PracticeProblem {
 }
 
 /** Chooses a lookup that passes ID 0, skips at least one node, and needs at least two hops along fingers. */
-function chooseTask(random: ProblemRandom): LookupTask {
+function chooseTask(random: ProblemRandomGenerator): LookupPathQuestion {
   for (;;) {
     const ring = createPracticeRing(random, BITS, random.integer(8, 10))
     const from = random.pick(ring.nodes)
@@ -116,7 +116,7 @@ function chooseTask(random: ProblemRandom): LookupTask {
   }
 }
 
-function drawLookup(task: LookupTask, path: readonly DhtId[], submitted?: SubmittedPartValues): ProblemFigure {
+function drawLookup(task: LookupPathQuestion, path: readonly DhtId[], submitted?: SubmittedPartValues): ProblemFigure {
   const keyLegend = { text: 'Box: the key', tone: 'key' } as const
   const given = {
     ring: task,
@@ -137,12 +137,12 @@ function drawLookup(task: LookupTask, path: readonly DhtId[], submitted?: Submit
 }
 
 /** Returns the student's path without the starting node, which the student may have left out. */
-function listEnteredHops({ from }: LookupTask, entered: ProblemPartValue | undefined): readonly number[] {
+function listEnteredHops({ from }: LookupPathQuestion, entered: ProblemPartValue | undefined): readonly number[] {
   return typeof entered === 'object' ? entered.slice(entered[0] === from ? 1 : 0) : []
 }
 
 function firstWrongHop(
-  task: LookupTask,
+  task: LookupPathQuestion,
   path: readonly DhtId[],
   [firstHop, , entered]: SubmittedPartValues,
 ): RingProblemArrow | undefined {

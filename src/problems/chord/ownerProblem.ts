@@ -1,12 +1,12 @@
 import { integersBetween } from '../../engine/text/collections.ts'
 import { narratedChordProtocol } from '../../narration/chord/protocol.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
-import { toCheckedDhtLookup } from '../../protocols/dht/lookupResults.ts'
+import { summarizeLookupWithVerdict } from '../../protocols/dht/lookupResults.ts'
 import type { ProblemFigure } from '../figure.ts'
-import { runAndObserve } from '../observedRun.ts'
+import { runScenarioAndObserveSteps } from '../observedRun.ts'
 import type { PracticeProblem, ProblemPart, SubmittedPartValues } from '../problem.ts'
-import { NUMBER_PART_INPUT } from '../problem.ts'
-import { createProblemRandom, type ProblemRandom } from '../problemRandom.ts'
+import { NUMERIC_ANSWER_INPUT } from '../problem.ts'
+import { createProblemRandomGenerator, type ProblemRandomGenerator } from '../problemRandom.ts'
 import {
   createPracticeRing,
   firstNodeAtOrAfter,
@@ -16,8 +16,8 @@ import {
 } from './ring.ts'
 import { drawPracticeRing } from './ringFigure.ts'
 import { createRingScenario, createStartKeyStep } from './ringScenario.ts'
-import { describePracticeRing, formatIdsWithNoun, KEY_OWNERSHIP_RULE } from './ringText.ts'
-import { diagnoseSuccessorMistake } from './successorMistakes.ts'
+import { describePracticeRing, formatIdsWithNoun, KEY_OWNERSHIP_RULE_TEXT } from './ringText.ts'
+import { explainWrongSuccessor } from './successorMistakes.ts'
 
 interface OwnerTask extends PracticeRing {
   readonly keys: readonly DhtId[]
@@ -25,26 +25,26 @@ interface OwnerTask extends PracticeRing {
 
 const TYPE = 'chord-owner'
 
-export function generateOwnerProblem(seed: number): PracticeProblem {
-  const task = chooseTask(createProblemRandom(TYPE, seed))
+export function generateKeyOwnerProblem(seed: number): PracticeProblem {
+  const task = chooseTask(createProblemRandomGenerator(TYPE, seed))
   const { bits, nodes, keys } = task
   // The lookups start at a node that owns none of the keys, so that each lookup travels through the ring.
   const from = nodes.find((node) => keys.every((key) => firstNodeAtOrAfter(task, key) !== node))
   const lookups = keys.map((key) => ({ do: 'lookup', from, key }))
   const scenario = createRingScenario(`The owners of ${formatIdsWithNoun('key', keys)}`, task, keys, lookups)
-  const run = runAndObserve(narratedChordProtocol, scenario, (world) =>
-    world.operations.flatMap((operation) => toCheckedDhtLookup(operation).owner ?? []),
+  const run = runScenarioAndObserveSteps(narratedChordProtocol, scenario, (world) =>
+    world.operations.flatMap((operation) => summarizeLookupWithVerdict(operation).owner ?? []),
   )
   const owners = run.last
   const parts = owners.map((owner, i): ProblemPart => {
     const key = keys[i] as DhtId
     return {
       label: `Owner of key ${key}`,
-      input: NUMBER_PART_INPUT,
+      input: NUMERIC_ANSWER_INPUT,
       expected: owner,
       working: `${key} ∈ (${lastNodeBefore(task, owner)}, ${owner}]`,
       explanation: `Key ${key} belongs to node ${owner}, ${reasonForOwner(key, owner)}.`,
-      diagnose: (value) => diagnoseSuccessorMistake(task, key, `key ${key}`, value),
+      diagnose: (value) => explainWrongSuccessor(task, key, `key ${key}`, value),
       at: run.firstStepWhere((found) => found.length > i),
     }
   })
@@ -65,8 +65,8 @@ export function generateOwnerProblem(seed: number): PracticeProblem {
     type: TYPE,
     seed,
     headline: `Find the owner of each key. IDs have m = ${bits} bits.`,
-    rules: KEY_OWNERSHIP_RULE,
-    prompt: `${describePracticeRing(task)} Find the owners of ${formatIdsWithNoun('key', keys)}. ${KEY_OWNERSHIP_RULE}`,
+    rules: KEY_OWNERSHIP_RULE_TEXT,
+    prompt: `${describePracticeRing(task)} Find the owners of ${formatIdsWithNoun('key', keys)}. ${KEY_OWNERSHIP_RULE_TEXT}`,
     given: { bits, nodes, keys },
     answer: owners,
     // The question is about owners, so the finger tables that route the lookups would only distract.
@@ -83,7 +83,7 @@ function reasonForOwner(key: DhtId, owner: DhtId): string {
 }
 
 /** Chooses keys with different owners. One key wraps around, one has a node's ID, and one is closer to a wrong node. */
-function chooseTask(random: ProblemRandom): OwnerTask {
+function chooseTask(random: ProblemRandomGenerator): OwnerTask {
   const bits = random.integer(5, 6)
   const size = 2 ** bits
   for (;;) {

@@ -1,7 +1,7 @@
 import { integersBetween } from '../../engine/text/collections.ts'
 import { fingerStart } from '../../protocols/chord/node/fixFingers.ts'
 import { type DhtId, findKeyOwner, sortIdsAscending } from '../../protocols/dht/identifiers.ts'
-import type { ProblemRandom } from '../problemRandom.ts'
+import type { ProblemRandomGenerator } from '../problemRandom.ts'
 
 /** The ring of a practice problem. Its nodes are in ascending order. */
 export interface PracticeRing {
@@ -12,13 +12,18 @@ export interface PracticeRing {
 /** The smallest distance between two nodes, as a share of the ring. Closer nodes would overlap in the figure. */
 const MIN_NODE_DISTANCE = 3 / 64
 
-export function createPracticeRing(random: ProblemRandom, bits: number, nodeCount: number): PracticeRing {
+export function createPracticeRing(random: ProblemRandomGenerator, bits: number, nodeCount: number): PracticeRing {
   const size = 2 ** bits
-  return { bits, nodes: pickSpacedIds(random, size, nodeCount, Math.ceil(size * MIN_NODE_DISTANCE)) }
+  return { bits, nodes: pickIdsWithMinDistance(random, size, nodeCount, Math.ceil(size * MIN_NODE_DISTANCE)) }
 }
 
 /** Returns `count` IDs in ascending order, with at least `minDistance` between neighbors on the ring. */
-export function pickSpacedIds(random: ProblemRandom, size: number, count: number, minDistance: number): DhtId[] {
+export function pickIdsWithMinDistance(
+  random: ProblemRandomGenerator,
+  size: number,
+  count: number,
+  minDistance: number,
+): DhtId[] {
   const ids: DhtId[] = []
   while (ids.length < count) {
     const id = random.integer(0, size - 1)

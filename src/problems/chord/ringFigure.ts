@@ -1,13 +1,13 @@
 import { integersBetween } from '../../engine/text/collections.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
-import type { FigurePoint, FigureShape, FigureTone, ProblemFigure } from '../figure.ts'
+import type { FigureColorName, FigurePoint, FigureShape, ProblemFigure } from '../figure.ts'
 import { drawFigureText } from '../figure.ts'
 import { clockwiseIdDistance, type PracticeRing } from './ring.ts'
 import {
   arrowheadPathAt,
-  type FigureArea,
+  type CenteredFigureRectangle,
   type FigureCurve,
-  formatPathPoint,
+  formatSvgPathPoint,
   movePointToward,
   pointAroundRing,
   RING_FIGURE_RADIUS as RADIUS,
@@ -20,7 +20,7 @@ import { drawRingLabels, type RingFigureLabel } from './ringLabels.ts'
 export interface RingProblemArrow {
   readonly from: DhtId
   readonly to: DhtId
-  readonly tone: FigureTone
+  readonly tone: FigureColorName
 }
 
 interface RingFigureContent {
@@ -28,23 +28,23 @@ interface RingFigureContent {
   readonly description: string
   /** The node that the problem is about. It has a double outline. */
   readonly mainNode?: DhtId
-  readonly nodeTones?: ReadonlyMap<DhtId, FigureTone>
+  readonly nodeTones?: ReadonlyMap<DhtId, FigureColorName>
   readonly arrows?: readonly RingProblemArrow[]
   /** Keys are boxes outside the ring. They must be at least 1/32 of the ring apart. */
-  readonly keys?: readonly { readonly id: DhtId; readonly tone: FigureTone }[]
+  readonly keys?: readonly { readonly id: DhtId; readonly tone: FigureColorName }[]
   /** Clockwise arrows along the ring, each from an ID to the first node at or after it. */
   readonly searches?: readonly { readonly from: DhtId; readonly to: DhtId }[]
   /** Texts beside the ring. If space is short, earlier labels get the better positions. */
   readonly labels?: readonly { readonly id: DhtId; readonly text: string }[]
   /** Short lines in the top left corner that explain the colors. */
-  readonly legend?: readonly { readonly text: string; readonly tone: FigureTone }[]
+  readonly legend?: readonly { readonly text: string; readonly tone: FigureColorName }[]
 }
 
 const NODE_RADIUS = 19
 const MAIN_NODE_RADIUS = 23
 const KEY_RADIUS = RADIUS + 48
 const KEY_BOX = { width: 30, height: 24 }
-const LEGEND_AREA: FigureArea = { x: 85, y: 11, width: 170, height: 22 }
+const LEGEND_AREA: CenteredFigureRectangle = { x: 85, y: 11, width: 170, height: 22 }
 
 /** Draws a Chord ring with ID 0 at the top and IDs increasing clockwise. */
 export function drawPracticeRing(content: RingFigureContent): ProblemFigure {
@@ -57,13 +57,13 @@ export function drawPracticeRing(content: RingFigureContent): ProblemFigure {
     turns: id / size,
   }))
   if (!ring.nodes.includes(0)) labels.push({ text: '0', tone: 'muted', turns: 0, isOptional: true })
-  const obstacles: FigureArea[] = [
+  const obstacles: CenteredFigureRectangle[] = [
     ...ring.nodes.map((node) => ({ ...at(node), width: 2 * NODE_RADIUS, height: 2 * NODE_RADIUS })),
     ...keys.map(({ id }) => ({ ...at(id, KEY_RADIUS), ...KEY_BOX })),
     ...(legend.length === 0 ? [] : [LEGEND_AREA]),
   ]
   const tick = (id: number, radius: number) =>
-    `M${formatPathPoint(at(id, RADIUS + 9))}L${formatPathPoint(at(id, radius))}`
+    `M${formatSvgPathPoint(at(id, RADIUS + 9))}L${formatSvgPathPoint(at(id, radius))}`
   const ticks = integersBetween(0, size - 1).map((id) => tick(id, RADIUS + (id % 8 === 0 ? 18 : 13)))
   const shapes: FigureShape[] = [
     { kind: 'circle', ...RING_FIGURE_CENTER, radius: RADIUS, stroke: 'track', strokeWidth: 13 },
@@ -90,8 +90,8 @@ function curveBetween(from: FigurePoint, to: FigurePoint, isWrong: boolean): Fig
   return { from: movePointToward(from, control, inset), control, to: movePointToward(to, control, inset) }
 }
 
-function drawArrow({ from, control, to }: FigureCurve, tone: FigureTone): FigureShape[] {
-  const d = `M${formatPathPoint(from)}Q${formatPathPoint(control)} ${formatPathPoint(movePointToward(to, control, 8))}`
+function drawArrow({ from, control, to }: FigureCurve, tone: FigureColorName): FigureShape[] {
+  const d = `M${formatSvgPathPoint(from)}Q${formatSvgPathPoint(control)} ${formatSvgPathPoint(movePointToward(to, control, 8))}`
   return [
     { kind: 'path', d, stroke: tone, strokeWidth: 2, isDashed: tone === 'wrong' },
     { kind: 'path', d: arrowheadPathAt(to, control), fill: tone },
@@ -110,7 +110,7 @@ function drawSearch(start: number, length: number): FigureShape[] {
   const tip = pointAroundRing(start + length - turnsOf(NODE_RADIUS + 2), RADIUS)
   const end = pointAroundRing(start + length - turnsOf(NODE_RADIUS + 10), RADIUS)
   const isLargeArc = length - turnsOf(NODE_RADIUS + 10) > 0.5
-  const d = `M${formatPathPoint(from)}A${RADIUS} ${RADIUS} 0 ${Number(isLargeArc)} 1 ${formatPathPoint(end)}`
+  const d = `M${formatSvgPathPoint(from)}A${RADIUS} ${RADIUS} 0 ${Number(isLargeArc)} 1 ${formatSvgPathPoint(end)}`
   return [
     { kind: 'path', d, stroke: 'ink', strokeWidth: 2 },
     { kind: 'path', d: arrowheadPathAt(tip, end), fill: 'ink' },
@@ -118,7 +118,7 @@ function drawSearch(start: number, length: number): FigureShape[] {
   ]
 }
 
-function drawNode(center: FigurePoint, id: DhtId, tone: FigureTone, isMain: boolean): FigureShape[] {
+function drawNode(center: FigurePoint, id: DhtId, tone: FigureColorName, isMain: boolean): FigureShape[] {
   const radii = isMain ? [MAIN_NODE_RADIUS, NODE_RADIUS] : [NODE_RADIUS]
   const strokeWidth = tone === 'ink' ? 2 : 3
   return [
@@ -129,7 +129,7 @@ function drawNode(center: FigurePoint, id: DhtId, tone: FigureTone, isMain: bool
   ]
 }
 
-function drawKey({ x, y }: FigurePoint, id: DhtId, tone: FigureTone): FigureShape[] {
+function drawKey({ x, y }: FigurePoint, id: DhtId, tone: FigureColorName): FigureShape[] {
   const corner = { x: x - KEY_BOX.width / 2, y: y - KEY_BOX.height / 2 }
   return [
     { kind: 'box', ...corner, ...KEY_BOX, fill: 'paper', stroke: tone, strokeWidth: 1.5 },

@@ -1,7 +1,7 @@
 import type { FigurePoint } from '../figure.ts'
 
 /** A rectangle. `x` and `y` are the coordinates of its center. */
-export interface FigureArea extends FigurePoint {
+export interface CenteredFigureRectangle extends FigurePoint {
   readonly width: number
   readonly height: number
 }
@@ -37,16 +37,16 @@ export function movePointToward(from: FigurePoint, to: FigurePoint, distance: nu
   return { x: round(from.x + (to.x - from.x) * share), y: round(from.y + (to.y - from.y) * share) }
 }
 
-export function doFigureAreasOverlap(a: FigureArea, b: FigureArea): boolean {
+export function doFigureRectanglesOverlap(a: CenteredFigureRectangle, b: CenteredFigureRectangle): boolean {
   return Math.abs(a.x - b.x) < (a.width + b.width) / 2 && Math.abs(a.y - b.y) < (a.height + b.height) / 2
 }
 
-export const formatPathPoint = ({ x, y }: FigurePoint): string => `${round(x)} ${round(y)}`
+export const formatSvgPathPoint = ({ x, y }: FigurePoint): string => `${round(x)} ${round(y)}`
 
 /** Returns the path of an arrowhead that has its tip at `tip` and points away from `from`. */
 export function arrowheadPathAt(tip: FigurePoint, from: FigurePoint): string {
   const base = movePointToward(tip, from, 11)
   const [dx, dy] = [(tip.y - base.y) * 0.45, (base.x - tip.x) * 0.45]
   const corners = [tip, { x: base.x + dx, y: base.y + dy }, { x: base.x - dx, y: base.y - dy }]
-  return `M${corners.map(formatPathPoint).join('L')}Z`
+  return `M${corners.map(formatSvgPathPoint).join('L')}Z`
 }

@@ -1,8 +1,8 @@
-import type { FigureShape, FigureTone } from '../figure.ts'
+import type { FigureColorName, FigureShape } from '../figure.ts'
 import { drawFigureText } from '../figure.ts'
 import {
-  doFigureAreasOverlap,
-  type FigureArea,
+  type CenteredFigureRectangle,
+  doFigureRectanglesOverlap,
   pointAroundRing,
   RING_FIGURE_RADIUS,
   RING_FIGURE_SIZE,
@@ -10,7 +10,7 @@ import {
 
 export interface RingFigureLabel {
   readonly text: string
-  readonly tone: FigureTone
+  readonly tone: FigureColorName
   /** The place on the ring that the label names, as a share of a clockwise turn from the top. */
   readonly turns: number
   /** If true, the label is omitted when its usual position is occupied. */
@@ -35,11 +35,14 @@ function labelWidth(text: string): number {
 }
 
 /** Draws each label beside the ring, at the first position that is free. */
-export function drawRingLabels(labels: readonly RingFigureLabel[], obstacles: readonly FigureArea[]): FigureShape[] {
+export function drawRingLabels(
+  labels: readonly RingFigureLabel[],
+  obstacles: readonly CenteredFigureRectangle[],
+): FigureShape[] {
   const occupied = [...obstacles]
-  const isFree = (area: FigureArea) =>
+  const isFree = (area: CenteredFigureRectangle) =>
     Math.abs(area.x - RING_FIGURE_SIZE / 2) <= (RING_FIGURE_SIZE - area.width) / 2 &&
-    !occupied.some((other) => doFigureAreasOverlap(area, other))
+    !occupied.some((other) => doFigureRectanglesOverlap(area, other))
   return labels.flatMap(({ text, tone, turns, isOptional }): FigureShape[] => {
     const width = labelWidth(text)
     const areas = POSITIONS.slice(0, isOptional ? 1 : undefined).map(({ side, farther, along }) => {

@@ -1,5 +1,5 @@
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
-import { problemScenarioHeader } from '../observedRun.ts'
+import { createProblemScenarioHeader } from '../observedRun.ts'
 import type { PracticeRing } from './ring.ts'
 
 type ScenarioFields = Record<string, unknown>
@@ -12,7 +12,7 @@ export function createRingScenario(
   actions: ScenarioFields[],
 ): ScenarioFields {
   return {
-    ...problemScenarioHeader('chord', title),
+    ...createProblemScenarioHeader('chord', title),
     config: {
       bits: ring.bits,
       nodes: ring.nodes,

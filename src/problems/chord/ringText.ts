@@ -1,11 +1,11 @@
 import { fingerStart } from '../../protocols/chord/node/fixFingers.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
-import { formatProblemList } from '../problemText.ts'
+import { joinItemsWithAnd } from '../problemText.ts'
 import type { PracticeRing } from './ring.ts'
 
 /** Formats IDs with their noun: "node 4", "keys 4, 8 and 15". */
 export function formatIdsWithNoun(noun: 'node' | 'key' | 'finger', ids: readonly number[]): string {
-  return `${noun}${ids.length === 1 ? '' : 's'} ${formatProblemList(ids)}`
+  return `${noun}${ids.length === 1 ? '' : 's'} ${joinItemsWithAnd(ids)}`
 }
 
 export function describePracticeRing({ bits, nodes }: PracticeRing): string {
@@ -17,10 +17,10 @@ export function describeFingerRule({ bits }: PracticeRing): string {
 }
 
 /** Formats the calculation of a finger's start: "42 + 8 = 50" or "(42 + 32) mod 64 = 10". */
-export function formatFingerStartSum({ bits }: PracticeRing, node: DhtId, finger: number): string {
+export function formatFingerStartCalculation({ bits }: PracticeRing, node: DhtId, finger: number): string {
   const size = 2 ** bits
   const sum = `${node} + ${2 ** finger}`
   return `${node + 2 ** finger < size ? sum : `(${sum}) mod ${size}`} = ${fingerStart(node, finger, size)}`
 }
 
-export const KEY_OWNERSHIP_RULE = 'The owner of a key is the first node at or after the key, going clockwise.'
+export const KEY_OWNERSHIP_RULE_TEXT = 'The owner of a key is the first node at or after the key, going clockwise.'

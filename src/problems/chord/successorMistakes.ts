@@ -3,7 +3,7 @@ import type { ProblemPartValue } from '../problem.ts'
 import { firstNodeAtOrAfter, isCloserToPreviousNode, lastNodeBefore, type PracticeRing } from './ring.ts'
 
 /** Explains why a number cannot be the answer to a question that asks for a node. */
-export function diagnoseUnknownNode({ bits, nodes }: PracticeRing, value: number): string | undefined {
+export function explainIfNodeNotOnRing({ bits, nodes }: PracticeRing, value: number): string | undefined {
   const size = 2 ** bits
   if (value >= size) return `The ring has no ID ${value}, because IDs wrap around from ${size - 1} to 0.`
   return nodes.includes(value) ? undefined : `The ring has no node with ID ${value}.`
@@ -14,7 +14,7 @@ export function diagnoseUnknownNode({ bits, nodes }: PracticeRing, value: number
  *
  * @param name The ID with its noun, such as "key 14".
  */
-export function diagnoseSuccessorMistake(
+export function explainWrongSuccessor(
   ring: PracticeRing,
   id: DhtId,
   name: string,
@@ -22,7 +22,7 @@ export function diagnoseSuccessorMistake(
 ): string | undefined {
   const owner = firstNodeAtOrAfter(ring, id)
   if (typeof value !== 'number' || value === owner) return undefined
-  if (!ring.nodes.includes(value)) return diagnoseUnknownNode(ring, value)
+  if (!ring.nodes.includes(value)) return explainIfNodeNotOnRing(ring, value)
   if (owner === id && value === firstNodeAtOrAfter(ring, id + 1))
     return `Node ${value} is one node too far. Node ${owner} is exactly at ${name}, and “at or after” includes that node.`
   if (value !== lastNodeBefore(ring, id)) return undefined

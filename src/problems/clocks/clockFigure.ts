@@ -1,6 +1,6 @@
 import type { FigurePoint } from '../figure.ts'
 import { drawFigureText, type FigureShape, type ProblemFigure, withDefaultTextStyle } from '../figure.ts'
-import { CLOCK_NODES, formatVectorInBrackets, type TimestampedEvent } from './clockRun.ts'
+import { CLOCK_PROBLEM_NODE_NAMES, formatVectorInBrackets, type TimestampedEvent } from './clockRun.ts'
 
 const WIDTH = 480
 const LINE_START = 34
@@ -10,8 +10,8 @@ const RADIUS = 14
 const ARROWHEAD = { length: 10, halfWidth: 4.5 } as const
 const TABLE_ROW_HEIGHT = 24
 
-const yOf = (node: string) => TOP + CLOCK_NODES.indexOf(node) * ROW_HEIGHT
-const DIAGRAM_HEIGHT = 2 * TOP + (CLOCK_NODES.length - 1) * ROW_HEIGHT
+const yOf = (node: string) => TOP + CLOCK_PROBLEM_NODE_NAMES.indexOf(node) * ROW_HEIGHT
+const DIAGRAM_HEIGHT = 2 * TOP + (CLOCK_PROBLEM_NODE_NAMES.length - 1) * ROW_HEIGHT
 
 const label = withDefaultTextStyle({ anchor: 'start' })
 
@@ -32,7 +32,7 @@ export function drawClockFigure(
   })
   const toneOf = (event: TimestampedEvent) => (wrongEvents?.includes(event) ? 'wrong' : 'ink')
   const shapes: FigureShape[] = [
-    ...CLOCK_NODES.flatMap((node): FigureShape[] => [
+    ...CLOCK_PROBLEM_NODE_NAMES.flatMap((node): FigureShape[] => [
       label(2, yOf(node), node, { isBold: true }),
       { kind: 'path', d: `M${LINE_START} ${yOf(node)}H${WIDTH}`, stroke: 'muted', strokeWidth: 1 },
     ]),
@@ -44,7 +44,7 @@ export function drawClockFigure(
   ]
   if (wrongEvents === undefined) return { width: WIDTH, height: DIAGRAM_HEIGHT, description, shapes }
 
-  const columns = CLOCK_NODES.map((node) => events.filter((event) => event.node === node))
+  const columns = CLOCK_PROBLEM_NODE_NAMES.map((node) => events.filter((event) => event.node === node))
   const rowY = (row: number) => DIAGRAM_HEIGHT + (row + 1) * TABLE_ROW_HEIGHT
   const table = columns.flatMap((column, i) =>
     column.map((event, row) =>

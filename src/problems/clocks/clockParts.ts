@@ -1,6 +1,6 @@
 import type { ProblemPart } from '../problem.ts'
-import { NUMBER_PART_INPUT } from '../problem.ts'
-import { CLOCK_NODES, formatVectorInBrackets as formatVector, type TimestampedEvent } from './clockRun.ts'
+import { NUMERIC_ANSWER_INPUT } from '../problem.ts'
+import { CLOCK_PROBLEM_NODE_NAMES, formatVectorInBrackets as formatVector, type TimestampedEvent } from './clockRun.ts'
 
 /** An event in which a node receives a message. `send` is the event in which that message was sent. */
 export type ReceiveEvent = TimestampedEvent & { readonly send: TimestampedEvent }
@@ -12,14 +12,14 @@ const formatOrder = (first: TimestampedEvent, second: TimestampedEvent) => `${fi
  * Whether no entry of the first event's vector is larger than in the second's. For two different events, this means
  * that the first happens before the second.
  */
-export const hasSmallerVector = (first: TimestampedEvent, second: TimestampedEvent): boolean =>
+export const happensBeforeByVectorClock = (first: TimestampedEvent, second: TimestampedEvent): boolean =>
   first.vector.every((count, entry) => count <= (second.vector[entry] as number))
 
-export function createLamportPart({ name, node, lamport, previous, send, at }: ReceiveEvent): ProblemPart {
+export function createLamportTimestampQuestion({ name, node, lamport, previous, send, at }: ReceiveEvent): ProblemPart {
   const own = previous?.lamport ?? 0
   return {
     label: `Lamport timestamp of event ${name}`,
-    input: NUMBER_PART_INPUT,
+    input: NUMERIC_ANSWER_INPUT,
     expected: lamport,
     working: `max(${own}, ${send.lamport}) + 1 = ${lamport}`,
     explanation: `Before event ${name}, the clock of ${node} is ${own}. The message from event ${send.name} has the timestamp ${send.lamport}. ${node} takes the maximum and adds 1, which gives ${lamport}.`,
@@ -31,9 +31,9 @@ export function createLamportPart({ name, node, lamport, previous, send, at }: R
   }
 }
 
-export function createVectorPart({ name, node, vector, previous, send, at }: ReceiveEvent): ProblemPart {
+export function createVectorTimestampQuestion({ name, node, vector, previous, send, at }: ReceiveEvent): ProblemPart {
   const own = previous?.vector ?? [0, 0, 0]
-  const ownEntry = CLOCK_NODES.indexOf(node)
+  const ownEntry = CLOCK_PROBLEM_NODE_NAMES.indexOf(node)
   const maximum = vector.with(ownEntry, own[ownEntry] as number)
   const mistakes: readonly (readonly [readonly number[], string])[] = [
     [maximum, `Receiving is an event too, so ${node} adds 1 to its own entry.`],
@@ -47,7 +47,7 @@ export function createVectorPart({ name, node, vector, previous, send, at }: Rec
     working: `max(${formatVector(own)}, ${formatVector(send.vector)}) + ${formatVector(own.map((_, entry) => Number(entry === ownEntry)))} = ${formatVector(vector)}`,
     explanation: `${node} takes the maximum of each entry of its clock and of the timestamp from event ${send.name}: ${formatVector(maximum)}. Then it adds 1 to its own entry, which gives ${formatVector(vector)}.`,
     diagnose: (wrong) =>
-      (wrong as readonly number[]).length === CLOCK_NODES.length
+      (wrong as readonly number[]).length === CLOCK_PROBLEM_NODE_NAMES.length
         ? mistakes.find(([mistake]) => String(mistake) === String(wrong))?.[1]
         : 'A vector timestamp has three entries: one each for P1, P2 and P3.',
     at,
@@ -57,8 +57,8 @@ export function createVectorPart({ name, node, vector, previous, send, at }: Rec
 /**
  * Asks whether one event happens before another, or whether they are concurrent. `earlier` occurs first in real time.
  */
-export function createOrderPart(earlier: TimestampedEvent, later: TimestampedEvent): ProblemPart {
-  const isOrdered = hasSmallerVector(earlier, later)
+export function createHappensBeforeQuestion(earlier: TimestampedEvent, later: TimestampedEvent): ProblemPart {
+  const isOrdered = happensBeforeByVectorClock(earlier, later)
   const vectors = `Event ${earlier.name} has the vector timestamp ${formatVector(earlier.vector)}, and event ${later.name} has ${formatVector(later.vector)}.`
   return {
     label: `Order of events ${earlier.name} and ${later.name}`,

@@ -1,7 +1,7 @@
 import { getLoadedProtocol } from '../../narration/registry.ts'
-import { problemScenarioHeader, runAndObserve } from '../observedRun.ts'
+import { createProblemScenarioHeader, runScenarioAndObserveSteps } from '../observedRun.ts'
 
-export const CLOCK_NODES: readonly string[] = ['P1', 'P2', 'P3']
+export const CLOCK_PROBLEM_NODE_NAMES: readonly string[] = ['P1', 'P2', 'P3']
 
 /** Commands start at multiples of 10 ms, so no message arrives at the same time as a command. */
 const COMMAND_INTERVAL_MS = 10
@@ -41,7 +41,7 @@ function send(to, state, ctx) {
 `
 
 /** A node sends a message to `to`, or has a local event if `to` is undefined. */
-export interface ClockCommand {
+export interface SendOrLocalEventCommand {
   readonly node: string
   readonly to?: string
 }
@@ -70,12 +70,12 @@ export interface TimestampedEvent extends Clocks {
 export const formatVectorInBrackets = (vector: readonly number[]): string => `[${vector.join(',')}]`
 
 /** Runs the commands. Returns the events in the order of time, and a scenario with a key step for each event. */
-export function runClockCommands(commands: readonly ClockCommand[]): {
+export function simulateLogicalClocks(commands: readonly SendOrLocalEventCommand[]): {
   events: TimestampedEvent[]
   scenario: Record<string, unknown>
 } {
   const document = {
-    ...problemScenarioHeader('custom', 'Lamport and vector timestamps', LATENCY_MS),
+    ...createProblemScenarioHeader('custom', 'Lamport and vector timestamps', LATENCY_MS),
     config: { source: SOURCE },
     actions: commands.map(({ node, to }, i) => ({
       do: 'command',
@@ -85,13 +85,13 @@ export function runClockCommands(commands: readonly ClockCommand[]): {
     })),
   }
   const observed: Clocks[][] = []
-  const run = runAndObserve(getLoadedProtocol('custom'), document, (world) =>
-    observed.push(CLOCK_NODES.map((node) => structuredClone(world.state(node)) as Clocks)),
+  const run = runScenarioAndObserveSteps(getLoadedProtocol('custom'), document, (world) =>
+    observed.push(CLOCK_PROBLEM_NODE_NAMES.map((node) => structuredClone(world.state(node)) as Clocks)),
   )
   const planned = planEvents(commands)
   const events: TimestampedEvent[] = []
   for (const { node, sentAt_ms } of planned) {
-    const entry = CLOCK_NODES.indexOf(node)
+    const entry = CLOCK_PROBLEM_NODE_NAMES.indexOf(node)
     const earlier = events.filter((other) => other.node === node)
     const step = observed.findIndex((clocks) => clocks[entry]?.vector[entry] === earlier.length + 1)
     events.push({
@@ -107,7 +107,9 @@ export function runClockCommands(commands: readonly ClockCommand[]): {
 }
 
 /** Lists each command and each arrival of a message, in the order of time. */
-function planEvents(commands: readonly ClockCommand[]): { node: string; time_ms: number; sentAt_ms?: number }[] {
+function planEvents(
+  commands: readonly SendOrLocalEventCommand[],
+): { node: string; time_ms: number; sentAt_ms?: number }[] {
   return commands
     .flatMap(({ node, to }, i) => {
       const time_ms = (i + 1) * COMMAND_INTERVAL_MS

@@ -1,15 +1,20 @@
-import { markProblem } from '../marking.ts'
+import { gradeProblemAnswers } from '../marking.ts'
 import type { PracticeProblem } from '../problem.ts'
-import { createProblemRandom, type ProblemRandom } from '../problemRandom.ts'
+import { createProblemRandomGenerator, type ProblemRandomGenerator } from '../problemRandom.ts'
 import { drawClockFigure } from './clockFigure.ts'
 import {
-  createLamportPart,
-  createOrderPart,
-  createVectorPart,
-  hasSmallerVector,
+  createHappensBeforeQuestion,
+  createLamportTimestampQuestion,
+  createVectorTimestampQuestion,
+  happensBeforeByVectorClock,
   type ReceiveEvent,
 } from './clockParts.ts'
-import { CLOCK_NODES, type ClockCommand, runClockCommands, type TimestampedEvent } from './clockRun.ts'
+import {
+  CLOCK_PROBLEM_NODE_NAMES,
+  type SendOrLocalEventCommand,
+  simulateLogicalClocks,
+  type TimestampedEvent,
+} from './clockRun.ts'
 
 const TYPE = 'clocks-timestamps'
 const RULES =
@@ -18,13 +23,15 @@ const RULES =
 type EventPair = readonly [TimestampedEvent, TimestampedEvent]
 
 /** Chooses four messages and three local events, so that every node has three or four events. */
-function chooseCommands(random: ProblemRandom): ClockCommand[] {
+function chooseCommands(random: ProblemRandomGenerator): SendOrLocalEventCommand[] {
   for (;;) {
     const commands = random.shuffle([true, true, true, true, false, false, false]).map((isSend) => {
-      const [node = '', to] = random.shuffle(CLOCK_NODES)
+      const [node = '', to] = random.shuffle(CLOCK_PROBLEM_NODE_NAMES)
       return isSend ? { node, to } : { node }
     })
-    const counts = CLOCK_NODES.map((name) => commands.filter(({ node, to }) => node === name || to === name).length)
+    const counts = CLOCK_PROBLEM_NODE_NAMES.map(
+      (name) => commands.filter(({ node, to }) => node === name || to === name).length,
+    )
     if (counts.every((count) => count >= 3 && count <= 4) && !hasArrowThroughEvent(commands)) return commands
   }
 }
@@ -33,7 +40,7 @@ function chooseCommands(random: ProblemRandom): ClockCommand[] {
  * Whether the arrow of a message between P1 and P3 would cover an event of P2 in the figure. P2's line lies between the
  * two.
  */
-function hasArrowThroughEvent(commands: readonly ClockCommand[]): boolean {
+function hasArrowThroughEvent(commands: readonly SendOrLocalEventCommand[]): boolean {
   return commands.some(
     ({ node, to }, i) =>
       to !== undefined &&
@@ -44,7 +51,7 @@ function hasArrowThroughEvent(commands: readonly ClockCommand[]): boolean {
 }
 
 /** Chooses the events to ask about. Returns undefined if the run allows only trivial questions. */
-function chooseQuestions(events: readonly TimestampedEvent[], random: ProblemRandom) {
+function chooseQuestions(events: readonly TimestampedEvent[], random: ProblemRandomGenerator) {
   const receives = random.shuffle(events.filter((event): event is ReceiveEvent => event.send !== undefined))
   const vectorEvent = receives.find(({ vector }) => !vector.includes(0))
   const lamportEvent = receives.find(
@@ -52,9 +59,9 @@ function chooseQuestions(events: readonly TimestampedEvent[], random: ProblemRan
   )
   const allPairs = events.flatMap((a, i) => events.slice(i + 1).map((b): EventPair => [a, b]))
   const candidates = random.shuffle(allPairs.filter(([a, b]) => a.node !== b.node && b.send !== a))
-  const ordered = candidates.filter(([a, b]) => hasSmallerVector(a, b))
+  const ordered = candidates.filter(([a, b]) => happensBeforeByVectorClock(a, b))
   // Choose concurrent events with different Lamport timestamps, because these wrongly suggest an order.
-  const concurrent = candidates.filter(([a, b]) => !hasSmallerVector(a, b) && a.lamport < b.lamport)
+  const concurrent = candidates.filter(([a, b]) => !happensBeforeByVectorClock(a, b) && a.lamport < b.lamport)
   if (vectorEvent === undefined || lamportEvent === undefined || Math.min(ordered.length, concurrent.length) < 2)
     return undefined
   const pairs = [0, 1].map((index) => random.pick([ordered, concurrent])[index] as EventPair)
@@ -63,9 +70,9 @@ function chooseQuestions(events: readonly TimestampedEvent[], random: ProblemRan
 
 /** Asks for a Lamport timestamp, a vector timestamp, and the order of two pairs of events in a space-time diagram. */
 export function generateTimestampProblem(seed: number): PracticeProblem {
-  const random = createProblemRandom(TYPE, seed)
+  const random = createProblemRandomGenerator(TYPE, seed)
   for (;;) {
-    const run = runClockCommands(chooseCommands(random))
+    const run = simulateLogicalClocks(chooseCommands(random))
     const questions = chooseQuestions(run.events, random)
     if (questions !== undefined) return createProblem(seed, run, questions)
   }
@@ -73,23 +80,29 @@ export function generateTimestampProblem(seed: number): PracticeProblem {
 
 function createProblem(
   seed: number,
-  { events, scenario }: ReturnType<typeof runClockCommands>,
+  { events, scenario }: ReturnType<typeof simulateLogicalClocks>,
   { lamportEvent, vectorEvent, pairs }: NonNullable<ReturnType<typeof chooseQuestions>>,
 ): PracticeProblem {
   const namesAt = (node: string) => events.filter((event) => event.node === node).map(({ name }) => name)
   const given = {
-    events: Object.fromEntries(CLOCK_NODES.map((node) => [node, namesAt(node)])),
+    events: Object.fromEntries(CLOCK_PROBLEM_NODE_NAMES.map((node) => [node, namesAt(node)])),
     messages: events.flatMap(({ name, send }) => (send === undefined ? [] : [{ from: send.name, to: name }])),
     lamportOf: lamportEvent.name,
     vectorOf: vectorEvent.name,
     pairs: pairs.map((pair) => pair.map(({ name }) => name)),
   }
   const description = [
-    ...CLOCK_NODES.map((node) => `Node ${node} has the events ${namesAt(node).join(', ')}, in this order.`),
+    ...CLOCK_PROBLEM_NODE_NAMES.map(
+      (node) => `Node ${node} has the events ${namesAt(node).join(', ')}, in this order.`,
+    ),
     `Messages go ${given.messages.map(({ from, to }) => `from ${from} to ${to}`).join(', ')}.`,
   ].join(' ')
-  const orderParts = pairs.map(([earlier, later]) => createOrderPart(earlier, later))
-  const parts = [createLamportPart(lamportEvent), createVectorPart(vectorEvent), ...orderParts]
+  const orderParts = pairs.map(([earlier, later]) => createHappensBeforeQuestion(earlier, later))
+  const parts = [
+    createLamportTimestampQuestion(lamportEvent),
+    createVectorTimestampQuestion(vectorEvent),
+    ...orderParts,
+  ]
   const eventsOfParts = [[lamportEvent], [vectorEvent], ...pairs]
   return {
     type: TYPE,
@@ -107,7 +120,7 @@ function createProblem(
     partsTitle: 'Timestamps and order',
     parts,
     draw(submitted) {
-      const marks = submitted && markProblem({ parts }, submitted).parts
+      const marks = submitted && gradeProblemAnswers({ parts }, submitted).parts
       return drawClockFigure(events, description, marks && eventsOfParts.filter((_, i) => !marks[i]?.isCorrect).flat())
     },
   }

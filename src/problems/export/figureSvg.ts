@@ -1,14 +1,14 @@
 import {
   DEFAULT_FIGURE_STROKE_WIDTH,
   DEFAULT_FIGURE_TEXT_SIZE,
+  type FigureColorName,
   type FigureShape,
-  type FigureTone,
   type ProblemFigure,
 } from '../figure.ts'
-import { markupElement, markupTextElement } from './markup.ts'
+import { formatXmlElement, formatXmlTextElement } from './markup.ts'
 
 /** The colors of the app's light theme. An exported picture cannot use the app's style sheet. */
-const COLORS: Readonly<Record<FigureTone, string>> = {
+const COLORS: Readonly<Record<FigureColorName, string>> = {
   ink: '#12161d',
   muted: '#5c6573',
   track: '#e4e9ef',
@@ -21,7 +21,7 @@ const COLORS: Readonly<Record<FigureTone, string>> = {
 
 /** Writes a figure as an SVG element, which works both inside HTML and as a file of its own. */
 export function formatFigureSvg({ width, height, description, shapes }: ProblemFigure): string {
-  return markupElement(
+  return formatXmlElement(
     'svg',
     {
       xmlns: 'http://www.w3.org/2000/svg',
@@ -32,16 +32,16 @@ export function formatFigureSvg({ width, height, description, shapes }: ProblemF
       'font-family': 'Inter, Helvetica, Arial, sans-serif',
       'stroke-linejoin': 'round',
     },
-    markupTextElement('title', description),
+    formatXmlTextElement('title', description),
     // The background keeps the picture readable on a platform with a dark theme.
-    markupElement('rect', { width, height, fill: COLORS.paper }),
+    formatXmlElement('rect', { width, height, fill: COLORS.paper }),
     ...shapes.map(formatShape),
   )
 }
 
 function formatShape(shape: FigureShape): string {
   if (shape.kind === 'text') {
-    return markupTextElement('text', shape.text, {
+    return formatXmlTextElement('text', shape.text, {
       x: round(shape.x),
       y: round(shape.y),
       'font-size': shape.size ?? DEFAULT_FIGURE_TEXT_SIZE,
@@ -59,11 +59,11 @@ function formatShape(shape: FigureShape): string {
   }
   if (shape.kind === 'path') {
     const d = shape.d.replace(/\d*\.\d{3,}(?:e-\d+)?/g, (number) => String(round(Number(number))))
-    return markupElement('path', { d, ...paint })
+    return formatXmlElement('path', { d, ...paint })
   }
   const [x, y] = [round(shape.x), round(shape.y)]
-  if (shape.kind === 'circle') return markupElement('circle', { cx: x, cy: y, r: round(shape.radius), ...paint })
-  return markupElement('rect', { x, y, width: round(shape.width), height: round(shape.height), rx: 4, ...paint })
+  if (shape.kind === 'circle') return formatXmlElement('circle', { cx: x, cy: y, r: round(shape.radius), ...paint })
+  return formatXmlElement('rect', { x, y, width: round(shape.width), height: round(shape.height), rx: 4, ...paint })
 }
 
 /**

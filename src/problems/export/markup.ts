@@ -6,7 +6,7 @@ export const escapeMarkup = (text: string): string =>
 type Attributes = Readonly<Record<string, string | number | undefined>>
 
 /** Writes an element around `children`, which must already be markup. Without children, the element closes itself. */
-export function markupElement(name: string, attributes: Attributes, ...children: readonly string[]): string {
+export function formatXmlElement(name: string, attributes: Attributes, ...children: readonly string[]): string {
   const start = Object.entries(attributes).reduce(
     (tag, [key, value]) => (value === undefined ? tag : `${tag} ${key}="${escapeMarkup(String(value))}"`),
     name,
@@ -15,12 +15,12 @@ export function markupElement(name: string, attributes: Attributes, ...children:
 }
 
 /** Writes an element without attributes around `children`, which must already be markup. */
-export const wrapInMarkup = (name: string, ...children: readonly string[]): string =>
-  markupElement(name, {}, ...children)
+export const wrapInXmlElement = (name: string, ...children: readonly string[]): string =>
+  formatXmlElement(name, {}, ...children)
 
 /** Writes an element that contains only text. */
-export const markupTextElement = (name: string, text: string | number, attributes: Attributes = {}): string =>
-  markupElement(name, attributes, escapeMarkup(String(text)))
+export const formatXmlTextElement = (name: string, text: string | number, attributes: Attributes = {}): string =>
+  formatXmlElement(name, attributes, escapeMarkup(String(text)))
 
 /** Writes a whole XML file. Moodle rejects a file whose first line is not the XML declaration. */
 export const formatXmlDocument = (root: string): string => `<?xml version="1.0" encoding="UTF-8"?>\n${root}\n`

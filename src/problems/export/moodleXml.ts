@@ -2,15 +2,15 @@ import { strFromU8, strToU8 } from 'fflate'
 import type { ProblemFigure } from '../figure.ts'
 import type { PracticeProblem, ProblemPart, ProblemType } from '../problem.ts'
 import { formatFigureSvg } from './figureSvg.ts'
-import { escapeMarkup, formatXmlDocument, markupElement, markupTextElement, wrapInMarkup } from './markup.ts'
+import { escapeMarkup, formatXmlDocument, formatXmlElement, formatXmlTextElement, wrapInXmlElement } from './markup.ts'
 import { drawProblemSolution, formatFigureImageHtml, formatPromptHtml, formatSolutionHtml } from './problemHtml.ts'
 import {
   ACCEPTED_LIST_SEPARATORS,
-  describeListForm,
-  describePartValue,
+  describeExpectedAnswerKind,
+  describeHowToTypeLists,
+  expectsListOfNumbers,
   formatExpectedValue,
   formatLabeledValue,
-  isListPart,
 } from './typedAnswers.ts'
 import type { ProblemVariants } from './variants.ts'
 
@@ -20,13 +20,17 @@ export function formatMoodleXml(groups: readonly ProblemVariants[]): string {
     formatCategory(type),
     ...problems.map((problem) => formatQuestion(type, problem)),
   ])
-  return formatXmlDocument(wrapInMarkup('quiz', ...questions))
+  return formatXmlDocument(wrapInXmlElement('quiz', ...questions))
 }
 
 function formatCategory({ topic, title }: ProblemType): string {
   // A single slash starts a subcategory, so Moodle doubles a slash that is part of a name.
   const path = ['$course$', 'Clusterscope', topic, title].map((name) => name.replaceAll('/', '//')).join('/')
-  return markupElement('question', { type: 'category' }, wrapInMarkup('category', markupTextElement('text', path)))
+  return formatXmlElement(
+    'question',
+    { type: 'category' },
+    wrapInXmlElement('category', formatXmlTextElement('text', path)),
+  )
 }
 
 function formatQuestion(type: ProblemType, problem: PracticeProblem): string {
@@ -35,33 +39,33 @@ function formatQuestion(type: ProblemType, problem: PracticeProblem): string {
   const question = [
     formatPromptHtml(problem),
     formatFigureImageHtml(figure, '@@PLUGINFILE@@/problem.svg'),
-    wrapInMarkup('p', markupTextElement('strong', problem.partsTitle)),
-    ...describeListForm(problem.parts).map((sentence) => markupTextElement('p', sentence)),
+    wrapInXmlElement('p', formatXmlTextElement('strong', problem.partsTitle)),
+    ...describeHowToTypeLists(problem.parts).map((sentence) => formatXmlTextElement('p', sentence)),
     ...problem.parts.map(formatPart),
   ]
   const feedback = [formatSolutionHtml(problem), formatFigureImageHtml(solution, '@@PLUGINFILE@@/solution.svg')]
-  return markupElement(
+  return formatXmlElement(
     'question',
     { type: 'cloze' },
-    wrapInMarkup('name', markupTextElement('text', `${type.title}, seed ${problem.seed}`)),
+    wrapInXmlElement('name', formatXmlTextElement('text', `${type.title}, seed ${problem.seed}`)),
     formatHtmlField('questiontext', question, formatFigureFile('problem.svg', figure)),
     formatHtmlField('generalfeedback', feedback, formatFigureFile('solution.svg', solution)),
-    markupTextElement('defaultgrade', problem.parts.length),
+    formatXmlTextElement('defaultgrade', problem.parts.length),
   )
 }
 
 const formatHtmlField = (name: string, html: readonly string[], file: string): string =>
-  markupElement(name, { format: 'html' }, markupTextElement('text', html.join('\n')), file)
+  formatXmlElement(name, { format: 'html' }, formatXmlTextElement('text', html.join('\n')), file)
 
 function formatFigureFile(name: string, figure: ProblemFigure): string {
   // `btoa` takes one character for each byte, so the UTF-8 bytes are read as Latin-1.
   const base64 = btoa(strFromU8(strToU8(formatFigureSvg(figure)), true))
-  return markupElement('file', { name, path: '/', encoding: 'base64' }, base64)
+  return formatXmlElement('file', { name, path: '/', encoding: 'base64' }, base64)
 }
 
 function formatPart(part: ProblemPart): string {
-  const label = isListPart(part) ? `${part.label} (${describePartValue(part)})` : part.label
-  return wrapInMarkup('p', formatLabeledValue(escapeMarkup(label), formatGap(part)))
+  const label = expectsListOfNumbers(part) ? `${part.label} (${describeExpectedAnswerKind(part)})` : part.label
+  return wrapInXmlElement('p', formatLabeledValue(escapeMarkup(label), formatGap(part)))
 }
 
 /**

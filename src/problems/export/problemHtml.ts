@@ -1,13 +1,13 @@
 import type { ProblemFigure } from '../figure.ts'
 import type { PracticeProblem } from '../problem.ts'
-import { escapeMarkup, markupElement, markupTextElement, wrapInMarkup } from './markup.ts'
+import { escapeMarkup, formatXmlElement, formatXmlTextElement, wrapInXmlElement } from './markup.ts'
 import { formatExpectedValue, formatLabeledValue } from './typedAnswers.ts'
 
 /** Writes the task and its conventions as paragraphs, and its program as a code block. */
 export function formatPromptHtml({ prompt, rules, code }: PracticeProblem): string {
   const text = prompt.includes(rules) ? prompt : `${prompt}\n${rules}`
   if (code === undefined) return formatParagraphs(text)
-  const codeBlock = wrapInMarkup('pre', markupTextElement('code', code))
+  const codeBlock = wrapInXmlElement('pre', formatXmlTextElement('code', code))
   return text.split(code).map(formatParagraphs).join(`\n${codeBlock}\n`)
 }
 
@@ -15,22 +15,22 @@ function formatParagraphs(text: string): string {
   return text
     .split('\n')
     .filter((line) => line.trim() !== '')
-    .map((line) => markupTextElement('p', line))
+    .map((line) => formatXmlTextElement('p', line))
     .join('\n')
 }
 
 /** Writes the right value of every part, with its calculation and its reason. */
 export function formatSolutionHtml({ parts }: PracticeProblem): string {
   const items = parts.map((part) =>
-    wrapInMarkup(
+    wrapInXmlElement(
       'li',
-      markupTextElement('strong', formatLabeledValue(part.label, formatExpectedValue(part))),
+      formatXmlTextElement('strong', formatLabeledValue(part.label, formatExpectedValue(part))),
       '<br/>',
       escapeMarkup(part.explanation),
-      ...(part.working ? [markupTextElement('em', part.working)] : []),
+      ...(part.working ? [formatXmlTextElement('em', part.working)] : []),
     ),
   )
-  return wrapInMarkup('ul', ...items)
+  return wrapInXmlElement('ul', ...items)
 }
 
 export const drawProblemSolution = (problem: PracticeProblem): ProblemFigure =>
@@ -38,7 +38,7 @@ export const drawProblemSolution = (problem: PracticeProblem): ProblemFigure =>
 
 /** Writes a paragraph that shows the figure's file, which is at the URL `src`. */
 export const formatFigureImageHtml = ({ description, width, height }: ProblemFigure, src: string): string =>
-  wrapInMarkup(
+  wrapInXmlElement(
     'p',
-    markupElement('img', { src, alt: description, width: Math.round(width), height: Math.round(height) }),
+    formatXmlElement('img', { src, alt: description, width: Math.round(width), height: Math.round(height) }),
   )

@@ -1,5 +1,5 @@
 import type { PracticeProblem } from '../problem.ts'
-import { markupElement, markupTextElement, wrapInMarkup } from './markup.ts'
+import { formatXmlElement, formatXmlTextElement, wrapInXmlElement } from './markup.ts'
 import { formatPromptHtml, formatSolutionHtml } from './problemHtml.ts'
 import { createQtiQuestion, type QtiQuestion } from './qtiQuestion.ts'
 
@@ -19,66 +19,71 @@ export function formatQtiItem(problem: PracticeProblem, title: string, figureHtm
     assessment_question_identifierref: `${ident}_question`,
   }
   const fields = Object.entries(metadata).map(([label, entry]) =>
-    wrapInMarkup('qtimetadatafield', markupTextElement('fieldlabel', label), markupTextElement('fieldentry', entry)),
+    wrapInXmlElement(
+      'qtimetadatafield',
+      formatXmlTextElement('fieldlabel', label),
+      formatXmlTextElement('fieldentry', entry),
+    ),
   )
   const html = [formatPromptHtml(problem), figureHtml, question.instructionsHtml].join('\n')
-  return markupElement(
+  return formatXmlElement(
     'item',
     { ident, title },
-    wrapInMarkup('itemmetadata', wrapInMarkup('qtimetadata', ...fields)),
-    wrapInMarkup('presentation', formatMaterial(html), formatInput(question, optionIdOf)),
+    wrapInXmlElement('itemmetadata', wrapInXmlElement('qtimetadata', ...fields)),
+    wrapInXmlElement('presentation', formatMaterial(html), formatInput(question, optionIdOf)),
     formatScoring(question, optionIdOf),
-    markupElement(
+    formatXmlElement(
       'itemfeedback',
       { ident: FEEDBACK_ID },
-      wrapInMarkup('flow_mat', formatMaterial(formatSolutionHtml(problem))),
+      wrapInXmlElement('flow_mat', formatMaterial(formatSolutionHtml(problem))),
     ),
   )
 }
 
 const formatMaterial = (text: string, texttype = 'text/html'): string =>
-  wrapInMarkup('material', markupTextElement('mattext', text, { texttype }))
+  wrapInXmlElement('material', formatXmlTextElement('mattext', text, { texttype }))
 
 function formatInput({ type, options }: QtiQuestion, optionIdOf: (option: string) => string): string {
   const response = { ident: RESPONSE_ID, rcardinality: 'Single' }
   if (type === 'multiple_choice_question') {
     const labels = options.map((option) =>
-      markupElement('response_label', { ident: optionIdOf(option) }, formatMaterial(option, 'text/plain')),
+      formatXmlElement('response_label', { ident: optionIdOf(option) }, formatMaterial(option, 'text/plain')),
     )
-    return markupElement('response_lid', response, wrapInMarkup('render_choice', ...labels))
+    return formatXmlElement('response_lid', response, wrapInXmlElement('render_choice', ...labels))
   }
   const fibtype = type === 'numerical_question' ? 'Decimal' : undefined
-  const label = markupElement('response_label', { ident: 'answer1', rshuffle: 'No' })
-  return markupElement('response_str', response, markupElement('render_fib', { fibtype }, label))
+  const label = formatXmlElement('response_label', { ident: 'answer1', rshuffle: 'No' })
+  return formatXmlElement('response_str', response, formatXmlElement('render_fib', { fibtype }, label))
 }
 
 function formatScoring(question: QtiQuestion, optionIdOf: (option: string) => string): string {
   const score = { varname: 'SCORE', vartype: 'Decimal', minvalue: 0, maxvalue: 100 }
-  return wrapInMarkup(
+  return wrapInXmlElement(
     'resprocessing',
-    wrapInMarkup('outcomes', markupElement('decvar', score)),
-    markupElement(
+    wrapInXmlElement('outcomes', formatXmlElement('decvar', score)),
+    formatXmlElement(
       'respcondition',
       { continue: 'Yes' },
-      wrapInMarkup('conditionvar', markupElement('other', {})),
-      markupElement('displayfeedback', { feedbacktype: 'Response', linkrefid: FEEDBACK_ID }),
+      wrapInXmlElement('conditionvar', formatXmlElement('other', {})),
+      formatXmlElement('displayfeedback', { feedbacktype: 'Response', linkrefid: FEEDBACK_ID }),
     ),
-    markupElement(
+    formatXmlElement(
       'respcondition',
       { continue: 'No' },
       // Canvas writes and reads several `varequal` elements in one condition as alternatives.
-      wrapInMarkup('conditionvar', ...formatAnswerTests(question, optionIdOf)),
-      markupTextElement('setvar', 100, { action: 'Set', varname: 'SCORE' }),
+      wrapInXmlElement('conditionvar', ...formatAnswerTests(question, optionIdOf)),
+      formatXmlTextElement('setvar', 100, { action: 'Set', varname: 'SCORE' }),
     ),
   )
 }
 
 function formatAnswerTests({ type, acceptedAnswers }: QtiQuestion, optionIdOf: (option: string) => string): string[] {
   return acceptedAnswers.map((answer) => {
-    const compare = (operator: string, value = answer) => markupTextElement(operator, value, { respident: RESPONSE_ID })
+    const compare = (operator: string, value = answer) =>
+      formatXmlTextElement(operator, value, { respident: RESPONSE_ID })
     if (type === 'multiple_choice_question') return compare('varequal', optionIdOf(answer))
     if (type === 'short_answer_question') return compare('varequal')
     // The range also accepts other spellings of the number, such as 3.0.
-    return wrapInMarkup('or', compare('varequal'), wrapInMarkup('and', compare('vargte'), compare('varlte')))
+    return wrapInXmlElement('or', compare('varequal'), wrapInXmlElement('and', compare('vargte'), compare('varlte')))
   })
 }

@@ -2,7 +2,7 @@ import { sha256 } from '@noble/hashes/sha2.js'
 import { bytesToHex } from '@noble/hashes/utils.js'
 import { strToU8, zipSync } from 'fflate'
 import { formatFigureSvg } from './figureSvg.ts'
-import { formatXmlDocument, markupElement, markupTextElement, wrapInMarkup } from './markup.ts'
+import { formatXmlDocument, formatXmlElement, formatXmlTextElement, wrapInXmlElement } from './markup.ts'
 import { formatFigureImageHtml } from './problemHtml.ts'
 import { formatQtiItem } from './qtiItem.ts'
 import { formatVariantsTitle, type ProblemVariants } from './variants.ts'
@@ -45,20 +45,20 @@ export function createQtiPackage(groups: readonly ProblemVariants[]): Uint8Array
 const hashText = (text: string): string => bytesToHex(sha256(strToU8(text))).slice(0, 16)
 
 function formatRandomSection(title: string, items: readonly string[]): string {
-  const selection = wrapInMarkup(
+  const selection = wrapInXmlElement(
     'selection',
-    markupTextElement('selection_number', 1),
-    wrapInMarkup('selection_extension', markupTextElement('points_per_item', 1)),
+    formatXmlTextElement('selection_number', 1),
+    wrapInXmlElement('selection_extension', formatXmlTextElement('points_per_item', 1)),
   )
   const ident = `clusterscope_group_${hashText(items.join(''))}`
-  return markupElement('section', { ident, title }, wrapInMarkup('selection_ordering', selection), ...items)
+  return formatXmlElement('section', { ident, title }, wrapInXmlElement('selection_ordering', selection), ...items)
 }
 
 function formatAssessment(ident: string, title: string, sections: readonly string[]): string {
-  const root = markupElement('section', { ident: 'root_section' }, ...sections)
+  const root = formatXmlElement('section', { ident: 'root_section' }, ...sections)
   const xmlns = 'http://www.imsglobal.org/xsd/ims_qtiasiv1p2'
   return formatXmlDocument(
-    markupElement('questestinterop', { xmlns }, markupElement('assessment', { ident, title }, root)),
+    formatXmlElement('questestinterop', { xmlns }, formatXmlElement('assessment', { ident, title }, root)),
   )
 }
 
@@ -73,21 +73,21 @@ function formatQuizSettings(identifier: string, title: string, points: number): 
     show_correct_answers: 'true',
     available: 'false',
   }
-  const elements = Object.entries(settings).map(([name, value]) => markupTextElement(name, value))
+  const elements = Object.entries(settings).map(([name, value]) => formatXmlTextElement(name, value))
   const xmlns = 'http://canvas.instructure.com/xsd/cccv1p0'
-  return formatXmlDocument(markupElement('quiz', { identifier, xmlns }, ...elements))
+  return formatXmlDocument(formatXmlElement('quiz', { identifier, xmlns }, ...elements))
 }
 
 function formatManifest(id: string, imagePaths: readonly string[]): string {
   const formatFileResource = (identifier: string, type: string, href: string) =>
-    markupElement('resource', { identifier, type, href }, markupElement('file', { href }))
+    formatXmlElement('resource', { identifier, type, href }, formatXmlElement('file', { href }))
   const settingsId = `${id}_settings`
   const resources = [
-    markupElement(
+    formatXmlElement(
       'resource',
       { identifier: id, type: 'imsqti_xmlv1p2' },
-      markupElement('file', { href: `${id}/${id}.xml` }),
-      markupElement('dependency', { identifierref: settingsId }),
+      formatXmlElement('file', { href: `${id}/${id}.xml` }),
+      formatXmlElement('dependency', { identifierref: settingsId }),
     ),
     formatFileResource(
       settingsId,
@@ -97,12 +97,16 @@ function formatManifest(id: string, imagePaths: readonly string[]): string {
     ...imagePaths.map((path, index) => formatFileResource(`${id}_image_${index}`, 'webcontent', path)),
   ]
   return formatXmlDocument(
-    markupElement(
+    formatXmlElement(
       'manifest',
       { identifier: `${id}_manifest`, xmlns: 'http://www.imsglobal.org/xsd/imsccv1p1/imscp_v1p1' },
-      wrapInMarkup('metadata', markupTextElement('schema', 'IMS Content'), markupTextElement('schemaversion', '1.1.3')),
-      markupElement('organizations', {}),
-      wrapInMarkup('resources', ...resources),
+      wrapInXmlElement(
+        'metadata',
+        formatXmlTextElement('schema', 'IMS Content'),
+        formatXmlTextElement('schemaversion', '1.1.3'),
+      ),
+      formatXmlElement('organizations', {}),
+      wrapInXmlElement('resources', ...resources),
     ),
   )
 }

@@ -1,12 +1,12 @@
 import type { PracticeProblem, ProblemPart } from '../problem.ts'
-import { markupTextElement, wrapInMarkup } from './markup.ts'
+import { formatXmlTextElement, wrapInXmlElement } from './markup.ts'
 import {
   ACCEPTED_LIST_SEPARATORS,
-  describeListForm,
-  describePartValue,
+  describeExpectedAnswerKind,
+  describeHowToTypeLists,
+  expectsListOfNumbers,
   formatExpectedValue,
   formatLabeledValue,
-  isListPart,
 } from './typedAnswers.ts'
 
 /** The input field of a problem in QTI, the quiz format that Canvas imports, and the answers that it accepts. */
@@ -25,12 +25,12 @@ export interface QtiQuestion {
  */
 export function createQtiQuestion({ parts, partsTitle }: PracticeProblem): QtiQuestion {
   const [first] = parts
-  if (first === undefined || parts.length > 1 || isListPart(first)) {
+  if (first === undefined || parts.length > 1 || expectsListOfNumbers(first)) {
     return createShortAnswerQuestion(partsTitle, parts.map(withTypableOptions))
   }
   return {
     type: first.input.kind === 'choice' ? 'multiple_choice_question' : 'numerical_question',
-    instructionsHtml: wrapInMarkup('p', markupTextElement('strong', first.label)),
+    instructionsHtml: wrapInXmlElement('p', formatXmlTextElement('strong', first.label)),
     options: first.input.kind === 'choice' ? first.input.options : [],
     acceptedAnswers: [formatExpectedValue(first)],
   }
@@ -50,7 +50,7 @@ function withTypableOptions(part: ProblemPart): ProblemPart {
 }
 
 function createShortAnswerQuestion(title: string, parts: readonly ProblemPart[]): QtiQuestion {
-  const hasLists = parts.some(isListPart)
+  const hasLists = parts.some(expectsListOfNumbers)
   // Without semicolons, the end of one list and the start of the next part would be ambiguous.
   const partSeparators = hasLists ? ['; ', ';'] : [...ACCEPTED_LIST_SEPARATORS, '; ', ';']
   const spellings = partSeparators.flatMap((partSeparator) =>
@@ -61,16 +61,18 @@ function createShortAnswerQuestion(title: string, parts: readonly ProblemPart[])
   const order = `Type all ${parts.length} answers in one line, in the order above, separated by ${hasLists ? 'semicolons' : 'commas'}.`
   const sentences = [
     ...(parts.length > 1 ? [order] : []),
-    ...describeListForm(parts),
+    ...describeHowToTypeLists(parts),
     `Example with made-up values: ${parts.map(formatExampleValue).join(partSeparators[0])}`,
   ]
-  const items = parts.map((part) => markupTextElement('li', formatLabeledValue(part.label, describePartValue(part))))
+  const items = parts.map((part) =>
+    formatXmlTextElement('li', formatLabeledValue(part.label, describeExpectedAnswerKind(part))),
+  )
   return {
     type: 'short_answer_question',
     instructionsHtml: [
-      wrapInMarkup('p', markupTextElement('strong', title)),
-      wrapInMarkup('ol', ...items),
-      markupTextElement('p', sentences.join(' ')),
+      wrapInXmlElement('p', formatXmlTextElement('strong', title)),
+      wrapInXmlElement('ol', ...items),
+      formatXmlTextElement('p', sentences.join(' ')),
     ].join('\n'),
     options: [],
     acceptedAnswers: [...new Set(spellings)],

@@ -1,4 +1,4 @@
-import { formatPartValue } from '../marking.ts'
+import { formatStudentAnswer } from '../marking.ts'
 import type { ProblemPart } from '../problem.ts'
 
 // Quiz platforms compare typed text literally. So an export tells the student one form of the answer, and also accepts
@@ -7,9 +7,9 @@ import type { ProblemPart } from '../problem.ts'
 /** The separators that a student may type between the numbers of a list. The instructions ask for the first one. */
 export const ACCEPTED_LIST_SEPARATORS: readonly string[] = [', ', ',', ' ']
 
-const EMPTY_LIST = formatPartValue([])
+const EMPTY_LIST = formatStudentAnswer([])
 
-export const isListPart = ({ input }: ProblemPart): boolean => input.kind === 'list' || input.kind === 'set'
+export const expectsListOfNumbers = ({ input }: ProblemPart): boolean => input.kind === 'list' || input.kind === 'set'
 
 /** Writes the right value of a part as a student types it. A set is in increasing order. */
 export function formatExpectedValue({ input, expected }: ProblemPart, separator: string = ', '): string {
@@ -22,8 +22,8 @@ export function formatExpectedValue({ input, expected }: ProblemPart, separator:
  * Tells the student how to type lists and sets. It depends only on the kinds of the parts, so it does not hint at the
  * answer.
  */
-export function describeListForm(parts: readonly ProblemPart[]): string[] {
-  if (!parts.some(isListPart)) return []
+export function describeHowToTypeLists(parts: readonly ProblemPart[]): string[] {
+  if (!parts.some(expectsListOfNumbers)) return []
   const form = `Separate the numbers of a list with commas. If a list is empty, write "${EMPTY_LIST}".`
   const order = 'Where the problem allows any order, this quiz needs the numbers in increasing order.'
   return parts.some(({ input }) => input.kind === 'set') ? [form, order] : [form]
@@ -34,7 +34,7 @@ export const formatLabeledValue = (label: string, value: string): string =>
   `${label}${label.endsWith('?') ? '' : ':'} ${value}`
 
 /** Tells the student what kind of answer a part expects, such as "a number" or "Yes or No". */
-export function describePartValue({ input }: ProblemPart): string {
+export function describeExpectedAnswerKind({ input }: ProblemPart): string {
   if (input.kind === 'choice') return input.options.join(' or ')
   return { number: 'a number', list: 'a list of numbers', set: 'a list of numbers in increasing order' }[input.kind]
 }

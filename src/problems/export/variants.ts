@@ -7,7 +7,7 @@ const MAX_EXPORTED_PROBLEMS = 1000
 /**
  * The highest seed that an export can start with. It equals the highest seed that the Practice page accepts in its URL.
  */
-export const MAX_FIRST_VARIANT_SEED = Number.MAX_SAFE_INTEGER
+export const MAX_PROBLEM_EXPORT_SEED = Number.MAX_SAFE_INTEGER
 
 /** After this many seeds in a row that repeat earlier problems, a type is assumed to have no further variants. */
 const MAX_REPEATS = 300
@@ -18,7 +18,7 @@ export interface ProblemVariants {
   readonly problems: readonly PracticeProblem[]
 }
 
-export interface VariantRequest {
+export interface ProblemVariantsRequest {
   readonly types: readonly ProblemType[]
   /** The number of variants of each type. */
   readonly count: number
@@ -39,7 +39,7 @@ export const maxVariantCount = (typeCount: number): number => Math.floor(MAX_EXP
  * @param onProgress receives the completed fraction after each seed. It can throw to cancel the work.
  */
 export async function generateProblemVariants(
-  { types, count, firstSeed }: VariantRequest,
+  { types, count, firstSeed }: ProblemVariantsRequest,
   onProgress?: (fraction: number) => void | Promise<void>,
 ): Promise<ProblemVariants[]> {
   const groups: ProblemVariants[] = []
@@ -47,7 +47,7 @@ export async function generateProblemVariants(
     const generate = await type.load()
     const problemsByPrompt = new Map<string, PracticeProblem>()
     let repeats = 0
-    for (let seed = firstSeed; problemsByPrompt.size < count; seed = seed < MAX_FIRST_VARIANT_SEED ? seed + 1 : 0) {
+    for (let seed = firstSeed; problemsByPrompt.size < count; seed = seed < MAX_PROBLEM_EXPORT_SEED ? seed + 1 : 0) {
       const problem = generate(seed)
       repeats = problemsByPrompt.has(problem.prompt) ? repeats + 1 : 0
       if (repeats === 0) problemsByPrompt.set(problem.prompt, problem)

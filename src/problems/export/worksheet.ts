@@ -1,6 +1,6 @@
 import type { PracticeProblem, ProblemPart, ProblemType } from '../problem.ts'
 import { formatFigureSvg } from './figureSvg.ts'
-import { markupElement, markupTextElement, wrapInMarkup } from './markup.ts'
+import { formatXmlElement, formatXmlTextElement, wrapInXmlElement } from './markup.ts'
 import { drawProblemSolution, formatPromptHtml, formatSolutionHtml } from './problemHtml.ts'
 import { formatVariantsTitle, type ProblemVariants } from './variants.ts'
 import { WORKSHEET_CSS } from './worksheetStyles.ts'
@@ -18,15 +18,15 @@ interface Sheet {
 export function formatWorksheetHtml(groups: readonly ProblemVariants[], { includesStyles = true } = {}): string {
   const title = formatVariantsTitle(groups.map(({ type }) => type))
   const sheets = divideIntoSheets(title, groups)
-  const head = wrapInMarkup(
+  const head = wrapInXmlElement(
     'head',
     '<meta charset="utf-8">',
     '<meta name="viewport" content="width=device-width, initial-scale=1">',
-    markupTextElement('title', title),
-    includesStyles ? wrapInMarkup('style', WORKSHEET_CSS) : '',
+    formatXmlTextElement('title', title),
+    includesStyles ? wrapInXmlElement('style', WORKSHEET_CSS) : '',
   )
-  const body = wrapInMarkup('body', ...sheets.map(formatSheet), ...sheets.map(formatAnswerKey))
-  return `<!doctype html>\n${markupElement('html', { lang: 'en' }, head, body)}\n`
+  const body = wrapInXmlElement('body', ...sheets.map(formatSheet), ...sheets.map(formatAnswerKey))
+  return `<!doctype html>\n${formatXmlElement('html', { lang: 'en' }, head, body)}\n`
 }
 
 /** The variants of a single type share one sheet. With several types, each sheet has one variant of every type. */
@@ -49,34 +49,38 @@ function divideIntoSheets(title: string, groups: readonly ProblemVariants[]): Sh
 function formatSheet({ title, problems }: Sheet): string {
   const articles = problems.map(({ heading, problem }) => {
     const rows = problem.parts.map(formatAnswerRow)
-    const table = wrapInMarkup('table', markupTextElement('caption', problem.partsTitle), ...rows)
-    return wrapInMarkup(
+    const table = wrapInXmlElement('table', formatXmlTextElement('caption', problem.partsTitle), ...rows)
+    return wrapInXmlElement(
       'article',
-      markupTextElement('h2', heading),
+      formatXmlTextElement('h2', heading),
       formatPromptHtml(problem),
-      markupElement('div', { class: 'columns' }, formatFigureSvg(problem.draw()), table),
+      formatXmlElement('div', { class: 'columns' }, formatFigureSvg(problem.draw()), table),
     )
   })
-  const name = markupTextElement('span', 'Name:', { class: 'name' })
-  return wrapInMarkup('section', wrapInMarkup('header', markupTextElement('h1', title), name), ...articles)
+  const name = formatXmlTextElement('span', 'Name:', { class: 'name' })
+  return wrapInXmlElement('section', wrapInXmlElement('header', formatXmlTextElement('h1', title), name), ...articles)
 }
 
 function formatAnswerRow({ label, input }: ProblemPart): string {
   const options = input.kind === 'choice' ? input.options : []
-  const boxes = options.map((option) => markupTextElement('span', `☐ ${option}`, { class: 'option' }))
-  return wrapInMarkup('tr', markupTextElement('th', label, { scope: 'row' }), wrapInMarkup('td', boxes.join('')))
+  const boxes = options.map((option) => formatXmlTextElement('span', `☐ ${option}`, { class: 'option' }))
+  return wrapInXmlElement(
+    'tr',
+    formatXmlTextElement('th', label, { scope: 'row' }),
+    wrapInXmlElement('td', boxes.join('')),
+  )
 }
 
 function formatAnswerKey({ title, problems }: Sheet): string {
   const articles = problems.map(({ heading, problem }) =>
-    wrapInMarkup(
+    wrapInXmlElement(
       'article',
-      wrapInMarkup(
+      wrapInXmlElement(
         'header',
-        markupTextElement('h2', heading),
-        markupTextElement('small', `${problem.type}, seed ${problem.seed}`),
+        formatXmlTextElement('h2', heading),
+        formatXmlTextElement('small', `${problem.type}, seed ${problem.seed}`),
       ),
-      markupElement(
+      formatXmlElement(
         'div',
         { class: 'columns' },
         formatFigureSvg(drawProblemSolution(problem)),
@@ -84,5 +88,5 @@ function formatAnswerKey({ title, problems }: Sheet): string {
       ),
     ),
   )
-  return markupElement('section', { class: 'key' }, markupTextElement('h1', `Answer key. ${title}`), ...articles)
+  return formatXmlElement('section', { class: 'key' }, formatXmlTextElement('h1', `Answer key. ${title}`), ...articles)
 }

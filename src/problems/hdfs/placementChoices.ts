@@ -1,5 +1,5 @@
 import type { DatanodeInRack } from '../../page-models/hdfs/write-exercise/fileWrite.ts'
-import type { ProblemRandom } from '../problemRandom.ts'
+import type { ProblemRandomGenerator } from '../problemRandom.ts'
 
 /**
  * Lists datanodes in alphabetical order, so that their order does not reveal which datanode comes first in the
@@ -12,7 +12,7 @@ export function createWrongPlacements(
   datanodes: readonly DatanodeInRack[],
   writer: DatanodeInRack,
   replication: number,
-  random: ProblemRandom,
+  random: ProblemRandomGenerator,
 ): Map<string, string> {
   const othersIn = (rack: string) =>
     random.shuffle(

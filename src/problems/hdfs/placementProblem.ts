@@ -1,11 +1,11 @@
 import { BYTES_PER_MB } from '../../engine/text/binarySize.ts'
 import { createDatanodesInRacks } from '../../page-models/hdfs/write-exercise/fileWrite.ts'
-import { createFileWriteScenario, stepsOfFileWrite } from '../../page-models/hdfs/write-exercise/scenario.ts'
+import { createFileWriteScenario, stepSelectorsForFileWrite } from '../../page-models/hdfs/write-exercise/scenario.ts'
 import { simulateSmallHadoopRun } from '../../page-models/mapreduce/simulateSmallRun.ts'
 import type { BlockInfo } from '../../protocols/hdfs/state.ts'
 import type { PracticeProblem, ProblemPart } from '../problem.ts'
-import { diagnoseFromMistakeList, NUMBER_PART_INPUT } from '../problem.ts'
-import { createProblemRandom } from '../problemRandom.ts'
+import { createKnownMistakeExplainer, NUMERIC_ANSWER_INPUT } from '../problem.ts'
+import { createProblemRandomGenerator } from '../problemRandom.ts'
 import { createWrongPlacements, formatPlacementChoice } from './placementChoices.ts'
 import { drawHdfsPlacementFigure } from './placementFigure.ts'
 
@@ -26,8 +26,8 @@ interface SizeAnswers {
 function createSizeParts(given: GivenSizes, answer: SizeAnswers, writer: string): ProblemPart[] {
   const { file_mb, block_mb, replication } = given
   const { blocks, last_block_mb, storage_mb } = answer
-  const at = stepsOfFileWrite(writer, blocks)
-  const input = NUMBER_PART_INPUT
+  const at = stepSelectorsForFileWrite(writer, blocks)
+  const input = NUMERIC_ANSWER_INPUT
   return [
     {
       label: 'Number of blocks',
@@ -35,7 +35,7 @@ function createSizeParts(given: GivenSizes, answer: SizeAnswers, writer: string)
       expected: blocks,
       working: `${file_mb} / ${block_mb}, rounded up`,
       explanation: `The file fills ${blocks - 1} blocks and part of one more, so it has ${blocks} blocks.`,
-      diagnose: diagnoseFromMistakeList([
+      diagnose: createKnownMistakeExplainer([
         [blocks - 1, 'You rounded down, but the rest of the file needs a block too.'],
         [blocks * replication, 'You counted the replicas. The question asks for the blocks of the file.'],
       ]),
@@ -47,7 +47,7 @@ function createSizeParts(given: GivenSizes, answer: SizeAnswers, writer: string)
       expected: last_block_mb,
       working: `${file_mb} − ${blocks - 1} × ${block_mb}`,
       explanation: `The ${blocks - 1} full blocks hold ${file_mb - last_block_mb} MB, so ${last_block_mb} MB remain for the last block.`,
-      diagnose: diagnoseFromMistakeList([
+      diagnose: createKnownMistakeExplainer([
         [block_mb, 'You gave the full block size, but HDFS does not fill the rest of the last block.'],
         [block_mb - last_block_mb, 'You gave the unused part of the last block.'],
       ]),
@@ -59,7 +59,7 @@ function createSizeParts(given: GivenSizes, answer: SizeAnswers, writer: string)
       expected: storage_mb,
       working: `${replication} × ${file_mb}`,
       explanation: `Each byte of the file is stored ${replication} times, so the datanodes store ${storage_mb} MB.`,
-      diagnose: diagnoseFromMistakeList([
+      diagnose: createKnownMistakeExplainer([
         [
           blocks * block_mb * replication,
           'You counted the last block as full, but it takes only the space of its data.',
@@ -74,7 +74,7 @@ function createSizeParts(given: GivenSizes, answer: SizeAnswers, writer: string)
 
 /** Asks for the blocks and storage of a file, and for the placement that follows Hadoop's default policy. */
 export function generateHdfsPlacementProblem(seed: number): PracticeProblem {
-  const random = createProblemRandom(TYPE, seed)
+  const random = createProblemRandomGenerator(TYPE, seed)
   const block_mb = random.pick([64, 128, 128, 256])
   const fullBlocks = random.integer(2, 6)
   // Avoid a last block that is exactly half full. A student who wrongly gives its unused part would then be right.
@@ -113,8 +113,8 @@ export function generateHdfsPlacementProblem(seed: number): PracticeProblem {
     input: { kind: 'choice', options: placements },
     expected: answer.placement,
     explanation: `The first replica stays on the writer’s datanode ${writer}. ${replication === 2 ? `Datanode ${replicas[1]} is` : `Datanodes ${replicas[1]} and ${replicas[2]} are both`} in another rack, ${remoteRack}.`,
-    diagnose: diagnoseFromMistakeList([...wrongPlacements]),
-    at: stepsOfFileWrite(writer, blocks.length).placement,
+    diagnose: createKnownMistakeExplainer([...wrongPlacements]),
+    at: stepSelectorsForFileWrite(writer, blocks.length).placement,
   }
   const parts = [...createSizeParts(given, answer, writer), placementPart]
 

@@ -1,6 +1,6 @@
-import type { FigureShape, FigureTone, ProblemFigure } from '../figure.ts'
+import type { FigureColorName, FigureShape, ProblemFigure } from '../figure.ts'
 import { drawFigureText } from '../figure.ts'
-import { formatShufflePair, type ShufflePair, type ShuffleTask } from './shuffleTask.ts'
+import { formatShufflePair, type ShufflePair, type ShuffleQuestion } from './shuffleTask.ts'
 
 /** For each reducer, the pairs that it has fetched from each map task. */
 type FetchedShufflePairs = readonly (readonly (readonly ShufflePair[])[])[]
@@ -13,16 +13,16 @@ const COMBINER_HEIGHT = 30
 const SHUFFLE_HEIGHT = 80
 const REDUCER_HEIGHT = 128
 
-export function describeMapOutputs({ mapOutputs }: ShuffleTask): string {
+export function describeMapOutputs({ mapOutputs }: ShuffleQuestion): string {
   return mapOutputs.map((pairs, i) => `Map task ${i} emits ${pairs.map(formatShufflePair).join(', ')}.`).join(' ')
 }
 
 /** Draws the map tasks above the reducers. With `fetched`, it also draws the shuffle and each reducer's input. */
-export function drawShuffleFigure(task: ShuffleTask, fetched?: FetchedShufflePairs): ProblemFigure {
+export function drawShuffleFigure(task: ShuffleQuestion, fetched?: FetchedShufflePairs): ProblemFigure {
   const { mapOutputs, reducers, combiner, key } = task
   const mapBottom = 2 + MAP_HEIGHT + (combiner ? COMBINER_HEIGHT : 0)
   const reducerTop = mapBottom + SHUFFLE_HEIGHT
-  const toneOf = (other: string): FigureTone => (fetched !== undefined && other === key ? 'key' : 'ink')
+  const toneOf = (other: string): FigureColorName => (fetched !== undefined && other === key ? 'key' : 'ink')
   const maps = mapOutputs.flatMap((pairs, i): FigureShape[] => {
     const column = columnOf(i, mapOutputs.length)
     const lines = pairs.map((pair) => ({ text: formatShufflePair(pair), tone: toneOf(pair[0]) }))
@@ -90,7 +90,7 @@ function drawCard(
   top: number,
   height: number,
   title: string,
-  lines: readonly { text: string; tone: FigureTone }[],
+  lines: readonly { text: string; tone: FigureColorName }[],
 ): FigureShape[] {
   return [
     { kind: 'box', x: center - width / 2, y: top, width, height, fill: 'paper', stroke: 'muted', strokeWidth: 1.5 },

@@ -2,13 +2,13 @@ import type { ProblemPartValue } from '../problem.ts'
 import {
   keysOfSameReducer,
   type ShuffleAnswer,
-  type ShuffleTask,
+  type ShuffleQuestion,
   sumShuffleValues,
   valuesByMapTask,
 } from './shuffleTask.ts'
 
-export function diagnoseShuffleReducer(
-  { reducers }: ShuffleTask,
+export function explainWrongReducerNumber(
+  { reducers }: ShuffleQuestion,
   { reducer }: ShuffleAnswer,
   value: ProblemPartValue,
 ): string | undefined {
@@ -19,8 +19,8 @@ export function diagnoseShuffleReducer(
     : undefined
 }
 
-export function diagnoseShuffleValues(
-  task: ShuffleTask,
+export function explainWrongReducerInputValues(
+  task: ShuffleQuestion,
   { values, output }: ShuffleAnswer,
   value: ProblemPartValue,
 ): string | undefined {
@@ -44,8 +44,8 @@ export function diagnoseShuffleValues(
     : undefined
 }
 
-export function diagnoseShuffleOutput(
-  task: ShuffleTask,
+export function explainWrongReduceOutput(
+  task: ShuffleQuestion,
   { values }: ShuffleAnswer,
   value: ProblemPartValue,
 ): string | undefined {
@@ -57,8 +57,8 @@ export function diagnoseShuffleOutput(
     : undefined
 }
 
-export function diagnoseShufflePairCount(
-  task: ShuffleTask,
+export function explainWrongShufflePairCount(
+  task: ShuffleQuestion,
   { values }: ShuffleAnswer,
   value: ProblemPartValue,
 ): string | undefined {

@@ -2,34 +2,34 @@ import type { World } from '../../engine/kernel/world.ts'
 import { narratedMapReduceProtocol } from '../../narration/mapreduce/protocol.ts'
 import { parseKeysWithValues, parsePairs } from '../../protocols/mapreduce/data/pairs.ts'
 import type { MapReduceState } from '../../protocols/mapreduce/state.ts'
-import { problemScenarioHeader, runAndObserve } from '../observedRun.ts'
+import { createProblemScenarioHeader, runScenarioAndObserveSteps } from '../observedRun.ts'
 import type { PracticeProblem, ProblemPart } from '../problem.ts'
-import { NUMBER_PART_INPUT } from '../problem.ts'
-import { createProblemRandom } from '../problemRandom.ts'
-import { formatProblemList } from '../problemText.ts'
+import { NUMERIC_ANSWER_INPUT } from '../problem.ts'
+import { createProblemRandomGenerator } from '../problemRandom.ts'
+import { joinItemsWithAnd } from '../problemText.ts'
 import { describeMapOutputs, drawShuffleFigure } from './shuffleFigure.ts'
 import {
-  diagnoseShuffleOutput,
-  diagnoseShufflePairCount,
-  diagnoseShuffleReducer,
-  diagnoseShuffleValues,
+  explainWrongReduceOutput,
+  explainWrongReducerInputValues,
+  explainWrongReducerNumber,
+  explainWrongShufflePairCount,
 } from './shuffleMistakes.ts'
 import {
-  chooseShuffleTask,
+  chooseShuffleQuestion,
   keysOfSameReducer,
   type ShuffleAnswer,
   type ShufflePair,
-  type ShuffleTask,
+  type ShuffleQuestion,
   shuffleKeysOf,
 } from './shuffleTask.ts'
 
 const TYPE = 'mapreduce-shuffle'
 
 export function generateShuffleProblem(seed: number): PracticeProblem {
-  const task = chooseShuffleTask(createProblemRandom(TYPE, seed))
+  const task = chooseShuffleQuestion(createProblemRandomGenerator(TYPE, seed))
   const { key, reducers, combiner, mapOutputs } = task
   const scenario = scenarioOf(task)
-  const run = runAndObserve(narratedMapReduceProtocol, scenario, observeReducers)
+  const run = runScenarioAndObserveSteps(narratedMapReduceProtocol, scenario, observeReducers)
   const {
     reducer,
     worker,
@@ -49,15 +49,15 @@ export function generateShuffleProblem(seed: number): PracticeProblem {
   const shuffledAt = firstStepWhere((seen) => seen.pieces.length === pieces.length)
   const reducedAt = firstStepWhere((seen) => seen.output !== null)
   const partition = `${key.charCodeAt(0)} mod ${reducers} = ${reducer}`
-  const valueList = formatProblemList(values)
+  const valueList = joinItemsWithAnd(values)
   const parts: ProblemPart[] = [
     {
       label: `Reducer that receives key ${key}`,
-      input: NUMBER_PART_INPUT,
+      input: NUMERIC_ANSWER_INPUT,
       expected: reducer,
       working: partition,
       explanation: `Key ${key} goes to reducer ${reducer}, because its hash is ${key.charCodeAt(0)} and ${partition}.`,
-      diagnose: (value) => diagnoseShuffleReducer(task, answer, value),
+      diagnose: (value) => explainWrongReducerNumber(task, answer, value),
       at: shuffledAt,
     },
     {
@@ -67,25 +67,25 @@ export function generateShuffleProblem(seed: number): PracticeProblem {
       explanation: combiner
         ? `The reducer receives the values ${valueList}: one sum from each map task that emits key ${key}.`
         : `The reducer receives the values ${valueList}: every value that a map task emits for key ${key}.`,
-      diagnose: (value) => diagnoseShuffleValues(task, answer, value),
+      diagnose: (value) => explainWrongReducerInputValues(task, answer, value),
       at: shuffledAt,
     },
     {
       label: `Output value for key ${key}`,
-      input: NUMBER_PART_INPUT,
+      input: NUMERIC_ANSWER_INPUT,
       expected: output,
       working: `${values.join(' + ')} = ${output}`,
       explanation: `Reduce adds up the values ${valueList}, and outputs (${key}, ${output}).`,
-      diagnose: (value) => diagnoseShuffleOutput(task, answer, value),
+      diagnose: (value) => explainWrongReduceOutput(task, answer, value),
       at: reducedAt,
     },
     {
       label: `Total number of pairs that reach the reducer of key ${key}`,
-      input: NUMBER_PART_INPUT,
+      input: NUMERIC_ANSWER_INPUT,
       expected: pairCount,
       working: `${pieces.map(({ records }) => records).join(' + ')} = ${pairCount}`,
-      explanation: `Reducer ${reducer} is responsible for keys ${formatProblemList(keysOfSameReducer(task))}. The map tasks send it ${pairCount} pairs with these keys.`,
-      diagnose: (value) => diagnoseShufflePairCount(task, answer, value),
+      explanation: `Reducer ${reducer} is responsible for keys ${joinItemsWithAnd(keysOfSameReducer(task))}. The map tasks send it ${pairCount} pairs with these keys.`,
+      diagnose: (value) => explainWrongShufflePairCount(task, answer, value),
       at: shuffledAt,
     },
   ]
@@ -136,11 +136,11 @@ export function generateShuffleProblem(seed: number): PracticeProblem {
   }
 }
 
-function rulesOf(task: ShuffleTask): string {
+function rulesOf(task: ShuffleQuestion): string {
   const hashes = shuffleKeysOf(task).map((key) => `${key} = ${key.charCodeAt(0)}`)
   return [
     `A key goes to reducer hash(key) mod ${task.reducers}, and reducers are numbered from 0.`,
-    `The hashes are ${formatProblemList(hashes)}.`,
+    `The hashes are ${joinItemsWithAnd(hashes)}.`,
     task.combiner
       ? 'The combiner runs once on the whole output of each map task. Both the combiner and reduce add up the values of a key.'
       : 'The job has no combiner. Reduce adds up the values of a key.',
@@ -148,9 +148,9 @@ function rulesOf(task: ShuffleTask): string {
   ].join(' ')
 }
 
-function scenarioOf({ key, mapOutputs, reducers, combiner }: ShuffleTask): Record<string, unknown> {
+function scenarioOf({ key, mapOutputs, reducers, combiner }: ShuffleQuestion): Record<string, unknown> {
   return {
-    ...problemScenarioHeader('mapreduce', `The shuffle of key ${key}`),
+    ...createProblemScenarioHeader('mapreduce', `The shuffle of key ${key}`),
     config: {
       input: { pairs: mapOutputs },
       reducers,

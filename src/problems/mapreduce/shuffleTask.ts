@@ -1,9 +1,9 @@
 import { reducerForKey } from '../../protocols/mapreduce/data/partitioners.ts'
-import type { ProblemRandom } from '../problemRandom.ts'
+import type { ProblemRandomGenerator } from '../problemRandom.ts'
 
 export type ShufflePair = readonly [key: string, value: number]
 
-export interface ShuffleTask {
+export interface ShuffleQuestion {
   /** The pairs that each map task emits, before a combiner runs. */
   readonly mapOutputs: readonly (readonly ShufflePair[])[]
   readonly reducers: number
@@ -30,18 +30,18 @@ export const sumShuffleValues = (values: readonly number[]): number => values.re
 export const formatShufflePair = ([key, value]: ShufflePair): string => `(${key}, ${value})`
 
 /** Returns the key's values in each map task that emits the key. */
-export function valuesByMapTask({ mapOutputs, key }: ShuffleTask): number[][] {
+export function valuesByMapTask({ mapOutputs, key }: ShuffleQuestion): number[][] {
   return mapOutputs
     .map((pairs) => pairs.filter(([other]) => other === key).map(([, value]) => value))
     .filter((values) => values.length > 0)
 }
 
-export function shuffleKeysOf({ mapOutputs }: ShuffleTask): string[] {
+export function shuffleKeysOf({ mapOutputs }: ShuffleQuestion): string[] {
   return [...new Set(mapOutputs.flat().map(([key]) => key))].sort()
 }
 
 /** Returns all keys that go to the same reducer as the problem's key, including that key. */
-export function keysOfSameReducer(task: ShuffleTask): string[] {
+export function keysOfSameReducer(task: ShuffleQuestion): string[] {
   const reducerOf = (key: string) => reducerForKey(key, 'hash', task.reducers)
   return shuffleKeysOf(task).filter((key) => reducerOf(key) === reducerOf(task.key))
 }
@@ -50,7 +50,7 @@ export function keysOfSameReducer(task: ShuffleTask): string[] {
  * Chooses a key that several map tasks emit, one of them more than once, so that a combiner makes a difference. The
  * key shares its reducer with another key. Its values are all different, so the student can enter them as a set.
  */
-export function chooseShuffleTask(random: ProblemRandom): ShuffleTask {
+export function chooseShuffleQuestion(random: ProblemRandomGenerator): ShuffleQuestion {
   const reducers = random.integer(2, 3)
   const combiner = random.pick([false, true])
   for (;;) {

@@ -11,22 +11,22 @@ import {
   drfShareOf,
   solveDrfExercise,
 } from '../../page-models/mesos/drf-exercise/drfRounds.ts'
-import { createDrfScenario, drfRoundKeyStepName } from '../../page-models/mesos/drf-exercise/drfScenario.ts'
+import { createDrfScenario, keyStepNameOfDrfRound } from '../../page-models/mesos/drf-exercise/drfScenario.ts'
 import { formatDrfShare } from '../../page-models/mesos/drf-exercise/drfText.ts'
 import { dominantShare } from '../../protocols/mesos/allocator/modules.ts'
 import { leadingMasterState } from '../../protocols/mesos/leader.ts'
 import { RESOURCE_LABELS, type Resources } from '../../protocols/mesos/resources.ts'
 import type { PracticeProblem, ProblemPart } from '../problem.ts'
-import { NUMBER_PART_INPUT } from '../problem.ts'
-import { createProblemRandom, type ProblemRandom } from '../problemRandom.ts'
-import { formatProblemList } from '../problemText.ts'
+import { NUMERIC_ANSWER_INPUT } from '../problem.ts'
+import { createProblemRandomGenerator, type ProblemRandomGenerator } from '../problemRandom.ts'
+import { joinItemsWithAnd } from '../problemText.ts'
 import { drawDrfProblem } from './drfFigure.ts'
 
 const TYPE = 'mesos-drf'
 
 const formatAmounts = ({ cpus, mem_gb }: Resources) => `${formatCount(cpus, 'CPU')} and ${mem_gb} GB`
 
-function drawExercise(random: ProblemRandom, count: number, isWeighted: boolean): DrfExercise {
+function drawExercise(random: ProblemRandomGenerator, count: number, isWeighted: boolean): DrfExercise {
   const names = ['A', 'B', 'C'].slice(0, count)
   const heavier = isWeighted ? random.pick(names) : undefined
   return {
@@ -60,7 +60,7 @@ function isWorthSolving({ capacity, frameworks }: DrfExercise, { rounds, final }
 }
 
 function chooseExercise(seed: number): [DrfExercise, DrfSolution] {
-  const random = createProblemRandom(TYPE, seed)
+  const random = createProblemRandomGenerator(TYPE, seed)
   const [count, isWeighted] = [random.integer(2, 3), random.integer(1, 3) === 1]
   for (;;) {
     const exercise = drawExercise(random, count, isWeighted)
@@ -102,7 +102,7 @@ function dominantResourcePart(
         ? 'You may have compared the amounts. Divide each amount by the capacity of the cluster first.'
         : undefined,
     // Show the round in which every framework has exactly one task, so that its shares are those of a single task.
-    at: drfRoundKeyStepName(rounds[frameworks.length] as DrfRound),
+    at: keyStepNameOfDrfRound(rounds[frameworks.length] as DrfRound),
   }
 }
 
@@ -122,10 +122,10 @@ function taskCountPart(
   const inEqualSplit = Math.floor(Math.min(cpus / demand.cpus, mem_gb / demand.mem_gb) / exercise.frameworks.length)
   return {
     label: `Tasks of ${name}`,
-    input: NUMBER_PART_INPUT,
+    input: NUMERIC_ANSWER_INPUT,
     expected,
     working: `${expected} × ${demand[resource]}/${exercise.capacity[resource]} = ${formatDrfShare(dominant)}`,
-    explanation: `${name} launches a task in rounds ${formatProblemList(ownRounds)}, so it runs ${expected} tasks. Its dominant share is then ${formatDrfShare(dominant)}${weight === 1 ? '' : `, which counts as ${formatDrfShare(dominant / weight)} because of its weight`}.`,
+    explanation: `${name} launches a task in rounds ${joinItemsWithAnd(ownRounds)}, so it runs ${expected} tasks. Its dominant share is then ${formatDrfShare(dominant)}${weight === 1 ? '' : `, which counts as ${formatDrfShare(dominant / weight)} because of its weight`}.`,
     diagnose(value) {
       if (value === drfShareOf(unweighted.final, name).allocations)
         return 'Your answer is the result without weights. Divide each dominant share by the framework’s weight before you compare.'
@@ -137,7 +137,7 @@ function taskCountPart(
         ? `Your answer is one task too few. ${name} is chosen again in round ${ownRounds.at(-1)}, and its task still fits.`
         : undefined
     },
-    at: drfRoundKeyStepName(rounds.findLast(({ picked }) => picked === name) as DrfRound),
+    at: keyStepNameOfDrfRound(rounds.findLast(({ picked }) => picked === name) as DrfRound),
   }
 }
 

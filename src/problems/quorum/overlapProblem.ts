@@ -1,14 +1,14 @@
 import { formatCount } from '../../engine/text/plural.ts'
 import {
+  createPartialPutSteps,
   numberedReplicaNames,
-  putReachingOnly,
   type QuorumRequestOutcome,
+  replaceQuorumKeyStepHeadlines,
   runQuorumRequests,
-  withQuorumKeyStepClaims,
 } from '../../experiments/quorum/requestRun.ts'
 import type { PracticeProblem, ProblemPart } from '../problem.ts'
-import { diagnoseFromMistakeList, NUMBER_PART_INPUT } from '../problem.ts'
-import { createProblemRandom } from '../problemRandom.ts'
+import { createKnownMistakeExplainer, NUMERIC_ANSWER_INPUT } from '../problem.ts'
+import { createProblemRandomGenerator } from '../problemRandom.ts'
 import { drawReplicaRows } from './replicaRows.ts'
 
 const TYPE = 'quorum-overlap'
@@ -34,7 +34,7 @@ type Evidence = readonly [
  * Asks which guarantees follow from N, W and R. The answers come from a run that tries the worst case of each question.
  */
 export function generateQuorumOverlapProblem(seed: number): PracticeProblem {
-  const random = createProblemRandom(TYPE, seed)
+  const random = createProblemRandomGenerator(TYPE, seed)
   const n = random.integer(6, 10)
   const w = random.integer(3, n - 2)
   // Choose R larger than necessary, because one question asks for the smallest R that guarantees an overlap.
@@ -43,11 +43,11 @@ export function generateQuorumOverlapProblem(seed: number): PracticeProblem {
   const [writeQuorum, others] = [nodes.slice(0, w), nodes.slice(w)]
   const run = runQuorumRequests('Quorum overlap', { nodes, w, r }, [
     { do: 'put', value: 'v1', level: 'ALL' },
-    ...putReachingOnly(writeQuorum, nodes, 'v2'),
+    ...createPartialPutSteps(writeQuorum, nodes, 'v2'),
     { do: 'get', from: nodes.slice(-r) },
     { do: 'get', level: others.length, from: others },
     { do: 'get', level: others.length + 1, from: nodes.slice(w - 1) },
-    ...putReachingOnly(others, nodes, 'v3'),
+    ...createPartialPutSteps(others, nodes, 'v3'),
     { do: 'crash', nodes: nodes.slice(w - 1) },
     { do: 'put', value: 'v4' },
   ])
@@ -69,7 +69,8 @@ export function generateQuorumOverlapProblem(seed: number): PracticeProblem {
     prompt: `A key has N = ${n} replicas. A write needs W = ${w} replicas, and a read needs R = ${r} replicas. ${rules} What is the smallest number of replicas that a read quorum and a write quorum share? What is the smallest R that guarantees an overlap with this W? How many replicas can be down while writes still succeed? Do two write quorums always overlap?`,
     given: { n, w, r },
     answer: { sharedReplicas, smallestR, toleratedFailures, writesOverlap: writesOverlap === 'Yes' },
-    scenario: withQuorumKeyStepClaims(run, new Map(parts.map(({ at, explanation }) => [at, explanation]))).scenario,
+    scenario: replaceQuorumKeyStepHeadlines(run, new Map(parts.map(({ at, explanation }) => [at, explanation])))
+      .scenario,
     partsTitle: 'Guarantees',
     parts,
     draw: (submitted) =>
@@ -100,11 +101,11 @@ function createParts({ n, w, r }: Sizes, evidence: Evidence): ProblemPart[] {
   return [
     {
       label: 'Fewest replicas shared by a read and a write',
-      input: NUMBER_PART_INPUT,
+      input: NUMERIC_ANSWER_INPUT,
       expected: shared,
       working: `${w} + ${r} − ${n} = ${shared}`,
       explanation: `Only ${n - w} replicas lie outside a write quorum, so a read of ${r} replicas shares at least ${shared} with it.`,
-      diagnose: diagnoseFromMistakeList([
+      diagnose: createKnownMistakeExplainer([
         [Math.min(w, r), 'That is the largest possible overlap. The question asks for the smallest.'],
         [1, 'The quorums share only one replica if W + R = N + 1. Here W + R is larger.'],
       ]),
@@ -112,11 +113,11 @@ function createParts({ n, w, r }: Sizes, evidence: Evidence): ProblemPart[] {
     },
     {
       label: `Smallest R that always overlaps W = ${w}`,
-      input: NUMBER_PART_INPUT,
+      input: NUMERIC_ANSWER_INPUT,
       expected: smallest,
       working: `${n} − ${w} + 1 = ${smallest}`,
       explanation: `A write can miss ${n - w} replicas, so a read needs one more than that: R = ${smallest}.`,
-      diagnose: diagnoseFromMistakeList([
+      diagnose: createKnownMistakeExplainer([
         [n - w, 'With that R, W + R equals N, so a read can use exactly the replicas that the write missed.'],
         [Math.floor(n / 2) + 1, 'That is a majority of the replicas, but the smallest R depends on W.'],
       ]),
@@ -124,11 +125,11 @@ function createParts({ n, w, r }: Sizes, evidence: Evidence): ProblemPart[] {
     },
     {
       label: 'Failures that writes tolerate',
-      input: NUMBER_PART_INPUT,
+      input: NUMERIC_ANSWER_INPUT,
       expected: tolerated,
       working: `${n} − ${w} = ${tolerated}`,
       explanation: `A write needs ${w} of the ${n} replicas, so ${formatCount(tolerated, 'replica')} can be down. One more failure blocks it.`,
-      diagnose: diagnoseFromMistakeList([
+      diagnose: createKnownMistakeExplainer([
         [n - w + 1, `With that many failures, only ${w - 1} replicas are up, which is one too few.`],
         [n - r, 'That is N − R, the number of failures that reads tolerate.'],
         [w - 1, 'That is W − 1, the number of lost disks that a completed write survives.'],

@@ -1,10 +1,10 @@
-import type { FigureShape, FigureTone, ProblemFigure } from '../figure.ts'
+import type { FigureColorName, FigureShape, ProblemFigure } from '../figure.ts'
 import { drawFigureText } from '../figure.ts'
 
 /** A titled row with one cell for each replica. An undefined cell is a replica that takes no part. */
 export interface ReplicaFigureRow {
   readonly title: string
-  readonly cells: readonly ({ readonly text: string; readonly tone: FigureTone } | undefined)[]
+  readonly cells: readonly ({ readonly text: string; readonly tone: FigureColorName } | undefined)[]
 }
 
 const WIDTH = 480

@@ -1,12 +1,12 @@
 import {
+  createPartialPutSteps,
   numberedReplicaNames,
-  putReachingOnly,
   type QuorumRequestOutcome,
   runQuorumRequests,
 } from '../../experiments/quorum/requestRun.ts'
 import type { PracticeProblem, ProblemPart, SubmittedPartValues } from '../problem.ts'
-import { NUMBER_PART_INPUT } from '../problem.ts'
-import { createProblemRandom, type ProblemRandom } from '../problemRandom.ts'
+import { NUMERIC_ANSWER_INPUT } from '../problem.ts'
+import { createProblemRandomGenerator, type ProblemRandomGenerator } from '../problemRandom.ts'
 import { drawReplicaRows, type ReplicaFigureRow } from './replicaRows.ts'
 
 const TYPE = 'quorum-stale-read'
@@ -23,7 +23,7 @@ interface StaleReadInstance {
 }
 
 /** Chooses three different reads, of which at least one overlaps the last write and at least one does not. */
-function chooseInstance(random: ProblemRandom): StaleReadInstance {
+function chooseInstance(random: ProblemRandomGenerator): StaleReadInstance {
   for (;;) {
     const n = random.integer(5, 7)
     const w = random.integer(2, 3)
@@ -39,12 +39,12 @@ function chooseInstance(random: ProblemRandom): StaleReadInstance {
 
 /** Asks which version each of three reads returns when W + R ≤ N. */
 export function generateQuorumStaleReadProblem(seed: number): PracticeProblem {
-  const given = chooseInstance(createProblemRandom(TYPE, seed))
+  const given = chooseInstance(createProblemRandomGenerator(TYPE, seed))
   const { n, w, r, writes, reads } = given
   const nodes = numberedReplicaNames(n)
   const { outcomes, scenario } = runQuorumRequests('Stale read', { nodes, w, r }, [
     { do: 'put', value: '1', level: 'ALL' },
-    ...writes.flatMap((reached, i) => putReachingOnly(reached, nodes, String(i + 2))),
+    ...writes.flatMap((reached, i) => createPartialPutSteps(reached, nodes, String(i + 2))),
     ...reads.map((from) => ({ do: 'get', from }) as const),
   ])
   const gets = outcomes.filter(({ request }) => request.do === 'get')
@@ -80,7 +80,7 @@ function createVersionPart({ value, repliedBy, replicas, at }: QuorumRequestOutc
   const versions = asked.map((replica) => Number(replica.value))
   return {
     label: `Version that read ${index + 1} returns`,
-    input: NUMBER_PART_INPUT,
+    input: NUMERIC_ANSWER_INPUT,
     expected: Number(value),
     working: `max(${versions.join(', ')}) = ${value}`,
     explanation: `${asked.map((replica) => `${replica.name} has version ${replica.value}`).join(', ')}. The read returns the newest of these, version ${value}.`,

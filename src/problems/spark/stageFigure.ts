@@ -16,7 +16,7 @@ const label = withDefaultTextStyle({ size: 15, anchor: 'start' })
  *
  * @param stages if given, the figure also shows the shuffles and these stages. Each stage is a list of RDD ids.
  */
-export function drawStageFigure(rdds: readonly Rdd[], stages?: readonly (readonly number[])[]): ProblemFigure {
+export function drawSparkStagesFigure(rdds: readonly Rdd[], stages?: readonly (readonly number[])[]): ProblemFigure {
   const corners = placeRdds(rdds)
   const cornerOf = (id: number) => corners.get(id) as FigurePoint
   const backgrounds: FigureShape[] = []

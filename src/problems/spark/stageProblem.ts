@@ -2,33 +2,33 @@ import type { World } from '../../engine/kernel/world.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import { getLoadedProtocol } from '../../narration/registry.ts'
 import { type SparkState, sparkDriverOf } from '../../protocols/spark/state.ts'
-import { problemScenarioHeader, runAndObserve } from '../observedRun.ts'
+import { createProblemScenarioHeader, runScenarioAndObserveSteps } from '../observedRun.ts'
 import type { PracticeProblem, ProblemPart } from '../problem.ts'
-import { NUMBER_PART_INPUT } from '../problem.ts'
-import { createProblemRandom } from '../problemRandom.ts'
-import { drawStageFigure } from './stageFigure.ts'
-import { chooseStageProgram } from './stageProgram.ts'
+import { NUMERIC_ANSWER_INPUT } from '../problem.ts'
+import { createProblemRandomGenerator } from '../problemRandom.ts'
+import { drawSparkStagesFigure } from './stageFigure.ts'
+import { chooseRandomSparkProgram } from './stageProgram.ts'
 import {
-  diagnoseStageCount,
-  diagnoseWideRdds,
   explainRddDependencies,
+  explainWrongStageCount,
+  explainWrongWideDependencies,
   formatRddList,
-  isOperationByKey,
+  isKeyBasedRddOperation,
   listShuffledParents,
 } from './stageReasons.ts'
 
 const TYPE = 'spark-stages'
 
 /** Asks for the wide dependencies, the stages and the tasks of a Spark program that runs one job. */
-export function generateStageProblem(seed: number): PracticeProblem {
-  const given = chooseStageProgram(createProblemRandom(TYPE, seed))
+export function generateSparkStagesProblem(seed: number): PracticeProblem {
+  const given = chooseRandomSparkProgram(createProblemRandomGenerator(TYPE, seed))
   const { partitions, program } = given
   const scenario = {
-    ...problemScenarioHeader('spark', 'The stages of a job'),
+    ...createProblemScenarioHeader('spark', 'The stages of a job'),
     config: { executors: partitions, program },
     actions: [{ do: 'submit' }],
   }
-  const run = runAndObserve(getLoadedProtocol('spark'), scenario, observeDriver)
+  const run = runScenarioAndObserveSteps(getLoadedProtocol('spark'), scenario, observeDriver)
   const { rdds, stages, tasks } = run.last
   const rddsOfStages = stages.map(
     (_, id) => tasks.find(({ stage }) => stage === id)?.computes.map(({ rdd }) => rdd) ?? [],
@@ -41,28 +41,28 @@ export function generateStageProblem(seed: number): PracticeProblem {
   const definedAt = run.firstStepWhere((seen) => seen.definedRdds === rdds.length)
   const plannedAt = run.firstStepWhere((seen) => seen.stages.length > 0)
   const finishedAt = run.firstStepWhere((seen) => seen.stages.at(-1) === 'done')
-  const reasons = rdds.filter(isOperationByKey).map((rdd) => explainRddDependencies(rdds, rdd))
+  const reasons = rdds.filter(isKeyBasedRddOperation).map((rdd) => explainRddDependencies(rdds, rdd))
   const parts: ProblemPart[] = [
     {
       label: 'RDDs with a wide dependency',
       input: { kind: 'set' },
       expected: answer.wideRdds,
       explanation: [`Only ${wideRdds}.`, ...reasons].join(' '),
-      diagnose: (value) => diagnoseWideRdds(rdds, value),
+      diagnose: (value) => explainWrongWideDependencies(rdds, value),
       at: definedAt,
     },
     {
       label: 'Number of stages',
-      input: NUMBER_PART_INPUT,
+      input: NUMERIC_ANSWER_INPUT,
       expected: answer.stages,
       working: `${shuffles} + 1 = ${answer.stages}`,
       explanation: `The job has ${answer.stages} stages, because each shuffle ends a stage, and the action ends the last stage. ${contents.join('. ')}.`,
-      diagnose: (value) => diagnoseStageCount(rdds, value),
+      diagnose: (value) => explainWrongStageCount(rdds, value),
       at: plannedAt,
     },
     {
       label: 'Number of tasks',
-      input: NUMBER_PART_INPUT,
+      input: NUMERIC_ANSWER_INPUT,
       expected: answer.tasks,
       working: `${answer.stages} × ${partitions} = ${answer.tasks}`,
       explanation: `The job runs ${answer.tasks} tasks, because each of its ${answer.stages} stages has one task for each of the ${partitions} partitions.`,
@@ -109,7 +109,7 @@ export function generateStageProblem(seed: number): PracticeProblem {
     scenario: { ...scenario, beats: keySteps },
     partsTitle: 'Dependencies, stages and tasks',
     parts,
-    draw: (submitted) => drawStageFigure(rdds, submitted && rddsOfStages),
+    draw: (submitted) => drawSparkStagesFigure(rdds, submitted && rddsOfStages),
   }
 }
 

@@ -1,4 +1,4 @@
-import type { ProblemRandom } from '../problemRandom.ts'
+import type { ProblemRandomGenerator } from '../problemRandom.ts'
 
 type OperationKind = 'narrow' | 'byKey'
 
@@ -40,7 +40,7 @@ interface StageProgram {
 }
 
 /** Chooses a program of five to seven RDDs and one action. Two thirds of the programs have a join. */
-export function chooseStageProgram(random: ProblemRandom): StageProgram {
+export function chooseRandomSparkProgram(random: ProblemRandomGenerator): StageProgram {
   const partitions = random.integer(2, 3)
   const expressions: string[] = []
   const lastRdd = () => `rdd${expressions.length}`
@@ -68,7 +68,7 @@ export function chooseStageProgram(random: ProblemRandom): StageProgram {
 }
 
 /** Chooses calls that fit the values of the pairs, which are lists after `groupByKey`. No call is repeated. */
-function chooseCalls(kinds: readonly OperationKind[], partitions: number, random: ProblemRandom): string[] {
+function chooseCalls(kinds: readonly OperationKind[], partitions: number, random: ProblemRandomGenerator): string[] {
   const calls: string[] = []
   let hasLists = false
   for (const [index, kind] of kinds.entries()) {

@@ -1,13 +1,13 @@
 import type { Rdd } from '../../protocols/spark/program/types.ts'
 import type { ProblemPartValue } from '../problem.ts'
-import { formatProblemList } from '../problemText.ts'
+import { joinItemsWithAnd } from '../problemText.ts'
 
 const OPERATIONS_BY_KEY: readonly Rdd['operation'][] = ['reduceByKey', 'groupByKey', 'partitionBy', 'join']
 
 export const formatRddList = (rdds: readonly Rdd[], ids: readonly number[]): string =>
-  formatProblemList(ids.map((id) => rdds[id]?.name ?? ''))
+  joinItemsWithAnd(ids.map((id) => rdds[id]?.name ?? ''))
 
-export const isOperationByKey = ({ operation }: Rdd): boolean => OPERATIONS_BY_KEY.includes(operation)
+export const isKeyBasedRddOperation = ({ operation }: Rdd): boolean => OPERATIONS_BY_KEY.includes(operation)
 
 export const listShuffledParents = ({ dependencies }: Rdd): number[] =>
   dependencies.flatMap(({ kind, parent }) => (kind === 'shuffle' ? [parent] : []))
@@ -16,7 +16,7 @@ export const listShuffledParents = ({ dependencies }: Rdd): number[] =>
 export function explainRddDependencies(rdds: readonly Rdd[], rdd: Rdd): string {
   const subject = `The ${rdd.operation} for ${rdd.name}`
   if (rdd.dependencies.length === 0) return `${subject} has no input RDD, so it needs no shuffle.`
-  if (!isOperationByKey(rdd)) return `${subject} needs no shuffle, because it handles each record separately.`
+  if (!isKeyBasedRddOperation(rdd)) return `${subject} needs no shuffle, because it handles each record separately.`
   const parents = rdd.dependencies.map(({ parent }) => parent)
   const shuffled = listShuffledParents(rdd)
   if (shuffled.length === 0) {
@@ -37,19 +37,19 @@ function hasLostPartitioner(rdds: readonly Rdd[], id: number): boolean {
 }
 
 /** Explains the first RDD that the student has classified wrongly. `value` lists RDDs by the numbers in their names. */
-export function diagnoseWideRdds(rdds: readonly Rdd[], value: ProblemPartValue): string | undefined {
+export function explainWrongWideDependencies(rdds: readonly Rdd[], value: ProblemPartValue): string | undefined {
   if (typeof value !== 'object') return undefined
   const wrong = rdds.find((rdd) => value.includes(rdd.id + 1) !== listShuffledParents(rdd).length > 0)
   if (wrong === undefined) return `The program has only rdd1 to rdd${rdds.length}.`
-  if (!isOperationByKey(wrong)) return explainRddDependencies(rdds, wrong)
+  if (!isKeyBasedRddOperation(wrong)) return explainRddDependencies(rdds, wrong)
   return value.includes(wrong.id + 1)
     ? `You listed ${wrong.name}, but equal keys are in the same partition already. Operations such as filter and mapValues keep the partitioner.`
     : `You left out ${wrong.name}. Without a partitioner, equal keys can be in different partitions.`
 }
 
-export function diagnoseStageCount(rdds: readonly Rdd[], value: ProblemPartValue): string | undefined {
+export function explainWrongStageCount(rdds: readonly Rdd[], value: ProblemPartValue): string | undefined {
   const shuffleCount = rdds.flatMap(listShuffledParents).length
-  const inputsByKey = rdds.filter(isOperationByKey).flatMap(({ dependencies }) => dependencies)
+  const inputsByKey = rdds.filter(isKeyBasedRddOperation).flatMap(({ dependencies }) => dependencies)
   const wideCount = rdds.filter((rdd) => listShuffledParents(rdd).length > 0).length
   if (value === wideCount + 1) return 'The join shuffles both of its inputs, and each input needs its own stage.'
   if (value === shuffleCount) return 'This is the number of shuffles. One more stage computes the result of the action.'

@@ -55,7 +55,7 @@ export const centralDirectoryBehavior: Behavior<
 }
 
 /** Yields the directory and the storage nodes. The nodes know only the directory. */
-export function* centralDirectoryNodes(ids: readonly DhtId[]): Generator<[Address, CentralDirectoryState]> {
+export function* createCentralDirectoryNodes(ids: readonly DhtId[]): Generator<[Address, CentralDirectoryState]> {
   yield [CENTRAL_DIRECTORY_ADDRESS, { entries: ids }]
   for (const id of ids) yield [id, { entries: [] }]
 }

@@ -1,4 +1,4 @@
-import type { FactOf, NoFields } from '../../engine/kernel/fact.ts'
+import type { FactOf, NoFactFields } from '../../engine/kernel/fact.ts'
 import type { Role } from '../../engine/kernel/role.ts'
 import type { DhtFact } from '../dht/facts.ts'
 import type { DhtContext } from '../dht/forwardingContext.ts'
@@ -14,7 +14,7 @@ import type {
   ChordTimer,
   PendingChordRequest,
 } from './messages.ts'
-import type { TracedChordHop } from './node/traceHop.ts'
+import type { ChordHopWithSearchDetails } from './node/traceHop.ts'
 
 type Pointer = DhtId | null
 type Ids = readonly DhtId[]
@@ -42,8 +42,8 @@ export type ChordLookupFact = FactOf<{
    * `isAsking` is true in an iterative lookup, where the node asks the chosen node for a next hop instead of forwarding
    * the query.
    */
-  hopChosen: { query: ChordQuery; hop: TracedChordHop; isAsking: boolean }
-  hopSuggested: { query: ChordQuery; hop: TracedChordHop; to: DhtId; isOwner: boolean }
+  hopChosen: { query: ChordQuery; hop: ChordHopWithSearchDetails; isAsking: boolean }
+  hopSuggested: { query: ChordQuery; hop: ChordHopWithSearchDetails; to: DhtId; isOwner: boolean }
   noHopToSuggest: { key: DhtId; to: DhtId }
   hopLearned: { query: ChordQuery; from: DhtId; next: DhtId; owner: boolean }
   /** `adviser` is the node that is asked for another hop. It is undefined if this node chooses the hop itself. */
@@ -54,14 +54,14 @@ export type ChordLookupFact = FactOf<{
   queryFailed: { query: ChordQuery; isReported: boolean }
   queryServed: { answer: ChordAnswerMessage; oldValue: string | undefined; predecessor: Pointer }
   queryAnswered: { answer: ChordAnswerMessage }
-  operationTimedOut: NoFields
+  operationTimedOut: NoFactFields
   requestAcknowledged: { request: PendingChordRequest; from: DhtId }
   lateReplyIgnored: { from: DhtId }
 }>
 
 /** `index`, `first` and `last` count from 0. `firstFinger` (0 or 1) is added to them for display. */
 export type ChordFingerFact = FactOf<{
-  fixFingersRefused: NoFields
+  fixFingersRefused: NoFactFields
   /** `isContinued` is true if the node has just set the previous fingers, in the same step. */
   fingerLookupStarted: { index: number; start: DhtId; firstFinger: number; isContinued: boolean }
   fingerSent: { query: ChordQuery; finger: DhtId }
@@ -71,7 +71,7 @@ export type ChordFingerFact = FactOf<{
 }>
 
 export type ChordMaintenanceFact = FactOf<{
-  timersStarted: NoFields
+  timersStarted: NoFactFields
   procedureStarted: { procedure: ChordMaintenanceProcedure } & Periodic
   procedureSkipped: { procedure: ChordMaintenanceProcedure; reason: 'noOtherNode' | 'partOfStabilize' } & Periodic
   stabilizeRefused: { reason: 'noSuccessor' | 'busy'; isCorrected: boolean }
@@ -104,7 +104,7 @@ export type ChordMaintenanceFact = FactOf<{
 }>
 
 /** The facts that only Zave's corrected maintenance reports. */
-export type CorrectedChordFact = FactOf<{
+export type ZaveChordFact = FactOf<{
   successorListAdopted: {
     source: 'successor' | 'closerSuccessor'
     list: Ids
@@ -126,18 +126,18 @@ export type CorrectedChordFact = FactOf<{
 }>
 
 export type ChordMembershipFact = FactOf<{
-  ringCreated: NoFields
+  ringCreated: NoFactFields
   joinRequested: { via: DhtId }
   joinRangeTested: { joining: DhtId; successor: DhtId; isInside: boolean }
-  joinForwarded: { hop: TracedChordHop }
+  joinForwarded: { hop: ChordHopWithSearchDetails }
   joinAnswered: { joining: DhtId; successor: DhtId; includesList: boolean }
-  repeatedJoinReplyIgnored: NoFields
+  repeatedJoinReplyIgnored: NoFactFields
   /** `needsList` is true if the node adopts the successor only after it has copied that node's list. */
   successorFound: { successor: DhtId; needsList: boolean }
   joinedWithList: { list: Ids }
   joinTimedOut: { successor: DhtId }
   ignoredBeforeJoin: { message: ChordMessage }
-  leaveStarted: NoFields
+  leaveStarted: NoFactFields
   leaveSentToSuccessor: { successor: DhtId; hasOnlyKeys: boolean }
   leaveSentToPredecessor: { predecessor: DhtId }
   /** `changes` has the new value of each pointer that changed. */
@@ -149,7 +149,7 @@ export type ChordStorageFact = FactOf<{
   keysTransferred: { keys: ChordKeyValueStore; to: DhtId; cause: 'newOwner' | 'put' }
   keysReceived: { keys: ChordKeyValueStore; from: DhtId }
   keysInherited: { keys: ChordKeyValueStore }
-  keysRefused: NoFields
+  keysRefused: NoFactFields
   replicasSent: { keys: ChordKeyValueStore; holders: Ids }
   replicasReceived: { keys: ChordKeyValueStore; from: DhtId; isNew: boolean }
   replicasReleased: { dropped: Ids; from: DhtId }
@@ -160,7 +160,7 @@ export type ChordFact =
   | ChordLookupFact
   | ChordFingerFact
   | ChordMaintenanceFact
-  | CorrectedChordFact
+  | ZaveChordFact
   | ChordMembershipFact
   | ChordStorageFact
 

@@ -4,8 +4,8 @@ import type { ScenarioFormat } from '../../engine/scenario/parse.ts'
 import { SCENARIO_LIMITS, scenarioSchema } from '../../engine/scenario/schema.ts'
 import { isObject } from '../../engine/scenario/schemaHelpers.ts'
 import { type IsValidAtPath, type ValidationError, validationError } from '../../engine/scenario/validationError.ts'
-import type { UnvalidatedFields } from '../dht/nameValidation.ts'
-import { warningsForNamesResemblingIds } from '../dht/nameWarnings.ts'
+import type { UnvalidatedScenarioObject } from '../dht/nameValidation.ts'
+import { warnAboutNamesResemblingIds } from '../dht/nameWarnings.ts'
 import { convertIdentifiersToNumbers } from '../dht/resolveIdentifiers.ts'
 import { validateDhtActions, validateDhtKeys, validateDhtNodes, validateIdRange } from '../dht/validation.ts'
 import { validateAtMost } from '../formatChecks.ts'
@@ -34,7 +34,7 @@ const chordMutations: readonly CodeMutation[] = [
 export const chordScenarioFormat: ScenarioFormat = {
   schema: scenarioSchema('chord', chordConfigSchema, chordActionSchema),
   resolve: convertIdentifiersToNumbers,
-  warnings: warningsForNamesResemblingIds,
+  warnings: warnAboutNamesResemblingIds,
   mutations: chordMutations,
   properties: chordProperties.properties.map((property) => property.name),
   nodeCount({ config }) {
@@ -131,9 +131,13 @@ function validateInitialPointers(config: ChordConfig, isValid: IsValidAtPath): V
   return errors
 }
 
-function validateActions(document: UnvalidatedFields, config: ChordConfig, isValid: IsValidAtPath): ValidationError[] {
+function validateActions(
+  document: UnvalidatedScenarioObject,
+  config: ChordConfig,
+  isValid: IsValidAtPath,
+): ValidationError[] {
   if (!Array.isArray(document.actions) || document.actions.length === 0) return []
-  const actions = document.actions as UnvalidatedFields[]
+  const actions = document.actions as UnvalidatedScenarioObject[]
   const size = 2 ** config.bits
   const count = machineCount(config, isValid)
   const areNodesKnown =
@@ -153,7 +157,7 @@ function validateActions(document: UnvalidatedFields, config: ChordConfig, isVal
 const MAX_NODE_ROUNDS = 10_000_000
 
 function validateRounds(
-  actions: readonly UnvalidatedFields[],
+  actions: readonly UnvalidatedScenarioObject[],
   config: ChordConfig,
   isValid: IsValidAtPath,
 ): ValidationError[] {

@@ -3,7 +3,7 @@ import { ITEMS_PER_BATCH, pickDistinctIntegersInBatches, runGeneratorToCompletio
 import { type DhtId, findKeyOwnerIndex, sortIdsAscending } from '../dht/identifiers.ts'
 import { initialDhtKeys } from '../dht/initialKeys.ts'
 import { generateHashedMachineIds } from '../dht/nameHashing.ts'
-import { CorrectFingerCalculator } from './checks/fingerSweep.ts'
+import { IdealFingerTableCalculator } from './checks/fingerSweep.ts'
 import type { ChordConfig } from './config.ts'
 import type { ChordState } from './messages.ts'
 import { emptyChordState, setSuccessorList, storeChordKeys } from './state.ts'
@@ -13,21 +13,21 @@ import { emptyChordState, setSuccessorList, storeChordKeys } from './state.ts'
  * and each key is on its owner and its replicas (slides 9, 10, 29 to 31). `config.state` overrides the pointers of
  * individual nodes.
  */
-export function* chordInitialNodes(config: ChordConfig, workload: RandomStream): Generator<[DhtId, ChordState]> {
-  for (const member of chordInitialNodesInBatches(config, workload)) if (member !== undefined) yield member
+export function* createInitialChordNodes(config: ChordConfig, workload: RandomStream): Generator<[DhtId, ChordState]> {
+  for (const member of createInitialChordNodesInBatches(config, workload)) if (member !== undefined) yield member
 }
 
 /**
- * Like `chordInitialNodes`, but lets the caller pause during the slow preparation. Before the first node is ready, it
+ * Like `createInitialChordNodes`, but lets the caller pause during the slow preparation. Before the first node is ready, it
  * yields `undefined` after every `ITEMS_PER_BATCH` random numbers or keys.
  */
-export function* chordInitialNodesInBatches(
+export function* createInitialChordNodesInBatches(
   config: ChordConfig,
   workload: RandomStream,
 ): Generator<[DhtId, ChordState] | undefined> {
   const ids = yield* identifiersInSlices(config, workload)
   const stores = yield* keyStores(config, ids, workload)
-  const fingers = new CorrectFingerCalculator(ids, config.bits)
+  const fingers = new IdealFingerTableCalculator(ids, config.bits)
   for (let i = 0; i < ids.length; i++) {
     const id = ids[i] as DhtId
     const state = emptyChordState()

@@ -1,6 +1,6 @@
 import type { PseudocodeLine, PseudocodeProcedure } from '../../engine/run/protocol.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
-import { defineProcedure } from '../defineProcedure.ts'
+import { definePseudocodeProcedure } from '../definePseudocodeProcedure.ts'
 import { formatFingerHopInterval } from './node/routing.ts'
 import type { ChordSettings } from './settings.ts'
 
@@ -19,48 +19,48 @@ const OWNER_TEST_LINES = {
  * 13 and 16 in the same style.
  */
 const LECTURE: readonly PseudocodeProcedure[] = [
-  defineProcedure('join', 'n.join(n′)', JOIN_LINES),
-  defineProcedure('find', 'n.find_successor(id)', {
+  definePseudocodeProcedure('join', 'n.join(n′)', JOIN_LINES),
+  definePseudocodeProcedure('find', 'n.find_successor(id)', {
     if: 'if id ∈ (n, succ]',
     return: '  return succ',
     forward: 'return succ.find_successor(id)',
   }),
-  defineProcedure('stabilize', 'n.stabilize()', {
+  definePseudocodeProcedure('stabilize', 'n.stabilize()', {
     ask: 'x = succ.pred',
     if: 'if x ∈ (n, succ)',
     adopt: '  succ = x',
     notify: 'succ.notify(n)',
   }),
-  defineProcedure('pred', 'n.pred()', { return: 'return pred' }),
-  defineProcedure('notify', 'n.notify(n′)', {
+  definePseudocodeProcedure('pred', 'n.pred()', { return: 'return pred' }),
+  definePseudocodeProcedure('notify', 'n.notify(n′)', {
     if: 'if pred = nil or n′ ∈ (pred, n)',
     adopt: '  pred = n′',
     transfer: '  transfer to n′ the keys it owns',
   }),
-  defineProcedure('lookup', 'n.lookup(key)', { ...OWNER_TEST_LINES, forward: 'return succ.lookup(key)' }),
-  defineProcedure('answer', 'n.answer(key)', { return: 'return n' }),
-  defineProcedure('take', 'n.receive_keys(keys)', { store: 'store the keys' }),
-  defineProcedure('left', 'n.on_leave(n′)', {
+  definePseudocodeProcedure('lookup', 'n.lookup(key)', { ...OWNER_TEST_LINES, forward: 'return succ.lookup(key)' }),
+  definePseudocodeProcedure('answer', 'n.answer(key)', { return: 'return n' }),
+  definePseudocodeProcedure('take', 'n.receive_keys(keys)', { store: 'store the keys' }),
+  definePseudocodeProcedure('left', 'n.on_leave(n′)', {
     predecessor: 'if pred = n′: pred = n′.pred',
     keys: 'store the keys of n′',
     successor: 'if succ = n′: succ = n′.succ',
   }),
-  defineProcedure('leave', 'n.leave()', {
+  definePseudocodeProcedure('leave', 'n.leave()', {
     successor: 'send pred and all keys to succ',
     predecessor: 'send succ to pred',
   }),
-  defineProcedure('create', 'n.create()', { pred: 'pred = nil', succ: 'succ = n' }),
+  definePseudocodeProcedure('create', 'n.create()', { pred: 'pred = nil', succ: 'succ = n' }),
 ]
 
 /** A lookup that uses the finger table, from figure 5 of the Chord paper (Stoica et al. 2003). */
-const FINGER_LOOKUP = defineProcedure('lookup', 'n.lookup(key)', {
+const FINGER_LOOKUP = definePseudocodeProcedure('lookup', 'n.lookup(key)', {
   ...OWNER_TEST_LINES,
   closest: 'n′ = closest_preceding_node(key)',
   forward: 'return n′.lookup(key)',
 })
 
 const defineClosestPrecedingNode = ({ fingerRule, firstFinger }: ChordSettings): PseudocodeProcedure =>
-  defineProcedure('closest_preceding_node', 'n.closest_preceding_node(id)', {
+  definePseudocodeProcedure('closest_preceding_node', 'n.closest_preceding_node(id)', {
     'closest.for': firstFinger === 0 ? 'for i = m − 1 downto 0' : 'for i = m downto 1',
     'closest.if': `  if finger[i] ∈ ${formatFingerHopInterval('n', 'id', fingerRule)}`,
     'closest.return': '    return finger[i]',
@@ -72,47 +72,47 @@ const BY_SUCCESSORS: PseudocodeLine = { id: 'lookup.successor', indent: 1, text:
 
 /** The pseudocode of fix_fingers, from figure 6 of the Chord paper (Stoica et al. 2003). */
 const defineFixFingers = ({ firstFinger }: ChordSettings): PseudocodeProcedure =>
-  defineProcedure('fix_fingers', 'n.fix_fingers()', {
+  definePseudocodeProcedure('fix_fingers', 'n.fix_fingers()', {
     'fix.next': 'i = next finger to refresh',
     'fix.ask': `x = n.find_successor(n + ${firstFinger === 0 ? '2^i' : '2^(i−1)'})`,
     'fix.set': 'finger[i] = x',
   })
 
-const CHECK_PREDECESSOR = defineProcedure('check_predecessor', 'n.check_predecessor()', {
+const CHECK_PREDECESSOR = definePseudocodeProcedure('check_predecessor', 'n.check_predecessor()', {
   'check.if': 'if pred does not reply',
   'check.nil': '  pred = nil',
 })
 
-const UPDATE = defineProcedure('update', 'n.update()', {
+const UPDATE = definePseudocodeProcedure('update', 'n.update()', {
   while: 'while succ does not reply',
   drop: '  remove succ from succ_list',
 })
 
 const RECONCILE: readonly PseudocodeProcedure[] = [
-  defineProcedure('reconcile', 'n.reconcile()', {
+  definePseudocodeProcedure('reconcile', 'n.reconcile()', {
     ask: 's = succ.get_succ_list()',
     copy: 'succ_list = [succ] + s[0 .. r−2]',
   }),
-  defineProcedure('list', 'n.get_succ_list()', { return: 'return succ_list' }),
+  definePseudocodeProcedure('list', 'n.get_succ_list()', { return: 'return succ_list' }),
 ]
 
 /**
  * The pseudocode of join in the `paper` variant, which follows the simulator of Chord's authors. The new node copies
  * its successor's list and then runs stabilize at once. The join fails if the successor is dead.
  */
-const JOIN_WITH_LIST = defineProcedure('join', 'n.join(n′)', {
+const JOIN_WITH_LIST = definePseudocodeProcedure('join', 'n.join(n′)', {
   ...JOIN_LINES,
   list: 'succ_list = [succ] + succ.succ_list',
   stabilize: 'n.stabilize()',
 })
 
 /** How a node handles a timeout (Stoica et al. 2003, section IV-E.3). */
-const TIMEOUT = defineProcedure('timeout', 'n.timeout(n′)', {
+const TIMEOUT = definePseudocodeProcedure('timeout', 'n.timeout(n′)', {
   retry: 'retry with the next closest node',
   fail: 'if no node is left: report failure',
 })
 
-const REPLICATE = defineProcedure('replicate', 'n.replicate()', {
+const REPLICATE = definePseudocodeProcedure('replicate', 'n.replicate()', {
   send: 'send own keys to the successors',
   keep: 'each successor stores replicas',
   release: 'the node after them deletes replicas',
@@ -120,11 +120,11 @@ const REPLICATE = defineProcedure('replicate', 'n.replicate()', {
 
 /** The procedures of the version of Chord that Zave (2017) proves correct. */
 const CORRECTED: readonly PseudocodeProcedure[] = [
-  defineProcedure('join', 'n.join(n′)', {
+  definePseudocodeProcedure('join', 'n.join(n′)', {
     clear: 'p = n′.find_predecessor(n)',
     ask: 'succ_list = p.succ_list; pred = p',
   }),
-  defineProcedure('stabilize', 'n.stabilizeFromSuccessor()', {
+  definePseudocodeProcedure('stabilize', 'n.stabilizeFromSuccessor()', {
     'sfs.query': 's, x = succ.succ_list, succ.pred',
     'sfs.copy': 'succ_list = [succ] + s[0 .. r−2]',
     'sfs.if': 'if x ∈ (n, succ)',
@@ -133,18 +133,18 @@ const CORRECTED: readonly PseudocodeProcedure[] = [
     'sfs.else': 'if succ does not reply',
     'sfs.dead': '  remove succ; append last entry + 1',
   }),
-  defineProcedure('stabilizeFromPredecessor', 'n.stabilizeFromPredecessor(x)', {
+  definePseudocodeProcedure('stabilizeFromPredecessor', 'n.stabilizeFromPredecessor(x)', {
     'sfp.query': 's = x.succ_list',
     'sfp.adopt': 'succ_list = [x] + s[0 .. r−2]',
   }),
-  defineProcedure('rectify', 'n.rectify(n′)', {
+  definePseudocodeProcedure('rectify', 'n.rectify(n′)', {
     if: 'if n′ ∈ (pred, n)',
     'notify.adopt': '  pred = n′',
     query: 'else if pred does not reply',
     dead: '  pred = n′',
     'notify.transfer': 'transfer keys to the new pred',
   }),
-  defineProcedure('pred', 'n.pred(), n.get_succ_list()', {
+  definePseudocodeProcedure('pred', 'n.pred(), n.get_succ_list()', {
     'defer.wait': 'wait until n’s own request completes',
     return: 'return succ_list, pred',
     'list.return': 'return succ_list',
@@ -152,7 +152,7 @@ const CORRECTED: readonly PseudocodeProcedure[] = [
 ]
 
 /** Returns the pseudocode for the protocol variant, and for the procedures that the scenario's actions use. */
-export function chordListing(
+export function createChordPseudocode(
   settings: ChordSettings,
   actions: readonly ScenarioAction[] = [],
 ): readonly PseudocodeProcedure[] {

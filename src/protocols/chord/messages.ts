@@ -2,7 +2,7 @@ import type { OperationId, TimerId } from '../../engine/kernel/role.ts'
 import type { MessageWithSequenceNumber, SequenceNumberState } from '../dht/duplicateSuppression.ts'
 import type { DhtId } from '../dht/identifiers.ts'
 import type { DhtOperation } from '../dht/lookupResults.ts'
-import type { PendingDhtRequest, PendingDhtRequestsState } from '../dht/pendingRequests.ts'
+import type { PendingDhtRequest, StateWithPendingDhtRequests } from '../dht/pendingRequests.ts'
 import type { ChordConfig } from './config.ts'
 
 /** Whether a query follows successor pointers or fingers. */
@@ -12,7 +12,7 @@ export type ChordRoutingMethod = ChordConfig['routing']
 export type ChordKeyValueStore = Readonly<Record<DhtId, string>>
 
 /** The state of a Chord node (CS162 slides 13 to 15, 29 and 30). `null` is the slides' nil. */
-export interface ChordState extends PendingDhtRequestsState<PendingChordRequest>, SequenceNumberState {
+export interface ChordState extends StateWithPendingDhtRequests<PendingChordRequest>, SequenceNumberState {
   /** The next node on the ring, and the first entry of the successor list. Null while the node is not in a ring. */
   successor: DhtId | null
   predecessor: DhtId | null
@@ -227,12 +227,12 @@ export interface ChordOperation extends DhtOperation {
 }
 
 /** Returns the label that is drawn on a message while it travels between nodes. */
-export function chordMessageLabel(message: ChordMessage): string {
+export function formatChordMessageLabel(message: ChordMessage): string {
   switch (message.kind) {
     case 'join':
     case 'notify':
     case 'leaving':
-      return `${shortChordMessageLabel(message)}(${message.node})`
+      return `${formatShortChordMessageLabel(message)}(${message.node})`
     case 'joined':
       return `succ = ${message.successor}`
     case 'askPredecessor':
@@ -254,7 +254,7 @@ export function chordMessageLabel(message: ChordMessage): string {
     case 'release':
       return `release ${message.keys.slice(0, 3).join(', ')}`
     case 'query':
-      return chordQueryLabel(message.query)
+      return formatChordQueryLabel(message.query)
     case 'ask':
       return `next(${message.query.key})?`
     case 'next':
@@ -267,7 +267,7 @@ export function chordMessageLabel(message: ChordMessage): string {
 }
 
 /** Returns a shorter label for a message that is drawn in little space, such as "notify" instead of "notify(50)". */
-export function shortChordMessageLabel(message: ChordMessage): string {
+export function formatShortChordMessageLabel(message: ChordMessage): string {
   switch (message.kind) {
     case 'join':
     case 'notify':
@@ -277,7 +277,7 @@ export function shortChordMessageLabel(message: ChordMessage): string {
     case 'query':
       return procedureName(message.query)
     default:
-      return chordMessageLabel(message)
+      return formatChordMessageLabel(message)
   }
 }
 
@@ -289,7 +289,7 @@ function listLabel(successors: readonly DhtId[] | undefined): string {
   return `, list ${successors.slice(0, 2).join(', ')}${successors.length > 2 ? ' …' : ''}`
 }
 
-export function chordQueryLabel(query: Pick<ChordQuery, 'do' | 'key'>): string {
+export function formatChordQueryLabel(query: Pick<ChordQuery, 'do' | 'key'>): string {
   return `${procedureName(query)}(${query.key})`
 }
 

@@ -1,4 +1,4 @@
-import { ENVIRONMENT_ACTIONS } from '../../engine/checker/checkerScript.ts'
+import { ENVIRONMENT_ACTION_VERBS } from '../../engine/checker/checkerScript.ts'
 import type { ModelCheckReduction } from '../../engine/checker/modelCheckSpec.ts'
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
 import type { ChordConfig } from './config.ts'
@@ -7,7 +7,7 @@ import { chordSettingsOf } from './settings.ts'
 import { emptyChordState } from './state.ts'
 
 /** Returns the model checker's reduction rules for Chord. `maintenanceVerbs` names the maintenance actions. */
-export function createChordReduction(
+export function createChordModelCheckReduction(
   scenario: Scenario,
   maintenanceVerbs: readonly string[],
 ): ModelCheckReduction<ChordState, ChordMessage, ChordTimer> {
@@ -62,6 +62,6 @@ function isRedundantMaintenance(
     maintenanceVerbs.includes(verb) &&
     may.some((other) => other.do === verb && other.node === 'all')
   const canWait = ({ do: verb, node }: ScenarioAction) =>
-    !ENVIRONMENT_ACTIONS.includes(verb) && (typeof node !== 'number' || node === action.node)
+    !ENVIRONMENT_ACTION_VERBS.includes(verb) && (typeof node !== 'number' || node === action.node)
   return isAlwaysAllowed(action) && actions.slice(actions.indexOf(action)).filter(canWait).every(isAlwaysAllowed)
 }

@@ -4,7 +4,7 @@ import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts
 import type { DhtId } from '../dht/identifiers.ts'
 import { liveDhtNodes } from '../dht/liveNodes.ts'
 import type { ChordMessage, ChordState, ChordTimer } from './messages.ts'
-import { createChordReduction } from './modelCheckReduction.ts'
+import { createChordModelCheckReduction } from './modelCheckReduction.ts'
 import { chordSettingsOf, phasesOfMaintenanceRound } from './settings.ts'
 import { successorListOf } from './state.ts'
 
@@ -12,7 +12,7 @@ import { successorListOf } from './state.ts'
  * Returns the model checker's settings, following Zave 2012: any node may run maintenance at any time, one operation at
  * a time.
  */
-export function chordModelCheckSpec(
+export function createChordModelCheckSpec(
   scenario: Scenario,
   property: string | undefined,
   { timeouts }: ModelCheckBounds,
@@ -29,7 +29,7 @@ export function chordModelCheckSpec(
     allows,
     may,
     settles: true,
-    reduction: createChordReduction(scenario, [...verbs]),
+    reduction: createChordModelCheckReduction(scenario, [...verbs]),
   }
 }
 

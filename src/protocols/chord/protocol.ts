@@ -4,9 +4,14 @@ import type { LabProtocol } from '../../engine/run/protocol.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import { SEQUENCE_NUMBER_FIELDS, withDuplicateSuppression } from '../dht/duplicateSuppression.ts'
-import { namesFieldForRunResult } from '../dht/hashedNames.ts'
+import { listHashedNamesForResult } from '../dht/hashedNames.ts'
 import { type DhtId, inHalfOpenInterval } from '../dht/identifiers.ts'
-import { actionTargetNodes, liveDhtNodes, sharedDhtInstructions, startDhtNodeInstructions } from '../dht/liveNodes.ts'
+import {
+  instructionsForCommonDhtAction,
+  instructionsToStartDhtNode,
+  liveDhtNodes,
+  nodesTargetedByAction,
+} from '../dht/liveNodes.ts'
 import { buildDhtRunResult, type DhtLookupResult } from '../dht/lookupResults.ts'
 import { createDhtActionChecks } from '../dht/preconditions.ts'
 import { chordProperties } from './checks/properties.ts'
@@ -14,20 +19,20 @@ import { ChordRingTopology } from './checks/ringTopology.ts'
 import type { ChordAction, ChordConfig } from './config.ts'
 import { chordFieldLabels } from './fieldLabels.ts'
 import { chordScenarioFormat } from './format.ts'
-import { chordInitialNodes } from './initialNodes.ts'
-import { chordListing } from './listing.ts'
+import { createInitialChordNodes } from './initialNodes.ts'
+import { createChordPseudocode } from './listing.ts'
 import {
   type ChordCommand,
   type ChordMessage,
   type ChordQuery,
   type ChordState,
   type ChordTimer,
-  chordMessageLabel,
+  formatChordMessageLabel,
 } from './messages.ts'
-import { chordModelCheckSpec } from './modelCheckSpec.ts'
-import { withAwaitedMaintenance } from './node/awaitedMaintenance.ts'
+import { createChordModelCheckSpec } from './modelCheckSpec.ts'
+import { withWaitingForManualMaintenance } from './node/awaitedMaintenance.ts'
 import { isPeriodicMaintenanceMessage, isRelayedChordMessage } from './node/requests.ts'
-import { chordNodeRole } from './node/role.ts'
+import { createChordNodeRole } from './node/role.ts'
 import { chordSettingsOf, phasesOfMaintenanceRound } from './settings.ts'
 import { emptyChordState, successorListOf } from './state.ts'
 
@@ -102,11 +107,11 @@ export const chordProtocol: LabProtocol<ChordState, ChordMessage, ChordTimer, Ch
   format: chordScenarioFormat,
   recordedSteps: 600_000,
   suite: chordProperties,
-  listing: (scenario) => chordListing(chordSettingsOf(scenario), scenario.actions),
+  listing: (scenario) => createChordPseudocode(chordSettingsOf(scenario), scenario.actions),
   behavior(scenario) {
     const settings = chordSettingsOf(scenario)
-    let role = chordNodeRole(settings)
-    if (settings.periods !== undefined) role = withAwaitedMaintenance(role)
+    let role = createChordNodeRole(settings)
+    if (settings.periods !== undefined) role = withWaitingForManualMaintenance(role)
     if (scenario.network.duplication > 0) role = withDuplicateSuppression(role, isRelayedChordMessage)
     return {
       role: () => role,
@@ -114,9 +119,9 @@ export const chordProtocol: LabProtocol<ChordState, ChordMessage, ChordTimer, Ch
       spawn: (_, { do: verb }) => (verb === 'join' || verb === 'create' ? emptyChordState() : undefined),
     }
   },
-  initialNodes: (scenario, workload) => chordInitialNodes(scenario.config as ChordConfig, workload),
+  initialNodes: (scenario, workload) => createInitialChordNodes(scenario.config as ChordConfig, workload),
   instructions: (action, world, scenario) => instructions(action as unknown as ChordAction, world, scenario),
-  label: chordMessageLabel,
+  label: formatChordMessageLabel,
   result: (world) =>
     buildDhtRunResult(world, (n) => {
       const { successor, predecessor, fingers, keys } = n
@@ -131,13 +136,13 @@ export const chordProtocol: LabProtocol<ChordState, ChordMessage, ChordTimer, Ch
   },
   checking: {
     evaluateResult: (operation, world) => ({ ok: isAnsweredByCorrectOwner(operation, world) }),
-    modelCheckSpec: chordModelCheckSpec,
+    modelCheckSpec: createChordModelCheckSpec,
   },
   display: {
     bookkeeping: ['waiting', 'unanswered', 'requests', 'deferred', 'periodic', 'nextFinger', ...SEQUENCE_NUMBER_FIELDS],
     fieldLabels: chordFieldLabels,
     parameters: describeChordParameters,
-    legend: namesFieldForRunResult,
+    legend: listHashedNamesForResult,
   },
 }
 
@@ -148,16 +153,17 @@ function* instructions(
 ): Generator<KernelInstruction<ChordCommand>> {
   switch (action.do) {
     case 'join':
-      return yield* startDhtNodeInstructions(action.node, { do: 'join', via: action.via }, world)
+      return yield* instructionsToStartDhtNode(action.node, { do: 'join', via: action.via }, world)
     case 'create':
-      return yield* startDhtNodeInstructions(action.node, { do: 'create' }, world)
+      return yield* instructionsToStartDhtNode(action.node, { do: 'create' }, world)
     case 'stabilize':
     case 'reconcile':
     case 'update':
     case 'fixFingers':
     case 'checkPredecessor':
     case 'leave':
-      for (const node of actionTargetNodes(action.node, world)) yield createCommandInstruction(node, { do: action.do })
+      for (const node of nodesTargetedByAction(action.node, world))
+        yield createCommandInstruction(node, { do: action.do })
       return
 
     case 'maintain': {
@@ -176,6 +182,6 @@ function* instructions(
       return yield createCommandInstruction(action.from, { do: 'lookup', key, ...(routing && { routing }) })
     }
     default:
-      yield* sharedDhtInstructions(action, world)
+      yield* instructionsForCommonDhtAction(action, world)
   }
 }

@@ -10,7 +10,7 @@ import { initialRingIdentifiers } from './initialNodes.ts'
  * empty map if each machine has one identifier. A hashed identifier belongs to the machine whose name produced it.
  * Evenly or randomly placed identifiers are assigned round robin.
  */
-export function machinesOfVirtualNodes({
+export function mapVirtualNodesToMachines({
   config,
   seed,
 }: Pick<Scenario, 'config' | 'seed'>): ReadonlyMap<DhtId, number> {

@@ -6,16 +6,16 @@ import { isObject, strictObjectSchema, withDescription } from '../../engine/scen
 import { UserCodeError } from '../../engine/scenario/userCodeError.ts'
 import type { DocumentPath, IsValidAtPath, ValidationError } from '../../engine/scenario/validationError.ts'
 import { actionsAcceptedBySchema, validateKnownName, validateNodesOfAction } from '../formatChecks.ts'
-import { PROTOCOL_LIMITS } from './runtime/limits.ts'
+import { CUSTOM_PROTOCOL_LIMITS } from './runtime/limits.ts'
 import { loadProtocolModule, validateProtocolInvariants } from './runtime/protocolSandbox.ts'
 import type { ProtocolModule } from './runtime/types.ts'
 
-const nodeSchema = textSchema(PROTOCOL_LIMITS.nodeNameCharacters)
+const nodeSchema = textSchema(CUSTOM_PROTOCOL_LIMITS.nodeNameCharacters)
 
 const configSchema = strictObjectSchema({
   source: withDescription(
     'The protocol: a JavaScript module whose default export has the nodes, their handlers and the invariants.',
-    textSchema(PROTOCOL_LIMITS.sourceCharacters),
+    textSchema(CUSTOM_PROTOCOL_LIMITS.sourceCharacters),
   ),
 })
 
@@ -24,7 +24,7 @@ const actionSchema = v.variant('do', [
     node: withDescription('The node that runs the command.', nodeSchema),
     name: withDescription(
       'The name of the command in the protocol’s field "commands".',
-      textSchema(PROTOCOL_LIMITS.nameCharacters),
+      textSchema(CUSTOM_PROTOCOL_LIMITS.nameCharacters),
     ),
   }),
   ...commonActionSchemas(nodeSchema),

@@ -7,4 +7,5 @@ export const customSourceLineId = (line: number): string => `protocol.${line}`
 export const customSourceLineNumber = (id: string): number => Number(id.split('.')[1])
 
 /** The listing is the user's whole module, because a handler may call functions that are defined anywhere in it. */
-export const createCustomListing = (source: string): PseudocodeProcedure[] => createSourceListing('protocol', source)
+export const createCustomCodeListing = (source: string): PseudocodeProcedure[] =>
+  createSourceListing('protocol', source)

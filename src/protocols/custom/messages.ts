@@ -17,7 +17,7 @@ function typeOfBody(body: ProtocolJson): string | undefined {
   return typeof type === 'string' && type !== '' ? type : undefined
 }
 
-export function wrapCustomMessage(body: ProtocolJson): CustomMessage {
+export function createCustomMessage(body: ProtocolJson): CustomMessage {
   return { kind: typeOfBody(body)?.slice(0, MAX_KIND_CHARACTERS) ?? 'message', body }
 }
 

@@ -85,4 +85,4 @@ function warnOfUnsearchedFaults({ actions, network }: Scenario, { losses, duplic
 }
 
 /** The model checker settings of a user's protocol. */
-export const customModelChecking = { defaultBounds: DEFAULT_BOUNDS, modelCheckSpec: customModelCheckSpec }
+export const customModelCheckSettings = { defaultBounds: DEFAULT_BOUNDS, modelCheckSpec: customModelCheckSpec }

@@ -1,11 +1,11 @@
 import { maxPendingEvents } from '../../engine/kernel/runLimit.ts'
-import { fromSeconds } from '../../engine/kernel/time.ts'
+import { secondsToMicroseconds } from '../../engine/kernel/time.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import type { Protocol } from '../../engine/run/protocol.ts'
 import { UserCodeError } from '../../engine/scenario/userCodeError.ts'
 import { formatCountWithSeparators } from '../../engine/text/plural.ts'
 import { checkCustomInvariants } from './properties.ts'
-import { PROTOCOL_LIMITS } from './runtime/limits.ts'
+import { CUSTOM_PROTOCOL_LIMITS } from './runtime/limits.ts'
 import type { ProtocolModule } from './runtime/types.ts'
 import type { CustomCommand, CustomNodeState } from './state.ts'
 
@@ -24,14 +24,15 @@ export const MAX_CUSTOM_RUN_STEPS = 10_000
 const CUT_OFF_INTERVAL_STEPS = 50
 
 /** A user's protocol may run forever. These limits end its run. */
-export const customProgress: NonNullable<Protocol<CustomNodeState, never, never, CustomCommand>['progress']> = {
-  maxSteps: MAX_CUSTOM_RUN_STEPS,
-  shouldStopWaiting: ({ steps }, waited_us) =>
-    steps >= MIN_STEPS_BEFORE_STOPPING && waited_us >= fromSeconds(MAX_CUSTOM_RUN_WAIT_s),
-}
+export const customProtocolRunLimits: NonNullable<Protocol<CustomNodeState, never, never, CustomCommand>['progress']> =
+  {
+    maxSteps: MAX_CUSTOM_RUN_STEPS,
+    shouldStopWaiting: ({ steps }, waited_us) =>
+      steps >= MIN_STEPS_BEFORE_STOPPING && waited_us >= secondsToMicroseconds(MAX_CUSTOM_RUN_WAIT_s),
+  }
 
 /** Measures the computation that the user's handlers and invariants do in one run, and decides when to stop the run. */
-export function createCustomRunLimit(module: ProtocolModule) {
+export function createCustomRunWorkLimiter(module: ProtocolModule) {
   let [handlerWork, invariantWork, checkedJson] = [0, 0, '']
   return {
     addHandlerWork(work: number): void {
@@ -41,9 +42,10 @@ export function createCustomRunLimit(module: ProtocolModule) {
       const { statesJson, work } = checkCustomInvariants(module, world)
       if (statesJson !== checkedJson) invariantWork += work
       checkedJson = statesJson
-      const isWorkUsedUp = Math.max(handlerWork, invariantWork) > PROTOCOL_LIMITS.workPerRun
+      const isWorkUsedUp = Math.max(handlerWork, invariantWork) > CUSTOM_PROTOCOL_LIMITS.workPerRun
       // Leave room for twice as many events as one handler can create, because the network may duplicate each message.
-      const isQueueFull = pendingEvents + 2 * PROTOCOL_LIMITS.effectsPerCall > maxPendingEvents(module.nodes.length)
+      const isQueueFull =
+        pendingEvents + 2 * CUSTOM_PROTOCOL_LIMITS.effectsPerCall > maxPendingEvents(module.nodes.length)
       if (isQueueFull || (isWorkUsedUp && pendingEvents > MAX_CUSTOM_RUN_STEPS))
         throw messageStormError(module, pendingEvents)
       return isWorkUsedUp && steps % CUT_OFF_INTERVAL_STEPS === 0

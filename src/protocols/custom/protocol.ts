@@ -1,10 +1,10 @@
 import { createCommandInstruction } from '../../engine/kernel/instruction.ts'
 import type { LabProtocol } from '../../engine/run/protocol.ts'
 import { customScenarioFormat } from './format.ts'
-import { createCustomListing } from './listing.ts'
+import { createCustomCodeListing } from './listing.ts'
 import { formatCustomMessageLabel } from './messages.ts'
-import { customModelChecking } from './modelCheckSpec.ts'
-import { createCustomRunLimit, customProgress } from './progress.ts'
+import { customModelCheckSettings } from './modelCheckSpec.ts'
+import { createCustomRunWorkLimiter, customProtocolRunLimits } from './progress.ts'
 import { customPropertySuite } from './properties.ts'
 import { createCustomRole } from './role.ts'
 import { loadProtocolModule, loadProtocolSandbox } from './runtime/protocolSandbox.ts'
@@ -27,7 +27,7 @@ const customProtocol: CustomProtocol = {
   suite: (config) => customPropertySuite(moduleOf(config)),
   behavior({ config }) {
     const module = moduleOf(config)
-    const { addHandlerWork, mustCutOff } = createCustomRunLimit(module)
+    const { addHandlerWork, mustCutOff } = createCustomRunWorkLimiter(module)
     const role = createCustomRole(module, addHandlerWork)
     return { role: () => role, spawn: () => undefined, mustCutOff }
   },
@@ -40,7 +40,7 @@ const customProtocol: CustomProtocol = {
   instructions: ({ node, name }) => [
     createCommandInstruction(node as string, { do: name as string, handler: 'command' }),
   ],
-  listing: ({ config }) => createCustomListing((config as CustomConfig).source),
+  listing: ({ config }) => createCustomCodeListing((config as CustomConfig).source),
   label: formatCustomMessageLabel,
   result: (world) => ({
     nodes: Object.fromEntries(world.addresses.map((node) => [node, sortedCopyOf(world.state(node) ?? {})])),
@@ -56,9 +56,9 @@ const customProtocol: CustomProtocol = {
         ? [{ path: '', text: `Node ${node} cannot run a command, because it has crashed.` }]
         : [],
   },
-  progress: customProgress,
+  progress: customProtocolRunLimits,
   display: { editableCode: ({ config }) => (config as CustomConfig).source },
-  checking: customModelChecking,
+  checking: customModelCheckSettings,
 }
 
 /** Sorts a state's fields by name, so that the result does not depend on the order in which the handlers added them. */

@@ -1,9 +1,9 @@
 import type { HandlerContext, Role } from '../../engine/kernel/role.ts'
-import { fromMilliseconds } from '../../engine/kernel/time.ts'
+import { millisecondsToMicroseconds } from '../../engine/kernel/time.ts'
 import { isSameData } from '../../engine/record/difference.ts'
-import { forReading } from '../../engine/record/draft.ts'
+import { unwrapDraftForReading } from '../../engine/record/draft.ts'
 import type { CustomFact } from './facts.ts'
-import { wrapCustomMessage } from './messages.ts'
+import { createCustomMessage } from './messages.ts'
 import { findHandlerLines, runProtocolHandler } from './runtime/protocolSandbox.ts'
 import type { ProtocolEffect, ProtocolHandlerInput, ProtocolModule } from './runtime/types.ts'
 import type { CustomCommand, CustomMessage, CustomNodeState, CustomTimer } from './state.ts'
@@ -68,13 +68,13 @@ const snapshotOf = (state: CustomNodeState): CustomNodeState =>
   Object.fromEntries(
     Object.entries(state).map(([field, value]) => [
       field,
-      typeof value === 'object' && value !== null ? forReading(value) : value,
+      typeof value === 'object' && value !== null ? unwrapDraftForReading(value) : value,
     ]),
   )
 
 function applyEffect(effect: ProtocolEffect, ctx: Context): void {
-  if (effect.kind === 'send') ctx.send(effect.to, wrapCustomMessage(effect.message))
-  else if (effect.kind === 'setTimer') ctx.replaceTimer({ kind: effect.name }, fromMilliseconds(effect.ms))
+  if (effect.kind === 'send') ctx.send(effect.to, createCustomMessage(effect.message))
+  else if (effect.kind === 'setTimer') ctx.replaceTimer({ kind: effect.name }, millisecondsToMicroseconds(effect.ms))
   else if (effect.kind === 'clearTimer') ctx.replaceTimer({ kind: effect.name }, undefined)
   else if (effect.kind === 'say') ctx.note?.({ kind: 'textSaid', text: effect.text })
 }

@@ -1,7 +1,7 @@
 import type { ModelCheckCoverage } from '../../engine/checker/modelCheckSpec.ts'
 import { isSameData } from '../../engine/record/difference.ts'
-import { checkProtocolInvariants, traceProtocolInvariants } from './runtime/protocolSandbox.ts'
-import type { InvariantRead, ProtocolModule } from './runtime/types.ts'
+import { checkProtocolInvariants, findValuesReadByInvariants } from './runtime/protocolSandbox.ts'
+import type { ProtocolModule, StateAccessByInvariant } from './runtime/types.ts'
 import type { CustomNodeState } from './state.ts'
 
 /**
@@ -33,7 +33,7 @@ export function findCustomVerdictWarnings(
   const combinations = Array.from({ length: TRACED_COMBINATIONS }, (_, i) =>
     statesByNode.map((states) => states[Math.floor(((i + 1) * (states.length - 1)) / TRACED_COMBINATIONS)] ?? {}),
   )
-  const traces = [initialStates, ...combinations].map((states) => traceProtocolInvariants(module, states))
+  const traces = [initialStates, ...combinations].map((states) => findValuesReadByInvariants(module, states))
   const ofInvariants = invariants.flatMap(({ name }, i) => {
     if (!isChecked(name)) return []
     const allReads = traces.flatMap((trace) => trace?.[i] ?? [])
@@ -49,7 +49,11 @@ export function findCustomVerdictWarnings(
 const isContainer = (value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null
 
-function describeUnknownField(reads: readonly InvariantRead[], statesByNode: StatesByNode, { nodes }: ProtocolModule) {
+function describeUnknownField(
+  reads: readonly StateAccessByInvariant[],
+  statesByNode: StatesByNode,
+  { nodes }: ProtocolModule,
+) {
   const names = reads.flatMap(({ path }) => path).filter((key) => /^[A-Za-z_]/.test(key) && !nodes.includes(key))
   const unknown = new Set(names)
   const removeKnown = (value: unknown) => {
@@ -66,7 +70,11 @@ function describeUnknownField(reads: readonly InvariantRead[], statesByNode: Sta
  * Returns a warning if an invariant reads only values that never change. Checking the values that it reads in the
  * initial states is enough: while those stay the same, the invariant runs the same code and reads nothing else.
  */
-function describeConstantReads(reads: readonly InvariantRead[], statesByNode: StatesByNode, module: ProtocolModule) {
+function describeConstantReads(
+  reads: readonly StateAccessByInvariant[],
+  statesByNode: StatesByNode,
+  module: ProtocolModule,
+) {
   const ofNodes = reads.filter(({ path }) => path.length > 0 && statesByNode[Number(path[0])] !== undefined)
   const isConstant = ofNodes.every((read) => {
     const node = Number(read.path[0])
@@ -84,7 +92,7 @@ function describeConstantReads(reads: readonly InvariantRead[], statesByNode: St
  * Returns what an invariant learns from one read of a node's state. For an object, that is only its type, and its keys
  * if the invariant listed them, because each access to a field counts as a separate read.
  */
-function observe(state: unknown, { path, isKeys }: InvariantRead): unknown {
+function observe(state: unknown, { path, isKeys }: StateAccessByInvariant): unknown {
   const value = path.slice(1).reduce((outer, key) => (isContainer(outer) ? outer[key] : undefined), state)
   if (!isContainer(value)) return JSON.stringify(value)
   return `${Array.isArray(value) ? 'array' : 'object'} ${isKeys ? JSON.stringify(Object.keys(value)) : ''}`

@@ -26,7 +26,7 @@ export function createDelegatingContext<M, T, F>(ctx: DhtContext<M, T, F>): DhtC
 }
 
 /** Returns a context that discards facts. Use it for a batch of work that the caller reports as a single fact. */
-export const createSilentDhtContext = <M, T, F>(ctx: DhtContext<M, T, F>): DhtContext<M, T, F> => ({
+export const createContextWithoutNarration = <M, T, F>(ctx: DhtContext<M, T, F>): DhtContext<M, T, F> => ({
   ...createDelegatingContext(ctx),
   note: undefined,
   noteDetail: undefined,

@@ -3,7 +3,7 @@ import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { isObject } from '../../engine/scenario/schemaHelpers.ts'
 import type { DhtId } from './identifiers.ts'
 import { hashNameToId, isHexOrBinaryNumber, isValidNodeOrKeyName, MAX_HASHED_NAMES } from './nameHashing.ts'
-import type { UnvalidatedFields } from './nameValidation.ts'
+import type { UnvalidatedScenarioObject } from './nameValidation.ts'
 import { type ScenarioSectionWithNames, validateHashedNames } from './nameValidation.ts'
 
 /**
@@ -34,7 +34,7 @@ const SCRIPTS = ['actions', 'may', 'solution'] as const
  * Returns a copy of a configuration or an action in which `replace` has been applied to every node and key. The input
  * has not been validated, so it may have any shape.
  */
-export function replaceNodesAndKeys(part: UnvalidatedFields, replace: Replace): UnvalidatedFields {
+export function replaceNodesAndKeys(part: UnvalidatedScenarioObject, replace: Replace): UnvalidatedScenarioObject {
   const replaceAll = (found: unknown, kind: Kind): unknown =>
     Array.isArray(found) ? found.map((item) => replaceAll(item, kind)) : replace(found, kind)
   const result = { ...part }
@@ -49,10 +49,13 @@ export function replaceNodesAndKeys(part: UnvalidatedFields, replace: Replace): 
 
 /** Applies a function to a scenario's configuration and to each of its actions. */
 export function transformConfigAndActions(
-  document: UnvalidatedFields,
-  changed: (part: UnvalidatedFields, path: string) => UnvalidatedFields,
-): UnvalidatedFields {
-  const result: UnvalidatedFields = { ...document, config: changed(document.config as UnvalidatedFields, 'config') }
+  document: UnvalidatedScenarioObject,
+  changed: (part: UnvalidatedScenarioObject, path: string) => UnvalidatedScenarioObject,
+): UnvalidatedScenarioObject {
+  const result: UnvalidatedScenarioObject = {
+    ...document,
+    config: changed(document.config as UnvalidatedScenarioObject, 'config'),
+  }
   for (const script of SCRIPTS) {
     const actions: unknown = document[script]
     if (Array.isArray(actions))
@@ -61,17 +64,17 @@ export function transformConfigAndActions(
   return result
 }
 
-export function savedNodeOrKeyNames({ names }: UnvalidatedFields, kind: Kind): string[] {
+export function readSavedNodeOrKeyNames({ names }: UnvalidatedScenarioObject, kind: Kind): string[] {
   const list: unknown = isObject(names) ? names[kind] : undefined
   return Array.isArray(list) ? list.slice(0, MAX_HASHED_NAMES + 1).filter(isValidNodeOrKeyName) : []
 }
 
 /** Replaces the names in a configuration or an action with identifiers, and stores the names under `names`. */
-export function replaceNamesWithHashedIds<Part extends UnvalidatedFields>(part: Part, bits: number): Part {
+export function replaceNamesWithHashedIds<Part extends UnvalidatedScenarioObject>(part: Part, bits: number): Part {
   const found: Partial<Record<Kind, Set<string>>> = {}
   const result = replaceNodesAndKeys(part, (name, kind) => {
     if (!isValidNodeOrKeyName(name)) return name
-    found[kind] ??= new Set(savedNodeOrKeyNames(part, kind))
+    found[kind] ??= new Set(readSavedNodeOrKeyNames(part, kind))
     if (found[kind].size > MAX_HASHED_NAMES) return name
     found[kind].add(name.normalize())
     return hashNameToId(name, bits)
@@ -81,11 +84,11 @@ export function replaceNamesWithHashedIds<Part extends UnvalidatedFields>(part: 
   return {
     ...result,
     names: { ...(part.names as NodeAndKeyNames), ...Object.fromEntries(lists) },
-  } as UnvalidatedFields as Part
+  } as UnvalidatedScenarioObject as Part
 }
 
 /** Hashes the names in a scenario document, and reports collisions and unknown names. */
-export function hashNodeAndKeyNames(document: UnvalidatedFields): ResolvedScenarioDocument {
+export function hashNodeAndKeyNames(document: UnvalidatedScenarioObject): ResolvedScenarioDocument {
   const { config } = document
   if (!isObject(config) || !isBits(config.bits)) return { document, errors: [] }
   const { bits } = config
@@ -93,7 +96,12 @@ export function hashNodeAndKeyNames(document: UnvalidatedFields): ResolvedScenar
   const resolved = transformConfigAndActions(document, (written, path) => {
     const part = replaceNamesWithHashedIds(written, bits)
     if (part.names !== undefined)
-      named.push({ path, part, nodes: savedNodeOrKeyNames(part, 'nodes'), keys: savedNodeOrKeyNames(part, 'keys') })
+      named.push({
+        path,
+        part,
+        nodes: readSavedNodeOrKeyNames(part, 'nodes'),
+        keys: readSavedNodeOrKeyNames(part, 'keys'),
+      })
     return part
   })
   return { document: resolved, errors: named.length === 0 ? [] : validateHashedNames(named, config, bits) }
@@ -113,14 +121,14 @@ export function listNamedIdentifiers({ config, actions }: Pick<Scenario, 'config
   const { bits } = config as { readonly bits: number }
   return (['node', 'key'] as const).flatMap((kind) => {
     const names = new Set(
-      [config as UnvalidatedFields, ...actions].flatMap((part) => savedNodeOrKeyNames(part, `${kind}s`)),
+      [config as UnvalidatedScenarioObject, ...actions].flatMap((part) => readSavedNodeOrKeyNames(part, `${kind}s`)),
     )
     return Array.from(names, (name) => ({ kind, name, identifier: hashNameToId(name, bits) }))
   })
 }
 
 /** Returns the `names` field of a run's result, or an empty object if the scenario has no names. */
-export function namesFieldForRunResult(scenario: Scenario): UnvalidatedFields {
+export function listHashedNamesForResult(scenario: Scenario): UnvalidatedScenarioObject {
   const names = listNamedIdentifiers(scenario)
   return names.length === 0 ? {} : { names }
 }
@@ -144,7 +152,7 @@ export function restoreNodeAndKeyNames(scenario: Scenario): Scenario {
       actions: scenario.actions.filter((action) => action.do !== 'lookup' && action.do !== 'get'),
     }),
   )
-  const { bits } = scenario.config as UnvalidatedFields
+  const { bits } = scenario.config as UnvalidatedScenarioObject
   return transformConfigAndActions({ ...scenario }, ({ names, ...part }) => {
     const own = byIdentifier(listNamedIdentifiers({ config: { bits, names }, actions: [] }))
     return replaceNodesAndKeys(

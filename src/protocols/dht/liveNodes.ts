@@ -26,7 +26,7 @@ function* crashInstructions(nodes: readonly DhtId[], world: World): Generator<Ke
 }
 
 /** Returns the nodes that an action applies to: one node, or every live node in identifier order. */
-export function actionTargetNodes(node: DhtId | 'all', world: World): DhtId[] {
+export function nodesTargetedByAction(node: DhtId | 'all', world: World): DhtId[] {
   return node === 'all' ? liveDhtNodes(world) : [node]
 }
 
@@ -40,7 +40,7 @@ export function dhtNodesWithStatus(world: World, status: 'up' | 'crashed'): DhtI
 }
 
 /** Yields the instructions that make a node join or create an overlay. A crashed node recovers first. */
-export function* startDhtNodeInstructions<const C>(
+export function* instructionsToStartDhtNode<const C>(
   node: DhtId,
   command: C,
   world: World,
@@ -55,7 +55,7 @@ type GetOrPut = { do: 'get'; key: DhtId } | { do: 'put'; key: DhtId; value: stri
  * Returns the instructions for the actions that work alike in all overlays: get, put, and crashing or recovering many
  * nodes.
  */
-export function sharedDhtInstructions(
+export function instructionsForCommonDhtAction(
   action: CrashOrRecoverAllAction | { do: 'failPart'; percent: number; seed: number } | (GetOrPut & { from: DhtId }),
   world: World,
 ): Iterable<KernelInstruction<GetOrPut>> {

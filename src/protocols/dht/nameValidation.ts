@@ -5,12 +5,12 @@ import type { DhtId } from './identifiers.ts'
 import { hashNameToId, isValidNodeOrKeyName, MAX_HASHED_NAMES } from './nameHashing.ts'
 
 /** An object of a scenario file, such as its configuration or one action, whose fields may have any type. */
-export type UnvalidatedFields = Record<string, unknown>
+export type UnvalidatedScenarioObject = Record<string, unknown>
 
 /** A configuration or an action after hashing, with the names that it contained. */
 export interface ScenarioSectionWithNames {
   readonly path: string
-  readonly part: UnvalidatedFields
+  readonly part: UnvalidatedScenarioObject
   readonly nodes: readonly string[]
   readonly keys: readonly string[]
 }
@@ -22,7 +22,7 @@ export interface ScenarioSectionWithNames {
  */
 export function validateHashedNames(
   parts: readonly ScenarioSectionWithNames[],
-  config: UnvalidatedFields,
+  config: UnvalidatedScenarioObject,
   bits: number,
 ): ValidationError[] {
   const tooMany = parts.flatMap((part) =>
@@ -70,7 +70,7 @@ function validateSavedNames([first]: readonly ScenarioSectionWithNames[], bits: 
  */
 function validateNodeNames(
   parts: readonly ScenarioSectionWithNames[],
-  config: UnvalidatedFields,
+  config: UnvalidatedScenarioObject,
   bits: number,
 ): ValidationError[] {
   const nameById = new Map<DhtId, string>()
@@ -105,7 +105,7 @@ function unknownNode(path: string, name: string, known: Iterable<string>, bits: 
  */
 function validateKeyNames(
   parts: readonly ScenarioSectionWithNames[],
-  config: UnvalidatedFields,
+  config: UnvalidatedScenarioObject,
   bits: number,
 ): ValidationError[] {
   const written = Object.keys(isObject(config.keys) ? config.keys : {})

@@ -4,7 +4,7 @@ import type { ScenarioLintWarning } from '../../engine/scenario/warning.ts'
 import {
   FIELDS_THAT_ACCEPT_NAMES,
   type NodeAndKeyNames,
-  savedNodeOrKeyNames,
+  readSavedNodeOrKeyNames,
   transformConfigAndActions,
 } from './hashedNames.ts'
 import { detectNameResemblingId, type IdentifierNotation, type NameResemblingId } from './identifierLookalikes.ts'
@@ -12,12 +12,12 @@ import type { DhtId } from './identifiers.ts'
 import { hashNameToId } from './nameHashing.ts'
 
 /** Warns once about each hashed name that looks like an identifier, at its first use. */
-export function warningsForNamesResemblingIds(scenario: Scenario): ScenarioLintWarning[] {
+export function warnAboutNamesResemblingIds(scenario: Scenario): ScenarioLintWarning[] {
   const notation = scenario.config as IdentifierNotation
   const warnings = new Map<string, ScenarioLintWarning>()
   transformConfigAndActions({ ...scenario }, (part, path) => {
     for (const kind of ['nodes', 'keys'] as const) {
-      for (const name of savedNodeOrKeyNames(part, kind)) {
+      for (const name of readSavedNodeOrKeyNames(part, kind)) {
         const lookalike = detectNameResemblingId(name, notation)
         if (lookalike === undefined || warnings.has(name)) continue
         const hash = hashNameToId(name, notation.bits)

@@ -1,5 +1,5 @@
 import type { HandlerContext, TimerId } from '../../engine/kernel/role.ts'
-import { fromMilliseconds, type Microseconds } from '../../engine/kernel/time.ts'
+import { type Microseconds, millisecondsToMicroseconds } from '../../engine/kernel/time.ts'
 import type { LatencyDistribution } from '../../engine/network/latency.ts'
 import type { DhtId } from './identifiers.ts'
 
@@ -11,7 +11,7 @@ export interface PendingDhtRequest {
   readonly to: DhtId
 }
 
-export interface PendingDhtRequestsState<W extends PendingDhtRequest> {
+export interface StateWithPendingDhtRequests<W extends PendingDhtRequest> {
   /** How many requests the node has sent. The next request gets the next higher number. */
   requests?: number
   /**
@@ -30,7 +30,7 @@ type Timers = HandlerContext<never, DhtRequestTimeout, never>
 
 /** Records a request to `to` and starts its timeout. Returns the number that the request and its reply carry. */
 export function beginDhtRequest<R extends object>(
-  n: PendingDhtRequestsState<PendingDhtRequest & NoInfer<R>>,
+  n: StateWithPendingDhtRequests<PendingDhtRequest & NoInfer<R>>,
   to: DhtId,
   purpose: R,
   timeout_us: Microseconds,
@@ -49,7 +49,7 @@ export function beginDhtRequest<R extends object>(
 
 /** Returns the pending request with this number, or undefined if it is no longer pending. */
 export function findPendingRequest<W extends PendingDhtRequest>(
-  n: Readonly<PendingDhtRequestsState<W>>,
+  n: Readonly<StateWithPendingDhtRequests<W>>,
   number: number | undefined,
 ): W | undefined {
   return number === undefined ? undefined : n.waiting?.find(({ request }) => request === number)
@@ -57,7 +57,7 @@ export function findPendingRequest<W extends PendingDhtRequest>(
 
 /** Removes a pending request and cancels its timer. Returns the request, or undefined if it was no longer pending. */
 export function endDhtRequest<W extends PendingDhtRequest>(
-  n: PendingDhtRequestsState<W>,
+  n: StateWithPendingDhtRequests<W>,
   number: number | undefined,
   ctx: Timers,
 ): W | undefined {
@@ -70,7 +70,7 @@ export function endDhtRequest<W extends PendingDhtRequest>(
 
 /** Returns a request timeout that is longer than a round trip. */
 export const dhtRequestTimeoutFor = (latency: LatencyDistribution): Microseconds =>
-  fromMilliseconds(3 * longest_ms(latency) + 1)
+  millisecondsToMicroseconds(3 * longest_ms(latency) + 1)
 
 /**
  * Returns the longest possible message delay. If there is no upper bound, returns a delay that is almost never

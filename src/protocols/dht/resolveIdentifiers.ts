@@ -3,10 +3,10 @@ import { isObject } from '../../engine/scenario/schemaHelpers.ts'
 import { formatDocumentPath, formatValueForError, type ValidationError } from '../../engine/scenario/validationError.ts'
 import { hashNodeAndKeyNames, replaceNodesAndKeys, transformConfigAndActions } from './hashedNames.ts'
 import { isHexOrBinaryNumber } from './nameHashing.ts'
-import type { UnvalidatedFields } from './nameValidation.ts'
+import type { UnvalidatedScenarioObject } from './nameValidation.ts'
 
 /** Replaces `0x…`, `0b…` and names with numbers. The document has not been validated yet, so it may have any shape. */
-export function convertIdentifiersToNumbers(document: UnvalidatedFields): ResolvedScenarioDocument {
+export function convertIdentifiersToNumbers(document: UnvalidatedScenarioObject): ResolvedScenarioDocument {
   const { config, allowed } = document
   if (!isObject(config)) return { document, errors: [] }
   const numeric = transformConfigAndActions(document, (part) => replaceNodesAndKeys(part, toNumber))
@@ -15,7 +15,7 @@ export function convertIdentifiersToNumbers(document: UnvalidatedFields): Resolv
       toNumber(node),
       withNumbersIn(state, ['successors', 'predecessor']),
     ])
-    numeric.config = { ...(numeric.config as UnvalidatedFields), state: Object.fromEntries(pointers) }
+    numeric.config = { ...(numeric.config as UnvalidatedScenarioObject), state: Object.fromEntries(pointers) }
   }
   if (Array.isArray(allowed)) numeric.allowed = allowed.map((item: unknown) => withNumbersIn(item, ['nodes']))
   const named = hashNodeAndKeyNames(numeric)
@@ -37,7 +37,7 @@ function withNumbersIn(object: unknown, fields: readonly string[]): unknown {
  * Reports two spellings of the same identifier among an object's keys, such as "0x10" and "16". One value would
  * otherwise silently replace the other.
  */
-function collisions(config: UnvalidatedFields, field: string): ValidationError[] {
+function collisions(config: UnvalidatedScenarioObject, field: string): ValidationError[] {
   const record = config[field]
   if (!isObject(record)) return []
   const spellings = new Map<string, string>()

@@ -7,7 +7,7 @@ import {
 import { DownNodeTracker } from '../downNodes.ts'
 import { validatePartitionGroups } from '../validatePartitionGroups.ts'
 import type { DhtId } from './identifiers.ts'
-import type { UnvalidatedFields } from './nameValidation.ts'
+import type { UnvalidatedScenarioObject } from './nameValidation.ts'
 
 /** Returns an error if `found` is outside an identifier space of this size. */
 export function validateIdRange(size: number, path: DocumentPath, found: number): ValidationError[] {
@@ -26,7 +26,7 @@ export function validateDhtNodes(nodes: readonly DhtId[], size: number): Validat
   })
 }
 
-export function validateDhtKeys(keys: UnvalidatedFields, size: number, overlayName: string): ValidationError[] {
+export function validateDhtKeys(keys: UnvalidatedScenarioObject, size: number, overlayName: string): ValidationError[] {
   const { count } = keys
   if (typeof count !== 'number')
     return Object.keys(keys).flatMap((key) => validateIdRange(size, ['config', 'keys', key], Number(key)))
@@ -49,7 +49,7 @@ interface InitialOverlay {
  * start at a member. A node that joins must not be a member already.
  */
 export function validateDhtActions(
-  actions: readonly UnvalidatedFields[],
+  actions: readonly UnvalidatedScenarioObject[],
   { size, first, whole }: InitialOverlay,
   isValid: IsValidAtPath,
 ): ValidationError[] {
@@ -59,7 +59,8 @@ export function validateDhtActions(
   const errors = idErrors.flatMap((found) => found ?? [])
   if (first === undefined) return errors
   // An action with `at_step` may run at any point, so its effect on the membership is unknown.
-  const isTracked = (action: UnvalidatedFields, i: number) => idErrors[i]?.length === 0 && action.at_step === undefined
+  const isTracked = (action: UnvalidatedScenarioObject, i: number) =>
+    idErrors[i]?.length === 0 && action.at_step === undefined
   const members: Members = {
     present: new Set(first),
     down: new DownNodeTracker(actions.filter((action, i) => !isTracked(action, i)).map((action) => action?.node)),
@@ -70,7 +71,7 @@ export function validateDhtActions(
   )
 }
 
-function validateActionIds(action: UnvalidatedFields, index: number, size: number): ValidationError[] {
+function validateActionIds(action: UnvalidatedScenarioObject, index: number, size: number): ValidationError[] {
   const errors: ValidationError[] = []
   const expected = (found: unknown) =>
     typeof found === 'number' && found >= size ? `an identifier from 0 to ${size - 1}` : undefined
@@ -95,7 +96,7 @@ const ARRIVALS: readonly unknown[] = ['join', 'create', 'recover']
 const DEPARTURES: readonly unknown[] = ['fail', 'crash', 'leave']
 
 function validateMembership(
-  action: UnvalidatedFields,
+  action: UnvalidatedScenarioObject,
   index: number,
   { present, down, joined }: Members,
   overlayName: string,

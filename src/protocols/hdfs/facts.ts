@@ -1,4 +1,4 @@
-import type { FactOf, NoFields } from '../../engine/kernel/fact.ts'
+import type { FactOf, NoFactFields } from '../../engine/kernel/fact.ts'
 import type { Address } from '../../engine/kernel/role.ts'
 import type { FileBlockLocations, HdfsUserCommand } from '../mapreduce/messages.ts'
 import type { HdfsFailure } from './failures.ts'
@@ -42,12 +42,12 @@ export type NamenodeFact = FactOf<{
   abandonedFileDiscarded: { writer: string; file: string; blocks: readonly BlockId[] }
   leaseRecovered: { file: string; holder: Address; blockCount: number; bytes: number }
 
-  maintenanceStarted: NoFields
+  maintenanceStarted: NoFactFields
   datanodeHeartbeatReceived: { datanode: string }
   datanodeMarkedAlive: { datanode: string; isMaintaining: boolean }
   datanodesMarkedDead: { datanodes: readonly string[]; isMaintaining: boolean }
-  datanodesChecked: NoFields
-  datanodeChecksPaused: NoFields
+  datanodesChecked: NoFactFields
+  datanodeChecksPaused: NoFactFields
   replicasRejected: {
     datanode: string
     garbage: readonly BlockId[]
@@ -55,7 +55,7 @@ export type NamenodeFact = FactOf<{
     surplus: readonly (readonly [BlockId, ReplicaDeletionReason])[]
   }
 
-  replicasMissing: NoFields
+  replicasMissing: NoFactFields
   reReplicationStarted: { transfers: readonly ReplicaTransfer[] }
   leasesRevoked: { blocks: readonly BlockId[] }
   outdatedCopyIgnored: Replica
@@ -75,7 +75,7 @@ export type NamenodeFact = FactOf<{
   leaseGranted: Block & { primary: string; secondaries: readonly string[] }
   leaseTakenBack: Block
 
-  balancerAlreadyRunning: NoFields
+  balancerAlreadyRunning: NoFactFields
   balancerRoundPlanned: { round: number; moveCount: number }
   /** When several moves start in one step, only the first has this fact. `moreMovesStarted` counts the others. */
   blockMoveStarted: Block & { from: string; to: string; sourceUse: number; targetUse: number }
@@ -99,20 +99,20 @@ export type DatanodeFact = FactOf<{
   replicasDeleted: { blocks: readonly BlockId[] }
 
   recordBuffered: { bytes: number; client: Address; next: Address | undefined }
-  recordNotBuffered: NoFields
-  duplicateAppendIgnored: NoFields
+  recordNotBuffered: NoFactFields
+  duplicateAppendIgnored: NoFactFields
   recordOrdered: RecordWrite & { secondaries: readonly string[] }
   recordApplied: RecordWrite & { ok: boolean; primary: Address }
   secondaryConfirmed: { secondary: string; waitsFor: readonly string[] }
-  allSecondariesConfirmed: NoFields
+  allSecondariesConfirmed: NoFactFields
   secondaryFailed: { secondary: string }
   secondaryTimedOut: { secondary: string }
   /** `offset` is null if the append failed. */
   appendAnswered: Block & { client: Address; offset: number | null; isFull: boolean }
 
   leaseRequested: Block & { hadLease: boolean }
-  leaseReceived: NoFields
-  lateLeaseIgnored: NoFields
+  leaseReceived: NoFactFields
+  lateLeaseIgnored: NoFactFields
   leaseUnusable: Block
   leaseReturned: Block
   leaseNotReturned: Block & { hasLease: boolean }
@@ -147,7 +147,7 @@ export type HdfsClientFact = FactOf<{
   fileWritten: { file: string }
 
   primaryRequested: { file: string; fullBlock: BlockId | null }
-  oldLeaseAwaited: NoFields
+  oldLeaseAwaited: NoFactFields
   recordPushed: Block & { replicas: readonly string[]; bytes: number }
   bufferingConfirmed: { datanode: string }
   appendRequested: Block & { primary: string }

@@ -1,4 +1,4 @@
-import type { NoFields } from '../../engine/kernel/fact.ts'
+import type { NoFactFields } from '../../engine/kernel/fact.ts'
 import type { Address, OperationId, TimerId } from '../../engine/kernel/role.ts'
 import { formatTruncatedList } from '../mapreduce/text/phrases.ts'
 import type { UnionByKind } from '../unionByKind.ts'
@@ -203,14 +203,14 @@ type RecordAppendMessage = UnionByKind<{
 
 export type HdfsTimer = UnionByKind<{
   /** The namenode's periodic timer. */
-  datanodeTick: NoFields
+  datanodeTick: NoFactFields
   /** A writer's or a reader's request has timed out. */
   noWrite: { writer: string }
   noRead: { reader: string }
   /** The next datanode of a pipeline has not acknowledged. */
   noRelay: { block: BlockId }
   /** A datanode's next heartbeat. */
-  beat: NoFields
+  beat: NoFactFields
   /** A user's delete request has timed out. */
   noDelete: { user: string }
   /**

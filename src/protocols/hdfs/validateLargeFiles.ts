@@ -14,7 +14,7 @@ const numberOrZero = (value: unknown): number => (typeof value === 'number' ? va
 export const isLargeFileWrite = (action: Action): boolean =>
   action?.do === 'write' && numberOrZero(action.bytes) > MAX_BYTES_WITH_CONTENTS
 
-export const JOB_ON_LARGE_FILE_REASON = `a file of more than ${MAX_BYTES_WITH_CONTENTS} bytes has no contents that a job could read`
+export const WHY_JOB_CANNOT_READ_LARGE_FILE = `a file of more than ${MAX_BYTES_WITH_CONTENTS} bytes has no contents that a job could read`
 
 /** Checks that the large files can be simulated in reasonable time, and that no job reads a large file. */
 export function validateLargeFiles(config: MapReduceConfig, actions: readonly Action[]): ValidationError[] {
@@ -29,7 +29,7 @@ export function validateLargeFiles(config: MapReduceConfig, actions: readonly Ac
     .map(({ index, bytes }) =>
       validationError(
         ['actions', index, 'bytes'],
-        `at most ${MAX_BYTES_WITH_CONTENTS} bytes for the job’s input (${JOB_ON_LARGE_FILE_REASON})`,
+        `at most ${MAX_BYTES_WITH_CONTENTS} bytes for the job’s input (${WHY_JOB_CANNOT_READ_LARGE_FILE})`,
         bytes,
       ),
     )
@@ -51,7 +51,7 @@ export function validateLargeFiles(config: MapReduceConfig, actions: readonly Ac
 }
 
 /** Returns the reason why the page cannot record these writes, or undefined if it can. */
-export function describeTooManyBlocksForPage(actions: readonly Action[], blockBytes: number): string | undefined {
+export function explainPageBlockLimitExceeded(actions: readonly Action[], blockBytes: number): string | undefined {
   const sizes = actions.filter(isLargeFileWrite).map((action) => numberOrZero(action?.bytes))
   const blocks = sumOverItems(sizes, (bytes) => Math.ceil(bytes / blockBytes))
   if (blocks <= LARGE_FILE_LIMITS.blocksOnPage) return undefined

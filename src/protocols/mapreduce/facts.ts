@@ -1,8 +1,8 @@
-import type { FactOf, NoFields } from '../../engine/kernel/fact.ts'
+import type { FactOf, NoFactFields } from '../../engine/kernel/fact.ts'
 import type { HdfsFact } from '../hdfs/facts.ts'
 import type {
-  ChainPosition,
   DataLocality,
+  JobPositionInChain,
   KeyValuePair,
   MapOutputLocation,
   MapOutputPartition,
@@ -18,23 +18,23 @@ type Task = { task: number }
 type Attempt = { attempt: TaskAttemptId }
 type Worker = { worker: string }
 /** The job's position in a chain of jobs. Undefined if the scenario has a single job. */
-type InChain = { chain: ChainPosition | undefined }
+type InChain = { chain: JobPositionInChain | undefined }
 /** `isLate` is true if the master was no longer waiting for the client's acknowledgment. */
 type Acknowledged = { isLate: boolean }
 
 export type JobClientFact = FactOf<{
   inputWriteStarted: { fileCount: number }
   inputFileWritten: { file: string }
-  inputWritten: NoFields
+  inputWritten: NoFactFields
   jobSubmitted: InChain
-  alreadySubmitted: NoFields
-  submissionConfirmed: NoFields
+  alreadySubmitted: NoFactFields
+  submissionConfirmed: NoFactFields
   intermediateJobDone: { job: number }
   jobOutcomeReceived: { why: JobFailure | null; isChain: boolean }
-  jobOutcomeUnknown: NoFields
+  jobOutcomeUnknown: NoFactFields
   jobAbortedByClient: { why: JobFailure }
   jobResubmitted: InChain
-  nothingToResubmit: NoFields
+  nothingToResubmit: NoFactFields
 }>
 
 export type JobMasterFact = FactOf<{
@@ -44,9 +44,9 @@ export type JobMasterFact = FactOf<{
   /** `job` is the position in the chain, or 1 for a single job. */
   tasksCreated: { job: number; mapCount: number; reducerCount: number; inputBytes: number }
   jobEnded: InChain & { why: JobFailure | null }
-  jobEndResent: NoFields
+  jobEndResent: NoFactFields
   jobClosed: Acknowledged & { hasReducers: boolean; isWordCount: boolean; reports: readonly ReduceTaskReport[] }
-  chainedJobClosed: Acknowledged & { chain: ChainPosition; read: number; written: number }
+  chainedJobClosed: Acknowledged & { chain: JobPositionInChain; read: number; written: number }
   failedJobClosed: Acknowledged & { why: JobFailure }
 
   /** `locality` is null for a reduce task. */
@@ -65,10 +65,10 @@ export type JobMasterFact = FactOf<{
   fetchFailureReceived: Worker & { map: number }
   unfetchableMapRequeued: { map: number }
   tasksRequeued: { tasks: readonly MapReduceTaskId[] }
-  taskReportIgnored: NoFields
+  taskReportIgnored: NoFactFields
 
   workersPinged: { count: number }
-  pingsStopped: NoFields
+  pingsStopped: NoFactFields
   workerHeartbeatReceived: Worker & { hasLostAssignments: boolean }
   workerRegistered: Worker
   workerTimedOut: Worker
@@ -76,9 +76,9 @@ export type JobMasterFact = FactOf<{
 }>
 
 export type JobWorkerFact = FactOf<{
-  pingAnswered: NoFields
-  timedOutWaitingForPing: NoFields
-  registrationSent: NoFields
+  pingAnswered: NoFactFields
+  timedOutWaitingForPing: NoFactFields
+  registrationSent: NoFactFields
   registrationConfirmed: { wasMarkedDead: boolean }
   workerRecovered: { isHdfsOnly: boolean }
   /** `from` and `to` are the old and the new slowdown factor. A factor of 1 is normal speed. */
@@ -87,13 +87,13 @@ export type JobWorkerFact = FactOf<{
   attemptStopped: Attempt
   attemptFailureReported: Attempt & { why: JobFailure }
   /** In a chain of jobs, a worker or the master has ignored a delayed message of an earlier job. */
-  earlierJobMessageIgnored: NoFields
+  earlierJobMessageIgnored: NoFactFields
 
   mapStarted: Task & { file: string; bytes: number }
-  lastLineIncomplete: NoFields
+  lastLineIncomplete: NoFactFields
   mapFunctionStarted: { bytes: number; isRecorded: boolean }
   /**
-   * `pairs` is the output for the first `PREVIEW_LINE_LIMITS.counted` lines, or null if the map function fails on those
+   * `pairs` is the output for the first `MAP_PREVIEW_LINE_LIMITS.counted` lines, or null if the map function fails on those
    * lines.
    */
   mapFunctionRan: Task & { lineCount: number; pairs: readonly KeyValuePair[] | null }

@@ -15,10 +15,10 @@ import {
   validateNodesOfAction,
   validateUnique,
 } from '../formatChecks.ts'
-import { isLargeFileWrite, JOB_ON_LARGE_FILE_REASON, validateLargeFiles } from '../hdfs/validateLargeFiles.ts'
+import { isLargeFileWrite, validateLargeFiles, WHY_JOB_CANNOT_READ_LARGE_FILE } from '../hdfs/validateLargeFiles.ts'
 import { builtInTextPathsOf } from '../textInput.ts'
-import { jobsOf, userJobsOf } from './chain/jobs.ts'
-import { validateChain } from './chain/limits.ts'
+import { plannedJobsOf, userJobsOf } from './chain/jobs.ts'
+import { validateJobChainLimits } from './chain/limits.ts'
 import {
   MAPREDUCE_LIMITS,
   type MapReduceConfig,
@@ -29,14 +29,14 @@ import {
 import { jobInputFiles } from './data/inputFiles.ts'
 import { mapReduceProperties } from './properties.ts'
 import { recordedOutputLines } from './recorded/replay.ts'
-import { whyRecordingForbidsMutation } from './recorded/restrictions.ts'
+import { explainWhyRecordedJobIsFixed } from './recorded/restrictions.ts'
 import { recordedJobOf } from './recorded/schema.ts'
 import { measureRecordedJob, validateRecordedJob } from './recorded/validateRecordedJob.ts'
 import { MAPREDUCE_CLIENT, MAPREDUCE_MASTER, NAMENODE } from './state.ts'
 import { mapReduceUserCodeRunner } from './user-functions/precompute.ts'
-import { loadSandbox } from './user-functions/sandbox.ts'
+import { loadMapReduceSandbox } from './user-functions/sandbox.ts'
 
-const whyUnavailable = whyRecordingForbidsMutation
+const whyUnavailable = explainWhyRecordedJobIsFixed
 
 /** The lines of the MapReduce and HDFS pseudocode that the user can disable or replace. */
 const mapReduceMutations: readonly CodeMutation[] = [
@@ -61,7 +61,7 @@ export const mapReduceScenarioFormat: ScenarioFormat = {
   mutations: mapReduceMutations,
   files: builtInTextPathsOf,
   async prepare(scenario: Scenario, now) {
-    if (userJobsOf(scenario.config as MapReduceConfig).length > 0) await loadSandbox(now)
+    if (userJobsOf(scenario.config as MapReduceConfig).length > 0) await loadMapReduceSandbox(now)
   },
   userCode: mapReduceUserCodeRunner,
   check(document, isValid) {
@@ -113,10 +113,10 @@ function validateSizes(config: MapReduceConfig, document: Fields): ValidationErr
   const bytes = sumOverItems(sizes, (size) => size)
   if (bytes > MAPREDUCE_LIMITS.bytes)
     return [validationError('config.input', `at most ${MAPREDUCE_LIMITS.bytes} bytes`, bytes)]
-  const chainErrors = validateChain(config, sizes)
+  const chainErrors = validateJobChainLimits(config, sizes)
   if (chainErrors.length > 0) return chainErrors
   const { block_bytes, split_bytes = block_bytes } = config
-  const [{ reducers }] = jobsOf(config)
+  const [{ reducers }] = plannedJobsOf(config)
   const blocks = sumOverItems(sizes, (size) => Math.ceil(size / block_bytes))
   const maps = sumOverItems(sizes, (size) => countInputSplits(size, split_bytes))
   const splitPath = config.split_bytes === undefined ? 'config.block_bytes' : 'config.split_bytes'
@@ -176,7 +176,7 @@ function estimateHeartbeats(config: MapReduceConfig, bytes: number, maps: number
   const recorded = recordedJobOf(config)
   const recorded_s = recorded ? (measureRecordedJob(recorded).bytes / 1e6) * (1 / reduce_mb_s + 1 / net_mb_s) : 0
   // Each job of a chain is assumed to have as much input as the first job.
-  const jobs = jobsOf(config)
+  const jobs = plannedJobsOf(config)
   const tasks = jobs.length * maps + sumOfField(jobs, 'reducers')
   const work_s = slowest * (recorded_s + tasks * task_start_s + ((jobs.length * bytes) / 1e6) * perByte)
   const fetches_s = (2 * jobs.length * maps * typicalDelay_ms(document)) / 1000
@@ -216,7 +216,7 @@ function validateActions(document: Fields, config: Sizes, isValid: IsValidAtPath
     }
     const hasInput = isObject(document.config) && document.config.input !== undefined
     if (!hasInput && (action.do === 'submit' || action.do === 'resubmit')) {
-      const reason = actionsOf(document).some(isLargeFileWrite) ? ` (${JOB_ON_LARGE_FILE_REASON})` : ''
+      const reason = actionsOf(document).some(isLargeFileWrite) ? ` (${WHY_JOB_CANNOT_READ_LARGE_FILE})` : ''
       errors.push(validationError('config.input', `an input for the job${reason}`, undefined))
     }
     if (hasInput && (action.do === 'append' || action.do === 'rebalance')) {

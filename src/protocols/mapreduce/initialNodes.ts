@@ -1,7 +1,7 @@
 import type { Address } from '../../engine/kernel/role.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import type { NamenodeState } from '../hdfs/state.ts'
-import { jobsOf } from './chain/jobs.ts'
+import { plannedJobsOf } from './chain/jobs.ts'
 import { type MapReduceConfig, type MapReduceWorkerConfig, workerConfigsOf } from './config.ts'
 import { jobInputFiles } from './data/inputFiles.ts'
 import { recordedOutputFile, recordedOutputLines } from './recorded/replay.ts'
@@ -32,7 +32,7 @@ export function mapReduceInitialNodes(config: MapReduceConfig, texts: Scenario['
 }
 
 function clientState(config: MapReduceConfig, texts: Scenario['files']): MapReduceClientState {
-  const jobs = jobsOf(config)
+  const jobs = plannedJobsOf(config)
   const [{ functions }] = jobs
   const recorded = recordedJobOf(config)
   return {

@@ -1,38 +1,38 @@
 import type { PseudocodeProcedure } from '../../engine/run/protocol.ts'
-import { defineProcedure } from '../defineProcedure.ts'
+import { definePseudocodeProcedure } from '../definePseudocodeProcedure.ts'
 
 /** HDFS reads and writes as shown on the lecture slides, with Hadoop's names. */
 const HDFS: readonly PseudocodeProcedure[] = [
-  defineProcedure('write', 'client.write(file)', {
+  definePseudocodeProcedure('write', 'client.write(file)', {
     allocate: 'pipeline = namenode.addBlock()',
     send: 'send the block to pipeline[0]',
     retry: 'if a datanode fails: exclude it',
     complete: 'namenode.complete(file)',
   }),
-  defineProcedure('allocate', 'namenode.addBlock(file)', {
+  definePseudocodeProcedure('allocate', 'namenode.addBlock(file)', {
     refuse: 'if the file name is in use: refuse',
     lease: 'create file or renew its lease',
     choose: 'pipeline = choose datanodes',
     return: 'return block ID, pipeline',
   }),
-  defineProcedure('complete', 'namenode.complete(file)', {
+  definePseudocodeProcedure('complete', 'namenode.complete(file)', {
     refuse: 'if the lease has ended: refuse',
     keep: 'if file is open: close it',
   }),
-  defineProcedure('store', 'datanode.write(block)', {
+  definePseudocodeProcedure('store', 'datanode.write(block)', {
     disk: 'store the block on disk',
     forward: 'forward to the next datanode',
     ack: 'acknowledge to the sender',
   }),
-  defineProcedure('read', 'client.read(file, range)', {
+  definePseudocodeProcedure('read', 'client.read(file, range)', {
     locate: 'replicas = namenode.locate()',
     local: 'if a replica is local: read it',
     remote: 'else read the nearest replica',
     next: 'if it fails: try the next one',
   }),
-  defineProcedure('locate', 'namenode.locate(file)', { return: 'return block ID, locations' }),
-  defineProcedure('serve', 'datanode.read(block, range)', { return: 'return the data from disk' }),
-  defineProcedure('watch', 'namenode.monitor()', {
+  definePseudocodeProcedure('locate', 'namenode.locate(file)', { return: 'return block ID, locations' }),
+  definePseudocodeProcedure('serve', 'datanode.read(block, range)', { return: 'return the data from disk' }),
+  definePseudocodeProcedure('watch', 'namenode.monitor()', {
     lost: 'if no heartbeat: mark it dead',
     back: 'if heartbeats resume: mark alive',
   }),
@@ -40,7 +40,7 @@ const HDFS: readonly PseudocodeProcedure[] = [
 
 /** Record append: GFS (SOSP 2003), sections 3.1 to 3.3. */
 const APPEND: readonly PseudocodeProcedure[] = [
-  defineProcedure('append', 'client.append(file, record)', {
+  definePseudocodeProcedure('append', 'client.append(file, record)', {
     locate: 'primary = namenode.findPrimary()',
     push: 'push the record to all replicas',
     order: 'primary.append(block)',
@@ -48,34 +48,34 @@ const APPEND: readonly PseudocodeProcedure[] = [
     retry: 'if the append failed: retry',
     done: 'return the record’s offset',
   }),
-  defineProcedure('findPrimary', 'namenode.findPrimary()', {
+  definePseudocodeProcedure('findPrimary', 'namenode.findPrimary()', {
     add: 'if last block is full: add a block',
     leave: 'if a replica failed: exclude it',
     wait: 'if the primary is unavailable:',
     until: '  wait until its lease expires',
     return: 'return primary, secondaries',
   }),
-  defineProcedure('push', 'datanode.push(record)', {
+  definePseudocodeProcedure('push', 'datanode.push(record)', {
     forward: 'forward to the next replica',
     tell: 'acknowledge to the client',
   }),
-  defineProcedure('order', 'primary.append(block)', {
+  definePseudocodeProcedure('order', 'primary.append(block)', {
     lease: 'if no valid lease: request one',
     pad: 'if record does not fit: pad block',
     offset: 'else write at the end of block',
     others: 'each secondary: write(offset)',
     return: 'return offset once all confirm',
   }),
-  defineProcedure('lease', 'namenode.lease(block)', {
+  definePseudocodeProcedure('lease', 'namenode.lease(block)', {
     grant: 'grant the lease for 60 s',
     back: 'end the lease if it is returned',
   }),
-  defineProcedure('apply', 'secondary.write(offset)', { put: 'write the record at offset' }),
+  definePseudocodeProcedure('apply', 'secondary.write(offset)', { put: 'write the record at offset' }),
 ]
 
 /** Hadoop's balancer. */
 const BALANCE: readonly PseudocodeProcedure[] = [
-  defineProcedure('balance', 'namenode.rebalance()', {
+  definePseudocodeProcedure('balance', 'namenode.rebalance()', {
     pair: 'pair full and empty datanodes',
     racks: 'never reduce a block’s rack count',
     copy: 'source.copy(block, target)',
@@ -86,52 +86,52 @@ const BALANCE: readonly PseudocodeProcedure[] = [
 
 /** HDFS block maintenance: GFS (SOSP 2003), sections 4.3 and 4.4, with Hadoop's names. */
 const MAINTENANCE: readonly PseudocodeProcedure[] = [
-  defineProcedure('repair', 'namenode.reReplicate()', {
+  definePseudocodeProcedure('repair', 'namenode.reReplicate()', {
     block: 'pick block with fewest replicas',
     lease: 'if it is leased: revoke the lease',
     place: 'target = choose a datanode',
     copy: 'source.copy(block, target)',
   }),
-  defineProcedure('copy', 'source.copy(block, target)', { send: 'target.receive(block)' }),
-  defineProcedure('keep', 'target.receive(block)', {
+  definePseudocodeProcedure('copy', 'source.copy(block, target)', { send: 'target.receive(block)' }),
+  definePseudocodeProcedure('keep', 'target.receive(block)', {
     disk: 'store the block on disk',
     tell: 'namenode.received(block)',
   }),
-  defineProcedure('received', 'namenode.received(block)', { note: 'record the new replica' }),
-  defineProcedure('report', 'namenode.blockReport()', {
+  definePseudocodeProcedure('received', 'namenode.received(block)', { note: 'record the new replica' }),
+  definePseudocodeProcedure('report', 'namenode.blockReport()', {
     garbage: 'if block is in no file: delete it',
     stale: 'if replica is stale: delete it',
     surplus: 'if replica is surplus: delete it',
   }),
-  defineProcedure('discard', 'datanode.delete(block)', { disk: 'remove the block from disk' }),
-  defineProcedure('expire', 'namenode.checkLeases()', {
+  definePseudocodeProcedure('discard', 'datanode.delete(block)', { disk: 'remove the block from disk' }),
+  definePseudocodeProcedure('expire', 'namenode.checkLeases()', {
     writer: 'if a file’s lease has expired',
     close: '  close it with its stored blocks',
   }),
-  defineProcedure('delete', 'namenode.delete(file)', { name: 'remove file from the namespace' }),
+  definePseudocodeProcedure('delete', 'namenode.delete(file)', { name: 'remove file from the namespace' }),
 ]
 
 /**
  * The pseudocode of a job, following "MapReduce: Simplified Data Processing on Large Clusters" (OSDI 2004), section 3.
  * The numbers before the lines refer to the paper's figure 1. The HDFS procedures come last.
  */
-export const MAPREDUCE_LISTING: readonly PseudocodeProcedure[] = [
-  defineProcedure('submit', 'client.submit(job)', {
+export const MAPREDUCE_PSEUDOCODE: readonly PseudocodeProcedure[] = [
+  definePseudocodeProcedure('submit', 'client.submit(job)', {
     write: 'for each input file f: write(f)',
     job: '(1) master.run(job)',
     wait: 'wait until the job ends',
   }),
-  defineProcedure('run', 'master.run(job)', {
+  definePseudocodeProcedure('run', 'master.run(job)', {
     splits: 'splits = namenode.blocks(input)',
     tasks: 'create M map and R reduce tasks',
   }),
-  defineProcedure('schedule', 'master.schedule()', {
+  definePseudocodeProcedure('schedule', 'master.schedule()', {
     near: 'w = idle worker nearest the split',
     map: '(2) w.map(m, split)',
     barrier: 'if enough map tasks are done',
     reduce: '  (2) w.reduce(r, outputs)',
   }),
-  defineProcedure('map', 'worker.map(m, split)', {
+  definePseudocodeProcedure('map', 'worker.map(m, split)', {
     read: '(3) lines = read(split)',
     finish: 'if last line is partial: read the rest',
     map: 'for each word: emit(word, 1)',
@@ -139,7 +139,7 @@ export const MAPREDUCE_LISTING: readonly PseudocodeProcedure[] = [
     write: '(4) write R partitions to local disk',
     done: 'master.done(m)',
   }),
-  defineProcedure('reduce', 'worker.reduce(r, outputs)', {
+  definePseudocodeProcedure('reduce', 'worker.reduce(r, outputs)', {
     for: 'for each map task m',
     fetch: '  (5) fetch(m, partition r)',
     wait: '  if the fetch fails: retry later',
@@ -148,21 +148,21 @@ export const MAPREDUCE_LISTING: readonly PseudocodeProcedure[] = [
     write: '(6) write the output to HDFS',
     done: 'master.done(r)',
   }),
-  defineProcedure('fetch', 'worker.fetch(m, r)', { return: 'return partition r of m’s output' }),
-  defineProcedure('done', 'master.done(task)', {
+  definePseudocodeProcedure('fetch', 'worker.fetch(m, r)', { return: 'return partition r of m’s output' }),
+  definePseudocodeProcedure('done', 'master.done(task)', {
     first: 'if this attempt finished first',
     keep: '  record the output’s location',
     kill: '  kill the other attempts',
     tell: '  notify the reducers',
     end: 'if all tasks are done: notify client',
   }),
-  defineProcedure('tick', 'master.checkWorkers()', {
+  definePseudocodeProcedure('tick', 'master.checkWorkers()', {
     lost: 'if worker w timed out: mark it dead',
     rerun: '  re-execute the tasks of w',
     backup: 'if a task is slow: start a backup',
     ping: 'for each live worker w: w.ping()',
   }),
-  defineProcedure('ping', 'worker.ping()', {
+  definePseudocodeProcedure('ping', 'worker.ping()', {
     answer: 'send a heartbeat with task status',
     register: 'if no ping arrives: register again',
   }),
@@ -183,19 +183,19 @@ const RECORDED_JOB_LINES: Readonly<Record<string, string>> = {
 }
 
 const listingWith = (texts: Readonly<Record<string, string>>): readonly PseudocodeProcedure[] =>
-  MAPREDUCE_LISTING.map((procedure) => ({
+  MAPREDUCE_PSEUDOCODE.map((procedure) => ({
     ...procedure,
     lines: procedure.lines.map((line) => ({ ...line, text: texts[line.id] ?? line.text })),
   }))
 
 /** The pseudocode for a job with the user's own functions. */
-export const USER_JOB_LISTING = listingWith(USER_FUNCTION_LINES)
+export const USER_JOB_PSEUDOCODE = listingWith(USER_FUNCTION_LINES)
 
 /** The pseudocode for a recorded Hadoop Streaming job. */
-export const RECORDED_JOB_LISTING = listingWith(RECORDED_JOB_LINES)
+export const RECORDED_JOB_PSEUDOCODE = listingWith(RECORDED_JOB_LINES)
 
 /** The pseudocode for a recorded job without reducers. */
-export const MAP_ONLY_JOB_LISTING = listingWith({ ...RECORDED_JOB_LINES, 'map.write': 'write the output to HDFS' })
+export const MAP_ONLY_JOB_PSEUDOCODE = listingWith({ ...RECORDED_JOB_LINES, 'map.write': 'write the output to HDFS' })
 
 /** The pseudocode for scenarios without a job. */
-export const HDFS_LISTING: readonly PseudocodeProcedure[] = [...HDFS, ...APPEND, ...MAINTENANCE, ...BALANCE]
+export const HDFS_PSEUDOCODE: readonly PseudocodeProcedure[] = [...HDFS, ...APPEND, ...MAINTENANCE, ...BALANCE]

@@ -1,11 +1,11 @@
 import type { ModelCheckBounds, ModelCheckSpec, TimerCategory } from '../../engine/checker/modelCheckSpec.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { mapRecordValues } from '../collections.ts'
-import { createHdfsReduction } from '../hdfs/model-check/reduction.ts'
+import { createHdfsStateSpaceReduction } from '../hdfs/model-check/reduction.ts'
 import type { NamenodeState } from '../hdfs/state.ts'
 import type { MapReduceConfig } from './config.ts'
 import type { MapReduceMessage, MapReduceTimer } from './messages.ts'
-import { mapReduceJobReduction } from './reduction/jobReduction.ts'
+import { createJobStateSpaceReduction } from './reduction/jobReduction.ts'
 import { type MapReduceSettings, mapReduceSettingsOf } from './settings.ts'
 import type {
   MapAttempt,
@@ -45,8 +45,8 @@ export function mapReduceModelCheckSpec(
     canonicalState: (state) => canonicalState(state, settings),
     allows: ({ do: verb, node }, world) => verb !== 'crash' || world.state(node as string)?.role === 'worker',
     reduction: settings.isHdfsOnly
-      ? createHdfsReduction(scenario, property, bounds)
-      : mapReduceJobReduction(scenario, property),
+      ? createHdfsStateSpaceReduction(scenario, property, bounds)
+      : createJobStateSpaceReduction(scenario, property),
     rules: [
       'The model checker crashes only workers. It does not limit the number of heartbeats.',
       ...(settings.isHdfsOnly

@@ -7,7 +7,7 @@ import {
   undecidedVerdict,
   VERDICT_HOLDS,
   VERDICT_NOT_APPLICABLE,
-  verdictFromOffenders,
+  verdictFromViolatingItems,
 } from '../../engine/checker/property.ts'
 import { decodeUtf8 } from '../../engine/input/utf8.ts'
 import type { World } from '../../engine/kernel/world.ts'
@@ -23,7 +23,7 @@ import {
 } from '../hdfs/checks/invariants.ts'
 import type { BlockInfo } from '../hdfs/state.ts'
 import type { JobWithInput } from './chain/directRun.ts'
-import { lastJobWithInput, mapWholeFiles } from './chain/directRun.ts'
+import { computeInputOfLastChainedJob, mapWholeFiles } from './chain/directRun.ts'
 import { blocksOfOutputFile, type MapReduceCluster, mapReduceClusterOf, readHdfsFileContent } from './cluster.ts'
 import { countOutputLines, findUnexpectedPairs, type OutputLineCounts } from './data/compareOutput.ts'
 import { splitIntoNormalizedWords } from './data/normalizeWords.ts'
@@ -74,7 +74,7 @@ export function sequentialJobResult(
   client: Pick<MapReduceClientState, 'input' | 'map' | 'own' | 'chain'>,
 ): SequentialResult {
   return getOrCompute(sequentialResults, client.input, () => {
-    const job = lastJobWithInput(client)
+    const job = computeInputOfLastChainedJob(client)
     if (job === undefined) return FAILED_RUN
     return job.own === undefined ? countWords(job) : runSequentially(job.own, job)
   })
@@ -292,7 +292,7 @@ const PROPERTIES: readonly (Property & { readonly check: (survey: Survey) => Pro
       const where = cluster.workers.flatMap(({ state }) =>
         Object.values(state.reduces).flatMap(attemptIdsWithDuplicateFetch),
       )
-      return where.length === 0 && job.phase === 'failed' ? FAILED : verdictFromOffenders(where)
+      return where.length === 0 && job.phase === 'failed' ? FAILED : verdictFromViolatingItems(where)
     },
   },
   {
@@ -327,7 +327,7 @@ const PROPERTIES: readonly (Property & { readonly check: (survey: Survey) => Pro
     meaning:
       'File data moves only between clients and datanodes; the namenode handles only metadata (GFS, section 2.3).',
     kind: 'always',
-    check: ({ world }) => verdictFromOffenders(isFileDataSentViaNamenode(world) ? [NAMENODE] : []),
+    check: ({ world }) => verdictFromViolatingItems(isFileDataSentViaNamenode(world) ? [NAMENODE] : []),
   },
   {
     name: 'ReadsReturnWhatWasWritten',
@@ -335,7 +335,7 @@ const PROPERTIES: readonly (Property & { readonly check: (survey: Survey) => Pro
     meaning:
       'A read returns the bytes that were written at that position. After appends, it returns only whole records and padding.',
     kind: 'always',
-    check: ({ world, cluster }) => verdictFromOffenders(findFilesReadIncorrectly(world, cluster)),
+    check: ({ world, cluster }) => verdictFromViolatingItems(findFilesReadIncorrectly(world, cluster)),
   },
   {
     name: 'AppendedAtLeastOnce',

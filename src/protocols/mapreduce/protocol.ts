@@ -16,9 +16,9 @@ import {
   isRepairBlockedByPartition,
   nextCommandToStartMaintenance,
 } from '../hdfs/namenode/onDemandMaintenance.ts'
-import { describeTooManyBlocksForPage } from '../hdfs/validateLargeFiles.ts'
-import { jobsOf } from './chain/jobs.ts'
-import { chainMasterRole, chainWorkerRole } from './chain/roles.ts'
+import { explainPageBlockLimitExceeded } from '../hdfs/validateLargeFiles.ts'
+import { plannedJobsOf } from './chain/jobs.ts'
+import { createJobChainMasterRole, createJobChainWorkerRole } from './chain/roles.ts'
 import { isJobRunning, mapReduceClusterOf } from './cluster.ts'
 import { type MapReduceAction, type MapReduceConfig, workerConfigsOf } from './config.ts'
 import { jobInputFiles } from './data/inputFiles.ts'
@@ -26,11 +26,11 @@ import { mapReduceFieldLabels } from './fieldLabels.ts'
 import { mapReduceScenarioFormat } from './format.ts'
 import { mapReduceInitialNodes } from './initialNodes.ts'
 import {
-  HDFS_LISTING,
-  MAP_ONLY_JOB_LISTING,
-  MAPREDUCE_LISTING,
-  RECORDED_JOB_LISTING,
-  USER_JOB_LISTING,
+  HDFS_PSEUDOCODE,
+  MAP_ONLY_JOB_PSEUDOCODE,
+  MAPREDUCE_PSEUDOCODE,
+  RECORDED_JOB_PSEUDOCODE,
+  USER_JOB_PSEUDOCODE,
 } from './listing.ts'
 import {
   type HdfsUserCommand,
@@ -64,10 +64,10 @@ function describeMapReduceParameters({ config, files }: Scenario): Record<string
   const mappers = sumOverItems(jobInputFiles(job, files), ({ data }) => countInputSplits(data.length, bytes))
   return {
     functions: job.job === 'wordcount' ? 'built-in functions' : 'custom functions',
-    jobs: formatCount(jobsOf(job).length, 'job'),
+    jobs: formatCount(plannedJobsOf(job).length, 'job'),
     words: job.words === 'plain' ? 'case and punctuation ignored' : 'case and punctuation kept',
     mappers: formatCount(mappers, 'mapper'),
-    reducers: formatCount(jobsOf(job)[0].reducers, 'reducer'),
+    reducers: formatCount(plannedJobsOf(job)[0].reducers, 'reducer'),
     workers: formatCount(workerConfigsOf(job).length, 'worker'),
     racks: formatCount(new Set(workerConfigsOf(job).map(({ rack }) => rack)).size, 'rack'),
     combiner: job.combiner ? 'a combiner' : 'no combiner',
@@ -94,14 +94,14 @@ export const mapReduceProtocol: MapReduceProtocol = {
   lab: 'mapreduce',
   format: mapReduceScenarioFormat,
   describeTooLargeForPage: ({ actions, config }) =>
-    describeTooManyBlocksForPage(actions, (config as MapReduceConfig).block_bytes),
+    explainPageBlockLimitExceeded(actions, (config as MapReduceConfig).block_bytes),
   suite: mapReduceProperties,
   listing: ({ config }) => {
     const { input, job } = config as MapReduceConfig
-    if (input === undefined) return HDFS_LISTING
+    if (input === undefined) return HDFS_PSEUDOCODE
     const recorded = recordedJobOf({ job })
-    if (recorded !== undefined) return recorded.reduces.length > 0 ? RECORDED_JOB_LISTING : MAP_ONLY_JOB_LISTING
-    return job === 'wordcount' ? MAPREDUCE_LISTING : USER_JOB_LISTING
+    if (recorded !== undefined) return recorded.reduces.length > 0 ? RECORDED_JOB_PSEUDOCODE : MAP_ONLY_JOB_PSEUDOCODE
+    return job === 'wordcount' ? MAPREDUCE_PSEUDOCODE : USER_JOB_PSEUDOCODE
   },
   behavior: (scenario) => {
     const [config, code] = [scenario.config as MapReduceConfig, codeVariantOf(scenario)]
@@ -110,10 +110,10 @@ export const mapReduceProtocol: MapReduceProtocol = {
     // The casts are safe because `mapReduceInitialNodes` gives each node the state type of its role.
     const roles: Readonly<Record<string, AnyRole>> = {
       [MAPREDUCE_CLIENT]: mapReduceClientRole(settings) as unknown as AnyRole,
-      [MAPREDUCE_MASTER]: (jobs ? chainMasterRole(jobs) : mapReduceMasterRole(settings)) as unknown as AnyRole,
+      [MAPREDUCE_MASTER]: (jobs ? createJobChainMasterRole(jobs) : mapReduceMasterRole(settings)) as unknown as AnyRole,
       [NAMENODE]: namenodeRole(settings) as unknown as AnyRole,
     }
-    const workerRole = (jobs ? chainWorkerRole(jobs) : mapReduceWorkerRole(settings)) as unknown as AnyRole
+    const workerRole = (jobs ? createJobChainWorkerRole(jobs) : mapReduceWorkerRole(settings)) as unknown as AnyRole
     return {
       role: (address: Address) => roles[address] ?? workerRole,
       spawn: () => undefined,

@@ -1,16 +1,16 @@
 import type { Address, HandlerContext, Role } from '../../engine/kernel/role.ts'
-import { fromSeconds, type Microseconds } from '../../engine/kernel/time.ts'
+import { type Microseconds, secondsToMicroseconds } from '../../engine/kernel/time.ts'
 import type { MessageDelaySource } from '../../engine/network/transit.ts'
 import { codeVariantOf } from '../../engine/scenario/codeMutations.ts'
 import { withoutUndefinedFields } from '../collections.ts'
-import { jobsOf } from './chain/jobs.ts'
+import { plannedJobsOf } from './chain/jobs.ts'
 import { type MapReduceConfig, workerConfigsOf } from './config.ts'
 import { countInputFiles } from './data/inputFiles.ts'
 import type { JobProcessingOptions } from './data/taskExecution.ts'
 import type { MapReduceFact } from './facts.ts'
 import type { MapReduceCommand, MapReduceMessage, MapReduceTimer } from './messages.ts'
 import { recordedJobOf } from './recorded/schema.ts'
-import type { ChainPosition, MapInputMode } from './state.ts'
+import type { JobPositionInChain, MapInputMode } from './state.ts'
 
 export type MapReduceContext = HandlerContext<MapReduceMessage, MapReduceTimer, MapReduceFact>
 export type MapReduceRole<S> = Role<S, MapReduceMessage, MapReduceTimer, MapReduceCommand, MapReduceFact>
@@ -21,7 +21,7 @@ export { MAX_REQUEST_TRIES } from './constants.ts'
 export interface MapReduceSettings {
   readonly shape: JobProcessingOptions
   /** The job's position in a chain of jobs. Absent if the scenario has a single job. */
-  readonly chain?: ChainPosition
+  readonly chain?: JobPositionInChain
   /** The number of input files. */
   readonly fileCount: number
   readonly blockBytes: number
@@ -82,10 +82,10 @@ const BALANCER_mb_s = 1
 /** Returns the settings of one job. In a chain of jobs, `job` is the job's position, starting at 1. */
 export function mapReduceSettingsOf(config: MapReduceConfig, code = codeVariantOf({}), job = 1): MapReduceSettings {
   const { read_mb_s, map_mb_s, reduce_mb_s, net_mb_s, task_start_s } = config.costs
-  const jobs = jobsOf(config)
+  const jobs = plannedJobsOf(config)
   const { functions, reducers, skipCombiner } = jobs[job - 1] ?? jobs[0]
   const recorded = recordedJobOf(config)
-  const timeout_us = fromSeconds(config.timeout_s)
+  const timeout_us = secondsToMicroseconds(config.timeout_s)
   // One megabyte per second equals one byte per microsecond.
   const transfer_us = (bytes: number) => Math.ceil(bytes / net_mb_s)
   const blockMoveTime = (bytes: number) => Math.ceil(bytes / Math.min(net_mb_s, BALANCER_mb_s))
@@ -93,7 +93,8 @@ export function mapReduceSettingsOf(config: MapReduceConfig, code = codeVariantO
   const racks = new Map<Address, string>(workerConfigsOf(config).map(({ name, rack }) => [name, rack]))
   const crossesRacks = (from: Address, to: Address) =>
     racks.has(from) && racks.has(to) && racks.get(from) !== racks.get(to)
-  const work_us = (bytes_us: number, speed: number) => Math.round((fromSeconds(task_start_s) + bytes_us) / speed)
+  const work_us = (bytes_us: number, speed: number) =>
+    Math.round((secondsToMicroseconds(task_start_s) + bytes_us) / speed)
   return {
     shape: {
       map: job === 1 ? inputModeOfMapFunction(config) : 'words',
@@ -109,7 +110,7 @@ export function mapReduceSettingsOf(config: MapReduceConfig, code = codeVariantO
     splitBytes: config.split_bytes ?? config.block_bytes,
     slowstart: config.slowstart,
     speculative: config.speculative,
-    heartbeat_us: fromSeconds(config.heartbeat_s),
+    heartbeat_us: secondsToMicroseconds(config.heartbeat_s),
     patience: Math.max(1, Math.ceil(config.timeout_s / config.heartbeat_s)),
     replyTimeout: (bytes, hops = 1) => hops * (timeout_us + 2 * transfer_us(bytes)),
     blockMoveTime,
@@ -145,7 +146,7 @@ export function mapReduceSettingsOf(config: MapReduceConfig, code = codeVariantO
 
 /** Returns the settings of each job of a chain. The list has one item if the scenario has a single job. */
 export function settingsOfEachJob(config: MapReduceConfig, code = codeVariantOf({})): MapReduceSettings[] {
-  return jobsOf(config).map((_, i) => mapReduceSettingsOf(config, code, i + 1))
+  return plannedJobsOf(config).map((_, i) => mapReduceSettingsOf(config, code, i + 1))
 }
 
 /** Returns the bytes of file data in a message. Requests and reports count as 0. */

@@ -77,7 +77,7 @@ export interface PlannedJob {
 }
 
 /** The position of a job in a chain. `job` starts at 1. */
-export interface ChainPosition {
+export interface JobPositionInChain {
   readonly job: number
   readonly jobCount: number
 }
@@ -85,7 +85,7 @@ export interface ChainPosition {
 /**
  * Identifies one submission of a job in a chain. `run` increases with every submission, `job` is the job's position.
  */
-export interface ChainTag {
+export interface JobSubmissionTag {
   readonly run: number
   readonly job: number
 }
@@ -163,7 +163,7 @@ export interface MapReduceJob {
   /** The run number of the client's job, starting at 1. */
   readonly run: number
   /** The job's position in a chain of jobs. Absent if the scenario has a single job. */
-  readonly chain?: ChainPosition
+  readonly chain?: JobPositionInChain
   readonly files: readonly string[]
   /** The operation that spans the whole job. Its duration is the makespan. */
   readonly operation: OperationId
@@ -309,7 +309,7 @@ export interface MapReduceWorkerState extends HdfsClientState, DatanodeAppendSta
    */
   heartbeatsUntilReport?: number
   /** The job of a chain that `maps` and `reduces` belong to. */
-  chain?: ChainTag
+  chain?: JobSubmissionTag
   /** The tasktracker's map attempts, with their output on the local disk. A crash loses them. */
   maps: Record<TaskAttemptId, MapAttempt>
   reduces: Record<TaskAttemptId, ReduceAttempt>
@@ -445,19 +445,19 @@ export function parseAttemptId(id: TaskAttemptId): { kind: MapReduceTaskKind; ta
  * Returns the id under which an attempt reads or writes an HDFS file. In a chain, attempt ids repeat in every job, so
  * the run number is added: `m2.1@3`.
  */
-export function hdfsUserIdOfAttempt(id: TaskAttemptId, tag: ChainTag | undefined): string {
+export function hdfsClientIdOfAttempt(id: TaskAttemptId, tag: JobSubmissionTag | undefined): string {
   return tag === undefined ? id : `${id}@${tag.run}`
 }
 
-/** The inverse of `hdfsUserIdOfAttempt`. */
-export const attemptIdOfHdfsUser = (user: string): TaskAttemptId => user.replace(/@\d+$/, '')
+/** The inverse of `hdfsClientIdOfAttempt`. */
+export const attemptIdOfHdfsClient = (user: string): TaskAttemptId => user.replace(/@\d+$/, '')
 
 /**
  * Returns the name of a reduce task's output file, such as `part-r-00000`. Each job of a chain except the last writes
  * to
  * its own folder: `job1/part-r-00000`.
  */
-export function nameOfOutputFile(task: number, chain?: ChainPosition): string {
+export function nameOfOutputFile(task: number, chain?: JobPositionInChain): string {
   const folder = chain !== undefined && chain.job < chain.jobCount ? `job${chain.job}/` : ''
   return `${folder}part-r-${String(task).padStart(5, '0')}`
 }

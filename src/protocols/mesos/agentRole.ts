@@ -1,5 +1,5 @@
 import { mapRecordValues } from '../mapRecordValues.ts'
-import { cancelTimerIfSet, type MesosContext, type MesosRole } from './facts.ts'
+import { cancelTimerIfSet, type MesosHandlerContext, type MesosRole } from './facts.ts'
 import type { MesosMessageOf, TaskStatusUpdate } from './messages.ts'
 import { copyResources } from './resources.ts'
 import {
@@ -8,8 +8,8 @@ import {
   findAgentTask,
   findTaskAttempt,
   isSameAttempt,
-  MAX_AGENT_SESSIONS,
   MAX_MESOS_SEND_ATTEMPTS,
+  MAX_TIMES_AGENT_JOINS,
   type MesosTaskAttempt,
   type TerminalTaskState,
   toTaskLaunch,
@@ -62,7 +62,7 @@ export const mesosAgentRole: MesosRole<AgentState> = {
  *
  * @param wasDropped Whether the agent starts again because the master has marked it dead.
  */
-function beginSession(a: AgentState, ctx: MesosContext, wasDropped = false): void {
+function beginSession(a: AgentState, ctx: MesosHandlerContext, wasDropped = false): void {
   for (const task of a.tasks) {
     cancelTimerIfSet(task.timer, ctx)
     ctx.reply(task.operation, { state: 'lost' })
@@ -77,7 +77,7 @@ function beginSession(a: AgentState, ctx: MesosContext, wasDropped = false): voi
   register(a, ctx, wasDropped)
 }
 
-function register(a: AgentState, ctx: MesosContext, wasDropped = false): void {
+function register(a: AgentState, ctx: MesosHandlerContext, wasDropped = false): void {
   a.tries++
   if (a.tries < MAX_MESOS_SEND_ATTEMPTS) scheduleReport(a, ctx)
   ctx.send(a.master, {
@@ -92,7 +92,7 @@ function register(a: AgentState, ctx: MesosContext, wasDropped = false): void {
 }
 
 /** Registers with a new or restarted leader, which learns the running tasks from the agents. */
-function followNewLeader(a: AgentState, master: string, epoch: number, ctx: MesosContext): void {
+function followNewLeader(a: AgentState, master: string, epoch: number, ctx: MesosHandlerContext): void {
   if (epoch < a.epoch || (epoch === a.epoch && a.registered)) return
   a.master = master
   a.epoch = epoch
@@ -101,7 +101,7 @@ function followNewLeader(a: AgentState, master: string, epoch: number, ctx: Meso
   register(a, ctx)
 }
 
-function onRegistered(a: AgentState, session: number, ctx: MesosContext): void {
+function onRegistered(a: AgentState, session: number, ctx: MesosHandlerContext): void {
   if (session === a.session) {
     a.registered = true
     scheduleReport(a, ctx)
@@ -109,14 +109,14 @@ function onRegistered(a: AgentState, session: number, ctx: MesosContext): void {
   ctx.note?.({ kind: 'registrationConfirmed', role: 'agent' })
 }
 
-function scheduleReport(a: AgentState, ctx: MesosContext): void {
+function scheduleReport(a: AgentState, ctx: MesosHandlerContext): void {
   if (a.reporting) return
   a.reporting = true
   ctx.setTimer({ kind: 'report' }, a.report_us, 'background')
 }
 
 /** `agent.report()`: sends the agent's periodic status report to the master (CS162 slide 60). */
-function sendReport(a: AgentState, ctx: MesosContext): void {
+function sendReport(a: AgentState, ctx: MesosHandlerContext): void {
   scheduleReport(a, ctx)
   for (const update of a.updates) update.sent++
   ctx.send(a.master, {
@@ -132,7 +132,7 @@ function sendReport(a: AgentState, ctx: MesosContext): void {
  * `agent.runTask(task)`: runs a task in its framework's executor. The framework's first task starts the executor (CS162
  * slide 49).
  */
-function runTask(a: AgentState, { launch, session, info }: MesosMessageOf<'runTask'>, ctx: MesosContext): void {
+function runTask(a: AgentState, { launch, session, info }: MesosMessageOf<'runTask'>, ctx: MesosHandlerContext): void {
   const { framework, task, job, attempt, duration_us } = launch
   if (session !== a.session || (a.started[framework]?.[task] ?? 0) >= attempt)
     return ctx.note?.({ kind: 'oldLaunchIgnored', launch })
@@ -162,13 +162,13 @@ function runTask(a: AgentState, { launch, session, info }: MesosMessageOf<'runTa
  * Finishes a task. The agent frees the task's resources immediately. The master frees them only when it receives the
  * status update.
  */
-function finishTask(a: AgentState, task: AgentTask | undefined, ctx: MesosContext): void {
+function finishTask(a: AgentState, task: AgentTask | undefined, ctx: MesosHandlerContext): void {
   if (task === undefined) return
   endTask(a, task, 'finished', ctx)
   ctx.note?.({ kind: 'taskFinished', launch: toTaskLaunch(task, String(ctx.self)) })
 }
 
-function endTask(a: AgentState, task: AgentTask, state: TerminalTaskState, ctx: MesosContext): void {
+function endTask(a: AgentState, task: AgentTask, state: TerminalTaskState, ctx: MesosHandlerContext): void {
   cancelTimerIfSet(task.timer, ctx)
   ctx.reply(task.operation, { state })
   const attempt = attemptOf(task)
@@ -177,17 +177,17 @@ function endTask(a: AgentState, task: AgentTask, state: TerminalTaskState, ctx: 
   sendStatusUpdate(a, { ...attempt, state }, ctx)
 }
 
-function sendStatusUpdate(a: AgentState, update: TaskStatusUpdate, ctx: MesosContext): void {
+function sendStatusUpdate(a: AgentState, update: TaskStatusUpdate, ctx: MesosHandlerContext): void {
   ctx.send(a.master, { kind: 'statusUpdate', session: a.session, agent: String(ctx.self), update })
 }
 
-function onAcknowledged(a: AgentState, update: TaskStatusUpdate, session: number, ctx: MesosContext): void {
+function onAcknowledged(a: AgentState, update: TaskStatusUpdate, session: number, ctx: MesosHandlerContext): void {
   if (session === a.session) a.updates = a.updates.filter((candidate) => !isSameAttempt(candidate, update))
   ctx.note?.({ kind: 'statusAcknowledged', update })
 }
 
 /** Stops the executor of a removed framework and kills its tasks. */
-function shutdownFramework(a: AgentState, framework: string, ctx: MesosContext): void {
+function shutdownFramework(a: AgentState, framework: string, ctx: MesosHandlerContext): void {
   const tasks = a.tasks.filter((task) => task.framework === framework)
   delete a.executors[framework]
   for (const task of tasks) endTask(a, task, 'killed', ctx)
@@ -198,10 +198,10 @@ function shutdownFramework(a: AgentState, framework: string, ctx: MesosContext):
  * Kills all tasks, because the master has dropped this agent and no longer tracks them. The agent then registers again
  * or stops.
  */
-function shutdown(a: AgentState, { session, stop }: MesosMessageOf<'shutdownAgent'>, ctx: MesosContext): void {
+function shutdown(a: AgentState, { session, stop }: MesosMessageOf<'shutdownAgent'>, ctx: MesosHandlerContext): void {
   if (session !== a.session) return ctx.note?.({ kind: 'oldShutdownIgnored' })
   ctx.note?.({ kind: 'agentShutDown', taskCount: a.tasks.length })
-  if (!stop && a.session < MAX_AGENT_SESSIONS) return beginSession(a, ctx, true)
+  if (!stop && a.session < MAX_TIMES_AGENT_JOINS) return beginSession(a, ctx, true)
   for (const task of a.tasks) ctx.reply(task.operation, { state: 'lost' })
   a.tasks = []
   a.executors = {}

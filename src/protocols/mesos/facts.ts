@@ -1,11 +1,11 @@
-import type { FactOf, NoFields } from '../../engine/kernel/fact.ts'
+import type { FactOf, NoFactFields } from '../../engine/kernel/fact.ts'
 import type { HandlerContext, Role, TimerId } from '../../engine/kernel/role.ts'
 import type { Microseconds } from '../../engine/kernel/time.ts'
 import type { FrameworkShare } from './allocator/modules.ts'
 import type { RoleQuota } from './allocator/quota.ts'
 import type { MesosCommand, MesosMessage, MesosTimer, TaskStatusUpdate } from './messages.ts'
 import type { OfferedResourceList, Resources } from './resources.ts'
-import type { AllocatorName } from './scenario/config.ts'
+import type { AllocationModuleName } from './scenario/config.ts'
 import type { AllocationDecision, FrameworkState, MesosTaskPlacement, TaskLaunch } from './state.ts'
 
 type Names = readonly string[]
@@ -15,7 +15,7 @@ type Architecture = FrameworkState['scheduler']
 
 /** The events that the master reports to the narration about offers and the frameworks' replies. */
 export type MesosAllocationFact = FactOf<{
-  offerMade: { decision: AllocationDecision; allocator: AllocatorName; isFirstInRound: boolean }
+  offerMade: { decision: AllocationDecision; allocator: AllocationModuleName; isFirstInRound: boolean }
   /** `holders` are the frameworks that have not answered their offers. */
   noOfferMade: {
     isUserRequest: boolean
@@ -25,7 +25,7 @@ export type MesosAllocationFact = FactOf<{
     hasQuotas: boolean
     holders: Names
   }
-  noOffersWanted: NoFields
+  noOffersWanted: NoFactFields
   offerAccepted: {
     framework: string
     launched: readonly TaskLaunch[]
@@ -62,11 +62,11 @@ export type MesosMembershipFact = FactOf<{
   masterStarted: { isLeader: boolean }
   leaderElected: { awaitedAgentCount: number }
   leaderCrashed: { hasStandby: boolean }
-  registrySent: NoFields
+  registrySent: NoFactFields
   registryReceived: { wasLeader: boolean }
-  standbyKeptWaiting: NoFields
+  standbyKeptWaiting: NoFactFields
   oldLeaderCorrected: { leader: string }
-  oldTimerIgnored: NoFields
+  oldTimerIgnored: NoFactFields
   ignoredByMaster: {
     from: string
     reason: 'standby' | 'unregistered' | 'oldReport' | 'oldStatusUpdate' | 'oldAccept' | 'oldDecline' | 'oldRequest'
@@ -115,7 +115,7 @@ export type MesosMembershipFact = FactOf<{
 }>
 
 /** The events that both agents and frameworks report to the narration. */
-export type MesosFollowerFact = FactOf<{
+export type MesosAgentOrFrameworkFact = FactOf<{
   registrationConfirmed: { role: 'agent' | 'framework' }
   otherMasterIgnored: { role: 'agent' | 'framework'; leader: string }
 }>
@@ -129,16 +129,16 @@ export type MesosAgentFact = FactOf<{
   statusAcknowledged: { update: TaskStatusUpdate }
   executorStopped: { framework: string; killed: Names }
   agentShutDown: { taskCount: number }
-  oldShutdownIgnored: NoFields
+  oldShutdownIgnored: NoFactFields
 }>
 
 export type MesosFrameworkFact = FactOf<{
   frameworkRegistering: { taskCount: number }
   configured: { refuse_us: Microseconds; suppresses: boolean }
   tasksSubmitted: { tasks: Names }
-  schedulerStopped: NoFields
+  schedulerStopped: NoFactFields
 
-  duplicateOfferIgnored: NoFields
+  duplicateOfferIgnored: NoFactFields
   offerLeftToUser: { parts: OfferedResourceList }
   decisionStarted: { parts: OfferedResourceList; think_us: Microseconds }
   /** `willSuppress` means that the framework suppresses offers later in the same step. */
@@ -147,8 +147,8 @@ export type MesosFrameworkFact = FactOf<{
   declinedAsUnusable: { parts: OfferedResourceList; hasWaitingTasks: boolean }
   /** `agents` is null if the user declined the whole offer. */
   declinedByUser: { agents: Names | null }
-  noTasksChosen: NoFields
-  noOfferToAnswer: NoFields
+  noTasksChosen: NoFactFields
+  noOfferToAnswer: NoFactFields
   offerDiscarded: { requeued: Names; abandoned: Names }
   conflictReceived: { requeued: Names }
   /** A job stops waiting for data locality. `tasks` lists its waiting tasks, which may now run on any agent. */
@@ -168,21 +168,21 @@ export type MesosFrameworkFact = FactOf<{
 export type MesosFact =
   | MesosAllocationFact
   | MesosMembershipFact
-  | MesosFollowerFact
+  | MesosAgentOrFrameworkFact
   | MesosAgentFact
   | MesosFrameworkFact
 
-export type MesosContext = HandlerContext<MesosMessage, MesosTimer, MesosFact>
+export type MesosHandlerContext = HandlerContext<MesosMessage, MesosTimer, MesosFact>
 /** Reports to the narration that the master has ignored a message from the node `from`. */
-export function noteIgnoredMessage(
+export function reportIgnoredMessage(
   from: string,
   reason: Extract<MesosFact, { kind: 'ignoredByMaster' }>['reason'],
-  ctx: MesosContext,
+  ctx: MesosHandlerContext,
 ): void {
   ctx.note?.({ kind: 'ignoredByMaster', from, reason })
 }
 
-export function cancelTimerIfSet(timer: TimerId | null | undefined, ctx: MesosContext): void {
+export function cancelTimerIfSet(timer: TimerId | null | undefined, ctx: MesosHandlerContext): void {
   if (timer !== null && timer !== undefined) ctx.cancelTimer(timer)
 }
 

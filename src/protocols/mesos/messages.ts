@@ -1,17 +1,17 @@
-import type { NoFields } from '../../engine/kernel/fact.ts'
+import type { NoFactFields } from '../../engine/kernel/fact.ts'
 import type { Microseconds } from '../../engine/kernel/time.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import type { RoleQuota } from './allocator/quota.ts'
 import { formatResources, type OfferedResourceList, type Resources } from './resources.ts'
 import type { AgentSpec, FrameworkSpec, MesosTaskSpec } from './scenario/specs.ts'
-import type { SchedulerState } from './schedulers/state.ts'
+import type { NonMesosSchedulerState } from './schedulers/state.ts'
 import {
-  copyEach,
   type FrameworkInfo,
   type MasterRegistry,
   type MesosTaskAttempt,
   type MesosTaskPlacement,
   type OfferReply,
+  shallowCopyEach,
   type TaskLaunch,
   type TerminalTaskState,
 } from './state.ts'
@@ -32,7 +32,7 @@ export interface TaskStatusUpdate extends MesosTaskAttempt {
  * A task that its framework believes to be starting or running. `offer` is the ID of the offer that was used to launch
  * it.
  */
-export interface TaskAssumedActive extends MesosTaskAttempt {
+export interface TaskBelievedActive extends MesosTaskAttempt {
   readonly agent: string
   readonly offer: number
   /** Whether the framework has received the status update "running". */
@@ -56,8 +56,8 @@ export interface OfferPayload {
 export const copyOfferPayload = ({ offer, parts, tasks, again }: OfferPayload): OfferPayload => ({
   offer,
   again,
-  parts: copyEach(parts),
-  tasks: tasks && copyEach(tasks),
+  parts: shallowCopyEach(parts),
+  tasks: tasks && shallowCopyEach(tasks),
 })
 
 /** Turns a table of variants into a union of read-only objects, whose field `Tag` holds the name of the variant. */
@@ -96,7 +96,7 @@ interface FrameworkMessages {
   /** `failover` is true if the scheduler has restarted after a crash, which invalidates its earlier offers. */
   registerFramework: { info: FrameworkInfo; suppressed: boolean; wishes: number; failover: boolean }
   /** `scheduler` is set only if the scheduler architecture is not Mesos. */
-  frameworkRegistered: { scheduler?: SchedulerState['kind'] }
+  frameworkRegistered: { scheduler?: NonMesosSchedulerState['kind'] }
   /** Sends all of a framework's waiting tasks to the global scheduler. */
   handOver: { tasks: readonly MesosTaskSpec[] }
   /**
@@ -104,7 +104,7 @@ interface FrameworkMessages {
    */
   heartbeat: { offers: readonly OfferPayload[]; latest: number }
   /** The reply to a heartbeat. It says whether the framework wants offers and which tasks it expects to be running. */
-  alive: { suppressed: boolean; instructed: boolean; wishes: number; tasks: readonly TaskAssumedActive[] }
+  alive: { suppressed: boolean; instructed: boolean; wishes: number; tasks: readonly TaskBelievedActive[] }
   offer: OfferPayload
   rescind: { offer: number; again: boolean }
   /**
@@ -116,7 +116,7 @@ interface FrameworkMessages {
   revive: { wishes: number }
   /** Tells the scheduler of a removed framework to stop. The master repeats it until the framework answers. */
   teardown: { epoch: number; again: boolean }
-  stopped: NoFields
+  stopped: NoFactFields
 }
 
 interface LeadershipMessages {
@@ -150,17 +150,17 @@ export type MesosTimer = TaggedUnion<
      * Starts an allocation round immediately, because resources or demand have changed. Only the scheduler
      * architectures other than Mesos use it.
      */
-    allocateNow: NoFields
+    allocateNow: NoFactFields
     /** The global scheduler has finished planning a job. */
     decided: { tasks: readonly string[] }
     /** The leader sends its next heartbeat, or a standby checks whether the leader has failed. */
-    session: NoFields
+    session: NoFactFields
     failoverEnds: { framework: string }
     offerTimeout: { offer: number }
     filterEnds: { framework: string; filter: number }
-    report: NoFields
+    report: NoFactFields
     taskEnds: MesosTaskAttempt
-    register: NoFields
+    register: NoFactFields
     /** A job has waited long enough for an agent that stores its input. */
     patience: { job: string }
     /** A framework's decision time for an offer has elapsed. */
@@ -174,7 +174,7 @@ export type MesosCommand = TaggedUnion<
     /** Starts the node. If `agent` or `framework` is given, the node is created from that description. */
     start: { agent?: AgentSpec; framework?: FrameworkSpec; report_us?: Microseconds }
     // Commands for the master
-    allocate: NoFields
+    allocate: NoFactFields
     setWeight: { role: string; weight: number }
     setQuota: { role: string; quota: RoleQuota }
     removeAgent: { agent: string }
@@ -183,8 +183,8 @@ export type MesosCommand = TaggedUnion<
     submit: { tasks: readonly MesosTaskSpec[] }
     accept: { launches: readonly UserRequestedTaskLaunch[]; refuse_us: Microseconds | null }
     decline: { agents: readonly string[] | null; refuse_us: Microseconds | null }
-    revive: NoFields
-    suppress: NoFields
+    revive: NoFactFields
+    suppress: NoFactFields
     configure: { refuse_us: Microseconds | null; suppresses: boolean | null }
     // Commands for an agent
     finish: { framework: string; task: string }

@@ -4,9 +4,13 @@ import { mapRecordValues } from '../mapRecordValues.ts'
 import { mesosProperties } from './invariants/properties.ts'
 import { MESOS_HEARTBEAT_KINDS, type MesosMessage, type MesosTimer } from './messages.ts'
 import { chooseMesosAmpleSet } from './model-check/ampleSet.ts'
-import { findMesosLivenessLimit } from './model-check/livenessLimits.ts'
-import { keyOfSteadyCluster, keyWithoutCounters, MAX_ALLOCATION_LEAD } from './model-check/stateKeys.ts'
-import { isClusterSteady, isFaultlessMesosScenario } from './model-check/steadyCluster.ts'
+import { findWhyLivenessIsUndecided } from './model-check/livenessLimits.ts'
+import {
+  MAX_ALLOCATION_COUNT_DIFFERENCE,
+  stateKeyWhenNodesAgree,
+  stateKeyWithoutCounters,
+} from './model-check/stateKeys.ts'
+import { doAllNodesAgreeWithMaster, isFaultlessMesosScenario } from './model-check/steadyCluster.ts'
 import type { MesosConfig } from './scenario/config.ts'
 import {
   type AgentState,
@@ -33,8 +37,8 @@ const TIMINGS: Readonly<Record<MesosTimer['kind'], TimerCategory>> = {
   session: 'watch',
 }
 
-const ALLOCATION_LEAD_ASSUMPTION = `and that a framework’s lead in offers received matters only up to ${MAX_ALLOCATION_LEAD} offers`
-const ALLOCATION_LEAD_RULE = `If two shares are equal, the framework that has had fewer offers goes first. The search does not distinguish a lead of ${MAX_ALLOCATION_LEAD} offered agents from a larger lead.`
+const ALLOCATION_LEAD_ASSUMPTION = `and that a framework’s lead in offers received matters only up to ${MAX_ALLOCATION_COUNT_DIFFERENCE} offers`
+const ALLOCATION_LEAD_RULE = `If two shares are equal, the framework that has had fewer offers goes first. The search does not distinguish a lead of ${MAX_ALLOCATION_COUNT_DIFFERENCE} offered agents from a larger lead.`
 
 export function mesosModelCheckSpec(
   scenario: Scenario,
@@ -50,17 +54,20 @@ export function mesosModelCheckSpec(
   return {
     ...(hasUnlimitedRounds && {
       hasUnlimitedRounds,
-      stateKey: keyWithoutCounters,
+      stateKey: stateKeyWithoutCounters,
       restrictions: [ALLOCATION_LEAD_ASSUMPTION],
     }),
-    findLivenessLimit: (world) => findMesosLivenessLimit(world, property, hasUnlimitedRounds),
+    findLivenessLimit: (world) => findWhyLivenessIsUndecided(world, property, hasUnlimitedRounds),
     ...(isFaultless && {
       reduction: {
         ampleSet: chooseMesosAmpleSet,
         hasVisibleAmpleEvents: true,
-        areFailureDetectorsIdle: isClusterSteady,
+        areFailureDetectorsIdle: doAllNodesAgreeWithMaster,
         stateKey: (context) =>
-          keyOfSteadyCluster(context, hasUnlimitedRounds ? MAX_ALLOCATION_LEAD : Number.POSITIVE_INFINITY),
+          stateKeyWhenNodesAgree(
+            context,
+            hasUnlimitedRounds ? MAX_ALLOCATION_COUNT_DIFFERENCE : Number.POSITIVE_INFINITY,
+          ),
       },
     }),
     ignoresOperations: true,
@@ -80,7 +87,7 @@ export function mesosModelCheckSpec(
 const isLiveness = (property: string | undefined): boolean =>
   mesosProperties.properties.some(({ name, kind }) => name === property && kind === 'eventually')
 
-/** Whether `keyWithoutCounters` removes all growing counters. This needs the Mesos architecture and a single role. */
+/** Whether `stateKeyWithoutCounters` removes all growing counters. This needs the Mesos architecture and a single role. */
 function hasFinitelyManyKeys({ config }: Scenario): boolean {
   const { scheduler, frameworks } = config as MesosConfig
   return scheduler === 'mesos' && new Set(frameworks.map(({ role }) => role)).size <= 1

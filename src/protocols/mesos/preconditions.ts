@@ -14,7 +14,7 @@ import type { MesosAction } from './scenario/config.ts'
 import { parseMesosAction } from './scenario/parseAction.ts'
 import { toMesosTaskSpecs } from './scenario/specs.ts'
 import { type FrameworkState, findAgentTask, type MesosNodeState } from './state.ts'
-import { anyLiveMesosNode, type MesosWorld } from './world.ts'
+import { hasLiveMesosNodeWhere, type MesosWorld } from './world.ts'
 
 const preconditionError = (text: string): ValidationError[] => [{ path: '', text }]
 const errorUnless = (condition: boolean, text: string) => (condition ? [] : preconditionError(text))
@@ -54,7 +54,7 @@ function checkMesosAction(action: MesosAction, world: MesosWorld): ValidationErr
       return checkFrameworkAction(action, world)
     case 'finish':
       return errorUnless(
-        anyLiveMesosNode(world, 'agent', (agent) => findAgentTask(agent, action) !== undefined),
+        hasLiveMesosNodeWhere(world, 'agent', (agent) => findAgentTask(agent, action) !== undefined),
         `${action.framework}’s ${action.task} is not running at this step.`,
       )
     default:

@@ -1,5 +1,5 @@
 import { isWaitingForLocality } from './framework/delayScheduling.ts'
-import { tasksAssumedActive } from './framework/heartbeat.ts'
+import { getTasksBelievedActive } from './framework/heartbeat.ts'
 import { hasStandbyMaster, isMesosLeaderUp, isPartitionedFromMesosLeader, leadingMasterState } from './leader.ts'
 import { activeAgents, frameworksWantingOffers, isFrameworkRemoved, openOffersTo } from './master/allocationState.ts'
 import { didFrameworkMissTaskStart, isTaskPossiblyRunning } from './master/frameworks.ts'
@@ -15,7 +15,7 @@ import {
   type MesosMasterState,
   type MesosNodeState,
 } from './state.ts'
-import { anyLiveMesosNode, frameworkStateOf, type MesosWorld } from './world.ts'
+import { frameworkStateOf, hasLiveMesosNodeWhere, type MesosWorld } from './world.ts'
 
 /** Number of unanswered heartbeats or missed reports after which the run stops waiting for a node. */
 const MAX_SILENT_ROUNDS = 2 * MAX_MESOS_SEND_ATTEMPTS
@@ -29,9 +29,9 @@ const MAX_SILENT_ROUNDS = 2 * MAX_MESOS_SEND_ATTEMPTS
 export function mesosHasPendingWork(world: MesosWorld): boolean {
   const master = leadingMasterState(world)
   const hasLeader = master.leading && isMesosLeaderUp(world)
-  const isWaiting = anyLiveMesosNode(world, 'framework', ({ queue }) => queue.length > 0)
+  const isWaiting = hasLiveMesosNodeWhere(world, 'framework', ({ queue }) => queue.length > 0)
   // These two tests come first because they are fast. The loop below reads every task of every framework.
-  if (anyLiveMesosNode(world, 'agent', ({ tasks }) => tasks.some(({ timer }) => timer !== null))) return true
+  if (hasLiveMesosNodeWhere(world, 'agent', ({ tasks }) => tasks.some(({ timer }) => timer !== null))) return true
   if (hasLeader && isWaiting && offersMayHelp(world, master) && mayOfferAgain(master)) return true
   // Without a leader, the run continues only if a standby master will take over and has unfinished tasks to handle.
   if (!hasLeader) return hasStandbyMaster(world) && hasUnfinishedTasks(world)
@@ -91,7 +91,7 @@ function frameworkIsUnsettled(state: FrameworkState, { name, isUp, isWaiting, wo
   if (!state.registered && state.tries < MAX_MESOS_SEND_ATTEMPTS) return true
   if (isWaitingForLocality(state)) return true
   if (entry?.state !== 'active' || entry.silent >= MAX_SILENT_ROUNDS) return false
-  const expected = tasksAssumedActive(state, name)
+  const expected = getTasksBelievedActive(state, name)
   if (!isWaiting && expected.length === 0) return false
   const hasUndeliveredOffer = open.some(({ id }) => !state.offers.some((held) => held.id === id))
   return (
@@ -116,7 +116,7 @@ export function unfinishedMesosTasks({ tasks }: FrameworkState): [string, Framew
 
 /** Returns whether a live framework has unfinished tasks. If `agent` is given, only tasks on that agent count. */
 function hasUnfinishedTasks(world: MesosWorld, agent?: string): boolean {
-  return anyLiveMesosNode(world, 'framework', (state) =>
+  return hasLiveMesosNodeWhere(world, 'framework', (state) =>
     unfinishedMesosTasks(state).some(([, task]) => agent === undefined || task.agent === agent),
   )
 }

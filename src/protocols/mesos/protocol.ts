@@ -1,5 +1,5 @@
 import { createCommandInstruction, type KernelInstruction } from '../../engine/kernel/instruction.ts'
-import { fromSeconds } from '../../engine/kernel/time.ts'
+import { secondsToMicroseconds } from '../../engine/kernel/time.ts'
 import type { LabProtocol } from '../../engine/run/protocol.ts'
 import { codeVariantOf } from '../../engine/scenario/codeMutations.ts'
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
@@ -9,10 +9,10 @@ import { ALLOCATION_MODULES } from './allocator/modules.ts'
 import type { MesosFact, MesosRole } from './facts.ts'
 import { mesosFieldLabels } from './fieldLabels.ts'
 import { createFrameworkRole } from './framework/role.ts'
-import { createMesosMonitors } from './invariants/monitors.ts'
+import { createMesosInvariantMonitors } from './invariants/monitors.ts'
 import { mesosProperties } from './invariants/properties.ts'
 import { hasStandbyMaster, leadingMasterState, mesosLeaderOf } from './leader.ts'
-import { mesosListing } from './listing.ts'
+import { getMesosPseudocode } from './listing.ts'
 import { createMesosMasterRole } from './master/role.ts'
 import {
   formatMesosMessage,
@@ -34,7 +34,7 @@ import { parseMesosAction } from './scenario/parseAction.ts'
 import {
   createAgentState,
   createFrameworkState,
-  fromOptionalSeconds,
+  secondsToMicrosecondsOrNull,
   toAgentSpec,
   toAgentSpecs,
   toFrameworkSpec,
@@ -72,7 +72,7 @@ function describeMesosParameters({ config }: Scenario): Record<string, string> {
 
 export type MesosProtocol = LabProtocol<MesosNodeState, MesosMessage, MesosTimer, MesosCommand>
 
-const MAX_DELAY_us = fromSeconds(60)
+const MAX_DELAY_us = secondsToMicroseconds(60)
 
 type MesosInstruction = KernelInstruction<MesosCommand>
 
@@ -100,7 +100,7 @@ export const mesosProtocol: MesosProtocol = {
   lab: 'mesos',
   format: mesosScenarioFormat,
   suite: mesosProperties,
-  listing: (scenario) => mesosListing(scenario.config as MesosConfig),
+  listing: (scenario) => getMesosPseudocode(scenario.config as MesosConfig),
   behavior: (scenario) => {
     const node = createDispatchingRole(scenario)
     return {
@@ -108,7 +108,7 @@ export const mesosProtocol: MesosProtocol = {
       spawn,
       // Real Mesos connections time out, so delays are capped. An unbounded delay would make the run endless.
       transit: (_, network) => Math.min(network.delay(), MAX_DELAY_us),
-      isBackground: isMesosMaintenance,
+      isBackground: isMesosBackgroundMessage,
     }
   },
   initialNodes: createMesosNodes,
@@ -125,7 +125,7 @@ export const mesosProtocol: MesosProtocol = {
     checkPreconditions: checkMesosPreconditions,
   },
   progress: { hasUnfinishedWork: mesosHasPendingWork },
-  checking: { monitors: createMesosMonitors, modelCheckSpec: mesosModelCheckSpec },
+  checking: { monitors: createMesosInvariantMonitors, modelCheckSpec: mesosModelCheckSpec },
   display: { fieldLabels: mesosFieldLabels, parameters: describeMesosParameters },
   tableFields: ['tasks', 'started'],
 }
@@ -133,7 +133,7 @@ export const mesosProtocol: MesosProtocol = {
 /**
  * Returns whether a message is periodic or repeated. A run does not wait for such messages, because they never stop.
  */
-export function isMesosMaintenance(message: MesosMessage): boolean {
+export function isMesosBackgroundMessage(message: MesosMessage): boolean {
   return MESOS_HEARTBEAT_KINDS.has(message.kind) || ('again' in message && message.again)
 }
 
@@ -200,7 +200,7 @@ function frameworkInstructions(action: MesosFrameworkAction, world: MesosWorld):
   const state = world.state(action.framework)
   if (state?.role !== 'framework') return []
   const toFramework = (command: MesosCommand) => [createCommandInstruction(action.framework, command)]
-  const refuse_us = 'refuse_s' in action ? fromOptionalSeconds(action.refuse_s) : null
+  const refuse_us = 'refuse_s' in action ? secondsToMicrosecondsOrNull(action.refuse_s) : null
   switch (action.do) {
     case 'submit': {
       const tasks = toMesosTaskSpecs([action.task], Object.keys(state.tasks).length)
@@ -209,7 +209,7 @@ function frameworkInstructions(action: MesosFrameworkAction, world: MesosWorld):
     case 'accept': {
       const launches = action.launches.map(({ duration_s, ...launch }) => ({
         ...launch,
-        duration_us: fromOptionalSeconds(duration_s),
+        duration_us: secondsToMicrosecondsOrNull(duration_s),
       }))
       return toFramework({ do: 'accept', launches, refuse_us })
     }

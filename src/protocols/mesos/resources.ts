@@ -46,7 +46,7 @@ export const nonzeroResourceKinds = (resources: Resources): ResourceKind[] =>
   RESOURCE_KINDS.filter((kind) => resourceAmount(resources, kind) > 0)
 
 /** Returns a new object with only those resource amounts that the argument specifies. */
-export const specifiedResources = (some: Partial<Resources>): Partial<Resources> =>
+export const copySpecifiedResourceAmounts = (some: Partial<Resources>): Partial<Resources> =>
   Object.fromEntries(resourceKindsOf(some).map((kind) => [kind, some[kind]]))
 
 const hasOptionalKinds = ({ gpus, net_mbps }: Resources) => gpus !== undefined || net_mbps !== undefined
@@ -73,7 +73,7 @@ export function resourcesNeededForLaunch(
   given: Partial<Resources>,
   task: Resources | undefined,
 ): Resources | undefined {
-  const demand = { ...(task && copyResources(task)), ...specifiedResources(given) }
+  const demand = { ...(task && copyResources(task)), ...copySpecifiedResourceAmounts(given) }
   return demand.cpus === undefined || demand.mem_gb === undefined ? undefined : (demand as Resources)
 }
 

@@ -5,8 +5,8 @@ import type { RoleQuota } from './allocator/quota.ts'
 import type { SkippedFramework } from './allocator/round.ts'
 import type { RankingReason } from './allocator/sorter.ts'
 import { type AgentResources, copyResources, type OfferedResourceList, type Resources } from './resources.ts'
-import type { AllocatorName, FrameworkConfig } from './scenario/config.ts'
-import type { SchedulerDecisionTime, SchedulerState } from './schedulers/state.ts'
+import type { AllocationModuleName, FrameworkConfig } from './scenario/config.ts'
+import type { NonMesosSchedulerState, SchedulerDecisionTime } from './schedulers/state.ts'
 
 /** The name of the initial leader. It is the only master unless the scenario configures more. */
 export const FIRST_MESOS_MASTER = 'master'
@@ -182,7 +182,7 @@ export interface FrameworkState extends FrameworkInfo {
   /** The scheduler's decision times. Undefined if it answers immediately. */
   thinking: SchedulerDecisionTime | undefined
   /** The scheduler architecture, as announced by the master. Undefined for the default, Mesos with resource offers. */
-  scheduler: SchedulerState['kind'] | undefined
+  scheduler: NonMesosSchedulerState['kind'] | undefined
 }
 
 /** A request to run a task attempt on an agent, with the resources that it needs. */
@@ -376,7 +376,7 @@ export interface MesosMasterState {
   registry: MasterRegistry
   /** The nodes that watch ZooKeeper for leader changes: all agents and frameworks that the scenario starts with. */
   watchers: readonly string[]
-  allocator: AllocatorName
+  allocator: AllocationModuleName
   interval_us: Microseconds
   offerTimeout_us: Microseconds | null
   report_us: Microseconds
@@ -406,7 +406,7 @@ export interface MesosMasterState {
    * The state of an alternative scheduler architecture. Undefined means Mesos, which offers each resource to one
    * framework at a time.
    */
-  scheduler: SchedulerState | undefined
+  scheduler: NonMesosSchedulerState | undefined
 }
 
 export type MesosNodeState = MesosMasterState | AgentState | FrameworkState
@@ -424,7 +424,7 @@ export const MAX_MESOS_SEND_ATTEMPTS = 10
  */
 export const MAX_MASTER_EPOCH = 20
 /** Maximum number of times an agent joins the cluster. An agent that is marked dead this often shuts down. */
-export const MAX_AGENT_SESSIONS = 10
+export const MAX_TIMES_AGENT_JOINS = 10
 
 /** Appends an item, then trims the list to its last `length` items. */
 export function pushAndDropOldest<T>(list: T[], item: T, length: number): void {
@@ -433,4 +433,4 @@ export function pushAndDropOldest<T>(list: T[], item: T, length: number): void {
 }
 
 /** Copies a list of flat objects, because a message must not share objects with a node's state. */
-export const copyEach = <T extends object>(items: readonly T[]): T[] => items.map((item) => ({ ...item }))
+export const shallowCopyEach = <T extends object>(items: readonly T[]): T[] => items.map((item) => ({ ...item }))

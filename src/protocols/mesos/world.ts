@@ -19,7 +19,7 @@ export function mesosNodesWithRole<Role extends NodeRole>(world: MesosWorld, rol
 }
 
 /** Returns whether a node that is up and has the given role meets the condition. */
-export function anyLiveMesosNode<Role extends NodeRole>(
+export function hasLiveMesosNodeWhere<Role extends NodeRole>(
   world: MesosWorld,
   role: Role,
   condition: (state: StateOf<Role>) => boolean,

@@ -2,7 +2,7 @@ import type { RunningWorld, UserOperation } from '../../engine/kernel/world.ts'
 import type { DhtId } from '../dht/identifiers.ts'
 import type { DhtLookupResult, DhtLookupVerdict, DhtOperation } from '../dht/lookupResults.ts'
 import { getOverlayGlobalView } from './globalView.ts'
-import type { OverlayPeer } from './peer.ts'
+import type { OverlayNodeState } from './peer.ts'
 
 export interface OverlayAnswerVerdict extends DhtLookupVerdict {
   /**
@@ -13,7 +13,7 @@ export interface OverlayAnswerVerdict extends DhtLookupVerdict {
 
 export function checkOverlayAnswer(
   { description, result }: UserOperation,
-  world: RunningWorld<OverlayPeer>,
+  world: RunningWorld<OverlayNodeState>,
 ): OverlayAnswerVerdict {
   const { owner, value } = result as DhtLookupResult
   const { groundTruth, overlay } = getOverlayGlobalView(world)

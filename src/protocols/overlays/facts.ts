@@ -1,4 +1,4 @@
-import type { FactOf, NoFields } from '../../engine/kernel/fact.ts'
+import type { FactOf, NoFactFields } from '../../engine/kernel/fact.ts'
 import type { DhtFact } from '../dht/facts.ts'
 import type { DhtContext } from '../dht/forwardingContext.ts'
 import type { DhtId } from '../dht/identifiers.ts'
@@ -17,17 +17,17 @@ type Ids = readonly DhtId[]
 export type OverlayProbeReason = 'known' | 'candidates' | 'fartherAway'
 
 /** The event that makes a CAN node send its zones to other nodes. */
-export type CanZoneUpdateCause = 'join' | 'split' | 'takeover' | 'conflict' | 'correction'
+export type ZoneUpdateCause = 'join' | 'split' | 'takeover' | 'conflict' | 'correction'
 
 /** How a Pastry or Tapestry node has learned that another node is alive. */
-export type LiveContactSource = 'probe' | 'probeReply' | 'pastryArrival' | 'tapestryInsertion'
+export type ProofOfLivenessKind = 'probe' | 'probeReply' | 'pastryArrival' | 'tapestryInsertion'
 
 /** The list of nodes from which a joining Pastry or Tapestry node copies entries. */
-export type CopiedEntriesSource = 'tableRows' | 'leafSet' | 'surrogateTable' | 'multicast'
+export type SourceOfCopiedTableEntries = 'tableRows' | 'leafSet' | 'surrogateTable' | 'multicast'
 
 /** The facts that several overlays report, mostly about queries that are forwarded hop by hop. */
 export type SharedOverlayFact = FactOf<{
-  nothingChanged: NoFields
+  nothingChanged: NoFactFields
   refusedBeforeJoin: { input: OverlayMessage | OverlayKeyOperation | 'repair' }
   joinRequested: { via: DhtId }
   queryForwarded: { task: OverlayKeyOperation; to: DhtId }
@@ -36,13 +36,13 @@ export type SharedOverlayFact = FactOf<{
   valueStored: { value: string }
   valueRead: { value: string | null }
   answerSent: { message: OverlayMessageOf<'answer'>; to: DhtId }
-  answerTimedOut: NoFields
+  answerTimedOut: NoFactFields
   queryFinished: { task: OverlayKeyOperation; answer: DhtLookupResult }
   lateReplyIgnored: { from: DhtId; reply: 'answer' | 'zone' | 'view' | 'alive' | 'reached' }
   keysHandedOver: { keys: Ids }
-  handedOverKeyDeleted: NoFields
+  handedOverKeyDeleted: NoFactFields
   repairStarted: { overlay: OverlayName }
-  repairAlreadyRunning: NoFields
+  repairAlreadyRunning: NoFactFields
   probesSent: { to: Ids; reason: OverlayProbeReason }
 }>
 
@@ -51,12 +51,12 @@ export type CanOverlayFact = FactOf<{
   /** `splitAxis` is undefined if the node gives away a whole zone. */
   zoneGiven: { to: DhtId; splitAxis: number | undefined }
   zoneReceived: { zone: CanZone }
-  zoneUpdateSent: { to: Ids; cause: CanZoneUpdateCause }
+  zoneUpdateSent: { to: Ids; cause: ZoneUpdateCause }
   zonesOfNodeChecked: { other: DhtId; wasNeighbor: boolean; isNeighbor: boolean; hasChanged: boolean }
   sharedAreaYielded: { to: DhtId }
-  canProbeAnswered: NoFields
+  canProbeAnswered: NoFactFields
   canProbeTimedOut: { to: DhtId }
-  repairPostponed: NoFields
+  repairPostponed: NoFactFields
   takeoverRequested: { zone: CanZone; newOwner: DhtId }
   takeoverRefused: { zone: CanZone }
   zoneTakenOver: { zone: CanZone }
@@ -65,13 +65,13 @@ export type CanOverlayFact = FactOf<{
 
 /** The facts of Pastry and Tapestry, which both route by prefix. */
 export type PrefixOverlayFact = FactOf<{
-  probeAnswered: NoFields
+  probeAnswered: NoFactFields
   probeTimedOut: { to: DhtId; isRemoved: boolean }
-  probingFinished: NoFields
+  probingFinished: NoFactFields
   /** `row` is the routing table row to which the contact was added. It is undefined if the table did not change. */
-  liveContactLearned: { contact: DhtId; source: LiveContactSource; isAdded: boolean; row: number | undefined }
-  entriesCopied: { from: DhtId; source: CopiedEntriesSource; added: Ids }
-  tableBuilt: NoFields
+  liveContactLearned: { contact: DhtId; source: ProofOfLivenessKind; isAdded: boolean; row: number | undefined }
+  entriesCopied: { from: DhtId; source: SourceOfCopiedTableEntries; added: Ids }
+  tableBuilt: NoFactFields
   arrivalAnnounced: { to: Ids }
 
   pastryHopChosen: {
@@ -84,7 +84,7 @@ export type PrefixOverlayFact = FactOf<{
   leafSetAndTableSent: { to: DhtId }
 
   tapestryHopChosen: { task: OverlayKeyOperation; hop: DhtNextHop; digits: IdDigitFormat }
-  surrogateReached: NoFields
+  surrogateReached: NoFactFields
   objectPublished: { key: DhtId; value: string }
   objectsRepublished: { keys: Ids }
   objectFound: { key: DhtId }
@@ -122,13 +122,13 @@ export type KademliaOverlayFact = FactOf<{
   lookupFinished: { task: OverlayKeyOperation; answer: DhtLookupResult }
 
   ownReplicaStored: { key: DhtId }
-  ownReplicaDeleted: NoFields
+  ownReplicaDeleted: NoFactFields
   storesSent: { key: DhtId; closest: Ids; to: Ids }
   storeReceived: { key: DhtId; value: string; isStored: boolean }
   storeConfirmed: { key: DhtId; from: DhtId }
   replicasShared: { keys: Ids; to: DhtId }
 
-  ownIdRefreshed: NoFields
+  ownIdRefreshed: NoFactFields
   bucketRefreshed: { id: DhtId }
   keyRepublished: { key: DhtId }
 }>

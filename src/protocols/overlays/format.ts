@@ -3,7 +3,7 @@ import type { ScenarioFormat } from '../../engine/scenario/parse.ts'
 import { scenarioSchema } from '../../engine/scenario/schema.ts'
 import { isObject } from '../../engine/scenario/schemaHelpers.ts'
 import { type ValidationError, validationError } from '../../engine/scenario/validationError.ts'
-import { warningsForNamesResemblingIds } from '../dht/nameWarnings.ts'
+import { warnAboutNamesResemblingIds } from '../dht/nameWarnings.ts'
 import { convertIdentifiersToNumbers } from '../dht/resolveIdentifiers.ts'
 import { validateDhtActions, validateDhtKeys, validateDhtNodes } from '../dht/validation.ts'
 import { validateAtMost } from '../formatChecks.ts'
@@ -23,7 +23,7 @@ const MAX_KEYS = 1000
 export const overlayScenarioFormat: ScenarioFormat = {
   schema: scenarioSchema('overlays', overlayConfigSchema, overlayActionSchema),
   resolve: convertIdentifiersToNumbers,
-  warnings: warningsForNamesResemblingIds,
+  warnings: warnAboutNamesResemblingIds,
   mutations: OVERLAY_LINES_USER_CAN_DISABLE.map((line) => ({ line, canDisable: true })),
   properties: overlayProperties.properties.map(({ name }) => name),
   check(document, isValidAt) {

@@ -1,6 +1,6 @@
 import type { PseudocodeProcedure } from '../../engine/run/protocol.ts'
-import { defineProcedure } from '../defineProcedure.ts'
-import { createSilentDhtContext } from '../dht/forwardingContext.ts'
+import { definePseudocodeProcedure } from '../definePseudocodeProcedure.ts'
+import { createContextWithoutNarration } from '../dht/forwardingContext.ts'
 import type { DhtId } from '../dht/identifiers.ts'
 import { type DhtLookupResult, FAILED_DHT_LOOKUP } from '../dht/lookupResults.ts'
 import { endDhtRequest } from '../dht/pendingRequests.ts'
@@ -10,12 +10,12 @@ import type { OverlayMessage, OverlayMessageOf } from './messages.ts'
 import {
   deleteKeyAfterTransfer,
   EMPTY_LIST,
-  getKeysStoredOnPeer,
+  getKeysStoredOnOverlayNode,
   type OverlayKeyOperation,
-  type OverlayPeer,
+  type OverlayNodeState,
   type OverlayQuery,
   type PendingOverlayRequest,
-  registerPendingRequest,
+  startOverlayRequestTimeout,
   storeOverlayKey,
 } from './peer.ts'
 import { isOverlayCodeLineEnabled } from './settings.ts'
@@ -46,11 +46,11 @@ export const QUERY_FORWARDING_PSEUDOCODE = {
   retry: 'if next times out: try another node',
 }
 export const QUERY_DELIVERY_PSEUDOCODE: readonly PseudocodeProcedure[] = [
-  defineProcedure('deliver', 'n.deliver(key, msg)', {
+  definePseudocodeProcedure('deliver', 'n.deliver(key, msg)', {
     serve: 'store or read the key',
     answer: 'reply to the origin of msg',
   }),
-  defineProcedure('answered', 'on reply (key, owner, value)', {
+  definePseudocodeProcedure('answered', 'on reply (key, owner, value)', {
     return: 'return owner and value',
     drop: 'delete a key that was handed over',
   }),
@@ -60,14 +60,14 @@ export const QUERY_DELIVERY_PSEUDOCODE: readonly PseudocodeProcedure[] = [
  * Starts a join: asks the member `via` to route a query to the joining node's own ID. The query tells all nodes to skip
  * this ID as a next hop, because their routing tables may still list the node from before a crash.
  */
-export function sendOverlayJoinQuery(n: OverlayPeer, via: DhtId, ctx: OverlayContext): void {
+export function sendOverlayJoinQuery(n: OverlayNodeState, via: DhtId, ctx: OverlayContext): void {
   const query = createQuery(n, { do: 'join', key: ctx.self }, [ctx.self], ctx)
-  ctx.send(via, { kind: 'route', query, request: registerPendingRequest(n, via, { for: 'hop', query }, ctx) })
+  ctx.send(via, { kind: 'route', query, request: startOverlayRequestTimeout(n, via, { for: 'hop', query }, ctx) })
   ctx.note?.({ kind: 'joinRequested', via })
 }
 
 function createQuery(
-  n: OverlayPeer,
+  n: OverlayNodeState,
   task: OverlayKeyOperation,
   dead: readonly DhtId[],
   ctx: OverlayContext,
@@ -76,14 +76,14 @@ function createQuery(
   return {
     errand: task,
     origin,
-    request: registerPendingRequest(n, origin, { for: 'answer', errand: task }, ctx, ANSWER_TIMEOUT_FACTOR),
+    request: startOverlayRequestTimeout(n, origin, { for: 'answer', errand: task }, ctx, ANSWER_TIMEOUT_FACTOR),
     path: EMPTY_LIST,
     dead,
   }
 }
 
 /** Stores or reads the key at the query's destination, and replies to the origin. */
-function serveQuery(n: OverlayPeer, query: OverlayQuery, ctx: OverlayContext): void {
+function serveQuery(n: OverlayNodeState, query: OverlayQuery, ctx: OverlayContext): void {
   const { errand } = query
   if (errand.item !== undefined && storeOverlayKey(n, errand.key, errand.item)) {
     ctx.note?.({ kind: 'valueStored', value: errand.item.value })
@@ -94,7 +94,7 @@ function serveQuery(n: OverlayPeer, query: OverlayQuery, ctx: OverlayContext): v
 }
 
 function respond(
-  n: OverlayPeer,
+  n: OverlayNodeState,
   { origin, request, path, dead }: OverlayQuery,
   { owner, value }: Pick<DhtLookupResult, 'owner' | 'value'>,
   ctx: OverlayContext,
@@ -110,7 +110,7 @@ function respond(
 }
 
 function handleAnswer(
-  n: OverlayPeer,
+  n: OverlayNodeState,
   { answer, request }: OverlayMessageOf<'answer'>,
   from: DhtId,
   ctx: OverlayContext,
@@ -120,7 +120,7 @@ function handleAnswer(
   else if (from !== ctx.self) ctx.note?.({ kind: 'lateReplyIgnored', from, reply: 'answer' })
 }
 
-function finish(n: OverlayPeer, task: OverlayKeyOperation, answer: DhtLookupResult, ctx: OverlayContext): void {
+function finish(n: OverlayNodeState, task: OverlayKeyOperation, answer: DhtLookupResult, ctx: OverlayContext): void {
   if (task.operation !== undefined) ctx.reply(task.operation, answer)
   ctx.note?.({ kind: 'queryFinished', task, answer })
   const isHandedOver = task.do === 'move' && answer.owner !== null && answer.owner !== ctx.self
@@ -128,7 +128,7 @@ function finish(n: OverlayPeer, task: OverlayKeyOperation, answer: DhtLookupResu
 }
 
 /** Returns the handlers that forward queries hop by hop, as CAN, Pastry and Tapestry do. */
-export function createQueryHandlers<S extends OverlayPeer>(forwarder: QueryForwarder<S>) {
+export function createQueryForwardingHandlers<S extends OverlayNodeState>(forwarder: QueryForwarder<S>) {
   /** Starts routing a request from this node. */
   function start(n: S, task: OverlayKeyOperation, ctx: OverlayContext): void {
     route(n, createQuery(n, task, EMPTY_LIST, ctx), ctx)
@@ -138,7 +138,7 @@ export function createQueryHandlers<S extends OverlayPeer>(forwarder: QueryForwa
     const hop = forwarder.chooseNextHop(n, query, ctx)
     if (hop === null) return respond(n, query, FAILED_DHT_LOOKUP, ctx)
     if (hop.owner) return query.errand.do === 'join' ? forwarder.acceptJoin(n, query, ctx) : serveQuery(n, query, ctx)
-    const request = registerPendingRequest(n, hop.next, { for: 'hop', query }, ctx)
+    const request = startOverlayRequestTimeout(n, hop.next, { for: 'hop', query }, ctx)
     ctx.send(hop.next, { kind: 'route', query: { ...query, path: [...query.path, ctx.self] }, request })
     ctx.note?.({ kind: 'queryForwarded', task: query.errand, to: hop.next })
   }
@@ -148,8 +148,8 @@ export function createQueryHandlers<S extends OverlayPeer>(forwarder: QueryForwa
     const moving = new Set(
       n.waiting?.map((item) => item.for === 'answer' && item.errand.do === 'move' && item.errand.key),
     )
-    const keys = getKeysStoredOnPeer(n).filter((key) => isForeign(key) && !moving.has(key))
-    for (const key of keys) start(n, { do: 'move', key, item: n.keys[key] }, createSilentDhtContext(ctx))
+    const keys = getKeysStoredOnOverlayNode(n).filter((key) => isForeign(key) && !moving.has(key))
+    for (const key of keys) start(n, { do: 'move', key, item: n.keys[key] }, createContextWithoutNarration(ctx))
     if (keys.length > 0) ctx.note?.({ kind: 'keysHandedOver', keys })
   }
 

@@ -1,7 +1,7 @@
 import type { MessageWithSequenceNumber } from '../dht/duplicateSuppression.ts'
 import type { DhtId } from '../dht/identifiers.ts'
 import type { DhtLookupResult } from '../dht/lookupResults.ts'
-import type { AdvertisedCanNodeInfo, CanNeighbor, VacantCanZone } from './can/state.ts'
+import type { ZoneAdvertisement, ZoneNeighbor, ZoneWithoutOwner } from './can/state.ts'
 import type { CanZone } from './can/zones.ts'
 import type { OverlayKeyOperation, OverlayQuery, OverlayStoredValue } from './peer.ts'
 
@@ -15,10 +15,10 @@ type RequestOrReply =
   | { readonly kind: 'ack' }
   | { readonly kind: 'answer'; readonly answer: DhtLookupResult }
   // Messages that only CAN uses
-  | { readonly kind: 'zone'; readonly zone: CanZone; readonly neighbours: readonly CanNeighbor[] }
-  | { readonly kind: 'survey'; readonly view: AdvertisedCanNodeInfo }
-  | { readonly kind: 'view'; readonly view: AdvertisedCanNodeInfo; readonly isRepairing: boolean }
-  | { readonly kind: 'takeover'; readonly vacancy: VacantCanZone }
+  | { readonly kind: 'zone'; readonly zone: CanZone; readonly neighbours: readonly ZoneNeighbor[] }
+  | { readonly kind: 'survey'; readonly view: ZoneAdvertisement }
+  | { readonly kind: 'view'; readonly view: ZoneAdvertisement; readonly isRepairing: boolean }
+  | { readonly kind: 'takeover'; readonly vacancy: ZoneWithoutOwner }
   // Messages of joins and repairs in Pastry and Tapestry
   | { readonly kind: 'probe' }
   | { readonly kind: 'welcome'; readonly nodes: readonly DhtId[] }
@@ -41,7 +41,7 @@ type OneWayMessage =
    */
   | {
       readonly kind: 'update'
-      readonly view: AdvertisedCanNodeInfo
+      readonly view: ZoneAdvertisement
       readonly dead?: readonly DhtId[]
       readonly corrects?: true
     }

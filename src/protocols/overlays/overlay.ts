@@ -4,7 +4,7 @@ import type { DhtId } from '../dht/identifiers.ts'
 import type { OverlayRouter } from '../dht/simulateLookup.ts'
 import type { OverlayContext } from './facts.ts'
 import type { OverlayMessage } from './messages.ts'
-import type { OverlayKeyOperation, OverlayPeer, PendingOverlayRequest } from './peer.ts'
+import type { OverlayKeyOperation, OverlayNodeState, PendingOverlayRequest } from './peer.ts'
 import type { OverlaySettings } from './settings.ts'
 
 export type RoutingTableInvariantName =
@@ -31,7 +31,7 @@ export interface OverlayGroundTruth<S> {
 }
 
 /** The interface that CAN, Pastry, Tapestry and Kademlia implement. `S` is the state of a node. */
-export interface OverlayAlgorithm<S extends OverlayPeer> {
+export interface OverlayAlgorithm<S extends OverlayNodeState> {
   readonly title: string
   readonly listing: readonly PseudocodeProcedure[]
   readonly properties: readonly RoutingTableInvariantName[]

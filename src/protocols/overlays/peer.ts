@@ -6,7 +6,7 @@ import {
   beginDhtRequest,
   type DhtRequestTimeout,
   type PendingDhtRequest,
-  type PendingDhtRequestsState,
+  type StateWithPendingDhtRequests,
 } from '../dht/pendingRequests.ts'
 import type { OverlaySettings } from './settings.ts'
 
@@ -61,7 +61,7 @@ export type PendingOverlayRequest = PendingDhtRequest & OverlayRequestPurpose
  * The state that nodes of all overlays have. Every array and record in a state is frozen and replaced as a whole, so
  * messages can share it and changes can be detected by reference.
  */
-export interface OverlayPeer extends PendingDhtRequestsState<PendingOverlayRequest>, SequenceNumberState {
+export interface OverlayNodeState extends StateWithPendingDhtRequests<PendingOverlayRequest>, SequenceNumberState {
   readonly rules: OverlaySettings
   /** False until the node has received a reply to its join request. */
   isMember: boolean
@@ -76,15 +76,17 @@ export const EMPTY_LIST: readonly never[] = Object.freeze([])
 
 export const idsOfOverlayNodes = (nodes: readonly { readonly id: DhtId }[]): DhtId[] => nodes.map(({ id }) => id)
 
-export const createOverlayPeer = (rules: OverlaySettings): Pick<OverlayPeer, 'rules' | 'isMember' | 'keys'> => ({
+export const createEmptyOverlayNodeState = (
+  rules: OverlaySettings,
+): Pick<OverlayNodeState, 'rules' | 'isMember' | 'keys'> => ({
   rules,
   isMember: false,
   keys: Object.freeze({}),
 })
 
 /** Starts waiting for a reply from `to`, for `timeouts` times the normal timeout. Returns the request number. */
-export function registerPendingRequest(
-  n: OverlayPeer,
+export function startOverlayRequestTimeout(
+  n: OverlayNodeState,
   to: DhtId,
   purpose: OverlayRequestPurpose,
   ctx: HandlerContext<never, DhtRequestTimeout, never>,
@@ -93,20 +95,20 @@ export function registerPendingRequest(
   return beginDhtRequest(n, to, purpose, timeouts * n.rules.timeout_us, 'foreground', ctx)
 }
 
-export const hasPendingRequestFor = (n: OverlayPeer, purpose: OverlayRequestPurpose['for']): boolean =>
+export const hasPendingRequestFor = (n: OverlayNodeState, purpose: OverlayRequestPurpose['for']): boolean =>
   n.waiting?.some((item) => item.for === purpose) === true
 
 /** Clears all pending requests and operations, for a node that has lost its timers. */
-export function clearPendingOverlayWork(n: OverlayPeer): void {
+export function clearPendingOverlayWork(n: OverlayNodeState): void {
   delete n.waiting
   delete n.upkeep
   delete n.underWay
 }
 
-export const getKeysStoredOnPeer = (n: OverlayPeer): DhtId[] => Object.keys(n.keys).map(Number)
+export const getKeysStoredOnOverlayNode = (n: OverlayNodeState): DhtId[] => Object.keys(n.keys).map(Number)
 
 /** Stores a value unless the node has the same or a newer version. Returns whether the value was stored. */
-export function storeOverlayKey(n: OverlayPeer, key: DhtId, item: OverlayStoredValue): boolean {
+export function storeOverlayKey(n: OverlayNodeState, key: DhtId, item: OverlayStoredValue): boolean {
   if ((n.keys[key]?.version ?? -1) >= item.version) return false
   n.keys = Object.freeze({ ...n.keys, [key]: item })
   return true
@@ -116,7 +118,7 @@ export function storeOverlayKey(n: OverlayPeer, key: DhtId, item: OverlayStoredV
  * Deletes a key after other nodes have stored it, unless a newer value has arrived since. Returns whether the key was
  * deleted.
  */
-export function deleteKeyAfterTransfer(n: OverlayPeer, { key, item }: OverlayKeyOperation): boolean {
+export function deleteKeyAfterTransfer(n: OverlayNodeState, { key, item }: OverlayKeyOperation): boolean {
   const { [key]: current, ...others } = n.keys
   if (current?.version !== item?.version) return false
   n.keys = Object.freeze(others)

@@ -8,15 +8,15 @@ import { initialDhtKeys } from '../dht/initialKeys.ts'
 import { generateHashedMachineIds } from '../dht/nameHashing.ts'
 import type { DhtRequestTimeout } from '../dht/pendingRequests.ts'
 import { MAX_SIMULATED_JOINS, type OverlayConfig } from './config.ts'
-import { OverlayGlobalView } from './globalView.ts'
+import { GlobalViewOfOverlay } from './globalView.ts'
 import type { OverlayCommand, OverlayMessage } from './messages.ts'
 import { OVERLAYS_BY_NAME } from './overlaysByName.ts'
-import { type OverlayPeer, storeOverlayKey } from './peer.ts'
+import { type OverlayNodeState, storeOverlayKey } from './peer.ts'
 import { createOverlayBehavior } from './role.ts'
 import type { OverlaySettings } from './settings.ts'
 import { getOverlaySettings } from './settings.ts'
 
-type OverlayKernel = Kernel<OverlayPeer, OverlayMessage, DhtRequestTimeout, OverlayCommand>
+type OverlayKernel = Kernel<OverlayNodeState, OverlayMessage, DhtRequestTimeout, OverlayCommand>
 
 /** Returns the initial nodes in join order. */
 export function getOverlayJoinOrder(
@@ -39,7 +39,7 @@ export function* computeOverlayMembers(
   ids: readonly DhtId[],
   rules: OverlaySettings,
   seed: number,
-): Generator<[DhtId, OverlayPeer]> {
+): Generator<[DhtId, OverlayNodeState]> {
   const overlay = OVERLAYS_BY_NAME[rules.overlay]
   const tablesOf = overlay.computeTables(ids, rules, new RandomStream(seed, 'choices'))
   for (const id of ids) yield [id, { ...overlay.initialState(rules), isMember: true, ...tablesOf(id) }]
@@ -72,14 +72,19 @@ let cachedOverlay: { readonly name: string; readonly kernel: OverlayKernel } | u
 export function* createInitialOverlayNodes(
   scenario: Scenario,
   workload: RandomStream,
-): Generator<readonly [DhtId, OverlayPeer]> {
+): Generator<readonly [DhtId, OverlayNodeState]> {
   const cacheKey = JSON.stringify([scenario.config, scenario.seed])
   if (cachedOverlay?.name !== cacheKey)
     cachedOverlay = { name: cacheKey, kernel: buildOverlay(scenario.config as OverlayConfig, scenario.seed, workload) }
   const { kernel } = cachedOverlay
   const rules = getOverlaySettings(scenario)
   for (const id of sortIdsAscending(kernel.addresses as DhtId[])) {
-    const { requests: _requests, waiting: _waiting, underWay: _underWay, ...state } = kernel.state(id) as OverlayPeer
+    const {
+      requests: _requests,
+      waiting: _waiting,
+      underWay: _underWay,
+      ...state
+    } = kernel.state(id) as OverlayNodeState
     yield [id, { ...state, rules }]
   }
 }
@@ -90,14 +95,14 @@ function buildOverlay(config: OverlayConfig, seed: number, workload: RandomStrea
   const kernel = createSetupKernel(config, tables === 'joined' ? ids.slice(0, 1) : ids, seed)
   for (let i = kernel.addresses.length; i < ids.length; i++)
     runToCompletion(kernel, ids[i] as DhtId, { do: 'join', via: ids[workload.below(i)] as DhtId })
-  const { groundTruth, overlay } = new OverlayGlobalView(kernel)
+  const { groundTruth, overlay } = new GlobalViewOfOverlay(kernel)
   for (const [key, value] of runGeneratorToCompletion(initialDhtKeys(config, workload))) {
     // Simulate the put only if it leaves pointers along its route (Tapestry). Otherwise store the key directly.
     if (overlay.pointers !== undefined)
       runToCompletion(kernel, ids[workload.below(ids.length)] as DhtId, { do: 'put', key, value, version: 0 })
     else
       for (const id of groundTruth.holdersOf?.(key) ?? [groundTruth.ownerOf(key) as DhtId])
-        storeOverlayKey(kernel.state(id) as OverlayPeer, key, { value, version: 0 })
+        storeOverlayKey(kernel.state(id) as OverlayNodeState, key, { value, version: 0 })
   }
   return kernel
 }

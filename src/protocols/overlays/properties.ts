@@ -5,16 +5,16 @@ import {
   type PropertySuite,
   type PropertyVerdict,
   VERDICT_NOT_APPLICABLE,
-  verdictFromOffenders,
+  verdictFromViolatingItems,
 } from '../../engine/checker/property.ts'
 import { type DhtId, sortIdsAscending } from '../dht/identifiers.ts'
 import type { DhtLookupResult } from '../dht/lookupResults.ts'
 import { isWrongOverlayAnswer } from './checkAnswer.ts'
 import type { OverlayName } from './config.ts'
-import { getOverlayGlobalView, OverlayGlobalView } from './globalView.ts'
+import { GlobalViewOfOverlay, getOverlayGlobalView } from './globalView.ts'
 import type { RoutingTableInvariantName } from './overlay.ts'
 import { OVERLAYS_BY_NAME } from './overlaysByName.ts'
-import type { OverlayPeer } from './peer.ts'
+import type { OverlayNodeState } from './peer.ts'
 
 const TABLE_PROPERTIES: readonly (Property & { readonly name: RoutingTableInvariantName })[] = [
   {
@@ -78,7 +78,7 @@ const TABLE_PROPERTIES: readonly (Property & { readonly name: RoutingTableInvari
  * property cannot be checked.
  */
 type CheckedProperty = Property & {
-  readonly checkView: (view: OverlayGlobalView) => ReadonlySet<DhtId> | PropertyVerdict
+  readonly checkView: (view: GlobalViewOfOverlay) => ReadonlySet<DhtId> | PropertyVerdict
 }
 
 const NO_LIVE_NODES = nothingToCheckVerdict('no live nodes')
@@ -150,13 +150,13 @@ const PROPERTIES: readonly CheckedProperty[] = [
   },
 ]
 
-export const overlayProperties: PropertySuite<OverlayPeer> = createPropertySuite(
-  (world) => new OverlayGlobalView(world),
+export const overlayProperties: PropertySuite<OverlayNodeState> = createPropertySuite(
+  (world) => new GlobalViewOfOverlay(world),
   PROPERTIES.map(({ checkView, ...property }) => ({
     ...property,
-    check(view: OverlayGlobalView) {
+    check(view: GlobalViewOfOverlay) {
       const found = checkView(view)
-      return 'holds' in found ? found : verdictFromOffenders(sortIdsAscending(found))
+      return 'holds' in found ? found : verdictFromViolatingItems(sortIdsAscending(found))
     },
   })),
   (world) => ({

@@ -4,11 +4,11 @@ import type { InvariantMonitors } from '../../engine/run/invariantMonitor.ts'
 import type { LabProtocol, PseudocodeProcedure } from '../../engine/run/protocol.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { formatCount } from '../../engine/text/plural.ts'
-import { defineProcedure } from '../defineProcedure.ts'
+import { definePseudocodeProcedure } from '../definePseudocodeProcedure.ts'
 import { SEQUENCE_NUMBER_FIELDS, withDuplicateSuppression } from '../dht/duplicateSuppression.ts'
-import { namesFieldForRunResult } from '../dht/hashedNames.ts'
+import { listHashedNamesForResult } from '../dht/hashedNames.ts'
 import type { DhtId } from '../dht/identifiers.ts'
-import { actionTargetNodes, sharedDhtInstructions, startDhtNodeInstructions } from '../dht/liveNodes.ts'
+import { instructionsForCommonDhtAction, instructionsToStartDhtNode, nodesTargetedByAction } from '../dht/liveNodes.ts'
 import { buildDhtRunResult } from '../dht/lookupResults.ts'
 import type { DhtRequestTimeout } from '../dht/pendingRequests.ts'
 import { createDhtActionChecks } from '../dht/preconditions.ts'
@@ -20,14 +20,14 @@ import type { KademliaNodeState } from './kademlia/buckets.ts'
 import { hasContactInWrongBucket } from './kademlia/kademlia.ts'
 import { formatOverlayMessage, type OverlayCommand, type OverlayMessage } from './messages.ts'
 import { OVERLAYS_BY_NAME } from './overlaysByName.ts'
-import type { OverlayPeer } from './peer.ts'
+import type { OverlayNodeState } from './peer.ts'
 import { createInitialOverlayNodes } from './population.ts'
 import { overlayProperties } from './properties.ts'
 import type { OverlayBehavior } from './role.ts'
 import { createOverlayBehavior } from './role.ts'
 import { getOverlaySettings } from './settings.ts'
 
-const OVERLAY_RECEIVE_PROCEDURE: PseudocodeProcedure = defineProcedure('receive', 'n.receive(msg)', {
+const OVERLAY_RECEIVE_PROCEDURE: PseudocodeProcedure = definePseudocodeProcedure('receive', 'n.receive(msg)', {
   duplicate: 'discard msg if it is a duplicate',
 })
 
@@ -38,7 +38,7 @@ const OVERLAY_RECEIVE_PROCEDURE: PseudocodeProcedure = defineProcedure('receive'
 const hasNetworkDuplication = ({ network }: Scenario): boolean => network.duplication > 0
 
 /** The protocol definition for CAN, Pastry, Tapestry and Kademlia. `config.overlay` selects which one runs. */
-export const overlayProtocol: LabProtocol<OverlayPeer, OverlayMessage, DhtRequestTimeout, OverlayCommand> = {
+export const overlayProtocol: LabProtocol<OverlayNodeState, OverlayMessage, DhtRequestTimeout, OverlayCommand> = {
   lab: 'overlays',
   format: overlayScenarioFormat,
   suite: overlayProperties,
@@ -57,7 +57,7 @@ export const overlayProtocol: LabProtocol<OverlayPeer, OverlayMessage, DhtReques
   instructions: (action, world) => instructions(action as unknown as OverlayAction, world),
   label: formatOverlayMessage,
   result: (world) => buildDhtRunResult(world, describeNode),
-  script: createDhtActionChecks<OverlayPeer>((n) => n.isMember, 'overlay'),
+  script: createDhtActionChecks<OverlayNodeState>((n) => n.isMember, 'overlay'),
   checking: {
     monitors: createOverlayMonitors,
     evaluateResult: checkOverlayAnswer,
@@ -78,18 +78,21 @@ export const overlayProtocol: LabProtocol<OverlayPeer, OverlayMessage, DhtReques
         ...overlay.parameters(rules),
       }
     },
-    legend: namesFieldForRunResult,
+    legend: listHashedNamesForResult,
   },
 }
 
-function* instructions(action: OverlayAction, world: World<OverlayPeer>): Generator<KernelInstruction<OverlayCommand>> {
+function* instructions(
+  action: OverlayAction,
+  world: World<OverlayNodeState>,
+): Generator<KernelInstruction<OverlayCommand>> {
   switch (action.do) {
     case 'join':
       // A scenario may repeat a join in case the first attempt failed. Do nothing if that attempt succeeded.
       if (world.status(action.node) !== 'crashed' && world.state(action.node)?.isMember) return
-      return yield* startDhtNodeInstructions(action.node, { do: 'join', via: action.via }, world)
+      return yield* instructionsToStartDhtNode(action.node, { do: 'join', via: action.via }, world)
     case 'repair':
-      for (const node of actionTargetNodes(action.node, world))
+      for (const node of nodesTargetedByAction(action.node, world))
         yield createCommandInstruction(node, { do: 'repair', via: action.via })
       return
     case 'maintain':
@@ -98,17 +101,17 @@ function* instructions(action: OverlayAction, world: World<OverlayPeer>): Genera
     case 'lookup':
       return yield createCommandInstruction(action.from, { do: 'lookup', key: action.key })
     default:
-      yield* sharedDhtInstructions(action, world)
+      yield* instructionsForCommonDhtAction(action, world)
   }
 }
 
-function describeNode(n: OverlayPeer): object {
+function describeNode(n: OverlayNodeState): object {
   const overlay = OVERLAYS_BY_NAME[n.rules.overlay]
   const keys = Object.fromEntries(Object.entries(n.keys).map(([key, { value }]) => [key, value]))
   return { member: n.isMember, entries: overlay.contacts(n).length, ...overlay.tables(n), keys }
 }
 
-function createOverlayMonitors(world: World<OverlayPeer>): InvariantMonitors {
+function createOverlayMonitors(world: World<OverlayNodeState>): InvariantMonitors {
   return {
     BucketsInRange: {
       afterStep(node) {

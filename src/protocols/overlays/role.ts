@@ -5,7 +5,7 @@ import { type DhtRequestTimeout, endDhtRequest } from '../dht/pendingRequests.ts
 import type { OverlayContext, OverlayFact } from './facts.ts'
 import type { OverlayCommand, OverlayMessage } from './messages.ts'
 import { OVERLAYS_BY_NAME } from './overlaysByName.ts'
-import { clearPendingOverlayWork, EMPTY_LIST, type OverlayPeer } from './peer.ts'
+import { clearPendingOverlayWork, EMPTY_LIST, type OverlayNodeState } from './peer.ts'
 import type { OverlaySettings } from './settings.ts'
 
 /** A node that has not joined ignores these messages, so their sender times out. */
@@ -18,12 +18,12 @@ const MEMBER_ONLY_MESSAGES: ReadonlySet<OverlayMessage['kind']> = new Set([
   'multicast',
 ])
 
-export type OverlayBehavior = Behavior<OverlayPeer, OverlayMessage, DhtRequestTimeout, OverlayCommand>
+export type OverlayBehavior = Behavior<OverlayNodeState, OverlayMessage, DhtRequestTimeout, OverlayCommand>
 
 /** Returns the event handlers that the kernel runs for the nodes of an overlay. */
 export function createOverlayBehavior(rules: OverlaySettings): OverlayBehavior {
   const overlay = OVERLAYS_BY_NAME[rules.overlay]
-  const role: Role<OverlayPeer, OverlayMessage, DhtRequestTimeout, OverlayCommand, OverlayFact> = {
+  const role: Role<OverlayNodeState, OverlayMessage, DhtRequestTimeout, OverlayCommand, OverlayFact> = {
     onCommand(n, command, ctx: OverlayContext) {
       if (command.do === 'join') join(n, command.via, ctx)
       else if (command.do === 'repair') repair(n, command.via, ctx)
@@ -41,14 +41,14 @@ export function createOverlayBehavior(rules: OverlaySettings): OverlayBehavior {
   }
 
   /** A node that rejoins discards its routing tables but keeps its keys. */
-  function join(n: OverlayPeer, via: DhtId, ctx: OverlayContext): void {
+  function join(n: OverlayNodeState, via: DhtId, ctx: OverlayContext): void {
     for (const { timer } of n.waiting ?? EMPTY_LIST) ctx.cancelTimer(timer)
     clearPendingOverlayWork(n)
     Object.assign(n, overlay.initialState(n.rules), { keys: n.keys })
     overlay.join(n, via, ctx)
   }
 
-  function repair(n: OverlayPeer, via: DhtId | undefined, ctx: OverlayContext): void {
+  function repair(n: OverlayNodeState, via: DhtId | undefined, ctx: OverlayContext): void {
     if (!n.isMember) return ctx.note?.({ kind: 'refusedBeforeJoin', input: 'repair' })
     if (n.upkeep !== undefined) return ctx.note?.({ kind: 'repairAlreadyRunning' })
     ctx.note?.({ kind: 'repairStarted', overlay: n.rules.overlay })
@@ -56,7 +56,7 @@ export function createOverlayBehavior(rules: OverlaySettings): OverlayBehavior {
   }
 
   function startUserOperation(
-    n: OverlayPeer,
+    n: OverlayNodeState,
     command: Extract<OverlayCommand, { key: DhtId }>,
     ctx: OverlayContext,
   ): void {

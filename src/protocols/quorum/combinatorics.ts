@@ -33,7 +33,7 @@ export function listSubsetsAsBitMasks(n: number, size: number): number[] {
  * read quorums, C(N − W, R) contain only replicas that missed the put. This assumes that the put never reaches more
  * than W replicas (Bailis et al. 2012, section 3.1).
  */
-export function quorumMissProbability(n: number, w: number, r: number): number {
+export function probabilityOfDisjointQuorums(n: number, w: number, r: number): number {
   return binomialCoefficient(n - w, r) / binomialCoefficient(n, r)
 }
 
@@ -83,20 +83,20 @@ export function clearHighestBits(bits: number, count: number): number {
  * Returns the probability that a read misses the last put after `lost` replicas have lost their data. It assumes the
  * worst case, in which all of them were in the write quorum. Only W − lost replicas then still have the value.
  */
-export function worstQuorumMissProbability(n: number, w: number, r: number, lost: number): number {
-  return quorumMissProbability(n, w - lost, r)
+export function worstCaseStaleReadProbability(n: number, w: number, r: number, lost: number): number {
+  return probabilityOfDisjointQuorums(n, w - lost, r)
 }
 
 /**
  * Returns the probability that a read misses the last put after `lost` replicas have lost their data. Unlike
- * `worstQuorumMissProbability`, it assumes that these replicas are chosen at random from all N.
+ * `worstCaseStaleReadProbability`, it assumes that these replicas are chosen at random from all N.
  */
-export function meanQuorumMissProbability(n: number, w: number, r: number, lost: number): number {
+export function averageStaleReadProbability(n: number, w: number, r: number, lost: number): number {
   let mean = 0
   for (let hit = Math.max(0, lost - (n - w)); hit <= Math.min(w, lost); hit++) {
     mean +=
       ((binomialCoefficient(w, hit) * binomialCoefficient(n - w, lost - hit)) / binomialCoefficient(n, lost)) *
-      worstQuorumMissProbability(n, w, r, hit)
+      worstCaseStaleReadProbability(n, w, r, hit)
   }
   return mean
 }

@@ -1,4 +1,4 @@
-import type { FactOf, NoFields } from '../../engine/kernel/fact.ts'
+import type { FactOf, NoFactFields } from '../../engine/kernel/fact.ts'
 import type { HandlerContext, Role } from '../../engine/kernel/role.ts'
 import type { MerkleComparison } from './anti-entropy/messages.ts'
 import type {
@@ -18,16 +18,16 @@ import type { ReplicaValue, ReplicaValueOrNil } from './versions.ts'
 import type { QuorumLevel } from './votes.ts'
 
 /** `op` is a copy of the client's record of the operation, taken after the event. */
-type PutEvent<Fields = NoFields> = { op: QuorumPutState } & Fields
-type GetEvent<Fields = NoFields> = { op: QuorumGetState } & Fields
-type OperationEvent<Fields = NoFields> = { op: QuorumOperationState } & Fields
+type PutEvent<Fields = NoFactFields> = { op: QuorumPutState } & Fields
+type GetEvent<Fields = NoFactFields> = { op: QuorumGetState } & Fields
+type OperationEvent<Fields = NoFactFields> = { op: QuorumOperationState } & Fields
 
 type Sender = { from: QuorumNodeName }
 type Receiver = { to: QuorumNodeName }
 /**
  * A write that arrives at a replica: `copy` is the incoming value, and `old` is the value that the replica had before.
  */
-export type IncomingReplicaWrite = { key: string; old: ReplicaValueOrNil; copy: ReplicaValue }
+export type WriteArrivingAtReplica = { key: string; old: ReplicaValueOrNil; copy: ReplicaValue }
 
 export type QuorumClientFact = FactOf<{
   putStarted: PutEvent<{ level: QuorumLevel | undefined }>
@@ -77,12 +77,12 @@ export type QuorumClientFact = FactOf<{
 export type QuorumReplicaFact = FactOf<{
   refusalsScheduled: { count: number }
   diskWiped: { valueCount: number }
-  writeRefused: IncomingReplicaWrite
+  writeRefused: WriteArrivingAtReplica
   refusalSent: Receiver
   /** `stored` also contains the old versions that are concurrent with `copy`. */
-  valueStored: IncomingReplicaWrite & { stored: ReplicaValue; checksVersion: boolean }
-  valueKept: IncomingReplicaWrite
-  unorderedUpdateApplied: IncomingReplicaWrite
+  valueStored: WriteArrivingAtReplica & { stored: ReplicaValue; checksVersion: boolean }
+  valueKept: WriteArrivingAtReplica
+  unorderedUpdateApplied: WriteArrivingAtReplica
   ackSent: Receiver
   valueRead: Receiver & { key: string; copy: ReplicaValueOrNil }
 
@@ -105,7 +105,7 @@ export type AntiEntropyFact = FactOf<{
   childHashesSent: { count: number }
   leafValuesSent: { count: number; leafCount: number }
   /** `isFinal` is true if these values end the comparison. */
-  valuesMerged: Sender & { updates: readonly IncomingReplicaWrite[]; isFinal: boolean } & AntiEntropyCost
+  valuesMerged: Sender & { updates: readonly WriteArrivingAtReplica[]; isFinal: boolean } & AntiEntropyCost
   newerValuesReturned: Receiver & { count: number }
   inSyncReceived: Sender & { wasEqual: boolean; periodic: boolean } & AntiEntropyCost
 }>
@@ -128,10 +128,10 @@ export type LeaderSchemeFact = FactOf<{
   duplicatePutIgnored: { value: string }
   putOrdered: { key: string; copy: ReplicaValue; waitsForFollowers: boolean }
   putForwarded: { copy: ReplicaValue; followers: readonly QuorumNodeName[] }
-  putCommitted: IncomingReplicaWrite & { isNewer: boolean }
+  putCommitted: WriteArrivingAtReplica & { isNewer: boolean }
   putAcknowledged: Receiver
-  lateForwardingStarted: NoFields
-  forwardedPutReceived: IncomingReplicaWrite & Sender & { isNewer: boolean }
+  lateForwardingStarted: NoFactFields
+  forwardedPutReceived: WriteArrivingAtReplica & Sender & { isNewer: boolean }
   followerAckIgnored: Sender
   /** `entry` is the put after the leader has counted this ack, and before the leader commits the put. */
   followerAckCounted: Sender & { entry: PutAwaitingReplication; ackAfter: number }

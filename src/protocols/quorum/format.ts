@@ -1,3 +1,4 @@
+import { groupItemsBy } from '../../engine/groupItemsBy.ts'
 import type { CodeMutation } from '../../engine/scenario/codeMutations.ts'
 import type { ScenarioFormat } from '../../engine/scenario/parse.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
@@ -9,7 +10,6 @@ import {
   validationError,
 } from '../../engine/scenario/validationError.ts'
 import { validateAtMost, validateUnique } from '../formatChecks.ts'
-import { groupItemsBy } from '../../engine/groupItemsBy.ts'
 import { QUORUM_LIMITS, type QuorumConfig, quorumActionSchema, quorumConfigSchema } from './config.ts'
 import { quorumProperties } from './invariants/properties.ts'
 import { validateQuorumActions } from './validation/validateActions.ts'

@@ -1,5 +1,5 @@
 import type { PseudocodeProcedure } from '../../engine/run/protocol.ts'
-import { defineProcedure } from '../defineProcedure.ts'
+import { definePseudocodeProcedure } from '../definePseudocodeProcedure.ts'
 import type { QuorumConfig } from './config.ts'
 import { createLeaderBasedPseudocode } from './scheme/leaderListing.ts'
 import { UNORDERED_REPLICATION_PSEUDOCODE } from './scheme/unordered.ts'
@@ -29,7 +29,7 @@ export function createQuorumPseudocode(
 
 function putProcedure({ versions, sloppy, hintedHandoff, unreachable, votes }: QuorumConfig): PseudocodeProcedure {
   const version = versions === 'timestamp' ? 'now' : 'context + 1'
-  return defineProcedure('put', 'client.put(k, v)', {
+  return definePseudocodeProcedure('put', 'client.put(k, v)', {
     send: `send write(k, v, ${version}) to all N`,
     ...(sloppy && { standIn: 'replica h times out: use a fallback' }),
     wait: votes ? 'wait for W votes' : 'wait for W acks',
@@ -43,7 +43,7 @@ function putProcedure({ versions, sloppy, hintedHandoff, unreachable, votes }: Q
 
 function writeProcedure({ versions, sloppy, hintedHandoff }: QuorumConfig): PseudocodeProcedure {
   const isByClock = versions === 'vectorClock'
-  return defineProcedure('write', 'replica.write(k, v, t)', {
+  return definePseudocodeProcedure('write', 'replica.write(k, v, t)', {
     refuse: 'if write fails: return refused',
     ...((sloppy || hintedHandoff) && { hint: 'if for replica h: add hint(h, k, v, t)' }),
     if: isByClock ? 'if no version in store[k] ≥ t' : 'if t > store[k].t',
@@ -54,7 +54,7 @@ function writeProcedure({ versions, sloppy, hintedHandoff }: QuorumConfig): Pseu
 
 function getProcedure({ read, versions, sloppy, unreachable, votes }: QuorumConfig): PseudocodeProcedure {
   const found = versions === 'timestamp' ? 'the newest version' : 'all concurrent versions'
-  return defineProcedure('get', 'client.get(k)', {
+  return definePseudocodeProcedure('get', 'client.get(k)', {
     send: 'send read(k) to replicas',
     ...(sloppy && { standIn: 'replica h times out: use a fallback' }),
     wait: votes ? 'wait for R votes' : 'wait for R responses',
@@ -76,10 +76,10 @@ function getProcedure({ read, versions, sloppy, unreachable, votes }: QuorumConf
   })
 }
 
-const READ = defineProcedure('read', 'replica.read(k)', { return: 'return store[k]' })
+const READ = definePseudocodeProcedure('read', 'replica.read(k)', { return: 'return store[k]' })
 
 /** The pseudocode of hinted handoff (Dynamo 2007, section 4.6). */
-const HANDOFF = defineProcedure('handoff', 'node.handoff(), periodically', {
+const HANDOFF = definePseudocodeProcedure('handoff', 'node.handoff(), periodically', {
   send: 'for each hint(h, k, v, t): send to h',
   ack: 'at h: write(k, v, t); return ack',
   delete: 'on ack: delete the hint',
@@ -87,8 +87,8 @@ const HANDOFF = defineProcedure('handoff', 'node.handoff(), periodically', {
 
 /** The pseudocode of anti-entropy with Merkle trees (Dynamo 2007, section 4.7). */
 const SYNC: readonly PseudocodeProcedure[] = [
-  defineProcedure('antiEntropy', 'n.antiEntropy(m)', { 'sync.start': 'm.compare(root hash)' }),
-  defineProcedure('compare', 'n.compare(hashes)', {
+  definePseudocodeProcedure('antiEntropy', 'n.antiEntropy(m)', { 'sync.start': 'm.compare(root hash)' }),
+  definePseudocodeProcedure('compare', 'n.compare(hashes)', {
     'sync.if': 'if hashes[x] ≠ tree[x] for some x',
     'sync.down': '  return the hashes of x’s children',
     'sync.leaf': '  at a leaf: return its keys and values',

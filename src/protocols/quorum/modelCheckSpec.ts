@@ -12,8 +12,8 @@ import type {
   QuorumRequest,
   QuorumTimer,
 } from './messages.ts'
-import { createQuorumReduction } from './reduction/reduction.ts'
-import { findQuorumSearchTraits, type QuorumSearchTraits } from './reduction/scenarioTraits.ts'
+import { createQuorumModelCheckReduction } from './reduction/reduction.ts'
+import { findQuorumScenarioTraits, type QuorumScenarioTraits } from './reduction/scenarioTraits.ts'
 import { includesAllVersions } from './versions.ts'
 import { sortRepliesBySender, takeQuorumOfReplies } from './votes.ts'
 
@@ -27,10 +27,10 @@ export function createQuorumModelCheckSpec(
   property: string | undefined,
   bounds: ModelCheckBounds,
 ): QuorumModelCheckSpec {
-  const traits = findQuorumSearchTraits(scenario, property, bounds)
+  const traits = findQuorumScenarioTraits(scenario, property, bounds)
   return {
     ...createPlainSpec(scenario, property, traits),
-    reduction: createQuorumReduction(scenario, bounds, traits),
+    reduction: createQuorumModelCheckReduction(scenario, bounds, traits),
   }
 }
 
@@ -41,7 +41,7 @@ export function createQuorumModelCheckSpec(
 function createPlainSpec(
   { config, actions, instead }: Scenario,
   property: string | undefined,
-  traits: QuorumSearchTraits,
+  traits: QuorumScenarioTraits,
 ): QuorumModelCheckSpec {
   const { nodes, n, read, scheme, placement } = config as QuorumConfig
   // The model checker must not merge states if the arrival order of messages affects the result. This is the case with

@@ -1,6 +1,6 @@
 import { createCommandInstruction, type KernelInstruction } from '../../engine/kernel/instruction.ts'
 import type { Behavior } from '../../engine/kernel/role.ts'
-import { fromMilliseconds } from '../../engine/kernel/time.ts'
+import { millisecondsToMicroseconds } from '../../engine/kernel/time.ts'
 import type { UserOperation, World } from '../../engine/kernel/world.ts'
 import { createLatencySampler } from '../../engine/network/latency.ts'
 import type { InvariantMonitors } from '../../engine/run/invariantMonitor.ts'
@@ -14,7 +14,7 @@ import { quorumFieldLabels } from './fieldLabels.ts'
 import { quorumScenarioFormat } from './format.ts'
 import { hasHintToDeliver } from './hintedHandoff.ts'
 import { checkQuorumOperation, didOperationSucceed, quorumRequestOf } from './invariants/checkOperation.ts'
-import { areLatestPutsOnWriteQuorum, findPutsToKeepOnQuorum } from './invariants/invariantInput.ts'
+import { areLatestPutsOnWriteQuorum, findPutsThatNeedWriteQuorum } from './invariants/invariantInput.ts'
 import { quorumProperties } from './invariants/properties.ts'
 import { createQuorumPseudocode } from './listing.ts'
 import {
@@ -164,7 +164,7 @@ function instructions(action: QuorumAction, world: World<QuorumNodeState>): Kern
     case 'antiEntropy':
       return [createCommandInstruction(action.node, { do: 'antiEntropy', with: action.with })]
     case 'clockSkew':
-      return [createCommandInstruction(action.node, { do: 'skew', skew_us: fromMilliseconds(action.ms) })]
+      return [createCommandInstruction(action.node, { do: 'skew', skew_us: millisecondsToMicroseconds(action.ms) })]
   }
 }
 
@@ -195,7 +195,7 @@ function createQuorumInvariantMonitors(world: World<QuorumNodeState>): Invariant
       afterReturn(operation) {
         const { do: verb, key } = quorumRequestOf(operation)
         if (verb !== 'put' || !didOperationSucceed(operation)) return false
-        latestByKey.set(key, findPutsToKeepOnQuorum(latestByKey.get(key) ?? [], operation))
+        latestByKey.set(key, findPutsThatNeedWriteQuorum(latestByKey.get(key) ?? [], operation))
         return lacksReplicas(key)
       },
       afterStep(node, input) {

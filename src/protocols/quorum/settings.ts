@@ -1,4 +1,4 @@
-import { fromMilliseconds, fromSeconds, type Microseconds } from '../../engine/kernel/time.ts'
+import { type Microseconds, millisecondsToMicroseconds, secondsToMicroseconds } from '../../engine/kernel/time.ts'
 import type { CodeVariant } from '../../engine/scenario/codeMutations.ts'
 import type { QuorumConfig } from './config.ts'
 import type { QuorumNodeName } from './messages.ts'
@@ -34,7 +34,7 @@ export interface QuorumSettings extends QuorumConfig {
  * Returns the quorum of one put or get. `size` is its W or R. The client normally waits for that many votes, but the
  * user can edit the pseudocode to wait for one fewer (`awaited`).
  */
-export function quorumOfRequest(
+export function quorumSizeForRequest(
   verb: 'put' | 'get',
   level: QuorumLevel | undefined,
   quorum: QuorumSettings,
@@ -48,12 +48,12 @@ export function createQuorumSettings(config: QuorumConfig, code: CodeVariant): Q
   return {
     ...config,
     code,
-    timeout_us: fromMilliseconds(timeout_ms),
+    timeout_us: millisecondsToMicroseconds(timeout_ms),
     ackAfter: Math.min(ackAfter, n - 1),
-    forward_us: fromMilliseconds(forward_ms),
-    standIn_us: sloppy || hintedHandoff ? fromMilliseconds(standIn_ms) : undefined,
-    handoff_us: hintedHandoff ? fromMilliseconds(handoff_ms) : undefined,
-    antiEntropy_us: antiEntropy_s === undefined ? undefined : fromSeconds(antiEntropy_s),
+    forward_us: millisecondsToMicroseconds(forward_ms),
+    standIn_us: sloppy || hintedHandoff ? millisecondsToMicroseconds(standIn_ms) : undefined,
+    handoff_us: hintedHandoff ? millisecondsToMicroseconds(handoff_ms) : undefined,
+    antiEntropy_us: antiEntropy_s === undefined ? undefined : secondsToMicroseconds(antiEntropy_s),
     replicasOf: createReplicaPlacement(config),
     fallbacksOf: createFallbackPlacement(config),
   }

@@ -3,7 +3,7 @@ import { areSeparatedByPartition } from '../../engine/network/partition.ts'
 import {
   hasMajorityInConfiguration,
   lastLogIndex,
-  latestConfiguration,
+  latestClusterConfiguration,
   logTermAt,
   votersInConfiguration,
 } from './log.ts'
@@ -21,7 +21,7 @@ export function raftServersOf(world: World<RaftNodeState>): NamedRaftServer[] {
 /** Returns the latest configuration in the log of server `s`. */
 export function latestConfigurationInWorld(world: World<RaftNodeState>, s: RaftServerState): RaftClusterMembership {
   const servers = world.addresses.filter((name) => world.state(name)?.role !== 'client')
-  return latestConfiguration(s, servers as string[])
+  return latestClusterConfiguration(s, servers as string[])
 }
 
 const reaches = (world: World<RaftNodeState>, from: string) => (to: string) =>
@@ -33,7 +33,8 @@ export function serversReachingMajority(world: World<RaftNodeState>): NamedRaftS
   const names = servers.map(([name]) => name)
   return servers.filter(
     ([name, s]) =>
-      world.status(name) === 'up' && hasMajorityInConfiguration(latestConfiguration(s, names), reaches(world, name)),
+      world.status(name) === 'up' &&
+      hasMajorityInConfiguration(latestClusterConfiguration(s, names), reaches(world, name)),
   )
 }
 

@@ -1,4 +1,4 @@
-import type { FactOf, NoFields } from '../../engine/kernel/fact.ts'
+import type { FactOf, NoFactFields } from '../../engine/kernel/fact.ts'
 import type { Address, HandlerContext, Role } from '../../engine/kernel/role.ts'
 import type {
   RaftClientRequest,
@@ -14,7 +14,7 @@ import type {
 } from './state.ts'
 
 /** The servers that count toward a majority of a configuration, because they have voted or store an entry. */
-export interface RaftMajorityCount {
+export interface ServersCountedTowardMajority {
   readonly configuration: RaftClusterMembership
   readonly servers: readonly string[]
 }
@@ -38,7 +38,7 @@ export interface RaftLogComparison {
  * The reason why a server becomes candidate or leader: its timeout, being the only member, or a majority of the
  * (pre-)votes.
  */
-export type RaftElectionCause = 'timeout' | 'onlyMember' | RaftMajorityCount
+export type RaftElectionCause = 'timeout' | 'onlyMember' | ServersCountedTowardMajority
 
 /** The reason why a leader sends AppendEntries to all followers. */
 export type RaftBroadcastCause =
@@ -49,7 +49,7 @@ export type RaftBroadcastCause =
   | 'finalConfiguration'
 
 /** The effect of AppendEntries or InstallSnapshot on the receiver's log. `index` is the index in its reply. */
-export type RaftLogUpdate = { readonly index: number } & (
+export type FollowerLogUpdateOutcome = { readonly index: number } & (
   | { readonly outcome: 'staleTerm' }
   | { readonly outcome: 'snapshotKnown' }
   | { readonly outcome: 'snapshotLoaded'; readonly keptEntries: number }
@@ -73,9 +73,9 @@ export type RaftElectionFact = FactOf<{
     currentTerm: number
     wasLeader: boolean
   }
-  steppedDown: NoFields
+  steppedDown: NoFactFields
 
-  nonMemberTimedOut: NoFields
+  nonMemberTimedOut: NoFactFields
   preVoteStarted: { currentTerm: number }
   becameCandidate: { term: number; cause: RaftElectionCause }
   /** `receivers` is present if the user restricted the request to some servers. */
@@ -93,7 +93,12 @@ export type RaftElectionFact = FactOf<{
   }
   preVoteDecided: { candidateId: string; reply: RaftMessageOfKind<'preVote'>; hasLiveLeader: boolean }
   lateVoteIgnored: { voter: string }
-  voteCounted: { voter: string; reply: RaftMessageOfKind<'vote' | 'preVote'>; votes: RaftMajorityCount; wins: boolean }
+  voteCounted: {
+    voter: string
+    reply: RaftMessageOfKind<'vote' | 'preVote'>
+    votes: ServersCountedTowardMajority
+    wins: boolean
+  }
   becameLeader: { term: number; cause: RaftElectionCause; nextIndex: number }
   /**
    * `isRule` is true if every new leader appends a no-op entry, and false if only this `timeout` action asked for one.
@@ -109,19 +114,19 @@ export type RaftReplicationFact = FactOf<{
     termChange: RaftTermChange | undefined
     checksTerm: boolean
     isNewLeader: boolean
-    update: RaftLogUpdate
+    update: FollowerLogUpdateOutcome
   }
 
   requestRedirected: { client: string; role: RaftServerState['role']; redirect: RaftMessage }
   /** `isDuplicate` is undefined if the user has disabled the check for duplicates. */
   requestAccepted: RaftRequestId & { isDuplicate: boolean | undefined }
-  changeRequested: NoFields
+  changeRequested: NoFactFields
   readQueued: { asked: RaftClientRequest }
   commandAppended: { asked: RaftClientRequest; index: number }
   clientAnswered: { client: string; reply: RaftMessage }
   entriesSent: { follower: string; message: RaftMessage }
   entriesBroadcast: { cause: RaftBroadcastCause; messages: readonly RaftMessage[] }
-  heartbeatsSent: NoFields
+  heartbeatsSent: NoFactFields
   nextIndexLowered: { follower: string; nextIndex: number }
   leadershipConfirmed: { follower: string }
   redundantReplyReceived: { follower: string }
@@ -129,7 +134,7 @@ export type RaftReplicationFact = FactOf<{
   /** `entryTerm` is undefined if the user has disabled the rule that checks it. */
   replicasCounted: {
     index: number
-    holders: RaftMajorityCount
+    holders: ServersCountedTowardMajority
     isOnMajority: boolean
     entryTerm: number | undefined
     currentTerm: number
@@ -142,16 +147,16 @@ export type RaftReplicationFact = FactOf<{
 export type RaftServerFact = FactOf<{
   changePostponed: { currentTerm: number }
   configurationAppended: { command: Extract<RaftLogEntry['command'], { do: 'configure' }>; cause: RaftBroadcastCause }
-  removedFromCluster: NoFields
-  snapshotRequested: NoFields
+  removedFromCluster: NoFactFields
+  snapshotRequested: NoFactFields
   snapshotTaken: { lastIncludedIndex: number }
 
-  leaderPresumedDead: NoFields
+  leaderPresumedDead: NoFactFields
   commandIgnored: { verb: 'timeout' | 'replicate' }
   replicationRequested: { sent: RaftMessage['kind'] }
   timerSwitched: { isHeld: boolean; isLeader: boolean }
-  pauseRequested: NoFields
-  paused: NoFields
+  pauseRequested: NoFactFields
+  paused: NoFactFields
   resumed: Pick<RaftServerState, 'role' | 'currentTerm'>
   /** `votedFor` is undefined if the user has disabled reading it from disk. */
   restarted: { currentTerm: number; votedFor: string | null | undefined }
@@ -165,14 +170,14 @@ export type RaftClientFact = FactOf<{
   requestAbandoned: { asked: RaftClientRequest }
   redirectReceived: { from: Address; leaderId: string | null }
   replyReceived: { from: Address; asked: RaftClientRequest; value: string | null }
-  replyIgnored: NoFields
+  replyIgnored: NoFactFields
   retryTimerSwitched: { isHeld: boolean }
 }>
 
 export type RaftFact = RaftElectionFact | RaftReplicationFact | RaftServerFact | RaftClientFact
 
 export type RaftContext = HandlerContext<RaftMessage, RaftTimer, RaftFact>
-export type RaftNodeRole<S> = Role<S, RaftMessage, RaftTimer, RaftCommand, RaftFact>
+export type RaftServerOrClientRole<S> = Role<S, RaftMessage, RaftTimer, RaftCommand, RaftFact>
 
 /** The server and its environment during one step. Every rule receives this object. */
 export interface RaftStepContext {

@@ -8,7 +8,7 @@ import { actionsAcceptedBySchema, validateAtMost } from '../formatChecks.ts'
 import { validatePartitionGroups } from '../validatePartitionGroups.ts'
 import { type RaftConfig, raftActionSchema, raftConfigSchema } from './config.ts'
 import { highestInitialTerm } from './initialNodes.ts'
-import { raftMutations } from './listing.ts'
+import { RAFT_LINES_USER_CAN_DISABLE } from './listing.ts'
 import { raftProperties } from './properties.ts'
 
 /**
@@ -78,7 +78,7 @@ function isMoreUpToDate(log: Log, other: Log): boolean {
 /** The format of Raft scenarios: the schema, and the constraints between fields. */
 export const raftScenarioFormat: ScenarioFormat = {
   schema: scenarioSchema('raft', raftConfigSchema, raftActionSchema),
-  mutations: raftMutations,
+  mutations: RAFT_LINES_USER_CAN_DISABLE,
   // Warns about initial states that Raft cannot reach. A violation after such a start would say nothing about Raft.
   warnings: ({ config }) => [electionWarnings, logWarnings].flatMap((find) => find(config as RaftConfig)),
   properties: raftProperties.properties.map(({ name }) => name),

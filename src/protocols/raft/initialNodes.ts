@@ -1,6 +1,6 @@
 import type { RaftConfig } from './config.ts'
-import { initialLeaderProgress } from './node/election.ts'
-import { initialFollowerFields } from './node/termsAndTimers.ts'
+import { initialNextAndMatchIndexes } from './node/election.ts'
+import { fieldsResetOnBecomingFollower } from './node/termsAndTimers.ts'
 import type { RaftLogEntry, RaftNodeState, RaftServerState, RaftStateMachine } from './state.ts'
 
 const EMPTY: RaftStateMachine = Object.freeze({ values: [], sessions: {} })
@@ -8,7 +8,7 @@ const EMPTY: RaftStateMachine = Object.freeze({ values: [], sessions: {} })
 export const highestInitialTerm = ({ logs }: Pick<RaftConfig, 'logs'>): number =>
   Math.max(0, ...Object.values(logs).flat())
 
-export function* raftInitialNodes(config: RaftConfig): Generator<[string, RaftNodeState]> {
+export function* createInitialRaftNodes(config: RaftConfig): Generator<[string, RaftNodeState]> {
   const { servers, clients, leader, held } = config
   for (const name of servers) yield [name, serverAtStart(name, config)]
   for (const name of clients)
@@ -35,7 +35,7 @@ function serverAtStart(name: string, config: RaftConfig): RaftServerState {
   const applied = log.slice(0, committed).map((entry) => ({ entry, inTerm: currentTerm }))
   const known = (members ?? servers).includes(name) ? leader : null
   const s: RaftServerState = {
-    ...initialFollowerFields(),
+    ...fieldsResetOnBecomingFollower(),
     currentTerm,
     votedFor: known,
     log,
@@ -60,5 +60,5 @@ function serverAtStart(name: string, config: RaftConfig): RaftServerState {
       rewroteAsLeader: false,
     }),
   }
-  return name === leader ? { ...s, role: 'leader', ...initialLeaderProgress(s, name, servers) } : s
+  return name === leader ? { ...s, role: 'leader', ...initialNextAndMatchIndexes(s, name, servers) } : s
 }

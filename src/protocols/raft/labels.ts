@@ -1,7 +1,7 @@
 import type { RaftClientRequest, RaftLogEntry, RaftMessage } from './state.ts'
 
 /** Returns the short form of a request or a log entry: `x=9`, `x?`, `C(old,new)`. */
-export function encodeRaftCommand(command: RaftClientRequest | RaftLogEntry['command']): string {
+export function formatRaftCommandCompactly(command: RaftClientRequest | RaftLogEntry['command']): string {
   switch (command.do) {
     case 'put':
       return `${command.key}=${command.value}`
@@ -17,11 +17,11 @@ export function encodeRaftCommand(command: RaftClientRequest | RaftLogEntry['com
 }
 
 /**
- * Formats a command for display. It differs from `encodeRaftCommand` only for reads: `get(x)` instead of `x?`. The
+ * Formats a command for display. It differs from `formatRaftCommandCompactly` only for reads: `get(x)` instead of `x?`. The
  * older form must stay, because it appears in exported results.
  */
 export const formatRaftCommand = (command: RaftClientRequest | RaftLogEntry['command']): string =>
-  command.do === 'get' ? `get(${command.key})` : encodeRaftCommand(command)
+  command.do === 'get' ? `get(${command.key})` : formatRaftCommandCompactly(command)
 
 /** A client's request as a call: `put(x, 9)`, `get(x)`, `setMembers(5)`. */
 export function formatRaftRequest(asked: RaftClientRequest): string {
@@ -29,7 +29,7 @@ export function formatRaftRequest(asked: RaftClientRequest): string {
   return asked.do === 'get' ? `get(${asked.key})` : `setMembers(${asked.members.length})`
 }
 
-export function raftMessageLabel(message: RaftMessage): string {
+export function formatRaftMessageLabel(message: RaftMessage): string {
   switch (message.kind) {
     case 'requestVote':
       return `RequestVote(${message.term})`

@@ -32,7 +32,7 @@ function toHistoryEntry({ description, result, judgement }: UserOperation, call:
  * Returns a faster version of `checkRaftLinearizability`, to call after each step of a run. It checks only the keys on
  * which an operation has just returned, and gives no witness for a linearizable history.
  */
-export function followRaftLinearizability(world: World): () => RaftLinearizabilityResult {
+export function trackRaftLinearizability(world: World): () => RaftLinearizabilityResult {
   const changes = followOperationChanges(world)
   const histories = new Map<string, GrowingKeyHistory>()
   const doubtfulKeys = new Set<string>()

@@ -1,6 +1,6 @@
 import type { PseudocodeProcedure } from '../../engine/run/protocol.ts'
 import type { CodeMutation } from '../../engine/scenario/codeMutations.ts'
-import { defineProcedure } from '../defineProcedure.ts'
+import { definePseudocodeProcedure } from '../definePseudocodeProcedure.ts'
 import type { RaftConfig } from './config.ts'
 
 /**
@@ -19,13 +19,13 @@ const NEXT_CONFIGURATION = {
 /** Returns the pseudocode for figure 2 of the paper, plus the rules from sections 6 to 8 and figure 13. */
 export function createRaftPseudocode({ preVote, readIndex, noop, membership }: RaftConfig): PseudocodeProcedure[] {
   return [
-    defineProcedure('timeout', 'on election timeout', {
+    definePseudocodeProcedure('timeout', 'on election timeout', {
       ...(preVote && { probe: 'collect pre-votes from a majority' }),
       term: 'become candidate; currentTerm += 1',
       self: 'vote for self; reset election timer',
       ask: 'send RequestVote to all other servers',
     }),
-    defineProcedure('vote', 'on RequestVote', {
+    definePseudocodeProcedure('vote', 'on RequestVote', {
       newer,
       older,
       once: 'if votedFor is null or candidateId',
@@ -35,13 +35,13 @@ export function createRaftPseudocode({ preVote, readIndex, noop, membership }: R
     }),
     ...(preVote
       ? [
-          defineProcedure('probe', 'on PreVote', {
+          definePseudocodeProcedure('probe', 'on PreVote', {
             loyal: 'if the leader is alive: reply false',
             grant: 'grant if term and log are up-to-date',
           }),
         ]
       : []),
-    defineProcedure('count', 'on RequestVote reply', {
+    definePseudocodeProcedure('count', 'on RequestVote reply', {
       newer,
       majority: 'if a majority granted votes',
       lead: '  become leader',
@@ -49,18 +49,18 @@ export function createRaftPseudocode({ preVote, readIndex, noop, membership }: R
       ...(noop && { noop: '  append a no-op entry' }),
       tell: '  send AppendEntries to all',
     }),
-    defineProcedure('serve', 'on client request', {
+    definePseudocodeProcedure('serve', 'on client request', {
       redirect: 'if not leader: redirect the client',
       known: 'if duplicate: resend the saved reply',
       ...(readIndex && { read: 'if read: wait for heartbeat replies', confirm: '  from a majority, then reply' }),
       append: 'append the command to the log',
       send: 'send AppendEntries to all',
     }),
-    defineProcedure('send', 'replicate to follower f', {
+    definePseudocodeProcedure('send', 'replicate to follower f', {
       snapshot: 'if entry discarded: send the snapshot',
       entries: 'send entries from nextIndex[f]',
     }),
-    defineProcedure('append', 'on AppendEntries', {
+    definePseudocodeProcedure('append', 'on AppendEntries', {
       newer,
       older,
       match: 'if prevLogTerm differs: reply false',
@@ -69,7 +69,7 @@ export function createRaftPseudocode({ preVote, readIndex, noop, membership }: R
       commit: 'if leaderCommit > commitIndex',
       apply: '  advance commitIndex; apply entries',
     }),
-    defineProcedure('commit', 'on AppendEntries reply from f', {
+    definePseudocodeProcedure('commit', 'on AppendEntries reply from f', {
       newer,
       back: 'if failed: lower nextIndex[f]; retry',
       match: 'update matchIndex[f], nextIndex[f]',
@@ -78,26 +78,26 @@ export function createRaftPseudocode({ preVote, readIndex, noop, membership }: R
       apply: '  commitIndex = N; apply; reply',
       once: '  skip duplicate requests',
     }),
-    defineProcedure('install', 'on InstallSnapshot', {
+    definePseudocodeProcedure('install', 'on InstallSnapshot', {
       newer,
       older,
       keep: 'keep only entries after the snapshot',
       reset: 'load snapshot into the state machine',
     }),
-    defineProcedure('compact', 'take a snapshot', { save: 'save state; discard applied entries' }),
-    defineProcedure('change', 'change the membership', {
+    definePseudocodeProcedure('compact', 'take a snapshot', { save: 'save state; discard applied entries' }),
+    definePseudocodeProcedure('change', 'change the membership', {
       ownTerm: 'wait for a commit in currentTerm',
       catchUp: 'wait for new servers to catch up',
       next: NEXT_CONFIGURATION[membership],
       ...(membership === 'joint' && { finish: 'once committed: append C(new)' }),
       leave: 'once committed: step down if removed',
     }),
-    defineProcedure('restart', 'on recovery', {
+    definePseudocodeProcedure('restart', 'on recovery', {
       keep: 'read currentTerm and log from disk',
       vote: 'read votedFor from disk',
       follow: 'start as a follower',
     }),
-    defineProcedure('client', 'client.request(command)', {
+    definePseudocodeProcedure('client', 'client.request(command)', {
       send: 'seq += 1; send to the leader',
       redirect: 'on redirect: send to that server',
       retry: 'on timeout: try the next server',
@@ -106,7 +106,7 @@ export function createRaftPseudocode({ preVote, readIndex, noop, membership }: R
   ]
 }
 
-export const raftMutations: readonly CodeMutation[] = [
+export const RAFT_LINES_USER_CAN_DISABLE: readonly CodeMutation[] = [
   'commit.ownTerm',
   'vote.complete',
   'vote.once',

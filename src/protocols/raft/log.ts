@@ -1,4 +1,4 @@
-import { concatLogs, lastConfigurationPosition, sliceLog } from './longLogs.ts'
+import { concatLogs, findLastConfigurationEntry, sliceLog } from './longLogs.ts'
 import type { RaftClusterMembership, RaftLogEntry, RaftServerState } from './state.ts'
 
 export const lastLogIndex = (s: RaftServerState): number => s.snapshot.lastIncludedIndex + s.log.length
@@ -38,13 +38,13 @@ export const logIncludingSnapshot = ({
   covers.length === 0 ? log : concatLogs(covers, log)
 
 /** Returns the latest configuration in a server's log, which applies even before it is committed (§6). */
-export function latestConfiguration(
+export function latestClusterConfiguration(
   s: RaftServerState,
   servers: readonly string[],
   upTo = lastLogIndex(s),
 ): RaftClusterMembership & { readonly index: number } {
   const { log, snapshot } = s
-  const position = lastConfigurationPosition(log, upTo - snapshot.lastIncludedIndex)
+  const position = findLastConfigurationEntry(log, upTo - snapshot.lastIncludedIndex)
   const command = position < 0 ? undefined : log[position]?.command
   if (command?.do === 'configure') {
     const index = snapshot.lastIncludedIndex + position + 1

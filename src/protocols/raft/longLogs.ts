@@ -2,7 +2,7 @@
  * Logs are immutable lists, so every append creates a new list. To avoid reading a long log again after each append,
  * this module remembers which lists are prefixes of the same sequence. No result depends on what it remembers.
  */
-import { asTrackedList } from '../../engine/causes/readTracking.ts'
+import { asReadTrackedList } from '../../engine/causes/readTracking.ts'
 import { isSameData } from '../../engine/record/difference.ts'
 import type { RaftAppliedEntry, RaftLogEntry } from './state.ts'
 
@@ -48,7 +48,7 @@ const isLong = (list: readonly LogItem[]) => list.length >= MIN_LONG_LOG_LENGTH 
  * outside "Why?".
  */
 const trackedLongLog = <T extends LogItem>(list: readonly T[]) =>
-  list.length >= MIN_LONG_LOG_LENGTH ? asTrackedList(list) : undefined
+  list.length >= MIN_LONG_LOG_LENGTH ? asReadTrackedList(list) : undefined
 
 const withoutTracking = <T extends LogItem>(list: readonly T[]): readonly T[] => trackedLongLog(list)?.items ?? list
 
@@ -115,7 +115,7 @@ export function commonLogPrefixLength(oneLog: readonly LogItem[], otherLog: read
 }
 
 /** Returns the position of the last configuration entry among the first `length` entries, or -1. */
-export function lastConfigurationPosition(entries: readonly RaftLogEntry[], length: number): number {
+export function findLastConfigurationEntry(entries: readonly RaftLogEntry[], length: number): number {
   const log = withoutTracking(entries)
   if (isLong(log))
     return sequenceOf(log).configurations.findLast((position) => position < Math.min(length, log.length)) ?? -1

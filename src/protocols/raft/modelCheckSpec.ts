@@ -26,7 +26,7 @@ const TERMS_WITH_PARTIAL_DELIVERY = 3
  *
  * Crashes are usually not needed as moves. A server that takes part in no move behaves like a crashed server.
  */
-export function raftModelCheckSpec(
+export function createRaftModelCheckSpec(
   { config, actions, without = [] }: Scenario,
   property: string | undefined,
   { rounds }: ModelCheckBounds,

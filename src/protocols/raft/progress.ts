@@ -1,4 +1,4 @@
-import { fromMilliseconds } from '../../engine/kernel/time.ts'
+import { millisecondsToMicroseconds } from '../../engine/kernel/time.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import { areRaftTimersFrozen, findRaftLeader, laggingRaftMembers, serversReachingMajority } from './cluster.ts'
 import type { RaftConfig } from './config.ts'
@@ -10,13 +10,13 @@ const MAX_ELECTION_TIMEOUTS = 100
  * Whether to stop waiting for a leader. Elections can fail forever, for example if a vote takes longer than the
  * election timeout. The run does not stop while a live client waits for a reply, because clients give up by themselves.
  */
-export function hasRaftWaitedTooLong(
+export function shouldStopWaitingForRaftLeader(
   world: World<RaftNodeState>,
   waited_us: number,
   { timeout_ms, spread_ms }: RaftConfig,
 ): boolean {
   return (
-    waited_us > MAX_ELECTION_TIMEOUTS * fromMilliseconds(timeout_ms + spread_ms) &&
+    waited_us > MAX_ELECTION_TIMEOUTS * millisecondsToMicroseconds(timeout_ms + spread_ms) &&
     !areRaftTimersFrozen(world) &&
     world.operations.every(({ node, returned_us }) => returned_us !== undefined || world.status(node) !== 'up')
   )

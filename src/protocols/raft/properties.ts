@@ -5,14 +5,14 @@ import {
   type PropertyVerdict,
   VERDICT_HOLDS,
   VERDICT_UNDECIDED,
-  verdictFromOffenders,
+  verdictFromViolatingItems,
 } from '../../engine/checker/property.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import { findRaftLeader, raftServersOf } from './cluster.ts'
 import {
   checkRaftLinearizability,
-  followRaftLinearizability,
   type RaftLinearizabilityResult,
+  trackRaftLinearizability,
 } from './linearizability.ts'
 import { logIncludingSnapshot } from './log.ts'
 import { commonLogPrefixLength, isSameLogEntry, sliceLog } from './longLogs.ts'
@@ -26,7 +26,7 @@ const noServer =
   (conflicts: (s: RaftServerState, other: RaftServerState, isSelf: boolean) => boolean) =>
   (world: World<RaftNodeState>): PropertyVerdict => {
     const servers = raftServersOf(world)
-    return verdictFromOffenders(
+    return verdictFromViolatingItems(
       servers
         .filter(([name, s]) => servers.some(([another, other]) => conflicts(s, other, name === another)))
         .map(([name]) => name),
@@ -128,7 +128,7 @@ function verdictOfHistory({ verdict, witness }: RaftLinearizabilityResult): Prop
  * already fast.
  */
 function createIncrementalChecker(world: World<RaftNodeState>): IncrementalChecker {
-  const checkHistory = followRaftLinearizability(world)
+  const checkHistory = trackRaftLinearizability(world)
   return {
     sent: () => {},
     ended: () => {},

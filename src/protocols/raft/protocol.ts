@@ -1,6 +1,6 @@
 import { createCommandInstruction, type KernelInstruction } from '../../engine/kernel/instruction.ts'
 import type { Address, Behavior } from '../../engine/kernel/role.ts'
-import { fromMilliseconds } from '../../engine/kernel/time.ts'
+import { millisecondsToMicroseconds } from '../../engine/kernel/time.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import type { InvariantMonitor, InvariantMonitors } from '../../engine/run/invariantMonitor.ts'
 import type { LabProtocol } from '../../engine/run/protocol.ts'
@@ -10,17 +10,17 @@ import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts
 import { formatCount } from '../../engine/text/plural.ts'
 import { areRaftTimersFrozen, findRaftLeader, latestConfigurationInWorld, raftServersOf } from './cluster.ts'
 import type { RaftAction, RaftConfig } from './config.ts'
-import type { RaftFact, RaftNodeRole } from './facts.ts'
+import type { RaftFact, RaftServerOrClientRole } from './facts.ts'
 import { raftFieldLabels } from './fieldLabels.ts'
 import { raftScenarioFormat } from './format.ts'
-import { raftInitialNodes } from './initialNodes.ts'
-import { encodeRaftCommand, raftMessageLabel } from './labels.ts'
+import { createInitialRaftNodes } from './initialNodes.ts'
+import { formatRaftCommandCompactly, formatRaftMessageLabel } from './labels.ts'
 import { createRaftPseudocode } from './listing.ts'
 import { logIncludingSnapshot } from './log.ts'
-import { raftModelCheckSpec } from './modelCheckSpec.ts'
-import { raftClientRole } from './node/client.ts'
-import { raftServerRole } from './node/server.ts'
-import { hasRaftPendingWork, hasRaftWaitedTooLong } from './progress.ts'
+import { createRaftModelCheckSpec } from './modelCheckSpec.ts'
+import { createRaftClientRole } from './node/client.ts'
+import { createRaftServerRole } from './node/server.ts'
+import { hasRaftPendingWork, shouldStopWaitingForRaftLeader } from './progress.ts'
 import { raftProperties } from './properties.ts'
 import type {
   RaftClientRequest,
@@ -44,10 +44,10 @@ export const raftProtocol: LabProtocol<RaftNodeState, RaftMessage, RaftTimer, Ra
   format: raftScenarioFormat,
   suite: raftProperties,
   listing: (scenario) => createRaftPseudocode(configOf(scenario)),
-  behavior: (scenario) => raftBehavior(configOf(scenario), codeVariantOf(scenario)),
-  initialNodes: (scenario) => raftInitialNodes(configOf(scenario)),
+  behavior: (scenario) => createRaftBehavior(configOf(scenario), codeVariantOf(scenario)),
+  initialNodes: (scenario) => createInitialRaftNodes(configOf(scenario)),
   instructions: (action, world, scenario) => instructions(action as RaftAction, world, configOf(scenario)),
-  label: raftMessageLabel,
+  label: formatRaftMessageLabel,
   result,
   script: {
     skipsAction: raftSkipsAction,
@@ -66,12 +66,13 @@ export const raftProtocol: LabProtocol<RaftNodeState, RaftMessage, RaftTimer, Ra
   },
   progress: {
     hasUnfinishedWork: hasRaftPendingWork,
-    shouldStopWaiting: (world, waited_us, scenario) => hasRaftWaitedTooLong(world, waited_us, configOf(scenario)),
+    shouldStopWaiting: (world, waited_us, scenario) =>
+      shouldStopWaitingForRaftLeader(world, waited_us, configOf(scenario)),
   },
   checking: {
     monitors: raftMonitors,
     evaluateResult: (_, { operations }) => operations.length,
-    modelCheckSpec: raftModelCheckSpec,
+    modelCheckSpec: createRaftModelCheckSpec,
   },
   display: {
     bookkeeping: ['timer', 'loyalty', 'campaign', 'round', 'heardRound', 'isHeld', 'isPaused', 'past', 'tries'],
@@ -80,16 +81,18 @@ export const raftProtocol: LabProtocol<RaftNodeState, RaftMessage, RaftTimer, Ra
   },
 }
 
-export function raftBehavior(
+export function createRaftBehavior(
   config: RaftConfig,
   code = codeVariantOf({}),
 ): Behavior<RaftNodeState, RaftMessage, RaftTimer, RaftCommand> {
   const settings = { ...config, code }
-  const [server, client] = [raftServerRole(settings), raftClientRole(settings)]
+  const [server, client] = [createRaftServerRole(settings), createRaftClientRole(settings)]
   return {
-    role: (name) => (settings.clients.includes(name as string) ? client : server) as RaftNodeRole<RaftNodeState>,
+    role: (name) =>
+      (settings.clients.includes(name as string) ? client : server) as RaftServerOrClientRole<RaftNodeState>,
     spawn: () => undefined,
-    transit: (message, network) => network.delay() + (followsWrite(message) ? fromMilliseconds(settings.disk_ms) : 0),
+    transit: (message, network) =>
+      network.delay() + (followsWrite(message) ? millisecondsToMicroseconds(settings.disk_ms) : 0),
     isBackground: isRaftHeartbeat,
   }
 }
@@ -165,7 +168,7 @@ function result(world: World<RaftNodeState>): Record<string, unknown> {
         votedFor: s.votedFor,
         votes: [...s.votes],
         terms: logIncludingSnapshot(s).map(({ term }) => term),
-        commands: logIncludingSnapshot(s).map(({ command }) => encodeRaftCommand(command)),
+        commands: logIncludingSnapshot(s).map(({ command }) => formatRaftCommandCompactly(command)),
         commitIndex: s.commitIndex,
         snapshotIndex: s.snapshot.lastIncludedIndex,
         members,

@@ -1,4 +1,4 @@
-import type { FactOf, NoFields } from '../../engine/kernel/fact.ts'
+import type { FactOf, NoFactFields } from '../../engine/kernel/fact.ts'
 import type { Address } from '../../engine/kernel/role.ts'
 import type { Rdd, RddAction, SparkRecord } from './program/types.ts'
 import type { SparkJob, SparkTask, TaskReport } from './state.ts'
@@ -22,9 +22,9 @@ export type SparkDriverFact = FactOf<{
   lostExecutorsProbed: { count: number }
   executorRegistered: { executor: string }
   jobAborted: { task: SparkTask; failures: number }
-  driverIgnoredMessage: NoFields
-  driverCrashed: NoFields
-  driverRecovered: NoFields
+  driverIgnoredMessage: NoFactFields
+  driverCrashed: NoFactFields
+  driverRecovered: NoFactFields
 }>
 
 export type SparkExecutorFact = FactOf<{
@@ -34,14 +34,14 @@ export type SparkExecutorFact = FactOf<{
   blocksReceived: { from: Address; records: number; isComplete: boolean }
   taskComputed: { report: TaskReport; lineage: readonly Rdd[] }
 
-  outdatedTaskRefused: NoFields
+  outdatedTaskRefused: NoFactFields
   duplicateTaskAnswered: { task: SparkTask; isRunning: boolean }
   fetchRetried: { source: string }
   fetchFailed: { task: SparkTask; source: string; cause: FetchFailureCause }
-  restartRequested: NoFields
-  executorIgnoredMessage: NoFields
+  restartRequested: NoFactFields
+  executorIgnoredMessage: NoFactFields
   executorCrashed: { cachedPartitions: number; shuffleFiles: number }
-  executorRecovered: NoFields
+  executorRecovered: NoFactFields
 }>
 
 export type FetchFailureCause = 'dataLost' | 'timeout'

@@ -21,8 +21,8 @@ import { actionsAcceptedBySchema, validateNodesOfAction, validateUnique } from '
 import { builtInTextPathsOf, createTextInputSchemas } from '../textInput.ts'
 import { type SparkConfig, sparkExecutorNames } from './config.ts'
 import { SPARK_PROGRAM_LIMITS } from './program/limits.ts'
-import { describePausedSparkProgram } from './program/resultCache.ts'
-import { finishesQuickly } from './program/workBudget.ts'
+import { getLineageAndNextAction } from './program/resultCache.ts'
+import { runWithinMainThreadLimit } from './program/workBudget.ts'
 import { sparkProperties } from './properties.ts'
 import { sparkProgramOf } from './settings.ts'
 import { SPARK_DRIVER } from './state.ts'
@@ -102,7 +102,7 @@ export const sparkScenarioFormat: ScenarioFormat = {
  */
 function validateProgram(config: SparkConfig): ValidationError[] {
   const outcome = catchUserCodeError(() =>
-    finishesQuickly(() => describePausedSparkProgram(sparkProgramOf(config), [])),
+    runWithinMainThreadLimit(() => getLineageAndNextAction(sparkProgramOf(config), [])),
   )
   return outcome instanceof UserCodeError ? [{ path: 'config.program', text: outcome.message }] : []
 }

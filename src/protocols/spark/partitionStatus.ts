@@ -1,7 +1,7 @@
 import type { World } from '../../engine/kernel/world.ts'
 import {
   findTaskReport,
-  type PlannedPartition,
+  type PartitionToCompute,
   type RecordSample,
   rddBlockId,
   type SparkState,
@@ -21,7 +21,7 @@ export interface RddPartitionStatus {
   readonly task: SparkTask
   /** The partition's size and first records. Null until the partition has been computed once. */
   readonly records: RecordSample | null
-  readonly recomputed: PlannedPartition['recomputed']
+  readonly recomputed: PartitionToCompute['recomputed']
   /** The executor that lost the partition. It stays set after the recomputation. */
   readonly lostOn: string | null
   /** Whether the task put the records into the cache or into a shuffle file. */

@@ -8,7 +8,7 @@ import { sumOverItems } from '../collections.ts'
 import type { SparkConfig } from './config.ts'
 import type { SparkCommand, SparkMessage, SparkTimer } from './messages.ts'
 import { type SparkCacheEntry, sparkCacheOf, storeSparkCacheEntry } from './program/resultCache.ts'
-import { finishesQuickly, spendQuickWork } from './program/workBudget.ts'
+import { chargeMainThreadWork, runWithinMainThreadLimit } from './program/workBudget.ts'
 import { sparkProperties } from './properties.ts'
 import { sparkProgramOf } from './settings.ts'
 import { formatSparkWarning, type SparkDriverState, type SparkState, sparkDriverOf } from './state.ts'
@@ -40,7 +40,7 @@ export function createSparkUserCodeRunner(
     catchUserCodeError(() => {
       const run = new ScenarioRun(getProtocol(), scenario)
       while (run.step()) {
-        spendQuickWork(WORK_PER_STEP)
+        chargeMainThreadWork(WORK_PER_STEP)
         sparkProperties.checkProperty(run.kernel, 'ResultsAreCorrect')
         onStep?.(sparkDriverOf(run.kernel))
       }
@@ -52,7 +52,7 @@ export function createSparkUserCodeRunner(
     isReady(scenario) {
       if (sparkCacheOf(programOf(scenario)).completeRuns.has(runKeyOf(scenario))) return true
       const inputBytes = sumOverItems(programOf(scenario).files, ({ data }) => data.length)
-      const isQuick = inputBytes <= MAX_QUICK_INPUT_BYTES && finishesQuickly(() => fillCache(scenario))
+      const isQuick = inputBytes <= MAX_QUICK_INPUT_BYTES && runWithinMainThreadLimit(() => fillCache(scenario))
       if (isQuick) markComplete(scenario)
       return isQuick
     },

@@ -1,4 +1,4 @@
-import { fromSeconds } from '../../engine/kernel/time.ts'
+import { secondsToMicroseconds } from '../../engine/kernel/time.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import { areSeparatedByPartition } from '../../engine/network/partition.ts'
 import type { Protocol } from '../../engine/run/protocol.ts'
@@ -6,7 +6,7 @@ import { lostSparkExecutors } from './driver/role.ts'
 import { SPARK_DRIVER, type SparkState, sparkDriverOf } from './state.ts'
 
 /** A run waits only this long for a lost executor to register again. On a very lossy network, that may never happen. */
-const MAX_WAIT_FOR_EXECUTOR_us = fromSeconds(120)
+const MAX_WAIT_FOR_EXECUTOR_us = secondsToMicroseconds(120)
 
 export function isWaitingForExecutors(world: World<SparkState>): boolean {
   const driver = sparkDriverOf(world)
@@ -16,7 +16,7 @@ export function isWaitingForExecutors(world: World<SparkState>): boolean {
 const canReachDriver = (world: World<SparkState>, executor: string): boolean =>
   world.status(executor) === 'up' && !areSeparatedByPartition(world.networkPartition, SPARK_DRIVER, executor)
 
-export const sparkProgress: NonNullable<Protocol<SparkState, never, never, never>['progress']> = {
+export const sparkRunEndRules: NonNullable<Protocol<SparkState, never, never, never>['progress']> = {
   hasUnfinishedWork: (world) =>
     isWaitingForExecutors(world) &&
     lostSparkExecutors(sparkDriverOf(world)).some((name) => canReachDriver(world, name)),

@@ -2,7 +2,7 @@ import {
   createPropertySuite,
   nothingToCheckVerdict,
   type PropertyVerdict,
-  verdictFromOffenders,
+  verdictFromViolatingItems,
 } from '../../engine/checker/property.ts'
 import { isEqualData } from '../../engine/checker/storage/plainData.ts'
 import type { World } from '../../engine/kernel/world.ts'
@@ -73,7 +73,7 @@ function checkResults(world: World<SparkState>): PropertyVerdict {
   if (results.length === 0) return nothingToCheckVerdict('no action has returned yet')
   return getOrCompute(verdictsByResults, results, () => {
     const isCorrect = results.every((result, i) => isEqualData(result, directResultOf(program, i)))
-    return verdictFromOffenders(isCorrect ? [] : [SPARK_DRIVER])
+    return verdictFromViolatingItems(isCorrect ? [] : [SPARK_DRIVER])
   })
 }
 
@@ -95,7 +95,7 @@ function checkRecomputation(world: World<SparkState>): PropertyVerdict {
     ]
     return outputs.some(exists) ? task.executor : []
   })
-  return verdictFromOffenders(offenders)
+  return verdictFromViolatingItems(offenders)
 }
 
 export const sparkProperties = createPropertySuite(

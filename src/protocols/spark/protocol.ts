@@ -19,7 +19,7 @@ import {
 import { SPARK_MODEL_CHECK_SPEC } from './modelCheckSpec.ts'
 import { createSparkUserCodeRunner } from './precompute.ts'
 import { loadSparkSandbox } from './program/programSandbox.ts'
-import { sparkProgress } from './progress.ts'
+import { sparkRunEndRules } from './progress.ts'
 import { sparkProperties } from './properties.ts'
 import { sparkResultOf } from './result.ts'
 import { sparkProgramOf, sparkSettingsOf } from './settings.ts'
@@ -66,7 +66,7 @@ const sparkProtocol: SparkProtocol = {
   label: formatSparkMessageLabel,
   result: sparkResultOf,
   script: { checkPreconditions },
-  progress: sparkProgress,
+  progress: sparkRunEndRules,
   checking: { modelCheckSpec: () => SPARK_MODEL_CHECK_SPEC },
   display: {
     editableCode: (scenario) => configOf(scenario).program,

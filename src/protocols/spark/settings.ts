@@ -1,6 +1,6 @@
 import { KernelContext } from '../../engine/kernel/context.ts'
 import { RandomStream } from '../../engine/kernel/random.ts'
-import { fromMilliseconds, fromSeconds, type Microseconds } from '../../engine/kernel/time.ts'
+import { type Microseconds, millisecondsToMicroseconds, secondsToMicroseconds } from '../../engine/kernel/time.ts'
 import { createLatencySampler } from '../../engine/network/latency.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import type { SandboxWorkBudget } from '../../sandbox/failures.ts'
@@ -30,7 +30,7 @@ export function sparkSettingsOf({ network }: Scenario): SparkSettings {
   const [sample, random] = [createLatencySampler(network.latency_ms), new RandomStream(1, 'workload')]
   const longestDelay_us = Math.max(...Array.from({ length: DELAY_SAMPLES }, () => sample(random)))
   return {
-    timeout_us: Math.max(fromSeconds(1), 3 * longestDelay_us),
+    timeout_us: Math.max(secondsToMicroseconds(1), 3 * longestDelay_us),
     maxRequests: network.loss > 0 ? 8 : 2,
     runBudget: createSparkWorkBudget(),
   }
@@ -65,4 +65,4 @@ export function sparkProgramOf(config: SparkConfig, texts?: Scenario['files']): 
 
 /** Returns a task's simulated duration: 400 ms to start, plus 100 ms for each partition that it computes. */
 export const sparkTaskDuration = ({ computes }: SparkTask): Microseconds =>
-  fromMilliseconds(400 + 100 * computes.length)
+  millisecondsToMicroseconds(400 + 100 * computes.length)

@@ -9,7 +9,7 @@ export const rddBlockId = (rdd: number, partition: number): string => `rdd_${rdd
 export const shuffleFileId = (shuffle: number, partition: number): string => `shuffle_${shuffle}_${partition}`
 
 /** An executor process. `incarnation` increases with every restart, and a restart loses the cache and all files. */
-export interface ExecutorLocation {
+export interface ExecutorProcessId {
   readonly executor: string
   readonly incarnation: number
 }
@@ -46,7 +46,7 @@ export interface SparkJob {
 }
 
 /** An RDD partition that a task computes. */
-export interface PlannedPartition {
+export interface PartitionToCompute {
   readonly rdd: number
   readonly partition: number
   readonly isCached: boolean
@@ -55,7 +55,7 @@ export interface PlannedPartition {
 }
 
 /** Data that a task reads from an executor, which may be its own: a cached partition, or a block of a shuffle file. */
-export interface TaskInput extends ExecutorLocation {
+export interface TaskInput extends ExecutorProcessId {
   /** An `rddBlockId` or a `shuffleFileId`. */
   readonly id: string
   /** The RDD partition that is cached, or from which the shuffle file was written. */
@@ -69,7 +69,7 @@ export interface TaskInput extends ExecutorLocation {
 }
 
 /** One attempt to compute one partition of a stage. */
-export interface SparkTask extends ExecutorLocation {
+export interface SparkTask extends ExecutorProcessId {
   /** Stage, partition and attempt, such as `1.2.0`. */
   readonly id: string
   readonly application: number
@@ -85,7 +85,7 @@ export interface SparkTask extends ExecutorLocation {
   /**
    * The partitions that the task computes, parents before children. Empty if the stage's last RDD is already cached.
    */
-  readonly computes: readonly PlannedPartition[]
+  readonly computes: readonly PartitionToCompute[]
   readonly inputs: readonly TaskInput[]
   /** The results of the program's earlier actions, which the task's functions may use. */
   readonly results: SparkRecords
@@ -199,7 +199,7 @@ export interface SparkExecutorState {
 
 export type TaskOutcome =
   | { readonly kind: 'taskFinished'; readonly report: TaskReport }
-  | { readonly kind: 'fetchFailed'; readonly task: SparkTask; readonly source: ExecutorLocation }
+  | { readonly kind: 'fetchFailed'; readonly task: SparkTask; readonly source: ExecutorProcessId }
 
 export type SparkState = SparkDriverState | SparkExecutorState
 

@@ -3,7 +3,7 @@ import { commonActionSchemas, defineActionSchema, integerSchema, numberSchema } 
 import { optionalField, strictObjectSchema, withDescription } from '../../engine/scenario/schemaHelpers.ts'
 import { mapReduceConfigSchema } from '../mapreduce/config.ts'
 import { mesosConfigSchema } from '../mesos/scenario/config.ts'
-import { unweightedQuorumSizeFields } from '../quorum/config.ts'
+import { quorumSizeSchemasWithoutVotes } from '../quorum/config.ts'
 
 function pickFields<E extends v.ObjectEntries, K extends keyof E>(
   { entries }: { readonly entries: E },
@@ -83,7 +83,7 @@ export const wholeStackConfigSchema = strictObjectSchema({
       ),
       quorum: withDescription(
         'Settings of the key-value store that holds the results.',
-        strictObjectSchema(unweightedQuorumSizeFields),
+        strictObjectSchema(quorumSizeSchemasWithoutVotes),
       ),
     }),
   ),

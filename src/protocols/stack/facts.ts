@@ -1,4 +1,4 @@
-import type { FactOf, NoFields } from '../../engine/kernel/fact.ts'
+import type { FactOf, NoFactFields } from '../../engine/kernel/fact.ts'
 import type { DhtId } from '../dht/identifiers.ts'
 import type { MapReduceFact } from '../mapreduce/facts.ts'
 import type { MesosFact } from '../mesos/facts.ts'
@@ -13,29 +13,29 @@ export type WholeStackFact = FactOf<{
   machineCrashed: { machine: string; isLastNode: boolean }
 
   slotsRequested: { tasks: readonly string[] }
-  slotChangeForwarded: NoFields
+  slotChangeForwarded: NoFactFields
   /** `isInputLocal` is undefined for a reduce task. */
   slotUsed: { task: string; machine: string; isInputLocal: boolean | undefined }
   slotUnusable: { task: string; machine: string }
   slotReleased: { task: string }
   slotLost: { slot: string }
   machineLostWithSlot: { machine: string }
-  workerPingsStopped: NoFields
+  workerPingsStopped: NoFactFields
   jobWaitTimedOut: { after_s: number }
 
-  countsPassedToStore: NoFields
+  countsPassedToStore: NoFactFields
   countsQueued: { reduce: number; count: number }
-  storeReadQueued: NoFields
+  storeReadQueued: NoFactFields
   replicaLookupStarted: { word: string; id: DhtId }
   replicaListSent: { id: DhtId; replicas: readonly DhtId[] }
   replicaListIgnored: { reason: 'late' | 'tooFewReplicas' }
   replicaLookupRetried: { machine: string }
-  storeRequestAbandoned: NoFields
+  storeRequestAbandoned: NoFactFields
   postponedPutsResumed: { count: number }
 
-  ringNeighborsUnchanged: NoFields
-  ringNeighborsLearned: NoFields
-  ownedKeysShared: NoFields
+  ringNeighborsUnchanged: NoFactFields
+  ringNeighborsLearned: NoFactFields
+  ownedKeysShared: NoFactFields
   sharedKeysMerged: { from: string; copied: readonly string[] }
 }>
 

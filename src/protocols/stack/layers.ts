@@ -1,5 +1,5 @@
 import { worldOfSubprotocol } from '../../engine/compose/protocolPart.ts'
-import { createOperationSummarizer, putInInvocationOrder } from '../../engine/kernel/operationChanges.ts'
+import { createOperationSummarizer, upsertInInvocationOrder } from '../../engine/kernel/operationChanges.ts'
 import type { UserOperation, World } from '../../engine/kernel/world.ts'
 import type { ChordState } from '../chord/messages.ts'
 import { successorListOf } from '../chord/state.ts'
@@ -27,7 +27,7 @@ export const machineNamesInWorld = ({ addresses }: World): string[] =>
   addresses.map((address) => QUORUM_SUBPROTOCOL.toLocal(address)).filter(isMachineName) as string[]
 export const isMachineUp = (world: World, machine: string): boolean =>
   world.status(MAPREDUCE_SUBPROTOCOL.toGlobal(machine)) === 'up'
-export const mapReduceLayerOf = (world: World): MapReduceCluster =>
+export const getMapReduceClusterInStack = (world: World): MapReduceCluster =>
   mapReduceClusterOf(worldOfSubprotocol<MapReduceState>(MAPREDUCE_SUBPROTOCOL, world))
 export const getStoreReplicaOnMachine = (world: World, machine: string): KeyValueStoreReplicaState =>
   world.state(QUORUM_SUBPROTOCOL.toGlobal(machine)) as KeyValueStoreReplicaState
@@ -49,7 +49,7 @@ const listStorePuts = createOperationSummarizer<UserOperation[]>(
   () => [],
   (puts, operation) => {
     if (operation.node === STORE_CLIENT_ADDRESS && (operation.description as QuorumRequest).do === 'put')
-      putInInvocationOrder(puts, operation)
+      upsertInInvocationOrder(puts, operation)
   },
 )
 
@@ -85,11 +85,11 @@ export function layerConsidersMachineAlive(world: World, layer: WholeStackLayer,
   const others = liveMachinesInRingOrder(world).filter((name) => name !== machine)
   switch (layer) {
     case 'mapreduce':
-      return mapReduceLayerOf(world).master.workers[machine]?.alive === true
+      return getMapReduceClusterInStack(world).master.workers[machine]?.alive === true
     case 'mesos':
       return (world.state(MESOS_SUBPROTOCOL.toGlobal('master')) as MesosMasterState).agents[machine]?.state === 'active'
     case 'hdfs':
-      return mapReduceLayerOf(world).namenode.datanodes[machine]?.alive === true
+      return getMapReduceClusterInStack(world).namenode.datanodes[machine]?.alive === true
     case 'chord':
       return others.some(
         (name) =>

@@ -1,12 +1,12 @@
 import type { PseudocodeProcedure } from '../../engine/run/protocol.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
-import { defineProcedure } from '../defineProcedure.ts'
+import { definePseudocodeProcedure } from '../definePseudocodeProcedure.ts'
 import type { SubprotocolName } from './addresses.ts'
-import { PROTOCOLS_OF_LAYERS, scenarioForSubprotocol } from './parts.ts'
+import { PROTOCOLS_BY_LAYER, scenarioForSubprotocol } from './parts.ts'
 
 const ADDED_PROCEDURES: Readonly<Record<SubprotocolName, readonly PseudocodeProcedure[]>> = {
   mapreduce: [
-    defineProcedure('slots', 'jobtracker on Mesos', {
+    definePseudocodeProcedure('slots', 'jobtracker on Mesos', {
       ask: 'if a task waits: request resources',
       launched: 'on launch: assign the task',
       lost: 'on task lost: mark worker dead',
@@ -14,14 +14,16 @@ const ADDED_PROCEDURES: Readonly<Record<SubprotocolName, readonly PseudocodeProc
     }),
   ],
   mesos: [],
-  chord: [defineProcedure('introduce', 'owner.replicas(key)', { name: 'return owner and its N − 1 successors' })],
+  chord: [
+    definePseudocodeProcedure('introduce', 'owner.replicas(key)', { name: 'return owner and its N − 1 successors' }),
+  ],
   quorum: [
-    defineProcedure('place', 'store.request(word)', {
+    definePseudocodeProcedure('place', 'store.request(word)', {
       lookup: 'replicas = lookup(hash(word))',
       ask: 'send put or get to the replicas',
       again: 'on timeout: retry',
     }),
-    defineProcedure('share', 'replica.synchronize()', {
+    definePseudocodeProcedure('share', 'replica.synchronize()', {
       send: 'send my keys to my successors',
       keep: 'store any missing keys',
     }),
@@ -35,7 +37,7 @@ const ADDED_PROCEDURES: Readonly<Record<SubprotocolName, readonly PseudocodeProc
 export function pseudocodeForSubprotocol(scenario: Scenario, part: SubprotocolName): PseudocodeProcedure[] {
   const actions = ['lookup', 'put', 'get', 'crash'].map((verb) => ({ do: verb }))
   return [
-    ...PROTOCOLS_OF_LAYERS[part].listing({ ...scenarioForSubprotocol(scenario, part), actions }),
+    ...PROTOCOLS_BY_LAYER[part].listing({ ...scenarioForSubprotocol(scenario, part), actions }),
     ...ADDED_PROCEDURES[part],
   ]
 }

@@ -1,6 +1,6 @@
 import { decodeUtf8 } from '../../engine/input/utf8.ts'
 import type { Address, TimerId } from '../../engine/kernel/role.ts'
-import { fromSeconds } from '../../engine/kernel/time.ts'
+import { secondsToMicroseconds } from '../../engine/kernel/time.ts'
 import { namenodeRole } from '../hdfs/namenode/namenode.ts'
 import type { MapReduceConfig } from '../mapreduce/config.ts'
 import { parsePairs } from '../mapreduce/data/pairs.ts'
@@ -60,7 +60,7 @@ function clientWithTimeout(settings: MapReduceSettings, timeout_s: number): AnyR
       if (hasTimedOut) ctx.note?.({ kind: 'jobWaitTimedOut', after_s: timeout_s })
       else runOriginal(ctx)
       if (wasIdle && c.phase !== 'idle')
-        c.patience = ctx.setTimer({ kind: 'patience' }, fromSeconds(timeout_s), 'foreground')
+        c.patience = ctx.setTimer({ kind: 'patience' }, secondsToMicroseconds(timeout_s), 'foreground')
       if (c.patience === undefined || (!hasTimedOut && c.phase !== 'done' && c.phase !== 'failed')) return
       ctx.cancelTimer(c.patience)
       delete c.patience

@@ -3,7 +3,7 @@ import { type SubprotocolEnvelope, worldOfSubprotocol } from '../../engine/compo
 import type { KernelInstruction } from '../../engine/kernel/instruction.ts'
 import type { RandomStream } from '../../engine/kernel/random.ts'
 import type { Address, Behavior } from '../../engine/kernel/role.ts'
-import { fromSeconds } from '../../engine/kernel/time.ts'
+import { secondsToMicroseconds } from '../../engine/kernel/time.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import { codeVariantOf } from '../../engine/scenario/codeMutations.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
@@ -27,11 +27,11 @@ import type { WholeStackConfig } from './config.ts'
 import type { AnyRole, RequestBetweenLayers } from './layerRequests.ts'
 import { createMapReduceLayerRoles } from './mapReduceLayer.ts'
 import { createMesosLayerRole } from './mesosLayer.ts'
-import { machineNamesInConfig, PROTOCOLS_OF_LAYERS, ringIdOfMachineOrWord, scenarioForSubprotocol } from './parts.ts'
+import { machineNamesInConfig, PROTOCOLS_BY_LAYER, ringIdOfMachineOrWord, scenarioForSubprotocol } from './parts.ts'
 import { createKeyValueStoreClientRole, type KeyValueStoreClientState } from './storeClient.ts'
 import { createKeyValueStoreReplicaRole } from './storeReplica.ts'
 
-export const isMaintenanceRequest = (request: unknown): boolean =>
+export const isReplicaMaintenanceRequest = (request: unknown): boolean =>
   ['share', 'neighbours'].includes((request as RequestBetweenLayers).do)
 
 /** Combines the roles of the four labs, each wrapped in the code that connects it to the other layers. */
@@ -39,7 +39,7 @@ export function createWholeStackBehavior(scenario: Scenario): Behavior<unknown, 
   const config = scenario.config as WholeStackConfig
   const { parts } = config
   const standaloneBehavior = (part: SubprotocolName) =>
-    PROTOCOLS_OF_LAYERS[part].behavior(scenarioForSubprotocol(scenario, part))
+    PROTOCOLS_BY_LAYER[part].behavior(scenarioForSubprotocol(scenario, part))
   const machineOf = (id: DhtId) =>
     machineNamesInConfig(config).find((name) => ringIdOfMachineOrWord(name) === id) as string
   const quorum = createQuorumSettings(
@@ -48,7 +48,7 @@ export function createWholeStackBehavior(scenario: Scenario): Behavior<unknown, 
   )
   const [client, replica] = [
     createKeyValueStoreClientRole(quorum, machineOf),
-    createKeyValueStoreReplicaRole(quorum, fromSeconds(parts.chord.stabilize_s), machineOf),
+    createKeyValueStoreReplicaRole(quorum, secondsToMicroseconds(parts.chord.stabilize_s), machineOf),
   ]
   const mesos = createMesosLayerRole(standaloneBehavior('mesos').role(MAPREDUCE_MASTER))
   const ring = createChordLayerRole(standaloneBehavior('chord').role(0), quorum.n, machineOf)
@@ -65,7 +65,7 @@ export function createWholeStackBehavior(scenario: Scenario): Behavior<unknown, 
     new Map(
       SUBPROTOCOL_NAMES.map((part) => [SUBPROTOCOLS_BY_NAME[part], { ...standaloneBehavior(part), role: roles[part] }]),
     ),
-    isMaintenanceRequest,
+    isReplicaMaintenanceRequest,
   )
 }
 
@@ -74,7 +74,7 @@ export function createWholeStackNodes(scenario: Scenario, workload: RandomStream
   const config = scenario.config as WholeStackConfig
   const nodes = new Map<Address, unknown>()
   for (const part of SUBPROTOCOL_NAMES)
-    for (const [local, state] of PROTOCOLS_OF_LAYERS[part].initialNodes(
+    for (const [local, state] of PROTOCOLS_BY_LAYER[part].initialNodes(
       scenarioForSubprotocol(scenario, part),
       workload,
     ))
@@ -96,12 +96,9 @@ export function createWholeStackNodes(scenario: Scenario, workload: RandomStream
   } satisfies KeyValueStoreClientState)
 }
 
-export function* instructionsToStartLayers(
-  scenario: Scenario,
-  world: World,
-): Generator<KernelInstruction<unknown>> {
+export function* instructionsToStartLayers(scenario: Scenario, world: World): Generator<KernelInstruction<unknown>> {
   for (const part of SUBPROTOCOL_NAMES)
-    for (const one of PROTOCOLS_OF_LAYERS[part].script?.startupInstructions?.(
+    for (const one of PROTOCOLS_BY_LAYER[part].script?.startupInstructions?.(
       scenarioForSubprotocol(scenario, part),
       worldOfSubprotocol(SUBPROTOCOLS_BY_NAME[part], world),
     ) ?? [])

@@ -18,7 +18,7 @@ import {
 } from './addresses.ts'
 import type { WholeStackConfig } from './config.ts'
 
-export const PROTOCOLS_OF_LAYERS = {
+export const PROTOCOLS_BY_LAYER = {
   mapreduce: mapReduceProtocol,
   mesos: mesosProtocol,
   chord: chordProtocol,
@@ -80,7 +80,7 @@ function configsOf(config: WholeStackConfig): Record<SubprotocolName, object> {
 export function parseSubprotocolScenario(config: WholeStackConfig, lab: SubprotocolName): ScenarioParseResult {
   return validateScenario(
     { schema: SCENARIO_SCHEMA_VERSION, lab, title: lab, config: configsOf(config)[lab], actions: [] },
-    { [lab]: PROTOCOLS_OF_LAYERS[lab].format },
+    { [lab]: PROTOCOLS_BY_LAYER[lab].format },
   )
 }
 

@@ -1,19 +1,19 @@
 import { worldOfSubprotocol } from '../../engine/compose/protocolPart.ts'
-import { fromSeconds } from '../../engine/kernel/time.ts'
+import { secondsToMicroseconds } from '../../engine/kernel/time.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import { STORE_CLIENT_ADDRESS, SUBPROTOCOLS_BY_NAME } from './addresses.ts'
 import {
+  getMapReduceClusterInStack,
   getStoreClientState,
   isMachineUp,
   layerConsidersMachineAlive,
   machineNamesInWorld,
-  mapReduceLayerOf,
   underReplicatedWords,
 } from './layers.ts'
-import { PROTOCOLS_OF_LAYERS } from './parts.ts'
-import { LAYER_HEALTH_PROPERTIES, wholeStackProperties } from './properties.ts'
+import { PROTOCOLS_BY_LAYER } from './parts.ts'
+import { HEALTH_PROPERTY_NAME_BY_LAYER, wholeStackProperties } from './properties.ts'
 
-const MAX_REPAIR_WAIT_us = fromSeconds(180)
+const MAX_REPAIR_WAIT_us = secondsToMicroseconds(180)
 
 /**
  * Returns whether the simulation should stop waiting for repairs, which may retry forever. It never stops while the job
@@ -21,7 +21,7 @@ const MAX_REPAIR_WAIT_us = fromSeconds(180)
  */
 export const shouldStopAwaitingRepairs = (world: World, waited_us: number): boolean =>
   waited_us > MAX_REPAIR_WAIT_us &&
-  !('patience' in mapReduceLayerOf(world).client) &&
+  !('patience' in getMapReduceClusterInStack(world).client) &&
   getStoreClientState(world).errands.length === 0 &&
   world.messagesInFlight(STORE_CLIENT_ADDRESS).length === 0
 
@@ -31,10 +31,10 @@ export function anyLayerHasPendingWork(world: World): boolean {
   if (live.length === 0) return false
   return (
     (['mapreduce', 'mesos'] as const).some((part) =>
-      PROTOCOLS_OF_LAYERS[part].progress?.hasUnfinishedWork?.(worldOfSubprotocol(SUBPROTOCOLS_BY_NAME[part], world)),
+      PROTOCOLS_BY_LAYER[part].progress?.hasUnfinishedWork?.(worldOfSubprotocol(SUBPROTOCOLS_BY_NAME[part], world)),
     ) ||
     live.some((name) => !layerConsidersMachineAlive(world, 'hdfs', name)) ||
-    !wholeStackProperties.checkProperty(world, LAYER_HEALTH_PROPERTIES.chord).holds ||
+    !wholeStackProperties.checkProperty(world, HEALTH_PROPERTY_NAME_BY_LAYER.chord).holds ||
     underReplicatedWords(world).length > 0
   )
 }

@@ -3,7 +3,7 @@ import {
   type Property,
   type PropertyVerdict,
   undecidedVerdict,
-  verdictFromOffenders,
+  verdictFromViolatingItems,
 } from '../../engine/checker/property.ts'
 import { worldOfSubprotocol } from '../../engine/compose/protocolPart.ts'
 import type { World } from '../../engine/kernel/world.ts'
@@ -13,23 +13,20 @@ import { successorListOf } from '../chord/state.ts'
 import { sequentialJobResult } from '../mapreduce/properties.ts'
 import { SUBPROTOCOLS_BY_NAME, type SubprotocolName } from './addresses.ts'
 import {
+  getMapReduceClusterInStack,
   isMachineUp,
   layerConsidersMachineAlive,
   liveMachinesInRingOrder,
   machineNamesInWorld,
-  mapReduceLayerOf,
   underReplicatedWords,
   type WholeStackLayer,
   wordCountsWrittenToStore,
 } from './layers.ts'
-import { PROTOCOLS_OF_LAYERS, ringIdOfMachineOrWord } from './parts.ts'
+import { PROTOCOLS_BY_LAYER, ringIdOfMachineOrWord } from './parts.ts'
 
 /** Returns an invariant from one system's own lab, adapted so that it checks only that system's nodes. */
-function propertyOfPart(
-  part: SubprotocolName,
-  name: string,
-): Property & { check(world: World): PropertyVerdict } {
-  const suite = propertySuiteOf(PROTOCOLS_OF_LAYERS[part], {})
+function propertyOfPart(part: SubprotocolName, name: string): Property & { check(world: World): PropertyVerdict } {
+  const suite = propertySuiteOf(PROTOCOLS_BY_LAYER[part], {})
   const { label, meaning, kind, isViolationPermanent } = suite.properties.find(
     (property) => property.name === name,
   ) as Property
@@ -46,7 +43,7 @@ function propertyOfPart(
 const masterMatchesAgents = propertyOfPart('mesos', 'BooksAgree')
 
 /** For each layer, the name of the property that holds when the layer is healthy. */
-export const LAYER_HEALTH_PROPERTIES: Readonly<Record<WholeStackLayer, string>> = {
+export const HEALTH_PROPERTY_NAME_BY_LAYER: Readonly<Record<WholeStackLayer, string>> = {
   mapreduce: 'OutputIsDirectCount',
   mesos: 'BooksAgree',
   hdfs: 'BlocksReplicated',
@@ -64,7 +61,7 @@ export const wholeStackProperties = createPropertySuite(
         const mistaken = machineNamesInWorld(world).filter(
           (name) => isMachineUp(world, name) !== layerConsidersMachineAlive(world, 'mesos', name),
         )
-        return mistaken.length > 0 ? verdictFromOffenders(mistaken) : masterMatchesAgents.check(world)
+        return mistaken.length > 0 ? verdictFromViolatingItems(mistaken) : masterMatchesAgents.check(world)
       },
     },
     propertyOfPart('mapreduce', 'BlocksReplicated'),
@@ -75,7 +72,7 @@ export const wholeStackProperties = createPropertySuite(
       meaning: 'Every live Chord node has the correct predecessor and the correct successors.',
       check(world) {
         const ids = liveMachinesInRingOrder(world).map(ringIdOfMachineOrWord)
-        return verdictFromOffenders(
+        return verdictFromViolatingItems(
           ids.filter((id, i) => {
             const n = world.state(id) as ChordState
             return (
@@ -94,12 +91,13 @@ export const wholeStackProperties = createPropertySuite(
         'The correct count of every word is stored on N machines: the machine responsible for the word, and the next N − 1 live machines on the ring.',
       check(world) {
         const put = wordCountsWrittenToStore(world)
-        if (put.size === 0 && mapReduceLayerOf(world).client.phase !== 'done') return undecidedVerdict('no results yet')
-        const wrong = [...sequentialJobResult(mapReduceLayerOf(world).client).counts].filter(
+        if (put.size === 0 && getMapReduceClusterInStack(world).client.phase !== 'done')
+          return undecidedVerdict('no results yet')
+        const wrong = [...sequentialJobResult(getMapReduceClusterInStack(world).client).counts].filter(
           ([word, count]) => put.get(word) !== String(count),
         )
         const missing = underReplicatedWords(world, (word, count) => count === put.get(word))
-        return verdictFromOffenders([...missing, ...wrong.map(([word]) => word)])
+        return verdictFromViolatingItems([...missing, ...wrong.map(([word]) => word)])
       },
     },
     propertyOfPart('mesos', 'NoAgentOverCapacity'),

@@ -34,14 +34,14 @@ import {
 } from './layers.ts'
 import { pseudocodeForSubprotocol } from './listing.ts'
 import { createWholeStackBehavior, createWholeStackNodes, instructionsToStartLayers } from './nodes.ts'
-import { nodesOnMachine, PROTOCOLS_OF_LAYERS, ringIdOfMachineOrWord } from './parts.ts'
+import { nodesOnMachine, PROTOCOLS_BY_LAYER, ringIdOfMachineOrWord } from './parts.ts'
 import { anyLayerHasPendingWork, shouldStopAwaitingRepairs } from './progress.ts'
 import { wholeStackProperties } from './properties.ts'
 
 /** Display names of the state fields of all systems, and of the fields that connect them. */
 const stackFieldLabels: Readonly<Record<string, string>> = {
   ...Object.fromEntries(
-    SUBPROTOCOL_NAMES.flatMap((part) => Object.entries(PROTOCOLS_OF_LAYERS[part].display?.fieldLabels ?? {})),
+    SUBPROTOCOL_NAMES.flatMap((part) => Object.entries(PROTOCOLS_BY_LAYER[part].display?.fieldLabels ?? {})),
   ),
   slots: 'Mesos allocations',
   slotsAsked: 'resource requests',
@@ -53,7 +53,7 @@ const stackFieldLabels: Readonly<Record<string, string>> = {
   neighbours: 'neighbors',
 }
 
-const mapReduceScript = PROTOCOLS_OF_LAYERS.mapreduce.script
+const mapReduceScript = PROTOCOLS_BY_LAYER.mapreduce.script
 const mapReduceWorld = (world: World) => worldOfSubprotocol(MAPREDUCE_SUBPROTOCOL, world)
 
 /** Runs MapReduce, HDFS, Mesos, Chord and a quorum store in one kernel, on the same machines. */
@@ -71,7 +71,7 @@ export const wholeStackProtocol: LabProtocol<unknown, SubprotocolEnvelope, unkno
   label: ({ part, body, isHandover }) =>
     isHandover
       ? formatRequestBetweenLayers(body as RequestBetweenLayers)
-      : PROTOCOLS_OF_LAYERS[part as SubprotocolName].label(body),
+      : PROTOCOLS_BY_LAYER[part as SubprotocolName].label(body),
   result,
   script: {
     hasMachines: true,
@@ -103,7 +103,7 @@ export const wholeStackProtocol: LabProtocol<unknown, SubprotocolEnvelope, unkno
   },
   display: {
     bookkeeping: [
-      ...SUBPROTOCOL_NAMES.flatMap((part) => PROTOCOLS_OF_LAYERS[part].display?.bookkeeping ?? []),
+      ...SUBPROTOCOL_NAMES.flatMap((part) => PROTOCOLS_BY_LAYER[part].display?.bookkeeping ?? []),
       'slotsAsked',
       'patience',
       'lookupTimer',
@@ -170,7 +170,7 @@ function result(world: World): Record<string, unknown> {
     parts: Object.fromEntries(
       SUBPROTOCOL_NAMES.map((part) => [
         part,
-        PROTOCOLS_OF_LAYERS[part].result(worldOfSubprotocol(SUBPROTOCOLS_BY_NAME[part], world)),
+        PROTOCOLS_BY_LAYER[part].result(worldOfSubprotocol(SUBPROTOCOLS_BY_NAME[part], world)),
       ]),
     ),
   }

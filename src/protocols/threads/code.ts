@@ -44,7 +44,7 @@ export const codeLinesOfRoutine = ({ lines }: ThreadRoutine): [string, ProgramLi
   Object.entries(lines).filter((entry): entry is [string, ProgramLine] => entry[1] !== false)
 
 /** A program instantiated with a scenario's variant, thread count and disabled lines. */
-export class ThreadProgramCode {
+export class ConfiguredThreadProgram {
   readonly program: ThreadProgram
   readonly shared: Readonly<Record<string, SharedObjectSpec>>
   readonly routines: readonly ThreadRoutine[]
@@ -52,7 +52,7 @@ export class ThreadProgramCode {
   /** The enabled lines, keyed by `routine.line`. */
   readonly lines: ReadonlyMap<string, ProgramLine>
 
-  static readonly of = cacheByIdentity((setup: ThreadProgramSetup) => new ThreadProgramCode(setup))
+  static readonly of = cacheByIdentity((setup: ThreadProgramSetup) => new ConfiguredThreadProgram(setup))
 
   private constructor(setup: ThreadProgramSetup) {
     this.program = THREAD_PROGRAMS[setup.program]

@@ -1,4 +1,4 @@
-import type { FactOf, NoFields } from '../../engine/kernel/fact.ts'
+import type { FactOf, NoFactFields } from '../../engine/kernel/fact.ts'
 import type { Address, HandlerContext, Role } from '../../engine/kernel/role.ts'
 import type { ThreadsConfig } from './config.ts'
 import type { ThreadViolation } from './releasedCodes.ts'
@@ -10,22 +10,22 @@ export type ThreadProgramFact = FactOf<{
   /** `count` is the number of threads in the critical section afterward. */
   criticalSectionCrossed: { isEntry: boolean; count: number }
   bufferChanged: { isAdded: boolean; count: number; capacity: number }
-  philosopherAte: NoFields
+  philosopherAte: NoFactFields
   hairCut: { count: number }
-  customerLeft: NoFields
+  customerLeft: NoFactFields
   ingredientsLaid: { pair: number; ingredients: readonly string[] }
   ingredientsTaken: { ingredients: readonly string[] }
-  smoked: NoFields
+  smoked: NoFactFields
   resultStored: { from: string; value: number; slot: number }
   jobQueueChecked: { job: number; isEmpty: boolean }
   jobDone: { job: number }
 }>
 
-export type ThreadsFact =
+export type ThreadLabFact =
   | ThreadProgramFact
   | FactOf<{
-      threadStarted: NoFields
-      threadWoken: NoFields
+      threadStarted: NoFactFields
+      threadWoken: NoFactFields
       /** `line` is the thread's program counter, as in `ThreadState`. */
       threadBlocked: { line: string }
       lineFinished: {
@@ -52,8 +52,8 @@ export type ThreadsFact =
       mailSent: { mail: ThreadsMessage; to: string }
       mailQueued: { mail: ThreadsMessage }
       mailReceived: { from: string; value: number }
-      inboxEmpty: NoFields
+      inboxEmpty: NoFactFields
     }>
 
-export type ThreadsContext = HandlerContext<ThreadsMessage, ThreadsTimer, ThreadsFact>
-export type ThreadsRole<S> = Role<S, ThreadsMessage, ThreadsTimer, ThreadsCommand, ThreadsFact>
+export type ThreadHandlerContext = HandlerContext<ThreadsMessage, ThreadsTimer, ThreadLabFact>
+export type ThreadsRole<S> = Role<S, ThreadsMessage, ThreadsTimer, ThreadsCommand, ThreadLabFact>

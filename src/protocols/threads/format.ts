@@ -3,7 +3,7 @@ import { scenarioSchema } from '../../engine/scenario/schema.ts'
 import { isObject } from '../../engine/scenario/schemaHelpers.ts'
 import { type ValidationError, validationError } from '../../engine/scenario/validationError.ts'
 import { actionsAcceptedBySchema, validateKnownName } from '../formatChecks.ts'
-import { programSetupOf, THREAD_PROGRAMS, ThreadProgramCode } from './code.ts'
+import { ConfiguredThreadProgram, programSetupOf, THREAD_PROGRAMS } from './code.ts'
 import {
   MAX_THREAD_ROUNDS,
   THREAD_PROGRAM_NAMES,
@@ -17,7 +17,7 @@ import { threadsProperties } from './properties.ts'
 const OPTIONAL_LINES = THREAD_PROGRAM_NAMES.flatMap((program) =>
   Object.keys(THREAD_PROGRAMS[program].variants).flatMap((variant) =>
     [
-      ...ThreadProgramCode.of(programSetupOf({ config: { program, variant, rounds: MAX_THREAD_ROUNDS } })).lines,
+      ...ConfiguredThreadProgram.of(programSetupOf({ config: { program, variant, rounds: MAX_THREAD_ROUNDS } })).lines,
     ].flatMap(([id, { canDisable }]) => (canDisable ? id : [])),
   ),
 )
@@ -31,7 +31,7 @@ export const threadsScenarioFormat: ScenarioFormat = {
     if (!isObject(config) || !isValidAt(['config'])) return []
     const configErrors = validateConfig(config as unknown as ThreadsConfig)
     if (configErrors.length > 0) return configErrors
-    const { threads } = ThreadProgramCode.of(programSetupOf({ config }))
+    const { threads } = ConfiguredThreadProgram.of(programSetupOf({ config }))
     return [
       ...['loss', 'duplication'].flatMap((field) =>
         isObject(network) && isValidAt(['network', field]) && network[field]
@@ -46,7 +46,7 @@ export const threadsScenarioFormat: ScenarioFormat = {
 }
 
 /** Formats the number of threads that a program accepts, for a validation error: `2 to 4 threads`. */
-export function formatThreadRange({ noun, min, max }: ThreadProgram['threads']): string {
+export function formatAllowedThreadCount({ noun, min, max }: ThreadProgram['threads']): string {
   return `${min === max ? min : `${min} to ${max}`} ${noun}`
 }
 
@@ -55,6 +55,6 @@ function validateConfig(config: ThreadsConfig): ValidationError[] {
   const { variants, threads: range } = THREAD_PROGRAMS[config.program]
   const errors = validateKnownName('config.variant', variant, Object.keys(variants))
   if (threads < range.min || threads > range.max)
-    errors.push(validationError('config.threads', formatThreadRange(range), threads))
+    errors.push(validationError('config.threads', formatAllowedThreadCount(range), threads))
   return errors
 }

@@ -1,9 +1,9 @@
-import type { ThreadProgramCode } from './code.ts'
+import type { ConfiguredThreadProgram } from './code.ts'
 import type { ThreadsRole } from './facts.ts'
 import type { MemoryAccess, MemoryAccessResult, SharedMemoryState, SharedObjectState } from './state.ts'
 
 /** Creates the role of shared memory. It performs one access at a time and keeps the queues of blocked threads. */
-export function createSharedMemoryRole(code: ThreadProgramCode): ThreadsRole<SharedMemoryState> {
+export function createSharedMemoryRole(code: ConfiguredThreadProgram): ThreadsRole<SharedMemoryState> {
   return {
     onMessage(memory, access, from, ctx) {
       if (access.kind !== 'access') return
@@ -26,7 +26,7 @@ export function createSharedMemoryRole(code: ThreadProgramCode): ThreadsRole<Sha
 }
 
 function performAccess(
-  { shared }: ThreadProgramCode,
+  { shared }: ConfiguredThreadProgram,
   memory: SharedMemoryState,
   { op, on, value = 0 }: MemoryAccess,
   thread: string,

@@ -123,7 +123,7 @@ export const LOCK_MUTEX_LINE = createSynchronizationCallLine('lock', 'm')
 export const UNLOCK_MUTEX_LINE = createSynchronizationCallLine('unlock', 'm')
 
 /** Returns the `access` of a line that performs the same operation in every thread and round. */
-export const createFixedAccess = (op: MemoryAccess['op'], on: string) => (): MemoryAccess => ({ op, on })
+export const createFixedMemoryAccess = (op: MemoryAccess['op'], on: string) => (): MemoryAccess => ({ op, on })
 export const createAtomicAddAccess = (on: string, value: number) => (): MemoryAccess => ({ op: 'add', on, value })
 
 export const alphabeticThreadNames = (count: number): string[] => 'ABCDEFG'.split('').slice(0, count)

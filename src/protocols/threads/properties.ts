@@ -1,4 +1,8 @@
-import { createPropertySuite, VERDICT_NOT_APPLICABLE, verdictFromOffenders } from '../../engine/checker/property.ts'
+import {
+  createPropertySuite,
+  VERDICT_NOT_APPLICABLE,
+  verdictFromViolatingItems,
+} from '../../engine/checker/property.ts'
 import { THREAD_PROGRAMS } from './code.ts'
 import type { ThreadProgramName } from './config.ts'
 import { ThreadsSnapshot } from './snapshot.ts'
@@ -14,7 +18,7 @@ export const threadsProperties = createPropertySuite<ThreadsNodeState, ThreadsSn
       kind: 'always' as const,
       check: (snapshot: ThreadsSnapshot) =>
         snapshot.code.program.invariant === invariant
-          ? verdictFromOffenders(snapshot.violators)
+          ? verdictFromViolatingItems(snapshot.violators)
           : VERDICT_NOT_APPLICABLE,
     })),
     {
@@ -23,7 +27,7 @@ export const threadsProperties = createPropertySuite<ThreadsNodeState, ThreadsSn
       kind: 'always',
       meaning:
         'Threads never wait in a cycle for each other’s locks. While there is work to do, at least one thread can run. Waiting for a killed thread is not a deadlock.',
-      check: ({ deadlocked }) => verdictFromOffenders(deadlocked),
+      check: ({ deadlocked }) => verdictFromViolatingItems(deadlocked),
     },
     {
       name: 'NoLivelock',
@@ -31,21 +35,21 @@ export const threadsProperties = createPropertySuite<ThreadsNodeState, ThreadsSn
       kind: 'always',
       meaning:
         'The threads never get stuck in a loop in which they all release their locks and retry without making progress.',
-      check: ({ livelocked }) => verdictFromOffenders(livelocked),
+      check: ({ livelocked }) => verdictFromViolatingItems(livelocked),
     },
     {
       name: 'NoRace',
       label: 'No data race',
       kind: 'always',
       meaning: 'Two threads are never about to access the same shared variable at once, unless both only read it.',
-      check: ({ race }) => verdictFromOffenders(race?.threads ?? []),
+      check: ({ race }) => verdictFromViolatingItems(race?.threads ?? []),
     },
     {
       name: 'AllFinish',
       label: 'All threads finish',
       kind: 'eventually',
       meaning: 'Every thread has finished or has no work left to do. Killed threads are not counted.',
-      check: ({ busy }) => verdictFromOffenders(busy),
+      check: ({ busy }) => verdictFromViolatingItems(busy),
     },
   ],
 )

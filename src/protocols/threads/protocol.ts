@@ -3,8 +3,8 @@ import type { World } from '../../engine/kernel/world.ts'
 import type { LabProtocol } from '../../engine/run/protocol.ts'
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { formatCount } from '../../engine/text/plural.ts'
-import { defineProcedure } from '../defineProcedure.ts'
-import { codeLinesOfRoutine, programSetupOf, THREAD_PROGRAMS, ThreadProgramCode } from './code.ts'
+import { definePseudocodeProcedure } from '../definePseudocodeProcedure.ts'
+import { ConfiguredThreadProgram, codeLinesOfRoutine, programSetupOf, THREAD_PROGRAMS } from './code.ts'
 import type { ThreadsConfig } from './config.ts'
 import type { ThreadsRole } from './facts.ts'
 import { threadsScenarioFormat } from './format.ts'
@@ -52,15 +52,15 @@ export const threadsProtocol: LabProtocol<ThreadsNodeState, ThreadsMessage, Thre
   format: threadsScenarioFormat,
   suite: threadsProperties,
   listing: (scenario) =>
-    ThreadProgramCode.of(programSetupOf(scenario)).routines.map((routine) =>
-      defineProcedure(
+    ConfiguredThreadProgram.of(programSetupOf(scenario)).routines.map((routine) =>
+      definePseudocodeProcedure(
         routine.name,
         routine.signature,
         Object.fromEntries(codeLinesOfRoutine(routine).map(([name, { text }]) => [name, text])),
       ),
     ),
   behavior(scenario) {
-    const code = ThreadProgramCode.of(programSetupOf(scenario))
+    const code = ConfiguredThreadProgram.of(programSetupOf(scenario))
     const [memory, thread] = [createSharedMemoryRole(code), createThreadRole(code)]
     return {
       role: (address) => (address === SHARED_MEMORY_ADDRESS ? memory : thread) as ThreadsRole<ThreadsNodeState>,
@@ -75,7 +75,7 @@ export const threadsProtocol: LabProtocol<ThreadsNodeState, ThreadsMessage, Thre
   script: {
     skipsAction: skipsThreadsAction,
     startupInstructions: (scenario) =>
-      ThreadProgramCode.of(programSetupOf(scenario)).threads.map((name) =>
+      ConfiguredThreadProgram.of(programSetupOf(scenario)).threads.map((name) =>
         createCommandInstruction(name, { do: 'start' }),
       ),
     checkPreconditions: ({ do: verb, node: name }, world) =>
@@ -121,7 +121,7 @@ export const threadsProtocol: LabProtocol<ThreadsNodeState, ThreadsMessage, Thre
 
 function* population(scenario: Scenario): Generator<[string, ThreadsNodeState]> {
   const setup = programSetupOf(scenario)
-  const code = ThreadProgramCode.of(setup)
+  const code = ConfiguredThreadProgram.of(setup)
   for (const name of code.threads) {
     const line = code.lineIdsOf(name)[0] as string
     yield [name, { role: 'thread', phase: 'ready', line, round: 0, locals: {}, inbox: [], wrong: null }]

@@ -1,5 +1,5 @@
 import type { World } from '../../engine/kernel/world.ts'
-import { ThreadProgramCode } from './code.ts'
+import { ConfiguredThreadProgram } from './code.ts'
 import { findObjectBlockingThread, isInDeadlockCycle } from './memory.ts'
 import { parseThreadsOutcome, type ThreadsOutcome, type ThreadViolation } from './releasedCodes.ts'
 import { SHARED_MEMORY_ADDRESS, type SharedMemoryState, type ThreadState, type ThreadsNodeState } from './state.ts'
@@ -19,7 +19,7 @@ export interface ThreadStatus {
 /** A global view of all threads and shared memory, used to detect deadlocks, livelocks and data races. */
 export class ThreadsSnapshot {
   readonly memory: SharedMemoryState
-  readonly code: ThreadProgramCode
+  readonly code: ConfiguredThreadProgram
   readonly threads: readonly ThreadStatus[]
   readonly #world: World<ThreadsNodeState>
 
@@ -27,7 +27,7 @@ export class ThreadsSnapshot {
     const memory = world.state(SHARED_MEMORY_ADDRESS) as SharedMemoryState
     this.#world = world
     this.memory = memory
-    this.code = ThreadProgramCode.of(memory.setup)
+    this.code = ConfiguredThreadProgram.of(memory.setup)
     this.threads = this.code.threads.map((name) => {
       const state = world.state(name) as ThreadState
       const phase = world.status(name) === 'up' ? state.phase : 'killed'

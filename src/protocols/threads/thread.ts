@@ -1,5 +1,5 @@
-import type { ThreadProgramCode } from './code.ts'
-import type { ThreadsContext, ThreadsFact, ThreadsRole } from './facts.ts'
+import type { ConfiguredThreadProgram } from './code.ts'
+import type { ThreadHandlerContext, ThreadLabFact, ThreadsRole } from './facts.ts'
 import type { ProgramLine, ReceivedValue } from './program.ts'
 import { THREAD_VIOLATION_CODES } from './releasedCodes.ts'
 import { type MemoryAccessResult, SHARED_MEMORY_ADDRESS, THREAD_SCHEDULING_TIMER, type ThreadState } from './state.ts'
@@ -19,7 +19,7 @@ const NO_VALUE: ReceivedValue = { value: 0, before: 0 }
  * A line that uses shared memory takes three steps: the thread sends the access, memory performs it, and the thread
  * receives the answer. No simulated time passes between them, and playback stops only at the last.
  */
-export function createThreadRole(code: ThreadProgramCode): ThreadsRole<ThreadState> {
+export function createThreadRole(code: ConfiguredThreadProgram): ThreadsRole<ThreadState> {
   return {
     onCommand(thread, _start, ctx) {
       scheduleTurn(thread, ctx)
@@ -42,7 +42,7 @@ export function createThreadRole(code: ThreadProgramCode): ThreadsRole<ThreadSta
   }
 }
 
-function scheduleTurn(thread: ThreadState, ctx: ThreadsContext): void {
+function scheduleTurn(thread: ThreadState, ctx: ThreadHandlerContext): void {
   thread.phase = 'ready'
   ctx.setTimer(
     THREAD_SCHEDULING_TIMER,
@@ -51,7 +51,7 @@ function scheduleTurn(thread: ThreadState, ctx: ThreadsContext): void {
   )
 }
 
-function takeTurn(code: ThreadProgramCode, thread: ThreadState, ctx: ThreadsContext): void {
+function takeTurn(code: ConfiguredThreadProgram, thread: ThreadState, ctx: ThreadHandlerContext): void {
   const line = code.lineAt(thread)
   if (line === undefined || thread.phase !== 'ready') return
   const local = code.localContextOf(ctx.self as string, thread)
@@ -70,20 +70,20 @@ function takeTurn(code: ThreadProgramCode, thread: ThreadState, ctx: ThreadsCont
   else finishLine(code, thread, NO_VALUE, undefined, ctx)
 }
 
-function receive(code: ThreadProgramCode, thread: ThreadState, ctx: ThreadsContext): void {
+function receive(code: ConfiguredThreadProgram, thread: ThreadState, ctx: ThreadHandlerContext): void {
   const message = thread.inbox.shift()
   if (message === undefined) block(thread, { kind: 'inboxEmpty' }, ctx)
   else finishLine(code, thread, { ...NO_VALUE, ...message }, { kind: 'mailReceived', ...message }, ctx)
 }
 
 function onAccessResult(
-  code: ThreadProgramCode,
+  code: ConfiguredThreadProgram,
   thread: ThreadState,
   answer: MemoryAccessResult,
-  ctx: ThreadsContext,
+  ctx: ThreadHandlerContext,
 ): void {
   const access = ctx.note && code.accessOf(ctx.self as string, thread)
-  const fact: ThreadsFact | undefined = access && {
+  const fact: ThreadLabFact | undefined = access && {
     kind: 'accessAnswered',
     access,
     answer,
@@ -94,7 +94,7 @@ function onAccessResult(
   else finishLine(code, thread, answer, fact, ctx)
 }
 
-function block(thread: ThreadState, fact: ThreadsFact | undefined, ctx: ThreadsContext): void {
+function block(thread: ThreadState, fact: ThreadLabFact | undefined, ctx: ThreadHandlerContext): void {
   thread.phase = 'waiting'
   if (fact) ctx.note?.(fact)
   ctx.note?.({ kind: 'threadBlocked', line: thread.line as string })
@@ -104,11 +104,11 @@ function block(thread: ThreadState, fact: ThreadsFact | undefined, ctx: ThreadsC
  * Completes the current line and moves to the next one. It reports `fact`, unless the line defines a fact of its own.
  */
 function finishLine(
-  code: ThreadProgramCode,
+  code: ConfiguredThreadProgram,
   thread: ThreadState,
   received: ReceivedValue,
-  fact: ThreadsFact | undefined,
-  ctx: ThreadsContext,
+  fact: ThreadLabFact | undefined,
+  ctx: ThreadHandlerContext,
 ): void {
   const name = ctx.self as string
   const line = code.lineAt(thread) as ProgramLine
@@ -129,7 +129,12 @@ function finishLine(
   else scheduleTurn(thread, ctx)
 }
 
-function advanceLine(code: ThreadProgramCode, name: string, thread: ThreadState, target: string | undefined): void {
+function advanceLine(
+  code: ConfiguredThreadProgram,
+  name: string,
+  thread: ThreadState,
+  target: string | undefined,
+): void {
   const ids = code.lineIdsOf(name)
   const { name: routine, rounds } = code.routineOf(name)
   const next = target === undefined ? ids[ids.indexOf(thread.line as string) + 1] : `${routine}.${target}`

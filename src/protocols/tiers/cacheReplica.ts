@@ -1,13 +1,16 @@
 import type { Address } from '../../engine/kernel/role.ts'
 import type { CodeVariant } from '../../engine/scenario/codeMutations.ts'
-import type { TiersConfig } from './config.ts'
-import type { TiersContext, TiersRole } from './facts.ts'
-import { type CacheReplicaState, NO_OP_TIERS_HANDLERS, type TiersRequestIdAndKey } from './messages.ts'
+import type { WebTiersConfig } from './config.ts'
+import type { WebTiersHandlerContext, WebTiersRole } from './facts.ts'
+import { type CacheReplicaState, NO_OP_WEB_TIERS_HANDLERS, type WebTiersRequestIdAndKey } from './messages.ts'
 import { INDEX_NODE } from './names.ts'
 
 /** Returns the role of a shard's replica: an in-memory cache with least-recently-used eviction. */
-export function createCacheReplicaRole({ cacheSize }: TiersConfig, code: CodeVariant): TiersRole<CacheReplicaState> {
-  function keep(replica: CacheReplicaState, key: number, version: number, ctx: TiersContext): void {
+export function createCacheReplicaRole(
+  { cacheSize }: WebTiersConfig,
+  code: CodeVariant,
+): WebTiersRole<CacheReplicaState> {
+  function keep(replica: CacheReplicaState, key: number, version: number, ctx: WebTiersHandlerContext): void {
     if (version < (replica.versions[key] ?? 0) && code.has('keep.if')) {
       ctx.note?.({ kind: 'olderVersionIgnored', version })
       return
@@ -19,7 +22,7 @@ export function createCacheReplicaRole({ cacheSize }: TiersConfig, code: CodeVar
     ctx.note?.({ kind: 'versionCached', key, version, evicted })
   }
   return {
-    ...NO_OP_TIERS_HANDLERS,
+    ...NO_OP_WEB_TIERS_HANDLERS,
     onMessage(replica, message, from, ctx) {
       if (message.kind === 'ask') handleGet(replica, message, from, ctx)
       else if (message.kind === 'row') {
@@ -39,7 +42,7 @@ export function createCacheReplicaRole({ cacheSize }: TiersConfig, code: CodeVar
   }
 }
 
-function clearCache(replica: CacheReplicaState, cause: 'command' | 'crash', ctx: TiersContext): void {
+function clearCache(replica: CacheReplicaState, cause: 'command' | 'crash', ctx: WebTiersHandlerContext): void {
   replica.cache = []
   replica.versions = {}
   ctx.note?.({ kind: 'cacheEmptied', cause })
@@ -55,7 +58,12 @@ function touch({ cache }: CacheReplicaState, key: number): boolean {
   return index >= 0
 }
 
-function handleGet(replica: CacheReplicaState, request: TiersRequestIdAndKey, web: Address, ctx: TiersContext): void {
+function handleGet(
+  replica: CacheReplicaState,
+  request: WebTiersRequestIdAndKey,
+  web: Address,
+  ctx: WebTiersHandlerContext,
+): void {
   const { op, key } = request
   if (touch(replica, key)) {
     replica.hits++
@@ -71,10 +79,10 @@ function handleGet(replica: CacheReplicaState, request: TiersRequestIdAndKey, we
 function sendReply(
   replica: CacheReplicaState,
   kind: 'part' | 'ack',
-  { op, key }: TiersRequestIdAndKey,
+  { op, key }: WebTiersRequestIdAndKey,
   version: number,
   web: Address,
-  ctx: TiersContext,
+  ctx: WebTiersHandlerContext,
 ): void {
   const message = { kind, op, key, version, shard: replica.shard, isStalled: replica.isStalled }
   replica.isStalled = false

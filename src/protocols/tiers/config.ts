@@ -2,31 +2,35 @@ import * as v from 'valibot'
 import { commonActionSchemas, defineActionSchema, integerSchema, numberSchema } from '../../engine/scenario/schema.ts'
 import { optionalField, strictObjectSchema, withDescription } from '../../engine/scenario/schemaHelpers.ts'
 
-export const TIERS_LIMITS = { shards: 2000, replicas: 3, keys: 200 } as const
-export const TIERS_USERS = ['u1', 'u2', 'u3'] as const
+export const WEB_TIERS_LIMITS = { shards: 2000, replicas: 3, keys: 200 } as const
+export const WEB_TIERS_USERS = ['u1', 'u2', 'u3'] as const
 
-export const tiersConfigSchema = strictObjectSchema({
+export const webTiersConfigSchema = strictObjectSchema({
   shards: optionalField(
     'The number of shards (parts) into which the cached data is divided.',
-    integerSchema(1, TIERS_LIMITS.shards),
+    integerSchema(1, WEB_TIERS_LIMITS.shards),
     8,
   ),
   replicas: optionalField(
     'The number of replicas of each shard. The replicas of shard 1 are named 1a, 1b and 1c.',
-    integerSchema(1, TIERS_LIMITS.replicas),
+    integerSchema(1, WEB_TIERS_LIMITS.replicas),
     2,
   ),
   fanOut: optionalField(
     'The fan-out k: each page has k parts, stored on k different shards. k cannot exceed the number of shards.',
-    integerSchema(1, TIERS_LIMITS.shards),
+    integerSchema(1, WEB_TIERS_LIMITS.shards),
     1,
   ),
   keys: optionalField(
     'The number of web pages. The key of a page is its number. Pages are numbered from 1, and page 1 is the most popular.',
-    integerSchema(1, TIERS_LIMITS.keys),
+    integerSchema(1, WEB_TIERS_LIMITS.keys),
     100,
   ),
-  cacheSize: optionalField('The number of keys that each replica can cache.', integerSchema(0, TIERS_LIMITS.keys), 100),
+  cacheSize: optionalField(
+    'The number of keys that each replica can cache.',
+    integerSchema(0, WEB_TIERS_LIMITS.keys),
+    100,
+  ),
   warm: optionalField(
     'If true, each cache starts with its most popular keys. If false, the caches start empty.',
     v.boolean(),
@@ -52,8 +56,8 @@ export const tiersConfigSchema = strictObjectSchema({
 
 const name = v.pipe(v.string('the name of a node'), v.maxLength(8, 'the name of a node'))
 const requestFields = {
-  user: optionalField('The user who sends the request.', v.picklist(TIERS_USERS), 'u2'),
-  key: withDescription('The number of the page.', integerSchema(1, TIERS_LIMITS.keys)),
+  user: optionalField('The user who sends the request.', v.picklist(WEB_TIERS_USERS), 'u2'),
+  key: withDescription('The number of the page.', integerSchema(1, WEB_TIERS_LIMITS.keys)),
 }
 const node = withDescription('A replica of a shard, such as "3a".', name)
 
@@ -69,10 +73,11 @@ const ownActions = [
   ),
 ] as const
 
-export const tiersActionSchema = v.variant('do', [...ownActions, ...commonActionSchemas(name)])
+export const webTiersActionSchema = v.variant('do', [...ownActions, ...commonActionSchemas(name)])
 
-export type TiersConfig = v.InferOutput<typeof tiersConfigSchema>
-export type TiersAction = v.InferOutput<(typeof ownActions)[number]>
+export type WebTiersConfig = v.InferOutput<typeof webTiersConfigSchema>
+export type WebTiersAction = v.InferOutput<(typeof ownActions)[number]>
 
 /** Returns a configuration with the given values and defaults for the rest. */
-export const createTiersConfig = (values: Partial<TiersConfig>): TiersConfig => v.parse(tiersConfigSchema, values)
+export const createWebTiersConfig = (values: Partial<WebTiersConfig>): WebTiersConfig =>
+  v.parse(webTiersConfigSchema, values)

@@ -4,19 +4,19 @@ import { scenarioSchema } from '../../engine/scenario/schema.ts'
 import { isObject } from '../../engine/scenario/schemaHelpers.ts'
 import { validationError } from '../../engine/scenario/validationError.ts'
 import { actionsAcceptedBySchema, validateNodesOfAction } from '../formatChecks.ts'
-import { createTiersConfig, type TiersConfig, tiersActionSchema, tiersConfigSchema } from './config.ts'
-import { getAllCacheReplicas, getAllTiersNodes } from './names.ts'
-import { tiersProperties } from './properties.ts'
+import { createWebTiersConfig, type WebTiersConfig, webTiersActionSchema, webTiersConfigSchema } from './config.ts'
+import { getAllCacheReplicas, getAllWebTiersNodes } from './names.ts'
+import { webTiersProperties } from './properties.ts'
 
 const LINES = ['answer.hedge', 'answer.retry', 'answer.index', 'update.wait', 'ask.keep', 'put.keep', 'keep.if']
 
 /** The lines that the user can disable. Disabling some makes pages incorrect, and disabling others makes them slow. */
 const tiersMutations: readonly CodeMutation[] = LINES.map((line) => ({ line, canDisable: true }))
 
-export const tiersScenarioFormat: ScenarioFormat = {
-  schema: scenarioSchema('tiers', tiersConfigSchema, tiersActionSchema),
+export const webTiersScenarioFormat: ScenarioFormat = {
+  schema: scenarioSchema('tiers', webTiersConfigSchema, webTiersActionSchema),
   mutations: tiersMutations,
-  properties: tiersProperties.properties.map(({ name }) => name),
+  properties: webTiersProperties.properties.map(({ name }) => name),
   check(document, isValidAt) {
     if (
       !isObject(document.config) ||
@@ -24,9 +24,9 @@ export const tiersScenarioFormat: ScenarioFormat = {
     )
       return []
     // Apply the defaults here, because the schema does not apply them if the document has an error in another field.
-    const { shards, replicas, fanOut, keys } = document.config as TiersConfig
-    const config = createTiersConfig({ shards, replicas, fanOut, keys })
-    const nodes = getAllTiersNodes(config)
+    const { shards, replicas, fanOut, keys } = document.config as WebTiersConfig
+    const config = createWebTiersConfig({ shards, replicas, fanOut, keys })
+    const nodes = getAllWebTiersNodes(config)
     const replicaNames = getAllCacheReplicas(config)
     const expectedReplica = `a replica from 1a to ${replicaNames.at(-1)}`
     const expectedNode = `u1 to u3, lb, w1 to w3, index, db, jobs or ${expectedReplica}`

@@ -1,11 +1,11 @@
 import type { Address, OperationId, TimerId } from '../../engine/kernel/role.ts'
 
-export interface TiersRequest {
+export interface WebTiersRequest {
   readonly do: 'request' | 'update'
   readonly key: number
 }
 
-export interface TiersResponse {
+export interface WebTiersResponse {
   /**
    * The version that was written or, for a page that was read, the version of its oldest part. Null if no reply
    * arrived.
@@ -15,7 +15,7 @@ export interface TiersResponse {
   readonly missing: number
 }
 
-export interface TiersRequestIdAndKey {
+export interface WebTiersRequestIdAndKey {
   readonly op: OperationId
   readonly key: number
 }
@@ -24,7 +24,7 @@ export interface TiersRequestIdAndKey {
  * A request for data that was not in a cache. These fields are passed to the index server, on to the database, and
  * back.
  */
-interface CacheMiss extends TiersRequestIdAndKey {
+interface CacheMiss extends WebTiersRequestIdAndKey {
   readonly shard: number
   readonly web: Address
   /** The node that gets the row: a replica or the web server itself. */
@@ -34,12 +34,12 @@ interface CacheMiss extends TiersRequestIdAndKey {
 /** The version of each key. A key that was never updated has version 0. */
 export type VersionsByPageKey = Record<number, number>
 
-export type TiersMessage = Readonly<
-  | (TiersRequestIdAndKey & { kind: 'request' | 'update'; user: Address; turn: number })
-  | (TiersRequestIdAndKey & TiersResponse & { kind: 'page' | 'ok'; user: Address })
-  | (TiersRequestIdAndKey & { kind: 'ask' | 'write' })
-  | (TiersRequestIdAndKey & { kind: 'put' | 'written'; version: number })
-  | (TiersRequestIdAndKey & { kind: 'part' | 'ack'; shard: number; version: number; isStalled: boolean })
+export type WebTiersMessage = Readonly<
+  | (WebTiersRequestIdAndKey & { kind: 'request' | 'update'; user: Address; turn: number })
+  | (WebTiersRequestIdAndKey & WebTiersResponse & { kind: 'page' | 'ok'; user: Address })
+  | (WebTiersRequestIdAndKey & { kind: 'ask' | 'write' })
+  | (WebTiersRequestIdAndKey & { kind: 'put' | 'written'; version: number })
+  | (WebTiersRequestIdAndKey & { kind: 'part' | 'ack'; shard: number; version: number; isStalled: boolean })
   | (CacheMiss & { kind: 'find' })
   | (CacheMiss & { kind: 'read'; indexed: number })
   | (CacheMiss & { kind: 'row'; version: number; seeks: number })
@@ -47,11 +47,11 @@ export type TiersMessage = Readonly<
   | { kind: 'table' | 'publish'; versions: VersionsByPageKey }
 >
 
-export type TiersTimer = Readonly<{ do: 'hedge' | 'timeout'; op: OperationId } | { do: 'work' }>
-export type TiersCommand = TiersRequest | { readonly do: 'stall' | 'clear' | 'rebuild' }
+export type WebTiersTimer = Readonly<{ do: 'hedge' | 'timeout'; op: OperationId } | { do: 'work' }>
+export type WebTiersCommand = WebTiersRequest | { readonly do: 'stall' | 'clear' | 'rebuild' }
 
 /** A request that a web server has received and not answered yet. */
-export interface PendingWebRequest extends TiersRequest, TiersRequestIdAndKey {
+export interface PendingWebRequest extends WebTiersRequest, WebTiersRequestIdAndKey {
   readonly user: Address
   /** The request's sequence number at the load balancer. It determines which replica is asked first. */
   readonly turn: number
@@ -65,7 +65,7 @@ export interface PendingWebRequest extends TiersRequest, TiersRequestIdAndKey {
   timers: TimerId[]
 }
 
-export type TiersUserState = { readonly role: 'user' }
+export type WebTiersUserState = { readonly role: 'user' }
 export type LoadBalancerState = { readonly role: 'balancer'; turn: number }
 export type WebServerState = { readonly role: 'web'; open: PendingWebRequest[] }
 export interface CacheReplicaState {
@@ -84,21 +84,21 @@ export type IndexServerState = {
   versions: VersionsByPageKey
   refused: number
 }
-export type TiersDatabaseState = { readonly role: 'database'; versions: VersionsByPageKey; reads: number }
+export type WebTiersDatabaseState = { readonly role: 'database'; versions: VersionsByPageKey; reads: number }
 export type BackgroundJobsState = { readonly role: 'jobs'; input: VersionsByPageKey | null }
-export type TiersNodeState =
-  | TiersUserState
+export type WebTiersNodeState =
+  | WebTiersUserState
   | LoadBalancerState
   | WebServerState
   | CacheReplicaState
   | IndexServerState
-  | TiersDatabaseState
+  | WebTiersDatabaseState
   | BackgroundJobsState
 
 /** Default handlers for roles that have no timers or take no commands. */
-export const NO_OP_TIERS_HANDLERS = { onTimer(): void {}, onCommand(): void {} }
+export const NO_OP_WEB_TIERS_HANDLERS = { onTimer(): void {}, onCommand(): void {} }
 
-export function formatTiersMessage(message: TiersMessage): string {
+export function formatWebTiersMessage(message: WebTiersMessage): string {
   if (!('key' in message)) return message.kind
   if (message.kind === 'ok' && message.missing > 0) return `failed(${message.key})`
   const version = 'version' in message && message.version ? `, v${message.version}` : ''

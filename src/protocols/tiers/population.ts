@@ -1,5 +1,5 @@
-import { TIERS_USERS, type TiersConfig } from './config.ts'
-import type { TiersNodeState } from './messages.ts'
+import { WEB_TIERS_USERS, type WebTiersConfig } from './config.ts'
+import type { WebTiersNodeState } from './messages.ts'
 import {
   BACKGROUND_JOBS_NODE,
   DATABASE_NODE,
@@ -11,8 +11,8 @@ import {
   WEB_SERVER_NODES,
 } from './names.ts'
 
-export function* createInitialTiersNodes(config: TiersConfig): Generator<[string, TiersNodeState]> {
-  for (const name of TIERS_USERS) yield [name, { role: 'user' }]
+export function* createInitialWebTiersNodes(config: WebTiersConfig): Generator<[string, WebTiersNodeState]> {
+  for (const name of WEB_TIERS_USERS) yield [name, { role: 'user' }]
   yield [LOAD_BALANCER_NODE, { role: 'balancer', turn: 0 }]
   for (const name of WEB_SERVER_NODES) yield [name, { role: 'web', open: [] }]
   const keys = config.warm ? rangeFromOne(config.keys) : []

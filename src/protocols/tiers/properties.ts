@@ -2,16 +2,16 @@ import {
   createPropertySuite,
   type PropertySuite,
   type PropertyVerdict,
-  verdictFromOffenders,
+  verdictFromViolatingItems,
 } from '../../engine/checker/property.ts'
-import { createOperationSummarizer, putInInvocationOrder } from '../../engine/kernel/operationChanges.ts'
+import { createOperationSummarizer, upsertInInvocationOrder } from '../../engine/kernel/operationChanges.ts'
 import type { UserOperation, World } from '../../engine/kernel/world.ts'
 import { getOrCompute } from '../collections.ts'
-import type { TiersNodeState, TiersRequest, TiersResponse } from './messages.ts'
+import type { WebTiersNodeState, WebTiersRequest, WebTiersResponse } from './messages.ts'
 
-export const getTiersRequest = ({ description }: UserOperation): TiersRequest => description as TiersRequest
-export const getTiersResponse = ({ result }: UserOperation): TiersResponse | undefined =>
-  result as TiersResponse | undefined
+export const getWebTiersRequest = ({ description }: UserOperation): WebTiersRequest => description as WebTiersRequest
+export const getWebTiersResponse = ({ result }: UserOperation): WebTiersResponse | undefined =>
+  result as WebTiersResponse | undefined
 
 /** The operations that the checks need. Except for the updates, each list is in invocation order. */
 interface OperationSummary {
@@ -19,7 +19,7 @@ interface OperationSummary {
   readonly incomplete: UserOperation[]
   readonly stale: UserOperation[]
   /** For each page, the confirmed updates and the highest version among them. */
-  readonly confirmed: Map<TiersRequest['key'], { readonly updates: UserOperation[]; version: number }>
+  readonly confirmed: Map<WebTiersRequest['key'], { readonly updates: UserOperation[]; version: number }>
 }
 
 const summarizeOperations = createOperationSummarizer<OperationSummary>(
@@ -27,10 +27,10 @@ const summarizeOperations = createOperationSummarizer<OperationSummary>(
   ({ pending, incomplete, stale, confirmed }, operation) => {
     if (operation.returned_us === undefined) pending.set(operation.id, operation)
     else pending.delete(operation.id)
-    const response = getTiersResponse(operation)
-    if ((response?.missing ?? 0) > 0) putInInvocationOrder(incomplete, operation)
-    if (wasPageJudgedStale(operation)) putInInvocationOrder(stale, operation)
-    const { do: verb, key } = getTiersRequest(operation)
+    const response = getWebTiersResponse(operation)
+    if ((response?.missing ?? 0) > 0) upsertInInvocationOrder(incomplete, operation)
+    if (wasStaleRead(operation)) upsertInInvocationOrder(stale, operation)
+    const { do: verb, key } = getWebTiersRequest(operation)
     if (verb !== 'update' || response?.missing !== 0) return
     const ofPage = getOrCompute(confirmed, key, () => ({ updates: [], version: 0 }))
     ofPage.updates.push(operation)
@@ -42,25 +42,26 @@ const summarizeOperations = createOperationSummarizer<OperationSummary>(
  * Whether a returned page is stale. It is stale if an update had been confirmed before the page was requested, and some
  * part of the page is older than that update.
  */
-export function didPageMissConfirmedUpdate(page: UserOperation, { operations }: World<TiersNodeState>): boolean {
-  const { do: verb, key } = getTiersRequest(page)
-  const version = getTiersResponse(page)?.version ?? null
+export function didReadMissConfirmedUpdate(page: UserOperation, { operations }: World<WebTiersNodeState>): boolean {
+  const { do: verb, key } = getWebTiersRequest(page)
+  const version = getWebTiersResponse(page)?.version ?? null
   if (verb !== 'request' || version === null) return false
   const confirmed = summarizeOperations(operations).confirmed.get(key)
   if (confirmed === undefined || confirmed.version <= version) return false
   const missed = confirmed.updates.findLast(
-    (update) => (update.returned_us as number) <= page.invoked_us && (getTiersResponse(update)?.version ?? 0) > version,
+    (update) =>
+      (update.returned_us as number) <= page.invoked_us && (getWebTiersResponse(update)?.version ?? 0) > version,
   )
   return missed !== undefined
 }
 
-export const wasPageJudgedStale = ({ judgement }: UserOperation): boolean => judgement === true
+export const wasStaleRead = ({ judgement }: UserOperation): boolean => judgement === true
 
 const holdsIfNone = (operations: readonly UserOperation[]): PropertyVerdict =>
-  verdictFromOffenders([...new Set(operations.map(({ node }) => node))])
+  verdictFromViolatingItems([...new Set(operations.map(({ node }) => node))])
 
-export const tiersProperties: PropertySuite<TiersNodeState> = createPropertySuite(
-  (world: World<TiersNodeState>) => summarizeOperations(world.operations),
+export const webTiersProperties: PropertySuite<WebTiersNodeState> = createPropertySuite(
+  (world: World<WebTiersNodeState>) => summarizeOperations(world.operations),
   [
     {
       name: 'AllAnswered',

@@ -6,32 +6,32 @@ import { codeVariantOf } from '../../engine/scenario/codeMutations.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { validationError } from '../../engine/scenario/validationError.ts'
 import { createCacheReplicaRole } from './cacheReplica.ts'
-import { TIERS_USERS, type TiersAction, type TiersConfig } from './config.ts'
-import type { TiersRole } from './facts.ts'
-import { tiersScenarioFormat } from './format.ts'
-import { createTiersMessageDelaySampler } from './latencies.ts'
-import { createTiersPseudocode } from './listing.ts'
+import { WEB_TIERS_USERS, type WebTiersAction, type WebTiersConfig } from './config.ts'
+import type { WebTiersRole } from './facts.ts'
+import { webTiersScenarioFormat } from './format.ts'
+import { createWebTiersMessageDelaySampler } from './latencies.ts'
+import { createWebTiersPseudocode } from './listing.ts'
 import {
-  formatTiersMessage,
-  type TiersCommand,
-  type TiersMessage,
-  type TiersNodeState,
-  type TiersTimer,
+  formatWebTiersMessage,
+  type WebTiersCommand,
+  type WebTiersMessage,
+  type WebTiersNodeState,
+  type WebTiersTimer,
 } from './messages.ts'
 import { BACKGROUND_JOBS_NODE, DATABASE_NODE, INDEX_NODE, LOAD_BALANCER_NODE, WEB_SERVER_NODES } from './names.ts'
-import { describeTiersParameters } from './parameters.ts'
-import { createInitialTiersNodes } from './population.ts'
-import { didPageMissConfirmedUpdate, tiersProperties } from './properties.ts'
-import { buildTiersResult } from './result.ts'
-import { backgroundJobsRole, indexServerRole, tiersDatabaseRole } from './secondTier.ts'
-import { loadBalancerRole, tiersUserRole } from './userAndBalancer.ts'
+import { describeWebTiersParameters } from './parameters.ts'
+import { createInitialWebTiersNodes } from './population.ts'
+import { didReadMissConfirmedUpdate, webTiersProperties } from './properties.ts'
+import { buildWebTiersResult } from './result.ts'
+import { backgroundJobsRole, indexServerRole, webTiersDatabaseRole } from './secondTier.ts'
+import { loadBalancerRole, webTiersUserRole } from './userAndBalancer.ts'
 import { createWebServerRole } from './webServer.ts'
 
 /**
  * The model checker's settings. The hedge timer may fire before or after any reply. Statistics such as cache hits are
  * ignored when states are compared, because they never affect a reply.
  */
-const tiersModelCheckSpec: ModelCheckSpec<TiersNodeState, TiersMessage, TiersTimer> = {
+const tiersModelCheckSpec: ModelCheckSpec<WebTiersNodeState, WebTiersMessage, WebTiersTimer> = {
   classifyTimer: (timer) => (timer.do === 'timeout' ? 'timeout' : 'work'),
   canonicalState(state) {
     if (state.role === 'copy') return { ...state, hits: 0, misses: 0 }
@@ -66,16 +66,16 @@ const tiersFieldLabels: Readonly<Record<string, string>> = {
 }
 
 /** The protocol definition of the cloud tiers lab. */
-export const tiersProtocol: LabProtocol<TiersNodeState, TiersMessage, TiersTimer, TiersCommand> = {
+export const webTiersProtocol: LabProtocol<WebTiersNodeState, WebTiersMessage, WebTiersTimer, WebTiersCommand> = {
   lab: 'tiers',
-  format: tiersScenarioFormat,
-  suite: tiersProperties,
-  listing: ({ config }) => createTiersPseudocode(config as TiersConfig),
-  behavior: createTiersBehavior,
-  initialNodes: ({ config }) => createInitialTiersNodes(config as TiersConfig),
-  instructions: (action) => instructions(action as TiersAction),
-  label: formatTiersMessage,
-  result: buildTiersResult,
+  format: webTiersScenarioFormat,
+  suite: webTiersProperties,
+  listing: ({ config }) => createWebTiersPseudocode(config as WebTiersConfig),
+  behavior: createWebTiersBehavior,
+  initialNodes: ({ config }) => createInitialWebTiersNodes(config as WebTiersConfig),
+  instructions: (action) => instructions(action as WebTiersAction),
+  label: formatWebTiersMessage,
+  result: buildWebTiersResult,
   script: {
     checkPreconditions(action, world) {
       const target =
@@ -86,32 +86,32 @@ export const tiersProtocol: LabProtocol<TiersNodeState, TiersMessage, TiersTimer
         : [validationError('node', needed === 'up' ? 'a node that is running' : 'a node that has crashed', target)]
     },
   },
-  checking: { evaluateResult: didPageMissConfirmedUpdate, modelCheckSpec: () => tiersModelCheckSpec },
-  display: { fieldLabels: tiersFieldLabels, parameters: describeTiersParameters },
+  checking: { evaluateResult: didReadMissConfirmedUpdate, modelCheckSpec: () => tiersModelCheckSpec },
+  display: { fieldLabels: tiersFieldLabels, parameters: describeWebTiersParameters },
 }
 
-export function createTiersBehavior(
+export function createWebTiersBehavior(
   scenario: Pick<Scenario, 'config' | 'without'>,
-): Behavior<TiersNodeState, TiersMessage, TiersTimer, TiersCommand> {
-  const config = scenario.config as TiersConfig
+): Behavior<WebTiersNodeState, WebTiersMessage, WebTiersTimer, WebTiersCommand> {
+  const config = scenario.config as WebTiersConfig
   const code = codeVariantOf(scenario)
   const [web, replica] = [createWebServerRole(config, code), createCacheReplicaRole(config, code)]
-  const roles = new Map<Address, TiersRole<TiersNodeState>>([
-    ...TIERS_USERS.map((name) => [name, tiersUserRole] as const),
+  const roles = new Map<Address, WebTiersRole<WebTiersNodeState>>([
+    ...WEB_TIERS_USERS.map((name) => [name, webTiersUserRole] as const),
     ...WEB_SERVER_NODES.map((name) => [name, web] as const),
     [LOAD_BALANCER_NODE, loadBalancerRole],
     [INDEX_NODE, indexServerRole],
-    [DATABASE_NODE, tiersDatabaseRole],
+    [DATABASE_NODE, webTiersDatabaseRole],
     [BACKGROUND_JOBS_NODE, backgroundJobsRole],
   ])
   return {
     role: (address) => roles.get(address) ?? replica,
     spawn: () => undefined,
-    transit: createTiersMessageDelaySampler(config),
+    transit: createWebTiersMessageDelaySampler(config),
   }
 }
 
-function instructions(action: TiersAction): KernelInstruction<TiersCommand>[] {
+function instructions(action: WebTiersAction): KernelInstruction<WebTiersCommand>[] {
   if (action.do === 'request' || action.do === 'update')
     return [createCommandInstruction(action.user, { do: action.do, key: action.key })]
   return [createCommandInstruction(action.do === 'rebuild' ? BACKGROUND_JOBS_NODE : action.node, { do: action.do })]

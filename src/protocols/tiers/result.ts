@@ -1,13 +1,13 @@
 import type { UserOperation, World } from '../../engine/kernel/world.ts'
-import type { CacheReplicaState, IndexServerState, TiersDatabaseState, TiersNodeState } from './messages.ts'
+import type { CacheReplicaState, IndexServerState, WebTiersDatabaseState, WebTiersNodeState } from './messages.ts'
 import { DATABASE_NODE, INDEX_NODE } from './names.ts'
-import { getTiersRequest, getTiersResponse, wasPageJudgedStale } from './properties.ts'
+import { getWebTiersRequest, getWebTiersResponse, wasStaleRead } from './properties.ts'
 
 export function getRequestLatency_ms({ invoked_us, returned_us }: UserOperation): number | null {
   return returned_us === undefined ? null : (returned_us - invoked_us) / 1000
 }
 
-export interface TiersCacheStats {
+export interface WebTiersCacheStats {
   readonly hits: number
   readonly misses: number
   /** The number of requests to each shard, summed over its replicas. Shard 1 comes first. */
@@ -16,7 +16,7 @@ export interface TiersCacheStats {
   readonly refused: number
 }
 
-export function getTiersCacheStats(world: World<TiersNodeState>): TiersCacheStats {
+export function getWebTiersCacheStats(world: World<WebTiersNodeState>): WebTiersCacheStats {
   const counts = { hits: 0, misses: 0, load: [] as number[] }
   for (const { shard, hits, misses } of listReplicas(world)) {
     counts.hits += hits
@@ -25,21 +25,21 @@ export function getTiersCacheStats(world: World<TiersNodeState>): TiersCacheStat
   }
   return {
     ...counts,
-    databaseReads: (world.state(DATABASE_NODE) as TiersDatabaseState).reads,
+    databaseReads: (world.state(DATABASE_NODE) as WebTiersDatabaseState).reads,
     refused: (world.state(INDEX_NODE) as IndexServerState).refused,
   }
 }
 
-function listReplicas(world: World<TiersNodeState>): (CacheReplicaState & { name: string })[] {
+function listReplicas(world: World<WebTiersNodeState>): (CacheReplicaState & { name: string })[] {
   return world.addresses.flatMap((name) => {
     const state = world.state(name)
     return state?.role === 'copy' ? { ...state, name: String(name) } : []
   })
 }
 
-export function buildTiersResult(world: World<TiersNodeState>): Record<string, unknown> {
+export function buildWebTiersResult(world: World<WebTiersNodeState>): Record<string, unknown> {
   return {
-    ...getTiersCacheStats(world),
+    ...getWebTiersCacheStats(world),
     copies: listReplicas(world).map(({ name, cache, versions, hits, misses }) => ({
       name,
       status: world.status(name),
@@ -49,13 +49,13 @@ export function buildTiersResult(world: World<TiersNodeState>): Record<string, u
       misses,
     })),
     operations: world.operations.map((operation) => ({
-      ...getTiersRequest(operation),
+      ...getWebTiersRequest(operation),
       user: operation.node,
       version: null,
       missing: null,
-      ...getTiersResponse(operation),
+      ...getWebTiersResponse(operation),
       latency_ms: getRequestLatency_ms(operation),
-      stale: wasPageJudgedStale(operation),
+      stale: wasStaleRead(operation),
     })),
   }
 }

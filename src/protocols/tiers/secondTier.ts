@@ -1,11 +1,11 @@
-import { fromMilliseconds } from '../../engine/kernel/time.ts'
-import type { TiersContext, TiersRole } from './facts.ts'
+import { millisecondsToMicroseconds } from '../../engine/kernel/time.ts'
+import type { WebTiersHandlerContext, WebTiersRole } from './facts.ts'
 import { INDEX_LOOKUP_ms, INDEX_REBUILD_ms } from './latencies.ts'
 import {
   type BackgroundJobsState,
   type IndexServerState,
-  NO_OP_TIERS_HANDLERS,
-  type TiersDatabaseState,
+  NO_OP_WEB_TIERS_HANDLERS,
+  type WebTiersDatabaseState,
 } from './messages.ts'
 import { DATABASE_NODE, INDEX_NODE } from './names.ts'
 
@@ -15,15 +15,15 @@ import { DATABASE_NODE, INDEX_NODE } from './names.ts'
  */
 const MAX_QUEUE_LENGTH = 50
 
-const startWorkTimer = (ms: number, ctx: TiersContext) =>
-  ctx.setTimer({ do: 'work' }, fromMilliseconds(ms), 'foreground')
+const startWorkTimer = (ms: number, ctx: WebTiersHandlerContext) =>
+  ctx.setTimer({ do: 'work' }, millisecondsToMicroseconds(ms), 'foreground')
 
 /**
  * The index knows where each row is stored. It handles one lookup at a time, so it is the bottleneck that the caches
  * protect.
  */
-export const indexServerRole: TiersRole<IndexServerState> = {
-  ...NO_OP_TIERS_HANDLERS,
+export const indexServerRole: WebTiersRole<IndexServerState> = {
+  ...NO_OP_WEB_TIERS_HANDLERS,
   onMessage(state, message, _, ctx) {
     if (message.kind === 'publish') {
       state.versions = { ...message.versions }
@@ -52,8 +52,8 @@ export const indexServerRole: TiersRole<IndexServerState> = {
   },
 }
 
-export const tiersDatabaseRole: TiersRole<TiersDatabaseState> = {
-  ...NO_OP_TIERS_HANDLERS,
+export const webTiersDatabaseRole: WebTiersRole<WebTiersDatabaseState> = {
+  ...NO_OP_WEB_TIERS_HANDLERS,
   onMessage(state, message, from, ctx) {
     if (message.kind === 'read') {
       const { indexed, ...miss } = message
@@ -74,7 +74,7 @@ export const tiersDatabaseRole: TiersRole<TiersDatabaseState> = {
   },
 }
 
-export const backgroundJobsRole: TiersRole<BackgroundJobsState> = {
+export const backgroundJobsRole: WebTiersRole<BackgroundJobsState> = {
   onCommand(_, __, ctx) {
     ctx.send(DATABASE_NODE, { kind: 'scan' })
     ctx.note?.({ kind: 'scanRequested' })

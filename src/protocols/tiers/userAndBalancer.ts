@@ -1,9 +1,9 @@
-import type { TiersRole } from './facts.ts'
-import { type LoadBalancerState, NO_OP_TIERS_HANDLERS, type TiersUserState } from './messages.ts'
+import type { WebTiersRole } from './facts.ts'
+import { type LoadBalancerState, NO_OP_WEB_TIERS_HANDLERS, type WebTiersUserState } from './messages.ts'
 import { LOAD_BALANCER_NODE, WEB_SERVER_NODES } from './names.ts'
 
-export const tiersUserRole: TiersRole<TiersUserState> = {
-  ...NO_OP_TIERS_HANDLERS,
+export const webTiersUserRole: WebTiersRole<WebTiersUserState> = {
+  ...NO_OP_WEB_TIERS_HANDLERS,
   onCommand(_, command, ctx) {
     if (!('key' in command)) return
     const message = { kind: command.do, key: command.key, op: ctx.begin(command), user: ctx.self, turn: 0 }
@@ -18,8 +18,8 @@ export const tiersUserRole: TiersRole<TiersUserState> = {
   },
 }
 
-export const loadBalancerRole: TiersRole<LoadBalancerState> = {
-  ...NO_OP_TIERS_HANDLERS,
+export const loadBalancerRole: WebTiersRole<LoadBalancerState> = {
+  ...NO_OP_WEB_TIERS_HANDLERS,
   onMessage(state, message, _, ctx) {
     if ('turn' in message) {
       const turn = state.turn++

@@ -1,10 +1,10 @@
 import type { Address } from '../../engine/kernel/role.ts'
-import { fromMilliseconds } from '../../engine/kernel/time.ts'
+import { millisecondsToMicroseconds } from '../../engine/kernel/time.ts'
 import type { CodeVariant } from '../../engine/scenario/codeMutations.ts'
-import type { TiersConfig } from './config.ts'
-import type { MissingReplies, TiersContext, TiersRole } from './facts.ts'
+import type { WebTiersConfig } from './config.ts'
+import type { MissingReplies, WebTiersHandlerContext, WebTiersRole } from './facts.ts'
 import { WEB_SERVER_TIMEOUT_ms } from './latencies.ts'
-import { NO_OP_TIERS_HANDLERS, type PendingWebRequest, type WebServerState } from './messages.ts'
+import { NO_OP_WEB_TIERS_HANDLERS, type PendingWebRequest, type WebServerState } from './messages.ts'
 import {
   DATABASE_NODE,
   getShardReplicaName,
@@ -15,11 +15,11 @@ import {
 } from './names.ts'
 
 /** Returns the role of a web server. Its only state is its pending requests. */
-export function createWebServerRole(config: TiersConfig, code: CodeVariant): TiersRole<WebServerState> {
+export function createWebServerRole(config: WebTiersConfig, code: CodeVariant): WebTiersRole<WebServerState> {
   const hedges = config.hedge_ms > 0 && config.replicas > 1 && code.has('answer.hedge')
   const awaitsAcks = config.updates === 'wait' && code.has('update.wait')
   return {
-    ...NO_OP_TIERS_HANDLERS,
+    ...NO_OP_WEB_TIERS_HANDLERS,
     onMessage(web, message, from, ctx) {
       if (!('op' in message)) return
       const pending = web.open.find(({ op }) => op === message.op)
@@ -77,12 +77,14 @@ function startTimer(
   pending: PendingWebRequest,
   timerKind: 'hedge' | 'timeout',
   after_ms: number,
-  ctx: TiersContext,
+  ctx: WebTiersHandlerContext,
 ): void {
-  pending.timers.push(ctx.setTimer({ do: timerKind, op: pending.op }, fromMilliseconds(after_ms), 'foreground'))
+  pending.timers.push(
+    ctx.setTimer({ do: timerKind, op: pending.op }, millisecondsToMicroseconds(after_ms), 'foreground'),
+  )
 }
 
-function fanOut(pending: PendingWebRequest, config: TiersConfig, ctx: TiersContext): void {
+function fanOut(pending: PendingWebRequest, config: WebTiersConfig, ctx: WebTiersHandlerContext): void {
   pending.missing = getShardsStoringPage(pending.key, config)
   ctx.note?.({ kind: 'pageLocated', key: pending.key, shards: [...pending.missing] })
   queryReplicas(pending, 'ask', config, ctx)
@@ -91,8 +93,8 @@ function fanOut(pending: PendingWebRequest, config: TiersConfig, ctx: TiersConte
 function queryReplicas(
   pending: PendingWebRequest,
   cause: 'ask' | 'hedge' | 'retry',
-  { replicas }: TiersConfig,
-  ctx: TiersContext,
+  { replicas }: WebTiersConfig,
+  ctx: WebTiersHandlerContext,
 ): void {
   const replica = (pending.turn + pending.tries++) % replicas
   const message = { kind: 'ask', op: pending.op, key: pending.key } as const
@@ -101,7 +103,7 @@ function queryReplicas(
   ctx.note?.({ kind: 'replicasQueried', message, replicas: [...asked], cause, tries: pending.tries })
 }
 
-function queryIndex(pending: PendingWebRequest, { replicas }: TiersConfig, ctx: TiersContext): void {
+function queryIndex(pending: PendingWebRequest, { replicas }: WebTiersConfig, ctx: WebTiersHandlerContext): void {
   const { op, key } = pending
   pending.tries = replicas + 1
   for (const shard of pending.missing)
@@ -109,7 +111,7 @@ function queryIndex(pending: PendingWebRequest, { replicas }: TiersConfig, ctx: 
   ctx.note?.({ kind: 'indexQueried', key })
 }
 
-function write(pending: PendingWebRequest, ctx: TiersContext): void {
+function write(pending: PendingWebRequest, ctx: WebTiersHandlerContext): void {
   pending.missing = [DATABASE_NODE]
   ctx.send(DATABASE_NODE, { kind: 'write', op: pending.op, key: pending.key })
   ctx.note?.({ kind: 'writeSent', key: pending.key })
@@ -119,8 +121,8 @@ function write(pending: PendingWebRequest, ctx: TiersContext): void {
 function propagateUpdate(
   { op, key }: PendingWebRequest,
   version: number,
-  config: TiersConfig,
-  ctx: TiersContext,
+  config: WebTiersConfig,
+  ctx: WebTiersHandlerContext,
 ): string[] {
   const replicaNames = getShardsStoringPage(key, config).flatMap((shard) => getShardReplicas(shard, config))
   const message = { kind: 'put', op, key, version } as const
@@ -129,7 +131,7 @@ function propagateUpdate(
   return replicaNames
 }
 
-function reply(web: WebServerState, pending: PendingWebRequest, ctx: TiersContext): void {
+function reply(web: WebServerState, pending: PendingWebRequest, ctx: WebTiersHandlerContext): void {
   const { op, key, user, version, missing, timers } = pending
   const isPage = pending.do === 'request'
   const message = { kind: isPage ? 'page' : 'ok', op, key, user, version, missing: missing.length } as const

@@ -83,7 +83,7 @@ export function easeInOut(t: number): number {
 }
 
 /** Returns the rectangle of the given size that is centered on a point. */
-export function rectAround({ x, y }: Point, width: number, height = width): PixelRect {
+export function rectCenteredAt({ x, y }: Point, width: number, height = width): PixelRect {
   return { x: x - width / 2, y: y - height / 2, width, height }
 }
 
@@ -98,7 +98,7 @@ export function rectsOverlap(a: PixelRect, b: PixelRect): boolean {
   return a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height
 }
 
-export function isRectFree(rect: PixelRect, obstacles: readonly PixelRect[]): boolean {
+export function isRectClearOfObstacles(rect: PixelRect, obstacles: readonly PixelRect[]): boolean {
   return !obstacles.some((obstacle) => rectsOverlap(rect, obstacle))
 }
 
@@ -130,7 +130,7 @@ export function clamp(value: number, min: number, max: number): number {
 }
 
 /** Returns the SVG path of a diagonal cross that extends `reach` pixels from its center. It marks a crash or a loss. */
-export function crossPath({ x, y }: Point, reach: number): string {
+export function createCrossMarkSvgPath({ x, y }: Point, reach: number): string {
   const side = 2 * reach
   return `M${formatSvgPoint({ x: x - reach, y: y - reach })}l${side} ${side}m0 ${-side}l${-side} ${side}`
 }

@@ -9,14 +9,14 @@ import {
   overlapArea,
   type PixelRect,
   type Point,
-  rectAround,
+  rectCenteredAt,
   rectsOverlap,
 } from './geometry.ts'
 import {
+  type MessageTravelPath,
   pointOnTravelPath,
   polylineLength,
   type RoundedPolyline,
-  type TravelPath,
   transformTravelPath,
 } from './travelPath.ts'
 
@@ -34,7 +34,7 @@ export const MESSAGE_LABEL_DIMENSIONS = {
 } as const
 
 /** The place where a message in flight is drawn while no animation is running. */
-export interface MessagePositionOnPath<Path extends TravelPath = BezierCurve> {
+export interface MessagePositionOnPath<Path extends MessageTravelPath = BezierCurve> {
   readonly curve: Path
   /** How far along the curve the message rests: 0 at the sender, and 1 at the receiver. */
   readonly rest: number
@@ -60,7 +60,7 @@ interface MessageContent {
 }
 
 /** The view model of a message in flight, shared by all labs. */
-export interface DrawnMessage<Path extends TravelPath = BezierCurve>
+export interface MessageDrawingModel<Path extends MessageTravelPath = BezierCurve>
   extends MessageAppearance,
     MessageContent,
     MessagePositionOnPath<Path> {
@@ -68,7 +68,7 @@ export interface DrawnMessage<Path extends TravelPath = BezierCurve>
   readonly width: number
 }
 
-type UnplacedMessage = Omit<DrawnMessage, keyof MessagePositionOnPath>
+type UnplacedMessage = Omit<MessageDrawingModel, keyof MessagePositionOnPath>
 
 /**
  * An area that message labels should not cover. Without a `weight`, covering it is normally forbidden. With a `weight`,
@@ -79,7 +79,9 @@ interface MessageObstacle extends PixelRect {
 }
 
 /** A message that a lab wants to draw, with its possible positions. `placeMessages` chooses one of them. */
-export interface MessageToPlace<Path extends TravelPath = BezierCurve> extends VisibleMessage, MessageContent {
+export interface MessageWithCandidatePositions<Path extends MessageTravelPath = BezierCurve>
+  extends VisibleMessage,
+    MessageContent {
   /**
    * Returns the possible positions of the message, best first. `isDot` says whether it is drawn as a dot or with a
    * label. For a dot, there must be at least one position.
@@ -112,7 +114,7 @@ const OUTER_FRACTIONS = [0.26, 0.74, 0.18, 0.82, 0.9, 0.1]
 /**
  * The default places for a message's label, as fractions of its path's length. The middle is best, so it comes first.
  */
-export const DEFAULT_POSITIONS_ON_PATH = [...MIDDLE_FRACTIONS, ...OUTER_FRACTIONS]
+export const DEFAULT_LABEL_POSITIONS_ON_PATH = [...MIDDLE_FRACTIONS, ...OUTER_FRACTIONS]
 
 /** The penalty per square pixel for covering another message. For other obstacles, the default penalty is 1. */
 const MESSAGE_WEIGHT = 10
@@ -128,7 +130,7 @@ const MAX_SEPARATED_DOTS = 120
  * Yields possible positions for a message. A fraction gives a position along a path, such as 0.5 for the middle.
  * Without `fractions`, positions near the middle of every path come first, followed by positions near the ends.
  */
-export function* candidatePositionsAlongPaths<Path extends TravelPath>(
+export function* candidatePositionsAlongPaths<Path extends MessageTravelPath>(
   paths: readonly Path[],
   fractions?: readonly number[],
 ): Generator<MessagePositionOnPath<Path>> {
@@ -140,7 +142,7 @@ export function* candidatePositionsAlongPaths<Path extends TravelPath>(
  * Joins two lists of points into one path, and returns the position where they meet. `behind` is the part that the
  * message has traveled, and `ahead` is the remaining part.
  */
-export function positionAtJunctionOfPaths(
+export function joinPathsAtMessagePosition(
   behind: readonly Point[],
   ahead: readonly Point[],
 ): MessagePositionOnPath<RoundedPolyline> {
@@ -154,18 +156,18 @@ export function positionAtJunctionOfPaths(
  *
  * The result is in drawing order, with the most important message last.
  */
-export function placeMessages<Path extends TravelPath>(
-  routes: readonly MessageToPlace<Path>[],
+export function placeMessages<Path extends MessageTravelPath>(
+  routes: readonly MessageWithCandidatePositions<Path>[],
   constraints: MessagePlacementConstraints = {},
-): DrawnMessage<Path>[] {
+): MessageDrawingModel<Path>[] {
   const { zoom = 1, obstacles = [], area = {}, maxLabels = routes.length, maxLabelLength = Infinity } = constraints
   const placed: MessageObstacle[] = []
 
-  function place(route: MessageToPlace<Path>, message: UnplacedMessage) {
+  function place(route: MessageWithCandidatePositions<Path>, message: UnplacedMessage) {
     const mayOverlap = message.small || route.mayOverlap
     const avoided = [...placed, ...obstacles, ...(route.obstacles ?? [])]
     const blocking = mayOverlap ? [] : [...placed, ...avoided.filter(({ weight }) => weight === undefined)]
-    let best: { drawn: DrawnMessage<Path>; box: PixelRect; cost: number } | undefined
+    let best: { drawn: MessageDrawingModel<Path>; box: PixelRect; cost: number } | undefined
     for (const position of route.candidates(message.small === true)) {
       const box = messageRect(
         message,
@@ -189,7 +191,7 @@ export function placeMessages<Path extends TravelPath>(
    * A message that a key step is about keeps its label even if no position is free. It may then also use the positions
    * that are meant for dots.
    */
-  function placeIfFeatured(route: MessageToPlace<Path>, message: UnplacedMessage) {
+  function placeIfFeatured(route: MessageWithCandidatePositions<Path>, message: UnplacedMessage) {
     if (!route.look.isFeatured) return undefined
     const candidates = () => [...route.candidates(false), ...route.candidates(true)]
     return place({ ...route, mayOverlap: true, candidates }, message)
@@ -246,21 +248,21 @@ export const showsLostIconBeforeLabel = ({ tone, lostAtReceiver }: MessageAppear
  */
 export function messageRect(message: UnplacedMessage, zoom: number, margin: number, center: Point): PixelRect {
   const { height, cross, dot } = MESSAGE_LABEL_DIMENSIONS
-  if (message.small) return rectAround(center, (dot + 2 * margin) * zoom)
+  if (message.small) return rectCenteredAt(center, (dot + 2 * margin) * zoom)
   const width = message.width + ((showsLostIconBeforeLabel(message) ? cross : 0) + 2 * margin) * zoom
-  return rectAround(center, width, (height + 2 * margin) * zoom)
+  return rectCenteredAt(center, width, (height + 2 * margin) * zoom)
 }
 
 /** Returns the rectangle that a message covers between steps, with its margin. */
-export const stationaryMessageRect = (message: DrawnMessage<TravelPath>, zoom: number): PixelRect =>
+export const getRectOfMessageAtRest = (message: MessageDrawingModel<MessageTravelPath>, zoom: number): PixelRect =>
   messageRect(message, zoom, MESSAGE_LABEL_DIMENSIONS.margin, pointOnTravelPath(message.curve, message.rest))
 
 /** Converts messages from the units of a figure to screen pixels. `origin` is the figure's corner on screen. */
 export function scaleMessages(
-  messages: readonly DrawnMessage<TravelPath>[],
+  messages: readonly MessageDrawingModel<MessageTravelPath>[],
   zoom: number,
   origin: Point = ORIGIN_POINT,
-): DrawnMessage<TravelPath>[] {
+): MessageDrawingModel<MessageTravelPath>[] {
   const toScreen = ({ x, y }: Point) => ({ x: origin.x + x * zoom, y: origin.y + y * zoom })
   return messages.map((message) => ({
     ...message,

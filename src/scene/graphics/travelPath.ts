@@ -26,18 +26,18 @@ export interface WraparoundCurve {
 }
 
 /** The path that a drawn message follows. */
-export type TravelPath = BezierCurve | RoundedPolyline | WraparoundCurve
+export type MessageTravelPath = BezierCurve | RoundedPolyline | WraparoundCurve
 
 const CORNER_RADIUS = 14
 
 /** Returns the point of a path at `t` in 0..1. */
-export function pointOnTravelPath(path: TravelPath, t: number): Point {
+export function pointOnTravelPath(path: MessageTravelPath, t: number): Point {
   if ('pieces' in path) return pointOnCurve(path.pieces.findLast(({ start }) => start <= t)?.curve as BezierCurve, t)
   return 'corners' in path ? (polylineSection(path.corners, 0, t).at(-1) as Point) : pointOnCurve(path, t)
 }
 
 /** Returns the part of a path between `start` and `end`, both in 0..1, as the `d` attribute of an SVG path. */
-export function travelPathToSvg(path: TravelPath, start = 0, end = 1): string {
+export function travelPathToSvg(path: MessageTravelPath, start = 0, end = 1): string {
   if ('pieces' in path)
     return path.pieces
       .filter((piece) => piece.start < end && piece.end > start)
@@ -82,7 +82,7 @@ export function polylineLength(corners: readonly Point[]): number {
 }
 
 /** Applies `move` to every point that defines a path. */
-export function transformTravelPath(path: TravelPath, move: (point: Point) => Point): TravelPath {
+export function transformTravelPath(path: MessageTravelPath, move: (point: Point) => Point): MessageTravelPath {
   if ('corners' in path) return { corners: path.corners.map(move) }
   if ('pieces' in path)
     return { pieces: path.pieces.map((piece) => ({ ...piece, curve: transformCurve(piece.curve, move) })) }

@@ -1,4 +1,4 @@
-import { type BranchWithOrigin, branchTreeRows } from './forks.ts'
+import { type BranchWithOrigin, listBranchesDepthFirst } from './forks.ts'
 
 /**
  * A branch, drawn as a horizontal line in its own row. Horizontal positions are in 0..1, and a fork at a later step is
@@ -28,7 +28,7 @@ export function layOutBranchTree(branches: readonly BranchWithOrigin[]): BranchT
     return { id: branch.id, origin: branch.origin && parent && { ...branch.origin, parent: parent.id } }
   })
   const steps = [...new Set(reparented.map(stepOf))].sort((a, b) => a - b)
-  const rows = branchTreeRows(reparented.toSorted((a, b) => stepOf(b) - stepOf(a))).map(({ id }, _, all) => {
+  const rows = listBranchesDepthFirst(reparented.toSorted((a, b) => stepOf(b) - stepOf(a))).map(({ id }, _, all) => {
     const branch = reparented[id] as BranchWithOrigin
     const parentRow = all.findIndex((row) => row.id === branch.origin?.parent)
     return { id, from: steps.indexOf(stepOf(branch)) / steps.length, parentRow }

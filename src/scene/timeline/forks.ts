@@ -7,7 +7,7 @@ export interface BranchWithOrigin {
 }
 
 /** A step of the current branch at which other branches, or the current branch itself, begin. */
-export interface ForkPoint {
+export interface BranchForkPoint {
   readonly step: number
   /** The branches that begin here. */
   readonly branches: readonly number[]
@@ -17,7 +17,7 @@ export interface ForkPoint {
  * Returns the steps at which branches fork off the branch `current`, in order. This includes forks in the early steps
  * that `current` shares with its ancestors.
  */
-export function findForkPoints(branches: readonly BranchWithOrigin[], current: number): ForkPoint[] {
+export function findForkPoints(branches: readonly BranchWithOrigin[], current: number): BranchForkPoint[] {
   const sharedUntil = new Map<number, number>()
   let until = Infinity
   for (let branch = branches[current]; branch !== undefined; ) {
@@ -35,16 +35,16 @@ export function findForkPoints(branches: readonly BranchWithOrigin[], current: n
 }
 
 /** A branch as one row of a tree view. */
-export interface BranchRow {
+export interface BranchTreeRow {
   readonly id: number
   /** The number of ancestors. */
   readonly depth: number
 }
 
 /** Returns the branches in depth-first order, with siblings in order of creation. */
-export function branchTreeRows(branches: readonly BranchWithOrigin[]): BranchRow[] {
+export function listBranchesDepthFirst(branches: readonly BranchWithOrigin[]): BranchTreeRow[] {
   const children = groupItemsBy(branches, ({ origin }) => origin?.parent)
-  const rowsBelow = (parent: number | undefined, depth: number): BranchRow[] =>
+  const rowsBelow = (parent: number | undefined, depth: number): BranchTreeRow[] =>
     children.get(parent)?.flatMap(({ id }) => [{ id, depth }, ...rowsBelow(id, depth + 1)]) ?? []
   return rowsBelow(undefined, 0)
 }

@@ -1,6 +1,11 @@
 import type { Address } from '../../engine/kernel/role.ts'
 import { clamp } from '../graphics/geometry.ts'
-import { type GanttTaskBar, laneSpacing, laneYPositions, type VerticalRangeOfLanes } from './spaceTimeLayout.ts'
+import {
+  type GanttTaskBar,
+  getDistanceBetweenLanes,
+  laneYPositions,
+  type VerticalRangeOfLanes,
+} from './spaceTimeLayout.ts'
 import type { StepAxis } from './stepAxis.ts'
 
 /** A task bar with its position in the timeline's Gantt chart. */
@@ -29,17 +34,17 @@ export function layOutGanttBars(
   recorded: number,
 ): GanttBarShape[] {
   const heights = laneYPositions(addresses.length, band)
-  const laneHeight = clamp(laneSpacing(heights, Infinity) - LANE_GAP, 4, MAX_BAR_HEIGHT)
+  const laneHeight = clamp(getDistanceBetweenLanes(heights, Infinity) - LANE_GAP, 4, MAX_BAR_HEIGHT)
   return addresses.flatMap((address, i) => {
     const laneBars = bars.filter((bar) => bar.address === address)
-    const rows = assignBarRows(laneBars)
+    const rows = assignRowsToOverlappingBars(laneBars)
     const top = (heights[i] as number) - laneHeight / 2
     return laneBars.flatMap((bar, j): GanttBarShape[] => {
       const to = Math.min(bar.to, recorded)
       if (bar.from > axis.last || to < axis.first) return []
       const x1 = Math.max(0, axis.x(Math.max(bar.from, axis.first)))
       const x2 = Math.min(axis.width, axis.x(Math.min(to, axis.last)))
-      const { row, count } = rows[j] as BarRowAssignment
+      const { row, count } = rows[j] as GanttBarRowAssignment
       const height = laneHeight / count
       const y = top + row * height
       return [{ ...bar, x1, x2: Math.max(x1 + MIN_BAR_WIDTH, x2), y, height: count > 1 ? height - 1 : height }]
@@ -48,7 +53,7 @@ export function layOutGanttBars(
 }
 
 /** The vertical slot of a bar within its lane: row number `row` out of `count` rows. */
-export interface BarRowAssignment {
+export interface GanttBarRowAssignment {
   readonly row: number
   count: number
 }
@@ -57,11 +62,13 @@ export interface BarRowAssignment {
  * Assigns each bar the first row that is free when the bar begins. `count` is the number of rows that its group of
  * overlapping bars needs.
  */
-export function assignBarRows(bars: readonly Pick<GanttTaskBar, 'from' | 'to'>[]): BarRowAssignment[] {
-  const rows: BarRowAssignment[] = []
+export function assignRowsToOverlappingBars(
+  bars: readonly Pick<GanttTaskBar, 'from' | 'to'>[],
+): GanttBarRowAssignment[] {
+  const rows: GanttBarRowAssignment[] = []
   const byStart = [...bars.entries()].sort(([, a], [, b]) => a.from - b.from)
   // The current group of overlapping bars, and the point at which each row becomes free again.
-  let group: BarRowAssignment[] = []
+  let group: GanttBarRowAssignment[] = []
   let freeFrom: number[] = []
   for (const [i, bar] of byStart) {
     if (freeFrom.every((free) => free <= bar.from)) {

@@ -1,5 +1,5 @@
 import { clamp } from '../graphics/geometry.ts'
-import type { StepAxis, StepToPositionMapping } from './stepAxis.ts'
+import type { StepAxis, StepToTimelinePositionMapping } from './stepAxis.ts'
 
 /**
  * Creates an axis on which the key steps are equally far apart. The ordinary steps between two key steps are spread
@@ -10,7 +10,7 @@ import type { StepAxis, StepToPositionMapping } from './stepAxis.ts'
 export function createAxisOfKeySteps(
   stops: readonly number[],
   width: number,
-  recording: StepToPositionMapping,
+  recording: StepToTimelinePositionMapping,
 ): StepAxis {
   const positions = stops.map((step) => recording.timelinePositionOf(step))
   const intervals = stops.length - 1

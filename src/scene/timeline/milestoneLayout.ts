@@ -1,9 +1,9 @@
 import { addNumbersToRepeatedMilestones } from '../../engine/record/milestoneNames.ts'
 import type { RecordedMilestone } from '../../engine/record/recording.ts'
-import { type StepAxis, sliceByKeyRange, type VisibleStepRange } from './stepAxis.ts'
+import { type StepAxis, sliceSortedListByKeyRange, type VisibleStepRange } from './stepAxis.ts'
 
 /** A milestone with its position on the timeline track. */
-export interface PlacedMilestone {
+export interface PositionedTimelineMilestone {
   readonly step: number
   readonly text: string
   readonly x: number
@@ -13,7 +13,7 @@ export interface PlacedMilestone {
 }
 
 /** The space available for milestone labels, in pixels. */
-export interface MilestoneLabelSpace {
+export interface MilestoneLabelConstraints {
   readonly left: number
   readonly right: number
   /** The minimum distance between two labels. */
@@ -35,7 +35,12 @@ export function milestonesInStepRange(
   milestones: readonly RecordedMilestone[],
   { first, last }: VisibleStepRange,
 ): readonly RecordedMilestone[] {
-  return sliceByKeyRange(addNumbersToRepeatedMilestones(milestones), first, last, (milestone) => milestone.step)
+  return sliceSortedListByKeyRange(
+    addNumbersToRepeatedMilestones(milestones),
+    first,
+    last,
+    (milestone) => milestone.step,
+  )
 }
 
 /**
@@ -48,8 +53,8 @@ export function milestonesInStepRange(
 export function placeMilestones(
   milestones: readonly Pick<RecordedMilestone, 'step' | 'label'>[],
   axis: StepAxis,
-  space: MilestoneLabelSpace,
-): PlacedMilestone[] {
+  space: MilestoneLabelConstraints,
+): PositionedTimelineMilestone[] {
   const candidates = milestones.map(({ step, label }) => toCandidate(step, label, axis.x(step), space))
   const kept = keepFitting(candidates, space.gap)
   centerLabels(kept, space.gap)
@@ -75,7 +80,7 @@ interface Candidate {
   start: number
 }
 
-function toCandidate(step: number, text: string, x: number, space: MilestoneLabelSpace): Candidate {
+function toCandidate(step: number, text: string, x: number, space: MilestoneLabelConstraints): Candidate {
   const width = space.width(text)
   const low = Math.max(space.left, x - width + Math.min(OVERHANG, width / 2))
   const high = Math.min(space.right - width, x - Math.min(OVERHANG, width / 2))

@@ -14,7 +14,7 @@ export type StepsGroupedByAction = readonly (readonly number[])[]
  * Actions that the user added (those with `at_step`) start no new list, because they occur at different points in each
  * run.
  */
-export function splitRunByActions(
+export function groupStepsByScenarioAction(
   recording: Recording,
   actions: readonly ScenarioAction[],
 ): StepsGroupedByAction {
@@ -64,7 +64,7 @@ export interface SharedTimelineOfRuns {
  * Aligns several runs on one timeline, so that each action starts at the same position in all runs. All runs must have
  * the same number of actions.
  */
-export function alignRuns(runs: readonly StepsGroupedByAction[]): SharedTimelineOfRuns {
+export function alignRunsOnSharedTimeline(runs: readonly StepsGroupedByAction[]): SharedTimelineOfRuns {
   const parts = Math.max(0, ...runs.map((run) => run.length))
   const stopsIn = (run: number, part: number) => runs[run]?.[part]?.length ?? 0
   const widths = Array.from({ length: parts }, (_, part) => Math.max(...runs.map((_, run) => stopsIn(run, part))))

@@ -7,7 +7,7 @@ import { isRoutineStep, type MessageRecord, type Step } from '../../engine/recor
 import { visibleStateChanges } from '../frameFocus.ts'
 import {
   clamp,
-  crossPath,
+  createCrossMarkSvgPath,
   curveToSvgPath,
   distance,
   formatSvgPoint,
@@ -15,7 +15,7 @@ import {
   type Point,
   pointAtDistanceBeforeEnd,
 } from '../graphics/geometry.ts'
-import { type StepAxis, sliceByKeyRange, type VisibleStepRange } from './stepAxis.ts'
+import { type StepAxis, sliceSortedListByKeyRange, type VisibleStepRange } from './stepAxis.ts'
 
 /** The status of a node, which determines how its lane is drawn. */
 type LaneState = 'member' | 'joining' | 'down' | 'absent'
@@ -96,7 +96,7 @@ export function laneOfNode(
  * The time of an item relative to the cursor. Past items use the text color, current items are highlighted, and future
  * items are pale.
  */
-export type TimeRelativeToCursor = 'past' | 'now' | 'future'
+export type PastNowOrFuture = 'past' | 'now' | 'future'
 
 /** The horizontal line of one node in the space-time diagram. */
 export interface SpaceTimeLane {
@@ -204,7 +204,7 @@ export function laneYPositions(count: number, { top, bottom }: VerticalRangeOfLa
 }
 
 /** Returns the distance between two neighboring lanes, or `fallback` if there are fewer than two lanes. */
-export function laneSpacing([first = 0, second]: readonly number[], fallback: number): number {
+export function getDistanceBetweenLanes([first = 0, second]: readonly number[], fallback: number): number {
   return second === undefined ? fallback : second - first
 }
 
@@ -223,7 +223,7 @@ export function layOutSpaceTimeDiagram(
   const heights = laneYPositions(addresses.length, band)
   const levels = new Map<Address | null, number>(addresses.map((address, i) => [address, heights[i] as number]))
   const heightOf = (node: Address, input: unknown) => levels.get(laneOfNode(source, node, input))
-  const spacing = laneSpacing(heights, MAX_LANE_SPACING)
+  const spacing = getDistanceBetweenLanes(heights, MAX_LANE_SPACING)
   const last = Math.min(axis.last, extent.recorded)
   const scale = axis.spacing < MIN_FULL_SIZE_SPACING ? DENSE_SCALE : 1
   const messages = messagesInStepRange(recording, axis)
@@ -276,11 +276,11 @@ function isRoutineAt(recording: Recording, index: number): boolean {
 /** Returns the messages that are in flight at step `first`, followed by those sent up to step `last`. */
 export function messagesInStepRange(recording: Recording, { first, last }: VisibleStepRange): MessageRecord[] {
   const before = recording.inFlightAt(Math.min(first, recording.length)).filter(({ sentStep }) => sentStep < first)
-  return [...before, ...sliceByKeyRange(recording.messages, first, last, ({ sentStep }) => sentStep)]
+  return [...before, ...sliceSortedListByKeyRange(recording.messages, first, last, ({ sentStep }) => sentStep)]
 }
 
 /** Returns whether a message has ended, is in flight, or has not been sent yet at `cursor`. */
-export function messageTimeRelativeToCursor({ sentStep, endStep }: MessageArrow, cursor: number): TimeRelativeToCursor {
+export function classifyMessageAsPastOrFuture({ sentStep, endStep }: MessageArrow, cursor: number): PastNowOrFuture {
   if (sentStep > cursor) return 'future'
   return endStep <= cursor ? 'past' : 'now'
 }
@@ -381,7 +381,7 @@ export function messageArrowPaths(
   const end = lost ? to : pointAtDistanceBeforeEnd(from, to, (ARROW_GAP + 3) * scale)
   return {
     line: control ? curveToSvgPath({ from, control, to }) : `M${formatSvgPoint(from)}L${formatSvgPoint(end)}`,
-    head: lost ? crossPath(to, 4 * scale) : headPath(control ?? from, to, scale),
+    head: lost ? createCrossMarkSvgPath(to, 4 * scale) : headPath(control ?? from, to, scale),
   }
 }
 

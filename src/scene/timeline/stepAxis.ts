@@ -56,7 +56,7 @@ function firstOfPage(previous: VisibleStepRange | undefined, cursor: number): nu
  * steps, such as regular heartbeats, have fractional positions between the stops. `Recording` implements this
  * interface.
  */
-export interface StepToPositionMapping {
+export interface StepToTimelinePositionMapping {
   timelinePositionOf(step: number): number
   /** Returns the step at the integer position `number`. */
   stopAt(number: number): number
@@ -77,7 +77,7 @@ export interface StepAxis extends VisibleStepRange {
 }
 
 /** The default mapping, which skips no steps: the position of a step is its number. */
-const EVERY_STEP: StepToPositionMapping = { timelinePositionOf: (step) => step, stopAt: (number) => number }
+const EVERY_STEP: StepToTimelinePositionMapping = { timelinePositionOf: (step) => step, stopAt: (number) => number }
 
 /**
  * Creates an axis that spreads a range of steps over `width` pixels.
@@ -88,7 +88,7 @@ export function createStepAxis(
   { first, last }: VisibleStepRange,
   width: number,
   openEnd = false,
-  positions: StepToPositionMapping = EVERY_STEP,
+  positions: StepToTimelinePositionMapping = EVERY_STEP,
   /**
    * The timeline position of step `last`. A caller that memoizes the axis passes it, because it can still change while
    * the run is being recorded.
@@ -135,7 +135,7 @@ export function findFirstIndex(count: number, predicate: (index: number) => bool
  * Returns the items with a key from `first` to `last`, inclusive. Uses binary search, so the list must be sorted by
  * key.
  */
-export function sliceByKeyRange<I>(
+export function sliceSortedListByKeyRange<I>(
   items: readonly I[],
   first: number,
   last: number,

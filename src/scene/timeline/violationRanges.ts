@@ -3,7 +3,7 @@ import type { Recording } from '../../engine/record/recording.ts'
 import type { VisibleStepRange } from './stepAxis.ts'
 
 /** A range of consecutive steps in which a safety property is violated. */
-export interface ViolationRange {
+export interface StepRangeWithViolation {
   readonly from: number
   readonly to: number
 }
@@ -21,7 +21,7 @@ export function findViolationRanges(
   { first, last }: VisibleStepRange,
   config: unknown,
   hidden: readonly string[] = [],
-): ViolationRange[] {
+): StepRangeWithViolation[] {
   const breaks = (property: Property, verdict: PropertyVerdict) =>
     !hidden.includes(property.name) && isPropertyViolated(property, verdict, config)
   const found: { from: number; to: number }[] = []

@@ -9,7 +9,7 @@ export interface CodeDraft {
 }
 
 /** A draft that the editor no longer shows, for example after "Discard changes". */
-export interface EarlierDraft<Draft> {
+export interface ArchivedCodeDraft<Draft> {
   readonly savedAt: Date
   readonly draft: Draft
 }
@@ -21,7 +21,7 @@ const MAX_EARLIER_DRAFTS = 15
  */
 const MAX_INLINE_INPUT_LENGTH = 100_000
 
-export const hasLargeInput = ({ files = [] }: CodeDraft): boolean =>
+export const hasLargeInputFiles = ({ files = [] }: CodeDraft): boolean =>
   files.reduce((sum, { text }) => sum + text.length, 0) > MAX_INLINE_INPUT_LENGTH
 
 type Stored<Draft> = Draft & { readonly hasSeparateInput?: true }
@@ -39,7 +39,7 @@ export class CodeDraftStore<Draft extends CodeDraft> {
     const parse = (stored: unknown) => (v.is(schema, stored) ? stored : undefined)
     this.#drafts = new DraftStore<Stored<Draft>>(`${name}Draft.`, parse)
     this.#inputs = new DraftStore<CodeDraft['files']>(`${name}Input.`, v.parser(draftFilesSchema))
-    this.#earlier = new DraftStore(`${name}EarlierDraft.`, parse)
+    this.#earlier = new DraftStore(`${name}ArchivedCodeDraft.`, parse)
   }
 
   read(id: string): Draft | undefined {
@@ -49,7 +49,7 @@ export class CodeDraftStore<Draft extends CodeDraft> {
 
   /** @param before the draft that was last read or written under this id. */
   write(id: string, draft: Draft, before?: Draft): void {
-    if (!hasLargeInput(draft)) {
+    if (!hasLargeInputFiles(draft)) {
       this.#inputs.delete(id)
       this.#drafts.write(id, draft)
       return
@@ -84,7 +84,7 @@ export class CodeDraftStore<Draft extends CodeDraft> {
   }
 
   /** Returns the earlier drafts, newest first. */
-  listEarlier(): EarlierDraft<Draft>[] {
+  listEarlier(): ArchivedCodeDraft<Draft>[] {
     return this.#earlier
       .listIds()
       .sort((a, b) => Number(b) - Number(a))
@@ -99,7 +99,7 @@ export class CodeDraftStore<Draft extends CodeDraft> {
    * draft.
    */
   keepAsEarlier(draft: Draft, savedAt_ms = Date.now()): boolean {
-    const kept = hasLargeInput(draft) ? { ...draft, files: undefined } : draft
+    const kept = hasLargeInputFiles(draft) ? { ...draft, files: undefined } : draft
     const isSame = (other: Draft) => JSON.stringify(other) === JSON.stringify(kept)
     const earlier = this.listEarlier()
     const others = earlier.filter((other) => !isSame(other.draft)).slice(0, MAX_EARLIER_DRAFTS - 1)

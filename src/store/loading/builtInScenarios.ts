@@ -21,7 +21,7 @@ export const getCachedBuiltInScenario = <Config>(name: string | undefined) =>
   name === undefined ? undefined : (loaded.get(name) as Scenario<Config> | undefined)
 
 /** Whether an edited scenario still has the same key steps as the built-in scenario that it is based on. */
-export const hasKeyStepsOfOriginal = ({ beats, basedOn }: Pick<Scenario, 'beats' | 'basedOn'>): boolean =>
+export const hasSameKeyStepsAsBuiltIn = ({ beats, basedOn }: Pick<Scenario, 'beats' | 'basedOn'>): boolean =>
   JSON.stringify(beats) === JSON.stringify(getCachedBuiltInScenario(basedOn)?.beats)
 
 async function load(url: URL): Promise<ScenarioLoadResult> {

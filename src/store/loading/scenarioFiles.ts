@@ -4,7 +4,7 @@ import { thrownErrorMessage } from '../../engine/text/errorMessage.ts'
 import { assertScenarioFitsInBrowser } from '../../loading/pageLimits.ts'
 import { prepareScenario } from '../../loading/prepareScenario.ts'
 import { getLoadedProtocol } from '../../narration/registry.ts'
-import { precomputeUserFunctions } from '../user-code/precompute.ts'
+import { precomputeUserFunctionResults } from '../user-code/precompute.ts'
 import { readResponseText } from './readResponseText.ts'
 
 export type ScenarioLoadResult =
@@ -22,7 +22,7 @@ export async function prepareScenarioInBrowser(scenario: Scenario): Promise<Scen
     const prepared = await prepareScenario(scenario, { readFile: fetchTextFile, now: () => performance.now() })
     assertScenarioFitsInBrowser(getLoadedProtocol(prepared.lab), prepared)
     const controller = new AbortController()
-    await precomputeUserFunctions(prepared, controller)
+    await precomputeUserFunctionResults(prepared, controller)
     if (controller.signal.aborted) return { ok: false, lines: ['You canceled the run before its code finished.'] }
     return { ok: true, scenario: prepared }
   } catch (error) {

@@ -1,5 +1,5 @@
 import { Frame } from '../../engine/record/frame.ts'
-import type { LocatedKeyStep } from '../../scene/keyStepClaims.ts'
+import type { KeyStepWithStepNumber } from '../../scene/keyStepClaims.ts'
 import type { LoadedRun } from '../session/openRun.ts'
 import type { ViewState } from '../view.ts'
 import { keyStepsOfRun } from './keySteps.ts'
@@ -14,7 +14,7 @@ interface PlayerPosition {
  * Returns the key step that the figure is showing, if any. During an animation toward a key step, that key step is
  * already returned, so that the figure and the headline change together.
  */
-export function findDisplayedKeyStep(opened: LoadedRun, player: PlayerPosition): LocatedKeyStep | undefined {
+export function findDisplayedKeyStep(opened: LoadedRun, player: PlayerPosition): KeyStepWithStepNumber | undefined {
   if (player.steppingMode !== 'keySteps') return undefined
   const shownStep = player.targetKeyStep ?? opened.cursor
   return keyStepsOfRun(opened).find(({ step }) => step === shownStep)
@@ -24,7 +24,10 @@ export function findDisplayedKeyStep(opened: LoadedRun, player: PlayerPosition):
  * Turns toggles of the View menu on or off as a key step's `show` field asks. A toggle that the user has changed at
  * this step keeps the user's value.
  */
-export function applyKeyStepSwitches(view: ViewState, show: Readonly<Record<string, boolean>> | undefined): ViewState {
+export function applyViewTogglesOfKeyStep(
+  view: ViewState,
+  show: Readonly<Record<string, boolean>> | undefined,
+): ViewState {
   if (show === undefined) return view
   const switches = Object.entries(show).filter(([name]) => !view.switchesChangedAtStep.includes(name))
   const { pseudocode, ...toggles } = Object.fromEntries(switches)
@@ -49,7 +52,7 @@ export function findMessageEndingAtStep({ recording }: LoadedRun, step: number) 
  * current step delivers a message, that is the moment before the delivery. Otherwise it is the current step, with the
  * messages that the step sends.
  */
-export function pauseWithMessageInFlight(opened: LoadedRun): LoadedRun {
+export function getRunWithMessageInFlight(opened: LoadedRun): LoadedRun {
   const { frame } = opened
   const arriving = findMessageEndingAtStep(opened, opened.cursor)
   const cursor = arriving ? opened.cursor - 1 : opened.cursor

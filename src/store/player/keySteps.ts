@@ -1,14 +1,14 @@
-import type { Sentence } from '../../engine/record/stepNote.ts'
-import { narrateStepAsText } from '../../narration/stepSentence.ts'
 import type { Recording } from '../../engine/record/recording.ts'
+import type { Sentence } from '../../engine/record/stepNote.ts'
 import { doAllResultChecksPass, resultSnapshotOfFrame } from '../../engine/run/runFacts.ts'
 import type { ScenarioKeyStep } from '../../engine/scenario/scenario.ts'
-import { deriveKeySteps, stepsShowingEffectOfAction } from '../../scene/derivedKeySteps.ts'
-import { type LocatedKeyStep, locateKeySteps, parseKeyStepHeadline } from '../../scene/keyStepClaims.ts'
+import { narrateStepAsText } from '../../narration/stepSentence.ts'
+import { chooseKeyStepsAutomatically, stepsShowingEffectOfAction } from '../../scene/derivedKeySteps.ts'
+import { type KeyStepWithStepNumber, locateKeySteps, parseKeyStepHeadline } from '../../scene/keyStepClaims.ts'
 import { describeUserCodeFailure } from '../../scene/runSummary.ts'
 import { isEmbedded } from '../embedded.ts'
 import { getCachedBuiltInScenario } from '../loading/builtInScenarios.ts'
-import { firstChangedStep, NO_CHANGE } from '../session/firstChangedStep.ts'
+import { firstChangedStep, NO_CHANGED_STEP } from '../session/firstChangedStep.ts'
 import { builtInScenarioNameOf, type LoadedRun, lastActionStep } from '../session/openRun.ts'
 import { type LectureKeySteps, lectureKeyStepsOf } from './lectureKeySteps.ts'
 
@@ -21,7 +21,7 @@ interface CacheEntry {
   readonly length: number
   readonly isRecording: boolean
   readonly lecture: LectureKeySteps | undefined
-  readonly keySteps: readonly LocatedKeyStep[]
+  readonly keySteps: readonly KeyStepWithStepNumber[]
 }
 
 /**
@@ -30,7 +30,7 @@ interface CacheEntry {
  */
 const cache = new WeakMap<Recording, CacheEntry>()
 
-const NONE: readonly LocatedKeyStep[] = []
+const NONE: readonly KeyStepWithStepNumber[] = []
 
 const canDerive = ({ scenario }: LoadedRun) => !isEmbedded && scenario.goal === undefined
 
@@ -44,14 +44,14 @@ export function hasKeySteps(opened: LoadedRun): boolean {
  * Returns the first step that the user's changes affect. The author's headlines, questions and notes may be false from
  * that step onward, so they are not shown.
  */
-export const firstStepWithoutWrittenText = (opened: LoadedRun): number =>
+export const firstStepWithOutdatedHeadlines = (opened: LoadedRun): number =>
   firstChangedStep(opened, lectureKeyStepsOf(opened)?.stop.beats)
 
 /**
  * Returns the key steps in the recorded part of a run. They normally come from the lecture's stop or from the scenario
  * file. If the file has none, or if the user changed the run, they are chosen automatically.
  */
-export function keyStepsOfRun(opened: LoadedRun): readonly LocatedKeyStep[] {
+export function keyStepsOfRun(opened: LoadedRun): readonly KeyStepWithStepNumber[] {
   if (!hasKeySteps(opened)) return NONE
   const { scenario, recording, length, isRecording } = opened
   const lecture = lectureKeyStepsOf(opened)
@@ -60,8 +60,8 @@ export function keyStepsOfRun(opened: LoadedRun): readonly LocatedKeyStep[] {
   const listed = lecture?.stop.beats ?? scenario.beats ?? []
   const located = keepEndBeforeAppendedActions(opened, locateKeySteps(recording, listed, !isRecording))
   const written = lecture === undefined ? located : keepOnePerStep(located, lecture.current)
-  const changedAtStep = firstStepWithoutWrittenText(opened)
-  const isAdapted = listed.length === 0 || (changedAtStep !== NO_CHANGE && scenario.goal === undefined)
+  const changedAtStep = firstStepWithOutdatedHeadlines(opened)
+  const isAdapted = listed.length === 0 || (changedAtStep !== NO_CHANGED_STEP && scenario.goal === undefined)
   const keySteps = (isAdapted ? adaptKeySteps(opened, listed, written, changedAtStep === 0) : written).map((keyStep) =>
     keyStep.step < changedAtStep || keyStep.isDerived
       ? keyStep
@@ -75,7 +75,10 @@ export function keyStepsOfRun(opened: LoadedRun): readonly LocatedKeyStep[] {
  * If the user acted after the original run had ended, moves the key step "end" back to that moment. Its headline is
  * about the original run, so it must not describe the result of the user's action.
  */
-function keepEndBeforeAppendedActions({ tree, branch }: LoadedRun, located: LocatedKeyStep[]): LocatedKeyStep[] {
+function keepEndBeforeAppendedActions(
+  { tree, branch }: LoadedRun,
+  located: KeyStepWithStepNumber[],
+): KeyStepWithStepNumber[] {
   const original = tree.recording(0)
   const { origin } = tree.branch(branch)
   if (origin?.parent !== 0 || !original?.complete || origin.action.at_step !== original.length) return located
@@ -83,8 +86,11 @@ function keepEndBeforeAppendedActions({ tree, branch }: LoadedRun, located: Loca
 }
 
 /** Removes key steps so that each step of the run has at most one. Keeps `preferred` if possible, or else the first. */
-function keepOnePerStep(located: readonly LocatedKeyStep[], preferred: ScenarioKeyStep | undefined): LocatedKeyStep[] {
-  const byStep = new Map<number, LocatedKeyStep>()
+function keepOnePerStep(
+  located: readonly KeyStepWithStepNumber[],
+  preferred: ScenarioKeyStep | undefined,
+): KeyStepWithStepNumber[] {
+  const byStep = new Map<number, KeyStepWithStepNumber>()
   for (const keyStep of located) {
     if (keyStep.definition === preferred || !byStep.has(keyStep.step)) byStep.set(keyStep.step, keyStep)
   }
@@ -95,7 +101,7 @@ function keepOnePerStep(located: readonly LocatedKeyStep[], preferred: ScenarioK
  * Creates a key step whose headline is the step's narration. If it replaces a key step from a file (`written`), it
  * keeps that key step's `at` and `show` fields.
  */
-function createNarratedKeyStep(opened: LoadedRun, step: number, written?: ScenarioKeyStep): LocatedKeyStep {
+function createNarratedKeyStep(opened: LoadedRun, step: number, written?: ScenarioKeyStep): KeyStepWithStepNumber {
   const event = opened.recording.step(step)
   const claim = event === undefined ? opened.scenario.title : narrateStepAsText(event, opened.protocol)
   const { at = '', show } = written ?? {}
@@ -111,9 +117,9 @@ function createNarratedKeyStep(opened: LoadedRun, step: number, written?: Scenar
 function adaptKeySteps(
   opened: LoadedRun,
   listed: readonly ScenarioKeyStep[],
-  written: readonly LocatedKeyStep[],
+  written: readonly KeyStepWithStepNumber[],
   isEdited: boolean,
-): readonly LocatedKeyStep[] {
+): readonly KeyStepWithStepNumber[] {
   const { protocol, recording, isRecording, length } = opened
   const actions = userActionSteps(opened)
   // While the run is still being recorded, return only the key steps before the user's first action. Choosing the later
@@ -143,7 +149,7 @@ function adaptKeySteps(
     recording.milestones.find(({ kind }) => kind === protocol.narration?.lessonStartsAt)?.step ??
     0
   const minimum = length > MAX_SHORT_RUN_STEPS ? MIN_KEY_STEPS : 0
-  const steps = deriveKeySteps(recording, {
+  const steps = chooseKeyStepsAutomatically(recording, {
     required: [start, ...kept.map(({ step }) => step), ...effects],
     preferred: written.map(({ step }) => step),
     target: Math.max(minimum, listed.length || DEFAULT_KEY_STEPS),
@@ -177,7 +183,7 @@ function findUserCodeFailure({ protocol, recording }: LoadedRun): Sentence | und
  * If a function that the user wrote fails, returns that error as the headline for the start and the end of the run. The
  * key steps in between keep their narration, which shows how the failure spreads.
  */
-export function userCodeFailureHeadline(opened: LoadedRun): Sentence | undefined {
+export function getHeadlineForUserCodeError(opened: LoadedRun): Sentence | undefined {
   const { cursor, length, frame } = opened
   const isAtStart = frame.revealsFuture && cursor <= (keyStepsOfRun(opened)[0]?.step ?? 0)
   return isAtStart || cursor === length ? findUserCodeFailure(opened) : undefined
@@ -203,7 +209,7 @@ export function currentKeyStepHeadline(opened: LoadedRun): Sentence | undefined 
 export function finalKeyStepHeadline(opened: LoadedRun): Sentence | undefined {
   const last = keyStepsOfRun(opened).at(-1)
   const isAtEnd = opened.recording.complete && opened.cursor === opened.length && !isEmbedded
-  const isUnchanged = opened.cursor < firstStepWithoutWrittenText(opened)
+  const isUnchanged = opened.cursor < firstStepWithOutdatedHeadlines(opened)
   return isAtEnd && isUnchanged && last !== undefined
     ? currentKeyStepHeadline({ ...opened, cursor: last.step })
     : undefined

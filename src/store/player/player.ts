@@ -8,7 +8,12 @@ import { mainSession } from '../session/session.ts'
 import { findMessageEndingAtStep } from './keyStepDisplay.ts'
 import { hasKeySteps, keyStepsOfRun } from './keySteps.ts'
 import { currentStepAnimation, endStepAnimation, runAnimationPhase } from './stepAnimation.ts'
-import { firstPlaybackStop, nextPlaybackStop, playbackStopsInKeyStepMode, type SteppingMode } from './stops.ts'
+import {
+  getFirstStepForPlayback,
+  getNextStepForPlayback,
+  listStepsVisitedInKeyStepMode,
+  type SteppingMode,
+} from './stops.ts'
 
 /**
  * The durations of a step's three phases at speed 1: a message arrives, the node's state changes, and new messages
@@ -96,12 +101,12 @@ export const usePlayer = create<Player>()((set, get) => {
   /** Whether there is no later step to move to. */
   const atEnd = () => {
     const opened = getVisibleRun()
-    return opened === undefined || nextPlaybackStop(opened) <= opened.cursor
+    return opened === undefined || getNextStepForPlayback(opened) <= opened.cursor
   }
 
   function start(): number {
     const opened = getVisibleRun()
-    return opened === undefined ? 0 : firstPlaybackStop(opened, get().steppingMode)
+    return opened === undefined ? 0 : getFirstStepForPlayback(opened, get().steppingMode)
   }
 
   const commit = (next: number): void => mainSession.getState().goTo(next)
@@ -110,7 +115,7 @@ export const usePlayer = create<Player>()((set, get) => {
   function animateStep(): void {
     const opened = getVisibleRun()
     if (opened === undefined || atEnd()) return set({ playing: false })
-    const next = nextPlaybackStop(opened)
+    const next = getNextStepForPlayback(opened)
     if (get().playing ? reducedMotion() : shouldSkipAnimation()) {
       commit(next)
       return afterStep()
@@ -175,7 +180,7 @@ export const usePlayer = create<Player>()((set, get) => {
   function adjacentKeyStep(direction: -1 | 1, mode: SteppingMode): number | undefined {
     const opened = getVisibleRun()
     if (opened === undefined || mode === 'events') return undefined
-    const steps = playbackStopsInKeyStepMode(opened)
+    const steps = listStepsVisitedInKeyStepMode(opened)
     return direction > 0 ? steps.find((step) => step > opened.cursor) : steps.findLast((step) => step < opened.cursor)
   }
 
@@ -232,7 +237,7 @@ export const usePlayer = create<Player>()((set, get) => {
   function backBy(mode: SteppingMode): void {
     const opened = getVisibleRun()
     if (opened === undefined) return
-    const stop = Math.max(firstPlaybackStop(opened, mode), opened.recording.stopBefore(opened.cursor))
+    const stop = Math.max(getFirstStepForPlayback(opened, mode), opened.recording.stopBefore(opened.cursor))
     get().seek(adjacentKeyStep(-1, mode) ?? stop)
   }
 

@@ -3,10 +3,10 @@ import { builtInScenarioNameOf, type LoadedRun } from '../session/openRun.ts'
 import { mainSession } from '../session/session.ts'
 import { hasKeySteps, keyStepsOfRun, MAX_SHORT_RUN_STEPS } from './keySteps.ts'
 import { usePlayer } from './player.ts'
-import { playbackStopsInKeyStepMode, type SteppingMode } from './stops.ts'
+import { listStepsVisitedInKeyStepMode, type SteppingMode } from './stops.ts'
 
 /** The names of the built-in scenarios that open in Key steps mode even if their run is short. */
-export const scenariosOpeningInKeyStepMode = new Set<string | undefined>()
+export const scenarioNamesForKeyStepMode = new Set<string | undefined>()
 
 /** The mode in which a run opens. */
 function defaultSteppingMode(opened: LoadedRun): SteppingMode {
@@ -14,14 +14,14 @@ function defaultSteppingMode(opened: LoadedRun): SteppingMode {
   // A built-in scenario without key steps of its own opens in All messages mode. Such a scenario is a challenge, a
   // blank scenario or a quiz, in which the user must act.
   if (!hasKeySteps(opened) || (source.builtIn !== undefined && !scenario.beats)) return 'events'
-  return length > MAX_SHORT_RUN_STEPS || scenariosOpeningInKeyStepMode.has(builtInScenarioNameOf(opened))
+  return length > MAX_SHORT_RUN_STEPS || scenarioNamesForKeyStepMode.has(builtInScenarioNameOf(opened))
     ? 'keySteps'
     : 'events'
 }
 
 /** Returns the stepping mode to use when a link to the current step does not specify one. */
 export function steppingModeImpliedByLink(opened: LoadedRun): SteppingMode {
-  return defaultSteppingMode(opened) === 'keySteps' && playbackStopsInKeyStepMode(opened).includes(opened.cursor)
+  return defaultSteppingMode(opened) === 'keySteps' && listStepsVisitedInKeyStepMode(opened).includes(opened.cursor)
     ? 'keySteps'
     : 'events'
 }

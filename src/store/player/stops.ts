@@ -9,7 +9,7 @@ export type SteppingMode = 'events' | 'keySteps'
  * Returns the steps that the → key visits in Key steps mode: the key steps, then the end of the run. Returns an empty
  * list if the run has no key steps.
  */
-export function playbackStopsInKeyStepMode(opened: LoadedRun): number[] {
+export function listStepsVisitedInKeyStepMode(opened: LoadedRun): number[] {
   const steps = keyStepsOfRun(opened).map(({ step }) => step)
   const endsOnSummary = steps.length > 0 && !isEmbedded && !opened.isRecording
   return [...new Set(endsOnSummary ? [...steps, opened.length] : steps)]
@@ -19,7 +19,7 @@ export function playbackStopsInKeyStepMode(opened: LoadedRun): number[] {
  * Returns the step that the → key visits next in All messages mode, or the cursor if there is none. The last move goes
  * to the very end of the run, where the summary appears. An embedded page has no summary and omits that move.
  */
-export function nextPlaybackStop({ recording, cursor, length, isRecording }: LoadedRun): number {
+export function getNextStepForPlayback({ recording, cursor, length, isRecording }: LoadedRun): number {
   const next = recording.stopAfter(cursor)
   return next > cursor || isEmbedded || isRecording ? next : length
 }
@@ -28,7 +28,7 @@ export function nextPlaybackStop({ recording, cursor, length, isRecording }: Loa
  * Returns the earliest step that the ← and Home keys go back to. In Key steps mode this is the first key step, because
  * earlier steps only set up the scenario. If the cursor is already before that step, returns 0.
  */
-export function firstPlaybackStop(opened: LoadedRun, mode: SteppingMode): number {
+export function getFirstStepForPlayback(opened: LoadedRun, mode: SteppingMode): number {
   const first = mode === 'keySteps' && !isEmbedded ? (keyStepsOfRun(opened)[0]?.step ?? 0) : 0
   return first <= opened.cursor ? first : 0
 }

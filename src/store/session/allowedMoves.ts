@@ -21,8 +21,8 @@ export function validateChallengeActions(
   if (allowed === undefined) return []
   // Moves at later steps do not count, because the new branch will not contain them.
   const done = userActionsInBranch(tree, branch).filter(({ at_step = 0 }) => at_step < cursor)
-  if (countChallengeActionsLeft(allowed, [...done, ...actions]) !== undefined) return []
-  const isUsedUp = countChallengeActionsLeft(allowed, actions) !== undefined
+  if (countRemainingChallengeMoves(allowed, [...done, ...actions]) !== undefined) return []
+  const isUsedUp = countRemainingChallengeMoves(allowed, actions) !== undefined
   const text = `In this challenge, you may only ${describeAllowedChallengeActions(allowed)}.`
   return [
     { path: '', text: isUsedUp ? `${text} You have already used that move. Step back, or click “Try again”.` : text },
@@ -30,7 +30,7 @@ export function validateChallengeActions(
 }
 
 /** Returns how many moves remain after the given moves, or undefined if the given moves are not allowed. */
-export function countChallengeActionsLeft(
+export function countRemainingChallengeMoves(
   allowed: readonly AllowedChallengeAction[],
   moves: readonly ScenarioAction[],
 ): number | undefined {

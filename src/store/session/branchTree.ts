@@ -2,9 +2,9 @@ import { Recorder } from '../../engine/record/recorder.ts'
 import type { Recording } from '../../engine/record/recording.ts'
 import {
   actionsBeforeStep,
+  markScenarioChangedAtStep,
   type Scenario,
   type ScenarioAction,
-  withChangeAtStep,
 } from '../../engine/scenario/scenario.ts'
 import type { AnyProtocol } from '../../narration/registry.ts'
 
@@ -12,7 +12,7 @@ import type { AnyProtocol } from '../../narration/registry.ts'
 export type BranchId = number
 
 /** The definition of a branch: a user action that is applied right after a step of the parent branch. */
-export interface BranchOrigin {
+export interface BranchDefinition {
   readonly parent: BranchId
   /** The user action. Its `at_step` is the step at which the branch forks. */
   readonly action: ScenarioAction
@@ -22,10 +22,10 @@ export interface BranchOrigin {
    * Set if the branch replays a counterexample from the model checker. Only the events of the counterexample happen in
    * such a branch.
    */
-  readonly way?: CounterexampleSetup
+  readonly way?: CounterexampleReplaySettings
 }
 
-export interface CounterexampleSetup {
+export interface CounterexampleReplaySettings {
   /**
    * How many of the scenario's actions start before the counterexample. The scenario's later actions are omitted from
    * the branch.
@@ -40,7 +40,7 @@ export interface CounterexampleSetup {
 export interface Branch {
   readonly id: BranchId
   /** Undefined for the original run (branch 0). */
-  readonly origin: BranchOrigin | undefined
+  readonly origin: BranchDefinition | undefined
   /** The opened scenario plus all user actions that lead to this branch. */
   readonly scenario: Scenario
   /** The first step that differs from the original run. Infinite for the original run. */
@@ -92,7 +92,7 @@ export class BranchTree {
   /**
    * Returns a tree with one more branch, which gets the highest id. Throws a RangeError if the parent does not exist.
    */
-  addBranch(origin: BranchOrigin): BranchTree {
+  addBranch(origin: BranchDefinition): BranchTree {
     const parent = this.branch(origin.parent)
     const { action, later = [], way } = origin
     const actions = [...actionsForNewBranch(parent.scenario, action, way?.begun), ...later]
@@ -102,7 +102,7 @@ export class BranchTree {
     const branch: Branch = {
       id: this.branches.length,
       origin,
-      scenario: withChangeAtStep(scenario, changedAtStep),
+      scenario: markScenarioChangedAtStep(scenario, changedAtStep),
       changedAtStep,
       // A counterexample cannot reuse the parent's steps. It omits some of the scenario's actions, and that can change
       // which nodes exist from the start.
@@ -132,7 +132,7 @@ export class BranchTree {
   }
 
   /** The origins of all branches except the original run. */
-  get origins(): readonly BranchOrigin[] {
+  get origins(): readonly BranchDefinition[] {
     return this.branches.flatMap(({ origin }) => origin ?? [])
   }
 

@@ -21,7 +21,7 @@ export function editScenarioConfig<Config extends object>(
  *
  * @param edit applies a change. A lab passes its own function if it must also adjust other parts of the scenario.
  */
-export function createConfigFieldBinder<Config extends object>(
+export function createConfigInputPropsFactory<Config extends object>(
   config: Config,
   edit: (parameterName: string, values: Partial<Config>) => void = editScenarioConfig,
 ) {

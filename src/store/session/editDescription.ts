@@ -1,6 +1,6 @@
-import { findPseudocodeLine } from '../../narration/stepSentence.ts'
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
 import type { AnyProtocol } from '../../narration/registry.ts'
+import { findPseudocodeLine } from '../../narration/stepSentence.ts'
 
 const LIST = new Intl.ListFormat('en-GB')
 
@@ -19,7 +19,7 @@ interface ParameterChange {
  * Gives an edited scenario a title and a summary that list the changes. The original summary is dropped, because it may
  * not be true of the edited run.
  */
-export function withEditDescription(protocol: AnyProtocol, edited: Scenario, original: Scenario): Scenario {
+export function withTitleDescribingEdits(protocol: AnyProtocol, edited: Scenario, original: Scenario): Scenario {
   const changes = [...findParameterChanges(protocol, edited, original), ...restoredLines(protocol, edited, original)]
   const from = `“${original.title}”`
   if (hasEditedCode(protocol, edited, original)) {

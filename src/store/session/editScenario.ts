@@ -1,6 +1,6 @@
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { formatErrorSentences, type ValidationError } from '../../engine/scenario/validationError.ts'
-import { SHOW_UNTIL_NAVIGATION, showErrorNotice } from '../notices.ts'
+import { NOTICE_UNTIL_PAGE_CHANGES, showErrorNotice } from '../notices.ts'
 import { hasKeySteps } from '../player/keySteps.ts'
 import { stopPlayback, usePlayer } from '../player/player.ts'
 import { goToFirstKeyStepWhenReady } from '../player/steppingMode.ts'
@@ -59,7 +59,7 @@ export function editScenario<Config>(
   if (opened?.scenario.goal !== undefined) {
     const { allowed } = opened.scenario
     const lines = allowed === undefined ? [] : [`You may ${describeAllowedChallengeActions(allowed)}.`]
-    showErrorNotice(`You cannot change ${parameterName} in a challenge`, lines, SHOW_UNTIL_NAVIGATION)
+    showErrorNotice(`You cannot change ${parameterName} in a challenge`, lines, NOTICE_UNTIL_PAGE_CHANGES)
     return
   }
   if (editTarget === undefined) stopPlayback()
@@ -75,13 +75,13 @@ export function editScenario<Config>(
   showErrorNotice(
     `This value for ${parameterName} is not valid in this scenario`,
     formatErrorSentences(errors),
-    SHOW_UNTIL_NAVIGATION,
+    NOTICE_UNTIL_PAGE_CHANGES,
   )
 }
 
 /**
  * Clears the summary and the expectations, because they were written for the old parameters. An edited built-in
- * scenario later gets a new title and summary (`withEditDescription`). The user's own scenario keeps its title.
+ * scenario later gets a new title and summary (`withTitleDescribingEdits`). The user's own scenario keeps its title.
  */
 function asEdited(old: Scenario, changed: Scenario, builtIn: string | undefined): Scenario {
   // An edit that sets a new title, such as choosing another input text, supplies its own description.

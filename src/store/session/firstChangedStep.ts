@@ -1,9 +1,9 @@
 import type { Scenario, ScenarioKeyStep } from '../../engine/scenario/scenario.ts'
-import { getCachedBuiltInScenario, hasKeyStepsOfOriginal } from '../loading/builtInScenarios.ts'
+import { getCachedBuiltInScenario, hasSameKeyStepsAsBuiltIn } from '../loading/builtInScenarios.ts'
 import { producesSameRun } from './editDescription.ts'
 import type { SessionSnapshot } from './openRun.ts'
 
-export const NO_CHANGE = Infinity
+export const NO_CHANGED_STEP = Infinity
 
 type KeySteps = readonly ScenarioKeyStep[] | undefined
 
@@ -11,14 +11,14 @@ export const areSameKeySteps = (a: KeySteps, b: KeySteps): boolean => a === b ||
 
 /**
  * Key steps are written for one particular run. Returns the first step at which the current run differs from that run,
- * or `NO_CHANGE`. From that step onward, the headlines of the key steps may be false.
+ * or `NO_CHANGED_STEP`. From that step onward, the headlines of the key steps may be false.
  *
  * @param keySteps those of the scenario, or those of a lecture's stop.
  */
 export function firstChangedStep({ scenario, tree, branch }: SessionSnapshot, keySteps = scenario.beats): number {
   const { changedAtStep } = tree.branch(branch)
   if (!areSameKeySteps(keySteps, scenario.beats)) return changedAtStep
-  return isEditedBuiltIn(scenario) ? 0 : Math.min(changedAtStep, scenario.changed_at_step ?? NO_CHANGE)
+  return isEditedBuiltIn(scenario) ? 0 : Math.min(changedAtStep, scenario.changed_at_step ?? NO_CHANGED_STEP)
 }
 
 /**
@@ -27,5 +27,5 @@ export function firstChangedStep({ scenario, tree, branch }: SessionSnapshot, ke
  */
 function isEditedBuiltIn(scenario: Scenario): boolean {
   const original = getCachedBuiltInScenario(scenario.basedOn)
-  return original !== undefined && hasKeyStepsOfOriginal(scenario) && !producesSameRun(scenario, original)
+  return original !== undefined && hasSameKeyStepsAsBuiltIn(scenario) && !producesSameRun(scenario, original)
 }

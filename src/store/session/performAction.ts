@@ -1,6 +1,6 @@
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { formatErrorSentences } from '../../engine/scenario/validationError.ts'
-import { SHOW_UNTIL_NEXT_STEP, showErrorNotice } from '../notices.ts'
+import { NOTICE_UNTIL_STEP_CHANGES, showErrorNotice } from '../notices.ts'
 import { stopPlayback } from '../player/player.ts'
 import { mainSession } from './session.ts'
 
@@ -20,6 +20,6 @@ export function performAction(
   const errors = mainSession.getState().act(action, steps)
   if (errors.length === 0) return true
   const lines = [...context, ...formatErrorSentences(errors)]
-  showErrorNotice('This action is not possible at this step', lines, SHOW_UNTIL_NEXT_STEP)
+  showErrorNotice('This action is not possible at this step', lines, NOTICE_UNTIL_STEP_CHANGES)
   return false
 }

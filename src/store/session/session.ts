@@ -9,12 +9,12 @@ import { thrownErrorMessage } from '../../engine/text/errorMessage.ts'
 import { assertScenarioFitsInBrowser } from '../../loading/pageLimits.ts'
 import { getLoadedProtocol } from '../../narration/registry.ts'
 import { getCachedBuiltInScenario, loadBuiltInScenario } from '../loading/builtInScenarios.ts'
-import { SHOW_UNTIL_NAVIGATION, showErrorNotice, showInfoNotice } from '../notices.ts'
-import { type ReadableRunStore, useRunStore } from '../runStore.ts'
-import { showSkippedActions } from '../skippedActionNotice.ts'
-import { precomputeUserFunctions } from '../user-code/precompute.ts'
+import { NOTICE_UNTIL_PAGE_CHANGES, showErrorNotice, showInfoNotice } from '../notices.ts'
+import { type ReadOnlyStore, useStoreSelector } from '../runStore.ts'
+import { showNoticeAboutSkippedActions } from '../skippedActionNotice.ts'
+import { precomputeUserFunctionResults } from '../user-code/precompute.ts'
 import { mainView } from '../view.ts'
-import { type BranchId, type BranchOrigin, BranchTree } from './branchTree.ts'
+import { type BranchDefinition, type BranchId, BranchTree } from './branchTree.ts'
 import type { LoadedRun, ScenarioSource, SessionSnapshot } from './openRun.ts'
 import { recordRunIncrementally } from './recordInSlices.ts'
 import {
@@ -37,7 +37,7 @@ import {
 /** To save memory, the undo history discards a recording with more steps than this. Undo then records the run again. */
 const MAX_KEPT_STEPS = 5_000
 
-export interface SessionPosition {
+export interface BranchAndStepToOpen {
   /** The branches of the scenario. If omitted, there is only the original run. */
   readonly tree?: BranchTree
   readonly branch?: BranchId
@@ -52,7 +52,7 @@ export interface SessionState {
   open: (
     scenario: Scenario,
     source: ScenarioSource,
-    position?: SessionPosition,
+    position?: BranchAndStepToOpen,
   ) => Promise<{ readonly stepExists: boolean }>
   /**
    * Applies `change` to the scenario of the current branch, which includes the user's actions, and runs it again
@@ -70,7 +70,7 @@ export interface SessionState {
   /** Applies a user action after the current step and shows its result. See `applyUserActions`. */
   act: (action: ScenarioAction | readonly ScenarioAction[], steps?: number) => readonly ValidationError[]
   /** Adds a branch and opens it at its fork. */
-  addBranch: (origin: BranchOrigin) => void
+  addBranch: (origin: BranchDefinition) => void
   /** Undoes or redoes the user's latest change, and returns its undo entry. */
   undo: () => UndoEntry | undefined
   redo: () => UndoEntry | undefined
@@ -88,8 +88,7 @@ export interface SessionState {
   refreshFrame: () => void
 }
 
-const frameOf = (recording: Recording, cursor: number) =>
-  recording.frame(cursor, mainView.getState().revealsFuture)
+const frameOf = (recording: Recording, cursor: number) => recording.frame(cursor, mainView.getState().revealsFuture)
 
 /**
  * Calls `applyChange`, which may run a protocol that the user wrote. If that code throws, returns its error as the
@@ -106,7 +105,7 @@ function catchUserCodeError(applyChange: () => SessionChangeResult): SessionChan
 
 /** Reports an error in the user's protocol or a bug in Clusterscope. The recorded steps stay on screen. */
 function showSimulationError(error: unknown): void {
-  showErrorNotice('The simulation stopped because of an error', [thrownErrorMessage(error)], SHOW_UNTIL_NAVIGATION)
+  showErrorNotice('The simulation stopped because of an error', [thrownErrorMessage(error)], NOTICE_UNTIL_PAGE_CHANGES)
 }
 
 const REMOVED_ACTIONS_TITLES: Readonly<Record<RemovedActionsKind, string>> = {
@@ -123,7 +122,7 @@ export function showRemovedActionsNotice(
   showInfoNotice(
     REMOVED_ACTIONS_TITLES[leftOut],
     [`These actions applied to messages that are never sent with the new settings. ${undoHint}`],
-    SHOW_UNTIL_NAVIGATION,
+    NOTICE_UNTIL_PAGE_CHANGES,
   )
 }
 
@@ -160,7 +159,7 @@ export const createSessionStore = (initial?: LoadedRun) =>
       const { scenario } = tree.branch(branch)
       assertScenarioFitsInBrowser(protocol, scenario)
       const controller = restartWaiting()
-      const pending = precomputeUserFunctions(scenario, controller)
+      const pending = precomputeUserFunctionResults(scenario, controller)
       if (pending !== undefined) await pending
       if (controller.signal.aborted) return false
       // Create the recorder before canceling the old one, so that the current run continues if the new scenario cannot
@@ -195,7 +194,7 @@ export const createSessionStore = (initial?: LoadedRun) =>
               // Report skipped actions only for the unchanged scenario. A change by the user often makes a later action
               // pointless, and that is not a mistake in the file.
               if (get().opened?.recording === recording)
-                showSkippedActions(
+                showNoticeAboutSkippedActions(
                   inProgress || branch > 0 || undoHistory.position > 0 ? [] : recorder.skippedActions(),
                 )
             })
@@ -349,7 +348,7 @@ export const mainSession = createSessionStore()
  * Provides the session store to components. The default is the main run. Each side of a comparison provides its own
  * store, as does the view of one system in a run that combines several.
  */
-export const SessionStoreContext = createContext<ReadableRunStore<SessionState>>(mainSession)
+export const SessionStoreContext = createContext<ReadOnlyStore<SessionState>>(mainSession)
 
 /** Returns the session store of the component's run, to read it in an effect or event handler without subscribing. */
 export const useSessionStore = () => use(SessionStoreContext)
@@ -362,7 +361,7 @@ export const keyStepsUseLogicalTime = ({ opened }: SessionState): boolean | unde
 
 /** Selects from the session of the run that the component belongs to. */
 export const useSession = <Selected>(select: (session: SessionState) => Selected) =>
-  useRunStore(useSessionStore(), select)
+  useStoreSelector(useSessionStore(), select)
 
 /** Returns the run that the component belongs to, or undefined while no run is open. */
 export const useLoadedRun = () => useSession((session) => session.opened)

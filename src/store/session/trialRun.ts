@@ -9,7 +9,7 @@ import { recordRunIncrementally } from './recordInSlices.ts'
  * Records a scenario without showing it, in short time slices so that the user can keep typing. Rejects if the user's
  * code throws an error. Never settles after an abort.
  */
-export function recordTrialRun(scenario: Scenario, signal: AbortSignal): Promise<Recording> {
+export function recordRunInBackground(scenario: Scenario, signal: AbortSignal): Promise<Recording> {
   return new Promise((resolve, reject) => {
     const protocol = getLoadedProtocol(scenario.lab)
     const recorder = new Recorder(protocol, scenario)

@@ -30,7 +30,7 @@ export const UNDO_MERGE_WINDOW_ms = 1000
  * The `change` of an edit in a code editor. Consecutive edits merge after any pause, because the editor has its own,
  * finer undo history.
  */
-export const CODE_EDIT_NAME = 'the code'
+export const UNDO_LABEL_FOR_CODE_EDITS = 'the code'
 
 /** Returns the latest entry that has not been undone. */
 export function entryToUndo({ entries, position }: UndoHistory): UndoEntry | undefined {
@@ -48,7 +48,7 @@ export function pushUndoEntry(history: UndoHistory, entry: UndoEntry): UndoHisto
   const shouldMerge =
     typeof entry.change === 'string' &&
     last?.change === entry.change &&
-    (entry.change === CODE_EDIT_NAME || entry.done_ms - last.done_ms < UNDO_MERGE_WINDOW_ms)
+    (entry.change === UNDO_LABEL_FOR_CODE_EDITS || entry.done_ms - last.done_ms < UNDO_MERGE_WINDOW_ms)
   const kept = history.entries.slice(0, shouldMerge ? history.position - 1 : history.position)
   const list = [...kept, shouldMerge ? { ...entry, before: last.before } : entry].slice(-MAX_UNDO_ENTRIES)
   return { entries: list, position: list.length }

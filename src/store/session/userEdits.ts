@@ -4,10 +4,10 @@ import { ScenarioRun } from '../../engine/run/run.ts'
 import { attachEventTraceToRun, runAndTraceEvents } from '../../engine/run/runTrace.ts'
 import { validateScenario } from '../../engine/scenario/parse.ts'
 import {
+  markScenarioChangedAtStep,
   type Scenario,
   type ScenarioAction,
   toScenarioDocument,
-  withChangeAtStep,
   withScenarioFiles,
 } from '../../engine/scenario/scenario.ts'
 import type { ValidationError } from '../../engine/scenario/validationError.ts'
@@ -16,7 +16,7 @@ import { scenarioFormats } from '../../narration/registry.ts'
 import { getCachedBuiltInScenario } from '../loading/builtInScenarios.ts'
 import { validateChallengeActions } from './allowedMoves.ts'
 import { actionsForNewBranch, BranchTree } from './branchTree.ts'
-import { producesSameRun, serializeRunParameters, withEditDescription } from './editDescription.ts'
+import { producesSameRun, serializeRunParameters, withTitleDescribingEdits } from './editDescription.ts'
 import { areSameKeySteps, firstChangedStep } from './firstChangedStep.ts'
 import { type LoadedRun, lastActionStep, type SessionSnapshot } from './openRun.ts'
 
@@ -201,7 +201,10 @@ export function applyScenarioEdit(
     action.at_step === undefined || action.at_event !== undefined ? action : withEventNames(action, recording),
   )
   const script = scriptedActionsOf(protocol, getCachedBuiltInScenario(source.builtIn ?? shown.basedOn))
-  const before = withChangeAtStep(restoreScriptedActions({ ...shown, actions }, script), firstChangedStep(opened))
+  const before = markScenarioChangedAtStep(
+    restoreScriptedActions({ ...shown, actions }, script),
+    firstChangedStep(opened),
+  )
   const changed = noteChangeOfRun(before, change(before), changedAtStep)
   const checked = validateScenario(toScenarioDocument(changed), scenarioFormats)
   if (!checked.ok) return checked
@@ -234,7 +237,7 @@ export function applyScenarioEdit(
   if (original === undefined) return succeed(scenario, undefined, leftOut)
   // If all values match the original again, restore the original with its title and summary.
   if (producesSameRun(scenario, original)) return succeed(original, basedOn)
-  return succeed(withEditDescription(protocol, scenario, original), undefined, leftOut)
+  return succeed(withTitleDescribingEdits(protocol, scenario, original), undefined, leftOut)
 }
 
 /**
@@ -245,7 +248,7 @@ function noteChangeOfRun(before: Scenario, after: Scenario, step: number): Scena
   const { changed_at_step: _, ...unchanged } = after
   if (!areSameKeySteps(before.beats, after.beats)) return unchanged
   const isSameRun = after.actions === before.actions && after.files === before.files && producesSameRun(after, before)
-  return isSameRun ? after : withChangeAtStep(after, step)
+  return isSameRun ? after : markScenarioChangedAtStep(after, step)
 }
 
 /**

@@ -1,5 +1,5 @@
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
-import type { BranchOrigin, CounterexampleSetup } from '../session/branchTree.ts'
+import type { BranchDefinition, CounterexampleReplaySettings } from '../session/branchTree.ts'
 
 /**
  * The maximum number of branches in a link, not counting the original run. Also limits the later actions of each
@@ -14,18 +14,18 @@ const MAX_FORK_STEP = 600_000
 const MAX_CHECKED_ACTIONS = 400_000
 
 /** Whether there are few enough branches and actions to validate them quickly for this scenario. */
-export function areBranchesWithinSizeLimits(scenario: Scenario, branches: readonly BranchOrigin[]): boolean {
+export function areBranchesWithinSizeLimits(scenario: Scenario, branches: readonly BranchDefinition[]): boolean {
   const userActionCount = branches.reduce((sum, { later = [] }) => sum + 1 + later.length, 0)
   const maxActionsPerBranch = scenario.actions.length + userActionCount
   return branches.length <= MAX_BRANCHES && branches.length * maxActionsPerBranch <= MAX_CHECKED_ACTIONS
 }
 
 /** Parses the branch origins in a link. Returns an error message if they are malformed. */
-export function parseBranchOrigins(found: unknown): readonly BranchOrigin[] | string {
+export function parseBranchOrigins(found: unknown): readonly BranchDefinition[] | string {
   if (!Array.isArray(found)) return 'The link is damaged: its list of branches (alternative runs) cannot be read.'
   if (found.length > MAX_BRANCHES)
     return `The link has ${found.length} branches (alternative runs), but the limit is ${MAX_BRANCHES}.`
-  const origins: BranchOrigin[] = []
+  const origins: BranchDefinition[] = []
   for (const [i, entry] of found.entries()) {
     const { parent, action, later = [], way, ...rest } = Object(entry) as Record<string, unknown>
     if (!isIntegerUpTo(parent, i)) return `The link is damaged: branch ${i + 1} does not start from an earlier branch.`
@@ -46,7 +46,7 @@ function hasStep(action: unknown): action is ScenarioAction {
   return isIntegerUpTo(Object(action).at_step, MAX_FORK_STEP)
 }
 
-function isCounterexample(way: unknown): way is CounterexampleSetup {
+function isCounterexample(way: unknown): way is CounterexampleReplaySettings {
   const { begun, choices = [], until_ms = 0, ...rest } = Object(way) as Record<string, unknown>
   const areChoices = Array.isArray(choices) && choices.every((choice) => isIntegerUpTo(choice, MAX_FORK_STEP))
   return (

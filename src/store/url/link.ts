@@ -4,9 +4,9 @@ import { type Scenario, toScenarioDocument } from '../../engine/scenario/scenari
 import { isObject } from '../../engine/scenario/schemaHelpers.ts'
 import { formatErrorLines } from '../../engine/scenario/validationError.ts'
 import { scenarioFormats } from '../../narration/registry.ts'
-import { hasKeyStepsOfOriginal } from '../loading/builtInScenarios.ts'
+import { hasSameKeyStepsAsBuiltIn } from '../loading/builtInScenarios.ts'
 import type { SteppingMode } from '../player/stops.ts'
-import type { BranchId, BranchOrigin } from '../session/branchTree.ts'
+import type { BranchDefinition, BranchId } from '../session/branchTree.ts'
 import type { ScenarioSource } from '../session/openRun.ts'
 import { areBranchesWithinSizeLimits, isIntegerUpTo, parseBranchOrigins } from './branchValidation.ts'
 import { eventHashOfStep, isEventHash } from './eventHash.ts'
@@ -51,7 +51,7 @@ export interface ParsedLink {
    * created.
    */
   readonly event: string | undefined
-  readonly branches: readonly BranchOrigin[]
+  readonly branches: readonly BranchDefinition[]
   readonly branch: BranchId
   /**
    * Whether the link numbers its steps and messages as the first version of Clusterscope did. `upgradeLegacyLink`
@@ -83,7 +83,7 @@ export type LinkParseResult =
 export interface SessionStateInLink {
   readonly source: ScenarioSource
   readonly scenario: Scenario
-  readonly tree: { readonly branches: readonly { readonly origin: BranchOrigin | undefined }[] }
+  readonly tree: { readonly branches: readonly { readonly origin: BranchDefinition | undefined }[] }
   readonly branch: BranchId
   readonly cursor: number
   /** The run that contains the step. If omitted, the link has a step number but no event hash. */
@@ -302,7 +302,7 @@ function packedScenario(scenario: Scenario): string | undefined {
   if (known !== undefined) return known.name
   // Omit key steps that are inherited from the original scenario, to keep the link short enough for a QR code.
   const { beats: _, ...withoutKeySteps } = scenario
-  const document = toScenarioDocument(hasKeyStepsOfOriginal(scenario) ? withoutKeySteps : scenario)
+  const document = toScenarioDocument(hasSameKeyStepsAsBuiltIn(scenario) ? withoutKeySteps : scenario)
   const isLarge = isTooLargeToPack(JSON.stringify(document))
   const name = isLarge ? undefined : `~${compressForUrl({ v: VERSION, scenario: document })}`
   packedScenarios.set(scenario, { name })

@@ -10,8 +10,8 @@ import {
 import { UserCodeError } from '../../engine/scenario/userCodeError.ts'
 import { formatErrorLines } from '../../engine/scenario/validationError.ts'
 import { getLoadedProtocol, scenarioFormats } from '../../narration/registry.ts'
-import { nameStepsOfOldLink } from '../../upgrade/upgradeLink.ts'
-import { type BranchId, type BranchOrigin, BranchTree } from '../session/branchTree.ts'
+import { findEventNamesForOldLink } from '../../upgrade/upgradeLink.ts'
+import { type BranchDefinition, type BranchId, BranchTree } from '../session/branchTree.ts'
 import { areBranchesWithinSizeLimits } from './branchValidation.ts'
 import { hashEventName } from './eventHash.ts'
 import { createLinkError, type LinkError, type ParsedLink } from './link.ts'
@@ -74,7 +74,7 @@ export async function upgradeLegacyLink(
   builtIn: string | undefined,
   scenario: Scenario,
 ): Promise<Pick<ParsedLink, 'branches' | 'cursor' | 'event'>> {
-  const named = link.usesV1Numbering ? await nameStepsOfOldLink(link, builtIn, scenario) : undefined
+  const named = link.usesV1Numbering ? await findEventNamesForOldLink(link, builtIn, scenario) : undefined
   return named ? { ...link, branches: named.branches, event: named.event && hashEventName(named.event) } : link
 }
 
@@ -82,14 +82,14 @@ export async function upgradeLegacyLink(
  * Returns the correction for a step number in a link that has no event name for the step. For example, if the branch
  * forked at step 10 and now forks at step 12, all later steps move by 2.
  */
-function stepOffset(before: readonly BranchOrigin[], { branches }: BranchTree, id: BranchId, step: number): number {
+function stepOffset(before: readonly BranchDefinition[], { branches }: BranchTree, id: BranchId, step: number): number {
   const [was, is] = [before[id - 1]?.action.at_step, branches[id]?.origin?.action.at_step]
   return was === undefined || is === undefined || step <= was ? 0 : is - was
 }
 
 function buildBranchTree(
   scenario: Scenario,
-  branches: readonly BranchOrigin[],
+  branches: readonly BranchDefinition[],
 ): { tree: BranchTree; hasUnmatchedActions: boolean } | LinkError {
   const protocol = getLoadedProtocol(scenario.lab)
   let tree = BranchTree.of(protocol, scenario)

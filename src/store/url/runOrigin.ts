@@ -13,10 +13,10 @@ type RunIdentity = { readonly lab?: unknown; readonly title?: unknown }
 let latest: (RunOrigin & RunIdentity) | undefined
 
 /** Records that the current page is about to open this scenario, so that the run can link back to the page. */
-export function rememberRunOrigin(kind: RunOrigin['kind'], { lab, title }: RunIdentity): void {
+export function rememberPageThatOpenedRun(kind: RunOrigin['kind'], { lab, title }: RunIdentity): void {
   latest = { kind, hash: location.hash, lab, title }
 }
 
-export function findRunOrigin({ lab, title }: RunIdentity): RunOrigin | undefined {
+export function findPageThatOpenedRun({ lab, title }: RunIdentity): RunOrigin | undefined {
   return latest?.lab === lab && latest?.title === title ? latest : undefined
 }

@@ -10,7 +10,7 @@ import { getLoadedProtocol } from '../../narration/registry.ts'
  *
  * @param onProgress receives the progress as text. Without it, a notice shows the progress and a Cancel button.
  */
-export function precomputeUserFunctions(
+export function precomputeUserFunctionResults(
   scenario: Scenario,
   controller: AbortController,
   onProgress?: (text: string) => void,

@@ -7,14 +7,14 @@ import styles from './ChartPanel.module.css'
 import { ChartTable } from './ChartTable.tsx'
 import { type ChartModel, formatChartSources } from './chartModel.ts'
 import { exportChartSvg } from './exportChartSvg.tsx'
-import { type ChartXAxisSelection, InteractiveChart } from './InteractiveChart.tsx'
+import { InteractiveChart, type SelectedXValueOfChart } from './InteractiveChart.tsx'
 
 interface ChartPanelProps {
   chart: ChartModel
   height: number
   /** The name of the downloaded file, without the extension. */
   fileName: string
-  choice?: ChartXAxisSelection
+  choice?: SelectedXValueOfChart
 }
 
 /** A chart with its title, its sources, a table view and an SVG download button. */

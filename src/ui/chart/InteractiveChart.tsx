@@ -21,7 +21,7 @@ import {
 const LARGE_FONT_MIN_WIDTH_px = 940
 
 /** An x value that the user selects on the chart by dragging or with the arrow keys. */
-export interface ChartXAxisSelection {
+export interface SelectedXValueOfChart {
   /** The selected value. Must be the x of a point on a curve. */
   readonly x: number
   choose(x: number): void
@@ -31,7 +31,7 @@ interface InteractiveChartProps {
   chart: ChartModel
   height: number
   small?: boolean
-  choice?: ChartXAxisSelection
+  choice?: SelectedXValueOfChart
 }
 
 /**

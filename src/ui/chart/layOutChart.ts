@@ -1,5 +1,5 @@
-import { clamp } from '../../scene/graphics/geometry.ts'
 import { groupItemsBy } from '../../engine/groupItemsBy.ts'
+import { clamp } from '../../scene/graphics/geometry.ts'
 import { type ChartModel, filterPlottablePoints, isVerticalLine } from './chartModel.ts'
 import { placeChartLabels } from './labels.ts'
 import type { ChartLayout, ChartLayoutOptions, PlacedChartCurve, PlacedChartPoint, PlotArea } from './layoutTypes.ts'

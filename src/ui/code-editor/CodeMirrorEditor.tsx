@@ -1,15 +1,15 @@
 import { EditorView } from '@codemirror/view'
 import { useEffect, useEffectEvent, useRef } from 'react'
 import { createJavaScriptEditor } from './createJavaScriptEditor.ts'
-import { type CodeErrorMark, markErrorLine, markRunningCode, type RunningCodeMark } from './lineMarks.ts'
+import { type CodeErrorHighlight, markErrorLine, markRunningCode, type RunningFunctionHighlight } from './lineMarks.ts'
 
 export interface CodeEditorProps {
   /** The name of the field for screen readers. */
   readonly label: string
   readonly text: string
   /** The error to mark in the code. Pass the same object on every render, because a new object may move the cursor. */
-  readonly error?: CodeErrorMark
-  readonly running?: RunningCodeMark
+  readonly error?: CodeErrorHighlight
+  readonly running?: RunningFunctionHighlight
   /** Whenever this is a new object, the editor gets the focus and its cursor moves to `line`. The first line is 1. */
   readonly jumpTarget?: { readonly line: number }
   /** Whether the editor has the height of its parent and scrolls. By default, it grows with the text. */

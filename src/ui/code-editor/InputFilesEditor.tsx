@@ -2,9 +2,9 @@ import { Plus, Upload, X } from 'lucide-react'
 import { useId, useRef } from 'react'
 import { formatCountWithSeparators } from '../../engine/text/plural.ts'
 import { Button } from '../controls/Button.tsx'
-import { TooLongNote } from '../controls/TooLongNote.tsx'
+import { TextTooLongWarning } from '../controls/TextTooLongWarning.tsx'
 import styles from './EditorDialog.module.css'
-import { type InputFileDraft, MAX_INPUT_NAME_LENGTH, withInputFile } from './inputFileDrafts.ts'
+import { appendFileWithValidHdfsName, type InputFileDraft, MAX_INPUT_NAME_LENGTH } from './inputFileDrafts.ts'
 
 /**
  * A file with more characters than this would make its text field slow, so it is read-only and only its beginning is
@@ -69,7 +69,7 @@ export function InputFilesEditor({
         <Button
           ref={addButton}
           disabled={isFull}
-          onClick={() => onChange(withInputFile(list, { name: 'input', text: '' }))}
+          onClick={() => onChange(appendFileWithValidHdfsName(list, { name: 'input', text: '' }))}
         >
           <Plus size={15} />
           Add a file
@@ -121,7 +121,7 @@ function InputFileFields({ file, number, maxNameLength, onChange, onRemove }: In
           <X size={15} />
         </Button>
       </div>
-      <TooLongNote text={file.name} maxLength={maxNameLength} />
+      <TextTooLongWarning text={file.name} maxLength={maxNameLength} />
       <textarea
         aria-label={`Text of file ${number}`}
         placeholder="Type or paste the lines of the file"

@@ -3,7 +3,7 @@ import { javascript } from '@codemirror/lang-javascript'
 import { bracketMatching, HighlightStyle, indentOnInput, syntaxHighlighting } from '@codemirror/language'
 import { EditorView, keymap, lineNumbers } from '@codemirror/view'
 import { tags } from '@lezer/highlight'
-import { LINE_MARK_EXTENSIONS } from './lineMarks.ts'
+import { LINE_HIGHLIGHT_EDITOR_EXTENSIONS } from './lineMarks.ts'
 
 const editorTheme = EditorView.theme({
   '&': { border: '1px solid var(--line-2)', borderRadius: 'var(--r2)', background: 'var(--paper)' },
@@ -66,7 +66,7 @@ export function createJavaScriptEditor(
     extensions: [
       lineNumbers(),
       EditorView.lineWrapping,
-      LINE_MARK_EXTENSIONS,
+      LINE_HIGHLIGHT_EDITOR_EXTENSIONS,
       replaceSelectionWithoutStyles,
       history(),
       indentOnInput(),

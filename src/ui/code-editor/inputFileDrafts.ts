@@ -22,7 +22,10 @@ function unusedFileName(wanted: string, files: readonly InputFileDraft[]): strin
 }
 
 /** Appends a file, and renames it if its name is invalid or taken. */
-export function withInputFile(files: readonly InputFileDraft[], { name, text }: InputFileDraft): InputFileDraft[] {
+export function appendFileWithValidHdfsName(
+  files: readonly InputFileDraft[],
+  { name, text }: InputFileDraft,
+): InputFileDraft[] {
   return [...files, { name: unusedFileName(name, files), text }]
 }
 
@@ -30,7 +33,7 @@ export function withInputFile(files: readonly InputFileDraft[], { name, text }: 
  * Appends a file and keeps its name, because a program may read the file by that name. If the name is taken, adds a
  * number.
  */
-export function withNamedInputFile(files: readonly InputFileDraft[], file: InputFileDraft): InputFileDraft[] {
+export function appendFileKeepingItsName(files: readonly InputFileDraft[], file: InputFileDraft): InputFileDraft[] {
   let { name } = file
   for (let copy = 2; files.some((other) => other.name === name); copy++)
     name = file.name.replace(/(\.[^.]*)?$/, `-${copy}$1`)

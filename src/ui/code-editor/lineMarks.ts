@@ -2,7 +2,7 @@ import { type Range, StateEffect, StateField, type Text } from '@codemirror/stat
 import { Decoration, type DecorationSet, EditorView } from '@codemirror/view'
 import { clamp } from '../../scene/graphics/geometry.ts'
 
-export interface CodeErrorMark {
+export interface CodeErrorHighlight {
   /** The first line is 1. */
   readonly line: number | null
   /** Shown below the line. The caller must also make the message available to screen readers. */
@@ -12,7 +12,7 @@ export interface CodeErrorMark {
 }
 
 /** The function that ran in the current step. */
-export interface RunningCodeMark {
+export interface RunningFunctionHighlight {
   readonly from: number
   readonly to: number
   /** Shown beside the function's first line. */
@@ -48,7 +48,7 @@ const markLine = (doc: Text, line: number, attributes: Record<string, string>) =
   Decoration.line({ attributes }).range(nearestLine(doc, line).from)
 
 /** Marks the line of an error, or removes the mark. */
-export function markErrorLine(view: EditorView, error: CodeErrorMark | undefined): void {
+export function markErrorLine(view: EditorView, error: CodeErrorHighlight | undefined): void {
   if (error?.line == null) return errorMarks.show(view, [])
   const { from, number } = nearestLine(view.state.doc, error.line)
   const attributes = {
@@ -61,7 +61,7 @@ export function markErrorLine(view: EditorView, error: CodeErrorMark | undefined
 }
 
 /** Marks the running function, or removes the mark. Scrolls to the function unless the user is typing. */
-export function markRunningCode(view: EditorView, running: RunningCodeMark | undefined): void {
+export function markRunningCode(view: EditorView, running: RunningFunctionHighlight | undefined): void {
   if (running === undefined) return runningMarks.show(view, [])
   const { doc } = view.state
   const { from, to, label, notes } = running
@@ -98,4 +98,4 @@ const lineMarkTheme = EditorView.theme({
   },
 })
 
-export const LINE_MARK_EXTENSIONS = [errorMarks.field, runningMarks.field, lineMarkTheme]
+export const LINE_HIGHLIGHT_EDITOR_EXTENSIONS = [errorMarks.field, runningMarks.field, lineMarkTheme]

@@ -1,9 +1,9 @@
 import { useEffect, useRef, useState } from 'react'
 import {
+  type ArchivedCodeDraft,
   type CodeDraft,
   type CodeDraftStore,
-  type EarlierDraft,
-  hasLargeInput,
+  hasLargeInputFiles,
 } from '../../store/drafts/CodeDraftStore.ts'
 import { getRunBeingEdited } from '../../store/session/editScenario.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
@@ -11,16 +11,16 @@ import { mainSession } from '../../store/session/session.ts'
 import { formatLink } from '../../store/url/link.ts'
 
 /** Changes the draft. If the change removes something, `removed` is a sentence that says so, and Undo is offered. */
-export type EditCodeDraft<Draft> = (change: (old: Draft) => Draft, removed?: string) => void
+export type CodeDraftUpdater<Draft> = (change: (old: Draft) => Draft, removed?: string) => void
 
 interface CodeDraftState<Draft> {
   readonly draft: Draft
-  readonly earlierDrafts: readonly EarlierDraft<Draft>[]
+  readonly earlierDrafts: readonly ArchivedCodeDraft<Draft>[]
   /** A warning, present if the browser could not save all of the draft. */
   readonly storageWarning: string | undefined
   /** The latest change, if it removed something. */
   readonly removal: { readonly message: string; undo(): void } | undefined
-  readonly edit: EditCodeDraft<Draft>
+  readonly edit: CodeDraftUpdater<Draft>
   /** Adds the draft to the earlier drafts. Call it before replacing the user's code. */
   keepAsEarlier(): void
   /** Calls `applyDraft`, which puts the draft into the open scenario, and then removes the draft from the editor. */
@@ -67,7 +67,7 @@ export function useCodeDraft<Draft extends CodeDraft>(
     draft,
     // Earlier drafts are saved without large input files. Give them the current files, so that restoring one keeps the
     // input.
-    earlierDrafts: hasLargeInput(draft)
+    earlierDrafts: hasLargeInputFiles(draft)
       ? earlierDrafts.map((item) => ({ ...item, draft: { ...item.draft, files: item.draft.files ?? draft.files } }))
       : earlierDrafts,
     storageWarning: unsavedPart && STORAGE_WARNINGS[unsavedPart],
@@ -90,7 +90,7 @@ export function useCodeDraft<Draft extends CodeDraft>(
       const isInUrl = run === mainSession.getState().opened && fitsInLink(run)
       // Keep a draft with large input files unless the URL holds them. Otherwise they would be lost when the tab
       // closes.
-      if (isInUrl || !hasLargeInput(draft)) store.delete(id)
+      if (isInUrl || !hasLargeInputFiles(draft)) store.delete(id)
       if (!isInUrl && JSON.stringify(draft) !== JSON.stringify(unedited)) store.keepAsEarlier(draft)
     },
   }

@@ -8,13 +8,13 @@ import styles from './ActionForm.module.css'
 import {
   type ActionFormField,
   type ActionFormValues,
-  type ClarifyingQuestion,
+  type QuestionAboutAmbiguousInput,
   toActionArguments,
 } from './actionFields.ts'
 import { Button } from './Button.tsx'
 import { useActionFormOpenState } from './openActionForm.ts'
-import { pasteInteger } from './pasteHandlers.ts'
-import { refuseTextLongerThan } from './TooLongNote.tsx'
+import { handlePasteIntoIntegerField } from './pasteHandlers.ts'
+import { createMaxLengthInputValidator } from './TextTooLongWarning.tsx'
 
 export interface ActionFormProps {
   label: string
@@ -41,7 +41,7 @@ export function ActionForm({ label, fields, submitLabel = () => label, onSubmit,
   const initial = submitLabel(Object.fromEntries(fields.map((field) => [field.name, field.initial])))
   const [submitText, setSubmitText] = useState(initial)
   const [refusal, setRefusal] = useState<readonly string[]>([])
-  const [question, setQuestion] = useState<ClarifyingQuestion & { readonly field: string }>()
+  const [question, setQuestion] = useState<QuestionAboutAmbiguousInput & { readonly field: string }>()
   /** The answer that the user chose for each field. */
   const answers = useRef(new Map<string, string>())
   const setOpen = (isOpen: boolean) => {
@@ -204,12 +204,12 @@ function FieldInput({ field, id }: { field: Exclude<ActionFormField, { kind: 'se
     )
   }
   if (field.kind === 'text')
-    return <input {...common} title={field.hint} onInput={refuseTextLongerThan(200)} required />
+    return <input {...common} title={field.hint} onInput={createMaxLengthInputValidator(200)} required />
   return (
     <input
       {...common}
       type="number"
-      onPaste={pasteInteger}
+      onPaste={handlePasteIntoIntegerField}
       inputMode="numeric"
       min={field.min}
       max={field.max}

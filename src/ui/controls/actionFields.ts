@@ -11,14 +11,14 @@ export type ActionFormField = { readonly name: string; readonly label: string; r
       readonly hint?: string
       readonly follows?: (values: ActionFormValues) => string
       /** Returns a question if the text is ambiguous. The form is submitted only after the answer. */
-      readonly ask?: (text: string) => ClarifyingQuestion | undefined
+      readonly ask?: (text: string) => QuestionAboutAmbiguousInput | undefined
     }
   /** Checkboxes. The value is the comma-separated list of the checked options. */
   | { readonly kind: 'set'; readonly options: readonly string[]; readonly hint?: string }
 )
 
 /** A question about the text in a field. The `value` of the chosen answer replaces that text. */
-export interface ClarifyingQuestion {
+export interface QuestionAboutAmbiguousInput {
   readonly text: string
   readonly answers: readonly { readonly label: string; readonly value: string }[]
 }

@@ -5,7 +5,7 @@ import { parsePastedInteger } from '../../engine/text/pastedList.ts'
  * The paste handler of an `<input type="number">` for a whole number. Browsers drop the characters that they do not
  * expect, which would turn "1,5" into 15 and "8 14" into 814.
  */
-export function pasteInteger(event: ClipboardEvent<HTMLInputElement>): void {
+export function handlePasteIntoIntegerField(event: ClipboardEvent<HTMLInputElement>): void {
   const input = event.currentTarget
   const text = event.clipboardData.getData('text')
   if (/^\d*$/.test(text)) return
@@ -24,7 +24,7 @@ export function pasteInteger(event: ClipboardEvent<HTMLInputElement>): void {
 }
 
 /** The paste handler of a one-line field for a list. Some browsers would join the lines 8 and 14 into 814. */
-export function pasteLinesAsList(event: ClipboardEvent<HTMLInputElement>): void {
+export function handlePasteIntoListField(event: ClipboardEvent<HTMLInputElement>): void {
   const pasted = event.clipboardData.getData('text').trim()
   if (!/[\r\n]/.test(pasted)) return
   event.preventDefault()

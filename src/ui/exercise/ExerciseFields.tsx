@@ -3,10 +3,10 @@ import { parsePastedInteger } from '../../engine/text/pastedList.ts'
 import type { ChoiceControlProps } from '../controls/LabeledSelect.tsx'
 import type { SteppedNumberProps } from '../controls/MinusAndPlusButtons.tsx'
 import { MinusAndPlusButtons } from '../controls/MinusAndPlusButtons.tsx'
-import { pasteLinesAsList } from '../controls/pasteHandlers.ts'
+import { handlePasteIntoListField } from '../controls/pasteHandlers.ts'
 import { SegmentedControl } from '../controls/SegmentedControl.tsx'
 import styles from './ExerciseFields.module.css'
-import { type DraftConversion, useInputDraft } from './useInputDraft.ts'
+import { type InputFieldParserAndFormatter, useValidatedInputField } from './useValidatedInputField.ts'
 
 /** The error below a field. The element always exists, so that screen readers announce a new error. */
 export function ExerciseFieldError({ id, error }: { id: string; error: string | undefined }) {
@@ -17,7 +17,7 @@ export function ExerciseFieldError({ id, error }: { id: string; error: string | 
   )
 }
 
-interface ExerciseTextFieldProps<Value> extends DraftConversion<Value, string> {
+interface ExerciseTextFieldProps<Value> extends InputFieldParserAndFormatter<Value, string> {
   /** The label should include the field's limits, as in "Nodes (IDs from 0 to 31)". */
   label: string
   /** The width in pixels. */
@@ -42,7 +42,7 @@ export function ExerciseTextField<Value>(props: ExerciseTextFieldProps<Value>) {
       {lines > 1 ? (
         <textarea {...attributes} rows={lines} />
       ) : (
-        <input {...attributes} type="text" onPaste={pasteLinesAsList} />
+        <input {...attributes} type="text" onPaste={handlePasteIntoListField} />
       )}
       {errorMessage}
     </div>
@@ -50,8 +50,8 @@ export function ExerciseTextField<Value>(props: ExerciseTextFieldProps<Value>) {
 }
 
 /** Returns the attributes of a text input that edits a value, and the element that shows why its text is invalid. */
-function useTextInput<Value>(conversion: DraftConversion<Value, string>) {
-  const { draft, setDraft, error } = useInputDraft(conversion)
+function useTextInput<Value>(conversion: InputFieldParserAndFormatter<Value, string>) {
+  const { draft, setDraft, error } = useValidatedInputField(conversion)
   const id = useId()
   const input = {
     id,
@@ -90,7 +90,7 @@ export function ExerciseNumberField(props: Omit<SteppedNumberProps, 'step'>) {
   )
 }
 
-interface ExerciseInlineFieldProps<Value> extends DraftConversion<Value, string> {
+interface ExerciseInlineFieldProps<Value> extends InputFieldParserAndFormatter<Value, string> {
   /** The field's name for screen readers, such as "Node that joins". */
   label: string
   before: string

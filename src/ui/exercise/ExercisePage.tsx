@@ -2,11 +2,11 @@ import { ArrowRight } from 'lucide-react'
 import type { ReactNode } from 'react'
 import type { Sentence } from '../../engine/record/stepNote.ts'
 import { parseKeyStepHeadline } from '../../scene/keyStepClaims.ts'
-import { type ExerciseScenario, openExerciseRun } from '../../store/url/openExerciseRun.ts'
+import { type ExerciseScenario, openExerciseAsRun } from '../../store/url/openExerciseAsRun.ts'
 import { Button } from '../controls/Button.tsx'
 import { PageNarration } from '../narration/Narration.tsx'
-import type { NodeChipStyler } from '../narration/NodeChip.tsx'
-import { plainNodeChipStyle } from '../narration/NodeChip.tsx'
+import type { NodeChipStyleGetter } from '../narration/NodeChip.tsx'
+import { getPlainNodeChipStyle } from '../narration/NodeChip.tsx'
 import { flushUrlState } from '../page/useUrlState.ts'
 import styles from './ExercisePage.module.css'
 
@@ -20,7 +20,7 @@ interface ExercisePageProps {
   /** The answer in one sentence. In a string, text between asterisks is highlighted. */
   headline: Sentence | string
   /** The style of each node's chip in the headline. */
-  toneOf?: NodeChipStyler
+  toneOf?: NodeChipStyleGetter
   /** Creates the scenario that "Step through it" opens. Without it, the button is disabled. */
   scenario: (() => ExerciseScenario) | undefined
   /** A sentence below the headline, such as the reason why there is no run. */
@@ -33,7 +33,7 @@ interface ExercisePageProps {
 
 /** The layout of every "Enter your own exercise" page: a strip of fields, a headline, and the whole answer. */
 export function ExercisePage(props: ExercisePageProps) {
-  const { topic, question, fields, headline, toneOf = plainNodeChipStyle, scenario, note, figure, children } = props
+  const { topic, question, fields, headline, toneOf = getPlainNodeChipStyle, scenario, note, figure, children } = props
   return (
     <div className={styles.page} data-projected>
       <h1 className="visually-hidden">{topic}: Enter your own exercise</h1>
@@ -57,7 +57,7 @@ export function ExercisePage(props: ExercisePageProps) {
           disabled={scenario === undefined}
           onClick={() => {
             flushUrlState()
-            if (scenario) void openExerciseRun(scenario)
+            if (scenario) void openExerciseAsRun(scenario)
           }}
         >
           Step through it

@@ -4,7 +4,11 @@ import type { LoadedRun } from '../../store/session/openRun.ts'
 import { getViewportRect } from '../dom/cssZoom.ts'
 import { FeatureSlot } from '../slots.tsx'
 import styles from './HoverHighlight.module.css'
-import { type HighlightableElement, highlightRelatedElements, readNarrationMention } from './highlightRelated.ts'
+import {
+  type HighlightableElement,
+  highlightRelatedElements,
+  readMentionedItemFromElement,
+} from './highlightRelated.ts'
 import { useLabGlossary } from './TextWithGlossaryTerms.tsx'
 import { useHoveredElement } from './useHoveredElement.ts'
 
@@ -20,7 +24,7 @@ export function HoverHighlight({ opened }: { opened: LoadedRun }) {
     return mark && page ? highlightRelatedElements(page, mark, opened) : undefined
   }, [mark, opened])
   if (!mark?.isConnected) return null
-  const mention = isHeld ? readNarrationMention(mark) : undefined
+  const mention = isHeld ? readMentionedItemFromElement(mark) : undefined
   const term = mark.dataset.term ?? splitAtGlossaryTerms(mention?.text ?? '', glossary).find((item) => item.term)?.term
   if (term === undefined && mention === undefined) return null
   return (

@@ -1,6 +1,6 @@
 import {
   findNarrationHighlightTargets,
-  type MentionedItem,
+  type ItemMentionedInNarration,
   type NarrationHighlightTargets,
 } from '../../scene/mention.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
@@ -14,16 +14,18 @@ export const HIGHLIGHTABLE_ELEMENT_SELECTOR =
   '[data-node], [data-card], [data-lane-of], [data-message], [data-flying], [data-event], [data-line], [data-field], [data-key]'
 const HIGHLIGHTABLE_SELECTOR = `${HIGHLIGHTABLE_ELEMENT_SELECTOR}, [data-lane], [data-flight], [data-pointer]`
 
-export const readNarrationMention = ({ dataset }: HighlightableElement): MentionedItem | undefined =>
+export const readMentionedItemFromElement = ({
+  dataset,
+}: HighlightableElement): ItemMentionedInNarration | undefined =>
   dataset.mention === undefined
     ? undefined
-    : { kind: dataset.mention as MentionedItem['kind'], text: dataset.text ?? '' }
+    : { kind: dataset.mention as ItemMentionedInNarration['kind'], text: dataset.text ?? '' }
 
 const nodeOf = ({ dataset }: HighlightableElement) => dataset.node ?? dataset.card ?? dataset.lane ?? dataset.laneOf
 
 function matchesMention(
   element: HighlightableElement,
-  { kind, text }: MentionedItem,
+  { kind, text }: ItemMentionedInNarration,
   { nodes, messages, steps, lines, fields }: NarrationHighlightTargets,
 ): boolean {
   const { message, flight, flying, event, line, field, key, pointer } = element.dataset
@@ -56,8 +58,9 @@ export function highlightRelatedElements(
 ): () => void {
   const pieces = [...page.querySelectorAll<HighlightableElement>('[data-testid="narration"] [data-mention]')]
   const node = nodeOf(source)
-  const own = readNarrationMention(source) ?? (node === undefined ? undefined : { kind: 'node' as const, text: node })
-  const mentions = (own ? [own] : pieces.flatMap((piece) => readNarrationMention(piece) ?? []))
+  const own =
+    readMentionedItemFromElement(source) ?? (node === undefined ? undefined : { kind: 'node' as const, text: node })
+  const mentions = (own ? [own] : pieces.flatMap((piece) => readMentionedItemFromElement(piece) ?? []))
     .map((mention) => [mention, findNarrationHighlightTargets(mention, frame, protocol)] as const)
     .filter((pair) => own !== undefined || matchesMention(source, ...pair))
   const highlighted = [

@@ -27,7 +27,7 @@ export function MenuContent(props: ComponentProps<typeof DropdownMenu.Content>) 
 }
 
 /** The instruction in the first row of a menu that was opened by "Try it". */
-export function MenuInstruction({ text }: { text: string | undefined }) {
+export function MenuInstructionRow({ text }: { text: string | undefined }) {
   return (
     text && (
       <DropdownMenu.Label className={styles.instruction} data-instruction>
@@ -57,7 +57,7 @@ export function ContextMenu({ at, title, instruction, items, onClose }: ContextM
         <span className={styles.anchor} style={{ left: at.x, top: at.y }} />
       </DropdownMenu.Trigger>
       <MenuContent side={side} aria-label={title}>
-        <MenuInstruction text={instruction} />
+        <MenuInstructionRow text={instruction} />
         <DropdownMenu.Label className={styles.title}>{title}</DropdownMenu.Label>
         {items.map((item) => (
           <DropdownMenu.Item

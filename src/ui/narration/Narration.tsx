@@ -5,14 +5,14 @@ import { sentenceSegmentToMentionedItem } from '../../scene/mention.ts'
 import { TextWithGlossaryTerms } from '../highlight/TextWithGlossaryTerms.tsx'
 import { LectureHeadlineContext } from './lectureClaimContext.ts'
 import styles from './Narration.module.css'
-import { NodeChip, type NodeChipStyler, plainNodeChipStyle } from './NodeChip.tsx'
+import { getPlainNodeChipStyle, NodeChip, type NodeChipStyleGetter } from './NodeChip.tsx'
 import { useNodeChipStyle } from './useNodeChipStyle.ts'
 
 interface NarrationProps {
   sentence: Sentence
   isLive?: boolean
   /** The style of each node's chip. By default, it shows the node's status in the open run. */
-  toneOf?: NodeChipStyler
+  toneOf?: NodeChipStyleGetter
 }
 
 /**
@@ -43,7 +43,7 @@ export function PageNarration({ sentence, ...options }: NarrationProps) {
  */
 export function StaticNarration({
   sentence,
-  toneOf = plainNodeChipStyle,
+  toneOf = getPlainNodeChipStyle,
   ...attributes
 }: Omit<NarrationProps, 'isLive'>) {
   const isLong = sentenceToText(sentence).length > MAX_SENTENCE_LENGTH
@@ -57,7 +57,7 @@ export function StaticNarration({
 /** The maximum length of a sentence at normal font size, in characters. Only long names exceed it. */
 const MAX_SENTENCE_LENGTH = 150
 
-function SentenceSegments({ sentence, toneOf }: { sentence: Sentence; toneOf: NodeChipStyler }) {
+function SentenceSegments({ sentence, toneOf }: { sentence: Sentence; toneOf: NodeChipStyleGetter }) {
   return sentence.map((segment, i) => {
     if (typeof segment === 'string')
       return (
@@ -102,7 +102,7 @@ const truncateLongWords = (text: string) =>
 interface PieceProps {
   segment: Exclude<SentenceSegment, string>
   first: boolean
-  toneOf: NodeChipStyler
+  toneOf: NodeChipStyleGetter
 }
 
 function Piece({ segment, first, toneOf }: PieceProps) {

@@ -5,9 +5,9 @@ import styles from './NodeChip.module.css'
 export type NodeChipStyle = 'plain' | 'joining' | 'down' | 'faint'
 
 /** Returns the style of a node's chip. */
-export type NodeChipStyler = (address: Address) => NodeChipStyle
+export type NodeChipStyleGetter = (address: Address) => NodeChipStyle
 
-export const plainNodeChipStyle: NodeChipStyler = () => 'plain'
+export const getPlainNodeChipStyle: NodeChipStyleGetter = () => 'plain'
 
 interface NodeChipProps {
   address: Address

@@ -1,5 +1,9 @@
 import { captionBeforeFirstStep, captionForFrame } from '../../scene/caption.ts'
-import { currentKeyStepHeadline, finalKeyStepHeadline, userCodeFailureHeadline } from '../../store/player/keySteps.ts'
+import {
+  currentKeyStepHeadline,
+  finalKeyStepHeadline,
+  getHeadlineForUserCodeError,
+} from '../../store/player/keySteps.ts'
 import { usePlayer, useSteppingMode } from '../../store/player/player.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { useView } from '../../store/view.ts'
@@ -23,7 +27,7 @@ export function StepNarration({ opened, headline }: StepNarrationProps) {
   // While the player advances to a key step, the sentences of the steps in between would change too fast to read.
   const shown = heading === undefined || heading > opened.recording.length ? opened : atStep(opened, heading)
   const claim = isKeyStepMode
-    ? (userCodeFailureHeadline(shown) ??
+    ? (getHeadlineForUserCodeError(shown) ??
       (headline ? [headline] : undefined) ??
       currentKeyStepHeadline(shown) ??
       finalKeyStepHeadline(shown))

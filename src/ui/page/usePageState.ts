@@ -1,6 +1,6 @@
 import { useEffect } from 'react'
 import type { UrlCodec } from '../../engine/text/urlCodec.ts'
-import { SHOW_UNTIL_NAVIGATION, showErrorNotice } from '../../store/notices.ts'
+import { NOTICE_UNTIL_PAGE_CHANGES, showErrorNotice } from '../../store/notices.ts'
 import { useUrlState } from './useUrlState.ts'
 
 /** Merges changes into the state of a page. */
@@ -31,7 +31,7 @@ export function usePageState<State>(
     if (errors.length === 0 || notice === 'silent') return
     const { title = 'Part of this link is invalid', advice } = notice
     const lines = advice === undefined ? errors : [...errors, advice]
-    showErrorNotice(title, lines, SHOW_UNTIL_NAVIGATION)
+    showErrorNotice(title, lines, NOTICE_UNTIL_PAGE_CHANGES)
   }, [urlState, codec, notice])
   return [
     state,

@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState } from 'react'
-import { usePresentedStop } from '../../store/presentedStop.ts'
+import { useCurrentLectureStopStore } from '../../store/presentedStop.ts'
 
 /** Browsers reject more than about 100 URL updates in 30 seconds. */
 const MIN_WRITE_INTERVAL_ms = 350
@@ -39,7 +39,7 @@ export function useUrlState<T>(
     if (text === syncedText.current || (syncedText.current === '' && text === format(parse('')))) return
     // A lecture finds its current key step by comparing the URL with the text in the lecture file. So do not rewrite a
     // URL that already means the same state.
-    if (usePresentedStop.getState().page !== undefined && text === format(parse(syncedText.current))) return
+    if (useCurrentLectureStopStore.getState().page !== undefined && text === format(parse(syncedText.current))) return
     const write = () => {
       if (text === syncedText.current) return
       syncedText.current = text

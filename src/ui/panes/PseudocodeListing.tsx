@@ -1,15 +1,15 @@
 import { memo, useEffect, useRef } from 'react'
 import type { Address } from '../../engine/kernel/role.ts'
-import type { StepNote } from '../../engine/record/stepNote.ts'
-import { findPseudocodeLine } from '../../narration/stepSentence.ts'
 import { lastPseudocodeLineId, type Step } from '../../engine/record/step.ts'
+import type { StepNote } from '../../engine/record/stepNote.ts'
 import type { PseudocodeLine, PseudocodeProcedure } from '../../engine/run/protocol.ts'
+import { findPseudocodeLine } from '../../narration/stepSentence.ts'
 import { getVisibleRun } from '../../store/activeLayer.ts'
 import { jumpToStep } from '../../store/player/player.ts'
 import { useElementSize } from '../hooks/useElementSize.ts'
-import { NodeChip, type NodeChipStyler } from '../narration/NodeChip.tsx'
+import { NodeChip, type NodeChipStyleGetter } from '../narration/NodeChip.tsx'
 import { FeatureSlot } from '../slots.tsx'
-import { useEditOptionsOfCodeLine } from './lineVariant.ts'
+import { useEditOptionsOfPseudocodeLine } from './lineVariant.ts'
 import styles from './PseudocodeListing.module.css'
 
 type ListedStep = Pick<Step, 'node' | 'notes'>
@@ -18,7 +18,7 @@ type ListedStep = Pick<Step, 'node' | 'notes'>
  * Maps a line id to the nodes that are paused at that line, as threads can be. If a lab provides this map, all
  * procedures are shown, not only the running one.
  */
-export type NodesByCodeLine = ReadonlyMap<string, readonly Address[]>
+export type PausedNodesByPseudocodeLine = ReadonlyMap<string, readonly Address[]>
 
 /** Space above the first line, in pixels. Must match the style sheet. */
 const PADDING = 12
@@ -26,12 +26,12 @@ const PADDING = 12
 interface PseudocodeListingProps extends PseudocodeListingOptions {
   lastStep: ListedStep | undefined
   listing: readonly PseudocodeProcedure[]
-  toneOf: NodeChipStyler
+  toneOf: NodeChipStyleGetter
 }
 
 /** Lets a lab show more procedures than the one that is running. */
 export interface PseudocodeListingOptions {
-  nodesAtLine?: NodesByCodeLine
+  nodesAtLine?: PausedNodesByPseudocodeLine
   /** The name of the procedure to show in a step that runs no code. */
   idleProcedure?: string
   /** The names of procedures that belong together. If one of them is shown, all are. */
@@ -104,7 +104,7 @@ const Line = memo(function Line({
   const running = step !== undefined && lastPseudocodeLineId(step) === line.id
   const skipped = notes.length === 0 && nodesHere === undefined
   const tone = running ? styles.running : skipped ? styles.skipped : ''
-  const lineMutation = useEditOptionsOfCodeLine(line.id)
+  const lineMutation = useEditOptionsOfPseudocodeLine(line.id)
   const { mutation, variant = 'own' } = lineMutation ?? {}
   const text = typeof variant === 'string' ? line.text : (mutation?.instead?.[variant.as] ?? line.text)
   const isDisabled = variant === 'out'

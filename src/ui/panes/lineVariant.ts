@@ -19,7 +19,7 @@ export function getPseudocodeLineVariant(
  * Returns the ways in which the user can change a pseudocode line, and how it is currently changed. Returns undefined
  * if the line cannot be changed.
  */
-export function useEditOptionsOfCodeLine(
+export function useEditOptionsOfPseudocodeLine(
   line: string,
 ): { mutation: CodeMutation; variant: PseudocodeLineVariant } | undefined {
   const mutation = useSession(({ opened }) => opened?.protocol.format.mutations?.find((item) => item.line === line))

@@ -1,13 +1,13 @@
 import { type MouseEvent, useRef } from 'react'
 import type { MessageId } from '../../engine/kernel/instruction.ts'
-import { crossPath, easeInOut, ORIGIN_POINT, type Point } from '../../scene/graphics/geometry.ts'
+import { createCrossMarkSvgPath, easeInOut, ORIGIN_POINT, type Point } from '../../scene/graphics/geometry.ts'
 import {
-  type DrawnMessage,
   MESSAGE_LABEL_DIMENSIONS,
+  type MessageDrawingModel,
   messageRect,
   showsLostIconBeforeLabel,
 } from '../../scene/graphics/messagePlacement.ts'
-import { pointOnTravelPath, type TravelPath, travelPathToSvg } from '../../scene/graphics/travelPath.ts'
+import { type MessageTravelPath, pointOnTravelPath, travelPathToSvg } from '../../scene/graphics/travelPath.ts'
 import type { StepAnimation } from '../../store/player/stepAnimation.ts'
 import { useView } from '../../store/view.ts'
 import { useStepAnimation } from '../hooks/useStepAnimation.ts'
@@ -15,7 +15,7 @@ import { FeatureSlot } from '../slots.tsx'
 import styles from './AnimatedMessages.module.css'
 
 interface AnimatedMessagesProps {
-  messages: readonly DrawnMessage<TravelPath>[]
+  messages: readonly MessageDrawingModel<MessageTravelPath>[]
   zoom: number
   /** Called when the user opens a message's menu. */
   onOpen(id: MessageId, at: Point): void
@@ -53,7 +53,7 @@ const DATA_WIDTH_FACTOR = 1.7
  * Draws a message's path: solid behind the message and dotted ahead of it. A lost message leaves a dashed path up to
  * the point where it was lost.
  */
-function MessagePath({ message, zoom }: { message: DrawnMessage<TravelPath>; zoom: number }) {
+function MessagePath({ message, zoom }: { message: MessageDrawingModel<MessageTravelPath>; zoom: number }) {
   const tail = useRef<SVGPathElement>(null)
   const ahead = useRef<SVGPathElement>(null)
   const { curve, tone, small, isData, lostAtReceiver } = message
@@ -74,14 +74,18 @@ function MessagePath({ message, zoom }: { message: DrawnMessage<TravelPath>; zoo
         markerEnd={tone === 'lost' || small ? undefined : `url(#${head})`}
       />
       {lostAtReceiver && (
-        <path className={styles.cross} strokeWidth={2.5 * zoom} d={crossPath(pointOnTravelPath(curve, 1), 6 * zoom)} />
+        <path
+          className={styles.cross}
+          strokeWidth={2.5 * zoom}
+          d={createCrossMarkSvgPath(pointOnTravelPath(curve, 1), 6 * zoom)}
+        />
       )}
     </g>
   )
 }
 
 interface MessageCapsuleProps extends Omit<AnimatedMessagesProps, 'messages'> {
-  message: DrawnMessage<TravelPath>
+  message: MessageDrawingModel<MessageTravelPath>
 }
 
 function MessageCapsule({ message, zoom, onOpen }: MessageCapsuleProps) {
@@ -148,7 +152,10 @@ function sheetPath(width: number, height: number): string {
   return `M${-width / 2} ${-height / 2}h${width - cut}l${cut} ${cut}v${height - cut}h${-width}z`
 }
 
-function positionOf({ rest, arrives, sentNow }: DrawnMessage<TravelPath>, { phase, progress }: StepAnimation): number {
+function positionOf(
+  { rest, arrives, sentNow }: MessageDrawingModel<MessageTravelPath>,
+  { phase, progress }: StepAnimation,
+): number {
   if (phase === 'landing' && arrives) return rest + (1 - rest) * easeInOut(progress)
   if (phase === 'changing' && sentNow) return 0
   if (phase === 'settingOut' && sentNow) return rest * easeInOut(progress)

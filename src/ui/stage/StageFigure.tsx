@@ -11,8 +11,8 @@ import {
 import type { MessageId } from '../../engine/kernel/instruction.ts'
 import type { Address } from '../../engine/kernel/role.ts'
 import type { Point } from '../../scene/graphics/geometry.ts'
-import type { DrawnMessage } from '../../scene/graphics/messagePlacement.ts'
-import type { TravelPath } from '../../scene/graphics/travelPath.ts'
+import type { MessageDrawingModel } from '../../scene/graphics/messagePlacement.ts'
+import type { MessageTravelPath } from '../../scene/graphics/travelPath.ts'
 import { isEmbedded } from '../../store/embedded.ts'
 import { useView } from '../../store/view.ts'
 import { getViewportRect } from '../dom/cssZoom.ts'
@@ -20,11 +20,11 @@ import { getPointerPosition } from '../dom/pointerPosition.ts'
 import { ContextMenu, type MenuItem } from '../menus/ContextMenu.tsx'
 import { useMenuRequestHandler } from '../menus/useMenuRequestHandler.ts'
 import { AnimatedMessages } from './AnimatedMessages.tsx'
-import { DragSurface } from './drag/DragSurface.tsx'
 import type { DragBehaviorFactory } from './drag/dragBehavior.ts'
+import { FigureDragController } from './drag/FigureDragController.tsx'
 import { MessageMenu } from './MessageMenu.tsx'
 import styles from './StageFigure.module.css'
-import { WholeStackLayerContext } from './stackLayerContext.ts'
+import { StackLayerNodeMenuContext } from './stackLayerContext.ts'
 import type { StageState } from './useStage.ts'
 import { ViewMenu } from './ViewMenu.tsx'
 
@@ -80,7 +80,7 @@ export function StageFigure({
   menuOf(id: Address): readonly MenuItem[]
   /** The SVG content that does not move during a step. */
   staticShapes: ReactNode
-  messages: readonly DrawnMessage<TravelPath>[] | undefined
+  messages: readonly MessageDrawingModel<MessageTravelPath>[] | undefined
   /** The scale of the messages. Defaults to the stage's zoom. */
   zoom?: number
   /** The table that replaces the figure while the table view is on. */
@@ -106,7 +106,7 @@ export function StageFigure({
 }) {
   const select = useView((view) => view.select)
   const { box, size, chosen, selected, presenting, toggles } = stage
-  const layer = use(WholeStackLayerContext)
+  const layer = use(StackLayerNodeMenuContext)
   const [menu, setMenu] = useState<OpenMenu>()
   // A click also focuses the figure, but only keyboard users need to see the focus ring.
   const [clicked, setClicked] = useState(false)
@@ -191,7 +191,7 @@ export function StageFigure({
       {/* In presenter mode, the table view fills the stage, so hide the lab's cards, which would cover it. */}
       {!(presenting && toggles.table) && children}
       {!isEmbedded && (
-        <DragSurface
+        <FigureDragController
           box={box}
           messages={toggles.table ? [] : messages}
           zoom={zoom}

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
-import type { DrawnMessage } from '../../scene/graphics/messagePlacement.ts'
-import { pointOnTravelPath, type TravelPath, travelPathToSvg } from '../../scene/graphics/travelPath.ts'
+import type { MessageDrawingModel } from '../../scene/graphics/messagePlacement.ts'
+import { type MessageTravelPath, pointOnTravelPath, travelPathToSvg } from '../../scene/graphics/travelPath.ts'
 import styles from './ThumbnailParts.module.css'
 
 /** Hides the text of a figure, which would be unreadable at thumbnail size. */
@@ -9,7 +9,7 @@ export function SvgGroupWithHiddenText({ children }: { children: ReactNode }) {
 }
 
 interface ThumbnailMessagesProps {
-  messages: readonly Pick<DrawnMessage<TravelPath>, 'id' | 'curve' | 'rest'>[]
+  messages: readonly Pick<MessageDrawingModel<MessageTravelPath>, 'id' | 'curve' | 'rest'>[]
 }
 
 /** Draws each message of a thumbnail as a dot on its path. */

@@ -7,6 +7,6 @@ import type { MenuItem } from '../menus/ContextMenu.tsx'
  * actions and
  * parameters do not apply there, so `menuOf` supplies the node menus.
  */
-export const WholeStackLayerContext = createContext<{ menuOf(node: Address): readonly MenuItem[] } | undefined>(
+export const StackLayerNodeMenuContext = createContext<{ menuOf(node: Address): readonly MenuItem[] } | undefined>(
   undefined,
 )

@@ -19,10 +19,10 @@ import { useElementSize } from '../hooks/useElementSize.ts'
 import { useFontsLoaded } from '../hooks/useFontsLoaded.ts'
 import { COMPACT_MEDIA_QUERY, PHONE_MEDIA_QUERY, TOUCH_MEDIA_QUERY, useMediaQuery } from '../hooks/useMediaQuery.ts'
 import { FeatureSlot } from '../slots.tsx'
-import { DEFAULT_PLOT_SIZE, useTimelineMarkers } from './axisHooks.ts'
+import { DEFAULT_TIMELINE_PLOT_SIZE, useTimelineMarkers } from './axisHooks.ts'
 import { CurrentStepDetailsButton } from './diagram/CurrentStepDetailsButton.tsx'
-import { DiagramTable } from './diagram/DiagramTable.tsx'
 import { DiagramTooltip, type DiagramTooltipAnchor } from './diagram/DiagramTooltip.tsx'
+import { ScreenReaderEventTable } from './diagram/ScreenReaderEventTable.tsx'
 import { SpaceTimeDiagram } from './diagram/SpaceTimeDiagram.tsx'
 import { useDiagramHover } from './diagram/useDiagramHover.ts'
 import { useVisibleLanes } from './diagram/useVisibleLanes.ts'
@@ -31,7 +31,7 @@ import { countStepsInTimelineOverview, TimelineOverview } from './scrubber/Timel
 import { TimelineSlider } from './scrubber/TimelineSlider.tsx'
 import { useOverviewDrag } from './scrubber/useTimelineSliderDrag.ts'
 import styles from './TimelinePlot.module.css'
-import { usePlotAxis } from './usePlotAxis.ts'
+import { useTimelineAxis } from './useTimelineAxis.ts'
 
 const DESKTOP_TRACK_SIZES = { height: 5, dot: 5.5, thumb: 9 }
 const PHONE_TRACK_SIZES = { height: 5, dot: 5, thumb: 10 }
@@ -50,8 +50,8 @@ export function TimelinePlot({ opened, lab, hidesDiagram }: TimelinePlotProps) {
   const { config } = tree.branch(branch).scenario
   const box = useRef<HTMLDivElement>(null)
   const size = useElementSize(box)
-  const width = size?.width || DEFAULT_PLOT_SIZE.width
-  const height = size?.height || DEFAULT_PLOT_SIZE.height
+  const width = size?.width || DEFAULT_TIMELINE_PLOT_SIZE.width
+  const height = size?.height || DEFAULT_TIMELINE_PLOT_SIZE.height
   const phone = useMediaQuery(PHONE_MEDIA_QUERY)
   const hasDiagram = !phone && !hidesDiagram
   const isCompact = useMediaQuery(COMPACT_MEDIA_QUERY)
@@ -60,7 +60,7 @@ export function TimelinePlot({ opened, lab, hidesDiagram }: TimelinePlotProps) {
   const tipId = useId()
 
   const [dragging, setDragging] = useState(false)
-  const { axis, window, isPartial } = usePlotAxis(opened, width, dragging)
+  const { axis, window, isPartial } = useTimelineAxis(opened, width, dragging)
   const lastRevealedStep = opened.frame.revealsFuture ? length : opened.cursor
   const recorded = Math.min(lastRevealedStep, window.last)
   const lastOnAxis = Math.min(lastRevealedStep, axis.last)
@@ -160,7 +160,9 @@ export function TimelinePlot({ opened, lab, hidesDiagram }: TimelinePlotProps) {
       {hasDiagram && (
         <CurrentStepDetailsButton opened={opened} x={playheadX} tipId={tipId} onTargetChange={hover.point} />
       )}
-      {hasDiagram && <DiagramTable recording={recording} first={window.first} last={recorded} names={protocol} />}
+      {hasDiagram && (
+        <ScreenReaderEventTable recording={recording} first={window.first} last={recorded} names={protocol} />
+      )}
       {hover.target && tipAt && (
         <DiagramTooltip id={tipId} opened={opened} target={hover.target} at={tipAt} width={width} />
       )}

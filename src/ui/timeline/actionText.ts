@@ -1,6 +1,6 @@
-import type { NarrationLabels } from '../../narration/stepSentence.ts'
 import type { Recording } from '../../engine/record/recording.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
+import type { NarrationLabels } from '../../narration/stepSentence.ts'
 import { splitCamelCase } from '../../scene/fieldNames.ts'
 
 /** Describes an action in the imperative: `drop notify(50)`, `crash 58`, `join 50 through 15`. */
@@ -16,11 +16,11 @@ export function describeUserAction(
     const label = record === undefined ? `message ${formatValue(message)}` : names.label(record.message)
     return ms === undefined ? `${verb} ${label}` : `${verb} ${label} by ${formatValue(ms)} ms`
   }
-  return getActionParts(action).join(' ')
+  return splitActionIntoWords(action).join(' ')
 }
 
 /** Splits an action into the parts of a phrase: `join`, `50`, `through 15`. */
-export function getActionParts(action: ScenarioAction): readonly string[] {
+export function splitActionIntoWords(action: ScenarioAction): readonly string[] {
   const part = (before: string, value: unknown, after = '') =>
     value === undefined || value === null ? '' : `${before}${formatValue(value)}${after}`
   const parts = [

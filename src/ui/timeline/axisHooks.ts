@@ -1,9 +1,18 @@
 import { useMemo } from 'react'
 import { addNumbersToRepeatedMilestones } from '../../engine/record/milestoneNames.ts'
-import type { LocatedKeyStep } from '../../scene/keyStepClaims.ts'
+import type { KeyStepWithStepNumber } from '../../scene/keyStepClaims.ts'
 import { formatStepNumber } from '../../scene/stepNumber.ts'
-import { milestonesInStepRange, type PlacedMilestone, placeMilestones } from '../../scene/timeline/milestoneLayout.ts'
-import { createStepAxis, type StepAxis, sliceByKeyRange, type VisibleStepRange } from '../../scene/timeline/stepAxis.ts'
+import {
+  milestonesInStepRange,
+  type PositionedTimelineMilestone,
+  placeMilestones,
+} from '../../scene/timeline/milestoneLayout.ts'
+import {
+  createStepAxis,
+  type StepAxis,
+  sliceSortedListByKeyRange,
+  type VisibleStepRange,
+} from '../../scene/timeline/stepAxis.ts'
 import { keyStepsOfRun } from '../../store/player/keySteps.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { measureTextWidth } from '../dom/measureText.ts'
@@ -32,7 +41,7 @@ type RecordedRun = Pick<LoadedRun, 'recording' | 'protocol'>
  */
 function buildKeyStepMarkers(
   run: RecordedRun,
-  keySteps: readonly LocatedKeyStep[],
+  keySteps: readonly KeyStepWithStepNumber[],
   summaryAt: number | undefined,
 ): TimelineSliderMarker[] {
   const labels = new Map(keySteps.map((placed) => [placed.step, labelOf(run, placed)]))
@@ -40,7 +49,7 @@ function buildKeyStepMarkers(
   return [...labels].map(([step, label]) => ({ step, label }))
 }
 
-function labelOf({ recording, protocol }: RecordedRun, { step, definition }: LocatedKeyStep): string {
+function labelOf({ recording, protocol }: RecordedRun, { step, definition }: KeyStepWithStepNumber): string {
   if (definition.label !== undefined) return definition.label
   const event = recording.step(step)
   if (event === undefined) return 'Start'
@@ -58,7 +67,7 @@ function labelOf({ recording, protocol }: RecordedRun, { step, definition }: Loc
  */
 const LABEL_FONT = '650 13.5px Inter, system-ui, sans-serif'
 /** The assumed size of the plot in pixels, until it has been measured. */
-export const DEFAULT_PLOT_SIZE = { width: 1064, height: 176 }
+export const DEFAULT_TIMELINE_PLOT_SIZE = { width: 1064, height: 176 }
 
 /**
  * Returns the timeline's axis for a range of steps. It has space for one more step if messages are still in flight at
@@ -93,7 +102,7 @@ export function useTimelineMarkers(
   opened: LoadedRun,
   axis: StepAxis,
   { labels, dotGap, fonts }: { labels: boolean; dotGap: number; fonts: boolean },
-): readonly PlacedMilestone[] {
+): readonly PositionedTimelineMilestone[] {
   const { recording, protocol, length } = opened
   const recorded = Math.min(length, axis.last)
   const keySteps = keyStepsOfRun(opened)
@@ -107,7 +116,7 @@ export function useTimelineMarkers(
     // In All messages mode, a track without labels shows only the milestones, not the key steps.
     const keyStepMarkers =
       keyStepsOnly || labels ? buildKeyStepMarkers({ recording, protocol }, keySteps, summaryAt) : []
-    const visibleMarkers = sliceByKeyRange(keyStepMarkers, axis.first, recorded, ({ step }) => step)
+    const visibleMarkers = sliceSortedListByKeyRange(keyStepMarkers, axis.first, recorded, ({ step }) => step)
     const markers = [...new Map([...milestones, ...visibleMarkers].map((mark) => [mark.step, mark])).values()]
     markers.sort((a, b) => a.step - b.step)
     const place = (maxWidth: number) =>

@@ -1,13 +1,13 @@
 import type { Microseconds } from '../../engine/kernel/time.ts'
-import { describeMessageLoss, type NarrationLabels } from '../../narration/stepSentence.ts'
 import type { Recording } from '../../engine/record/recording.ts'
 import type { MessageRecord, Step } from '../../engine/record/step.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { formatCountWithSeparators } from '../../engine/text/plural.ts'
+import { describeMessageLoss, type NarrationLabels } from '../../narration/stepSentence.ts'
 import { formatNodeName } from '../../scene/nodeName.ts'
 import { formatStepNumber } from '../../scene/stepNumber.ts'
 import type { Branch } from '../../store/session/branchTree.ts'
-import { describeUserAction, getActionParts } from './actionText.ts'
+import { describeUserAction, splitActionIntoWords } from './actionText.ts'
 
 const NUMBER = new Intl.NumberFormat('en', { maximumFractionDigits: 3 })
 
@@ -90,7 +90,7 @@ const COMMAND_PHRASES: Readonly<Record<string, string>> = {
  * command's `asked` field, so the arguments are also read from there.
  */
 function describeCommand(command: ScenarioAction): string {
-  const [verb, ...rest] = getActionParts({ ...command, ...(command.asked as ScenarioAction | undefined) })
+  const [verb, ...rest] = splitActionIntoWords({ ...command, ...(command.asked as ScenarioAction | undefined) })
   return [COMMAND_PHRASES[command.do] ?? `starts ${verb}`, ...rest].join(' ')
 }
 
@@ -114,11 +114,7 @@ export function describeMessageTiming(
 }
 
 /** Describes the action that created a branch and the step after which it happened. */
-export function describeBranchOrigin(
-  branch: Branch,
-  names: NarrationLabels,
-  recording: Recording | undefined,
-): string {
+export function describeBranchOrigin(branch: Branch, names: NarrationLabels, recording: Recording | undefined): string {
   const { origin } = branch
   if (origin === undefined) return 'the original scenario'
   const step = origin.action.at_step ?? 0

@@ -3,7 +3,7 @@ import { type VisibleStepRange, visibleStepRangeForCursor } from '../../scene/ti
 import type { LoadedRun } from '../../store/session/openRun.ts'
 
 /** Returns how many times playback stops in the first `length` steps of a run, including the stop at the end. */
-export function countPlaybackStops(recording: LoadedRun['recording'], length = recording.length): number {
+export function countStepsVisitedByPlayback(recording: LoadedRun['recording'], length = recording.length): number {
   return Math.ceil(recording.timelinePositionOf(length))
 }
 
@@ -16,7 +16,7 @@ export function countPlaybackStops(recording: LoadedRun['recording'], length = r
 export function useVisibleStepRange(opened: LoadedRun, frozen: boolean): VisibleStepRange {
   const { recording, length, cursor } = opened
   const [previous, setPrevious] = useState<VisibleStepRange>()
-  const stops = countPlaybackStops(recording, length)
+  const stops = countStepsVisitedByPlayback(recording, length)
   const stopIndex = Math.floor(recording.timelinePositionOf(cursor))
   const keepsWindow = frozen && previous !== undefined && stopIndex >= previous.first && stopIndex <= previous.last
   const stopWindow =

@@ -1,6 +1,6 @@
 import { experimentNames, loadExperiment } from '../../../src/experiments/registry.ts'
 import { parseExperimentUrlState } from '../../../src/labs/experiments/model/urlState.ts'
-import { figure8UrlCodec } from '../../../src/labs/raft/pages/figure-8/urlState.ts'
+import { raftFigure8UrlCodec } from '../../../src/labs/raft/pages/figure-8/urlState.ts'
 import { slowestServerUrlCodec } from '../../../src/labs/tiers/pages/slowest/urlState.ts'
 import { TOPICS } from '../../../src/labs/topics.ts'
 import { directoryPageUrlCodec } from '../../../src/page-models/chord/directory/directoryState.ts'
@@ -24,7 +24,7 @@ const PARSERS: Readonly<Record<string, (rest: string) => { readonly errors: read
   'mapreduce/scale-out': scaleOutUrlCodec.parse,
   'mesos/four': schedulersUrlCodec.parse,
   'overlays/compare': dhtComparisonUrlCodec.parse,
-  'raft/figure-8': figure8UrlCodec.parse,
+  'raft/figure-8': raftFigure8UrlCodec.parse,
   'threads/divide': divideAndConquerUrlCodec.parse,
   'tiers/deluge': dataGrowthUrlCodec.parse,
   'tiers/rent': ownOrRentUrlCodec.parse,

@@ -1,8 +1,8 @@
 // A run as the engine computes it. Specs read step numbers and sentences from it instead of hard-coding them.
 import type { Page } from '@playwright/test'
-import { sentenceToText } from '../../../src/engine/record/stepNote.ts'
 import type { Recording } from '../../../src/engine/record/recording.ts'
 import type { Step } from '../../../src/engine/record/step.ts'
+import { sentenceToText } from '../../../src/engine/record/stepNote.ts'
 import { simulate } from '../../../src/engine/run/simulation.ts'
 import type { Scenario } from '../../../src/engine/scenario/scenario.ts'
 import { type AnyProtocol, getLoadedProtocol, loadProtocol } from '../../../src/narration/registry.ts'

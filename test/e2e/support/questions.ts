@@ -1,4 +1,4 @@
-import { generateQuestion } from '../../../src/features/predict/selectQuestions.ts'
+import { generateQuizQuestionForStep } from '../../../src/features/predict/selectQuestions.ts'
 import type { RunModel } from './model.ts'
 
 /** Returns the question that the page asks before a step during prediction. */
@@ -6,7 +6,7 @@ export async function questionBefore(model: RunModel, step: number) {
   const { scenario, protocol, recording } = model
   const { default: questionGenerators } = await import(`../../../src/labs/${scenario.lab}/questions.ts`)
   const trace = { recording, names: protocol, listing: protocol.listing(scenario), config: scenario.config }
-  const question = generateQuestion(step, trace, questionGenerators)
+  const question = generateQuizQuestionForStep(step, trace, questionGenerators)
   if (question === undefined) throw new Error(`Nothing is asked before step ${step}`)
   return { ...question, trace }
 }

@@ -5,7 +5,7 @@ import { ScenarioRun } from '../../../src/engine/run/run.ts'
 import { narratedMapReduceProtocol } from '../../../src/narration/mapreduce/protocol.ts'
 import { mapReduceClusterOf, readHdfsFileContent } from '../../../src/protocols/mapreduce/cluster.ts'
 import type { MapReduceState } from '../../../src/protocols/mapreduce/state.ts'
-import { loadSandbox } from '../../../src/protocols/mapreduce/user-functions/sandbox.ts'
+import { loadMapReduceSandbox } from '../../../src/protocols/mapreduce/user-functions/sandbox.ts'
 import type { Document } from '../../support/scenarios.ts'
 import { job } from '../../unit/protocols/mapreduce/support.ts'
 import { compareSearches } from './compareSearches.ts'
@@ -79,7 +79,7 @@ function compare({
   })
 }
 
-beforeAll(() => loadSandbox(() => 0))
+beforeAll(() => loadMapReduceSandbox(() => 0))
 
 const TWO_SLOTS = ['w1', 'w2'].map((name) => ({ name, rack: 'r1', slots: 1 }))
 const THREE_SPLITS = files('to be\n', 'or\n', 'be\n')

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { markProblem } from '../../../src/problems/marking.ts'
+import { gradeProblemAnswers } from '../../../src/problems/marking.ts'
 import type { ProblemPartValue } from '../../../src/problems/problem.ts'
 import { loadGenerator } from './support.ts'
 
@@ -95,7 +95,7 @@ it.each(CASES)('%s, seed %i, gives each usual mistake its own reason', async (ty
   const problem = (await loadGenerator(type))(seed)
   const reasons = Object.entries(mistakes).map(([name, [part, value]]) => {
     const values = problem.parts.map(({ expected }) => expected).with(part, value)
-    return [name, markProblem(problem, values).parts[part]?.diagnosis]
+    return [name, gradeProblemAnswers(problem, values).parts[part]?.diagnosis]
   })
   expect(reasons.filter(([, reason]) => reason === undefined)).toEqual([])
   expect(new Set(reasons.map(([, reason]) => reason)).size).toBe(reasons.length)

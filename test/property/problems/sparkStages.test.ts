@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { formatPromptHtml } from '../../../src/problems/export/problemHtml.ts'
-import { parsePartValue } from '../../../src/problems/marking.ts'
+import { parseStudentAnswer } from '../../../src/problems/marking.ts'
 import type { ProblemPartValue } from '../../../src/problems/problem.ts'
 import { expectReadableTexts } from './figureChecks.ts'
 import { expectHeadlinesShown } from './keyStepChecks.ts'
@@ -58,8 +58,8 @@ it('exports the program as one code block', async () => {
 
 it('accepts the names of RDDs, and a number with its unit', async () => {
   const { parts } = (await loadGenerator('spark-stages'))(1)
-  expect(parsePartValue(parts[0], 'rdd5 and RDD 2')).toEqual({ ok: true, value: [2, 5] })
-  expect(parsePartValue(parts[1], '3 stages')).toEqual({ ok: true, value: 3 })
+  expect(parseStudentAnswer(parts[0], 'rdd5 and RDD 2')).toEqual({ ok: true, value: [2, 5] })
+  expect(parseStudentAnswer(parts[1], '3 stages')).toEqual({ ok: true, value: 3 })
 })
 
 it('gives each usual mistake its own reason', { tags: ['slow'] }, async () => {

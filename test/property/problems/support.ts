@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { findStepNumbersOfKeySteps } from '../../../src/engine/record/keySteps.ts'
 import { Recorder } from '../../../src/engine/record/recorder.ts'
 import { getLoadedProtocol } from '../../../src/narration/registry.ts'
-import { formatPartValue, markProblem, parsePartValue } from '../../../src/problems/marking.ts'
+import { formatStudentAnswer, gradeProblemAnswers, parseStudentAnswer } from '../../../src/problems/marking.ts'
 import type { PracticeProblem, ProblemPart, ProblemPartValue } from '../../../src/problems/problem.ts'
 import { PROBLEM_TYPES } from '../../../src/problems/problemTypes.ts'
 import { read } from '../../support/scenarios.ts'
@@ -61,14 +61,14 @@ export function wrongValuesFor({ input, expected }: ProblemPart): ProblemPartVal
 
 function expectMarking(problem: PracticeProblem, right: readonly ProblemPartValue[], name: string): void {
   const typed = problem.parts.map((part, index) => {
-    const parsed = parsePartValue(part, formatPartValue(right[index] ?? ''))
+    const parsed = parseStudentAnswer(part, formatStudentAnswer(right[index] ?? ''))
     return parsed.ok ? parsed.value : undefined
   })
-  expect(markProblem(problem, typed).isCorrect, name).toBe(true)
+  expect(gradeProblemAnswers(problem, typed).isCorrect, name).toBe(true)
   problem.parts.forEach((part, changed) => {
     for (const wrong of wrongValuesFor(part)) {
       const values = right.map((value, index) => (index === changed ? wrong : value))
-      const marks = markProblem(problem, values).parts.map(({ isCorrect }) => isCorrect)
+      const marks = gradeProblemAnswers(problem, values).parts.map(({ isCorrect }) => isCorrect)
       expect(marks, name).toEqual(right.map((_, index) => index !== changed))
     }
   })

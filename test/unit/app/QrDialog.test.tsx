@@ -1,17 +1,17 @@
 import { expect, test } from 'vitest'
-import { explainQrUnavailable, formatReadableUrl } from '../../../src/app/dialogs/QrCode.tsx'
+import { explainWhyNoQrCode, formatReadableUrl } from '../../../src/app/dialogs/QrCode.tsx'
 
 test('a link on a public server gets a QR code', () => {
-  expect(explainQrUnavailable('https://example.org/clusterscope/#/chord/chord-join-50/7')).toBeUndefined()
+  expect(explainWhyNoQrCode('https://example.org/clusterscope/#/chord/chord-join-50/7')).toBeUndefined()
 })
 
 test('a local link and a link that is too long each get a reason instead of a QR code', () => {
-  const local = explainQrUnavailable('http://localhost:5173/#/chord/chord-join-50')
-  const tooLong = explainQrUnavailable(`https://example.org/#/chord/~${'a'.repeat(600)}`)
+  const local = explainWhyNoQrCode('http://localhost:5173/#/chord/chord-join-50')
+  const tooLong = explainWhyNoQrCode(`https://example.org/#/chord/~${'a'.repeat(600)}`)
   expect(new Set([undefined, local, tooLong]).size).toBe(3)
-  expect(explainQrUnavailable('http://127.0.0.1/#/chord')).toBe(local)
-  expect(explainQrUnavailable('file:///home/ada/player.html#/chord')).toBe(local)
-  expect(explainQrUnavailable(undefined)).toBe(tooLong)
+  expect(explainWhyNoQrCode('http://127.0.0.1/#/chord')).toBe(local)
+  expect(explainWhyNoQrCode('file:///home/ada/player.html#/chord')).toBe(local)
+  expect(explainWhyNoQrCode(undefined)).toBe(tooLong)
   expect(local).toMatchInlineSnapshot(
     `"This link works only on this computer. To show a QR code, open Clusterscope from a server that your audience can reach."`,
   )

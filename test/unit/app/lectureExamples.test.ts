@@ -3,16 +3,16 @@
 import { expect, test } from 'vitest'
 import { CauseAnalyzer } from '../../../src/engine/causes/causeAnalyzer.ts'
 import { sentenceToText } from '../../../src/engine/record/stepNote.ts'
-import { narrateStepAsText } from '../../../src/narration/stepSentence.ts'
 import { withPseudocodeLineVariant } from '../../../src/features/model-check/codeMutations.ts'
 import { CounterexampleSearch } from '../../../src/features/model-check/counterexampleSearch.ts'
 import { formatModelCheckAnswer } from '../../../src/features/model-check/resultText.ts'
 import { explainCorrectAnswer } from '../../../src/features/predict/answers.ts'
-import { generateQuestion } from '../../../src/features/predict/selectQuestions.ts'
+import { generateQuizQuestionForStep } from '../../../src/features/predict/selectQuestions.ts'
 import { traceCauses, traceEffects } from '../../../src/features/why/causalChain.ts'
 import { findKeyOwnerChanges, narrateNodeMove } from '../../../src/labs/chord/model/nodeMove.ts'
 import { buildRingSnapshot } from '../../../src/labs/chord/model/ringSnapshot.ts'
 import { getLoadedProtocol } from '../../../src/narration/registry.ts'
+import { narrateStepAsText } from '../../../src/narration/stepSentence.ts'
 import { getDisplayedStepDetails } from '../../../src/scene/frameFocus.ts'
 import { publicScenario, recorded } from '../../support/scenarios.ts'
 
@@ -28,7 +28,7 @@ function traceOf(name: string, ...actions) {
 async function questionAt(name: string, cursor: number) {
   const trace = traceOf(name)
   const { default: questionGenerators } = await import(`../../../src/labs/${name.split('-')[0]}/questions.ts`)
-  return { trace, question: generateQuestion(trace.recording.stopAfter(cursor), trace, questionGenerators) }
+  return { trace, question: generateQuizQuestionForStep(trace.recording.stopAfter(cursor), trace, questionGenerators) }
 }
 
 function explain(name: string, traceLinks: typeof traceCauses, step: number) {

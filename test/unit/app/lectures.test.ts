@@ -1,10 +1,14 @@
 import { describe, expect, test } from 'vitest'
-import { findAdjacentScreen, findScreenBeyondStop, withStopIncluded } from '../../../src/app/lecture/lectureScreens.ts'
+import {
+  findAdjacentScreen,
+  findScreenOutsideCurrentStop,
+  withLectureStopIncluded,
+} from '../../../src/app/lecture/lectureScreens.ts'
 import { LECTURE_1, LECTURE_2 } from '../../../src/app/lecture/lectureTitles.ts'
 import { loadLabsWithContents } from '../../../src/app/shell/labLoaders.ts'
 import { listLectureScreens } from '../../../src/engine/lecture/lecture.ts'
 import { LABS } from '../../../src/labs/registry.ts'
-import { PAGE_FACT_LOADERS } from '../../../src/page-models/pageFacts.ts'
+import { PAGE_RESULTS_CALCULATOR_LOADERS } from '../../../src/page-models/pageFacts.ts'
 import { LECTURE_IDS, publicLecture } from '../../support/lectures.ts'
 
 /** The figure codes of the two lectures, as listed in docs/lectures.md. */
@@ -37,7 +41,7 @@ describe('the built-in lectures', () => {
     const drawn = labs.flatMap(({ id, pages }) =>
       pages.flatMap((page) => (page.loadThumbnail ? `${id}/${page.id}` : [])),
     )
-    expect(drawn).toEqual(expect.arrayContaining(Object.keys(PAGE_FACT_LOADERS)))
+    expect(drawn).toEqual(expect.arrayContaining(Object.keys(PAGE_RESULTS_CALCULATOR_LOADERS)))
   })
 })
 
@@ -65,12 +69,12 @@ describe('moving through a lecture', () => {
   })
 
   test('leaving a stop skips its remaining key steps', () => {
-    expect(findScreenBeyondStop(lecture, at(0, 0, 0), 1)).toEqual(at(0, 2, 0))
-    expect(findScreenBeyondStop(lecture, at(2, 0, 1), -1)).toEqual({ section: 2 })
+    expect(findScreenOutsideCurrentStop(lecture, at(0, 0, 0), 1)).toEqual(at(0, 2, 0))
+    expect(findScreenOutsideCurrentStop(lecture, at(2, 0, 1), -1)).toEqual({ section: 2 })
   })
 
   test('ticking the only stop of a section also adds the title screen', () => {
-    const screens = listLectureScreens(withStopIncluded(lecture, 1, 0, true))
+    const screens = listLectureScreens(withLectureStopIncluded(lecture, 1, 0, true))
     expect(screens.filter(({ section }) => section === 1)).toEqual([{ section: 1 }, at(1, 0, 0)])
   })
 })

@@ -4,7 +4,7 @@ import { loadLabWithContents } from '../../../src/app/shell/labLoaders.ts'
 import { buildTryItEntry } from '../../../src/app/try-it/planTryItEntry.ts'
 import { TRY_IT_FEATURES } from '../../../src/app/try-it/tryItFeatures.ts'
 import { DeliveryOrderEnumerator } from '../../../src/features/what-if/deliveryOrders.ts'
-import { groupByOutcome } from '../../../src/features/what-if/outcomes.ts'
+import { groupDeliveryOrdersByOutcome } from '../../../src/features/what-if/outcomes.ts'
 import { isWhatIfAvailable } from '../../../src/features/what-if/whatIfStore.ts'
 import type { Lab } from '../../../src/labs/lab.ts'
 import { LABS } from '../../../src/labs/registry.ts'
@@ -70,7 +70,9 @@ test('in the example of Try all delivery orders, the orders give different outco
   const search = new DeliveryOrderEnumerator(protocol, scenario, cursor)
   const futures = Array.from({ length: search.total }, () => search.next())
   expect(scenario.lab).toBe(example.lab)
-  expect(groupByOutcome(futures, protocol.suite.properties).map(({ violated }) => violated.length)).toEqual([0, 1])
+  expect(
+    groupDeliveryOrdersByOutcome(futures, protocol.suite.properties).map(({ violated }) => violated.length),
+  ).toEqual([0, 1])
 })
 
 test('a lab without a network or an exercise page does not offer those features', async () => {

@@ -1,18 +1,18 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { differingEntries, isSameData } from '../../../src/engine/record/difference.ts'
+import { diffLargeValues, isSameData } from '../../../src/engine/record/difference.ts'
 
 const many = Array.from({ length: 600 }, (_, i) => `task ${i}`)
 
 test('a small field is not diffed, and a large field is reduced to its changed entries', () => {
-  expect(differingEntries([1, 2], [1, 3])).toBeUndefined()
-  expect(differingEntries(null, many)).toBeUndefined()
-  expect(differingEntries(many, many.with(7, 'x').with(500, 'y'))).toEqual({
+  expect(diffLargeValues([1, 2], [1, 3])).toBeUndefined()
+  expect(diffLargeValues(null, many)).toBeUndefined()
+  expect(diffLargeValues(many, many.with(7, 'x').with(500, 'y'))).toEqual({
     before: { 7: 'task 7', 500: 'task 500' },
     after: { 7: 'x', 500: 'y' },
   })
-  expect(differingEntries(many, many.slice(1))).toEqual({ before: { 0: 'task 0' }, after: {} })
-  expect(differingEntries(many, [...many, 'last'])).toEqual({ before: {}, after: { 600: 'last' } })
+  expect(diffLargeValues(many, many.slice(1))).toEqual({ before: { 0: 'task 0' }, after: {} })
+  expect(diffLargeValues(many, [...many, 'last'])).toEqual({ before: {}, after: { 600: 'last' } })
 })
 
 test('a large nested entry is diffed, and a small nested entry is given in full', () => {
@@ -22,7 +22,7 @@ test('a large nested entry is diffed, and a small nested entry is given in full'
     F1: { group: '*', tasks: { a: { state: 'running', cpus: 1 } } },
     F2: many.with(3, 'x'),
   }
-  expect(differingEntries(before, after)).toEqual({
+  expect(diffLargeValues(before, after)).toEqual({
     before: { F1: before.F1, F2: { 3: 'task 3' } },
     after: { F1: after.F1, F2: { 3: 'x' } },
   })
@@ -42,7 +42,7 @@ test('applying the diff to the first list gives the second list', () => {
     fc.property(lists, ([removed, added, at]) => {
       const before = many.toSpliced(at, 0, ...removed)
       const after = many.toSpliced(at, 0, ...added)
-      expect(patched(before, differingEntries(before, after))).toEqual(after)
+      expect(patched(before, diffLargeValues(before, after))).toEqual(after)
     }),
     { numRuns: 100, seed: 1 },
   )

@@ -4,7 +4,7 @@ import { evaluateChallengeGoal } from '../../../src/engine/run/goal.ts'
 import { simulate } from '../../../src/engine/run/simulation.ts'
 import type { Scenario } from '../../../src/engine/scenario/scenario.ts'
 import { getLoadedProtocol } from '../../../src/narration/registry.ts'
-import { countChallengeActionsLeft } from '../../../src/store/session/allowedMoves.ts'
+import { countRemainingChallengeMoves } from '../../../src/store/session/allowedMoves.ts'
 import { findSolutions } from '../../support/challengeMoves.ts'
 import { chordDocument, publicScenario, publicScenarioNames, read } from '../../support/scenarios.ts'
 import { rejectedPaths } from './rejectedPaths.ts'
@@ -26,7 +26,7 @@ describe('the built-in challenges', () => {
       const scenario = publicScenario(name)
       const { solution = [], allowed = [], hints } = scenario
       expect(hints).toHaveLength(3)
-      expect(countChallengeActionsLeft(allowed, solution)).toBeDefined()
+      expect(countRemainingChallengeMoves(allowed, solution)).toBeDefined()
       expect(evaluateAfter(scenario)).toMatchObject({ met: true })
       for (let moves = 0; moves < solution.length; moves++) {
         expect([...findSolutions(scenario, moves)]).toEqual([])

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { defineMilestones } from '../../../src/narration/defineMilestones.ts'
 import { findStepNumbersOfKeySteps, unreachedKeyStepWarnings } from '../../../src/engine/record/keySteps.ts'
+import { defineMilestones } from '../../../src/narration/defineMilestones.ts'
 import { chordScenario, publicScenario, recordedChord } from '../../support/scenarios.ts'
 
 const keySteps = (...positions: string[]) => positions.map((at) => ({ at, claim: '', check: [] }))

@@ -1,7 +1,11 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { lectureJsonSchema } from '../../../src/cli/jsonSchema.ts'
-import { countIncludedStops, listLectureScreens, serializeLecture } from '../../../src/engine/lecture/lecture.ts'
+import {
+  countNonOptionalLectureStops,
+  listLectureScreens,
+  serializeLecture,
+} from '../../../src/engine/lecture/lecture.ts'
 import { LECTURE_LIMITS } from '../../../src/engine/lecture/lectureSchema.ts'
 import { readLecture } from '../../../src/loading/readLecture.ts'
 import { removeAccents } from '../../reword/removeAccents.ts'
@@ -35,7 +39,7 @@ describe('a valid lecture', () => {
   test('has a title screen for each section with an included stop, and a screen for each key step', async () => {
     const optional = stop({ optional: true })
     const { lecture } = await read(lectureOf([optional], [optional, stop({ beats: [keyStep, keyStep] })], []))
-    expect(countIncludedStops(lecture)).toBe(1)
+    expect(countNonOptionalLectureStops(lecture)).toBe(1)
     expect(listLectureScreens(lecture)).toEqual([
       { section: 1 },
       { section: 1, stop: 1, keyStep: 0 },

@@ -7,7 +7,7 @@ import { ScenarioRun } from '../../../src/engine/run/run.ts'
 import { getLoadedProtocol } from '../../../src/narration/registry.ts'
 import { hasUnreportedBlockChanges } from '../../../src/protocols/hdfs/namenode/blockReports.ts'
 import { mapReduceClusterOf } from '../../../src/protocols/mapreduce/cluster.ts'
-import { commonLogPrefixLength, concatLogs, lastConfigurationPosition } from '../../../src/protocols/raft/longLogs.ts'
+import { commonLogPrefixLength, concatLogs, findLastConfigurationEntry } from '../../../src/protocols/raft/longLogs.ts'
 import { LONG_RUN_WORKLOADS } from '../../support/longRuns.ts'
 import { read } from '../../support/scenarios.ts'
 
@@ -92,7 +92,7 @@ describe('the cost of a step does not grow with the length of the run', () => {
     let [a, b] = [0, 1].map(() => concatLogs([], Array.from({ length: 200 }, entry)))
     const appendAndCompare = () => {
       ;[a, b] = [a, b].map((log) => concatLogs(log, [entry()]))
-      return [commonLogPrefixLength(a, b), lastConfigurationPosition(a, a.length)]
+      return [commonLogPrefixLength(a, b), findLastConfigurationEntry(a, a.length)]
     }
     appendAndCompare()
     for (const field of ['term', 'command']) countReads(counter, a[150], field)
@@ -107,9 +107,11 @@ describe('the cost of a step does not grow with the length of the run', () => {
     )
     const { copy, reads } = createReadTrackingCopy({ log })
     const longer = concatLogs(copy.log, [entry()])
-    expect([lastConfigurationPosition(longer, 201), commonLogPrefixLength(copy.log, longer), longer[150].term]).toEqual(
-      [0, 200, 1],
-    )
+    expect([
+      findLastConfigurationEntry(longer, 201),
+      commonLogPrefixLength(copy.log, longer),
+      longer[150].term,
+    ]).toEqual([0, 200, 1])
     expect([...reads.parts.get('log').parts.keys()]).toEqual(['length', '150'])
   })
 
@@ -155,7 +157,7 @@ test('two long Raft logs that grow differently from the same list keep their own
   )
   const [a, b] = [concatLogs(base, [entry(2, 'configure')]), concatLogs(base, [entry(3)])]
   expect([a[200].term, b[200].term, commonLogPrefixLength(a, b)]).toEqual([2, 3, 200])
-  expect([a, b, base].map((log) => lastConfigurationPosition(log, 201))).toEqual([200, -1, -1])
+  expect([a, b, base].map((log) => findLastConfigurationEntry(log, 201))).toEqual([200, -1, -1])
 })
 
 test.each([

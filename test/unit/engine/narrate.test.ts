@@ -1,6 +1,14 @@
 import { describe, expect, test } from 'vitest'
-import { changedValueInSentence, keyInSentence, messageInSentence, nodeInSentence, say } from '../../../src/narration/sentence.ts'
+import type { Step } from '../../../src/engine/record/step.ts'
 import { sentenceToText } from '../../../src/engine/record/stepNote.ts'
+import type { ScenarioAction } from '../../../src/engine/scenario/scenario.ts'
+import {
+  changedValueInSentence,
+  keyInSentence,
+  messageInSentence,
+  nodeInSentence,
+  say,
+} from '../../../src/narration/sentence.ts'
 import {
   describeMessageLoss,
   findPseudocodeLine,
@@ -8,8 +16,6 @@ import {
   narrateStepAsText,
   narrateStepDecision,
 } from '../../../src/narration/stepSentence.ts'
-import type { Step } from '../../../src/engine/record/step.ts'
-import type { ScenarioAction } from '../../../src/engine/scenario/scenario.ts'
 import { type RelayState, relay, relayScenario } from '../../support/relay.ts'
 import { recorded } from '../../support/scenarios.ts'
 

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { areSeparatedByPartition, brokenLinks, connectedComponents } from '../../../src/engine/network/partition.ts'
-import { narrateStepAsText } from '../../../src/narration/stepSentence.ts'
 import { ScenarioRun } from '../../../src/engine/run/run.ts'
 import { getLoadedProtocol, scenarioFormats } from '../../../src/narration/registry.ts'
+import { narrateStepAsText } from '../../../src/narration/stepSentence.ts'
 import { relay, relayScenario } from '../../support/relay.ts'
 import { publicScenario, publicText, read, recorded } from '../../support/scenarios.ts'
 

@@ -9,11 +9,7 @@ import {
 } from '../../../src/experiments/experimentJob.ts'
 import { validateCliParameters } from '../../../src/experiments/parameterValues.ts'
 import { experimentNames, loadExperiment } from '../../../src/experiments/registry.ts'
-import {
-  buildSweepSeries,
-  parameterValuesOfSweep,
-  validateSweepParameterValues,
-} from '../../../src/experiments/sweeps.ts'
+import { buildSweepSeries, parameterValuesOfSweep, validateEveryRunOfSweep } from '../../../src/experiments/sweeps.ts'
 import { startExperimentWorker } from '../../../src/labs/startExperimentWorker.ts'
 import type { WorkerTaskMessage } from '../../../src/store/worker/serveWorkerTask.ts'
 import { COIN_VALUES, coinExperiment, coinResult } from '../../support/coin.ts'
@@ -141,12 +137,12 @@ describe('a sweep', () => {
 
   test('reports validation errors for its points', () => {
     const wide = { ...sweep, values: [8, 2000] }
-    const errors = validateSweepParameterValues(coinExperiment, wide, COIN_VALUES)
+    const errors = validateEveryRunOfSweep(coinExperiment, wide, COIN_VALUES)
     expect(errors).toMatchObject([
       { path: 'tosses', requirement: { kind: 'domain', parameter: { min: 1, max: 1000 } } },
     ])
     expect(errors[0].text).toMatchInlineSnapshot(`"expected an integer 1..1000, got 2000"`)
-    expect(validateSweepParameterValues(coinExperiment, sweep, COIN_VALUES)).toEqual([])
+    expect(validateEveryRunOfSweep(coinExperiment, sweep, COIN_VALUES)).toEqual([])
   })
 
   test.each(experimentNames)('%s: every sweep is valid with the default values', async (name) => {
@@ -154,7 +150,7 @@ describe('a sweep', () => {
     const checked = validateCliParameters(experiment, {})
     if (!('values' in checked)) throw new Error('The standard values do not fit')
     expect(
-      (experiment.sweeps ?? []).flatMap((item) => validateSweepParameterValues(experiment, item, checked.values)),
+      (experiment.sweeps ?? []).flatMap((item) => validateEveryRunOfSweep(experiment, item, checked.values)),
     ).toEqual([])
   })
 })

@@ -3,7 +3,7 @@ import { NO_OP_YIELD } from '../../../src/experiments/chord/ChordTestRing.ts'
 import { ExperimentCanceledError } from '../../../src/experiments/experiment.ts'
 import { buildDhtNodeStates } from '../../../src/experiments/overlays/buildTables.ts'
 import { DhtTestbed } from '../../../src/experiments/overlays/DhtTestbed.ts'
-import { COMPARED_DHTS, createDhtAdapter } from '../../../src/experiments/overlays/dhtAdapters.ts'
+import { COMPARED_DHT_NAMES, createDhtAdapter } from '../../../src/experiments/overlays/dhtAdapters.ts'
 import { toDhtWorkload } from '../../../src/experiments/overlays/parameters.ts'
 import dhtPathLengthExperiment from '../../../src/experiments/overlays/pathLength.ts'
 import { generateLookupRequests, workloadNodeIds } from '../../../src/experiments/overlays/workload.ts'
@@ -47,7 +47,7 @@ describe('D5 (CS162 slide 12): mean hops', () => {
 test('with routing tables built by joins, every lookup is correct and computed paths are as long as simulated ones', async () => {
   const given = { nodes: 40, lookups: 60, tables: 'joined', successors: 3, k: 3 }
   const [walked, sent] = [await figures('path-length', given), await figures('failures', { ...given, failed: 0 })]
-  for (const name of COMPARED_DHTS)
+  for (const name of COMPARED_DHT_NAMES)
     expect(sent).toMatchObject({
       [`${name}Right`]: 1,
       [`${name}Timeouts`]: 0,
@@ -74,20 +74,20 @@ test("when half of the nodes fail, CAN loses their zones, and Chord's success de
   const all = await figures('failures', { ...given, successors: 20 })
   expect([all.chordRight, all.kademliaRight]).toEqual([1, 1])
   expect(all.canRight).toBeLessThan(0.5)
-  for (const name of COMPARED_DHTS) expect(all[`${name}Timeouts`]).toBeGreaterThan(0.5)
+  for (const name of COMPARED_DHT_NAMES) expect(all[`${name}Timeouts`]).toBeGreaterThan(0.5)
   expect((await figures('failures', { ...given, overlay: 'chord', successors: 1 })).chordRight).toBeLessThan(0.9)
 })
 
 test('the cost of a join grows with the number of nodes, but far less than linearly', async () => {
   const [few, many] = await Promise.all([16, 256].map((nodes) => figures('join-cost', { nodes, k: 3 })))
-  for (const name of COMPARED_DHTS) {
+  for (const name of COMPARED_DHT_NAMES) {
     const growth = many[`${name}Messages`] / few[`${name}Messages`]
     expect(growth, name).toBeGreaterThan(1)
     expect(growth, name).toBeLessThan(6)
   }
 })
 
-test.each(COMPARED_DHTS)(
+test.each(COMPARED_DHT_NAMES)(
   '%s: neither a join nor a lookup among failed nodes modifies the shared routing tables',
   async (name) => {
     const workload = toDhtWorkload({ ...defaultParameterValues(dhtPathLengthExperiment), nodes: 16, k: 2 })

@@ -12,7 +12,7 @@ import { captionBeforeFirstStep } from '../../../src/scene/caption.ts'
 import {
   findParameterChanges,
   producesSameRun,
-  withEditDescription,
+  withTitleDescribingEdits,
 } from '../../../src/store/session/editDescription.ts'
 import { publicScenario, publicScenarioNames, read, validationErrors } from '../../support/scenarios.ts'
 import { testScenarios } from '../../support/testScenarios.ts'
@@ -128,7 +128,7 @@ describe('the title and summary of a built-in scenario after any edit', () => {
       const isSame = settings(edited) === settings(original)
       expect(producesSameRun(edited, original)).toBe(isSame)
       if (isSame) continue
-      const described = withEditDescription(protocol, edited, original)
+      const described = withTitleDescribingEdits(protocol, edited, original)
       const changes = findParameterChanges(protocol, edited, original)
       expect(changes).not.toEqual([])
       expect(described.title).toContain(original.title)
@@ -151,7 +151,7 @@ describe('the title and summary of a built-in scenario after any edit', () => {
 test('the summary lists changed values first, then disabled lines', () => {
   const original = publicScenario('chord-join-50')
   const edited = { ...original, seed: 77, without: ['stabilize.notify'] }
-  const { title, summary } = withEditDescription(getLoadedProtocol('chord'), edited, original)
+  const { title, summary } = withTitleDescribingEdits(getLoadedProtocol('chord'), edited, original)
   expect(summary).toMatch(/77.*succ\.notify\(n\)/)
   expect([title, summary]).toMatchInlineSnapshot(`
     [

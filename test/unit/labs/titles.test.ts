@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { loadLabsWithContents } from '../../../src/app/shell/labLoaders.ts'
-import { VARIANTS_PRESETS } from '../../../src/labs/chord/pages/variants/presets.ts'
+import { CHORD_VARIANTS_PAGE_SCENARIOS } from '../../../src/labs/chord/pages/variants/presets.ts'
 import { LABS } from '../../../src/labs/registry.ts'
 import { removeAccents } from '../../reword/removeAccents.ts'
 
@@ -19,9 +19,12 @@ describe('a scenario has the same title everywhere', () => {
     expect(removeAccents(title)).toBe(removeAccents(titleInFile(name)))
   })
 
-  test.each([...VARIANTS_PRESETS])('the variants page uses the title in the file of $name', ({ name, title }) => {
-    expect(removeAccents(title)).toBe(removeAccents(titleInFile(name)))
-  })
+  test.each([...CHORD_VARIANTS_PAGE_SCENARIOS])(
+    'the variants page uses the title in the file of $name',
+    ({ name, title }) => {
+      expect(removeAccents(title)).toBe(removeAccents(titleInFile(name)))
+    },
+  )
 
   test('each lab’s first scenario is in its list', () => {
     for (const { firstScenario } of LABS) expect(listed.map(({ name }) => name)).toContain(firstScenario)

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { createQtiQuestion } from '../../../src/problems/export/qtiQuestion.ts'
 import {
   generateProblemVariants,
-  MAX_FIRST_VARIANT_SEED,
+  MAX_PROBLEM_EXPORT_SEED,
   TooFewVariantsError,
 } from '../../../src/problems/export/variants.ts'
 import { createMadeUpType } from '../../support/madeUpProblems.ts'
@@ -18,7 +18,7 @@ test('variants skip a seed that repeats an earlier problem', async () => {
 })
 
 test('the seed after the highest seed is 0', async () => {
-  expect(await seedsOf(2, MAX_FIRST_VARIANT_SEED)).toEqual([MAX_FIRST_VARIANT_SEED, 0])
+  expect(await seedsOf(2, MAX_PROBLEM_EXPORT_SEED)).toEqual([MAX_PROBLEM_EXPORT_SEED, 0])
 })
 
 test('asking for more variants than a type has is an error', async () => {

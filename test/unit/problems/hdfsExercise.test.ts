@@ -4,7 +4,7 @@ import { Recorder } from '../../../src/engine/record/recorder.ts'
 import { narratedMapReduceProtocol } from '../../../src/narration/mapreduce/protocol.ts'
 import { createDatanodesInRacks, placeHdfsFile } from '../../../src/page-models/hdfs/write-exercise/fileWrite.ts'
 import { createFileWriteScenario } from '../../../src/page-models/hdfs/write-exercise/scenario.ts'
-import { hdfsExerciseUrlCodec, parseSizeEntry } from '../../../src/page-models/hdfs/write-exercise/settings.ts'
+import { hdfsExerciseUrlCodec, parseByteSizeInput } from '../../../src/page-models/hdfs/write-exercise/settings.ts'
 import { mapReduceClusterOf } from '../../../src/protocols/mapreduce/cluster.ts'
 import { read } from '../../support/scenarios.ts'
 
@@ -22,11 +22,11 @@ it.each([
   ['314 572 800 bytes', 300 * MB],
   ['1TB', TB],
 ])('reads the size "%s"', (text, value) => {
-  expect(parseSizeEntry(text, TB)).toEqual({ ok: true, value })
+  expect(parseByteSizeInput(text, TB)).toEqual({ ok: true, value })
 })
 
 it.each(['', 'big', '-3 MB', '0', '2 TB', '3 MX', '1.2.3 GB'])('refuses the size "%s"', (text) => {
-  expect(parseSizeEntry(text, TB)).toEqual({ ok: false, error: expect.stringContaining(text) })
+  expect(parseByteSizeInput(text, TB)).toEqual({ ok: false, error: expect.stringContaining(text) })
 })
 
 it.each([1, 300e6, 1100 * MB, TB - 1])('keeps a size of %d bytes in the URL', (fileBytes) => {

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
-import { markProblem, parsePartValue } from '../../../src/problems/marking.ts'
+import { gradeProblemAnswers, parseStudentAnswer } from '../../../src/problems/marking.ts'
 import type { ProblemPart } from '../../../src/problems/problem.ts'
-import { createProblemRandom } from '../../../src/problems/problemRandom.ts'
+import { createProblemRandomGenerator } from '../../../src/problems/problemRandom.ts'
 
-const parse = (kind: 'number' | 'list' | 'set', text: string) => parsePartValue({ input: { kind } }, text)
+const parse = (kind: 'number' | 'list' | 'set', text: string) => parseStudentAnswer({ input: { kind } }, text)
 
 describe('parsePartValue', () => {
   it.each(['49', ' 49 ', 'N49', 'n49', 'node 49', 'Key 49.', '49 MB', '４９', '049', '4.9e1'])(
@@ -49,8 +49,8 @@ describe('parsePartValue', () => {
 
   it('accepts only the options of a choice', () => {
     const part = { input: { kind: 'choice', options: ['Yes', 'No'] } } as const
-    expect(parsePartValue(part, ' yes')).toEqual({ ok: true, value: 'Yes' })
-    expect(parsePartValue(part, '').ok).toBe(false)
+    expect(parseStudentAnswer(part, ' yes')).toEqual({ ok: true, value: 'Yes' })
+    expect(parseStudentAnswer(part, '').ok).toBe(false)
   })
 })
 
@@ -63,11 +63,11 @@ describe('markProblem', () => {
   ]
 
   it('ignores the order of a set', () => {
-    expect(markProblem({ parts }, [17, [8, 42], [42, 8]])).toMatchObject({ isCorrect: true, correctCount: 3 })
+    expect(gradeProblemAnswers({ parts }, [17, [8, 42], [42, 8]])).toMatchObject({ isCorrect: true, correctCount: 3 })
   })
 
   it('marks each part separately and diagnoses a usual mistake', () => {
-    expect(markProblem({ parts }, [6, [42, 8], [8, 42]])).toEqual({
+    expect(gradeProblemAnswers({ parts }, [6, [42, 8], [8, 42]])).toEqual({
       parts: [{ isCorrect: false, diagnosis: 'before' }, { isCorrect: false }, { isCorrect: true }],
       correctCount: 1,
       isCorrect: false,
@@ -76,7 +76,7 @@ describe('markProblem', () => {
 })
 
 describe('createProblemRandom', () => {
-  const draw = (type: string, seed: number) => createProblemRandom(type, seed).distinctIntegers(6, 0, 63)
+  const draw = (type: string, seed: number) => createProblemRandomGenerator(type, seed).distinctIntegers(6, 0, 63)
 
   it('depends on the type and the seed, and on nothing else', () => {
     expect(draw('a', 1)).toEqual(draw('a', 1))
@@ -85,7 +85,7 @@ describe('createProblemRandom', () => {
   })
 
   it('includes both ends of a range, and shuffles without losing an item', () => {
-    const random = createProblemRandom('a', 1)
+    const random = createProblemRandomGenerator('a', 1)
     expect(random.distinctIntegers(3, 4, 6)).toEqual([4, 5, 6])
     expect(random.shuffle([1, 2, 3, 4, 5]).sort((a, b) => a - b)).toEqual([1, 2, 3, 4, 5])
   })

@@ -6,7 +6,7 @@ import { narratedChordProtocol } from '../../../src/narration/chord/protocol.ts'
 import { narratedMapReduceProtocol } from '../../../src/narration/mapreduce/protocol.ts'
 import { narratedMesosProtocol } from '../../../src/narration/mesos/protocol.ts'
 import { narratedQuorumProtocol } from '../../../src/narration/quorum/protocol.ts'
-import { loadSandbox } from '../../../src/protocols/mapreduce/user-functions/sandbox.ts'
+import { loadMapReduceSandbox } from '../../../src/protocols/mapreduce/user-functions/sandbox.ts'
 import { chordScenario, publicScenario, read } from '../../support/scenarios.ts'
 
 /**
@@ -166,7 +166,7 @@ test('MapReduce: the output equals the direct count in every interleaving of two
 test('MapReduce: a chain of two jobs gives the sequential result in every interleaving of three workers and a crash', {
   tags: ['slow'],
 }, async () => {
-  await loadSandbox(() => 0)
+  await loadMapReduceSandbox(() => 0)
   const job = {
     map: '(file, line) => [["k", 2 * line.split("\\t")[1]]]',
     reduce: '(key, values) => values[0]',

@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest'
 import { simulate } from '../../../src/engine/run/simulation.ts'
 import { DATA_CENTER_NETWORK, startMultiTierLoadTest } from '../../../src/experiments/tiers/loadTest.ts'
-import { narratedTiersProtocol } from '../../../src/narration/tiers/protocol.ts'
-import { createTiersConfig } from '../../../src/protocols/tiers/config.ts'
+import { narratedWebTiersProtocol } from '../../../src/narration/tiers/protocol.ts'
+import { createWebTiersConfig } from '../../../src/protocols/tiers/config.ts'
 import { runExperiment } from '../../support/experiments.ts'
 import { validationErrors } from '../../support/scenarios.ts'
 import { tiersDocument, tiersScenario } from '../../support/tiers.ts'
 
-const run = (...parts) => simulate(narratedTiersProtocol, tiersScenario(...parts))
+const run = (...parts) => simulate(narratedWebTiersProtocol, tiersScenario(...parts))
 const request = (key = 1) => ({ do: 'request', key })
 const update = (user = 'u1') => ({ do: 'update', key: 1, user })
 const crash = (node) => ({ do: 'crash', node })
@@ -17,7 +17,7 @@ const measured = async (values) => (await runExperiment('tiers/requests', { requ
 describe('K4, Dean and Barroso 2013', { timeout: 0 }, () => {
   function expectSlowShare(fanOut, slow, share, requests) {
     const loadTest = startMultiTierLoadTest({
-      config: createTiersConfig({ fanOut, shards: fanOut, slow, keys: 1 }),
+      config: createWebTiersConfig({ fanOut, shards: fanOut, slow, keys: 1 }),
       network: DATA_CENTER_NETWORK,
       seed: 1,
       requests,

@@ -1,6 +1,10 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { alignRuns, type StepsGroupedByAction, splitRunByActions } from '../../../src/scene/timeline/runAlignment.ts'
+import {
+  alignRunsOnSharedTimeline,
+  groupStepsByScenarioAction,
+  type StepsGroupedByAction,
+} from '../../../src/scene/timeline/runAlignment.ts'
 import { chordScenario, publicScenario, recordedChord } from '../../support/scenarios.ts'
 
 /**
@@ -36,7 +40,7 @@ describe('a shared timeline for several runs of one script', () => {
   test('each run visits each of its stops once, in order', () => {
     fc.assert(
       fc.property(runs, (found) => {
-        const aligned = alignRuns(found)
+        const aligned = alignRunsOnSharedTimeline(found)
         found.forEach((parts, run) => {
           const cursors = positions(aligned.length).map((position) => aligned.cursorAt(run, position))
           const distinct = cursors.filter((cursor, i) => cursor !== cursors[i - 1])
@@ -49,7 +53,7 @@ describe('a shared timeline for several runs of one script', () => {
   test('at every position, at least one run takes a step', () => {
     fc.assert(
       fc.property(runs, (found) => {
-        const aligned = alignRuns(found)
+        const aligned = alignRunsOnSharedTimeline(found)
         for (const position of positions(aligned.length).slice(1)) {
           const moves = found.map((_, run) => aligned.cursorAt(run, position) - aligned.cursorAt(run, position - 1))
           expect(Math.max(...moves)).toBeGreaterThan(0)
@@ -61,7 +65,7 @@ describe('a shared timeline for several runs of one script', () => {
   test('at the start of an action, every run has finished the earlier actions and has not begun this action', () => {
     fc.assert(
       fc.property(runs, (found) => {
-        const aligned = alignRuns(found)
+        const aligned = alignRunsOnSharedTimeline(found)
         aligned.starts.forEach((start, part) => {
           found.forEach((parts, run) => {
             expect(aligned.cursorAt(run, start)).toBe(parts.slice(0, part).flat().at(-1) ?? 0)
@@ -74,7 +78,7 @@ describe('a shared timeline for several runs of one script', () => {
   test('a run waits exactly when it has no steps left in the current action', () => {
     fc.assert(
       fc.property(runs, (found) => {
-        const aligned = alignRuns(found)
+        const aligned = alignRunsOnSharedTimeline(found)
         for (const position of positions(aligned.length).slice(1)) {
           found.forEach((_, run) => {
             const moved = aligned.cursorAt(run, position) !== aligned.cursorAt(run, position - 1)
@@ -88,7 +92,7 @@ describe('a shared timeline for several runs of one script', () => {
   test('the position of a step is the first position that shows the step', () => {
     fc.assert(
       fc.property(runs, (found) => {
-        const aligned = alignRuns(found)
+        const aligned = alignRunsOnSharedTimeline(found)
         found.forEach((parts, run) => {
           for (const stop of parts.flat()) {
             const position = aligned.positionOf(run, stop)
@@ -101,7 +105,7 @@ describe('a shared timeline for several runs of one script', () => {
   })
 
   test('with three runs, each action lasts as long as in the longest run', () => {
-    const aligned = alignRuns([
+    const aligned = alignRunsOnSharedTimeline([
       [[], [1, 2, 3], [4]],
       [[], [1], [2, 3]],
       [[], [], [1]],
@@ -123,7 +127,7 @@ describe('the parts of a run', () => {
   test('Zave, figure "AtMostOneRing": each of the ten actions begins a part with its command', () => {
     const scenario = publicScenario('chord-broken-two-rings')
     const recording = recordedChord(scenario)
-    const parts = splitRunByActions(recording, scenario.actions)
+    const parts = groupStepsByScenarioAction(recording, scenario.actions)
     expect(parts.map((part) => part.length)).toEqual([0, 9, 4, 4, 8, 4, 4, 1, 1, 3, 3])
     expect(parts.slice(1).map((part) => recording.step(part[0] as number)?.kind)).toEqual(
       scenario.actions.map(({ do: verb }) => (verb === 'fail' ? 'crash' : 'command')),
@@ -137,14 +141,14 @@ describe('the parts of a run', () => {
       { do: 'stabilize', node: 'all' },
       { do: 'maintain', rounds: 2 },
     ])
-    const parts = splitRunByActions(recordedChord(scenario), scenario.actions)
+    const parts = groupStepsByScenarioAction(recordedChord(scenario), scenario.actions)
     expect(parts.map((part) => part.length)).toEqual([0, 8 * 4, 118])
   })
 
   test('a user action belongs to the part in which it happens', () => {
     const scenario = publicScenario('chord-lost-notify')
     const recording = recordedChord(scenario)
-    const parts = splitRunByActions(recording, scenario.actions)
+    const parts = groupStepsByScenarioAction(recording, scenario.actions)
     const dropped = recording.steps.find(({ kind }) => kind === 'drop')?.index
     expect(parts.length).toBe(1 + 4)
     expect(parts[2]).toContain(dropped)
@@ -156,7 +160,7 @@ describe('the parts of a run', () => {
       until_ms: 200,
     })
     const recording = recordedChord(scenario)
-    const stops = splitRunByActions(recording, scenario.actions).flat()
+    const stops = groupStepsByScenarioAction(recording, scenario.actions).flat()
     expect(stops.length).toBeLessThan(recording.length)
     expect(stops.every((stop) => recording.stopAfter(stop - 1) === stop)).toBe(true)
   })

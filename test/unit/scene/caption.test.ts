@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { sentenceToText } from '../../../src/engine/record/stepNote.ts'
-import { narrateStep } from '../../../src/narration/stepSentence.ts'
 import { narratedChordProtocol } from '../../../src/narration/chord/protocol.ts'
+import { narrateStep } from '../../../src/narration/stepSentence.ts'
 import { captionBeforeFirstStep, captionForFrame } from '../../../src/scene/caption.ts'
 import { getDisplayedStepDetails } from '../../../src/scene/frameFocus.ts'
 import { publicScenario, publicScenarioNames, recordedChord } from '../../support/scenarios.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { type BranchWithOrigin, branchTreeRows, findForkPoints } from '../../../src/scene/timeline/forks.ts'
+import { type BranchWithOrigin, findForkPoints, listBranchesDepthFirst } from '../../../src/scene/timeline/forks.ts'
 
 const trunk: BranchWithOrigin = { id: 0, origin: undefined }
 const fork = (id: number, parent: number, at_step: number): BranchWithOrigin => ({
@@ -30,7 +30,7 @@ describe('the forks along a branch', () => {
 })
 
 test('each branch is listed below its parent, and children are in creation order', () => {
-  expect(branchTreeRows(tree)).toEqual([
+  expect(listBranchesDepthFirst(tree)).toEqual([
     { id: 0, depth: 0 },
     { id: 1, depth: 1 },
     { id: 3, depth: 2 },

@@ -1,13 +1,13 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import {
-  type HistoryInterval,
-  type IntervalShape,
-  layOutIntervals,
+  layOutOperationIntervals,
+  type OperationBarPosition,
+  type OperationTimeInterval,
 } from '../../../src/labs/quorum/history/intervalLayout.ts'
 
 const SIZE = { available: 300, rowHeight: 40 } as const
-const interval = (id: number, lane: string, from: number, to: number, labelWidth = 20): HistoryInterval => ({
+const interval = (id: number, lane: string, from: number, to: number, labelWidth = 20): OperationTimeInterval => ({
   id,
   lane,
   from,
@@ -33,7 +33,7 @@ describe('the layout of intervals', () => {
   test('endpoints are in step order, and labels are neither clipped nor overlapping', () => {
     fc.assert(
       fc.property(intervals, (all) => {
-        const { marks, width } = layOutIntervals(all, ['a', 'b', 'c'], SIZE)
+        const { marks, width } = layOutOperationIntervals(all, ['a', 'b', 'c'], SIZE)
         const ends = all.flatMap(({ id, from, to }) => {
           const mark = marks.get(id)
           if (mark === undefined) throw new Error(`${id} is not drawn`)
@@ -51,7 +51,7 @@ describe('the layout of intervals', () => {
         for (const y of new Set([...marks.values()].map((mark) => mark.y))) {
           const row = all.filter(({ id }) => marks.get(id)?.y === y)
           const extents = row.map(({ id, labelWidth }) => {
-            const { labelX, x2 } = marks.get(id) as IntervalShape
+            const { labelX, x2 } = marks.get(id) as OperationBarPosition
             expect(labelX).toBeGreaterThanOrEqual(0)
             expect(Math.max(x2, labelX + labelWidth)).toBeLessThanOrEqual(width + 1e-9)
             return { from: labelX, to: Math.max(x2, labelX + labelWidth) }
@@ -66,7 +66,7 @@ describe('the layout of intervals', () => {
   })
 
   test('overlapping intervals in one lane get separate rows', () => {
-    const { marks, lanes, height } = layOutIntervals(
+    const { marks, lanes, height } = layOutOperationIntervals(
       [interval(1, 'a', 1, 5), interval(2, 'a', 3, 8), interval(3, 'a', 9, 10), interval(4, 'b', 2, 4)],
       ['a', 'b'],
       SIZE,
@@ -80,20 +80,31 @@ describe('the layout of intervals', () => {
   })
 
   test('the layout fills the available width, and grows if a label needs more', () => {
-    expect(layOutIntervals([interval(1, 'a', 1, 5)], ['a'], SIZE).marks.get(1)).toMatchObject({ x1: 10, x2: 290 })
-    const words = layOutIntervals([interval(1, 'a', 1, 5, 400)], ['a'], SIZE)
+    expect(layOutOperationIntervals([interval(1, 'a', 1, 5)], ['a'], SIZE).marks.get(1)).toMatchObject({
+      x1: 10,
+      x2: 290,
+    })
+    const words = layOutOperationIntervals([interval(1, 'a', 1, 5, 400)], ['a'], SIZE)
     expect(words.width).toBeGreaterThan(400)
   })
 
   test('labels that do not fit side by side are placed in separate rows, within the available width', () => {
-    const { width, marks } = layOutIntervals([interval(1, 'a', 1, 5, 200), interval(2, 'a', 6, 9, 200)], ['a'], SIZE)
+    const { width, marks } = layOutOperationIntervals(
+      [interval(1, 'a', 1, 5, 200), interval(2, 'a', 6, 9, 200)],
+      ['a'],
+      SIZE,
+    )
     expect(width).toBe(SIZE.available)
     expect(marks.get(1)).toMatchObject({ x1: 10, labelX: 10, y: 0 })
     expect(marks.get(2)).toMatchObject({ x2: 290, labelX: 100, y: 40 })
   })
 
   test('a step between two endpoints is placed between them, and a step outside all intervals is at the edge', () => {
-    const { x, marks, width } = layOutIntervals([interval(1, 'a', 10, 20), interval(2, 'a', 30, 40)], ['a'], SIZE)
+    const { x, marks, width } = layOutOperationIntervals(
+      [interval(1, 'a', 10, 20), interval(2, 'a', 30, 40)],
+      ['a'],
+      SIZE,
+    )
     const end = marks.get(1)?.x2 ?? 0
     const next = marks.get(2)?.x1 ?? 0
     expect(x(20)).toBe(end)
@@ -102,7 +113,11 @@ describe('the layout of intervals', () => {
   })
 
   test('an unfinished interval ends after all other intervals', () => {
-    const { x, marks } = layOutIntervals([interval(1, 'a', 1, Infinity), interval(2, 'b', 2, 3)], ['a', 'b'], SIZE)
+    const { x, marks } = layOutOperationIntervals(
+      [interval(1, 'a', 1, Infinity), interval(2, 'b', 2, 3)],
+      ['a', 'b'],
+      SIZE,
+    )
     expect(marks.get(1)?.x2).toBeGreaterThan(marks.get(2)?.x2 ?? 0)
     expect(x(3)).toBe(marks.get(2)?.x2)
     expect(x(9)).toBeGreaterThan(x(3))

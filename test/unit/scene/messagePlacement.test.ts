@@ -1,18 +1,22 @@
 import { describe, expect, it } from 'vitest'
 import type { MessageRecord } from '../../../src/engine/record/step.ts'
-import { rectAround, rectsOverlap } from '../../../src/scene/graphics/geometry.ts'
+import { rectCenteredAt, rectsOverlap } from '../../../src/scene/graphics/geometry.ts'
 import {
   candidatePositionsAlongPaths,
-  type MessageToPlace,
+  getRectOfMessageAtRest,
+  type MessageWithCandidatePositions,
   placeMessages,
-  stationaryMessageRect,
 } from '../../../src/scene/graphics/messagePlacement.ts'
 import type { MessageEmphasis } from '../../../src/scene/visibleMessages.ts'
 
 const LINE = { from: { x: 0, y: 0 }, control: { x: 200, y: 0 }, to: { x: 400, y: 0 } }
-const WALL = rectAround({ x: 200, y: 0 }, 400)
+const WALL = rectCenteredAt({ x: 200, y: 0 }, 400)
 
-const route = (id: number, tone: MessageEmphasis, changes: Partial<MessageToPlace> = {}): MessageToPlace => ({
+const route = (
+  id: number,
+  tone: MessageEmphasis,
+  changes: Partial<MessageWithCandidatePositions> = {},
+): MessageWithCandidatePositions => ({
   record: { id } as MessageRecord,
   look: { tone, arrives: false, sentNow: false, lostAtReceiver: false },
   label: 'ping',
@@ -32,7 +36,7 @@ describe('placeMessages', () => {
   it('draws messages beyond the label limit as dots beside the capsules', () => {
     const messages = placeMessages([route(1, 'told'), route(2, 'next')], { maxLabels: 1 })
     expect(messages.map(({ small }) => small)).toEqual([true, false])
-    const [dot, capsule] = messages.map((message) => stationaryMessageRect(message, 1))
+    const [dot, capsule] = messages.map((message) => getRectOfMessageAtRest(message, 1))
     expect(dot && capsule && rectsOverlap(dot, capsule)).toBe(false)
   })
 

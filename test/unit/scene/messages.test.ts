@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { sentenceToText } from '../../../src/engine/record/stepNote.ts'
 import type { Recording } from '../../../src/engine/record/recording.ts'
+import { sentenceToText } from '../../../src/engine/record/stepNote.ts'
 import type { AnyProtocol } from '../../../src/narration/registry.ts'
 import { getLoadedProtocol } from '../../../src/narration/registry.ts'
 import { captionForFrame } from '../../../src/scene/caption.ts'

@@ -1,13 +1,13 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import {
-  type MilestoneLabelSpace,
+  type MilestoneLabelConstraints,
   milestonesInStepRange,
   placeMilestones,
 } from '../../../src/scene/timeline/milestoneLayout.ts'
 import { createStepAxis } from '../../../src/scene/timeline/stepAxis.ts'
 
-const labelSpace = (width: number): MilestoneLabelSpace => ({
+const labelSpace = (width: number): MilestoneLabelConstraints => ({
   left: -8,
   right: width + 30,
   gap: 8,

@@ -1,16 +1,16 @@
 import { expect, test } from 'vitest'
 import {
   clamp,
-  crossPath,
-  isRectFree,
+  createCrossMarkSvgPath,
+  isRectClearOfObstacles,
   overlapArea,
   padRect,
-  rectAround,
   rectCenter,
+  rectCenteredAt,
   rectContains,
 } from '../../../src/scene/graphics/geometry.ts'
 
-const square = rectAround({ x: 5, y: 5 }, 10)
+const square = rectCenteredAt({ x: 5, y: 5 }, 10)
 
 test('padding a rectangle keeps its center', () => {
   expect(padRect(square, 1)).toEqual({ x: -1, y: -1, width: 12, height: 12 })
@@ -19,7 +19,7 @@ test('padding a rectangle keeps its center', () => {
 
 test('neighboring rectangles share no point and no area', () => {
   expect([0, 10].map((x) => rectContains(square, { x, y: 0 }))).toEqual([true, false])
-  expect([9, 10].map((x) => isRectFree(square, [{ ...square, x }]))).toEqual([false, true])
+  expect([9, 10].map((x) => isRectClearOfObstacles(square, [{ ...square, x }]))).toEqual([false, true])
   expect([9, 10].map((x) => overlapArea(square, { ...square, x }))).toEqual([10, 0])
 })
 
@@ -28,5 +28,5 @@ test('clamp prefers the minimum if the range is empty', () => {
 })
 
 test('a cross is centered on its point', () => {
-  expect(crossPath({ x: 5, y: 5 }, 2)).toBe('M3 3l4 4m0 -4l-4 4')
+  expect(createCrossMarkSvgPath({ x: 5, y: 5 }, 2)).toBe('M3 3l4 4m0 -4l-4 4')
 })

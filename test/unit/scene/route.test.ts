@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { Recorder } from '../../../src/engine/record/recorder.ts'
-import { findRequestRoute } from '../../../src/labs/dht/ring/requestRoute.ts'
+import { findHopsOfCurrentRequest } from '../../../src/labs/dht/ring/requestRoute.ts'
 import { getLoadedProtocol } from '../../../src/narration/registry.ts'
 import { publicScenario } from '../../support/scenarios.ts'
 
@@ -11,7 +11,7 @@ function routes(name: string): string[] {
   recorder.advance(Number.POSITIVE_INFINITY)
   const { recording } = recorder
   return Array.from({ length: recording.length + 1 }, (_, cursor) =>
-    findRequestRoute(recording.frame(cursor), protocol)
+    findHopsOfCurrentRequest(recording.frame(cursor), protocol)
       .map(({ from, to }) => `${from}→${to}`)
       .join(' '),
   )

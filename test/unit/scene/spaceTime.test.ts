@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest'
 import type { Recording } from '../../../src/engine/record/recording.ts'
-import { dhtTimelineLanes } from '../../../src/labs/dht/lanes.ts'
+import { listDhtNodesForTimeline } from '../../../src/labs/dht/lanes.ts'
 import { getLoadedProtocol } from '../../../src/narration/registry.ts'
 import { chooseVisibleLanes } from '../../../src/scene/timeline/laneFolding.ts'
 import {
+  classifyMessageAsPastOrFuture,
   findDiagramHoverTarget,
   laneYPositions,
   layOutSpaceTimeDiagram,
   messagesInStepRange,
-  messageTimeRelativeToCursor,
   pointOnMessageArrow,
 } from '../../../src/scene/timeline/spaceTimeLayout.ts'
 import { createStepAxis } from '../../../src/scene/timeline/stepAxis.ts'
@@ -81,7 +81,7 @@ describe('collapsing lanes', () => {
   test('keeps the receiver of a dropped message, so that the loss is drawn', () => {
     const [{ id }] = join.inFlightAt(3)
     const run = record('chord-join-50', { do: 'drop', message: id, at_step: 3 })
-    const all = dhtTimelineLanes(run, run.length)
+    const all = listDhtNodesForTimeline(run, run.length)
     const whole = { first: 0, last: run.length }
     const { addresses } = chooseVisibleLanes(undefined, all, run, whole, 4, { ...LANE_SPACE, hideIdle: true })
     const { messages } = layOut(run, 0, run.length, [...addresses] as number[])
@@ -166,7 +166,7 @@ describe('the markers', () => {
 
   test('a message is in the future, in flight or in the past, depending on the cursor', () => {
     const mark = layout.messages.find(({ sentStep }) => sentStep === 10)
-    expect([9, 10, 11].map((cursor) => mark && messageTimeRelativeToCursor(mark, cursor))).toEqual([
+    expect([9, 10, 11].map((cursor) => mark && classifyMessageAsPastOrFuture(mark, cursor))).toEqual([
       'future',
       'now',
       'past',

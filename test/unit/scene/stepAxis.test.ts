@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 import {
   createStepAxis,
   MAX_VISIBLE_STEPS,
-  sliceByKeyRange,
+  sliceSortedListByKeyRange,
   visibleStepRangeForCursor,
 } from '../../../src/scene/timeline/stepAxis.ts'
 
@@ -85,7 +85,7 @@ test('between() returns the same items as a filter', () => {
   fc.assert(
     fc.property(fc.array(fc.integer({ min: 0, max: 50 })), fc.nat(50), fc.nat(50), (keys, first, last) => {
       const items = keys.toSorted((a, b) => a - b)
-      expect(sliceByKeyRange(items, first, last, (key) => key)).toEqual(
+      expect(sliceSortedListByKeyRange(items, first, last, (key) => key)).toEqual(
         items.filter((key) => key >= first && key <= last),
       )
     }),

@@ -5,7 +5,7 @@ import {
   formatDeliveryOrderCount,
   formatOutcomeHeading,
   formatOutcomeName,
-  groupByOutcome,
+  groupDeliveryOrdersByOutcome,
   summarizeOutcomes,
 } from '../../../src/features/what-if/outcomes.ts'
 
@@ -18,10 +18,10 @@ const orderResult = (milestones, broken = []) => ({
 })
 const reordering = { moved: 3, others: 0, total: 6 }
 const summaryOf = (results, of = reordering) =>
-  sentenceToText(summarizeOutcomes(of, groupByOutcome(results, properties)))
+  sentenceToText(summarizeOutcomes(of, groupDeliveryOrdersByOutcome(results, properties)))
 
 test('outcomes differ by the milestones that only some orders reach, regardless of order or repetition', () => {
-  const outcomes = groupByOutcome(
+  const outcomes = groupDeliveryOrdersByOutcome(
     [
       orderResult(['put done', 'get returns old'], ['Fresh']),
       orderResult(['put done', 'get returns new']),
@@ -38,9 +38,9 @@ test('outcomes differ by the milestones that only some orders reach, regardless 
 })
 
 test('a hidden property does not distinguish outcomes', () => {
-  expect(groupByOutcome([orderResult(['done'], ['Fresh']), orderResult(['done'])], properties, ['Fresh'])).toHaveLength(
-    1,
-  )
+  expect(
+    groupDeliveryOrdersByOutcome([orderResult(['done'], ['Fresh']), orderResult(['done'])], properties, ['Fresh']),
+  ).toHaveLength(1)
 })
 
 test('the summary gives the number of orders per outcome, or says that all orders give the same result', () => {
@@ -62,7 +62,7 @@ test('the summary gives the number of orders per outcome, or says that all order
 
 test('the heading of an outcome names its own events, or else the event that it ends with', () => {
   const headings = (results) => {
-    const outcomes = groupByOutcome(results, properties)
+    const outcomes = groupDeliveryOrdersByOutcome(results, properties)
     return outcomes.map((outcome) => formatOutcomeHeading(outcome, outcomes))
   }
   expect(headings([orderResult(['put', 'new']), orderResult(['put', 'old'], ['Fresh'])])).toEqual(['new', 'old'])

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { CauseAnalyzer } from '../../../src/engine/causes/causeAnalyzer.ts'
-import { sentenceToText } from '../../../src/engine/record/stepNote.ts'
 import { isRoutineStep, type Step } from '../../../src/engine/record/step.ts'
+import { sentenceToText } from '../../../src/engine/record/stepNote.ts'
 import { traceCauses } from '../../../src/features/why/causalChain.ts'
 import { getLoadedProtocol } from '../../../src/narration/registry.ts'
 import { splitAtGlossaryTerms } from '../../../src/scene/glossary/terms.ts'

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { afterAll, afterEach, beforeAll, describe, expect, test, vi } from 'vitest'
-import { findBuiltInByTitle } from '../../../src/app/routing/findBuiltInByTitle.ts'
+import { findBuiltInScenarioByTitle } from '../../../src/app/routing/findBuiltInScenarioByTitle.ts'
 import { renameScenario } from '../../../src/app/routing/newScenario.ts'
 import { serializeScenario } from '../../../src/engine/scenario/parse.ts'
 import { TOPICS } from '../../../src/labs/topics.ts'
@@ -11,7 +11,7 @@ import { editScenario } from '../../../src/store/session/editScenario.ts'
 import { scenarioOfCurrentBranch } from '../../../src/store/session/openRun.ts'
 import { mainSession } from '../../../src/store/session/session.ts'
 import { applyUserActions } from '../../../src/store/session/userEdits.ts'
-import { markSavedBranch } from '../../../src/upgrade/markSavedBranch.ts'
+import { addMissingChangedAtStepField } from '../../../src/upgrade/addMissingChangedAtStepField.ts'
 import { LECTURE_IDS, publicLecture } from '../../support/lectures.ts'
 import { publicScenario, publicScenarioNames, publicText, read } from '../../support/scenarios.ts'
 
@@ -95,10 +95,10 @@ describe('after a crash at step 9 of join(50)', () => {
   test('a file from a release without changed_at_step is recognized, unless it has its own key steps', async () => {
     await crash()
     const { changed_at_step: _, ...saved } = scenarioOfCurrentBranch(opened())
-    await open(await markSavedBranch(saved, findBuiltInByTitle))
+    await open(await addMissingChangedAtStepField(saved, findBuiltInScenarioByTitle))
     expectTextOnlyBeforeCrash()
     const reworded = { ...saved, beats: saved.beats.map((keyStep) => ({ ...keyStep, claim: 'My own words.' })) }
-    expect(await markSavedBranch(reworded, findBuiltInByTitle)).toBe(reworded)
+    expect(await addMissingChangedAtStepField(reworded, findBuiltInScenarioByTitle)).toBe(reworded)
   })
 
   test('Undo brings the text back', async () => {

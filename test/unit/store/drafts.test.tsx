@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { listProtocolDrafts } from '../../../src/labs/custom/editor/protocolDrafts.ts'
-import { openJobDrafts } from '../../../src/labs/mapreduce/functions/jobDraftStorage.ts'
-import { programDrafts } from '../../../src/labs/spark/editor/programDrafts.ts'
+import { loadJobDraftStore } from '../../../src/labs/mapreduce/functions/jobDraftStorage.ts'
+import { sparkProgramDraftStore } from '../../../src/labs/spark/editor/sparkProgramDraftStore.ts'
 import { DraftStore, unsavedDrafts } from '../../../src/store/drafts/DraftStore.ts'
 
 const input = (length: number) => [{ name: 'a', text: 'a'.repeat(length) }]
@@ -40,27 +40,30 @@ test('a blocked storage keeps a draft until the page closes, and the page asks b
 
 test('a large input survives a reload with the latest code', () => {
   const first = { program: 'first', files: input(260_000) }
-  programDrafts.write('id', first)
-  programDrafts.write('id', { ...first, program: 'latest' }, first)
+  sparkProgramDraftStore.write('id', first)
+  sparkProgramDraftStore.write('id', { ...first, program: 'latest' }, first)
   reload()
-  expect(programDrafts.read('id')).toEqual({ program: 'latest', files: first.files })
-  expect(programDrafts.findUnsavedPart('id')).toBeUndefined()
+  expect(sparkProgramDraftStore.read('id')).toEqual({ program: 'latest', files: first.files })
+  expect(sparkProgramDraftStore.findUnsavedPart('id')).toBeUndefined()
 })
 
 test('if the input does not fit, the code survives, no older input returns, and the loss is reported', () => {
   limitStorage(200_000)
-  programDrafts.write('id', { program: 'first', files: input(150_000) })
+  sparkProgramDraftStore.write('id', { program: 'first', files: input(150_000) })
   const latest = { program: 'latest', files: input(260_000) }
-  programDrafts.write('id', latest)
-  expect([programDrafts.read('id'), programDrafts.findUnsavedPart('id')]).toEqual([latest, 'input'])
+  sparkProgramDraftStore.write('id', latest)
+  expect([sparkProgramDraftStore.read('id'), sparkProgramDraftStore.findUnsavedPart('id')]).toEqual([latest, 'input'])
   reload()
-  expect([programDrafts.read('id'), programDrafts.findUnsavedPart('id')]).toEqual([{ program: 'latest' }, 'lostInput'])
+  expect([sparkProgramDraftStore.read('id'), sparkProgramDraftStore.findUnsavedPart('id')]).toEqual([
+    { program: 'latest' },
+    'lostInput',
+  ])
 })
 
 test('the 15 newest earlier drafts are kept', () => {
-  for (let n = 0; n <= 20; n++) programDrafts.keepAsEarlier({ program: `${n}` }, n)
-  programDrafts.keepAsEarlier({ program: 'mine' })
-  const programs = programDrafts.listEarlier().map(({ draft }) => draft.program)
+  for (let n = 0; n <= 20; n++) sparkProgramDraftStore.keepAsEarlier({ program: `${n}` }, n)
+  sparkProgramDraftStore.keepAsEarlier({ program: 'mine' })
+  const programs = sparkProgramDraftStore.listEarlier().map(({ draft }) => draft.program)
   expect([programs.length, programs[0], programs.at(-1)]).toEqual([15, 'mine', '7'])
 })
 
@@ -73,9 +76,9 @@ describe('drafts of earlier releases', () => {
 
   test.each([Number.POSITIVE_INFINITY, 0])('job drafts open, with a storage that accepts %d characters', (limit) => {
     limitStorage(limit, { 'clusterscope.jobDrafts': jobList })
-    openJobDrafts()
+    loadJobDraftStore()
     reload()
-    const drafts = openJobDrafts()
+    const drafts = loadJobDraftStore()
     expect(drafts.read('damaged')).toBeUndefined()
     expect(drafts.read('["wordcount",false]')).toEqual({ ...jobWithMap('current'), files: input(3) })
     expect(drafts.listEarlier()).toEqual([{ savedAt: new Date(1700000000000), draft: jobWithMap('earlier') }])
@@ -84,7 +87,7 @@ describe('drafts of earlier releases', () => {
   test('a Spark draft opens with its large input', () => {
     const draft = { program: 'edited', files: input(260_000) }
     localStorage.setItem('clusterscope.sparkDraft.original', JSON.stringify(draft))
-    expect(programDrafts.read('original')).toEqual(draft)
+    expect(sparkProgramDraftStore.read('original')).toEqual(draft)
   })
 
   test('a protocol draft opens, and a damaged one is ignored', () => {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { ScenarioAction } from '../../../src/engine/scenario/scenario.ts'
-import { createNodeMoveActions, findKeyOwnerChanges } from '../../../src/labs/chord/model/nodeMove.ts'
+import { createActionsToChangeNodeId, findKeyOwnerChanges } from '../../../src/labs/chord/model/nodeMove.ts'
 import { buildRingSnapshot } from '../../../src/labs/chord/model/ringSnapshot.ts'
 import { nextOrPreviousReadQuorum, readQuorumAfterDrag } from '../../../src/labs/quorum/components/moveReadQuorum.ts'
 import { getDisplayedStepDetails } from '../../../src/scene/frameFocus.ts'
@@ -37,7 +37,7 @@ test('wherever a node is dropped, exactly the previewed keys move', async () => 
       const expectedHolders = new Map([...before].map(([key, holder]) => [key, holder === id ? position : holder]))
       for (const { key, to } of findKeyOwnerChanges(ground, id, position)) expectedHolders.set(key, to)
       expect(
-        holders(chordResult(branchOf(opened, createNodeMoveActions(ground, id, position)))),
+        holders(chordResult(branchOf(opened, createActionsToChangeNodeId(ground, id, position)))),
         `${id} to ${position}`,
       ).toEqual(expectedHolders)
     }

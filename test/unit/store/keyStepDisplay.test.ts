@@ -2,14 +2,14 @@ import { describe, expect, test } from 'vitest'
 import { getLoadedProtocol } from '../../../src/narration/registry.ts'
 import { placeMessages } from '../../../src/scene/graphics/messagePlacement.ts'
 import { visibleMessages } from '../../../src/scene/visibleMessages.ts'
-import { applyKeyStepSwitches, pauseWithMessageInFlight } from '../../../src/store/player/keyStepDisplay.ts'
+import { applyViewTogglesOfKeyStep, getRunWithMessageInFlight } from '../../../src/store/player/keyStepDisplay.ts'
 import { createViewStore } from '../../../src/store/view.ts'
 import { publicScenario, recorded } from '../../support/scenarios.ts'
 
 describe('show', () => {
   test('overrides the layers that it names, and leaves the stored view unchanged', () => {
     const view = createViewStore({ presenting: true, toggles: { keys: true, route: false } })
-    const shown = applyKeyStepSwitches(view.getState(), { pseudocode: true, keys: false, table: true })
+    const shown = applyViewTogglesOfKeyStep(view.getState(), { pseudocode: true, keys: false, table: true })
     expect(shown.toggles).toEqual({ keys: false, route: false, table: true })
     expect(shown.pane).toBe('Code')
     expect(view.getState()).toMatchObject({ pane: undefined, toggles: { keys: true, route: false } })
@@ -17,7 +17,7 @@ describe('show', () => {
 
   test('pseudocode: false closes the pseudocode, but no other pane', () => {
     const paneAfter = (pane) =>
-      applyKeyStepSwitches(createViewStore({ presenting: true, pane }).getState(), { pseudocode: false }).pane
+      applyViewTogglesOfKeyStep(createViewStore({ presenting: true, pane }).getState(), { pseudocode: false }).pane
     expect([paneAfter('Code'), paneAfter('Checks')]).toEqual([undefined, 'Checks'])
   })
 
@@ -25,7 +25,7 @@ describe('show', () => {
     const view = createViewStore({ presenting: true })
     view.getState().setToggle('table', false)
     view.getState().showPane(undefined)
-    const shown = applyKeyStepSwitches(view.getState(), { pseudocode: true, table: true, keys: true })
+    const shown = applyViewTogglesOfKeyStep(view.getState(), { pseudocode: true, table: true, keys: true })
     expect(shown).toMatchObject({ pane: undefined, toggles: { table: false, keys: true } })
   })
 })
@@ -34,7 +34,7 @@ describe('in_flight', () => {
   function pauseAtFirstStep(matches) {
     const recording = recorded(getLoadedProtocol('chord'), publicScenario('chord-join-50'))
     const step = recording.steps.find(matches)
-    const paused = pauseWithMessageInFlight({ recording, cursor: step.index, frame: recording.frame(step.index) })
+    const paused = getRunWithMessageInFlight({ recording, cursor: step.index, frame: recording.frame(step.index) })
     const messages = visibleMessages(paused.frame)
     return {
       step,

@@ -12,8 +12,8 @@ import { loadBuiltInScenario } from '../../../src/store/loading/builtInScenarios
 import {
   currentKeyStepHeadline,
   finalKeyStepHeadline,
+  getHeadlineForUserCodeError,
   keyStepsOfRun,
-  userCodeFailureHeadline,
 } from '../../../src/store/player/keySteps.ts'
 import { usePlayer } from '../../../src/store/player/player.ts'
 import {
@@ -64,7 +64,7 @@ describe('opening a run', () => {
     const lesson = publicScenario('mapreduce-word-count')
     const job = { map: "() => { throw new Error('boom') }", reduce: '() => 1' }
     await open({ ...lesson, config: { ...lesson.config, job } })
-    const errors = visit(() => JSON.stringify(userCodeFailureHeadline(opened()) ?? '').includes('boom'))
+    const errors = visit(() => JSON.stringify(getHeadlineForUserCodeError(opened()) ?? '').includes('boom'))
     expect(errors).toEqual(errors.map((_, i) => i === 0 || i === errors.length - 1))
     expect(
       keySteps().flatMap(

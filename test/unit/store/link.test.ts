@@ -7,7 +7,7 @@ import { runAndTraceEvents } from '../../../src/engine/run/runTrace.ts'
 import { parseScenario } from '../../../src/engine/scenario/parse.ts'
 import { type Scenario, toScenarioDocument } from '../../../src/engine/scenario/scenario.ts'
 import { getLoadedProtocol, scenarioFormats } from '../../../src/narration/registry.ts'
-import { type BranchOrigin, BranchTree } from '../../../src/store/session/branchTree.ts'
+import { type BranchDefinition, BranchTree } from '../../../src/store/session/branchTree.ts'
 import { hashEventName } from '../../../src/store/url/eventHash.ts'
 import { formatLink, type LinkError, parseLink } from '../../../src/store/url/link.ts'
 import { resolveLink } from '../../../src/store/url/resolveLink.ts'
@@ -15,7 +15,7 @@ import { compressForUrl, decompressFromUrl } from '../../../src/store/url/urlCom
 
 const join50 = load('chord-join-50')
 const own = { builtIn: undefined } as const
-const crash = (node: number, at_step: number): BranchOrigin => ({
+const crash = (node: number, at_step: number): BranchDefinition => ({
   parent: 0,
   action: { do: 'crash', node, at_step },
 })
@@ -26,11 +26,11 @@ function load(name: string): Scenario {
   return parsed.scenario
 }
 
-function treeOf(scenario: Scenario, origins: readonly BranchOrigin[]): BranchTree {
+function treeOf(scenario: Scenario, origins: readonly BranchDefinition[]): BranchTree {
   return origins.reduce((tree, origin) => tree.addBranch(origin), BranchTree.of(getLoadedProtocol('chord'), scenario))
 }
 
-function linkOf(scenario: Scenario, origins: readonly BranchOrigin[] = [], branch = 0, cursor = 3): string {
+function linkOf(scenario: Scenario, origins: readonly BranchDefinition[] = [], branch = 0, cursor = 3): string {
   const path = formatLink({ source: own, scenario, tree: treeOf(scenario, origins), branch, cursor })
   if (path === undefined) throw new Error('too large')
   return path

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import { SHOW_UNTIL_NAVIGATION, showErrorNotice, showInfoNotice, useNotices } from '../../../src/store/notices.ts'
+import { NOTICE_UNTIL_PAGE_CHANGES, showErrorNotice, showInfoNotice, useNotices } from '../../../src/store/notices.ts'
 
 const clear = () => useNotices.setState({ notices: [] })
 beforeEach(clear)
@@ -7,7 +7,7 @@ afterEach(clear)
 
 test('showing a notice returns its id, and navigation removes only the notices that ask for it', () => {
   const id = showErrorNotice('kept', ['line'])
-  showInfoNotice('removed', [], SHOW_UNTIL_NAVIGATION)
+  showInfoNotice('removed', [], NOTICE_UNTIL_PAGE_CHANGES)
   expect(useNotices.getState().notices.map(({ kind }) => kind)).toEqual(['error', 'info'])
   useNotices.getState().clearPageNotices()
   expect(useNotices.getState().notices).toEqual([{ id, kind: 'error', title: 'kept', lines: ['line'] }])

@@ -1,6 +1,6 @@
 import { act, fireEvent, render, screen } from '@testing-library/react'
 import { afterEach, expect, test } from 'vitest'
-import { deriveRunStore } from '../../../src/store/runStore.ts'
+import { deriveReadOnlyStore } from '../../../src/store/runStore.ts'
 import { useSession } from '../../../src/store/session/session.ts'
 import { createViewStore, mainView, useView, useViewStore, ViewStoreContext } from '../../../src/store/view.ts'
 
@@ -50,7 +50,7 @@ test.each(['getState', 'setState', 'subscribe'])('the hooks have no `%s`, which 
 })
 
 test('a derived store follows its source, and keeps its state until the source changes', () => {
-  const derived = deriveRunStore(mainView, (view) => ({ ...view, selected: `layer/${view.selected}` }))
+  const derived = deriveReadOnlyStore(mainView, (view) => ({ ...view, selected: `layer/${view.selected}` }))
   render(
     <ViewStoreContext value={derived}>
       <Selection />

@@ -1,9 +1,9 @@
 import { beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest'
-import { DeliveryOrderEnumerator } from '../../../src/features/what-if/deliveryOrders.ts'
 import { withEventNames } from '../../../src/engine/run/realignActions.ts'
 import { ScenarioRun } from '../../../src/engine/run/run.ts'
 import type { Scenario } from '../../../src/engine/scenario/scenario.ts'
-import { branchOriginForDeliveryOrder } from '../../../src/features/what-if/deliveryOrderBranch.ts'
+import { defineBranchWithDeliveryOrder } from '../../../src/features/what-if/deliveryOrderBranch.ts'
+import { DeliveryOrderEnumerator } from '../../../src/features/what-if/deliveryOrders.ts'
 import { narratedChordProtocol } from '../../../src/narration/chord/protocol.ts'
 import { useNotices } from '../../../src/store/notices.ts'
 import { mainSession } from '../../../src/store/session/session.ts'
@@ -232,7 +232,7 @@ test('a delivery order becomes a branch with one step per message, and has the p
   const simulation = new DeliveryOrderEnumerator(opened().protocol, quorumRun, 12)
   for (let orderResult = simulation.next(); orderResult !== undefined; orderResult = simulation.next()) {
     const { order, milestones } = orderResult
-    session().addBranch(branchOriginForDeliveryOrder(opened(), order))
+    session().addBranch(defineBranchWithDeliveryOrder(opened(), order))
     const { recording, cursor, branch, tree } = opened()
     expect([cursor, branch]).toEqual([12, tree.branches.length - 1])
     expect(order.map((_, i) => recording.step(13 + i)?.messageId)).toEqual(order)

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { detectOtherLanguage } from '../../../src/ui/code-editor/detectOtherLanguage.ts'
+import { detectNonJavaScriptLanguage } from '../../../src/ui/code-editor/detectNonJavaScriptLanguage.ts'
 
 test.each([
   ['import sys\r\nprint(1)', /Python/],
@@ -9,7 +9,7 @@ test.each([
   ['#include <iostream>', /C\+\+/],
   ["awk '{ print $1 }'", /awk/],
 ])('recognizes the language of %j', (code, language) => {
-  expect(detectOtherLanguage(code)).toMatch(language)
+  expect(detectNonJavaScriptLanguage(code)).toMatch(language)
 })
 
 test.each([
@@ -18,5 +18,5 @@ test.each([
   '// def mapper(line):\n() => []',
   'let sort\nsort = 1',
 ])('accepts the JavaScript %j', (code) => {
-  expect(detectOtherLanguage(code)).toBeUndefined()
+  expect(detectNonJavaScriptLanguage(code)).toBeUndefined()
 })

@@ -1,18 +1,18 @@
 import { expect, test } from 'vitest'
-import { checkCut } from '../../../src/engine/logical-time/consistentCut.ts'
+import { checkCutConsistency } from '../../../src/engine/logical-time/consistentCut.ts'
 import { causalOrderOf } from '../../../src/engine/logical-time/happensBefore.ts'
-import { layOutEventDiagram } from '../../../src/features/logical-time/diagramLayout.ts'
+import { layOutLogicalTimeDiagram } from '../../../src/features/logical-time/diagramLayout.ts'
 import {
   buildLogicalTimeModel,
-  eventLetters,
+  formatEventAsLetters,
   MAX_DIAGRAM_NODES,
   MAX_DIAGRAM_STEPS,
 } from '../../../src/features/logical-time/diagramModel.ts'
 import {
   explainCausalOrder,
-  explainCut,
-  explainLamportOrder,
-  explainVectorOrder,
+  explainCutConsistency,
+  explainLamportClockComparison,
+  explainVectorClockComparison,
 } from '../../../src/features/logical-time/eventText.ts'
 import { formatLogicalTimeSettings, parseLogicalTimeSettings } from '../../../src/features/logical-time/settings.ts'
 import { LABS } from '../../../src/labs/registry.ts'
@@ -43,7 +43,7 @@ test('the key steps of the lesson choose the events and cuts that their headline
   const models = lesson.scenario.beats.map((keyStep) => lesson.modelOf(keyStep.logical_time))
   const pairs = models.filter(({ chosen }) => chosen.length === 2)
   expect(pairs.map(({ chosen }) => causalOrderOf(...chosen))).toEqual(['before', 'concurrent', 'concurrent', 'before'])
-  const verdicts = models.flatMap(({ history, cut }) => (cut ? [checkCut(history, cut)] : []))
+  const verdicts = models.flatMap(({ history, cut }) => (cut ? [checkCutConsistency(history, cut)] : []))
   expect(verdicts.map(({ isConsistent, inFlight }) => [isConsistent, inFlight.length])).toEqual([
     [false, 1],
     [true, 1],
@@ -60,8 +60,8 @@ test('the answers give their reasons', () => {
     const { history, chosen } = lesson.modelOf({ events })
     return [
       ...Object.values(explainCausalOrder(history, ...chosen)),
-      explainVectorOrder(history, ...chosen),
-      explainLamportOrder(...chosen),
+      explainVectorClockComparison(history, ...chosen),
+      explainLamportClockComparison(...chosen),
     ]
   })
   const cuts = [
@@ -69,7 +69,9 @@ test('the answers give their reasons', () => {
     [0, 5, 0, 0],
     [4, 4, 5, 4],
     [0, 0, 0, 0],
-  ].map((cut) => Object.values(explainCut(checkCut(lesson.modelOf().history, cut), lesson.protocol)))
+  ].map((cut) =>
+    Object.values(explainCutConsistency(checkCutConsistency(lesson.modelOf().history, cut), lesson.protocol)),
+  )
   expect([...pairs, ...cuts].map((sentences) => sentences.join(' '))).toMatchInlineSnapshot(`
     [
       "Event a happens before event o. A causal path connects them: a → c → m → n → o. No entry of event a is larger than the same entry of event o. So event a happens before event o. 1 < 7 shows only that event o does not happen before event a. It does not tell whether the events are concurrent.",
@@ -89,7 +91,7 @@ test('Predict mode hides the events after the current step', () => {
 })
 
 test('events are named like the columns of a spreadsheet', () => {
-  expect([0, 25, 26, 701, 702].map((index) => eventLetters({ index }))).toEqual(['a', 'z', 'aa', 'zz', 'aaa'])
+  expect([0, 25, 26, 701, 702].map((index) => formatEventAsLetters({ index }))).toEqual(['a', 'z', 'aa', 'zz', 'aaa'])
 })
 
 test('a link keeps the settings', () => {
@@ -101,13 +103,13 @@ test('a link keeps the settings', () => {
 
 test('settings that do not fit the run are dropped or clamped', () => {
   const { chosen, cut } = lesson.modelOf(parseLogicalTimeSettings('clocks-sundial-zzz-b-c-999-1'))
-  expect(chosen.map(eventLetters)).toEqual(['b'])
+  expect(chosen.map(formatEventAsLetters)).toEqual(['b'])
   expect(cut).toEqual([4, 1, 0, 0])
 })
 
 test.each(LABS)('$id: time runs from left to right in the diagram of the first run', { tags: ['slow'] }, (lab) => {
   const { history } = openRun(lab.firstScenario).modelOf()
-  const { placeOf, width } = layOutEventDiagram(history, 'vector', { width: 800, height: 400 })
+  const { placeOf, width } = layOutLogicalTimeDiagram(history, 'vector', { width: 800, height: 400 })
   const xs = [...history.events.map((event) => placeOf(event).x), width]
   expect(history.events).not.toEqual([])
   expect(xs.filter((x, i) => !(x > (xs[i - 1] ?? 0)))).toEqual([])

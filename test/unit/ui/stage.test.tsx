@@ -1,10 +1,10 @@
 import { fireEvent, render, screen } from '@testing-library/react'
 import { describe, expect, test, vi } from 'vitest'
-import { createConfigFieldBinder } from '../../../src/store/session/editConfig.ts'
+import { createConfigInputPropsFactory } from '../../../src/store/session/editConfig.ts'
 import { ActionForm } from '../../../src/ui/controls/ActionForm.tsx'
 import { choiceField, integerField, textField, toActionArguments } from '../../../src/ui/controls/actionFields.ts'
 import { ActionBar } from '../../../src/ui/stage/ActionBar.tsx'
-import { type FigureSizingRule, fitFigure } from '../../../src/ui/stage/fitFigure.ts'
+import { type FigureSizingRule, fitFigureIntoStage } from '../../../src/ui/stage/fitFigureIntoStage.ts'
 import { buildNodeMenu, createActionMenuItem } from '../../../src/ui/stage/nodeMenu.ts'
 import { DataTable } from '../../../src/ui/stage/TableView.tsx'
 
@@ -21,7 +21,7 @@ describe('fitFigure', () => {
     ['a low stage keeps the minimum height', 700, 90, false, { zoom: 1, width: 660, height: 100 }],
     ['presenter mode has its own limits', 1064, 606, true, { zoom: 2, width: 500, height: 300 }],
   ])('%s', (_title, width, height, presenting, expected) => {
-    expect(fitFigure({ width, height }, presenting, 2, sizing)).toMatchObject(expected)
+    expect(fitFigureIntoStage({ width, height }, presenting, 2, sizing)).toMatchObject(expected)
   })
 })
 
@@ -80,7 +80,7 @@ describe('action forms', () => {
 
 test('a bound control shows and edits only its own configuration field', () => {
   const edit = vi.fn()
-  const { value, onChange } = createConfigFieldBinder({ n: 3, w: 2 }, edit)('w', 'the write quorum')
+  const { value, onChange } = createConfigInputPropsFactory({ n: 3, w: 2 }, edit)('w', 'the write quorum')
   onChange(value + 1)
   expect(edit).toHaveBeenCalledWith('the write quorum', { w: 3 })
 })

@@ -14,9 +14,9 @@ import {
 } from 'pdf-lib'
 import { stripControlCharacters } from '../../../ui/dom/xml.ts'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
-import { EXPORT_CREATOR } from '../exportedScreen.ts'
+import { EXPORT_AUTHOR_NAME } from '../exportedScreen.ts'
 import type { PaletteImage } from '../paletteImage.ts'
-import { EXPORT_COLORS, type PageBox } from '../slideLayout.ts'
+import { EXPORT_COLORS, type PageRectangle } from '../slideLayout.ts'
 import { markPdfContent, PdfStructure, type PdfTag } from './PdfStructure.ts'
 import type { TextRasterizer } from './rasterizeText.ts'
 import { PDF_LINE_HEIGHT, type PdfTextStyle, splitRangesAtLines, wrapTextToWidth } from './wrapText.ts'
@@ -39,9 +39,9 @@ export class PdfWriter {
   static async create(title: string, rasterizeText: TextRasterizer): Promise<PdfWriter> {
     const file = await PDFDocument.create()
     file.setTitle(stripControlCharacters(title), { showInWindowTitleBar: true })
-    file.setAuthor(EXPORT_CREATOR)
-    file.setCreator(EXPORT_CREATOR)
-    file.setProducer(EXPORT_CREATOR)
+    file.setAuthor(EXPORT_AUTHOR_NAME)
+    file.setCreator(EXPORT_AUTHOR_NAME)
+    file.setProducer(EXPORT_AUTHOR_NAME)
     return new PdfWriter(file, rasterizeText)
   }
 
@@ -145,7 +145,7 @@ export class PdfWriter {
   /**
    * Writes the compressed pixels directly. pdf-lib's own PNG support would convert them to full color, which is larger.
    */
-  #drawImage(page: PDFPage, { width, height, palette, compressedRows }: PaletteImage, box: PageBox): void {
+  #drawImage(page: PDFPage, { width, height, palette, compressedRows }: PaletteImage, box: PageRectangle): void {
     const { context } = this.#file
     const colors = PDFHexString.of(Array.from(palette, (byte) => byte.toString(16).padStart(2, '0')).join(''))
     const stream = context.stream(compressedRows, {
@@ -174,7 +174,7 @@ const normalizeText = (text: string): string => stripControlCharacters(text).rep
  * Highlights text with a tint and an underline, which is still visible in a grayscale print. The tint uses the multiply
  * blend mode, so that it does not cover text that was drawn as an image.
  */
-function drawHighlight(page: PDFPage, { x, y, width, height }: PageBox): void {
+function drawHighlight(page: PDFPage, { x, y, width, height }: PageRectangle): void {
   const box = { x, y: page.getHeight() - y - height, width }
   page.drawRectangle({ ...box, height, color: toPdfColor(EXPORT_COLORS.highlight), blendMode: BlendMode.Multiply })
   page.drawRectangle({ ...box, height: height / 24, color: toPdfColor(EXPORT_COLORS.highlightLine) })

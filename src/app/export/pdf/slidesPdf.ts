@@ -2,7 +2,7 @@ import { type ExportedScreen, formatSpeakerNotes } from '../exportedScreen.ts'
 import {
   chooseSlideFontSizes,
   EXPORT_COLORS,
-  type PageBox,
+  type PageRectangle,
   placeSlidePicture,
   SLIDE_BOXES,
   SLIDE_SIZE,
@@ -27,7 +27,13 @@ function addSlidePage(writer: PdfWriter, screen: ExportedScreen, number: number)
   const { topic, headline, highlights, summary, question, picture, altText = headline } = screen
   const page = writer.addPage(SLIDE_SIZE)
   const sizes = chooseSlideFontSizes(screen)
-  const write = (text: string | undefined, box: PageBox, style: PdfTextStyle, isCentered: boolean, tag?: PdfTag) => {
+  const write = (
+    text: string | undefined,
+    box: PageRectangle,
+    style: PdfTextStyle,
+    isCentered: boolean,
+    tag?: PdfTag,
+  ) => {
     if (!text) return
     const block = writer.text(text, style, box.width, tag)
     block.draw(page, box.x, box.y + (isCentered ? (box.height - block.height) / 2 : 0))

@@ -1,16 +1,16 @@
 import type { LectureStop } from '../../../engine/lecture/lecture.ts'
 import { LABS } from '../../../labs/registry.ts'
 import { findTopic } from '../../../labs/topics.ts'
-import { PAGE_FACT_LOADERS } from '../../../page-models/pageFacts.ts'
+import { PAGE_RESULTS_CALCULATOR_LOADERS } from '../../../page-models/pageFacts.ts'
 import { captionBeforeFirstStep } from '../../../scene/caption.ts'
 import { loadLabsWithContents } from '../../shell/labLoaders.ts'
 import { LECTURE_1, LECTURE_2 } from '../lectureTitles.ts'
 import { loadBuiltInLecture } from '../loadLecture.ts'
-import { loadScenarioOfStop } from '../loadScenarioOfStop.ts'
+import { loadScenarioOfLectureStop } from '../loadScenarioOfLectureStop.ts'
 import { narrationToHeadline } from './model/headlineMarkup.ts'
 
 /** A built-in scenario or page that the user can add as a stop. */
-export interface BuiltInStopChoice {
+export interface AddableLectureStop {
   readonly id: string
   readonly title: string
   readonly topic: string
@@ -19,9 +19,9 @@ export interface BuiltInStopChoice {
   load(): Promise<LectureStop>
 }
 
-export async function listBuiltInStops(): Promise<BuiltInStopChoice[]> {
+export async function listAddableLectureStops(): Promise<AddableLectureStop[]> {
   return (await loadLabsWithContents(LABS)).flatMap((lab) => {
-    const createChoice = (name: string, title: string, keywords: string, load: BuiltInStopChoice['load']) => {
+    const createChoice = (name: string, title: string, keywords: string, load: AddableLectureStop['load']) => {
       const topic = findTopic(lab.id, name)?.title ?? lab.title
       const id = `${lab.id}/${name}`
       return { id, title, topic, searchText: `${id} ${title} ${topic} ${keywords}`.toLowerCase(), load }
@@ -30,7 +30,7 @@ export async function listBuiltInStops(): Promise<BuiltInStopChoice[]> {
       createChoice(name, title, keywords, () => loadScenarioStop(name, title)),
     )
     const pages = lab.pages
-      .filter(({ id }) => Object.hasOwn(PAGE_FACT_LOADERS, `${lab.id}/${id}`))
+      .filter(({ id }) => Object.hasOwn(PAGE_RESULTS_CALCULATOR_LOADERS, `${lab.id}/${id}`))
       .map(({ id, title, hint }) => createChoice(id, title, hint, () => loadPageStop(`${lab.id}/${id}`, title)))
     return [...scenarios, ...pages]
   })
@@ -38,7 +38,7 @@ export async function listBuiltInStops(): Promise<BuiltInStopChoice[]> {
 
 /** Creates a stop with the scenario's key steps. If it has none, the stop shows only the start of the run. */
 async function loadScenarioStop(name: string, title: string): Promise<LectureStop> {
-  const scenario = await loadScenarioOfStop(name)
+  const scenario = await loadScenarioOfLectureStop(name)
   const start = { at: 'start', claim: narrationToHeadline([captionBeforeFirstStep(scenario)]), check: [] }
   return { title, scenario: name, beats: scenario.beats?.length ? scenario.beats : [start] }
 }

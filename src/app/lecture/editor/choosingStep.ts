@@ -1,4 +1,4 @@
 import { create } from 'zustand'
 
 /** Whether the user has left the lecture editor to look for a step to add to the lecture. */
-export const useIsChoosingStep = create<boolean>()(() => false)
+export const useIsChoosingLectureStep = create<boolean>()(() => false)

@@ -34,4 +34,4 @@ export function listLectureDrafts(): DraftListEntry[] {
   return [...listed, ...[...ids].map((id) => ({ id, title: '', isEdited: true }))]
 }
 
-export const formatLectureItemTitle = ({ title }: { readonly title: string }): string => title.trim() || 'Untitled'
+export const formatTitleOrUntitled = ({ title }: { readonly title: string }): string => title.trim() || 'Untitled'

@@ -1,7 +1,7 @@
 import { toLectureFile } from '../../../engine/lecture/lecture.ts'
 import { lectureDraftList, lectureDrafts, listLectureDrafts } from './draftList.ts'
-import { draftToLecture, type LectureDraft, listOriginalClaims } from './model/lectureDraft.ts'
-import { cutLongTexts } from './model/longTexts.ts'
+import { draftToLecture, type LectureDraft, listOriginalHeadlines } from './model/lectureDraft.ts'
+import { truncateOverlongFields } from './model/longTexts.ts'
 
 /** Each tab remembers its own draft, so that two tabs can edit two lectures. */
 const OPEN_DRAFT_KEY = 'clusterscope.openDraft'
@@ -17,8 +17,8 @@ export function storeDraft(id: string, draft: LectureDraft, isEdited: boolean): 
     originalTitle: stored?.originalTitle ?? stored?.title ?? draft.title,
     isEdited,
   }
-  const { lecture, longTexts } = cutLongTexts(draftToLecture(draft))
-  const content = { file: toLectureFile(lecture), originalClaims: listOriginalClaims(draft), longTexts }
+  const { lecture, longTexts } = truncateOverlongFields(draftToLecture(draft))
+  const content = { file: toLectureFile(lecture), originalClaims: listOriginalHeadlines(draft), longTexts }
   const isStored = lectureDrafts.write(id, content, isEdited)
   lectureDraftList.write('', [entry, ...otherEntries(id)], false)
   return isStored

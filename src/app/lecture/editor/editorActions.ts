@@ -1,6 +1,6 @@
 import { listLectureScreens, serializeLecture } from '../../../engine/lecture/lecture.ts'
 import { thrownErrorMessage } from '../../../engine/text/errorMessage.ts'
-import { SHOW_UNTIL_NAVIGATION, showErrorNotice } from '../../../store/notices.ts'
+import { NOTICE_UNTIL_PAGE_CHANGES, showErrorNotice } from '../../../store/notices.ts'
 import { mainView } from '../../../store/view.ts'
 import { downloadFile } from '../../../ui/dom/download.ts'
 import { openLectureExport } from '../../export/openLectureExport.ts'
@@ -9,27 +9,27 @@ import { openScenario } from '../../routing/openScenario.ts'
 import { formatFileName } from '../../routing/scenarioFiles.ts'
 import { copyLectureLink } from '../lectureLink.ts'
 import { useLecture } from '../lectureStore.ts'
-import { loadScenarioOfStop } from '../loadScenarioOfStop.ts'
+import { loadScenarioOfLectureStop } from '../loadScenarioOfLectureStop.ts'
 import { presentLecture } from '../presentLecture.ts'
-import { useIsChoosingStep } from './choosingStep.ts'
-import { formatLectureItemTitle } from './draftList.ts'
+import { useIsChoosingLectureStep } from './choosingStep.ts'
+import { formatTitleOrUntitled } from './draftList.ts'
 import { showDraftNotice } from './draftNotice.ts'
 import { editDraft, selectDraftItem, undoDraftEdit, useLectureEditor } from './editorStore.ts'
 import {
+  chooseSelectionAfterRemoval,
   type DraftDropTarget,
   findAdjacentDropTarget,
-  findItemAfterRemoval,
   moveDraftItem,
   removeDraftItem,
 } from './model/draftEdits.ts'
 import {
   type DraftItemId,
-  type DraftStop,
+  type DraftLectureStop,
   draftToLecture,
   type LectureDraft,
   locateDraftItem,
 } from './model/lectureDraft.ts'
-import { cutLongTexts } from './model/longTexts.ts'
+import { truncateOverlongFields } from './model/longTexts.ts'
 
 function describePosition(draft: LectureDraft, id: DraftItemId): string {
   const location = locateDraftItem(draft, id)
@@ -38,43 +38,43 @@ function describePosition(draft: LectureDraft, id: DraftItemId): string {
   if (stop === undefined || screen.stop === undefined)
     return `section ${screen.section + 1} of ${draft.sections.length}`
   if (stop.id !== id) return `key step ${screen.keyStep + 1} of ${stop.beats.length}`
-  return `stop ${screen.stop + 1} of ${section.stops.length} in “${formatLectureItemTitle(section)}”`
+  return `stop ${screen.stop + 1} of ${section.stops.length} in “${formatTitleOrUntitled(section)}”`
 }
 
-export function moveItemTo(id: DraftItemId, target: DraftDropTarget): void {
+export function moveDraftItemToTarget(id: DraftItemId, target: DraftDropTarget): void {
   const { draft } = useLectureEditor.getState()
   if (draft === undefined) return
   const moved = moveDraftItem(draft, id, target)
   editDraft(() => moved, { announcement: `Now ${describePosition(moved, id)}.` })
 }
 
-export function moveItemBy(id: DraftItemId, direction: -1 | 1): void {
+export function moveDraftItemUpOrDown(id: DraftItemId, direction: -1 | 1): void {
   const { draft } = useLectureEditor.getState()
   const target = draft && findAdjacentDropTarget(draft, id, direction)
-  if (target !== undefined) moveItemTo(id, target)
+  if (target !== undefined) moveDraftItemToTarget(id, target)
 }
 
 function describeRemovedItem(draft: LectureDraft, id: DraftItemId): string {
   const { section, stop } = locateDraftItem(draft, id) ?? {}
-  if (section?.id === id) return `the section “${formatLectureItemTitle(section)}”`
+  if (section?.id === id) return `the section “${formatTitleOrUntitled(section)}”`
   // Removing the only key step of a stop also removes the stop.
-  if (stop?.id === id || stop?.beats.length === 1) return `the stop “${formatLectureItemTitle(stop)}”`
+  if (stop?.id === id || stop?.beats.length === 1) return `the stop “${formatTitleOrUntitled(stop)}”`
   return describePosition(draft, id)
 }
 
 export function removeDraftItemWithUndo(id: DraftItemId): void {
   const { draft } = useLectureEditor.getState()
   if (draft === undefined) return
-  if (!editDraft(() => removeDraftItem(draft, id), { select: findItemAfterRemoval(draft, id) })) return
+  if (!editDraft(() => removeDraftItem(draft, id), { select: chooseSelectionAfterRemoval(draft, id) })) return
   showDraftNotice(`Removed ${describeRemovedItem(draft, id)}`, [], { label: 'Undo', run: undoDraftEdit })
 }
 
 /** Leaves the editor so that the user can choose a step. Starts at the selected stop's run or page, if there is one. */
-export async function chooseStepToAdd(stop: DraftStop | undefined, urlState = ''): Promise<void> {
-  useIsChoosingStep.setState(true)
+export async function chooseStepToAdd(stop: DraftLectureStop | undefined, urlState = ''): Promise<void> {
+  useIsChoosingLectureStep.setState(true)
   if (stop?.scenario === undefined) return navigateToPath(`/${[stop?.page, urlState].filter(Boolean).join('/')}`)
   try {
-    const scenario = await loadScenarioOfStop(stop.scenario)
+    const scenario = await loadScenarioOfLectureStop(stop.scenario)
     if (typeof stop.scenario === 'string') navigateToPath(`/${scenario.lab}/${stop.scenario}`)
     else await openScenario(scenario, { builtIn: undefined })
   } catch (error) {
@@ -85,8 +85,8 @@ export async function chooseStepToAdd(stop: DraftStop | undefined, urlState = ''
 
 /** Returns whether the draft is a valid lecture. If not, lists the texts that the user must shorten. */
 function confirmTextsFit(draft: LectureDraft): boolean {
-  const { errors } = cutLongTexts(draft)
-  if (errors.length > 0) showErrorNotice('Shorten these texts first', errors, SHOW_UNTIL_NAVIGATION)
+  const { errors } = truncateOverlongFields(draft)
+  if (errors.length > 0) showErrorNotice('Shorten these texts first', errors, NOTICE_UNTIL_PAGE_CHANGES)
   return errors.length === 0
 }
 
@@ -111,12 +111,12 @@ export function presentDraft(draft: LectureDraft): void {
 export function exportDraft(draft: LectureDraft): void {
   if (!confirmTextsFit(draft)) return
   if (listLectureScreens(draft).length > 0) openLectureExport(draftToLecture(draft))
-  else showErrorNotice('This lecture has nothing to export', ['Include at least one stop.'], SHOW_UNTIL_NAVIGATION)
+  else showErrorNotice('This lecture has nothing to export', ['Include at least one stop.'], NOTICE_UNTIL_PAGE_CHANGES)
 }
 
 export function saveDraftAsFile(draft: LectureDraft): void {
   if (!confirmTextsFit(draft)) return
-  const name = formatFileName(formatLectureItemTitle(draft))
+  const name = formatFileName(formatTitleOrUntitled(draft))
   downloadFile(name, 'application/json', serializeLecture(draftToLecture(draft)))
 }
 

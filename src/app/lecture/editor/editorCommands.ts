@@ -1,5 +1,5 @@
 import { showLoadErrorNotice } from '../../../store/notices.ts'
-import { formatLectureItemTitle, listLectureDrafts } from './draftList.ts'
+import { formatTitleOrUntitled, listLectureDrafts } from './draftList.ts'
 
 // This file is part of the first load, so it imports the editor's code on demand.
 
@@ -21,22 +21,24 @@ export function chooseLectureFile(): void {
 }
 
 /** The commands that open the editor, for the Lectures menu and the palette. */
-export function listEditorCommands(): { readonly id: string; readonly label: string; run(): void }[] {
+export function listLectureEditorCommands(): { readonly id: string; readonly label: string; run(): void }[] {
   const drafts = listLectureDrafts().slice(0, MAX_LISTED_DRAFTS)
   return [
     { id: 'new-lecture', label: 'New lecture', run: () => withDraftOpener((opener) => opener.editEmptyLecture()) },
     ...drafts.map((draft) => ({
       id: `draft-${draft.id}`,
-      label: `Continue editing “${formatLectureItemTitle(draft)}”`,
+      label: `Continue editing “${formatTitleOrUntitled(draft)}”`,
       run: () => withDraftOpener(({ continueDraft }) => continueDraft(draft.id)),
     })),
     { id: 'open-lecture', label: 'Open lecture file…', run: chooseLectureFile },
   ]
 }
 
-export const ADD_STEP_COMMAND = {
+export const ADD_TO_LECTURE_COMMAND = {
   label: 'Add this step to my lecture',
   run(): void {
-    import('./addCurrentStep.ts').then(({ addCurrentStep }) => addCurrentStep()).catch(reportLoadError)
+    import('./addCurrentStepToLecture.ts')
+      .then(({ addCurrentStepToLecture }) => addCurrentStepToLecture())
+      .catch(reportLoadError)
   },
 }

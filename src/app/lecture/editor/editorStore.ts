@@ -7,7 +7,7 @@ import { showErrorNotice } from '../../../store/notices.ts'
 import { listLectureDrafts } from './draftList.ts'
 import { deleteStoredDraft, rememberOpenDraft, storeDraft } from './draftStorage.ts'
 import { type DraftItemId, draftToLecture, type LectureDraft, listDraftStops } from './model/lectureDraft.ts'
-import { cutLongTexts } from './model/longTexts.ts'
+import { truncateOverlongFields } from './model/longTexts.ts'
 
 interface Snapshot {
   readonly draft: LectureDraft
@@ -78,7 +78,7 @@ export function editDraft(change: (draft: LectureDraft) => LectureDraft, options
   if (draft === undefined) return false
   const changed = change(draft)
   if (changed === draft) return false
-  const parsed = parseLectureFile(serializeLecture(cutLongTexts(draftToLecture(changed)).lecture))
+  const parsed = parseLectureFile(serializeLecture(truncateOverlongFields(draftToLecture(changed)).lecture))
   if (!parsed.ok) {
     showErrorNotice('This change exceeds a limit of lecture files', formatErrorLines(parsed.errors))
     return false

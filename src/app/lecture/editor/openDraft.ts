@@ -3,16 +3,16 @@ import { LECTURE_LIMITS } from '../../../engine/lecture/lectureSchema.ts'
 import { formatErrorLines } from '../../../engine/scenario/validationError.ts'
 import { thrownErrorMessage } from '../../../engine/text/errorMessage.ts'
 import { readTextFile } from '../../../store/loading/readTextFile.ts'
-import { SHOW_UNTIL_NAVIGATION, showErrorNotice, showLoadErrorNotice, useNotices } from '../../../store/notices.ts'
+import { NOTICE_UNTIL_PAGE_CHANGES, showErrorNotice, showLoadErrorNotice, useNotices } from '../../../store/notices.ts'
 import { downloadFile } from '../../../ui/dom/download.ts'
 import { navigateToPath } from '../../routing/openPath.ts'
 import { loadBuiltInLecture, readLectureText, showLectureWarnings } from '../loadLecture.ts'
-import { formatLectureItemTitle, lectureDrafts, listLectureDrafts } from './draftList.ts'
+import { formatTitleOrUntitled, lectureDrafts, listLectureDrafts } from './draftList.ts'
 import { showDraftNotice } from './draftNotice.ts'
 import { deleteStoredDraft, findLastOpenDraft, readStoredDraft } from './draftStorage.ts'
 import { showDraft, startDraft, useLectureEditor } from './editorStore.ts'
 import { createLectureDraft, EMPTY_LECTURE } from './model/lectureDraft.ts'
-import { restoreLongTexts } from './model/longTexts.ts'
+import { restoreOverlongFields } from './model/longTexts.ts'
 
 /** The size limit of a lecture is in characters, and one character takes up to 3 bytes in UTF-8. */
 const MAX_FILE_BYTES = 3 * LECTURE_LIMITS.characters
@@ -26,7 +26,7 @@ async function loadStoredDraft(id: string): Promise<boolean> {
   }
   const read = await readLectureText(stored.fileText)
   if (read.ok) {
-    const draft = createLectureDraft(restoreLongTexts(read.lecture, stored.longTexts), stored.originalClaims)
+    const draft = createLectureDraft(restoreOverlongFields(read.lecture, stored.longTexts), stored.originalClaims)
     showDraft(id, draft, !lectureDrafts.isUnsaved(id))
   } else {
     const run = () => downloadFile('draft.json', 'application/json', stored.fileText)
@@ -68,7 +68,7 @@ export function editLecture(lecture: LectureDocument): void {
   }
   showDraftNotice(
     'This is a new copy of the lecture',
-    [`Your earlier changes are in the draft “${formatLectureItemTitle(earlier)}”.`],
+    [`Your earlier changes are in the draft “${formatTitleOrUntitled(earlier)}”.`],
     {
       label: 'Continue that draft',
       run: () => void continueEarlierDraft().catch(() => showLoadErrorNotice('the draft')),
@@ -86,7 +86,7 @@ export function editBuiltInLecture(id: string): void {
 export async function editLectureFile(file: File): Promise<void> {
   useNotices.getState().clearPageNotices()
   const refuse = (lines: readonly string[]) =>
-    showErrorNotice(`Could not open ${file.name}`, lines, SHOW_UNTIL_NAVIGATION)
+    showErrorNotice(`Could not open ${file.name}`, lines, NOTICE_UNTIL_PAGE_CHANGES)
   try {
     const read = await readLectureText(await readTextFile(file, MAX_FILE_BYTES))
     if (!read.ok) return void refuse(formatErrorLines(read.errors))

@@ -2,15 +2,15 @@ import { useEffect, useState } from 'react'
 import { create } from 'zustand'
 import { createJSONStorage, persist } from 'zustand/middleware'
 import { Button } from '../../../ui/controls/Button.tsx'
-import { pasteInteger } from '../../../ui/controls/pasteHandlers.ts'
+import { handlePasteIntoIntegerField } from '../../../ui/controls/pasteHandlers.ts'
 import styles from './SpeakerView.module.css'
 import {
   computeTimeAheadOfSchedule,
   formatElapsedTime,
   formatTimeAheadOfSchedule,
   formatTimeOfDay,
+  type LectureScreenProgress,
   MINUTE_ms,
-  type ScreenProgress,
 } from './schedule.ts'
 
 /** The planned length of the lecture in minutes. It is stored for this window only. */
@@ -21,7 +21,7 @@ const usePlannedDuration = create<{ readonly minutes: number }>()(
 const MAX_PLANNED_MINUTES = 600
 
 /** Shows the elapsed time, the time of day, and whether the lecture is on schedule. */
-export function SpeakerClock({ progress }: { progress: ScreenProgress | undefined }) {
+export function SpeakerClock({ progress }: { progress: LectureScreenProgress | undefined }) {
   const now = useNow()
   const [start, setStart] = useState({ at_ms: now, done: progress?.done })
   // A lecture may resume in the middle. Screens from an earlier session do not count toward this session's time.
@@ -59,7 +59,7 @@ export function SpeakerClock({ progress }: { progress: ScreenProgress | undefine
           Planned length
           <input
             type="number"
-            onPaste={pasteInteger}
+            onPaste={handlePasteIntoIntegerField}
             min={1}
             max={MAX_PLANNED_MINUTES}
             defaultValue={minutes}

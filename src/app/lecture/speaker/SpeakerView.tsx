@@ -19,7 +19,7 @@ import {
 } from './presentationState.ts'
 import { SpeakerClock } from './SpeakerClock.tsx'
 import styles from './SpeakerView.module.css'
-import { computeScreenProgress, type ScreenProgress } from './schedule.ts'
+import { computeScreenProgress, type LectureScreenProgress } from './schedule.ts'
 import { type PresentationConnection, usePresentationWindow } from './usePresentationWindow.ts'
 
 /** The preview of the presentation window is rendered at this width and then scaled down. */
@@ -133,7 +133,7 @@ function SpeakerHeader({
   progress,
 }: {
   shown: PresentationState | undefined
-  progress: ScreenProgress | undefined
+  progress: LectureScreenProgress | undefined
 }) {
   const { keySteps = [], pace } = shown ?? {}
   return (

@@ -1,8 +1,8 @@
 import { usePlayer } from '../../../store/player/player.ts'
 import { mainView } from '../../../store/view.ts'
-import { connectLecture } from '../connectLecture.ts'
 import { leaveLecture, useLecture } from '../lectureStore.ts'
-import { showScreen } from '../showScreen.ts'
+import { showScreenOfOpenLecture } from '../showScreenOfOpenLecture.ts'
+import { syncLectureWithPage } from '../syncLectureWithPage.ts'
 import { openSpeakerViewChannel } from './speakerChannel.ts'
 
 /**
@@ -11,7 +11,7 @@ import { openSpeakerViewChannel } from './speakerChannel.ts'
  * @param isAhead whether to show the next key step instead.
  */
 export function mirrorPresentation(windowId: string, isAhead: boolean): () => void {
-  connectLecture()
+  syncLectureWithPage()
   let currentKey: string | undefined
   const channel = openSpeakerViewChannel((message) => {
     if (!('from' in message) || message.from !== windowId) return
@@ -30,7 +30,7 @@ export function mirrorPresentation(windowId: string, isAhead: boolean): () => vo
     if (!hasMoved) return
     // Do not add a history entry, because this iframe shares its browser history with the speaker view.
     if (link !== undefined) location.replace(new URL(link).hash)
-    else if (position !== undefined && !isAhead) void showScreen(position.screen)
+    else if (position !== undefined && !isAhead) void showScreenOfOpenLecture(position.screen)
   })
   channel.send({ kind: 'show', to: windowId })
   return channel.close

@@ -1,10 +1,10 @@
-import type { Sentence } from '../../../engine/record/stepNote.ts'
 import type { LectureDocument, LectureScreen } from '../../../engine/lecture/lecture.ts'
+import type { Sentence } from '../../../engine/record/stepNote.ts'
 import type { ScenarioKeyStep } from '../../../engine/scenario/scenario.ts'
 import { shortenKeyStepHeadline } from '../../../scene/keyStepClaims.ts'
 import type { SteppingMode } from '../../../store/player/stops.ts'
-import { findScreenBeyondStop, keyStepOfScreen } from '../lectureScreens.ts'
-import { stopOfScreen } from '../lectureStore.ts'
+import { findKeyStepOfScreen, findScreenOutsideCurrentStop } from '../lectureScreens.ts'
+import { findLectureStopOfScreen } from '../lectureStore.ts'
 
 /** The fields of a key step that the speaker view needs. */
 interface SpeakerKeyStep {
@@ -54,7 +54,7 @@ export function describeNextScreen(shown: PresentationState, lecture: LectureDoc
     return shown.keySteps[countReachedKeySteps(shown)]?.definition.claim
   const { next } = shown.position
   if (lecture === undefined || next === undefined) return undefined
-  return keyStepOfScreen(lecture, next)?.claim ?? `Title screen: ${lecture.sections[next.section]?.title}`
+  return findKeyStepOfScreen(lecture, next)?.claim ?? `Title screen: ${lecture.sections[next.section]?.title}`
 }
 
 /** An entry in the speaker view's row of key steps. */
@@ -74,7 +74,7 @@ export function buildSpeakerOutline(
     const tense = i < now ? 'past' : i === now ? 'now' : 'future'
     return { name: shortenKeyStepHeadline(definition.claim), tense, isStop: false }
   })
-  const next = lecture && shown.position && findScreenBeyondStop(lecture, shown.position.screen, 1)
-  const name = next && (stopOfScreen(lecture, next) ?? lecture.sections[next.section])?.title
+  const next = lecture && shown.position && findScreenOutsideCurrentStop(lecture, shown.position.screen, 1)
+  const name = next && (findLectureStopOfScreen(lecture, next) ?? lecture.sections[next.section])?.title
   return name === undefined ? items : [...items, { name, tense: 'future', isStop: true }]
 }

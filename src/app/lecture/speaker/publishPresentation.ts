@@ -1,7 +1,11 @@
 import type { LectureDocument } from '../../../engine/lecture/lecture.ts'
 import { parseKeyStepHeadline } from '../../../scene/keyStepClaims.ts'
 import { getVisibleRun } from '../../../store/activeLayer.ts'
-import { currentKeyStepHeadline, firstStepWithoutWrittenText, keyStepsOfRun } from '../../../store/player/keySteps.ts'
+import {
+  currentKeyStepHeadline,
+  firstStepWithOutdatedHeadlines,
+  keyStepsOfRun,
+} from '../../../store/player/keySteps.ts'
 import { lectureKeyStepsOf } from '../../../store/player/lectureKeySteps.ts'
 import { usePlayer } from '../../../store/player/player.ts'
 import type { LoadedRun } from '../../../store/session/openRun.ts'
@@ -14,8 +18,8 @@ import { useDialogs } from '../../dialogs/dialogStore.ts'
 import { useImageCaptureStatus } from '../../export/useImageCaptureStatus.ts'
 import { presentInWindow, setScreenBlank, useBlankScreen } from '../../presenter/presenterMode.ts'
 import { getCurrentLink, toAbsoluteLink } from '../../routing/links.ts'
-import { findAdjacentScreen, findScreenBeyondStop, formatTopicLine } from '../lectureScreens.ts'
-import { isInLecture, stopOfScreen, useLecture } from '../lectureStore.ts'
+import { findAdjacentScreen, findScreenOutsideCurrentStop, formatTopicLine } from '../lectureScreens.ts'
+import { findLectureStopOfScreen, isInLecture, useLecture } from '../lectureStore.ts'
 import { BROWSER_WINDOW_ID } from './openSpeakerView.ts'
 import type { PresentationState } from './presentationState.ts'
 import type { SpeakerViewChannel, SpeakerViewRequest } from './speakerChannel.ts'
@@ -94,7 +98,7 @@ function getPresentationState(): PresentationState {
     cursor: run?.cursor ?? 0,
     keySteps: run ? keyStepsOfRun(run) : [],
     claim: run && currentKeyStepHeadline(run),
-    isChanged: run !== undefined && run.cursor >= firstStepWithoutWrittenText(run),
+    isChanged: run !== undefined && run.cursor >= firstStepWithOutdatedHeadlines(run),
     position: undefined,
   }
   const { id, lecture, screen } = useLecture.getState()
@@ -102,9 +106,9 @@ function getPresentationState(): PresentationState {
   const title = formatTopicLine(lecture, screen)
   // A run that the lecturer has changed has its own key steps. The lecture continues after the last of them.
   if (run !== undefined && (run.branch > 0 || lectureKeyStepsOf(run) === undefined)) {
-    return { ...state, title, position: { id, screen, next: findScreenBeyondStop(lecture, screen, 1) } }
+    return { ...state, title, position: { id, screen, next: findScreenOutsideCurrentStop(lecture, screen, 1) } }
   }
-  const keySteps = stopOfScreen(lecture, screen)?.beats ?? []
+  const keySteps = findLectureStopOfScreen(lecture, screen)?.beats ?? []
   const cursor = screen.keyStep ?? 0
   const { page } = mainView.getState()
   const pageKeyStep = page?.kind === 'lab' && keySteps[cursor]?.at === page.rest ? keySteps[cursor] : undefined

@@ -18,13 +18,13 @@ export function estimateLectureMinutes(sections: readonly LectureSection[]): num
 }
 
 /** The progress through a lecture, counted in screens. */
-export interface ScreenProgress {
+export interface LectureScreenProgress {
   readonly done: number
   readonly all: number
 }
 
 /** Returns the completed and total screens of a lecture. The current screen does not count as completed. */
-export function computeScreenProgress(lecture: LectureDocument, screen: LectureScreen): ScreenProgress {
+export function computeScreenProgress(lecture: LectureDocument, screen: LectureScreen): LectureScreenProgress {
   return { done: countScreensBefore(lecture, screen), all: listLectureScreens(lecture).length }
 }
 
@@ -37,7 +37,7 @@ export function computeScreenProgress(lecture: LectureDocument, screen: LectureS
 export function computeTimeAheadOfSchedule(
   elapsed_ms: number,
   planned_ms: number,
-  { done, all }: ScreenProgress,
+  { done, all }: LectureScreenProgress,
   doneAtStart: number,
 ): number {
   if (all <= doneAtStart) return 0

@@ -1,5 +1,5 @@
 import { useEffect } from 'react'
-import { isCaptureFrame, isLecturePreview } from '../../../store/embedded.ts'
+import { isLectureExportIframe, isLecturePreviewIframe } from '../../../store/embedded.ts'
 import { listenToSpeakerView } from './listenToSpeakerView.ts'
 
 /**
@@ -11,11 +11,13 @@ export function useSpeakerViewSync(): void {
   useEffect(() => {
     const searchParams = new URLSearchParams(location.search)
     const followed = searchParams.get('follow')
-    if (followed === null && !isLecturePreview) return listenToSpeakerView()
+    if (followed === null && !isLecturePreviewIframe) return listenToSpeakerView()
     // An iframe must never take the focus. Otherwise its parent window would stop receiving key presses.
     document.body.inert = true
-    if (isCaptureFrame)
-      return void import('../../export/offerScreenCapture.ts').then((loaded) => loaded.offerScreenCapture())
+    if (isLectureExportIframe)
+      return void import('../../export/exposeScreenCaptureToParent.ts').then((loaded) =>
+        loaded.exposeScreenCaptureToParent(),
+      )
     const started =
       followed === null
         ? import('../receivePreviewScreens.ts').then((loaded) => loaded.receivePreviewScreens())

@@ -2,7 +2,7 @@ import { QUIZ_FORMATS, type QuizFormatName } from '../../../problems/export/quiz
 import {
   generateProblemVariants,
   type ProblemVariants,
-  type VariantRequest,
+  type ProblemVariantsRequest,
 } from '../../../problems/export/variants.ts'
 import type { ExportChoice } from '../../export/ExportChoices.tsx'
 import type { ExportFormat } from '../../export/exportFormats.ts'
@@ -10,7 +10,7 @@ import type { ProgressReporter } from '../../export/progressReporter.ts'
 import { printWorksheet } from './printWorksheet.ts'
 
 /** Returns the row of the export dialog for one format. */
-export function createProblemExportChoice(format: QuizFormatName, request: VariantRequest): ExportChoice {
+export function createProblemExportChoice(format: QuizFormatName, request: ProblemVariantsRequest): ExportChoice {
   const { extension, mediaType, write } = QUIZ_FORMATS[format]
   const generate = (progress: ProgressReporter): Promise<ProblemVariants[]> =>
     generateProblemVariants(request, progress.report)

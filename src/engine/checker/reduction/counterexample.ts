@@ -14,7 +14,7 @@ const SHORTEST_SEARCH_LIMITS = { states: 30_000, memory: 100 } as const
  * Returns the bounds of the second search, which looks for a shortest counterexample after the first search has found
  * one that may be longer.
  */
-export const shortestSearchBounds = (bounds: ModelCheckBounds): ModelCheckBounds => ({
+export const boundsForShortestTraceSearch = (bounds: ModelCheckBounds): ModelCheckBounds => ({
   ...bounds,
   depth: DEFAULT_MODEL_CHECK_BOUNDS.depth,
   states: SHORTEST_SEARCH_LIMITS.states,

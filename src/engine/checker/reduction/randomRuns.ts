@@ -14,7 +14,7 @@ const MAX_CHOICES_PER_RUN = 200
  * Tries random runs during a breadth-first search, to find long counterexamples early. Breadth-first search reaches
  * them only after trying all shorter runs. A random run can find a violation, but never proves that a property holds.
  */
-export class RandomRunProbe<S, M, T, C> {
+export class RandomRunViolationFinder<S, M, T, C> {
   readonly #space: StateSpace<S, M, T, C>
   readonly #enabled: EnabledTransitions<S, M, T, C>
   readonly #ample: AmpleSetReducer<S, M, T, C> | undefined

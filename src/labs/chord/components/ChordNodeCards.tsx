@@ -1,17 +1,17 @@
 import { useMemo } from 'react'
 import { formatKeysForLabel } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
-import { type DisplayedStepDetails, findFieldChangeInDisplayedStep } from '../../../scene/frameFocus.ts'
+import { type DisplayedStepDetails, findFieldChangeInCurrentStep } from '../../../scene/frameFocus.ts'
 import { useView } from '../../../store/view.ts'
 import { NodeChip } from '../../../ui/narration/NodeChip.tsx'
 import { StoredKeyList } from '../../dht/StoredKeyList.tsx'
 import { formatIdList } from '../layout/formatIdList.ts'
-import { MAX_RING_SIZE_FOR_NARROW_CARDS } from '../layout/stageLayout.ts'
-import { assignNodeCardSlots, CARD_SLOTS_IN_COLUMN, cardSlotsAroundRing } from '../model/cardSlots.ts'
+import { MAX_ID_SPACE_FOR_NARROW_CARDS } from '../layout/stageLayout.ts'
+import { assignNodeCardSlots, rankCardSlotsByDistance, rankCardSlotsTopToBottom } from '../model/cardSlots.ts'
 import { chipStyleForRingNodeStatus, formatOwnedKeyRange } from '../model/nodeText.ts'
 import type { ChordPointerName } from '../model/pointerChanges.ts'
 import { getRingNodeStatus, isShallowEqualList } from '../model/ringSnapshot.ts'
-import { type ChordNodeInStep, getSuccessorListChange } from '../model/successorLists.ts'
+import { type ChordNodeAtDisplayedStep, getOldAndNewSuccessorList } from '../model/successorLists.ts'
 import type { ChordFrame } from '../typedRun.ts'
 import styles from './ChordNodeCards.module.css'
 import { renderChordPointer } from './renderPointer.tsx'
@@ -42,12 +42,18 @@ export function ChordNodeCards({ frame, focus, size, hasTwoColumns, isFull, show
   const select = useView((view) => view.select)
   const selected = useView((view) => view.selected) as DhtId | undefined
   const slots = useMemo(
-    () => assignNodeCardSlots(frame, selected, hasTwoColumns ? cardSlotsAroundRing(size) : CARD_SLOTS_IN_COLUMN, focus),
+    () =>
+      assignNodeCardSlots(
+        frame,
+        selected,
+        hasTwoColumns ? rankCardSlotsByDistance(size) : rankCardSlotsTopToBottom,
+        focus,
+      ),
     [frame, selected, hasTwoColumns, size, focus],
   )
   return (
     <div
-      className={`${styles.cards} ${isFull ? styles.full : ''} ${size > MAX_RING_SIZE_FOR_NARROW_CARDS ? styles.long : ''}`}
+      className={`${styles.cards} ${isFull ? styles.full : ''} ${size > MAX_ID_SPACE_FOR_NARROW_CARDS ? styles.long : ''}`}
     >
       {slots.map((id, slot) => {
         const state = id === undefined ? undefined : frame.state(id)
@@ -102,9 +108,9 @@ function EmptySlot() {
   )
 }
 
-function PointerRow({ kind, node }: { kind: ChordPointerName; node: ChordNodeInStep }) {
+function PointerRow({ kind, node }: { kind: ChordPointerName; node: ChordNodeAtDisplayedStep }) {
   const isSuccessor = kind === 'successor'
-  const isChanged = findFieldChangeInDisplayedStep(node.focus, node.id, kind) !== undefined
+  const isChanged = findFieldChangeInCurrentStep(node.focus, node.id, kind) !== undefined
   const pointer = renderChordPointer(node, kind)
   return (
     <span className={styles.pointer} data-field={kind}>
@@ -123,8 +129,14 @@ function PointerRow({ kind, node }: { kind: ChordPointerName; node: ChordNodeInS
 }
 
 /** The successor list after its first entry. These entries are highlighted if the step changes them. */
-function FurtherSuccessors({ node, isSuccessorChanged }: { node: ChordNodeInStep; isSuccessorChanged: boolean }) {
-  const { before, after } = getSuccessorListChange(node)
+function FurtherSuccessors({
+  node,
+  isSuccessorChanged,
+}: {
+  node: ChordNodeAtDisplayedStep
+  isSuccessorChanged: boolean
+}) {
+  const { before, after } = getOldAndNewSuccessorList(node)
   const [old, rest] = [before.slice(1), after.slice(1)]
   if (rest.length === 0) return null
   // When the successor changes, the row shows both the old and the new successor. That leaves space for only two more

@@ -2,14 +2,14 @@ import { type CSSProperties, useMemo } from 'react'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { getDisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import { scenarioOfCurrentBranch } from '../../../store/session/openRun.ts'
-import { STAGE_PHONE_BREAKPOINT_px, STAGE_WIDE_BREAKPOINT_px } from '../../../ui/stage/fitFigure.ts'
+import { STAGE_PHONE_BREAKPOINT_px, STAGE_WIDE_BREAKPOINT_px } from '../../../ui/stage/fitFigureIntoStage.ts'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
 import { isAtEndOfRun, SummaryCardContainer } from '../../../ui/stage/SummaryCardContainer.tsx'
 import { useStage } from '../../../ui/stage/useStage.ts'
 import { ZoomButtons } from '../../../ui/stage/zoom/ZoomButtons.tsx'
 import { findRingNodeAtPoint } from '../layout/ringShapes.ts'
 import type { RingSidePanelLayout } from '../layout/sidePanelLayout.ts'
-import { hasFullWidthNodeCards, hasTwoCardColumns } from '../layout/stageLayout.ts'
+import { hasFullWidthNodeCards, hasNodeCardsOnBothSides } from '../layout/stageLayout.ts'
 import { buildChordStageShapes, isSpaceAroundRingEmpty } from '../layout/stageShapes.ts'
 import { findCurrentWrongLookupResult, findVisibleLookupComparison } from '../model/lookupComparison.ts'
 import { findPointerChangesDuringRun } from '../model/pointerChanges.ts'
@@ -22,7 +22,7 @@ import { ChordActionBar } from './ChordActionBar.tsx'
 import { ChordNodeCards } from './ChordNodeCards.tsx'
 import styles from './ChordStage.module.css'
 import { ChordTableView } from './ChordTableView.tsx'
-import { FingerIntervals } from './finger-table/FingerIntervals.tsx'
+import { FingerIntervalsOnRing } from './finger-table/FingerIntervalsOnRing.tsx'
 import { FingerTablePanel } from './finger-table/FingerTablePanel.tsx'
 import { useFingerTable } from './finger-table/useFingerTable.ts'
 import { LookupComparisonPanel } from './LookupComparisonPanel.tsx'
@@ -34,11 +34,11 @@ import { createRingNodeDragBehavior, getMoveNodeMenuItems } from './ring/nodeDra
 import { RingAnnotations } from './ring/RingAnnotations.tsx'
 import { RingCanvas } from './ring/RingCanvas.tsx'
 import { RingFigure } from './ring/RingFigure.tsx'
-import { useKeepRingNodeVisible, useRingViewport } from './ring/useRingViewport.ts'
+import { usePanToActiveRingNode, useRingViewport } from './ring/useRingViewport.ts'
 import { SuccessorListPanel } from './successor-lists/SuccessorListPanel.tsx'
 import { useChordStageLayout } from './useChordStageLayout.ts'
 import { useInspectedChordNode } from './useInspectedNode.ts'
-import { useShownLookupPaths } from './useShownLookupPaths.ts'
+import { useLookupPathSelection } from './useLookupPathSelection.ts'
 
 /** After every step, the stage checks whether the ring has split. A ring with more nodes than this is not checked.
  */
@@ -63,7 +63,7 @@ function Stage({ opened }: { opened: ChordRun }) {
   const stage = useStage(useMemo(() => listChordToggles(config), [config]))
   const { box, size, presenting, toggles } = stage
   const clicked = stage.chosen as DhtId | undefined
-  const [shownPaths] = useShownLookupPaths()
+  const [shownPaths] = useLookupPathSelection()
   const comparison = useMemo(() => findVisibleLookupComparison(frame, config), [frame, config])
   const wrongAnswer = useMemo(() => findCurrentWrongLookupResult(frame), [frame])
   const broken = useMemo(() => frame.addresses.length <= MAX_NODES_FOR_SPLIT_CHECK && isRingBroken(frame), [frame])
@@ -132,7 +132,7 @@ function Stage({ opened }: { opened: ChordRun }) {
     () => <ChordActionBar config={config} frame={frame} selected={inspected} />,
     [config, frame, inspected],
   )
-  useKeepRingNodeVisible(stepFocus.nodes[0] as DhtId | undefined, layout)
+  usePanToActiveRingNode(stepFocus.nodes[0] as DhtId | undefined, layout)
 
   const ids = scene?.snapshot.ids ?? []
   const visibleShapes = toggles.table ? undefined : shapes
@@ -140,7 +140,7 @@ function Stage({ opened }: { opened: ChordRun }) {
   const zoom = layout?.zoom ?? 1
   const width = size?.width ?? 0
   const isPhone = width < STAGE_PHONE_BREAKPOINT_px
-  const columns = size && !side && hasTwoCardColumns(size, zoom, presenting) ? 'two' : undefined
+  const columns = size && !side && hasNodeCardsOnBothSides(size, zoom, presenting) ? 'two' : undefined
   const hasOuterIntervals = hasFingerTable && shapes !== undefined && isSpaceAroundRingEmpty(shapes)
   // Whether to show the notice about crashed nodes and the lookup success rate. On a phone, this notice appears in the
   // State pane instead.
@@ -199,7 +199,12 @@ function Stage({ opened }: { opened: ChordRun }) {
               above={
                 <>
                   {fingers && side && (
-                    <FingerIntervals view={fingers} marks={shapes} bounds={side.bounds} isOutside={hasOuterIntervals} />
+                    <FingerIntervalsOnRing
+                      view={fingers}
+                      marks={shapes}
+                      bounds={side.bounds}
+                      isOutside={hasOuterIntervals}
+                    />
                   )}
                   <RingAnnotations
                     frame={frame}

@@ -8,8 +8,8 @@ import { selectRingTableRows } from '../../dht/selectRingTableRows.ts'
 import { buildFingerRows, formatFingerStartFormula } from '../model/fingerRows.ts'
 import { formatOwnedKeyRange } from '../model/nodeText.ts'
 import { getRingNodeStatus } from '../model/ringSnapshot.ts'
-import type { ChordNodeInStep } from '../model/successorLists.ts'
-import { getSuccessorListChange } from '../model/successorLists.ts'
+import type { ChordNodeAtDisplayedStep } from '../model/successorLists.ts'
+import { getOldAndNewSuccessorList } from '../model/successorLists.ts'
 import type { ChordFrame } from '../typedRun.ts'
 import styles from './ChordTableView.module.css'
 import { renderChordPointer } from './renderPointer.tsx'
@@ -86,8 +86,8 @@ function formatCaption(shown: number, all: number): string {
 }
 
 /** Renders the successor list without its first entry. */
-function renderFurtherSuccessors(node: ChordNodeInStep) {
-  const { before, after } = getSuccessorListChange(node)
+function renderFurtherSuccessors(node: ChordNodeAtDisplayedStep) {
+  const { before, after } = getOldAndNewSuccessorList(node)
   const [old, now] = [before.slice(1).join(', '), after.slice(1).join(', ')]
   return old === now ? now : <ValueDiff before={old || 'nil'} after={now || 'nil'} />
 }

@@ -4,7 +4,7 @@ import { type ChordLookupProgress, formatLookupProgress, type LookupComparison }
 import type { ChordFrame, ChordScenario } from '../typedRun.ts'
 import styles from './LookupComparisonPanel.module.css'
 import { MeanHopsPlot } from './MeanHopsPlot.tsx'
-import { type ShownLookupPaths, useShownLookupPaths } from './useShownLookupPaths.ts'
+import { type LookupPathSelection, useLookupPathSelection } from './useLookupPathSelection.ts'
 
 /** The number of nodes shown at the start and at the end of a long path. */
 const HEAD_NODES = 5
@@ -56,9 +56,9 @@ export function LookupComparisonPanel({ comparison, frame, scenario, hasPlot }: 
 }
 
 function PathSwitch({ lookups }: { lookups: readonly ChordLookupProgress[] }) {
-  const [shown, show] = useShownLookupPaths()
+  const [shown, show] = useLookupPathSelection()
   const differ = lookups[0]?.routing !== lookups[1]?.routing
-  const options: readonly (readonly [ShownLookupPaths, string])[] = [
+  const options: readonly (readonly [LookupPathSelection, string])[] = [
     ['first', differ ? 'Fingers' : 'First'],
     ['second', differ ? 'Successors' : 'Second'],
     ['both', 'Both'],

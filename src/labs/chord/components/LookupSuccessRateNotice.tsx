@@ -45,7 +45,7 @@ export function LookupSuccessRateNotice({ frame, scenario, broken = false }: Loo
           </span>
         )}
       </span>
-      <span title={`${describeSuccessRateMethod(reach)} (${describeRoutingSettings(settings)})`}>
+      <span title={`${describeHowLookupsWereSampled(reach)} (${describeChordRoutingSettings(settings)})`}>
         <b>{formatLookupSuccessRate(found)}</b> of lookups would reach the owner
       </span>
     </p>
@@ -55,7 +55,7 @@ export function LookupSuccessRateNotice({ frame, scenario, broken = false }: Loo
 type RoutingSettings = Pick<ChordSettings, 'routing' | 'successors' | 'waits'>
 
 /** Describes the settings that affect the success rate, such as "successors only, successor list of 1, no timeouts". */
-export function describeRoutingSettings({ routing, successors, waits }: RoutingSettings): string {
+export function describeChordRoutingSettings({ routing, successors, waits }: RoutingSettings): string {
   const routingText = routing === 'finger' ? 'finger tables' : 'successors only'
   return `${routingText}, successor list of ${successors}, ${waits ? 'with timeouts' : 'no timeouts'}`
 }
@@ -72,7 +72,7 @@ function experimentUrl(scenario: ChordScenario, nodes: number, down: number): st
 }
 
 /** Says whether the success rate comes from all possible lookups or from a sample. */
-export function describeSuccessRateMethod(reach: Pick<ChordLookupStatistics, 'complete'> | undefined): string {
+export function describeHowLookupsWereSampled(reach: Pick<ChordLookupStatistics, 'complete'> | undefined): string {
   return reach?.complete
     ? 'Measured by simulating a lookup of every key from every live node'
     : 'Measured by simulating a sample of lookups from the live nodes'

@@ -31,7 +31,7 @@ const MAINTENANCE_ITEMS: Partial<Record<ChordMaintenanceProcedure, Pick<MenuItem
 
 /** Returns the items of a node's menu at the current step. */
 export function getChordNodeMenuItems(node: DhtId, world: World<ChordState>, scenario: ChordScenario): MenuItem[] {
-  const buttons = getChordNodeButtons(node, world)
+  const buttons = getChordInspectorActions(node, world)
   if (world.status(node) !== 'up') return buttons
   const hasNoSuccessor = world.state(node)?.successor === null
   const verbs = new Set(phasesOfMaintenanceRound(chordSettingsOf(scenario)).flat())
@@ -69,7 +69,7 @@ function repeatLookupItems(node: DhtId, world: World<ChordState>, scenario: Chor
 }
 
 /** Returns the most common node actions, which the inspector shows as buttons. */
-export function getChordNodeButtons(node: DhtId, world: World<ChordState>): MenuItem[] {
+export function getChordInspectorActions(node: DhtId, world: World<ChordState>): MenuItem[] {
   const hasNoSuccessor = world.state(node)?.successor === null
   const stabilizeHint = hasNoSuccessor
     ? 'This node has no successor yet'

@@ -1,12 +1,12 @@
 import { use, useMemo } from 'react'
 import type { ChordConfig } from '../../../protocols/chord/config.ts'
 import type { PixelBounds } from '../../../scene/graphics/camera.ts'
-import { ComparedRunNameContext } from '../../../store/compareSide.ts'
-import { STAGE_PHONE_BREAKPOINT_px } from '../../../ui/stage/fitFigure.ts'
-import { WholeStackLayerContext } from '../../../ui/stage/stackLayerContext.ts'
+import { ComparedRunLetterContext } from '../../../store/compareSide.ts'
+import { STAGE_PHONE_BREAKPOINT_px } from '../../../ui/stage/fitFigureIntoStage.ts'
+import { StackLayerNodeMenuContext } from '../../../ui/stage/stackLayerContext.ts'
 import type { StageState } from '../../../ui/stage/useStage.ts'
 import type { RingLayout } from '../../dht/ring/ringGeometry.ts'
-import { isRingDense } from '../../dht/ring/ringNodes.ts'
+import { isRingDrawnWithDots } from '../../dht/ring/ringNodes.ts'
 import { layOutRingWithSidePanel, type RingSidePanelLayout } from '../layout/sidePanelLayout.ts'
 import { layOutRingWithCards, summaryCardWidthBesideRing, withSpaceForMachineLabels } from '../layout/stageLayout.ts'
 
@@ -33,9 +33,9 @@ export function useChordStageLayout(
   // Whether to reserve space for the summary card beside the ring. A ring with many nodes gets no summary card there,
   // because its zoom buttons need that space.
   const hasSummary =
-    !isRingDense(nodeCount) &&
-    use(ComparedRunNameContext) === undefined &&
-    use(WholeStackLayerContext) === undefined &&
+    !isRingDrawnWithDots(nodeCount) &&
+    use(ComparedRunLetterContext) === undefined &&
+    use(StackLayerNodeMenuContext) === undefined &&
     !presenting
   return useMemo(() => {
     if (size === undefined) return undefined

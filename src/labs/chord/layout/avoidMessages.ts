@@ -1,4 +1,9 @@
-import { isRectFree, type PixelRect, pointOnCurve, rectAround } from '../../../scene/graphics/geometry.ts'
+import {
+  isRectClearOfObstacles,
+  type PixelRect,
+  pointOnCurve,
+  rectCenteredAt,
+} from '../../../scene/graphics/geometry.ts'
 import { MESSAGE_LABEL_DIMENSIONS } from '../../../scene/graphics/messagePlacement.ts'
 import type { FingerArrow } from './fingerArrows.ts'
 import { fingerLabelRect, fingerLabelRects } from './fingerArrows.ts'
@@ -16,7 +21,7 @@ export function rectsCoveredByMessages(messages: readonly ChordMessageShape[], z
 }
 
 export const chordMessageLabelRect = ({ curve, rest, width }: ChordMessageShape, zoom: number): PixelRect =>
-  rectAround(pointOnCurve(curve, rest), width, MESSAGE_LABEL_DIMENSIONS.height * zoom)
+  rectCenteredAt(pointOnCurve(curve, rest), width, MESSAGE_LABEL_DIMENSIONS.height * zoom)
 
 /**
  * Moves the finger labels that a message's path crosses. A label first tries other positions along the finger's arrow.
@@ -33,10 +38,10 @@ export function moveFingerLabelsOffMessages(
   for (const [i, finger] of fingers.entries()) {
     const { label, curve } = finger
     const rect = fingerLabelRect(label, finger.labelAt, zoom)
-    if (label === '' || isRectFree(rect, covered)) continue
+    if (label === '' || isRectClearOfObstacles(rect, covered)) continue
     const taken = [...covered, ...fingerLabelRects(placed.toSpliced(i, 1), zoom), ...nodes.map(squareAroundRingNode)]
     const labelAt = candidateFingerLabelPositions(curve, rect.width, rect.height).find((at) =>
-      isRectFree(fingerLabelRect(label, at, zoom), taken),
+      isRectClearOfObstacles(fingerLabelRect(label, at, zoom), taken),
     )
     if (labelAt) placed[i] = { ...finger, labelAt }
   }

@@ -1,9 +1,9 @@
 import { analyzeChordRing } from '../../../protocols/chord/checks/ringSurvey.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
-import { isRingDense } from '../../dht/ring/ringNodes.ts'
+import { isRingDrawnWithDots } from '../../dht/ring/ringNodes.ts'
 import { successorPointerPath } from '../../dht/ring/ringPointers.ts'
 import type { ChordFrame } from '../typedRun.ts'
-import { createRingNodeRadiusLookup } from './nodeShapes.ts'
+import { createRingNodeRadiusGetter } from './nodeShapes.ts'
 import type { RingPointerArrow } from './pointerArrows.ts'
 import type { ChordRingShapes } from './ringShapes.ts'
 
@@ -16,7 +16,7 @@ import type { ChordRingShapes } from './ringShapes.ts'
  * successor. Pale background arrows get the normal color, unless the ring has many nodes.
  */
 export function withFirstLiveSuccessorArrows(shapes: ChordRingShapes, frame: ChordFrame): ChordRingShapes {
-  const dense = isRingDense(shapes.nodes.length)
+  const dense = isRingDrawnWithDots(shapes.nodes.length)
   const { best } = analyzeChordRing(frame)
   const arrow = createSuccessorArrowBuilder(shapes)
   const pointers = shapes.pointers.flatMap((pointer): RingPointerArrow[] => {
@@ -42,7 +42,7 @@ export function describeFirstLiveSuccessors(frame: ChordFrame): string {
 
 /** Returns a function that lays out an additional successor pointer between two nodes of the ring. */
 export function createSuccessorArrowBuilder({ nodes, scene: { layout } }: ChordRingShapes) {
-  const radiusOf = createRingNodeRadiusLookup(nodes, layout.zoom)
+  const radiusOf = createRingNodeRadiusGetter(nodes, layout.zoom)
   return (name: string, tone: RingPointerArrow['tone'], from: DhtId, to: DhtId): RingPointerArrow => {
     const path = successorPointerPath(layout, from, to, radiusOf(from), radiusOf(to))
     return { name, kind: 'successor', tone, from, to, path, curve: undefined }

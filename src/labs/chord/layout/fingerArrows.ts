@@ -2,22 +2,22 @@ import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import {
   type BezierCurve,
-  isRectFree,
+  isRectClearOfObstacles,
   type PixelRect,
   type Point,
-  rectAround,
+  rectCenteredAt,
 } from '../../../scene/graphics/geometry.ts'
 import { KEY_RANGE_BAND_WIDTH, type RingLayout } from '../../dht/ring/ringGeometry.ts'
-import { fingerCurve } from '../../dht/ring/ringPointers.ts'
+import { fingerArrowCurve } from '../../dht/ring/ringPointers.ts'
 import {
   buildFingerRows,
-  findReplacedFingerTargets,
-  firstFingerNumberOf,
-  formatFingerIndexRange,
+  findFormerFingerTargets,
+  formatFingerArrowLabel,
+  getNumberOfFirstFinger,
   groupFingersByTarget,
 } from '../model/fingerRows.ts'
 import { candidateFingerLabelPositions, rectsAlongCurve } from './fingerLabelPositions.ts'
-import type { RingWithNodes } from './nodeShapes.ts'
+import type { RingWithPositionedNodes } from './nodeShapes.ts'
 
 /** An arrow across the ring from a node to the target of one or more of its fingers. */
 export interface FingerArrow {
@@ -51,17 +51,20 @@ export function fingerLabelWidth(label: string, zoom: number): number {
 /** Lays out the fingers of one node. Fingers with the same target share one arrow, and a finger to the node itself has
  * no arrow.
  */
-export function layOutFingerArrows({ frame, focus, layout, nodes, radiusOf }: RingWithNodes, id: DhtId): FingerArrow[] {
+export function layOutFingerArrows(
+  { frame, focus, layout, nodes, radiusOf }: RingWithPositionedNodes,
+  id: DhtId,
+): FingerArrow[] {
   const state = frame.state(id)
   if (state === undefined || frame.status(id) !== 'up') return []
-  const firstFinger = firstFingerNumberOf(frame)
+  const firstFinger = getNumberOfFirstFinger(frame)
   const unlabeledArrowTo = (to: DhtId, tone: FingerArrow['tone']): FingerArrow => {
-    const curve = fingerCurve(layout, id, to, radiusOf(id), radiusOf(to))
+    const curve = fingerArrowCurve(layout, id, to, radiusOf(id), radiusOf(to))
     return { from: id, to, label: '', labelAt: curve.from, curve, tone }
   }
-  const taken = nodes.map((node) => rectAround(node.at, NODE_OBSTACLE_WIDTH * node.radius))
+  const taken = nodes.map((node) => rectCenteredAt(node.at, NODE_OBSTACLE_WIDTH * node.radius))
   const rows = buildFingerRows(id, state, focus, Math.log2(layout.size))
-  const replaced = findReplacedFingerTargets(rows)
+  const replaced = findFormerFingerTargets(rows)
     .filter((to) => to !== id)
     .map((to) => unlabeledArrowTo(to, 'old'))
   const groups = groupFingersByTarget(rows)
@@ -75,7 +78,7 @@ export function layOutFingerArrows({ frame, focus, layout, nodes, radiusOf }: Ri
     const otherArrows = groups.flatMap((other) =>
       other === group ? [] : rectsAlongCurve(other.arrow.curve, layout.zoom),
     )
-    const fullLabel = formatFingerIndexRange(group, firstFinger)
+    const fullLabel = formatFingerArrowLabel(group, firstFinger)
     // A label that overlaps another arrow would seem to belong to that arrow. So try a shorter label before allowing
     // that.
     const shortLabel = first === last ? `${first + firstFinger}` : `${first + firstFinger}–${last + firstFinger}`
@@ -108,7 +111,7 @@ function placeLabel(
     Math.hypot(Math.abs(x - centre.x) + width / 2, Math.abs(y - centre.y) + height / 2) <
     radius - (KEY_RANGE_BAND_WIDTH / 2) * zoom
   const free = candidateFingerLabelPositions(curve, width, height).filter((at) =>
-    isRectFree(rectAround(at, width, height), taken),
+    isRectClearOfObstacles(rectCenteredAt(at, width, height), taken),
   )
   return mayCoverRing ? free[0] : free.find(isClearOfBand)
 }
@@ -117,7 +120,7 @@ export const hasFingerLabel = ({ label }: FingerArrow): boolean => label !== ''
 
 /** Returns the rectangle of a finger's label that is centered on `at`. */
 export const fingerLabelRect = (label: string, at: Point, zoom: number): PixelRect =>
-  rectAround(at, fingerLabelWidth(label, zoom), FINGER_LABEL_SIZE.height * zoom)
+  rectCenteredAt(at, fingerLabelWidth(label, zoom), FINGER_LABEL_SIZE.height * zoom)
 
 export const fingerLabelRects = (fingers: readonly FingerArrow[], zoom: number): PixelRect[] =>
   fingers.filter(hasFingerLabel).map(({ label, labelAt }) => fingerLabelRect(label, labelAt, zoom))

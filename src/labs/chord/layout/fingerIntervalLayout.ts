@@ -9,7 +9,7 @@ import type { FingerRange, FingerRow } from '../model/fingerRows.ts'
  * The distance of the finger intervals from the ring, in pixels before zoom. If labels occupy the space outside the
  * ring, the intervals are drawn inside.
  */
-export const FINGER_INTERVAL_OFFSET = { outside: 32, inside: -15 } as const
+export const FINGER_ARC_DISTANCE_FROM_RING = { outside: 32, inside: -15 } as const
 /** An interval's arc stops this many pixels before the end of the interval, to show that the end is excluded. */
 const END_GAP = 5
 const LABEL = { fontSize: 13, highlightedFontSize: 15, height: 17, gap: 8 } as const
@@ -31,7 +31,7 @@ export interface FingerIntervalLabel {
  * Returns the clockwise arc of the interval [start, end), `offset` pixels outside the ring. The arc may wrap around
  * past identifier 0.
  */
-export function fingerIntervalPath(layout: RingLayout, start: DhtId, end: DhtId, offset: number): string {
+export function fingerIntervalSvgPath(layout: RingLayout, start: DhtId, end: DhtId, offset: number): string {
   const radius = layout.radius + offset
   const span = clockwiseAngle(layout, start, end)
   const sweep = span - Math.min(span / 2, END_GAP / radius)
@@ -55,7 +55,7 @@ export function layOutFingerIntervalLabels(
   const labels: FingerIntervalLabel[] = []
   const labelAt = (text: string, angle: number, isHighlighted: boolean): FingerIntervalLabel => {
     const width = estimateTextWidth(text, (isHighlighted ? LABEL.highlightedFontSize : LABEL.fontSize) * zoom)
-    const edge = ringPointAtAngle(layout, angle, (FINGER_INTERVAL_OFFSET.outside + LABEL.gap) * layout.zoom)
+    const edge = ringPointAtAngle(layout, angle, (FINGER_ARC_DISTANCE_FROM_RING.outside + LABEL.gap) * layout.zoom)
     const side = (value: number) => clamp(2.5 * value, -1, 1)
     const at = { x: edge.x + (side(Math.sin(angle)) * width) / 2, y: edge.y - (side(Math.cos(angle)) * height) / 2.5 }
     return { text, at, width, isHighlighted }

@@ -5,7 +5,7 @@ import {
   type PixelRect,
   type Point,
   pointOnCurve,
-  rectAround,
+  rectCenteredAt,
 } from '../../../scene/graphics/geometry.ts'
 
 /** The candidate positions of a label along its curve, best first. */
@@ -29,7 +29,7 @@ const PATH_SAMPLES = 40
 
 /** Returns small squares along a curve, which a label can avoid like any other obstacle. */
 export function rectsAlongCurve(curve: BezierCurve, zoom: number): PixelRect[] {
-  return range(PATH_SAMPLES + 1).map((i) => rectAround(pointOnCurve(curve, i / PATH_SAMPLES), 2 * zoom))
+  return range(PATH_SAMPLES + 1).map((i) => rectCenteredAt(pointOnCurve(curve, i / PATH_SAMPLES), 2 * zoom))
 }
 
 /** Returns a position for a label beside a curve, `offset` label heights away from it. */

@@ -1,9 +1,9 @@
 import { fingerStart } from '../../../protocols/chord/node/fixFingers.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
-import { distance, isRectFree, type PixelRect, rectAround } from '../../../scene/graphics/geometry.ts'
+import { distance, isRectClearOfObstacles, type PixelRect, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
 import { KEY_RANGE_BAND_WIDTH, type RingLayout, ringPointOf } from '../../dht/ring/ringGeometry.ts'
-import { findActiveFingerIndex } from '../model/fingerSearch.ts'
+import { findIndexOfFingerUsedInStep } from '../model/fingerSearch.ts'
 import type { ChordFrame } from '../typedRun.ts'
 import { rectsCoveredByMessages } from './avoidMessages.ts'
 import { FINGER_LABEL_SIZE, fingerLabelRects } from './fingerArrows.ts'
@@ -25,7 +25,7 @@ type ShapesToAvoid = Pick<ChordRingShapes, 'nodes' | 'fingers' | 'messages'>
  * @param shapes the other shapes on the ring. The label avoids their nodes, finger labels and messages.
  */
 export function layOutFingerStartMarker(frame: ChordFrame, layout: RingLayout, shapes?: ShapesToAvoid) {
-  const i = frame.last && findActiveFingerIndex(frame.last)
+  const i = frame.last && findIndexOfFingerUsedInStep(frame.last)
   if (i === undefined) return undefined
   const node = frame.last?.node as DhtId
   const start = fingerStart(node, i, layout.size)
@@ -48,7 +48,7 @@ function placeLabel(layout: RingLayout, sum: string, start: DhtId, obstacles: re
       const middle = { x: at.x + (anchor === 'start' ? width : -width) / 2, y: at.y }
       const end = { x: 2 * middle.x - at.x, y: at.y }
       const isInside = distance(end, centre) < radius - (KEY_RANGE_BAND_WIDTH / 2) * zoom
-      if (isInside && isRectFree(rectAround(middle, width, FINGER_LABEL_SIZE.height * zoom), obstacles))
+      if (isInside && isRectClearOfObstacles(rectCenteredAt(middle, width, FINGER_LABEL_SIZE.height * zoom), obstacles))
         return { at, anchor, hasSum: text === sum }
     }
   }

@@ -15,14 +15,14 @@ export interface DisplayedFingerRow extends FingerRange, Omit<FingerRow, 'i'> {
   readonly result: FingerCheckResult | undefined
 }
 
-export type FingerColumn = 'index' | 'start' | 'interval' | 'node' | 'result'
+export type FingerTableColumnName = 'index' | 'start' | 'interval' | 'node' | 'result'
 
 /** A layout that fits a whole finger table without scrolling. Lengths are in pixels at a font size of 15. */
 export interface FingerTableLayout {
   /** `rows` is a normal table with one row per finger. `strip` shows the fingers side by side, and wraps like text. */
   readonly shape: 'rows' | 'strip'
   readonly lines: readonly DisplayedFingerRow[]
-  readonly columns: readonly { readonly name: FingerColumn; readonly width: number }[]
+  readonly columns: readonly { readonly name: FingerTableColumnName; readonly width: number }[]
   /** Whether each finger's start is shown with its calculation, such as "80 + 16 = 96". */
   readonly hasSums: boolean
   readonly rowHeight: number
@@ -104,7 +104,7 @@ function stripLayout(table: FingerTableModel, width: number, cellWidth: number):
   const isOneLine = table.rows.length <= perLine
   // A merged cell is wider than the others.
   const lines = mergeRows(table, isOneLine ? perLine : perLine - 1)
-  const names: FingerColumn[] = lines.length <= perLine ? ['index', 'start', 'node'] : ['index', 'node']
+  const names: FingerTableColumnName[] = lines.length <= perLine ? ['index', 'start', 'node'] : ['index', 'node']
   const columns = names.map((name) => ({ name, width: cellWidth }))
   return { shape: 'strip', lines, columns, hasSums: false, rowHeight: ROW_HEIGHT.min }
 }

@@ -10,7 +10,7 @@ const SEPARATOR_LENGTH = 2
  */
 export function formatIdList(list: readonly DhtId[], maxLength: number): string {
   if (list.length === 0) return 'nil'
-  const shown = countFittingEntries(
+  const shown = countItemsThatFitWidth(
     list.map((id) => String(id).length + SEPARATOR_LENGTH),
     maxLength + SEPARATOR_LENGTH,
     SEPARATOR_LENGTH,
@@ -22,7 +22,11 @@ export function formatIdList(list: readonly DhtId[], maxLength: number): string 
  * Returns how many entries fit in the available width, but at least one. If some are left out, reserves `overflowWidth`
  * for the overflow marker.
  */
-export function countFittingEntries(widths: readonly number[], availableWidth: number, overflowWidth: number): number {
+export function countItemsThatFitWidth(
+  widths: readonly number[],
+  availableWidth: number,
+  overflowWidth: number,
+): number {
   if (sum(widths) <= availableWidth) return widths.length
   let count = 1
   while (count + 1 < widths.length && sum(widths.slice(0, count + 1)) + overflowWidth <= availableWidth) count++

@@ -1,5 +1,5 @@
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
-import { isRectFree, type Point, rectAround } from '../../../scene/graphics/geometry.ts'
+import { isRectClearOfObstacles, type Point, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
 import { ringDirectionOf, ringPointOf } from '../../dht/ring/ringGeometry.ts'
 import { collectRingLabelObstacles } from './fingerStartMarker.ts'
 import type { ChordRingShapes } from './ringShapes.ts'
@@ -29,7 +29,7 @@ export function layOutLookupKeyLabel(
   const toCenter = (Math.abs(direction.x) * width + Math.abs(direction.y) * height) / 2
   const obstacles = collectRingLabelObstacles(shapes, layout.zoom)
   const at = LABEL_GAPS.map((gap) => ringPointOf(layout, key, -(gap + toCenter) * layout.zoom)).find((point) =>
-    isRectFree(rectAround(point, width * layout.zoom, height * layout.zoom), obstacles),
+    isRectClearOfObstacles(rectCenteredAt(point, width * layout.zoom, height * layout.zoom), obstacles),
   )
   return at && { key, at }
 }

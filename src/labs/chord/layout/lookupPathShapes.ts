@@ -4,8 +4,13 @@ import type { ChordRoutingMethod } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { curveToSvgPath, type Point, pointOnCurve } from '../../../scene/graphics/geometry.ts'
 import { clockwiseAngle, type RingLayout, ringAngleOf, ringPointOf } from '../../dht/ring/ringGeometry.ts'
-import { fingerCurve, ringMessageCurve, smoothPathThrough, spaceOutsideRing } from '../../dht/ring/ringPointers.ts'
-import type { ShownLookupPaths } from '../components/useShownLookupPaths.ts'
+import {
+  distanceFromRingToFigureEdge,
+  fingerArrowCurve,
+  ringMessageCurve,
+  smoothPathThrough,
+} from '../../dht/ring/ringPointers.ts'
+import type { LookupPathSelection } from '../components/useLookupPathSelection.ts'
 import type { LookupComparison } from '../model/lookupComparison.ts'
 
 const SAMPLES = 24
@@ -27,7 +32,7 @@ function layOutHopArcOutsideRing(layout: RingLayout, from: number, to: number, r
   // Limit the height so that the hop's number stays inside the figure.
   const height = Math.min(
     tallest,
-    spaceOutsideRing(layout, ringAngleOf(layout, from) + span / 2) - HOP_NUMBER_HALF_HEIGHT * zoom,
+    distanceFromRingToFigureEdge(layout, ringAngleOf(layout, from) + span / 2) - HOP_NUMBER_HALF_HEIGHT * zoom,
   )
   const at = (t: number) => {
     const lift = Math.sin(Math.PI * t) ** 0.7
@@ -39,7 +44,7 @@ function layOutHopArcOutsideRing(layout: RingLayout, from: number, to: number, r
 }
 
 /** A numbered hop of a lookup. */
-export interface LookupHopShape {
+export interface NumberedLookupHopArrow {
   readonly name: string
   readonly number: number
   readonly path: string
@@ -64,12 +69,12 @@ export function layOutLookupPaths(
   layout: RingLayout,
   radiusOf: (id: DhtId) => number,
   mode: ChordConfig['mode'],
-  shown: ShownLookupPaths,
-): LookupHopShape[] {
+  shown: LookupPathSelection,
+): NumberedLookupHopArrow[] {
   return lookups.flatMap(({ path, operation, routing }, index) => {
     if (lookups.length === 2 && shown !== 'both' && shown !== (['first', 'second'] as const)[index]) return []
     const isFingerStyle = index === 0 && (lookups.length === 2 || routing === 'finger')
-    return path.slice(1, MAX_DRAWN_HOPS + 1).map((to, i): LookupHopShape => {
+    return path.slice(1, MAX_DRAWN_HOPS + 1).map((to, i): NumberedLookupHopArrow => {
       // In an iterative lookup, the starting node contacts each node itself.
       const start = mode === 'iterative' ? from : (path[i] as DhtId)
 
@@ -80,7 +85,7 @@ export function layOutLookupPaths(
         return { ...common, side: 'outside', path: arc, numberAt: crest }
       }
       const curve = isFingerStyle
-        ? fingerCurve(layout, start, to, rFrom, rTo)
+        ? fingerArrowCurve(layout, start, to, rFrom, rTo)
         : ringMessageCurve(layout, start, to, rFrom, rTo, SECOND_LOOKUP_DEPTH)
       const span = clockwiseAngle(layout, start, to)
       const isShort = Math.min(span, 2 * Math.PI - span) < Math.PI / 3

@@ -1,39 +1,43 @@
 import type { MessageRecord } from '../../../engine/record/step.ts'
-import { type ChordMessage, chordMessageLabel, shortChordMessageLabel } from '../../../protocols/chord/messages.ts'
+import {
+  type ChordMessage,
+  formatChordMessageLabel,
+  formatShortChordMessageLabel,
+} from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { countMonospaceCharsThatFit } from '../../../scene/graphics/fitText.ts'
 import {
   type BezierCurve,
   type PixelRect,
   pointOnCurve,
-  rectAround,
+  rectCenteredAt,
   rectsOverlap,
 } from '../../../scene/graphics/geometry.ts'
 import {
   candidatePositionsAlongPaths,
-  type DrawnMessage,
   MESSAGE_LABEL_DIMENSIONS,
+  type MessageDrawingModel,
   type MessagePositionOnPath,
-  type MessageToPlace,
+  type MessageWithCandidatePositions,
   messageLabelWidth,
   placeMessages,
 } from '../../../scene/graphics/messagePlacement.ts'
 import { messagesByImportance } from '../../../scene/visibleMessages.ts'
-import type { RouteHop } from '../../dht/ring/requestRoute.ts'
+import type { ForwardedRequestHop } from '../../dht/ring/requestRoute.ts'
 import { clockwiseAngle, KEY_RANGE_BAND_WIDTH } from '../../dht/ring/ringGeometry.ts'
 import { RING_MESSAGE_CURVATURES, ringMessageCurve } from '../../dht/ring/ringPointers.ts'
 import { FINGER_LABEL_SIZE, type FingerArrow, fingerLabelRects } from './fingerArrows.ts'
-import type { RingWithNodes } from './nodeShapes.ts'
+import type { RingWithPositionedNodes } from './nodeShapes.ts'
 import { squareAroundRingNode } from './nodeShapes.ts'
 
 /** A message that is in flight or was just lost. */
-export interface ChordMessageShape extends DrawnMessage {
+export interface ChordMessageShape extends MessageDrawingModel {
   readonly from: DhtId
   readonly to: DhtId
 }
 
 /** A hop that a lookup or join has already taken. */
-export interface RouteHopShape {
+export interface CompletedHopArrow {
   readonly name: string
   readonly curve: BezierCurve
 }
@@ -45,7 +49,10 @@ export interface RouteHopShape {
 const ROUTE_DEPTH = 0.4
 
 /** Lays out the hops of a route. A longer hop curves deeper into the ring. */
-export function layOutRouteHops({ layout, radiusOf, clip }: RingWithNodes, hops: readonly RouteHop[]): RouteHopShape[] {
+export function layOutCompletedHopArrows(
+  { layout, radiusOf, clip }: RingWithPositionedNodes,
+  hops: readonly ForwardedRequestHop[],
+): CompletedHopArrow[] {
   const fullDepthLength = (layout.unzoomedRadius ?? layout.radius) * (Math.PI / 8)
   return hops.flatMap((hop, i) => {
     const [from, to] = [hop.from as DhtId, hop.to as DhtId]
@@ -73,33 +80,33 @@ function withVisibleArrowhead(
 ): readonly MessagePositionOnPath[] {
   const { height, margin } = MESSAGE_LABEL_DIMENSIONS
   const visible = positions.filter(({ curve, rest }) => {
-    const capsule = rectAround(
+    const capsule = rectCenteredAt(
       pointOnCurve(curve, rest),
       (messageLabelWidth(label) + 2 * margin) * zoom,
       (height + 2 * margin) * zoom,
     )
-    return !rectsOverlap(capsule, rectAround(curve.to, ARROWHEAD_SIZE * zoom))
+    return !rectsOverlap(capsule, rectCenteredAt(curve.to, ARROWHEAD_SIZE * zoom))
   })
   return visible.length > 0 ? visible : positions
 }
 
 /** Lays out the messages in flight, and places their labels where they cover nothing. */
 export function layOutChordMessages(
-  { frame, layout, area, nodes, radiusOf, clip }: RingWithNodes,
+  { frame, layout, area, nodes, radiusOf, clip }: RingWithPositionedNodes,
   fingers: readonly FingerArrow[],
 ): ChordMessageShape[] {
   const { zoom, centre } = layout
   const maxWidth = MAX_CAPSULE_WIDTH[nodes.some((node) => node.hasLabelInside) ? 'betweenCircles' : 'betweenDots']
   const labelWidth = (maxWidth * (layout.unzoomedRadius ?? layout.radius)) / zoom - MESSAGE_LABEL_DIMENSIONS.padding
   const maxLabelLength = Math.max(4, countMonospaceCharsThatFit(labelWidth, MESSAGE_LABEL_DIMENSIONS.fontSize))
-  const routes = messagesByImportance(frame).map(({ record, look }, rank): MessageToPlace => {
+  const routes = messagesByImportance(frame).map(({ record, look }, rank): MessageWithCandidatePositions => {
     const [from, to, message] = [record.from as DhtId, record.to as DhtId, record.message as ChordMessage]
     const curveAt = (depth: number) => {
       const curve = ringMessageCurve(layout, from, to, radiusOf(from), radiusOf(to), depth)
       return clip(curve) ?? curve
     }
-    const fullLabel = chordMessageLabel(message)
-    const label = fullLabel.length <= maxLabelLength ? fullLabel : shortChordMessageLabel(message)
+    const fullLabel = formatChordMessageLabel(message)
+    const label = fullLabel.length <= maxLabelLength ? fullLabel : formatShortChordMessageLabel(message)
     return {
       record,
       look,
@@ -124,7 +131,7 @@ export function layOutChordMessages(
     zoom,
     obstacles: [
       ...nodes.map(squareAroundRingNode),
-      ...fingers.map(({ labelAt }) => rectAround(labelAt, FINGER_LABEL_SIZE.height * zoom)),
+      ...fingers.map(({ labelAt }) => rectCenteredAt(labelAt, FINGER_LABEL_SIZE.height * zoom)),
       // Finger labels have a high weight because they are unreadable when covered. If a message has no free position,
       // it covers the edge of a node instead.
       ...fingerLabelRects(fingers, zoom).map((rect) => ({ ...rect, weight: 5 })),

@@ -3,11 +3,11 @@ import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { sortIdsAscending } from '../../../protocols/dht/identifiers.ts'
 import type { DisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import type { BezierCurve, PixelRect } from '../../../scene/graphics/geometry.ts'
-import { clamp, type Point, rectAround } from '../../../scene/graphics/geometry.ts'
+import { clamp, type Point, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
 import { type RingLayout, ringPointOf } from '../../dht/ring/ringGeometry.ts'
 import type { RingNodeLabel } from '../../dht/ring/ringLabels.ts'
 import { ringLabelPosition, ringLabelsOverlap } from '../../dht/ring/ringLabels.ts'
-import { idFitsInsideNode, isRingDense, ringNodeRadius } from '../../dht/ring/ringNodes.ts'
+import { idFitsInsideNode, isRingDrawnWithDots, ringNodeRadius } from '../../dht/ring/ringNodes.ts'
 import { findRingNodeIndex, type RingNodeStatus } from '../model/ringSnapshot.ts'
 import type { ChordFrame } from '../typedRun.ts'
 import type { RingViewport } from './ringViewport.ts'
@@ -33,7 +33,7 @@ export interface RingNodeShape {
 /**
  * The visible ring at one frame, after its nodes are laid out. Arrows and messages are laid out between these nodes.
  */
-export interface RingWithNodes extends RingViewport {
+export interface RingWithPositionedNodes extends RingViewport {
   readonly frame: ChordFrame
   readonly focus: DisplayedStepDetails
   readonly nodes: readonly RingNodeShape[]
@@ -42,7 +42,7 @@ export interface RingWithNodes extends RingViewport {
   clip(curve: BezierCurve): BezierCurve | undefined
 }
 
-export const squareAroundRingNode = ({ at, radius }: RingNodeShape): PixelRect => rectAround(at, 2 * radius)
+export const squareAroundRingNode = ({ at, radius }: RingNodeShape): PixelRect => rectCenteredAt(at, 2 * radius)
 
 /**
  * Lays out all visible nodes. If a canvas draws the ring, only a few nodes need their own shape: the nodes of the
@@ -57,7 +57,7 @@ export function layOutRingNodes(
   hovered: DhtId | undefined,
 ): RingNodeShape[] {
   const count = snapshot.ids.length
-  const dense = isRingDense(count)
+  const dense = isRingDrawnWithDots(count)
   const rank = (id: DhtId) => (id === selected || id === hovered ? 0 : inFocus.has(id) ? 1 : 2)
   const special = [selected, hovered, ...inFocus, ...onRoute, ...fingers].filter((id) => id !== undefined)
   const drawn = new Set(usesCanvas ? special : [...visible.map((i) => snapshot.ids[i] as DhtId), ...special])
@@ -124,7 +124,7 @@ export function layOutRingNodeLabels(
   nodes: readonly RingNodeShape[],
 ): RingNodeLabel[] {
   const labels = nodes.flatMap(({ id, labelAt }) => (labelAt === undefined ? [] : [{ id, at: labelAt }]))
-  const dense = isRingDense(snapshot.ids.length)
+  const dense = isRingDrawnWithDots(snapshot.ids.length)
   return labeled.flatMap((index) => {
     const id = snapshot.ids[index] as DhtId
     const radius = enlargedRadius(ringNodeRadius(layout, snapshot.ids, index), dense, layout.zoom)
@@ -137,7 +137,7 @@ export function layOutRingNodeLabels(
  * Returns a function from a node's identifier to its radius. A node that is not drawn has the default radius times
  * `zoom`.
  */
-export function createRingNodeRadiusLookup(nodes: readonly RingNodeShape[], zoom = 1): (id: DhtId) => number {
+export function createRingNodeRadiusGetter(nodes: readonly RingNodeShape[], zoom = 1): (id: DhtId) => number {
   const radii = new Map(nodes.map(({ id, radius }) => [id, radius]))
   return (id) => radii.get(id) ?? 18 * zoom
 }

@@ -1,5 +1,5 @@
 import { range } from 'd3-array'
-import { isRectFree, pointOnCurve, rectAround } from '../../../scene/graphics/geometry.ts'
+import { isRectClearOfObstacles, pointOnCurve, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
 import { chordMessageLabelRect } from './avoidMessages.ts'
 import type { ChordRingShapes } from './ringShapes.ts'
 
@@ -10,7 +10,7 @@ const NOTE_HEIGHT = 44
 const CANDIDATE_OFFSETS = [0, 0.3, -0.3] as const
 
 /** Returns a y coordinate at which a note inside the ring covers no arrow or message, or undefined if there is none. */
-export function findNotePositionInRing({
+export function findFreeYForNoteInRing({
   scene,
   pointers,
   route,
@@ -22,11 +22,11 @@ export function findNotePositionInRing({
   if (radius < 0.7 * NOTE_WIDTH * scale) return undefined
   const obstacles = [
     ...[...pointers, ...route, ...fingers, ...messages].flatMap(({ curve }) =>
-      curve === undefined ? [] : range(0, 1, 0.05).map((t) => rectAround(pointOnCurve(curve, t), 0)),
+      curve === undefined ? [] : range(0, 1, 0.05).map((t) => rectCenteredAt(pointOnCurve(curve, t), 0)),
     ),
     ...messages.map((message) => chordMessageLabelRect(message, zoom)),
   ]
   return CANDIDATE_OFFSETS.map((offset) => centre.y + offset * radius).find((y) =>
-    isRectFree(rectAround({ x: centre.x, y }, NOTE_WIDTH * scale, NOTE_HEIGHT * scale), obstacles),
+    isRectClearOfObstacles(rectCenteredAt({ x: centre.x, y }, NOTE_WIDTH * scale, NOTE_HEIGHT * scale), obstacles),
   )
 }

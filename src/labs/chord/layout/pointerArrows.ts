@@ -1,15 +1,15 @@
 import type { ChordState } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
-import { findFieldChangeInDisplayedStep } from '../../../scene/frameFocus.ts'
+import { findFieldChangeInCurrentStep } from '../../../scene/frameFocus.ts'
 import { type BezierCurve, curveToSvgPath, distance } from '../../../scene/graphics/geometry.ts'
 import { ringPointOf } from '../../dht/ring/ringGeometry.ts'
-import { isRingDense } from '../../dht/ring/ringNodes.ts'
-import { predecessorCurve, successorPointerPath } from '../../dht/ring/ringPointers.ts'
+import { isRingDrawnWithDots } from '../../dht/ring/ringNodes.ts'
+import { predecessorArrowCurve, successorPointerPath } from '../../dht/ring/ringPointers.ts'
 import type { ChordPointerName } from '../model/pointerChanges.ts'
 import { CHORD_POINTER_NAMES } from '../model/pointerChanges.ts'
-import type { ChordToggleVisibility } from '../model/ringToggles.ts'
+import type { ChordToggleValues } from '../model/ringToggles.ts'
 import { interpolatePointerTarget } from './changeAnimation.ts'
-import type { RingWithNodes } from './nodeShapes.ts'
+import type { RingWithPositionedNodes } from './nodeShapes.ts'
 
 /** An arrow from a node to its successor or predecessor. */
 export interface RingPointerArrow {
@@ -42,22 +42,22 @@ const MIN_POINTER_LENGTH = 12
  * ring as the other nodes.
  */
 export function layOutPointerArrows(
-  { frame, focus, layout, usesCanvas, snapshot, nodes, radiusOf, clip }: RingWithNodes,
-  toggles: ChordToggleVisibility,
+  { frame, focus, layout, usesCanvas, snapshot, nodes, radiusOf, clip }: RingWithPositionedNodes,
+  toggles: ChordToggleValues,
 ): RingPointerArrow[] {
   const pointers: RingPointerArrow[] = []
-  const dense = isRingDense(snapshot.ids.length)
+  const dense = isRingDrawnWithDots(snapshot.ids.length)
   const add = (kind: ChordPointerName, tone: RingPointerArrow['tone'], from: DhtId, to: unknown) => {
     const isSuccessor = kind === 'successor'
     if (typeof to !== 'number' || (to === from && !isSuccessor)) return
     const length = distance(ringPointOf(layout, from), ringPointOf(layout, to))
     if (dense && tone === 'plain' && to !== from && length < MIN_POINTER_LENGTH * layout.zoom) return
     const pathTo = (end: number) => successorPointerPath(layout, from, end, radiusOf(from), radiusOf(to))
-    const curveTo = (end: number) => predecessorCurve(layout, from, end, radiusOf(from), radiusOf(to))
+    const curveTo = (end: number) => predecessorArrowCurve(layout, from, end, radiusOf(from), radiusOf(to))
     const curve = isSuccessor ? undefined : clip(curveTo(to))
     if (!isSuccessor && curve === undefined) return
     const swing = (t: number) => {
-      const old = findFieldChangeInDisplayedStep(focus, from, kind)?.before as DhtId | null
+      const old = findFieldChangeInCurrentStep(focus, from, kind)?.before as DhtId | null
       const end = interpolatePointerTarget(layout, from, old ?? undefined, to, isSuccessor, t)
       return isSuccessor ? pathTo(end) : curveToSvgPath(curveTo(end))
     }
@@ -71,7 +71,7 @@ export function layOutPointerArrows(
     const state = frame.state(id) as ChordState
     if (!(shown || (!usesCanvas && (toggles.pointers || state.successor === id)))) continue
     for (const kind of CHORD_POINTER_NAMES) {
-      const change = findFieldChangeInDisplayedStep(focus, id, kind)
+      const change = findFieldChangeInCurrentStep(focus, id, kind)
       if (change !== undefined) {
         add(kind, 'old', id, change.before)
         add(kind, 'new', id, change.after)

@@ -1,10 +1,10 @@
 import type { World } from '../../../engine/kernel/world.ts'
 import type { ChordState } from '../../../protocols/chord/messages.ts'
 import { type DhtId, inHalfOpenInterval } from '../../../protocols/dht/identifiers.ts'
-import { type DisplayedStepDetails, findFieldChangeInDisplayedStep } from '../../../scene/frameFocus.ts'
+import { type DisplayedStepDetails, findFieldChangeInCurrentStep } from '../../../scene/frameFocus.ts'
 import type { Point } from '../../../scene/graphics/geometry.ts'
 import { type RingLayout, ringPointOf } from '../../dht/ring/ringGeometry.ts'
-import { getStoredKeyChange } from '../../dht/storedKeyChange.ts'
+import { getOldAndNewStoredKeys } from '../../dht/storedKeyChange.ts'
 
 /** A stored key, drawn beside the node that stores it. */
 export interface KeyBesideNodeShape {
@@ -52,8 +52,8 @@ export function layOutKeysBesideNodes(
   function layOutKeysOfNode(id: DhtId): KeyBesideNodeShape[] {
     const state = world.state(id)
     if (state === undefined || world.status(id) !== 'up') return []
-    const { before, after, all } = getStoredKeyChange(focus, id, state.keys)
-    const moved = findFieldChangeInDisplayedStep(focus, id, 'predecessor')
+    const { before, after, all } = getOldAndNewStoredKeys(focus, id, state.keys)
+    const moved = findFieldChangeInCurrentStep(focus, id, 'predecessor')
     const oldPredecessor = moved === undefined ? state.predecessor : (moved.before as DhtId | null)
     const shapes = all.flatMap((text): Omit<KeyBesideNodeShape, 'at' | 'side'>[] => {
       const tone = text in before ? (text in after ? 'plain' : 'gone') : 'come'

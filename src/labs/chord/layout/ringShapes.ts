@@ -1,18 +1,18 @@
 import type { ChordConfig } from '../../../protocols/chord/config.ts'
-import { type ChordMessage, chordMessageLabel } from '../../../protocols/chord/messages.ts'
+import { type ChordMessage, formatChordMessageLabel } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { DisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import { clipCurve, isPointInBounds } from '../../../scene/graphics/camera.ts'
 import { type BezierCurve, distance, type Point, pointOnCurve } from '../../../scene/graphics/geometry.ts'
-import { findRequestRoute, listMessageEndpoints } from '../../dht/ring/requestRoute.ts'
+import { findHopsOfCurrentRequest, listMessageEndpoints } from '../../dht/ring/requestRoute.ts'
 import { type RingLayout, ringPointOf } from '../../dht/ring/ringGeometry.ts'
 import type { RingNodeLabel } from '../../dht/ring/ringLabels.ts'
-import { isRingDense } from '../../dht/ring/ringNodes.ts'
+import { isRingDrawnWithDots } from '../../dht/ring/ringNodes.ts'
 import { findNearestRingNode } from '../../dht/ring/ringViewport.ts'
-import type { ShownLookupPaths } from '../components/useShownLookupPaths.ts'
+import type { LookupPathSelection } from '../components/useLookupPathSelection.ts'
 import type { LookupComparison } from '../model/lookupComparison.ts'
 import { buildRingSnapshot, findNextJoiningNode } from '../model/ringSnapshot.ts'
-import type { ChordToggleVisibility } from '../model/ringToggles.ts'
+import type { ChordToggleValues } from '../model/ringToggles.ts'
 import type { ChordFrame } from '../typedRun.ts'
 import { moveFingerLabelsOffMessages } from './avoidMessages.ts'
 import { findKeyTransfer, type RingKeyTransfer } from './changeAnimation.ts'
@@ -24,11 +24,16 @@ import {
   layOutRingKeys,
   type RingKeyShape,
 } from './keyShapes.ts'
-import { type LookupHopShape, layOutLookupPaths } from './lookupPathShapes.ts'
-import { type ChordMessageShape, layOutChordMessages, layOutRouteHops, type RouteHopShape } from './messageShapes.ts'
-import type { RingWithNodes } from './nodeShapes.ts'
+import { layOutLookupPaths, type NumberedLookupHopArrow } from './lookupPathShapes.ts'
 import {
-  createRingNodeRadiusLookup,
+  type ChordMessageShape,
+  type CompletedHopArrow,
+  layOutChordMessages,
+  layOutCompletedHopArrows,
+} from './messageShapes.ts'
+import type { RingWithPositionedNodes } from './nodeShapes.ts'
+import {
+  createRingNodeRadiusGetter,
   type JoiningNodeShape,
   layOutJoiningNode,
   layOutRingNodeLabels,
@@ -42,8 +47,11 @@ import { computeRingViewport, type RingViewport } from './ringViewport.ts'
 const MIN_FINGER_LENGTH = 26
 
 /** On a ring with many nodes, clips the finger arrows to the viewport and keeps only the labels that fit. */
-function clipFingerArrows({ layout, snapshot, area, clip }: RingWithNodes, arrows: FingerArrow[]): FingerArrow[] {
-  if (!isRingDense(snapshot.ids.length)) return arrows
+function clipFingerArrows(
+  { layout, snapshot, area, clip }: RingWithPositionedNodes,
+  arrows: FingerArrow[],
+): FingerArrow[] {
+  if (!isRingDrawnWithDots(snapshot.ids.length)) return arrows
   const { zoom } = layout
   const taken: { at: Point; width: number }[] = []
   const isFree = (at: Point, width: number) =>
@@ -73,7 +81,7 @@ export interface ChordRingShapes {
    * The visible part of the ring. If a canvas draws the ring, the lists below hold only the shapes of the current step.
    */
   readonly scene: RingViewport
-  readonly route: readonly RouteHopShape[]
+  readonly route: readonly CompletedHopArrow[]
   readonly nodes: readonly RingNodeShape[]
   readonly names: readonly RingNodeLabel[]
   /** The node that is about to join. */
@@ -86,7 +94,7 @@ export interface ChordRingShapes {
   readonly fingers: readonly FingerArrow[]
   readonly messages: readonly ChordMessageShape[]
   /** The paths of the compared lookups. */
-  readonly paths?: readonly LookupHopShape[]
+  readonly paths?: readonly NumberedLookupHopArrow[]
 }
 
 /**
@@ -99,20 +107,20 @@ export function layOutChordRing(
   focus: DisplayedStepDetails,
   baseLayout: RingLayout,
   selected: DhtId | undefined,
-  toggles: ChordToggleVisibility,
+  toggles: ChordToggleValues,
   scene: RingViewport = computeRingViewport(buildRingSnapshot(frame, focus), baseLayout),
   hovered?: DhtId,
 ): ChordRingShapes {
   const fingerOwner = toggles.fingers ? selected : undefined
   const route = toggles.route
-    ? findRequestRoute(frame, { label: (message) => chordMessageLabel(message as ChordMessage) })
+    ? findHopsOfCurrentRequest(frame, { label: (message) => formatChordMessageLabel(message as ChordMessage) })
     : []
   const inFocus = new Set(focus.nodes as readonly DhtId[])
   const table = fingerOwner === undefined ? [] : (frame.state(fingerOwner)?.fingers ?? [])
   const onRoute = new Set(listMessageEndpoints([...route, ...frame.inFlight, ...frame.lostNow]))
   const nodes = layOutRingNodes(scene, selected, inFocus, onRoute, table, hovered)
   const clip = (curve: BezierCurve) => (scene.box === undefined ? curve : clipCurve(curve, scene.box))
-  const ring = { ...scene, frame, focus, nodes, radiusOf: createRingNodeRadiusLookup(nodes), clip }
+  const ring = { ...scene, frame, focus, nodes, radiusOf: createRingNodeRadiusGetter(nodes), clip }
   const fingers = fingerOwner === undefined ? [] : layOutFingerArrows(ring, fingerOwner)
   const newcomer = findNextJoiningNode(frame)
   const messages = layOutChordMessages(ring, fingers)
@@ -124,7 +132,7 @@ export function layOutChordRing(
     arcs: toggles.ownership ? layOutKeyRangeArcs(scene, focus, selected) : [],
     keys: toggles.keys ? layOutRingKeys(scene, findChordLookupTarget(focus)) : [],
     keyTransfer: toggles.keys ? findKeyTransfer(frame) : undefined,
-    route: layOutRouteHops(ring, route),
+    route: layOutCompletedHopArrows(ring, route),
     pointers: layOutPointerArrows(ring, toggles),
     fingers: moveFingerLabelsOffMessages(clipFingerArrows(ring, fingers), messages, nodes, scene.layout.zoom),
     messages,
@@ -135,14 +143,14 @@ export function layOutChordRing(
  * Replaces the pointer arrows with the numbered paths of the compared lookups. The arrows can be hidden because a
  * lookup does not change any pointer.
  */
-export function withLookupPaths(
+export function withComparedLookupPaths(
   shapes: ChordRingShapes,
   comparison: LookupComparison,
   mode: ChordConfig['mode'],
-  shown: ShownLookupPaths,
+  shown: LookupPathSelection,
 ): ChordRingShapes {
   const { layout } = shapes.scene
-  const radiusOf = createRingNodeRadiusLookup(shapes.nodes, layout.zoom)
+  const radiusOf = createRingNodeRadiusGetter(shapes.nodes, layout.zoom)
   return { ...shapes, pointers: [], paths: layOutLookupPaths(comparison, layout, radiusOf, mode, shown) }
 }
 

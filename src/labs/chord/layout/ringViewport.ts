@@ -4,8 +4,8 @@ import type { RingLayout } from '../../dht/ring/ringGeometry.ts'
 import { selectNodesToLabelOnRing } from '../../dht/ring/ringLabels.ts'
 import {
   idFitsInsideNode,
-  isRingDense,
-  MIN_LABELED_NODE_SPACING,
+  isRingDrawnWithDots,
+  MIN_NODE_SPACING_FOR_LABELS,
   meanNodeSpacing,
   ringNodeRadius,
 } from '../../dht/ring/ringNodes.ts'
@@ -19,7 +19,7 @@ import type { RingSnapshot } from '../model/ringSnapshot.ts'
  * keeps the display's frame rate for dozens of nodes and drops frames from a few hundred nodes. It needs about 100 ms
  * per frame with 1,024 nodes and twice that with 2,048. A canvas stays near the display's frame rate up to 4,096 nodes.
  */
-export const MAX_SVG_RING_ITEMS = 500
+export const MAX_NODES_AND_KEYS_IN_SVG = 500
 
 /**
  * Shapes up to this many pixels outside the stage are still drawn, because their labels and arrowheads may reach into
@@ -66,8 +66,8 @@ export function computeRingViewport(
 }
 
 function findLabeledNodes(layout: RingLayout, ids: readonly number[], visible: readonly number[]): number[] {
-  const isDotted = layout.lettered || isRingDense(ids.length)
-  if (!isDotted || meanNodeSpacing(layout, ids.length) < MIN_LABELED_NODE_SPACING * layout.zoom) return []
+  const isDotted = layout.lettered || isRingDrawnWithDots(ids.length)
+  if (!isDotted || meanNodeSpacing(layout, ids.length) < MIN_NODE_SPACING_FOR_LABELS * layout.zoom) return []
   const hasLabelSpace = selectNodesToLabelOnRing(layout, ids)
   const fitsInside = (i: number) => idFitsInsideNode(layout, ringNodeRadius(layout, ids, i), ids.length)
   return visible.filter((i) => hasLabelSpace(i) && !fitsInside(i))

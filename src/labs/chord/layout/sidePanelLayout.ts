@@ -1,7 +1,7 @@
 import type { PixelBounds } from '../../../scene/graphics/camera.ts'
 import { clamp } from '../../../scene/graphics/geometry.ts'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
-import { STAGE_PHONE_BREAKPOINT_px } from '../../../ui/stage/fitFigure.ts'
+import { STAGE_PHONE_BREAKPOINT_px } from '../../../ui/stage/fitFigureIntoStage.ts'
 import type { RingLayout } from '../../dht/ring/ringGeometry.ts'
 import { spaceNeededForTickLabels } from '../../dht/ring/ringTicks.ts'
 import { RING_ACTION_BAR_HEIGHT } from './stageLayout.ts'

@@ -1,6 +1,6 @@
 import { clamp } from '../../../scene/graphics/geometry.ts'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
-import { STAGE_PHONE_BREAKPOINT_px, STAGE_WIDE_BREAKPOINT_px } from '../../../ui/stage/fitFigure.ts'
+import { STAGE_PHONE_BREAKPOINT_px, STAGE_WIDE_BREAKPOINT_px } from '../../../ui/stage/fitFigureIntoStage.ts'
 import type { RingLayout } from '../../dht/ring/ringGeometry.ts'
 import { spaceNeededForTickLabels } from '../../dht/ring/ringTicks.ts'
 
@@ -20,7 +20,7 @@ const TWO_CARDS_HEIGHT = 300
 /** The space for pointers and labels around a ring between two card columns, in pixels before zoom. */
 const RING_MARGIN = 48
 /** Returns whether cards appear on both sides of the ring, which happens in presenter mode on a wide, short stage. */
-export function hasTwoCardColumns({ width, height }: ElementSize, zoom: number, presenting: boolean): boolean {
+export function hasNodeCardsOnBothSides({ width, height }: ElementSize, zoom: number, presenting: boolean): boolean {
   const between = width - MARGIN.left - MARGIN.right - 2 * CARD_COLUMN_WIDTH * zoom
   return presenting && between >= height && height >= TWO_CARDS_HEIGHT * zoom
 }
@@ -31,10 +31,10 @@ const CARDS_RIGHT = { full: 236, long: 256, small: 180 } as const
 /** The space for pointer arrows on either side of the ring, in pixels before zoom. */
 const BESIDE_RING = { left: 72, right: 54 } as const
 /** A ring with more identifiers than this needs wider node cards, because its identifiers have more digits. */
-export const MAX_RING_SIZE_FOR_NARROW_CARDS = 10_000
+export const MAX_ID_SPACE_FOR_NARROW_CARDS = 10_000
 const SUMMARY = { minWidth: 264, maxWidth: 340, share: 0.3, margin: 24, minHeight: 410, minRadius: 130 } as const
 
-const cardsRight = (size: number) => (size > MAX_RING_SIZE_FOR_NARROW_CARDS ? CARDS_RIGHT.long : CARDS_RIGHT.full)
+const cardsRight = (size: number) => (size > MAX_ID_SPACE_FOR_NARROW_CARDS ? CARDS_RIGHT.long : CARDS_RIGHT.full)
 
 /** Returns the width of the summary card on the right of the ring, or undefined if the ring would become too small. */
 export function summaryCardWidthBesideRing(stage: ElementSize, size: number): number | undefined {
@@ -59,7 +59,7 @@ export function layOutRingWithCards(
   summary?: number,
 ): RingLayout {
   const { width, height } = stage
-  if (hasTwoCardColumns(stage, zoom, presenting)) {
+  if (hasNodeCardsOnBothSides(stage, zoom, presenting)) {
     const x = (MARGIN.left + width - MARGIN.right) / 2
     return { centre: { x, y: height / 2 }, radius: height / 2 - RING_MARGIN * zoom, size, zoom, height }
   }

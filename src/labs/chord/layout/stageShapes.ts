@@ -1,14 +1,14 @@
 import { analyzeChordRing } from '../../../protocols/chord/checks/ringSurvey.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { DisplayedStepDetails } from '../../../scene/frameFocus.ts'
-import { isRingDense } from '../../dht/ring/ringNodes.ts'
-import type { ShownLookupPaths } from '../components/useShownLookupPaths.ts'
+import { isRingDrawnWithDots } from '../../dht/ring/ringNodes.ts'
+import type { LookupPathSelection } from '../components/useLookupPathSelection.ts'
 import type { LookupComparison } from '../model/lookupComparison.ts'
-import type { ChordToggleVisibility } from '../model/ringToggles.ts'
+import type { ChordToggleValues } from '../model/ringToggles.ts'
 import type { ChordFrame, ChordScenario } from '../typedRun.ts'
 import { createSuccessorArrowBuilder, withFirstLiveSuccessorArrows } from './bestSuccessors.ts'
 import type { RingPointerArrow } from './pointerArrows.ts'
-import { type ChordRingShapes, layOutChordRing, withLookupPaths } from './ringShapes.ts'
+import { type ChordRingShapes, layOutChordRing, withComparedLookupPaths } from './ringShapes.ts'
 import type { RingViewport } from './ringViewport.ts'
 
 /** The inputs that determine which shapes the Chord stage draws. */
@@ -16,11 +16,11 @@ export interface ChordStageInputs {
   readonly frame: ChordFrame
   readonly scenario: ChordScenario
   readonly focus: DisplayedStepDetails
-  readonly toggles: ChordToggleVisibility
+  readonly toggles: ChordToggleValues
   readonly selected: DhtId | undefined
   readonly hovered: DhtId | undefined
   readonly comparison: LookupComparison | undefined
-  readonly shownPaths: ShownLookupPaths
+  readonly shownPaths: LookupPathSelection
   /** Whether the nodes form no ring, or more than one. */
   readonly broken: boolean
   /** Whether `focus` holds the changes of the whole run instead of one step. */
@@ -39,7 +39,7 @@ export function buildChordStageShapes(scene: RingViewport, content: ChordStageIn
     fingers: hasFingerTable,
   }
   const all = layOutChordRing(frame, focus, scene.layout, selected, shown, scene, hovered)
-  if (comparison) return withLookupPaths(all, comparison, scenario.config.mode, content.shownPaths)
+  if (comparison) return withComparedLookupPaths(all, comparison, scenario.config.mode, content.shownPaths)
   // While the finger table is shown, hide the pointers that this step does not change. They would cross the finger
   // arrows and intervals.
   const hidesUnchanged = hasFingerTable && !shown.pointers && isSpaceAroundRingEmpty(all)
@@ -57,7 +57,7 @@ export function buildChordStageShapes(scene: RingViewport, content: ChordStageIn
 
 /** Returns whether the space around the ring is free of node labels and lookup paths. */
 export function isSpaceAroundRingEmpty({ scene: { snapshot, layout }, paths = [] }: ChordRingShapes): boolean {
-  return !isRingDense(snapshot.ids.length) && !layout.lettered && paths.every(({ side }) => side === 'inside')
+  return !isRingDrawnWithDots(snapshot.ids.length) && !layout.lettered && paths.every(({ side }) => side === 'inside')
 }
 
 /**

@@ -5,7 +5,7 @@ import type { ChordState } from '../../../protocols/chord/messages.ts'
 import { type DhtId, findKeyOwner, sortIdsAscending } from '../../../protocols/dht/identifiers.ts'
 import { liveDhtNodes } from '../../../protocols/dht/liveNodes.ts'
 import type { CategoryStyle } from '../../../scene/graphics/categoryStyle.ts'
-import { categoryStyleOf } from '../../../scene/graphics/categoryStyle.ts'
+import { getCategoryStyleForIndex } from '../../../scene/graphics/categoryStyle.ts'
 import {
   RING_MACHINE_LABEL_SPACING,
   type RingLayout,
@@ -41,7 +41,7 @@ export function listPhysicalMachinesOnRing(
       return {
         number,
         letter: formatMachineLabel(number),
-        colorIndex: categoryStyleOf(number),
+        colorIndex: getCategoryStyleForIndex(number),
         ids: sortIdsAscending(nodeIds),
         keys,
         share: all === 0 ? 0 : keys / all,

@@ -3,7 +3,7 @@ import type { ChordConfig } from '../../../protocols/chord/config.ts'
 import type { ChordState } from '../../../protocols/chord/messages.ts'
 import { fingerStart } from '../../../protocols/chord/node/fixFingers.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
-import { type DisplayedStepDetails, findFieldChangeInDisplayedStep } from '../../../scene/frameFocus.ts'
+import { type DisplayedStepDetails, findFieldChangeInCurrentStep } from '../../../scene/frameFocus.ts'
 import type { ChordFrame } from '../typedRun.ts'
 
 /** One entry of a node's finger table. */
@@ -27,7 +27,7 @@ export function buildFingerRows(
   focus: DisplayedStepDetails,
   bits: number,
 ): FingerRow[] {
-  const change = findFieldChangeInDisplayedStep(focus, id, 'fingers')
+  const change = findFieldChangeInCurrentStep(focus, id, 'fingers')
   const before = (change === undefined ? state.fingers : (change.before ?? [])) as readonly DhtId[]
   const after = (change === undefined ? state.fingers : (change.after ?? [])) as readonly DhtId[]
   const size = 2 ** bits
@@ -67,7 +67,7 @@ export function groupFingersByTarget(rows: readonly FingerRow[]): FingerGroup[] 
 }
 
 /** Returns the distinct nodes that fingers pointed to before the event but no longer do. */
-export function findReplacedFingerTargets(rows: readonly FingerRow[]): DhtId[] {
+export function findFormerFingerTargets(rows: readonly FingerRow[]): DhtId[] {
   const still = new Set(rows.map(({ after }) => after))
   const old = rows.flatMap(({ before, after }) => (before === undefined || before === after ? [] : [before]))
   return [...new Set(old)].filter((id) => !still.has(id))
@@ -78,11 +78,11 @@ export const formatFingerNumberRange = ({ first, last }: FingerRange, firstFinge
   first === last ? `${first + firstFinger}` : `${first + firstFinger} to ${last + firstFinger}`
 
 /** Formats the label of a finger arrow, such as "i = 5" or "i = 0 to 4". */
-export const formatFingerIndexRange = (fingers: FingerRange, firstFinger: number): string =>
+export const formatFingerArrowLabel = (fingers: FingerRange, firstFinger: number): string =>
   `i = ${formatFingerNumberRange(fingers, firstFinger)}`
 
 /** Returns the number that the run's scenario gives to the first finger: 0 or 1. */
-export function firstFingerNumberOf(frame: ChordFrame): number {
+export function getNumberOfFirstFinger(frame: ChordFrame): number {
   return (frame.recording as { readonly config?: ChordConfig }).config?.firstFinger ?? 0
 }
 

@@ -14,7 +14,7 @@ const MAX_STEPS_BACK = 256
  * Returns the node whose finger table is shown: the clicked node, or else the node that uses its table at this step. If
  * no node uses its table, returns the node that started the latest join or lookup.
  */
-export function findNodeOfShownFingerTable(
+export function chooseNodeWhoseFingersToShow(
   frame: ChordFrame,
   focus: DisplayedStepDetails,
   clicked: DhtId | undefined,

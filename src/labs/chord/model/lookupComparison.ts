@@ -11,7 +11,7 @@ import {
   formatHopCount,
   pathIncludingOwner,
 } from '../../../protocols/dht/lookupResults.ts'
-import { MAX_SVG_RING_ITEMS } from '../layout/ringViewport.ts'
+import { MAX_NODES_AND_KEYS_IN_SVG } from '../layout/ringViewport.ts'
 import type { ChordFrame } from '../typedRun.ts'
 import { chordQueryIn } from './chordQueryIn.ts'
 import { findWrongLookupResult, type WrongLookupResult } from './wrongLookupResult.ts'
@@ -90,7 +90,7 @@ function describeRepeat(frame: ChordFrame, first: UserOperation, second: UserOpe
  * overlap.
  */
 export function findVisibleLookupComparison(frame: ChordFrame, config: ChordConfig): LookupComparison | undefined {
-  return frame.addresses.length > MAX_SVG_RING_ITEMS ? undefined : findLookupComparison(frame, config)
+  return frame.addresses.length > MAX_NODES_AND_KEYS_IN_SVG ? undefined : findLookupComparison(frame, config)
 }
 
 /** The maximum number of `causedBy` links to follow back from a step when searching for its operation. */

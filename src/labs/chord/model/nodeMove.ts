@@ -1,9 +1,9 @@
 import { groups } from 'd3-array'
-import { changedValueInSentence, nodeInSentence, say } from '../../../narration/sentence.ts'
-import { type Sentence } from '../../../engine/record/stepNote.ts'
+import type { Sentence } from '../../../engine/record/stepNote.ts'
 import type { ScenarioAction } from '../../../engine/scenario/scenario.ts'
+import { changedValueInSentence, nodeInSentence, say } from '../../../narration/sentence.ts'
 import { type DhtId, findKeyOwner, sortIdsAscending } from '../../../protocols/dht/identifiers.ts'
-import { formatKeysOrCount } from './nodeText.ts'
+import { formatKeyListOrKeyCount } from './nodeText.ts'
 import { isLiveRingStatus, listStoredRingKeys, type RingSnapshot } from './ringSnapshot.ts'
 
 /** A key that would get a new owner. */
@@ -22,7 +22,11 @@ const MAX_NAMED_KEYS = 3
  *
  * The join comes first, while all pointers are still correct. This order also works for a ring with only one node.
  */
-export function createNodeMoveActions({ ids, statuses }: RingSnapshot, id: DhtId, newId: DhtId): ScenarioAction[] {
+export function createActionsToChangeNodeId(
+  { ids, statuses }: RingSnapshot,
+  id: DhtId,
+  newId: DhtId,
+): ScenarioAction[] {
   const members = ids.filter((_, i) => statuses[i] === 'member')
   const before = members.findLast((member) => member < newId) ?? members.at(-1) ?? id
   return [
@@ -49,7 +53,7 @@ export function findKeyOwnerChanges(snapshot: RingSnapshot, id: DhtId, newId: Dh
 export function narrateNodeMove(id: DhtId, newId: DhtId, moves: readonly KeyMove[]): Sentence {
   const [first, second] = groups(moves, ({ to }) => to).map(([to, group]) => {
     const keys = group.map(({ key }) => key)
-    const clause = `${formatKeysOrCount(keys, MAX_NAMED_KEYS)} ${keys.length === 1 ? 'moves' : 'move'}`
+    const clause = `${formatKeyListOrKeyCount(keys, MAX_NAMED_KEYS)} ${keys.length === 1 ? 'moves' : 'move'}`
     return say`${changedValueInSentence(clause)} from node ${group[0]?.from ?? id} to node ${to}`
   })
   return say`Release to move node ${nodeInSentence(id)} to identifier ${newId}: ${first ?? 'no keys move'}${second ? say`, and ${second}` : ''}.`

@@ -18,10 +18,10 @@ export function chipStyleForRingNodeStatus(status: RingNodeStatus): NodeChipStyl
 }
 
 /** Returns "key 5" or "keys 5 and 18". If there are more than `maxListed` keys, returns their count: "9 keys". */
-export const formatKeysOrCount = (keys: readonly DhtId[], maxListed: number): string =>
+export const formatKeyListOrKeyCount = (keys: readonly DhtId[], maxListed: number): string =>
   keys.length > maxListed ? `${keys.length} keys` : formatIdsWithNoun('key', keys)
 
 /** Formats the value of a pointer, which is an identifier or null. */
-export function formatPointer(pointer: unknown): string {
+export function formatNodeIdOrNil(pointer: unknown): string {
   return typeof pointer === 'number' ? String(pointer) : 'nil'
 }

@@ -2,7 +2,7 @@ import type { ChordConfig } from '../../../protocols/chord/config.ts'
 import type { FigureToggle } from '../../../ui/stage/ViewMenu.tsx'
 
 /** Says which toggles of the View menu are on. Each toggle shows an optional part of the ring figure. */
-export interface ChordToggleVisibility {
+export interface ChordToggleValues {
   readonly keys: boolean
   readonly ownership: boolean
   /** Show the successor pointers of all nodes, not only of the nodes in the current event. */

@@ -1,11 +1,11 @@
 import type { ChordState } from '../../../protocols/chord/messages.ts'
 import { successorListOf } from '../../../protocols/chord/state.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
-import { type DisplayedStepDetails, findFieldChangeInDisplayedStep } from '../../../scene/frameFocus.ts'
+import { type DisplayedStepDetails, findFieldChangeInCurrentStep } from '../../../scene/frameFocus.ts'
 import { isShallowEqualList } from './ringSnapshot.ts'
 
 /** A node with its state, and the step whose changes are highlighted. */
-export interface ChordNodeInStep {
+export interface ChordNodeAtDisplayedStep {
   id: DhtId
   state: ChordState
   focus: DisplayedStepDetails
@@ -15,9 +15,9 @@ export interface ChordNodeInStep {
  * Returns a node's successor list before and after the step, nearest first. The two lists are equal if the step does
  * not change the list.
  */
-export function getSuccessorListChange({ id, state, focus }: ChordNodeInStep) {
-  const head = findFieldChangeInDisplayedStep(focus, id, 'successor')
-  const rest = findFieldChangeInDisplayedStep(focus, id, 'backups')
+export function getOldAndNewSuccessorList({ id, state, focus }: ChordNodeAtDisplayedStep) {
+  const head = findFieldChangeInCurrentStep(focus, id, 'successor')
+  const rest = findFieldChangeInCurrentStep(focus, id, 'backups')
   const at = (end: 'before' | 'after') =>
     successorListOf({
       ...state,

@@ -1,5 +1,5 @@
-import { findPseudocodeLine } from '../../../narration/stepSentence.ts'
 import { lastPseudocodeLineId } from '../../../engine/record/step.ts'
+import { findPseudocodeLine } from '../../../narration/stepSentence.ts'
 import type { LoadedRun } from '../../../store/session/openRun.ts'
 import { useSession } from '../../../store/session/session.ts'
 import { useView } from '../../../store/view.ts'

@@ -2,9 +2,9 @@ import { sum } from 'd3-array'
 import { useMemo } from 'react'
 import type { World } from '../../../engine/kernel/world.ts'
 import { type ChordState, formatKeysForLabel } from '../../../protocols/chord/messages.ts'
-import { machinesOfVirtualNodes } from '../../../protocols/chord/virtualNodes.ts'
+import { mapVirtualNodesToMachines } from '../../../protocols/chord/virtualNodes.ts'
 import { getDisplayedStepDetails } from '../../../scene/frameFocus.ts'
-import { categoryFill } from '../../../scene/graphics/categoryStyle.ts'
+import { getSvgFillForCategory } from '../../../scene/graphics/categoryStyle.ts'
 import { useMediaQuery } from '../../../ui/hooks/useMediaQuery.ts'
 import { NodeChip } from '../../../ui/narration/NodeChip.tsx'
 import pane from '../../../ui/panes/NodeInspector.module.css'
@@ -14,7 +14,7 @@ import { StoredKeyList } from '../../dht/StoredKeyList.tsx'
 import { ChordActionBar } from '../components/ChordActionBar.tsx'
 import { LookupSuccessRateNotice } from '../components/LookupSuccessRateNotice.tsx'
 import { MeanHopsPlot } from '../components/MeanHopsPlot.tsx'
-import { getChordNodeButtons } from '../components/nodeMenuItems.ts'
+import { getChordInspectorActions } from '../components/nodeMenuItems.ts'
 import { renderChordPointer } from '../components/renderPointer.tsx'
 import { useInspectedChordNode } from '../components/useInspectedNode.ts'
 import {
@@ -38,7 +38,7 @@ const MAX_BARS = 8
  * nodes.
  */
 function KeysPerMachineChart({ world, scenario }: { world: World<ChordState>; scenario: ChordScenario }) {
-  const machineByNode = useMemo(() => machinesOfVirtualNodes(scenario), [scenario])
+  const machineByNode = useMemo(() => mapVirtualNodesToMachines(scenario), [scenario])
   const all = useMemo(() => listPhysicalMachinesOnRing(world, machineByNode), [world, machineByNode])
   if (all.length === 0) return null
   const keys = sum(all, (machine) => machine.keys)
@@ -57,7 +57,11 @@ function KeysPerMachineChart({ world, scenario }: { world: World<ChordState>; sc
           <li key={machine.number} data-machine={machine.letter}>
             <b>{machine.letter}</b>
             <svg viewBox="0 0 100 12" preserveAspectRatio="none" aria-hidden="true">
-              <rect width={(100 * machine.keys) / maxKeys} height="12" fill={categoryFill(machine.colorIndex)} />
+              <rect
+                width={(100 * machine.keys) / maxKeys}
+                height="12"
+                fill={getSvgFillForCategory(machine.colorIndex)}
+              />
               <path className={styles.mean} d={`M${(100 * mean) / maxKeys} 0V12`} vectorEffect="non-scaling-stroke" />
             </svg>
             <span>{formatMachineKeyCount(machine)}</span>
@@ -115,7 +119,7 @@ function NodePane({ frame, scenario }: ChordRun) {
       address={id}
       tone={chipStyleForRingNodeStatus(getRingNodeStatus(frame, id))}
       title={`Node ${id}`}
-      actions={getChordNodeButtons(id, frame)}
+      actions={getChordInspectorActions(id, frame)}
       smallScreenActions={actionBar}
       below={
         onPhone && (

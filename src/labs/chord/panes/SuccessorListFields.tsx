@@ -3,10 +3,10 @@ import { NodeChip } from '../../../ui/narration/NodeChip.tsx'
 import pane from '../../../ui/panes/NodeInspector.module.css'
 import { InspectorField } from '../../../ui/panes/NodeInspector.tsx'
 import { ValueDiff } from '../../../ui/panes/ValueDiff.tsx'
-import { OmittedItemCount } from '../../dht/StoredKeyList.tsx'
-import { countFittingEntries, formatIdList } from '../layout/formatIdList.ts'
-import { findSuccessorListInputs } from '../model/successorListSource.ts'
-import { type ChordNodeInStep, getSuccessorListChange } from '../model/successorLists.ts'
+import { OmittedItemCountLabel } from '../../dht/StoredKeyList.tsx'
+import { countItemsThatFitWidth, formatIdList } from '../layout/formatIdList.ts'
+import { findPartsOfNewSuccessorList } from '../model/successorListSource.ts'
+import { type ChordNodeAtDisplayedStep, getOldAndNewSuccessorList } from '../model/successorLists.ts'
 
 /** The width available for the successor list.
  */
@@ -17,10 +17,10 @@ const MAX_DIFF_LENGTH = 12
 const OVERFLOW_WIDTH_px = 80
 
 /** Shows a node's successor list (nearest first) with its changes, and the parts from which stabilize() built it. */
-export function SuccessorListFields(node: ChordNodeInStep) {
-  const { before, after, changed } = getSuccessorListChange(node)
-  const pieces = findSuccessorListInputs(node.focus, node.id, after)
-  const shown = countFittingEntries(after.map(chipWidth), LIST_WIDTH_px, OVERFLOW_WIDTH_px)
+export function SuccessorListFields(node: ChordNodeAtDisplayedStep) {
+  const { before, after, changed } = getOldAndNewSuccessorList(node)
+  const pieces = findPartsOfNewSuccessorList(node.focus, node.id, after)
+  const shown = countItemsThatFitWidth(after.map(chipWidth), LIST_WIDTH_px, OVERFLOW_WIDTH_px)
   return (
     <>
       <InspectorField
@@ -38,7 +38,7 @@ export function SuccessorListFields(node: ChordNodeInStep) {
               <NodeChip key={i} address={one} />
             ))}
             {after.length === 0 && <span className={pane.none}>empty</span>}
-            <OmittedItemCount count={after.length - shown} />
+            <OmittedItemCountLabel count={after.length - shown} />
           </>
         )}
       </InspectorField>

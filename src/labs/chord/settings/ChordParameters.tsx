@@ -1,5 +1,5 @@
 import { use } from 'react'
-import { ComparedRunNameContext } from '../../../store/compareSide.ts'
+import { ComparedRunLetterContext } from '../../../store/compareSide.ts'
 import { DelayAndSeedFields } from '../../dht/DelayAndSeedFields.tsx'
 import { useChordScenario } from '../typedRun.ts'
 import { ChordProtocolFields } from './ChordProtocolFields.tsx'
@@ -10,7 +10,7 @@ export function ChordParameters() {
   const scenario = useChordScenario()
   // The number of identifier bits, m, is normally set at the top of the sidebar. The page that compares two runs lacks
   // that control, so show the control here.
-  const isCompared = use(ComparedRunNameContext) !== undefined
+  const isCompared = use(ComparedRunLetterContext) !== undefined
   if (scenario === undefined) return null
   return (
     <>

@@ -1,6 +1,6 @@
 import { type ChordConfig, MAX_SUCCESSOR_LIST_LENGTH } from '../../../protocols/chord/config.ts'
 import { clamp } from '../../../scene/graphics/geometry.ts'
-import { createConfigFieldBinder } from '../../../store/session/editConfig.ts'
+import { createConfigInputPropsFactory } from '../../../store/session/editConfig.ts'
 import { LabeledSelect } from '../../../ui/controls/LabeledSelect.tsx'
 import { NumberStepper } from '../../../ui/controls/NumberStepper.tsx'
 import { editChordConfig } from '../typedRun.ts'
@@ -14,7 +14,7 @@ const MODES = { recursive: 'Recursive', iterative: 'Iterative' } as const
 /** Controls for the protocol variant, routing and replication. Each change immediately runs the scenario again. */
 export function ChordProtocolFields({ config }: { config: ChordConfig }) {
   const { successors, variant, nodes, bits } = config
-  const bind = createConfigFieldBinder(config)
+  const bind = createConfigInputPropsFactory(config)
   const minSuccessors = variant === 'corrected' ? 2 : 1
   return (
     <>

@@ -1,7 +1,7 @@
 import { NumberStepper } from '../../../ui/controls/NumberStepper.tsx'
 import type { ChordScenario } from '../typedRun.ts'
 import { editChordScenario } from '../typedRun.ts'
-import { MAX_CUSTOM_RING_BITS, minRingIdentifierBits, resizeRingIdSpace } from './customRing.ts'
+import { MAX_CUSTOM_RING_ID_BITS, minRingIdentifierBits, resizeRingIdSpace } from './customRing.ts'
 
 interface IdentifierBitsStepperProps {
   scenario: ChordScenario
@@ -16,7 +16,7 @@ export function IdentifierBitsStepper({ scenario, onChanged }: IdentifierBitsSte
       title="Number of bits in an identifier. Identifiers range from 0 to 2^m − 1."
       value={scenario.config.bits}
       min={minRingIdentifierBits(scenario)}
-      max={MAX_CUSTOM_RING_BITS}
+      max={MAX_CUSTOM_RING_ID_BITS}
       onChange={(bits) => {
         editChordScenario('m', (old) => resizeRingIdSpace(old, bits))
         onChanged?.(bits)

@@ -7,7 +7,7 @@ import { sortIdsAscending } from '../../../protocols/dht/identifiers.ts'
 import { minIdentifierBits } from '../../dht/minIdentifierBits.ts'
 import type { ChordScenario } from '../typedRun.ts'
 
-export const MAX_CUSTOM_RING_BITS = 32
+export const MAX_CUSTOM_RING_ID_BITS = 32
 /**
  * The maximum length of the node list in a title such as "Ring of nodes 1, 4, 7". A longer title would not fit in the
  * scenario picker.
@@ -23,7 +23,7 @@ export function parseNodeList(text: string, bits: number): { readonly nodes: Dht
     const nodes = sortIdsAscending(parsed.value)
     return nodes.length > 0 ? { nodes } : { error: 'Enter at least one node, for example 1, 4, 7.' }
   }
-  const withMoreBits = parseBelow(2 ** MAX_CUSTOM_RING_BITS)
+  const withMoreBits = parseBelow(2 ** MAX_CUSTOM_RING_ID_BITS)
   if (!withMoreBits.ok) return { error: parsed.error }
   const largest = Math.max(...withMoreBits.value)
   return { error: `Node ${largest} is too large. ${range} Increase m to ${largest.toString(2).length}.` }

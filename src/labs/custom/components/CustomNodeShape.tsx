@@ -1,6 +1,6 @@
 import { truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
-import { clamp, crossPath, type PixelRect, padRect } from '../../../scene/graphics/geometry.ts'
-import { chooseVisibleFields, fitValueLine, measureCardText } from '../layout/cardLines.ts'
+import { clamp, createCrossMarkSvgPath, type PixelRect, padRect } from '../../../scene/graphics/geometry.ts'
+import { chooseVisibleFields, fitFieldValueIntoLine, measureCardText } from '../layout/cardLines.ts'
 import {
   type CustomNodeBox,
   getNodeBoxRect,
@@ -8,7 +8,7 @@ import {
   NODE_NAME_FONT_SIZE,
 } from '../layout/nodeBoxes.ts'
 import type { NodeCard } from '../model/nodeCards.ts'
-import { FieldTooltip, FieldValueText, measureValueLine } from './cardParts.tsx'
+import { FieldTooltip, FieldValueText, measureFieldValueLine } from './cardParts.tsx'
 import styles from './figure.module.css'
 
 /** Draws a node's circle, and the line that connects the circle to the node's card. */
@@ -33,7 +33,7 @@ export function CustomNodeShape({ box, card, isChosen }: { box: CustomNodeBox; c
       {card.isDown && (
         <>
           <circle className={styles.badge} cx={badge.x} cy={badge.y} r={8} />
-          <path className={styles.cross} d={crossPath(badge, 3)} />
+          <path className={styles.cross} d={createCrossMarkSvgPath(badge, 3)} />
         </>
       )}
     </g>
@@ -50,8 +50,8 @@ export function NodeStateCaption({ card, rect }: { card: NodeCard; rect: PixelRe
     const nameWidth = measureCardText(`${field.name} `)
     const hasName = nameWidth + Math.min(measureCardText(field.value), 40) <= rect.width
     const indent = hasName ? nameWidth : 0
-    const line = fitValueLine(field, rect.width - indent)
-    const width = measureValueLine(line) + indent
+    const line = fitFieldValueIntoLine(field, rect.width - indent)
+    const width = measureFieldValueLine(line) + indent
     const left = rect.x + (rect.width - width) / 2
     const y = rect.y + (index + 0.5) * NODE_CAPTION_LINE_HEIGHT
     return (

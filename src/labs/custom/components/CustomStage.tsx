@@ -1,15 +1,15 @@
 import { useMemo } from 'react'
 import { scaleMessages } from '../../../scene/graphics/messagePlacement.ts'
-import { type FigureSizingRule, useFigureSpace } from '../../../ui/stage/fitFigure.ts'
+import { type FigureSizingRule, useSpaceAvailableToFigure } from '../../../ui/stage/fitFigureIntoStage.ts'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
 import { useStage } from '../../../ui/stage/useStage.ts'
 import { layOutCustomFigure } from '../layout/customLayout.ts'
 import { layOutCustomMessages } from '../layout/messageLayout.ts'
-import { sampleNodeCards } from '../model/cardSamples.ts'
+import { collectNodeCardContents } from '../model/cardSamples.ts'
 import { type CustomViewModel, useCustomViewModel } from '../model/useCustomViewModel.ts'
-import { CustomActions } from './CustomActions.tsx'
 import { CustomFigure } from './CustomFigure.tsx'
-import { CustomTables } from './CustomTables.tsx'
+import { CustomProtocolActionBar } from './CustomProtocolActionBar.tsx'
+import { CustomProtocolTableView } from './CustomProtocolTableView.tsx'
 import styles from './figure.module.css'
 import { getCustomNodeMenu } from './nodeMenu.ts'
 
@@ -32,8 +32,8 @@ export function CustomStage() {
 function Stage({ model }: { model: CustomViewModel }) {
   const { frame, module, recording, length, formatLabel } = model
   const stage = useStage(NO_TOGGLES)
-  const space = useFigureSpace(stage, SIZING)
-  const samples = useMemo(() => sampleNodeCards(recording, length, module), [recording, length, module])
+  const space = useSpaceAvailableToFigure(stage, SIZING)
+  const samples = useMemo(() => collectNodeCardContents(recording, length, module), [recording, length, module])
   const layout = useMemo(() => layOutCustomFigure(samples, space.width, space.height), [samples, space])
   const messages = useMemo(
     () => scaleMessages(layOutCustomMessages(frame, layout, formatLabel), space.zoom, space.origin),
@@ -52,8 +52,8 @@ function Stage({ model }: { model: CustomViewModel }) {
       }
       messages={messages}
       zoom={space.zoom}
-      tableView={<CustomTables model={model} />}
-      actions={<CustomActions model={model} />}
+      tableView={<CustomProtocolTableView model={model} />}
+      actions={<CustomProtocolActionBar model={model} />}
     />
   )
 }

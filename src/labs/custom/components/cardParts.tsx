@@ -1,5 +1,5 @@
 import type { Point } from '../../../scene/graphics/geometry.ts'
-import { CHANGE_ARROW, type FieldValueLine, measureCardText } from '../layout/cardLines.ts'
+import { type FieldValueLine, measureCardText, OLD_TO_NEW_VALUE_ARROW } from '../layout/cardLines.ts'
 import { LOST_FIELD_TEXT, type NodeCardField } from '../model/nodeCards.ts'
 import styles from './figure.module.css'
 
@@ -24,19 +24,19 @@ export const RunningTimerIcon = ({ x, y }: Point) => (
 export function FieldTooltip({ field: { name, value, oldValue, isDurable, isLost } }: { field: NodeCardField }) {
   const shorten = (text: string) =>
     text.length > MAX_TOOLTIP_CHARACTERS ? `${text.slice(0, MAX_TOOLTIP_CHARACTERS)}…` : text
-  const change = oldValue === undefined ? '' : shorten(oldValue) + CHANGE_ARROW
+  const change = oldValue === undefined ? '' : shorten(oldValue) + OLD_TO_NEW_VALUE_ARROW
   return (
     <title>{`${name}${isDurable ? ' (durable)' : ''}: ${isLost ? LOST_FIELD_TEXT : change + shorten(value)}`}</title>
   )
 }
 
-export const measureValueLine = ({ oldText, text = '' }: FieldValueLine): number =>
-  measureCardText(oldText === undefined ? text : (oldText + CHANGE_ARROW + text).trimEnd())
+export const measureFieldValueLine = ({ oldText, text = '' }: FieldValueLine): number =>
+  measureCardText(oldText === undefined ? text : (oldText + OLD_TO_NEW_VALUE_ARROW + text).trimEnd())
 
 /** Draws one line of a value. The line ends at `x`, and is centered on `y`. */
 export function FieldValueText({ field, line, x, y }: { field: NodeCardField; line: FieldValueLine } & Point) {
   const { oldText, text = '' } = line
-  const width = measureValueLine(line)
+  const width = measureFieldValueLine(line)
   const isChanged = field.oldValue !== undefined
   const tone = field.isLost
     ? styles.failed
@@ -55,7 +55,7 @@ export function FieldValueText({ field, line, x, y }: { field: NodeCardField; li
         {oldText !== undefined && (
           <tspan className={styles.oldValue}>
             <tspan data-value-is="old">{oldText}</tspan>
-            {text === '' ? CHANGE_ARROW.trimEnd() : CHANGE_ARROW}
+            {text === '' ? OLD_TO_NEW_VALUE_ARROW.trimEnd() : OLD_TO_NEW_VALUE_ARROW}
           </tspan>
         )}
         <tspan data-value-is={isChanged && text !== '' ? 'new' : undefined}>{text}</tspan>

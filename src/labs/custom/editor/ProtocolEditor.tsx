@@ -4,14 +4,14 @@ import { CodeEditor } from '../../../ui/code-editor/CodeEditor.tsx'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { useMediaQuery } from '../../../ui/hooks/useMediaQuery.ts'
 import { userManualUrl } from '../../../ui/manualUrl.ts'
-import { ProtocolDraftOffer, ProtocolExamplesMenu, ProtocolFileMenu } from './draftAndFileControls.tsx'
+import { ProtocolExamplesMenu, ProtocolFileMenu, RestoreProtocolDraftBanner } from './draftAndFileControls.tsx'
 import { useProtocolEditor } from './editorState.ts'
-import { editProtocolText, followOtherTabs, hasRunStoppedEarly, syncEditorWithRun } from './editorStore.ts'
-import { exampleNameOf, protocolSourceOf, setProtocolEditorOpen } from './editorVisibility.ts'
+import { editProtocolText, hasRunStoppedEarly, syncEditorWithRun, watchDraftChangesInOtherTabs } from './editorStore.ts'
+import { protocolExampleNameOf, protocolSourceOf, setProtocolEditorOpen } from './editorVisibility.ts'
 import styles from './ProtocolEditor.module.css'
 import { ProtocolEditorStatus } from './ProtocolEditorStatus.tsx'
 import { ProtocolInvariantBar } from './ProtocolInvariantBar.tsx'
-import { findRunningCode } from './runningCode.ts'
+import { findCodeRunInLastStep } from './runningCode.ts'
 
 function closeEditor(): void {
   setProtocolEditorOpen(false)
@@ -21,12 +21,12 @@ function closeEditor(): void {
 /** The content of the editor's panel. */
 export function ProtocolEditor() {
   const opened = useSession((session) => session.opened)
-  const example = exampleNameOf(opened)
+  const example = protocolExampleNameOf(opened)
   const source = opened && protocolSourceOf(opened.scenario)
   const stoppedRecording = opened && hasRunStoppedEarly(opened) ? opened.recording : undefined
   // biome-ignore lint/correctness/useExhaustiveDependencies: the function reads these values from the session
   useLayoutEffect(syncEditorWithRun, [example, source, stoppedRecording])
-  useEffect(followOtherTabs, [])
+  useEffect(watchDraftChangesInOtherTabs, [])
   const { text, error, example: shownExample } = useProtocolEditor()
   const [jump, setJump] = useState<{ to: unknown }>()
   const [jumpTarget, setJumpTarget] = useState<{ line: number }>()
@@ -36,7 +36,7 @@ export function ProtocolEditor() {
   )
   // Mark the running code only if the editor shows exactly the run's code. After an edit, the line numbers may differ.
   const frame = text === source ? opened?.frame : undefined
-  const running = useMemo(() => frame && findRunningCode(frame), [frame])
+  const running = useMemo(() => frame && findCodeRunInLastStep(frame), [frame])
   const coversFigure = useMediaQuery('(max-width: 599px)')
   if (opened === undefined || shownExample === undefined) return null
   return (
@@ -51,7 +51,7 @@ export function ProtocolEditor() {
           {coversFigure ? 'Show figure' : 'Close editor'}
         </Button>
       </div>
-      <ProtocolDraftOffer opened={opened} />
+      <RestoreProtocolDraftBanner opened={opened} />
       <div className={styles.code}>
         {/* The key gives each example its own undo history. */}
         <CodeEditor

@@ -1,7 +1,7 @@
 import { formatCount } from '../../../engine/text/plural.ts'
-import { counterexampleOfReport, useModelCheckStore } from '../../../features/model-check/modelCheckStore.ts'
+import { getCounterexampleFromReport, useModelCheckStore } from '../../../features/model-check/modelCheckStore.ts'
 import type { LoadedRun } from '../../../store/session/openRun.ts'
-import { detectOtherLanguage } from '../../../ui/code-editor/detectOtherLanguage.ts'
+import { detectNonJavaScriptLanguage } from '../../../ui/code-editor/detectNonJavaScriptLanguage.ts'
 import { useProtocolEditor } from './editorState.ts'
 import styles from './ProtocolEditor.module.css'
 
@@ -15,8 +15,8 @@ interface ProtocolEditorStatusProps {
 export function ProtocolEditorStatus({ opened, onShowError, onShowLine }: ProtocolEditorStatusProps) {
   const { text, runSource, error, leftOut, isDraftSaved, draft } = useProtocolEditor()
   const skipped = leftOut?.of === opened.scenario ? leftOut.all.length - opened.scenario.actions.length : 0
-  const language = error && detectOtherLanguage(text)
-  const searchError = useModelCheckStore(({ report }) => counterexampleOfReport(report)?.error)
+  const language = error && detectNonJavaScriptLanguage(text)
+  const searchError = useModelCheckStore(({ report }) => getCounterexampleFromReport(report)?.error)
   const state = error ? 'error' : text !== runSource ? 'pending' : searchError ? 'search-error' : 'current'
   const searchErrorLine = searchError?.line ?? 1
   const exerciseLine = text.split('\n').findIndex((line) => line.includes('// Break it:')) + 1

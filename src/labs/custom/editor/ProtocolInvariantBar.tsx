@@ -1,7 +1,7 @@
 import { useEffect, useMemo, useState } from 'react'
 import { propertySuiteOf } from '../../../engine/run/protocol.ts'
 import { useModelCheckStore } from '../../../features/model-check/modelCheckStore.ts'
-import { findFirstViolations } from '../../../scene/firstViolations.ts'
+import { findFirstInvariantViolations } from '../../../scene/firstViolations.ts'
 import { formatStepNumber } from '../../../scene/stepNumber.ts'
 import { useCurrentPanel } from '../../../store/panel.ts'
 import { usePlayer } from '../../../store/player/player.ts'
@@ -10,7 +10,7 @@ import { useSidebar } from '../../../store/sidebar.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { InvariantStatusIcon } from '../../../ui/invariants/InvariantStatusIcon.tsx'
 import { useProtocolEditor } from './editorState.ts'
-import { useHasUnrunEdit } from './editorVisibility.ts'
+import { useHasEditThatHasNotRun } from './editorVisibility.ts'
 import styles from './ProtocolEditor.module.css'
 import { ProtocolEditorMenu } from './ProtocolEditorMenu.tsx'
 
@@ -31,7 +31,7 @@ export function ProtocolInvariantBar({ opened }: { opened: LoadedRun }) {
     },
   }))
   const [first, second] = items
-  const hasUnrunEdit = useHasUnrunEdit()
+  const hasUnrunEdit = useHasEditThatHasNotRun()
   // Only an error disables the button. If an edit is merely waiting to run, the check restarts with the new code.
   const cannotCheck = useProtocolEditor(({ error }) => error !== undefined) && hasUnrunEdit
   return (
@@ -60,7 +60,7 @@ export function ProtocolInvariantBar({ opened }: { opened: LoadedRun }) {
 function RunVerdict({ opened: { protocol, scenario, recording, isRecording, frame } }: { opened: LoadedRun }) {
   const { properties } = propertySuiteOf(protocol, scenario)
   const violation = useMemo(
-    () => (isRecording ? undefined : findFirstViolations(recording, properties)[0]),
+    () => (isRecording ? undefined : findFirstInvariantViolations(recording, properties)[0]),
     [recording, properties, isRecording],
   )
   if (properties.length === 0) return <p>Add an invariant to use the model checker.</p>

@@ -1,13 +1,13 @@
 import { useReducer, useRef } from 'react'
 import { thrownErrorMessage } from '../../../engine/text/errorMessage.ts'
 import { readTextFile } from '../../../store/loading/readTextFile.ts'
-import { SHOW_UNTIL_NAVIGATION, showErrorNotice, showInfoNotice } from '../../../store/notices.ts'
+import { NOTICE_UNTIL_PAGE_CHANGES, showErrorNotice, showInfoNotice } from '../../../store/notices.ts'
 import type { LoadedRun } from '../../../store/session/openRun.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { downloadFile } from '../../../ui/dom/download.ts'
 import { useProtocolEditor } from './editorState.ts'
 import { openProtocolDraft, resetProtocolToExample } from './editorStore.ts'
-import { exampleNameOf, exampleSourceOf, setProtocolEditorOpen } from './editorVisibility.ts'
+import { protocolExampleNameOf, setProtocolEditorOpen, uneditedExampleCodeOf } from './editorVisibility.ts'
 import { openProtocolFile } from './openProtocolFile.ts'
 import styles from './ProtocolEditor.module.css'
 import { ProtocolEditorMenu } from './ProtocolEditorMenu.tsx'
@@ -46,7 +46,7 @@ async function openChosenFile(file: File): Promise<void> {
   const errors = await readTextFile(file, MAX_FILE_BYTES)
     .then((text) => openProtocolFile(file.name, text))
     .catch((error: unknown) => [thrownErrorMessage(error)])
-  if (errors.length > 0) showErrorNotice(`Could not open ${file.name}`, errors, SHOW_UNTIL_NAVIGATION)
+  if (errors.length > 0) showErrorNotice(`Could not open ${file.name}`, errors, NOTICE_UNTIL_PAGE_CHANGES)
 }
 
 export function ProtocolFileMenu({ opened }: { opened: LoadedRun }) {
@@ -60,7 +60,7 @@ export function ProtocolFileMenu({ opened }: { opened: LoadedRun }) {
         {
           label: 'Reset to the example',
           hint: 'Your code is kept as a draft.',
-          disabled: (exampleSourceOf(opened) ?? text) === text,
+          disabled: (uneditedExampleCodeOf(opened) ?? text) === text,
           run: resetProtocolToExample,
         },
       ],
@@ -87,10 +87,14 @@ export function ProtocolFileMenu({ opened }: { opened: LoadedRun }) {
 }
 
 /** While the editor shows an unedited example, offers the user's latest draft of that example. */
-export function ProtocolDraftOffer({ opened }: { opened: LoadedRun }) {
+export function RestoreProtocolDraftBanner({ opened }: { opened: LoadedRun }) {
   const [, refresh] = useReducer((count: number) => count + 1, 0)
-  const isUnedited = useProtocolEditor(({ text, draft }) => draft === undefined && text === exampleSourceOf(opened))
-  const draft = isUnedited ? listProtocolDrafts().find(({ example }) => example === exampleNameOf(opened)) : undefined
+  const isUnedited = useProtocolEditor(
+    ({ text, draft }) => draft === undefined && text === uneditedExampleCodeOf(opened),
+  )
+  const draft = isUnedited
+    ? listProtocolDrafts().find(({ example }) => example === protocolExampleNameOf(opened))
+    : undefined
   if (draft === undefined) return null
   const restore = () => {
     saveProtocolDraft(draft)

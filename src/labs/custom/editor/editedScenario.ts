@@ -10,7 +10,7 @@ import type { CustomScenario } from '../typedRun.ts'
  * Returns the scenario with other code, and without the parts that no longer fit, such as an action for a removed node.
  * Throws a `UserCodeError` if the code cannot be loaded.
  */
-export function withProtocolSource(scenario: Scenario, source: string): Scenario {
+export function withReplacedProtocolCode(scenario: Scenario, source: string): Scenario {
   // Load the code first. `validateScenario` would also report an error in the code, but without its line number.
   validateProtocolInvariants(loadProtocolModule(source))
   const { beats, ...rest } = toScenarioDocument(scenario)

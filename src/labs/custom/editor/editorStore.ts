@@ -4,18 +4,23 @@ import { thrownErrorMessage } from '../../../engine/text/errorMessage.ts'
 import { stopPlayback } from '../../../store/player/player.ts'
 import { builtInScenarioNameOf, type LoadedRun, scenarioOfCurrentBranch } from '../../../store/session/openRun.ts'
 import { mainSession } from '../../../store/session/session.ts'
-import { recordTrialRun } from '../../../store/session/trialRun.ts'
-import { CODE_EDIT_NAME } from '../../../store/session/undoHistory.ts'
+import { recordRunInBackground } from '../../../store/session/trialRun.ts'
+import { UNDO_LABEL_FOR_CODE_EDITS } from '../../../store/session/undoHistory.ts'
 import { formatLinkToNewScenario } from '../../../store/url/link.ts'
 import { mainView } from '../../../store/view.ts'
-import { withProtocolSource } from './editedScenario.ts'
+import { withReplacedProtocolCode } from './editedScenario.ts'
 import { type ProtocolEditorState, useProtocolEditor } from './editorState.ts'
-import { exampleNameOf, exampleSourceOf, protocolSourceOf, setProtocolEditorOpen } from './editorVisibility.ts'
+import {
+  protocolExampleNameOf,
+  protocolSourceOf,
+  setProtocolEditorOpen,
+  uneditedExampleCodeOf,
+} from './editorVisibility.ts'
 import {
   createProtocolDraft,
+  lastDraftOfBrowserTab,
   listProtocolDrafts,
   type ProtocolDraft,
-  protocolDraftOfTab,
   protocolDrafts,
   saveProtocolDraft,
 } from './protocolDrafts.ts'
@@ -34,7 +39,7 @@ function getOpenProtocolRun(): LoadedRun | undefined {
 }
 
 const belongsTo = (run: LoadedRun, { example, runSource }: Pick<ProtocolEditorState, 'example' | 'runSource'>) =>
-  example === exampleNameOf(run) && runSource === protocolSourceOf(run.scenario)
+  example === protocolExampleNameOf(run) && runSource === protocolSourceOf(run.scenario)
 
 /** Shows the code of the open run, or the user's draft of that code. Call it whenever the open run may have changed. */
 export function syncEditorWithRun(): void {
@@ -43,13 +48,13 @@ export function syncEditorWithRun(): void {
   if (!belongsTo(run, getState())) {
     const runSource = protocolSourceOf(run.scenario)
     const drafts = listProtocolDrafts().filter(({ isSetAside }) => !isSetAside)
-    const last = protocolDraftOfTab.read('')
+    const last = lastDraftOfBrowserTab.read('')
     const draft =
       drafts.find(({ id }) => id === last?.id && belongsTo(run, last)) ?? drafts.find((draft) => belongsTo(run, draft))
     const text = draft?.text ?? runSource
     const isDraftSaved = draft === undefined || !protocolDrafts.isUnsaved(draft.id)
     setState({
-      example: exampleNameOf(run),
+      example: protocolExampleNameOf(run),
       runSource,
       text,
       draft,
@@ -64,7 +69,7 @@ export function syncEditorWithRun(): void {
 }
 
 /** Shows the changes that other tabs make to the code in the editor, until the returned function is called. */
-export const followOtherTabs = (): (() => void) =>
+export const watchDraftChangesInOtherTabs = (): (() => void) =>
   protocolDrafts.watchOtherTabs((id) => showDraftOfOtherTab(id) && scheduleRerun())
 
 /** Shows a draft that another tab has saved, if it belongs in this editor. Returns whether the text has changed. */
@@ -80,10 +85,10 @@ function showDraftOfOtherTab(id: string): boolean {
 
 function rememberDraftOfTab(): void {
   const { draft, example = '', runSource = '' } = getState()
-  if (draft !== undefined) protocolDraftOfTab.write('', { id: draft.id, example, runSource }, false)
+  if (draft !== undefined) lastDraftOfBrowserTab.write('', { id: draft.id, example, runSource }, false)
 }
 
-export const linkToRun = (scenario: Scenario, builtIn?: string): string =>
+export const formatLinkToProtocolRun = (scenario: Scenario, builtIn?: string): string =>
   formatLinkToNewScenario(scenario, builtIn) ?? '/custom/custom-new'
 
 export function editProtocolText(text: string): void {
@@ -99,15 +104,15 @@ function saveTextAsDraft(): void {
   if (run === undefined) return
   const { text, draft: before } = getState()
   const runSource = protocolSourceOf(run.scenario)
-  if (text === runSource && text === exampleSourceOf(run)) {
+  if (text === runSource && text === uneditedExampleCodeOf(run)) {
     if (before !== undefined) protocolDrafts.delete(before.id)
     setState({ draft: undefined, isDraftSaved: true })
     return
   }
-  const changed = { text, runSource, runPath: linkToRun(run.scenario, run.source.builtIn) }
+  const changed = { text, runSource, runPath: formatLinkToProtocolRun(run.scenario, run.source.builtIn) }
   const draft = before
     ? { ...before, ...changed, savedAt_ms: Date.now() }
-    : createProtocolDraft({ ...changed, example: exampleNameOf(run), title: protocolTitleOf(run) })
+    : createProtocolDraft({ ...changed, example: protocolExampleNameOf(run), title: protocolTitleOf(run) })
   setState({ draft, isDraftSaved: saveProtocolDraft(draft) })
   rememberDraftOfTab()
 }
@@ -122,14 +127,14 @@ function replacePendingRerun(): AbortSignal {
 function scheduleRerun(): void {
   const signal = replacePendingRerun()
   if (getState().text !== getState().runSource) {
-    setTimeout(() => signal.aborted || void rerun(signal, CODE_EDIT_NAME), RERUN_DELAY_ms)
+    setTimeout(() => signal.aborted || void rerun(signal, UNDO_LABEL_FOR_CODE_EDITS), RERUN_DELAY_ms)
     return
   }
   setState({ error: undefined })
   // Even unedited code can throw an error, for example after the user runs a command. Run it again to get the error.
   const run = getOpenProtocolRun()
   if (run !== undefined && hasRunStoppedEarly(run))
-    recordTrialRun(scenarioOfCurrentBranch(run), signal).catch((thrown: unknown) => showError(thrown, signal))
+    recordRunInBackground(scenarioOfCurrentBranch(run), signal).catch((thrown: unknown) => showError(thrown, signal))
 }
 
 export const hasRunStoppedEarly = ({ recording, isRecording }: LoadedRun): boolean =>
@@ -143,7 +148,7 @@ function showError(thrown: unknown, signal: AbortSignal): void {
 /** Returns the scenario whose code will be replaced by the text in the editor. */
 function scenarioToEdit(run: LoadedRun): Scenario {
   const refused = getState().draft?.refusedScenario
-  // The cast is safe, because `withProtocolSource` validates the stored scenario before it runs.
+  // The cast is safe, because `withReplacedProtocolCode` validates the stored scenario before it runs.
   if (refused !== undefined) return refused as unknown as Scenario
   const { origin, scenario: shown } = run.tree.branch(run.branch)
   // A counterexample fixes the order of the old code's events, so the new code starts from the run before the check.
@@ -160,8 +165,8 @@ async function rerun(signal: AbortSignal, undoName: string): Promise<void> {
   const { text, runSource } = getState()
   try {
     const before = scenarioToEdit(run)
-    const edited = withProtocolSource(before, text)
-    await recordTrialRun(edited, signal)
+    const edited = withReplacedProtocolCode(before, text)
+    await recordRunInBackground(edited, signal)
     if (signal.aborted) return
     // The user has changed the run in the meantime, for example by crashing a node.
     if (getOpenProtocolRun()?.tree !== run.tree) return syncEditorWithRun()
@@ -183,13 +188,13 @@ async function rerun(signal: AbortSignal, undoName: string): Promise<void> {
 /** Restores the example's code. The draft stays in the list of drafts, so the user can return to it. */
 export function resetProtocolToExample(): void {
   const run = getOpenProtocolRun()
-  const text = run && exampleSourceOf(run)
+  const text = run && uneditedExampleCodeOf(run)
   if (run === undefined || text === undefined) return
   for (const draft of listProtocolDrafts()) {
-    if (draft.example === exampleNameOf(run) && draft.runSource === text)
+    if (draft.example === protocolExampleNameOf(run) && draft.runSource === text)
       saveProtocolDraft({ ...draft, isSetAside: true })
   }
-  protocolDraftOfTab.delete('')
+  lastDraftOfBrowserTab.delete('')
   setProtocolEditorOpen(true)
   setState({ text, draft: undefined, error: undefined, isDraftSaved: true, isFromOtherTab: false })
   const signal = replacePendingRerun()
@@ -199,7 +204,7 @@ export function resetProtocolToExample(): void {
 /** Opens the draft's last run, with the draft in the editor. */
 export function openProtocolDraft(draft: ProtocolDraft): void {
   saveProtocolDraft({ ...draft, isSetAside: false, savedAt_ms: Date.now() })
-  protocolDraftOfTab.delete('')
+  lastDraftOfBrowserTab.delete('')
   setProtocolEditorOpen(true, draft.example)
   const run = getOpenProtocolRun()
   pendingRerun?.abort()

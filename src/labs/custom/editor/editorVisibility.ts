@@ -13,12 +13,13 @@ export const protocolSourceOf = (scenarioOrFrame: { readonly config: unknown }):
   (scenarioOrFrame as CustomScenario).config.source
 
 /** Returns the name of the built-in scenario that a run comes from, or '' if there is none. */
-export const exampleNameOf = (run: SessionSnapshot | undefined): string => (run && builtInScenarioNameOf(run)) ?? ''
+export const protocolExampleNameOf = (run: SessionSnapshot | undefined): string =>
+  (run && builtInScenarioNameOf(run)) ?? ''
 
-export const useProtocolExampleName = (): string => useSession(({ opened }) => exampleNameOf(opened))
+export const useProtocolExampleName = (): string => useSession(({ opened }) => protocolExampleNameOf(opened))
 
 /** Returns the unedited code of the example that a run comes from. */
-export function exampleSourceOf(run: SessionSnapshot): string | undefined {
+export function uneditedExampleCodeOf(run: SessionSnapshot): string | undefined {
   const example = getCachedBuiltInScenario(builtInScenarioNameOf(run))
   return example?.lab === run.scenario.lab ? protocolSourceOf(example) : undefined
 }
@@ -34,7 +35,7 @@ const useEditorChoices = create<{ readonly isOpen: Readonly<Record<string, boole
 /** Opens or closes the editor for an example. Pass undefined to forget the user's choice. */
 export function setProtocolEditorOpen(
   isOpen: boolean | undefined,
-  example = exampleNameOf(mainSession.getState().opened),
+  example = protocolExampleNameOf(mainSession.getState().opened),
 ): void {
   if (useEditorChoices.getState().isOpen[example] === isOpen) return
   useEditorChoices.setState((choices) => ({ isOpen: { ...choices.isOpen, [example]: isOpen } }))
@@ -44,7 +45,7 @@ export function setProtocolEditorOpen(
 export function useIsProtocolEditorOpen(): boolean {
   const example = useProtocolExampleName()
   const isOwnCode = useSession(
-    ({ opened }) => opened !== undefined && protocolSourceOf(opened.scenario) !== exampleSourceOf(opened),
+    ({ opened }) => opened !== undefined && protocolSourceOf(opened.scenario) !== uneditedExampleCodeOf(opened),
   )
   // A practice problem or an instructor's file is a lesson too, although its code is not built in.
   const isOtherLesson = useSession(({ opened }) => example === '' && opened?.scenario.beats !== undefined)
@@ -53,7 +54,7 @@ export function useIsProtocolEditorOpen(): boolean {
 }
 
 /** Whether the user has edited the code and that edit has not run yet. The editor may be open or closed. */
-export function useHasUnrunEdit(): boolean {
+export function useHasEditThatHasNotRun(): boolean {
   const example = useProtocolExampleName()
   const source = useSession(({ opened }) => opened && protocolSourceOf(opened.scenario))
   return useProtocolEditor(
@@ -65,7 +66,7 @@ export function useHasUnrunEdit(): boolean {
  * Whether the visible editor shows edits that have not run. The page then hides the run's verdicts, because they would
  * seem to be about the edited code.
  */
-export function useIsEditorAheadOfRun(): boolean {
-  const [hasUnrunEdit, isOpen] = [useHasUnrunEdit(), useIsProtocolEditorOpen()]
+export function useEditorShowsUnrunCode(): boolean {
+  const [hasUnrunEdit, isOpen] = [useHasEditThatHasNotRun(), useIsProtocolEditorOpen()]
   return useView(({ presenting, page }) => !presenting && page === undefined) && isOpen && hasUnrunEdit
 }

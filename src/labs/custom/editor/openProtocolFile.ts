@@ -1,9 +1,9 @@
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
-import { PROTOCOL_LIMITS } from '../../../protocols/custom/runtime/limits.ts'
+import { CUSTOM_PROTOCOL_LIMITS } from '../../../protocols/custom/runtime/limits.ts'
 import { loadBuiltInScenario } from '../../../store/loading/builtInScenarios.ts'
-import type { StandInForRefusedCode } from '../../lab.ts'
+import type { PlaceholderForInvalidCode } from '../../lab.ts'
 import { customContents } from '../contents.ts'
-import { linkToRun, openProtocolDraft } from './editorStore.ts'
+import { formatLinkToProtocolRun, openProtocolDraft } from './editorStore.ts'
 import { protocolSourceOf } from './editorVisibility.ts'
 import { createProtocolDraft, listProtocolDrafts } from './protocolDrafts.ts'
 
@@ -12,7 +12,7 @@ import { createProtocolDraft, listProtocolDrafts } from './protocolDrafts.ts'
  * the reasons why the file cannot be opened.
  */
 export async function openProtocolFile(name: string, content: string): Promise<readonly string[]> {
-  const limit = PROTOCOL_LIMITS.sourceCharacters
+  const limit = CUSTOM_PROTOCOL_LIMITS.sourceCharacters
   if (content.length > limit) return [`A protocol may have at most ${limit.toLocaleString('en')} characters.`]
   const example = customContents.blankScenario
   const blank = await loadBuiltInScenario(example)
@@ -33,7 +33,7 @@ const STAND_IN_HEADING = '// This example runs until the code in the editor has 
  * Handles a scenario that cannot be opened because its code has an error. The code becomes a draft for the user to fix,
  * and the blank protocol runs in the meantime.
  */
-export async function prepareRefusedProtocol(refused: Scenario): Promise<StandInForRefusedCode | undefined> {
+export async function prepareDraftOfInvalidProtocol(refused: Scenario): Promise<PlaceholderForInvalidCode | undefined> {
   const blank = await loadBuiltInScenario(customContents.blankScenario)
   if (!blank.ok) return undefined
   const [source, runSource] = [protocolSourceOf(refused), STAND_IN_HEADING + protocolSourceOf(blank.scenario)]
@@ -44,7 +44,7 @@ export async function prepareRefusedProtocol(refused: Scenario): Promise<StandIn
     summary: '',
     config: { source: runSource },
   }
-  const runPath = linkToRun(scenario)
+  const runPath = formatLinkToProtocolRun(scenario)
   const drafts = listProtocolDrafts()
   // An earlier release may have accepted this code, and the user may have edited it then. Prefer that draft, because it
   // cannot be opened in any other way.

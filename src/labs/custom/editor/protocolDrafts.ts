@@ -28,7 +28,7 @@ export const protocolDrafts = new DraftStore<ProtocolDraft>('protocolDraft.', v.
  * Remembers which draft this browser tab showed last, and for which run. Each tab needs its own record, because two
  * tabs can show the same draft beside different runs. The store has a single entry, with the id ''.
  */
-export const protocolDraftOfTab = new DraftStore(
+export const lastDraftOfBrowserTab = new DraftStore(
   'openProtocolDraft',
   v.parser(v.pick(draftSchema, ['id', 'example', 'runSource'])),
   () => sessionStorage,

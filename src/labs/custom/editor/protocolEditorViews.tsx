@@ -5,7 +5,7 @@ import { mainView } from '../../../store/view.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import type { LabCommand, LabViews } from '../../lab.ts'
 import {
-  exampleNameOf,
+  protocolExampleNameOf,
   setProtocolEditorOpen,
   useIsProtocolEditorOpen,
   useProtocolExampleName,
@@ -22,7 +22,8 @@ function Panel() {
   // does not count as leaving.
   useEffect(
     () => () => {
-      const hasLeft = mainView.getState().page !== undefined || exampleNameOf(mainSession.getState().opened) !== example
+      const hasLeft =
+        mainView.getState().page !== undefined || protocolExampleNameOf(mainSession.getState().opened) !== example
       if (hasLeft) setProtocolEditorOpen(undefined, example)
     },
     [example],

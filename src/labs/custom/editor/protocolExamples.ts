@@ -1,5 +1,5 @@
 import type { SessionSnapshot } from '../../../store/session/openRun.ts'
-import { exampleNameOf } from './editorVisibility.ts'
+import { protocolExampleNameOf } from './editorVisibility.ts'
 
 /** The titles in the editor's menu of examples, by the name of the built-in scenario. */
 export const PROTOCOL_EXAMPLES: Readonly<Record<string, string>> = {
@@ -17,6 +17,6 @@ export const PROTOCOL_EXAMPLES: Readonly<Record<string, string>> = {
  * `custom-paxos`.
  */
 export function protocolTitleOf(run: SessionSnapshot): string {
-  const example = Object.entries(PROTOCOL_EXAMPLES).find(([name]) => exampleNameOf(run).startsWith(name))
+  const example = Object.entries(PROTOCOL_EXAMPLES).find(([name]) => protocolExampleNameOf(run).startsWith(name))
   return example?.[1] ?? (run.scenario.title || 'Your protocol')
 }

@@ -1,11 +1,11 @@
 import type { Frame } from '../../../engine/record/frame.ts'
 import { customSourceLineNumber } from '../../../protocols/custom/listing.ts'
 import { loadProtocolModule } from '../../../protocols/custom/runtime/protocolSandbox.ts'
-import type { RunningCodeMark } from '../../../ui/code-editor/lineMarks.ts'
+import type { RunningFunctionHighlight } from '../../../ui/code-editor/lineMarks.ts'
 import { protocolSourceOf } from './editorVisibility.ts'
 
 /** Returns the handler that ran in the frame's last step, and the lines in which it called a method of `ctx`. */
-export function findRunningCode(frame: Frame): RunningCodeMark | undefined {
+export function findCodeRunInLastStep(frame: Frame): RunningFunctionHighlight | undefined {
   const step = frame.last
   const lines = (step?.notes ?? []).flatMap(({ line, value = '' }) =>
     line === undefined ? [] : [[customSourceLineNumber(line), value] as const],

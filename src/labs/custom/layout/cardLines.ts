@@ -16,7 +16,7 @@ export interface FieldValueLine {
   readonly text?: string
 }
 
-export interface FieldRow {
+export interface NodeCardFieldRow {
   readonly field: NodeCardField
   /** The field's name, shortened if necessary. */
   readonly name: string
@@ -24,7 +24,7 @@ export interface FieldRow {
   readonly lines: readonly FieldValueLine[]
 }
 
-export const CHANGE_ARROW = ' → '
+export const OLD_TO_NEW_VALUE_ARROW = ' → '
 const MAX_LINES_PER_FIELD = 4
 /** An old value is shown only if at least this many of its characters fit. */
 const MIN_OLD_CHARACTERS = 4
@@ -43,7 +43,8 @@ const measureName = (name: string, isDurable: boolean): number =>
 /** Returns the width that a field needs to fit into one line. */
 export function measureFieldRow({ name, value, oldValue, isDurable }: NodeCardField): number {
   return (
-    measureName(name, isDurable) + measureCardText(oldValue === undefined ? value : oldValue + CHANGE_ARROW + value)
+    measureName(name, isDurable) +
+    measureCardText(oldValue === undefined ? value : oldValue + OLD_TO_NEW_VALUE_ARROW + value)
   )
 }
 
@@ -61,8 +62,8 @@ function shortenAroundChange(value: string, oldValue: string | undefined, width:
 }
 
 /** Fits a value into one line. The new value matters more than the old value, so the old value is shortened first. */
-export function fitValueLine({ value, oldValue }: NodeCardField, width: number): FieldValueLine {
-  const oldWidth = width - measureCardText(CHANGE_ARROW + value)
+export function fitFieldValueIntoLine({ value, oldValue }: NodeCardField, width: number): FieldValueLine {
+  const oldWidth = width - measureCardText(OLD_TO_NEW_VALUE_ARROW + value)
   const fitsOld =
     oldValue !== undefined &&
     oldWidth > 0 &&
@@ -73,7 +74,7 @@ export function fitValueLine({ value, oldValue }: NodeCardField, width: number):
 }
 
 /** Lays out a field in at most `maxLines` lines. A value that does not fit beside its name goes below the name. */
-function layOutFieldRow(field: NodeCardField, width: number, maxLines: number): FieldRow {
+function layOutFieldRow(field: NodeCardField, width: number, maxLines: number): NodeCardFieldRow {
   const { value, oldValue, isDurable, isLost } = field
   const valueWidth = Math.min(width * 0.4, measureCardText(isLost ? 'lost' : value))
   const name = shortenCardText(field.name, width - valueWidth - measureName('', isDurable))
@@ -82,9 +83,12 @@ function layOutFieldRow(field: NodeCardField, width: number, maxLines: number): 
     const fits = estimateTextWidth(LOST_FIELD_TEXT, NODE_CARD_SIZES.font) <= beside
     return { field, name, lines: [{ text: fits ? LOST_FIELD_TEXT : 'lost' }] }
   }
-  if (maxLines === 1 || measureFieldRow(field) <= width) return { field, name, lines: [fitValueLine(field, beside)] }
+  if (maxLines === 1 || measureFieldRow(field) <= width)
+    return { field, name, lines: [fitFieldValueIntoLine(field, beside)] }
   const first =
-    oldValue === undefined ? {} : { oldText: shortenCardText(oldValue, beside - measureCardText(CHANGE_ARROW)) }
+    oldValue === undefined
+      ? {}
+      : { oldText: shortenCardText(oldValue, beside - measureCardText(OLD_TO_NEW_VALUE_ARROW)) }
   const below = wrapText(value.slice(0, MAX_MEASURED_CHARACTERS), width, NODE_CARD_SIZES.font, maxLines - 1, 'code')
   return { field, name, lines: [first, ...below.map((text) => ({ text }))] }
 }
@@ -103,7 +107,11 @@ const sortChangedFirst = (fields: readonly NodeCardField[]): NodeCardField[] =>
   sort(fields, ({ oldValue }) => oldValue === undefined)
 
 /** Fits fields into `lineCount` lines. Each field gets one line, and the spare lines go to changed fields first. */
-export function layOutFieldRows(fields: readonly NodeCardField[], width: number, lineCount: number): FieldRow[] {
+export function layOutFieldRows(
+  fields: readonly NodeCardField[],
+  width: number,
+  lineCount: number,
+): NodeCardFieldRow[] {
   const visible = chooseVisibleFields(fields, lineCount)
   let spareLines = lineCount - visible.length
   const rows = sortChangedFirst(visible).map((field) => {

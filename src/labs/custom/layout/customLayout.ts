@@ -1,14 +1,14 @@
 import { group, least, sum } from 'd3-array'
 import { clamp, rectCenter } from '../../../scene/graphics/geometry.ts'
-import type { NodeCardSamples } from '../model/cardSamples.ts'
+import type { NodeCardContentsOverRun } from '../model/cardSamples.ts'
 import {
   type CustomFigureLayout,
   type CustomNodeBox,
-  createNodeShape,
   fitCardHeights,
   getCardHeightForLines,
   measureCardHeight,
   measureCardWidth,
+  measureCustomNodeShape,
   NODE_CAPTION_LINE_HEIGHT,
   NODE_CARD_GAP,
 } from './nodeBoxes.ts'
@@ -28,17 +28,17 @@ const MIN_NETWORK_HEIGHT = 140
 const MAX_NODES_PER_SIDE = 4
 
 /** Nodes with the same initial fields are assumed to have the same role, such as acceptor. */
-const getRoleKey = (sample: NodeCardSamples | undefined): string | undefined =>
+const getRoleKey = (sample: NodeCardContentsOverRun | undefined): string | undefined =>
   sample?.fieldLists[0]?.map(({ name }) => name).join()
 
-const countMostFields = (samples: readonly NodeCardSamples[]): number =>
+const countMostFields = (samples: readonly NodeCardContentsOverRun[]): number =>
   Math.max(0, ...samples.map(({ fieldLists }) => fieldLists.at(-1)?.length ?? 0))
 
 /**
  * Returns how many nodes go on the first side of the network. It prefers equal halves, and a split between two roles,
  * so that most messages cross the figure. `penalty` adds the caller's own cost for each choice.
  */
-function countFirstSide(samples: readonly NodeCardSamples[], penalty: (count: number) => number): number {
+function countFirstSide(samples: readonly NodeCardContentsOverRun[], penalty: (count: number) => number): number {
   const total = samples.length
   const cost = (count: number) =>
     penalty(count) +
@@ -49,7 +49,7 @@ function countFirstSide(samples: readonly NodeCardSamples[], penalty: (count: nu
 }
 
 /** Puts the cards in two columns, with the network between them. */
-function layOutColumns(samples: readonly NodeCardSamples[], width: number, height: number): CustomFigureLayout {
+function layOutColumns(samples: readonly NodeCardContentsOverRun[], width: number, height: number): CustomFigureLayout {
   const cardWidth = Math.min(measureCardWidth(samples), MAX_CARD_WIDTH, (width - MIN_NETWORK_WIDTH) / 2)
   const networkWidth = Math.min(MAX_NETWORK_WIDTH, width - 2 * cardWidth)
   const network = { x: (width - networkWidth) / 2, y: 0, width: networkWidth, height: height - NOTE_HEIGHT }
@@ -71,7 +71,7 @@ function layOutColumns(samples: readonly NodeCardSamples[], width: number, heigh
         width: cardWidth,
         height: fitted[index] ?? 0,
       }
-      const shape = createNodeShape(node, RADIUS, networkWidth / 4)
+      const shape = measureCustomNodeShape(node, RADIUS, networkWidth / 4)
       // The first and last node of a long column move inward, so that a message between them passes the other nodes.
       const isCorner = fitted.length > 2 && (index === 0 || index === fitted.length - 1)
       const inset = 14 + shape.width / 2 + (isCorner ? networkWidth * 0.11 : 0)
@@ -90,7 +90,7 @@ function layOutColumns(samples: readonly NodeCardSamples[], width: number, heigh
  * Puts the nodes in two rows, for a narrow or short stage. Their state is outside the rows, where no message crosses
  * it. The state is on cards if they fit, and otherwise in captions.
  */
-function layOutRows(samples: readonly NodeCardSamples[], width: number, height: number): CustomFigureLayout {
+function layOutRows(samples: readonly NodeCardContentsOverRun[], width: number, height: number): CustomFigureLayout {
   const half = Math.ceil(samples.length / 2)
   const topCount = countFirstSide(samples, (count) => (Math.max(count, samples.length - count) > half ? Infinity : 0))
   const rows = [samples.slice(0, topCount), samples.slice(topCount)]
@@ -118,7 +118,7 @@ function layOutRows(samples: readonly NodeCardSamples[], width: number, height: 
         height: isTop ? topHeight : bottomHeight,
       }
       const y = isTop ? network.y + SMALL_RADIUS + 7 : rect.y - SMALL_RADIUS - 7
-      const shape = createNodeShape(node, SMALL_RADIUS, Math.min(100, cellWidth))
+      const shape = measureCustomNodeShape(node, SMALL_RADIUS, Math.min(100, cellWidth))
       return { ...shape, x, y, ...(hasCards ? { card: rect } : { caption: rect }) }
     }),
   )
@@ -126,7 +126,7 @@ function layOutRows(samples: readonly NodeCardSamples[], width: number, height: 
 }
 
 /** Puts many nodes in a square grid, each with a caption. On a wide stage, the selected node also gets a card. */
-function layOutGrid(samples: readonly NodeCardSamples[], width: number, height: number): CustomFigureLayout {
+function layOutGrid(samples: readonly NodeCardContentsOverRun[], width: number, height: number): CustomFigureLayout {
   const cardWidth = width >= 640 ? Math.min(measureCardWidth(samples), width * 0.28) : 0
   const network = { x: 0, y: 0, width: width - (cardWidth && cardWidth + 16), height: height - NOTE_HEIGHT }
   // On a short stage, the grid gets fewer rows, so that the nodes do not overlap.
@@ -142,7 +142,7 @@ function layOutGrid(samples: readonly NodeCardSamples[], width: number, height: 
     const x = ((index % columns) + 0.5) * cell.width
     const y = top + Math.floor(index / columns) * cell.height
     const caption = { x: x - cell.width / 2 + 3, y: y + radius + 2, width: cell.width - 6, height: captionHeight }
-    return { ...createNodeShape(node, radius, cell.width - 8), x, y, ...(captionHeight > 0 && { caption }) }
+    return { ...measureCustomNodeShape(node, radius, cell.width - 8), x, y, ...(captionHeight > 0 && { caption }) }
   })
   const layout = { nodes, network, note: { ...network, y: network.height, height: NOTE_HEIGHT } }
   if (cardWidth === 0) return layout
@@ -152,7 +152,7 @@ function layOutGrid(samples: readonly NodeCardSamples[], width: number, height: 
 
 /** Chooses the arrangement that shows the most state in the given space. */
 export function layOutCustomFigure(
-  samples: readonly NodeCardSamples[],
+  samples: readonly NodeCardContentsOverRun[],
   width: number,
   height: number,
 ): CustomFigureLayout {

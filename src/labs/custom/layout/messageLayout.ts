@@ -15,7 +15,7 @@ import {
 } from '../../../scene/graphics/geometry.ts'
 import {
   candidatePositionsAlongPaths,
-  type DrawnMessage,
+  type MessageDrawingModel,
   placeMessages,
 } from '../../../scene/graphics/messagePlacement.ts'
 import { messagesByImportance, visibleMessages } from '../../../scene/visibleMessages.ts'
@@ -92,7 +92,7 @@ function appendFieldValues(label: string, message: unknown): string {
   return values.length === 0 ? label : `${label}(${shortenWithEllipsis(values.join(', '), MAX_VALUES_CHARACTERS)})`
 }
 
-const countLabels = (messages: readonly DrawnMessage[]): number => messages.filter(({ small }) => !small).length
+const countLabels = (messages: readonly MessageDrawingModel[]): number => messages.filter(({ small }) => !small).length
 
 /**
  * Lays out the messages in flight, the most important last. The most important messages also show their values, as
@@ -102,7 +102,7 @@ export function layOutCustomMessages(
   frame: Frame,
   layout: CustomFigureLayout,
   formatLabel: (message: unknown) => string,
-): DrawnMessage[] {
+): MessageDrawingModel[] {
   const { nodes, network } = layout
   const boxes = new Map<Address, CustomNodeBox>(nodes.map((box) => [box.node, box]))
   const routes = visibleMessages(frame).map(({ record, look }) => {

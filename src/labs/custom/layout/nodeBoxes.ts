@@ -1,7 +1,7 @@
 import { max } from 'd3-array'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
-import { clamp, type PixelRect, type Point, rectAround } from '../../../scene/graphics/geometry.ts'
-import type { NodeCardSamples } from '../model/cardSamples.ts'
+import { clamp, type PixelRect, type Point, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
+import type { NodeCardContentsOverRun } from '../model/cardSamples.ts'
 import { countFieldLines, measureFieldRow, NODE_CARD_SIZES } from './cardLines.ts'
 
 /** The position of a node. Its shape is a circle, which is stretched to a capsule if the name is long. */
@@ -34,20 +34,24 @@ const PREFERRED_CARD_WIDTH = 210
 
 export const getCardHeightForLines = (count: number): number => header + count * line + bottom
 
-export function createNodeShape(node: string, radius: number, maxWidth: number): Omit<CustomNodeBox, keyof Point> {
+export function measureCustomNodeShape(
+  node: string,
+  radius: number,
+  maxWidth: number,
+): Omit<CustomNodeBox, keyof Point> {
   const width = clamp(estimateTextWidth(node, NODE_NAME_FONT_SIZE) + 12, 2 * radius, Math.max(2 * radius, maxWidth))
   return { node, radius, width }
 }
 
-export const getNodeBoxRect = (box: CustomNodeBox): PixelRect => rectAround(box, box.width, 2 * box.radius)
+export const getNodeBoxRect = (box: CustomNodeBox): PixelRect => rectCenteredAt(box, box.width, 2 * box.radius)
 
 /** Returns the height at which a card shows all of its node's state in every step. */
-export function measureCardHeight({ fieldLists, hasTimers }: NodeCardSamples, width: number): number {
+export function measureCardHeight({ fieldLists, hasTimers }: NodeCardContentsOverRun, width: number): number {
   const lines = Math.max(...fieldLists.map((fields) => countFieldLines(fields, width - 2 * padding)))
   return getCardHeightForLines(lines + Number(hasTimers))
 }
 
-export function measureCardWidth(samples: readonly NodeCardSamples[]): number {
+export function measureCardWidth(samples: readonly NodeCardContentsOverRun[]): number {
   const rows = samples.flatMap(({ fieldLists }) => fieldLists.flat())
   // The extra pixel keeps a rounding error from wrapping the widest row.
   return Math.max(PREFERRED_CARD_WIDTH, (max(rows, measureFieldRow) ?? 0) + 2 * padding + 1)

@@ -6,7 +6,7 @@ import { listNodeCardFields, type NodeCardField } from './nodeCards.ts'
  * Everything that a node's card shows during a run. The layout makes the card large enough for all of it, so the card
  * never changes its size.
  */
-export interface NodeCardSamples {
+export interface NodeCardContentsOverRun {
   readonly node: string
   /** The initial fields, followed by the fields after each step that changed them. */
   readonly fieldLists: readonly (readonly NodeCardField[])[]
@@ -19,11 +19,11 @@ export interface NodeCardSamples {
  */
 const MAX_SAMPLED_STEPS = 500
 
-export function sampleNodeCards(
+export function collectNodeCardContents(
   recording: Recording<ProtocolNodeState>,
   length: number,
   module: ProtocolModule,
-): NodeCardSamples[] {
+): NodeCardContentsOverRun[] {
   const steps = recording.steps.slice(0, Math.min(length, MAX_SAMPLED_STEPS))
   const nodesWithTimers = new Set(recording.timers.map(({ node }) => node))
   return module.nodes.map((node, index) => ({

@@ -5,8 +5,8 @@ import { loadProtocolModule } from '../../../protocols/custom/runtime/protocolSa
 import type { ProtocolModule } from '../../../protocols/custom/runtime/types.ts'
 import type { CustomNodeState } from '../../../protocols/custom/state.ts'
 import type { LoadedRun } from '../../../store/session/openRun.ts'
-import { useIsEditorAheadOfRun } from '../editor/editorVisibility.ts'
-import { useCustomRun } from '../typedRun.ts'
+import { useEditorShowsUnrunCode } from '../editor/editorVisibility.ts'
+import { useCustomProtocolRun } from '../typedRun.ts'
 import { buildNodeCards, type NodeCard } from './nodeCards.ts'
 
 export interface CustomViewModel extends LoadedRun<CustomNodeState> {
@@ -20,8 +20,8 @@ export interface CustomViewModel extends LoadedRun<CustomNodeState> {
 
 /** Returns the view model of the open run, or undefined if the run belongs to another lab. */
 export function useCustomViewModel(): CustomViewModel | undefined {
-  const run = useCustomRun()
-  const hidesVerdicts = useIsEditorAheadOfRun()
+  const run = useCustomProtocolRun()
+  const hidesVerdicts = useEditorShowsUnrunCode()
   const source = run?.scenario.config.source
   const module = useMemo(() => (source === undefined ? undefined : loadProtocolModule(source)), [source])
   return useMemo(() => {

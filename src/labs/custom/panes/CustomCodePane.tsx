@@ -2,7 +2,7 @@ import { useMemo } from 'react'
 import { useSession } from '../../../store/session/session.ts'
 import { useNodeChipStyle } from '../../../ui/narration/useNodeChipStyle.ts'
 import { PseudocodeListing } from '../../../ui/panes/PseudocodeListing.tsx'
-import { excerptCodeOfStep } from '../model/handlerExcerpt.ts'
+import { extractCodeRunByStep } from '../model/handlerExcerpt.ts'
 import { useCustomViewModel } from '../model/useCustomViewModel.ts'
 import styles from './panes.module.css'
 
@@ -14,7 +14,7 @@ export function CustomCodePane() {
   const shown = useMemo(() => {
     if (model === undefined || whole === undefined) return undefined
     const { last } = model.frame
-    const excerpt = excerptCodeOfStep(whole, model.module, last)
+    const excerpt = extractCodeRunByStep(whole, model.module, last)
     // Avoid highlighting a call of `ctx.say`, because the narration already shows its text.
     const isSay = (id: string | undefined) =>
       excerpt?.lines.some((line) => line.id === id && line.text.includes('.say('))

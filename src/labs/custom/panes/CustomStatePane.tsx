@@ -2,7 +2,7 @@ import { useView } from '../../../store/view.ts'
 import { useMediaQuery } from '../../../ui/hooks/useMediaQuery.ts'
 import { useSelectedNode } from '../../../ui/hooks/useSelectedNode.ts'
 import { EmptyInspector, InspectorField, NodeInspector } from '../../../ui/panes/NodeInspector.tsx'
-import { CustomActions } from '../components/CustomActions.tsx'
+import { CustomProtocolActionBar } from '../components/CustomProtocolActionBar.tsx'
 import { getCustomNodeMenu } from '../components/nodeMenu.ts'
 import { formatNodeCardTimers } from '../model/nodeCards.ts'
 import { useCustomViewModel } from '../model/useCustomViewModel.ts'
@@ -19,7 +19,7 @@ export function CustomStatePane() {
   const showsFields = useMediaQuery('(max-width: 919px)') || isChosen
   if (model === undefined) return null
   const card = model.cards.find(({ node }) => node === selected)
-  const actions = <CustomActions model={model} />
+  const actions = <CustomProtocolActionBar model={model} />
   if (card === undefined) return <EmptyInspector hint="Select a node to see its state." smallScreenActions={actions} />
   return (
     <div className={styles.state}>

@@ -1,18 +1,18 @@
 import type { Address } from '../../../engine/kernel/role.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
-import type { NarrationLabels } from '../../../narration/stepSentence.ts'
 import type { Step } from '../../../engine/record/step.ts'
+import type { NarrationLabels } from '../../../narration/stepSentence.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { messagesMentionedInNarration } from '../../../scene/visibleMessages.ts'
 
 /** One delivered message on the route of a request. */
-export interface RouteHop {
+export interface ForwardedRequestHop {
   readonly from: Address
   readonly to: Address
 }
 
 /** Returns the sender and the receiver of each message. */
-export const listMessageEndpoints = (messages: readonly RouteHop[]): DhtId[] =>
+export const listMessageEndpoints = (messages: readonly ForwardedRequestHop[]): DhtId[] =>
   messages.flatMap(({ from, to }) => [from, to] as DhtId[])
 
 /** The maximum number of hops drawn. The oldest hops are omitted. */
@@ -25,7 +25,7 @@ const MAX_HOPS = 64
  * The route is still returned while the reply is in flight and in the step where it arrives. The result is empty if the
  * request was never forwarded.
  */
-export function findRequestRoute(frame: Frame, { label: labelOf }: NarrationLabels): RouteHop[] {
+export function findHopsOfCurrentRequest(frame: Frame, { label: labelOf }: NarrationLabels): ForwardedRequestHop[] {
   const inFlight = messagesMentionedInNarration(frame)[0]
   const arrived = frame.last && isMessage(frame.last) ? frame.last : undefined
   const head = inFlight?.message ?? arrived?.input
@@ -33,7 +33,7 @@ export function findRequestRoute(frame: Frame, { label: labelOf }: NarrationLabe
   const before = sendingStep(frame, inFlight === undefined ? arrived?.causedBy : inFlight.sentStep)
 
   const isAnswer = before && isMessage(before) && labelOf(before.input) !== labelOf(head)
-  const route: RouteHop[] = []
+  const route: ForwardedRequestHop[] = []
   let step = inFlight !== undefined || isAnswer ? before : arrived
   const label = step && labelOf(step.input)
   while (step && isMessage(step) && labelOf(step.input) === label && route.length < MAX_HOPS) {

@@ -5,7 +5,7 @@ import { clockwiseAngle, type RingLayout } from './ringGeometry.ts'
 const MIN_DENSE_NODES = 33
 
 /** Whether the nodes are drawn as dots, with identifier labels next to only a few of them. */
-export function isRingDense(nodes: number): boolean {
+export function isRingDrawnWithDots(nodes: number): boolean {
   return nodes >= MIN_DENSE_NODES
 }
 
@@ -18,7 +18,7 @@ export function meanNodeSpacing({ radius }: RingLayout, nodes: number): number {
  * Nodes that are drawn as dots get identifier labels only if their average spacing is at least this large, in pixels
  * before zoom.
  */
-export const MIN_LABELED_NODE_SPACING = 32
+export const MIN_NODE_SPACING_FOR_LABELS = 32
 
 /** The maximum radius of a node that is too small to contain its identifier, in pixels before zoom. */
 const MAX_DOT_RADIUS = 8
@@ -44,11 +44,11 @@ export function ringNodeRadius(layout: RingLayout, sorted: readonly number[], i:
   const maxRadius = 18 * zoom
   const fits = Math.min(maxRadius, gap / 2 - 2)
   if (layout.lettered) return clamp(fits, LETTERED_RADIUS.min * zoom, LETTERED_RADIUS.max * zoom)
-  if (!isRingDense(count)) return Math.max(9, fits)
+  if (!isRingDrawnWithDots(count)) return Math.max(9, fits)
   const minRadius = minRadiusForId(layout) * zoom
   const spacing = meanNodeSpacing(layout, count)
   const dot = clamp(spacing / Math.PI, 3, 6) * zoom
-  if (spacing < MIN_LABELED_NODE_SPACING * zoom) return dot
+  if (spacing < MIN_NODE_SPACING_FOR_LABELS * zoom) return dot
   if (fits >= minRadius && minRadius <= maxRadius) return fits
   return clamp(fits, dot, MAX_DOT_RADIUS * zoom)
 }
@@ -56,7 +56,7 @@ export function ringNodeRadius(layout: RingLayout, sorted: readonly number[], i:
 /** Whether the identifier fits inside a node of this radius. */
 export function idFitsInsideNode(layout: RingLayout, radius: number, nodes: number): boolean {
   if (layout.lettered) return false
-  if (isRingDense(nodes)) return radius >= minRadiusForId(layout) * layout.zoom
+  if (isRingDrawnWithDots(nodes)) return radius >= minRadiusForId(layout) * layout.zoom
   // On a ring with few nodes, a long identifier may stick out of its circle a little. It counts as not fitting only if
   // close neighbors have shrunk the circle below this radius.
   const crowded = Math.min(12, 3.7 * String(layout.size - 1).length - 3)

@@ -29,7 +29,7 @@ export const smoothPathThrough = (points: readonly Point[]): string => smoothLin
  */
 export function successorPointerPath(layout: RingLayout, from: number, to: number, rFrom: number, rTo: number): string {
   if (from === to) return curveToSvgPath(selfLoop(layout, from, rFrom))
-  const { start, sweep, offsetAt } = successorArc(layout, from, to, rFrom, rTo)
+  const { start, sweep, offsetAt } = successorArrowGeometry(layout, from, to, rFrom, rTo)
   const points = SAMPLE_POSITIONS.map((t) => ringPointAtAngle(layout, start + sweep * t, offsetAt(t)))
   return smoothPathThrough(points)
 }
@@ -41,7 +41,7 @@ const SAMPLE_POSITIONS = range(25).map((i) => i / 24)
  * Returns the arc of a successor pointer to another node: its start angle, its clockwise sweep, and its distance from
  * the ring at each position in 0..1.
  */
-export function successorArc(layout: RingLayout, from: number, to: number, rFrom: number, rTo: number) {
+export function successorArrowGeometry(layout: RingLayout, from: number, to: number, rFrom: number, rTo: number) {
   const span = clockwiseAngle(layout, from, to)
   // The pointer's length in eighths of the ring, up to 2.
   const reach = Math.min(span / (Math.PI / 4), 2)
@@ -58,7 +58,7 @@ export function successorArc(layout: RingLayout, from: number, to: number, rFrom
   const height = SAMPLE_POSITIONS.reduce(
     (min, t) => {
       const shape = arcShape(t)
-      const space = Math.max(0, spaceOutsideRing(layout, start + sweep * t) - endsAt(t))
+      const space = Math.max(0, distanceFromRingToFigureEdge(layout, start + sweep * t) - endsAt(t))
       return shape < 0.5 ? min : Math.min(min, endsAt(t) + space / shape)
     },
     Math.max(rFrom, rTo) + (10 + 20 * reach) * layout.zoom,
@@ -78,7 +78,7 @@ function selfLoop(layout: RingLayout, id: number, r: number): BezierCurve {
   const height = r + LOOP.outside * zoom
   // Limit the height of the control points so that the loop stays inside the figure. A cubic Bézier curve rises only
   // 3/4 of the way to its control points, so they may be 4/3 as high as the free space.
-  const max = (4 * spaceOutsideRing(layout, angle) - leave.offset) / 3
+  const max = (4 * distanceFromRingToFigureEdge(layout, angle) - leave.offset) / 3
   const control = clamp(height, r, max)
   const beside = (LOOP.beside * zoom) / layout.radius
   return {
@@ -90,7 +90,7 @@ function selfLoop(layout: RingLayout, id: number, r: number): BezierCurve {
 }
 
 /** Returns the distance from the ring to the top or bottom edge of the figure at `angle` (clockwise from the top). */
-export function spaceOutsideRing({ centre, radius, height }: RingLayout, angle: number): number {
+export function distanceFromRingToFigureEdge({ centre, radius, height }: RingLayout, angle: number): number {
   const down = -Math.cos(angle)
   if (height === undefined || Math.abs(down) < 1e-6) return Number.POSITIVE_INFINITY
   return ((down > 0 ? height - centre.y : centre.y) - LINE_MARGIN) / Math.abs(down) - radius
@@ -110,7 +110,7 @@ function onCircle(layout: RingLayout, r: number, slant: number): { offset: numbe
 }
 
 /** Returns the curve of a predecessor pointer, which runs inside the ring and is nearly straight. */
-export function predecessorCurve(
+export function predecessorArrowCurve(
   layout: RingLayout,
   from: number,
   to: number,
@@ -124,7 +124,13 @@ export function predecessorCurve(
  * Returns the curve of a finger, which runs deeper inside the ring than predecessor pointers but not as deep as
  * messages.
  */
-export function fingerCurve(layout: RingLayout, from: number, to: number, rFrom: number, rTo: number): BezierCurve {
+export function fingerArrowCurve(
+  layout: RingLayout,
+  from: number,
+  to: number,
+  rFrom: number,
+  rTo: number,
+): BezierCurve {
   return curveBetween(layout, from, to, rFrom + 2, rTo + 4 * layout.zoom, 0.34)
 }
 

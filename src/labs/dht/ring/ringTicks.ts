@@ -10,7 +10,7 @@ import {
   ringPointOf,
 } from './ringGeometry.ts'
 import type { RingNodeLabel } from './ringLabels.ts'
-import { successorArc } from './ringPointers.ts'
+import { successorArrowGeometry } from './ringPointers.ts'
 import type { RingArc } from './ringViewport.ts'
 
 const MAX_TICKS = 64
@@ -88,7 +88,7 @@ function pointerCrossesLabel(layout: RingLayout, from: number, to: number, id: n
   // A node's pointer to itself stays next to the node, where there are no tick labels.
   if (from === to) return false
   const { zoom } = layout
-  const { start, sweep, offsetAt } = successorArc(layout, from, to, NODE_RADIUS * zoom, NODE_RADIUS * zoom)
+  const { start, sweep, offsetAt } = successorArrowGeometry(layout, from, to, NODE_RADIUS * zoom, NODE_RADIUS * zoom)
   const turn = 2 * Math.PI
   const t = ((((ringAngleOf(layout, id) - start) % turn) + turn) % turn) / sweep
   return t <= 1 && Math.abs(offsetAt(t) - offset) < 15 * zoom

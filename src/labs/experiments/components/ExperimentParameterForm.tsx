@@ -8,16 +8,16 @@ import type {
   ParameterValues,
 } from '../../../experiments/experiment.ts'
 import { defaultParameterValues, validateParameters } from '../../../experiments/parameterValues.ts'
-import { validateSweepParameterValues } from '../../../experiments/sweeps.ts'
+import { validateEveryRunOfSweep } from '../../../experiments/sweeps.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import fieldStyles from '../../../ui/controls/Field.module.css'
 import { NumberStepper } from '../../../ui/controls/NumberStepper.tsx'
 import {
+  formatErrorWithParameterName,
   formatParameterBounds,
   formatParameterError,
-  formatParameterErrorLine,
   formatParameterName,
-  formatParameterSetting,
+  formatParameterWithValue,
 } from '../model/text.ts'
 import { hasDefaultParameters } from '../model/urlState.ts'
 import styles from './ExperimentParameterForm.module.css'
@@ -77,7 +77,7 @@ export function ExperimentParameterForm({ experiment, drafts, busy, onChange, on
         </Button>
       </div>
       {experiment.sweeps?.map((sweep, i) => {
-        const [error] = 'values' in checked ? validateSweepParameterValues(experiment, sweep, checked.values) : []
+        const [error] = 'values' in checked ? validateEveryRunOfSweep(experiment, sweep, checked.values) : []
         return (
           <div key={sweep.title} className={styles.sweep} data-aside>
             <Button
@@ -92,7 +92,7 @@ export function ExperimentParameterForm({ experiment, drafts, busy, onChange, on
               <small>
                 {error === undefined
                   ? describeSweep(sweep)
-                  : `This sweep cannot run with the current values. ${formatParameterErrorLine(error)}`}
+                  : `This sweep cannot run with the current values. ${formatErrorWithParameterName(error)}`}
               </small>
             </p>
           </div>
@@ -103,7 +103,7 @@ export function ExperimentParameterForm({ experiment, drafts, busy, onChange, on
 }
 
 function describeSweep({ parameter, values, fixed = {} }: ParameterSweep): string {
-  const words = Object.keys(fixed).map((name) => formatParameterSetting(name, fixed))
+  const words = Object.keys(fixed).map((name) => formatParameterWithValue(name, fixed))
   const others = words.length === 0 ? '' : `, with ${words.join(', ')}`
   return `Tries ${values.length} values of “${formatParameterName(parameter)}”${others}`
 }

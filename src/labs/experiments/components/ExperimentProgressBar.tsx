@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { useExperimentRuns } from '../model/experimentRunsStore.ts'
-import { formatExperimentProgress, formatProgressAnnouncement } from '../model/text.ts'
+import { formatExperimentProgress, formatProgressForScreenReader } from '../model/text.ts'
 import styles from './ExperimentProgressBar.module.css'
 
 /**
@@ -33,7 +33,7 @@ export function ExperimentProgressBar() {
         value={work === undefined || work.state === 'failed' ? 0 : work.share}
       />
       <p className="visually-hidden" role="status">
-        {work && formatProgressAnnouncement(work)}
+        {work && formatProgressForScreenReader(work)}
       </p>
     </div>
   )

@@ -81,7 +81,7 @@ export const useExperimentRuns = create<ExperimentRunsState>()((set, get) => {
     const definition = findSweepByIndex(experiment, sweep)
     const points = definition === undefined ? [values] : parameterValuesOfSweep(definition, values)
     const { name } = experiment
-    const before = findShownRunEntry(get(), name)
+    const before = findDisplayedExperimentRun(get(), name)
     const earlier = get().entries.filter((entry) => entry.experiment === name)
     const number = 1 + (max(earlier, (entry) => entry.number) ?? 0)
     let entry: ExperimentRunEntry = { number, experiment: name, values, sweep, results: [] }
@@ -134,7 +134,7 @@ export const useExperimentRuns = create<ExperimentRunsState>()((set, get) => {
     compared: [],
     start: (experiment, values, sweep) => launch(experiment, values, sweep, false),
     autoStart: (experiment) => {
-      if (findShownRunEntry(get(), experiment.name) === undefined) {
+      if (findDisplayedExperimentRun(get(), experiment.name) === undefined) {
         launch(experiment, defaultParameterValues(experiment), undefined, true)
       }
     },
@@ -164,7 +164,7 @@ export const useExperimentRuns = create<ExperimentRunsState>()((set, get) => {
 })
 
 /** Returns the entry to show for an experiment: the selected entry, or else the latest. */
-export function findShownRunEntry(
+export function findDisplayedExperimentRun(
   { entries, shown }: ExperimentRunsState,
   experiment: string,
 ): ExperimentRunEntry | undefined {

@@ -6,7 +6,7 @@ import type {
   ParameterValues,
 } from '../../../experiments/experiment.ts'
 import { describeAllowedValues } from '../../../experiments/parameterValues.ts'
-import { isParameterUnchangedBySweep } from '../../../experiments/sweeps.ts'
+import { doesSweepKeepParameter } from '../../../experiments/sweeps.ts'
 import type { ExperimentJobStatus, ExperimentRunEntry } from './experimentRunsStore.ts'
 import { findSweepByIndex } from './experimentRunsStore.ts'
 
@@ -58,7 +58,7 @@ function formatDomain(parameter: ExperimentParameter): string {
 }
 
 /** Formats an error with the name of its field, such as `Nodes: must be a whole number from 1 to 64.` */
-export function formatParameterErrorLine(error: ParameterValidationError): string {
+export function formatErrorWithParameterName(error: ParameterValidationError): string {
   const title = formatParameterName(error.path)
   const text = formatParameterError(error)
   return `${title.charAt(0).toUpperCase()}${title.slice(1)}: ${text.charAt(0).toLowerCase()}${text.slice(1)}`
@@ -73,14 +73,14 @@ export function describeRunParameters(
   const differ = (name: string) => others.some(({ values }) => values[name] !== entry.values[name])
   const sweep = findSweepByIndex(experiment, entry.sweep)
   const words = experiment.parameters
-    .filter((parameter) => sweep === undefined || isParameterUnchangedBySweep(sweep, parameter.name))
+    .filter((parameter) => sweep === undefined || doesSweepKeepParameter(sweep, parameter.name))
     .filter((parameter) => differ(parameter.name) || entry.values[parameter.name] !== parameter.default)
-    .map(({ name }) => formatParameterSetting(name, entry.values))
+    .map(({ name }) => formatParameterWithValue(name, entry.values))
   return words.length === 0 ? 'default values' : words.join(', ')
 }
 
 /** Returns a parameter's label with its value, such as `lookups 2,000`. */
-export function formatParameterSetting(name: string, values: ParameterValues): string {
+export function formatParameterWithValue(name: string, values: ParameterValues): string {
   return `${formatParameterName(name)} ${formatParameterValue(values[name])}`
 }
 
@@ -111,7 +111,7 @@ export function formatExperimentProgress(
  * Returns the progress text for screen readers. To limit announcements, the text changes only in steps of 25% and when
  * the job ends.
  */
-export function formatProgressAnnouncement({ title, state, share, why }: ExperimentJobStatus): string {
+export function formatProgressForScreenReader({ title, state, share, why }: ExperimentJobStatus): string {
   if (state === 'failed') return `${title} failed: ${why ?? 'unknown error'}.`
   if (state !== 'running') return `${title}: ${state === 'done' ? 'done' : 'canceled'}.`
   const quarter = Math.floor(4 * share) * 25

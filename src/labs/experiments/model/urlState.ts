@@ -1,6 +1,6 @@
 import type { Experiment, ParameterValues } from '../../../experiments/experiment.ts'
 import { defaultParameterValues, validateParameters } from '../../../experiments/parameterValues.ts'
-import { formatParameterErrorLine } from './text.ts'
+import { formatErrorWithParameterName } from './text.ts'
 
 /** The experiment and the valid parameter values in a URL, with an error for the invalid parts. */
 export interface ExperimentUrlState {
@@ -48,7 +48,7 @@ export function parseExperimentUrlState(urlState: string, experiments: readonly 
   return {
     experiment,
     values,
-    error: { title: 'This link has invalid parameter values', lines: errors.map(formatParameterErrorLine) },
+    error: { title: 'This link has invalid parameter values', lines: errors.map(formatErrorWithParameterName) },
   }
 }
 

@@ -1,6 +1,6 @@
 import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
 import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
-import { crossPath, rectCenter } from '../../../scene/graphics/geometry.ts'
+import { createCrossMarkSvgPath, rectCenter } from '../../../scene/graphics/geometry.ts'
 import { CenteredText } from '../../mapreduce/components/shapes.tsx'
 import type { DatanodeShape } from '../layout/diskBlocks.ts'
 import type { HdfsFigureAtStep } from '../layout/hdfsFrameLayout.ts'
@@ -46,7 +46,7 @@ function DatanodeHeartbeats({ mark, layout: { zoom, fontSizes } }: CardPartProps
           {label}
         </text>
       )}
-      {missed > 0 && <path d={crossPath({ x: end - cross, y }, cross)} />}
+      {missed > 0 && <path d={createCrossMarkSvgPath({ x: end - cross, y }, cross)} />}
     </g>
   )
 }

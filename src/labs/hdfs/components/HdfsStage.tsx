@@ -8,7 +8,7 @@ import { useMapReduceToggles } from '../../mapreduce/controls/useMapReduceToggle
 import { findDiagramArea } from '../../mapreduce/diagrams/ScaledDiagram.tsx'
 import type { MapReduceRun } from '../../mapreduce/typedRun.ts'
 import { HdfsActionBar } from '../controls/HdfsActionBar.tsx'
-import { hdfsMenuItems } from '../controls/menuItems.ts'
+import { buildHdfsNodeOrBlockMenu } from '../controls/menuItems.ts'
 import { DiskUsageDiagram } from '../diagrams/DiskUsageDiagram.tsx'
 import { HadoopClusterDiagram } from '../diagrams/HadoopClusterDiagram.tsx'
 import { ReadPathDiagram } from '../diagrams/ReadPathDiagram.tsx'
@@ -59,7 +59,7 @@ export function HdfsStage({ opened }: { opened: MapReduceRun }) {
       label={`HDFS with ${datanodes.length} datanodes and ${blocks.length} blocks`}
       ids={[MAPREDUCE_CLIENT, NAMENODE, ...datanodes, ...blocks]}
       menuTitle={String}
-      menuOf={(id) => hdfsMenuItems(String(id), frame, viewModel)}
+      menuOf={(id) => buildHdfsNodeOrBlockMenu(String(id), frame, viewModel)}
       staticShapes={diagram ?? (frameLayout && <HdfsFigure drawing={frameLayout} selected={chosen} />)}
       messages={diagram ? undefined : frameLayout?.messages}
       tableView={<HdfsTable model={viewModel} />}

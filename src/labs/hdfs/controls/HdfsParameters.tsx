@@ -1,7 +1,7 @@
 import { MAPREDUCE_LIMITS, workerConfigsOf } from '../../../protocols/mapreduce/config.ts'
-import { createConfigFieldBinder } from '../../../store/session/editConfig.ts'
+import { createConfigInputPropsFactory } from '../../../store/session/editConfig.ts'
 import { NumberStepper } from '../../../ui/controls/NumberStepper.tsx'
-import { minWorkerCount, withWorkerCount } from '../../mapreduce/jobSizes.ts'
+import { minWorkerCountForActions, withWorkerCount } from '../../mapreduce/jobSizes.ts'
 import type { MapReduceScenario } from '../../mapreduce/typedRun.ts'
 import { editMapReduceConfig } from '../../mapreduce/typedRun.ts'
 import { listRackNames, withRackCount } from '../racks.ts'
@@ -19,7 +19,7 @@ export function HdfsParameters({ scenario }: { scenario: MapReduceScenario }) {
         label="Nodes"
         title="Number of datanodes"
         value={datanodes}
-        min={Math.max(racks, minWorkerCount(scenario))}
+        min={Math.max(racks, minWorkerCountForActions(scenario))}
         max={MAPREDUCE_LIMITS.workers}
         onChange={(count) =>
           editMapReduceConfig('datanodes', (old) => withRackCount(withWorkerCount(old, count), racks))
@@ -28,7 +28,7 @@ export function HdfsParameters({ scenario }: { scenario: MapReduceScenario }) {
       <NumberStepper
         label="Replicas"
         title="Replication factor: the number of datanodes that store each block"
-        {...createConfigFieldBinder(config)('replication', 'copies')}
+        {...createConfigInputPropsFactory(config)('replication', 'copies')}
         min={1}
         max={MAX_REPLICAS}
       />

@@ -3,12 +3,16 @@ import type { World } from '../../../engine/kernel/world.ts'
 import { MAPREDUCE_CLIENT, type MapReduceState } from '../../../protocols/mapreduce/state.ts'
 import type { MenuItem } from '../../../ui/menus/ContextMenu.tsx'
 import { createActionMenuItem } from '../../../ui/stage/nodeMenu.ts'
-import { mapReduceNodeActions } from '../../mapreduce/controls/nodeActions.ts'
+import { buildMapReduceNodeMenu } from '../../mapreduce/controls/nodeActions.ts'
 import type { HdfsViewModel } from '../model/hdfsViewModel.ts'
 
 /** Returns the actions that are available for a node or a block now. */
-export function hdfsMenuItems(id: string, world: World<MapReduceState>, { blocks }: HdfsViewModel): MenuItem[] {
-  if (world.status(id) !== undefined) return mapReduceNodeActions(id, world, { hasJob: false })
+export function buildHdfsNodeOrBlockMenu(
+  id: string,
+  world: World<MapReduceState>,
+  { blocks }: HdfsViewModel,
+): MenuItem[] {
+  if (world.status(id) !== undefined) return buildMapReduceNodeMenu(id, world, { hasJob: false })
   const block = blocks.find((other) => other.id === id)
   if (block?.bytes === undefined) return []
   const { file, index, bytes: length } = block

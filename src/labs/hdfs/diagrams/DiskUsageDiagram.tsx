@@ -1,6 +1,6 @@
 import { truncateLabel } from '../../../scene/graphics/fitText.ts'
 import type { PixelRect } from '../../../scene/graphics/geometry.ts'
-import { rectAround } from '../../../scene/graphics/geometry.ts'
+import { rectCenteredAt } from '../../../scene/graphics/geometry.ts'
 import { DiagramArrow, DiagramBox, DiagramText } from '../../mapreduce/diagrams/diagramParts.tsx'
 import { DIAGRAM_WIDTH, ScaledDiagram } from '../../mapreduce/diagrams/ScaledDiagram.tsx'
 import { divideEvenly } from '../../mapreduce/layout/evenDivision.ts'
@@ -46,7 +46,7 @@ export function DiskUsageDiagram({ frame, hdfs: { datanodes, blockBytes }, area 
                 tone="current"
               />
               <DiagramBox
-                box={rectAround({ x: (fromX + toX) / 2, y: ARROW_Y }, 240, 48)}
+                box={rectCenteredAt({ x: (fromX + toX) / 2, y: ARROW_Y }, 240, 48)}
                 radius={24}
                 look="current"
                 label={`move ${move.block}`}

@@ -1,12 +1,17 @@
 import { sort } from 'd3-array'
 import { estimateTextWidth, truncateLabel } from '../../../scene/graphics/fitText.ts'
-import { type PixelRect, rectAround } from '../../../scene/graphics/geometry.ts'
+import { type PixelRect, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
 import { DiagramArrow, DiagramBox, DiagramText } from '../../mapreduce/diagrams/diagramParts.tsx'
 import { DIAGRAM_WIDTH, ScaledDiagram } from '../../mapreduce/diagrams/ScaledDiagram.tsx'
 import type { DatanodeViewModel, HdfsViewModel } from '../model/hdfsViewModel.ts'
 import { DiagramBlockTiles } from './BlockTiles.tsx'
 import type { HdfsDiagramProps } from './diagramProps.ts'
-import { type BlockReadPath, READ_PATH_MESSAGES, type ReadPathMessageKind, traceLatestBlockRead } from './readPath.ts'
+import {
+  BLOCK_READ_MESSAGE_KINDS,
+  type BlockReadMessageKind,
+  type BlockReadProgress,
+  traceLatestBlockRead,
+} from './readPath.ts'
 
 const CLIENT_WIDTH = 270
 const SERVER_X = 1010
@@ -14,7 +19,7 @@ const DATANODE_WIDTH = 368
 const SERVER_GAP = 90
 const MAX_LISTED_BLOCKS = 2
 
-const MESSAGE_TITLES: Record<ReadPathMessageKind, string> = {
+const MESSAGE_TITLES: Record<BlockReadMessageKind, string> = {
   locate: '(file name, block ID)',
   located: '(block ID, block location)',
   read: '(block ID, byte range)',
@@ -65,8 +70,8 @@ export function ReadPathDiagram({ frame, hdfs, area }: HdfsDiagramProps) {
   )
 }
 
-function ReadMessage({ path: { contents }, index, y }: { path: BlockReadPath; index: number; y: number }) {
-  const kind = READ_PATH_MESSAGES[index] as ReadPathMessageKind
+function ReadMessage({ path: { contents }, index, y }: { path: BlockReadProgress; index: number; y: number }) {
+  const kind = BLOCK_READ_MESSAGE_KINDS[index] as BlockReadMessageKind
   const isLatest = index === contents.length - 1
   const [fromX, toX] = index % 2 === 0 ? [CLIENT_WIDTH, SERVER_X] : [SERVER_X, CLIENT_WIDTH]
   const x = (fromX + toX) / 2
@@ -85,7 +90,7 @@ function ReadMessage({ path: { contents }, index, y }: { path: BlockReadPath; in
         {index + 1}. {MESSAGE_TITLES[kind]}
       </DiagramText>
       <DiagramBox
-        box={rectAround({ x, y }, estimateTextWidth(label, 30) + 56, 54)}
+        box={rectCenteredAt({ x, y }, estimateTextWidth(label, 30) + 56, 54)}
         radius={kind === 'data' ? 4 : 27}
         look={isLatest ? 'current' : 'plain'}
         label={label}

@@ -5,23 +5,23 @@ import type { MapReduceMessage } from '../../../protocols/mapreduce/messages.ts'
 import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
 
 /** The four messages that read one block, in order. */
-export const READ_PATH_MESSAGES = ['locate', 'located', 'read', 'data'] as const
-export type ReadPathMessageKind = (typeof READ_PATH_MESSAGES)[number]
+export const BLOCK_READ_MESSAGE_KINDS = ['locate', 'located', 'read', 'data'] as const
+export type BlockReadMessageKind = (typeof BLOCK_READ_MESSAGE_KINDS)[number]
 
 /** The messages that have been sent so far to read one block. */
-export interface BlockReadPath {
+export interface BlockReadProgress {
   readonly reader: Address | undefined
   /** The datanode that serves the read, or else the first datanode that the namenode has listed. */
   readonly datanode: Address | undefined
   readonly block: string | undefined
-  /** The contents of the messages, in the order of `READ_PATH_MESSAGES`. */
+  /** The contents of the messages, in the order of `BLOCK_READ_MESSAGE_KINDS`. */
   readonly contents: readonly string[]
 }
 
-const NO_READ: BlockReadPath = { reader: undefined, datanode: undefined, block: undefined, contents: [] }
+const NO_READ: BlockReadProgress = { reader: undefined, datanode: undefined, block: undefined, contents: [] }
 
 /** Returns the messages of the most recent block read, up to a frame. */
-export function traceLatestBlockRead({ recording, cursor }: Frame<MapReduceState>): BlockReadPath {
+export function traceLatestBlockRead({ recording, cursor }: Frame<MapReduceState>): BlockReadProgress {
   let path = NO_READ
   let operation: string | undefined
   for (const record of recording.messages) {
@@ -36,9 +36,9 @@ export function traceLatestBlockRead({ recording, cursor }: Frame<MapReduceState
 }
 
 /** Adds a message to the path. A retried message replaces the earlier message of its kind and all later messages. */
-function addMessage(path: BlockReadPath, message: MapReduceMessage, to: Address): BlockReadPath {
-  const endWith = (kind: ReadPathMessageKind, text: string) => [
-    ...path.contents.slice(0, READ_PATH_MESSAGES.indexOf(kind)),
+function addMessage(path: BlockReadProgress, message: MapReduceMessage, to: Address): BlockReadProgress {
+  const endWith = (kind: BlockReadMessageKind, text: string) => [
+    ...path.contents.slice(0, BLOCK_READ_MESSAGE_KINDS.indexOf(kind)),
     text,
   ]
   if (message.kind === 'located') {

@@ -3,12 +3,12 @@ import { DiagramText } from '../../mapreduce/diagrams/diagramParts.tsx'
 import { divideEvenly } from '../../mapreduce/layout/evenDivision.ts'
 import {
   DatanodeRacks,
+  MAX_DRAWN_BLOCKS_PER_FILE,
   MAX_RACKS_PER_ROW,
   PartlyFilledBlock,
-  STORED_BLOCK_SLOTS,
   StoredReplicaTiles,
 } from '../../mapreduce/pages/blocks/storedFileParts.tsx'
-import type { HdfsAnswerProps } from './HdfsExerciseTables.tsx'
+import type { HdfsExerciseAnswerProps } from './HdfsExerciseTables.tsx'
 import { listShownBlockIndexes } from './shownBlocks.ts'
 
 const WIDTH = 800
@@ -21,10 +21,10 @@ const RACK_FRAME_HEIGHT = 66
  * Draws the blocks of the file above the racks. If there are many blocks, each datanode shows only how many replicas it
  * has.
  */
-export function HdfsExerciseFigure({ write: settings, placement }: HdfsAnswerProps) {
+export function HdfsExerciseFigure({ write: settings, placement }: HdfsExerciseAnswerProps) {
   const { blockCount, blockAt, datanodes } = placement
-  const indexes = listShownBlockIndexes(blockCount, STORED_BLOCK_SLOTS)
-  const blocks = blockCount <= STORED_BLOCK_SLOTS ? indexes.map((_, index) => blockAt(index)) : undefined
+  const indexes = listShownBlockIndexes(blockCount, MAX_DRAWN_BLOCKS_PER_FILE)
+  const blocks = blockCount <= MAX_DRAWN_BLOCKS_PER_FILE ? indexes.map((_, index) => blockAt(index)) : undefined
   const racksHeight =
     Math.ceil(settings.racks / MAX_RACKS_PER_ROW) * (settings.datanodesPerRack * DATANODE_PITCH + RACK_FRAME_HEIGHT)
   return (
@@ -38,7 +38,7 @@ export function HdfsExerciseFigure({ write: settings, placement }: HdfsAnswerPro
         The blocks of the file
       </DiagramText>
       {indexes.map((index, slot) => {
-        const { from, size, center } = divideEvenly(0, WIDTH, STORED_BLOCK_SLOTS, 16, slot)
+        const { from, size, center } = divideEvenly(0, WIDTH, MAX_DRAWN_BLOCKS_PER_FILE, 16, slot)
         if (index === undefined) {
           return (
             <DiagramText key="omitted" x={center} y={114} anchor="middle" tone="faint">

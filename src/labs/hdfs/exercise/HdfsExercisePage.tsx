@@ -1,12 +1,15 @@
 import { formatExactBinarySize } from '../../../engine/text/binarySize.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { createDatanodesInRacks, placeHdfsFile } from '../../../page-models/hdfs/write-exercise/fileWrite.ts'
-import { createFileWriteScenario, MAX_STEPPED_HDFS_BLOCKS } from '../../../page-models/hdfs/write-exercise/scenario.ts'
 import {
-  formatSizeEntry,
+  createFileWriteScenario,
+  MAX_SIMULATED_HDFS_BLOCKS,
+} from '../../../page-models/hdfs/write-exercise/scenario.ts'
+import {
+  formatByteSizeForInput,
   HDFS_EXERCISE_LIMITS,
   hdfsExerciseUrlCodec,
-  parseSizeEntry,
+  parseByteSizeInput,
 } from '../../../page-models/hdfs/write-exercise/settings.ts'
 import { ExerciseChoiceField, ExerciseNumberField, ExerciseTextField } from '../../../ui/exercise/ExerciseFields.tsx'
 import { ExercisePage } from '../../../ui/exercise/ExercisePage.tsx'
@@ -24,16 +27,16 @@ export function HdfsExercisePage(props: LabPageProps) {
   const notes = [
     placement.replicasPerBlock < settings.replication &&
       `A datanode stores at most one replica of a block, so each block gets only ${formatCount(placement.replicasPerBlock, 'replica')}. Add datanodes to get ${settings.replication} replicas.`,
-    placement.blockCount > MAX_STEPPED_HDFS_BLOCKS &&
-      `“Step through it” writes only the first ${MAX_STEPPED_HDFS_BLOCKS} blocks.`,
+    placement.blockCount > MAX_SIMULATED_HDFS_BLOCKS &&
+      `“Step through it” writes only the first ${MAX_SIMULATED_HDFS_BLOCKS} blocks.`,
   ]
   const sizeField = (label: string, name: 'fileBytes' | 'blockBytes') => (
     <ExerciseTextField
       label={`${label} (up to ${formatExactBinarySize(HDFS_EXERCISE_LIMITS[name])})`}
       width={170}
       value={settings[name]}
-      format={formatSizeEntry}
-      parse={(text) => parseSizeEntry(text, HDFS_EXERCISE_LIMITS[name])}
+      format={formatByteSizeForInput}
+      parse={(text) => parseByteSizeInput(text, HDFS_EXERCISE_LIMITS[name])}
       onChange={(bytes) => update({ [name]: bytes })}
     />
   )

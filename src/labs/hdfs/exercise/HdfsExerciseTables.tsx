@@ -8,7 +8,7 @@ import { listShownBlockIndexes } from './shownBlocks.ts'
 
 const MAX_BLOCK_ROWS = 10
 
-export interface HdfsAnswerProps {
+export interface HdfsExerciseAnswerProps {
   readonly write: HdfsFileWrite & HdfsExerciseSettings
   readonly placement: HdfsFilePlacement
 }
@@ -17,7 +17,7 @@ export interface HdfsAnswerProps {
 function describePlacementPolicy({
   write: { writer, datanodes },
   placement: { replicasPerBlock },
-}: HdfsAnswerProps): string {
+}: HdfsExerciseAnswerProps): string {
   const racks = new Set(datanodes.map(({ rack }) => rack)).size
   const third =
     datanodes.length > racks
@@ -34,7 +34,7 @@ function describePlacementPolicy({
   return rules.slice(0, replicasPerBlock).join(' ')
 }
 
-export function HdfsBlocksSection(props: HdfsAnswerProps) {
+export function HdfsBlocksSection(props: HdfsExerciseAnswerProps) {
   const { blockCount, blockAt, datanodes } = props.placement
   const rackNumberOf = (datanode: string) => datanodes.find(({ name }) => name === datanode)?.rack.replace(/\D/g, '')
   return (
@@ -74,7 +74,7 @@ export function HdfsBlocksSection(props: HdfsAnswerProps) {
   )
 }
 
-export function HdfsStorageSection({ write, placement }: HdfsAnswerProps) {
+export function HdfsStorageSection({ write, placement }: HdfsExerciseAnswerProps) {
   const { blockCount, replicasPerBlock, storedBytes, datanodes } = placement
   const total = { name: 'Total', replicaCount: blockCount * replicasPerBlock, bytes: storedBytes }
   return (

@@ -5,10 +5,10 @@ import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
 import { countMonospaceCharsThatFit } from '../../../scene/graphics/fitText.ts'
 import type { Point } from '../../../scene/graphics/geometry.ts'
 import {
-  type DrawnMessage,
+  joinPathsAtMessagePosition,
   MESSAGE_LABEL_DIMENSIONS,
+  type MessageDrawingModel,
   placeMessages,
-  positionAtJunctionOfPaths,
 } from '../../../scene/graphics/messagePlacement.ts'
 import type { RoundedPolyline } from '../../../scene/graphics/travelPath.ts'
 import { messagesByImportance } from '../../../scene/visibleMessages.ts'
@@ -38,7 +38,7 @@ export function layOutHdfsMessages(
   layout: HdfsLayout,
   datanodes: readonly DatanodeShape[],
   toggles: { readonly heartbeats: boolean },
-): DrawnMessage<RoundedPolyline>[] {
+): MessageDrawingModel<RoundedPolyline>[] {
   const { corridor, zoom, size } = layout
   const usedGaps: number[] = []
   const inFlight = messagesByImportance(frame).map(({ record, look }) => {
@@ -64,7 +64,7 @@ export function layOutHdfsMessages(
       *candidates() {
         for (const y of ys)
           for (const t of CANDIDATE_POSITIONS)
-            yield positionAtJunctionOfPaths(
+            yield joinPathsAtMessagePosition(
               [...from, { x: start, y }, { x: start + (end - start) * t, y }],
               [{ x: end, y }, ...to],
             )
@@ -80,7 +80,7 @@ export function layOutHdfsMessages(
     return placeMessages(routes, { zoom, area: { left: 2, right: size.width - 2 }, maxLabelLength })
   }
   // Pick the arrangement that shows the most labels. On a tie, fewer lanes look less cluttered.
-  const countLabels = (messages: readonly DrawnMessage<RoundedPolyline>[]) =>
+  const countLabels = (messages: readonly MessageDrawingModel<RoundedPolyline>[]) =>
     messages.filter(({ small }) => !small).length
   return [1, 2, 3]
     .filter((lanes) => lanes === 1 || height / lanes >= LANE_HEIGHT * zoom)

@@ -1,7 +1,7 @@
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import { clamp, type PixelRect, type Point } from '../../../scene/graphics/geometry.ts'
 
-export interface HdfsToggleVisibility {
+export interface HdfsViewToggles {
   readonly heartbeats: boolean
   readonly daemons: boolean
 }
@@ -49,7 +49,7 @@ export function layOutDatanodeCard(
   card: PixelRect,
   longest: string,
   zoom: number,
-  toggles: HdfsToggleVisibility,
+  toggles: HdfsViewToggles,
 ): DatanodeCardLayout {
   const isTiny = card.width < 80 * zoom
   const isSmall = card.width < 150 * zoom

@@ -4,8 +4,8 @@ import type { PixelRect } from '../../../scene/graphics/geometry.ts'
 import type { DatanodeViewModel, DiskBlockViewModel } from '../model/hdfsViewModel.ts'
 import { shortenBlockId } from '../model/hdfsViewModel.ts'
 import type { FixedBlockPositions } from '../model/reservedSlots.ts'
-import { type DatanodeCardLayout, type HdfsToggleVisibility, layOutDatanodeCard } from './datanodeCard.ts'
-import type { DatanodeCardBox, HdfsLayout } from './hdfsLayout.ts'
+import { type DatanodeCardLayout, type HdfsViewToggles, layOutDatanodeCard } from './datanodeCard.ts'
+import type { DatanodeCardPosition, HdfsLayout } from './hdfsLayout.ts'
 
 /** A block drawn on a disk. It has no label if it is too small for one. */
 interface DiskBlockShape extends PixelRect, DiskBlockViewModel {
@@ -13,7 +13,7 @@ interface DiskBlockShape extends PixelRect, DiskBlockViewModel {
 }
 
 /** A datanode's card with the blocks on its disk. */
-export interface DatanodeShape extends DatanodeCardBox, DatanodeCardLayout {
+export interface DatanodeShape extends DatanodeCardPosition, DatanodeCardLayout {
   readonly viewModel: DatanodeViewModel
   readonly blockShapes: readonly DiskBlockShape[]
   /** The empty slots beside the blocks. The list is empty if the disk has too much free space to draw. */
@@ -49,7 +49,7 @@ const MAX_FREE_SLOTS = 24
 export function layOutDatanodes(
   { cards, zoom }: HdfsLayout,
   datanodes: readonly DatanodeViewModel[],
-  toggles: HdfsToggleVisibility,
+  toggles: HdfsViewToggles,
   reserved?: FixedBlockPositions,
 ): DatanodeShape[] {
   const slotsOn = ({ blocks, freeBlocks }: DatanodeViewModel) =>
@@ -74,7 +74,7 @@ export function layOutDatanodes(
           ids.every((id) => estimateTextWidth(label(id) ?? '', 13) <= width),
       )
   return datanodes.map((viewModel, i): DatanodeShape => {
-    const card = cards[i] as DatanodeCardBox
+    const card = cards[i] as DatanodeCardPosition
     const parts = layOutDatanodeCard(card, longest, zoom, toggles)
     const { blocks } = viewModel
     const shape = { ...card, ...parts, viewModel }

@@ -1,11 +1,11 @@
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
-import type { DrawnMessage } from '../../../scene/graphics/messagePlacement.ts'
+import type { MessageDrawingModel } from '../../../scene/graphics/messagePlacement.ts'
 import type { RoundedPolyline } from '../../../scene/graphics/travelPath.ts'
 import type { HdfsViewModel } from '../model/hdfsViewModel.ts'
 import type { FixedBlockPositions } from '../model/reservedSlots.ts'
 import { layOutHdfsMessages } from './capsules.ts'
-import type { HdfsToggleVisibility } from './datanodeCard.ts'
+import type { HdfsViewToggles } from './datanodeCard.ts'
 import { type DatanodeShape, layOutDatanodes } from './diskBlocks.ts'
 import type { HdfsLayout } from './hdfsLayout.ts'
 import { layOutFilesAtFixedPositions, layOutNamenodeFiles, type NamenodeFilesLayout } from './namenodeFiles.ts'
@@ -14,19 +14,19 @@ import { layOutFilesAtFixedPositions, layOutNamenodeFiles, type NamenodeFilesLay
 export interface HdfsFigureAtStep {
   readonly viewModel: HdfsViewModel
   readonly layout: HdfsLayout
-  readonly toggles: HdfsToggleVisibility
+  readonly toggles: HdfsViewToggles
   /** The highlighted block: the block that the user selected, or else the block in the current event. */
   readonly block: string | undefined
   readonly map: NamenodeFilesLayout
   readonly datanodes: readonly DatanodeShape[]
-  readonly messages: readonly DrawnMessage<RoundedPolyline>[]
+  readonly messages: readonly MessageDrawingModel<RoundedPolyline>[]
 }
 
 export function layOutHdfsFigureAtStep(
   frame: Frame<MapReduceState>,
   viewModel: HdfsViewModel,
   layout: HdfsLayout,
-  toggles: HdfsToggleVisibility,
+  toggles: HdfsViewToggles,
   block: string | undefined,
   slots?: FixedBlockPositions,
 ): HdfsFigureAtStep {

@@ -2,7 +2,7 @@ import { sum } from 'd3-array'
 import { integersBetween } from '../../../engine/text/collections.ts'
 import { clamp, type PixelRect } from '../../../scene/graphics/geometry.ts'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
-import { STAGE_PHONE_BREAKPOINT_px } from '../../../ui/stage/fitFigure.ts'
+import { STAGE_PHONE_BREAKPOINT_px } from '../../../ui/stage/fitFigureIntoStage.ts'
 import { GAP_BEFORE_CODE_PANE_PX } from '../../mapreduce/layout/jobLayout.ts'
 import type { RackViewModel } from '../model/hdfsViewModel.ts'
 
@@ -10,7 +10,7 @@ import type { RackViewModel } from '../model/hdfsViewModel.ts'
  * The position of a datanode's card in its rack. Messages reach the lower cards through the vertical gaps beside them.
  * `left` and `right` are the x coordinates of these gaps.
  */
-export interface DatanodeCardBox extends PixelRect {
+export interface DatanodeCardPosition extends PixelRect {
   readonly name: string
   readonly isOnTop: boolean
   readonly left: number
@@ -38,7 +38,7 @@ export interface HdfsLayout {
   readonly queue: PixelRect
   readonly corridor: { readonly top: number; readonly bottom: number }
   readonly racks: readonly RackBox[]
-  readonly cards: readonly DatanodeCardBox[]
+  readonly cards: readonly DatanodeCardPosition[]
 }
 
 /** The height reserved for the action buttons below the figure. It is smaller on a phone. */
@@ -115,7 +115,7 @@ function placeRacks(
     .map(cardFor)
     .reduce((a, b) => (cardScore(b) > cardScore(a) ? b : a))
   const rackBoxes: RackBox[] = []
-  const cards: DatanodeCardBox[] = []
+  const cards: DatanodeCardPosition[] = []
   let x = area.x
   racks.forEach(({ name, datanodes }, i) => {
     const columns = best.columns[i] as number

@@ -6,13 +6,13 @@ import { usePlayer } from '../../../store/player/player.ts'
 import { useSession } from '../../../store/session/session.ts'
 import { useView } from '../../../store/view.ts'
 import pathStyles from '../follow-word/ClickableWords.module.css'
-import { ClickableWords, FollowedWordContext, KeyInHeadlineContext } from '../follow-word/ClickableWords.tsx'
+import { ClickableWords, FollowedWordContext, HeadlineKeyContext } from '../follow-word/ClickableWords.tsx'
 import { useFollowedWordEvents, useFollowedWordNarration } from '../follow-word/useFollowedWordEvents.ts'
 import type { FollowedWordEvent } from '../follow-word/wordEvents.ts'
 import { layOutFollowedWordPath } from '../follow-word/wordPath.ts'
 import type { JobColumn } from '../layout/columnWidths.ts'
 import type { JobFigureAtStep } from '../layout/jobFrameLayout.ts'
-import { boxAtJobColumnAndRow } from '../layout/jobLayout.ts'
+import { findJobFigureBox } from '../layout/jobLayout.ts'
 import { layOutTaskTextRow } from '../layout/text/boxText.ts'
 import { useMapReduceRun } from '../typedRun.ts'
 import { BackupReduceAttempts } from './boxes/BackupReduceAttempts.tsx'
@@ -24,7 +24,7 @@ import { MapOutputBox } from './boxes/MapOutputBox.tsx'
 import { MapTaskBox } from './boxes/MapTaskBox.tsx'
 import { OutputFileBox } from './boxes/OutputFileBox.tsx'
 import { ReduceTaskBox } from './boxes/ReduceTaskBox.tsx'
-import { ChainPositionRow } from './ChainPositionRow.tsx'
+import { JobChainProgressBar } from './JobChainProgressBar.tsx'
 import { JobPhaseHeadings } from './JobPhaseHeadings.tsx'
 import { MapReduceNodeRow } from './MapReduceNodeRow.tsx'
 import { ShuffleLines } from './ShuffleLines.tsx'
@@ -48,7 +48,7 @@ export const JobFigure = memo(function JobFigure({ drawing }: { drawing: JobFigu
         width={right - margin}
         height={Math.max(0, bottom - headings.y)}
       />
-      <ChainPositionRow {...drawing} />
+      <JobChainProgressBar {...drawing} />
       <MapReduceNodeRow {...drawing} />
       <JobPhaseHeadings {...drawing} />
       {layout.usesTextRows ? (
@@ -87,7 +87,7 @@ function JobColumns(drawing: JobFigureAtStep) {
     reducer === wordPath?.reducer && wordPath.segments.some(({ name }) => name === `shuffle ${map}`)
   const drawCell = (column: JobColumn, index: number, draw: (props: JobBoxProps) => ReactNode) => {
     const name = `${column} ${index}`
-    const box = boxAtJobColumnAndRow(layout, column, index)
+    const box = findJobFigureBox(layout, column, index)
     return (
       box && (
         <g key={name} className={look(name)}>
@@ -106,7 +106,7 @@ function JobColumns(drawing: JobFigureAtStep) {
   const maps = viewModel.maps.filter(({ index }) => !writing.has(index))
   return (
     <FollowedWordContext value={followed}>
-      <KeyInHeadlineContext value={followed === undefined ? featured : undefined}>
+      <HeadlineKeyContext value={followed === undefined ? featured : undefined}>
         {/* biome-ignore lint/a11y/noStaticElementInteractions: the sidebar has a button for each word, and a search field */}
         <g
           className={wordPath && styles.following}
@@ -158,7 +158,7 @@ function JobColumns(drawing: JobFigureAtStep) {
             />
           ))}
         </g>
-      </KeyInHeadlineContext>
+      </HeadlineKeyContext>
     </FollowedWordContext>
   )
 }

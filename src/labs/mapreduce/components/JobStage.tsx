@@ -1,18 +1,18 @@
 import { useMemo, useState } from 'react'
 import { typedKeys } from '../../../engine/text/collections.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
-import { jobsOf } from '../../../protocols/mapreduce/chain/jobs.ts'
+import { plannedJobsOf } from '../../../protocols/mapreduce/chain/jobs.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
 import { useStage } from '../../../ui/stage/useStage.ts'
 import { JobActionBar } from '../controls/JobActionBar.tsx'
-import { mapReduceNodeActions } from '../controls/nodeActions.ts'
+import { buildMapReduceNodeMenu } from '../controls/nodeActions.ts'
 import { useMapReduceToggles } from '../controls/useMapReduceToggles.ts'
 import { ExecutionOverviewDiagram } from '../diagrams/ExecutionOverviewDiagram.tsx'
 import { findDiagramArea } from '../diagrams/ScaledDiagram.tsx'
 import { ShuffleDiagram } from '../diagrams/ShuffleDiagram.tsx'
 import { useFollowedWord } from '../follow-word/useFollowedWordEvents.ts'
-import type { JobContentKind } from '../layout/columnWidths.ts'
+import type { JobDataKind } from '../layout/columnWidths.ts'
 import { layOutJobFigureAtStep } from '../layout/jobFrameLayout.ts'
 import { JOB_COLUMN_GROUP_TITLES, type JobColumnGroup, layOutJob } from '../layout/jobLayout.ts'
 import { findColumnGroupOfCurrentEvent } from '../layout/visibleSection.ts'
@@ -24,7 +24,7 @@ import { JobFigure } from './JobFigure.tsx'
 import styles from './JobStage.module.css'
 import { JobTable } from './JobTable.tsx'
 
-function contentKindOf({ job, input }: MapReduceConfig): JobContentKind {
+function contentKindOf({ job, input }: MapReduceConfig): JobDataKind {
   if (job !== 'wordcount') return 'custom'
   return input !== undefined && 'pairs' in input ? 'pairs' : 'words'
 }
@@ -42,7 +42,7 @@ export function JobStage({ opened }: { opened: MapReduceRun }) {
   const followed = useMemo(() => findColumnGroupOfCurrentEvent(frame), [frame])
   const { maps, reducers } = useMemo(() => countJobTasks(frame, config), [frame, config])
   const part = reducers === 0 ? 'map' : chosen?.cursor === frame.cursor ? chosen.part : followed
-  const jobs = useMemo(() => jobsOf(config), [config])
+  const jobs = useMemo(() => plannedJobsOf(config), [config])
   const isChain = jobs.length > 1
   const lastStep = lastStepOfDisplayedJob(recording, length, frame.cursor)
   // Each reducer's box is sized for the number of keys that it will have at the end of the job, so the boxes do not
@@ -78,7 +78,7 @@ export function JobStage({ opened }: { opened: MapReduceRun }) {
       label={`${isChain ? `${formatChainedJobTitle(jobs, positionOfDisplayedJob(frame))}. ` : ''}MapReduce job with ${formatCount(maps, 'map task')} and ${formatCount(reducers, 'reducer')}`}
       ids={[...listCoordinatingNodes(frame), ...listWorkerNames(frame)]}
       menuTitle={String}
-      menuOf={(id) => mapReduceNodeActions(String(id), frame)}
+      menuOf={(id) => buildMapReduceNodeMenu(String(id), frame)}
       staticShapes={diagram ?? (frameLayout && <JobFigure drawing={frameLayout} />)}
       messages={diagram ? undefined : frameLayout?.messages}
       tableView={viewModel && <JobTable model={viewModel} />}

@@ -1,7 +1,7 @@
 import { HdfsStage } from '../../hdfs/components/HdfsStage.tsx'
 import { useMapReduceToggles } from '../controls/useMapReduceToggles.ts'
-import { RequestedJobEditor } from '../functions/RequestedJobEditor.tsx'
-import { useTextValueWarning } from '../functions/useTextValueWarning.ts'
+import { OnDemandJobEditor } from '../functions/OnDemandJobEditor.tsx'
+import { useValueConversionNotice } from '../functions/useValueConversionNotice.ts'
 import { useMapReduceRun } from '../typedRun.ts'
 import { JobStage } from './JobStage.tsx'
 
@@ -9,12 +9,12 @@ import { JobStage } from './JobStage.tsx'
 export function MapReduceStage() {
   const opened = useMapReduceRun()
   const { showsMachines } = useMapReduceToggles()
-  useTextValueWarning()
+  useValueConversionNotice()
   if (opened === undefined) return null
   return (
     <>
       {showsMachines ? <HdfsStage opened={opened} /> : <JobStage opened={opened} />}
-      <RequestedJobEditor />
+      <OnDemandJobEditor />
     </>
   )
 }

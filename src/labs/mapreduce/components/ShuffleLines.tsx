@@ -1,4 +1,4 @@
-import { categoryStyleOf } from '../../../scene/graphics/categoryStyle.ts'
+import { getCategoryStyleForIndex } from '../../../scene/graphics/categoryStyle.ts'
 import { curveToSvgPath } from '../../../scene/graphics/geometry.ts'
 import type { ShuffleLineShape } from '../layout/shuffleLines.ts'
 import styles from './ShuffleLines.module.css'
@@ -10,7 +10,7 @@ export function ShuffleLines({ marks, zoom }: { marks: readonly ShuffleLineShape
       {marks.map(({ map, reducer, status, curve, dot, width }) => (
         <g
           key={`${map} ${reducer}`}
-          className={`${styles[status]} ${styles[`identity${categoryStyleOf(reducer)}`]}`}
+          className={`${styles[status]} ${styles[`identity${getCategoryStyleForIndex(reducer)}`]}`}
           data-piece={`${map} ${reducer}`}
           data-standing={status}
         >

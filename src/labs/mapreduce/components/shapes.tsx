@@ -1,5 +1,5 @@
 import type { ComponentProps } from 'react'
-import { categoryFill, categoryStyleOf } from '../../../scene/graphics/categoryStyle.ts'
+import { getCategoryStyleForIndex, getSvgFillForCategory } from '../../../scene/graphics/categoryStyle.ts'
 import type { Point } from '../../../scene/graphics/geometry.ts'
 import { type PixelRect, rectCenter } from '../../../scene/graphics/geometry.ts'
 import styles from './boxes/boxes.module.css'
@@ -18,7 +18,7 @@ export function DocumentShape({ box, zoom, className = '' }: { box: PixelRect; z
 
 /** Returns the fill color or pattern that identifies a reducer. */
 export function reducerFillStyle(reducer: number): string {
-  return categoryFill(categoryStyleOf(reducer))
+  return getSvgFillForCategory(getCategoryStyleForIndex(reducer))
 }
 
 interface ReducerColorSquareProps extends Point {
@@ -44,7 +44,7 @@ export function ReducerColorSquare({ reducer, side, empty, ...position }: Reduce
 }
 
 /** The arrow from one column to the next. */
-export function ColumnArrow({ from, to, y, pale }: { from: number; to: number; y: number; pale: boolean }) {
+export function ArrowBetweenJobColumns({ from, to, y, pale }: { from: number; to: number; y: number; pale: boolean }) {
   if (to - from < 7) return null
   return (
     <path

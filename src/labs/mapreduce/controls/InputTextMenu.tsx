@@ -5,10 +5,10 @@ import { MAPREDUCE_LIMITS } from '../../../protocols/mapreduce/config.ts'
 import { inputModeOfMapFunction } from '../../../protocols/mapreduce/settings.ts'
 import { readTextFile } from '../../../store/loading/readTextFile.ts'
 import { fetchTextFile } from '../../../store/loading/scenarioFiles.ts'
-import { SHOW_UNTIL_NAVIGATION, showErrorNotice } from '../../../store/notices.ts'
+import { NOTICE_UNTIL_PAGE_CHANGES, showErrorNotice } from '../../../store/notices.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { Popup } from '../../../ui/menus/Popup.tsx'
-import { inputContentsOf, totalLengthOf } from '../jobSizes.ts'
+import { contentsOfJobInputFiles, totalBytesOfFiles } from '../jobSizes.ts'
 import { isWordCountJob, urlSegmentForFile } from '../pages/word-counts/inputUrl.ts'
 import { createScenarioFromText } from '../textScenario.ts'
 import type { MapReduceScenario } from '../typedRun.ts'
@@ -42,7 +42,7 @@ export function InputTextMenu() {
     void loading.then(
       (text) => run(title, text),
       (error: unknown) =>
-        showErrorNotice(`Cannot count the words in ${title}`, [thrownErrorMessage(error)], SHOW_UNTIL_NAVIGATION),
+        showErrorNotice(`Cannot count the words in ${title}`, [thrownErrorMessage(error)], NOTICE_UNTIL_PAGE_CHANGES),
     )
   const paste = (event: FormEvent<HTMLFormElement>) => {
     event.preventDefault()
@@ -103,8 +103,8 @@ const MAX_EDITABLE_BYTES = 20_000
 
 /** Returns the job's input as one text, or an empty string if the input is large or a list of pairs. */
 function editableText(scenario: MapReduceScenario): string {
-  const files = inputModeOfMapFunction(scenario.config) === 'pairs' ? [] : inputContentsOf(scenario)
-  if (totalLengthOf(files) > MAX_EDITABLE_BYTES) return ''
+  const files = inputModeOfMapFunction(scenario.config) === 'pairs' ? [] : contentsOfJobInputFiles(scenario)
+  if (totalBytesOfFiles(files) > MAX_EDITABLE_BYTES) return ''
   return files.map((data) => decodeUtf8(data).trimEnd()).join('\n')
 }
 
@@ -122,5 +122,5 @@ function openWordCountPage(file: File): void {
  */
 function refuseLargeFile({ name }: File): void {
   const advice = `In the browser, your functions can process up to ${MAPREDUCE_LIMITS.bytes / 1e6} MB. For a larger text, choose “Edit the job”, then “Download for Hadoop”.`
-  showErrorNotice(`${name} is too large for your functions`, [advice], SHOW_UNTIL_NAVIGATION)
+  showErrorNotice(`${name} is too large for your functions`, [advice], NOTICE_UNTIL_PAGE_CHANGES)
 }

@@ -15,10 +15,10 @@ import { Button } from '../../../ui/controls/Button.tsx'
 import { MoreActionsMenu } from '../../../ui/menus/MoreActionsMenu.tsx'
 import { Popup } from '../../../ui/menus/Popup.tsx'
 import { ActionBar } from '../../../ui/stage/ActionBar.tsx'
-import { WholeStackLayerContext } from '../../../ui/stage/stackLayerContext.ts'
+import { StackLayerNodeMenuContext } from '../../../ui/stage/stackLayerContext.ts'
 import { PhoneViewMenu } from '../../../ui/stage/ViewMenu.tsx'
 import { WordToFollowPicker } from '../follow-word/FollowedWordPane.tsx'
-import { useKeyNoun } from '../follow-word/useKeyNoun.ts'
+import { useNounForJobKeys } from '../follow-word/useNounForJobKeys.ts'
 import { JobEditorButton } from '../functions/JobEditorButton.tsx'
 import { listWorkerNames } from '../model/jobViewModel.ts'
 import { findClientState, hdfsBlocksByFile } from '../model/nodeStates.ts'
@@ -46,7 +46,7 @@ export function JobActionBar({ world, selected }: HadoopActionBarProps) {
   const recorded = scenario && recordedJobOf(scenario.config)
   const { toggles } = useMapReduceToggles()
   const canSubmit = mapReducePreconditionErrors({ do: 'submit' }, world).length === 0
-  if (use(WholeStackLayerContext))
+  if (use(StackLayerNodeMenuContext))
     return (
       <div className={styles.bar}>
         <FollowWordMenu />
@@ -137,7 +137,7 @@ function resultPathOf(scenario: MapReduceScenario, world: World<MapReduceState>)
 function FollowWordMenu() {
   const [open, setOpen] = useState(false)
   const followed = useView((view) => view.followedWord)
-  const noun = useKeyNoun()
+  const noun = useNounForJobKeys()
   const [before, setBefore] = useState(followed)
   if (before !== followed) {
     setBefore(followed)

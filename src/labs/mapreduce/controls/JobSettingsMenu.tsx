@@ -1,11 +1,11 @@
 import { userJobsOf } from '../../../protocols/mapreduce/chain/jobs.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import { recordedJobOf } from '../../../protocols/mapreduce/recorded/schema.ts'
-import { createConfigFieldBinder } from '../../../store/session/editConfig.ts'
+import { createConfigInputPropsFactory } from '../../../store/session/editConfig.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { NumberStepper } from '../../../ui/controls/NumberStepper.tsx'
 import { Popup } from '../../../ui/menus/Popup.tsx'
-import { RECORDED_SETTING_REASON } from '../recorded/RecordedCommandsMenu.tsx'
+import { WHY_RECORDED_JOB_IS_FIXED } from '../recorded/RecordedCommandsMenu.tsx'
 import { editMapReduceConfig } from '../typedRun.ts'
 import styles from './Menus.module.css'
 import { SelectWithHint } from './menuFields.tsx'
@@ -29,12 +29,12 @@ const PARTITIONERS = {
 export function JobSettingsMenu({ config }: { config: MapReduceConfig }) {
   const edit = editMapReduceConfig
   const isRecorded = recordedJobOf(config) !== undefined
-  const bind = createConfigFieldBinder(config)
+  const bind = createConfigInputPropsFactory(config)
   return (
     <Popup trigger={<Button>Job settings…</Button>} side="bottom" aria-label="Job settings">
       <div className={styles.form}>
         {isRecorded ? (
-          <p className={styles.hint}>{RECORDED_SETTING_REASON}</p>
+          <p className={styles.hint}>{WHY_RECORDED_JOB_IS_FIXED}</p>
         ) : (
           <SelectWithHint
             label="Partition by"

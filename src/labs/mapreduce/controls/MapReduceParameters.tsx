@@ -3,18 +3,18 @@ import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import { MAPREDUCE_LIMITS, workerConfigsOf } from '../../../protocols/mapreduce/config.ts'
 import { recordedJobOf } from '../../../protocols/mapreduce/recorded/schema.ts'
 import { getCachedBuiltInScenario } from '../../../store/loading/builtInScenarios.ts'
-import { createConfigFieldBinder } from '../../../store/session/editConfig.ts'
+import { createConfigInputPropsFactory } from '../../../store/session/editConfig.ts'
 import { NumberStepper } from '../../../ui/controls/NumberStepper.tsx'
 import { HdfsParameters } from '../../hdfs/controls/HdfsParameters.tsx'
 import {
   configuredSplitBytes,
+  contentsOfJobInputFiles,
   countSplitsOfFiles,
   findSplitSizeForMapCount,
-  inputContentsOf,
-  minWorkerCount,
+  minWorkerCountForActions,
   withWorkerCount,
 } from '../jobSizes.ts'
-import { RECORDED_SETTING_REASON } from '../recorded/RecordedCommandsMenu.tsx'
+import { WHY_RECORDED_JOB_IS_FIXED } from '../recorded/RecordedCommandsMenu.tsx'
 import type { MapReduceScenario } from '../typedRun.ts'
 import { editMapReduceConfig, useMapReduceScenario } from '../typedRun.ts'
 import { JobSettingsMenu } from './JobSettingsMenu.tsx'
@@ -44,7 +44,7 @@ export function MapReduceParameters() {
             <NumberStepper
               label="Reducers"
               title="The number of reducers. Each writes one output file."
-              {...createConfigFieldBinder(config)('reducers', 'reducers')}
+              {...createConfigInputPropsFactory(config)('reducers', 'reducers')}
               min={1}
               max={MAPREDUCE_LIMITS.reducers}
             />
@@ -55,7 +55,7 @@ export function MapReduceParameters() {
         label="Workers"
         title="The number of worker machines. Each runs tasks and stores HDFS blocks."
         value={workerConfigsOf(config).length}
-        min={minWorkerCount(scenario)}
+        min={minWorkerCountForActions(scenario)}
         max={MAPREDUCE_LIMITS.workers}
         onChange={(count) => editMapReduceConfig('workers', (old) => withWorkerCount(old, count))}
       />
@@ -68,7 +68,7 @@ function FixedCount({ label, value }: { label: string; value: number }) {
   return (
     <NumberStepper
       label={label}
-      title={RECORDED_SETTING_REASON}
+      title={WHY_RECORDED_JOB_IS_FIXED}
       value={value}
       min={value}
       max={value}
@@ -80,7 +80,7 @@ function FixedCount({ label, value }: { label: string; value: number }) {
 /** Sets the number of mappers. There is one mapper per split, so this control changes the split size. */
 function MappersStepper({ scenario }: { scenario: MapReduceScenario }) {
   const { config } = scenario
-  const files = inputContentsOf(scenario)
+  const files = contentsOfJobInputFiles(scenario)
   const bytes = configuredSplitBytes(config)
   const mappers = countSplitsOfFiles(files, bytes)
   // If the input is given as lists of pairs, each list has its own mapper, so the number of mappers cannot be changed.

@@ -10,7 +10,7 @@ export const DEFAULT_SLOWDOWN_FACTOR = 4
  * Returns the actions that are available for a node now, for its menu and for the inspector. A worker can be slowed
  * down only if the scenario has a job.
  */
-export function mapReduceNodeActions(node: string, world: World<MapReduceState>, { hasJob = true } = {}): MenuItem[] {
+export function buildMapReduceNodeMenu(node: string, world: World<MapReduceState>, { hasJob = true } = {}): MenuItem[] {
   const state = world.state(node)
   if (state === undefined) return []
   const isWorker = state.role === 'worker'

@@ -6,9 +6,14 @@ import { divideEvenly } from '../layout/evenDivision.ts'
 import type { TaskWorkerStatus } from '../model/attempts.ts'
 import { buildJobViewModel } from '../model/jobViewModel.ts'
 import type { DiagramPoint, JobDiagramProps } from './diagramParts.tsx'
-import { DiagramArrow, type DiagramArrowTone, DiagramBox, DiagramText, spreadAround } from './diagramParts.tsx'
-import { EXECUTION_STEPS, type ExecutionStep, findLatestExecutionStep, hasReadInputSplit } from './executionSteps.ts'
-import { DiagramReducerSquare } from './pairText.tsx'
+import { DiagramArrow, type DiagramArrowTone, DiagramBox, DiagramText, positionInCenteredRow } from './diagramParts.tsx'
+import {
+  findLatestExecutionStep,
+  hasReadInputSplit,
+  JOB_EXECUTION_STEPS,
+  type JobExecutionStep,
+} from './executionSteps.ts'
+import { DiagramReducerSwatch } from './pairText.tsx'
 import { ScaledDiagram } from './ScaledDiagram.tsx'
 
 const COLUMNS = {
@@ -34,10 +39,10 @@ export function ExecutionOverviewDiagram({ opened: { frame, scenario }, area }: 
   const job = useMemo(() => buildJobViewModel(frame, scenario.config), [frame, scenario])
   const { maps, reduces, outputs } = job
   const latest = findLatestExecutionStep(job)
-  const numberOf = (step: ExecutionStep | undefined) => (step ? EXECUTION_STEPS.indexOf(step) + 1 : 0)
-  const toneOf = (step: ExecutionStep, hasHappened: boolean): DiagramArrowTone =>
+  const numberOf = (step: JobExecutionStep | undefined) => (step ? JOB_EXECUTION_STEPS.indexOf(step) + 1 : 0)
+  const toneOf = (step: JobExecutionStep, hasHappened: boolean): DiagramArrowTone =>
     !hasHappened ? 'planned' : step === latest ? 'current' : 'done'
-  const label = (step: ExecutionStep, x: number, y: number, text: string = step) =>
+  const label = (step: JobExecutionStep, x: number, y: number, text: string = step) =>
     numberOf(step) <= numberOf(latest) && (
       <DiagramText x={x} y={y} anchor="middle" size={32} tone={step === latest ? 'current' : 'strong'}>
         ({numberOf(step)}) {text}
@@ -78,12 +83,12 @@ export function ExecutionOverviewDiagram({ opened: { frame, scenario }, area }: 
                 {map.partitions?.map(({ records }, reducer) => {
                   const disk = boxAt('disk', map.index)
                   const x = divideEvenly(disk.x + 12, disk.x + disk.width - 12, reduces.length, 0, reducer).center
-                  const tipY = spreadAround(rectCenter(boxAt('reduce', reducer)).y, map.index, maps.length, 13)
+                  const tipY = positionInCenteredRow(rectCenter(boxAt('reduce', reducer)).y, map.index, maps.length, 13)
                   const tone = toneOf('remote read', reduces[reducer]?.pieces[map.index] === 'here')
                   return (
                     records > 0 && (
                       <g key={reducer}>
-                        <DiagramReducerSquare reducer={reducer} x={x} y={rectCenter(disk).y} />
+                        <DiagramReducerSwatch reducer={reducer} x={x} y={rectCenter(disk).y} />
                         <DiagramArrow points={[rightOf(disk), [COLUMNS.reduce.x, tipY]]} tone={tone} width={3} />
                       </g>
                     )
@@ -98,7 +103,7 @@ export function ExecutionOverviewDiagram({ opened: { frame, scenario }, area }: 
               return (
                 <g key={index}>
                   <WorkerBox box={box} task={reduce} />
-                  <DiagramReducerSquare reducer={index} x={centerOf('reduce')} y={box.y - 8} />
+                  <DiagramReducerSwatch reducer={index} x={centerOf('reduce')} y={box.y - 8} />
                   {arrow('reduce', 'output', index, toneOf('write', isStored))}
                   <DiagramBox
                     box={boxAt('output', index)}

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { ORIGIN_POINT, padRect } from '../../../scene/graphics/geometry.ts'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
-import { STAGE_PHONE_BREAKPOINT_px } from '../../../ui/stage/fitFigure.ts'
+import { STAGE_PHONE_BREAKPOINT_px } from '../../../ui/stage/fitFigureIntoStage.ts'
 import { DIAGRAM_WIDTH, ScaledDiagram } from './ScaledDiagram.tsx'
 
 /** On a phone, a diagram is laid out narrower, so that its text stays readable. */

@@ -1,14 +1,14 @@
 import { useMemo } from 'react'
-import { categoryStyleOf } from '../../../scene/graphics/categoryStyle.ts'
+import { getCategoryStyleForIndex } from '../../../scene/graphics/categoryStyle.ts'
 import { truncateLabel } from '../../../scene/graphics/fitText.ts'
 import { divideEvenly } from '../layout/evenDivision.ts'
 import { buildJobViewModel } from '../model/jobViewModel.ts'
 import styles from './diagram.module.css'
 import type { JobDiagramProps } from './diagramParts.tsx'
-import { DiagramArrow, DiagramBox, DiagramText, spreadAround } from './diagramParts.tsx'
-import { DiagramKeyGroup, DiagramPair, DiagramReducerSquare } from './pairText.tsx'
+import { DiagramArrow, DiagramBox, DiagramText, positionInCenteredRow } from './diagramParts.tsx'
+import { DiagramKeyWithValues, DiagramPair, DiagramReducerSwatch } from './pairText.tsx'
 import { DIAGRAM_WIDTH, ScaledDiagram } from './ScaledDiagram.tsx'
-import type { ShuffleDiagramModel, ShuffleMapper, ShuffleReducer } from './shuffleModel.ts'
+import type { MapperInShuffleDiagram, ReducerInShuffleDiagram, ShuffleDiagramModel } from './shuffleModel.ts'
 import { buildShuffleDiagramModel } from './shuffleModel.ts'
 
 const HEADING_Y = 18
@@ -38,7 +38,10 @@ export function ShuffleDiagram({ opened: { frame, scenario, recording, length },
         const mapperRow = (i: number) => divideEvenly(TOP, bottom, mappers.length, 24, i)
         const reducerRow = (i: number) => divideEvenly(TOP, bottom, reducers.length, 31, i)
         const pairs = mappers.flatMap(({ stored }, m) =>
-          stored.map((pair, i) => ({ ...pair, y: spreadAround(mapperRow(m).center, i, stored.length, PAIR_SPACING) })),
+          stored.map((pair, i) => ({
+            ...pair,
+            y: positionInCenteredRow(mapperRow(m).center, i, stored.length, PAIR_SPACING),
+          })),
         )
         return (
           <>
@@ -48,7 +51,7 @@ export function ShuffleDiagram({ opened: { frame, scenario, recording, length },
               const { center, size } = reducerRow(row)
               const spacing = Math.min(ARROW_SPACING, (size - 30) / incoming.length)
               return incoming.map(({ y, isFetched }, i) => {
-                const tipY = spreadAround(center, i, incoming.length, spacing)
+                const tipY = positionInCenteredRow(center, i, incoming.length, spacing)
                 return (
                   isFetched && (
                     <DiagramArrow
@@ -57,7 +60,7 @@ export function ShuffleDiagram({ opened: { frame, scenario, recording, length },
                         [shuffleX, y],
                         [REDUCER.x, tipY],
                       ]}
-                      tone={categoryStyleOf(index)}
+                      tone={getCategoryStyleForIndex(index)}
                       isCurved
                     />
                   )
@@ -121,12 +124,12 @@ interface RowProps {
   readonly row: ReturnType<typeof divideEvenly>
 }
 
-function MapperBoxes({ mapper, model, row: { from, size, center } }: RowProps & { mapper: ShuffleMapper }) {
+function MapperBoxes({ mapper, model, row: { from, size, center } }: RowProps & { mapper: MapperInShuffleDiagram }) {
   const { emitted, stored, worker, down, lost, status } = mapper
   const { hasCombiner, showsWorkers } = model
   const right = shuffleStartX(model)
   const box = { x: 0, y: from, width: MAPPER_WIDTH, height: size }
-  const yOf = (i: number, count: number) => spreadAround(center, i, count, PAIR_SPACING)
+  const yOf = (i: number, count: number) => positionInCenteredRow(center, i, count, PAIR_SPACING)
   const namesWorker = showsWorkers && worker !== undefined
   return (
     <g>
@@ -180,14 +183,18 @@ function MapperBoxes({ mapper, model, row: { from, size, center } }: RowProps & 
       {stored.map(({ pair, reducer }, i) => (
         <g key={i}>
           <DiagramPair pair={pair} x={right - 72} y={yOf(i, stored.length)} anchor="end" maxWidth={170} />
-          <DiagramReducerSquare reducer={reducer} x={right - 38} y={yOf(i, stored.length)} />
+          <DiagramReducerSwatch reducer={reducer} x={right - 38} y={yOf(i, stored.length)} />
         </g>
       ))}
     </g>
   )
 }
 
-function ReducerBoxes({ reducer, model, row: { from, size, center } }: RowProps & { reducer: ShuffleReducer }) {
+function ReducerBoxes({
+  reducer,
+  model,
+  row: { from, size, center },
+}: RowProps & { reducer: ReducerInShuffleDiagram }) {
   const { index, groups, output } = reducer
   const lineHeight = Math.min(76, (size - 76) / Math.max(1, groups.length))
   const fileHeight = Math.min(size, Math.max(130, 30 + PAIR_SPACING * (output?.length ?? 0)))
@@ -199,16 +206,16 @@ function ReducerBoxes({ reducer, model, row: { from, size, center } }: RowProps 
         radius={24}
         look={groups.length > 0 ? 'strong' : 'plain'}
       />
-      <DiagramReducerSquare reducer={index} x={REDUCER.x + 48} y={from + 42} />
+      <DiagramReducerSwatch reducer={index} x={REDUCER.x + 48} y={from + 42} />
       <DiagramText x={REDUCER.x + 80} y={from + 42}>
         Reducer
       </DiagramText>
       {groups.map((group, i) => (
-        <DiagramKeyGroup
+        <DiagramKeyWithValues
           key={group[0]}
           group={group}
           x={REDUCER.x + 32}
-          y={spreadAround(center + 28, i, groups.length, lineHeight)}
+          y={positionInCenteredRow(center + 28, i, groups.length, lineHeight)}
           maxSize={lineHeight / 1.42}
           maxWidth={REDUCER.width - 64}
           isHighlighted={model.phase === 'shuffle' && model.barrier === undefined}
@@ -233,7 +240,7 @@ function ReducerBoxes({ reducer, model, row: { from, size, center } }: RowProps 
           key={pair[0]}
           pair={pair}
           x={file.x + file.width / 2}
-          y={spreadAround(center, i, output.length, Math.min(PAIR_SPACING, fileHeight / output.length))}
+          y={positionInCenteredRow(center, i, output.length, Math.min(PAIR_SPACING, fileHeight / output.length))}
           anchor="middle"
           maxWidth={Math.min(file.width - 16, (3.4 * fileHeight) / output.length)}
         />

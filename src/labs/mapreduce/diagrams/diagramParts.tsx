@@ -13,7 +13,7 @@ export interface JobDiagramProps {
 }
 
 /** Returns the position of item `index` of `count` evenly spaced items that are centered on `center`. */
-export const spreadAround = (center: number, index: number, count: number, spacing: number): number =>
+export const positionInCenteredRow = (center: number, index: number, count: number, spacing: number): number =>
   center + (index - (count - 1) / 2) * spacing
 
 interface DiagramBoxProps {

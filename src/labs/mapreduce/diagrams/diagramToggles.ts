@@ -2,8 +2,8 @@ import { typedKeys } from '../../../engine/text/collections.ts'
 import { workerConfigsOf } from '../../../protocols/mapreduce/config.ts'
 import type { FigureToggle } from '../../../ui/stage/ViewMenu.tsx'
 import type { MapReduceScenario } from '../typedRun.ts'
-import { fitsExecutionOverview } from './executionSteps.ts'
-import { fitsShuffleDiagram } from './shuffleModel.ts'
+import { canDrawExecutionOverview } from './executionSteps.ts'
+import { canDrawShuffleDiagram } from './shuffleModel.ts'
 
 /** The diagrams that can replace the figure. A key step selects a diagram by naming it in its `show` field. */
 const DIAGRAM_LABELS = {
@@ -29,8 +29,8 @@ export function listDiagramToggles(
   const hasJob = config.input !== undefined
   const hasFewMachines = workers.length <= MAX_MACHINES
   const isOffered: Record<DiagramToggleName, boolean> = {
-    shuffle: !showsMachines && fitsShuffleDiagram(config),
-    overview: !showsMachines && fitsExecutionOverview(config),
+    shuffle: !showsMachines && canDrawShuffleDiagram(config),
+    overview: !showsMachines && canDrawExecutionOverview(config),
     cluster: showsMachines && hasJob && hasFewMachines,
     readPath: !hasJob && scenario.actions.some((action) => action.do === 'read'),
     disks: !hasJob && hasFewMachines && workers.every(({ disk_mb }) => disk_mb !== undefined),

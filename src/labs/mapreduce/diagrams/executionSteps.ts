@@ -1,4 +1,4 @@
-import { jobsOf } from '../../../protocols/mapreduce/chain/jobs.ts'
+import { plannedJobsOf } from '../../../protocols/mapreduce/chain/jobs.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import { jobInputFiles } from '../../../protocols/mapreduce/data/inputFiles.ts'
 import { planInputSplits } from '../model/inputSplits.ts'
@@ -6,8 +6,8 @@ import type { JobViewModel } from '../model/jobViewModel.ts'
 import type { MapTaskViewModel } from '../model/mapTasks.ts'
 
 /** The steps of a job, numbered from 1 as in the execution overview of Dean and Ghemawat (2004). */
-export const EXECUTION_STEPS = ['submit', 'schedule', 'read', 'local write', 'remote read', 'write'] as const
-export type ExecutionStep = (typeof EXECUTION_STEPS)[number]
+export const JOB_EXECUTION_STEPS = ['submit', 'schedule', 'read', 'local write', 'remote read', 'write'] as const
+export type JobExecutionStep = (typeof JOB_EXECUTION_STEPS)[number]
 
 const MAX_MAP_TASKS = 6
 const MAX_REDUCERS = 3
@@ -16,9 +16,9 @@ const MAX_REDUCERS = 3
  * Whether a job has few enough tasks for the diagram. Returns false if the input is a single text, which may be too
  * large to split quickly.
  */
-export function fitsExecutionOverview(config: MapReduceConfig): boolean {
+export function canDrawExecutionOverview(config: MapReduceConfig): boolean {
   const { input } = config
-  const [{ reducers }, ...laterJobs] = jobsOf(config)
+  const [{ reducers }, ...laterJobs] = plannedJobsOf(config)
   if (laterJobs.length > 0) return false
   if (input === undefined || !('files' in input || 'pairs' in input) || reducers > MAX_REDUCERS) return false
   return planInputSplits(jobInputFiles(config, undefined), config).length <= MAX_MAP_TASKS
@@ -29,8 +29,8 @@ export function hasReadInputSplit({ status, activity }: MapTaskViewModel): boole
 }
 
 /** Returns the latest step that any task of the job has reached, or undefined before the job is submitted. */
-export function findLatestExecutionStep({ job, maps, reduces, outputs }: JobViewModel): ExecutionStep | undefined {
-  const isReached: Record<ExecutionStep, boolean> = {
+export function findLatestExecutionStep({ job, maps, reduces, outputs }: JobViewModel): JobExecutionStep | undefined {
+  const isReached: Record<JobExecutionStep, boolean> = {
     submit: job !== null,
     schedule: maps.some(({ worker }) => worker !== undefined),
     read: maps.some(hasReadInputSplit),
@@ -38,5 +38,5 @@ export function findLatestExecutionStep({ job, maps, reduces, outputs }: JobView
     'remote read': reduces.some(({ pieces }) => pieces.includes('here')),
     write: outputs.some(({ status }) => status !== 'none'),
   }
-  return EXECUTION_STEPS.findLast((step) => isReached[step])
+  return JOB_EXECUTION_STEPS.findLast((step) => isReached[step])
 }

@@ -1,11 +1,11 @@
 import type { KeyValuePair } from '../../../protocols/mapreduce/state.ts'
-import { categoryStyleOf } from '../../../scene/graphics/categoryStyle.ts'
+import { getCategoryStyleForIndex } from '../../../scene/graphics/categoryStyle.ts'
 import { estimateTextWidth, truncateLabel } from '../../../scene/graphics/fitText.ts'
 import type { Point } from '../../../scene/graphics/geometry.ts'
 import { reducerFillStyle } from '../components/shapes.tsx'
 import styles from './diagram.module.css'
 import { DiagramText } from './diagramParts.tsx'
-import type { ShuffleReducer } from './shuffleModel.ts'
+import type { ReducerInShuffleDiagram } from './shuffleModel.ts'
 
 const MAX_KEY_LENGTH = 8
 
@@ -31,14 +31,21 @@ export function DiagramPair({ pair: [fullKey, value], maxWidth, ...position }: P
 }
 
 interface GroupTextProps extends Point {
-  readonly group: ShuffleReducer['groups'][number]
+  readonly group: ReducerInShuffleDiagram['groups'][number]
   readonly maxSize: number
   readonly maxWidth: number
   readonly isHighlighted: boolean
 }
 
 /** Draws a key with its list of values, such as a → [1, 5]. */
-export function DiagramKeyGroup({ group: [fullKey, values], x, y, maxSize, maxWidth, isHighlighted }: GroupTextProps) {
+export function DiagramKeyWithValues({
+  group: [fullKey, values],
+  x,
+  y,
+  maxSize,
+  maxWidth,
+  isHighlighted,
+}: GroupTextProps) {
   const [key, list] = [truncateLabel(fullKey, MAX_KEY_LENGTH), `[${values.join(', ')}]`]
   const size = fitFontSize(`${key} → ${list}`, maxSize, maxWidth)
   const listX = x + estimateTextWidth(`${key} > `, size, 'code')
@@ -72,7 +79,7 @@ export function DiagramKeyGroup({ group: [fullKey, values], x, y, maxSize, maxWi
  * Draws a square in a reducer's color and pattern, centered on a point. It is enlarged with a transform, so that the
  * fill pattern grows too.
  */
-export function DiagramReducerSquare({ reducer, x, y }: Point & { readonly reducer: number }) {
+export function DiagramReducerSwatch({ reducer, x, y }: Point & { readonly reducer: number }) {
   return (
     <rect
       transform={`translate(${x} ${y}) scale(1.85) translate(-9 -9)`}
@@ -80,7 +87,7 @@ export function DiagramReducerSquare({ reducer, x, y }: Point & { readonly reduc
       height={18}
       rx={4}
       fill={reducerFillStyle(reducer)}
-      stroke={`var(--cat-${categoryStyleOf(reducer)})`}
+      stroke={`var(--cat-${getCategoryStyleForIndex(reducer)})`}
     />
   )
 }

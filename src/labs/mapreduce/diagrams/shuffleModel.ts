@@ -11,7 +11,7 @@ const MAX_PAIRS_PER_MAPPER = 2
 const MAX_REDUCERS = 3
 
 /** Whether a job is small enough for the shuffle diagram, which draws one arrow for each pair. */
-export function fitsShuffleDiagram({ input, job, reducers, split_bytes, block_bytes }: MapReduceConfig): boolean {
+export function canDrawShuffleDiagram({ input, job, reducers, split_bytes, block_bytes }: MapReduceConfig): boolean {
   if (input === undefined || !('pairs' in input) || job !== 'wordcount' || reducers > MAX_REDUCERS) return false
   const hasOneSplitPerList = JSON.stringify(input.pairs).length <= (split_bytes ?? block_bytes)
   return (
@@ -28,7 +28,7 @@ interface ShuffledPair {
   readonly isFetched: boolean
 }
 
-export interface ShuffleMapper extends MapTaskViewModel {
+export interface MapperInShuffleDiagram extends MapTaskViewModel {
   /** The live workers that store the mapper's input. */
   readonly inputHosts: readonly string[]
   readonly emitted: readonly KeyValuePair[]
@@ -36,7 +36,7 @@ export interface ShuffleMapper extends MapTaskViewModel {
   readonly stored: readonly ShuffledPair[]
 }
 
-export interface ShuffleReducer {
+export interface ReducerInShuffleDiagram {
   readonly index: number
   /** The values that have arrived, grouped by key. The keys are sorted. */
   readonly groups: ReturnType<typeof listArrivedKeys>
@@ -45,9 +45,9 @@ export interface ShuffleReducer {
 }
 
 export interface ShuffleDiagramModel {
-  readonly mappers: readonly ShuffleMapper[]
+  readonly mappers: readonly MapperInShuffleDiagram[]
   /** The reducers, in the order of their first keys. */
-  readonly reducers: readonly ShuffleReducer[]
+  readonly reducers: readonly ReducerInShuffleDiagram[]
   readonly phase: 'map' | 'shuffle' | 'output'
   readonly hasCombiner: boolean
   /** The workers are named only if a task has to move to another worker during the run. */
@@ -69,9 +69,12 @@ export function buildShuffleDiagramModel(
   { combiner, slowstart }: MapReduceConfig,
 ): ShuffleDiagramModel {
   const mappers = job.maps.map((map) => buildMapper(map, job))
-  const firstKeyOf = ({ index }: ShuffleReducer): KeyValuePair => [final.reduces[index]?.rows[0]?.word ?? '', 0]
+  const firstKeyOf = ({ index }: ReducerInShuffleDiagram): KeyValuePair => [
+    final.reduces[index]?.rows[0]?.word ?? '',
+    0,
+  ]
   const reducers = job.reduces
-    .map(({ index, rows }): ShuffleReducer => {
+    .map(({ index, rows }): ReducerInShuffleDiagram => {
       const file = job.outputs[index]
       return {
         index,
@@ -92,7 +95,7 @@ export function buildShuffleDiagramModel(
   }
 }
 
-function buildMapper(map: MapTaskViewModel, { reduces, splits }: JobViewModel): ShuffleMapper {
+function buildMapper(map: MapTaskViewModel, { reduces, splits }: JobViewModel): MapperInShuffleDiagram {
   const { emission, partitions = [] } = map
   const emitted = emission?.lines.flat() ?? []
   const pairs = partitions.flatMap((partition, reducer) =>

@@ -2,18 +2,18 @@ import { createContext, useContext } from 'react'
 import type { PixelRect } from '../../../scene/graphics/geometry.ts'
 import { KeyValuePairSpans, MonospaceText } from '../components/MonospaceText.tsx'
 import ink from '../components/textStyles.module.css'
-import type { TextTokenAtPixel } from '../layout/text/boxText.ts'
-import type { FigureTextToken } from '../layout/text/flowTokens.ts'
+import type { PositionedWordOrPair } from '../layout/text/boxText.ts'
+import type { WordOrPairToken } from '../layout/text/flowTokens.ts'
 import styles from './ClickableWords.module.css'
 
 /** The word that the user has chosen to follow (highlight) through the job. */
 export const FollowedWordContext = createContext<string | undefined>(undefined)
 
 /** The key to highlight in the figure, because the current headline quotes it. */
-export const KeyInHeadlineContext = createContext<string | undefined>(undefined)
+export const HeadlineKeyContext = createContext<string | undefined>(undefined)
 
 interface FollowableWordsProps {
-  words: readonly TextTokenAtPixel[]
+  words: readonly PositionedWordOrPair[]
   /** The CSS class of the text. */
   tone?: string
   size: number
@@ -35,7 +35,7 @@ export function ClickableWords({ words, tone = ink.data, size }: FollowableWords
 }
 
 interface FollowableWordClickAreaProps {
-  keys: FigureTextToken['keys']
+  keys: WordOrPairToken['keys']
   /** The rectangle of the highlight behind the content. */
   highlightBox: PixelRect
   children: React.ReactNode
@@ -47,7 +47,7 @@ interface FollowableWordClickAreaProps {
 export function WordClickTarget({ keys, highlightBox, children }: FollowableWordClickAreaProps) {
   const followed = useContext(FollowedWordContext)
   const isFollowed = followed !== undefined && keys.includes(followed)
-  const featured = useContext(KeyInHeadlineContext)
+  const featured = useContext(HeadlineKeyContext)
   const isFeatured = keys.length === 1 && keys[0] === featured
   return (
     <g

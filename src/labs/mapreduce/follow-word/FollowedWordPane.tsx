@@ -6,15 +6,15 @@ import { usePlayer } from '../../../store/player/player.ts'
 import { useView } from '../../../store/view.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import shared from '../../../ui/panes/NodeInspector.module.css'
-import { lastStepOfDisplayedJob, positionOfDisplayedJob, shapeOfDisplayedJob } from '../model/displayedJob.ts'
+import { lastStepOfDisplayedJob, optionsOfDisplayedJob, positionOfDisplayedJob } from '../model/displayedJob.ts'
 import { outputPairsSortedByCount } from '../model/outputKeys.ts'
 import { useMapReduceRun } from '../typedRun.ts'
 import styles from './FollowedWordPane.module.css'
 import { summarizeWordByPhase } from './phaseSummaries.ts'
 import { useFollowedWordEvents } from './useFollowedWordEvents.ts'
-import { useKeyNoun } from './useKeyNoun.ts'
+import { useNounForJobKeys } from './useNounForJobKeys.ts'
 import type { FollowedWordEvent } from './wordEvents.ts'
-import { wordEventsOfJob } from './wordEvents.ts'
+import { filterWordEventsByJob } from './wordEvents.ts'
 
 /** The number of words shown before the user asks for more. */
 const INITIAL_SUGGESTIONS = 9
@@ -27,9 +27,9 @@ export function FollowedWordPane() {
   const events = useFollowedWordEvents()
   if (opened === undefined) return null
   const world = opened.frame
-  const shape = shapeOfDisplayedJob(world, opened.scenario.config)
+  const shape = optionsOfDisplayedJob(world, opened.scenario.config)
   // The summary is about the displayed job, but the step buttons follow the word through all jobs of a chain.
-  const eventsOfJob = wordEventsOfJob(events, positionOfDisplayedJob(world))
+  const eventsOfJob = filterWordEventsByJob(events, positionOfDisplayedJob(world))
   const { cursor } = opened
   const isMissing = eventsOfJob.length === 0 && words.length > 0 && !words.some(([key]) => key === word)
   const now = events.filter(({ step }) => step === cursor)
@@ -189,6 +189,6 @@ function useWordChoice() {
     word: useView((view) => view.followedWord),
     follow: useView((view) => view.followWord),
     words,
-    noun: useKeyNoun(),
+    noun: useNounForJobKeys(),
   }
 }

@@ -2,11 +2,11 @@ import { useEffect, useMemo } from 'react'
 import { scenarioOfCurrentBranch } from '../../../store/session/openRun.ts'
 import { useSession } from '../../../store/session/session.ts'
 import { useView } from '../../../store/view.ts'
-import type { FollowedWord } from '../layout/capsules.ts'
-import { shapeOfEachJob } from '../model/displayedJob.ts'
+import type { FollowedWordStatus } from '../layout/capsules.ts'
+import { processingOptionsOfEachJob } from '../model/displayedJob.ts'
 import { useMapReduceRun, useMapReduceScenario } from '../typedRun.ts'
 import { describeFollowedWordEvent } from './describeWordEvent.ts'
-import { type FollowedWordEvent, findEventsOfWord, wordEventsOfJob } from './wordEvents.ts'
+import { type FollowedWordEvent, filterWordEventsByJob, findEventsOfWord } from './wordEvents.ts'
 
 /**
  * Replaces the narration of the current step with a sentence about the followed word, if the step affects that word.
@@ -20,8 +20,8 @@ export function useFollowedWordNarration(events: readonly FollowedWordEvent[]): 
   useEffect(() => {
     if (event === undefined || word === undefined || config === undefined) return
     const job = event.job ?? 1
-    const combiner = shapeOfEachJob(config)[job - 1]?.combiner === true
-    setNarration(describeFollowedWordEvent(event, word, wordEventsOfJob(events, job), combiner))
+    const combiner = processingOptionsOfEachJob(config)[job - 1]?.combiner === true
+    setNarration(describeFollowedWordEvent(event, word, filterWordEventsByJob(events, job), combiner))
     return () => setNarration(undefined)
   }, [event, word, events, config, setNarration])
 }
@@ -38,12 +38,14 @@ export function useFollowedWordEvents(): readonly FollowedWordEvent[] {
   const end = revealsFuture ? length : cursor
   return useMemo(() => {
     if (recording === undefined || word === undefined || config === undefined) return NO_EVENTS
-    return findEventsOfWord(recording, length, word, ...shapeOfEachJob(config)).filter(({ step }) => step <= end)
+    return findEventsOfWord(recording, length, word, ...processingOptionsOfEachJob(config)).filter(
+      ({ step }) => step <= end,
+    )
   }, [recording, length, word, config, end])
 }
 
 /** Returns the followed word, and whether the current step affects it. */
-export function useFollowedWord(): FollowedWord | undefined {
+export function useFollowedWord(): FollowedWordStatus | undefined {
   const word = useView((view) => view.followedWord)
   const cursor = useSession((session) => session.opened?.cursor)
   const isNarrated = useFollowedWordEvents().some(({ step }) => step === cursor)

@@ -3,11 +3,11 @@ import { type ByteString, encodeUtf8 } from '../../../engine/input/utf8.ts'
 import type { Address } from '../../../engine/kernel/role.ts'
 import type { Recording } from '../../../engine/record/recording.ts'
 import type { Step } from '../../../engine/record/step.ts'
+import { cacheByIdentity } from '../../../protocols/collections.ts'
 import { pairValueForDisplay } from '../../../protocols/mapreduce/data/byteStrings.ts'
-import { keyAsText, keysShownAs, withoutTuplePrefix } from '../../../protocols/mapreduce/data/keys.ts'
+import { findKeysDisplayedAs, keyAsText, withoutTuplePrefix } from '../../../protocols/mapreduce/data/keys.ts'
 import { parsePair, payloadSizeOfPair } from '../../../protocols/mapreduce/data/pairs.ts'
 import type { JobProcessingOptions } from '../../../protocols/mapreduce/data/taskExecution.ts'
-import { cacheByIdentity } from '../../../protocols/collections.ts'
 import {
   type KeyValuePair,
   type MapAttempt,
@@ -18,13 +18,13 @@ import {
 } from '../../../protocols/mapreduce/state.ts'
 import { getOrCreate } from '../getOrCreate.ts'
 import { decodePairForDisplay, emittedValuesForKey } from '../model/emittedPairs.ts'
-import { findReducedGroups, type ReducedGroup } from '../model/reducerGroups.ts'
+import { findReduceCallsOfAttempt, type ReduceCall } from '../model/reducerGroups.ts'
 
 /** The phase in which a step processes a word. */
 export type FollowedWordEventKind = 'map' | 'combine' | 'shuffle' | 'reduce' | 'output'
 
 /** The input keys and the output of the reduce calls that received or emitted the followed word. */
-export interface ReducedWord {
+export interface ReduceCallsForWord {
   /** The keys of the groups that these calls received. */
   readonly inputKeys: readonly string[]
   readonly output: readonly KeyValuePair[]
@@ -50,7 +50,7 @@ export interface FollowedWordEvent {
    * The details of the reduce calls. Present only in the unusual cases: reduce emitted no pair, several pairs or
    * another key, or the word was grouped with other keys.
    */
-  readonly reduced?: ReducedWord
+  readonly reduced?: ReduceCallsForWord
   /**
    * True for a reducer of a recorded Hadoop Streaming job. `values` then come from all output lines that have the word
    * as their key.
@@ -114,7 +114,7 @@ function eventsInStep(
 }
 
 /** Returns the events that belong to the job at this position in the chain. */
-export const wordEventsOfJob = (events: readonly FollowedWordEvent[], position: number): FollowedWordEvent[] =>
+export const filterWordEventsByJob = (events: readonly FollowedWordEvent[], position: number): FollowedWordEvent[] =>
   events.filter(({ job = 1 }) => job === position)
 
 function changed<T>(before: Readonly<Record<string, T>>, after: Readonly<Record<string, T>>): [string, T][] {
@@ -160,7 +160,7 @@ function eventsOfReduce(
     return isInput || values.length > 0 ? [{ kind: 'reduce', reducer, values, bytes: 0, isRecorded: true }] : []
   }
   if (after.rowsPerGroup !== undefined || own?.compare !== undefined) {
-    const reduced = findReducedWord(findReducedGroups(after, own) ?? [], key)
+    const reduced = findReducedWord(findReduceCallsOfAttempt(after, own) ?? [], key)
     if (reduced === undefined) return []
     const values = reduced.output.map(([, value]) => value)
     const word = keyAsText(key)
@@ -171,7 +171,7 @@ function eventsOfReduce(
 }
 
 /** Returns all output of the word's own group, and the pairs that other groups emitted under the word. */
-function findReducedWord(groups: readonly ReducedGroup[], key: ByteString): ReducedWord | undefined {
+function findReducedWord(groups: readonly ReduceCall[], key: ByteString): ReduceCallsForWord | undefined {
   const isWord = (other: ByteString) => withoutTuplePrefix(other) === key
   const calls = groups.flatMap(({ keys, output }) => {
     if (keys.some(isWord)) return [{ keys, output }]
@@ -200,7 +200,7 @@ function eventIfKeyOccurs(
  * passed as JSON text. The lines of a key need not be adjacent, because combine and reduce may emit any keys.
  */
 export function findValuesForKey(data: ByteString, key: ByteString): ValueOfPair[] {
-  return keysShownAs(key).flatMap((stored) => {
+  return findKeysDisplayedAs(key).flatMap((stored) => {
     const head = `${stored}\t`
     const nextLineAfter = (from: number) => data.indexOf(`\n${head}`, from) + 1 || undefined
     const values: ValueOfPair[] = []

@@ -1,7 +1,7 @@
 import { encodeUtf8 } from '../../../engine/input/utf8.ts'
 import { javaStringHash } from '../../../engine/text/javaStringHash.ts'
 import type { CausalChainEntry } from '../../../features/why/causalChain.ts'
-import type { LabExplanations } from '../../../features/why/labExplanations.ts'
+import type { LabGlossaryAndWordTracing } from '../../../features/why/labExplanations.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import {
   alphabetIndexOfFirstLetter,
@@ -12,14 +12,14 @@ import type { JobProcessingOptions } from '../../../protocols/mapreduce/data/tas
 import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
 import {
   lastStepOfDisplayedJob,
+  optionsOfDisplayedJob,
   positionOfDisplayedJob,
-  shapeOfDisplayedJob,
-  shapeOfEachJob,
+  processingOptionsOfEachJob,
 } from '../model/displayedJob.ts'
 import { outputPairsSortedByCount } from '../model/outputKeys.ts'
 import { explainRecordedReducerChoice } from '../recorded/recordedKeys.ts'
 import { describeFollowedWordEvent } from './describeWordEvent.ts'
-import { type FollowedWordEventKind, findEventsOfWord, wordEventsOfJob } from './wordEvents.ts'
+import { type FollowedWordEventKind, filterWordEventsByJob, findEventsOfWord } from './wordEvents.ts'
 
 const MAX_SUGGESTED_WORDS = 60
 const NEXT_EVENT_KIND: Partial<Record<FollowedWordEventKind, FollowedWordEventKind>> = {
@@ -33,7 +33,9 @@ const NEXT_EVENT_KIND: Partial<Record<FollowedWordEventKind, FollowedWordEventKi
  * Explains why a word ends up at its reducer. It lists the partitioner's rule first, then the word's steps in reverse
  * order.
  */
-export const followedWordExplainer: NonNullable<LabExplanations<MapReduceState, MapReduceConfig>['wordTracing']> = {
+export const followedWordExplainer: NonNullable<
+  LabGlossaryAndWordTracing<MapReduceState, MapReduceConfig>['wordTracing']
+> = {
   listWords({ recording, length, scenario, frame }) {
     const { config } = scenario
     if (config.input === undefined) return []
@@ -45,9 +47,9 @@ export const followedWordExplainer: NonNullable<LabExplanations<MapReduceState, 
   },
   traceWord({ recording, length, scenario, frame }, word, until) {
     const { config } = scenario
-    const shape = shapeOfDisplayedJob(frame, config)
-    const all = findEventsOfWord(recording, length, word, ...shapeOfEachJob(config))
-    const events = wordEventsOfJob(all, positionOfDisplayedJob(frame)).filter(({ step }) => step <= until)
+    const shape = optionsOfDisplayedJob(frame, config)
+    const all = findEventsOfWord(recording, length, word, ...processingOptionsOfEachJob(config))
+    const events = filterWordEventsByJob(all, positionOfDisplayedJob(frame)).filter(({ step }) => step <= until)
     const chain = events
       .map(
         (event): CausalChainEntry => ({

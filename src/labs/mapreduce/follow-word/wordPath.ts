@@ -2,14 +2,14 @@ import { sum } from 'd3-array'
 import { encodeUtf8 } from '../../../engine/input/utf8.ts'
 import { reducerForKey } from '../../../protocols/mapreduce/data/partitioners.ts'
 import { curveToSvgPath, type PixelRect, type Point } from '../../../scene/graphics/geometry.ts'
-import { boxAtJobColumnAndRow, type JobLayout } from '../layout/jobLayout.ts'
+import { findJobFigureBox, type JobLayout } from '../layout/jobLayout.ts'
 import { layOutOutputRows, layOutReducerRows } from '../layout/keyRows.ts'
-import { shuffleCurve, shuffleLineEndAtReducer } from '../layout/messageCurves.ts'
+import { curveFromPartitionToReducer, shuffleLineEndAtReducer } from '../layout/messageCurves.ts'
 import { findPartitionRowBox } from '../layout/partitionRows.ts'
-import { layOutEmittedPairs, layOutInputSplitText, type TextTokenAtPixel } from '../layout/text/boxText.ts'
+import { layOutEmittedPairs, layOutInputSplitText, type PositionedWordOrPair } from '../layout/text/boxText.ts'
 import type { JobViewModel } from '../model/jobViewModel.ts'
-import { isRowOfWord } from '../model/reduceTasks.ts'
-import { countOccurrences } from './countOccurrences.ts'
+import { reducerRowContainsKey } from '../model/reduceTasks.ts'
+import { countOccurrencesFromValues } from './countOccurrencesFromValues.ts'
 import { findValuesForKey } from './wordEvents.ts'
 
 /** One segment of the followed word's path through the job. */
@@ -42,9 +42,9 @@ export function layOutFollowedWordPath(viewModel: JobViewModel, layout: JobLayou
   const { splits, maps, reduces, outputs, shape } = viewModel
   const key = encodeUtf8(word)
   const reducer = findReducerOfWord(viewModel, word)
-  const hasWord = ({ keys }: TextTokenAtPixel) => keys.includes(word)
+  const hasWord = ({ keys }: PositionedWordOrPair) => keys.includes(word)
   const counts = maps.map(({ partitions }) =>
-    countOccurrences(findValuesForKey(partitions?.[reducer]?.data ?? '', key)),
+    countOccurrencesFromValues(findValuesForKey(partitions?.[reducer]?.data ?? '', key)),
   )
   const total = sum(counts)
   const each = Math.min(THICKNESS.perOccurrence, THICKNESS.maxTotal / Math.max(1, total))
@@ -62,20 +62,14 @@ export function layOutFollowedWordPath(viewModel: JobViewModel, layout: JobLayou
     if (inText.length > 0 || isThere || emitted.length > 0) boxKeys.add(`split ${i}`).add(`map ${i}`)
     if (reduces.length === 0 && emitted.length > 0) boxKeys.add(`output ${i}`)
     if (isThere) boxKeys.add(`partition ${i}`)
-    const line = pathThroughMap(
-      inText,
-      emitted,
-      boxAtJobColumnAndRow(layout, 'map', i),
-      isThere ? row : undefined,
-      layout,
-    )
+    const line = pathThroughMap(inText, emitted, findJobFigureBox(layout, 'map', i), isThere ? row : undefined, layout)
     if (line !== '') segments.push({ name: `map ${i}`, line, width: thickness(1), isTraveled: true })
   })
-  const box = boxAtJobColumnAndRow(layout, 'reduce', reducer)
+  const box = findJobFigureBox(layout, 'reduce', reducer)
   const own = reduces[reducer]
   if (box === undefined || own === undefined) return { segments, boxKeys, reducer }
   const reducerRows = layOutReducerRows(own, layout, word)?.rows ?? []
-  const rowOf = reducerRows.find(({ row }) => isRowOfWord(row, word))
+  const rowOf = reducerRows.find(({ row }) => reducerRowContainsKey(row, word))
   const {
     zoom,
     fontSizes: { mono },
@@ -90,7 +84,7 @@ export function layOutFollowedWordPath(viewModel: JobViewModel, layout: JobLayou
       ? { x: rowOf.x - mono * 0.5 + 5 * zoom, y: rowOf.y + offset + width / 2 }
       : shuffleLineEndAtReducer(box, i, maps.length, zoom)
     offset += width
-    const line = curveToSvgPath(shuffleCurve(row, end, zoom))
+    const line = curveToSvgPath(curveFromPartitionToReducer(row, end, zoom))
     segments.push({ name: `shuffle ${i}`, line, width, isTraveled: own.pieces[i] === 'here' })
   })
   const file = outputs[reducer]
@@ -102,7 +96,7 @@ export function layOutFollowedWordPath(viewModel: JobViewModel, layout: JobLayou
       const output = file?.pairs.slice(firstLine, firstLine + (row.outputLines ?? 0)) ?? []
       firstLine += row.outputLines ?? 0
       const from = reducerRows.find((placed) => placed.row === row)
-      if (from === undefined || !isRowOfWord(row, word)) return []
+      if (from === undefined || !reducerRowContainsKey(row, word)) return []
       const isInput = row.word === word || row.equalWords?.includes(word) === true
       const start = { x: from.x + from.width + mono * 0.5, y: from.y - mono * 0.33 }
       return lines
@@ -123,7 +117,7 @@ function findReducerOfWord({ maps, reduces, outputs, shape }: JobViewModel, word
   const key = encodeUtf8(word)
   const hasKey = ({ data }: { readonly data: string }) => findValuesForKey(data, key).length > 0
   for (const { partitions = [] } of maps) if (partitions.some(hasKey)) return partitions.findIndex(hasKey)
-  const emitter = reduces.findIndex(({ rows }) => rows.some((row) => isRowOfWord(row, word)))
+  const emitter = reduces.findIndex(({ rows }) => rows.some((row) => reducerRowContainsKey(row, word)))
   if (emitter < 0 && shape.recorded) return outputs.findIndex(({ pairs }) => pairs.some(([other]) => other === word))
   if (emitter >= 0 || shape.own !== undefined) return emitter
   return reducerForKey(key, shape.partitioner, Math.max(1, reduces.length))
@@ -134,8 +128,8 @@ function findReducerOfWord({ maps, reduces, outputs, shape }: JobViewModel, word
  * to the emitted pair, underlines it, and continues to the task's output partition.
  */
 function pathThroughMap(
-  inText: readonly TextTokenAtPixel[],
-  emitted: readonly TextTokenAtPixel[],
+  inText: readonly PositionedWordOrPair[],
+  emitted: readonly PositionedWordOrPair[],
   box: PixelRect | undefined,
   row: PixelRect | undefined,
   { fontSizes, zoom }: JobLayout,

@@ -5,19 +5,19 @@ import { JOB_LIMITS, type UserJob } from '../../../protocols/mapreduce/jobSchema
 import styles from '../../../ui/code-editor/EditorDialog.module.css'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { NumberStepper } from '../../../ui/controls/NumberStepper.tsx'
-import { TooLongNote } from '../../../ui/controls/TooLongNote.tsx'
-import type { DraftFunctionError } from './checkDraft.ts'
-import { FunctionField } from './FunctionField.tsx'
+import { TextTooLongWarning } from '../../../ui/controls/TextTooLongWarning.tsx'
+import type { JobFunctionError } from './findErrorInJobDraft.ts'
 import {
-  EDITOR_FUNCTIONS,
-  explainFunction,
+  describeJobFunction,
+  JOB_FUNCTION_NAMES_IN_EDITOR,
   type MapInputSource,
   NEXT_JOB_TEMPLATE,
-  OPTIONAL_FUNCTIONS,
+  OPTIONAL_FUNCTION_TEMPLATES,
+  OPTIONAL_JOB_FUNCTION_NAMES,
   type OptionalFunctionName,
-  STARTING_CODE,
 } from './functionTemplates.ts'
-import type { EditJobDraft, JobEditorDraft } from './jobDraft.ts'
+import { JobFunctionEditor } from './JobFunctionEditor.tsx'
+import type { JobDraftUpdater, JobEditorDraft } from './jobDraft.ts'
 
 interface JobChainEditorProps {
   readonly draft: JobEditorDraft
@@ -25,8 +25,8 @@ interface JobChainEditorProps {
   readonly selected: number
   readonly firstInput: MapInputSource
   readonly defaultReducers: number
-  readonly error: DraftFunctionError | undefined
-  readonly edit: EditJobDraft
+  readonly error: JobFunctionError | undefined
+  readonly edit: JobDraftUpdater
   onSelect(index: number): void
 }
 
@@ -55,7 +55,7 @@ export function JobChainEditor({
   // Adding or removing something unmounts the clicked button, so move the keyboard focus to this section.
   const keepFocus = () => section.current?.focus({ preventScroll: true })
   const addFunction = (name: OptionalFunctionName) => {
-    setFields({ [name]: STARTING_CODE[name] })
+    setFields({ [name]: OPTIONAL_FUNCTION_TEMPLATES[name] })
     keepFocus()
   }
   const removeFunction = (name: OptionalFunctionName) => {
@@ -115,21 +115,21 @@ export function JobChainEditor({
               onChange={({ target }) => setFields({ name: target.value })}
             />
           </label>
-          <TooLongNote text={job.name ?? ''} maxLength={JOB_LIMITS.jobName} />
+          <TextTooLongWarning text={job.name ?? ''} maxLength={JOB_LIMITS.jobName} />
           <Button weight="quiet" onClick={removeJob}>
             Remove this job
           </Button>
         </div>
       )}
-      {EDITOR_FUNCTIONS.map((name) => {
+      {JOB_FUNCTION_NAMES_IN_EDITOR.map((name) => {
         const code = job[name]
         if (code === undefined) return null
         return (
-          <FunctionField
+          <JobFunctionEditor
             // Each job gets new editors, so that Undo in an editor cannot bring in another job's code.
             key={`${name} ${selected} ${jobs.length}`}
             name={name}
-            explanation={explainFunction(name, input)}
+            explanation={describeJobFunction(name, input)}
             code={code}
             error={error?.job === selected && error.function === name ? error : undefined}
             onChange={(edited) => setFields({ [name]: edited })}
@@ -182,13 +182,13 @@ export function JobChainEditor({
         )}
       </div>
       <div className={styles.optional}>
-        {OPTIONAL_FUNCTIONS.filter((name) => job[name] === undefined).map((name) => (
+        {OPTIONAL_JOB_FUNCTION_NAMES.filter((name) => job[name] === undefined).map((name) => (
           <Fragment key={name}>
             <Button weight="quiet" onClick={() => addFunction(name)}>
               <Plus size={15} aria-hidden="true" />
               Add {name}
             </Button>
-            <p className={styles.hint}>{explainFunction(name, input)}</p>
+            <p className={styles.hint}>{describeJobFunction(name, input)}</p>
           </Fragment>
         ))}
       </div>

@@ -2,7 +2,7 @@ import { Suspense, use, useState } from 'react'
 import { usePlayer } from '../../../store/player/player.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { CloseMoreActionsMenuContext } from '../../../ui/menus/MoreActionsMenu.tsx'
-import { LazyJobEditorDialog } from './RequestedJobEditor.tsx'
+import { LazyJobEditorDialog } from './OnDemandJobEditor.tsx'
 
 /** Opens the editor for the job's functions and input files. */
 export function JobEditorButton() {

@@ -5,25 +5,25 @@ import { EditorStatusLine, useDraftCheck } from '../../../ui/code-editor/draftCh
 import styles from '../../../ui/code-editor/EditorDialog.module.css'
 import { EditorDialog } from '../../../ui/code-editor/EditorDialog.tsx'
 import { InputFilesEditor } from '../../../ui/code-editor/InputFilesEditor.tsx'
-import { readChosenInputFiles, withInputFile } from '../../../ui/code-editor/inputFileDrafts.ts'
+import { appendFileWithValidHdfsName, readChosenInputFiles } from '../../../ui/code-editor/inputFileDrafts.ts'
 import { useCodeDraft } from '../../../ui/code-editor/useCodeDraft.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import type { MapReduceScenario } from '../typedRun.ts'
 import { editMapReduceConfig, editMapReduceScenario, useMapReduceScenario } from '../typedRun.ts'
-import { checkDraft, type DraftError } from './checkDraft.ts'
 import { downloadHadoopBundle } from './downloadHadoopBundle.ts'
-import { findExampleOfDraft, listDraftExamples } from './draftExamples.ts'
-import { ExamplePicker } from './ExamplePicker.tsx'
+import { findExampleMatchingDraft, listJobEditorExamples } from './draftExamples.ts'
+import { findErrorInJobDraft, type JobDraftError } from './findErrorInJobDraft.ts'
 import { JobChainEditor } from './JobChainEditor.tsx'
+import { JobExamplePicker } from './JobExamplePicker.tsx'
 import {
   applyDraftToScenario,
-  draftOfConfig,
-  type EditJobDraft,
+  createJobDraftFromConfig,
   inputFilesOfScenario,
-  isSameDraft,
+  isSameJobDraft,
+  type JobDraftUpdater,
   type JobEditorDraft,
 } from './jobDraft.ts'
-import { jobDraftIdOf, openJobDrafts } from './jobDraftStorage.ts'
+import { jobDraftIdOf, loadJobDraftStore } from './jobDraftStorage.ts'
 
 /** The editor for a job's functions and input files. The run changes only when the edited job works. */
 export function JobEditorDialog({ onClose }: { onClose(): void }) {
@@ -33,19 +33,19 @@ export function JobEditorDialog({ onClose }: { onClose(): void }) {
 
 function JobEditor({ scenario, onClose }: { scenario: MapReduceScenario; onClose(): void }) {
   const { config } = scenario
-  const [store] = useState(openJobDrafts)
-  const drafts = useCodeDraft(store, jobDraftIdOf(config), draftOfConfig(config))
+  const [store] = useState(loadJobDraftStore)
+  const drafts = useCodeDraft(store, jobDraftIdOf(config), createJobDraftFromConfig(config))
   const { draft, earlierDrafts } = drafts
   const [wantedJob, selectJob] = useState(0)
-  const [error, setError] = useState<DraftError>()
+  const [error, setError] = useState<JobDraftError>()
   const check = useDraftCheck()
 
   const runningFiles = useMemo(() => inputFilesOfScenario(scenario), [scenario])
   const files = draft.files ?? runningFiles
-  const examples = useMemo(() => listDraftExamples(files === undefined ? 'pairs' : 'words'), [files])
-  const isEdited = !isSameDraft(draft, draftOfConfig(config))
+  const examples = useMemo(() => listJobEditorExamples(files === undefined ? 'pairs' : 'words'), [files])
+  const isEdited = !isSameJobDraft(draft, createJobDraftFromConfig(config))
 
-  const edit: EditJobDraft = (change, removed) => {
+  const edit: JobDraftUpdater = (change, removed) => {
     check.cancel()
     // A function's error stays visible while the user fixes it. A removal clears the error, which could otherwise point
     // to the wrong job.
@@ -53,25 +53,25 @@ function JobEditor({ scenario, onClose }: { scenario: MapReduceScenario; onClose
     drafts.edit(change, removed)
   }
   const replace = (next: JobEditorDraft, removed?: string) => {
-    if (isEdited && findExampleOfDraft(examples, draft) === undefined) drafts.keepAsEarlier()
+    if (isEdited && findExampleMatchingDraft(examples, draft) === undefined) drafts.keepAsEarlier()
     setError(undefined)
     selectJob(0)
     edit(() => next, removed)
   }
   const openFiles = async (chosen: readonly File[]) => {
     const messages = await readChosenInputFiles(chosen, MAPREDUCE_LIMITS.bytes, (opened) =>
-      edit((old) => ({ ...old, files: withInputFile(old.files ?? runningFiles ?? [], opened) })),
+      edit((old) => ({ ...old, files: appendFileWithValidHdfsName(old.files ?? runningFiles ?? [], opened) })),
     )
     if (messages.length > 0) setError({ kind: 'general', messages })
   }
 
   const applyDraft = (old: MapReduceScenario) =>
-    applyDraftToScenario(draft, old, findExampleOfDraft(examples, draft)?.title ?? 'Your job')
+    applyDraftToScenario(draft, old, findExampleMatchingDraft(examples, draft)?.title ?? 'Your job')
   /** Calls `onSuccess` if the draft runs without an error. Otherwise, shows the error. */
   const ifDraftWorks = (onSuccess: () => void) => {
     setError(undefined)
     check.start(
-      (controller) => checkDraft(draft, () => applyDraft(scenario), controller),
+      (controller) => findErrorInJobDraft(draft, () => applyDraft(scenario), controller),
       (found) => {
         setError(found)
         if (found === undefined) onSuccess()
@@ -104,12 +104,12 @@ function JobEditor({ scenario, onClose }: { scenario: MapReduceScenario; onClose
     <EditorDialog title="Edit the job" onDropFiles={(dropped) => void openFiles(dropped)} onClose={onClose}>
       <div className={styles.body}>
         <div className={styles.examples}>
-          <ExamplePicker examples={examples} draft={draft} earlierDrafts={earlierDrafts} onChoose={replace} />
+          <JobExamplePicker examples={examples} draft={draft} earlierDrafts={earlierDrafts} onChoose={replace} />
           {isEdited && (
             <Button
               weight="quiet"
               title="Return to the functions and files of the current run"
-              onClick={() => replace(draftOfConfig(config), 'Discarded your changes.')}
+              onClick={() => replace(createJobDraftFromConfig(config), 'Discarded your changes.')}
             >
               Discard changes
             </Button>

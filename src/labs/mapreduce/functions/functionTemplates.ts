@@ -3,10 +3,10 @@ import type { MapInputMode } from '../../../protocols/mapreduce/state.ts'
 import type { JobFunctionName } from '../../../protocols/mapreduce/text/failures.ts'
 
 /** The functions of a job, in the order in which the editor shows them. */
-export const EDITOR_FUNCTIONS = ['map', 'reduce', 'combine', 'partition', 'compare'] as const
-export const OPTIONAL_FUNCTIONS = ['combine', 'partition', 'compare'] as const
+export const JOB_FUNCTION_NAMES_IN_EDITOR = ['map', 'reduce', 'combine', 'partition', 'compare'] as const
+export const OPTIONAL_JOB_FUNCTION_NAMES = ['combine', 'partition', 'compare'] as const
 
-export type OptionalFunctionName = (typeof OPTIONAL_FUNCTIONS)[number]
+export type OptionalFunctionName = (typeof OPTIONAL_JOB_FUNCTION_NAMES)[number]
 
 /** Where a job's map function gets its input from. */
 export type MapInputSource = 'files' | 'pairs' | 'previousJob'
@@ -24,7 +24,7 @@ const EXPLANATIONS = {
   compare: 'Sets the order of keys. Keys that compare as equal are reduced together.',
 } as const
 
-export function explainFunction(name: JobFunctionName, input: MapInputSource): string {
+export function describeJobFunction(name: JobFunctionName, input: MapInputSource): string {
   return name === 'map' ? MAP_EXPLANATIONS[input] : EXPLANATIONS[name]
 }
 
@@ -32,7 +32,7 @@ const SUM = `(key, values) => {
   emit(key, values.reduce((sum, value) => sum + value, 0))
 }`
 
-export const STARTING_CODE: Readonly<Record<OptionalFunctionName, string>> = {
+export const OPTIONAL_FUNCTION_TEMPLATES: Readonly<Record<OptionalFunctionName, string>> = {
   combine: SUM,
   partition: `(key, reducers) => {
   // A key such as ["Oslo", 12] is placed by its first part.
@@ -49,7 +49,7 @@ export const STARTING_CODE: Readonly<Record<OptionalFunctionName, string>> = {
 }
 
 /** The built-in job, written as a user would write it. */
-export function wordCountFunctions(mode: MapInputMode): UserJob {
+export function createWordCountJobSource(mode: MapInputMode): UserJob {
   const map =
     mode === 'pairs'
       ? '(key, value) => {\n  emit(key, value)\n}'

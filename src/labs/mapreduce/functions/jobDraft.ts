@@ -5,10 +5,10 @@ import { jobInputFiles } from '../../../protocols/mapreduce/data/inputFiles.ts'
 import type { UserJob } from '../../../protocols/mapreduce/jobSchema.ts'
 import { inputModeOfMapFunction } from '../../../protocols/mapreduce/settings.ts'
 import type { InputFileDraft } from '../../../ui/code-editor/inputFileDrafts.ts'
-import type { EditCodeDraft } from '../../../ui/code-editor/useCodeDraft.ts'
+import type { CodeDraftUpdater } from '../../../ui/code-editor/useCodeDraft.ts'
 import { createScenarioFromInput } from '../textScenario.ts'
 import type { MapReduceScenario } from '../typedRun.ts'
-import { OPTIONAL_FUNCTIONS, wordCountFunctions } from './functionTemplates.ts'
+import { createWordCountJobSource, OPTIONAL_JOB_FUNCTION_NAMES } from './functionTemplates.ts'
 
 /** The contents of the job editor. They may be invalid. An omitted field keeps the value of the open scenario. */
 export interface JobEditorDraft {
@@ -20,19 +20,19 @@ export interface JobEditorDraft {
   readonly isCombinerOff?: boolean | undefined
 }
 
-export type EditJobDraft = EditCodeDraft<JobEditorDraft>
+export type JobDraftUpdater = CodeDraftUpdater<JobEditorDraft>
 
 const serializeDraft = ({ jobs, files, partitioner, isCombinerOff }: JobEditorDraft): string =>
   JSON.stringify([jobs, files, partitioner, isCombinerOff])
 
-export const isSameDraft = (a: JobEditorDraft, b: JobEditorDraft): boolean => serializeDraft(a) === serializeDraft(b)
+export const isSameJobDraft = (a: JobEditorDraft, b: JobEditorDraft): boolean => serializeDraft(a) === serializeDraft(b)
 
-export function draftOfConfig(config: Pick<MapReduceConfig, 'input' | 'job' | 'combiner'>): JobEditorDraft {
+export function createJobDraftFromConfig(config: Pick<MapReduceConfig, 'input' | 'job' | 'combiner'>): JobEditorDraft {
   const { combiner } = config
   const userJobs = userJobsOf(config)
   // The draft of the built-in job has no combine function. Otherwise that function would keep adding up values after
   // the user has rewritten map and reduce.
-  if (userJobs.length === 0) return { jobs: [wordCountFunctions(inputModeOfMapFunction(config))] }
+  if (userJobs.length === 0) return { jobs: [createWordCountJobSource(inputModeOfMapFunction(config))] }
   const jobs = userJobs.map(({ combine, skipCombiner, ...rest }): UserJob => {
     if (skipCombiner) return rest
     const shown = combine ?? (combiner ? rest.reduce : undefined)
@@ -50,7 +50,8 @@ export function inputFilesOfScenario(scenario: MapReduceScenario): InputFileDraf
 
 function withoutUnusedFields(job: UserJob): UserJob {
   const result = { ...job }
-  for (const field of [...OPTIONAL_FUNCTIONS, 'name'] as const) if (!result[field]?.trim()) delete result[field]
+  for (const field of [...OPTIONAL_JOB_FUNCTION_NAMES, 'name'] as const)
+    if (!result[field]?.trim()) delete result[field]
   if (result.repeat === 1) delete result.repeat
   return result
 }

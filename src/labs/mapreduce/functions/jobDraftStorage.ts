@@ -2,7 +2,7 @@ import * as v from 'valibot'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import { CodeDraftStore, draftFilesSchema } from '../../../store/drafts/CodeDraftStore.ts'
 import { DraftStore } from '../../../store/drafts/DraftStore.ts'
-import { isSameDraft, type JobEditorDraft } from './jobDraft.ts'
+import { isSameJobDraft, type JobEditorDraft } from './jobDraft.ts'
 
 const optionalText = v.exactOptional(v.string())
 const optionalCount = v.exactOptional(v.pipe(v.number(), v.integer(), v.minValue(1)))
@@ -29,14 +29,14 @@ const jobDrafts = new CodeDraftStore<JobEditorDraft>('job', draftFields)
 const legacyList = new DraftStore('jobDrafts', v.parser(v.array(v.tuple([v.string(), v.unknown()]))))
 
 /** Returns the drafts of the job editor, including those that an earlier release stored. */
-export function openJobDrafts(): CodeDraftStore<JobEditorDraft> {
+export function loadJobDraftStore(): CodeDraftStore<JobEditorDraft> {
   const entries = legacyList.read('')
   if (entries === undefined) return jobDrafts
   const isSaved = entries.map(([id, draft]) => {
     if (!v.is(draftFields, draft)) return true
     if (id.startsWith('earlier ')) return jobDrafts.keepAsEarlier(draft, Number(id.slice('earlier '.length)) || 0)
     const newer = jobDrafts.read(id)
-    if (newer !== undefined && !isSameDraft(newer, draft)) return jobDrafts.keepAsEarlier(draft)
+    if (newer !== undefined && !isSameJobDraft(newer, draft)) return jobDrafts.keepAsEarlier(draft)
     jobDrafts.write(id, draft)
     return jobDrafts.findUnsavedPart(id) === undefined
   })

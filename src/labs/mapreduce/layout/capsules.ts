@@ -9,9 +9,9 @@ import { formatKeyValuePair } from '../../../protocols/mapreduce/text/phrases.ts
 import type { PixelRect } from '../../../scene/graphics/geometry.ts'
 import {
   candidatePositionsAlongPaths,
-  DEFAULT_POSITIONS_ON_PATH,
-  type DrawnMessage,
-  type MessageToPlace,
+  DEFAULT_LABEL_POSITIONS_ON_PATH,
+  type MessageDrawingModel,
+  type MessageWithCandidatePositions,
   placeMessages,
 } from '../../../scene/graphics/messagePlacement.ts'
 import { messagesByImportance } from '../../../scene/visibleMessages.ts'
@@ -19,9 +19,9 @@ import { findValuesForKey } from '../follow-word/wordEvents.ts'
 import { decodePairForDisplay } from '../model/emittedPairs.ts'
 import type { JobViewModel } from '../model/jobViewModel.ts'
 import type { JobColumn } from './columnWidths.ts'
-import { boxAtJobColumnAndRow, type JobLayout } from './jobLayout.ts'
+import { findJobFigureBox, type JobLayout } from './jobLayout.ts'
 import type { JobFigureShapes } from './messageCurves.ts'
-import { jobMessageCurve } from './messageCurves.ts'
+import { curveOfJobMessage } from './messageCurves.ts'
 import { findJobMessagePath, shortJobMessageLabel } from './messageEndpoints.ts'
 import { layOutPartitionPairs, layOutPartitionRows } from './partitionRows.ts'
 
@@ -38,21 +38,21 @@ const MAX_LABELED_MESSAGES = 10
 export function layOutJobMessages(
   frame: Frame<MapReduceState>,
   shapes: JobFigureShapes,
-  followed?: FollowedWord,
-): DrawnMessage[] {
+  followed?: FollowedWordStatus,
+): MessageDrawingModel[] {
   const { viewModel, layout, chips, titles } = shapes
   const shown = messagesByImportance(frame).filter(
     ({ record }) => layout.hasNodes || (record.message as MapReduceMessage).kind === 'piece',
   )
   const crowded =
     shown.filter(({ record }) => !isHeartbeat(record.message as MapReduceMessage)).length > MAX_LABELED_MESSAGES
-  const routes = shown.map(({ record, look: defaultLook }, i): MessageToPlace => {
+  const routes = shown.map(({ record, look: defaultLook }, i): MessageWithCandidatePositions => {
     const message = record.message as MapReduceMessage
     const partition = message.kind === 'piece' ? message.piece : null
     const own = followed && partition ? labelForFollowedWord(partition, followed.word) : undefined
     const look = followed?.isNarrated && own === undefined ? { ...defaultLook, tone: 'waiting' as const } : defaultLook
     const keepsLabel = look.tone !== 'waiting' && (i === 0 || look.tone === 'next')
-    const curve = jobMessageCurve(findJobMessagePath({ ...record, message }, viewModel), shapes)
+    const curve = curveOfJobMessage(findJobMessagePath({ ...record, message }, viewModel), shapes)
     return {
       record,
       look,
@@ -109,7 +109,7 @@ function formatPartitionLabel(partition: MapOutputPartition): string {
 function boxesWithText({ splits, maps, reduces }: JobViewModel, layout: JobLayout): PixelRect[] {
   const finished = maps.filter(({ partitions }) => partitions !== undefined)
   return Object.entries({ split: splits, map: maps, partition: finished, reduce: reduces }).flatMap(([column, items]) =>
-    items.flatMap(({ index }) => boxAtJobColumnAndRow(layout, column as JobColumn, index) ?? []),
+    items.flatMap(({ index }) => findJobFigureBox(layout, column as JobColumn, index) ?? []),
   )
 }
 
@@ -124,15 +124,27 @@ function textBesideShuffle({ maps, reduces }: JobViewModel, layout: JobLayout): 
   )
   return [
     ...pairs.map(({ x, y, width }) => ({ x, y: y - height, width, height })),
-    ...reduces.flatMap(({ index }) => boxAtJobColumnAndRow(layout, 'reduce', index) ?? []),
+    ...reduces.flatMap(({ index }) => findJobFigureBox(layout, 'reduce', index) ?? []),
   ]
 }
 
 /** The word that the user follows. While the narration is about this word, other messages are dimmed. */
-export interface FollowedWord {
+export interface FollowedWordStatus {
   readonly word: string
   readonly isNarrated: boolean
 }
 
 /** The positions to try for a message's label, as fractions of the message's path, best first. */
-const CANDIDATE_POSITIONS = [...DEFAULT_POSITIONS_ON_PATH, 0.22, 0.78, 0.14, 0.86, 0.3, 0.7, 0.38, 0.62, 0.46, 0.54]
+const CANDIDATE_POSITIONS = [
+  ...DEFAULT_LABEL_POSITIONS_ON_PATH,
+  0.22,
+  0.78,
+  0.14,
+  0.86,
+  0.3,
+  0.7,
+  0.38,
+  0.62,
+  0.46,
+  0.54,
+]

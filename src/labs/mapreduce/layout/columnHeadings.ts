@@ -1,6 +1,6 @@
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import { clamp, type PixelRect } from '../../../scene/graphics/geometry.ts'
-import type { TimeRelativeToCursor } from '../../../scene/timeline/spaceTimeLayout.ts'
+import type { PastNowOrFuture } from '../../../scene/timeline/spaceTimeLayout.ts'
 import { JOB_DISPLAY_PHASES, type JobDisplayPhase } from '../model/jobPhase.ts'
 import type { HorizontalExtent, JobLayout } from './jobLayout.ts'
 import { JOB_COLUMN_GROUP_TITLES } from './jobLayout.ts'
@@ -10,7 +10,7 @@ export interface JobColumnHeading extends PixelRect {
   readonly name: string
   /** The extent of the arrow-shaped band behind the text. */
   readonly band: HorizontalExtent
-  readonly tense: TimeRelativeToCursor
+  readonly tense: PastNowOrFuture
 }
 
 export function columnHeadingFontSize({ zoom, fontSizes }: JobLayout): number {

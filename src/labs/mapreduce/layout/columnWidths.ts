@@ -7,7 +7,7 @@ export type JobColumn = (typeof JOB_COLUMNS)[number]
 export type JobColumnWidths = Readonly<Record<JobColumn, { readonly width: number; readonly gap: number }>>
 
 /** The kind of data in a job: words and counts, a list of pairs, or the results of custom functions. */
-export type JobContentKind = 'words' | 'pairs' | 'custom'
+export type JobDataKind = 'words' | 'pairs' | 'custom'
 
 /**
  * The column widths are designed for a figure of this width, at which 13 px text fits. A wider figure scales its
@@ -30,12 +30,12 @@ function widths(
 }
 
 /** The widths for a stage that is too small to show the pairs that map emits. */
-export const COMPACT_COLUMN_WIDTHS = widths([130, 124, 200, 220, 120], 116, 20)
+export const COMPACT_JOB_COLUMN_WIDTHS = widths([130, 124, 200, 220, 120], 116, 20)
 
 /** The widths for a job without reducers, in which each map task writes an output file. */
 export const MAP_ONLY_COLUMN_WIDTHS = widths([220, 300, 0, 0, 240], 0)
 
-const WIDTHS: Readonly<Record<JobContentKind, JobColumnWidths>> = {
+const WIDTHS: Readonly<Record<JobDataKind, JobColumnWidths>> = {
   words: widths([84, 194, 182, 156, 78], 60),
   pairs: widths([64, 186, 162, 184, 74], 84),
   custom: widths([100, 155, 159, 164, 120], 56),
@@ -44,5 +44,5 @@ const WIDTHS: Readonly<Record<JobContentKind, JobColumnWidths>> = {
 /** The split column is wider when each split lists the workers that store it. */
 const WORDS_WITH_NODES = widths([106, 190, 164, 156, 78], 60)
 
-export const columnWidthsFor = (content: JobContentKind, hasNodes: boolean): JobColumnWidths =>
+export const chooseJobColumnWidths = (content: JobDataKind, hasNodes: boolean): JobColumnWidths =>
   content === 'words' && hasNodes ? WORDS_WITH_NODES : WIDTHS[content]

@@ -4,13 +4,13 @@ import type { Step } from '../../../engine/record/step.ts'
 import type { MapReduceMessage } from '../../../protocols/mapreduce/messages.ts'
 import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
 import { getDisplayedStepDetails } from '../../../scene/frameFocus.ts'
-import type { DrawnMessage } from '../../../scene/graphics/messagePlacement.ts'
+import type { MessageDrawingModel } from '../../../scene/graphics/messagePlacement.ts'
 import { tryParseAttemptId } from '../model/attempts.ts'
 import { currentJobPhase } from '../model/jobPhase.ts'
 import { type JobViewModel, listCoordinatingNodes, listWorkerNames } from '../model/jobViewModel.ts'
-import { type FollowedWord, layOutJobMessages } from './capsules.ts'
+import { type FollowedWordStatus, layOutJobMessages } from './capsules.ts'
 import { layOutColumnHeadings } from './columnHeadings.ts'
-import { boxAtJobColumnAndRow, type JobLayout } from './jobLayout.ts'
+import { findJobFigureBox, type JobLayout } from './jobLayout.ts'
 import type { InputReplicaShape, JobFigureShapes } from './messageCurves.ts'
 import { findJobMessagePath, type JobMessageEndpoint } from './messageEndpoints.ts'
 import type { MapReduceNodeChip } from './nodeChips.ts'
@@ -23,7 +23,7 @@ export interface JobFigureAtStep extends JobFigureShapes {
   readonly shuffle: readonly ShuffleLineShape[]
   /** The names of the elements that the current event involves, such as `map 0` or `partition 0 2`. */
   readonly active: ReadonlySet<string>
-  readonly messages: readonly DrawnMessage[]
+  readonly messages: readonly MessageDrawingModel[]
 }
 
 /** Positions the nodes, boxes and messages of one step within the job's columns. */
@@ -32,7 +32,7 @@ export function layOutJobFigureAtStep(
   viewModel: JobViewModel,
   layout: JobLayout,
   selected: Address | undefined,
-  followed?: FollowedWord,
+  followed?: FollowedWordStatus,
 ): JobFigureAtStep {
   const chipPositions = layout.hasNodes
     ? layOutNodeChips(layout, listCoordinatingNodes(frame), listWorkerNames(frame))
@@ -73,7 +73,7 @@ function layOutReplicas({ pipelines }: JobViewModel, layout: JobLayout): InputRe
   const { columns, zoom, fontSizes } = layout
   const end = Math.min(columns.reduce.x - 24 * zoom, layout.size.width - layout.margin)
   return pipelines.flatMap(({ split, replicas }) => {
-    const row = boxAtJobColumnAndRow(layout, 'map', split)
+    const row = findJobFigureBox(layout, 'map', split)
     if (row === undefined) return []
     const longest = Math.max(...replicas.map(({ worker }) => worker.length))
     const width = Math.max(40 * zoom, (longest * 0.6 + 1.6) * fontSizes.text)

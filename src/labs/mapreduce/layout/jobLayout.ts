@@ -1,14 +1,14 @@
 import { range, sum } from 'd3-array'
 import type { PixelRect } from '../../../scene/graphics/geometry.ts'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
-import { STAGE_PHONE_BREAKPOINT_px } from '../../../ui/stage/fitFigure.ts'
+import { STAGE_PHONE_BREAKPOINT_px } from '../../../ui/stage/fitFigureIntoStage.ts'
 import {
-  COMPACT_COLUMN_WIDTHS,
-  columnWidthsFor,
+  COMPACT_JOB_COLUMN_WIDTHS,
+  chooseJobColumnWidths,
   JOB_COLUMNS,
   type JobColumn,
   type JobColumnWidths,
-  type JobContentKind,
+  type JobDataKind,
   MAP_ONLY_COLUMN_WIDTHS,
   NOMINAL_JOB_FIGURE_WIDTH_PX,
 } from './columnWidths.ts'
@@ -86,7 +86,7 @@ interface JobLayoutInputs {
   readonly reducers: number
   /** The number of keys that each reducer has at the end of the run, if known. */
   readonly keys?: readonly number[] | undefined
-  readonly content?: JobContentKind
+  readonly content?: JobDataKind
   /** Whether space is kept under the reducers for a backup task. */
   readonly hasBackups?: boolean
   readonly isChain?: boolean
@@ -99,12 +99,12 @@ interface JobLayoutInputs {
 const MIN_SIZE_FOR_PAIRS = { width: 840, row: 50 } as const
 
 /** The largest and the smallest line height, as multiples of the font size. */
-export const JOB_TEXT_LINE_HEIGHT = { high: 1.35, low: 1.14 } as const
+export const JOB_LINE_HEIGHT_RANGE = { high: 1.35, low: 1.14 } as const
 /**
  * The font size of keys and values in a figure of nominal width. Custom jobs get the smallest font, because their pairs
  * are the longest.
  */
-const BASE_MONO_FONT_SIZE: Readonly<Record<JobContentKind, number>> = { words: 12.6, pairs: 15, custom: 11.5 }
+const BASE_MONO_FONT_SIZE: Readonly<Record<JobDataKind, number>> = { words: 12.6, pairs: 15, custom: 11.5 }
 /** The height that the title of a box and its padding take, in lines. */
 const TITLE_LINES = 1.55
 /** A reducer's box grows with its number of keys, up to this many keys. */
@@ -184,8 +184,8 @@ export function layOutJob(
   const widths = isMapOnly
     ? MAP_ONLY_COLUMN_WIDTHS
     : withPairs
-      ? columnWidthsFor(content, hasNodes)
-      : COMPACT_COLUMN_WIDTHS
+      ? chooseJobColumnWidths(content, hasNodes)
+      : COMPACT_JOB_COLUMN_WIDTHS
   const columns = layOutColumns(widths, margin, right, shown)
   // The values of a custom job can be long, so even a single key may need several lines.
   const minKeys = content === 'custom' ? 3 : 1
@@ -202,7 +202,7 @@ export function layOutJob(
   const grown = (base: number) =>
     Math.max(smallest, withPairs ? Math.min(fitting, (base * (right - margin)) / NOMINAL_JOB_FIGURE_WIDTH_PX) : 0)
   const fontSizes = { text: grown(12.4), mono: grown(BASE_MONO_FONT_SIZE[content]) }
-  const line = fontSizes.mono * JOB_TEXT_LINE_HEIGHT.low
+  const line = fontSizes.mono * JOB_LINE_HEIGHT_RANGE.low
   const reduceRows = isMapOnly ? rows : weightRowsByKeys(evenRows, keys, (1 + TITLE_LINES) * line)
   const lastRow = reduceRows.at(-1)
   return {
@@ -313,7 +313,7 @@ function layOutRows(count: number, top: number, bottom: number, maxHeight: numbe
 }
 
 /** Returns the box at the given column and row. */
-export function boxAtJobColumnAndRow(layout: JobLayout, column: JobColumn, index: number): PixelRect | undefined {
+export function findJobFigureBox(layout: JobLayout, column: JobColumn, index: number): PixelRect | undefined {
   const row = (column === 'reduce' || column === 'output' ? layout.reduceRows : layout.rows)[index]
   return row && { ...layout.columns[column], ...row }
 }

@@ -1,9 +1,9 @@
 import type { KeyValuePair } from '../../../protocols/mapreduce/state.ts'
 import type { PixelRect, Point } from '../../../scene/graphics/geometry.ts'
 import type { OutputFileViewModel } from '../model/outputFiles.ts'
-import { isRowOfWord, type ReducerKeyWithValues, type ReduceTaskViewModel } from '../model/reduceTasks.ts'
-import { boxAtJobColumnAndRow, type JobLayout } from './jobLayout.ts'
-import { boxPadding, boxTitleBaseline, measureTextLinesInBox } from './text/boxText.ts'
+import { type ReducerKeyWithValues, type ReduceTaskViewModel, reducerRowContainsKey } from '../model/reduceTasks.ts'
+import { findJobFigureBox, type JobLayout } from './jobLayout.ts'
+import { jobBoxPadding, jobBoxTitleBaseline, measureTextLinesInBox } from './text/boxText.ts'
 import { monospaceCharWidth } from './text/flowTokens.ts'
 import { type WrappedReducerRow, wrapReducerRows } from './text/wrappedKeyGroups.ts'
 
@@ -16,7 +16,7 @@ interface PlacedKeyRow<T> extends Point {
 }
 
 /** The visible rows of a box, and the number of rows that do not fit. */
-export interface KeyRowsLayout<T> {
+export interface KeyListLayout<T> {
   readonly rows: readonly PlacedKeyRow<T>[]
   readonly more: number
   /** The position of the "… N more" line. */
@@ -33,11 +33,11 @@ function placeRows<T>(
   box: PixelRect,
   layout: JobLayout,
   isWanted: (row: T) => boolean,
-): KeyRowsLayout<T> {
+): KeyListLayout<T> {
   const { maxLines, lineHeight } = measureTextLinesInBox(box, layout, all.length)
   const shown = takeIncludingWanted(all, all.length > maxLines ? Math.max(0, maxLines - 1) : all.length, isWanted)
-  const pad = boxPadding(box, layout)
-  const startOf = (line: number) => ({ x: box.x + pad, y: boxTitleBaseline(box, layout) + lineHeight * (line + 1) })
+  const pad = jobBoxPadding(box, layout)
+  const startOf = (line: number) => ({ x: box.x + pad, y: jobBoxTitleBaseline(box, layout) + lineHeight * (line + 1) })
   return {
     rows: shown.map((row, i) => ({ row, ...startOf(i), width: box.width - 2 * pad })),
     more: all.length - shown.length,
@@ -60,11 +60,11 @@ export function layOutReducerRows(
   { index, rows }: ReduceTaskViewModel,
   layout: JobLayout,
   followed: string | undefined,
-): KeyRowsLayout<ReducerKeyWithValues> | undefined {
-  const box = boxAtJobColumnAndRow(layout, 'reduce', index)
+): KeyListLayout<ReducerKeyWithValues> | undefined {
+  const box = findJobFigureBox(layout, 'reduce', index)
   if (box === undefined || !layout.detailed.reduces) return undefined
   const isWanted = (row: ReducerKeyWithValues) =>
-    followed === undefined ? row.fresh.length > 0 : isRowOfWord(row, followed)
+    followed === undefined ? row.fresh.length > 0 : reducerRowContainsKey(row, followed)
   return placeWrappedRows(rows, box, layout) ?? placeRows(rows, box, layout, isWanted)
 }
 
@@ -73,13 +73,13 @@ function placeWrappedRows(
   rows: readonly ReducerKeyWithValues[],
   box: PixelRect,
   layout: JobLayout,
-): KeyRowsLayout<ReducerKeyWithValues> | undefined {
-  const pad = boxPadding(box, layout)
+): KeyListLayout<ReducerKeyWithValues> | undefined {
+  const pad = jobBoxPadding(box, layout)
   const [x, width] = [box.x + pad, box.width - 2 * pad]
   const { maxLines, lineHeight } = measureTextLinesInBox(box, layout)
   const wrappedRows = wrapReducerRows(rows, width / monospaceCharWidth(layout.fontSizes.mono), maxLines)
   if (wrappedRows === undefined) return undefined
-  let nextY = boxTitleBaseline(box, layout) + lineHeight
+  let nextY = jobBoxTitleBaseline(box, layout) + lineHeight
   const placed = wrappedRows.map((wrapped, i) => {
     const y = nextY
     nextY += wrapped.lines.length * lineHeight
@@ -93,8 +93,8 @@ export function layOutOutputRows(
   { index, pairs }: OutputFileViewModel,
   layout: JobLayout,
   followed: string | undefined,
-): KeyRowsLayout<KeyValuePair> | undefined {
-  const box = boxAtJobColumnAndRow(layout, 'output', index)
+): KeyListLayout<KeyValuePair> | undefined {
+  const box = findJobFigureBox(layout, 'output', index)
   if (box === undefined || !layout.detailed.reduces) return undefined
   return placeRows(pairs, box, layout, ([word]) => word === followed)
 }

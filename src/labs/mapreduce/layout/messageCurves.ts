@@ -10,7 +10,7 @@ import {
 } from '../../../scene/graphics/geometry.ts'
 import type { JobViewModel } from '../model/jobViewModel.ts'
 import type { JobColumnHeading } from './columnHeadings.ts'
-import { boxAtJobColumnAndRow, type JobLayout } from './jobLayout.ts'
+import { findJobFigureBox, type JobLayout } from './jobLayout.ts'
 import type { JobMessageEndpoint, JobMessagePath } from './messageEndpoints.ts'
 import type { MapReduceNodeChip } from './nodeChips.ts'
 import { findPartitionRowBox } from './partitionRows.ts'
@@ -49,10 +49,10 @@ const SIDE_OFFSET_PX = 64
 const HEADING_OFFSET_PX = 6
 
 /** Returns the curve of a message between its two endpoints. */
-export function jobMessageCurve({ from, to }: JobMessagePath, anchors: JobFigureShapes): BezierCurve {
+export function curveOfJobMessage({ from, to }: JobMessagePath, anchors: JobFigureShapes): BezierCurve {
   if (from.at === 'node' && to.at === 'node') return curveBetweenNodes(from.address, to.address, anchors)
   if (from.at === 'node') return curveFromNode(from.address, to, anchors)
-  if (to.at === 'node' || to.at === 'partition') return reversed(jobMessageCurve({ from: to, to: from }, anchors))
+  if (to.at === 'node' || to.at === 'partition') return reversed(curveOfJobMessage({ from: to, to: from }, anchors))
   const { layout } = anchors
   const [a, b] = [endpointBox(from, anchors), endpointBox(to, anchors)]
   if (from.at !== 'partition') return curveAcrossGap(a, b, layout)
@@ -60,7 +60,7 @@ export function jobMessageCurve({ from, to }: JobMessagePath, anchors: JobFigure
     layout.scale !== 'tiles' && to.at === 'reduce'
       ? shuffleLineEndAtReducer(b, from.map, layout.rows.length, layout.zoom)
       : { x: b.x, y: rectCenter(b).y }
-  return shuffleCurve(a, end, layout.zoom)
+  return curveFromPartitionToReducer(a, end, layout.zoom)
 }
 
 function reversed({ from, control, control2, to }: BezierCurve): BezierCurve {
@@ -93,7 +93,7 @@ function findEndpointBox(endpoint: JobMessageEndpoint, shapes: JobFigureShapes):
       return layout.backup
     default: {
       const grid = endpoint.at === 'split' || endpoint.at === 'map' ? tiles?.maps : tiles?.reduces
-      return boxAtJobColumnAndRow(layout, endpoint.at, endpoint.index) ?? grid?.boxOf(endpoint.index)
+      return findJobFigureBox(layout, endpoint.at, endpoint.index) ?? grid?.boxOf(endpoint.index)
     }
   }
 }
@@ -203,7 +203,7 @@ function curveAcrossGap(a: PixelRect, b: PixelRect, layout: JobLayout): BezierCu
 }
 
 /** Returns the curve from a partition to its reducer. The curve is horizontal at both ends. */
-export function shuffleCurve(from: PixelRect, to: Point, zoom: number): BezierCurve {
+export function curveFromPartitionToReducer(from: PixelRect, to: Point, zoom: number): BezierCurve {
   const start = { x: from.x + from.width, y: rectCenter(from).y }
   const reach = (to.x - start.x) * 0.5
   return {

@@ -3,7 +3,7 @@ import { formatDataSizeLabel, hasFileContents } from '../../../protocols/hdfs/fi
 import { formatBlockPositionInFile } from '../../../protocols/hdfs/text/blockOrdinal.ts'
 import type { MapReduceMessage } from '../../../protocols/mapreduce/messages.ts'
 import { mapReduceMessageLabel } from '../../../protocols/mapreduce/messages.ts'
-import { attemptIdOfHdfsUser, MAPREDUCE_MASTER, NAMENODE } from '../../../protocols/mapreduce/state.ts'
+import { attemptIdOfHdfsClient, MAPREDUCE_MASTER, NAMENODE } from '../../../protocols/mapreduce/state.ts'
 import { tryParseAttemptId } from '../model/attempts.ts'
 import type { InputWritePipeline } from '../model/inputPipelines.ts'
 import { fileBlockKey } from '../model/inputSplits.ts'
@@ -104,7 +104,7 @@ export function findJobMessagePath({ from, to, message }: SentMessage, viewModel
 function attemptEndpoint(id: string, node: Address, viewModel: JobViewModel): JobMessageEndpoint {
   const name = tryParseAttemptId(id)
   if (name === undefined) return atNode(node)
-  const isBackup = viewModel.reduces[name.task]?.backup?.id === attemptIdOfHdfsUser(id)
+  const isBackup = viewModel.reduces[name.task]?.backup?.id === attemptIdOfHdfsClient(id)
   return { at: isBackup ? 'backup' : name.kind, index: name.task }
 }
 

@@ -3,13 +3,13 @@ import { pairValueForDisplay } from '../../../protocols/mapreduce/data/byteStrin
 import type { PixelRect } from '../../../scene/graphics/geometry.ts'
 import { findValuesForKey } from '../follow-word/wordEvents.ts'
 import type { MapPartitionViewModel, MapTaskViewModel } from '../model/mapTasks.ts'
-import { boxAtJobColumnAndRow, JOB_TEXT_LINE_HEIGHT, type JobLayout } from './jobLayout.ts'
-import { layOutLinesOfTokens, type TextTokenAtPixel } from './text/boxText.ts'
+import { findJobFigureBox, JOB_LINE_HEIGHT_RANGE, type JobLayout } from './jobLayout.ts'
+import { layOutLinesOfTokens, type PositionedWordOrPair } from './text/boxText.ts'
 import {
+  createTokenForPair,
   ELLIPSIS_TOKEN,
-  type FigureTextToken,
   monospaceCharWidth,
-  tokenOfPair,
+  type WordOrPairToken,
   wrapTextTokensIntoLines,
 } from './text/flowTokens.ts'
 
@@ -33,8 +33,8 @@ const columnsIn = (layout: JobLayout) =>
   (layout.columns.partition.width - partitionRowIndent(layout) - 4 * layout.zoom) /
   monospaceCharWidth(layout.fontSizes.mono)
 
-function tokensOf({ pairs, records }: MapPartitionViewModel): FigureTextToken[] {
-  return [...pairs.map(tokenOfPair), ...(records > pairs.length ? [ELLIPSIS_TOKEN] : [])]
+function tokensOf({ pairs, records }: MapPartitionViewModel): WordOrPairToken[] {
+  return [...pairs.map(createTokenForPair), ...(records > pairs.length ? [ELLIPSIS_TOKEN] : [])]
 }
 
 /**
@@ -42,11 +42,11 @@ function tokensOf({ pairs, records }: MapPartitionViewModel): FigureTextToken[] 
  * lines, the rows whose pairs need several lines get them.
  */
 export function layOutPartitionRows({ index, partitions = [] }: MapTaskViewModel, layout: JobLayout): PartitionRow[] {
-  const box = boxAtJobColumnAndRow(layout, 'partition', index)
+  const box = findJobFigureBox(layout, 'partition', index)
   if (box === undefined || !layout.detailed.maps) return []
   const { mono } = layout.fontSizes
   const space = box.height - 4 * layout.zoom
-  const capacity = Math.floor(space / (mono * JOB_TEXT_LINE_HEIGHT.low))
+  const capacity = Math.floor(space / (mono * JOB_LINE_HEIGHT_RANGE.low))
   const rows = partitions.flatMap((partition, reducer) =>
     partition.records === 0
       ? []
@@ -81,19 +81,19 @@ export function findPartitionRowBox(
   if (map === undefined) return undefined
   return (
     layOutPartitionRows(map, layout).find((row) => row.reducer === reducer) ??
-    boxAtJobColumnAndRow(layout, 'partition', map.index)
+    findJobFigureBox(layout, 'partition', map.index)
   )
 }
 
 /** Positions the pairs in a row. The followed word comes first if it would otherwise be cut off. */
-export function layOutPartitionPairs(row: PartitionRow, layout: JobLayout, followed?: string): TextTokenAtPixel[] {
+export function layOutPartitionPairs(row: PartitionRow, layout: JobLayout, followed?: string): PositionedWordOrPair[] {
   const { mono } = layout.fontSizes
   const { partition } = row
-  const wrap = (tokens: readonly FigureTextToken[]) => wrapTextTokensIntoLines([tokens], columnsIn(layout), row.lines)
+  const wrap = (tokens: readonly WordOrPairToken[]) => wrapTextTokensIntoLines([tokens], columnsIn(layout), row.lines)
   let lines = wrap(tokensOf(partition))
   if (followed !== undefined && !lines.flat().some(({ pair }) => pair?.[0] === followed)) {
     const values = findValuesForKey(partition.data, encodeUtf8(followed)).slice(0, partition.pairs.length)
-    const own = values.map((value) => tokenOfPair([followed, pairValueForDisplay(value)]))
+    const own = values.map((value) => createTokenForPair([followed, pairValueForDisplay(value)]))
     lines = wrap([...own, ...tokensOf(partition).filter(({ keys }) => keys[0] !== followed)])
   }
   const lineHeight = row.height / row.lines

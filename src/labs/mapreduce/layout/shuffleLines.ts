@@ -2,8 +2,8 @@ import type { BezierCurve, Point } from '../../../scene/graphics/geometry.ts'
 import type { JobViewModel } from '../model/jobViewModel.ts'
 import type { PartitionFetchStatus } from '../model/reduceTasks.ts'
 import { rowOfRect } from './evenDivision.ts'
-import { boxAtJobColumnAndRow, type JobLayout } from './jobLayout.ts'
-import { shuffleCurve, shuffleLineEndAtReducer } from './messageCurves.ts'
+import { findJobFigureBox, type JobLayout } from './jobLayout.ts'
+import { curveFromPartitionToReducer, shuffleLineEndAtReducer } from './messageCurves.ts'
 import { findPartitionRowBox } from './partitionRows.ts'
 
 /** The line from one partition of a map task's output to its reducer. */
@@ -21,7 +21,7 @@ export interface ShuffleLineShape {
 /** Returns one line for each partition that is not empty. Returns no lines if tasks are drawn as tiles. */
 export function layOutShuffleLines({ maps, reduces }: JobViewModel, layout: JobLayout): ShuffleLineShape[] {
   return reduces.flatMap((reduce) => {
-    const box = boxAtJobColumnAndRow(layout, 'reduce', reduce.index)
+    const box = findJobFigureBox(layout, 'reduce', reduce.index)
     if (box === undefined) return []
     return reduce.pieces.flatMap((status, map): ShuffleLineShape[] => {
       const row = findPartitionRowBox(maps[map], reduce.index, layout)
@@ -30,7 +30,7 @@ export function layOutShuffleLines({ maps, reduces }: JobViewModel, layout: JobL
       const records = maps[map]?.partitions?.[reduce.index]?.records ?? 1
       // A small box has a single row for all partitions, so the lines start at evenly spaced heights on its edge.
       const start = layout.detailed.maps ? row : rowOfRect(row, reduces.length, 0, reduce.index)
-      const curve = shuffleCurve(start, entryPoint, layout.zoom)
+      const curve = curveFromPartitionToReducer(start, entryPoint, layout.zoom)
       const width = (1.1 + 1.2 * Math.min(2.2, Math.log2(records + 1))) * Math.min(1, layout.zoom)
       return [
         {

@@ -7,7 +7,7 @@ import type { JobViewModel } from '../model/jobViewModel.ts'
 import type { PartitionFetchStatus } from '../model/reduceTasks.ts'
 import type { JobColumn } from './columnWidths.ts'
 import { rowOfRect } from './evenDivision.ts'
-import { shuffleCurve, shuffleLineEndAtReducer } from './messageCurves.ts'
+import { curveFromPartitionToReducer, shuffleLineEndAtReducer } from './messageCurves.ts'
 
 /** The line from a partition to its reducer in the thumbnail. */
 export interface ThumbnailShuffleLine {
@@ -51,7 +51,11 @@ export function layOutJobThumbnail(
       pieces.flatMap((status, map): ThumbnailShuffleLine[] => {
         if (status === 'none') return []
         const start = rowOfRect(boxAt('partition', map), reduces.length, 0, index)
-        const curve = shuffleCurve(start, shuffleLineEndAtReducer(boxAt('reduce', index), map, maps.length, unit), 0)
+        const curve = curveFromPartitionToReducer(
+          start,
+          shuffleLineEndAtReducer(boxAt('reduce', index), map, maps.length, unit),
+          0,
+        )
         return [{ reducer: index, status, isNext: flying?.map === map && flying.to === index, curve }]
       }),
     ),

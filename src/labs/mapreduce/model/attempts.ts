@@ -8,7 +8,7 @@ import type {
   TaskAttemptId,
   TrackedTaskAttempt,
 } from '../../../protocols/mapreduce/state.ts'
-import { attemptIdOfHdfsUser, findTaskOfJob, parseAttemptId } from '../../../protocols/mapreduce/state.ts'
+import { attemptIdOfHdfsClient, findTaskOfJob, parseAttemptId } from '../../../protocols/mapreduce/state.ts'
 import { findJobOnMaster } from './displayedJob.ts'
 
 /**
@@ -16,7 +16,7 @@ import { findJobOnMaster } from './displayedJob.ts'
  * the name of a client's write.
  */
 export function tryParseAttemptId(text: string): ReturnType<typeof parseAttemptId> | undefined {
-  const id = attemptIdOfHdfsUser(text)
+  const id = attemptIdOfHdfsClient(text)
   return /^[mr]\d+\.\d+$/.test(id) ? parseAttemptId(id) : undefined
 }
 

@@ -24,11 +24,11 @@ export function findJobOnMaster(world: World<MapReduceState>): MapReduceJob | nu
 /** Returns the position of the displayed job in its chain, starting at 1. */
 export const positionOfDisplayedJob = (world: World<MapReduceState>): number => findJobOnMaster(world)?.chain?.job ?? 1
 
-export function shapeOfDisplayedJob(world: World<MapReduceState>, config: MapReduceConfig): JobProcessingOptions {
+export function optionsOfDisplayedJob(world: World<MapReduceState>, config: MapReduceConfig): JobProcessingOptions {
   return mapReduceSettingsOf(config, undefined, positionOfDisplayedJob(world)).shape
 }
 
-export const shapeOfEachJob = (config: MapReduceConfig): JobProcessingOptions[] =>
+export const processingOptionsOfEachJob = (config: MapReduceConfig): JobProcessingOptions[] =>
   settingsOfEachJob(config).map(({ shape }) => shape)
 
 /** Returns the client's input files, or for a later job of a chain the previous job's output files in HDFS. */

@@ -3,7 +3,7 @@ import type { ByteString } from '../../../engine/input/utf8.ts'
 import { decodeUtf8 } from '../../../engine/input/utf8.ts'
 import { contentsOfFileData } from '../../../protocols/hdfs/fileData.ts'
 import type { FileReadProgress } from '../../../protocols/hdfs/state.ts'
-import { PREVIEW_LINE_LIMITS } from '../../../protocols/mapreduce/constants.ts'
+import { MAP_PREVIEW_LINE_LIMITS } from '../../../protocols/mapreduce/constants.ts'
 import { pairValueForDisplay } from '../../../protocols/mapreduce/data/byteStrings.ts'
 import { keyAsText, withoutTuplePrefix } from '../../../protocols/mapreduce/data/keys.ts'
 import {
@@ -47,10 +47,10 @@ export function computeEmittedPairs(attempt: MapAttempt | undefined, functions: 
       return { lines: [pairs.slice(0, MAX_SHOWN_RECORDED_PAIRS).map(decodePairForDisplay)], count: pairs.length }
     }
     const records = readRecordsOfSplit(attempt.split, contentsOfFileData(attempt.read.data), functions.map)
-    const pairs = runMap(records.slice(0, PREVIEW_LINE_LIMITS.drawn), attempt.split.file, functions)
+    const pairs = runMap(records.slice(0, MAP_PREVIEW_LINE_LIMITS.drawn), attempt.split.file, functions)
     return {
       lines: pairs.map((line) => line.map(decodePairForDisplay)),
-      count: records.length > PREVIEW_LINE_LIMITS.drawn ? undefined : pairs.flat().length,
+      count: records.length > MAP_PREVIEW_LINE_LIMITS.drawn ? undefined : pairs.flat().length,
     }
   })
 }

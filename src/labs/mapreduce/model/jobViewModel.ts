@@ -11,7 +11,7 @@ import {
   type MapReduceJob,
   type MapReduceState,
 } from '../../../protocols/mapreduce/state.ts'
-import { findJobOnMaster, inputOfDisplayedJob, shapeOfDisplayedJob } from './displayedJob.ts'
+import { findJobOnMaster, inputOfDisplayedJob, optionsOfDisplayedJob } from './displayedJob.ts'
 import { findInputWritePipelines, type InputWritePipeline } from './inputPipelines.ts'
 import { buildSplitViewModels, type InputSplitViewModel, planInputSplits } from './inputSplits.ts'
 import { buildMapTaskViewModels, type MapTaskViewModel } from './mapTasks.ts'
@@ -49,7 +49,7 @@ export function buildJobViewModel(
 ): JobViewModel {
   const job = findJobOnMaster(frame)
   const client = findClientState(frame)
-  const shape = shapeOfDisplayedJob(frame, config)
+  const shape = optionsOfDisplayedJob(frame, config)
   const splits = buildSplitViewModels(frame, inputOfDisplayedJob(frame), job, config, detailed)
   const maps =
     config.input === undefined ? [] : buildMapTaskViewModels(frame, job, splits, detailed ? shape : undefined)
@@ -91,6 +91,6 @@ export function countJobTasks(
 ): Record<'maps' | 'reducers', number> {
   const job = findJobOnMaster(world)
   if (job !== null && job.maps.length > 0) return { maps: job.maps.length, reducers: job.reduces.length }
-  const reducers = config.input === undefined ? 0 : shapeOfDisplayedJob(world, config).reducers
+  const reducers = config.input === undefined ? 0 : optionsOfDisplayedJob(world, config).reducers
   return { maps: planInputSplits(inputOfDisplayedJob(world), config).length, reducers }
 }

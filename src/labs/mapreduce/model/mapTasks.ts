@@ -1,8 +1,8 @@
 import type { ByteString } from '../../../engine/input/utf8.ts'
 import type { World } from '../../../engine/kernel/world.ts'
+import { cacheByIdentity } from '../../../protocols/collections.ts'
 import { parsePair } from '../../../protocols/mapreduce/data/pairs.ts'
 import type { JobProcessingOptions } from '../../../protocols/mapreduce/data/taskExecution.ts'
-import { cacheByIdentity } from '../../../protocols/collections.ts'
 import {
   formatAttemptId,
   type KeyValuePair,

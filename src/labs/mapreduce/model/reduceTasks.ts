@@ -2,6 +2,7 @@ import { range, rollup } from 'd3-array'
 import type { ByteString } from '../../../engine/input/utf8.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
+import { cacheByIdentity } from '../../../protocols/collections.ts'
 import { pairValueForDisplay } from '../../../protocols/mapreduce/data/byteStrings.ts'
 import { keyAsText } from '../../../protocols/mapreduce/data/keys.ts'
 import {
@@ -12,7 +13,6 @@ import {
 } from '../../../protocols/mapreduce/data/pairs.ts'
 import { alphabetIndexOfFirstLetter, formatReducerLetterRange } from '../../../protocols/mapreduce/data/partitioners.ts'
 import type { JobProcessingOptions } from '../../../protocols/mapreduce/data/taskExecution.ts'
-import { cacheByIdentity } from '../../../protocols/collections.ts'
 import {
   type FetchedPartition,
   formatAttemptId,
@@ -33,7 +33,7 @@ import { findWorkerOfDisplayedJob, summarizeAttempts } from './attempts.ts'
 import { decodePairForDisplay } from './emittedPairs.ts'
 import type { MapTaskViewModel } from './mapTasks.ts'
 import { findClientState } from './nodeStates.ts'
-import { findReducedGroups, type ReducedGroup, sortKeysForPreview } from './reducerGroups.ts'
+import { findReduceCallsOfAttempt, type ReduceCall, sortArrivedKeysForDisplay } from './reducerGroups.ts'
 
 /** One key at its reducer, with its values. */
 export interface ReducerKeyWithValues {
@@ -214,13 +214,13 @@ function rowsOf(
       sum: undefined,
       isInOrder: true,
     }))
-  const groups = attempt && findReducedGroups(attempt, own)
+  const groups = attempt && findReduceCallsOfAttempt(attempt, own)
   if (groups !== undefined) return groups.map(rowOfGroup)
   const pieces = attempt?.pieces ?? []
   const before = pieces.slice(0, pieces.length - fresh.length)
   const [values, freshOf] = [valuesByKey(before), valuesByKey(fresh)]
   const keys = new Set([...values.keys(), ...freshOf.keys(), ...toCome])
-  return (recorded ? sortRecordedKeys(recorded, [...keys]) : sortKeysForPreview([...keys], own)).map((key) => ({
+  return (recorded ? sortRecordedKeys(recorded, [...keys]) : sortArrivedKeysForDisplay([...keys], own)).map((key) => ({
     word: keyAsText(key),
     values: values.get(key) ?? [],
     fresh: freshOf.get(key) ?? [],
@@ -228,7 +228,7 @@ function rowsOf(
   }))
 }
 
-function rowOfGroup(group: ReducedGroup): ReducerKeyWithValues {
+function rowOfGroup(group: ReduceCall): ReducerKeyWithValues {
   const { key, keys, values, output } = group
   const emitted = output.map(([other]) => other).filter((other) => other !== key)
   return {
@@ -243,7 +243,7 @@ function rowOfGroup(group: ReducedGroup): ReducerKeyWithValues {
 }
 
 /** Returns the value if reduce wrote one pair under the group's key. Otherwise returns the pair, or a count. */
-function describeGroupOutput({ key, output }: ReducedGroup): ValueOfPair {
+function describeGroupOutput({ key, output }: ReduceCall): ValueOfPair {
   const [first] = output
   if (first === undefined) return 'no pairs'
   if (output.length > 1) return formatCountWithSeparators(output.length, 'pair')
@@ -251,13 +251,14 @@ function describeGroupOutput({ key, output }: ReducedGroup): ValueOfPair {
 }
 
 /** Returns the keys in a row’s group, and the keys that reduce emitted for that group. */
-export const wordsOfRow = ({ word, equalWords = [], emittedWords = [] }: ReducerKeyWithValues): string[] => [
+export const keysInReducerRow = ({ word, equalWords = [], emittedWords = [] }: ReducerKeyWithValues): string[] => [
   word,
   ...equalWords,
   ...emittedWords,
 ]
 
-export const isRowOfWord = (row: ReducerKeyWithValues, word: string): boolean => wordsOfRow(row).includes(word)
+export const reducerRowContainsKey = (row: ReducerKeyWithValues, word: string): boolean =>
+  keysInReducerRow(row).includes(word)
 
 const valuesByKey = (pieces: readonly FetchedPartition[]) =>
   rollup(

@@ -1,5 +1,5 @@
 import type { ByteString } from '../../../engine/input/utf8.ts'
-import { sortKeysByDefault } from '../../../protocols/mapreduce/data/keys.ts'
+import { sortKeysInDefaultOrder } from '../../../protocols/mapreduce/data/keys.ts'
 import { parseKeysWithValues, parsePairs } from '../../../protocols/mapreduce/data/pairs.ts'
 import { sortKeysIntoGroups } from '../../../protocols/mapreduce/data/shuffleRules.ts'
 import type { KeyValuePair, ReduceAttempt, UserJobFunctions, ValueOfPair } from '../../../protocols/mapreduce/state.ts'
@@ -7,7 +7,7 @@ import { catchUserFunctionError, finishesWithinWorkLimit } from '../../../protoc
 import { getOrCreate } from '../getOrCreate.ts'
 
 /** One call of reduce. */
-export interface ReducedGroup {
+export interface ReduceCall {
   /** The key that reduce received. */
   readonly key: ByteString
   /** That key, and the other keys that the job's compare function finds equal to it. */
@@ -20,13 +20,13 @@ export interface ReducedGroup {
  * The reduce calls of each attempt. The cache key is the attempt's list of fetched partitions, which no longer changes
  * once reduce has run.
  */
-const groupCache = new WeakMap<ReduceAttempt['pieces'], readonly ReducedGroup[]>()
+const groupCache = new WeakMap<ReduceAttempt['pieces'], readonly ReduceCall[]>()
 
 /** Returns the calls of reduce in an attempt, in order. Returns undefined if reduce has not run yet. */
-export function findReducedGroups(
+export function findReduceCallsOfAttempt(
   { grouped, output, rowsPerGroup, pieces }: ReduceAttempt,
   own: UserJobFunctions | undefined,
-): readonly ReducedGroup[] | undefined {
+): readonly ReduceCall[] | undefined {
   if (grouped === null) return undefined
   return getOrCreate(groupCache, pieces, () => {
     const rows = parsePairs(output ?? '')
@@ -59,11 +59,11 @@ const PREVIEW_SORT_LIMITS = { keys: 200, work: 5_000_000 } as const
  * Orders the keys of a reducer that has not sorted them yet. If the job's compare function fails or would take too
  * long, the keys stay in the order in which they arrived.
  */
-export function sortKeysForPreview(
+export function sortArrivedKeysForDisplay(
   keys: readonly ByteString[],
   own: UserJobFunctions | undefined,
 ): readonly ByteString[] {
-  if (own?.compare === undefined) return sortKeysByDefault(keys)
+  if (own?.compare === undefined) return sortKeysInDefaultOrder(keys)
   let ordered = keys
   if (keys.length > PREVIEW_SORT_LIMITS.keys) return ordered
   finishesWithinWorkLimit(PREVIEW_SORT_LIMITS.work, () => {

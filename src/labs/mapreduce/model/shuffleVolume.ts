@@ -1,7 +1,7 @@
 import { sum } from 'd3-array'
 import type { World } from '../../../engine/kernel/world.ts'
-import { parsePairs, payloadSizeOfPair } from '../../../protocols/mapreduce/data/pairs.ts'
 import { cacheByIdentity } from '../../../protocols/collections.ts'
+import { parsePairs, payloadSizeOfPair } from '../../../protocols/mapreduce/data/pairs.ts'
 import {
   formatAttemptId,
   type MapOutputPartition,

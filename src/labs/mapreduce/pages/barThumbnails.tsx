@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import {
   HDFS_BLOCK_MB,
-  simulateStoredFile,
+  simulateHdfsFileWrite,
   storedFileUrlCodec,
 } from '../../../page-models/mapreduce/blocks/storedFile.ts'
 import { scaleOutUrlCodec, simulateScaleOut } from '../../../page-models/mapreduce/scale-out/jobTimes.ts'
@@ -33,6 +33,6 @@ export function drawScaleOutThumbnail(urlState: string, size: ElementSize): Reac
 }
 
 export function drawStoredFileThumbnail(urlState: string, size: ElementSize): ReactNode {
-  const sizes = simulateStoredFile(storedFileUrlCodec.read(urlState)).blocks.map(({ size_mb }) => size_mb)
+  const sizes = simulateHdfsFileWrite(storedFileUrlCodec.read(urlState)).blocks.map(({ size_mb }) => size_mb)
   return drawBars(sizes, HDFS_BLOCK_MB, 'var(--key)', size)
 }

@@ -7,7 +7,7 @@ import { useView } from '../../../store/view.ts'
 import shared from '../../../ui/panes/NodeInspector.module.css'
 import { NodeInspector } from '../../../ui/panes/NodeInspector.tsx'
 import { JobActionBar } from '../controls/JobActionBar.tsx'
-import { mapReduceNodeActions } from '../controls/nodeActions.ts'
+import { buildMapReduceNodeMenu } from '../controls/nodeActions.ts'
 import { currentJobPhase, type JobDisplayPhase } from '../model/jobPhase.ts'
 import { buildJobViewModel, countJobTasks, type JobViewModel } from '../model/jobViewModel.ts'
 import { buildPhaseDetails } from '../model/phaseDetails.ts'
@@ -78,7 +78,7 @@ function Sections({ opened }: { opened: MapReduceRun }) {
         <NodeInspector
           address={selected}
           statusText={describeMapReduceNode(world, String(selected))}
-          actions={mapReduceNodeActions(String(selected), world)}
+          actions={buildMapReduceNodeMenu(String(selected), world)}
         />
       )}
     </div>

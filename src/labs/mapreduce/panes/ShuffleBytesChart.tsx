@@ -2,9 +2,9 @@ import { use } from 'react'
 import { mapReduceClusterOf } from '../../../protocols/mapreduce/cluster.ts'
 import { recordedJobOf } from '../../../protocols/mapreduce/recorded/schema.ts'
 import { findCombinerOutputMismatch } from '../../../protocols/mapreduce/user-functions/combinerMismatch.ts'
-import { WholeStackLayerContext } from '../../../ui/stage/stackLayerContext.ts'
+import { StackLayerNodeMenuContext } from '../../../ui/stage/stackLayerContext.ts'
 import { formatNumberWithSeparators } from '../../../ui/timeline/timelineText.ts'
-import { findJobOnMaster, shapeOfDisplayedJob } from '../model/displayedJob.ts'
+import { findJobOnMaster, optionsOfDisplayedJob } from '../model/displayedJob.ts'
 import { compareShuffleSizes, type ShuffleSizeComparison } from '../model/shuffleVolume.ts'
 import type { MapReduceRun } from '../typedRun.ts'
 import { editMapReduceConfig } from '../typedRun.ts'
@@ -19,7 +19,7 @@ export function ShuffleBytesChart({ opened }: { opened: MapReduceRun }) {
   const world = opened.frame
   const { config } = opened.scenario
   const job = findJobOnMaster(world)
-  const { combiner, own } = shapeOfDisplayedJob(world, config)
+  const { combiner, own } = optionsOfDisplayedJob(world, config)
   const bytes = compareShuffleSizes(world, job, combiner)
   const canCombine = own === undefined || own.combine !== undefined
   const recorded = recordedJobOf(config)
@@ -39,7 +39,7 @@ export function ShuffleBytesChart({ opened }: { opened: MapReduceRun }) {
     <>
       <header className={styles.head}>
         <span>With and without a combiner</span>
-        {!use(WholeStackLayerContext) && recorded === undefined && <CombinerSwitch on={config.combiner} />}
+        {!use(StackLayerNodeMenuContext) && recorded === undefined && <CombinerSwitch on={config.combiner} />}
       </header>
       <div className={styles.bars}>
         <Bar name="with" bytes={bytes} />

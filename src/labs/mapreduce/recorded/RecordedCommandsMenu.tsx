@@ -5,7 +5,7 @@ import { Popup } from '../../../ui/menus/Popup.tsx'
 import styles from './RecordedCommandsMenu.module.css'
 
 /** Why the input and the settings of a recorded job are fixed. */
-export const RECORDED_SETTING_REASON =
+export const WHY_RECORDED_JOB_IS_FIXED =
   'A recorded job cannot run its commands again, so its input, mappers, reducers, partitioner and combiner are fixed.'
 
 /**

@@ -1,10 +1,10 @@
 import { groups } from 'd3-array'
 import type { ByteString } from '../../../engine/input/utf8.ts'
 import { encodeUtf8 } from '../../../engine/input/utf8.ts'
+import { cacheByIdentity } from '../../../protocols/collections.ts'
 import { escapeRecordedKey } from '../../../protocols/mapreduce/recorded/replay.ts'
 import type { RecordedJob } from '../../../protocols/mapreduce/recorded/schema.ts'
 import { keyOrderOfRecordedJob, partitionerOfRecordedJob } from '../../../protocols/mapreduce/recorded/shuffle.ts'
-import { cacheByIdentity } from '../../../protocols/collections.ts'
 import type { KeyValuePair } from '../../../protocols/mapreduce/state.ts'
 
 /** Returns the keys that the mappers emitted, each with its number of pairs, most frequent first. */

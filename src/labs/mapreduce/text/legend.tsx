@@ -1,4 +1,4 @@
-import { categoryFill, categoryStyleOf } from '../../../scene/graphics/categoryStyle.ts'
+import { getCategoryStyleForIndex, getSvgFillForCategory } from '../../../scene/graphics/categoryStyle.ts'
 import type { LegendEntry } from '../../lab.ts'
 
 /** The legend entries for reducer patterns, repeated tasks, the shuffle and block replicas. */
@@ -12,7 +12,7 @@ export const mapReduceLegend: readonly LegendEntry[] = [
         width="16"
         height="16"
         rx="2"
-        fill={categoryFill(categoryStyleOf(reducer))}
+        fill={getSvgFillForCategory(getCategoryStyleForIndex(reducer))}
       />
     )),
     name: 'Solid, stripes, dots',

@@ -9,7 +9,7 @@ import type {
   TaskAttemptId,
 } from '../../../protocols/mapreduce/state.ts'
 import { MAPREDUCE_CLIENT, MAPREDUCE_MASTER, NAMENODE, parseAttemptId } from '../../../protocols/mapreduce/state.ts'
-import { categoryStyleOf } from '../../../scene/graphics/categoryStyle.ts'
+import { getCategoryStyleForIndex } from '../../../scene/graphics/categoryStyle.ts'
 import type { GanttTaskBar } from '../../../scene/timeline/spaceTimeLayout.ts'
 import { hasAttemptEnded, isBackupAttempt } from '../model/attempts.ts'
 import { createRecordingScanner } from '../recordingScans.ts'
@@ -30,7 +30,7 @@ const scanTaskBars = createRecordingScanner((): ScannedBars => ({ bars: [], open
  * step in which the attempt ends, is killed, or is lost in a crash. Returns undefined if there is no job, and the
  * timeline then shows messages.
  */
-export function mapReduceTaskBars(
+export function buildTaskTimelineBars(
   recording: Recording<MapReduceState>,
   length: number,
 ): readonly GanttTaskBar[] | undefined {
@@ -91,7 +91,7 @@ function describeAttempt(
   return {
     label: `${title}${isBackup ? ' backup' : again ? ' rerun' : ''}${slow > 1 ? ', slow' : ''}${chain ? ` (job ${chain.job})` : ''}`,
     shortLabels: [title, `${kind[0]}${task}`],
-    tone: again ? 'again' : kind === 'map' ? 'plain' : `cat-${categoryStyleOf(task)}`,
+    tone: again ? 'again' : kind === 'map' ? 'plain' : `cat-${getCategoryStyleForIndex(task)}`,
   }
 }
 
@@ -104,7 +104,7 @@ function hasJob(recording: Recording<MapReduceState>): boolean {
  * Returns the timeline lanes: the workers in the order of the scenario. Without a job, the client and the namenode come
  * first.
  */
-export function nodesOnMapReduceTimeline(recording: Recording<MapReduceState>): readonly Address[] {
+export function listMapReduceTimelineLanes(recording: Recording<MapReduceState>): readonly Address[] {
   const workers = recording.addressesAt(0).filter((address) => recording.stateAt(address, 0)?.role === 'worker')
   return hasJob(recording) ? workers : [MAPREDUCE_CLIENT, NAMENODE, ...workers]
 }

@@ -6,22 +6,22 @@ import { useElementSize } from '../../../ui/hooks/useElementSize.ts'
 import { useFigureZoom } from '../../../ui/stage/zoom/figureZoom.ts'
 import { type FrameworkStyle, formatMesosTaskLabel, getActiveFrameworkStyles } from '../model/frameworkStyle.ts'
 import type { OfferAwaitingUser } from '../model/openOffers.ts'
+import { DraggableWaitingTasks, TaskResourceBars } from './DraggableWaitingTasks.tsx'
 import {
+  clearPickedUpTask,
   closeOfferAnswerEditor,
-  type OfferAnswerProps,
+  type OfferAnswerEditorPartProps,
   placeRemainingTasks,
   previewTaskPlacement,
-  releaseHeldTask,
 } from './draft.ts'
 import { checkPlacementConditions, formatPlacementFeedback } from './goal.ts'
-import { narrateOfferDraft } from './narration.ts'
+import { narrateUnsentOfferAnswer } from './narration.ts'
 import styles from './OfferAnswerEditor.module.css'
 import { OfferAnswerSummary } from './OfferAnswerSummary.tsx'
-import { OfferedAgents } from './OfferedAgents.tsx'
+import { OfferedAgentDropTargets } from './OfferedAgentDropTargets.tsx'
 import type { ResourceBarScale } from './previewShapes.ts'
 import { TaskPlacementList } from './TaskPlacementList.tsx'
 import { useTaskDrag } from './useTaskDrag.ts'
-import { TaskResourceBars, WaitingTaskTray } from './WaitingTaskTray.tsx'
 
 /** The smallest size in pixels at which the editor draws the offered agents. A smaller editor shows a list of tasks. */
 const MIN_DRAWING_SIZE = { width: 700, height: 370 } as const
@@ -30,7 +30,11 @@ const MIN_DRAWING_SIZE = { width: 700, height: 370 } as const
  * Lets the user act as the framework's scheduler, by dragging or clicking tasks onto the offered agents. The editor
  * replaces the cluster figure while it is open.
  */
-export function OfferAnswerEditor({ world, answer, draft }: Omit<OfferAnswerProps, 'labelOf'> & { world: MesosWorld }) {
+export function OfferAnswerEditor({
+  world,
+  answer,
+  draft,
+}: Omit<OfferAnswerEditorPartProps, 'labelOf'> & { world: MesosWorld }) {
   const { framework, waiting } = answer
   const identity = useMemo(() => getActiveFrameworkStyles(world).get(framework) as FrameworkStyle, [world, framework])
   const zoom = useFigureZoom()
@@ -42,7 +46,7 @@ export function OfferAnswerEditor({ world, answer, draft }: Omit<OfferAnswerProp
   const say = useView((view) => view.overrideNarration)
   // While the editor is open, the narration describes the user's unsent answer instead of the current step.
   useEffect(() => {
-    say(narrateOfferDraft(answer, draft, (task) => labelIn(answer, identity, task), feedback))
+    say(narrateUnsentOfferAnswer(answer, draft, (task) => labelIn(answer, identity, task), feedback))
   }, [answer, draft, identity, feedback, say])
   useEffect(() => () => say(undefined), [say])
   const isLaidOut = size !== undefined
@@ -55,14 +59,14 @@ export function OfferAnswerEditor({ world, answer, draft }: Omit<OfferAnswerProp
 
   const focusOn = (selector: string) => sheet.current?.querySelector<HTMLElement>(selector)?.focus()
   const placeTask = (task: string, agent: string) => {
-    if (!previewTaskPlacement(answer, draft.places, task, agent).isPossible) return releaseHeldTask()
-    releaseHeldTask({ places: { ...draft.places, [task]: agent } })
+    if (!previewTaskPlacement(answer, draft.places, task, agent).isPossible) return clearPickedUpTask()
+    clearPickedUpTask({ places: { ...draft.places, [task]: agent } })
     // Focus the next unplaced task, which saves keyboard users many key presses.
     const next = waiting.find(([name]) => name !== task && draft.places[name] === undefined)?.[0]
     focusOn(next === undefined ? '[data-send]' : taskButtonSelector(next))
   }
   const placeRemaining = () =>
-    releaseHeldTask({ places: placeRemainingTasks(answer, draft.places, frameworkStateOf(world, framework)) })
+    clearPickedUpTask({ places: placeRemainingTasks(answer, draft.places, frameworkStateOf(world, framework)) })
   const drag = useTaskDrag(dragImage, placeTask)
   const handleEscape = (event: KeyboardEvent) => {
     if (event.key !== 'Escape') return
@@ -71,7 +75,7 @@ export function OfferAnswerEditor({ world, answer, draft }: Omit<OfferAnswerProp
     else {
       drag.stop()
       focusOn(taskButtonSelector(draft.held))
-      releaseHeldTask()
+      clearPickedUpTask()
     }
   }
   const draggedTask = waiting.find(([name]) => name === drag.carried)
@@ -90,14 +94,14 @@ export function OfferAnswerEditor({ world, answer, draft }: Omit<OfferAnswerProp
   return (
     <section {...sheetProps} className={styles.sheet}>
       <div className={styles.ticket}>
-        <OfferedAgents
+        <OfferedAgentDropTargets
           {...shared}
           world={world}
           zoom={zoom}
           onPlace={placeTask}
           onScale={(found) => setScale((known) => (isSameData(known, found) ? known : found))}
         />
-        <WaitingTaskTray {...shared} {...appearance} drag={drag} onPlaceRemaining={placeRemaining} />
+        <DraggableWaitingTasks {...shared} {...appearance} drag={drag} onPlaceRemaining={placeRemaining} />
         {summary}
       </div>
       <div ref={dragImage} className={styles.hand} aria-hidden="true">

@@ -4,11 +4,11 @@ import { performAction } from '../../../store/session/performAction.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import {
   closeOfferAnswerEditor,
-  getRemainingResources,
-  type OfferAnswerProps,
-  offerDraftToAction,
-  previewHeldTask,
-  updateOfferAnswerDraft,
+  convertOfferAnswerToAction,
+  editUnsentOfferAnswer,
+  getUnusedOfferedResources,
+  type OfferAnswerEditorPartProps,
+  previewPickedUpTask,
 } from './draft.ts'
 import styles from './OfferAnswerEditor.module.css'
 
@@ -19,11 +19,11 @@ const MAX_ROWS = 4
  * Summarizes the user's answer to an offer, and shows the button that sends it. The summary lists the tasks to launch,
  * the resources to decline, and how long the master should not offer those resources again.
  */
-export function OfferAnswerSummary({ answer, draft, labelOf }: OfferAnswerProps) {
+export function OfferAnswerSummary({ answer, draft, labelOf }: OfferAnswerEditorPartProps) {
   const { places, over, refuse_s } = draft
   const launches = Object.entries(places)
-  const left = [...getRemainingResources(answer, places)]
-  const preview = previewHeldTask(answer, draft)
+  const left = [...getUnusedOfferedResources(answer, places)]
+  const preview = previewPickedUpTask(answer, draft)
   const times = sort(new Set([0, answer.refuse_s, 60]))
   return (
     <div className={styles.stub}>
@@ -61,7 +61,7 @@ export function OfferAnswerSummary({ answer, draft, labelOf }: OfferAnswerProps)
             key={seconds}
             type="button"
             aria-pressed={refuse_s === seconds}
-            onClick={() => updateOfferAnswerDraft({ refuse_s: seconds })}
+            onClick={() => editUnsentOfferAnswer({ refuse_s: seconds })}
           >
             {seconds === 60 ? '1 min' : `${seconds} s`}
           </button>
@@ -71,7 +71,7 @@ export function OfferAnswerSummary({ answer, draft, labelOf }: OfferAnswerProps)
         weight="solid"
         data-send=""
         onClick={() => {
-          if (performAction(offerDraftToAction(answer, draft))) closeOfferAnswerEditor()
+          if (performAction(convertOfferAnswerToAction(answer, draft))) closeOfferAnswerEditor()
         }}
       >
         {launches.length === 0 ? 'Decline the offer' : 'Launch tasks'}

@@ -1,13 +1,18 @@
 import { formatResources } from '../../../protocols/mesos/resources.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
-import { closeOfferAnswerEditor, type OfferAnswerProps, previewTaskPlacement, updateOfferAnswerDraft } from './draft.ts'
+import {
+  closeOfferAnswerEditor,
+  editUnsentOfferAnswer,
+  type OfferAnswerEditorPartProps,
+  previewTaskPlacement,
+} from './draft.ts'
 import styles from './OfferAnswerEditor.module.css'
 
 /** The maximum number of agent buttons per task. Agents on which the task fits come first. */
 const MAX_AGENTS = 12
 
 /** Lists the tasks with a button for each agent. Used when there is no space to draw the offer, as on a phone. */
-export function TaskPlacementList({ answer, draft, labelOf }: OfferAnswerProps) {
+export function TaskPlacementList({ answer, draft, labelOf }: OfferAnswerEditorPartProps) {
   const { places } = draft
   return (
     <div className={styles.list}>
@@ -39,7 +44,7 @@ export function TaskPlacementList({ answer, draft, labelOf }: OfferAnswerProps) 
                     disabled={!isPossible}
                     onClick={() => {
                       const { [task]: before, ...others } = places
-                      updateOfferAnswerDraft({ places: before === agent ? others : { ...others, [task]: agent } })
+                      editUnsentOfferAnswer({ places: before === agent ? others : { ...others, [task]: agent } })
                     }}
                   >
                     {agent}

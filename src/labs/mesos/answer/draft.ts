@@ -18,7 +18,7 @@ import { findOffersAwaitingUser, type OfferAwaitingUser } from '../model/openOff
 export type DraftTaskPlacements = Readonly<Record<string, string>>
 
 /** The user's unfinished answer to an offer. It does not affect the run until it is sent. */
-export interface OfferAnswerDraft {
+export interface UnsentOfferAnswer {
   readonly framework: string
   /** The IDs of the offers that this draft answers, joined into one string so that they are easy to compare. */
   readonly offers: string
@@ -34,40 +34,40 @@ export interface OfferAnswerDraft {
 }
 
 /** The props that all parts of the answer editor receive. */
-export interface OfferAnswerProps {
+export interface OfferAnswerEditorPartProps {
   answer: OfferAwaitingUser
-  draft: OfferAnswerDraft
+  draft: UnsentOfferAnswer
   /** Returns the short label of a task, such as "H1". */
   labelOf(task: string): string
 }
 
 /** The store for the current draft. The draft is kept while the user views another step. */
-export const useOfferAnswerDraft = create<{ readonly draft: OfferAnswerDraft | undefined }>(() => ({
+export const useUnsentOfferAnswer = create<{ readonly draft: UnsentOfferAnswer | undefined }>(() => ({
   draft: undefined,
 }))
 
 /** Starts an empty draft for a framework's open offers. */
 export function openOfferAnswerEditor({ framework, offers, refuse_s }: OfferAwaitingUser): void {
   const draft = { framework, offers, places: {}, held: undefined, over: undefined, refuse_s }
-  useOfferAnswerDraft.setState({ draft })
+  useUnsentOfferAnswer.setState({ draft })
 }
 
-export function updateOfferAnswerDraft(change: Partial<OfferAnswerDraft>): void {
-  useOfferAnswerDraft.setState(({ draft }) => ({ draft: draft && { ...draft, ...change } }))
+export function editUnsentOfferAnswer(change: Partial<UnsentOfferAnswer>): void {
+  useUnsentOfferAnswer.setState(({ draft }) => ({ draft: draft && { ...draft, ...change } }))
 }
 
 /** Puts down the task that the user has picked up, and applies any other change to the draft. */
-export function releaseHeldTask(change: Partial<OfferAnswerDraft> = {}): void {
-  updateOfferAnswerDraft({ ...change, held: undefined, over: undefined })
+export function clearPickedUpTask(change: Partial<UnsentOfferAnswer> = {}): void {
+  editUnsentOfferAnswer({ ...change, held: undefined, over: undefined })
 }
 
 export function closeOfferAnswerEditor(): void {
-  useOfferAnswerDraft.setState({ draft: undefined })
+  useUnsentOfferAnswer.setState({ draft: undefined })
 }
 
 /** Returns the offers that a draft answers, or undefined if they are not open in this world. */
 export function findOfferAnsweredByDraft(
-  draft: OfferAnswerDraft | undefined,
+  draft: UnsentOfferAnswer | undefined,
   world: MesosWorld,
 ): OfferAwaitingUser | undefined {
   if (draft === undefined) return undefined
@@ -77,7 +77,7 @@ export function findOfferAnsweredByDraft(
 }
 
 /** Returns each agent's offered resources minus the placed tasks. These resources go back to the master. */
-export function getRemainingResources(
+export function getUnusedOfferedResources(
   { offered, waiting }: OfferAwaitingUser,
   placements: DraftTaskPlacements,
 ): Map<string, Resources> {
@@ -97,7 +97,7 @@ export function previewTaskPlacement(
   agent: string,
 ) {
   const { [name]: _, ...others } = placements
-  const before = getRemainingResources(answer, others)
+  const before = getUnusedOfferedResources(answer, others)
   const task = getWaitingTask(answer, name)
   const available = before.get(agent) ?? NO_RESOURCES
   const isPossible = resourcesFit(task, available)
@@ -122,7 +122,7 @@ export function previewTaskPlacement(
 /**
  * Previews placing the task that the user holds on the agent under the pointer. Returns undefined if either is missing.
  */
-export const previewHeldTask = (answer: OfferAwaitingUser, { places, held, over }: OfferAnswerDraft) =>
+export const previewPickedUpTask = (answer: OfferAwaitingUser, { places, held, over }: UnsentOfferAnswer) =>
   held === undefined || over === undefined ? undefined : previewTaskPlacement(answer, places, held, over)
 
 export const getWaitingTask = ({ waiting }: OfferAwaitingUser, name: string): FrameworkTask =>
@@ -138,14 +138,17 @@ export function placeRemainingTasks(
   placements: DraftTaskPlacements,
   state: FrameworkState,
 ): DraftTaskPlacements {
-  const parts = toAgentResources(getRemainingResources(answer, placements))
+  const parts = toAgentResources(getUnusedOfferedResources(answer, placements))
   const queue = state.queue.filter((name) => placements[name] === undefined)
   const { launches } = planTaskLaunches({ ...state, queue, policy: 'greedy', tasksPerOffer: null }, parts)
   return { ...placements, ...Object.fromEntries(launches.map(({ task, agent }) => [task, agent])) }
 }
 
 /** Converts the draft to a scenario action: `accept` with its launches, or `decline` if no task is placed. */
-export function offerDraftToAction(answer: OfferAwaitingUser, { places, refuse_s }: OfferAnswerDraft): ScenarioAction {
+export function convertOfferAnswerToAction(
+  answer: OfferAwaitingUser,
+  { places, refuse_s }: UnsentOfferAnswer,
+): ScenarioAction {
   const launches = Object.entries(places).map(([task, agent]) => ({ task, agent }))
   return launches.length === 0
     ? { do: 'decline', framework: answer.framework, refuse_s }

@@ -5,7 +5,7 @@ import { type FrameworkTask, isTaskActive } from '../../../protocols/mesos/state
 import { frameworkStateOf, type MesosWorld } from '../../../protocols/mesos/world.ts'
 import type { InvariantStatus } from '../../../scene/invariantStatus.ts'
 import { formatMesosTaskLabel, getActiveFrameworkStyles } from '../model/frameworkStyle.ts'
-import { getMesosParticipants } from '../model/participants.ts'
+import { getMesosAgentsAndFrameworks } from '../model/participants.ts'
 import { type DraftTaskPlacements, findAgentsThatFit } from './draft.ts'
 
 /**
@@ -95,7 +95,7 @@ function checkSpaceForOthers(
   framework: string,
   tasks: readonly PlacedTask[],
 ): PlacementGoalCondition | undefined {
-  const { agents, frameworks } = getMesosParticipants(world)
+  const { agents, frameworks } = getMesosAgentsAndFrameworks(world)
   const [competitor] = frameworks.flatMap((name) => {
     const next = Object.values(tasksOf(world, name)).find(
       (task) => task.state === 'waiting' && agents.some(({ total }) => resourcesFit(task, total)),

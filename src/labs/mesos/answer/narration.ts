@@ -1,20 +1,20 @@
+import type { Sentence } from '../../../engine/record/stepNote.ts'
 import { changedValueInSentence, nodeInSentence, say } from '../../../narration/sentence.ts'
-import { type Sentence } from '../../../engine/record/stepNote.ts'
 import { formatShortList } from '../../../protocols/mesos/messages.ts'
 import { formatResources, RESOURCE_LABELS } from '../../../protocols/mesos/resources.ts'
 import type { OfferAwaitingUser } from '../model/openOffers.ts'
 import {
   findAgentsThatFit,
-  getRemainingResources,
+  getUnusedOfferedResources,
   getWaitingTask,
-  type OfferAnswerDraft,
   previewTaskPlacement,
+  type UnsentOfferAnswer,
 } from './draft.ts'
 
 /** Returns the narration while the user composes an answer. It previews the effect of the next placement. */
-export function narrateOfferDraft(
+export function narrateUnsentOfferAnswer(
   answer: OfferAwaitingUser,
-  draft: OfferAnswerDraft,
+  draft: UnsentOfferAnswer,
   labelOf: (task: string) => string,
   feedback?: string,
 ): Sentence {
@@ -34,7 +34,7 @@ export function narrateOfferDraft(
   const task = getWaitingTask(answer, held)
   if (over === undefined) {
     const { [held]: _, ...others } = places
-    const agents = findAgentsThatFit(task, getRemainingResources(answer, others))
+    const agents = findAgentsThatFit(task, getUnusedOfferedResources(answer, others))
     return agents.length === 0
       ? say`${you} ${name} needs ${formatResources(task)} and ${changedValueInSentence('fits on none of the offered agents')}.`
       : say`${you} ${name} needs ${formatResources(task)} and fits on ${formatShortList(agents)}.`

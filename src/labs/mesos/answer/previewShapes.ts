@@ -13,7 +13,7 @@ import { type AgentShape, buildResourceBar, getAgentInputFiles } from '../layout
 import type { AgentLayout } from '../layout/stageLayout.ts'
 import { getAllFrameworkStyles } from '../model/frameworkStyle.ts'
 import type { OfferAwaitingUser } from '../model/openOffers.ts'
-import { getRemainingResources, getWaitingTask, type OfferAnswerDraft, previewHeldTask } from './draft.ts'
+import { getUnusedOfferedResources, getWaitingTask, previewPickedUpTask, type UnsentOfferAnswer } from './draft.ts'
 
 /**
  * Returns the shapes of the offered agents, as they would look if the user's answer were sent now. If the user is
@@ -22,15 +22,16 @@ import { getRemainingResources, getWaitingTask, type OfferAnswerDraft, previewHe
 export function buildOfferedAgentShapes(
   world: MesosWorld,
   answer: OfferAwaitingUser,
-  draft: OfferAnswerDraft,
+  draft: UnsentOfferAnswer,
   positions: readonly AgentLayout[],
   zoom: number,
 ): AgentShape[] {
   const { held, over } = draft
-  const isPreviewing = held !== undefined && over !== undefined && previewHeldTask(answer, draft)?.isPossible === true
+  const isPreviewing =
+    held !== undefined && over !== undefined && previewPickedUpTask(answer, draft)?.isPossible === true
   const placed = isPreviewing ? { ...draft.places, [held]: over } : draft.places
   const identities = getAllFrameworkStyles(world)
-  const left = getRemainingResources(answer, placed)
+  const left = getUnusedOfferedResources(answer, placed)
   const files = getAgentInputFiles(world)
   const { agents } = leadingMasterState(world)
   return positions.map((place) => {

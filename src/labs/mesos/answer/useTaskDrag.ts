@@ -1,6 +1,6 @@
 import { type PointerEvent, type RefObject, useRef, useState } from 'react'
 import type { Point } from '../../../scene/graphics/geometry.ts'
-import { releaseHeldTask, updateOfferAnswerDraft } from './draft.ts'
+import { clearPickedUpTask, editUnsentOfferAnswer } from './draft.ts'
 
 /** The distance in pixels that the pointer must move before a press becomes a drag. */
 const DRAG_THRESHOLD = 6
@@ -44,16 +44,16 @@ export function useTaskDrag(
         setCarried(task)
       }
       moveDragImage(event)
-      updateOfferAnswerDraft({ held: task, over: agentAt(event) })
+      editUnsentOfferAnswer({ held: task, over: agentAt(event) })
     },
     onPointerUp(event: PointerEvent<HTMLElement>) {
       const agent = carried === undefined ? undefined : agentAt(event)
       if (agent !== undefined) placeTask(task, agent)
-      else if (carried !== undefined) releaseHeldTask()
+      else if (carried !== undefined) clearPickedUpTask()
       stop()
     },
     onPointerCancel() {
-      if (carried !== undefined) releaseHeldTask()
+      if (carried !== undefined) clearPickedUpTask()
       stop()
     },
     // Ignore the click event that ends a drag.

@@ -3,7 +3,7 @@ import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/
 import type { FrameworkShape } from '../layout/shapes.ts'
 import type { MesosStageLayout } from '../layout/stageLayout.ts'
 import { getFrameworkFill } from '../model/frameworkStyle.ts'
-import { AgentBars } from './AgentBars.tsx'
+import { AgentResourceBars } from './AgentResourceBars.tsx'
 import { DominantShareChart } from './DominantShareChart.tsx'
 import styles from './MesosFigure.module.css'
 import { type MesosFigureProps, MesosMasterBox } from './MesosMasterBox.tsx'
@@ -22,7 +22,7 @@ export const MesosFigure = memo(function MesosFigure({ shapes, layout }: MesosFi
       ))}
       <MesosMasterBox shapes={shapes} layout={layout} />
       {shapes.agents.map((agent) => (
-        <AgentBars key={agent.name} mark={agent} layout={layout} />
+        <AgentResourceBars key={agent.name} mark={agent} layout={layout} />
       ))}
       {layout.shareTable && shapes.shareTable && (
         <DominantShareChart table={shapes.shareTable} box={layout.shareTable} zoom={layout.zoom} />

@@ -2,12 +2,12 @@ import { leadingMasterState } from '../../../protocols/mesos/leader.ts'
 import { formatResources, NO_RESOURCES } from '../../../protocols/mesos/resources.ts'
 import { frameworkStateOf, type MesosWorld } from '../../../protocols/mesos/world.ts'
 import { DataTable, TableView } from '../../../ui/stage/TableView.tsx'
-import { getMesosParticipants } from '../model/participants.ts'
+import { getMesosAgentsAndFrameworks } from '../model/participants.ts'
 
 /** The cluster as tables, for screen readers and for reading exact values. */
 export function MesosTableView({ world }: { world: MesosWorld }) {
   const master = leadingMasterState(world)
-  const { agents, frameworks } = getMesosParticipants(world)
+  const { agents, frameworks } = getMesosAgentsAndFrameworks(world)
   const tasksOf = (framework: string) => Object.entries(frameworkStateOf(world, framework).tasks)
   const hasJobs = frameworks.flatMap(tasksOf).some(([, { job }]) => job !== null)
   return (

@@ -15,7 +15,7 @@ import {
   type MesosMasterState,
 } from '../../../protocols/mesos/state.ts'
 import { type MesosWorld, mesosNodesWithRole } from '../../../protocols/mesos/world.ts'
-import { type DisplayedStepDetails, findFieldChangeInDisplayedStep } from '../../../scene/frameFocus.ts'
+import { type DisplayedStepDetails, findFieldChangeInCurrentStep } from '../../../scene/frameFocus.ts'
 import type { PixelRect } from '../../../scene/graphics/geometry.ts'
 import { type FrameworkStylesByName, formatMesosTaskLabel, getFrameworkFill } from '../model/frameworkStyle.ts'
 import type { MesosFrame } from '../typedRun.ts'
@@ -82,7 +82,7 @@ export function buildAgentShapes(
   withFiles: boolean,
 ): AgentShape[] {
   const master = leadingMasterState(frame)
-  const change = findFieldChangeInDisplayedStep(focus, mesosLeaderOf(frame), 'agents')
+  const change = findFieldChangeInCurrentStep(focus, mesosLeaderOf(frame), 'agents')
   const before = (change?.before ?? master.agents) as MesosMasterState['agents']
   const files = withFiles ? getAgentInputFiles(frame) : new Map<string, string>()
   const inFocus = new Set(focus.nodes)
@@ -93,7 +93,7 @@ export function buildAgentShapes(
     const entry = known?.state === 'active' ? known : undefined
     const isFresh = (task: AllocatedTask) => findTaskAttempt(before[name]?.tasks, task)?.state !== task.state
     const isUp = frame.status(name) === 'up'
-    const earlierExecutors = findFieldChangeInDisplayedStep(focus, name, 'executors')?.before ?? state.executors
+    const earlierExecutors = findFieldChangeInCurrentStep(focus, name, 'executors')?.before ?? state.executors
     const executors = isUp ? buildExecutorShapes(state, earlierExecutors as AgentState['executors'], identities) : []
     return {
       name,

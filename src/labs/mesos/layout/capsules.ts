@@ -5,9 +5,9 @@ import type { MesosMessage } from '../../../protocols/mesos/messages.ts'
 import { type BezierCurve, clamp, interpolatePoints, type Point } from '../../../scene/graphics/geometry.ts'
 import {
   candidatePositionsAlongPaths,
-  type DrawnMessage,
   MESSAGE_LABEL_DIMENSIONS,
-  type MessageToPlace,
+  type MessageDrawingModel,
+  type MessageWithCandidatePositions,
   placeMessages,
 } from '../../../scene/graphics/messagePlacement.ts'
 import { visibleMessages } from '../../../scene/visibleMessages.ts'
@@ -71,13 +71,13 @@ export function layOutMesosMessages(
   frame: MesosFrame,
   layout: MesosStageLayout,
   offerCards: ReadonlySet<MessageId | undefined>,
-): DrawnMessage[] {
+): MessageDrawingModel[] {
   const shown = visibleMessages(frame)
   const isBurst =
     !layout.large &&
     shown.filter(({ record, look }) => look.tone !== 'waiting' && involvesAgent(record, frame)).length >
       MAX_AGENT_MESSAGES
-  const routes = shown.flatMap(({ record, look }): MessageToPlace[] => {
+  const routes = shown.flatMap(({ record, look }): MessageWithCandidatePositions[] => {
     // If the cluster is so large that agents are drawn as squares, show only the messages that the current step
     // involves.
     const isHidden =

@@ -7,7 +7,7 @@ import type { DisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import type { PixelRect } from '../../../scene/graphics/geometry.ts'
 import { type FrameworkStyle, type FrameworkStylesByName, getActiveFrameworkStyles } from '../model/frameworkStyle.ts'
 import { getUnansweredOffers } from '../model/openOffers.ts'
-import { getSharesAroundStep } from '../model/sharesAroundStep.ts'
+import { getSharesBeforeAndAfterStep } from '../model/sharesAroundStep.ts'
 import { SCHEDULER_RUN_LABELS } from '../pages/schedulers/labels.ts'
 import { describeFrameworkStatus } from '../text.ts'
 import type { MesosFrame } from '../typedRun.ts'
@@ -110,7 +110,7 @@ function buildShareRows(
 ): FrameworkShareRow[] {
   const module = ALLOCATION_MODULES[master.allocator]
   const picked = master.offers.at(-1)?.framework
-  const { now: rankings, before: previousRankings } = getSharesAroundStep(master, focus)
+  const { now: rankings, before: previousRankings } = getSharesBeforeAndAfterStep(master, focus)
   // Use registration order, so that rows keep their positions when shares change.
   return Object.keys(master.frameworks).flatMap((name) => {
     const ranking = rankings.get(name)

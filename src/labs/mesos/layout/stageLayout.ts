@@ -67,7 +67,7 @@ const NARROW_WIDTH = 560
 /** The number of rows on a large and a small offer card. If an offer has more agents, the last row shows a count. */
 const OFFER_CARD_ROWS = { large: 4, small: 3 } as const
 
-export interface MesosParticipants {
+export interface MesosAgentsAndFrameworks {
   readonly frameworks: readonly string[]
   readonly agents: Agents
 }
@@ -78,7 +78,7 @@ const resourceKindsOfAgents = (agents: Agents) => resourceKindsOf(sumResources(a
 
 /** Lays out the stage: the frameworks at the top, the master below them, and the agents at the bottom. */
 export function layOutMesosStage(
-  participants: MesosParticipants,
+  participants: MesosAgentsAndFrameworks,
   size: ElementSize,
   zoom: number,
   bottomSpace: number,
@@ -147,7 +147,7 @@ export function layOutMesosStage(
 const SHARE_TABLE = { agent: 345, wideAgent: 470, minWidth: 330, maxWidth: 560, header: 20, minRow: 26 } as const
 
 function shareTableBox(
-  { agents, frameworks }: MesosParticipants,
+  { agents, frameworks }: MesosAgentsAndFrameworks,
   kinds: number,
   area: PixelRect,
   zoom: number,

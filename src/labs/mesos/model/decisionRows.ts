@@ -1,6 +1,6 @@
-import type { AllocationCandidate, FrameworkShare } from '../../../protocols/mesos/allocator/modules.ts'
+import type { FrameworkShare, RankedFrameworkOrRole } from '../../../protocols/mesos/allocator/modules.ts'
 
-export type OfferRankingRow = AllocationCandidate & { readonly isRole: boolean }
+export type OfferRankingRow = RankedFrameworkOrRole & { readonly isRole: boolean }
 
 /**
  * Returns the rows of the ranking table, best first. Each framework is listed under its role, which is a group of

@@ -63,7 +63,7 @@ export function assignFrameworkStyles(names: readonly string[]): number[] {
 }
 
 /** Returns the fill of Hadoop, MPI or Pregel on the pages with fixed examples. Hadoop and MPI look as in the lab. */
-export const getExampleFrameworkFill = (name: string): string =>
+export const getFillOfExampleFramework = (name: string): string =>
   getFrameworkFill({ look: ['Hadoop', 'MPI', 'Pregel'].indexOf(name) })
 
 /** Returns the style of each framework that has not been removed, in the order in which the frameworks were added. */

@@ -1,9 +1,9 @@
 import { frameworkStateOf, type MesosWorld, mesosNodesWithRole } from '../../../protocols/mesos/world.ts'
-import type { MesosParticipants } from '../layout/stageLayout.ts'
+import type { MesosAgentsAndFrameworks } from '../layout/stageLayout.ts'
 import { getActiveFrameworkStyles } from './frameworkStyle.ts'
 
 /** Returns the frameworks and agents of a frame, which are the input of the layout. */
-export function getMesosParticipants(world: MesosWorld): MesosParticipants {
+export function getMesosAgentsAndFrameworks(world: MesosWorld): MesosAgentsAndFrameworks {
   const agents = mesosNodesWithRole(world, 'agent')
     .filter(([name]) => world.status(name) !== 'stopped')
     .map(([name, { total }]) => ({ name, total }))
@@ -12,4 +12,4 @@ export function getMesosParticipants(world: MesosWorld): MesosParticipants {
 
 /** Returns the first framework whose offers the user answers, or undefined if there is none. */
 export const findManualFramework = (world: MesosWorld): string | undefined =>
-  getMesosParticipants(world).frameworks.find((name) => frameworkStateOf(world, name).policy === 'manual')
+  getMesosAgentsAndFrameworks(world).frameworks.find((name) => frameworkStateOf(world, name).policy === 'manual')

@@ -32,7 +32,7 @@ function findEarlyFrameworks(scenario: MesosScenario): { running: Set<string>; f
  * Returns the framework that gets the whole cluster only because it registers first, if there is one. The scenario is
  * run with both kinds of registration, because a framework can also get everything for other reasons.
  */
-export function findFrameworkFavoredByRegistration(scenario: MesosScenario): string | undefined {
+export function findFrameworkWithHeadStart(scenario: MesosScenario): string | undefined {
   const { config } = scenario
   if (config.registration === 'together' || config.scheduler !== 'mesos' || config.frameworks.length < 2)
     return undefined

@@ -2,17 +2,15 @@ import { index } from 'd3-array'
 import type { FrameworkShare } from '../../../protocols/mesos/allocator/modules.ts'
 import { rankFrameworks } from '../../../protocols/mesos/master/allocation.ts'
 import type { MesosMasterState } from '../../../protocols/mesos/state.ts'
-import { type DisplayedStepDetails, findFieldChangeInDisplayedStep } from '../../../scene/frameFocus.ts'
+import { type DisplayedStepDetails, findFieldChangeInCurrentStep } from '../../../scene/frameFocus.ts'
 
 /** Returns the frameworks' shares by name, both now and before the displayed step. */
-export function getSharesAroundStep(
+export function getSharesBeforeAndAfterStep(
   master: MesosMasterState,
   focus: DisplayedStepDetails,
 ): Record<'now' | 'before', ReadonlyMap<string, FrameworkShare>> {
   const changes = (field: string) =>
-    master.masters
-      .map((name) => findFieldChangeInDisplayedStep(focus, name, field))
-      .find((found) => found !== undefined)
+    master.masters.map((name) => findFieldChangeInCurrentStep(focus, name, field)).find((found) => found !== undefined)
   const before = <K extends 'agents' | 'frameworks'>(field: K) =>
     (changes(field)?.before ?? master[field]) as MesosMasterState[K]
   const sharesOf = (state: MesosMasterState) => index(rankFrameworks(state), ({ framework }) => framework)

@@ -14,7 +14,7 @@ import { Button } from '../../../ui/controls/Button.tsx'
 import { ValueDiff } from '../../../ui/panes/ValueDiff.tsx'
 import { TableWithColumnTitles } from '../components/TableWithColumnTitles.tsx'
 import { type FrameworkStyle, getActiveFrameworkStyles, getAllFrameworkStyles } from '../model/frameworkStyle.ts'
-import { getSharesAroundStep } from '../model/sharesAroundStep.ts'
+import { getSharesBeforeAndAfterStep } from '../model/sharesAroundStep.ts'
 import { getClusterUsageHistory } from '../model/usage.ts'
 import { type MesosFrame, useMesosRun } from '../typedRun.ts'
 import { ClusterUsageChart } from './ClusterUsageChart.tsx'
@@ -69,7 +69,7 @@ export function FrameworkSharesPane() {
 function Shares({ frame, total }: { frame: MesosFrame; total: Resources }) {
   const master = leadingMasterState(frame)
   const identities = getActiveFrameworkStyles(frame)
-  const { now, before } = getSharesAroundStep(master, getDisplayedStepDetails(frame))
+  const { now, before } = getSharesBeforeAndAfterStep(master, getDisplayedStepDetails(frame))
   const names = Object.keys(master.frameworks).filter((name) => now.has(name) && identities.has(name))
   const isWeighted = master.allocator === 'drf' && names.some((name) => now.get(name)?.weight !== 1)
   return (

@@ -1,6 +1,6 @@
 import { leadingMasterState } from '../../../protocols/mesos/leader.ts'
 import { CodePane } from '../../../ui/panes/CodePane.tsx'
-import { findOfferAnsweredByDraft, useOfferAnswerDraft } from '../answer/draft.ts'
+import { findOfferAnsweredByDraft, useUnsentOfferAnswer } from '../answer/draft.ts'
 import { getActiveFrameworkStyles } from '../model/frameworkStyle.ts'
 import { useMesosRun } from '../typedRun.ts'
 import styles from './MesosCodePane.module.css'
@@ -12,7 +12,7 @@ import { OfferRankingTable } from './OfferRankingTable.tsx'
  */
 export function MesosCodePane() {
   const frame = useMesosRun()?.frame
-  const draft = useOfferAnswerDraft().draft
+  const draft = useUnsentOfferAnswer().draft
   const answer = frame && findOfferAnsweredByDraft(draft, frame)
   if (frame === undefined || answer === undefined) return <CodePane />
   const { ledger, allocator } = leadingMasterState(frame)

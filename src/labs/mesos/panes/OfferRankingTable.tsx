@@ -1,18 +1,18 @@
-import { ALLOCATION_MODULES, type AllocationCandidate } from '../../../protocols/mesos/allocator/modules.ts'
+import { ALLOCATION_MODULES, type RankedFrameworkOrRole } from '../../../protocols/mesos/allocator/modules.ts'
 import { formatAgentList } from '../../../protocols/mesos/messages.ts'
 import { formatResources, sumResources } from '../../../protocols/mesos/resources.ts'
-import type { AllocatorName } from '../../../protocols/mesos/scenario/config.ts'
+import type { AllocationModuleName } from '../../../protocols/mesos/scenario/config.ts'
 import type { AllocationDecision } from '../../../protocols/mesos/state.ts'
 import { TableWithColumnTitles } from '../components/TableWithColumnTitles.tsx'
 import { buildOfferRankingRows } from '../model/decisionRows.ts'
 import type { FrameworkStylesByName } from '../model/frameworkStyle.ts'
-import { explainOfferDecision, FRAMEWORK_SKIP_REASON_LABELS } from '../text.ts'
+import { explainWhyFrameworkWasPicked, FRAMEWORK_SKIP_REASON_LABELS } from '../text.ts'
 import styles from './FrameworkSharesPane.module.css'
 import { FrameworkSwatch } from './FrameworkSwatch.tsx'
 
 export interface OfferRankingTableProps {
   decision: AllocationDecision
-  allocator: AllocatorName
+  allocator: AllocationModuleName
   identities: FrameworkStylesByName
 }
 
@@ -22,7 +22,7 @@ export function OfferRankingTable({ decision, allocator, identities }: OfferRank
   const rows = buildOfferRankingRows(standings)
   const module = ALLOCATION_MODULES[allocator]
   const isWeighted = allocator !== 'priority' && rows.some(({ weight }) => weight !== 1)
-  const formatRankValue = ({ figure, weight }: AllocationCandidate) =>
+  const formatRankValue = ({ figure, weight }: RankedFrameworkOrRole) =>
     isWeighted
       ? `${module.formatSortKey(figure * weight)}/${weight} = ${module.formatSortKey(figure)}`
       : module.formatSortKey(figure)
@@ -58,8 +58,8 @@ export function OfferRankingTable({ decision, allocator, identities }: OfferRank
       <p className={styles.reason}>
         {rows.some(({ isRole }) => isRole) &&
           'Roles are compared first, then the frameworks in the chosen role. A role is a group of frameworks; the default role is *. '}
-        {explainOfferDecision(decision, allocator)} {picked} was offered {formatResources(sumResources(parts))} on{' '}
-        {formatAgentList(parts)}.
+        {explainWhyFrameworkWasPicked(decision, allocator)} {picked} was offered {formatResources(sumResources(parts))}{' '}
+        on {formatAgentList(parts)}.
       </p>
     </>
   )

@@ -2,11 +2,11 @@ import { kindOfHandlerInput } from '../../../engine/run/eventNames.ts'
 import { usePlayer } from '../../../store/player/player.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { InvariantStatusIcon } from '../../../ui/invariants/InvariantStatusIcon.tsx'
-import { findOfferAnsweredByDraft, useOfferAnswerDraft } from '../answer/draft.ts'
+import { findOfferAnsweredByDraft, useUnsentOfferAnswer } from '../answer/draft.ts'
 import { checkPlacementConditions, isPlacementGoalMet } from '../answer/goal.ts'
 import { findOffersAwaitingUser } from '../model/openOffers.ts'
 import { findManualFramework } from '../model/participants.ts'
-import { startAnsweringFirstOffer } from '../suggestions.ts'
+import { openEditorForFirstOffer } from '../suggestions.ts'
 import type { MesosRun } from '../typedRun.ts'
 import { useMesosRun } from '../typedRun.ts'
 import styles from './PlacementGoalPane.module.css'
@@ -19,7 +19,7 @@ const STATUS_LABELS = { holds: 'Met', violated: 'Missed', pending: 'Open' } as c
  */
 export function PlacementGoalPane() {
   const opened = useMesosRun()
-  const draft = useOfferAnswerDraft().draft
+  const draft = useUnsentOfferAnswer().draft
   if (opened === undefined) return null
   const world = opened.frame
   const answer = findOfferAnsweredByDraft(draft, world)
@@ -37,7 +37,7 @@ export function PlacementGoalPane() {
   const verdict = isMet ? 'Your answer met the goal' : 'Your answer missed the goal'
   const retry = (step: number) => {
     usePlayer.getState().seek(step - 1)
-    startAnsweringFirstOffer()
+    openEditorForFirstOffer()
   }
   return (
     <section className={styles.pane} aria-label="Your goal" data-goal-met={answerStep && isMet}>

@@ -1,19 +1,19 @@
 import { use, useState } from 'react'
 import type { Address } from '../../../engine/kernel/role.ts'
 import type { AgentState, FrameworkState, MesosMasterState } from '../../../protocols/mesos/state.ts'
-import { type DisplayedStepDetails, findFieldChangeInDisplayedStep } from '../../../scene/frameFocus.ts'
+import { type DisplayedStepDetails, findFieldChangeInCurrentStep } from '../../../scene/frameFocus.ts'
 import { truncateLabel } from '../../../scene/graphics/fitText.ts'
 import { InspectorField } from '../../../ui/panes/NodeInspector.tsx'
 import { ValueDiff } from '../../../ui/panes/ValueDiff.tsx'
-import { WholeStackLayerContext } from '../../../ui/stage/stackLayerContext.ts'
+import { StackLayerNodeMenuContext } from '../../../ui/stage/stackLayerContext.ts'
 import type { FrameworkStylesByName } from '../model/frameworkStyle.ts'
 import {
   describeAgentExecutors,
-  describeOfferDecision,
   describeRunningTasks,
   formatFrameworkTaskCounts,
+  summarizeOfferRanking,
 } from '../text.ts'
-import { FrameworkControls } from './FrameworkControls.tsx'
+import { FrameworkSettingsControls } from './FrameworkSettingsControls.tsx'
 import styles from './nodeFields.module.css'
 import { OfferRankingTable, type OfferRankingTableProps } from './OfferRankingTable.tsx'
 
@@ -55,7 +55,7 @@ export function MesosFrameworkFields({ name, state, focus }: NodeFieldsProps<Fra
       <InspectorField title="policy" name="policy">
         <Text>{state.suppressed ? 'offers suppressed' : POLICIES[state.policy]}</Text>
       </InspectorField>
-      {!use(WholeStackLayerContext) && <FrameworkControls name={String(name)} />}
+      {!use(StackLayerNodeMenuContext) && <FrameworkSettingsControls name={String(name)} />}
     </>
   )
 }
@@ -73,7 +73,7 @@ export function MesosMasterFields({ state, identities }: MesosMasterFieldsProps)
   return (
     <>
       <InspectorField title="last offer" name="ledger">
-        <Text>{last === undefined ? 'none' : describeOfferDecision(last, state.allocator)}</Text>
+        <Text>{last === undefined ? 'none' : summarizeOfferRanking(last, state.allocator)}</Text>
         {last && (
           <button
             type="button"
@@ -110,7 +110,7 @@ function EarlierOffer(offer: OfferRankingTableProps) {
   return (
     <li>
       <button type="button" className={styles.earlier} aria-expanded={open} onClick={() => setOpen(!open)}>
-        {describeOfferDecision(offer.decision, offer.allocator)}
+        {summarizeOfferRanking(offer.decision, offer.allocator)}
       </button>
       {open && <OfferRankingTable {...offer} />}
     </li>
@@ -127,7 +127,7 @@ interface TaskSummaryProps<Tasks> extends Omit<NodeFieldsProps<unknown>, 'state'
 
 /** Summarizes a node's tasks, together with the old summary if the step changed it. */
 function TaskSummary<Tasks>({ name, tasks, focus, format }: TaskSummaryProps<Tasks>) {
-  const change = findFieldChangeInDisplayedStep(focus, name, 'tasks')
+  const change = findFieldChangeInCurrentStep(focus, name, 'tasks')
   const before = format((change?.before ?? tasks) as Tasks)
   const after = format((change?.after ?? tasks) as Tasks)
   if (before === after) return <Text>{after}</Text>

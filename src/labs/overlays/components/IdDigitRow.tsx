@@ -1,9 +1,9 @@
 import type { Point } from '../../../scene/graphics/geometry.ts'
-import type { IdDigitBox } from '../layout/digitBoxes.ts'
+import type { IdDigitComparedWithKey } from '../layout/digitBoxes.ts'
 import styles from './figure.module.css'
 
 interface IdDigitRowProps extends Point {
-  boxes: readonly IdDigitBox[]
+  boxes: readonly IdDigitComparedWithKey[]
   /** The distance between the left edges of two adjacent digits. */
   pitch: number
   height: number

@@ -1,4 +1,4 @@
-import { rectAround } from '../../../scene/graphics/geometry.ts'
+import { rectCenteredAt } from '../../../scene/graphics/geometry.ts'
 import type { IdTreeLayout } from '../layout/idTree.ts'
 import type { KademliaBucketArea } from '../layout/kademliaLayout.ts'
 import type { OverlayRequestProgress } from '../model/requestProgress.ts'
@@ -20,7 +20,7 @@ export function KademliaTree({ tree: { edges, key, level }, request }: KademliaT
       {level >= 24 &&
         edges.map(({ path, bit, bitAt, leadsToKey }) => (
           <g key={path}>
-            <rect className={styles.underBit} {...rectAround(bitAt, 12, 14)} rx={3} />
+            <rect className={styles.underBit} {...rectCenteredAt(bitAt, 12, 14)} rx={3} />
             <DhtFigureText {...bitAt} anchor="middle" tone={leadsToKey ? 'ofKey' : 'faint'}>
               {bit}
             </DhtFigureText>

@@ -4,14 +4,14 @@ import { DhtActionForms } from '../../dht/DhtActionForms.tsx'
 import { runMaintenanceOnAllNodes } from '../../dht/maintenance.ts'
 import { getOverlayNodeStatus } from '../model/nodeStatus.ts'
 import type { OverlayViewModel } from '../model/overlayViewModel.ts'
-import { requestTargetsKey } from '../model/requestProgress.ts'
+import { isRequestForStoredKey } from '../model/requestProgress.ts'
 import { TOGGLES_BY_DHT } from '../model/toggles.ts'
 import styles from './OverlayActions.module.css'
 
 /** The action bar: forms for the requests that the user can send to the overlay at any step. */
 export function OverlayActions({ model: { frame, ids, rules, focusedNode, request } }: { model: OverlayViewModel }) {
   const live = ids.filter((id) => getOverlayNodeStatus(frame, id) === 'member')
-  const key = request && requestTargetsKey(request) ? request.task.key : Math.floor((5 / 16) * 2 ** rules.bits)
+  const key = request && isRequestForStoredKey(request) ? request.task.key : Math.floor((5 / 16) * 2 ** rules.bits)
   return (
     <ActionBar className={styles.bar} toggles={TOGGLES_BY_DHT[rules.overlay]}>
       {live.length > 0 && (

@@ -1,6 +1,6 @@
 import { CircleAtPoint } from '../../dht/svgAtPoint.tsx'
 import type { OverlayHopArrowShape } from '../layout/messageLayout.ts'
-import { HOP_BADGE_RADIUS } from '../layout/messageLayout.ts'
+import { HOP_NUMBER_CIRCLE_RADIUS } from '../layout/messageLayout.ts'
 import { DhtFigureText } from './DhtFigureText.tsx'
 import styles from './figure.module.css'
 
@@ -15,7 +15,7 @@ export function OverlayHopArrows({ hops }: { hops: readonly OverlayHopArrowShape
         ({ number, at }) =>
           at && (
             <g key={number}>
-              <CircleAtPoint at={at} r={HOP_BADGE_RADIUS} />
+              <CircleAtPoint at={at} r={HOP_NUMBER_CIRCLE_RADIUS} />
               <DhtFigureText {...at} anchor="middle">
                 {number}
               </DhtFigureText>

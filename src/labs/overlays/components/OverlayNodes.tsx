@@ -1,11 +1,17 @@
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { TapestryNodeState } from '../../../protocols/overlays/tapestry/routing.ts'
-import { crossPath, formatSvgPoint, ORIGIN_POINT, padRect, rectAround } from '../../../scene/graphics/geometry.ts'
+import {
+  createCrossMarkSvgPath,
+  formatSvgPoint,
+  ORIGIN_POINT,
+  padRect,
+  rectCenteredAt,
+} from '../../../scene/graphics/geometry.ts'
 import { svgDiamondPath } from '../layout/curves.ts'
 import { getOverlayNodeFontSize, type OverlayNodeShape, type OverlayShapesProps } from '../layout/overlayLayout.ts'
 import { getOverlayNodeStatus } from '../model/nodeStatus.ts'
 import type { OverlayViewModel } from '../model/overlayViewModel.ts'
-import { requestTargetsKey } from '../model/requestProgress.ts'
+import { isRequestForStoredKey } from '../model/requestProgress.ts'
 import styles from './figure.module.css'
 
 /** Draws the nodes. If `badges` is true, a badge marks each node that stores the target key or a pointer to it. */
@@ -18,7 +24,7 @@ export function OverlayNodes({ picture, plan, badges }: OverlayShapesProps & { b
 function badgeOf({ frame, request }: OverlayViewModel, id: DhtId): 'stored' | 'pointer' | undefined {
   const { keys = {}, pointers = {} } = (frame.state(id) ?? {}) as Partial<TapestryNodeState>
   const has = (record: object) =>
-    request && requestTargetsKey(request) ? request.task.key in record : Object.keys(record).length > 0
+    request && isRequestForStoredKey(request) ? request.task.key in record : Object.keys(record).length > 0
   return has(keys) ? 'stored' : has(pointers) ? 'pointer' : undefined
 }
 
@@ -28,7 +34,7 @@ function PeerShape({ mark, picture, badges }: { mark: OverlayNodeShape; picture:
   const isActive = id === picture.focusedNode || picture.focus.nodes.includes(id)
   const badge = badges ? badgeOf(picture, id) : undefined
   const pill = (more: number) => ({
-    ...padRect(rectAround(ORIGIN_POINT, width, height), more),
+    ...padRect(rectCenteredAt(ORIGIN_POINT, width, height), more),
     rx: height / 2 + more,
   })
   return (
@@ -40,7 +46,7 @@ function PeerShape({ mark, picture, badges }: { mark: OverlayNodeShape; picture:
     >
       {id === picture.chosen && <rect className={styles.halo} {...pill(4)} />}
       <rect className={styles.disc} {...pill(0)} />
-      {status === 'down' && <path className={styles.cross} d={crossPath(ORIGIN_POINT, height / 2)} />}
+      {status === 'down' && <path className={styles.cross} d={createCrossMarkSvgPath(ORIGIN_POINT, height / 2)} />}
       {isNamed && (
         <text dy="0.35em" fontSize={getOverlayNodeFontSize(height)}>
           {id}

@@ -1,7 +1,7 @@
 import type { OverlayConfig, OverlayName } from '../../../protocols/overlays/config.ts'
 import { OVERLAY_NAMES } from '../../../protocols/overlays/config.ts'
 import { OVERLAYS_BY_NAME } from '../../../protocols/overlays/overlaysByName.ts'
-import { createConfigFieldBinder } from '../../../store/session/editConfig.ts'
+import { createConfigInputPropsFactory } from '../../../store/session/editConfig.ts'
 import { LabeledSelect } from '../../../ui/controls/LabeledSelect.tsx'
 import { NumberStepper } from '../../../ui/controls/NumberStepper.tsx'
 import { DelayAndSeedFields } from '../../dht/DelayAndSeedFields.tsx'
@@ -41,7 +41,7 @@ export function OverlayParameters() {
   if (scenario === undefined) return null
   const { config } = scenario
   const count = countOverlayNodes(config)
-  const bind = createConfigFieldBinder(config, editConfig)
+  const bind = createConfigInputPropsFactory(config, editConfig)
   const [first, ...others] = PARAMETERS_BY_OVERLAY[config.overlay].map((name) => (
     <NumberStepper key={name} {...NUMERIC_PARAMETERS[name]} {...bind(name, NUMERIC_PARAMETERS[name].label)} />
   ))

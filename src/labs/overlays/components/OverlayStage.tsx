@@ -2,7 +2,11 @@ import { useMemo } from 'react'
 import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { OVERLAYS_BY_NAME } from '../../../protocols/overlays/overlaysByName.ts'
-import { type FigureSizingRule, STAGE_WIDE_BREAKPOINT_px, useFigureSpace } from '../../../ui/stage/fitFigure.ts'
+import {
+  type FigureSizingRule,
+  STAGE_WIDE_BREAKPOINT_px,
+  useSpaceAvailableToFigure,
+} from '../../../ui/stage/fitFigureIntoStage.ts'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
 import { useStage } from '../../../ui/stage/useStage.ts'
 import { getBoxesCoveredByMessages, layOutOverlayHops, layOutOverlayMessages } from '../layout/messageLayout.ts'
@@ -41,7 +45,7 @@ function Stage({ picture }: { picture: OverlayViewModel }) {
   const { overlay } = picture.rules
   const stage = useStage(TOGGLES_BY_DHT[overlay])
   const { size, toggles } = stage
-  const { zoom, origin, width, height } = useFigureSpace(stage, SIZING)
+  const { zoom, origin, width, height } = useSpaceAvailableToFigure(stage, SIZING)
   const drawn = useMemo(() => {
     if (size === undefined || toggles.table) return undefined
     const bounds = { x: origin.x / zoom, y: TOP, width, height: height - TOP }

@@ -1,13 +1,13 @@
 import { type DhtId, sortIdsAscending } from '../../../protocols/dht/identifiers.ts'
 import { formatOverlayKeyOperation } from '../../../protocols/overlays/messages.ts'
 import { OVERLAYS_BY_NAME } from '../../../protocols/overlays/overlaysByName.ts'
-import { getKeysStoredOnPeer, type OverlayPeer } from '../../../protocols/overlays/peer.ts'
+import { getKeysStoredOnOverlayNode, type OverlayNodeState } from '../../../protocols/overlays/peer.ts'
 import { DataTable, TableView } from '../../../ui/stage/TableView.tsx'
 import { selectRingTableRows } from '../../dht/selectRingTableRows.ts'
 import { getOverlayNodeStatus } from '../model/nodeStatus.ts'
 import type { OverlayViewModel } from '../model/overlayViewModel.ts'
 import { buildOverlayProgressTable } from '../model/progressTable.ts'
-import { describePositionInOverlay, listOverlayRoutingEntries } from '../model/routingEntries.ts'
+import { describeNodeZoneOrIdDigits, listOverlayRoutingEntries } from '../model/routingEntries.ts'
 
 /**
  * If a node knows more nodes than this, its row shows only their count. The selected node's contacts are always listed
@@ -19,7 +19,7 @@ const MAX_LISTED_CONTACTS = 16
 export function OverlayTables({ model }: { model: OverlayViewModel }) {
   const { frame, rules, ids, request, focusedNode, focus } = model
   const shown = selectRingTableRows(ids, focus.nodes as DhtId[], focusedNode)
-  const own = frame.state(focusedNode) as OverlayPeer
+  const own = frame.state(focusedNode) as OverlayNodeState
   const progress = request && buildOverlayProgressTable(request, rules)
   return (
     <TableView>
@@ -42,16 +42,16 @@ export function OverlayTables({ model }: { model: OverlayViewModel }) {
             ? 'All nodes'
             : `${shown.length} of the ${ids.length.toLocaleString('en')} nodes: the nodes involved in this step, and the nodes with the next higher IDs`
         }
-        titles={['Node', 'Status', describePositionInOverlay(focusedNode, own).label, 'Known nodes', 'Stored keys']}
+        titles={['Node', 'Status', describeNodeZoneOrIdDigits(focusedNode, own).label, 'Known nodes', 'Stored keys']}
         rows={shown.map((id) => {
-          const state = frame.state(id) as OverlayPeer
+          const state = frame.state(id) as OverlayNodeState
           const known = sortIdsAscending(OVERLAYS_BY_NAME[rules.overlay].contacts(state))
           return [
             id,
             getOverlayNodeStatus(frame, id),
-            describePositionInOverlay(id, state).text,
+            describeNodeZoneOrIdDigits(id, state).text,
             known.length > MAX_LISTED_CONTACTS ? `${known.length} nodes` : known.join(', '),
-            getKeysStoredOnPeer(state).join(', '),
+            getKeysStoredOnOverlayNode(state).join(', '),
           ]
         })}
       />

@@ -2,20 +2,20 @@ import type { ReactNode } from 'react'
 import type { OverlayName } from '../../../protocols/overlays/config.ts'
 import type { PixelRect } from '../../../scene/graphics/geometry.ts'
 import { getCanFigureAreas, layOutCanFigure } from '../layout/canLayout.ts'
-import { getKademliaColumns, layOutKademlia } from '../layout/kademliaLayout.ts'
-import type { CenterAndSize, DhtFigureLayout } from '../layout/overlayLayout.ts'
+import { getKademliaColumnBoundaries, layOutKademlia } from '../layout/kademliaLayout.ts'
+import type { CenteredRect, DhtFigureLayout } from '../layout/overlayLayout.ts'
 import { estimateDhtTextWidth } from '../layout/overlayLayout.ts'
 import { getPrefixRoutingFigureAreas, layOutPrefixRoutingRing } from '../layout/prefixLayout.ts'
 import type { OverlayViewModel } from '../model/overlayViewModel.ts'
-import type { DhtToggleVisibility } from '../model/toggles.ts'
+import type { DhtToggleValues } from '../model/toggles.ts'
 import { CanDistanceChart } from './can/CanDistanceChart.tsx'
 import { CanKeyMarkers } from './can/CanKeyMarkers.tsx'
 import { CanFigureSideNote, CanSpaceBorder } from './can/CanSpaceBorder.tsx'
-import { CanExtraZoneLabels, CanZones } from './can/CanZones.tsx'
+import { CanAdditionalZoneOwnerLabels, CanZones } from './can/CanZones.tsx'
 import { DhtFigureText, pickFirstLabelThatFits } from './DhtFigureText.tsx'
-import { KademliaDistances } from './KademliaDistances.tsx'
 import { KademliaBucketAreas, KademliaTree } from './KademliaTree.tsx'
-import { PrefixRoutingPath } from './prefix/PrefixRoutingPath.tsx'
+import { KademliaXorDistancePanel } from './KademliaXorDistancePanel.tsx'
+import { PrefixRoutingHopList } from './prefix/PrefixRoutingHopList.tsx'
 import { PrefixRoutingRing } from './prefix/PrefixRoutingRing.tsx'
 import { PrefixRoutingTableGrid } from './prefix/PrefixRoutingTableGrid.tsx'
 
@@ -24,10 +24,10 @@ export interface OverlayFigureParts {
   readonly plan: DhtFigureLayout
   readonly background: ReactNode
   /** Draws the content that nodes must not hide. Its labels avoid the `covered` boxes. */
-  foreground?(covered: readonly CenterAndSize[]): ReactNode
+  foreground?(covered: readonly CenteredRect[]): ReactNode
 }
 
-type FigureComposer = (picture: OverlayViewModel, bounds: PixelRect, toggles: DhtToggleVisibility) => OverlayFigureParts
+type FigureComposer = (picture: OverlayViewModel, bounds: PixelRect, toggles: DhtToggleValues) => OverlayFigureParts
 
 const composeCanFigure: FigureComposer = (picture, bounds, toggles) => {
   const { rules, request } = picture
@@ -39,7 +39,7 @@ const composeCanFigure: FigureComposer = (picture, bounds, toggles) => {
       <>
         <CanSpaceBorder plan={plan} dimensions={rules.dimensions} />
         <CanZones picture={picture} plan={plan} neighbours={toggles.contacts} />
-        <CanExtraZoneLabels plan={plan} />
+        <CanAdditionalZoneOwnerLabels plan={plan} />
         <CanFigureSideNote plan={plan} box={regions.margin} />
         {request && regions.panel && toggles.route && (
           <CanDistanceChart request={request} rules={rules} box={regions.panel} />
@@ -55,7 +55,7 @@ const HEADER_HEIGHT = 28
 
 const composeKademliaFigure: FigureComposer = (picture, bounds, toggles) => {
   const { rules, request, focusedNode, allIds } = picture
-  const columns = getKademliaColumns(bounds)
+  const columns = getKademliaColumnBoundaries(bounds)
   const [root, , end] = columns
   const plan = layOutKademlia(
     picture,
@@ -82,7 +82,7 @@ const composeKademliaFigure: FigureComposer = (picture, bounds, toggles) => {
         )}
         <KademliaTree tree={plan.tree} request={request} />
         {request && toggles.route && (
-          <KademliaDistances
+          <KademliaXorDistancePanel
             request={request}
             rules={rules}
             tree={plan.tree}
@@ -108,7 +108,7 @@ const composePrefixFigure: FigureComposer = (picture, bounds, toggles) => {
       <>
         <PrefixRoutingRing picture={picture} plan={plan} leaves={toggles.contacts} />
         {(hasBoth || !showsPath) && <PrefixRoutingTableGrid picture={picture} box={regions.table} />}
-        {showsPath && <PrefixRoutingPath request={request} rules={rules} box={regions.way} />}
+        {showsPath && <PrefixRoutingHopList request={request} rules={rules} box={regions.way} />}
       </>
     ),
   }

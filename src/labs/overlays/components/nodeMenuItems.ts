@@ -1,6 +1,6 @@
 import type { World } from '../../../engine/kernel/world.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
-import type { OverlayPeer } from '../../../protocols/overlays/peer.ts'
+import type { OverlayNodeState } from '../../../protocols/overlays/peer.ts'
 import type { MenuItem } from '../../../ui/menus/ContextMenu.tsx'
 import { buildNodeMenu, createActionMenuItem } from '../../../ui/stage/nodeMenu.ts'
 import { getOverlayNodeStatus } from '../model/nodeStatus.ts'
@@ -11,7 +11,7 @@ const HINTS = {
 }
 
 /** Returns the actions currently available for a node. They appear in its menu and as buttons in the inspector. */
-export function getOverlayNodeActions(node: DhtId, world: World<OverlayPeer>): MenuItem[] {
+export function getOverlayNodeActions(node: DhtId, world: World<OverlayNodeState>): MenuItem[] {
   const isMember = getOverlayNodeStatus(world, node) === 'member'
   const hint = isMember ? 'Detect crashed nodes and repair this node’s routing tables' : 'This node has not joined yet'
   const repair = { ...createActionMenuItem('Repair', hint, { do: 'repair', node }), disabled: !isMember }

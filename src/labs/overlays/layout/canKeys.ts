@@ -1,11 +1,11 @@
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { CanZone } from '../../../protocols/overlays/can/zones.ts'
-import { COORDINATE_SPACE_WIDTH, idToCanPoint, zoneContains } from '../../../protocols/overlays/can/zones.ts'
-import type { OverlayPeer } from '../../../protocols/overlays/peer.ts'
-import { getKeysStoredOnPeer } from '../../../protocols/overlays/peer.ts'
+import { COORDINATE_SPACE_WIDTH, idToTorusPoint, zoneContains } from '../../../protocols/overlays/can/zones.ts'
+import type { OverlayNodeState } from '../../../protocols/overlays/peer.ts'
+import { getKeysStoredOnOverlayNode } from '../../../protocols/overlays/peer.ts'
 import { type PixelRect, type Point, rectContains } from '../../../scene/graphics/geometry.ts'
 import type { OverlayViewModel } from '../model/overlayViewModel.ts'
-import type { CenterAndSize } from './overlayLayout.ts'
+import type { CenteredRect } from './overlayLayout.ts'
 import { DHT_FIGURE_LINE_HEIGHT, estimateDhtTextWidth } from './overlayLayout.ts'
 import { canPointToPixels } from './torus.ts'
 
@@ -25,9 +25,11 @@ export function layOutCanKeys(
   square: PixelRect,
   tiles: readonly { id: DhtId; zone: CanZone; isDead: boolean }[],
 ): CanKeyPosition[] {
-  const stored = tiles.flatMap(({ id, isDead }) => (isDead ? [] : getKeysStoredOnPeer(frame.state(id) as OverlayPeer)))
+  const stored = tiles.flatMap(({ id, isDead }) =>
+    isDead ? [] : getKeysStoredOnOverlayNode(frame.state(id) as OverlayNodeState),
+  )
   return [...new Set(request ? [request.task.key, ...stored] : stored)].flatMap((key) => {
-    const point = idToCanPoint(key, rules)
+    const point = idToTorusPoint(key, rules)
     // In one dimension the nodes occupy the center line, so keys are drawn below it.
     const [x = 0, y = COORDINATE_SPACE_WIDTH / 10] = point
     return rules.dimensions <= 2 || tiles.some(({ zone }) => zoneContains(zone, point))
@@ -40,7 +42,7 @@ export function layOutCanKeys(
 export function layOutCanKeyLabels(
   spots: readonly CanKeyPosition[],
   zones: readonly PixelRect[],
-  covered: readonly CenterAndSize[],
+  covered: readonly CenteredRect[],
 ): CanKeyPosition[] {
   const taken = [...covered, ...spots.map(({ at }) => ({ at, width: 12, height: 12 }))]
   return (spots.length > MAX_LABELED_KEYS ? [] : spots).flatMap(({ key, at: { x, y } }) => {

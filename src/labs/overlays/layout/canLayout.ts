@@ -2,8 +2,8 @@ import { range, sort } from 'd3-array'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { CanNodeState } from '../../../protocols/overlays/can/state.ts'
 import type { CanZone } from '../../../protocols/overlays/can/zones.ts'
-import { anyZonesTouch, idToCanPoint, zoneFromBinaryCode } from '../../../protocols/overlays/can/zones.ts'
-import type { OverlayPeer } from '../../../protocols/overlays/peer.ts'
+import { anyZonesTouch, idToTorusPoint, zoneFromBinaryCode } from '../../../protocols/overlays/can/zones.ts'
+import type { OverlayNodeState } from '../../../protocols/overlays/peer.ts'
 import {
   type BezierCurve,
   clamp,
@@ -13,23 +13,23 @@ import {
   rectCenter,
   rectContains,
 } from '../../../scene/graphics/geometry.ts'
-import { pointOnTravelPath, type TravelPath, type WraparoundCurve } from '../../../scene/graphics/travelPath.ts'
+import { type MessageTravelPath, pointOnTravelPath, type WraparoundCurve } from '../../../scene/graphics/travelPath.ts'
 import { listMessageEndpoints } from '../../dht/ring/requestRoute.ts'
 import type { OverlayViewModel } from '../model/overlayViewModel.ts'
 import type { OverlayFrame } from '../typedRun.ts'
 import type { CanKeyPosition } from './canKeys.ts'
 import { layOutCanKeys } from './canKeys.ts'
-import { createArcBetween, trimCurveAtNodeEdges } from './curves.ts'
+import { createBentCurveBetween, trimCurveAtNodeEdges } from './curves.ts'
 import type { DhtFigureLayout, OverlayNodeShape } from './overlayLayout.ts'
 import {
   createOverlayNodeShape,
   DHT_FIGURE_LINE_HEIGHT,
-  DHT_FIGURE_NARROW_WIDTH,
+  DHT_FIGURE_NARROW_BREAKPOINT,
   shrinkOverlappingNodes,
 } from './overlayLayout.ts'
 import { canZoneToPixelRect, shortestCurveOnTorus } from './torus.ts'
 
-export interface CanZoneTile {
+export interface CanZoneRectangle {
   readonly id: DhtId
   readonly zone: CanZone
   readonly box: PixelRect
@@ -44,7 +44,7 @@ export interface CanLayout extends DhtFigureLayout {
   /**
    * The zones in the slice. Zones of crashed nodes come first, so that the zones of their new owners are drawn on top.
    */
-  readonly tiles: readonly CanZoneTile[]
+  readonly tiles: readonly CanZoneRectangle[]
   /** Whether some nodes are drawn beside the square, because they have no zone in it. */
   readonly hasNodesAside: boolean
 }
@@ -53,7 +53,7 @@ const CURVE_OFFSETS = [0, 36, -36, 50, -50] as const
 const STRIP_CURVE_OFFSETS = [26, 36, 46, -36] as const
 const SAMPLES = 24
 
-export const getCanZones = (state: OverlayPeer | undefined): readonly CanZone[] =>
+export const getCanZones = (state: OverlayNodeState | undefined): readonly CanZone[] =>
   (state as CanNodeState | undefined)?.zones ?? []
 
 export const isZoneInDrawnPlane = ({ low, high }: CanZone, slice: readonly number[]): boolean =>
@@ -113,7 +113,7 @@ export function layOutCanFigure(picture: OverlayViewModel, square: PixelRect, ma
         request?.hops.some(({ id, forwarded }) => id === from.id && forwarded?.to === to.id)
       const wraps = abut && rectContains(square, from.at) && rectContains(square, to.at)
       const paths = (rules.dimensions === 1 ? STRIP_CURVE_OFFSETS : CURVE_OFFSETS).map((bow) => {
-        const curveTo = (end: Point) => trimCurveAtNodeEdges(createArcBetween(from.at, end, bow), from, to)
+        const curveTo = (end: Point) => trimCurveAtNodeEdges(createBentCurveBetween(from.at, end, bow), from, to)
         return wraps ? shortestCurveOnTorus(square, from.at, to.at, curveTo) : curveTo(to.at)
       })
       const others = marks.filter(({ id, isNamed }) => isNamed && id !== from.id && id !== to.id)
@@ -124,7 +124,7 @@ export function layOutCanFigure(picture: OverlayViewModel, square: PixelRect, ma
   }
 }
 
-function crosses(path: TravelPath, marks: readonly OverlayNodeShape[]): boolean {
+function crosses(path: MessageTravelPath, marks: readonly OverlayNodeShape[]): boolean {
   return range(SAMPLES).some((i) => {
     const point = pointOnTravelPath(path, i / SAMPLES)
     return marks.some(({ at, height }) => distance(at, point) < height / 2 + 2)
@@ -138,7 +138,7 @@ function crosses(path: TravelPath, marks: readonly OverlayNodeShape[]): boolean 
  */
 function chooseSlice({ after, focusedNode, request, rules }: OverlayViewModel): number[] {
   const [zone = zoneFromBinaryCode('', rules.dimensions)] = getCanZones(after)
-  return idToCanPoint(request?.task.key ?? focusedNode, rules)
+  return idToTorusPoint(request?.task.key ?? focusedNode, rules)
     .map((at, axis) => {
       const [low, high] = [zone.low[axis] as number, zone.high[axis] as number]
       return at >= low && at < high ? at : low + (3 / 8) * (high - low)
@@ -195,7 +195,7 @@ export function getCanFigureAreas(
   const around = CAN_BORDER_WIDTH + 22
   const top = y + CAN_BORDER_WIDTH + (dimensions > 2 ? DHT_FIGURE_LINE_HEIGHT + 4 : 2)
   const bottom = y + height
-  if (dimensions === 1 || (width < DHT_FIGURE_NARROW_WIDTH && height > width * 0.7)) {
+  if (dimensions === 1 || (width < DHT_FIGURE_NARROW_BREAKPOINT && height > width * 0.7)) {
     const side = clamp(width - around - CAN_BORDER_WIDTH, 60, bottom - top - around - 48)
     const square =
       dimensions === 1
@@ -207,7 +207,7 @@ export function getCanFigureAreas(
     const left = panel ? panel.width + 24 : 0
     return { square, panel, margin: { x: x + left, y: under, width: width - left, height: 48 } }
   }
-  const left = width < DHT_FIGURE_NARROW_WIDTH ? 0 : clamp(width * 0.23, 150, 210)
+  const left = width < DHT_FIGURE_NARROW_BREAKPOINT ? 0 : clamp(width * 0.23, 150, 210)
   const side = clamp(bottom - top - around, 60, width - left - around - CAN_BORDER_WIDTH - 112)
   const square = {
     x: Math.max(x + left + around, x + (width - side) / 2 - (left ? 0 : 40)),

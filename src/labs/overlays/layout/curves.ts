@@ -12,7 +12,7 @@ import {
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
 
 /** Returns a curve whose midpoint is `bow` pixels to the left of the straight line. */
-export function createArcBetween(from: Point, to: Point, bow: number): BezierCurve {
+export function createBentCurveBetween(from: Point, to: Point, bow: number): BezierCurve {
   const middle = interpolatePoints(from, to, 0.5)
   const part = (2 * bow) / (distance(from, to) || 1)
   return { from, control: { x: middle.x + (to.y - from.y) * part, y: middle.y - (to.x - from.x) * part }, to }

@@ -3,7 +3,7 @@ import type { IdDigitFormat } from '../../../protocols/overlays/prefix/digits.ts
 import { formatIdDigits, sharedPrefixLength } from '../../../protocols/overlays/prefix/digits.ts'
 
 /** One digit of an ID, compared with the same digit of a key. */
-export interface IdDigitBox {
+export interface IdDigitComparedWithKey {
   readonly digit: string
   /** Whether this digit and all earlier digits match the key. */
   readonly isPrefix: boolean
@@ -14,7 +14,12 @@ export interface IdDigitBox {
  * Returns the digits of an ID from left to right. If there are more than `maxBoxes` digits, the last box is an
  * ellipsis.
  */
-export function compareIdDigits(id: DhtId, key: DhtId, digits: IdDigitFormat, maxBoxes: number): IdDigitBox[] {
+export function compareIdDigits(
+  id: DhtId,
+  key: DhtId,
+  digits: IdDigitFormat,
+  maxBoxes: number,
+): IdDigitComparedWithKey[] {
   const wanted = formatIdDigits(key, digits)
   const shared = sharedPrefixLength(id, key, digits)
   const boxes = Array.from(formatIdDigits(id, digits), (digit, i) => ({

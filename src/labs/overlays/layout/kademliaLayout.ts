@@ -9,7 +9,7 @@ import type { OverlayViewModel } from '../model/overlayViewModel.ts'
 import type { IdTreeLayout } from './idTree.ts'
 import { layOutIdTree } from './idTree.ts'
 import type { DhtFigureLayout, OverlayNodeShape } from './overlayLayout.ts'
-import { createOverlayNodeShape, DHT_FIGURE_NARROW_WIDTH } from './overlayLayout.ts'
+import { createOverlayNodeShape, DHT_FIGURE_NARROW_BREAKPOINT } from './overlayLayout.ts'
 
 /** The part of the tree that one k-bucket of the focused node covers. */
 export interface KademliaBucketArea {
@@ -111,7 +111,7 @@ function chooseRows({ allIds, featured, after, frame }: OverlayViewModel, maxRow
 /**
  * Returns the boundaries between the columns. From left to right, these are bucket labels, tree, messages and ID bits.
  */
-export function getKademliaColumns({ x, width }: PixelRect): KademliaColumns {
-  if (width < DHT_FIGURE_NARROW_WIDTH) return [x + 78, x + width * 0.46, x + width - 48]
+export function getKademliaColumnBoundaries({ x, width }: PixelRect): KademliaColumns {
+  if (width < DHT_FIGURE_NARROW_BREAKPOINT) return [x + 78, x + width * 0.46, x + width - 48]
   return width < 780 ? [x + 84, x + width * 0.39, x + width * 0.66] : [x + 170, x + width * 0.43, x + width * 0.665]
 }

@@ -2,20 +2,20 @@ import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { OverlayMessage } from '../../../protocols/overlays/messages.ts'
 import { formatOverlayMessage, formatShortOverlayMessage } from '../../../protocols/overlays/messages.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
-import { type BezierCurve, distance, type Point, rectAround } from '../../../scene/graphics/geometry.ts'
+import { type BezierCurve, distance, type Point, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
 import {
   candidatePositionsAlongPaths,
-  DEFAULT_POSITIONS_ON_PATH,
-  type DrawnMessage,
+  DEFAULT_LABEL_POSITIONS_ON_PATH,
   MESSAGE_LABEL_DIMENSIONS,
-  type MessageToPlace,
+  type MessageDrawingModel,
+  type MessageWithCandidatePositions,
   placeMessages,
   scaleMessages,
 } from '../../../scene/graphics/messagePlacement.ts'
-import { pointOnTravelPath, type TravelPath, travelPathToSvg } from '../../../scene/graphics/travelPath.ts'
+import { type MessageTravelPath, pointOnTravelPath, travelPathToSvg } from '../../../scene/graphics/travelPath.ts'
 import { messagesByImportance } from '../../../scene/visibleMessages.ts'
 import type { OverlayViewModel } from '../model/overlayViewModel.ts'
-import type { CenterAndSize, DhtFigureLayout, OverlayNodeShape } from './overlayLayout.ts'
+import type { CenteredRect, DhtFigureLayout, OverlayNodeShape } from './overlayLayout.ts'
 
 /** The numbered arrow for one hop of a query. */
 export interface OverlayHopArrowShape {
@@ -25,7 +25,7 @@ export interface OverlayHopArrowShape {
   readonly at: Point | undefined
 }
 
-export const HOP_BADGE_RADIUS = 9
+export const HOP_NUMBER_CIRCLE_RADIUS = 9
 /**
  * The maximum number of hops, and of messages, to draw. The oldest hops and the least important messages are omitted.
  */
@@ -48,10 +48,10 @@ export function layOutOverlayHops({ request }: OverlayViewModel, layout: DhtFigu
       .map((t) => pointOnTravelPath(path, t))
       .find(
         (point) =>
-          distance(point, pointOnTravelPath(path, 1)) > HOP_BADGE_RADIUS + 6 &&
-          taken.every((item) => distance(item.at, point) > item.radius + HOP_BADGE_RADIUS),
+          distance(point, pointOnTravelPath(path, 1)) > HOP_NUMBER_CIRCLE_RADIUS + 6 &&
+          taken.every((item) => distance(item.at, point) > item.radius + HOP_NUMBER_CIRCLE_RADIUS),
       )
-    if (at) taken.push({ at, radius: HOP_BADGE_RADIUS })
+    if (at) taken.push({ at, radius: HOP_NUMBER_CIRCLE_RADIUS })
     return { number, path: travelPathToSvg(path), at }
   })
 }
@@ -72,17 +72,17 @@ export function layOutOverlayMessages(
   layout: DhtFigureLayout,
   hops: readonly OverlayHopArrowShape[],
   zoom: number,
-): DrawnMessage<TravelPath>[] {
+): MessageDrawingModel<MessageTravelPath>[] {
   const routes = messagesByImportance(frame)
     .slice(0, MAX_DRAWN_ITEMS)
-    .flatMap(({ record, look }): MessageToPlace<TravelPath>[] => {
+    .flatMap(({ record, look }): MessageWithCandidatePositions<MessageTravelPath>[] => {
       const [from, to] = [layout.marks.get(record.from as DhtId), layout.marks.get(record.to as DhtId)]
       if (from === undefined || to === undefined) return []
       const message = record.message as OverlayMessage
       const isAck = message.kind === 'ack' && look.tone !== 'lost'
       const pathOf = (variant: number) => (from === to ? loopAt(from) : layout.pathBetween(from, to, variant))
       const candidates = (isDot: boolean) => {
-        if (!isDot) return candidatePositionsAlongPaths([0, 1, 2, 3].map(pathOf), DEFAULT_POSITIONS_ON_PATH)
+        if (!isDot) return candidatePositionsAlongPaths([0, 1, 2, 3].map(pathOf), DEFAULT_LABEL_POSITIONS_ON_PATH)
         const path = pathOf(isAck ? 1 : 0)
         // Do not put a dot at the middle of a path that wraps around, because it would lie on the edge of the square.
         return candidatePositionsAlongPaths(
@@ -94,16 +94,16 @@ export function layOutOverlayMessages(
     })
   // If there are many messages, only the first message with each text gets a label.
   const labeled = routes.filter(({ small }) => !small)
-  const isRepeated = (route: MessageToPlace<TravelPath>) =>
+  const isRepeated = (route: MessageWithCandidatePositions<MessageTravelPath>) =>
     labeled.length > MAX_LABELED_MESSAGES && labeled.find(({ label }) => label === route.label) !== route
   const { x, y, width, height } = layout.area
   const messages = placeMessages(
     routes.map((route) => (isRepeated(route) ? { ...route, small: true } : route)),
     {
       obstacles: [
-        ...[...layout.marks.values()].map(({ at, width, height }) => rectAround(at, width, height)),
-        ...(layout.spots ?? []).slice(0, MAX_AVOIDED_POINTS).map(({ at }) => rectAround(at, 8)),
-        ...hops.flatMap(({ at }) => (at ? rectAround(at, 2 * HOP_BADGE_RADIUS) : [])),
+        ...[...layout.marks.values()].map(({ at, width, height }) => rectCenteredAt(at, width, height)),
+        ...(layout.spots ?? []).slice(0, MAX_AVOIDED_POINTS).map(({ at }) => rectCenteredAt(at, 8)),
+        ...hops.flatMap(({ at }) => (at ? rectCenteredAt(at, 2 * HOP_NUMBER_CIRCLE_RADIUS) : [])),
       ],
       area: { left: x - 2, right: x + width + 2, top: y - 2, bottom: y + height + 2 },
       maxLabels: MAX_LABELED_MESSAGES,
@@ -115,10 +115,10 @@ export function layOutOverlayMessages(
 /** Returns the boxes that hop numbers and messages cover, in pixels before zoom. */
 export function getBoxesCoveredByMessages(
   hops: readonly OverlayHopArrowShape[],
-  messages: readonly DrawnMessage<TravelPath>[],
+  messages: readonly MessageDrawingModel<MessageTravelPath>[],
   zoom: number,
-): CenterAndSize[] {
-  const disc = { width: 2 * HOP_BADGE_RADIUS, height: 2 * HOP_BADGE_RADIUS }
+): CenteredRect[] {
+  const disc = { width: 2 * HOP_NUMBER_CIRCLE_RADIUS, height: 2 * HOP_NUMBER_CIRCLE_RADIUS }
   return [
     ...hops.flatMap(({ at }) => (at ? { at, ...disc } : [])),
     ...messages.map(({ curve, rest, small, width }) => {

@@ -8,12 +8,12 @@ import type { OverlayViewModel } from '../model/overlayViewModel.ts'
 import type { OverlayRequestProgress } from '../model/requestProgress.ts'
 
 /** A rectangle, given by its center and its size. */
-export interface CenterAndSize extends ElementSize {
+export interface CenteredRect extends ElementSize {
   readonly at: Point
 }
 
 /** The shape of a node: a circle, a pill if its ID is long, or a dot if there is no space for its ID. */
-export interface OverlayNodeShape extends CenterAndSize {
+export interface OverlayNodeShape extends CenteredRect {
   readonly id: DhtId
   readonly isNamed: boolean
   /** Whether the node is missing from the focused node's routing table. */
@@ -55,7 +55,7 @@ export const DHT_FIGURE_FONT_SIZE = 13
 export const DHT_FIGURE_LINE_HEIGHT = 19
 
 /** Below this width, the explanatory panels go below the figure instead of beside it. */
-export const DHT_FIGURE_NARROW_WIDTH = 520
+export const DHT_FIGURE_NARROW_BREAKPOINT = 520
 
 export function createOverlayNodeShape(id: DhtId, at: Point, height: number): OverlayNodeShape {
   return {

@@ -4,8 +4,8 @@ import {
   distance,
   interpolatePoints,
   type PixelRect,
-  rectAround,
   rectCenter,
+  rectCenteredAt,
 } from '../../../scene/graphics/geometry.ts'
 import { listMessageEndpoints } from '../../dht/ring/requestRoute.ts'
 import type { RingLayout } from '../../dht/ring/ringGeometry.ts'
@@ -13,7 +13,7 @@ import { ringPointOf } from '../../dht/ring/ringGeometry.ts'
 import type { OverlayViewModel } from '../model/overlayViewModel.ts'
 import { trimCurveAtNodeEdges } from './curves.ts'
 import type { DhtFigureLayout, OverlayNodeShape } from './overlayLayout.ts'
-import { createOverlayNodeShape, DHT_FIGURE_NARROW_WIDTH, shrinkOverlappingNodes } from './overlayLayout.ts'
+import { createOverlayNodeShape, DHT_FIGURE_NARROW_BREAKPOINT, shrinkOverlappingNodes } from './overlayLayout.ts'
 
 export interface PrefixRoutingRingLayout extends DhtFigureLayout {
   readonly ring: RingLayout
@@ -61,7 +61,7 @@ export function layOutPrefixRoutingRing(
     spread,
     marks,
     crowd: ids.filter((id) => !marks.has(id)),
-    area: rectAround(ring.centre, 2 * radius),
+    area: rectCenteredAt(ring.centre, 2 * radius),
     pathBetween(from, to, variant) {
       const inward = ({ at }: OverlayNodeShape) => interpolatePoints(at, ring.centre, 0.42 + 0.32 * variant)
       // Between adjacent nodes the curve would be a narrow spike, so widen it into a loop.
@@ -109,7 +109,7 @@ function createSpreadFunction(sorted: readonly DhtId[], gap: number, size: numbe
  */
 export function getPrefixRoutingFigureAreas(bounds: PixelRect): { ring: PixelRect; table: PixelRect; way: PixelRect } {
   const { x, y, width, height } = bounds
-  if (width < DHT_FIGURE_NARROW_WIDTH && height > width * 0.7) {
+  if (width < DHT_FIGURE_NARROW_BREAKPOINT && height > width * 0.7) {
     const under = { x, y: y + height - 136, width, height: 136 }
     return { ring: { ...bounds, height: height - under.height }, table: under, way: under }
   }

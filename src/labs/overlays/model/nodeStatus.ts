@@ -1,6 +1,6 @@
 import type { Address } from '../../../engine/kernel/role.ts'
 import type { World } from '../../../engine/kernel/world.ts'
-import type { OverlayPeer } from '../../../protocols/overlays/peer.ts'
+import type { OverlayNodeState } from '../../../protocols/overlays/peer.ts'
 
 export type OverlayNodeStatus = 'member' | 'joining' | 'down' | 'absent'
 
@@ -8,5 +8,5 @@ export function getOverlayNodeStatus(world: World, id: Address): OverlayNodeStat
   const status = world.status(id)
   if (status === undefined) return 'absent'
   if (status !== 'up') return 'down'
-  return (world.state(id) as OverlayPeer).isMember ? 'member' : 'joining'
+  return (world.state(id) as OverlayNodeState).isMember ? 'member' : 'joining'
 }

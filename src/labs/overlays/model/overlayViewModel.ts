@@ -2,7 +2,7 @@ import type { Address } from '../../../engine/kernel/role.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { sortIdsAscending } from '../../../protocols/dht/identifiers.ts'
 import type { KademliaNodeState } from '../../../protocols/overlays/kademlia/buckets.ts'
-import type { OverlayPeer } from '../../../protocols/overlays/peer.ts'
+import type { OverlayNodeState } from '../../../protocols/overlays/peer.ts'
 import type { OverlaySettings } from '../../../protocols/overlays/settings.ts'
 import type { DisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import { getDisplayedStepDetails } from '../../../scene/frameFocus.ts'
@@ -27,21 +27,21 @@ export interface OverlayViewModel {
   /** The node whose routing tables are shown. */
   readonly focusedNode: DhtId
   /** The focused node's state before and after the step. */
-  readonly before: OverlayPeer
-  readonly after: OverlayPeer
+  readonly before: OverlayNodeState
+  readonly after: OverlayNodeState
   /** The nodes that must be visible, the most important first. */
   readonly featured: readonly DhtId[]
 }
 
 export function buildOverlayViewModel(frame: OverlayFrame, selected?: Address): OverlayViewModel {
   const ids = sortIdsAscending(frame.addresses as DhtId[])
-  const { rules } = frame.state(ids[0] as DhtId) as OverlayPeer
+  const { rules } = frame.state(ids[0] as DhtId) as OverlayNodeState
   const focus = getDisplayedStepDetails(frame)
   const request = findDisplayedOverlayRequest(frame, rules)
   const exists = (id: Address | null | undefined): id is DhtId => id != null && frame.status(id) !== undefined
   const chosen = exists(selected) ? selected : undefined
   const focusedNode = [chosen, findActingNode(focus, request, rules), ...focus.nodes, ids[0]].find(exists) as DhtId
-  const state = frame.state(focusedNode) as OverlayPeer
+  const state = frame.state(focusedNode) as OverlayNodeState
   const own = frame.last?.node === focusedNode ? frame.last : undefined
   const contacted = [...(request?.hops.toReversed() ?? []), ...(request?.candidates ?? [])].map(({ id }) => id)
   return {

@@ -7,13 +7,13 @@ import {
   getIdDigitCount,
   getRadixOfIdDigits,
 } from '../../../protocols/overlays/prefix/digits.ts'
-import type { PrefixRoutingPeer } from '../../../protocols/overlays/prefix/repair.ts'
+import type { PrefixRoutingNodeState } from '../../../protocols/overlays/prefix/repair.ts'
 import { getRoutingTableEntry } from '../../../protocols/overlays/prefix/table.ts'
 import type { TapestryNodeState } from '../../../protocols/overlays/tapestry/routing.ts'
 import { clamp } from '../../../scene/graphics/geometry.ts'
 import type { OverlayViewModel } from './overlayViewModel.ts'
 import { sortLeafSetClockwise } from './routingEntries.ts'
-import { getPrefixRoutingReason, type PrefixRoutingReason } from './routingReason.ts'
+import { getPrefixNextHopReason, type PrefixNextHopReason } from './routingReason.ts'
 
 interface PrefixTableCell {
   /** Alternative texts for the cell, from longest to shortest. */
@@ -38,10 +38,10 @@ export function buildPrefixRoutingTableModel(model: OverlayViewModel): {
   const { frame, rules, focusedNode, before, after, request, focus } = model
   const hop = request?.hops.findLast(({ id }) => id === focusedNode)
   const isDeciding = hop === request?.hops.at(-1) || focus.lastStep?.node !== focusedNode
-  const source = request && hop && isDeciding ? getPrefixRoutingReason(hop, request.task).source : undefined
+  const source = request && hop && isDeciding ? getPrefixNextHopReason(hop, request.task).source : undefined
   const next = hop?.forwarded?.to as DhtId
   const cell = (
-    from: PrefixRoutingReason['source'],
+    from: PrefixNextHopReason['source'],
     now: readonly DhtId[],
     old: readonly DhtId[],
     labelsOf: (id: DhtId) => string[],
@@ -54,7 +54,7 @@ export function buildPrefixRoutingTableModel(model: OverlayViewModel): {
       isDead: id !== undefined && frame.status(id) !== 'up',
     }
   }
-  const { table } = after as PrefixRoutingPeer
+  const { table } = after as PrefixRoutingNodeState
   const rows = range(clamp(getIdDigitCount(rules), table.length, 3)).map((row) => ({
     id: `${row}`,
     label: `row ${row}`,
@@ -63,7 +63,7 @@ export function buildPrefixRoutingTableModel(model: OverlayViewModel): {
       if (digit === getIdDigit(focusedNode, row, rules))
         return { labels: ['itself', ''], look: 'itself', isDead: false }
       const entry = getRoutingTableEntry(table, row, digit)
-      return cell(row, entry, getRoutingTableEntry((before as PrefixRoutingPeer).table, row, digit), (id) => {
+      return cell(row, entry, getRoutingTableEntry((before as PrefixRoutingNodeState).table, row, digit), (id) => {
         const digits = formatIdDigits(id, rules)
         if (rules.bits > 16) return [`${digits.slice(0, row + 3)}…`, `${digits.slice(0, row + 1)}…`]
         const backups = entry.filter((other) => other !== id)

@@ -1,14 +1,14 @@
 import type { CanNodeState } from '../../../protocols/overlays/can/state.ts'
-import { distanceToZones, idToCanPoint } from '../../../protocols/overlays/can/zones.ts'
+import { distanceToZones, idToTorusPoint } from '../../../protocols/overlays/can/zones.ts'
 import type { KademliaCandidate } from '../../../protocols/overlays/kademlia/buckets.ts'
 import { xorDistance } from '../../../protocols/overlays/kademlia/buckets.ts'
 import type { OverlayKeyOperation } from '../../../protocols/overlays/peer.ts'
 import { sharedPrefixLength } from '../../../protocols/overlays/prefix/digits.ts'
 import type { OverlaySettings } from '../../../protocols/overlays/settings.ts'
 import type { OverlayRequestProgress, VisitedOverlayNode } from './requestProgress.ts'
-import { getPrefixRoutingReason } from './routingReason.ts'
+import { getPrefixNextHopReason } from './routingReason.ts'
 
-export const CANDIDATE_STATUS_LABELS: Readonly<Record<KademliaCandidate['status'], string>> = {
+export const KADEMLIA_CANDIDATE_LABELS: Readonly<Record<KademliaCandidate['status'], string>> = {
   heard: 'not queried',
   asked: 'queried',
   answered: 'replied',
@@ -17,7 +17,7 @@ export const CANDIDATE_STATUS_LABELS: Readonly<Record<KademliaCandidate['status'
 
 /** Returns the distance from the zones of a node on the path to the target point. */
 export const getCanDistanceToTarget = ({ state }: VisitedOverlayNode, { key }: OverlayKeyOperation): number =>
-  distanceToZones((state as CanNodeState).zones, idToCanPoint(key, state.rules))
+  distanceToZones((state as CanNodeState).zones, idToTorusPoint(key, state.rules))
 
 export const formatCanDistance = (distance: number): string =>
   distance >= 1 ? distance.toFixed(1) : String(Number(distance.toPrecision(1)))
@@ -34,7 +34,7 @@ export function buildOverlayProgressTable(
         id,
         xorDistance(id, task.key),
         via,
-        id === origin ? 'asks' : CANDIDATE_STATUS_LABELS[status],
+        id === origin ? 'asks' : KADEMLIA_CANDIDATE_LABELS[status],
       ]),
     }
   if (rules.overlay === 'can')
@@ -47,7 +47,7 @@ export function buildOverlayProgressTable(
     rows: hops.map((hop) => [
       hop.id,
       sharedPrefixLength(hop.id, task.key, rules),
-      getPrefixRoutingReason(hop, task).label,
+      getPrefixNextHopReason(hop, task).label,
       hop.forwarded?.to ?? '',
     ]),
   }

@@ -3,7 +3,7 @@ import { hasReceivedSequenceNumber } from '../../../protocols/dht/duplicateSuppr
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { KademliaCandidate, KademliaNodeState } from '../../../protocols/overlays/kademlia/buckets.ts'
 import type { OverlayCommand, OverlayMessage, OverlayMessageOf } from '../../../protocols/overlays/messages.ts'
-import type { OverlayKeyOperation, OverlayPeer, OverlayQuery } from '../../../protocols/overlays/peer.ts'
+import type { OverlayKeyOperation, OverlayNodeState, OverlayQuery } from '../../../protocols/overlays/peer.ts'
 import type { OverlaySettings } from '../../../protocols/overlays/settings.ts'
 import type { OverlayFrame } from '../typedRun.ts'
 
@@ -11,7 +11,7 @@ import type { OverlayFrame } from '../typedRun.ts'
 export interface VisitedOverlayNode {
   readonly id: DhtId
   /** The node's state when it made its routing decision. */
-  readonly state: OverlayPeer
+  readonly state: OverlayNodeState
   /** The query as the node forwarded it, and its receiver. Undefined if the node did not forward the query. */
   readonly forwarded?: { readonly query: OverlayQuery; readonly to: DhtId }
 }
@@ -32,7 +32,7 @@ export interface OverlayRequestProgress {
  */
 const MAX_LOOK_BACK_STEPS = 64
 
-type OverlayStep = Step<OverlayPeer>
+type OverlayStep = Step<OverlayNodeState>
 
 export function findDisplayedOverlayRequest(
   frame: OverlayFrame,
@@ -114,7 +114,7 @@ function traceRoutedQuery(frame: OverlayFrame, last: OverlayStep | undefined): O
 }
 
 function findKademliaLookup({ recording, cursor }: OverlayFrame): OverlayRequestProgress | undefined {
-  const latest = (state: OverlayPeer | undefined) => (state as KademliaNodeState | undefined)?.underWay?.at(-1)
+  const latest = (state: OverlayNodeState | undefined) => (state as KademliaNodeState | undefined)?.underWay?.at(-1)
   for (let index = cursor; index > Math.max(0, cursor - MAX_LOOK_BACK_STEPS); index--) {
     const step = recording.step(index) as OverlayStep
     const running = latest(step.after)
@@ -138,8 +138,8 @@ function findKademliaLookup({ recording, cursor }: OverlayFrame): OverlayRequest
 }
 
 /** Whether the request looks for a key. A join or a bucket refresh looks for a node ID instead. */
-export const requestTargetsKey = ({ task }: OverlayRequestProgress): boolean =>
+export const isRequestForStoredKey = ({ task }: OverlayRequestProgress): boolean =>
   task.do !== 'join' && task.do !== 'refresh'
 
 export const formatRequestTarget = (request: OverlayRequestProgress): string =>
-  `${requestTargetsKey(request) ? 'key ' : ''}${request.task.key}`
+  `${isRequestForStoredKey(request) ? 'key ' : ''}${request.task.key}`

@@ -3,7 +3,7 @@ import type { CanNodeState } from '../../../protocols/overlays/can/state.ts'
 import { formatCanZone } from '../../../protocols/overlays/can/zones.ts'
 import type { KademliaNodeState } from '../../../protocols/overlays/kademlia/buckets.ts'
 import type { PastryNodeState } from '../../../protocols/overlays/pastry/routing.ts'
-import type { OverlayPeer } from '../../../protocols/overlays/peer.ts'
+import type { OverlayNodeState } from '../../../protocols/overlays/peer.ts'
 import { formatIdDigits } from '../../../protocols/overlays/prefix/digits.ts'
 import type { TapestryNodeState } from '../../../protocols/overlays/tapestry/routing.ts'
 
@@ -14,7 +14,7 @@ export type OverlayRoutingEntry = ReturnType<typeof listOverlayRoutingEntries>[n
 type AnyRoutingState = Partial<CanNodeState & KademliaNodeState & PastryNodeState & TapestryNodeState>
 
 /** Returns a node's routing state line by line, omitting empty lines. */
-export function listOverlayRoutingEntries(state: OverlayPeer) {
+export function listOverlayRoutingEntries(state: OverlayNodeState) {
   const { neighbours = [], buckets = [], leaves = [], table = [], pointers = {} } = state as AnyRoutingState
   return [
     { id: 'neighbors', label: 'neighbors', nodes: neighbours.map(({ id }) => id) },
@@ -34,9 +34,9 @@ export function sortLeafSetClockwise(leaves: readonly DhtId[]): DhtId[] {
 }
 
 /** Describes a node's position in its overlay: its zones, or its ID in digits or bits. */
-export function describePositionInOverlay(
+export function describeNodeZoneOrIdDigits(
   id: DhtId,
-  state: OverlayPeer,
+  state: OverlayNodeState,
 ): { readonly label: string; readonly text: string } {
   const { overlay, bits } = state.rules
   if (overlay === 'can')

@@ -7,16 +7,16 @@ import type { TapestryNodeState } from '../../../protocols/overlays/tapestry/rou
 import type { VisitedOverlayNode } from './requestProgress.ts'
 
 /** The reason why a Pastry or Tapestry node chose its next hop. */
-export interface PrefixRoutingReason {
+export interface PrefixNextHopReason {
   readonly label: string
   /** Where the node found the next hop: a routing table row (by number), the leaf set, or the pointers. */
   readonly source?: number | 'leaves' | 'pointers'
 }
 
-export function getPrefixRoutingReason(
+export function getPrefixNextHopReason(
   { id, state, forwarded }: VisitedOverlayNode,
   errand: OverlayKeyOperation,
-): PrefixRoutingReason {
+): PrefixNextHopReason {
   const { rules } = state
   const isPastry = rules.overlay === 'pastry'
   if (forwarded === undefined) {

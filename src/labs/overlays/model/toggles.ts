@@ -2,9 +2,9 @@ import type { OverlayName } from '../../../protocols/overlays/config.ts'
 import type { FigureToggle } from '../../../ui/stage/ViewMenu.tsx'
 
 /** Says which toggles of the View menu are on. `contacts` shows the nodes that the focused node knows. */
-export type DhtToggleVisibility = Readonly<Record<'contacts' | 'keys' | 'route', boolean>>
+export type DhtToggleValues = Readonly<Record<'contacts' | 'keys' | 'route', boolean>>
 
-type DhtToggle = FigureToggle<keyof DhtToggleVisibility>
+type DhtToggle = FigureToggle<keyof DhtToggleValues>
 
 const createToggles = (route: string, contacts?: string): readonly DhtToggle[] => [
   ...(contacts === undefined ? [] : [{ name: 'contacts', label: contacts, on: true } as const]),

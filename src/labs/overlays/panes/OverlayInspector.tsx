@@ -1,5 +1,5 @@
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
-import type { OverlayPeer } from '../../../protocols/overlays/peer.ts'
+import type { OverlayNodeState } from '../../../protocols/overlays/peer.ts'
 import { useView } from '../../../store/view.ts'
 import { NodeChip } from '../../../ui/narration/NodeChip.tsx'
 import { useNodeChipStyle } from '../../../ui/narration/useNodeChipStyle.ts'
@@ -7,12 +7,12 @@ import pane from '../../../ui/panes/NodeInspector.module.css'
 import { InspectorField, NodeInspector } from '../../../ui/panes/NodeInspector.tsx'
 import { renderValueChange } from '../../../ui/panes/ValueDiff.tsx'
 import { HashedNameList } from '../../dht/HashedNameList.tsx'
-import { OmittedItemCount, StoredKeyList } from '../../dht/StoredKeyList.tsx'
+import { OmittedItemCountLabel, StoredKeyList } from '../../dht/StoredKeyList.tsx'
 import { getOverlayNodeActions } from '../components/nodeMenuItems.ts'
 import { OverlayActions } from '../components/OverlayActions.tsx'
 import { getOverlayInspectorModel } from '../model/overlayViewModel.ts'
 import type { OverlayRoutingEntry } from '../model/routingEntries.ts'
-import { describePositionInOverlay, listOverlayRoutingEntries } from '../model/routingEntries.ts'
+import { describeNodeZoneOrIdDigits, listOverlayRoutingEntries } from '../model/routingEntries.ts'
 import { useOverlayViewModel } from '../model/useOverlayViewModel.ts'
 import styles from './OverlayInspector.module.css'
 
@@ -20,7 +20,7 @@ import styles from './OverlayInspector.module.css'
 const DIGITS_PER_LINE = 20
 const MAX_LINES = 16
 
-const formatValues = (keys: OverlayPeer['keys']): string =>
+const formatValues = (keys: OverlayNodeState['keys']): string =>
   Object.entries(keys)
     .map(([key, { value }]) => `${key}: ${value}`)
     .join(', ')
@@ -35,7 +35,7 @@ export function OverlayInspector() {
   const isSelected = useView((view) => view.selected !== undefined)
   if (model === undefined) return null
   const { frame, focusedNode, before, after, focus } = getOverlayInspectorModel(model)
-  const [was, is] = [describePositionInOverlay(focusedNode, before), describePositionInOverlay(focusedNode, after)]
+  const [was, is] = [describeNodeZoneOrIdDigits(focusedNode, before), describeNodeZoneOrIdDigits(focusedNode, after)]
   const [old, now] = [listOverlayRoutingEntries(before), listOverlayRoutingEntries(after)]
   const nodesOf = (entries: readonly OverlayRoutingEntry[], id: string) =>
     entries.find((entry) => entry.id === id)?.nodes ?? []
@@ -96,7 +96,7 @@ function Contacts({ before, after }: { before: readonly DhtId[]; after: readonly
           </span>
         ),
       )}
-      <OmittedItemCount count={all.length - shown.length} />
+      <OmittedItemCountLabel count={all.length - shown.length} />
     </>
   )
 }

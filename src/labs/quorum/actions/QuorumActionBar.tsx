@@ -17,9 +17,9 @@ import { isQuorumPut, quorumClientsOf, quorumOperationsOf } from '../model/typed
 import { QUORUM_TOGGLES } from '../toggles.ts'
 import type { QuorumRun } from '../typedRun.ts'
 import { useQuorumRun } from '../typedRun.ts'
-import { parseQuorumLevelField, quorumLevelFields } from './levelField.ts'
+import { createQuorumSizeFormFields, parseQuorumSizeFormField } from './levelField.ts'
 import styles from './QuorumActionBar.module.css'
-import { usePartitionDrawingMode } from './usePartitionDrawingMode.ts'
+import { useIsDrawingPartition } from './useIsDrawingPartition.ts'
 
 /** The label of a partition's side lists this many replicas by name, and only counts the rest. */
 const MAX_LISTED_NAMES = 4
@@ -77,9 +77,11 @@ export function QuorumActionBar() {
           ...sides,
           textField('key', 'Key', key),
           textField('value', 'Value', `v${puts + 1}`),
-          ...quorumLevelFields('w', config),
+          ...createQuorumSizeFormFields('w', config),
         ]}
-        onSubmit={({ w, ...values }) => submit({ do: 'put', ...trimValues(values), ...parseQuorumLevelField('w', w) })}
+        onSubmit={({ w, ...values }) =>
+          submit({ do: 'put', ...trimValues(values), ...parseQuorumSizeFormField('w', w) })
+        }
       />
       <ActionForm
         label="Read a key"
@@ -88,14 +90,14 @@ export function QuorumActionBar() {
           textField('client', 'Client', reader),
           ...sides,
           textField('key', 'Key', key),
-          ...quorumLevelFields('r', config),
+          ...createQuorumSizeFormFields('r', config),
           // The user may enter a key that is stored on other nodes, so list all nodes, starting with the current key's
           // replicas.
           checkboxesField('from', 'Replicas to ask first (default: all)', [...new Set([...replicas, ...config.nodes])]),
         ]}
         onSubmit={({ from, r, ...values }) => {
           const first = from ? { from: from.split(',') } : {}
-          return submit({ do: 'get', ...trimValues(values), ...first, ...parseQuorumLevelField('r', r) })
+          return submit({ do: 'get', ...trimValues(values), ...first, ...parseQuorumSizeFormField('r', r) })
         }}
       />
       <PartitionAction {...opened} />
@@ -105,7 +107,7 @@ export function QuorumActionBar() {
 
 /** Splits the network in two, using a form or a line drawn across the figure. */
 function PartitionAction({ frame, scenario: { config } }: QuorumRun) {
-  const armed = usePartitionDrawingMode()
+  const armed = useIsDrawingPartition()
   const { open, onOpenChange } = useActionFormOpenState(PARTITION_FORM_LABEL)
   return (
     <NetworkPartitionForm
@@ -119,7 +121,7 @@ function PartitionAction({ frame, scenario: { config } }: QuorumRun) {
       open={open && armed}
       onOpenChange={(on) => {
         onOpenChange(on)
-        usePartitionDrawingMode.setState(on)
+        useIsDrawingPartition.setState(on)
       }}
     />
   )

@@ -2,7 +2,7 @@ import type { QuorumSystemSizes } from '../../../experiments/quorum/wars.ts'
 import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
 import { getRunBeingEdited } from '../../../store/session/editScenario.ts'
 import { isAtEndOfRun } from '../../../ui/stage/SummaryCardContainer.tsx'
-import { LAST_STEP } from '../../showOutcome.ts'
+import { LAST_STEP_CURSOR } from '../../showOutcome.ts'
 import { isWorstCaseQuorumRun, setQuorumSizesFromSliders } from '../sliders/sliderRun.ts'
 import type { QuorumRun } from '../typedRun.ts'
 import { editQuorumScenario } from '../typedRun.ts'
@@ -22,7 +22,7 @@ const withN = createReplicaCountEditor()
 export function editQuorumSizes(change: Pick<QuorumSystemSizes, 'n'> | Partial<Omit<QuorumSystemSizes, 'n'>>): void {
   const run = getRunBeingEdited() as QuorumRun | undefined
   if (run !== undefined && isWorstCaseQuorumRun(run))
-    setQuorumSizesFromSliders(change, isAtEndOfRun(run) ? LAST_STEP : undefined)
+    setQuorumSizesFromSliders(change, isAtEndOfRun(run) ? LAST_STEP_CURSOR : undefined)
   else if ('n' in change) editQuorumScenario('N', (old) => withN(old, change.n))
   else editQuorumSettings(formatChangedQuorumParameters(change), change)
 }

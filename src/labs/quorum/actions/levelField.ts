@@ -11,7 +11,7 @@ import { type ActionFormField, choiceField } from '../../../ui/controls/actionFi
 const DEFAULT_LEVEL = 'default'
 
 /** Returns the form field for the W or R of a single request. The leader scheme has no such field. */
-export function quorumLevelFields(name: 'w' | 'r', config: QuorumConfig): ActionFormField[] {
+export function createQuorumSizeFormFields(name: 'w' | 'r', config: QuorumConfig): ActionFormField[] {
   if (config.scheme === 'leader') return []
   const total = totalVotesOf(config)
   return [
@@ -24,7 +24,7 @@ export function quorumLevelFields(name: 'w' | 'r', config: QuorumConfig): Action
 }
 
 /** Converts the option chosen in the form to the `w` or `r` field of an action. The option "Default" adds no field. */
-export function parseQuorumLevelField(name: 'w' | 'r', option = DEFAULT_LEVEL): Record<string, QuorumLevel> {
+export function parseQuorumSizeFormField(name: 'w' | 'r', option = DEFAULT_LEVEL): Record<string, QuorumLevel> {
   if (option === DEFAULT_LEVEL) return {}
   return { [name]: QUORUM_LEVEL_NAMES.find((level) => level === option) ?? Number(option) }
 }

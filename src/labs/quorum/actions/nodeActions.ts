@@ -21,18 +21,13 @@ const CLIENT_HINTS = {
 }
 
 /** Returns the menu items for a replica or client. The inspector also shows the first two as buttons. */
-export function quorumNodeActions(node: QuorumNodeName, frame: Frame, config: QuorumConfig): MenuItem[] {
+export function buildQuorumNodeMenu(node: QuorumNodeName, frame: Frame, config: QuorumConfig): MenuItem[] {
   return config.nodes.includes(node)
     ? buildNodeMenu(frame, node, REPLICA_HINTS, (crash) => replicaActions(node, frame, config, crash))
     : buildNodeMenu(frame, node, CLIENT_HINTS, (crash) => [crash, ...clockActions(node, frame)])
 }
 
-function replicaActions(
-  node: QuorumNodeName,
-  frame: Frame,
-  config: QuorumConfig,
-  crash: MenuItem,
-): MenuItem[] {
+function replicaActions(node: QuorumNodeName, frame: Frame, config: QuorumConfig, crash: MenuItem): MenuItem[] {
   const isRefusing = Boolean(asQuorumReplicaState(frame.state(node))?.refusing)
   return [
     createActionMenuItem(

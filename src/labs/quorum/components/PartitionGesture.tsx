@@ -2,7 +2,7 @@ import { type PointerEvent, useState } from 'react'
 import type { Frame } from '../../../engine/record/frame.ts'
 import { formatSvgPoint, type Point } from '../../../scene/graphics/geometry.ts'
 import { performAction } from '../../../store/session/performAction.ts'
-import { usePartitionDrawingMode } from '../actions/usePartitionDrawingMode.ts'
+import { useIsDrawingPartition } from '../actions/useIsDrawingPartition.ts'
 import { splitNodesByLine } from '../layout/splitByLine.ts'
 import type { QuorumStageLayout } from '../layout/stageLayout.ts'
 import { quorumClientsOf } from '../model/typedFrame.ts'
@@ -12,7 +12,7 @@ import styles from './PartitionGesture.module.css'
  * An overlay on which the user draws a line to partition the network. It is active while the partition form is open.
  */
 export function PartitionDrawingOverlay({ layout, frame }: { layout: QuorumStageLayout; frame: Frame }) {
-  const armed = usePartitionDrawingMode()
+  const armed = useIsDrawingPartition()
   const [line, setLine] = useState<{ from: Point; to: Point }>()
   if (!armed && line === undefined) return null
   const pointOf = ({ currentTarget, clientX, clientY }: PointerEvent): Point => {
@@ -24,7 +24,7 @@ export function PartitionDrawingOverlay({ layout, frame }: { layout: QuorumStage
     if (line === undefined) return
     const groups = splitNodesByLine(line.from, to, layout, quorumClientsOf(frame, layout.row))
     if (groups !== undefined) performAction({ do: 'partition', groups })
-    usePartitionDrawingMode.setState(false)
+    useIsDrawingPartition.setState(false)
   }
   return (
     <div

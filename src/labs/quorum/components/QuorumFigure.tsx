@@ -1,12 +1,12 @@
 import { memo } from 'react'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import {
-  crossPath,
+  createCrossMarkSvgPath,
   curveToSvgPath,
   formatSvgPoint,
   ORIGIN_POINT,
   padRect,
-  rectAround,
+  rectCenteredAt,
 } from '../../../scene/graphics/geometry.ts'
 import { useView } from '../../../store/view.ts'
 import type { QuorumClientShape } from '../layout/clientShapes.ts'
@@ -113,14 +113,14 @@ function PastMessageArrow({ way, zoom }: { way: PastMessageArrowShape; zoom: num
   return (
     <g className={styles.lostArrow} strokeWidth={1.75 * zoom} data-way={way.name} data-lost="true" data-marked={marked}>
       <path className={styles.lostLine} d={`M${formatSvgPoint(curve.from)}L${formatSvgPoint(labelAt)}`} />
-      <path className={styles.cross} strokeWidth={2.5 * zoom} d={crossPath(labelAt, 5.5 * zoom)} />
+      <path className={styles.cross} strokeWidth={2.5 * zoom} d={createCrossMarkSvgPath(labelAt, 5.5 * zoom)} />
     </g>
   )
 }
 
 function ClientBox({ box, zoom }: { box: QuorumClientShape; zoom: number }) {
   const { at, width, height, name, call, outcome, tone, changed, active, selected } = box
-  const bounds = rectAround(ORIGIN_POINT, width, height)
+  const bounds = rectCenteredAt(ORIGIN_POINT, width, height)
   const size = Math.max(13, 15 * zoom)
   const outcomeTone = `${changed ? styles.changed : ''} ${tone === 'failed' ? styles.failedText : ''}`
   return (
@@ -172,7 +172,7 @@ function OutcomeBadge({ label, box, zoom }: { label: OutcomeBadgeKind; box: Quor
       className={`${styles.label} ${styles[label]}`}
       transform={`translate(${box.width / 2 - width / 2 - 10 * zoom} ${y})`}
     >
-      <rect {...rectAround(ORIGIN_POINT, width, height)} rx={height / 2} strokeWidth={1.5 * zoom} />
+      <rect {...rectCenteredAt(ORIGIN_POINT, width, height)} rx={height / 2} strokeWidth={1.5 * zoom} />
       <text fontSize={size} dy="0.35em">
         {text}
       </text>

@@ -1,5 +1,5 @@
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
-import { ORIGIN_POINT, rectAround } from '../../../scene/graphics/geometry.ts'
+import { ORIGIN_POINT, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
 import type { HandoffHintShape } from '../layout/hintShapes.ts'
 import type { QuorumReplicaShape } from '../layout/quorumShapes.ts'
@@ -148,7 +148,7 @@ function HintTicket({ hint, zoom, y }: { hint: HandoffHintShape; zoom: number; y
 function Highlight({ y, width, height, zoom }: ElementSize & { y: number; zoom: number }) {
   return (
     <g className={styles.highlight}>
-      <rect {...rectAround({ x: 0, y }, width, height)} rx={3 * zoom} />
+      <rect {...rectCenteredAt({ x: 0, y }, width, height)} rx={3 * zoom} />
       <path d={`M${-width / 2} ${y + height / 2}h${width}`} strokeWidth={2 * zoom} />
     </g>
   )
@@ -160,7 +160,7 @@ function DownSymbol({ radius, zoom }: { radius: number; zoom: number }) {
   return (
     <>
       {radius > 18 && (
-        <rect className={styles.downBox} {...rectAround(ORIGIN_POINT, 2 * half, 1.5 * half)} rx={3 * zoom} />
+        <rect className={styles.downBox} {...rectCenteredAt(ORIGIN_POINT, 2 * half, 1.5 * half)} rx={3 * zoom} />
       )}
       <path
         className={styles.cross}

@@ -4,17 +4,17 @@ import type { QuorumNodeName } from '../../../protocols/quorum/messages.ts'
 import { getDisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import { estimateTextWidth, truncateLabel } from '../../../scene/graphics/fitText.ts'
 import { findViolationRanges } from '../../../scene/timeline/violationRanges.ts'
-import { ComparedRunNameContext } from '../../../store/compareSide.ts'
+import { ComparedRunLetterContext } from '../../../store/compareSide.ts'
 import { isEmbedded } from '../../../store/embedded.ts'
 import { currentKeyStepHeadline } from '../../../store/player/keySteps.ts'
 import { usePlayer } from '../../../store/player/player.ts'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
 import { useMediaQuery } from '../../../ui/hooks/useMediaQuery.ts'
-import { STAGE_PHONE_BREAKPOINT_px } from '../../../ui/stage/fitFigure.ts'
+import { STAGE_PHONE_BREAKPOINT_px } from '../../../ui/stage/fitFigureIntoStage.ts'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
-import { WholeStackLayerContext } from '../../../ui/stage/stackLayerContext.ts'
+import { StackLayerNodeMenuContext } from '../../../ui/stage/stackLayerContext.ts'
 import { useStage } from '../../../ui/stage/useStage.ts'
-import { quorumNodeActions } from '../actions/nodeActions.ts'
+import { buildQuorumNodeMenu } from '../actions/nodeActions.ts'
 import { QuorumActionBar } from '../actions/QuorumActionBar.tsx'
 import { layOutQuorumForPresenterMode, merkleTreesSizeInPresenterMode } from '../layout/presenterLayout.ts'
 import { layOutQuorumShapes } from '../layout/quorumShapes.ts'
@@ -83,7 +83,7 @@ function Stage({ opened }: { opened: QuorumRun }) {
   )
   // Whether the figure takes the full height. When two runs are compared side by side, the table of replies is hidden
   // and the figure uses its space.
-  const fills = use(ComparedRunNameContext) !== undefined && !hasAntiEntropy
+  const fills = use(ComparedRunLetterContext) !== undefined && !hasAntiEntropy
   const heightAboveFooter = size ? figureHeight(size, zoom, presenting, asTabs) : 0
   const drawnHeight = size && fills ? size.height - 8 : heightAboveFooter
   // The height reserved for the explanation of a wrong result. If the run has a violation at any step, it is reserved
@@ -138,7 +138,7 @@ function Stage({ opened }: { opened: QuorumRun }) {
     </p>
   )
   const drag =
-    shapes && placed && config.scheme !== 'leader' && !toggles.table && !use(WholeStackLayerContext)
+    shapes && placed && config.scheme !== 'leader' && !toggles.table && !use(StackLayerNodeMenuContext)
       ? createReadQuorumDragBehavior(shown, placed, shapes.layout)
       : undefined
   const answers = (
@@ -153,7 +153,7 @@ function Stage({ opened }: { opened: QuorumRun }) {
       ids={ids}
       menuTitle={String}
       menuOf={(id) => [
-        ...quorumNodeActions(id as QuorumNodeName, frame, config),
+        ...buildQuorumNodeMenu(id as QuorumNodeName, frame, config),
         ...(drag && id === shown.get?.client ? [MOVE_READ_QUORUM_MENU_ITEM] : []),
       ]}
       getDragBehavior={(thing) => ('grip' in thing ? drag : undefined)}

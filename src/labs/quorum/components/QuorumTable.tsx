@@ -5,9 +5,9 @@ import { formatReplicaValue, type QuorumNodeName } from '../../../protocols/quor
 import { DataTable, TableView } from '../../../ui/stage/TableView.tsx'
 import { formatHandoffHint } from '../layout/hintShapes.ts'
 import { MerkleComparisonTable } from '../merkle/MerkleComparisonTable.tsx'
-import type { MerkleComparisonView } from '../merkle/merkleComparison.ts'
+import type { MerkleComparisonViewModel } from '../merkle/merkleComparison.ts'
 import {
-  type DisplayedOperations,
+  type DisplayedPutAndGet,
   formatReplicaFreshness,
   latestVersionsOfKey,
   readQuorumOf,
@@ -23,11 +23,11 @@ import styles from './QuorumTable.module.css'
 
 interface QuorumTableProps {
   frame: Frame
-  shown: DisplayedOperations
+  shown: DisplayedPutAndGet
   config: QuorumConfig
   /** The replicas of the key. Undefined if there is no key yet. */
   placed: readonly QuorumNodeName[] | undefined
-  comparison: MerkleComparisonView | undefined
+  comparison: MerkleComparisonViewModel | undefined
 }
 
 /** The table view of the figure: each replica's value for the key, and the clients' operations. */

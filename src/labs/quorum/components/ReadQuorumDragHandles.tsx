@@ -1,4 +1,4 @@
-import { ORIGIN_POINT, rectAround } from '../../../scene/graphics/geometry.ts'
+import { ORIGIN_POINT, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
 import type { QuorumShapes } from '../layout/quorumShapes.ts'
 import styles from './ReadQuorumDragHandles.module.css'
 
@@ -17,7 +17,7 @@ export function ReadQuorumDragHandles({ marks: { sets, layout } }: { marks: Quor
         <rect
           key={x}
           transform={`translate(${x} ${(read.top + read.bottom) / 2}) scale(${layout.zoom})`}
-          {...rectAround(ORIGIN_POINT, 8, 26)}
+          {...rectCenteredAt(ORIGIN_POINT, 8, 26)}
           rx={4}
         />
       ))}

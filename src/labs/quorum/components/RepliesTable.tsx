@@ -5,7 +5,7 @@ import { formatReplicaValue, type QuorumNodeName } from '../../../protocols/quor
 import { mergeNewestVersions } from '../../../protocols/quorum/versions.ts'
 import { truncateLabel } from '../../../scene/graphics/fitText.ts'
 import { ValueDiff } from '../../../ui/panes/ValueDiff.tsx'
-import type { DisplayedOperations, ReadViewModel, WriteViewModel } from '../model/displayedOperations.ts'
+import type { DisplayedPutAndGet, DisplayedQuorumGet, DisplayedQuorumPut } from '../model/displayedOperations.ts'
 import { findWriteMissedByRead } from '../model/missedPut.ts'
 import { messagesOfQuorumOperation } from '../model/operationMessages.ts'
 import styles from './RepliesTable.module.css'
@@ -15,7 +15,7 @@ const MAX_COLUMNS = 6
 
 interface QuorumRepliesTableProps {
   frame: Frame
-  shown: DisplayedOperations
+  shown: DisplayedPutAndGet
   /** The replicas that get a column even before they reply. */
   replicas?: readonly QuorumNodeName[]
 }
@@ -29,7 +29,7 @@ interface ReplySummary {
   readonly outcome: ReactNode
 }
 
-function summarizeGet(frame: Frame, get: ReadViewModel): ReplySummary {
+function summarizeGet(frame: Frame, get: DisplayedQuorumGet): ReplySummary {
   const copies = get.answers.map(({ copy }) => copy)
   const best = formatReplicaValue(mergeNewestVersions(copies))
   const before = formatReplicaValue(mergeNewestVersions(copies.slice(0, -1)))
@@ -55,7 +55,7 @@ function summarizeGet(frame: Frame, get: ReadViewModel): ReplySummary {
   }
 }
 
-function summarizePut(frame: Frame, put: WriteViewModel): ReplySummary {
+function summarizePut(frame: Frame, put: DisplayedQuorumPut): ReplySummary {
   const replies = [
     ...put.acks.map((from) => ({ from, text: '✓' })),
     ...put.refused.map((from) => ({ from, text: 'refused' })),
@@ -73,7 +73,7 @@ function summarizePut(frame: Frame, put: WriteViewModel): ReplySummary {
 }
 
 /** Whether the last step delivered one of an operation's messages to its client. */
-function arrivedNow(frame: Frame, { id, client }: ReadViewModel | WriteViewModel): boolean {
+function arrivedNow(frame: Frame, { id, client }: DisplayedQuorumGet | DisplayedQuorumPut): boolean {
   return messagesOfQuorumOperation(frame, id).some(
     ({ endStep, to, lost }) => endStep === frame.cursor && to === client && lost === undefined,
   )

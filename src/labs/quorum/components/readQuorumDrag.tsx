@@ -1,5 +1,11 @@
-import { changedValueInSentence, errorInSentence, keyInSentence, nodeInSentence, say } from '../../../narration/sentence.ts'
-import { type Sentence } from '../../../engine/record/stepNote.ts'
+import type { Sentence } from '../../../engine/record/stepNote.ts'
+import {
+  changedValueInSentence,
+  errorInSentence,
+  keyInSentence,
+  nodeInSentence,
+  say,
+} from '../../../narration/sentence.ts'
 import type { QuorumNodeName } from '../../../protocols/quorum/messages.ts'
 import type { Point } from '../../../scene/graphics/geometry.ts'
 import { startDrag } from '../../../store/dragStore.ts'
@@ -8,7 +14,7 @@ import { DragPreviewLine, DropTargetOutline } from '../../../ui/stage/drag/DragG
 import type { DragBehavior } from '../../../ui/stage/drag/dragBehavior.ts'
 import { layOutQuorumOutline } from '../layout/quorumOutline.ts'
 import type { QuorumStageLayout } from '../layout/stageLayout.ts'
-import { type DisplayedOperations, readQuorumOf, writeQuorumOf } from '../model/displayedOperations.ts'
+import { type DisplayedPutAndGet, readQuorumOf, writeQuorumOf } from '../model/displayedOperations.ts'
 import { ENGLISH_LIST_FORMAT } from '../text.ts'
 import { nextOrPreviousReadQuorum, readQuorumAfterDrag } from './moveReadQuorum.ts'
 
@@ -30,7 +36,7 @@ export const MOVE_READ_QUORUM_MENU_ITEM: MenuItem = {
  * repeats the read on the new quorum.
  */
 export function createReadQuorumDragBehavior(
-  { get, put }: DisplayedOperations,
+  { get, put }: DisplayedPutAndGet,
   replicas: readonly QuorumNodeName[],
   layout: QuorumStageLayout,
 ): DragBehavior<readonly QuorumNodeName[]> | undefined {

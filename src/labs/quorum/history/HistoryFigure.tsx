@@ -5,7 +5,7 @@ import { measureTextWidth } from '../../../ui/dom/measureText.ts'
 import { useElementSize } from '../../../ui/hooks/useElementSize.ts'
 import { useFontsLoaded } from '../../../ui/hooks/useFontsLoaded.ts'
 import styles from './HistoryFigure.module.css'
-import { HISTORY_ROW_DIMENSIONS, type HistoryOperationShape, type KeyHistoryShapes } from './historyShapes.ts'
+import { HISTORY_ROW_DIMENSIONS, type HistoryOperationShape, type OperationHistoryShapes } from './historyShapes.ts'
 
 /** The figure scrolls to keep the line of the current step at least this many pixels from its left and right edges. */
 const SCROLL_MARGIN = 60
@@ -20,7 +20,7 @@ interface OperationSelectionProps {
 }
 
 interface OperationHistoryFigureProps extends OperationSelectionProps {
-  marks: KeyHistoryShapes
+  marks: OperationHistoryShapes
   /** The visible width, in pixels. It is 0 while the pane is hidden. */
   available: number
   /** The figure's name for screen readers. */

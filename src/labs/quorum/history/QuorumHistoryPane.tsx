@@ -14,9 +14,9 @@ import {
   type OperationOnKey,
   operationStatusAt,
 } from './historyOperations.ts'
-import { buildKeyHistoryShapes, layOutKeyHistory, selectVisibleOperations } from './historyShapes.ts'
-import { describeHistoryInterval, explainHistoryViolation } from './historyText.ts'
-import { maxIntervalsInWidth } from './intervalLayout.ts'
+import { buildOperationHistoryShapes, layOutOperationHistory, selectVisibleOperations } from './historyShapes.ts'
+import { describeOperationInHistory, explainHistoryViolation } from './historyText.ts'
+import { countOperationBarsThatFit } from './intervalLayout.ts'
 import { type KeyLinearizabilityVerdict, linearizabilityVerdictAt } from './keyVerdict.ts'
 import { LinearizabilityHeading, linearizabilityStatusOf } from './LinearizabilityHeading.tsx'
 import { GoToStepButton, OperationMessagesTable } from './OperationMessages.tsx'
@@ -81,11 +81,11 @@ function KeyHistoryView({ opened, historyKey: key }: { opened: QuorumRun; histor
   const { box, available, widthOf } = useHistoryFigureWidths()
   const all = useMemo(() => (length < 0 ? [] : historyOperationsOfKey(recording, key)), [recording, length, key])
   const verdict = linearizabilityVerdictAt(recording, key, cursor)
-  const fit = maxIntervalsInWidth(available)
+  const fit = countOperationBarsThatFit(available)
   const drawn = useMemo(() => selectVisibleOperations(all, verdict, cursor, fit), [all, verdict, cursor, fit])
-  const layout = useMemo(() => layOutKeyHistory(drawn, available, widthOf), [drawn, available, widthOf])
-  const shapes = buildKeyHistoryShapes(drawn, layout, verdict, cursor, (one, status) =>
-    describeHistoryInterval(one, status, recording),
+  const layout = useMemo(() => layOutOperationHistory(drawn, available, widthOf), [drawn, available, widthOf])
+  const shapes = buildOperationHistoryShapes(drawn, layout, verdict, cursor, (one, status) =>
+    describeOperationInHistory(one, status, recording),
   )
   const one = all.find(({ id }) => id === selected)
   return (
@@ -118,7 +118,7 @@ function KeyHistoryView({ opened, historyKey: key }: { opened: QuorumRun; histor
       )}
       {one && (
         <OperationMessagesTable
-          title={describeHistoryInterval(one, operationStatusAt(one, cursor), recording)}
+          title={describeOperationInHistory(one, operationStatusAt(one, cursor), recording)}
           messages={messagesOf(one.id)}
           cursor={cursor}
         />

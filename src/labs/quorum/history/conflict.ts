@@ -22,10 +22,10 @@ export type LinearizabilityConflict =
    * Two values must each be older than the other. For example, an operation on A returned before an operation on B
    * began, and an operation on B returned before another operation on A began.
    */
-  | { readonly kind: 'crossed'; readonly one: RealTimePrecedence; readonly other: RealTimePrecedence }
+  | { readonly kind: 'crossed'; readonly one: OperationsInRealTimeOrder; readonly other: OperationsInRealTimeOrder }
 
 /** A pair of operations in which `done` returned before `next` began. */
-export interface RealTimePrecedence {
+export interface OperationsInRealTimeOrder {
   readonly done: ConflictingOperation
   readonly next: ConflictingOperation
 }

@@ -1,7 +1,7 @@
 import { group } from 'd3-array'
 import type { OperationId } from '../../../engine/kernel/role.ts'
 import type { OperationRecord, Recording } from '../../../engine/record/recording.ts'
-import { didOperationSucceed, singleValueOfReadResult } from '../../../protocols/quorum/invariants/checkOperation.ts'
+import { didOperationSucceed, readResultAsRegisterValue } from '../../../protocols/quorum/invariants/checkOperation.ts'
 import {
   formatReplicaValue,
   type QuorumGetResult,
@@ -70,7 +70,7 @@ export function historyOperationsOfKey(recording: Recording, key: string): Opera
       key,
       verb: request.do,
       place: ordinals.get(operation.id),
-      value: request.do === 'put' ? request.value : singleValueOfReadResult(copy, all),
+      value: request.do === 'put' ? request.value : readResultAsRegisterValue(copy, all),
       call: invokedStep,
       end: returnedStep,
       ok,

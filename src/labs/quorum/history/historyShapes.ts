@@ -1,15 +1,15 @@
 import type { OperationId } from '../../../engine/kernel/role.ts'
 import { linearizationPoints } from '../../../engine/linearizability/linearizationPoints.ts'
 import { type HistoryOperationStatus, type OperationOnKey, operationStatusAt } from './historyOperations.ts'
-import { type IntervalLayout, layOutIntervals } from './intervalLayout.ts'
+import { layOutOperationIntervals, type OperationIntervalLayout } from './intervalLayout.ts'
 import type { KeyLinearizabilityVerdict } from './keyVerdict.ts'
 import { violatingOperationIds } from './keyVerdict.ts'
 
 /** The bar and label of one operation in the history figure. */
-export type HistoryOperationShape = KeyHistoryShapes['operations'][number]
+export type HistoryOperationShape = OperationHistoryShapes['operations'][number]
 
 /** Everything that the history figure draws for one key. `now` is the x coordinate of the current step. */
-export type KeyHistoryShapes = ReturnType<typeof buildKeyHistoryShapes>
+export type OperationHistoryShapes = ReturnType<typeof buildOperationHistoryShapes>
 
 /** The height of a row, and the vertical offsets of its label and its bar. */
 export const HISTORY_ROW_DIMENSIONS = { height: 38, words: 12, bar: 17, barHeight: 17 } as const
@@ -49,11 +49,11 @@ export function selectVisibleOperations<Operation extends OperationOnKey>(
  *
  * @param widthOf Returns the width of a label, in pixels.
  */
-export function layOutKeyHistory(
+export function layOutOperationHistory(
   operations: readonly OperationOnKey[],
   available: number,
   widthOf: (text: string) => number,
-): IntervalLayout {
+): OperationIntervalLayout {
   const intervals = operations.map(({ id, client, call, end, label }) => ({
     id,
     lane: client,
@@ -62,13 +62,13 @@ export function layOutKeyHistory(
     labelWidth: widthOf(label),
   }))
   const clients = [...new Set(operations.map(({ client }) => client))]
-  return layOutIntervals(intervals, clients, { available, rowHeight: HISTORY_ROW_DIMENSIONS.height })
+  return layOutOperationIntervals(intervals, clients, { available, rowHeight: HISTORY_ROW_DIMENSIONS.height })
 }
 
 /** Returns the shapes of a history after `cursor` steps. */
-export function buildKeyHistoryShapes(
+export function buildOperationHistoryShapes(
   operations: readonly OperationOnKey[],
-  layout: IntervalLayout,
+  layout: OperationIntervalLayout,
   verdict: KeyLinearizabilityVerdict,
   cursor: number,
   describe: (operation: OperationOnKey, status: HistoryOperationStatus) => string,
@@ -110,7 +110,7 @@ export function buildKeyHistoryShapes(
 /** Returns the linearization point of each operation, numbered in linearization order. */
 function layOutLinearizationPoints(
   operations: readonly OperationOnKey[],
-  layout: IntervalLayout,
+  layout: OperationIntervalLayout,
   verdict: KeyLinearizabilityVerdict,
 ): Map<OperationId, { x: number; number: number }> {
   if (verdict.linearizable !== true) return new Map()

@@ -3,8 +3,8 @@ import { sentenceToText } from '../../../engine/record/stepNote.ts'
 import { clientInSentence } from '../../../narration/quorum/phrases.ts'
 import { truncateLabel } from '../../../scene/graphics/fitText.ts'
 import { formatStepNumber } from '../../../scene/stepNumber.ts'
-import type { StepToPositionMapping } from '../../../scene/timeline/stepAxis.ts'
-import { type ConflictingOperation, findLinearizabilityConflict, type RealTimePrecedence } from './conflict.ts'
+import type { StepToTimelinePositionMapping } from '../../../scene/timeline/stepAxis.ts'
+import { type ConflictingOperation, findLinearizabilityConflict, type OperationsInRealTimeOrder } from './conflict.ts'
 import type { HistoryOperationStatus, OperationOnKey } from './historyOperations.ts'
 
 /** Longer names and values are truncated in a sentence. */
@@ -76,24 +76,24 @@ export function explainConflictingOperations(operations: readonly ConflictingOpe
  * Explains this pattern: an operation on value A, then an operation on value B, and then a get that returns A again.
  */
 function explainOverwrittenValue(
-  { done: before, next: middle }: RealTimePrecedence,
-  { next: last }: RealTimePrecedence,
+  { done: before, next: middle }: OperationsInRealTimeOrder,
+  { next: last }: OperationsInRealTimeOrder,
 ): string {
   const get = describeOperation(last, before, middle)
   return `Value ${textOf(middle)} replaced ${textOf(last)}, because ${describeCompletion(before)} before ${describeOperation(middle, before)} began. Yet ${get} began after both operations and returned ${textOf(last)}.`
 }
 
 /** Explains which of two values must be older, and why. */
-function explainValueOrder({ done: before, next }: RealTimePrecedence): string {
+function explainValueOrder({ done: before, next }: OperationsInRealTimeOrder): string {
   const later = next.verb === 'put' ? describeOperation(next) : `a read of ${textOf(next)} by ${clientText(next)}`
   return `The value ${textOf(before)} must be older than ${textOf(next)}, because ${describeCompletion(before)} before ${later} began.`
 }
 
 /** Describes an operation for screen readers: "bob: get → NIL, called at step 10, returned at step 16". */
-export function describeHistoryInterval(
+export function describeOperationInHistory(
   one: OperationOnKey,
   status: HistoryOperationStatus,
-  places: StepToPositionMapping,
+  places: StepToTimelinePositionMapping,
 ): string {
   const call = formatStepNumber(places, one.call)
   const asked = `${one.client}: ${status === 'ok' || status === 'unknown' ? one.label : one.asked}`

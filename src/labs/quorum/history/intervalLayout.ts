@@ -1,8 +1,8 @@
 import { clamp } from '../../../scene/graphics/geometry.ts'
-import { assignBarRows } from '../../../scene/timeline/gantt.ts'
+import { assignRowsToOverlappingBars } from '../../../scene/timeline/gantt.ts'
 
 /** An operation that lasts from one step to another, drawn on the lane of the client that waits for it. */
-export interface HistoryInterval {
+export interface OperationTimeInterval {
   readonly id: number
   readonly lane: string
   readonly from: number
@@ -13,7 +13,7 @@ export interface HistoryInterval {
 }
 
 /** The position of an interval in the diagram. */
-export interface IntervalShape {
+export interface OperationBarPosition {
   readonly id: number
   readonly x1: number
   readonly x2: number
@@ -31,11 +31,11 @@ interface IntervalLane {
 }
 
 /** The layout of a history diagram, with one lane of intervals per client. */
-export interface IntervalLayout {
+export interface OperationIntervalLayout {
   readonly width: number
   readonly height: number
   readonly lanes: readonly IntervalLane[]
-  readonly marks: ReadonlyMap<number, IntervalShape>
+  readonly marks: ReadonlyMap<number, OperationBarPosition>
   /** Returns the x coordinate of a step. */
   x(step: number): number
   /**
@@ -53,18 +53,18 @@ const GAP = 14
 const MARGIN = 10
 
 /** Returns how many intervals fit side by side into a width, ignoring their labels. */
-export const maxIntervalsInWidth = (available: number) => Math.floor(((available - 2 * MARGIN) / GAP + 1) / 2)
+export const countOperationBarsThatFit = (available: number) => Math.floor(((available - 2 * MARGIN) / GAP + 1) / 2)
 
 /**
  * Lays out intervals along a horizontal axis of steps, with one lane for each of `names`. The axis is not to scale: it
  * keeps the order of starts and ends, but stretches so that each label fits above its interval. If that needs more than
  * the `available` width, overlapping labels move to extra rows instead.
  */
-export function layOutIntervals(
-  intervals: readonly HistoryInterval[],
+export function layOutOperationIntervals(
+  intervals: readonly OperationTimeInterval[],
   names: readonly string[],
   { available, rowHeight }: { readonly available: number; readonly rowHeight: number },
-): IntervalLayout {
+): OperationIntervalLayout {
   const ends = [...new Set(intervals.flatMap(({ from, to }) => [from, to]))].sort((a, b) => a - b)
 
   const beside = positionEndpoints(intervals, ends, available)
@@ -73,7 +73,7 @@ export function layOutIntervals(
   const xs = fits ? beside : positionEndpoints(narrow, ends, available)
   const widest = Math.max(0, ...intervals.map(({ labelWidth }) => labelWidth))
   const width = Math.max(available, (xs.at(-1) ?? 0) + MARGIN, widest + 2 * MARGIN)
-  const marks = new Map<number, IntervalShape>()
+  const marks = new Map<number, OperationBarPosition>()
   const lanes: IntervalLane[] = []
   let y = 0
   for (const name of names) {
@@ -84,7 +84,7 @@ export function layOutIntervals(
         const labelX = Math.min(x1, width - labelWidth)
         return { mark: { id, x1, x2, labelX }, from: labelX, to: Math.max(x2, labelX + labelWidth) }
       })
-    const rows = assignBarRows(own)
+    const rows = assignRowsToOverlappingBars(own)
     for (const [i, { mark }] of own.entries()) marks.set(mark.id, { ...mark, y: y + (rows[i]?.row ?? 0) * rowHeight })
     const count = Math.max(1, ...rows.map(({ row }) => row + 1))
     lanes.push({ name, y, rows: count })
@@ -97,7 +97,7 @@ export function layOutIntervals(
 
 /** Returns the x coordinate of each endpoint, from left to right. */
 function positionEndpoints(
-  intervals: readonly HistoryInterval[],
+  intervals: readonly OperationTimeInterval[],
   ends: readonly number[],
   available: number,
 ): number[] {

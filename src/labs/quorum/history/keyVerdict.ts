@@ -34,11 +34,7 @@ const EMPTY_HISTORY_VERDICT: KeyLinearizabilityVerdict = { linearizable: true, o
  * where an operation returns, because starting an operation cannot change the verdict. Once there is a violation, all
  * later steps report that first violation.
  */
-export function linearizabilityVerdictAt(
-  recording: Recording,
-  key: string,
-  cursor: number,
-): KeyLinearizabilityVerdict {
+export function linearizabilityVerdictAt(recording: Recording, key: string, cursor: number): KeyLinearizabilityVerdict {
   const cache = verdictCaches.get(recording) ?? new Map<string, KeyLinearizabilityVerdict>()
   verdictCaches.set(recording, cache)
   const verdictAt = (step: number) => {

@@ -4,7 +4,11 @@ import type { Step } from '../../../engine/record/step.ts'
 import type { QuorumClientState, QuorumNodeName } from '../../../protocols/quorum/messages.ts'
 import { classifyQuorumOperationResult } from '../../../protocols/quorum/result.ts'
 import { truncateLabel } from '../../../scene/graphics/fitText.ts'
-import { lastOperationOfClient, type ReadViewModel, type WriteViewModel } from '../model/displayedOperations.ts'
+import {
+  type DisplayedQuorumGet,
+  type DisplayedQuorumPut,
+  lastOperationOfClient,
+} from '../model/displayedOperations.ts'
 import { findWriteMissedByRead, summarizeMissedPut } from '../model/missedPut.ts'
 import { formatGetResult } from '../text.ts'
 import type { QuorumDrawingContext } from './replicaShapes.ts'
@@ -92,7 +96,7 @@ const MIN_TEXT_CHARS = 2
 /** Names up to this length are not truncated to make space for the operation. */
 const MIN_NAME_CHARS = 10
 
-type ShownOperation = WriteViewModel | ReadViewModel
+type ShownOperation = DisplayedQuorumPut | DisplayedQuorumGet
 
 function formatCall(operation: ShownOperation, longest = Infinity): string {
   const key = truncateLabel(operation.key, longest)

@@ -3,20 +3,20 @@ import type { Frame } from '../../../engine/record/frame.ts'
 import type { BezierCurve, PixelRect } from '../../../scene/graphics/geometry.ts'
 import {
   candidatePositionsAlongPaths,
-  type DrawnMessage,
   MESSAGE_LABEL_DIMENSIONS,
-  type MessageToPlace,
+  type MessageDrawingModel,
+  type MessageWithCandidatePositions,
   messageLabelWidth,
   placeMessages,
 } from '../../../scene/graphics/messagePlacement.ts'
 import { compareMessageImportance, visibleMessages } from '../../../scene/visibleMessages.ts'
 import type { QuorumMessageRecord } from '../model/typedFrame.ts'
-import { type ReadRepairPolicy, shortQuorumMessageLabel } from '../text.ts'
+import { formatShortQuorumMessageLabel, type ReadRepairPolicy } from '../text.ts'
 import { quorumMessagePath } from './messagePath.ts'
 import {
+  findWherePathCrossesPartition,
   isToOrFromClient,
-  partitionCrossingFraction,
-  pathFractionOutsideOutlines,
+  positionLabelOutsideQuorums,
   undirectedLinkId,
 } from './pastMessages.ts'
 import type { QuorumStageLayout } from './stageLayout.ts'
@@ -40,15 +40,15 @@ export function layOutQuorumMessages(
   layout: QuorumStageLayout,
   obstacles: readonly PixelRect[],
   read: ReadRepairPolicy | undefined,
-): DrawnMessage[] {
+): MessageDrawingModel[] {
   const countByLink = new Map<string, number>()
   const shown = visibleMessages(frame)
   const first = shown.map(({ look }) => look).sort(compareMessageImportance)[0]
-  const routes = shown.flatMap(({ record: untypedRecord, look }): MessageToPlace[] => {
+  const routes = shown.flatMap(({ record: untypedRecord, look }): MessageWithCandidatePositions[] => {
     const record = untypedRecord as QuorumMessageRecord
     const curve = quorumMessagePath(record.from, record.to, layout)
     if (curve === undefined) return []
-    const label = shortQuorumMessageLabel(record.message, read)
+    const label = formatShortQuorumMessageLabel(record.message, read)
     const keepsLabel = look === first || look.tone === 'next'
     const small = !keepsLabel && messageLabelWidth(label) * layout.zoom > layout.spacing * 0.72
     const link = undirectedLinkId(record)
@@ -56,7 +56,7 @@ export function layOutQuorumMessages(
     const before = countByLink.get(link) ?? 0
     countByLink.set(link, before + 1)
     const rest =
-      (isCutOff ? partitionCrossingFraction(curve, layout) : undefined) ??
+      (isCutOff ? findWherePathCrossesPartition(curve, layout) : undefined) ??
       restingPosition(layout, record, curve, before)
     return [
       { record, look, label, small, candidates: () => candidatePositionsAlongPaths([curve], candidatePositions(rest)) },
@@ -95,7 +95,7 @@ function restingPosition(
   const isSent = layout.boxes.has(record.from)
   const part = isSent ? DEFAULT_POSITION : 1 - DEFAULT_POSITION
   // With many replicas (`dense`), the quorum outlines are not drawn, so the message does not need to avoid them.
-  const clearOfLabel = layout.dense ? part : pathFractionOutsideOutlines(curve, part, record, layout, CLEARANCE)
+  const clearOfLabel = layout.dense ? part : positionLabelOutsideQuorums(curve, part, record, layout, CLEARANCE)
   // The label also keeps this fraction of the path away from the client's box.
   const off = Math.min(1, (CLEARANCE * layout.zoom) / Math.max(1, Math.abs(curve.to.y - curve.from.y)))
   const rest = isSent ? Math.max(off, clearOfLabel) : Math.min(1 - off, clearOfLabel)

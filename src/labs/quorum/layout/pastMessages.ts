@@ -5,17 +5,17 @@ import type { QuorumMessage, QuorumNodeName } from '../../../protocols/quorum/me
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import {
   type BezierCurve,
-  isRectFree,
+  isRectClearOfObstacles,
   type PixelRect,
   type Point,
   pointOnCurve,
-  rectAround,
+  rectCenteredAt,
   rectsOverlap,
 } from '../../../scene/graphics/geometry.ts'
-import type { DisplayedOperations } from '../model/displayedOperations.ts'
+import type { DisplayedPutAndGet } from '../model/displayedOperations.ts'
 import { messagesOfQuorumOperation } from '../model/operationMessages.ts'
 import type { QuorumMessageRecord } from '../model/typedFrame.ts'
-import { type ReadRepairPolicy, shortQuorumMessageLabel } from '../text.ts'
+import { formatShortQuorumMessageLabel, type ReadRepairPolicy } from '../text.ts'
 import { quorumMessagePath } from './messagePath.ts'
 import { maxQuorumOutlinePadding } from './outlinePadding.ts'
 import type { QuorumStageLayout } from './stageLayout.ts'
@@ -55,7 +55,7 @@ const MIN_LENGTH_FOR_LABELS = 50
 /** Returns the arrows for the past messages of the displayed put and get. */
 export function layOutPastMessages(
   frame: Frame,
-  { put, get }: DisplayedOperations,
+  { put, get }: DisplayedPutAndGet,
   layout: QuorumStageLayout,
   read: ReadRepairPolicy | undefined,
   taken: readonly PixelRect[],
@@ -82,21 +82,21 @@ export function layOutPastMessages(
     const { message, lost, endStep } = record
     const { kind } = message
     const pointNear = (fraction: number) =>
-      pointOnCurve(curve, pathFractionOutsideOutlines(curve, fraction, record, layout))
-    const crossing = partitionCrossingFraction(curve, layout)
+      pointOnCurve(curve, positionLabelOutsideQuorums(curve, fraction, record, layout))
+    const crossing = findWherePathCrossesPartition(curve, layout)
     // Hide a message that was delivered before the partition began. Its arrow would appear to cross the partition.
     if (crossing !== undefined && lost !== 'partition') return undefined
     // A message that was lost in the last step is still drawn like a message in flight.
     if (lost !== undefined && endStep < frame.cursor) {
       // The partition's zigzag line already explains the loss, so no label is needed.
       if (crossing !== undefined) return { label: '', labelAt: pointOnCurve(curve, crossing) }
-      const text = kind === 'request' ? 'request' : shortQuorumMessageLabel(message)
+      const text = kind === 'request' ? 'request' : formatShortQuorumMessageLabel(message)
       return { label: showsText ? `${text} lost` : '', labelAt: pointNear(LOST_AFTER) }
     }
     if (!hasArrived(record) || layout.dense) return undefined
     if (kind === 'request') return { label: '', labelAt: pointOnCurve(curve, ACK_AT) }
     if (kind === 'answer' || kind === 'reply')
-      return { label: shortQuorumMessageLabel(message), labelAt: pointNear(ANSWER_AT) }
+      return { label: formatShortQuorumMessageLabel(message), labelAt: pointNear(ANSWER_AT) }
     if (kind !== 'write' && kind !== 'repair') return undefined
     const reply = replyTo(record)
     const done = kind === 'write' ? 'acked' : read === 'writeBack' ? 'written back' : 'repaired'
@@ -155,9 +155,9 @@ function removeOverlappingLabels(
 ): void {
   const kept: PastMessageArrowShape[] = []
   const boundsOf = ({ label, labelAt }: PastMessageArrowShape, gap = 0) =>
-    rectAround(labelAt, estimateTextWidth(label, FONT_SIZE * zoom) + gap, LINE_HEIGHT * zoom)
+    rectCenteredAt(labelAt, estimateTextWidth(label, FONT_SIZE * zoom) + gap, LINE_HEIGHT * zoom)
   const isCrowded = (shape: PastMessageArrowShape) =>
-    !isRectFree(boundsOf(shape), taken) ||
+    !isRectClearOfObstacles(boundsOf(shape), taken) ||
     kept.some((other) => rectsOverlap(boundsOf(other, LABEL_GAP), boundsOf(shape, LABEL_GAP)))
   for (const arrow of arrows.toReversed()) {
     if (arrow.label === '') continue
@@ -177,7 +177,10 @@ export const undirectedLinkId = ({ from, to }: MessageRecord): string => [from, 
 type ArrowLabel = Pick<PastMessageArrowShape, 'label' | 'labelAt' | 'reply' | 'repairs'>
 
 /** Returns the fraction of a path at which it crosses a line of the current partition, if any. */
-export function partitionCrossingFraction({ from, to }: BezierCurve, layout: QuorumStageLayout): number | undefined {
+export function findWherePathCrossesPartition(
+  { from, to }: BezierCurve,
+  layout: QuorumStageLayout,
+): number | undefined {
   const x = layout.partitionXs.find((at) => Math.sign(at - from.x) === -Math.sign(at - to.x))
   return x && (x - from.x) / (to.x - from.x)
 }
@@ -187,7 +190,7 @@ export function partitionCrossingFraction({ from, to }: BezierCurve, layout: Quo
  * preferred `fraction`, moved toward the client if the label would cover a quorum outline. `half` is half the label's
  * height.
  */
-export function pathFractionOutsideOutlines(
+export function positionLabelOutsideQuorums(
   { from, to }: BezierCurve,
   fraction: number,
   record: QuorumMessageRecord,

@@ -19,7 +19,7 @@ export function layOutQuorumOutline(
   isMember: (index: number) => boolean,
   { radius, spacing, below: name, zoom, low }: Pick<QuorumStageLayout, 'radius' | 'spacing' | 'below' | 'zoom' | 'low'>,
 ) {
-  const ranges = contiguousMemberRanges(row.length, isMember)
+  const ranges = findRangesOfAdjacentMembers(row.length, isMember)
   const first = row[0]
   if (first === undefined || ranges.length === 0) return undefined
   const { above, below } = quorumOutlinePadding(low)[kind]
@@ -50,7 +50,7 @@ export function layOutQuorumOutline(
 }
 
 /** Returns the first and last index of each unbroken range of members. Members 0, 1 and 3 give [0, 1] and [3, 3]. */
-export function contiguousMemberRanges(count: number, isMember: (index: number) => boolean): [number, number][] {
+export function findRangesOfAdjacentMembers(count: number, isMember: (index: number) => boolean): [number, number][] {
   const ranges: [number, number][] = []
   for (let i = 0; i < count; i++) {
     if (!isMember(i)) continue

@@ -5,10 +5,10 @@ import { countVotes } from '../../../protocols/quorum/votes.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import type { Point } from '../../../scene/graphics/geometry.ts'
 import { clamp } from '../../../scene/graphics/geometry.ts'
-import { type DisplayedOperations, readQuorumOf, writeQuorumOf } from '../model/displayedOperations.ts'
+import { type DisplayedPutAndGet, readQuorumOf, writeQuorumOf } from '../model/displayedOperations.ts'
 import { quorumMessagePath } from './messagePath.ts'
 import { QUORUM_OUTLINE_HALF_WIDTH } from './outlinePadding.ts'
-import { contiguousMemberRanges, layOutQuorumOutline, type QuorumOutline } from './quorumOutline.ts'
+import { findRangesOfAdjacentMembers, layOutQuorumOutline, type QuorumOutline } from './quorumOutline.ts'
 import type { QuorumStageLayout } from './stageLayout.ts'
 
 interface LabeledQuorumOutline extends QuorumOutline {
@@ -26,7 +26,7 @@ interface LabeledQuorumOutline extends QuorumOutline {
 
 /** Returns the outlines of the write quorum and the read quorum. A quorum without members is omitted. */
 export function layOutWriteAndReadQuorums(
-  { put, get }: DisplayedOperations,
+  { put, get }: DisplayedPutAndGet,
   layout: QuorumStageLayout,
 ): LabeledQuorumOutline[] {
   // Fallback nodes can be members too, so the row includes all storage nodes.
@@ -113,10 +113,12 @@ export function layOutQuorumOverlaps(
   if (write === undefined || read === undefined) return []
   const xOf = (i: number) => (positions.get(row[i] as QuorumNodeName) as Point).x
   const half = spacing * QUORUM_OUTLINE_HALF_WIDTH.read
-  return contiguousMemberRanges(row.length, (i) => shared.includes(row[i] as QuorumNodeName)).map(([from, to]) => ({
-    left: xOf(from) - half,
-    right: xOf(to) + half,
-    top: read.top,
-    bottom: write.bottom,
-  }))
+  return findRangesOfAdjacentMembers(row.length, (i) => shared.includes(row[i] as QuorumNodeName)).map(
+    ([from, to]) => ({
+      left: xOf(from) - half,
+      right: xOf(to) + half,
+      top: read.top,
+      bottom: write.bottom,
+    }),
+  )
 }

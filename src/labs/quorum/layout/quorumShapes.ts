@@ -1,6 +1,6 @@
 import { typedKeys } from '../../../engine/text/collections.ts'
-import { rectAround } from '../../../scene/graphics/geometry.ts'
-import { stationaryMessageRect } from '../../../scene/graphics/messagePlacement.ts'
+import { rectCenteredAt } from '../../../scene/graphics/geometry.ts'
+import { getRectOfMessageAtRest } from '../../../scene/graphics/messagePlacement.ts'
 import { latestVersionsOfKey, readQuorumOf, writeQuorumOf } from '../model/displayedOperations.ts'
 import { findWriteMissedByRead } from '../model/missedPut.ts'
 import { buildReplicaCaptions } from '../model/schemeNotes.ts'
@@ -25,8 +25,8 @@ export function layOutQuorumShapes(scene: QuorumDrawingContext, toggles: Record<
   const sets = toggles.sets && !layout.dense ? layOutWriteAndReadQuorums(shown, layout) : []
   // Messages and their labels must avoid the quorum labels and the client boxes.
   const taken = [
-    ...sets.map(({ labelAt }) => rectAround(labelAt, labelAt.width, labelAt.height)),
-    ...[...layout.boxes.values()].map(({ at, width, height }) => rectAround(at, width, height - BORDER)),
+    ...sets.map(({ labelAt }) => rectCenteredAt(labelAt, labelAt.width, labelAt.height)),
+    ...[...layout.boxes.values()].map(({ at, width, height }) => rectCenteredAt(at, width, height - BORDER)),
   ]
   const messages = layOutQuorumMessages(frame, layout, taken, read)
   const latest = latestVersionsOfKey(frame, shown.key)
@@ -56,7 +56,7 @@ export function layOutQuorumShapes(scene: QuorumDrawingContext, toggles: Record<
     pastMessages: toggles.ways
       ? layOutPastMessages(frame, shown, layout, read, [
           ...taken,
-          ...messages.map((message) => stationaryMessageRect(message, layout.zoom)),
+          ...messages.map((message) => getRectOfMessageAtRest(message, layout.zoom)),
         ])
       : [],
     messages,

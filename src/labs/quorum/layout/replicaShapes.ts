@@ -3,12 +3,12 @@ import type { Frame } from '../../../engine/record/frame.ts'
 import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
 import { formatReplicaValue, type QuorumNodeName } from '../../../protocols/quorum/messages.ts'
 import { listVersions, type ReplicaValue, type WriteVersion } from '../../../protocols/quorum/versions.ts'
-import { type DisplayedStepDetails, findFieldChangeInDisplayedStep } from '../../../scene/frameFocus.ts'
+import { type DisplayedStepDetails, findFieldChangeInCurrentStep } from '../../../scene/frameFocus.ts'
 import { truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
 import type { Point } from '../../../scene/graphics/geometry.ts'
-import { type DisplayedOperations, formatReplicaFreshness, replicaFreshnessOf } from '../model/displayedOperations.ts'
+import { type DisplayedPutAndGet, formatReplicaFreshness, replicaFreshnessOf } from '../model/displayedOperations.ts'
 import type { WriteMissedByRead } from '../model/missedPut.ts'
-import { findWhyReplicaWasNotRead, NOT_READ_REASON_LABELS } from '../model/replicaReadStatus.ts'
+import { findWhyReplicaWasNotRead, UNREAD_REPLICA_STATUS_LABELS } from '../model/replicaReadStatus.ts'
 import type { ReplicaCaption } from '../model/schemeNotes.ts'
 import { asQuorumReplicaState } from '../model/typedFrame.ts'
 import { layOutHandoffHint } from './hintShapes.ts'
@@ -26,7 +26,7 @@ const NOTE_FONT_SIZE = 13
 export interface QuorumDrawingContext extends Partial<Pick<QuorumConfig, 'read' | 'scheme' | 'votes'>> {
   readonly frame: Frame
   readonly focus: DisplayedStepDetails
-  readonly shown: DisplayedOperations
+  readonly shown: DisplayedPutAndGet
   readonly cast: QuorumParticipants
   readonly layout: QuorumStageLayout
   readonly selected?: Address
@@ -50,7 +50,7 @@ export function layOutQuorumReplica(
   const readStatus = isDown || isOther ? undefined : findWhyReplicaWasNotRead(frame, shown.get, missed, name, copy)
   const age = replicaFreshnessOf(copy, latest)
   const isMissed = readStatus !== undefined && readStatus !== 'updatedSince'
-  const change = isOther ? undefined : findFieldChangeInDisplayedStep(focus, name, 'copies')
+  const change = isOther ? undefined : findFieldChangeInCurrentStep(focus, name, 'copies')
   const old = key === undefined ? undefined : (change?.before as Record<string, ReplicaValue> | undefined)?.[key]
   const hint = layOutHandoffHint(state?.hints ?? [], layout)
   const fitted = (value: string) =>
@@ -95,7 +95,7 @@ export function layOutQuorumReplica(
           ? 'fallback'
           : 'other keys'
         : readStatus
-          ? NOT_READ_REASON_LABELS[readStatus]
+          ? UNREAD_REPLICA_STATUS_LABELS[readStatus]
           : note?.differs
             ? 'differs'
             : scheme === 'everyone'

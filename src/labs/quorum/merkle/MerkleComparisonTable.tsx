@@ -2,13 +2,13 @@ import { sort } from 'd3-array'
 import { getMerkleLevel } from '../../../protocols/quorum/anti-entropy/merkle.ts'
 import { DataTable } from '../../../ui/stage/TableView.tsx'
 import { formatAntiEntropyCost, formatCostOfSendingAllValues } from './costText.ts'
-import type { MerkleComparisonView } from './merkleComparison.ts'
+import type { MerkleComparisonViewModel } from './merkleComparison.ts'
 import { layOutMerkleTrees } from './treeShapes.ts'
 
 const OUTCOMES = { same: '✓ equal', different: '≠ different', asked: 'in flight', unseen: 'not compared' } as const
 
 /** The table view of two Merkle trees. It lists each tree node with both hashes. */
-export function MerkleComparisonTable({ shown }: { shown: MerkleComparisonView }) {
+export function MerkleComparisonTable({ shown }: { shown: MerkleComparisonViewModel }) {
   const nodes = layOutMerkleTrees(shown, 0, 0).trees[0]?.nodes ?? []
   const ordered = sort(
     nodes,

@@ -2,11 +2,11 @@ import { formatSvgPoint } from '../../../scene/graphics/geometry.ts'
 import { NodeChip } from '../../../ui/narration/NodeChip.tsx'
 import { formatAntiEntropyCost, formatCostOfSendingAllValues } from './costText.ts'
 import styles from './MerkleTrees.module.css'
-import type { MerkleComparisonView } from './merkleComparison.ts'
+import type { MerkleComparisonViewModel } from './merkleComparison.ts'
 import { layOutMerkleTrees, type MerkleNodeShape } from './treeShapes.ts'
 
 interface MerkleTreesProps {
-  shown: MerkleComparisonView
+  shown: MerkleComparisonViewModel
   /** The zoom of the stage. A zoom below 1 does not shrink the text. */
   zoom: number
   width: number

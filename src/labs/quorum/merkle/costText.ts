@@ -1,11 +1,11 @@
 import { formatCount } from '../../../engine/text/plural.ts'
-import type { MerkleComparisonView } from './merkleComparison.ts'
+import type { MerkleComparisonViewModel } from './merkleComparison.ts'
 
 /** Describes the data that a comparison has sent so far: "8 hashes and 1 value in 6 messages". */
-export function formatAntiEntropyCost({ hashes, copies, messages }: MerkleComparisonView): string {
+export function formatAntiEntropyCost({ hashes, copies, messages }: MerkleComparisonViewModel): string {
   return `${formatCount(hashes, 'hash', 'hashes')} and ${formatCount(copies, 'value')} in ${formatCount(messages, 'message')}`
 }
 
 /** Returns a text such as "instead of 8 values": the cost of exchanging all values without Merkle trees. */
-export const formatCostOfSendingAllValues = ({ keys }: MerkleComparisonView): string =>
+export const formatCostOfSendingAllValues = ({ keys }: MerkleComparisonViewModel): string =>
   `instead of ${formatCount(keys, 'value')}`

@@ -11,7 +11,7 @@ import { asQuorumReplicaState } from '../model/typedFrame.ts'
 type MerkleNodeComparisonStatus = 'same' | 'different' | 'asked' | 'unseen'
 
 /** The view model of a Merkle tree comparison, combined from the states of both replicas. */
-export type MerkleComparisonView = ReturnType<typeof buildComparisonView>
+export type MerkleComparisonViewModel = ReturnType<typeof buildComparisonView>
 
 /**
  * Returns the Merkle tree comparison to display: the comparison that the last step changed, or else the selected
@@ -21,7 +21,7 @@ export function merkleComparisonAt(
   frame: Frame,
   selected: QuorumNodeName | undefined,
   config: QuorumConfig,
-): MerkleComparisonView | undefined {
+): MerkleComparisonViewModel | undefined {
   const { last } = frame
   const [before, after] = [comparisonsOf(last?.before), comparisonsOf(last?.after)]
   // A replica can take part in several comparisons at once, so find the comparison that the last step changed.
@@ -35,12 +35,7 @@ function comparisonsOf(state: unknown): readonly MerkleComparison[] {
   return asQuorumReplicaState(state)?.comparisons ?? []
 }
 
-function buildComparisonView(
-  frame: Frame,
-  name: QuorumNodeName,
-  mine: MerkleComparison,
-  config: QuorumConfig,
-) {
+function buildComparisonView(frame: Frame, name: QuorumNodeName, mine: MerkleComparison, config: QuorumConfig) {
   const theirs = comparisonsOf(frame.state(mine.with)).find(
     (item) => item.by === mine.by && item.round === mine.round && item.with === name,
   )

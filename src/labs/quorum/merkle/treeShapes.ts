@@ -2,7 +2,7 @@ import { group, mean } from 'd3-array'
 import { getMerkleChildren, getMerkleLevel, MERKLE_ROOT_PATH } from '../../../protocols/quorum/anti-entropy/merkle.ts'
 import { truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
 import { clamp, type Point } from '../../../scene/graphics/geometry.ts'
-import type { MerkleComparisonView } from './merkleComparison.ts'
+import type { MerkleComparisonViewModel } from './merkleComparison.ts'
 
 export type MerkleNodeShape = ReturnType<typeof layOutMerkleTrees>['trees'][number]['nodes'][number]
 
@@ -20,7 +20,7 @@ const MIN_PITCH_FOR_LABELS = 12
  * Lays out two mirrored trees in a box of the given size, with the roots on the outside, the leaves on the inside and
  * the keys in the middle.
  */
-export function layOutMerkleTrees(shown: MerkleComparisonView, width: number, height: number) {
+export function layOutMerkleTrees(shown: MerkleComparisonViewModel, width: number, height: number) {
   const rows = rowsOf(shown)
   const pitch = height / Math.max(1, rows.length)
   const radius = clamp(pitch * 0.38, 3, 8)
@@ -63,7 +63,7 @@ export function layOutMerkleTrees(shown: MerkleComparisonView, width: number, he
 }
 
 /** Returns the deepest drawn nodes from top to bottom: the leaves, and the nodes whose children were not compared. */
-function rowsOf(shown: MerkleComparisonView): string[] {
+function rowsOf(shown: MerkleComparisonViewModel): string[] {
   const isWhole = shown.depth <= MAX_FULLY_DRAWN_DEPTH
   const rowsUnder = (path: string): string[] => {
     const isEnd = getMerkleLevel(path) === shown.depth || !(isWhole || shown.outcome(path) === 'different')

@@ -56,7 +56,7 @@ export function appliedValuesByReplica(
  * Returns the replicas that applied updates in a different order from most other replicas. Returns all of them if there
  * is no majority.
  */
-export function replicasWithOtherUpdateOrder(
+export function findReplicasWithDivergentOrder(
   applied: ReadonlyMap<QuorumNodeName, readonly string[]>,
 ): ReadonlySet<QuorumNodeName> {
   const countConflicts = (mine: readonly string[]) =>

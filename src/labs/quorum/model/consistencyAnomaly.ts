@@ -2,11 +2,11 @@ import { historyOperationsOfKey } from '../history/historyOperations.ts'
 import { explainHistoryViolation } from '../history/historyText.ts'
 import { linearizabilityVerdictAt } from '../history/keyVerdict.ts'
 import type { QuorumRun } from '../typedRun.ts'
-import type { DisplayedOperations } from './displayedOperations.ts'
+import type { DisplayedPutAndGet } from './displayedOperations.ts'
 import { explainStaleRead, findWriteMissedByRead } from './missedPut.ts'
 
 /** Explains a stale read or a non-linearizable history of the displayed key. Returns undefined if there is neither. */
-export function consistencyAnomalyAt({ frame, recording, cursor }: QuorumRun, { key, get }: DisplayedOperations) {
+export function consistencyAnomalyAt({ frame, recording, cursor }: QuorumRun, { key, get }: DisplayedPutAndGet) {
   const missed = findWriteMissedByRead(frame, get)
   if (missed !== undefined && get !== undefined)
     return { kind: 'stale', label: 'Stale read', why: explainStaleRead(get, missed, recording) }

@@ -25,16 +25,16 @@ import type { QuorumOperation, QuorumPutOperation } from './typedFrame.ts'
 import { asQuorumReplicaState, isQuorumPut, quorumOperationsOf, quorumOperationsOnKey } from './typedFrame.ts'
 
 /** The data that the figure shows about one put: its value, its status and the replies so far. */
-export type WriteViewModel = ReturnType<typeof toDisplayedPut>
+export type DisplayedQuorumPut = ReturnType<typeof toDisplayedPut>
 
 /** The data that the figure shows about one get: its status, the responses so far and its result. */
-export type ReadViewModel = ReturnType<typeof toDisplayedGet>
+export type DisplayedQuorumGet = ReturnType<typeof toDisplayedGet>
 
 /** The operations that the figure shows: the current or latest put of a key, and the get that follows it. */
-export interface DisplayedOperations {
+export interface DisplayedPutAndGet {
   readonly key?: string
-  readonly put?: WriteViewModel
-  readonly get?: ReadViewModel
+  readonly put?: DisplayedQuorumPut
+  readonly get?: DisplayedQuorumGet
   /**
    * Whether the last step belongs to the put or to the get. For any other step, this names the operation that started
    * later.
@@ -42,7 +42,7 @@ export interface DisplayedOperations {
   readonly current?: 'put' | 'get'
 }
 
-export function displayedOperationsAt(frame: Frame): DisplayedOperations {
+export function displayedOperationsAt(frame: Frame): DisplayedPutAndGet {
   const current = operationOfLastStep(frame) ?? quorumOperationsOf(frame).at(-1)
   if (current === undefined) return {}
   const { key, do: verb } = current.description
@@ -124,13 +124,13 @@ function toDisplayedGet(frame: Frame, operation: QuorumOperation) {
 }
 
 /** Returns the write quorum: the replicas that have acknowledged the put so far. */
-export const writeQuorumOf = (put: WriteViewModel | undefined): readonly QuorumNodeName[] => put?.acks ?? []
+export const writeQuorumOf = (put: DisplayedQuorumPut | undefined): readonly QuorumNodeName[] => put?.acks ?? []
 
 /**
  * Returns the read quorum: the replicas that responded to the get. If a pending get needs every replica that it
  * asked, its quorum is already known, so those replicas are returned.
  */
-export function readQuorumOf(get: ReadViewModel | undefined): readonly QuorumNodeName[] {
+export function readQuorumOf(get: DisplayedQuorumGet | undefined): readonly QuorumNodeName[] {
   if (get === undefined) return []
   const spare = countVotes(get.asked, get.votes) - get.need
   const isFixed =
@@ -175,7 +175,7 @@ export function lastOperationOfClient(
   frame: Frame,
   client: QuorumNodeName,
   key: string | undefined,
-): WriteViewModel | ReadViewModel | undefined {
+): DisplayedQuorumPut | DisplayedQuorumGet | undefined {
   const last = quorumOperationsOnKey(frame, key).findLast(({ node }) => node === client)
   return last && (isQuorumPut(last) ? toDisplayedPut(frame, last) : toDisplayedGet(frame, last))
 }

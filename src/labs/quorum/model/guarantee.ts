@@ -9,7 +9,7 @@ import type { ReplicaVotes } from '../../../protocols/quorum/votes.ts'
 import { totalVotesOf } from '../../../protocols/quorum/votes.ts'
 import { truncateLabel } from '../../../scene/graphics/fitText.ts'
 import { formatReplicaNames } from '../text.ts'
-import type { DisplayedOperations } from './displayedOperations.ts'
+import type { DisplayedPutAndGet } from './displayedOperations.ts'
 import { describeQuorumGuarantee, describeWeightedQuorumGuarantee } from './stalenessText.ts'
 import { isQuorumPut, quorumOperationsOf, verdictOnQuorumGet } from './typedFrame.ts'
 
@@ -51,7 +51,7 @@ export function replicationGuaranteeOf(sizes: Sizes, conditions: readonly string
 }
 
 /** Returns a sentence for each displayed request that overrides the scenario's W or R. Each ends with a space. */
-export const describeOwnLevels = ({ put, get }: DisplayedOperations): string =>
+export const describeOverriddenQuorumSizes = ({ put, get }: DisplayedPutAndGet): string =>
   (put?.level ? `This write uses W = ${put.need}. ` : '') + (get?.level ? `This read uses R = ${get.need}. ` : '')
 
 /** Whether the quorums of the displayed put and get actually overlapped. */
@@ -75,7 +75,7 @@ export interface QuorumOverlapOutcome {
  */
 export function checkQuorumOverlap(
   frame: Frame,
-  { put: drawn, get }: DisplayedOperations,
+  { put: drawn, get }: DisplayedPutAndGet,
   isGuaranteed: boolean,
 ): QuorumOverlapOutcome | undefined {
   if (isGuaranteed) {

@@ -4,9 +4,9 @@ import { didOperationSucceed, versionWrittenByPut } from '../../../protocols/quo
 import { formatReplicaValue, type QuorumGetResult } from '../../../protocols/quorum/messages.ts'
 import { compareVersions } from '../../../protocols/quorum/versions.ts'
 import { formatStepNumber } from '../../../scene/stepNumber.ts'
-import type { StepToPositionMapping } from '../../../scene/timeline/stepAxis.ts'
+import type { StepToTimelinePositionMapping } from '../../../scene/timeline/stepAxis.ts'
 import { formatReplicaNames } from '../text.ts'
-import type { ReadViewModel } from './displayedOperations.ts'
+import type { DisplayedQuorumGet } from './displayedOperations.ts'
 import { messagesOfQuorumOperation } from './operationMessages.ts'
 import { isQuorumPut, quorumOperationsOnKey, verdictOnQuorumGet } from './typedFrame.ts'
 
@@ -20,7 +20,7 @@ export type WriteMissedByRead = NonNullable<ReturnType<typeof findWriteMissedByR
  * Returns the put that a stale get missed, or undefined if the get is fresh or has not returned ok. No client could
  * compute this, because each client sees only its own messages.
  */
-export function findWriteMissedByRead(frame: Frame, get: Pick<ReadViewModel, 'id' | 'key'> | undefined) {
+export function findWriteMissedByRead(frame: Frame, get: Pick<DisplayedQuorumGet, 'id' | 'key'> | undefined) {
   const operation = get && findOperationById(frame.operations, get.id)
   const { fresh, newest } = verdictOnQuorumGet(operation) ?? {}
   if (operation === undefined || fresh || !newest) return undefined
@@ -52,7 +52,11 @@ export function findWriteMissedByRead(frame: Frame, get: Pick<ReadViewModel, 'id
 }
 
 /** Explains in two sentences why a get is stale. */
-export function explainStaleRead(get: ReadViewModel, missed: WriteMissedByRead, places: StepToPositionMapping): string {
+export function explainStaleRead(
+  get: DisplayedQuorumGet,
+  missed: WriteMissedByRead,
+  places: StepToTimelinePositionMapping,
+): string {
   const { value, acks, returnedStep, isDropped } = missed
   const step = formatStepNumber(places, returnedStep)
   const answer = formatReplicaValue(get.copy)

@@ -57,10 +57,7 @@ const plannedPartition = (actions: readonly ScenarioAction[]) =>
   actions.find((action) => action.do === 'partition')?.groups as QuorumNodeName[][] | undefined
 
 /** Returns the clients that write, either in the scenario or in user actions so far. */
-export function findWriterClients(
-  frame: Frame,
-  actions: readonly ScenarioAction[],
-): ReadonlySet<QuorumNodeName> {
+export function findWriterClients(frame: Frame, actions: readonly ScenarioAction[]): ReadonlySet<QuorumNodeName> {
   const actualWriters = quorumOperationsOf(frame)
     .filter(isQuorumPut)
     .map(({ node }) => node)

@@ -1,12 +1,12 @@
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { QuorumNodeName } from '../../../protocols/quorum/messages.ts'
 import { compareVersions, type ReplicaValue } from '../../../protocols/quorum/versions.ts'
-import type { ReadViewModel } from './displayedOperations.ts'
+import type { DisplayedQuorumGet } from './displayedOperations.ts'
 import type { WriteMissedByRead } from './missedPut.ts'
 import { messagesOfQuorumOperation } from './operationMessages.ts'
 
 /** The status label of a replica, for each reason why a completed get did not return the value that it now holds. */
-export const NOT_READ_REASON_LABELS = {
+export const UNREAD_REPLICA_STATUS_LABELS = {
   notAsked: 'not asked',
   messageLost: 'no reply',
   answeredLate: 'too late',
@@ -19,11 +19,11 @@ export const NOT_READ_REASON_LABELS = {
  */
 export function findWhyReplicaWasNotRead(
   frame: Frame,
-  get: ReadViewModel | undefined,
+  get: DisplayedQuorumGet | undefined,
   missed: WriteMissedByRead | undefined,
   name: QuorumNodeName,
   copy: ReplicaValue | undefined,
-): keyof typeof NOT_READ_REASON_LABELS | undefined {
+): keyof typeof UNREAD_REPLICA_STATUS_LABELS | undefined {
   if (get?.status !== 'ok' || copy === undefined) return undefined
   const counted = get.answers.find(({ from }) => from === name)
   if (counted !== undefined) return isNewer(copy, counted.copy) ? 'updatedSince' : undefined

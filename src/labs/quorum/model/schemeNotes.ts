@@ -4,7 +4,7 @@ import { formatCount } from '../../../engine/text/plural.ts'
 import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
 import type { QuorumNodeName } from '../../../protocols/quorum/messages.ts'
 import { countVotes, type ReplicaVotes } from '../../../protocols/quorum/votes.ts'
-import { appliedValuesByReplica, replicasWithOtherUpdateOrder } from './appliedUpdates.ts'
+import { appliedValuesByReplica, findReplicasWithDivergentOrder } from './appliedUpdates.ts'
 import { asQuorumReplicaState } from './typedFrame.ts'
 
 /**
@@ -45,12 +45,12 @@ export function buildReplicaCaptions(
 ): ReadonlyMap<QuorumNodeName, ReplicaCaption> {
   if (scheme === 'quorum' && votes === undefined) return new Map()
   const applied = appliedValuesByReplica(frame, key)
-  const differing = scheme === 'everyone' ? replicasWithOtherUpdateOrder(applied) : undefined
+  const differing = scheme === 'everyone' ? findReplicasWithDivergentOrder(applied) : undefined
   const leader = scheme === 'leader' ? leaderOfKeyAt(frame, replicas, key) : undefined
   function captionOf(name: QuorumNodeName): ReplicaCaption {
     if (votes !== undefined) return { text: formatCount(countVotes([name], votes), 'vote') }
     const values = applied.get(name) ?? []
-    if (leader === undefined) return { text: formatUpdateOrder(values), differs: differing?.has(name) }
+    if (leader === undefined) return { text: formatNumberedUpdates(values), differs: differing?.has(name) }
     const leads = leader.name === name
     const role = leads ? `leader, term ${leader.term}` : 'follower'
     return { text: [role, formatValueChanges(values)].filter(Boolean).join(': '), leads }
@@ -74,7 +74,7 @@ export function formatValueChanges(values: readonly string[]): string {
  * Lists the values that a replica applied, each after its position in the order, such as "1 a, 2 b" or "… 4 d, 5 e, 6
  * f".
  */
-export function formatUpdateOrder(values: readonly string[]): string {
+export function formatNumberedUpdates(values: readonly string[]): string {
   const first = Math.max(0, values.length - MAX_LISTED_UPDATES)
   const listed = values.slice(first).map((value, i) => `${first + i + 1} ${value}`)
   return `${first > 0 ? '… ' : ''}${listed.join(', ')}`

@@ -1,5 +1,5 @@
 import { formatCount } from '../../../engine/text/plural.ts'
-import { countQuorumPairs, quorumMissProbability } from '../../../protocols/quorum/combinatorics.ts'
+import { countQuorumPairs, probabilityOfDisjointQuorums } from '../../../protocols/quorum/combinatorics.ts'
 import { ENGLISH_LIST_FORMAT } from '../text.ts'
 import type { QuorumScenario } from '../typedRun.ts'
 
@@ -7,7 +7,7 @@ import type { QuorumScenario } from '../typedRun.ts'
 const MAX_ENUMERATED_N = 7
 
 /** Returns the additional conditions that the W + R > N guarantee needs in this scenario. */
-export function overlapGuaranteeConditions({ config, actions }: Pick<QuorumScenario, 'config' | 'actions'>): string[] {
+export function listConditionsForFreshReads({ config, actions }: Pick<QuorumScenario, 'config' | 'actions'>): string[] {
   const { sloppy, unreachable } = config
   return [
     ...(sloppy ? ['no fallback node is used'] : []),
@@ -33,7 +33,7 @@ export function describeWeightedQuorumGuarantee(isGuaranteed: boolean, condition
 
 /** Explains the chance of a stale read with the count of non-overlapping quorum pairs and the formula. */
 export function explainStaleReadChance(n: number, w: number, r: number): string {
-  const chance = formatWholePercent(quorumMissProbability(n, w, r))
+  const chance = formatWholePercent(probabilityOfDisjointQuorums(n, w, r))
   if (n > MAX_ENUMERATED_N) return `C(N − W, R) / C(N, R) = C(${n - w}, ${r}) / C(${n}, ${r}) = ${chance}`
   const { pairs, apart } = countQuorumPairs(n, w, r)
   return `No overlap in ${apart.toLocaleString('en')} of ${pairs.toLocaleString('en')} quorum pairs: C(${n - w}, ${r}) / C(${n}, ${r}) = ${chance}`

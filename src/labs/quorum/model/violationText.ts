@@ -11,7 +11,7 @@ const MAX_KEY_LENGTH = 6
  *
  * @param where The nodes or keys that violate the invariant.
  */
-export function quorumViolationLabel(
+export function formatQuorumViolationLabel(
   property: string,
   frame: Frame,
   where: readonly unknown[],

@@ -1,7 +1,7 @@
 import { range } from 'd3-array'
 import { formatCount } from '../../../engine/text/plural.ts'
 import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
-import { createConfigFieldBinder } from '../../../store/session/editConfig.ts'
+import { createConfigInputPropsFactory } from '../../../store/session/editConfig.ts'
 import { LabeledSelect } from '../../../ui/controls/LabeledSelect.tsx'
 import { editQuorumSettings } from '../actions/editSizes.ts'
 
@@ -37,7 +37,7 @@ const NON_QUORUM_POLICIES = {
 /** Form fields for the policies of a quorum scenario. A change reruns the scenario immediately. */
 export function QuorumPolicyFields({ config }: { config: QuorumConfig }) {
   const { scheme, sloppy, hintedHandoff, votes } = config
-  const bind = createConfigFieldBinder(config, editQuorumSettings)
+  const bind = createConfigInputPropsFactory(config, editQuorumSettings)
   return (
     <>
       <LabeledSelect

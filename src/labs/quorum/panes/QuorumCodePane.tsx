@@ -1,8 +1,8 @@
 import { useSession } from '../../../store/session/session.ts'
 import { CodePane } from '../../../ui/panes/CodePane.tsx'
-import type { NodesByCodeLine } from '../../../ui/panes/PseudocodeListing.tsx'
+import type { PausedNodesByPseudocodeLine } from '../../../ui/panes/PseudocodeListing.tsx'
 
-const NO_RUNNING_LINE: NodesByCodeLine = new Map()
+const NO_RUNNING_LINE: PausedNodesByPseudocodeLine = new Map()
 
 /**
  * Shows the pseudocode of the current step. Before the first step, shows the whole listing, which begins with put().

@@ -11,21 +11,21 @@ import {
 } from '../../../protocols/quorum/messages.ts'
 import { haveSameVersions, listVersions, type ReplicaValue } from '../../../protocols/quorum/versions.ts'
 import { sendersOfReplies, takeQuorumOfReplies } from '../../../protocols/quorum/votes.ts'
-import { findFieldChangeInDisplayedStep, getDisplayedStepDetails } from '../../../scene/frameFocus.ts'
+import { findFieldChangeInCurrentStep, getDisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import { truncateLabel } from '../../../scene/graphics/fitText.ts'
 import { useView } from '../../../store/view.ts'
 import { useSelectedNode } from '../../../ui/hooks/useSelectedNode.ts'
 import pane from '../../../ui/panes/NodeInspector.module.css'
 import { EmptyInspector, InspectorField, NodeInspector } from '../../../ui/panes/NodeInspector.tsx'
 import { ValueDiff } from '../../../ui/panes/ValueDiff.tsx'
-import { quorumNodeActions } from '../actions/nodeActions.ts'
+import { buildQuorumNodeMenu } from '../actions/nodeActions.ts'
 import { QuorumActionBar } from '../actions/QuorumActionBar.tsx'
 import { QuorumRepliesTable } from '../components/RepliesTable.tsx'
 import { MerkleTrees } from '../merkle/MerkleTrees.tsx'
 import { merkleComparisonAt } from '../merkle/merkleComparison.ts'
 import { displayedOperationsAt } from '../model/displayedOperations.ts'
 import { findWriteMissedByRead, summarizeMissedPut } from '../model/missedPut.ts'
-import { formatGetResult, formatPutStatus, formatVersion } from '../text.ts'
+import { formatGetResult, formatPutStatus, formatWriteVersion } from '../text.ts'
 import { useQuorumRun } from '../typedRun.ts'
 
 /** Shows the state of one replica or client before and after the current event. */
@@ -49,7 +49,7 @@ export function QuorumInspector() {
     <NodeInspector
       address={name}
       title={state.role === 'replica' ? 'Replica' : 'Client'}
-      actions={isChosen ? quorumNodeActions(name, frame, config).slice(0, MAX_BUTTONS) : []}
+      actions={isChosen ? buildQuorumNodeMenu(name, frame, config).slice(0, MAX_BUTTONS) : []}
       smallScreenActions={
         <>
           <QuorumActionBar />
@@ -61,7 +61,7 @@ export function QuorumInspector() {
       {state.role === 'replica' ? (
         <ReplicaFields
           state={state}
-          change={findFieldChangeInDisplayedStep(getDisplayedStepDetails(frame), name, 'copies')}
+          change={findFieldChangeInCurrentStep(getDisplayedStepDetails(frame), name, 'copies')}
         />
       ) : (
         <ClientFields state={state} frame={frame} />
@@ -116,7 +116,7 @@ function ReplicaFields({
                 after={truncateLabel(formatReplicaValue(copy), 14)}
               />
             ) : (
-              <ValueWithDetail value={formatReplicaValue(copy)} detail={formatVersion(copy.version)} />
+              <ValueWithDetail value={formatReplicaValue(copy)} detail={formatWriteVersion(copy.version)} />
             )}
           </InspectorField>
         )
@@ -130,7 +130,7 @@ function ReplicaFields({
           ? []
           : listVersions(after[key]).map(({ value, version }) => (
               <InspectorField key={`${key} ${version.writer} ${version.seq}`} title="" name={`sibling ${value}`}>
-                <ValueWithDetail value={value} detail={formatVersion(version)} />
+                <ValueWithDetail value={value} detail={formatWriteVersion(version)} />
               </InspectorField>
             )),
       )}

@@ -1,6 +1,6 @@
 import { type CSSProperties, useId } from 'react'
 import type { QuorumSystemSizes } from '../../../experiments/quorum/wars.ts'
-import { quorumSizesCenteredOn } from '../actions/scenarioEdits.ts'
+import { listQuorumSizesAround } from '../actions/scenarioEdits.ts'
 import { createGridKeyHandler } from '../pages/explore/gridNavigation.ts'
 import styles from './QuorumSizesGrid.module.css'
 
@@ -33,8 +33,8 @@ interface QuorumSizesGridProps {
  */
 export function QuorumSizesGrid({ name, sizes: { n, w, r }, maxSize, cellOf, onChoose }: QuorumSizesGridProps) {
   const id = useId()
-  const rows = quorumSizesCenteredOn(w, n, maxSize)
-  const columns = quorumSizesCenteredOn(r, n, maxSize)
+  const rows = listQuorumSizesAround(w, n, maxSize)
+  const columns = listQuorumSizesAround(r, n, maxSize)
   const isDense = columns.length > MAX_COLUMNS_WITH_FULL_LABELS
   const move = createGridKeyHandler({ row: w - 1, column: r - 1 }, n, n, ({ row, column }) =>
     onChoose({ w: row + 1, r: column + 1 }),

@@ -1,7 +1,7 @@
 import { ArrowLeft } from 'lucide-react'
 import { use } from 'react'
 import { totalVotesOf } from '../../../protocols/quorum/votes.ts'
-import { ComparedRunNameContext } from '../../../store/compareSide.ts'
+import { ComparedRunLetterContext } from '../../../store/compareSide.ts'
 import { usePlayer } from '../../../store/player/player.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { ParameterSlider } from '../../../ui/controls/ParameterSlider.tsx'
@@ -13,12 +13,12 @@ import { consistencyAnomalyAt } from '../model/consistencyAnomaly.ts'
 import { displayedOperationsAt } from '../model/displayedOperations.ts'
 import {
   checkQuorumOverlap,
-  describeOwnLevels,
+  describeOverriddenQuorumSizes,
   formatOverlapOutcome,
   replicationGuaranteeOf,
   requiredFollowerAcks,
 } from '../model/guarantee.ts'
-import { overlapGuaranteeConditions } from '../model/stalenessText.ts'
+import { listConditionsForFreshReads } from '../model/stalenessText.ts'
 import { isWorstCaseQuorumRun } from '../sliders/sliderRun.ts'
 import { useQuorumRun } from '../typedRun.ts'
 import styles from './QuorumSizesPane.module.css'
@@ -31,7 +31,7 @@ import box from './Verdict.module.css'
 export function QuorumSizesPane() {
   const opened = useQuorumRun()
   const isLow = useMediaQuery(SHORT_SCREEN_MEDIA_QUERY)
-  const isCompared = use(ComparedRunNameContext) !== undefined
+  const isCompared = use(ComparedRunLetterContext) !== undefined
   if (opened === undefined) return null
   const { scenario, frame } = opened
 
@@ -47,7 +47,7 @@ export function QuorumSizesPane() {
     r: shown.get?.level ? shown.get.need : config.r,
   }
   const maxN = Math.max(MAX_REPLICAS_ON_SLIDER, config.nodes.length)
-  const { on, text, kept } = replicationGuaranteeOf(sizes, overlapGuaranteeConditions(scenario))
+  const { on, text, kept } = replicationGuaranteeOf(sizes, listConditionsForFreshReads(scenario))
   const overlap = scheme === 'quorum' ? checkQuorumOverlap(frame, shown, kept) : undefined
   const slider = (size: 'n' | 'w' | 'r', description: string, max: number) => (
     <ParameterSlider
@@ -101,7 +101,7 @@ export function QuorumSizesPane() {
         >
           <b>{on}</b>
           <span>
-            {describeOwnLevels(shown)}
+            {describeOverriddenQuorumSizes(shown)}
             {overlap ? formatOverlapOutcome(overlap, votes && 'total votes') : text}
           </span>
         </p>

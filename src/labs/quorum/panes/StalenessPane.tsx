@@ -5,8 +5,8 @@ import { explainWhyNoStalenessTable } from '../model/guarantee.ts'
 import { explainStaleReadChance } from '../model/stalenessText.ts'
 import { useQuorumScenario } from '../typedRun.ts'
 import { LatencyAndFreshnessCharts } from './plots/LatencyAndFreshnessCharts.tsx'
-import { StalenessGrid } from './StalenessGrid.tsx'
 import styles from './StalenessPane.module.css'
+import { StaleReadChanceGrid } from './StaleReadChanceGrid.tsx'
 
 /** Shows the chance of a stale read for every W and R. */
 export function StalenessPane() {
@@ -24,7 +24,7 @@ export function StalenessPane() {
       {why === undefined ? (
         <>
           <div className={styles.table}>
-            <StalenessGrid sizes={config} onChoose={editQuorumSizes} />
+            <StaleReadChanceGrid sizes={config} onChoose={editQuorumSizes} />
             <p className={styles.caption}>{explainStaleReadChance(n, w, r)}</p>
             <p className={styles.caption}>
               Writes tolerate {formatCount(countToleratedFailures(n, w), 'failure')}, and reads tolerate{' '}

@@ -2,8 +2,8 @@ import { range } from 'd3-array'
 import type { QuorumSystemSizes } from '../../../experiments/quorum/wars.ts'
 import styles from './OverlapRule.module.css'
 import { QuorumRuleVerdict } from './RuleVerdict.tsx'
-import { describeOppositeOutcome } from './sliderText.ts'
-import { sizesThatFlipStaleness, worstCaseQuorums } from './worstCase.ts'
+import { describeSizesWithOppositeResult } from './sliderText.ts'
+import { findLeastOverlappingQuorums, findSizesWithOppositeResult } from './worstCase.ts'
 
 /**
  * Shows whether W + R > N holds. Below the rule, a small sketch shows similar sizes for which the rule has the opposite
@@ -11,7 +11,7 @@ import { sizesThatFlipStaleness, worstCaseQuorums } from './worstCase.ts'
  */
 export function QuorumOverlapRule({ sizes }: { sizes: QuorumSystemSizes }) {
   const { n, w, r } = sizes
-  const holds = !worstCaseQuorums(sizes).isStale
+  const holds = !findLeastOverlappingQuorums(sizes).isStale
   return (
     <section className={styles.rule}>
       <div className={styles.box} data-holds={holds}>
@@ -19,8 +19,8 @@ export function QuorumOverlapRule({ sizes }: { sizes: QuorumSystemSizes }) {
         <QuorumRuleVerdict id="overlap" inequality={`${w} + ${r} > ${n}`} holds={holds} />
       </div>
       <div className={styles.opposite}>
-        <Sketch sizes={sizesThatFlipStaleness(sizes)} />
-        <p>{describeOppositeOutcome(sizes)}</p>
+        <Sketch sizes={findSizesWithOppositeResult(sizes)} />
+        <p>{describeSizesWithOppositeResult(sizes)}</p>
       </div>
     </section>
   )
@@ -30,7 +30,7 @@ const SKETCH = { maxWidth: 250, maxPitch: 32, height: 44 } as const
 
 function Sketch({ sizes }: { sizes: QuorumSystemSizes }) {
   const { n, w, r } = sizes
-  const { overlap } = worstCaseQuorums(sizes)
+  const { overlap } = findLeastOverlappingQuorums(sizes)
   const pitch = Math.min(SKETCH.maxPitch, SKETCH.maxWidth / n)
   const span = (first: number, count: number) => ({ x: first * pitch + 2, width: count * pitch - 3, rx: 7 })
   return (

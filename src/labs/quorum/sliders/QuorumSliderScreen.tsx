@@ -9,11 +9,11 @@ import { MAX_REPLICAS_ON_SLIDER } from '../actions/scenarioEdits.ts'
 import { useQuorumRun } from '../typedRun.ts'
 import { LargeQuorumSlider } from './LargeSlider.tsx'
 import { QuorumOverlapRule } from './OverlapRule.tsx'
-import { QuorumSizeConsequences } from './QuorumSizeConsequences.tsx'
+import { QuorumSizeResultsPanel } from './QuorumSizeResultsPanel.tsx'
 import styles from './QuorumSliderScreen.module.css'
 import { playWorstCaseQuorumRun, setQuorumSizesFromSliders } from './sliderRun.ts'
 import { formatWorstCaseHeadline } from './sliderText.ts'
-import { WorstCaseFigure } from './WorstCaseFigure.tsx'
+import { WorstCaseQuorumFigure } from './WorstCaseQuorumFigure.tsx'
 
 const SLIDERS = [
   ['n', 'replicas of each key'],
@@ -44,7 +44,7 @@ export function QuorumSliderScreen({ topicLine }: { topicLine: ReactNode }) {
           <div className={styles.headline}>
             <Narration sentence={lectureHeadline ?? formatWorstCaseHeadline(sizes)} />
           </div>
-          <WorstCaseFigure sizes={sizes} />
+          <WorstCaseQuorumFigure sizes={sizes} />
           <div className={styles.controls}>
             <div className={styles.sliders} role="group" aria-label="Quorum sizes" data-key-object data-control>
               {SLIDERS.map(([name, meaning]) => (
@@ -68,7 +68,7 @@ export function QuorumSliderScreen({ topicLine }: { topicLine: ReactNode }) {
             </div>
           </div>
         </section>
-        <QuorumSizeConsequences sizes={sizes} onChoose={choose} />
+        <QuorumSizeResultsPanel sizes={sizes} onChoose={choose} />
       </div>
     </div>
   )

@@ -1,16 +1,16 @@
 import type { QuorumSystemSizes } from '../../../experiments/quorum/wars.ts'
 import type { Lesson } from '../../lesson.ts'
 import { playWorstCaseQuorumRun, setQuorumSizesFromSliders } from './sliderRun.ts'
-import { formatSizeChange } from './sliderText.ts'
-import { sizesThatFlipStaleness, WORST_CASE_NEW_VALUE, worstCaseQuorums } from './worstCase.ts'
+import { formatChangedQuorumSizes } from './sliderText.ts'
+import { findLeastOverlappingQuorums, findSizesWithOppositeResult, WORST_CASE_NEW_VALUE } from './worstCase.ts'
 
 /**
  * Returns the lesson for the run that the N, W and R sliders create. If the read is fresh, the lesson suggests sizes
  * that make it stale, and the reverse.
  */
-export function quorumSliderLesson(sizes: QuorumSystemSizes): Lesson {
-  const { isStale } = worstCaseQuorums(sizes)
-  const change = formatSizeChange(sizes, sizesThatFlipStaleness(sizes))
+export function buildQuorumSliderLesson(sizes: QuorumSystemSizes): Lesson {
+  const { isStale } = findLeastOverlappingQuorums(sizes)
+  const change = formatChangedQuorumSizes(sizes, findSizesWithOppositeResult(sizes))
   return {
     subject: 'Choosing N, W and R',
     source: 'slide 3',
@@ -21,7 +21,7 @@ export function quorumSliderLesson(sizes: QuorumSystemSizes): Lesson {
       question: `Does the read ${isStale ? '' : 'still '}return ${WORST_CASE_NEW_VALUE} with ${change}?`,
       label: `Set ${change}`,
       run: () => {
-        setQuorumSizesFromSliders(sizesThatFlipStaleness(sizes))
+        setQuorumSizesFromSliders(findSizesWithOppositeResult(sizes))
         playWorstCaseQuorumRun()
       },
     },

@@ -6,7 +6,7 @@ import { builtInScenarioNameOf } from '../../../store/session/openRun.ts'
 import { formatChangedQuorumParameters, MAX_REPLICAS_ON_SLIDER } from '../actions/scenarioEdits.ts'
 import type { QuorumRun, QuorumScenario } from '../typedRun.ts'
 import { editQuorumScenario } from '../typedRun.ts'
-import { buildWorstCaseScenario, lastStepOfInitialWrite, QUORUM_SLIDER_SCENARIO } from './sliderScenario.ts'
+import { buildWorstCaseScenario, lastStepOfInitialWrite, QUORUM_SLIDER_SCENARIO_NAME } from './sliderScenario.ts'
 
 /**
  * Whether the open run is the one that the N, W and R sliders create: the worst case for those sizes. The result is
@@ -14,7 +14,7 @@ import { buildWorstCaseScenario, lastStepOfInitialWrite, QUORUM_SLIDER_SCENARIO 
  */
 export function isWorstCaseQuorumRun(opened: QuorumRun): boolean {
   const { scenario, branch } = opened
-  if (builtInScenarioNameOf(opened) !== QUORUM_SLIDER_SCENARIO || branch !== 0) return false
+  if (builtInScenarioNameOf(opened) !== QUORUM_SLIDER_SCENARIO_NAME || branch !== 0) return false
   const { config } = scenario
   return config.n <= MAX_REPLICAS_ON_SLIDER && producesSameRun(scenario, buildWorstCaseScenario(config))
 }

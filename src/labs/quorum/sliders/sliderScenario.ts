@@ -10,13 +10,13 @@ import { formatErrorLines } from '../../../engine/scenario/validationError.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import type { QuorumSystemSizes } from '../../../experiments/quorum/wars.ts'
 import { quorumScenarioFormat } from '../../../protocols/quorum/format.ts'
-import { formatReplicaIndices, replicaNameAt } from '../pages/explore/quorumPair.ts'
-import { WORST_CASE_KEY, WORST_CASE_NEW_VALUE, WORST_CASE_OLD_VALUE, worstCaseQuorums } from './worstCase.ts'
+import { formatReplicaNamesByIndex, replicaNameAt } from '../pages/explore/quorumPair.ts'
+import { findLeastOverlappingQuorums, WORST_CASE_KEY, WORST_CASE_NEW_VALUE, WORST_CASE_OLD_VALUE } from './worstCase.ts'
 
 /**
  * The built-in scenario that opens on the sliders. Its file equals `buildWorstCaseScenario` for N = 3, W = 2 and R = 2.
  */
-export const QUORUM_SLIDER_SCENARIO = 'quorum-sliders'
+export const QUORUM_SLIDER_SCENARIO_NAME = 'quorum-sliders'
 
 /** Returns the step in which the write of the old value ends. It takes one call, N writes and N acknowledgments. */
 export const lastStepOfInitialWrite = (n: number): number => 2 * n + 1
@@ -53,13 +53,18 @@ function actionsFor(sizes: QuorumSystemSizes): ScenarioAction[] {
     { do: 'put', client: 'writer', key: WORST_CASE_KEY, value: WORST_CASE_OLD_VALUE },
     { do: 'put', client: 'writer', key: WORST_CASE_KEY, value: WORST_CASE_NEW_VALUE },
     ...range(w, n).map((replica) => ({ do: 'drop', message: firstWriteId + replica, at_step: writeStep })),
-    { do: 'get', client: 'reader', key: WORST_CASE_KEY, from: worstCaseQuorums(sizes).read.map(replicaNameAt) },
+    {
+      do: 'get',
+      client: 'reader',
+      key: WORST_CASE_KEY,
+      from: findLeastOverlappingQuorums(sizes).read.map(replicaNameAt),
+    },
   ]
 }
 
 function keyStepsFor(sizes: QuorumSystemSizes): ScenarioKeyStep[] {
   const { n, w, r } = sizes
-  const { write, read, overlap, isStale, result } = worstCaseQuorums(sizes)
+  const { write, read, overlap, isStale, result } = findLeastOverlappingQuorums(sizes)
   const stores = (index: number, equals: string) => ({
     path: `replicas.${WORST_CASE_KEY}.${replicaNameAt(index)}.value`,
     equals,
@@ -87,14 +92,14 @@ function keyStepsFor(sizes: QuorumSystemSizes): ScenarioKeyStep[] {
     {
       at: `putOk(${WORST_CASE_NEW_VALUE}, ${w})`,
       label: 'Write succeeds',
-      claim: `The write succeeds, because the *write quorum* (${formatReplicaIndices(write)}) has stored ${WORST_CASE_NEW_VALUE}.`,
+      claim: `The write succeeds, because the *write quorum* (${formatReplicaNamesByIndex(write)}) has stored ${WORST_CASE_NEW_VALUE}.`,
       check: [{ path: 'operations.1.acks', equals: write.map(replicaNameAt) }],
       notes: 'The writer cannot tell whether the replicas outside the write quorum have the new value.',
     },
     {
       at: 'get @reader',
       label: 'Read begins',
-      claim: `The reader asks the *read quorum* (${formatReplicaIndices(read)}). This is the worst case: no choice has fewer replicas with ${WORST_CASE_NEW_VALUE}.`,
+      claim: `The reader asks the *read quorum* (${formatReplicaNamesByIndex(read)}). This is the worst case: no choice has fewer replicas with ${WORST_CASE_NEW_VALUE}.`,
       check: [{ path: 'operations.2.status', equals: 'pending' }],
       question: 'Which value will the read return?',
     },
@@ -103,7 +108,7 @@ function keyStepsFor(sizes: QuorumSystemSizes): ScenarioKeyStep[] {
       label: isStale ? 'Stale read' : 'Fresh read',
       claim: isStale
         ? `A *stale read*: the quorums do not overlap, so the read returns ${result} although the write of ${WORST_CASE_NEW_VALUE} has completed.`
-        : `The read returns the new value ${result}, because the *quorums overlap* in ${formatReplicaIndices(overlap)}.`,
+        : `The read returns the new value ${result}, because the *quorums overlap* in ${formatReplicaNamesByIndex(overlap)}.`,
       check: [{ path: 'operations.2.value', equals: result }],
       question: `Which is the smallest R that guarantees an overlap with W = ${w}?`,
       notes: `The smallest value is R = N − W + 1 = ${n - w + 1}.`,

@@ -1,26 +1,26 @@
-import { changedValueInSentence, errorInSentence, say } from '../../../narration/sentence.ts'
-import { type Sentence } from '../../../engine/record/stepNote.ts'
+import type { Sentence } from '../../../engine/record/stepNote.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import type { QuorumSystemSizes } from '../../../experiments/quorum/wars.ts'
+import { changedValueInSentence, errorInSentence, say } from '../../../narration/sentence.ts'
 import { binomialCoefficient } from '../../../protocols/quorum/combinatorics.ts'
-import { formatReplicaIndices } from '../pages/explore/quorumPair.ts'
-import { sizesThatFlipStaleness, worstCaseQuorums } from './worstCase.ts'
+import { formatReplicaNamesByIndex } from '../pages/explore/quorumPair.ts'
+import { findLeastOverlappingQuorums, findSizesWithOppositeResult } from './worstCase.ts'
 
 export function formatWorstCaseHeadline(sizes: QuorumSystemSizes): Sentence {
   const { n, w, r } = sizes
-  const { isStale, overlap } = worstCaseQuorums(sizes)
+  const { isStale, overlap } = findLeastOverlappingQuorums(sizes)
   if (isStale) {
     const others = n - w
     const asked = r < others ? `${r} of the other ${others}` : `the other ${others === 1 ? 'one' : others}`
     return say`${errorInSentence('A read can be stale')}, because the quorums need not overlap. The write reaches ${w} of the ${n} replicas, and the read may ask only ${asked}.`
   }
   const asked =
-    overlap.length === 1 ? `${formatReplicaIndices(overlap)}, which has` : `${overlap.length} replicas that have`
+    overlap.length === 1 ? `${formatReplicaNamesByIndex(overlap)}, which has` : `${overlap.length} replicas that have`
   return say`${changedValueInSentence('A read cannot be stale')}, because the quorums always overlap. Even in the worst case, the read asks ${asked} the new value.`
 }
 
 /** Lists the sizes in `to` that differ from those in `from`, such as "W = 2 and R = 1". */
-export const formatSizeChange = (from: QuorumSystemSizes, to: QuorumSystemSizes): string =>
+export const formatChangedQuorumSizes = (from: QuorumSystemSizes, to: QuorumSystemSizes): string =>
   (['n', 'w', 'r'] as const)
     .filter((name) => to[name] !== from[name])
     .map((name) => `${name.toUpperCase()} = ${to[name]}`)
@@ -30,13 +30,13 @@ export const formatSizeChange = (from: QuorumSystemSizes, to: QuorumSystemSizes)
  * Describes a small change to the sizes that would turn a stale read into a fresh one, or a fresh read into a stale
  * one.
  */
-export function describeOppositeOutcome(sizes: QuorumSystemSizes): string {
-  const opposite = sizesThatFlipStaleness(sizes)
-  const changes = formatSizeChange(sizes, opposite)
-  const { isStale, overlap } = worstCaseQuorums(opposite)
+export function describeSizesWithOppositeResult(sizes: QuorumSystemSizes): string {
+  const opposite = findSizesWithOppositeResult(sizes)
+  const changes = formatChangedQuorumSizes(sizes, opposite)
+  const { isStale, overlap } = findLeastOverlappingQuorums(opposite)
   return isStale
     ? `With ${changes}, the read could miss the write. Try it on the sliders.`
-    : `With ${changes}, the quorums would overlap at replica ${formatReplicaIndices(overlap)}.`
+    : `With ${changes}, the quorums would overlap at replica ${formatReplicaNamesByIndex(overlap)}.`
 }
 
 /**
@@ -60,7 +60,7 @@ export const describeMajorityRule = (sizes: QuorumSystemSizes): string =>
 
 /** Describes the figure for screen readers. */
 export function describeWorstCaseFigure(sizes: QuorumSystemSizes): string {
-  const { write, read, overlap, isStale, result } = worstCaseQuorums(sizes)
-  const outcome = isStale ? 'They do not overlap' : `They overlap in ${formatReplicaIndices(overlap)}`
-  return `${formatCount(sizes.n, 'replica')}. The write quorum is ${formatReplicaIndices(write)}. The worst-case read quorum is ${formatReplicaIndices(read)}. ${outcome}, so the read returns ${result}.`
+  const { write, read, overlap, isStale, result } = findLeastOverlappingQuorums(sizes)
+  const outcome = isStale ? 'They do not overlap' : `They overlap in ${formatReplicaNamesByIndex(overlap)}`
+  return `${formatCount(sizes.n, 'replica')}. The write quorum is ${formatReplicaNamesByIndex(write)}. The worst-case read quorum is ${formatReplicaNamesByIndex(read)}. ${outcome}, so the read returns ${result}.`
 }

@@ -6,7 +6,7 @@ export const WORST_CASE_OLD_VALUE = 'v1'
 export const WORST_CASE_NEW_VALUE = 'v2'
 
 /** Returns the write quorum and the read quorum that share the fewest replicas. Replicas are indices from 0. */
-export function worstCaseQuorums(sizes: QuorumSystemSizes) {
+export function findLeastOverlappingQuorums(sizes: QuorumSystemSizes) {
   const pair = quorumPairWithLeastOverlap({ ...sizes, lost: 0 })
   const overlap = replicasInBothQuorums(pair)
   const isStale = overlap.length === 0
@@ -23,7 +23,7 @@ export function worstCaseQuorums(sizes: QuorumSystemSizes) {
  * Returns similar sizes with the opposite result: they allow a stale read if the given sizes do not, and the reverse.
  * Changes R if that is enough, and otherwise W or N.
  */
-export function sizesThatFlipStaleness({ n, w, r }: QuorumSystemSizes): QuorumSystemSizes {
+export function findSizesWithOppositeResult({ n, w, r }: QuorumSystemSizes): QuorumSystemSizes {
   if (w + r <= n) return { n, w, r: n - w + 1 }
   if (w < n) return { n, w, r: n - w }
   if (r < n) return { n, w: n - r, r }

@@ -4,7 +4,7 @@ import { clamp, type PixelRect, rectCenter } from '../../../scene/graphics/geome
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
 
 /** Positions in the worst-case figure, in pixels. */
-export type WorstCaseLayout = ReturnType<typeof layOutWorstCase>
+export type WorstCaseQuorumLayout = ReturnType<typeof layOutWorstCaseQuorums>
 
 const MAX_PITCH = 230
 const MAX_RADIUS = 40
@@ -21,7 +21,7 @@ const PADDING = { top: 20, bottom: 48 } as const
 const ARROWS = { min: 30, max: 72 } as const
 const LABEL_OVERHANG = 12
 
-export function layOutWorstCase({ n, w, r }: QuorumSystemSizes, { width, height }: ElementSize) {
+export function layOutWorstCaseQuorums({ n, w, r }: QuorumSystemSizes, { width, height }: ElementSize) {
   const pitch = Math.min(MAX_PITCH, (width - 4) / n)
   const left = (width - n * pitch) / 2
   const hasTwoLines = width < 2 * CLIENT_WIDTH + CLIENT_GAP

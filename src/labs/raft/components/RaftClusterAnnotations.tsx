@@ -1,6 +1,6 @@
 import { areRaftTimersFrozen } from '../../../protocols/raft/cluster.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
-import { formatSvgPoint, ORIGIN_POINT, rectAround } from '../../../scene/graphics/geometry.ts'
+import { formatSvgPoint, ORIGIN_POINT, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
 import { layOutRaftPartition } from '../layout/partitionLayout.ts'
 import type { RaftShapesProps } from '../layout/raftLayout.ts'
 import styles from './figure.module.css'
@@ -35,7 +35,11 @@ export function RaftClusterAnnotations({ model: { frame }, layout }: RaftShapesP
       ))}
       {sides.map((box) => (
         <g key={formatSvgPoint(box)} transform={`translate(${box.x - box.width / 2 - 2} ${box.y - box.radius * 0.7})`}>
-          <rect className={styles.side} {...rectAround(ORIGIN_POINT, 8 + estimateTextWidth(box.side, 13), 16)} rx={8} />
+          <rect
+            className={styles.side}
+            {...rectCenteredAt(ORIGIN_POINT, 8 + estimateTextWidth(box.side, 13), 16)}
+            rx={8}
+          />
           <text className={styles.failed} y={4.5} textAnchor="middle">
             {box.side}
           </text>

@@ -2,9 +2,9 @@ import type { Address } from '../../../engine/kernel/role.ts'
 import { votersInConfiguration } from '../../../protocols/raft/log.ts'
 import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
 import { formatSvgPoint } from '../../../scene/graphics/geometry.ts'
-import type { RaftNodeBox, RaftShapesProps } from '../layout/raftLayout.ts'
+import type { RaftNodePositionAndSize, RaftShapesProps } from '../layout/raftLayout.ts'
 import { getRaftDisplayedRole, type RaftServerViewModel } from '../model/raftViewModel.ts'
-import { isCampaigning, listRaftClientRequests } from '../model/text.ts'
+import { isRaftServerRequestingVotes, listRaftClientRequests } from '../model/text.ts'
 import styles from './figure.module.css'
 
 interface RaftNodesProps extends RaftShapesProps {
@@ -20,12 +20,12 @@ export function RaftNodes({ model: { servers, config, frame }, layout, chosen }:
         <ServerShape
           key={server.name}
           server={server}
-          box={layout.nodes.get(server.name) as RaftNodeBox}
+          box={layout.nodes.get(server.name) as RaftNodePositionAndSize}
           isChosen={server.name === chosen}
         />
       ))}
       {config.clients.map((name) => {
-        const { x, y, width, radius } = layout.nodes.get(name) as RaftNodeBox
+        const { x, y, width, radius } = layout.nodes.get(name) as RaftNodePositionAndSize
         const last = requests.findLast(({ client }) => client === name)
         const isUp = frame.status(name) === 'up'
         const availableWidth = width - 18 - estimateTextWidth(name, 13)
@@ -71,7 +71,15 @@ export function ElectionTimerArc({ radius, part }: { radius: number; part: numbe
   )
 }
 
-function ServerShape({ server, box, isChosen }: { server: RaftServerViewModel; box: RaftNodeBox; isChosen: boolean }) {
+function ServerShape({
+  server,
+  box,
+  isChosen,
+}: {
+  server: RaftServerViewModel
+  box: RaftNodePositionAndSize
+  isChosen: boolean
+}) {
   const { name, s, isUp, timeLeft } = server
   const { radius } = box
   const role = getRaftDisplayedRole(server)
@@ -101,7 +109,7 @@ function ServerShape({ server, box, isChosen }: { server: RaftServerViewModel; b
           d={`M${corner} ${-corner}${s.isPaused ? 'm0 -8v11m6 0v-11' : 'm-3 -7l10 10m0 -10l-10 10'}`}
         />
       )}
-      {isCampaigning(server) &&
+      {isRaftServerRequestingVotes(server) &&
         votersInConfiguration(server.configuration).map((voter, i, { length }) => (
           <circle
             key={voter}

@@ -1,5 +1,5 @@
 import { MAX_RAFT_SERVERS } from '../../../protocols/raft/config.ts'
-import { createConfigFieldBinder, editScenarioConfig } from '../../../store/session/editConfig.ts'
+import { createConfigInputPropsFactory, editScenarioConfig } from '../../../store/session/editConfig.ts'
 import { scenarioOfCurrentBranch } from '../../../store/session/openRun.ts'
 import { useSession } from '../../../store/session/session.ts'
 import { LabeledSelect } from '../../../ui/controls/LabeledSelect.tsx'
@@ -32,7 +32,7 @@ export function RaftParameters() {
   const scenario = useSession(({ opened }) => opened && scenarioOfCurrentBranch(opened as RaftRun))
   if (scenario?.lab !== 'raft') return null
   const { config } = scenario
-  const bind = createConfigFieldBinder(config)
+  const bind = createConfigInputPropsFactory(config)
   return (
     <>
       <NumberStepper

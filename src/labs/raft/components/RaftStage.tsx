@@ -5,7 +5,7 @@ import { lastLogIndex } from '../../../protocols/raft/log.ts'
 import type { RaftNodeState } from '../../../protocols/raft/state.ts'
 import { scaleMessages } from '../../../scene/graphics/messagePlacement.ts'
 import { usePresenterZoom } from '../../../store/presenterZoom.ts'
-import { type FigureSizingRule, useFigureSpace } from '../../../ui/stage/fitFigure.ts'
+import { type FigureSizingRule, useSpaceAvailableToFigure } from '../../../ui/stage/fitFigureIntoStage.ts'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
 import { useStage } from '../../../ui/stage/useStage.ts'
 import { layOutRaftMessages } from '../layout/messageLayout.ts'
@@ -63,7 +63,7 @@ function Stage({ model }: { model: RaftViewModel }) {
   const { config, frame } = model
   const stage = useStage(RAFT_TOGGLES)
   const { selected, chosen, toggles } = stage
-  const space = useFigureSpace({ ...stage, zoom: usePresenterZoom() }, SIZING)
+  const space = useSpaceAvailableToFigure({ ...stage, zoom: usePresenterZoom() }, SIZING)
   const extent = useRunExtent()
   const layout = useMemo(() => layOutRaftStage(config, extent, space.width, space.height), [config, extent, space])
   const messages = useMemo(

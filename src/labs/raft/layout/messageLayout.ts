@@ -1,6 +1,6 @@
 import type { Address } from '../../../engine/kernel/role.ts'
 import { areSeparatedByPartition } from '../../../engine/network/partition.ts'
-import { raftMessageLabel } from '../../../protocols/raft/labels.ts'
+import { formatRaftMessageLabel } from '../../../protocols/raft/labels.ts'
 import type { RaftMessage } from '../../../protocols/raft/state.ts'
 import {
   type BezierCurve,
@@ -10,19 +10,19 @@ import {
   type Point,
   pointAtDistanceBeforeEnd,
   pointOnCurve,
-  rectAround,
+  rectCenteredAt,
 } from '../../../scene/graphics/geometry.ts'
 import {
   candidatePositionsAlongPaths,
-  type DrawnMessage,
-  type MessageToPlace,
+  type MessageDrawingModel,
+  type MessageWithCandidatePositions,
   placeMessages,
   showsLostIconBeforeLabel,
 } from '../../../scene/graphics/messagePlacement.ts'
 import { visibleMessages } from '../../../scene/visibleMessages.ts'
 import type { RaftViewModel } from '../model/raftViewModel.ts'
 import { layOutRaftPartition } from './partitionLayout.ts'
-import type { RaftLayout, RaftNodeBox } from './raftLayout.ts'
+import type { RaftLayout, RaftNodePositionAndSize } from './raftLayout.ts'
 
 /**
  * How far a message's path may bend to the right (negative: left), in pixels, best first. Because paths bend, a request
@@ -33,9 +33,12 @@ const PROBES = [0.15, 0.3, 0.4, 0.5, 0.6, 0.7, 0.85]
 const MAX_LABELED_MESSAGES = 4
 
 function findMessagePath({ nodes, x: { heads } }: RaftLayout, sender: Address, receiver: Address): BezierCurve {
-  const ends = [nodes.get(sender), nodes.get(receiver)] as [RaftNodeBox, RaftNodeBox]
+  const ends = [nodes.get(sender), nodes.get(receiver)] as [RaftNodePositionAndSize, RaftNodePositionAndSize]
   // A client's box is wide. Its messages start and end at the left end of the box, to keep them away from the logs.
-  const [a, b] = ends.map((box) => ({ ...box, x: box.x - box.width / 2 + box.radius })) as [RaftNodeBox, RaftNodeBox]
+  const [a, b] = ends.map((box) => ({ ...box, x: box.x - box.width / 2 + box.radius })) as [
+    RaftNodePositionAndSize,
+    RaftNodePositionAndSize,
+  ]
   const others = [...nodes.values()].filter((box) => !ends.includes(box))
   const [middle, length] = [interpolatePoints(a, b, 0.5), distance(a, b) || 1]
   const paths = CURVE_OFFSETS.map((bow) => {
@@ -64,9 +67,9 @@ export function layOutRaftMessages(
   { frame }: RaftViewModel,
   layout: RaftLayout,
   showsHeartbeats: boolean,
-): DrawnMessage[] {
+): MessageDrawingModel[] {
   const { lines } = layOutRaftPartition(frame.networkPartition, layout)
-  const routes = visibleMessages(frame).flatMap(({ record, look }): MessageToPlace[] => {
+  const routes = visibleMessages(frame).flatMap(({ record, look }): MessageWithCandidatePositions[] => {
     const { from, to } = record
     const message = record.message as RaftMessage
     const small = 'isBeat' in message && message.isBeat && look.tone !== 'told' && !look.arrives
@@ -74,11 +77,17 @@ export function layOutRaftMessages(
     const isPartitioned = showsLostIconBeforeLabel(look) && areSeparatedByPartition(frame.networkPartition, from, to)
     const path = truncateAtLines(isPartitioned ? lines : [], findMessagePath(layout, from, to))
     return [
-      { record, look, small, label: raftMessageLabel(message), candidates: () => candidatePositionsAlongPaths([path]) },
+      {
+        record,
+        look,
+        small,
+        label: formatRaftMessageLabel(message),
+        candidates: () => candidatePositionsAlongPaths([path]),
+      },
     ]
   })
   return placeMessages(routes, {
-    obstacles: [...layout.nodes.values()].map((node) => rectAround(node, 1.6 * node.radius)),
+    obstacles: [...layout.nodes.values()].map((node) => rectCenteredAt(node, 1.6 * node.radius)),
     area: { left: -10, right: layout.x.heads + 2 },
     maxLabels: layout.isNarrow ? 1 : MAX_LABELED_MESSAGES,
     maxLabelLength: 24,

@@ -6,7 +6,7 @@ import {
   hasOverlappingGroups,
   type NetworkPartition,
 } from '../../../engine/network/partition.ts'
-import type { RaftLayout, RaftNodeBox } from './raftLayout.ts'
+import type { RaftLayout, RaftNodePositionAndSize } from './raftLayout.ts'
 
 /**
  * Returns the y coordinates of the lines that show a network partition between the rows. Lines are enough only if each
@@ -15,7 +15,7 @@ import type { RaftLayout, RaftNodeBox } from './raftLayout.ts'
 export function layOutRaftPartition(
   partition: NetworkPartition | undefined,
   { nodes: seats, top, rowHeight }: RaftLayout,
-): { lines: number[]; sides: (RaftNodeBox & { side: string })[] } {
+): { lines: number[]; sides: (RaftNodePositionAndSize & { side: string })[] } {
   const nodes = sort(seats, ([, { row }]) => row)
   if (partition !== undefined && hasOverlappingGroups(partition)) {
     // No line can show overlapping groups, so each node shows the numbers of its groups.

@@ -19,7 +19,7 @@ export interface MaxLogLengthAndTerm {
   readonly cut?: NetworkPartition | undefined
 }
 
-export interface RaftNodeBox extends Point {
+export interface RaftNodePositionAndSize extends Point {
   /** Half of the node's height. */
   readonly radius: number
   readonly width: number
@@ -61,7 +61,7 @@ export function layOutRaftStage(
   const cell = { width: Math.min(104, free / columns), height: Math.min(46, rowHeight * 0.72) }
   const radius = Math.max(12, Math.min(33, rowHeight / 2 - 6, heads / 8.5))
   const middle = (heads - 10) / 2
-  const nodes = new Map<Address, RaftNodeBox>()
+  const nodes = new Map<Address, RaftNodePositionAndSize>()
   servers.forEach((name, row) => {
     const level = servers.length < 3 ? 0.6 : 0.93 * ((2 * row) / (servers.length - 1) - 1)
     const out = (middle - radius - 7) * (servers.length === 3 ? 0.85 : Math.sqrt(1 - level ** 2))

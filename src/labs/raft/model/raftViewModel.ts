@@ -1,7 +1,7 @@
 import type { Frame } from '../../../engine/record/frame.ts'
 import { raftServersOf } from '../../../protocols/raft/cluster.ts'
 import type { RaftConfig } from '../../../protocols/raft/config.ts'
-import { latestConfiguration, logIncludingSnapshot, votersInConfiguration } from '../../../protocols/raft/log.ts'
+import { latestClusterConfiguration, logIncludingSnapshot, votersInConfiguration } from '../../../protocols/raft/log.ts'
 import { isSameLogEntry } from '../../../protocols/raft/longLogs.ts'
 import type { RaftNodeState, RaftServerState, RaftTimer } from '../../../protocols/raft/state.ts'
 
@@ -25,7 +25,7 @@ export function buildRaftViewModel(frame: Frame<RaftNodeState>, config: RaftConf
     const [log, old] = [logIncludingSnapshot(s), logIncludingSnapshot(before)]
     const differs = old.findIndex((entry, i) => !isSameLogEntry(entry, log[i]))
     const unchangedCount = differs < 0 ? old.length : differs
-    const configuration = latestConfiguration(s, config.servers)
+    const configuration = latestClusterConfiguration(s, config.servers)
     const isUp = frame.status(name) === 'up'
     const due = timers.findLast(({ node, timer }) => isUp && node === name && (timer as RaftTimer).kind === 'election')
     const ms = ((due?.dueAt_us ?? 0) - now_us) / 1000

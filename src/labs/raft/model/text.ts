@@ -28,7 +28,7 @@ const ROLE_LABELS: Readonly<Record<RaftDisplayedRole, string>> = {
 
 export const formatRaftRole = (server: RaftServerViewModel): string => ROLE_LABELS[getRaftDisplayedRole(server)]
 
-export const isCampaigning = ({ s, isUp }: RaftServerViewModel): boolean =>
+export const isRaftServerRequestingVotes = ({ s, isUp }: RaftServerViewModel): boolean =>
   isUp && (s.role === 'candidate' || s.role === 'precandidate')
 
 /** Returns a server's role. For a follower that has voted and does not know the leader yet, returns its vote. */
@@ -54,7 +54,7 @@ export function describeProgressToMajority(
   { servers }: RaftViewModel,
 ): { count: string; of: string } | undefined {
   const { s, log, configuration, isUp } = server
-  if (isCampaigning(server))
+  if (isRaftServerRequestingVotes(server))
     return {
       count: formatCountTowardMajority(configuration, (name) => s.votes.includes(name), ', '),
       of: s.role === 'candidate' ? 'votes' : 'pre-votes',

@@ -1,4 +1,4 @@
-import { latestConfiguration } from '../../../protocols/raft/log.ts'
+import { latestClusterConfiguration } from '../../../protocols/raft/log.ts'
 import type { RaftClientState, RaftServerState } from '../../../protocols/raft/state.ts'
 import { useSelectedNode } from '../../../ui/hooks/useSelectedNode.ts'
 import { useNodeChipStyle } from '../../../ui/narration/useNodeChipStyle.ts'
@@ -6,7 +6,12 @@ import { InspectorField, NodeInspector } from '../../../ui/panes/NodeInspector.t
 import { ValueDiff } from '../../../ui/panes/ValueDiff.tsx'
 import { getRaftNodeActions } from '../components/menuItems.ts'
 import { RaftActions } from '../components/RaftActions.tsx'
-import { formatRaftMembers, formatRaftRole, formatRaftStateMachine, isCampaigning } from '../model/text.ts'
+import {
+  formatRaftMembers,
+  formatRaftRole,
+  formatRaftStateMachine,
+  isRaftServerRequestingVotes,
+} from '../model/text.ts'
 import { useRaftViewModel } from '../model/useRaftViewModel.ts'
 import styles from './panes.module.css'
 
@@ -34,7 +39,7 @@ export function RaftStatePane() {
       {shown(read)}
     </InspectorField>
   )
-  const members = (s: RaftServerState) => formatRaftMembers(latestConfiguration(s, config.servers))
+  const members = (s: RaftServerState) => formatRaftMembers(latestClusterConfiguration(s, config.servers))
   // Whether the cluster has ever had a membership other than all servers. If not, the "members" row is omitted.
   const hasOtherMembers = config.members !== undefined || server?.log.some(({ command }) => command.do === 'configure')
   const followers = Object.keys(server?.s.nextIndex ?? {}).filter((item) => item !== name)
@@ -70,7 +75,7 @@ export function RaftStatePane() {
               ))
             ) : (
               <>
-                {isCampaigning(server)
+                {isRaftServerRequestingVotes(server)
                   ? field('votes', 'votes', (s) => s.votes.join(' ') || 'none')
                   : field('votedFor', 'votedFor', (s) => s.votedFor ?? 'none')}
                 {hasOtherMembers && field('members', 'log', members)}

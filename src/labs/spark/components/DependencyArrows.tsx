@@ -4,7 +4,7 @@ import type { LineageDrawingProps } from '../layout/lineageLayout.ts'
 import { isPartitionRecomputed, type LineageModel } from '../model/lineageModel.ts'
 import { formatShuffleBlock } from '../model/recordText.ts'
 import styles from './lineage.module.css'
-import { formatFileShapePath } from './PartitionBox.tsx'
+import { fileIconSvgPath } from './PartitionBox.tsx'
 
 /** The styles of arrows, in drawing order, so that the important arrows are on top. */
 const TONES = ['pale', 'used', 'computing', 'recomputed'] as const
@@ -55,12 +55,7 @@ function ShuffleFile({ model, placed }: { model: LineageModel; placed: PlacedShu
   return (
     <g data-shows-records={showsRecords || undefined}>
       {texts.length > 0 && <title>{texts.map((text, i) => `For partition ${i}: ${text || 'empty'}`).join('\n')}</title>}
-      <path
-        className={styles.file}
-        d={blocks.map(formatFileShapePath).join('')}
-        data-shuffle-file={id}
-        data-tone={tone}
-      />
+      <path className={styles.file} d={blocks.map(fileIconSvgPath).join('')} data-shuffle-file={id} data-tone={tone} />
       {showsRecords &&
         blocks.map(({ x, y, height }, i) => (
           <text key={i} className={styles.record} x={x + 5} y={y + height / 2 + 4}>

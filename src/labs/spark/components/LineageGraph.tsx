@@ -1,9 +1,9 @@
 import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
 import type { LineageDrawingProps } from '../layout/lineageLayout.ts'
-import type { LineageOutline } from '../model/lineageModel.ts'
+import type { LineageOfWholeRun } from '../model/lineageModel.ts'
 import {
+  describeCacheReadsOfStage,
   describeLoopIteration,
-  describeStageCacheUse,
   describeStageProgress,
   listStageTitles,
 } from '../model/stageHeaders.ts'
@@ -11,7 +11,7 @@ import { DependencyArrows } from './DependencyArrows.tsx'
 import styles from './lineage.module.css'
 import { RddColumn } from './RddColumn.tsx'
 
-type LineageGraphProps = LineageDrawingProps & { outline: LineageOutline }
+type LineageGraphProps = LineageDrawingProps & { outline: LineageOfWholeRun }
 
 /** The lineage graph: RDDs as columns, partitions as rows, and a header above each stage. */
 export function LineageGraph(props: LineageGraphProps) {
@@ -55,7 +55,7 @@ function StageHeaders({ outline, model, layout }: LineageGraphProps) {
     const fits = (text: string) => estimateTextWidth(text, 13) + 12 <= width
     const titles = listStageTitles(stage, model.driver, outline.jobCount)
     const title = titles.find((text) => fits(`${text} ${stage.status}`)) ?? titles.at(-1)
-    const cacheUse = describeStageCacheUse(stage, model.driver)
+    const cacheUse = describeCacheReadsOfStage(stage, model.driver)
     const progress = describeStageProgress(stage, model.driver)
     const iteration = columns.map(({ rdd }) => describeLoopIteration(rdd, outline.rdds)).findLast(Boolean)
     const details = iteration

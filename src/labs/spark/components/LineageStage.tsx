@@ -2,18 +2,18 @@ import { useMemo, useState } from 'react'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { SPARK_DRIVER } from '../../../protocols/spark/state.ts'
 import { scaleMessages } from '../../../scene/graphics/messagePlacement.ts'
-import { type FigureSizingRule, useFigureSpace } from '../../../ui/stage/fitFigure.ts'
+import { type FigureSizingRule, useSpaceAvailableToFigure } from '../../../ui/stage/fitFigureIntoStage.ts'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
 import { useStage } from '../../../ui/stage/useStage.ts'
 import { SparkActionBar } from '../controls/SparkActionBar.tsx'
 import { buildSparkNodeMenu } from '../controls/sparkNodeMenu.ts'
-import { RequestedProgramEditor } from '../editor/ProgramEditorButton.tsx'
+import { OnDemandProgramEditor } from '../editor/ProgramEditorButton.tsx'
 import { layOutSparkMessages, layOutSparkNodes } from '../layout/clusterRow.ts'
 import { layOutLineage } from '../layout/lineageLayout.ts'
-import { buildLineageModel, buildLineageOutline } from '../model/lineageModel.ts'
+import { buildLineageModel, buildLineageOfWholeRun } from '../model/lineageModel.ts'
 import type { SparkRun } from '../typedRun.ts'
 import { useSparkRun } from '../typedRun.ts'
-import { FoldButtons } from './FoldButtons.tsx'
+import { HiddenRddButtons } from './HiddenRddButtons.tsx'
 import { LineageGraph } from './LineageGraph.tsx'
 import { LineageTables } from './LineageTables.tsx'
 import styles from './lineage.module.css'
@@ -36,7 +36,7 @@ export function LineageStage() {
     run && (
       <>
         <Stage run={run} />
-        <RequestedProgramEditor />
+        <OnDemandProgramEditor />
       </>
     )
   )
@@ -44,12 +44,12 @@ export function LineageStage() {
 
 function Stage({ run: { frame, recording, length } }: { run: SparkRun }) {
   const stage = useStage(LINEAGE_TOGGLES)
-  const space = useFigureSpace(stage, SIZING)
+  const space = useSpaceAvailableToFigure(stage, SIZING)
   const model = useMemo(() => buildLineageModel(frame), [frame])
-  const lastOutline = useMemo(() => buildLineageOutline(recording.frame(length)), [recording, length])
+  const lastOutline = useMemo(() => buildLineageOfWholeRun(recording.frame(length)), [recording, length])
   // The layout normally uses the RDDs at the end of the run. But running the program again clears the lineage, so the
   // run may end with fewer RDDs than this frame has.
-  const outline = lastOutline.rdds.length < model.driver.rdds.length ? buildLineageOutline(frame) : lastOutline
+  const outline = lastOutline.rdds.length < model.driver.rdds.length ? buildLineageOfWholeRun(frame) : lastOutline
   // Hidden columns that the user has brought into view stay in view until the user moves to another step.
   const [opened, setOpened] = useState<{ frame: unknown; rdd: number }>()
   const focusRdd = opened?.frame === frame ? opened.rdd : model.focus.rdd
@@ -86,7 +86,12 @@ function Stage({ run: { frame, recording, length } }: { run: SparkRun }) {
       actions={<SparkActionBar toggles={LINEAGE_TOGGLES} />}
     >
       {stage.size && !stage.toggles.table && (
-        <FoldButtons layout={layout} space={space} focusRdd={focusRdd} onFocus={(rdd) => setOpened({ frame, rdd })} />
+        <HiddenRddButtons
+          layout={layout}
+          space={space}
+          focusRdd={focusRdd}
+          onFocus={(rdd) => setOpened({ frame, rdd })}
+        />
       )}
     </StageFigure>
   )

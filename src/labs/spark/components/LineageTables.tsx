@@ -1,6 +1,6 @@
 import { DataTable, TableView } from '../../../ui/stage/TableView.tsx'
 import { describePartitionLocation, type LineageModel, listPartitionStatuses } from '../model/lineageModel.ts'
-import { formatShuffleBlock, listRecordLines } from '../model/recordText.ts'
+import { formatRecordsAsLines, formatShuffleBlock } from '../model/recordText.ts'
 import { describeStageProgress } from '../model/stageHeaders.ts'
 
 /** The table view. Unlike the figure, it lists every RDD and partition. */
@@ -13,7 +13,7 @@ export function LineageTables({ model }: { model: LineageModel }) {
       if (partition === undefined) return []
       const { status, records } = partition
       const lines =
-        records && status !== 'lost' && status !== 'computing' ? listRecordLines(records, Infinity) : undefined
+        records && status !== 'lost' && status !== 'computing' ? formatRecordsAsLines(records, Infinity) : undefined
       const location = `${status === 'computing' && !partition.recomputed ? 'running ' : ''}${describePartitionLocation(partition)}`
       return [[nameOf(rdd.id), index, location, lines && `${lines.records.join(', ')} ${lines.rest ?? ''}`]]
     }),

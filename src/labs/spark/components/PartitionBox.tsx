@@ -2,7 +2,7 @@ import type { RddPartitionStatus } from '../../../protocols/spark/partitionStatu
 import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
 import { type PixelRect, rectCenter } from '../../../scene/graphics/geometry.ts'
 import { describePartitionLocation, isPartitionRecomputed } from '../model/lineageModel.ts'
-import { formatRecordForFigure, listRecordLines } from '../model/recordText.ts'
+import { formatRecordForFigure, formatRecordsAsLines } from '../model/recordText.ts'
 import styles from './lineage.module.css'
 
 /** A box uses a smaller line height, down to this minimum, if another record then fits. */
@@ -12,7 +12,7 @@ const MAX_LINE_HEIGHT = 15
 const STATUS_WORDS = { pending: 'pending', computing: 'running', lost: '✕ lost' } as const
 
 /** Returns the outline of data on disk: a sheet of paper with one corner removed. */
-export function formatFileShapePath({ x, y, width, height }: PixelRect): string {
+export function fileIconSvgPath({ x, y, width, height }: PixelRect): string {
   const corner = Math.min(12, width / 3, height / 3)
   return `M${x} ${y}h${width - corner}l${corner} ${corner}v${height - corner}h${-width}z`
 }
@@ -36,7 +36,7 @@ export function PartitionBox({ rect, partition, isFile, namesExecutor }: Partiti
   const { records, rest } = hidesRecords
     ? { records: [], rest: 'not stored' }
     : status === 'cached' || status === 'computed'
-      ? listRecordLines(sample, maxLines)
+      ? formatRecordsAsLines(sample, maxLines)
       : { records: [], rest: STATUS_WORDS[status] }
   const center = rectCenter(rect)
   const lines = records.map((text) => truncateTextToWidth(text, rect.width - 10, 13, 'code'))
@@ -53,7 +53,7 @@ export function PartitionBox({ rect, partition, isFile, namesExecutor }: Partiti
         <title>{[describePartitionLocation(partition), ...sample.sample.map(formatRecordForFigure)].join('\n')}</title>
       )}
       {isFile ? (
-        <path className={styles.box} d={formatFileShapePath(rect)} />
+        <path className={styles.box} d={fileIconSvgPath(rect)} />
       ) : (
         <rect className={styles.box} {...rect} rx={7} />
       )}

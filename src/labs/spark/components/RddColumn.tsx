@@ -1,7 +1,7 @@
 import { rddBlockId } from '../../../protocols/spark/state.ts'
 import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
-import type { LineageDrawingProps, PlacedLineageSlot } from '../layout/lineageLayout.ts'
-import { fitPartitionNote } from '../layout/partitionNotes.ts'
+import type { LineageDrawingProps, PositionedColumnOrFold } from '../layout/lineageLayout.ts'
+import { choosePartitionCaption } from '../layout/partitionNotes.ts'
 import { SHUFFLE_FILE_GAP } from '../layout/shuffleFileWidths.ts'
 import { CACHED_TAG_WIDTH } from '../layout/visibleColumns.ts'
 import { formatRddTitle, type LineageColumn } from '../model/lineageColumns.ts'
@@ -14,7 +14,7 @@ import { PartitionBox } from './PartitionBox.tsx'
  * only its outline is drawn.
  */
 export function RddColumn({ model, layout, index, chosen }: LineageDrawingProps & { index: number }) {
-  const { x, width, boxes, columns, fileWidth } = layout.slots[index] as PlacedLineageSlot
+  const { x, width, boxes, columns, fileWidth } = layout.slots[index] as PositionedColumnOrFold
   const { rdd, chain, operations } = columns[0] as LineageColumn
   const isDefined = (chain[0] ?? rdd).id < model.driver.definedRdds
   const isCached = isDefined && model.driver.rdds[rdd.id]?.isCached
@@ -46,7 +46,7 @@ export function RddColumn({ model, layout, index, chosen }: LineageDrawingProps 
         const id = rddBlockId(rdd.id, row)
         const partition = model.partitions.get(id)
         const isRead = partition?.status === 'cached' && model.cacheReads.has(id)
-        const note = fitPartitionNote(model, layout, index, row)
+        const note = choosePartitionCaption(model, layout, index, row)
         return (
           <g
             key={row}

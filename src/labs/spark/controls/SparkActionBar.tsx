@@ -11,7 +11,7 @@ import type { FigureToggle } from '../../../ui/stage/ViewMenu.tsx'
 import { ProgramEditorButton } from '../editor/ProgramEditorButton.tsx'
 import styles from '../panes/panes.module.css'
 import { useSparkRun } from '../typedRun.ts'
-import { planCacheSwitch } from './cacheSwitch.ts'
+import { createCacheToggleAction } from './cacheSwitch.ts'
 
 /** The buttons under the figure. They inject a fault at the current step, or change the program. */
 export function SparkActionBar({ toggles = [] }: { toggles?: readonly FigureToggle[] }) {
@@ -28,7 +28,7 @@ export function SparkActionBar({ toggles = [] }: { toggles?: readonly FigureTogg
     return <ActionForm label={label} fields={fields} onSubmit={{ do: action }} />
   }
   const isEditable = scenario.goal === undefined
-  const cacheSwitch = isEditable ? planCacheSwitch(run) : undefined
+  const cacheSwitch = isEditable ? createCacheToggleAction(run) : undefined
   const { status } = sparkDriverOf(frame)
   return (
     <ActionBar className={styles.actions} toggles={toggles}>

@@ -1,7 +1,7 @@
 import { type SparkConfig, sparkExecutorNames } from '../../../protocols/spark/config.ts'
 import { MAX_SPARK_EXECUTORS } from '../../../protocols/spark/format.ts'
 import { NumberStepper } from '../../../ui/controls/NumberStepper.tsx'
-import { withSparkConfig } from '../editor/editedSparkScenario.ts'
+import { withChangedSparkConfig } from '../editor/editedSparkScenario.ts'
 import { ProgramEditorButton } from '../editor/ProgramEditorButton.tsx'
 import { editSparkScenario, useSparkRun } from '../typedRun.ts'
 
@@ -22,7 +22,7 @@ export function SparkParameters() {
   const named = new Set(run.scenario.actions.flatMap(({ node, groups }) => [node, groups].flat(2)))
   const setCount = (count: number) =>
     editSparkScenario('executors', (old) =>
-      withSparkConfig(old, { executors: resizeExecutors(run.scenario.config, count) }),
+      withChangedSparkConfig(old, { executors: resizeExecutors(run.scenario.config, count) }),
     )
   return (
     <>

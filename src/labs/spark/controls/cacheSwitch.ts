@@ -2,7 +2,7 @@ import type { SparkConfig } from '../../../protocols/spark/config.ts'
 import { withoutCacheCalls } from '../../../protocols/spark/config.ts'
 import { getCachedBuiltInScenario } from '../../../store/loading/builtInScenarios.ts'
 import { builtInScenarioNameOf } from '../../../store/session/openRun.ts'
-import { withSparkConfig } from '../editor/editedSparkScenario.ts'
+import { withChangedSparkConfig } from '../editor/editedSparkScenario.ts'
 import type { SparkRun } from '../typedRun.ts'
 import { editSparkScenario } from '../typedRun.ts'
 
@@ -16,7 +16,7 @@ const COUNTERPARTS: Readonly<Record<string, string>> = {
 }
 
 /** Returns the button that removes `cache()` from the program or puts it back, if the program allows either. */
-export function planCacheSwitch(opened: SparkRun): { readonly label: string; run(): void } | undefined {
+export function createCacheToggleAction(opened: SparkRun): { readonly label: string; run(): void } | undefined {
   const { lab, config } = opened.scenario
   const { program } = config
   const uncached = withoutCacheCalls(program)
@@ -27,5 +27,8 @@ export function planCacheSwitch(opened: SparkRun): { readonly label: string; run
   const original = lesson?.lab === lab ? lesson.config.program : program
   const next = uncached === program && withoutCacheCalls(original) === program ? original : uncached
   if (next === program) return undefined
-  return { label, run: () => editSparkScenario('the program', (old) => withSparkConfig(old, { program: next }), 0) }
+  return {
+    label,
+    run: () => editSparkScenario('the program', (old) => withChangedSparkConfig(old, { program: next }), 0),
+  }
 }

@@ -3,12 +3,12 @@ import { create } from 'zustand'
 import { isEmbedded } from '../../../store/embedded.ts'
 import { usePlayer } from '../../../store/player/player.ts'
 import { useSession } from '../../../store/session/session.ts'
-import { recordTrialRun } from '../../../store/session/trialRun.ts'
+import { recordRunInBackground } from '../../../store/session/trialRun.ts'
 import { useViewStore } from '../../../store/view.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import type { SparkRun } from '../typedRun.ts'
 import { useSparkScenario } from '../typedRun.ts'
-import { programDrafts } from './programDrafts.ts'
+import { sparkProgramDraftStore } from './sparkProgramDraftStore.ts'
 
 const LazyEditor = lazy(async () => ({ default: (await import('./ProgramEditorDialog.tsx')).ProgramEditorDialog }))
 
@@ -39,7 +39,7 @@ export function ProgramEditorButton({ label }: { label: string }) {
 export const useProgramEditorRequest = create<string | undefined>()(() => undefined)
 
 /** Shows the editor on request, and when the run of a file or link stops at an error in its program. */
-export function RequestedProgramEditor() {
+export function OnDemandProgramEditor() {
   const requested = useProgramEditorRequest()
   const scenario = useSparkScenario()
   const stoppedScenario = useSession(({ opened, undoHistory }) =>
@@ -55,9 +55,9 @@ export function RequestedProgramEditor() {
     const trial = new AbortController()
     // A run may also have stopped at the step limit, or because the user canceled it. The trial run tells these cases
     // apart, because it is rejected only if the program has an error.
-    recordTrialRun(stoppedScenario, trial.signal).catch(() => {
+    recordRunInBackground(stoppedScenario, trial.signal).catch(() => {
       // If the program has a draft, the user has already begun to fix it, so the editor does not open by itself.
-      if (programDrafts.read(program) === undefined) useProgramEditorRequest.setState(program)
+      if (sparkProgramDraftStore.read(program) === undefined) useProgramEditorRequest.setState(program)
     })
     return () => trial.abort()
   }, [stoppedScenario, view])

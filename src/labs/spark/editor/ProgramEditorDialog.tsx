@@ -2,17 +2,17 @@ import { useEffect, useEffectEvent, useMemo, useState } from 'react'
 import { UserCodeError } from '../../../engine/scenario/userCodeError.ts'
 import { SPARK_INPUT_LIMITS } from '../../../protocols/spark/format.ts'
 import { DEFAULT_INPUT_NAME } from '../../../protocols/textInput.ts'
+import { ArchivedDraftSelectOptions } from '../../../ui/code-editor/ArchivedDraftSelectOptions.tsx'
 import { CodeEditor } from '../../../ui/code-editor/CodeEditor.tsx'
-import { detectOtherLanguage } from '../../../ui/code-editor/detectOtherLanguage.ts'
+import { detectNonJavaScriptLanguage } from '../../../ui/code-editor/detectNonJavaScriptLanguage.ts'
 import { EditorStatusLine, useDraftCheck } from '../../../ui/code-editor/draftCheck.tsx'
-import { EarlierDraftOptions } from '../../../ui/code-editor/EarlierDraftOptions.tsx'
 import styles from '../../../ui/code-editor/EditorDialog.module.css'
 import { EditorDialog } from '../../../ui/code-editor/EditorDialog.tsx'
 import { InputFilesEditor } from '../../../ui/code-editor/InputFilesEditor.tsx'
 import {
+  appendFileKeepingItsName,
   type InputFileDraft,
   readChosenInputFiles,
-  withNamedInputFile,
 } from '../../../ui/code-editor/inputFileDrafts.ts'
 import { useCodeDraft } from '../../../ui/code-editor/useCodeDraft.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
@@ -20,8 +20,8 @@ import { userManualUrl } from '../../../ui/manualUrl.ts'
 import type { SparkScenario } from '../typedRun.ts'
 import { editSparkScenario } from '../typedRun.ts'
 import { findSparkProgramError } from './checkProgram.ts'
-import { withSparkConfig } from './editedSparkScenario.ts'
-import { type ProgramDraft, programDrafts } from './programDrafts.ts'
+import { withChangedSparkConfig } from './editedSparkScenario.ts'
+import { type SparkProgramDraft, sparkProgramDraftStore } from './sparkProgramDraftStore.ts'
 
 function listInputFiles({ config, files }: SparkScenario): readonly InputFileDraft[] {
   const { input } = config
@@ -30,12 +30,12 @@ function listInputFiles({ config, files }: SparkScenario): readonly InputFileDra
   return [{ name: DEFAULT_INPUT_NAME, text: 'text' in input ? input.text : (files?.[input.file] ?? '') }]
 }
 
-function applyDraft(scenario: SparkScenario, { program, files }: ProgramDraft): SparkScenario {
-  if (files === undefined) return withSparkConfig(scenario, { program })
+function applyDraft(scenario: SparkScenario, { program, files }: SparkProgramDraft): SparkScenario {
+  if (files === undefined) return withChangedSparkConfig(scenario, { program })
   // Once the input has changed, the scenario is no longer a variant of a built-in lesson, so it loses the lesson's
   // title and key steps.
   const input = files.length > 0 ? { files: [...files] } : { text: '' }
-  const { basedOn: _lesson, beats: _keySteps, ...own } = withSparkConfig(scenario, { program, input })
+  const { basedOn: _lesson, beats: _keySteps, ...own } = withChangedSparkConfig(scenario, { program, input })
   return { ...own, title: 'Your program and input', summary: '', expect: [] }
 }
 
@@ -49,13 +49,13 @@ interface ProgramEditorProps {
 /** The editor for the program and its input files. The run changes only when the edited program works. */
 export function ProgramEditorDialog({ scenario, checksOnOpen, onClose }: ProgramEditorProps) {
   const original = scenario.config.program
-  const drafts = useCodeDraft(programDrafts, original, { program: original })
+  const drafts = useCodeDraft(sparkProgramDraftStore, original, { program: original })
   const { draft, earlierDrafts } = drafts
   const [error, setError] = useState<UserCodeError>()
   const [progress, setProgress] = useState('')
   const check = useDraftCheck()
   const errorMark = useMemo(() => error && { line: error.line }, [error])
-  const language = error && detectOtherLanguage(draft.program)
+  const language = error && detectNonJavaScriptLanguage(draft.program)
   const isEdited = draft.program !== original || draft.files !== undefined
 
   const edit: typeof drafts.edit = (change, removed) => {
@@ -63,13 +63,13 @@ export function ProgramEditorDialog({ scenario, checksOnOpen, onClose }: Program
     if (removed !== undefined) setError(undefined)
     drafts.edit(change, removed)
   }
-  const replace = (next: ProgramDraft, removed: string) => {
+  const replace = (next: SparkProgramDraft, removed: string) => {
     if (isEdited) drafts.keepAsEarlier()
     edit(() => next, removed)
   }
   const openFiles = async (chosen: readonly File[]) => {
     const messages = await readChosenInputFiles(chosen, SPARK_INPUT_LIMITS.bytes, (file) =>
-      edit((old) => ({ ...old, files: withNamedInputFile(old.files ?? listInputFiles(scenario), file) })),
+      edit((old) => ({ ...old, files: appendFileKeepingItsName(old.files ?? listInputFiles(scenario), file) })),
     )
     if (messages.length > 0) setError(new UserCodeError(messages.join(' ')))
   }
@@ -104,7 +104,7 @@ export function ProgramEditorDialog({ scenario, checksOnOpen, onClose }: Program
                 }
               >
                 <option value="">Your earlier drafts…</option>
-                <EarlierDraftOptions drafts={earlierDrafts} />
+                <ArchivedDraftSelectOptions drafts={earlierDrafts} />
               </select>
             )}
             {isEdited && (

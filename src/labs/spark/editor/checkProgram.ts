@@ -4,11 +4,11 @@ import { UserCodeError } from '../../../engine/scenario/userCodeError.ts'
 import { formatErrorSentences } from '../../../engine/scenario/validationError.ts'
 import { thrownErrorMessage } from '../../../engine/text/errorMessage.ts'
 import { scenarioFormats } from '../../../narration/registry.ts'
-import { describePausedSparkProgram } from '../../../protocols/spark/program/resultCache.ts'
-import { finishesQuickly } from '../../../protocols/spark/program/workBudget.ts'
+import { getLineageAndNextAction } from '../../../protocols/spark/program/resultCache.ts'
+import { runWithinMainThreadLimit } from '../../../protocols/spark/program/workBudget.ts'
 import { sparkProgramOf } from '../../../protocols/spark/settings.ts'
-import { recordTrialRun } from '../../../store/session/trialRun.ts'
-import { precomputeUserFunctions } from '../../../store/user-code/precompute.ts'
+import { recordRunInBackground } from '../../../store/session/trialRun.ts'
+import { precomputeUserFunctionResults } from '../../../store/user-code/precompute.ts'
 import type { SparkScenario } from '../typedRun.ts'
 
 /**
@@ -23,12 +23,12 @@ export async function findSparkProgramError(
   try {
     // Run the program up to its first action. Validation would find an error in this part too, but without its line
     // number.
-    finishesQuickly(() => describePausedSparkProgram(sparkProgramOf(scenario.config, scenario.files), []))
+    runWithinMainThreadLimit(() => getLineageAndNextAction(sparkProgramOf(scenario.config, scenario.files), []))
     const checked = validateScenario({ ...toScenarioDocument(scenario), actions: [{ do: 'submit' }] }, scenarioFormats)
     if (!checked.ok) return new UserCodeError(formatErrorSentences(checked.errors).join(' '))
     const trial = withScenarioFiles(checked.scenario, scenario.files)
-    await precomputeUserFunctions(trial, controller, onProgress)
-    if (!controller.signal.aborted) await recordTrialRun(trial, controller.signal)
+    await precomputeUserFunctionResults(trial, controller, onProgress)
+    if (!controller.signal.aborted) await recordRunInBackground(trial, controller.signal)
     // Yield to the browser, because the caller will now record and draw the run again. Doing both at once would freeze
     // the page for longer.
     await new Promise((resolve) => setTimeout(resolve))

@@ -7,7 +7,7 @@ import type { SparkScenario } from '../typedRun.ts'
  * Returns the scenario with a changed config. Unless it is based on a lesson, it loses its key steps, which describe
  * the old run.
  */
-export function withSparkConfig(scenario: SparkScenario, changes: Partial<SparkConfig>): SparkScenario {
+export function withChangedSparkConfig(scenario: SparkScenario, changes: Partial<SparkConfig>): SparkScenario {
   const { beats: _, ...withoutKeySteps } = scenario
   const opened = getRunBeingEdited()
   // An edited lesson can keep its key steps, because the player replaces their outdated headlines.

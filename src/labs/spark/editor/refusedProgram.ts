@@ -2,10 +2,10 @@ import { validateScenario } from '../../../engine/scenario/parse.ts'
 import { scenarioFormats } from '../../../narration/registry.ts'
 import { SPARK_PROGRAM_LIMITS } from '../../../protocols/spark/program/limits.ts'
 import { prepareScenarioInBrowser } from '../../../store/loading/scenarioFiles.ts'
-import type { StandInForRefusedCode } from '../../lab.ts'
+import type { PlaceholderForInvalidCode } from '../../lab.ts'
 import type { SparkScenario } from '../typedRun.ts'
 import { useProgramEditorRequest } from './ProgramEditorButton.tsx'
-import { programDrafts } from './programDrafts.ts'
+import { sparkProgramDraftStore } from './sparkProgramDraftStore.ts'
 
 const HEADING = '// This program has an error. Choose “Edit the program” to fix it.\n'
 
@@ -14,11 +14,11 @@ const HEADING = '// This program has an error. Choose “Edit the program” to 
  * substitute has the same input, executors and actions. Its program is the invalid program, commented out. Drafts are
  * stored by program, so this text also gives the substitute a draft of its own.
  */
-export async function prepareRefusedProgram({
+export async function createStandInForInvalidProgram({
   beats: _keySteps,
   basedOn: _lesson,
   ...refused
-}: SparkScenario): Promise<StandInForRefusedCode | undefined> {
+}: SparkScenario): Promise<PlaceholderForInvalidCode | undefined> {
   const { config } = refused
   const program = (HEADING + config.program.replace(/^/gm, '// ')).slice(0, SPARK_PROGRAM_LIMITS.sourceCharacters)
   const checked = validateScenario(
@@ -32,8 +32,8 @@ export async function prepareRefusedProgram({
     showEditor() {
       // An earlier release may have stored a draft for the invalid program. Start from that draft, because the user has
       // no other way to reach it.
-      const first = programDrafts.read(config.program) ?? { program: config.program }
-      if (programDrafts.read(program) === undefined) programDrafts.write(program, first)
+      const first = sparkProgramDraftStore.read(config.program) ?? { program: config.program }
+      if (sparkProgramDraftStore.read(program) === undefined) sparkProgramDraftStore.write(program, first)
       useProgramEditorRequest.setState(program)
     },
   }

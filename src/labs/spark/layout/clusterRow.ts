@@ -7,7 +7,7 @@ import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import { type BezierCurve, clamp, type PixelRect, rectCenter } from '../../../scene/graphics/geometry.ts'
 import {
   candidatePositionsAlongPaths,
-  type DrawnMessage,
+  type MessageDrawingModel,
   placeMessages,
 } from '../../../scene/graphics/messagePlacement.ts'
 import { visibleMessages } from '../../../scene/visibleMessages.ts'
@@ -35,7 +35,7 @@ export function layOutSparkMessages(
   frame: Frame<SparkState>,
   nodes: ReadonlyMap<Address, PixelRect>,
   area: PixelRect,
-): DrawnMessage[] {
+): MessageDrawingModel[] {
   const routes = visibleMessages(frame).map(({ record, look }) => {
     const [sender, receiver] = [nodes.get(record.from), nodes.get(record.to)] as [PixelRect, PixelRect]
     const side = Math.sign(receiver.x - sender.x)

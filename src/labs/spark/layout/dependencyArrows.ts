@@ -2,8 +2,8 @@ import { range } from 'd3-array'
 import type { RddDependency } from '../../../protocols/spark/program/types.ts'
 import { formatSvgPoint, type PixelRect, type Point, rectCenter } from '../../../scene/graphics/geometry.ts'
 import type { LineageColumn } from '../model/lineageColumns.ts'
-import type { LineageLayout, PlacedLineageSlot } from './lineageLayout.ts'
-import { CLOSED_FILE_WIDTH, SHUFFLE_FILE_GAP } from './shuffleFileWidths.ts'
+import type { LineageLayout, PositionedColumnOrFold } from './lineageLayout.ts'
+import { COLLAPSED_SHUFFLE_FILE_WIDTH, SHUFFLE_FILE_GAP } from './shuffleFileWidths.ts'
 
 const MIN_BLOCK_PITCH = 8
 const MAX_BLOCK_PITCH = 19
@@ -39,7 +39,7 @@ function curveTo(from: Point, to: Point): string {
     .join(' ')}H${to.x}`
 }
 
-function placeBlocks(box: PixelRect, count: number, width = CLOSED_FILE_WIDTH): PixelRect[] {
+function placeBlocks(box: PixelRect, count: number, width = COLLAPSED_SHUFFLE_FILE_WIDTH): PixelRect[] {
   const shown = box.height / count >= MIN_BLOCK_PITCH ? count : 1
   const pitch = Math.min(MAX_BLOCK_PITCH, box.height / shown)
   const top = box.y + (box.height - shown * pitch) / 2 + 1.5
@@ -55,7 +55,7 @@ function placeBlocks(box: PixelRect, count: number, width = CLOSED_FILE_WIDTH): 
  * Lists the dependencies between the figure's columns. A fold hides many RDDs, so its dependencies of the same kind are
  * merged into one.
  */
-function listSlotDependencies(slots: readonly PlacedLineageSlot[]) {
+function listSlotDependencies(slots: readonly PositionedColumnOrFold[]) {
   const slotOfRdd = new Map(slots.flatMap((slot, index) => slot.columns.map(({ rdd }) => [rdd.id, index] as const)))
   const found = new Map<string, { from: number; to: number; child: LineageColumn; dependency: RddDependency }>()
   slots.forEach((slot, to) => {
@@ -78,7 +78,7 @@ export function layOutDependencyArrows({ slots }: LineageLayout): {
   const arrows: DependencyArrow[] = []
   const files = new Map<string, PlacedShuffleFile>()
   for (const { from, to, child, dependency } of listSlotDependencies(slots)) {
-    const [parentSlot, childSlot] = [slots[from], slots[to]] as [PlacedLineageSlot, PlacedLineageSlot]
+    const [parentSlot, childSlot] = [slots[from], slots[to]] as [PositionedColumnOrFold, PositionedColumnOrFold]
     const parentCount = parentSlot.columns.find(({ rdd }) => rdd.id === dependency.parent)?.rdd.partitions ?? 0
     const sources = parentSlot.boxes.filter(({ partition }) => partition < parentCount)
     const targets = childSlot.boxes.filter(({ partition }) => partition < child.rdd.partitions)

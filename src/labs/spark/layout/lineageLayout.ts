@@ -4,9 +4,9 @@ import type { SparkStage } from '../../../protocols/spark/state.ts'
 import { clamp, type PixelRect } from '../../../scene/graphics/geometry.ts'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
 import type { LineageColumn } from '../model/lineageColumns.ts'
-import type { LineageModel, LineageOutline } from '../model/lineageModel.ts'
-import { extraWidthOfFile, fitOpenShuffleFiles } from './shuffleFileWidths.ts'
-import { chooseLineageSlots, type LineageSlot, measureLineageSlots } from './visibleColumns.ts'
+import type { LineageModel, LineageOfWholeRun } from '../model/lineageModel.ts'
+import { extraWidthOfShuffleFile, widthsOfExpandedShuffleFiles } from './shuffleFileWidths.ts'
+import { chooseVisibleLineageColumns, type LineageColumnOrFold, totalWidthOfLineageColumns } from './visibleColumns.ts'
 
 /** The height of the three lines above the partitions: the stage header, the RDD's name and its operation. */
 const HEADER_HEIGHT = 62
@@ -24,7 +24,7 @@ const MAX_BOX_HEIGHT = 96
 const MAX_GAP_STRETCH = 3
 const MAX_COLUMN_STRETCH = 1.5
 
-export interface PlacedLineageSlot extends LineageSlot {
+export interface PositionedColumnOrFold extends LineageColumnOrFold {
   readonly x: number
   /** The width of the column's shuffle files, if there is space to show their records. */
   readonly fileWidth: number | undefined
@@ -37,7 +37,7 @@ export interface PlacedLineageSlot extends LineageSlot {
 
 export interface LineageLayout {
   readonly width: number
-  readonly slots: readonly PlacedLineageSlot[]
+  readonly slots: readonly PositionedColumnOrFold[]
   /** The visible rows. Row `p` holds partition `p` of each RDD. */
   readonly rows: readonly { readonly partition: number; readonly y: number; readonly height: number }[]
   /** The number of rows, including those that do not fit. */
@@ -69,19 +69,19 @@ interface LineageLayoutOptions extends ElementSize {
 }
 
 export function layOutLineage(
-  outline: LineageOutline,
+  outline: LineageOfWholeRun,
   model: LineageModel,
   options: LineageLayoutOptions,
 ): LineageLayout {
   const { width, height, showsEveryRdd = false, focusRdd = model.focus.rdd } = options
   const choose = (gutter: number) =>
-    chooseLineageSlots(outline, model, { width: width - gutter, focusRdd, showsEveryRdd })
+    chooseVisibleLineageColumns(outline, model, { width: width - gutter, focusRdd, showsEveryRdd })
   // The row labels shrink from "Partition 0" to "0" if all columns then fit.
   const hasFold = (gutter: number) => choose(gutter).some(({ isFold }) => isFold)
   const gutter = width < 640 || (hasFold(74) && !hasFold(20)) ? 20 : 74
   const chosen = choose(gutter)
 
-  const partitionsOf = ({ columns }: LineageSlot) => Math.max(...columns.map(({ rdd }) => rdd.partitions))
+  const partitionsOf = ({ columns }: LineageColumnOrFold) => Math.max(...columns.map(({ rdd }) => rdd.partitions))
   const rowCount = Math.max(1, ...chosen.filter(({ isFold }) => !isFold).map(partitionsOf))
   const available = height - HEADER_HEIGHT - FOOTER_HEIGHT - CLUSTER_HEIGHT
   const hasNotes = available / rowCount >= NOTE_HEIGHT + MIN_BOX_HEIGHT + BYPASS_HEIGHT
@@ -96,13 +96,19 @@ export function layOutLineage(
     height: pitch - noteHeight - BYPASS_HEIGHT,
   }))
 
-  const fileWidths = fitOpenShuffleFiles(chosen, outline, { width: width - gutter, boxHeight: rows[0]?.height ?? 0 })
-  const widthForSlots = width - gutter - sum(fileWidths, extraWidthOfFile)
+  const fileWidths = widthsOfExpandedShuffleFiles(chosen, outline, {
+    width: width - gutter,
+    boxHeight: rows[0]?.height ?? 0,
+  })
+  const widthForSlots = width - gutter - sum(fileWidths, extraWidthOfShuffleFile)
   const gaps = sum(chosen, ({ gap }) => gap)
-  const stretch = Math.min(MAX_GAP_STRETCH, 1 + (widthForSlots - measureLineageSlots(chosen)) / Math.max(1, gaps))
+  const stretch = Math.min(
+    MAX_GAP_STRETCH,
+    1 + (widthForSlots - totalWidthOfLineageColumns(chosen)) / Math.max(1, gaps),
+  )
   const columnStretch = Math.min(
     MAX_COLUMN_STRETCH,
-    (widthForSlots - gaps * stretch) / (measureLineageSlots(chosen) - gaps),
+    (widthForSlots - gaps * stretch) / (totalWidthOfLineageColumns(chosen) - gaps),
   )
   let right = gutter
   const slots = chosen.map((slot, index) => {
@@ -110,7 +116,7 @@ export function layOutLineage(
     const gap = slot.gap * stretch
     const x = right + gap
     const slotWidth = slot.width * (slot.isFold ? 1 : columnStretch)
-    right = x + slotWidth + extraWidthOfFile(fileWidth)
+    right = x + slotWidth + extraWidthOfShuffleFile(fileWidth)
     const boxes = rows.filter(({ partition }) => partition < partitionsOf(slot))
     return {
       ...slot,
@@ -136,7 +142,7 @@ export function layOutLineage(
 }
 
 function placeHeaders(
-  slots: readonly PlacedLineageSlot[],
+  slots: readonly PositionedColumnOrFold[],
   model: LineageModel,
   width: number,
 ): LineageLayout['headers'] {

@@ -19,7 +19,7 @@ function listNoteTexts(partition: RddPartitionStatus, isFile: boolean): string[]
  * Returns the note above a box, such as "recomputed on E1". One task computes a whole row of its stage, so boxes with
  * the same task and status share the note of the first box.
  */
-export function fitPartitionNote(
+export function choosePartitionCaption(
   model: LineageModel,
   { slots, width, hasNotes }: LineageLayout,
   index: number,

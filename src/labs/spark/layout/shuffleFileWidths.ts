@@ -1,28 +1,28 @@
 import { sum } from 'd3-array'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
-import type { LineageOutline } from '../model/lineageModel.ts'
-import { type LineageSlot, measureLineageSlots } from './visibleColumns.ts'
+import type { LineageOfWholeRun } from '../model/lineageModel.ts'
+import { type LineageColumnOrFold, totalWidthOfLineageColumns } from './visibleColumns.ts'
 
 /** The space between a partition and its shuffle file. */
 export const SHUFFLE_FILE_GAP = 6
 /** The width of a shuffle file that does not show its records. */
-export const CLOSED_FILE_WIDTH = 9
+export const COLLAPSED_SHUFFLE_FILE_WIDTH = 9
 /** The minimum width of a shuffle file that shows its records. It leaves space for the title "Shuffle file". */
 const MIN_OPEN_FILE_WIDTH = 72
 /** The height that a block needs for one line of text. */
 const MIN_OPEN_BLOCK_PITCH = 16
 
 /** Returns the width that a shuffle file adds to the gap after its column. */
-export const extraWidthOfFile = (fileWidth: number | undefined): number =>
-  fileWidth === undefined ? 0 : fileWidth - CLOSED_FILE_WIDTH
+export const extraWidthOfShuffleFile = (fileWidth: number | undefined): number =>
+  fileWidth === undefined ? 0 : fileWidth - COLLAPSED_SHUFFLE_FILE_WIDTH
 
 /**
  * Returns, for each slot, the width at which its shuffle files show their records. Returns an empty list unless the
  * records of all shuffle files fit.
  */
-export function fitOpenShuffleFiles(
-  slots: readonly LineageSlot[],
-  { shuffleBlockTexts }: LineageOutline,
+export function widthsOfExpandedShuffleFiles(
+  slots: readonly LineageColumnOrFold[],
+  { shuffleBlockTexts }: LineageOfWholeRun,
   { width, boxHeight }: { width: number; boxHeight: number },
 ): (number | undefined)[] {
   if (slots.some(({ isFold }) => isFold)) return []
@@ -35,6 +35,6 @@ export function fitOpenShuffleFiles(
     const texts = shuffleBlockTexts.get(shuffles.find(({ parent }) => parent === rdd.id)?.shuffle ?? null)
     return texts?.reduce((max, text) => Math.max(max, estimateTextWidth(text, 13, 'code') + 12), MIN_OPEN_FILE_WIDTH)
   })
-  const total = measureLineageSlots(slots) + sum(widths, extraWidthOfFile)
+  const total = totalWidthOfLineageColumns(slots) + sum(widths, extraWidthOfShuffleFile)
   return total <= width ? widths : []
 }

@@ -2,7 +2,7 @@ import { sort, sum } from 'd3-array'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import { clamp } from '../../../scene/graphics/geometry.ts'
 import { buildLineageColumns, formatRddTitle, type LineageColumn } from '../model/lineageColumns.ts'
-import { type LineageModel, type LineageOutline, listPartitionStatuses } from '../model/lineageModel.ts'
+import { type LineageModel, type LineageOfWholeRun, listPartitionStatuses } from '../model/lineageModel.ts'
 
 export const CACHED_TAG_WIDTH = 54
 const FOLD_WIDTH = 40
@@ -12,7 +12,7 @@ const NARROW_GAP = 20
 const SHUFFLE_GAP = 62
 
 /** A vertical strip of the figure: one column, or a fold that replaces consecutive hidden columns. */
-export interface LineageSlot {
+export interface LineageColumnOrFold {
   readonly columns: readonly LineageColumn[]
   readonly isFold: boolean
   readonly width: number
@@ -20,7 +20,7 @@ export interface LineageSlot {
   readonly gap: number
 }
 
-function measureColumn({ rdd, operations }: LineageColumn, { recordTexts }: LineageOutline): number {
+function measureColumn({ rdd, operations }: LineageColumn, { recordTexts }: LineageOfWholeRun): number {
   const name = estimateTextWidth(formatRddTitle(rdd), 14, 'code') + (rdd.isCached ? CACHED_TAG_WIDTH + 6 : 0)
   const records = (recordTexts[rdd.id] ?? []).map((text) => estimateTextWidth(text, 13, 'code') + 14)
   return clamp(Math.max(name, estimateTextWidth(operations, 13) + 2, ...records), MIN_COLUMN_WIDTH, MAX_COLUMN_WIDTH)
@@ -29,12 +29,15 @@ function measureColumn({ rdd, operations }: LineageColumn, { recordTexts }: Line
 const startsWithShuffle = ({ dependencies }: LineageColumn): boolean =>
   dependencies.some(({ kind }) => kind === 'shuffle')
 
-export const measureLineageSlots = (slots: readonly LineageSlot[]): number =>
+export const totalWidthOfLineageColumns = (slots: readonly LineageColumnOrFold[]): number =>
   sum(slots, ({ width, gap }) => gap + width)
 
 /** Returns the slots that show the columns in `shown` and fold the others. */
-function foldColumns(columns: readonly LineageColumn[], shown: ReadonlyMap<LineageColumn, number>): LineageSlot[] {
-  const slots: (LineageSlot & { columns: LineageColumn[] })[] = []
+function foldColumns(
+  columns: readonly LineageColumn[],
+  shown: ReadonlyMap<LineageColumn, number>,
+): LineageColumnOrFold[] {
+  const slots: (LineageColumnOrFold & { columns: LineageColumn[] })[] = []
   for (const column of columns) {
     const width = shown.get(column)
     const previous = slots.at(-1)
@@ -51,14 +54,14 @@ function foldColumns(columns: readonly LineageColumn[], shown: ReadonlyMap<Linea
  * Chooses the columns that fit into `width`. If the lineage is too long, unnamed RDDs are merged first. Then only the
  * focused RDD, its stage, their parents and their neighbors are shown.
  */
-export function chooseLineageSlots(
-  outline: LineageOutline,
+export function chooseVisibleLineageColumns(
+  outline: LineageOfWholeRun,
   model: LineageModel,
   { width, focusRdd, showsEveryRdd }: { width: number; focusRdd: number; showsEveryRdd: boolean },
-): LineageSlot[] {
+): LineageColumnOrFold[] {
   const withWidths = (columns: readonly LineageColumn[]) =>
     new Map(columns.map((column) => [column, measureColumn(column, outline)]))
-  const fits = (slots: readonly LineageSlot[]) => measureLineageSlots(slots) <= width
+  const fits = (slots: readonly LineageColumnOrFold[]) => totalWidthOfLineageColumns(slots) <= width
   const unmerged = buildLineageColumns(outline.rdds, () => false)
   const merged = showsEveryRdd ? unmerged : buildLineageColumns(outline.rdds, ({ id }) => !outline.actionRdds.has(id))
   const whole = [unmerged, merged].map((columns) => foldColumns(columns, withWidths(columns))).find(fits)

@@ -18,7 +18,7 @@ import { formatActionValue, formatRecordForFigure, formatShuffleBlock } from './
 import { assignRddsToStages } from './stageHeaders.ts'
 
 /** The facts about a whole run that decide the order and width of the columns, so that stepping does not move them. */
-export interface LineageOutline {
+export interface LineageOfWholeRun {
   readonly rdds: readonly Rdd[]
   /** The RDDs on which the program calls an action. */
   readonly actionRdds: ReadonlySet<number>
@@ -42,7 +42,7 @@ export interface LineageModel extends SparkDataStatus {
 }
 
 /** Builds the outline from `world`, the last recorded state of the run. */
-export function buildLineageOutline(world: World<SparkState>): LineageOutline {
+export function buildLineageOfWholeRun(world: World<SparkState>): LineageOfWholeRun {
   const { rdds, jobs } = sparkDriverOf(world)
   const data = sparkDataStatusOf(world)
   const recordTexts = rdds.map((rdd) =>

@@ -36,7 +36,7 @@ export function formatShuffleBlock({ count, sample }: RecordSample): string {
 }
 
 /** Fits a partition into `maxLines` lines: its first records, and a line that counts the others. */
-export function listRecordLines(
+export function formatRecordsAsLines(
   { count, sample }: RecordSample,
   maxLines: number,
 ): { records: string[]; rest?: string } {

@@ -1,6 +1,6 @@
 import type { World } from '../../../engine/kernel/world.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
-import { formatStoredData } from '../../../narration/spark/phrases.ts'
+import { formatExecutorDataCounts } from '../../../narration/spark/phrases.ts'
 import { sparkDataStatusOf } from '../../../protocols/spark/partitionStatus.ts'
 import type { SparkState } from '../../../protocols/spark/state.ts'
 
@@ -8,7 +8,7 @@ import type { SparkState } from '../../../protocols/spark/state.ts'
 export function describeRepeatedSparkWork(world: World<SparkState>): string | undefined {
   const data = sparkDataStatusOf(world)
   const partitions = [...data.partitions.values()]
-  const restored = formatStoredData(
+  const restored = formatExecutorDataCounts(
     partitions.filter(({ status, lostOn }) => status === 'cached' && lostOn !== null).length,
     [...data.shuffleFiles.values()].filter(({ status, lostOn }) => status === 'stored' && lostOn !== null).length,
   )

@@ -38,7 +38,7 @@ export function listStageTitles(stage: SparkStage, { jobs }: SparkDriverState, j
 }
 
 /** Returns "reads “links” from the cache" if every task of the stage does so, or else undefined. */
-export function describeStageCacheUse(stage: SparkStage, { tasks, rdds }: SparkDriverState): string | undefined {
+export function describeCacheReadsOfStage(stage: SparkStage, { tasks, rdds }: SparkDriverState): string | undefined {
   const reads = Object.values(tasks)
     .filter(({ task }) => task.stage === stage.id)
     .map(({ task }) => task.inputs.find(({ block }) => block === null))

@@ -3,9 +3,9 @@ import { withoutCacheCalls } from '../../../protocols/spark/config.ts'
 import { getCachedBuiltInScenario } from '../../../store/loading/builtInScenarios.ts'
 import type { SparkScenario } from '../typedRun.ts'
 
-export type ByteComparisonKind = 'pageRank' | 'wordCount'
+export type BytesReadComparisonKind = 'pageRank' | 'wordCount'
 
-const KIND_BY_LESSON: Readonly<Record<string, ByteComparisonKind>> = {
+const KIND_BY_LESSON: Readonly<Record<string, BytesReadComparisonKind>> = {
   'spark-pagerank': 'pageRank',
   'spark-pagerank-no-cache': 'pageRank',
   'spark-reduce-by-key': 'wordCount',
@@ -19,7 +19,7 @@ const serializeWork = ({ config }: SparkScenario): string =>
  * Returns the comparison to show for a scenario. Undefined unless the scenario has the program and the input of a
  * lesson.
  */
-export function findByteComparisonKind(scenario: SparkScenario): ByteComparisonKind | undefined {
+export function findBytesReadComparisonKind(scenario: SparkScenario): BytesReadComparisonKind | undefined {
   return Object.entries(KIND_BY_LESSON).find(([name]) => {
     const lesson = getCachedBuiltInScenario<SparkConfig>(name)
     return lesson !== undefined && serializeWork(lesson) === serializeWork(scenario)

@@ -4,7 +4,7 @@ import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { getLoadedProtocol } from '../../../narration/registry.ts'
 import { type SparkConfig, sparkExecutorNames } from '../../../protocols/spark/config.ts'
 import { loadBuiltInScenario } from '../../../store/loading/builtInScenarios.ts'
-import type { ByteComparisonKind } from './comparedRuns.ts'
+import type { BytesReadComparisonKind } from './comparedRuns.ts'
 
 interface MeasuredRun {
   readonly label: string
@@ -14,7 +14,7 @@ interface MeasuredRun {
   readonly shuffleBytes: number
 }
 
-export interface ByteComparison {
+export interface BytesReadComparison {
   readonly title: string
   readonly runs: readonly MeasuredRun[]
   readonly conclusion: string
@@ -58,7 +58,7 @@ export function toMapReducePageRank(
   return { ...chain, config: { ...config, input: { text }, reducers, job: { ...config.job, repeat } } }
 }
 
-async function comparePageRank(): Promise<ByteComparison> {
+async function comparePageRank(): Promise<BytesReadComparison> {
   const [chain, lesson, uncached, cached] = await Promise.all([
     loadLesson<{ readonly job: object }>('mapreduce-pagerank'),
     loadLesson('spark-pagerank'),
@@ -78,7 +78,7 @@ async function comparePageRank(): Promise<ByteComparison> {
   }
 }
 
-async function compareWordCounts(): Promise<ByteComparison> {
+async function compareWordCounts(): Promise<BytesReadComparison> {
   const [grouped, reduced] = await Promise.all([
     measureSparkLesson('groupByKey', 'spark-group-by-key'),
     measureSparkLesson('reduceByKey', 'spark-reduce-by-key'),
@@ -91,5 +91,5 @@ async function compareWordCounts(): Promise<ByteComparison> {
 }
 
 /** Simulates the compared runs, without faults. */
-export const measureByteComparison = (kind: ByteComparisonKind): Promise<ByteComparison> =>
+export const measureBytesReadComparison = (kind: BytesReadComparisonKind): Promise<BytesReadComparison> =>
   kind === 'pageRank' ? comparePageRank() : compareWordCounts()

@@ -9,8 +9,8 @@ import { PseudocodeListing } from '../../../ui/panes/PseudocodeListing.tsx'
 import type { SidebarPane } from '../../../ui/panes/sidebarPane.ts'
 import { createCodePane, createInvariantsPane, createSidebarPane } from '../../sidebarPanes.tsx'
 import { useSparkRun } from '../typedRun.ts'
-import { ByteComparisonPane } from './ByteComparisonPane.tsx'
-import { findByteComparisonKind } from './comparedRuns.ts'
+import { BytesReadComparisonPane } from './BytesReadComparisonPane.tsx'
+import { findBytesReadComparisonKind } from './comparedRuns.ts'
 import styles from './panes.module.css'
 import { SparkStatePane } from './SparkStatePane.tsx'
 
@@ -45,9 +45,9 @@ function ProgramPane() {
 export const sparkPanes: readonly SidebarPane<SparkConfig>[] = [
   createCodePane(ProgramPane),
   createSidebarPane('State', SparkStatePane),
-  createSidebarPane('Load', ByteComparisonPane, {
+  createSidebarPane('Load', BytesReadComparisonPane, {
     label: 'Bytes',
-    appliesTo: (scenario) => findByteComparisonKind(scenario) !== undefined,
+    appliesTo: (scenario) => findBytesReadComparisonKind(scenario) !== undefined,
     showsInPresenterMode: true,
   }),
   createInvariantsPane(),

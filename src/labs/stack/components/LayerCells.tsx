@@ -5,10 +5,10 @@ import { type PixelRect, rectCenter } from '../../../scene/graphics/geometry.ts'
 import type { WholeStackLayout } from '../layout/stackLayout.ts'
 import { layOutCellTiles, type MaxItemsPerMachine } from '../layout/tiles.ts'
 import { taskOfAttemptId } from '../model/machineContents.ts'
-import type { MachineViewModel, WholeStackViewModel } from '../model/stackViewModel.ts'
+import type { StackMachineViewModel, WholeStackViewModel } from '../model/stackViewModel.ts'
 import { roundedSumBy } from '../model/statusText.ts'
 import styles from './figure.module.css'
-import { type ItemTileStyle, StackTile } from './StackTile.tsx'
+import { StackTile, type StackTileStyle } from './StackTile.tsx'
 
 /** The props that all parts of the stack figure share. */
 export interface StackFigureProps {
@@ -21,7 +21,7 @@ export interface StackFigureProps {
 
 /** The props of the cell that shows one layer on one machine. */
 export interface MachineCellProps extends StackFigureProps {
-  readonly machine: MachineViewModel
+  readonly machine: StackMachineViewModel
   readonly cell: PixelRect
 }
 
@@ -106,7 +106,7 @@ export function HdfsBlocksCell(props: MachineCellProps) {
   const { name, isUp, blocks, incomingBlocks, before, inherited } = props.machine
   const { currentTask } = props.picture
   const rects = blockTileRects(props)
-  const toneOf = (id: string): ItemTileStyle => {
+  const toneOf = (id: string): StackTileStyle => {
     if (!isUp) return 'lost'
     if (incomingBlocks.includes(id)) return 'due'
     if (!before.blocks.includes(id)) return 'new'
@@ -126,7 +126,7 @@ export function WordCountsCell({ cell, machine, picture: { request } }: MachineC
   const count = words.get(word)
   const height = Math.min(cell.height, cell.height > 50 ? 30 : 20)
   const box = { ...cell, y: cell.y + cell.height - height, height }
-  const toneOf = (): ItemTileStyle => {
+  const toneOf = (): StackTileStyle => {
     if (!isUp) return 'lost'
     if (count === undefined) return 'due'
     if (!before.words.has(word)) return 'new'

@@ -3,30 +3,30 @@ import { use, useMemo } from 'react'
 import { WHOLE_STACK_LAYERS } from '../../../protocols/stack/layers.ts'
 import { nodesOnMachine } from '../../../protocols/stack/parts.ts'
 import { scaleMessages } from '../../../scene/graphics/messagePlacement.ts'
-import { ComparedRunNameContext } from '../../../store/compareSide.ts'
+import { ComparedRunLetterContext } from '../../../store/compareSide.ts'
 import { isEmbedded } from '../../../store/embedded.ts'
-import type { FigureSpace } from '../../../ui/stage/fitFigure.ts'
-import { type FigureSizingRule, useFigureSpace } from '../../../ui/stage/fitFigure.ts'
+import type { SpaceAvailableToFigure } from '../../../ui/stage/fitFigureIntoStage.ts'
+import { type FigureSizingRule, useSpaceAvailableToFigure } from '../../../ui/stage/fitFigureIntoStage.ts'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
 import { DataTable, TableView } from '../../../ui/stage/TableView.tsx'
 import { useStage } from '../../../ui/stage/useStage.ts'
-import { layOutWholeStackMessages, MESSAGE_LABEL_SCALE } from '../layout/messages.ts'
+import { layOutWholeStackMessages, STACK_MESSAGE_LABEL_SCALE } from '../layout/messages.ts'
 import type { WholeStackLayout } from '../layout/stackLayout.ts'
 import { layOutWholeStack } from '../layout/stackLayout.ts'
 import { findMaxItemsPerMachine } from '../layout/tiles.ts'
 import { getCrashEffectsOnLayers } from '../model/crashEffects.ts'
-import { machineHostingNode, STACK_LAYER_TITLES } from '../model/layerNodes.ts'
+import { findMachineOfNode, STACK_LAYER_TITLES } from '../model/layerNodes.ts'
 import type { WholeStackViewModel } from '../model/stackViewModel.ts'
 import { describeLayerOnMachine, describeLayerStatuses } from '../model/statusText.ts'
 import { useStackViewModel } from '../model/useStackViewModel.ts'
-import { stackNodeActions } from '../nodeActions.ts'
+import { buildStackNodeMenu } from '../nodeActions.ts'
 import { useWholeStackRun } from '../typedRun.ts'
-import { STACK_VIEW_OPTIONS } from '../viewOptions.ts'
+import { STACK_VIEW_TOGGLES } from '../viewOptions.ts'
 import { openLayerInLab } from '../zoom/openLayerInLab.ts'
 import styles from './figure.module.css'
-import { StackActions } from './StackActions.tsx'
+import { StackActionBar } from './StackActionBar.tsx'
 import { StackMachineColumns } from './StackMachineColumns.tsx'
-import { StackSideItems } from './StackSideItems.tsx'
+import { StackMastersAndClients } from './StackMastersAndClients.tsx'
 
 /** The presenter mode's `maxZoom` of 2.08 enlarges the smallest text from 13 px to 27 px. */
 const SIZING: FigureSizingRule = ({ presenting, isPhone, margin }) => ({
@@ -45,9 +45,9 @@ export function StackStage() {
   const model = useStackViewModel()
   const { recording, length } = useWholeStackRun() ?? {}
   const capacity = useMemo(() => findMaxItemsPerMachine(recording?.steps.slice(0, length) ?? []), [recording, length])
-  const stage = useStage(STACK_VIEW_OPTIONS)
+  const stage = useStage(STACK_VIEW_TOGGLES)
   const { chosen, toggles } = stage
-  const space = useFigureSpace(stage, SIZING)
+  const space = useSpaceAvailableToFigure(stage, SIZING)
   const { zoom, origin, width, height, transform } = space
   if (model === undefined) return null
   const { config, frame, machines } = model
@@ -58,18 +58,18 @@ export function StackStage() {
       label={`${machines.length} machines as columns, five layers as rows`}
       stage={stage}
       ids={[...new Set([...machines.flatMap(({ name }) => nodesOnMachine(name).reverse()), ...frame.addresses])]}
-      menuTitle={(node) => machineHostingNode(node, config) ?? String(node)}
-      menuOf={(node) => stackNodeActions(node, model)}
+      menuTitle={(node) => findMachineOfNode(node, config) ?? String(node)}
+      menuOf={(node) => buildStackNodeMenu(node, model)}
       staticShapes={
         <g className={styles.figure} transform={transform} data-key-object>
           <StackMachineColumns {...figure} />
-          <StackSideItems {...figure} />
+          <StackMastersAndClients {...figure} />
         </g>
       }
       messages={scaleMessages(layOutWholeStackMessages(model, layout, toggles.upkeep), zoom, origin)}
-      zoom={zoom * MESSAGE_LABEL_SCALE}
+      zoom={zoom * STACK_MESSAGE_LABEL_SCALE}
       tableView={<StackTables model={model} />}
-      actions={<StackActions model={model} />}
+      actions={<StackActionBar model={model} />}
     >
       {!toggles.table && <StackLayerTitles plan={layout} space={space} />}
     </StageFigure>
@@ -85,9 +85,9 @@ function StackLayerTitles({
   space: { origin: corner, zoom },
 }: {
   plan: WholeStackLayout
-  space: FigureSpace
+  space: SpaceAvailableToFigure
 }) {
-  const isClickable = use(ComparedRunNameContext) === undefined && !isEmbedded
+  const isClickable = use(ComparedRunLetterContext) === undefined && !isEmbedded
   return WHOLE_STACK_LAYERS.map((layer) => {
     const { head, height } = rows[layer]
     const top = head + { none: height / 2 - 12, above: -1, beside: height < 46 ? -1 : 2 }[masterPlacement]

@@ -2,7 +2,7 @@ import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import { type PixelRect, rectCenter } from '../../../scene/graphics/geometry.ts'
 import styles from './figure.module.css'
 
-export type ItemTileStyle =
+export type StackTileStyle =
   | 'plain'
   | 'running'
   | 'done'
@@ -18,7 +18,7 @@ export type ItemTileStyle =
 
 interface StackTileProps {
   box: PixelRect
-  tone: ItemTileStyle
+  tone: StackTileStyle
   round?: number
   wordings: readonly string[]
 }

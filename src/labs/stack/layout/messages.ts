@@ -2,16 +2,16 @@ import type { SubprotocolEnvelope } from '../../../engine/compose/protocolPart.t
 import type { Address } from '../../../engine/kernel/role.ts'
 import { isRoutineStep } from '../../../engine/record/step.ts'
 import { narratedWholeStackProtocol } from '../../../narration/stack/protocol.ts'
-import { interpolatePoints, type Point, rectAround, rectCenter } from '../../../scene/graphics/geometry.ts'
+import { interpolatePoints, type Point, rectCenter, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
 import {
-  type DrawnMessage,
-  type MessageToPlace,
+  joinPathsAtMessagePosition,
+  type MessageDrawingModel,
+  type MessageWithCandidatePositions,
   placeMessages,
-  positionAtJunctionOfPaths,
 } from '../../../scene/graphics/messagePlacement.ts'
 import { polylineLength, type RoundedPolyline } from '../../../scene/graphics/travelPath.ts'
 import { messagesByImportance } from '../../../scene/visibleMessages.ts'
-import { layerOfNode, MASTER_NODE_BY_LAYER, machineHostingNode } from '../model/layerNodes.ts'
+import { findMachineOfNode, layerOfNode, MASTER_NODE_BY_LAYER } from '../model/layerNodes.ts'
 import type { WholeStackViewModel } from '../model/stackViewModel.ts'
 import {
   GAP_BESIDE_MACHINE_COLUMNS,
@@ -21,7 +21,7 @@ import {
 } from './stackLayout.ts'
 
 /** Shrinks message labels from their normal 15 px font to the figure's 13 px, so that they fit between two rows. */
-export const MESSAGE_LABEL_SCALE = 13 / 15
+export const STACK_MESSAGE_LABEL_SCALE = 13 / 15
 const MAX_LABELED_MESSAGES = 3
 /** How far a message label may extend to the left of the machine columns, toward the masters, in pixels. */
 const OVERHANG = 38
@@ -38,7 +38,7 @@ function connectorPath(
   messageY: number,
   offsetX: number,
 ): Point[] {
-  const machine = machineHostingNode(node, config)
+  const machine = findMachineOfNode(node, config)
   const nodeBox = row.nodeBoxes.find((box) => box.node === node)
   const box = machine ? machineCellRect(layout, row.layer, machine) : layout.masterPlacement === 'above' && nodeBox
   if (box) {
@@ -74,37 +74,39 @@ export function layOutWholeStackMessages(
   model: WholeStackViewModel,
   layout: WholeStackLayout,
   showsHeartbeats: boolean,
-): DrawnMessage<RoundedPolyline>[] {
+): MessageDrawingModel<RoundedPolyline>[] {
   const { frame } = model
   let labelCount = 0
-  const routes = messagesByImportance(frame).flatMap(({ record, look }): MessageToPlace<RoundedPolyline>[] => {
-    const arrival = frame.recording.step(record.endStep)
-    const small = look.tone === 'waiting' && (arrival === undefined || isRoutineStep(arrival))
-    if (small && !showsHeartbeats) return []
-    // The message travels along a horizontal line below the sender's row or the receiver's row, whichever is higher.
-    const rowOf = (node: Address) => layout.rows[layerOfNode(node, record.message)]
-    const { from, to } = record
-    const messageY = Math.min(rowOf(from).street, rowOf(to).street)
-    const out = connectorPath(model, layout, from, rowOf(from), messageY, -10)
-    const into = connectorPath(model, layout, to, rowOf(to), messageY, 10).reverse()
-    const [start, end] = [out.at(-1), into[0]] as [Point, Point]
-    if (polylineLength([...out, ...into]) < 0.01) return []
-    const isFirstLabel = !small && labelCount++ === 0
-    function* candidates(isDot: boolean) {
-      // A label must stay between its sender and its receiver. Only the most important label may move further
-      // to find free space.
-      const reach = isFirstLabel ? layout.right : Math.abs(end.x - start.x) / 2
-      const xs = isDot
-        ? [0.7, 0.5, 0.3].map((t) => interpolatePoints(start, end, t).x)
-        : coordinatesAround((start.x + end.x) / 2, reach)
-      for (const x of xs) yield positionAtJunctionOfPaths([...out, { x, y: start.y }], into)
-    }
-    const label = narratedWholeStackProtocol.label(record.message as SubprotocolEnvelope)
-    // Mark the end of the horizontal line as an obstacle, so that labels do not cover the arrowhead.
-    return [{ record, look, small, label, candidates, obstacles: [rectAround(end, 18)] }]
-  })
+  const routes = messagesByImportance(frame).flatMap(
+    ({ record, look }): MessageWithCandidatePositions<RoundedPolyline>[] => {
+      const arrival = frame.recording.step(record.endStep)
+      const small = look.tone === 'waiting' && (arrival === undefined || isRoutineStep(arrival))
+      if (small && !showsHeartbeats) return []
+      // The message travels along a horizontal line below the sender's row or the receiver's row, whichever is higher.
+      const rowOf = (node: Address) => layout.rows[layerOfNode(node, record.message)]
+      const { from, to } = record
+      const messageY = Math.min(rowOf(from).street, rowOf(to).street)
+      const out = connectorPath(model, layout, from, rowOf(from), messageY, -10)
+      const into = connectorPath(model, layout, to, rowOf(to), messageY, 10).reverse()
+      const [start, end] = [out.at(-1), into[0]] as [Point, Point]
+      if (polylineLength([...out, ...into]) < 0.01) return []
+      const isFirstLabel = !small && labelCount++ === 0
+      function* candidates(isDot: boolean) {
+        // A label must stay between its sender and its receiver. Only the most important label may move further
+        // to find free space.
+        const reach = isFirstLabel ? layout.right : Math.abs(end.x - start.x) / 2
+        const xs = isDot
+          ? [0.7, 0.5, 0.3].map((t) => interpolatePoints(start, end, t).x)
+          : coordinatesAround((start.x + end.x) / 2, reach)
+        for (const x of xs) yield joinPathsAtMessagePosition([...out, { x, y: start.y }], into)
+      }
+      const label = narratedWholeStackProtocol.label(record.message as SubprotocolEnvelope)
+      // Mark the end of the horizontal line as an obstacle, so that labels do not cover the arrowhead.
+      return [{ record, look, small, label, candidates, obstacles: [rectCenteredAt(end, 18)] }]
+    },
+  )
   return placeMessages(routes, {
-    zoom: MESSAGE_LABEL_SCALE,
+    zoom: STACK_MESSAGE_LABEL_SCALE,
     area: { left: layout.left - OVERHANG - 2, right: layout.right + 2 },
     maxLabels: layout.masterPlacement === 'beside' ? MAX_LABELED_MESSAGES : 0,
     maxLabelLength: 25,

@@ -5,14 +5,14 @@ import { formatCount } from '../../../engine/text/plural.ts'
 import { isJobRunning } from '../../../protocols/mapreduce/cluster.ts'
 import { formatShortList } from '../../../protocols/mesos/messages.ts'
 import {
+  getMapReduceClusterInStack,
   layerConsidersMachineAlive,
-  mapReduceLayerOf,
   WHOLE_STACK_LAYERS,
   type WholeStackLayer,
 } from '../../../protocols/stack/layers.ts'
 import { ringIdOfMachineOrWord } from '../../../protocols/stack/parts.ts'
-import { LAYER_HEALTH_PROPERTIES, wholeStackProperties } from '../../../protocols/stack/properties.ts'
-import { stepIfReached } from './outages.ts'
+import { HEALTH_PROPERTY_NAME_BY_LAYER, wholeStackProperties } from '../../../protocols/stack/properties.ts'
+import { keepStepIfNotInFuture } from './outages.ts'
 import { buildWholeStackViewModel, type WholeStackViewModel } from './stackViewModel.ts'
 
 type Failure = NonNullable<WholeStackViewModel['failure']>
@@ -43,10 +43,10 @@ export function getCrashEffectsOnLayers(model: WholeStackViewModel): CrashEffect
   const { frame, failure } = model
   if (failure === undefined) return []
   const { crashStep, machine } = failure
-  const back = stepIfReached(failure.recoveryStep, frame.cursor)
+  const back = keepStepIfNotInFuture(failure.recoveryStep, frame.cursor)
   const [why, lost, repair] = [detectionReasons(model, failure), losses(model, failure), repairs(model, failure)]
   return WHOLE_STACK_LAYERS.map((layer) => {
-    const step = stepIfReached(failure.detectionSteps.get(layer), frame.cursor)
+    const step = keepStepIfNotInFuture(failure.detectionSteps.get(layer), frame.cursor)
     const noticed = step === crashStep ? undefined : step
     const end = step ?? back
     const recoveryStep = lost[layer] ? findRecoveryStep(frame, layer, crashStep.index + 1) : undefined
@@ -71,14 +71,12 @@ export function getCrashEffectsOnLayers(model: WholeStackViewModel): CrashEffect
 
 /**
  * Returns the first step, from `start` up to the cursor, at which the layer is healthy again. A layer is healthy if its
- * property in `LAYER_HEALTH_PROPERTIES` holds, such as "all blocks are replicated" for HDFS.
+ * property in `HEALTH_PROPERTY_NAME_BY_LAYER` holds, such as "all blocks are replicated" for HDFS.
  */
-function findRecoveryStep(
-  { recording, cursor }: Frame,
-  layer: WholeStackLayer,
-  start: number,
-): Step | undefined {
-  const propertyIndex = wholeStackProperties.properties.findIndex(({ name }) => name === LAYER_HEALTH_PROPERTIES[layer])
+function findRecoveryStep({ recording, cursor }: Frame, layer: WholeStackLayer, start: number): Step | undefined {
+  const propertyIndex = wholeStackProperties.properties.findIndex(
+    ({ name }) => name === HEALTH_PROPERTY_NAME_BY_LAYER[layer],
+  )
   const holds = (index: number) => recording.step(index)?.verdicts[propertyIndex]?.holds
   for (let index = start; index <= cursor; index++) if (holds(index) && !holds(index - 1)) return recording.step(index)
   return undefined
@@ -88,9 +86,9 @@ function detectionReasons(
   { frame, config: { parts } }: WholeStackViewModel,
   { detectionSteps }: Failure,
 ): Record<WholeStackLayer, string> {
-  const step = stepIfReached(detectionSteps.get('mapreduce'), frame.cursor)
+  const step = keepStepIfNotInFuture(detectionSteps.get('mapreduce'), frame.cursor)
   const pings = `${parts.mapreduce.timeout_s} s`
-  const waiting = isJobRunning(mapReduceLayerOf(frame))
+  const waiting = isJobRunning(getMapReduceClusterInStack(frame))
     ? `Needs a Mesos report or ${pings} timeout`
     : 'Pings workers only during a job'
   return {
@@ -111,7 +109,7 @@ function losses(
   { config: { machines } }: WholeStackViewModel,
   { lost, world }: Failure,
 ): Record<WholeStackLayer, string | false> {
-  const job = mapReduceLayerOf(world)
+  const job = getMapReduceClusterInStack(world)
   const copies = sum(
     job.workers.filter(({ name, isUp }) => isUp || name === lost.name),
     ({ state }) => Object.keys(state.blocks).length,
@@ -129,7 +127,7 @@ function losses(
 function repairs({ frame, config }: WholeStackViewModel, failure: Failure): Record<WholeStackLayer, string | false> {
   const { machine, crashStep, detectionSteps, recoveryStep, world } = failure
   const tasksAt = (at: Frame) => {
-    const { job } = mapReduceLayerOf(at).master
+    const { job } = getMapReduceClusterInStack(at).master
     return [...(job?.maps ?? []), ...(job?.reduces ?? [])]
   }
   const then = tasksAt(world)
@@ -137,7 +135,8 @@ function repairs({ frame, config }: WholeStackViewModel, failure: Failure): Reco
     attempts.slice((then[i]?.attempts.length || 1) - 1, -1).some(({ worker }) => worker === machine),
   )
   const hasRemovedMachine = (layer: WholeStackLayer) =>
-    !stepIfReached(recoveryStep, frame.cursor) && stepIfReached(detectionSteps.get(layer), frame.cursor) !== undefined
+    !keepStepIfNotInFuture(recoveryStep, frame.cursor) &&
+    keepStepIfNotInFuture(detectionSteps.get(layer), frame.cursor) !== undefined
   const copied = (layer: WholeStackLayer, kind: 'blocks' | 'words') => {
     // Count the new replicas only up to the step at which the layer recovered, because later copies repair a different
     // crash.

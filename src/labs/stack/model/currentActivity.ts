@@ -10,30 +10,30 @@ import {
 import { HADOOP_FRAMEWORK_NAME, STORE_CLIENT_ADDRESS } from '../../../protocols/stack/addresses.ts'
 import type { WholeStackConfig } from '../../../protocols/stack/config.ts'
 import {
+  getMapReduceClusterInStack,
   getStoreClientState,
   liveMachinesInRingOrder,
-  mapReduceLayerOf,
   replicaMachinesForWord,
 } from '../../../protocols/stack/layers.ts'
-import { machineHostingNode } from './layerNodes.ts'
+import { findMachineOfNode } from './layerNodes.ts'
 import { taskOfAttemptId } from './machineContents.ts'
 
 /**
  * The MapReduce task that the current step is about, with the machine that runs it and the HDFS block that it reads.
  */
-export interface TaskAndItsLocation {
+export interface TaskWithMachineAndBlock {
   readonly task: string
   readonly machine: string
   /** The input block of a map task. */
   readonly block: string | undefined
 }
 
-export function findTaskOfCurrentStep(frame: Frame, config: WholeStackConfig): TaskAndItsLocation | undefined {
+export function findTaskOfCurrentStep(frame: Frame, config: WholeStackConfig): TaskWithMachineAndBlock | undefined {
   const { last } = frame
   const body: { slot?: string; machine?: string; launch?: { framework: string; task: string } } = Object(
     Object(last?.input).body,
   )
-  const { slot, machine = machineHostingNode(last?.node, config), launch } = body
+  const { slot, machine = findMachineOfNode(last?.node, config), launch } = body
   const attemptsIn = (state: unknown) => {
     const { maps, reduces }: Partial<MapReduceWorkerState> = Object(state)
     return { ...maps, ...reduces }
@@ -45,7 +45,7 @@ export function findTaskOfCurrentStep(frame: Frame, config: WholeStackConfig): T
       : (slot ?? Object.keys(now).find((item) => now[item] !== old[item]))
   if (id === undefined || machine === undefined || Object(last?.input).kind === 'lost' || last?.kind === 'lost')
     return undefined
-  const { master, namenode } = mapReduceLayerOf(frame)
+  const { master, namenode } = getMapReduceClusterInStack(frame)
   const task = taskOfAttemptId(id)
   const split = master.job?.maps.find((map) => map.id === task)?.split
   return {

@@ -39,7 +39,7 @@ export function clientsOfLayer(layer: WholeStackLayer, { parts }: WholeStackConf
   }[layer]
 }
 
-export const machineHostingNode = (node: Address | null | undefined, config: WholeStackConfig): string | undefined =>
+export const findMachineOfNode = (node: Address | null | undefined, config: WholeStackConfig): string | undefined =>
   machineNamesInConfig(config).find((name) => nodesOnMachine(name).some((item) => item === node))
 
 export const subprotocolOfLayer = (layer: WholeStackLayer): SubprotocolName => (layer === 'hdfs' ? 'mapreduce' : layer)

@@ -19,7 +19,7 @@ interface StackTaskAttempt {
  * Everything that the five layers keep on one machine. For a crashed machine, it is the data that the machine had when
  * it crashed.
  */
-export interface MachineContents {
+export interface LayerDataOnMachine {
   readonly name: string
   readonly isUp: boolean
   readonly tasks: readonly StackTaskAttempt[]
@@ -35,7 +35,7 @@ export interface MachineContents {
 /** Returns the task that an attempt or a Mesos task belongs to. */
 export const taskOfAttemptId = (id: string): string => id.replace(/\.\d+$/, '')
 
-export function machineContentsOf(world: World, name: string): MachineContents {
+export function collectLayerDataOnMachine(world: World, name: string): LayerDataOnMachine {
   const { maps, reduces, blocks } = world.state(MAPREDUCE_SUBPROTOCOL.toGlobal(name)) as MapReduceWorkerState
   const { lacking = [] } = world.state(NAMENODE) as NamenodeState
   const { agents } = world.state(MESOS_SUBPROTOCOL.toGlobal(MAPREDUCE_MASTER)) as MesosMasterState

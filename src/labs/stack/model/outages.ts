@@ -52,7 +52,7 @@ function updateDetection(
 }
 
 /** Returns the step if it is at or before the cursor. */
-export const stepIfReached = (step: Step | undefined, cursor: number): Step | undefined =>
+export const keepStepIfNotInFuture = (step: Step | undefined, cursor: number): Step | undefined =>
   step !== undefined && step.index <= cursor ? step : undefined
 
 export const isOutageUndetected = (
@@ -60,4 +60,6 @@ export const isOutageUndetected = (
   layer: WholeStackLayer,
   cursor: number,
 ): boolean =>
-  crashStep.index <= cursor && !stepIfReached(recoveryStep, cursor) && !stepIfReached(detectionSteps.get(layer), cursor)
+  crashStep.index <= cursor &&
+  !keepStepIfNotInFuture(recoveryStep, cursor) &&
+  !keepStepIfNotInFuture(detectionSteps.get(layer), cursor)

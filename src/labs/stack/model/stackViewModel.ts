@@ -6,15 +6,15 @@ import {
   currentKeyValueStoreRequest,
   findTaskOfCurrentStep,
   type KeyValueStoreRequest,
-  type TaskAndItsLocation,
+  type TaskWithMachineAndBlock,
 } from './currentActivity.ts'
-import { layerOfNode, machineHostingNode } from './layerNodes.ts'
-import { type MachineContents, machineContentsOf } from './machineContents.ts'
+import { findMachineOfNode, layerOfNode } from './layerNodes.ts'
+import { collectLayerDataOnMachine, type LayerDataOnMachine } from './machineContents.ts'
 import type { MachineOutage } from './outages.ts'
 
-export interface MachineViewModel extends MachineContents {
+export interface StackMachineViewModel extends LayerDataOnMachine {
   /** The machine's contents before the last step. */
-  readonly before: MachineContents
+  readonly before: LayerDataOnMachine
   /** The blocks and words that this machine has taken over from the crashed machine. */
   readonly inherited: { readonly blocks: readonly string[]; readonly words: readonly string[] }
 }
@@ -22,16 +22,16 @@ export interface MachineViewModel extends MachineContents {
 export interface WholeStackViewModel {
   readonly frame: Frame
   readonly config: WholeStackConfig
-  readonly machines: readonly MachineViewModel[]
+  readonly machines: readonly StackMachineViewModel[]
   /** The layer and machine on which the last step happened. */
   readonly active: { readonly layer: WholeStackLayer | undefined; readonly machine: string | undefined }
-  readonly currentTask: TaskAndItsLocation | undefined
+  readonly currentTask: TaskWithMachineAndBlock | undefined
   readonly request: KeyValueStoreRequest | undefined
   /**
    * The crash that the page describes. `world` is the state of the simulation at the crash, and `lost` is what the
    * machine held at that time.
    */
-  readonly failure: (MachineOutage & { readonly world: Frame; readonly lost: MachineContents }) | undefined
+  readonly failure: (MachineOutage & { readonly world: Frame; readonly lost: LayerDataOnMachine }) | undefined
 }
 
 export function buildWholeStackViewModel(
@@ -42,13 +42,13 @@ export function buildWholeStackViewModel(
   const { recording, cursor, last } = frame
   const previous = new Frame(recording, Math.max(0, cursor - 1))
   const world = new Frame(recording, outage?.crashStep.index ?? 0)
-  const failure = outage && { ...outage, world, lost: machineContentsOf(world, outage.machine) }
+  const failure = outage && { ...outage, world, lost: collectLayerDataOnMachine(world, outage.machine) }
   const currentTask = findTaskOfCurrentStep(frame, config)
   const machines = machineNamesInConfig(config).map((name) => {
-    const [now, atCrash] = [machineContentsOf(frame, name), machineContentsOf(world, name)]
+    const [now, atCrash] = [collectLayerDataOnMachine(frame, name), collectLayerDataOnMachine(world, name)]
     return {
       ...now,
-      before: machineContentsOf(previous, name),
+      before: collectLayerDataOnMachine(previous, name),
       inherited: {
         blocks: now.blocks.filter((id) => failure?.lost.blocks.includes(id) && !atCrash.blocks.includes(id)),
         words: [...now.words.keys()].filter((word) => failure?.lost.words.has(word) && !atCrash.words.has(word)),
@@ -67,7 +67,7 @@ export function buildWholeStackViewModel(
         last?.node == null || last.kind === 'crash' || last.kind === 'recover'
           ? undefined
           : layerOfNode(last.node, last.input),
-      machine: currentTask?.machine ?? machineHostingNode(last?.node, config),
+      machine: currentTask?.machine ?? findMachineOfNode(last?.node, config),
     },
     request: currentKeyValueStoreRequest(frame, config),
   }

@@ -1,10 +1,14 @@
 import { sum } from 'd3-array'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { formatShortList } from '../../../protocols/mesos/messages.ts'
-import { mapReduceLayerOf, type WholeStackLayer, wordCountsWrittenToStore } from '../../../protocols/stack/layers.ts'
+import {
+  getMapReduceClusterInStack,
+  type WholeStackLayer,
+  wordCountsWrittenToStore,
+} from '../../../protocols/stack/layers.ts'
 import { ringIdOfMachineOrWord } from '../../../protocols/stack/parts.ts'
 import type { KeyValueStoreRequest } from './currentActivity.ts'
-import type { MachineContents } from './machineContents.ts'
+import type { LayerDataOnMachine } from './machineContents.ts'
 import type { WholeStackViewModel } from './stackViewModel.ts'
 
 export const roundedSumBy = <T>(items: readonly T[], amount: (one: T) => number): number =>
@@ -17,7 +21,7 @@ export const formatKeyValueStoreResult = ({ answer, responders, need }: KeyValue
 /** Describes the data that one layer has on a machine. */
 export function describeLayerOnMachine(
   layer: WholeStackLayer,
-  { name, tasks, mesosTasks, offered, blocks, incomingBlocks, ring, words }: MachineContents,
+  { name, tasks, mesosTasks, offered, blocks, incomingBlocks, ring, words }: LayerDataOnMachine,
 ): string {
   const items = {
     mapreduce: tasks.map(({ task, is }) => `${task} ${is}`),
@@ -44,7 +48,7 @@ type Lines = readonly [first: string, second: string]
  */
 export function describeLayerStatuses(model: WholeStackViewModel): Readonly<Record<WholeStackLayer, Lines>> {
   const { frame, config, machines, request } = model
-  const { master, client } = mapReduceLayerOf(frame)
+  const { master, client } = getMapReduceClusterInStack(frame)
   const { job } = master
   const live = machines.filter(({ isUp }) => isUp)
   const copies = live.flatMap(({ blocks }) => blocks)
@@ -88,7 +92,7 @@ export function describeLayerStatuses(model: WholeStackViewModel): Readonly<Reco
 function describeCurrentTask({ currentTask, machines }: WholeStackViewModel): Partial<Record<WholeStackLayer, Lines>> {
   if (currentTask === undefined) return {}
   const { task, machine, block } = currentTask
-  const own = machines.find(({ name }) => name === machine) as MachineContents
+  const own = machines.find(({ name }) => name === machine) as LayerDataOnMachine
   const hosts = machines.filter(({ isUp, blocks }) => isUp && blocks.includes(block ?? '')).map(({ name }) => name)
   const isLocal = hosts.includes(machine)
   return {

@@ -1,7 +1,7 @@
 import { useMemo } from 'react'
 import { useView } from '../../../store/view.ts'
 import { useWholeStackRun } from '../typedRun.ts'
-import { machineHostingNode } from './layerNodes.ts'
+import { findMachineOfNode } from './layerNodes.ts'
 import { machineOutagesOf } from './outages.ts'
 import { buildWholeStackViewModel, type WholeStackViewModel } from './stackViewModel.ts'
 
@@ -16,7 +16,7 @@ export function useStackViewModel(): WholeStackViewModel | undefined {
     if (!scenario || !frame || !recording) return undefined
     const { config } = scenario
     const past = machineOutagesOf(recording).filter(({ crashStep }) => crashStep.index <= frame.cursor)
-    const outage = past.findLast(({ machine }) => machine === machineHostingNode(chosen, config)) ?? past.at(-1)
+    const outage = past.findLast(({ machine }) => machine === findMachineOfNode(chosen, config)) ?? past.at(-1)
     return buildWholeStackViewModel(frame, config, outage)
   }, [frame, scenario, recording, chosen])
 }

@@ -7,17 +7,17 @@ import {
 import { useSelectedNode } from '../../../ui/hooks/useSelectedNode.ts'
 import { InspectorField, NodeInspector } from '../../../ui/panes/NodeInspector.tsx'
 import { ValueDiff } from '../../../ui/panes/ValueDiff.tsx'
-import { StackActions } from '../components/StackActions.tsx'
+import { StackActionBar } from '../components/StackActionBar.tsx'
 import {
+  findMachineOfNode,
   layerOfNode,
   MASTER_NODE_BY_LAYER,
-  machineHostingNode,
   nodeOfLayerOnMachine,
   STACK_LAYER_TITLES,
 } from '../model/layerNodes.ts'
 import { describeLayerOnMachine, describeLayerStatuses } from '../model/statusText.ts'
 import { useStackViewModel } from '../model/useStackViewModel.ts'
-import { stackNodeActions } from '../nodeActions.ts'
+import { buildStackNodeMenu } from '../nodeActions.ts'
 
 /**
  * For each layer: the title of its row in the inspector, and the names of two state fields. The "Why?" button shows the
@@ -37,15 +37,15 @@ export function StackStatePane() {
   const node = useSelectedNode() ?? MAPREDUCE_CLIENT
   if (model === undefined) return null
   const { frame, config, machines } = model
-  const machine = machines.find(({ name }) => name === machineHostingNode(node, config))
+  const machine = machines.find(({ name }) => name === findMachineOfNode(node, config))
   const layer = layerOfNode(node)
   return (
     <NodeInspector
       address={node}
       tone={machine?.isUp === false ? 'down' : 'plain'}
       statusText={STACK_LAYER_TITLES[layer]}
-      actions={stackNodeActions(node, model).slice(0, 1)}
-      smallScreenActions={<StackActions model={model} />}
+      actions={buildStackNodeMenu(node, model).slice(0, 1)}
+      smallScreenActions={<StackActionBar model={model} />}
       below={!machine && <p>{describeLayerStatuses({ ...model, currentTask: undefined })[layer].join(', ')}.</p>}
     >
       {machine &&

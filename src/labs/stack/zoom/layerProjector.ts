@@ -1,13 +1,13 @@
-import { isEventOfOtherSubprotocol, SubprotocolProjection } from '../../../narration/stack/subprotocolProjection.ts'
 import type { StepEvent } from '../../../engine/kernel/observer.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { Recording } from '../../../engine/record/recording.ts'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import type { AnyProtocol } from '../../../narration/registry.ts'
-import { NARRATED_LAYERS } from '../../../narration/stack/layers.ts'
+import { NARRATED_PROTOCOLS_BY_LAYER } from '../../../narration/stack/layers.ts'
 import { narratedWholeStackProtocol } from '../../../narration/stack/protocol.ts'
-import { HDFS_LISTING } from '../../../protocols/mapreduce/listing.ts'
+import { isEventOfOtherSubprotocol, SubprotocolProjection } from '../../../narration/stack/subprotocolProjection.ts'
 import { cacheByIdentity } from '../../../protocols/collections.ts'
+import { HDFS_PSEUDOCODE } from '../../../protocols/mapreduce/listing.ts'
 import { MAPREDUCE_CLIENT } from '../../../protocols/mapreduce/state.ts'
 import { STORE_CLIENT_ADDRESS, SUBPROTOCOLS_BY_NAME } from '../../../protocols/stack/addresses.ts'
 import { formatRequestBetweenLayers, type RequestBetweenLayers } from '../../../protocols/stack/layerRequests.ts'
@@ -32,7 +32,7 @@ const isHdfsInput = (input: unknown): boolean =>
  */
 export function createLayerRunExtractor(layer: WholeStackLayer): (full: LoadedRun) => LoadedRun {
   const name = subprotocolOfLayer(layer)
-  const lab = NARRATED_LAYERS[name]
+  const lab = NARRATED_PROTOCOLS_BY_LAYER[name]
   const share = { part: SUBPROTOCOLS_BY_NAME[name], ...(layer === 'hdfs' && { has: isHdfsInput }) }
   const protocol: AnyProtocol = {
     ...(narratedWholeStackProtocol as AnyProtocol),
@@ -56,7 +56,7 @@ export function createLayerRunExtractor(layer: WholeStackLayer): (full: LoadedRu
   const scenarioOf = cacheByIdentity((full: Scenario) => layerScenario(full, layer))
   const treeOf = cacheByIdentity((full: BranchTree) => full.mapScenarios(scenarioOf))
   const listingOf = cacheByIdentity((full: Scenario) => [
-    ...new Set([...pseudocodeForSubprotocol(full, name), ...(name === 'mapreduce' ? HDFS_LISTING : [])]),
+    ...new Set([...pseudocodeForSubprotocol(full, name), ...(name === 'mapreduce' ? HDFS_PSEUDOCODE : [])]),
   ])
   return cacheByIdentity((full: LoadedRun) => ({
     ...full,

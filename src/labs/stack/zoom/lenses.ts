@@ -7,8 +7,8 @@ import {
   type WholeStackLayer,
 } from '../../../protocols/stack/layers.ts'
 import { nodesOnMachine } from '../../../protocols/stack/parts.ts'
-import { LAYER_HEALTH_PROPERTIES, wholeStackProperties } from '../../../protocols/stack/properties.ts'
-import type { ProtocolLayerView } from '../../../store/layerLens.ts'
+import { HEALTH_PROPERTY_NAME_BY_LAYER, wholeStackProperties } from '../../../protocols/stack/properties.ts'
+import type { SingleLayerViewOfStackRun } from '../../../store/layerLens.ts'
 import type { LoadedRun } from '../../../store/session/openRun.ts'
 import { STACK_LAYER_TITLES, subprotocolOfLayer } from '../model/layerNodes.ts'
 import { createLayerRunExtractor } from './layerProjector.ts'
@@ -18,7 +18,7 @@ import { createLayerRunExtractor } from './layerProjector.ts'
  * quorum lab's Sizes and Staleness panes are left out, because they only work for a store that runs by itself.
  */
 const LENS_CONTENTS: Readonly<
-  Record<WholeStackLayer, Pick<ProtocolLayerView, 'panes'> & { readonly alsoChecks?: string }>
+  Record<WholeStackLayer, Pick<SingleLayerViewOfStackRun, 'panes'> & { readonly alsoChecks?: string }>
 > = {
   mapreduce: { panes: ['Code', 'Word', 'Master'] },
   mesos: { panes: ['Code', 'Shares', 'State'], alsoChecks: 'NoAgentOverCapacity' },
@@ -27,27 +27,29 @@ const LENS_CONTENTS: Readonly<
   quorum: { panes: ['Code', 'State', 'History'], alsoChecks: 'FreshReads' },
 }
 
-export const SINGLE_LAYER_VIEWS: readonly ProtocolLayerView[] = WHOLE_STACK_LAYERS.map((id): ProtocolLayerView => {
-  const { alsoChecks, ...shown } = LENS_CONTENTS[id]
-  const lab = subprotocolOfLayer(id)
-  return {
-    ...shown,
-    id,
-    title: STACK_LAYER_TITLES[id],
-    lab,
-    part: SUBPROTOCOLS_BY_NAME[lab],
-    hidden: wholeStackProperties.properties
-      .map(({ name }) => name)
-      .filter((name) => name !== LAYER_HEALTH_PROPERTIES[id] && name !== alsoChecks),
-    hasBars: id === 'mapreduce',
-    all: () => SINGLE_LAYER_VIEWS,
-    project: createLayerRunExtractor(id),
-    actionsAt: (node, whole) => actionsAt(SUBPROTOCOLS_BY_NAME[lab].toGlobal(node), whole),
-  }
-})
+export const SINGLE_LAYER_VIEWS: readonly SingleLayerViewOfStackRun[] = WHOLE_STACK_LAYERS.map(
+  (id): SingleLayerViewOfStackRun => {
+    const { alsoChecks, ...shown } = LENS_CONTENTS[id]
+    const lab = subprotocolOfLayer(id)
+    return {
+      ...shown,
+      id,
+      title: STACK_LAYER_TITLES[id],
+      lab,
+      part: SUBPROTOCOLS_BY_NAME[lab],
+      hidden: wholeStackProperties.properties
+        .map(({ name }) => name)
+        .filter((name) => name !== HEALTH_PROPERTY_NAME_BY_LAYER[id] && name !== alsoChecks),
+      hasBars: id === 'mapreduce',
+      all: () => SINGLE_LAYER_VIEWS,
+      project: createLayerRunExtractor(id),
+      actionsAt: (node, whole) => actionsAt(SUBPROTOCOLS_BY_NAME[lab].toGlobal(node), whole),
+    }
+  },
+)
 
 /** Returns the menu action for a node: crash or recover the whole machine that the node runs on. */
-function actionsAt(address: Address, { frame }: LoadedRun): ReturnType<ProtocolLayerView['actionsAt']> {
+function actionsAt(address: Address, { frame }: LoadedRun): ReturnType<SingleLayerViewOfStackRun['actionsAt']> {
   const node = machineNamesInWorld(frame).find((machine) => nodesOnMachine(machine).includes(address))
   if (node === undefined) return []
   const [label, verb] = isMachineUp(frame, node) ? ['Crash', 'crash'] : ['Recover', 'recover']

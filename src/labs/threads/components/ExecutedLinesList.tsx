@@ -3,7 +3,7 @@ import { useElementSize } from '../../../ui/hooks/useElementSize.ts'
 import { ColumnHeaderRow } from '../../../ui/page/tableRows.tsx'
 import tiles from '../interleavings/InterleavingList.module.css'
 import type { ThreadsViewModel } from '../model/threadsViewModel.ts'
-import { findOnlySharedVariable, threadTraceRows } from '../model/traceRows.ts'
+import { findOnlySharedVariable, listExecutedThreadLines } from '../model/traceRows.ts'
 import styles from './ExecutedLinesList.module.css'
 
 /** The heights of one table row and of the headings, in em. They must match ExecutedLinesList.module.css. */
@@ -18,7 +18,7 @@ export function ExecutedLinesList({ picture }: { picture: ThreadsViewModel }) {
     if (size === undefined || box.current === null) return
     setHeightInEm(size.height / Number.parseFloat(getComputedStyle(box.current).fontSize))
   }, [size])
-  const rows = threadTraceRows(picture, Math.max(1, Math.floor((heightInEm - HEAD_HEIGHT) / ROW_HEIGHT)))
+  const rows = listExecutedThreadLines(picture, Math.max(1, Math.floor((heightInEm - HEAD_HEIGHT) / ROW_HEIGHT)))
   const variable = findOnlySharedVariable(picture)
   const { threads } = picture.survey.code
   return (

@@ -8,7 +8,7 @@ import {
   ORIGIN_POINT,
   padRect,
   pointOnCurve,
-  rectAround,
+  rectCenteredAt,
 } from '../../../scene/graphics/geometry.ts'
 import {
   type CenteredBox,
@@ -17,7 +17,7 @@ import {
   type ThreadsLayout,
 } from '../layout/threadsLayout.ts'
 import {
-  formatSharedValue,
+  formatSharedObjectValue,
   formatThreadLocals,
   THREAD_PHASE_LABELS,
   type ThreadsViewModel,
@@ -27,7 +27,7 @@ import styles from './figure.module.css'
 import { threadCssClasses, WaitForGraphArrow } from './threadShapes.tsx'
 
 const centeredRect = ({ width, height }: CenteredBox, padding = 0) =>
-  padRect(rectAround(ORIGIN_POINT, width, height), padding)
+  padRect(rectCenteredAt(ORIGIN_POINT, width, height), padding)
 
 interface ThreadsFigureProps {
   picture: ThreadsViewModel
@@ -94,7 +94,7 @@ function SharedMemoryFigure({ picture, plan, chosen }: ThreadsFigureProps) {
       })}
       {[...plan.cells].map(([name, spot]) => {
         const kind = survey.code.shared[name]?.kind as string
-        const text = formatSharedValue(survey, name)
+        const text = formatSharedObjectValue(survey, name)
         const isChanged = lastAccess?.on === name && lastAccess.op !== 'read' && !lastAccess.answer.waits
         const isRaced = race?.on === name
         return (
@@ -184,7 +184,7 @@ function AccessArrow({ thread, cell, used: { op, value = 0, answer } }: AccessAr
     <g className={styles.use}>
       <path d={curveToSvgPath(way)} markerEnd="url(#head-message)" />
       <g transform={`translate(${formatSvgPoint(pointOnCurve(way, op === 'read' ? 0.6 : 0.4))})`}>
-        <rect {...rectAround(ORIGIN_POINT, width, 24)} rx={12} />
+        <rect {...rectCenteredAt(ORIGIN_POINT, width, 24)} rx={12} />
         <text className={styles.code} dy="0.35em">
           {text}
         </text>

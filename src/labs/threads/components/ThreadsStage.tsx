@@ -4,14 +4,18 @@ import type { ThreadsMessage } from '../../../protocols/threads/state.ts'
 import { formatThreadsMessage } from '../../../protocols/threads/text.ts'
 import {
   candidatePositionsAlongPaths,
-  type DrawnMessage,
+  type MessageDrawingModel,
   placeMessages,
 } from '../../../scene/graphics/messagePlacement.ts'
 import { visibleMessages } from '../../../scene/visibleMessages.ts'
 import { useSession } from '../../../store/session/session.ts'
 import { useView } from '../../../store/view.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
-import { type FigureSizingRule, type FigureSpace, useFigureSpace } from '../../../ui/stage/fitFigure.ts'
+import {
+  type FigureSizingRule,
+  type SpaceAvailableToFigure,
+  useSpaceAvailableToFigure,
+} from '../../../ui/stage/fitFigureIntoStage.ts'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
 import { isAtEndOfRun } from '../../../ui/stage/SummaryCardContainer.tsx'
 import { DataTable, TableView } from '../../../ui/stage/TableView.tsx'
@@ -20,9 +24,9 @@ import { PhoneViewMenu } from '../../../ui/stage/ViewMenu.tsx'
 import { InterleavingList } from '../interleavings/InterleavingList.tsx'
 import { type CenteredBox, curveBetweenShapes, layOutThreads, type ThreadsLayout } from '../layout/threadsLayout.ts'
 import type { ThreadsViewModel } from '../model/threadsViewModel.ts'
-import { describeThreadStatus, formatSharedValue, formatThreadLocals } from '../model/threadsViewModel.ts'
+import { describeThreadStatus, formatSharedObjectValue, formatThreadLocals } from '../model/threadsViewModel.ts'
 import { useThreadsViewModel } from '../model/useThreadsViewModel.ts'
-import { runNextLineOfThread, scheduleThreadsRandomly, threadMenuItems } from '../scheduling.ts'
+import { buildThreadMenu, runNextLineOfThread, scheduleThreadsRandomly } from '../scheduling.ts'
 import { ExecutedLinesList } from './ExecutedLinesList.tsx'
 import { ThreadsFigure } from './ThreadsFigure.tsx'
 import styles from './ThreadsStage.module.css'
@@ -57,7 +61,7 @@ const SIZING: FigureSizingRule = ({ presenting, pageZoom, isPhone, margin }) => 
  * before zooming, and `side` is in screen pixels. A narrow stage has no side panel.
  */
 function divideSpace(
-  { zoom, origin, width, height }: FigureSpace,
+  { zoom, origin, width, height }: SpaceAvailableToFigure,
   stageWidth: number,
   presenting: boolean,
   hasSide: boolean,
@@ -83,7 +87,7 @@ function Stage({ picture }: { picture: ThreadsViewModel }) {
   )
   const stage = useStage(switches)
   const { size, chosen, toggles } = stage
-  const space = useFigureSpace(stage, SIZING)
+  const space = useSpaceAvailableToFigure(stage, SIZING)
   const showsInterleavings = !isChallenge && toggles.orders
   const drawn = useMemo(() => {
     if (size === undefined || toggles.table) return undefined
@@ -98,7 +102,7 @@ function Stage({ picture }: { picture: ThreadsViewModel }) {
       label={`${code.program.title}, ${code.threads.length} threads`}
       ids={code.threads}
       menuTitle={(name) => `Thread ${name}`}
-      menuOf={(name) => threadMenuItems(survey, name as string)}
+      menuOf={(name) => buildThreadMenu(survey, name as string)}
       staticShapes={
         drawn && (
           <g transform={`scale(${space.zoom})`} data-key-object>
@@ -172,7 +176,7 @@ function ThreadsTables({ survey }: { survey: ThreadsSnapshot }) {
         rows={Object.entries(survey.code.shared).map(([name, { kind }]) => [
           name,
           kind === 'tally' ? 'count' : kind,
-          formatSharedValue(survey, name),
+          formatSharedObjectValue(survey, name),
           survey.memory.cells[name]?.queue.join(', ') ?? '',
         ])}
       />
@@ -181,7 +185,11 @@ function ThreadsTables({ survey }: { survey: ThreadsSnapshot }) {
 }
 
 /** Lays out the messages in flight, in screen pixels. */
-function layOutThreadMessages({ frame }: ThreadsViewModel, { nodes }: ThreadsLayout, zoom: number): DrawnMessage[] {
+function layOutThreadMessages(
+  { frame }: ThreadsViewModel,
+  { nodes }: ThreadsLayout,
+  zoom: number,
+): MessageDrawingModel[] {
   const onScreen = (name: string): CenteredBox => {
     const { x, y, width, height } = nodes.get(name) as CenteredBox
     return { x: x * zoom, y: y * zoom, width: width * zoom, height: height * zoom }

@@ -4,17 +4,17 @@ import type { Address } from '../../../engine/kernel/role.ts'
 import { Recorder } from '../../../engine/record/recorder.ts'
 import { formatThreadsOutcome } from '../../../narration/threads/outcomeText.ts'
 import { narratedThreadsProtocol } from '../../../narration/threads/protocol.ts'
-import { programSetupOf, ThreadProgramCode } from '../../../protocols/threads/code.ts'
+import { ConfiguredThreadProgram, programSetupOf } from '../../../protocols/threads/code.ts'
 import { parseThreadsOutcome } from '../../../protocols/threads/releasedCodes.ts'
 import { useView } from '../../../store/view.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { threadTurnsOf } from '../model/threadsViewModel.ts'
-import { applyInterleaving } from '../scheduling.ts'
+import { rerunWithInterleaving } from '../scheduling.ts'
 import type { ThreadsRun, ThreadsScenario } from '../typedRun.ts'
 import { useThreadsRun } from '../typedRun.ts'
 import styles from './InterleavingList.module.css'
 import { ReachableStatesChart } from './ReachableStatesChart.tsx'
-import { MAX_THREAD_STATES_TO_EXPLORE, useInterleavings } from './useInterleavings.ts'
+import { MAX_THREAD_STATES_TO_EXPLORE, useInterleavingCounts } from './useInterleavingCounts.ts'
 
 const PERCENT = new Intl.NumberFormat('en', { style: 'percent', maximumSignificantDigits: 3 })
 
@@ -29,7 +29,7 @@ export function InterleavingList() {
 }
 
 function InterleavingCounts({ opened }: { opened: ThreadsRun }) {
-  const { all, states } = useInterleavings(opened.scenario)
+  const { all, states } = useInterleavingCounts(opened.scenario)
   const setToggle = useView((view) => view.setToggle)
   const isTooLarge = states > MAX_THREAD_STATES_TO_EXPLORE
   return (
@@ -123,7 +123,7 @@ function ResultHeader({
         <Button
           data-control
           aria-label={`Show an interleaving with this result: ${outcome}`}
-          onClick={() => applyInterleaving(orders[0] ?? [])}
+          onClick={() => rerunWithInterleaving(orders[0] ?? [])}
         >
           Show example
         </Button>
@@ -134,7 +134,7 @@ function ResultHeader({
 
 /** Runs an interleaving and returns one tile for each line that it executes. */
 function tilesOf(scenario: ThreadsScenario, order: readonly Address[]) {
-  const code = ThreadProgramCode.of(programSetupOf(scenario))
+  const code = ConfiguredThreadProgram.of(programSetupOf(scenario))
   const recorder = new Recorder(narratedThreadsProtocol, {
     ...scenario,
     actions: order.map((node) => ({ do: 'run', node })),
@@ -166,7 +166,7 @@ function InterleavingRow({ scenario, order, taken, isShown }: InterleavingRowPro
       aria-pressed={isShown}
       aria-label={description}
       title={description}
-      onClick={() => applyInterleaving(order)}
+      onClick={() => rerunWithInterleaving(order)}
     >
       {tiles.map(({ name, thread }, i) => (
         <i key={i} className={thread === 0 ? styles.first : styles.second}>

@@ -1,7 +1,7 @@
 import { range, sum } from 'd3-array'
 import { memo } from 'react'
 import type { InterleavingSummary } from '../../../engine/checker/interleavings.ts'
-import { crossPath } from '../../../scene/graphics/geometry.ts'
+import { createCrossMarkSvgPath } from '../../../scene/graphics/geometry.ts'
 import styles from './InterleavingList.module.css'
 
 const [WIDTH, HEIGHT, MARGIN, PITCH] = [340, 170, 10, 6]
@@ -25,7 +25,7 @@ export const ReachableStatesChart = memo(function StateDots({ all: { levels, sta
             level.wrong > 0 && (
               <g key={i} className={styles.end}>
                 <circle cx={xOf(i)} cy={HEIGHT / 2} r={8} />
-                <path d={crossPath({ x: xOf(i), y: HEIGHT / 2 }, 3)} />
+                <path d={createCrossMarkSvgPath({ x: xOf(i), y: HEIGHT / 2 }, 3)} />
               </g>
             ),
         )}

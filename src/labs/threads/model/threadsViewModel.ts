@@ -79,7 +79,7 @@ export function formatThreadLocals({ state: { locals, inbox } }: ThreadStatus): 
 }
 
 /** Formats the current value of a shared variable, lock, condition variable or barrier. */
-export function formatSharedValue({ code, memory }: ThreadsSnapshot, name: string): string {
+export function formatSharedObjectValue({ code, memory }: ThreadsSnapshot, name: string): string {
   const { value = 0, holder, queue = [] } = memory.cells[name] ?? {}
   switch (code.shared[name]?.kind) {
     case 'lock':

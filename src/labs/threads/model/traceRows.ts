@@ -8,7 +8,7 @@ import {
 import { lastStepOfCodeLine, type ThreadsViewModel, threadTurnsOf } from './threadsViewModel.ts'
 
 /** A line that a thread has run. */
-export interface ThreadTraceRow {
+export interface ExecutedThreadLine {
   /** The position in the interleaving, starting at 1. */
   readonly number: number
   readonly thread: string
@@ -26,7 +26,7 @@ export function findOnlySharedVariable({ survey }: ThreadsViewModel): string | u
 }
 
 /** Returns the last `count` lines that the threads have run up to the frame. */
-export function threadTraceRows(model: ThreadsViewModel, count: number): ThreadTraceRow[] {
+export function listExecutedThreadLines(model: ThreadsViewModel, count: number): ExecutedThreadLine[] {
   const { recording, cursor } = model.frame
   const variable = findOnlySharedVariable(model)
   const steps = integersBetween(1, cursor).map((index) => recording.step(index) as Step<ThreadsNodeState>)

@@ -1,4 +1,4 @@
-import { programSetupOf, THREAD_PROGRAMS, ThreadProgramCode } from '../../../protocols/threads/code.ts'
+import { ConfiguredThreadProgram, programSetupOf, THREAD_PROGRAMS } from '../../../protocols/threads/code.ts'
 import {
   MAX_THREAD_ROUNDS,
   THREAD_PROGRAM_NAMES,
@@ -30,7 +30,7 @@ function edit(description: string, change: (config: ThreadsConfig) => ThreadsCon
     const { scheduler } = recording.stateAt(SHARED_MEMORY_ADDRESS, recording.length) as SharedMemoryState
     const config = change({ ...before, scheduler })
     if (config.program !== before.program) return { ...old, config, actions: [], without: [] }
-    const { threads } = ThreadProgramCode.of(programSetupOf({ config }))
+    const { threads } = ConfiguredThreadProgram.of(programSetupOf({ config }))
 
     // A timer fires whenever a thread is scheduled.
     const actions = old.actions.every(({ at_step }) => at_step === undefined)
@@ -79,7 +79,7 @@ export function ThreadsParameters() {
           onChange={(threads) => edit(noun, (old) => ({ ...old, threads }))}
         />
       )}
-      {ThreadProgramCode.of(setup).routines.some(({ rounds }) => rounds !== undefined) && (
+      {ConfiguredThreadProgram.of(setup).routines.some(({ rounds }) => rounds !== undefined) && (
         <NumberStepper
           label="Rounds"
           title="How many times each thread repeats its work"

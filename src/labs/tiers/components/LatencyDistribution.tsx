@@ -3,11 +3,11 @@ import { formatCount } from '../../../engine/text/plural.ts'
 import { type MultiTierLoadTestStats, slowRequestProbability } from '../../../experiments/tiers/loadTest.ts'
 import { SLOW_REPLY_THRESHOLD_ms } from '../../../protocols/tiers/latencies.ts'
 import { formatChartNumber } from '../../../ui/chart/chartModel.ts'
-import type { TiersLayout } from '../layout/tiersLayout.ts'
+import type { WebTiersLayout } from '../layout/tiersLayout.ts'
 import { useLoadTestGroupId, useLoadTests } from '../load-test/loadTestStore.ts'
 import { formatPercentOneDecimal } from '../model/text.ts'
 import styles from './figure.module.css'
-import type { TiersFigureProps } from './TiersNodes.tsx'
+import type { WebTiersFigureProps } from './WebTiersNodeShapes.tsx'
 
 const DOT = 4.4
 const BINS = 12
@@ -25,7 +25,7 @@ export function LoadTestLatencyDistribution({
   plan,
   hasDots,
   ...scale
-}: TiersFigureProps & Scale & { hasDots: boolean }) {
+}: WebTiersFigureProps & Scale & { hasDots: boolean }) {
   const slot = useLoadTestGroupId()
   const tallies = useLoadTests((all) => all[slot].tallies)
   const { xOf, span_ms } = scale
@@ -80,7 +80,7 @@ function summaryLines(
   { slow, answered, lost, hits, misses }: MultiTierLoadTestStats,
   name: string,
   note: string,
-  { isTiny }: TiersLayout,
+  { isTiny }: WebTiersLayout,
 ): string[] {
   const share =
     lost > 0

@@ -1,7 +1,7 @@
 import { group } from 'd3-array'
-import { TIERS_HEADER_HEIGHT } from '../layout/tiersLayout.ts'
+import { WEB_TIERS_HEADER_HEIGHT } from '../layout/tiersLayout.ts'
 import styles from './figure.module.css'
-import type { TiersFigureProps } from './TiersNodes.tsx'
+import type { WebTiersFigureProps } from './WebTiersNodeShapes.tsx'
 
 /**
  * The minimum width for showing both the "Reply time" heading and the user's total waiting time. In a narrower column,
@@ -9,7 +9,7 @@ import type { TiersFigureProps } from './TiersNodes.tsx'
  */
 const BOTH_HEADINGS_WIDTH = 230
 
-interface ReplyTimeBarsProps extends TiersFigureProps {
+interface ReplyTimeBarsProps extends WebTiersFigureProps {
   xOf(ms: number): number
 }
 
@@ -31,9 +31,9 @@ export function ReplyTimeBars({ picture: { waits, operation, elapsed_ms }, plan,
           </text>
         )}
       </g>
-      <path className={styles.rule} d={`M${xOf(0)} ${TIERS_HEADER_HEIGHT}V${plan.border - 6}`} />
+      <path className={styles.rule} d={`M${xOf(0)} ${WEB_TIERS_HEADER_HEIGHT}V${plan.border - 6}`} />
       {operation && (
-        <path className={styles.line} d={`M${xOf(elapsed_ms)} ${TIERS_HEADER_HEIGHT}V${plan.border - 6}`} />
+        <path className={styles.line} d={`M${xOf(elapsed_ms)} ${WEB_TIERS_HEADER_HEIGHT}V${plan.border - 6}`} />
       )}
       {[...group(waits, ({ shard }) => shard)].map(([shard, row]) => {
         const height = Math.min(14, (plan.pitch * 0.8) / row.length)

@@ -2,7 +2,7 @@ import type { CacheReplicaState } from '../../../protocols/tiers/messages.ts'
 import { getShardReplicas } from '../../../protocols/tiers/names.ts'
 import { CACHE_RESULT_LABELS } from '../model/text.ts'
 import styles from './figure.module.css'
-import type { TiersFigureProps } from './TiersNodes.tsx'
+import type { WebTiersFigureProps } from './WebTiersNodeShapes.tsx'
 
 const WIDTH = 44
 const RESULT_CLASSES: Record<string, string | undefined> = {
@@ -15,7 +15,7 @@ const RESULT_CLASSES: Record<string, string | undefined> = {
  * Shows beside each shard how full each replica's cache is, the result for the current request, and the number of
  * reads.
  */
-export function ShardCacheIndicators({ picture: { frame, config, waits, load }, plan }: TiersFigureProps) {
+export function ShardCacheIndicators({ picture: { frame, config, waits, load }, plan }: WebTiersFigureProps) {
   const height = Math.min(16, plan.pitch * 0.6) / config.replicas
   const hasLabels = plan.hasRowLabels && !plan.isNarrow
   return load.map((readCount, i) => {

@@ -1,15 +1,15 @@
 import type { Address } from '../../../engine/kernel/role.ts'
-import { formatTiersMessage, type TiersMessage } from '../../../protocols/tiers/messages.ts'
-import { rectAround } from '../../../scene/graphics/geometry.ts'
+import { formatWebTiersMessage, type WebTiersMessage } from '../../../protocols/tiers/messages.ts'
+import { rectCenteredAt } from '../../../scene/graphics/geometry.ts'
 import {
   candidatePositionsAlongPaths,
-  type DrawnMessage,
+  type MessageDrawingModel,
   placeMessages,
 } from '../../../scene/graphics/messagePlacement.ts'
 import type { RoundedPolyline } from '../../../scene/graphics/travelPath.ts'
 import { messagesByImportance } from '../../../scene/visibleMessages.ts'
-import type { TiersViewModel } from '../model/tiersViewModel.ts'
-import type { TiersLayout, TiersNodeBox } from './tiersLayout.ts'
+import type { WebTiersViewModel } from '../model/tiersViewModel.ts'
+import type { WebTiersLayout, WebTiersNodeBox } from './tiersLayout.ts'
 
 /**
  * With more messages than this, the least important are omitted. The bars for the reply times still cover all requests.
@@ -17,8 +17,8 @@ import type { TiersLayout, TiersNodeBox } from './tiersLayout.ts'
 const MAX_MESSAGES = 24
 
 /** Returns the path of a message. A reply follows its request's path in reverse. */
-export function tiersMessagePath(layout: TiersLayout, from: Address, to: Address): RoundedPolyline {
-  const [a, b] = [layout.nodeBoxes.get(from) as TiersNodeBox, layout.nodeBoxes.get(to) as TiersNodeBox]
+export function webTiersMessagePath(layout: WebTiersLayout, from: Address, to: Address): RoundedPolyline {
+  const [a, b] = [layout.nodeBoxes.get(from) as WebTiersNodeBox, layout.nodeBoxes.get(to) as WebTiersNodeBox]
   const isRequest = (a.depth - b.depth || a.x - b.x) < 0
   const corners = isRequest ? requestPath(layout, a, b) : requestPath(layout, b, a).reverse()
   return { corners: corners.map(([x, y]) => ({ x, y })) }
@@ -26,14 +26,14 @@ export function tiersMessagePath(layout: TiersLayout, from: Address, to: Address
 
 type Corner = readonly [x: number, y: number]
 
-function requestPath({ x, pitch, border }: TiersLayout, a: TiersNodeBox, b: TiersNodeBox): Corner[] {
+function requestPath({ x, pitch, border }: WebTiersLayout, a: WebTiersNodeBox, b: WebTiersNodeBox): Corner[] {
   const startX = a.x + a.width / 2 + 1
   const endX = b.x - b.width / 2 - 2
   const start: Corner = [startX, a.y]
   const end: Corner = [endX, b.y]
   const top = b.y - b.height / 2 - 2
   // The path runs between two rows, to avoid the other replicas and their labels.
-  const gapBelow = (replica: TiersNodeBox) => replica.y + Math.min(pitch / 2, 20)
+  const gapBelow = (replica: WebTiersNodeBox) => replica.y + Math.min(pitch / 2, 20)
   if (b.depth === 3) {
     if (endX < x.shards + 10) return [start, [x.shards - 20, b.y], end]
     return [start, [x.shards - 20, gapBelow(b)], [endX - 7, gapBelow(b)], [endX + 3, b.y + b.height / 4]]
@@ -57,15 +57,18 @@ function requestPath({ x, pitch, border }: TiersLayout, a: TiersNodeBox, b: Tier
 }
 
 /** Lays out the messages in flight. The most important message comes last, and only that message gets a label. */
-export function layOutTiersMessages({ frame }: TiersViewModel, layout: TiersLayout): DrawnMessage<RoundedPolyline>[] {
+export function layOutWebTiersMessages(
+  { frame }: WebTiersViewModel,
+  layout: WebTiersLayout,
+): MessageDrawingModel<RoundedPolyline>[] {
   const routes = messagesByImportance(frame)
     .slice(0, MAX_MESSAGES)
     .map(({ record, look }) => ({
       record,
       look,
-      label: formatTiersMessage(record.message as TiersMessage),
-      candidates: () => candidatePositionsAlongPaths([tiersMessagePath(layout, record.from, record.to)]),
+      label: formatWebTiersMessage(record.message as WebTiersMessage),
+      candidates: () => candidatePositionsAlongPaths([webTiersMessagePath(layout, record.from, record.to)]),
     }))
-  const obstacles = [...layout.nodeBoxes.values()].map((box) => rectAround(box, box.width, box.height))
+  const obstacles = [...layout.nodeBoxes.values()].map((box) => rectCenteredAt(box, box.width, box.height))
   return placeMessages(routes, { obstacles, maxLabels: 1 })
 }

@@ -1,5 +1,5 @@
 import type { Address } from '../../../engine/kernel/role.ts'
-import { TIERS_USERS, type TiersConfig } from '../../../protocols/tiers/config.ts'
+import { WEB_TIERS_USERS, type WebTiersConfig } from '../../../protocols/tiers/config.ts'
 import {
   BACKGROUND_JOBS_NODE,
   DATABASE_NODE,
@@ -13,20 +13,20 @@ import { clamp, type Point } from '../../../scene/graphics/geometry.ts'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
 
 /** The center and size of a node. */
-export interface TiersNodeBox extends Point, ElementSize {
+export interface WebTiersNodeBox extends Point, ElementSize {
   /** The node's position along a request's path, from 0 (users) to 4 (second tier). */
   readonly depth: number
 }
 
 /** The positions of everything in the figure. They do not depend on the step. */
-export interface TiersLayout extends ElementSize {
+export interface WebTiersLayout extends ElementSize {
   /** Whether the figure is too narrow for long labels. */
   readonly isNarrow: boolean
   /** Whether the figure is so narrow that even the bars that show the caches are hidden. */
   readonly isTiny: boolean
   /** Whether the rows are tall enough for text. */
   readonly hasRowLabels: boolean
-  readonly nodeBoxes: ReadonlyMap<Address, TiersNodeBox>
+  readonly nodeBoxes: ReadonlyMap<Address, WebTiersNodeBox>
   readonly pitch: number
   /** The y coordinate of the line between the tiers. */
   readonly border: number
@@ -35,9 +35,9 @@ export interface TiersLayout extends ElementSize {
   rowOf(shard: number): number
 }
 
-export const TIERS_HEADER_HEIGHT = 22
+export const WEB_TIERS_HEADER_HEIGHT = 22
 
-export function layOutTiers(config: TiersConfig, width: number, height: number): TiersLayout {
+export function layOutWebTiers(config: WebTiersConfig, width: number, height: number): WebTiersLayout {
   const isNarrow = width < 760
   const isTiny = width < 480
   const shaft = width * (isTiny ? 0.64 : 0.61)
@@ -45,13 +45,13 @@ export function layOutTiers(config: TiersConfig, width: number, height: number):
   const caches = shaft - (isTiny ? 4 : isNarrow ? 58 : 134)
   const shards = caches - config.replicas * step - 4
   const border = height - clamp(height * 0.3, 84, 150)
-  const pitch = Math.min(52, (border - TIERS_HEADER_HEIGHT - 6) / config.shards)
-  const middle = (TIERS_HEADER_HEIGHT + border - 6) / 2
+  const pitch = Math.min(52, (border - WEB_TIERS_HEADER_HEIGHT - 6) / config.shards)
+  const middle = (WEB_TIERS_HEADER_HEIGHT + border - 6) / 2
   const rowOf = (shard: number) => middle + (shard - (config.shards + 1) / 2) * pitch
-  const nodeBoxes = new Map<Address, TiersNodeBox>()
+  const nodeBoxes = new Map<Address, WebTiersNodeBox>()
   const size = isTiny ? 26 : 34
   const column = (names: readonly string[], x: number, depth: number) => {
-    const gap = Math.min(64, (border - TIERS_HEADER_HEIGHT) / 3.8)
+    const gap = Math.min(64, (border - WEB_TIERS_HEADER_HEIGHT) / 3.8)
     for (const [i, name] of names.entries())
       nodeBoxes.set(name, {
         x,
@@ -62,7 +62,7 @@ export function layOutTiers(config: TiersConfig, width: number, height: number):
       })
   }
   const webs = shards * (isNarrow && !isTiny ? 0.48 : 0.58)
-  column(TIERS_USERS, size / 2, 0)
+  column(WEB_TIERS_USERS, size / 2, 0)
   column([LOAD_BALANCER_NODE], (size / 2 + webs) / 2, 1)
   column(WEB_SERVER_NODES, webs, 2)
   for (const shard of rangeFromOne(config.shards))

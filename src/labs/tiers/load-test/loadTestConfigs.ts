@@ -1,7 +1,7 @@
 import type { World } from '../../../engine/kernel/world.ts'
 import { DATA_CENTER_NETWORK, type MultiTierLoadTestConfig } from '../../../experiments/tiers/loadTest.ts'
-import { createTiersConfig, TIERS_USERS } from '../../../protocols/tiers/config.ts'
-import type { TiersScenario } from '../typedRun.ts'
+import { createWebTiersConfig, WEB_TIERS_USERS } from '../../../protocols/tiers/config.ts'
+import type { WebTiersScenario } from '../typedRun.ts'
 
 /** The maximum number of shard reads in one load test. Simulating this many reads takes one or two seconds. */
 const MAX_SHARD_READS = 500_000
@@ -11,11 +11,11 @@ const MAX_SHARD_READS = 500_000
  * uses it.
  */
 export function loadTestsForScenario(
-  { network, seed, without = [], config }: TiersScenario,
+  { network, seed, without = [], config }: WebTiersScenario,
   world: World,
 ): MultiTierLoadTestConfig[] {
   const down = world.addresses.filter(
-    (name) => world.status(name) !== 'up' && !TIERS_USERS.some((user) => user === name),
+    (name) => world.status(name) !== 'up' && !WEB_TIERS_USERS.some((user) => user === name),
   )
   const requests = Math.min(10_000, Math.round(MAX_SHARD_READS / config.fanOut))
   const hedges = config.hedge_ms > 0 && config.replicas > 1 ? [0, config.hedge_ms] : [0]
@@ -23,12 +23,12 @@ export function loadTestsForScenario(
 }
 
 /** The two examples from Dean and Barroso 2013, "The Tail at Scale". */
-export const tailAtScaleLoadTests = (seed: number): MultiTierLoadTestConfig[] =>
+export const createLoadTestsFromTailPaper = (seed: number): MultiTierLoadTestConfig[] =>
   [
     { fanOut: 100, slow: 0.01, requests: 10_000 },
     { fanOut: 2000, slow: 0.0001, requests: 3000 },
   ].map(({ requests, ...values }) => ({
-    config: createTiersConfig({ ...values, shards: values.fanOut, replicas: 1, keys: 1 }),
+    config: createWebTiersConfig({ ...values, shards: values.fanOut, replicas: 1, keys: 1 }),
     network: DATA_CENTER_NETWORK,
     seed,
     requests,

@@ -1,7 +1,7 @@
 import { use } from 'react'
 import { create } from 'zustand'
 import type { MultiTierLoadTestConfig } from '../../../experiments/tiers/loadTest.ts'
-import { type ComparedRunName, ComparedRunNameContext } from '../../../store/compareSide.ts'
+import { type ComparedRunLetter, ComparedRunLetterContext } from '../../../store/compareSide.ts'
 import { isEmbedded } from '../../../store/embedded.ts'
 import { runWorkerTask } from '../../../store/worker/runWorkerTask.ts'
 import { type LoadTestProgress, runLoadTestsIncrementally } from './runLoadTests.ts'
@@ -11,10 +11,10 @@ import type { loadTestWorkerTask } from './worker.ts'
  * Identifies a group of load tests. `own` is for the open run, and `published` is for the examples from the paper "The
  * Tail at Scale". `A` and `B` are for the two sides of a comparison.
  */
-export type LoadTestGroupId = 'own' | 'published' | ComparedRunName
+export type LoadTestGroupId = 'own' | 'published' | ComparedRunLetter
 
 /** Returns the id of the group of load tests that the calling component's figure shows. */
-export const useLoadTestGroupId = (): LoadTestGroupId => use(ComparedRunNameContext) ?? 'own'
+export const useLoadTestGroupId = (): LoadTestGroupId => use(ComparedRunLetterContext) ?? 'own'
 
 const NONE: LoadTestProgress = { state: 'stopped', tallies: [] }
 

@@ -1,8 +1,8 @@
 import { formatCount } from '../../../engine/text/plural.ts'
-import type { TiersConfig } from '../../../protocols/tiers/config.ts'
-import type { TiersNodeState, VersionsByPageKey } from '../../../protocols/tiers/messages.ts'
+import type { WebTiersConfig } from '../../../protocols/tiers/config.ts'
+import type { VersionsByPageKey, WebTiersNodeState } from '../../../protocols/tiers/messages.ts'
 
-export const TIERS_ROLE_TITLES: Readonly<Record<TiersNodeState['role'], string>> = {
+export const WEB_TIERS_ROLE_TITLES: Readonly<Record<WebTiersNodeState['role'], string>> = {
   user: 'User',
   balancer: 'Load balancer',
   web: 'Web server',
@@ -18,26 +18,26 @@ export const CACHE_RESULT_LABELS = { hit: 'hit', old: 'stale', miss: 'miss', put
 export const formatPercentOneDecimal = (fraction: number): string =>
   Number.isFinite(fraction) ? `${(100 * fraction).toFixed(1)}%` : '–'
 
-export interface TiersInspectorField {
+export interface WebTiersInspectorField {
   readonly id: string
   readonly label: string
   readonly value: string | number
 }
 
-const field = (id: string, label: string, value: string | number): TiersInspectorField => ({ id, label, value })
+const field = (id: string, label: string, value: string | number): WebTiersInspectorField => ({ id, label, value })
 
 const listField = (id: string, label: string, items: readonly unknown[]) => field(id, label, items.join(', ') || 'none')
 
-function updatedField(versions: VersionsByPageKey): TiersInspectorField {
+function updatedField(versions: VersionsByPageKey): WebTiersInspectorField {
   const updated = Object.entries(versions).flatMap(([key, version]) => (version > 0 ? `key ${key} (v${version})` : []))
   return listField('updated', 'updated keys', updated)
 }
 
 /** Returns the fields that the inspector shows for a node. */
-export function getTiersInspectorFields(
-  state: TiersNodeState,
-  { cacheSize }: TiersConfig,
-): readonly TiersInspectorField[] {
+export function getWebTiersInspectorFields(
+  state: WebTiersNodeState,
+  { cacheSize }: WebTiersConfig,
+): readonly WebTiersInspectorField[] {
   switch (state.role) {
     case 'user':
       return []

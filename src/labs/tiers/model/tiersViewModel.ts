@@ -3,9 +3,9 @@ import type { Address } from '../../../engine/kernel/role.ts'
 import type { UserOperation } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { MessageRecord } from '../../../engine/record/step.ts'
-import type { TiersConfig } from '../../../protocols/tiers/config.ts'
-import type { TiersDatabaseState, TiersMessage, TiersNodeState } from '../../../protocols/tiers/messages.ts'
-import { getTiersCacheStats } from '../../../protocols/tiers/result.ts'
+import type { WebTiersConfig } from '../../../protocols/tiers/config.ts'
+import type { WebTiersDatabaseState, WebTiersMessage, WebTiersNodeState } from '../../../protocols/tiers/messages.ts'
+import { getWebTiersCacheStats } from '../../../protocols/tiers/result.ts'
 import { getDisplayedStepDetails } from '../../../scene/frameFocus.ts'
 
 /** The period during which a web server waits for one reply. Times are measured from the user's request. */
@@ -28,9 +28,9 @@ interface ShardReplyWait {
 /**
  * The data that the figure shows for a frame. It covers only the request or update that the current step belongs to.
  */
-export interface TiersViewModel {
-  readonly frame: Frame<TiersNodeState>
-  readonly config: TiersConfig
+export interface WebTiersViewModel {
+  readonly frame: Frame<WebTiersNodeState>
+  readonly config: WebTiersConfig
   readonly active: readonly Address[]
   readonly operation: UserOperation | undefined
   readonly elapsed_ms: number
@@ -41,7 +41,7 @@ export interface TiersViewModel {
 
 const operationIdOf = (input: unknown): unknown => Object(input).op
 
-export function buildTiersViewModel(frame: Frame<TiersNodeState>, config: TiersConfig): TiersViewModel {
+export function buildWebTiersViewModel(frame: Frame<WebTiersNodeState>, config: WebTiersConfig): WebTiersViewModel {
   const { operations, recording, cursor, last } = frame
   const operation = operations.find(({ id }) => id === operationIdOf(last?.input)) ?? operations.at(-1)
   const sent = recording.messages.filter(
@@ -56,12 +56,12 @@ export function buildTiersViewModel(frame: Frame<TiersNodeState>, config: TiersC
     active: getDisplayedStepDetails(frame).nodes.filter((name) => typeof name === 'string'),
     elapsed_ms: operation ? ((operation.returned_us ?? frame.now_us) - operation.invoked_us) / 1000 : 0,
     waits: waitsOf(frame, sent, operation?.invoked_us ?? 0),
-    load: getTiersCacheStats(frame).load,
+    load: getWebTiersCacheStats(frame).load,
   }
 }
 
-function waitsOf(frame: Frame<TiersNodeState>, sent: readonly MessageRecord[], start_us: number): ShardReplyWait[] {
-  const kindOf = ({ message }: MessageRecord) => (message as TiersMessage).kind
+function waitsOf(frame: Frame<WebTiersNodeState>, sent: readonly MessageRecord[], start_us: number): ShardReplyWait[] {
+  const kindOf = ({ message }: MessageRecord) => (message as WebTiersMessage).kind
   const shardOf = ({ message, to }: MessageRecord): number => Object(message).shard ?? Number.parseInt(String(to), 10)
   const reply = sent.find((item) => kindOf(item) === 'page' || kindOf(item) === 'ok')
   const bySender = group(sent, ({ from }) => from)
@@ -94,9 +94,9 @@ function waitsOf(frame: Frame<TiersNodeState>, sent: readonly MessageRecord[], s
   })
 }
 
-function cacheResultOf({ recording }: Frame<TiersNodeState>, record: MessageRecord): ShardReplyWait['found'] {
-  const message = record.message as TiersMessage
-  const { versions } = recording.stateAt('db', record.sentStep) as TiersDatabaseState
+function cacheResultOf({ recording }: Frame<WebTiersNodeState>, record: MessageRecord): ShardReplyWait['found'] {
+  const message = record.message as WebTiersMessage
+  const { versions } = recording.stateAt('db', record.sentStep) as WebTiersDatabaseState
   return message.kind === 'part' && message.version < (versions[message.key] ?? 0)
     ? 'old'
     : CACHE_RESULT_BY_KIND[message.kind]
@@ -106,7 +106,7 @@ function cacheResultOf({ recording }: Frame<TiersNodeState>, record: MessageReco
  * Maps the kind of a replica's first message to what happened in its cache. For example, `part` returns the data at
  * once, so it was a hit. `find` asks the index for the data, so it was a miss.
  */
-const CACHE_RESULT_BY_KIND: Partial<Record<TiersMessage['kind'], ShardReplyWait['found']>> = {
+const CACHE_RESULT_BY_KIND: Partial<Record<WebTiersMessage['kind'], ShardReplyWait['found']>> = {
   part: 'hit',
   find: 'miss',
   ack: 'put',

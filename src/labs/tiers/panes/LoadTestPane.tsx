@@ -3,7 +3,7 @@ import { formatChartNumber } from '../../../ui/chart/chartModel.ts'
 import { loadTestsForScenario } from '../load-test/loadTestConfigs.ts'
 import { useLoadTests } from '../load-test/loadTestStore.ts'
 import { formatPercentOneDecimal } from '../model/text.ts'
-import { useTiersRun } from '../typedRun.ts'
+import { useWebTiersRun } from '../typedRun.ts'
 import { LoadTestControls } from './LoadTestControls.tsx'
 import styles from './panes.module.css'
 
@@ -12,7 +12,7 @@ const MAX_LABELED_SHARDS = 12
 
 /** Shows the effect of thousands of requests on the caches, the shards and the second tier. */
 export function LoadTestPane() {
-  const run = useTiersRun()
+  const run = useWebTiersRun()
   const tally = useLoadTests(({ own }) => own.tallies.at(-1))
   return (
     run && (

@@ -1,7 +1,7 @@
 import { formatProbabilityAsOneInN } from '../../../protocols/tiers/parameters.ts'
 import { DiscreteValueSlider } from '../../../ui/controls/DiscreteValueSlider.tsx'
-import { editTiersSettings, minShardAndReplicaCounts } from '../edits.ts'
-import { useTiersRun } from '../typedRun.ts'
+import { editWebTiersSettings, minShardAndReplicaCounts } from '../edits.ts'
+import { useWebTiersRun } from '../typedRun.ts'
 import styles from './panes.module.css'
 
 const COUNTS = [1, 2, 3, 4, 6, 8, 12, 16, 32, 50, 100, 200]
@@ -40,11 +40,11 @@ const OTHER_SETTINGS: readonly Setting[] = [
 /** The slider for the number of shards per request. It is always visible, unlike the sliders in the settings menu. */
 export const FanOutSlider = () => <Sliders settings={[FAN_OUT]} />
 
-export const TiersSettingSliders = () => <Sliders settings={OTHER_SETTINGS} />
+export const WebTiersSettingSliders = () => <Sliders settings={OTHER_SETTINGS} />
 
 /** Shows one slider per setting. Moving a slider reruns both the scenario and the load test. */
 function Sliders({ settings }: { settings: readonly Setting[] }) {
-  const run = useTiersRun()
+  const run = useWebTiersRun()
   if (run === undefined) return null
   const minimums = minShardAndReplicaCounts(run.scenario)
   return (
@@ -62,7 +62,7 @@ function Sliders({ settings }: { settings: readonly Setting[] }) {
             stops={values}
             value={value}
             text={text(value)}
-            onChange={(to) => editTiersSettings(description, { [name]: to })}
+            onChange={(to) => editWebTiersSettings(description, { [name]: to })}
           />
         )
       })}

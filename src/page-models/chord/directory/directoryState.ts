@@ -3,12 +3,12 @@ import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { sortIdsAscending } from '../../../protocols/dht/identifiers.ts'
 
 /** The ring of CS162 slide 10 has m = 6 and eight nodes. */
-export const DIRECTORY_RING_SIZE = 64
+export const DIRECTORY_PAGE_ID_SPACE_SIZE = 64
 export const LECTURE_EXAMPLE_NODE_IDS: readonly DhtId[] = [4, 8, 15, 20, 32, 35, 44, 58]
 /** The example key of slide 10, which node 15 stores. */
 export const LECTURE_EXAMPLE_KEY: DhtId = 14
 
-export const DIRECTORY_KEY_COUNT_LIMITS = { min: 12, max: DIRECTORY_RING_SIZE, step: 4 } as const
+export const DIRECTORY_KEY_COUNT_LIMITS = { min: 12, max: DIRECTORY_PAGE_ID_SPACE_SIZE, step: 4 } as const
 const DIRECTORY_NODE_LIMITS = { min: 2, max: 16 } as const
 export const MAX_DIRECTORY_PAGE_SEED = 1_000_000
 /** The maximum number of joins and leaves on the page. It is far more than a user would step through. */
@@ -63,7 +63,7 @@ export interface DirectoryPageState {
 }
 
 /** The page starts with one join and one leave already entered, so that the user can step through them at once. */
-export const DEFAULT_DIRECTORY_STATE: DirectoryPageState = {
+export const DEFAULT_DIRECTORY_PAGE_STATE: DirectoryPageState = {
   part: 'keys',
   keys: {
     keys: 32,
@@ -79,7 +79,7 @@ export const DEFAULT_DIRECTORY_STATE: DirectoryPageState = {
 }
 
 /** Returns the nodes after the first `cursor` changes, in ascending order. */
-export function nodesAfterChanges(changes: readonly RingMembershipChange[], cursor: number): readonly DhtId[] {
+export function nodesAfterJoinsAndLeaves(changes: readonly RingMembershipChange[], cursor: number): readonly DhtId[] {
   return changes.slice(0, cursor).reduce(applyChange, LECTURE_EXAMPLE_NODE_IDS)
 }
 
@@ -93,7 +93,7 @@ function applyChange(nodes: readonly DhtId[], { do: verb, id }: RingMembershipCh
  */
 export function canApplyMembershipChange(nodes: readonly DhtId[], { do: verb, id }: RingMembershipChange): boolean {
   return verb === 'add'
-    ? id < DIRECTORY_RING_SIZE && !nodes.includes(id) && nodes.length < DIRECTORY_NODE_LIMITS.max
+    ? id < DIRECTORY_PAGE_ID_SPACE_SIZE && !nodes.includes(id) && nodes.length < DIRECTORY_NODE_LIMITS.max
     : nodes.includes(id) && nodes.length > DIRECTORY_NODE_LIMITS.min
 }
 
@@ -111,12 +111,12 @@ type ParsedDirectoryState = ParsedUrlState<DirectoryPageState>
 export const directoryPageUrlCodec = createUrlCodec(parseDirectoryState, formatDirectoryState)
 
 function parseDirectoryState(rest: string): ParsedDirectoryState {
-  if (rest === '') return { state: DEFAULT_DIRECTORY_STATE, errors: [] }
+  if (rest === '') return { state: DEFAULT_DIRECTORY_PAGE_STATE, errors: [] }
   const [part, ...values] = rest.split('/')
   if (part === 'keys') return parseKeysSection(values)
   if (part === 'queries') return parseQueriesSection(values)
   return {
-    state: DEFAULT_DIRECTORY_STATE,
+    state: DEFAULT_DIRECTORY_PAGE_STATE,
     errors: ['The link does not lead to any section of this page, so the first section is shown.'],
   }
 }
@@ -135,16 +135,16 @@ function parseKeysSection([count, seed, key, cursor, script = '', ...more]: read
     if (value === undefined) errors.push(`The ${name} in the link must be a number from ${min} to ${max}.`)
     return value ?? fallback
   }
-  const { keys } = DEFAULT_DIRECTORY_STATE
+  const { keys } = DEFAULT_DIRECTORY_PAGE_STATE
   const place = {
     keys: number('number of keys', count, DIRECTORY_KEY_COUNT_LIMITS.min, DIRECTORY_KEY_COUNT_LIMITS.max, keys.keys),
     seed: number('seed', seed, 0, MAX_DIRECTORY_PAGE_SEED, keys.seed),
-    key: number('key', key, 0, DIRECTORY_RING_SIZE - 1, keys.key),
+    key: number('key', key, 0, DIRECTORY_PAGE_ID_SPACE_SIZE - 1, keys.key),
   }
   const changes = parseChanges(script, errors)
   const at = number('step', cursor, 0, changes.length, 0)
   if (more.length > 0) errors.push('The link has extra text at the end, which was ignored.')
-  return { state: { ...DEFAULT_DIRECTORY_STATE, part: 'keys', keys: { ...place, changes, cursor: at } }, errors }
+  return { state: { ...DEFAULT_DIRECTORY_PAGE_STATE, part: 'keys', keys: { ...place, changes, cursor: at } }, errors }
 }
 
 /** Parses the joins and leaves, and stops at the first invalid change. */
@@ -172,7 +172,7 @@ function parseChanges(script: string, errors: string[]): readonly RingMembership
 
 function parseQueriesSection([power, design, state = 'none', ...more]: readonly string[]): ParsedDirectoryState {
   const errors: string[] = []
-  const { queries } = DEFAULT_DIRECTORY_STATE
+  const { queries } = DEFAULT_DIRECTORY_PAGE_STATE
   const exponent = parseInteger(power, LOG2_NODE_COUNT_LIMITS.min, LOG2_NODE_COUNT_LIMITS.max)
   if (exponent === undefined)
     errors.push(
@@ -188,5 +188,5 @@ function parseQueriesSection([power, design, state = 'none', ...more]: readonly 
     design: parsedDesign ?? queries.design,
     trouble: trouble ?? queries.trouble,
   }
-  return { state: { ...DEFAULT_DIRECTORY_STATE, part: 'queries', queries: parsed }, errors }
+  return { state: { ...DEFAULT_DIRECTORY_PAGE_STATE, part: 'queries', queries: parsed }, errors }
 }

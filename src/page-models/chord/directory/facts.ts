@@ -1,6 +1,6 @@
 import type { RunResultSnapshot } from '../../../engine/run/runFacts.ts'
 import { nodeByModuloHashing } from '../../../protocols/chord/keyAssignment.ts'
-import { SILENT_COMPUTATION } from '../../silentComputation.ts'
+import { NO_PROGRESS_OR_CANCEL } from '../../silentComputation.ts'
 import {
   directoryPageUrlCodec,
   type KeyPlacementState,
@@ -35,7 +35,7 @@ async function queryFacts({ power, design, trouble }: LookupMethodSectionState) 
   const results: Partial<Record<LookupMethod, object>> = {}
   for (const compared of LOOKUP_METHODS.slice(0, LOOKUP_METHODS.indexOf(design) + 1)) {
     const system = { design: compared, nodes: 2 ** power, trouble }
-    const { entries, steps, load, answered } = await measureLookupSystem(system, SILENT_COMPUTATION)
+    const { entries, steps, load, answered } = await measureLookupSystem(system, NO_PROGRESS_OR_CANCEL)
     results[compared] = { entries: entries.mean, steps: steps.mean, busiest: load.max, answered }
   }
   return results

@@ -1,7 +1,7 @@
 import { range } from 'd3-array'
 import { RandomStream } from '../../../engine/kernel/random.ts'
+import type { Sentence } from '../../../engine/record/stepNote.ts'
 import { changedValueInSentence, keyInSentence, nodeInSentence, say } from '../../../narration/sentence.ts'
-import { type Sentence } from '../../../engine/record/stepNote.ts'
 import {
   keysMovedByConsistentHashing,
   keysMovedByModuloHashing,
@@ -12,10 +12,10 @@ import { pickDistinctRandomIntegers } from '../../../protocols/dht/distinctInteg
 import { type DhtId, findKeyOwner, sortIdsAscending } from '../../../protocols/dht/identifiers.ts'
 import {
   canApplyMembershipChange,
-  DIRECTORY_RING_SIZE,
+  DIRECTORY_PAGE_ID_SPACE_SIZE,
   type KeyPlacementState,
   LECTURE_EXAMPLE_KEY,
-  nodesAfterChanges,
+  nodesAfterJoinsAndLeaves,
   type RingMembershipChange,
 } from './directoryState.ts'
 
@@ -40,15 +40,19 @@ export interface KeyPlacement {
 }
 
 /** Returns `count` distinct keys. The same seed gives the same keys. */
-export function generateDirectoryKeys(count: number, seed: number): readonly DhtId[] {
-  const others = pickDistinctRandomIntegers(count - 1, DIRECTORY_RING_SIZE - 1, new RandomStream(seed, 'workload'))
+export function generateExampleKeys(count: number, seed: number): readonly DhtId[] {
+  const others = pickDistinctRandomIntegers(
+    count - 1,
+    DIRECTORY_PAGE_ID_SPACE_SIZE - 1,
+    new RandomStream(seed, 'workload'),
+  )
   return sortIdsAscending([LECTURE_EXAMPLE_KEY, ...[...others].map((id) => (id < LECTURE_EXAMPLE_KEY ? id : id + 1))])
 }
 
 export function computeKeyPlacement({ keys: count, seed, changes, cursor }: KeyPlacementState): KeyPlacement {
-  const keys = generateDirectoryKeys(count, seed)
-  const after = nodesAfterChanges(changes, cursor)
-  const before = nodesAfterChanges(changes, Math.max(0, cursor - 1))
+  const keys = generateExampleKeys(count, seed)
+  const after = nodesAfterJoinsAndLeaves(changes, cursor)
+  const before = nodesAfterJoinsAndLeaves(changes, Math.max(0, cursor - 1))
   const made = changes[cursor - 1]
   // When the node count changes from M to M + 1 or back, `larger` is M + 1. Modulo hashing leaves only 1 / `larger` of
   // the keys in place, and consistent hashing moves only that fraction. For example, going from 8 to 9 nodes moves 8/9
@@ -72,8 +76,8 @@ export function pickRandomMembershipChange(
   { seed, changes, cursor }: KeyPlacementState,
   verb: RingMembershipChange['do'],
 ): RingMembershipChange | undefined {
-  const nodes = nodesAfterChanges(changes, cursor)
-  const candidates = range(DIRECTORY_RING_SIZE).map((id) => ({ do: verb, id }))
+  const nodes = nodesAfterJoinsAndLeaves(changes, cursor)
+  const candidates = range(DIRECTORY_PAGE_ID_SPACE_SIZE).map((id) => ({ do: verb, id }))
   const possible = candidates.filter((change) => canApplyMembershipChange(nodes, change))
   if (possible.length === 0) return undefined
   // The choice differs from step to step, but repeating a step gives the same choice.
@@ -82,8 +86,8 @@ export function pickRandomMembershipChange(
 }
 
 /** Formats the range of identifiers that a node owns, such as "[9, 15]". */
-export function formatHashRingRange(id: DhtId, nodes: readonly DhtId[]): string {
-  const [first, last] = ownedKeyRange(id, nodes, DIRECTORY_RING_SIZE)
+export function formatKeyRangeOfHashRingNode(id: DhtId, nodes: readonly DhtId[]): string {
+  const [first, last] = ownedKeyRange(id, nodes, DIRECTORY_PAGE_ID_SPACE_SIZE)
   return `[${first}, ${last}]`
 }
 
@@ -97,7 +101,7 @@ export function narrateKeyPlacement(
     return say`Modulo hashing puts ${keyInSentence(k)} on node ${nodeInSentence(nodeByModuloHashing(k, after.length))}. Consistent hashing puts it on node ${nodeInSentence(owner)}, the first node at or after identifier ${k}.`
   }
   // A no-break space keeps the range on one line.
-  const rangeText = formatHashRingRange(made.id, made.do === 'add' ? after : before).replace(' ', '\u00a0')
+  const rangeText = formatKeyRangeOfHashRingNode(made.id, made.do === 'add' ? after : before).replace(' ', '\u00a0')
   const [byModulo, onRing] = [modulo.moved.size, hashing.moved.size]
   const moduloClause = say`Modulo hashing moves ${changedValueInSentence(`${byModulo} of ${keys.length} keys`)}`
   if (made.do === 'add') {

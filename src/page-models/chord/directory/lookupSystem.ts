@@ -7,7 +7,7 @@ import { narratedChordProtocol } from '../../../narration/chord/protocol.ts'
 import {
   CENTRAL_DIRECTORY_ADDRESS,
   centralDirectoryBehavior,
-  centralDirectoryNodes,
+  createCentralDirectoryNodes,
 } from '../../../protocols/chord/centralDirectory.ts'
 import type { ChordConfig } from '../../../protocols/chord/config.ts'
 import { initialRingIdentifiers } from '../../../protocols/chord/initialNodes.ts'
@@ -61,7 +61,7 @@ export function buildLookupSystem({ design, nodes, trouble }: LookupSystemSpec):
   }
   const ids = initialRingIdentifiers(config, new RandomStream(SEED, 'workload'))
   if (design === 'directory') {
-    return assemble(centralDirectoryBehavior, centralDirectoryNodes(ids), ids, () => [nodes])
+    return assemble(centralDirectoryBehavior, createCentralDirectoryNodes(ids), ids, () => [nodes])
   }
   const scenario: Scenario = {
     schema: SCENARIO_SCHEMA_VERSION,

@@ -1,11 +1,13 @@
 import type { RunResultSnapshot } from '../../../engine/run/runFacts.ts'
-import { correctPercentageAt, measureLookupSuccessCurves, SUCCESS_CURVE_NODES } from './successCurves.ts'
+import { LOOKUP_SUCCESS_NODE_COUNT, measureLookupSuccessCurves, percentOfCorrectLookupsAt } from './successCurves.ts'
 import { lookupSuccessUrlCodec } from './urlState.ts'
 
 /** Computes the page's numbers. For example, `correct.10` is the percentage of correct lookups with 10 successors. */
 export async function computeLookupSuccessFacts(urlState: string): Promise<RunResultSnapshot> {
   const { crashed } = lookupSuccessUrlCodec.read(urlState)
   const curves = await measureLookupSuccessCurves()
-  const correct = Object.fromEntries(curves.map((curve) => [curve.successors, correctPercentageAt(curve, crashed)]))
-  return { nodes: SUCCESS_CURVE_NODES, crashed, correct }
+  const correct = Object.fromEntries(
+    curves.map((curve) => [curve.successors, percentOfCorrectLookupsAt(curve, crashed)]),
+  )
+  return { nodes: LOOKUP_SUCCESS_NODE_COUNT, crashed, correct }
 }

@@ -1,18 +1,18 @@
 import { buildChordTestRing } from '../../../experiments/chord/ChordTestRing.ts'
 import { createYieldToEventLoop } from '../../../experiments/experiment.ts'
-import { SILENT_COMPUTATION } from '../../silentComputation.ts'
+import { NO_PROGRESS_OR_CANCEL } from '../../silentComputation.ts'
 
-export const SUCCESS_CURVE_NODES = 1024
+export const LOOKUP_SUCCESS_NODE_COUNT = 1024
 /** The compared lengths k of the successor list. The longest is log₂ of the number of nodes (CS162 slide 30). */
 const SUCCESSOR_LIST_LENGTHS = [1, 3, 10] as const
-export const CRASHED_PERCENTAGES: readonly number[] = [0, 10, 20, 30, 40, 50, 60, 70]
+export const CRASHED_NODE_PERCENTAGES: readonly number[] = [0, 10, 20, 30, 40, 50, 60, 70]
 export const LOOKUPS_PER_CURVE_POINT = 200
 const SEED = 1
 
 /** The measurements for one length of the successor list. */
 export interface LookupSuccessCurve {
   readonly successors: number
-  /** The percentage of correct lookups for each entry of `CRASHED_PERCENTAGES`. */
+  /** The percentage of correct lookups for each entry of `CRASHED_NODE_PERCENTAGES`. */
   readonly correctPercentages: readonly number[]
 }
 
@@ -29,12 +29,12 @@ export function measureLookupSuccessCurves(): Promise<readonly LookupSuccessCurv
  * affect the later ones, because lookups never repair the ring.
  */
 async function measureCurve(successors: number): Promise<LookupSuccessCurve> {
-  const pause = createYieldToEventLoop(SILENT_COMPUTATION)
-  const nodes = { count: SUCCESS_CURVE_NODES, placement: 'random' } as const
+  const pause = createYieldToEventLoop(NO_PROGRESS_OR_CANCEL)
+  const nodes = { count: LOOKUP_SUCCESS_NODE_COUNT, placement: 'random' } as const
   const ring = await buildChordTestRing({ nodes, successors }, SEED, pause)
   const correctPercentages: number[] = []
-  for (const crashed of CRASHED_PERCENTAGES) {
-    const survivors = Math.round(SUCCESS_CURVE_NODES * (1 - crashed / 100))
+  for (const crashed of CRASHED_NODE_PERCENTAGES) {
+    const survivors = Math.round(LOOKUP_SUCCESS_NODE_COUNT * (1 - crashed / 100))
     await ring.crashRandomNodes(ring.live.length - survivors, pause)
     let correct = 0
     for (let i = 0; i < LOOKUPS_PER_CURVE_POINT; i++) {
@@ -48,6 +48,6 @@ async function measureCurve(successors: number): Promise<LookupSuccessCurve> {
 }
 
 /** Returns a curve's value, rounded down so that 100% means that every lookup was correct. */
-export function correctPercentageAt({ correctPercentages }: LookupSuccessCurve, crashed: number): number {
-  return Math.floor(correctPercentages[CRASHED_PERCENTAGES.indexOf(crashed)] as number)
+export function percentOfCorrectLookupsAt({ correctPercentages }: LookupSuccessCurve, crashed: number): number {
+  return Math.floor(correctPercentages[CRASHED_NODE_PERCENTAGES.indexOf(crashed)] as number)
 }

@@ -4,12 +4,12 @@ import { formatCount } from '../../../engine/text/plural.ts'
 import { configForFileWrite, type HdfsFileWrite, placeHdfsFile } from './fileWrite.ts'
 
 /** The simulated write stops after this many blocks, because further blocks would only repeat the same steps. */
-export const MAX_STEPPED_HDFS_BLOCKS = 64
+export const MAX_SIMULATED_HDFS_BLOCKS = 64
 
 const FILE = 'data.bin'
 
 /** Returns, for each part of the exercise's answer, an expression that finds the step of the run that shows it. */
-export const stepsOfFileWrite = (writer: string, blockCount: number) => ({
+export const stepSelectorsForFileWrite = (writer: string, blockCount: number) => ({
   start: `write @${writer}`,
   placement: `allocate ${writer}>namenode`,
   lastBlock: `allocated namenode>${writer}${blockCount > 1 ? ` #${blockCount}` : ''}`,
@@ -20,7 +20,7 @@ export const stepsOfFileWrite = (writer: string, blockCount: number) => ({
 /** Returns the scenario that writes the file or, if the file has too many blocks, its first blocks. */
 export function createFileWriteScenario(whole: HdfsFileWrite) {
   const { blockBytes, writer, datanodes } = whole
-  const fileBytes = Math.min(whole.fileBytes, MAX_STEPPED_HDFS_BLOCKS * blockBytes)
+  const fileBytes = Math.min(whole.fileBytes, MAX_SIMULATED_HDFS_BLOCKS * blockBytes)
   const { blockCount, lastBlockBytes, replicasPerBlock, storedBytes, blockAt } = placeHdfsFile({ ...whole, fileBytes })
   const [file, block, last, stored] = [fileBytes, blockBytes, lastBlockBytes, storedBytes].map(formatExactBinarySize)
   const written =
@@ -33,7 +33,7 @@ export function createFileWriteScenario(whole: HdfsFileWrite) {
     racks > 1
       ? `They are in ${racks} racks, so the block survives a rack failure.`
       : 'If their rack fails, the block is unavailable.'
-  const at = stepsOfFileWrite(writer, blockCount)
+  const at = stepSelectorsForFileWrite(writer, blockCount)
   return {
     schema: SCENARIO_SCHEMA_VERSION,
     lab: 'mapreduce',

@@ -1,6 +1,11 @@
 import { BYTES_PER_MB, formatExactBinarySize } from '../../../engine/text/binarySize.ts'
 import { integersBetween } from '../../../engine/text/collections.ts'
-import { invalidInput, type ParsedInput, quoteEntry, urlFieldFromParser } from '../../../engine/text/parsedInput.ts'
+import {
+  invalidInputResult,
+  type ParsedInput,
+  quoteUserInput,
+  urlFieldFromParser,
+} from '../../../engine/text/parsedInput.ts'
 import { binarySizeUnits, parsePastedNumber } from '../../../engine/text/pastedNumber.ts'
 import { createUrlCodecFromFields, type UrlField, urlChoiceField } from '../../../engine/text/urlCodec.ts'
 import { LARGE_FILE_LIMITS } from '../../../protocols/hdfs/largeFileLimits.ts'
@@ -22,22 +27,22 @@ export interface HdfsExerciseSettings extends Omit<HdfsFileWrite, 'datanodes'> {
 }
 
 /** Reads the size of a file or block, from 1 byte to `max`. A number without a unit is in MB. */
-export function parseSizeEntry(text: string, max: number): ParsedInput<number> {
+export function parseByteSizeInput(text: string, max: number): ParsedInput<number> {
   const entry = text.trim()
-  if (entry === '') return invalidInput('Enter a size, such as 300 MB.')
-  const quoted = quoteEntry(entry)
+  if (entry === '') return invalidInputResult('Enter a size, such as 300 MB.')
+  const quoted = quoteUserInput(entry)
   const parsed = parsePastedNumber(entry, binarySizeUnits(BYTES_PER_MB))
-  if (!parsed.ok) return invalidInput(`${quoted} is not a size. Use a number with B, KB, MB, GB or TB.`)
+  if (!parsed.ok) return invalidInputResult(`${quoted} is not a size. Use a number with B, KB, MB, GB or TB.`)
   const bytes = Math.round(parsed.value * BYTES_PER_MB)
-  if (bytes < 1) return invalidInput(`${quoted} is less than 1 byte.`)
-  if (bytes > max) return invalidInput(`${quoted} is above the limit of ${formatExactBinarySize(max)}.`)
+  if (bytes < 1) return invalidInputResult(`${quoted} is less than 1 byte.`)
+  if (bytes > max) return invalidInputResult(`${quoted} is above the limit of ${formatExactBinarySize(max)}.`)
   return { ok: true, value: bytes }
 }
 
-/** Formats a size so that `parseSizeEntry` returns the same number of bytes. */
-export function formatSizeEntry(bytes: number): string {
+/** Formats a size so that `parseByteSizeInput` returns the same number of bytes. */
+export function formatByteSizeForInput(bytes: number): string {
   const text = formatExactBinarySize(bytes).replaceAll(',', '')
-  const parsed = parseSizeEntry(text, bytes)
+  const parsed = parseByteSizeInput(text, bytes)
   return parsed.ok && parsed.value === bytes ? text : `${bytes} B`
 }
 
@@ -45,8 +50,8 @@ const sizeField = (urlName: string, defaultMegabytes: number, max: number): UrlF
   urlName,
   ...urlFieldFromParser(
     defaultMegabytes * BYTES_PER_MB,
-    (text) => parseSizeEntry(text, max),
-    (bytes) => formatSizeEntry(bytes).replace(' ', ''),
+    (text) => parseByteSizeInput(text, max),
+    (bytes) => formatByteSizeForInput(bytes).replace(' ', ''),
   ),
 })
 

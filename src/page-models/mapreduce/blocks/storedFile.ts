@@ -23,7 +23,7 @@ export const storedFileUrlCodec = createUrlCodecFromFields<StoredFileSettings>({
   records: urlChoiceField<number>(APPENDED_RECORD_COUNTS, 0),
 })
 
-export interface StoredFile {
+export interface SimulatedHdfsFile {
   readonly blocks: readonly { readonly size_mb: number; readonly replicas: readonly string[] }[]
   /** The position of each appended record in the file. */
   readonly recordOffsets_mb: readonly number[]
@@ -34,7 +34,7 @@ export interface StoredFile {
  * Writes a file and appends to it in the HDFS simulation. One simulated byte represents 1 MB, because the simulation
  * cannot append a real record of 16 MB.
  */
-export function simulateStoredFile({ size_mb, records }: StoredFileSettings): StoredFile {
+export function simulateHdfsFileWrite({ size_mb, records }: StoredFileSettings): SimulatedHdfsFile {
   const appends = Array.from({ length: records }, () => ({ do: 'append', file: FILE, bytes: APPENDED_RECORD_MB }))
   const { cluster, operations } = simulateSmallHadoopRun({ block_bytes: HDFS_BLOCK_MB, workers: DATANODES }, [
     { do: 'write', file: FILE, bytes: size_mb },
@@ -52,9 +52,9 @@ export function simulateStoredFile({ size_mb, records }: StoredFileSettings): St
 }
 
 /** Computes the results of the page "HDFS: a file in 64 MB blocks" for a URL state. */
-export async function computeStoredFileFacts(urlState: string): Promise<RunResultSnapshot> {
+export async function computeHdfsFilePageResults(urlState: string): Promise<RunResultSnapshot> {
   const settings = storedFileUrlCodec.read(urlState)
-  const { blocks, recordOffsets_mb } = simulateStoredFile(settings)
+  const { blocks, recordOffsets_mb } = simulateHdfsFileWrite(settings)
   return {
     size_mb: settings.size_mb,
     block_sizes_mb: blocks.map(({ size_mb }) => size_mb),

@@ -39,7 +39,7 @@ export function simulateScaleOut(tasks: number): ScaleOutJobTime[] {
 /**
  * Computes the results of the page "Scale out" for a URL state. `minutes` has the job time for each number of workers.
  */
-export async function computeScaleOutFacts(urlState: string): Promise<RunResultSnapshot> {
+export async function computeScaleOutPageResults(urlState: string): Promise<RunResultSnapshot> {
   const { tasks } = scaleOutUrlCodec.read(urlState)
   return {
     tasks,

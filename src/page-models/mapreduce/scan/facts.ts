@@ -3,7 +3,7 @@ import { breakEvenPercent, randomAccessSeconds, sequentialScanSeconds } from './
 import { databaseWorkloadUrlCodec } from './urlState.ts'
 
 /** Computes the results of the page "Sequential vs. random access" for a URL state. */
-export async function computeSequentialAccessFacts(urlState: string): Promise<RunResultSnapshot> {
+export async function computeSequentialAccessResults(urlState: string): Promise<RunResultSnapshot> {
   const update = databaseWorkloadUrlCodec.read(urlState)
   return {
     bytes: update.records * update.bytes,

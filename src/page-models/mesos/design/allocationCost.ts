@@ -2,24 +2,24 @@ import { createIdenticalAgents, runOneAllocationRound } from '../../../experimen
 
 /** The cluster sizes to measure. CS162 slide 53 says that Mesos must scale to tens of thousands of nodes. */
 const NODE_COUNTS = [1000, 10_000, 20_000, 30_000, 50_000]
-export const ALLOCATION_COST_FRAMEWORK_COUNT = 20
+export const FRAMEWORKS_IN_SCALABILITY_FIGURE = 20
 
-export interface AllocationCost {
+export interface AllocatorComparisonCount {
   readonly nodes: number
   /** How often the master compares two frameworks while it offers every node once. */
   readonly comparisons: number
   readonly perNode: number
 }
 
-let costs: readonly AllocationCost[] | undefined
+let costs: readonly AllocatorComparisonCount[] | undefined
 
 /**
  * Runs the master's allocator on clusters of several sizes. It counts comparisons instead of measuring time, so every
  * computer gets the same result.
  */
-export function getAllocationCosts(): readonly AllocationCost[] {
+export function getAllocatorComparisonCounts(): readonly AllocatorComparisonCount[] {
   costs ??= NODE_COUNTS.map((nodes) => {
-    const { comparisons } = runOneAllocationRound(createIdenticalAgents(nodes), ALLOCATION_COST_FRAMEWORK_COUNT)
+    const { comparisons } = runOneAllocationRound(createIdenticalAgents(nodes), FRAMEWORKS_IN_SCALABILITY_FIGURE)
     return { nodes, comparisons, perNode: comparisons / nodes }
   })
   return costs

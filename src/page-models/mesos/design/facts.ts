@@ -1,26 +1,26 @@
 import type { RunResultSnapshot } from '../../../engine/run/runFacts.ts'
 import type { SchedulerRunResult } from '../../../experiments/mesos/runScheduler.ts'
-import { getSchedulerJobMix } from '../../../experiments/mesos/schedulerWorkloads.ts'
+import { getSchedulerWorkloadByName } from '../../../experiments/mesos/schedulerWorkloads.ts'
 import { getSchedulerRunResult } from '../schedulers/runs.ts'
-import { getAllocationCosts } from './allocationCost.ts'
+import { getAllocatorComparisonCounts } from './allocationCost.ts'
 import { EXAMPLE_HADOOP_JOBS, placeExampleJobs } from './frameworkModel.ts'
-import { getPartitionRun, getPartitionStatusAt } from './partitionModel.ts'
-import { MESOS_MASTER_INPUTS, SCHEDULER_INPUTS } from './schedulerInputs.ts'
+import { getTwoFrameworkRun, getTwoFrameworkStatusAt } from './partitionModel.ts'
+import { INFORMATION_NEEDED_BY_MASTER, INFORMATION_NEEDED_TO_SCHEDULE } from './schedulerInputs.ts'
 import { mesosDesignUrlCodec } from './urlState.ts'
 
 /** Returns the results that the chosen figure of the page “The design of Mesos” shows. */
 export async function getMesosDesignFacts(urlState: string): Promise<RunResultSnapshot> {
   const { figure, now_s, load } = mesosDesignUrlCodec.read(urlState)
-  const partition = (...args: Parameters<typeof getPartitionRun>) => {
-    const run = getPartitionRun(...args)
-    return { ...getPartitionStatusAt(run, now_s), makespan_s: run.makespan_s, utilization: run.utilization }
+  const partition = (...args: Parameters<typeof getTwoFrameworkRun>) => {
+    const run = getTwoFrameworkRun(...args)
+    return { ...getTwoFrameworkStatusAt(run, now_s), makespan_s: run.makespan_s, utilization: run.utilization }
   }
   const schedule = (scheduler: SchedulerRunResult['scheduler']) => {
     const { figures, tasks } = getSchedulerRunResult({ scheduler, load })
     return { ...figures, tasks: tasks.length }
   }
-  const inputs = { global: SCHEDULER_INPUTS.length, master: MESOS_MASTER_INPUTS.length }
-  const decision_s = getSchedulerJobMix(load).thinks_s
+  const inputs = { global: INFORMATION_NEEDED_TO_SCHEDULE.length, master: INFORMATION_NEEDED_BY_MASTER.length }
+  const decision_s = getSchedulerWorkloadByName(load).thinks_s
   switch (figure) {
     case 'jobs':
       return { jobs: EXAMPLE_HADOOP_JOBS }
@@ -33,7 +33,7 @@ export async function getMesosDesignFacts(urlState: string): Promise<RunResultSn
     case 'multiprogramming':
       return { static: partition('MPI', 'static'), mesos: partition('MPI', 'mesos') }
     case 'scale':
-      return { costs: getAllocationCosts() }
+      return { costs: getAllocatorComparisonCounts() }
     case 'global':
     case 'global-cost':
       return { inputs: { ...inputs, fromFrameworks: inputs.global - inputs.master }, global: schedule('global') }

@@ -1,5 +1,5 @@
 import { ScenarioRun } from '../../../engine/run/run.ts'
-import { mesosExperimentScenario } from '../../../experiments/mesos/runCluster.ts'
+import { createMesosExperimentScenario } from '../../../experiments/mesos/runCluster.ts'
 import { narratedMesosProtocol } from '../../../narration/mesos/protocol.ts'
 import type { AgentState } from '../../../protocols/mesos/state.ts'
 
@@ -25,7 +25,7 @@ export function placeExampleJobs(): NodeWithExecutors[] {
     numbers.map((number, i) => ({ name: `Task ${number}`, job, cpus: 1, mem_gb: 1, prefers: NODES.slice(i, i + 1) })),
   )
   const agents = NODES.map((name) => ({ name, cpus: 2, mem_gb: 2 }))
-  const scenario = mesosExperimentScenario({ agents, frameworks: [{ name: 'Hadoop', tasks }] }, [], 1)
+  const scenario = createMesosExperimentScenario({ agents, frameworks: [{ name: 'Hadoop', tasks }] }, [], 1)
   const run = new ScenarioRun(narratedMesosProtocol, scenario)
   run.toEnd()
   return NODES.map((name) => {

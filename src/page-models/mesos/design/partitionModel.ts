@@ -1,6 +1,6 @@
 import { max, sum } from 'd3-array'
 import { ScenarioRun } from '../../../engine/run/run.ts'
-import { mesosExperimentScenario } from '../../../experiments/mesos/runCluster.ts'
+import { createMesosExperimentScenario } from '../../../experiments/mesos/runCluster.ts'
 import { narratedMesosProtocol } from '../../../narration/mesos/protocol.ts'
 import { jobOfTask } from '../../../protocols/mesos/framework/placement.ts'
 import { mesosOperationsOf } from '../../../protocols/mesos/result.ts'
@@ -8,8 +8,8 @@ import { frameworkStateOf } from '../../../protocols/mesos/world.ts'
 
 const PARTITIONED_NODES = ['S1', 'S2', 'S3', 'S4']
 /** Every task needs one CPU, so this is also the number of tasks that a node can run at once. */
-export const CPUS_PER_PARTITIONED_NODE = 4
-export const PARTITIONED_CPU_COUNT = PARTITIONED_NODES.length * CPUS_PER_PARTITIONED_NODE
+export const CPUS_PER_EXAMPLE_NODE = 4
+export const CPUS_IN_EXAMPLE_CLUSTER = PARTITIONED_NODES.length * CPUS_PER_EXAMPLE_NODE
 
 /** The framework that runs beside Hadoop: Pregel on CS162 slide 50, and MPI on slide 51. */
 type SecondFramework = 'Pregel' | 'MPI'
@@ -29,7 +29,7 @@ interface PartitionTask {
   readonly to_s: number
 }
 
-export interface PartitionRun {
+export interface TwoFrameworkRun {
   readonly frameworks: readonly [string, string]
   readonly tasks: readonly PartitionTask[]
   readonly makespan_s: number
@@ -37,20 +37,20 @@ export interface PartitionRun {
   readonly utilization: number
 }
 
-const runCache = new Map<string, PartitionRun>()
+const runCache = new Map<string, TwoFrameworkRun>()
 
 /**
  * Returns the run in which Hadoop first has a large job and the second framework a small job. Later, they swap job
  * sizes.
  */
-export function getPartitionRun(second: SecondFramework, scheduler: 'static' | 'mesos'): PartitionRun {
+export function getTwoFrameworkRun(second: SecondFramework, scheduler: 'static' | 'mesos'): TwoFrameworkRun {
   const key = `${second} ${scheduler}`
   const run = runCache.get(key) ?? simulate(second, scheduler)
   runCache.set(key, run)
   return run
 }
 
-function simulate(second: SecondFramework, scheduler: 'static' | 'mesos'): PartitionRun {
+function simulate(second: SecondFramework, scheduler: 'static' | 'mesos'): TwoFrameworkRun {
   const jobs = [
     { framework: second, at_s: 0, size: SMALL_JOBS[second] },
     { framework: 'Hadoop', at_s: 0, size: LARGE_JOB },
@@ -58,8 +58,8 @@ function simulate(second: SecondFramework, scheduler: 'static' | 'mesos'): Parti
     { framework: second, at_s: SECOND_ARRIVAL_s, size: LARGE_JOB },
   ].map(({ size, ...job }, i) => ({ ...job, task: { job: `job ${i + 1}`, cpus: 1, mem_gb: 1, ...size } }))
   const frameworks = ['Hadoop', second] as const
-  const size = { cpus: CPUS_PER_PARTITIONED_NODE, mem_gb: CPUS_PER_PARTITIONED_NODE }
-  const scenario = mesosExperimentScenario(
+  const size = { cpus: CPUS_PER_EXAMPLE_NODE, mem_gb: CPUS_PER_EXAMPLE_NODE }
+  const scenario = createMesosExperimentScenario(
     {
       agents: PARTITIONED_NODES.map((name) => ({ name, ...size })),
       frameworks: frameworks.map((name) => ({
@@ -85,11 +85,11 @@ function simulate(second: SecondFramework, scheduler: 'static' | 'mesos'): Parti
   })
   const makespan_s = max(tasks, ({ to_s }) => to_s) ?? 0
   const work_s = sum(tasks, ({ from_s, to_s }) => to_s - from_s)
-  return { frameworks, tasks, makespan_s, utilization: work_s / (PARTITIONED_CPU_COUNT * makespan_s) }
+  return { frameworks, tasks, makespan_s, utilization: work_s / (CPUS_IN_EXAMPLE_CLUSTER * makespan_s) }
 }
 
 /** Returns the state of the cluster at one time. `running` and `waiting` count the tasks of each framework. */
-export function getPartitionStatusAt({ frameworks, tasks }: PartitionRun, now_s: number) {
+export function getTwoFrameworkStatusAt({ frameworks, tasks }: TwoFrameworkRun, now_s: number) {
   const running = tasks.filter(({ from_s, to_s }) => from_s <= now_s && now_s < to_s)
   const waiting = tasks.filter(({ arrived_s, from_s }) => arrived_s <= now_s && now_s < from_s)
   const count = (list: readonly PartitionTask[]): Record<string, number> =>
@@ -97,7 +97,7 @@ export function getPartitionStatusAt({ frameworks, tasks }: PartitionRun, now_s:
   return {
     running: count(running),
     waiting: count(waiting),
-    idle: PARTITIONED_CPU_COUNT - running.length,
+    idle: CPUS_IN_EXAMPLE_CLUSTER - running.length,
     /** For each node, the framework of each task that runs on the node. */
     nodes: PARTITIONED_NODES.map((name) => ({
       name,

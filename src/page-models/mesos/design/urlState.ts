@@ -1,5 +1,5 @@
 import { createUrlCodecFromFields, urlChoiceField } from '../../../engine/text/urlCodec.ts'
-import { SCHEDULER_JOB_MIX_NAMES, type SchedulerJobMixName } from '../../../experiments/mesos/schedulerWorkloads.ts'
+import { SCHEDULER_WORKLOAD_NAMES, type SchedulerWorkloadName } from '../../../experiments/mesos/schedulerWorkloads.ts'
 
 /** The figures of the page “The design of Mesos”, in the order of CS162 slides 49 to 58. */
 const MESOS_DESIGN_FIGURES = [
@@ -18,14 +18,14 @@ const MESOS_DESIGN_FIGURES = [
 export type MesosDesignFigureName = (typeof MESOS_DESIGN_FIGURES)[number]
 
 /** The latest time that the user can choose, in seconds. All runs with a time slider have ended by then. */
-export const MAX_DESIGN_TIME_s = 90
+export const MAX_DESIGN_PAGE_PLAYHEAD_s = 90
 
 export interface MesosDesignUrlState {
   readonly figure: MesosDesignFigureName
   /** The time in the figures that compare a static partition with a shared cluster. */
   readonly now_s: number
   /** The workload in the figures that compare two schedules. */
-  readonly load: SchedulerJobMixName
+  readonly load: SchedulerWorkloadName
 }
 
 export const mesosDesignUrlCodec = createUrlCodecFromFields<MesosDesignUrlState>({
@@ -33,7 +33,7 @@ export const mesosDesignUrlCodec = createUrlCodecFromFields<MesosDesignUrlState>
   now_s: {
     default: 15,
     urlName: 'time',
-    parse: (text) => (/^\d+$/.test(text) && Number(text) <= MAX_DESIGN_TIME_s ? Number(text) : undefined),
+    parse: (text) => (/^\d+$/.test(text) && Number(text) <= MAX_DESIGN_PAGE_PLAYHEAD_s ? Number(text) : undefined),
   },
-  load: urlChoiceField(SCHEDULER_JOB_MIX_NAMES, 'bursts'),
+  load: urlChoiceField(SCHEDULER_WORKLOAD_NAMES, 'bursts'),
 })

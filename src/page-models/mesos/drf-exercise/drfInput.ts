@@ -1,5 +1,10 @@
-import { invalidInput, type ParsedInput, quoteEntry, urlFieldFromParser } from '../../../engine/text/parsedInput.ts'
-import { binarySizeUnits, type NumberUnits, parsePastedNumber } from '../../../engine/text/pastedNumber.ts'
+import {
+  invalidInputResult,
+  type ParsedInput,
+  quoteUserInput,
+  urlFieldFromParser,
+} from '../../../engine/text/parsedInput.ts'
+import { binarySizeUnits, parsePastedNumber, type UnitConversionTable } from '../../../engine/text/pastedNumber.ts'
 import { createUrlCodecFromFields, type UrlField } from '../../../engine/text/urlCodec.ts'
 import { type DrfExercise, MAX_DRF_FRAMEWORKS } from './drfRounds.ts'
 
@@ -32,35 +37,40 @@ const NUMBER_FIELDS = {
 } as const
 
 /** The units that may follow an amount of each resource, or a weight. */
-export const MESOS_AMOUNT_UNITS = {
+export const ACCEPTED_UNITS_BY_RESOURCE = {
   cpus: [[/^(?:v?cpus?|cores?)$/i, 1]],
   mem_gb: binarySizeUnits(2 ** 30),
   gpus: [[/^gpus?$/i, 1]],
   net_mbps: [[/^(?:Mb\/s|Mbps|Mbit\/s)$/, 1]],
   weight: [[/^[x×]$/i, 1]],
-} as const satisfies Record<string, NumberUnits>
+} as const satisfies Record<string, UnitConversionTable>
 
 /** Parses an amount or a weight. The unit may follow the number, as in "4 GB". */
 export function parseDrfNumber(field: DrfNumberField, text: string): ParsedInput<number> {
   const { min, max } = NUMBER_FIELDS[field]
-  if (text.trim() === '') return field === 'gpus' ? { ok: true, value: 0 } : invalidInput('Enter a number.')
-  const parsed = parsePastedNumber(text.replace(/(?<=b) (?:of )?(?:ram|memory)$/i, ''), MESOS_AMOUNT_UNITS[field])
+  if (text.trim() === '') return field === 'gpus' ? { ok: true, value: 0 } : invalidInputResult('Enter a number.')
+  const parsed = parsePastedNumber(
+    text.replace(/(?<=b) (?:of )?(?:ram|memory)$/i, ''),
+    ACCEPTED_UNITS_BY_RESOURCE[field],
+  )
   const value = parsed.ok ? parsed.value : Number.NaN
   if (value === 0 && (field === 'cpus' || field === 'mem_gb'))
-    return invalidInput(`In Mesos, every task needs some CPU and some memory, so the smallest amount is ${min}.`)
+    return invalidInputResult(`In Mesos, every task needs some CPU and some memory, so the smallest amount is ${min}.`)
   if (!(value >= min && value <= max))
-    return invalidInput(`${quoteEntry(text.trim())} is not a number from ${min} to ${max.toLocaleString('en-US')}.`)
+    return invalidInputResult(
+      `${quoteUserInput(text.trim())} is not a number from ${min} to ${max.toLocaleString('en-US')}.`,
+    )
   return Number(value.toFixed(3)) === value
     ? parsed
-    : invalidInput(`Round ${quoteEntry(text.trim())} to 3 decimal places: ${value.toFixed(3)}.`)
+    : invalidInputResult(`Round ${quoteUserInput(text.trim())} to 3 decimal places: ${value.toFixed(3)}.`)
 }
 
 function findNameError(name: string, earlier: readonly DrfFrameworkRow[]): string | undefined {
   if (!/^[A-Za-z][A-Za-z0-9 _-]{0,11}$/.test(name))
     return 'A name has 1 to 12 letters, digits or spaces, and starts with a letter.'
-  if (earlier.some((row) => row.name === name)) return `Two frameworks have the name ${quoteEntry(name)}.`
+  if (earlier.some((row) => row.name === name)) return `Two frameworks have the name ${quoteUserInput(name)}.`
   const isReserved = ['master', 'S1', 'all'].includes(name) || name in Object.prototype
-  return isReserved ? `The name ${quoteEntry(name)} is reserved. Choose another name.` : undefined
+  return isReserved ? `The name ${quoteUserInput(name)} is reserved. Choose another name.` : undefined
 }
 
 /** Parses the table of frameworks. Each row has a name and then one cell for each of `fields`. */
@@ -69,15 +79,15 @@ export function parseDrfFrameworkRows(
   fields: readonly DrfNumberField[],
 ): ParsedInput<readonly DrfFrameworkRow[]> {
   if (cells.length < 1 || cells.length > MAX_DRF_FRAMEWORKS)
-    return invalidInput(`Enter 1 to ${MAX_DRF_FRAMEWORKS} frameworks.`)
+    return invalidInputResult(`Enter 1 to ${MAX_DRF_FRAMEWORKS} frameworks.`)
   const rows: DrfFrameworkRow[] = []
   for (const [nameCell = '', ...numbers] of cells) {
     const row = { name: nameCell.trim(), cpus: 0, mem_gb: 0, gpus: 0, weight: 1 }
     const nameError = findNameError(row.name, rows)
-    if (nameError !== undefined) return invalidInput(`Row ${rows.length + 1}: ${nameError}`)
+    if (nameError !== undefined) return invalidInputResult(`Row ${rows.length + 1}: ${nameError}`)
     for (const [column, field] of fields.entries()) {
       const parsed = parseDrfNumber(field, numbers[column] ?? '')
-      if (!parsed.ok) return invalidInput(`${NUMBER_FIELDS[field].title} of ${row.name}: ${parsed.error}`)
+      if (!parsed.ok) return invalidInputResult(`${NUMBER_FIELDS[field].title} of ${row.name}: ${parsed.error}`)
       row[field] = parsed.value
     }
     rows.push(row)

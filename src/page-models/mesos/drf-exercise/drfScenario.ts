@@ -8,7 +8,7 @@ import {
   drfShareOf,
   MAX_DRF_ROUNDS,
 } from './drfRounds.ts'
-import { describeDrfChoice, formatDrfTaskCounts } from './drfText.ts'
+import { explainChoiceInDrfRound, formatDrfTaskCounts } from './drfText.ts'
 
 /** A scenario may have at most 50 key steps, and one of them is needed for the final allocation. */
 const MAX_ROUNDS_WITH_KEY_STEPS = 49
@@ -17,7 +17,7 @@ const MAX_HEADLINE_LENGTH = 200
 const ONE_HOUR_s = 3600
 
 /** Returns the name of the step at which the master makes the round's offer. */
-export function drfRoundKeyStepName({ picked, after }: DrfRound): string {
+export function keyStepNameOfDrfRound({ picked, after }: DrfRound): string {
   const { allocations } = drfShareOf(after, picked)
   return allocations === 1 ? `offer(${picked})` : `offer(${picked}) #${allocations}`
 }
@@ -29,11 +29,11 @@ export function createDrfScenario(
   title: string,
 ): Record<string, unknown> {
   const roundKeySteps = rounds.slice(0, MAX_ROUNDS_WITH_KEY_STEPS).map((round, index) => ({
-    at: drfRoundKeyStepName(round),
+    at: keyStepNameOfDrfRound(round),
     label: `Round ${index + 1}: ${round.picked}`,
     claim: joinIfShortEnough(
       `*Round ${index + 1}:* the master offers the free resources to [${round.picked}].`,
-      describeDrfChoice(round),
+      explainChoiceInDrfRound(round),
     ),
     check: checksFor(round.before),
   }))

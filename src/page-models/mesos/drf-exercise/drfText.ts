@@ -7,7 +7,7 @@ const LIST = new Intl.ListFormat('en-GB')
 export const formatDrfShare = (share: number): string => `${Number((share * 100).toFixed(1))}%`
 
 /** Says why the round's framework is chosen: "A has the lowest dominant share (22.2%)." */
-export function describeDrfChoice({ before, picked, skipped, runnerUp }: DrfRound): string {
+export function explainChoiceInDrfRound({ before, picked, skipped, runnerUp }: DrfRound): string {
   if (runnerUp === undefined)
     return before.shares.length === 1 ? `${picked} is the only framework.` : `Only a task of ${picked} still fits.`
   const { figure } = drfShareOf(before, picked)

@@ -1,8 +1,8 @@
 import type { RunResultSnapshot } from '../../../engine/run/runFacts.ts'
 import type { SchedulerRunResult } from '../../../experiments/mesos/runScheduler.ts'
-import { WORKLOAD_FRAMEWORKS } from '../../../experiments/mesos/schedulerWorkloads.ts'
+import { WORKLOAD_FRAMEWORK_NAMES } from '../../../experiments/mesos/schedulerWorkloads.ts'
 import {
-  type ComparedSchedulerRuns,
+  type ComparedSchedulerResults,
   getSchedulerRunResult,
   SCHEDULER_RUNS_BY_WORKLOAD,
   TASK_GRANULARITY_RUNS,
@@ -23,12 +23,15 @@ export async function getGranularityPageFacts(urlState: string): Promise<RunResu
 }
 
 /** Returns each run's status at `now_us` and its final metrics. */
-function factsOf(outcomes: ComparedSchedulerRuns, now_us: number, nameOf: (outcome: SchedulerRunResult) => string) {
+function factsOf(outcomes: ComparedSchedulerResults, now_us: number, nameOf: (outcome: SchedulerRunResult) => string) {
   return Object.fromEntries(
     outcomes.map((outcome) => {
       const { utilization, meanWait_s, makespan_s } = outcome.figures
       const tasks = Object.fromEntries(
-        WORKLOAD_FRAMEWORKS.map((name) => [name, outcome.tasks.filter(({ framework }) => framework === name).length]),
+        WORKLOAD_FRAMEWORK_NAMES.map((name) => [
+          name,
+          outcome.tasks.filter(({ framework }) => framework === name).length,
+        ]),
       )
       return [nameOf(outcome), { ...getClusterStatusAt(outcome, now_us), utilization, meanWait_s, makespan_s, tasks }]
     }),

@@ -3,25 +3,25 @@ import {
   SCHEDULER_ARCHITECTURES,
   type SchedulerRunResult,
 } from '../../../experiments/mesos/runScheduler.ts'
-import type { SchedulerJobMixName } from '../../../experiments/mesos/schedulerWorkloads.ts'
+import type { SchedulerWorkloadName } from '../../../experiments/mesos/schedulerWorkloads.ts'
 
 /** The runs to compare. Each has a scheduler architecture and a workload. */
-export type SchedulerRunSpecs = readonly Pick<SchedulerRunResult, 'scheduler' | 'load'>[]
+export type SchedulerRunsToCompare = readonly Pick<SchedulerRunResult, 'scheduler' | 'load'>[]
 
 /** The results of the runs that a page compares. */
-export type ComparedSchedulerRuns = readonly SchedulerRunResult[]
+export type ComparedSchedulerResults = readonly SchedulerRunResult[]
 
-const runsOf = (load: SchedulerJobMixName): SchedulerRunSpecs =>
+const runsOf = (load: SchedulerWorkloadName): SchedulerRunsToCompare =>
   SCHEDULER_ARCHITECTURES.map((scheduler) => ({ scheduler, load }))
 /** For each workload, the four runs to compare: one for each scheduler architecture. */
 export const SCHEDULER_RUNS_BY_WORKLOAD = { bursts: runsOf('bursts'), even: runsOf('even'), slow: runsOf('slow') }
 /** The same work as a few long tasks and as many short tasks. */
-export const TASK_GRANULARITY_RUNS: SchedulerRunSpecs = [
+export const TASK_GRANULARITY_RUNS: SchedulerRunsToCompare = [
   { scheduler: 'mesos', load: 'coarse' },
   { scheduler: 'mesos', load: 'fine' },
 ]
 
-type OneRun = SchedulerRunSpecs[number]
+type OneRun = SchedulerRunsToCompare[number]
 const outcomeCache = new Map<string, SchedulerRunResult>()
 const nameOf = ({ scheduler, load }: OneRun) => `${scheduler} ${load}`
 export const isSchedulerRunCached = (spec: OneRun) => outcomeCache.has(nameOf(spec))

@@ -1,6 +1,6 @@
 import { sort } from 'd3-array'
 import type { SchedulerRunResult, TaskExecutionInterval } from '../../../experiments/mesos/runScheduler.ts'
-import type { ComparedSchedulerRuns } from './runs.ts'
+import type { ComparedSchedulerResults } from './runs.ts'
 
 const isDuring = (now_us: number) => (span: Pick<TaskExecutionInterval, 'from_us' | 'to_us'>) =>
   span.from_us <= now_us && now_us < span.to_us
@@ -36,7 +36,7 @@ export function getClusterStatusAt(
 }
 
 /** Returns time 0 and every time at which something changes in one of the runs, in ascending order. */
-export function getSchedulerEventTimes(outcomes: ComparedSchedulerRuns): number[] {
+export function getSchedulerEventTimes(outcomes: ComparedSchedulerResults): number[] {
   const times = outcomes.flatMap(({ tasks, locked, conflicts }) => [
     ...tasks.flatMap(({ arrived_us, from_us, to_us }) => [arrived_us, from_us, to_us]),
     ...locked.flatMap(({ from_us, to_us }) => [from_us, to_us]),

@@ -4,11 +4,11 @@ import {
   type UrlField,
   urlChoiceField,
 } from '../../../engine/text/urlCodec.ts'
-import { SCHEDULER_JOB_MIX_NAMES, type SchedulerJobMixName } from '../../../experiments/mesos/schedulerWorkloads.ts'
+import { SCHEDULER_WORKLOAD_NAMES, type SchedulerWorkloadName } from '../../../experiments/mesos/schedulerWorkloads.ts'
 
 /** The workload and the playhead time that the page shows. */
 export interface SchedulersUrlState {
-  readonly load: SchedulerJobMixName
+  readonly load: SchedulerWorkloadName
   readonly now_us: number
 }
 
@@ -28,7 +28,7 @@ const TIME_FIELD: UrlField<number> = {
 /** Parses and formats the page's URL path, such as `bursts/10`: the workload, then the time in seconds. */
 export const schedulersUrlCodec = createUrlCodecFromFields<SchedulersUrlState>(
   {
-    load: urlChoiceField(SCHEDULER_JOB_MIX_NAMES, 'bursts', {
+    load: urlChoiceField(SCHEDULER_WORKLOAD_NAMES, 'bursts', {
       error: (text) => `“${text}” is not a workload on this page.`,
     }),
     now_us: TIME_FIELD,

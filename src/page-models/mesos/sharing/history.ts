@@ -4,13 +4,13 @@ import { integersBetween } from '../../../engine/text/collections.ts'
 import { narratedMesosProtocol } from '../../../narration/mesos/protocol.ts'
 import { mesosOperationsOf } from '../../../protocols/mesos/result.ts'
 import {
-  type AppliedRemedy,
+  type AppliedStarvationRemedy,
   CLUSTER_SHARING_DURATION_s,
   createClusterSharingScenario,
   HADOOP_NAME_IN_SHARED_CLUSTER,
   HADOOP_TASK_COUNT,
   SHARED_CLUSTER_AGENT_COUNT,
-  SPARK_NOTEBOOKS,
+  SPARK_NOTEBOOK_NAMES,
 } from './workload.ts'
 
 /** The categories of agent use, from the bottom of the chart to the top. */
@@ -18,7 +18,7 @@ export const AGENT_USAGE_CATEGORIES = ['Hadoop', 'MPI', 'Spark', 'offered'] as c
 export type AgentUsageCategory = (typeof AGENT_USAGE_CATEGORIES)[number]
 
 /** How one agent of the shared cluster is used during one second. */
-export interface SharedAgentUse {
+export interface AgentUsageInOneSecond {
   readonly name: string
   /** The framework that runs a task on the agent. */
   readonly framework: string | undefined
@@ -28,7 +28,7 @@ export interface SharedAgentUse {
 
 /** The state of the cluster during one second. */
 export interface ClusterSharingSnapshot {
-  readonly agents: readonly SharedAgentUse[]
+  readonly agents: readonly AgentUsageInOneSecond[]
   /** The number of agents in each category. The remaining agents are free. */
   readonly counts: Readonly<Record<AgentUsageCategory, number>>
   /** The number of Hadoop tasks that have not started. */
@@ -43,7 +43,7 @@ const STEPS_PER_SLICE = 400
 
 /** Simulates the cluster with the given remedies. Returns undefined if `shouldContinue` cancels the simulation. */
 export async function simulateClusterSharing(
-  applied: readonly AppliedRemedy[],
+  applied: readonly AppliedStarvationRemedy[],
   shouldContinue: () => Promise<boolean>,
 ): Promise<ClusterSharingHistory | undefined> {
   const run = new ScenarioRun(narratedMesosProtocol, createClusterSharingScenario(applied))
@@ -59,7 +59,7 @@ export async function simulateClusterSharing(
   }
   for (const { description, invoked_us } of mesosOperationsOf(run.kernel, 'offer')) {
     const { framework, resources } = description
-    if (!SPARK_NOTEBOOKS.includes(framework)) continue
+    if (!SPARK_NOTEBOOK_NAMES.includes(framework)) continue
     // The master makes offers every second, but sometimes skips a second when all frameworks have declined. Count
     // each offer for two seconds, so that the chart has no gaps.
     const first_s = Math.floor(invoked_us / 1e6)
@@ -80,7 +80,7 @@ const NAMES = integersBetween(1, SHARED_CLUSTER_AGENT_COUNT).map((number) => `S$
 
 function toSnapshot({ tasks, offers }: Row, waiting: number): ClusterSharingSnapshot {
   const counts = { MPI: 0, Hadoop: 0, Spark: 0, offered: 0 }
-  const agents = NAMES.map((name): SharedAgentUse => {
+  const agents = NAMES.map((name): AgentUsageInOneSecond => {
     const framework = tasks.get(name)
     const offeredNotebook = framework === undefined ? offers.get(name) : undefined
     if (framework !== undefined) counts[groupOf(framework)]++
@@ -91,7 +91,7 @@ function toSnapshot({ tasks, offers }: Row, waiting: number): ClusterSharingSnap
 }
 
 const groupOf = (framework: string): Exclude<AgentUsageCategory, 'offered'> =>
-  SPARK_NOTEBOOKS.includes(framework) ? 'Spark' : (framework as 'MPI' | 'Hadoop')
+  SPARK_NOTEBOOK_NAMES.includes(framework) ? 'Spark' : (framework as 'MPI' | 'Hadoop')
 
 /** Returns Hadoop's average number of agents in the minute after `now_s`. */
 export function meanHadoopAgentsInNextMinute(history: ClusterSharingHistory, now_s: number): number {

@@ -1,6 +1,6 @@
 import { type ClusterSharingHistory, simulateClusterSharing } from './history.ts'
 import { formatAppliedRemedies } from './urlState.ts'
-import type { AppliedRemedy } from './workload.ts'
+import type { AppliedStarvationRemedy } from './workload.ts'
 
 /** The maximum number of runs that `historyCache` keeps. The least recently used run is removed first. */
 const MAX_CACHED_RUNS = 24
@@ -13,7 +13,7 @@ const pendingRuns = new Map<
 >()
 
 function compute(
-  applied: readonly AppliedRemedy[],
+  applied: readonly AppliedStarvationRemedy[],
   isWanted: () => boolean,
 ): Promise<ClusterSharingHistory | undefined> {
   const key = formatAppliedRemedies(applied)
@@ -39,7 +39,7 @@ function compute(
  * Returns the run with the given remedies, from the cache if possible. Returns undefined if all callers canceled it.
  */
 export async function loadClusterSharingHistory(
-  applied: readonly AppliedRemedy[],
+  applied: readonly AppliedStarvationRemedy[],
   isWanted: () => boolean,
 ): Promise<ClusterSharingHistory | undefined> {
   const key = formatAppliedRemedies(applied)
@@ -51,5 +51,6 @@ export async function loadClusterSharingHistory(
   return history
 }
 
-export const getCachedSharingHistory = (applied: readonly AppliedRemedy[]): ClusterSharingHistory | undefined =>
-  historyCache.get(formatAppliedRemedies(applied))
+export const getCachedClusterSharingHistory = (
+  applied: readonly AppliedStarvationRemedy[],
+): ClusterSharingHistory | undefined => historyCache.get(formatAppliedRemedies(applied))

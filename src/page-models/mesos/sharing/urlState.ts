@@ -1,6 +1,6 @@
 import { createUrlCodec } from '../../../engine/text/urlCodec.ts'
 import {
-  type AppliedRemedy,
+  type AppliedStarvationRemedy,
   CLUSTER_SHARING_DURATION_s,
   CLUSTER_SHARING_EVENTS,
   STARVATION_REMEDIES,
@@ -13,7 +13,7 @@ export interface ClusterSharingUrlState {
   /** The remedy for Hadoop's starvation that the user has selected but not applied. The chart previews its effect. */
   readonly tried: StarvationRemedy | undefined
   /** The applied remedies, in chronological order. */
-  readonly applied: readonly AppliedRemedy[]
+  readonly applied: readonly AppliedStarvationRemedy[]
 }
 
 /** The page opens at a time when Hadoop is starving and no remedy has been applied. */
@@ -28,7 +28,7 @@ const isTime = (text: string) => /^\d{1,3}$/.test(text) && Number(text) <= CLUST
 function parseSharingUrl(rest: string): ClusterSharingUrlState {
   if (rest === '') return DEFAULT_SHARING_URL_STATE
   const [time = '', tried = '', done = ''] = rest.split('/')
-  const applied: AppliedRemedy[] = []
+  const applied: AppliedStarvationRemedy[] = []
   for (const one of done.split(',').slice(0, STARVATION_REMEDIES.length)) {
     const [word = '', at = ''] = one.split('@')
     const remedy = remedyOf(word)
@@ -42,7 +42,7 @@ function parseSharingUrl(rest: string): ClusterSharingUrlState {
 const formatSharingUrl = ({ now_s, tried, applied }: ClusterSharingUrlState): string =>
   `${now_s}/${tried ?? 'nothing'}/${formatAppliedRemedies(applied)}`.replace(/\/$/, '')
 
-export const formatAppliedRemedies = (applied: readonly AppliedRemedy[]): string =>
+export const formatAppliedRemedies = (applied: readonly AppliedStarvationRemedy[]): string =>
   applied.map(({ remedy, at_s }) => `${remedy}@${at_s}`).join(',')
 
 export const clusterSharingUrlCodec = createUrlCodec(

@@ -1,14 +1,14 @@
 import { sum } from 'd3-array'
 import { RandomStream } from '../../../engine/kernel/random.ts'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
-import { type MesosActionInput, mesosExperimentScenario } from '../../../experiments/mesos/runCluster.ts'
+import { createMesosExperimentScenario, type MesosActionInput } from '../../../experiments/mesos/runCluster.ts'
 
 /** The length of the run that the page shows. */
 export const CLUSTER_SHARING_DURATION_s = 300
 export const SHARED_CLUSTER_AGENT_COUNT = 100
 export const HADOOP_NAME_IN_SHARED_CLUSTER = 'Hadoop'
 /** The master treats each Spark notebook as a separate framework. */
-export const SPARK_NOTEBOOKS = ['N1', 'N2', 'N3', 'N4', 'N5', 'N6', 'N7', 'N8']
+export const SPARK_NOTEBOOK_NAMES = ['N1', 'N2', 'N3', 'N4', 'N5', 'N6', 'N7', 'N8']
 const FIRST_NOTEBOOKS = 2
 
 /** The scripted events of the run and their times. */
@@ -36,13 +36,13 @@ export const STARVATION_REMEDIES = ['refuse', 'suppress', 'quota'] as const
 export type StarvationRemedy = (typeof STARVATION_REMEDIES)[number]
 
 /** A remedy for Hadoop's starvation that the user has applied. It is in effect from the time `at_s` on. */
-export interface AppliedRemedy {
+export interface AppliedStarvationRemedy {
   readonly remedy: StarvationRemedy
   readonly at_s: number
 }
 
 /** With the `refuse` remedy, a notebook that declines an agent is not offered that agent again for this long. */
-export const LONG_REFUSAL_DURATION_s = 60
+export const LONG_OFFER_FILTER_DURATION_s = 60
 export const HADOOP_QUOTA_IN_AGENTS = 50
 
 /**
@@ -52,14 +52,14 @@ export const HADOOP_QUOTA_IN_AGENTS = 50
  * An idle notebook still receives offers. It declines them, and is offered the same agents again 5 s later. With eight
  * notebooks, there is always one that has a smaller share than Hadoop and is ready for the next offer.
  */
-export function createClusterSharingScenario(applied: readonly AppliedRemedy[]): Scenario {
+export function createClusterSharingScenario(applied: readonly AppliedStarvationRemedy[]): Scenario {
   const actions: MesosActionInput[] = [
     {
       do: 'addFramework',
       at_ms: MPI.at_s * 1000,
       framework: { name: 'MPI', role: 'mpi', tasks: [{ cpus: 1, mem_gb: 1, count: 24 }] },
     },
-    ...SPARK_NOTEBOOKS.map((name, i) => ({
+    ...SPARK_NOTEBOOK_NAMES.map((name, i) => ({
       do: 'addFramework' as const,
       at_ms: (i < FIRST_NOTEBOOKS ? FIRST : MORE).at_s * 1000,
       framework: { name, role: name.toLowerCase(), suppresses: false, refuse_s: 5 },
@@ -67,7 +67,7 @@ export function createClusterSharingScenario(applied: readonly AppliedRemedy[]):
     ...createNotebookTasks(),
     ...applied.flatMap(({ remedy, at_s }) => REMEDY_ACTIONS[remedy].map((item) => ({ ...item, at_ms: at_s * 1000 }))),
   ]
-  const scenario = mesosExperimentScenario(
+  const scenario = createMesosExperimentScenario(
     {
       agents: { count: SHARED_CLUSTER_AGENT_COUNT, cpus: 1, mem_gb: 1 },
       frameworks: [{ name: HADOOP_NAME_IN_SHARED_CLUSTER, role: 'hadoop', tasks: HADOOP_TASKS }],
@@ -84,18 +84,22 @@ function createNotebookTasks(): MesosActionInput[] {
   const every_s = 5
   return Array.from({ length: (CLUSTER_SHARING_DURATION_s - FIRST.at_s) / every_s - 1 }, (_, i) => {
     const at_s = FIRST.at_s + (i + 1) * every_s
-    const open = at_s <= MORE.at_s ? FIRST_NOTEBOOKS : SPARK_NOTEBOOKS.length
+    const open = at_s <= MORE.at_s ? FIRST_NOTEBOOKS : SPARK_NOTEBOOK_NAMES.length
     return {
       do: 'submit' as const,
       at_ms: at_s * 1000,
-      framework: SPARK_NOTEBOOKS[random.below(open)] as string,
+      framework: SPARK_NOTEBOOK_NAMES[random.below(open)] as string,
       task: { ...wholeAgentTask(6 + random.below(8)), count: 2 + random.below(10) },
     }
   })
 }
 
 const REMEDY_ACTIONS: Readonly<Record<StarvationRemedy, readonly MesosActionInput[]>> = {
-  refuse: SPARK_NOTEBOOKS.map((framework) => ({ do: 'configure', framework, refuse_s: LONG_REFUSAL_DURATION_s })),
-  suppress: SPARK_NOTEBOOKS.map((framework) => ({ do: 'configure', framework, suppresses: true })),
+  refuse: SPARK_NOTEBOOK_NAMES.map((framework) => ({
+    do: 'configure',
+    framework,
+    refuse_s: LONG_OFFER_FILTER_DURATION_s,
+  })),
+  suppress: SPARK_NOTEBOOK_NAMES.map((framework) => ({ do: 'configure', framework, suppresses: true })),
   quota: [{ do: 'setQuota', role: 'hadoop', cpus: HADOOP_QUOTA_IN_AGENTS, mem_gb: HADOOP_QUOTA_IN_AGENTS }],
 }

@@ -2,7 +2,7 @@ import type { ComparedDhtName } from '../../../experiments/overlays/dhtAdapters.
 import type { DhtWorkload } from '../../../experiments/overlays/workload.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { CanNodeState } from '../../../protocols/overlays/can/state.ts'
-import { distanceToZones, idToCanPoint } from '../../../protocols/overlays/can/zones.ts'
+import { distanceToZones, idToTorusPoint } from '../../../protocols/overlays/can/zones.ts'
 import { xorDistance } from '../../../protocols/overlays/kademlia/buckets.ts'
 import { formatIdDigits, sharedPrefixLength } from '../../../protocols/overlays/prefix/digits.ts'
 import { type DhtLookupRun, getNodesReachedByStep } from './lookupComparison.ts'
@@ -47,12 +47,12 @@ export const DHT_DESCRIPTIONS: Readonly<Record<ComparedDhtName, DhtDescription>>
     measure: 'Distance',
     rule: () => 'Go to the neighbor whose zone is closest to the key.',
     keyText: (key, workload) =>
-      `(${idToCanPoint(key, workload)
+      `(${idToTorusPoint(key, workload)
         .map((at) => Number(at.toFixed(1)))
         .join(', ')})`,
     distance(run, step) {
       const { zones } = run.testbed.tables.get(getCurrentNode(run, step)) as CanNodeState
-      return Number(distanceToZones(zones, idToCanPoint(run.key, run.workload)).toFixed(1))
+      return Number(distanceToZones(zones, idToTorusPoint(run.key, run.workload)).toFixed(1))
     },
   },
   pastry: {

@@ -1,12 +1,12 @@
 import type { YieldToEventLoop } from '../../../experiments/experiment.ts'
 import { buildDhtNodeStates, type DhtNodeStates } from '../../../experiments/overlays/buildTables.ts'
 import { DhtTestbed } from '../../../experiments/overlays/DhtTestbed.ts'
-import { COMPARED_DHTS, createDhtAdapter } from '../../../experiments/overlays/dhtAdapters.ts'
+import { COMPARED_DHT_NAMES, createDhtAdapter } from '../../../experiments/overlays/dhtAdapters.ts'
 import { collectLookupStats, type DhtLookupStats } from '../../../experiments/overlays/lookupStats.ts'
 import { generateLookupRequests, workloadNodeIds } from '../../../experiments/overlays/workload.ts'
 import { arithmeticMean } from '../../../experiments/statistics.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
-import { createDhtComparisonWorkload } from './networkSizes.ts'
+import { dhtParametersForNodeCount } from './networkSizes.ts'
 
 /** The five DHTs, built from the same nodes and with the same failed nodes. */
 export type DhtNetworks = Awaited<ReturnType<typeof buildDhtNetworks>>
@@ -17,14 +17,14 @@ let cachedTables:
   | undefined
 
 export async function buildDhtNetworks(nodes: number, fail: number, pause: YieldToEventLoop) {
-  const workload = createDhtComparisonWorkload(nodes)
+  const workload = dhtParametersForNodeCount(nodes)
   if (cachedTables?.nodes !== nodes) cachedTables = { nodes, ids: workloadNodeIds(workload), tables: [] }
   const { ids, tables } = cachedTables
   const testbeds: DhtTestbed[] = []
-  for (const [i, name] of COMPARED_DHTS.entries()) {
+  for (const [i, name] of COMPARED_DHT_NAMES.entries()) {
     const contender = createDhtAdapter(name, workload)
     tables[i] ??= await buildDhtNodeStates(contender, ids, workload, (share) =>
-      pause((i + share) / COMPARED_DHTS.length),
+      pause((i + share) / COMPARED_DHT_NAMES.length),
     )
     testbeds.push(new DhtTestbed(contender, tables[i], fail))
   }
@@ -34,7 +34,7 @@ export async function buildDhtNetworks(nodes: number, fail: number, pause: Yield
 /** The number of lookups over which the means are computed. */
 export const SAMPLE_LOOKUP_COUNT = 200
 
-export interface DhtMeanMetrics extends DhtLookupStats {
+export interface MeanDhtLookupCosts extends DhtLookupStats {
   readonly entries: number
 }
 
@@ -42,13 +42,13 @@ export interface DhtMeanMetrics extends DhtLookupStats {
  * The means measured so far, by node count and failure percentage. The page and the checks of a lecture share this
  * cache.
  */
-const meansCache = new Map<string, DhtMeanMetrics[]>()
+const meansCache = new Map<string, MeanDhtLookupCosts[]>()
 
 /** Returns the mean metrics of each DHT, in the same order as `testbeds`. */
-export async function measureDhtMeanMetrics(
+export async function measureMeanDhtLookupCosts(
   { workload, fail, live, testbeds }: DhtNetworks,
   pause: YieldToEventLoop,
-): Promise<DhtMeanMetrics[]> {
+): Promise<MeanDhtLookupCosts[]> {
   const name = `${workload.nodes} ${fail}`
   const means = meansCache.get(name) ?? []
   meansCache.set(name, means)

@@ -1,17 +1,17 @@
 import type { RunResultSnapshot } from '../../../engine/run/runFacts.ts'
 import { createYieldToEventLoop } from '../../../experiments/experiment.ts'
-import { SILENT_COMPUTATION } from '../../silentComputation.ts'
+import { NO_PROGRESS_OR_CANCEL } from '../../silentComputation.ts'
 import { DHT_DESCRIPTIONS } from './dhtDescriptions.ts'
-import { buildDhtNetworks, type DhtMeanMetrics, measureDhtMeanMetrics } from './dhtNetworks.ts'
+import { buildDhtNetworks, type MeanDhtLookupCosts, measureMeanDhtLookupCosts } from './dhtNetworks.ts'
 import { compareDhtLookups, type DhtLookupComparison } from './lookupComparison.ts'
-import { getPercentCorrect } from './lookupMetrics.ts'
+import { getPercentOfCorrectDhtLookups } from './lookupMetrics.ts'
 import { dhtComparisonUrlCodec } from './urlState.ts'
 
 /** Runs the five lookups that a URL state describes. */
 export async function loadDhtComparison(urlState: string): Promise<{ comparison: DhtLookupComparison; step: number }> {
   const state = dhtComparisonUrlCodec.read(urlState)
   const comparison = compareDhtLookups(
-    await buildDhtNetworks(state.nodes, state.fail, createYieldToEventLoop(SILENT_COMPUTATION)),
+    await buildDhtNetworks(state.nodes, state.fail, createYieldToEventLoop(NO_PROGRESS_OR_CANCEL)),
     state,
   )
   return { comparison, step: Math.min(state.step, comparison.end) }
@@ -20,13 +20,17 @@ export async function loadDhtComparison(urlState: string): Promise<{ comparison:
 /** Computes the numbers that the comparison page shows for a URL state. */
 export async function computeDhtComparisonFacts(urlState: string): Promise<RunResultSnapshot> {
   const { comparison, step } = await loadDhtComparison(urlState)
-  const means = await measureDhtMeanMetrics(comparison.networks, createYieldToEventLoop(SILENT_COMPUTATION))
+  const means = await measureMeanDhtLookupCosts(comparison.networks, createYieldToEventLoop(NO_PROGRESS_OR_CANCEL))
   return Object.fromEntries(
     comparison.runs.map((lookup, i) => {
       const { name, key, workload, owner, isCorrect } = lookup
       const { keyText, distance } = DHT_DESCRIPTIONS[name]
-      const many = means[i] as DhtMeanMetrics
-      const mean = { hops: Math.round(many.hops), entries: Math.round(many.entries), right: getPercentCorrect(many) }
+      const many = means[i] as MeanDhtLookupCosts
+      const mean = {
+        hops: Math.round(many.hops),
+        entries: Math.round(many.entries),
+        right: getPercentOfCorrectDhtLookups(many),
+      }
       return [name, { key: keyText(key, workload), distance: distance(lookup, step), owner, isRight: isCorrect, mean }]
     }),
   )

@@ -1,4 +1,4 @@
-import type { DhtMeanMetrics } from './dhtNetworks.ts'
+import type { MeanDhtLookupCosts } from './dhtNetworks.ts'
 import type { DhtLookupRun } from './lookupComparison.ts'
 
 /** One metric, with its value for the current lookup (`own`) and its mean over many lookups. */
@@ -12,7 +12,7 @@ export interface DhtLookupMetric {
 const PENDING_TEXT = '…'
 
 /** Returns the metrics of a lookup. Timeouts and correctness are included only if some nodes have failed. */
-export function getDhtLookupMetrics(run: DhtLookupRun, means: DhtMeanMetrics | undefined): DhtLookupMetric[] {
+export function getDhtLookupMetrics(run: DhtLookupRun, means: MeanDhtLookupCosts | undefined): DhtLookupMetric[] {
   const count = (
     id: 'hops' | 'messages' | 'timeouts' | 'entries',
     label: string,
@@ -27,7 +27,7 @@ export function getDhtLookupMetrics(run: DhtLookupRun, means: DhtMeanMetrics | u
     id: 'right',
     label: 'Correct',
     own: run.isCorrect ? 'yes' : 'no',
-    mean: means ? `${getPercentCorrect(means)}%` : PENDING_TEXT,
+    mean: means ? `${getPercentOfCorrectDhtLookups(means)}%` : PENDING_TEXT,
   }
   return [
     count('hops', 'Hops', run.hops),
@@ -38,5 +38,5 @@ export function getDhtLookupMetrics(run: DhtLookupRun, means: DhtMeanMetrics | u
 }
 
 /** Returns the rounded percentage of correct lookups. The result is 100 only if every lookup was correct. */
-export const getPercentCorrect = ({ right }: DhtMeanMetrics): number =>
+export const getPercentOfCorrectDhtLookups = ({ right }: MeanDhtLookupCosts): number =>
   right === 1 ? 100 : Math.min(99, Math.round(100 * right))

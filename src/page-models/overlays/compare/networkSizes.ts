@@ -17,7 +17,7 @@ export const FAILED_NODE_PERCENT_LABELS: Readonly<Record<number, string>> = {
  * Small networks get shorter successor lists, leaf sets and buckets. With the sizes from the papers, each node of a
  * 16-node network would know all the others.
  */
-export function createDhtComparisonWorkload(nodes: number): DhtWorkload {
+export function dhtParametersForNodeCount(nodes: number): DhtWorkload {
   const redundancy = Math.min(8, Math.sqrt(nodes) / 2)
   return {
     nodes,

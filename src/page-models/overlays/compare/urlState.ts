@@ -1,7 +1,7 @@
 import { createUrlCodec, createUrlCodecFromFields, type UrlField } from '../../../engine/text/urlCodec.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { hashNameToId, isNumeral } from '../../../protocols/dht/nameHashing.ts'
-import { createDhtComparisonWorkload, DHT_COMPARISON_NODE_COUNTS, FAILED_NODE_PERCENT_LABELS } from './networkSizes.ts'
+import { DHT_COMPARISON_NODE_COUNTS, dhtParametersForNodeCount, FAILED_NODE_PERCENT_LABELS } from './networkSizes.ts'
 
 /** The state of the comparison page, which is stored in the URL. */
 export interface DhtComparisonUrlState {
@@ -25,7 +25,7 @@ export const idFromNumberOrName = (text: string, bits: number): DhtId =>
  * valid.
  */
 export function validateIdOrName(text: string, nodes: number): string | undefined {
-  const size = 2 ** createDhtComparisonWorkload(nodes).bits
+  const size = 2 ** dhtParametersForNodeCount(nodes).bits
   if (text.length > MAX_NODE_OR_KEY_NAME_LENGTH) return `at most ${MAX_NODE_OR_KEY_NAME_LENGTH} characters`
   const fits = isNumeral(text) ? !/[-+.]/.test(text) && Number(text) < size : text !== ''
   return fits ? undefined : `a name or an ID from 0 to ${size - 1}`
@@ -34,7 +34,7 @@ export function validateIdOrName(text: string, nodes: number): string | undefine
 /** Returns the state with another node count. Numeric IDs wrap around if they exceed the new ID space. */
 export function withDhtComparisonNodeCount(state: DhtComparisonUrlState, nodes: number): DhtComparisonUrlState {
   const fitted = (text: string) =>
-    isNumeral(text) ? String(Number(text) % 2 ** createDhtComparisonWorkload(nodes).bits) : text
+    isNumeral(text) ? String(Number(text) % 2 ** dhtParametersForNodeCount(nodes).bits) : text
   return { ...state, nodes, key: fitted(state.key), from: fitted(state.from), step: 0 }
 }
 

@@ -1,5 +1,5 @@
 /** The work to divide: the opening of Charles Dickens's "A Tale of Two Cities" (1859), one clause per line. */
-export const LETTER_COUNT_LINES: readonly string[] = [
+export const SAMPLE_TEXT_FOR_LETTER_COUNT: readonly string[] = [
   'It was the best of times,',
   'it was the worst of times,',
   'it was the age of wisdom,',
@@ -14,7 +14,7 @@ interface LetterCountPart {
   readonly count: number
 }
 
-export interface DividedLetterCount {
+export interface PartialAndTotalLetterCounts {
   readonly parts: readonly LetterCountPart[]
   /** The sum of the partial results. */
   readonly total: number
@@ -23,7 +23,11 @@ export interface DividedLetterCount {
 export const isSameLetter = (character: string, letter: string): boolean => character.toLowerCase() === letter
 
 /** Partitions the lines evenly among the workers, counts a lowercase letter in each part, and combines the counts. */
-export function countLetterInParts(lines: readonly string[], letter: string, workers: number): DividedLetterCount {
+export function countLetterInParts(
+  lines: readonly string[],
+  letter: string,
+  workers: number,
+): PartialAndTotalLetterCounts {
   const firstLineOf = (worker: number) => Math.ceil((worker * lines.length) / workers)
   const parts = Array.from({ length: workers }, (_, worker) => {
     const part = lines.slice(firstLineOf(worker), firstLineOf(worker + 1))

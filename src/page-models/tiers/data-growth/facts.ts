@@ -4,7 +4,7 @@ import { growthRatesOfChart } from './growthRates.ts'
 import { dataGrowthUrlCodec } from './urlState.ts'
 
 /** Returns the results that a lecture's headlines about this page are checked against. */
-export async function dataGrowthFacts(urlState: string): Promise<RunResultSnapshot> {
+export async function computeDataGrowthFacts(urlState: string): Promise<RunResultSnapshot> {
   const settings = dataGrowthUrlCodec.read(urlState)
   const factors = growthRatesOfChart(settings).map(({ id, percent }) => [
     id,

@@ -2,7 +2,7 @@ import { MOORES_LAW_percent } from './growth.ts'
 import { type DataGrowthSettings, dataGrowthUrlCodec } from './urlState.ts'
 
 /** The last year of the chart on slide 37. */
-export const SLIDE_CHART_LAST_YEAR = 2015
+export const DATA_SOURCES_CHART_LAST_YEAR = 2015
 
 /** The constant yearly growth from which one curve of a chart is computed. */
 export interface AnnualGrowthRate {

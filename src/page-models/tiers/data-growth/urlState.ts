@@ -2,7 +2,7 @@ import { integersBetween, typedKeys } from '../../../engine/text/collections.ts'
 import { createUrlCodecFromFields, urlChoiceField } from '../../../engine/text/urlCodec.ts'
 import { annualGrowthPercent, type DataGrowthParameters, GROWTH_YEARS } from './growth.ts'
 
-export const DATA_GROWTH_CHARTS = {
+export const DATA_GROWTH_CHART_TITLES = {
   science: 'Data sources',
   growth: 'Growth',
   size: 'Data size',
@@ -11,7 +11,7 @@ export const DATA_GROWTH_CHARTS = {
 
 export interface DataGrowthSettings extends DataGrowthParameters {
   readonly year: number
-  readonly show: keyof typeof DATA_GROWTH_CHARTS
+  readonly show: keyof typeof DATA_GROWTH_CHART_TITLES
 }
 
 /** Returns the sequence 1, 2, 5, 10, 20, 50, …, starting at 10^from and ending at 10^to. */
@@ -42,7 +42,7 @@ const sliderField = (name: DataGrowthSliderName, defaultValue: number) =>
  * come from.
  */
 export const dataGrowthUrlCodec = createUrlCodecFromFields<DataGrowthSettings>({
-  show: urlChoiceField(typedKeys(DATA_GROWTH_CHARTS), 'pass'),
+  show: urlChoiceField(typedKeys(DATA_GROWTH_CHART_TITLES), 'pass'),
   year: sliderField('year', 2020),
   machines: sliderField('machines', 100),
   data_tb: sliderField('data_tb', 0.5),

@@ -4,7 +4,7 @@ import { CLOUD_SERVICE_MODELS } from './serviceModels.ts'
 import { ownOrRentUrlCodec } from './urlState.ts'
 
 /** Returns the results that a lecture's headlines about this page are checked against. */
-export async function ownOrRentFacts(urlState: string): Promise<RunResultSnapshot> {
+export async function computeOwnOrRentFacts(urlState: string): Promise<RunResultSnapshot> {
   const costs = computeCapacityCosts(ownOrRentUrlCodec.read(urlState))
   return {
     ...costs,

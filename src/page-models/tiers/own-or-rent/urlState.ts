@@ -9,7 +9,7 @@ import {
   periodOfLoadProfile,
 } from './loadProfiles.ts'
 
-export const OWN_OR_RENT_CHARTS = {
+export const OWN_OR_RENT_CHART_TITLES = {
   load: 'Load',
   even: 'Break-even',
   virtual: 'Virtualization',
@@ -18,7 +18,7 @@ export const OWN_OR_RENT_CHARTS = {
 
 export interface OwnOrRentSettings extends CapacityPlan {
   /** The main figure. Outside presenter mode, the break-even chart and the layers also appear beside the load. */
-  readonly show: keyof typeof OWN_OR_RENT_CHARTS
+  readonly show: keyof typeof OWN_OR_RENT_CHART_TITLES
 }
 
 export const MAX_HOURLY_PRICE_IN_CENTS = 20
@@ -41,5 +41,5 @@ export const ownOrRentUrlCodec = createUrlCodecFromFields<OwnOrRentSettings>({
   owned: urlChoiceField<CapacityPlan['owned']>(['peak', ...integersBetween(0, MAX_MACHINES_NEEDED)], 'peak'),
   own_ct: urlChoiceField(PRICES_ct, 4),
   rent_ct: urlChoiceField(PRICES_ct, 10),
-  show: urlChoiceField(typedKeys(OWN_OR_RENT_CHARTS), 'load'),
+  show: urlChoiceField(typedKeys(OWN_OR_RENT_CHART_TITLES), 'load'),
 })

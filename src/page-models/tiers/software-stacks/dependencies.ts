@@ -1,7 +1,7 @@
 import { BIG_DATA_COMPONENTS, type BigDataComponent, findBigDataComponent } from './stackComponents.ts'
 
 /** The selected component and the removed components. */
-export interface ComponentSelection {
+export interface SelectedAndRemovedComponents {
   readonly part: BigDataComponent
   readonly without: readonly BigDataComponent[]
 }
@@ -46,7 +46,7 @@ export type RelationToSelectedComponent = 'gone' | 'stopped' | 'chosen' | 'base'
 
 export function getRelationToSelectedComponent(
   other: BigDataComponent,
-  { part, without }: ComponentSelection,
+  { part, without }: SelectedAndRemovedComponents,
 ): RelationToSelectedComponent | undefined {
   if (!isComponentWorking(other, without)) return without.includes(other) ? 'gone' : 'stopped'
   if (other === part) return 'chosen'

@@ -6,7 +6,7 @@ import { softwareStacksUrlCodec } from './urlState.ts'
 const ids = (parts: readonly BigDataComponent[]) => parts.map(({ id }) => id)
 
 /** Returns the results that a lecture's headlines about this page are checked against. */
-export async function softwareStacksFacts(urlState: string): Promise<RunResultSnapshot> {
+export async function computeSoftwareStacksFacts(urlState: string): Promise<RunResultSnapshot> {
   const { part, without } = softwareStacksUrlCodec.read(urlState)
   return {
     base: ids(BIG_DATA_COMPONENTS.filter((component) => componentDependsOn(part, component))),

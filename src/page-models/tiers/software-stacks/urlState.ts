@@ -1,5 +1,5 @@
 import { createUrlCodecFromFields } from '../../../engine/text/urlCodec.ts'
-import type { ComponentSelection } from './dependencies.ts'
+import type { SelectedAndRemovedComponents } from './dependencies.ts'
 import { BIG_DATA_COMPONENTS, type BigDataComponent, findBigDataComponent } from './stackComponents.ts'
 
 function parseComponents(text: string): readonly BigDataComponent[] | undefined {
@@ -8,7 +8,7 @@ function parseComponents(text: string): readonly BigDataComponent[] | undefined 
 }
 
 /** URL state such as `part=spark&without=mesos.s3`. */
-export const softwareStacksUrlCodec = createUrlCodecFromFields<ComponentSelection>({
+export const softwareStacksUrlCodec = createUrlCodecFromFields<SelectedAndRemovedComponents>({
   part: {
     default: findBigDataComponent('mr') as BigDataComponent,
     parse: findBigDataComponent,

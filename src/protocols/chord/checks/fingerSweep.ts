@@ -5,7 +5,7 @@ import type { DhtId } from '../../dht/identifiers.ts'
  * never behind finger i of the previous node. So each search continues where the previous search ended, instead of
  * starting again.
  */
-export class CorrectFingerCalculator {
+export class IdealFingerTableCalculator {
   readonly #ids: readonly DhtId[]
   readonly #size: number
   /**
@@ -57,6 +57,6 @@ export function nodesWithWrongFingers(
   bits: number,
   fingersOf: (id: DhtId) => readonly DhtId[],
 ): DhtId[] {
-  const sweep = new CorrectFingerCalculator(live, bits)
+  const sweep = new IdealFingerTableCalculator(live, bits)
   return live.filter((id) => !sweep.matches(id, fingersOf(id)))
 }

@@ -2,7 +2,7 @@ import type { World } from '../../../engine/kernel/world.ts'
 import { type DhtId, findKeyOwner, findKeyOwnerIndex, sortIdsAscending } from '../../dht/identifiers.ts'
 import { type OverlayRouter, simulateDhtLookup } from '../../dht/simulateLookup.ts'
 import type { ChordState } from '../messages.ts'
-import { chordNextHop } from '../node/routing.ts'
+import { chooseChordNextHop } from '../node/routing.ts'
 import type { ChordSettings } from '../settings.ts'
 import { isInOwnKeyRange } from '../state.ts'
 
@@ -29,7 +29,7 @@ const MAX_SAMPLES = 96
 const MAX_TOTAL_HOPS = 200_000
 
 /**
- * Simulates lookups from every live node for every key with the protocol's own `chordNextHop`. Pointers do not change
+ * Simulates lookups from every live node for every key with the protocol's own `chooseChordNextHop`. Pointers do not change
  * during a lookup, and crashed nodes do not answer.
  *
  * All keys between two adjacent identifiers take the same path, so one lookup represents all of them.
@@ -80,7 +80,7 @@ export function createChordRouter(rules: Rules): OverlayRouter<ChordState> {
     nextHop(n, self, key, dead) {
       const owns =
         (rules.fingerRule === 'atMostKey' && key === self) || (rules.looksAtItself && isInOwnKeyRange(key, n, self))
-      return owns ? { next: self, owner: true } : chordNextHop(n, self, key, rules, dead)
+      return owns ? { next: self, owner: true } : chooseChordNextHop(n, self, key, rules, dead)
     },
     waits: rules.waits,
     remembersDead: rules.mode === 'iterative',

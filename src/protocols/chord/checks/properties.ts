@@ -5,7 +5,7 @@ import {
   type PropertyVerdict,
   VERDICT_HOLDS,
   VERDICT_UNDECIDED,
-  verdictFromOffenders,
+  verdictFromViolatingItems,
 } from '../../../engine/checker/property.ts'
 import { type DhtId, findKeyOwner, sortIdsAscending } from '../../dht/identifiers.ts'
 import type { ChordConfig } from '../config.ts'
@@ -134,12 +134,12 @@ function keysFound({ states, ring, moving, leftBehind }: ChordRingAnalysis): Pro
   const stored = [...states.values()].flatMap(({ keys }) => Object.keys(keys).map(Number))
   const keys = new Set([...moving, ...leftBehind, ...stored])
   const isMisplaced = (key: DhtId) => states.get(findKeyOwner(key, ring) ?? -1)?.keys[key] === undefined
-  return keys.size === 0 ? NO_KEYS : verdictFromOffenders(sortIdsAscending([...keys].filter(isMisplaced)))
+  return keys.size === 0 ? NO_KEYS : verdictFromViolatingItems(sortIdsAscending([...keys].filter(isMisplaced)))
 }
 
 function fingersCorrect({ live, states, bits }: ChordRingAnalysis): PropertyVerdict {
   if (bits === undefined) return VERDICT_UNDECIDED
-  return verdictFromOffenders(nodesWithWrongFingers(live, bits, (id) => (states.get(id) as ChordState).fingers))
+  return verdictFromViolatingItems(nodesWithWrongFingers(live, bits, (id) => (states.get(id) as ChordState).fingers))
 }
 
 /** Returns the live nodes with a wrong successor, predecessor or successor list. */
@@ -168,7 +168,7 @@ function checksOfLiveNodes(
   return {
     check(survey) {
       const found = survey.live.length === 0 ? NO_LIVE_NODE : check(survey)
-      return Array.isArray(found) ? verdictFromOffenders(found) : found
+      return Array.isArray(found) ? verdictFromViolatingItems(found) : found
     },
     checkIncrementally(tracker) {
       const found = tracker.ring.live.size === 0 ? NO_LIVE_NODE : checkIncrementally(tracker)

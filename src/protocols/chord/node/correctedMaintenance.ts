@@ -4,7 +4,7 @@ import type { ChordContext } from '../facts.ts'
 import type { ChordMaintenanceProcedure, ChordState, DeferredChordRequest, PendingChordRequest } from '../messages.ts'
 import type { ChordSettings } from '../settings.ts'
 import { setSuccessorList, successorListOf } from '../state.ts'
-import { isManualMaintenanceContext, markContextAsAwaitedIf } from './awaitedMaintenance.ts'
+import { isManualMaintenanceContext, markMessagesAsAwaitedIf } from './awaitedMaintenance.ts'
 import { beginChordRequest, hasPendingChordRequest } from './requests.ts'
 import type { ChordMaintenanceRules } from './stabilization.ts'
 import { replicateOwnedKeys } from './storage.ts'
@@ -14,7 +14,7 @@ import { replicateOwnedKeys } from './storage.ts'
  */
 const STABILIZE_REQUESTS: readonly PendingChordRequest['for'][] = ['stabilize', 'better']
 
-export type CorrectedMaintenanceRules = ReturnType<typeof createCorrectedMaintenanceRules>
+export type ZaveMaintenanceRules = ReturnType<typeof createZaveMaintenanceRules>
 
 /**
  * The maintenance that Zave proves correct ("Reasoning about identifier spaces: how to make Chord correct", 2017):
@@ -25,7 +25,7 @@ export type CorrectedMaintenanceRules = ReturnType<typeof createCorrectedMainten
  * While a node waits for another node's state, it defers requests for its own state. This makes reading and updating a
  * list appear atomic.
  */
-export function createCorrectedMaintenanceRules(
+export function createZaveMaintenanceRules(
   rules: ChordMaintenanceRules,
   settings: ChordSettings,
   resumeJoin: (n: ChordState, joining: DhtId, ctx: ChordContext) => void,
@@ -111,7 +111,7 @@ export function createCorrectedMaintenanceRules(
     for (const { from, about, request, isAwaited } of waiting) {
       // The scenario waits for this reply only if it was waiting for the deferred request. Whether it waited for the
       // stabilize that has just ended does not matter.
-      const answering = markContextAsAwaitedIf(isAwaited, ctx)
+      const answering = markMessagesAsAwaitedIf(isAwaited, ctx)
       if (about === 'predecessor') rules.sendPredecessor(n, from, request, answering)
       else if (about === 'successors') rules.sendSuccessorList(n, from, request, answering)
       else resumeJoin(n, from, answering)

@@ -19,9 +19,9 @@ import { isInOwnKeyRange, storeChordKeys } from '../state.ts'
 import { cancelChordOperationTimeout, startChordOperationTimeout } from './operationTimeout.ts'
 import { addNodeToQueryPath } from './queryPath.ts'
 import { beginChordRequest } from './requests.ts'
-import { type ChordRoutingSettings, chordNextHop, routingSettingsForJoin } from './routing.ts'
+import { type ChordRoutingSettings, chooseChordNextHop, routingSettingsForJoin } from './routing.ts'
 import { forwardKeyToOwner, replicateChordKeys } from './storage.ts'
-import { traceChordHop } from './traceHop.ts'
+import { addSearchDetailsToChordHop } from './traceHop.ts'
 
 /**
  * Handlers for the protocol's internal queries (joins and finger lookups), called once the key's successor has been
@@ -108,7 +108,7 @@ export function createLookupHandlers(settings: ChordSettings, internalQueries: I
   /** `n.find_successor(id)`: sends the query to the best next hop that is not known to be dead. */
   function findSuccessor(n: ChordState, query: ChordQuery, dead: readonly DhtId[], ctx: ChordContext): void {
     const { self } = ctx
-    const hop = chordNextHop(n, self, query.key, routingOf(query), dead)
+    const hop = chooseChordNextHop(n, self, query.key, routingOf(query), dead)
     if (hop === null)
       return dead.length === 0 ? ctx.note?.({ kind: 'queryDiscarded', query }) : reportNoRoute(n, query, ctx)
     const isAsking = settings.mode === 'iterative' && query.origin === self && query.do !== 'join' && !hop.owner
@@ -119,7 +119,7 @@ export function createLookupHandlers(settings: ChordSettings, internalQueries: I
   }
 
   function trace(n: ChordState, query: ChordQuery, hop: DhtNextHop, dead: readonly DhtId[], ctx: ChordContext) {
-    return traceChordHop(n, ctx.self, query.key, hop, { ...settings, ...routingOf(query) }, dead)
+    return addSearchDetailsToChordHop(n, ctx.self, query.key, hop, { ...settings, ...routingOf(query) }, dead)
   }
 
   /**
@@ -149,7 +149,7 @@ export function createLookupHandlers(settings: ChordSettings, internalQueries: I
   ): void {
     const { key } = query
     const isOwner = owns(n, key, ctx)
-    const hop = isOwner ? { next: ctx.self, owner: true } : chordNextHop(n, ctx.self, key, routingOf(query), dead)
+    const hop = isOwner ? { next: ctx.self, owner: true } : chooseChordNextHop(n, ctx.self, key, routingOf(query), dead)
     if (hop === null) {
       ctx.note?.({ kind: 'noHopToSuggest', key, to: from })
       return ctx.send(from, { kind: 'failed', query, request })

@@ -9,11 +9,11 @@ import {
   storeChordKeys,
   successorListOf,
 } from '../state.ts'
-import type { CorrectedMaintenanceRules } from './correctedMaintenance.ts'
+import type { ZaveMaintenanceRules } from './correctedMaintenance.ts'
 import { beginChordRequest, hasPendingChordRequest } from './requests.ts'
-import { chordNextHop, routingSettingsForJoin } from './routing.ts'
+import { chooseChordNextHop, routingSettingsForJoin } from './routing.ts'
 import { deleteTransferredKeys, replicateOwnedKeys, transferKeysToPredecessor } from './storage.ts'
-import { traceChordHop } from './traceHop.ts'
+import { addSearchDetailsToChordHop } from './traceHop.ts'
 
 /**
  * Returns the successor for a node that joins directly after `self`. A node that rejoins after a crash may still be in
@@ -26,7 +26,7 @@ function successorForJoiner(n: ChordState, joining: DhtId, self: DhtId): DhtId {
 }
 
 /** Membership changes: create, join (slides 15 and 16) and leave (Stoica et al. 2003, section IV-E.4). */
-export function createJoinAndLeaveHandlers(settings: ChordSettings, corrected: CorrectedMaintenanceRules | undefined) {
+export function createJoinAndLeaveHandlers(settings: ChordSettings, corrected: ZaveMaintenanceRules | undefined) {
   const { successors: length, size } = settings
 
   function create(n: ChordState, ctx: ChordContext): void {
@@ -54,7 +54,7 @@ export function createJoinAndLeaveHandlers(settings: ChordSettings, corrected: C
   function routeJoin(n: ChordState, joining: DhtId, ctx: ChordContext): void {
     const { self } = ctx
     const rules = routingSettingsForJoin(settings)
-    const hop = chordNextHop(n, self, joining, rules)
+    const hop = chooseChordNextHop(n, self, joining, rules)
     if (hop === null) return ctx.note?.({ kind: 'queryDiscarded', query: { do: 'join', key: joining } })
     const successor = hop.owner ? successorForJoiner(n, joining, self) : (n.successor as DhtId)
     ctx.note?.({ kind: 'joinRangeTested', joining, successor, isInside: hop.owner })
@@ -63,7 +63,10 @@ export function createJoinAndLeaveHandlers(settings: ChordSettings, corrected: C
       return ctx.note?.({ kind: 'joinAnswered', joining, successor, includesList: false })
     }
     ctx.send(hop.next, { kind: 'join', node: joining })
-    ctx.noteDetail?.({ kind: 'joinForwarded', hop: traceChordHop(n, self, joining, hop, { ...settings, ...rules }) })
+    ctx.noteDetail?.({
+      kind: 'joinForwarded',
+      hop: addSearchDetailsToChordHop(n, self, joining, hop, { ...settings, ...rules }),
+    })
   }
 
   /**

@@ -1,4 +1,4 @@
-import { fromMilliseconds } from '../../../engine/kernel/time.ts'
+import { millisecondsToMicroseconds } from '../../../engine/kernel/time.ts'
 import { typedKeys } from '../../../engine/text/collections.ts'
 import type { ChordContext } from '../facts.ts'
 import type { ChordState } from '../messages.ts'
@@ -23,7 +23,7 @@ export function createMaintenanceTimers({ periods }: ChordSettings) {
       for (const kind of kinds) {
         const interval = periods?.[kind] as MaintenanceInterval
         const period_ms = typeof interval === 'number' ? interval : interval.max
-        ctx.setTimer(TIMERS[kind], fromMilliseconds(1 + ctx.choose(Math.ceil(period_ms))), 'background')
+        ctx.setTimer(TIMERS[kind], millisecondsToMicroseconds(1 + ctx.choose(Math.ceil(period_ms))), 'background')
       }
       ctx.note?.({ kind: 'timersStarted' })
     },
@@ -32,7 +32,7 @@ export function createMaintenanceTimers({ periods }: ChordSettings) {
       const interval = periods?.[kind] as MaintenanceInterval
       const delay_ms =
         typeof interval === 'number' ? interval : interval.min + ctx.choose(Math.floor(interval.max - interval.min) + 1)
-      ctx.setTimer(TIMERS[kind], fromMilliseconds(delay_ms), 'background')
+      ctx.setTimer(TIMERS[kind], millisecondsToMicroseconds(delay_ms), 'background')
     },
   }
 }

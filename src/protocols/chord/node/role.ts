@@ -3,7 +3,7 @@ import { endDhtRequest, findPendingRequest } from '../../dht/pendingRequests.ts'
 import type { ChordContext, ChordRole } from '../facts.ts'
 import type { ChordMessage, ChordMessageOf, ChordState, PendingChordRequest } from '../messages.ts'
 import type { ChordSettings, PeriodicChordProcedure } from '../settings.ts'
-import { createCorrectedMaintenanceRules } from './correctedMaintenance.ts'
+import { createZaveMaintenanceRules } from './correctedMaintenance.ts'
 import { createFixFingersHandlers } from './fixFingers.ts'
 import { createLookupHandlers } from './lookup.ts'
 import { createJoinAndLeaveHandlers } from './membership.ts'
@@ -26,10 +26,10 @@ const DEFERRED_REPLY_TIMEOUTS = 10
  * slides 13 to 28: successor pointers, join, stabilize and notify. That version has no timeouts, so a lost message is
  * not retried until the next stabilize.
  */
-export function chordNodeRole(settings: ChordSettings): ChordRole {
+export function createChordNodeRole(settings: ChordSettings): ChordRole {
   const standardRules = createChordMaintenanceRules(settings)
   const corrected =
-    settings.variant === 'corrected' ? createCorrectedMaintenanceRules(standardRules, settings, resumeJoin) : undefined
+    settings.variant === 'corrected' ? createZaveMaintenanceRules(standardRules, settings, resumeJoin) : undefined
   const rules = corrected ?? standardRules
   const members = createJoinAndLeaveHandlers(settings, corrected)
   const queries = createLookupHandlers(settings, {

@@ -30,7 +30,7 @@ export function formatFingerHopInterval(from: DhtId | string, key: DhtId | strin
  * One step of `n.find_successor(id)` (Stoica et al. 2003, figure 5): either the successor owns `id`, or the query goes
  * to the closest preceding node. Skips the nodes in `dead`, and returns null if no node is left.
  */
-export function chordNextHop(
+export function chooseChordNextHop(
   n: Readonly<ChordState>,
   self: DhtId,
   id: DhtId,

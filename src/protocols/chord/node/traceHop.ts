@@ -11,7 +11,7 @@ export interface TestedFinger {
 }
 
 /** A next hop with the details of how it was chosen. */
-export interface TracedChordHop extends DhtNextHop, Pick<ChordSettings, 'fingerRule' | 'firstFinger'> {
+export interface ChordHopWithSearchDetails extends DhtNextHop, Pick<ChordSettings, 'fingerRule' | 'firstFinger'> {
   readonly key: DhtId
   readonly successor: DhtId
   /** The index of the last finger that points to the chosen node, or -1 if no finger does. */
@@ -27,15 +27,15 @@ export interface TracedChordHop extends DhtNextHop, Pick<ChordSettings, 'fingerR
   readonly passedIndex?: number
 }
 
-/** Repeats the search of `chordNextHop` finger by finger, to report each test. */
-export function traceChordHop(
+/** Repeats the search of `chooseChordNextHop` finger by finger, to report each test. */
+export function addSearchDetailsToChordHop(
   { fingers, successor }: Readonly<ChordState>,
   self: DhtId,
   key: DhtId,
   hop: DhtNextHop,
   { routing, fingerRule, firstFinger }: Pick<ChordSettings, 'routing' | 'fingerRule' | 'firstFinger'>,
   dead: readonly DhtId[] = [],
-): TracedChordHop {
+): ChordHopWithSearchDetails {
   const traced = {
     ...hop,
     key,

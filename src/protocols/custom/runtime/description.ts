@@ -1,6 +1,6 @@
 import { UserCodeError } from '../../../engine/scenario/userCodeError.ts'
 import { findSpellingCorrections, formatSuggestions } from '../../../engine/text/similarNames.ts'
-import { PROTOCOL_LIMITS } from './limits.ts'
+import { CUSTOM_PROTOCOL_LIMITS } from './limits.ts'
 import type { ProtocolCommand, ProtocolModule, SourceLineRange } from './types.ts'
 
 /** The structure of a value in the sandbox, as `outline` in setupScript.ts reports it. */
@@ -16,7 +16,7 @@ type Description = Omit<ProtocolModule, 'initialStates' | 'fieldOrders' | 'warni
 
 const HANDLER_NAMES = ['init', 'onStart', 'onMessage', 'onTimer', 'onRecover'] as const
 const PROTOCOL_KEYS = ['nodes', 'durable', ...HANDLER_NAMES, 'commands', 'invariants']
-const NODE_NAME = new RegExp(`^[A-Za-z0-9][\\w-]{0,${PROTOCOL_LIMITS.nodeNameCharacters - 1}}$`)
+const NODE_NAME = new RegExp(`^[A-Za-z0-9][\\w-]{0,${CUSTOM_PROTOCOL_LIMITS.nodeNameCharacters - 1}}$`)
 
 /** A mistake in the object that the user's module exports. The editor marks the error at the property named `key`. */
 class DescriptionError extends Error {
@@ -75,7 +75,7 @@ function parseFields(
   known: readonly string[],
   owner: string,
 ): ReadonlyMap<string, SandboxValueOutline> {
-  const unknown = entries.find(([key]) => !known.includes(key))?.[0].slice(0, PROTOCOL_LIMITS.nameCharacters)
+  const unknown = entries.find(([key]) => !known.includes(key))?.[0].slice(0, CUSTOM_PROTOCOL_LIMITS.nameCharacters)
   if (unknown === undefined) return new Map(entries)
   const advice = suggest(unknown, known) ?? `The keys are ${known.join(', ')}.`
   throw new DescriptionError(unknown, `${owner} has an unknown key "${unknown}". ${advice}`)
@@ -84,12 +84,12 @@ function parseFields(
 function parseNodes(outline: Outline): string[] {
   const nodes = parseStrings(outline, 'nodes', "['A', 'B']")
   const fail = (message: string) => new DescriptionError('nodes', message)
-  if (nodes.length === 0 || nodes.length > PROTOCOL_LIMITS.nodes)
-    throw fail(`A protocol needs 1 to ${PROTOCOL_LIMITS.nodes} nodes, but it has ${nodes.length}.`)
+  if (nodes.length === 0 || nodes.length > CUSTOM_PROTOCOL_LIMITS.nodes)
+    throw fail(`A protocol needs 1 to ${CUSTOM_PROTOCOL_LIMITS.nodes} nodes, but it has ${nodes.length}.`)
   for (const [index, node] of nodes.entries()) {
     if (!NODE_NAME.test(node))
       throw fail(
-        `"${node}" is not a valid node name. Use 1 to ${PROTOCOL_LIMITS.nodeNameCharacters} letters, digits, "-" and "_", and start with a letter or digit.`,
+        `"${node}" is not a valid node name. Use 1 to ${CUSTOM_PROTOCOL_LIMITS.nodeNameCharacters} letters, digits, "-" and "_", and start with a letter or digit.`,
       )
     if (node in Object.prototype) throw fail(`"${node}" cannot be a node name, because JavaScript reserves it.`)
     if (nodes.indexOf(node) < index) throw fail(`The node "${node}" is listed twice.`)
@@ -113,13 +113,13 @@ function parseFunction(outline: Outline, key: string, subject: string): SourceLi
 function parseNamed(outline: Outline, key: 'commands' | 'invariants') {
   if (outline === undefined) return []
   if (outline.type !== 'object') throw new DescriptionError(key, `${key} must be an object of named functions.`)
-  if (outline.entries.length > PROTOCOL_LIMITS[key])
-    throw new DescriptionError(key, `A protocol can have at most ${PROTOCOL_LIMITS[key]} ${key}.`)
+  if (outline.entries.length > CUSTOM_PROTOCOL_LIMITS[key])
+    throw new DescriptionError(key, `A protocol can have at most ${CUSTOM_PROTOCOL_LIMITS[key]} ${key}.`)
   for (const [name] of outline.entries) {
-    if (name === '' || name.length > PROTOCOL_LIMITS.nameCharacters)
+    if (name === '' || name.length > CUSTOM_PROTOCOL_LIMITS.nameCharacters)
       throw new DescriptionError(
         key,
-        `The names of ${key} must have 1 to ${PROTOCOL_LIMITS.nameCharacters} characters.`,
+        `The names of ${key} must have 1 to ${CUSTOM_PROTOCOL_LIMITS.nameCharacters} characters.`,
       )
     if (name in Object.prototype)
       throw new DescriptionError(name, `"${name}" cannot be a name in ${key}, because JavaScript reserves it.`)

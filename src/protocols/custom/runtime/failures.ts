@@ -12,7 +12,7 @@ export interface ProtocolCallFailure extends SandboxFailure {
 }
 
 /** Matches the errors that the interpreter throws when code changes a frozen object. */
-export const READ_ONLY_ERROR = /^TypeError: .*(read-only|not extensible|could not delete)/
+export const FROZEN_OBJECT_ERROR_PATTERN = /^TypeError: .*(read-only|not extensible|could not delete)/
 
 /** Matches an expression that changes an object, such as `log.push(` or `config.count++`, and captures its variable. */
 const OBJECT_CHANGE =
@@ -23,8 +23,8 @@ const MAX_SEARCHED_LINE_LENGTH = 500
  * If the code has changed a frozen object, adds the name of its variable to the failure. The interpreter's own message
  * does not include the name.
  */
-export function nameChangedConstant(failure: ProtocolCallFailure, source: string): ProtocolCallFailure {
-  if (!READ_ONLY_ERROR.test(failure.problem)) return failure
+export function addConstantNameToFailure(failure: ProtocolCallFailure, source: string): ProtocolCallFailure {
+  if (!FROZEN_OBJECT_ERROR_PATTERN.test(failure.problem)) return failure
   const { line = 0 } = findPositionInStack(failure.stack, PROTOCOL_FILE_NAME)
   const changes = source.split('\n')[line - 1]?.slice(0, MAX_SEARCHED_LINE_LENGTH).matchAll(OBJECT_CHANGE) ?? []
   const name = [...changes].find(
@@ -42,7 +42,7 @@ function explain(failure: ProtocolCallFailure): Omit<ProtocolCallFailure, 'stack
     return { problem, advice: "The only possible import is: import { defineProtocol } from 'clusterscope'" }
   if (/^ReferenceError: '?(module|exports)'? is not defined/.test(problem))
     return { problem: 'A protocol cannot use module.exports', advice: 'Write export default { … } instead.' }
-  if (!READ_ONLY_ERROR.test(problem)) return failure
+  if (!FROZEN_OBJECT_ERROR_PATTERN.test(problem)) return failure
   const advice =
     invariant === undefined
       ? 'Constants, globals and built-in objects cannot change. Keep everything that changes in the state of a node.'

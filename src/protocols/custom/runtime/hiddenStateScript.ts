@@ -1,4 +1,4 @@
-import { READ_ONLY_ERROR } from './failures.ts'
+import { FROZEN_OBJECT_ERROR_PATTERN } from './failures.ts'
 
 /**
  * JavaScript source that guards the variables that exist outside any handler call: those of the top level, and those of
@@ -6,13 +6,13 @@ import { READ_ONLY_ERROR } from './failures.ts'
  * them would be lost. It sets `__watch` and `__caught` (see instrument.ts), defines `lockWatchedVariables` and
  * `refuseChangedVariables`, and needs `refuse` and `freezeDeeply`.
  */
-export const PROTOCOL_HIDDEN_STATE_SCRIPT = `
+export const GUARD_OUTER_VARIABLES_SCRIPT = `
 const KEEP_IN_STATE = 'Keep everything that changes in the state of a node.'
 const watched = []
 __watch = (variables) => { watched.push(...variables) }
 // A handler that caught the error would continue without its change.
 __caught = (error) => {
-  if (__watch === undefined && error instanceof TypeError && /${READ_ONLY_ERROR.source}/.test(error)) stop(formatThrown(error))
+  if (__watch === undefined && error instanceof TypeError && /${FROZEN_OBJECT_ERROR_PATTERN.source}/.test(error)) stop(formatThrown(error))
 }
 
 // Nothing else can reach the arguments of bind or the values of a WeakMap.

@@ -1,5 +1,5 @@
-/** JavaScript source that defines `traceReads`, which calls an invariant and returns its `InvariantRead`s. */
-export const PROTOCOL_INVARIANT_READS_SCRIPT = `
+/** JavaScript source that defines `traceReads`, which calls an invariant and returns its `StateAccessByInvariant`s. */
+export const TRACE_INVARIANT_READS_SCRIPT = `
 const traceReads = (check, states) => {
   const [reads, proxies] = [new Map(), new Map()]
   const trace = (value, path) => {

@@ -1,12 +1,12 @@
 import { SANDBOX_FREEZE_SCRIPT } from '../../../sandbox/guardScripts.ts'
-import { PROTOCOL_HIDDEN_STATE_SCRIPT } from './hiddenStateScript.ts'
+import { GUARD_OUTER_VARIABLES_SCRIPT } from './hiddenStateScript.ts'
 
 /**
  * JavaScript source that removes the globals that are not deterministic and freezes all others. It needs `refuse` and
  * `onUnknownStringField`. A reset of the memory after each call already discards all changes. Freezing turns such a
  * change into an error that the user can understand, and it protects the built-in functions that our scripts call.
  */
-export const PROTOCOL_ISOLATION_SCRIPT = `${SANDBOX_FREEZE_SCRIPT}${PROTOCOL_HIDDEN_STATE_SCRIPT}
+export const PROTOCOL_ISOLATION_SCRIPT = `${SANDBOX_FREEZE_SCRIPT}${GUARD_OUTER_VARIABLES_SCRIPT}
 deny(Math, ['random'], 'Use ctx.choose([…]), so that a run can be repeated and the model checker can try every choice.', 'Math.')
 deny(globalThis, ['Date', 'performance'], 'A run must be repeatable: use ctx.setTimer for time and ctx.choose for random values.')
 deny(globalThis, ['setTimeout', 'setInterval', 'queueMicrotask', 'Promise'], 'Use ctx.setTimer to do something later.')

@@ -1,4 +1,4 @@
-export const PROTOCOL_LIMITS = {
+export const CUSTOM_PROTOCOL_LIMITS = {
   sourceCharacters: 50_000,
   nodes: 50,
   nodeNameCharacters: 16,

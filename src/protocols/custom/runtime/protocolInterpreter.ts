@@ -5,9 +5,14 @@ import { loadInterpreter, type SandboxInterpreter, type SandboxSnapshot } from '
 import { SNAPSHOT_BYTES_PER_WORK_UNIT } from '../../../sandbox/limits.ts'
 import { explainPastedCode } from '../../../sandbox/pastedCode.ts'
 import { assertDurableFieldsExist, parseProtocolDescription, type SandboxValueOutline } from './description.ts'
-import { nameChangedConstant, PROTOCOL_FILE_NAME, type ProtocolCallFailure, toProtocolCodeError } from './failures.ts'
+import {
+  addConstantNameToFailure,
+  PROTOCOL_FILE_NAME,
+  type ProtocolCallFailure,
+  toProtocolCodeError,
+} from './failures.ts'
 import { type InstrumentedModule, instrumentProtocol } from './instrument.ts'
-import { PROTOCOL_LIMITS } from './limits.ts'
+import { CUSTOM_PROTOCOL_LIMITS } from './limits.ts'
 import { createMissingFieldExplainer } from './missingField.ts'
 import { PROTOCOL_SETUP_SCRIPT } from './setupScript.ts'
 import { findSourceWarnings } from './sourceWarnings.ts'
@@ -15,7 +20,7 @@ import { listSyntaxNodes, type SyntaxNode } from './syntaxTree.ts'
 import type { ProtocolModule, ProtocolNodeState } from './types.ts'
 
 /** Loading a module may do more work than one call, because it parses the module and runs `init` for every node. */
-const WORK_PER_LOAD = 4 * PROTOCOL_LIMITS.workPerCall
+const WORK_PER_LOAD = 4 * CUSTOM_PROTOCOL_LIMITS.workPerCall
 const MAX_OUTLINE_CHARACTERS = 100_000
 
 /** A module with the interpreter's memory right after its evaluation. Every call starts from this snapshot. */
@@ -52,7 +57,7 @@ export class ProtocolInterpreter {
 
   private constructor(interpreter: SandboxInterpreter) {
     const { context } = interpreter
-    interpreter.resetAndErase(PROTOCOL_LIMITS.memoryBytes)
+    interpreter.resetAndErase(CUSTOM_PROTOCOL_LIMITS.memoryBytes)
     interpreter.addFuel(WORK_PER_LOAD)
     // The interpreter has no module loader, so this module is the only one that an import can find.
     const library = 'export const defineProtocol = (protocol) => protocol'
@@ -74,17 +79,17 @@ export class ProtocolInterpreter {
 
   #evaluate(source: string): EvaluatedProtocol {
     const budget = { remaining: WORK_PER_LOAD }
-    this.#interpreter.resetAndErase(PROTOCOL_LIMITS.memoryBytes, this.#withoutModule)
+    this.#interpreter.resetAndErase(CUSTOM_PROTOCOL_LIMITS.memoryBytes, this.#withoutModule)
     const syntax = runWithinSandboxLimits(this.#interpreter, budget, toProtocolCodeError, () => this.#parse(source))
     const instrumented = instrumentProtocol(source, syntax)
     const locate = (failure: ProtocolCallFailure) =>
-      nameChangedConstant({ ...failure, stack: restoreColumns(failure.stack, instrumented) }, source)
+      addConstantNameToFailure({ ...failure, stack: restoreColumns(failure.stack, instrumented) }, source)
     const toLoadError = (failure: ProtocolCallFailure) => toProtocolCodeError(locate(failure))
-    this.#interpreter.reset(PROTOCOL_LIMITS.memoryBytes, this.#withoutModule)
+    this.#interpreter.reset(CUSTOM_PROTOCOL_LIMITS.memoryBytes, this.#withoutModule)
     const description = runWithinSandboxLimits(this.#interpreter, budget, toLoadError, () =>
       parseProtocolDescription(source, this.#outline(instrumented.code, toLoadError)),
     )
-    this.#interpreter.addFuel(PROTOCOL_LIMITS.workPerCall)
+    this.#interpreter.addFuel(CUSTOM_PROTOCOL_LIMITS.workPerCall)
     this.#enter('setNodes', JSON.stringify(description.nodes))
     const snapshot = this.#interpreter.takeSnapshot()
     const initialStates = description.nodes.map((node) => {
@@ -105,7 +110,7 @@ export class ProtocolInterpreter {
   call({ snapshot, locate }: Omit<EvaluatedProtocol, 'module'>, call: SandboxCall): unknown {
     const { operation, json, budget } = call
     const toError = (failure: ProtocolCallFailure) => call.toError(locate(failure))
-    this.#interpreter.reset(PROTOCOL_LIMITS.memoryBytes, snapshot)
+    this.#interpreter.reset(CUSTOM_PROTOCOL_LIMITS.memoryBytes, snapshot)
     // Large constants in the module make the snapshot slow to restore, so that time counts toward the work limit.
     budget.remaining -= Math.ceil(
       (snapshot.heap.length - this.#withoutModule.heap.length) / SNAPSHOT_BYTES_PER_WORK_UNIT,

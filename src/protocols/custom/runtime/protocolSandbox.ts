@@ -2,10 +2,9 @@ import { UserCodeError } from '../../../engine/scenario/userCodeError.ts'
 import { catchUserCodeError } from '../../../sandbox/failures.ts'
 import { createLazyInterpreter } from '../../../sandbox/lazyInterpreter.ts'
 import { type ProtocolCallFailure, toProtocolCodeError } from './failures.ts'
-import { PROTOCOL_LIMITS } from './limits.ts'
+import { CUSTOM_PROTOCOL_LIMITS } from './limits.ts'
 import type { EvaluatedProtocol } from './protocolInterpreter.ts'
 import type {
-  InvariantRead,
   ProtocolHandlerCall,
   ProtocolHandlerInput,
   ProtocolHandlerResult,
@@ -13,6 +12,7 @@ import type {
   ProtocolModule,
   ProtocolNodeState,
   SourceLineRange,
+  StateAccessByInvariant,
 } from './types.ts'
 
 /** The cache is small, because each module holds a snapshot of the interpreter's memory, usually about 0.5 MB. */
@@ -39,7 +39,7 @@ export function runProtocolHandler(module: ProtocolModule, call: ProtocolHandler
   const toError = (failure: ProtocolCallFailure) =>
     toProtocolCodeError(failure, `at node ${node} in ${name}`, lines.from)
   const evaluated = getEvaluated(module.source)
-  const budget = { remaining: PROTOCOL_LIMITS.workPerCall }
+  const budget = { remaining: CUSTOM_PROTOCOL_LIMITS.workPerCall }
   // When the handler calls `ctx.choose` and `choices` has no answer yet, the sandbox stops it. We then get an answer
   // from `call.choose` and run the handler again from the start. So `call.choose` never runs inside the interpreter,
   // and may safely throw or use the sandbox itself.
@@ -49,7 +49,7 @@ export function runProtocolHandler(module: ProtocolModule, call: ProtocolHandler
     const reply = withSortedKeys(interpreter.get().call(evaluated, { operation: 'handle', json, budget, toError })) as
       | Omit<ProtocolHandlerResult, 'work'>
       | { readonly options: readonly ProtocolJson[] }
-    if ('state' in reply) return { ...reply, work: PROTOCOL_LIMITS.workPerCall - budget.remaining }
+    if ('state' in reply) return { ...reply, work: CUSTOM_PROTOCOL_LIMITS.workPerCall - budget.remaining }
     const index = call.choose(reply.options)
     if (reply.options[index] === undefined) throw new RangeError(`ctx.choose has no option ${index}`)
     choices.push(index)
@@ -70,12 +70,12 @@ export function checkProtocolInvariants(
 }
 
 /** Returns the values that each invariant reads, or undefined if the invariants exceed a limit of the sandbox. */
-export function traceProtocolInvariants(
+export function findValuesReadByInvariants(
   module: ProtocolModule,
   states: readonly ProtocolNodeState[],
-): readonly (readonly InvariantRead[])[] | undefined {
+): readonly (readonly StateAccessByInvariant[])[] | undefined {
   const outcome = catchUserCodeError(() => callInvariants('trace', module, states))
-  return outcome instanceof UserCodeError ? undefined : (outcome.reply as InvariantRead[][])
+  return outcome instanceof UserCodeError ? undefined : (outcome.reply as StateAccessByInvariant[][])
 }
 
 /**
@@ -83,7 +83,7 @@ export function traceProtocolInvariants(
  * states) as the state of one node.
  */
 export function validateProtocolInvariants(module: ProtocolModule): void {
-  const traces = traceProtocolInvariants(module, module.initialStates) ?? []
+  const traces = findValuesReadByInvariants(module, module.initialStates) ?? []
   for (const [i, { name, lines }] of module.invariants.entries()) {
     const field = traces[i]?.find(({ path: [key = '0'] }) => key !== 'length' && Number.isNaN(Number(key)))?.path[0]
     if (field === undefined) continue
@@ -101,10 +101,10 @@ function callInvariants(operation: 'check' | 'trace', module: ProtocolModule, st
     const location = invariant === undefined ? 'in an invariant' : `in the invariant "${invariant.name}"`
     return toProtocolCodeError(failure, location, invariant?.lines.from)
   }
-  const budget = { remaining: PROTOCOL_LIMITS.workPerCall }
+  const budget = { remaining: CUSTOM_PROTOCOL_LIMITS.workPerCall }
   const json = JSON.stringify(withSortedKeys(states))
   const reply = interpreter.get().call(getEvaluated(module.source), { operation, json, budget, toError })
-  return { reply, work: PROTOCOL_LIMITS.workPerCall - budget.remaining }
+  return { reply, work: CUSTOM_PROTOCOL_LIMITS.workPerCall - budget.remaining }
 }
 
 /** Returns the lines of the function that handles an input, or undefined if the module has no such handler. */
@@ -128,8 +128,8 @@ function withSortedKeys<T>(value: T): T {
 }
 
 function getEvaluated(source: string): EvaluatedProtocol {
-  if (source.length > PROTOCOL_LIMITS.sourceCharacters)
-    throw new UserCodeError(`The protocol is longer than ${PROTOCOL_LIMITS.sourceCharacters} characters.`)
+  if (source.length > CUSTOM_PROTOCOL_LIMITS.sourceCharacters)
+    throw new UserCodeError(`The protocol is longer than ${CUSTOM_PROTOCOL_LIMITS.sourceCharacters} characters.`)
   let entry = cache.get(source)
   if (entry === undefined) {
     entry = catchUserCodeError(() => evaluate(source))

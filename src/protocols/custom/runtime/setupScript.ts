@@ -2,10 +2,10 @@ import { SANDBOX_FAILURE_SCRIPT } from '../../../sandbox/guardScripts.ts'
 import { SANDBOX_JSON_SCRIPT } from '../../../sandbox/jsonScript.ts'
 import { PROTOCOL_CONTEXT_SCRIPT } from './contextScript.ts'
 import { PROTOCOL_FILE_NAME } from './failures.ts'
-import { PROTOCOL_INVARIANT_READS_SCRIPT } from './invariantReadsScript.ts'
+import { TRACE_INVARIANT_READS_SCRIPT } from './invariantReadsScript.ts'
 import { PROTOCOL_ISOLATION_SCRIPT } from './isolationScript.ts'
-import { PROTOCOL_LIMITS } from './limits.ts'
-import { PROTOCOL_LOST_UPDATE_SCRIPT } from './lostUpdateScript.ts'
+import { CUSTOM_PROTOCOL_LIMITS } from './limits.ts'
+import { DETECT_LOST_UPDATES_SCRIPT } from './lostUpdateScript.ts'
 
 /**
  * JavaScript source whose value is the only entry point into the sandbox: a function that takes the name of an
@@ -15,7 +15,7 @@ export const PROTOCOL_SETUP_SCRIPT = `'use strict'
 // The functions that instrument.ts calls from the user's module.
 let __watch, __caught, __replaced, __discarded
 ;(() => {
-const LIMITS = ${JSON.stringify(PROTOCOL_LIMITS)}
+const LIMITS = ${JSON.stringify(CUSTOM_PROTOCOL_LIMITS)}
 const FILE = '${PROTOCOL_FILE_NAME}'
 // The index of the invariant that is running.
 let invariant
@@ -31,7 +31,7 @@ const onUnknownStringField = (text, key) => {
     'The order of the parameters is ' + handler + '(state, ' + parameters + ', ctx).')
 }
 ${SANDBOX_FAILURE_SCRIPT}${PROTOCOL_ISOLATION_SCRIPT}${SANDBOX_JSON_SCRIPT}${PROTOCOL_CONTEXT_SCRIPT}
-${PROTOCOL_LOST_UPDATE_SCRIPT}${PROTOCOL_INVARIANT_READS_SCRIPT}
+${DETECT_LOST_UPDATES_SCRIPT}${TRACE_INVARIANT_READS_SCRIPT}
 const outline = (value, depth) => {
   if (typeof value === 'function') {
     const from = (value.fileName === FILE && value.lineNumber >>> 0) || 1

@@ -41,7 +41,7 @@ export interface ProtocolModule {
 }
 
 /** One access of an invariant to its argument. The path starts with the index of a node. */
-export interface InvariantRead {
+export interface StateAccessByInvariant {
   readonly path: readonly string[]
   /** True if the invariant listed the keys of the object at `path`, for example with `Object.keys`. */
   readonly isKeys?: true

@@ -3,11 +3,11 @@ import {
   type PropertyVerdict,
   undecidedVerdict,
   VERDICT_HOLDS,
-  verdictFromOffenders,
+  verdictFromViolatingItems,
 } from '../../../engine/checker/property.ts'
 import { decodeUtf8 } from '../../../engine/input/utf8.ts'
-import { createOperationSummarizer, putInInvocationOrder } from '../../../engine/kernel/operationChanges.ts'
-import { idKnownToNodes, type UserOperation, type World } from '../../../engine/kernel/world.ts'
+import { createOperationSummarizer, upsertInInvocationOrder } from '../../../engine/kernel/operationChanges.ts'
+import { operationIdKnownToNodes, type UserOperation, type World } from '../../../engine/kernel/world.ts'
 import { changedTableKeys } from '../../../engine/record/sharedTable.ts'
 import { cacheByIdentity, getOrCompute } from '../../collections.ts'
 import type { MapReduceCluster } from '../../mapreduce/cluster.ts'
@@ -16,12 +16,12 @@ import { fileDataBytesInMessage } from '../../mapreduce/settings.ts'
 import { type MapReduceState, NAMENODE } from '../../mapreduce/state.ts'
 import { generateSampleFileData, generateSampleRecordText } from '../client/userOperations.ts'
 import { createDataWithoutContents, type FileData, hasFileContents, sliceFileData } from '../fileData.ts'
-import { completeHdfsFiles, findBlockById } from '../namenode/blockIndex.ts'
+import { findBlockById, listClosedHdfsFiles } from '../namenode/blockIndex.ts'
 import { isMaintenancePending, needsBlockMaintenance } from '../namenode/onDemandMaintenance.ts'
 import { isBlockMaintenanceActive } from '../namenode/reReplication.ts'
 import type { BlockInfo, BlockSegment, NamenodeState } from '../state.ts'
 import { type AppendedRecord, consistsOfWholeRecords } from './appendedRecords.ts'
-import { lengthsOfFilesWritten } from './writeOutcomes.ts'
+import { sizesOfFilesCreatedByWrite } from './writeOutcomes.ts'
 
 interface ReplicationCacheEntry {
   /**
@@ -45,7 +45,7 @@ export const findUnderReplicatedBlocks: UnderReplicationSearch = (cluster) => {
   const down = [...isDown].join(' ')
   const wanted = Math.min(namenode.replication, workers.length)
   let found: string[] | undefined
-  for (const [, blocks] of completeHdfsFiles(namenode)) {
+  for (const [, blocks] of listClosedHdfsFiles(namenode)) {
     let known = replicationCache.get(blocks)
     if (known?.down !== down) {
       const where = blocks.flatMap(({ id, replicas }) =>
@@ -101,7 +101,7 @@ export function checkBlocksReplicated(
   if (where.length > 0 && isRepairComing(world, cluster)) {
     return { ...undecidedVerdict('awaiting re-replication'), where }
   }
-  return verdictFromOffenders(where)
+  return verdictFromViolatingItems(where)
 }
 
 /** Whether a message with file data is in flight to or from the namenode. */
@@ -122,9 +122,9 @@ const summarizeFileOperations = createOperationSummarizer<FileOperations>(
   ({ byFile, suspectReads }, operation) => {
     const request = operation.description as MapReduceOperation
     if (request.do === 'read') {
-      if (dataOfRead(operation) !== undefined) putInInvocationOrder(suspectReads, operation)
+      if (dataOfRead(operation) !== undefined) upsertInInvocationOrder(suspectReads, operation)
     } else if ('file' in request) {
-      putInInvocationOrder(
+      upsertInInvocationOrder(
         getOrCompute(byFile, request.file, () => []),
         operation,
       )
@@ -168,7 +168,7 @@ function isWhatWasWritten(
     ...fileOperations.flatMap(({ operation, asked }) => {
       if (asked.do !== 'write') return []
       const data = generateSampleFileData(file, asked.bytes)
-      return lengthsOfFilesWritten(operation, asked.bytes, namenode).map((bytes) => sliceFileData(data, 0, bytes))
+      return sizesOfFilesCreatedByWrite(operation, asked.bytes, namenode).map((bytes) => sliceFileData(data, 0, bytes))
     }),
   ]
   // No user wrote this file, so it is an output file of the job. Another invariant checks the job's output.
@@ -178,7 +178,9 @@ function isWhatWasWritten(
     if (asked.do !== 'append') return []
     const { offset = null } = (operation.result ?? {}) as { offset?: number }
     const isBefore = !wasDeleted && (operation.returned_us ?? Number.POSITIVE_INFINITY) <= read.invoked_us
-    return [{ text: generateSampleRecordText(idKnownToNodes(operation), asked.bytes), at: isBefore ? offset : null }]
+    return [
+      { text: generateSampleRecordText(operationIdKnownToNodes(operation), asked.bytes), at: isBefore ? offset : null },
+    ]
   })
   return written.some((all) => {
     const expected = sliceFileData(all, offset, offset + length)
@@ -221,8 +223,10 @@ export function checkAppendedAtLeastOnce(
     const info = block === undefined ? undefined : findBlockById(namenode, block)?.info
     if ((description as MapReduceOperation).do !== 'append' || info === undefined) return []
     const has = (datanode: string) =>
-      recordOffsetsIn(disks.get(datanode)?.[info.id]?.parts ?? []).has(`${idKnownToNodes(operation)} at ${from}`)
+      recordOffsetsIn(disks.get(datanode)?.[info.id]?.parts ?? []).has(
+        `${operationIdKnownToNodes(operation)} at ${from}`,
+      )
     return info.replicas.every(has) ? [] : [info.id]
   })
-  return verdictFromOffenders([...new Set(lost)])
+  return verdictFromViolatingItems([...new Set(lost)])
 }

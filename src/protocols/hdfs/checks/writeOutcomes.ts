@@ -1,4 +1,4 @@
-import { idKnownToNodes, type UserOperation } from '../../../engine/kernel/world.ts'
+import { operationIdKnownToNodes, type UserOperation } from '../../../engine/kernel/world.ts'
 import { sumOfField } from '../../collections.ts'
 import { acknowledgedBlocks, writerIdForUserOperation } from '../namenode/writeLeases.ts'
 import type { NamenodeState } from '../state.ts'
@@ -25,7 +25,7 @@ export interface HdfsWriteResult {
  * the namenode's state.
  */
 export function hdfsWriteResultOf(write: UserOperation, n: NamenodeState): HdfsWriteResult {
-  const id = idKnownToNodes(write)
+  const id = operationIdKnownToNodes(write)
   const reply = write.result as { bytes?: number; outcome?: HdfsWriteOutcome } | undefined
   if (reply?.bytes !== undefined) return { outcome: 'written', stored_bytes: reply.bytes }
   const revoked = n.revokedLeases?.[writerIdForUserOperation(id)]
@@ -43,9 +43,9 @@ export function hdfsWriteResultOf(write: UserOperation, n: NamenodeState): HdfsW
  * Returns the length of each file that this write has created. There is usually at most one. If a duplicate of the
  * write's first request arrives late, it can create the file a second time.
  */
-export function lengthsOfFilesWritten(write: UserOperation, bytes: number, n: NamenodeState): number[] {
+export function sizesOfFilesCreatedByWrite(write: UserOperation, bytes: number, n: NamenodeState): number[] {
   const { outcome } = hdfsWriteResultOf(write, n)
-  const revoked = n.revokedLeases?.[writerIdForUserOperation(idKnownToNodes(write))]
+  const revoked = n.revokedLeases?.[writerIdForUserOperation(operationIdKnownToNodes(write))]
   return [
     ...(outcome === 'refused' || outcome === 'recovered' ? [] : [bytes]),
     ...(revoked?.cause === 'expired' ? [revoked.bytes] : []),

@@ -1,4 +1,4 @@
-import { forReading } from '../../../engine/record/draft.ts'
+import { unwrapDraftForReading } from '../../../engine/record/draft.ts'
 import { tableEntries } from '../../../engine/record/sharedTable.ts'
 import { ownEntryOf, withoutUndefinedFields } from '../../collections.ts'
 import type { MapReduceContext, MapReduceSettings } from '../../mapreduce/settings.ts'
@@ -108,7 +108,7 @@ export function sendDatanodeHeartbeat(
     ctx.note?.({ kind: 'datanodeHeartbeatSent', hasBlockReport: false })
     return
   }
-  const stored = tableEntries(forReading(d.blocks))
+  const stored = tableEntries(unwrapDraftForReading(d.blocks))
   const blocks = stored.map(([block]) => block)
   if (stored.some(([, { index, data }]) => index >= RARE_REPORTS.blocks && !hasFileContents(data))) {
     d.heartbeatsUntilReport = RARE_REPORTS.heartbeats - 1

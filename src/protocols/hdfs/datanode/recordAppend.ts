@@ -1,5 +1,5 @@
 import type { Address } from '../../../engine/kernel/role.ts'
-import { fromSeconds } from '../../../engine/kernel/time.ts'
+import { secondsToMicroseconds } from '../../../engine/kernel/time.ts'
 import type { MapReduceContext, MapReduceSettings } from '../../mapreduce/settings.ts'
 import { type MapReduceWorkerState, NAMENODE } from '../../mapreduce/state.ts'
 import type { HdfsMessageOf } from '../messages.ts'
@@ -57,7 +57,11 @@ export function onRecordAppendRequest(
 function requestLease(d: Datanode, block: BlockId, ctx: MapReduceContext): void {
   const hadLease = d.primaryOf?.[block] !== undefined
   dropLease(d, block, true, ctx)
-  const timer = ctx.setTimer({ kind: 'leaseEnds', block }, fromSeconds(PRIMARY_LEASE_DURATION_s), 'background')
+  const timer = ctx.setTimer(
+    { kind: 'leaseEnds', block },
+    secondsToMicroseconds(PRIMARY_LEASE_DURATION_s),
+    'background',
+  )
   d.primaryOf ??= {}
   d.primaryOf[block] = { timer, stamp: null, secondaries: [], base: 0 }
   const bytes = d.blocks[block]?.data.length ?? 0

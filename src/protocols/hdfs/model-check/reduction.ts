@@ -14,7 +14,7 @@ const PROPERTIES_WITHOUT_HISTORY = ['BlocksReplicated', 'NoDataThroughNamenode']
 const JOB_PROPERTIES = ['EachSplitCountedOnce', 'CountsAddUp', 'OutputIsDirectCount', 'OutputIsRecordedOutput']
 
 /** Returns the model checker's reduction rules for a scenario without a MapReduce job. */
-export function createHdfsReduction(
+export function createHdfsStateSpaceReduction(
   scenario: Scenario,
   property: string | undefined,
   { losses, duplicates, crashes, timeouts }: ModelCheckBounds,

@@ -1,5 +1,5 @@
 import type { Address } from '../../../engine/kernel/role.ts'
-import { fromSeconds } from '../../../engine/kernel/time.ts'
+import { secondsToMicroseconds } from '../../../engine/kernel/time.ts'
 import type { MapReduceContext, MapReduceSettings } from '../../mapreduce/settings.ts'
 import { PRIMARY_LEASE_DURATION_s } from '../datanode/recordAppend.ts'
 import type { HdfsMessageOf } from '../messages.ts'
@@ -13,7 +13,7 @@ import { findLeasedFile } from './writeLeases.ts'
  * middle of a tick.
  */
 export const leaseDurationInTicks = ({ heartbeat_us }: MapReduceSettings, more_us = 0) =>
-  Math.ceil((fromSeconds(PRIMARY_LEASE_DURATION_s) + more_us) / heartbeat_us) + 1
+  Math.ceil((secondsToMicroseconds(PRIMARY_LEASE_DURATION_s) + more_us) / heartbeat_us) + 1
 
 /** Answers an append request with the last block of the file and its replicas, with the primary first. */
 export function onPrimaryLookupRequest(
@@ -156,7 +156,7 @@ export function grantPrimaryLease(
  * Ends a lease that the primary has returned early. No record can be appended without a lease, so the namenode can now
  * copy the block safely.
  */
-export function onLeaseGivenBack(
+export function onPrimaryLeaseReturned(
   n: NamenodeState,
   { block, stamp }: HdfsMessageOf<'returned'>,
   from: string,

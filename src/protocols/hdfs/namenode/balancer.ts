@@ -8,9 +8,9 @@ import { formatBalancerOutcome, formatBlockMoveReason } from '../text/reasonText
 import { findBlockById } from './blockIndex.ts'
 import {
   blockLeaseHolder,
+  createDiscardStampsField,
   liveDatanodesOfBlock,
   setReplicasOfBlock,
-  versionsOfBlocksToDelete,
 } from './blockMetadata.ts'
 import { datanodeCapacity, datanodeFreeBytes } from './replicaPlacement.ts'
 
@@ -213,7 +213,7 @@ export function completeBlockMove(n: NamenodeState, block: BlockId, from: Addres
   move.phase = isSafe && others.includes(move.to) ? 'done' : 'failed'
   if (move.phase === 'done') {
     setReplicasOfBlock(n, block, others)
-    ctx.send(move.from, { kind: 'discard', blocks: [block], ...versionsOfBlocksToDelete([block], () => info?.stamp) })
+    ctx.send(move.from, { kind: 'discard', blocks: [block], ...createDiscardStampsField([block], () => info?.stamp) })
     ctx.note?.({ kind: 'blockMoved', block, from: move.from, to: move.to })
   }
   continueBalancing(n, b, ctx)

@@ -1,6 +1,6 @@
 // A file of 1 TB has thousands of blocks, too many to scan at every step. A file's block list is frozen and only ever
 // replaced, so an index of the list can be cached.
-import { forReading } from '../../../engine/record/draft.ts'
+import { unwrapDraftForReading } from '../../../engine/record/draft.ts'
 import { tableEntries } from '../../../engine/record/sharedTable.ts'
 import type { BlockId, BlockInfo, NamenodeState } from '../state.ts'
 
@@ -32,7 +32,7 @@ function countBlock(index: BlockListIndex, { bytes, replicas }: BlockInfo, chang
   index.fileBytes += change * bytes
 }
 
-export function indexOfBlockList(blocks: readonly BlockInfo[]): Readonly<BlockListIndex> {
+export function getBlockListLookupTables(blocks: readonly BlockInfo[]): Readonly<BlockListIndex> {
   const known = indexCache.get(blocks)
   if (known !== undefined) return known
   const positions = new Map(blocks.map(({ id }, position) => [id, position]))
@@ -48,7 +48,7 @@ export function withBlockReplaced(
   position: number,
   info: BlockInfo,
 ): readonly BlockInfo[] {
-  const before = indexOfBlockList(blocks)
+  const before = getBlockListLookupTables(blocks)
   const index = { ...before, groups: new Map(before.groups), bytesByDatanode: new Map(before.bytesByDatanode) }
   countBlock(index, blocks[position] as BlockInfo, -1)
   countBlock(index, info, 1)
@@ -58,16 +58,16 @@ export function withBlockReplaced(
   return Object.freeze(copy)
 }
 
-export function hasBlockWhere(blocks: readonly BlockInfo[], test: BlockTest): boolean {
-  for (const group of indexOfBlockList(blocks).groups.values()) if (test(group)) return true
+export function hasMatchingBlock(blocks: readonly BlockInfo[], test: BlockTest): boolean {
+  for (const group of getBlockListLookupTables(blocks).groups.values()) if (test(group)) return true
   return false
 }
 
 /** Returns the name and the blocks of each complete file. */
-export const completeHdfsFiles = (n: Pick<NamenodeState, 'files'>) => tableEntries(forReading(n.files))
+export const listClosedHdfsFiles = (n: Pick<NamenodeState, 'files'>) => tableEntries(unwrapDraftForReading(n.files))
 
 /** Returns the complete files that have at least one block that passes the test. */
-export function filesWithBlockWhere(n: NamenodeState, test: BlockTest): [string, readonly BlockInfo[]][] {
+export function findFilesWithMatchingBlock(n: NamenodeState, test: BlockTest): [string, readonly BlockInfo[]][] {
   // Many blocks share one list of replicas (see `freezeBlockInfo`), so most files need no new test.
   const results = new Map<readonly string[], { readonly bytes: number; readonly passes: boolean }>()
   const cachedTest: BlockTest = (block) => {
@@ -77,8 +77,8 @@ export function filesWithBlockWhere(n: NamenodeState, test: BlockTest): [string,
     results.set(block.replicas, { bytes: block.bytes, passes })
     return passes
   }
-  return completeHdfsFiles(n).filter(([, blocks]) =>
-    blocks.length === 1 ? cachedTest(blocks[0] as BlockInfo) : hasBlockWhere(blocks, cachedTest),
+  return listClosedHdfsFiles(n).filter(([, blocks]) =>
+    blocks.length === 1 ? cachedTest(blocks[0] as BlockInfo) : hasMatchingBlock(blocks, cachedTest),
   )
 }
 
@@ -111,6 +111,6 @@ export function findBlockById(
 
 function findInFile(files: NamenodeState['files'], file: string, block: BlockId) {
   const blocks = files[file] as readonly BlockInfo[]
-  const index = indexOfBlockList(blocks).positions.get(block)
+  const index = getBlockListLookupTables(blocks).positions.get(block)
   return index === undefined ? undefined : { file, index, info: blocks[index] as BlockInfo }
 }

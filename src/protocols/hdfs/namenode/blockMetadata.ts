@@ -1,5 +1,5 @@
 import type { BlockId, BlockInfo, NamenodeState } from '../state.ts'
-import { completeHdfsFiles, findBlockById, withBlockReplaced } from './blockIndex.ts'
+import { findBlockById, listClosedHdfsFiles, withBlockReplaced } from './blockIndex.ts'
 
 /** Returns the live datanodes that have a block. */
 export const liveDatanodesOfBlock = (n: NamenodeState, { replicas }: Pick<BlockInfo, 'replicas'>) =>
@@ -54,7 +54,7 @@ export function setReplicasOfBlock(n: NamenodeState, block: BlockId, replicas: r
 /** Records that a datanode has replicas of these blocks. */
 export function registerReplicasOnDatanode(n: NamenodeState, datanode: string, blocks: ReadonlySet<BlockId>): void {
   const isNew = ({ id, replicas }: BlockInfo) => blocks.has(id) && !replicas.includes(datanode)
-  for (const [file, infos] of completeHdfsFiles(n)) {
+  for (const [file, infos] of listClosedHdfsFiles(n)) {
     if (!infos.some(isNew)) continue
     updateBlockInfos(n, file, (info) => (isNew(info) ? { replicas: [...info.replicas, datanode] } : undefined))
   }
@@ -64,7 +64,7 @@ export function registerReplicasOnDatanode(n: NamenodeState, datanode: string, b
  * Returns the `stamps` field of a `discard` message: the version number of each block that has one. The datanode keeps
  * a replica whose version is newer.
  */
-export function versionsOfBlocksToDelete(
+export function createDiscardStampsField(
   blocks: readonly BlockId[],
   stampOf: (block: BlockId) => number | undefined,
 ): { readonly stamps?: Readonly<Record<BlockId, number>> } {

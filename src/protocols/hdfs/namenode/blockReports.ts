@@ -2,13 +2,13 @@ import type { MapReduceCluster } from '../../mapreduce/cluster.ts'
 import type { MapReduceContext } from '../../mapreduce/settings.ts'
 import type { HdfsMessageOf } from '../messages.ts'
 import type { BlockId, BlockInfo, NamenodeState, ReplicaDeletionReason } from '../state.ts'
-import { completeHdfsFiles, hasBlockWhere } from './blockIndex.ts'
+import { hasMatchingBlock, listClosedHdfsFiles } from './blockIndex.ts'
 import {
   blockLeaseHolder,
+  createDiscardStampsField,
   liveDatanodesOfBlock,
   registerReplicasOnDatanode,
   updateBlockInfos,
-  versionsOfBlocksToDelete,
 } from './blockMetadata.ts'
 import { chooseSurplusReplicas, datanodeFreeBytes } from './replicaPlacement.ts'
 import { rememberReplicasOfOpenFiles } from './writeLeases.ts'
@@ -39,7 +39,7 @@ export function processBlockReport(
   rememberReplicasOfOpenFiles(n, from, onDisk)
   const used = new Set(Object.values(n.open).flatMap((open) => open.blocks))
   const surplus = new Map<BlockId, ReplicaDeletionReason>()
-  for (const [file, infos] of completeHdfsFiles(n)) {
+  for (const [file, infos] of listClosedHdfsFiles(n)) {
     const tooMany = infos.filter((info) => {
       used.add(info.id)
       if (!onDisk.has(info.id) || info.replicas.length <= wanted) return false
@@ -61,7 +61,7 @@ export function processBlockReport(
   ctx.send(from, {
     kind: 'discard',
     blocks: discarded,
-    ...versionsOfBlocksToDelete(discarded, (id) => grown[id]?.stamp),
+    ...createDiscardStampsField(discarded, (id) => grown[id]?.stamp),
   })
   ctx.note?.({ kind: 'replicasRejected', datanode: from, garbage, stale, surplus: [...surplus] })
   return true
@@ -75,8 +75,8 @@ function isReportAsExpected(n: NamenodeState, from: string, blocks: readonly Blo
   // A datanode usually lists its blocks in the order of the files. The set is needed only after the first difference.
   let inOrder = 0
   let unmatched: Set<BlockId> | undefined
-  for (const [, infos] of completeHdfsFiles(n)) {
-    if (infos.length > blocks.length && !hasBlockWhere(infos, ({ replicas }) => replicas.includes(from))) continue
+  for (const [, infos] of listClosedHdfsFiles(n)) {
+    if (infos.length > blocks.length && !hasMatchingBlock(infos, ({ replicas }) => replicas.includes(from))) continue
     for (const { id, replicas } of infos) {
       if (!replicas.includes(from)) continue
       if (replicas.length > wanted) return false
@@ -114,7 +114,7 @@ function reconcileReplicas(n: NamenodeState, from: string, { blocks, grown }: Bl
     replicas.includes(from) && !onDisk.has(id) && blockLeaseHolder(n, id) === undefined
   const lengthOf = ({ id, bytes, replicas }: BlockInfo) =>
     replicas.includes(from) ? Math.max(bytes, grown[id]?.bytes ?? 0) : bytes
-  for (const [file, infos] of completeHdfsFiles(n)) {
+  for (const [file, infos] of listClosedHdfsFiles(n)) {
     if (!infos.some((info) => isMissing(info) || lengthOf(info) !== info.bytes)) continue
     updateBlockInfos(n, file, (info) => {
       if (isMissing(info)) return { replicas: info.replicas.filter((datanode) => datanode !== from) }
@@ -136,7 +136,7 @@ export function hasUnreportedBlockChanges({
 }: Pick<MapReduceCluster, 'namenode' | 'workers'>): boolean {
   const disks = new Map(workers.flatMap(({ name, state }) => (n.datanodes[name]?.alive ? [[name, state.blocks]] : [])))
   const knownCounts = new Map<string, number>()
-  for (const [, infos] of completeHdfsFiles(n)) {
+  for (const [, infos] of listClosedHdfsFiles(n)) {
     for (const { id, bytes, replicas } of infos) {
       for (const name of replicas) {
         if (!n.datanodes[name]?.alive) continue

@@ -3,7 +3,12 @@ import type { MapReduceContext, MapReduceRole, MapReduceSettings } from '../../m
 import type { HdfsFailure } from '../failures.ts'
 import type { HdfsMessageOf } from '../messages.ts'
 import type { NamenodeState } from '../state.ts'
-import { grantPrimaryLease, leaseDurationInTicks, onLeaseGivenBack, onPrimaryLookupRequest } from './appendLeases.ts'
+import {
+  grantPrimaryLease,
+  leaseDurationInTicks,
+  onPrimaryLeaseReturned,
+  onPrimaryLookupRequest,
+} from './appendLeases.ts'
 import { abortBalancer, expireBlockMoves, startBalancer } from './balancer.ts'
 import { freezeBlockInfo, liveDatanodesOfBlock } from './blockMetadata.ts'
 import { processBlockReport } from './blockReports.ts'
@@ -50,7 +55,7 @@ export function namenodeRole(settings: MapReduceSettings): MapReduceRole<Namenod
         case 'askLease':
           return grantPrimaryLease(n, message, from as string, settings, ctx)
         case 'returned':
-          return onLeaseGivenBack(n, message, from as string, ctx)
+          return onPrimaryLeaseReturned(n, message, from as string, ctx)
       }
     },
     onTimer(n, _timer, ctx) {

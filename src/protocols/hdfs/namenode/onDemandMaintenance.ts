@@ -12,7 +12,7 @@ import type { MapReduceConfig } from '../../mapreduce/config.ts'
 import type { MapReduceCommand } from '../../mapreduce/messages.ts'
 import { MAPREDUCE_MASTER, type MapReduceState, NAMENODE } from '../../mapreduce/state.ts'
 import type { NamenodeState } from '../state.ts'
-import { hasBlockWhere } from './blockIndex.ts'
+import { hasMatchingBlock } from './blockIndex.ts'
 import { canAddReplica, hasPendingBlockWork } from './reReplication.ts'
 
 /**
@@ -45,7 +45,7 @@ export function needsBlockMaintenance(world: World<MapReduceState>, cluster: Map
   if (world.status(NAMENODE) !== 'up' || reachable.length === 0) return false
   return (
     hasLeasedFile(n) ||
-    Object.values(n.files).some((blocks) => hasBlockWhere(blocks, (block) => canAddReplica(n, block, reachable)))
+    Object.values(n.files).some((blocks) => hasMatchingBlock(blocks, (block) => canAddReplica(n, block, reachable)))
   )
 }
 

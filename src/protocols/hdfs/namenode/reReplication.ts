@@ -6,7 +6,7 @@ import type { ReplicaTransfer } from '../facts.ts'
 import type { HdfsMessageOf } from '../messages.ts'
 import type { BlockId, BlockInfo, NamenodeState, UnderReplicatedBlock } from '../state.ts'
 import { completeBlockMove } from './balancer.ts'
-import { filesWithBlockWhere, findBlockById } from './blockIndex.ts'
+import { findBlockById, findFilesWithMatchingBlock } from './blockIndex.ts'
 import { blockLeaseHolder, liveDatanodesOfBlock, setReplicasOfBlock } from './blockMetadata.ts'
 import { hasUnreportedBlockChanges } from './blockReports.ts'
 import { chooseReplicaTargets, datanodeHasRoom } from './replicaPlacement.ts'
@@ -78,7 +78,7 @@ export function updateUnderReplicatedBlocks(n: NamenodeState, settings: MapReduc
   const wanted = targetReplicaCount(n)
   const isUnderReplicated = createUnderReplicationTest(n)
   const found: UnderReplicatedBlock[] = []
-  for (const [file, blocks] of filesWithBlockWhere(n, isUnderReplicated)) {
+  for (const [file, blocks] of findFilesWithMatchingBlock(n, isUnderReplicated)) {
     // Caches the live datanodes of each list of replicas, because many blocks share a list. Null means that no repair
     // is needed.
     const liveByReplicas = new Map<readonly string[], readonly string[] | null>()
@@ -205,8 +205,10 @@ export function hasPendingBlockWork({ namenode: n, workers }: MapReduceCluster):
     Object.values(n.open).some(({ until }) => until !== undefined) ||
     n.balancing?.phase === 'running' ||
     workers.some(({ name, isUp }) => !isUp && n.datanodes[name]?.alive) ||
-    filesWithBlockWhere(n, (info) => liveDatanodesOfBlock(n, info).length > wanted || canAddReplica(n, info, live))
-      .length > 0 ||
+    findFilesWithMatchingBlock(
+      n,
+      (info) => liveDatanodesOfBlock(n, info).length > wanted || canAddReplica(n, info, live),
+    ).length > 0 ||
     hasUnreportedBlockChanges({ namenode: n, workers })
   )
 }

@@ -1,6 +1,6 @@
 import type { Address } from '../../../engine/kernel/role.ts'
 import type { NamenodeState, PlacementReason, ReplicaDeletionReason } from '../state.ts'
-import { indexOfBlockList } from './blockIndex.ts'
+import { getBlockListLookupTables } from './blockIndex.ts'
 
 /** A datanode chosen to receive or to delete a replica, and the rule that chose it. */
 export interface ReplicaChoice<Reason = PlacementReason> {
@@ -108,7 +108,7 @@ export function datanodeCapacity(n: NamenodeState, datanode: string): number {
   const disk = n.datanodes[datanode]?.disk
   if (disk !== undefined) return disk
   let allFileBytes = 0
-  for (const blocks of Object.values(n.files)) allFileBytes += indexOfBlockList(blocks).fileBytes
+  for (const blocks of Object.values(n.files)) allFileBytes += getBlockListLookupTables(blocks).fileBytes
   let capacity = TERABYTE
   while (capacity < 2 * allFileBytes) capacity *= 10
   return capacity
@@ -123,7 +123,8 @@ export function datanodeHasRoom(n: NamenodeState, datanode: string, bytes: numbe
 /** Returns the free bytes on a datanode's disk, according to the namenode's metadata. */
 export function datanodeFreeBytes(n: NamenodeState, datanode: string): number {
   let used = 0
-  for (const blocks of Object.values(n.files)) used += indexOfBlockList(blocks).bytesByDatanode.get(datanode) ?? 0
+  for (const blocks of Object.values(n.files))
+    used += getBlockListLookupTables(blocks).bytesByDatanode.get(datanode) ?? 0
   if (n.datanodes[datanode]?.disk !== undefined) {
     for (const { lease } of Object.values(n.open)) used += lease?.reserved?.[datanode] ?? 0
   }

@@ -2,7 +2,7 @@ import { readRecordsOfSplit } from '../../../engine/input/recordReader.ts'
 import { formatOutputFile } from '../data/outputFile.ts'
 import { executeMapTask, executeReduceTask, type JobProcessingOptions } from '../data/taskExecution.ts'
 import type { MapOutputPartition } from '../state.ts'
-import { type ChainPosition, type JobInputFile, type MapReduceClientState, nameOfOutputFile } from '../state.ts'
+import { type JobInputFile, type JobPositionInChain, type MapReduceClientState, nameOfOutputFile } from '../state.ts'
 import { checkMapOutputSize, checkReduceOutputSize } from '../user-functions/outputLimit.ts'
 import { catchUserFunctionError, UserFunctionError } from '../user-functions/sandbox.ts'
 import { findExceededChainLimit } from './limits.ts'
@@ -26,7 +26,7 @@ export function mapWholeFiles(input: readonly JobInputFile[], shape: JobProcessi
 function computeOutputFiles(
   input: readonly JobInputFile[],
   shape: JobProcessingOptions,
-  position: ChainPosition,
+  position: JobPositionInChain,
 ): JobInputFile[] {
   const mapOutputs = mapWholeFiles(input, shape)
   return Array.from({ length: shape.reducers }, (_, reducer) => {
@@ -42,7 +42,7 @@ export type JobWithInput = Pick<MapReduceClientState, 'input' | 'map' | 'own'>
  * Returns the last job of the client's chain with its input, which is computed by running the earlier jobs one after
  * the other without a combiner. Returns undefined if one of them fails or exceeds a limit.
  */
-export function lastJobWithInput({
+export function computeInputOfLastChainedJob({
   chain,
   ...first
 }: JobWithInput & Pick<MapReduceClientState, 'chain'>): JobWithInput | undefined {

@@ -1,8 +1,8 @@
 import { sumOverItems } from '../../collections.ts'
-import { type ChainPosition, type MapReduceClientState, type MapReduceJob, nameOfOutputFile } from '../state.ts'
+import { type JobPositionInChain, type MapReduceClientState, type MapReduceJob, nameOfOutputFile } from '../state.ts'
 
 /** Returns the names of the output files of a job. `position` is undefined for a job that is not part of a chain. */
-export function outputFileNames(reducers: number, position: ChainPosition | undefined): string[] {
+export function outputFileNames(reducers: number, position: JobPositionInChain | undefined): string[] {
   return Array.from({ length: reducers }, (_, reducer) => nameOfOutputFile(reducer, position))
 }
 

@@ -14,7 +14,9 @@ export function userJobsOf({ job }: Pick<MapReduceConfig, 'job'>): readonly User
  * Returns the jobs in the order in which the client submits them. There is always at least one. The rounds of a
  * repeated job share one `functions` object.
  */
-export function jobsOf(config: Pick<MapReduceConfig, 'job' | 'reducers'>): readonly [PlannedJob, ...PlannedJob[]] {
+export function plannedJobsOf(
+  config: Pick<MapReduceConfig, 'job' | 'reducers'>,
+): readonly [PlannedJob, ...PlannedJob[]] {
   const recorded = recordedJobOf(config)
   if (recorded !== undefined) return [{ reducers: recorded.reduces.length }]
   const [first = { reducers: config.reducers }, ...later] = userJobsOf(config).flatMap(

@@ -4,7 +4,7 @@ import { sumOverItems } from '../../collections.ts'
 import { MAPREDUCE_LIMITS, type MapReduceConfig } from '../config.ts'
 import { JOB_LIMITS } from '../jobSchema.ts'
 import { type ChainLimitFailure, formatChainLimit } from '../text/failures.ts'
-import { jobsOf } from './jobs.ts'
+import { plannedJobsOf } from './jobs.ts'
 
 interface JobDimensions {
   readonly jobCount: number
@@ -39,8 +39,8 @@ export function findExceededChainLimit(
  * Checks the limits of a chain as far as they are known before it runs. The size of a later job's input is not known
  * yet, so the master checks it when that job starts.
  */
-export function validateChain(config: MapReduceConfig, inputSizes: readonly number[]): ValidationError[] {
-  const jobs = jobsOf(config)
+export function validateJobChainLimits(config: MapReduceConfig, inputSizes: readonly number[]): ValidationError[] {
+  const jobs = plannedJobsOf(config)
   const jobCount = jobs.length
   if (jobCount === 1) return []
   if (jobCount > JOB_LIMITS.chainedJobs) {

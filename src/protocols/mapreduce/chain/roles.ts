@@ -9,7 +9,12 @@ import { endJob } from '../roles/jobLifecycle.ts'
 import { mapReduceMasterRole } from '../roles/master.ts'
 import { killAllAttempts, mapReduceWorkerRole } from '../roles/workerRole.ts'
 import type { MapReduceContext, MapReduceRole, MapReduceSettings } from '../settings.ts'
-import { type ChainTag, MAPREDUCE_CLIENT, type MapReduceMasterState, type MapReduceWorkerState } from '../state.ts'
+import {
+  type JobSubmissionTag,
+  MAPREDUCE_CLIENT,
+  type MapReduceMasterState,
+  type MapReduceWorkerState,
+} from '../state.ts'
 
 /** The messages that refer to the tasks of one job. */
 const TASK_MESSAGES: ReadonlySet<MapReduceMessage['kind']> = new Set([
@@ -29,13 +34,13 @@ const TASK_MESSAGES: ReadonlySet<MapReduceMessage['kind']> = new Set([
   'jobEnded',
 ])
 
-const tagOf = (message: MapReduceMessage): ChainTag | undefined => (message as JobMessage).chain
+const tagOf = (message: MapReduceMessage): JobSubmissionTag | undefined => (message as JobMessage).chain
 
 /**
  * Returns a context whose `send` adds `tag` to every message about tasks, so that the receiver can tell the message's
  * job.
  */
-function taggingContext(ctx: MapReduceContext, tag: ChainTag | undefined): MapReduceContext {
+function taggingContext(ctx: MapReduceContext, tag: JobSubmissionTag | undefined): MapReduceContext {
   if (tag === undefined) return ctx
   return {
     self: ctx.self,
@@ -56,7 +61,7 @@ function taggingContext(ctx: MapReduceContext, tag: ChainTag | undefined): MapRe
 /** Returns a role that passes each event to the role of the node's current job. */
 function roleOfCurrentJob<S>(
   roles: readonly MapReduceRole<S>[],
-  currentTag: (state: S) => ChainTag | undefined,
+  currentTag: (state: S) => JobSubmissionTag | undefined,
 ): Required<Omit<MapReduceRole<S>, 'onCrash'>> {
   const role = (state: S) => roles[(currentTag(state)?.job ?? 1) - 1] as MapReduceRole<S>
   const tagging = (state: S, ctx: MapReduceContext) => taggingContext(ctx, currentTag(state))
@@ -69,7 +74,7 @@ function roleOfCurrentJob<S>(
 }
 
 /** A worker in a chain. It discards the tasks of one job when the first message of the next job arrives. */
-export function chainWorkerRole(jobs: readonly MapReduceSettings[]): MapReduceRole<MapReduceWorkerState> {
+export function createJobChainWorkerRole(jobs: readonly MapReduceSettings[]): MapReduceRole<MapReduceWorkerState> {
   const current = roleOfCurrentJob(jobs.map(mapReduceWorkerRole), (w) => w.chain)
   return {
     ...current,
@@ -88,11 +93,11 @@ export function chainWorkerRole(jobs: readonly MapReduceSettings[]): MapReduceRo
   }
 }
 
-const tagOfMaster = ({ job }: MapReduceMasterState): ChainTag | undefined =>
+const tagOfMaster = ({ job }: MapReduceMasterState): JobSubmissionTag | undefined =>
   job?.chain && { run: job.run, job: job.chain.job }
 
 /** The master in a chain. It runs one job at a time, and keeps the records of the finished jobs. */
-export function chainMasterRole(jobs: readonly MapReduceSettings[]): MapReduceRole<MapReduceMasterState> {
+export function createJobChainMasterRole(jobs: readonly MapReduceSettings[]): MapReduceRole<MapReduceMasterState> {
   const roles = jobs.map(mapReduceMasterRole)
   const current = roleOfCurrentJob(roles, tagOfMaster)
   return {

@@ -4,7 +4,7 @@ import { decodeUtf8, encodeUtf8 } from '../../../engine/input/utf8.ts'
 type TupleKey = readonly (string | number)[]
 
 /** A key as a user's function sees it: a string, or a tuple of strings and numbers. */
-export type UserKey = string | TupleKey
+export type DecodedMapReduceKey = string | TupleKey
 
 /**
  * Marks a key as a tuple. The tuple follows as JSON. UTF-8 never contains this byte, so a string key that looks like
@@ -16,11 +16,11 @@ export const isTupleKey = (key: ByteString): boolean => key[0] === TUPLE_PREFIX
 
 export const withoutTuplePrefix = (key: ByteString): ByteString => (isTupleKey(key) ? key.slice(1) : key)
 
-export function encodeUserKey(key: UserKey): ByteString {
+export function encodeUserKey(key: DecodedMapReduceKey): ByteString {
   return typeof key === 'string' ? encodeUtf8(key) : TUPLE_PREFIX + encodeUtf8(JSON.stringify(key))
 }
 
-export function decodeUserKey(key: ByteString): UserKey {
+export function decodeUserKey(key: ByteString): DecodedMapReduceKey {
   return isTupleKey(key) ? (JSON.parse(keyAsText(key)) as TupleKey) : decodeUtf8(key)
 }
 
@@ -30,13 +30,14 @@ export const keyAsText = (key: ByteString): string => decodeUtf8(withoutTuplePre
 /**
  * Returns the internal keys that are displayed as this text. Text such as `["a",1]` can be a string key or a tuple key.
  */
-export const keysShownAs = (text: ByteString): ByteString[] => (text[0] === '[' ? [text, TUPLE_PREFIX + text] : [text])
+export const findKeysDisplayedAs = (text: ByteString): ByteString[] =>
+  text[0] === '[' ? [text, TUPLE_PREFIX + text] : [text]
 
 /**
  * Returns the keys in their default order. Strings come first, ordered by their bytes, as Hadoop compares Text. Tuples
  * follow, ordered element by element: numbers numerically and before strings, and a prefix before a longer tuple.
  */
-export function sortKeysByDefault(keys: Iterable<ByteString>): ByteString[] {
+export function sortKeysInDefaultOrder(keys: Iterable<ByteString>): ByteString[] {
   const strings: ByteString[] = []
   const tuples: { readonly key: ByteString; readonly elements: TupleKey }[] = []
   for (const key of keys) {

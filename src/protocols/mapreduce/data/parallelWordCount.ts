@@ -37,10 +37,10 @@ export interface TextChunkTask {
 }
 
 /** A Web Worker's result for one chunk. It includes the chunk, so that the chunk's buffer can be reused. */
-export type ChunkResult<R> = TextChunkTask & R
+export type TextChunkResult<R> = TextChunkTask & R
 
 /** Processes chunks one at a time, usually in a worker. */
-export type ChunkProcessor<R> = (task: TextChunkTask) => Promise<ChunkResult<R>>
+export type ChunkProcessor<R> = (task: TextChunkTask) => Promise<TextChunkResult<R>>
 
 /**
  * Wraps a worker's messages in promises. `send` posts a task, and the replies must be passed to `onReply` in the same
@@ -119,16 +119,16 @@ function createChunkReader(source: TextSource, pieceBytes: number) {
 export async function processTextInChunks<R>(
   source: TextSource,
   processors: readonly ChunkProcessor<R>[],
-  add: (done: ChunkResult<R>, fractionDone: number) => boolean,
+  add: (done: TextChunkResult<R>, fractionDone: number) => boolean,
   pieceBytes = TEXT_CHUNK_BYTES,
 ): Promise<boolean> {
   const readChunk = createChunkReader(source, pieceBytes)
-  const early = new Map<number, { readonly done: ChunkResult<R>; resume(): void }>()
+  const early = new Map<number, { readonly done: TextChunkResult<R>; resume(): void }>()
   let added = 0
   let shouldContinue = true
   // A worker that finishes early waits for the earlier chunks, so that results do not pile up behind the slowest
   // worker.
-  const addInOrder = (done: ChunkResult<R>) =>
+  const addInOrder = (done: TextChunkResult<R>) =>
     new Promise<void>((resume) => {
       early.set(done.index, { done, resume })
       for (let next = early.get(added); next !== undefined && shouldContinue; next = early.get(added)) {
@@ -209,7 +209,7 @@ export interface ChunkWordCounts {
 }
 
 /** Counts the words of one chunk at a time, usually in a Web Worker. */
-type WordCountProcessor = (task: WordCountTask) => Promise<ChunkResult<ChunkWordCounts>>
+type WordCountProcessor = (task: WordCountTask) => Promise<TextChunkResult<ChunkWordCounts>>
 
 /**
  * Counts the words of a text. Memory use grows with the number of distinct words, not with the size of the text.

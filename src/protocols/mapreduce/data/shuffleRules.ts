@@ -2,7 +2,7 @@ import type { ByteString } from '../../../engine/input/utf8.ts'
 import type { Partitioner } from '../config.ts'
 import type { UserJobFunctions } from '../state.ts'
 import { applyUserCompare, applyUserPartition } from '../user-functions/functionCalls.ts'
-import { sortKeysByDefault } from './keys.ts'
+import { sortKeysInDefaultOrder } from './keys.ts'
 import { reducerForKey } from './partitioners.ts'
 
 interface PartitionOptions {
@@ -30,6 +30,6 @@ export function reducersForKeys(
  */
 export function sortKeysIntoGroups(keys: Iterable<ByteString>, own: UserJobFunctions | undefined): ByteString[][] {
   // The built-in word count has no tuples, and its words may start with any byte, including the mark of a tuple.
-  const sorted = own === undefined ? [...keys].sort() : sortKeysByDefault(keys)
+  const sorted = own === undefined ? [...keys].sort() : sortKeysInDefaultOrder(keys)
   return own?.compare === undefined ? sorted.map((key) => [key]) : applyUserCompare(own.compare, sorted)
 }

@@ -3,7 +3,7 @@ import type { MapReduceConfig } from '../config.ts'
 import { jobInputFiles } from '../data/inputFiles.ts'
 import { inputModeOfMapFunction } from '../settings.ts'
 import { type ExportedJob, exportedJobsOf } from './exportedJobs.ts'
-import { splitterScript } from './nodeScripts.ts'
+import { createInputSplitterScript } from './nodeScripts.ts'
 import { hadoopStreamingScript, localPipelineScript } from './shellScripts.ts'
 
 /** The files of a job for Hadoop Streaming, by path. */
@@ -30,7 +30,7 @@ export function createHadoopStreamingFiles(scenario: Scenario): HadoopStreamingF
   return {
     texts: {
       ...Object.fromEntries(taskFiles),
-      'splitter.cjs': splitterScript(inputModeOfMapFunction(config) === 'pairs'),
+      'splitter.cjs': createInputSplitterScript(inputModeOfMapFunction(config) === 'pairs'),
       'hadoop.sh': hadoopStreamingScript(scenario.title, jobs, inputPaths),
       'pipe.sh': localPipelineScript(config, jobs, inputPaths),
       'README.md': formatExportedJobReadme(scenario, jobs),

@@ -5,7 +5,11 @@ import { MAX_SEGMENTER_INPUT_LENGTH, SEGMENTER_CHUNK_PATTERN, SIMPLE_WORD_PATTER
 import type { UserJob } from '../jobSchema.ts'
 import { inputModeOfMapFunction } from '../settings.ts'
 import { EXAMPLE_JOBS, type ExampleJob, exampleJobFunctions } from '../user-functions/exampleJobs.ts'
-import { combinerScript, mapperScript, reducerScript } from './nodeScripts.ts'
+import {
+  createStreamingCombinerScript,
+  createStreamingMapperScript,
+  createStreamingReducerScript,
+} from './nodeScripts.ts'
 
 /** One job of the export. The rounds of a repeated job share their files. */
 export interface ExportedJob {
@@ -33,9 +37,9 @@ export function exportedJobsOf(config: MapReduceConfig): ExportedJob[] {
       'reduce.js': reduce,
       'partition.js': partition,
       'compare.js': compare,
-      'mapper.cjs': mapperScript(job, config.partitioner, isInputPairs),
-      'combiner.cjs': hasCombiner ? combinerScript(job) : undefined,
-      'reducer.cjs': reducerScript(job),
+      'mapper.cjs': createStreamingMapperScript(job, config.partitioner, isInputPairs),
+      'combiner.cjs': hasCombiner ? createStreamingCombinerScript(job) : undefined,
+      'reducer.cjs': createStreamingReducerScript(job),
     }) as ExportedJob['files']
     const folder = jobs.length === 1 ? '.' : toShellSafeName(`job${i + 1} ${name ?? ''}`)
     return { folder, reducers, rounds: repeat, hasCombiner, files }

@@ -1,7 +1,7 @@
 // Source code with which the exported combiner and reducer sort and group their input. It follows the same rules as
 // `sortKeysIntoGroups` and `comparePairValues`.
 
-export const GROUPING_SOURCE = String.raw`// Calls onKey once for each key, with the reducer prefix that the mapper added. The input must be sorted.
+export const GROUP_BY_KEY_SOURCE_CODE = String.raw`// Calls onKey once for each key, with the reducer prefix that the mapper added. The input must be sorted.
 async function forEachKey(onKey) {
   let field
   let values = []
@@ -71,7 +71,7 @@ function compareBytes(a, b) {
   return (a.codePointAt(i) ?? -1) - (b.codePointAt(i) ?? -1)
 }`
 
-export const VALUE_ORDER_SOURCE = String.raw`// Removes the tab that marks a string which looks like a number or JSON.
+export const COMPARE_VALUES_SOURCE_CODE = String.raw`// Removes the tab that marks a string which looks like a number or JSON.
 const unmarked = (value) => (typeof value === 'string' && value[0] === '\t' ? value.slice(1) : value)
 
 // Hadoop does not order the values of a key. The page does: numbers ascending, then strings by their bytes.

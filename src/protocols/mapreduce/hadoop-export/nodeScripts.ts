@@ -1,9 +1,9 @@
-import { INPUT_SPLIT_SLOP } from '../../../engine/input/inputSplits.ts'
+import { MAX_LAST_SPLIT_SIZE_RATIO } from '../../../engine/input/inputSplits.ts'
 import { MAPREDUCE_LIMITS, type Partitioner } from '../config.ts'
 import type { UserJobFunctions } from '../state.ts'
-import { GROUPING_SOURCE, VALUE_ORDER_SOURCE } from './groupingSource.ts'
-import { BUILT_IN_PARTITIONER_SOURCES, REDUCER_PREFIX_SOURCE } from './partitionSource.ts'
-import { FUNCTION_LOADER_SOURCE, indentSourceCode, LINE_IO_SOURCE } from './scriptParts.ts'
+import { COMPARE_VALUES_SOURCE_CODE, GROUP_BY_KEY_SOURCE_CODE } from './groupingSource.ts'
+import { PARTITIONER_SOURCE_CODE, REDUCER_PREFIX_SOURCE_CODE } from './partitionSource.ts'
+import { FUNCTION_LOADER_SOURCE_CODE, indentSourceCode, LINE_IO_SOURCE_CODE } from './scriptParts.ts'
 
 const script = (description: string, main: string, ...helpers: string[]): string =>
   `#!/usr/bin/env node
@@ -24,8 +24,8 @@ main().catch((error) => {
 const TASK_HELPERS = [
   `// Hadoop passes its properties to each task as environment variables.
 const reducers = Number(process.env.mapreduce_job_reduces ?? 1)`,
-  LINE_IO_SOURCE,
-  FUNCTION_LOADER_SOURCE,
+  LINE_IO_SOURCE_CODE,
+  FUNCTION_LOADER_SOURCE_CODE,
 ]
 
 const JOB_NUMBER = `// The position of this job in a chain. Every job after the first reads the output files of the previous job.
@@ -34,7 +34,11 @@ const jobNumber = Number(process.env.JOB_NUMBER ?? 1)`
 /** An expression that tells a script whether its input lines are pairs. Only the first job of a chain reads pairs. */
 const readsPairsExpression = (isInputPairs: boolean): string => (isInputPairs ? 'jobNumber === 1' : 'false')
 
-export function mapperScript(functions: UserJobFunctions, partitioner: Partitioner, isInputPairs: boolean): string {
+export function createStreamingMapperScript(
+  functions: UserJobFunctions,
+  partitioner: Partitioner,
+  isInputPairs: boolean,
+): string {
   const hasPartition = functions.partition !== undefined
   return script(
     '// Applies map.js to each line of standard input and writes "key<tab>value" lines.',
@@ -55,8 +59,8 @@ await forEachLine(readsPairs ? '\n' : /\r\n|\r|\n/, (line) => {
     output += (reducers > 1 ? prefixOf(partition(key, reducers)) : '') + key + '\t' + value + '\n'
 })`,
     JOB_NUMBER,
-    REDUCER_PREFIX_SOURCE,
-    ...(hasPartition ? [] : [BUILT_IN_PARTITIONER_SOURCES[partitioner]]),
+    REDUCER_PREFIX_SOURCE_CODE,
+    ...(hasPartition ? [] : [PARTITIONER_SOURCE_CODE[partitioner]]),
     ...TASK_HELPERS,
   )
 }
@@ -64,7 +68,7 @@ await forEachLine(readsPairs ? '\n' : /\r\n|\r|\n/, (line) => {
 const loadComparator = ({ compare }: UserJobFunctions): string =>
   `const comparator = ${compare === undefined ? 'undefined' : "load('compare')"}`
 
-export function combinerScript(functions: UserJobFunctions): string {
+export function createStreamingCombinerScript(functions: UserJobFunctions): string {
   const name = functions.combine === undefined ? 'reduce' : 'combine'
   return script(
     `// Applies ${name}.js to the sorted output of one map task.`,
@@ -80,8 +84,8 @@ for (const [key, value] of pairs.sort((a, b) => compareBytes(a[0], b[0]))) {
   if (output.length > 65536) await flush()
 }
 await flush()`,
-    ...(functions.parseTextValues ? [VALUE_ORDER_SOURCE] : []),
-    GROUPING_SOURCE,
+    ...(functions.parseTextValues ? [COMPARE_VALUES_SOURCE_CODE] : []),
+    GROUP_BY_KEY_SOURCE_CODE,
     ...TASK_HELPERS,
   )
 }
@@ -92,7 +96,7 @@ function parseTextValues(values) {
   return values
 }`
 
-export function reducerScript(functions: UserJobFunctions): string {
+export function createStreamingReducerScript(functions: UserJobFunctions): string {
   const values = functions.parseTextValues ? 'parseTextValues(values)' : 'values'
   return script(
     '// Applies reduce.js to "key<tab>value" lines that are sorted by key, and writes the lines of one output file.',
@@ -103,8 +107,8 @@ await forEachGroup(comparator, (values) => ${values}.sort(compareValues), ({ key
 })
 await flush()`,
     ...(functions.parseTextValues ? [PARSE_TEXT_VALUES_SOURCE] : []),
-    VALUE_ORDER_SOURCE,
-    GROUPING_SOURCE,
+    COMPARE_VALUES_SOURCE_CODE,
+    GROUP_BY_KEY_SOURCE_CODE,
     ...TASK_HELPERS,
   )
 }
@@ -113,7 +117,7 @@ await flush()`,
  * Divides a file as `inputSplitRanges` and `readRecordsOfSplit` do. The splits must be the same as on the page, because
  * a combiner's result can depend on them.
  */
-export function splitterScript(isInputPairs: boolean): string {
+export function createInputSplitterScript(isInputPairs: boolean): string {
   return script(
     `// Writes the lines of each input split to a file that is named after its offset. Only pipe.sh uses this script.
 // Usage: node splitter.cjs FILE SPLIT_BYTES FOLDER`,
@@ -126,7 +130,7 @@ const { size } = fs.statSync(file)
 if (size / splitBytes > ${MAPREDUCE_LIMITS.splits + 1}) return fs.copyFileSync(file, pathOf(0))
 // As in Hadoop, the last split may be slightly larger than the others.
 let lastSplit = 0
-while ((size - lastSplit * splitBytes) / splitBytes > ${INPUT_SPLIT_SLOP}) lastSplit++
+while ((size - lastSplit * splitBytes) / splitBytes > ${MAX_LAST_SPLIT_SIZE_RATIO}) lastSplit++
 const text = fs.readFileSync(file, 'latin1').replace(/^\xef\xbb\xbf$/, '')
 const readsPairs = ${readsPairsExpression(isInputPairs)}
 const starts = new Map([[0, 0]])

@@ -1,7 +1,7 @@
 import type { Partitioner } from '../config.ts'
 
 /** The same functions as in `partitioners.ts`, as source code for the exported job. */
-export const BUILT_IN_PARTITIONER_SOURCES: Readonly<Record<Partitioner, string>> = {
+export const PARTITIONER_SOURCE_CODE: Readonly<Record<Partitioner, string>> = {
   hash: `// Java's String.hashCode.
 function partitionOf(key, reducers) {
   let hash = 0
@@ -25,7 +25,7 @@ function partitionOf(key, reducers) {
 export const REDUCER_PREFIX_LENGTH = 6
 
 /** Source code that makes Hadoop send a pair to the reducer that JavaScript chose. */
-export const REDUCER_PREFIX_SOURCE = `// Hadoop cannot call a partitioner in JavaScript, so each key gets a prefix such as "01-AB:" for reducer 1.
+export const REDUCER_PREFIX_SOURCE_CODE = `// Hadoop cannot call a partitioner in JavaScript, so each key gets a prefix such as "01-AB:" for reducer 1.
 // KeyFieldBasedPartitioner hashes the text before the colon. The letters make that hash select the right reducer.
 function findPrefix(reducer, reducers) {
   // The hash multiplies by 31, so counting in base 31 gives consecutive hashes, and one of them must match.

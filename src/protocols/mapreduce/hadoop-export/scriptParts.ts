@@ -2,12 +2,12 @@
 // stores each file of a job in a different folder.
 
 import { FUNCTION_CALL_SCRIPT, VALUE_CONVERSION_SCRIPT } from '../user-functions/prelude.ts'
-import { CALLS_GLOBAL_EMIT_SOURCE } from '../user-functions/sourceChecks.ts'
+import { EMIT_DETECTION_SOURCE_CODE } from '../user-functions/sourceChecks.ts'
 import { SANDBOX_POLYFILL_SOURCE } from './sandboxBuiltIns.ts'
 
 export const indentSourceCode = (code: string): string => code.trimEnd().replace(/^(?=.)/gm, '  ')
 
-export const LINE_IO_SOURCE = String.raw`// Calls onLine for each line of standard input, until it returns false. Only one chunk is in memory at a time.
+export const LINE_IO_SOURCE_CODE = String.raw`// Calls onLine for each line of standard input, until it returns false. Only one chunk is in memory at a time.
 async function forEachLine(lineEnd, onLine) {
   let rest = ''
   let endedAtCr = false
@@ -41,7 +41,7 @@ function parsePair(line) {
   return [line.slice(0, tab), Number.isFinite(number) && String(number) === text ? number : text]
 }`
 
-export const FUNCTION_LOADER_SOURCE = `// Evaluates NAME.js as a script with its own global scope, as the page does.
+export const FUNCTION_LOADER_SOURCE_CODE = `// Evaluates NAME.js as a script with its own global scope, as the page does.
 // The function is the value of the script's last expression, or else the variable NAME.
 function load(name) {
   const vm = require('node:vm')
@@ -56,7 +56,7 @@ function load(name) {
 }
 
 // A function that calls emit() does not have to return anything.
-${CALLS_GLOBAL_EMIT_SOURCE}
+${EMIT_DETECTION_SOURCE_CODE}
 
 // A tuple key is written as JSON. A string key that starts with "[" gets a second "[", which no tuple has.
 const isTuple = (key) => key[0] === '[' && key[1] !== '['

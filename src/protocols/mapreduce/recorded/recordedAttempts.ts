@@ -9,7 +9,7 @@ import { recordedOutputFile, replayReduceTask } from './replay.ts'
 import type { RecordedJob } from './schema.ts'
 
 /** In a job without reducers, each map task writes its own output file to HDFS. */
-export function startMapOutputFile(
+export function startWritingMapOutputFile(
   job: RecordedJob,
   a: MapAttempt,
   settings: MapReduceSettings,

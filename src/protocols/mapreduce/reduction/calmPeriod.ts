@@ -22,7 +22,7 @@ import {
   NAMENODE,
   type TrackedWorker,
 } from '../state.ts'
-import { runTasksDirectly } from '../user-functions/runTasks.ts'
+import { runTasksWithoutSimulation } from '../user-functions/runTasks.ts'
 
 export type JobAmpleSetContext = AmpleSetContext<MapReduceState, MapReduceMessage, MapReduceTimer>
 
@@ -40,11 +40,13 @@ export function canUserFunctionFail(scenario: Scenario): boolean {
   if (shape.own === undefined) return false
   // These changes to the pseudocode give the functions other inputs than the direct run does.
   if (lines.skipsBarrier || !lines.finishesRecords || !lines.sorts) return true
-  return [...runTasksDirectly(jobs, jobInputFiles(config, scenario.files))].some(({ error }) => error !== undefined)
+  return [...runTasksWithoutSimulation(jobs, jobInputFiles(config, scenario.files))].some(
+    ({ error }) => error !== undefined,
+  )
 }
 
 /** Whether no attempt can fail, and no worker can register, before all messages in flight have arrived. */
-export function isCalmPeriod(context: JobAmpleSetContext, cluster: MapReduceCluster): boolean {
+export function areAttemptsSafeFromFailure(context: JobAmpleSetContext, cluster: MapReduceCluster): boolean {
   const { losses, duplicates, timeouts } = context.faultsLeft
   return (
     losses + duplicates + timeouts === 0 &&

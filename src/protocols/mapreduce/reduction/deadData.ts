@@ -12,7 +12,7 @@ import type {
   TrackedTaskAttempt,
 } from '../state.ts'
 
-export function withoutDeadJobData(state: MapReduceState, status?: NodeStatus | 'absent'): MapReduceState {
+export function withoutUnreadJobData(state: MapReduceState, status?: NodeStatus | 'absent'): MapReduceState {
   if (state.role === 'master') return withoutDeadMasterData(state)
   if (state.role !== 'worker') return state
   if (status === 'crashed') return withoutVolatileData(state)

@@ -14,7 +14,7 @@ import type { MapReduceMessage, MapReduceTimer } from '../messages.ts'
 import { attemptIdsWithDuplicateFetch } from '../properties.ts'
 import type { MapReduceSettings } from '../settings.ts'
 import {
-  attemptIdOfHdfsUser,
+  attemptIdOfHdfsClient,
   formatAttemptId,
   MAPREDUCE_CLIENT,
   type MapReduceJob,
@@ -22,7 +22,7 @@ import {
   type MapReduceWorkerState,
   type TaskAttemptId,
 } from '../state.ts'
-import { areFailureDetectorsIdle, isCalmPeriod, type JobAmpleSetContext } from './calmPeriod.ts'
+import { areAttemptsSafeFromFailure, areFailureDetectorsIdle, type JobAmpleSetContext } from './calmPeriod.ts'
 
 type Pending = PendingMessage<MapReduceMessage>
 
@@ -41,7 +41,7 @@ export function chooseJobAmpleSet(
   settings: MapReduceSettings,
 ): readonly (Pending | PendingTimer<MapReduceTimer>)[] | undefined {
   const cluster = mapReduceClusterOf(context.world)
-  if (!isCalmPeriod(context, cluster) || hasSafetyViolation(context, cluster)) return undefined
+  if (!areAttemptsSafeFromFailure(context, cluster) || hasSafetyViolation(context, cluster)) return undefined
   const state = { context, cluster, settings }
   return context.messages.length === 0 ? chooseReducerWork(state) : chooseMessages(state)
 }
@@ -178,14 +178,14 @@ const ownerOf = cacheByIdentity(({ message }: Pending): string | undefined => {
     case 'located':
     case 'read':
     case 'data':
-      return attemptIdOfHdfsUser(message.reader)
+      return attemptIdOfHdfsClient(message.reader)
     case 'allocate':
     case 'allocated':
     case 'write':
     case 'stored':
     case 'complete':
     case 'completed':
-      return attemptIdOfHdfsUser(message.writer)
+      return attemptIdOfHdfsClient(message.writer)
     default:
       return undefined
   }

@@ -7,7 +7,7 @@ import { inapplicableOutputProperties } from '../recorded/recordedOutput.ts'
 import { mapReduceSettingsOf } from '../settings.ts'
 import type { MapReduceState } from '../state.ts'
 import { canUserFunctionFail } from './calmPeriod.ts'
-import { isJobMessageRelevant, withoutDeadJobData } from './deadData.ts'
+import { isJobMessageRelevant, withoutUnreadJobData } from './deadData.ts'
 import { chooseJobAmpleSet } from './jobAmpleSet.ts'
 
 /** These properties can fail only after a user has performed the given action. */
@@ -17,7 +17,7 @@ const REQUIRED_ACTIONS: Readonly<Record<string, string>> = {
 }
 
 /** Returns the rules that make the search of a scenario with a job smaller. */
-export function mapReduceJobReduction(
+export function createJobStateSpaceReduction(
   scenario: Scenario,
   property: string | undefined,
 ): ModelCheckReduction<MapReduceState, MapReduceMessage, MapReduceTimer> {
@@ -27,7 +27,7 @@ export function mapReduceJobReduction(
   // attempts.
   let canTaskFail: boolean | undefined
   return {
-    canonicalState: withoutDeadJobData,
+    canonicalState: withoutUnreadJobData,
     isMessageRelevant: (message, _sender, receiver) => isJobMessageRelevant(message, receiver),
     ampleSet(context) {
       canTaskFail ??= settings.shape.recorded !== undefined || canUserFunctionFail(scenario)

@@ -7,13 +7,13 @@ import type { JobMessageOf } from '../messages.ts'
 import { clearTimer, startReplyTimer } from '../requestTimers.ts'
 import { MAX_REQUEST_TRIES, type MapReduceContext, type MapReduceRole, type MapReduceSettings } from '../settings.ts'
 import {
-  type ChainPosition,
   type JobInputFile,
+  type JobPositionInChain,
   MAPREDUCE_CLIENT,
   MAPREDUCE_MASTER,
   type MapReduceClientState,
 } from '../state.ts'
-import { failureInChain, freezeFailure, type JobFailure, rootCauseOfFailure } from '../text/failures.ts'
+import { addChainPositionToFailure, freezeFailure, type JobFailure, rootCauseOfFailure } from '../text/failures.ts'
 
 /**
  * The user program: writes the input to HDFS, submits the job and waits for the result. It also performs users' HDFS
@@ -61,7 +61,7 @@ export function mapReduceClientRole(settings: MapReduceSettings): MapReduceRole<
   }
 }
 
-const positionInChain = ({ chain }: MapReduceClientState): ChainPosition | undefined =>
+const positionInChain = ({ chain }: MapReduceClientState): JobPositionInChain | undefined =>
   chain && { job: chain.job, jobCount: chain.jobs.length }
 
 function run(c: MapReduceClientState, settings: MapReduceSettings, ctx: MapReduceContext): void {
@@ -186,6 +186,6 @@ function fail(c: MapReduceClientState, cause: JobFailure, ctx: MapReduceContext)
   if (c.write !== null) endFileOperation(c.write, 'failed', ctx)
   c.write = null
   c.phase = 'failed'
-  c.why = freezeFailure(failureInChain(cause, positionInChain(c)))
+  c.why = freezeFailure(addChainPositionToFailure(cause, positionInChain(c)))
   ctx.note?.({ kind: 'jobAbortedByClient', why: c.why })
 }

@@ -16,7 +16,7 @@ import {
   NAMENODE,
   type ReduceTask,
 } from '../state.ts'
-import { failureInChain, freezeFailure, type JobFailure } from '../text/failures.ts'
+import { addChainPositionToFailure, freezeFailure, type JobFailure } from '../text/failures.ts'
 
 /** Accepts a submitted job, and asks the namenode for the blocks of its input. */
 export function onJobSubmitted(
@@ -132,7 +132,7 @@ export function endJob(
   settings: MapReduceSettings,
   ctx: MapReduceContext,
 ): void {
-  const why = failure && freezeFailure(failureInChain(failure, job.chain))
+  const why = failure && freezeFailure(addChainPositionToFailure(failure, job.chain))
   clearTimer(job, ctx)
   job.phase = why === null ? 'done' : 'failed'
   job.why = why

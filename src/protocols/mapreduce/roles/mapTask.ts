@@ -3,16 +3,16 @@ import { sumOfField } from '../../collections.ts'
 import { endFileOperation } from '../../hdfs/client/endOperation.ts'
 import { extendFileRead, startFileRead } from '../../hdfs/client/reader.ts'
 import { contentsOfFileData } from '../../hdfs/fileData.ts'
-import { PREVIEW_LINE_LIMITS } from '../constants.ts'
+import { MAP_PREVIEW_LINE_LIMITS } from '../constants.ts'
 import { executeMapTask, type JobProcessingOptions, mapEachRecord } from '../data/taskExecution.ts'
 import type { JobMessageOf } from '../messages.ts'
-import { startMapOutputFile } from '../recorded/recordedAttempts.ts'
+import { startWritingMapOutputFile } from '../recorded/recordedAttempts.ts'
 import { recordedMapperOutput, replayMapTask } from '../recorded/replay.ts'
 import type { MapReduceContext, MapReduceSettings } from '../settings.ts'
 import {
   cloneMapTaskReport,
   formatAttemptId,
-  hdfsUserIdOfAttempt,
+  hdfsClientIdOfAttempt,
   MAPREDUCE_MASTER,
   type MapAttempt,
   type MapReduceWorkerState,
@@ -40,7 +40,7 @@ export function startMapAttempt(
   if (Object.hasOwn(w.maps, id)) return ctx.note?.({ kind: 'duplicateAssignmentIgnored', attempt: id })
   ctx.note?.({ kind: 'mapStarted', task, file: split.file, bytes: split.length })
   const read = startFileRead(
-    hdfsUserIdOfAttempt(id, w.chain),
+    hdfsClientIdOfAttempt(id, w.chain),
     split.file,
     split.offset,
     split.offset + split.length,
@@ -112,7 +112,7 @@ export function emitMapPairs(a: MapAttempt, { shape }: MapReduceSettings, ctx: M
 function mapFirstLines({ split, read }: MapAttempt, shape: JobProcessingOptions) {
   const records = readRecordsOfSplit(split, contentsOfFileData(read.data), shape.map)
   const pairs = catchUserFunctionError(() =>
-    mapEachRecord(records.slice(0, PREVIEW_LINE_LIMITS.counted), shape, split.file).flat(),
+    mapEachRecord(records.slice(0, MAP_PREVIEW_LINE_LIMITS.counted), shape, split.file).flat(),
   )
   return { lineCount: records.length, pairs: pairs instanceof UserFunctionError ? null : pairs }
 }
@@ -134,8 +134,8 @@ export function finishMapAttempt(a: MapAttempt, settings: MapReduceSettings, ctx
   a.output = output
   a.report = report
   if (recorded?.reduces.length === 0) {
-    startMapOutputFile(recorded, a, settings, ctx)
-    return continueMapOutputFile(a, ctx)
+    startWritingMapOutputFile(recorded, a, settings, ctx)
+    return continueWritingMapOutputFile(a, ctx)
   }
   a.phase = 'done'
   ctx.note?.({
@@ -152,7 +152,7 @@ export function finishMapAttempt(a: MapAttempt, settings: MapReduceSettings, ctx
 }
 
 /** In a job without reducers, called after each message or timeout while the attempt writes its output file. */
-export function continueMapOutputFile(a: MapAttempt, ctx: MapReduceContext): void {
+export function continueWritingMapOutputFile(a: MapAttempt, ctx: MapReduceContext): void {
   if (a.write?.phase === 'failed') return failMap(a, a.write.why as JobFailure, ctx)
   if (a.write?.phase !== 'done') return
   a.phase = 'done'

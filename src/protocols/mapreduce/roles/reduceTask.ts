@@ -1,4 +1,4 @@
-import { forReading } from '../../../engine/record/draft.ts'
+import { unwrapDraftForReading } from '../../../engine/record/draft.ts'
 import { ownEntryOf, sumOfField } from '../../collections.ts'
 import { endFileOperation } from '../../hdfs/client/endOperation.ts'
 import { startFileWrite } from '../../hdfs/client/writer.ts'
@@ -12,7 +12,7 @@ import type { MapReduceContext, MapReduceSettings } from '../settings.ts'
 import type { FetchedPartition } from '../state.ts'
 import {
   formatAttemptId,
-  hdfsUserIdOfAttempt,
+  hdfsClientIdOfAttempt,
   MAPREDUCE_MASTER,
   type MapAttempt,
   type MapOutputLocation,
@@ -108,7 +108,7 @@ function fetchNextPartition(
   const localPieces: MapOutputPartition[] = []
   while (a.phase === 'copying' && a.fetching === null && a.queue.length > 0) {
     // `shift` would move every entry through the recorder's proxy, which is slow for thousands of map tasks.
-    const queue = forReading(a.queue)
+    const queue = unwrapDraftForReading(a.queue)
     const map = queue[0] as number
     a.queue = queue.slice(1)
     const { attempt, worker, bytes } = a.sources[map] as MapOutputLocation
@@ -286,7 +286,7 @@ export function sortAndReduce(
   const { chain } = settings
   const data = formatOutputFile(output)
   if (chain !== undefined) a.report = { ...a.report, writtenBytes: data.length }
-  a.write = startFileWrite(hdfsUserIdOfAttempt(a.id, w.chain), nameOfOutputFile(a.task, chain), data, settings, ctx)
+  a.write = startFileWrite(hdfsClientIdOfAttempt(a.id, w.chain), nameOfOutputFile(a.task, chain), data, settings, ctx)
   if (chain !== undefined && chain.job < chain.jobCount)
     ctx.note?.({ kind: 'outputWrittenForNextJob', nextJob: chain.job + 1 })
 }

@@ -1,4 +1,4 @@
-import { forReading } from '../../../engine/record/draft.ts'
+import { unwrapDraftForReading } from '../../../engine/record/draft.ts'
 import type { MapReduceContext, MapReduceSettings } from '../settings.ts'
 import {
   type DataLocality,
@@ -59,7 +59,7 @@ function scheduleMaps(m: MapReduceMasterState, job: MapReduceJob, ctx: MapReduce
   const free = workersWithFreeSlot(m, 'map')
   for (const locality of LOCALITIES) {
     if (job.waitingMaps.length === 0 || free.size === 0) break
-    const waiting = [...forReading(job.waitingMaps)]
+    const waiting = [...unwrapDraftForReading(job.waitingMaps)]
     const left: number[] = []
     for (const task of waiting) {
       const assignment = tryToAssign(m, job, { kind: 'map', task, locality, backup: false }, free, ctx)

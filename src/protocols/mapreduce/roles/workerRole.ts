@@ -27,7 +27,7 @@ import type { HdfsMessage, HdfsTimer } from '../../hdfs/messages.ts'
 import type { JobMessageOf } from '../messages.ts'
 import type { MapReduceContext, MapReduceRole, MapReduceSettings } from '../settings.ts'
 import {
-  attemptIdOfHdfsUser,
+  attemptIdOfHdfsClient,
   MAPREDUCE_MASTER,
   type MapAttempt,
   type MapReduceWorkerState,
@@ -38,7 +38,7 @@ import {
 import type { JobFailure } from '../text/failures.ts'
 import {
   continueMapAttempt,
-  continueMapOutputFile,
+  continueWritingMapOutputFile,
   emitMapPairs,
   finishMapAttempt,
   killMapAttempt,
@@ -277,7 +277,7 @@ function updateMapRead(
   settings: MapReduceSettings,
   ctx: MapReduceContext,
 ): void {
-  const a = ownEntryOf(w.maps, attemptIdOfHdfsUser(event.reader))
+  const a = ownEntryOf(w.maps, attemptIdOfHdfsClient(event.reader))
   if (a?.read.reader !== event.reader || a.phase !== 'reading') return
   handleFileReadEvent(a.read, event, w.blocks, settings, ctx)
   continueMapAttempt(w, a, settings, ctx)
@@ -293,9 +293,9 @@ function updateOutputWrite(
   const map = ownEntryOf(w.maps, event.writer)
   if (map?.write !== undefined && map.phase === 'writing') {
     handleFileWriteEvent(map.write, event, settings, ctx)
-    return continueMapOutputFile(map, ctx)
+    return continueWritingMapOutputFile(map, ctx)
   }
-  const reduce = ownEntryOf(w.reduces, attemptIdOfHdfsUser(event.writer))
+  const reduce = ownEntryOf(w.reduces, attemptIdOfHdfsClient(event.writer))
   if (reduce?.write?.writer !== event.writer) return
   handleFileWriteEvent(reduce.write, event, settings, ctx)
   continueReduceAttempt(reduce, ctx)

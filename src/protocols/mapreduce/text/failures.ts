@@ -93,7 +93,7 @@ export const rootCauseOfFailure = (failure: JobFailure): JobFailure =>
   'cause' in failure ? rootCauseOfFailure(failure.cause) : failure
 
 /** Adds the position of the job to a failure, if the job is part of a chain. */
-export const failureInChain = (
+export const addChainPositionToFailure = (
   cause: JobFailure,
   position: { job: number; jobCount: number } | undefined,
 ): JobFailure =>

@@ -4,7 +4,7 @@ import type { MapReduceConfig } from '../config.ts'
  * A job that courses often set as an assignment. Unlike an `ExampleJob`, it needs its own input files and settings.
  * The built-in scenario `mapreduce-ID` runs it, and a test keeps that file equal to this configuration.
  */
-export interface CourseJob {
+export interface CourseAssignmentJob {
   readonly id: string
   readonly title: string
   readonly config: Pick<MapReduceConfig, 'job' | 'reducers' | 'combiner' | 'partitioner'> & {
@@ -12,7 +12,9 @@ export interface CourseJob {
   }
 }
 
-const inputFiles = (linesByFile: Readonly<Record<string, readonly string[]>>): CourseJob['config']['input'] => ({
+const inputFiles = (
+  linesByFile: Readonly<Record<string, readonly string[]>>,
+): CourseAssignmentJob['config']['input'] => ({
   files: Object.entries(linesByFile).map(([name, lines]) => ({ name, text: `${lines.join('\n')}\n` })),
 })
 
@@ -143,7 +145,7 @@ export const PAGERANK_JOB = {
 
 const TWO_REDUCERS = { reducers: 2, combiner: false, partitioner: 'hash' } as const
 
-export const COURSE_JOBS: readonly CourseJob[] = [
+export const COURSE_ASSIGNMENT_JOBS: readonly CourseAssignmentJob[] = [
   {
     id: 'join',
     title: 'Reduce-side join',

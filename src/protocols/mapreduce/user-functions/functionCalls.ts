@@ -4,12 +4,12 @@
 import type { ByteString } from '../../../engine/input/utf8.ts'
 import { decodeUtf8, encodeUtf8 } from '../../../engine/input/utf8.ts'
 import { STRING_TYPE_PREFIX, withoutStringTypePrefix } from '../data/byteStrings.ts'
-import { decodeUserKey, encodeUserKey, type UserKey } from '../data/keys.ts'
+import { type DecodedMapReduceKey, decodeUserKey, encodeUserKey } from '../data/keys.ts'
 import { type KeyWithValues, parsePair } from '../data/pairs.ts'
 import type { KeyValuePair, MapInputMode, UserJobFunctions, ValueOfPair } from '../state.ts'
 import { runFunctionInSandboxCached } from './resultCache.ts'
 
-type UserPair = readonly [UserKey, ValueOfPair]
+type UserPair = readonly [DecodedMapReduceKey, ValueOfPair]
 
 /**
  * The jobs that have emitted a string that looks like a number or JSON. Each is identified by its map function's
@@ -17,7 +17,7 @@ type UserPair = readonly [UserKey, ValueOfPair]
  */
 const mapsWithAmbiguousText = new Set<string>()
 
-export const hasEmittedAmbiguousText = ({ map }: UserJobFunctions): boolean => mapsWithAmbiguousText.has(map)
+export const hasEmittedNumberOrJsonText = ({ map }: UserJobFunctions): boolean => mapsWithAmbiguousText.has(map)
 
 /** Decodes a value for the sandbox. `STRING_TYPE_PREFIX` stays in place, because the code in the sandbox removes it. */
 const textOf = (value: ValueOfPair): ValueOfPair => (typeof value === 'number' ? value : decodeUtf8(value))

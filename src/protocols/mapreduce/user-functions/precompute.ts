@@ -3,16 +3,16 @@ import type { UserCodeRunner } from '../../../engine/scenario/parse.ts'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { MAX_WORK_UNITS_ON_MAIN_THREAD } from '../../../sandbox/limits.ts'
 import { sumOverItems } from '../../collections.ts'
-import { jobsOf, userJobsOf } from '../chain/jobs.ts'
+import { plannedJobsOf, userJobsOf } from '../chain/jobs.ts'
 import type { MapReduceConfig } from '../config.ts'
-import { PREVIEW_LINE_LIMITS } from '../constants.ts'
+import { MAP_PREVIEW_LINE_LIMITS } from '../constants.ts'
 import { jobInputFiles } from '../data/inputFiles.ts'
 import { mapEachRecord } from '../data/taskExecution.ts'
 import { sequentialJobResult } from '../properties.ts'
 import { type MapReduceSettings, settingsOfEachJob } from '../settings.ts'
 import type { JobInputFile } from '../state.ts'
 import { cachedFunctionOutcomes, isJobCached, markJobCached, type UserFunctionOutcomes } from './resultCache.ts'
-import { runTasksDirectly } from './runTasks.ts'
+import { runTasksWithoutSimulation } from './runTasks.ts'
 import { catchUserFunctionError, finishesWithinWorkLimit } from './sandbox.ts'
 import { compareWithParsedTextValues } from './textValues.ts'
 
@@ -40,7 +40,7 @@ function storeDifference(key: string, difference: string | undefined): void {
 }
 
 /** Says how the setting `parseTextValues` would change the job's output, if at all. The result is cached. */
-export function findTextValueDifference(scenario: Scenario): string | undefined {
+export function describeEffectOfParsingValues(scenario: Scenario): string | undefined {
   if (userJobsOf(configOf(scenario)).length === 0) return undefined
   const key = keyOf(scenario)
   if (!differences.has(key)) storeDifference(key, compareWithParsedTextValues(scenario))
@@ -54,18 +54,18 @@ export function findTextValueDifference(scenario: Scenario): string | undefined 
 function callFunctions(scenario: Scenario, input: readonly JobInputFile[]): void {
   const config = configOf(scenario)
   const jobs = settingsOfEachJob(config, codeVariantOf(scenario))
-  for (const { split, settings } of runTasksDirectly(jobs, input)) {
+  for (const { split, settings } of runTasksWithoutSimulation(jobs, input)) {
     if (split === undefined) continue
     const { records, file } = split
-    for (const count of Object.values(PREVIEW_LINE_LIMITS)) {
+    for (const count of Object.values(MAP_PREVIEW_LINE_LIMITS)) {
       if (count < records.length)
         catchUserFunctionError(() => mapEachRecord(records.slice(0, count), settings.shape, file.name))
     }
   }
   const { shape, chain } = jobs[0] as MapReduceSettings
-  const planned = chain && { jobs: jobsOf(config), partitioner: config.partitioner, job: 1 }
+  const planned = chain && { jobs: plannedJobsOf(config), partitioner: config.partitioner, job: 1 }
   sequentialJobResult({ input, map: shape.map, own: shape.own, chain: planned })
-  findTextValueDifference(scenario)
+  describeEffectOfParsingValues(scenario)
 }
 
 /** Precomputes and caches the results of a scenario's functions. */
@@ -84,7 +84,7 @@ export const mapReduceUserCodeRunner: UserCodeRunner = {
   },
   precompute(scenario): PrecomputedJob {
     callFunctions(scenario, filesOf(scenario))
-    return { outcomes: cachedFunctionOutcomes(), textValueDifference: findTextValueDifference(scenario) }
+    return { outcomes: cachedFunctionOutcomes(), textValueDifference: describeEffectOfParsingValues(scenario) }
   },
   adopt(scenario, results) {
     const job = results as PrecomputedJob | undefined

@@ -94,7 +94,7 @@ export const BIGINT_UNSUPPORTED_MESSAGE = 'a function of a job has numbers, whos
  * JavaScript source that runs in the interpreter before a job's functions. It removes the globals that would make a
  * result depend on anything but the input. Accessing one of them throws an error that explains why.
  */
-export const SANDBOX_SETUP_SCRIPT = `'use strict'
+export const MAPREDUCE_SANDBOX_SETUP_SCRIPT = `'use strict'
 const [applyEach, __currentInputs] = (() => {
 ${VALUE_CONVERSION_SCRIPT}${FUNCTION_CALL_SCRIPT}
   // The indexes of the task's inputs that the function is working on, or -1. Only compare has a second input.

@@ -10,7 +10,7 @@ import { checkMapOutputSize, checkReduceOutputSize } from './outputLimit.ts'
 import { catchUserFunctionError, UserFunctionError } from './sandbox.ts'
 
 /** A task that has run outside the simulation. */
-export interface DirectTaskOutcome {
+export interface UnsimulatedTaskOutcome {
   /** The index of the task's job in the chain. Each round of a repeated job counts. */
   readonly job: number
   readonly settings: MapReduceSettings
@@ -24,10 +24,10 @@ export interface DirectTaskOutcome {
  * simulation, the other tasks of a phase still run after a task has failed, but the next phase does not start.
  * Returns the output files of the last job, or undefined after a failure.
  */
-export function* runTasksDirectly(
+export function* runTasksWithoutSimulation(
   jobs: readonly MapReduceSettings[],
   input: readonly JobInputFile[],
-): Generator<DirectTaskOutcome, readonly JobInputFile[] | undefined> {
+): Generator<UnsimulatedTaskOutcome, readonly JobInputFile[] | undefined> {
   let files = input
   for (const [job, settings] of jobs.entries()) {
     const { shape, splitBytes, chain } = settings

@@ -19,7 +19,7 @@ import {
   type UserFunctionFailure,
 } from '../text/failures.ts'
 import { parseBatchResults, type SandboxInputBatch, toSandboxBatches } from './batches.ts'
-import { BIGINT_UNSUPPORTED_MESSAGE, SANDBOX_SETUP_SCRIPT } from './prelude.ts'
+import { BIGINT_UNSUPPORTED_MESSAGE, MAPREDUCE_SANDBOX_SETUP_SCRIPT } from './prelude.ts'
 import { callsGlobalEmit, findBigIntLiteral } from './sourceChecks.ts'
 
 /** One input of a task: its index, and the first argument of the call. Except for map, that argument is a key. */
@@ -52,7 +52,7 @@ export function catchUserFunctionError<T>(work: () => T): T | UserFunctionError 
 }
 
 const lazyInterpreter = createLazyInterpreter(async () =>
-  (await import('../../../sandbox/interpreter.ts')).loadInterpreter(SANDBOX_SETUP_SCRIPT),
+  (await import('../../../sandbox/interpreter.ts')).loadInterpreter(MAPREDUCE_SANDBOX_SETUP_SCRIPT),
 )
 let clock: (() => number) | undefined
 /** The remaining time budget of each user function in milliseconds, keyed by the function's source code. */
@@ -68,7 +68,7 @@ let trialFuel = Number.POSITIVE_INFINITY
  *
  * @param now returns the time in milliseconds. Pass it to enforce the time limit.
  */
-export async function loadSandbox(now?: () => number): Promise<void> {
+export async function loadMapReduceSandbox(now?: () => number): Promise<void> {
   clock = now ?? clock
   await lazyInterpreter.load()
 }

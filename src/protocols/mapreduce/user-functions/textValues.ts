@@ -10,8 +10,8 @@ import type { MapReduceConfig } from '../config.ts'
 import { jobInputFiles } from '../data/inputFiles.ts'
 import type { UserJob } from '../jobSchema.ts'
 import { settingsOfEachJob } from '../settings.ts'
-import { hasEmittedAmbiguousText } from './functionCalls.ts'
-import { runTasksDirectly } from './runTasks.ts'
+import { hasEmittedNumberOrJsonText } from './functionCalls.ts'
+import { runTasksWithoutSimulation } from './runTasks.ts'
 
 const MAX_SHOWN_LINE_LENGTH = 60
 
@@ -27,7 +27,7 @@ export function withParsedTextValues(config: MapReduceConfig): MapReduceConfig {
  */
 export function compareWithParsedTextValues(scenario: Scenario): string | undefined {
   const config = scenario.config as MapReduceConfig
-  if (!userJobsOf(config).some((job) => job.parseTextValues === undefined && hasEmittedAmbiguousText(job)))
+  if (!userJobsOf(config).some((job) => job.parseTextValues === undefined && hasEmittedNumberOrJsonText(job)))
     return undefined
   const parsed = computeOutputLines(scenario, withParsedTextValues(config))
   if (parsed === undefined) return undefined
@@ -41,7 +41,7 @@ export function compareWithParsedTextValues(scenario: Scenario): string | undefi
 
 /** Runs the job without the simulation, and returns the lines of its output files, or undefined if the job fails. */
 function computeOutputLines(scenario: Scenario, config: MapReduceConfig): string[] | undefined {
-  const tasks = runTasksDirectly(
+  const tasks = runTasksWithoutSimulation(
     settingsOfEachJob(config, codeVariantOf(scenario)),
     jobInputFiles(config, scenario.files),
   )

@@ -1,8 +1,8 @@
 import { formatResourceShare, RESOURCE_KINDS, type ResourceKind, type Resources, resourceAmount } from '../resources.ts'
-import type { AllocatorName } from '../scenario/config.ts'
+import type { AllocationModuleName } from '../scenario/config.ts'
 
 /** A framework or a role (a group of frameworks) that competes for the next offer. `figure` is its sort key. */
-export interface AllocationCandidate {
+export interface RankedFrameworkOrRole {
   readonly name: string
   readonly figure: number
   readonly allocations: number
@@ -25,7 +25,7 @@ export interface FrameworkShare {
   /** The number of allocations so far. An offer with resources on three agents counts as three. */
   readonly allocations: number
   /** The roles that contain the framework, starting at the top level. Roles are compared before their frameworks. */
-  readonly roles: readonly AllocationCandidate[]
+  readonly roles: readonly RankedFrameworkOrRole[]
 }
 
 /**
@@ -53,7 +53,7 @@ export const shareOfResource = (part: Resources, total: Resources, kind: Resourc
   resourceAmount(total, kind) === 0 ? 0 : resourceAmount(part, kind) / resourceAmount(total, kind)
 
 /** The allocation modules that a scenario can choose. */
-export const ALLOCATION_MODULES: Readonly<Record<AllocatorName, AllocationModule>> = {
+export const ALLOCATION_MODULES: Readonly<Record<AllocationModuleName, AllocationModule>> = {
   /** Dominant Resource Fairness, weighted (Ghodsi et al., NSDI 2011, sections 4.1 and 4.3). */
   drf: {
     title: 'dominant share',

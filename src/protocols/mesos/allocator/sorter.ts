@@ -1,5 +1,5 @@
 import { addResources, NO_RESOURCES, type Resources } from '../resources.ts'
-import { type AllocationCandidate, type AllocationModule, dominantShare, type FrameworkShare } from './modules.ts'
+import { type AllocationModule, dominantShare, type FrameworkShare, type RankedFrameworkOrRole } from './modules.ts'
 
 /** The sorter's input for one framework. */
 export interface FrameworkToRank {
@@ -27,7 +27,7 @@ export function frameworkWithoutResources(framework: string, weight: number, ran
 }
 
 /** A node of the sorter's tree: a role or a framework. Its totals include all its descendants. */
-interface SorterNode extends AllocationCandidate {
+interface SorterNode extends RankedFrameworkOrRole {
   readonly parent: SorterNode | undefined
   readonly rank: number
   allocated: Resources
@@ -53,8 +53,8 @@ export interface TopLevelRole {
  */
 export interface RankingReason {
   readonly by: 'figure' | 'allocations' | 'name'
-  readonly first: AllocationCandidate
-  readonly second: AllocationCandidate
+  readonly first: RankedFrameworkOrRole
+  readonly second: RankedFrameworkOrRole
 }
 
 /**
@@ -145,7 +145,7 @@ export class AllocationSorter {
   }
 
   /** Returns the current shares of all frameworks, in allocation order. */
-  shares(from = this.#root, roles: readonly AllocationCandidate[] = []): FrameworkShare[] {
+  shares(from = this.#root, roles: readonly RankedFrameworkOrRole[] = []): FrameworkShare[] {
     return from.children.flatMap((child) => {
       const { name, allocated, figure, weight, allocations } = child
       if (!child.isFramework) return this.shares(child, [...roles, { name, figure, weight, allocations }])
@@ -171,7 +171,7 @@ export class AllocationSorter {
     const [x, y] = [a, b].map((path) => {
       const { name, figure, allocations, weight } = path[level] as SorterNode
       return { name, figure, allocations, weight }
-    }) as [AllocationCandidate, AllocationCandidate]
+    }) as [RankedFrameworkOrRole, RankedFrameworkOrRole]
     const by = x.figure !== y.figure ? 'figure' : x.allocations !== y.allocations ? 'allocations' : 'name'
     return { by, first: x, second: y }
   }

@@ -1,5 +1,5 @@
 import type { Microseconds } from '../../../engine/kernel/time.ts'
-import type { MesosContext } from '../facts.ts'
+import type { MesosHandlerContext } from '../facts.ts'
 import type { OfferedResourceList } from '../resources.ts'
 import type { FrameworkState, ReceivedOffer } from '../state.ts'
 import { jobOfTask, planTaskLaunches } from './placement.ts'
@@ -27,12 +27,12 @@ export function decisionTimeForOffer(f: FrameworkState, parts: OfferedResourceLi
  * later offers. This applies only to
  * static partitioning, where no other framework can take the resources in the plan.
  */
-export function markJobsPlanned(f: FrameworkState, parts: OfferedResourceList): void {
+export function markJobsAsPlanned(f: FrameworkState, parts: OfferedResourceList): void {
   if (f.thinking?.planned !== undefined) f.thinking.planned.push(...unplannedJobsFor(f, parts))
 }
 
 /** Starts the decision timer for the oldest offer. Later offers wait until that offer has been answered. */
-export function startOfferDecision(f: FrameworkState, ctx: MesosContext): void {
+export function startDecidingOnOldestOffer(f: FrameworkState, ctx: MesosHandlerContext): void {
   const [first] = f.offers
   if (first === undefined || f.policy === 'manual') return
   first.thought = ctx.setTimer({ kind: 'thought', offer: first.id }, decisionTimeForOffer(f, first.parts), 'foreground')
@@ -45,10 +45,10 @@ export function startOfferDecision(f: FrameworkState, ctx: MesosContext): void {
 export function discardOffers(
   f: FrameworkState,
   shouldDiscard: (offer: ReceivedOffer) => boolean,
-  ctx: MesosContext,
+  ctx: MesosHandlerContext,
 ): void {
   const interrupted = f.offers.find((offer) => offer.thought !== undefined && shouldDiscard(offer))
   if (interrupted?.thought !== undefined) ctx.cancelTimer(interrupted.thought)
   f.offers = f.offers.filter((offer) => !shouldDiscard(offer))
-  if (interrupted !== undefined) startOfferDecision(f, ctx)
+  if (interrupted !== undefined) startDecidingOnOldestOffer(f, ctx)
 }

@@ -1,4 +1,4 @@
-import { cancelTimerIfSet, type MesosContext } from '../facts.ts'
+import { cancelTimerIfSet, type MesosHandlerContext } from '../facts.ts'
 import type { FrameworkState } from '../state.ts'
 import { jobOfTask, type TaskLaunchPlan } from './placement.ts'
 import { reviveOffers } from './queue.ts'
@@ -15,10 +15,10 @@ export const isWaitingForLocality = (f: FrameworkState): boolean =>
 /**
  * Resets the wait of each job that launched a local task, and starts the wait of each job that refused a remote agent.
  */
-export function updateLocalityWaitTimers(
+export function updateDelaySchedulingTimers(
   f: FrameworkState,
   { launches, waiting }: TaskLaunchPlan,
-  ctx: MesosContext,
+  ctx: MesosHandlerContext,
 ): void {
   const jobsOf = (names: readonly string[]) => new Set(names.map((name) => jobOfTask(f, name)))
   for (const job of jobsOf(launches.filter(({ isLocal }) => isLocal).map(({ task }) => task))) {
@@ -31,7 +31,7 @@ export function updateLocalityWaitTimers(
 }
 
 /** Lets a job run on any agent, because its maximum wait for data locality has elapsed. */
-export function onLocalityWaitExpired(f: FrameworkState, job: string, ctx: MesosContext): void {
+export function onLocalityWaitExpired(f: FrameworkState, job: string, ctx: MesosHandlerContext): void {
   const late = f.queue.filter((name) => jobOfTask(f, name) === job)
   ctx.note?.({ kind: 'localityWaitEnded', tasks: late, wait_us: f.wait_us })
   if (late.length === 0) delete f.waits[job]

@@ -1,7 +1,7 @@
-import { forReading } from '../../../engine/record/draft.ts'
+import { unwrapDraftForReading } from '../../../engine/record/draft.ts'
 import { tableEntries } from '../../../engine/record/sharedTable.ts'
-import type { MesosContext } from '../facts.ts'
-import { copyOfferPayload, type MesosMessageOf, type TaskAssumedActive } from '../messages.ts'
+import type { MesosHandlerContext } from '../facts.ts'
+import { copyOfferPayload, type MesosMessageOf, type TaskBelievedActive } from '../messages.ts'
 import type { FrameworkState } from '../state.ts'
 import { discardOffers } from './decisionTime.ts'
 import { onResourceOffer } from './offers.ts'
@@ -15,7 +15,7 @@ import { copyOfferReply } from './replies.ts'
 export function onMasterHeartbeat(
   f: FrameworkState,
   { offers, latest }: MesosMessageOf<'heartbeat'>,
-  ctx: MesosContext,
+  ctx: MesosHandlerContext,
 ): void {
   const isOpen = (id: number) => offers.some(({ offer }) => offer === id)
   // An offer with an ID above `latest` was sent after this heartbeat but arrived before it. Such an offer may be open
@@ -31,12 +31,18 @@ export function onMasterHeartbeat(
   if (f.queue.length > 0) submitToGlobalScheduler(f, ctx)
   const { suppressed, wishes, instructed } = f
   f.instructed = false
-  ctx.send(f.master, { kind: 'alive', suppressed, wishes, instructed, tasks: tasksAssumedActive(f, String(ctx.self)) })
+  ctx.send(f.master, {
+    kind: 'alive',
+    suppressed,
+    wishes,
+    instructed,
+    tasks: getTasksBelievedActive(f, String(ctx.self)),
+  })
 }
 
 /** Returns the tasks that the framework has launched and that have not ended, as far as it knows. */
-export function tasksAssumedActive(f: FrameworkState, framework: string): TaskAssumedActive[] {
-  return tableEntries(forReading(f.tasks))
+export function getTasksBelievedActive(f: FrameworkState, framework: string): TaskBelievedActive[] {
+  return tableEntries(unwrapDraftForReading(f.tasks))
     .filter(([, { state }]) => state === 'staging' || state === 'running')
     .map(([task, { state, attempt, agent, offer }]) => {
       return { framework, task, attempt, agent: agent ?? '', offer: offer ?? 0, runs: state === 'running' }

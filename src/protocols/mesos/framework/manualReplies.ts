@@ -1,8 +1,8 @@
-import type { MesosContext } from '../facts.ts'
+import type { MesosHandlerContext } from '../facts.ts'
 import type { MesosCommandOf, UserRequestedTaskLaunch } from '../messages.ts'
 import { type AgentResources, resourcesNeededForLaunch } from '../resources.ts'
 import { createFrameworkTask } from '../scenario/specs.ts'
-import { copyEach, type FrameworkState, type ReceivedOffer } from '../state.ts'
+import { type FrameworkState, type ReceivedOffer, shallowCopyEach } from '../state.ts'
 import { discardOffers } from './decisionTime.ts'
 import { markTaskLaunched } from './queue.ts'
 import { sendOfferReply } from './replies.ts'
@@ -11,7 +11,7 @@ import { sendOfferReply } from './replies.ts'
 export function acceptOffersManually(
   f: FrameworkState,
   { launches, refuse_us }: MesosCommandOf<'accept'>,
-  ctx: MesosContext,
+  ctx: MesosHandlerContext,
 ): void {
   if (f.offers.length === 0) return ctx.note?.({ kind: 'noOfferToAnswer' })
   const sent = launches.flatMap((launch) =>
@@ -51,7 +51,7 @@ function offerOf(f: FrameworkState, agent: string): number {
 export function declineOffersManually(
   f: FrameworkState,
   { agents, refuse_us }: MesosCommandOf<'decline'>,
-  ctx: MesosContext,
+  ctx: MesosHandlerContext,
 ): void {
   const isDeclined = (part: AgentResources) => agents === null || agents.includes(part.agent)
   const affected = f.offers.filter(({ parts }) => parts.some(isDeclined))
@@ -61,7 +61,7 @@ export function declineOffersManually(
   discardOffers(f, ({ parts }) => parts.every(isDeclined), ctx)
   f.offers = f.offers.map((offer) => ({
     ...offer,
-    parts: copyEach(offer.parts.filter((part) => !isDeclined(part))),
+    parts: shallowCopyEach(offer.parts.filter((part) => !isDeclined(part))),
   }))
   ctx.note?.({ kind: 'declinedByUser', agents })
 }

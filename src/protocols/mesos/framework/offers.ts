@@ -1,15 +1,15 @@
-import type { MesosContext } from '../facts.ts'
+import type { MesosHandlerContext } from '../facts.ts'
 import type { OfferPayload } from '../messages.ts'
 import {
-  copyEach,
   type FrameworkState,
   MAX_REMEMBERED_OFFERS,
   type MesosTaskPlacement,
   pushAndDropOldest,
   type ReceivedOffer,
+  shallowCopyEach,
 } from '../state.ts'
-import { decisionTimeForOffer, markJobsPlanned, startOfferDecision } from './decisionTime.ts'
-import { updateLocalityWaitTimers } from './delayScheduling.ts'
+import { decisionTimeForOffer, markJobsAsPlanned, startDecidingOnOldestOffer } from './decisionTime.ts'
+import { updateDelaySchedulingTimers } from './delayScheduling.ts'
 import { planTaskLaunches } from './placement.ts'
 import { markTaskLaunched, shouldSuppressOffers, suppressOffers } from './queue.ts'
 import { sendOfferReply } from './replies.ts'
@@ -17,7 +17,7 @@ import { sendOfferReply } from './replies.ts'
 /**
  * `f.resourceOffer(offer)`: the framework chooses tasks for an offer. This is the second level of two-level scheduling.
  */
-export function onResourceOffer(f: FrameworkState, offered: OfferPayload, ctx: MesosContext): void {
+export function onResourceOffer(f: FrameworkState, offered: OfferPayload, ctx: MesosHandlerContext): void {
   const { offer, parts, tasks } = offered
   if (f.seen.includes(offer)) return ctx.note?.({ kind: 'duplicateOfferIgnored' })
   pushAndDropOldest(f.seen, offer, MAX_REMEMBERED_OFFERS)
@@ -25,23 +25,23 @@ export function onResourceOffer(f: FrameworkState, offered: OfferPayload, ctx: M
   const isManual = f.policy === 'manual'
   const think_us = isManual ? 0 : decisionTimeForOffer(f, parts)
   if (!isManual && think_us === 0 && f.offers.length === 0) return answerOffer(f, offered, ctx)
-  f.offers.push({ id: offer, parts: copyEach(parts) })
+  f.offers.push({ id: offer, parts: shallowCopyEach(parts) })
   if (isManual) return ctx.note?.({ kind: 'offerLeftToUser', parts })
   ctx.note?.({ kind: 'decisionStarted', parts, think_us })
-  if (f.offers.length === 1) startOfferDecision(f, ctx)
+  if (f.offers.length === 1) startDecidingOnOldestOffer(f, ctx)
 }
 
 /** Answers the oldest offer after its decision time has elapsed, then starts deciding on the next offer. */
-export function onOfferDecided(f: FrameworkState, offer: number, ctx: MesosContext): void {
+export function onOfferDecided(f: FrameworkState, offer: number, ctx: MesosHandlerContext): void {
   const held = f.offers.find(({ id }) => id === offer) as ReceivedOffer
-  const parts = copyEach(held.parts)
+  const parts = shallowCopyEach(held.parts)
   f.offers = f.offers.filter(({ id }) => id !== offer)
-  markJobsPlanned(f, parts)
+  markJobsAsPlanned(f, parts)
   answerOffer(f, { offer, parts, again: false }, ctx)
-  startOfferDecision(f, ctx)
+  startDecidingOnOldestOffer(f, ctx)
 }
 
-function answerOffer(f: FrameworkState, { offer, parts, again }: OfferPayload, ctx: MesosContext): void {
+function answerOffer(f: FrameworkState, { offer, parts, again }: OfferPayload, ctx: MesosHandlerContext): void {
   const decision = planTaskLaunches(f, parts)
   const { launches, waiting, atLimit } = decision
   const [task] = waiting
@@ -51,7 +51,7 @@ function answerOffer(f: FrameworkState, { offer, parts, again }: OfferPayload, c
     if (task === undefined) ctx.note?.({ kind: 'declinedAsUnusable', parts, hasWaitingTasks: f.queue.length > 0 })
     else ctx.note?.({ kind: 'declinedForLocality', parts, task, prefers: [...(f.tasks[task]?.prefers ?? [])] })
   }
-  updateLocalityWaitTimers(f, decision, ctx)
+  updateDelaySchedulingTimers(f, decision, ctx)
   if (shouldSuppressOffers(f)) suppressOffers(f, ctx)
 }
 
@@ -60,7 +60,7 @@ function launchAssignedTasks(
   f: FrameworkState,
   offer: number,
   tasks: readonly MesosTaskPlacement[],
-  ctx: MesosContext,
+  ctx: MesosHandlerContext,
 ): void {
   acceptOffer(
     f,
@@ -77,7 +77,7 @@ function acceptOffer(
   offer: number,
   tasks: readonly MesosTaskPlacement[],
   refuse_us: number,
-  ctx: MesosContext,
+  ctx: MesosHandlerContext,
 ): void {
   const launches = tasks.map(({ task, agent }) => markTaskLaunched(f, task, agent, offer, ctx))
   sendOfferReply(f, { kind: 'accept', offers: [offer], launches, refuse_us }, ctx)

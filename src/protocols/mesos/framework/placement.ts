@@ -1,4 +1,4 @@
-import { forReading } from '../../../engine/record/draft.ts'
+import { unwrapDraftForReading } from '../../../engine/record/draft.ts'
 import { type OfferedResourceList, type Resources, resourcesFit, subtractResources } from '../resources.ts'
 import type { FrameworkState, FrameworkTask } from '../state.ts'
 
@@ -35,12 +35,12 @@ export type TaskLaunchPlanInput = Pick<
  */
 export function planTaskLaunches(planner: TaskLaunchPlanInput, parts: OfferedResourceList): TaskLaunchPlan {
   const { policy, wait_us, tasksPerOffer } = planner
-  const tasks = forReading(planner.tasks)
+  const tasks = unwrapDraftForReading(planner.tasks)
   const offer = new RemainingOffer(parts)
   const launches: TaskLaunchPlan['launches'][number][] = []
   const waiting: string[] = []
   const limit = tasksPerOffer ?? Number.POSITIVE_INFINITY
-  for (const [job, names] of waitingTasksByJob(forReading(planner.queue), tasks)) {
+  for (const [job, names] of waitingTasksByJob(unwrapDraftForReading(planner.queue), tasks)) {
     const elsewhere: string[] = []
     for (const name of names) {
       if (launches.length >= limit) return { launches, waiting, atLimit: true }

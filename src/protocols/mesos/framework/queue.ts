@@ -1,5 +1,5 @@
-import { forReading } from '../../../engine/record/draft.ts'
-import type { MesosContext } from '../facts.ts'
+import { unwrapDraftForReading } from '../../../engine/record/draft.ts'
+import type { MesosHandlerContext } from '../facts.ts'
 import { copyResources } from '../resources.ts'
 import { type FrameworkState, type FrameworkTask, MAX_LAUNCH_ATTEMPTS, type TaskLaunch } from '../state.ts'
 
@@ -12,7 +12,7 @@ export function markTaskLaunched(
   name: string,
   agent: string,
   offer: number,
-  ctx: MesosContext,
+  ctx: MesosHandlerContext,
 ): TaskLaunch {
   const task = f.tasks[name] as FrameworkTask
   task.state = 'staging'
@@ -26,7 +26,7 @@ export function markTaskLaunched(
 
 /** If the task is not queued, the array stays the same object, so that a recording need not store it again. */
 export function removeTaskFromQueue(f: FrameworkState, name: string): void {
-  const queue = forReading(f.queue)
+  const queue = unwrapDraftForReading(f.queue)
   const position = queue.indexOf(name)
   if (position < 0) return
   // `slice` and `concat` are much faster than `filter`, so use `filter` only if the task is in the queue twice.
@@ -53,7 +53,7 @@ export function requeueTask(f: FrameworkState, name: string): boolean {
 export const shouldSuppressOffers = ({ queue, suppresses }: FrameworkState): boolean => queue.length === 0 && suppresses
 
 /** Asks the master to stop sending offers, so that other frameworks get the resources immediately. */
-export function suppressOffers(f: FrameworkState, ctx: MesosContext): void {
+export function suppressOffers(f: FrameworkState, ctx: MesosHandlerContext): void {
   if (f.suppressed) return
   f.suppressed = true
   ctx.send(f.master, { kind: 'suppress', wishes: ++f.wishes })
@@ -61,7 +61,7 @@ export function suppressOffers(f: FrameworkState, ctx: MesosContext): void {
 }
 
 /** Sends all waiting tasks to the global scheduler. Does nothing in other architectures. */
-export function submitToGlobalScheduler(f: FrameworkState, ctx: MesosContext): void {
+export function submitToGlobalScheduler(f: FrameworkState, ctx: MesosHandlerContext): void {
   if (f.scheduler !== 'global') return
   const tasks = f.queue.map((name) => {
     const { job, duration_us, prefers, ...task } = f.tasks[name] as FrameworkTask
@@ -71,13 +71,13 @@ export function submitToGlobalScheduler(f: FrameworkState, ctx: MesosContext): v
 }
 
 /** Called when tasks have been queued. Resumes offers if the framework has suppressed them. */
-export function reviveOffersIfSuppressed(f: FrameworkState, ctx: MesosContext): void {
+export function reviveOffersIfSuppressed(f: FrameworkState, ctx: MesosHandlerContext): void {
   if (f.suppressed) reviveOffers(f, ctx)
   else submitToGlobalScheduler(f, ctx)
 }
 
 /** Requests offers again. The master then clears the framework's filters. */
-export function reviveOffers(f: FrameworkState, ctx: MesosContext): void {
+export function reviveOffers(f: FrameworkState, ctx: MesosHandlerContext): void {
   submitToGlobalScheduler(f, ctx)
   f.suppressed = false
   ctx.send(f.master, { kind: 'revive', wishes: ++f.wishes })

@@ -1,5 +1,5 @@
-import { fromSeconds } from '../../../engine/kernel/time.ts'
-import { cancelTimerIfSet, type MesosContext, type MesosRole } from '../facts.ts'
+import { secondsToMicroseconds } from '../../../engine/kernel/time.ts'
+import { cancelTimerIfSet, type MesosHandlerContext, type MesosRole } from '../facts.ts'
 import type { MesosCommandOf, MesosMessageOf } from '../messages.ts'
 import type { MesosMutationFlags } from '../mutations.ts'
 import { createFrameworkTask, type MesosTaskSpec } from '../scenario/specs.ts'
@@ -25,7 +25,7 @@ import {
 } from './queue.ts'
 import { onStatusUpdateAtFramework } from './statusUpdates.ts'
 
-const REGISTRATION_RETRY_us = fromSeconds(1)
+const REGISTRATION_RETRY_us = secondsToMicroseconds(1)
 
 /**
  * Creates the role of a framework's scheduler, which answers the master's offers with tasks (CS162 slides 57 to 61). In
@@ -94,7 +94,7 @@ export const createFrameworkRole = ({ requeuesLostTasks }: MesosMutationFlags): 
   },
 })
 
-function register(f: FrameworkState, failover: boolean, ctx: MesosContext): void {
+function register(f: FrameworkState, failover: boolean, ctx: MesosHandlerContext): void {
   f.tries++
   const info = copyFrameworkInfo(f)
   ctx.send(f.master, { kind: 'registerFramework', info, suppressed: f.suppressed, wishes: f.wishes, failover })
@@ -104,7 +104,7 @@ function register(f: FrameworkState, failover: boolean, ctx: MesosContext): void
 }
 
 /** Starts a new series of registration attempts, because the master has not answered the earlier ones. */
-function registerAgain(f: FrameworkState, ctx: MesosContext): void {
+function registerAgain(f: FrameworkState, ctx: MesosHandlerContext): void {
   cancelTimerIfSet(f.retry, ctx)
   f.tries = 0
   f.suppressed = false
@@ -113,7 +113,7 @@ function registerAgain(f: FrameworkState, ctx: MesosContext): void {
 }
 
 /** Registers with a new leader. Offers and replies are discarded, because the new leader has no record of them. */
-function followNewLeader(f: FrameworkState, master: string, epoch: number, ctx: MesosContext): void {
+function followNewLeader(f: FrameworkState, master: string, epoch: number, ctx: MesosHandlerContext): void {
   if (epoch < f.epoch || (epoch === f.epoch && f.registered)) return
   f.master = master
   f.epoch = epoch
@@ -125,7 +125,7 @@ function followNewLeader(f: FrameworkState, master: string, epoch: number, ctx: 
   register(f, false, ctx)
 }
 
-function onRegistered(f: FrameworkState, scheduler: FrameworkState['scheduler'], ctx: MesosContext): void {
+function onRegistered(f: FrameworkState, scheduler: FrameworkState['scheduler'], ctx: MesosHandlerContext): void {
   f.registered = true
   f.scheduler = scheduler
   if (f.queue.length > 0) submitToGlobalScheduler(f, ctx)
@@ -135,14 +135,18 @@ function onRegistered(f: FrameworkState, scheduler: FrameworkState['scheduler'],
 }
 
 /** Changes how the framework answers future offers. Existing filters keep their original duration. */
-function configure(f: FrameworkState, { refuse_us, suppresses }: MesosCommandOf<'configure'>, ctx: MesosContext): void {
+function configure(
+  f: FrameworkState,
+  { refuse_us, suppresses }: MesosCommandOf<'configure'>,
+  ctx: MesosHandlerContext,
+): void {
   f.refuse_us = refuse_us ?? f.refuse_us
   f.suppresses = suppresses ?? f.suppresses
   ctx.note?.({ kind: 'configured', refuse_us: f.refuse_us, suppresses: f.suppresses })
   if (shouldSuppressOffers(f)) suppressOffers(f, ctx)
 }
 
-function submit(f: FrameworkState, tasks: readonly MesosTaskSpec[], ctx: MesosContext): void {
+function submit(f: FrameworkState, tasks: readonly MesosTaskSpec[], ctx: MesosHandlerContext): void {
   const added = tasks.filter(({ name }) => f.tasks[name] === undefined)
   for (const task of added) {
     f.tasks[task.name] = createFrameworkTask(task)
@@ -156,7 +160,7 @@ function submit(f: FrameworkState, tasks: readonly MesosTaskSpec[], ctx: MesosCo
  * Discards an offer that the master has withdrawn. Tasks that were launched on this offer but have not started go back
  * into the queue.
  */
-function onOfferRescinded(f: FrameworkState, offer: number, ctx: MesosContext): void {
+function onOfferRescinded(f: FrameworkState, offer: number, ctx: MesosHandlerContext): void {
   discardOffers(f, ({ id }) => id === offer, ctx)
   const launched = Object.keys(f.tasks).filter((name) => isStagingFrom(f.tasks[name], offer))
   const requeued = [...launched].reverse().filter((name) => requeueTask(f, name))
@@ -169,7 +173,7 @@ function onOfferRescinded(f: FrameworkState, offer: number, ctx: MesosContext): 
 const isStagingFrom = (task: FrameworkTask | undefined, offer: number) =>
   task?.state === 'staging' && task.offer === offer
 
-function teardown(f: FrameworkState, master: string, ctx: MesosContext): void {
+function teardown(f: FrameworkState, master: string, ctx: MesosHandlerContext): void {
   for (const task of Object.values(f.tasks)) {
     if (task.state === 'waiting' || isTaskActive(task)) task.state = 'killed'
   }
@@ -188,7 +192,7 @@ function teardown(f: FrameworkState, master: string, ctx: MesosContext): void {
 function onSharedStateConflict(
   f: FrameworkState,
   { offer, tasks }: MesosMessageOf<'conflict'>,
-  ctx: MesosContext,
+  ctx: MesosHandlerContext,
 ): void {
   const requeued = tasks.filter((name) => isStagingFrom(f.tasks[name], offer))
   for (const name of requeued) {

@@ -1,4 +1,4 @@
-import type { MesosContext } from '../facts.ts'
+import type { MesosHandlerContext } from '../facts.ts'
 import type { MesosMessageOf, TaskStatusUpdate } from '../messages.ts'
 import { type FrameworkState, type FrameworkTask, isTaskActive } from '../state.ts'
 import { removeTaskFromQueue, requeueTask, reviveOffersIfSuppressed } from './queue.ts'
@@ -8,7 +8,7 @@ export function onStatusUpdateAtFramework(
   f: FrameworkState,
   { update, agent, session }: MesosMessageOf<'statusUpdate'>,
   requeues: boolean,
-  ctx: MesosContext,
+  ctx: MesosHandlerContext,
 ): void {
   const task = f.tasks[update.task]
   const isNew = task !== undefined && task.attempt === update.attempt && isNewStatus(task, update)
@@ -32,7 +32,7 @@ function applyStatusUpdate(
   task: FrameworkTask,
   update: TaskStatusUpdate,
   requeues: boolean,
-  ctx: MesosContext,
+  ctx: MesosHandlerContext,
 ): void {
   const name = update.task
   const agent = task.agent as string

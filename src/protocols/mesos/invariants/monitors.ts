@@ -3,7 +3,7 @@ import type { InvariantMonitors } from '../../../engine/run/invariantMonitor.ts'
 import { leadingMasterState } from '../leader.ts'
 import { NO_RESOURCES, type Resources } from '../resources.ts'
 import type { AgentTrackedByMaster, MesosMasterState, MesosNodeState } from '../state.ts'
-import { checkAgentEntry, isAgentOverloaded, offeredResourcesByAgent } from './violations.ts'
+import { checkMasterRecordOfAgent, isAgentOverloaded, offeredResourcesByAgent } from './violations.ts'
 
 /**
  * Creates invariant checks for runs in which node states are changed in place. `MesosViolationTracker` would need a
@@ -12,7 +12,7 @@ import { checkAgentEntry, isAgentOverloaded, offeredResourcesByAgent } from './v
  * These checks detect changes with shallow copies instead. That is enough, because the master always replaces a
  * `Resources` object and never modifies it.
  */
-export function createMesosMonitors(world: RunningWorld<MesosNodeState>): InvariantMonitors {
+export function createMesosInvariantMonitors(world: RunningWorld<MesosNodeState>): InvariantMonitors {
   const lastEntries = new Map<string, AgentTrackedByMaster & { readonly taskCount: number }>()
   let lastOffers: readonly unknown[] = []
   let offered: ReadonlyMap<string, Resources> = new Map()
@@ -24,7 +24,7 @@ export function createMesosMonitors(world: RunningWorld<MesosNodeState>): Invari
     if (entry === undefined) return
     lastEntries.set(name, { ...entry, taskCount: entry.tasks.length })
     if (entry.state !== 'active') return
-    const { isBalanced, isOfferedOnce } = checkAgentEntry(entry, offered.get(name) ?? NO_RESOURCES, undefined)
+    const { isBalanced, isOfferedOnce } = checkMasterRecordOfAgent(entry, offered.get(name) ?? NO_RESOURCES, undefined)
     isUnbalanced ||= !isBalanced
     isOfferedTwice ||= !isOfferedOnce
   }

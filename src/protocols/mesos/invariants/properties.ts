@@ -3,14 +3,16 @@ import {
   nothingToCheckVerdict,
   type Property,
   type PropertyVerdict,
-  verdictFromOffenders,
+  verdictFromViolatingItems,
 } from '../../../engine/checker/property.ts'
 import type { MesosNodeState } from '../state.ts'
 import { findMesosViolations, type MesosViolations } from './violations.ts'
 import { MesosViolationTracker } from './violationTracker.ts'
 
 const agentVerdict = ({ hasAgents }: MesosViolations, ...violators: ReadonlySet<string>[]): PropertyVerdict =>
-  hasAgents ? verdictFromOffenders(violators.flatMap((names) => [...names])) : nothingToCheckVerdict('no agents yet')
+  hasAgents
+    ? verdictFromViolatingItems(violators.flatMap((names) => [...names]))
+    : nothingToCheckVerdict('no agents yet')
 
 /** The invariants of a Mesos cluster. */
 const properties: readonly (Property & { readonly check: (found: MesosViolations) => PropertyVerdict })[] = [
@@ -44,7 +46,7 @@ const properties: readonly (Property & { readonly check: (found: MesosViolations
     meaning: 'Every task of a live framework has been launched, so no task is still waiting for resources.',
     kind: 'eventually',
     check: ({ hasTasks, waiting }) =>
-      hasTasks ? verdictFromOffenders([...waiting]) : nothingToCheckVerdict('no tasks yet'),
+      hasTasks ? verdictFromViolatingItems([...waiting]) : nothingToCheckVerdict('no tasks yet'),
   },
 ]
 

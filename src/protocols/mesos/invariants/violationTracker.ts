@@ -4,13 +4,13 @@ import { leadingMasterState } from '../leader.ts'
 import type { Resources } from '../resources.ts'
 import type { FrameworkState, MesosMasterState, MesosNodeState } from '../state.ts'
 import {
+  addOrRemoveViolator,
   findMesosViolations,
   hasEntries,
   isAgentOverloaded,
   isTaskUnstartedOrFailed,
   type MesosViolations,
   offeredResourcesByAgent,
-  setViolator,
   updateAgentViolations,
 } from './violations.ts'
 
@@ -48,10 +48,10 @@ export class MesosViolationTracker {
       const isLive = this.#world.status(address) === 'up'
       if (state?.role === 'agent') {
         agents.add(name)
-        setViolator(this.found.overloaded, name, isLive && isAgentOverloaded(state))
+        addOrRemoveViolator(this.found.overloaded, name, isLive && isAgentOverloaded(state))
       }
       if (state?.role !== 'framework') continue
-      setViolator(this.found.waiting, name, isLive && this.#hasUnstartedTask(name, state.tasks))
+      addOrRemoveViolator(this.found.waiting, name, isLive && this.#hasUnstartedTask(name, state.tasks))
       this.found.hasTasks ||= hasEntries(state.tasks)
     }
     this.#collectChangedAgents(agents)
@@ -84,7 +84,7 @@ export class MesosViolationTracker {
     const known = this.#unstartedTasks.get(framework)
     const names = known?.names ?? new Set<string>()
     for (const name of changedTableKeys(known?.tasks ?? {}, tasks))
-      setViolator(names, name, isTaskUnstartedOrFailed(tasks[name]?.state))
+      addOrRemoveViolator(names, name, isTaskUnstartedOrFailed(tasks[name]?.state))
     this.#unstartedTasks.set(framework, { tasks, names })
     return names.size > 0
   }

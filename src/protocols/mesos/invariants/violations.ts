@@ -35,7 +35,7 @@ export const isTaskUnstartedOrFailed = (state: FrameworkTask['state'] | undefine
   state === 'waiting' || state === 'staging' || state === 'failed'
 
 /** Checks an agent's entry in the master's allocation state. Callers pass only active agents. */
-export function checkAgentEntry(
+export function checkMasterRecordOfAgent(
   entry: AgentTrackedByMaster,
   offered: Resources,
   agentState: AgentState | undefined,
@@ -79,14 +79,14 @@ export function updateAgentViolations(
 ): void {
   const checks =
     entry?.state === 'active'
-      ? checkAgentEntry(entry, offered.get(name) ?? NO_RESOURCES, agentStateIfLive(world, name, entry))
+      ? checkMasterRecordOfAgent(entry, offered.get(name) ?? NO_RESOURCES, agentStateIfLive(world, name, entry))
       : undefined
-  setViolator(found.unbalanced, name, checks?.isBalanced === false)
-  setViolator(found.offeredTwice, name, checks?.isOfferedOnce === false)
-  setViolator(found.outOfSync, name, checks?.isInSync === false)
+  addOrRemoveViolator(found.unbalanced, name, checks?.isBalanced === false)
+  addOrRemoveViolator(found.offeredTwice, name, checks?.isOfferedOnce === false)
+  addOrRemoveViolator(found.outOfSync, name, checks?.isInSync === false)
 }
 
-export function setViolator(violators: Set<string>, name: string, violates: boolean): void {
+export function addOrRemoveViolator(violators: Set<string>, name: string, violates: boolean): void {
   if (violates) violators.add(name)
   else violators.delete(name)
 }

@@ -1,5 +1,5 @@
-import { fromSeconds } from '../../../engine/kernel/time.ts'
-import { type MesosContext, noteIgnoredMessage } from '../facts.ts'
+import { secondsToMicroseconds } from '../../../engine/kernel/time.ts'
+import { type MesosHandlerContext, reportIgnoredMessage } from '../facts.ts'
 import type { MesosMessageOf, TaskStatusUpdate } from '../messages.ts'
 import type { MesosMutationFlags } from '../mutations.ts'
 import { addResources, copyResources, NO_RESOURCES } from '../resources.ts'
@@ -20,7 +20,7 @@ import {
   recordTaskAllocation,
 } from './allocationState.ts'
 import { addRecoveringFramework, sendFrameworkHeartbeats, sendStatusFromMaster } from './frameworks.ts'
-import { announceNewMaster, emptyAgentEntry } from './leadership.ts'
+import { announceNewMaster, createEmptyAgentEntry } from './leadership.ts'
 
 /**
  * Number of missed reports after which the master marks an agent dead. At one report every 15 s, that is 75 s, as in
@@ -31,7 +31,7 @@ export const MAX_MISSED_AGENT_REPORTS = 5
  * How long a new master waits for an agent to register again before it marks the agent dead (Apache Mesos docs, "High
  * Availability").
  */
-const REREGISTER_TIMEOUT_us = fromSeconds(600)
+const REREGISTER_TIMEOUT_us = secondsToMicroseconds(600)
 
 /** Registers an agent that joins for the first time, after a crash, or after a leader change. */
 export function registerAgent(
@@ -39,7 +39,7 @@ export function registerAgent(
   agent: string,
   message: MesosMessageOf<'registerAgent'>,
   { countsTwice }: MesosMutationFlags,
-  ctx: MesosContext,
+  ctx: MesosHandlerContext,
 ): void {
   const known = m.agents[agent]
   const { session, total } = message
@@ -56,7 +56,7 @@ export function registerAgent(
   const operation = isBack ? known.operation : ctx.begin({ of: 'agent', agent, session, total: copyResources(total) })
   m.registry.agents[agent] = { session, state: 'admitted', operation }
   m.agents[agent] = {
-    ...emptyAgentEntry(session, operation),
+    ...createEmptyAgentEntry(session, operation),
     total: copyResources(total),
     rack: message.rack,
     state: 'active',
@@ -82,7 +82,7 @@ export function registerAgent(
  * Rejects an agent that the master no longer counts as a member. The agent is told to register again, or to stop if the
  * operator has removed it.
  */
-function rejectAgent(m: MesosMasterState, agent: string, session: number, ctx: MesosContext): void {
+function rejectAgent(m: MesosMasterState, agent: string, session: number, ctx: MesosHandlerContext): void {
   const stop = m.agents[agent]?.state === 'removed'
   ctx.send(agent, { kind: 'shutdownAgent', session, stop })
   ctx.note?.({ kind: 'agentRejected', agent, mustStop: stop })
@@ -98,14 +98,14 @@ export function onAgentReport(
   agent: string,
   message: MesosMessageOf<'report'>,
   flags: MesosMutationFlags,
-  ctx: MesosContext,
+  ctx: MesosHandlerContext,
 ): void {
   const entry = m.agents[agent]
   if (entry === undefined || entry.state === 'recovering') {
     ctx.send(agent, { kind: 'newMaster', epoch: m.epoch, again: true })
     return ctx.note?.({ kind: 'unknownAgentReported', agent })
   }
-  if (message.session < entry.session) return noteIgnoredMessage(agent, 'oldReport', ctx)
+  if (message.session < entry.session) return reportIgnoredMessage(agent, 'oldReport', ctx)
   if (entry.state !== 'active') return rejectAgent(m, agent, message.session, ctx)
   if (entry.silent !== 0) entry.silent = 0
   for (const update of message.updates) onStatusUpdateAtMaster(m, agent, message.session, update, flags, ctx, true)
@@ -120,7 +120,7 @@ export function onAgentReport(
 }
 
 /** Tells an agent to run a task. */
-export function sendTaskLaunch(m: MesosMasterState, launch: TaskLaunch, ctx: MesosContext): void {
+export function sendTaskLaunch(m: MesosMasterState, launch: TaskLaunch, ctx: MesosHandlerContext): void {
   const { session } = m.agents[launch.agent] as AgentTrackedByMaster
   const info = copyFrameworkInfo(m.frameworks[launch.framework] as FrameworkTrackedByMaster)
   ctx.send(launch.agent, { kind: 'runTask', session, launch, info })
@@ -134,7 +134,7 @@ function resendLostLaunches(
   m: MesosMasterState,
   agent: string,
   message: MesosMessageOf<'report'>,
-  ctx: MesosContext,
+  ctx: MesosHandlerContext,
 ): boolean {
   let hasRepeated = false
   for (const task of (m.agents[agent] as AgentTrackedByMaster).tasks) {
@@ -164,11 +164,11 @@ export function onStatusUpdateAtMaster(
   session: number,
   update: TaskStatusUpdate,
   { freesEndedTasks }: MesosMutationFlags,
-  ctx: MesosContext,
+  ctx: MesosHandlerContext,
   isRepeated = false,
 ): void {
   const entry = m.agents[agent]
-  if (entry?.state !== 'active' || entry.session !== session) return noteIgnoredMessage(agent, 'oldStatusUpdate', ctx)
+  if (entry?.state !== 'active' || entry.session !== session) return reportIgnoredMessage(agent, 'oldStatusUpdate', ctx)
   const allocatedTask = findTaskAttempt(entry.tasks, update)
   const { framework, state } = update
   const isFrameworkGone = isFrameworkRemoved(m, framework)
@@ -193,7 +193,7 @@ export function onStatusUpdateAtMaster(
 }
 
 /** The master's periodic failure detection: marks silent agents dead and sends heartbeats to the frameworks. */
-export function detectClusterFailures(m: MesosMasterState, ctx: MesosContext): void {
+export function detectClusterFailures(m: MesosMasterState, ctx: MesosHandlerContext): void {
   ctx.setTimer({ kind: 'watch', epoch: m.epoch }, m.report_us, 'background')
   const silent: string[] = []
   for (const name of Object.keys(m.agents)) {
@@ -213,7 +213,7 @@ export function detectClusterFailures(m: MesosMasterState, ctx: MesosContext): v
 }
 
 /** Marks an agent as lost or removed, rescinds the offers that include it, and reports its tasks as lost. */
-function dropAgent(m: MesosMasterState, agent: string, state: 'lost' | 'removed', ctx: MesosContext): void {
+function dropAgent(m: MesosMasterState, agent: string, state: 'lost' | 'removed', ctx: MesosHandlerContext): void {
   const entry = m.agents[agent] as AgentTrackedByMaster
   for (const offer of m.offers.filter(({ parts }) => parts.some((part) => part.agent === agent)))
     rescindOffer(m, offer, ctx)
@@ -235,7 +235,7 @@ function dropAgent(m: MesosMasterState, agent: string, state: 'lost' | 'removed'
 }
 
 /** Removes an agent permanently, at the operator's request. */
-export function removeAgent(m: MesosMasterState, agent: string, ctx: MesosContext): void {
+export function removeAgent(m: MesosMasterState, agent: string, ctx: MesosHandlerContext): void {
   const entry = m.agents[agent]
   if (entry === undefined || entry.state === 'removed')
     return ctx.note?.({ kind: 'removalFailed', role: 'agent', name: agent })

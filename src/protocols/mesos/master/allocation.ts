@@ -2,7 +2,7 @@ import { shuffledCopy } from '../../shuffledCopy.ts'
 import { ALLOCATION_MODULES, type FrameworkShare } from '../allocator/modules.ts'
 import { type ResourcesGrantedInRound, runAllocationRound } from '../allocator/round.ts'
 import { AllocationSorter, type FrameworkToRank } from '../allocator/sorter.ts'
-import { cancelTimerIfSet, type MesosContext } from '../facts.ts'
+import { cancelTimerIfSet, type MesosHandlerContext } from '../facts.ts'
 import {
   type AgentResources,
   addResources,
@@ -10,14 +10,14 @@ import {
   type OfferedResourceList,
   sumResources,
 } from '../resources.ts'
-import { runAlternativeScheduler } from '../schedulers/allocate.ts'
+import { runNonMesosScheduler } from '../schedulers/allocate.ts'
 import {
-  copyEach,
   type FrameworkTrackedByMaster,
   MAX_REMEMBERED_ALLOCATIONS,
   type MesosMasterState,
   type OfferFilter,
   pushAndDropOldest,
+  shallowCopyEach,
   type TaskLaunch,
   type UnansweredOffer,
 } from '../state.ts'
@@ -29,7 +29,7 @@ import {
   totalClusterResources,
 } from './allocationState.ts'
 import { hasOfferFilters, reasonNotToOffer, sendResourceOffer } from './offers.ts'
-import { awaitedFrameworks, tryToEndRegistrationWait } from './registrationWait.ts'
+import { frameworksYetToRegister, stopWaitingIfAllRegistered } from './registrationWait.ts'
 
 /**
  * `master.allocate()`: for each agent, the allocation module picks a framework, and the master offers it all
@@ -39,10 +39,10 @@ import { awaitedFrameworks, tryToEndRegistrationWait } from './registrationWait.
  * @param only Restricts the round to an agent that has just registered.
  * @returns Whether any offer was made.
  */
-export function allocateResources(m: MesosMasterState, ctx: MesosContext, only?: string): boolean {
-  if (!tryToEndRegistrationWait(m, ctx)) return false
-  if (m.scheduler !== undefined) return runAlternativeScheduler(m, m.scheduler, ctx)
-  if (countAwaitedAgents(m) > 0) return false
+export function allocateResources(m: MesosMasterState, ctx: MesosHandlerContext, only?: string): boolean {
+  if (!stopWaitingIfAllRegistered(m, ctx)) return false
+  if (m.scheduler !== undefined) return runNonMesosScheduler(m, m.scheduler, ctx)
+  if (countAgentsYetToReregister(m) > 0) return false
   const all = offerableAgentResources(m)
   // Mesos shuffles the agents, so that a framework does not always get the same machines.
   const agents =
@@ -69,7 +69,7 @@ export function allocateResources(m: MesosMasterState, ctx: MesosContext, only?:
  * would give most of their resources to the roles that have a quota. Like Apache Mesos, it waits until 80% of the
  * agents have re-registered or been marked dead.
  */
-export function countAwaitedAgents(m: MesosMasterState): number {
+export function countAgentsYetToReregister(m: MesosMasterState): number {
   if (Object.keys(m.registry.quotas).length === 0) return 0
   const known = Object.values(m.agents).filter(({ state }) => state !== 'removed')
   const reregistered = known.filter(({ state }) => state !== 'recovering').length
@@ -77,13 +77,13 @@ export function countAwaitedAgents(m: MesosMasterState): number {
 }
 
 /** Runs an allocation round. If it makes no offer, reports the circumstances that prevented one. */
-export function allocateOrReportWhyNot(m: MesosMasterState, ctx: MesosContext, isUserRequest = false): void {
+export function allocateOrExplainNoOffer(m: MesosMasterState, ctx: MesosHandlerContext, isUserRequest = false): void {
   if (allocateResources(m, ctx)) return
   ctx.note?.({
     kind: 'noOfferMade',
     isUserRequest,
-    awaitedFrameworks: awaitedFrameworks(m),
-    awaitedAgentCount: countAwaitedAgents(m),
+    awaitedFrameworks: frameworksYetToRegister(m),
+    awaitedAgentCount: countAgentsYetToReregister(m),
     hasFreeResources: hasOfferableResources(m),
     hasQuotas: Object.keys(m.registry.quotas).length > 0,
     holders: m.offers.map(({ framework }) => framework),
@@ -134,13 +134,13 @@ function makeOffer(
   m: MesosMasterState,
   { framework, parts, standings, passed, precedence }: ResourcesGrantedInRound,
   isFirstInRound: boolean,
-  ctx: MesosContext,
+  ctx: MesosHandlerContext,
 ): void {
   const id = sendResourceOffer(m, framework, parts, ctx)
   const decision = {
     offer: id,
     picked: framework,
-    parts: copyEach(parts),
+    parts: shallowCopyEach(parts),
     standings,
     passed,
     reason: precedence ?? null,
@@ -153,9 +153,9 @@ function makeOffer(
  * Runs the periodic allocation round. Rounds occur at fixed intervals from the time the master became the leader,
  * regardless of when frameworks ask for offers.
  */
-export function runPeriodicAllocation(m: MesosMasterState, ctx: MesosContext): void {
+export function runPeriodicAllocation(m: MesosMasterState, ctx: MesosHandlerContext): void {
   ctx.setTimer({ kind: 'allocate', epoch: m.epoch }, m.interval_us, 'background')
-  if (frameworksWantingOffers(m).length > 0) return allocateOrReportWhyNot(m, ctx)
+  if (frameworksWantingOffers(m).length > 0) return allocateOrExplainNoOffer(m, ctx)
   ctx.note?.({ kind: 'noOffersWanted' })
 }
 
@@ -163,7 +163,7 @@ export function runPeriodicAllocation(m: MesosMasterState, ctx: MesosContext): v
  * Called when the free resources or the waiting tasks have changed. Offers may now succeed again, so this resets the
  * count of unsuccessful offers (`fruitless`), which tells the simulation when to stop.
  */
-export function onClusterChanged(m: MesosMasterState, ctx: MesosContext): void {
+export function onClusterChanged(m: MesosMasterState, ctx: MesosHandlerContext): void {
   m.fruitless = 0
   scheduleImmediateAllocation(m, ctx)
 }
@@ -171,7 +171,7 @@ export function onClusterChanged(m: MesosMasterState, ctx: MesosContext): void {
 /**
  * Schedules an immediate allocation round. Does nothing in the Mesos architecture, which waits for its periodic round.
  */
-export function scheduleImmediateAllocation(m: MesosMasterState, ctx: MesosContext): void {
+export function scheduleImmediateAllocation(m: MesosMasterState, ctx: MesosHandlerContext): void {
   if (m.scheduler !== undefined) ctx.setTimer({ kind: 'allocateNow' }, 0, 'background')
 }
 
@@ -180,7 +180,7 @@ export function closeOffer(
   m: MesosMasterState,
   offer: UnansweredOffer,
   outcome: 'accepted' | 'declined' | 'rescinded' | 'conflict',
-  ctx: MesosContext,
+  ctx: MesosHandlerContext,
   conflicts: readonly TaskLaunch[] = [],
 ): void {
   cancelTimerIfSet(offer.timer, ctx)
@@ -190,13 +190,13 @@ export function closeOffer(
 }
 
 /** Frees an offer's resources and closes the offer, without notifying the framework. */
-export function withdrawOffer(m: MesosMasterState, offer: UnansweredOffer, ctx: MesosContext): void {
+export function withdrawOffer(m: MesosMasterState, offer: UnansweredOffer, ctx: MesosHandlerContext): void {
   for (const part of offer.parts) markOfferedResourcesFree(m, offer.framework, part)
   closeOffer(m, offer, 'rescinded', ctx)
 }
 
 /** Withdraws an offer that is no longer valid and notifies the framework. */
-export function rescindOffer(m: MesosMasterState, offer: UnansweredOffer, ctx: MesosContext): void {
+export function rescindOffer(m: MesosMasterState, offer: UnansweredOffer, ctx: MesosHandlerContext): void {
   withdrawOffer(m, offer, ctx)
   ctx.send(offer.framework, { kind: 'rescind', offer: offer.id, again: false })
   ctx.note?.({ kind: 'offerRescinded', framework: offer.framework })
@@ -208,7 +208,7 @@ export function addOfferFilter(
   framework: string,
   parts: OfferedResourceList,
   refuse_us: number,
-  ctx: MesosContext,
+  ctx: MesosHandlerContext,
 ): void {
   const entry = m.frameworks[framework] as FrameworkTrackedByMaster
   if (refuse_us === 0 || parts.length === 0) return
@@ -223,7 +223,12 @@ export function addOfferFilter(
 }
 
 /** Removes an expired filter. This triggers no allocation; the next round considers the framework again. */
-export function onOfferFilterExpired(m: MesosMasterState, framework: string, filter: number, ctx: MesosContext): void {
+export function onOfferFilterExpired(
+  m: MesosMasterState,
+  framework: string,
+  filter: number,
+  ctx: MesosHandlerContext,
+): void {
   const filters = m.frameworks[framework]?.filters ?? {}
   const agents = Object.keys(filters).filter((agent) => filters[agent]?.some(({ id }) => id === filter))
   const open: string[] = []

@@ -8,7 +8,10 @@ import { activeAgents, totalClusterResources } from './allocationState.ts'
  * If exactly one other framework has the same dominant share as this framework, returns the shares of both. The
  * narration uses them to point out that DRF equalizes dominant shares.
  */
-export function findEqualShares(m: MesosMasterState, framework: string): [FrameworkShare, FrameworkShare] | undefined {
+export function findEqualDominantShares(
+  m: MesosMasterState,
+  framework: string,
+): [FrameworkShare, FrameworkShare] | undefined {
   const shares = rankFrameworks(m)
   const own = shares.find((share) => share.framework === framework)
   if (m.allocator !== 'drf' || own === undefined || own.dominant === 0) return undefined

@@ -1,5 +1,5 @@
-import { cancelTimerIfSet, type MesosContext } from '../facts.ts'
-import { copyOfferPayload, type MesosMessage, type MesosMessageOf, type TaskAssumedActive } from '../messages.ts'
+import { cancelTimerIfSet, type MesosHandlerContext } from '../facts.ts'
+import { copyOfferPayload, type MesosMessage, type MesosMessageOf, type TaskBelievedActive } from '../messages.ts'
 import { NO_RESOURCES, sumResources } from '../resources.ts'
 import {
   copyFrameworkInfo,
@@ -12,7 +12,7 @@ import {
 } from '../state.ts'
 import { allocateResources, onClusterChanged, withdrawOffer } from './allocation.ts'
 import { activeAgents, isFrameworkRemoved, openOffersTo } from './allocationState.ts'
-import { awaitedFrameworks } from './registrationWait.ts'
+import { frameworksYetToRegister } from './registrationWait.ts'
 
 /** Number of unanswered heartbeats after which the master marks a framework as disconnected. */
 export const MAX_UNANSWERED_HEARTBEATS = 3
@@ -22,7 +22,7 @@ export function onMessageFromRemovedFramework(
   m: MesosMasterState,
   framework: string,
   { kind }: MesosMessage,
-  ctx: MesosContext,
+  ctx: MesosHandlerContext,
 ): void {
   if (kind === 'stopped') {
     m.registry.frameworks[framework] = 'stopped'
@@ -40,7 +40,7 @@ export function registerFramework(
   m: MesosMasterState,
   framework: string,
   message: MesosMessageOf<'registerFramework'>,
-  ctx: MesosContext,
+  ctx: MesosHandlerContext,
 ): void {
   const known = m.frameworks[framework]
   ctx.send(framework, { kind: 'frameworkRegistered', scheduler: m.scheduler?.kind })
@@ -64,13 +64,13 @@ export function registerFramework(
     kind: 'frameworkAdmitted',
     framework,
     isKnown: known !== undefined,
-    awaitedFrameworks: awaitedFrameworks(m),
+    awaitedFrameworks: frameworksYetToRegister(m),
   })
   onClusterChanged(m, ctx)
   allocateResources(m, ctx)
 }
 
-function withdrawOffersTo(m: MesosMasterState, framework: string, ctx: MesosContext): void {
+function withdrawOffersTo(m: MesosMasterState, framework: string, ctx: MesosHandlerContext): void {
   for (const offer of openOffersTo(m, framework)) withdrawOffer(m, offer, ctx)
 }
 
@@ -97,7 +97,7 @@ export function addRecoveringFramework(
   m: MesosMasterState,
   framework: string,
   info: FrameworkInfo,
-  ctx: MesosContext,
+  ctx: MesosHandlerContext,
 ): void {
   if (m.frameworks[framework] !== undefined || isFrameworkRemoved(m, framework)) return
   const entry: FrameworkTrackedByMaster = { ...newEntry(info), state: 'recovering', connected: false }
@@ -106,13 +106,13 @@ export function addRecoveringFramework(
 }
 
 /** Starts the framework's failover timeout, during which its tasks keep running. */
-function startFailoverTimer(framework: string, entry: FrameworkTrackedByMaster, ctx: MesosContext): void {
+function startFailoverTimer(framework: string, entry: FrameworkTrackedByMaster, ctx: MesosHandlerContext): void {
   if (entry.failover_us !== null)
     entry.failover = ctx.setTimer({ kind: 'failoverEnds', framework }, entry.failover_us, 'background')
 }
 
 /** Cancels the failover timeout, for example because the framework has reconnected or was removed. */
-export function cancelFailoverTimer(entry: FrameworkTrackedByMaster, ctx: MesosContext): void {
+export function cancelFailoverTimer(entry: FrameworkTrackedByMaster, ctx: MesosHandlerContext): void {
   cancelTimerIfSet(entry.failover, ctx)
   entry.failover = null
 }
@@ -133,7 +133,7 @@ export function applySuppressOrRevive(
 }
 
 /** Sends each active framework a heartbeat that lists its unanswered offers, and counts the unanswered heartbeats. */
-export function sendFrameworkHeartbeats(m: MesosMasterState, ctx: MesosContext): void {
+export function sendFrameworkHeartbeats(m: MesosMasterState, ctx: MesosHandlerContext): void {
   for (const [framework, state] of Object.entries(m.registry.frameworks))
     if (state === 'removed') ctx.send(framework, { kind: 'teardown', epoch: m.epoch, again: true })
   for (const [framework, entry] of Object.entries(m.frameworks)) {
@@ -151,7 +151,12 @@ export function sendFrameworkHeartbeats(m: MesosMasterState, ctx: MesosContext):
  * Marks a framework as disconnected and withdraws its offers. Its tasks keep running until its failover timeout
  * expires.
  */
-function disconnect(m: MesosMasterState, framework: string, entry: FrameworkTrackedByMaster, ctx: MesosContext): void {
+function disconnect(
+  m: MesosMasterState,
+  framework: string,
+  entry: FrameworkTrackedByMaster,
+  ctx: MesosHandlerContext,
+): void {
   entry.connected = false
   startFailoverTimer(framework, entry, ctx)
   const hadOffers = openOffersTo(m, framework).length > 0
@@ -168,7 +173,7 @@ export function onFrameworkHeartbeatReply(
   m: MesosMasterState,
   framework: string,
   message: MesosMessageOf<'alive'>,
-  ctx: MesosContext,
+  ctx: MesosHandlerContext,
 ): void {
   const entry = m.frameworks[framework]
   if (entry?.state !== 'active') {
@@ -201,7 +206,7 @@ export function onFrameworkHeartbeatReply(
 export function sendStatusFromMaster(
   { framework, task, attempt, agent }: MesosTaskAttempt & MesosTaskPlacement,
   state: 'running' | 'lost',
-  ctx: MesosContext,
+  ctx: MesosHandlerContext,
 ): void {
   ctx.send(framework, { kind: 'statusUpdate', session: null, agent, update: { framework, task, attempt, state } })
 }
@@ -210,14 +215,14 @@ export function sendStatusFromMaster(
  * Returns whether the task is or may be running: the master has recorded it, its launch is in flight, or its agent has
  * not re-registered yet.
  */
-export function isTaskPossiblyRunning(m: MesosMasterState, task: TaskAssumedActive): boolean {
+export function isTaskPossiblyRunning(m: MesosMasterState, task: TaskBelievedActive): boolean {
   if (m.offers.some(({ id }) => id === task.offer)) return true
   const agent = m.agents[task.agent]
   return agent?.state === 'recovering' || findTaskAttempt(agent?.tasks, task) !== undefined
 }
 
 /** Returns whether the task is running but its framework has not received that status update. */
-export function didFrameworkMissTaskStart(m: MesosMasterState, task: TaskAssumedActive): boolean {
+export function didFrameworkMissTaskStart(m: MesosMasterState, task: TaskBelievedActive): boolean {
   return findTaskAttempt(m.agents[task.agent]?.tasks, task)?.state === 'running' && !task.runs
 }
 
@@ -226,7 +231,7 @@ export function removeFramework(
   m: MesosMasterState,
   framework: string,
   cause: 'operator' | 'failoverTimeout',
-  ctx: MesosContext,
+  ctx: MesosHandlerContext,
 ): void {
   const entry = m.frameworks[framework]
   if (entry === undefined || entry.state === 'removed')

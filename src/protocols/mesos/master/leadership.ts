@@ -1,28 +1,28 @@
-import { fromSeconds } from '../../../engine/kernel/time.ts'
+import { secondsToMicroseconds } from '../../../engine/kernel/time.ts'
 import { mapRecordValues } from '../../mapRecordValues.ts'
 import { copyRoleQuota } from '../allocator/quota.ts'
-import type { MesosContext } from '../facts.ts'
+import type { MesosHandlerContext } from '../facts.ts'
 import type { MesosMessageOf } from '../messages.ts'
 import { NO_RESOURCES } from '../resources.ts'
 import { resetSchedulerQueue } from '../schedulers/initialState.ts'
 import { type AgentTrackedByMaster, MAX_MASTER_EPOCH, type MasterRegistry, type MesosMasterState } from '../state.ts'
-import { closeOffer, countAwaitedAgents } from './allocation.ts'
+import { closeOffer, countAgentsYetToReregister } from './allocation.ts'
 import { isFrameworkRemoved } from './allocationState.ts'
 import { cancelFailoverTimer } from './frameworks.ts'
-import { startRegistrationWait } from './registrationWait.ts'
+import { startWaitingForFrameworks } from './registrationWait.ts'
 
 // In Mesos, the masters elect a leader through ZooKeeper, which also announces the leader to agents and frameworks
 // (NSDI 2011, section 3.6). Here, heartbeats between the masters replace ZooKeeper: the first standby whose session
 // times out takes over.
 
 /** Time between two heartbeats of the leader. */
-const LEADER_HEARTBEAT_us = fromSeconds(2.5)
+const LEADER_HEARTBEAT_us = secondsToMicroseconds(2.5)
 /** A standby considers the leader dead after this many missed heartbeats. This models a ZooKeeper session timeout. */
 const HEARTBEATS_PER_SESSION = 4
 export const ZOOKEEPER_SESSION_TIMEOUT_us = HEARTBEATS_PER_SESSION * LEADER_HEARTBEAT_us
 
 /** Starts this master as the leader at the beginning of a run. */
-export function startAsInitialLeader(m: MesosMasterState, ctx: MesosContext): void {
+export function startAsInitialLeader(m: MesosMasterState, ctx: MesosHandlerContext): void {
   startTimers(m, ctx)
   if (m.masters.length > 1) ctx.setTimer({ kind: 'session' }, LEADER_HEARTBEAT_us, 'background')
   ctx.note?.({ kind: 'masterStarted', isLeader: true })
@@ -32,7 +32,7 @@ export function startAsInitialLeader(m: MesosMasterState, ctx: MesosContext): vo
  * Starts or restarts a master. A single master becomes the leader immediately; one of several masters becomes a
  * standby.
  */
-export function startOrRecoverMaster(m: MesosMasterState, ctx: MesosContext): void {
+export function startOrRecoverMaster(m: MesosMasterState, ctx: MesosHandlerContext): void {
   if (m.masters.length === 1) return becomeLeadingMaster(m, ctx)
   m.leading = false
   m.missed = 0
@@ -44,7 +44,7 @@ export function startOrRecoverMaster(m: MesosMasterState, ctx: MesosContext): vo
  * Makes this master the leader. The registry provides the agents, weights and quotas. The master learns the running
  * tasks and allocations as agents and frameworks re-register. Earlier offers and filters are discarded.
  */
-function becomeLeadingMaster(m: MesosMasterState, ctx: MesosContext): void {
+function becomeLeadingMaster(m: MesosMasterState, ctx: MesosHandlerContext): void {
   m.leading = true
   // Two masters must never choose the same epoch, even during a network partition. With three masters, the first uses
   // 1, 4, 7, …, the second 2, 5, 8, …, and the third 3, 6, 9, ….
@@ -53,7 +53,7 @@ function becomeLeadingMaster(m: MesosMasterState, ctx: MesosContext): void {
   for (const offer of m.offers) closeOffer(m, offer, 'rescinded', ctx)
   m.nextId = m.epoch * 1e9
   m.agents = mapRecordValues(m.registry.agents, ({ session, state, operation }) => ({
-    ...emptyAgentEntry(session, operation),
+    ...createEmptyAgentEntry(session, operation),
     state: state === 'admitted' ? 'recovering' : state,
   }))
   for (const entry of Object.values(m.frameworks)) cancelFailoverTimer(entry, ctx)
@@ -64,14 +64,14 @@ function becomeLeadingMaster(m: MesosMasterState, ctx: MesosContext): void {
   m.fruitless = 0
   announceNewMaster(m, ctx)
   startTimers(m, ctx)
-  ctx.note?.({ kind: 'leaderElected', awaitedAgentCount: countAwaitedAgents(m) })
+  ctx.note?.({ kind: 'leaderElected', awaitedAgentCount: countAgentsYetToReregister(m) })
 }
 
 /**
  * Asks every node that has not registered with this leader to register. The leader repeats this request until they have
  * registered, because real Mesos gets a reliable notification from ZooKeeper.
  */
-export function announceNewMaster(m: MesosMasterState, ctx: MesosContext): void {
+export function announceNewMaster(m: MesosMasterState, ctx: MesosHandlerContext): void {
   m.calls++
   const { agents, frameworks } = m.registry
   for (const name of new Set([...m.watchers, ...Object.keys(agents), ...Object.keys(frameworks)])) {
@@ -84,17 +84,17 @@ export function announceNewMaster(m: MesosMasterState, ctx: MesosContext): void 
 }
 
 /** Starts the leader's timers for failure detection, allocation and registration. */
-function startTimers(m: MesosMasterState, ctx: MesosContext): void {
+function startTimers(m: MesosMasterState, ctx: MesosHandlerContext): void {
   ctx.setTimer({ kind: 'watch', epoch: m.epoch }, m.report_us, 'background')
   ctx.setTimer({ kind: 'allocate', epoch: m.epoch }, m.interval_us, 'background')
-  startRegistrationWait(m, ctx)
+  startWaitingForFrameworks(m, ctx)
 }
 
 /**
  * Runs periodically on every master. The leader sends its registry to the standbys, which also serves as its heartbeat.
  * A standby counts the missed heartbeats and takes over if there are too many.
  */
-export function onLeaderHeartbeatTimer(m: MesosMasterState, ctx: MesosContext): void {
+export function onLeaderHeartbeatTimer(m: MesosMasterState, ctx: MesosHandlerContext): void {
   ctx.setTimer({ kind: 'session' }, LEADER_HEARTBEAT_us, 'background')
   if (m.leading) {
     for (const other of m.masters) {
@@ -112,11 +112,11 @@ export function onLeaderHeartbeatTimer(m: MesosMasterState, ctx: MesosContext): 
 }
 
 /** Handles a leader's heartbeat. An old leader that was presumed dead steps down when it sees a newer epoch. */
-export function onRegistryFromLeader(
+export function onLeaderHeartbeatWithRegistry(
   m: MesosMasterState,
   from: string,
   { epoch, registry }: MesosMessageOf<'registry'>,
-  ctx: MesosContext,
+  ctx: MesosHandlerContext,
 ): void {
   if (epoch < m.epoch) {
     ctx.send(from, { kind: 'registry', epoch: m.epoch, registry: copyRegistry(m.registry) })
@@ -131,7 +131,7 @@ export function onRegistryFromLeader(
 }
 
 /** Returns an agent entry without resources or tasks. */
-export function emptyAgentEntry(
+export function createEmptyAgentEntry(
   session: number,
   operation: AgentTrackedByMaster['operation'],
 ): Omit<AgentTrackedByMaster, 'state'> {

@@ -1,7 +1,7 @@
-import type { MesosContext } from '../facts.ts'
+import type { MesosHandlerContext } from '../facts.ts'
 import { type AgentResources, copyResources, type OfferedResourceList, resourcesFit } from '../resources.ts'
 import type { FrameworkTrackedByMaster, MesosMasterState, MesosTaskPlacement } from '../state.ts'
-import { copyEach } from '../state.ts'
+import { shallowCopyEach } from '../state.ts'
 import { frameworksWantingOffers, markResourcesOffered, offerableAgentResources } from './allocationState.ts'
 
 /**
@@ -14,7 +14,7 @@ export function sendResourceOffer(
   m: MesosMasterState,
   framework: string,
   parts: OfferedResourceList,
-  ctx: MesosContext,
+  ctx: MesosHandlerContext,
   tasks?: readonly MesosTaskPlacement[],
 ): number {
   const id = m.nextId++
@@ -28,8 +28,14 @@ export function sendResourceOffer(
       ? null
       : ctx.setTimer({ kind: 'offerTimeout', offer: id }, m.offerTimeout_us, 'background')
   const again = wereTooManyOffersUnused(m)
-  m.offers.push({ id, framework, operation, parts: copyEach(parts), timer, tasks, again })
-  ctx.send(framework, { kind: 'offer', offer: id, parts: copyEach(parts), tasks: tasks && copyEach(tasks), again })
+  m.offers.push({ id, framework, operation, parts: shallowCopyEach(parts), timer, tasks, again })
+  ctx.send(framework, {
+    kind: 'offer',
+    offer: id,
+    parts: shallowCopyEach(parts),
+    tasks: tasks && shallowCopyEach(tasks),
+    again,
+  })
   return id
 }
 

@@ -1,5 +1,5 @@
-import { fromSeconds } from '../../../engine/kernel/time.ts'
-import type { MesosContext } from '../facts.ts'
+import { secondsToMicroseconds } from '../../../engine/kernel/time.ts'
+import type { MesosHandlerContext } from '../facts.ts'
 import type { MesosMasterState } from '../state.ts'
 import { isFrameworkActive, isFrameworkRemoved } from './allocationState.ts'
 
@@ -10,7 +10,7 @@ import { isFrameworkActive, isFrameworkRemoved } from './allocationState.ts'
 const REGISTRATION_TIMEOUT_s = 10
 
 /** Returns the frameworks that must still register before the leader makes offers. */
-export function awaitedFrameworks(m: MesosMasterState): string[] {
+export function frameworksYetToRegister(m: MesosMasterState): string[] {
   if (m.registrationWait === undefined || m.registrationWait.timeout === null) return []
   return m.registrationWait.frameworks.filter((name) => !isFrameworkActive(m, name) && !isFrameworkRemoved(m, name))
 }
@@ -19,24 +19,24 @@ export function awaitedFrameworks(m: MesosMasterState): string[] {
  * Starts waiting for the initial frameworks. A new leader waits too, because all frameworks must register with it
  * again.
  */
-export function startRegistrationWait(m: MesosMasterState, ctx: MesosContext): void {
+export function startWaitingForFrameworks(m: MesosMasterState, ctx: MesosHandlerContext): void {
   if (m.registrationWait === undefined) return
   const timer = { kind: 'registrationTimeout', epoch: m.epoch } as const
-  m.registrationWait.timeout = ctx.setTimer(timer, fromSeconds(REGISTRATION_TIMEOUT_s), 'background')
+  m.registrationWait.timeout = ctx.setTimer(timer, secondsToMicroseconds(REGISTRATION_TIMEOUT_s), 'background')
 }
 
 /** Stops waiting if all initial frameworks have registered. Returns whether the leader may make offers. */
-export function tryToEndRegistrationWait(m: MesosMasterState, ctx: MesosContext): boolean {
+export function stopWaitingIfAllRegistered(m: MesosMasterState, ctx: MesosHandlerContext): boolean {
   if (m.registrationWait === undefined || m.registrationWait.timeout === null) return true
-  if (awaitedFrameworks(m).length > 0) return false
+  if (frameworksYetToRegister(m).length > 0) return false
   ctx.cancelTimer(m.registrationWait.timeout)
   m.registrationWait.timeout = null
   return true
 }
 
 /** Stops waiting for the initial frameworks. Those that are missing can still register later. */
-export function onRegistrationTimeout(m: MesosMasterState, ctx: MesosContext): void {
-  const missing = awaitedFrameworks(m)
+export function onRegistrationTimeout(m: MesosMasterState, ctx: MesosHandlerContext): void {
+  const missing = frameworksYetToRegister(m)
   if (m.registrationWait !== undefined) m.registrationWait.timeout = null
   if (missing.length > 0) ctx.note?.({ kind: 'registrationTimedOut', missing, after_s: REGISTRATION_TIMEOUT_s })
 }

@@ -1,4 +1,4 @@
-import { type MesosContext, noteIgnoredMessage } from '../facts.ts'
+import { type MesosHandlerContext, reportIgnoredMessage } from '../facts.ts'
 import type { MesosMessageOf } from '../messages.ts'
 import type { MesosMutationFlags } from '../mutations.ts'
 import {
@@ -14,10 +14,10 @@ import {
 } from '../resources.ts'
 import { doesTaskStillFitOnAgent, reportSharedStateConflicts } from '../schedulers/sharedState.ts'
 import {
-  copyEach,
   MAX_REMEMBERED_OFFERS,
   type MesosMasterState,
   pushAndDropOldest,
+  shallowCopyEach,
   type TaskLaunch,
   toTaskLaunch,
   type UnansweredOffer,
@@ -38,7 +38,7 @@ import {
   openOffersTo,
   recordTaskAllocation,
 } from './allocationState.ts'
-import { exceedsFairShare, findEqualShares } from './fairness.ts'
+import { exceedsFairShare, findEqualDominantShares } from './fairness.ts'
 import { applySuppressOrRevive, sendStatusFromMaster } from './frameworks.ts'
 
 /**
@@ -50,7 +50,7 @@ export function onOfferAccepted(
   framework: string,
   answer: MesosMessageOf<'accept'>,
   { recordsAllocations }: MesosMutationFlags,
-  ctx: MesosContext,
+  ctx: MesosHandlerContext,
 ): void {
   const open = openOffers(m, framework, answer.offers)
   if (open.length === 0) return rejectLateAccept(m, framework, answer, ctx)
@@ -73,7 +73,7 @@ export function onOfferAccepted(
     hasConflicts: conflicts.length > 0,
     unused: rest,
     scheduler: m.scheduler?.kind,
-    equalShares: findEqualShares(m, framework),
+    equalShares: findEqualDominantShares(m, framework),
     exceedsFairShare: exceedsFairShare(m, framework),
   })
   if (doOffersLockResources(m)) refuseLaunches(m, framework, refused, ctx)
@@ -99,7 +99,7 @@ function tryLaunch(
   pool: Map<string, Resources>,
   launch: TaskLaunch,
   recordsAllocations: boolean,
-  ctx: MesosContext,
+  ctx: MesosHandlerContext,
 ): boolean {
   const part = pool.get(launch.agent)
   if (
@@ -123,10 +123,10 @@ function rejectLateAccept(
   m: MesosMasterState,
   framework: string,
   { offers, launches }: MesosMessageOf<'accept'>,
-  ctx: MesosContext,
+  ctx: MesosHandlerContext,
 ): void {
   if (!isFrameworkActive(m, framework) || offers.every((id) => m.accepted.includes(id)))
-    return noteIgnoredMessage(framework, 'oldAccept', ctx)
+    return reportIgnoredMessage(framework, 'oldAccept', ctx)
   ctx.note?.({ kind: 'lateAcceptRejected', framework })
   refuseLaunches(m, framework, launches, ctx)
 }
@@ -136,7 +136,7 @@ function refuseLaunches(
   m: MesosMasterState,
   framework: string,
   launches: readonly TaskLaunch[],
-  ctx: MesosContext,
+  ctx: MesosHandlerContext,
 ): void {
   for (const launch of launches) sendStatusFromMaster(launch, 'lost', ctx)
   if (launches.length > 0 && isFrameworkActive(m, framework))
@@ -152,16 +152,16 @@ export function onOfferDeclined(
   framework: string,
   answer: MesosMessageOf<'decline'>,
   { freesDeclined }: MesosMutationFlags,
-  ctx: MesosContext,
+  ctx: MesosHandlerContext,
 ): void {
   const refused: AgentResources[] = []
   for (const offer of openOffers(m, framework, answer.offers)) {
     const isRefused = ({ agent }: AgentResources) => answer.agents === null || answer.agents.includes(agent)
-    refused.push(...copyEach(offer.parts.filter(isRefused)))
+    refused.push(...shallowCopyEach(offer.parts.filter(isRefused)))
     offer.parts = offer.parts.filter((part) => !isRefused(part))
     if (offer.parts.length === 0) closeOffer(m, offer, 'declined', ctx)
   }
-  if (refused.length === 0) return noteIgnoredMessage(framework, 'oldDecline', ctx)
+  if (refused.length === 0) return reportIgnoredMessage(framework, 'oldDecline', ctx)
   if (freesDeclined) for (const part of refused) markOfferedResourcesFree(m, framework, part)
   addOfferFilter(m, framework, refused, answer.refuse_us, ctx)
   m.fruitless++
@@ -169,11 +169,11 @@ export function onOfferDeclined(
 }
 
 /** Rescinds an offer that the framework has not answered in time (NSDI 2011, section 3.2.3). */
-export function onOfferTimeout(m: MesosMasterState, id: number, ctx: MesosContext): void {
+export function onOfferTimeout(m: MesosMasterState, id: number, ctx: MesosHandlerContext): void {
   const offer = m.offers.find((offer) => offer.id === id)
   if (offer === undefined) return
   const { framework } = offer
-  const parts = copyEach(offer.parts)
+  const parts = shallowCopyEach(offer.parts)
   withdrawOffer(m, offer, ctx)
   // Skip the unresponsive framework for one round. Otherwise it would get the same offer forever, and the other
   // frameworks would starve.
@@ -190,10 +190,10 @@ export function onSuppressOrRevive(
   m: MesosMasterState,
   framework: string,
   { kind, wishes }: MesosMessageOf<'suppress' | 'revive'>,
-  ctx: MesosContext,
+  ctx: MesosHandlerContext,
 ): void {
   const entry = m.frameworks[framework]
-  if (entry?.state !== 'active' || wishes <= entry.wishes) return noteIgnoredMessage(framework, 'oldRequest', ctx)
+  if (entry?.state !== 'active' || wishes <= entry.wishes) return reportIgnoredMessage(framework, 'oldRequest', ctx)
   applySuppressOrRevive(entry, { suppressed: kind === 'suppress', wishes })
   if (kind === 'suppress') {
     m.fruitless = 0

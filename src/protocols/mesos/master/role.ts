@@ -1,12 +1,12 @@
 import { copyRoleQuota, type RoleQuota } from '../allocator/quota.ts'
-import { type MesosContext, type MesosRole, noteIgnoredMessage } from '../facts.ts'
+import { type MesosHandlerContext, type MesosRole, reportIgnoredMessage } from '../facts.ts'
 import type { MesosMutationFlags } from '../mutations.ts'
 import { RESOURCE_KINDS, type Resources, resourceAmount, sumResources } from '../resources.ts'
 import { onGlobalSchedulerDecided, onTasksSentToGlobalScheduler } from '../schedulers/global.ts'
 import { isWithinMesosRole, type MesosMasterState } from '../state.ts'
 import { detectClusterFailures, onAgentReport, onStatusUpdateAtMaster, registerAgent, removeAgent } from './agents.ts'
 import {
-  allocateOrReportWhyNot,
+  allocateOrExplainNoOffer,
   onClusterChanged,
   onOfferFilterExpired,
   rescindOffer,
@@ -21,7 +21,7 @@ import {
 } from './frameworks.ts'
 import {
   onLeaderHeartbeatTimer,
-  onRegistryFromLeader,
+  onLeaderHeartbeatWithRegistry,
   startAsInitialLeader,
   startOrRecoverMaster,
 } from './leadership.ts'
@@ -39,7 +39,7 @@ export const createMesosMasterRole = (flags: MesosMutationFlags): MesosRole<Meso
       case 'start':
         return m.leading ? startAsInitialLeader(m, ctx) : startOrRecoverMaster(m, ctx)
       case 'allocate':
-        return allocateOrReportWhyNot(m, ctx, true)
+        return allocateOrExplainNoOffer(m, ctx, true)
       case 'setWeight':
         return setWeight(m, command.role, command.weight, ctx)
       case 'setQuota':
@@ -53,8 +53,8 @@ export const createMesosMasterRole = (flags: MesosMutationFlags): MesosRole<Meso
 
   onMessage(m, message, from, ctx) {
     const sender = String(from)
-    if (message.kind === 'registry') return onRegistryFromLeader(m, sender, message, ctx)
-    if (!m.leading) return noteIgnoredMessage(sender, 'standby', ctx)
+    if (message.kind === 'registry') return onLeaderHeartbeatWithRegistry(m, sender, message, ctx)
+    if (!m.leading) return reportIgnoredMessage(sender, 'standby', ctx)
     if (isFrameworkRemoved(m, sender)) return onMessageFromRemovedFramework(m, sender, message, ctx)
     switch (message.kind) {
       case 'registerAgent':
@@ -93,10 +93,10 @@ export const createMesosMasterRole = (flags: MesosMutationFlags): MesosRole<Meso
       case 'allocate':
         return runPeriodicAllocation(m, ctx)
       case 'allocateNow':
-        return allocateOrReportWhyNot(m, ctx)
+        return allocateOrExplainNoOffer(m, ctx)
       case 'registrationTimeout':
         onRegistrationTimeout(m, ctx)
-        return allocateOrReportWhyNot(m, ctx)
+        return allocateOrExplainNoOffer(m, ctx)
       case 'decided':
         if (m.scheduler?.kind === 'global') onGlobalSchedulerDecided(m, m.scheduler, timer.tasks, ctx)
         return
@@ -118,7 +118,7 @@ export const createMesosMasterRole = (flags: MesosMutationFlags): MesosRole<Meso
   onRecover: startOrRecoverMaster,
 })
 
-function setWeight(m: MesosMasterState, role: string, weight: number, ctx: MesosContext): void {
+function setWeight(m: MesosMasterState, role: string, weight: number, ctx: MesosHandlerContext): void {
   m.registry.weights[role] = weight
   ctx.note?.({ kind: 'weightSet', role, weight })
   onClusterChanged(m, ctx)
@@ -128,7 +128,7 @@ function setWeight(m: MesosMasterState, role: string, weight: number, ctx: Mesos
  * Sets a role's quota for future allocations (Apache Mesos docs, "Quota"). A quota never stops running tasks, so it is
  * rejected if the role's tasks already use more than its limit. Open offers that would exceed the limit are withdrawn.
  */
-function setQuota(m: MesosMasterState, role: string, quota: RoleQuota, ctx: MesosContext): void {
+function setQuota(m: MesosMasterState, role: string, quota: RoleQuota, ctx: MesosHandlerContext): void {
   const members = Object.entries(m.frameworks).filter(([, { group }]) => isWithinMesosRole(group, role))
   const exceedsLimit = (held: Resources) =>
     RESOURCE_KINDS.some((kind) => resourceAmount(held, kind) > (quota.limit[kind] ?? Number.POSITIVE_INFINITY))

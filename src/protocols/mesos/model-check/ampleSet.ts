@@ -4,7 +4,7 @@ import { frameworksWantingOffers } from '../master/allocationState.ts'
 import type { MesosMessage, MesosTimer } from '../messages.ts'
 import { FIRST_MESOS_MASTER, type MesosMasterState } from '../state.ts'
 import { frameworkStateOf } from '../world.ts'
-import { isClusterSteady, type MesosSearchContext } from './steadyCluster.ts'
+import { doAllNodesAgreeWithMaster, type MesosSearchContext } from './steadyCluster.ts'
 
 type Message = PendingMessage<MesosMessage>
 type Timer = PendingTimer<MesosTimer>
@@ -48,7 +48,9 @@ function endsUnusedFilter(timer: MesosTimer, master: MesosMasterState): boolean 
 /** Whether the master will make no more offers. If so, the order in which the remaining tasks end does not matter. */
 function areAllocationsOver(context: MesosSearchContext, master: MesosMasterState): boolean {
   const hasRounds = context.faultsLeft.rounds > 0 && frameworksWantingOffers(master).length > 0
-  return !hasRounds && !context.timers.some(({ timer }) => timer.kind === 'patience') && isClusterSteady(context)
+  return (
+    !hasRounds && !context.timers.some(({ timer }) => timer.kind === 'patience') && doAllNodesAgreeWithMaster(context)
+  )
 }
 
 /** Whether the message belongs to a normal registration, offer or task, so it cannot lead to a lost task. */

@@ -1,15 +1,15 @@
-import type { LivenessLimitKind } from '../../../engine/checker/modelCheckSpec.ts'
+import type { UndecidedLivenessReason } from '../../../engine/checker/modelCheckSpec.ts'
 import { leadingMasterState } from '../leader.ts'
 import { mesosHasPendingWork } from '../progress.ts'
-import { anyLiveMesosNode, frameworkStateOf, type MesosWorld } from '../world.ts'
-import { MAX_ALLOCATION_LEAD } from './stateKeys.ts'
+import { frameworkStateOf, hasLiveMesosNodeWhere, type MesosWorld } from '../world.ts'
+import { MAX_ALLOCATION_COUNT_DIFFERENCE } from './stateKeys.ts'
 
 /** Returns the reason why the search cannot tell whether a liveness property stays false from this state on. */
-export function findMesosLivenessLimit(
+export function findWhyLivenessIsUndecided(
   world: MesosWorld,
   property: string | undefined,
   areLeadsMerged: boolean,
-): LivenessLimitKind | undefined {
+): UndecidedLivenessReason | undefined {
   if (property === 'EveryTaskRuns' && isOfferWaitingForUser(world)) return 'user'
   // The search treats states as equal if one framework has had many more allocations than another. While the other
   // framework catches up, the search would therefore mistake this progress for an endless cycle.
@@ -17,13 +17,13 @@ export function findMesosLivenessLimit(
 }
 
 function isOfferWaitingForUser(world: MesosWorld): boolean {
-  return anyLiveMesosNode(world, 'framework', ({ policy, offers }) => policy === 'manual' && offers.length > 0)
+  return hasLiveMesosNodeWhere(world, 'framework', ({ policy, offers }) => policy === 'manual' && offers.length > 0)
 }
 
-/** Whether two frameworks that compete for offers differ by at least `MAX_ALLOCATION_LEAD` allocations. */
+/** Whether two frameworks that compete for offers differ by at least `MAX_ALLOCATION_COUNT_DIFFERENCE` allocations. */
 function hasLargeLead(world: MesosWorld): boolean {
   const counts = Object.entries(leadingMasterState(world).frameworks)
     .filter(([name, { suppressed }]) => !suppressed || frameworkStateOf(world, name).queue.length > 0)
     .map(([, { allocations }]) => allocations)
-  return Math.max(...counts) - Math.min(...counts) >= MAX_ALLOCATION_LEAD
+  return Math.max(...counts) - Math.min(...counts) >= MAX_ALLOCATION_COUNT_DIFFERENCE
 }

@@ -3,7 +3,7 @@ import { firstMasterState } from '../leader.ts'
 import { RESOURCE_KINDS, type Resources } from '../resources.ts'
 import type { FrameworkState, FrameworkTrackedByMaster, MesosMasterState, MesosNodeState } from '../state.ts'
 import { frameworkStateOf } from '../world.ts'
-import { isClusterSteady, type MesosSearchContext } from './steadyCluster.ts'
+import { doAllNodesAgreeWithMaster, type MesosSearchContext } from './steadyCluster.ts'
 
 // The model checker treats two states as equal if they have the same key. This file computes the keys of states in
 // which no message is in flight. The IDs of offers and filters grow forever, so a key leaves them out: it identifies
@@ -14,13 +14,13 @@ import { isClusterSteady, type MesosSearchContext } from './steadyCluster.ts'
  * numbers of allocations can grow forever. To keep the number of states finite, the search treats all larger
  * differences as this one.
  */
-export const MAX_ALLOCATION_LEAD = 3
+export const MAX_ALLOCATION_COUNT_DIFFERENCE = 3
 
 /**
  * Returns a state's key without the counters that each allocation round increases, so that a search with unlimited
  * rounds ends.
  */
-export function keyWithoutCounters({ world, otherTimers }: MesosSearchContext): string | undefined {
+export function stateKeyWithoutCounters({ world, otherTimers }: MesosSearchContext): string | undefined {
   // The key omits the timers of cleared filters, but a pending timeout fires only after those timers. So states with a
   // pending timeout get no key here.
   if (otherTimers.some(({ category }) => category === 'timeout')) return undefined
@@ -43,11 +43,15 @@ function masterWithoutCounters(master: MesosMasterState): unknown {
   const entries = Object.values(master.frameworks)
   const frameworks = Object.entries(master.frameworks).map(([name, entry]) => [
     name,
-    { ...entry, filters: describeFilters(entry), allocations: rankOfCount(entry, entries, MAX_ALLOCATION_LEAD) },
+    {
+      ...entry,
+      filters: describeFilters(entry),
+      allocations: rankOfCount(entry, entries, MAX_ALLOCATION_COUNT_DIFFERENCE),
+    },
   ])
   const offers = master.offers.map((offer) => ({ ...withoutHandles(offer), id: 0 }))
   // A framework that registers later starts with 0 allocations, so the lowest number of allocations matters too.
-  const lowestCount = Math.min(MAX_ALLOCATION_LEAD, ...entries.map(({ allocations }) => allocations))
+  const lowestCount = Math.min(MAX_ALLOCATION_COUNT_DIFFERENCE, ...entries.map(({ allocations }) => allocations))
   return { ...master, frameworks, lowestCount, offers, nextId: 0, calls: 0 }
 }
 
@@ -72,8 +76,8 @@ function frameworkWithoutCounters(framework: FrameworkState, openOffers: readonl
  *
  * @param maxLead Larger differences between two frameworks' numbers of allocations are treated as this difference.
  */
-export function keyOfSteadyCluster(context: MesosSearchContext, maxLead: number): string | undefined {
-  if (context.actions.length > 0 || !isClusterSteady(context)) return undefined
+export function stateKeyWhenNodesAgree(context: MesosSearchContext, maxLead: number): string | undefined {
+  if (context.actions.length > 0 || !doAllNodesAgreeWithMaster(context)) return undefined
   const { world } = context
   const master = firstMasterState(world)
   const frameworkOf = (name: string) => frameworkStateOf(world, name)

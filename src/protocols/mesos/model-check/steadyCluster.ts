@@ -48,7 +48,7 @@ export function isFaultlessMesosScenario({ config, actions, network }: Scenario)
  * and
  * the master's state describes all running tasks and open offers.
  */
-export function isClusterSteady({ world, messages }: MesosSearchContext): boolean {
+export function doAllNodesAgreeWithMaster({ world, messages }: MesosSearchContext): boolean {
   if (messages.length > 0) return false
   const master = firstMasterState(world)
   return world.addresses.every((address) => {

@@ -357,7 +357,7 @@ export const mesosActionSchema = v.variant('do', [...ownActions, ...commonAction
 
 export type MesosConfig = v.InferOutput<typeof mesosConfigSchema>
 export type MesosAction = v.InferOutput<(typeof ownActions)[number]>
-export type AllocatorName = MesosConfig['allocator']
+export type AllocationModuleName = MesosConfig['allocator']
 export type SchedulerArchitecture = MesosConfig['scheduler']
 export type QuotaConfig = NonNullable<MesosConfig['quota']>[number]
 export type MesosAgentConfig = v.InferOutput<typeof agent>

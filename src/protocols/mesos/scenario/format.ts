@@ -11,7 +11,7 @@ import { mesosProperties } from '../invariants/properties.ts'
 import { mesosMutations } from '../mutations.ts'
 import { MESOS_LIMITS, mesosActionSchema, mesosConfigSchema } from './config.ts'
 import { validateReportInterval } from './reportInterval.ts'
-import { DeclaredClusterMembers, type RawScenarioObject, readObjectListField } from './roster.ts'
+import { NodesDeclaredInScenario, type RawScenarioObject, readObjectListField } from './roster.ts'
 import { validateMesosActions } from './validateActions.ts'
 
 /** The format of Mesos scenarios: the schema and the checks that involve several fields. */
@@ -22,7 +22,7 @@ export const mesosScenarioFormat: ScenarioFormat = {
   check(document, isValidAt) {
     if (typeof document.config !== 'object' || document.config === null) return []
     const config = document.config as RawScenarioObject
-    const roster = new DeclaredClusterMembers(isValidAt(['config', 'masters']) ? Number(config.masters ?? 1) : 1)
+    const roster = new NodesDeclaredInScenario(isValidAt(['config', 'masters']) ? Number(config.masters ?? 1) : 1)
     const context = { config, roster, isValidAt }
     const errors = [...validateAgents(context), ...validateFrameworks(context), ...validateQuotas(document, isValidAt)]
     const actionErrors = validateMesosActions(document, roster, isValidAt)
@@ -39,7 +39,7 @@ export const mesosScenarioFormat: ScenarioFormat = {
 /** A config that has not been validated yet, and the nodes found in it so far. */
 interface ConfigUnderCheck {
   readonly config: RawScenarioObject
-  readonly roster: DeclaredClusterMembers
+  readonly roster: NodesDeclaredInScenario
   readonly isValidAt: IsValidAtPath
 }
 
@@ -103,7 +103,7 @@ function validatePreferredAgents({ config, roster, isValidAt }: ConfigUnderCheck
   )
 }
 
-function validateTotals(roster: DeclaredClusterMembers): ValidationError[] {
+function validateTotals(roster: NodesDeclaredInScenario): ValidationError[] {
   return [
     ...validateAtMost('config.agents', MESOS_LIMITS.agents, 'agents in total', roster.count('agent')),
     ...validateAtMost('config.frameworks', MESOS_LIMITS.frameworks, 'frameworks in total', roster.count('framework')),

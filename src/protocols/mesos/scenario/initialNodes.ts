@@ -1,5 +1,5 @@
 import type { Address } from '../../../engine/kernel/role.ts'
-import { fromSeconds } from '../../../engine/kernel/time.ts'
+import { secondsToMicroseconds } from '../../../engine/kernel/time.ts'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { createSchedulerState } from '../schedulers/initialState.ts'
 import { FIRST_MESOS_MASTER, type MesosMasterState, type MesosNodeState, mesosMasterNames } from '../state.ts'
@@ -7,8 +7,8 @@ import type { MesosConfig } from './config.ts'
 import {
   createAgentState,
   createFrameworkState,
-  fromOptionalSeconds,
   namesOf,
+  secondsToMicrosecondsOrNull,
   toAgentSpecs,
   toFrameworkSpec,
   toRoleQuota,
@@ -19,7 +19,7 @@ type NamedNode = [Address, MesosNodeState]
 /** Returns the initial states of a scenario's masters, agents and frameworks, before any node has registered. */
 export function createMesosNodes(scenario: Scenario): NamedNode[] {
   const config = scenario.config as MesosConfig
-  const report_us = fromSeconds(config.report_interval_s)
+  const report_us = secondsToMicroseconds(config.report_interval_s)
   const masters = mesosMasterNames(config.masters)
   const agents = toAgentSpecs(config.agents)
   return [
@@ -43,9 +43,9 @@ function newMaster(scenario: Scenario, masters: readonly string[], leading: bool
     registry: { agents: {}, frameworks: {}, weights: {}, quotas: Object.fromEntries(quotas) },
     watchers: [...namesOf(toAgentSpecs(config.agents)), ...frameworks],
     allocator: config.allocator,
-    interval_us: fromSeconds(config.allocation_interval_s),
-    offerTimeout_us: fromOptionalSeconds(config.offer_timeout_s),
-    report_us: fromSeconds(config.report_interval_s),
+    interval_us: secondsToMicroseconds(config.allocation_interval_s),
+    offerTimeout_us: secondsToMicrosecondsOrNull(config.offer_timeout_s),
+    report_us: secondsToMicroseconds(config.report_interval_s),
     registrationWait: config.registration === 'together' ? { frameworks, timeout: null } : undefined,
     order: [...frameworks],
     agents: {},

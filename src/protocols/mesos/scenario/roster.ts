@@ -13,7 +13,7 @@ export function readObjectListField(fields: RawScenarioObject, name: string): Ra
 export type MesosMemberRole = 'agent' | 'framework'
 
 /** The participants found so far while a scenario is validated: node names, their roles, and each framework's tasks. */
-export class DeclaredClusterMembers {
+export class NodesDeclaredInScenario {
   /** Whether some names could not be parsed. If so, an unknown name is not necessarily an error. */
   isIncomplete = false
   /** The number of tasks of all frameworks together. */

@@ -1,6 +1,6 @@
-import { fromSeconds, type Microseconds } from '../../../engine/kernel/time.ts'
+import { type Microseconds, secondsToMicroseconds } from '../../../engine/kernel/time.ts'
 import type { RoleQuota } from '../allocator/quota.ts'
-import { copyResources, type Resources, specifiedResources } from '../resources.ts'
+import { copyResources, copySpecifiedResourceAmounts, type Resources } from '../resources.ts'
 import type { SchedulerDecisionTime } from '../schedulers/state.ts'
 import { type AgentState, FIRST_MESOS_MASTER, type FrameworkState, type FrameworkTask } from '../state.ts'
 import type { FrameworkConfig, MesosAgentConfig, MesosConfig, MesosTaskConfig, QuotaConfig } from './config.ts'
@@ -25,8 +25,8 @@ export interface MesosTaskSpec extends Resources {
 export type FrameworkSpec = Readonly<ReturnType<typeof toFrameworkSpec>>
 
 /** Converts seconds to microseconds, and an omitted value to null. */
-export const fromOptionalSeconds = (seconds: number | undefined): Microseconds | null =>
-  seconds === undefined ? null : fromSeconds(seconds)
+export const secondsToMicrosecondsOrNull = (seconds: number | undefined): Microseconds | null =>
+  seconds === undefined ? null : secondsToMicroseconds(seconds)
 
 export const namesOf = (items: readonly { readonly name: string }[]): string[] => items.map(({ name }) => name)
 
@@ -43,7 +43,7 @@ export function toAgentSpec({ name, rack, ...total }: MesosAgentConfig): AgentSp
 
 /** Converts a quota from the config. Resource kinds that it omits are neither guaranteed nor limited. */
 export function toRoleQuota({ limit = {}, ...guarantee }: QuotaConfig): RoleQuota {
-  return { guarantee: specifiedResources(guarantee), limit: specifiedResources(limit) }
+  return { guarantee: copySpecifiedResourceAmounts(guarantee), limit: copySpecifiedResourceAmounts(limit) }
 }
 
 /** Converts a framework from the config. If it sets no decision times, it gets those of the whole `cluster`. */
@@ -53,11 +53,11 @@ export function toFrameworkSpec(config: FrameworkConfig, cluster: MesosConfig) {
     group: config.role,
     weight: config.weight,
     policy: config.policy,
-    wait_us: fromSeconds(config.wait_s),
-    refuse_us: fromSeconds(config.refuse_s),
+    wait_us: secondsToMicroseconds(config.wait_s),
+    refuse_us: secondsToMicroseconds(config.refuse_s),
     suppresses: config.suppresses,
     tasksPerOffer: config.tasksPerOffer ?? null,
-    failover_us: fromOptionalSeconds(config.failover_timeout_s),
+    failover_us: secondsToMicrosecondsOrNull(config.failover_timeout_s),
     tasks: toMesosTaskSpecs(config.tasks),
     thinking: decisionTimeOf({
       decision_s: config.decision_s ?? cluster.decision_s,
@@ -77,7 +77,7 @@ export function decisionTimeOf({
   scheduler,
 }: Pick<MesosConfig, 'decision_s' | 'per_task_s' | 'scheduler'>): SchedulerDecisionTime | undefined {
   if (decision_s === 0 && per_task_s === 0) return undefined
-  const times = { decision_us: fromSeconds(decision_s), perTask_us: fromSeconds(per_task_s) }
+  const times = { decision_us: secondsToMicroseconds(decision_s), perTask_us: secondsToMicroseconds(per_task_s) }
   return { ...times, planned: scheduler === 'static' ? [] : undefined }
 }
 
@@ -89,7 +89,7 @@ export function toMesosTaskSpecs(tasks: readonly MesosTaskConfig[], before = 0):
   const specs: MesosTaskSpec[] = []
   for (const { name, job, duration_s, prefers, count, ...needs } of tasks) {
     for (const numbered of generateTaskNames(name, count, before + specs.length)) {
-      const duration_us = fromOptionalSeconds(duration_s)
+      const duration_us = secondsToMicrosecondsOrNull(duration_s)
       specs.push({ name: numbered, job: job ?? null, ...copyResources(needs), duration_us, prefers: [...prefers] })
     }
   }

@@ -7,8 +7,8 @@ import {
 import { DownNodeTracker } from '../../downNodes.ts'
 import { validatePartitionGroups } from '../../validatePartitionGroups.ts'
 import {
-  type DeclaredClusterMembers,
   type MesosMemberRole,
+  type NodesDeclaredInScenario,
   type RawScenarioObject,
   readObjectListField,
 } from './roster.ts'
@@ -21,7 +21,7 @@ import {
  */
 export function validateMesosActions(
   document: RawScenarioObject,
-  roster: DeclaredClusterMembers,
+  roster: NodesDeclaredInScenario,
   isValidAt: IsValidAtPath,
 ): ValidationError[] {
   if (!Array.isArray(document.actions)) return []
@@ -50,7 +50,7 @@ export function validateMesosActions(
 function validateAndApplyAction(
   action: RawScenarioObject,
   path: DocumentPath,
-  roster: DeclaredClusterMembers,
+  roster: NodesDeclaredInScenario,
   down: DownNodeTracker,
 ): ValidationError[] {
   const currentRoleOf = (name: unknown) => (roster.isPresent(name) ? roster.roleOf(name) : undefined)
@@ -68,7 +68,7 @@ function validateAndApplyAction(
 function registerAdditions(
   action: RawScenarioObject,
   path: DocumentPath,
-  roster: DeclaredClusterMembers,
+  roster: NodesDeclaredInScenario,
 ): ValidationError[] {
   if (action.do === 'addAgent') {
     return roster.addNode((action.agent as RawScenarioObject).name, 'agent', [...path, 'agent', 'name'])
@@ -93,7 +93,7 @@ type RoleOf = (name: unknown) => MesosMemberRole | undefined
 function validateNames(
   action: RawScenarioObject,
   path: DocumentPath,
-  roster: DeclaredClusterMembers,
+  roster: NodesDeclaredInScenario,
   roleOf: RoleOf,
 ): ValidationError[] {
   if (roster.isIncomplete) return []

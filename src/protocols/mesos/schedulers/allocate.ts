@@ -1,14 +1,18 @@
-import type { MesosContext } from '../facts.ts'
+import type { MesosHandlerContext } from '../facts.ts'
 import { hasOfferableResources, openOffersTo } from '../master/allocationState.ts'
 import { hasOfferFilters } from '../master/offers.ts'
 import type { MesosMasterState } from '../state.ts'
 import { assignPlannedTasks } from './assign.ts'
 import { sendFreeResourcesToFrameworks } from './sharedState.ts'
-import type { SchedulerState } from './state.ts'
+import type { NonMesosSchedulerState } from './state.ts'
 import { offerStaticPartitions } from './staticPartition.ts'
 
 /** `master.allocate()` for the architectures other than Mesos. Returns whether any offer was made. */
-export function runAlternativeScheduler(m: MesosMasterState, scheduler: SchedulerState, ctx: MesosContext): boolean {
+export function runNonMesosScheduler(
+  m: MesosMasterState,
+  scheduler: NonMesosSchedulerState,
+  ctx: MesosHandlerContext,
+): boolean {
   const hasOffered = allocateByArchitecture(m, scheduler, ctx)
   // A round without an offer counts as unsuccessful only if no offer is open and no filter is active. Otherwise an
   // answer or an expiring filter can still lead to new offers.
@@ -17,7 +21,11 @@ export function runAlternativeScheduler(m: MesosMasterState, scheduler: Schedule
   return hasOffered
 }
 
-function allocateByArchitecture(m: MesosMasterState, scheduler: SchedulerState, ctx: MesosContext): boolean {
+function allocateByArchitecture(
+  m: MesosMasterState,
+  scheduler: NonMesosSchedulerState,
+  ctx: MesosHandlerContext,
+): boolean {
   switch (scheduler.kind) {
     case 'static':
       return offerStaticPartitions(m, scheduler, ctx)

@@ -1,4 +1,4 @@
-import type { MesosContext } from '../facts.ts'
+import type { MesosHandlerContext } from '../facts.ts'
 import { activeAgents, frameworksWantingOffers } from '../master/allocationState.ts'
 import { sendResourceOffer } from '../master/offers.ts'
 import {
@@ -29,7 +29,11 @@ function tasksInPlanOrder({ order, waiting }: GlobalSchedulerState): TaskInGloba
 }
 
 /** Assigns the next tasks of the global scheduler's plan to free resources. The frameworks only launch them. */
-export function assignPlannedTasks(m: MesosMasterState, scheduler: GlobalSchedulerState, ctx: MesosContext): boolean {
+export function assignPlannedTasks(
+  m: MesosMasterState,
+  scheduler: GlobalSchedulerState,
+  ctx: MesosHandlerContext,
+): boolean {
   const free = new Map<string, Resources>(activeAgents(m).map(([agent, entry]) => [agent, entry.free]))
   const availableFrameworks = new Set(frameworksWantingOffers(m))
   const assigned = new Map<string, { parts: AgentResources[]; tasks: MesosTaskPlacement[] }>()

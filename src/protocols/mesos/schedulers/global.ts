@@ -1,4 +1,4 @@
-import { type MesosContext, noteIgnoredMessage } from '../facts.ts'
+import { type MesosHandlerContext, reportIgnoredMessage } from '../facts.ts'
 import { onClusterChanged } from '../master/allocation.ts'
 import { isFrameworkActive, openOffersTo } from '../master/allocationState.ts'
 import type { MesosTaskSpec } from '../scenario/specs.ts'
@@ -16,9 +16,9 @@ export function onTasksSentToGlobalScheduler(
   scheduler: GlobalSchedulerState,
   framework: string,
   tasks: readonly MesosTaskSpec[],
-  ctx: MesosContext,
+  ctx: MesosHandlerContext,
 ): void {
-  if (!isFrameworkActive(m, framework)) return noteIgnoredMessage(framework, 'unregistered', ctx)
+  if (!isFrameworkActive(m, framework)) return reportIgnoredMessage(framework, 'unregistered', ctx)
   const own = new Map(
     scheduler.waiting.filter((item) => item.framework === framework).map((item) => [item.name, item.decided]),
   )
@@ -58,7 +58,7 @@ export function globalQueueHasAllTasksOf(
 }
 
 /** Starts the decision timer for the next job, unless the scheduler is still busy with another job. */
-function startNextDecision(scheduler: GlobalSchedulerState, ctx: MesosContext): void {
+function startNextDecision(scheduler: GlobalSchedulerState, ctx: MesosHandlerContext): void {
   const next = scheduler.waiting.find(({ decided }) => !decided)
   if (scheduler.busy || next === undefined || scheduler.thinking === undefined) return
   const { decision_us, perTask_us } = scheduler.thinking
@@ -73,7 +73,7 @@ export function onGlobalSchedulerDecided(
   m: MesosMasterState,
   scheduler: GlobalSchedulerState,
   tasks: readonly string[],
-  ctx: MesosContext,
+  ctx: MesosHandlerContext,
 ): void {
   scheduler.busy = false
   for (const one of scheduler.waiting) if (tasks.includes(qualifiedTaskId(one.framework, one.name))) one.decided = true

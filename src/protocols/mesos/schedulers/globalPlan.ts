@@ -1,5 +1,5 @@
 import { RandomStream } from '../../../engine/kernel/random.ts'
-import { fromMilliseconds, type Microseconds } from '../../../engine/kernel/time.ts'
+import { type Microseconds, millisecondsToMicroseconds } from '../../../engine/kernel/time.ts'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { addResources, copyResources, type Resources, resourcesFit, subtractResources } from '../resources.ts'
 import type { FrameworkConfig, MesosConfig, MesosTaskConfig } from '../scenario/config.ts'
@@ -46,7 +46,7 @@ function collectPlannedTasks({ config, actions }: Scenario): PlannedTask[] {
     return specs.map((task) => ({
       key: qualifiedTaskId(framework, task.name),
       ...copyResources(task),
-      arrives_us: fromMilliseconds(at_ms),
+      arrives_us: millisecondsToMicroseconds(at_ms),
       // A task without a duration holds its resources forever.
       duration_us: task.duration_us ?? Number.MAX_SAFE_INTEGER / 4,
     }))

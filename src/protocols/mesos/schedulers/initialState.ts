@@ -2,11 +2,11 @@ import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import type { MesosConfig } from '../scenario/config.ts'
 import { decisionTimeOf, namesOf, toAgentSpecs } from '../scenario/specs.ts'
 import { planGlobalTaskOrder } from './globalPlan.ts'
-import type { SchedulerState } from './state.ts'
+import type { NonMesosSchedulerState } from './state.ts'
 import { divideAgentsAmongFrameworks } from './staticPartition.ts'
 
 /** Returns the initial state of the scenario's scheduler architecture, or undefined for Mesos. */
-export function createSchedulerState(scenario: Scenario): SchedulerState | undefined {
+export function createSchedulerState(scenario: Scenario): NonMesosSchedulerState | undefined {
   const config = scenario.config as MesosConfig
   switch (config.scheduler) {
     case 'mesos':
@@ -32,7 +32,7 @@ export function createSchedulerState(scenario: Scenario): SchedulerState | undef
 /**
  * Clears the global scheduler's queue, because a new leader does not have the tasks that were sent to the previous one.
  */
-export function resetSchedulerQueue(scheduler: SchedulerState | undefined): void {
+export function resetSchedulerQueue(scheduler: NonMesosSchedulerState | undefined): void {
   if (scheduler?.kind !== 'global') return
   scheduler.waiting = []
   scheduler.busy = false

@@ -1,5 +1,5 @@
 import type { PseudocodeProcedure } from '../../../engine/run/protocol.ts'
-import { defineProcedure } from '../../defineProcedure.ts'
+import { definePseudocodeProcedure } from '../../definePseudocodeProcedure.ts'
 import { ALLOCATION_MODULES } from '../allocator/modules.ts'
 import type { MesosConfig } from '../scenario/config.ts'
 
@@ -7,11 +7,11 @@ import type { MesosConfig } from '../scenario/config.ts'
 export function schedulerPseudocode(config: MesosConfig): readonly PseudocodeProcedure[] {
   const think = hasDecisionTime(config) && { think: 'plan the jobs (takes time)' }
   const schedule = (title: string, reply: string, suppress: string) =>
-    defineProcedure('offer', title, { ...think, pick: 'tasks = queued tasks that fit', reply, suppress })
+    definePseudocodeProcedure('offer', title, { ...think, pick: 'tasks = queued tasks that fit', reply, suppress })
   switch (config.scheduler) {
     case 'mesos':
       return [
-        defineProcedure('allocate', 'master.allocate()', {
+        definePseudocodeProcedure('allocate', 'master.allocate()', {
           // The text of this line depends on the allocation module.
           pick: ALLOCATION_MODULES[config.allocator].line,
           offer: 'offer = all free resources',
@@ -22,7 +22,7 @@ export function schedulerPseudocode(config: MesosConfig): readonly PseudocodePro
       ]
     case 'static':
       return [
-        defineProcedure('allocate', 'master.allocate()', {
+        definePseudocodeProcedure('allocate', 'master.allocate()', {
           pick: 'for each framework f:',
           offer: '  part = f’s free resources',
           send: '  send part to f',
@@ -32,12 +32,12 @@ export function schedulerPseudocode(config: MesosConfig): readonly PseudocodePro
       ]
     case 'sharedState':
       return [
-        defineProcedure('allocate', 'master.showState()', {
+        definePseudocodeProcedure('allocate', 'master.showState()', {
           offer: 'copy = free resources (no lock)',
           send: 'send copy to each f with tasks',
         }),
         schedule('f.schedule(copy)', 'commit tasks', 'if queue is empty: stop updates'),
-        defineProcedure('accept', 'master.commit(f, tasks)', {
+        definePseudocodeProcedure('accept', 'master.commit(f, tasks)', {
           book: 'allocate the tasks that still fit',
           run: 'send these tasks to their agents',
           conflict: 'report the rest to f as conflicts',
@@ -45,15 +45,15 @@ export function schedulerPseudocode(config: MesosConfig): readonly PseudocodePro
       ]
     case 'global':
       return [
-        defineProcedure('handOver', 'master.submit(f, tasks)', {
+        definePseudocodeProcedure('handOver', 'master.submit(f, tasks)', {
           queue: 'add tasks to the global queue',
           ...(hasDecisionTime(config) && { decide: 'plan one job at a time' }),
         }),
-        defineProcedure('allocate', 'master.schedule()', {
+        definePseudocodeProcedure('allocate', 'master.schedule()', {
           pick: 'tasks = next planned tasks that fit',
           send: 'tell frameworks to launch tasks',
         }),
-        defineProcedure('offer', 'f.launch(tasks)', {
+        definePseudocodeProcedure('offer', 'f.launch(tasks)', {
           pick: 'tasks = the master’s assignment',
           reply: 'launch tasks',
           suppress: 'if queue is empty: tell master',
@@ -63,7 +63,7 @@ export function schedulerPseudocode(config: MesosConfig): readonly PseudocodePro
   }
 }
 
-const accept = defineProcedure('accept', 'master.accept(f, tasks)', {
+const accept = definePseudocodeProcedure('accept', 'master.accept(f, tasks)', {
   book: 'allocate the tasks’ resources to f',
   run: 'send each task to its agent',
   rest: 'decline(f, unused resources)',

@@ -1,4 +1,4 @@
-import type { MesosContext } from '../facts.ts'
+import type { MesosHandlerContext } from '../facts.ts'
 import { frameworksWantingOffers, openOffersTo } from '../master/allocationState.ts'
 import { offerableResourcesFor, sendResourceOffer } from '../master/offers.ts'
 import { type AgentResources, resourcesFit } from '../resources.ts'
@@ -12,7 +12,7 @@ import type { MesosMasterState, TaskLaunch } from '../state.ts'
  * Sends a copy of all free resources to every framework that wants resources and is not already deciding. Nothing is
  * locked.
  */
-export function sendFreeResourcesToFrameworks(m: MesosMasterState, ctx: MesosContext): boolean {
+export function sendFreeResourcesToFrameworks(m: MesosMasterState, ctx: MesosHandlerContext): boolean {
   const frameworks: string[] = []
   const copies: AgentResources[][] = []
   for (const framework of frameworksWantingOffers(m)) {
@@ -39,7 +39,7 @@ export function reportSharedStateConflicts(
   framework: string,
   offer: number,
   refused: readonly TaskLaunch[],
-  ctx: MesosContext,
+  ctx: MesosHandlerContext,
 ): void {
   if (refused.length === 0) return
   ctx.send(framework, { kind: 'conflict', offer, tasks: refused.map(({ task }) => task) })

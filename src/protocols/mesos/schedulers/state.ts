@@ -53,4 +53,4 @@ interface SharedStateScheduler {
   readonly kind: 'sharedState'
 }
 
-export type SchedulerState = StaticPartitionState | GlobalSchedulerState | SharedStateScheduler
+export type NonMesosSchedulerState = StaticPartitionState | GlobalSchedulerState | SharedStateScheduler

@@ -1,4 +1,4 @@
-import type { MesosContext } from '../facts.ts'
+import type { MesosHandlerContext } from '../facts.ts'
 import { frameworksWantingOffers, isFrameworkActive } from '../master/allocationState.ts'
 import { offerableResourcesFor, sendResourceOffer } from '../master/offers.ts'
 import type { MesosMasterState } from '../state.ts'
@@ -33,7 +33,7 @@ function ownerOf(m: MesosMasterState, { owners }: StaticPartitionState, agent: s
 export function offerStaticPartitions(
   m: MesosMasterState,
   partition: StaticPartitionState,
-  ctx: MesosContext,
+  ctx: MesosHandlerContext,
 ): boolean {
   let hasOffered = false
   for (const framework of frameworksWantingOffers(m)) {

@@ -1,21 +1,21 @@
 import { type DhtId, sortIdsAscending } from '../../dht/identifiers.ts'
 import { sendOverlayJoinQuery } from '../forwarding.ts'
 import type { OverlayAlgorithm } from '../overlay.ts'
-import { createOverlayPeer, EMPTY_LIST, idsOfOverlayNodes } from '../peer.ts'
+import { createEmptyOverlayNodeState, EMPTY_LIST, idsOfOverlayNodes } from '../peer.ts'
 import type { OverlaySettings } from '../settings.ts'
 import { handleZoneGrantedOnJoin, queryHandlersForCan, transferKeysToZoneOwners } from './join.ts'
 import { pseudocodeForCan } from './listing.ts'
-import { getCanNeighborIds, handleCanZoneUpdate } from './neighbors.ts'
+import { getZoneNeighborIds, handleNeighborZoneUpdate } from './neighbors.ts'
 import {
-  handleCanProbe,
-  handleCanProbeReply,
-  handleCanTakeover,
-  handleCanZoneRepairTimeout,
-  startCanZoneRepair,
+  handleZoneProbe,
+  handleZoneProbeReply,
+  handleZoneRepairTimeout,
+  handleZoneTakeoverRequest,
+  startZoneRepair,
 } from './repair.ts'
-import { getCanNextHop } from './routing.ts'
-import type { CanNeighbor, CanNodeState, NodeWithCanZones } from './state.ts'
-import { anyZonesOverlap, areZonesEqual, type CanZone, idToCanPoint, splitZoneAroundPoint } from './zones.ts'
+import { findNextHopTowardPoint } from './routing.ts'
+import type { CanNodeState, ZoneNeighbor, ZoneOwner } from './state.ts'
+import { anyZonesOverlap, areZonesEqual, type CanZone, idToTorusPoint, splitZoneAroundPoint } from './zones.ts'
 import { CanZoneTree } from './zoneTree.ts'
 
 /**
@@ -26,37 +26,37 @@ export const overlayAlgorithmForCan: OverlayAlgorithm<CanNodeState> = {
   title: 'CAN',
   listing: pseudocodeForCan,
   properties: ['ZonesTile', 'NeighboursAgree'],
-  router: { nextHop: getCanNextHop, waits: true, remembersDead: true },
+  router: { nextHop: findNextHopTowardPoint, waits: true, remembersDead: true },
   readsAnyReplica: false,
   parameters: ({ dimensions }) => ({ dimensions: `d = ${dimensions}` }),
-  initialState: (rules) => ({ ...createOverlayPeer(rules), zones: EMPTY_LIST, neighbours: EMPTY_LIST }),
+  initialState: (rules) => ({ ...createEmptyOverlayNodeState(rules), zones: EMPTY_LIST, neighbours: EMPTY_LIST }),
   computeTables,
   startTask: queryHandlersForCan.start,
   join: sendOverlayJoinQuery,
-  repair: startCanZoneRepair,
+  repair: startZoneRepair,
   receive(n, message, from, ctx) {
     switch (message.kind) {
       case 'zone':
         return handleZoneGrantedOnJoin(n, message, from, ctx)
       case 'update':
-        handleCanZoneUpdate(n, message, from, ctx)
+        handleNeighborZoneUpdate(n, message, from, ctx)
         return transferKeysToZoneOwners(n, ctx, message.view.zones)
       case 'survey':
-        return handleCanProbe(n, message, from, ctx)
+        return handleZoneProbe(n, message, from, ctx)
       case 'view':
-        return handleCanProbeReply(n, message, from, ctx)
+        return handleZoneProbeReply(n, message, from, ctx)
       case 'takeover':
-        return handleCanTakeover(n, message, from, ctx)
+        return handleZoneTakeoverRequest(n, message, from, ctx)
       default:
         return queryHandlersForCan.receive(n, message, from, ctx)
     }
   },
   onTimeout(n, waiting, ctx) {
     if (waiting.for === 'hop' || waiting.for === 'answer') queryHandlersForCan.onTimeout(n, waiting, ctx)
-    else handleCanZoneRepairTimeout(n, waiting, ctx)
+    else handleZoneRepairTimeout(n, waiting, ctx)
   },
-  contacts: getCanNeighborIds,
-  tables: (n) => ({ zones: n.zones, neighbours: getCanNeighborIds(n) }),
+  contacts: getZoneNeighborIds,
+  tables: (n) => ({ zones: n.zones, neighbours: getZoneNeighborIds(n) }),
   groundTruthInput: (n) => n.zones,
   groundTruth(members, rules) {
     const tree = CanZoneTree.of(
@@ -64,7 +64,7 @@ export const overlayAlgorithmForCan: OverlayAlgorithm<CanNodeState> = {
       rules.dimensions,
     )
     return {
-      ownerOf: (key) => sortIdsAscending(tree.findOwnedZone(idToCanPoint(key, rules))?.holders ?? EMPTY_LIST)[0],
+      ownerOf: (key) => sortIdsAscending(tree.findOwnedZone(idToTorusPoint(key, rules))?.holders ?? EMPTY_LIST)[0],
       violationsAt(n, self) {
         const isUntiled = tree
           .findAdjacent(n.zones)
@@ -72,7 +72,7 @@ export const overlayAlgorithmForCan: OverlayAlgorithm<CanNodeState> = {
             ({ zone, holders }) =>
               holders.length === 0 || (holders.some((id) => id !== self) && anyZonesOverlap(n.zones, [zone])),
           )
-        const knowsAll = getCanNeighborIds(n).join() === tree.findNeighbors({ id: self, zones: n.zones }).join()
+        const knowsAll = getZoneNeighborIds(n).join() === tree.findNeighbors({ id: self, zones: n.zones }).join()
         const agrees =
           knowsAll && n.neighbours.every(({ id, zones }) => areZonesEqual(zones, members.get(id)?.zones ?? EMPTY_LIST))
         return [isUntiled && 'ZonesTile', !agrees && 'NeighboursAgree']
@@ -84,13 +84,13 @@ export const overlayAlgorithmForCan: OverlayAlgorithm<CanNodeState> = {
 /** Computes the zones and neighbors that result when the nodes join in the given order. */
 function computeTables(ids: readonly DhtId[], rules: OverlaySettings): (id: DhtId) => Partial<CanNodeState> {
   const tree = CanZoneTree.of([], rules.dimensions)
-  const holdings = new Map<DhtId, NodeWithCanZones>()
+  const holdings = new Map<DhtId, ZoneOwner>()
   const assignZone = (id: DhtId, zone: CanZone) => {
     tree.getOrCreateSubtree(zone).holders.push(id)
     holdings.set(id, { id, zones: Object.freeze([zone]) })
   }
   for (const id of ids) {
-    const point = idToCanPoint(id, rules)
+    const point = idToTorusPoint(id, rules)
     const subtree = tree.findOwnedZone(point)
     if (subtree === undefined) assignZone(id, tree.zone)
     else {
@@ -99,16 +99,16 @@ function computeTables(ids: readonly DhtId[], rules: OverlaySettings): (id: DhtI
       assignZone(id, given)
     }
   }
-  const views = new Map<DhtId, CanNeighbor>()
+  const views = new Map<DhtId, ZoneNeighbor>()
   for (const [id, holding] of holdings) {
     views.set(id, {
       id,
       zones: holding.zones,
       version: 0,
-      neighbours: tree.findNeighbors(holding).map((other) => holdings.get(other) as NodeWithCanZones),
+      neighbours: tree.findNeighbors(holding).map((other) => holdings.get(other) as ZoneOwner),
     })
   }
-  const viewOf = (id: DhtId) => views.get(id) as CanNeighbor
+  const viewOf = (id: DhtId) => views.get(id) as ZoneNeighbor
   return (id) => {
     const { zones, neighbours } = viewOf(id)
     return { zones, neighbours: Object.freeze(idsOfOverlayNodes(neighbours).map(viewOf)) }

@@ -1,42 +1,45 @@
 import type { DhtId } from '../../dht/identifiers.ts'
 import { endDhtRequest } from '../../dht/pendingRequests.ts'
 import type { OverlayContext } from '../facts.ts'
-import { createQueryHandlers } from '../forwarding.ts'
+import { createQueryForwardingHandlers } from '../forwarding.ts'
 import type { OverlayMessageOf } from '../messages.ts'
 import type { OverlayQuery } from '../peer.ts'
 import { idsOfOverlayNodes } from '../peer.ts'
 import { isOverlayCodeLineEnabled } from '../settings.ts'
-import { getAdvertisedCanNodeInfo, getCanNeighborIds, sendCanZoneUpdate, setCanZones } from './neighbors.ts'
-import { chooseCanNextHop } from './routing.ts'
+import { createZoneAdvertisement, getZoneNeighborIds, sendZoneUpdate, setOwnedZones } from './neighbors.ts'
+import { chooseAndReportGreedyHop } from './routing.ts'
 import type { CanNodeState } from './state.ts'
-import { anyZoneContains, type CanZone, idToCanPoint, splitZoneAroundPoint, zoneContains } from './zones.ts'
+import { anyZoneContains, type CanZone, idToTorusPoint, splitZoneAroundPoint, zoneContains } from './zones.ts'
 
-export const queryHandlersForCan = createQueryHandlers({ chooseNextHop: chooseCanNextHop, acceptJoin: splitZone })
+export const queryHandlersForCan = createQueryForwardingHandlers({
+  chooseNextHop: chooseAndReportGreedyHop,
+  acceptJoin: splitZone,
+})
 
 /**
  * Handles a join request at the node that owns the new node's point. This node gives the new node the half of its zone
  * that contains the point. If this node owns several zones, it gives away the whole zone that contains the point.
  */
 function splitZone(n: CanNodeState, { origin, request }: OverlayQuery, ctx: OverlayContext): void {
-  const point = idToCanPoint(origin, n.rules)
+  const point = idToTorusPoint(origin, n.rules)
   const whole = n.zones.find((zone) => zoneContains(zone, point)) as CanZone
   const [zone, ...kept] =
     n.zones.length === 1 ? splitZoneAroundPoint(whole, point) : [whole, ...n.zones.filter((zone) => zone !== whole)]
   const otherNeighbors = n.neighbours.filter(({ id }) => id !== origin)
-  setCanZones(n, kept, [
+  setOwnedZones(n, kept, [
     ...otherNeighbors,
     { id: origin, zones: [zone], version: 0, neighbours: otherNeighbors.map(({ id, zones }) => ({ id, zones })) },
   ])
   ctx.send(origin, {
     kind: 'zone',
     zone,
-    neighbours: [...otherNeighbors, { id: ctx.self, ...getAdvertisedCanNodeInfo(n) }],
+    neighbours: [...otherNeighbors, { id: ctx.self, ...createZoneAdvertisement(n) }],
     request,
   })
   const splitAxis = zone === whole ? undefined : whole.code.length % n.rules.dimensions
   ctx.note?.({ kind: 'zoneGiven', to: origin, splitAxis })
   if (isOverlayCodeLineEnabled(n.rules, 'split.update'))
-    sendCanZoneUpdate(n, idsOfOverlayNodes(otherNeighbors), 'split', ctx)
+    sendZoneUpdate(n, idsOfOverlayNodes(otherNeighbors), 'split', ctx)
 }
 
 export function handleZoneGrantedOnJoin(
@@ -48,10 +51,10 @@ export function handleZoneGrantedOnJoin(
   endDhtRequest(n, request, ctx)
   if (n.isMember) return ctx.note?.({ kind: 'lateReplyIgnored', from, reply: 'zone' })
   n.isMember = true
-  setCanZones(n, [zone], neighbours)
+  setOwnedZones(n, [zone], neighbours)
   ctx.note?.({ kind: 'zoneReceived', zone })
   if (isOverlayCodeLineEnabled(n.rules, 'join.announce'))
-    sendCanZoneUpdate(n, [...getCanNeighborIds(n), from], 'join', ctx)
+    sendZoneUpdate(n, [...getZoneNeighborIds(n), from], 'join', ctx)
 }
 
 /**
@@ -60,7 +63,7 @@ export function handleZoneGrantedOnJoin(
  */
 export function transferKeysToZoneOwners(n: CanNodeState, ctx: OverlayContext, into?: readonly CanZone[]): void {
   const isForeign = (one: DhtId) => {
-    const point = idToCanPoint(one, n.rules)
+    const point = idToTorusPoint(one, n.rules)
     return !anyZoneContains(n.zones, point) && (into === undefined || anyZoneContains(into, point))
   }
   queryHandlersForCan.transferKeys(n, isForeign, ctx)

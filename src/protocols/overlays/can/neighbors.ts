@@ -1,41 +1,41 @@
 import type { DhtId } from '../../dht/identifiers.ts'
-import type { CanZoneUpdateCause, OverlayContext } from '../facts.ts'
+import type { OverlayContext, ZoneUpdateCause } from '../facts.ts'
 import type { OverlayMessage, OverlayMessageOf } from '../messages.ts'
 import { EMPTY_LIST, idsOfOverlayNodes } from '../peer.ts'
-import type { AdvertisedCanNodeInfo, CanNeighbor, CanNodeState, NodeWithCanZones } from './state.ts'
+import type { CanNodeState, ZoneAdvertisement, ZoneNeighbor, ZoneOwner } from './state.ts'
 import { anyZonesOverlap, anyZonesTouch, areZonesEqual, type CanZone, splitZoneInHalf, subtractZone } from './zones.ts'
 
-export const getCanNeighborIds = (n: CanNodeState): DhtId[] => idsOfOverlayNodes(n.neighbours)
+export const getZoneNeighborIds = (n: CanNodeState): DhtId[] => idsOfOverlayNodes(n.neighbours)
 
-export const getAdvertisedCanNodeInfo = ({ zones, version = 0, neighbours }: CanNodeState): AdvertisedCanNodeInfo => ({
+export const createZoneAdvertisement = ({ zones, version = 0, neighbours }: CanNodeState): ZoneAdvertisement => ({
   zones,
   version,
   neighbours: neighbours.map(({ id, zones }) => ({ id, zones })),
 })
 
 /** Sets the node's neighbors to the candidates whose zones touch its own. */
-export function setCanNeighbors(n: CanNodeState, candidates: readonly CanNeighbor[]): void {
+export function setAdjacentZoneNeighbors(n: CanNodeState, candidates: readonly ZoneNeighbor[]): void {
   n.neighbours = Object.freeze(
     candidates.filter(({ zones }) => anyZonesTouch(zones, n.zones)).sort((a, b) => a.id - b.id),
   )
 }
 
-export function setCanZones(n: CanNodeState, zones: readonly CanZone[], candidates = n.neighbours): void {
+export function setOwnedZones(n: CanNodeState, zones: readonly CanZone[], candidates = n.neighbours): void {
   n.zones = Object.freeze(zones)
   n.version = (n.version ?? 0) + 1
-  setCanNeighbors(n, candidates)
+  setAdjacentZoneNeighbors(n, candidates)
 }
 
-export function sendCanZoneUpdate(
+export function sendZoneUpdate(
   n: CanNodeState,
   to: readonly DhtId[],
-  cause: CanZoneUpdateCause,
+  cause: ZoneUpdateCause,
   ctx: OverlayContext,
   more?: Pick<OverlayMessageOf<'update'>, 'dead' | 'corrects'>,
 ): void {
   const others = [...new Set(to)].filter((id) => id !== ctx.self)
   if (others.length === 0) return
-  const message: OverlayMessage = { kind: 'update', view: getAdvertisedCanNodeInfo(n), ...more }
+  const message: OverlayMessage = { kind: 'update', view: createZoneAdvertisement(n), ...more }
   for (const id of others) ctx.send(id, message)
   ctx.note?.({ kind: 'zoneUpdateSent', to: others, cause })
 }
@@ -46,28 +46,28 @@ export function sendCanZoneUpdate(
  */
 export function removeReplacedNeighbors(n: CanNodeState, dead: readonly DhtId[], zones: readonly CanZone[]): void {
   if (dead.length > 0)
-    setCanNeighbors(
+    setAdjacentZoneNeighbors(
       n,
       n.neighbours.filter((neighbour) => !(dead.includes(neighbour.id) && anyZonesOverlap(neighbour.zones, zones))),
     )
 }
 
 /** Records another node's zones and resolves any overlap with this node's zones. Returns whether anything changed. */
-export function mergeAdvertisedNeighborInfo(
+export function applyZoneAdvertisement(
   n: CanNodeState,
   from: DhtId,
-  view: AdvertisedCanNodeInfo,
+  view: ZoneAdvertisement,
   ctx: OverlayContext,
 ): boolean {
   const known = n.neighbours.find(({ id }) => id === from)
   const latest = known !== undefined && known.version > view.version ? known : { id: from, ...view }
-  setCanNeighbors(n, [...n.neighbours.filter((neighbour) => neighbour !== known), latest])
+  setAdjacentZoneNeighbors(n, [...n.neighbours.filter((neighbour) => neighbour !== known), latest])
   const kept = resolveZoneConflict({ id: ctx.self, zones: n.zones }, latest)
   if (!areZonesEqual(kept, n.zones)) {
-    const previousNeighbors = getCanNeighborIds(n)
-    setCanZones(n, kept)
+    const previousNeighbors = getZoneNeighborIds(n)
+    setOwnedZones(n, kept)
     ctx.note?.({ kind: 'sharedAreaYielded', to: from })
-    sendCanZoneUpdate(n, previousNeighbors, 'conflict', ctx)
+    sendZoneUpdate(n, previousNeighbors, 'conflict', ctx)
     return true
   }
   const isNeighbor = n.neighbours.includes(latest)
@@ -84,7 +84,7 @@ export function mergeAdvertisedNeighborInfo(
  * node that owns further zones gives this one up. If neither node has further zones, they split it. So every node keeps
  * at least one zone.
  */
-function resolveZoneConflict(own: NodeWithCanZones, other: NodeWithCanZones): readonly CanZone[] {
+function resolveZoneConflict(own: ZoneOwner, other: ZoneOwner): readonly CanZone[] {
   return other.zones.reduce(
     (zones, theirs) =>
       zones.flatMap((zone) => {
@@ -101,7 +101,7 @@ function resolveZoneConflict(own: NodeWithCanZones, other: NodeWithCanZones): re
  * Handles another node's announcement of its zones. The sender may have outdated information about this node, if both
  * changed their zones at the same time. This node then replies with a correction.
  */
-export function handleCanZoneUpdate(
+export function handleNeighborZoneUpdate(
   n: CanNodeState,
   { view, dead = EMPTY_LIST, corrects }: OverlayMessageOf<'update'>,
   from: DhtId,
@@ -109,15 +109,15 @@ export function handleCanZoneUpdate(
 ): void {
   const { version } = n
   removeReplacedNeighbors(n, dead, view.zones)
-  mergeAdvertisedNeighborInfo(n, from, view, ctx)
+  applyZoneAdvertisement(n, from, view, ctx)
   const believed = view.neighbours.find(({ id }) => id === ctx.self)
   const isMistaken =
     believed === undefined ? anyZonesTouch(view.zones, n.zones) : !areZonesEqual(believed.zones, n.zones)
-  if (isMistaken && n.version === version) sendCanZoneUpdate(n, [from], 'correction', ctx, { corrects: true })
+  if (isMistaken && n.version === version) sendZoneUpdate(n, [from], 'correction', ctx, { corrects: true })
   if (corrects === undefined) return
-  const known = getCanNeighborIds(n)
+  const known = getZoneNeighborIds(n)
   const unknownNeighbors = view.neighbours.filter(
     ({ id, zones }) => !known.includes(id) && anyZonesTouch(zones, n.zones),
   )
-  sendCanZoneUpdate(n, idsOfOverlayNodes(unknownNeighbors), 'correction', ctx)
+  sendZoneUpdate(n, idsOfOverlayNodes(unknownNeighbors), 'correction', ctx)
 }

@@ -7,20 +7,20 @@ import {
   hasPendingRequestFor,
   idsOfOverlayNodes,
   type PendingOverlayRequest,
-  registerPendingRequest,
+  startOverlayRequestTimeout,
 } from '../peer.ts'
 import { isOverlayCodeLineEnabled } from '../settings.ts'
 import { transferKeysToZoneOwners } from './join.ts'
 import {
-  getAdvertisedCanNodeInfo,
-  getCanNeighborIds,
-  mergeAdvertisedNeighborInfo,
+  applyZoneAdvertisement,
+  createZoneAdvertisement,
+  getZoneNeighborIds,
   removeReplacedNeighbors,
-  sendCanZoneUpdate,
-  setCanNeighbors,
-  setCanZones,
+  sendZoneUpdate,
+  setAdjacentZoneNeighbors,
+  setOwnedZones,
 } from './neighbors.ts'
-import type { CanNodeState, NodeWithCanZones, ZoneRepairProgress } from './state.ts'
+import type { CanNodeState, ZoneOwner, ZoneRepairProgress } from './state.ts'
 import { addAndMergeZone, anyZonesOverlap, anyZonesTouch, totalVolumeOfZones } from './zones.ts'
 import { CanZoneTree } from './zoneTree.ts'
 
@@ -32,7 +32,7 @@ import { CanZoneTree } from './zoneTree.ts'
  * The paper chooses the new owner with timers proportional to each node's space. Here, the repairing node knows all the
  * sizes and chooses directly.
  */
-export function startCanZoneRepair(n: CanNodeState, besides: readonly DhtId[], ctx: OverlayContext, turns = 0): void {
+export function startZoneRepair(n: CanNodeState, besides: readonly DhtId[], ctx: OverlayContext, turns = 0): void {
   const hearsay = n.neighbours.flatMap(({ neighbours }) => neighbours)
   n.upkeep = Object.freeze({
     asked: [ctx.self],
@@ -44,7 +44,7 @@ export function startCanZoneRepair(n: CanNodeState, besides: readonly DhtId[], c
     turns,
     vacant: EMPTY_LIST,
   })
-  probe(n, [...getCanNeighborIds(n), ...besides], 'known', ctx)
+  probe(n, [...getZoneNeighborIds(n), ...besides], 'known', ctx)
   probeNextRing(n, ctx)
 }
 
@@ -57,29 +57,29 @@ function updateRepairState(n: CanNodeState, found: Partial<ZoneRepairProgress>):
 function probe(n: CanNodeState, ids: readonly DhtId[], reason: OverlayProbeReason, ctx: OverlayContext): void {
   const ring = [...new Set(ids)]
   if (ring.length === 0) return
-  const view = getAdvertisedCanNodeInfo(n)
+  const view = createZoneAdvertisement(n)
   updateRepairState(n, { asked: [...getRepairState(n).asked, ...ring] })
   for (const id of ring)
-    ctx.send(id, { kind: 'survey', view, request: registerPendingRequest(n, id, { for: 'probe' }, ctx) })
+    ctx.send(id, { kind: 'survey', view, request: startOverlayRequestTimeout(n, id, { for: 'probe' }, ctx) })
   ctx.note?.({ kind: 'probesSent', to: ring, reason })
 }
 
 function reply(n: CanNodeState, to: DhtId, request: number, ctx: OverlayContext): void {
-  ctx.send(to, { kind: 'view', view: getAdvertisedCanNodeInfo(n), isRepairing: n.upkeep !== undefined, request })
+  ctx.send(to, { kind: 'view', view: createZoneAdvertisement(n), isRepairing: n.upkeep !== undefined, request })
 }
 
-export function handleCanProbe(
+export function handleZoneProbe(
   n: CanNodeState,
   { view, request }: OverlayMessageOf<'survey'>,
   from: DhtId,
   ctx: OverlayContext,
 ): void {
-  if (!mergeAdvertisedNeighborInfo(n, from, view, ctx)) ctx.note?.({ kind: 'nothingChanged' })
+  if (!applyZoneAdvertisement(n, from, view, ctx)) ctx.note?.({ kind: 'nothingChanged' })
   reply(n, from, request, ctx)
   ctx.note?.({ kind: 'canProbeAnswered' })
 }
 
-export function handleCanProbeReply(
+export function handleZoneProbeReply(
   n: CanNodeState,
   { view, isRepairing, request }: OverlayMessageOf<'view'>,
   from: DhtId,
@@ -89,7 +89,7 @@ export function handleCanProbeReply(
   if (waiting === undefined) return ctx.note?.({ kind: 'lateReplyIgnored', from, reply: 'view' })
   const { alive, hearsay, hasRival, dead } = getRepairState(n)
   const { requests, zones } = n
-  const hasChanged = mergeAdvertisedNeighborInfo(n, from, view, ctx)
+  const hasChanged = applyZoneAdvertisement(n, from, view, ctx)
   updateRepairState(n, {
     alive: [...alive.filter(({ id }) => id !== from), { id: from, zones: view.zones }],
     hearsay: [...hearsay, ...view.neighbours],
@@ -101,18 +101,18 @@ export function handleCanProbeReply(
   if (!hasChanged && !hasRepaired && n.requests === requests) ctx.note?.({ kind: 'nothingChanged' })
 }
 
-export function handleCanZoneRepairTimeout(n: CanNodeState, waiting: PendingOverlayRequest, ctx: OverlayContext): void {
+export function handleZoneRepairTimeout(n: CanNodeState, waiting: PendingOverlayRequest, ctx: OverlayContext): void {
   const { alive, dead, besides, turns } = getRepairState(n)
   if (waiting.for === 'turn') {
     ctx.note?.({ kind: 'repairStarted', overlay: 'can' })
-    return startCanZoneRepair(n, besides, ctx, turns + 1)
+    return startZoneRepair(n, besides, ctx, turns + 1)
   }
   updateRepairState(n, { dead: [...dead, waiting.to], alive: alive.filter(({ id }) => id !== waiting.to) })
   ctx.note?.({ kind: 'canProbeTimedOut', to: waiting.to })
   probeNextRing(n, ctx)
 }
 
-const getKnownOwners = (n: CanNodeState, ctx: OverlayContext): NodeWithCanZones[] => [
+const getKnownOwners = (n: CanNodeState, ctx: OverlayContext): ZoneOwner[] => [
   { id: ctx.self, zones: n.zones },
   ...getRepairState(n).alive,
 ]
@@ -128,7 +128,7 @@ function probeNextRing(n: CanNodeState, ctx: OverlayContext): void {
   if (hole.length > 0 && hasRival) {
     // Two nodes that repair the same area would assign its zones twice, so this node waits. Each wait is longer,
     // because repairing a large area takes time.
-    registerPendingRequest(n, ctx.self, { for: 'turn' }, ctx, 4 * (turns + 1) ** 2)
+    startOverlayRequestTimeout(n, ctx.self, { for: 'turn' }, ctx, 4 * (turns + 1) ** 2)
     return ctx.note?.({ kind: 'repairPostponed' })
   }
   const done = new Set(asked)
@@ -159,12 +159,12 @@ function assignVacantZones(n: CanNodeState, ctx: OverlayContext): void {
   ctx.send(newOwner.id, {
     kind: 'takeover',
     vacancy,
-    request: registerPendingRequest(n, newOwner.id, { for: 'takeover' }, ctx),
+    request: startOverlayRequestTimeout(n, newOwner.id, { for: 'takeover' }, ctx),
   })
   ctx.note?.({ kind: 'takeoverRequested', zone, newOwner: newOwner.id })
 }
 
-export function handleCanTakeover(
+export function handleZoneTakeoverRequest(
   n: CanNodeState,
   { vacancy, request }: OverlayMessageOf<'takeover'>,
   from: DhtId,
@@ -175,10 +175,10 @@ export function handleCanTakeover(
   if ([n, ...live].some(({ zones }) => anyZonesOverlap(zones, [zone]))) {
     ctx.note?.({ kind: 'takeoverRefused', zone })
   } else {
-    setCanZones(n, addAndMergeZone(n.zones, zone))
+    setOwnedZones(n, addAndMergeZone(n.zones, zone))
     removeReplacedNeighbors(n, dead, [zone])
     ctx.note?.({ kind: 'zoneTakenOver', zone })
-    sendCanZoneUpdate(n, [...idsOfOverlayNodes(live), ...around], 'takeover', ctx, { dead })
+    sendZoneUpdate(n, [...idsOfOverlayNodes(live), ...around], 'takeover', ctx, { dead })
   }
   if (from !== ctx.self) reply(n, from, request, ctx)
   else if (endDhtRequest(n, request, ctx) !== undefined) assignVacantZones(n, ctx)
@@ -187,9 +187,9 @@ export function handleCanTakeover(
 function finishRepair(n: CanNodeState, ctx: OverlayContext): void {
   const { dead } = getRepairState(n)
   delete n.upkeep
-  const deadNeighbors = getCanNeighborIds(n).filter((id) => dead.includes(id))
+  const deadNeighbors = getZoneNeighborIds(n).filter((id) => dead.includes(id))
   if (deadNeighbors.length > 0 && isOverlayCodeLineEnabled(n.rules, 'repair.forget')) {
-    setCanNeighbors(
+    setAdjacentZoneNeighbors(
       n,
       n.neighbours.filter(({ id }) => !deadNeighbors.includes(id)),
     )

@@ -1,9 +1,9 @@
 import type { DhtId } from '../../dht/identifiers.ts'
-import type { OverlayPeer } from '../peer.ts'
+import type { OverlayNodeState } from '../peer.ts'
 import type { CanZone } from './zones.ts'
 
 /** A node with its zones. A node has more than one zone only after a takeover. */
-export interface NodeWithCanZones {
+export interface ZoneOwner {
   readonly id: DhtId
   readonly zones: readonly CanZone[]
 }
@@ -12,19 +12,19 @@ export interface NodeWithCanZones {
  * The information that a node sends about itself. It includes the zones of the node's neighbors, so that they can find
  * each other if the node fails.
  */
-export interface AdvertisedCanNodeInfo {
+export interface ZoneAdvertisement {
   readonly zones: readonly CanZone[]
   /** Incremented whenever the node's zones change. Receivers use it to ignore older information that arrives late. */
   readonly version: number
-  readonly neighbours: readonly NodeWithCanZones[]
+  readonly neighbours: readonly ZoneOwner[]
 }
 
-export type CanNeighbor = NodeWithCanZones & AdvertisedCanNodeInfo
+export type ZoneNeighbor = ZoneOwner & ZoneAdvertisement
 
-export interface CanNodeState extends OverlayPeer {
+export interface CanNodeState extends OverlayNodeState {
   zones: readonly CanZone[]
   /** The nodes whose zones touch this node's zones, sorted by ID. */
-  neighbours: readonly CanNeighbor[]
+  neighbours: readonly ZoneNeighbor[]
   version?: number
   upkeep?: ZoneRepairProgress
 }
@@ -32,10 +32,10 @@ export interface CanNodeState extends OverlayPeer {
 /** The data that a CAN node collects while it probes other nodes to find zones without a live owner. */
 export interface ZoneRepairProgress {
   readonly asked: readonly DhtId[]
-  readonly alive: readonly NodeWithCanZones[]
+  readonly alive: readonly ZoneOwner[]
   readonly dead: readonly DhtId[]
   /** The nodes that other nodes reported and that have not been probed yet. */
-  readonly hearsay: readonly NodeWithCanZones[]
+  readonly hearsay: readonly ZoneOwner[]
   /**
    * Extra nodes that the user asked this node to contact. They may belong to a disconnected part of the overlay that
    * could border this node anywhere. So if any are given, the repair probes every node that it hears about.
@@ -55,7 +55,7 @@ export interface ZoneRepairProgress {
  * A zone whose owner has failed. `around` lists the live nodes next to it, and `dead` the nodes that did not answer a
  * probe.
  */
-export interface VacantCanZone {
+export interface ZoneWithoutOwner {
   readonly zone: CanZone
   readonly around: readonly DhtId[]
   readonly dead: readonly DhtId[]

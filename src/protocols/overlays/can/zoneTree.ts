@@ -1,5 +1,5 @@
 import { type DhtId, sortIdsAscending } from '../../dht/identifiers.ts'
-import type { NodeWithCanZones } from './state.ts'
+import type { ZoneOwner } from './state.ts'
 import { type CanPoint, type CanZone, splitZoneInHalf, zoneContains, zoneFromBinaryCode, zonesTouch } from './zones.ts'
 
 /**
@@ -15,7 +15,7 @@ export class CanZoneTree {
     this.zone = zone
   }
 
-  static of(holdings: Iterable<NodeWithCanZones>, dimensions: number): CanZoneTree {
+  static of(holdings: Iterable<ZoneOwner>, dimensions: number): CanZoneTree {
     const root = new CanZoneTree(zoneFromBinaryCode('', dimensions))
     for (const { id, zones } of holdings) for (const zone of zones) root.getOrCreateSubtree(zone).holders.push(id)
     return root
@@ -50,7 +50,7 @@ export class CanZoneTree {
   }
 
   /** Returns the nodes whose zones touch the given node's zones, sorted by ID. */
-  findNeighbors({ id, zones }: NodeWithCanZones): DhtId[] {
+  findNeighbors({ id, zones }: ZoneOwner): DhtId[] {
     return sortIdsAscending(new Set(this.findAdjacent(zones).flatMap(({ holders }) => holders))).filter(
       (other) => other !== id,
     )

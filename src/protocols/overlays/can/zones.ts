@@ -3,7 +3,7 @@ import type { OverlaySettings } from '../settings.ts'
 
 /** Every coordinate runs from 0 to this value and then wraps around, so the space is a torus. */
 export const COORDINATE_SPACE_WIDTH = 64
-export const CAN_AXES = ['x', 'y', 'z', 'w'] as const
+export const COORDINATE_AXIS_NAMES = ['x', 'y', 'z', 'w'] as const
 
 export type CanPoint = readonly number[]
 
@@ -20,7 +20,7 @@ export interface CanZone {
 }
 
 export function zoneFromBinaryCode(code: string, dimensions: number): CanZone {
-  const low = CAN_AXES.slice(0, dimensions).map((): number => 0)
+  const low = COORDINATE_AXIS_NAMES.slice(0, dimensions).map((): number => 0)
   const high = low.map((): number => COORDINATE_SPACE_WIDTH)
   for (let i = 0; i < code.length; i++) {
     const axis = i % dimensions
@@ -35,7 +35,10 @@ export function zoneFromBinaryCode(code: string, dimensions: number): CanZone {
  * the x axis, the second a half of the y axis, and so on. The point lies at 3/8 of the cell's width, so it is not on
  * the border if the cell is split in half.
  */
-export function idToCanPoint(id: DhtId, { bits, dimensions }: Pick<OverlaySettings, 'bits' | 'dimensions'>): CanPoint {
+export function idToTorusPoint(
+  id: DhtId,
+  { bits, dimensions }: Pick<OverlaySettings, 'bits' | 'dimensions'>,
+): CanPoint {
   const { low, high } = zoneFromBinaryCode(id.toString(2).padStart(bits, '0'), dimensions)
   return low.map((from, axis) => from + (3 / 8) * ((high[axis] as number) - from))
 }
@@ -129,4 +132,4 @@ export const formatCanPoint = (point: CanPoint): string => `(${point.map(rounded
 
 /** Formats a zone as "x 16–32, y 32–48". */
 export const formatCanZone = ({ low, high }: CanZone): string =>
-  low.map((from, axis) => `${CAN_AXES[axis]} ${rounded(from)}–${rounded(high[axis] as number)}`).join(', ')
+  low.map((from, axis) => `${COORDINATE_AXIS_NAMES[axis]} ${rounded(from)}–${rounded(high[axis] as number)}`).join(', ')

@@ -1,10 +1,10 @@
 import type { DhtId } from '../../dht/identifiers.ts'
 import type { DhtNextHop } from '../../dht/simulateLookup.ts'
 import type { IdRange } from '../idRanges.ts'
-import { EMPTY_LIST, type OverlayKeyOperation, type OverlayPeer } from '../peer.ts'
+import { EMPTY_LIST, type OverlayKeyOperation, type OverlayNodeState } from '../peer.ts'
 import { isOverlayCodeLineEnabled, type OverlaySettings } from '../settings.ts'
 
-export interface KademliaNodeState extends OverlayPeer {
+export interface KademliaNodeState extends OverlayNodeState {
   /**
    * Bucket i holds the contacts at an XOR distance from 2^i up to, but excluding, 2^(i+1), least recently seen first.
    * It holds at most k contacts, unless it is in the nearest subtree (see `nearestSubtreeHeight`).
@@ -80,7 +80,7 @@ export function countBucketsWithoutSizeLimit({ buckets, rules }: KademliaNodeSta
   return nearestSubtreeHeight(rules, (i) => (buckets[i] as readonly DhtId[]).length)
 }
 
-export const closestByXor = (ids: readonly DhtId[], key: DhtId, count: number): DhtId[] =>
+export const selectClosestByXorDistance = (ids: readonly DhtId[], key: DhtId, count: number): DhtId[] =>
   ids.toSorted((a, b) => xorDistance(a, key) - xorDistance(b, key)).slice(0, count)
 
 /** Returns the k contacts closest to a key, closest first. */
@@ -99,7 +99,7 @@ export function findClosestContacts(
   // differ in bit i, highest first. The other buckets follow, lowest first.
   for (let i = rules.bits - 1; i >= 0; i--) take(i, 1)
   for (let i = 0; i < rules.bits; i++) take(i, 0)
-  return closestByXor(found, key, rules.k)
+  return selectClosestByXorDistance(found, key, rules.k)
 }
 
 /**

@@ -2,15 +2,15 @@ import { integersBetween } from '../../../engine/text/collections.ts'
 import { type DhtId, sortIdsAscending } from '../../dht/identifiers.ts'
 import { countIdsInRange, type IdRange, isInIdRange, listIdsInRange, sampleIdsInRange } from '../idRanges.ts'
 import type { OverlayAlgorithm } from '../overlay.ts'
-import { createOverlayPeer, EMPTY_LIST } from '../peer.ts'
+import { createEmptyOverlayNodeState, EMPTY_LIST } from '../peer.ts'
 import type { OverlaySettings } from '../settings.ts'
 import {
-  closestByXor,
   countBucketsWithoutSizeLimit,
   getBucketRange,
   getKademliaNextHop,
   type KademliaNodeState,
   nearestSubtreeHeight,
+  selectClosestByXorDistance,
   xorDistance,
 } from './buckets.ts'
 import { kademliaPseudocode } from './listing.ts'
@@ -27,7 +27,7 @@ export const kademliaOverlayAlgorithm: OverlayAlgorithm<KademliaNodeState> = {
   readsAnyReplica: true,
   parameters: ({ k, alpha }) => ({ k: `k = ${k}`, alpha: `α = ${alpha}` }),
   initialState: (rules) => ({
-    ...createOverlayPeer(rules),
+    ...createEmptyOverlayNodeState(rules),
     buckets: Object.freeze(Array.from({ length: rules.bits }, () => EMPTY_LIST)),
     spares: Object.freeze({}),
   }),
@@ -68,7 +68,7 @@ export const kademliaOverlayAlgorithm: OverlayAlgorithm<KademliaNodeState> = {
         let range: IdRange = { low: key, size: 1 }
         for (let size = 2; countIdsInRange(sorted, range) < Math.min(k, sorted.length); size *= 2)
           range = { low: key - (key % size), size }
-        return closestByXor(listIdsInRange(sorted, range), key, k)
+        return selectClosestByXorDistance(listIdsInRange(sorted, range), key, k)
       },
       violationsAt: (n, self) => [
         hasContactInWrongBucket(n, self) && 'BucketsInRange',

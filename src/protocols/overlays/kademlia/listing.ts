@@ -1,9 +1,9 @@
 import type { PseudocodeProcedure } from '../../../engine/run/protocol.ts'
-import { defineProcedure } from '../../defineProcedure.ts'
+import { definePseudocodeProcedure } from '../../definePseudocodeProcedure.ts'
 
 /** Maymounkov and Mazières 2002, sections 2.2 to 2.5, with the replacement cache of section 4.1. */
 export const kademliaPseudocode: readonly PseudocodeProcedure[] = [
-  defineProcedure('lookup', 'n.lookup(key)', {
+  definePseudocodeProcedure('lookup', 'n.lookup(key)', {
     best: 'best = k closest contacts of n',
     while: 'until all nodes in best have replied',
     ask: '  query α of them in parallel',
@@ -11,26 +11,26 @@ export const kademliaPseudocode: readonly PseudocodeProcedure[] = [
     merge: '  best = k closest seen so far',
     return: 'return best, or the value if found',
   }),
-  defineProcedure('find', 'on FIND_NODE / FIND_VALUE', {
+  definePseudocodeProcedure('find', 'on FIND_NODE / FIND_VALUE', {
     value: 'FIND_VALUE: return value if stored',
     nodes: 'return the k closest contacts',
   }),
-  defineProcedure('put', 'n.put(key, value)', {
+  definePseudocodeProcedure('put', 'n.put(key, value)', {
     send: 'for each x in lookup(key)',
     store: '  send STORE(key, value) to x',
   }),
-  defineProcedure('seen', 'on any message from node x', {
+  definePseudocodeProcedure('seen', 'on any message from node x', {
     append: 'move x to the tail of its k-bucket',
     relax: 'the closest buckets may exceed size k',
     spare: 'else if full: keep x as a spare',
     trim: 'trim farther buckets to k contacts',
     keys: 'send a new contact x the keys near x',
   }),
-  defineProcedure('join', 'n.join(w)', {
+  definePseudocodeProcedure('join', 'n.join(w)', {
     ask: 'add w to a k-bucket; lookup(n)',
     refresh: 'look up a random ID in each bucket',
   }),
-  defineProcedure('repair', 'n.repair()', {
+  definePseudocodeProcedure('repair', 'n.repair()', {
     probe: 'send PING to every contact',
     forget: 'if no reply: replace the contact',
     refresh: 'lookup(n); refresh the buckets',

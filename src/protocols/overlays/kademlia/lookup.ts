@@ -8,16 +8,16 @@ import {
   idsOfOverlayNodes,
   type OverlayKeyOperation,
   type OverlayStoredValue,
-  registerPendingRequest,
+  startOverlayRequestTimeout,
   storeOverlayKey,
 } from '../peer.ts'
 import {
-  closestByXor,
   findClosestContacts,
   type KademliaCandidate,
   type KademliaLookup,
   type KademliaMaintenanceTask,
   type KademliaNodeState,
+  selectClosestByXorDistance,
   xorDistance,
 } from './buckets.ts'
 
@@ -99,7 +99,7 @@ function advance(n: KademliaNodeState, lookup: KademliaLookup, ctx: OverlayConte
       kind,
       key: errand.key,
       isUpkeep: isMaintenanceLookup(lookup),
-      request: registerPendingRequest(n, id, { for: 'find', search: number }, ctx),
+      request: startOverlayRequestTimeout(n, id, { for: 'find', search: number }, ctx),
     })
   ctx.note?.({ kind: 'candidatesAsked', request: kind, key: errand.key, asked: next })
   return replaceLookup(n, number, withCandidateStatus(lookup, next, 'asked'))
@@ -163,7 +163,7 @@ function storeAt(
       kind: 'store',
       key: errand.key,
       item,
-      request: registerPendingRequest(n, id, { for: 'store', search: number }, ctx),
+      request: startOverlayRequestTimeout(n, id, { for: 'store', search: number }, ctx),
     })
   if (others.length > 0) ctx.note?.({ kind: 'storesSent', key: errand.key, closest: nearest, to: others })
   return handleKademliaStoreResult(n, lookup, isReplicaHolder ? [ctx.self] : EMPTY_LIST, ctx)
@@ -183,7 +183,7 @@ export function handleKademliaStoreResult(
   // Delete the local replica once k closer nodes have the key. In the paper, such a replica expires instead.
   const isSurplus = stored.length === n.rules.k && !stored.includes(ctx.self)
   if (isSurplus && deleteKeyAfterTransfer(n, errand)) ctx.note?.({ kind: 'ownReplicaDeleted' })
-  return finishLookup(n, lookup, closestByXor(stored, errand.key, 1)[0], null, ctx)
+  return finishLookup(n, lookup, selectClosestByXorDistance(stored, errand.key, 1)[0], null, ctx)
 }
 
 function finishLookup(

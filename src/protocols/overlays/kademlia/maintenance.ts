@@ -1,13 +1,13 @@
-import { createSilentDhtContext } from '../../dht/forwardingContext.ts'
+import { createContextWithoutNarration } from '../../dht/forwardingContext.ts'
 import type { DhtId } from '../../dht/identifiers.ts'
 import type { OverlayContext } from '../facts.ts'
 import { isInIdRange } from '../idRanges.ts'
 import {
   EMPTY_LIST,
-  getKeysStoredOnPeer,
+  getKeysStoredOnOverlayNode,
   hasPendingRequestFor,
   type OverlayKeyOperation,
-  registerPendingRequest,
+  startOverlayRequestTimeout,
 } from '../peer.ts'
 import { isOverlayCodeLineEnabled } from '../settings.ts'
 import {
@@ -32,14 +32,15 @@ export function startKademliaRepair(n: KademliaNodeState, extraContacts: readonl
   const contacts = [...new Set([...n.buckets.flat(), ...extraContacts])]
   n.upkeep = Object.freeze([
     { do: 'findSelf' },
-    ...getKeysStoredOnPeer(n).map((key): KademliaMaintenanceTask => ({ do: 'republish', key })),
+    ...getKeysStoredOnOverlayNode(n).map((key): KademliaMaintenanceTask => ({ do: 'republish', key })),
   ])
   pingKademliaContacts(n, contacts, ctx)
   runKademliaMaintenance(n, ctx)
 }
 
 export function pingKademliaContacts(n: KademliaNodeState, ids: readonly DhtId[], ctx: OverlayContext): void {
-  for (const id of ids) ctx.send(id, { kind: 'ping', request: registerPendingRequest(n, id, { for: 'probe' }, ctx) })
+  for (const id of ids)
+    ctx.send(id, { kind: 'ping', request: startOverlayRequestTimeout(n, id, { for: 'probe' }, ctx) })
   if (ids.length > 0) ctx.note?.({ kind: 'pingsSent', to: ids })
 }
 
@@ -69,7 +70,7 @@ export function runKademliaMaintenance(n: KademliaNodeState, ctx: OverlayContext
   const task = createLookupTask(n, chore, ctx)
   continueMaintenanceAfterLookup(
     n,
-    startKademliaLookup(n, task, chore, task.do === 'join' ? ctx : createSilentDhtContext(ctx)),
+    startKademliaLookup(n, task, chore, task.do === 'join' ? ctx : createContextWithoutNarration(ctx)),
     ctx,
   )
 }

@@ -4,20 +4,20 @@ import type { OverlayContext } from '../facts.ts'
 import type { OverlayMessage, OverlayMessageOf } from '../messages.ts'
 import {
   EMPTY_LIST,
-  getKeysStoredOnPeer,
+  getKeysStoredOnOverlayNode,
   type OverlayStoredValue,
   type PendingOverlayRequest,
   storeOverlayKey,
 } from '../peer.ts'
 import { isOverlayCodeLineEnabled } from '../settings.ts'
 import {
-  closestByXor,
   evictKademliaContact,
   findClosestContacts,
   getBucketIndex,
   type KademliaLookup,
   type KademliaNodeState,
   recordKademliaContact,
+  selectClosestByXorDistance,
 } from './buckets.ts'
 import {
   handleKademliaLookupReply,
@@ -135,8 +135,8 @@ function findActiveLookup(
  */
 function shareKeys(n: KademliaNodeState, newcomer: DhtId, ctx: OverlayContext): void {
   const { self } = ctx
-  const shared = getKeysStoredOnPeer(n).filter((item) => {
-    const nearest = closestByXor([self, ...findClosestContacts(n, self, item)], item, n.rules.k)
+  const shared = getKeysStoredOnOverlayNode(n).filter((item) => {
+    const nearest = selectClosestByXorDistance([self, ...findClosestContacts(n, self, item)], item, n.rules.k)
     return nearest.includes(newcomer) && nearest.find((id) => id !== newcomer) === self
   })
   for (const key of shared) ctx.send(newcomer, { kind: 'store', key, item: n.keys[key] as OverlayStoredValue })

@@ -1,13 +1,13 @@
 import { type DhtId, inOpenInterval } from '../../dht/identifiers.ts'
 import type { OverlayContext } from '../facts.ts'
-import { createQueryHandlers } from '../forwarding.ts'
+import { createQueryForwardingHandlers } from '../forwarding.ts'
 import type { OverlayMessage } from '../messages.ts'
 import { sharedPrefixLength } from '../prefix/digits.ts'
 import { createRoutingTableHandlers } from '../prefix/repair.ts'
 import { withNodeInRoutingTable, withoutNodeInRoutingTable } from '../prefix/table.ts'
 import { getLeafSetRange, getPastryContacts, getPastryNextHop, type PastryNodeState, selectLeafSet } from './routing.ts'
 
-export const pastryQueryHandlers = createQueryHandlers<PastryNodeState>({
+export const pastryQueryHandlers = createQueryForwardingHandlers<PastryNodeState>({
   chooseNextHop(n, { errand, dead, path, origin }, ctx) {
     const hop = getPastryNextHop(n, ctx.self, errand.key, dead, path)
     ctx.noteDetail?.({ kind: 'pastryHopChosen', task: errand, hop, leafRange: getLeafSetRange(n), digits: n.rules })

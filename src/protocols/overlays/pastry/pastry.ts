@@ -1,7 +1,7 @@
 import { type DhtId, findKeyOwnerIndex, sortIdsAscending } from '../../dht/identifiers.ts'
 import { sendOverlayJoinQuery } from '../forwarding.ts'
 import type { OverlayAlgorithm } from '../overlay.ts'
-import { createOverlayPeer, EMPTY_LIST } from '../peer.ts'
+import { createEmptyOverlayNodeState, EMPTY_LIST } from '../peer.ts'
 import { computePrefixRoutingTable } from '../prefix/table.ts'
 import type { OverlaySettings } from '../settings.ts'
 import { pastryPseudocode } from './listing.ts'
@@ -22,7 +22,7 @@ export const pastryOverlayAlgorithm: OverlayAlgorithm<PastryNodeState> = {
   router: { nextHop: getPastryNextHop, waits: true, remembersDead: true },
   readsAnyReplica: false,
   parameters: ({ digitBits, leaves }) => ({ digitBits: `b = ${digitBits}`, leaves: `leaf set of ${leaves}` }),
-  initialState: (rules) => ({ ...createOverlayPeer(rules), table: EMPTY_LIST, leaves: EMPTY_LIST }),
+  initialState: (rules) => ({ ...createEmptyOverlayNodeState(rules), table: EMPTY_LIST, leaves: EMPTY_LIST }),
   computeTables(ids, rules, random) {
     const sorted = sortIdsAscending(ids)
     return (id) => ({

@@ -2,11 +2,11 @@ import { type DhtId, inHalfOpenInterval } from '../../dht/identifiers.ts'
 import type { DhtNextHop } from '../../dht/simulateLookup.ts'
 import { EMPTY_LIST } from '../peer.ts'
 import { getIdDigit, sharedPrefixLength } from '../prefix/digits.ts'
-import type { PrefixRoutingPeer } from '../prefix/repair.ts'
+import type { PrefixRoutingNodeState } from '../prefix/repair.ts'
 import { getRoutingTableEntry } from '../prefix/table.ts'
 import type { OverlaySettings } from '../settings.ts'
 
-export interface PastryNodeState extends PrefixRoutingPeer {
+export interface PastryNodeState extends PrefixRoutingNodeState {
   /**
    * The leaf set L: the closest nodes on each side, in clockwise order from this node. The half with the larger IDs
    * comes first.

@@ -1,16 +1,16 @@
 import type { PseudocodeProcedure } from '../../../engine/run/protocol.ts'
-import { defineProcedure } from '../../defineProcedure.ts'
+import { definePseudocodeProcedure } from '../../definePseudocodeProcedure.ts'
 import type { DhtId } from '../../dht/identifiers.ts'
 import { endDhtRequest } from '../../dht/pendingRequests.ts'
-import type { CopiedEntriesSource, LiveContactSource, OverlayContext, OverlayProbeReason } from '../facts.ts'
+import type { OverlayContext, OverlayProbeReason, ProofOfLivenessKind, SourceOfCopiedTableEntries } from '../facts.ts'
 import type { OverlayMessageOf } from '../messages.ts'
-import { EMPTY_LIST, hasPendingRequestFor, type OverlayPeer, registerPendingRequest } from '../peer.ts'
+import { EMPTY_LIST, hasPendingRequestFor, type OverlayNodeState, startOverlayRequestTimeout } from '../peer.ts'
 import { isOverlayCodeLineEnabled } from '../settings.ts'
 import { sharedPrefixLength } from './digits.ts'
 import type { PrefixRoutingTable } from './table.ts'
 
 /** The state that Pastry and Tapestry nodes have in common. */
-export interface PrefixRoutingPeer extends OverlayPeer {
+export interface PrefixRoutingNodeState extends OverlayNodeState {
   table: PrefixRoutingTable
   upkeep?: RepairState
 }
@@ -41,21 +41,21 @@ interface RoutingTableMaintainer<S> {
  * line.
  */
 export const createTableRepairPseudocode = (keys: string): PseudocodeProcedure[] => [
-  defineProcedure('repair', 'n.repair()', {
+  definePseudocodeProcedure('repair', 'n.repair()', {
     probe: 'probe every known node',
     forget: 'remove nodes that time out',
     more: 'probe new candidates in the replies',
     learn: 'add the nodes that reply',
     keys,
   }),
-  defineProcedure('probe', 'on probe from node x', {
+  definePseudocodeProcedure('probe', 'on probe from node x', {
     learn: 'add x to the tables if it fits',
     reply: 'return all known nodes',
   }),
 ]
 
 /** Returns the handlers that fill and repair the routing tables of a Pastry or Tapestry node. */
-export function createRoutingTableHandlers<S extends PrefixRoutingPeer>(maintainer: RoutingTableMaintainer<S>) {
+export function createRoutingTableHandlers<S extends PrefixRoutingNodeState>(maintainer: RoutingTableMaintainer<S>) {
   /**
    * Starts a repair, as in the Pastry and Tapestry papers. The node probes its contacts and removes those that time out.
    * It finds replacements in the replies of the other contacts, and adds a replacement only after probing it too.
@@ -66,13 +66,18 @@ export function createRoutingTableHandlers<S extends PrefixRoutingPeer>(maintain
     continueRepair(n, ctx)
   }
 
-  function probe(n: PrefixRoutingPeer, ids: readonly DhtId[], reason: OverlayProbeReason, ctx: OverlayContext): void {
+  function probe(
+    n: PrefixRoutingNodeState,
+    ids: readonly DhtId[],
+    reason: OverlayProbeReason,
+    ctx: OverlayContext,
+  ): void {
     const upkeep = n.upkeep as RepairState
     const fresh = [...new Set(ids)].filter((id) => !upkeep.asked.includes(id))
     if (fresh.length === 0) return
     n.upkeep = Object.freeze({ ...upkeep, asked: [...upkeep.asked, ...fresh] })
     for (const id of fresh)
-      ctx.send(id, { kind: 'probe', request: registerPendingRequest(n, id, { for: 'probe' }, ctx) })
+      ctx.send(id, { kind: 'probe', request: startOverlayRequestTimeout(n, id, { for: 'probe' }, ctx) })
     ctx.note?.({ kind: 'probesSent', to: fresh, reason })
   }
 
@@ -118,7 +123,7 @@ export function createRoutingTableHandlers<S extends PrefixRoutingPeer>(maintain
   }
 
   /** Adds a node that is known to be alive. Returns whether a table changed. */
-  function addLiveContact(n: S, other: DhtId, source: LiveContactSource, ctx: OverlayContext): boolean {
+  function addLiveContact(n: S, other: DhtId, source: ProofOfLivenessKind, ctx: OverlayContext): boolean {
     const { table } = n
     const isAdded = maintainer.add(n, ctx.self, other)
     const row = n.table === table ? undefined : sharedPrefixLength(ctx.self, other, n.rules)
@@ -131,7 +136,7 @@ export function createRoutingTableHandlers<S extends PrefixRoutingPeer>(maintain
     n: S,
     from: DhtId,
     nodes: readonly DhtId[],
-    source: CopiedEntriesSource,
+    source: SourceOfCopiedTableEntries,
     ctx: OverlayContext,
   ): void {
     const added = [from, ...nodes].filter((id) => maintainer.add(n, ctx.self, id))
@@ -143,7 +148,7 @@ export function createRoutingTableHandlers<S extends PrefixRoutingPeer>(maintain
     n: S,
     { nodes, request }: OverlayMessageOf<'welcome'>,
     from: DhtId,
-    source: CopiedEntriesSource,
+    source: SourceOfCopiedTableEntries,
     ctx: OverlayContext,
   ): void {
     endDhtRequest(n, request, ctx)

@@ -1,11 +1,11 @@
 import type { PseudocodeProcedure } from '../../../engine/run/protocol.ts'
-import { defineProcedure } from '../../defineProcedure.ts'
+import { definePseudocodeProcedure } from '../../definePseudocodeProcedure.ts'
 import { QUERY_DELIVERY_PSEUDOCODE, QUERY_FORWARDING_PSEUDOCODE } from '../forwarding.ts'
 import { createTableRepairPseudocode } from '../prefix/repair.ts'
 
 /** Based on Zhao et al. 2004, section III: NextHop, object publication and location, and node insertion. */
 export const tapestryPseudocode: readonly PseudocodeProcedure[] = [
-  defineProcedure('route', 'n.route(key, msg)', {
+  definePseudocodeProcedure('route', 'n.route(key, msg)', {
     level: 'for each remaining row l',
     digit: '  d = digit l of key',
     surrogate: '  while R[l][d] = nil: d = d + 1',
@@ -13,22 +13,22 @@ export const tapestryPseudocode: readonly PseudocodeProcedure[] = [
     deliver: 'if next = n: n is the root',
     ...QUERY_FORWARDING_PSEUDOCODE,
   }),
-  defineProcedure('publish', 'n.publish(key, server)', {
+  definePseudocodeProcedure('publish', 'n.publish(key, server)', {
     keep: 'the server stores the object',
     pointer: 'each hop stores a pointer to it',
   }),
-  defineProcedure('locate', 'n.routeToObject(key)', {
+  definePseudocodeProcedure('locate', 'n.routeToObject(key)', {
     here: 'if n stores key: deliver(key, get)',
     pointer: 'if n has a pointer: next = server',
   }),
   ...QUERY_DELIVERY_PSEUDOCODE,
-  defineProcedure('join', 'n.join(a)', {
+  definePseudocodeProcedure('join', 'n.join(a)', {
     ask: 'surrogate = a.route(n, join)',
     copy: 'R = the surrogate’s routing table',
     announce: 'announce n to all nodes in R',
     reached: 'add the multicast’s receivers to R',
   }),
-  defineProcedure('insert', 'n.insert(x, prefix)', {
+  definePseudocodeProcedure('insert', 'n.insert(x, prefix)', {
     learn: 'add x to R if it fits',
     pointers: 'give x the pointers now routed via x',
     multicast: 'multicast to each longer prefix',

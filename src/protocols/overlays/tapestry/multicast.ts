@@ -2,7 +2,7 @@ import type { DhtId } from '../../dht/identifiers.ts'
 import { endDhtRequest } from '../../dht/pendingRequests.ts'
 import type { OverlayContext } from '../facts.ts'
 import type { OverlayMessageOf } from '../messages.ts'
-import { EMPTY_LIST, registerPendingRequest } from '../peer.ts'
+import { EMPTY_LIST, startOverlayRequestTimeout } from '../peer.ts'
 import { getIdDigitCount, sharedPrefixLength } from '../prefix/digits.ts'
 import { findRoutingTablePosition, getRoutingTableEntry } from '../prefix/table.ts'
 import { isOverlayCodeLineEnabled } from '../settings.ts'
@@ -45,7 +45,7 @@ function sendToChildren(
       kind: 'multicast',
       newcomer,
       level,
-      request: registerPendingRequest(n, child, { for: 'multicast', newcomer }, ctx, timeouts),
+      request: startOverlayRequestTimeout(n, child, { for: 'multicast', newcomer }, ctx, timeouts),
     })
   }
   if (children.length > 0) ctx.note?.({ kind: 'multicastSent', children })

@@ -1,18 +1,18 @@
-import { createSilentDhtContext } from '../../dht/forwardingContext.ts'
+import { createContextWithoutNarration } from '../../dht/forwardingContext.ts'
 import type { DhtId } from '../../dht/identifiers.ts'
 import type { OverlayContext } from '../facts.ts'
-import { createQueryHandlers } from '../forwarding.ts'
+import { createQueryForwardingHandlers } from '../forwarding.ts'
 import type { OverlayMessage } from '../messages.ts'
-import { getKeysStoredOnPeer, type OverlayKeyOperation, storeOverlayKey } from '../peer.ts'
+import { getKeysStoredOnOverlayNode, type OverlayKeyOperation, storeOverlayKey } from '../peer.ts'
 import { sharedPrefixLength } from '../prefix/digits.ts'
 import { createRoutingTableHandlers } from '../prefix/repair.ts'
 import { type PrefixRoutingTable, withNodeInRoutingTable, withoutNodeInRoutingTable } from '../prefix/table.ts'
 import { handleTapestryMulticastAck, startJoinMulticast } from './multicast.ts'
-import { chooseTapestryNextHop, sendObjectPointers, storeObjectPointers } from './objects.ts'
+import { chooseHopAndUpdateObjectPointers, sendObjectPointers, storeObjectPointers } from './objects.ts'
 import type { TapestryNodeState } from './routing.ts'
 
-export const tapestryQueryHandlers = createQueryHandlers<TapestryNodeState>({
-  chooseNextHop: chooseTapestryNextHop,
+export const tapestryQueryHandlers = createQueryForwardingHandlers<TapestryNodeState>({
+  chooseNextHop: chooseHopAndUpdateObjectPointers,
   acceptJoin(n, { origin, request }, ctx) {
     ctx.send(origin, { kind: 'welcome', nodes: n.table.flat(2), request })
     ctx.note?.({ kind: 'surrogateReached' })
@@ -38,8 +38,8 @@ export const tapestryTableHandlers = createRoutingTableHandlers<TapestryNodeStat
     n.table = withoutNodeInRoutingTable(n.table, other)
   },
   repairKeys(n, ctx) {
-    const keys = getKeysStoredOnPeer(n)
-    for (const key of keys) tapestryQueryHandlers.start(n, { do: 'republish', key }, createSilentDhtContext(ctx))
+    const keys = getKeysStoredOnOverlayNode(n)
+    for (const key of keys) tapestryQueryHandlers.start(n, { do: 'republish', key }, createContextWithoutNarration(ctx))
     if (keys.length > 0) ctx.note?.({ kind: 'objectsRepublished', keys })
   },
 })

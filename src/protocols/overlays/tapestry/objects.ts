@@ -10,7 +10,7 @@ import { getTapestryNextHop, type TapestryNodeState } from './routing.ts'
  * Chooses a query's next hop. A publish leaves a pointer at this node. A get is redirected to the object's server at
  * the first pointer that it finds.
  */
-export function chooseTapestryNextHop(
+export function chooseHopAndUpdateObjectPointers(
   n: TapestryNodeState,
   { errand, origin, dead, path }: OverlayQuery,
   ctx: OverlayContext,

@@ -9,10 +9,10 @@ import {
   type IdDigitFormat,
   sharedPrefixLength,
 } from '../prefix/digits.ts'
-import type { PrefixRoutingPeer } from '../prefix/repair.ts'
+import type { PrefixRoutingNodeState } from '../prefix/repair.ts'
 import { getRoutingTableEntry } from '../prefix/table.ts'
 
-export interface TapestryNodeState extends PrefixRoutingPeer {
+export interface TapestryNodeState extends PrefixRoutingNodeState {
   /**
    * For each object, the servers that have published it through this node, most recent first. The node's own objects
    * are in `keys`.

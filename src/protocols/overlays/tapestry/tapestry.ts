@@ -3,7 +3,7 @@ import { type DhtId, sortIdsAscending } from '../../dht/identifiers.ts'
 import { sendOverlayJoinQuery } from '../forwarding.ts'
 import { countIdsInRange } from '../idRanges.ts'
 import type { OverlayAlgorithm } from '../overlay.ts'
-import { createOverlayPeer, EMPTY_LIST, getKeysStoredOnPeer } from '../peer.ts'
+import { createEmptyOverlayNodeState, EMPTY_LIST, getKeysStoredOnOverlayNode } from '../peer.ts'
 import { sharedPrefixLength } from '../prefix/digits.ts'
 import { computePrefixRoutingTable, getIdRangesOfTableEntries, getRoutingTableEntry } from '../prefix/table.ts'
 import { tapestryPseudocode } from './listing.ts'
@@ -30,7 +30,7 @@ export const tapestryOverlayAlgorithm: OverlayAlgorithm<TapestryNodeState> = {
     digitBits: `b = ${digitBits}`,
     backups: `${formatCount(backups, 'backup')} per entry`,
   }),
-  initialState: (rules) => ({ ...createOverlayPeer(rules), table: EMPTY_LIST, pointers: Object.freeze({}) }),
+  initialState: (rules) => ({ ...createEmptyOverlayNodeState(rules), table: EMPTY_LIST, pointers: Object.freeze({}) }),
   computeTables(ids, rules, random) {
     const sorted = sortIdsAscending(ids)
     return (id) => ({ table: computePrefixRoutingTable(id, sorted, 1 + rules.backups, rules, random) })
@@ -50,7 +50,7 @@ export const tapestryOverlayAlgorithm: OverlayAlgorithm<TapestryNodeState> = {
   pointers: (n) => n.pointers,
   groundTruth(members, rules) {
     const sorted = sortIdsAscending(members.keys())
-    const objects = [...members.values()].flatMap(getKeysStoredOnPeer)
+    const objects = [...members.values()].flatMap(getKeysStoredOnOverlayNode)
 
     const hasFalseHole = (n: TapestryNodeState, self: DhtId) =>
       getIdRangesOfTableEntries(self, sorted, rules).some((ranges, row) =>

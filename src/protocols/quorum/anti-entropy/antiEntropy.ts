@@ -1,5 +1,5 @@
 import { copyData } from '../../../engine/checker/storage/plainData.ts'
-import type { IncomingReplicaWrite } from '../facts.ts'
+import type { WriteArrivingAtReplica } from '../facts.ts'
 import type { QuorumMessageOf } from '../messages.ts'
 import type { KeyWithReplicaValue } from '../versions.ts'
 import {
@@ -9,9 +9,9 @@ import {
   mergeNewestVersions,
   type ReplicaValue,
 } from '../versions.ts'
-import type { AntiEntropyPair } from './comparison.ts'
+import type { ReplicaWithAntiEntropyPartner } from './comparison.ts'
 import {
-  type AntiEntropySession,
+  type AntiEntropyComparisonId,
   addMessageToTrafficCounts,
   beginMerkleComparison,
   getValuesOfSharedKeys,
@@ -25,7 +25,7 @@ import type { AntiEntropyMessage, MerkleComparison } from './messages.ts'
  * `n.antiEntropy(m)` (Dynamo 2007, section 4.7): starts a comparison by sending the root hash over the keys that both
  * replicas store.
  */
-export function startAntiEntropy(pair: AntiEntropyPair, periodic: boolean): void {
+export function startAntiEntropy(pair: ReplicaWithAntiEntropyPartner, periodic: boolean): void {
   const { n, other, ctx } = pair
   const session = { by: ctx.self, round: ++n.rounds, periodic }
   const comparison = beginMerkleComparison(pair, session, { messages: 0, hashes: 0, copies: 0 })
@@ -35,12 +35,12 @@ export function startAntiEntropy(pair: AntiEntropyPair, periodic: boolean): void
 }
 
 /** One replica's side of a comparison, while that replica handles one event. */
-interface ComparisonStep extends AntiEntropyPair {
+interface ComparisonStep extends ReplicaWithAntiEntropyPartner {
   readonly comparison: MerkleComparison
-  readonly session: AntiEntropySession
+  readonly session: AntiEntropyComparisonId
 }
 
-export function handleAntiEntropyMessage(pair: AntiEntropyPair, message: AntiEntropyMessage): void {
+export function handleAntiEntropyMessage(pair: ReplicaWithAntiEntropyPartner, message: AntiEntropyMessage): void {
   const comparison = matchMessageToComparison(pair, message)
   if (comparison === undefined) return pair.ctx.note?.({ kind: 'comparisonMessageIgnored', from: pair.other })
   const step = { ...pair, comparison, session: message }
@@ -98,7 +98,7 @@ function handleInSyncReply({ comparison, other, ctx }: ComparisonStep, { periodi
 function mergeValues(step: ComparisonStep, { leaves, copies, reply, spent }: QuorumMessageOf<'copies'>): void {
   const { n, comparison, other, ctx } = step
   recordHashComparisonResults(comparison, leaves)
-  const updates: IncomingReplicaWrite[] = []
+  const updates: WriteArrivingAtReplica[] = []
   for (const { key, copy } of copies) {
     const old = n.copies[key]
     if (!hasNewerVersion(copy, old)) continue
@@ -119,7 +119,7 @@ function mergeValues(step: ComparisonStep, { leaves, copies, reply, spent }: Quo
   ctx.note?.({ kind: 'newerValuesReturned', to: other, count: missing.length })
 }
 
-function getValuesInLeaves(pair: AntiEntropyPair, leaves: readonly string[]): KeyWithReplicaValue[] {
+function getValuesInLeaves(pair: ReplicaWithAntiEntropyPartner, leaves: readonly string[]): KeyWithReplicaValue[] {
   return getValuesOfSharedKeys(pair)
     .filter(([key]) => leaves.includes(getMerkleLeafPathForKey(key, pair.quorum.merkleDepth)))
     .map(([key, copy]) => ({ key, copy: cloneReplicaValue(copy) }))

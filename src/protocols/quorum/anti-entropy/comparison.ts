@@ -11,10 +11,10 @@ import type { AntiEntropyMessage, AntiEntropyTraffic, MerkleComparison } from '.
 const INITIAL_TIMEOUT_ROUNDS = 4
 
 /** Identifies the comparison that a message belongs to. */
-export type AntiEntropySession = Pick<MerkleComparison, 'by' | 'round'> & { readonly periodic: boolean }
+export type AntiEntropyComparisonId = Pick<MerkleComparison, 'by' | 'round'> & { readonly periodic: boolean }
 
 /** Replica `n` and its environment, while it compares its data with the replica `other`. */
-export interface AntiEntropyPair {
+export interface ReplicaWithAntiEntropyPartner {
   readonly n: QuorumReplicaState
   readonly other: QuorumNodeName
   readonly quorum: QuorumSettings
@@ -23,8 +23,8 @@ export interface AntiEntropyPair {
 
 /** Creates a replica's side of a comparison, with a Merkle tree of its current data. */
 export function beginMerkleComparison(
-  pair: AntiEntropyPair,
-  { by, round }: AntiEntropySession,
+  pair: ReplicaWithAntiEntropyPartner,
+  { by, round }: AntiEntropyComparisonId,
   spent: AntiEntropyTraffic,
 ): MerkleComparison {
   const { n, other, quorum } = pair
@@ -67,7 +67,12 @@ export function findUnfinishedComparison(
 }
 
 /** Returns a replica's values for the keys that both replicas are responsible for. */
-export function getValuesOfSharedKeys({ n, other, quorum, ctx }: AntiEntropyPair): [string, ReplicaValue][] {
+export function getValuesOfSharedKeys({
+  n,
+  other,
+  quorum,
+  ctx,
+}: ReplicaWithAntiEntropyPartner): [string, ReplicaValue][] {
   return Object.entries(n.copies).filter(([key]) => {
     const replicas = quorum.replicasOf(key)
     return replicas.includes(ctx.self) && replicas.includes(other)
@@ -102,7 +107,7 @@ export function addMessageToTrafficCounts(
  * Returns undefined if the comparison has finished or the message is a duplicate.
  */
 export function matchMessageToComparison(
-  pair: AntiEntropyPair,
+  pair: ReplicaWithAntiEntropyPartner,
   message: AntiEntropyMessage,
 ): MerkleComparison | undefined {
   const { n, other } = pair

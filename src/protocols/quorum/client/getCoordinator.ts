@@ -1,12 +1,12 @@
 import { copyData } from '../../../engine/checker/storage/plainData.ts'
 import type { QuorumContext, QuorumFact } from '../facts.ts'
 import type { QuorumClientState, QuorumGetState, QuorumNodeName, QuorumReadResponse } from '../messages.ts'
-import { type QuorumSettings, quorumOfRequest } from '../settings.ts'
+import { type QuorumSettings, quorumSizeForRequest } from '../settings.ts'
 import { hasNewerVersion, mergeNewestVersions, type ReplicaValue } from '../versions.ts'
 import { countVotes, formsQuorum, type ReplicaVotes, sendersOfReplies, takeQuorumOfReplies } from '../votes.ts'
 import { assignFallbackNodes, findUnresponsiveReplicas, startFallbackTimer } from './fallbackNodes.ts'
 import type { QuorumRequestCommand } from './operations.ts'
-import { beginQuorumGet, finishQuorumGet, startOperationTimeout } from './operations.ts'
+import { createQuorumGetState, finishQuorumGet, startOperationTimeout } from './operations.ts'
 import { runAsyncReadRepair, startBlockingReadRepair } from './readRepair.ts'
 
 /**
@@ -21,8 +21,12 @@ export function startQuorumGet(
   ctx: QuorumContext,
 ): void {
   const { from, level } = command
-  const op = beginQuorumGet(command, quorum, ctx)
-  sendReads(op, chooseInitialReplicas(op.replicas, from, quorumOfRequest('get', level, quorum).size, op.votes), ctx)
+  const op = createQuorumGetState(command, quorum, ctx)
+  sendReads(
+    op,
+    chooseReplicasToAskFirst(op.replicas, from, quorumSizeForRequest('get', level, quorum).size, op.votes),
+    ctx,
+  )
   startOperationTimeout(op, quorum, ctx)
   startFallbackTimer(op, quorum, ctx)
   client.operations.push(op)
@@ -109,7 +113,7 @@ function sendReads(op: QuorumGetState, nodes: readonly QuorumNodeName[], ctx: Qu
  * in
  * placement order.
  */
-export function chooseInitialReplicas(
+export function chooseReplicasToAskFirst(
   replicas: readonly QuorumNodeName[],
   from: readonly QuorumNodeName[],
   need: number,

@@ -12,7 +12,7 @@ import type {
   QuorumPutState,
   QuorumRequest,
 } from '../messages.ts'
-import { type QuorumSettings, quorumOfRequest } from '../settings.ts'
+import { type QuorumSettings, quorumSizeForRequest } from '../settings.ts'
 import { listVersions, mergeVectorClocks, type ReplicaValue, type WriteVersion } from '../versions.ts'
 import { takeQuorumOfReplies } from '../votes.ts'
 import { cancelFallbackTimer } from './fallbackNodes.ts'
@@ -24,7 +24,7 @@ const MAX_RETURNED_OPERATIONS = 8
 export type QuorumRequestCommand<Verb = 'put' | 'get'> = Extract<QuorumCommand, { do: Verb }>
 
 /** Starts a user's put, and returns the client's record of it. The caller sends the messages and starts the timers. */
-export function beginQuorumPut(
+export function createQuorumPutState(
   client: QuorumClientState,
   command: QuorumRequestCommand<'put'>,
   quorum: QuorumSettings,
@@ -49,7 +49,7 @@ export function beginQuorumPut(
 }
 
 /** Starts a user's get, and returns the client's record of it. The caller sends the messages and starts the timers. */
-export function beginQuorumGet(
+export function createQuorumGetState(
   command: QuorumRequestCommand<'get'>,
   quorum: QuorumSettings,
   ctx: QuorumContext,
@@ -82,7 +82,7 @@ function findQuorum({ do: verb, key, level }: QuorumRequestCommand, quorum: Quor
     const requested = { replicas, need: verb === 'put' ? quorum.ackAfter + 1 : 1 }
     return { requested, awaited: requested }
   }
-  const { size, awaited } = quorumOfRequest(verb, level, quorum)
+  const { size, awaited } = quorumSizeForRequest(verb, level, quorum)
   const votes = quorum.votes && { votes: quorum.votes }
   return {
     requested: { replicas, need: size, ...votes, ...(level && { level }) },

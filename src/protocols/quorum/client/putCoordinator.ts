@@ -12,7 +12,7 @@ import {
   startFallbackTimer,
 } from './fallbackNodes.ts'
 import type { QuorumRequestCommand } from './operations.ts'
-import { beginQuorumPut, finishClientOperation, startOperationTimeout } from './operations.ts'
+import { createQuorumPutState, finishClientOperation, startOperationTimeout } from './operations.ts'
 import { cancelHintTimerIfAllAcked, startHintedHandoffTimer } from './strictQuorumHints.ts'
 
 /**
@@ -25,7 +25,7 @@ export function startQuorumPut(
   quorum: QuorumSettings,
   ctx: QuorumContext,
 ): void {
-  const op = beginQuorumPut(client, command, quorum, ctx)
+  const op = createQuorumPutState(client, command, quorum, ctx)
   const copy = cloneReplicaValue(op)
   for (const replica of op.replicas) ctx.send(replica, { kind: 'write', operation: op.id, key: op.key, copy })
   startOperationTimeout(op, quorum, ctx)

@@ -1,7 +1,7 @@
 import {
   createOperationSummarizer,
   followOperationChanges,
-  putInInvocationOrder,
+  upsertInInvocationOrder,
 } from '../../../engine/kernel/operationChanges.ts'
 import type { UserOperation, World } from '../../../engine/kernel/world.ts'
 import type { QuorumNodeName, QuorumNodeState } from '../messages.ts'
@@ -18,7 +18,7 @@ import {
 import {
   type ClientsViolatingLinearizability,
   findClientsViolatingLinearizability,
-  followQuorumLinearizability,
+  trackQuorumLinearizability,
 } from './linearizability.ts'
 
 /** The facts about one key that the invariants need. */
@@ -32,7 +32,7 @@ interface KeyReport {
 }
 
 /** The data that the invariants are checked against. */
-export interface QuorumInvariantInput {
+export interface DataForQuorumInvariants {
   readonly keys: readonly KeyReport[]
   readonly hasSuccessfulGet: boolean
   /**
@@ -72,13 +72,13 @@ function addToSummary(summary: OperationSummary, operation: UserOperation): void
   const { do: verb, key, replicas } = quorumRequestOf(operation)
   const isOk = didOperationSucceed(operation)
   const before = summary.keys.get(key)?.latest ?? []
-  const latest = verb === 'put' && isOk ? findPutsToKeepOnQuorum(before, operation) : before
+  const latest = verb === 'put' && isOk ? findPutsThatNeedWriteQuorum(before, operation) : before
   summary.keys.set(key, { key, replicas, latest })
   summary.isAnswered ||= isOk
   const get = (operation.judgement as QuorumOperationVerdict | undefined)?.get
   if (get === undefined) return
   summary.hasSuccessfulGet = true
-  if (!(get.fresh && get.overlaps && get.known)) putInInvocationOrder(summary.wrongGets, operation)
+  if (!(get.fresh && get.overlaps && get.known)) upsertInInvocationOrder(summary.wrongGets, operation)
 }
 
 const summarizeOperations = createOperationSummarizer(emptySummary, addToSummary)
@@ -103,7 +103,7 @@ function reportOnKey({ key, replicas, latest }: KeySummary, world: World<QuorumN
  * Collects the input of the invariants from one state of the system. The costly parts are computed only if an invariant
  * reads them.
  */
-export function collectQuorumInvariantInput(world: World<QuorumNodeState>): QuorumInvariantInput {
+export function collectDataForQuorumInvariants(world: World<QuorumNodeState>): DataForQuorumInvariants {
   const summary = summarizeOperations(world.operations)
   const { wrongGets, hasSuccessfulGet, isAnswered } = summary
   let reports: readonly KeyReport[] | undefined
@@ -126,12 +126,12 @@ export function collectQuorumInvariantInput(world: World<QuorumNodeState>): Quor
  * operations and keys that have changed since its last call. It returns the same object as before if nothing has
  * changed.
  */
-export function followQuorumInvariantInput(world: World<QuorumNodeState>): () => QuorumInvariantInput {
+export function trackDataForQuorumInvariants(world: World<QuorumNodeState>): () => DataForQuorumInvariants {
   const summary = emptySummary()
   const changes = followOperationChanges(world)
-  const findViolators = followQuorumLinearizability(world)
+  const findViolators = trackQuorumLinearizability(world)
   const replicas = new Map<QuorumNodeName, ReturnType<typeof readReplica>>()
-  let input: QuorumInvariantInput | undefined
+  let input: DataForQuorumInvariants | undefined
   return () => {
     for (const operation of changes()) {
       addToSummary(summary, operation)
@@ -163,7 +163,7 @@ export function followQuorumInvariantInput(world: World<QuorumNodeState>): () =>
  * Returns the successful puts that `EveryPutOnWReplicas` must check. An older put needs no check if a newer put has at
  * least the same W, because every replica with the newer put counts for the older put too.
  */
-export function findPutsToKeepOnQuorum(earlier: readonly UserOperation[], put: UserOperation): UserOperation[] {
+export function findPutsThatNeedWriteQuorum(earlier: readonly UserOperation[], put: UserOperation): UserOperation[] {
   const puts = [...earlier, put].sort((a, b) => a.id - b.id)
   return findPutsNotSuperseded(puts, (newer, older) => quorumRequestOf(newer).need >= quorumRequestOf(older).need)
 }

@@ -1,15 +1,15 @@
+import { groupItemsBy } from '../../../engine/groupItemsBy.ts'
 import { followOperationChanges } from '../../../engine/kernel/operationChanges.ts'
 import type { UserOperation, World } from '../../../engine/kernel/world.ts'
 import { checkLinearizability, type HistoryEntry } from '../../../engine/linearizability/checkLinearizability.ts'
 import { GrowingKeyHistory } from '../../../engine/linearizability/growingHistory.ts'
 import { linearizationPoints } from '../../../engine/linearizability/linearizationPoints.ts'
-import { groupItemsBy } from '../../../engine/groupItemsBy.ts'
 import type { QuorumGetResult, QuorumRequest } from '../messages.ts'
 import {
   didOperationSucceed,
   type QuorumOperationVerdict,
   quorumRequestOf,
-  singleValueOfReadResult,
+  readResultAsRegisterValue,
 } from './checkOperation.ts'
 
 /** The result of the linearizability check for a whole run. Becomes the `linearizable` field of the run's result. */
@@ -43,7 +43,7 @@ function toHistoryEntry(operation: UserOperation, operations: readonly UserOpera
   const end = isOk ? (judgement as QuorumOperationVerdict).invoked + 0.5 : null
   if (request.do === 'put') return { do: 'put', key: request.key, value: request.value, call: id, return: end }
   if (end === null) return undefined
-  const value = singleValueOfReadResult((result as QuorumGetResult).copy, operations)
+  const value = readResultAsRegisterValue((result as QuorumGetResult).copy, operations)
   return { do: 'get', key: request.key, value, call: id, return: end }
 }
 
@@ -127,7 +127,7 @@ export function findClientsViolatingLinearizability(world: World): ClientsViolat
  * Returns a faster version of `findClientsViolatingLinearizability`, to call after each step of a run. It reads only
  * the recent operations of the keys on which an operation has returned.
  */
-export function followQuorumLinearizability(world: World): () => ClientsViolatingLinearizability {
+export function trackQuorumLinearizability(world: World): () => ClientsViolatingLinearizability {
   let found = findClientsViolatingLinearizability(world)
   const known = verdicts.get(world) as Map<string, KeyVerdict>
   const changes = followOperationChanges(world)

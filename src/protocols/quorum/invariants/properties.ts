@@ -5,37 +5,41 @@ import {
   type PropertySuite,
   type PropertyVerdict,
   VERDICT_UNDECIDED,
-  verdictFromOffenders,
+  verdictFromViolatingItems,
 } from '../../../engine/checker/property.ts'
 import type { QuorumNodeState } from '../messages.ts'
 import type { QuorumOperationVerdict } from './checkOperation.ts'
-import { collectQuorumInvariantInput, followQuorumInvariantInput, type QuorumInvariantInput } from './invariantInput.ts'
+import {
+  collectDataForQuorumInvariants,
+  type DataForQuorumInvariants,
+  trackDataForQuorumInvariants,
+} from './invariantInput.ts'
 
 /** Reports the clients whose gets failed a check. Before the first successful get, there is nothing to check. */
 function checkAllGets(
-  { hasSuccessfulGet, wrongGets }: QuorumInvariantInput,
+  { hasSuccessfulGet, wrongGets }: DataForQuorumInvariants,
   check: 'overlaps' | 'fresh' | 'known',
 ): PropertyVerdict {
   if (!hasSuccessfulGet) return nothingToCheckVerdict('no reads yet')
   const failed = wrongGets.filter(({ judgement }) => !(judgement as QuorumOperationVerdict).get?.[check])
-  return verdictFromOffenders([...new Set(failed.map(({ node }) => node))])
+  return verdictFromViolatingItems([...new Set(failed.map(({ node }) => node))])
 }
 
-function putsAreStored({ keys }: QuorumInvariantInput): PropertyVerdict {
+function putsAreStored({ keys }: DataForQuorumInvariants): PropertyVerdict {
   if (!keys.some(({ hasSuccessfulPut }) => hasSuccessfulPut)) return nothingToCheckVerdict('no completed writes yet')
-  return verdictFromOffenders(keys.filter(({ isOnWriteQuorum }) => !isOnWriteQuorum).map(({ key }) => key))
+  return verdictFromViolatingItems(keys.filter(({ isOnWriteQuorum }) => !isOnWriteQuorum).map(({ key }) => key))
 }
 
-function replicasAgree({ keys }: QuorumInvariantInput): PropertyVerdict {
+function replicasAgree({ keys }: DataForQuorumInvariants): PropertyVerdict {
   const stored = keys.filter(({ isStored }) => isStored)
   if (stored.length === 0) return nothingToCheckVerdict('no data yet')
   if (!stored.some(({ hasLiveReplica }) => hasLiveReplica)) return nothingToCheckVerdict('all replicas are down')
 
-  return verdictFromOffenders([...new Set(stored.flatMap(({ outdatedReplicas }) => outdatedReplicas))])
+  return verdictFromViolatingItems([...new Set(stored.flatMap(({ outdatedReplicas }) => outdatedReplicas))])
 }
 
 /** The invariants of the quorum lab. Some of them hold only in certain configurations. */
-const properties: readonly (Property & { readonly check: (input: QuorumInvariantInput) => PropertyVerdict })[] = [
+const properties: readonly (Property & { readonly check: (input: DataForQuorumInvariants) => PropertyVerdict })[] = [
   {
     name: 'EveryPutOnWReplicas',
     label: 'Writes are kept on W replicas',
@@ -70,7 +74,7 @@ const properties: readonly (Property & { readonly check: (input: QuorumInvariant
     isViolationPermanent: true,
     check: ({ isAnswered, violators: { clients, isUndecided } }) => {
       if (!isAnswered) return nothingToCheckVerdict('no completed operations yet')
-      return clients.length === 0 && isUndecided ? VERDICT_UNDECIDED : verdictFromOffenders(clients)
+      return clients.length === 0 && isUndecided ? VERDICT_UNDECIDED : verdictFromViolatingItems(clients)
     },
   },
   {
@@ -92,11 +96,11 @@ const properties: readonly (Property & { readonly check: (input: QuorumInvariant
 ]
 
 export const quorumProperties: PropertySuite<QuorumNodeState> = createPropertySuite(
-  collectQuorumInvariantInput,
+  collectDataForQuorumInvariants,
   properties,
   (world) => {
-    const currentInput = followQuorumInvariantInput(world)
-    let last: { input: QuorumInvariantInput; verdicts: PropertyVerdict[] } | undefined
+    const currentInput = trackDataForQuorumInvariants(world)
+    let last: { input: DataForQuorumInvariants; verdicts: PropertyVerdict[] } | undefined
     return {
       sent: () => {},
       ended: () => {},

@@ -8,9 +8,9 @@ import type { QuorumMessage, QuorumMessageOf, QuorumNodeState, QuorumTimer } fro
 import { hasNewerVersion } from '../versions.ts'
 import { isWriteObsolete } from './equivalentStates.ts'
 import { isGetCertainlyFresh } from './freshGets.ts'
-import { findReadsOfOneGet } from './readQuorums.ts'
-import { areGetResultsUnused, type QuorumSearchTraits } from './scenarioTraits.ts'
-import { areVersionsInStartOrder, dependsOnlyOnQuorums } from './unreadValues.ts'
+import { findAmpleSetOfReadRequests } from './readQuorums.ts'
+import { areGetResultsUnused, type QuorumScenarioTraits } from './scenarioTraits.ts'
+import { checksOnlyQuorumOverlap, doLaterPutsHaveNewerTimestamps } from './unreadValues.ts'
 
 type Context = AmpleSetContext<QuorumNodeState, QuorumMessage, QuorumTimer>
 type Pending = PendingMessage<QuorumMessage>
@@ -21,7 +21,9 @@ type Write = QuorumMessageOf<'write' | 'repair'>
  * some
  * run violates the property, then so does a run that delivers this message first.
  */
-export function createQuorumAmpleSet(traits: QuorumSearchTraits): (context: Context) => readonly Pending[] | undefined {
+export function createQuorumAmpleSetFinder(
+  traits: QuorumScenarioTraits,
+): (context: Context) => readonly Pending[] | undefined {
   const { quorum, checks } = traits
   const isRepairBlocking = traits.hasRepair && quorum.read !== 'asyncRepair'
   // If a get's messages are delivered early, the get also sends its repair early. A network partition or a crash could
@@ -96,7 +98,7 @@ export function createQuorumAmpleSet(traits: QuorumSearchTraits): (context: Cont
     if (!isModelCheckerOperationId(operation) || crashingNodes.includes(from)) return false
     // With several writers, a delayed write could miss a refusal that was set before the search.
     if (traits.hasAction('refuse') && !traits.hasOneWriter) return false
-    return dependsOnlyOnQuorums(world.operations, traits)
+    return checksOnlyQuorumOverlap(world.operations, traits)
   }
 
   /**
@@ -107,13 +109,13 @@ export function createQuorumAmpleSet(traits: QuorumSearchTraits): (context: Cont
     if (receiver?.role !== 'replica' || receiver.refusing > 0) return false
     const { operations } = world
     const pendingPuts = operations.filter((operation) => operation.returned_us === undefined && isPutRequest(operation))
-    if (dependsOnlyOnQuorums(operations, traits))
+    if (checksOnlyQuorumOverlap(operations, traits))
       return !pendingPuts.some(({ id, idInNodeStates = id }) => idInNodeStates === write.operation)
     // Every put that starts later gets a newer version, so this value cannot count as a replica of such a put.
     return (
       checksOnlyReturningPuts &&
       !pendingPuts.some((put) => quorumRequestOf(put).key === write.key) &&
-      areVersionsInStartOrder(operations, traits)
+      doLaterPutsHaveNewerTimestamps(operations, traits)
     )
   }
 
@@ -142,6 +144,6 @@ export function createQuorumAmpleSet(traits: QuorumSearchTraits): (context: Cont
   return (context) => {
     const found = context.messages.find((pending) => isLeftMover(pending, context))
     if (found !== undefined) return [found]
-    return deliversResponses ? findReadsOfOneGet(context, traits) : undefined
+    return deliversResponses ? findAmpleSetOfReadRequests(context, traits) : undefined
   }
 }

@@ -18,15 +18,15 @@ import type {
 import type { KeyWithReplicaValue } from '../versions.ts'
 import { hasNewerVersion, mergeNewestVersions } from '../versions.ts'
 import { sortRepliesBySender } from '../votes.ts'
-import { areGetResultsUnused, type QuorumSearchTraits } from './scenarioTraits.ts'
-import { dependsOnlyOnQuorums } from './unreadValues.ts'
+import { areGetResultsUnused, type QuorumScenarioTraits } from './scenarioTraits.ts'
+import { checksOnlyQuorumOverlap } from './unreadValues.ts'
 
 /**
  * Simplifies a node's state, so that the model checker treats equivalent states as equal. Removes the data that only
  * the narration reads, and sorts the lists that a strict quorum uses as sets. A returned
  * operation is removed too, unless a late response can still start an asynchronous read repair.
  */
-export function canonicalQuorumState(state: QuorumNodeState, traits: QuorumSearchTraits): QuorumNodeState {
+export function canonicalQuorumState(state: QuorumNodeState, traits: QuorumScenarioTraits): QuorumNodeState {
   if (state.role !== 'client') return state
   const operations = state.operations.map((op) => (op.do === 'put' ? canonicalPut(op) : canonicalGet(op, traits)))
   if (traits.quorum.read === 'asyncRepair') return { ...state, operations }
@@ -38,7 +38,7 @@ function canonicalPut({ newerAt: _newerAt, ...op }: QuorumPutState): QuorumPutSt
   return { ...op, acks: op.acks.toSorted(), refused: op.refused.toSorted() }
 }
 
-function canonicalGet(op: QuorumGetState, traits: QuorumSearchTraits): QuorumGetState {
+function canonicalGet(op: QuorumGetState, traits: QuorumScenarioTraits): QuorumGetState {
   const repair = op.repair && canonicalRepair(op.repair)
   const sorted = sortRepliesBySender(op.answers)
   const { read } = traits.quorum
@@ -50,7 +50,7 @@ function canonicalGet(op: QuorumGetState, traits: QuorumSearchTraits): QuorumGet
   if (read === 'asyncRepair' || read === 'blockingRepair') return { ...op, repair, answers: sorted }
   // Otherwise, the get uses only the newest value, no matter which replica sent it.
   const isUnused =
-    areGetResultsUnused(traits) || (!traits.hasRepair && traits.hasOneWriter && dependsOnlyOnQuorums([], traits))
+    areGetResultsUnused(traits) || (!traits.hasRepair && traits.hasOneWriter && checksOnlyQuorumOverlap([], traits))
   const copy = isUnused ? null : mergeNewestVersions(sorted.map((answer) => answer.copy))
   return { ...op, answers: sorted.map(({ from }) => ({ from, copy })) }
 }
@@ -64,7 +64,7 @@ export function canQuorumMessageHaveEffect(
   message: QuorumMessage,
   receiver: QuorumNodeState,
   isDone: (operation: OperationId) => boolean,
-  traits: QuorumSearchTraits,
+  traits: QuorumScenarioTraits,
 ): boolean {
   switch (message.kind) {
     case 'read':
@@ -89,7 +89,7 @@ export function canQuorumMessageHaveEffect(
 export function isWriteObsolete(
   { key, copy }: KeyWithReplicaValue,
   receiver: QuorumNodeState | undefined,
-  { isMonotonic, hasAction }: QuorumSearchTraits,
+  { isMonotonic, hasAction }: QuorumScenarioTraits,
 ): boolean {
   if (!isMonotonic || hasAction('refuse') || receiver?.role !== 'replica') return false
   return !hasNewerVersion(copy, receiver.copies[key])
@@ -103,23 +103,23 @@ export function isWriteObsolete(
 function isLateWriteObsolete(
   { key, copy }: KeyWithReplicaValue,
   receiver: QuorumNodeState,
-  { isMonotonic, areRefusalsOptional }: QuorumSearchTraits,
+  { isMonotonic, areRefusalsOptional }: QuorumScenarioTraits,
 ): boolean {
   if (!isMonotonic || !areRefusalsOptional || receiver.role !== 'replica' || receiver.refusing > 0) return false
   return !hasNewerVersion(copy, receiver.copies[key])
 }
 
 /** Returns the parts of a returned operation that the checked properties read. */
-export function relevantQuorumResult(
+export function extractResultPartsThatAreChecked(
   operation: UserOperation,
   history: readonly UserOperation[],
-  traits: QuorumSearchTraits,
+  traits: QuorumScenarioTraits,
 ): unknown {
   const { checks } = traits
   if (!didOperationSucceed(operation)) return false
   if (isPutRequest(operation)) {
     if (!checks('SetsOverlap')) return checks('EveryPutOnWReplicas', 'FreshReads', 'Linearizable', 'ReplicasAgree')
-    if (dependsOnlyOnQuorums(history, traits) && isPutSupersededForAllGets(operation, history)) return false
+    if (checksOnlyQuorumOverlap(history, traits) && isPutSupersededForAllGets(operation, history)) return false
     return (operation.result as QuorumPutResult).acks.toSorted()
   }
   const { overlaps, fresh, known } = (operation.judgement as QuorumOperationVerdict).get ?? {}
@@ -154,10 +154,10 @@ function isPutSupersededForAllGets(put: UserOperation, history: readonly UserOpe
  * checked separately, and failed operations impose no order. Except for linearizability, a get is checked once, when it
  * returns, and only against puts.
  */
-export function isQuorumOrderRelevant(
+export function canOperationOrderAffectCheck(
   earlier: UserOperation,
   later: UserOperation,
-  { checks }: QuorumSearchTraits,
+  { checks }: QuorumScenarioTraits,
 ): boolean {
   if (!didOperationSucceed(earlier) || quorumRequestOf(earlier).key !== quorumRequestOf(later).key) return false
   if (checks('Linearizable')) return true

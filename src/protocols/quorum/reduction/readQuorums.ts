@@ -2,18 +2,18 @@ import type { AmpleSetContext, PendingMessage } from '../../../engine/checker/mo
 import { isModelCheckerOperationId } from '../../../engine/checker/nodeTransitions.ts'
 import type { QuorumMessage, QuorumNodeState, QuorumTimer } from '../messages.ts'
 import { findOnlyGetOfClient } from './freshGets.ts'
-import type { QuorumSearchTraits } from './scenarioTraits.ts'
-import { dependsOnlyOnQuorums } from './unreadValues.ts'
+import type { QuorumScenarioTraits } from './scenarioTraits.ts'
+import { checksOnlyQuorumOverlap } from './unreadValues.ts'
 
 /**
  * Returns the reads of one get as an ample set. If stored values do not matter, a get that has started is independent
  * of all other operations, so it can choose its read quorum first.
  */
-export function findReadsOfOneGet(
+export function findAmpleSetOfReadRequests(
   context: AmpleSetContext<QuorumNodeState, QuorumMessage, QuorumTimer>,
-  traits: QuorumSearchTraits,
+  traits: QuorumScenarioTraits,
 ): readonly PendingMessage<QuorumMessage>[] | undefined {
-  if (traits.hasRepair || !dependsOnlyOnQuorums(context.world.operations, traits)) return undefined
+  if (traits.hasRepair || !checksOnlyQuorumOverlap(context.world.operations, traits)) return undefined
   const first = context.messages.find(
     ({ message }) => message.kind === 'read' && isModelCheckerOperationId(message.operation),
   )

@@ -3,15 +3,15 @@ import type { UserOperation } from '../../../engine/kernel/world.ts'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { isPutRequest } from '../invariants/checkOperation.ts'
 import type { QuorumMessage, QuorumNodeState, QuorumTimer } from '../messages.ts'
-import { createQuorumAmpleSet } from './ampleSet.ts'
+import { createQuorumAmpleSetFinder } from './ampleSet.ts'
 import {
+  canOperationOrderAffectCheck,
   canonicalQuorumState,
   canQuorumMessageHaveEffect,
-  isQuorumOrderRelevant,
-  relevantQuorumResult,
+  extractResultPartsThatAreChecked,
 } from './equivalentStates.ts'
 import { findRedundantGets } from './redundantGets.ts'
-import type { QuorumSearchTraits } from './scenarioTraits.ts'
+import type { QuorumScenarioTraits } from './scenarioTraits.ts'
 import { findReplicaSymmetryClasses } from './symmetricReplicas.ts'
 
 type QuorumReduction = ModelCheckReduction<QuorumNodeState, QuorumMessage, QuorumTimer>
@@ -25,10 +25,10 @@ const isReturnedGet = (operation: UserOperation): boolean =>
   operation.returned_us !== undefined && !isPutRequest(operation)
 
 /** Returns the rules that make a search smaller and are sound for this scenario, property and bounds. */
-export function createQuorumReduction(
+export function createQuorumModelCheckReduction(
   scenario: Scenario,
   bounds: ModelCheckBounds,
-  traits: QuorumSearchTraits,
+  traits: QuorumScenarioTraits,
 ): QuorumReduction {
   const hasOptionalActions = (scenario.may ?? []).length > 0
   const getCount = scenario.actions.filter((action) => action.do === 'get').length
@@ -48,15 +48,15 @@ export function createQuorumReduction(
   if (!traits.isStrict) return common
   return {
     ...common,
-    ...(!hasOptionalActions && canDeliverEarly(bounds, traits) && { ampleSet: createQuorumAmpleSet(traits) }),
+    ...(!hasOptionalActions && canDeliverEarly(bounds, traits) && { ampleSet: createQuorumAmpleSetFinder(traits) }),
     // A late write can hide that a put returned too early, so each state before it must be checked.
     hasVisibleAmpleEvents: traits.checks('EveryPutOnWReplicas'),
     symmetryClasses: findReplicaSymmetryClasses(traits),
     canonicalState: (state) => canonicalQuorumState(state, traits),
     isMessageRelevant: (message, _sender, receiver, isDone) =>
       canQuorumMessageHaveEffect(message, receiver, isDone, traits),
-    relevantResult: (operation, history) => relevantQuorumResult(operation, history, traits),
-    isOrderRelevant: (earlier, later) => isQuorumOrderRelevant(earlier, later, traits),
+    relevantResult: (operation, history) => extractResultPartsThatAreChecked(operation, history, traits),
+    isOrderRelevant: (earlier, later) => canOperationOrderAffectCheck(earlier, later, traits),
   }
 }
 
@@ -67,7 +67,7 @@ export function createQuorumReduction(
  */
 function canDeliverEarly(
   { duplicates, crashes, timeouts }: ModelCheckBounds,
-  { quorum, actions }: QuorumSearchTraits,
+  { quorum, actions }: QuorumScenarioTraits,
 ): boolean {
   const canClientCrash = actions.some(
     (action) => (action.do === 'crash' || action.do === 'fail') && !quorum.nodes.includes(action.node as string),

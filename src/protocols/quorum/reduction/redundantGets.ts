@@ -1,5 +1,5 @@
 import type { ScenarioAction } from '../../../engine/scenario/scenario.ts'
-import type { QuorumSearchTraits } from './scenarioTraits.ts'
+import type { QuorumScenarioTraits } from './scenarioTraits.ts'
 
 const isTimed = ({ at_step, at_ms }: ScenarioAction): boolean => at_step !== undefined || at_ms !== undefined
 
@@ -7,7 +7,7 @@ const isTimed = ({ at_step, at_ms }: ScenarioAction): boolean => at_step !== und
  * Returns the gets that the search can omit. A get without repair changes no replica, and without message loss it can
  * finish at once. It therefore matters only if the property or a later put uses its result.
  */
-export function findRedundantGets(traits: QuorumSearchTraits): ReadonlySet<ScenarioAction> {
+export function findRedundantGets(traits: QuorumScenarioTraits): ReadonlySet<ScenarioAction> {
   const { quorum, actions, checks, hasRepair, canLoseMessages } = traits
   if (hasRepair || canLoseMessages || checks('Linearizable', 'ReplicasAgree')) return new Set()
   // With vector clocks, a client's next put builds on the result of its get.

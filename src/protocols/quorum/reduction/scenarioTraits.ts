@@ -6,7 +6,7 @@ import { createQuorumSettings, type QuorumSettings } from '../settings.ts'
 import { countVotes } from '../votes.ts'
 
 /** The facts about a search that decide which reductions are sound. They are true at every step of the scenario. */
-export interface QuorumSearchTraits {
+export interface QuorumScenarioTraits {
   readonly quorum: QuorumSettings
   /** All actions of the scenario, including the optional ones that the search may add (`may`). */
   readonly actions: readonly ScenarioAction[]
@@ -35,11 +35,11 @@ export interface QuorumSearchTraits {
   checks(...properties: readonly string[]): boolean
 }
 
-export function findQuorumSearchTraits(
+export function findQuorumScenarioTraits(
   scenario: Scenario,
   property: string | undefined,
   { losses, crashes }: ModelCheckBounds,
-): QuorumSearchTraits {
+): QuorumScenarioTraits {
   const quorum = createQuorumSettings(scenario.config as QuorumConfig, codeVariantOf(scenario))
   const { scheme, code, nodes, votes } = quorum
   const actions = [...scenario.actions, ...(scenario.may ?? [])]
@@ -68,7 +68,7 @@ export function findQuorumSearchTraits(
 }
 
 /** Whether the results of gets can affect neither the property nor any later put or replica. */
-export function areGetResultsUnused({ quorum, hasRepair, checks }: QuorumSearchTraits): boolean {
+export function areGetResultsUnused({ quorum, hasRepair, checks }: QuorumScenarioTraits): boolean {
   const isChecked = checks('SetsOverlap', 'FreshReads', 'Linearizable', 'NoInventedValues')
   return !isChecked && !hasRepair && quorum.versions === 'timestamp'
 }

@@ -1,10 +1,10 @@
-import type { ScenarioAction } from '../../../engine/scenario/scenario.ts'
 import { groupItemsBy } from '../../../engine/groupItemsBy.ts'
-import { chooseInitialReplicas } from '../client/getCoordinator.ts'
+import type { ScenarioAction } from '../../../engine/scenario/scenario.ts'
+import { chooseReplicasToAskFirst } from '../client/getCoordinator.ts'
 import type { QuorumNodeName } from '../messages.ts'
-import { quorumOfRequest } from '../settings.ts'
+import { quorumSizeForRequest } from '../settings.ts'
 import { countVotes, type QuorumLevel } from '../votes.ts'
-import type { QuorumSearchTraits } from './scenarioTraits.ts'
+import type { QuorumScenarioTraits } from './scenarioTraits.ts'
 
 /**
  * Matches names such as "copy". Swapping two replicas replaces their names everywhere in a state, even in field names,
@@ -16,7 +16,7 @@ const LIKE_A_FIELD_NAME = /^[a-z][A-Za-z_]+$/
  * Groups the replicas into classes of interchangeable replicas. A strict quorum uses a key's replicas as a set. Two
  * replicas are therefore interchangeable if they have the same votes and every action treats them in the same way.
  */
-export function findReplicaSymmetryClasses(traits: QuorumSearchTraits): QuorumNodeName[][] {
+export function findReplicaSymmetryClasses(traits: QuorumScenarioTraits): QuorumNodeName[][] {
   const { nodes, votes, antiEntropy_us } = traits.quorum
   // Periodic anti-entropy visits the other replicas in a fixed order.
   if (antiEntropy_us !== undefined) return []
@@ -27,7 +27,7 @@ export function findReplicaSymmetryClasses(traits: QuorumSearchTraits): QuorumNo
   return [...classes.values()]
 }
 
-function roleInAction(name: QuorumNodeName, action: ScenarioAction, { quorum }: QuorumSearchTraits): unknown {
+function roleInAction(name: QuorumNodeName, action: ScenarioAction, { quorum }: QuorumScenarioTraits): unknown {
   if (action.do === 'partition')
     return (action.groups as readonly (readonly unknown[])[]).map((group) => group.includes(name))
   if (action.do !== 'put' && action.do !== 'get')
@@ -36,6 +36,6 @@ function roleInAction(name: QuorumNodeName, action: ScenarioAction, { quorum }: 
   const replicas = quorum.replicasOf(action.key as string)
   if (action.do === 'put') return replicas.includes(name)
   const from = (action.from ?? []) as readonly QuorumNodeName[]
-  const { size } = quorumOfRequest('get', action.r as QuorumLevel | undefined, quorum)
-  return [replicas.includes(name), chooseInitialReplicas(replicas, from, size, quorum.votes).includes(name)]
+  const { size } = quorumSizeForRequest('get', action.r as QuorumLevel | undefined, quorum)
+  return [replicas.includes(name), chooseReplicasToAskFirst(replicas, from, size, quorum.votes).includes(name)]
 }

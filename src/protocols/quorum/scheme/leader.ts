@@ -4,8 +4,8 @@ import type { QuorumMessageOf, QuorumNodeName, QuorumReplicaState } from '../mes
 import { failWriteIfSetToRefuse, handleStorageFailureCommand, sendWriteRefusal } from '../replica.ts'
 import type { QuorumSettings } from '../settings.ts'
 import { cloneReplicaValue, hasNewerVersion, mergeNewestVersions } from '../versions.ts'
-import { handleLatestValueReply, handleLatestValueRequest, startLeaderFailover } from './failover.ts'
-import type { KeyLeadershipStep } from './leaderState.ts'
+import { mergeValueDuringFailover, sendLatestValueToNewLeader, startLeaderFailover } from './failover.ts'
+import type { LeaderSchemeStepContext } from './leaderState.ts'
 import {
   adoptLeaderTerm,
   createUnreplicatedPut,
@@ -51,12 +51,16 @@ export function createLeaderBasedReplicaRole(quorum: QuorumSettings): QuorumRole
   }
 }
 
-function handleMessage(step: KeyLeadershipStep, message: LeaderBasedReplicationMessage, from: QuorumNodeName): void {
+function handleMessage(
+  step: LeaderSchemeStepContext,
+  message: LeaderBasedReplicationMessage,
+  from: QuorumNodeName,
+): void {
   const { order, ctx } = step
   const { kind, term } = message
   if (kind === 'stored') handleStored(step, message, from)
   else if (kind === 'collected') {
-    if (handleLatestValueReply(step, message, from)) becomeLeader(step)
+    if (mergeValueDuringFailover(step, message, from)) becomeLeader(step)
   } else if (kind === 'deposed') {
     // A later term has begun, so an old leader steps down. It will never acknowledge its pending puts.
     ctx.note?.({
@@ -69,7 +73,7 @@ function handleMessage(step: KeyLeadershipStep, message: LeaderBasedReplicationM
     adoptLeaderTerm(step, term)
   } else if (kind === 'reply' || rejectIfTermIsOver(step, message, from)) return
   else if (kind === 'forward') handleForward(step, message, from)
-  else if (kind === 'collect') handleLatestValueRequest(step, term, from)
+  else if (kind === 'collect') sendLatestValueToNewLeader(step, term, from)
   else if (order.leads && term === order.term) serveRequest(step, message, from)
   else if (startLeaderFailover(step, message, from)) becomeLeader(step)
 }
@@ -79,7 +83,7 @@ function handleMessage(step: KeyLeadershipStep, message: LeaderBasedReplicationM
  * the next index in the leader's order of writes.
  */
 function serveRequest(
-  step: KeyLeadershipStep,
+  step: LeaderSchemeStepContext,
   { operation, put }: ClientRequestToLeader,
   from: QuorumNodeName,
   wasQueued = false,
@@ -113,7 +117,7 @@ function serveRequest(
 }
 
 /** Applies a put at the leader and acknowledges it to the client. */
-function commitEntry({ n, order, key, ctx }: KeyLeadershipStep, entry: PutAwaitingReplication): void {
+function commitEntry({ n, order, key, ctx }: LeaderSchemeStepContext, entry: PutAwaitingReplication): void {
   const isNewer = hasNewerVersion(entry.copy, n.copies[key])
   ctx.noteDetail?.(copyData({ kind: 'putCommitted', key, old: n.copies[key], copy: entry.copy, isNewer }))
   entry.answered = true
@@ -127,7 +131,7 @@ function commitEntry({ n, order, key, ctx }: KeyLeadershipStep, entry: PutAwaiti
 
 /** `follower.forward(k, v, t, i)`: stores a put from the leader of the current term or a later term. */
 function handleForward(
-  step: KeyLeadershipStep,
+  step: LeaderSchemeStepContext,
   { operation, term, copy }: QuorumMessageOf<'forward'>,
   from: QuorumNodeName,
 ): void {
@@ -143,7 +147,7 @@ function handleForward(
 
 /** Counts a follower's acknowledgment of a put, and commits the put once `ackAfter` followers have stored it. */
 function handleStored(
-  step: KeyLeadershipStep,
+  step: LeaderSchemeStepContext,
   { term, writer, seq }: QuorumMessageOf<'stored'>,
   from: QuorumNodeName,
 ): void {
@@ -162,7 +166,7 @@ function handleStored(
 }
 
 /** Completes the failover and serves the requests that were queued during it. */
-function becomeLeader(step: KeyLeadershipStep): void {
+function becomeLeader(step: LeaderSchemeStepContext): void {
   const { order, ctx } = step
   order.leads = true
   order.heard = null

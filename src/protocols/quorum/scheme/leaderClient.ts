@@ -1,8 +1,8 @@
 import { copyData } from '../../../engine/checker/storage/plainData.ts'
 import type { QuorumRequestCommand } from '../client/operations.ts'
 import {
-  beginQuorumGet,
-  beginQuorumPut,
+  createQuorumGetState,
+  createQuorumPutState,
   findClientOperation,
   finishClientOperation,
   startOperationTimeout,
@@ -30,7 +30,10 @@ export function startOperationViaLeader(
   quorum: QuorumSettings,
   ctx: QuorumContext,
 ): void {
-  const op = command.do === 'put' ? beginQuorumPut(client, command, quorum, ctx) : beginQuorumGet(command, quorum, ctx)
+  const op =
+    command.do === 'put'
+      ? createQuorumPutState(client, command, quorum, ctx)
+      : createQuorumGetState(command, quorum, ctx)
   startOperationTimeout(op, quorum, ctx)
   const to = sendToLeader(client, op, quorum, ctx)
   client.operations.push(op)

@@ -1,6 +1,6 @@
 import type { PseudocodeProcedure } from '../../../engine/run/protocol.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
-import { defineProcedure } from '../../defineProcedure.ts'
+import { definePseudocodeProcedure } from '../../definePseudocodeProcedure.ts'
 
 /**
  * Returns the pseudocode of the leader scheme, in which `ackAfter` followers store a put before the leader acknowledges
@@ -9,13 +9,13 @@ import { defineProcedure } from '../../defineProcedure.ts'
 export function createLeaderBasedPseudocode(ackAfter: number): readonly PseudocodeProcedure[] {
   const followers = formatCount(ackAfter, 'follower')
   return [
-    defineProcedure('ask', 'client.put(k, v), get(k)', {
+    definePseudocodeProcedure('ask', 'client.put(k, v), get(k)', {
       send: 'send request(k, v, term) to leader',
       return: 'return the reply',
       deposed: 'if term is outdated: retry',
       timeout: 'on timeout: term += 1 (next leader)',
     }),
-    defineProcedure('lead', 'leader.request(k, v, t)', {
+    definePseudocodeProcedure('lead', 'leader.request(k, v, t)', {
       if: 'if sender’s term < term: reject',
       'write.refuse': 'if write fails: return refused',
       ...(ackAfter === 0
@@ -31,12 +31,12 @@ export function createLeaderBasedPseudocode(ackAfter: number): readonly Pseudoco
             reply: 'return ok (put) or store[k] (get)',
           }),
     }),
-    defineProcedure('follow', 'follower.forward(k, v, t, i)', {
+    definePseudocodeProcedure('follow', 'follower.forward(k, v, t, i)', {
       if: 'if sender’s term < term: reject',
       store: 'if newer: store[k] = (v, t, i)',
       ack: 'return “stored”',
     }),
-    defineProcedure('takeOver', 'replica.takeOver(t)', {
+    definePseudocodeProcedure('takeOver', 'replica.takeOver(t)', {
       'take.collect': 'term = t; collect the others’ values',
       'take.adopt': `wait for N − ${Math.max(1, ackAfter)} values; keep the newest`,
       'take.lead': 'become leader',

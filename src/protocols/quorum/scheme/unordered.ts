@@ -1,6 +1,6 @@
 import { copyData } from '../../../engine/checker/storage/plainData.ts'
 import type { PseudocodeProcedure } from '../../../engine/run/protocol.ts'
-import { defineProcedure } from '../../defineProcedure.ts'
+import { definePseudocodeProcedure } from '../../definePseudocodeProcedure.ts'
 import type { QuorumContext } from '../facts.ts'
 import type { QuorumReplicaState } from '../messages.ts'
 import type { KeyWithReplicaValue } from '../versions.ts'
@@ -22,24 +22,24 @@ export function applyUnorderedUpdate(
 
 /** The pseudocode of replication without ordering (the scheme `everyone`), in which the last write to arrive wins. */
 export const UNORDERED_REPLICATION_PSEUDOCODE: readonly PseudocodeProcedure[] = [
-  defineProcedure('put', 'client.put(k, v)', {
+  definePseudocodeProcedure('put', 'client.put(k, v)', {
     send: 'send update(k, v) to all N',
     wait: 'wait for W acks',
     ok: 'return ok',
     failed: 'if more than N − W refuse: fail',
     timeout: 'on timeout: return unavailable',
   }),
-  defineProcedure('apply', 'replica.update(k, v)', {
+  definePseudocodeProcedure('apply', 'replica.update(k, v)', {
     'write.refuse': 'if write fails: return refused',
     store: 'store[k] = v',
     'write.ack': 'return ack',
   }),
-  defineProcedure('get', 'client.get(k)', {
+  definePseudocodeProcedure('get', 'client.get(k)', {
     send: 'send read(k) to replicas',
     wait: 'wait for R responses',
     return: 'return the first response',
     timeout: 'on timeout: ask remaining replicas',
     unavailable: 'on last timeout: return unavailable',
   }),
-  defineProcedure('read', 'replica.read(k)', { return: 'return store[k]' }),
+  definePseudocodeProcedure('read', 'replica.read(k)', { return: 'return store[k]' }),
 ]

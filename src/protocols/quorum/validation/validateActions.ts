@@ -12,7 +12,7 @@ import { QUORUM_LIMITS, type QuorumConfig } from '../config.ts'
 import type { QuorumNodeName } from '../messages.ts'
 import { createReplicaPlacement } from '../placement.ts'
 import { getClientOfAction } from '../population.ts'
-import { validateRequestLevel } from './validateVotes.ts'
+import { validateQuorumSizeOfRequest } from './validateVotes.ts'
 
 const KNOWN_NODE = 'the name of a replica, or of a client that appears in another action'
 
@@ -40,7 +40,7 @@ export function validateQuorumActions(
       ...validateNames(action, i, replicas, clients),
       ...(replicasOf === undefined ? [] : validateReadTargets(action, i, replicasOf)),
       ...(isConfigValid
-        ? [...validateScheme(action, i, config), ...validateRequestLevel(action, ['actions', i], config)]
+        ? [...validateScheme(action, i, config), ...validateQuorumSizeOfRequest(action, ['actions', i], config)]
         : []),
     ]
     const isPlanned = action.at_step === undefined && found.length === 0

@@ -4,13 +4,13 @@ import { errorsFromSchemaIssues, type ValidationError } from '../../../engine/sc
 import { type QuorumConfig, quorumActionSchema } from '../config.ts'
 import type { QuorumNodeName } from '../messages.ts'
 import { createReplicaPlacement } from '../placement.ts'
-import { validateRequestLevel } from './validateVotes.ts'
+import { validateQuorumSizeOfRequest } from './validateVotes.ts'
 
 /** Validates a put or a get that the user entered. Error paths refer to fields of the form, not of a scenario. */
 export function validateQuorumRequest(action: ScenarioAction, config: QuorumConfig): ValidationError[] {
   const parsed = safeParse(quorumActionSchema, action)
   if (!parsed.success) return errorsFromSchemaIssues(parsed.issues)
-  const errors = validateRequestLevel(action, [], config)
+  const errors = validateQuorumSizeOfRequest(action, [], config)
   const client = action.client as QuorumNodeName
   if (config.nodes.includes(client))
     errors.push({ path: 'client', text: `cannot be named ${client}, because a replica has that name` })

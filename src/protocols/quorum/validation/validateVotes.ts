@@ -30,7 +30,7 @@ export function validateQuorumSize(size: number, path: DocumentPath, config: Quo
 }
 
 /** Checks the `w` of a put or the `r` of a get. `path` is the position of the action. */
-export function validateRequestLevel(
+export function validateQuorumSizeOfRequest(
   action: ScenarioAction,
   path: DocumentPath,
   config: QuorumConfig,

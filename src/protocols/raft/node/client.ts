@@ -1,5 +1,5 @@
-import { fromMilliseconds } from '../../../engine/kernel/time.ts'
-import type { RaftContext, RaftNodeRole } from '../facts.ts'
+import { millisecondsToMicroseconds } from '../../../engine/kernel/time.ts'
+import type { RaftContext, RaftServerOrClientRole } from '../facts.ts'
 import type { RaftClientState, RaftRequestOutcome, RaftSettings } from '../state.ts'
 
 /**
@@ -12,13 +12,13 @@ const MAX_TRIES = 18
  * A client has one request in progress at a time. It resends the request with the same sequence number until a leader
  * replies (§8).
  */
-export function raftClientRole({ servers, retry_ms }: RaftSettings): RaftNodeRole<RaftClientState> {
+export function createRaftClientRole({ servers, retry_ms }: RaftSettings): RaftServerOrClientRole<RaftClientState> {
   function resetTimer(c: RaftClientState, ctx: RaftContext): void {
     if (c.timer !== null) ctx.cancelTimer(c.timer)
     c.timer =
       c.isHeld || c.requests.length === 0
         ? null
-        : ctx.setTimer({ kind: 'retry' }, fromMilliseconds(retry_ms), 'foreground')
+        : ctx.setTimer({ kind: 'retry' }, millisecondsToMicroseconds(retry_ms), 'foreground')
   }
 
   function send(c: RaftClientState, server: string, ctx: RaftContext): void {

@@ -4,7 +4,7 @@ import {
   hasMajorityInConfiguration,
   lastLogIndex,
   lastLogTerm,
-  latestConfiguration,
+  latestClusterConfiguration,
   votersInConfiguration,
 } from '../log.ts'
 import type { RaftElectionOptions, RaftMessageOfKind, RaftServerState } from '../state.ts'
@@ -21,7 +21,7 @@ type VoteRequest = RaftMessageOfKind<'requestVote' | 'requestPreVote'>
 export function onElectionTimeout(step: RaftStepContext, campaign: RaftElectionOptions): void {
   const { s, self, ctx, settings } = step
   const canBeCandidate = [lastLogIndex(s), s.commitIndex].some((index) =>
-    votersInConfiguration(latestConfiguration(s, settings.servers, index)).includes(self),
+    votersInConfiguration(latestClusterConfiguration(s, settings.servers, index)).includes(self),
   )
   s.leaderId = null
   cancelLeaderAliveTimer(step)
@@ -45,7 +45,7 @@ function startElection(step: RaftStepContext, cause: RaftElectionCause): void {
 
 function requestVotes(step: RaftStepContext, kind: VoteRequest['kind'], term: number): void {
   const { s, self, ctx, settings } = step
-  const configuration = latestConfiguration(s, settings.servers)
+  const configuration = latestClusterConfiguration(s, settings.servers)
   const { reaches } = s.campaign
   s.votes = [self]
   resetRaftServerTimer(step)
@@ -102,7 +102,7 @@ function isDisruptive({ s, settings }: RaftStepContext, request: VoteRequest, ca
   return (
     s.leaderId !== null &&
     candidate <= own &&
-    !votersInConfiguration(latestConfiguration(s, settings.servers)).includes(candidateId)
+    !votersInConfiguration(latestClusterConfiguration(s, settings.servers)).includes(candidateId)
   )
 }
 
@@ -122,7 +122,11 @@ export function onRequestPreVote(
 }
 
 /** A candidate that receives votes from a majority of the servers becomes leader. */
-export function onVoteReply(step: RaftStepContext, reply: RaftMessageOfKind<'vote' | 'preVote'>, voter: string): void {
+export function onRequestVoteReply(
+  step: RaftStepContext,
+  reply: RaftMessageOfKind<'vote' | 'preVote'>,
+  voter: string,
+): void {
   const { s, ctx, settings } = step
   const { kind, term, voteGranted } = reply
   // A granted pre-vote carries the term of the planned election, which has not started yet. The server must not adopt
@@ -132,7 +136,7 @@ export function onVoteReply(step: RaftStepContext, reply: RaftMessageOfKind<'vot
   if (s.role !== (kind === 'vote' ? 'candidate' : 'precandidate') || term !== s.currentTerm + Number(isAhead))
     return ctx.note?.({ kind: 'lateVoteIgnored', voter })
   if (voteGranted && !s.votes.includes(voter)) s.votes.push(voter)
-  const votes = { configuration: latestConfiguration(s, settings.servers), servers: [...s.votes] }
+  const votes = { configuration: latestClusterConfiguration(s, settings.servers), servers: [...s.votes] }
   const wins = hasMajorityInConfiguration(votes.configuration, (name) => votes.servers.includes(name))
   ctx.note?.({ kind: 'voteCounted', voter, reply, votes, wins })
   if (wins) winElection(step, votes)
@@ -143,7 +147,7 @@ function winElection(step: RaftStepContext, cause: RaftElectionCause): void {
   if (s.role === 'precandidate') return startElection(step, cause)
   s.role = 'leader'
   s.leaderId = self
-  Object.assign(s, initialLeaderProgress(s, self, settings.servers))
+  Object.assign(s, initialNextAndMatchIndexes(s, self, settings.servers))
   ctx.note?.({ kind: 'becameLeader', term: s.currentTerm, cause, nextIndex: lastLogIndex(s) + 1 })
   if (settings.noop || s.campaign.noop) {
     appendLogEntry(s, { command: { do: 'noop' } })
@@ -158,7 +162,7 @@ function winElection(step: RaftStepContext, cause: RaftElectionCause): void {
  * Returns a new leader's `nextIndex` and `matchIndex`. The leader optimistically assumes that every log matches its
  * own, but has confirmed nothing.
  */
-export function initialLeaderProgress(
+export function initialNextAndMatchIndexes(
   s: RaftServerState,
   self: string,
   servers: readonly string[],

@@ -1,4 +1,4 @@
-import type { RaftLogUpdate, RaftStepContext } from '../facts.ts'
+import type { FollowerLogUpdateOutcome, RaftStepContext } from '../facts.ts'
 import { lastLogIndex, logEntriesBetween, logTermAt } from '../log.ts'
 import { concatLogs } from '../longLogs.ts'
 import type { RaftMessageOfKind, RaftServerState } from '../state.ts'
@@ -9,7 +9,7 @@ import { followLeader, updateTerm } from './termsAndTimers.ts'
  * Handles AppendEntries and InstallSnapshot, which both begin by checking the term. The numbered comments quote the
  * "receiver implementation" of AppendEntries in figure 2 of the paper.
  */
-export function onLeaderMessage(
+export function onAppendEntriesOrSnapshot(
   step: RaftStepContext,
   message: RaftMessageOfKind<'appendEntries' | 'installSnapshot'>,
   leaderId: string,
@@ -20,7 +20,7 @@ export function onLeaderMessage(
   const checksTerm = message.kind === 'installSnapshot' || settings.code.has('append.older')
   const isStale = checksTerm && message.term < s.currentTerm
   const isNewLeader = !isStale && s.leaderId !== leaderId
-  let update: RaftLogUpdate
+  let update: FollowerLogUpdateOutcome
   if (isStale) update = { outcome: 'staleTerm', index: lastLogIndex(s) }
   else {
     followLeader(step, leaderId)
@@ -43,7 +43,7 @@ export function onLeaderMessage(
 function appendEntries(
   step: RaftStepContext,
   { prevLogIndex, prevLogTerm, entries, leaderCommit }: RaftMessageOfKind<'appendEntries'>,
-): RaftLogUpdate {
+): FollowerLogUpdateOutcome {
   const { s, settings } = step
   const [oldLastIndex, oldCommitIndex] = [lastLogIndex(s), s.commitIndex]
   // Entries covered by a snapshot are committed, so they match the leader's entries.
@@ -71,7 +71,10 @@ function appendEntries(
   return { outcome: 'match', index, checksMatch, firstNewIndex, oldLastIndex, oldCommitIndex }
 }
 
-function installSnapshot(s: RaftServerState, { snapshot }: RaftMessageOfKind<'installSnapshot'>): RaftLogUpdate {
+function installSnapshot(
+  s: RaftServerState,
+  { snapshot }: RaftMessageOfKind<'installSnapshot'>,
+): FollowerLogUpdateOutcome {
   const index = snapshot.lastIncludedIndex
   if (index <= s.commitIndex) return { outcome: 'snapshotKnown', index }
   s.log = logTermAt(s, index) === snapshot.lastIncludedTerm ? logEntriesBetween(s, index) : Object.freeze([])

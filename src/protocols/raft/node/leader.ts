@@ -4,7 +4,7 @@ import {
   hasMajorityInConfiguration,
   lastLogIndex,
   lastLogTerm,
-  latestConfiguration,
+  latestClusterConfiguration,
   logTermAt,
 } from '../log.ts'
 import type { RaftMessageOfKind } from '../state.ts'
@@ -102,7 +102,7 @@ const storesEntry =
  * `commitIndex`.
  */
 function lastOnMajority(step: RaftStepContext, upTo: number): number {
-  const configuration = latestConfiguration(step.s, step.settings.servers)
+  const configuration = latestClusterConfiguration(step.s, step.settings.servers)
   let index = upTo
   while (index > step.s.commitIndex && !hasMajorityInConfiguration(configuration, storesEntry(step, index))) index--
   return index
@@ -125,7 +125,7 @@ function advanceCommitIndex(step: RaftStepContext, upTo: number): void {
     kind: 'replicasCounted',
     index,
     holders: {
-      configuration: latestConfiguration(s, settings.servers),
+      configuration: latestClusterConfiguration(s, settings.servers),
       servers: settings.servers.filter(storesEntry(step, index)),
     },
     isOnMajority,
@@ -158,7 +158,7 @@ export function processPendingLeaderWork(step: RaftStepContext): void {
 function serveReads(step: RaftStepContext): void {
   const { s, self, settings } = step
   if (s.reads.length === 0 || logTermAt(s, s.commitIndex) !== s.currentTerm) return
-  const configuration = latestConfiguration(s, settings.servers)
+  const configuration = latestClusterConfiguration(s, settings.servers)
   const isConfirmed = (round: number) =>
     !settings.code.has('serve.confirm') ||
     hasMajorityInConfiguration(configuration, (name) => name === self || (s.heardRound[name] ?? 0) >= round)

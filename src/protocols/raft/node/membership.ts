@@ -1,5 +1,5 @@
 import type { RaftBroadcastCause, RaftStepContext } from '../facts.ts'
-import { appendLogEntry, latestConfiguration, logTermAt } from '../log.ts'
+import { appendLogEntry, latestClusterConfiguration, logTermAt } from '../log.ts'
 import type { RaftClusterMembership } from '../state.ts'
 import { broadcastAppendEntries } from './replication.ts'
 import { isRequestApplied, replyToRaftClient } from './stateMachine.ts'
@@ -14,7 +14,7 @@ const isSame = (a: readonly string[], b: readonly string[]) => a.length === b.le
  */
 export function advanceMembershipChange(step: RaftStepContext): boolean {
   const { s, self, ctx, settings } = step
-  const { members, old, index } = latestConfiguration(s, settings.servers)
+  const { members, old, index } = latestClusterConfiguration(s, settings.servers)
   if (index > s.commitIndex) return false
   // A new leader must commit an entry of its own term before it changes the membership. Until then, an uncommitted
   // change by an earlier leader could still take effect.

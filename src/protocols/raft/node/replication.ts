@@ -1,5 +1,5 @@
 import type { RaftBroadcastCause, RaftStepContext } from '../facts.ts'
-import { latestConfiguration, logEntriesBetween, logTermAt, votersInConfiguration } from '../log.ts'
+import { latestClusterConfiguration, logEntriesBetween, logTermAt, votersInConfiguration } from '../log.ts'
 import type { RaftMessage } from '../state.ts'
 import { resetRaftServerTimer } from './termsAndTimers.ts'
 
@@ -8,9 +8,9 @@ import { resetRaftServerTimer } from './termsAndTimers.ts'
  * servers that are about to join.
  */
 function followersOf({ s, self, settings: { servers } }: RaftStepContext): string[] {
-  const latest = latestConfiguration(s, servers)
+  const latest = latestClusterConfiguration(s, servers)
   const leaving =
-    latest.index > s.commitIndex ? votersInConfiguration(latestConfiguration(s, servers, s.commitIndex)) : []
+    latest.index > s.commitIndex ? votersInConfiguration(latestClusterConfiguration(s, servers, s.commitIndex)) : []
   const wanted = [...votersInConfiguration(latest), ...leaving, ...(s.goal?.members ?? [])]
   return servers.filter((name) => name !== self && wanted.includes(name))
 }

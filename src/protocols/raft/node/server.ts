@@ -1,18 +1,18 @@
-import type { RaftContext, RaftNodeRole, RaftStepContext } from '../facts.ts'
+import type { RaftContext, RaftServerOrClientRole, RaftStepContext } from '../facts.ts'
 import { runStepAndRecordHistory } from '../historyVariables.ts'
 import type { RaftCommand, RaftMessage, RaftServerState, RaftSettings, RaftTimer } from '../state.ts'
-import { onElectionTimeout, onRequestPreVote, onRequestVote, onVoteReply } from './election.ts'
-import { onLeaderMessage } from './follower.ts'
+import { onElectionTimeout, onRequestPreVote, onRequestVote, onRequestVoteReply } from './election.ts'
+import { onAppendEntriesOrSnapshot } from './follower.ts'
 import { onAppendEntriesReply, onRaftClientRequest } from './leader.ts'
 import { replicateToFollower, sendLeaderHeartbeats } from './replication.ts'
 import { takeRaftSnapshot } from './stateMachine.ts'
-import { cancelLeaderAliveTimer, initialFollowerFields, resetRaftServerTimer } from './termsAndTimers.ts'
+import { cancelLeaderAliveTimer, fieldsResetOnBecomingFollower, resetRaftServerTimer } from './termsAndTimers.ts'
 
 /**
  * A Raft server (Ongaro and Ousterhout 2014). Section numbers in the Raft code refer to the extended version of the
  * paper.
  */
-export function raftServerRole(settings: RaftSettings): RaftNodeRole<RaftServerState> {
+export function createRaftServerRole(settings: RaftSettings): RaftServerOrClientRole<RaftServerState> {
   /** Runs one of Raft's rules, and then takes a snapshot if the rule has committed enough entries. */
   const run = (s: RaftServerState, ctx: RaftContext, rule: (step: RaftStepContext) => void) =>
     runStepAndRecordHistory(s, () => {
@@ -38,10 +38,10 @@ function onMessage(step: RaftStepContext, message: RaftMessage, from: string): v
       return onRequestPreVote(step, message, from)
     case 'vote':
     case 'preVote':
-      return onVoteReply(step, message, from)
+      return onRequestVoteReply(step, message, from)
     case 'appendEntries':
     case 'installSnapshot':
-      return onLeaderMessage(step, message, from)
+      return onAppendEntriesOrSnapshot(step, message, from)
     case 'appended':
       return onAppendEntriesReply(step, message, from)
     case 'request':
@@ -91,7 +91,7 @@ function onRecover(step: RaftStepContext): void {
   const { s, ctx, settings } = step
   if (s.isPaused) ctx.note?.({ kind: 'resumed', role: s.role, currentTerm: s.currentTerm })
   else {
-    Object.assign(s, initialFollowerFields(), {
+    Object.assign(s, fieldsResetOnBecomingFollower(), {
       commitIndex: s.snapshot.lastIncludedIndex,
       machine: s.snapshot.machine,
     })

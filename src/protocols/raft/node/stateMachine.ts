@@ -1,5 +1,5 @@
 import type { RaftStepContext } from '../facts.ts'
-import { latestConfiguration, logEntriesBetween, logTermAt } from '../log.ts'
+import { latestClusterConfiguration, logEntriesBetween, logTermAt } from '../log.ts'
 import { concatLogs } from '../longLogs.ts'
 import type { RaftLogEntry, RaftRequestId, RaftStateMachine } from '../state.ts'
 
@@ -57,7 +57,7 @@ export function takeRaftSnapshot({ s, ctx, settings }: RaftStepContext): void {
   const { commitIndex, snapshot } = s
   const lastIncludedTerm = logTermAt(s, commitIndex)
   if (lastIncludedTerm === undefined || commitIndex === snapshot.lastIncludedIndex) return
-  const { index, ...configuration } = latestConfiguration(s, settings.servers, commitIndex)
+  const { index, ...configuration } = latestClusterConfiguration(s, settings.servers, commitIndex)
   const covers = concatLogs(snapshot.covers, logEntriesBetween(s, 0, commitIndex))
   s.log = logEntriesBetween(s, commitIndex)
   s.snapshot = Object.freeze({

@@ -1,4 +1,4 @@
-import { fromMilliseconds } from '../../../engine/kernel/time.ts'
+import { millisecondsToMicroseconds } from '../../../engine/kernel/time.ts'
 import type { RaftStepContext, RaftTermChange } from '../facts.ts'
 import type { RaftMessage, RaftServerState } from '../state.ts'
 
@@ -11,9 +11,9 @@ export function resetRaftServerTimer({
   if (s.timer !== null) ctx.cancelTimer(s.timer)
   if (s.isHeld) s.timer = null
   else if (s.role === 'leader')
-    s.timer = ctx.setTimer({ kind: 'heartbeat' }, fromMilliseconds(heartbeat_ms), 'background')
+    s.timer = ctx.setTimer({ kind: 'heartbeat' }, millisecondsToMicroseconds(heartbeat_ms), 'background')
   else {
-    const timeout_us = fromMilliseconds(timeout_ms) + ctx.choose(fromMilliseconds(spread_ms) + 1)
+    const timeout_us = millisecondsToMicroseconds(timeout_ms) + ctx.choose(millisecondsToMicroseconds(spread_ms) + 1)
     s.timer = ctx.setTimer({ kind: 'election' }, timeout_us, 'background')
   }
 }
@@ -27,7 +27,7 @@ export function cancelLeaderAliveTimer({ s, ctx }: RaftStepContext): void {
  * Returns the state fields that a server resets when it becomes a follower. Most are used only by candidates and
  * leaders.
  */
-export const initialFollowerFields = () =>
+export const fieldsResetOnBecomingFollower = () =>
   ({
     role: 'follower',
     leaderId: null,
@@ -43,7 +43,7 @@ export const initialFollowerFields = () =>
 
 export function becomeFollower(step: RaftStepContext): void {
   const wasLeader = step.s.role === 'leader'
-  Object.assign(step.s, initialFollowerFields())
+  Object.assign(step.s, fieldsResetOnBecomingFollower())
   if (!wasLeader) return
   resetRaftServerTimer(step)
   step.ctx.note?.({ kind: 'steppedDown' })
@@ -76,5 +76,5 @@ export function followLeader(step: RaftStepContext, leaderId: string): void {
   resetRaftServerTimer(step)
   if (!settings.preVote || s.isHeld) return
   cancelLeaderAliveTimer(step)
-  s.loyalty = ctx.setTimer({ kind: 'loyalty' }, fromMilliseconds(settings.timeout_ms), 'background')
+  s.loyalty = ctx.setTimer({ kind: 'loyalty' }, millisecondsToMicroseconds(settings.timeout_ms), 'background')
 }

@@ -4,7 +4,7 @@ import type { SparkHandlerContext } from '../messages.ts'
 import { type SparkSettings, sparkTaskDuration } from '../settings.ts'
 import {
   addSparkWarnings,
-  type ExecutorLocation,
+  type ExecutorProcessId,
   findCachedInputOfTask,
   type LaunchedTask,
   rddBlockId,
@@ -138,7 +138,7 @@ export function handleTaskCompletion(state: SparkDriverState, outcome: TaskOutco
 /** Forgets the executor's cached partitions and shuffle files. `submitStage` then finds that they are missing. */
 export function handleExecutorLost(
   state: SparkDriverState,
-  { executor, incarnation }: ExecutorLocation,
+  { executor, incarnation }: ExecutorProcessId,
   ctx: SparkHandlerContext,
 ): void {
   const tracked = state.executors[executor] as TrackedExecutor

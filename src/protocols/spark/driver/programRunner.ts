@@ -1,19 +1,19 @@
-import { fromMilliseconds } from '../../../engine/kernel/time.ts'
+import { millisecondsToMicroseconds } from '../../../engine/kernel/time.ts'
 import type { SparkHandlerContext } from '../messages.ts'
 import { choosePartitionsOfJob } from '../program/actions.ts'
 import { runSparkProgram } from '../program/programSandbox.ts'
-import { computeWithSparkCache, describePausedSparkProgram, identifySparkRecords } from '../program/resultCache.ts'
+import { cacheKeyOfSparkRecords, computeWithSparkCache, getLineageAndNextAction } from '../program/resultCache.ts'
 import type { Rdd, RddAction } from '../program/types.ts'
-import { chargeSparkWork, SPARK_SIMULATION_WORK } from '../program/workBudget.ts'
+import { chargeSparkWork, SPARK_SIMULATION_WORK_COSTS } from '../program/workBudget.ts'
 import { type SparkSettings, sparkRunBudgetOf } from '../settings.ts'
 import { addSparkWarnings, type SparkDriverState, type SparkStage, type SparkTask } from '../state.ts'
 import { findRunnableStages, runningSparkTasks, submitStages } from './dagScheduler.ts'
 import { countNeededStages, createJobStages, stagesOfSparkJob } from './stages.ts'
 
 /** The time between two steps of the program. It only keeps the steps apart on the timeline. */
-const PROGRAM_STEP_us = fromMilliseconds(100)
+const PROGRAM_STEP_us = millisecondsToMicroseconds(100)
 
-const pausedProgramOf = ({ program, results }: SparkDriverState) => describePausedSparkProgram(program, results)
+const pausedProgramOf = ({ program, results }: SparkDriverState) => getLineageAndNextAction(program, results)
 
 function nextJobPartitions(state: SparkDriverState): number[] {
   const action = pausedProgramOf(state).action as RddAction
@@ -58,7 +58,7 @@ export function stepSparkProgram(state: SparkDriverState, settings: SparkSetting
   const partitions = nextJobPartitions(state)
   if (partitions.length === 0) return finishAction(state, settings, ctx)
   const job = createJobStages(state, pausedProgramOf(state).action as RddAction, partitions)
-  const stageWork = SPARK_SIMULATION_WORK.perStage * stagesOfSparkJob(state, job).length
+  const stageWork = SPARK_SIMULATION_WORK_COSTS.perStage * stagesOfSparkJob(state, job).length
   chargeSparkWork(sparkRunBudgetOf(settings, ctx), stageWork, job.action.line)
   state.jobs.push(job)
   state.activeJob = job
@@ -100,7 +100,7 @@ function finishAction(state: SparkDriverState, settings: SparkSettings, ctx: Spa
   const budget = sparkRunBudgetOf(settings, ctx)
   // Integer keys are listed in ascending order, so the order in which the tasks finished does not matter.
   const taskResults = Object.values(state.taskResults)
-  const key = ['merge', results.map(identifySparkRecords), taskResults.map(identifySparkRecords)]
+  const key = ['merge', results.map(cacheKeyOfSparkRecords), taskResults.map(cacheKeyOfSparkRecords)]
   const { outputs, warnings } = computeWithSparkCache(program, key, budget, () => {
     const paused = runSparkProgram(program, results, budget)
     return { outputs: [paused.mergeTaskResults(taskResults)] as const, warnings: paused.warnings }

@@ -1,4 +1,4 @@
-import { fromSeconds } from '../../../engine/kernel/time.ts'
+import { secondsToMicroseconds } from '../../../engine/kernel/time.ts'
 import type { SparkHandlerContext, SparkRole } from '../messages.ts'
 import type { SparkProgram } from '../program/types.ts'
 import type { SparkSettings } from '../settings.ts'
@@ -6,7 +6,7 @@ import type { SparkDriverState, SparkTask, TrackedExecutor } from '../state.ts'
 import { failSparkProgram, handleExecutorLost, handleTaskCompletion } from './dagScheduler.ts'
 import { continueSparkJob, resumeSparkProgram, stepSparkProgram } from './programRunner.ts'
 
-const PROBE_INTERVAL_us = fromSeconds(10)
+const PROBE_INTERVAL_us = secondsToMicroseconds(10)
 
 const createApplicationState = () => ({
   failure: null,

@@ -1,6 +1,6 @@
 import type { Rdd } from '../program/types.ts'
 import {
-  type PlannedPartition,
+  type PartitionToCompute,
   rddBlockId,
   type SparkDriverState,
   type SparkStage,
@@ -14,7 +14,7 @@ export type SparkTaskPlan = Pick<SparkTask, 'computes' | 'inputs'>
 
 /** Follows the lineage of one partition back to the input file, to cached partitions or to shuffle files. */
 export function planSparkTask(state: SparkDriverState, stage: SparkStage, taskPartition: number): SparkTaskPlan {
-  const computes: PlannedPartition[] = []
+  const computes: PartitionToCompute[] = []
   const inputs: TaskInput[] = []
   const visited = new Set<string>()
   const read = (executor: string, input: Omit<TaskInput, 'executor' | 'incarnation'>): void => {

@@ -1,9 +1,9 @@
 import type { SandboxWorkBudget } from '../../../sandbox/failures.ts'
 import { PARTITION_FILE_OVERHEAD_BYTES } from '../../hadoopSizes.ts'
 import { runSparkProgram } from '../program/programSandbox.ts'
-import { computeWithSparkCache, identifySparkRecords } from '../program/resultCache.ts'
+import { cacheKeyOfSparkRecords, computeWithSparkCache } from '../program/resultCache.ts'
 import type { Rdd, SparkProgram, SparkRecords } from '../program/types.ts'
-import { chargeSparkWork, SPARK_SIMULATION_WORK } from '../program/workBudget.ts'
+import { chargeSparkWork, SPARK_SIMULATION_WORK_COSTS } from '../program/workBudget.ts'
 import {
   type RecordSample,
   type RunningSparkTask,
@@ -33,9 +33,9 @@ export function computeSparkTask(
   const { results, rdd, partition, shuffle, computes, inputs } = task
   // The cache key omits the executors and the attempt number, because these do not affect the task's records.
   const key = [
-    ['task', results.map(identifySparkRecords), rdd, partition, shuffle],
+    ['task', results.map(cacheKeyOfSparkRecords), rdd, partition, shuffle],
     computes.map((item) => [item.rdd, item.partition, item.isCached]),
-    inputs.map(({ id, block }, i) => [id, block, identifySparkRecords(fetched[i] as SparkRecords)]),
+    inputs.map(({ id, block }, i) => [id, block, cacheKeyOfSparkRecords(fetched[i] as SparkRecords)]),
   ]
   const { outputs, warnings, ...sizes } = computeWithSparkCache(program, key, runBudget, () =>
     computeOutputs(task, fetched, program, runBudget),
@@ -60,7 +60,7 @@ function computeOutputs(
   runBudget: SandboxWorkBudget,
 ) {
   const paused = runSparkProgram(program, task.results, runBudget)
-  const { perTask, perTaskItem, perRecord, perResultCharacter } = SPARK_SIMULATION_WORK
+  const { perTask, perTaskItem, perRecord, perResultCharacter } = SPARK_SIMULATION_WORK_COSTS
   const items = task.inputs.length + task.computes.length
   const taskWork = perTask + perTaskItem * items + perResultCharacter * paused.resultCharacters
   chargeSparkWork(runBudget, taskWork, paused.action?.line)

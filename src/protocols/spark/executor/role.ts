@@ -1,7 +1,7 @@
 import type { Address } from '../../../engine/kernel/role.ts'
 import type { FetchFailureCause } from '../facts.ts'
 import type { SparkHandlerContext, SparkRole } from '../messages.ts'
-import { describePausedSparkProgram } from '../program/resultCache.ts'
+import { getLineageAndNextAction } from '../program/resultCache.ts'
 import type { SparkProgram, SparkRecords } from '../program/types.ts'
 import { type SparkSettings, sparkRunBudgetOf, sparkTaskDuration } from '../settings.ts'
 import {
@@ -26,7 +26,7 @@ export function createSparkExecutorState(): SparkExecutorState {
 }
 
 export function createSparkExecutorRole(program: SparkProgram, settings: SparkSettings): SparkRole<SparkExecutorState> {
-  const lineageOf = ({ results }: SparkTask) => describePausedSparkProgram(program, results).rdds
+  const lineageOf = ({ results }: SparkTask) => getLineageAndNextAction(program, results).rdds
 
   function handleLaunch(state: SparkExecutorState, task: SparkTask, ctx: SparkHandlerContext): void {
     if (task.incarnation !== state.incarnation) {

@@ -18,12 +18,12 @@ import {
 } from '../../../sandbox/limits.ts'
 import { explainPastedCode } from '../../../sandbox/pastedCode.ts'
 import { SPARK_PROGRAM_LIMITS } from './limits.ts'
-import type { RddCall } from './lineage.ts'
+import type { RecordedTransformationCall } from './lineage.ts'
 import { SPARK_PROGRAM_FILE_NAME, SPARK_SETUP_SCRIPT } from './setupScript.ts'
-import { type CheckedSource, checkSparkSource } from './source/checkedSource.ts'
+import { checkSparkSource, type InstrumentedSparkProgram } from './source/checkedSource.ts'
 import { adviseOnProgramError } from './source/errorAdvice.ts'
 import type { Rdd, RddAction, SparkRecords, SparkWarning } from './types.ts'
-import { remainingQuickWork, spendQuickWork } from './workBudget.ts'
+import { chargeMainThreadWork, remainingMainThreadWork } from './workBudget.ts'
 
 /**
  * The interpreter checks for interrupts only occasionally. These extra units of work let it run until the next check.
@@ -37,7 +37,7 @@ const QUICK_WORK = { perReplay: 2_000_000, perCall: 20_000 } as const
 const { memoryBytes, workPerCall } = SPARK_PROGRAM_LIMITS
 
 export interface PausedSparkProgram {
-  readonly calls: readonly RddCall[]
+  readonly calls: readonly RecordedTransformationCall[]
   readonly action: RddAction | null
   readonly source: string
   readonly warnings: readonly SparkWarning[]
@@ -59,7 +59,7 @@ export class SparkInterpreter {
   readonly #withoutProgram: SandboxSnapshot
   #isPausing = false
   #isInDriverCode = false
-  #checked: (CheckedSource & { readonly source: string }) | undefined
+  #checked: (InstrumentedSparkProgram & { readonly source: string }) | undefined
 
   static async load(): Promise<SparkInterpreter> {
     return new SparkInterpreter(await loadInterpreter(''))
@@ -73,7 +73,7 @@ export class SparkInterpreter {
     // whereas running out of fuel reports only the line of the latest function call.
     const isNearLimit = () =>
       this.#isInDriverCode &&
-      remainingQuickWork() === Number.POSITIVE_INFINITY &&
+      remainingMainThreadWork() === Number.POSITIVE_INFINITY &&
       interpreter.fuel() < INTERRUPT_RESERVE
     context.runtime.setInterruptHandler(() => this.#isPausing || isNearLimit())
     const requestInterrupt = context.newFunction('requestInterrupt', () => {
@@ -90,7 +90,7 @@ export class SparkInterpreter {
   /** Runs the program from its start. Its first actions return the given results, and the next action pauses it. */
   runToNextAction(source: string, resultsJson: string): PausedSparkProgram {
     const { context } = this.#interpreter
-    spendQuickWork(QUICK_WORK.perReplay)
+    chargeMainThreadWork(QUICK_WORK.perReplay)
     if (this.#checked?.source !== source) this.#checked = { ...checkSparkSource(source), source }
     const { code, variableNames, nextLoopLine, toSourceColumn, warnings } = this.#checked
     const toError: SandboxErrorFactory = (failure) => {
@@ -117,7 +117,7 @@ export class SparkInterpreter {
       return this.#enter('describe', 'null')
     })
     const description = parseSandboxReply(reply, toError) as {
-      calls: WithStack<RddCall>[]
+      calls: WithStack<RecordedTransformationCall>[]
       action?: WithStack<RddAction>
       warnings: WithStack<SparkWarning>[]
     }
@@ -143,7 +143,7 @@ export class SparkInterpreter {
     mode: SparkFunctionMode,
     items: SparkRecords,
   ): { output: SparkRecords; warnings: SparkWarning[]; work: number } {
-    spendQuickWork(QUICK_WORK.perCall)
+    chargeMainThreadWork(QUICK_WORK.perCall)
     const json = JSON.stringify([mode, 'id' in owner ? owner.id : null, items])
     const toError = (failure: SandboxFailure) =>
       toSparkCodeError(failure, source, `in the function passed to ${owner.operation}`, owner.line)
@@ -161,20 +161,20 @@ export class SparkInterpreter {
   }
 
   /**
-   * Runs `work` within the budget. Inside `finishesQuickly`, a smaller limit applies. Exceeding that limit is not an
+   * Runs `work` within the budget. Inside `runWithinMainThreadLimit`, a smaller limit applies. Exceeding that limit is not an
    * error in the program: it only makes a Web Worker run the program with the full budget.
    */
   #runWithinLimits(budget: SandboxWorkBudget, toError: SandboxErrorFactory, work: () => string): string {
-    const allowed = remainingQuickWork()
+    const allowed = remainingMainThreadWork()
     if (allowed >= budget.remaining) return runWithinSandboxLimits(this.#interpreter, budget, toError, work)
     const quick = { remaining: allowed }
     const giveUp: SandboxErrorFactory = (failure) => {
-      spendQuickWork(allowed + 1)
+      chargeMainThreadWork(allowed + 1)
       return toError(failure)
     }
     const reply = runWithinSandboxLimits(this.#interpreter, quick, giveUp, work)
     budget.remaining -= allowed - quick.remaining
-    spendQuickWork(allowed - quick.remaining)
+    chargeMainThreadWork(allowed - quick.remaining)
     return reply
   }
 }

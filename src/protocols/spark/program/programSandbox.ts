@@ -8,10 +8,15 @@ import { applyActionToPartition, choosePartitionsOfJob, mergeActionResults } fro
 import { SPARK_PROGRAM_LIMITS } from './limits.ts'
 import { buildLineage } from './lineage.ts'
 import type { PausedSparkProgram } from './programInterpreter.ts'
-import { checkRecordLimits, divideIntoBuckets, type SparkFunctionRunner, transformRecords } from './transformations.ts'
+import {
+  checkRecordLimits,
+  type SparkFunctionRunner,
+  splitIntoShuffleBuckets,
+  transformRecords,
+} from './transformations.ts'
 import type { Rdd, RddAction, SparkProgram, SparkProgramState, SparkRecords } from './types.ts'
 import { isSameSparkProgram } from './types.ts'
-import { chargeSparkWork, spendQuickWork } from './workBudget.ts'
+import { chargeMainThreadWork, chargeSparkWork } from './workBudget.ts'
 
 /**
  * The cache is small, because each paused program holds a snapshot of the interpreter's memory, usually about 0.5 MB.
@@ -62,7 +67,7 @@ export function runSparkProgram(
   const checkSize = <T>(owner: Rdd | RddAction, value: T): T => {
     const characters = JSON.stringify(value).length
     checkRecordLimits(owner, Array.isArray(value) ? value.length : 1, characters)
-    spendQuickWork(HOST_WORK.perCharacter * characters)
+    chargeMainThreadWork(HOST_WORK.perCharacter * characters)
     charge(owner, HOST_WORK.perPartition + HOST_WORK.perCharacter * characters)
     return value
   }
@@ -83,7 +88,7 @@ export function runSparkProgram(
         dependencies.some((dependency) => dependency.kind === 'shuffle' && dependency.shuffle === shuffle),
       ) as Rdd
       const partitionerOwner = rdds[child.partitionFunction ?? child.id] as Rdd
-      return checkSize(child, divideIntoBuckets(child, records, runnerOf(child), runnerOf(partitionerOwner)))
+      return checkSize(child, splitIntoShuffleBuckets(child, records, runnerOf(child), runnerOf(partitionerOwner)))
     },
     nextJobPartitions: (taskResults) =>
       choosePartitionsOfJob(pending, (rdds[pending.rdd] as Rdd).partitions, taskResults),

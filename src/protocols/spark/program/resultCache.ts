@@ -59,7 +59,7 @@ export function storeSparkCacheEntry(program: SparkProgram, entry: SparkCacheEnt
 }
 
 /** Returns a string that stands for these records in a cache key. Equal strings mean equal records. */
-export const identifySparkRecords = (records: SparkRecord): string =>
+export const cacheKeyOfSparkRecords = (records: SparkRecord): string =>
   origins.get(records as object) ?? JSON.stringify(records)
 
 /**
@@ -97,11 +97,11 @@ export function computeWithSparkCache<T extends object>(
 }
 
 /** The lineage and the next action of the program, after its first actions have returned `results`. */
-export function describePausedSparkProgram(
+export function getLineageAndNextAction(
   program: SparkProgram,
   results: SparkRecords,
 ): Pick<SparkProgramState, 'rdds' | 'action' | 'replayWork' | 'warnings'> {
-  return computeWithSparkCache(program, ['pause', results.map(identifySparkRecords)], undefined, () => {
+  return computeWithSparkCache(program, ['pause', results.map(cacheKeyOfSparkRecords)], undefined, () => {
     const { rdds, action, replayWork, warnings } = runSparkProgram(program, results)
     return { rdds, action, replayWork, warnings }
   })

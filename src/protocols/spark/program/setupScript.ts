@@ -1,7 +1,7 @@
 import { SANDBOX_FAILURE_SCRIPT, SANDBOX_FREEZE_SCRIPT } from '../../../sandbox/guardScripts.ts'
 import { SANDBOX_JSON_SCRIPT } from '../../../sandbox/jsonScript.ts'
 import { SPARK_PROGRAM_LIMITS } from './limits.ts'
-import { PRINT_ADVICE } from './source/errorAdvice.ts'
+import { ADVICE_ON_PRINT_CALLS } from './source/errorAdvice.ts'
 import { VALUE_CHECKS_SCRIPT } from './source/valueChecksScript.ts'
 
 /** The name of the user's program in stack traces. */
@@ -240,7 +240,7 @@ ${SANDBOX_FAILURE_SCRIPT}${SANDBOX_FREEZE_SCRIPT}${SANDBOX_JSON_SCRIPT}${TASK_SC
 const REPEATABLE = 'A lost partition is recomputed, so the program must give the same records every time.'
 deny(Math, ['random'], REPEATABLE, 'Math.')
 deny(globalThis, ['Date', 'performance'], REPEATABLE)
-deny(globalThis, ['console'], '${PRINT_ADVICE}')
+deny(globalThis, ['console'], '${ADVICE_ON_PRINT_CALLS}')
 deny(globalThis, ['setTimeout', 'Promise', 'Proxy', 'fetch', 'require'])
 // The built-in objects are frozen, because this script calls them. The global object is not, because it holds the
 // program's functions.

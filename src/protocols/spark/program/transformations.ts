@@ -54,7 +54,7 @@ export function transformRecords(rdd: Rdd, inputs: readonly SparkRecords[], run:
  * The map side of a shuffle: divides records into one bucket for each partition of `child`. As in PySpark, the result
  * of a custom partition function is taken modulo the number of partitions.
  */
-export function divideIntoBuckets(
+export function splitIntoShuffleBuckets(
   child: Rdd,
   records: SparkRecords,
   run: SparkFunctionRunner,

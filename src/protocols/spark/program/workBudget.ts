@@ -9,7 +9,7 @@ import { MAX_WORK_UNITS_ON_MAIN_THREAD } from '../../../sandbox/limits.ts'
 const MAX_TOTAL_WORK = 800_000_000
 
 /** The work that is charged for simulating the cluster, outside the sandbox. */
-export const SPARK_SIMULATION_WORK = {
+export const SPARK_SIMULATION_WORK_COSTS = {
   perStage: 200_000,
   perTask: 250_000,
   /** For each partition that a task computes, and each block that it reads. */
@@ -32,21 +32,21 @@ export function chargeSparkWork(budget: SandboxWorkBudget, work: number, line: n
     )
 }
 
-/** Thrown to abort the task of `finishesQuickly` when it has used too much work. */
+/** Thrown to abort the task of `runWithinMainThreadLimit` when it has used too much work. */
 class QuickWorkExceeded extends Error {}
 
 let quickWork = Number.POSITIVE_INFINITY
 
-/** The work that is still allowed inside `finishesQuickly`. Elsewhere it is infinite. */
-export const remainingQuickWork = (): number => quickWork
+/** The work that is still allowed inside `runWithinMainThreadLimit`. Elsewhere it is infinite. */
+export const remainingMainThreadWork = (): number => quickWork
 
-export function spendQuickWork(work: number): void {
+export function chargeMainThreadWork(work: number): void {
   quickWork -= work
   if (quickWork < 0) throw new QuickWorkExceeded()
 }
 
 /** Runs `task`, but stops it and returns false before it would block the page noticeably. */
-export function finishesQuickly(task: () => void): boolean {
+export function runWithinMainThreadLimit(task: () => void): boolean {
   quickWork = MAX_WORK_UNITS_ON_MAIN_THREAD
   try {
     task()

@@ -1,6 +1,6 @@
 import {
   createAtomicAddAccess,
-  createFixedAccess,
+  createFixedMemoryAccess,
   createSynchronizationCallLine,
   LOCK_MUTEX_LINE,
   numberedThreadNames,
@@ -48,12 +48,12 @@ export const conditionVariableProgram: ThreadProgram = {
         lock: LOCK_MUTEX_LINE,
         look: {
           text: `${variant} items ≤ 0`,
-          access: createFixedAccess('read', 'items'),
+          access: createFixedMemoryAccess('read', 'items'),
           test: { holds: (_, { value }) => value <= 0, otherwise: 'take' },
         },
         wait: {
           text: '  wait(filled, m)',
-          access: createFixedAccess('wait', 'filled'),
+          access: createFixedMemoryAccess('wait', 'filled'),
           goto: variant === 'while' ? 'look' : 'take',
         },
         take: {

@@ -1,5 +1,5 @@
 import {
-  createFixedAccess,
+  createFixedMemoryAccess,
   LOCK_MUTEX_LINE,
   numberedThreadNames,
   type ThreadProgram,
@@ -30,7 +30,11 @@ export const workQueueProgram: ThreadProgram = {
       threads: numberedThreadNames('W', threads),
       lines: {
         lock: variant === 'lock' && LOCK_MUTEX_LINE,
-        read: { text: 'j = next', access: createFixedAccess('read', 'next'), sets: (_, { value }) => ({ j: value }) },
+        read: {
+          text: 'j = next',
+          access: createFixedMemoryAccess('read', 'next'),
+          sets: (_, { value }) => ({ j: value }),
+        },
         write: { text: 'next = j + 1', access: ({ locals: { j = 0 } }) => ({ op: 'write', on: 'next', value: j + 1 }) },
         unlock: variant === 'lock' && UNLOCK_MUTEX_LINE,
         look: {

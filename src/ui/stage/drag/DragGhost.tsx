@@ -1,5 +1,5 @@
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
-import { ORIGIN_POINT, type Point, rectAround } from '../../../scene/graphics/geometry.ts'
+import { ORIGIN_POINT, type Point, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
 import styles from './DragGhost.module.css'
 
 interface DragPreviewLabelProps {
@@ -15,7 +15,7 @@ export function DragPreviewLabel({ at, text, zoom, height = 28, isLost = false }
   const width = Math.max(height, estimateTextWidth(` ${text} `, 15, 'code'))
   return (
     <g className={`${styles.tag} ${isLost ? styles.lost : ''}`} transform={`translate(${at.x} ${at.y}) scale(${zoom})`}>
-      <rect {...rectAround(ORIGIN_POINT, width, height)} rx={height / 2} strokeWidth={2.25} strokeDasharray="5 3" />
+      <rect {...rectCenteredAt(ORIGIN_POINT, width, height)} rx={height / 2} strokeWidth={2.25} strokeDasharray="5 3" />
       <text fontSize={15} dy="0.34em">
         {text}
       </text>
@@ -37,5 +37,7 @@ interface DropTargetOutlineProps {
 
 /** An outline around the item that the drop would affect. */
 export function DropTargetOutline({ at, width, height = width, zoom }: DropTargetOutlineProps) {
-  return <rect className={styles.line} {...rectAround(at, width, height)} rx={height / 2} strokeWidth={2.5 * zoom} />
+  return (
+    <rect className={styles.line} {...rectCenteredAt(at, width, height)} rx={height / 2} strokeWidth={2.5 * zoom} />
+  )
 }

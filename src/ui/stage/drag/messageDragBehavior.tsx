@@ -1,15 +1,15 @@
 import { least, range } from 'd3-array'
 import type { MessageId } from '../../../engine/kernel/instruction.ts'
 import { distance, type Point, pointAtDistanceBeforeEnd } from '../../../scene/graphics/geometry.ts'
-import type { DrawnMessage } from '../../../scene/graphics/messagePlacement.ts'
-import { pointOnTravelPath, type TravelPath } from '../../../scene/graphics/travelPath.ts'
+import type { MessageDrawingModel } from '../../../scene/graphics/messagePlacement.ts'
+import { type MessageTravelPath, pointOnTravelPath } from '../../../scene/graphics/travelPath.ts'
 import type { DragGesture } from '../../../store/dragStore.ts'
 import type { LoadedRun } from '../../../store/session/openRun.ts'
 import { DragPreviewLabel, DropTargetOutline } from './DragGhost.tsx'
 import type { DragBehavior } from './dragBehavior.ts'
 import { listMessageDragDestinations, type MessageDragDestination, previewMessageDrag } from './messageDropTargets.ts'
 
-type Drawn = DrawnMessage<TravelPath>
+type Drawn = MessageDrawingModel<MessageTravelPath>
 
 /**
  * Distances in pixels before zoom.

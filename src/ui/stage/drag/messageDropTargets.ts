@@ -1,6 +1,12 @@
 import type { MessageId } from '../../../engine/kernel/instruction.ts'
-import { changedValueInSentence, errorInSentence, messageInSentence, nodeInSentence, say } from '../../../narration/sentence.ts'
 import type { MessageRecord } from '../../../engine/record/step.ts'
+import {
+  changedValueInSentence,
+  errorInSentence,
+  messageInSentence,
+  nodeInSentence,
+  say,
+} from '../../../narration/sentence.ts'
 import { validateChallengeActions } from '../../../store/session/allowedMoves.ts'
 import type { LoadedRun } from '../../../store/session/openRun.ts'
 import { compareMessageArrival } from '../../../store/session/userEdits.ts'

@@ -3,7 +3,7 @@ import { type D3ZoomEvent, type ZoomBehavior, zoom, zoomIdentity, zoomTransform 
 import { type RefObject, useLayoutEffect, useRef } from 'react'
 import { type Camera, DEFAULT_CAMERA, isPointInBounds, viewportBounds } from '../../../scene/graphics/camera.ts'
 import type { Point } from '../../../scene/graphics/geometry.ts'
-import { type CameraControls, useCamera } from '../../../store/cameraStore.ts'
+import { useCamera, type ZoomAndPanControls } from '../../../store/cameraStore.ts'
 import type { ElementSize } from '../../hooks/useElementSize.ts'
 
 /**
@@ -128,7 +128,7 @@ function createCameraControls(
   behavior: StageZoomBehavior,
   size: ElementSize,
   anchor: StageCameraOptions<unknown>['anchor'],
-): CameraControls {
+): ZoomAndPanControls {
   const target = select(element)
   const isVisible = ({ x, y }: Point, margin: number) => {
     const [left, top] = zoomTransform(element).apply([x, y])

@@ -1,4 +1,4 @@
-import { SHOW_UNTIL_NAVIGATION, showInfoNotice } from '../../../store/notices.ts'
+import { NOTICE_UNTIL_PAGE_CHANGES, showInfoNotice } from '../../../store/notices.ts'
 import { stopPlayback } from '../../../store/player/player.ts'
 import { mainSession } from '../../../store/session/session.ts'
 import type { UndoEntry } from '../../../store/session/undoHistory.ts'
@@ -26,5 +26,5 @@ function applyAndNotify(verb: string, move: () => UndoEntry | undefined): void {
   const entry = move()
   if (entry === undefined) return
   const title = `${verb}: ${describeUndoEntry(entry)}`
-  showInfoNotice(title, [], SHOW_UNTIL_NAVIGATION)
+  showInfoNotice(title, [], NOTICE_UNTIL_PAGE_CHANGES)
 }

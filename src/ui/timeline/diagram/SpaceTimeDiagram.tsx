@@ -2,13 +2,13 @@ import { memo, use, useId, useRef } from 'react'
 import type { MessageId } from '../../../engine/kernel/instruction.ts'
 import type { Address } from '../../../engine/kernel/role.ts'
 import { isSameData } from '../../../engine/record/difference.ts'
-import { crossPath, ORIGIN_POINT } from '../../../scene/graphics/geometry.ts'
+import { createCrossMarkSvgPath, ORIGIN_POINT } from '../../../scene/graphics/geometry.ts'
 import type { GanttBarShape } from '../../../scene/timeline/gantt.ts'
 import type { VisibleLanes } from '../../../scene/timeline/laneFolding.ts'
-import type { EventMarker, MessageArrow, TimeRelativeToCursor } from '../../../scene/timeline/spaceTimeLayout.ts'
+import type { EventMarker, MessageArrow, PastNowOrFuture } from '../../../scene/timeline/spaceTimeLayout.ts'
 import {
+  classifyMessageAsPastOrFuture,
   laneOfNode,
-  messageTimeRelativeToCursor,
   pointOnMessageArrow,
   type SpaceTimeLayout,
   type StepInvolvingFollowedWord,
@@ -24,15 +24,15 @@ import { TimelineLaneProviderContext } from '../../narration/useNodeChipStyle.ts
 import type { PlayheadPosition } from '../scrubber/playhead.ts'
 import { getPlaybackPosition, getSliderThumbPosition, usePlayheadAnimation } from '../scrubber/playhead.ts'
 import { DiagramLaneNames, DiagramLanes } from './DiagramLanes.tsx'
-import { FollowedWordTrail } from './FollowedWordTrail.tsx'
+import { FollowedWordTimelineMarkers } from './FollowedWordTimelineMarkers.tsx'
 import { GanttBars } from './GanttBars.tsx'
 import { PlayheadClipPath } from './PlayheadClipPath.tsx'
 import styles from './SpaceTimeDiagram.module.css'
-import type { DiagramHover } from './useDiagramHover.ts'
+import type { SpaceTimeDiagramHoverState } from './useDiagramHover.ts'
 
 type MessageProps = {
   message: Pick<MessageArrow, 'id' | 'lost' | 'line' | 'head'>
-  tense: TimeRelativeToCursor
+  tense: PastNowOrFuture
   highlighted: boolean
 }
 
@@ -68,7 +68,7 @@ const DiagramEvent = memo(function DiagramEvent({ event, scale, past, highlighte
       data-highlighted={highlighted || undefined}
     >
       {glyph === 'cross' ? (
-        <path className={styles.cross} d={crossPath(ORIGIN_POINT, 4.5 * scale)} />
+        <path className={styles.cross} d={createCrossMarkSvgPath(ORIGIN_POINT, 4.5 * scale)} />
       ) : (
         <circle r={(glyph === 'dot' && !changed ? 3.4 : 5) * scale} />
       )}
@@ -89,7 +89,7 @@ interface SpaceTimeDiagramProps {
   touches: readonly StepInvolvingFollowedWord[]
   shown: VisibleLanes
   rows: TimelineRowPositions
-  hover: DiagramHover
+  hover: SpaceTimeDiagramHoverState
   hint: boolean
 }
 
@@ -102,7 +102,7 @@ export function SpaceTimeDiagram(props: SpaceTimeDiagramProps) {
   const hoveredMessage = useView((view) => view.hoveredMessage)
   const marked = useView((view) => view.markedMessages)
 
-  const inFlight = layout.messages.filter((message) => messageTimeRelativeToCursor(message, cursor) === 'now')
+  const inFlight = layout.messages.filter((message) => classifyMessageAsPastOrFuture(message, cursor) === 'now')
   const tones = new Map(visibleMessages(frame).map(({ record, look }) => [record.id, look.tone]))
   const playhead = { axis, ...getPlaybackPosition(opened) }
   const { top, bottom } = rows.lanes
@@ -133,7 +133,7 @@ export function SpaceTimeDiagram(props: SpaceTimeDiagramProps) {
       <g clipPath={`url(#${clip})`}>
         {gantt && (
           <GanttBars bars={gantt} playhead={getSliderThumbPosition(opened, axis)}>
-            <FollowedWordTrail touches={touches} lanes={layout.lanes} axis={axis} />
+            <FollowedWordTimelineMarkers touches={touches} lanes={layout.lanes} axis={axis} />
           </GanttBars>
         )}
         {/* An event that affects the whole network is a vertical line across all lanes. */}
@@ -150,7 +150,7 @@ export function SpaceTimeDiagram(props: SpaceTimeDiagramProps) {
           <DiagramMessage
             key={message.id}
             message={message}
-            tense={messageTimeRelativeToCursor(message, cursor)}
+            tense={classifyMessageAsPastOrFuture(message, cursor)}
             highlighted={message.id === hoveredMessage || marked.has(message.id)}
           />
         ))}

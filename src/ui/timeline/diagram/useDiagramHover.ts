@@ -14,7 +14,7 @@ import type { HtmlElementRef } from '../../hooks/useElementSize.ts'
 const HIT_RADIUS = 9
 
 /** The hovered or focused event or message, and the handlers that update it. */
-export type DiagramHover = ReturnType<typeof useDiagramHover>
+export type SpaceTimeDiagramHoverState = ReturnType<typeof useDiagramHover>
 
 /** Tracks the pointer over the diagram. A hovered message is also highlighted on the stage. */
 export function useDiagramHover(origin: HtmlElementRef, layout: SpaceTimeLayout, recording: Recording) {

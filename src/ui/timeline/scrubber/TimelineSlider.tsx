@@ -1,10 +1,10 @@
 import { GitBranch } from 'lucide-react'
 import { type ReactNode, useRef } from 'react'
 import { formatStepNumber } from '../../../scene/stepNumber.ts'
-import type { ForkPoint } from '../../../scene/timeline/forks.ts'
-import type { PlacedMilestone } from '../../../scene/timeline/milestoneLayout.ts'
+import type { BranchForkPoint } from '../../../scene/timeline/forks.ts'
+import type { PositionedTimelineMilestone } from '../../../scene/timeline/milestoneLayout.ts'
 import type { StepAxis } from '../../../scene/timeline/stepAxis.ts'
-import type { ViolationRange } from '../../../scene/timeline/violationRanges.ts'
+import type { StepRangeWithViolation } from '../../../scene/timeline/violationRanges.ts'
 import { usePlayer } from '../../../store/player/player.ts'
 import { currentStepAnimation } from '../../../store/player/stepAnimation.ts'
 import type { LoadedRun } from '../../../store/session/openRun.ts'
@@ -29,9 +29,9 @@ interface TimelineSliderProps {
   axis: StepAxis
   rows: TimelineSliderRows
   sizes: TimelineSliderSizes
-  milestones: readonly PlacedMilestone[]
-  forks: readonly ForkPoint[]
-  violations: readonly ViolationRange[]
+  milestones: readonly PositionedTimelineMilestone[]
+  forks: readonly BranchForkPoint[]
+  violations: readonly StepRangeWithViolation[]
   /** The element whose left edge is the start of the axis. */
   origin: HtmlElementRef
   onDragging: (on: boolean) => void

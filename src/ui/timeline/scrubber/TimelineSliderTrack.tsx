@@ -1,8 +1,8 @@
 import { memo, useId, useRef } from 'react'
-import { clamp, rectAround } from '../../../scene/graphics/geometry.ts'
-import type { PlacedMilestone } from '../../../scene/timeline/milestoneLayout.ts'
+import { clamp, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
+import type { PositionedTimelineMilestone } from '../../../scene/timeline/milestoneLayout.ts'
 import type { StepAxis } from '../../../scene/timeline/stepAxis.ts'
-import type { ViolationRange } from '../../../scene/timeline/violationRanges.ts'
+import type { StepRangeWithViolation } from '../../../scene/timeline/violationRanges.ts'
 import { StripePattern } from '../../stage/FillPattern.tsx'
 import type { PlayheadPosition } from './playhead.ts'
 import { usePlayheadAnimation } from './playhead.ts'
@@ -19,8 +19,8 @@ interface Props {
   playhead: PlayheadPosition
   y: number
   sizes: TimelineSliderSizes
-  milestones: readonly PlacedMilestone[]
-  violations: readonly ViolationRange[]
+  milestones: readonly PositionedTimelineMilestone[]
+  violations: readonly StepRangeWithViolation[]
   /** The last step of a complete run. Its mark is square. */
   end: number | undefined
   showTicks: boolean
@@ -45,7 +45,7 @@ export function TimelineSliderTrack({ playhead, y, sizes, milestones, violations
           className={styles.dot}
           data-tense={step <= cursor ? 'past' : 'future'}
           data-step={step}
-          {...rectAround({ x, y }, 2 * sizes.dot)}
+          {...rectCenteredAt({ x, y }, 2 * sizes.dot)}
           rx={step === end ? 2 : sizes.dot}
         />
       ))}

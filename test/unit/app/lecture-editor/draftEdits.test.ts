@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { addStepToDraft } from '../../../../src/app/lecture/editor/model/addStop.ts'
 import {
+  chooseSelectionAfterRemoval,
   findAdjacentDropTarget,
-  findItemAfterRemoval,
   insertDraftSection,
   moveDraftItem,
   removeDraftItem,
@@ -10,12 +10,12 @@ import {
   updateDraftStop,
 } from '../../../../src/app/lecture/editor/model/draftEdits.ts'
 import {
+  createDraftLectureStop,
   createDraftSection,
-  createDraftStop,
   createLectureDraft,
   draftToLecture,
   listDraftStops,
-  listOriginalClaims,
+  listOriginalHeadlines,
 } from '../../../../src/app/lecture/editor/model/lectureDraft.ts'
 import { listLectureScreens } from '../../../../src/engine/lecture/lecture.ts'
 import { idOf, outlineOf, SAMPLE_LECTURE, sampleDraft, sampleStop } from './sampleDraft.ts'
@@ -69,7 +69,7 @@ test.each([
   ['A', 'B C c5', 'B'],
 ])('removing %s gives %s and selects %s', (name, expected, selected) => {
   expect(outlineOf(removeDraftItem(draft, id(name)))).toBe(expected)
-  expect(findItemAfterRemoval(draft, id(name))).toBe(id(selected))
+  expect(chooseSelectionAfterRemoval(draft, id(name))).toBe(id(selected))
 })
 
 test('a new section follows the section of the selected key step', () => {
@@ -82,17 +82,17 @@ test.each([
   ['n', '2', 'A a123 n9 b4 B C c5'],
   ['n', 'A', 'A a123 b4 n9 B C c5'],
 ])('a step of the run %s, added while %s is selected, gives %s', (run, selected, expected) => {
-  expect(outlineOf(addStepToDraft(draft, createDraftStop(sampleStop(run, '9')), id(selected)))).toBe(expected)
+  expect(outlineOf(addStepToDraft(draft, createDraftLectureStop(sampleStop(run, '9')), id(selected)))).toBe(expected)
 })
 
 test('a lecture without sections gets one for its first step', () => {
-  const added = addStepToDraft({ ...draft, sections: [] }, createDraftStop(sampleStop('n', '9')), undefined)
+  const added = addStepToDraft({ ...draft, sections: [] }, createDraftLectureStop(sampleStop('n', '9')), undefined)
   expect(listLectureScreens(added)).toHaveLength(2)
 })
 
 test('an unticked stop keeps its edits and its original headlines', () => {
   const edited = updateDraftStop(updateDraftKeyStep(draft, id('4'), { claim: 'x' }), id('b'), { optional: true })
-  const reopened = createLectureDraft(draftToLecture(edited), listOriginalClaims(edited))
+  const reopened = createLectureDraft(draftToLecture(edited), listOriginalHeadlines(edited))
   expect(listLectureScreens(reopened)).toHaveLength(listLectureScreens(draft).length - 1)
   expect(listDraftStops(reopened)[1].beats).toMatchObject([{ claim: 'x', originalClaim: '4' }])
 })

@@ -9,7 +9,7 @@ import {
   useLectureEditor,
 } from '../../../../src/app/lecture/editor/editorStore.ts'
 import { removeDraftItem, updateDraftKeyStep } from '../../../../src/app/lecture/editor/model/draftEdits.ts'
-import { cutLongTexts, restoreLongTexts } from '../../../../src/app/lecture/editor/model/longTexts.ts'
+import { restoreOverlongFields, truncateOverlongFields } from '../../../../src/app/lecture/editor/model/longTexts.ts'
 import { LECTURE_LIMITS } from '../../../../src/engine/lecture/lectureSchema.ts'
 import { parseLectureFile } from '../../../../src/engine/lecture/parseLectureFile.ts'
 import { unsavedDrafts } from '../../../../src/store/drafts/DraftStore.ts'
@@ -56,9 +56,9 @@ test('texts that are too long are kept and stored, beside a valid file', () => {
   const texts = { notes: 'n'.repeat(3000), question: 'q'.repeat(300) }
   const { id } = editor().draft.sections[0].stops[0].beats[1]
   expect(editDraft((draft) => updateDraftKeyStep(draft, id, texts))).toBe(true)
-  expect(cutLongTexts(editor().draft).errors).toHaveLength(2)
+  expect(truncateOverlongFields(editor().draft).errors).toHaveLength(2)
   const { fileText, longTexts } = readStoredDraft(editor().draftId)
-  const restored = restoreLongTexts(parseLectureFile(fileText).file, longTexts)
+  const restored = restoreOverlongFields(parseLectureFile(fileText).file, longTexts)
   expect(restored.sections[0].stops[0].beats[1]).toMatchObject(texts)
 })
 

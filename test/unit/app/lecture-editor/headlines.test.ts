@@ -6,8 +6,8 @@ import {
   toggleHeadlineHighlight,
 } from '../../../../src/app/lecture/editor/model/headlineMarkup.ts'
 import { EMPTY_LECTURE } from '../../../../src/app/lecture/editor/model/lectureDraft.ts'
-import { proposeChecks } from '../../../../src/app/lecture/editor/model/proposeChecks.ts'
-import { createKeyStepOfRun, resultAtStep } from '../../../../src/app/lecture/editor/model/runKeyStep.ts'
+import { proposeKeyStepChecks } from '../../../../src/app/lecture/editor/model/proposeKeyStepChecks.ts'
+import { computeResultAtStep, createKeyStepOfRun } from '../../../../src/app/lecture/editor/model/runKeyStep.ts'
 import { serializeLecture } from '../../../../src/engine/lecture/lecture.ts'
 import { parseLectureFile } from '../../../../src/engine/lecture/parseLectureFile.ts'
 import { findStepNumbersOfKeySteps } from '../../../../src/engine/record/keySteps.ts'
@@ -25,7 +25,7 @@ function runOf(name: string) {
 test('the proposed checks are the changed values, without the clock', () => {
   const before = { time_us: 1, nodes: [{ id: 5, next: 6, keys: [1] }], mean: 0.5, same: 1 }
   const after = { time_us: 2, nodes: [{ id: 5, next: 7, keys: [1, 2] }], mean: 1 / 3, same: 1 }
-  expect(proposeChecks(after, before)).toEqual([
+  expect(proposeKeyStepChecks(after, before)).toEqual([
     { path: 'nodes.5.next', equals: 7 },
     { path: 'nodes.5.keys', equals: [1, 2] },
     { path: 'mean', equals: 0.333 },
@@ -34,7 +34,7 @@ test('the proposed checks are the changed values, without the clock', () => {
 
 test('a step that changes nothing is checked by its event', () => {
   const result = { same: 1, event: { kind: 'timer', node: 'S1', from: null } }
-  expect(proposeChecks(result, result)).toEqual([{ path: 'event.node', equals: 'S1' }])
+  expect(proposeKeyStepChecks(result, result)).toEqual([{ path: 'event.node', equals: 'S1' }])
 })
 
 test('the check of the step in which node 58 adopts node 50 fails one step earlier', () => {
@@ -42,7 +42,7 @@ test('the check of the step in which node 58 adopts node 50 fails one step earli
   const step = run.recording.milestones.find(({ id }) => id === 'adopt(58, 50)').step
   const keyStep = createKeyStepOfRun(run, step)
   expect(keyStep.check).toContainEqual({ path: 'nodes.58.predecessor', equals: 50 })
-  expect(doAllResultChecksPass(keyStep, resultAtStep(run, step - 1))).toBe(false)
+  expect(doAllResultChecksPass(keyStep, computeResultAtStep(run, step - 1))).toBe(false)
 })
 
 test.for(LABS.map(({ firstScenario }) => firstScenario))(
@@ -54,7 +54,7 @@ test.for(LABS.map(({ firstScenario }) => firstScenario))(
     const beats = steps.map((step) => createKeyStepOfRun(run, step))
     expect(findStepNumbersOfKeySteps(run.recording, beats, true)).toEqual(steps)
     const isChecked = (step) =>
-      beats[step].check.length > 0 && doAllResultChecksPass(beats[step], resultAtStep(run, step))
+      beats[step].check.length > 0 && doAllResultChecksPass(beats[step], computeResultAtStep(run, step))
     expect(steps.filter((step) => !isChecked(step))).toEqual([])
     const sections = [{ title: '', stops: [{ title: '', scenario: name, beats }] }]
     expect(parseLectureFile(serializeLecture({ ...EMPTY_LECTURE, sections })).ok).toBe(true)

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import {
   findPracticeAnswer,
-  findSetOfProblem,
+  findResultsOfProblemSet,
   NO_PRACTICE_PROGRESS,
   parsePracticeProgress,
   withDraftAnswer,
@@ -23,20 +23,22 @@ const afterSubmitting = (seeds: number[]) =>
 describe('practice progress', () => {
   it('keeps a full set until the next answer starts a new set', () => {
     const full = withOpenProblem(afterSubmitting([1, 2, 3, 4, 5]), problem(6))
-    expect(findSetOfProblem(full, problem(5)).map(({ isCorrect }) => isCorrect)).toEqual([
+    expect(findResultsOfProblemSet(full, problem(5)).map(({ isCorrect }) => isCorrect)).toEqual([
       false,
       true,
       false,
       true,
       false,
     ])
-    expect(findSetOfProblem(full, problem(6))).toEqual([])
-    expect(findSetOfProblem(afterSubmitting([1, 2, 3, 4, 5, 6]), problem(7))).toEqual([{ seed: 6, isCorrect: true }])
+    expect(findResultsOfProblemSet(full, problem(6))).toEqual([])
+    expect(findResultsOfProblemSet(afterSubmitting([1, 2, 3, 4, 5, 6]), problem(7))).toEqual([
+      { seed: 6, isCorrect: true },
+    ])
   })
 
   it('keeps the types apart', () => {
     const progress = afterSubmitting([1])
-    expect(findSetOfProblem(progress, problem(1, 'b'))).toEqual([])
+    expect(findResultsOfProblemSet(progress, problem(1, 'b'))).toEqual([])
     expect(findPracticeAnswer(progress, problem(1, 'b'))).toBeUndefined()
   })
 

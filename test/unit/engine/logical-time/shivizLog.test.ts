@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { createCommandInstruction } from '../../../../src/engine/kernel/instruction.ts'
-import { createShivizLog, MAX_SHIVIZ_STEPS } from '../../../../src/narration/shivizLog.ts'
 import { getLoadedProtocol } from '../../../../src/narration/registry.ts'
+import { createShivizLog, MAX_SHIVIZ_STEPS } from '../../../../src/narration/shivizLog.ts'
 import { publicScenario, read, shortScenarioNames } from '../../../support/scenarios.ts'
 import { testScenarios } from '../../../support/testScenarios.ts'
 

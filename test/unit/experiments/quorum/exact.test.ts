@@ -5,7 +5,7 @@ import {
   exponentialRoundTripDistribution,
   probabilityOfAtLeastKSuccesses,
 } from '../../../../src/experiments/quorum/probability.ts'
-import { binomialCoefficient, quorumMissProbability } from '../../../../src/protocols/quorum/combinatorics.ts'
+import { binomialCoefficient, probabilityOfDisjointQuorums } from '../../../../src/protocols/quorum/combinatorics.ts'
 
 const rate = fc.double({ min: -3, max: 3, noNaN: true }).map((power) => 10 ** power)
 const rates = fc.record({ W: rate, A: rate, R: rate, S: rate })
@@ -17,7 +17,7 @@ test('a get is stale at most as often as the quorums fail to overlap, and less o
   fc.assert(
     fc.property(sizes, rates, (quorum, legs) => {
       const { fresh, read, write } = computeExactStaleness(quorum, legs)
-      const miss = quorumMissProbability(quorum.n, quorum.w, quorum.r)
+      const miss = probabilityOfDisjointQuorums(quorum.n, quorum.w, quorum.r)
       expect(1 - fresh(0)).toBeGreaterThanOrEqual(0)
       expect(1 - fresh(0)).toBeLessThanOrEqual(miss + 1e-9)
       expect(fresh(1 / legs.W)).toBeGreaterThanOrEqual(fresh(0))
@@ -33,7 +33,10 @@ test('a get is stale at most as often as the quorums fail to overlap, and less o
 test('with a very slow write leg, a get is stale whenever the quorums do not overlap', () => {
   const slow = { W: 1e-3, A: 1e3, R: 1e3, S: 1e3 }
   // Acknowledgments follow writes immediately, so a replica that has not acknowledged stays unwritten for a long time.
-  expect(1 - computeExactStaleness({ n: 5, w: 2, r: 2 }, slow).fresh(0)).toBeCloseTo(quorumMissProbability(5, 2, 2), 4)
+  expect(1 - computeExactStaleness({ n: 5, w: 2, r: 2 }, slow).fresh(0)).toBeCloseTo(
+    probabilityOfDisjointQuorums(5, 2, 2),
+    4,
+  )
 })
 
 test('WARS with N = 2 and instant reads depends only on the write leg', () => {

@@ -1,6 +1,6 @@
 import { describe, expect, test, vi } from 'vitest'
 import { QUORUM_SERIES_NAMES } from '../../../../src/experiments/quorum/seriesNames.ts'
-import { binomialCoefficient, meanQuorumMissProbability } from '../../../../src/protocols/quorum/combinatorics.ts'
+import { averageStaleReadProbability, binomialCoefficient } from '../../../../src/protocols/quorum/combinatorics.ts'
 import { pointsNamed, runExperiment } from '../../../support/experiments.ts'
 import { expectErrors, experimentErrors } from '../../protocols/quorum/validationErrors.ts'
 
@@ -57,7 +57,7 @@ describe('quorum/subsets (Bailis et al. 2012, section 3.1): a get misses the las
   })
 
   test('the mean over all choices of one lost disk, N = 3, W = R = 2: 2/9', () => {
-    expect(meanQuorumMissProbability(3, 2, 2, 1)).toBeCloseTo(2 / 9, 12)
+    expect(averageStaleReadProbability(3, 2, 2, 1)).toBeCloseTo(2 / 9, 12)
   })
 
   test('N = 3, W = R = 1 is fresh within 2, 3, 5 and 10 versions with probability 0.5556, 0.7037, 0.8683 and 0.9827', async () => {

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
 import {
   assignNodeCardSlots,
-  CARD_SLOTS_IN_COLUMN,
-  cardSlotsAroundRing,
-  MAX_STEPS_REPLAYED_FOR_CARDS,
+  CARD_LAYOUT_REPLAY_STEP_LIMIT,
+  rankCardSlotsByDistance,
+  rankCardSlotsTopToBottom,
 } from '../../../../src/labs/chord/model/cardSlots.ts'
 import { getRingNodeStatus } from '../../../../src/labs/chord/model/ringSnapshot.ts'
 import type { ChordConfig } from '../../../../src/protocols/chord/config.ts'
@@ -28,8 +28,8 @@ describe.each(names)('%s', (name) => {
   })
 
   test.each([
-    ['in a column', CARD_SLOTS_IN_COLUMN],
-    ['around the ring', cardSlotsAroundRing(2 ** (scenario.config as ChordConfig).bits)],
+    ['in a column', rankCardSlotsTopToBottom],
+    ['around the ring', rankCardSlotsByDistance(2 ** (scenario.config as ChordConfig).bits)],
   ])('a node’s card does not move while the node is involved in consecutive events, %s', (_, positionsFor) => {
     const moved = []
     let stays = 0
@@ -39,7 +39,7 @@ describe.each(names)('%s', (name) => {
       const after = assignNodeCardSlots(recording.frame(next), undefined, positionsFor)
       // Positions are assigned again every MAX_CARD_LOOKBACK_STEPS timeline positions.
       const staying =
-        recording.timelinePositionOf(next) % MAX_STEPS_REPLAYED_FOR_CARDS === 0
+        recording.timelinePositionOf(next) % CARD_LAYOUT_REPLAY_STEP_LIMIT === 0
           ? []
           : before.filter((id) => id !== undefined && after.includes(id))
       stays += staying.length
@@ -55,13 +55,13 @@ describe.each(names)('%s', (name) => {
 test('a card keeps its position while other nodes are shown briefly', () => {
   const recording = recordedChord(publicScenario('chord-replicas-15'))
   const positions = [17, 25].map((step) =>
-    assignNodeCardSlots(recording.frame(step), undefined, cardSlotsAroundRing(64)).indexOf(8),
+    assignNodeCardSlots(recording.frame(step), undefined, rankCardSlotsByDistance(64)).indexOf(8),
   )
   expect(positions).toEqual([3, 3])
 })
 
 test('around the ring, each card is placed near its node', () => {
-  expect([60, 40, 8, 24].map((id) => cardSlotsAroundRing(64)(id)[0])).toEqual([0, 1, 2, 3])
+  expect([60, 40, 8, 24].map((id) => rankCardSlotsByDistance(64)(id)[0])).toEqual([0, 1, 2, 3])
 })
 
 test.each([
@@ -71,7 +71,7 @@ test.each([
 ])('throughout %s, a node’s card returns to the same position', (name, expected) => {
   const scenario = publicScenario(name)
   const recording = recordedChord(scenario)
-  const positionsFor = cardSlotsAroundRing(2 ** (scenario.config as ChordConfig).bits)
+  const positionsFor = rankCardSlotsByDistance(2 ** (scenario.config as ChordConfig).bits)
   const positions = new Map<number, Set<number>>()
   for (const { index } of recording.steps)
     for (const [position, id] of assignNodeCardSlots(recording.frame(index), undefined, positionsFor).entries())

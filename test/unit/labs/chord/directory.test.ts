@@ -11,21 +11,21 @@ import {
   MODULO_BOX_HEADER_HEIGHT,
 } from '../../../../src/labs/chord/pages/directory/keys/moduloLayout.ts'
 import {
-  LOOKUP_SECTION_STEPS,
+  LOOKUP_METHOD_TOUR_STEPS,
   narrateLookupMethod,
 } from '../../../../src/labs/chord/pages/directory/queries/designSteps.ts'
 import {
   canApplyMembershipChange,
-  DEFAULT_DIRECTORY_STATE,
+  DEFAULT_DIRECTORY_PAGE_STATE,
   directoryPageUrlCodec,
   type InjectedLookupFault,
   LECTURE_EXAMPLE_NODE_IDS,
   type LookupMethod,
-  nodesAfterChanges,
+  nodesAfterJoinsAndLeaves,
 } from '../../../../src/page-models/chord/directory/directoryState.ts'
 import {
   computeKeyPlacement,
-  generateDirectoryKeys,
+  generateExampleKeys,
   narrateKeyPlacement,
   pickRandomMembershipChange,
 } from '../../../../src/page-models/chord/directory/keyPlacement.ts'
@@ -44,7 +44,7 @@ import { chordResult, read } from '../../../support/scenarios.ts'
 
 describe('the keys that move (CS162 slides 8 to 10)', () => {
   const nodesIn = (sentence) => sentence.flatMap((segment) => segment.node ?? [])
-  const at = (cursor: number) => computeKeyPlacement({ ...DEFAULT_DIRECTORY_STATE.keys, keys: 64, cursor })
+  const at = (cursor: number) => computeKeyPlacement({ ...DEFAULT_DIRECTORY_PAGE_STATE.keys, keys: 64, cursor })
 
   test('when node 50 joins as the ninth node, modulo hashing moves 56 of 64 keys, and the ring moves 6 from node 58', () => {
     const { modulo, hashing } = at(1)
@@ -80,28 +80,28 @@ describe('the keys that move (CS162 slides 8 to 10)', () => {
   test.each([12, 32, 64])(
     '%i generated keys are distinct, include the slide’s key, and depend on the seed',
     (count) => {
-      const keys = generateDirectoryKeys(count, 3)
+      const keys = generateExampleKeys(count, 3)
       expect(new Set(keys).size).toBe(count)
       expect(keys).toContain(14)
       expect(keys).toEqual([...keys].sort((a, b) => a - b))
-      expect(generateDirectoryKeys(count, 3)).toEqual(keys)
-      if (count < 64) expect(generateDirectoryKeys(count, 4)).not.toEqual(keys)
+      expect(generateExampleKeys(count, 3)).toEqual(keys)
+      if (count < 64) expect(generateExampleKeys(count, 4)).not.toEqual(keys)
     },
   )
 
   test('a random node can join or leave, unless there are too many or too few nodes', () => {
-    const added = pickRandomMembershipChange({ ...DEFAULT_DIRECTORY_STATE.keys, cursor: 1 }, 'add')
-    expect(added && canApplyMembershipChange(nodesAfterChanges(DEFAULT_DIRECTORY_STATE.keys.changes, 1), added)).toBe(
-      true,
-    )
-    expect(pickRandomMembershipChange({ ...DEFAULT_DIRECTORY_STATE.keys, cursor: 1 }, 'add')).toEqual(added)
+    const added = pickRandomMembershipChange({ ...DEFAULT_DIRECTORY_PAGE_STATE.keys, cursor: 1 }, 'add')
+    expect(
+      added && canApplyMembershipChange(nodesAfterJoinsAndLeaves(DEFAULT_DIRECTORY_PAGE_STATE.keys.changes, 1), added),
+    ).toBe(true)
+    expect(pickRandomMembershipChange({ ...DEFAULT_DIRECTORY_PAGE_STATE.keys, cursor: 1 }, 'add')).toEqual(added)
     const eight = [1, 2, 3, 5, 6, 7, 9, 10].map((id) => ({ do: 'add' as const, id }))
     expect(
-      pickRandomMembershipChange({ ...DEFAULT_DIRECTORY_STATE.keys, changes: eight, cursor: 8 }, 'add'),
+      pickRandomMembershipChange({ ...DEFAULT_DIRECTORY_PAGE_STATE.keys, changes: eight, cursor: 8 }, 'add'),
     ).toBeUndefined()
     const six = LECTURE_EXAMPLE_NODE_IDS.slice(0, 6).map((id) => ({ do: 'remove' as const, id }))
     expect(
-      pickRandomMembershipChange({ ...DEFAULT_DIRECTORY_STATE.keys, changes: six, cursor: 6 }, 'remove'),
+      pickRandomMembershipChange({ ...DEFAULT_DIRECTORY_PAGE_STATE.keys, changes: six, cursor: 6 }, 'remove'),
     ).toBeUndefined()
   })
 })
@@ -119,7 +119,7 @@ describe('the layout of the keys', () => {
     (nodes) => {
       for (const size of sizes) {
         for (const count of [12, 32, 64]) {
-          const keys = generateDirectoryKeys(count, 1)
+          const keys = generateExampleKeys(count, 1)
           const { boxes, at, cell } = layOutModuloHashingBoxes(size, keys, nodes, [8, nodes])
           for (const key of keys) {
             const { x, y } = at.get(key) as { x: number; y: number }
@@ -137,7 +137,7 @@ describe('the layout of the keys', () => {
   )
 
   test('the boxes do not move between steps', () => {
-    const keys = generateDirectoryKeys(32, 1)
+    const keys = generateExampleKeys(32, 1)
     const [before, after] = [8, 9].map((nodes) =>
       layOutModuloHashingBoxes({ width: 640, height: 560 }, keys, nodes, [8, 9, 8]),
     )
@@ -146,7 +146,7 @@ describe('the layout of the keys', () => {
   })
 
   test('a key’s marker is between the key and its owner, and never moves backward when a node leaves', () => {
-    const keys = generateDirectoryKeys(64, 1)
+    const keys = generateExampleKeys(64, 1)
     const angleOf = (nodes: readonly number[]) =>
       new Map(layOutHashRingKeys(keys, nodes).map(({ key, angle }) => [key, angle]))
     const before = angleOf(LECTURE_EXAMPLE_NODE_IDS)
@@ -188,7 +188,7 @@ describe('D4 (CS162 slides 11 and 12): measurements from a central directory to 
     expect(crashed).toMatchObject({ crashed: 'directory', answered: 0, right: 0 })
   })
 
-  test.each(LOOKUP_SECTION_STEPS)(
+  test.each(LOOKUP_METHOD_TOUR_STEPS)(
     'the narration for the design $design with the fault $trouble',
     async ({ design, trouble }) => {
       const [measured, base] = [await now(design, 16, trouble), await now(design, 16)]

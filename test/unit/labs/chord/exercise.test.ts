@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest'
 import { RandomStream } from '../../../../src/engine/kernel/random.ts'
-import { sentenceToText } from '../../../../src/engine/record/stepNote.ts'
 import { findStepNumbersOfKeySteps } from '../../../../src/engine/record/keySteps.ts'
+import { sentenceToText } from '../../../../src/engine/record/stepNote.ts'
 import { findFailedResultChecks, resultSnapshotOfFrame } from '../../../../src/engine/run/runFacts.ts'
 import { toScenarioDocument } from '../../../../src/engine/scenario/scenario.ts'
 import {
   chordExerciseUrlCodec,
-  fillChordExerciseForm,
-  findChordExerciseConflicts,
+  fillChordFormWithExamples,
+  findChordExerciseFieldErrors,
   toChordExercise,
 } from '../../../../src/labs/chord/pages/exercise/exerciseForm.ts'
 import { layOutExerciseRing } from '../../../../src/labs/chord/pages/exercise/exerciseRingLayout.ts'
@@ -18,10 +18,10 @@ import { narratedChordProtocol } from '../../../../src/narration/chord/protocol.
 import { distance } from '../../../../src/scene/graphics/geometry.ts'
 import { chordResult, read, recordedChord } from '../../../support/scenarios.ts'
 
-const formOf = (url: string) => fillChordExerciseForm(chordExerciseUrlCodec.read(url))
+const formOf = (url: string) => fillChordFormWithExamples(chordExerciseUrlCodec.read(url))
 const solve = (url: string) => solveChordExercise(toChordExercise(formOf(url)))
 const conflictingFields = (url: string) =>
-  Object.entries(findChordExerciseConflicts(formOf(url))).flatMap(([name, error]) => (error ? [name] : []))
+  Object.entries(findChordExerciseFieldErrors(formOf(url))).flatMap(([name, error]) => (error ? [name] : []))
 const RING = 'm=5&nodes=2,5,10,13,17,22,24,29'
 
 describe('the answer', () => {

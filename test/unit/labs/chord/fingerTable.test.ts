@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import {
-  fingerIntervalPath,
+  fingerIntervalSvgPath,
   layOutFingerIntervalLabels,
 } from '../../../../src/labs/chord/layout/fingerIntervalLayout.ts'
 import {
@@ -10,7 +10,7 @@ import {
 } from '../../../../src/labs/chord/layout/fingerTableLayout.ts'
 import { layOutRingWithSidePanel } from '../../../../src/labs/chord/layout/sidePanelLayout.ts'
 import { buildFingerTableModel, findStepWhenFingerTableIsFull } from '../../../../src/labs/chord/model/fingerTable.ts'
-import { findNodeOfShownFingerTable } from '../../../../src/labs/chord/model/fingerTableOwner.ts'
+import { chooseNodeWhoseFingersToShow } from '../../../../src/labs/chord/model/fingerTableOwner.ts'
 import { findPointerChangesDuringRun } from '../../../../src/labs/chord/model/pointerChanges.ts'
 import { getDisplayedStepDetails } from '../../../../src/scene/frameFocus.ts'
 import { publicScenario, recordedChord } from '../../../support/scenarios.ts'
@@ -20,7 +20,7 @@ const fingers80 = recordedChord(publicScenario('chord-fingers-80'))
 function tableAt(recording, step: number, bits: number, clicked?: number) {
   const frame = recording.frame(step)
   const focus = getDisplayedStepDetails(frame)
-  return buildFingerTableModel(frame, focus, findNodeOfShownFingerTable(frame, focus, clicked), bits)
+  return buildFingerTableModel(frame, focus, chooseNodeWhoseFingersToShow(frame, focus, clicked), bits)
 }
 
 describe('the finger table on the stage', () => {
@@ -112,7 +112,7 @@ describe('finger intervals on the ring', () => {
   const { ring, bounds } = layOutRingWithSidePanel({ width: 966, height: 456 }, 128, 1, false)
 
   test('the interval [112, 16) runs clockwise through identifier 0', () => {
-    const [x1, y1, , , , isLargeArc, isClockwise, x2, y2] = fingerIntervalPath(ring, 112, 16, 32)
+    const [x1, y1, , , , isLargeArc, isClockwise, x2, y2] = fingerIntervalSvgPath(ring, 112, 16, 32)
       .match(/-?[\d.]+/g)
       .map(Number)
     expect([isLargeArc, isClockwise]).toEqual([0, 1])

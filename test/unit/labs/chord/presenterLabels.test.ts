@@ -5,8 +5,8 @@ import { layOutLookupKeyLabel } from '../../../../src/labs/chord/layout/lookupKe
 import { layOutChordRing } from '../../../../src/labs/chord/layout/ringShapes.ts'
 import { layOutRingWithSidePanel } from '../../../../src/labs/chord/layout/sidePanelLayout.ts'
 import { getDisplayedStepDetails } from '../../../../src/scene/frameFocus.ts'
-import { distance, isRectFree, rectAround } from '../../../../src/scene/graphics/geometry.ts'
-import { stationaryMessageRect } from '../../../../src/scene/graphics/messagePlacement.ts'
+import { distance, isRectClearOfObstacles, rectCenteredAt } from '../../../../src/scene/graphics/geometry.ts'
+import { getRectOfMessageAtRest } from '../../../../src/scene/graphics/messagePlacement.ts'
 import { publicScenario, recordedChord } from '../../../support/scenarios.ts'
 
 /** The stage in a window of 1366 x 768, and in presenter mode at 1920 x 1080. */
@@ -27,8 +27,8 @@ function layOutStep(name: string, step: number | 'end', selected: number | undef
 test.each(STAGES)('the label of a short hop leaves its arrowhead visible, at $width px', (stage) => {
   const [message] = layOutStep('chord-lookup-54', 3, 51, stage).messages
   expect(message.to).toBe(56)
-  const arrowhead = rectAround(message.curve.to, 10 * stage.zoom)
-  expect(isRectFree(arrowhead, [stationaryMessageRect(message, stage.zoom)])).toBe(true)
+  const arrowhead = rectCenteredAt(message.curve.to, 10 * stage.zoom)
+  expect(isRectClearOfObstacles(arrowhead, [getRectOfMessageAtRest(message, stage.zoom)])).toBe(true)
 })
 
 test.each(STAGES)('C4: no finger label of node 80 covers another finger, at $width px', (stage) => {
@@ -36,7 +36,7 @@ test.each(STAGES)('C4: no finger label of node 80 covers another finger, at $wid
   expect(fingers.map(({ to }) => to)).toEqual([96, 112, 20])
   for (const finger of fingers) {
     const others = fingers.flatMap((other) => (other === finger ? [] : rectsAlongCurve(other.curve, stage.zoom)))
-    expect(isRectFree(fingerLabelRects([finger], stage.zoom)[0], others)).toBe(true)
+    expect(isRectClearOfObstacles(fingerLabelRects([finger], stage.zoom)[0], others)).toBe(true)
   }
 })
 

@@ -2,13 +2,13 @@
 import { describe, expect, test } from 'vitest'
 import { layOutChordRing } from '../../../../src/labs/chord/layout/ringShapes.ts'
 import {
-  hasTwoCardColumns,
+  hasNodeCardsOnBothSides,
   layOutRingWithCards,
   summaryCardWidthBesideRing,
 } from '../../../../src/labs/chord/layout/stageLayout.ts'
 import { KEY_RANGE_BAND_WIDTH, type RingLayout } from '../../../../src/labs/dht/ring/ringGeometry.ts'
 import type { ChordConfig } from '../../../../src/protocols/chord/config.ts'
-import { chordMessageLabel, shortChordMessageLabel } from '../../../../src/protocols/chord/messages.ts'
+import { formatChordMessageLabel, formatShortChordMessageLabel } from '../../../../src/protocols/chord/messages.ts'
 import { getDisplayedStepDetails } from '../../../../src/scene/frameFocus.ts'
 import { distance, pointOnCurve } from '../../../../src/scene/graphics/geometry.ts'
 import { MESSAGE_LABEL_DIMENSIONS } from '../../../../src/scene/graphics/messagePlacement.ts'
@@ -110,18 +110,18 @@ test('in presenter mode, a shortened message label drops its arguments but keeps
     const { messages } = layOutChordRing(frame, getDisplayedStepDetails(frame), layout, undefined, TOGGLES)
     expect(messages).toHaveLength(1)
     const { message } = recording.message(messages[0].id)
-    expect([chordMessageLabel(message), shortChordMessageLabel(message)]).toContain(messages[0].label)
-    expect(chordMessageLabel(message).startsWith(shortChordMessageLabel(message))).toBe(true)
+    expect([formatChordMessageLabel(message), formatShortChordMessageLabel(message)]).toContain(messages[0].label)
+    expect(formatChordMessageLabel(message).startsWith(formatShortChordMessageLabel(message))).toBe(true)
   }
 })
 
 test('in presenter mode, the ring fills the height between two columns of cards, unless the code is shown', () => {
   for (const stage of PRESENTER_STAGES) {
-    expect(hasTwoCardColumns(stage, stage.zoom, true)).toBe(true)
-    expect(hasTwoCardColumns(stage, stage.zoom, false)).toBe(false)
+    expect(hasNodeCardsOnBothSides(stage, stage.zoom, true)).toBe(true)
+    expect(hasNodeCardsOnBothSides(stage, stage.zoom, false)).toBe(false)
     const { centre, radius } = layOutRingWithCards(stage, 64, stage.zoom, true)
     expect(centre).toEqual({ x: (stage.width - 32) / 2, y: stage.height / 2 })
     expect(2 * radius).toBeGreaterThan(0.73 * stage.height)
   }
-  expect(hasTwoCardColumns(WITH_CODE, WITH_CODE.zoom, true)).toBe(false)
+  expect(hasNodeCardsOnBothSides(WITH_CODE, WITH_CODE.zoom, true)).toBe(false)
 })

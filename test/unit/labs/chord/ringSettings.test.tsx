@@ -3,7 +3,7 @@ import { render, screen } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { beforeEach, expect, test } from 'vitest'
 import { parseScenario } from '../../../../src/engine/scenario/parse.ts'
-import { RingSettings } from '../../../../src/labs/chord/settings/RingSettings.tsx'
+import { RingNodesAndBitsForm } from '../../../../src/labs/chord/settings/RingNodesAndBitsForm.tsx'
 import { scenarioFormats } from '../../../../src/narration/registry.ts'
 import { mainSession } from '../../../../src/store/session/session.ts'
 
@@ -18,7 +18,7 @@ async function typeNodes(text: string) {
 beforeEach(async () => {
   const { scenario } = parseScenario(readFileSync('public/scenarios/chord-join-50.json', 'utf8'), scenarioFormats)
   await mainSession.getState().open(scenario, { builtIn: 'chord-join-50' })
-  render(<RingSettings />)
+  render(<RingNodesAndBitsForm />)
 })
 
 test('a typed node list is applied on Enter, not on leaving the field or changing m', async () => {

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import type { World } from '../../../../src/engine/kernel/world.ts'
 import type { Recording } from '../../../../src/engine/record/recording.ts'
 import {
-  describeRoutingSettings,
+  describeChordRoutingSettings,
   formatLookupSuccessRate,
 } from '../../../../src/labs/chord/components/LookupSuccessRateNotice.tsx'
 import { layOutKeysBesideNodes } from '../../../../src/labs/chord/layout/replicaShapes.ts'
@@ -15,11 +15,11 @@ import {
   listPhysicalMachinesOnRing,
 } from '../../../../src/labs/chord/layout/virtualNodeMachines.ts'
 import { formatOwnedKeyRange } from '../../../../src/labs/chord/model/nodeText.ts'
-import { findSuccessorListInputs } from '../../../../src/labs/chord/model/successorListSource.ts'
+import { findPartsOfNewSuccessorList } from '../../../../src/labs/chord/model/successorListSource.ts'
 import { ringLabelPosition } from '../../../../src/labs/dht/ring/ringLabels.ts'
 import { ringNodeRadius } from '../../../../src/labs/dht/ring/ringNodes.ts'
 import type { ChordState } from '../../../../src/protocols/chord/messages.ts'
-import { machinesOfVirtualNodes } from '../../../../src/protocols/chord/virtualNodes.ts'
+import { mapVirtualNodesToMachines } from '../../../../src/protocols/chord/virtualNodes.ts'
 import { pickRandomNodesToCrash } from '../../../../src/protocols/dht/liveNodes.ts'
 import { getDisplayedStepDetails } from '../../../../src/scene/frameFocus.ts'
 import { distance } from '../../../../src/scene/graphics/geometry.ts'
@@ -71,14 +71,14 @@ describe('C5 (CS162 slide 30): building the successor list from the reply to sta
 
   test('when the reply arrives, the list is shown as the successor followed by the successor’s list', () => {
     const frame = recording.frame(17)
-    expect(findSuccessorListInputs(getDisplayedStepDetails(frame), 8, [20, 32, 35])).toEqual({
+    expect(findPartsOfNewSuccessorList(getDisplayedStepDetails(frame), 8, [20, 32, 35])).toEqual({
       own: [20],
       from: 20,
       list: [32, 35],
     })
-    expect(findSuccessorListInputs(getDisplayedStepDetails(frame), 20, [32, 35, 44])).toBeUndefined()
+    expect(findPartsOfNewSuccessorList(getDisplayedStepDetails(frame), 20, [32, 35, 44])).toBeUndefined()
     const other = recording.frame(18)
-    expect(findSuccessorListInputs(getDisplayedStepDetails(other), 8, [20, 32, 35])).toBeUndefined()
+    expect(findPartsOfNewSuccessorList(getDisplayedStepDetails(other), 8, [20, 32, 35])).toBeUndefined()
   })
 })
 
@@ -105,7 +105,7 @@ test('a replaced finger’s old line is still drawn during the step that replace
 describe('machines of a ring with virtual nodes', () => {
   const scenario = publicScenario('chord-virtual-nodes')
   const recording = recordedChord(scenario)
-  const of = machinesOfVirtualNodes(scenario)
+  const of = mapVirtualNodesToMachines(scenario)
 
   test('every key is counted once, for the machine of its owner', () => {
     const all = listPhysicalMachinesOnRing(recording.frame(0) as World<ChordState>, of)
@@ -168,10 +168,10 @@ describe('half of a ring fails', () => {
 })
 
 test('the success rate of lookups names its conditions: routing, successor list length and timeouts', () => {
-  expect(describeRoutingSettings({ routing: 'successor', successors: 1, waits: false })).toMatchInlineSnapshot(
+  expect(describeChordRoutingSettings({ routing: 'successor', successors: 1, waits: false })).toMatchInlineSnapshot(
     `"successors only, successor list of 1, no timeouts"`,
   )
-  expect(describeRoutingSettings({ routing: 'finger', successors: 4, waits: true })).toMatchInlineSnapshot(
+  expect(describeChordRoutingSettings({ routing: 'finger', successors: 4, waits: true })).toMatchInlineSnapshot(
     `"finger tables, successor list of 4, with timeouts"`,
   )
 })

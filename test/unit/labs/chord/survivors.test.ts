@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
-import { describeSuccessRateMethod } from '../../../../src/labs/chord/components/LookupSuccessRateNotice.tsx'
+import { describeHowLookupsWereSampled } from '../../../../src/labs/chord/components/LookupSuccessRateNotice.tsx'
 import { formatQueryPercentage } from '../../../../src/labs/chord/pages/directory/queries/designSteps.ts'
 
 test('the note on surviving lookups says whether all lookups or only a sample were simulated', () => {
-  expect(describeSuccessRateMethod({ complete: true })).not.toBe(describeSuccessRateMethod({ complete: false }))
-  expect(describeSuccessRateMethod({ complete: true })).toMatchInlineSnapshot(
+  expect(describeHowLookupsWereSampled({ complete: true })).not.toBe(describeHowLookupsWereSampled({ complete: false }))
+  expect(describeHowLookupsWereSampled({ complete: true })).toMatchInlineSnapshot(
     `"Measured by simulating a lookup of every key from every live node"`,
   )
-  expect(describeSuccessRateMethod({ complete: false })).toMatchInlineSnapshot(
+  expect(describeHowLookupsWereSampled({ complete: false })).toMatchInlineSnapshot(
     `"Measured by simulating a sample of lookups from the live nodes"`,
   )
 })

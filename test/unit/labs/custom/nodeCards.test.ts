@@ -2,16 +2,16 @@ import { expect, test } from 'vitest'
 import { layOutCustomFigure } from '../../../../src/labs/custom/layout/customLayout.ts'
 import { layOutCustomMessages } from '../../../../src/labs/custom/layout/messageLayout.ts'
 import { getNodeBoxRect } from '../../../../src/labs/custom/layout/nodeBoxes.ts'
-import { sampleNodeCards } from '../../../../src/labs/custom/model/cardSamples.ts'
+import { collectNodeCardContents } from '../../../../src/labs/custom/model/cardSamples.ts'
 import { formatCommandLabel } from '../../../../src/labs/custom/model/commandLabel.ts'
-import { excerptCodeOfStep } from '../../../../src/labs/custom/model/handlerExcerpt.ts'
+import { extractCodeRunByStep } from '../../../../src/labs/custom/model/handlerExcerpt.ts'
 import { buildNodeCards } from '../../../../src/labs/custom/model/nodeCards.ts'
 import { getLoadedProtocol } from '../../../../src/narration/registry.ts'
 import { formatProtocolValue } from '../../../../src/protocols/custom/formatValue.ts'
-import { createCustomListing } from '../../../../src/protocols/custom/listing.ts'
+import { createCustomCodeListing } from '../../../../src/protocols/custom/listing.ts'
 import { loadProtocolModule } from '../../../../src/protocols/custom/runtime/protocolSandbox.ts'
 import { rectsOverlap } from '../../../../src/scene/graphics/geometry.ts'
-import { stationaryMessageRect } from '../../../../src/scene/graphics/messagePlacement.ts'
+import { getRectOfMessageAtRest } from '../../../../src/scene/graphics/messagePlacement.ts'
 import { publicScenario, read, recorded } from '../../../support/scenarios.ts'
 
 const SOURCE = `export default {
@@ -68,11 +68,11 @@ test('a crashed node keeps only its durable fields', () => {
 })
 
 test('the code of a step is its handler and the functions that used ctx', () => {
-  const [whole] = createCustomListing(SOURCE)
-  const { lines } = excerptCodeOfStep(whole, module, recording.step(1))
+  const [whole] = createCustomCodeListing(SOURCE)
+  const { lines } = extractCodeRunByStep(whole, module, recording.step(1))
   expect(lines.map(({ id }) => Number(id.split('.')[1]))).toEqual([6, 7, 8, 9, 10, 13, 14, 15, 16])
   expect(lines.slice(0, 2).map(({ indent }) => indent)).toEqual([0, 1])
-  expect(excerptCodeOfStep(whole, module, recording.step(2))).toBeUndefined()
+  expect(extractCodeRunByStep(whole, module, recording.step(2))).toBeUndefined()
 })
 
 test('values look like JavaScript literals', () => {
@@ -98,7 +98,7 @@ test.each(['custom-paxos', 'custom-snapshot', 'custom-two-phase-commit-blocking'
   (name) => {
     const scenario = publicScenario(name)
     const run = recorded(protocol, scenario)
-    const samples = sampleNodeCards(run, run.length, loadProtocolModule(scenario.config.source))
+    const samples = collectNodeCardContents(run, run.length, loadProtocolModule(scenario.config.source))
     for (const [width, height] of [
       [900, 370],
       [700, 230],
@@ -109,7 +109,7 @@ test.each(['custom-paxos', 'custom-snapshot', 'custom-two-phase-commit-blocking'
       const frames = run.steps.map(({ index }) =>
         layOutCustomMessages(run.frame(index), layout, protocol.label)
           .filter(({ small }) => !small)
-          .map((message) => stationaryMessageRect(message, 1)),
+          .map((message) => getRectOfMessageAtRest(message, 1)),
       )
       expect(frames.flat().length).toBeGreaterThan(run.length / 2)
       for (const labels of frames)
@@ -122,7 +122,7 @@ test('of two messages in one channel, the earlier one is drawn closer to the rec
   const scenario = publicScenario('custom-snapshot')
   const run = recorded(protocol, scenario)
   const layout = layOutCustomFigure(
-    sampleNodeCards(run, run.length, loadProtocolModule(scenario.config.source)),
+    collectNodeCardContents(run, run.length, loadProtocolModule(scenario.config.source)),
     900,
     370,
   )

@@ -19,8 +19,8 @@ import {
   formatExperimentProgress,
   formatParameterError,
   formatParameterName,
-  formatParameterSetting,
-  formatProgressAnnouncement,
+  formatParameterWithValue,
+  formatProgressForScreenReader,
 } from '../../../../src/labs/experiments/model/text.ts'
 import { formatExperimentUrlState, parseExperimentUrlState } from '../../../../src/labs/experiments/model/urlState.ts'
 import { COIN_VALUES, coinExperiment, coinResult } from '../../../support/coin.ts'
@@ -205,7 +205,7 @@ describe('formatting', () => {
     const standard = describeRunParameters(coinExperiment, entry(1), [entry(1)])
     expect(standard).toMatchInlineSnapshot(`"default values"`)
     expect(describeRunParameters(coinExperiment, entry(1), [entry(1), more])).toBe(
-      formatParameterSetting('tosses', COIN_VALUES),
+      formatParameterWithValue('tosses', COIN_VALUES),
     )
     expect(describeRunParameters(coinExperiment, { ...more, sweep: 0 }, [entry(1), more])).toBe(standard)
   })
@@ -262,7 +262,7 @@ describe('formatting', () => {
       why,
     })
     expect(formatExperimentProgress(work(0.349), 3100)).toMatchInlineSnapshot(`"34%, 2.1 s"`)
-    const announced = [0.1, 0.24, 0.26, 0.49, 0.74, 0.99].map((share) => formatProgressAnnouncement(work(share)))
+    const announced = [0.1, 0.24, 0.26, 0.49, 0.74, 0.99].map((share) => formatProgressForScreenReader(work(share)))
     expect(announced.map((text) => announced.indexOf(text))).toEqual([0, 0, 2, 2, 4, 5])
     expect([...new Set(announced)]).toMatchInlineSnapshot(`
       [
@@ -272,8 +272,8 @@ describe('formatting', () => {
         "Tosses: 75% done.",
       ]
     `)
-    expect(formatProgressAnnouncement(work(0.5, 'cancelled'))).toMatchInlineSnapshot(`"Tosses: canceled."`)
-    expect(formatProgressAnnouncement(work(0.5, 'failed', 'no coin'))).toMatchInlineSnapshot(
+    expect(formatProgressForScreenReader(work(0.5, 'cancelled'))).toMatchInlineSnapshot(`"Tosses: canceled."`)
+    expect(formatProgressForScreenReader(work(0.5, 'failed', 'no coin'))).toMatchInlineSnapshot(
       `"Tosses failed: no coin."`,
     )
   })

@@ -5,15 +5,15 @@ import { useState } from 'react'
 import { beforeEach, describe, expect, test, vi } from 'vitest'
 import type { ExperimentJob, ExperimentJobReport } from '../../../../src/experiments/experimentJob.ts'
 import { validateParameters } from '../../../../src/experiments/parameterValues.ts'
-import { ExperimentWorkbench } from '../../../../src/labs/experiments/ExperimentWorkbench.tsx'
+import { ExperimentFormAndResults } from '../../../../src/labs/experiments/ExperimentFormAndResults.tsx'
 import { buildExperimentCharts, formatExperimentRunTitle } from '../../../../src/labs/experiments/model/charts.ts'
 import { useExperimentRuns } from '../../../../src/labs/experiments/model/experimentRunsStore.ts'
 import { formatRelativeDeviation } from '../../../../src/labs/experiments/model/publishedValues.ts'
 import {
   formatParameterBounds,
   formatParameterError,
-  formatParameterSetting,
-  formatProgressAnnouncement,
+  formatParameterWithValue,
+  formatProgressForScreenReader,
 } from '../../../../src/labs/experiments/model/text.ts'
 import { parseExperimentUrlState } from '../../../../src/labs/experiments/model/urlState.ts'
 import { useNotices } from '../../../../src/store/notices.ts'
@@ -42,7 +42,7 @@ const keep = vi.fn()
 function Page({ address }: { address: string }) {
   const [rest, setRest] = useState(address)
   keep.mockImplementation(setRest)
-  return <ExperimentWorkbench experiments={[coinExperiment, other]} urlState={rest} saveUrlState={keep} />
+  return <ExperimentFormAndResults experiments={[coinExperiment, other]} urlState={rest} saveUrlState={keep} />
 }
 const open = (urlState = '') => render(<Page address={urlState} />)
 const lastJob = () => jobs.at(-1) as (typeof jobs)[number]
@@ -170,7 +170,7 @@ describe('a run', () => {
     sendReports({ kind: 'progress', share: 0.6 })
     expect(progress()).toBe(0.6)
     expect(work()).toHaveTextContent('60')
-    expect(screen.getByText(formatProgressAnnouncement(useExperimentRuns.getState().work))).toHaveAttribute(
+    expect(screen.getByText(formatProgressForScreenReader(useExperimentRuns.getState().work))).toHaveAttribute(
       'role',
       'status',
     )
@@ -253,7 +253,7 @@ describe('earlier results', () => {
     }
     const list = ui.resultList()
     expect(
-      within(list).getByRole('button', { name: `${runTitle(3)} ${formatParameterSetting('seed', { seed: 3 })}` }),
+      within(list).getByRole('button', { name: `${runTitle(3)} ${formatParameterWithValue('seed', { seed: 3 })}` }),
     ).toHaveAttribute('aria-pressed', 'true')
     expect(ui.compareWith(runTitle(2))).toBeChecked()
     expect(screen.getByRole('img', { name: new RegExp(runTitle(2)) })).toBeInTheDocument()

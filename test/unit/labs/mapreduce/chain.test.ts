@@ -1,9 +1,12 @@
 import { beforeAll, describe, expect, test } from 'vitest'
-import { findEventsOfWord, wordEventsOfJob } from '../../../../src/labs/mapreduce/follow-word/wordEvents.ts'
+import { filterWordEventsByJob, findEventsOfWord } from '../../../../src/labs/mapreduce/follow-word/wordEvents.ts'
 import { findJobMessagePath } from '../../../../src/labs/mapreduce/layout/messageEndpoints.ts'
-import { lastStepOfDisplayedJob, shapeOfEachJob } from '../../../../src/labs/mapreduce/model/displayedJob.ts'
-import { mapReduceTaskBars } from '../../../../src/labs/mapreduce/timeline/taskBars.ts'
-import { loadSandbox } from '../../../../src/protocols/mapreduce/user-functions/sandbox.ts'
+import {
+  lastStepOfDisplayedJob,
+  processingOptionsOfEachJob,
+} from '../../../../src/labs/mapreduce/model/displayedJob.ts'
+import { buildTaskTimelineBars } from '../../../../src/labs/mapreduce/timeline/taskBars.ts'
+import { loadMapReduceSandbox } from '../../../../src/protocols/mapreduce/user-functions/sandbox.ts'
 import { job } from '../../protocols/mapreduce/support.ts'
 import { arrivalStep, jobViewModelAt, type RecordedJob, recordJob, stepWhere } from './support.ts'
 
@@ -15,7 +18,7 @@ const JOBS = [
 
 let run: RecordedJob
 beforeAll(async () => {
-  await loadSandbox(() => 0)
+  await loadMapReduceSandbox(() => 0)
   run = recordJob(job({ input: { text: 'a b a\n' }, job: JOBS, workers: 1 }))
 })
 
@@ -66,7 +69,7 @@ describe('the page shows one job of a chain at a time', () => {
   })
 
   test('the timeline has one bar for each task of each job', () => {
-    const bars = mapReduceTaskBars(run.recording, run.recording.length)
+    const bars = buildTaskTimelineBars(run.recording, run.recording.length)
     expect(bars.map(({ label }) => label)).toMatchInlineSnapshot(`
       [
         "Map task 0 (job 1)",
@@ -80,9 +83,9 @@ describe('the page shows one job of a chain at a time', () => {
   })
 
   test('a key is followed through each job with that job’s functions', () => {
-    const events = findEventsOfWord(run.recording, run.recording.length, 'a', ...shapeOfEachJob(run.config))
+    const events = findEventsOfWord(run.recording, run.recording.length, 'a', ...processingOptionsOfEachJob(run.config))
     const valuesIn = (position: number) =>
-      wordEventsOfJob(events, position).map(({ kind, values }) => `${kind} ${values.join()}`)
+      filterWordEventsByJob(events, position).map(({ kind, values }) => `${kind} ${values.join()}`)
     expect(valuesIn(1)).toEqual(['map 1,1', 'combine 1,1', 'shuffle 1,1', 'reduce 2', 'output 2'])
     expect(valuesIn(2)).toEqual(['map 20', 'combine 20', 'shuffle 20', 'reduce 20', 'output 20'])
   })

@@ -2,9 +2,9 @@ import { describe, expect, test } from 'vitest'
 import { traceLatestBlockRead } from '../../../../src/labs/hdfs/diagrams/readPath.ts'
 import { listWorkerMachines } from '../../../../src/labs/hdfs/diagrams/workerMachines.ts'
 import { listMapReduceToggles } from '../../../../src/labs/mapreduce/controls/useMapReduceToggles.ts'
-import { EXECUTION_STEPS, findLatestExecutionStep } from '../../../../src/labs/mapreduce/diagrams/executionSteps.ts'
+import { findLatestExecutionStep, JOB_EXECUTION_STEPS } from '../../../../src/labs/mapreduce/diagrams/executionSteps.ts'
 import { buildShuffleDiagramModel } from '../../../../src/labs/mapreduce/diagrams/shuffleModel.ts'
-import { simulateStoredFile } from '../../../../src/page-models/mapreduce/blocks/storedFile.ts'
+import { simulateHdfsFileWrite } from '../../../../src/page-models/mapreduce/blocks/storedFile.ts'
 import { simulateScaleOut } from '../../../../src/page-models/mapreduce/scale-out/jobTimes.ts'
 import { arrivalStep, jobViewModelAt, milestoneStep, recordJob, runOf } from './support.ts'
 
@@ -50,7 +50,7 @@ describe('the shuffle diagram', { tags: ['slow'] }, () => {
 test('R6: a job reaches the six steps in order', { tags: ['slow'] }, () => {
   const run = runOf('mapreduce-overview')
   const steps = run.recording.steps.map(({ index }) => findLatestExecutionStep(jobViewModelAt(run, index)))
-  expect(steps.filter((step, i) => step !== steps[i - 1])).toEqual(EXECUTION_STEPS)
+  expect(steps.filter((step, i) => step !== steps[i - 1])).toEqual(JOB_EXECUTION_STEPS)
 })
 
 test('R7: more machines shorten a job only while there are tasks for them', { tags: ['slow'] }, () => {
@@ -61,8 +61,8 @@ test('R7: more machines shorten a job only while there are tasks for them', { ta
 
 test('H1: a file has 64 MB blocks with three replicas, and a record never spans two blocks', () => {
   const sizesOf = ({ blocks }) => blocks.map(({ size_mb }) => size_mb)
-  expect(sizesOf(simulateStoredFile({ size_mb: 170, records: 0 }))).toEqual([64, 64, 42])
-  const file = simulateStoredFile({ size_mb: 170, records: 2 })
+  expect(sizesOf(simulateHdfsFileWrite({ size_mb: 170, records: 0 }))).toEqual([64, 64, 42])
+  const file = simulateHdfsFileWrite({ size_mb: 170, records: 2 })
   expect(sizesOf(file)).toEqual([64, 64, 64, 16])
   expect(file.recordOffsets_mb).toEqual([170, 192])
   expect(file.blocks.map(({ replicas }) => new Set(replicas).size)).toEqual([3, 3, 3, 3])

@@ -1,16 +1,19 @@
 import { readFileSync } from 'node:fs'
 import { beforeAll, describe, expect, test, vi } from 'vitest'
-import { checkDraft } from '../../../../src/labs/mapreduce/functions/checkDraft.ts'
-import { listDraftExamples } from '../../../../src/labs/mapreduce/functions/draftExamples.ts'
-import { NEXT_JOB_TEMPLATE, STARTING_CODE } from '../../../../src/labs/mapreduce/functions/functionTemplates.ts'
-import { applyDraftToScenario, draftOfConfig } from '../../../../src/labs/mapreduce/functions/jobDraft.ts'
-import { withInputFile } from '../../../../src/ui/code-editor/inputFileDrafts.ts'
+import { listJobEditorExamples } from '../../../../src/labs/mapreduce/functions/draftExamples.ts'
+import { findErrorInJobDraft } from '../../../../src/labs/mapreduce/functions/findErrorInJobDraft.ts'
+import {
+  NEXT_JOB_TEMPLATE,
+  OPTIONAL_FUNCTION_TEMPLATES,
+} from '../../../../src/labs/mapreduce/functions/functionTemplates.ts'
+import { applyDraftToScenario, createJobDraftFromConfig } from '../../../../src/labs/mapreduce/functions/jobDraft.ts'
+import { appendFileWithValidHdfsName } from '../../../../src/ui/code-editor/inputFileDrafts.ts'
 import { scenarioOf } from '../../app/testLab.ts'
 
 const wordCount = scenarioOf('mapreduce-word-count')
-const [counting] = draftOfConfig(wordCount.config).jobs
+const [counting] = createJobDraftFromConfig(wordCount.config).jobs
 const apply = (draft) => applyDraftToScenario(draft, wordCount, 'Title')
-const check = (draft) => checkDraft(draft, () => apply(draft), new AbortController())
+const check = (draft) => findErrorInJobDraft(draft, () => apply(draft), new AbortController())
 
 test('a job without a combine function turns the combiner off, and sets the reducers of the scenario', () => {
   const { config, title } = apply({ jobs: [{ ...counting, combine: ' ', repeat: 1, reducers: 5 }] })
@@ -19,23 +22,23 @@ test('a job without a combine function turns the combiner off, and sets the redu
 })
 
 test('in a chain, the combiner of one job does not make another job combine with its reduce function', () => {
-  const draft = { jobs: [{ ...counting, combine: STARTING_CODE.combine }, counting] }
+  const draft = { jobs: [{ ...counting, combine: OPTIONAL_FUNCTION_TEMPLATES.combine }, counting] }
   const { config } = apply(draft)
   expect(config.combiner).toBe(true)
   expect(config.job).toEqual([draft.jobs[0], { ...counting, skipCombiner: true }])
   expect(apply({ ...draft, isCombinerOff: true }).config.job).toEqual(config.job)
-  expect(draftOfConfig(config)).toEqual(draft)
+  expect(createJobDraftFromConfig(config)).toEqual(draft)
 })
 
 test('a draft keeps the combiner setting of a scenario', () => {
-  const roundTrip = (job, combiner) => apply(draftOfConfig({ job, combiner })).config
+  const roundTrip = (job, combiner) => apply(createJobDraftFromConfig({ job, combiner })).config
   expect(roundTrip(counting, true)).toMatchObject({ combiner: true, job: { combine: counting.reduce } })
   expect(roundTrip({ ...counting, combine: 'f' }, false)).toMatchObject({ combiner: false, job: { combine: 'f' } })
 })
 
 test('files from disk get valid and distinct names', () => {
   const names = ['a b.txt', 'a b.txt', '2024.csv', 'part-r-00000', 'toString', 'x'.repeat(30), 'x'.repeat(31)]
-  const files = names.reduce((list, name) => withInputFile(list, { name, text: '' }), [])
+  const files = names.reduce((list, name) => appendFileWithValidHdfsName(list, { name, text: '' }), [])
   expect(files.map(({ name }) => name)).toEqual([
     'a_b.txt',
     'a_b.txt-2',
@@ -54,12 +57,12 @@ describe('checking a draft', { tags: ['slow'] }, () => {
     vi.stubGlobal('fetch', async () => new Response(wasm))
   })
 
-  test.each(listDraftExamples('words'))('the example $id has no error', async ({ draft }) => {
+  test.each(listJobEditorExamples('words'))('the example $id has no error', async ({ draft }) => {
     expect(await check(draft)).toBeUndefined()
   })
 
   test('the starting code of every function and of a new job has no error', async () => {
-    expect(await check({ jobs: [{ ...counting, ...STARTING_CODE }, NEXT_JOB_TEMPLATE] })).toBeUndefined()
+    expect(await check({ jobs: [{ ...counting, ...OPTIONAL_FUNCTION_TEMPLATES }, NEXT_JOB_TEMPLATE] })).toBeUndefined()
   })
 
   test('an error names its job, function, line and key', async () => {

@@ -4,7 +4,7 @@ import userEvent from '@testing-library/user-event'
 import { beforeAll, beforeEach, expect, test, vi } from 'vitest'
 import { openFirstFile } from '../../../../src/app/routing/scenarioFiles.ts'
 import { InputTextMenu } from '../../../../src/labs/mapreduce/controls/InputTextMenu.tsx'
-import { loadSandbox } from '../../../../src/protocols/mapreduce/user-functions/sandbox.ts'
+import { loadMapReduceSandbox } from '../../../../src/protocols/mapreduce/user-functions/sandbox.ts'
 import { mainSession } from '../../../../src/store/session/session.ts'
 import { opened, scenarioOf } from '../../app/testLab.ts'
 
@@ -16,7 +16,7 @@ beforeAll(() => {
   // With a DOM, the sandbox fetches its interpreter.
   const wasm = readFileSync('node_modules/@jitl/quickjs-wasmfile-release-sync/dist/emscripten-module.wasm')
   vi.stubGlobal('fetch', async () => new Response(wasm))
-  return loadSandbox()
+  return loadMapReduceSandbox()
 })
 beforeEach(() => mainSession.getState().open(own, { builtIn: undefined }))
 

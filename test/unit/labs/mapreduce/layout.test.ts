@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import {
-  boxAtJobColumnAndRow,
+  findJobFigureBox,
   JOB_STAGE_NARROW_BREAKPOINT_PX,
   layOutJob,
 } from '../../../../src/labs/mapreduce/layout/jobLayout.ts'
@@ -37,7 +37,7 @@ describe('the layout', () => {
           const columns = ['split', 'map', 'partition', 'reduce', 'output'] as const
           const boxes = columns.flatMap((column) =>
             Array.from({ length: column === 'reduce' || column === 'output' ? shape.reducers : shape.maps }, (_, i) =>
-              boxAtJobColumnAndRow(layout, column, i),
+              findJobFigureBox(layout, column, i),
             ).filter((box) => box !== undefined),
           )
           if (layout.scale === 'tiles') expect(boxes).toEqual([])

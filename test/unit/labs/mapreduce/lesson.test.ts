@@ -10,7 +10,7 @@ import { formatReducerRows } from '../../../../src/labs/mapreduce/layout/text/ke
 import { currentJobPhase } from '../../../../src/labs/mapreduce/model/jobPhase.ts'
 import { buildPhaseDetails } from '../../../../src/labs/mapreduce/model/phaseDetails.ts'
 import { valuesInReduceOrder } from '../../../../src/labs/mapreduce/model/reduceTasks.ts'
-import { mapReduceTaskBars, nodesOnMapReduceTimeline } from '../../../../src/labs/mapreduce/timeline/taskBars.ts'
+import { buildTaskTimelineBars, listMapReduceTimelineLanes } from '../../../../src/labs/mapreduce/timeline/taskBars.ts'
 import { jobViewModelAt, type RecordedJob, runOf } from './support.ts'
 
 const wordCount = runOf('mapreduce-word-count')
@@ -96,8 +96,8 @@ describe('HDFS', () => {
 
   test('its timeline shows messages, with lanes for the client and the namenode', () => {
     const { recording } = runOf('mapreduce-hdfs-write')
-    expect(mapReduceTaskBars(recording, recording.length)).toBeUndefined()
-    expect(nodesOnMapReduceTimeline(recording).slice(0, 3)).toEqual(['client', 'namenode', 'w1'])
+    expect(buildTaskTimelineBars(recording, recording.length)).toBeUndefined()
+    expect(listMapReduceTimelineLanes(recording).slice(0, 3)).toEqual(['client', 'namenode', 'w1'])
   })
 
   test('the size of a block includes its appended records', () => {

@@ -6,12 +6,12 @@ import {
   searchTextForWord,
 } from '../../../../src/labs/mapreduce/pages/word-counts/counting/wordSearch.ts'
 import {
+  addRanksToWordCounts,
   barChartAxisMaximum,
   filterOutputPairs,
   filterRankedWords,
   formatSpreadsheetCsv,
   mergeWordSpellingVariants,
-  rankWordsByExactSpelling,
   sortOutputPairs,
   sortRankedWords,
 } from '../../../../src/labs/mapreduce/pages/word-counts/counting/wordTables.ts'
@@ -68,8 +68,7 @@ describe('counting a text in pieces on several workers', () => {
             )
             const table = await countWordsInChunks(sourceOf(data), threads, undefined, pieceBytes)
             const rawCounts = table?.top(Number.POSITIVE_INFINITY) ?? []
-            const counted =
-              mode === 'plain' ? mergeWordSpellingVariants(rawCounts) : rankWordsByExactSpelling(rawCounts)
+            const counted = mode === 'plain' ? mergeWordSpellingVariants(rawCounts) : addRanksToWordCounts(rawCounts)
             expect(counted.flatMap(({ word, count }): string[] => Array(count).fill(word)).sort()).toEqual(
               expected.sort(),
             )
@@ -170,7 +169,7 @@ describe('the words of a text', () => {
   })
 
   test('can be searched and sorted alphabetically', () => {
-    const counted = rankWordsByExactSpelling([
+    const counted = addRanksToWordCounts([
       ['rose', 5],
       ['Prose', 3],
       ['arose', 2],

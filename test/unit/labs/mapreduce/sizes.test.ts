@@ -10,15 +10,15 @@ import {
   configuredSplitBytes,
   countSplitsOfFiles,
   findSplitSizeForMapCount,
-  minWorkerCount,
+  minWorkerCountForActions,
   withWorkerCount,
 } from '../../../../src/labs/mapreduce/jobSizes.ts'
-import { formatValuesToFit } from '../../../../src/labs/mapreduce/layout/text/keyGroups.ts'
+import { joinValuesUpToLength } from '../../../../src/labs/mapreduce/layout/text/keyGroups.ts'
 import { planInputSplits } from '../../../../src/labs/mapreduce/model/inputSplits.ts'
 import {
   createScenarioFromDroppedText,
   createScenarioFromText,
-  truncateToFitFigure,
+  truncateTextForJobFigure,
 } from '../../../../src/labs/mapreduce/textScenario.ts'
 import { getLoadedProtocol, scenarioFormats } from '../../../../src/narration/registry.ts'
 import { type MapReduceConfig, workerConfigsOf } from '../../../../src/protocols/mapreduce/config.ts'
@@ -90,8 +90,8 @@ describe('the number of mappers', () => {
   })
 
   test('workers that an action names cannot be removed', () => {
-    expect(minWorkerCount(publicScenario('mapreduce-worker-fails'))).toBe(3)
-    expect(minWorkerCount(publicScenario('mapreduce-word-count'))).toBe(1)
+    expect(minWorkerCountForActions(publicScenario('mapreduce-worker-fails'))).toBe(3)
+    expect(minWorkerCountForActions(publicScenario('mapreduce-word-count'))).toBe(1)
   })
 
   test('workers are added and removed at the end of the list, with unique names', () => {
@@ -162,9 +162,9 @@ describe('the user’s own text', () => {
   })
 
   test('is shortened to its first lines if it is too long to step through', () => {
-    expect(truncateToFitFigure('one two\n'.repeat(3))).toBe('one two\n'.repeat(3))
-    expect(truncateToFitFigure('one two\n'.repeat(1000))).toMatch(/^(one two\n){100,}one two$/)
-    expect(truncateToFitFigure('Wörter '.repeat(1000))).toMatch(/^(Wörter ){100,}Wörter$/)
+    expect(truncateTextForJobFigure('one two\n'.repeat(3))).toBe('one two\n'.repeat(3))
+    expect(truncateTextForJobFigure('one two\n'.repeat(1000))).toMatch(/^(one two\n){100,}one two$/)
+    expect(truncateTextForJobFigure('Wörter '.repeat(1000))).toMatch(/^(Wörter ){100,}Wörter$/)
   })
 
   test('is accepted even if it is empty or has no line break', () => {
@@ -206,8 +206,8 @@ describe('text in the figure', () => {
   })
 
   test('shows each value in full or not at all', () => {
-    expect(formatValuesToFit([2, 3, 6, 8], 10)).toBe('2, 3, 6, 8')
-    expect(formatValuesToFit([2, 3, 6, 8], 8)).toBe('2, 3 …')
-    expect(formatValuesToFit([12, 3], 3)).toBe('…')
+    expect(joinValuesUpToLength([2, 3, 6, 8], 10)).toBe('2, 3, 6, 8')
+    expect(joinValuesUpToLength([2, 3, 6, 8], 8)).toBe('2, 3 …')
+    expect(joinValuesUpToLength([12, 3], 3)).toBe('…')
   })
 })

@@ -1,11 +1,11 @@
 import { beforeAll, describe, expect, test } from 'vitest'
 import type { Recording } from '../../../../src/engine/record/recording.ts'
 import { findRecentHeartbeats, heartbeatSvgPath } from '../../../../src/labs/mapreduce/timeline/heartbeats.ts'
-import { mapReduceTaskBars, nodesOnMapReduceTimeline } from '../../../../src/labs/mapreduce/timeline/taskBars.ts'
+import { buildTaskTimelineBars, listMapReduceTimelineLanes } from '../../../../src/labs/mapreduce/timeline/taskBars.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
 import { arrivalStep, milestoneStep, type RecordedJob, recordJob, runOf, stepWhere } from './support.ts'
 
-const all = ({ recording }: RecordedJob) => mapReduceTaskBars(recording as Recording<unknown>, recording.length)
+const all = ({ recording }: RecordedJob) => buildTaskTimelineBars(recording as Recording<unknown>, recording.length)
 
 describe('the bars of the timeline', () => {
   const wordCount = runOf('mapreduce-word-count')
@@ -13,7 +13,7 @@ describe('the bars of the timeline', () => {
   const slow = runOf('mapreduce-slow-worker')
 
   test('the lanes are the workers', () => {
-    expect(nodesOnMapReduceTimeline(wordCount.recording as Recording<unknown>)).toEqual([
+    expect(listMapReduceTimelineLanes(wordCount.recording as Recording<unknown>)).toEqual([
       'w1',
       'w2',
       'w3',
@@ -95,8 +95,8 @@ describe('the bars of the timeline', () => {
   test('a growing recording gives the same bars as a complete recording', () => {
     const { recording } = failing
     const fresh = recording.prefix(recording.length) as Recording<unknown>
-    for (let length = 0; length <= recording.length; length += 7) mapReduceTaskBars(fresh, length)
-    expect(mapReduceTaskBars(fresh, recording.length)).toEqual(all(failing))
+    for (let length = 0; length <= recording.length; length += 7) buildTaskTimelineBars(fresh, length)
+    expect(buildTaskTimelineBars(fresh, recording.length)).toEqual(all(failing))
   })
 })
 

@@ -9,8 +9,8 @@ import {
 } from '../../../../src/labs/mesos/components/agent-map/grid.ts'
 import {
   describeAgentCell,
-  describeAgentMap,
   getAgentCellCategory,
+  summarizeAgentUsage,
 } from '../../../../src/labs/mesos/components/agent-map/summary.ts'
 import { describeAgentExecutors } from '../../../../src/labs/mesos/text.ts'
 import type { AgentState, MesosNodeState } from '../../../../src/protocols/mesos/state.ts'
@@ -71,7 +71,7 @@ describe('many agents drawn as squares', () => {
         "S300: offered to MPI",
       ]
     `)
-    expect(describeAgentMap(cells)).toMatchInlineSnapshot(`"2 agents: 1 allocated, 1 offered"`)
+    expect(summarizeAgentUsage(cells)).toMatchInlineSnapshot(`"2 agents: 1 allocated, 1 offered"`)
   })
 
   test('a selected agent lists the first few tasks of each executor', () => {

@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest'
 import { sentenceToText } from '../../../../src/engine/record/stepNote.ts'
 import {
+  convertOfferAnswerToAction,
   findAgentsThatFit,
-  getRemainingResources,
-  offerDraftToAction,
+  getUnusedOfferedResources,
   placeRemainingTasks,
   previewTaskPlacement,
 } from '../../../../src/labs/mesos/answer/draft.ts'
-import { narrateOfferDraft } from '../../../../src/labs/mesos/answer/narration.ts'
+import { narrateUnsentOfferAnswer } from '../../../../src/labs/mesos/answer/narration.ts'
 import { findOffersAwaitingUser } from '../../../../src/labs/mesos/model/openOffers.ts'
 import { describeFrameworkStatus } from '../../../../src/labs/mesos/text.ts'
 import { mesosScenario } from '../../protocols/mesos/support.ts'
@@ -42,7 +42,7 @@ describe('composing an answer, where S1 has <8 CPU, 8 GB>, S2 has <8, 16> and S3
 
   test('a task fits on the agents that have enough resources left after the earlier placements', () => {
     const agentsOf = (task, places) =>
-      findAgentsThatFit(answer.waiting.find(([name]) => name === task)[1], getRemainingResources(answer, places))
+      findAgentsThatFit(answer.waiting.find(([name]) => name === task)[1], getUnusedOfferedResources(answer, places))
     expect(agentsOf('task 2', {})).toEqual(['S2', 'S3'])
     expect(agentsOf('task 2', { 'task 1': 'S2' })).toEqual(['S3'])
     expect(agentsOf('task 4', {})).toEqual([])
@@ -57,7 +57,7 @@ describe('composing an answer, where S1 has <8 CPU, 8 GB>, S2 has <8, 16> and S3
       stranded: ['task 3'],
       others: ['S1', 'S3'],
     })
-    const text = sentenceToText(narrateOfferDraft(answer, draft({ places, held: 'task 1', over: 'S2' }), label))
+    const text = sentenceToText(narrateUnsentOfferAnswer(answer, draft({ places, held: 'task 1', over: 'S2' }), label))
     expect(text).toMatchInlineSnapshot(
       `"You are Mine’s scheduler. If you place task 1 on S2, that agent has no CPU left, and task 3 no longer fits anywhere. You could use S1, S3 instead."`,
     )
@@ -71,7 +71,7 @@ describe('composing an answer, where S1 has <8 CPU, 8 GB>, S2 has <8, 16> and S3
       stranded: [],
     })
     expect(
-      sentenceToText(narrateOfferDraft(answer, draft({ held: 'task 2', over: 'S2' }), label)),
+      sentenceToText(narrateUnsentOfferAnswer(answer, draft({ held: 'task 2', over: 'S2' }), label)),
     ).toMatchInlineSnapshot(`"You are Mine’s scheduler. If you place task 2 on S2, that agent has <4 CPU, 4 GB> left."`)
   })
 
@@ -82,13 +82,13 @@ describe('composing an answer, where S1 has <8 CPU, 8 GB>, S2 has <8, 16> and S3
   })
 
   test('placed tasks are launched, and without any the offer is declined for the chosen time', () => {
-    expect(offerDraftToAction(answer, draft({ places: { 'task 1': 'S2' } }))).toEqual({
+    expect(convertOfferAnswerToAction(answer, draft({ places: { 'task 1': 'S2' } }))).toEqual({
       do: 'accept',
       framework: 'Mine',
       launches: [{ task: 'task 1', agent: 'S2' }],
       refuse_s: 5,
     })
-    expect(offerDraftToAction(answer, draft({ refuse_s: 60 }))).toEqual({
+    expect(convertOfferAnswerToAction(answer, draft({ refuse_s: 60 }))).toEqual({
       do: 'decline',
       framework: 'Mine',
       refuse_s: 60,

@@ -1,31 +1,32 @@
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, test } from 'vitest'
 import { drawMesosDesignThumbnail } from '../../../../src/labs/mesos/pages/design/drawThumbnail.tsx'
-import { MESOS_DESIGN_FIGURE_ENTRIES } from '../../../../src/labs/mesos/pages/design/figures.ts'
-import { getAllocationCosts } from '../../../../src/page-models/mesos/design/allocationCost.ts'
+import { MESOS_DESIGN_FIGURES_BY_NAME } from '../../../../src/labs/mesos/pages/design/figures.ts'
+import { getAllocatorComparisonCounts } from '../../../../src/page-models/mesos/design/allocationCost.ts'
 import { getMesosDesignFacts } from '../../../../src/page-models/mesos/design/facts.ts'
 import { placeExampleJobs } from '../../../../src/page-models/mesos/design/frameworkModel.ts'
-import { getPartitionRun, getPartitionStatusAt } from '../../../../src/page-models/mesos/design/partitionModel.ts'
-import { MAX_DESIGN_TIME_s, mesosDesignUrlCodec } from '../../../../src/page-models/mesos/design/urlState.ts'
+import { getTwoFrameworkRun, getTwoFrameworkStatusAt } from '../../../../src/page-models/mesos/design/partitionModel.ts'
+import { MAX_DESIGN_PAGE_PLAYHEAD_s, mesosDesignUrlCodec } from '../../../../src/page-models/mesos/design/urlState.ts'
 
-const statusesOf = (run) => Array.from({ length: MAX_DESIGN_TIME_s }, (_, i) => getPartitionStatusAt(run, i + 0.5))
+const statusesOf = (run) =>
+  Array.from({ length: MAX_DESIGN_PAGE_PLAYHEAD_s }, (_, i) => getTwoFrameworkStatusAt(run, i + 0.5))
 
 test('M1 (slide 50): a partition limits a framework to 50%, and sharing lifts the limit', { tags: ['slow'] }, () => {
-  const [partitioned, shared] = [getPartitionRun('Pregel', 'static'), getPartitionRun('Pregel', 'mesos')]
+  const [partitioned, shared] = [getTwoFrameworkRun('Pregel', 'static'), getTwoFrameworkRun('Pregel', 'mesos')]
   const peakOf = (run) => Math.max(...statusesOf(run).flatMap(({ running }) => Object.values(running)))
   // The cluster has 16 CPUs, so 8 tasks are 50% and 4 tasks are 25%.
-  expect(getPartitionStatusAt(partitioned, 15).running).toEqual({ Hadoop: 8, Pregel: 4 })
+  expect(getTwoFrameworkStatusAt(partitioned, 15).running).toEqual({ Hadoop: 8, Pregel: 4 })
   expect([peakOf(partitioned), peakOf(shared)]).toEqual([8, 16])
   expect([partitioned.tasks.length, shared.tasks.length]).toEqual([80, 80])
   // The four jobs need 2 × (36 × 10 s + 4 × 30 s) of CPU time.
   expect(partitioned.utilization).toBeCloseTo(960 / (16 * 85))
   expect(shared.utilization).toBeGreaterThan(partitioned.utilization)
-  expect(partitioned.makespan_s).toBeLessThanOrEqual(MAX_DESIGN_TIME_s)
+  expect(partitioned.makespan_s).toBeLessThanOrEqual(MAX_DESIGN_PAGE_PLAYHEAD_s)
 })
 
 test('M2 (slide 51): only with Mesos does a node run tasks of both frameworks', { tags: ['slow'] }, () => {
   const hasSharedNode = (scheduler) =>
-    statusesOf(getPartitionRun('MPI', scheduler)).some(({ nodes }) =>
+    statusesOf(getTwoFrameworkRun('MPI', scheduler)).some(({ nodes }) =>
       nodes.some(({ tasks }) => new Set(tasks).size > 1),
     )
   expect([hasSharedNode('static'), hasSharedNode('mesos')]).toEqual([false, true])
@@ -48,14 +49,14 @@ test('M5 and M6 (slides 54 to 58): the master needs fewer inputs, but the schedu
 })
 
 test('M10 (slide 53): the work per node does not grow from 1,000 to 50,000 nodes', { tags: ['slow'] }, () => {
-  const costs = getAllocationCosts()
+  const costs = getAllocatorComparisonCounts()
   expect([costs[0].nodes, costs.at(-1).nodes]).toEqual([1000, 50_000])
   // A binary search among 20 frameworks needs 4 or 5 comparisons.
   for (const { perNode } of costs) expect(Math.floor(perNode)).toBe(4)
 })
 
 test('every figure has a thumbnail with shapes and without text', { tags: ['slow'] }, () => {
-  for (const figure of Object.keys(MESOS_DESIGN_FIGURE_ENTRIES)) {
+  for (const figure of Object.keys(MESOS_DESIGN_FIGURES_BY_NAME)) {
     const svg = renderToStaticMarkup(drawMesosDesignThumbnail(`figure=${figure}`, { width: 240, height: 135 }))
     expect(svg).toMatch(/<(rect|path)/)
     expect(svg).not.toMatch(/<text|style=|NaN/)

@@ -15,7 +15,7 @@ import {
   solveDrfExercise,
 } from '../../../../src/page-models/mesos/drf-exercise/drfRounds.ts'
 import { createDrfScenario } from '../../../../src/page-models/mesos/drf-exercise/drfScenario.ts'
-import { describeDrfChoice } from '../../../../src/page-models/mesos/drf-exercise/drfText.ts'
+import { explainChoiceInDrfRound } from '../../../../src/page-models/mesos/drf-exercise/drfText.ts'
 import { read, recorded } from '../../../support/scenarios.ts'
 import { mesosScenario, run } from '../../protocols/mesos/support.ts'
 
@@ -69,7 +69,7 @@ describe('the DRF exercise', () => {
   })
 
   it('gives the reason for each choice', () => {
-    expect([THREE_WEIGHTED, WITH_SKIP].map((url) => solve(url).rounds.map(describeDrfChoice))).toMatchSnapshot()
+    expect([THREE_WEIGHTED, WITH_SKIP].map((url) => solve(url).rounds.map(explainChoiceInDrfRound))).toMatchSnapshot()
   })
 
   it('equals the run that it opens', () => {

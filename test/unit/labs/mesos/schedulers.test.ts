@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, test } from 'vitest'
 import { runSchedulerWorkload, SCHEDULER_ARCHITECTURES } from '../../../../src/experiments/mesos/runScheduler.ts'
-import { getSchedulerJobMix } from '../../../../src/experiments/mesos/schedulerWorkloads.ts'
+import { getSchedulerWorkloadByName } from '../../../../src/experiments/mesos/schedulerWorkloads.ts'
 import {
   explainSchedulerWorkload,
   narrateSchedulerRuns,
@@ -118,7 +118,7 @@ test('M4 (CS162 slide 52): splitting the same work into short tasks lets small j
     [66, 201],
     [87, 153],
   ])
-  const arrival_us = getSchedulerJobMix('coarse').bursts.find(({ at_s }) => at_s > 0).at_s * 1e6
+  const arrival_us = getSchedulerWorkloadByName('coarse').bursts.find(({ at_s }) => at_s > 0).at_s * 1e6
   expect(getClusterStatusAt(outcomes[0], arrival_us).waiting.MPI).toBe(2)
   expect(narrateSchedulerRuns(outcomes, arrival_us)).toMatchInlineSnapshot(
     `"In the coarse-grained run, 2 MPI tasks must wait until a long Hadoop task ends. With short tasks, a machine becomes free every few seconds."`,

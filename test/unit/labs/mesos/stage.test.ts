@@ -5,8 +5,8 @@ import { getAgentCellBox } from '../../../../src/labs/mesos/components/agent-map
 import { layOutMesosStage } from '../../../../src/labs/mesos/layout/stageLayout.ts'
 import { buildOfferRankingRows } from '../../../../src/labs/mesos/model/decisionRows.ts'
 import { findOffersAwaitingUser } from '../../../../src/labs/mesos/model/openOffers.ts'
-import { getMesosParticipants } from '../../../../src/labs/mesos/model/participants.ts'
-import { describeOfferDecision, explainOfferDecision } from '../../../../src/labs/mesos/text.ts'
+import { getMesosAgentsAndFrameworks } from '../../../../src/labs/mesos/model/participants.ts'
+import { explainWhyFrameworkWasPicked, summarizeOfferRanking } from '../../../../src/labs/mesos/text.ts'
 import { narratedMesosProtocol } from '../../../../src/narration/mesos/protocol.ts'
 import { formatResourceShare } from '../../../../src/protocols/mesos/resources.ts'
 import {
@@ -206,7 +206,7 @@ test('the ledger shows that a framework was skipped because it had suppressed of
     ['Hadoop', { Hadoop: 0, MPI: 67 }],
     ['Hadoop', { Hadoop: 0, MPI: 0 }],
   ])
-  expect(ledger.map((decision) => describeOfferDecision(decision, allocator))).toMatchInlineSnapshot(`
+  expect(ledger.map((decision) => summarizeOfferRanking(decision, allocator))).toMatchInlineSnapshot(`
     [
       "to MPI (0%)",
       "to Hadoop (0%); MPI 67%",
@@ -225,7 +225,7 @@ test('DRF (NSDI 2011, section 4.1): the ledger gives the shares that decided eac
     ['B', { A: 44, B: 33 }],
     ['A', { A: 44, B: 67 }],
   ])
-  expect(ledger.map((decision) => describeOfferDecision(decision, allocator))).toMatchInlineSnapshot(`
+  expect(ledger.map((decision) => summarizeOfferRanking(decision, allocator))).toMatchInlineSnapshot(`
     [
       "to A (0%)",
       "to B (0%); A 22%",
@@ -234,7 +234,7 @@ test('DRF (NSDI 2011, section 4.1): the ledger gives the shares that decided eac
       "to A (44%); B 67%",
     ]
   `)
-  expect(explainOfferDecision(ledger.at(-1), allocator)).toMatchInlineSnapshot(
+  expect(explainWhyFrameworkWasPicked(ledger.at(-1), allocator)).toMatchInlineSnapshot(
     `"The master chose A, which has the lowest dominant share (44% vs. B’s 67%)."`,
   )
 })
@@ -257,7 +257,7 @@ test('the ledger compares roles before their frameworks, and applies their weigh
     first: { name: 'shop', weight: 3 },
     second: { name: 'lab', weight: 1 },
   })
-  expect(explainOfferDecision(decision, allocator)).toMatchInlineSnapshot(
+  expect(explainWhyFrameworkWasPicked(decision, allocator)).toMatchInlineSnapshot(
     `"The master chose role shop, which has the lowest dominant share per unit of weight (0% vs. role lab’s 10%)."`,
   )
   const rows = buildOfferRankingRows(decision.standings)
@@ -331,7 +331,7 @@ describe('no shapes overlap', () => {
   for (const [name, scenario] of casts) {
     for (const size of sizes) {
       test(`${name} at ${size.width} by ${size.height}: boxes and bars are on the stage and do not overlap`, () => {
-        const cast = getMesosParticipants(new ScenarioRun(narratedMesosProtocol, scenario).kernel)
+        const cast = getMesosAgentsAndFrameworks(new ScenarioRun(narratedMesosProtocol, scenario).kernel)
         const layout = layOutMesosStage(cast, size, 1, 76)
         const boxes = [
           ...layout.frameworks.values(),

@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest'
-import { useOfferAnswerDraft } from '../../../../src/labs/mesos/answer/draft.ts'
+import { useUnsentOfferAnswer } from '../../../../src/labs/mesos/answer/draft.ts'
 import { mesosLessons } from '../../../../src/labs/mesos/lessons.ts'
 import { narratedMesosProtocol } from '../../../../src/narration/mesos/protocol.ts'
 import { mainSession } from '../../../../src/store/session/session.ts'
@@ -37,5 +37,5 @@ test.each([
 
 test('a waiting offer opens the answer sheet', async () => {
   await trySuggestion('mesos-place-tasks')
-  expect(useOfferAnswerDraft.getState().draft.framework).toBe('Hadoop')
+  expect(useUnsentOfferAnswer.getState().draft.framework).toBe('Hadoop')
 })

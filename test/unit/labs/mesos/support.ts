@@ -3,7 +3,7 @@ import type { Recording } from '../../../../src/engine/record/recording.ts'
 import type { Scenario } from '../../../../src/engine/scenario/scenario.ts'
 import { buildMesosShapes } from '../../../../src/labs/mesos/layout/shapes.ts'
 import { layOutMesosStage } from '../../../../src/labs/mesos/layout/stageLayout.ts'
-import { getMesosParticipants } from '../../../../src/labs/mesos/model/participants.ts'
+import { getMesosAgentsAndFrameworks } from '../../../../src/labs/mesos/model/participants.ts'
 import { narratedMesosProtocol } from '../../../../src/narration/mesos/protocol.ts'
 import type { MesosNodeState } from '../../../../src/protocols/mesos/state.ts'
 import { getDisplayedStepDetails } from '../../../../src/scene/frameFocus.ts'
@@ -22,7 +22,7 @@ export const WIDE_STAGE = { width: 1008, height: 564 }
 export function layOutMesosFrame(recording: Recording<unknown>, cursor: number, size = WIDE_STAGE, zoom = 1) {
   const frame = recording.frame(cursor)
   const layout = layOutMesosStage(
-    getMesosParticipants(frame as World<MesosNodeState>),
+    getMesosAgentsAndFrameworks(frame as World<MesosNodeState>),
     size,
     zoom,
     size.width < 560 ? 8 : 76,

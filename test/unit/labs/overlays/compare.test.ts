@@ -11,16 +11,19 @@ import {
   describeDhtLookupStep,
   narrateDhtComparison,
 } from '../../../../src/labs/overlays/pages/compare/model/narration.ts'
-import { getPrefixRoutingCandidates } from '../../../../src/labs/overlays/pages/compare/model/routingChoice.ts'
+import { getPrefixNextHopCandidates } from '../../../../src/labs/overlays/pages/compare/model/routingChoice.ts'
 import { narratedChordProtocol } from '../../../../src/narration/chord/protocol.ts'
 import { narratedOverlayProtocol } from '../../../../src/narration/overlays/protocol.ts'
 import { DHT_DESCRIPTIONS } from '../../../../src/page-models/overlays/compare/dhtDescriptions.ts'
-import { buildDhtNetworks, measureDhtMeanMetrics } from '../../../../src/page-models/overlays/compare/dhtNetworks.ts'
+import {
+  buildDhtNetworks,
+  measureMeanDhtLookupCosts,
+} from '../../../../src/page-models/overlays/compare/dhtNetworks.ts'
 import {
   compareDhtLookups,
   getLookupHopsAtStep,
 } from '../../../../src/page-models/overlays/compare/lookupComparison.ts'
-import { getPercentCorrect } from '../../../../src/page-models/overlays/compare/lookupMetrics.ts'
+import { getPercentOfCorrectDhtLookups } from '../../../../src/page-models/overlays/compare/lookupMetrics.ts'
 import {
   dhtComparisonUrlCodec,
   withDhtComparisonNodeCount,
@@ -84,8 +87,8 @@ test('when 500 of 1,000 nodes fail, Chord still answers 98% of the lookups corre
   tags: ['slow'],
 }, async () => {
   const field = await buildDhtNetworks(1000, 50, NO_OP_YIELD)
-  const [chordMeans] = await measureDhtMeanMetrics(field, NO_OP_YIELD)
-  expect([field.live.length, getPercentCorrect(chordMeans)]).toEqual([500, 98])
+  const [chordMeans] = await measureMeanDhtLookupCosts(field, NO_OP_YIELD)
+  expect([field.live.length, getPercentOfCorrectDhtLookups(chordMeans)]).toEqual([500, 98])
   expect(
     sentenceToText(narrateDhtComparison(compareDhtLookups(field, dhtComparisonUrlCodec.defaults), 0)),
   ).toMatchInlineSnapshot(
@@ -121,7 +124,7 @@ test.each([16, 256])(
           const sketch = sketchers[i](trip, leg.step, { width: 164, height: 200 }, nodes === 16)
           if (!leg.isUnanswered) expect(sketch.arrows.map((arrow) => arrow.leg)).toContain(leg)
           if (sketchers[i] === layOutPrefixRoutingDiagram)
-            expect(getPrefixRoutingCandidates(trip, leg).cells).toContain(leg.to)
+            expect(getPrefixNextHopCandidates(trip, leg).cells).toContain(leg.to)
           expect(JSON.stringify(sketch)).not.toMatch(/NaN|null/)
         }
   },

@@ -1,7 +1,7 @@
 import { renderToStaticMarkup } from 'react-dom/server'
 import { describe, expect, test } from 'vitest'
 import { FIGURE_BUILDERS_BY_DHT } from '../../../../src/labs/overlays/components/composeFigure.tsx'
-import { createArcBetween } from '../../../../src/labs/overlays/layout/curves.ts'
+import { createBentCurveBetween } from '../../../../src/labs/overlays/layout/curves.ts'
 import { layOutIdTree } from '../../../../src/labs/overlays/layout/idTree.ts'
 import { layOutOverlayHops, layOutOverlayMessages } from '../../../../src/labs/overlays/layout/messageLayout.ts'
 import { findOverlayNodeAt } from '../../../../src/labs/overlays/layout/overlayLayout.ts'
@@ -9,9 +9,9 @@ import { shortestCurveOnTorus } from '../../../../src/labs/overlays/layout/torus
 import { buildOverlayViewModel } from '../../../../src/labs/overlays/model/overlayViewModel.ts'
 import {
   buildOverlayProgressTable,
-  CANDIDATE_STATUS_LABELS,
+  KADEMLIA_CANDIDATE_LABELS,
 } from '../../../../src/labs/overlays/model/progressTable.ts'
-import { getPrefixRoutingReason } from '../../../../src/labs/overlays/model/routingReason.ts'
+import { getPrefixNextHopReason } from '../../../../src/labs/overlays/model/routingReason.ts'
 import { withOverlayConfig, withOverlayNodeCount } from '../../../../src/labs/overlays/model/scenarioEdits.ts'
 import { narratedOverlayProtocol } from '../../../../src/narration/overlays/protocol.ts'
 import { pointOnTravelPath, travelPathToSvg } from '../../../../src/scene/graphics/travelPath.ts'
@@ -40,7 +40,7 @@ function hopsAt(name, step) {
   return rowsAt(name, step).map(([node, digits, , next], i) => [
     node,
     digits,
-    getPrefixRoutingReason(hops[i], task).source,
+    getPrefixNextHopReason(hops[i], task).source,
     next,
   ])
 }
@@ -96,15 +96,15 @@ describe('the route of a request', () => {
   })
 
   test('stays visible after a Kademlia lookup has ended, with its last reply', () => {
-    expect(rowsAt('kademlia-lookup', 20)[0]).toEqual([21, 1, 29, CANDIDATE_STATUS_LABELS.asked])
-    expect(rowsAt('kademlia-lookup', 22)[0]).toEqual([21, 1, 29, CANDIDATE_STATUS_LABELS.answered])
+    expect(rowsAt('kademlia-lookup', 20)[0]).toEqual([21, 1, 29, KADEMLIA_CANDIDATE_LABELS.asked])
+    expect(rowsAt('kademlia-lookup', 22)[0]).toEqual([21, 1, 29, KADEMLIA_CANDIDATE_LABELS.answered])
   })
 })
 
 test('a path around the torus leaves at one edge and re-enters at the opposite edge', () => {
   const box = { x: 0, y: 0, width: 100, height: 100 }
   const from = { x: 90, y: 10 }
-  const pathTo = (to) => shortestCurveOnTorus(box, from, to, (end) => createArcBetween(from, end, 0))
+  const pathTo = (to) => shortestCurveOnTorus(box, from, to, (end) => createBentCurveBetween(from, end, 0))
   expect(travelPathToSvg(pathTo({ x: 10, y: 10 }))).toBe('M90 10Q95 10 100 10M0 10Q5 10 10 10')
   expect(pathTo({ x: 50, y: 50 }).pieces).toHaveLength(1)
   expect(pointOnTravelPath(pathTo({ x: 20, y: 90 }), 0.4)).toEqual({ x: expect.closeTo(2), y: expect.closeTo(2) })

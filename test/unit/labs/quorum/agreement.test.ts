@@ -7,9 +7,12 @@ import {
   formatOverlapOutcome,
   replicationGuaranteeOf,
 } from '../../../../src/labs/quorum/model/guarantee.ts'
-import { overlapGuaranteeConditions } from '../../../../src/labs/quorum/model/stalenessText.ts'
-import { positionsOfViolatingGets, quorumViolationLabel } from '../../../../src/labs/quorum/model/violationText.ts'
-import { quorumMissProbability } from '../../../../src/protocols/quorum/combinatorics.ts'
+import { listConditionsForFreshReads } from '../../../../src/labs/quorum/model/stalenessText.ts'
+import {
+  formatQuorumViolationLabel,
+  positionsOfViolatingGets,
+} from '../../../../src/labs/quorum/model/violationText.ts'
+import { probabilityOfDisjointQuorums } from '../../../../src/protocols/quorum/combinatorics.ts'
 import { versionWrittenByPut } from '../../../../src/protocols/quorum/invariants/checkOperation.ts'
 import { quorumProperties } from '../../../../src/protocols/quorum/invariants/properties.ts'
 import { hasVersionOrNewer, isSamePut } from '../../../../src/protocols/quorum/versions.ts'
@@ -81,8 +84,8 @@ function compare(scenario, frame) {
   const judgement = get && frame.operations[get.id - 1].judgement?.get
   compareReplicas(frame, { put, get }, marks, judgement)
   const { kept } = replicationGuaranteeOf(scenario.config)
-  expect(quorumMissProbability(n, w, r) === 0).toBe(kept)
-  if (kept && overlapGuaranteeConditions(scenario).length === 0)
+  expect(probabilityOfDisjointQuorums(n, w, r) === 0).toBe(kept)
+  if (kept && listConditionsForFreshReads(scenario).length === 0)
     expect(verdictOf(frame, 'SetsOverlap').holds !== false || verdictOf(frame, 'SetsOverlap').isUndecided).toBeTruthy()
   // The overlap guarantee does not cover a put that too few replicas acknowledged.
   const putEnded = put && frame.operations[put.id - 1].result
@@ -140,7 +143,7 @@ test('the stale gets of a run are named by their positions', () => {
   const frame = recording.frame(recording.length)
   expect(positionsOfViolatingGets('FreshReads', frame)).toEqual([1, 2])
   expect(
-    ['FreshReads', 'SetsOverlap'].map((property) => quorumViolationLabel(property, frame, [])),
+    ['FreshReads', 'SetsOverlap'].map((property) => formatQuorumViolationLabel(property, frame, [])),
   ).toMatchInlineSnapshot(`
     [
       "2 reads are stale",

@@ -2,9 +2,9 @@ import { expect, test } from 'vitest'
 import { runQuorumRequests } from '../../../../src/experiments/quorum/requestRun.ts'
 import {
   countReplicaSetsByVotes,
-  countToleratedVoterFailures,
+  countToleratedReplicaFailures,
   findViolatedQuorumCondition,
-  listLegalQuorumPairs,
+  listLegalQuorumSizes,
   probabilityOfNoQuorum,
 } from '../../../../src/experiments/quorum/voting.ts'
 import { withQuorumConfig, withReplicaCount } from '../../../../src/labs/quorum/actions/scenarioEdits.ts'
@@ -18,7 +18,7 @@ import {
   quorumSystemOfExercise,
 } from '../../../../src/labs/quorum/pages/exercise/exerciseState.ts'
 import {
-  formatLiveSetsFormula,
+  formatLiveReplicaProbability,
   formatProbabilityAsPercent,
 } from '../../../../src/labs/quorum/pages/exercise/probabilityText.ts'
 import { parseQuorumRequestList } from '../../../../src/labs/quorum/pages/exercise/requestList.ts'
@@ -28,7 +28,7 @@ import { put, quorumResult, quorumScenario } from '../../protocols/quorum/suppor
 const systemOf = (query: string) => quorumSystemOfExercise(quorumExerciseUrlCodec.read(query))
 
 test('N = 8 has 36 pairs with R + W > N, and 26 that also have W > N/2', () => {
-  const count = (rule) => listLegalQuorumPairs(8, rule).flatMap(({ reads }) => reads).length
+  const count = (rule) => listLegalQuorumSizes(8, rule).flatMap(({ reads }) => reads).length
   expect([count('readWrite'), count('both')]).toEqual([36, 26])
 })
 
@@ -79,7 +79,7 @@ test.each(['n=5&w=4&r=2', 'n=4&votes=3+1+1+1&w=4&r=3', 'n=1', 'n=3&votes=1+0+0']
         outcomes
           .filter((one) => one.request.do === verb && one.isOk === isOk)
           .map(({ replicas }) => replicas.filter(({ isUp }) => !isUp).length)
-      const tolerated = countToleratedVoterFailures(system.voteCounts, need)
+      const tolerated = countToleratedReplicaFailures(system.voteCounts, need)
       expect([downCounts(true).at(-1), downCounts(false)]).toEqual([tolerated, [tolerated + 1]])
     }
   },
@@ -129,7 +129,7 @@ test('editing a scenario keeps the levels of its requests possible', () => {
 
 test('the formula of a number of live votes has a term for each number of live replicas', () => {
   const formulas = countReplicaSetsByVotes([3, 1, 1, 1]).map((counts) =>
-    formatLiveSetsFormula(counts, 0.02).replace(/\s/g, ''),
+    formatLiveReplicaProbability(counts, 0.02).replace(/\s/g, ''),
   )
   expect(formulas.slice(0, 4)).toEqual(['0.02⁴', '3×0.98×0.02³', '3×0.98²×0.02²', '0.98×0.02³+0.98³×0.02'])
 })

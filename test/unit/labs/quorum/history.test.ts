@@ -2,11 +2,11 @@ import { describe, expect, test } from 'vitest'
 import { outcomeOfVerdict } from '../../../../src/engine/checker/property.ts'
 import { historyOperationsOfKey, keysUsedInRecording } from '../../../../src/labs/quorum/history/historyOperations.ts'
 import {
-  buildKeyHistoryShapes,
-  layOutKeyHistory,
+  buildOperationHistoryShapes,
+  layOutOperationHistory,
   selectVisibleOperations,
 } from '../../../../src/labs/quorum/history/historyShapes.ts'
-import { describeHistoryInterval } from '../../../../src/labs/quorum/history/historyText.ts'
+import { describeOperationInHistory } from '../../../../src/labs/quorum/history/historyText.ts'
 import { linearizabilityVerdictAt } from '../../../../src/labs/quorum/history/keyVerdict.ts'
 import { quorumProperties } from '../../../../src/protocols/quorum/invariants/properties.ts'
 import { publicScenario, publicScenarioNames } from '../../../support/scenarios.ts'
@@ -19,12 +19,12 @@ function at(recording: ReturnType<typeof recordedName>, cursor = recording.lengt
   const [key = ''] = keysUsedInRecording(recording)
   const operations = historyOperationsOfKey(recording, key)
   const verdict = linearizabilityVerdictAt(recording, key, cursor)
-  const layout = layOutKeyHistory(operations, 320, (text) => text.length * 8)
+  const layout = layOutOperationHistory(operations, 320, (text) => text.length * 8)
   return {
     operations,
     verdict,
-    marks: buildKeyHistoryShapes(operations, layout, verdict, cursor, (one, standing) =>
-      describeHistoryInterval(one, standing, recording),
+    marks: buildOperationHistoryShapes(operations, layout, verdict, cursor, (one, standing) =>
+      describeOperationInHistory(one, standing, recording),
     ),
   }
 }
@@ -55,14 +55,16 @@ describe('the verdict at a step', () => {
       ['alice', 'get', '1'],
       ['bob', 'get', null],
     ])
-    expect(operations.map((operation) => describeHistoryInterval(operation, 'ok', recording))).toMatchInlineSnapshot(`
+    expect(
+      operations.map((operation) => describeOperationInHistory(operation, 'ok', recording)),
+    ).toMatchInlineSnapshot(`
       [
         "writer: put 1, called at step 1, returned at step 18",
         "alice: get → 1, called at step 5, returned at step 10",
         "bob: get → NIL, called at step 11, returned at step 17",
       ]
     `)
-    expect(describeHistoryInterval(operations[2], 'pending', recording)).toMatchInlineSnapshot(
+    expect(describeOperationInHistory(operations[2], 'pending', recording)).toMatchInlineSnapshot(
       `"bob: get, called at step 11, still pending"`,
     )
     expect(operations).toMatchObject([{ call: 1, end: 18 }, {}, { call: 11, end: 17 }])
@@ -73,7 +75,7 @@ describe('the verdict at a step', () => {
     const { operations } = at(recordedName('quorum-new-then-old'))
     const everySecondStep = { timelinePositionOf: (step) => step / 2, stopAt: (number) => 2 * number }
     expect(
-      describeHistoryInterval(operations[1], 'ok', everySecondStep)
+      describeOperationInHistory(operations[1], 'ok', everySecondStep)
         .match(/[\d.]+/g)
         .slice(-2),
     ).toEqual(['2.1', '5'])

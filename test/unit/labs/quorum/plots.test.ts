@@ -9,9 +9,9 @@ import {
   simulateLatencyAndFreshness,
 } from '../../../../src/labs/quorum/panes/plots/curves.ts'
 import {
+  createStalenessExperimentLink,
   meanOfLatency,
   quorumMessageLatenciesOf,
-  stalenessExperimentLink,
 } from '../../../../src/labs/quorum/panes/plots/delays.ts'
 import { layOutChart } from '../../../../src/ui/chart/layOutChart.ts'
 
@@ -58,7 +58,7 @@ describe('the delays of the plots', () => {
     ['no delay at all', all(0), false, 'rateW=1000'],
     ['heavy tails without a finite mean', all({ kind: 'pareto', xm: 1, alpha: 0.5 }), false, 'rateW=0.001'],
   ])('%s can be measured in the experiment', (_, legs, exact, expectedQuery) => {
-    const link = stalenessExperimentLink({ n: 5, w: 2, r: 3 }, legs)
+    const link = createStalenessExperimentLink({ n: 5, w: 2, r: 3 }, legs)
     expect(link.exact).toBe(exact)
     expect(link.href).toContain(
       `#/quorum/experiments/pbs/n=5&w=2&r=3&${exact || expectedQuery.startsWith('fit') ? expectedQuery : ''}`,

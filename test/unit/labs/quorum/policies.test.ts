@@ -2,10 +2,14 @@ import { describe, expect, test } from 'vitest'
 import { splitNodesByLine } from '../../../../src/labs/quorum/layout/splitByLine.ts'
 import {
   appliedValuesByReplica,
-  replicasWithOtherUpdateOrder,
+  findReplicasWithDivergentOrder,
 } from '../../../../src/labs/quorum/model/appliedUpdates.ts'
 import { getLabeledPartitionSides } from '../../../../src/labs/quorum/model/partitionSides.ts'
-import { formatUpdateOrder, formatValueChanges, leaderOfKeyAt } from '../../../../src/labs/quorum/model/schemeNotes.ts'
+import {
+  formatNumberedUpdates,
+  formatValueChanges,
+  leaderOfKeyAt,
+} from '../../../../src/labs/quorum/model/schemeNotes.ts'
 import { layOutQuorumFrame, recordQuorumRun } from './support.ts'
 
 const byName = <T extends { readonly name: string }>(marks: readonly T[], name: string): T => {
@@ -202,7 +206,7 @@ describe('the ordering of puts (CS162: replication brings its own problems)', ()
 
   test('without a majority order all replicas differ, but a list with missing updates does not', () => {
     expect([
-      ...replicasWithOtherUpdateOrder(
+      ...findReplicasWithDivergentOrder(
         new Map([
           ['p', ['a', 'b']],
           ['q', ['b', 'a']],
@@ -210,7 +214,7 @@ describe('the ordering of puts (CS162: replication brings its own problems)', ()
       ),
     ]).toEqual(['p', 'q'])
     expect([
-      ...replicasWithOtherUpdateOrder(
+      ...findReplicasWithDivergentOrder(
         new Map([
           ['p', ['a', 'b']],
           ['q', ['b']],
@@ -238,8 +242,8 @@ describe('the ordering of puts (CS162: replication brings its own problems)', ()
   })
 
   test('long lists show only their last entries', () => {
-    expect(formatUpdateOrder(['a', 'b'])).toBe('1 a, 2 b')
-    expect(formatUpdateOrder(['a', 'b', 'c', 'd', 'e'])).toBe('… 3 c, 4 d, 5 e')
+    expect(formatNumberedUpdates(['a', 'b'])).toBe('1 a, 2 b')
+    expect(formatNumberedUpdates(['a', 'b', 'c', 'd', 'e'])).toBe('… 3 c, 4 d, 5 e')
     expect([[], ['1'], ['1', '2'], ['1', '2', '3', '4']].map(formatValueChanges)).toEqual([
       '',
       '',

@@ -7,7 +7,7 @@ import {
   describeQuorumGuarantee,
   explainStaleReadChance,
   formatWholePercent,
-  overlapGuaranteeConditions,
+  listConditionsForFreshReads,
 } from '../../../../src/labs/quorum/model/stalenessText.ts'
 import type { QuorumConfig } from '../../../../src/protocols/quorum/config.ts'
 import { publicScenario, publicScenarioNames, validationErrors } from '../../../support/scenarios.ts'
@@ -166,7 +166,7 @@ describe('the text about the quorum sizes', () => {
     ['quorum-sloppy', 1],
     ['quorum-lost-copy', 1],
   ])('%s: the overlap guarantee has %i conditions', (name, count) => {
-    const conditions = overlapGuaranteeConditions(publicScenario(name))
+    const conditions = listConditionsForFreshReads(publicScenario(name))
     expect(conditions).toHaveLength(count)
     expect(conditions).toMatchSnapshot()
   })

@@ -6,13 +6,16 @@ import { replicaNameAt } from '../../../../src/labs/quorum/pages/explore/quorumP
 import { buildWorstCaseScenario, lastStepOfInitialWrite } from '../../../../src/labs/quorum/sliders/sliderScenario.ts'
 import {
   describeMajorityRule,
-  describeOppositeOutcome,
+  describeSizesWithOppositeResult,
   formatCountOfStaleQuorums,
   formatWorstCaseHeadline,
   isWriteQuorumMajority,
 } from '../../../../src/labs/quorum/sliders/sliderText.ts'
-import { sizesThatFlipStaleness, worstCaseQuorums } from '../../../../src/labs/quorum/sliders/worstCase.ts'
-import { layOutWorstCase } from '../../../../src/labs/quorum/sliders/worstCaseLayout.ts'
+import {
+  findLeastOverlappingQuorums,
+  findSizesWithOppositeResult,
+} from '../../../../src/labs/quorum/sliders/worstCase.ts'
+import { layOutWorstCaseQuorums } from '../../../../src/labs/quorum/sliders/worstCaseLayout.ts'
 import { getLoadedProtocol } from '../../../../src/narration/registry.ts'
 import { countQuorumPairs } from '../../../../src/protocols/quorum/combinatorics.ts'
 import { locateKeySteps } from '../../../../src/scene/keyStepClaims.ts'
@@ -29,7 +32,7 @@ function expectDrawnCases(n: number) {
     const recording = recorded(protocol, scenario)
     const factsAt = (step: number) => resultSnapshotOfFrame(protocol, recording.frame(step))
     const valuesAt = (step: number) => Object.values(factsAt(step).replicas.k14).map(({ value }) => value)
-    const { write, read, isStale, result } = worstCaseQuorums(sizes)
+    const { write, read, isStale, result } = findLeastOverlappingQuorums(sizes)
     const [, put, get] = factsAt(recording.length).operations
     const keySteps = locateKeySteps(recording, scenario.beats, true)
     expect({
@@ -68,9 +71,9 @@ test('W > N/2 holds exactly when any two write quorums overlap', () => {
 
 test('the suggested sizes are valid and have the opposite outcome', () => {
   const wrong = ALL_SIZES.filter((sizes) => {
-    const { n, w, r } = sizesThatFlipStaleness(sizes)
+    const { n, w, r } = findSizesWithOppositeResult(sizes)
     const isValid = Math.min(w, r) >= 1 && Math.max(w, r) <= n
-    return !isValid || worstCaseQuorums({ n, w, r }).isStale === worstCaseQuorums(sizes).isStale
+    return !isValid || findLeastOverlappingQuorums({ n, w, r }).isStale === findLeastOverlappingQuorums(sizes).isStale
   })
   expect(wrong).toEqual([])
 })
@@ -80,9 +83,9 @@ test.each([
   { width: 358, height: 226 },
 ])('in $width x $height px, each outline holds its replicas and stays inside the figure', (size) => {
   for (const sizes of ALL_SIZES) {
-    const { writer, reader, writeQuorum, readQuorum, centers } = layOutWorstCase(sizes, size)
+    const { writer, reader, writeQuorum, readQuorum, centers } = layOutWorstCaseQuorums(sizes, size)
     const inside = ({ x, width }) => centers.flatMap((center, i) => (center > x && center < x + width ? [i] : []))
-    const { write, read } = worstCaseQuorums(sizes)
+    const { write, read } = findLeastOverlappingQuorums(sizes)
     const overflowing = [writer, reader, writeQuorum, readQuorum].filter(
       ({ x, y, width, height }) => x < 0 || x + width > size.width || y + height > size.height,
     )
@@ -103,7 +106,7 @@ test('the texts follow the sizes', () => {
     const sizes = { n, w, r }
     return [
       sentenceToText(formatWorstCaseHeadline(sizes)),
-      describeOppositeOutcome(sizes),
+      describeSizesWithOppositeResult(sizes),
       formatCountOfStaleQuorums(sizes),
       describeMajorityRule(sizes),
     ]

@@ -17,11 +17,11 @@ import {
 import {
   describeOverlapGuarantee,
   describeQuorumPair,
-  formatReplicaIndices,
+  formatReplicaNamesByIndex,
+  overlapReplicasThatKeepValue,
   quorumPairFromBitmasks,
   quorumPairWithLeastOverlap,
   replicasInBothQuorums,
-  sharedReplicasWithValue,
 } from '../../../../src/labs/quorum/pages/explore/quorumPair.ts'
 import { computeQuorumOverlapMatrix } from '../../../../src/protocols/quorum/combinatorics.ts'
 import { parseLink } from '../../../../src/store/url/link.ts'
@@ -163,7 +163,7 @@ describe('a pair of quorums', () => {
       quorumPairFromBitmasks(0b011, 0b011, 2),
     ]
     expect(pairs.map(replicasInBothQuorums)).toEqual([[1], [1], [], [0, 1], [0, 1]])
-    expect(pairs.map(sharedReplicasWithValue)).toEqual([[1], [], [], [0], []])
+    expect(pairs.map(overlapReplicasThatKeepValue)).toEqual([[1], [], [], [0], []])
     expect(pairs.map(describeQuorumPair)).toMatchInlineSnapshot(`
       [
         "The quorums overlap in N2, so the read sees the write.",
@@ -173,7 +173,10 @@ describe('a pair of quorums', () => {
         "The quorums overlap in N1 and N2, but those replicas have lost their disks, so the read is stale.",
       ]
     `)
-    expect([formatReplicaIndices([0, 1, 2, 3]), formatReplicaIndices([0, 1, 2, 3, 4])]).toMatchInlineSnapshot(`
+    expect([
+      formatReplicaNamesByIndex([0, 1, 2, 3]),
+      formatReplicaNamesByIndex([0, 1, 2, 3, 4]),
+    ]).toMatchInlineSnapshot(`
       [
         "N1, N2, N3 and N4",
         "N1, N2, N3 and 2 more",
@@ -216,7 +219,7 @@ describe('a pair of quorums', () => {
                   const [, put, get] = operations
                   expect(put).toMatchObject({ status: 'ok', acks: pair.write.map((i) => `N${i + 1}`) })
                   expect(get?.answers.map(({ from }) => from).sort()).toEqual(pair.read.map((i) => `N${i + 1}`))
-                  const isStale = sharedReplicasWithValue(pair).length === 0
+                  const isStale = overlapReplicasThatKeepValue(pair).length === 0
                   // A replica that has lost its disk does not have v1 either.
                   const old = pair.read.every((i) => pair.lost.includes(i)) ? null : 'v1'
                   expect(get?.value).toBe(isStale ? old : 'v2')

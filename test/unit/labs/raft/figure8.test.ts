@@ -1,31 +1,31 @@
 import { beforeAll, describe, expect, test } from 'vitest'
 import {
-  buildFigure8Panel,
+  buildRaftFigure8Panel,
   findLastElection,
   getTermsOfLogEntries,
 } from '../../../../src/labs/raft/pages/figure-8/panelModel.ts'
 import {
-  FIGURE8_ENDINGS,
-  FIGURE8_SCENARIOS,
-  type Figure8RunsByRuleSetting,
-  recordFigure8Runs,
+  RAFT_FIGURE8_ENDINGS,
+  RAFT_FIGURE8_SCENARIO_NAMES,
+  type RaftFigure8RunsByCommitRule,
+  recordRaftFigure8Runs,
 } from '../../../../src/labs/raft/pages/figure-8/runs.ts'
 import {
-  describeFigure8Consequence,
+  describeFigure8EndingResult,
   describeFigure8EntryStatus,
   narrateFigure8Panel,
 } from '../../../../src/labs/raft/pages/figure-8/text.ts'
-import { FIGURE8_PARTS, figure8UrlCodec } from '../../../../src/labs/raft/pages/figure-8/urlState.ts'
+import { RAFT_FIGURE8_PANEL_LETTERS, raftFigure8UrlCodec } from '../../../../src/labs/raft/pages/figure-8/urlState.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
 
-let stories: Figure8RunsByRuleSetting
+let stories: RaftFigure8RunsByCommitRule
 beforeAll(() => {
-  stories = recordFigure8Runs(FIGURE8_SCENARIOS.map(publicScenario))
+  stories = recordRaftFigure8Runs(RAFT_FIGURE8_SCENARIO_NAMES.map(publicScenario))
 })
 
 describe.each(['in', 'out'] as const)('Ongaro and Ousterhout 2014, figure 8, with the line %s', (line) => {
   test('the five parts have the leaders and logs of the paper', () => {
-    const drawn = FIGURE8_PARTS.map((part) => buildFigure8Panel(stories[line], part)).map(
+    const drawn = RAFT_FIGURE8_PANEL_LETTERS.map((part) => buildRaftFigure8Panel(stories[line], part)).map(
       ({ leader, rows }) => `${leader}: ${rows.map((row) => getTermsOfLogEntries(row).join('')).join(' ')}`,
     )
     expect(drawn).toEqual([
@@ -39,7 +39,7 @@ describe.each(['in', 'out'] as const)('Ongaro and Ousterhout 2014, figure 8, wit
 
   test('S5 wins the election in (d), and loses it in (e)', () => {
     expect(
-      FIGURE8_ENDINGS.map((ending) =>
+      RAFT_FIGURE8_ENDINGS.map((ending) =>
         findLastElection(stories[line][ending])
           .voters.map(({ says }) => says)
           .join(' '),
@@ -48,28 +48,30 @@ describe.each(['in', 'out'] as const)('Ongaro and Ousterhout 2014, figure 8, wit
   })
 
   test('the line decides whether (c) commits, and therefore whether (d) loses a committed entry', () => {
-    expect(buildFigure8Panel(stories[line], 'c').wasCommitted).toBe(line === 'out')
-    expect(buildFigure8Panel(stories[line], 'd')).toMatchObject({
+    expect(buildRaftFigure8Panel(stories[line], 'c').wasCommitted).toBe(line === 'out')
+    expect(buildRaftFigure8Panel(stories[line], 'd')).toMatchObject({
       holders: [],
       isLost: line === 'out',
       isAnswered: line === 'out',
     })
-    expect(buildFigure8Panel(stories[line], 'e')).toMatchObject({ wasCommitted: true, isLost: false })
-    expect(FIGURE8_ENDINGS.map((ending) => findLastElection(stories[line][ending]).wins)).toEqual([true, false])
+    expect(buildRaftFigure8Panel(stories[line], 'e')).toMatchObject({ wasCommitted: true, isLost: false })
+    expect(RAFT_FIGURE8_ENDINGS.map((ending) => findLastElection(stories[line][ending]).wins)).toEqual([true, false])
     expect(
-      FIGURE8_ENDINGS.map(
+      RAFT_FIGURE8_ENDINGS.map(
         (ending) =>
-          `${describeFigure8EntryStatus(buildFigure8Panel(stories[line], ending))}: ${describeFigure8Consequence(stories[line], ending)}`,
+          `${describeFigure8EntryStatus(buildRaftFigure8Panel(stories[line], ending))}: ${describeFigure8EndingResult(stories[line], ending)}`,
       ),
     ).toMatchSnapshot()
     expect(
-      FIGURE8_PARTS.map((part) => narrateFigure8Panel(stories[line], buildFigure8Panel(stories[line], part))),
+      RAFT_FIGURE8_PANEL_LETTERS.map((part) =>
+        narrateFigure8Panel(stories[line], buildRaftFigure8Panel(stories[line], part)),
+      ),
     ).toMatchSnapshot()
   })
 })
 
 test('valid values in the URL are kept, and invalid values are reported', () => {
-  const { state: place, errors } = figure8UrlCodec.parse('part=z&line=out')
+  const { state: place, errors } = raftFigure8UrlCodec.parse('part=z&line=out')
   expect(place).toEqual({ part: 'a', line: 'out' })
   expect(errors).toHaveLength(1)
   expect(errors).toMatchInlineSnapshot(`

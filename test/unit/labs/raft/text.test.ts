@@ -3,8 +3,8 @@ import raftElectionExperiment from '../../../../src/experiments/raft/election.ts
 import { buildExperimentCharts } from '../../../../src/labs/experiments/model/charts.ts'
 import { describeRaftViolation } from '../../../../src/labs/raft/model/describeViolation.ts'
 import { narratedRaftProtocol } from '../../../../src/narration/raft/protocol.ts'
-import { findFirstViolations } from '../../../../src/scene/firstViolations.ts'
-import { withEditDescription } from '../../../../src/store/session/editDescription.ts'
+import { findFirstInvariantViolations } from '../../../../src/scene/firstViolations.ts'
+import { withTitleDescribingEdits } from '../../../../src/store/session/editDescription.ts'
 import { describeStepEvent } from '../../../../src/ui/timeline/timelineText.ts'
 import { runExperiment } from '../../../support/experiments.ts'
 import { publicScenario, recorded } from '../../../support/scenarios.ts'
@@ -18,7 +18,7 @@ test.each([
   const violations = (without: string[]) => {
     const recording = recorded(narratedRaftProtocol, { ...publicScenario(`raft-${name}`), without })
     return Object.fromEntries(
-      findFirstViolations(recording, narratedRaftProtocol.suite.properties).map(({ property, step }) => [
+      findFirstInvariantViolations(recording, narratedRaftProtocol.suite.properties).map(({ property, step }) => [
         property.name,
         describeRaftViolation(property.name, recording.frame(step)),
       ]),
@@ -39,8 +39,8 @@ test('the summary names a line that is disabled or restored', () => {
     .flatMap(({ lines }) => lines)
     .find(({ id }) => id === 'restart.vote')
   const summaries = [
-    withEditDescription(narratedRaftProtocol, { ...mutated, seed: 99 }, original),
-    withEditDescription(narratedRaftProtocol, original, mutated),
+    withTitleDescribingEdits(narratedRaftProtocol, { ...mutated, seed: 99 }, original),
+    withTitleDescribingEdits(narratedRaftProtocol, original, mutated),
   ].map(({ summary }) => summary.replace(original.title, '<title>'))
   expect(summaries).toEqual([expect.stringContaining(text), expect.stringContaining(text)])
   expect(summaries[0]).toContain('99')

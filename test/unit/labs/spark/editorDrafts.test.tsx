@@ -1,14 +1,15 @@
 import { createHash } from 'node:crypto'
 import { act, renderHook } from '@testing-library/react'
 import { beforeEach, expect, test } from 'vitest'
-import { programDrafts } from '../../../../src/labs/spark/editor/programDrafts.ts'
-import { prepareRefusedProgram } from '../../../../src/labs/spark/editor/refusedProgram.ts'
+import { createStandInForInvalidProgram } from '../../../../src/labs/spark/editor/refusedProgram.ts'
+import { sparkProgramDraftStore } from '../../../../src/labs/spark/editor/sparkProgramDraftStore.ts'
 import { mainSession } from '../../../../src/store/session/session.ts'
 import { useCodeDraft } from '../../../../src/ui/code-editor/useCodeDraft.ts'
 import { scenarioOf } from '../../app/testLab.ts'
 
 const blank = scenarioOf('spark-new')
-const openEditor = () => renderHook(() => useCodeDraft(programDrafts, 'original', { program: 'original' })).result
+const openEditor = () =>
+  renderHook(() => useCodeDraft(sparkProgramDraftStore, 'original', { program: 'original' })).result
 
 /** Runs the draft in an editor, as far as the drafts can tell. */
 function runDraft(draft) {
@@ -30,15 +31,15 @@ test('an input that is too large for a link stays stored after the run, also wit
 
 test('a draft is deleted once a link holds its run', () => {
   runDraft({ program: 'edited', files: [{ name: 'small.txt', text: 'a' }] })
-  expect(programDrafts.read('original')).toBeUndefined()
+  expect(sparkProgramDraftStore.read('original')).toBeUndefined()
 })
 
 test('opening a refused program again keeps the unfinished fix', { tags: ['slow'] }, async () => {
-  const standIn = await prepareRefusedProgram({ ...blank, config: { ...blank.config, program: 'count(=' } })
+  const standIn = await createStandInForInvalidProgram({ ...blank, config: { ...blank.config, program: 'count(=' } })
   const id = standIn.scenario.config.program
   standIn.showEditor()
-  expect(programDrafts.read(id)).toEqual({ program: 'count(=' })
-  programDrafts.write(id, { program: 'count(' })
+  expect(sparkProgramDraftStore.read(id)).toEqual({ program: 'count(=' })
+  sparkProgramDraftStore.write(id, { program: 'count(' })
   standIn.showEditor()
-  expect(programDrafts.read(id)).toEqual({ program: 'count(' })
+  expect(sparkProgramDraftStore.read(id)).toEqual({ program: 'count(' })
 })

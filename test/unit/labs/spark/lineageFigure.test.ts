@@ -3,11 +3,11 @@ import { describe, expect, test } from 'vitest'
 import { layOutSparkNodes } from '../../../../src/labs/spark/layout/clusterRow.ts'
 import { layOutDependencyArrows } from '../../../../src/labs/spark/layout/dependencyArrows.ts'
 import { layOutLineage } from '../../../../src/labs/spark/layout/lineageLayout.ts'
-import { buildLineageModel, buildLineageOutline } from '../../../../src/labs/spark/model/lineageModel.ts'
+import { buildLineageModel, buildLineageOfWholeRun } from '../../../../src/labs/spark/model/lineageModel.ts'
 import {
   formatRecordForFigure,
+  formatRecordsAsLines,
   formatShuffleBlock,
-  listRecordLines,
 } from '../../../../src/labs/spark/model/recordText.ts'
 import { loadNarratedSparkProtocol } from '../../../../src/narration/spark/protocol.ts'
 import { rectsOverlap } from '../../../../src/scene/graphics/geometry.ts'
@@ -23,7 +23,7 @@ const pairs = (partitions) => `sc.parallelize([['a', 1], ['b', 2], ['a', 3], ['a
 function recordProgram(program) {
   const document = { schema: 'clusterscope/1', lab: 'spark', title: 'a test', config: { executors: 3, program } }
   const recording = recorded(sparkProtocol, read({ ...document, actions: [{ do: 'submit' }] }))
-  const outline = buildLineageOutline(recording.frame(recording.length))
+  const outline = buildLineageOfWholeRun(recording.frame(recording.length))
   const at = (options = DESKTOP, step = recording.length) => {
     const model = buildLineageModel(recording.frame(step))
     const layout = layOutLineage(outline, model, options)
@@ -36,12 +36,12 @@ const shownColumns = ({ slots }) => slots.filter(({ isFold }) => !isFold).map(({
 
 test('a box shows the first records and counts the others', () => {
   const partition = { count: 30, bytes: 0, sample: [['a', 1 / 3], ['b', ['c', 'd']], 'e'] }
-  expect(listRecordLines(partition, 3)).toEqual({
+  expect(formatRecordsAsLines(partition, 3)).toEqual({
     records: ['(a, 0.33)', '(b, [c, d])'],
     rest: expect.stringMatching(/28/),
   })
-  expect(listRecordLines(partition, 1)).toEqual({ records: [], rest: expect.stringMatching(/30/) })
-  expect(listRecordLines({ ...partition, count: 3 }, 3)).toEqual({ records: ['(a, 0.33)', '(b, [c, d])', 'e'] })
+  expect(formatRecordsAsLines(partition, 1)).toEqual({ records: [], rest: expect.stringMatching(/30/) })
+  expect(formatRecordsAsLines({ ...partition, count: 3 }, 3)).toEqual({ records: ['(a, 0.33)', '(b, [c, d])', 'e'] })
   expect(formatRecordForFigure(0.000123)).toBe('0.00012')
 })
 

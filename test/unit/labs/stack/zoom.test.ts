@@ -1,9 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import { worldOfSubprotocol } from '../../../../src/engine/compose/protocolPart.ts'
-import { sentenceToText } from '../../../../src/engine/record/stepNote.ts'
 import type { World } from '../../../../src/engine/kernel/world.ts'
-import { findPseudocodeLine } from '../../../../src/narration/stepSentence.ts'
 import { lastPseudocodeLineId } from '../../../../src/engine/record/step.ts'
+import { sentenceToText } from '../../../../src/engine/record/stepNote.ts'
 import { layOutChordRing } from '../../../../src/labs/chord/layout/ringShapes.ts'
 import { layOutRingWithCards } from '../../../../src/labs/chord/layout/stageLayout.ts'
 import { layOutHdfsFigureAtStep } from '../../../../src/labs/hdfs/layout/hdfsFrameLayout.ts'
@@ -14,7 +13,7 @@ import { layOutJob } from '../../../../src/labs/mapreduce/layout/jobLayout.ts'
 import { buildJobViewModel, countJobTasks } from '../../../../src/labs/mapreduce/model/jobViewModel.ts'
 import { buildMesosShapes } from '../../../../src/labs/mesos/layout/shapes.ts'
 import { layOutMesosStage } from '../../../../src/labs/mesos/layout/stageLayout.ts'
-import { getMesosParticipants } from '../../../../src/labs/mesos/model/participants.ts'
+import { getMesosAgentsAndFrameworks } from '../../../../src/labs/mesos/model/participants.ts'
 import { layOutQuorumShapes } from '../../../../src/labs/quorum/layout/quorumShapes.ts'
 import { layOutQuorumStage } from '../../../../src/labs/quorum/layout/stageLayout.ts'
 import { displayedOperationsAt } from '../../../../src/labs/quorum/model/displayedOperations.ts'
@@ -22,6 +21,7 @@ import { quorumParticipantsOf } from '../../../../src/labs/quorum/model/particip
 import { createLayerRunExtractor } from '../../../../src/labs/stack/zoom/layerProjector.ts'
 import { SINGLE_LAYER_VIEWS } from '../../../../src/labs/stack/zoom/lenses.ts'
 import { getLoadedProtocol } from '../../../../src/narration/registry.ts'
+import { findPseudocodeLine } from '../../../../src/narration/stepSentence.ts'
 import type { MapReduceConfig } from '../../../../src/protocols/mapreduce/config.ts'
 import type { QuorumConfig } from '../../../../src/protocols/quorum/config.ts'
 import type { WholeStackLayer } from '../../../../src/protocols/stack/layers.ts'
@@ -80,7 +80,7 @@ const DRAW: Readonly<
     buildMesosShapes(
       frame,
       getDisplayedStepDetails(frame),
-      layOutMesosStage(getMesosParticipants(frame as World<never>), SIZE, 1, 68),
+      layOutMesosStage(getMesosAgentsAndFrameworks(frame as World<never>), SIZE, 1, 68),
       undefined,
       ALL_ON,
     ),

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
 import { buildThreadsViewModel } from '../../../../src/labs/threads/model/threadsViewModel.ts'
-import { threadTraceRows } from '../../../../src/labs/threads/model/traceRows.ts'
+import { listExecutedThreadLines } from '../../../../src/labs/threads/model/traceRows.ts'
 import { narratedThreadsProtocol } from '../../../../src/narration/threads/protocol.ts'
 import { publicScenario, recorded } from '../../../support/scenarios.ts'
 
 const recording = recorded(narratedThreadsProtocol, publicScenario('threads-counter'))
 const rowsAt = (step: number, count = 10) =>
-  threadTraceRows(buildThreadsViewModel(recording.frame(step)), count).map(({ number, thread, watched }) => [
+  listExecutedThreadLines(buildThreadsViewModel(recording.frame(step)), count).map(({ number, thread, watched }) => [
     number,
     thread,
     watched,

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { dataGrowthChart } from '../../../../src/labs/tiers/pages/data-growth/chart.ts'
-import { dataGrowthHeadline } from '../../../../src/labs/tiers/pages/data-growth/headline.ts'
+import { buildDataGrowthChart } from '../../../../src/labs/tiers/pages/data-growth/chart.ts'
+import { formatDataGrowthHeadline } from '../../../../src/labs/tiers/pages/data-growth/headline.ts'
 import { firstYearWithTooFewMachines, projectDataGrowth } from '../../../../src/page-models/tiers/data-growth/growth.ts'
 import { growthRatesOfChart } from '../../../../src/page-models/tiers/data-growth/growthRates.ts'
 import {
@@ -18,7 +18,7 @@ test('S1, White, Hadoop: The Definitive Guide: reading a terabyte takes over 2.5
 })
 
 test('S1, slide 37: from 2010 to 2015, every data curve rises above Moore’s law on a linear axis', () => {
-  const { x, y, curves } = dataGrowthChart(dataGrowthUrlCodec.read('show=science'))
+  const { x, y, curves } = buildDataGrowthChart(dataGrowthUrlCodec.read('show=science'))
   expect([x.from, x.to, y.scale]).toEqual([2010, 2015, 'linear'])
   expect(curves.map(({ points }) => points.at(-1)[1].toFixed(1))).toEqual(['32.0', '18.9', '9.8', '5.7'])
 })
@@ -45,7 +45,7 @@ test('S1: the first year in which a scan takes more than a day follows from the 
   ])
   expect(firstYearWithTooFewMachines({ ...doubling, rate_mb_s: 10 }, 'toRead', 1)).toBe(2010)
   expect(firstYearWithTooFewMachines({ ...doubling, data_percent: 0 }, 'toRead', 1)).toBeUndefined()
-  expect(dataGrowthHeadline({ ...doubling, data_percent: 0 })).toMatchInlineSnapshot(
+  expect(formatDataGrowthHeadline({ ...doubling, data_percent: 0 })).toMatchInlineSnapshot(
     `"In 2020, one machine needs 2.8 hours to scan 1 TB of data. Even in 2030, a scan takes at most a day."`,
   )
 })
@@ -61,7 +61,7 @@ test('S1: a faster disk postpones that year from 2020 to 2022, and 200 machines 
   expect(
     [dataGrowthUrlCodec.defaults, faster].map((settings) => firstYearWithTooFewMachines(settings, 'toRead', 1)),
   ).toEqual([2020, 2022])
-  expect(dataGrowthHeadline(dataGrowthUrlCodec.defaults)).toMatchInlineSnapshot(
+  expect(formatDataGrowthHeadline(dataGrowthUrlCodec.defaults)).toMatchInlineSnapshot(
     `"In 2020, one machine needs 1.2 days to scan 48 TB of data. From *2020* on, a scan takes more than a day."`,
   )
   const { together_s } = projectDataGrowth({ ...faster, machines: 200 }, faster.year)
@@ -69,7 +69,7 @@ test('S1: a faster disk postpones that year from 2020 to 2022, and 200 machines 
 })
 
 test('the chart formats years without separators, and sizes with their units', () => {
-  const picture = dataGrowthChart({ ...dataGrowthUrlCodec.defaults, show: 'size' })
+  const picture = buildDataGrowthChart({ ...dataGrowthUrlCodec.defaults, show: 'size' })
   expect(picture.curves.slice(0, 3).map(({ points }) => points[0])).toEqual([
     [2010, 500e9],
     [2010, 1e12],

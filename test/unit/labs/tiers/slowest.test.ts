@@ -1,8 +1,11 @@
 import { expect, test } from 'vitest'
-import { formatChanceOfSlowRequest, slowestServerHeadline } from '../../../../src/labs/tiers/pages/slowest/headline.ts'
+import {
+  formatChanceOfSlowRequest,
+  formatSlowestServerHeadline,
+} from '../../../../src/labs/tiers/pages/slowest/headline.ts'
 import { pickExampleRequest, simulateSampleRequests } from '../../../../src/labs/tiers/pages/slowest/sampleRequests.ts'
 import { FAN_OUT_SLIDER_VALUES, slowestServerUrlCodec } from '../../../../src/labs/tiers/pages/slowest/urlState.ts'
-import { narratedTiersProtocol } from '../../../../src/narration/tiers/protocol.ts'
+import { narratedWebTiersProtocol } from '../../../../src/narration/tiers/protocol.ts'
 import { getRequestLatency_ms } from '../../../../src/protocols/tiers/result.ts'
 import { recorded } from '../../../support/scenarios.ts'
 
@@ -10,7 +13,7 @@ const slowCount = (fanOut: number) => simulateSampleRequests(fanOut).filter(({ i
 
 test('Dean and Barroso 2013: with 100 servers, 63% of requests are slow', () => {
   expect([1, 10, 100].map(formatChanceOfSlowRequest)).toEqual(['1%', '10%', '63%'])
-  expect([1, 100].map(slowestServerHeadline)).toMatchSnapshot()
+  expect([1, 100].map(formatSlowestServerHeadline)).toMatchSnapshot()
 })
 
 test('more servers make more of the sampled requests slow', { tags: ['slow'] }, () => {
@@ -22,7 +25,7 @@ test('more servers make more of the sampled requests slow', { tags: ['slow'] }, 
 
 test('the simulated request is the request that is drawn', () => {
   const { scenario, replies_ms, slowest_ms, isSlow } = pickExampleRequest(simulateSampleRequests(20))
-  const recording = recorded(narratedTiersProtocol, scenario)
+  const recording = recorded(narratedWebTiersProtocol, scenario)
   expect(isSlow).toBe(true)
   expect(replies_ms).toHaveLength(20)
   // The page takes two more hops of 1 ms to reach the user.

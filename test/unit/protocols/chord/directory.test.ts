@@ -4,7 +4,7 @@ import { DEFAULT_NETWORK } from '../../../../src/engine/network/network.ts'
 import {
   CENTRAL_DIRECTORY_ADDRESS,
   centralDirectoryBehavior,
-  centralDirectoryNodes,
+  createCentralDirectoryNodes,
 } from '../../../../src/protocols/chord/centralDirectory.ts'
 import {
   keysMovedByConsistentHashing,
@@ -78,7 +78,7 @@ describe('D3 (CS162 slide 10): m = 6, nodes 4, 8, 15, 20, 32, 35, 44, 58', () =>
 describe('D4 (CS162 slide 11): a central directory that every query contacts', () => {
   function directory() {
     const kernel = new Kernel(centralDirectoryBehavior, DEFAULT_NETWORK, 1)
-    for (const [address, state] of centralDirectoryNodes(LECTURE_NODES)) kernel.addNode(address, state)
+    for (const [address, state] of createCentralDirectoryNodes(LECTURE_NODES)) kernel.addNode(address, state)
     const lookup = (from: number, key: number) => {
       const before = kernel.steps
       kernel.execute({ do: 'command', node: from, command: { do: 'lookup', key } })

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { narrateStepAsText } from '../../../../src/narration/stepSentence.ts'
 import { narratedChordProtocol } from '../../../../src/narration/chord/protocol.ts'
+import { narrateStepAsText } from '../../../../src/narration/stepSentence.ts'
 import { chordResult, chordScenario, recordedChord } from '../../../support/scenarios.ts'
 
 const LOOKUP = [{ do: 'lookup', from: 4, key: 44 }]

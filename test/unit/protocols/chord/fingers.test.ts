@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { type ChordMessage, chordMessageLabel } from '../../../../src/protocols/chord/messages.ts'
+import { type ChordMessage, formatChordMessageLabel } from '../../../../src/protocols/chord/messages.ts'
 import { findKeyOwner } from '../../../../src/protocols/dht/identifiers.ts'
 import { chordResult, chordScenario, type Document, recordedChord } from '../../../support/scenarios.ts'
 
@@ -50,7 +50,7 @@ describe('C4 (CS162 slide 29): finger tables, m = 7, nodes 20, 32, 45, 80, 96, 1
       .map(({ message }) => message as ChordMessage)
       .filter((message) => message.kind === 'query' && message.query.do === 'finger')
     expect(new Set(fingerQueries.map(({ query }) => query.key))).toEqual(new Set([112, 16]))
-    expect(chordMessageLabel(fingerQueries[0])).toMatchInlineSnapshot(`"find_successor(112)"`)
+    expect(formatChordMessageLabel(fingerQueries[0])).toMatchInlineSnapshot(`"find_successor(112)"`)
   })
 
   test('fixFingers on "all" builds every node\'s table and corrects wrong entries', () => {
@@ -95,9 +95,9 @@ describe('the ring 1, 8, 14, 21, 32, 38, 42, 48, 51, 56 (Stoica et al. 2003, m =
       { from: 8, to: 56, message: { kind: 'query' } },
       { from: 56, to: 8, message: { kind: 'answer', owner: 56 } },
     ])
-    expect(messages.map(({ message }) => chordMessageLabel(message as ChordMessage)).join('; ')).toMatchInlineSnapshot(
-      `"next(54)?; next = 51; next(54)?; next = 56; lookup(54); owner = 56"`,
-    )
+    expect(
+      messages.map(({ message }) => formatChordMessageLabel(message as ChordMessage)).join('; '),
+    ).toMatchInlineSnapshot(`"next(54)?; next = 51; next(54)?; next = 56; lookup(54); owner = 56"`)
   })
 
   test('when node 26 joins between nodes 21 and 32, key 24 moves to it and key 30 stays (figure 5)', () => {

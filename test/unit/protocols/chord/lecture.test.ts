@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { sentenceToText } from '../../../../src/engine/record/stepNote.ts'
 import { narratedChordProtocol } from '../../../../src/narration/chord/protocol.ts'
-import { type ChordMessage, chordMessageLabel } from '../../../../src/protocols/chord/messages.ts'
+import { type ChordMessage, formatChordMessageLabel } from '../../../../src/protocols/chord/messages.ts'
 import { findKeyOwner } from '../../../../src/protocols/dht/identifiers.ts'
 import { captionForFrame } from '../../../../src/scene/caption.ts'
 import {
@@ -107,7 +107,7 @@ describe('C1 (CS162 slide 13): lookup(37) using successor pointers', () => {
       [35, 44, 'query'],
       [44, 4, 'answer'],
     ])
-    const labels = recording.messages.map(({ message }) => chordMessageLabel(message as ChordMessage))
+    const labels = recording.messages.map(({ message }) => formatChordMessageLabel(message as ChordMessage))
     expect([...new Set(labels)].join('; ')).toMatchInlineSnapshot(`"lookup(37); owner = 44"`)
   })
 
@@ -129,7 +129,7 @@ describe('C3 (CS162 slides 15-28): join(50)', () => {
     const frame = recording.frame(step)
     return Object.fromEntries([50, 58, 44].map((id) => [id, pointers((address) => frame.state(address), id)]))
   }
-  const message = (step: number) => chordMessageLabel(recording.step(step)?.input as ChordMessage)
+  const message = (step: number) => formatChordMessageLabel(recording.step(step)?.input as ChordMessage)
 
   // For each slide, the step that leads to it and the pointers that it shows.
   const slides: readonly [

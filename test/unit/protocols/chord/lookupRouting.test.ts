@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
-import { narrateStepAsText } from '../../../../src/narration/stepSentence.ts'
 import { narratedChordProtocol } from '../../../../src/narration/chord/protocol.ts'
-import { chordListing } from '../../../../src/protocols/chord/listing.ts'
+import { narrateStepAsText } from '../../../../src/narration/stepSentence.ts'
+import { createChordPseudocode } from '../../../../src/protocols/chord/listing.ts'
 import { chordSettingsOf } from '../../../../src/protocols/chord/settings.ts'
 import { chordResult, chordScenario, publicScenario, recordedChord } from '../../../support/scenarios.ts'
 
@@ -72,7 +72,7 @@ describe('C4 (CS162 slide 29): looking up key 42 from node 80, with fingers and 
   })
 
   test('the listing contains every line that a successor-only lookup runs', () => {
-    const lines = chordListing(chordSettingsOf(scenario), scenario.actions).flatMap((item) => item.lines)
+    const lines = createChordPseudocode(chordSettingsOf(scenario), scenario.actions).flatMap((item) => item.lines)
     const run = recording.steps.flatMap(({ notes }) => notes.flatMap(({ line }) => (line ? [line] : [])))
     expect(run).toContain('lookup.successor')
     expect(run.filter((line) => !lines.some(({ id }) => id === line))).toEqual([])

@@ -1,7 +1,7 @@
 /** @module-tag slow */
 import { describe, expect, test } from 'vitest'
-import { narrateStepAsText } from '../../../../src/narration/stepSentence.ts'
 import { narratedChordProtocol } from '../../../../src/narration/chord/protocol.ts'
+import { narrateStepAsText } from '../../../../src/narration/stepSentence.ts'
 import { findKeyOwner } from '../../../../src/protocols/dht/identifiers.ts'
 import { chordResult, chordScenario, type Document, LECTURE_NODES, recordedChord } from '../../../support/scenarios.ts'
 

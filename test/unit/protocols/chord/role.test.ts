@@ -4,12 +4,12 @@ import type { HandlerContext } from '../../../../src/engine/kernel/role.ts'
 import type { StepNote } from '../../../../src/engine/record/stepNote.ts'
 import { narratedChordProtocol } from '../../../../src/narration/chord/protocol.ts'
 import type { ChordCommand, ChordMessage, ChordState, ChordTimer } from '../../../../src/protocols/chord/messages.ts'
-import { chordNodeRole } from '../../../../src/protocols/chord/node/role.ts'
+import { createChordNodeRole } from '../../../../src/protocols/chord/node/role.ts'
 import { chordSettingsOf } from '../../../../src/protocols/chord/settings.ts'
 import { emptyChordState } from '../../../../src/protocols/chord/state.ts'
 import { chordScenario } from '../../../support/scenarios.ts'
 
-const lectureNode = chordNodeRole(chordSettingsOf(chordScenario([])))
+const lectureNode = createChordNodeRole(chordSettingsOf(chordScenario([])))
 
 type Sent = [to: number, message: ChordMessage]
 

@@ -5,7 +5,7 @@ import { propertySuiteOf } from '../../../../src/engine/run/protocol.ts'
 import { ScenarioRun } from '../../../../src/engine/run/run.ts'
 import { CounterexampleSearch } from '../../../../src/features/model-check/counterexampleSearch.ts'
 import { getLoadedProtocol } from '../../../../src/narration/registry.ts'
-import { PROTOCOL_LIMITS } from '../../../../src/protocols/custom/runtime/limits.ts'
+import { CUSTOM_PROTOCOL_LIMITS } from '../../../../src/protocols/custom/runtime/limits.ts'
 import { BranchTree } from '../../../../src/store/session/branchTree.ts'
 import { read } from '../../../support/scenarios.ts'
 
@@ -221,7 +221,7 @@ test('an error that only an unusual order reaches is reported with its line', ()
 })
 
 test('a counterexample is a valid scenario even if the invariant has the longest possible name', () => {
-  const name = 'x'.repeat(PROTOCOL_LIMITS.nameCharacters)
+  const name = 'x'.repeat(CUSTOM_PROTOCOL_LIMITS.nameCharacters)
   const scenario = scenarioOfSource(`export default { nodes: ['A'], init: () => ({ ok: true }),
     onStart(state) { state.ok = false }, invariants: { ${name}: ([a]) => a.ok } }`)
   expect(read(check(scenario).counterexample).expect).toEqual([{ property: name, outcome: 'violated' }])

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest'
 import { CauseAnalyzer } from '../../../../src/engine/causes/causeAnalyzer.ts'
-import { narrateStepAsText } from '../../../../src/narration/stepSentence.ts'
 import { Recorder } from '../../../../src/engine/record/recorder.ts'
 import { lastPseudocodeLineId } from '../../../../src/engine/record/step.ts'
 import { simulate } from '../../../../src/engine/run/simulation.ts'
 import { UserCodeError } from '../../../../src/engine/scenario/userCodeError.ts'
 import { getLoadedProtocol } from '../../../../src/narration/registry.ts'
+import { narrateStepAsText } from '../../../../src/narration/stepSentence.ts'
 import { customDocument, customScenario } from '../../../support/customProtocol.ts'
 import { recorded, validationErrors } from '../../../support/scenarios.ts'
 

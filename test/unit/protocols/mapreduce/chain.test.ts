@@ -1,7 +1,10 @@
 import fc from 'fast-check'
 import { beforeAll, describe, expect, test } from 'vitest'
 import { mapReduceUserCodeRunner } from '../../../../src/protocols/mapreduce/user-functions/precompute.ts'
-import { finishesWithinWorkLimit, loadSandbox } from '../../../../src/protocols/mapreduce/user-functions/sandbox.ts'
+import {
+  finishesWithinWorkLimit,
+  loadMapReduceSandbox,
+} from '../../../../src/protocols/mapreduce/user-functions/sandbox.ts'
 import {
   errorPaths,
   failureOf,
@@ -14,7 +17,7 @@ import {
   resultOf,
 } from './support.ts'
 
-beforeAll(() => loadSandbox(() => 0))
+beforeAll(() => loadMapReduceSandbox(() => 0))
 
 const SLOW = { tags: ['slow'] }
 const SUM = '(key, values) => values.reduce((a, b) => a + b)'

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import { outlineChainedJobs } from '../../../../src/narration/mapreduce/chainKeySteps.ts'
+import { chooseKeyStepsOfJobChain } from '../../../../src/narration/mapreduce/chainKeySteps.ts'
 
 const KINDS = ['mapsDone', 'shuffleDone', 'reduceDone', 'chainedJobDone']
 const milestonesOf = (jobs: number) =>
   Array.from({ length: jobs * 4 }, (_, i) => ({ kind: KINDS[i % 4], id: '', label: '', step: i + 1 }))
-const stepsOf = (jobs: number) => outlineChainedJobs(milestonesOf(jobs))?.map(({ step }) => step)
+const stepsOf = (jobs: number) => chooseKeyStepsOfJobChain(milestonesOf(jobs))?.map(({ step }) => step)
 
 test('the automatic key steps of a chain cover every job, with fewer phases in a longer chain', () => {
   expect(stepsOf(0)).toBeUndefined()

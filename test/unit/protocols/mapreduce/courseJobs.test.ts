@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
-import { COURSE_JOBS } from '../../../../src/protocols/mapreduce/user-functions/courseJobs.ts'
+import { COURSE_ASSIGNMENT_JOBS } from '../../../../src/protocols/mapreduce/user-functions/courseJobs.ts'
 import { job, publicJob, resultOf } from './support.ts'
 
-const configOf = (id: string) => COURSE_JOBS.find((courseJob) => courseJob.id === id).config
+const configOf = (id: string) => COURSE_ASSIGNMENT_JOBS.find((courseJob) => courseJob.id === id).config
 const linesOf = (id: string) => configOf(id).input.files.map(({ text }) => text.trim().split('\n'))
 const tablesOf = (id: string) => linesOf(id).map((lines) => lines.map((line) => line.split(',')))
 
@@ -10,10 +10,13 @@ const tablesOf = (id: string) => linesOf(id).map((lines) => lines.map((line) => 
 const filesOf = (id: string, change = {}) =>
   resultOf(job({ ...configOf(id), ...change })).output.map(({ pairs }) => pairs)
 
-test.each(COURSE_JOBS)('the scenario of $id has the code and input that the editor offers', ({ id, config }) => {
-  const scenario = publicJob(id).config
-  expect(Object.fromEntries(Object.keys(config).map((field) => [field, scenario[field]]))).toEqual(config)
-})
+test.each(COURSE_ASSIGNMENT_JOBS)(
+  'the scenario of $id has the code and input that the editor offers',
+  ({ id, config }) => {
+    const scenario = publicJob(id).config
+    expect(Object.fromEntries(Object.keys(config).map((field) => [field, scenario[field]]))).toEqual(config)
+  },
+)
 
 const byText = (a: unknown, b: unknown) => String(a).localeCompare(String(b), 'en')
 

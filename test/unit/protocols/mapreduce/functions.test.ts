@@ -1,12 +1,12 @@
 import { beforeAll, describe, expect, test } from 'vitest'
 import type { MapInputMode } from '../../../../src/protocols/mapreduce/state.ts'
 import { EXAMPLE_JOBS, exampleJobFunctions } from '../../../../src/protocols/mapreduce/user-functions/exampleJobs.ts'
-import { loadSandbox } from '../../../../src/protocols/mapreduce/user-functions/sandbox.ts'
+import { loadMapReduceSandbox } from '../../../../src/protocols/mapreduce/user-functions/sandbox.ts'
 import { numbersIn } from '../../../support/numbersIn.ts'
 import { failureOf, job, outputPairs, publicJob, resultOf } from './support.ts'
 
 let now = () => 0
-beforeAll(() => loadSandbox(() => now()))
+beforeAll(() => loadMapReduceSandbox(() => now()))
 
 const sum = '(key, values) => values.reduce((a, b) => a + b)'
 const mean = '(key, values) => values.reduce((a, b) => a + b) / values.length'

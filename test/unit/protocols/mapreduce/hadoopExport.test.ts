@@ -1,11 +1,11 @@
 import { beforeAll, describe, expect, test } from 'vitest'
-import { COURSE_JOBS } from '../../../../src/protocols/mapreduce/user-functions/courseJobs.ts'
+import { COURSE_ASSIGNMENT_JOBS } from '../../../../src/protocols/mapreduce/user-functions/courseJobs.ts'
 import { EXAMPLE_JOBS, exampleJobFunctions } from '../../../../src/protocols/mapreduce/user-functions/exampleJobs.ts'
-import { loadSandbox } from '../../../../src/protocols/mapreduce/user-functions/sandbox.ts'
+import { loadMapReduceSandbox } from '../../../../src/protocols/mapreduce/user-functions/sandbox.ts'
 import { installHadoopStandIn, runPipe, simulatedOutput, withExportedJob } from '../../../support/exportedJob.ts'
 import { job, publicJob } from './support.ts'
 
-beforeAll(() => loadSandbox())
+beforeAll(() => loadMapReduceSandbox())
 
 const files = [
   { name: 'a.txt', text: 'to be or  not to be\nÄpfel 2.5\nÄpfel 12\n' },
@@ -188,7 +188,7 @@ describe('pipe.sh and hadoop.sh both print the output of the run', { tags: ['slo
   const rows = '(key, values) => emit(key, [typeof key, ...values])'
 
   test.each([
-    ...COURSE_JOBS.map(({ id, config }) => [id, config]),
+    ...COURSE_ASSIGNMENT_JOBS.map(({ id, config }) => [id, config]),
     ['the hash partitioner', { input: { text }, reducers: 3 }],
     [
       'tuples beside strings that look like tuples',

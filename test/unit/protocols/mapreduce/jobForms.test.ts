@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { tryJobs } from '../../../../src/protocols/mapreduce/user-functions/tryJobs.ts'
+import { findFirstFailureOfUserJobs } from '../../../../src/protocols/mapreduce/user-functions/findFirstFailureOfUserJobs.ts'
 import { failureOf, job, resultOf } from './support.ts'
 
 const EMIT_WORDS = "(file, line) => { for (const word of line.split(' ')) emit(word, 1) }"
@@ -13,7 +13,7 @@ function filesOf(text: string, functions: object, config: object = {}) {
 }
 
 const firstFailure = (text: string, jobs: object, config: object = {}) =>
-  tryJobs(job({ input: { text }, job: jobs, ...config }).config)
+  findFirstFailureOfUserJobs(job({ input: { text }, job: jobs, ...config }).config)
 
 describe('emit', () => {
   test.each([

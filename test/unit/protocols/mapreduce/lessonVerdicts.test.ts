@@ -5,7 +5,7 @@ import { ModelChecker } from '../../../../src/engine/checker/modelChecker.ts'
 import { ScenarioRun } from '../../../../src/engine/run/run.ts'
 import { narratedMapReduceProtocol } from '../../../../src/narration/mapreduce/protocol.ts'
 import { mapReduceClusterOf } from '../../../../src/protocols/mapreduce/cluster.ts'
-import { loadSandbox } from '../../../../src/protocols/mapreduce/user-functions/sandbox.ts'
+import { loadMapReduceSandbox } from '../../../../src/protocols/mapreduce/user-functions/sandbox.ts'
 import { publicJob } from './support.ts'
 
 const SEARCHED = [
@@ -57,7 +57,7 @@ test.each(Object.entries(LESSONS))(
   'the verdicts of the lesson %s, from its first step',
   { tags: ['slow'] },
   async (name, { states, except }) => {
-    await loadSandbox(() => 0)
+    await loadMapReduceSandbox(() => 0)
     const scenario = publicJob(name)
     const run = new ScenarioRun(narratedMapReduceProtocol, scenario)
     while (mapReduceClusterOf(run.kernel).client.phase !== 'submitting') run.step()

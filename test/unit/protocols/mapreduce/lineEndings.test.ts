@@ -15,7 +15,7 @@ import {
   countWordsInChunks,
   createSameThreadWordCounter,
 } from '../../../../src/protocols/mapreduce/data/parallelWordCount.ts'
-import { loadSandbox } from '../../../../src/protocols/mapreduce/user-functions/sandbox.ts'
+import { loadMapReduceSandbox } from '../../../../src/protocols/mapreduce/user-functions/sandbox.ts'
 import { job, outputPairs, resultOf } from './support.ts'
 
 const TEXT = 'a b\r\nb\rc a\n\r\n\r\ra\n\rb b\r'
@@ -53,7 +53,7 @@ describe('a line ends at CR, LF or CRLF', () => {
   })
 
   test('grep finds the same line with and without a CRLF', async () => {
-    await loadSandbox()
+    await loadMapReduceSandbox()
     const functions = {
       map: '(file, line) => /rose/i.test(line) ? [[line, 1]] : []',
       reduce: '(key, values) => values.reduce((sum, value) => sum + value, 0)',

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
-import { narrateStepAsText } from '../../../../src/narration/stepSentence.ts'
 import { narratedMapReduceProtocol } from '../../../../src/narration/mapreduce/protocol.ts'
-import { MAPREDUCE_LISTING } from '../../../../src/protocols/mapreduce/listing.ts'
+import { narrateStepAsText } from '../../../../src/narration/stepSentence.ts'
+import { MAPREDUCE_PSEUDOCODE } from '../../../../src/protocols/mapreduce/listing.ts'
 import { mapReduceMessageLabel } from '../../../../src/protocols/mapreduce/messages.ts'
 import { mapReducePreconditionErrors } from '../../../../src/protocols/mapreduce/preconditions.ts'
 import { formatPartitionPreview } from '../../../../src/protocols/mapreduce/text/phrases.ts'
@@ -26,7 +26,7 @@ describe('narration of the built-in scenarios', () => {
   test.each(NAMES)(
     '%s: every step has a sentence of reasonable length and refers only to lines of the listing',
     (name) => {
-      const lines = new Set(MAPREDUCE_LISTING.flatMap((procedure) => procedure.lines.map(({ id }) => id)))
+      const lines = new Set(MAPREDUCE_PSEUDOCODE.flatMap((procedure) => procedure.lines.map(({ id }) => id)))
       const steps = record(publicJob(name)).steps.filter(({ kind }) => !KERNEL_NARRATED_KINDS.includes(kind))
       for (const step of steps) {
         const narration = narrateStepAsText(step, narratedMapReduceProtocol)
@@ -55,7 +55,7 @@ describe('narration of the built-in scenarios', () => {
   })
 
   test('every line of the listing has at most 38 characters and a unique ID', () => {
-    const lines = MAPREDUCE_LISTING.flatMap((procedure) => procedure.lines)
+    const lines = MAPREDUCE_PSEUDOCODE.flatMap((procedure) => procedure.lines)
     expect(lines.filter(({ text }) => text.length > 38)).toEqual([])
     expect(new Set(lines.map(({ id }) => id)).size).toBe(lines.length)
   })

@@ -1,4 +1,3 @@
-import { narrateStepAsText } from '../../../../src/narration/stepSentence.ts'
 import type { Recording } from '../../../../src/engine/record/recording.ts'
 import type { Step } from '../../../../src/engine/record/step.ts'
 import { ScenarioRun } from '../../../../src/engine/run/run.ts'
@@ -7,6 +6,7 @@ import { validateScenario } from '../../../../src/engine/scenario/parse.ts'
 import type { Scenario } from '../../../../src/engine/scenario/scenario.ts'
 import { narratedMapReduceProtocol } from '../../../../src/narration/mapreduce/protocol.ts'
 import { scenarioFormats } from '../../../../src/narration/registry.ts'
+import { narrateStepAsText } from '../../../../src/narration/stepSentence.ts'
 import type { MapReduceMessage } from '../../../../src/protocols/mapreduce/messages.ts'
 import type {
   MapReduceMasterState,

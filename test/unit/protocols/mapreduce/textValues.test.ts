@@ -1,17 +1,17 @@
 import { spawnSync } from 'node:child_process'
 import { beforeAll, describe, expect, inject, test } from 'vitest'
-import { COURSE_JOBS } from '../../../../src/protocols/mapreduce/user-functions/courseJobs.ts'
+import { COURSE_ASSIGNMENT_JOBS } from '../../../../src/protocols/mapreduce/user-functions/courseJobs.ts'
 import { EXAMPLE_JOBS, exampleJobFunctions } from '../../../../src/protocols/mapreduce/user-functions/exampleJobs.ts'
 import {
-  findTextValueDifference,
+  describeEffectOfParsingValues,
   mapReduceUserCodeRunner,
 } from '../../../../src/protocols/mapreduce/user-functions/precompute.ts'
-import { loadSandbox } from '../../../../src/protocols/mapreduce/user-functions/sandbox.ts'
+import { loadMapReduceSandbox } from '../../../../src/protocols/mapreduce/user-functions/sandbox.ts'
 import { compareWithParsedTextValues } from '../../../../src/protocols/mapreduce/user-functions/textValues.ts'
 import { runPipe, simulatedOutput } from '../../../support/exportedJob.ts'
 import { job, jobDocument } from './support.ts'
 
-beforeAll(() => loadSandbox())
+beforeAll(() => loadMapReduceSandbox())
 
 const input = { text: 'a 9\na 10\nb 007' }
 const map = "(file, line) => [line.split(' ')]"
@@ -80,7 +80,7 @@ test('a later job of a chain gets the warning', () => {
 
 test('no example of the editor gets the warning', { tags: ['slow'] }, () => {
   const examples = EXAMPLE_JOBS.map((example) => ({ job: exampleJobFunctions(example, 'words') }))
-  for (const config of [...COURSE_JOBS.map(({ config }) => config), ...examples])
+  for (const config of [...COURSE_ASSIGNMENT_JOBS.map(({ config }) => config), ...examples])
     expect(differenceOf(config)).toBeUndefined()
 })
 
@@ -89,7 +89,7 @@ test('the page uses the comparison of the worker', () => {
   const results = structuredClone(mapReduceUserCodeRunner.precompute(scenario))
   expect(results.textValueDifference).toContain('a 19')
   mapReduceUserCodeRunner.adopt(scenario, { ...results, textValueDifference: 'from the worker' })
-  expect(findTextValueDifference(scenario)).toBe('from the worker')
+  expect(describeEffectOfParsingValues(scenario)).toBe('from the worker')
 })
 
 test.each(['run', 'trace'])('%s prints the warning and names the field', { tags: ['slow'] }, (verb) => {

@@ -1,9 +1,9 @@
 import { beforeAll, expect, test } from 'vitest'
 import { buildOutputFileViewModels } from '../../../../src/labs/mapreduce/model/outputFiles.ts'
-import { loadSandbox } from '../../../../src/protocols/mapreduce/user-functions/sandbox.ts'
+import { loadMapReduceSandbox } from '../../../../src/protocols/mapreduce/user-functions/sandbox.ts'
 import { job, outputPairs, record, resultOf } from './support.ts'
 
-beforeAll(() => loadSandbox())
+beforeAll(() => loadMapReduceSandbox())
 
 const dances = {
   input: { text: 'waltz 3\nwaltz 4\nwaltz 4\ntango 5\ntango 6\n' },

@@ -3,7 +3,7 @@ import { sentenceToText } from '../../../../src/engine/record/stepNote.ts'
 import { ScenarioRun } from '../../../../src/engine/run/run.ts'
 import { type Scenario, toScenarioDocument } from '../../../../src/engine/scenario/scenario.ts'
 import { narratedMesosProtocol } from '../../../../src/narration/mesos/protocol.ts'
-import { findStuckMesosWork } from '../../../../src/narration/mesos/stuck.ts'
+import { diagnoseStuckMesosTasks } from '../../../../src/narration/mesos/stuck.ts'
 import { type Document, publicScenario, read, recorded } from '../../../support/scenarios.ts'
 import { findStep, mesosScenario, run } from './support.ts'
 
@@ -23,7 +23,7 @@ function applyRemedy(scenario: Scenario): Scenario {
 function diagnosisOf(scenario: Scenario) {
   const finished = new ScenarioRun(narratedMesosProtocol, scenario)
   finished.toEnd()
-  const [{ claim, remedy, says }] = findStuckMesosWork(finished.kernel)
+  const [{ claim, remedy, says }] = diagnoseStuckMesosTasks(finished.kernel)
   return { claim, remedy: remedy?.actions ?? [], says: sentenceToText(says) }
 }
 

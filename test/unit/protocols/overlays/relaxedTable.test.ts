@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { getKademliaColumns, layOutKademlia } from '../../../../src/labs/overlays/layout/kademliaLayout.ts'
+import { getKademliaColumnBoundaries, layOutKademlia } from '../../../../src/labs/overlays/layout/kademliaLayout.ts'
 import { buildOverlayViewModel } from '../../../../src/labs/overlays/model/overlayViewModel.ts'
 import { narratedOverlayProtocol } from '../../../../src/narration/overlays/protocol.ts'
 import { overlayResult, overlayScenario } from '../../../support/overlays.ts'
@@ -67,7 +67,7 @@ test('the figure counts every contact of a bucket that has grown beyond k', () =
   const { bands, marks } = layOutKademlia(
     buildOverlayViewModel(recording.frame(recording.length), 1),
     box,
-    getKademliaColumns(box),
+    getKademliaColumnBoundaries(box),
   )
   expect(bands).toMatchObject([{ bucket: 5, known: 4, live: 4 }])
   expect([...marks.values()].filter(({ isUnknown }) => isUnknown)).toEqual([])

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import {
+  averageStaleReadProbability,
   binomialCoefficient,
   bitMaskToIndices,
   clearHighestBits,
@@ -7,14 +8,13 @@ import {
   countQuorumPairs,
   countToleratedFailures,
   listSubsetsAsBitMasks,
-  meanQuorumMissProbability,
-  quorumMissProbability,
-  worstQuorumMissProbability,
+  probabilityOfDisjointQuorums,
+  worstCaseStaleReadProbability,
 } from '../../../../src/protocols/quorum/combinatorics.ts'
 
 const percent = (n: number) =>
   Array.from({ length: n }, (_, w) =>
-    Array.from({ length: n }, (_, r) => Math.round(100 * quorumMissProbability(n, w + 1, r + 1))),
+    Array.from({ length: n }, (_, r) => Math.round(100 * probabilityOfDisjointQuorums(n, w + 1, r + 1))),
   )
 
 describe('overlap of write quorums and read quorums', () => {
@@ -46,7 +46,7 @@ describe('overlap of write quorums and read quorums', () => {
     for (let n = 1; n <= 50; n++) {
       for (let w = 1; w <= n; w++) {
         for (let r = w; r <= n; r++)
-          expect(quorumMissProbability(n, w, r)).toBeCloseTo(quorumMissProbability(n, r, w), 12)
+          expect(probabilityOfDisjointQuorums(n, w, r)).toBeCloseTo(probabilityOfDisjointQuorums(n, r, w), 12)
       }
     }
   })
@@ -57,7 +57,7 @@ describe('overlap of write quorums and read quorums', () => {
         for (let r = 1; r <= n; r++) {
           const { pairs, apart } = countQuorumPairs(n, w, r)
           expect([n, w, r, pairs]).toEqual([n, w, r, binomialCoefficient(n, w) * binomialCoefficient(n, r)])
-          expect(apart / pairs).toBeCloseTo(quorumMissProbability(n, w, r), 12)
+          expect(apart / pairs).toBeCloseTo(probabilityOfDisjointQuorums(n, w, r), 12)
           expect(apart === 0).toBe(w + r > n)
         }
       }
@@ -65,7 +65,7 @@ describe('overlap of write quorums and read quorums', () => {
   })
 
   test('with N = 5, W = 2 and R = 3, each of the ten write quorums is missed by one of the ten read quorums', () => {
-    expect(quorumMissProbability(5, 2, 3)).toBe(0.1)
+    expect(probabilityOfDisjointQuorums(5, 2, 3)).toBe(0.1)
     expect(countQuorumPairs(5, 2, 3)).toEqual({ pairs: 100, apart: 10 })
   })
 
@@ -91,7 +91,7 @@ describe('lost replicas (CS162 slide 3: why W + R > N + 1?)', () => {
     ['N = 5, W = 4, R = 3, two replicas lost: 0.1', [5, 4, 3, 2], 0.1],
     ['N = 100, W = R = 30, none lost: 1.88e-6', [100, 30, 30, 0], 1.88e-6],
   ] as const)('%s', (_, [n, w, r, lost], chance) => {
-    expect(worstQuorumMissProbability(n, w, r, lost) / (chance || 1)).toBeCloseTo(chance === 0 ? 0 : 1, 2)
+    expect(worstCaseStaleReadProbability(n, w, r, lost) / (chance || 1)).toBeCloseTo(chance === 0 ? 0 : 1, 2)
   })
 
   test('counting all pairs of quorums matches the formula C(N − W + k, R) / C(N, R) for every N ≤ 7', () => {
@@ -122,7 +122,7 @@ describe('lost replicas (CS162 slide 3: why W + R > N + 1?)', () => {
             const write = listSubsetsAsBitMasks(n, w)[0] ?? 0
             const reads = listSubsetsAsBitMasks(n, r)
             const stale = disks.flatMap((gone) => reads.filter((read) => (write & ~gone & read) === 0)).length
-            expect(meanQuorumMissProbability(n, w, r, lost)).toBeCloseTo(stale / (disks.length * reads.length), 12)
+            expect(averageStaleReadProbability(n, w, r, lost)).toBeCloseTo(stale / (disks.length * reads.length), 12)
           }
         }
       }

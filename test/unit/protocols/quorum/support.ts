@@ -1,7 +1,7 @@
-import { narrateStepAsText } from '../../../../src/narration/stepSentence.ts'
 import { simulate } from '../../../../src/engine/run/simulation.ts'
 import type { Scenario } from '../../../../src/engine/scenario/scenario.ts'
 import { narratedQuorumProtocol } from '../../../../src/narration/quorum/protocol.ts'
+import { narrateStepAsText } from '../../../../src/narration/stepSentence.ts'
 import { type Document, read, recorded } from '../../../support/scenarios.ts'
 
 /** The system of CS162 slide 4: four nodes, with K14 on N1, N3 and N4, and N = 3, W = 2, R = 2. */

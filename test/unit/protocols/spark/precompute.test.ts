@@ -1,11 +1,11 @@
 import { afterEach, expect, test, vi } from 'vitest'
-import { narrateStepAsText } from '../../../../src/narration/stepSentence.ts'
 import { Recorder } from '../../../../src/engine/record/recorder.ts'
 import { getLoadedProtocol } from '../../../../src/narration/registry.ts'
+import { narrateStepAsText } from '../../../../src/narration/stepSentence.ts'
 import { SparkInterpreter } from '../../../../src/protocols/spark/program/programInterpreter.ts'
 import { sparkCacheOf } from '../../../../src/protocols/spark/program/resultCache.ts'
 import { sparkProgramOf } from '../../../../src/protocols/spark/settings.ts'
-import { withNamedInputFile } from '../../../../src/ui/code-editor/inputFileDrafts.ts'
+import { appendFileKeepingItsName } from '../../../../src/ui/code-editor/inputFileDrafts.ts'
 import { publicScenario, publicScenarioNames } from '../../../support/scenarios.ts'
 import { sparkScenario } from '../../../support/sparkScenarios.ts'
 
@@ -65,7 +65,7 @@ test.for([
 
 test('the editor keeps the name of a file, unless the name is taken', () => {
   const names = ['my users.txt', '2024 größe.csv', 'my users.txt']
-  const files = names.reduce((list, name) => withNamedInputFile(list, { name, text: '' }), [])
+  const files = names.reduce((list, name) => appendFileKeepingItsName(list, { name, text: '' }), [])
   expect(sparkScenario({ program: '', input: { files } }).config.input.files.map(({ name }) => name)).toEqual([
     'my users.txt',
     '2024 größe.csv',

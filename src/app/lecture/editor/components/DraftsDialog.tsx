@@ -3,7 +3,7 @@ import { showLoadErrorNotice } from '../../../../store/notices.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
 import { Dialog } from '../../../dialogs/Dialog.tsx'
 import { LECTURE_1, LECTURE_2 } from '../../lectureTitles.ts'
-import { formatLectureItemTitle, listLectureDrafts } from '../draftList.ts'
+import { formatTitleOrUntitled, listLectureDrafts } from '../draftList.ts'
 import { deleteStoredDraft } from '../draftStorage.ts'
 import { chooseLectureFile } from '../editorCommands.ts'
 import { useLectureEditor } from '../editorStore.ts'
@@ -11,7 +11,7 @@ import { continueDraft, editBuiltInLecture, editEmptyLecture } from '../openDraf
 import styles from './EditorDialogs.module.css'
 
 /** The buttons that start a new draft from an existing lecture. */
-export function StartLectureButtons({ onStart }: { onStart?(): void }) {
+export function NewLectureDraftButtons({ onStart }: { onStart?(): void }) {
   const button = (label: string, start: () => void) => (
     <Button
       key={label}
@@ -53,7 +53,7 @@ export function DraftsDialog({ onClose }: { onClose(): void }) {
       <div className={styles.body}>
         <ul ref={list} className={styles.drafts} tabIndex={-1} aria-label="Drafts">
           {drafts.map((draft) => {
-            const title = formatLectureItemTitle(draft)
+            const title = formatTitleOrUntitled(draft)
             const deleteLabel = draft.id === idToDelete ? 'Delete permanently' : 'Delete'
             return (
               <li key={draft.id}>
@@ -75,7 +75,7 @@ export function DraftsDialog({ onClose }: { onClose(): void }) {
           })}
         </ul>
         <h3>Start another draft</h3>
-        <StartLectureButtons onStart={onClose} />
+        <NewLectureDraftButtons onStart={onClose} />
       </div>
     </Dialog>
   )

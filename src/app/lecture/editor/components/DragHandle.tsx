@@ -1,7 +1,7 @@
 import { GripVertical } from 'lucide-react'
 import { type KeyboardEvent, type PointerEvent, useRef } from 'react'
 import { flushSync } from 'react-dom'
-import { moveItemBy, moveItemTo } from '../editorActions.ts'
+import { moveDraftItemToTarget, moveDraftItemUpOrDown } from '../editorActions.ts'
 import { selectDraftItem } from '../editorStore.ts'
 import type { DraftDropTarget } from '../model/draftEdits.ts'
 import type { DraftItemId } from '../model/lectureDraft.ts'
@@ -61,7 +61,7 @@ export function DragHandle({ id, name, dropSelector, tabIndex }: Props) {
     const { row, target } = drag.current ?? {}
     drag.current = undefined
     row?.removeAttribute('data-drop')
-    if (shouldDrop && target !== undefined) moveItemTo(id, target)
+    if (shouldDrop && target !== undefined) moveDraftItemToTarget(id, target)
   }
 
   function handleKey(event: KeyboardEvent) {
@@ -70,7 +70,7 @@ export function DragHandle({ id, name, dropSelector, tabIndex }: Props) {
     if (direction === undefined) return
     event.preventDefault()
     // A row loses the focus when it moves in the DOM. So render the move at once, and then focus the handle again.
-    flushSync(() => moveItemBy(id, direction))
+    flushSync(() => moveDraftItemUpOrDown(id, direction))
     document.querySelector<HTMLElement>(`[data-handle="${id}"]`)?.focus()
   }
 

@@ -2,8 +2,8 @@ import { ArrowDown, ArrowUp } from 'lucide-react'
 import { type ChangeEvent, type MouseEvent, useId } from 'react'
 import { flushSync } from 'react-dom'
 import { Button } from '../../../../ui/controls/Button.tsx'
-import { TooLongNote } from '../../../../ui/controls/TooLongNote.tsx'
-import { moveItemBy, removeDraftItemWithUndo } from '../editorActions.ts'
+import { TextTooLongWarning } from '../../../../ui/controls/TextTooLongWarning.tsx'
+import { moveDraftItemUpOrDown, removeDraftItemWithUndo } from '../editorActions.ts'
 import { editDraft, useLectureEditor } from '../editorStore.ts'
 import { findAdjacentDropTarget } from '../model/draftEdits.ts'
 import type { DraftItemId, LectureDraft } from '../model/lectureDraft.ts'
@@ -20,7 +20,7 @@ interface TextFieldProps {
   apply(draft: LectureDraft, text: string): LectureDraft
 }
 
-export function DraftTextField({ label, hint, value = '', maxLength, rows, apply }: TextFieldProps) {
+export function LectureEditorTextField({ label, hint, value = '', maxLength, rows, apply }: TextFieldProps) {
   const id = useId()
   const onChange = ({ target }: ChangeEvent<HTMLInputElement | HTMLTextAreaElement>) =>
     editDraft((draft) => apply(draft, target.value), { typedField: id })
@@ -37,12 +37,12 @@ export function DraftTextField({ label, hint, value = '', maxLength, rows, apply
       <label htmlFor={id}>{label}</label>
       {hint && <small id={`${id}-hint`}>{hint}</small>}
       {rows === undefined ? <input {...props} /> : <textarea {...props} rows={rows} />}
-      <TooLongNote text={value} maxLength={maxLength} />
+      <TextTooLongWarning text={value} maxLength={maxLength} />
     </div>
   )
 }
 
-export function DraftSwitch({ label, isOn, onToggle }: { label: string; isOn: boolean; onToggle(): void }) {
+export function LectureEditorSwitch({ label, isOn, onToggle }: { label: string; isOn: boolean; onToggle(): void }) {
   return (
     <button type="button" role="switch" aria-checked={isOn} className={styles.switch} onClick={onToggle}>
       {label}
@@ -51,7 +51,7 @@ export function DraftSwitch({ label, isOn, onToggle }: { label: string; isOn: bo
 }
 
 /** The buttons that move and remove a section, stop or key step. */
-export function ItemButtons({ id, noun, showsNoun }: { id: DraftItemId; noun: string; showsNoun?: boolean }) {
+export function MoveAndRemoveButtons({ id, noun, showsNoun }: { id: DraftItemId; noun: string; showsNoun?: boolean }) {
   const draft = useLectureEditor((editor) => editor.draft)
   const moveButton = (direction: -1 | 1) => {
     const label = `Move ${noun} ${direction < 0 ? 'up' : 'down'}`
@@ -62,7 +62,7 @@ export function ItemButtons({ id, noun, showsNoun }: { id: DraftItemId; noun: st
         aria-label={label}
         title={label}
         aria-disabled={draft === undefined || findAdjacentDropTarget(draft, id, direction) === undefined}
-        onClick={() => moveItemBy(id, direction)}
+        onClick={() => moveDraftItemUpOrDown(id, direction)}
       >
         <Arrow size={16} />
       </Button>

@@ -4,14 +4,14 @@ import { editDraft } from '../editorStore.ts'
 import { describeCheck, formatCheckedValue } from '../model/describeCheck.ts'
 import { updateDraftKeyStep } from '../model/draftEdits.ts'
 import type { DraftKeyStep } from '../model/lectureDraft.ts'
-import { doesCheckPass, roundForCheck, valueForCheck } from '../model/proposeChecks.ts'
-import type { StopAnalysisState } from '../useStopAnalysis.ts'
+import { doesCheckPass, readCheckedValue, roundCheckedValue } from '../model/proposeKeyStepChecks.ts'
+import type { LectureStopAnalysisState } from '../useLectureStopAnalysis.ts'
 import styles from './EditorForm.module.css'
 
 const keyOf = ({ path, equals }: ExpectedResultValue) => JSON.stringify([path, equals])
 
 /** The checks of a headline as checkboxes: the key step's own checks, and those that the editor proposes. */
-export function HeadlineChecks({ keyStep, analysis, error }: StopAnalysisState & { keyStep: DraftKeyStep }) {
+export function HeadlineChecks({ keyStep, analysis, error }: LectureStopAnalysisState & { keyStep: DraftKeyStep }) {
   // An unticked check stays in the list, so that the user can tick it again.
   const [initialChecks] = useState(keyStep.check)
   const { result, proposedChecks = [] } = analysis?.keySteps.get(keyStep.at) ?? {}
@@ -41,7 +41,10 @@ export function HeadlineChecks({ keyStep, analysis, error }: StopAnalysisState &
           <span>
             {describeCheck(check, analysis?.invariantLabels)}
             {result && isFailing(check) && (
-              <strong> Fails: the value is {formatCheckedValue(roundForCheck(valueForCheck(check, result)))}.</strong>
+              <strong>
+                {' '}
+                Fails: the value is {formatCheckedValue(roundCheckedValue(readCheckedValue(check, result)))}.
+              </strong>
             )}
           </span>
         </label>

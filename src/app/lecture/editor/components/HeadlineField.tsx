@@ -1,8 +1,8 @@
 import { Highlighter } from 'lucide-react'
 import { useId, useRef } from 'react'
-import { HEADLINE_HIGHLIGHT } from '../../../../scene/keyStepClaims.ts'
+import { HEADLINE_HIGHLIGHT_PATTERN } from '../../../../scene/keyStepClaims.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
-import { TooLongNote } from '../../../../ui/controls/TooLongNote.tsx'
+import { TextTooLongWarning } from '../../../../ui/controls/TextTooLongWarning.tsx'
 import { editDraft } from '../editorStore.ts'
 import { updateDraftKeyStep } from '../model/draftEdits.ts'
 import { MAX_HEADLINE_LENGTH, toggleHeadlineHighlight } from '../model/headlineMarkup.ts'
@@ -29,7 +29,9 @@ export function HeadlineField({ keyStep }: { keyStep: DraftKeyStep }) {
       <small id={`${id}-hint`}>*asterisks* mark a highlight</small>
       <div className={styles.headline}>
         <p aria-hidden="true">
-          {claim.split(HEADLINE_HIGHLIGHT).map((part, i) => (i % 2 === 1 ? <mark key={i}>{part}</mark> : part))}{' '}
+          {claim
+            .split(HEADLINE_HIGHLIGHT_PATTERN)
+            .map((part, i) => (i % 2 === 1 ? <mark key={i}>{part}</mark> : part))}{' '}
         </p>
         <textarea
           ref={input}
@@ -55,7 +57,7 @@ export function HeadlineField({ keyStep }: { keyStep: DraftKeyStep }) {
           </Button>
         </div>
       </div>
-      <TooLongNote text={claim} maxLength={MAX_HEADLINE_LENGTH} />
+      <TextTooLongWarning text={claim} maxLength={MAX_HEADLINE_LENGTH} />
     </div>
   )
 }

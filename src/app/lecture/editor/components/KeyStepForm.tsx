@@ -5,17 +5,17 @@ import { type FigureToggle, TABLE_VIEW_TOGGLE } from '../../../../ui/stage/ViewM
 import { editDraft } from '../editorStore.ts'
 import { updateDraftKeyStep, updateDraftStop } from '../model/draftEdits.ts'
 import { MAX_HEADLINE_LENGTH } from '../model/headlineMarkup.ts'
-import type { DraftKeyStep, DraftStop } from '../model/lectureDraft.ts'
-import type { StopAnalysisState } from '../useStopAnalysis.ts'
+import type { DraftKeyStep, DraftLectureStop } from '../model/lectureDraft.ts'
+import type { LectureStopAnalysisState } from '../useLectureStopAnalysis.ts'
 import styles from './EditorForm.module.css'
-import { DraftSwitch, DraftTextField, ItemButtons } from './FormControls.tsx'
+import { LectureEditorSwitch, LectureEditorTextField, MoveAndRemoveButtons } from './FormControls.tsx'
 import { HeadlineChecks } from './HeadlineChecks.tsx'
 import { HeadlineField } from './HeadlineField.tsx'
 
 const PSEUDOCODE_SWITCH: FigureToggle = { name: 'pseudocode', label: 'Pseudocode', on: false }
 
-interface Props extends StopAnalysisState {
-  readonly stop: DraftStop
+interface Props extends LectureStopAnalysisState {
+  readonly stop: DraftLectureStop
   readonly keyStep: DraftKeyStep
 }
 
@@ -29,9 +29,9 @@ export function KeyStepForm({ stop, keyStep, analysis, error }: Props) {
         <h2>
           Key step {stop.beats.indexOf(keyStep) + 1} of {stop.beats.length}
         </h2>
-        <ItemButtons id={id} noun="key step" />
+        <MoveAndRemoveButtons id={id} noun="key step" />
       </div>
-      <DraftTextField
+      <LectureEditorTextField
         label="Title"
         hint="for the whole stop"
         value={stop.title}
@@ -39,14 +39,14 @@ export function KeyStepForm({ stop, keyStep, analysis, error }: Props) {
         apply={(draft, title) => updateDraftStop(draft, stop.id, { title })}
       />
       <HeadlineField keyStep={keyStep} />
-      <DraftTextField
+      <LectureEditorTextField
         label="Question for the class"
         rows={2}
         value={keyStep.question}
         maxLength={MAX_HEADLINE_LENGTH}
         apply={(draft, text) => updateDraftKeyStep(draft, id, { question: text || undefined })}
       />
-      <DraftTextField
+      <LectureEditorTextField
         label="Speaker notes"
         hint="never projected"
         rows={4}
@@ -61,10 +61,10 @@ export function KeyStepForm({ stop, keyStep, analysis, error }: Props) {
           {switches.map(({ name, label, on }) => {
             const isOn = show?.[name] ?? on
             const toggle = () => update({ show: { ...show, [name]: !isOn } })
-            return <DraftSwitch key={name} label={label} isOn={isOn} onToggle={toggle} />
+            return <LectureEditorSwitch key={name} label={label} isOn={isOn} onToggle={toggle} />
           })}
           {(in_flight !== undefined || analysis?.keySteps.get(keyStep.at)?.hasMessage) && (
-            <DraftSwitch
+            <LectureEditorSwitch
               label="Message still in flight"
               isOn={in_flight === true}
               onToggle={() => update({ in_flight: !in_flight })}
@@ -74,14 +74,14 @@ export function KeyStepForm({ stop, keyStep, analysis, error }: Props) {
       )}
       <details className={styles.group}>
         <summary>This stop on the overview page</summary>
-        <DraftTextField
+        <LectureEditorTextField
           label="Question that the stop answers"
           rows={2}
           value={stop.question}
           maxLength={LECTURE_LIMITS.title}
           apply={(draft, text) => updateDraftStop(draft, stop.id, { question: text || undefined })}
         />
-        <DraftTextField
+        <LectureEditorTextField
           label="Your slides"
           hint="such as “slides 15 to 28”"
           value={stop.slides}

@@ -4,27 +4,27 @@ import { showLoadErrorNotice } from '../../../../store/notices.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
 import { combineCleanups, listenToWindow } from '../../../../ui/dom/listenToWindow.ts'
 import { LectureScreenPreview } from '../../LectureScreenPreview.tsx'
-import { useIsChoosingStep } from '../choosingStep.ts'
+import { useIsChoosingLectureStep } from '../choosingStep.ts'
 import { chooseStepToAdd } from '../editorActions.ts'
 import { redoDraftEdit, undoDraftEdit, useLectureEditor } from '../editorStore.ts'
 import { draftToLecture, type LectureDraft, listDraftStops, locateDraftItem } from '../model/lectureDraft.ts'
-import { cutLongTexts } from '../model/longTexts.ts'
+import { truncateOverlongFields } from '../model/longTexts.ts'
 import { ensureOpenDraft } from '../openDraft.ts'
-import { useStopAnalysis } from '../useStopAnalysis.ts'
-import { DraftsDialog, StartLectureButtons } from './DraftsDialog.tsx'
-import { EditorOutline } from './EditorOutline.tsx'
-import { EditorToolbar } from './EditorToolbar.tsx'
+import { useLectureStopAnalysis } from '../useLectureStopAnalysis.ts'
+import { DraftsDialog, NewLectureDraftButtons } from './DraftsDialog.tsx'
 import { KeyStepForm } from './KeyStepForm.tsx'
+import { KeyStepListOfLectureStop } from './KeyStepListOfLectureStop.tsx'
+import { LectureEditorOutline } from './LectureEditorOutline.tsx'
 import styles from './LectureEditorPage.module.css'
-import { SectionForm } from './SectionForm.tsx'
-import { StopKeyStepList } from './StopKeyStepList.tsx'
+import { LectureEditorToolbar } from './LectureEditorToolbar.tsx'
+import { LectureSectionForm } from './LectureSectionForm.tsx'
 
 /** The page at `#/editor`: the outline, a preview of the selected screen, and a form for that screen. */
 export function LectureEditorPage() {
   const { draft, draftId, announcement } = useLectureEditor()
-  const [isBackFromChoosing] = useState(useIsChoosingStep.getState)
+  const [isBackFromChoosing] = useState(useIsChoosingLectureStep.getState)
   useEffect(() => {
-    useIsChoosingStep.setState(false)
+    useIsChoosingLectureStep.setState(false)
     ensureOpenDraft().catch(() => showLoadErrorNotice('the draft'))
     // The browser clears the focus when it finishes the navigation to `#/editor`, so wait for that.
     const timer = setTimeout(() => {
@@ -36,7 +36,7 @@ export function LectureEditorPage() {
   return (
     <main className={styles.page} tabIndex={-1} data-page="editor">
       <h1 className="visually-hidden">Lecture editor</h1>
-      <EditorToolbar placement="page" />
+      <LectureEditorToolbar placement="page" />
       {draft && <EditorColumns key={draftId} draft={draft} />}
       <p className="visually-hidden" role="status">
         {announcement}
@@ -61,14 +61,14 @@ function handleUndoKeys(event: KeyboardEvent): void {
 function EditorColumns({ draft }: { draft: LectureDraft }) {
   const { selected, isStored } = useLectureEditor()
   const [showsDrafts, setShowsDrafts] = useState(false)
-  const lecture = useMemo(() => cutLongTexts(draftToLecture(draft)).lecture, [draft])
+  const lecture = useMemo(() => truncateOverlongFields(draftToLecture(draft)).lecture, [draft])
   const location = locateDraftItem(draft, selected) ?? locateDraftItem(draft, draft.sections[0]?.id)
   const { section, stop, keyStep } = location ?? {}
-  const analysisState = useStopAnalysis(stop)
+  const analysisState = useLectureStopAnalysis(stop)
   const isEmpty = listDraftStops(draft).length === 0
   return (
     <>
-      <EditorOutline draft={draft} selected={(stop ?? section)?.id} />
+      <LectureEditorOutline draft={draft} selected={(stop ?? section)?.id} />
       <section className={styles.middle} aria-label="Preview and key steps">
         <div className={styles.heading}>
           <h2>Preview</h2>
@@ -88,17 +88,17 @@ function EditorColumns({ draft }: { draft: LectureDraft }) {
           <div className={styles.empty}>
             <p>This lecture has no stops yet. A stop is one run or page that you show to the class.</p>
             <p>Choose “Add”, or start from an existing lecture:</p>
-            <StartLectureButtons />
+            <NewLectureDraftButtons />
           </div>
         )}
-        {stop && <StopKeyStepList stop={stop} selected={keyStep?.id} analysis={analysisState.analysis} />}
+        {stop && <KeyStepListOfLectureStop stop={stop} selected={keyStep?.id} analysis={analysisState.analysis} />}
       </section>
       <section className={styles.form} aria-label="Selected screen">
         <div className={styles.fields}>
           {stop && keyStep ? (
             <KeyStepForm stop={stop} keyStep={keyStep} {...analysisState} />
           ) : (
-            section && <SectionForm draft={draft} section={section} />
+            section && <LectureSectionForm draft={draft} section={section} />
           )}
         </div>
         <div className={styles.add}>

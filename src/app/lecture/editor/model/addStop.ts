@@ -6,12 +6,12 @@ import {
   createDraftSection,
   type DraftItemId,
   type DraftKeyStep,
-  type DraftStop,
+  type DraftLectureStop,
   type LectureDraft,
   locateDraftItem,
 } from './lectureDraft.ts'
 
-export const NEW_SECTION = { title: 'New section', stops: [] } as const
+export const NEW_LECTURE_SECTION = { title: 'New section', stops: [] } as const
 
 const serializeSource = ({ scenario, page }: LectureStop) =>
   toCanonicalJson([
@@ -20,17 +20,25 @@ const serializeSource = ({ scenario, page }: LectureStop) =>
   ])
 
 /** Inserts a stop after the selected item. Creates a section if the lecture has none. */
-export function addStopToDraft(draft: LectureDraft, stop: DraftStop, selected: DraftItemId | undefined): LectureDraft {
+export function addStopToDraft(
+  draft: LectureDraft,
+  stop: DraftLectureStop,
+  selected: DraftItemId | undefined,
+): LectureDraft {
   const section = locateDraftItem(draft, selected) === undefined ? draft.sections.at(-1)?.id : selected
   if (section !== undefined) return insertDraftStop(draft, stop, section)
-  return insertDraftSection(draft, { ...createDraftSection(NEW_SECTION), stops: [stop] })
+  return insertDraftSection(draft, { ...createDraftSection(NEW_LECTURE_SECTION), stops: [stop] })
 }
 
 /**
  * Adds a stop that has one key step. If the selected stop shows the same run or page, the key step joins that stop,
  * after the selected key step.
  */
-export function addStepToDraft(draft: LectureDraft, stop: DraftStop, selected: DraftItemId | undefined): LectureDraft {
+export function addStepToDraft(
+  draft: LectureDraft,
+  stop: DraftLectureStop,
+  selected: DraftItemId | undefined,
+): LectureDraft {
   const current = locateDraftItem(draft, selected)
   if (current?.stop && current.keyStep && serializeSource(current.stop) === serializeSource(stop)) {
     return insertDraftKeyStep(draft, stop.beats[0] as DraftKeyStep, current.keyStep.id)

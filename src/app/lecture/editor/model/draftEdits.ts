@@ -3,8 +3,8 @@ import type { ScenarioKeyStep } from '../../../../engine/scenario/scenario.ts'
 import {
   type DraftItemId,
   type DraftKeyStep,
+  type DraftLectureStop,
   type DraftSection,
-  type DraftStop,
   type LectureDraft,
   locateDraftItem,
 } from './lectureDraft.ts'
@@ -24,7 +24,7 @@ const mapSections = (draft: LectureDraft, change: (section: DraftSection) => Dra
   sections: draft.sections.map(change),
 })
 
-const mapStops = (draft: LectureDraft, change: (stop: DraftStop) => DraftStop): LectureDraft =>
+const mapStops = (draft: LectureDraft, change: (stop: DraftLectureStop) => DraftLectureStop): LectureDraft =>
   mapSections(draft, (section) => ({ ...section, stops: section.stops.map(change) }))
 
 const without = <T extends Item>(items: readonly T[], id: DraftItemId): T[] => items.filter((item) => item.id !== id)
@@ -52,7 +52,7 @@ export function updateDraftStop(
 }
 
 export function setDraftSectionIncluded(draft: LectureDraft, id: DraftItemId, isIncluded: boolean): LectureDraft {
-  const update = (stop: DraftStop) => ({ ...stop, optional: !isIncluded || undefined })
+  const update = (stop: DraftLectureStop) => ({ ...stop, optional: !isIncluded || undefined })
   return mapSections(draft, (section) =>
     section.id === id ? { ...section, stops: section.stops.map(update) } : section,
   )
@@ -74,7 +74,7 @@ export function insertDraftSection(draft: LectureDraft, section: DraftSection, a
 }
 
 /** Inserts a stop after the stop that contains the item `after`. If `after` is a section, appends the stop to it. */
-export function insertDraftStop(draft: LectureDraft, stop: DraftStop, after: DraftItemId): LectureDraft {
+export function insertDraftStop(draft: LectureDraft, stop: DraftLectureStop, after: DraftItemId): LectureDraft {
   const location = locateDraftItem(draft, after)
   return mapSections(draft, (section) => {
     if (section !== location?.section) return section
@@ -124,7 +124,7 @@ export function moveDraftItem(draft: LectureDraft, id: DraftItemId, target: Draf
 }
 
 /** Lists the sections and stops in the order of the editor's outline. */
-export const listOutlineItems = ({ sections }: LectureDraft): (DraftSection | DraftStop)[] =>
+export const listOutlineItems = ({ sections }: LectureDraft): (DraftSection | DraftLectureStop)[] =>
   sections.flatMap((section) => [section, ...section.stops])
 
 /** Returns the target that moves an item up (-1) or down (1) by one position, or undefined if it cannot move. */
@@ -143,7 +143,7 @@ export function findAdjacentDropTarget(
 }
 
 /** Returns the item to select after `id` is removed: the next item of the same kind, or else the previous item. */
-export function findItemAfterRemoval(draft: LectureDraft, id: DraftItemId): DraftItemId | undefined {
+export function chooseSelectionAfterRemoval(draft: LectureDraft, id: DraftItemId): DraftItemId | undefined {
   const { section, stop } = locateDraftItem(draft, id) ?? {}
   const neighborOf = (items: readonly Item[], removed: DraftItemId) => {
     const index = items.findIndex((item) => item.id === removed)

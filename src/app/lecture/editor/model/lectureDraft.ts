@@ -16,14 +16,14 @@ export interface DraftKeyStep extends ScenarioKeyStep {
   readonly originalClaim: string
 }
 
-export interface DraftStop extends LectureStop {
+export interface DraftLectureStop extends LectureStop {
   readonly id: DraftItemId
   readonly beats: readonly DraftKeyStep[]
 }
 
 export interface DraftSection extends LectureSection {
   readonly id: DraftItemId
-  readonly stops: readonly DraftStop[]
+  readonly stops: readonly DraftLectureStop[]
 }
 
 /** A lecture in the editor. */
@@ -34,7 +34,7 @@ export interface LectureDraft extends LectureDocument {
 /** Where a section, stop or key step is in the draft. For a stop, `keyStep` is the stop's first key step. */
 interface DraftLocation {
   readonly section: DraftSection
-  readonly stop?: DraftStop
+  readonly stop?: DraftLectureStop
   readonly keyStep?: DraftKeyStep
   readonly screen: LectureScreen
 }
@@ -51,30 +51,30 @@ function createDraftKeyStep(keyStep: ScenarioKeyStep, originalClaim = keyStep.cl
   return { ...keyStep, id: ++lastId, originalClaim }
 }
 
-export function createDraftStop(stop: LectureStop, originalClaims: string[] = []): DraftStop {
+export function createDraftLectureStop(stop: LectureStop, originalClaims: string[] = []): DraftLectureStop {
   const keySteps = stop.beats.map((keyStep) => createDraftKeyStep(keyStep, originalClaims.shift()))
   return { ...stop, id: ++lastId, beats: keySteps }
 }
 
 export function createDraftSection(section: LectureSection, originalClaims: string[] = []): DraftSection {
-  return { ...section, id: ++lastId, stops: section.stops.map((stop) => createDraftStop(stop, originalClaims)) }
+  return { ...section, id: ++lastId, stops: section.stops.map((stop) => createDraftLectureStop(stop, originalClaims)) }
 }
 
-/** @param originalClaims the result of `listOriginalClaims`, if the lecture is a stored draft. */
+/** @param originalClaims the result of `listOriginalHeadlines`, if the lecture is a stored draft. */
 export function createLectureDraft(lecture: LectureDocument, originalClaims: readonly string[] = []): LectureDraft {
   const remaining = [...originalClaims]
   return { ...lecture, sections: lecture.sections.map((section) => createDraftSection(section, remaining)) }
 }
 
-export const listDraftStops = ({ sections }: LectureDraft): DraftStop[] => sections.flatMap(({ stops }) => stops)
+export const listDraftStops = ({ sections }: LectureDraft): DraftLectureStop[] => sections.flatMap(({ stops }) => stops)
 
-export const listOriginalClaims = (draft: LectureDraft): string[] =>
+export const listOriginalHeadlines = (draft: LectureDraft): string[] =>
   listDraftStops(draft).flatMap(({ beats }) => beats.map(({ originalClaim }) => originalClaim))
 
 /** Removes the fields that only the editor uses. */
 export function draftToLecture(draft: LectureDraft): LectureDocument {
   const toKeyStep = ({ id: _id, originalClaim: _claim, ...keyStep }: DraftKeyStep) => keyStep
-  const toStop = ({ id: _id, ...stop }: DraftStop) => ({ ...stop, beats: stop.beats.map(toKeyStep) })
+  const toStop = ({ id: _id, ...stop }: DraftLectureStop) => ({ ...stop, beats: stop.beats.map(toKeyStep) })
   const toSection = ({ id: _id, ...section }: DraftSection) => ({ ...section, stops: section.stops.map(toStop) })
   return { ...draft, sections: draft.sections.map(toSection) }
 }

@@ -50,7 +50,7 @@ function mapTexts(lecture: LectureDocument, change: (text: string, field: TextFi
  * Truncates every field that exceeds the length limit of lecture files. Also returns the full text of each such field,
  * and an error message for it.
  */
-export function cutLongTexts(whole: LectureDocument): {
+export function truncateOverlongFields(whole: LectureDocument): {
   lecture: LectureDocument
   longTexts: Record<number, string>
   errors: string[]
@@ -68,8 +68,8 @@ export function cutLongTexts(whole: LectureDocument): {
   return { lecture, longTexts, errors }
 }
 
-/** Reverses `cutLongTexts`. */
-export const restoreLongTexts = (lecture: LectureDocument, longTexts: Record<number, unknown>): LectureDocument =>
+/** Reverses `truncateOverlongFields`. */
+export const restoreOverlongFields = (lecture: LectureDocument, longTexts: Record<number, unknown>): LectureDocument =>
   mapTexts(lecture, (text, { index }) => {
     const long = longTexts[index]
     return typeof long === 'string' ? long : text

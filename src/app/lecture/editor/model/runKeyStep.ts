@@ -7,7 +7,7 @@ import type { ExpectedResultValue, Scenario, ScenarioKeyStep } from '../../../..
 import type { AnyProtocol } from '../../../../narration/registry.ts'
 import { captionBeforeFirstStep, captionForFrame } from '../../../../scene/caption.ts'
 import { narrationToHeadline } from './headlineMarkup.ts'
-import { proposeChecks } from './proposeChecks.ts'
+import { proposeKeyStepChecks } from './proposeKeyStepChecks.ts'
 
 interface RecordedScenarioRun {
   readonly scenario: Scenario
@@ -15,11 +15,11 @@ interface RecordedScenarioRun {
   readonly recording: Recording
 }
 
-export const resultAtStep = ({ protocol, recording }: RecordedScenarioRun, step: number): RunResultSnapshot =>
+export const computeResultAtStep = ({ protocol, recording }: RecordedScenarioRun, step: number): RunResultSnapshot =>
   resultSnapshotOfFrame(protocol, recording.frame(step))
 
 export const proposeChecksAtStep = (run: RecordedScenarioRun, step: number): ExpectedResultValue[] =>
-  proposeChecks(resultAtStep(run, step), step === 0 ? undefined : resultAtStep(run, step - 1))
+  proposeKeyStepChecks(computeResultAtStep(run, step), step === 0 ? undefined : computeResultAtStep(run, step - 1))
 
 /**
  * Creates a key step whose headline is the step's narration. Returns undefined if no `at` value can refer to this step.

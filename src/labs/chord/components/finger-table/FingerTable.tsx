@@ -1,19 +1,19 @@
 import { sum } from 'd3-array'
 import type { CSSProperties, KeyboardEvent, ReactNode } from 'react'
 import { NodeChip } from '../../../../ui/narration/NodeChip.tsx'
-import type { DisplayedFingerRow, FingerColumn, FingerTableLayout } from '../../layout/fingerTableLayout.ts'
+import type { DisplayedFingerRow, FingerTableColumnName, FingerTableLayout } from '../../layout/fingerTableLayout.ts'
 import {
-  firstFingerNumberOf,
   formatFingerNumberRange,
   formatFingerStartFormula,
+  getNumberOfFirstFinger,
   isFingerChanged,
 } from '../../model/fingerRows.ts'
-import { FINGER_CHECK_LABELS } from '../../model/fingerSearch.ts'
+import { FINGER_CHECK_RESULT_LABELS } from '../../model/fingerSearch.ts'
 import { fingerRangesOverlap } from '../../model/fingerTable.ts'
 import type { ChordFrame } from '../../typedRun.ts'
 import styles from './FingerTable.module.css'
 import tones from './fingerHighlight.module.css'
-import type { FingerTableState } from './useFingerTable.ts'
+import type { FingerTableWithHighlight } from './useFingerTable.ts'
 
 /** In a row whose height in pixels is below this, a node appears as a plain number instead of a chip. */
 const MIN_CHIP_ROW_HEIGHT = 28
@@ -24,13 +24,13 @@ export function FingerTable({
   layout: { shape, lines, columns, hasSums, rowHeight },
   frame,
 }: {
-  view: FingerTableState
+  view: FingerTableWithHighlight
   layout: FingerTableLayout
   frame: ChordFrame
 }) {
   const { owner, rows, search } = table
   const bits = rows.length
-  const firstFinger = firstFingerNumberOf(frame)
+  const firstFinger = getNumberOfFirstFinger(frame)
   const isHighlighted = (line: DisplayedFingerRow) => highlight !== undefined && fingerRangesOverlap(line, highlight)
   const selectByKey = (event: KeyboardEvent) => {
     if (event.key !== 'ArrowDown' && event.key !== 'ArrowUp') return
@@ -46,7 +46,7 @@ export function FingerTable({
       2<sup>{firstFinger === 0 ? 'i' : 'i−1'}</sup>
     </>
   )
-  const headings: Record<FingerColumn, ReactNode> = {
+  const headings: Record<FingerTableColumnName, ReactNode> = {
     index: 'i',
     start: (
       <>
@@ -66,9 +66,9 @@ export function FingerTable({
     node: <>Node{hasSums && !search && <small>successor(start)</small>}</>,
     result: `In ${search?.interval}?`,
   }
-  const cell = (name: FingerColumn, line: DisplayedFingerRow): ReactNode => {
+  const cell = (name: FingerTableColumnName, line: DisplayedFingerRow): ReactNode => {
     if (name === 'interval') return `[${line.start}, ${line.end})`
-    if (name === 'result') return FINGER_CHECK_LABELS[line.result ?? 'untried']
+    if (name === 'result') return FINGER_CHECK_RESULT_LABELS[line.result ?? 'untried']
     if (name === 'node') return <Entry line={line} frame={frame} isChip={rowHeight >= MIN_CHIP_ROW_HEIGHT} />
     return (
       <>

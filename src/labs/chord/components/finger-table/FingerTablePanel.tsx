@@ -1,9 +1,9 @@
 import { type ReactNode, use } from 'react'
-import { ComparedRunNameContext } from '../../../../store/compareSide.ts'
+import { ComparedRunLetterContext } from '../../../../store/compareSide.ts'
 import { usePlayer } from '../../../../store/player/player.ts'
 import { useView } from '../../../../store/view.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
-import { WholeStackLayerContext } from '../../../../ui/stage/stackLayerContext.ts'
+import { StackLayerNodeMenuContext } from '../../../../ui/stage/stackLayerContext.ts'
 import {
   FINGER_TABLE_HEADING_HEIGHT,
   layOutFingerTable,
@@ -14,7 +14,7 @@ import { findStepWhenFingerTableIsFull } from '../../model/fingerTable.ts'
 import type { ChordFrame } from '../../typedRun.ts'
 import { FingerTable } from './FingerTable.tsx'
 import styles from './FingerTablePanel.module.css'
-import type { FingerTableState } from './useFingerTable.ts'
+import type { FingerTableWithHighlight } from './useFingerTable.ts'
 
 /** The height of the area below the table, in pixels before scaling. */
 const FOOTER_HEIGHT = 48
@@ -32,7 +32,7 @@ export function FingerTablePanel({
   notice,
   expectsNotice,
 }: {
-  view: FingerTableState
+  view: FingerTableWithHighlight
   frame: ChordFrame
   panel: RingSidePanelLayout
   notice: ReactNode
@@ -41,7 +41,7 @@ export function FingerTablePanel({
 }) {
   const { owner, rows, stale, search } = view.table
   const presenting = useView((state) => state.presenting)
-  const isOwnPage = use(ComparedRunNameContext) === undefined && use(WholeStackLayerContext) === undefined
+  const isOwnPage = use(ComparedRunLetterContext) === undefined && use(StackLayerNodeMenuContext) === undefined
   const completion =
     isOwnPage && !presenting && frame.revealsFuture ? findStepWhenFingerTableIsFull(frame, view.table) : undefined
   const space = { width: width / scale, height: height / scale }

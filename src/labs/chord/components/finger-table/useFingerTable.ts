@@ -3,13 +3,13 @@ import type { DhtId } from '../../../../protocols/dht/identifiers.ts'
 import { getDisplayedStepDetails } from '../../../../scene/frameFocus.ts'
 import type { FingerRange } from '../../model/fingerRows.ts'
 import { buildFingerTableModel, type FingerHighlight, type FingerTableModel } from '../../model/fingerTable.ts'
-import { findNodeOfShownFingerTable } from '../../model/fingerTableOwner.ts'
+import { chooseNodeWhoseFingersToShow } from '../../model/fingerTableOwner.ts'
 import type { ChordFrame } from '../../typedRun.ts'
 
 /**
  * A finger table and its highlighted rows. The table and the ring share this state, so both highlight the same fingers.
  */
-export interface FingerTableState {
+export interface FingerTableWithHighlight {
   readonly table: FingerTableModel
   /** The fingers to highlight: those under the mouse pointer, or else those that the current step uses or changes. */
   readonly highlight: FingerHighlight | undefined
@@ -24,10 +24,10 @@ export function useFingerTable(
   frame: ChordFrame,
   clicked: DhtId | undefined,
   bits: number,
-): FingerTableState | undefined {
+): FingerTableWithHighlight | undefined {
   const table = useMemo(() => {
     const focus = getDisplayedStepDetails(frame)
-    const owner = findNodeOfShownFingerTable(frame, focus, clicked)
+    const owner = chooseNodeWhoseFingersToShow(frame, focus, clicked)
     return owner === undefined ? undefined : buildFingerTableModel(frame, focus, owner, bits)
   }, [frame, clicked, bits])
   const [selection, setSelection] = useState<{ table: FingerTableModel; range: FingerRange }>()

@@ -1,8 +1,8 @@
 import { useMemo } from 'react'
 import type { World } from '../../../../engine/kernel/world.ts'
 import type { ChordState } from '../../../../protocols/chord/messages.ts'
-import { machinesOfVirtualNodes } from '../../../../protocols/chord/virtualNodes.ts'
-import { categoryFill, categoryStyleOf } from '../../../../scene/graphics/categoryStyle.ts'
+import { mapVirtualNodesToMachines } from '../../../../protocols/chord/virtualNodes.ts'
+import { getCategoryStyleForIndex, getSvgFillForCategory } from '../../../../scene/graphics/categoryStyle.ts'
 import { formatSvgPoint } from '../../../../scene/graphics/geometry.ts'
 import { keyRangeBandSvgPath } from '../../../dht/ring/ringGeometry.ts'
 import { TextAtPoint } from '../../../dht/svgAtPoint.tsx'
@@ -22,7 +22,7 @@ interface MachineKeyRangeArcsProps {
 
 /** Fills each virtual node's key range with the color and pattern of its machine, and adds the machine's letter. */
 export function MachineKeyRangeArcs({ world, scene: { layout, snapshot }, scenario }: MachineKeyRangeArcsProps) {
-  const machines = useMemo(() => machinesOfVirtualNodes(scenario), [scenario])
+  const machines = useMemo(() => mapVirtualNodesToMachines(scenario), [scenario])
   if (machines.size === 0) return null
   const { ids } = snapshot
   const { centre, zoom } = layout
@@ -39,7 +39,7 @@ export function MachineKeyRangeArcs({ world, scene: { layout, snapshot }, scenar
             <path
               key={id}
               className={styles.machineArc}
-              fill={categoryFill(categoryStyleOf(machine))}
+              fill={getSvgFillForCategory(getCategoryStyleForIndex(machine))}
               d={keyRangeBandSvgPath(layout, predecessor, id)}
               data-machine-arc={`${formatMachineLabel(machine)} ${id}`}
             />
@@ -53,7 +53,7 @@ export function MachineKeyRangeArcs({ world, scene: { layout, snapshot }, scenar
         <TextAtPoint
           key={id}
           className={styles.letter}
-          fill={`var(--cat-${categoryStyleOf(machine)}-ink)`}
+          fill={`var(--cat-${getCategoryStyleForIndex(machine)}-ink)`}
           at={at}
           fontSize={14 * zoom}
         >

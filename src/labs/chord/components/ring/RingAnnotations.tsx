@@ -3,7 +3,7 @@ import type { DisplayedStepDetails } from '../../../../scene/frameFocus.ts'
 import { CircleAtPoint, TextAtPoint } from '../../../dht/svgAtPoint.tsx'
 import { layOutFingerStartMarker } from '../../layout/fingerStartMarker.ts'
 import { LOOKUP_KEY_FONT_SIZE, layOutLookupKeyLabel } from '../../layout/lookupKeyLabel.ts'
-import type { LookupHopShape } from '../../layout/lookupPathShapes.ts'
+import type { NumberedLookupHopArrow } from '../../layout/lookupPathShapes.ts'
 import { type KeyBesideNodeShape, layOutKeysBesideNodes } from '../../layout/replicaShapes.ts'
 import type { ChordRingShapes } from '../../layout/ringShapes.ts'
 import type { ChordFrame } from '../../typedRun.ts'
@@ -42,7 +42,7 @@ export function RingAnnotations({ frame, focus, marks, config, keys, hasFingerSt
   )
 }
 
-function LookupPaths({ paths, zoom }: { paths: readonly LookupHopShape[]; zoom: number }) {
+function LookupPaths({ paths, zoom }: { paths: readonly NumberedLookupHopArrow[]; zoom: number }) {
   return (
     <g>
       {paths.map(({ name, side, routing, path }) => (

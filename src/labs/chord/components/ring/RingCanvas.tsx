@@ -3,7 +3,7 @@ import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
 import { readThemeColors, useCanvasRepaintKey } from '../../../../ui/stage/canvasTheme.ts'
 import type { RingViewport } from '../../layout/ringViewport.ts'
 import type { RingCanvasToggles } from './paintRing.ts'
-import { paintRingOnCanvas, RING_COLOR_TOKENS } from './paintRing.ts'
+import { paintRingOnCanvas, RING_CANVAS_CSS_COLORS } from './paintRing.ts'
 
 /**
  * Draws the static parts of a large ring. It repaints when the ring, the zoom or the theme changes, not at every step.
@@ -27,7 +27,7 @@ export const RingCanvas = memo(function RingCanvas({
     context.canvas.width = Math.round(width * ratio)
     context.canvas.height = Math.round(height * ratio)
     context.setTransform(ratio, 0, 0, ratio, 0, 0)
-    paintRingOnCanvas(context, scene, { keys, ownership, pointers }, readThemeColors(RING_COLOR_TOKENS))
+    paintRingOnCanvas(context, scene, { keys, ownership, pointers }, readThemeColors(RING_CANVAS_CSS_COLORS))
   }, [scene, width, height, keys, ownership, pointers, look])
   return <canvas ref={canvas} style={{ width, height }} data-nodes={scene.snapshot.ids.length} />
 })

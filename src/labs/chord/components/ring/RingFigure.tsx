@@ -1,6 +1,12 @@
 import { memo, type ReactNode } from 'react'
 import type { DhtId } from '../../../../protocols/dht/identifiers.ts'
-import { clamp, crossPath, curveToSvgPath, ORIGIN_POINT, type Point } from '../../../../scene/graphics/geometry.ts'
+import {
+  clamp,
+  createCrossMarkSvgPath,
+  curveToSvgPath,
+  ORIGIN_POINT,
+  type Point,
+} from '../../../../scene/graphics/geometry.ts'
 import { KEY_RANGE_BAND_WIDTH, type RingLayout, ringIdAtPoint, ringPointOf } from '../../../dht/ring/ringGeometry.ts'
 import { layOutRingTicks } from '../../../dht/ring/ringTicks.ts'
 import { CircleAtPoint, TextAtPoint } from '../../../dht/svgAtPoint.tsx'
@@ -157,7 +163,7 @@ const Keys = memo(function Keys({ keys, layout }: { keys: readonly RingKeyShape[
 /** Draws a cross at a lookup target where no key is stored. */
 function IdentifierCross({ id, at, reach }: { id: DhtId; at: Point; reach: number }) {
   return (
-    <path className={styles.bare} d={crossPath(at, reach)} data-bare={id}>
+    <path className={styles.bare} d={createCrossMarkSvgPath(at, reach)} data-bare={id}>
       <title>{`Identifier ${id} is the target of the lookup. No key is stored there.`}</title>
     </path>
   )

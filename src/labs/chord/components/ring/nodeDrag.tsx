@@ -7,7 +7,7 @@ import { DragPreviewLabel, DropTargetOutline } from '../../../../ui/stage/drag/D
 import type { DragBehavior } from '../../../../ui/stage/drag/dragBehavior.ts'
 import { ringIdAtPoint, ringPointOf } from '../../../dht/ring/ringGeometry.ts'
 import type { ChordRingShapes } from '../../layout/ringShapes.ts'
-import { createNodeMoveActions, findKeyOwnerChanges, narrateNodeMove } from '../../model/nodeMove.ts'
+import { createActionsToChangeNodeId, findKeyOwnerChanges, narrateNodeMove } from '../../model/nodeMove.ts'
 import { findRingNodeIndex } from '../../model/ringSnapshot.ts'
 
 /** A node that is dragged further than this from the ring snaps back. In pixels before zoom. */
@@ -50,7 +50,7 @@ export function createRingNodeDragBehavior(
       const moves = findKeyOwnerChanges(snapshot, id, newId)
       return {
         description: narrateNodeMove(id, newId, moves),
-        actions: createNodeMoveActions(snapshot, id, newId),
+        actions: createActionsToChangeNodeId(snapshot, id, newId),
         ghost: (
           <>
             {moves.slice(0, MAX_MARKED_KEYS).map(({ key }) => (

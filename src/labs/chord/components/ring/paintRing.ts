@@ -11,10 +11,10 @@ import { successorPointerPath } from '../../../dht/ring/ringPointers.ts'
 import { keyDiamondRadius } from '../../layout/keyShapes.ts'
 import type { RingViewport } from '../../layout/ringViewport.ts'
 import { getKeyRangeStart, listStoredRingKeys, type RingNodeStatus } from '../../model/ringSnapshot.ts'
-import type { ChordToggleVisibility } from '../../model/ringToggles.ts'
+import type { ChordToggleValues } from '../../model/ringToggles.ts'
 
 /** The CSS custom properties that the canvas uses for its colors. */
-export const RING_COLOR_TOKENS = [
+export const RING_CANVAS_CSS_COLORS = [
   '--sunken',
   '--band-a',
   '--band-b',
@@ -28,9 +28,9 @@ export const RING_COLOR_TOKENS = [
   '--fail',
   '--fail-tint',
 ] as const
-type RingColors = Readonly<Record<(typeof RING_COLOR_TOKENS)[number], string>>
+type RingColors = Readonly<Record<(typeof RING_CANVAS_CSS_COLORS)[number], string>>
 
-export type RingCanvasToggles = Pick<ChordToggleVisibility, 'keys' | 'ownership' | 'pointers'>
+export type RingCanvasToggles = Pick<ChordToggleValues, 'keys' | 'ownership' | 'pointers'>
 
 /** The visible part of the ring, with the canvas and the colors to paint it with. */
 interface RingPainter extends RingViewport {

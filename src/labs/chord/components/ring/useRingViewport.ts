@@ -10,9 +10,9 @@ import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
 import { useStableValue } from '../../../../ui/hooks/useStableValue.ts'
 import { type LayoutWithSize, useStageCamera } from '../../../../ui/stage/zoom/useStageCamera.ts'
 import { centerOfFigure, type RingLayout, ringPointOf } from '../../../dht/ring/ringGeometry.ts'
-import { isRingDense } from '../../../dht/ring/ringNodes.ts'
+import { isRingDrawnWithDots } from '../../../dht/ring/ringNodes.ts'
 import { adjustCameraToResizedRing, keepRingVisible, maxRingZoom } from '../../../dht/ring/ringViewport.ts'
-import { computeRingViewport, MAX_SVG_RING_ITEMS } from '../../layout/ringViewport.ts'
+import { computeRingViewport, MAX_NODES_AND_KEYS_IN_SVG } from '../../layout/ringViewport.ts'
 import { buildRingSnapshot, isSameRingSnapshot, listStoredRingKeys } from '../../model/ringSnapshot.ts'
 import type { ChordFrame } from '../../typedRun.ts'
 import { useChordRun } from '../../typedRun.ts'
@@ -43,8 +43,8 @@ export function useRingViewport(
     [snapshot, keys],
   )
   // Zooming and panning are offered only if the ring has so many nodes that they are drawn as dots.
-  const movable = isRingDense(snapshot.ids.length) && !table
-  const usesCanvas = itemCount > MAX_SVG_RING_ITEMS
+  const movable = isRingDrawnWithDots(snapshot.ids.length) && !table
+  const usesCanvas = itemCount > MAX_NODES_AND_KEYS_IN_SVG
   const camera = useStageCamera(box, {
     subject,
     size,
@@ -78,7 +78,7 @@ function framed({ layout, size }: LayoutWithSize<RingLayout>) {
  * active node" on, also pans to the
  * active node.
  */
-export function useKeepRingNodeVisible(activeNode: DhtId | undefined, layout: RingLayout | undefined): void {
+export function usePanToActiveRingNode(activeNode: DhtId | undefined, layout: RingLayout | undefined): void {
   const { controls, following } = useCamera()
   const frame = useChordRun()?.frame
   const chosen = useView((view) => view.selected) as DhtId | undefined

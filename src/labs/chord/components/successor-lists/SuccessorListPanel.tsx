@@ -6,8 +6,8 @@ import { clamp } from '../../../../scene/graphics/geometry.ts'
 import { NodeChip } from '../../../../ui/narration/NodeChip.tsx'
 import { chipStyleForRingNodeStatus } from '../../model/nodeText.ts'
 import { getRingNodeStatus } from '../../model/ringSnapshot.ts'
-import { findSuccessorListInputs } from '../../model/successorListSource.ts'
-import { getSuccessorListChange } from '../../model/successorLists.ts'
+import { findPartsOfNewSuccessorList } from '../../model/successorListSource.ts'
+import { getOldAndNewSuccessorList } from '../../model/successorLists.ts'
 import type { ChordFrame } from '../../typedRun.ts'
 import styles from './SuccessorListPanel.module.css'
 
@@ -25,14 +25,14 @@ interface SuccessorListPanelProps {
  * how that node builds its new list from the received list (CS162 slide 30).
  */
 export function SuccessorListPanel({ frame, focus, ids }: SuccessorListPanelProps) {
-  const listOf = (id: DhtId) => getSuccessorListChange({ id, state: frame.state(id) as ChordState, focus })
+  const listOf = (id: DhtId) => getOldAndNewSuccessorList({ id, state: frame.state(id) as ChordState, focus })
   const chips = (list: readonly DhtId[]) =>
     // A small ring can have the same node twice in a list, so the React key is the index.
     list.map((id, i) => (
       <NodeChip key={i} address={id} tone={chipStyleForRingNodeStatus(getRingNodeStatus(frame, id))} />
     ))
   const current = ids.find((id) => id === focus.nodes[0])
-  const inputs = current === undefined ? undefined : findSuccessorListInputs(focus, current, listOf(current).after)
+  const inputs = current === undefined ? undefined : findPartsOfNewSuccessorList(focus, current, listOf(current).after)
 
   if (current !== undefined && inputs !== undefined) {
     const { before, after, changed } = listOf(current)

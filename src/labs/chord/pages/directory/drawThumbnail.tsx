@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { directoryPageUrlCodec } from '../../../../page-models/chord/directory/directoryState.ts'
 import { computeKeyPlacement } from '../../../../page-models/chord/directory/keyPlacement.ts'
-import { ORIGIN_POINT, rectAround } from '../../../../scene/graphics/geometry.ts'
+import { ORIGIN_POINT, rectCenteredAt } from '../../../../scene/graphics/geometry.ts'
 import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
 
 const COLUMNS = 8
@@ -10,7 +10,7 @@ const COLUMNS = 8
  * Draws all keys twice, highlighting the keys that move under modulo hashing (left) and under consistent hashing
  * (right).
  */
-export function drawDirectoryThumbnail(rest: string, { width, height }: ElementSize): ReactNode {
+export function drawDirectoryPageThumbnail(rest: string, { width, height }: ElementSize): ReactNode {
   const { keys, modulo, hashing } = computeKeyPlacement(directoryPageUrlCodec.read(rest).keys)
   const cell = width / 2 / (COLUMNS + 1)
   const top = (height - (keys.length / COLUMNS) * cell) / 2
@@ -27,7 +27,9 @@ function Key({ x, y, size, moved }: { x: number; y: number; size: number; moved:
   const half = size * 0.28
   return (
     <g transform={`translate(${x + size / 2} ${y + size / 2})`}>
-      {moved && <rect {...rectAround(ORIGIN_POINT, size - 2)} rx={2} fill="var(--chg-tint)" stroke="var(--chg-line)" />}
+      {moved && (
+        <rect {...rectCenteredAt(ORIGIN_POINT, size - 2)} rx={2} fill="var(--chg-tint)" stroke="var(--chg-line)" />
+      )}
       <path d={`M0 ${-half}l${half} ${half}l${-half} ${half}l${-half} ${-half}z`} fill="var(--key)" />
     </g>
   )

@@ -7,11 +7,11 @@ import {
 } from '../../../../ui/exercise/ExerciseFields.tsx'
 import type { PageStateUpdater } from '../../../../ui/page/usePageState.ts'
 import {
-  CHORD_EXERCISE_BITS,
+  CHORD_EXERCISE_ID_BITS_RANGE,
   type ChordExerciseForm,
   type ChordExerciseInput,
-  findChordExerciseConflicts,
-  parseExerciseId,
+  findChordExerciseFieldErrors,
+  parseChordExerciseIdentifier,
   parseExerciseKeys,
   parseExerciseNodes,
 } from './exerciseForm.ts'
@@ -29,12 +29,12 @@ export function ChordExerciseFields({
   form: ChordExerciseForm
   update: PageStateUpdater<ChordExerciseInput>
 }) {
-  const conflicts = findChordExerciseConflicts(form)
+  const conflicts = findChordExerciseFieldErrors(form)
   const maxId = 2 ** form.m - 1
   const bindId = (name: 'joins' | 'fails' | 'from' | 'key') => ({
     value: form[name],
     format: String,
-    parse: parseExerciseId,
+    parse: parseChordExerciseIdentifier,
     conflict: conflicts[name],
     width: maxId < 1000 ? 52 : 72,
     onChange: (id: number) => update({ [name]: id }),
@@ -50,7 +50,7 @@ export function ChordExerciseFields({
       <ExerciseNumberField
         label="ID bits (m)"
         value={form.m}
-        {...CHORD_EXERCISE_BITS}
+        {...CHORD_EXERCISE_ID_BITS_RANGE}
         onChange={(m) => update({ m })}
       />
       <ExerciseTextField

@@ -5,9 +5,9 @@ import { usePageState } from '../../../../ui/page/usePageState.ts'
 import type { LabPageProps } from '../../../lab.ts'
 import { ChordExerciseFields } from './ChordExerciseFields.tsx'
 import { ExerciseRing } from './ExerciseRing.tsx'
-import { AllFingerTables, LookupHopTable } from './ExerciseTables.tsx'
-import { chordExerciseUrlCodec, fillChordExerciseForm, toChordExercise } from './exerciseForm.ts'
-import { toneOfExerciseNode } from './exerciseRingLayout.ts'
+import { ExerciseFingerTables, LookupHopTable } from './ExerciseTables.tsx'
+import { chordExerciseUrlCodec, fillChordFormWithExamples, toChordExercise } from './exerciseForm.ts'
+import { chipStyleOfExerciseNode } from './exerciseRingLayout.ts'
 import { createChordExerciseScenario } from './exerciseScenario.ts'
 import { describeChordAnswer, formatChordQuestion } from './exerciseText.ts'
 import { solveChordExercise } from './solveExercise.ts'
@@ -15,7 +15,7 @@ import { solveChordExercise } from './solveExercise.ts'
 /** The page "Enter your own exercise". The user types a ring and a question, and the page shows the full answer. */
 export function ChordExercisePage(props: LabPageProps) {
   const [input, update] = usePageState(props, chordExerciseUrlCodec)
-  const form = useMemo(() => fillChordExerciseForm(input), [input])
+  const form = useMemo(() => fillChordFormWithExamples(input), [input])
   const current = useMemo(() => {
     const exercise = toChordExercise(form)
     return exercise && solveChordExercise(exercise)
@@ -42,7 +42,7 @@ export function ChordExercisePage(props: LabPageProps) {
       question={formatChordQuestion(exercise)}
       fields={fields}
       headline={describeChordAnswer(solution)}
-      toneOf={(id) => toneOfExerciseNode(solution, Number(id))}
+      toneOf={(id) => chipStyleOfExerciseNode(solution, Number(id))}
       note={
         current === undefined && 'This is the answer for your last valid input. Correct the marked field to update it.'
       }
@@ -52,7 +52,7 @@ export function ChordExercisePage(props: LabPageProps) {
       {answer.kind === 'lookup' && answer.hops.length > 0 && (
         <LookupHopTable answer={answer} firstFinger={exercise.firstFinger} />
       )}
-      <AllFingerTables solution={solution} />
+      <ExerciseFingerTables solution={solution} />
     </ExercisePage>
   )
 }

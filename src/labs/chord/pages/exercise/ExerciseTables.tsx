@@ -4,11 +4,16 @@ import { ExerciseSection } from '../../../../ui/exercise/ExercisePage.tsx'
 import { NodeChip } from '../../../../ui/narration/NodeChip.tsx'
 import { ColumnHeaderRow } from '../../../../ui/page/tableRows.tsx'
 import styles from './ExerciseTables.module.css'
-import { toneOfExerciseNode } from './exerciseRingLayout.ts'
-import type { ChordExerciseSolution, ChordLookupAnswer, ExerciseFinger, ExerciseNodeRow } from './solveExercise.ts'
+import { chipStyleOfExerciseNode } from './exerciseRingLayout.ts'
+import type {
+  ChordExerciseSolution,
+  ChordLookupAnswer,
+  ExerciseFingerTableEntry,
+  ExerciseNodeFingersAndKeys,
+} from './solveExercise.ts'
 
 /** The finger tables of all nodes, one node to a row, with the keys that each node owns. */
-export function AllFingerTables({ solution }: { solution: ChordExerciseSolution }) {
+export function ExerciseFingerTables({ solution }: { solution: ChordExerciseSolution }) {
   const { exercise, rows, answer } = solution
   const numbers = Array.from({ length: exercise.bits }, (_, i) => i + exercise.firstFinger)
   const hops = answer.kind === 'lookup' ? answer.hops : []
@@ -51,7 +56,7 @@ export function AllFingerTables({ solution }: { solution: ChordExerciseSolution 
         </thead>
         <tbody>
           {rows.map((row) => {
-            const tone = toneOfExerciseNode(solution, row.id)
+            const tone = chipStyleOfExerciseNode(solution, row.id)
             const followed = hops.find(({ from }) => from === row.id)?.fingerIndex
             return (
               <tr key={row.id} className={tone === 'joining' ? styles.joining : undefined} data-table-of={row.id}>
@@ -78,7 +83,7 @@ export function AllFingerTables({ solution }: { solution: ChordExerciseSolution 
   )
 }
 
-function FingerEntry({ finger: { node, old }, isFollowed }: { finger: ExerciseFinger; isFollowed: boolean }) {
+function FingerEntry({ finger: { node, old }, isFollowed }: { finger: ExerciseFingerTableEntry; isFollowed: boolean }) {
   if (isFollowed)
     return (
       <span className={styles.followed}>
@@ -95,7 +100,7 @@ function FingerEntry({ finger: { node, old }, isFollowed }: { finger: ExerciseFi
   )
 }
 
-function OwnedKeys({ row: { keys }, movedKeys }: { row: ExerciseNodeRow; movedKeys: readonly number[] }) {
+function OwnedKeys({ row: { keys }, movedKeys }: { row: ExerciseNodeFingersAndKeys; movedKeys: readonly number[] }) {
   if (keys.length === 0) return <span className={styles.start}>none</span>
   return (
     <span className={styles.keys}>

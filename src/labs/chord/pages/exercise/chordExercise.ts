@@ -9,7 +9,7 @@ export interface ChordLookupQuestion {
   readonly fingerRule: ChordFingerRule
 }
 
-export interface ChordMembershipQuestion {
+export interface ChordJoinOrFailureQuestion {
   readonly kind: 'join' | 'fail'
   readonly node: DhtId
 }
@@ -21,7 +21,7 @@ export interface ChordExercise {
   readonly keys: readonly DhtId[]
   /** The number of the first finger: 0 or 1. */
   readonly firstFinger: number
-  readonly question: ChordLookupQuestion | ChordMembershipQuestion
+  readonly question: ChordLookupQuestion | ChordJoinOrFailureQuestion
 }
 
 /** Returns the configuration of the exercise's ring, before any node joins or fails. */

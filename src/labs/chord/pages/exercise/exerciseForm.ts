@@ -6,8 +6,8 @@ import type { ChordFingerRule } from '../../../../protocols/chord/settings.ts'
 import { type DhtId, sortIdsAscending } from '../../../../protocols/dht/identifiers.ts'
 import type { ChordExercise } from './chordExercise.ts'
 
-export const CHORD_EXERCISE_BITS = { min: 3, max: 16 } as const
-const ID_RANGE = { min: 0, max: 2 ** CHORD_EXERCISE_BITS.max - 1 } as const
+export const CHORD_EXERCISE_ID_BITS_RANGE = { min: 3, max: 16 } as const
+const ID_RANGE = { min: 0, max: 2 ** CHORD_EXERCISE_ID_BITS_RANGE.max - 1 } as const
 const MAX_LIST_LENGTH = 32
 
 /** The fields that hold identifiers. Whether their values are valid depends on other fields. */
@@ -31,9 +31,9 @@ interface ChoiceFields {
 export type ChordExerciseInput = ChoiceFields & { readonly [Name in keyof IdFields]: IdFields[Name] | undefined }
 /** The values that the form shows: the user's input, with examples in the fields that the user has not edited. */
 export type ChordExerciseForm = ChoiceFields & IdFields
-export type ChordExerciseConflicts = { readonly [Name in keyof IdFields]?: string | undefined }
+export type ChordExerciseFieldErrors = { readonly [Name in keyof IdFields]?: string | undefined }
 
-export const parseExerciseId = (text: string): ParsedInput<DhtId> => parsePastedInteger(text, ID_RANGE)
+export const parseChordExerciseIdentifier = (text: string): ParsedInput<DhtId> => parsePastedInteger(text, ID_RANGE)
 export const parseExerciseKeys = (text: string): ParsedInput<readonly DhtId[]> =>
   parsePastedIntegers(text, { ...ID_RANGE, maxCount: MAX_LIST_LENGTH, isDistinct: true })
 export const parseExerciseNodes = (text: string): ParsedInput<readonly DhtId[]> =>
@@ -45,15 +45,15 @@ const optionalUrlField = <Value>(parse: (text: string) => ParsedInput<Value>): U
   )
 
 export const chordExerciseUrlCodec = createUrlCodecFromFields<ChordExerciseInput>({
-  m: urlChoiceField(integersBetween(CHORD_EXERCISE_BITS.min, CHORD_EXERCISE_BITS.max), 5),
+  m: urlChoiceField(integersBetween(CHORD_EXERCISE_ID_BITS_RANGE.min, CHORD_EXERCISE_ID_BITS_RANGE.max), 5),
   nodes: optionalUrlField(parseExerciseNodes),
   keys: optionalUrlField(parseExerciseKeys),
   firstFinger: urlChoiceField<number>([0, 1], 0),
   question: urlChoiceField(['lookup', 'join', 'fail'], 'join'),
-  joins: optionalUrlField(parseExerciseId),
-  fails: optionalUrlField(parseExerciseId),
-  from: optionalUrlField(parseExerciseId),
-  key: optionalUrlField(parseExerciseId),
+  joins: optionalUrlField(parseChordExerciseIdentifier),
+  fails: optionalUrlField(parseChordExerciseIdentifier),
+  from: optionalUrlField(parseChordExerciseIdentifier),
+  key: optionalUrlField(parseChordExerciseIdentifier),
   rule: urlChoiceField(['beforeKey', 'atMostKey'], 'beforeKey'),
 })
 
@@ -63,7 +63,7 @@ const EXAMPLE = { nodes: [3, 7, 12, 16, 21, 25, 30], keys: [1, 5, 8, 9, 11, 14, 
  * Fills each field that the user has not edited with an example that fits the other fields. So a change to m or to the
  * nodes never causes an error about a value that the user did not enter.
  */
-export function fillChordExerciseForm(input: ChordExerciseInput): ChordExerciseForm {
+export function fillChordFormWithExamples(input: ChordExerciseInput): ChordExerciseForm {
   const size = 2 ** input.m
   const fits = (id: DhtId) => id < size
   const nodes = input.nodes ?? EXAMPLE.nodes.filter(fits)
@@ -82,7 +82,7 @@ export function fillChordExerciseForm(input: ChordExerciseInput): ChordExerciseF
 }
 
 /** Returns an error for each visible field whose value does not fit the other fields. */
-export function findChordExerciseConflicts(form: ChordExerciseForm): ChordExerciseConflicts {
+export function findChordExerciseFieldErrors(form: ChordExerciseForm): ChordExerciseFieldErrors {
   const { m, nodes, keys, question, joins, fails, from, key } = form
   const checkRange = (noun: string, ids: readonly DhtId[]) => {
     const largest = Math.max(...ids)
@@ -106,7 +106,7 @@ export function findChordExerciseConflicts(form: ChordExerciseForm): ChordExerci
 
 /** Returns the form's exercise, or undefined if its fields conflict. */
 export function toChordExercise(form: ChordExerciseForm): ChordExercise | undefined {
-  if (Object.values(findChordExerciseConflicts(form)).some(Boolean)) return undefined
+  if (Object.values(findChordExerciseFieldErrors(form)).some(Boolean)) return undefined
   const { m, nodes, keys, firstFinger, question: kind, joins, fails, from, key, rule } = form
   return {
     bits: m,

@@ -4,13 +4,13 @@ import type { ScenarioKeyStep } from '../../../../engine/scenario/scenario.ts'
 import type { ChordState } from '../../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../../protocols/dht/identifiers.ts'
 import { formatHopCount } from '../../../../protocols/dht/lookupResults.ts'
-import { formatKeysOrCount } from '../../model/nodeText.ts'
+import { formatKeyListOrKeyCount } from '../../model/nodeText.ts'
 import { formatFingerNumbers } from './exerciseText.ts'
 import {
   type ChordExerciseSolution,
+  type ChordJoinOrFailureAnswer,
   type ChordLookupAnswer,
-  type ChordMembershipAnswer,
-  type ExerciseNodeRow,
+  type ExerciseNodeFingersAndKeys,
   listChangedFingerIndexes,
 } from './solveExercise.ts'
 
@@ -49,7 +49,7 @@ function whenFieldEquals(
   return { step: index + 1, check: [{ path: `nodes.${id}.${field}`, equals: value }] }
 }
 
-const whenTableIsCorrect = (recording: ChordRecording, { id, fingers }: ExerciseNodeRow) =>
+const whenTableIsCorrect = (recording: ChordRecording, { id, fingers }: ExerciseNodeFingersAndKeys) =>
   whenFieldEquals(
     recording,
     id,
@@ -91,7 +91,7 @@ function lookupKeySteps(
 
 function joinKeySteps(
   { rows }: ChordExerciseSolution,
-  { node, predecessor, successor, movedKeys }: ChordMembershipAnswer,
+  { node, predecessor, successor, movedKeys }: ChordJoinOrFailureAnswer,
   recording: ChordRecording,
 ): NumberedKeyStep[] {
   const transfer =
@@ -124,7 +124,7 @@ function joinKeySteps(
 }
 
 function failureKeySteps(
-  { node, predecessor, successor, movedKeys }: ChordMembershipAnswer,
+  { node, predecessor, successor, movedKeys }: ChordJoinOrFailureAnswer,
   recording: ChordRecording,
 ): NumberedKeyStep[] {
   const takeover =
@@ -156,7 +156,7 @@ function failureKeySteps(
 
 function fingerKeySteps(
   { exercise }: ChordExerciseSolution,
-  { oldOwner, newOwner, changedRows }: ChordMembershipAnswer,
+  { oldOwner, newOwner, changedRows }: ChordJoinOrFailureAnswer,
   recording: ChordRecording,
 ): NumberedKeyStep[] {
   return changedRows.map((row, i) => {
@@ -171,4 +171,4 @@ function fingerKeySteps(
   })
 }
 
-const formatKeys = (keys: readonly DhtId[]) => formatKeysOrCount(keys, 4)
+const formatKeys = (keys: readonly DhtId[]) => formatKeyListOrKeyCount(keys, 4)

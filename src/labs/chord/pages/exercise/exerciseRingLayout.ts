@@ -6,20 +6,20 @@ import {
   distance,
   formatSvgPoint,
   interpolatePoints,
-  isRectFree,
+  isRectClearOfObstacles,
   ORIGIN_POINT,
   type PixelRect,
   type Point,
   pointAtDistanceBeforeEnd,
   pointOnCurve,
-  rectAround,
+  rectCenteredAt,
 } from '../../../../scene/graphics/geometry.ts'
 import type { NodeChipStyle } from '../../../../ui/narration/NodeChip.tsx'
 import { arcPathAroundOrigin, pointAroundOrigin } from '../../../dht/ring/ringGeometry.ts'
 import { rectsAlongCurve } from '../../layout/fingerLabelPositions.ts'
-import { formatFingerIndexRange } from '../../model/fingerRows.ts'
+import { formatFingerArrowLabel } from '../../model/fingerRows.ts'
 import { type ChordExerciseSolution, listChangedFingerIndexes } from './solveExercise.ts'
-import { spreadRingPositions } from './spreadRingPositions.ts'
+import { spreadIdsToAvoidOverlap } from './spreadIdsToAvoidOverlap.ts'
 
 const MIN_RADIUS = 190
 const LABEL_SIZE = { fontSize: 15, height: 20 } as const
@@ -37,7 +37,7 @@ interface Arrow {
 }
 
 /** Returns how a node is drawn. The nodes that the answer does not involve are faint. */
-export function toneOfExerciseNode({ answer }: ChordExerciseSolution, id: DhtId): NodeChipStyle {
+export function chipStyleOfExerciseNode({ answer }: ChordExerciseSolution, id: DhtId): NodeChipStyle {
   if (answer.kind === 'lookup') return id === answer.from || answer.hops.some(({ to }) => to === id) ? 'plain' : 'faint'
   if (id === answer.node) return answer.kind === 'join' ? 'joining' : 'down'
   return id === answer.successor || answer.changedRows.some((row) => row.id === id) ? 'plain' : 'faint'
@@ -55,10 +55,10 @@ export function layOutExerciseRing(solution: ChordExerciseSolution) {
   const widths = new Map([[0, 14]])
   for (const id of exercise.keys) widths.set(id, keyWidth(id))
   for (const id of nodeIds) widths.set(id, Math.max(widths.get(id) ?? 0, 2 * nodeRadius + 4))
-  const { radius, angleOf } = spreadRingPositions(widths, size, MIN_RADIUS)
+  const { radius, angleOf } = spreadIdsToAvoidOverlap(widths, size, MIN_RADIUS)
   const pointOf = (id: DhtId, offset = 0) => pointAroundOrigin(angleOf(id), radius + offset)
   const arcPath = (from: DhtId, to: DhtId) => arcPathAroundOrigin(angleOf(from), angleOf(to), radius)
-  const nodes = nodeIds.map((id) => ({ id, at: pointOf(id), tone: toneOfExerciseNode(solution, id) }))
+  const nodes = nodeIds.map((id) => ({ id, at: pointOf(id), tone: chipStyleOfExerciseNode(solution, id) }))
   const keys = exercise.keys.map((id) => {
     // A key that equals a node's identifier sits on the outer edge of that node.
     const offset = nodeIds.includes(id) ? nodeRadius : 0
@@ -85,7 +85,7 @@ export function layOutExerciseRing(solution: ChordExerciseSolution) {
     zeroLabelAt: nodeIds[0] === 0 || exercise.keys[0] === 0 ? undefined : pointOf(0, 25),
     arrows: placeArrowLabels(
       curves,
-      nodes.map(({ at }) => rectAround(at, 2 * nodeRadius)),
+      nodes.map(({ at }) => rectCenteredAt(at, 2 * nodeRadius)),
     ),
   }
 }
@@ -97,7 +97,7 @@ function listArrows({ exercise: { firstFinger }, answer }: ChordExerciseSolution
   return changedRows
     .flatMap((row): Arrow[] => {
       const indexes = listChangedFingerIndexes(row)
-      const text = formatFingerIndexRange({ first: Math.min(...indexes), last: Math.max(...indexes) }, firstFinger)
+      const text = formatFingerArrowLabel({ first: Math.min(...indexes), last: Math.max(...indexes) }, firstFinger)
       const arrow: Arrow = { from: row.id, to: newOwner, tone: 'changed', text }
       // The predecessor's two arrows are short, so they would lie on top of each other.
       const showsOld = changedRows.length <= MAX_TABLES_WITH_OLD_ARROWS && row.id !== predecessor
@@ -127,7 +127,7 @@ function placeArrowLabels(arrows: readonly (Arrow & { curve: BezierCurve })[], n
   return arrows.map((arrow) => {
     const { curve, text } = arrow
     const width = estimateTextWidth(text, LABEL_SIZE.fontSize) + 8
-    const rectAt = (at: Point) => rectAround(at, width, LABEL_SIZE.height)
+    const rectAt = (at: Point) => rectCenteredAt(at, width, LABEL_SIZE.height)
     const apex = pointOnCurve(curve, 0.5)
     const length = Math.max(1, distance(apex, ORIGIN_POINT))
     const gap = 4 + (Math.abs(apex.x) * width + Math.abs(apex.y) * LABEL_SIZE.height) / (2 * length)
@@ -135,8 +135,8 @@ function placeArrowLabels(arrows: readonly (Arrow & { curve: BezierCurve })[], n
     const onCurve =
       distance(curve.from, curve.to) > 2 * width + 30 ? LABEL_POSITIONS.map((t) => pointOnCurve(curve, t)) : []
     const otherArrows = arrows.flatMap((other) => (other === arrow ? [] : rectsAlongCurve(other.curve, 1)))
-    const free = [...onCurve, beside].filter((at) => isRectFree(rectAt(at), taken))
-    const labelAt = free.find((at) => isRectFree(rectAt(at), otherArrows)) ?? free[0]
+    const free = [...onCurve, beside].filter((at) => isRectClearOfObstacles(rectAt(at), taken))
+    const labelAt = free.find((at) => isRectClearOfObstacles(rectAt(at), otherArrows)) ?? free[0]
     if (labelAt !== undefined) taken.push(rectAt(labelAt))
     return { ...arrow, label: labelAt && rectAt(labelAt) }
   })

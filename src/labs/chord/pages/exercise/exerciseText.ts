@@ -1,11 +1,16 @@
-import { changedValueInSentence, keyInSentence, nodeInSentence, say } from '../../../../narration/sentence.ts'
-import { type Sentence, type SentenceSegment } from '../../../../engine/record/stepNote.ts'
+import type { Sentence, SentenceSegment } from '../../../../engine/record/stepNote.ts'
 import { formatCount } from '../../../../engine/text/plural.ts'
-import { joinSentences } from '../../../../narration/sentence.ts'
+import {
+  changedValueInSentence,
+  joinSentences,
+  keyInSentence,
+  nodeInSentence,
+  say,
+} from '../../../../narration/sentence.ts'
 import type { DhtId } from '../../../../protocols/dht/identifiers.ts'
 import { formatHopCount } from '../../../../protocols/dht/lookupResults.ts'
 import type { ChordExercise } from './chordExercise.ts'
-import type { ChordExerciseSolution, ChordLookupAnswer, ChordMembershipAnswer } from './solveExercise.ts'
+import type { ChordExerciseSolution, ChordJoinOrFailureAnswer, ChordLookupAnswer } from './solveExercise.ts'
 import { listChangedFingerIndexes } from './solveExercise.ts'
 
 /** If there are more nodes or keys than this, the headline gives their count instead of listing them. */
@@ -36,7 +41,7 @@ function describeMembershipChange({
   newOwner,
   movedKeys,
   changedRows,
-}: ChordMembershipAnswer): Sentence {
+}: ChordJoinOrFailureAnswer): Sentence {
   const count = changedRows.flatMap(listChangedFingerIndexes).length
   const entries = changedValueInSentence(formatCount(count, 'entry changes', 'entries change'))
   const tables =

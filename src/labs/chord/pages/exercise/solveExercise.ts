@@ -1,18 +1,18 @@
 import { RandomStream } from '../../../../engine/kernel/random.ts'
 import { createChordRouter } from '../../../../protocols/chord/checks/lookupStatistics.ts'
-import { chordInitialNodes } from '../../../../protocols/chord/initialNodes.ts'
+import { createInitialChordNodes } from '../../../../protocols/chord/initialNodes.ts'
 import type { ChordState } from '../../../../protocols/chord/messages.ts'
 import { fingerStart } from '../../../../protocols/chord/node/fixFingers.ts'
 import { type DhtId, findKeyOwner, sortIdsAscending } from '../../../../protocols/dht/identifiers.ts'
 import type { ChordPointerName } from '../../model/pointerChanges.ts'
 import {
   type ChordExercise,
+  type ChordJoinOrFailureQuestion,
   type ChordLookupQuestion,
-  type ChordMembershipQuestion,
   chordConfigOfExercise,
 } from './chordExercise.ts'
 
-export interface ExerciseFinger {
+export interface ExerciseFingerTableEntry {
   readonly start: DhtId
   readonly node: DhtId
   /** The finger's node before the join or failure. Present only if the finger changes. */
@@ -20,9 +20,9 @@ export interface ExerciseFinger {
 }
 
 /** One node's row in the answer. It describes the stable ring after the join or failure, if the question has one. */
-export interface ExerciseNodeRow {
+export interface ExerciseNodeFingersAndKeys {
   readonly id: DhtId
-  readonly fingers: readonly ExerciseFinger[]
+  readonly fingers: readonly ExerciseFingerTableEntry[]
   /** The keys that the node owns. */
   readonly keys: readonly DhtId[]
 }
@@ -42,7 +42,7 @@ export interface ChordLookupAnswer extends ChordLookupQuestion {
 }
 
 /** The effect of a join or failure. The identifiers in (predecessor, node] change their owner. */
-export interface ChordMembershipAnswer extends ChordMembershipQuestion {
+export interface ChordJoinOrFailureAnswer extends ChordJoinOrFailureQuestion {
   readonly predecessor: DhtId
   readonly successor: DhtId
   /** The nodes that own these identifiers before and after the change. One of them is `node`, the other `successor`. */
@@ -50,13 +50,13 @@ export interface ChordMembershipAnswer extends ChordMembershipQuestion {
   readonly newOwner: DhtId
   readonly movedKeys: readonly DhtId[]
   /** The nodes in whose finger table an entry changes. The new table of a joining node does not count. */
-  readonly changedRows: readonly ExerciseNodeRow[]
+  readonly changedRows: readonly ExerciseNodeFingersAndKeys[]
 }
 
 export interface ChordExerciseSolution {
   readonly exercise: ChordExercise
-  readonly rows: readonly ExerciseNodeRow[]
-  readonly answer: ChordLookupAnswer | ChordMembershipAnswer
+  readonly rows: readonly ExerciseNodeFingersAndKeys[]
+  readonly answer: ChordLookupAnswer | ChordJoinOrFailureAnswer
 }
 
 type Ring = ReadonlyMap<DhtId, ChordState>
@@ -70,7 +70,7 @@ export function solveChordExercise(exercise: ChordExercise): ChordExerciseSoluti
   const nodesAfter = listNodesAfterEvent(exercise)
   const [before, after] = [buildStableRing(exercise), buildStableRing({ ...exercise, nodes: nodesAfter })]
   const rows = [...after].map(
-    ([id, { fingers }]): ExerciseNodeRow => ({
+    ([id, { fingers }]): ExerciseNodeFingersAndKeys => ({
       id,
       fingers: fingers.map((node, i) => {
         const old = before.get(id)?.fingers[i] ?? node
@@ -94,7 +94,7 @@ export function solveChordExercise(exercise: ChordExercise): ChordExerciseSoluti
   return { exercise, rows, answer }
 }
 
-export function listChangedFingerIndexes({ fingers }: ExerciseNodeRow): number[] {
+export function listChangedFingerIndexes({ fingers }: ExerciseNodeFingersAndKeys): number[] {
   return fingers.flatMap(({ old }, i) => (old === undefined ? [] : [i]))
 }
 
@@ -106,7 +106,7 @@ function listNodesAfterEvent({ nodes, question }: ChordExercise): readonly DhtId
 }
 
 function buildStableRing(exercise: ChordExercise): Ring {
-  return new Map(chordInitialNodes(chordConfigOfExercise(exercise), new RandomStream(1, 'workload')))
+  return new Map(createInitialChordNodes(chordConfigOfExercise(exercise), new RandomStream(1, 'workload')))
 }
 
 function followLookup(ring: Ring, bits: number, question: ChordLookupQuestion): ChordLookupAnswer {

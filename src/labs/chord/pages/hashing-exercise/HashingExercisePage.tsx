@@ -6,8 +6,8 @@ import {
 import { ExercisePage } from '../../../../ui/exercise/ExercisePage.tsx'
 import { usePageState } from '../../../../ui/page/usePageState.ts'
 import type { LabPageProps } from '../../../lab.ts'
-import { HashingRing } from './HashingRing.tsx'
-import { HashingTables } from './HashingTables.tsx'
+import { HashingExerciseRing } from './HashingExerciseRing.tsx'
+import { HashingExerciseTables } from './HashingExerciseTables.tsx'
 import type { HashingExercise } from './hashingInput.ts'
 import {
   formatAddedServer,
@@ -22,7 +22,7 @@ import {
   parseRemovedServer,
 } from './hashingInput.ts'
 import { createHashingScenario } from './hashingScenario.ts'
-import { describeHashingChange, hashingHeadline } from './hashingText.ts'
+import { describeAddedOrRemovedServer, describeHashingAnswer } from './hashingText.ts'
 import { solveHashingExercise } from './solveHashing.ts'
 
 const QUESTIONS = { owners: 'Owners', add: 'Add a server', remove: 'Remove a server' } as const
@@ -39,10 +39,10 @@ export function HashingExercisePage(props: LabPageProps) {
   return (
     <ExercisePage
       topic="Consistent hashing"
-      question={describeHashingChange(answer)}
-      headline={hashingHeadline(answer)}
+      question={describeAddedOrRemovedServer(answer)}
+      headline={describeHashingAnswer(answer)}
       scenario={() => createHashingScenario(exercise, answer)}
-      figure={<HashingRing size={size} answer={answer} />}
+      figure={<HashingExerciseRing size={size} answer={answer} />}
       fields={
         <>
           <ExerciseTextField
@@ -90,7 +90,7 @@ export function HashingExercisePage(props: LabPageProps) {
         </>
       }
     >
-      <HashingTables answer={answer} />
+      <HashingExerciseTables answer={answer} />
     </ExercisePage>
   )
 }

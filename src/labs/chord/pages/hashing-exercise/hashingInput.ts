@@ -1,8 +1,8 @@
 import { range } from 'd3-array'
 import {
-  invalidInput,
+  invalidInputResult,
   type ParsedInput,
-  quoteEntry,
+  quoteUserInput,
   urlFieldFromParser,
   urlListFieldFromParser,
 } from '../../../../engine/text/parsedInput.ts'
@@ -40,7 +40,8 @@ const SERVER_NAME = /^[\p{L}\d][\p{L}\d._-]{0,11}$/u
  */
 const ALWAYS_SERVER_NAME = /^(?:[nk]|node_?\d+):?$|^(?:node|key|id|server|position|hash|value|vote|at):$/i
 
-const invalidName = (name: string) => invalidInput(`${quoteEntry(name)} is not a name of up to 12 letters and digits.`)
+const invalidName = (name: string) =>
+  invalidInputResult(`${quoteUserInput(name)} is not a name of up to 12 letters and digits.`)
 
 /**
  * Parses servers such as "A: 10, 55; B: 30". A number that follows no name is a server of its own, and gets the first
@@ -63,8 +64,8 @@ export function parseHashRingServers(
   }
   const named = [...positionsByName].map(([name, positions]) => ({ name, positions }))
   const empty = named.find(({ positions }) => positions.length === 0)
-  if (empty) return invalidInput(`Server ${quoteEntry(empty.name)} has no position.`)
-  if (parsed.value.length === 0) return invalidInput('Enter a server and its positions, such as “A: 1, 5”.')
+  if (empty) return invalidInputResult(`Server ${quoteUserInput(empty.name)} has no position.`)
+  if (parsed.value.length === 0) return invalidInputResult('Enter a server and its positions, such as “A: 1, 5”.')
   const letters = range(3 * HASHING_EXERCISE_LIMITS.positions)
     .map(formatMachineLabel)
     .filter((name) => !positionsByName.has(name) && !takenNames.includes(name))
@@ -86,14 +87,14 @@ export function parseAddedServer(
   const parsed = parseHashRingServers(text, size, names)
   if (!parsed.ok) return parsed
   const { name } = parsed.value[0] as HashRingServer
-  if (parsed.value.length > 1 && /\p{L}|:/u.test(text)) return invalidInput('Enter only one server.')
-  if (names.includes(name)) return invalidInput(`Server ${quoteEntry(name)} already exists.`)
+  if (parsed.value.length > 1 && /\p{L}|:/u.test(text)) return invalidInputResult('Enter only one server.')
+  if (names.includes(name)) return invalidInputResult(`Server ${quoteUserInput(name)} already exists.`)
   const positions = parsed.value.flatMap((server) => server.positions)
   const { addedPositions } = HASHING_EXERCISE_LIMITS
-  if (positions.length > addedPositions) return invalidInput(`Enter at most ${addedPositions} positions.`)
+  if (positions.length > addedPositions) return invalidInputResult(`Enter at most ${addedPositions} positions.`)
   for (const position of positions) {
     const holder = servers.find((server) => server.positions.includes(position))
-    if (holder) return invalidInput(`Server ${holder.name} already has position ${position}.`)
+    if (holder) return invalidInputResult(`Server ${holder.name} already has position ${position}.`)
   }
   return { ok: true, value: { name, positions } }
 }
@@ -103,8 +104,11 @@ export function parseRemovedServer(text: string, servers: readonly HashRingServe
   const server =
     servers.find(({ name }) => name === wanted) ??
     servers.find(({ name }) => name.toLowerCase() === wanted.toLowerCase())
-  if (server === undefined) return invalidInput(wanted ? `There is no server ${quoteEntry(wanted)}.` : 'Enter a name.')
-  return servers.length === 1 ? invalidInput('The last server cannot be removed.') : { ok: true, value: server.name }
+  if (server === undefined)
+    return invalidInputResult(wanted ? `There is no server ${quoteUserInput(wanted)}.` : 'Enter a name.')
+  return servers.length === 1
+    ? invalidInputResult('The last server cannot be removed.')
+    : { ok: true, value: server.name }
 }
 
 /** Parses keys such as "5, 18" or "ann: 12, bob: 40". */
@@ -116,7 +120,7 @@ export function parseHashedKeys(text: string, size: number): ParsedInput<HashedK
   for (const { name, values } of parsed.value) {
     if (name !== undefined && !SERVER_NAME.test(name)) return invalidName(name)
     if (name !== undefined && values.length !== 1)
-      return invalidInput(`Key ${quoteEntry(name)} needs exactly one hash, as in “${name}: 12”.`)
+      return invalidInputResult(`Key ${quoteUserInput(name)} needs exactly one hash, as in “${name}: 12”.`)
     keys.push(...values.map((hash) => (name === undefined ? { hash } : { name, hash })))
   }
   return { ok: true, value: keys }
@@ -133,7 +137,7 @@ const largestPosition = ({ servers, keys }: ServersAndKeys): number =>
 export function parseHashRingSize(text: string, contents: ServersAndKeys): ParsedInput<number> {
   const size = parsePastedInteger(text, { min: 2, max: HASHING_EXERCISE_LIMITS.size })
   const largest = largestPosition(contents)
-  return size.ok && size.value <= largest ? invalidInput(`Position ${largest} does not fit in this ring.`) : size
+  return size.ok && size.value <= largest ? invalidInputResult(`Position ${largest} does not fit in this ring.`) : size
 }
 
 const DEFAULT_SIZE = 100

@@ -2,8 +2,8 @@ import { SCENARIO_SCHEMA_VERSION, type ScenarioKeyStep } from '../../../../engin
 import { keysMovedByConsistentHashing } from '../../../../protocols/chord/keyAssignment.ts'
 import { findKeyOwner, sortIdsAscending } from '../../../../protocols/dht/identifiers.ts'
 import type { HashingExercise } from './hashingInput.ts'
-import { describeHashingChange, formatHashedKeys } from './hashingText.ts'
-import { type HashingAnswer, sortedServerPositions } from './solveHashing.ts'
+import { describeAddedOrRemovedServer, formatHashedKeys } from './hashingText.ts'
+import { type HashingExerciseAnswer, sortedServerPositions } from './solveHashing.ts'
 
 /** The actions of one part of the run, and the key steps that explain them. */
 interface RunPart {
@@ -23,7 +23,7 @@ const positionBefore = (position: number, ring: readonly number[]) =>
   ring.findLast((other) => other < position) ?? (ring.at(-1) as number)
 
 /** Reads each key from the position before its owner, so that a read takes one hop. */
-function readKeys({ rows, serversAfter }: HashingAnswer): RunPart[] {
+function readKeys({ rows, serversAfter }: HashingExerciseAnswer): RunPart[] {
   const ring = sortedServerPositions(serversAfter)
   return rows.map(({ key, after: { position, ringServer } }) => ({
     actions: [{ do: 'get', from: positionBefore(position, ring), key, mark: `get(${key})`, mark_id: `read-${key}` }],
@@ -39,7 +39,10 @@ function readKeys({ rows, serversAfter }: HashingAnswer): RunPart[] {
 }
 
 /** Adds or removes a server. Each of its positions is a Chord node, and these nodes join or leave one after another. */
-function changePositions(answer: HashingAnswer, { kind, server }: NonNullable<HashingAnswer['change']>): RunPart[] {
+function changePositions(
+  answer: HashingExerciseAnswer,
+  { kind, server }: NonNullable<HashingExerciseAnswer['change']>,
+): RunPart[] {
   const keys = answer.rows.map(({ key }) => key)
   let ring = sortedServerPositions(answer.serversBefore)
   const ascending = sortIdsAscending(server.positions)
@@ -80,7 +83,7 @@ function changePositions(answer: HashingAnswer, { kind, server }: NonNullable<Ha
 }
 
 /** Returns a Chord scenario in which each server position is a node. */
-export function createHashingScenario({ size, keys }: HashingExercise, answer: HashingAnswer) {
+export function createHashingScenario({ size, keys }: HashingExercise, answer: HashingExerciseAnswer) {
   const { change, serversBefore, movedOnRing, movedByModulo } = answer
   const bits = Math.max(MIN_BITS, Math.ceil(Math.log2(size)))
   const parts = change ? changePositions(answer, change) : readKeys(answer)
@@ -93,7 +96,7 @@ export function createHashingScenario({ size, keys }: HashingExercise, answer: H
   return {
     schema: SCENARIO_SCHEMA_VERSION,
     lab: 'chord',
-    title: describeHashingChange(answer) ?? 'The owner of each key',
+    title: describeAddedOrRemovedServer(answer) ?? 'The owner of each key',
     summary: `Each position of a server is one Chord node (a virtual node).${sizeNote}`,
     config: {
       bits,

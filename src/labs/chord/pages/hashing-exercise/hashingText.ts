@@ -1,24 +1,30 @@
-import { changedValueInSentence, say } from '../../../../narration/sentence.ts'
-import { type Sentence } from '../../../../engine/record/stepNote.ts'
+import type { Sentence } from '../../../../engine/record/stepNote.ts'
 import { formatCount } from '../../../../engine/text/plural.ts'
-import { formatKeysOrCount } from '../../model/nodeText.ts'
-import type { HashingAnswer, HashingScheme } from './solveHashing.ts'
+import { changedValueInSentence, say } from '../../../../narration/sentence.ts'
+import { formatKeyListOrKeyCount } from '../../model/nodeText.ts'
+import type { HashingExerciseAnswer, HashingSchemeServerField } from './solveHashing.ts'
 
 const MAX_LISTED_KEYS = 5
 
 /** Returns "no key", "key 5", "keys 5 and 18", or only the count if there are many keys. */
 export function formatHashedKeys(keys: readonly number[]): string {
-  return keys.length === 0 ? 'no key' : formatKeysOrCount(keys, MAX_LISTED_KEYS)
+  return keys.length === 0 ? 'no key' : formatKeyListOrKeyCount(keys, MAX_LISTED_KEYS)
 }
 
-export function describeHashingChange({ change }: HashingAnswer): string | undefined {
+export function describeAddedOrRemovedServer({ change }: HashingExerciseAnswer): string | undefined {
   return change && `Server ${change.server.name} is ${change.kind === 'add' ? 'added' : 'removed'}`
 }
 
-export function hashingHeadline({ change, rows, serversAfter, movedOnRing, movedByModulo }: HashingAnswer): Sentence {
+export function describeHashingAnswer({
+  change,
+  rows,
+  serversAfter,
+  movedOnRing,
+  movedByModulo,
+}: HashingExerciseAnswer): Sentence {
   const ofAll = (count: number) => `${count} of ${formatCount(rows.length, 'key')}`
   if (change === undefined) {
-    const largestLoad = (scheme: HashingScheme) =>
+    const largestLoad = (scheme: HashingSchemeServerField) =>
       Math.max(...serversAfter.map(({ name }) => rows.filter(({ after }) => after[scheme] === name).length))
     return say`Each key belongs to ${changedValueInSentence('the next server clockwise')}. The busiest server stores ${ofAll(largestLoad('ringServer'))}. With mod ${serversAfter.length}, the busiest server stores ${formatCount(largestLoad('moduloServer'), 'key')}.`
   }

@@ -18,7 +18,7 @@ interface KeyServers {
   readonly moduloServer: string
 }
 
-export interface HashingAnswer {
+export interface HashingExerciseAnswer {
   /**
    * Undefined if the question is only about owners, or if the server to add or remove conflicts with the list of
    * servers.
@@ -37,7 +37,7 @@ export interface HashingAnswer {
   readonly movedByModulo: readonly number[]
 }
 
-export type HashingScheme = 'ringServer' | 'moduloServer'
+export type HashingSchemeServerField = 'ringServer' | 'moduloServer'
 
 export const sortedServerPositions = (servers: readonly HashRingServer[]): number[] =>
   sortIdsAscending(servers.flatMap(({ positions }) => positions))
@@ -49,7 +49,7 @@ function locateKey(key: number, servers: readonly HashRingServer[]): KeyServers 
   return { position, ringServer: owner.name, remainder, moduloServer: (servers[remainder] as HashRingServer).name }
 }
 
-function findChange(exercise: HashingExercise): HashingAnswer['change'] {
+function findChange(exercise: HashingExercise): HashingExerciseAnswer['change'] {
   const { question, servers, added, removed } = exercise
   if (question === 'add')
     return parseAddedServer(formatAddedServer(added), exercise).ok ? { kind: 'add', server: added } : undefined
@@ -59,7 +59,7 @@ function findChange(exercise: HashingExercise): HashingAnswer['change'] {
 }
 
 /** Places each key with consistent hashing and with mod N, before and after the change. */
-export function solveHashingExercise(exercise: HashingExercise): HashingAnswer {
+export function solveHashingExercise(exercise: HashingExercise): HashingExerciseAnswer {
   const { servers, keys } = exercise
   const change = findChange(exercise)
   const serversAfter =
@@ -70,7 +70,7 @@ export function solveHashingExercise(exercise: HashingExercise): HashingAnswer {
     before: locateKey(key, servers),
     after: locateKey(key, serversAfter),
   }))
-  const movedKeys = (scheme: HashingScheme) =>
+  const movedKeys = (scheme: HashingSchemeServerField) =>
     rows.filter(({ before, after }) => before[scheme] !== after[scheme]).map(({ key }) => key)
   return {
     change,

@@ -1,12 +1,12 @@
 import type { ComponentType } from 'react'
 import { formatCount } from '../../../../engine/text/plural.ts'
 import {
-  CRASHED_PERCENTAGES,
-  correctPercentageAt,
+  CRASHED_NODE_PERCENTAGES,
+  LOOKUP_SUCCESS_NODE_COUNT,
   LOOKUPS_PER_CURVE_POINT,
   type LookupSuccessCurve,
   measureLookupSuccessCurves,
-  SUCCESS_CURVE_NODES,
+  percentOfCorrectLookupsAt,
 } from '../../../../page-models/chord/lookup-success/successCurves.ts'
 import { lookupSuccessUrlCodec } from '../../../../page-models/chord/lookup-success/urlState.ts'
 import { ChartTable } from '../../../../ui/chart/ChartTable.tsx'
@@ -31,7 +31,7 @@ function LookupSuccessPage({ curves, ...props }: LabPageProps & { curves: readon
   const chart = buildLookupSuccessChart(curves)
   const markedChart = { ...chart, curves: [...chart.curves, createVerticalLine(`${crashed}% crashed`, crashed)] }
   const [shortest, longest] = [curves[0], curves.at(-1)] as [LookupSuccessCurve, LookupSuccessCurve]
-  const formatResult = (curve: LookupSuccessCurve) => `${correctPercentageAt(curve, crashed)}%`
+  const formatResult = (curve: LookupSuccessCurve) => `${percentOfCorrectLookupsAt(curve, crashed)}%`
   return (
     <CalculatorPage
       title="Successor lists and crashes"
@@ -47,7 +47,7 @@ function LookupSuccessPage({ curves, ...props }: LabPageProps & { curves: readon
             <DiscreteValueSlider
               letter="p"
               description="Crashed nodes"
-              stops={CRASHED_PERCENTAGES}
+              stops={CRASHED_NODE_PERCENTAGES}
               value={crashed}
               text={`${crashed}%`}
               onChange={select}
@@ -62,8 +62,8 @@ function LookupSuccessPage({ curves, ...props }: LabPageProps & { curves: readon
           </CalculatorSection>
           <CalculatorSection title="How this is measured">
             <p>
-              Each curve comes from a simulated ring of {SUCCESS_CURVE_NODES.toLocaleString('en')} nodes with finger
-              tables. Random nodes crash, and no stabilization runs. Each point is the result of{' '}
+              Each curve comes from a simulated ring of {LOOKUP_SUCCESS_NODE_COUNT.toLocaleString('en')} nodes with
+              finger tables. Random nodes crash, and no stabilization runs. Each point is the result of{' '}
               {LOOKUPS_PER_CURVE_POINT} lookups of random keys. A lookup is correct if it finds the first live node at
               or after the key. <a href="#/chord/experiments/failures">Measure other rings</a>
             </p>

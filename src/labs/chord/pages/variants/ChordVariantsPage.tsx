@@ -4,15 +4,15 @@ import { getLoadedProtocol } from '../../../../narration/registry.ts'
 import { formatNumberWithSeparators } from '../../../../ui/timeline/timelineText.ts'
 import type { LabPageProps } from '../../../lab.ts'
 import type { ChordScenario } from '../../typedRun.ts'
+import { ChordVariantColumn } from './ChordVariantColumn.tsx'
 import styles from './ChordVariantsPage.module.css'
+import { ChordVariantsScenarioMenu } from './ChordVariantsScenarioMenu.tsx'
+import { ChordVariantsTableView } from './ChordVariantsTableView.tsx'
+import { ChordVariantsTimeline } from './ChordVariantsTimeline.tsx'
 import { recordChordVariantRuns } from './recordVariants.ts'
-import { summarizeVariantsAt } from './summarizeVariants.ts'
+import { summarizeVariantsAtPosition } from './summarizeVariants.ts'
 import { useVariantsPageState } from './useVariantsPageState.ts'
-import { VariantColumn } from './VariantColumn.tsx'
-import { VariantsScenarioMenu } from './VariantsScenarioMenu.tsx'
-import { VariantsTableView } from './VariantsTableView.tsx'
-import { VariantsTimeline } from './VariantsTimeline.tsx'
-import { compareVariants, findEventTimelinePosition, type VariantComparison } from './variantComparison.ts'
+import { alignChordVariantRuns, type ChordVariantComparison, findEventTimelinePosition } from './variantComparison.ts'
 import { CHORD_VARIANTS } from './variants.ts'
 import { describeVariantSummaries, type VariantSummary } from './variantText.ts'
 
@@ -21,7 +21,7 @@ const MAX_NODES = 512
 
 type VariantRecordingState =
   | { readonly state: 'recording' | 'failed'; readonly message: string }
-  | { readonly state: 'ready'; readonly comparison: VariantComparison }
+  | { readonly state: 'ready'; readonly comparison: ChordVariantComparison }
 
 const INITIAL_STATE: VariantRecordingState = { state: 'recording', message: 'Simulating the three versions…' }
 
@@ -45,7 +45,7 @@ function useVariantComparison(scenario: ChordScenario | undefined): VariantRecor
           message: `Simulating the ${variant} version: ${formatNumberWithSeparators(steps)} steps so far.`,
         })
       },
-      done: (runs) => set({ state: 'ready', comparison: compareVariants(protocol, scenario, runs) }),
+      done: (runs) => set({ state: 'ready', comparison: alignChordVariantRuns(protocol, scenario, runs) }),
       failed: (error) => set({ state: 'failed', message: `The simulation failed: ${thrownErrorMessage(error)}` }),
     })
   }, [scenario])
@@ -72,7 +72,7 @@ export function ChordVariantsPage(props: LabPageProps) {
     if (pageState.event !== undefined) go(findEventTimelinePosition(comparison, pageState.event, pageState.position))
     else if (pageState.position > last) go(last)
   }, [comparison, last, pageState.position, pageState.event, go])
-  const summaries = comparison ? summarizeVariantsAt(comparison, position) : []
+  const summaries = comparison ? summarizeVariantsAtPosition(comparison, position) : []
   return (
     <div
       className={styles.page}
@@ -88,7 +88,7 @@ export function ChordVariantsPage(props: LabPageProps) {
         </p>
       )}
       <div className={styles.top} data-aside={comparison && true}>
-        <VariantsScenarioMenu chosen={chosen} onChoose={(loading) => void pageState.choose(loading)} />
+        <ChordVariantsScenarioMenu chosen={chosen} onChoose={(loading) => void pageState.choose(loading)} />
         {comparison ? (
           <VariantSummaryLine summaries={summaries} />
         ) : (
@@ -116,11 +116,11 @@ export function ChordVariantsPage(props: LabPageProps) {
           ))}
         </div>
       </div>
-      {comparison && asTable && <VariantsTableView comparison={comparison} position={position} />}
+      {comparison && asTable && <ChordVariantsTableView comparison={comparison} position={position} />}
       {comparison && chosen && !asTable && (
         <div className={styles.columns}>
           {CHORD_VARIANTS.map(({ id }, index) => (
-            <VariantColumn
+            <ChordVariantColumn
               key={id}
               comparison={comparison}
               index={index}
@@ -132,7 +132,7 @@ export function ChordVariantsPage(props: LabPageProps) {
           ))}
         </div>
       )}
-      {comparison && <VariantsTimeline comparison={comparison} position={position} onGo={go} />}
+      {comparison && <ChordVariantsTimeline comparison={comparison} position={position} onGo={go} />}
     </div>
   )
 }

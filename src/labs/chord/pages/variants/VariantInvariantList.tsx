@@ -1,5 +1,5 @@
 import { formatStepNumber } from '../../../../scene/stepNumber.ts'
-import type { StepToPositionMapping } from '../../../../scene/timeline/stepAxis.ts'
+import type { StepToTimelinePositionMapping } from '../../../../scene/timeline/stepAxis.ts'
 import { InvariantStatusIcon } from '../../../../ui/invariants/InvariantStatusIcon.tsx'
 import styles from './VariantInvariantList.module.css'
 import type { VariantInvariantStatus } from './variantComparison.ts'
@@ -7,7 +7,7 @@ import { VARIANT_INVARIANT_STATUS_LABELS } from './variantText.ts'
 
 interface VariantInvariantListProps {
   statuses: readonly VariantInvariantStatus[]
-  places: StepToPositionMapping
+  places: StepToTimelinePositionMapping
   onStep: (step: number) => void
 }
 

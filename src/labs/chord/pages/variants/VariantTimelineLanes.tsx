@@ -1,7 +1,7 @@
 import type { SharedTimelineOfRuns } from '../../../../scene/timeline/runAlignment.ts'
 import type { StepAxis } from '../../../../scene/timeline/stepAxis.ts'
-import styles from './VariantsTimeline.module.css'
-import type { ComparedVariant, VariantComparison } from './variantComparison.ts'
+import styles from './ChordVariantsTimeline.module.css'
+import type { ChordVariantComparison, VariantRunWithViolations } from './variantComparison.ts'
 import { findActionTimelinePositions } from './variantComparison.ts'
 
 const TOP_MARGIN = 8
@@ -12,13 +12,13 @@ const BAR_THICKNESS = 7
 const MIN_TICK_GAP = 4
 
 /** Returns the y coordinate below the last lane. */
-export const variantLanesBottomY = (count: number) => TOP_MARGIN + count * LANE_HEIGHT
+export const bottomYOfVariantLanes = (count: number) => TOP_MARGIN + count * LANE_HEIGHT
 
 /**
  * Draws one timeline row for each variant. The row is a thick bar while the variant works on an action, and a dotted
  * line while it waits for the other variants. It is red while an invariant is violated.
  */
-export function VariantTimelineLanes({ comparison, axis }: { comparison: VariantComparison; axis: StepAxis }) {
+export function VariantTimelineLanes({ comparison, axis }: { comparison: ChordVariantComparison; axis: StepAxis }) {
   const { alignment, columns } = comparison
   const begins = findActionTimelinePositions(comparison).map((position) => position - 1)
   return (
@@ -27,7 +27,7 @@ export function VariantTimelineLanes({ comparison, axis }: { comparison: Variant
         <path
           key={start}
           className={styles.tick}
-          d={`M${axis.x(start).toFixed(1)} 2V${variantLanesBottomY(columns.length) + 2}`}
+          d={`M${axis.x(start).toFixed(1)} 2V${bottomYOfVariantLanes(columns.length) + 2}`}
         />
       ))}
       {columns.map((column, index) => (
@@ -38,7 +38,7 @@ export function VariantTimelineLanes({ comparison, axis }: { comparison: Variant
 }
 
 interface LaneProps {
-  column: ComparedVariant
+  column: VariantRunWithViolations
   index: number
   alignment: SharedTimelineOfRuns
   axis: StepAxis

@@ -1,5 +1,5 @@
 /** Built-in scenarios that show how the variants differ. The first is the default. `hint` says what to look for. */
-export const VARIANTS_PRESETS = [
+export const CHORD_VARIANTS_PAGE_SCENARIOS = [
   {
     name: 'chord-broken-two-rings',
     title: 'Bug: the ring splits in two',

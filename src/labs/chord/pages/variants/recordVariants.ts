@@ -7,7 +7,7 @@ import type { AnyProtocol } from '../../../../narration/registry.ts'
 import type { ChordState } from '../../../../protocols/chord/messages.ts'
 import type { ChordVariant } from '../../../../protocols/chord/settings.ts'
 import { formatStepNumber } from '../../../../scene/stepNumber.ts'
-import { splitRunByActions } from '../../../../scene/timeline/runAlignment.ts'
+import { groupStepsByScenarioAction } from '../../../../scene/timeline/runAlignment.ts'
 import { recordRunIncrementally } from '../../../../store/session/recordInSlices.ts'
 import { describeUserAction } from '../../../../ui/timeline/actionText.ts'
 import type { ChordScenario } from '../../typedRun.ts'
@@ -24,7 +24,7 @@ const MAX_VARIANT_STEPS = 10_000
 const MAX_REPLAYED_ACTIONS = 20
 
 /** The run of a scenario under one protocol variant. */
-export interface VariantRun extends RunSplitByAction {
+export interface ChordVariantRun extends RunSplitByAction {
   readonly variant: ChordVariant
   /**
    * Sentences for the user about what else had to change to run the scenario in this variant, such as a longer
@@ -38,7 +38,7 @@ export interface VariantRecordingListener {
   /** Reports how many steps of a variant's run are recorded. */
   progress(variant: ChordVariant, steps: number): void
   /** Receives the runs in the order of `CHORD_VARIANTS`. */
-  done(runs: readonly VariantRun[]): void
+  done(runs: readonly ChordVariantRun[]): void
   failed(error: unknown): void
 }
 
@@ -73,10 +73,10 @@ export function recordChordVariantRuns(
         onError: reject,
       })
     })
-    return { scenario, recording, parts: splitRunByActions(recording, scenario.actions) }
+    return { scenario, recording, parts: groupStepsByScenarioAction(recording, scenario.actions) }
   }
 
-  async function run(variant: ChordVariant, originalRun?: VariantRun): Promise<VariantRun> {
+  async function run(variant: ChordVariant, originalRun?: ChordVariantRun): Promise<ChordVariantRun> {
     const { scenario: adapted, notes } = adaptScenarioToVariant(scenario, variant)
     let current = await record(adapted)
     if (originalRun === undefined) return { ...current, variant, notes }
@@ -102,7 +102,7 @@ export function recordChordVariantRuns(
 
   async function all(): Promise<void> {
     const originalRun = await run(scenario.config.variant)
-    const runs: VariantRun[] = []
+    const runs: ChordVariantRun[] = []
     for (const { id } of CHORD_VARIANTS)
       runs.push(id === originalRun.variant ? originalRun : await run(id, originalRun))
     if (!stopped) listener.done(runs)

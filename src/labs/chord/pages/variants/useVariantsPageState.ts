@@ -4,9 +4,9 @@ import { useUrlState } from '../../../../ui/page/useUrlState.ts'
 import type { LabPageProps } from '../../../lab.ts'
 import {
   formatVariantsUrlState,
-  loadVariantsFromUrl,
+  loadVariantScenarioFromUrl,
   type VariantComparisonScenario,
-  type VariantsLoadResult,
+  type VariantScenarioLoadResult,
 } from './variantsUrl.ts'
 
 /**
@@ -29,20 +29,20 @@ export function useVariantsPageState({ urlState, saveUrlState }: LabPageProps) {
   const latestRequest = useRef(0)
 
   /** Shows another scenario once it has loaded. */
-  const choose = async (loading: Promise<VariantsLoadResult>) => {
+  const choose = async (loading: Promise<VariantScenarioLoadResult>) => {
     const number = ++latestRequest.current
     let result = await loading
     if (number === latestRequest.current && !result.ok) {
       useNotices.getState().show({ kind: 'error', clearsOnNavigation: true, title: result.title, lines: result.lines })
       // If no scenario is shown yet, the first preset is better than an empty page.
-      if (chosen === undefined) result = await loadVariantsFromUrl('')
+      if (chosen === undefined) result = await loadVariantScenarioFromUrl('')
     }
     if (number !== latestRequest.current || !result.ok) return
     setChosen(result.chosen)
     setPosition({ position: result.position, event: result.event })
   }
 
-  const loadFromUrl = useEffectEvent((text: string) => void choose(loadVariantsFromUrl(text)))
+  const loadFromUrl = useEffectEvent((text: string) => void choose(loadVariantScenarioFromUrl(text)))
   useEffect(() => {
     const requests = latestRequest
     loadFromUrl(request.text)

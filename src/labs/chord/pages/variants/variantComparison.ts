@@ -4,26 +4,26 @@ import type { ScenarioAction } from '../../../../engine/scenario/scenario.ts'
 import type { AnyProtocol } from '../../../../narration/registry.ts'
 import type { InvariantStatus } from '../../../../scene/invariantStatus.ts'
 import { findPropertyStatusChanges, type PropertyStatusChange } from '../../../../scene/timeline/propertyHistory.ts'
-import { alignRuns, type SharedTimelineOfRuns } from '../../../../scene/timeline/runAlignment.ts'
-import { findViolationRanges, type ViolationRange } from '../../../../scene/timeline/violationRanges.ts'
+import { alignRunsOnSharedTimeline, type SharedTimelineOfRuns } from '../../../../scene/timeline/runAlignment.ts'
+import { findViolationRanges, type StepRangeWithViolation } from '../../../../scene/timeline/violationRanges.ts'
 import { findStepByEventHash } from '../../../../store/url/eventHash.ts'
 import { inapplicableChordProperties } from '../../model/hiddenProperties.ts'
 import type { ChordFrame, ChordScenario } from '../../typedRun.ts'
-import type { VariantRun } from './recordVariants.ts'
+import type { ChordVariantRun } from './recordVariants.ts'
 
 /** The run of one variant, with the steps at which it violates its invariants. */
-export interface ComparedVariant extends VariantRun {
+export interface VariantRunWithViolations extends ChordVariantRun {
   /** For each property, the steps at which it was violated and restored. */
   readonly turns: readonly (readonly PropertyStatusChange[])[]
   /** The ranges of positions (inclusive) in which an invariant is violated. */
-  readonly broken: readonly ViolationRange[]
+  readonly broken: readonly StepRangeWithViolation[]
 }
 
 /** The three runs of a scenario, aligned on one timeline. */
-export interface VariantComparison {
+export interface ChordVariantComparison {
   readonly protocol: AnyProtocol
   readonly scenario: ChordScenario
-  readonly columns: readonly ComparedVariant[]
+  readonly columns: readonly VariantRunWithViolations[]
   readonly alignment: SharedTimelineOfRuns
   /**
    * The scenario's scripted actions. They divide the timeline into parts: part 0 is the time before the first action,
@@ -33,14 +33,14 @@ export interface VariantComparison {
 }
 
 /** Aligns the recorded runs of the variants on one timeline. */
-export function compareVariants(
+export function alignChordVariantRuns(
   protocol: AnyProtocol,
   scenario: ChordScenario,
-  runs: readonly VariantRun[],
-): VariantComparison {
-  const alignment = alignRuns(runs.map(({ parts }) => parts))
+  runs: readonly ChordVariantRun[],
+): ChordVariantComparison {
+  const alignment = alignRunsOnSharedTimeline(runs.map(({ parts }) => parts))
   const { properties } = propertySuiteOf(protocol, scenario)
-  const columns = runs.map((run, index): ComparedVariant => {
+  const columns = runs.map((run, index): VariantRunWithViolations => {
     const { recording } = run
     const { config } = run.scenario
     const whole = { first: 0, last: recording.length }
@@ -64,8 +64,12 @@ export function compareVariants(
  * maintenance that changes nothing. A run may end with such steps, so the last position maps to the run's very last
  * step.
  */
-export function variantStepAt({ alignment, columns }: VariantComparison, column: number, position: number): number {
-  const { recording } = columns[column] as ComparedVariant
+export function variantStepAtTimelinePosition(
+  { alignment, columns }: ChordVariantComparison,
+  column: number,
+  position: number,
+): number {
+  const { recording } = columns[column] as VariantRunWithViolations
   return position >= alignment.length ? recording.length : alignment.cursorAt(column, position)
 }
 
@@ -74,7 +78,7 @@ export function variantStepAt({ alignment, columns }: VariantComparison, column:
  * specifies. Returns `expected` if that run has no such event.
  */
 export function findEventTimelinePosition(
-  { alignment, columns, scenario }: VariantComparison,
+  { alignment, columns, scenario }: ChordVariantComparison,
   mark: string,
   expected: number,
 ): number {
@@ -95,8 +99,8 @@ export interface VariantInvariantStatus {
 
 /** Returns the status of each property that applies to the variant, at a frame. */
 export function getVariantInvariantStatuses(
-  { protocol }: VariantComparison,
-  { turns, scenario }: ComparedVariant,
+  { protocol }: ChordVariantComparison,
+  { turns, scenario }: VariantRunWithViolations,
   frame: ChordFrame,
 ): readonly VariantInvariantStatus[] {
   const hidden = inapplicableChordProperties(scenario.config)
@@ -112,6 +116,6 @@ export function getVariantInvariantStatuses(
 }
 
 /** Returns the timeline positions at which a scripted action starts. */
-export function findActionTimelinePositions({ alignment }: VariantComparison): readonly number[] {
+export function findActionTimelinePositions({ alignment }: ChordVariantComparison): readonly number[] {
   return alignment.starts.flatMap((start, part) => (part > 0 && alignment.widthOf(part) > 0 ? [start + 1] : []))
 }

@@ -1,5 +1,5 @@
 import { describeUserAction } from '../../../../ui/timeline/actionText.ts'
-import type { VariantComparison, VariantInvariantStatus } from './variantComparison.ts'
+import type { ChordVariantComparison, VariantInvariantStatus } from './variantComparison.ts'
 
 /**
  * Lists the invariants that a variant violates, such as "violates “At most one ring”". Returns undefined if there are
@@ -36,7 +36,10 @@ export function describeVariantSummaries(summaries: readonly VariantSummary[]): 
 }
 
 /** Describes a position, such as "Action 8 of 10: fail 19", or "Start" before the first action. */
-export function describeScriptPosition({ alignment, script, protocol }: VariantComparison, position: number): string {
+export function describeActionAtPosition(
+  { alignment, script, protocol }: ChordVariantComparison,
+  position: number,
+): string {
   const part = alignment.partAt(position)
   const action = script[part - 1]
   if (position === 0 || action === undefined) return 'Start'

@@ -5,9 +5,9 @@ import { loadBuiltInScenario } from '../../../../store/loading/builtInScenarios.
 import type { ScenarioSource } from '../../../../store/session/openRun.ts'
 import { hashEventName } from '../../../../store/url/eventHash.ts'
 import { formatLink, parseLink } from '../../../../store/url/link.ts'
-import { nameEventOfOldVariantsLink } from '../../../../upgrade/upgradeLink.ts'
+import { findEventNameForOldVariantsLink } from '../../../../upgrade/upgradeLink.ts'
 import type { ChordScenario } from '../../typedRun.ts'
-import { VARIANTS_PRESETS } from './presets.ts'
+import { CHORD_VARIANTS_PAGE_SCENARIOS } from './presets.ts'
 
 const LAB = 'chord'
 
@@ -17,7 +17,7 @@ export interface VariantComparisonScenario {
   readonly source: ScenarioSource
 }
 
-export type VariantsLoadResult =
+export type VariantScenarioLoadResult =
   | {
       readonly ok: true
       readonly chosen: VariantComparisonScenario
@@ -35,13 +35,13 @@ export type VariantsLoadResult =
  * Parses the page's URL state, `SCENARIO/POSITION` as in a link to a step, and loads the scenario. The input is
  * untrusted. Without a scenario, loads the page's first preset.
  */
-export async function loadVariantsFromUrl(rest: string): Promise<VariantsLoadResult> {
+export async function loadVariantScenarioFromUrl(rest: string): Promise<VariantScenarioLoadResult> {
   try {
     await loadProtocol(LAB)
   } catch {
     return failure('The Chord lab could not be loaded', ['Check your connection, then reload the page.'])
   }
-  if (rest === '') return loadVariantComparisonScenario(VARIANTS_PRESETS[0].name, 0)
+  if (rest === '') return loadVariantComparisonScenario(CHORD_VARIANTS_PAGE_SCENARIOS[0].name, 0)
   const parsed = parseLink(`/${LAB}/${rest}`)
   if (!parsed.ok) return failure(parsed.problem.title, parsed.problem.lines)
   const { scenario, cursor, usesV1Numbering } = parsed.link
@@ -49,15 +49,18 @@ export async function loadVariantsFromUrl(rest: string): Promise<VariantsLoadRes
     const chosen = { scenario: scenario.scenario as ChordScenario, source: { builtIn: undefined } }
     return { ok: true, chosen, position: cursor }
   }
-  const name = scenario.kind === 'builtIn' ? scenario.name : VARIANTS_PRESETS[0].name
+  const name = scenario.kind === 'builtIn' ? scenario.name : CHORD_VARIANTS_PAGE_SCENARIOS[0].name
   const opened = await loadVariantComparisonScenario(name, cursor)
   if (!opened.ok || !usesV1Numbering || cursor === 0) return opened
-  const event = await nameEventOfOldVariantsLink(name, cursor)
+  const event = await findEventNameForOldVariantsLink(name, cursor)
   return { ...opened, event: event && hashEventName(event) }
 }
 
 /** Loads a built-in scenario for the page. */
-export async function loadVariantComparisonScenario(name: string, position: number): Promise<VariantsLoadResult> {
+export async function loadVariantComparisonScenario(
+  name: string,
+  position: number,
+): Promise<VariantScenarioLoadResult> {
   const loaded = await loadBuiltInScenario(name)
   if (!loaded.ok) return failure(`The scenario ${name} could not be loaded`, loaded.lines)
   if (loaded.scenario.lab !== LAB) {
@@ -89,6 +92,6 @@ export function formatLinkToChordStep(
   return formatLink({ scenario, source, tree: { branches: [] }, branch: 0, cursor, recording })
 }
 
-function failure(title: string, lines: readonly string[]): VariantsLoadResult {
+function failure(title: string, lines: readonly string[]): VariantScenarioLoadResult {
   return { ok: false, title, lines }
 }

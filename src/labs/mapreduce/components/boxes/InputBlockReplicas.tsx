@@ -1,5 +1,5 @@
 import type { JobFigureAtStep } from '../../layout/jobFrameLayout.ts'
-import { CenteredText, ColumnArrow, DocumentShape } from '../shapes.tsx'
+import { ArrowBetweenJobColumns, CenteredText, DocumentShape } from '../shapes.tsx'
 import ink from '../textStyles.module.css'
 import styles from './boxes.module.css'
 
@@ -24,7 +24,7 @@ export function InputBlockReplicas({ replicas, layout: { fontSizes, zoom }, look
             data-stored={stored}
           >
             {before?.split === split && (
-              <ColumnArrow from={before.x + before.width + 2} to={x - 4} y={y + height / 2} pale={!stored} />
+              <ArrowBetweenJobColumns from={before.x + before.width + 2} to={x - 4} y={y + height / 2} pale={!stored} />
             )}
             <DocumentShape box={replica} zoom={zoom * 0.7} className={stored ? '' : styles.pale} />
             <CenteredText

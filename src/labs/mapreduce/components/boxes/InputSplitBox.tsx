@@ -3,15 +3,15 @@ import { estimateTextWidth, truncateTextToWidth } from '../../../../scene/graphi
 import { rectCenter } from '../../../../scene/graphics/geometry.ts'
 import { ClickableWords } from '../../follow-word/ClickableWords.tsx'
 import {
-  boxPadding,
-  boxTitleBaseline,
   inputSplitFooterBaseline,
-  lastBaselineAboveFooter,
+  jobBoxPadding,
+  jobBoxTitleBaseline,
+  lastTextBaselineInSplit,
   layOutInputSplitText,
   shouldShowInputSplitLocation,
 } from '../../layout/text/boxText.ts'
 import { formatSplitLocation, type InputSplitViewModel } from '../../model/inputSplits.ts'
-import { ColumnArrow, DocumentShape } from '../shapes.tsx'
+import { ArrowBetweenJobColumns, DocumentShape } from '../shapes.tsx'
 import ink from '../textStyles.module.css'
 import styles from './boxes.module.css'
 import type { JobBoxProps } from './boxParts.tsx'
@@ -28,13 +28,13 @@ export function InputSplitBox({
   const { fontSizes, zoom, columns } = layout
   const { index, hosts } = split
   const stored = hosts.length > 0
-  const pad = boxPadding(box, layout)
-  const head = boxTitleBaseline(box, layout)
+  const pad = jobBoxPadding(box, layout)
+  const head = jobBoxTitleBaseline(box, layout)
   const words = layOutInputSplitText(split, map, layout)
   const foot = inputSplitFooterBaseline(box, layout)
   const hasLocation = shouldShowInputSplitLocation(split, layout)
   const hasFoot =
-    hasLocation && (words.at(-1)?.y ?? head) <= lastBaselineAboveFooter(box, layout) && box.height >= 7 * fontSizes.text
+    hasLocation && (words.at(-1)?.y ?? head) <= lastTextBaselineInSplit(box, layout) && box.height >= 7 * fontSizes.text
   const isInTitle = hasLocation && !hasFoot
   const numberWidth = isInTitle ? estimateTextWidth(String(index), fontSizes.text) + 12 * zoom : 0
   const location = truncateTextToWidth(formatSplitLocation(split), box.width - pad - numberWidth, fontSizes.text)
@@ -61,7 +61,7 @@ export function InputSplitBox({
         )}
       </text>
       <ClickableWords words={words} tone={stored ? ink.data : ink.faintMono} size={fontSizes.mono} />
-      <ColumnArrow from={box.x + box.width} to={columns.map.x - 2} y={rectCenter(box).y} pale={!stored} />
+      <ArrowBetweenJobColumns from={box.x + box.width} to={columns.map.x - 2} y={rectCenter(box).y} pale={!stored} />
     </g>
   )
 }

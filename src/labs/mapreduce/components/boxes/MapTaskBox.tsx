@@ -2,10 +2,10 @@ import { formatCountWithSeparators } from '../../../../engine/text/plural.ts'
 import { estimateTextWidth, truncateTextToWidth } from '../../../../scene/graphics/fitText.ts'
 import { rectCenter } from '../../../../scene/graphics/geometry.ts'
 import { ClickableWords } from '../../follow-word/ClickableWords.tsx'
-import { boxPadding, boxTitleBaseline, layOutEmittedPairs } from '../../layout/text/boxText.ts'
+import { jobBoxPadding, jobBoxTitleBaseline, layOutEmittedPairs } from '../../layout/text/boxText.ts'
 import { isTaskPending } from '../../model/attempts.ts'
 import type { MapTaskViewModel } from '../../model/mapTasks.ts'
-import { ColumnArrow } from '../shapes.tsx'
+import { ArrowBetweenJobColumns } from '../shapes.tsx'
 import ink from '../textStyles.module.css'
 import styles from './boxes.module.css'
 import { type JobBoxProps, WrappedBoxText } from './boxParts.tsx'
@@ -29,7 +29,7 @@ export function MapTaskBox(props: MapTaskBoxProps) {
     >
       <rect className={styles.frame} {...box} rx={Math.min(radius * zoom, box.height / 4)} />
       {withPairs ? <TitleAndPairs {...props} /> : <TitleAndStatus {...props} />}
-      <ColumnArrow
+      <ArrowBetweenJobColumns
         from={box.x + box.width + arrowStart}
         to={columns.partition.x - arrowGap}
         y={rectCenter(box).y}
@@ -42,7 +42,7 @@ export function MapTaskBox(props: MapTaskBoxProps) {
 function TitleAndStatus({ map, box, layout }: MapTaskBoxProps) {
   const { fontSizes, zoom } = layout
   const { status, worker } = map
-  const pad = boxPadding(box, layout)
+  const pad = jobBoxPadding(box, layout)
   const lines = statusLinesOf(map)
   const maxLines = Math.max(1, Math.floor((box.height - 8 * zoom) / (fontSizes.text * 1.25)))
   const shown = lines.slice(0, Math.max(0, maxLines - 1))
@@ -76,7 +76,7 @@ function TitleAndStatus({ map, box, layout }: MapTaskBoxProps) {
 function TitleAndPairs({ map, box, layout }: MapTaskBoxProps) {
   const { fontSizes } = layout
   const { index, worker, lineOf } = map
-  const [pad, head] = [boxPadding(box, layout), boxTitleBaseline(box, layout)]
+  const [pad, head] = [jobBoxPadding(box, layout), jobBoxTitleBaseline(box, layout)]
   const [first, second] = statusLinesOf(map)
   const fits = (...texts: readonly (string | undefined)[]) =>
     estimateTextWidth([`Map task ${index}`, ...texts].join(' '), fontSizes.text) * 0.95 <= box.width - 2 * pad

@@ -5,14 +5,14 @@ import { countMonospaceCharsThatFit, truncateLabel } from '../../../../scene/gra
 import { FollowedWordContext, rowHighlightBox, WordClickTarget } from '../../follow-word/ClickableWords.tsx'
 import type { JobLayout } from '../../layout/jobLayout.ts'
 import { layOutOutputRows } from '../../layout/keyRows.ts'
-import { boxPadding, boxTitleBaseline } from '../../layout/text/boxText.ts'
+import { jobBoxPadding, jobBoxTitleBaseline } from '../../layout/text/boxText.ts'
 import { monospaceCharWidth, textWidthInCharacters } from '../../layout/text/flowTokens.ts'
 import type { OutputFileViewModel } from '../../model/outputFiles.ts'
 import { MonospaceText } from '../MonospaceText.tsx'
 import { DocumentShape } from '../shapes.tsx'
 import ink from '../textStyles.module.css'
 import styles from './boxes.module.css'
-import { HiddenKeyCountLabel, type JobBoxProps, WrappedBoxText } from './boxParts.tsx'
+import { type JobBoxProps, MoreKeysLabel, WrappedBoxText } from './boxParts.tsx'
 
 const STATUS_LABELS = { none: 'empty', writing: 'writing', gone: 'no live replica' } as const
 
@@ -21,8 +21,8 @@ export function OutputFileBox({ output, box, layout, active }: JobBoxProps & { o
   const { fontSizes, zoom, detailed } = layout
   const { status, index, pairs } = output
   const stored = status === 'stored'
-  const pad = boxPadding(box, layout)
-  const head = boxTitleBaseline(box, layout)
+  const pad = jobBoxPadding(box, layout)
+  const head = jobBoxTitleBaseline(box, layout)
   return (
     <g data-output={index} data-standing={status}>
       <DocumentShape
@@ -68,7 +68,7 @@ function Pairs({ output, layout }: { output: OutputFileViewModel; layout: JobLay
           </WordClickTarget>
         )
       })}
-      <HiddenKeyCountLabel rows={placed} layout={layout} />
+      <MoreKeysLabel rows={placed} layout={layout} />
     </>
   )
 }

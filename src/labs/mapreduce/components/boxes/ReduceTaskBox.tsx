@@ -4,22 +4,22 @@ import { estimateTextWidth } from '../../../../scene/graphics/fitText.ts'
 import { rectCenter } from '../../../../scene/graphics/geometry.ts'
 import {
   FollowedWordContext,
-  KeyInHeadlineContext,
+  HeadlineKeyContext,
   rowHighlightBox,
   WordClickTarget,
 } from '../../follow-word/ClickableWords.tsx'
 import type { JobLayout } from '../../layout/jobLayout.ts'
 import { layOutReducerRows } from '../../layout/keyRows.ts'
-import { boxPadding, boxTitleBaseline } from '../../layout/text/boxText.ts'
+import { jobBoxPadding, jobBoxTitleBaseline } from '../../layout/text/boxText.ts'
 import { monospaceCharWidth } from '../../layout/text/flowTokens.ts'
 import { formatReducerRows } from '../../layout/text/keyGroups.ts'
 import { isTaskPending } from '../../model/attempts.ts'
-import { countFetchedPartitions, type ReduceTaskViewModel, wordsOfRow } from '../../model/reduceTasks.ts'
+import { countFetchedPartitions, keysInReducerRow, type ReduceTaskViewModel } from '../../model/reduceTasks.ts'
 import { MonospaceText } from '../MonospaceText.tsx'
-import { ColumnArrow, ReducerColorSquare } from '../shapes.tsx'
+import { ArrowBetweenJobColumns, ReducerColorSquare } from '../shapes.tsx'
 import ink from '../textStyles.module.css'
 import styles from './boxes.module.css'
-import { HiddenKeyCountLabel, type JobBoxProps, WrappedBoxText } from './boxParts.tsx'
+import { type JobBoxProps, MoreKeysLabel, WrappedBoxText } from './boxParts.tsx'
 
 /**
  * If the label of a reducer's key range does not fit, it is squeezed to at least this fraction of its width. If that is
@@ -34,9 +34,9 @@ export function ReduceTaskBox({ reduce, box, layout, active }: JobBoxProps & { r
   const redone = again || byBackup || (lost.length > 0 && standing === 'waiting')
   const pale = isTaskPending(reduce)
   const look = pale ? styles.pale : redone ? styles.again : ''
-  const pad = boxPadding(box, layout)
+  const pad = jobBoxPadding(box, layout)
   const side = Math.min(fontSizes.text, box.height * 0.4)
-  const head = boxTitleBaseline(box, layout)
+  const head = jobBoxTitleBaseline(box, layout)
   // A finished reducer's output is in HDFS, so it survives a crash of the worker.
   const isLost = down && standing !== 'done'
   const titleX = box.x + pad + side + 5 * zoom
@@ -78,7 +78,7 @@ export function ReduceTaskBox({ reduce, box, layout, active }: JobBoxProps & { r
       ) : (
         <WrappedBoxText text={summaryOf(reduce)} box={box} layout={layout} />
       )}
-      <ColumnArrow
+      <ArrowBetweenJobColumns
         from={box.x + box.width}
         to={columns.output.x - 2}
         y={rectCenter(box).y}
@@ -113,7 +113,7 @@ function summaryOf(reduce: ReduceTaskViewModel): string {
 /** The input of a reducer as key → [values], followed by the result once reduce has run. */
 function ReducerKeyRows({ reduce, layout }: { reduce: ReduceTaskViewModel; layout: JobLayout }) {
   const followed = useContext(FollowedWordContext)
-  const featured = useContext(KeyInHeadlineContext)
+  const featured = useContext(HeadlineKeyContext)
   const placed = layOutReducerRows(reduce, layout, followed ?? featured)
   if (placed === undefined) return null
   const { mono } = layout.fontSizes
@@ -133,7 +133,7 @@ function ReducerKeyRows({ reduce, layout }: { reduce: ReduceTaskViewModel; layou
         const firstLine = rowHighlightBox(place, mono)
         const area = { ...firstLine, height: firstLine.height + (lines.length - 1) * lineHeight }
         return (
-          <WordClickTarget key={i} keys={wordsOfRow(row)} highlightBox={area}>
+          <WordClickTarget key={i} keys={keysInReducerRow(row)} highlightBox={area}>
             <g data-word={row.word} data-fresh={isFresh || undefined}>
               {isHighlighted && followed === undefined && (
                 <>
@@ -162,7 +162,7 @@ function ReducerKeyRows({ reduce, layout }: { reduce: ReduceTaskViewModel; layou
           </WordClickTarget>
         )
       })}
-      <HiddenKeyCountLabel rows={placed} layout={layout} />
+      <MoreKeysLabel rows={placed} layout={layout} />
     </>
   )
 }

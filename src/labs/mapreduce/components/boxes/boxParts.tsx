@@ -1,8 +1,8 @@
 import { wrapText } from '../../../../scene/graphics/fitText.ts'
 import type { PixelRect } from '../../../../scene/graphics/geometry.ts'
 import type { JobLayout } from '../../layout/jobLayout.ts'
-import type { KeyRowsLayout } from '../../layout/keyRows.ts'
-import { boxPadding, boxTitleBaseline } from '../../layout/text/boxText.ts'
+import type { KeyListLayout } from '../../layout/keyRows.ts'
+import { jobBoxPadding, jobBoxTitleBaseline } from '../../layout/text/boxText.ts'
 import ink from '../textStyles.module.css'
 
 /** The props that the boxes in all columns share. */
@@ -16,7 +16,7 @@ export interface JobBoxProps {
 /** Draws a text wrapped into as many lines as fit under the title of a box. */
 export function WrappedBoxText({ text, box, layout }: { text: string; box: PixelRect; layout: JobLayout }) {
   const { fontSizes } = layout
-  const [pad, from] = [boxPadding(box, layout), boxTitleBaseline(box, layout)]
+  const [pad, from] = [jobBoxPadding(box, layout), jobBoxTitleBaseline(box, layout)]
   const lineHeight = fontSizes.text * 1.3
   const maxLines = Math.floor((box.y + box.height - from - 4) / lineHeight)
   if (text === '' || maxLines < 1) return null
@@ -28,13 +28,7 @@ export function WrappedBoxText({ text, box, layout }: { text: string; box: Pixel
 }
 
 /** Draws "… N more" as the last line of a box that cannot show all its keys. */
-export function HiddenKeyCountLabel({
-  rows: { more, moreAt },
-  layout,
-}: {
-  rows: KeyRowsLayout<unknown>
-  layout: JobLayout
-}) {
+export function MoreKeysLabel({ rows: { more, moreAt }, layout }: { rows: KeyListLayout<unknown>; layout: JobLayout }) {
   if (more === 0) return null
   return (
     <text className={ink.faint} {...moreAt} fontSize={layout.fontSizes.text}>

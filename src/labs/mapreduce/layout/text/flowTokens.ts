@@ -3,14 +3,14 @@ import { formatKeyValuePair } from '../../../../protocols/mapreduce/text/phrases
 import { estimateTextWidth } from '../../../../scene/graphics/fitText.ts'
 
 /** A word or pair in the figure, which is wrapped as one unit. `keys` are the MapReduce keys that it represents. */
-export interface FigureTextToken {
+export interface WordOrPairToken {
   readonly text: string
   readonly keys: readonly string[]
   /** Set if the text is one whole pair. */
   readonly pair?: KeyValuePair
 }
 
-export const tokenOfPair = (pair: KeyValuePair): FigureTextToken => ({
+export const createTokenForPair = (pair: KeyValuePair): WordOrPairToken => ({
   text: formatKeyValuePair(...pair),
   keys: [pair[0]],
   pair,
@@ -18,10 +18,10 @@ export const tokenOfPair = (pair: KeyValuePair): FigureTextToken => ({
 
 export const monospaceCharWidth = (fontSize: number): number => estimateTextWidth('0', fontSize, 'code')
 
-export const ELLIPSIS_TOKEN: FigureTextToken = { text: '…', keys: [] }
+export const ELLIPSIS_TOKEN: WordOrPairToken = { text: '…', keys: [] }
 
 /** A token with its start column, `at`, in its line. */
-export interface TextTokenAtColumn extends FigureTextToken {
+export interface TokenInWrappedLine extends WordOrPairToken {
   readonly at: number
 }
 
@@ -39,7 +39,7 @@ const squeezeOf = (character = '') => (NARROW_CHARACTERS.test(character) ? SQUEE
  * Returns the SVG `dx` attribute that narrows the punctuation, so that the drawn text has the width that
  * `textWidthInCharacters` computes.
  */
-export function offsetsToNarrowPunctuation(text: string, size: number): string | undefined {
+export function computePunctuationOffsets(text: string, size: number): string | undefined {
   if (!NARROW_CHARACTERS.test(text)) return undefined
   const half = monospaceCharWidth(size) / 2
   // SVG's `dx` has one entry for each code point.
@@ -60,11 +60,11 @@ export function textWidthInCharacters(text: string): number {
  * replaced by one ellipsis token that carries all their keys.
  */
 export function wrapTextTokensIntoLines(
-  paragraphs: readonly (readonly FigureTextToken[])[],
+  paragraphs: readonly (readonly WordOrPairToken[])[],
   maxColumns: number,
   maxLines: number,
-): readonly (readonly TextTokenAtColumn[])[] {
-  const lines: TextTokenAtColumn[][] = []
+): readonly (readonly TokenInWrappedLine[])[] {
+  const lines: TokenInWrappedLine[][] = []
   for (const paragraph of paragraphs) {
     let end = Number.POSITIVE_INFINITY
     for (const token of paragraph.flatMap((whole) => breakLongToken(whole, maxColumns))) {
@@ -83,7 +83,7 @@ export function wrapTextTokensIntoLines(
   const last = shown.at(-1)
   if (last === undefined) return []
   const rest = lines.slice(maxLines).flat()
-  while (last.length > 1 && endOf(last) + 2 > maxColumns) rest.push(last.pop() as TextTokenAtColumn)
+  while (last.length > 1 && endOf(last) + 2 > maxColumns) rest.push(last.pop() as TokenInWrappedLine)
   const [first] = last
   if (first !== undefined && endOf(last) > maxColumns - 1) {
     // A fragment of a long word fills the whole line, so shorten it to fit the ellipsis.
@@ -93,13 +93,13 @@ export function wrapTextTokensIntoLines(
   return shown
 }
 
-const endOf = (line: readonly TextTokenAtColumn[]) => {
+const endOf = (line: readonly TokenInWrappedLine[]) => {
   const last = line.at(-1)
   return last === undefined ? -1 : last.at + textWidthInCharacters(last.text)
 }
 
 /** Breaks a token that is longer than a line into fragments. */
-function breakLongToken(token: FigureTextToken, maxColumns: number): readonly FigureTextToken[] {
+function breakLongToken(token: WordOrPairToken, maxColumns: number): readonly WordOrPairToken[] {
   if (textWidthInCharacters(token.text) <= maxColumns) return [token]
   const pieces = ['']
   for (const character of token.text) {

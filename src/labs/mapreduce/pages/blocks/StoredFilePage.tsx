@@ -5,7 +5,7 @@ import {
   APPENDED_RECORD_MB,
   HDFS_BLOCK_MB,
   STORED_FILE_SIZES_MB,
-  simulateStoredFile,
+  simulateHdfsFileWrite,
   storedFileUrlCodec,
 } from '../../../../page-models/mapreduce/blocks/storedFile.ts'
 import { DiscreteValueSlider } from '../../../../ui/controls/DiscreteValueSlider.tsx'
@@ -19,7 +19,7 @@ import { StoredFileFigure } from './StoredFileFigure.tsx'
 /** Shows how HDFS divides a file into blocks of their real size, and where appended records go. */
 export function StoredFilePage(props: LabPageProps) {
   const [{ size_mb, records }, update] = usePageState(props, storedFileUrlCodec)
-  const file = useMemo(() => simulateStoredFile({ size_mb, records }), [size_mb, records])
+  const file = useMemo(() => simulateHdfsFileWrite({ size_mb, records }), [size_mb, records])
   const appended = records === 0 ? '' : ` with ${formatCount(records, 'appended record')}`
   return (
     <CalculatorPage

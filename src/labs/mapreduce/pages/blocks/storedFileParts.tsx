@@ -4,7 +4,7 @@ import { groups } from 'd3-array'
 import type { ReactNode } from 'react'
 import type { DatanodeInRack } from '../../../../page-models/hdfs/write-exercise/fileWrite.ts'
 import type { PixelRect } from '../../../../scene/graphics/geometry.ts'
-import { rectAround, rectCenter } from '../../../../scene/graphics/geometry.ts'
+import { rectCenter, rectCenteredAt } from '../../../../scene/graphics/geometry.ts'
 import { DiagramBox, DiagramText } from '../../diagrams/diagramParts.tsx'
 import { columnOfRect, rowOfRect } from '../../layout/evenDivision.ts'
 
@@ -12,7 +12,7 @@ import { columnOfRect, rowOfRect } from '../../layout/evenDivision.ts'
  * The drawing of the file and of each datanode reserves space for this many blocks, so that nothing moves when a block
  * is added.
  */
-export const STORED_BLOCK_SLOTS = 4
+export const MAX_DRAWN_BLOCKS_PER_FILE = 4
 
 /** Draws a block's capacity, and its data to scale. */
 export function PartlyFilledBlock({ box, filledFraction }: { box: PixelRect; filledFraction: number }) {
@@ -75,13 +75,13 @@ interface ReplicaTilesProps {
 /** Draws a numbered tile for each block that a datanode stores. */
 export function StoredReplicaTiles({ datanode, blocks, space }: ReplicaTilesProps) {
   const height = Math.min(68, space.height - 14)
-  const row = rectAround(rectCenter(space), space.width, height)
+  const row = rectCenteredAt(rectCenter(space), space.width, height)
   return blocks.map(
     ({ replicas }, index) =>
       replicas.includes(datanode) && (
         <DiagramBox
           key={index}
-          box={columnOfRect(row, STORED_BLOCK_SLOTS, 8, index)}
+          box={columnOfRect(row, MAX_DRAWN_BLOCKS_PER_FILE, 8, index)}
           radius={4}
           look="data"
           label={String(index + 1)}

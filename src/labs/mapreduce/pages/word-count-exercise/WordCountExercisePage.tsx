@@ -11,7 +11,7 @@ import {
   WORD_COUNT_EXERCISE_LIMITS,
   wordCountExerciseUrlCodec,
 } from './wordCountExercise.ts'
-import { createWordCountScenario, wordCountHeadline } from './wordCountScenario.ts'
+import { createWordCountScenario, formatWordCountHeadline } from './wordCountScenario.ts'
 
 /** Shows the pairs after every phase of a word count on the user's splits. */
 export function WordCountExercisePage(props: LabPageProps) {
@@ -21,7 +21,7 @@ export function WordCountExercisePage(props: LabPageProps) {
     <ExercisePage
       topic="MapReduce"
       question="Word count"
-      headline={wordCountHeadline(exercise, answer)}
+      headline={formatWordCountHeadline(exercise, answer)}
       scenario={() => createWordCountScenario(exercise, answer)}
       fields={
         <>

@@ -4,7 +4,7 @@ import { formatReducerLetterRange } from '../../../../protocols/mapreduce/data/p
 import { ExerciseSection } from '../../../../ui/exercise/ExercisePage.tsx'
 import { TableColumnTitles } from '../../components/TableColumnTitles.tsx'
 import styles from './WordCountPhaseTables.module.css'
-import type { CountedWord, WordCountAnswer, WordCountExercise } from './wordCountExercise.ts'
+import type { WordCountAnswer, WordCountExercise, WordCountPair } from './wordCountExercise.ts'
 
 /** A cell with a wrapping list. On a phone the cells are stacked, so each repeats its column's title. */
 function ListCell({ title, field, items }: { title: string; field: string; items: readonly ReactNode[] }) {
@@ -17,7 +17,7 @@ function ListCell({ title, field, items }: { title: string; field: string; items
   )
 }
 
-const renderPairs = (pairs: readonly CountedWord[]) =>
+const renderPairs = (pairs: readonly WordCountPair[]) =>
   pairs.map(([word, count]) => (
     <>
       (<bdi>{word}</bdi>, {count})

@@ -1,6 +1,6 @@
 import { range } from 'd3-array'
 import { decodeUtf8, encodeUtf8 } from '../../../../engine/input/utf8.ts'
-import { invalidInput, type ParsedInput, urlFieldFromParser } from '../../../../engine/text/parsedInput.ts'
+import { invalidInputResult, type ParsedInput, urlFieldFromParser } from '../../../../engine/text/parsedInput.ts'
 import { parsePastedInteger } from '../../../../engine/text/pastedList.ts'
 import { createUrlCodecFromFields, urlChoiceField } from '../../../../engine/text/urlCodec.ts'
 import { parsePairs } from '../../../../protocols/mapreduce/data/pairs.ts'
@@ -27,10 +27,10 @@ export function parseExerciseSplits(text: string): ParsedInput<string[]> {
     .split(/[\r\n]+/)
     .map((line) => line.trim())
     .filter((line) => line !== '')
-  if (splits.length === 0) return invalidInput('Enter at least one line of text.')
-  if (splits.length > maxSplits) return invalidInput(`Enter at most ${maxSplits} lines.`)
+  if (splits.length === 0) return invalidInputResult('Enter at least one line of text.')
+  if (splits.length > maxSplits) return invalidInputResult(`Enter at most ${maxSplits} lines.`)
   const tooLong = splits.findIndex(({ length }) => length > charactersPerSplit)
-  if (tooLong >= 0) return invalidInput(`Line ${tooLong + 1} has more than ${charactersPerSplit} characters.`)
+  if (tooLong >= 0) return invalidInputResult(`Line ${tooLong + 1} has more than ${charactersPerSplit} characters.`)
   return { ok: true, value: splits }
 }
 
@@ -50,24 +50,24 @@ export const wordCountExerciseUrlCodec = createUrlCodecFromFields<WordCountExerc
   words: urlChoiceField(['plain', 'asTheyStand'], 'plain'),
 })
 
-export type CountedWord = readonly [word: string, count: number]
+export type WordCountPair = readonly [word: string, count: number]
 
 export interface WordCountAnswer {
   readonly maps: readonly {
     readonly split: string
     /** The pairs in the order in which map emits them. */
-    readonly emitted: readonly CountedWord[]
+    readonly emitted: readonly WordCountPair[]
     /** The sorted pairs for each reducer, after the combiner. */
-    readonly partitions: readonly (readonly CountedWord[])[]
+    readonly partitions: readonly (readonly WordCountPair[])[]
   }[]
   readonly reduces: readonly {
     readonly groups: readonly (readonly [word: string, counts: readonly number[]])[]
-    readonly output: readonly CountedWord[]
+    readonly output: readonly WordCountPair[]
   }[]
   readonly totals: { readonly emitted: number; readonly shuffled: number; readonly output: number }
 }
 
-const decodePair = ([key, value]: KeyValuePair): CountedWord => [decodeUtf8(key), Number(value)]
+const decodePair = ([key, value]: KeyValuePair): WordCountPair => [decodeUtf8(key), Number(value)]
 
 /** Runs the map and reduce tasks with the functions that the simulated workers use. */
 export function solveWordCountExercise(exercise: WordCountExercise): WordCountAnswer {

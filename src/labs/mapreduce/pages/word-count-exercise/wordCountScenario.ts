@@ -3,7 +3,7 @@ import { createScenarioFromText } from '../../textScenario.ts'
 import type { WordCountAnswer, WordCountExercise } from './wordCountExercise.ts'
 
 /** Says how many pairs each phase produces. Text between asterisks is highlighted. */
-export function wordCountHeadline({ combiner }: WordCountExercise, { totals }: WordCountAnswer): string {
+export function formatWordCountHeadline({ combiner }: WordCountExercise, { totals }: WordCountAnswer): string {
   const shuffled = `*the shuffle moves ${formatCount(totals.shuffled, 'pair')}*`
   const condition = combiner === 'on' ? 'After the combiner' : 'Without a combiner'
   return `Map emits ${formatCount(totals.emitted, 'pair')}. ${condition}, ${shuffled}, and reduce writes the ${totals.output === 1 ? 'count' : 'counts'} of ${formatCount(totals.output, 'distinct word')}.`

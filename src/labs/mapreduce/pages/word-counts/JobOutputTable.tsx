@@ -7,7 +7,7 @@ import { useElementSize } from '../../../../ui/hooks/useElementSize.ts'
 import { filterOutputPairs, formatSpreadsheetCsv, sortOutputPairs } from './counting/wordTables.ts'
 import type { ReducerOutputPair } from './inputUrl.ts'
 import own from './JobOutputTable.module.css'
-import { useListTools } from './useListTools.tsx'
+import { useSearchAndSortControls } from './useSearchAndSortControls.tsx'
 import { LIST_ROW_HEIGHT_PX, useVirtualRows } from './useVirtualRows.ts'
 import styles from './WordCountResults.module.css'
 
@@ -16,7 +16,7 @@ const ORDERS = { written: 'Output order', key: 'A to Z', value: 'By value' } as 
 /** Lists the pairs that a job's reducers wrote. It works for any map and reduce functions. */
 export function JobOutputTable({ name, pairs }: { name: string; pairs: readonly ReducerOutputPair[] }) {
   const count = formatCountWithSeparators(pairs.length, 'pair')
-  const { search, order, controls } = useListTools('pairs', `Search ${count}`, ORDERS)
+  const { search, order, controls } = useSearchAndSortControls('pairs', `Search ${count}`, ORDERS)
   const ordered = useMemo(() => sortOutputPairs(pairs, order), [pairs, order])
   const rows = useMemo(() => filterOutputPairs(ordered, search), [ordered, search])
   return (

@@ -13,7 +13,7 @@ import {
   sortRankedWords,
   type WordMatchingMode,
 } from './counting/wordTables.ts'
-import { useListTools } from './useListTools.tsx'
+import { useSearchAndSortControls } from './useSearchAndSortControls.tsx'
 import { type TextWithWordCounts, useWordSearch } from './useWordCounts.ts'
 import { WordCountList } from './WordCountList.tsx'
 import styles from './WordCountResults.module.css'
@@ -38,7 +38,11 @@ export function WordCountResults({ counted, mode, word, picker, onShow }: WordCo
   const { text } = counted
   const words = counted.words[mode]
   const total = useMemo(() => sum(words, ({ count }) => count), [words])
-  const { search, order, controls } = useListTools('words', `Search ${words.length.toLocaleString('en')} words`, ORDERS)
+  const { search, order, controls } = useSearchAndSortControls(
+    'words',
+    `Search ${words.length.toLocaleString('en')} words`,
+    ORDERS,
+  )
   const ordered = useMemo(() => sortRankedWords(words, order), [words, order])
   const rows = useMemo(() => filterRankedWords(ordered, search), [ordered, search])
   const chosen = useMemo(

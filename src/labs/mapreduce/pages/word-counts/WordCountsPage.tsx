@@ -6,7 +6,7 @@ import type { LabPageProps } from '../../../lab.ts'
 import type { WordMatchingMode } from './counting/wordTables.ts'
 import { parseWordCountInput, urlSegmentForCurrentJob, urlSegmentForFile, type WordCountInput } from './inputUrl.ts'
 import { JobOutputTable } from './JobOutputTable.tsx'
-import { simulateWordCountOnFileStart } from './simulateText.ts'
+import { simulateFirstLinesOfFile } from './simulateText.ts'
 import { type TextWithWordCounts, useWordCounts } from './useWordCounts.ts'
 import { WordCountResults } from './WordCountResults.tsx'
 import styles from './WordCountsPage.module.css'
@@ -101,7 +101,7 @@ function ConfirmThenCount({ input, picker, children }: CountingProps) {
         <Button weight="solid" onClick={() => setState('counts')}>
           Count all words
         </Button>
-        {file && <Button onClick={() => void simulateWordCountOnFileStart(file)}>Step through the first lines</Button>}
+        {file && <Button onClick={() => void simulateFirstLinesOfFile(file)}>Step through the first lines</Button>}
         {picker}
       </MessageScreen>
     )

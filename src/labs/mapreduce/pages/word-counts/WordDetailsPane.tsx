@@ -8,10 +8,10 @@ import type { WordOccurrence, WordSearchResult } from './counting/wordSearch.ts'
 import {
   MAX_LISTED_SPELLINGS,
   type RankedWord,
-  type WordCountTables,
+  type WordCountsByMatchingMode,
   type WordMatchingMode,
 } from './counting/wordTables.ts'
-import { simulateWordCount } from './simulateText.ts'
+import { openWordCountSimulation } from './simulateText.ts'
 import styles from './WordDetailsPane.module.css'
 
 /** This many spellings are listed individually. The rest are summed in one row. */
@@ -20,7 +20,7 @@ const MAX_NAMED_SPELLINGS = MAX_LISTED_SPELLINGS - 3
 const MAX_CHARS_BEFORE = 17
 
 /** The selected word, and the selected line among its occurrences. */
-export interface WordOccurrenceSelection {
+export interface SelectedWordOccurrence {
   word: RankedWord
   /** The result of searching the text. Undefined while the search runs. */
   found: WordSearchResult | undefined
@@ -32,10 +32,10 @@ export interface WordOccurrenceSelection {
 }
 
 interface WordDetailsPaneProps {
-  selection: WordOccurrenceSelection
+  selection: SelectedWordOccurrence
   mode: WordMatchingMode
   /** All words of the text. */
-  words: WordCountTables
+  words: WordCountsByMatchingMode
   /** The sum of all counts. */
   total: number
   /** The progress of the search, from 0 to 1. */
@@ -66,7 +66,7 @@ export function WordDetailsPane({ selection, mode, words, total, share }: WordDe
               : `${formatCountWithSeparators(count, 'time')} in split ${split}`}
           </h3>
           {hits.length > 0 && (
-            <Button onClick={() => simulateWordCount(`Lines with “${word.word}”`, lines.join('\n'), mode)}>
+            <Button onClick={() => openWordCountSimulation(`Lines with “${word.word}”`, lines.join('\n'), mode)}>
               Step through
             </Button>
           )}

@@ -6,7 +6,7 @@ import { Button } from '../../../../ui/controls/Button.tsx'
 import { useElementSize } from '../../../../ui/hooks/useElementSize.ts'
 import type { TextPreparedForCounting, WordCountInputSplit } from './counting/openText.ts'
 import { bytesPerTickMark } from './counting/wordSearch.ts'
-import type { WordOccurrenceSelection } from './WordDetailsPane.tsx'
+import type { SelectedWordOccurrence } from './WordDetailsPane.tsx'
 import styles from './WordOccurrencesBySplitChart.module.css'
 
 const [HEIGHT, CORNER, GAP, MIN_WIDTH] = [48, 10, 4, 40]
@@ -16,7 +16,7 @@ const COMPACT = new Intl.NumberFormat('en', { notation: 'compact' })
 const formatShortCount = (count: number) => (count < 100_000 ? count.toLocaleString('en') : COMPACT.format(count))
 
 interface SplitChartProps {
-  selection: WordOccurrenceSelection
+  selection: SelectedWordOccurrence
   /** The reducer that sums the counts of this word. */
   reducer: number
   text: TextPreparedForCounting

@@ -2,13 +2,13 @@ import { useEffect, useState } from 'react'
 import { openTextForCounting, type TextPreparedForCounting } from './counting/openText.ts'
 import { WordCountWorkerPool } from './counting/WordCountWorkerPool.ts'
 import type { WordSearchResult } from './counting/wordSearch.ts'
-import type { WordCountTables, WordMatchingMode } from './counting/wordTables.ts'
+import type { WordCountsByMatchingMode, WordMatchingMode } from './counting/wordTables.ts'
 import type { WordCountInput } from './inputUrl.ts'
 
 /** A text with its word counts, and the workers that can search it. */
 export interface TextWithWordCounts {
   readonly text: TextPreparedForCounting
-  readonly words: WordCountTables
+  readonly words: WordCountsByMatchingMode
   readonly workers: WordCountWorkerPool
 }
 

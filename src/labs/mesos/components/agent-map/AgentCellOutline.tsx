@@ -1,13 +1,13 @@
 import { padRect } from '../../../../scene/graphics/geometry.ts'
 import styles from './agents.module.css'
-import type { AgentMapCell } from './cells.ts'
-import { type AgentGrid, getAgentCellBox } from './grid.ts'
+import type { AgentCellUsage } from './cells.ts'
+import { type AgentGridGeometry, getAgentCellBox } from './grid.ts'
 import { describeAgentCell } from './summary.ts'
 
 interface AgentCellOutlineProps {
-  grid: AgentGrid
+  grid: AgentGridGeometry
   index: number
-  cell: AgentMapCell
+  cell: AgentCellUsage
   kind: 'selected' | 'active'
 }
 

@@ -12,7 +12,7 @@ import type { MesosWorld } from '../../../../protocols/mesos/world.ts'
 import type { MesosNodeStatus } from '../../layout/agentShapes.ts'
 
 /** The view model of one agent in the map. Shares are fractions (0 to 1) of the agent's most heavily used resource. */
-export interface AgentMapCell {
+export interface AgentCellUsage {
   readonly name: string
   readonly status: MesosNodeStatus
   /** The share that each framework's tasks use, largest first. */
@@ -24,7 +24,7 @@ export interface AgentMapCell {
 }
 
 /** Returns the agents as the master's allocation state records them, in the order of `names`. */
-export function buildAgentMapCells(world: MesosWorld, names: readonly string[]): AgentMapCell[] {
+export function buildAgentMapCells(world: MesosWorld, names: readonly string[]): AgentCellUsage[] {
   const master = leadingMasterState(world)
   const offeredTo = rollup(
     master.offers.flatMap(({ framework, parts }) => parts.map(({ agent }) => ({ agent, framework }))),
@@ -57,7 +57,7 @@ function findScarcestResource({ free, total }: AgentTrackedByMaster): ResourceKi
   return least(nonzeroResourceKinds(total), (kind) => shareOfResource(free, total, kind)) as ResourceKind
 }
 
-function getFrameworkShares({ tasks, total }: AgentTrackedByMaster, kind: ResourceKind): AgentMapCell['held'] {
+function getFrameworkShares({ tasks, total }: AgentTrackedByMaster, kind: ResourceKind): AgentCellUsage['held'] {
   const shares = new Map<string, number>()
   for (const task of tasks) {
     const share = shareOfResource(task, total, kind)

@@ -1,7 +1,7 @@
 import { clamp, type PixelRect, type Point } from '../../../../scene/graphics/geometry.ts'
 
 /** A grid of equal squares, filled row by row from the top left. */
-export interface AgentGrid {
+export interface AgentGridGeometry {
   readonly area: PixelRect
   readonly count: number
   readonly columns: number
@@ -13,7 +13,7 @@ export interface AgentGrid {
 const MAX_PITCH = 40
 
 /** Returns the grid with the largest squares that fits `count` squares into an area. */
-export function layOutAgentGrid(count: number, area: PixelRect, zoom = 1): AgentGrid {
+export function layOutAgentGrid(count: number, area: PixelRect, zoom = 1): AgentGridGeometry {
   const [width, height] = [Math.max(1, area.width), Math.max(1, area.height)]
   // Try two grids: one whose columns fill the width, and one whose rows fill the height. Use the grid with the larger
   // squares.
@@ -27,7 +27,7 @@ export function layOutAgentGrid(count: number, area: PixelRect, zoom = 1): Agent
 }
 
 /** Returns the square of an agent, without the gap to the next square. */
-export function getAgentCellBox({ area, columns, pitch }: AgentGrid, index: number): PixelRect {
+export function getAgentCellBox({ area, columns, pitch }: AgentGridGeometry, index: number): PixelRect {
   const size = pitch - gapOf(pitch)
   return {
     x: area.x + (index % columns) * pitch,
@@ -40,7 +40,10 @@ export function getAgentCellBox({ area, columns, pitch }: AgentGrid, index: numb
 const gapOf = (pitch: number) => (pitch >= 20 ? 3 : pitch >= 8 ? 1.5 : pitch >= 4 ? 1 : 0)
 
 /** Returns the index of the agent whose square, including its gap, contains the point. */
-export function findAgentCellAt({ area, count, columns, pitch }: AgentGrid, { x, y }: Point): number | undefined {
+export function findAgentCellAt(
+  { area, count, columns, pitch }: AgentGridGeometry,
+  { x, y }: Point,
+): number | undefined {
   const column = Math.floor((x - area.x) / pitch)
   const row = Math.floor((y - area.y) / pitch)
   const index = row * columns + column

@@ -1,7 +1,7 @@
 import { clamp } from '../../../../scene/graphics/geometry.ts'
 import { type FrameworkStyle, type FrameworkStylesByName, getColorAndPattern } from '../../model/frameworkStyle.ts'
-import type { AgentMapCell } from './cells.ts'
-import { type AgentGrid, getAgentCellBox } from './grid.ts'
+import type { AgentCellUsage } from './cells.ts'
+import { type AgentGridGeometry, getAgentCellBox } from './grid.ts'
 
 /** The CSS color tokens that the map uses. */
 export const AGENT_MAP_COLOR_TOKENS = [
@@ -30,8 +30,8 @@ type Colors = Readonly<Record<(typeof AGENT_MAP_COLOR_TOKENS)[number], string>>
 
 /** The agents to paint, the positions of their squares, and the styles of the frameworks that use them. */
 export interface AgentMapContent {
-  cells: readonly AgentMapCell[]
-  grid: AgentGrid
+  cells: readonly AgentCellUsage[]
+  grid: AgentGridGeometry
   identities: FrameworkStylesByName
 }
 

@@ -10,7 +10,7 @@ import { AgentCellOutline } from './AgentCellOutline.tsx'
 import styles from './agents.module.css'
 import { buildAgentMapCells } from './cells.ts'
 import { findAgentCellAt } from './grid.ts'
-import { describeAgentMap } from './summary.ts'
+import { summarizeAgentUsage } from './summary.ts'
 
 // In the lab's main figure, a large cluster is drawn as a map with one square for each agent. The figure handles clicks
 // and keys itself, so the parts of the map in this file only draw.
@@ -40,7 +40,7 @@ export function AgentMapSummary({ world, squares: { grid, names }, zoom, undrawn
   if (width < 600 * zoom) return null
   return (
     <text className={styles.count} x={x + width} y={y - 9 * zoom} fontSize={13 * zoom} textAnchor="end">
-      {describeAgentMap(buildAgentMapCells(world, names))}
+      {summarizeAgentUsage(buildAgentMapCells(world, names))}
       {undrawn > 0 && ` · ${undrawn.toLocaleString('en')} messages in flight`}
     </text>
   )

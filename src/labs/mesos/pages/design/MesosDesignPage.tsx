@@ -1,28 +1,28 @@
 import { useMemo } from 'react'
-import { MAX_DESIGN_TIME_s, mesosDesignUrlCodec } from '../../../../page-models/mesos/design/urlState.ts'
+import { MAX_DESIGN_PAGE_PLAYHEAD_s, mesosDesignUrlCodec } from '../../../../page-models/mesos/design/urlState.ts'
 import { mapRecordValues } from '../../../../protocols/mapRecordValues.ts'
 import { LabeledSelect } from '../../../../ui/controls/LabeledSelect.tsx'
 import { ParameterSlider } from '../../../../ui/controls/ParameterSlider.tsx'
 import { useMediaQuery } from '../../../../ui/hooks/useMediaQuery.ts'
 import { CalculatorPage } from '../../../../ui/page/CalculatorPage.tsx'
 import { usePageState } from '../../../../ui/page/usePageState.ts'
-import { STAGE_PHONE_BREAKPOINT_px } from '../../../../ui/stage/fitFigure.ts'
+import { STAGE_PHONE_BREAKPOINT_px } from '../../../../ui/stage/fitFigureIntoStage.ts'
 import { DataTable } from '../../../../ui/stage/TableView.tsx'
 import type { LabPageProps } from '../../../lab.ts'
 import { SCHEDULER_WORKLOAD_LABELS } from '../schedulers/labels.ts'
-import { MESOS_DESIGN_FIGURE_ENTRIES } from './figures.ts'
+import { MESOS_DESIGN_FIGURES_BY_NAME } from './figures.ts'
 import styles from './MesosDesignPage.module.css'
-import { DESIGN_PANEL } from './panel.tsx'
+import { DESIGN_PANEL_SIZE } from './panel.tsx'
 
-const FIGURE_TITLES = mapRecordValues(MESOS_DESIGN_FIGURE_ENTRIES, ({ title }) => title)
+const FIGURE_TITLES = mapRecordValues(MESOS_DESIGN_FIGURES_BY_NAME, ({ title }) => title)
 
-const VIEW_BOX = `0 0 ${DESIGN_PANEL.width} ${DESIGN_PANEL.height}`
+const VIEW_BOX = `0 0 ${DESIGN_PANEL_SIZE.width} ${DESIGN_PANEL_SIZE.height}`
 
 /** Shows the arguments for sharing a cluster through resource offers, one figure at a time (CS162 slides 49 to 58). */
 export function MesosDesignPage(props: LabPageProps) {
   const [state, set] = usePageState(props, mesosDesignUrlCodec)
   const isPhone = useMediaQuery(`(max-width: ${STAGE_PHONE_BREAKPOINT_px}px)`)
-  const { title, setting, build } = MESOS_DESIGN_FIGURE_ENTRIES[state.figure]
+  const { title, setting, build } = MESOS_DESIGN_FIGURES_BY_NAME[state.figure]
   const { sentence, panels, table } = useMemo(() => build(state), [build, state])
   return (
     <CalculatorPage
@@ -66,7 +66,7 @@ export function MesosDesignPage(props: LabPageProps) {
                 letter="t"
                 description="time in seconds"
                 min={0}
-                max={MAX_DESIGN_TIME_s}
+                max={MAX_DESIGN_PAGE_PLAYHEAD_s}
                 value={state.now_s}
                 onChange={(now_s) => set({ now_s })}
               />

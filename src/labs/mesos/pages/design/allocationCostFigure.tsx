@@ -1,8 +1,8 @@
 import { max, ticks } from 'd3-array'
 import {
-  ALLOCATION_COST_FRAMEWORK_COUNT,
-  type AllocationCost,
-  getAllocationCosts,
+  type AllocatorComparisonCount,
+  FRAMEWORKS_IN_SCALABILITY_FIGURE,
+  getAllocatorComparisonCounts,
 } from '../../../../page-models/mesos/design/allocationCost.ts'
 import styles from './MesosDesignPage.module.css'
 import { type MesosDesignFigure, PanelAxis, PanelGridLine, PanelHeading, PanelText } from './panel.tsx'
@@ -12,8 +12,8 @@ const formatNumber = (value: number) => value.toLocaleString('en')
 
 /** Shows how the work of one allocation round grows with the cluster (CS162 slide 53). */
 export function buildAllocationCostFigure(): MesosDesignFigure {
-  const costs = getAllocationCosts()
-  const largest = costs.at(-1) as AllocationCost
+  const costs = getAllocatorComparisonCounts()
+  const largest = costs.at(-1) as AllocatorComparisonCount
   return {
     sentence: `To allocate a node, Mesos compares the shares of two frameworks about *${Math.round(largest.perNode)} times*, even in a cluster of ${formatNumber(largest.nodes)} nodes.`,
     panels: [
@@ -33,7 +33,7 @@ export function buildAllocationCostFigure(): MesosDesignFigure {
 
 interface CostPanelProps {
   title: string
-  costs: readonly AllocationCost[]
+  costs: readonly AllocatorComparisonCount[]
   field: 'comparisons' | 'perNode'
   /** The space for the labels of the y axis. */
   left: number
@@ -46,7 +46,7 @@ function CostPanel({ title, costs, field, left }: CostPanelProps) {
   const yOf = (cost: number) => BOTTOM - (cost / maxCost) * (BOTTOM - TOP)
   return (
     <>
-      <PanelHeading title={title} subtitle={`Comparisons among ${ALLOCATION_COST_FRAMEWORK_COUNT} frameworks`} />
+      <PanelHeading title={title} subtitle={`Comparisons among ${FRAMEWORKS_IN_SCALABILITY_FIGURE} frameworks`} />
       {ticks(0, maxCost, 5).map((tick) => (
         <PanelGridLine key={tick} from={left} to={RIGHT} y={yOf(tick)} label={formatNumber(tick)} />
       ))}

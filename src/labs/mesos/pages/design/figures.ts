@@ -1,9 +1,13 @@
 import type { MesosDesignFigureName, MesosDesignUrlState } from '../../../../page-models/mesos/design/urlState.ts'
 import { buildAllocationCostFigure } from './allocationCostFigure.tsx'
-import { buildFrameworkFigure } from './frameworkFigure.tsx'
+import { buildJobsAndExecutorsFigure } from './frameworkFigure.tsx'
 import { buildMultiprogrammingFigure } from './multiprogrammingFigure.tsx'
 import type { MesosDesignFigure } from './panel.tsx'
-import { buildGlobalSchedulerFigure, buildScheduleComparisonFigure, buildTwoLevelFigure } from './schedulerFigures.tsx'
+import {
+  buildGlobalSchedulerFigure,
+  buildScheduleComparisonFigure,
+  buildTwoLevelSchedulingFigure,
+} from './schedulerFigures.tsx'
 import { buildUtilizationFigure } from './utilizationFigure.tsx'
 
 interface FigureEntry {
@@ -14,9 +18,9 @@ interface FigureEntry {
 }
 
 /** The figures in the order of the page's menu. */
-export const MESOS_DESIGN_FIGURE_ENTRIES: Readonly<Record<MesosDesignFigureName, FigureEntry>> = {
-  jobs: { title: 'Frameworks, jobs and tasks', build: () => buildFrameworkFigure(false) },
-  executors: { title: 'Executors', build: () => buildFrameworkFigure(true) },
+export const MESOS_DESIGN_FIGURES_BY_NAME: Readonly<Record<MesosDesignFigureName, FigureEntry>> = {
+  jobs: { title: 'Frameworks, jobs and tasks', build: () => buildJobsAndExecutorsFigure(false) },
+  executors: { title: 'Executors', build: () => buildJobsAndExecutorsFigure(true) },
   partition: {
     title: 'Static partitioning',
     setting: 'time',
@@ -35,7 +39,11 @@ export const MESOS_DESIGN_FIGURE_ENTRIES: Readonly<Record<MesosDesignFigureName,
     setting: 'load',
     build: ({ load }) => buildGlobalSchedulerFigure(load, true),
   },
-  'two-level': { title: 'Two-level scheduler', setting: 'load', build: ({ load }) => buildTwoLevelFigure(load) },
+  'two-level': {
+    title: 'Two-level scheduler',
+    setting: 'load',
+    build: ({ load }) => buildTwoLevelSchedulingFigure(load),
+  },
   'offers-vs-global': {
     title: 'Mesos vs. global scheduler',
     setting: 'load',

@@ -8,7 +8,7 @@ import styles from './MesosDesignPage.module.css'
 import { type MesosDesignFigure, PanelArrow, PanelHeading, PanelText } from './panel.tsx'
 
 /** Shows a framework with its jobs beside the cluster, before or after it places their tasks (CS162 slide 49). */
-export function buildFrameworkFigure(isPlaced: boolean): MesosDesignFigure {
+export function buildJobsAndExecutorsFigure(isPlaced: boolean): MesosDesignFigure {
   const placed = placeExampleJobs()
   const nodes = isPlaced ? placed : placed.map(({ name }) => ({ name, executors: [], tasks: [] }))
   const nodeOf = (task: string) => nodes.find(({ tasks }) => tasks.some(({ name }) => name === task))?.name

@@ -1,10 +1,10 @@
 import { formatCount } from '../../../../engine/text/plural.ts'
 import {
-  CPUS_PER_PARTITIONED_NODE,
-  getPartitionRun,
-  getPartitionStatusAt,
-  PARTITIONED_CPU_COUNT,
-  type PartitionRun,
+  CPUS_IN_EXAMPLE_CLUSTER,
+  CPUS_PER_EXAMPLE_NODE,
+  getTwoFrameworkRun,
+  getTwoFrameworkStatusAt,
+  type TwoFrameworkRun,
 } from '../../../../page-models/mesos/design/partitionModel.ts'
 import styles from './MesosDesignPage.module.css'
 import { type MesosDesignFigure, PanelArrow, PanelCpuGrid, PanelHeading, PanelLegendItem, PanelText } from './panel.tsx'
@@ -14,8 +14,8 @@ import { type MesosDesignFigure, PanelArrow, PanelCpuGrid, PanelHeading, PanelLe
  * second (CS162 slide 51).
  */
 export function buildMultiprogrammingFigure(now_s: number): MesosDesignFigure {
-  const [separate, shared] = [getPartitionRun('MPI', 'static'), getPartitionRun('MPI', 'mesos')]
-  const [left, right] = [getPartitionStatusAt(separate, now_s), getPartitionStatusAt(shared, now_s)]
+  const [separate, shared] = [getTwoFrameworkRun('MPI', 'static'), getTwoFrameworkRun('MPI', 'mesos')]
+  const [left, right] = [getTwoFrameworkStatusAt(separate, now_s), getTwoFrameworkStatusAt(shared, now_s)]
   const listTasks = (tasks: readonly string[] = []) => tasks.join(', ') || 'none'
   return {
     sentence: `Mesos lets several frameworks use the same nodes (*multiprogramming*). At ${now_s} s, ${left.idle} CPUs are idle without Mesos and ${right.idle} with Mesos.`,
@@ -34,14 +34,14 @@ const [NODE_WIDTH, NODE_PITCH, NODE_TOP] = [134, 148, 280]
 const nodeX = (index: number) => 2 + index * NODE_PITCH
 const widthOfNodes = (count: number) => (count - 1) * NODE_PITCH + NODE_WIDTH
 
-function NodesPanel({ run, now_s, hasMesos }: { run: PartitionRun; now_s: number; hasMesos: boolean }) {
-  const { nodes, waiting, idle } = getPartitionStatusAt(run, now_s)
+function NodesPanel({ run, now_s, hasMesos }: { run: TwoFrameworkRun; now_s: number; hasMesos: boolean }) {
+  const { nodes, waiting, idle } = getTwoFrameworkStatusAt(run, now_s)
   const arrowTop = hasMesos ? 244 : 160
   return (
     <>
       <PanelHeading
         title={hasMesos ? 'Multiprogramming' : 'Uniprogramming'}
-        subtitle={`At ${now_s} s, ${idle} of ${PARTITIONED_CPU_COUNT} CPUs are idle`}
+        subtitle={`At ${now_s} s, ${idle} of ${CPUS_IN_EXAMPLE_CLUSTER} CPUs are idle`}
       />
       {run.frameworks.map((name, i) => (
         <g key={name} transform={`translate(${nodeX(2 * i)} 78)`}>
@@ -65,7 +65,7 @@ function NodesPanel({ run, now_s, hasMesos }: { run: PartitionRun; now_s: number
         <g key={name} transform={`translate(${nodeX(i)} 0)`}>
           <PanelArrow x={NODE_WIDTH / 2} y={arrowTop} length={NODE_TOP - arrowTop - 2} down />
           <rect className={styles.box} y={NODE_TOP} width={NODE_WIDTH} height={NODE_WIDTH} rx={12} />
-          <PanelCpuGrid x={11} y={NODE_TOP + 11} count={CPUS_PER_PARTITIONED_NODE} columns={2} users={tasks} />
+          <PanelCpuGrid x={11} y={NODE_TOP + 11} count={CPUS_PER_EXAMPLE_NODE} columns={2} users={tasks} />
           <PanelText x={NODE_WIDTH / 2} y={NODE_TOP + NODE_WIDTH + 20} anchor="middle">
             Node {name}
           </PanelText>

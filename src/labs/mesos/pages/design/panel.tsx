@@ -1,11 +1,11 @@
 import { range } from 'd3-array'
 import { createContext, type ReactNode, useContext } from 'react'
 import type { Point } from '../../../../scene/graphics/geometry.ts'
-import { getExampleFrameworkFill } from '../../model/frameworkStyle.ts'
+import { getFillOfExampleFramework } from '../../model/frameworkStyle.ts'
 import styles from './MesosDesignPage.module.css'
 
 /** Every figure has two panels of this size. They appear side by side, or one below the other on a phone. */
-export const DESIGN_PANEL = { width: 600, height: 450 } as const
+export const DESIGN_PANEL_SIZE = { width: 600, height: 450 } as const
 
 /** One figure of the page: two drawn panels, a sentence that summarizes them, and a table with the same data. */
 export interface MesosDesignFigure {
@@ -16,7 +16,7 @@ export interface MesosDesignFigure {
 }
 
 /** Tells `PanelText` whether to draw its text. A thumbnail sets this to false, because the text would be too small. */
-export const PanelTextContext = createContext(true)
+export const ShowPanelTextContext = createContext(true)
 
 interface PanelTextProps extends Point {
   variant?: 'title' | 'strong' | 'plain' | 'muted'
@@ -26,7 +26,7 @@ interface PanelTextProps extends Point {
 
 /** A line of text whose vertical center is at `y`. */
 export function PanelText({ x, y, variant = 'plain', anchor = 'start', children }: PanelTextProps) {
-  if (!useContext(PanelTextContext)) return null
+  if (!useContext(ShowPanelTextContext)) return null
   return (
     <text className={styles[variant]} x={x} y={y} dy="0.35em" textAnchor={anchor}>
       {children}
@@ -86,7 +86,7 @@ export function PanelCpuGrid({
       width={52}
       height={52}
       rx={6}
-      {...(users[cpu] === undefined ? { className: styles.empty } : { fill: getExampleFrameworkFill(users[cpu]) })}
+      {...(users[cpu] === undefined ? { className: styles.empty } : { fill: getFillOfExampleFramework(users[cpu]) })}
     />
   ))
 }
@@ -95,7 +95,7 @@ export function PanelCpuGrid({
 export function PanelLegendItem({ x, y, name, label = name }: Point & { name: string; label?: string }) {
   return (
     <>
-      <rect x={x} y={y - 11} width={22} height={22} rx={4} fill={getExampleFrameworkFill(name)} />
+      <rect x={x} y={y - 11} width={22} height={22} rx={4} fill={getFillOfExampleFramework(name)} />
       <PanelText x={x + 30} y={y}>
         {label}
       </PanelText>

@@ -1,18 +1,21 @@
 import type { SchedulerRunResult } from '../../../../experiments/mesos/runScheduler.ts'
 import {
-  getSchedulerJobMix,
-  type SchedulerJobMixName,
-  WORKLOAD_FRAMEWORKS,
+  getSchedulerWorkloadByName,
+  type SchedulerWorkloadName,
+  WORKLOAD_FRAMEWORK_NAMES,
 } from '../../../../experiments/mesos/schedulerWorkloads.ts'
-import { MESOS_MASTER_INPUTS, SCHEDULER_INPUTS } from '../../../../page-models/mesos/design/schedulerInputs.ts'
+import {
+  INFORMATION_NEEDED_BY_MASTER,
+  INFORMATION_NEEDED_TO_SCHEDULE,
+} from '../../../../page-models/mesos/design/schedulerInputs.ts'
 import { getSchedulerRunResult } from '../../../../page-models/mesos/schedulers/runs.ts'
 import { formatResourceShare } from '../../../../protocols/mesos/resources.ts'
 import { describeDecisionTimes, SCHEDULER_RUN_LABELS } from '../schedulers/labels.ts'
 import styles from './MesosDesignPage.module.css'
 import { type MesosDesignFigure, PanelArrow, PanelHeading, PanelLegendItem, PanelText } from './panel.tsx'
-import { SchedulePanel } from './SchedulePanel.tsx'
+import { ScheduleGanttPanel } from './ScheduleGanttPanel.tsx'
 
-const FRAMEWORK_INPUTS = SCHEDULER_INPUTS.filter(({ source }) => source === 'framework')
+const FRAMEWORK_INPUTS = INFORMATION_NEEDED_TO_SCHEDULE.filter(({ source }) => source === 'framework')
 
 /** Returns the second panel of a figure about one scheduler: the schedule that the scheduler computes. */
 function drawOutputPanel(run: SchedulerRunResult) {
@@ -20,7 +23,7 @@ function drawOutputPanel(run: SchedulerRunResult) {
   const batches = new Set(tasks.map(({ arrived_us }) => arrived_us)).size
   const subtitle = `${tasks.length} tasks arrive in ${batches} batches, on ${machines.length} nodes`
   return (
-    <SchedulePanel
+    <ScheduleGanttPanel
       key="schedule"
       title="Output: the task schedule"
       subtitle={subtitle}
@@ -32,18 +35,18 @@ function drawOutputPanel(run: SchedulerRunResult) {
 
 /** Shows the inputs of a global scheduler beside the schedule that it computes (CS162 slides 54 to 57). */
 export function buildGlobalSchedulerFigure(
-  load: SchedulerJobMixName,
+  load: SchedulerWorkloadName,
   marksFrameworkInputs: boolean,
 ): MesosDesignFigure {
   const run = getSchedulerRunResult({ scheduler: 'global', load })
   return {
     sentence: marksFrameworkInputs
-      ? `Every framework must supply *${FRAMEWORK_INPUTS.length} of the ${SCHEDULER_INPUTS.length} inputs*. This makes a global scheduler complex and hard to extend.`
+      ? `Every framework must supply *${FRAMEWORK_INPUTS.length} of the ${INFORMATION_NEEDED_TO_SCHEDULE.length} inputs*. This makes a global scheduler complex and hard to extend.`
       : `A *global scheduler* knows all jobs and nodes, so it can search for the best schedule. This schedule takes ${run.figures.makespan_s} s.`,
     panels: [<GlobalInputsPanel key="inputs" marksFrameworkInputs={marksFrameworkInputs} />, drawOutputPanel(run)],
     table: {
       titles: ['Input', 'Examples', 'Supplied by'],
-      rows: SCHEDULER_INPUTS.map(({ name, example, source }) => [name, example, `the ${source}`]),
+      rows: INFORMATION_NEEDED_TO_SCHEDULE.map(({ name, example, source }) => [name, example, `the ${source}`]),
     },
   }
 }
@@ -52,7 +55,7 @@ function GlobalInputsPanel({ marksFrameworkInputs }: { marksFrameworkInputs: boo
   return (
     <>
       <PanelHeading title="Inputs" />
-      {SCHEDULER_INPUTS.map(({ name, example, source }, i) => (
+      {INFORMATION_NEEDED_TO_SCHEDULE.map(({ name, example, source }, i) => (
         <g key={name} transform={`translate(2 ${46 + i * 81})`}>
           <rect
             className={marksFrameworkInputs && source === 'framework' ? styles.marked : styles.inner}
@@ -82,13 +85,13 @@ function GlobalInputsPanel({ marksFrameworkInputs }: { marksFrameworkInputs: boo
 }
 
 /** Shows how Mesos divides the same inputs between the master and the frameworks (CS162 slide 58). */
-export function buildTwoLevelFigure(load: SchedulerJobMixName): MesosDesignFigure {
+export function buildTwoLevelSchedulingFigure(load: SchedulerWorkloadName): MesosDesignFigure {
   return {
-    sentence: `Mesos schedules on *two levels*. The master needs only ${MESOS_MASTER_INPUTS.length} inputs, because each framework places its own tasks.`,
+    sentence: `Mesos schedules on *two levels*. The master needs only ${INFORMATION_NEEDED_BY_MASTER.length} inputs, because each framework places its own tasks.`,
     panels: [<TwoLevelPanel key="levels" />, drawOutputPanel(getSchedulerRunResult({ scheduler: 'mesos', load }))],
     table: {
       titles: ['Input', 'Used by'],
-      rows: SCHEDULER_INPUTS.map(({ name, source }) => [
+      rows: INFORMATION_NEEDED_TO_SCHEDULE.map(({ name, source }) => [
         name,
         source === 'cluster' ? 'Mesos master' : 'Framework scheduler',
       ]),
@@ -100,7 +103,7 @@ function TwoLevelPanel() {
   return (
     <>
       <PanelHeading title="Two levels of scheduling" />
-      {MESOS_MASTER_INPUTS.map(({ name }, i) => (
+      {INFORMATION_NEEDED_BY_MASTER.map(({ name }, i) => (
         <g key={name} transform={`translate(${2 + i * 280} 46)`}>
           <rect className={styles.inner} width={268} height={48} rx={10} />
           <PanelText x={134} y={24} variant="strong" anchor="middle">
@@ -116,7 +119,7 @@ function TwoLevelPanel() {
       <PanelText x={276} y={226} anchor="middle">
         offers free resources
       </PanelText>
-      {WORKLOAD_FRAMEWORKS.map((framework, i) => (
+      {WORKLOAD_FRAMEWORK_NAMES.map((framework, i) => (
         <g key={framework} transform={`translate(${2 + i * 280} 260)`}>
           <PanelArrow x={134} y={-64} length={62} down />
           <rect className={styles.box} width={268} height={184} rx={14} />
@@ -136,26 +139,26 @@ function TwoLevelPanel() {
 /** Compares the schedule that offers produce with the schedule of another architecture, on one time axis. */
 export function buildScheduleComparisonFigure(
   other: 'global' | 'static',
-  load: SchedulerJobMixName,
+  load: SchedulerWorkloadName,
 ): MesosDesignFigure {
   const [left, right] = [
     getSchedulerRunResult({ scheduler: other, load }),
     getSchedulerRunResult({ scheduler: 'mesos', load }),
   ]
   const end_s = Math.max(left.figures.makespan_s, right.figures.makespan_s)
-  const decisionTimes = describeDecisionTimes(getSchedulerJobMix(load).thinks_s)
+  const decisionTimes = describeDecisionTimes(getSchedulerWorkloadByName(load).thinks_s)
   const { name, description } = SCHEDULER_RUN_LABELS[other]
   return {
     sentence: `The same ${right.tasks.length} tasks take *${right.figures.makespan_s} s with Mesos* and ${left.figures.makespan_s} s with ${other === 'global' ? 'a global scheduler' : 'static partitioning'}.`,
     panels: [
-      <SchedulePanel
+      <ScheduleGanttPanel
         key={other}
         title={name}
         subtitle={other === 'global' ? description : decisionTimes}
         run={left}
         end_s={end_s}
       />,
-      <SchedulePanel key="mesos" title="Mesos" subtitle={decisionTimes} run={right} end_s={end_s} showsLocks />,
+      <ScheduleGanttPanel key="mesos" title="Mesos" subtitle={decisionTimes} run={right} end_s={end_s} showsLocks />,
     ],
     table: {
       titles: ['Architecture', 'Total time', 'Utilization', 'Mean wait'],

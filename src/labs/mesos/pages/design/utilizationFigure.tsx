@@ -1,14 +1,14 @@
 import { range, sum } from 'd3-array'
 import { formatCount } from '../../../../engine/text/plural.ts'
 import {
-  getPartitionRun,
-  getPartitionStatusAt,
-  PARTITIONED_CPU_COUNT,
-  type PartitionRun,
+  CPUS_IN_EXAMPLE_CLUSTER,
+  getTwoFrameworkRun,
+  getTwoFrameworkStatusAt,
+  type TwoFrameworkRun,
 } from '../../../../page-models/mesos/design/partitionModel.ts'
-import { MAX_DESIGN_TIME_s } from '../../../../page-models/mesos/design/urlState.ts'
+import { MAX_DESIGN_PAGE_PLAYHEAD_s } from '../../../../page-models/mesos/design/urlState.ts'
 import { formatResourceShare } from '../../../../protocols/mesos/resources.ts'
-import { getExampleFrameworkFill } from '../../model/frameworkStyle.ts'
+import { getFillOfExampleFramework } from '../../model/frameworkStyle.ts'
 import styles from './MesosDesignPage.module.css'
 import {
   type MesosDesignFigure,
@@ -22,7 +22,7 @@ import {
 
 const [LEFT, RIGHT, BOTTOM] = [66, 576, 410]
 const TIME_TICKS_s = [0, 30, 60, 90]
-const xOf = (time_s: number) => LEFT + (time_s / MAX_DESIGN_TIME_s) * (RIGHT - LEFT)
+const xOf = (time_s: number) => LEFT + (time_s / MAX_DESIGN_PAGE_PLAYHEAD_s) * (RIGHT - LEFT)
 
 /**
  * The chart height that stands for all CPUs of the cluster. Both panels use it, so that their areas can be compared.
@@ -31,11 +31,11 @@ const CLUSTER_HEIGHT = 264
 
 /** Shows how much of the cluster Hadoop and Pregel use over time, in static partitions and shared (CS162 slide 50). */
 export function buildUtilizationFigure(showsSharing: boolean, now_s: number): MesosDesignFigure {
-  const [partitioned, shared] = [getPartitionRun('Pregel', 'static'), getPartitionRun('Pregel', 'mesos')]
-  const { waiting, idle } = getPartitionStatusAt(partitioned, now_s)
-  const shareRow = (run: PartitionRun, time_s: number) =>
-    Object.values(getPartitionStatusAt(run, time_s).running).map((tasks) =>
-      formatResourceShare(tasks / PARTITIONED_CPU_COUNT),
+  const [partitioned, shared] = [getTwoFrameworkRun('Pregel', 'static'), getTwoFrameworkRun('Pregel', 'mesos')]
+  const { waiting, idle } = getTwoFrameworkStatusAt(partitioned, now_s)
+  const shareRow = (run: TwoFrameworkRun, time_s: number) =>
+    Object.values(getTwoFrameworkStatusAt(run, time_s).running).map((tasks) =>
+      formatResourceShare(tasks / CPUS_IN_EXAMPLE_CLUSTER),
     )
   const runs = showsSharing ? [partitioned, shared] : [partitioned]
   return {
@@ -63,14 +63,14 @@ export function buildUtilizationFigure(showsSharing: boolean, now_s: number): Me
   }
 }
 
-const describeRun = ({ utilization, makespan_s }: PartitionRun) =>
+const describeRun = ({ utilization, makespan_s }: TwoFrameworkRun) =>
   `Utilization ${formatResourceShare(utilization)}, all jobs done after ${Math.round(makespan_s)} s`
 
 /** Returns the SVG path of an area chart of the number of CPUs that the given frameworks use over time. */
-function getUsagePath(run: PartitionRun, frameworks: readonly string[], bottom: number): string {
-  const heights = range(MAX_DESIGN_TIME_s).map((second) => {
-    const { running } = getPartitionStatusAt(run, second + 0.5)
-    return (sum(frameworks, (name) => running[name]) / PARTITIONED_CPU_COUNT) * CLUSTER_HEIGHT
+function getUsagePath(run: TwoFrameworkRun, frameworks: readonly string[], bottom: number): string {
+  const heights = range(MAX_DESIGN_PAGE_PLAYHEAD_s).map((second) => {
+    const { running } = getTwoFrameworkStatusAt(run, second + 0.5)
+    return (sum(frameworks, (name) => running[name]) / CPUS_IN_EXAMPLE_CLUSTER) * CLUSTER_HEIGHT
   })
   return `M${LEFT} ${bottom}${heights.map((height, second) => `V${bottom - height}H${xOf(second + 1)}`).join('')}V${bottom}Z`
 }
@@ -90,7 +90,7 @@ function ShareGrid({ shares, bottom }: { shares: readonly number[]; bottom: numb
 /** The baseline of each framework's chart. */
 const PARTITION_BOTTOMS = [232, BOTTOM] as const
 
-function PartitionsPanel({ run, now_s }: { run: PartitionRun; now_s: number | undefined }) {
+function PartitionsPanel({ run, now_s }: { run: TwoFrameworkRun; now_s: number | undefined }) {
   return (
     <>
       <PanelHeading
@@ -104,7 +104,7 @@ function PartitionsPanel({ run, now_s }: { run: PartitionRun; now_s: number | un
           <g key={name}>
             <PanelLegendItem x={LEFT} y={top - 17} name={name} />
             <ShareGrid shares={[0, 0.25, 0.5]} bottom={bottom} />
-            <path d={getUsagePath(run, [name], bottom)} fill={getExampleFrameworkFill(name)} />
+            <path d={getUsagePath(run, [name], bottom)} fill={getFillOfExampleFramework(name)} />
             {now_s !== undefined && <path className={styles.rule} d={`M${xOf(now_s)} ${top}V${bottom}`} />}
           </g>
         )
@@ -114,7 +114,7 @@ function PartitionsPanel({ run, now_s }: { run: PartitionRun; now_s: number | un
   )
 }
 
-function SharedPanel({ run }: { run: PartitionRun }) {
+function SharedPanel({ run }: { run: TwoFrameworkRun }) {
   const [first, second] = run.frameworks
   return (
     <>
@@ -122,23 +122,23 @@ function SharedPanel({ run }: { run: PartitionRun }) {
       <PanelLegendItem x={LEFT} y={BOTTOM - CLUSTER_HEIGHT - 24} name={first} />
       <PanelLegendItem x={LEFT + 140} y={BOTTOM - CLUSTER_HEIGHT - 24} name={second} />
       <ShareGrid shares={[0, 0.25, 0.5, 0.75, 1]} bottom={BOTTOM} />
-      <path d={getUsagePath(run, run.frameworks, BOTTOM)} fill={getExampleFrameworkFill(second)} />
-      <path d={getUsagePath(run, [first], BOTTOM)} fill={getExampleFrameworkFill(first)} />
+      <path d={getUsagePath(run, run.frameworks, BOTTOM)} fill={getFillOfExampleFramework(second)} />
+      <path d={getUsagePath(run, [first], BOTTOM)} fill={getFillOfExampleFramework(first)} />
       <PanelAxis ticks={TIME_TICKS_s} xOf={xOf} y={BOTTOM} />
     </>
   )
 }
 
 /** Shows the CPUs and the waiting tasks of each partition at one time. Each partition is drawn beside its chart. */
-function QueuesPanel({ run, now_s }: { run: PartitionRun; now_s: number }) {
-  const { running, waiting } = getPartitionStatusAt(run, now_s)
-  const cpus = PARTITIONED_CPU_COUNT / run.frameworks.length
+function QueuesPanel({ run, now_s }: { run: TwoFrameworkRun; now_s: number }) {
+  const { running, waiting } = getTwoFrameworkStatusAt(run, now_s)
+  const cpus = CPUS_IN_EXAMPLE_CLUSTER / run.frameworks.length
   return (
     <>
       <PanelHeading title={`The partitions at ${now_s} s`} subtitle="Each task needs one CPU" />
       {PARTITION_BOTTOMS.map((bottom, i) => {
         const name = run.frameworks[i] as string
-        const [busy, queued, fill] = [running[name] ?? 0, waiting[name] ?? 0, getExampleFrameworkFill(name)]
+        const [busy, queued, fill] = [running[name] ?? 0, waiting[name] ?? 0, getFillOfExampleFramework(name)]
         return (
           <g key={name} transform={`translate(2 ${bottom - CLUSTER_HEIGHT / 2})`}>
             <PanelText x={0} y={-17} variant="strong">

@@ -6,7 +6,7 @@ import {
   drfShareOf,
   hasDrfWeights,
 } from '../../../../page-models/mesos/drf-exercise/drfRounds.ts'
-import { describeDrfChoice, formatDrfShare } from '../../../../page-models/mesos/drf-exercise/drfText.ts'
+import { explainChoiceInDrfRound, formatDrfShare } from '../../../../page-models/mesos/drf-exercise/drfText.ts'
 import { formatResourceAmounts, RESOURCE_LABELS, resourceAmount } from '../../../../protocols/mesos/resources.ts'
 import { ExerciseSection } from '../../../../ui/exercise/ExercisePage.tsx'
 import { TableWithColumnTitles } from '../../components/TableWithColumnTitles.tsx'
@@ -109,7 +109,7 @@ export function DrfRoundsTable({ solution: { rounds, final } }: { solution: DrfS
                 </td>
               ))}
               <td className={styles.wideOnly}>{formatResourceAmounts(round.after.free)}</td>
-              <td className={styles.reason}>{describeDrfChoice(round)}</td>
+              <td className={styles.reason}>{explainChoiceInDrfRound(round)}</td>
             </tr>
           ))}
         </tbody>

@@ -1,19 +1,19 @@
 import type { ReactNode } from 'react'
-import { WORKLOAD_FRAMEWORKS } from '../../../../experiments/mesos/schedulerWorkloads.ts'
-import type { ComparedSchedulerRuns } from '../../../../page-models/mesos/schedulers/runs.ts'
+import { WORKLOAD_FRAMEWORK_NAMES } from '../../../../experiments/mesos/schedulerWorkloads.ts'
+import type { ComparedSchedulerResults } from '../../../../page-models/mesos/schedulers/runs.ts'
 import { PageNarration } from '../../../../ui/narration/Narration.tsx'
-import { getExampleFrameworkFill } from '../../model/frameworkStyle.ts'
+import { getFillOfExampleFramework } from '../../model/frameworkStyle.ts'
 import { explainSchedulerWorkload, narrateSchedulerRuns } from './narration.ts'
 import styles from './SchedulerComparison.module.css'
 import { SchedulerComparisonRow } from './SchedulerComparisonRow.tsx'
-import marks from './SchedulerGantt.module.css'
-import { getLongestMakespan_us } from './SchedulerGantt.tsx'
-import { SchedulersTimeline } from './SchedulersTimeline.tsx'
+import { SchedulerComparisonTimeline } from './SchedulerComparisonTimeline.tsx'
+import marks from './SchedulerGanttChart.module.css'
+import { getLongestMakespan_us } from './SchedulerGanttChart.tsx'
 
 interface SchedulerComparisonProps {
   title: string
   /** The results of the runs to compare. Undefined until they have been computed. */
-  outcomes: ComparedSchedulerRuns | undefined
+  outcomes: ComparedSchedulerResults | undefined
   /** The requested playhead time. It is clamped to the end of the longest run. */
   wanted_us: number
   /** Whether `outcomes` matches the user's current selection. */
@@ -56,19 +56,19 @@ export function SchedulerComparison({ title, outcomes, wanted_us, isReady, onGo,
           />
         ))}
       </div>
-      {outcomes && <SchedulersTimeline outcomes={outcomes} now_us={now_us} last_us={last_us} onGo={onGo} />}
+      {outcomes && <SchedulerComparisonTimeline outcomes={outcomes} now_us={now_us} last_us={last_us} onGo={onGo} />}
     </div>
   )
 }
 
 /** Explains the shapes in the charts. Locks and conflicts are listed only if they occur. */
-function SchedulerGanttLegend({ outcomes }: { outcomes: ComparedSchedulerRuns }) {
+function SchedulerGanttLegend({ outcomes }: { outcomes: ComparedSchedulerResults }) {
   const hasLocked = outcomes.some(({ locked }) => locked.length > 0)
   const hasConflicts = outcomes.some(({ conflicts }) => conflicts.length > 0)
   return (
     <ul className={styles.legend}>
-      {WORKLOAD_FRAMEWORKS.map((name) => (
-        <LegendItem key={name} label={name} fill={getExampleFrameworkFill(name)} />
+      {WORKLOAD_FRAMEWORK_NAMES.map((name) => (
+        <LegendItem key={name} label={name} fill={getFillOfExampleFramework(name)} />
       ))}
       <LegendItem label="Idle while tasks wait" className={marks.hole} />
       {hasLocked && <LegendItem label="Locked by an offer" className={marks.locked} />}
@@ -83,7 +83,7 @@ function SchedulerGanttLegend({ outcomes }: { outcomes: ComparedSchedulerRuns })
       <LegendItem
         label="Queued tasks (below line)"
         className={marks.waiting}
-        fill={getExampleFrameworkFill('Hadoop')}
+        fill={getFillOfExampleFramework('Hadoop')}
       />
       <li>Rows: machines. Left to right: time.</li>
     </ul>

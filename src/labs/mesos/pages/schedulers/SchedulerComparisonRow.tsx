@@ -1,18 +1,18 @@
 import { useMemo, useRef } from 'react'
 import type { SchedulerRunResult } from '../../../../experiments/mesos/runScheduler.ts'
-import { schedulerWorkloadScenario } from '../../../../experiments/mesos/schedulerWorkloads.ts'
-import type { ComparedSchedulerRuns } from '../../../../page-models/mesos/schedulers/runs.ts'
+import { createScenarioForWorkload } from '../../../../experiments/mesos/schedulerWorkloads.ts'
+import type { ComparedSchedulerResults } from '../../../../page-models/mesos/schedulers/runs.ts'
 import { getClusterStatusAt } from '../../../../page-models/mesos/schedulers/snapshot.ts'
 import { linkToScenario } from '../../../../store/url/linkToScenario.ts'
 import { useElementSize } from '../../../../ui/hooks/useElementSize.ts'
 import { getSchedulerRunLabels } from './labels.ts'
 import styles from './SchedulerComparisonRow.module.css'
-import { getSchedulerGanttScale, SchedulerGantt } from './SchedulerGantt.tsx'
+import { getSchedulerGanttScale, SchedulerGanttChart } from './SchedulerGanttChart.tsx'
 
 interface SchedulerComparisonRowProps {
   outcome: SchedulerRunResult
   /** All compared runs, which share one scale. */
-  outcomes: ComparedSchedulerRuns
+  outcomes: ComparedSchedulerResults
   now_us: number
 }
 
@@ -25,7 +25,7 @@ export function SchedulerComparisonRow({ outcome, outcomes, now_us }: SchedulerC
   const { name, description, decisions } = getSchedulerRunLabels(outcome)
   // This URL opens the run in the lab, where the user can step through it.
   const link = useMemo(
-    () => linkToScenario(schedulerWorkloadScenario(scheduler, { load, nodes: 8, seed: 1 })),
+    () => linkToScenario(createScenarioForWorkload(scheduler, { load, nodes: 8, seed: 1 })),
     [scheduler, load],
   )
   const isFastest = outcomes.every((other) => other.figures.makespan_s >= figures.makespan_s)
@@ -48,7 +48,7 @@ export function SchedulerComparisonRow({ outcome, outcomes, now_us }: SchedulerC
         </dl>
       </div>
       <div ref={box} className={styles.chart}>
-        {size && scale && <SchedulerGantt outcome={outcome} scale={scale} now_us={now_us} size={size} />}
+        {size && scale && <SchedulerGanttChart outcome={outcome} scale={scale} now_us={now_us} size={size} />}
       </div>
       <div className={styles.result} data-first={isFastest || undefined}>
         <dl>

@@ -1,8 +1,8 @@
 import type { SchedulerMetrics, SchedulerRunResult } from '../../../../experiments/mesos/runScheduler.ts'
 import {
-  JOB_MIXES_BY_GRANULARITY,
-  type SchedulerJobMixName,
+  type SchedulerWorkloadName,
   type TaskGranularity,
+  WORKLOADS_BY_TASK_GRANULARITY,
 } from '../../../../experiments/mesos/schedulerWorkloads.ts'
 
 interface RunLabels {
@@ -22,7 +22,7 @@ const describeAnsweredOffers = ({ decisions }: SchedulerMetrics) => `${decisions
  * "Coarse-grained". Otherwise it is named after its scheduler architecture.
  */
 export const getSchedulerRunLabels = ({ load, scheduler }: SchedulerRunResult): RunLabels =>
-  SCHEDULER_RUN_LABELS[load in JOB_MIXES_BY_GRANULARITY ? (load as TaskGranularity) : scheduler]
+  SCHEDULER_RUN_LABELS[load in WORKLOADS_BY_TASK_GRANULARITY ? (load as TaskGranularity) : scheduler]
 
 /** The display texts of the scheduler architectures and the task granularities. */
 export const SCHEDULER_RUN_LABELS: Readonly<Record<SchedulerRunResult['scheduler'] | TaskGranularity, RunLabels>> = {
@@ -64,7 +64,7 @@ export const SCHEDULER_RUN_LABELS: Readonly<Record<SchedulerRunResult['scheduler
   },
 }
 
-export const SCHEDULER_WORKLOAD_LABELS: Readonly<Record<SchedulerJobMixName, string>> = {
+export const SCHEDULER_WORKLOAD_LABELS: Readonly<Record<SchedulerWorkloadName, string>> = {
   bursts: 'Bursty',
   even: 'Even',
   slow: 'Bursty, MPI decides slowly',

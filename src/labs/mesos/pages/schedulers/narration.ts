@@ -1,8 +1,11 @@
 import { sort } from 'd3-array'
 import { formatCount } from '../../../../engine/text/plural.ts'
 import type { SchedulerRunResult } from '../../../../experiments/mesos/runScheduler.ts'
-import { SCHEDULER_JOB_MIXES, WORKLOAD_FRAMEWORKS } from '../../../../experiments/mesos/schedulerWorkloads.ts'
-import type { ComparedSchedulerRuns } from '../../../../page-models/mesos/schedulers/runs.ts'
+import {
+  SCHEDULER_WORKLOADS_BY_NAME,
+  WORKLOAD_FRAMEWORK_NAMES,
+} from '../../../../experiments/mesos/schedulerWorkloads.ts'
+import type { ComparedSchedulerResults } from '../../../../page-models/mesos/schedulers/runs.ts'
 import { type ClusterStatusAtTime, getClusterStatusAt } from '../../../../page-models/mesos/schedulers/snapshot.ts'
 import { divideAgentsAmongFrameworks } from '../../../../protocols/mesos/schedulers/staticPartition.ts'
 import { getSchedulerRunLabels, SCHEDULER_RUN_LABELS } from './labels.ts'
@@ -10,7 +13,7 @@ import { getSchedulerRunLabels, SCHEDULER_RUN_LABELS } from './labels.ts'
 type Scheduler = SchedulerRunResult['scheduler']
 
 /** Describes the runs at a point in time, in at most two sentences. */
-export function narrateSchedulerRuns(outcomes: ComparedSchedulerRuns, now_us: number): string {
+export function narrateSchedulerRuns(outcomes: ComparedSchedulerResults, now_us: number): string {
   if (outcomes.every(({ figures }) => now_us >= figures.makespan_s * 1e6)) return describeResults(outcomes)
   const at = new Map(outcomes.map((outcome) => [outcome.scheduler, getClusterStatusAt(outcome, now_us)]))
   return (
@@ -21,7 +24,7 @@ export function narrateSchedulerRuns(outcomes: ComparedSchedulerRuns, now_us: nu
   )
 }
 
-function describeResults(outcomes: ComparedSchedulerRuns): string {
+function describeResults(outcomes: ComparedSchedulerResults): string {
   const order = sort(outcomes, ({ figures }) => figures.makespan_s)
   const parts = order.map((item) => `${getSchedulerRunLabels(item).nameInSentence} ${item.figures.makespan_s} s`)
   return `All tasks have finished. Total time: ${parts.join(', ')}.`
@@ -32,20 +35,20 @@ function describeResults(outcomes: ComparedSchedulerRuns): string {
  * idle.
  */
 function describePartitionWaste(
-  outcomes: ComparedSchedulerRuns,
+  outcomes: ComparedSchedulerResults,
   now_us: number,
   at: ReadonlyMap<Scheduler, ClusterStatusAtTime>,
 ): string | undefined {
   const partition = outcomes.find(({ scheduler }) => scheduler === 'static')
   if (partition === undefined) return undefined
   const { machines, tasks } = partition
-  const owners = divideAgentsAmongFrameworks(machines, WORKLOAD_FRAMEWORKS)
+  const owners = divideAgentsAmongFrameworks(machines, WORKLOAD_FRAMEWORK_NAMES)
   const busy = new Set(
     tasks.filter(({ from_us, to_us }) => from_us <= now_us && now_us < to_us).map(({ machine }) => machine),
   )
   const waiting = at.get('static')?.waiting
-  for (const owner of WORKLOAD_FRAMEWORKS) {
-    const other = WORKLOAD_FRAMEWORKS.find((name) => name !== owner) ?? owner
+  for (const owner of WORKLOAD_FRAMEWORK_NAMES) {
+    const other = WORKLOAD_FRAMEWORK_NAMES.find((name) => name !== owner) ?? owner
     const idle = machines.filter((machine) => owners[machine] === owner && !busy.has(machine)).length
     const queued = waiting?.[other] ?? 0
     if (idle === 0 || queued === 0 || waiting?.[owner] !== 0) continue
@@ -67,7 +70,7 @@ function describeLockedMachines(at: ReadonlyMap<Scheduler, ClusterStatusAtTime>)
 }
 
 /** Describes a drawback of tasks with a long duration: other tasks must wait for them, or machines stay idle. */
-function describeCoarseGrainedRun(outcomes: ComparedSchedulerRuns, now_us: number): string | undefined {
+function describeCoarseGrainedRun(outcomes: ComparedSchedulerResults, now_us: number): string | undefined {
   const coarse = outcomes.find(({ load }) => load === 'coarse')
   if (coarse === undefined) return undefined
   const { waits, idle } = getClusterStatusAt(coarse, now_us)
@@ -78,18 +81,18 @@ function describeCoarseGrainedRun(outcomes: ComparedSchedulerRuns, now_us: numbe
     : `In the coarse-grained run, ${formatCount(idle, 'machine is', 'machines are')} idle, because Hadoop’s remaining long tasks cannot be split.`
 }
 
-function describeBusyMachines(outcomes: ComparedSchedulerRuns, now_us: number): string {
+function describeBusyMachines(outcomes: ComparedSchedulerResults, now_us: number): string {
   const parts = outcomes.map(
     (item) => `${getClusterStatusAt(item, now_us).running} (${getSchedulerRunLabels(item).nameInSentence})`,
   )
   return `Busy machines out of ${outcomes[0]?.machines.length ?? 0}: ${parts.join(', ')}.`
 }
 
-const formatUtilization = (outcomes: ComparedSchedulerRuns, wanted: Scheduler) =>
+const formatUtilization = (outcomes: ComparedSchedulerResults, wanted: Scheduler) =>
   `${Math.round((outcomes.find(({ scheduler }) => scheduler === wanted)?.figures.utilization ?? 0) * 100)}%`
 
 /** Explains why the compared runs give different results for this workload. */
-export function explainSchedulerWorkload(outcomes: ComparedSchedulerRuns): string {
+export function explainSchedulerWorkload(outcomes: ComparedSchedulerResults): string {
   const load = outcomes[0]?.load ?? 'bursts'
   const [partition, offers] = [formatUtilization(outcomes, 'static'), formatUtilization(outcomes, 'mesos')]
   switch (load) {
@@ -101,6 +104,6 @@ export function explainSchedulerWorkload(outcomes: ComparedSchedulerRuns): strin
     case 'even':
       return `Utilization is ${offers} with Mesos and ${partition} with static partitioning. Sharing gains nothing here, because both frameworks always have the same load.`
     case 'slow':
-      return `Utilization is ${offers} with Mesos and ${partition} with static partitioning. MPI takes ${SCHEDULER_JOB_MIXES.slow.thinks_s.MPI} s per decision, and the machines offered to it stay locked during that time.`
+      return `Utilization is ${offers} with Mesos and ${partition} with static partitioning. MPI takes ${SCHEDULER_WORKLOADS_BY_NAME.slow.thinks_s.MPI} s per decision, and the machines offered to it stay locked during that time.`
   }
 }

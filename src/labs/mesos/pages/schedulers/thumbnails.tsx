@@ -1,13 +1,13 @@
 import type { ReactNode } from 'react'
 import {
-  type ComparedSchedulerRuns,
+  type ComparedSchedulerResults,
   getSchedulerRunResult,
   SCHEDULER_RUNS_BY_WORKLOAD,
   TASK_GRANULARITY_RUNS,
 } from '../../../../page-models/mesos/schedulers/runs.ts'
 import { schedulersUrlCodec, taskGranularityUrlCodec } from '../../../../page-models/mesos/schedulers/urlState.ts'
 import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
-import { getSchedulerGanttScale, SchedulerGantt } from './SchedulerGantt.tsx'
+import { getSchedulerGanttScale, SchedulerGanttChart } from './SchedulerGanttChart.tsx'
 
 const MARGIN = 14
 
@@ -28,12 +28,12 @@ export function drawGranularityThumbnail(rest: string, size: ElementSize): React
   return drawRows(TASK_GRANULARITY_RUNS.map(getSchedulerRunResult), taskGranularityUrlCodec.read(rest).now_us, size)
 }
 
-function drawRows(outcomes: ComparedSchedulerRuns, now_us: number, { width, height }: ElementSize): ReactNode {
+function drawRows(outcomes: ComparedSchedulerResults, now_us: number, { width, height }: ElementSize): ReactNode {
   const size = { width: width - 2 * MARGIN, height: height / outcomes.length }
   const scale = getSchedulerGanttScale(outcomes, size)
   return outcomes.map((outcome, i) => (
     <g key={`${outcome.scheduler} ${outcome.load}`} transform={`translate(${MARGIN} ${i * size.height})`}>
-      <SchedulerGantt outcome={outcome} scale={scale} now_us={now_us} size={size} />
+      <SchedulerGanttChart outcome={outcome} scale={scale} now_us={now_us} size={size} />
     </g>
   ))
 }

@@ -1,14 +1,14 @@
 import { useEffect, useState } from 'react'
 import {
-  type ComparedSchedulerRuns,
+  type ComparedSchedulerResults,
   getSchedulerRunResult,
   isSchedulerRunCached,
-  type SchedulerRunSpecs,
+  type SchedulerRunsToCompare,
 } from '../../../../page-models/mesos/schedulers/runs.ts'
 import { runCancelable } from '../../../runCancelable.ts'
 
 /** Returns the outcomes of the runs. The previous outcomes stay until the new ones have been computed. */
-export function useSchedulerRunResults(runs: SchedulerRunSpecs): ComparedSchedulerRuns | undefined {
+export function useSchedulerRunResults(runs: SchedulerRunsToCompare): ComparedSchedulerResults | undefined {
   const [outcomes, setOutcomes] = useState(() =>
     runs.every(isSchedulerRunCached) ? runs.map(getSchedulerRunResult) : undefined,
   )

@@ -1,5 +1,5 @@
 import { useMemo, useRef, useState } from 'react'
-import type { ClusterSharingSnapshot, SharedAgentUse } from '../../../../page-models/mesos/sharing/history.ts'
+import type { AgentUsageInOneSecond, ClusterSharingSnapshot } from '../../../../page-models/mesos/sharing/history.ts'
 import { AGENT_USAGE_CATEGORIES } from '../../../../page-models/mesos/sharing/history.ts'
 import { clusterSharingUrlCodec, EARLIEST_REMEDY_TIME_s } from '../../../../page-models/mesos/sharing/urlState.ts'
 import {
@@ -11,17 +11,17 @@ import { PageNarration } from '../../../../ui/narration/Narration.tsx'
 import { useAutoplay } from '../../../../ui/page/useAutoplay.ts'
 import { usePageState } from '../../../../ui/page/usePageState.ts'
 import type { LabPageProps } from '../../../lab.ts'
-import { AgentMap } from '../../components/agent-map/AgentMap.tsx'
-import type { AgentMapCell } from '../../components/agent-map/cells.ts'
+import { AgentUsageGrid } from '../../components/agent-map/AgentUsageGrid.tsx'
+import type { AgentCellUsage } from '../../components/agent-map/cells.ts'
 import { describeAgentCell } from '../../components/agent-map/summary.ts'
 import chartStyles from './ClusterSharingChart.module.css'
 import { ClusterSharingChart } from './ClusterSharingChart.tsx'
 import styles from './ClusterSharingPage.module.css'
 import { ClusterSharingTimeline } from './ClusterSharingTimeline.tsx'
 import { StarvationRemedyPicker } from './StarvationRemedyPicker.tsx'
-import { CLUSTER_SHARING_STYLES, getAgentUsageFill } from './styles.ts'
+import { getAgentUsageFill, SHARED_CLUSTER_FRAMEWORK_STYLES } from './styles.ts'
 import { AGENT_USAGE_LABELS, narrateClusterSharing } from './text.ts'
-import { useClusterSharingHistory, useRemedyForecasts } from './useHistories.ts'
+import { useClusterSharingHistory, useStarvationRemedyForecasts } from './useHistories.ts'
 
 /** The real time for which playback shows each simulated second. */
 const SECOND_ms = 120
@@ -41,7 +41,7 @@ export function ClusterSharingPage(props: LabPageProps) {
   // The user cannot apply a new remedy at a time before the last remedy that was applied.
   const earliest_s = Math.max(EARLIEST_REMEDY_TIME_s, applied.at(-1)?.at_s ?? 0)
   const canTry = !playing && now_s >= earliest_s && now_s < CLUSTER_SHARING_DURATION_s
-  const forecasts = useRemedyForecasts(applied, now_s, tried, canTry && history !== undefined)
+  const forecasts = useStarvationRemedyForecasts(applied, now_s, tried, canTry && history !== undefined)
   const go = (to_s: number) => {
     play(false)
     set({ now_s: to_s })
@@ -130,9 +130,9 @@ function SharingAgentMap({ snapshot, now_s }: { snapshot: ClusterSharingSnapshot
       <p data-chosen={selected}>{cell ? describeAgentCell(cell) : 'Select an agent to see which framework uses it.'}</p>
       <div ref={box} className={styles.map}>
         {size && (
-          <AgentMap
+          <AgentUsageGrid
             cells={cells}
-            identities={CLUSTER_SHARING_STYLES}
+            identities={SHARED_CLUSTER_FRAMEWORK_STYLES}
             size={size}
             selected={selected}
             onChoose={setSelected}
@@ -143,7 +143,7 @@ function SharingAgentMap({ snapshot, now_s }: { snapshot: ClusterSharingSnapshot
   )
 }
 
-function toAgentMapCell({ name, framework, offeredNotebook }: SharedAgentUse): AgentMapCell {
+function toAgentMapCell({ name, framework, offeredNotebook }: AgentUsageInOneSecond): AgentCellUsage {
   return {
     name,
     status: 'member',

@@ -11,12 +11,12 @@ import {
 } from '../../../../page-models/mesos/sharing/workload.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
 import styles from './StarvationRemedyPicker.module.css'
-import { REMEDY_EXPLANATIONS, REMEDY_LABELS } from './text.ts'
-import type { RemedyForecasts } from './useHistories.ts'
+import { STARVATION_REMEDY_EXPLANATIONS, STARVATION_REMEDY_LABELS } from './text.ts'
+import type { ForecastsByStarvationRemedy } from './useHistories.ts'
 
 interface StarvationRemedyPickerProps extends ClusterSharingUrlState {
   history: ClusterSharingHistory
-  forecasts: RemedyForecasts
+  forecasts: ForecastsByStarvationRemedy
   /** The earliest time at which a remedy can be previewed or applied. */
   earliest_s: number
   onChange(change: (old: ClusterSharingUrlState) => Partial<ClusterSharingUrlState>): void
@@ -45,7 +45,7 @@ export function StarvationRemedyPicker(props: StarvationRemedyPickerProps) {
               <li key={done.remedy} data-remedy={done.remedy} data-applied>
                 <span className={styles.applied}>
                   <Check size={18} aria-hidden="true" />
-                  {REMEDY_LABELS[done.remedy]}
+                  {STARVATION_REMEDY_LABELS[done.remedy]}
                 </span>
                 <b>from {done.at_s} s</b>
               </li>
@@ -61,7 +61,7 @@ export function StarvationRemedyPicker(props: StarvationRemedyPickerProps) {
                   checked={tried === remedy}
                   onChange={() => onChange(() => ({ tried: remedy }))}
                 />
-                {remedy === undefined ? (last ? 'No further change' : 'No change') : REMEDY_LABELS[remedy]}
+                {remedy === undefined ? (last ? 'No further change' : 'No change') : STARVATION_REMEDY_LABELS[remedy]}
               </label>
               <span className={styles.bar} aria-hidden="true">
                 <span style={{ width: `${((agents ?? 0) / SHARED_CLUSTER_AGENT_COUNT) * 100}%` }} />
@@ -80,7 +80,7 @@ export function StarvationRemedyPicker(props: StarvationRemedyPickerProps) {
       <p className={styles.why}>
         {now_s < earliest_s
           ? `You can make a change from ${earliest_s} s onward.`
-          : REMEDY_EXPLANATIONS[tried ?? last?.remedy ?? 'nothing']}
+          : STARVATION_REMEDY_EXPLANATIONS[tried ?? last?.remedy ?? 'nothing']}
       </p>
     </section>
   )

@@ -1,16 +1,16 @@
 import { index } from 'd3-array'
 import type { AgentUsageCategory } from '../../../../page-models/mesos/sharing/history.ts'
-import { SPARK_NOTEBOOKS } from '../../../../page-models/mesos/sharing/workload.ts'
+import { SPARK_NOTEBOOK_NAMES } from '../../../../page-models/mesos/sharing/workload.ts'
 import { type FrameworkStylesByName, getFrameworkFill } from '../../model/frameworkStyle.ts'
 
 const STYLE_INDICES = { Hadoop: 0, MPI: 1, Spark: 2 } as const
 
 /** The frameworks' styles. All notebooks share Spark's style. */
-export const CLUSTER_SHARING_STYLES: FrameworkStylesByName = index(
+export const SHARED_CLUSTER_FRAMEWORK_STYLES: FrameworkStylesByName = index(
   [
     { name: 'Hadoop', look: STYLE_INDICES.Hadoop, letters: 'H' },
     { name: 'MPI', look: STYLE_INDICES.MPI, letters: 'M' },
-    ...SPARK_NOTEBOOKS.map((name) => ({ name, look: STYLE_INDICES.Spark, letters: name })),
+    ...SPARK_NOTEBOOK_NAMES.map((name) => ({ name, look: STYLE_INDICES.Spark, letters: name })),
   ],
   ({ name }) => name,
 )

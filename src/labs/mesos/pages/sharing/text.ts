@@ -1,30 +1,30 @@
 import type { AgentUsageCategory, ClusterSharingSnapshot } from '../../../../page-models/mesos/sharing/history.ts'
 import {
-  type AppliedRemedy,
+  type AppliedStarvationRemedy,
   HADOOP_QUOTA_IN_AGENTS,
-  LONG_REFUSAL_DURATION_s,
-  SPARK_NOTEBOOKS,
+  LONG_OFFER_FILTER_DURATION_s,
+  SPARK_NOTEBOOK_NAMES,
   type StarvationRemedy,
 } from '../../../../page-models/mesos/sharing/workload.ts'
 
 export const AGENT_USAGE_LABELS: Readonly<Record<AgentUsageCategory, string>> = {
   MPI: 'MPI',
   Hadoop: 'Hadoop',
-  Spark: `Spark notebooks ${SPARK_NOTEBOOKS[0]} to ${SPARK_NOTEBOOKS.at(-1)}`,
+  Spark: `Spark notebooks ${SPARK_NOTEBOOK_NAMES[0]} to ${SPARK_NOTEBOOK_NAMES.at(-1)}`,
   offered: 'Offered but declined',
 }
 
-export const REMEDY_LABELS: Readonly<Record<StarvationRemedy, string>> = {
-  refuse: `Notebooks block offers for ${LONG_REFUSAL_DURATION_s} s`,
+export const STARVATION_REMEDY_LABELS: Readonly<Record<StarvationRemedy, string>> = {
+  refuse: `Notebooks block offers for ${LONG_OFFER_FILTER_DURATION_s} s`,
   suppress: 'Idle notebooks suppress offers',
   quota: `Hadoop has a quota of ${HADOOP_QUOTA_IN_AGENTS} agents`,
 }
 
 /** Explains why each remedy helps, and why Hadoop starves without one. */
-export const REMEDY_EXPLANATIONS: Readonly<Record<StarvationRemedy | 'nothing', string>> = {
+export const STARVATION_REMEDY_EXPLANATIONS: Readonly<Record<StarvationRemedy | 'nothing', string>> = {
   nothing:
     'Free agents go to the framework with the lowest share, usually an idle notebook. The notebook declines them, but after just 5 s it is offered them again.',
-  refuse: `A notebook that declines an agent is not offered it again for ${LONG_REFUSAL_DURATION_s} s. Once all notebooks have declined, the offers go to Hadoop.`,
+  refuse: `A notebook that declines an agent is not offered it again for ${LONG_OFFER_FILTER_DURATION_s} s. Once all notebooks have declined, the offers go to Hadoop.`,
   suppress: 'An idle Spark notebook receives no offers until it has tasks to run.',
   quota: `Hadoop gets offers first until it has ${HADOOP_QUOTA_IN_AGENTS} agents. The notebooks keep declining the other agents.`,
 }
@@ -35,7 +35,7 @@ const MIN_DECLINED_FOR_STARVATION = 20
 /** Describes the cluster at a point in time, in one or two sentences. */
 export function narrateClusterSharing(
   { counts, waiting }: ClusterSharingSnapshot,
-  applied: readonly AppliedRemedy[],
+  applied: readonly AppliedStarvationRemedy[],
   now_s: number,
 ): string {
   const { Hadoop, MPI, Spark, offered } = counts
@@ -46,7 +46,7 @@ export function narrateClusterSharing(
   const done = applied.findLast(({ at_s }) => at_s <= now_s)
   if (done !== undefined) {
     const when = done.at_s === now_s ? `From ${now_s} s on` : `Since ${done.at_s} s`
-    return `${when}: ${REMEDY_LABELS[done.remedy]}. ${shares}`
+    return `${when}: ${STARVATION_REMEDY_LABELS[done.remedy]}. ${shares}`
   }
   return starves ? `${shares} Another ${offered} agents were offered to Spark notebooks, which declined them.` : shares
 }

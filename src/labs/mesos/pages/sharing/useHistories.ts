@@ -1,12 +1,12 @@
 import { useEffect, useState } from 'react'
 import type { ClusterSharingHistory } from '../../../../page-models/mesos/sharing/history.ts'
 import {
-  getCachedSharingHistory,
+  getCachedClusterSharingHistory,
   loadClusterSharingHistory,
 } from '../../../../page-models/mesos/sharing/historyCache.ts'
 import { formatAppliedRemedies } from '../../../../page-models/mesos/sharing/urlState.ts'
 import {
-  type AppliedRemedy,
+  type AppliedStarvationRemedy,
   STARVATION_REMEDIES,
   type StarvationRemedy,
 } from '../../../../page-models/mesos/sharing/workload.ts'
@@ -16,8 +16,10 @@ import { runCancelable } from '../../../runCancelable.ts'
 const FORECAST_DELAY_ms = 350
 
 /** Returns the run with the applied remedies. The previous run stays until the new one has been computed. */
-export function useClusterSharingHistory(applied: readonly AppliedRemedy[]): ClusterSharingHistory | undefined {
-  const [history, setHistory] = useState(getCachedSharingHistory(applied))
+export function useClusterSharingHistory(
+  applied: readonly AppliedStarvationRemedy[],
+): ClusterSharingHistory | undefined {
+  const [history, setHistory] = useState(getCachedClusterSharingHistory(applied))
   useEffect(() => {
     return runCancelable(async (isCanceled) => {
       const found = await loadClusterSharingHistory(applied, () => !isCanceled())
@@ -27,20 +29,20 @@ export function useClusterSharingHistory(applied: readonly AppliedRemedy[]): Clu
   return history
 }
 
-export type RemedyForecasts = Readonly<Partial<Record<StarvationRemedy, ClusterSharingHistory>>>
+export type ForecastsByStarvationRemedy = Readonly<Partial<Record<StarvationRemedy, ClusterSharingHistory>>>
 
 /**
  * Returns the run that would result from applying each remedy now. The forecasts are computed one at a time, starting
  * with the selected remedy.
  */
-export function useRemedyForecasts(
-  applied: readonly AppliedRemedy[],
+export function useStarvationRemedyForecasts(
+  applied: readonly AppliedStarvationRemedy[],
   now_s: number,
   tried: StarvationRemedy | undefined,
   isWanted: boolean,
-): RemedyForecasts {
+): ForecastsByStarvationRemedy {
   const key = `${now_s} ${formatAppliedRemedies(applied)}`
-  const [forecasts, setForecasts] = useState<{ readonly key: string; readonly found: RemedyForecasts }>()
+  const [forecasts, setForecasts] = useState<{ readonly key: string; readonly found: ForecastsByStarvationRemedy }>()
   useEffect(() => {
     if (!isWanted) return
     return runCancelable(async (isCanceled) => {

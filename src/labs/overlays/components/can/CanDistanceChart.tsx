@@ -1,4 +1,4 @@
-import { COORDINATE_SPACE_WIDTH, formatCanPoint, idToCanPoint } from '../../../../protocols/overlays/can/zones.ts'
+import { COORDINATE_SPACE_WIDTH, formatCanPoint, idToTorusPoint } from '../../../../protocols/overlays/can/zones.ts'
 import {
   DHT_FIGURE_LINE_HEIGHT,
   estimateDhtTextWidth,
@@ -7,7 +7,7 @@ import {
 } from '../../layout/overlayLayout.ts'
 import { formatCanDistance, getCanDistanceToTarget } from '../../model/progressTable.ts'
 import { formatRequestTarget } from '../../model/requestProgress.ts'
-import { DhtFigureText, EarlierNodeCount, pickFirstLabelThatFits } from '../DhtFigureText.tsx'
+import { DhtFigureText, OmittedPathNodesLabel, pickFirstLabelThatFits } from '../DhtFigureText.tsx'
 import styles from '../figure.module.css'
 
 const ROW_HEIGHT = 28
@@ -19,7 +19,7 @@ export function CanDistanceChart({ request, rules, box: { x, y, width, height } 
   const { shown, earlier } = takeLastItemsThatFit(hops, (y + height - top + 16) / ROW_HEIGHT)
   const names = estimateDhtTextWidth(2 ** rules.bits - 1) + 12
   const scale = Math.max(0, width - names - 36) / ((COORDINATE_SPACE_WIDTH / 2) * Math.sqrt(rules.dimensions))
-  const point = idToCanPoint(task.key, rules)
+  const point = idToTorusPoint(task.key, rules)
   return (
     <>
       <DhtFigureText x={x} y={y + 8} tone="ofKey">
@@ -38,7 +38,7 @@ export function CanDistanceChart({ request, rules, box: { x, y, width, height } 
           Distance to key
         </DhtFigureText>
       )}
-      <EarlierNodeCount x={x} y={top} count={earlier} />
+      <OmittedPathNodesLabel x={x} y={top} count={earlier} />
       {shown.map((hop, i) => {
         const remaining = getCanDistanceToTarget(hop, task)
         const line = top + (i + Math.sign(earlier)) * ROW_HEIGHT

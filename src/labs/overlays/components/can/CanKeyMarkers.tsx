@@ -1,21 +1,21 @@
 import { layOutCanKeyLabels } from '../../layout/canKeys.ts'
 import type { CanLayout } from '../../layout/canLayout.ts'
 import { svgDiamondPath } from '../../layout/curves.ts'
-import type { CenterAndSize, OverlayShapesProps } from '../../layout/overlayLayout.ts'
-import { requestTargetsKey } from '../../model/requestProgress.ts'
+import type { CenteredRect, OverlayShapesProps } from '../../layout/overlayLayout.ts'
+import { isRequestForStoredKey } from '../../model/requestProgress.ts'
 import { DhtFigureText } from '../DhtFigureText.tsx'
 import styles from '../figure.module.css'
 import { OverlayTargetMarker } from '../OverlayTargetMarker.tsx'
 
 interface CanKeyMarkersProps extends OverlayShapesProps<CanLayout> {
   stored: boolean
-  covered: readonly CenterAndSize[]
+  covered: readonly CenteredRect[]
 }
 
 /** Draws the request's target point. If `stored` is true, also draws the points of all stored keys. */
 export function CanKeyMarkers({ picture: { request }, plan, stored, covered }: CanKeyMarkersProps) {
   const target = plan.spots.find(({ key }) => key === request?.task.key)
-  const keys = plan.spots.filter((spot) => (request && spot === target ? requestTargetsKey(request) : stored))
+  const keys = plan.spots.filter((spot) => (request && spot === target ? isRequestForStoredKey(request) : stored))
   return (
     <>
       <path className={styles.stored} d={keys.map(({ at }) => svgDiamondPath(at, keys.length > 80 ? 3 : 6)).join('')} />

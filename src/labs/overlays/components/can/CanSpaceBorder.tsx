@@ -1,4 +1,4 @@
-import { CAN_AXES, COORDINATE_SPACE_WIDTH } from '../../../../protocols/overlays/can/zones.ts'
+import { COORDINATE_AXIS_NAMES, COORDINATE_SPACE_WIDTH } from '../../../../protocols/overlays/can/zones.ts'
 import { type PixelRect, rectCenter } from '../../../../scene/graphics/geometry.ts'
 import type { CanLayout } from '../../layout/canLayout.ts'
 import { CAN_BORDER_WIDTH } from '../../layout/canLayout.ts'
@@ -59,7 +59,7 @@ export function CanSpaceBorder({ plan: { square, tiles, slice }, dimensions }: C
       ))}
       {slice.length > 0 && (
         <DhtFigureText x={x + width / 2} y={y - CAN_BORDER_WIDTH - 13} anchor="middle" tone="strong">
-          {`2-D slice of the ${dimensions}-D space at ${slice.map((at, i) => `${CAN_AXES[i + 2]} = ${Number(at.toFixed(1))}`).join(', ')}`}
+          {`2-D slice of the ${dimensions}-D space at ${slice.map((at, i) => `${COORDINATE_AXIS_NAMES[i + 2]} = ${Number(at.toFixed(1))}`).join(', ')}`}
         </DhtFigureText>
       )}
     </>

@@ -1,9 +1,9 @@
-import { getCanNeighborIds } from '../../../../protocols/overlays/can/neighbors.ts'
+import { getZoneNeighborIds } from '../../../../protocols/overlays/can/neighbors.ts'
 import type { CanNodeState } from '../../../../protocols/overlays/can/state.ts'
 import { type CanZone, subtractZone } from '../../../../protocols/overlays/can/zones.ts'
 import type { OverlayMessage } from '../../../../protocols/overlays/messages.ts'
 import { rectContains } from '../../../../scene/graphics/geometry.ts'
-import { type CanLayout, type CanZoneTile, getCanZones, isZoneInDrawnPlane } from '../../layout/canLayout.ts'
+import { type CanLayout, type CanZoneRectangle, getCanZones, isZoneInDrawnPlane } from '../../layout/canLayout.ts'
 import { svgBoxPath } from '../../layout/curves.ts'
 import type { OverlayShapesProps } from '../../layout/overlayLayout.ts'
 import { estimateDhtTextWidth } from '../../layout/overlayLayout.ts'
@@ -11,7 +11,7 @@ import { canZoneToPixelRect } from '../../layout/torus.ts'
 import { DhtFigureText } from '../DhtFigureText.tsx'
 import styles from '../figure.module.css'
 
-const outlines = (tiles: readonly CanZoneTile[]): string => tiles.map(({ box }) => svgBoxPath(box)).join('')
+const outlines = (tiles: readonly CanZoneRectangle[]): string => tiles.map(({ box }) => svgBoxPath(box)).join('')
 
 /**
  * Draws CAN's zones. Highlights the zones of the focused node and its neighbors, zones without a live owner, and zones
@@ -21,7 +21,7 @@ export function CanZones({ picture, plan, neighbours }: OverlayShapesProps<CanLa
   const { square, slice, tiles } = plan
   const { frame, focusedNode, before, after } = picture
   const live = tiles.filter(({ isDead }) => !isDead)
-  const beside = neighbours ? getCanNeighborIds(frame.state(focusedNode) as CanNodeState) : []
+  const beside = neighbours ? getZoneNeighborIds(frame.state(focusedNode) as CanNodeState) : []
   const drawn = (zones: readonly CanZone[]) =>
     zones
       .filter((zone) => isZoneInDrawnPlane(zone, slice))
@@ -50,7 +50,7 @@ const subtractZones = (zones: readonly CanZone[], others: readonly CanZone[]): r
   others.reduce((left, other) => left.flatMap((zone) => subtractZone(zone, other)), zones)
 
 /** A node that owns several zones is drawn in only one of them. This component labels its other zones in a corner. */
-export function CanExtraZoneLabels({ plan: { tiles, marks } }: { plan: CanLayout }) {
+export function CanAdditionalZoneOwnerLabels({ plan: { tiles, marks } }: { plan: CanLayout }) {
   return tiles.map(({ id, zone, box, isDead }) => {
     const mark = marks.get(id)
     if (

@@ -1,8 +1,8 @@
 import { ArrowRight } from 'lucide-react'
 import { memo, useRef } from 'react'
-import { comparedDhtTitle } from '../../../../experiments/overlays/dhtAdapters.ts'
+import { getDhtDisplayName } from '../../../../experiments/overlays/dhtAdapters.ts'
 import { DHT_DESCRIPTIONS } from '../../../../page-models/overlays/compare/dhtDescriptions.ts'
-import type { DhtMeanMetrics } from '../../../../page-models/overlays/compare/dhtNetworks.ts'
+import type { MeanDhtLookupCosts } from '../../../../page-models/overlays/compare/dhtNetworks.ts'
 import type { DhtLookupRun } from '../../../../page-models/overlays/compare/lookupComparison.ts'
 import { getDhtLookupMetrics } from '../../../../page-models/overlays/compare/lookupMetrics.ts'
 import { useElementSize } from '../../../../ui/hooks/useElementSize.ts'
@@ -16,14 +16,14 @@ interface DhtComparisonColumnProps {
   lookup: DhtLookupRun
   step: number
   fail: number
-  means: DhtMeanMetrics | undefined
+  means: MeanDhtLookupCosts | undefined
 }
 
 /** The column of one DHT: its diagram, the remaining distance to the key, and the cost of the lookup. */
 export const DhtComparisonColumn = memo(function Column({ lookup, step, fail, means }: DhtComparisonColumnProps) {
   const frame = useRef<HTMLDivElement>(null)
   const size = useElementSize(frame)
-  const title = comparedDhtTitle(lookup.name)
+  const title = getDhtDisplayName(lookup.name)
   const { keyText, introduction, lessonPath, measure, distance } = DHT_DESCRIPTIONS[lookup.name]
   const [before, after] = [distance(lookup, Math.max(0, step - 1)), distance(lookup, step)]
   return (

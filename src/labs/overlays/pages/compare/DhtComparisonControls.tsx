@@ -1,11 +1,11 @@
 import { type ReactNode, useId, useState } from 'react'
-import { comparedDhtTitle } from '../../../../experiments/overlays/dhtAdapters.ts'
+import { getDhtDisplayName } from '../../../../experiments/overlays/dhtAdapters.ts'
 import { DHT_DESCRIPTIONS } from '../../../../page-models/overlays/compare/dhtDescriptions.ts'
 import { SAMPLE_LOOKUP_COUNT } from '../../../../page-models/overlays/compare/dhtNetworks.ts'
 import type { DhtLookupComparison, DhtLookupRun } from '../../../../page-models/overlays/compare/lookupComparison.ts'
 import {
-  createDhtComparisonWorkload,
   DHT_COMPARISON_NODE_COUNTS,
+  dhtParametersForNodeCount,
   FAILED_NODE_PERCENT_LABELS,
 } from '../../../../page-models/overlays/compare/networkSizes.ts'
 import {
@@ -37,7 +37,7 @@ const DEFINITIONS = {
 
 /** A popup that explains the metrics in the columns and the routing rule of each DHT. */
 function DhtMetricDefinitions({ lookups }: { lookups: readonly DhtLookupRun[] }) {
-  const rules = lookups.map(({ name, workload }) => [comparedDhtTitle(name), DHT_DESCRIPTIONS[name].rule(workload)])
+  const rules = lookups.map(({ name, workload }) => [getDhtDisplayName(name), DHT_DESCRIPTIONS[name].rule(workload)])
   return (
     <Popup trigger={<Button weight="quiet">Definitions</Button>}>
       <dl className={styles.meanings}>
@@ -97,7 +97,7 @@ export function DhtComparisonControls({ state, comparison, onChange, children }:
               location.assign(linkToScenario(createLookupScenario(lookup, comparison.networks.fail)) ?? location.hash)
             }
           >
-            Step through this lookup in {comparedDhtTitle(lookup.name)}
+            Step through this lookup in {getDhtDisplayName(lookup.name)}
           </Button>
         ))}
       </MoreActionsMenu>
@@ -124,9 +124,7 @@ function NameField({ label, text, id, nodes, onText }: NameFieldProps) {
   const expected = draft === undefined ? undefined : validateIdOrName(draft.trim(), nodes)
   // The page itself suggests names such as "node 2" and "key 1", so they need no warning.
   const isClear = isNumeral(text) || /^(?:node|key) \d+$/.test(text)
-  const lookalike = isClear
-    ? undefined
-    : detectNameResemblingId(text, { bits: createDhtComparisonWorkload(nodes).bits })
+  const lookalike = isClear ? undefined : detectNameResemblingId(text, { bits: dhtParametersForNodeCount(nodes).bits })
   const intended = lookalike?.intended?.text
   return (
     <div className={styles.name}>

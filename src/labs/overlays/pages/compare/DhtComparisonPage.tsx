@@ -2,13 +2,13 @@ import { range } from 'd3-array'
 import { ArrowRight } from 'lucide-react'
 import { useEffect, useMemo, useState } from 'react'
 import { createYieldToEventLoop } from '../../../../experiments/experiment.ts'
-import { comparedDhtTitle } from '../../../../experiments/overlays/dhtAdapters.ts'
+import { getDhtDisplayName } from '../../../../experiments/overlays/dhtAdapters.ts'
 import { DHT_DESCRIPTIONS } from '../../../../page-models/overlays/compare/dhtDescriptions.ts'
 import {
   buildDhtNetworks,
-  type DhtMeanMetrics,
   type DhtNetworks,
-  measureDhtMeanMetrics,
+  type MeanDhtLookupCosts,
+  measureMeanDhtLookupCosts,
   SAMPLE_LOOKUP_COUNT,
 } from '../../../../page-models/overlays/compare/dhtNetworks.ts'
 import type { DhtLookupComparison } from '../../../../page-models/overlays/compare/lookupComparison.ts'
@@ -127,7 +127,7 @@ export function DhtComparisonPage(props: LabPageProps) {
 
 interface MeasuredNetworks {
   networks?: DhtNetworks
-  means?: readonly DhtMeanMetrics[]
+  means?: readonly MeanDhtLookupCosts[]
 }
 
 /**
@@ -144,7 +144,7 @@ function useDhtNetworks(nodes: number, fail: number): MeasuredNetworks & { share
       if (cancelled()) return
       setDone({ networks })
       setShare(0)
-      const means = await measureDhtMeanMetrics(networks, createYieldToEventLoop({ progress: () => {}, cancelled }))
+      const means = await measureMeanDhtLookupCosts(networks, createYieldToEventLoop({ progress: () => {}, cancelled }))
       if (!cancelled()) setDone({ networks, means })
     })
   }, [nodes, fail])
@@ -154,12 +154,12 @@ function useDhtNetworks(nodes: number, fail: number): MeasuredNetworks & { share
 interface DhtComparisonTablesProps {
   comparison: DhtLookupComparison
   step: number
-  means: readonly DhtMeanMetrics[] | undefined
+  means: readonly MeanDhtLookupCosts[] | undefined
 }
 
 /** The table view of the five diagrams, up to the given step. */
 function DhtComparisonTables({ comparison: { runs }, step, means }: DhtComparisonTablesProps) {
-  const titles = runs.map(({ name }) => comparedDhtTitle(name))
+  const titles = runs.map(({ name }) => getDhtDisplayName(name))
   const counts = runs.map((lookup, i) => getDhtLookupMetrics(lookup, means?.[i]))
   return (
     <>

@@ -1,7 +1,7 @@
 import { range } from 'd3-array'
 import type { ReactNode } from 'react'
 import { useRef } from 'react'
-import { comparedDhtTitle } from '../../../../experiments/overlays/dhtAdapters.ts'
+import { getDhtDisplayName } from '../../../../experiments/overlays/dhtAdapters.ts'
 import type { DhtLookupComparison } from '../../../../page-models/overlays/compare/lookupComparison.ts'
 import { getLookupHopsAtStep } from '../../../../page-models/overlays/compare/lookupComparison.ts'
 import { estimateTextWidth } from '../../../../scene/graphics/fitText.ts'
@@ -24,7 +24,7 @@ function DhtLookupLanes({ comparison, step }: { comparison: DhtLookupComparison;
     <div className={styles.lanes} ref={frame} aria-hidden="true">
       {comparison.runs.map((lookup) => (
         <div key={lookup.name}>
-          <em>{comparedDhtTitle(lookup.name)}</em>
+          <em>{getDhtDisplayName(lookup.name)}</em>
           <hr style={{ width: positionOf(lookup.end) }} />
           <hr style={{ width: positionOf(Math.min(step, lookup.end)) }} data-when="past" />
           {range(lookup.end + 1).map((at) => {

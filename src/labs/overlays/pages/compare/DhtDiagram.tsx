@@ -9,7 +9,7 @@ import {
   distance,
   ORIGIN_POINT,
   pointOnCurve,
-  rectAround,
+  rectCenteredAt,
 } from '../../../../scene/graphics/geometry.ts'
 import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
 import { layOutCanDiagram } from './layout/canDiagram.ts'
@@ -18,8 +18,8 @@ import type {
   DhtDiagramArrow,
   DhtDiagramLabel,
   DhtDiagramLayoutFunction,
-  DhtDiagramNodeLabel,
   DhtDiagramShape,
+  DhtPillShapedLabel,
 } from './layout/diagramLayout.ts'
 import { layOutKademliaDiagram } from './layout/kademliaDiagram.ts'
 import { layOutPrefixRoutingDiagram } from './layout/prefixDiagram.ts'
@@ -131,7 +131,7 @@ function HopArrow({ arrow: { leg, curves }, step }: { arrow: DhtDiagramArrow; st
   )
 }
 
-function NodePill({ pill, lookup, step }: { pill: DhtDiagramNodeLabel; lookup: DhtLookupRun; step: number }) {
+function NodePill({ pill, lookup, step }: { pill: DhtPillShapedLabel; lookup: DhtLookupRun; step: number }) {
   const { id, at, width, height } = pill
   const hasFailed = lookup.testbed.failed.has(id)
   const isAnswer = step >= lookup.end && id === lookup.owner
@@ -139,7 +139,7 @@ function NodePill({ pill, lookup, step }: { pill: DhtDiagramNodeLabel; lookup: D
   return (
     <g transform={`translate(${at.x} ${at.y})`}>
       <rect
-        {...rectAround(ORIGIN_POINT, width, height)}
+        {...rectCenteredAt(ORIGIN_POINT, width, height)}
         rx={height / 2}
         fill={tone ? `var(--${tone}-tint)` : 'var(--node)'}
         stroke={`var(--${tone ?? 'ink'})`}

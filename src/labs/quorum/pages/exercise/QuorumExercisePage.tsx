@@ -8,7 +8,7 @@ import {
 import { ExercisePage } from '../../../../ui/exercise/ExercisePage.tsx'
 import { type PageStateUpdater, usePageState } from '../../../../ui/page/usePageState.ts'
 import type { LabPageProps } from '../../../lab.ts'
-import { answerQuorumAvailability } from './availabilityAnswer.tsx'
+import { buildQuorumAvailabilityAnswer } from './availabilityAnswer.tsx'
 import {
   parseFailureProbability,
   parseVoteList,
@@ -18,9 +18,9 @@ import {
   quorumExerciseUrlCodec,
   quorumSystemOfExercise,
 } from './exerciseState.ts'
-import { answerLegalQuorumPairs } from './pairsAnswer.tsx'
+import { buildLegalQuorumPairsAnswer } from './pairsAnswer.tsx'
 import { MAX_QUORUM_REQUEST_LINES, parseQuorumRequestList } from './requestList.ts'
-import { answerQuorumRequests } from './requestsAnswer.tsx'
+import { buildQuorumRequestsAnswer } from './requestsAnswer.tsx'
 
 const QUESTIONS = { pairs: 'Legal pairs', availability: 'Availability', requests: 'Requests' } as const
 
@@ -29,10 +29,10 @@ export function QuorumExercisePage(props: LabPageProps) {
   const [state, change] = usePageState(props, quorumExerciseUrlCodec)
   const system = useMemo(() => quorumSystemOfExercise(state), [state])
   const answer = useMemo(() => {
-    if (state.question === 'pairs') return answerLegalQuorumPairs(system, state.rule, change)
+    if (state.question === 'pairs') return buildLegalQuorumPairsAnswer(system, state.rule, change)
     return state.question === 'availability'
-      ? answerQuorumAvailability(system, state.p)
-      : answerQuorumRequests(system, state.requests)
+      ? buildQuorumAvailabilityAnswer(system, state.p)
+      : buildQuorumRequestsAnswer(system, state.requests)
   }, [state, system, change])
   return <ExercisePage topic="Quorums" fields={<Fields state={state} system={system} change={change} />} {...answer} />
 }

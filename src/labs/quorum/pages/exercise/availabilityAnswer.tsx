@@ -1,7 +1,7 @@
 import { formatCount } from '../../../../engine/text/plural.ts'
 import {
   countReplicaSetsByVotes,
-  countToleratedVoterFailures,
+  countToleratedReplicaFailures,
   distributionOfLiveVotes,
   probabilityOfNoQuorum,
 } from '../../../../experiments/quorum/voting.ts'
@@ -10,10 +10,14 @@ import { ColumnHeaderRow, RowWithHeader } from '../../../../ui/page/tableRows.ts
 import type { QuorumExerciseAnswer } from './answer.ts'
 import { runUntilQuorumsAreLost } from './exerciseRuns.ts'
 import type { QuorumExerciseSystem } from './exerciseState.ts'
-import { formatAvailabilityPercent, formatLiveSetsFormula, formatProbabilityAsPercent } from './probabilityText.ts'
+import {
+  formatAvailabilityPercent,
+  formatLiveReplicaProbability,
+  formatProbabilityAsPercent,
+} from './probabilityText.ts'
 
 /** Shows how likely reads and writes are to find a quorum if each replica is down with probability `p`. */
-export function answerQuorumAvailability(system: QuorumExerciseSystem, p: number): QuorumExerciseAnswer {
+export function buildQuorumAvailabilityAnswer(system: QuorumExerciseSystem, p: number): QuorumExerciseAnswer {
   const { voteCounts, votes, totalVotes, w, r } = system
   const noun = votes ? 'vote' : 'replica'
   const readBlocked = probabilityOfNoQuorum(voteCounts, r, p)
@@ -49,7 +53,7 @@ export function answerQuorumAvailability(system: QuorumExerciseSystem, p: number
                     formatCount(need, noun),
                     <b key="available">{formatAvailabilityPercent(blocked)}</b>,
                     formatProbabilityAsPercent(blocked),
-                    formatCount(countToleratedVoterFailures(voteCounts, need), 'failure'),
+                    formatCount(countToleratedReplicaFailures(voteCounts, need), 'failure'),
                   ]}
                 />
               ))}
@@ -71,7 +75,7 @@ export function answerQuorumAvailability(system: QuorumExerciseSystem, p: number
                   key={live}
                   cells={[
                     live,
-                    formatLiveSetsFormula(setCounts[live] ?? [], p),
+                    formatLiveReplicaProbability(setCounts[live] ?? [], p),
                     formatProbabilityAsPercent(probability),
                     ...operations.map(({ name, need }) => (live >= need ? 'available' : <b key={name}>blocked</b>)),
                   ]}

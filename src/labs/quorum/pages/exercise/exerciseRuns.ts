@@ -1,14 +1,14 @@
 import {
-  putReachingOnly,
-  type QuorumListEntry,
+  createPartialPutSteps,
   type QuorumRequestRun,
+  type QuorumScriptStep,
+  replaceQuorumKeyStepHeadlines,
   runQuorumRequests,
-  withQuorumKeyStepClaims,
 } from '../../../../experiments/quorum/requestRun.ts'
 import {
-  countToleratedVoterFailures,
-  findLightestQuorum,
-  type QuorumPairRule,
+  countToleratedReplicaFailures,
+  findQuorumWithFewestVotes,
+  type RequiredQuorumOverlaps,
   worstFailureOrder,
 } from '../../../../experiments/quorum/voting.ts'
 import type { QuorumExerciseSystem } from './exerciseState.ts'
@@ -17,23 +17,23 @@ import type { QuorumExerciseSystem } from './exerciseState.ts'
  * Tries the worst case for the chosen W and R: a write reaches only a write quorum, and a read prefers the other
  * replicas. If the rule also requires W > N/2, a second write then tries to succeed on those other replicas alone.
  */
-export function runWorstCaseOfQuorumPair(system: QuorumExerciseSystem, rule: QuorumPairRule): QuorumRequestRun {
+export function runWorstCaseOfQuorumPair(system: QuorumExerciseSystem, rule: RequiredQuorumOverlaps): QuorumRequestRun {
   const { nodes, voteCounts, w, r } = system
-  const writeQuorum = findLightestQuorum(voteCounts, w).map((i) => nodes[i] as string)
+  const writeQuorum = findQuorumWithFewestVotes(voteCounts, w).map((i) => nodes[i] as string)
   const others = nodes.filter((name) => !writeQuorum.includes(name))
   const candidates = [...others, ...writeQuorum.toReversed()]
   const run = runQuorumRequests(`The worst case for W = ${w} and R = ${r}`, system, [
     { do: 'put', value: 'v1', level: 'ALL' },
-    ...putReachingOnly(writeQuorum, nodes, 'v2'),
+    ...createPartialPutSteps(writeQuorum, nodes, 'v2'),
     { do: 'get', from: system.votes ? candidates : candidates.slice(0, r) },
-    ...(rule === 'both' ? putReachingOnly(others, nodes, 'v3') : []),
+    ...(rule === 'both' ? createPartialPutSteps(others, nodes, 'v3') : []),
   ])
   const secondWrite = run.outcomes[3]
   if (secondWrite === undefined) return run
   const claim = secondWrite.isOk
     ? 'The write of v3 succeeds without any replica that has v2, so *two write quorums need not overlap*.'
     : 'The replicas without v2 cannot form a quorum for the write of v3, so *two write quorums always overlap*.'
-  return withQuorumKeyStepClaims(run, new Map([[secondWrite.at, claim]]))
+  return replaceQuorumKeyStepHeadlines(run, new Map([[secondWrite.at, claim]]))
 }
 
 /**
@@ -43,9 +43,9 @@ export function runWorstCaseOfQuorumPair(system: QuorumExerciseSystem, rule: Quo
 export function runUntilQuorumsAreLost(system: QuorumExerciseSystem): QuorumRequestRun {
   const { nodes, voteCounts, w, r } = system
   const order = worstFailureOrder(voteCounts).map((i) => nodes[i] as string)
-  const writeLimit = countToleratedVoterFailures(voteCounts, w)
-  const readLimit = countToleratedVoterFailures(voteCounts, r)
-  const entries: QuorumListEntry[] = [{ do: 'put', value: 'v1' }]
+  const writeLimit = countToleratedReplicaFailures(voteCounts, w)
+  const readLimit = countToleratedReplicaFailures(voteCounts, r)
+  const entries: QuorumScriptStep[] = [{ do: 'put', value: 'v1' }]
   for (let down = 0; down <= Math.max(writeLimit, readLimit) + 1; down++) {
     if (down > 0) entries.push({ do: 'crash', nodes: order.slice(down - 1, down) })
     if (down === readLimit || down === readLimit + 1) entries.push({ do: 'get' })

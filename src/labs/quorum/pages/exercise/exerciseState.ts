@@ -1,7 +1,7 @@
 import {
-  invalidInput,
+  invalidInputResult,
   type ParsedInput,
-  quoteEntry,
+  quoteUserInput,
   urlFieldFromParser,
   urlListFieldFromParser,
 } from '../../../../engine/text/parsedInput.ts'
@@ -10,7 +10,7 @@ import { parsePastedNumber } from '../../../../engine/text/pastedNumber.ts'
 import type { UrlField } from '../../../../engine/text/urlCodec.ts'
 import { createUrlCodecFromFields, urlChoiceField } from '../../../../engine/text/urlCodec.ts'
 import { numberedReplicaNames, type SingleKeyQuorumSystem } from '../../../../experiments/quorum/requestRun.ts'
-import { type QuorumPairRule, sumOfVotes } from '../../../../experiments/quorum/voting.ts'
+import { type RequiredQuorumOverlaps, sumOfVotes } from '../../../../experiments/quorum/voting.ts'
 import { resolveQuorumLevel } from '../../../../protocols/quorum/votes.ts'
 import { MAX_QUORUM_REQUEST_CHARACTERS } from './requestList.ts'
 
@@ -21,7 +21,7 @@ export interface QuorumExerciseState {
   readonly n: number
   /** The votes of the first replicas. Any further replica has one vote. */
   readonly votes: readonly number[]
-  readonly rule: QuorumPairRule
+  readonly rule: RequiredQuorumOverlaps
   /** W and R are 0 until the user chooses them. The value 0 stands for a majority of the votes. */
   readonly w: number
   readonly r: number
@@ -60,7 +60,7 @@ export function parseVoteList(text: string): ParsedInput<number[]> {
   const total = sumOfVotes(parsed.value)
   return total >= 1 && total <= totalVotes
     ? parsed
-    : invalidInput(`The total must be from 1 to ${totalVotes} votes, not ${total}.`)
+    : invalidInputResult(`The total must be from 1 to ${totalVotes} votes, not ${total}.`)
 }
 
 /** Parses a probability, written as a fraction ("0.02") or as a percentage ("2%"). */
@@ -68,7 +68,7 @@ export function parseFailureProbability(text: string): ParsedInput<number> {
   const parsed = parsePastedNumber(text, [[/^%$/, 0.01]])
   return parsed.ok && parsed.value >= 0 && parsed.value <= 1
     ? parsed
-    : invalidInput(`${quoteEntry(text)} is not a probability, such as 0.02 or 2%.`)
+    : invalidInputResult(`${quoteUserInput(text)} is not a probability, such as 0.02 or 2%.`)
 }
 
 const SIZE_FIELD: UrlField<number> = {

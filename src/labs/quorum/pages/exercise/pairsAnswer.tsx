@@ -3,8 +3,8 @@ import type { CSSProperties } from 'react'
 import { formatCount } from '../../../../engine/text/plural.ts'
 import {
   findViolatedQuorumCondition,
-  listLegalQuorumPairs,
-  type QuorumPairRule,
+  listLegalQuorumSizes,
+  type RequiredQuorumOverlaps,
 } from '../../../../experiments/quorum/voting.ts'
 import { ExerciseSection } from '../../../../ui/exercise/ExercisePage.tsx'
 import { ColumnHeaderRow, RowWithHeader } from '../../../../ui/page/tableRows.tsx'
@@ -19,14 +19,14 @@ import styles from './QuorumExercisePage.module.css'
 const MAX_GRID_SIZE = 16
 
 /** Shows all legal pairs of R and W as a grid and as a table. */
-export function answerLegalQuorumPairs(
+export function buildLegalQuorumPairsAnswer(
   system: QuorumExerciseSystem,
-  rule: QuorumPairRule,
+  rule: RequiredQuorumOverlaps,
   onChoose: QuorumSizesChangeHandler,
 ): QuorumExerciseAnswer {
   const { totalVotes: total, votes, w, r } = system
   const letter = votes ? 'V' : 'N'
-  const rows = listLegalQuorumPairs(total, rule).filter(({ reads }) => reads.length > 0)
+  const rows = listLegalQuorumSizes(total, rule).filter(({ reads }) => reads.length > 0)
   const count = sum(rows, ({ reads }) => reads.length)
   const describePair = (w: number, r: number): string => {
     const violated = findViolatedQuorumCondition(total, w, r, rule)

@@ -5,7 +5,7 @@ import { usePageState } from '../../../../ui/page/usePageState.ts'
 import type { LabPageProps } from '../../../lab.ts'
 import { QuorumCalculatorControls } from './ExploreControls.tsx'
 import {
-  CALCULATOR_REPLICA_LIMITS,
+  QUORUM_CALCULATOR_N_LIMITS,
   type QuorumCalculatorSettings,
   quorumCalculatorUrlCodec,
   withQuorumParameters,
@@ -25,7 +25,7 @@ import {
   quorumPairFromBitmasks,
   quorumPairWithLeastOverlap,
 } from './quorumPair.ts'
-import { StalenessEstimates } from './StalenessEstimates.tsx'
+import { StaleReadChanceEstimates } from './StaleReadChanceEstimates.tsx'
 
 const INVALID_URL_NOTICE = { title: 'This link has invalid settings' }
 
@@ -38,7 +38,7 @@ export function QuorumCalculatorPage(props: LabPageProps) {
   const overlap = w + r - n
   const table = quorumMetricById(settings.figure)
   const sets = useMemo(
-    () => (n <= CALCULATOR_REPLICA_LIMITS.listed ? computeQuorumOverlapMatrix(n, w, r, lost) : undefined),
+    () => (n <= QUORUM_CALCULATOR_N_LIMITS.listed ? computeQuorumOverlapMatrix(n, w, r, lost) : undefined),
     [n, w, r, lost],
   )
   return (
@@ -76,7 +76,7 @@ export function QuorumCalculatorPage(props: LabPageProps) {
                 {table.meaning}
               </p>
             </section>
-            <StalenessEstimates system={settings} sets={sets} />
+            <StaleReadChanceEstimates system={settings} sets={sets} />
           </div>
           <div className={styles.column} data-aside>
             <QuorumPairs key={`${n} ${w} ${r}`} settings={settings} sets={sets} />
@@ -130,7 +130,7 @@ function QuorumPairs({ settings, sets }: QuorumPairsProps) {
         </>
       ) : (
         <p className={styles.note}>
-          The pairs are listed only up to N = {CALCULATOR_REPLICA_LIMITS.listed}. For larger N, use the formula.
+          The pairs are listed only up to N = {QUORUM_CALCULATOR_N_LIMITS.listed}. For larger N, use the formula.
         </p>
       )}
       {link ? (

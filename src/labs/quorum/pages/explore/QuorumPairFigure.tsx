@@ -3,15 +3,15 @@ import { useRef } from 'react'
 import { estimateTextWidth } from '../../../../scene/graphics/fitText.ts'
 import { useElementSize } from '../../../../ui/hooks/useElementSize.ts'
 import { QUORUM_OUTLINE_HALF_WIDTH } from '../../layout/outlinePadding.ts'
-import { contiguousMemberRanges, layOutQuorumOutline, type QuorumOutline } from '../../layout/quorumOutline.ts'
+import { findRangesOfAdjacentMembers, layOutQuorumOutline, type QuorumOutline } from '../../layout/quorumOutline.ts'
 import styles from './QuorumPairFigure.module.css'
 import {
   describeQuorumPair,
-  formatReplicaIndices,
+  formatReplicaNamesByIndex,
+  overlapReplicasThatKeepValue,
   type QuorumPair,
   replicaNameAt,
   replicasInBothQuorums,
-  sharedReplicasWithValue,
 } from './quorumPair.ts'
 
 /** With more replicas than this, the figure draws small dots without names. */
@@ -28,7 +28,7 @@ const NAME_HEIGHT = 24
 export function QuorumPairFigure({ n, pair, label }: { n: number; pair: QuorumPair; label: string }) {
   const box = useRef<HTMLDivElement>(null)
   const width = useElementSize(box)?.width || 640
-  const description = `${label}: write quorum ${formatReplicaIndices(pair.write)}; read quorum ${formatReplicaIndices(pair.read)}. ${describeQuorumPair(pair)}`
+  const description = `${label}: write quorum ${formatReplicaNamesByIndex(pair.write)}; read quorum ${formatReplicaNamesByIndex(pair.read)}. ${describeQuorumPair(pair)}`
   const Replicas = n > MAX_LABELED_REPLICAS ? ManyReplicas : FewReplicas
   return (
     <div ref={box} className={styles.box} style={{ height: HEIGHT_px }}>
@@ -57,10 +57,10 @@ function FewReplicas({ n, pair, width }: ReplicaRowProps) {
     layOutQuorumOutline(kind, row, (i) => pair[kind].includes(i), layout) as QuorumOutline
   const [write, read] = [outlineOf('write'), outlineOf('read')]
   const both = replicasInBothQuorums(pair)
-  const held = sharedReplicasWithValue(pair)
+  const held = overlapReplicasThatKeepValue(pair)
   return (
     <>
-      {contiguousMemberRanges(n, (i) => both.includes(i)).map(([from, to]) => (
+      {findRangesOfAdjacentMembers(n, (i) => both.includes(i)).map(([from, to]) => (
         <rect
           key={from}
           className={styles.overlap}
@@ -140,7 +140,7 @@ function ManyReplicas({ n, pair, width }: ReplicaRowProps) {
   const y = HEIGHT_px / 2
   const x = (i: number) => left + spacing * (i + 0.5)
   const spans = (members: readonly number[]) =>
-    contiguousMemberRanges(n, (i) => members.includes(i)).map(([from, to]) => ({
+    findRangesOfAdjacentMembers(n, (i) => members.includes(i)).map(([from, to]) => ({
       from: x(from) - spacing / 2,
       to: x(to) + spacing / 2,
     }))

@@ -6,7 +6,7 @@ import { useElementSize } from '../../../../ui/hooks/useElementSize.ts'
 import { createGridKeyHandler, type GridCellPosition } from './gridNavigation.ts'
 import styles from './QuorumPairMatrix.module.css'
 import type { QuorumPair } from './quorumPair.ts'
-import { describeQuorumPair, formatReplicaIndices } from './quorumPair.ts'
+import { describeQuorumPair, formatReplicaNamesByIndex } from './quorumPair.ts'
 
 /** The size of a cell, in pixels. */
 const CELL = { most: 30, least: 7 } as const
@@ -58,7 +58,7 @@ export function QuorumPairMatrix({ n, pair, sets, at, onChoose }: QuorumPairMatr
         aria-valuemin={1}
         aria-valuemax={writeSets.length * readSets.length}
         aria-valuenow={at.row * readSets.length + at.column + 1}
-        aria-valuetext={`Write quorum ${formatReplicaIndices(pair.write)}; read quorum ${formatReplicaIndices(pair.read)}. ${describeQuorumPair(pair)}`}
+        aria-valuetext={`Write quorum ${formatReplicaNamesByIndex(pair.write)}; read quorum ${formatReplicaNamesByIndex(pair.read)}. ${describeQuorumPair(pair)}`}
         onKeyDown={createGridKeyHandler(at, writeSets.length, readSets.length, onChoose)}
         onPointerOver={point}
         onPointerDown={point}

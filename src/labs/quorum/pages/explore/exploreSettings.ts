@@ -10,7 +10,7 @@ import { QUORUM_METRICS, type QuorumMetricId, type QuorumSystemParameters } from
  * `most` is the largest N that the page allows. Up to N = `listed`, the page lists every quorum. For larger N, it only
  * uses the formula.
  */
-export const CALCULATOR_REPLICA_LIMITS = { most: 100, listed: 7 } as const
+export const QUORUM_CALCULATOR_N_LIMITS = { most: 100, listed: 7 } as const
 
 /** The state of the Explore page: a quorum system, and the metric shown in the table. */
 export interface QuorumCalculatorSettings extends QuorumSystemParameters {
@@ -46,7 +46,7 @@ function numberField(
 
 /** The fields of the URL query. Their defaults are the lecture's example: N = 3 and W = R = 2. */
 const query = createUrlCodecFromFields<QuorumCalculatorSettings>({
-  n: numberField('N', 3, 1, CALCULATOR_REPLICA_LIMITS.most),
+  n: numberField('N', 3, 1, QUORUM_CALCULATOR_N_LIMITS.most),
   w: ({ n }) => numberField('W', 2, 1, n),
   r: ({ n }) => numberField('R', 2, 1, n),
   lost: ({ w }) => numberField('The number of lost disks', 0, 0, w),

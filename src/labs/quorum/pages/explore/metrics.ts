@@ -1,7 +1,7 @@
 import { meanTimeOfKthReply } from '../../../../experiments/quorum/orderStatistics.ts'
 import { probabilityOfAtLeastKSuccesses } from '../../../../experiments/quorum/probability.ts'
 import type { QuorumSystemSizes } from '../../../../experiments/quorum/wars.ts'
-import { countToleratedFailures, worstQuorumMissProbability } from '../../../../protocols/quorum/combinatorics.ts'
+import { countToleratedFailures, worstCaseStaleReadProbability } from '../../../../protocols/quorum/combinatorics.ts'
 import { formatChartNumber } from '../../../../ui/chart/chartModel.ts'
 
 /** The parameters of the quorum system on the Explore page. */
@@ -36,7 +36,7 @@ export const QUORUM_METRICS = [
     name: 'Chance of a stale read',
     meaning:
       'The chance that a random read quorum has no replica with the latest write, assuming that the write reached exactly W replicas.',
-    of: ({ n, w, r, lost }) => worstQuorumMissProbability(n, w, r, Math.min(lost, w)),
+    of: ({ n, w, r, lost }) => worstCaseStaleReadProbability(n, w, r, Math.min(lost, w)),
     text: formatPreciseProbability,
     short: (value) => (value === 0 ? '✓' : formatPreciseProbability(Number(value.toPrecision(2)))),
   },

@@ -3,7 +3,7 @@ import type { Scenario } from '../../../../engine/scenario/scenario.ts'
 import { SCENARIO_SCHEMA_VERSION } from '../../../../engine/scenario/scenario.ts'
 import { QUORUM_LIMITS } from '../../../../protocols/quorum/config.ts'
 import { formatLinkToNewScenario } from '../../../../store/url/link.ts'
-import { formatReplicaIndices, type QuorumPair, replicaNameAt, replicasInBothQuorums } from './quorumPair.ts'
+import { formatReplicaNamesByIndex, type QuorumPair, replicaNameAt, replicasInBothQuorums } from './quorumPair.ts'
 
 const KEY = 'x'
 
@@ -17,30 +17,30 @@ export function scenarioForQuorumPair(n: number, pair: QuorumPair): Scenario {
   const [w, r] = [write.length, read.length]
   const both = replicasInBothQuorums(pair)
   const overlap =
-    both.length === 0 ? 'The quorums do not overlap.' : `The quorums overlap in ${formatReplicaIndices(both)}.`
+    both.length === 0 ? 'The quorums do not overlap.' : `The quorums overlap in ${formatReplicaNamesByIndex(both)}.`
   const loss =
     lost.length === 0
       ? ''
-      : ` ${formatReplicaIndices(lost)} ${lost.length === 1 ? 'loses its disk' : 'lose their disks'} before the read.`
+      : ` ${formatReplicaNamesByIndex(lost)} ${lost.length === 1 ? 'loses its disk' : 'lose their disks'} before the read.`
   return {
     schema: SCENARIO_SCHEMA_VERSION,
     lab: 'quorum',
     title: `N = ${n}, W = ${w}, R = ${r}`,
-    summary: `The write of v2 reaches ${formatReplicaIndices(write)}, and the read asks ${formatReplicaIndices(read)}.${loss} ${overlap}`,
+    summary: `The write of v2 reaches ${formatReplicaNamesByIndex(write)}, and the read asks ${formatReplicaNamesByIndex(read)}.${loss} ${overlap}`,
     seed: 1,
     network: { latency_ms: 10, loss: 0, duplication: 0 },
     config: { nodes, n, w, r, placement: { [KEY]: nodes } },
     actions: [
       { do: 'put', client: 'writer', key: KEY, value: 'v1', mark: 'Write v1 to all' },
       ...nodes.filter((_, i) => !write.includes(i)).map((node) => ({ do: 'refuse', node, count: 1 })),
-      { do: 'put', client: 'writer', key: KEY, value: 'v2', mark: `Write v2 to ${formatReplicaIndices(write)}` },
+      { do: 'put', client: 'writer', key: KEY, value: 'v2', mark: `Write v2 to ${formatReplicaNamesByIndex(write)}` },
       ...lost.map((i) => ({ do: 'wipe', node: replicaNameAt(i) })),
       {
         do: 'get',
         client: 'reader',
         key: KEY,
         from: read.map(replicaNameAt),
-        mark: `Read from ${formatReplicaIndices(read)}`,
+        mark: `Read from ${formatReplicaNamesByIndex(read)}`,
       },
     ],
     expect: [],

@@ -27,27 +27,27 @@ export function quorumPairFromBitmasks(write: number, read: number, lost: number
 export const replicasInBothQuorums = ({ write, read }: QuorumPair): number[] => write.filter((i) => read.includes(i))
 
 /** Returns the replicas that are in both quorums and still have the value. */
-export const sharedReplicasWithValue = (pair: QuorumPair): number[] =>
+export const overlapReplicasThatKeepValue = (pair: QuorumPair): number[] =>
   replicasInBothQuorums(pair).filter((i) => !pair.lost.includes(i))
 
 export const replicaNameAt = (index: number): string => `N${index + 1}`
 
 /** Formats zero-based indices as a list of replica names, such as "N1 and N3". */
-export const formatReplicaIndices = (indices: readonly number[]) => formatReplicaNames(indices.map(replicaNameAt))
+export const formatReplicaNamesByIndex = (indices: readonly number[]) => formatReplicaNames(indices.map(replicaNameAt))
 
 /** Explains whether a read with this pair of quorums sees the write, and why. */
 export function describeQuorumPair(pair: QuorumPair): string {
   const both = replicasInBothQuorums(pair)
-  const surviving = sharedReplicasWithValue(pair)
+  const surviving = overlapReplicasThatKeepValue(pair)
 
   if (both.length === 0) return 'The quorums do not overlap, so the read is stale.'
   if (surviving.length === 0) {
     const holds = both.length === 1 ? 'that replica has lost its disk' : 'those replicas have lost their disks'
-    return `The quorums overlap in ${formatReplicaIndices(both)}, but ${holds}, so the read is stale.`
+    return `The quorums overlap in ${formatReplicaNamesByIndex(both)}, but ${holds}, so the read is stale.`
   }
   if (surviving.length === both.length)
-    return `The quorums overlap in ${formatReplicaIndices(both)}, so the read sees the write.`
-  return `The quorums overlap in ${formatReplicaIndices(both)}. The value survives on ${formatReplicaIndices(surviving)}, so the read sees the write.`
+    return `The quorums overlap in ${formatReplicaNamesByIndex(both)}, so the read sees the write.`
+  return `The quorums overlap in ${formatReplicaNamesByIndex(both)}. The value survives on ${formatReplicaNamesByIndex(surviving)}, so the read sees the write.`
 }
 
 /** Describes the guarantee that holds for all quorum pairs of a system. */

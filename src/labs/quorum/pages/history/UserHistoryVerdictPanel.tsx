@@ -3,8 +3,8 @@ import { formatCountWithSeparators } from '../../../../engine/text/plural.ts'
 import { truncateLabel } from '../../../../scene/graphics/fitText.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
 import { OperationHistoryFigure, useHistoryFigureWidths } from '../../history/HistoryFigure.tsx'
-import { layOutKeyHistory, selectVisibleOperations } from '../../history/historyShapes.ts'
-import { maxIntervalsInWidth } from '../../history/intervalLayout.ts'
+import { layOutOperationHistory, selectVisibleOperations } from '../../history/historyShapes.ts'
+import { countOperationBarsThatFit } from '../../history/intervalLayout.ts'
 import { violatingOperationIds } from '../../history/keyVerdict.ts'
 import { LinearizabilityHeading } from '../../history/LinearizabilityHeading.tsx'
 import type { LinearizabilityCheckResult } from './checkUserHistory.ts'
@@ -111,9 +111,9 @@ function KeyHistoryView({ history }: { history: CheckedKeyHistory }) {
       operations,
       verdict,
       operations[at]?.call ?? 0,
-      maxIntervalsInWidth(available),
+      countOperationBarsThatFit(available),
     )
-    const layout = layOutKeyHistory(drawn, available, widthOf)
+    const layout = layOutOperationHistory(drawn, available, widthOf)
     return buildUserHistoryShapes(drawn, layout, verdict)
   }, [operations, verdict, at, available, widthOf])
   const listed = violatingOperationIds(verdict)

@@ -8,9 +8,9 @@ import {
 import type { HighPrecisionNumber } from '../../../../engine/text/longNumber.ts'
 import { truncateLabel } from '../../../../scene/graphics/fitText.ts'
 import type { OperationOnKey } from '../../history/historyOperations.ts'
-import { buildKeyHistoryShapes, type KeyHistoryShapes } from '../../history/historyShapes.ts'
+import { buildOperationHistoryShapes, type OperationHistoryShapes } from '../../history/historyShapes.ts'
 import { explainHistoryViolation } from '../../history/historyText.ts'
-import type { IntervalLayout } from '../../history/intervalLayout.ts'
+import type { OperationIntervalLayout } from '../../history/intervalLayout.ts'
 import type { KeyLinearizabilityVerdict } from '../../history/keyVerdict.ts'
 
 /** An operation of a user's history, in the form that the figure draws. */
@@ -147,10 +147,10 @@ const formatHistoryTime = (time: number | HighPrecisionNumber) => (typeof time =
  */
 export function buildUserHistoryShapes(
   drawn: readonly UserHistoryOperation[],
-  layout: IntervalLayout,
+  layout: OperationIntervalLayout,
   verdict: KeyLinearizabilityVerdict,
-): KeyHistoryShapes {
-  const shapes = buildKeyHistoryShapes(drawn, layout, verdict, END, (one) =>
+): OperationHistoryShapes {
+  const shapes = buildOperationHistoryShapes(drawn, layout, verdict, END, (one) =>
     describeUserOperation(one as UserHistoryOperation),
   )
   return {

@@ -2,7 +2,7 @@ import type { QuorumSystemSizes } from '../../../../experiments/quorum/wars.ts'
 import { InteractiveChart } from '../../../../ui/chart/InteractiveChart.tsx'
 import type { QuorumScenario } from '../../typedRun.ts'
 import { buildReadFreshnessChart, buildReadLatencyChart } from './charts.ts'
-import { quorumMessageLatenciesOf, stalenessExperimentLink } from './delays.ts'
+import { createStalenessExperimentLink, quorumMessageLatenciesOf } from './delays.ts'
 import styles from './LatencyAndFreshnessCharts.module.css'
 import { useLatencyAndFreshnessCurves } from './useLatencyAndFreshnessCurves.ts'
 
@@ -13,7 +13,7 @@ export function LatencyAndFreshnessCharts({ config, network }: QuorumScenario) {
   const { n, w, r } = config
   const legs = quorumMessageLatenciesOf(config, network)
   const result = useLatencyAndFreshnessCurves({ n, w, r, legs })
-  const { href, exact } = stalenessExperimentLink(config, legs)
+  const { href, exact } = createStalenessExperimentLink(config, legs)
   return (
     <section className={styles.plots} aria-label="Read latency and freshness over time">
       <div className={styles.pair} data-plots={result === undefined ? 'empty' : sizesOf(result.asked)}>

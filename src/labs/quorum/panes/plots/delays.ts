@@ -43,7 +43,7 @@ const RATES = { least: 0.001, most: 1000 } as const
  * Returns a link to the experiment that measures the same curves with more trials. `exact` is whether the experiment
  * uses the scenario's exact delays. Otherwise it uses exponential delays with the closest allowed means.
  */
-export function stalenessExperimentLink({ n, w, r }: QuorumSystemSizes, legs: QuorumMessageLatencies) {
+export function createStalenessExperimentLink({ n, w, r }: QuorumSystemSizes, legs: QuorumMessageLatencies) {
   const names = ['W', 'A', 'R', 'S'] as const
   const fit = LATENCY_PRESETS.find(
     (name) => name !== 'exponential' && name !== 'WAN' && matchesPublishedFit(name, legs),

@@ -1,22 +1,25 @@
 import { findRaftLeader, type NamedRaftServer, raftServersOf } from '../../../../protocols/raft/cluster.ts'
 import { lastLogTerm, logTermAt } from '../../../../protocols/raft/log.ts'
 import type { RaftMessage, RaftServerState } from '../../../../protocols/raft/state.ts'
-import { type Figure8Run, type Figure8RunsByEnding, getFigure8Frame } from './runs.ts'
-import type { Figure8Part } from './urlState.ts'
+import { getFrameOfRaftFigure8Panel, type RaftFigure8Run, type RaftFigure8RunsByEnding } from './runs.ts'
+import type { RaftFigure8PanelLetter } from './urlState.ts'
 
 /** The log entry that Figure 8 follows, which is either overwritten or committed in the end. */
 export const FIGURE8_TRACKED_LOG_ENTRY = { index: 2, term: 2 } as const
 
 const PREVIOUS_PART = { a: 'a', b: 'a', c: 'b', d: 'c', e: 'c' } as const
 
-export type Figure8ServerRow = Figure8PanelModel['rows'][number]
+export type RaftFigure8ServerRow = RaftFigure8PanelModel['rows'][number]
 
-export type Figure8PanelModel = ReturnType<typeof buildFigure8Panel>
+export type RaftFigure8PanelModel = ReturnType<typeof buildRaftFigure8Panel>
 
 export const getTermsOfLogEntries = ({ log }: Pick<RaftServerState, 'log'>): number[] => log.map(({ term }) => term)
 
-export function buildFigure8Panel(runs: Figure8RunsByEnding, part: Figure8Part) {
-  const [frame, before] = [getFigure8Frame(runs, part), getFigure8Frame(runs, PREVIOUS_PART[part])]
+export function buildRaftFigure8Panel(runs: RaftFigure8RunsByEnding, part: RaftFigure8PanelLetter) {
+  const [frame, before] = [
+    getFrameOfRaftFigure8Panel(runs, part),
+    getFrameOfRaftFigure8Panel(runs, PREVIOUS_PART[part]),
+  ]
   const servers = raftServersOf(frame)
   const [leader, { currentTerm }] = findRaftLeader(frame) as NamedRaftServer
   const { index, term } = FIGURE8_TRACKED_LOG_ENTRY
@@ -49,7 +52,7 @@ export function buildFigure8Panel(runs: Figure8RunsByEnding, part: Figure8Part) 
   }
 }
 
-export function findLastElection({ recording }: Figure8Run) {
+export function findLastElection({ recording }: RaftFigure8Run) {
   const voteRequest = recording.messages.findLast(({ message }) => (message as RaftMessage).kind === 'requestVote')
   if (voteRequest === undefined) throw new Error('The run has no election')
   const frame = recording.frame(voteRequest.sentStep)

@@ -6,15 +6,19 @@ import { narratedRaftProtocol } from '../../../../narration/raft/protocol.ts'
 import type { RaftNodeState } from '../../../../protocols/raft/state.ts'
 import { formatLink } from '../../../../store/url/link.ts'
 import type { RaftScenario } from '../../typedRun.ts'
-import { type CurrentTermRuleSetting, FIGURE8_PARTS, type Figure8Part } from './urlState.ts'
+import {
+  type CurrentTermCommitRuleSetting,
+  RAFT_FIGURE8_PANEL_LETTERS,
+  type RaftFigure8PanelLetter,
+} from './urlState.ts'
 
 export const CURRENT_TERM_RULE_LINE_ID = 'commit.ownTerm'
-export const FIGURE8_ENDINGS = ['d', 'e'] as const
-export type Figure8Ending = (typeof FIGURE8_ENDINGS)[number]
+export const RAFT_FIGURE8_ENDINGS = ['d', 'e'] as const
+export type RaftFigure8Ending = (typeof RAFT_FIGURE8_ENDINGS)[number]
 
-export const FIGURE8_SCENARIOS = ['raft-figure-8', 'raft-figure-8-lost', 'raft-figure-8-kept'] as const
+export const RAFT_FIGURE8_SCENARIO_NAMES = ['raft-figure-8', 'raft-figure-8-lost', 'raft-figure-8-kept'] as const
 
-export interface Figure8Run {
+export interface RaftFigure8Run {
   readonly scenario: RaftScenario
   readonly recording: Recording<RaftNodeState>
   /**
@@ -25,30 +29,30 @@ export interface Figure8Run {
 }
 
 /** The runs for the two endings of the figure. They are identical up to panel (c). */
-export type Figure8RunsByEnding = Readonly<Record<Figure8Ending, Figure8Run>>
-export type Figure8RunsByRuleSetting = Readonly<Record<CurrentTermRuleSetting, Figure8RunsByEnding>>
+export type RaftFigure8RunsByEnding = Readonly<Record<RaftFigure8Ending, RaftFigure8Run>>
+export type RaftFigure8RunsByCommitRule = Readonly<Record<CurrentTermCommitRuleSetting, RaftFigure8RunsByEnding>>
 
 /**
  * Records the four runs of Figure 8.
  *
- * @param scenarios The scenarios named in `FIGURE8_SCENARIOS`, in that order.
+ * @param scenarios The scenarios named in `RAFT_FIGURE8_SCENARIO_NAMES`, in that order.
  */
-export function recordFigure8Runs(scenarios: readonly RaftScenario[]): Figure8RunsByRuleSetting {
-  const [d, lost, e] = scenarios.map((scenario, i) => recordRun(scenario, FIGURE8_SCENARIOS[i])) as [
-    Figure8Run,
-    Figure8Run,
-    Figure8Run,
+export function recordRaftFigure8Runs(scenarios: readonly RaftScenario[]): RaftFigure8RunsByCommitRule {
+  const [d, lost, e] = scenarios.map((scenario, i) => recordRun(scenario, RAFT_FIGURE8_SCENARIO_NAMES[i])) as [
+    RaftFigure8Run,
+    RaftFigure8Run,
+    RaftFigure8Run,
   ]
   return {
     in: { d, e },
     out: {
       d: lost,
-      e: recordRun({ ...e.scenario, basedOn: FIGURE8_SCENARIOS[2], without: [CURRENT_TERM_RULE_LINE_ID] }),
+      e: recordRun({ ...e.scenario, basedOn: RAFT_FIGURE8_SCENARIO_NAMES[2], without: [CURRENT_TERM_RULE_LINE_ID] }),
     },
   }
 }
 
-function recordRun(scenario: RaftScenario, builtIn?: string): Figure8Run {
+function recordRun(scenario: RaftScenario, builtIn?: string): RaftFigure8Run {
   const recorder = new Recorder(narratedRaftProtocol, scenario)
   recorder.advance(Number.POSITIVE_INFINITY)
   const { recording } = recorder
@@ -68,16 +72,19 @@ function recordRun(scenario: RaftScenario, builtIn?: string): Figure8Run {
  * Returns the step that panel `part` of the figure shows: the last step before the next panel begins or a server
  * crashes.
  */
-function findFigure8PartEnd({ steps }: Recording<RaftNodeState>, part: Figure8Part): number {
+function findFigure8PartEnd({ steps }: Recording<RaftNodeState>, part: RaftFigure8PanelLetter): number {
   const first = steps.findIndex(({ milestone }) => milestone?.id === `(${part})`)
   const next = steps.findIndex(
     ({ milestone, kind }, i) =>
-      i > first && (kind === 'crash' || FIGURE8_PARTS.some((part) => milestone?.id === `(${part})`)),
+      i > first && (kind === 'crash' || RAFT_FIGURE8_PANEL_LETTERS.some((part) => milestone?.id === `(${part})`)),
   )
   return next < 0 ? steps.length : next
 }
 
-export function getFigure8Frame(runs: Figure8RunsByEnding, part: Figure8Part): Frame<RaftNodeState> {
+export function getFrameOfRaftFigure8Panel(
+  runs: RaftFigure8RunsByEnding,
+  part: RaftFigure8PanelLetter,
+): Frame<RaftNodeState> {
   const { recording } = runs[part === 'e' ? 'e' : 'd']
   return recording.frame(findFigure8PartEnd(recording, part))
 }
@@ -88,7 +95,7 @@ export function getFigure8Frame(runs: Figure8RunsByEnding, part: Figure8Part): F
  */
 export const findStepOfLastCommitCheck = (
   recording: Recording<RaftNodeState>,
-  part: Figure8Part,
+  part: RaftFigure8PanelLetter,
 ): Step<RaftNodeState> | undefined =>
   recording.steps
     .slice(0, findFigure8PartEnd(recording, part))

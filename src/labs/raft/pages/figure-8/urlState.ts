@@ -1,19 +1,19 @@
 import { typedKeys } from '../../../../engine/text/collections.ts'
 import { createUrlCodecFromFields, urlChoiceField } from '../../../../engine/text/urlCodec.ts'
 
-export const FIGURE8_PARTS = ['a', 'b', 'c', 'd', 'e'] as const
-export type Figure8Part = (typeof FIGURE8_PARTS)[number]
+export const RAFT_FIGURE8_PANEL_LETTERS = ['a', 'b', 'c', 'd', 'e'] as const
+export type RaftFigure8PanelLetter = (typeof RAFT_FIGURE8_PANEL_LETTERS)[number]
 
-export const CURRENT_TERM_RULE_LABELS = { in: 'Enabled', out: 'Disabled' } as const
-export type CurrentTermRuleSetting = keyof typeof CURRENT_TERM_RULE_LABELS
+export const COMMIT_RULE_ON_OFF_LABELS = { in: 'Enabled', out: 'Disabled' } as const
+export type CurrentTermCommitRuleSetting = keyof typeof COMMIT_RULE_ON_OFF_LABELS
 
-export interface Figure8UrlState {
-  readonly part: Figure8Part
-  readonly line: CurrentTermRuleSetting
+export interface RaftFigure8UrlState {
+  readonly part: RaftFigure8PanelLetter
+  readonly line: CurrentTermCommitRuleSetting
 }
 
 /** Parses and formats the page's state in the URL, such as `part=d&line=out`. */
-export const figure8UrlCodec = createUrlCodecFromFields<Figure8UrlState>({
-  part: urlChoiceField(FIGURE8_PARTS, 'a'),
-  line: urlChoiceField(typedKeys(CURRENT_TERM_RULE_LABELS), 'in'),
+export const raftFigure8UrlCodec = createUrlCodecFromFields<RaftFigure8UrlState>({
+  part: urlChoiceField(RAFT_FIGURE8_PANEL_LETTERS, 'a'),
+  line: urlChoiceField(typedKeys(COMMIT_RULE_ON_OFF_LABELS), 'in'),
 })

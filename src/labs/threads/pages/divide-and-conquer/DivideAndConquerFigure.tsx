@@ -1,15 +1,15 @@
 import { useId } from 'react'
 import {
-  type DividedLetterCount,
   isSameLetter,
-  LETTER_COUNT_LINES,
+  type PartialAndTotalLetterCounts,
+  SAMPLE_TEXT_FOR_LETTER_COUNT,
 } from '../../../../page-models/threads/divide-and-conquer/letterCount.ts'
 import type { DivideAndConquerSettings } from '../../../../page-models/threads/divide-and-conquer/urlState.ts'
 import styles from './DivideAndConquerFigure.module.css'
 
 interface DivideAndConquerFigureProps {
   settings: DivideAndConquerSettings
-  result: DividedLetterCount
+  result: PartialAndTotalLetterCounts
 }
 
 /** Draws the flow from top to bottom: the work, its parts, the workers, their partial results, and the result. */
@@ -26,7 +26,7 @@ export function DivideAndConquerFigure({
   return (
     <div className={styles.flow} data-flows>
       <p className={styles.box}>
-        <b>work</b> <span>{LETTER_COUNT_LINES.join(' ')}</span>
+        <b>work</b> <span>{SAMPLE_TEXT_FOR_LETTER_COUNT.join(' ')}</span>
       </p>
       <FlowArrows from={nearCenter} to={columns} label="partition" />
       <div className={styles.row}>

@@ -1,7 +1,7 @@
 import {
   countLetterInParts,
-  type DividedLetterCount,
-  LETTER_COUNT_LINES,
+  type PartialAndTotalLetterCounts,
+  SAMPLE_TEXT_FOR_LETTER_COUNT,
 } from '../../../../page-models/threads/divide-and-conquer/letterCount.ts'
 import {
   COUNTABLE_LETTERS,
@@ -20,7 +20,10 @@ import { DivideAndConquerFigure } from './DivideAndConquerFigure.tsx'
 const WORKER_OPTIONS = Object.fromEntries(DIVIDE_AND_CONQUER_WORKER_COUNTS.map((count) => [count, `${count} workers`]))
 const LETTER_OPTIONS = Object.fromEntries(COUNTABLE_LETTERS.map((letter) => [letter, `Count “${letter}”`]))
 
-function describePhase({ phase, workers, letter }: DivideAndConquerSettings, { total }: DividedLetterCount): string {
+function describePhase(
+  { phase, workers, letter }: DivideAndConquerSettings,
+  { total }: PartialAndTotalLetterCounts,
+): string {
   return {
     partition: `To count the letter “${letter}” in a text, first *partition* the text into ${workers} parts, one for each worker.`,
     compute: `Each worker counts the letter “${letter}” in its own part. The workers share no data, so they can run *in parallel*.`,
@@ -32,7 +35,7 @@ function describePhase({ phase, workers, letter }: DivideAndConquerSettings, { t
 export function DivideAndConquerPage(props: LabPageProps) {
   const [settings, set] = usePageState(props, divideAndConquerUrlCodec)
   const { phase, workers, letter } = settings
-  const result = countLetterInParts(LETTER_COUNT_LINES, letter, workers)
+  const result = countLetterInParts(SAMPLE_TEXT_FOR_LETTER_COUNT, letter, workers)
   return (
     <CalculatorPage
       title="Divide and conquer"

@@ -1,7 +1,7 @@
 import { range } from 'd3-array'
 import type { ReactNode } from 'react'
 import { divideAndConquerUrlCodec } from '../../../../page-models/threads/divide-and-conquer/urlState.ts'
-import { rectAround } from '../../../../scene/graphics/geometry.ts'
+import { rectCenteredAt } from '../../../../scene/graphics/geometry.ts'
 import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
 
 /** Draws the work at the top, one box for each worker below it, and the result at the bottom. */
@@ -10,7 +10,7 @@ export function drawDivideAndConquerThumbnail(urlState: string, { width, height 
   const columns = range(workers).map((i) => (width * (i + 0.5)) / workers)
   const [center, top, middle, bottom] = [width / 2, height * 0.15, height / 2, height * 0.85]
   const box = (x: number, y: number, boxWidth: number, fill: string) => (
-    <rect key={x} {...rectAround({ x, y }, boxWidth, height * 0.16)} rx={6} fill={fill} />
+    <rect key={x} {...rectCenteredAt({ x, y }, boxWidth, height * 0.16)} rx={6} fill={fill} />
   )
   return (
     <g stroke="var(--ink)" strokeWidth={2}>

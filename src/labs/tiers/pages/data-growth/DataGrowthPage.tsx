@@ -1,14 +1,14 @@
 import { useMemo } from 'react'
-import { DATA_GROWTH_CHARTS, dataGrowthUrlCodec } from '../../../../page-models/tiers/data-growth/urlState.ts'
+import { DATA_GROWTH_CHART_TITLES, dataGrowthUrlCodec } from '../../../../page-models/tiers/data-growth/urlState.ts'
 import { ChartTable } from '../../../../ui/chart/ChartTable.tsx'
 import { InteractiveChart } from '../../../../ui/chart/InteractiveChart.tsx'
 import { SegmentedControl } from '../../../../ui/controls/SegmentedControl.tsx'
 import { CalculatorPage, CalculatorSection } from '../../../../ui/page/CalculatorPage.tsx'
 import { usePageState } from '../../../../ui/page/usePageState.ts'
 import type { LabPageProps } from '../../../lab.ts'
-import { dataGrowthChart } from './chart.ts'
+import { buildDataGrowthChart } from './chart.ts'
 import { DataGrowthSidebar } from './DataGrowthSidebar.tsx'
-import { dataGrowthHeadline } from './headline.ts'
+import { formatDataGrowthHeadline } from './headline.ts'
 
 /**
  * The page about data growth. It shows the year from which one machine can no longer store the data, or read it within
@@ -16,11 +16,11 @@ import { dataGrowthHeadline } from './headline.ts'
  */
 export function DataGrowthPage(props: LabPageProps) {
   const [settings, set] = usePageState(props, dataGrowthUrlCodec)
-  const chart = useMemo(() => dataGrowthChart(settings), [settings])
+  const chart = useMemo(() => buildDataGrowthChart(settings), [settings])
   return (
     <CalculatorPage
       title="Data growth"
-      sentence={dataGrowthHeadline(settings)}
+      sentence={formatDataGrowthHeadline(settings)}
       figure={({ height }) => (
         <InteractiveChart
           chart={chart}
@@ -32,7 +32,7 @@ export function DataGrowthPage(props: LabPageProps) {
       tools={
         <SegmentedControl
           label="Chart"
-          options={DATA_GROWTH_CHARTS}
+          options={DATA_GROWTH_CHART_TITLES}
           value={settings.show}
           onChange={(show) => set({ show })}
         />

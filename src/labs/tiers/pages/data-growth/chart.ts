@@ -7,7 +7,10 @@ import {
   projectDataGrowth,
   SECONDS_PER_DAY,
 } from '../../../../page-models/tiers/data-growth/growth.ts'
-import { growthRatesOfChart, SLIDE_CHART_LAST_YEAR } from '../../../../page-models/tiers/data-growth/growthRates.ts'
+import {
+  DATA_SOURCES_CHART_LAST_YEAR,
+  growthRatesOfChart,
+} from '../../../../page-models/tiers/data-growth/growthRates.ts'
 import type { DataGrowthSettings } from '../../../../page-models/tiers/data-growth/urlState.ts'
 import type { ChartAxis, ChartCurve, ChartModel, CurveColor } from '../../../../ui/chart/chartModel.ts'
 import { createVerticalLine } from '../../../../ui/chart/chartModel.ts'
@@ -40,10 +43,10 @@ const SOURCE_CURVE_COLORS: readonly CurveColor[] = ['cat-2', 'cat-3', 'now', 'ca
 
 /** Returns the chart of slide 37: the growth of several sources of data and of Moore's law, on a linear axis. */
 function dataSourcesChart(settings: DataGrowthSettings): ChartModel {
-  const years = GROWTH_YEARS.filter((year) => year <= SLIDE_CHART_LAST_YEAR)
+  const years = GROWTH_YEARS.filter((year) => year <= DATA_SOURCES_CHART_LAST_YEAR)
   return {
     title: 'Data sources',
-    x: { ...YEAR_AXIS, to: SLIDE_CHART_LAST_YEAR },
+    x: { ...YEAR_AXIS, to: DATA_SOURCES_CHART_LAST_YEAR },
     y: { label: `Growth factor since ${GROWTH_FIRST_YEAR}`, scale: 'linear', from: 0 },
     curves: growthRatesOfChart(settings).map(({ name, percent }, i) =>
       line(name, SOURCE_CURVE_COLORS[i] ?? 'plain', i, (year) => growthFactorUpToYear(percent, year), years),
@@ -52,7 +55,7 @@ function dataSourcesChart(settings: DataGrowthSettings): ChartModel {
 }
 
 /** Returns the selected chart. A chart that covers all years has a vertical line at the selected year. */
-export function dataGrowthChart(settings: DataGrowthSettings): ChartModel {
+export function buildDataGrowthChart(settings: DataGrowthSettings): ChartModel {
   if (settings.show === 'science') return dataSourcesChart(settings)
   const { title, y, curves } = selectedCurves(settings)
   const { year } = settings

@@ -6,7 +6,7 @@ import {
   MOORES_LAW_percent,
   projectDataGrowth,
 } from '../../../../page-models/tiers/data-growth/growth.ts'
-import { SLIDE_CHART_LAST_YEAR } from '../../../../page-models/tiers/data-growth/growthRates.ts'
+import { DATA_SOURCES_CHART_LAST_YEAR } from '../../../../page-models/tiers/data-growth/growthRates.ts'
 import type { DataGrowthSettings } from '../../../../page-models/tiers/data-growth/urlState.ts'
 import {
   formatByteSize,
@@ -15,10 +15,10 @@ import {
 } from '../../../../ui/page/formatQuantities.ts'
 
 /** Returns the headline for the selected chart and year. */
-export function dataGrowthHeadline(settings: DataGrowthSettings): string {
+export function formatDataGrowthHeadline(settings: DataGrowthSettings): string {
   const { show, year } = settings
   const { data_bytes, disk_bytes, alone_s } = projectDataGrowth(settings, year)
-  const lastYear = show === 'science' ? SLIDE_CHART_LAST_YEAR : year
+  const lastYear = show === 'science' ? DATA_SOURCES_CHART_LAST_YEAR : year
   const factor = (percent: number) => formatTwoSignificantDigits(growthFactorUpToYear(percent, lastYear))
   if (show === 'science')
     return `From ${GROWTH_FIRST_YEAR} to ${lastYear}, the amount of all data grows *${factor(settings.data_percent)}×*, and transistor counts (Moore’s law) grow ${factor(MOORES_LAW_percent)}×.`

@@ -14,7 +14,7 @@ import {
   hasMultipleInstances,
   SERVICE_LAYER_LABELS,
 } from '../../../../page-models/tiers/own-or-rent/serviceModels.ts'
-import { OWN_OR_RENT_CHARTS, ownOrRentUrlCodec } from '../../../../page-models/tiers/own-or-rent/urlState.ts'
+import { OWN_OR_RENT_CHART_TITLES, ownOrRentUrlCodec } from '../../../../page-models/tiers/own-or-rent/urlState.ts'
 import { useView } from '../../../../store/view.ts'
 import { InteractiveChart } from '../../../../ui/chart/InteractiveChart.tsx'
 import { Button } from '../../../../ui/controls/Button.tsx'
@@ -24,7 +24,7 @@ import { CalculatorPage } from '../../../../ui/page/CalculatorPage.tsx'
 import { usePageState } from '../../../../ui/page/usePageState.ts'
 import { DataTable } from '../../../../ui/stage/TableView.tsx'
 import type { LabPageProps } from '../../../lab.ts'
-import { breakEvenChart } from './breakEvenChart.ts'
+import { buildBreakEvenChart } from './buildBreakEvenChart.ts'
 import styles from './CloudServiceModelsFigure.module.css'
 import { EditableLoadChart } from './EditableLoadChart.tsx'
 import { OwnOrRentSidebar } from './OwnOrRentSidebar.tsx'
@@ -59,7 +59,7 @@ export function OwnOrRentPage(props: LabPageProps) {
   const figure = (size: ElementSize) => {
     if (show === 'virtual') return <VirtualizationFigure />
     if (show === 'layers') return <CloudServiceModelsFigure />
-    if (show === 'even') return <InteractiveChart chart={breakEvenChart(settings, costs)} height={size.height} />
+    if (show === 'even') return <InteractiveChart chart={buildBreakEvenChart(settings, costs)} height={size.height} />
     return (
       <EditableLoadChart
         key={span}
@@ -82,7 +82,7 @@ export function OwnOrRentPage(props: LabPageProps) {
           {(presenting || show !== 'load') && (
             <SegmentedControl
               label="Chart"
-              options={OWN_OR_RENT_CHARTS}
+              options={OWN_OR_RENT_CHART_TITLES}
               value={show}
               onChange={(to) => set({ show: to })}
             />

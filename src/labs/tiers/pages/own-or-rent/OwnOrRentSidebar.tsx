@@ -5,7 +5,7 @@ import { MAX_HOURLY_PRICE_IN_CENTS } from '../../../../page-models/tiers/own-or-
 import { InteractiveChart } from '../../../../ui/chart/InteractiveChart.tsx'
 import { ParameterSlider } from '../../../../ui/controls/ParameterSlider.tsx'
 import { CalculatorSection, LabeledValueList } from '../../../../ui/page/CalculatorPage.tsx'
-import { breakEvenChart } from './breakEvenChart.ts'
+import { buildBreakEvenChart } from './buildBreakEvenChart.ts'
 import styles from './CostComparisonBars.module.css'
 import { describeBreakEven, describeUtilization, formatCapacityPercent, formatCentsAsDollars } from './text.ts'
 
@@ -54,7 +54,7 @@ export function OwnOrRentSidebar({ plan, costs, onChange }: OwnOrRentSidebarProp
         <p>
           Break-even: o / r = {formatCapacityPercent(costs.breakEven)}. {describeUtilization(costs)}
         </p>
-        <InteractiveChart chart={breakEvenChart(plan, costs)} height={230} small />
+        <InteractiveChart chart={buildBreakEvenChart(plan, costs)} height={230} small />
       </CalculatorSection>
     </>
   )

@@ -12,7 +12,7 @@ import { CalculatorPage, CalculatorSection } from '../../../../ui/page/Calculato
 import { usePageState } from '../../../../ui/page/usePageState.ts'
 import { DataTable } from '../../../../ui/stage/TableView.tsx'
 import type { LabPageProps } from '../../../lab.ts'
-import { formatChanceOfSlowRequest, slowestServerHeadline } from './headline.ts'
+import { formatChanceOfSlowRequest, formatSlowestServerHeadline } from './headline.ts'
 import { SampledRequestRows } from './SampledRequestRows.tsx'
 import styles from './Slowest.module.css'
 import {
@@ -54,7 +54,7 @@ export function SlowestServerPage(props: LabPageProps) {
   return (
     <CalculatorPage
       title="The slowest of k servers"
-      sentence={slowestServerHeadline(fanOut)}
+      sentence={formatSlowestServerHeadline(fanOut)}
       figure={(size) => <SampledRequestRows requests={requests} size={size} />}
       table={
         <DataTable

@@ -6,7 +6,7 @@ import { SLOW_REPLY_PROBABILITY } from './sampleRequests.ts'
 export const formatChanceOfSlowRequest = (fanOut: number): string =>
   `${Math.round(100 * slowRequestProbability({ slow: SLOW_REPLY_PROBABILITY, fanOut }))}%`
 
-export function slowestServerHeadline(fanOut: number): string {
+export function formatSlowestServerHeadline(fanOut: number): string {
   const outcome = `*${formatChanceOfSlowRequest(fanOut)} of requests are slow*`
   const cause = `Only ${formatProbabilityAsOneInN(SLOW_REPLY_PROBABILITY)} replies is slow`
   return fanOut === 1

@@ -2,12 +2,12 @@ import { Recorder } from '../../../../engine/record/recorder.ts'
 import { SCENARIO_SCHEMA_VERSION } from '../../../../engine/scenario/scenario.ts'
 import { formatCount } from '../../../../engine/text/plural.ts'
 import { DATA_CENTER_NETWORK } from '../../../../experiments/tiers/loadTest.ts'
-import { narratedTiersProtocol } from '../../../../narration/tiers/protocol.ts'
-import { createTiersConfig, type TiersConfig } from '../../../../protocols/tiers/config.ts'
+import { narratedWebTiersProtocol } from '../../../../narration/tiers/protocol.ts'
+import { createWebTiersConfig, type WebTiersConfig } from '../../../../protocols/tiers/config.ts'
 import { SLOW_REPLY_THRESHOLD_ms } from '../../../../protocols/tiers/latencies.ts'
 import { rangeFromOne } from '../../../../protocols/tiers/names.ts'
-import { buildTiersViewModel } from '../../model/tiersViewModel.ts'
-import type { TiersScenario } from '../../typedRun.ts'
+import { buildWebTiersViewModel } from '../../model/tiersViewModel.ts'
+import type { WebTiersScenario } from '../../typedRun.ts'
 
 export const SLOW_REPLY_PROBABILITY = 0.01
 
@@ -24,7 +24,7 @@ export interface SampledRequest {
   /** The request's position in the sample, starting at 1. */
   readonly number: number
   /** The scenario that reproduces exactly this request. */
-  readonly scenario: TiersScenario
+  readonly scenario: WebTiersScenario
   readonly replies_ms: readonly number[]
   readonly slowest_ms: number
   readonly isSlow: boolean
@@ -34,13 +34,13 @@ export const isSlowReply = (reply_ms: number): boolean => reply_ms >= SLOW_REPLY
 
 /** Simulates requests that each need a reply from `fanOut` servers. The requests differ only in their seed. */
 export function simulateSampleRequests(fanOut: number): SampledRequest[] {
-  const config = createTiersConfig({ fanOut, shards: fanOut, replicas: 1, keys: 1, slow: SLOW_REPLY_PROBABILITY })
+  const config = createWebTiersConfig({ fanOut, shards: fanOut, replicas: 1, keys: 1, slow: SLOW_REPLY_PROBABILITY })
   return rangeFromOne(SAMPLE_SIZE).map((number) => {
     const scenario = scenarioOf(config, number)
-    const recorder = new Recorder(narratedTiersProtocol, scenario)
+    const recorder = new Recorder(narratedWebTiersProtocol, scenario)
     while (!recorder.advance(1000));
     const { recording } = recorder
-    const replies_ms = buildTiersViewModel(recording.frame(recording.length), config).waits.map(({ to_ms }) => to_ms)
+    const replies_ms = buildWebTiersViewModel(recording.frame(recording.length), config).waits.map(({ to_ms }) => to_ms)
     const slowest_ms = Math.max(...replies_ms)
     return { number, scenario, replies_ms, slowest_ms, isSlow: isSlowReply(slowest_ms) }
   })
@@ -50,7 +50,7 @@ export function simulateSampleRequests(fanOut: number): SampledRequest[] {
 export const pickExampleRequest = (requests: readonly SampledRequest[]): SampledRequest =>
   (requests.find(({ isSlow }) => isSlow) ?? requests[0]) as SampledRequest
 
-function scenarioOf(config: TiersConfig, number: number): TiersScenario {
+function scenarioOf(config: WebTiersConfig, number: number): WebTiersScenario {
   const servers = formatCount(config.fanOut, 'server')
   return {
     schema: SCENARIO_SCHEMA_VERSION,

@@ -1,9 +1,9 @@
 import { Equal, Layers2, Play, X } from 'lucide-react'
 import { typedKeys } from '../../../../engine/text/collections.ts'
 import {
-  type ComponentSelection,
   getRelationToSelectedComponent,
   type RelationToSelectedComponent,
+  type SelectedAndRemovedComponents,
 } from '../../../../page-models/tiers/software-stacks/dependencies.ts'
 import {
   BIG_DATA_COMPONENTS,
@@ -11,12 +11,12 @@ import {
   BIG_DATA_STACK_NAMES,
   type BigDataComponent,
 } from '../../../../page-models/tiers/software-stacks/stackComponents.ts'
-import { componentGridArea } from './componentGrid.ts'
+import { findComponentGridArea } from './componentGrid.ts'
 import styles from './SoftwareStacks.module.css'
 import { COMPONENT_RELATION_LABELS } from './text.ts'
 
 interface SoftwareStacksFigureProps {
-  selection: ComponentSelection
+  selection: SelectedAndRemovedComponents
   onChoose(part: BigDataComponent): void
 }
 
@@ -44,12 +44,12 @@ export function SoftwareStacksFigure({ selection, onChoose }: SoftwareStacksFigu
 
 interface ComponentBoxProps {
   part: BigDataComponent
-  selection: ComponentSelection
+  selection: SelectedAndRemovedComponents
   onChoose(): void
 }
 
 function ComponentBox({ part, selection, onChoose }: ComponentBoxProps) {
-  const { row, column, high, wide, columns } = componentGridArea(part)
+  const { row, column, high, wide, columns } = findComponentGridArea(part)
   const relation = getRelationToSelectedComponent(part, selection)
   const labelParts = [part.name, part.isThirdParty && 'third party', relation && COMPONENT_RELATION_LABELS[relation]]
   return (

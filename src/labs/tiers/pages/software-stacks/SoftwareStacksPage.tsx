@@ -1,10 +1,10 @@
 import { typedKeys } from '../../../../engine/text/collections.ts'
 import {
-  type ComponentSelection,
   componentDependencies,
   componentDependsOn,
   equivalentComponents,
   getRelationToSelectedComponent,
+  type SelectedAndRemovedComponents,
 } from '../../../../page-models/tiers/software-stacks/dependencies.ts'
 import {
   BIG_DATA_COMPONENTS,
@@ -24,7 +24,7 @@ import {
   COMPONENT_RELATION_LABELS,
   formatComponentDependencies,
   formatComponentNames,
-  softwareStacksHeadline,
+  formatSoftwareStacksHeadline,
 } from './text.ts'
 
 /**
@@ -39,7 +39,7 @@ export function SoftwareStacksPage(props: LabPageProps) {
   return (
     <CalculatorPage
       title="Software stacks"
-      sentence={softwareStacksHeadline(selection)}
+      sentence={formatSoftwareStacksHeadline(selection)}
       figure={() => <SoftwareStacksFigure selection={selection} onChoose={(to) => set({ part: to })} />}
       table={<SoftwareStacksTables selection={selection} />}
       tools={
@@ -94,7 +94,7 @@ export function SoftwareStacksPage(props: LabPageProps) {
   )
 }
 
-function SoftwareStacksTables({ selection }: { selection: ComponentSelection }) {
+function SoftwareStacksTables({ selection }: { selection: SelectedAndRemovedComponents }) {
   return typedKeys(BIG_DATA_STACK_NAMES).map((stack) => (
     <DataTable
       key={stack}

@@ -1,9 +1,9 @@
 import {
-  type ComponentSelection,
   componentDependencies,
   componentsBrokenByRemoval,
   isComponentWorking,
   type RelationToSelectedComponent,
+  type SelectedAndRemovedComponents,
 } from '../../../../page-models/tiers/software-stacks/dependencies.ts'
 import type { BigDataComponent } from '../../../../page-models/tiers/software-stacks/stackComponents.ts'
 
@@ -29,7 +29,7 @@ export const formatComponentDependencies = (needs: readonly (readonly BigDataCom
 /** More components than this are shown as a count instead of by name. */
 const MAX_LISTED_NAMES = 5
 
-export function softwareStacksHeadline({ part, without }: ComponentSelection): string {
+export function formatSoftwareStacksHeadline({ part, without }: SelectedAndRemovedComponents): string {
   if (without.includes(part)) {
     const isInSameStack = ({ stack }: BigDataComponent) => stack === part.stack
     const summarize = (parts: readonly BigDataComponent[]) =>

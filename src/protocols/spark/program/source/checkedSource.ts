@@ -4,15 +4,15 @@ import type { SparkWarning } from '../types.ts'
 import { findSyntaxMistake } from './syntaxMistakes.ts'
 import {
   calledMethodOf,
-  changedTargetOf,
   enclosingScopesOf,
+  expressionModifiedBy,
   listSyntaxPaths,
   receiverOf,
   type SyntaxPath,
 } from './syntaxTree.ts'
-import { CHECKED_OPERATORS, VALUE_CHECKS } from './valueChecksScript.ts'
+import { CHECKED_OPERATORS, VALUE_CHECKS_GLOBAL_NAME } from './valueChecksScript.ts'
 
-export interface CheckedSource {
+export interface InstrumentedSparkProgram {
   /** The program, with calls that check the operands of its operators. Every statement stays in its line. */
   readonly code: string
   readonly warnings: readonly SparkWarning[]
@@ -35,7 +35,7 @@ interface Edit {
  * Looks for common mistakes in a program, and inserts checks that run with it. Throws a `UserCodeError` for a fatal
  * mistake. Syntax errors are left for the interpreter to report.
  */
-export function checkSparkSource(source: string): CheckedSource {
+export function checkSparkSource(source: string): InstrumentedSparkProgram {
   const tokens: Token[] = []
   const paths = parseProgram(source, tokens)
   const tokenAfter = (offset: number) => tokens.find(({ start }) => start >= offset) as Token
@@ -50,7 +50,7 @@ export function checkSparkSource(source: string): CheckedSource {
   const edits: Edit[] = []
   const closings: Edit[] = []
   const wrap = ({ start, end }: AnyNode, check: string, before = '') => {
-    edits.push({ offset: start, text: ` ${VALUE_CHECKS}['${check}'](${before}` })
+    edits.push({ offset: start, text: ` ${VALUE_CHECKS_GLOBAL_NAME}['${check}'](${before}` })
     closings.push({ offset: end, text: ')' })
   }
   for (const path of paths) {
@@ -65,7 +65,7 @@ export function checkSparkSource(source: string): CheckedSource {
       variableNames.set(`${line}:${column}`, assignment.name)
     }
 
-    const changed = rootVariableOf(changedTargetOf(node))
+    const changed = rootVariableOf(expressionModifiedBy(node))
     if (changed !== undefined && isDriverVariable(changed, path)) wrap(node, 'change', `'${changed}', `)
     if (node.type === 'ForInStatement') wrap(node.right, 'forIn')
     if (node.type === 'AssignmentExpression' && node.operator === '+=') {

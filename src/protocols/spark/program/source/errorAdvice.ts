@@ -16,7 +16,7 @@ const REPLACEMENTS: Readonly<Record<string, string>> = {
   spark: 'sc',
 }
 
-export const PRINT_ADVICE = 'The lab shows the result of every action, such as rdd.collect().'
+export const ADVICE_ON_PRINT_CALLS = 'The lab shows the result of every action, such as rdd.collect().'
 
 const SYNTAX_ADVICE: readonly (readonly [RegExp, string])[] = [
   [/\bval\s+[\w(]/, 'The program must be JavaScript, so write const instead of val.'],
@@ -41,7 +41,7 @@ export function adviseOnProgramError(
   if (problem.startsWith('SyntaxError')) return SYNTAX_ADVICE.find(([pattern]) => pattern.test(sourceLine))?.[1]
   const name = /^ReferenceError: '?(\w+)'? is not defined/.exec(problem)?.[1]
   if (name === undefined) return undefined
-  if (/^(p?print|println|printf)$/.test(name)) return PRINT_ADVICE
+  if (/^(p?print|println|printf)$/.test(name)) return ADVICE_ON_PRINT_CALLS
   if (Object.hasOwn(REPLACEMENTS, name) && !new RegExp(`\\b${name}\\s*=[^=>]`).test(sourceLine))
     return `Write ${REPLACEMENTS[name]} instead.`
   return `Check its spelling, or declare it where it gets its first value: const ${name} = … (or let, if it changes later).`

@@ -1,5 +1,5 @@
 import type { AnyNode } from 'acorn'
-import { calledMethodOf, changedTargetOf, listSyntaxPaths, type SyntaxPath } from './syntaxTree.ts'
+import { calledMethodOf, expressionModifiedBy, listSyntaxPaths, type SyntaxPath } from './syntaxTree.ts'
 
 /** Valid JavaScript that cannot mean what its author intended. A fatal mistake stops the program. */
 export interface SyntaxMistake {
@@ -19,7 +19,7 @@ const VALUES_WITHOUT_EFFECT = /^(Identifier|(Member|Binary|Array|ArrowFunction)E
 const REGULAR_EXPRESSION = /\\[sSWd|.t]|^\[.+\][+*]?$|^ \+$/
 
 const hasEffect = (node: AnyNode): boolean =>
-  changedTargetOf(node) !== undefined ||
+  expressionModifiedBy(node) !== undefined ||
   (node.type === 'UnaryExpression' && node.operator === 'delete') ||
   /^(sort|reverse|forEach|fill|clear|assign)$/.test(calledMethodOf(node) ?? '')
 

@@ -31,7 +31,7 @@ export function receiverOf(node: AnyNode): AnyNode | undefined {
 const MUTATING_METHODS = ['push', 'unshift', 'splice', 'pop', 'shift', 'add', 'set', 'delete']
 
 /** The variable, field or collection that the node changes, if any. */
-export function changedTargetOf(node: AnyNode): AnyNode | undefined {
+export function expressionModifiedBy(node: AnyNode): AnyNode | undefined {
   if (node.type === 'AssignmentExpression') return node.left
   if (node.type === 'UpdateExpression') return node.argument
   return MUTATING_METHODS.includes(calledMethodOf(node) ?? '') ? receiverOf(node) : undefined

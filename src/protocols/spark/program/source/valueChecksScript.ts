@@ -1,5 +1,5 @@
 /** The global object whose functions replace the program's operators: see checkedSource.ts. */
-export const VALUE_CHECKS = '$valueChecks'
+export const VALUE_CHECKS_GLOBAL_NAME = '$valueChecks'
 
 const ORDER_OPERATORS = ['<', '<=', '>', '>=']
 const EQUALITY_OPERATORS = ['===', '!==', '==', '!=']
@@ -106,7 +106,7 @@ const valueChecks = {
     return value
   },
 }
-Object.defineProperty(globalThis, '${VALUE_CHECKS}', { value: valueChecks })
+Object.defineProperty(globalThis, '${VALUE_CHECKS_GLOBAL_NAME}', { value: valueChecks })
 
 const checkMethod = (prototype, name, check) => {
   const method = prototype[name]

@@ -2,14 +2,14 @@ import { describe, expect, test } from 'vitest'
 import { describeFirstLiveSuccessors } from '../../../../../src/labs/chord/layout/bestSuccessors.ts'
 import { formatRingCount, formatRingMembers } from '../../../../../src/labs/chord/model/ringCycles.ts'
 import {
-  type ComparedVariant,
+  type ChordVariantComparison,
   findActionTimelinePositions,
   getVariantInvariantStatuses,
-  type VariantComparison,
-  variantStepAt,
+  type VariantRunWithViolations,
+  variantStepAtTimelinePosition,
 } from '../../../../../src/labs/chord/pages/variants/variantComparison.ts'
 import {
-  describeScriptPosition,
+  describeActionAtPosition,
   describeVariantSummaries,
   describeVariantViolations,
   violatesRingCountInvariant,
@@ -18,12 +18,13 @@ import { analyzeChordRing } from '../../../../../src/protocols/chord/checks/ring
 import { publicScenario } from '../../../../support/scenarios.ts'
 import { comparisonOf } from './support.ts'
 
-const actionAt = ({ script, alignment }: VariantComparison, position: number) => script[alignment.partAt(position) - 1]
+const actionAt = ({ script, alignment }: ChordVariantComparison, position: number) =>
+  script[alignment.partAt(position) - 1]
 
 /** Returns the contents of each column at a timeline position. */
-function at(comparison: VariantComparison, position: number) {
+function at(comparison: ChordVariantComparison, position: number) {
   return comparison.columns.map((column, index) => {
-    const frame = column.recording.frame(variantStepAt(comparison, index, position))
+    const frame = column.recording.frame(variantStepAtTimelinePosition(comparison, index, position))
     const standings = getVariantInvariantStatuses(comparison, column, frame)
     return {
       variant: column.variant,
@@ -90,7 +91,7 @@ describe('Zave 2012, figure "AtMostOneRing", under the three variants', () => {
     const comparison = await comparisonOf(publicScenario('chord-broken-two-rings'))
     const breaks = comparison.alignment.positionOf(1, 38)
     expect(actionAt(comparison, breaks)).toMatchObject({ do: 'fail', node: 19 })
-    expect(describeScriptPosition(comparison, breaks)).toMatchInlineSnapshot(`"Action 8 of 10: fail 19"`)
+    expect(describeActionAtPosition(comparison, breaks)).toMatchInlineSnapshot(`"Action 8 of 10: fail 19"`)
     expect(at(comparison, breaks - 1).map(({ broken }) => broken)).toEqual([undefined, undefined, undefined])
     const paper = at(comparison, breaks)[1]
     expect(paper?.standings.find(({ property }) => property.name === 'AtMostOneRing')).toMatchObject({
@@ -102,7 +103,7 @@ describe('Zave 2012, figure "AtMostOneRing", under the three variants', () => {
 
   test('the timeline is red exactly where an invariant is violated', async () => {
     const comparison = await comparisonOf(publicScenario('chord-broken-two-rings'))
-    comparison.columns.forEach((column: ComparedVariant, index) => {
+    comparison.columns.forEach((column: VariantRunWithViolations, index) => {
       for (let position = 0; position <= comparison.alignment.length; position++) {
         const isRed = column.broken.some(({ from, to }) => from <= position && position <= to)
         expect([position, isRed]).toEqual([position, at(comparison, position)[index]?.broken !== undefined])
@@ -117,7 +118,7 @@ test('Zave 2012, figure "AtLeastOneRing": at the end, the paper variant has no r
   expect(end.map(({ cycles }) => cycles.length)).toEqual([1, 0, 1])
   expect(end[1]?.rings).toMatchInlineSnapshot(`"no ring"`)
   expect(actionAt(comparison, comparison.columns[1]?.broken[0]?.from)).toBe(comparison.script[7])
-  expect(describeScriptPosition(comparison, comparison.columns[1]?.broken[0]?.from)).toMatchInlineSnapshot(
+  expect(describeActionAtPosition(comparison, comparison.columns[1]?.broken[0]?.from)).toMatchInlineSnapshot(
     `"Action 8 of 8: stabilize 6"`,
   )
 })
@@ -127,13 +128,13 @@ test('a result that all variants share is stated once', async () => {
   const [{ rings }] = at(comparison, 0)
   expect(describeVariantSummaries(at(comparison, 0)).split(rings)).toHaveLength(2)
   expect(describeVariantSummaries(at(comparison, 0))).toMatchInlineSnapshot(`"All three versions: one ring."`)
-  expect(describeScriptPosition(comparison, 0)).toMatchInlineSnapshot(`"Start"`)
+  expect(describeActionAtPosition(comparison, 0)).toMatchInlineSnapshot(`"Start"`)
 })
 
 test('at the last position every run is at its end, including background events', async () => {
   const comparison = await comparisonOf(publicScenario('chord-replicas-15'))
   const { alignment, columns } = comparison
-  expect(columns.map((_, index) => variantStepAt(comparison, index, alignment.length))).toEqual(
+  expect(columns.map((_, index) => variantStepAtTimelinePosition(comparison, index, alignment.length))).toEqual(
     columns.map(({ recording }) => recording.length),
   )
 })
@@ -144,7 +145,7 @@ test('stepping by action goes to the first step of each action', async () => {
   expect(starts.map((start) => comparison.alignment.partAt(start))).toEqual(Array.from({ length: 10 }, (_, i) => i + 1))
   for (const start of starts) {
     const steps = comparison.columns.map(({ recording }, index) =>
-      recording.step(variantStepAt(comparison, index, start)),
+      recording.step(variantStepAtTimelinePosition(comparison, index, start)),
     )
     for (const step of steps) expect(['command', 'crash']).toContain(step?.kind)
   }

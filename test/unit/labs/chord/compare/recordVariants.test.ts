@@ -1,18 +1,25 @@
 import { describe, expect, test } from 'vitest'
 import { parseScenario, serializeScenario } from '../../../../../src/engine/scenario/parse.ts'
-import { recordChordVariantRuns, type VariantRun } from '../../../../../src/labs/chord/pages/variants/recordVariants.ts'
+import {
+  type ChordVariantRun,
+  recordChordVariantRuns,
+} from '../../../../../src/labs/chord/pages/variants/recordVariants.ts'
 import { adaptScenarioToVariant } from '../../../../../src/labs/chord/pages/variants/variants.ts'
 import { getLoadedProtocol, scenarioFormats } from '../../../../../src/narration/registry.ts'
 import type { ChordConfig } from '../../../../../src/protocols/chord/config.ts'
 import { chordScenario, publicScenario, recordedChord } from '../../../../support/scenarios.ts'
 import { recordAllVariants } from './support.ts'
 
-const configOf = ({ scenario }: VariantRun) => scenario.config as ChordConfig
+const configOf = ({ scenario }: ChordVariantRun) => scenario.config as ChordConfig
 
 describe('a scenario under the three variants', () => {
   test('the scenario’s own variant is unchanged, and the other scenarios differ only in the variant', async () => {
     const scenario = publicScenario('chord-broken-two-rings')
-    const [lecture, paper, corrected] = (await recordAllVariants(scenario)) as [VariantRun, VariantRun, VariantRun]
+    const [lecture, paper, corrected] = (await recordAllVariants(scenario)) as [
+      ChordVariantRun,
+      ChordVariantRun,
+      ChordVariantRun,
+    ]
     expect(paper.scenario).toBe(scenario)
     for (const run of [lecture, corrected]) {
       expect({ ...configOf(run), variant: 'paper' }).toEqual(scenario.config)
@@ -23,9 +30,9 @@ describe('a scenario under the three variants', () => {
 
   test('the corrected variant gets the required successor lists of length 2, with a note', async () => {
     const [, paper, corrected] = (await recordAllVariants(publicScenario('chord-join-50'))) as [
-      VariantRun,
-      VariantRun,
-      VariantRun,
+      ChordVariantRun,
+      ChordVariantRun,
+      ChordVariantRun,
     ]
     expect([configOf(paper).successors, configOf(corrected).successors]).toEqual([1, 2])
     expect([paper.notes.length, corrected.notes.length]).toEqual([0, 1])

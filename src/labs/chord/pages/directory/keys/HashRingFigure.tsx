@@ -2,10 +2,13 @@ import { sort } from 'd3-array'
 import { type MouseEvent, useMemo, useRef, useState } from 'react'
 import {
   canApplyMembershipChange,
-  DIRECTORY_RING_SIZE,
+  DIRECTORY_PAGE_ID_SPACE_SIZE,
   type RingMembershipChange,
 } from '../../../../../page-models/chord/directory/directoryState.ts'
-import { formatHashRingRange, type KeyPlacement } from '../../../../../page-models/chord/directory/keyPlacement.ts'
+import {
+  formatKeyRangeOfHashRingNode,
+  type KeyPlacement,
+} from '../../../../../page-models/chord/directory/keyPlacement.ts'
 import { type DhtId, findKeyOwner } from '../../../../../protocols/dht/identifiers.ts'
 import { clamp, distance } from '../../../../../scene/graphics/geometry.ts'
 import { getPointerPosition } from '../../../../../ui/dom/pointerPosition.ts'
@@ -19,9 +22,9 @@ import { toSvgCssTranslate } from './cssTranslate.ts'
 import { HashedKeyIcon } from './HashedKeyIcon.tsx'
 import styles from './HashRingFigure.module.css'
 import {
+  arcLengthPerKeyAtRadius,
   buildHashRingShapes,
   keyDistanceFromRingCenter,
-  keySpacingAtRadius,
   layOutHashRing,
   layOutHashRingKeys,
   placeHashRingKeyLabels,
@@ -53,7 +56,7 @@ export function HashRingFigure({ placement, selected, inMotion, onChange }: Hash
     const sorted = sort(ringKeys, ({ key }) => key !== selected)
     return layout && placeHashRingKeyLabels(sorted, layout, ({ key }) => key === selected || hashing.moved.has(key))
   }, [ringKeys, layout, selected, hashing])
-  const range = formatHashRingRange(owner, after)
+  const range = formatKeyRangeOfHashRingNode(owner, after)
   const click = (event: MouseEvent<HTMLDivElement>) => {
     const target = event.target as Element
     if (target.closest('[data-key]') || layout === undefined) return
@@ -64,7 +67,7 @@ export function HashRingFigure({ placement, selected, inMotion, onChange }: Hash
     }
     const at = getPointerPosition(event)
     if (Math.abs(distance(at, layout.centre) - layout.radius) > 22 * layout.zoom) return
-    onChange({ do: 'add', id: Math.round(ringIdAtPoint(layout, at)) % DIRECTORY_RING_SIZE })
+    onChange({ do: 'add', id: Math.round(ringIdAtPoint(layout, at)) % DIRECTORY_PAGE_ID_SPACE_SIZE })
   }
   return (
     // biome-ignore lint/a11y/useKeyWithClickEvents: the bar below the figure offers the same actions to keyboard users
@@ -103,7 +106,7 @@ export function HashRingFigure({ placement, selected, inMotion, onChange }: Hash
           items={[
             {
               label: `Remove node ${menu.id}`,
-              hint: `It is responsible for keys ${formatHashRingRange(menu.id, after)}`,
+              hint: `It is responsible for keys ${formatKeyRangeOfHashRingNode(menu.id, after)}`,
               disabled: !canApplyMembershipChange(after, { do: 'remove', id: menu.id }),
               run: () => onChange({ do: 'remove', id: menu.id }),
             },
@@ -168,7 +171,7 @@ function RingKey({ id, angle, layout, svgSize, moved, numberDepth, selected, inM
   const { zoom } = layout
   const radius = keyDistanceFromRingCenter(layout)
   const sliding = inMotion ? styles.sliding : ''
-  const half = Math.min(6.4 * clamp(zoom, 1, 1.2), keySpacingAtRadius(radius) * 0.42)
+  const half = Math.min(6.4 * clamp(zoom, 1, 1.2), arcLengthPerKeyAtRadius(radius) * 0.42)
   return (
     <g
       className={sliding}

@@ -4,25 +4,25 @@ import {
   type KeyPlacementState,
   LECTURE_EXAMPLE_KEY,
   MAX_MEMBERSHIP_CHANGES,
-  nodesAfterChanges,
+  nodesAfterJoinsAndLeaves,
   type RingMembershipChange,
 } from '../../../../../page-models/chord/directory/directoryState.ts'
 import {
   computeKeyPlacement,
-  generateDirectoryKeys,
+  generateExampleKeys,
   narrateKeyPlacement,
 } from '../../../../../page-models/chord/directory/keyPlacement.ts'
 import { nodeByModuloHashing } from '../../../../../protocols/chord/keyAssignment.ts'
 import { type DhtId, findKeyOwner } from '../../../../../protocols/dht/identifiers.ts'
 import type { DirectorySectionProps } from '../DirectoryPageLayout.tsx'
 import { DirectoryPageLayout } from '../DirectoryPageLayout.tsx'
-import { DirectoryStepBar } from '../DirectoryStepBar.tsx'
+import { DirectoryPageStepBar } from '../DirectoryPageStepBar.tsx'
 import { HashRingFigure } from './HashRingFigure.tsx'
 import styles from './KeyPlacementSection.module.css'
 import { KeyPlacementTables } from './KeyPlacementTables.tsx'
 import { getMembershipChangeLabels, KeyPlacementToolbar } from './KeyPlacementToolbar.tsx'
 import { ModuloHashingFigure } from './ModuloHashingFigure.tsx'
-import { MovedKeysCount } from './MovedKeysCount.tsx'
+import { MovedKeyCountWithBar } from './MovedKeyCountWithBar.tsx'
 
 /**
  * Compares modulo hashing with consistent hashing (CS162 slides 8 to 10) by showing which keys move when a node joins
@@ -36,7 +36,10 @@ export function KeyPlacementSection({ state: given, onState, onPart }: Directory
   const { key, changes, cursor } = state
   const placement = useMemo(() => computeKeyPlacement(state), [state])
   const { keys, after } = placement
-  const counts = useMemo(() => [0, ...changes].map((_, cursor) => nodesAfterChanges(changes, cursor).length), [changes])
+  const counts = useMemo(
+    () => [0, ...changes].map((_, cursor) => nodesAfterJoinsAndLeaves(changes, cursor).length),
+    [changes],
+  )
 
   const goToStep = (to: number) => {
     setInMotion(to === cursor + 1)
@@ -75,7 +78,7 @@ export function KeyPlacementSection({ state: given, onState, onPart }: Directory
       onPart={onPart}
       sentence={narrateKeyPlacement(placement, key)}
       steps={
-        <DirectoryStepBar
+        <DirectoryPageStepBar
           label="Changes"
           steps={[{ text: 'Start', description: 'Start' }, ...changes.map(getMembershipChangeLabels)]}
           current={cursor}
@@ -102,7 +105,7 @@ export function KeyPlacementSection({ state: given, onState, onPart }: Directory
                 <code>{rule}</code>
                 <code className={styles.worked}>{example}</code>
               </p>
-              <MovedKeysCount moves={placement.change && placement[id]} keys={keys.length} rule={id} />
+              <MovedKeyCountWithBar moves={placement.change && placement[id]} keys={keys.length} rule={id} />
             </header>
             {!asTable && (
               <div className={styles.figure}>
@@ -130,7 +133,7 @@ export function KeyPlacementSection({ state: given, onState, onPart }: Directory
  * slides, which always exists.
  */
 function withStoredKey(state: KeyPlacementState): KeyPlacementState {
-  return generateDirectoryKeys(state.keys, state.seed).includes(state.key)
+  return generateExampleKeys(state.keys, state.seed).includes(state.key)
     ? state
     : { ...state, key: LECTURE_EXAMPLE_KEY }
 }

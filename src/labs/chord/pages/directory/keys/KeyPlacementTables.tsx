@@ -1,4 +1,7 @@
-import { formatHashRingRange, type KeyPlacement } from '../../../../../page-models/chord/directory/keyPlacement.ts'
+import {
+  formatKeyRangeOfHashRingNode,
+  type KeyPlacement,
+} from '../../../../../page-models/chord/directory/keyPlacement.ts'
 import { nodeByModuloHashing } from '../../../../../protocols/chord/keyAssignment.ts'
 import { type DhtId, findKeyOwner } from '../../../../../protocols/dht/identifiers.ts'
 import { renderValueChange } from '../../../../../ui/panes/ValueDiff.tsx'
@@ -30,7 +33,7 @@ export function KeyPlacementTables({ placement }: { placement: KeyPlacement }) {
           'data-range': id,
           cells: [
             id,
-            formatHashRingRange(id, after),
+            formatKeyRangeOfHashRingNode(id, after),
             keys.filter((key) => findKeyOwner(key, after) === id).join(', ') || 'none',
           ],
         }))}

@@ -4,10 +4,10 @@ import { parsePastedInteger } from '../../../../../engine/text/pastedList.ts'
 import {
   canApplyMembershipChange,
   DIRECTORY_KEY_COUNT_LIMITS,
-  DIRECTORY_RING_SIZE,
+  DIRECTORY_PAGE_ID_SPACE_SIZE,
   type KeyPlacementState,
   MAX_DIRECTORY_PAGE_SEED,
-  nodesAfterChanges,
+  nodesAfterJoinsAndLeaves,
   type RingMembershipChange,
 } from '../../../../../page-models/chord/directory/directoryState.ts'
 import { pickRandomMembershipChange } from '../../../../../page-models/chord/directory/keyPlacement.ts'
@@ -42,7 +42,7 @@ export function KeyPlacementToolbar({ state, keys, asTable, onChange, onEdit, on
         {randomChangeButton('add', Plus, 'Add a node', 'Add a node with a random identifier')}
         {randomChangeButton('remove', Minus, 'Remove a node', 'Remove a random node')}
       </span>
-      <NodeIdForm nodes={nodesAfterChanges(state.changes, state.cursor)} onChange={onChange} />
+      <NodeIdForm nodes={nodesAfterJoinsAndLeaves(state.changes, state.cursor)} onChange={onChange} />
       <span className={styles.grow} />
       <label className={styles.field}>
         Key
@@ -85,7 +85,7 @@ export function getMembershipChangeLabels({ do: verb, id }: RingMembershipChange
 /** A form that takes a node identifier. It removes the node if it exists and adds it otherwise. */
 function NodeIdForm({ nodes, onChange }: { nodes: readonly DhtId[]; onChange(change: RingMembershipChange): void }) {
   const [text, setText] = useState('26')
-  const parsed = parsePastedInteger(text, { min: 0, max: DIRECTORY_RING_SIZE - 1 })
+  const parsed = parsePastedInteger(text, { min: 0, max: DIRECTORY_PAGE_ID_SPACE_SIZE - 1 })
   const change: RingMembershipChange | undefined = parsed.ok
     ? { do: nodes.includes(parsed.value) ? 'remove' : 'add', id: parsed.value }
     : undefined
@@ -105,13 +105,13 @@ function NodeIdForm({ nodes, onChange }: { nodes: readonly DhtId[]; onChange(cha
           size={3}
           value={text}
           aria-invalid={!parsed.ok}
-          title={`A node identifier from 0 to ${DIRECTORY_RING_SIZE - 1}`}
+          title={`A node identifier from 0 to ${DIRECTORY_PAGE_ID_SPACE_SIZE - 1}`}
           onChange={({ target }) => setText(target.value)}
         />
       </label>
       <Button type="submit" disabled={!possible}>
         {change === undefined
-          ? `0 to ${DIRECTORY_RING_SIZE - 1}`
+          ? `0 to ${DIRECTORY_PAGE_ID_SPACE_SIZE - 1}`
           : `${change.do === 'add' ? 'Add' : 'Remove'} ${change.id}`}
       </Button>
     </form>

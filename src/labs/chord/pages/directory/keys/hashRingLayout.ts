@@ -1,5 +1,5 @@
 import { groups, sort } from 'd3-array'
-import { DIRECTORY_RING_SIZE } from '../../../../../page-models/chord/directory/directoryState.ts'
+import { DIRECTORY_PAGE_ID_SPACE_SIZE } from '../../../../../page-models/chord/directory/directoryState.ts'
 import type { KeyPlacement } from '../../../../../page-models/chord/directory/keyPlacement.ts'
 import { type DhtId, findKeyOwner, sortIdsAscending } from '../../../../../protocols/dht/identifiers.ts'
 import type { Point } from '../../../../../scene/graphics/geometry.ts'
@@ -38,7 +38,7 @@ export function layOutHashRing(size: ElementSize): RingLayout {
   return {
     centre: centerOfFigure(size),
     radius: extent / 2 - 34 * zoom,
-    size: DIRECTORY_RING_SIZE,
+    size: DIRECTORY_PAGE_ID_SPACE_SIZE,
     zoom,
   }
 }
@@ -52,10 +52,10 @@ export function keyDistanceFromRingCenter({ radius, zoom }: RingLayout): number 
  * The angle between adjacent keys in a row. It is slightly less than the angle of one identifier, so a key that changes
  * its owner always changes its position too.
  */
-const KEY_SPACING_deg = (360 / DIRECTORY_RING_SIZE) * 0.9
+const KEY_SPACING_deg = (360 / DIRECTORY_PAGE_ID_SPACE_SIZE) * 0.9
 
 /** Returns the arc length that is available for one key at a given distance from the ring's center, in pixels. */
-export function keySpacingAtRadius(radius: number): number {
+export function arcLengthPerKeyAtRadius(radius: number): number {
   return (radius * KEY_SPACING_deg * Math.PI) / 180
 }
 
@@ -66,7 +66,7 @@ export function layOutHashRingKeys(keys: readonly DhtId[], nodes: readonly DhtId
   return groups(keys, (key) => findKeyOwner(key, nodes) as DhtId).flatMap(([owner, row]) =>
     sort(row, (key) => clockwiseDistance(key, owner)).map((key, i) => ({
       key,
-      angle: (key + clockwiseDistance(key, owner)) * (360 / DIRECTORY_RING_SIZE) - i * KEY_SPACING_deg,
+      angle: (key + clockwiseDistance(key, owner)) * (360 / DIRECTORY_PAGE_ID_SPACE_SIZE) - i * KEY_SPACING_deg,
     })),
   )
 }
@@ -115,7 +115,7 @@ export function placeHashRingKeyLabels(
 
 /** Returns the clockwise distance from a key to its owner, in identifiers. */
 function clockwiseDistance(key: DhtId, owner: DhtId): number {
-  return (owner - key + DIRECTORY_RING_SIZE) % DIRECTORY_RING_SIZE
+  return (owner - key + DIRECTORY_PAGE_ID_SPACE_SIZE) % DIRECTORY_PAGE_ID_SPACE_SIZE
 }
 
 /**

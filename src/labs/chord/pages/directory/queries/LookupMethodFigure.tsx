@@ -3,7 +3,7 @@ import type { LookupMeasurement } from '../../../../../page-models/chord/directo
 import { type BezierCurve, curveToSvgPath, distance, type Point } from '../../../../../scene/graphics/geometry.ts'
 import { useElementSize } from '../../../../../ui/hooks/useElementSize.ts'
 import { CircleAtPoint } from '../../../../dht/svgAtPoint.tsx'
-import { DIRECTORY_BOX_SIZE, layOutLookupFigure } from './designLayout.ts'
+import { CENTRAL_DIRECTORY_BOX_SIZE, layOutLookupMethodFigure } from './designLayout.ts'
 import { formatQueryPercentage } from './designSteps.ts'
 import styles from './LookupMethodFigure.module.css'
 
@@ -11,7 +11,7 @@ import styles from './LookupMethodFigure.module.css'
 export function LookupMethodFigure({ measured, label }: { measured: LookupMeasurement | undefined; label: string }) {
   const box = useRef<HTMLDivElement>(null)
   const size = useElementSize(box)
-  const shapes = useMemo(() => size && measured && layOutLookupFigure(measured, size), [measured, size])
+  const shapes = useMemo(() => size && measured && layOutLookupMethodFigure(measured, size), [measured, size])
   return (
     <div ref={box} className={styles.figure} role="img" aria-label={label}>
       {size && shapes && measured && (
@@ -49,7 +49,7 @@ export function LookupMethodFigure({ measured, label }: { measured: LookupMeasur
 
 /** The central directory, drawn as a box that fills from the bottom in proportion to its load. */
 function DirectoryBox({ at, load, crashed }: { at: Point; load: number; crashed: boolean }) {
-  const { width, height } = DIRECTORY_BOX_SIZE
+  const { width, height } = CENTRAL_DIRECTORY_BOX_SIZE
   const filled = height * load
   const textProps = { className: crashed ? '' : styles.onFill, x: width / 2 }
   return (
@@ -73,7 +73,7 @@ function Hop({ curve }: { curve: BezierCurve }) {
 }
 
 /** A symbol from the figure, for use inside the legend's text. */
-export function QueryLegendIcon({ kind }: { kind: 'from' | 'key' }) {
+export function LookupFigureLegendIcon({ kind }: { kind: 'from' | 'key' }) {
   return (
     <svg className={styles.icon} width={18} height={18} role="img" aria-label={ICON_LABELS[kind]}>
       {kind === 'from' ? (

@@ -9,10 +9,10 @@ import {
 import { Button } from '../../../../../ui/controls/Button.tsx'
 import type { DirectorySectionProps } from '../DirectoryPageLayout.tsx'
 import { DirectoryPageLayout } from '../DirectoryPageLayout.tsx'
-import { DirectoryStepBar } from '../DirectoryStepBar.tsx'
+import { DirectoryPageStepBar } from '../DirectoryPageStepBar.tsx'
 import bar from '../Toolbar.module.css'
-import { findLookupSectionStepIndex, LOOKUP_SECTION_STEPS, narrateLookupMethod } from './designSteps.ts'
-import { LookupMethodFigure, QueryLegendIcon } from './LookupMethodFigure.tsx'
+import { findLookupMethodTourStep, LOOKUP_METHOD_TOUR_STEPS, narrateLookupMethod } from './designSteps.ts'
+import { LookupFigureLegendIcon, LookupMethodFigure } from './LookupMethodFigure.tsx'
 import styles from './LookupMethodSection.module.css'
 import { LOOKUP_METHOD_TITLES, LookupMethodTable } from './LookupMethodTable.tsx'
 import { useLookupMeasurements } from './useLookupMeasurements.ts'
@@ -31,10 +31,10 @@ export function LookupMethodSection({ state, onState, onPart }: DirectorySection
   const { pairs, progress, isCurrent } = useLookupMeasurements(state)
   const pair = isCurrent(design) ? pairs[design] : undefined
   const isMeasured = LOOKUP_METHODS.every(isCurrent)
-  const step = findLookupSectionStepIndex(state)
+  const step = findLookupMethodTourStep(state)
   const edit = (fields: Partial<LookupMethodSectionState>) => onState({ ...state, ...fields })
   const goToStep = (to: number) => {
-    const next = LOOKUP_SECTION_STEPS[to]
+    const next = LOOKUP_METHOD_TOUR_STEPS[to]
     if (next) edit({ design: next.design, trouble: next.trouble })
   }
   const toggleFault = (fault: InjectedLookupFault) => {
@@ -46,7 +46,7 @@ export function LookupMethodSection({ state, onState, onPart }: DirectorySection
       part="queries"
       onPart={onPart}
       sentence={pair ? narrateLookupMethod(state, pair.now, pair.base) : say`Running queries to measure each design…`}
-      steps={<DirectoryStepBar label="Designs" steps={LOOKUP_SECTION_STEPS} current={step} onGo={goToStep} />}
+      steps={<DirectoryPageStepBar label="Designs" steps={LOOKUP_METHOD_TOUR_STEPS} current={step} onGo={goToStep} />}
       bar={
         <>
           <label className={bar.field}>
@@ -87,8 +87,8 @@ export function LookupMethodSection({ state, onState, onPart }: DirectorySection
     >
       <div className={styles.part} data-measured={isMeasured} aria-busy={!isMeasured}>
         <p className={styles.legend}>
-          The blue line is the path of one query, from its start <QueryLegendIcon kind="from" /> to its key{' '}
-          <QueryLegendIcon kind="key" />. Bars show each node’s share of all queries.
+          The blue line is the path of one query, from its start <LookupFigureLegendIcon kind="from" /> to its key{' '}
+          <LookupFigureLegendIcon kind="key" />. Bars show each node’s share of all queries.
         </p>
         <div className={styles.figures}>
           {LOOKUP_METHODS.map((item) => (

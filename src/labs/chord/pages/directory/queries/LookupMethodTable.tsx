@@ -4,7 +4,7 @@ import {
   QUERIES_PER_MEASUREMENT,
 } from '../../../../../page-models/chord/directory/measureLookupSystem.ts'
 import { ValueDiff } from '../../../../../ui/panes/ValueDiff.tsx'
-import { formatLookupMetric, formatQueryPercentage } from './designSteps.ts'
+import { formatHopOrEntryCount, formatQueryPercentage } from './designSteps.ts'
 import styles from './LookupMethodTable.module.css'
 import type { MeasurementsByLookupMethod, MeasurementsWithAndWithoutFault } from './useLookupMeasurements.ts'
 
@@ -37,15 +37,15 @@ const ROWS: readonly Row[] = [
   {
     id: 'entries',
     label: 'Routing entries',
-    text: ({ entries }) => formatLookupMetric(entries.mean),
-    note: ({ system, entries }) => ENTRY_NOTES[system.design](formatLookupMetric(entries.max)),
+    text: ({ entries }) => formatHopOrEntryCount(entries.mean),
+    note: ({ system, entries }) => ENTRY_NOTES[system.design](formatHopOrEntryCount(entries.max)),
   },
   {
     id: 'steps',
     label: 'Hops per query',
-    text: ({ steps, answered }) => (answered === 0 ? 'no answer' : formatLookupMetric(steps.mean)),
+    text: ({ steps, answered }) => (answered === 0 ? 'no answer' : formatHopOrEntryCount(steps.mean)),
     value: ({ steps }) => steps.mean,
-    note: ({ steps, answered }) => (answered === 0 ? '' : `at most ${formatLookupMetric(steps.max)}`),
+    note: ({ steps, answered }) => (answered === 0 ? '' : `at most ${formatHopOrEntryCount(steps.max)}`),
   },
   {
     id: 'load',
@@ -62,7 +62,7 @@ const ROWS: readonly Row[] = [
     // With successors only, each query takes many hops, so a large ring runs fewer queries. The note then calls them
     // "sampled queries".
     note: ({ queries, system }) =>
-      `of ${formatLookupMetric(queries)} ${system.design === 'successors' && queries < QUERIES_PER_MEASUREMENT ? 'sampled queries' : 'queries'}`,
+      `of ${formatHopOrEntryCount(queries)} ${system.design === 'successors' && queries < QUERIES_PER_MEASUREMENT ? 'sampled queries' : 'queries'}`,
   },
 ]
 

@@ -23,10 +23,10 @@ const MAX_DRAWN_NODES = 128
 const MAX_DRAWN_HOPS = 40
 
 /** The size of the box that represents the central directory, in pixels. */
-export const DIRECTORY_BOX_SIZE: ElementSize = { width: 92, height: 46 }
+export const CENTRAL_DIRECTORY_BOX_SIZE: ElementSize = { width: 92, height: 46 }
 
 /** Lays out the figure of one lookup design. */
-export function layOutLookupFigure(measured: LookupMeasurement, size: ElementSize) {
+export function layOutLookupMethodFigure(measured: LookupMeasurement, size: ElementSize) {
   const extent = Math.min(size.width, size.height)
   const fullBarLength = extent * 0.17
   const layout: RingLayout = {
@@ -88,7 +88,7 @@ function hopCurves(example: readonly Address[], layout: RingLayout): BezierCurve
 function directoryHop(from: Address, to: Address, layout: RingLayout): BezierCurve {
   const outside = ringPointOf(layout, (from === CENTRAL_DIRECTORY_ADDRESS ? to : from) as DhtId, -6)
   const [dx, dy] = [outside.x - layout.centre.x, outside.y - layout.centre.y]
-  const { width, height } = DIRECTORY_BOX_SIZE
+  const { width, height } = CENTRAL_DIRECTORY_BOX_SIZE
   const toEdge = Math.min((width / 2 + 5) / Math.abs(dx), (height / 2 + 5) / Math.abs(dy))
   const inside = interpolatePoints(layout.centre, outside, Math.min(1, toEdge))
   const control = interpolatePoints(outside, inside, 0.5)

@@ -1,5 +1,5 @@
+import type { Sentence } from '../../../../../engine/record/stepNote.ts'
 import { changedValueInSentence, say } from '../../../../../narration/sentence.ts'
-import { type Sentence } from '../../../../../engine/record/stepNote.ts'
 import type { LookupMethodSectionState } from '../../../../../page-models/chord/directory/directoryState.ts'
 import type { LookupMeasurement } from '../../../../../page-models/chord/directory/measureLookupSystem.ts'
 
@@ -14,7 +14,7 @@ interface LookupMethodStep extends Omit<LookupMethodSectionState, 'power'> {
  * The steps go from a central directory to a distributed lookup, then show the effects of a crash and of wrong fingers
  * (CS162 slides 11 and 12).
  */
-export const LOOKUP_SECTION_STEPS: readonly LookupMethodStep[] = [
+export const LOOKUP_METHOD_TOUR_STEPS: readonly LookupMethodStep[] = [
   { design: 'directory', trouble: 'none', text: 'Directory', description: 'A central directory' },
   { design: 'successors', trouble: 'none', text: 'Successors', description: 'A ring with successors only' },
   { design: 'fingers', trouble: 'none', text: 'Fingers', description: 'A ring with finger tables' },
@@ -27,9 +27,9 @@ export const LOOKUP_SECTION_STEPS: readonly LookupMethodStep[] = [
  * Returns the index of the step that matches a state. If none matches exactly, returns the first step with the same
  * design.
  */
-export function findLookupSectionStepIndex({ design, trouble }: LookupMethodSectionState): number {
-  const exact = LOOKUP_SECTION_STEPS.findIndex((step) => step.design === design && step.trouble === trouble)
-  return exact === -1 ? LOOKUP_SECTION_STEPS.findIndex((step) => step.design === design) : exact
+export function findLookupMethodTourStep({ design, trouble }: LookupMethodSectionState): number {
+  const exact = LOOKUP_METHOD_TOUR_STEPS.findIndex((step) => step.design === design && step.trouble === trouble)
+  return exact === -1 ? LOOKUP_METHOD_TOUR_STEPS.findIndex((step) => step.design === design) : exact
 }
 
 /** Formats a fraction as a percentage. It never rounds up to 100%. */
@@ -39,7 +39,7 @@ export const formatQueryPercentage = (share: number) => {
 }
 
 /** Formats 3.84 as "3.8" and 526.7 as "527". */
-export const formatLookupMetric = (value: number) =>
+export const formatHopOrEntryCount = (value: number) =>
   value >= 100 || Number.isInteger(value) ? Math.round(value).toLocaleString('en') : value.toFixed(1)
 
 /**
@@ -52,7 +52,7 @@ export function narrateLookupMethod(
   base: LookupMeasurement,
 ): Sentence {
   const right = formatQueryPercentage(now.right)
-  const steps = formatLookupMetric(now.steps.mean)
+  const steps = formatHopOrEntryCount(now.steps.mean)
   if (trouble === 'crashed' && design === 'directory') {
     return say`The directory is a single point of failure. After it crashes, ${changedValueInSentence(`${formatQueryPercentage(now.answered)} of the queries`)} are answered, although all nodes are up.`
   }
@@ -60,13 +60,13 @@ export function narrateLookupMethod(
     return say`A node crashes. Its predecessor falls back on the next successor, so ${changedValueInSentence(`${right} of the queries`)} get the correct answer.`
   }
   if (trouble === 'wrecked' && design === 'fingers') {
-    return say`With random fingers, a query takes ${changedValueInSentence(`${steps} hops`)} instead of ${formatLookupMetric(base.steps.mean)}. Still, ${right} of the answers are correct, because the successors are correct.`
+    return say`With random fingers, a query takes ${changedValueInSentence(`${steps} hops`)} instead of ${formatHopOrEntryCount(base.steps.mean)}. Still, ${right} of the answers are correct, because the successors are correct.`
   }
   if (design === 'directory') {
-    return say`A central directory lists all ${formatLookupMetric(now.entries.max)} nodes. It handles ${changedValueInSentence(formatQueryPercentage(now.load.max))} of the queries, so it is a hot spot.`
+    return say`A central directory lists all ${formatHopOrEntryCount(now.entries.max)} nodes. It handles ${changedValueInSentence(formatQueryPercentage(now.load.max))} of the queries, so it is a hot spot.`
   }
   if (design === 'successors') {
     return say`Each node knows only its next two successors. A query takes ${changedValueInSentence(`${steps} hops`)} on average, so each node handles ${formatQueryPercentage(now.load.mean)} of all queries.`
   }
-  return say`With finger tables, an average node knows ${formatLookupMetric(now.entries.mean)} others, and an average query takes ${changedValueInSentence(`${steps} hops`)}. The busiest node handles ${formatQueryPercentage(now.load.max)} of the queries.`
+  return say`With finger tables, an average node knows ${formatHopOrEntryCount(now.entries.mean)} others, and an average query takes ${changedValueInSentence(`${steps} hops`)}. The busiest node handles ${formatQueryPercentage(now.load.max)} of the queries.`
 }

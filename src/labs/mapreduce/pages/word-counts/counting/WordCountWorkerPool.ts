@@ -1,8 +1,8 @@
 import {
   buffersToTransferWithTask,
-  type ChunkResult,
   type ChunkWordCounts,
   countWordsInChunks,
+  type TextChunkResult,
   type TextChunkTask,
   WebWorkerRequestQueue,
   type WordCountTask,
@@ -12,9 +12,9 @@ import type { TextPreparedForCounting } from './openText.ts'
 import type { WordCountWorkerRequest } from './wordCountWorker.ts'
 import { type ChunkSearchResult, searchTextForWord, type WordSearchQuery, type WordSearchResult } from './wordSearch.ts'
 import {
+  addRanksToWordCounts,
   type NormalizedWord,
-  rankWordsByExactSpelling,
-  type WordCountTables,
+  type WordCountsByMatchingMode,
   type WordMatchingMode,
 } from './wordTables.ts'
 
@@ -55,16 +55,17 @@ export class WordCountWorkerPool {
   }
 
   /** Counts all words. Returns undefined if the text turns out not to be UTF-8. */
-  async count(progress: (share: number) => void): Promise<WordCountTables | undefined> {
+  async count(progress: (share: number) => void): Promise<WordCountsByMatchingMode | undefined> {
     const { source } = this.#text
     const how = { splitBytes: Math.max(1, source.size), splits: 1 }
     const threads = this.#channels.map(
-      (thread) => (task: WordCountTask) => thread.request({ ...task, how }) as Promise<ChunkResult<ChunkWordCounts>>,
+      (thread) => (task: WordCountTask) =>
+        thread.request({ ...task, how }) as Promise<TextChunkResult<ChunkWordCounts>>,
     )
     const standing = (await countWordsInChunks(source, threads, progress))?.top(Number.POSITIVE_INFINITY)
     if (standing === undefined) return undefined
     const plain = (await this.#channels[0]?.request({ standing })) as NormalizedWord[]
-    return { asTheyStand: rankWordsByExactSpelling(standing), plain }
+    return { asTheyStand: addRanksToWordCounts(standing), plain }
   }
 
   /** Searches the text for a word. Returns undefined if a newer search has started in the meantime. */
@@ -85,7 +86,7 @@ export class WordCountWorkerPool {
     }
     const threads = this.#channels.map(
       (thread) => (task: TextChunkTask) =>
-        thread.request({ ...task, wanted }) as Promise<ChunkResult<ChunkSearchResult>>,
+        thread.request({ ...task, wanted }) as Promise<TextChunkResult<ChunkSearchResult>>,
     )
     const found = await searchTextForWord(source, threads, splits.length, (share) => {
       if (searchId === this.#searchId) progress(share)

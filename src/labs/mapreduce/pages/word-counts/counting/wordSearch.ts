@@ -3,8 +3,8 @@ import { findLineEnding, indexAfterLineEnding } from '../../../../../engine/inpu
 import { splitIntoNormalizedWords } from '../../../../../protocols/mapreduce/data/normalizeWords.ts'
 import {
   type ChunkProcessor,
-  type ChunkResult,
   processTextInChunks,
+  type TextChunkResult,
   type TextSource,
 } from '../../../../../protocols/mapreduce/data/parallelWordCount.ts'
 import { isWordSeparator, type TextChunk } from '../../../../../protocols/mapreduce/data/wordCountTable.ts'
@@ -158,7 +158,7 @@ export async function searchTextForWord(
 ): Promise<WordSearchResult | undefined> {
   const splits = Array.from({ length: splitCount }, noOccurrences)
   let [words, lines] = [0, 1]
-  const add = (done: ChunkResult<ChunkSearchResult>, share: number) => {
+  const add = (done: TextChunkResult<ChunkSearchResult>, share: number) => {
     for (const [index, { count, hits, places }] of done.splits) {
       const split = splits[index]
       if (split === undefined) continue

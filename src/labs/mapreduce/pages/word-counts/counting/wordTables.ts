@@ -25,7 +25,7 @@ export interface NormalizedWord extends RankedWord {
 }
 
 /** All words of a text, in both matching modes. */
-export interface WordCountTables {
+export interface WordCountsByMatchingMode {
   readonly asTheyStand: readonly RankedWord[]
   readonly plain: readonly NormalizedWord[]
 }
@@ -34,7 +34,7 @@ export interface WordCountTables {
 export const MAX_LISTED_SPELLINGS = 8
 
 /** Adds a rank to each exact word. */
-export function rankWordsByExactSpelling(exactCounts: WordCountsByExactSpelling): RankedWord[] {
+export function addRanksToWordCounts(exactCounts: WordCountsByExactSpelling): RankedWord[] {
   return exactCounts.map(([word, count], i) => ({ word, count, exactCount: count, rank: i + 1 }))
 }
 

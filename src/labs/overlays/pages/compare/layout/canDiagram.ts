@@ -1,8 +1,8 @@
 import type { DhtId } from '../../../../../protocols/dht/identifiers.ts'
 import type { CanNodeState } from '../../../../../protocols/overlays/can/state.ts'
-import { type CanZone, idToCanPoint } from '../../../../../protocols/overlays/can/zones.ts'
+import { type CanZone, idToTorusPoint } from '../../../../../protocols/overlays/can/zones.ts'
 import { curveSection, rectCenter } from '../../../../../scene/graphics/geometry.ts'
-import { createArcBetween, svgBoxPath, svgDiamondPath, trimCurveAtNodeEdges } from '../../../layout/curves.ts'
+import { createBentCurveBetween, svgBoxPath, svgDiamondPath, trimCurveAtNodeEdges } from '../../../layout/curves.ts'
 import { canPointToPixels, canZoneToPixelRect, shortestCurveOnTorus } from '../../../layout/torus.ts'
 import type { DhtDiagramLayoutFunction } from './diagramLayout.ts'
 import { getVisitedDhtNodes, labelDhtNodes } from './nodeShapes.ts'
@@ -32,14 +32,14 @@ export const layOutCanDiagram: DhtDiagramLayoutFunction = (run, step, { width, h
       { kind: workload.nodes > MAX_OUTLINED_ZONES ? 'mesh' : 'line', path: outline(testbed.tables.keys()) },
       { kind: 'chosen', path: isNamed ? '' : outline([run.from]) },
       { kind: 'owned', path: outline(responsible === undefined ? [] : [responsible]) },
-      { kind: 'key', path: svgDiamondPath(canPointToPixels(square, idToCanPoint(run.key, workload)), 6) },
+      { kind: 'key', path: svgDiamondPath(canPointToPixels(square, idToTorusPoint(run.key, workload)), 6) },
     ],
     arrows: run.queries.map((leg) => {
       const from = middle(leg.from)
       const { pieces } = shortestCurveOnTorus(square, from, middle(leg.to), (to) =>
         isNamed
-          ? trimCurveAtNodeEdges(createArcBetween(from, to, 0), extent(leg.from), extent(leg.to))
-          : createArcBetween(from, to, 0),
+          ? trimCurveAtNodeEdges(createBentCurveBetween(from, to, 0), extent(leg.from), extent(leg.to))
+          : createBentCurveBetween(from, to, 0),
       )
       return { leg, curves: pieces.map(({ curve, start, end }) => curveSection(curve, start, end)) }
     }),

@@ -1,6 +1,6 @@
 import { type DhtId, sortIdsAscending } from '../../../../../protocols/dht/identifiers.ts'
 import {
-  crossPath,
+  createCrossMarkSvgPath,
   distance,
   formatSvgPoint,
   interpolatePoints,
@@ -42,7 +42,10 @@ export const layOutChordDiagram: DhtDiagramLayoutFunction = (run, step, { width,
       },
       { kind: 'chosen', path: svgCirclePath(on(run.from), 6) },
       { kind: 'dot', path: ids.map((id) => (testbed.failed.has(id) ? '' : svgCirclePath(on(id), 3))).join('') },
-      { kind: 'cross', path: ids.map((id) => (testbed.failed.has(id) ? crossPath(on(id), 3) : '')).join('') },
+      {
+        kind: 'cross',
+        path: ids.map((id) => (testbed.failed.has(id) ? createCrossMarkSvgPath(on(id), 3) : '')).join(''),
+      },
       { kind: 'key', path: svgDiamondPath(on(run.key), 6) },
     ],
     arrows: queries.map((leg) => {

@@ -2,7 +2,7 @@ import type { DhtLookupHop, DhtLookupRun } from '../../../../../page-models/over
 import type { DhtId } from '../../../../../protocols/dht/identifiers.ts'
 import type { BezierCurve, Point } from '../../../../../scene/graphics/geometry.ts'
 import type { ElementSize } from '../../../../../ui/hooks/useElementSize.ts'
-import type { CenterAndSize } from '../../../layout/overlayLayout.ts'
+import type { CenteredRect } from '../../../layout/overlayLayout.ts'
 
 export interface DhtDiagramShape {
   readonly kind: 'band' | 'line' | 'mesh' | 'cell' | 'chosen' | 'owned' | 'keyWay' | 'key' | 'dot' | 'vacant' | 'cross'
@@ -17,7 +17,7 @@ export interface DhtDiagramLabel {
 }
 
 /** The pill-shaped label of a node that the lookup has reached. */
-export interface DhtDiagramNodeLabel extends CenterAndSize {
+export interface DhtPillShapedLabel extends CenteredRect {
   readonly id: DhtId
 }
 
@@ -32,7 +32,7 @@ export interface DhtDiagramLayout {
   readonly shapes: readonly DhtDiagramShape[]
   readonly arrows: readonly DhtDiagramArrow[]
   readonly words: readonly DhtDiagramLabel[]
-  readonly pills: readonly DhtDiagramNodeLabel[]
+  readonly pills: readonly DhtPillShapedLabel[]
 }
 
 /** Lays out the diagram of one DHT. If `isNamed` is true, every node is labeled with its ID. */

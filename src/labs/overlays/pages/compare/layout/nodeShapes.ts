@@ -7,9 +7,9 @@ import type { DhtId } from '../../../../../protocols/dht/identifiers.ts'
 import { formatSvgPoint, type Point } from '../../../../../scene/graphics/geometry.ts'
 import type { ElementSize } from '../../../../../ui/hooks/useElementSize.ts'
 import { estimateDhtTextWidth } from '../../../layout/overlayLayout.ts'
-import type { DhtDiagramLabel, DhtDiagramLayout, DhtDiagramNodeLabel } from './diagramLayout.ts'
+import type { DhtDiagramLabel, DhtDiagramLayout, DhtPillShapedLabel } from './diagramLayout.ts'
 
-export const createDhtNodePill = (id: DhtId, at: Point): DhtDiagramNodeLabel => ({
+export const createDhtPillShapedLabel = (id: DhtId, at: Point): DhtPillShapedLabel => ({
   id,
   at,
   height: 24,
@@ -34,7 +34,7 @@ export function labelDhtNodes(
     words: ids.filter((id) => !highlighted.includes(id)).map((id) => createDhtDiagramLabel(run, id, positionOf(id))),
     pills: ids
       .filter((id) => highlighted.includes(id))
-      .map((id) => ({ ...createDhtNodePill(id, positionOf(id)), ...pillSize(id) })),
+      .map((id) => ({ ...createDhtPillShapedLabel(id, positionOf(id)), ...pillSize(id) })),
   }
 }
 

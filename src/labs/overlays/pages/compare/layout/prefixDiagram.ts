@@ -5,13 +5,18 @@ import {
 } from '../../../../../page-models/overlays/compare/lookupComparison.ts'
 import type { DhtId } from '../../../../../protocols/dht/identifiers.ts'
 import { getIdDigitCount } from '../../../../../protocols/overlays/prefix/digits.ts'
-import { crossPath, type PixelRect, type Point, rectCenter } from '../../../../../scene/graphics/geometry.ts'
+import {
+  createCrossMarkSvgPath,
+  type PixelRect,
+  type Point,
+  rectCenter,
+} from '../../../../../scene/graphics/geometry.ts'
 import { svgBoxPath, svgDiamondPath } from '../../../layout/curves.ts'
 import { compareIdDigits } from '../../../layout/digitBoxes.ts'
 import { estimateDhtTextWidth } from '../../../layout/overlayLayout.ts'
-import { getPrefixRoutingCandidates } from '../model/routingChoice.ts'
+import { getPrefixNextHopCandidates } from '../model/routingChoice.ts'
 import type { DhtDiagramLabel, DhtDiagramLayout, DhtDiagramLayoutFunction, DhtDiagramShape } from './diagramLayout.ts'
-import { createDhtDiagramLabel, createDhtNodePill, svgCirclePath } from './nodeShapes.ts'
+import { createDhtDiagramLabel, createDhtPillShapedLabel, svgCirclePath } from './nodeShapes.ts'
 
 const CELL_HEIGHT = 22
 const TOP = 44
@@ -43,7 +48,9 @@ export const layOutPrefixRoutingDiagram: DhtDiagramLayoutFunction = (run, step, 
     const at = { x, y: TOP + line * pitch }
     parts.push(
       layOutDigits(run, id, at.y, digits),
-      first + line < reached ? { pills: [createDhtNodePill(id, at)] } : { words: [createDhtDiagramLabel(run, id, at)] },
+      first + line < reached
+        ? { pills: [createDhtPillShapedLabel(id, at)] }
+        : { words: [createDhtDiagramLabel(run, id, at)] },
     )
     const tries = run.queries.filter((hop) => getNodesReachedByStep(run, hop.step - 1).length === first + line + 1)
     const hop = tries.find((candidate) => candidate.step === step) ?? tries.at(-1)
@@ -89,7 +96,7 @@ function layOutTableRow(
   row: PixelRect,
   next: Point | undefined,
 ): Partial<DhtDiagramLayout> {
-  const { title, cells } = getPrefixRoutingCandidates(run, hop)
+  const { title, cells } = getPrefixNextHopCandidates(run, hop)
   const width = row.width / cells.length
   const boxAt = (i: number): PixelRect => ({ ...row, x: row.x + i * width, width })
   const chosen = boxAt(cells.indexOf(hop.to))
@@ -107,7 +114,7 @@ function layOutTableRow(
     else
       shapes.push(
         run.testbed.failed.has(id)
-          ? { kind: 'cross', path: crossPath(at, 3) }
+          ? { kind: 'cross', path: createCrossMarkSvgPath(at, 3) }
           : { kind: 'dot', path: svgCirclePath(at, 2) },
       )
   }

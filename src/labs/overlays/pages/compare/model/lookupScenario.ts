@@ -1,5 +1,5 @@
 import type { Scenario } from '../../../../../engine/scenario/scenario.ts'
-import { comparedDhtTitle } from '../../../../../experiments/overlays/dhtAdapters.ts'
+import { getDhtDisplayName } from '../../../../../experiments/overlays/dhtAdapters.ts'
 import type { DhtLookupRun } from '../../../../../page-models/overlays/compare/lookupComparison.ts'
 
 /** Returns a scenario that runs the same lookup in the DHT's own lab, with the same routing tables and failed nodes. */
@@ -8,7 +8,7 @@ export function createLookupScenario({ name, from, key, testbed, workload }: Dht
   const lookup = { do: 'lookup', from, key }
   return {
     ...testbed.adapter.scenario,
-    title: `${comparedDhtTitle(name)}: node ${from} looks up key ${key}`,
+    title: `${getDhtDisplayName(name)}: node ${from} looks up key ${key}`,
     actions: percent > 0 ? [failure, lookup] : [lookup],
   }
 }

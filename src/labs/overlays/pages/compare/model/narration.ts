@@ -1,6 +1,6 @@
+import type { Sentence } from '../../../../../engine/record/stepNote.ts'
+import { getDhtDisplayName } from '../../../../../experiments/overlays/dhtAdapters.ts'
 import { errorInSentence, keyInSentence, nodeInSentence, say } from '../../../../../narration/sentence.ts'
-import { type Sentence } from '../../../../../engine/record/stepNote.ts'
-import { comparedDhtTitle } from '../../../../../experiments/overlays/dhtAdapters.ts'
 import {
   type DhtLookupComparison,
   type DhtLookupRun,
@@ -12,7 +12,7 @@ const LIST = new Intl.ListFormat('en-GB')
 /** Builds a clause such as "CAN finishes" or "Chord and CAN finish". Returns no clause if the list of runs is empty. */
 function clause(runs: readonly DhtLookupRun[], singular: string, plural: string): string[] {
   if (runs.length === 0) return []
-  const titles = LIST.format(runs.map(({ name }) => comparedDhtTitle(name)))
+  const titles = LIST.format(runs.map(({ name }) => getDhtDisplayName(name)))
   return [`${runs.length === 5 ? 'all five DHTs' : titles} ${runs.length === 1 ? singular : plural}`]
 }
 

@@ -6,22 +6,22 @@ import {
 import { type DhtId, sortIdsAscending } from '../../../../../protocols/dht/identifiers.ts'
 import { getPastryNextHop, type PastryNodeState } from '../../../../../protocols/overlays/pastry/routing.ts'
 import { getIdDigit } from '../../../../../protocols/overlays/prefix/digits.ts'
-import type { PrefixRoutingPeer } from '../../../../../protocols/overlays/prefix/repair.ts'
+import type { PrefixRoutingNodeState } from '../../../../../protocols/overlays/prefix/repair.ts'
 import { findRoutingTablePosition } from '../../../../../protocols/overlays/prefix/table.ts'
 
 /** The part of a Pastry or Tapestry node's routing state from which the next hop was chosen. */
-export interface PrefixRoutingCandidates {
+export interface PrefixNextHopCandidates {
   readonly title: string
   /** The node in each entry. Undefined means that the entry is empty. */
   readonly cells: readonly (DhtId | undefined)[]
 }
 
-export function getPrefixRoutingCandidates(
+export function getPrefixNextHopCandidates(
   run: DhtLookupRun,
   { from, to, step }: DhtLookupHop,
-): PrefixRoutingCandidates {
+): PrefixNextHopCandidates {
   const { name, testbed, queries, key, workload } = run
-  const n = testbed.tables.get(from) as PrefixRoutingPeer
+  const n = testbed.tables.get(from) as PrefixRoutingNodeState
   if (name === 'pastry') {
     const dead = queries.filter((leg) => leg.isUnanswered && leg.step < step).map((leg) => leg.to)
     const { by } = getPastryNextHop(

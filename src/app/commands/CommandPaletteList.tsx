@@ -1,0 +1,85 @@
+import { CommandEmpty, CommandGroup, CommandInput, CommandItem, CommandList, CommandRoot } from 'cmdk'
+import { Search } from 'lucide-react'
+import { useEffect, useMemo, useRef, useState } from 'react'
+import type { LabCommand, LabWithContents } from '../../labs/lab.ts'
+import type { AppCommand } from './appCommand.ts'
+import styles from './CommandPalette.module.css'
+import { COMMAND_GROUP_LABELS, type CommandGroup as GroupName } from './commandGroups.ts'
+import { KeyCaps } from './KeyCaps.tsx'
+import { listCommands } from './listCommands.ts'
+import { searchCommands } from './searchCommands.ts'
+
+export interface CommandPaletteListProps {
+  readonly labs: readonly LabWithContents[]
+  readonly labCommands: readonly LabCommand[] | undefined
+  /** Called when the user chooses a command. */
+  onDone(): void
+}
+
+/** The content of the command palette: a search field and the matching commands, in groups. */
+export function CommandPaletteList({ labs, labCommands, onDone }: CommandPaletteListProps) {
+  const [query, setQuery] = useState('')
+  const input = useRef<HTMLInputElement>(null)
+  // `autoFocus` would have no effect, because it runs before the dialog is shown.
+  useEffect(() => input.current?.focus(), [])
+  const commands = useMemo(
+    () => listCommands(labs, labCommands).filter(({ id }) => id !== 'palette'),
+    [labs, labCommands],
+  )
+  const found = searchCommands(commands, query)
+  const groups = orderGroups(found, query)
+
+  const choose = (command: AppCommand) => {
+    // Close the palette first, so that the focus is back on the page before the command moves it.
+    onDone()
+    command.run()
+  }
+
+  return (
+    // Disable cmdk's filter, because it reorders DOM nodes that React manages. `searchCommands` filters instead.
+    <CommandRoot label="Commands" className={styles.root} shouldFilter={false} vimBindings={false} loop>
+      <div className={styles.field}>
+        <Search size={18} />
+        <CommandInput
+          ref={input}
+          className={styles.input}
+          placeholder="Search commands, or type a step number"
+          value={query}
+          onValueChange={setQuery}
+        />
+      </div>
+      <CommandList className={styles.list} label="Commands">
+        <CommandEmpty className={styles.empty}>{formatNoResults(query)}</CommandEmpty>
+        {groups.map((group) => (
+          <CommandGroup key={group} heading={COMMAND_GROUP_LABELS[group]} className={styles.group}>
+            {found
+              .filter((command) => command.group === group)
+              .map((command) => (
+                <CommandItem
+                  key={command.id}
+                  value={command.id}
+                  className={styles.item}
+                  onSelect={() => choose(command)}
+                >
+                  <span>{command.title}</span>
+                  <KeyCaps keys={command.keys} />
+                </CommandItem>
+              ))}
+          </CommandGroup>
+        ))}
+      </CommandList>
+    </CommandRoot>
+  )
+}
+
+const GROUP_ORDER = Object.keys(COMMAND_GROUP_LABELS) as readonly GroupName[]
+
+/** Returns the command groups in their default order or, during a search, ordered by their best match. */
+function orderGroups(commands: readonly AppCommand[], query: string): readonly GroupName[] {
+  const groups = [...new Set(commands.map(({ group }) => group))]
+  return query.trim() === '' ? GROUP_ORDER.filter((group) => groups.includes(group)) : groups
+}
+
+function formatNoResults(query: string): string {
+  return /^\s*\d+\s*$/.test(query) ? `This run has no step ${query.trim()}.` : `No command matches “${query.trim()}”.`
+}

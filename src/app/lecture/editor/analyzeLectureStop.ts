@@ -1,0 +1,87 @@
+import type { LectureStop } from '../../../engine/lecture/lecture.ts'
+import { findStepNumbersOfKeySteps } from '../../../engine/record/keySteps.ts'
+import { Recorder } from '../../../engine/record/recorder.ts'
+import { recordingStepLimit } from '../../../engine/record/recordingStepLimit.ts'
+import { propertySuiteOf } from '../../../engine/run/protocol.ts'
+import { remapUserActionsByEventName } from '../../../engine/run/realignActions.ts'
+import type { RunResultSnapshot } from '../../../engine/run/runFacts.ts'
+import type { ExpectedResultValue, Scenario } from '../../../engine/scenario/scenario.ts'
+import { findLabById } from '../../../labs/registry.ts'
+import { getLoadedProtocol } from '../../../narration/registry.ts'
+import { PAGE_RESULTS_CALCULATOR_LOADERS } from '../../../page-models/pageFacts.ts'
+import { recordRunIncrementally } from '../../../store/session/recordInSlices.ts'
+import type { FigureToggle } from '../../../ui/stage/ViewMenu.tsx'
+import { loadLabViews } from '../../shell/labLoaders.ts'
+import { loadScenarioOfLectureStop } from '../loadScenarioOfLectureStop.ts'
+import { proposeKeyStepChecks } from './model/proposeKeyStepChecks.ts'
+import { computeResultAtStep, proposeChecksAtStep } from './model/runKeyStep.ts'
+
+interface KeyStepAnalysis {
+  /** The values that the key step's checks are compared with. */
+  readonly result: RunResultSnapshot
+  readonly proposedChecks: readonly ExpectedResultValue[]
+  /** Whether the step delivers or sends a message. */
+  readonly hasMessage: boolean
+}
+
+/** The facts about a stop's run or page that the editor's form needs. */
+export interface LectureStopAnalysis {
+  /** The analysis of each key step, keyed by its `at` field. A key step that the run never reaches has no entry. */
+  readonly keySteps: ReadonlyMap<string, KeyStepAnalysis>
+  readonly toggles: readonly FigureToggle[]
+  readonly invariantLabels: ReadonlyMap<string, string>
+}
+
+export async function listTogglesOfScenario(scenario: Scenario): Promise<readonly FigureToggle[]> {
+  const lab = findLabById(scenario.lab)
+  return (lab && (await loadLabViews(lab)).listToggles?.(scenario)) ?? []
+}
+
+/** Computes a page's results. The proposed checks are the results that differ from those of the default settings. */
+export async function analyzePageState(page: string, urlState: string): Promise<KeyStepAnalysis> {
+  const computeResult = await PAGE_RESULTS_CALCULATOR_LOADERS[page]?.()
+  const result = (await computeResult?.(urlState)) ?? {}
+  const defaults = urlState === '' ? undefined : await computeResult?.('')
+  return { result, proposedChecks: proposeKeyStepChecks(result, defaults), hasMessage: false }
+}
+
+/** Runs a stop without showing it. After `signal` aborts, the promise may never settle. */
+export async function analyzeLectureStop(stop: LectureStop, signal: AbortSignal): Promise<LectureStopAnalysis> {
+  const keySteps = new Map<string, KeyStepAnalysis>()
+  if (stop.scenario === undefined) {
+    for (const { at } of stop.beats) {
+      signal.throwIfAborted()
+      keySteps.set(at, await analyzePageState(stop.page ?? '', at))
+    }
+    return { keySteps, toggles: [], invariantLabels: new Map() }
+  }
+  const loaded = await loadScenarioOfLectureStop(stop.scenario, { isPreview: true })
+  const toggles = await listTogglesOfScenario(loaded)
+  signal.throwIfAborted()
+  const protocol = getLoadedProtocol(loaded.lab)
+  const { scenario } = remapUserActionsByEventName(protocol, loaded)
+  const recorder = new Recorder(protocol, scenario)
+  await new Promise<void>((resolve, onError) => {
+    const onProgress = (inProgress: boolean) => inProgress || resolve()
+    signal.addEventListener(
+      'abort',
+      recordRunIncrementally(recorder, recordingStepLimit(protocol), { onProgress, onError }),
+    )
+  })
+  const { recording } = recorder
+  const run = { scenario, protocol, recording }
+  const steps = findStepNumbersOfKeySteps(recording, stop.beats, true)
+  for (const [i, { at }] of stop.beats.entries()) {
+    const step = steps[i]
+    if (step === undefined) continue
+    const event = recording.step(step)
+    const hasMessage = event !== undefined && (event.messageId != null || event.sent.length > 0)
+    keySteps.set(at, {
+      result: computeResultAtStep(run, step),
+      proposedChecks: proposeChecksAtStep(run, step),
+      hasMessage,
+    })
+  }
+  const invariantLabels = new Map(propertySuiteOf(protocol, loaded).properties.map(({ name, label }) => [name, label]))
+  return { keySteps, toggles, invariantLabels }
+}

@@ -1,0 +1,34 @@
+import { Plus } from 'lucide-react'
+import { useEffect, useRef } from 'react'
+import { useView } from '../../../../store/view.ts'
+import { Button } from '../../../../ui/controls/Button.tsx'
+import { navigateToPath } from '../../../routing/openPath.ts'
+import { ADD_TO_LECTURE_COMMAND } from '../editorCommands.ts'
+import styles from './AddStepToLectureBar.module.css'
+
+/** Appears below the header while the user looks for a step to add to a lecture. */
+export function AddStepToLectureBar() {
+  const page = useView((view) => view.page?.kind)
+  const bar = useRef<HTMLElement>(null)
+  // The button that the user clicked was unmounted. Focus this bar, so that a screen reader reads its instruction.
+  useEffect(() => bar.current?.focus(), [])
+  const hasStep = page === undefined || page === 'lab'
+  const instruction =
+    page === undefined
+      ? 'Go to the step that you want in your lecture. You can also change this run or open another topic.'
+      : page === 'lab'
+        ? 'Choose the settings that you want in your lecture, or open another topic.'
+        : 'Open a topic, and then go to the step that you want in your lecture.'
+  return (
+    <section ref={bar} className={styles.bar} tabIndex={-1} aria-label="Add a step to your lecture">
+      <p role="status">{instruction}</p>
+      {hasStep && (
+        <Button weight="solid" onClick={ADD_TO_LECTURE_COMMAND.run}>
+          <Plus size={18} />
+          Add this step
+        </Button>
+      )}
+      <Button onClick={() => navigateToPath('/editor')}>Back to the editor</Button>
+    </section>
+  )
+}

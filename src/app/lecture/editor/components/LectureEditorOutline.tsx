@@ -1,0 +1,192 @@
+import { ChevronDown, Plus } from 'lucide-react'
+import { type ComponentProps, useEffect, useRef, useState } from 'react'
+import { flushSync } from 'react-dom'
+import { countNonOptionalLectureStops, listLectureScreens } from '../../../../engine/lecture/lecture.ts'
+import { formatCount } from '../../../../engine/text/plural.ts'
+import { Button } from '../../../../ui/controls/Button.tsx'
+import { AppMenu, AppMenuItem } from '../../../shell/AppMenu.tsx'
+import { LectureStopThumbnail } from '../../StopThumbnail.tsx'
+import { estimateLectureMinutes, MINUTES_PER_SCREEN } from '../../speaker/schedule.ts'
+import { formatTitleOrUntitled } from '../draftList.ts'
+import { editDraft } from '../editorStore.ts'
+import { NEW_LECTURE_SECTION } from '../model/addStop.ts'
+import { insertDraftSection, listOutlineItems, setDraftSectionIncluded, updateDraftStop } from '../model/draftEdits.ts'
+import {
+  createDraftSection,
+  type DraftItemId,
+  type DraftLectureStop,
+  type DraftSection,
+  type LectureDraft,
+  listDraftStops,
+} from '../model/lectureDraft.ts'
+import { LECTURE_TEXT_LIMITS } from '../model/longTexts.ts'
+import { AddLectureStopDialog } from './AddLectureStopDialog.tsx'
+import { DragHandle, selectableRowProps } from './DragHandle.tsx'
+import { LectureEditorTextField } from './FormControls.tsx'
+import styles from './LectureEditorOutline.module.css'
+
+/** The list of sections and stops. Tab reaches only the selected row, and the arrow keys select another row. */
+export function LectureEditorOutline({ draft, selected }: { draft: LectureDraft; selected: DraftItemId | undefined }) {
+  const list = useRef<HTMLDivElement>(null)
+  const stops = listDraftStops(draft)
+  const ids = listOutlineItems(draft).map(({ id }) => id)
+  useEffect(() => {
+    const row = list.current?.querySelector(`[data-select="${selected}"]`)
+    row?.scrollIntoView({ block: 'nearest' })
+  }, [selected])
+  const selectButtonProps = (id: DraftItemId) => ({
+    className: styles.select,
+    ...selectableRowProps(ids, id, selected),
+  })
+  return (
+    <section className={styles.outline} aria-label="Sections and stops">
+      <div className={styles.summary}>
+        <LectureEditorTextField
+          label="Lecture summary"
+          hint="on section screens"
+          value={draft.summary}
+          maxLength={LECTURE_TEXT_LIMITS.lecture.summary}
+          apply={(old, text) => ({ ...old, summary: text || undefined })}
+        />
+      </div>
+      <div className={styles.heading}>
+        <h2>Sections and stops</h2>
+        <AddMenu selected={selected} />
+      </div>
+      <p id="outline-keys" hidden>
+        The up and down arrow keys select another row.
+      </p>
+      <div ref={list} className={styles.list} data-scrolls-on-drag>
+        {draft.sections.map((section) => (
+          <div key={section.id} className={styles.section} data-item={section.id} data-section>
+            <div className={styles.sectionTitle} data-item={section.id} data-outline-row>
+              <DragHandle
+                id={section.id}
+                name={`section “${formatTitleOrUntitled(section)}”`}
+                dropSelector="[data-section]"
+                tabIndex={section.id === selected ? 0 : -1}
+              />
+              <SectionCheckbox section={section} tabIndex={section.id === selected ? 0 : -1} />
+              <button type="button" {...selectButtonProps(section.id)}>
+                <b>{formatTitleOrUntitled(section)}</b> <small>{estimateLectureMinutes([section])} min</small>
+              </button>
+            </div>
+            <ul aria-label={formatTitleOrUntitled(section)}>
+              {section.stops.map((stop) => (
+                <StopRow key={stop.id} stop={stop} button={selectButtonProps(stop.id)} />
+              ))}
+            </ul>
+          </div>
+        ))}
+      </div>
+      <div className={styles.total}>
+        <b>Total: {estimateLectureMinutes(draft.sections)} min</b>
+        <span>
+          {countNonOptionalLectureStops(draft)} of {formatCount(stops.length, 'stop')},{' '}
+          {formatCount(listLectureScreens(draft).length, 'screen')}
+        </span>
+        <small>
+          Each key step and each section title is one screen of about {formatCount(MINUTES_PER_SCREEN, 'minute')}.
+        </small>
+      </div>
+    </section>
+  )
+}
+
+function SectionCheckbox({ section, tabIndex }: { section: DraftSection; tabIndex: number }) {
+  const includedCount = section.stops.filter(({ optional }) => !optional).length
+  const isPartial = includedCount > 0 && includedCount < section.stops.length
+  return (
+    <label className={styles.include} title="Include or leave out all stops of this section">
+      <input
+        ref={(input) => {
+          if (input !== null) input.indeterminate = isPartial
+        }}
+        type="checkbox"
+        aria-label={`Include all stops of “${formatTitleOrUntitled(section)}”`}
+        checked={includedCount > 0 && !isPartial}
+        disabled={section.stops.length === 0}
+        tabIndex={tabIndex}
+        onChange={({ target }) => editDraft((draft) => setDraftSectionIncluded(draft, section.id, target.checked))}
+      />
+    </label>
+  )
+}
+
+function StopRow({
+  stop,
+  button,
+}: {
+  stop: DraftLectureStop
+  button: ComponentProps<'button'> & { tabIndex: number }
+}) {
+  const title = formatTitleOrUntitled(stop)
+  const toggle = () => editDraft((draft) => updateDraftStop(draft, stop.id, { optional: !stop.optional || undefined }))
+  return (
+    <li className={styles.stop} data-item={stop.id} data-outline-row data-is-optional={stop.optional}>
+      <DragHandle id={stop.id} name={`stop “${title}”`} dropSelector="[data-outline-row]" tabIndex={button.tabIndex} />
+      <label className={styles.include}>
+        <input
+          type="checkbox"
+          aria-label={`Include “${title}”`}
+          checked={!stop.optional}
+          tabIndex={button.tabIndex}
+          onChange={toggle}
+        />
+      </label>
+      <button type="button" {...button}>
+        <span className={styles.thumbnail}>
+          <LectureStopThumbnail
+            stop={stop}
+            fallback={<small aria-hidden="true">{stop.page === undefined ? 'Run' : 'Page'}</small>}
+          />
+        </span>
+        <span>
+          <b>{title}</b>{' '}
+          <small>
+            {stop.optional
+              ? 'Not included'
+              : `${formatCount(stop.beats.length, 'screen')} · ${stop.beats.length * MINUTES_PER_SCREEN} min`}
+          </small>
+        </span>
+      </button>
+    </li>
+  )
+}
+
+function AddMenu({ selected }: { selected: DraftItemId | undefined }) {
+  const [isAddingStop, setIsAddingStop] = useState(false)
+  const trigger = useRef<HTMLButtonElement>(null)
+  const addSection = () => {
+    const section = createDraftSection(NEW_LECTURE_SECTION)
+    const options = { select: section.id, announcement: 'Added a section.' }
+    editDraft((draft) => insertDraftSection(draft, section, selected), options)
+  }
+  const closeDialog = () => {
+    // The menu item that opened the dialog no longer exists, so the dialog cannot return the focus to it.
+    flushSync(() => setIsAddingStop(false))
+    trigger.current?.focus()
+  }
+  return (
+    <>
+      <AppMenu
+        trigger={
+          <Button ref={trigger}>
+            <Plus size={18} />
+            Add
+            <ChevronDown size={15} />
+          </Button>
+        }
+        align="end"
+      >
+        <AppMenuItem hint="A built-in scenario or page" onSelect={() => setIsAddingStop(true)}>
+          Stop…
+        </AppMenuItem>
+        <AppMenuItem hint="A group of stops with a title screen" onSelect={addSection}>
+          Section
+        </AppMenuItem>
+      </AppMenu>
+      {isAddingStop && <AddLectureStopDialog onClose={closeDialog} />}
+    </>
+  )
+}

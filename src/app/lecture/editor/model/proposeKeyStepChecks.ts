@@ -1,0 +1,83 @@
+import { doAllResultChecksPass, type RunResultSnapshot, valueAtResultPath } from '../../../../engine/run/runFacts.ts'
+import type { ExpectedResultValue } from '../../../../engine/scenario/scenario.ts'
+import { toCanonicalJson } from '../../../../engine/text/canonical.ts'
+
+const MAX_PROPOSED_CHECKS = 4
+const MAX_FALLBACK_CHECKS = 2
+/** A longer value or path would be unreadable in the editor. */
+const MAX_TEXT_LENGTH = 120
+/** Only this many items of a list are searched for changes, so that a very large cluster stays fast. */
+const MAX_LIST_ITEMS = 2_000
+
+/** Times are never proposed as checks, because they change in almost every step. */
+const isClockField = (name: string) => name.endsWith('_us')
+
+const isScalar = (value: unknown) => value === null || ['string', 'number', 'boolean'].includes(typeof value)
+
+/** Whether a value is simple and short enough to be the expected value of a key step's check. */
+function isCheckableValue(value: unknown): boolean {
+  return (Array.isArray(value) ? value : [value]).every(isScalar) && JSON.stringify(value).length <= MAX_TEXT_LENGTH
+}
+
+export const readCheckedValue = ({ path }: Pick<ExpectedResultValue, 'path'>, result: RunResultSnapshot): unknown =>
+  valueAtResultPath(result, path.split('.')) ?? null
+
+export const doesCheckPass = (check: ExpectedResultValue, result: RunResultSnapshot): boolean =>
+  doAllResultChecksPass({ check: [check] }, result)
+
+/**
+ * Proposes the checks of a headline: the values that differ from the previous result. If no value differs, proposes the
+ * nodes of the step's event, or else the first values of the result.
+ */
+export function proposeKeyStepChecks(
+  result: RunResultSnapshot,
+  previous: RunResultSnapshot | undefined,
+): ExpectedResultValue[] {
+  const { event, ...state } = result
+  const { node, from } = Object(event) as { node?: unknown; from?: unknown }
+  const firstPassing = (checks: Iterable<ExpectedResultValue>, max: number) => {
+    const found: ExpectedResultValue[] = []
+    for (const check of checks) {
+      if (check.path.length <= MAX_TEXT_LENGTH && doesCheckPass(check, result)) found.push(check)
+      if (found.length === max) break
+    }
+    return found
+  }
+  const candidates = [
+    previous === undefined ? [] : firstPassing(listChangedValues(state, previous, []), MAX_PROPOSED_CHECKS),
+    firstPassing(listChangedValues({ event: { node, from } }, undefined, []), MAX_FALLBACK_CHECKS),
+    firstPassing(listChangedValues(state, undefined, []), MAX_FALLBACK_CHECKS),
+  ]
+  return candidates.find(({ length }) => length > 0) ?? []
+}
+
+function* listChangedValues(value: unknown, before: unknown, path: readonly string[]): Generator<ExpectedResultValue> {
+  if (value === before || value === undefined) return
+  if (isCheckableValue(value)) {
+    const isNewAndEmpty = before === undefined && (value === null || (Array.isArray(value) && value.length === 0))
+    if (!isNewAndEmpty && toCanonicalJson(value) !== toCanonicalJson(before)) {
+      yield { path: path.join('.'), equals: roundCheckedValue(value) }
+    }
+    return
+  }
+  if (typeof value !== 'object' || value === null) return
+  if (Array.isArray(value)) yield* listChangedValues(value.length, Object(before).length, [...path, 'length'])
+  const fieldsBefore = new Map(listFields(before))
+  for (const [name, field] of listFields(value)) {
+    const repeatsPath = String(field) === path.at(-1) && (name === 'id' || name === 'name')
+    if (!repeatsPath && !isClockField(name)) yield* listChangedValues(field, fieldsBefore.get(name), [...path, name])
+  }
+}
+
+/** Returns the entries of an object or array. As in a check's path, an array item is keyed by its id, name or index. */
+function listFields(value: unknown): [string, unknown][] {
+  if (!Array.isArray(value)) return Object.entries(Object(value))
+  return value.slice(0, MAX_LIST_ITEMS).map((item, i) => [String(Object(item).id ?? Object(item).name ?? i), item])
+}
+
+/**
+ * Rounds a number to three decimal places. The check still passes, because it compares only the digits that it lists.
+ */
+export function roundCheckedValue(value: unknown): unknown {
+  return typeof value === 'number' ? Number(value.toFixed(3)) : value
+}

@@ -1,0 +1,100 @@
+import type { LectureScreen, LectureStop } from '../../engine/lecture/lecture.ts'
+import type { ScenarioKeyStep } from '../../engine/scenario/scenario.ts'
+import { thrownErrorMessage } from '../../engine/text/errorMessage.ts'
+import { findLabById } from '../../labs/registry.ts'
+import { setVisibleStackLayer } from '../../store/activeLayer.ts'
+import { isLectureExportIframe, isLecturePreviewIframe } from '../../store/embedded.ts'
+import { NOTICE_UNTIL_PAGE_CHANGES, showErrorNotice, useNotices } from '../../store/notices.ts'
+import { keyStepsOfRun } from '../../store/player/keySteps.ts'
+import { isRunOfLectureStop } from '../../store/player/lectureKeySteps.ts'
+import { stopPlayback, usePlayer } from '../../store/player/player.ts'
+import { whenRunMeetsCondition } from '../../store/player/steppingMode.ts'
+import type { LoadedRun } from '../../store/session/openRun.ts'
+import { mainSession } from '../../store/session/session.ts'
+import { mainView } from '../../store/view.ts'
+import { addHistoryEntry, replaceView } from '../routing/links.ts'
+import { openScenario } from '../routing/openScenario.ts'
+import { loadLabViews, loadLabWithContents } from '../shell/labLoaders.ts'
+import { findKeyStepOfScreen } from './lectureScreens.ts'
+import { findLectureStopOfScreen, useLecture } from './lectureStore.ts'
+import { loadScenarioOfLectureStop } from './loadScenarioOfLectureStop.ts'
+
+/** Returns the number of the step that a key step shows, or undefined if that step is not recorded. */
+export function findStepOfKeyStep(run: LoadedRun, keyStep: ScenarioKeyStep | undefined): number | undefined {
+  return keyStepsOfRun(run).find(({ definition }) => definition === keyStep)?.step
+}
+
+let latestRequestId = 0
+
+/**
+ * Shows a screen of the open lecture without animation. A later call supersedes this one. Resolves to an error message
+ * if the screen cannot be shown. The lecture can then still go on to the next screen.
+ */
+export async function showScreenOfOpenLecture(screen: LectureScreen): Promise<string | undefined> {
+  const { id, lecture } = useLecture.getState()
+  if (lecture === undefined) return undefined
+  const requestId = ++latestRequestId
+  const stop = findLectureStopOfScreen(lecture, screen)
+  const keyStep = findKeyStepOfScreen(lecture, screen)
+  let problem: string | undefined
+  // The Back button must be able to return to a run that the lecturer has changed.
+  if (mainView.getState().page === undefined && mainSession.getState().undoHistory.position > 0) addHistoryEntry()
+  stopPlayback()
+  useNotices.getState().clearStepNotices()
+  useLecture.setState({ screen, isActive: true, isLoading: true })
+  usePlayer.getState().setSteppingMode('keySteps')
+  await replaceView(async (isCurrent) => {
+    const showTitle = () => mainView.getState().showPage({ kind: 'section', id, lecture, section: screen.section })
+    try {
+      if (stop === undefined) showTitle()
+      else if (stop.page === undefined) await showRun(stop, keyStep, isCurrent)
+      else await showLabPage(stop.page, keyStep?.at ?? '', isCurrent)
+    } catch (error) {
+      problem = thrownErrorMessage(error)
+      if (!isCurrent()) return
+      showTitle()
+      showErrorNotice(`Could not show “${stop?.title}”`, [problem], NOTICE_UNTIL_PAGE_CHANGES)
+    }
+  })
+  if (requestId === latestRequestId) useLecture.setState({ isLoading: false })
+  return problem
+}
+
+function findLab(id: string | undefined) {
+  const lab = findLabById(id)
+  if (lab === undefined) throw new Error(`There is no lab named “${id}”.`)
+  return lab
+}
+
+async function showLabPage(path: string, rest: string, isCurrent: () => boolean): Promise<void> {
+  const [lab = '', id = ''] = path.split('/')
+  const { pages } = await loadLabWithContents(findLab(lab))
+  // Load the page first, so that the audience does not see an empty screen.
+  await pages.find((page) => page.id === id)?.load?.()
+  if (isCurrent()) mainView.getState().showPage({ kind: 'lab', lab, id, rest })
+}
+
+async function showRun(stop: LectureStop, keyStep: ScenarioKeyStep | undefined, isCurrent: () => boolean) {
+  const { opened, switchTo } = mainSession.getState()
+  if (opened !== undefined && isRunOfLectureStop(opened, stop)) {
+    switchTo(0)
+    setVisibleStackLayer(undefined)
+    mainView.getState().showPage(undefined)
+  } else await openRunOfStop(stop, isCurrent)
+  await whenRunMeetsCondition(
+    (run) => !isCurrent() || (run.branch === 0 && (!run.isRecording || findStepOfKeyStep(run, keyStep) !== undefined)),
+    // If the run never reaches the key step, show its end.
+    (run) => isCurrent() && usePlayer.getState().seek(findStepOfKeyStep(run, keyStep) ?? run.length),
+  )
+}
+
+async function openRunOfStop({ scenario }: LectureStop, isCurrent: () => boolean): Promise<void> {
+  const loaded = await loadScenarioOfLectureStop(scenario ?? '', {
+    isPreview: isLecturePreviewIframe && !isLectureExportIframe,
+  })
+  const lab = findLab(loaded.lab)
+  await Promise.all([loadLabWithContents(lab), loadLabViews(lab)])
+  if (!isCurrent()) return
+  const source = { builtIn: typeof scenario === 'string' ? scenario : undefined }
+  await openScenario(loaded, source, undefined, undefined, { throwsErrors: true })
+}

@@ -1,0 +1,86 @@
+import { keyStepsOfRun } from '../../store/player/keySteps.ts'
+import { lectureKeyStepsOf, setLectureKeySteps } from '../../store/player/lectureKeySteps.ts'
+import { usePlayer } from '../../store/player/player.ts'
+import { useCurrentLectureStopStore } from '../../store/presentedStop.ts'
+import { mainSession, type SessionState } from '../../store/session/session.ts'
+import { mainView, type ViewState } from '../../store/view.ts'
+import { findKeyStepOfScreen, formatTopicLine } from './lectureScreens.ts'
+import { saveLecturePosition } from './lectureStorage.ts'
+import {
+  findLectureStopOfScreen,
+  isLectureScreenShown,
+  leaveLecture,
+  registerLectureStepHandler,
+  useLecture,
+} from './lectureStore.ts'
+import { showScreenOfOpenLecture } from './showScreenOfOpenLecture.ts'
+import { stepToAdjacentScreen } from './stepToScreen.ts'
+
+/**
+ * Keeps the lecture store and the page in sync. The page shows the lecture's current screen, and the lecture's position
+ * changes when the user navigates. Calling this again has no effect.
+ */
+export function syncLectureWithPage(): void {
+  registerLectureStepHandler(stepToAdjacentScreen)
+  useLecture.subscribe(publishScreen)
+  useLecture.subscribe(saveLecturePosition)
+  mainView.subscribe(onViewChange)
+  mainSession.subscribe(onSessionChange)
+}
+
+/** Tells the run page and the lab pages which key steps and topic line to show. */
+function publishScreen(): void {
+  const { lecture, screen, isLoading } = useLecture.getState()
+  const isShown = lecture !== undefined && screen !== undefined && isLectureScreenShown()
+  // The previous screen keeps its headline until the next one replaces it.
+  if (isLoading && !isShown) return
+  const stop = isShown ? findLectureStopOfScreen(lecture, screen) : undefined
+  const current = isShown ? findKeyStepOfScreen(lecture, screen) : undefined
+  const onSelect = (keyStep: number) =>
+    screen?.stop !== undefined && void showScreenOfOpenLecture({ ...screen, keyStep })
+  if (setLectureKeySteps(stop && { stop, current, onSelect })) mainSession.getState().refreshFrame()
+  useCurrentLectureStopStore.setState({
+    topic: isShown ? formatTopicLine(lecture, screen) : undefined,
+    page:
+      stop?.page === undefined || screen?.stop === undefined
+        ? undefined
+        : {
+            keySteps: stop.beats,
+            currentIndex: screen.keyStep,
+            onSelect,
+          },
+  })
+}
+
+function onViewChange({ page, presenting }: ViewState, before: ViewState): void {
+  if (presenting !== before.presenting) saveLecturePosition()
+  if (page === before.page) return
+  const { screen, isLoading } = useLecture.getState()
+  if (page?.kind === 'section') {
+    // The user has opened the URL of a title screen.
+    const { id, lecture, section } = page
+    if (!isLoading) useLecture.setState({ id, lecture, screen: { section }, isActive: true })
+  } else if (page !== undefined && page.kind !== 'lab' && screen !== undefined) leaveLecture()
+  publishScreen()
+}
+
+function onSessionChange({ opened }: SessionState, { opened: before }: SessionState): void {
+  if (opened?.scenario !== before?.scenario) publishScreen()
+  else if (opened?.cursor !== before?.cursor) followCursor()
+}
+
+/** Updates the lecture's current key step when the user moves through the run directly, such as with the timeline. */
+function followCursor(): void {
+  const { opened } = mainSession.getState()
+  const { screen, isLoading } = useLecture.getState()
+  const keySteps = opened && lectureKeyStepsOf(opened)
+  if (opened === undefined || keySteps === undefined || screen?.stop === undefined) return
+  const { targetKeyStep = opened.cursor } = usePlayer.getState()
+  // Ignore the steps that an animation passes through on its way to a key step.
+  if (isLoading || opened.branch > 0 || targetKeyStep !== opened.cursor) return
+  const { beats } = keySteps.stop
+  const located = keyStepsOfRun(opened)
+  const reached = located.findLast(({ step }) => step <= opened.cursor) ?? located[0]
+  const keyStep = reached === undefined ? -1 : beats.indexOf(reached.definition)
+  if (keyStep !== -1 && keyStep !== screen.keyStep) useLecture.setState({ screen: { ...screen, keyStep } })
+}

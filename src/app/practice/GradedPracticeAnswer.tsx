@@ -1,0 +1,146 @@
+import { ArrowRight, Check, X } from 'lucide-react'
+import { useEffect, useId, useRef, useState } from 'react'
+import { thrownErrorMessage } from '../../engine/text/errorMessage.ts'
+import { formatStudentAnswer, type GradedAnswerPart, gradeProblemAnswers } from '../../problems/marking.ts'
+import type { PracticeProblem, ProblemPart, ProblemPartValue } from '../../problems/problem.ts'
+import { showErrorNotice } from '../../store/notices.ts'
+import { rememberPageThatOpenedRun } from '../../store/url/runOrigin.ts'
+import { Button } from '../../ui/controls/Button.tsx'
+import { navigateToPath } from '../routing/openPath.ts'
+import styles from './Answer.module.css'
+import { clearRequestedAnswerFocus, findRequestedAnswerFocus, requestAnswerFocus } from './answerFocus.ts'
+import { NewProblemButton } from './NewProblemButton.tsx'
+import { ProblemText } from './ProblemText.tsx'
+import { findUrlOfExplainingStep } from './partStepPath.ts'
+
+interface Props {
+  readonly problem: PracticeProblem
+  readonly values: readonly (ProblemPartValue | undefined)[]
+}
+
+/** A submitted answer. Every part has its result, and an incorrect part also has its explanation. */
+export function GradedPracticeAnswer({ problem, values }: Props) {
+  const marks = gradeProblemAnswers(problem, values)
+  const [focusTarget] = useState(() => findRequestedAnswerFocus(problem))
+  // When the student returns from "Show me", that button gets the focus again. If it belongs to a correct entry, it
+  // exists only while all explanations are shown.
+  const [explainsAll, setExplainsAll] = useState(
+    typeof focusTarget === 'number' && marks.parts[focusTarget]?.isCorrect === true,
+  )
+  const section = useRef<HTMLElement>(null)
+  const id = useId()
+  useEffect(() => {
+    clearRequestedAnswerFocus()
+    section.current?.querySelector<HTMLElement>(`[data-focus-target="${focusTarget}"]`)?.focus()
+  }, [focusTarget])
+
+  async function showStep(part: ProblemPart, index: number): Promise<void> {
+    try {
+      const path = await findUrlOfExplainingStep(problem, part, values[index])
+      rememberPageThatOpenedRun('problem', problem.scenario)
+      requestAnswerFocus(problem, index)
+      navigateToPath(path)
+    } catch (error) {
+      showErrorNotice('Could not open the run of this problem', [thrownErrorMessage(error)])
+    }
+  }
+
+  return (
+    <section
+      ref={section}
+      className={styles.answer}
+      aria-labelledby={id}
+      data-marked-answer={marks.isCorrect ? 'correct' : 'incorrect'}
+    >
+      <div className={styles.title}>
+        <h2 id={id}>{problem.partsTitle}</h2>
+        <p tabIndex={-1} data-focus-target="result">
+          <b>
+            {marks.correctCount} of {problem.parts.length}
+          </b>{' '}
+          {problem.parts.length === 1 ? 'entry' : 'entries'} correct
+        </p>
+      </div>
+      <ol className={styles.parts}>
+        {problem.parts.map((part, index) => (
+          <MarkedPart
+            key={index}
+            index={index}
+            part={part}
+            value={values[index]}
+            mark={marks.parts[index] as GradedAnswerPart}
+            explainsAll={explainsAll}
+            onShow={() => void showStep(part, index)}
+          />
+        ))}
+      </ol>
+      <div className={styles.actions}>
+        <NewProblemButton typeId={problem.type} openSeed={problem.seed} />
+        {marks.correctCount > 0 && (
+          <Button weight="quiet" aria-expanded={explainsAll} onClick={() => setExplainsAll(!explainsAll)}>
+            {explainsAll ? 'Hide explanations of correct entries' : 'Explain correct entries'}
+          </Button>
+        )}
+      </div>
+    </section>
+  )
+}
+
+/** The short clause at the start of an explanation, such as "Finger 5 is node 17". */
+const OPENING_CLAUSE = /^[^.]{1,50}?(?=, (?:the|because|which) |\.(?: |$))/
+
+interface MarkedPartProps {
+  readonly index: number
+  readonly part: ProblemPart
+  readonly value: ProblemPartValue | undefined
+  readonly mark: GradedAnswerPart
+  readonly explainsAll: boolean
+  onShow(): void
+}
+
+function MarkedPart({ index, part, value, mark: { isCorrect, diagnosis }, explainsAll, onShow }: MarkedPartProps) {
+  const id = useId()
+  const Icon = isCorrect ? Check : X
+  const claim = OPENING_CLAUSE.exec(part.explanation)?.[0] ?? ''
+  return (
+    <li className={styles.marked} data-problem-part={part.input.kind} data-correct={isCorrect}>
+      <p className={styles.label}>
+        <span>
+          <ProblemText text={part.label} />
+        </span>
+        {part.working && (
+          <span className={styles.working}>
+            <ProblemText text={part.working} />
+          </span>
+        )}
+      </p>
+      <p className={styles.entry}>
+        <span className="visually-hidden">Your answer: </span>
+        {value === undefined ? '' : formatStudentAnswer(value)}
+      </p>
+      <p className={styles.result}>
+        <Icon size={17} strokeWidth={2.4} />
+        <span>{isCorrect ? 'Correct' : 'Incorrect'}</span>
+      </p>
+      {(!isCorrect || explainsAll) && (
+        <div className={styles.reason}>
+          <p id={id}>
+            <b>
+              <ProblemText text={claim} />
+            </b>
+            <ProblemText text={part.explanation.slice(claim.length)} />
+            {diagnosis !== undefined && (
+              <span className={styles.diagnosis}>
+                <b>About your answer:</b> <ProblemText text={diagnosis} />
+              </span>
+            )}
+          </p>
+          <Button aria-describedby={id} data-focus-target={index} onClick={onShow}>
+            Show me
+            <ArrowRight size={17} />
+          </Button>
+        </div>
+      )}
+    </li>
+  )
+}

@@ -1,0 +1,197 @@
+import type { Lab } from '../../labs/lab.ts'
+import { showErrorNotice } from '../../store/notices.ts'
+import { stopPlayback } from '../../store/player/player.ts'
+import { mainSession } from '../../store/session/session.ts'
+import { MAX_LINK_LENGTH } from '../../store/url/link.ts'
+import { repairLinkPath } from '../../store/url/repairLinkPath.ts'
+import { mainView, type PageRoute } from '../../store/view.ts'
+import { loadLabRunPage, loadLabWithContents } from '../shell/labLoaders.ts'
+import { type LinkOpeningError, type LinkTarget, loadLinkTarget } from './linkTarget.ts'
+import { formatPagePath } from './pagePath.ts'
+import { startNavigation } from './pendingNavigation.ts'
+import { getPathFromUrl, HOME_PATH, type UrlWriter } from './UrlWriter.ts'
+
+/** The home page does not need this code, so it stays out of the first load. */
+const loadLinkDisplay = () => import('./showLinkTarget.ts')
+
+const findEditorForInvalidCode = async (document: unknown) =>
+  document === undefined
+    ? undefined
+    : import('./refusedCode.ts').then((loaded) => loaded.findEditorForInvalidCode(document)).catch(() => undefined)
+
+/**
+ * The functions that open lecture URLs. They are passed in, because importing the lecture code would create a cycle.
+ */
+export interface LectureRouting {
+  isLecturePath(path: string): boolean
+  loadPage(path: string): Promise<PageRoute | LinkOpeningError>
+  /** Calls `openUrl` when the app starts, and continues the lecture that was in progress before a reload. */
+  openFirstUrl(openUrl: () => Promise<void>): Promise<void>
+}
+
+/** Opens the run or page that a path names, and then makes the URL match the screen. */
+export class UrlPathOpener {
+  readonly #labs: readonly Lab[]
+  readonly #lectures: LectureRouting | undefined
+  readonly #writer: UrlWriter
+  /** Incremented for each navigation, so that a slow load cannot overwrite a later one. */
+  #navigationId = 0
+  isLoading = false
+  /** True while this class changes the session itself, so that these changes are not written to the URL. */
+  isApplyingUrl = false
+  /** True while `replaceView` changes the session. It writes the URL once, at the end. */
+  isReplacingView = false
+  /** The path that was most recently requested. */
+  #requestedPath: string | undefined
+
+  constructor(labs: readonly Lab[], lectures: LectureRouting | undefined, writer: UrlWriter) {
+    this.#labs = labs
+    this.#lectures = lectures
+    this.#writer = writer
+  }
+
+  openFirstUrl(): void {
+    const openUrl = () => this.#open(getPathFromUrl())
+    void (this.#lectures?.openFirstUrl(openUrl) ?? openUrl())
+  }
+
+  /** Opens the path in the URL after the user has changed it. */
+  openChangedUrl(): void {
+    const path = getPathFromUrl()
+    // The Back button fires both popstate and hashchange, so ignore a path that is already open or loading. During a
+    // load, compare with `#requestedPath`: `writtenPath` is still the previous path, and the user may really be
+    // going back to it.
+    if (path === (this.isLoading ? this.#requestedPath : this.#writer.writtenPath)) return
+    void this.#open(path)
+  }
+
+  /** Discards the result of the navigation that is in progress. */
+  cancel(): void {
+    this.#navigationId++
+    this.isLoading = false
+  }
+
+  /** Lets `show` open any run or page, and then writes the result to the current history entry. */
+  async replaceView(show: () => Promise<void>): Promise<void> {
+    const navigationId = ++this.#navigationId
+    this.#writer.cancelScheduledWrite()
+    this.isLoading = false
+    this.isReplacingView = true
+    await show()
+    if (navigationId !== this.#navigationId) return
+    this.isReplacingView = false
+    const { page } = mainView.getState()
+    this.#writer.syncedRun = mainSession.getState().opened
+    if (page === undefined) return this.#writer.syncedRun && this.#writer.write('replace', this.#writer.syncedRun)
+    try {
+      this.#writer.replace(formatPagePath(page))
+    } catch {
+      // The browser is throttling URL updates. The next screen writes the URL again.
+    }
+  }
+
+  /** Opens a path. This supersedes any scenario that is still loading, for example from a file. */
+  #open(found: string): Promise<void> {
+    return startNavigation(() => this.#openPath(found))
+  }
+
+  async #openPath(found: string): Promise<void> {
+    const navigationId = ++this.#navigationId
+    this.#requestedPath = found
+    this.isReplacingView = false
+    this.#writer.cancelScheduledWrite()
+    const path = found.length > MAX_LINK_LENGTH ? found : repairLinkPath(found)
+    if (path === HOME_PATH) return this.#openHome()
+    if (path === '/editor') return this.#openPage({ kind: 'editor' }, path)
+    const rest = /^\/practice(\/.*|)$/.exec(path)?.[1]
+    if (rest !== undefined) return this.#openPage({ kind: 'practice', rest }, path)
+    if (this.#restoreUnlinkedRun(path)) return
+    this.isLoading = true
+    const page = await (this.#lectures?.isLecturePath(path) ? this.#lectures.loadPage(path) : this.#findLabPage(path))
+    if (navigationId !== this.#navigationId) return
+    if (page !== undefined && 'kind' in page) return this.#openPage(page, path)
+    const target = page ?? (await loadLinkTarget(path, this.#labs))
+    if (navigationId !== this.#navigationId) return
+    const shown = 'title' in target ? target : await this.#showTarget(target, navigationId)
+    const openInEditor = 'title' in shown ? await findEditorForInvalidCode(shown.document) : undefined
+    if (navigationId !== this.#navigationId) return
+    if (openInEditor !== undefined) return this.replaceView(openInEditor)
+    this.isLoading = false
+    const { opened } = mainSession.getState()
+    // If the link failed and no run is open, show the lab's first scenario or the home page instead of an empty page.
+    const fallback = this.#fallbackPath(path)
+    if (opened === undefined) await this.#open(path === fallback ? HOME_PATH : fallback)
+    else if ('title' in shown && mainView.getState().page?.kind === 'home') this.#openHome()
+    if ('title' in shown) {
+      const { title, lines, canRetry } = shown
+      const action = canRetry ? { label: 'Try again', run: () => void this.#open(path) } : undefined
+      showErrorNotice(title, lines, { clearsOnNavigation: true, action })
+    }
+    if (opened === undefined || mainView.getState().page !== undefined) return
+    this.#writer.syncedRun = opened
+    // Make the URL match the screen. For example, the screen still shows the previous run if the link failed. One
+    // exception: an old link whose step was renumbered still works, so it stays in the URL until the user steps.
+    if ('title' in shown || !shown.hasMoved) this.#writer.write('replace', opened)
+    else this.#writer.replace(path)
+  }
+
+  async #showTarget(target: LinkTarget, navigationId: number) {
+    // This code was requested together with the lab, so it is usually loaded by now.
+    const { showLinkTarget } = await loadLinkDisplay()
+    return showLinkTarget(target, (show) => this.#applyIfCurrent(navigationId, show))
+  }
+
+  /** Applies a link's change to the session, unless a later navigation has started. Returns whether it was applied. */
+  #applyIfCurrent(navigationId: number, show: () => void): boolean {
+    if (navigationId !== this.#navigationId) return false
+    this.isApplyingUrl = true
+    show()
+    this.isApplyingUrl = false
+    this.#writer.syncedRun = mainSession.getState().opened
+    return true
+  }
+
+  #openHome(): void {
+    this.#openPage({ kind: 'home' }, HOME_PATH)
+  }
+
+  /** Shows a page that is not a run, such as the home page. The current run is hidden but stays in the session. */
+  #openPage(page: PageRoute, path: string): void {
+    this.isLoading = false
+    stopPlayback()
+    mainView.getState().showPage(page)
+    this.#writer.replace(path)
+  }
+
+  /** Returns the lab page for a path of the form `/LAB/PAGE/…`. */
+  async #findLabPage(path: string): Promise<PageRoute | undefined> {
+    if (path.length > MAX_LINK_LENGTH) return undefined
+    const [, lab = '', id = '', ...rest] = path.split('/')
+    const named = this.#labs.find((candidate) => candidate.id === lab)
+    // Request the code that shows a run in parallel with the lab's contents.
+    if (named !== undefined) Promise.all([loadLabRunPage(), loadLinkDisplay()]).catch(() => undefined)
+    // Ignore a load error here. The code that loads the rest of the lab reports it.
+    const contents = named && (await loadLabWithContents(named).catch(() => undefined))
+    return contents?.pages.some((page) => page.id === id) ? { kind: 'lab', lab, id, rest: rest.join('/') } : undefined
+  }
+
+  /**
+   * A scenario that is too large for a link has only a placeholder path in the URL. If `path` is the placeholder of the
+   * open scenario, shows its run again and returns true.
+   */
+  #restoreUnlinkedRun(path: string): boolean {
+    const { opened } = mainSession.getState()
+    if (opened === undefined || !this.#writer.isPlaceholderOf(path, opened.scenario)) return false
+    this.#writer.syncedRun = opened
+    this.#writer.writtenPath = path
+    this.isLoading = false
+    mainView.getState().showPage(undefined)
+    return true
+  }
+
+  /** Returns the fallback for an invalid link: the lab that it names, or else the home page. */
+  #fallbackPath(path: string): string {
+    const named = path.split('/')[1]
+    return this.#labs.some(({ id }) => id === named) ? `/${named}` : HOME_PATH
+  }
+}

@@ -1,0 +1,28 @@
+import { ArrowLeft } from 'lucide-react'
+import type { ReactNode } from 'react'
+import { builtInScenarioNameOf, type LoadedRun } from '../../store/session/openRun.ts'
+import { findPageThatOpenedRun } from '../../store/url/runOrigin.ts'
+import { useIsPresenting } from '../../store/view.ts'
+import { Button } from '../../ui/controls/Button.tsx'
+import { navigateToPath } from '../routing/openPath.ts'
+import styles from './TopicBreadcrumb.module.css'
+
+const LABELS = { problem: 'Back to the problem', exercise: 'Back to the exercise' }
+
+/**
+ * If a practice problem or an exercise page opened this run, adds a button before `children` that returns to that page.
+ */
+export function BackToExerciseLink({ opened, children }: { opened: LoadedRun; children: ReactNode }) {
+  const presenting = useIsPresenting()
+  const origin = builtInScenarioNameOf(opened) === undefined ? findPageThatOpenedRun(opened.scenario) : undefined
+  if (origin === undefined || presenting) return children
+  return (
+    <div className={styles.withBackButton} data-run-origin>
+      <Button onClick={() => navigateToPath(origin.hash.slice(1))}>
+        <ArrowLeft size={16} />
+        {LABELS[origin.kind]}
+      </Button>
+      {children}
+    </div>
+  )
+}

@@ -1,0 +1,92 @@
+import { type ComponentType, useEffect, useMemo, useState } from 'react'
+import type { Sentence } from '../../engine/record/stepNote.ts'
+import { doAllResultChecksPass } from '../../engine/run/runFacts.ts'
+import type { ScenarioKeyStep } from '../../engine/scenario/scenario.ts'
+import type { LabPageProps, LabWithContents } from '../../labs/lab.ts'
+import { findTopic } from '../../labs/topics.ts'
+import { parseKeyStepHeadline } from '../../scene/keyStepClaims.ts'
+import { showLoadErrorNotice } from '../../store/notices.ts'
+import { useCurrentLectureStopStore } from '../../store/presentedStop.ts'
+import { type PageRoute, useIsPresenting } from '../../store/view.ts'
+import { LectureHeadlineContext } from '../../ui/narration/lectureClaimContext.ts'
+import { SharedSvgDefs } from '../../ui/stage/SharedSvgDefs.tsx'
+import { TopicLine } from '../presenter/TopicLine.tsx'
+import { savePageStateInUrl } from '../routing/links.ts'
+import styles from './LabPageHost.module.css'
+
+type LabPageRoute = Extract<PageRoute, { kind: 'lab' }>
+
+const loadComparePage = async (): Promise<ComponentType<LabPageProps>> =>
+  (await import('../compare/CompareRunsPage.tsx')).CompareRunsPage
+
+/** A lab page that is not a run, such as an experiment. It is loaded on demand and fills the space below the header. */
+export function LabPageHost({ lab, page }: { lab: LabWithContents; page: LabPageRoute }) {
+  const entry = lab.pages.find(({ id }) => id === page.id)
+  const [Content, setContent] = useState<ComponentType<LabPageProps>>()
+  useEffect(() => {
+    let isCurrent = true
+    if (entry === undefined) return
+    const { load = loadComparePage } = entry
+    load().then(
+      (loaded) => isCurrent && setContent(() => loaded),
+      () => showLoadErrorNotice(`“${entry.title}”`),
+    )
+    return () => {
+      isCurrent = false
+    }
+  }, [entry])
+  const claim = useKeyStepHeadline(page)
+  const isKeyStep = useCurrentLectureStopStore((stop) => stop.page !== undefined)
+  const presenting = useIsPresenting()
+  return (
+    <main
+      className={styles.page}
+      tabIndex={-1}
+      data-page={`${page.lab}/${page.id}`}
+      data-key-step={isKeyStep || undefined}
+      data-ready={Content ? 'true' : undefined}
+    >
+      <SharedSvgDefs />
+      {presenting && <TopicLine topic={`${findTopic(lab.id, page.id)?.title ?? lab.title} · ${entry?.title ?? ''}`} />}
+      {Content && (
+        <LectureHeadlineContext value={claim}>
+          <Content
+            key={lab.id}
+            runs={entry?.runs}
+            lab={lab.id}
+            urlState={page.rest}
+            saveUrlState={(rest) => savePageStateInUrl(page.lab, page.id, rest)}
+          />
+        </LectureHeadlineContext>
+      )}
+    </main>
+  )
+}
+
+/**
+ * Returns the headline of the lecture's current key step. Returns undefined if the user has changed the page's
+ * settings, or if the key step's checks fail. The checks can take seconds, so the headline is shown while they run.
+ */
+function useKeyStepHeadline({ lab, id, rest }: LabPageRoute): Sentence | undefined {
+  const current = useCurrentLectureStopStore(({ page }) => page?.keySteps[page.currentIndex])
+  const keyStep = current?.at === rest ? current : undefined
+  const [refuted, setRefuted] = useState<ScenarioKeyStep>()
+  useEffect(() => {
+    if (keyStep === undefined || keyStep.check.length === 0) return
+    let isCurrent = true
+    const verify = async () => {
+      const { PAGE_RESULTS_CALCULATOR_LOADERS } = await import('../../page-models/pageFacts.ts')
+      const computeFacts = await PAGE_RESULTS_CALCULATOR_LOADERS[`${lab}/${id}`]?.()
+      const facts = isCurrent ? await computeFacts?.(keyStep.at) : undefined
+      if (isCurrent && facts && !doAllResultChecksPass(keyStep, facts)) setRefuted(keyStep)
+    }
+    verify().catch(() => isCurrent && setRefuted(keyStep))
+    return () => {
+      isCurrent = false
+    }
+  }, [lab, id, keyStep])
+  return useMemo(
+    () => (keyStep === undefined || keyStep === refuted ? undefined : parseKeyStepHeadline(keyStep.claim, [])),
+    [keyStep, refuted],
+  )
+}

@@ -1,0 +1,88 @@
+import { formatCount } from '../../../../engine/text/plural.ts'
+import { ExerciseSection } from '../../../../ui/exercise/ExercisePage.tsx'
+import { ColumnHeaderRow } from '../../../../ui/page/tableRows.tsx'
+import { renderValueChange } from '../../../../ui/panes/ValueDiff.tsx'
+import styles from './HashingExercise.module.css'
+import type { HashRingServer } from './hashingInput.ts'
+import type { HashingExerciseAnswer, HashingSchemeServerField } from './solveHashing.ts'
+
+const formatChange = (before: number, after: number) => (before === after ? `${after}` : `${before} → ${after}`)
+
+const formatNumbering = (servers: readonly HashRingServer[]) =>
+  servers.map(({ name }, i) => `${name}\u00a0=\u00a0${i}`).join(', ')
+
+/** The server of each key under both schemes, and the number of keys on each server. */
+export function HashingExerciseTables({ answer }: { answer: HashingExerciseAnswer }) {
+  const { change, rows, serversBefore, serversAfter, movedOnRing, movedByModulo } = answer
+  const movedSuffix = (moved: readonly number[]) => change && `: ${formatCount(moved.length, 'key moves', 'keys move')}`
+  const load = (name: string, scheme: HashingSchemeServerField) => {
+    const count = (when: 'before' | 'after') => rows.filter((row) => row[when][scheme] === name).length
+    return renderValueChange(count('before'), count('after'))
+  }
+  return (
+    <>
+      <ExerciseSection
+        title="The server of each key"
+        explanation={
+          <>
+            <b>On the ring, a key belongs to the first position at or after it</b>, wrapping around to 0. For mod N, the
+            servers are numbered in the order of your list: {formatNumbering(serversBefore)}.
+            {change && ` After the change: ${formatNumbering(serversAfter)}.`}
+          </>
+        }
+      >
+        <table className={styles.table}>
+          <thead>
+            <tr>
+              <th scope="col" rowSpan={2}>
+                Key
+              </th>
+              <th scope="colgroup" colSpan={2} className={styles.scheme}>
+                Consistent hashing{movedSuffix(movedOnRing)}
+              </th>
+              <th scope="colgroup" colSpan={2} className={styles.scheme}>
+                Mod N{movedSuffix(movedByModulo)}
+              </th>
+            </tr>
+            <tr>
+              <th scope="col" className={styles.scheme}>
+                next position
+              </th>
+              <th scope="col">server</th>
+              <th scope="col" className={styles.scheme}>
+                key mod {serversBefore.length}
+                {change && ` → mod ${serversAfter.length}`}
+              </th>
+              <th scope="col">server</th>
+            </tr>
+          </thead>
+          <tbody>
+            {rows.map(({ key, name, before, after }) => (
+              <tr key={key} data-hashed-key={key}>
+                <th scope="row">{name === undefined ? key : `${name} (${key})`}</th>
+                <td className={styles.scheme}>{formatChange(before.position, after.position)}</td>
+                <td data-field="ring">{renderValueChange(before.ringServer, after.ringServer)}</td>
+                <td className={styles.scheme}>{formatChange(before.remainder, after.remainder)}</td>
+                <td data-field="modulo">{renderValueChange(before.moduloServer, after.moduloServer)}</td>
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      </ExerciseSection>
+      <ExerciseSection title="Keys per server">
+        <table>
+          <ColumnHeaderRow titles={['Server', 'Consistent hashing', 'Mod N']} />
+          <tbody>
+            {(change?.kind === 'add' ? serversAfter : serversBefore).map(({ name }) => (
+              <tr key={name}>
+                <th scope="row">{name}</th>
+                <td>{load(name, 'ringServer')}</td>
+                <td>{load(name, 'moduloServer')}</td>
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      </ExerciseSection>
+    </>
+  )
+}

@@ -1,0 +1,77 @@
+import { sum } from 'd3-array'
+import type { ProtocolCommand } from '../../../protocols/custom/runtime/types.ts'
+import { truncateLabel } from '../../../scene/graphics/fitText.ts'
+import { performAction } from '../../../store/session/performAction.ts'
+import { ActionForm } from '../../../ui/controls/ActionForm.tsx'
+import { choiceField } from '../../../ui/controls/actionFields.ts'
+import { Button } from '../../../ui/controls/Button.tsx'
+import { MoreActionsMenu } from '../../../ui/menus/MoreActionsMenu.tsx'
+import { ActionBar, NetworkPartitionForm } from '../../../ui/stage/ActionBar.tsx'
+import { formatCommandLabel } from '../model/commandLabel.ts'
+import type { CustomViewModel } from '../model/useCustomViewModel.ts'
+import styles from '../panes/panes.module.css'
+
+const MAX_BUTTONS = 3
+/** The labels of all buttons may have this many characters in total. A longer row would overlap the View menu. */
+const MAX_BUTTON_CHARACTERS = 44
+const MAX_LABEL_CHARACTERS = 28
+
+/** The protocol's commands, followed by the faults. Up to three actions are buttons, and the others are in a menu. */
+export function CustomProtocolActionBar({ model: { frame, module } }: { model: CustomViewModel }) {
+  const up = module.nodes.filter((node) => frame.status(node) === 'up')
+  const down = module.nodes.filter((node) => !up.includes(node))
+  const createNodeForm = (label: string, nodes: readonly string[], action: { do: string; name?: string }) => ({
+    label,
+    element:
+      nodes.length === 0 ? (
+        <Button key={action.do + action.name} disabled>
+          {label}
+        </Button>
+      ) : (
+        <ActionForm
+          key={action.do + action.name}
+          label={label}
+          fields={[choiceField('node', 'Node', nodes)]}
+          onSubmit={action}
+        />
+      ),
+  })
+  const createCommand = ({ name, nodes }: ProtocolCommand) => {
+    const label = truncateLabel(formatCommandLabel(name), MAX_LABEL_CHARACTERS)
+    const available = nodes.filter((node) => up.includes(node))
+    const [node] = available
+    if (nodes.length > 1 || node === undefined) return createNodeForm(label, available, { do: 'command', name })
+    const run = () => performAction({ do: 'command', node, name })
+    return {
+      label,
+      element: (
+        <Button key={`command${name}`} title={`Run the command ${name} on node ${node}`} onClick={run}>
+          {label}
+        </Button>
+      ),
+    }
+  }
+  const partition = (
+    <NetworkPartitionForm
+      key="partition"
+      world={frame}
+      prompt="Nodes on one side of the partition"
+      initialSide={module.nodes.slice(0, 1)}
+    />
+  )
+  const actions = [
+    ...module.commands.map(createCommand),
+    createNodeForm('Crash a node', up, { do: 'crash' }),
+    createNodeForm('Recover a node', down, { do: 'recover' }),
+    { label: 'Partition the network', element: partition },
+  ]
+  const fits = (count: number) => sum(actions.slice(0, count), ({ label }) => label.length) <= MAX_BUTTON_CHARACTERS
+  const buttonCount = [MAX_BUTTONS, 2].find(fits) ?? 1
+  const elements = actions.map(({ element }) => element)
+  return (
+    <ActionBar className={styles.actions} toggles={[]}>
+      {elements.slice(0, buttonCount)}
+      <MoreActionsMenu>{elements.slice(buttonCount)}</MoreActionsMenu>
+    </ActionBar>
+  )
+}

@@ -1,0 +1,49 @@
+import { formatProtocolValue } from '../../../protocols/custom/formatValue.ts'
+import type { CustomMessage } from '../../../protocols/custom/state.ts'
+import { DataTable, TableView } from '../../../ui/stage/TableView.tsx'
+import { formatNodeCardTimers } from '../model/nodeCards.ts'
+import type { CustomViewModel } from '../model/useCustomViewModel.ts'
+import { FullFieldValue } from '../panes/FullFieldValue.tsx'
+
+/** The table view of the figure. It shows every value in full. */
+export function CustomProtocolTableView({ model: { cards, frame, module, formatLabel } }: { model: CustomViewModel }) {
+  const names = [...new Set(cards.flatMap(({ fields }) => fields.map(({ name }) => name)))]
+  const columns = names.map((name) => ({
+    field: name,
+    title: module.durable.includes(name) ? `${name} (durable)` : name,
+  }))
+  return (
+    <TableView>
+      <DataTable
+        caption="Nodes"
+        titles={['Node', 'Status', ...columns, 'Timers']}
+        rows={cards.map(({ node, isDown, status, fields, timers }) => [
+          node,
+          isDown ? status : 'up',
+          ...names.map((name) => {
+            const field = fields.find((candidate) => candidate.name === name)
+            return field ? <FullFieldValue key={name} field={field} /> : '–'
+          }),
+          formatNodeCardTimers(timers) || '–',
+        ])}
+      />
+      <DataTable
+        caption="Messages in flight"
+        omitIfEmpty
+        titles={['Message', 'From', 'To', 'Content']}
+        rows={frame.inFlight.map(({ message, from, to }) => [
+          formatLabel(message),
+          from,
+          to,
+          formatProtocolValue((message as CustomMessage).body),
+        ])}
+      />
+      <DataTable
+        caption="Network partition"
+        omitIfEmpty
+        titles={['Group', 'Nodes']}
+        rows={(frame.networkPartition ?? []).map((group, index) => [index + 1, group.join(', ')])}
+      />
+    </TableView>
+  )
+}

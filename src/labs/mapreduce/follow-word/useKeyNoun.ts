@@ -1,7 +1,0 @@
-import { useMapReduceScenario } from '../typedRun.ts'
-
-/** Returns the noun for the job's keys in labels. Only the keys of the built-in job are known to be words. */
-export function useKeyNoun(): 'word' | 'key' {
-  const { job = 'wordcount' } = useMapReduceScenario()?.config ?? {}
-  return job === 'wordcount' ? 'word' : 'key'
-}

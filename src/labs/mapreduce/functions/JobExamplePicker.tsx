@@ -1,0 +1,47 @@
+import type { ArchivedCodeDraft } from '../../../store/drafts/CodeDraftStore.ts'
+import { ArchivedDraftSelectOptions } from '../../../ui/code-editor/ArchivedDraftSelectOptions.tsx'
+import styles from '../../../ui/code-editor/EditorDialog.module.css'
+import { findExampleMatchingDraft, type JobEditorExample } from './draftExamples.ts'
+import type { JobEditorDraft } from './jobDraft.ts'
+
+interface ExamplePickerProps {
+  readonly examples: readonly JobEditorExample[]
+  readonly earlierDrafts: readonly ArchivedCodeDraft<JobEditorDraft>[]
+  readonly draft: JobEditorDraft
+  onChoose(draft: JobEditorDraft): void
+}
+
+/** Replaces the draft with an example, or with one of the user's earlier drafts. */
+export function JobExamplePicker({ examples, earlierDrafts, draft, onChoose }: ExamplePickerProps) {
+  const current = findExampleMatchingDraft(examples, draft)
+  const choose = (id: string) => {
+    const example = examples.find((example) => example.id === id)
+    if (example === undefined) return onChoose(earlierDrafts[Number(id)]?.draft ?? draft)
+    // An example without files keeps the user's files, but not the files of another example.
+    const ownFiles = current?.draft.files === undefined ? draft.files : undefined
+    onChoose({ ...example.draft, files: example.draft.files ?? ownFiles })
+  }
+  const options = (hasFiles: boolean) =>
+    examples
+      .filter((example) => (example.draft.files !== undefined) === hasFiles)
+      .map(({ id, title }) => (
+        <option key={id} value={id}>
+          {title}
+        </option>
+      ))
+  return (
+    <label className={styles.labeled}>
+      Start from an example
+      <select value={current?.id ?? ''} onChange={({ target }) => choose(target.value)}>
+        {current === undefined && <option value="">Choose…</option>}
+        <optgroup label="For the current input">{options(false)}</optgroup>
+        <optgroup label="With their own input files">{options(true)}</optgroup>
+        {earlierDrafts.length > 0 && (
+          <optgroup label="Your earlier drafts">
+            <ArchivedDraftSelectOptions drafts={earlierDrafts} />
+          </optgroup>
+        )}
+      </select>
+    </label>
+  )
+}

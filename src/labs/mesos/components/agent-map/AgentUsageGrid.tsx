@@ -1,0 +1,59 @@
+import { type KeyboardEvent, type MouseEvent, useMemo } from 'react'
+import { AgentCanvas, type AgentCanvasProps } from './AgentCanvas.tsx'
+import { AgentCellOutline } from './AgentCellOutline.tsx'
+import styles from './AgentUsageGrid.module.css'
+import { findAgentCellAt, layOutAgentGrid } from './grid.ts'
+import { describeAgentCell, summarizeAgentUsage } from './summary.ts'
+
+interface AgentMapProps extends Omit<AgentCanvasProps, 'grid'> {
+  selected: string | undefined
+  onChoose: (name: string | undefined) => void
+}
+
+/**
+ * Shows many agents as squares. Each square is filled with the colors of the frameworks that use the agent.
+ *
+ * The Tab key focuses the map as a whole. The up and down arrows or a click select an agent, and a click on the
+ * background clears the selection.
+ */
+export function AgentUsageGrid({ cells, identities, size, selected, onChoose }: AgentMapProps) {
+  const { width, height } = size
+  const grid = useMemo(
+    () => layOutAgentGrid(cells.length, { x: 0, y: 0, width, height }),
+    [cells.length, width, height],
+  )
+  const chosen = cells.findIndex(({ name }) => name === selected)
+  const cell = cells[chosen]
+  const choose = (event: MouseEvent<HTMLElement>) => {
+    const { left, top } = event.currentTarget.getBoundingClientRect()
+    const index = findAgentCellAt(grid, { x: event.clientX - left, y: event.clientY - top })
+    onChoose(index === undefined ? undefined : cells[index]?.name)
+  }
+  const chooseByKey = (event: KeyboardEvent) => {
+    const move = event.key === 'ArrowDown' ? 1 : event.key === 'ArrowUp' ? -1 : 0
+    if (move === 0 || cells.length === 0) return
+    event.preventDefault()
+    const next = chosen < 0 ? (move > 0 ? 0 : cells.length - 1) : chosen + move
+    onChoose(cells[(next + cells.length) % cells.length]?.name)
+  }
+  return (
+    <div
+      className={styles.map}
+      style={{ width, height }}
+      // biome-ignore lint/a11y/noNoninteractiveTabindex: the map is one tab stop; up and down choose an agent in it
+      tabIndex={0}
+      role="group"
+      aria-label={`${summarizeAgentUsage(cells)}. Use the up and down arrow keys to select an agent.`}
+      onClick={choose}
+      onKeyDown={chooseByKey}
+    >
+      <AgentCanvas cells={cells} grid={grid} identities={identities} size={size} />
+      {cell && (
+        <svg width={width} height={height} aria-hidden="true">
+          <AgentCellOutline grid={grid} index={chosen} cell={cell} kind="selected" />
+        </svg>
+      )}
+      <output className="visually-hidden">{cell && describeAgentCell(cell)}</output>
+    </div>
+  )
+}

@@ -1,0 +1,68 @@
+import { range } from 'd3-array'
+import type { SchedulerRunResult } from '../../../../experiments/mesos/runScheduler.ts'
+import { getFillOfExampleFramework } from '../../model/frameworkStyle.ts'
+import styles from './MesosDesignPage.module.css'
+import { PanelAxis, PanelHeading, PanelLegendItem, PanelText } from './panel.tsx'
+
+const [LEFT, RIGHT, TOP, BOTTOM] = [42, 580, 104, 376]
+
+interface SchedulePanelProps {
+  title: string
+  subtitle: string
+  run: SchedulerRunResult
+  /** The end of the time axis. Schedules that are compared have the same axis. */
+  end_s: number
+  /** Whether to draw the times at which an offer locks a node. */
+  showsLocks?: boolean
+}
+
+/** A Gantt chart of a run, with one row for each node. */
+export function ScheduleGanttPanel({ title, subtitle, run, end_s, showsLocks = false }: SchedulePanelProps) {
+  const { machines, tasks, figures } = run
+  const locked = showsLocks ? run.locked : []
+  const rowHeight = (BOTTOM - TOP) / machines.length
+  const xOf = (time_s: number) => LEFT + (time_s / end_s) * (RIGHT - LEFT)
+  const boxOf = ({ machine, from_us, to_us }: SchedulerRunResult['locked'][number]) => ({
+    x: xOf(from_us / 1e6) + 1,
+    y: TOP + machines.indexOf(machine) * rowHeight + 2,
+    width: xOf(to_us / 1e6) - xOf(from_us / 1e6) - 2,
+    height: rowHeight - 4,
+    rx: 3,
+  })
+  const finishX = xOf(figures.makespan_s)
+  return (
+    <>
+      <PanelHeading title={title} subtitle={subtitle} />
+      {machines.map((name, row) => (
+        <PanelText key={name} x={2} y={TOP + (row + 0.5) * rowHeight} variant="muted">
+          {name}
+        </PanelText>
+      ))}
+      {locked.map((span) => (
+        <rect key={`${span.machine} ${span.from_us}`} className={styles.locked} {...boxOf(span)} />
+      ))}
+      {tasks.map((task) => (
+        <rect
+          key={`${task.machine} ${task.from_us}`}
+          {...boxOf(task)}
+          fill={getFillOfExampleFramework(task.framework)}
+        />
+      ))}
+      <path className={styles.rule} d={`M${LEFT} ${BOTTOM}H${RIGHT}M${finishX} ${BOTTOM}V${TOP - 32}`} />
+      <PanelText x={finishX - 8} y={TOP - 20} variant="strong" anchor="end">
+        Done after {figures.makespan_s} s
+      </PanelText>
+      <PanelAxis ticks={range(0, end_s + 1, 10)} xOf={xOf} y={BOTTOM} />
+      <PanelLegendItem x={LEFT} y={435} name="Hadoop" />
+      <PanelLegendItem x={LEFT + 138} y={435} name="MPI" />
+      {locked.length > 0 && (
+        <>
+          <rect className={styles.locked} x={LEFT + 236} y={424} width={22} height={22} rx={4} />
+          <PanelText x={LEFT + 266} y={435}>
+            Offered, no answer yet
+          </PanelText>
+        </>
+      )}
+    </>
+  )
+}

@@ -1,4 +1,0 @@
-import { create } from 'zustand'
-
-/** Whether drawing a line across the figure partitions the network. True while the partition form is open. */
-export const usePartitionDrawingMode = create<boolean>(() => false)

@@ -1,0 +1,43 @@
+import { wordCountsWrittenToStore } from '../../../protocols/stack/layers.ts'
+import { performAction } from '../../../store/session/performAction.ts'
+import { ActionForm } from '../../../ui/controls/ActionForm.tsx'
+import { choiceField, textField } from '../../../ui/controls/actionFields.ts'
+import { Button } from '../../../ui/controls/Button.tsx'
+import { MoreActionsMenu } from '../../../ui/menus/MoreActionsMenu.tsx'
+import { ActionBar } from '../../../ui/stage/ActionBar.tsx'
+import type { WholeStackViewModel } from '../model/stackViewModel.ts'
+import { canSubmitJob, crashOrRecoverMachine } from '../nodeActions.ts'
+import styles from '../panes/panes.module.css'
+import { STACK_VIEW_TOGGLES } from '../viewOptions.ts'
+
+/** The actions that the user can perform at any step: crash or recover a machine, read a count, and submit the job. */
+export function StackActionBar({ model }: { model: WholeStackViewModel }) {
+  const { machines, active, frame } = model
+  const machineAction = (label: string, verb: 'crash' | 'recover') => {
+    const options = machines
+      .filter(({ isUp }) => isUp === (verb === 'crash'))
+      .map(({ name }) => name)
+      .sort()
+    if (options.length === 0) return <Button disabled>{label}</Button>
+    return (
+      <ActionForm
+        label={label}
+        fields={[choiceField('node', 'Machine', options, active.machine)]}
+        onSubmit={({ node = '' }) => crashOrRecoverMachine(verb, node)}
+      />
+    )
+  }
+  const [word = ''] = wordCountsWrittenToStore(frame).keys()
+  return (
+    <ActionBar className={styles.actions} toggles={STACK_VIEW_TOGGLES}>
+      {machineAction('Crash a machine', 'crash')}
+      <MoreActionsMenu>
+        <ActionForm label="Read a word count" fields={[textField('key', 'Word', word)]} onSubmit={{ do: 'get' }} />
+        {machineAction('Recover a machine', 'recover')}
+        <Button disabled={!canSubmitJob(model)} onClick={() => performAction({ do: 'submit' })}>
+          Submit the job
+        </Button>
+      </MoreActionsMenu>
+    </ActionBar>
+  )
+}

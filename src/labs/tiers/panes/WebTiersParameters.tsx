@@ -1,0 +1,30 @@
+import { LabeledSelect } from '../../../ui/controls/LabeledSelect.tsx'
+import { SeedStepper } from '../../../ui/controls/SeedStepper.tsx'
+import { editWebTiersSettings } from '../edits.ts'
+import { useWebTiersScenario } from '../typedRun.ts'
+import { WebTiersSettingSliders } from './TiersSliders.tsx'
+
+/** All settings except the fan-out, whose slider is in the sidebar. */
+export function WebTiersParameters() {
+  const config = useWebTiersScenario()?.config
+  return (
+    config && (
+      <>
+        <WebTiersSettingSliders />
+        <LabeledSelect
+          label="Initial caches"
+          options={{ warm: 'Warm (filled)', cold: 'Cold (empty)' }}
+          value={config.warm ? 'warm' : 'cold'}
+          onChange={(start) => editWebTiersSettings('the initial caches', { warm: start === 'warm' })}
+        />
+        <LabeledSelect
+          label="Updates"
+          options={{ wait: 'Wait for all replicas', background: 'In the background' }}
+          value={config.updates}
+          onChange={(updates) => editWebTiersSettings('updates', { updates })}
+        />
+        <SeedStepper />
+      </>
+    )
+  )
+}

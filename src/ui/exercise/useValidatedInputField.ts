@@ -1,0 +1,44 @@
+import { useEffect, useState } from 'react'
+import type { ParsedInput } from '../../engine/text/parsedInput.ts'
+
+/** How a field converts between a valid value and the draft that the user edits. */
+export interface InputFieldParserAndFormatter<Value, Draft> {
+  value: Value
+  format(value: Value): Draft
+  parse(draft: Draft): ParsedInput<Value>
+  /** Called only with valid values, so the last answer stays while the draft is invalid. */
+  onChange(value: Value): void
+  /** An error about a value that parses but does not fit the other fields. */
+  conflict?: string
+}
+
+/**
+ * Keeps the user's input exactly as it was typed, and reports its value whenever it is valid. The draft is discarded
+ * when something else changes the value, such as the browser's Back button.
+ */
+export function useValidatedInputField<Value, Draft>(conversion: InputFieldParserAndFormatter<Value, Draft>) {
+  const { value, format, parse, onChange, conflict } = conversion
+  const current = JSON.stringify(format(value))
+  // `taken` is the value that the page adopted after the edit. It is only known in the next render, because the page
+  // may sort or round the value.
+  const [edit, setEdit] = useState<{ draft: Draft; isValid: boolean; taken: string | undefined }>()
+  if (edit !== undefined && edit.taken !== current)
+    setEdit(edit.taken === undefined ? { ...edit, taken: current } : undefined)
+  const draft = edit?.draft ?? format(value)
+  const parsed = parse(draft)
+
+  function setDraft(next: Draft): void {
+    const result = parse(next)
+    if (!result.ok) return setEdit({ draft: next, isValid: false, taken: current })
+    setEdit({ draft: next, isValid: true, taken: undefined })
+    onChange(result.value)
+  }
+
+  // A change to another field, such as more ID bits, can make an invalid draft valid.
+  useEffect(() => {
+    // oxlint-disable-next-line react/set-state-in-effect -- `setDraft` also notifies the page, which a render must not
+    // do
+    if (edit?.isValid === false && parsed.ok) setDraft(edit.draft)
+  })
+  return { draft, setDraft, error: parsed.ok ? conflict : parsed.error }
+}

@@ -1,0 +1,43 @@
+import { memo } from 'react'
+import type { Recording } from '../../../engine/record/recording.ts'
+import type { NarrationLabels } from '../../../narration/stepSentence.ts'
+import { formatStepNumber } from '../../../scene/stepNumber.ts'
+import { describeStepEvent, formatSimulatedTime } from '../timelineText.ts'
+
+type DiagramTableProps = { recording: Recording; first: number; last: number; names: NarrationLabels }
+
+/** The space-time diagram as a table for screen readers, with a row for each step in the window. */
+export const ScreenReaderEventTable = memo(function ScreenReaderEventTable({
+  recording,
+  first,
+  last,
+  names,
+}: DiagramTableProps) {
+  const steps = recording.steps.slice(Math.max(0, first - 1), last)
+  // The div is hidden instead of the table itself, because Firefox would still show the caption of a hidden table.
+  return (
+    <div className="visually-hidden">
+      <table>
+        <caption>
+          Events in steps {formatStepNumber(recording, first)} to {formatStepNumber(recording, last)}
+        </caption>
+        <thead>
+          <tr>
+            <th>Step</th>
+            <th>Time</th>
+            <th>Event</th>
+          </tr>
+        </thead>
+        <tbody>
+          {steps.map((step) => (
+            <tr key={step.index}>
+              <td>{formatStepNumber(recording, step.index)}</td>
+              <td>{formatSimulatedTime(step.time_us)}</td>
+              <td>{describeStepEvent(step, names)}</td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </div>
+  )
+})

@@ -1,0 +1,51 @@
+import { useMemo } from 'react'
+import { isSameData } from '../../engine/record/difference.ts'
+import { createAxisOfKeySteps } from '../../scene/timeline/keyStepAxis.ts'
+import { MAX_VISIBLE_STEPS, type StepAxis, type VisibleStepRange } from '../../scene/timeline/stepAxis.ts'
+import { useSteppingMode } from '../../store/player/player.ts'
+import { listStepsVisitedInKeyStepMode } from '../../store/player/stops.ts'
+import type { LoadedRun } from '../../store/session/openRun.ts'
+import { useStableValue } from '../hooks/useStableValue.ts'
+import { useStepAxis } from './axisHooks.ts'
+import { countStepsVisitedByPlayback, useVisibleStepRange } from './useVisibleStepRange.ts'
+
+/** In Key steps mode, a run with more steps than this has its diagram drawn only around the current step. */
+const MAX_DRAWN_STEPS = 400
+
+interface PlotAxis {
+  readonly axis: StepAxis
+  /** The steps whose events and messages are drawn. */
+  readonly window: VisibleStepRange
+  /** Whether the axis shows only a part of the run, and so needs an overview. */
+  readonly isPartial: boolean
+}
+
+/**
+ * Returns the timeline's axis. In Key steps mode, it shows the whole run. In All messages mode, it shows the steps
+ * around the current step, evenly spaced.
+ */
+export function useTimelineAxis(opened: LoadedRun, width: number, dragging: boolean): PlotAxis {
+  const { recording, isRecording, cursor } = opened
+  const byKeySteps = useSteppingMode() === 'keySteps' && !isRecording
+  const nearCursor = useVisibleStepRange(opened, dragging)
+  const evenAxis = useStepAxis(opened, nearCursor, width)
+  const stops = byKeySteps ? listStepsVisitedInKeyStepMode(opened) : []
+  if (cursor < (stops[0] ?? 0)) stops.unshift(0)
+  const stableStops = useStableValue(stops, isSameData)
+  const axis = useMemo(
+    () => (stableStops.length > 1 ? createAxisOfKeySteps(stableStops, width, recording) : undefined),
+    [stableStops, width, recording],
+  )
+  return useMemo(() => {
+    if (axis === undefined) {
+      return {
+        axis: evenAxis,
+        window: nearCursor,
+        isPartial: countStepsVisitedByPlayback(recording) > MAX_VISIBLE_STEPS,
+      }
+    }
+    const fits = width / axis.spacing <= MAX_DRAWN_STEPS
+    const window = fits ? axis : { first: Math.max(axis.first, nearCursor.first), last: nearCursor.last }
+    return { axis, window, isPartial: false }
+  }, [axis, evenAxis, nearCursor, recording, width])
+}

@@ -1,0 +1,18 @@
+import { markScenarioChangedAtStep, type Scenario } from '../engine/scenario/scenario.ts'
+
+/** Returns the built-in scenario that has the same lab and title as `scenario`, if there is one. */
+export type BuiltInScenarioFinder = (scenario: Scenario) => Promise<Scenario | undefined>
+
+/**
+ * Earlier releases saved a changed run of a built-in scenario without `changed_at_step`. This function adds the field.
+ * It recognizes such a file by the built-in scenario's title and key steps, and by user actions that have `at_event`.
+ */
+export async function addMissingChangedAtStepField(
+  scenario: Scenario,
+  findBuiltIn: BuiltInScenarioFinder,
+): Promise<Scenario> {
+  const step = scenario.actions.find(({ at_event }) => at_event !== undefined)?.at_step
+  if (step === undefined || scenario.beats === undefined || scenario.changed_at_step !== undefined) return scenario
+  const isBranch = JSON.stringify((await findBuiltIn(scenario))?.beats) === JSON.stringify(scenario.beats)
+  return isBranch ? markScenarioChangedAtStep(scenario, step + 1) : scenario
+}
