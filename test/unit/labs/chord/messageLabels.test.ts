@@ -12,7 +12,7 @@ test('a short label leaves out the arguments of a message', () => {
       { kind: 'notify', node: 16 },
       { kind: 'leaving', node: 16 },
       { kind: 'query', query },
-    ].map((message) => [chord.chordMessageLabel(message), chord.shortChordMessageLabel(message)]),
+    ].map((message) => [chord.formatChordMessageLabel(message), chord.formatShortChordMessageLabel(message)]),
     ...[
       { kind: 'route', query: { errand: { do: 'get', key: 16 } } },
       { kind: 'answer', answer: { owner: 16, value: null } },
