@@ -39,7 +39,7 @@ export class CodeDraftStore<Draft extends CodeDraft> {
     const parse = (stored: unknown) => (v.is(schema, stored) ? stored : undefined)
     this.#drafts = new DraftStore<Stored<Draft>>(`${name}Draft.`, parse)
     this.#inputs = new DraftStore<CodeDraft['files']>(`${name}Input.`, v.parser(draftFilesSchema))
-    this.#earlier = new DraftStore(`${name}ArchivedCodeDraft.`, parse)
+    this.#earlier = new DraftStore(`${name}EarlierDraft.`, parse)
   }
 
   read(id: string): Draft | undefined {
