@@ -179,9 +179,9 @@ function sortScenario(values: Values): Scenario {
 
 const KEY_LETTERS = 5
 /**
- * The smallest allowed number of map tasks. A reducer must stay busy for `REDUCE_s`, so less input means a lower
- * processing rate (`reduce_mb_s`). With fewer map tasks, this rate would fall below 1 byte per second, the minimum that
- * a scenario allows.
+ * The smallest allowed number of map tasks. The reducers' processing rate (`reduce_mb_s`) is chosen so that a reducer
+ * always takes `REDUCE_s`. Fewer map tasks produce less data and so need a lower rate, but a scenario allows no rate
+ * below 1 byte per second.
  */
 const MIN_MAPS = Math.ceil((REDUCE_s - MAP_s) / (KEY_LETTERS + 4))
 

@@ -81,7 +81,7 @@ export default defineExperiment({
       figures: [defineMetricCurve('local')],
       x: chartAxisFromZero('Maximum wait for data locality (s)'),
       y: fractionChartAxis('Fraction of tasks that are local'),
-      // For a wait of 1 s, the paper says only "above 90%".
+      // For a wait of 1 s, the paper says only "above 90%", so the chart uses 0.9.
       reference: [
         {
           name: 'the paper',

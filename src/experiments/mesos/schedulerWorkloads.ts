@@ -27,8 +27,8 @@ interface Load {
    */
   readonly batch?: WorkloadFramework
   /**
-   * The random variation of task durations. A job's shortest duration grows by a random whole number of seconds below
-   * this value.
+   * The random variation of task durations. Each job adds a random whole number of seconds, from 0 to `varies_s - 1`,
+   * to its minimum task duration.
    */
   readonly varies_s: number
   /** The time that each framework's scheduler needs for one decision. */

@@ -71,8 +71,8 @@ function explainPartitioner(
 const askReducer: QuizQuestionGenerator<MapReduceConfig> = (step, { recording, config }) => {
   const had = doneMaps(step.before).map(({ task }) => task)
   const map = doneMaps(step.after).find(({ task }) => !had.includes(task))
-  // Ask nothing about a recorded Hadoop Streaming job. It can hash any part of a key, which the question does not
-  // explain.
+  // Skip the question for a prerecorded Hadoop Streaming job. Its partitioner can hash any part of a key, and the
+  // question's explanation does not cover that case.
   if (map === undefined || recordedJobOf(config)) return undefined
   // In a chain, ask only during the first job: later, the workers may hold map outputs of different jobs.
   if (((step.after as MapReduceWorkerState).chain?.job ?? 1) > 1) return undefined

@@ -77,7 +77,7 @@ export function createScenarioFromInput(
       `The text is ${(bytes / 1e6).toFixed(1)} MB, but a simulated job can read at most ${MAPREDUCE_LIMITS.bytes / 1e6} MB. For a longer text, use the page “Word counts and job output”.`,
     )
   }
-  // A recorded Hadoop Streaming job can only replay its original input, so the new scenario does not keep such a job.
+  // A prerecorded Hadoop Streaming job can only replay its original input, so it is not copied to the new scenario.
   const current = open?.config?.input && !recordedJobOf(open?.config) ? open : undefined
   const base = current?.config
   const files = current === undefined ? [] : contentsOfJobInputFiles(current)

@@ -10,8 +10,8 @@ export const mapReduceMilestones = defineMilestones({
   mapsDoneAgain: () => 'Maps done again',
   shuffleDone: () => 'Shuffle done',
   reduceDone: (reducer: number) => `r${reducer} done`,
-  // The next four milestones occur only when a recorded Hadoop Streaming job is replayed. Its key steps refer to them
-  // by task number, which stays the same if the task runs on another worker.
+  // The next four milestones occur only when a prerecorded Hadoop Streaming job is replayed. Its key steps refer to
+  // them by task number, which stays the same if the task runs on another worker.
   mapperRan: (task: number) => `Map task ${task} ran`,
   mapOutputWritten: (task: number) => `Map output ${task} written`,
   reducerFetched: (reducer: number) => `Reducer ${reducer} fetched`,

@@ -32,7 +32,8 @@ function describeLocalWrite(fact: Extract<JobWorkerFact, { kind: 'mapOutputWritt
   if (emitted === 0) return say`has no pairs, so it ${changedValueInSentence('writes empty partitions')}`
   if (!fact.hasCombiner)
     return say`partitions ${pairs} ${fact.hasOwnPartitioner ? 'with partition()' : 'by key'} and ${changedValueInSentence('writes the partitions')}`
-  // If the combiner can emit several pairs for a key, an unchanged count does not mean that no key is repeated.
+  // An unchanged number of pairs usually means that all keys were distinct. The sentence must not claim this if the
+  // combiner can emit several pairs for one key.
   if (written === emitted && fact.canCombinerEmitSeveral)
     return say`runs the combiner, which drops no pairs, and ${changedValueInSentence(`writes ${pairs}`)}`
   if (written === emitted && !fact.isRecorded)

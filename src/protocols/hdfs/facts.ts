@@ -27,8 +27,8 @@ type FileRequest = { client: Address; file: string }
 type RecordWrite = { block: BlockId; offset: number; isFull: boolean }
 
 /**
- * The facts that the namenode reports. In these, `isMaintaining` says whether block reports and re-replication are
- * active.
+ * The events that the namenode reports for the narration. Where an event has the field `isMaintaining`, that field says
+ * whether block reports and re-replication are active.
  */
 export type NamenodeFact = FactOf<{
   blockAllocated: FileRequest &
@@ -77,7 +77,7 @@ export type NamenodeFact = FactOf<{
 
   balancerAlreadyRunning: NoFactFields
   balancerRoundPlanned: { round: number; moveCount: number }
-  /** When several moves start in one step, only the first has this fact. `moreMovesStarted` counts the others. */
+  /** The balancer starts to move a block. Further moves in the same step are only counted, in `moreMovesStarted`. */
   blockMoveStarted: Block & { from: string; to: string; sourceUse: number; targetUse: number }
   moreMovesStarted: { count: number }
   blockMoved: Block & { from: string; to: string }

@@ -29,7 +29,7 @@ export function concatFileData(first: FileData, second: FileData): FileData {
 export const formatDataSizeLabel = (data: FileData): string =>
   hasFileContents(data) ? `${data.length} B` : formatBinarySize(data.length)
 
-/** Formats a size for a sentence: "64 bytes", or "128 MB" for a size that only a file without contents can have. */
+/** Formats a size for a sentence: "64 bytes", or "128 MB" if the file is too large for its contents to be simulated. */
 export const formatFileSize = (bytes: number): string =>
   bytes > MAX_BYTES_WITH_CONTENTS ? formatBinarySize(bytes) : formatCount(bytes, 'byte')
 

@@ -45,7 +45,10 @@ type FileAndBlockMessage = UnionByKind<{
    * that timed out.
    */
   stored: { writer: string; block: BlockId; replicas: readonly string[]; failed: string | null; at: number }
-  /** Writer to namenode: the file is complete. The first writer to complete a name wins. Answered by `completed`. */
+  /**
+   * Writer to namenode: the file is complete. If several writers use the same file name, the first to complete its file
+   * wins. Answered by `completed`.
+   */
   complete: { writer: string; file: string; blocks: readonly BlockInfo[] }
   /** The reply to `complete`. `taken` is true if another file already has this name, so the new file was discarded. */
   completed: {
@@ -137,8 +140,9 @@ type RecordAppendMessage = UnionByKind<{
   /**
    * User to namenode: asks which datanode is the primary of the file's last block. Answered by `primary`.
    *
-   * A retry gives its reason: the record did not fit into the block `full`, or the datanode `failed` did not complete
-   * the append. `stamp` is the version number that the block had in that attempt.
+   * On a retry, the message says why the previous attempt failed. `full` is the block that had no space for the record,
+   * and `failed` is the datanode that did not complete the append. `stamp` is the block's version number in that
+   * attempt.
    */
   findPrimary: { writer: string; file: string; full: BlockId | null; failed: string | null; stamp: number }
   /**

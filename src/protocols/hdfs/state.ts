@@ -69,8 +69,9 @@ interface PrimaryLease {
 export interface BalancerRun {
   readonly operation: OperationId
   phase: 'running' | 'done'
-  /** `round` is the number of rounds so far. `idle` counts the most recent rounds in a row that moved no block. */
+  /** The number of rounds so far. */
   round: number
+  /** The number of consecutive rounds, up to the latest round, that moved no block. */
   idle: number
   /** The moves of all rounds, in the order in which they were planned. */
   moves: BlockMove[]
@@ -318,8 +319,9 @@ export interface RecordAppendProgress extends FileOperationProgress {
   replicas: string[]
   /** The replicas that have buffered the record. */
   pushed: string[]
-  /** The record's offset within its block (`from`) and within the file (`offset`). Null until the append succeeds. */
+  /** The record's offset within its block. Null until the append succeeds. */
   from: number | null
+  /** The record's offset within the file. Null until the append succeeds. */
   offset: number | null
   /** The datanode that caused the last attempt to fail, or null. */
   failed: string | null

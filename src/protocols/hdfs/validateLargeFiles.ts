@@ -50,7 +50,7 @@ export function validateLargeFiles(config: MapReduceConfig, actions: readonly Ac
   return [...jobErrors, validationError('config.heartbeat_s', expected, heartbeats)]
 }
 
-/** Returns the reason why the page cannot record these writes, or undefined if it can. */
+/** Returns an error message if these writes create more blocks than the page can simulate, and otherwise undefined. */
 export function explainPageBlockLimitExceeded(actions: readonly Action[], blockBytes: number): string | undefined {
   const sizes = actions.filter(isLargeFileWrite).map((action) => numberOrZero(action?.bytes))
   const blocks = sumOverItems(sizes, (bytes) => Math.ceil(bytes / blockBytes))

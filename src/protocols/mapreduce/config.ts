@@ -13,18 +13,10 @@ import { createTextInputSchemas } from '../textInput.ts'
 import { JOB_LIMITS, jobSchema } from './jobSchema.ts'
 import { MAPREDUCE_CLIENT, MAPREDUCE_MASTER, NAMENODE } from './state.ts'
 
-/**
- * The size limits of a scenario.
- *
- * `publicBytes` is the size that is assumed for a built-in text, because a scenario is validated before its files are
- * loaded.
- *
- * `fetches` limits map tasks × reducers, because each reducer fetches from each map task.
- *
- * `heartbeats` limits the total number of heartbeats of all workers, because each one is a step of the simulation.
- */
+/** The size limits of a scenario. */
 export const MAPREDUCE_LIMITS = {
   bytes: MAX_BYTES_WITH_CONTENTS,
+  /** The size that is assumed for a built-in text, because a scenario is validated before its files are loaded. */
   publicBytes: 2_000_000,
   workers: 200,
   slots: 16,
@@ -32,9 +24,11 @@ export const MAPREDUCE_LIMITS = {
   splits: 2000,
   blocks: 2000,
   reducers: JOB_LIMITS.reducers,
+  /** The limit on map tasks × reducers, because each reducer fetches from each map task. */
   fetches: 20_000,
   pairs: 10_000,
   source: JOB_LIMITS.source,
+  /** The limit on the heartbeats of all workers together, because each heartbeat is a step of the simulation. */
   heartbeats: 1_000_000,
 } as const
 

@@ -93,8 +93,8 @@ export type JobWorkerFact = FactOf<{
   lastLineIncomplete: NoFactFields
   mapFunctionStarted: { bytes: number; isRecorded: boolean }
   /**
-   * `pairs` is the output for the first `MAP_PREVIEW_LINE_LIMITS.counted` lines, or null if the map function fails on those
-   * lines.
+   * `pairs` is the output for the first `MAP_PREVIEW_LINE_LIMITS.counted` lines, or null if the map function fails on
+   * those lines.
    */
   mapFunctionRan: Task & { lineCount: number; pairs: readonly KeyValuePair[] | null }
   recordedMapperRan: Task & { pairs: readonly KeyValuePair[] }

@@ -127,7 +127,7 @@ function validateSizes(config: MapReduceConfig, document: Fields): ValidationErr
     ...validateAtMost('config.reducers', MAPREDUCE_LIMITS.fetches, 'shuffle fetches (map tasks × reducers)', fetches),
   ]
   // The job's output is also stored in blocks. It contains each word plus a count, so it is estimated at four times the
-  // size of the input. A recorded job's output is known.
+  // size of the input. A prerecorded job's output is known.
   const recorded = recordedJobOf(config)
   const outputBytes = recorded ? recordedOutputLines(recorded).flat().join('\n').length : 4 * bytes
   const outputBlocks = Math.ceil(outputBytes / block_bytes) + reducers

@@ -11,8 +11,8 @@ import { nonEmptyListSchema } from '../configSchemas.ts'
 import { recordedJobSchema } from './recorded/schema.ts'
 
 /**
- * The limits of a user's job. `source` is the length of one function. In `chainedJobs`, each round of a repeated job
- * counts.
+ * The limits of a user's job. `source` limits the characters in one function's source code. `chainedJobs` limits the
+ * jobs in a chain, where each round of a repeated job counts as one job.
  */
 export const JOB_LIMITS = { source: 20_000, reducers: 100, chainedJobs: 30, jobName: 40 } as const
 

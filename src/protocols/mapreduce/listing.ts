@@ -191,10 +191,10 @@ const listingWith = (texts: Readonly<Record<string, string>>): readonly Pseudoco
 /** The pseudocode for a job with the user's own functions. */
 export const USER_JOB_PSEUDOCODE = listingWith(USER_FUNCTION_LINES)
 
-/** The pseudocode for a recorded Hadoop Streaming job. */
+/** The pseudocode for a prerecorded Hadoop Streaming job. */
 export const RECORDED_JOB_PSEUDOCODE = listingWith(RECORDED_JOB_LINES)
 
-/** The pseudocode for a recorded job without reducers. */
+/** The pseudocode for a prerecorded job without reducers. */
 export const MAP_ONLY_JOB_PSEUDOCODE = listingWith({ ...RECORDED_JOB_LINES, 'map.write': 'write the output to HDFS' })
 
 /** The pseudocode for scenarios without a job. */

@@ -90,8 +90,8 @@ function runSequentially(own: UserJobFunctions, { input, map }: JobWithInput): S
   // An output file is plain text, so the string "3" is read back as the number 3. Format and parse the expected pairs
   // too, so that both sides are converted in the same way.
   const pairs = parsePairs(formatOutputFile(done.output))
-  // For a job without emit(), partition() or compare(), the check of the total must pass even if no value is a number.
-  // Earlier releases gave that verdict, and results must not change.
+  // If no output value is a number, the check of the total normally does not apply. But earlier releases reported it as
+  // passed. Jobs that those releases could run (without emit(), partition() or compare()) must keep that result.
   const isReleasedForm =
     own.partition === undefined && own.compare === undefined && ![own.map, own.reduce].some(callsGlobalEmit)
   return {
@@ -237,7 +237,8 @@ interface Survey {
   readonly world: World<MapReduceState>
   readonly cluster: MapReduceCluster
   /**
-   * Undefined for a recorded Hadoop Streaming job, because its commands cannot be run again to get the expected output.
+   * Undefined for a prerecorded Hadoop Streaming job, because its commands cannot be run again to get the expected
+   * output.
    */
   readonly output: OutputCheck | undefined
   readonly search: UnderReplicationSearch

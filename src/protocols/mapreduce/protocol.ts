@@ -119,7 +119,7 @@ export const mapReduceProtocol: MapReduceProtocol = {
       spawn: () => undefined,
       transit: settings.transit,
       // A run can end while background messages, such as regular heartbeats, are in flight. The first heartbeat after a
-      // recovery (`isBack`) is not one of them, because the namenode must receive it.
+      // recovery (`isBack`) is not a background message, because the namenode must receive it.
       isBackground: (message) =>
         message.kind === 'heartbeat' &&
         (message.blocks !== undefined || message.skipsReport === true) &&

@@ -110,7 +110,7 @@ export function readJobOutput(
   return (recordedOutput ?? cluster.master.job?.reduces ?? []).flatMap((_, reducer) => {
     const content = readOutputFile(cluster, reducer)
     if (content === undefined) return []
-    // The values of a recorded job are always text.
+    // The values of a prerecorded job are always text.
     if (recordedOutput) return [{ reducer, pairs: splitOutputLines(decodeUtf8(content)) }]
     const pairs = parseOutputFile(content, findReportOfReduceTask(world, reducer)?.stringLines)
     return [{ reducer, pairs: pairs.map(([key, value]) => [decodeUtf8(key), decodePairValue(value)] as const) }]

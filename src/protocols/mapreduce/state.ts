@@ -102,7 +102,7 @@ export interface MapReduceClientState extends HdfsClientState {
     readonly partitioner: 'hash' | 'text' | 'firstLetter'
     job: number
   }
-  /** The output files that the real job wrote. Present only in a recorded job, where an invariant reads them. */
+  /** For a prerecorded job, the output files of the real job. An invariant compares the simulated output with them. */
   readonly recordedOutput?: readonly ByteString[]
   /** The client writes the input to HDFS, submits the job, and then waits for the result. */
   phase: 'idle' | 'writing' | 'submitting' | 'waiting' | 'done' | 'failed'
@@ -177,7 +177,7 @@ export interface MapReduceJob {
   /** The number of finished tasks. A map task whose output was lost does not count. */
   mapsDone: number
   reducesDone: number
-  /** The number of times that the map phase has ended. It ends again if a lost output is recomputed. */
+  /** How often the map phase has finished. This can exceed 1, because map tasks run again if their output is lost. */
   barriers: number
   /** The durations of the finished attempts in ticks, used to detect stragglers. */
   mapTicks: TaskDurations
@@ -305,7 +305,8 @@ export interface MapReduceWorkerState extends HdfsClientState, DatanodeAppendSta
    */
   reportsBlocks?: true
   /**
-   * The number of heartbeats that the datanode still sends without a block report. Absent without a very large file.
+   * The number of heartbeats that the datanode still sends without a block report. Present only if the datanode stores
+   * part of a very large file.
    */
   heartbeatsUntilReport?: number
   /** The job of a chain that `maps` and `reduces` belong to. */
@@ -454,8 +455,7 @@ export const attemptIdOfHdfsClient = (user: string): TaskAttemptId => user.repla
 
 /**
  * Returns the name of a reduce task's output file, such as `part-r-00000`. Each job of a chain except the last writes
- * to
- * its own folder: `job1/part-r-00000`.
+ * to its own folder: `job1/part-r-00000`.
  */
 export function nameOfOutputFile(task: number, chain?: JobPositionInChain): string {
   const folder = chain !== undefined && chain.job < chain.jobCount ? `job${chain.job}/` : ''

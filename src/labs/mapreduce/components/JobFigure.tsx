@@ -172,7 +172,7 @@ function boxKeyOfEvent({ kind, map, reducer }: FollowedWordEvent): string {
   return `${kind === 'output' ? 'output' : 'reduce'} ${reducer}`
 }
 
-/** Draws a small job on a phone, with one row of text for each task in the visible section. */
+/** Draws a small job on a phone, with one row of text for each task in the visible group of columns. */
 function TaskTextRows({ tiles, layout, viewModel }: JobFigureAtStep) {
   const follow = useView((view) => view.followWord)
   const { part, fontSizes } = layout

@@ -28,7 +28,8 @@ interface ReducerColorSquareProps extends Point {
 }
 
 /**
- * A square in a reducer's pattern: solid, striped or dotted. It is only an outline if there is no data for the reducer.
+ * A square in a reducer's pattern: solid, striped or dotted. If there is no data for the reducer, only the outline is
+ * drawn.
  */
 export function ReducerColorSquare({ reducer, side, empty, ...position }: ReducerColorSquareProps) {
   return (

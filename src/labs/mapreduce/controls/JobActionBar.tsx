@@ -114,8 +114,8 @@ export function JobActionBar({ world, selected }: HadoopActionBarProps) {
 }
 
 /**
- * Whether the job's functions may depend on file names. Such a job is not offered "Edit the text", which joins all
- * files into one.
+ * Whether the job's functions may depend on file names. If so, the "Edit the text" button is hidden, because it would
+ * join all input files into one.
  */
 function needsNamedFiles(config: MapReduceConfig): boolean {
   return config.job !== 'wordcount' && config.input !== undefined && 'files' in config.input

@@ -61,8 +61,8 @@ function selectToggles(
     ]
     return { toggles, showsMachines: true }
   }
-  // In Key steps mode, the row of nodes is hidden by default, because the headlines are about the data. It is shown
-  // if any headline mentions the master.
+  // In Key steps mode, the row of nodes is hidden by default, because the headlines are about the data. The row is
+  // shown if any headline mentions the master.
   const on = !isInKeySteps || (scenario?.beats ?? []).some(({ claim }) => claim.includes('[master]'))
   return {
     toggles: [{ name: 'nodes', label: 'Nodes and control messages', on }, machines, ...diagrams(false)],

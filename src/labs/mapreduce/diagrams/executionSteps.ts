@@ -13,8 +13,8 @@ const MAX_MAP_TASKS = 6
 const MAX_REDUCERS = 3
 
 /**
- * Whether a job has few enough tasks for the diagram. Returns false if the input is a single text, which may be too
- * large to split quickly.
+ * Whether a job has few enough tasks for the diagram. Always false if the input is a single text, because counting the
+ * splits of a large text would be slow.
  */
 export function canDrawExecutionOverview(config: MapReduceConfig): boolean {
   const { input } = config

@@ -52,8 +52,8 @@ export interface FollowedWordEvent {
    */
   readonly reduced?: ReduceCallsForWord
   /**
-   * True for a reducer of a recorded Hadoop Streaming job. `values` then come from all output lines that have the word
-   * as their key.
+   * True for a reducer of a prerecorded Hadoop Streaming job. `values` then come from all output lines that have the
+   * word as their key.
    */
   readonly isRecorded?: true
   /** The size of the pairs in bytes. */
@@ -102,7 +102,7 @@ function eventsInStep(
   if (after.role !== 'worker' || before.role !== 'worker') return []
   const { chain } = after
   const shape = shapes[(chain?.job ?? 1) - 1] as JobProcessingOptions
-  // Each job of a chain uses the same attempt ids, so an attempt must not be compared with one of the previous job.
+  // Each job of a chain reuses the same attempt ids. So if this step starts a new job, ignore the old job's attempts.
   const old: typeof before = before.chain?.run === chain?.run ? before : { ...before, maps: {}, reduces: {} }
   const at = { step, address: node, ...(chain && { job: chain.job }) }
   return [
@@ -170,7 +170,10 @@ function eventsOfReduce(
   return eventIfKeyOccurs(findValuesForKey(after.output, key).slice(0, 1), key, { kind: 'reduce', reducer })
 }
 
-/** Returns all output of the word's own group, and the pairs that other groups emitted under the word. */
+/**
+ * Returns the reduce output that concerns a word: all output of the call that received the word, plus any pairs that
+ * other calls emitted with the word as their key.
+ */
 function findReducedWord(groups: readonly ReduceCall[], key: ByteString): ReduceCallsForWord | undefined {
   const isWord = (other: ByteString) => withoutTuplePrefix(other) === key
   const calls = groups.flatMap(({ keys, output }) => {

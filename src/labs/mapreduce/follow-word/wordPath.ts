@@ -53,7 +53,8 @@ export function layOutFollowedWordPath(viewModel: JobViewModel, layout: JobLayou
   const segments: WordPathSegment[] = []
   maps.forEach((map, i) => {
     const split = splits[i]
-    // A recorded Hadoop Streaming job does not say which input line produced a pair, so its path skips the input text.
+    // A prerecorded Hadoop Streaming job does not say which input line produced a pair, so its path skips the input
+    // text.
     const inText =
       split === undefined || shape.recorded ? [] : layOutInputSplitText(split, shape.map, layout).filter(hasWord)
     const emitted = layOutEmittedPairs(map, layout).filter(hasWord)
@@ -74,7 +75,7 @@ export function layOutFollowedWordPath(viewModel: JobViewModel, layout: JobLayou
     zoom,
     fontSizes: { mono },
   } = layout
-  // The lines from the map tasks end one below the other. Together they are centered on the word's row in the reducer.
+  // At the reducer, the ends of the lines from the map tasks are stacked vertically, centered on the word's row.
   let offset = -mono * 0.33 - thickness(total) / 2
   counts.forEach((count, i) => {
     const row = findPartitionRowBox(maps[i], reducer, layout)
@@ -89,7 +90,8 @@ export function layOutFollowedWordPath(viewModel: JobViewModel, layout: JobLayou
   })
   const file = outputs[reducer]
   const lines = (file && layOutOutputRows(file, layout, word)?.rows) ?? []
-  // Connect each output line that has the word as its key, or that reduce computed from the word's group.
+  // Draw a curve from the reducer to each output line that has the word as its key, or that reduce computed from the
+  // word's values.
   let firstLine = 0
   const line = own.rows
     .flatMap((row) => {

@@ -47,8 +47,8 @@ function JobEditor({ scenario, onClose }: { scenario: MapReduceScenario; onClose
 
   const edit: JobDraftUpdater = (change, removed) => {
     check.cancel()
-    // A function's error stays visible while the user fixes it. A removal clears the error, which could otherwise point
-    // to the wrong job.
+    // A function's error stays visible while the user fixes it. Removing part of the draft clears the error, because
+    // the error's job index could now refer to another job.
     if (removed !== undefined || error?.kind === 'general') setError(undefined)
     drafts.edit(change, removed)
   }

@@ -17,7 +17,7 @@ export function JobExamplePicker({ examples, earlierDrafts, draft, onChoose }: E
   const choose = (id: string) => {
     const example = examples.find((example) => example.id === id)
     if (example === undefined) return onChoose(earlierDrafts[Number(id)]?.draft ?? draft)
-    // An example without files keeps the user's files, but not the files of another example.
+    // If the chosen example has no input files, keep the draft's files, unless they came from the previous example.
     const ownFiles = current?.draft.files === undefined ? draft.files : undefined
     onChoose({ ...example.draft, files: example.draft.files ?? ownFiles })
   }

@@ -30,8 +30,8 @@ export const isSameJobDraft = (a: JobEditorDraft, b: JobEditorDraft): boolean =>
 export function createJobDraftFromConfig(config: Pick<MapReduceConfig, 'input' | 'job' | 'combiner'>): JobEditorDraft {
   const { combiner } = config
   const userJobs = userJobsOf(config)
-  // The draft of the built-in job has no combine function. Otherwise that function would keep adding up values after
-  // the user has rewritten map and reduce.
+  // Leave the combine function out of the built-in job's draft. It adds up values, which could be wrong once the user
+  // has rewritten map and reduce.
   if (userJobs.length === 0) return { jobs: [createWordCountJobSource(inputModeOfMapFunction(config))] }
   const jobs = userJobs.map(({ combine, skipCombiner, ...rest }): UserJob => {
     if (skipCombiner) return rest
@@ -63,7 +63,7 @@ function configOfDraft(draft: JobEditorDraft, old: MapReduceConfig): MapReduceCo
   const config = { ...old, combiner, partitioner: draft.partitioner ?? old.partitioner }
   const [first] = jobs
   if (first === undefined || jobs.length > 1) {
-    // Without `skipCombiner`, a job that has no combine function would combine with its reduce function.
+    // Without `skipCombiner`, a job that has no combine function would use its reduce function as the combiner.
     const chain = jobs.map((job) =>
       hasCombineFunction && job.combine === undefined ? { ...job, skipCombiner: true } : job,
     )

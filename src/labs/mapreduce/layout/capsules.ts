@@ -115,7 +115,7 @@ function boxesWithText({ splits, maps, reduces }: JobViewModel, layout: JobLayou
 
 /**
  * Returns the text areas on both sides of the gap between the partitions and the reducers. A message label is wider
- * than this gap, so it needs these areas as obstacles to avoid.
+ * than this gap, so it must be placed where it does not cover this text.
  */
 function textBesideShuffle({ maps, reduces }: JobViewModel, layout: JobLayout): PixelRect[] {
   const height = layout.fontSizes.mono

@@ -93,8 +93,8 @@ interface JobLayoutInputs {
 }
 
 /**
- * The pairs that map emits are drawn only if the stage is at least `width` wide and a map task's row is at least `row`
- * high. Both are pixels before zoom.
+ * The minimum stage width and the minimum height of a map task's row at which the emitted pairs are drawn, in pixels
+ * before zoom.
  */
 const MIN_SIZE_FOR_PAIRS = { width: 840, row: 50 } as const
 
@@ -110,13 +110,13 @@ const TITLE_LINES = 1.55
 /** A reducer's box grows with its number of keys, up to this many keys. */
 const MAX_WEIGHTED_KEYS = 10
 
-/** The first and last column of each section on a narrow stage. */
+/** The first and last column of each group of columns. A narrow stage shows one group at a time. */
 const SECTION_COLUMNS: Readonly<Record<JobColumnGroup, readonly [JobColumn, JobColumn]>> = {
   map: ['split', 'partition'],
   shuffle: ['partition', 'reduce'],
   output: ['reduce', 'output'],
 }
-/** A stage narrower than this shows only one section of the columns at a time. */
+/** A stage narrower than this shows only one group of columns at a time. */
 export const JOB_STAGE_NARROW_BREAKPOINT_PX = 600
 /** A stage shorter than this, such as on a 1280 x 720 projector, uses tighter spacing. */
 const SHORT_STAGE_PX = 460
@@ -134,8 +134,9 @@ const TEXT_ROW_HEIGHT_PX = 18
 /** The gap after the last column in presenter mode, where the code pane may be directly to the right. */
 export const GAP_BEFORE_CODE_PANE_PX = 32
 
-/** A job with more tasks than this is drawn as tiles. */
+/** A job with more map tasks than this is drawn as tiles. */
 const MAX_MAP_BOXES = 12
+/** A job with more reducers than this is drawn as tiles. */
 const MAX_REDUCER_BOXES = 8
 
 /**

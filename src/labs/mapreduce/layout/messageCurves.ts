@@ -38,13 +38,13 @@ export interface JobFigureShapes {
 /** The gap between the tip of an arrow and its target. */
 const ARROW_GAP_PX = 5
 /**
- * A message from the row of nodes curves down beside its target box. This is how far to the side its control point
- * lies, in pixels before zoom.
+ * The horizontal distance between a target box and the control point of a message curve that comes down from the row of
+ * nodes, in pixels before zoom.
  */
 const SIDE_OFFSET_PX = 64
 /**
- * A message from the row of nodes must cross the column headings. It does so this far beside its target box, where it
- * passes between two headings.
+ * The horizontal distance from a target box at which a message curve crosses the row of column headings. At this
+ * distance, the curve passes between two headings.
  */
 const HEADING_OFFSET_PX = 6
 

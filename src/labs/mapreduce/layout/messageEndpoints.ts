@@ -88,7 +88,7 @@ export function findJobMessagePath({ from, to, message }: SentMessage, viewModel
       return { from: endpoint(message.at - 1, from), to: endpoint(message.at, to) }
     }
     case 'stored': {
-      // An acknowledgment has only the block's ID, not its file and index.
+      // Find the pipeline by the block's ID, because an acknowledgment does not name the block's file and index.
       const endpoint = pipelineEndpoints(message.writer, ({ id }) => id === message.block, viewModel)
       return { from: endpoint(message.at + 1, from), to: endpoint(message.at, to) }
     }

@@ -51,8 +51,8 @@ export function layOutNodeChips(
     return { end, box, chips: layOutNamedChips(workers, box, inTwo, zoom) }
   })
   const found = divisions.find(({ chips }) => chips !== undefined) ?? (divisions.at(-1) as (typeof divisions)[number])
-  // On their own line, the client, namenode and master reach from edge to edge. Otherwise a gap also follows the last
-  // of them.
+  // If the client, namenode and master have their own line, they span its full width. If the workers share the line,
+  // one more gap is needed before the first worker.
   const gaps = Math.max(1, services.length - (inTwo ? 1 : 0))
   const gap = Math.max(4, (found.end - margin - sum(services, widthOf)) / gaps)
   let x = margin

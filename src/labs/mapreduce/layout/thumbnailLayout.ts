@@ -18,7 +18,7 @@ export interface ThumbnailShuffleLine {
   readonly curve: BezierCurve
 }
 
-/** The start and width of each column. The whole thumbnail is `UNITS` wide. */
+/** The [left edge, width] of each column, on a scale where the whole thumbnail is `UNITS` wide. */
 const COLUMNS = { split: [2, 40], map: [60, 36], partition: [114, 52], reduce: [272, 62], output: [356, 42] } as const
 const UNITS = 400
 /** The fraction of each row that stays empty. */

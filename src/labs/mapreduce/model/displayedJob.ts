@@ -48,7 +48,7 @@ const scanJobChanges = createRecordingScanner<MapReduceState, number[]>(
   },
 )
 
-/** Returns the last step that shows the same job as the step `cursor`. Without a chain, that is `length`. */
+/** Returns the last step that shows the same job as the step `cursor`. For a single job, returns `length`. */
 export function lastStepOfDisplayedJob(recording: Recording<MapReduceState>, length: number, cursor: number): number {
   return Math.min(length, (scanJobChanges(recording, length).find((step) => step > cursor) ?? length + 1) - 1)
 }

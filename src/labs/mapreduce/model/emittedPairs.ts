@@ -27,7 +27,7 @@ export interface EmittedPairs {
 type Functions = JobProcessingOptions
 
 /**
- * At most this many pairs of a recorded Hadoop Streaming mapper are decoded, because the figure never has space for
+ * At most this many pairs of a prerecorded Hadoop Streaming mapper are decoded, because the figure never has space for
  * more.
  */
 const MAX_SHOWN_RECORDED_PAIRS = 200
@@ -42,7 +42,7 @@ export function computeEmittedPairs(attempt: MapAttempt | undefined, functions: 
   if (attempt?.phase !== 'writing' && attempt?.phase !== 'done') return undefined
   return getOrCreate(emissionCache, attempt.read, () => {
     if (functions.recorded !== undefined) {
-      // A recorded job does not say which input line produced a pair, so all pairs form one list.
+      // A prerecorded job does not say which input line produced a pair, so all pairs form one list.
       const pairs = recordedMapperOutput(functions.recorded, attempt.task)
       return { lines: [pairs.slice(0, MAX_SHOWN_RECORDED_PAIRS).map(decodePairForDisplay)], count: pairs.length }
     }
@@ -66,7 +66,7 @@ export function emittedValuesForKey(
     return pairs.filter(([emitted]) => emitted === key).map(([, value]) => pairValueForDisplay(value))
   }
   const records = readRecordsOfSplit(split, contentsOfFileData(read.data), functions.map)
-  // A custom map function can emit any key for any line, so the lines cannot be filtered first.
+  // Word count needs only the lines that contain the key. A custom map function can emit any key, so it gets all lines.
   const wanted = functions.own === undefined ? records.flatMap(partsContainingKey(key, functions.map)) : records
   return runMap(wanted, split.file, functions)
     .flat()

@@ -45,6 +45,6 @@ const parseCached = createBoundedCache<readonly KeyValuePair[]>(64)
 const pairsOf = (content: ByteString, stringLines = ''): readonly KeyValuePair[] =>
   parseCached(content + stringLines, () => parseOutputFile(content, stringLines || undefined).map(decodePairForDisplay))
 
-/** The values of a recorded job are text, so numbers are not rounded. */
+/** The values of a prerecorded job are text, so numbers are not rounded. */
 const recordedPairsOf = (content: ByteString): readonly KeyValuePair[] =>
   parseCached(`${content}text`, () => splitOutputLines(decodeUtf8(content)))

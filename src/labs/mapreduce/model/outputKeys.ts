@@ -12,7 +12,7 @@ export function outputPairsSortedByCount(
   world: World<MapReduceState>,
   config: MapReduceConfig,
 ): readonly KeyValuePair[] {
-  // The reducer of a recorded Hadoop Streaming job may print any text, so list the keys of the map output instead.
+  // The reducer of a prerecorded Hadoop Streaming job may print any text, so list the keys of the map output instead.
   const recorded = recordedJobOf(config)
   if (recorded !== undefined) return countRecordedKeys(recorded)
   const { reducers } = countJobTasks(world, config)

@@ -45,7 +45,8 @@ export interface ReducerKeyWithValues {
   /** The result of reduce: its value, or a description of other output. Undefined until reduce has run. */
   readonly sum: ValueOfPair | undefined
   /**
-   * True if `values` is already in the order in which the reducer of a recorded job read them, and must not be sorted.
+   * True if `values` is already in the order in which the reducer of a prerecorded job read them, and must not be
+   * sorted.
    */
   readonly isInOrder?: true
   /** The number of pairs that reduce has written for this row. */
@@ -181,7 +182,9 @@ function fetchStatusesOf(
   })
 }
 
-/** Returns the partitions that a reduce attempt has fetched, or none if the state is not that of its worker. */
+/**
+ * Returns the partitions that a reduce attempt has fetched. Empty if `state` is not the worker that runs the attempt.
+ */
 function piecesIn(state: MapReduceState | undefined, id: TaskAttemptId): readonly FetchedPartition[] {
   return (state?.role === 'worker' && state.reduces[id]?.pieces) || []
 }
@@ -205,7 +208,7 @@ function rowsOf(
   toCome: readonly ByteString[],
   { own, recorded }: ReducerKeyRules,
 ): ReducerKeyWithValues[] {
-  // A recorded Hadoop Streaming job does not say which output lines belong to a key, so the rows show no result.
+  // A prerecorded Hadoop Streaming job does not say which output lines belong to a key, so the rows show no result.
   if (recorded !== undefined && attempt?.grouped != null)
     return parseKeysWithValues(attempt.grouped).map(([key, values]) => ({
       word: keyAsText(key),
@@ -242,7 +245,10 @@ function rowOfGroup(group: ReduceCall): ReducerKeyWithValues {
   }
 }
 
-/** Returns the value if reduce wrote one pair under the group's key. Otherwise returns the pair, or a count. */
+/**
+ * Summarizes the output of one reduce call. A single pair is shown as its value if it has the input key, and otherwise
+ * as the whole pair. Any other output is shown as a count.
+ */
 function describeGroupOutput({ key, output }: ReduceCall): ValueOfPair {
   const [first] = output
   if (first === undefined) return 'no pairs'

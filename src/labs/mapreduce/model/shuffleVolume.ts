@@ -16,8 +16,8 @@ export interface ShuffleSizeComparison {
   readonly with: ShuffleDataSize
   readonly without: ShuffleDataSize
   /**
-   * Whether the run uses the combiner. The size for the opposite setting was not simulated, so it is computed from the
-   * map tasks' reports or output.
+   * Whether the run uses the combiner. Only one of the sizes `with` and `without` is therefore simulated. The other
+   * size is computed from the map tasks' reports or output.
    */
   readonly combiner: boolean
   /** The bytes that the reducers have fetched so far. */

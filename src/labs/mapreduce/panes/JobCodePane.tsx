@@ -4,8 +4,8 @@ import { PseudocodeListing } from '../../../ui/panes/PseudocodeListing.tsx'
 import { useMapReduceRun } from '../typedRun.ts'
 
 /**
- * The pseudocode lines that call the combine and reduce functions. A step that runs one of these lines also runs the
- * line that writes the output, which would normally be highlighted.
+ * The pseudocode lines that call the combine and reduce functions. In Key steps mode, they are highlighted instead of
+ * the step's last line, which only writes the output.
  */
 const FUNCTION_LINES: readonly (string | undefined)[] = ['map.combine', 'reduce.emit']
 

@@ -23,7 +23,7 @@ export function ShuffleBytesChart({ opened }: { opened: MapReduceRun }) {
   const bytes = compareShuffleSizes(world, job, combiner)
   const canCombine = own === undefined || own.combine !== undefined
   const recorded = recordedJobOf(config)
-  // If a job was recorded without a combiner, the combined size is unknown, so there is nothing to compare.
+  // If a prerecorded job ran without a combiner, its size with a combiner is unknown, so there is nothing to compare.
   if (recorded !== undefined && !config.combiner)
     return (
       <p className={styles.note}>

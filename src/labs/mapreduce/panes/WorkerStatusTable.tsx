@@ -6,7 +6,7 @@ import { findRecentHeartbeats, heartbeatSvgPath } from '../timeline/heartbeats.t
 import type { MapReduceRun } from '../typedRun.ts'
 import styles from './WorkerStatusTable.module.css'
 
-/** The number of heartbeats that fit on the line. */
+/** The number of heartbeat intervals that a worker's heartbeat graph covers. */
 const SHOWN_HEARTBEATS = 5
 const LINE_WIDTH = 84
 

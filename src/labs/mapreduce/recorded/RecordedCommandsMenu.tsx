@@ -4,13 +4,13 @@ import { Button } from '../../../ui/controls/Button.tsx'
 import { Popup } from '../../../ui/menus/Popup.tsx'
 import styles from './RecordedCommandsMenu.module.css'
 
-/** Why the input and the settings of a recorded job are fixed. */
+/** Why the input and the settings of a prerecorded job cannot be changed. */
 export const WHY_RECORDED_JOB_IS_FIXED =
   'A recorded job cannot run its commands again, so its input, mappers, reducers, partitioner and combiner are fixed.'
 
 /**
- * A popup that shows the commands of a recorded job as text. It replaces the text and job editors, because a recorded
- * job cannot be edited.
+ * A popup that shows the commands of a prerecorded job as text. It replaces the text and job editors, because a
+ * prerecorded job cannot be edited.
  */
 export function RecordedCommandsMenu({ job }: { job: RecordedJob }) {
   const { mapper, combiner, reducer, partitioner, comparator, reduces } = job

@@ -26,7 +26,7 @@ import type { useTaskDrag } from './useTaskDrag.ts'
 
 /** The maximum number of unplaced tasks to show. More appear as these are placed. */
 const MAX_TASKS = 24
-/** The width and the maximum height of a task's bars, and the gap between them, in pixels. */
+/** The dimensions of a task's resource bars in pixels. `most` is the maximum height of a bar. */
 const BAR = { width: 30, most: 66, gap: 6 } as const
 
 /** The settings with which a task's bars are drawn. */
@@ -73,8 +73,8 @@ export function DraggableWaitingTasks({
             <button
               type="button"
               className={styles.task}
-              // The height must not depend on the task's bars. The bars use the scale of the agents above, and that
-              // scale depends on the height that this row leaves free.
+              // Use a fixed height to avoid a circular dependency: the bars are scaled like the agents above, and the
+              // agents' scale depends on the height of this row.
               style={{ height: BAR.most * appearance.zoom + 14 }}
               data-task={name}
               data-placed={places[name]}

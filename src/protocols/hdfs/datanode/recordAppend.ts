@@ -12,7 +12,7 @@ type Datanode = Pick<MapReduceWorkerState, 'blocks'> & DatanodeAppendState
 /** The duration of a primary's lease on a block (GFS, SOSP 2003, section 3.1). */
 export const PRIMARY_LEASE_DURATION_s = 60
 
-/** Buffers a record in memory and forwards it to the next replica. The primary chooses its offset later. */
+/** Buffers a record in memory and forwards it to the next replica. The primary chooses the record's offset later. */
 export function bufferPushedRecord(d: Datanode, message: HdfsMessageOf<'push'>, ctx: MapReduceContext): void {
   const { writer, data, route, at } = message
   const next = route[at + 1]
@@ -208,7 +208,7 @@ export function onSecondaryTimeout(d: Datanode, writer: string, ctx: MapReduceCo
   answer(d, ordered, silent, ctx)
 }
 
-/** Returns the lease on the namenode's request, unless an append is in progress. */
+/** Gives the lease back when the namenode asks for it, unless an append is in progress. */
 export function giveBackPrimaryLease(d: Datanode, { block }: HdfsMessageOf<'revoke'>, ctx: MapReduceContext): void {
   const stamp = d.primaryOf?.[block]?.stamp ?? null
   if (stamp === null || Object.values(d.ordered ?? {}).some((ordered) => ordered.block === block))
@@ -224,8 +224,8 @@ export function onPrimaryLeaseExpired(d: Datanode, block: BlockId, ctx: MapReduc
 }
 
 /**
- * Drops the lease on a block, and fails the appends that are in progress on that block. If `isRenewed` is true, the
- * appends that have no offset yet wait for the new lease instead.
+ * Drops the lease on a block, and fails the appends that are in progress on that block. If the lease is being renewed
+ * (`isRenewed`), appends that have no offset yet do not fail. They wait for the new lease.
  */
 function dropLease(d: Datanode, block: BlockId, isRenewed: boolean, ctx: MapReduceContext): void {
   const lease = d.primaryOf?.[block]

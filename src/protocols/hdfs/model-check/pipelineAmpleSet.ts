@@ -9,10 +9,10 @@ type Context = AmpleSetContext<MapReduceState, MapReduceMessage, MapReduceTimer>
 type Message = PendingMessage<MapReduceMessage>
 
 /**
- * Partial-order reduction: finds a message of a write pipeline or a record push that is independent of all other
- * events, so the model checker need only try delivering it first (an ample set). This is safe because no timer fires
- * while the message is in flight, and its handler cannot change an invariant. It is valid only if no faults are
- * injected.
+ * Partial-order reduction: finds a message that is independent of all other events, so that the model checker can
+ * deliver it first without trying other orders (an ample set). The message belongs to a write pipeline or to the push
+ * of a record. The reduction is safe because no timer fires while the message is in flight, and the message's handler
+ * cannot change an invariant. The reduction is valid only if no faults are injected.
  */
 export function findIndependentPipelineMessage(context: Context): readonly Message[] | undefined {
   const found = context.messages.find(({ to, message }) => {
@@ -33,7 +33,7 @@ function nextNodesIfIndependent(
 ): readonly Address[] | undefined {
   switch (message.kind) {
     case 'allocated':
-      // An empty pipeline ends the write.
+      // If the namenode found no datanode, the write fails, so the message does not count as independent.
       return message.pipeline.length > 0 && isOnlyAccessToBlock(message, context)
         ? message.pipeline.slice(0, 1)
         : undefined
@@ -64,7 +64,7 @@ const messagesOfWriter = (writer: string, { messages }: Context) =>
 /**
  * Whether this message is the only event that can touch its block. Readers cannot see the unacknowledged block of an
  * open file, so only the writer's other messages or a deletion of the file could conflict. Storing the block changes no
- * invariant, because the replication check already waits while a file is open.
+ * invariant, because the replication check gives no verdict while a file is open.
  */
 function isOnlyAccessToBlock({ writer }: HdfsMessageOf<'allocated' | 'write' | 'stored'>, context: Context): boolean {
   const file = (context.world.state(NAMENODE) as NamenodeState).open[writer]?.file

@@ -66,8 +66,8 @@ function withoutFinishedOperations(state: MapReduceState): MapReduceState {
 }
 
 /**
- * Sorts `pushed`, or empties it after the push phase, so that states that differ only in the order of acknowledgments
- * count as equal.
+ * Sorts each append's list of replicas that have acknowledged the record (`pushed`), or empties the list after the push
+ * phase. States that differ only in the order of these acknowledgments then count as equal.
  */
 const withSortedAcknowledgments = (
   appends: Record<string, RecordAppendProgress>,

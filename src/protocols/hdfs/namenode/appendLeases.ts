@@ -118,7 +118,7 @@ function excludeReplica(n: NamenodeState, file: string, failed: string, stamp: n
   ctx.note?.({ kind: 'replicaBecameStale', block: id, datanode: failed })
 }
 
-/** Grants a datanode the lease that makes it the primary of a block. No other datanode gets the lease until it ends. */
+/** Grants a datanode the lease that makes it the primary of a block. Only one datanode holds the lease at a time. */
 export function grantPrimaryLease(
   n: NamenodeState,
   { block, asked, bytes }: HdfsMessageOf<'askLease'>,

@@ -20,11 +20,9 @@ import { datanodeCapacity, datanodeFreeBytes } from './replicaPlacement.ts'
  */
 const THRESHOLD = 0.1
 
-/**
- * In one round, a datanode sends or receives at most `MAX_ROUND_BYTES`, and at most `MAX_ROUND_FRACTION` of its disk
- * capacity.
- */
+/** The maximum number of bytes that a datanode sends or receives in one round. */
 const MAX_ROUND_BYTES = 10e9
+/** The maximum fraction of its disk capacity that a datanode sends or receives in one round. */
 const MAX_ROUND_FRACTION = 0.1
 
 /** The maximum number of moves that involve one datanode at the same time. */
@@ -227,7 +225,7 @@ export function expireBlockMoves(n: NamenodeState, settings: MapReduceSettings, 
   for (const move of currentMoves(b)) {
     const { phase, bytes, tick, from, to } = move
     const isDead = n.datanodes[from]?.alive !== true || n.datanodes[to]?.alive !== true
-    // The balancer's low transfer rate matters only for blocks of a realistic size.
+    // The balancer's transfers are throttled, so a block of a large file needs a longer timeout.
     const throttled_us = bytes > MAX_BYTES_WITH_CONTENTS ? settings.blockMoveTime(bytes) : 0
     const timeout_us = settings.replyTimeout(bytes, MAX_CONCURRENT_MOVES) + throttled_us
     const isLate = n.tick - tick > Math.ceil(timeout_us / settings.heartbeat_us)

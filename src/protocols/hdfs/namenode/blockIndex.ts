@@ -83,7 +83,8 @@ export function findFilesWithMatchingBlock(n: NamenodeState, test: BlockTest): [
 }
 
 /**
- * A block's file is remembered only if finding it took at least this many files. A shorter search is cheap to repeat.
+ * The result of a search for a block is cached only if the search examined at least this many files. A shorter search
+ * is cheap to repeat.
  */
 const MIN_FILES_SEARCHED = 32
 

@@ -72,7 +72,8 @@ export function processBlockReport(
  * surplus. This check is fast, and lets most reports skip the full comparison.
  */
 function isReportAsExpected(n: NamenodeState, from: string, blocks: readonly BlockId[], wanted: number): boolean {
-  // A datanode usually lists its blocks in the order of the files. The set is needed only after the first difference.
+  // A datanode usually reports its blocks in the order in which the namenode lists them, so the two lists are compared
+  // item by item. The set `unmatched` is built only if the lists differ.
   let inOrder = 0
   let unmatched: Set<BlockId> | undefined
   for (const [, infos] of listClosedHdfsFiles(n)) {
@@ -146,7 +147,7 @@ export function hasUnreportedBlockChanges({
       }
     }
   }
-  // The loop found every expected replica. So if a disk holds more blocks than expected, the namenode does not know
-  // them.
+  // Every expected replica is on its disk. So a disk with more blocks than expected has blocks that the namenode does
+  // not know about.
   return [...disks].some(([name, blocks]) => Object.keys(blocks).length > (knownCounts.get(name) ?? 0))
 }

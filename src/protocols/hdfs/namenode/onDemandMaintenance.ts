@@ -22,8 +22,8 @@ import { canAddReplica, hasPendingBlockWork } from './reReplication.ts'
 const STALE_s = 30
 
 /**
- * How long a run waits for a re-replication that a network partition blocks: this many heartbeat intervals plus this
- * many timeouts.
+ * If a network partition blocks re-replication, the run stops waiting after `heartbeats` × the heartbeat interval +
+ * `timeouts` × the timeout.
  */
 const MAX_BLOCKED = { heartbeats: 1000, timeouts: 100 } as const
 
@@ -59,8 +59,8 @@ function shouldStart(world: World<MapReduceState>, cluster: MapReduceCluster, sc
     )
     if (!hasStaleDatanode) return false
   }
-  // If the user has disabled the pseudocode line that forwards blocks, each block has only one replica. Do not repair
-  // that while all workers are up, so that the user sees the effect.
+  // If the user has disabled the pseudocode line that forwards blocks, each block has only one replica. While all
+  // workers are up, do not re-replicate these blocks, so that the user sees the effect of the disabled line.
   if (!codeVariantOf(scenario).has('store.forward') && workers.every(({ isUp }) => isUp)) return false
   return needsBlockMaintenance(world, cluster)
 }

@@ -11,11 +11,9 @@ import { blockLeaseHolder, liveDatanodesOfBlock, setReplicasOfBlock } from './bl
 import { hasUnreportedBlockChanges } from './blockReports.ts'
 import { chooseReplicaTargets, datanodeHasRoom } from './replicaPlacement.ts'
 
-/**
- * The maximum number of replicas that a datanode sends at once. The higher limit applies to blocks with only one
- * replica left (`dfs.namenode.replication.*`).
- */
+/** The maximum number of replicas that a datanode sends at once (`dfs.namenode.replication.*`). */
 const MAX_STREAMS = 2
+/** The limit that replaces `MAX_STREAMS` for a block with only one replica left. */
 const MAX_URGENT_STREAMS = 4
 
 /** At each tick, the namenode starts at most this many transfers for each live datanode. */
@@ -125,8 +123,8 @@ export function reReplicateBlocks(n: NamenodeState, settings: MapReduceSettings,
   const outgoingStreamsOf = (datanode: string) => streams.get(datanode) ?? 0
   const addStream = (from: string) => streams.set(from, outgoingStreamsOf(from) + 1)
   for (const { copy } of n.lacking) if (copy !== null) addStream(copy.from)
-  // Remembers the lists of replicas and block sizes for which no transfer was possible, so that equal blocks are
-  // skipped.
+  // If a block cannot be transferred now, neither can another block with the same replicas and the same size. This map
+  // remembers the replicas and size of each failed block, so that those other blocks are skipped.
   const blockedSizes = new Map<readonly string[], number>()
   const live = Object.values(n.datanodes).filter(({ alive }) => alive).length
   const transfers: ReplicaTransfer[] = []
@@ -178,8 +176,8 @@ export function onReplicaReceived(
   if (info !== undefined && !info.replicas.includes(from)) setReplicasOfBlock(n, block, [...info.replicas, from])
   if (completeBlockMove(n, block, from, ctx)) return
   const updated = findBlockById(n, block)?.info
-  // Only a run with large files has more blocks than this limit. There, rebuilding the whole list for each new replica
-  // would be slow, so only this block's entry is updated.
+  // A run with large files can have more than `MAPREDUCE_LIMITS.blocks` blocks. Rebuilding the list of under-replicated
+  // blocks for each new replica would then be slow, so only this block's entry is updated.
   if (
     updated !== undefined &&
     n.lacking !== undefined &&

@@ -65,8 +65,8 @@ function orderPipeline(n: NamenodeState, choices: readonly ReplicaChoice[]): Rep
 }
 
 /**
- * Chooses the datanode for one more replica. `free` lists the candidates in round-robin order. If none satisfies the
- * rule, the first candidate is chosen.
+ * Chooses the datanode for one more replica. `free` lists the candidates in round-robin order. If no candidate
+ * satisfies the rack placement rule, the first candidate is chosen.
  */
 function chooseNextTarget(
   n: NamenodeState,
@@ -101,8 +101,8 @@ function chooseNextTarget(
 }
 
 /**
- * Returns the size of a datanode's disk. The balancer needs a size even for an unlimited disk, so such a disk counts as
- * 1 TB, or as 10 TB, 100 TB and so on if the files could fill half of it.
+ * Returns the size of a datanode's disk. The balancer needs a size even if the scenario sets no limit. The size is then
+ * the smallest of 1 TB, 10 TB, 100 TB and so on that is at least twice the total size of all files.
  */
 export function datanodeCapacity(n: NamenodeState, datanode: string): number {
   const disk = n.datanodes[datanode]?.disk
@@ -114,7 +114,9 @@ export function datanodeCapacity(n: NamenodeState, datanode: string): number {
   return capacity
 }
 
-/** Whether a datanode can store this many more bytes. A disk without a configured size is always at least half empty. */
+/**
+ * Whether a datanode can store this many more bytes. A disk without a configured size is always at least half empty.
+ */
 export function datanodeHasRoom(n: NamenodeState, datanode: string, bytes: number): boolean {
   if (n.datanodes[datanode]?.disk === undefined && bytes <= TERABYTE / 2) return true
   return datanodeFreeBytes(n, datanode) >= bytes

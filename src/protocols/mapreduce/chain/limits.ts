@@ -14,8 +14,9 @@ interface JobDimensions {
 }
 
 /**
- * Returns the limit that a job of a chain exceeds with input files of these sizes, if any. The jobs share the limits of
- * a single job equally, so a whole chain is never more work than the largest single job.
+ * Returns the limit that a job of a chain exceeds with input files of these sizes, if any. The limits for a single job
+ * are divided equally among the jobs of the chain, so that a whole chain is never more work than the largest allowed
+ * single job.
  */
 export function findExceededChainLimit(
   fileSizes: readonly number[],

@@ -56,7 +56,7 @@ export function parsePairs(data: ByteString): KeyValuePair[] {
   return linesOf(data).map(parsePair)
 }
 
-/** Parses one `key\tvalue` line. The output file of a recorded job can have lines without a tab. */
+/** Parses one `key\tvalue` line. The output file of a prerecorded job can have lines without a tab. */
 export function parsePair(line: ByteString): KeyValuePair {
   const tab = line.indexOf('\t')
   if (tab < 0) return [line, '']

@@ -77,7 +77,7 @@ export const TEXT_CHUNK_BYTES = 4 * 2 ** 20
 /** Each Web Worker gets two chunks at once, so that it can process one while the other is being read. */
 const CHUNKS_PER_WORKER = 2
 
-/** Whether a chunk may end before `bytes[end]`: between words, and not after a CR that an LF may follow. */
+/** Whether a chunk may end just before `bytes[end]`. It must not split a word or a CRLF line ending. */
 function canEndChunk(bytes: Uint8Array, end: number): boolean {
   if (bytes[end - 1] === CARRIAGE_RETURN) return end < bytes.length && bytes[end] !== LINE_FEED
   return isWordSeparator(bytes[end - 1])

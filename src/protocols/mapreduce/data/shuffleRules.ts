@@ -29,7 +29,8 @@ export function reducersForKeys(
  * function fails.
  */
 export function sortKeysIntoGroups(keys: Iterable<ByteString>, own: UserJobFunctions | undefined): ByteString[][] {
-  // The built-in word count has no tuples, and its words may start with any byte, including the mark of a tuple.
+  // Sort the built-in word count's keys as plain strings. A word may start with the byte that marks a tuple key, and
+  // `sortKeysInDefaultOrder` would mistake that word for a tuple.
   const sorted = own === undefined ? [...keys].sort() : sortKeysInDefaultOrder(keys)
   return own?.compare === undefined ? sorted.map((key) => [key]) : applyUserCompare(own.compare, sorted)
 }

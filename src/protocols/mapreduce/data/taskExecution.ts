@@ -32,7 +32,7 @@ export interface JobProcessingOptions {
   readonly map: MapInputMode
   /** User-defined functions that replace those of word count. */
   readonly own?: UserJobFunctions
-  /** The recorded output of each task, which takes the place of all functions. */
+  /** For a prerecorded job, the stored output of each task. The tasks replay this output and run no functions. */
   readonly recorded?: RecordedJob
   readonly combiner: boolean
   /** Whether the user has changed the combiner's pseudocode line to average the values instead of adding them. */

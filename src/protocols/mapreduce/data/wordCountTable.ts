@@ -32,7 +32,8 @@ export interface WordCountTableData {
  * line.
  *
  * `LOW` and `HIGH` hold the word's last eight bytes, so most words can be compared without reading their letters.
- * `FIRST` and `LAST` are the first and last input split that contain the word.
+ * `SPLITS` is the number of input splits that contain the word, and `FIRST` and `LAST` are the first and last of them.
+ * `START` is the offset of the word's letters. `FIELDS` is not a field, but the length of a record.
  */
 const [LENGTH, LOW, HIGH, COUNT, SPLITS, FIRST, LAST, START, FIELDS] = [0, 1, 2, 3, 4, 5, 6, 7, 8] as const
 /** The number of bytes stored in `LOW` and `HIGH`. */
@@ -78,7 +79,7 @@ export class WordCountTable {
     }
   }
 
-  /** Counts the words up to the end of a line, and returns where the next one begins. */
+  /** Counts the words up to the end of a line, and returns the offset at which the next line begins. */
   #countLine(bytes: Uint8Array, from: number, split: number): number {
     const end = bytes.length
     let at = from

@@ -132,8 +132,9 @@ export function hadoopStreamingScript(
   const findCombiner = isMixed
     ? '\n  if [ -f "$here/$1/combiner.cjs" ]; then has_combiner=yes; else has_combiner=; fi'
     : ''
-  // The prefix ends with a colon, not a tab. A key of two tab-separated fields would not survive the combiner, because
-  // Hadoop parses the output of the combiner and of the reducer with the same setting.
+  // Each key has a prefix that selects its reducer, separated by a colon. A tab would make the prefix a second key
+  // field, which Hadoop must be configured to expect in the combiner's output. But the same setting also applies to the
+  // reducer's output, which has no prefix.
   const options = [
     `-D mapreduce.job.name=${name}${suffix}`,
     '-D mapreduce.job.reduces="$2"',

@@ -44,15 +44,15 @@ export function createKeyComparator(keyFields: KeyFieldOptions | undefined): Key
   return { isByteOrder: false, sortKeyOf, compare: (a, b) => compareByteStrings(sortKeyOf(a), sortKeyOf(b)) }
 }
 
-// No encoded field is a prefix of another. Encoded fields can therefore be joined, and inverting their bytes reverses
-// their order. The first byte gives the kind of field, and a missing field sorts first.
+// The first byte of an encoded key field is one of these markers, so a missing field sorts first. No encoded field is a
+// prefix of another. Encoded fields can therefore be concatenated, and inverting their bytes reverses their order.
 const MISSING_FIELD = '\x00'
 const NEGATIVE_FIELD = '\x01'
 const OTHER_FIELD = '\x02'
 
 function encodeTextField(key: ByteString, start: number, end: number): ByteString {
-  // If the range starts beyond the end of a short field, its length is negative. Hadoop orders such ranges by that
-  // length.
+  // If the range starts beyond the end of a short field, the range has a negative length. Hadoop then sorts by this
+  // negative length.
   if (end < start) return NEGATIVE_FIELD + String.fromCharCode(Math.max(0, 255 + end - start))
   const field = key.slice(start, end)
   return `${OTHER_FIELD}${field.includes('\x00') ? field.replaceAll('\x00', '\x00\x01') : field}\x00\x00`
@@ -65,7 +65,8 @@ const NUMBER_PATTERN = /^(-?)0*(\d*)(?:\.(\d*)|(.))?/s
 function encodeNumberField(key: ByteString, start: number, end: number): ByteString {
   // Hadoop always reads the first byte, which for an empty field is the separator.
   const field = key.slice(start, Math.max(end, start + 1))
-  // If the numbers are equal, Hadoop compares the byte that follows the digits. Words thus sort by their first byte.
+  // If the numbers are equal, Hadoop compares the byte that follows the digits. A field without digits therefore sorts
+  // by its first byte.
   const [, sign, whole = '', decimals = '', nextByte = '0'] = NUMBER_PATTERN.exec(field) ?? []
   let significant = decimals.length
   while (decimals[significant - 1] === '0') significant--

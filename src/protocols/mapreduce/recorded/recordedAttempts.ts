@@ -1,5 +1,5 @@
-// The steps in which a task of a recorded Hadoop Streaming job differs from an ordinary task: it writes recorded output
-// instead of computing it.
+// The steps in which a task of a prerecorded Hadoop Streaming job differs from an ordinary task: it writes prerecorded
+// output instead of computing it.
 
 import { startFileWrite } from '../../hdfs/client/writer.ts'
 import { serializeKeysWithValues, serializePairs } from '../data/pairs.ts'
@@ -19,7 +19,7 @@ export function startWritingMapOutputFile(
   a.write = startFileWrite(a.id, nameOfOutputFile(a.task), recordedOutputFile(job, a.task), settings, ctx)
 }
 
-/** Sorts the fetched pairs into the recorded order, and starts to write the recorded output to HDFS. */
+/** Sorts the fetched pairs as in the real job, and starts to write the prerecorded output to HDFS. */
 export function replayReducer(
   job: RecordedJob,
   a: ReduceAttempt,

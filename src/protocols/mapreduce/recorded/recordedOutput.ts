@@ -19,8 +19,8 @@ export const RECORDED_OUTPUT_PROPERTY: Property = {
 }
 
 /**
- * Returns the names of the output invariants that do not apply to this scenario. A recorded job is compared with its
- * recording, and any other job with a sequential run.
+ * Returns the names of the output invariants that do not apply to this scenario. A prerecorded job's output is compared
+ * with the output of the real job. Any other job's output is compared with a sequential run.
  */
 export const inapplicableOutputProperties = (config: unknown): readonly string[] =>
   recordedJobOf(config as object) ? ['CountsAddUp', 'OutputIsDirectCount'] : [RECORDED_OUTPUT_PROPERTY.name]

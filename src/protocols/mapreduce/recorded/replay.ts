@@ -1,4 +1,4 @@
-// Replays a recorded job: a task's recorded output takes the place of running its command.
+// Replays a prerecorded job: a task's prerecorded output takes the place of running its command.
 
 import type { ByteString } from '../../../engine/input/utf8.ts'
 import { encodeUtf8 } from '../../../engine/input/utf8.ts'
@@ -26,7 +26,7 @@ const toTextPair = ([key, value]: RecordedPair): KeyValuePair => [
 
 const toSimulatedPair = ([key, value]: RecordedPair): KeyValuePair => toTextPair([escapeRecordedKey(key), value])
 
-/** Returns the pairs that the mapper wrote. The recording does not say which input line gave a pair. */
+/** Returns the pairs that the mapper wrote. A prerecorded job does not store which input line gave a pair. */
 export function recordedMapperOutput(job: RecordedJob, task: number): KeyValuePair[] {
   return (job.maps[task] as RecordedMapTask).output.map(toSimulatedPair)
 }
@@ -36,7 +36,7 @@ export function replayMapTask(job: RecordedJob, task: number, inputRecords: numb
   const recorded = job.maps[task] as RecordedMapTask
   const counts = { inputRecords, outputRecords: 0, outputBytes: 0, pairBytes: 0 }
   for (const pair of recorded.output) countEmittedPair(counts, toTextPair(pair))
-  // The sizes are those of the real keys, but the data has escaped keys.
+  // Compute the sizes from the original keys. Only `data` uses the escaped keys, in which a tab is written as `\t`.
   const output = partitionRecordedMapOutput(job, recorded).map((pairs) => ({
     ...partitionFromPairs(pairs.map(toTextPair)),
     data: serializePairs(pairs.map(toSimulatedPair)),
@@ -65,8 +65,8 @@ export function replayReduceTask(
 ): ReduceTaskResult {
   const recorded = job.reduces[task] as RecordedReduceTask
   const input = recorded.input.map(toSimulatedPair)
-  // The recorded output is correct only for the recorded input. Validation should already guarantee that the input
-  // matches.
+  // The prerecorded output is correct only for the prerecorded input. Validation should already guarantee that the
+  // input matches.
   if (sortLines(pieces.map(({ data }) => data).join('')) !== sortLines(serializePairs(input)))
     throw new Error(`Reducer ${task} has fetched other pairs than in the recording.`)
   const output = recorded.output.map((line) => toSimulatedPair(splitAtFirstTab(line)))

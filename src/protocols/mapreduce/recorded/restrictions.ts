@@ -1,7 +1,7 @@
 import type { CodeMutation } from '../../../engine/scenario/codeMutations.ts'
 import { recordedJobOf } from './schema.ts'
 
-/** Explains why a pseudocode line cannot be changed in a recorded job. Returns undefined for any other job. */
+/** Explains why a pseudocode line cannot be changed in a prerecorded job. Returns undefined for any other job. */
 export const explainWhyRecordedJobIsFixed: NonNullable<CodeMutation['whyUnavailable']> = (config) =>
   recordedJobOf(Object(config))
     ? 'This change would give your commands other input, and a recorded job cannot run them again.'

@@ -2,8 +2,8 @@ import * as v from 'valibot'
 import { optionalField, strictObjectSchema, withDescription } from '../../../engine/scenario/schemaHelpers.ts'
 
 /**
- * `records` limits the total number of pairs and output lines, and `bytes` their total size. With these limits, an
- * exported scenario still fits into `MAX_SCENARIO_CHARACTERS`.
+ * The limits of a prerecorded job. `records` limits the total number of pairs and output lines, and `bytes` their total
+ * size. With these limits, an exported scenario still fits into `MAX_SCENARIO_CHARACTERS`.
  */
 export const RECORDED_JOB_LIMITS = { command: 500, records: 250_000, bytes: 4_000_000 } as const
 
@@ -63,7 +63,7 @@ export type RecordedMapTask = RecordedJob['maps'][number]
 export type RecordedReduceTask = RecordedJob['reduces'][number]
 export type RecordedPair = RecordedMapTask['output'][number]
 
-/** Returns the recording of a scenario's job, or undefined if the job is not a recording. */
+/** Returns the scenario's prerecorded job, or undefined if the scenario has no job of this kind. */
 export function recordedJobOf({ job }: { readonly job?: unknown }): RecordedJob | undefined {
   return typeof job === 'object' && job !== null && 'recorded' in job ? (job.recorded as RecordedJob) : undefined
 }

@@ -1,5 +1,5 @@
-// Hadoop's partitioning and sorting for a recorded job. The simulator can repeat these steps, because they run none of
-// the user's commands.
+// Hadoop's partitioning and sorting for a prerecorded job. The simulator can repeat these steps, because they run none
+// of the user's commands.
 
 import type { ByteString } from '../../../engine/input/utf8.ts'
 import { encodeUtf8 } from '../../../engine/input/utf8.ts'

@@ -19,7 +19,7 @@ const mismatch = (path: string, problem: string): ValidationError => ({
   text: `${problem}; undo the change, or record the job again with "clusterscope streaming"`,
 })
 
-/** Returns the number of recorded pairs and output lines, and their size in bytes. */
+/** Returns the number of prerecorded pairs and output lines, and their size in bytes. */
 export function measureRecordedJob(job: RecordedJob): { records: number; bytes: number } {
   const { maps, reduces } = job
   const pairs = [
@@ -31,7 +31,7 @@ export function measureRecordedJob(job: RecordedJob): { records: number; bytes: 
 }
 
 /**
- * Checks that a recording belongs to the scenario's input and settings. Reports only the first kind of mismatch,
+ * Checks that a prerecorded job matches the scenario's input and settings. Reports only the first kind of mismatch,
  * because the later checks would repeat it for every task.
  */
 export function validateRecordedJob(config: MapReduceConfig): ValidationError[] {
@@ -93,7 +93,7 @@ function checkInput({ maps }: RecordedJob, config: MapReduceConfig): ValidationE
   })
 }
 
-/** Checks that Hadoop's partitioning and sorting turn the recorded map output into the recorded reducer input. */
+/** Checks that Hadoop's partitioning and sorting turn the prerecorded map output into the prerecorded reducer input. */
 function checkShuffle(job: RecordedJob): ValidationError[] {
   const partitions = job.maps.map((task) => partitionRecordedMapOutput(job, task))
   const compare = keyOrderOfRecordedJob(job)

@@ -1,6 +1,7 @@
 // Partial-order reduction needs to know that nothing can interrupt a running task attempt until its next message
-// arrives. We call such a time a calm period. Timeouts, retries and backup tasks cannot interrupt it, because the model
-// checker fires their timers only when no message is in flight. The functions in this file rule out the other causes.
+// arrives. We call this interval a calm period. Timeouts, retries and backup tasks cannot interrupt the attempt,
+// because the model checker fires their timers only when no message is in flight. The functions in this file rule out
+// the other causes of an interruption.
 
 import type { AmpleSetContext } from '../../../engine/checker/modelCheckSpec.ts'
 import { codeVariantOf } from '../../../engine/scenario/codeMutations.ts'
@@ -38,7 +39,7 @@ export function canUserFunctionFail(scenario: Scenario): boolean {
   const jobs = settingsOfEachJob(config, codeVariantOf(scenario))
   const { shape, lines } = jobs[0] as MapReduceSettings
   if (shape.own === undefined) return false
-  // These changes to the pseudocode give the functions other inputs than the direct run does.
+  // With these pseudocode changes, the functions get inputs that the test run below does not cover, so they may fail.
   if (lines.skipsBarrier || !lines.finishesRecords || !lines.sorts) return true
   return [...runTasksWithoutSimulation(jobs, jobInputFiles(config, scenario.files))].some(
     ({ error }) => error !== undefined,
@@ -135,9 +136,9 @@ function areMapOutputsInPlace({ master, workers }: MapReduceCluster): boolean {
 }
 
 /**
- * Whether the master and the namenode cannot mark a node dead before the running computations finish. This holds if
- * they have already noticed every crash. It also holds if a request timeout is pending: the model checker fires their
- * timers after that timeout, and the timeout after all computations.
+ * Whether it is certain that no node is marked dead before the running computations finish. This holds if the master
+ * and the namenode have already noticed every crash. It also holds if a request timeout is pending, because the model
+ * checker then uses this order: first the computations, then the timeout, and last the failure detectors' timers.
  */
 export function areFailureDetectorsIdle(
   { otherTimers, actions, faultsLeft, world }: JobAmpleSetContext,

@@ -46,8 +46,8 @@ function withoutDeadMasterData(master: MapReduceMasterState): MapReduceMasterSta
 }
 
 /**
- * Whether a message can still have an effect. An update about map outputs cannot, if its reducer has fetched all its
- * input.
+ * Whether a message can still have an effect. An update about map outputs has no effect once the reducer has fetched
+ * all its input.
  */
 export function isJobMessageRelevant(message: MapReduceMessage, receiver: MapReduceState): boolean {
   if (message.kind !== 'outputs' || receiver.role !== 'worker') return true

@@ -2,8 +2,8 @@
 // own output blocks, and data that no longer changes. They commute with the events of all other attempts, so the search
 // may deliver them first, provided that no other event can send the attempt a message in the meantime.
 //
-// Two block allocations commute up to the numbers of the new blocks, which no property reads. Closing an output file
-// is visible only to liveness properties. Their verdict depends on where runs end, and reordering does not change that.
+// Swapping two block allocations changes only the numbers of the new blocks, which no property reads. Closing an output
+// file affects only liveness properties. These depend on the final state of a run, which reordering does not change.
 
 import type { PendingMessage, PendingTimer } from '../../../engine/checker/modelCheckSpec.ts'
 import type { Address } from '../../../engine/kernel/role.ts'
@@ -87,8 +87,8 @@ const hasDuplicateFetch = cacheByIdentity(({ reduces }: MapReduceWorkerState): b
 )
 
 /**
- * Whether an invariant is violated in this state. The model checker skips the states in the middle of a sequence of
- * ample sets, so such a state must get no ample set, or the violation would go unnoticed.
+ * Whether an invariant is violated in this state. The model checker does not check the states between consecutive ample
+ * sets. So a state with a violation must get no ample set, or the violation would go unnoticed.
  */
 function hasSafetyViolation({ world }: JobAmpleSetContext, { workers }: MapReduceCluster): boolean {
   return isFileDataSentViaNamenode(world) || workers.some(({ state }) => hasDuplicateFetch(state))
@@ -108,11 +108,11 @@ function commutesWithAllEvents(pending: Pending, { context, cluster, settings }:
     // A finished map output never changes, so the reply is the same at any time.
     case 'fetch':
       return true
-    // The client ends in the same state if the result of the job overtakes this confirmation.
+    // The client reaches the same state whether this confirmation arrives before or after the job's result.
     case 'submitted':
       return true
-    // The master uses this report only to skip updates that the reducer would ignore anyway, or after a failure, which
-    // cannot happen in a calm period.
+    // The timing of this report does not matter. The master uses it to skip updates that the reducer would ignore
+    // anyway, and to handle failures, which are ruled out here.
     case 'copied':
       return true
     // The order of these reports matters only if a task is waiting for the freed slot, or if the task has a second
@@ -191,7 +191,9 @@ const ownerOf = cacheByIdentity(({ message }: Pending): string | undefined => {
   }
 })
 
-/** Whether no event outside `group` can affect the owner of these messages before one of them arrives. */
+/**
+ * Whether the task attempt or client `owner` is safe from all other events until one of its messages (`group`) arrives.
+ */
 function isUndisturbed(owner: string, group: readonly Pending[], state: JobState): boolean {
   const { job } = state.cluster.master
   if (owner === MAPREDUCE_CLIENT) return job === null
@@ -212,7 +214,7 @@ function isReducerEventIndependent(
   { context, cluster, settings }: JobState,
 ): boolean {
   switch (message.kind) {
-    // A later update from the master could overtake these messages.
+    // Until all map tasks are done, the master may send another update, which could overtake these messages.
     case 'assignReduce':
     case 'outputs':
       return job.mapsDone === job.maps.length

@@ -89,7 +89,8 @@ export function createJobTasks(
   job.waitingMaps = job.maps.map((_, i) => i)
   job.waitingReduces = job.reduces.map((_, i) => i)
   for (const w of Object.values(m.workers)) {
-    // A worker that was marked dead in an earlier run may have recovered. If it has not, it will miss the next pings.
+    // A worker that was marked dead in an earlier run may have recovered, so assume that it is alive. If it is still
+    // down, it will miss the next pings and be marked dead again.
     if (chain === undefined) w.alive = true
     w.heard = 0
   }

@@ -107,7 +107,8 @@ function fetchNextPartition(
 ): void {
   const localPieces: MapOutputPartition[] = []
   while (a.phase === 'copying' && a.fetching === null && a.queue.length > 0) {
-    // `shift` would move every entry through the recorder's proxy, which is slow for thousands of map tasks.
+    // Avoid `a.queue.shift()`. The state is wrapped in a proxy that tracks every change, so shifting a queue of
+    // thousands of map tasks would be slow.
     const queue = unwrapDraftForReading(a.queue)
     const map = queue[0] as number
     a.queue = queue.slice(1)

@@ -1,6 +1,5 @@
-// Each task may keep only its share of the job's output. Without this limit, 2,000 tasks that each stay within the
-// limits
-// of the sandbox could exhaust the memory together.
+// Each task may keep only its share of the job's output. Without this limit, 2,000 tasks could together exhaust the
+// memory, even if each task stays within the limits of the sandbox.
 
 import { countInputSplits } from '../../../engine/input/inputSplits.ts'
 import { JOB_OUTPUT_LIMIT_BYTES } from '../../../sandbox/limits.ts'

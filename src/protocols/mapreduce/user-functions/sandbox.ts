@@ -116,8 +116,8 @@ export function runFunctionInSandbox(name: JobFunctionName, source: string, inpu
 const MALFORMED_RESULTS = 'its results cannot be read, because it changes a built-in prototype'
 
 /**
- * If a stack trace has more frames than this, the error is reported as too deep recursion instead of a value that is
- * nested too deeply.
+ * The interpreter's nesting limit can be exceeded by deep recursion or by a deeply nested value. If the stack trace has
+ * more frames than this, the error message blames recursion.
  */
 const MAX_FRAMES_WITHOUT_RECURSION = 100
 
@@ -148,7 +148,7 @@ function runTask(interpreter: SandboxInterpreter, task: Task): unknown[] {
     return new UserFunctionError(failure, failed)
   }
   let fuelGranted = 0
-  // Saved as soon as the function fails, because `inspectAfterFailure` refills the interpreter's fuel.
+  // The unused work budget (fuel). It is saved as soon as the function fails, because `inspectAfterFailure` resets it.
   let fuelLeft: number | undefined
   const grantFuel = (amount: number) => {
     const granted = Math.min(amount, trialFuel - fuelGranted)

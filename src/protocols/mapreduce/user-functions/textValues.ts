@@ -22,8 +22,8 @@ export function withParsedTextValues(config: MapReduceConfig): MapReduceConfig {
 }
 
 /**
- * Says how `parseTextValues` would change the output, or returns undefined if it would not. Call it after the job has
- * run, because a job that has emitted no ambiguous text is not run again.
+ * Says how `parseTextValues` would change the output, or returns undefined if it would not. Call this function only
+ * after the job has run. It skips the comparison unless that run emitted a string that looks like a number or JSON.
  */
 export function compareWithParsedTextValues(scenario: Scenario): string | undefined {
   const config = scenario.config as MapReduceConfig

@@ -53,8 +53,8 @@ export const shouldShowInputSplitLocation = ({ hosts }: InputSplitViewModel, { h
   hasNodes || hosts.length === 0
 
 /**
- * The footer that says where a split is stored gets its own space only if this many lines of text still fit above it.
- * Otherwise the location may move into the title.
+ * A split's box has a footer with the split's location only if this many lines of text still fit above the footer.
+ * Otherwise the location may be shown in the title.
  */
 const MIN_LINES_ABOVE_FOOT = 5
 

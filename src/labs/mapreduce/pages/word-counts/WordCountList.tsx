@@ -32,9 +32,9 @@ export function WordCountList({ words, all, chosen, onChoose }: WordCountListPro
   const last = Math.min(MAX_ROWS, end)
   const shown = words.slice(first, last)
   const chosenIndex = chosen === undefined ? -1 : words.indexOf(chosen)
-  // The selected word is pinned below the list while the middle of its row is out of view. This uses the height
-  // available to the whole list, not its current height, because pinning a row makes the list shorter, which could
-  // unpin the row again.
+  // The selected word is pinned below the list while the middle of its row is out of view. Pinning makes the list
+  // shorter, so this test uses the fixed height of the list's frame. With the list's own height, pinning the word could
+  // change the result and unpin the word again.
   const chosenY = (chosenIndex + 0.5) * LIST_ROW_HEIGHT_PX
   const isPinned = chosenIndex >= 0 && (chosenY < top || chosenY > top + height - PINNED_HEIGHT_PX)
   const scale = barChartAxisMaximum(max(shown, ({ count }) => count) ?? 1)

@@ -55,8 +55,8 @@ export function useWordSearch({ workers }: TextWithWordCounts, word: string | un
     workers
       .find(word, mode, (done) => setState((old) => ({ ...old, share: done })))
       .then((result) => result && setState({ found: { ...result, word, mode }, share: 1 }))
-      // The search fails if the file was moved after it was counted. The page then keeps the counts, but shows no
-      // result for their checks.
+      // The search fails if the file was moved after it was counted. The page then still shows the counts, but cannot
+      // verify them against the search result.
       .catch(() => setState({ share: 0 }))
   }, [workers, word, mode])
   return { found: found?.word === word && found?.mode === mode ? found : undefined, share }

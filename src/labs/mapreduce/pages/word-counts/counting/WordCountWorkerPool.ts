@@ -28,8 +28,8 @@ export class WordCountWorkerPool {
   readonly #channels: readonly WebWorkerRequestQueue<WordCountWorkerRequest, unknown>[]
   #searchId = 0
   /**
-   * The total number of words in the text, for each matching mode. The first search counts it independently of the word
-   * table, so that the page can check the table against it.
+   * The total number of words in the text, for each matching mode. The first search computes this total independently
+   * of the table of word counts, so that the page can verify the table.
    */
   readonly #wordTotals = new Map<WordMatchingMode, number>()
 
