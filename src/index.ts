@@ -119,7 +119,7 @@ export async function check(input: string | object, options: CheckOptions = {}):
   const { commands, fifo, seed, property, settle = false, plain = false, ...bounds } = options
   const limits = Object.fromEntries(Object.entries(bounds).filter(([, value]) => value !== undefined))
   const request = { property, limits, settle, plain, limitPrefix: '' }
-  // Only a search that the app pauses has the further outcome `unfinished`.
+  // The cast is safe: the outcome `unfinished` occurs only when a search is paused, and this search never is.
   return withScenario(input, { commands, fifo, seed }, (scenario) => checkScenario(scenario, request) as CheckResult)
 }
 

@@ -26,8 +26,7 @@ export class EmpiricalDistribution {
 
   /**
    * Builds the distribution, and calls `yieldControl` regularly with the progress. There must be at least one value,
-   * and no value may be negative
-   * or NaN.
+   * and no value may be negative or NaN.
    */
   static async of(values: Float64Array, yieldControl: YieldToEventLoop): Promise<EmpiricalDistribution> {
     const forEachSlice = async (progressBefore: number, visit: (slice: Float64Array) => void) => {
@@ -36,7 +35,8 @@ export class EmpiricalDistribution {
         await yieldControl(progressBefore + Math.min(1, (from + VALUES_PER_YIELD) / values.length) / 2)
       }
     }
-    // A counting sort by bucket. `positions` holds first the size of each bucket, then its start, and finally its end.
+    // A counting sort by bucket. `positions` is reused: it first holds each bucket's size, then its start index, and
+    // finally its end index.
     const positions = new Int32Array(BUCKET_COUNT)
     const grouped = new Float64Array(values.length)
     await forEachSlice(0, (slice) => countBucketSizes(slice, positions))

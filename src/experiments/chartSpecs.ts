@@ -16,5 +16,8 @@ export const defineLineChart = (
   shows: readonly string[],
 ): ExperimentChartSpec => ({ title, x, y, kind: 'line', shows })
 
-/** Describes the curve that a sweep draws for one summary metric. Readers see `label` instead of `name`, if it is given. */
+/**
+ * Describes the curve that a parameter sweep draws for the metric named `figure`. `name` identifies the curve in
+ * exported results, and `label` optionally replaces that name in the chart.
+ */
 export const defineMetricCurve = (figure: string, name = 'measured', label?: string) => ({ figure, name, label })

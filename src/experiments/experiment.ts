@@ -108,8 +108,8 @@ export interface ParameterSweep {
     readonly name: string
     readonly label?: string
     /**
-     * The index in the sweep's `reference` list of the published curve that this metric is compared with. Not needed if
-     * the sweep plots only one metric, which is then compared with all published curves.
+     * The published curve to compare this metric with, as an index into the sweep's `reference` list. If the sweep
+     * plots only one metric, omit the index to compare the metric with all published curves.
      */
     readonly referenceIndex?: number | undefined
   }[]

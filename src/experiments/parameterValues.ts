@@ -47,7 +47,8 @@ export function validateCliParameters(
   experiment: Experiment,
   given: Readonly<Record<string, ParameterValue>>,
 ): { readonly values: ParameterValues } | { readonly errors: readonly ValidationError[] } {
-  // The page reads `10,100` as one number. On a command line it is more likely a list, so reject digit separators here.
+  // Parse with `Number`, which rejects `10,100`. The page reads that as 10100, but on a command line it is more likely
+  // a list of two numbers.
   const checked = validateParameters(experiment, given, Number)
   return 'errors' in checked ? { errors: checked.errors.map(({ path, text }) => ({ path, text })) } : checked
 }

@@ -1,8 +1,8 @@
 import type { LoadedRun } from '../store/session/openRun.ts'
 
 /**
- * A feature's keyboard shortcut, available only while a run is on screen. A shortcut must exist before the rest of the
- * feature's code has loaded. It is therefore declared in the feature's store, not in its `RunPageFeature`.
+ * A feature's keyboard shortcut, available only while a run is on screen. The shortcut must work before the feature's
+ * components have loaded. So it is declared beside the feature's store, which loads earlier.
  */
 export interface FeatureCommand {
   readonly id: string

@@ -2,9 +2,11 @@ import type { LabLessons, Lesson, LessonText } from './lesson.ts'
 import { editConfigAndShowOutcome } from './showOutcome.ts'
 
 /**
- * Completes the lessons from a lab's scenario files with the code that their suggestion buttons run.
+ * Builds a lab's lessons from the texts in its scenario files. Each lesson suggests something to try, and this function
+ * attaches the click handler of that suggestion's button.
  *
- * @param buttons by scenario name, the code for each suggestion that has neither `path` nor `rerun` in its file.
+ * @param buttons the click handlers by scenario name. A handler is needed only if the suggestion defines no action of
+ * its own (`path` or `rerun`).
  */
 export function createBuiltInLessons(
   texts: Readonly<Record<string, LessonText>>,

@@ -183,7 +183,10 @@ export interface LabViews<State = unknown, Config = unknown>
   }
   /** A code editor beside the figure. Presenter mode hides the editor and its button. */
   readonly editor?: {
-    /** A child of the page's grid. While the editor is open, its style sheet arranges the other parts of the page. */
+    /**
+     * The editor itself. It is placed in the page's CSS grid, and its style sheet rearranges that grid while it is
+     * open.
+     */
     readonly Panel: ComponentType
     /** Appears beside the topic line. */
     readonly OpenButton: ComponentType
@@ -221,8 +224,8 @@ export interface LabViews<State = unknown, Config = unknown>
 }
 
 /**
- * Checks a lab's views against the lab's own types, and returns them in the form that the page uses for every lab. The
- * page passes them only runs of that lab.
+ * Type-checks a lab's views with the lab's own `State` and `Config`, and then erases these types so that the page can
+ * treat all labs alike. The cast is safe, because the page gives the views only runs of their own lab.
  */
 export const defineLabViews = <State, Config>(views: LabViews<State, Config>) => views as LabViews
 

@@ -5,8 +5,8 @@ import type { StateVector } from './stateVector.ts'
 import { VisitedStateSet } from './storage/visitedStates.ts'
 
 /**
- * The final result of a run in which no node has work left. `words` describes the result, and two outcomes with the
- * same description count as one.
+ * The result of a run that has ended because no node has work left. The field `words` describes the result. Two
+ * outcomes with the same description count as one.
  */
 export interface InterleavingOutcome {
   readonly words: string

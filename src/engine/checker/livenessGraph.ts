@@ -37,7 +37,7 @@ export class LivenessGraph {
     this.#statuses[state] = status
   }
 
-  /** Returns the states from which no path leads to a state with one of these statuses, in ascending order. */
+  /** Returns the states that cannot reach any state whose status is in `goals`. The result is in ascending order. */
   findTrapped(goals: readonly LivenessStatus[]): number[] {
     const reachesGoal = new Uint8Array(this.#statuses.length)
     const stack: number[] = []

@@ -32,8 +32,8 @@ export interface ModelCheckResult {
   readonly outcome: 'violated' | 'holds' | 'bounded' | 'unfinished'
   readonly states: number
   /**
-   * The number of transitions on the counterexample, or else on the longest path searched. In the second case,
-   * consecutive transitions for which the search had no alternative count as one.
+   * The number of transitions in the counterexample. Without a counterexample, it is the length of the longest path
+   * searched, where a series of transitions that left the search no choice counts as one transition.
    */
   readonly depth: number
   /** The name of the violated property, or else of the property that was requested. */
@@ -44,7 +44,8 @@ export interface ModelCheckResult {
    */
   readonly waitsForTimers?: true
   /**
-   * Set if a fully asynchronous search finished, but in some run a timer was still set after the last allowed timeout.
+   * Set if a fully asynchronous search finished, but some run still had a pending timer that could not fire, because
+   * the run had reached the limit on timeouts.
    */
   readonly reachedTimeoutLimit?: true
   readonly limit?: ModelCheckLimitKind

@@ -15,7 +15,8 @@ import type { ScenarioAction } from '../scenario/scenario.ts'
  * A `watch` timer is a failure detector. It has the same conditions as a periodic timer, but no limit. All watch timers
  * fire together, and their heartbeats are delivered before any other event.
  *
- * The bound `timeouts` lets a limited number of timers of these three categories fire early, without waiting.
+ * A `timeout`, `periodic` or `watch` timer may also fire before its conditions are met. The bound `timeouts` limits how
+ * often this happens.
  *
  * A `never` timer is ignored, such as a failure detector for a node that cannot fail.
  */
@@ -71,12 +72,12 @@ export interface ModelCheckSpec<S, M, T> {
   /** Returns the node's state without data that no longer matters, such as operations that have returned. */
   canonicalState?(state: S, status?: NodeStatus | 'absent'): S
   /**
-   * Returns a string that describes the nodes and timers of a state in which no message is in flight, or undefined.
-   * States with equal strings count as one. The string is only compared and never executed, so unlike `canonicalState`
-   * it may renumber IDs that several nodes share.
+   * Returns a key that describes the nodes and timers of a state, or undefined for no key. It is called only if no
+   * message is in flight. States with equal keys count as one. No handler ever runs on a key, so the key may renumber
+   * IDs that several nodes share, which `canonicalState` must not do.
    */
   stateKey?(context: AmpleSetContext<S, M, T>): string | undefined
-  /** Whether periodic timers fire any number of times, whatever the bound `rounds` says. */
+  /** Whether periodic timers may fire any number of times. If so, the search ignores their usual limit, `rounds`. */
   readonly hasUnlimitedRounds?: boolean
   /**
    * Called for a state in which a liveness property is false. If the real system could make the property true in a way
@@ -96,7 +97,7 @@ export interface ModelCheckSpec<S, M, T> {
    * because it tries every order anyway.
    */
   isOrderingOnly?(action: ScenarioAction): boolean
-  /** Actions that may happen at any time, such as maintenance. Used if the scenario has no `may` field. */
+  /** Actions that the search may try at any time, such as maintenance. A scenario can override this default list. */
   readonly may?: readonly ScenarioAction[]
   /** A short description of `may`, for lists that are too long to show. */
   readonly mayDescription?: string
@@ -106,18 +107,18 @@ export interface ModelCheckSpec<S, M, T> {
    */
   readonly first?: ScenarioAction
   /**
-   * Whether each operation finishes before the next starts, so only the order of whole operations varies. Used if the
-   * scenario has no `may` field.
+   * Whether each operation finishes before the next starts, so that only the order of whole operations varies. This
+   * default is ignored if the scenario lists its own extra actions for the model checker (`Scenario.may`).
    */
   readonly settles?: boolean
   /**
-   * The noun for one whole operation in results. If given, the length of a trace is reported as a number of such
-   * operations, not as a number of steps.
+   * The noun that results use for one whole operation, such as "turn". If it is given, results report the length of a
+   * trace in operations instead of steps.
    */
   readonly move?: string
   /**
-   * Extra limits of this protocol, such as the number of Raft terms. `allows` enforces them; this list only reports
-   * them. `name` is the field name in results, and `unit` is a singular noun such as "term".
+   * Extra limits of this protocol, such as the number of Raft terms. This list is only for reporting; the `allows`
+   * method must enforce the limits. `name` is the field name in results, and `unit` is a singular noun such as "term".
    */
   readonly ownBounds?: readonly { readonly name: string; readonly value: number; readonly unit: string }[]
   /**
@@ -129,7 +130,7 @@ export interface ModelCheckSpec<S, M, T> {
   readonly rules?: readonly string[]
   /** Returns warnings that the search's result may prove less than it seems to, one or two sentences each. */
   findWarnings?(coverage: ModelCheckCoverage<S>): readonly string[]
-  /** Rules that make the search smaller without changing its verdict. The plain search ignores them. */
+  /** Rules that make the search smaller without changing its verdict. A search with `--plain` ignores them. */
   readonly reduction?: ModelCheckReduction<S, M, T>
 }
 
@@ -141,7 +142,7 @@ export interface ModelCheckCoverage<S> {
   readonly statesByNode: readonly (readonly S[])[]
 }
 
-/** A lab's rules for a smaller search. Property tests compare each rule with the plain search. */
+/** A lab's rules for making a search smaller. Tests check that each rule leaves the search's verdict unchanged. */
 export interface ModelCheckReduction<S, M, T> {
   /**
    * Returns an ample set (Peled, 1993): some of the context's messages and `work` timers, which the search then tries
@@ -149,12 +150,14 @@ export interface ModelCheckReduction<S, M, T> {
    *
    * - Independence: every transition that can happen before the first event of the set commutes with each event of the
    *   set, and neither disables the other. This includes future messages, actions, crashes and early timeouts. A set
-   *   without a message must also commute with periodic timers and failure detectors, which a new message disables.
+   *   that contains only timers must also commute with periodic timers and failure detectors. Its timers may send a
+   *   message, and a message in flight disables periodic timers and failure detectors.
    * - Invisibility: no event of the set changes whether the property holds.
    *
-   * An event includes the deliveries of the immediate messages that it causes.
+   * If an event sends messages that arrive immediately, their deliveries count as part of that event.
    *
-   * The engine adds the loss and the duplication of the set's messages, and the cycle proviso.
+   * The model checker itself adds the transitions that lose or duplicate the set's messages. It also ensures that no
+   * transition is postponed forever (the cycle proviso).
    */
   ampleSet?(context: AmpleSetContext<S, M, T>): readonly (PendingMessage<M> | PendingTimer<T>)[] | undefined
   /**
@@ -162,27 +165,27 @@ export interface ModelCheckReduction<S, M, T> {
    * violation is missed. The search then checks the property after every event.
    */
   readonly hasVisibleAmpleEvents?: boolean
-  /** Used instead of the spec's own `stateKey`, unless it returns undefined. */
+  /** Overrides `ModelCheckSpec.stateKey` for the states for which this function returns a key. */
   readonly stateKey?: ModelCheckSpec<S, M, T>['stateKey']
   /** Whether firing the failure detectors would lead to an equivalent state. The search then skips them. */
   areFailureDetectorsIdle?(context: AmpleSetContext<S, M, T>): boolean
-  /** Applied to the result of the spec's own `canonicalState`. */
+  /** Removes more irrelevant data from a node's state, after `ModelCheckSpec.canonicalState` has run. */
   readonly canonicalState?: ModelCheckSpec<S, M, T>['canonicalState']
   /** A message is removed if this function or the spec's own `isMessageRelevant` returns false. */
   readonly isMessageRelevant?: ModelCheckSpec<S, M, T>['isMessageRelevant']
   /** Replaces the spec's own `symmetricNodes`. Only the nodes of the same class are interchangeable. */
   readonly symmetryClasses?: readonly (readonly Address[])[]
   /**
-   * Whether a message stays in flight while its delivery would have no effect, and is never lost. This is valid only if
-   * leaving a message in flight cannot affect anything else: the invariants read only node states, timers do not wait
-   * for messages, and channels are not FIFO.
+   * If true, the search neither delivers nor loses a message while the receiver would ignore it. The message stays in
+   * flight instead. This is valid only if a message in flight affects nothing else: the invariants read only node
+   * states, timers do not wait for messages, and channels are not FIFO.
    */
   readonly postponesIgnoredMessages?: boolean
   /** Whether a large search also follows random runs, which find long counterexamples much sooner. */
   readonly triesRandomRuns?: boolean
   /**
-   * Whether the search can omit a scenario action and still cover the same runs. Examples are a delay, and an action
-   * that `may` allows anyway.
+   * Whether the search can omit a scenario action and still cover the same runs. Examples are an action
+   * that delays a message, and an action that the search may already try at any time.
    */
   hasNoEffect?(action: ScenarioAction): boolean
   /** Replaces the spec's own `relevantResult`. */
@@ -220,7 +223,7 @@ export interface AmpleSetContext<S, M, T> {
   readonly timers: readonly PendingTimer<T>[]
   /** The pending timeouts, periodic timers and failure detectors. They cannot be part of an ample set. */
   readonly otherTimers: readonly PendingTimer<T>[]
-  /** The actions that can still start: the rest of the scenario's `actions`, and all of its `may`. */
+  /** The actions that can still start: the remaining scripted actions, and those that may happen at any time. */
   readonly actions: readonly ScenarioAction[]
   /** How many more faults and timer events of each kind the bounds allow. */
   readonly faultsLeft: FaultBounds
@@ -235,7 +238,7 @@ export interface ModelCheckBounds {
   readonly states: number
   /** The memory that the search may retain, in MB. */
   readonly memory: number
-  /** The maximum number of lost messages. `duplicates` and `crashes` limit duplicated messages and node crashes. */
+  /** The maximum number of lost messages in one run. */
   readonly losses: number
   readonly duplicates: number
   readonly crashes: number

@@ -79,7 +79,7 @@ export class ModelChecker<S, M, T, C> {
   /** Called with each state in which a run ends. If it is set, the search follows every run to its end. */
   onTerminalState: ((world: World<S>) => void) | undefined
   readonly #seen: VisitedStateSet
-  /** The states whose successors have not been computed yet. `#nextToExpand` is the first one's index in `#seen`. */
+  /** The states whose successors have not been computed yet, in the order in which they were found. */
   readonly #queue: StateQueue
   #nextToExpand = 0
   #expansion: Expansion | undefined
@@ -99,9 +99,7 @@ export class ModelChecker<S, M, T, C> {
   readonly #verdicts: VerdictCache<S, M, T, C>
   /** Defined if the property is a liveness property. */
   readonly #liveness: LivenessGraph | undefined
-  /**
-   * For each state in which the liveness property is false but the search cannot tell if it stays false, the reason.
-   */
+  /** Maps a state's index to the reason why the search cannot tell whether the liveness property stays false there. */
   readonly #livenessLimits = new Map<number, UndecidedLivenessReason>()
   /** The number of visited states in which some node has not started yet. Results do not count these states. */
   #startupStates = 0
@@ -165,7 +163,7 @@ export class ModelChecker<S, M, T, C> {
       return this.#search(shouldPause)
     } catch (error) {
       if (!(error instanceof MemoryLimitError || error instanceof UserCodeError)) throw error
-      // Only the search for a shorter counterexample has failed.
+      // A violation was already found. The error only interrupted the search for a shorter counterexample.
       if (this.#counterexample !== undefined) return this.#result('violated')
       if (error instanceof UserCodeError) throw this.#withTrace(error)
       this.#isOutOfMemory = true
@@ -215,7 +213,8 @@ export class ModelChecker<S, M, T, C> {
           target: expansion.targets[expansion.tried - 1] as number,
         }
       : this.#probe?.attempt
-    // A handler that throws has no successor state, but an invariant that throws has one.
+    // Find the random choices that led to the error. If an invariant threw, the successor state holds them. If a
+    // handler threw, there is no successor state, so use the choices of the latest handler call.
     const choices = expansion?.successor?.choices ?? this.#stateCodec.nodeTransitions.latestChoices
     if (attempt !== undefined) path.push({ ...attempt, next: { row: attempt.row, choices } })
     return new SearchCodeError(error, createCounterexample(this.#space, path, '', false).trace)
@@ -235,12 +234,14 @@ export class ModelChecker<S, M, T, C> {
       this.#counterexample = exact.#counterexample
       return
     }
-    // One state cannot show that a liveness property stays false, so only a safety violation can be checked again.
+    // The code below removes transitions and checks whether the path still reaches a violating state. That does not
+    // work for a liveness property, because one state cannot show that the property stays false.
     if (this.#liveness !== undefined) return
     const isViolation = (row: StateVector) => this.#verdicts.findFalse(row) === property
     let shortest: readonly TakenTransition[] = path
     for (shortest of shortenCounterexamplePath(path, this.#space, this.#enabled, isViolation)) yield
-    // The exact search found no violation within `result.depth` transitions, so a path with one more is a shortest one.
+    // The search without ample sets found no violation within `result.depth` transitions. So no counterexample can be
+    // shorter than `result.depth + 1` transitions.
     this.#counterexample = createCounterexample(this.#space, shortest, property, shortest.length <= result.depth + 1)
   }
 
@@ -256,7 +257,10 @@ export class ModelChecker<S, M, T, C> {
     return true
   }
 
-  /** Returns the outcome once every reachable state has been expanded, or undefined if it finds a violation. */
+  /**
+   * Called once every reachable state has been expanded. Returns the result, or undefined if its final check finds a
+   * violation.
+   */
   #conclude(): ModelCheckResult | undefined {
     if (this.#successors.hasUnfinishedAction) return this.#result('bounded', 'settling')
     if (this.#stateCodec.nodeTransitions.hasUntriedChoices) return this.#result('bounded', 'choices')
@@ -400,8 +404,8 @@ export class ModelChecker<S, M, T, C> {
       const successor = expansion.successor.row
       const chainEnd = this.#ample?.runChain(successor) ?? successor
       const next = this.#add(chainEnd, stateIndex, encodeTransition(kind, branch, target))
-      // For the cycle proviso, ignore edges that lose or duplicate a message. Other faults can use up the allowed
-      // number, so these edges are not always available.
+      // The cycle proviso must not rely on an edge that loses or duplicates a message. A run may reach its limit on
+      // these faults through other messages, and the edge is then disabled.
       if (expansion.isReduced && kind !== 'drop' && kind !== 'duplicate') {
         this.#proviso.addEdge(stateIndex, next)
         this.#memory.allocate(ESTIMATED_HEAP_BYTES.edge)

@@ -20,7 +20,10 @@ export class NodeEventExecutor<S, M, T, C> {
   readonly #stateCodec: StateVectorCodec<S, M, T, C>
   /** Assigns an index in `#historyCache` to each pair of an operation history and a node's transition. */
   readonly #historySteps: PairIndex
-  /** The id of the history after each such transition. A result that depends on nodes or messages is not cached. */
+  /**
+   * Caches the id of the operation history that results from a node's transition. An entry stays undefined if the new
+   * history also depends on node states or messages in flight.
+   */
   readonly #historyCache: (number | undefined)[] = []
   /**
    * The messages in the initial state that can no longer have an effect. They are removed when a handler first runs.

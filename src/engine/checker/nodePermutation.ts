@@ -3,7 +3,7 @@ import type { NetworkPartition } from '../network/partition.ts'
 import type { HandlerInput, NodeTransitionCache } from './nodeTransitions.ts'
 import type { OperationHistoryTable } from './operationHistories.ts'
 
-/** Each state is hashed once per permutation, so more would be too slow. Four nodes have 24 permutations. */
+/** Each state is hashed once per permutation, so their number is limited. This limit is enough for four nodes. */
 const MAX_PERMUTATIONS = 24
 
 /**
@@ -34,7 +34,7 @@ export class NodePermutation<S, M, T, C> {
     this.nodeIndices = cells.addresses.map((address) => cells.indexOfNode(names.get(address) ?? address) as number)
   }
 
-  /** Whether the permutation keeps every node in the same groups of a network partition. */
+  /** Whether the permutation leaves every group of a network partition unchanged. */
   preserves(partition: NetworkPartition): boolean {
     return partition.every((group) => group.every((node) => group.includes(this.#names.get(node) ?? node)))
   }

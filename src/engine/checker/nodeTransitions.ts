@@ -100,7 +100,7 @@ export class NodeTransitionCache<S, M, T, C> {
   readonly #nodeIndices: ReadonlyMap<Address, number>
   readonly #behavior: Behavior<S, M, T, C>
   readonly #spec: ModelCheckSpec<S, M, T>
-  /** Assigns an index to each pair of a snapshot and an input. `#steps` caches the pair's transitions at that index. */
+  /** Maps each pair of a node snapshot and an input to the index of its cached transitions in `#steps`. */
   readonly #pairs: PairIndex
   readonly #steps: (readonly NodeTransition[])[] = []
   #count = 0

@@ -6,7 +6,7 @@ import { ValueInterningTable } from './storage/internTable.ts'
 
 /** An operation as the model checker stores it. */
 interface Entry {
-  /** The operation's id in node states. It does not depend on the order of earlier events. */
+  /** The id by which nodes refer to the operation. It does not depend on the order of earlier events. */
   readonly name: OperationId
   /** The operations that had returned when this operation started. */
   readonly after: readonly OperationId[]
@@ -22,7 +22,7 @@ export interface OperationHistorySnapshot {
   readonly operations: readonly UserOperation[]
   /** The nodes with an operation that has not yet returned. */
   readonly busyNodes: readonly Address[]
-  /** Whether the operation with this id in node states has returned. */
+  /** Whether an operation has returned. `name` is the id by which nodes refer to the operation. */
   readonly isDone: (name: OperationId) => boolean
 }
 
@@ -65,7 +65,7 @@ export class OperationHistoryTable {
 
   /**
    * Returns the id of the history after applying a handler's effects.
-   * @param evaluate Evaluates the result of an operation that returns, given the operations at that time.
+   * @param evaluate Called when an operation returns, to evaluate its result. It also receives all operations so far.
    */
   after(
     history: number,

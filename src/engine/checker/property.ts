@@ -27,7 +27,7 @@ export const VERDICT_HOLDS: PropertyVerdict = { holds: true }
 /** Returns a verdict that is neither a success nor a violation. `why` is a short reason, such as "no gets yet". */
 export const undecidedVerdict = (why: string): PropertyVerdict => ({ holds: false, outside: why, isUndecided: true })
 
-/** Returns the verdict for a statement about all keys, reads or nodes when there are none. */
+/** Returns the verdict of a property that has nothing to check, such as a property of reads in a run without reads. */
 export const nothingToCheckVerdict = (why: string): PropertyVerdict => ({ ...undecidedVerdict(why), isVacuous: true })
 
 export const VERDICT_UNDECIDED: PropertyVerdict = undecidedVerdict('undecided')
@@ -127,10 +127,11 @@ export interface PropertySuite<S> {
  * only `check` reports the offending nodes. Node states must not be mutated in place while it is in use.
  */
 export interface IncrementalChecker {
-  /** Called when a message is sent. `ended` is called when the message is no longer in flight. */
+  /** Called when a message is sent. */
   sent(message: unknown): void
+  /** Called when a message is no longer in flight. */
   ended(message: unknown): void
-  /** Returns the verdicts for the current state, without `where`. */
+  /** Returns the verdicts for the current state. They do not list the offending nodes. */
   verdicts(): readonly PropertyVerdict[]
 }
 

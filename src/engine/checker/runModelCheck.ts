@@ -98,8 +98,8 @@ function buildCounterexample<S, M, T, C>(
 ): Scenario {
   const replay = convertTraceToScenario(query, checker.counterexampleTrace())
   const { may: _may, beats: _beats, ...scenario } = replay.scenario
-  // Events without a delay still happen after the last transition, and they may repair the violation. An expectation
-  // refers to the end of the run, so it would then fail.
+  // When the counterexample is replayed, events with zero delay still run after its last transition, and may repair the
+  // violation. Expectations are checked at the end of a run, so expect a violation only if it lasts until then.
   const endsWithViolation =
     !resolveModelCheckSpec(query).isFullyAsynchronous ||
     isViolatedAtEnd(query, scenario, replay.steps, property as string)

@@ -15,8 +15,8 @@ export interface ModelCheckQuery<S, M, T, C> {
   readonly protocol: Protocol<S, M, T, C>
   readonly scenario: Scenario
   /**
-   * The run, paused at the step where the search starts. If the nodes have startup steps left, the search may execute
-   * them on this run first. The caller must not advance the run.
+   * The run, paused at the step where the search starts. The caller must not advance the run, but the model
+   * checker may do so to execute the nodes' remaining startup steps.
    */
   readonly run: ScenarioRun<S, M, T, C>
   /** The name of the property to check. By default, all invariants are checked. */
@@ -31,7 +31,7 @@ export interface ModelCheckQuery<S, M, T, C> {
   readonly areTimersStopped?: boolean
   /** Whether to run the reference search, which uses no partial-order reduction and ignores the spec's `reduction`. */
   readonly isPlain?: boolean
-  /** Whether to ignore only the lab's ample sets, so that the first counterexample found is a shortest one. */
+  /** Whether to search without ample sets, so that the first counterexample found is a shortest one. */
   readonly skipsAmpleSets?: boolean
 }
 
@@ -78,7 +78,7 @@ export function createStateSpace<S, M, T, C>(
   }
 }
 
-/** Returns the lab's settings for a query. Unless the search is plain, they include the lab's reduction rules. */
+/** Returns the lab's model checker settings. Its rules for a smaller search are omitted if `query.isPlain` is set. */
 export function resolveModelCheckSpec<S, M, T, C>(
   query: Omit<ModelCheckQuery<S, M, T, C>, 'run'>,
 ): ModelCheckSpec<S, M, T> {

@@ -8,14 +8,14 @@
 export type StateVector = readonly number[]
 
 /**
- * Indices in a state vector. From `FIRST_SCRIPT_SLOT` on, there is one entry per sequence of scenario actions, which
- * counts the actions done. The nodes come next, and then the messages.
+ * The indices of the first entries of a state vector. From `FIRST_SCRIPT_SLOT` on, each sequence of scenario actions
+ * has one entry, which counts its completed actions. The entries for nodes and messages follow.
  */
 export const [HISTORY_SLOT, BUDGET_SLOT, PARTITION_SLOT, EARLY_TIMEOUTS_SLOT, FIRST_SCRIPT_SLOT] = [0, 1, 2, 3, 4]
 
 /**
- * The number at `BUDGET_SLOT` packs four 8-bit counters, at these bit offsets. They count the lost messages,
- * duplicates, crashes and periodic timer events so far.
+ * The number at `BUDGET_SLOT` packs four 8-bit counters, at these bit offsets. Each counts the transitions of one kind
+ * so far. `fire` counts only periodic timers.
  */
 const BUDGET_BIT_OFFSETS = { drop: 0, duplicate: 8, crash: 16, fire: 24 } as const
 type BudgetKind = keyof typeof BUDGET_BIT_OFFSETS

@@ -20,8 +20,8 @@ import { ValueInterningTable } from './storage/internTable.ts'
 import { ReadTrackingWorld, type StateVectorReader } from './trackedWorld.ts'
 
 /**
- * The model checker's clock advances by this amount after each action that reads the clock. This gives later puts later
- * timestamps.
+ * The model checker's clock advances by this amount after each action that reads the clock. So a later put
+ * operation gets a higher timestamp.
  */
 const TICK_us = 1000
 
@@ -35,8 +35,9 @@ export class StateVectorCodec<S, M, T, C> implements StateVectorReader<S> {
   readonly partitions = new ValueInterningTable<NetworkPartition | undefined>()
   /** The actions that read the clock, such as a put. */
   readonly timed = new Set<ScenarioAction>()
-  /** The index of the first node in a state vector. `messagesAt` is the index of the first message. */
+  /** The index of the first node in a state vector. */
   readonly nodesAt: number
+  /** The index of the first message in a state vector. */
   readonly messagesAt: number
   /** The initial state of the search. */
   readonly start: StateVector
@@ -47,8 +48,9 @@ export class StateVectorCodec<S, M, T, C> implements StateVectorReader<S> {
   readonly #start_us: Microseconds
   readonly #script: ModelCheckerActions
   readonly #spec: ModelCheckSpec<S, M, T>
-  /** The results of `timingOf` and `takesNoTime`, by the id of the timer or message. */
+  /** Caches the category of each timer, by timer id. */
   readonly #timerCategories: TimerCategory[] = []
+  /** Caches whether each message arrives immediately, by message id. */
   readonly #isImmediate: boolean[] = []
 
   constructor(

@@ -139,8 +139,8 @@ export class SuccessorStateGenerator<S, M, T, C> {
   #deliver(vector: StateVector, message: number): readonly SuccessorState[] {
     const codec = this.#stateCodec
     if (this.#spec.isFullyAsynchronous && !codec.isDeliverable(message, vector)) {
-      // The receiver is unreachable. On a FIFO channel, drop the message, because it blocks the messages behind it. On
-      // other channels, leaving it in flight forever has the same effect as losing it.
+      // The receiver is unreachable. On a FIFO channel, drop the message so that it does not block later messages. On
+      // other channels no transition is needed, because a message that stays in flight forever is effectively lost.
       return codec.isFifo ? [{ row: vector.toSpliced(vector.indexOf(message, codec.messagesAt), 1), choices: [] }] : []
     }
     if (this.#spec.reduction?.postponesIgnoredMessages) {
@@ -151,7 +151,7 @@ export class SuccessorStateGenerator<S, M, T, C> {
     return this.#inputs.apply(vector, message, true)
   }
 
-  /** Counts a timer against the bound `timeouts` if it fired early, unless it changed nothing. */
+  /** If a timer fired early and changed the state, counts it toward the limit on early timeouts. */
   #countIfEarly(
     vector: StateVector,
     category: TimerCategory,

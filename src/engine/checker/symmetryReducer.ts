@@ -43,8 +43,9 @@ export class SymmetryReducer<S, M, T, C> {
   }
 
   /**
-   * Ranks the permutations by a cheap hash of the nodes and the history, and fully hashes only those with the lowest
-   * rank. A rank depends only on the permuted state, so all permutations of a state select the same candidates.
+   * Returns the same hash for all symmetric states, without fully hashing every permutation. Each permuted state first
+   * gets a rank, which is a cheap hash of its nodes and history. Only those with the lowest rank are fully hashed.
+   * Symmetric states have the same set of permuted states, so they select the same ones.
    */
   #smallestHash(vector: StateVector, permutations: readonly NodePermutation<S, M, T, C>[]): StateVectorHash {
     const ranks = this.#ranks

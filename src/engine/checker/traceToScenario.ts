@@ -53,7 +53,7 @@ export function convertTraceToScenario<S, M, T, C>(
       return true
     }
   }
-  /** An action that has no effect here produces no step, so it is omitted. */
+  /** Performs an action and adds it to the scenario. An action that has no effect is not added. */
   const perform = (wanted: ScenarioAction) => {
     const action: ScenarioAction = { ...wanted, at_step: kernel.steps }
     run.add(action, actions.length)
@@ -157,7 +157,7 @@ class TraceTranslator<S, M, T, C> {
 
   #translated(value: unknown): unknown {
     if (isModelCheckerOperationId(value)) return this.#operations.get(value as number) ?? value
-    // An id can be part of a name, such as the writer "write 3" in HDFS.
+    // An operation id can also appear at the end of a string. For example, HDFS names a writer "write 3".
     if (typeof value === 'string')
       return value.replace(/(?<= )\d+$/, (id) =>
         isModelCheckerOperationId(Number(id)) ? String(this.#translated(Number(id))) : id,

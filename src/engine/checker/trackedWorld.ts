@@ -23,7 +23,7 @@ export class ReadTrackingWorld<S> implements RunningWorld<S> {
   readonly #reader: StateVectorReader<S>
   readonly #vector: StateVector
   #addresses: readonly Address[] | undefined
-  /** Whether the clock has been read. The next two flags record the same for the nodes and the messages in flight. */
+  /** Whether the clock has been read. */
   wasClockRead = false
   wereNodesRead = false
   wereMessagesRead = false

@@ -27,7 +27,7 @@ export class EventLoop<S, M, T, C> implements RunningWorld<S>, KernelEffects<M, 
   now_us: Microseconds = 0
   /** Number of steps executed. */
   steps = 0
-  /** Whether the run was stopped early because it reached its limit on work. `ScenarioRun` sets this flag. */
+  /** Whether the run was stopped early because it became too expensive. `ScenarioRun` sets this flag. */
   isCutOff = false
   readonly addresses: Address[] = []
   config: unknown
@@ -162,8 +162,8 @@ export class EventLoop<S, M, T, C> implements RunningWorld<S>, KernelEffects<M, 
   }
 
   /**
-   * Attaches an observer for all later steps. If `adopt` is given, each node's state is replaced with the equal object
-   * that `adopt` returns. This lets a branch share its states with an existing recording.
+   * Attaches an observer for all later steps. `adopt` receives each node's state and returns an equal object to use
+   * instead. This lets a branch of a run share its state objects with the original recording, which saves memory.
    */
   attach(observer: KernelObserver<S>, adopt?: (index: number, state: S) => S): void {
     this.observer = observer
@@ -255,8 +255,8 @@ export class EventLoop<S, M, T, C> implements RunningWorld<S>, KernelEffects<M, 
   }
 
   /**
-   * Runs a handler on a node's state, through the observer if there is one. For speed, `deliver` and `runTimer` bypass
-   * this method when there is no observer.
+   * Runs a handler on a node's state. If an observer is attached, the observer makes the call. Without an observer,
+   * `deliver` and `runTimer` call their handlers directly instead of using this method, which is faster.
    */
   protected runHandler(index: number, handler: (state: S) => void): void {
     const state = this.#states[index] as S

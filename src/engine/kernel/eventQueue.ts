@@ -19,8 +19,8 @@ export interface PendingEvent {
 const TIME_BITS = 53
 
 /**
- * When a bucket with at most this many events is emptied into lower buckets, its canceled events are discarded at once.
- * Its events will run soon, so their data must be loaded anyway.
+ * When the events of a bucket move to lower buckets, the canceled events are discarded if the bucket is at most this
+ * large. That check is cheap for a small bucket: its events run soon, so the CPU must load their data anyway.
  */
 const SMALL_BUCKET_SIZE = 32
 

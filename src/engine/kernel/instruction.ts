@@ -19,8 +19,8 @@ export type KernelInstruction<C> =
       readonly node: Address
       readonly command: C
       /**
-       * Places a new node during a network partition. If no group of the partition contains `node`, it is added to
-       * every group that contains `beside`.
+       * An existing node that decides which side of a network partition a new node is on. Unless the new node is
+       * already in a group of the partition, it joins every group that contains this existing node.
        */
       readonly beside?: Address | undefined
     }

@@ -29,8 +29,8 @@ export interface HandlerContext<M, T, F = Fact> {
   /** Cancels a timer. Does nothing if the timer has already fired. */
   cancelTimer(id: TimerId): void
   /**
-   * Sets a foreground timer that is identified by its value, so the node needs to store no id. It replaces the equal
-   * timer of an earlier call. If `delay_us` is undefined, that timer is only canceled.
+   * Sets a foreground timer that is identified by its value, so the node needs to store no id. Any pending timer
+   * that an earlier call set with the same value is canceled. If `delay_us` is undefined, no new timer is set.
    */
   replaceTimer(timer: T, delay_us: Microseconds | undefined): void
   /** Returns a random integer in [0, count), drawn from the run's seeded stream of choices. */
@@ -42,14 +42,13 @@ export interface HandlerContext<M, T, F = Fact> {
   /** Stops the node after this handler returns. Its timers are canceled, and messages to it are lost. */
   stop(): void
   /**
-   * Reports a fact. Call it as `ctx.note?.({...})`: it is undefined in simulations and in the model checker, which then
-   * do not even create the fact.
+   * Reports a fact for the narration. Call it as `ctx.note?.({...})`. The method is undefined in unrecorded runs and in
+   * the model checker, so they spend no time on creating the fact.
    */
   note?(fact: F): void
   /**
-   * Like `note`, but defined only while the step is displayed, and not while the run is recorded. Use it for a fact
-   * that
-   * is expensive to compute. Such a fact cannot mark the timeline.
+   * Reports a fact that is expensive to compute. Unlike `note`, this method is undefined while a run is recorded. It is
+   * defined only when the handler runs again to display its step, so the fact cannot put a marker on the timeline.
    */
   noteDetail?(fact: F): void
 }

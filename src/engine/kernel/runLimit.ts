@@ -1,6 +1,6 @@
 /**
- * The number of pending messages and timers that every run is allowed, whatever its size. It is far more than a correct
- * run needs, and still fits in the memory of a browser tab.
+ * The fixed part of the limit on pending messages and timers; the rest grows with the number of nodes. It is far more
+ * than a correct run needs, and still fits in the memory of a browser tab.
  */
 const BASE_PENDING_EVENTS = 250_000
 /**

@@ -20,7 +20,8 @@ export class RecentlyActiveNodeLog {
 
   /**
    * Returns the nodes on which steps `first` to `last` ran, or undefined if the buffer no longer holds these steps. The
-   * list may contain duplicates and extra nodes, because a step without a node leaves an old entry in place.
+   * list may contain duplicates. It may also contain extra nodes, because a step that runs on no node, such as a
+   * network partition, does not overwrite the old entry in the ring buffer.
    */
   between(first: number, last: number): number[] | undefined {
     if (first <= this.#discardedUpTo || last - first >= this.#nodes.length) return undefined

@@ -2,7 +2,7 @@ import { type Scenario, type ScenarioKeyStep, toScenarioDocument } from '../scen
 
 export const LECTURE_SCHEMA_VERSION = 'clusterscope-lecture/1'
 
-/** A validated lecture file, in which every stop lists its key steps. */
+/** A validated lecture file. Each of its stops (a run or a page to present) lists its key steps. */
 export interface LectureDocument {
   readonly schema: typeof LECTURE_SCHEMA_VERSION
   readonly title: string
@@ -33,7 +33,7 @@ export interface LectureStop {
   readonly scenario?: string | Scenario
   /** A page that is not a run, as `LAB/PAGE`. */
   readonly page?: string
-  /** The key steps. If the stop is a `page`, each key step's `at` is the end of the URL, with the page's settings. */
+  /** The key steps. If this stop shows a page instead of a run, each key step's `at` holds the page's URL state. */
   readonly beats: readonly ScenarioKeyStep[]
 }
 
@@ -42,7 +42,7 @@ export type LectureScreen =
   | { readonly section: number; readonly stop?: undefined; readonly keyStep?: undefined }
   | { readonly section: number; readonly stop: number; readonly keyStep: number }
 
-/** Lists the screens of the stops that are not optional, in order. A section without such stops has no title screen. */
+/** Lists a lecture's screens in order, skipping optional stops. A section with only optional stops is skipped too. */
 export function listLectureScreens({ sections }: Pick<LectureDocument, 'sections'>): LectureScreen[] {
   return sections.flatMap(({ stops }, section) => {
     const screens = stops.flatMap(({ optional, beats }, stop) =>

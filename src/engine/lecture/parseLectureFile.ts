@@ -32,7 +32,7 @@ export function parseLectureFile(text: string): ParsedLectureFile {
   return { ok: true, file: parsed.output }
 }
 
-/** Finds the errors that make it pointless, or too slow, to check each field. */
+/** Finds an error in the document as a whole, such as too deep nesting. The fields then need not be validated. */
 function findDocumentError(document: unknown): ValidationError | undefined {
   const nestingError = findNestingError(document)
   if (nestingError !== undefined) return nestingError

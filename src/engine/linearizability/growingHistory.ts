@@ -5,8 +5,9 @@ import { checkLinearizability, type HistoryEntry } from './checkLinearizability.
 /**
  * The operations on one key during a run, for checking linearizability after every return.
  *
- * A successful operation that overlaps no other operation fixes the register's value. If the history is linearizable up
- * to such a *checkpoint*, later checks can start there, so their cost does not grow with the length of the run.
+ * A *checkpoint* is a successful operation that overlaps no other operation, so the register's value is known after it.
+ * If the history is linearizable up to a checkpoint, later checks can start there. Their cost then does not grow with
+ * the length of the run.
  */
 export class GrowingKeyHistory {
   /** The operations on the key, in invocation order. */
@@ -31,9 +32,9 @@ export class GrowingKeyHistory {
   /**
    * Returns whether the history is linearizable, or null if that is undecided.
    *
-   * @param checkAll Checks the whole history. It is the fallback if the operations since the checkpoint are not
-   * linearizable by themselves. That alone is no violation, because an earlier put that timed out may still take
-   * effect.
+   * @param checkAll Checks the whole history. It is called if the operations since the checkpoint are not linearizable
+   * on their own. The whole history may still be linearizable, because an older put that timed out may take effect
+   * after the checkpoint.
    */
   check(checkAll: () => boolean | null, bound?: number): boolean | null {
     const entries = this.operations

@@ -2,8 +2,8 @@ import type { RegisterOperation } from './registerOperation.ts'
 import { RemainingReadWriteCounts } from './valueUsage.ts'
 
 /**
- * One search state can require scanning many operations, so the scanning is limited too: a search that may try n states
- * may visit at most n times this many operations.
+ * The average number of operations that the search may scan per search state. Limiting only the number of states would
+ * not limit the time, because one state can require scanning many operations.
  */
 const MAX_VISITS_PER_STATE = 64
 /** Progress is reported each time that this many search states have been tried, which is every few milliseconds. */
@@ -50,9 +50,7 @@ export class LinearizationSearch {
   readonly #operations: readonly RegisterOperation[]
   readonly #bound: number
   readonly #seen = new Set<string>()
-  /**
-   * The linearized operations, like `order`, but each given by its position in the list that is sorted by call time.
-   */
+  /** The operations linearized so far. Each entry is an index into the list of operations sorted by call time. */
   readonly #positions: number[] = []
   /**
    * `#next` and `#previous` form a doubly linked list of the operations that are not yet linearized, sorted by call

@@ -51,7 +51,7 @@ export class RemainingReadWriteCounts {
     return counts.requiredReads > own && counts.writes === 0
   }
 
-  /** Returns the call time of the last operation that must read the value, including operations that were removed. */
+  /** Returns the call time of the last operation that must read the value, even if it is already linearized. */
   lastNeedOf(value: string | null): number {
     return this.#counts.get(value)?.lastRequiredReadCall ?? Number.NEGATIVE_INFINITY
   }

@@ -43,8 +43,7 @@ class Draft {
   read(key: PropertyKey): unknown {
     const value = this.current[key]
     // Primitive and frozen values need no copy-on-write wrapper. Neither does a value that this handler wrote, because
-    // no earlier
-    // state shares it.
+    // no earlier state shares it.
     if (!needsDraft(value) || this.#written?.has(key)) return value
     const known = this.#children?.get(key)
     if (known !== undefined) return known.proxy
@@ -71,8 +70,8 @@ class Draft {
     this.#isFinished = true
     for (const [key, child] of this.#children ?? []) {
       const after = child.finish()
-      // Store the child's changes only if the child is still at this key. If the handler moved it to another key, the
-      // next loop stores it there.
+      // Store the changes to a nested value only if that value is still at its original key. If the handler moved the
+      // value to another key, the loop over the written keys below stores the changes.
       if (after !== child.base && this.current[key] === child.base) this.#copied()[key] = after
     }
     for (const key of this.#written ?? []) {
@@ -145,8 +144,7 @@ export function isStateDraftProxy(value: unknown): boolean {
 
 /**
  * Returns the same data without its draft proxy where possible, so that a handler can scan a long list or table
- * quickly.
- * The result is also part of earlier recorded states, so never modify it or store its nested objects.
+ * quickly. Earlier recorded states share the result, so never modify it or store its nested objects.
  */
 export function unwrapDraftForReading<V extends object>(value: V): Readonly<V> {
   const draft = draftOf(value)

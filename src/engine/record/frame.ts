@@ -11,7 +11,7 @@ export interface FrameDataSource<S> {
   /** The state fields that views omit when they show a step's changes. */
   readonly bookkeeping: readonly string[]
   readonly config?: unknown
-  /** Whether the run was stopped early because it reached its limit on work. */
+  /** Whether the run was stopped early because it became too expensive, for example by sending too many messages. */
   readonly isCutOff?: boolean
   readonly initialVerdicts: readonly PropertyVerdict[]
   /**

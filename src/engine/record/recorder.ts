@@ -43,8 +43,8 @@ export interface RecordingBranchPoint<S> {
  * Runs a scenario and records every step. Handlers run on copy-on-write drafts, so consecutive states share their
  * unchanged parts and each step's changes are easy to find.
  *
- * To record a branch of another recording, it copies the steps before the branch point. It rebuilds the kernel's state
- * by replaying these steps without recording them, and records from there.
+ * To record a branch, the recorder copies the original recording's steps up to the branch point. It replays these steps
+ * to rebuild the kernel's state, and then records only the new steps.
  */
 export class Recorder<S, M, T, C> {
   readonly recording: Recording<S>

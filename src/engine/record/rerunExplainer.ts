@@ -86,7 +86,7 @@ function createReportingContext<M, T>(
   }
 }
 
-/** Appends a remark (see `Protocol.narration.remark`) to the last note that has a `says` clause. */
+/** Appends a remark, such as ", which is stale", to the last note that describes a decision or a state change. */
 export function appendRemarkToNotes(notes: readonly StepNote[], remark: Sentence): StepNote[] {
   const last = notes.findLastIndex(({ says }) => says !== undefined)
   return notes.map((note, i) => (i === last ? { ...note, says: [...(note.says ?? []), ...remark] } : note))

@@ -1,7 +1,8 @@
 import { isStateDraftProxy } from './draft.ts'
 
 /**
- * The frozen values that are known to contain no node state. Large ones are often sent many times, so this saves work.
+ * The frozen values that are known to contain no node state. A large value is often sent many times, and this cache
+ * avoids searching it each time.
  */
 const checkedFrozen = new WeakSet<object>()
 /** Only values with at least this many nested values are remembered. Searching a smaller value again is cheaper. */

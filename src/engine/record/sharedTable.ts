@@ -18,7 +18,10 @@ const DELETED = Symbol('deleted')
 
 /** The contents of one shared table. */
 class TableVersion {
-  /** The keys in insertion order. Copies share this list and only append to it; this version uses the first `size`. */
+  /**
+   * The keys in insertion order. Copies of a table share this list and only append to it, so only the first `size` keys
+   * belong to this copy.
+   */
   keys: string[] = []
   positions = new Map<string, number>()
   size = 0
@@ -67,8 +70,8 @@ class TableVersion {
   }
 
   #append(key: string): number {
-    // Copies share the list of keys. This version needs its own list if another copy has appended a different key, or
-    // if the list already contains this key elsewhere.
+    // Copies share the list of keys. This copy needs its own list if another copy has appended a different key, or
+    // if the list already contains this key at another position.
     if (this.keys[this.size] !== key) {
       if (this.keys.length > this.size || this.positions.has(key)) this.#rebuild()
       this.positions.set(key, this.size)

@@ -34,8 +34,8 @@ export interface Step<S = unknown> extends StepEvent {
   /** The messages that this step sent, including lost messages. */
   readonly sent: readonly MessageId[]
   /**
-   * Set only in the recording of one subprotocol: whether the step also sent messages outside the displayed system.
-   * `sent` omits those messages.
+   * Whether the step sent messages that `sent` omits. This happens when a view shows only one of several protocols that
+   * run together, and the step sent messages to another protocol.
    */
   readonly sendsMore?: boolean
   /** The step that sent the message or set the timer. */
@@ -68,8 +68,8 @@ export interface MessageRecord {
   /** The currently scheduled arrival time. Undefined if the message was lost immediately. */
   dueAt_us: Microseconds | undefined
   /**
-   * The earlier scheduled arrival times, if the user delayed the message. Each entry was the schedule until step
-   * `untilStep` delayed the message.
+   * The arrival times that the message had before the user delayed it. `untilStep` is the step that replaced an entry's
+   * time with a later time.
    */
   earlierPlans?: readonly { readonly untilStep: number; readonly dueAt_us: Microseconds | undefined }[]
   /** The step in which the message was delivered or lost. `Infinity` while it is in flight. */

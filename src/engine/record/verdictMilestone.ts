@@ -21,8 +21,8 @@ export function changesTopology({ kind, statusAfter }: Pick<Step, 'kind' | 'stat
 }
 
 /**
- * Chooses a step's milestone (timeline marker). The first choice is the milestone of a property that became true again.
- * The second is the milestone of one of the step's facts. The third is the milestone of a property that became false.
+ * Chooses a step's milestone (timeline marker). If there are several candidates, a property that became true again has
+ * the highest priority, then a fact that the handler reported, and then a property that became false.
  */
 export function milestoneOfStep(
   properties: readonly Property[],

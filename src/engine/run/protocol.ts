@@ -116,18 +116,18 @@ interface ProtocolScript<S, C> {
    */
   checkPreconditions?(action: ScenarioAction, world: World<S>): readonly ValidationError[]
   /**
-   * Whether to report an action as skipped because it has nothing to act on now, such as accepting a Mesos offer when
-   * none is pending. If the result is undefined, the action counts as skipped when it produces no step.
+   * Whether to report an action as skipped because it has nothing to act on, such as accepting a Mesos offer when none
+   * is pending. Return undefined to use the default rule: an action is skipped if it produces no step.
    */
   skipsAction?(action: ScenarioAction, world: World<S>): boolean | undefined
   /**
-   * Whether a crash or recovery may target a machine that hosts several nodes. `instructions` expands it to those
-   * nodes.
+   * Whether a crash or recovery may target a machine that hosts several nodes. `Protocol.instructions` must then turn
+   * the action into one instruction for each node of the machine.
    */
   readonly hasMachines?: true
   /**
-   * Returns the instructions that a node missed while it was down, because the scenario addressed them to all nodes.
-   * They run when the node recovers.
+   * Returns the instructions that the scenario gave to all nodes while this node was down. They run when the node
+   * recovers.
    */
   missedWhileDown?(node: Address, world: World<S>): readonly KernelInstruction<C>[]
 }
@@ -228,7 +228,10 @@ export interface ProtocolNarration<S, M> {
    * automatically, the first milestone of this kind is their default starting point.
    */
   readonly lessonStartsAt?: string
-  /** Chooses the automatic key steps of a run with several parts. Returns undefined to use the general rules. */
+  /**
+   * Chooses the automatic key steps of a long run, such as a chain of MapReduce jobs. Returns undefined to use the
+   * general rules.
+   */
   outline?(milestones: readonly (Milestone & { readonly step: number })[]): readonly LabeledStep[] | undefined
 }
 

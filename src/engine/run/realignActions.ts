@@ -28,9 +28,9 @@ export interface ScenarioWithRemappedActions {
  * protocol changes. Each action also stores the names of its step and message (`at_event`, `message_name`), so the new
  * numbers are looked up by name. Returns the same scenario object if no number changes.
  *
- * @param before The scenario before the user edited it. Passing it has two effects. An action at the end of the old run
- * moves to the end of the new run. And an action whose message no longer exists is ignored while the others are
- * located, because the caller is expected to delete it.
+ * @param before The scenario before the user edited it. If it is given:
+ * - An action that was at the end of the old run moves to the end of the new run.
+ * - An action whose message no longer exists does not affect the other actions' numbers. The caller should delete it.
  */
 export function remapUserActionsByEventName<S, M, T, C>(
   protocol: Protocol<S, M, T, C>,
@@ -50,7 +50,8 @@ export function remapUserActionsByEventName<S, M, T, C>(
     namedActions.map((action) => [action, undefined]),
   )
   const strays: ScenarioAction[] = []
-  // Actions are realigned in step order. Each is located in a run that includes all earlier realigned actions.
+  // An action changes the steps after it, so the actions are updated in step order. Each action's event is looked up in
+  // a run that already includes the earlier, updated actions.
   const withRealigned = (leftOut: readonly ScenarioAction[] = []) => ({
     ...scenario,
     actions: scenario.actions

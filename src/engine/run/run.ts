@@ -68,7 +68,10 @@ export class ScenarioRun<S, M, T, C> {
    * The index of the action that produces the current step. Undefined if the step is a normal message or timer event.
    */
   action: number | undefined
-  /** Whether the current step is one of several simultaneous crashes, and not the last. Invariants skip such steps. */
+  /**
+   * Whether the current step is one of several simultaneous crashes, and not the last. If so, invariants are not
+   * checked.
+   */
   hasMoreSimultaneousCrashes = false
   /** The actions that were due and have had no effect so far, by their indices. */
   readonly #withoutEffect = new Map<number, SkippedAction>()

@@ -61,7 +61,8 @@ export function findDelayedArrivalTimes<S, M, T, C>(
   scenario: Scenario,
 ): ReadonlyMap<MessageId, Microseconds> {
   const arrivals = new Map<MessageId, Microseconds>()
-  // On a FIFO channel, a duplicate postpones the later messages too, and one action may postpone several messages.
+  // Count the actions that can postpone a message, so that the run can stop after the last of them. On a FIFO channel,
+  // this includes duplicating a message, because later messages must wait for the duplicate.
   const { fifo } = scenario.network
   const count = scenario.actions.filter((action) => action.do === 'delay' || (fifo && action.do === 'duplicate')).length
   if (count === 0) return arrivals

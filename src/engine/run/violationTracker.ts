@@ -136,7 +136,10 @@ function viewOf<S>(world: World<S>): World<S> {
   }
 }
 
-/** To locate a violation, each replay checks this many evenly spaced steps, which narrows the range by this factor. */
+/**
+ * To find the step at which a violation began, each replay of the run checks this many evenly spaced steps. The next
+ * replay searches only between two of these steps.
+ */
 const CHECKS_PER_REPLAY = 16
 
 /**

@@ -31,11 +31,13 @@ export interface UserCodeRunner {
    * this call could compute them quickly.
    */
   isReady(scenario: Scenario): boolean
-  /** Computes the results that a run needs, in a form that a worker can post. It may `report` some of them early. */
+  /** Computes the results that a run needs, in a form that a worker can post. It may pass early results to `report`. */
   precompute(scenario: Scenario, report: (progress: UserCodeProgress) => void): unknown
   /**
    * Caches the results that `precompute` returned in a worker. Afterward `isReady` returns true for this scenario, even
-   * if the worker produced no results. The exception is `isPartial`, which marks early results from a progress report.
+   * if the worker produced no results.
+   *
+   * @param isPartial True for early results from a progress report. They do not mark the scenario as ready.
    */
   adopt(scenario: Scenario, results: unknown, isPartial?: boolean): void
   /** Describes the probable mistakes that show only after the functions have run. */
@@ -66,7 +68,10 @@ export interface ScenarioFormat {
   readonly userCode?: UserCodeRunner
   /** Returns the initial number of nodes, in labs whose scenarios can have more nodes than the page can show. */
   nodeCount?(scenario: Scenario): number
-  /** The property names that are valid in `expect`. If they depend on the scenario, `check` validates them instead. */
+  /**
+   * The property names that a scenario may use in its `expect` field. Omit this list if the names depend on the
+   * scenario, and validate them in `check` instead.
+   */
   readonly properties?: readonly string[]
   /** Whether a scenario may set `network.fifo`. The lab's model checker settings must then keep the order too. */
   readonly supportsFifo?: boolean
@@ -108,7 +113,7 @@ export function validateScenario(
       validationError('', 'a scenario object with the fields schema, lab, title, config and actions', document),
     )
   }
-  // Only the build reads `lesson`, and only from built-in scenarios. Dropping it keeps it out of links and exports.
+  // Remove the `lesson` field, so that it does not appear in links and exports. It is needed only at build time.
   const { lesson: _lesson, ...fields } = document
   if (fields.schema === undefined && fields.lab === undefined) {
     return failWith({
@@ -166,8 +171,8 @@ function failWith(error: ValidationError): ScenarioParseResult {
 }
 
 /**
- * Rejects field names that objects or functions inherit, such as `constructor`, because valibot silently skips some of
- * them.
+ * Rejects fields with the name of a built-in JavaScript property, such as `constructor`. The schema library (valibot)
+ * would silently skip some of these fields.
  */
 function validateReservedNames(value: unknown, path: DocumentPath): ValidationError[] {
   if (typeof value !== 'object' || value === null) return []

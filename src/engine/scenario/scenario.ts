@@ -134,7 +134,7 @@ export interface Scenario<Config = unknown> {
   readonly expect: readonly PropertyExpectation[]
   /** The key steps, in order. */
   readonly beats?: readonly ScenarioKeyStep[]
-  /** The first step that differs from the run for which the key steps were written. */
+  /** The first step at which the user changed the run. From there on, the key steps' headlines may be wrong. */
   readonly changed_at_step?: number
   /** Turns the scenario into a challenge: the user's actions must reach this goal. */
   readonly goal?: ChallengeGoal

@@ -8,8 +8,8 @@ export interface ValidationError {
   /** The error message, such as `expected …, got …`. */
   readonly text: string
   /**
-   * The expected and the actual value from `text` as separate strings, so that an input form can build its own
-   * sentence. `got` is absent if the field is missing.
+   * The expected and the actual value as separate strings, so that an input form can word its own error message. `got`
+   * is absent if the field is missing.
    */
   readonly mismatch?: { readonly expected: string; readonly got?: string }
   /**
@@ -19,7 +19,7 @@ export interface ValidationError {
   readonly code?: 'newerVersion'
   /** An unknown name and the valid alternatives. `withSpellingSuggestions` replaces this field with `suggestions`. */
   readonly spelling?: { readonly given: string; readonly known: Iterable<unknown> }
-  /** The names that the author probably meant. `text` ends with them too. */
+  /** The names that the author probably meant. The error message in `text` also suggests them. */
   readonly suggestions?: readonly string[]
 }
 

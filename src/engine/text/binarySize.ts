@@ -15,10 +15,7 @@ export function formatBinarySize(bytes: number): string {
   return `${Number((bytes / UNIT_FACTOR ** power).toFixed(2))} ${UNITS[power]}`
 }
 
-/**
- * Like `formatBinarySize`, but uses MB where GB or TB would need rounding: `1,100 MB`. Only a fraction of 1 MB is
- * rounded.
- */
+/** Like `formatBinarySize`, but uses MB if the size is not a multiple of 0.25 GB: `1,100 MB` instead of `1.07 GB`. */
 export function formatExactBinarySize(bytes: number): string {
   const fits = (unitBytes: number) =>
     bytes >= unitBytes && (unitBytes === BYTES_PER_MB || Number.isInteger((4 * bytes) / unitBytes))

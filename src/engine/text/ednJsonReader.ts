@@ -21,9 +21,9 @@ export class EdnJsonSyntaxError extends Error {
 const MAX_DEPTH = 100
 
 /**
- * Parses the top-level values of an EDN or JSON text, or the items of its enclosing list. Numbers keep all their
- * digits. Keywords and symbols become strings, sets become lists, and tags are ignored. Commas are optional in JSON, as
- * they are in EDN. Throws an `EdnJsonSyntaxError`.
+ * Parses the top-level values of a text in JSON or EDN (Clojure's data format). If the text is one list, returns its
+ * items. Numbers keep all their digits. EDN keywords and symbols become strings, sets become lists, and tags are
+ * ignored. Commas are optional in both formats. Throws an `EdnJsonSyntaxError` for invalid text.
  */
 export function readEdnOrJsonValues(text: string, syntax: 'edn' | 'json'): ValueWithLineNumber[] {
   const reader = new Reader(text, syntax === 'json')
@@ -137,7 +137,7 @@ class Reader {
     const literal = this.#match(STRING)
     if (literal === undefined) throw this.#error('a string has no closing quote')
     try {
-      // EDN strings may span several lines.
+      // An EDN string may contain line breaks, which JSON forbids. So escape all control characters before parsing.
       return JSON.parse(literal.replace(/\p{Cc}/gu, (char) => JSON.stringify(char).slice(1, -1))) as string
     } catch {
       throw this.#error('a string contains an invalid "\\" escape sequence')

@@ -27,7 +27,10 @@ const BULLET = /(?<=^|;)[ \t]*(?:[-*+–—][ \t]|[•◦▪·])/gm
 const ITEM_NUMBER = /(?<=^|[\s,;:])\(?(\d{1,3})[.)][ \t]+(?!\(\d+\)|\d+[.)][ \t])(?=\S)/g
 const STARTS_WITH_ITEM_NUMBER = /(?:^|[;:])[ \t]*\(?\d{1,3}[.)][ \t]/m
 
-/** Removes the bullets of a list, and the numbers of its items if they count upward or are all 1, as in Markdown. */
+/**
+ * Removes the bullets of a list. Also removes item numbers that count upward ("1.", "2.") or are all "1.", as Markdown
+ * allows.
+ */
 export function removeListMarkers(text: string): string {
   const plain = text.replace(BULLET, ' ')
   const numbers = Array.from(plain.matchAll(ITEM_NUMBER), ([, number]) => Number(number))
@@ -54,8 +57,10 @@ const askAboutGroups = (digits: string) =>
   )
 
 /**
- * Removes the separators of thousands from a list. "12,000" is one number, because nobody writes 0 as "000". "21,500"
- * is one number if the list also has such a number, and two numbers if 21500 is above `max`. Otherwise it is ambiguous.
+ * Removes thousands separators from a list of numbers. A comma may also separate two numbers, so these rules apply:
+ * - "12,000" is one number, because nobody writes 0 as "000".
+ * - "21,500" is one number if the same list contains a clear case like "12,000".
+ * - Otherwise "21,500" is two numbers if 21500 is above `max`. If it is not, the function returns an error.
  */
 function joinThousands(text: string, max: number): ParsedInput<string> {
   const runs: readonly string[] = text.match(COMMA_GROUPS) ?? []
@@ -129,7 +134,8 @@ function classifyEntries(text: string, names: RegExp | undefined): ListEntry[] {
     }
     followsNoun = !isName && LABEL_NOUN.test(entry)
   }
-  // Labels are numbers in "N8, 14, 21" and "K38, K50 and 0x63", but names in "N1,10; N2,50".
+  // Decide what an entry such as "N8" means. In "N8, 14, 21" it is the number 8. In "N8,10; N9,50" it is the name of
+  // the number that follows.
   const afterLabels = entries.flatMap(({ kind }, i) => (kind === 'label' ? [entries[i + 1]?.kind] : []))
   const isPaired = afterLabels.length > 1 && afterLabels.every((kind) => kind === 'number')
   const areNames = isPaired || (LABEL_BESIDE_NUMBER.test(text) && entries.some(({ kind }) => kind === 'number'))
@@ -140,7 +146,7 @@ function classifyEntries(text: string, names: RegExp | undefined): ListEntry[] {
  * Parses whole numbers that may have names, such as "A: 10, 55; B: 25" or "key1 12000, key2 40000". A word, or anything
  * before a colon or an equals sign, is a name. A number may look like `8`, `N8`, `0x2c` or `2Ch`.
  *
- * @param names matches further entries that are always names. An entry may end with a colon.
+ * @param names a pattern for entries that must also count as names. It is tested with any trailing colon included.
  */
 export function parseNamedIntegers(
   text: string,

@@ -37,7 +37,7 @@ const splitAt = (line: string, delimiter: string): string[] =>
 /** Splits a line of text such as "User A: <1,5 CPUs, 4 GB>". A name keeps its words, and a number keeps its unit. */
 function splitWords(line: string): string[] {
   if (line.match(NUMBER) === null) return line.match(/[^\s(]+(?:\s*\([^)]*\))?/g) ?? []
-  // If a space separates two numbers, a comma without a space is part of a number.
+  // If the line separates its numbers with spaces, as in "1,5 4", a comma between digits is part of a number.
   const keepsCommas = /(?<![\p{L}\d])\d+(?: ?\p{L}+)?,?\s+\d|^\s*\d+,\d+\s*$/u.test(line)
   const cells: string[] = []
   for (const word of splitPastedList(line.replace(/(?<=\d),(?=\d)/g, keepsCommas ? '\0' : ',').replace(/[:=]/g, ' '))) {
@@ -75,7 +75,8 @@ function findAmbiguity(rows: readonly string[][], delimiter: string | undefined)
   if (total !== undefined) return `The row ${quoteUserInput(total)} seems to hold totals. Paste the table without it.`
   const cells = rows.flat().filter((cell) => DECIMAL_COMMA.test(cell))
   const grouped = cells.filter((cell) => /^[1-9]\d{0,2},\d{3}(?![\d,.])/.test(cell))
-  // Spreadsheets that separate cells with semicolons write decimal commas.
+  // The comma in "1,500" could be a decimal comma if other cells have decimal commas. The same is true if semicolons
+  // separate the cells, because spreadsheets that use semicolons write decimal commas.
   if (grouped[0] !== undefined && (delimiter === ';' || grouped.length < cells.length))
     return `The comma in ${quoteUserInput(grouped[0])} is ambiguous. Remove it, or use a decimal point.`
   const isLoose = delimiter === undefined || delimiter === ','

@@ -42,7 +42,7 @@ export function evaluateChallengeAttempt(
   return { ...verdict, met: verdict.met && left !== undefined, branch: id, moves, isOver: !left, isSampleSolution }
 }
 
-/** Returns one attempt for each branch from which no other branch forks. The original run is not an attempt. */
+/** Returns one attempt for each leaf of the tree of branches. The original run does not count as an attempt. */
 export function listChallengeAttempts(opened: ChallengeRun): readonly ChallengeAttempt[] {
   const parents = new Set(opened.tree.origins.map(({ parent }) => parent))
   return opened.tree.branches

@@ -29,7 +29,7 @@ import {
 
 const TIMESTAMP_LABELS: Readonly<Record<TimestampKind, string>> = { none: 'None', lamport: 'Lamport', vector: 'Vector' }
 
-/** The logical time diagram with its controls above it and its answers below it. It replaces the lab's figure. */
+/** The logical time diagram that replaces the lab's figure, with controls above it and explanations below it. */
 export function LogicalTimeFigure({ settings }: { settings: LogicalTimeSettings }) {
   const opened = useLoadedRun()
   const presenting = useIsPresenting()

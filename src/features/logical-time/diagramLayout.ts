@@ -11,7 +11,7 @@ import type { ElementSize } from '../../ui/hooks/useElementSize.ts'
 import type { TimestampKind } from './settings.ts'
 
 export const EVENT_DOT_RADIUS = 13
-/** Longer vectors do not fit beside the events, so only the sidebar shows them. */
+/** A vector timestamp with more entries does not fit beside its event, so only the sidebar shows it. */
 export const MAX_DRAWN_VECTOR_CLOCK_SIZE = 12
 
 /** The minimum distance in pixels between two events of one node. A cut's drag handle must fit between them. */
@@ -65,7 +65,8 @@ export function layOutLogicalTimeDiagram(
   const sides = history.events.map((event) => isLabelAbove(history, event))
   const place = (columnGap: number) => placeColumns(history, labelWidths, sides, columnGap, laneHeight < 68)
   const fits = (columnGap: number) => place(columnGap).width <= space.width
-  // Use the widest gap that fits. If none fits, the diagram scrolls anyway, so it need not be as narrow as possible.
+  // Use the widest gap between columns at which the diagram fits. If even the minimum gap is too wide, the diagram must
+  // scroll anyway, so use twice the minimum for readability.
   let gap = MAX_COLUMN_GAP
   if (fits(MIN_COLUMN_GAP)) while (!fits(gap)) gap--
   else gap = 2 * MIN_COLUMN_GAP

@@ -4,8 +4,8 @@ import type { Recording } from '../../engine/record/recording.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import type { LogicalTimeSettings } from './settings.ts'
 
-// Every event has a vector timestamp with one number per node. So time and memory grow with both the steps and the
-// nodes.
+// The diagram's size is limited, because every event has a vector timestamp with one number per node. So time and
+// memory grow with the number of steps times the number of nodes.
 export const MAX_DIAGRAM_STEPS = 2000
 export const MAX_DIAGRAM_NODES = 128
 

@@ -5,8 +5,8 @@ import { keyStepsUseLogicalTime, mainSession, useLoadedRun, useSession } from '.
 import { LOGICAL_TIME_DIAGRAM_CLOSED, mainView, useView } from '../../store/view.ts'
 
 /**
- * The kind of timestamps, the chosen events and the cut. They may come from a link, so the run may not have these
- * events.
+ * The kind of timestamps, the chosen events and the cut. The settings may come from a link, so they may name events
+ * that do not exist in the run.
  */
 export type LogicalTimeSettings = KeyStepLogicalTime
 
@@ -61,8 +61,8 @@ export function useLogicalTimeSettings(): LogicalTimeSettings | undefined {
 }
 
 /**
- * A key step's headline may describe a particular cut or pair of events. If the user has changed them, that headline
- * could be false, so this hook returns a general sentence to show instead.
+ * A key step's headline may describe a particular cut or pair of events. If the user has chosen another cut or other
+ * events, the headline could be false, so this hook returns a general sentence to show instead.
  */
 export function useHeadlineForEditedDiagram(): string | undefined {
   const shown = useLogicalTimeSettings()

@@ -48,8 +48,8 @@ const FAULT_CONTROLS: readonly FaultControl[] = [
 ]
 
 /**
- * Replaces the texts of "Early timeouts" if the search lets timers fire at any time. The limit then counts every
- * timeout.
+ * The texts for the "Early timeouts" control when the search lets timers fire at any time. The control then limits all
+ * timeouts, not only early ones.
  */
 const ALL_TIMEOUTS_TEXT = {
   label: 'Timeouts',
@@ -71,8 +71,8 @@ export function ModelCheckPanel() {
   const { settles, isFullyAsynchronous } = defaultModelCheckSettings(opened.protocol, opened.scenario, property.name)
   const isOffered = ({ key }: FaultControl) => {
     if (key === 'crashes') return !opened.protocol.script?.hasMachines
-    // If `settles` is set, the search runs each operation to its end, so faults of single messages or timers do not
-    // apply.
+    // Always show a control whose limit is not 0. Hide the others if the search runs each operation to its end
+    // (`settles`), because it then cannot inject faults into single messages or timers.
     return faultBudget[key] !== 0 || (!settles && (key !== 'rounds' || found?.waitsForTimers))
   }
   const controls = FAULT_CONTROLS.filter(isOffered).map((control) =>

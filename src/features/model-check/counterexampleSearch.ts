@@ -34,8 +34,8 @@ export interface ModelCheckProgress extends ModelCheckResult {
 }
 
 /**
- * A sequence of steps that violates the property, with a sentence for each step. There is no counterexample
- * if the property is already violated at the starting step.
+ * A sequence of steps that violates the property, with a sentence for each step. If the property is already violated
+ * at the step where the search starts, no such sequence is created.
  */
 export interface NarratedCounterexample {
   readonly origin: Omit<BranchDefinition, 'parent'>
@@ -108,8 +108,8 @@ export class CounterexampleSearch {
     const { protocol, run, scenario: original } = this.#query
     const { scenario, steps } = convertTraceToScenario(this.#query, trace)
     const from = run.kernel.steps
-    // A counterexample may need no action, because random choices at startup can cause a violation. A branch must begin
-    // with an action, so it then gets one that has no effect.
+    // A branch must begin with an action. But a counterexample has no actions if random choices at startup alone cause
+    // the violation. In that case, begin the branch with an action that has no effect.
     const noOpAction: ScenarioAction = { do: 'steady', at_step: steps }
     const [action = noOpAction, ...later] = scenario.actions.filter(({ at_step = -1 }) => at_step >= this.#step)
     const scripted = original.actions.filter(({ at_step }) => at_step === undefined).length

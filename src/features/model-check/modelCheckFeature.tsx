@@ -13,8 +13,7 @@ import { useVerdictsChangedByCodeEdit } from './useVerdictsChangedByCodeEdit.ts'
 
 /**
  * Adds two tools to the run page. "Can this break?" searches for a violation of an invariant. A menu disables or
- * replaces a line of
- * pseudocode, to show why the line is needed.
+ * replaces a line of pseudocode, to show why the line is needed.
  */
 export const modelCheckFeature: RunPageFeature = {
   InvariantList: CheckableInvariantList,
@@ -27,7 +26,7 @@ function CheckableInvariantList({ opened, rows }: InvariantListProps) {
   const checked = useModelCheckStore(({ target }) => target?.property)
   const changes = useVerdictsChangedByCodeEdit(opened)
   const ends = checked === undefined ? changes : undefined
-  // Invariants that the user's changes to the code affect come first.
+  // List an invariant first if the user's code changes affect its verdict.
   const sorted = rows
     .map((row, i) => ({ ...row, end: ends?.[i], failsWithChangedCode: ends?.[i]?.changed.holds === false }))
     .sort((a, b) => Number(b.end !== undefined) - Number(a.end !== undefined))

@@ -14,8 +14,8 @@ export function formatModelCheckAnswer(found: ModelCheckProgress, { kind }: Prop
   const { move, steps } = counterexample
   const count = move ? formatCountWithSeparators(depth, move) : formatCountWithSeparators(steps.length, 'step')
   const [first, last] = [steps[0]?.number, steps.at(-1)?.number]
-  // If the search starts in the middle of a run, the timeline does not number the steps from 1. So name their range
-  // too.
+  // If the search starts in the middle of a run, the counterexample does not begin at step 1 of the timeline. So also
+  // give its first and last step numbers.
   const range = first === last ? `step ${last}` : `steps ${first} to ${last}`
   const length = last === undefined || (first === '1' && !move) ? count : `${count} (${range})`
   const answer =

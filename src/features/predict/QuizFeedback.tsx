@@ -4,8 +4,8 @@ import styles from './Quiz.module.css'
 import type { QuizState } from './useQuiz.ts'
 
 /**
- * Before the answer, shows whatever part of the question is not already above the figure. After the answer, shows
- * whether it was correct and why.
+ * Before the user answers, shows the question's extra information, and the question itself unless it is already above
+ * the figure. Afterward, shows whether the answer was correct and why.
  */
 export function QuizFeedback({ quiz: { question, guess, isPosed, context } }: { quiz: QuizState }) {
   return (

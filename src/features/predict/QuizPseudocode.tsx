@@ -4,8 +4,8 @@ import { findProcedureWhereStepBegins } from './question.ts'
 import type { QuizState } from './useQuiz.ts'
 
 /**
- * Shows the procedure that is about to run, without results. After the answer, shows the listing with the result of
- * each line.
+ * Shows the pseudocode of the procedure that is about to run. The result of each line appears only after the user has
+ * answered.
  */
 export function QuizPseudocode({ quiz: { question, guess, choices, choose, context } }: { quiz: QuizState }) {
   const step = question && !guess ? context.recording.step(question.step) : undefined

@@ -33,7 +33,8 @@ export function submitQuizAnswer(run: Run, answer: QuizAnswer): void {
       [...all, answer].sort((a, b) => a.question.step - b.question.step),
     )
   const { steppingMode, seek, forward, forwardInOtherMode } = usePlayer.getState()
-  // Seek first. If a message's arrival is already being animated, stepping forward would advance one step too far.
+  // Jump to the point just before the step first. Otherwise, if the step is already being animated, stepping forward
+  // would go one step too far.
   seek(run.stopBefore(step))
   mainView.setState({ posedQuestion: { step, guess: answer.choice.label } })
   if (steppingMode === 'events') forward()
@@ -43,6 +44,6 @@ export function submitQuizAnswer(run: Run, answer: QuizAnswer): void {
 /** Asks the question about the next step. */
 export function askQuizQuestionAboutNextStep(): void {
   const step = getVisibleRun()?.frame.next?.index
-  // Keep a question that is already set. In the speaker's second window, the main window has chosen the question.
+  // Do not replace a question that is already set. If this is the speaker's window, the main window may have set it.
   if (step !== undefined) mainView.setState(({ posedQuestion }) => ({ posedQuestion: posedQuestion ?? { step } }))
 }

@@ -61,8 +61,9 @@ export const generateQuestionAboutLineThatRuns: QuizQuestionGenerator = (step, c
   const last = lines.findIndex(({ id }) => id === lastPseudocodeLineId(step))
   const outermost = lines[0]?.indent ?? 0
   const ran = new Set(step.notes.map(({ line }) => line))
-  // A step records only some of the lines that it runs, so a wrong choice must be picked with care. Offer only a line
-  // at which a nearby step ends, and which is inside a branch or after this step's last line.
+  // A step reports only some of the lines that it runs, so an unreported line is not always a wrong answer. To be safe,
+  // a wrong choice must be the last line of a nearby step. It must also be nested in a block, or come after this step's
+  // last line.
   const ends = new Set(stepsNear(step, context).map(lastPseudocodeLineId))
   const offered = lines.filter(
     ({ id, indent }, i) => i === last || (ends.has(id) && !ran.has(id) && (i > last || indent > outermost)),

@@ -16,7 +16,8 @@ import { openQuestionInWhyPanel } from './whyStore.ts'
 const PAGE_SIZE = 16
 
 /**
- * Lists the values that the user can ask about. It also gives keyboard access to the items that the narration mentions.
+ * Lists the values that the user can ask "Why?" about. The items that the narration mentions appear here as buttons, so
+ * that keyboard users can reach them.
  */
 export function WhyPanelValuesTab({ opened }: { opened: LoadedRun }) {
   const { frame, protocol } = opened

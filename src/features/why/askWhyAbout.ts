@@ -12,8 +12,8 @@ export function showCausesOfItemInNarration(mention: ItemMentionedInNarration, {
 }
 
 /**
- * Opens the causes of a node's field. If the field combines several state values, opens the list of the node's values
- * instead.
+ * Opens the "Why?" panel for a field that the inspector shows for a node. If the field does not match a single value in
+ * the node's state, the panel lists all of the node's values instead.
  */
 export function showCausesOfNodeField(address: string | undefined, name: string): void {
   const frame = getVisibleRun()?.frame

@@ -59,8 +59,7 @@ export type CausalChain = Iterable<CausalChainEntry | undefined>
 const MAX_LINE_RESULTS = 2
 /**
  * A step may read values that many earlier steps wrote. The list of causes shows at most this many of those earlier
- * steps. A longer list,
- * such as a hundred agent registrations, would explain nothing.
+ * steps. A longer list, such as a hundred agent registrations, would explain nothing.
  */
 const MAX_WRITERS = 3
 

@@ -9,8 +9,7 @@ export interface LabGlossaryAndWordTracing<State = unknown, Config = unknown> {
   readonly glossary: Glossary
   /**
    * Present if the lab can follow a word of its input through the run, as MapReduce can. `listWords` returns the words
-   * that the user can ask about. `traceWord`
-   * returns the steps up to `until` that processed a word, latest first.
+   * that the user can ask about. `traceWord` returns the steps up to `until` that processed a word, latest first.
    */
   readonly wordTracing?: {
     listWords(opened: LoadedRun<State, Config>): readonly string[]

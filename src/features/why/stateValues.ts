@@ -31,8 +31,7 @@ export function findPathsOfChangedStateValues(frame: Frame, node: Address): Stat
 
 /**
  * Returns the path, in a node's state, of the field that the inspector shows as `name`. It first tries `name` as a
- * top-level key. For a name
- * such as `copy K14`, it then looks for the key `K14` inside each top-level field.
+ * top-level key. For a name such as `copy K14`, it then looks for the key `K14` inside each top-level field.
  */
 export function findFieldPathInNodeState(state: unknown, name: string): StatePath | undefined {
   if (!isArrayOrPlainObject(state)) return undefined

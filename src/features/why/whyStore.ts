@@ -55,7 +55,7 @@ export function goToStepInCausalChain(step: number): void {
   jumpToStep(step)
 }
 
-/** Asks the current question about the step that the user has moved to. */
+/** Repeats the panel's current question for the step to which the user has moved. */
 function repeatQuestionAt(step: number): void {
   const question = useWhyPanelStore.getState().questions.at(-1)
   if (question && step !== visitedStep) useWhyPanelStore.setState({ questions: [{ ...question, step }] })

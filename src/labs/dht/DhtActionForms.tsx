@@ -39,14 +39,13 @@ export function DhtActionForms({ bits, world, live, selected, keys, routingChoic
   const freeId = suggestFreeIdentifier(world, live, 2 ** bits)
   const first = selected !== undefined && live.includes(selected) ? selected : live[0]
   // Prefill the lookup form with the values of the previous lookup, because users usually repeat it with one change:
-  // the key, start node, routing or
-  // ring.
+  // the key, start node, routing or ring.
   const latest = findLatestLookup(world)
   const start = latest !== undefined && live.includes(latest.from) ? latest.from : first
   const identifier = createIdentifierField(bits)
   const names = useHashedNames()
-  // The nodes for the drop-down list. If there are more than `MAX_NODE_OPTIONS`, a text field replaces the list, so one
-  // extra entry is enough to detect that.
+  // The nodes for the drop-down list. A text field replaces a list that is longer than `MAX_NODE_OPTIONS`, so build at
+  // most one entry more than that limit.
   const options = useMemo(
     () =>
       live

@@ -3,11 +3,9 @@ import type { DisplayedStepDetails } from '../../scene/frameFocus.ts'
 import pane from '../../ui/panes/NodeInspector.module.css'
 import { getOldAndNewStoredKeys } from './storedKeyChange.ts'
 
-/**
- * A list of up to this many keys is always shown in full. A longer list shows only as many keys as fit in
- * `MAX_TOTAL_DIGITS` digits.
- */
+/** A list of up to this many keys is always shown in full. */
 const MIN_SHOWN_KEYS = 3
+/** A shortened list shows only as many keys as fit in this many digits. */
 const MAX_TOTAL_DIGITS = 10
 
 /** Ends a shortened list with a text such as "and 3 more". Renders nothing if the list is complete. */

@@ -58,8 +58,9 @@ export class AmpleSetReducer<S, M, T, C> {
   }
 
   /**
-   * Follows transitions for as long as the search has no choice, and returns the last state. The search does not store
-   * the states in between. Nor does it check them, because the property has the same value as in the last state.
+   * Follows transitions for as long as the search has no choice, and returns the last state. The states in between
+   * are neither stored nor checked. This is safe, because the chain ends before any transition that changes whether the
+   * property holds.
    *
    * @param path Receives the transitions of the chain.
    */
@@ -80,7 +81,7 @@ export class AmpleSetReducer<S, M, T, C> {
       if (mayBeVisible && this.#verdicts.findFalse(row) !== this.#verdicts.findFalse(next.row)) break
       path?.push({ row, kind, target, next })
       row = next.row
-      // Brent's cycle detection: compare with the state at the last power of two.
+      // Brent's cycle detection: save the state after 1, 2, 4, 8, … transitions, and stop if that state appears again.
       if (isSameVector(row, checkpoint)) break
       if ((length & (length - 1)) === 0) checkpoint = row
     }

@@ -4,8 +4,8 @@ import type { StateSpace } from '../stateSpace.ts'
 import type { StateVector, TransitionKind } from '../stateVector.ts'
 
 /**
- * The data from which a state's sleep set is computed. The state was reached from its parent by an event at `node`.
- * Before that event, the parent had already tried or skipped the first `count` events in `covered`.
+ * The data from which a state's sleep set is computed. The search reached the state from its parent state by an event
+ * at `node`. The first `count` entries of `covered` are the events that it had already tried or skipped in the parent.
  */
 interface SleepSource {
   readonly covered: readonly number[]
@@ -21,10 +21,10 @@ const BYTES_PER_STATE = 16
  * Sleep sets (Godefroid, 1990), which need no knowledge of the protocol. A *local event* is a delivery or a work timer
  * that only changes its own node and sends messages. Local events at different nodes commute.
  *
- * Suppose that a state has tried the local event A, and then reaches a new state by the local event B at another node.
- * The new state need not try A: the state after A is earlier in the breadth-first queue, and reaches the same successor
- * by B. So the search computes fewer transitions, but visits the same states in the same order. This argument needs
- * every state to be fully expanded, so it does not apply together with ample sets.
+ * Suppose that A and B are local events at different nodes, and that the search tries A and then B in some state. It
+ * need not try A again in the state after B, because the order A, B reaches the same state as B, A and is searched
+ * first. So the search computes fewer transitions, but visits the same states in the same order. This argument needs
+ * every state to be fully expanded, so sleep sets are not used together with ample sets.
  */
 export class SleepSetReducer<S, M, T, C> {
   readonly #space: StateSpace<S, M, T, C>
@@ -90,7 +90,8 @@ export class SleepSetReducer<S, M, T, C> {
     const before = row[stateCodec.nodesAt + this.#nodeOf(target)] as number
     const steps = stateCodec.nodeTransitions.steps(before, target)
     for (const { snapshot, effects, sent } of steps) {
-      // An event that starts or completes an operation is not local, because the shared history records their order.
+      // An event that starts or completes an operation is not local, because it changes the history that all nodes
+      // share.
       if (effects.length > 0) return false
       // Never skip a timer that changes nothing. The search must try it to find out whether the run ends in this state.
       if (kind === 'fire' && snapshot === before) return false

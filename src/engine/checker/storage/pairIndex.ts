@@ -8,8 +8,7 @@ const MAX_LOAD = 0.7
 
 /**
  * Assigns the indices 0, 1, 2, … to pairs of 32-bit integers, in the order in which the pairs are added. It is an
- * open-addressing hash table in one
- * typed array, so a lookup allocates nothing and usually reads one cache line.
+ * open-addressing hash table in one typed array, so a lookup allocates nothing and usually reads one cache line.
  */
 export class PairIndex {
   size = 0

@@ -10,7 +10,10 @@ export function mixBits(number: number): number {
   return remixed ^ (remixed >>> 16)
 }
 
-/** In a longer string, only some characters are hashed. This is safe, because values with equal hashes are compared. */
+/**
+ * In a longer string, only some characters are hashed. A collision is harmless, because values with equal hashes are
+ * then compared in full.
+ */
 const MAX_HASHED_CHARACTERS = 64
 
 function hashText(text: string): number {
@@ -70,7 +73,7 @@ export function copyData<V>(value: V): V {
   return copy as V
 }
 
-/** The heap bytes of an object's header and of one field, in V8 on a 64-bit machine. */
+/** The estimated heap sizes in V8 on a 64-bit machine: 56 bytes for an object's header, and 10 bytes per field. */
 const [CONTAINER_BYTES, FIELD_BYTES] = [56, 10]
 
 /**

@@ -22,7 +22,10 @@ export interface RingLayout {
   readonly lettered?: boolean
 }
 
-/** The distance of the machine letters (A, B, …) from the ring, and the space that they need, in pixels before zoom. */
+/**
+ * The layout of the machine letters (A, B, …), in pixels before zoom. `outside` is a letter's distance from the ring.
+ * `space` is the width of the band around the ring that is reserved for the letters.
+ */
 export const RING_MACHINE_LABEL_SPACING = { outside: 27, space: 36 } as const
 
 /** The width of the band that shows which node owns which keys, in pixels before zoom. */

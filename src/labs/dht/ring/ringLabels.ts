@@ -8,7 +8,7 @@ import {
   ringPointOf,
 } from './ringGeometry.ts'
 
-/** The font size, height and spacing of a node's identifier label, in pixels before zoom. */
+/** The sizes of a node's identifier label, in pixels before zoom. `gap` is the space between label and node. */
 const LABEL = { fontSize: 15, height: 17, gap: 6 } as const
 
 /** Returns the width of an identifier label in pixels. */

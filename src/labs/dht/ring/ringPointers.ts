@@ -66,7 +66,10 @@ export function successorArrowGeometry(layout: RingLayout, from: number, to: num
   return { start, sweep, offsetAt: (t: number) => endsAt(t) + (height - endsAt(t)) * arcShape(t) }
 }
 
-/** The radial and sideways offsets of a self-loop's control points from the node, in pixels before zoom. */
+/**
+ * The offsets of a self-loop's Bézier control points from its node, in pixels before zoom. `outside` is measured away
+ * from the ring's center, and `beside` along the ring.
+ */
 const LOOP = { outside: 46, beside: 34 } as const
 
 /** Returns a node's pointer to itself: a small clockwise loop outside the ring, next to the node's label. */
@@ -167,7 +170,7 @@ export function ringMessageCurve(
  * Returns a curve between two nodes. `depth` says how far its control point is pulled toward the ring's center: 0 gives
  * a straight line, and 1 puts the point at the center.
  *
- * Zooming in does not increase the pull on a short curve, because a short, deep curve would look like a spike.
+ * When the user zooms in, `depth` is reduced for nearby nodes, because a short, deep curve would look like a spike.
  */
 function curveBetween(
   layout: RingLayout,

@@ -81,7 +81,8 @@ export function visibleRingArcs(layout: RingLayout, box: PixelBounds): RingArc[]
   const { centre, radius, size } = layout
   const cuts: number[] = []
   const cut = (x: number, y: number) => cuts.push(ringIdAtPoint(layout, { x: centre.x + x, y: centre.y + y }))
-  // A line at this distance from the ring's center crosses the ring at these offsets along the line.
+  // Returns where a straight line crosses the ring. `away` is the line's distance from the ring's center. The results
+  // are measured along the line, from its point nearest to the center.
   const crossings = (away: number) =>
     Math.abs(away) > radius ? [] : [1, -1].map((sign) => sign * Math.sqrt(radius * radius - away * away))
   for (const x of [box.left - centre.x, box.right - centre.x]) for (const y of crossings(x)) cut(x, y)

@@ -91,7 +91,7 @@ interface ChartPagerProps {
   onTurn: (at: number) => void
 }
 
-/** Switches between several charts. The arrow keys move through the charts, as they move through steps elsewhere. */
+/** Switches between several charts. The left and right arrow keys show the previous and the next chart. */
 function ChartPager({ charts, at, onTurn }: ChartPagerProps) {
   const { back, forward } = createPageNavigationHandlers(charts.length - 1, [], at, onTurn)
   useTimelineKeyboardShortcuts({ back, forward })

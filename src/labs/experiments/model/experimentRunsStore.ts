@@ -60,7 +60,7 @@ const MAX_ENTRIES = 12
 /** Terminates the worker of the running job. Reports that the worker has already sent are ignored. */
 let cancelWorker: () => void = () => {}
 
-/** Returns the sweep with an index. A single run has neither an index nor a sweep. */
+/** Returns the experiment's sweep at `index`. For a single run, both `index` and the result are undefined. */
 export const findSweepByIndex = ({ sweeps }: Experiment, index: number | undefined): ParameterSweep | undefined =>
   index === undefined ? undefined : sweeps?.[index]
 

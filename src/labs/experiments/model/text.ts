@@ -13,8 +13,8 @@ import { findSweepByIndex } from './experimentRunsStore.ts'
 const GROUPED = new Intl.NumberFormat('en', { maximumSignificantDigits: 12 })
 
 /**
- * Turns an identifier into a label: `virtualNodes` → `virtual nodes`, `rateW` → `rate W`, `stabilizeMin_s` → `stabilize
- * min, s`, `clone_mb_s` → `clone, mb/s`.
+ * Turns an identifier into a label. For example, `virtualNodes` becomes "virtual nodes". Underscores introduce a unit,
+ * so `clone_mb_s` becomes "clone, mb/s".
  */
 export function formatParameterName(name: string): string {
   const [words = '', ...units] = name.split('_')
