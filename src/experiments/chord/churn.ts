@@ -228,7 +228,8 @@ class ChurningRing extends ChordTestRing {
 
   /**
    * Returns the nodes that count as a correct answer for a key. The first is the key's owner. If the owner has just
-   * joined, its predecessor may not point to it yet, so the node after the owner is accepted too.
+   * joined, its predecessor may still point to the node after the owner. A lookup then ends at that node, which is
+   * accepted too.
    */
   #ownersOf(key: DhtId): DhtId[] {
     const { live } = this

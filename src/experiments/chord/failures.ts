@@ -18,9 +18,9 @@ import {
 } from './lookupMetrics.ts'
 import { CHORD_SERIES_LABELS, CHORD_SERIES_NAMES } from './seriesNames.ts'
 
-/** With fewer lookups than this, the mean of a single ring would be too noisy. */
+/** The lookups are spread over several rings. With fewer than this per ring, a ring's mean would be too noisy. */
 const MIN_LOOKUPS_PER_RING = 50
-/** The limit for the number of nodes in all rings of a run together. */
+/** The experiment builds several rings. This is the maximum number of nodes in all of them together. */
 const MAX_TOTAL_NODES = 200_000
 
 const SOURCE = 'Stoica et al. 2003, table II: 1,000 nodes, 20 successors per node'
@@ -186,8 +186,9 @@ export default defineExperiment({
 })
 
 /**
- * Returns the mean of each ring's samples, in ascending order. With few lookups per ring, random noise makes the rings
- * look more different than they are. To remove this extra spread, each mean is moved toward the average of all rings.
+ * Returns an estimate of each ring's true mean, in ascending order. The measured means differ more than the true means
+ * do, because each comes from only a few lookups. To correct for this sampling noise, each measured mean is moved
+ * toward the average of all rings.
  */
 function ringMeans(samples: readonly (readonly number[])[]): number[] {
   const means = sortSamples(samples.map(arithmeticMean))

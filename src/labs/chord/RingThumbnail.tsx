@@ -7,9 +7,8 @@ import { RingFigure } from './components/ring/RingFigure.tsx'
 import { layOutChordRing } from './layout/ringShapes.ts'
 
 /**
- * The toggles that are always off in a thumbnail. The other toggles (keys and key ranges) are on only if the thumbnail
- * draws
- * every node.
+ * The display options that are always off in a thumbnail. The other options (keys and key ranges) are on only if the
+ * ring is small enough for the thumbnail to draw every node.
  */
 const TOGGLES = { pointers: false, route: false } as const
 const ZOOM = 0.55

@@ -8,7 +8,8 @@ import { CHORD_POINTER_NAMES } from './model/pointerChanges.ts'
 
 /**
  * The pseudocode lines of the procedures that can change a pointer. Predict mode asks "Which pointer changes?" at all
- * of these lines, even if none changes. Otherwise the user would know that the answer is never "No pointer changes".
+ * of these lines, even in steps that change no pointer. If it asked only when a pointer changes, the user could always
+ * rule out the answer "No pointer changes".
  */
 const POINTER_UPDATE_LINES = /^(?:join|stabilize|notify|rectify)\./
 

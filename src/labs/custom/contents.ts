@@ -1,6 +1,6 @@
 import type { LabContentsDefinition } from '../lab.ts'
 
-/** The scenarios of four topics. `findTopic` assigns each scenario to its topic by name. */
+/** This lab's scenarios belong to four different topics. `findTopic` derives the topic from a scenario's name. */
 export const customContents: LabContentsDefinition = {
   scenarioGroups: {
     'Example protocols': ['custom-new', 'custom-snapshot', 'custom-gossip', 'custom-primary-backup'],

@@ -13,8 +13,7 @@ export type ChordRingRepairSuggestion = NonNullable<StuckWork['remedy']>
 const MAX_NODES_FOR_LOCAL_REPAIR = 16
 /**
  * The numbers of maintenance rounds to try on the nodes near a wrong pointer. One round is often enough. A node that
- * must first drop a
- * dead successor needs up to three.
+ * must first drop a dead successor needs up to three.
  */
 const ROUNDS = [1, 3] as const
 
@@ -67,8 +66,8 @@ function hasCorrectBestSuccessors({ live, best }: ChordRingAnalysis): boolean {
 }
 
 /**
- * Returns the same steps as a `maintain` action, but without fix_fingers. It is the slowest procedure, and successors
- * and predecessors become correct without it.
+ * Returns actions that do the same as a `maintain` action, except that they skip fix_fingers. That procedure is the
+ * slowest, and is not needed to correct successors and predecessors.
  */
 function maintenanceActions(
   nodes: readonly (DhtId | 'all')[],

@@ -30,7 +30,7 @@ const milestoneWhenRingIdeal: MilestoneRule = ({ config, holds, topologyChange: 
 const milestoneWhenRingNotIdeal: MilestoneRule = ({ event }) =>
   event.kind === 'crash' ? chordMilestones.crash(event.node as DhtId) : chordMilestones.repairNeeded()
 
-/** Changes of the fingers get a milestone only if lookups use fingers and all other pointers are correct. */
+/** A milestone about fingers appears only if lookups use fingers and all successors and predecessors are correct. */
 const ifOnlyFingersMatter =
   (milestone: Milestone): MilestoneRule =>
   ({ config, holds }) =>

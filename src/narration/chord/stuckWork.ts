@@ -147,8 +147,8 @@ function describeWrongPointers(
 }
 
 /**
- * Explains why node `outside` has not joined. One cause: a joining node gets its successor from the node before it on
- * the ring, and that node still points to a dead node.
+ * Explains why node `outside` has not joined. A joining node learns its successor from its future predecessor. So the
+ * join can fail if that predecessor still points to a dead node.
  */
 function explainFailedJoin(outside: DhtId, world: World<ChordState>, { members, states }: ChordRingAnalysis): Sentence {
   const before = members.findLast((id) => id < outside) ?? members.at(-1)

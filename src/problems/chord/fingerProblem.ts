@@ -79,8 +79,8 @@ export function generateFingerTableProblem(seed: number): PracticeProblem {
 const startOf = ({ bits, node }: FingerTask, finger: number): DhtId => fingerStart(node, finger, 2 ** bits)
 
 /**
- * Chooses a ring and a node whose finger table has at least three different entries. A student who forgets to wrap
- * around the ring gets one entry wrong.
+ * Chooses a ring and a node whose finger table has at least three different entries. At least one finger wraps around
+ * past ID 0, so that a student who forgets the modulo gets a wrong answer.
  */
 function chooseTask(random: ProblemRandomGenerator): FingerTask {
   const bits = random.integer(5, 6)

@@ -77,8 +77,8 @@ export function generateJoinProblem(seed: number): PracticeProblem {
     claim: explanation,
     check: [{ path, equals }],
   })
-  // Two key steps cannot share a step. So the filter below drops a table's key step if it falls on the run's last step,
-  // which has the summary.
+  // Each step of a run can have only one key step, and the last step is reserved for the summary. So the filter below
+  // drops any key step that falls on the last step.
   const keySteps = [
     createStartKeyStep(
       `nodes.${joining}`,

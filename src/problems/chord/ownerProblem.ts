@@ -82,7 +82,10 @@ function reasonForOwner(key: DhtId, owner: DhtId): string {
   return owner < key ? 'the first node after the ring wraps around to ID 0' : 'the next node clockwise'
 }
 
-/** Chooses keys with different owners. One key wraps around, one has a node's ID, and one is closer to a wrong node. */
+/**
+ * Chooses keys with different owners, including three tricky cases: a key whose owner lies past ID 0, a key that equals
+ * a node's ID, and a key that is closer to the previous node than to its owner.
+ */
 function chooseTask(random: ProblemRandomGenerator): OwnerTask {
   const bits = random.integer(5, 6)
   const size = 2 ** bits

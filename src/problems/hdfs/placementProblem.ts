@@ -77,7 +77,8 @@ export function generateHdfsPlacementProblem(seed: number): PracticeProblem {
   const random = createProblemRandomGenerator(TYPE, seed)
   const block_mb = random.pick([64, 128, 128, 256])
   const fullBlocks = random.integer(2, 6)
-  // Avoid a last block that is exactly half full. A student who wrongly gives its unused part would then be right.
+  // Avoid a last block that is exactly half full. Its used and unused parts would be equal, so a student who confuses
+  // the two would still get the right answer.
   const sizes = Array.from({ length: block_mb - 9 }, (_, i) => fullBlocks * block_mb + 5 + i)
   const file_mb = random.pick(sizes.filter((size) => size % 10 === 0 && size % block_mb !== block_mb / 2))
   const replication = random.pick([2, 3, 3, 3])

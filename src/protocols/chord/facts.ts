@@ -77,7 +77,9 @@ export type ChordMaintenanceFact = FactOf<{
   stabilizeRefused: { reason: 'noSuccessor' | 'busy'; isCorrected: boolean }
   predecessorRequested: { successor: DhtId; isCorrected: boolean }
   predecessorSent: { to: DhtId; predecessor: Pointer; list: Ids | undefined } & Periodic
-  /** `successor` is the successor before the step, `x` is its predecessor, and `list` is the new successor list. */
+  /**
+   * `x` is the predecessor of `successor`, which was the successor before the step. `list` is the new successor list.
+   */
   stabilized: {
     x: Pointer
     successor: DhtId
@@ -145,7 +147,7 @@ export type ChordMembershipFact = FactOf<{
 }>
 
 export type ChordStorageFact = FactOf<{
-  /** `cause` is `put` if a user has written a key on this node that its predecessor owns. */
+  /** `cause` is `put` if a user's write arrived at this node, although the key belongs to this node's predecessor. */
   keysTransferred: { keys: ChordKeyValueStore; to: DhtId; cause: 'newOwner' | 'put' }
   keysReceived: { keys: ChordKeyValueStore; from: DhtId }
   keysInherited: { keys: ChordKeyValueStore }

@@ -190,8 +190,9 @@ export function createChordPseudocode(
 }
 
 /**
- * Removes the lines in which a node checks whether it owns the key itself. The paper's find_successor has no such check
- * (Stoica et al., figure 5). With the rule `atMostKey`, a node must still recognize its own identifier.
+ * Removes the lines in which a node checks whether it owns the key itself, because the paper's find_successor has no
+ * such check (Stoica et al., figure 5). The finger rule `atMostKey` lets a query reach the node whose identifier equals
+ * the key, so with that rule the node still checks for this case.
  */
 function withoutOwnKeyCheck(lookup: PseudocodeProcedure, { fingerRule }: ChordSettings): PseudocodeProcedure {
   const lines =
@@ -210,8 +211,7 @@ const LIST_OF_SUCCESSOR: PseudocodeLine = {
 
 /**
  * An extra line of `closest_preceding_node` that also searches the successor list. A node in that list may be closer to
- * the key than any finger
- * (Stoica et al. 2003, section IV-E.3).
+ * the key than any finger (Stoica et al. 2003, section IV-E.3).
  */
 const CLOSEST_IN_LIST: PseudocodeLine = { id: 'closest.list', indent: 1, text: 'or a closer node from succ_list' }
 

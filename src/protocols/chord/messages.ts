@@ -41,8 +41,8 @@ export type ChordRequestPurpose =
    * The node has sent a query to the next hop and waits for a reply. `via` is the node that suggested this hop. `dead`
    * lists the nodes that have timed out, so that the lookup does not try them again.
    *
-   * If a hop times out in an iterative lookup, the node asks `via` for another hop. In that request, `via` is also the
-   * receiver.
+   * If a hop times out in an iterative lookup, the node asks `via` to suggest another hop. While it waits for that
+   * suggestion, the request's receiver and `via` are the same node.
    */
   | {
       readonly for: 'hop'
@@ -63,8 +63,8 @@ export type ChordRequestPurpose =
   /** A leaving node has sent its keys. It stops when the transfer is acknowledged. */
   | { readonly for: 'leave'; readonly keys: ChordKeyValueStore }
   /**
-   * `tries` is set only if this request is part of a stabilize that has just removed a dead successor. It counts the
-   * dead successors so far. Stabilize continues when the next successor's list arrives.
+   * Requests the successor's list. If stabilize sends this request after removing a dead successor, `tries` counts the
+   * dead successors so far, and stabilize continues when the list arrives. Otherwise `tries` is absent.
    */
   | { readonly for: 'reconcile'; readonly tries?: number }
   | { readonly for: 'update' }
@@ -102,19 +102,15 @@ export interface ChordQuery {
   readonly path: readonly DhtId[]
   /** The number of visited nodes that did not fit in `path`. */
   readonly skipped?: number
-  /**
-   * `finger` is the index of the finger that this query looks up. `pass` is true if the lookup is part of rebuilding
-   * the whole finger table.
-   */
+  /** The index of the finger that this query looks up. */
   readonly finger?: number
+  /** Whether this finger lookup is part of rebuilding the whole finger table. */
   readonly pass?: boolean
   /** Overrides the scenario's routing mode for this query. */
   readonly routing?: ChordRoutingMethod
-  /**
-   * `timeouts` counts the timeouts at earlier nodes on the path. `lastTimeouts` counts the timeouts at the node that
-   * holds the query now.
-   */
+  /** The number of timeouts at earlier nodes on the path. */
   readonly timeouts?: number
+  /** The number of timeouts at the node that holds the query now. */
   readonly lastTimeouts?: number
 }
 
@@ -122,7 +118,7 @@ export interface ChordQuery {
 export const MAX_QUERY_PATH_LENGTH = 1024
 
 interface MessageHeader extends MessageWithSequenceNumber, Awaitable {
-  /** Present in a request whose sender waits for a reply, and in that reply. The number matches the two. */
+  /** The number that links a reply to its request. Both carry it, but only if the sender waits for the reply. */
   readonly request?: number
 }
 
@@ -133,8 +129,8 @@ export type ChordAnswerMessage = ChordMessageOf<'answer'>
 type MessageBody =
   | { readonly kind: 'join'; readonly node: DhtId }
   /**
-   * The reply to a join, with the joining node's successor. The `corrected` variant also sends the predecessor and its
-   * whole list.
+   * The reply to a join request, with the joining node's successor. In the `corrected` variant, it also carries the
+   * joining node's predecessor and the rest of the successor list.
    */
   | {
       readonly kind: 'joined'

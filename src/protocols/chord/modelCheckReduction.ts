@@ -49,8 +49,9 @@ function canNodeRestart({ actions, may = [], config }: Scenario): boolean {
 }
 
 /**
- * Whether a scripted maintenance action adds no runs, because the search may start it at any time anyway. It must be
- * kept if a different kind of action at the same node has to wait for it.
+ * Whether the model checker can drop a maintenance action from the scenario's script. The action is redundant if the
+ * model checker may already run that procedure at any time. It is not redundant if a later action of another kind at
+ * the same node must wait for it.
  */
 function isRedundantMaintenance(
   action: ScenarioAction,

@@ -17,8 +17,8 @@ export function createChordModelCheckSpec(
   property: string | undefined,
   { timeouts }: ModelCheckBounds,
 ): ModelCheckSpec<ChordState, ChordMessage, ChordTimer> {
-  // The maintenance procedures that the model checker may run. `fixFingers` is left out unless the fingers are being
-  // checked, because no other pointer depends on them.
+  // The maintenance procedures that the model checker may run. Successors and predecessors do not depend on fingers, so
+  // `fixFingers` is included only when the fingers themselves are checked.
   const verbs = new Set(phasesOfMaintenanceRound(chordSettingsOf(scenario)).flat())
   if (property !== 'FingersCorrect') verbs.delete('fixFingers')
   const may = [...verbs].map((verb) => ({ do: verb, node: 'all' }))

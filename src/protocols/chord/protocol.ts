@@ -66,8 +66,9 @@ function describeChordParameters(scenario: Scenario): Record<string, string> {
 const MAX_NODES_FOR_FULL_CHECK = 2048
 
 /**
- * Whether the node that answered owns the key (slide 9). The first live member at or after the key is always correct,
- * even if a crash has broken the ring. While that member is still joining, the first node on the ring is also correct.
+ * Whether the node that answered owns the key (slide 9). The first live member at or after the key is always a correct
+ * answer, even if a crash has broken the ring. If that member is still joining, so that it is not yet on the cycle of
+ * successor pointers, the next node on that cycle is a correct answer too.
  */
 function isAnsweredByCorrectOwner(operation: UserOperation, world: RunningWorld<ChordState>): boolean {
   const { key } = operation.description as Pick<ChordQuery, 'key'>
@@ -79,8 +80,8 @@ function isAnsweredByCorrectOwner(operation: UserOperation, world: RunningWorld<
 }
 
 /**
- * Whether the node and its predecessor point to each other and the key lies between them. If so, no ring member is
- * between them, unless the ring has split. This cheap test suffices for most results on a large ring.
+ * Whether `owner` and its predecessor point to each other and the key lies between them. If so, `owner` owns the key,
+ * unless the ring has split. On a large ring, this cheap test avoids a full check for most lookup results.
  */
 function ownsByLocalPointers(owner: DhtId, key: DhtId, world: World<ChordState>): boolean {
   const predecessor = world.state(owner)?.predecessor ?? null

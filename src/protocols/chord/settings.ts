@@ -85,8 +85,8 @@ export function phasesOfMaintenanceRound({
       // The paper's stabilize adopts the successor's predecessor without checking that it is alive. So all nodes first
       // forget their dead predecessors.
       //
-      // Stabilize also overwrites the first entry of the successor list. If update has shortened the list, reconcile
-      // must refill it before that.
+      // Stabilize also overwrites the first entry of the successor list. Update may have shortened the list to that one
+      // entry, so reconcile refills the list before stabilize runs.
       return [['checkPredecessor'], ['update', 'reconcile', 'stabilize', 'reconcile', 'fixFingers']]
     case 'corrected':
       return [['stabilize', 'fixFingers']]

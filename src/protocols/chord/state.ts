@@ -6,7 +6,9 @@ import type { ChordKeyValueStore, ChordMessage, ChordState } from './messages.ts
 export type SuccessorPointers = Readonly<Pick<ChordState, 'successor' | 'backups'>>
 
 const NO_NODES: readonly DhtId[] = Object.freeze([])
-/* * An empty key-value store. All nodes without keys share this frozen object, so `storeChordKeys` replaces it instead of writing to it.
+/**
+ * An empty key-value store. All nodes without keys share this frozen object, so `storeChordKeys` replaces it instead of
+ * writing to it.
  */
 export const EMPTY_KEY_VALUE_STORE: Record<DhtId, string> = Object.freeze({})
 

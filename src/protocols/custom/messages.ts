@@ -6,8 +6,8 @@ import type { CustomMessage } from './state.ts'
 /** A message's label is shortened to this length, so that it fits on an arrow in the figure. */
 const MAX_LABEL_CHARACTERS = 24
 /**
- * A message's kind is shortened to this length, because it becomes part of event names, whose length scenario files
- * limit.
+ * A message's kind is shortened to this length. The kind becomes part of event names, and the scenario format limits
+ * the length of those names.
  */
 const MAX_KIND_CHARACTERS = 80
 

@@ -13,7 +13,7 @@ import type { CustomCommand, CustomNodeState } from './state.ts'
  * A protocol with a periodic timer never runs out of events, so a run continues only this long after the last action.
  */
 export const MAX_CUSTOM_RUN_WAIT_s = 5
-/** The time limit applies only after this many steps, so that a protocol with slow timers can still reach its end. */
+/** A run may exceed `MAX_CUSTOM_RUN_WAIT_s` until it has this many steps, so that slow timers still get to fire. */
 const MIN_STEPS_BEFORE_STOPPING = 200
 /** Ends a run in which little or no simulated time passes, such as that of a node that keeps messaging itself. */
 export const MAX_CUSTOM_RUN_STEPS = 10_000

@@ -90,7 +90,8 @@ function stateAfterCrash(module: ProtocolModule, node: string, state: CustomNode
 
 /**
  * Makes the engine's state object equal to `after`, and returns whether it changed. Only changed fields are replaced,
- * so that a recording shares the others. Nested values are never modified, so several states may share them.
+ * so that the recorded steps can share the values of unchanged fields. Sharing is safe, because nested values are never
+ * modified.
  */
 function overwriteState(state: Record<string, unknown>, after: CustomNodeState): boolean {
   const removed = Object.keys(state).filter((field) => !Object.hasOwn(after, field))

@@ -89,8 +89,9 @@ function describeConstantReads(
 }
 
 /**
- * Returns what an invariant learns from one read of a node's state. For an object, that is only its type, and its keys
- * if the invariant listed them, because each access to a field counts as a separate read.
+ * Returns, as a string, the value that an invariant sees in one read of a node's state. An object or array is reduced
+ * to its type, plus its keys if the invariant listed them. Its field values are omitted, because reading a field is
+ * tracked as a separate read.
  */
 function observe(state: unknown, { path, isKeys }: StateAccessByInvariant): unknown {
   const value = path.slice(1).reduce((outer, key) => (isContainer(outer) ? outer[key] : undefined), state)

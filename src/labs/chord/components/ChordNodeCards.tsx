@@ -139,8 +139,8 @@ function FurtherSuccessors({
   const { before, after } = getOldAndNewSuccessorList(node)
   const [old, rest] = [before.slice(1), after.slice(1)]
   if (rest.length === 0) return null
-  // When the successor changes, the row shows both the old and the new successor. That leaves space for only two more
-  // digits, so the rest of the list is hidden if its identifiers are longer.
+  // When the successor changes, the row shows both the old and the new successor, which leaves space for only two more
+  // digits. So hide the rest of the list if its first identifier has more than two digits.
   if (isSuccessorChanged && String(rest[0]).length > 2) return null
   const changed = !isShallowEqualList(rest, old)
   const maxLength = MAX_LIST_LENGTH - String(after[0]).length

@@ -40,8 +40,7 @@ import { useChordStageLayout } from './useChordStageLayout.ts'
 import { useInspectedChordNode } from './useInspectedNode.ts'
 import { useLookupPathSelection } from './useLookupPathSelection.ts'
 
-/** After every step, the stage checks whether the ring has split. A ring with more nodes than this is not checked.
- */
+/** After every step, the stage checks whether the ring has split, unless the ring has more nodes than this. */
 const MAX_NODES_FOR_SPLIT_CHECK = 64
 const CRASH_ACTIONS: readonly string[] = ['crash', 'fail', 'failPart']
 
@@ -71,9 +70,10 @@ function Stage({ opened }: { opened: ChordRun }) {
   const candidate = useFingerTable(frame, clicked, config.bits)
   const isSearching = candidate?.table.search !== undefined
   const showsFingers = config.routing === 'finger' ? toggles.fingers : isSearching
-  // The side panel shows either the compared lookups or the finger table. The table has priority if the user has
-  // clicked a node, or if a node is searching its fingers for the next hop.
-  // If the user has turned on the successor lists, the panel shows those lists instead of the lookups or the table.
+  // The side panel shows the first of these that applies:
+  // 1. The successor lists, if the user has turned them on.
+  // 2. The finger table, if the user has clicked a node, a node is searching its fingers, or no lookups are compared.
+  // 3. The compared lookups.
   const hasLists = toggles.lists === true && !toggles.table
   const hasTable =
     showsFingers && !hasLists && !toggles.table && (comparison === undefined || isSearching || clicked !== undefined)
@@ -190,8 +190,8 @@ function Stage({ opened }: { opened: ChordRun }) {
               chosen={fingers?.table.owner ?? clicked}
               hasInnerDial={hasOuterIntervals}
               beneath={
-                // A ring that is large enough for a canvas has too many machines to tell apart by color, so the
-                // machines' arcs are left out.
+                // Only a very large ring is drawn on a canvas. It has too many machines to tell apart by color, so the
+                // colored arcs that show each machine's key ranges are left out.
                 shapes.scene.usesCanvas || (
                   <MachineKeyRangeArcs world={frame} scene={shapes.scene} scenario={opened.scenario} />
                 )

@@ -30,8 +30,8 @@ export function useChordStageLayout(
   hasSidePanel: boolean,
   nodeCount: number,
 ): ChordStageLayout | undefined {
-  // Whether to reserve space for the summary card beside the ring. A ring with many nodes gets no summary card there,
-  // because its zoom buttons need that space.
+  // Whether to reserve space for the summary card beside the ring. A ring with many nodes gets no such space,
+  // because the zoom buttons appear there.
   const hasSummary =
     !isRingDrawnWithDots(nodeCount) &&
     use(ComparedRunLetterContext) === undefined &&

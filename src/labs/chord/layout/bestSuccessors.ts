@@ -8,9 +8,8 @@ import type { RingPointerArrow } from './pointerArrows.ts'
 import type { ChordRingShapes } from './ringShapes.ts'
 
 /**
- * Adjusts the successor arrows so that they show which rings the nodes form. Rings are defined by each node's first
- * live successor, which Zave 2017 calls the
- * best successor.
+ * Adjusts the successor arrows so that they show which rings the nodes form. A ring is a cycle in which each node leads
+ * to its first live successor (the "best successor" in Zave 2017).
  *
  * If a node's successor is down, the arrow to it gets the `old` style, and a second arrow points to the first live
  * successor. Pale background arrows get the normal color, unless the ring has many nodes.

@@ -26,7 +26,7 @@ export function interpolateOnRing({ size }: RingLayout, from: DhtId, to: DhtId, 
 
 /**
  * Returns the ring position at which a pointer's arrow ends at time `t` (0 to 1) of its animation from `old` to `next`.
- * The end moves around the ring without passing `node`, where the arrow starts.
+ * The arrow starts at `node`. Its tip moves around the ring in the direction that does not pass `node`.
  */
 export function interpolatePointerTarget(
   { size }: RingLayout,

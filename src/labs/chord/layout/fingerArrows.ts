@@ -38,8 +38,8 @@ export interface FingerArrow {
 export const FINGER_LABEL_SIZE = { height: 20, fontSize: 14, padding: 8 } as const
 
 /**
- * Labels avoid a square around each node. The square is this many radii wide: less than 2, because a circle leaves the
- * corners free.
+ * A label must not overlap a square that is centered on each node. This is the square's width, in node radii. It is
+ * less than the node's diameter of 2, because the circle does not fill the corners of a square that wide.
  */
 const NODE_OBSTACLE_WIDTH = 1.7
 
@@ -48,7 +48,8 @@ export function fingerLabelWidth(label: string, zoom: number): number {
   return (estimateTextWidth(label, FINGER_LABEL_SIZE.fontSize) + FINGER_LABEL_SIZE.padding) * zoom
 }
 
-/** Lays out the fingers of one node. Fingers with the same target share one arrow, and a finger to the node itself has
+/**
+ * Lays out the fingers of one node. Fingers with the same target share one arrow, and a finger to the node itself has
  * no arrow.
  */
 export function layOutFingerArrows(
@@ -72,15 +73,15 @@ export function layOutFingerArrows(
     .map((group) => ({ ...group, arrow: unlabeledArrowTo(group.to, group.changed ? 'new' : 'plain') }))
   const current = groups.map((group): FingerArrow => {
     const { arrow, first, last } = group
-    // With machine letters and identifiers on the ring, finger labels would be too much text. The inspector lists the
-    // fingers.
+    // A ring with virtual nodes already labels each node with its machine's letter, so finger labels would clutter it.
+    // The user can read the fingers in the inspector instead.
     if (layout.lettered) return arrow
     const otherArrows = groups.flatMap((other) =>
       other === group ? [] : rectsAlongCurve(other.arrow.curve, layout.zoom),
     )
     const fullLabel = formatFingerArrowLabel(group, firstFinger)
-    // A label that overlaps another arrow would seem to belong to that arrow. So try a shorter label before allowing
-    // that.
+    // A label that overlaps another arrow would seem to belong to that arrow. So try a shorter label first, and accept
+    // an overlap only as a last resort.
     const shortLabel = first === last ? `${first + firstFinger}` : `${first + firstFinger}–${last + firstFinger}`
     const choices = [
       { label: fullLabel, avoided: otherArrows, mayCoverRing: false },

@@ -6,8 +6,8 @@ import { clockwiseAngle, type RingLayout, ringAngleOf, ringPointAtAngle } from '
 import type { FingerRange, FingerRow } from '../model/fingerRows.ts'
 
 /**
- * The distance of the finger intervals from the ring, in pixels before zoom. If labels occupy the space outside the
- * ring, the intervals are drawn inside.
+ * The distance from the ring to the arcs that show the finger intervals, in pixels before zoom. If labels occupy the
+ * space outside the ring, the arcs are drawn inside the ring, at the negative distance.
  */
 export const FINGER_ARC_DISTANCE_FROM_RING = { outside: 32, inside: -15 } as const
 /** An interval's arc stops this many pixels before the end of the interval, to show that the end is excluded. */

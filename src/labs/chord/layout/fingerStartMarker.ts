@@ -35,8 +35,8 @@ export function layOutFingerStartMarker(frame: ChordFrame, layout: RingLayout, s
 }
 
 /**
- * Places the label of a finger's start inside the ring. The label shows the whole `sum` if that fits, and otherwise
- * only `start`. `anchor` says which end of the text lies at `at`.
+ * Places the label of a finger's start inside the ring. The label shows the whole calculation (`sum`) if it fits, and
+ * otherwise only the result (`start`). The returned `anchor` says which end of the text lies at the returned point.
  */
 function placeLabel(layout: RingLayout, sum: string, start: DhtId, obstacles: readonly PixelRect[]) {
   const { centre, radius, zoom } = layout

@@ -58,8 +58,9 @@ export function layOutFingerTable(table: FingerTableModel, { width, height }: El
 }
 
 /**
- * Lays out the table for presenter mode, where columns and rows must not move between steps. One area is reserved for
- * two uses: the result column during a search, and "old → new" when a finger changes.
+ * Lays out the table for presenter mode, where columns and rows must not move between steps. The layout always keeps
+ * extra width free. That width holds the result column while a node searches its table, and "old → new" when a finger
+ * changes.
  */
 export function layOutPresenterFingerTable(table: FingerTableModel, size: ElementSize): FingerTableLayout {
   const bits = table.rows.length
@@ -102,7 +103,7 @@ function fitColumns(width: number, idWidth: number, isMerged: boolean, last: { n
 function stripLayout(table: FingerTableModel, width: number, cellWidth: number): FingerTableLayout {
   const perLine = Math.floor((width - STRIP_HEADING_WIDTH) / cellWidth)
   const isOneLine = table.rows.length <= perLine
-  // A merged cell is wider than the others.
+  // If fingers must be merged to fit, allow one cell less, because a cell with several fingers is wider.
   const lines = mergeRows(table, isOneLine ? perLine : perLine - 1)
   const names: FingerTableColumnName[] = lines.length <= perLine ? ['index', 'start', 'node'] : ['index', 'node']
   const columns = names.map((name) => ({ name, width: cellWidth }))

@@ -82,8 +82,8 @@ export function layOutRingKeys(
   { snapshot, layout, usesCanvas }: RingViewport,
   target: ChordLookupTarget | undefined,
 ): RingKeyShape[] {
-  // Listing the stored keys is slow on a large ring, which is drawn on a canvas. There, the list is needed only for the
-  // target of a join or finger lookup, to check whether a key has that identifier.
+  // A large ring (`usesCanvas`) has so many keys that listing them is slow, and the canvas draws them anyway. So list
+  // them only if a join or finger lookup is running, to check whether a stored key equals its target identifier.
   const stored = usesCanvas && target?.isKey !== false ? [] : listStoredRingKeys(snapshot)
   const keys = new Set([...(target ? [target.key] : []), ...(usesCanvas ? [] : stored)])
   return Array.from(keys, (key) => {

@@ -13,9 +13,9 @@ export const LOOKUP_KEY_FONT_SIZE = 13
 const LABEL_GAPS = [13, 20, 27] as const
 
 /**
- * Places the label that gives the identifier of the key that the current lookup searches for. Returns undefined if
- * there is no such key or no
- * free position. A key under a node needs no label here, because it is drawn with its number beside that node.
+ * Places the label of the key that the current lookup searches for. Returns undefined if no lookup searches for a key,
+ * or if no position is free. A key that a node's circle hides gets no label here, because that key is drawn again
+ * beside the node, with its own label.
  */
 export function layOutLookupKeyLabel(
   shapes: ChordRingShapes,

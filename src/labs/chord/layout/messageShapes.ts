@@ -43,8 +43,8 @@ export interface CompletedHopArrow {
 }
 
 /**
- * How far a route's hops curve toward the ring's center (0: straight, 1: to the center). This value puts them between
- * the predecessor pointers and the messages.
+ * How far the arrows of a lookup's completed hops curve toward the ring's center (0: straight, 1: to the center). They
+ * curve deeper than the predecessor pointers and less deep than the messages, to keep the three apart.
  */
 const ROUTE_DEPTH = 0.4
 
@@ -116,7 +116,8 @@ export function layOutChordMessages(
         const positions = [
           ...candidatePositionsAlongPaths(RING_MESSAGE_CURVATURES.slice(0, isDot ? 1 : undefined).map(curveAt)),
         ]
-        // A very wide label may hide its arrowhead. It has so few free positions that it would otherwise cover a node.
+        // A very wide label is allowed to hide its arrowhead. It fits in so few positions that keeping the arrowhead
+        // visible could force the label onto a node.
         return isDot || label.length > maxLabelLength ? positions : withVisibleArrowhead(positions, label, zoom)
       },
     }
@@ -132,8 +133,8 @@ export function layOutChordMessages(
     obstacles: [
       ...nodes.map(squareAroundRingNode),
       ...fingers.map(({ labelAt }) => rectCenteredAt(labelAt, FINGER_LABEL_SIZE.height * zoom)),
-      // Finger labels have a high weight because they are unreadable when covered. If a message has no free position,
-      // it covers the edge of a node instead.
+      // `weight` is the penalty for covering an obstacle. It is high for finger labels, which become unreadable when
+      // covered. A message without a free position then covers the edge of a node instead.
       ...fingerLabelRects(fingers, zoom).map((rect) => ({ ...rect, weight: 5 })),
     ],
     area,

@@ -25,8 +25,9 @@ export interface KeyBesideNodeShape {
  */
 const MAX_SHAPES = 48
 const MAX_PER_NODE = 4
-/** The distance between two keys of a node, and from the ring to the first key, in pixels before zoom. */
+/** The distance between two keys of a node, in pixels before zoom. */
 const SPACING = 17
+/** The distance from the ring to a node's first key, in pixels before zoom. */
 const RING_OFFSET = 37
 /**
  * A node counts as being on the left or right side of the ring if its vertical distance from the center is below this

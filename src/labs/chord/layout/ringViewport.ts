@@ -22,8 +22,8 @@ import type { RingSnapshot } from '../model/ringSnapshot.ts'
 export const MAX_NODES_AND_KEYS_IN_SVG = 500
 
 /**
- * Shapes up to this many pixels outside the stage are still drawn, because their labels and arrowheads may reach into
- * it.
+ * Shapes up to this many pixels outside the stage are still drawn, because their labels and arrowheads may extend into
+ * the visible area.
  */
 const MARGIN = 40
 

@@ -48,8 +48,7 @@ export function summaryCardWidthBesideRing(stage: ElementSize, size: number): nu
  * left, or below it on a narrow stage.
  *
  * @param summary the width of the summary card. This space is kept free during the whole run, so that the ring does not
- * move
- * when the card appears.
+ * move when the card appears.
  */
 export function layOutRingWithCards(
   stage: ElementSize,

@@ -33,9 +33,9 @@ export function rankCardSlotsByDistance(size: number): NodeCardSlotRanking {
 }
 
 /**
- * A card's slot depends on the earlier steps, so those steps are replayed. The replay starts at the latest multiple of
- * this number, such as step 512 for step 600. This keeps the replay short, and a step always gets the same slots, no
- * matter how the user reached it.
+ * A card's slot depends on the slots in earlier steps, so the slots are recomputed step by step. To keep this fast, the
+ * computation starts at the latest multiple of this number, such as step 512 for step 600. The fixed starting point
+ * gives a step the same slots, no matter how the user reached that step.
  */
 export const CARD_LAYOUT_REPLAY_STEP_LIMIT = 256
 

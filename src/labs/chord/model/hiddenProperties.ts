@@ -1,7 +1,8 @@
 import type { ChordConfig } from '../../../protocols/chord/config.ts'
 
 /**
- * The two parts of the invariant in Zave 2017. Only the corrected protocol of that paper guarantees them at every step.
+ * These two properties together form the invariant of Zave 2017. Only her corrected protocol guarantees them at every
+ * step.
  */
 const CORRECTED_ONLY_PROPERTIES: readonly string[] = ['OneLiveSuccessor', 'SufficientPrincipals']
 

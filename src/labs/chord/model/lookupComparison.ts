@@ -43,8 +43,8 @@ export interface LookupComparison {
  * Pairs the current lookup with another lookup of the same key from the same node. Prefers the latest one that uses the
  * other routing method.
  *
- * If there is no other lookup, returns undefined. The exception is a lookup whose action names a routing method: it is
- * returned alone, because a second lookup with the other method usually follows.
+ * If there is no other lookup, returns undefined, unless the current lookup explicitly chooses a routing method. Then
+ * the result holds only the current lookup, because a second lookup with the other method usually follows.
  */
 export function findLookupComparison(frame: ChordFrame, config: ChordConfig): LookupComparison | undefined {
   // Use the operation that the last step belongs to, or else the operation of the next step.

@@ -10,8 +10,8 @@ export type ChordPointerName = (typeof CHORD_POINTER_NAMES)[number]
 /** The pointers that are highlighted at the end of a run. */
 export interface PointerChangesDuringRun {
   /**
-   * The point from which changes are counted: the latest crash, or the start if no node crashed. After a crash, the
-   * repair may restore the initial pointers, so a comparison with the start would show no change.
+   * The point from which changes are counted: the latest crash, or the start if no node crashed. Repairs after a crash
+   * can restore the initial pointers, so counting from the start could hide these repairs.
    */
   readonly since: 'start' | 'crash'
   readonly changes: readonly StateFieldChange[]

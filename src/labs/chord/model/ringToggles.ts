@@ -20,9 +20,8 @@ const toggle = <Name extends string>(name: Name, label: string, on: boolean): Fi
 })
 
 /**
- * Returns the toggles of the View menu in their order. The finger table is offered only if lookups use fingers, and the
- * successor
- * lists only if a node keeps several successors.
+ * Returns the toggles of the View menu in display order. The menu offers the finger table only if lookups use fingers.
+ * It offers the successor lists only if each node keeps several successors.
  */
 export function listChordToggles({ routing, successors }: Pick<ChordConfig, 'routing' | 'successors'>) {
   return [

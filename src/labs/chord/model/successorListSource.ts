@@ -3,8 +3,9 @@ import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { DisplayedStepDetails } from '../../../scene/frameFocus.ts'
 
 /**
- * Returns the parts from which a node builds its new successor list when the reply to stabilize() arrives (CS162 slide
- * 30). `own` holds the new successor and the replying node `from`. `list` is the successor list in the reply.
+ * Returns the two parts from which a node builds its new successor list when the reply to stabilize() arrives (CS162
+ * slide 30). The first part, `own`, is the replying node `from`, preceded by the new successor if that is a different
+ * node. The second part, `list`, is the replying node's successor list.
  *
  * @param after the node's successor list after the step.
  */

@@ -31,7 +31,7 @@ function TimerRow({ timers, left, right, y }: Pick<NodeCard, 'timers'> & { left:
   )
 }
 
-/** A node's name, status, fields and timers. If the card is too short for them, the timers move to its header. */
+/** A node's name, status, fields and timers. If they do not all fit, the timers move to the card's header. */
 export function NodeStateCard({ card, rect }: { card: NodeCard; rect: PixelRect }) {
   const { node, fields, timers, isDown, isActive } = card
   const right = rect.width - padding

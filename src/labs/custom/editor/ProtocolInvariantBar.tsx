@@ -32,7 +32,8 @@ export function ProtocolInvariantBar({ opened }: { opened: LoadedRun }) {
   }))
   const [first, second] = items
   const hasUnrunEdit = useHasEditThatHasNotRun()
-  // Only an error disables the button. If an edit is merely waiting to run, the check restarts with the new code.
+  // The model checker's button is disabled only if the edited code has an error. If an edit has not run yet, the button
+  // stays enabled, because the model checker restarts once the new code runs.
   const cannotCheck = useProtocolEditor(({ error }) => error !== undefined) && hasUnrunEdit
   return (
     <div className={styles.invariants} data-shows-sidebar={isSidebarWanted || hasPanel || undefined}>

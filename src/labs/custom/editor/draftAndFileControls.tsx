@@ -14,7 +14,7 @@ import { ProtocolEditorMenu } from './ProtocolEditorMenu.tsx'
 import { listProtocolDrafts, type ProtocolDraft, protocolDrafts, saveProtocolDraft } from './protocolDrafts.ts'
 import { PROTOCOL_EXAMPLES } from './protocolExamples.ts'
 
-/** Larger files are not even read. `openProtocolFile` then applies the lower limit on a protocol's length. */
+/** A larger file is rejected unread. For a smaller file, `openProtocolFile` applies a stricter limit to the text. */
 const MAX_FILE_BYTES = 1_000_000
 
 const formatSaveTime = ({ savedAt_ms }: ProtocolDraft) =>

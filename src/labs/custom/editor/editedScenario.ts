@@ -19,8 +19,8 @@ export function withReplacedProtocolCode(scenario: Scenario, source: string): Sc
     config: { ...(scenario as CustomScenario).config, source },
     summary: '',
     expect: [],
-    // Keep the key steps only for an edited example, whose headlines the player replaces. In any other scenario, the
-    // player would show headlines that may be false for the new code.
+    // The headline of a key step may be false for the new code. The player replaces these headlines only in an edited
+    // built-in example (`basedOn`), so every other scenario loses its key steps.
     ...(beats && scenario.basedOn !== undefined && { beats }),
   }
   const first = validateScenario(edited, scenarioFormats)

@@ -4,8 +4,9 @@ import type { UserCodeError } from '../../../engine/scenario/userCodeError.ts'
 import type { ProtocolDraft } from './protocolDrafts.ts'
 
 export interface ProtocolEditorState {
-  /** `example` and `runSource` identify the run that is being edited: its built-in scenario and its code. */
+  /** The name of the built-in scenario that the edited run comes from. */
   readonly example?: string
+  /** The code of the open run. `text` differs from it while an edit has not run yet. */
   readonly runSource?: string
   readonly text: string
   /** The draft that `text` is saved in. Undefined until the user types. */
@@ -19,9 +20,9 @@ export interface ProtocolEditorState {
   /** The reason why `text` does not run. */
   readonly error?: UserCodeError
   /**
-   * Present if an edit removed actions that name a missing node or command. `of` is the resulting scenario, and `all`
-   * holds the original actions. The next edit tries them again, because the user may be halfway through retyping a
-   * name.
+   * Present if an edit removed a node or command, so that the scenario's actions for it had to be left out. `of` is the
+   * scenario without these actions, and `all` is the original list of actions. The next edit starts from the original
+   * list, because the user may be halfway through retyping a name.
    */
   readonly leftOut?: { readonly of: Scenario; readonly all: readonly ScenarioAction[] }
 }

@@ -92,7 +92,7 @@ export const formatLinkToProtocolRun = (scenario: Scenario, builtIn?: string): s
   formatLinkToNewScenario(scenario, builtIn) ?? '/custom/custom-new'
 
 export function editProtocolText(text: string): void {
-  // Keep the editor open explicitly. By default, it would close as soon as the code equals a lesson's code again.
+  // Record that the editor is open. Otherwise it would close if the user's edits restored a lesson's original code.
   setProtocolEditorOpen(true)
   setState({ text, isFromOtherTab: false })
   saveTextAsDraft()
@@ -151,7 +151,8 @@ function scenarioToEdit(run: LoadedRun): Scenario {
   // The cast is safe, because `withReplacedProtocolCode` validates the stored scenario before it runs.
   if (refused !== undefined) return refused as unknown as Scenario
   const { origin, scenario: shown } = run.tree.branch(run.branch)
-  // A counterexample fixes the order of the old code's events, so the new code starts from the run before the check.
+  // A counterexample prescribes an order of events that fits only the old code. So if one is shown, the new code uses
+  // the scenario from before model checking.
   const scenario = origin?.way === undefined ? shown : run.scenario
   const { leftOut } = getState()
   const basedOn = builtInScenarioNameOf(run)

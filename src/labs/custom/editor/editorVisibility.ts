@@ -24,7 +24,7 @@ export function uneditedExampleCodeOf(run: SessionSnapshot): string | undefined 
   return example?.lab === run.scenario.lab ? protocolSourceOf(example) : undefined
 }
 
-/** Whether the user has opened or closed the editor, by example. A choice survives a reload. */
+/** For each example, whether the user has opened or closed the editor. These choices survive a reload. */
 const useEditorChoices = create<{ readonly isOpen: Readonly<Record<string, boolean | undefined>> }>()(
   persist(() => ({ isOpen: {} }), {
     name: 'clusterscope.protocolEditor',
@@ -47,7 +47,7 @@ export function useIsProtocolEditorOpen(): boolean {
   const isOwnCode = useSession(
     ({ opened }) => opened !== undefined && protocolSourceOf(opened.scenario) !== uneditedExampleCodeOf(opened),
   )
-  // A practice problem or an instructor's file is a lesson too, although its code is not built in.
+  // Any scenario with key steps counts as a lesson, such as a practice problem or an instructor's file.
   const isOtherLesson = useSession(({ opened }) => example === '' && opened?.scenario.beats !== undefined)
   const isOpenByDefault = (isOwnCode && !isOtherLesson) || example === customContents.blankScenario
   return useEditorChoices(({ isOpen }) => isOpen[example]) ?? isOpenByDefault

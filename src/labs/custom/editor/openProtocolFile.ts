@@ -46,8 +46,8 @@ export async function prepareDraftOfInvalidProtocol(refused: Scenario): Promise<
   }
   const runPath = formatLinkToProtocolRun(scenario)
   const drafts = listProtocolDrafts()
-  // An earlier release may have accepted this code, and the user may have edited it then. Prefer that draft, because it
-  // cannot be opened in any other way.
+  // An earlier release of Clusterscope may have accepted this code, and the user may have saved edits to it as a draft.
+  // If so, use the draft's text. The draft cannot be opened normally, because its scenario no longer loads.
   const edited = drafts.find((draft) => !draft.isSetAside && draft.runSource === source)
   const text = (edited?.text ?? source).replace(/\r\n?/g, '\n')
   const draft =

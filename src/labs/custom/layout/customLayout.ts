@@ -35,8 +35,9 @@ const countMostFields = (samples: readonly NodeCardContentsOverRun[]): number =>
   Math.max(0, ...samples.map(({ fieldLists }) => fieldLists.at(-1)?.length ?? 0))
 
 /**
- * Returns how many nodes go on the first side of the network. It prefers equal halves, and a split between two roles,
- * so that most messages cross the figure. `penalty` adds the caller's own cost for each choice.
+ * Divides the nodes between the two sides of the figure, and returns the number on the first side. It prefers sides of
+ * equal size. It also prefers to put different roles on different sides, so that most messages cross the figure.
+ * `penalty` returns an extra cost for each possible number.
  */
 function countFirstSide(samples: readonly NodeCardContentsOverRun[], penalty: (count: number) => number): number {
   const total = samples.length
@@ -72,7 +73,7 @@ function layOutColumns(samples: readonly NodeCardContentsOverRun[], width: numbe
         height: fitted[index] ?? 0,
       }
       const shape = measureCustomNodeShape(node, RADIUS, networkWidth / 4)
-      // The first and last node of a long column move inward, so that a message between them passes the other nodes.
+      // Move the first and last node of a long column inward, so that a message between them misses the other nodes.
       const isCorner = fitted.length > 2 && (index === 0 || index === fitted.length - 1)
       const inset = 14 + shape.width / 2 + (isCorner ? networkWidth * 0.11 : 0)
       const y = Math.min(rectCenter(card).y, network.height - RADIUS - 4)
@@ -87,8 +88,8 @@ function layOutColumns(samples: readonly NodeCardContentsOverRun[], width: numbe
 }
 
 /**
- * Puts the nodes in two rows, for a narrow or short stage. Their state is outside the rows, where no message crosses
- * it. The state is on cards if they fit, and otherwise in captions.
+ * Puts the nodes in two rows, for a narrow or short stage. Each node's state is shown above the top row or below the
+ * bottom row, where no message crosses it. The state appears on cards if they fit, and otherwise in captions.
  */
 function layOutRows(samples: readonly NodeCardContentsOverRun[], width: number, height: number): CustomFigureLayout {
   const half = Math.ceil(samples.length / 2)

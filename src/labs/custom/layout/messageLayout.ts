@@ -27,7 +27,7 @@ import { type CustomFigureLayout, type CustomNodeBox, getNodeBoxRect } from './n
  */
 const CURVE_OFFSETS = [12, 46, -46, 90, -90, 140, -140]
 const PROBES = [0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9]
-/** Messages that share a channel stay within this part of the path, away from the nodes. */
+/** Messages that share a channel line up from `front` backward over `length`. Both are fractions of the path. */
 const QUEUE = { front: 0.9, length: 0.8 }
 /** Each message in a channel gets its own section of the path. These are the positions to try within it, best first. */
 const POSITIONS_IN_SECTION = [0.5, 0.7, 0.3, 0.9, 0.1]
@@ -95,8 +95,8 @@ function appendFieldValues(label: string, message: unknown): string {
 const countLabels = (messages: readonly MessageDrawingModel[]): number => messages.filter(({ small }) => !small).length
 
 /**
- * Lays out the messages in flight, the most important last. The most important messages also show their values, as
- * long as no other message loses its label.
+ * Lays out the messages in flight, and returns them with the most important last. The labels of the most important
+ * messages also show field values, unless the longer labels would leave no space for another message's label.
  */
 export function layOutCustomMessages(
   frame: Frame,

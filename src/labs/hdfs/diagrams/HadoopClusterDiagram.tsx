@@ -10,7 +10,7 @@ import type { HdfsDiagramProps } from './diagramProps.ts'
 import type { WorkerMachine } from './workerMachines.ts'
 import { listWorkerMachines } from './workerMachines.ts'
 
-/** The two coordinating machines. Each has a horizontal line at `busY`, from which arrows lead to the workers. */
+// `busY` is the y coordinate of a horizontal line, from which a machine's arrows lead down to the workers.
 const NAMENODE_MACHINE = { x: 400, busY: 152, title: 'Namenode', daemon: 'namenode daemon', tone: 2 }
 const JOB_MACHINE = { x: 976, busY: 178, title: 'Job submission node', daemon: 'jobtracker', tone: 1 }
 const COORDINATOR_SIZE = { width: 400, height: 126 } as const

@@ -24,8 +24,8 @@ type Span = readonly [left: number, right: number]
  */
 const DIRECTION_OFFSET_PX = 5
 /**
- * Two vertical paths that are closer than this count as using the same gap between cards. Different gaps are always
- * farther apart.
+ * Two vertical paths that are closer than this run through the same gap between cards. Paths in different gaps are
+ * always farther apart than this.
  */
 const SAME_GAP_TOLERANCE_PX = 12
 /** A message may take a path this much longer, if that avoids a gap between cards that another message already uses. */
@@ -56,8 +56,8 @@ export function findHdfsMessageWaypoints(
     const { x } = rectCenter(datanodeAt(address) ?? client)
     return [x, x]
   }
-  // Returns the points from the edge of a node's card toward the corridor. A card in a lower row of a rack is left at
-  // the side that is nearer to the message's other end.
+  // Returns the points from the edge of a node's card toward the corridor. For a card in a lower row of a rack, the
+  // path starts at the card's left or right edge, whichever is nearer to the other end of the message.
   const exitOf = (address: Address, isReceiver: boolean): Point[] => {
     const datanode = datanodeAt(address)
     const card = datanode ?? client

@@ -69,8 +69,8 @@ export function layOutNamenodeFiles(
     width: map.width - 2 * inset,
     height: map.height - head - (isShort ? 2 : 6) * zoom,
   }
-  // A block may temporarily have extra replicas, which need a second row. If that row does not fit, the second attempt
-  // puts all replicas in one row.
+  // Use the first layout that fits. A block may temporarily have extra replicas. The first layout wraps these into a
+  // second row, and the second layout puts all replicas of a block in one row.
   const maxCount = maxReplicaCount(files)
   const shapes =
     layOutWithReplicas(area, files, wanted, Math.min(wanted, 3), layout) ??

@@ -102,8 +102,8 @@ function requestsOf(
           decodeUtf8(contentsOfFileData(data)),
         )
       }),
-    // A write may have been refused because another writer held the lease. Once that file is complete, the error
-    // message is no longer true, so the write is omitted.
+    // Omit a write that was refused because another writer held the file's lease, if that writer has since completed
+    // the file. The write's error message would be out of date.
     ...Object.values(writes)
       .filter(({ file, why }) => why?.kind !== 'fileLeased' || !Object.hasOwn(files, file))
       .map((write) => {

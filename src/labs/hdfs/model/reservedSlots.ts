@@ -17,8 +17,8 @@ import {
  */
 export interface FixedBlockPositions {
   /**
-   * Every file with all of its blocks. Each block is stored as it was when it had the most replicas, so that enough
-   * space is reserved.
+   * Every file with all of its blocks. Each block's data comes from the step at which the block had the most replicas,
+   * so that the layout reserves enough space.
    */
   readonly files: readonly HdfsFileViewModel[]
   /** The slot number of each block on each disk, by datanode. */
@@ -26,8 +26,8 @@ export interface FixedBlockPositions {
 }
 
 /**
- * The limit on the size of a run's scan, measured in steps times nodes. A larger scan would freeze the page, so a
- * larger run gets no fixed positions.
+ * Assigning fixed positions reads every node's state at every step. If steps × nodes exceeds this limit, that would
+ * freeze the page, so the run gets no fixed positions.
  */
 const MAX_NODE_STATES = 5000
 

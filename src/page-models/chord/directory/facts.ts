@@ -28,8 +28,8 @@ function keyPlacementFacts(state: KeyPlacementState) {
 }
 
 /**
- * Measures the selected lookup design and the designs before it in `LOOKUP_METHODS`, because the lecture's sentences
- * about this page compare the designs.
+ * Measures the selected lookup design and the designs before it in `LOOKUP_METHODS`. The earlier designs are needed
+ * because the lecture's text compares the selected design with them.
  */
 async function queryFacts({ power, design, trouble }: LookupMethodSectionState) {
   const results: Partial<Record<LookupMethod, object>> = {}

@@ -18,7 +18,7 @@ export interface LookupSuccessCurve {
 
 let cachedCurves: Promise<readonly LookupSuccessCurve[]> | undefined
 
-/** Measures one curve for each list length. The runs are repeatable, so they happen only once. */
+/** Measures one curve for each list length. The result is cached, because the simulations are deterministic. */
 export function measureLookupSuccessCurves(): Promise<readonly LookupSuccessCurve[]> {
   cachedCurves ??= Promise.all(SUCCESSOR_LIST_LENGTHS.map(measureCurve))
   return cachedCurves

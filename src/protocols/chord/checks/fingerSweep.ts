@@ -1,9 +1,9 @@
 import type { DhtId } from '../../dht/identifiers.ts'
 
 /**
- * Computes the correct finger tables of all nodes, from the lowest identifier to the highest. Finger i of a node is
- * never behind finger i of the previous node. So each search continues where the previous search ended, instead of
- * starting again.
+ * Computes the correct finger tables of all nodes, from the lowest identifier to the highest. From one node to the
+ * next, the target of finger i can only stay the same or move clockwise. So each search for finger i continues where
+ * the previous node's search ended.
  */
 export class IdealFingerTableCalculator {
   readonly #ids: readonly DhtId[]

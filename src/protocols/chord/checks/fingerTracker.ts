@@ -56,8 +56,8 @@ export class FingerCorrectnessTracker {
   }
 
   /**
-   * Adds to `nodes` each live node that should have a finger to node `id` while `id` is alive. Such a finger starts
-   * between the live predecessor of `id` (excluded) and `id` (included).
+   * Adds to `nodes` each live node with a finger that starts in (p, `id`], where p is the live node before `id`. These
+   * are the fingers that must point to node `id` whenever it is alive.
    */
   #addNodesPointingAt(id: DhtId, nodes: Set<DhtId>): void {
     const live = this.#live

@@ -148,7 +148,8 @@ export function nodesWithWrongPointers(survey: ChordRingAnalysis): DhtId[] {
 }
 
 /**
- * A property with two equivalent checks: one on a full survey of the ring, and an incremental one for use during a run.
+ * A property with two equivalent checks. One reads an analysis of the whole ring. The other is incremental, so it is
+ * fast enough to run after every step.
  */
 interface ChordProperty extends Property {
   readonly check: (survey: ChordRingAnalysis) => PropertyVerdict

@@ -43,8 +43,8 @@ export class RingPropertyTracker {
   /** Maps each successor list length to the number of live nodes with that length. */
   readonly #lengths = new Map<number, number>()
   /**
-   * The members that know a node which their successor does not know. For example, node 8 lists node 20, but its first
-   * live successor 15 lists only 32 and 35, and so skips node 20.
+   * The members whose successor list contains a live node that their successor's list skips. For example, node 8 is in
+   * this set if its list is [15, 20] and the list of node 15 is [32, 35], which skips node 20.
    */
   readonly #knowSkipped = new Set<DhtId>()
   /**

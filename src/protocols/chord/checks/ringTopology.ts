@@ -8,8 +8,8 @@ import { CircularIdSet, includeInSetIf } from './idCircle.ts'
 import { findBestSuccessor, findSuccessorCycles } from './ringSurvey.ts'
 
 /**
- * A range of consecutive members, in which each member points to the next one. Only the last member is different: it
- * points into another segment, or back into its own.
+ * A sequence of ring nodes that are adjacent in identifier order. Each node's first live successor is the next node of
+ * the sequence. The last node's first live successor may be in any segment, including this one.
  */
 interface Segment {
   readonly first: DhtId

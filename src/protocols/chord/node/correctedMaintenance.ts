@@ -68,9 +68,8 @@ export function createZaveMaintenanceRules(
   }
 
   /**
-   * `n.stabilizeFromPredecessor(x)`, the second phase of stabilize. The successor's predecessor has sent its list, so
-   * it is alive and becomes the new
-   * successor.
+   * `n.stabilizeFromPredecessor(x)`, the second phase of stabilize. Node x, the successor's predecessor, has sent its
+   * successor list. The reply proves that x is alive, so x becomes the new successor.
    */
   const onSuccessorListReply: typeof rules.onSuccessorListReply = (n, message, from, ctx) => {
     if (endDhtRequest(n, message.request, ctx) === undefined) return
@@ -109,8 +108,8 @@ export function createZaveMaintenanceRules(
     if (!waiting?.length) return
     n.deferred = []
     for (const { from, about, request, isAwaited } of waiting) {
-      // The scenario waits for this reply only if it was waiting for the deferred request. Whether it waited for the
-      // stabilize that has just ended does not matter.
+      // The reply takes `isAwaited` from the deferred request, not from the stabilize that has just ended. So the
+      // scenario's next action waits for the reply only if it was waiting for the request.
       const answering = markMessagesAsAwaitedIf(isAwaited, ctx)
       if (about === 'predecessor') rules.sendPredecessor(n, from, request, answering)
       else if (about === 'successors') rules.sendSuccessorList(n, from, request, answering)

@@ -40,9 +40,8 @@ export function createFixFingersHandlers(
       operation: 0,
       path: [],
     }
-    // Route this lookup by fingers, even if the scenario routes by successors. Routing by successors on a large ring
-    // would take millions of messages for all
-    // tables.
+    // Route this lookup by fingers, even if the scenario routes by successors. Otherwise, filling all finger tables of
+    // a large ring would take millions of messages.
     findSuccessor(n, routing === 'finger' ? query : { ...query, routing: 'finger' }, ctx)
   }
 

@@ -166,8 +166,9 @@ export function createLookupHandlers(settings: ChordSettings, internalQueries: I
     const isAskedAgain = asked?.via === from
     const query = isAskedAgain ? message.query : addNodeToQueryPath(message.query, from)
     const { next, owner } = message
-    // If the same node is asked again, keep all known dead nodes. Otherwise that node could suggest two dead nodes in
-    // turn forever. If the lookup has moved on to a new node, forget the dead nodes that it has already passed.
+    // `dead` lists the nodes that must not be suggested as the next hop. If the reply comes from a node that was asked
+    // again after a timeout, keep the whole list. Otherwise that node could alternate between two dead nodes forever.
+    // If the reply comes from a new node, keep only the dead nodes that still lie ahead of it.
     const told = asked?.dead ?? NONE
     const dead = isAskedAgain ? told : told.filter((id) => inOpenInterval(id, from, ctx.self))
     if (owner && query.do === 'finger') return internalQueries.onFingerFound(n, query, next, ctx)

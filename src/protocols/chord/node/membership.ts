@@ -18,8 +18,7 @@ import { addSearchDetailsToChordHop } from './traceHop.ts'
 /**
  * Returns the successor for a node that joins directly after `self`. A node that rejoins after a crash may still be in
  * the successor list of `self`. That entry is skipped, so that the node does not become its own successor. If the
- * chosen node is too far
- * ahead, stabilize corrects this later.
+ * chosen node is too far ahead, stabilize corrects this later.
  */
 function successorForJoiner(n: ChordState, joining: DhtId, self: DhtId): DhtId {
   return [...successorListOf(n), ...n.fingers].find((id) => id !== joining) ?? self
@@ -196,8 +195,8 @@ export function createJoinAndLeaveHandlers(settings: ChordSettings, corrected: Z
     if (!isKeyValueStoreEmpty(message.keys)) {
       storeChordKeys(n, message.keys)
       ctx.note?.({ kind: 'keysInherited', keys: message.keys })
-      // The leaving node may not know that a new node has joined between it and this node. Pass on any keys that belong
-      // to that new predecessor.
+      // A new node may have joined between the leaving node and this node, without the leaving node's knowledge. That
+      // new node is this node's predecessor, so send it the received keys that it owns.
       if (settings.replicas === 1 && n.predecessor !== null) transferKeysToPredecessor(n, n.predecessor, settings, ctx)
     }
     replicateOwnedKeys(n, settings, ctx)

@@ -3,7 +3,7 @@ import { type ChordQuery, MAX_QUERY_PATH_LENGTH } from '../messages.ts'
 
 /**
  * Returns the query with node `id` appended to its path. Also adds the timeouts at the previous node to the query's
- * total, unless `id` is the key's owner.
+ * total. Timeouts on the last hop, to the key's owner, are not added.
  */
 export function addNodeToQueryPath(arriving: ChordQuery, id: DhtId, isOwner = false): ChordQuery {
   const query = isOwner ? arriving : withTimeoutsAccumulated(arriving)

@@ -200,9 +200,9 @@ export function createChordMaintenanceRules(settings: ChordSettings) {
   /**
    * Continues stabilize after a dead successor was removed.
    *
-   * The `paper` variant first copies the new successor's list (Stoica et al. 2003, section IV-E.3). The new successor
-   * may still name the dead node as its predecessor, and stabilize would then adopt the dead node again. Without the
-   * copied list, this could overwrite the only live entry.
+   * The `paper` variant first copies the new successor's list (Stoica et al. 2003, section IV-E.3). The reason is that
+   * the new successor may still name the dead node as its predecessor. Stabilize would then overwrite the first list
+   * entry with the dead node. Without the copied entries, the list might have no live node left.
    */
   function stabilizeWithNextSuccessor(n: ChordState, tries: number, ctx: ChordContext): void {
     const successor = n.successor as DhtId

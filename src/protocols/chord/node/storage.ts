@@ -43,8 +43,8 @@ export function deleteTransferredKeys(n: ChordState, keys: ChordKeyValueStore): 
 }
 
 /**
- * Passes a key that was just written on to this node's predecessor, if the predecessor owns the key. This happens when
- * the predecessor has just joined, and other nodes still send its keys to this node.
+ * After a write, forwards the key to this node's predecessor if the predecessor owns the key. This happens when the
+ * predecessor has just joined, and other nodes still route writes for its key range to this node.
  */
 export function forwardKeyToOwner(n: ChordState, k: DhtId, settings: ChordSettings, ctx: ChordContext): void {
   const { predecessor } = n

@@ -1,10 +1,12 @@
 import { FROZEN_OBJECT_ERROR_PATTERN } from './failures.ts'
 
 /**
- * JavaScript source that guards the variables that exist outside any handler call: those of the top level, and those of
- * the closures and objects that the top level has created. Every call starts from the same snapshot, so a change to
- * them would be lost. It sets `__watch` and `__caught` (see instrument.ts), defines `lockWatchedVariables` and
- * `refuseChangedVariables`, and needs `refuse` and `freezeDeeply`.
+ * JavaScript source that reports an error if a handler changes a variable that outlives the call. Such variables are
+ * declared at the module's top level, or belong to closures and objects created there. A change to them would be lost
+ * silently, because every call starts from the same memory snapshot.
+ *
+ * The script sets `__watch` and `__caught` (see instrument.ts), and defines `lockWatchedVariables` and
+ * `refuseChangedVariables`. Other scripts must define `refuse` and `freezeDeeply`.
  */
 export const GUARD_OUTER_VARIABLES_SCRIPT = `
 const KEEP_IN_STATE = 'Keep everything that changes in the state of a node.'

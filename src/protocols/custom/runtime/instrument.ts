@@ -1,6 +1,7 @@
-// JavaScript cannot look into a closure or a private field, and a caller cannot see that a function has replaced its
-// parameter. So the sandbox evaluates a copy of the user's module with added calls that report both. The called
-// functions are in hiddenStateScript.ts and lostUpdateScript.ts.
+// The sandbox must detect two mistakes in the user's code: changing a variable in a closure or a private field, and
+// reassigning the `state` parameter. Neither is visible from outside a function. So the sandbox evaluates a copy of the
+// user's module with inserted calls that report them. The called functions are in hiddenStateScript.ts and
+// lostUpdateScript.ts.
 import type { AnyNode, ClassBody } from 'acorn'
 import { assignmentTargetOf, isFunctionNode, namesInPattern, type SyntaxNode } from './syntaxTree.ts'
 
@@ -26,7 +27,8 @@ type WatchCallFormatter = (names: readonly string[], owner: AnyNode | undefined)
 export function instrumentProtocol(source: string, nodes: readonly SyntaxNode[]): InstrumentedModule {
   const formatWatchCall = createWatchCallFormatter(nodes)
   const all = nodes.flatMap((item) => [...watchVariables(item, formatWatchCall), ...reportCopies(item, nodes)])
-  // At the same position, an inner expression must close first and open last.
+  // Insertions wrap expressions like brackets. To nest correctly at one position, the closing texts come first
+  // (innermost first), followed by the opening texts (outermost first).
   const insertions = [...all.filter(({ isClosing }) => isClosing).reverse(), ...all.filter((item) => !item.isClosing)]
   insertions.sort((a, b) => a.at - b.at)
   const pieces = insertions.map(({ at, text }, i) => source.slice(insertions[i - 1]?.at ?? 0, at) + text)
@@ -46,8 +48,8 @@ const formatWatchedVariable = (name: string, isAssigned: boolean): string =>
   `[${JSON.stringify(name)},${isAssigned},()=>${name.startsWith('#') ? 'this.' : ''}${name}]`
 
 /**
- * Finds captured variables by name and ignores scopes, so it may watch too many variables. That is slower, but
- * harmless.
+ * Finds the variables that closures capture by comparing names only, without regard to scopes. So some variables may be
+ * watched needlessly, which costs time but changes no result.
  */
 function createWatchCallFormatter(nodes: readonly SyntaxNode[]): WatchCallFormatter {
   const assigned = new Set(nodes.flatMap(({ node }) => namesInPattern(assignmentTargetOf(node))))

@@ -1,4 +1,4 @@
-/** JavaScript source that defines `traceReads`, which calls an invariant and returns its `StateAccessByInvariant`s. */
+/** JavaScript source that defines `traceReads`, which calls an invariant and lists the state values that it reads. */
 export const TRACE_INVARIANT_READS_SCRIPT = `
 const traceReads = (check, states) => {
   const [reads, proxies] = [new Map(), new Map()]

@@ -2,9 +2,11 @@ import { SANDBOX_FREEZE_SCRIPT } from '../../../sandbox/guardScripts.ts'
 import { GUARD_OUTER_VARIABLES_SCRIPT } from './hiddenStateScript.ts'
 
 /**
- * JavaScript source that removes the globals that are not deterministic and freezes all others. It needs `refuse` and
- * `onUnknownStringField`. A reset of the memory after each call already discards all changes. Freezing turns such a
- * change into an error that the user can understand, and it protects the built-in functions that our scripts call.
+ * JavaScript source that removes the nondeterministic globals and freezes all other globals. Without freezing, a change
+ * to a global would vanish silently when the memory is reset after the call. With freezing, the user gets an error.
+ * Freezing also protects the built-in functions that the sandbox's own scripts call.
+ *
+ * Other scripts must define `refuse` and `onUnknownStringField`.
  */
 export const PROTOCOL_ISOLATION_SCRIPT = `${SANDBOX_FREEZE_SCRIPT}${GUARD_OUTER_VARIABLES_SCRIPT}
 deny(Math, ['random'], 'Use ctx.choose([…]), so that a run can be repeated and the model checker can try every choice.', 'Math.')

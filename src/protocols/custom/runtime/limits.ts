@@ -6,8 +6,9 @@ export const CUSTOM_PROTOCOL_LIMITS = {
   nameCharacters: 80,
   commands: 20,
   invariants: 20,
-  /** The maximum size of a node's state. This size and the next are the length of the value as JSON. */
+  /** The maximum length of a node's state as JSON. */
   stateCharacters: 20_000,
+  /** The maximum length of a message as JSON. */
   messageCharacters: 10_000,
   nestingDepth: 32,
   sayCharacters: 500,

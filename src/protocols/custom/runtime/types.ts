@@ -40,7 +40,7 @@ export interface ProtocolModule {
   readonly warnings: readonly string[]
 }
 
-/** One access of an invariant to its argument. The path starts with the index of a node. */
+/** One value that an invariant reads from the array of node states. `path` is a node's index, then field names. */
 export interface StateAccessByInvariant {
   readonly path: readonly string[]
   /** True if the invariant listed the keys of the object at `path`, for example with `Object.keys`. */

@@ -36,8 +36,8 @@ export function consistsOfWholeRecords(
       if (text.startsWith(rest)) ends.add(rest.length)
     }
   }
-  // `ends` holds the offsets up to which the text is valid. Iterating over a Set also visits the items added during the
-  // loop.
+  // `ends` holds the length of each prefix of the text that is known to be valid. The loop extends each prefix by one
+  // record. It also visits the lengths that it adds, because a Set's iterator includes new items.
   for (const end of ends) {
     let next = end
     while (text[next] === BLOCK_PADDING_BYTE) next++

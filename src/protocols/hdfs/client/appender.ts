@@ -106,8 +106,8 @@ function onRecordBufferedByReplica(
   append.phase = 'append'
   const primary = replicas[0] as string
   ctx.send(primary, { kind: 'append', writer, record, block: block as string, stamp })
-  // Allow the time of three requests, because the primary may first ask for a lease, and then waits for the
-  // secondaries.
+  // The timeout covers three round trips: this request, the primary's possible request for a lease, and the primary's
+  // request to the secondaries.
   restartTimer(append, settings.replyTimeout(0, 3), ctx)
   ctx.note?.({ kind: 'appendRequested', block: block as string, primary })
 }

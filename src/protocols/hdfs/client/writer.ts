@@ -119,8 +119,9 @@ function onFileCompleted(write: FileWriteProgress, message: HdfsMessageOf<'compl
 }
 
 /**
- * Fails the write, because the namenode has refused it. One refusal is ignored: "file exists" while the writer is
- * closing the file. It answers a duplicate of an earlier request, and the existing file is the writer's own.
+ * Fails the write, because the namenode has refused it. The exception is a "file exists" refusal that arrives while the
+ * writer is closing the file. That refusal is ignored, because it answers a duplicate of an earlier request, and the
+ * existing file is the writer's own.
  */
 function onFileWriteRefused(write: FileWriteProgress, { why }: HdfsMessageOf<'refused'>, ctx: MapReduceContext): void {
   if (write.phase === 'complete' && why.kind === 'fileExists') return

@@ -88,9 +88,9 @@ export function onPipelineTimeout(
 }
 
 /**
- * Makes block reports rare for very large files, because simulating a long report at every heartbeat is too slow. If a
- * datanode stores a block whose index is at least `blocks`, only one in `heartbeats` of its heartbeats carries a
- * report. (Hadoop sends a report every six hours.)
+ * Simulating a long block report at every heartbeat is too slow. So a datanode that stores part of a very large file
+ * sends a report only once every `heartbeats` heartbeats. A file counts as very large if it has more than `blocks`
+ * blocks. (Real Hadoop sends a report every six hours.)
  */
 const RARE_REPORTS = { blocks: 100, heartbeats: 200 } as const
 

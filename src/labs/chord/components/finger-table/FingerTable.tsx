@@ -15,7 +15,7 @@ import styles from './FingerTable.module.css'
 import tones from './fingerHighlight.module.css'
 import type { FingerTableWithHighlight } from './useFingerTable.ts'
 
-/** In a row whose height in pixels is below this, a node appears as a plain number instead of a chip. */
+/** A row that is shorter than this many pixels shows a node as a plain number, because a node chip would not fit. */
 const MIN_CHIP_ROW_HEIGHT = 28
 
 /** The whole finger table of a node, first finger on top, as on CS162 slide 29. */

@@ -87,8 +87,8 @@ const isOutside = ({ kind, tone }: RingPointerArrow) => kind === 'successor' && 
 const spanText = ({ from, to }: RingPointerArrow) => `${from}-${to}`
 
 /**
- * Draws the ticks and their labels. `named` and `pointers` list the nodes and arrows that a label must avoid. They are
- * strings instead of arrays, so that `memo` can compare them by value.
+ * Draws the ring's tick marks and their labels. A label must avoid the nodes in `named` and the arrows in `pointers`.
+ * Both props are space-separated strings instead of arrays, so that `memo` can compare them by value.
  */
 const Dial = memo(function Dial({
   scene: { layout, pieces, usesCanvas },
@@ -160,7 +160,7 @@ const Keys = memo(function Keys({ keys, layout }: { keys: readonly RingKeyShape[
   )
 })
 
-/** Draws a cross at a lookup target where no key is stored. */
+/** Draws a cross at the identifier that a lookup searches for, if no stored key has that identifier. */
 function IdentifierCross({ id, at, reach }: { id: DhtId; at: Point; reach: number }) {
   return (
     <path className={styles.bare} d={createCrossMarkSvgPath(at, reach)} data-bare={id}>
@@ -251,7 +251,7 @@ const Route = memo(function Route({ route, zoom }: ShapeListProps<'route'>) {
   )
 })
 
-/** Draws identifiers beside the nodes that are too small to contain them. A highlighted node draws its own label. */
+/** Labels the nodes whose circles are too small to hold an identifier. A highlighted node draws its own label. */
 const Names = memo(function Names({ names, zoom }: ShapeListProps<'names'>) {
   return (
     <g fontSize={15 * zoom}>

@@ -155,8 +155,8 @@ const STROKE_SPANS: Readonly<Record<RingNodeStatus, readonly [from: number, to: 
   down: [9, 17],
 }
 /**
- * Crashed, joining and departed nodes get thicker strokes than members. The exception is a status that more nodes than
- * this have, because so many thick strokes would merge.
+ * Crashed, joining and departed nodes are drawn with thick strokes, so that they stand out. If more than this many
+ * nodes have the same status, they get thin strokes, because so many thick strokes would merge.
  */
 const MAX_THICK_STROKES = 100
 

@@ -74,9 +74,8 @@ function framed({ layout, size }: LayoutWithSize<RingLayout>) {
 }
 
 /**
- * On a zoomed ring, pans to the node that the user selects with the keyboard, in a table or on a card. With "Follow the
- * active node" on, also pans to the
- * active node.
+ * On a zoomed ring, pans to the node that the user selects with the keyboard, in a table or on a card. If the option
+ * "Follow the active node" is on, also pans to the active node.
  */
 export function usePanToActiveRingNode(activeNode: DhtId | undefined, layout: RingLayout | undefined): void {
   const { controls, following } = useCamera()

@@ -55,7 +55,7 @@ export function SuccessorListPanel({ frame, focus, ids }: SuccessorListPanelProp
     )
   }
 
-  // A large ring lists only the nodes around the current step.
+  // For a large ring, list only the nodes near the node that acts in the current step.
   const first = clamp(ids.indexOf(current as DhtId) - MAX_ROWS / 2, 0, ids.length - MAX_ROWS)
   return (
     <Panel title="Successor lists">

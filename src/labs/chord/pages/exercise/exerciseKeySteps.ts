@@ -14,7 +14,9 @@ import {
   listChangedFingerIndexes,
 } from './solveExercise.ts'
 
-/** A key step that is located by its step number. A scenario needs the event's name (`at`), which is added later. */
+/**
+ * A key step that names its step by number. A scenario file needs an event name (`at`) instead, which is added later.
+ */
 type NumberedKeyStep = Omit<ScenarioKeyStep, 'at'> & { readonly step: number }
 type ChordRecording = Recording<ChordState>
 

@@ -23,7 +23,7 @@ import { spreadIdsToAvoidOverlap } from './spreadIdsToAvoidOverlap.ts'
 
 const MIN_RADIUS = 190
 const LABEL_SIZE = { fontSize: 15, height: 20 } as const
-/** With more changed tables than this, the arrows of the old fingers would clutter the ring. */
+/** If more finger tables than this change, the arrows to the fingers' old targets are left out to avoid clutter. */
 const MAX_TABLES_WITH_OLD_ARROWS = 2
 const MAX_TICKS = 64
 /** Positions along an arrow to try for its label, best first. */
@@ -99,7 +99,7 @@ function listArrows({ exercise: { firstFinger }, answer }: ChordExerciseSolution
       const indexes = listChangedFingerIndexes(row)
       const text = formatFingerArrowLabel({ first: Math.min(...indexes), last: Math.max(...indexes) }, firstFinger)
       const arrow: Arrow = { from: row.id, to: newOwner, tone: 'changed', text }
-      // The predecessor's two arrows are short, so they would lie on top of each other.
+      // The predecessor gets no arrow to its old target, because its old and new arrows are short and would overlap.
       const showsOld = changedRows.length <= MAX_TABLES_WITH_OLD_ARROWS && row.id !== predecessor
       return showsOld ? [arrow, { from: row.id, to: oldOwner, tone: 'old', text: `old ${text}` }] : [arrow]
     })

@@ -45,7 +45,7 @@ export interface ChordLookupAnswer extends ChordLookupQuestion {
 export interface ChordJoinOrFailureAnswer extends ChordJoinOrFailureQuestion {
   readonly predecessor: DhtId
   readonly successor: DhtId
-  /** The nodes that own these identifiers before and after the change. One of them is `node`, the other `successor`. */
+  /** The owners of the range (predecessor, node] before and after the join or failure. */
   readonly oldOwner: DhtId
   readonly newOwner: DhtId
   readonly movedKeys: readonly DhtId[]

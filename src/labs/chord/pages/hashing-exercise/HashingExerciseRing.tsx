@@ -11,7 +11,8 @@ import { type HashingExerciseAnswer, sortedServerPositions } from './solveHashin
 const RADIUS = { keyLabel: 112, key: 138, band: 152, server: 190, position: 222 } as const
 const SERVER_SPACING = 36
 /**
- * The number of rounds in which overlapping labels push each other apart. It suffices even if all start at one spot.
+ * Overlapping labels push each other apart for this many rounds, which is enough even if all labels start at the same
+ * position.
  */
 const SPREAD_ROUNDS = 600
 const DIGIT_WIDTH = 9.5

@@ -35,8 +35,8 @@ export const HASHING_EXERCISE_LIMITS = { size: 2 ** 32, positions: 32, addedPosi
 
 const SERVER_NAME = /^[\p{L}\d][\p{L}\d._-]{0,11}$/u
 /**
- * Words such as "node1" or "key:" that count as server names here, although the list parser normally skips them or
- * reads a number from them.
+ * Matches the words that must be read as server names in this exercise. Without this pattern, the shared list parser
+ * would skip a word such as "key:", and would read "node1" as the number 1.
  */
 const ALWAYS_SERVER_NAME = /^(?:[nk]|node_?\d+):?$|^(?:node|key|id|server|position|hash|value|vote|at):$/i
 
@@ -148,8 +148,8 @@ const DEFAULT_SERVERS = [
   { name: 'C', positions: [45, 90] },
 ]
 
-// The size comes last, because it must fit the servers and keys. The server to add or remove is not checked against the
-// list of servers here. If they conflict, the form shows the error, as it did for the user who made the link.
+// The ring size is parsed last, because it must be large enough for the servers and keys. A link may add a server that
+// already exists, or remove one that does not. Such a link is accepted, and the form then shows the error.
 export const hashingExerciseUrlCodec = createUrlCodecFromFields<HashingExercise>({
   servers: urlListFieldFromParser<readonly HashRingServer[]>(
     DEFAULT_SERVERS,

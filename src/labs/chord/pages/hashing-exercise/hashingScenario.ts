@@ -22,7 +22,7 @@ const storesKey = (node: number | undefined, key: number) => ({ path: `nodes.${n
 const positionBefore = (position: number, ring: readonly number[]) =>
   ring.findLast((other) => other < position) ?? (ring.at(-1) as number)
 
-/** Reads each key from the position before its owner, so that a read takes one hop. */
+/** Reads every key. Each read starts at the node just before the key's owner, so that it takes only one hop. */
 function readKeys({ rows, serversAfter }: HashingExerciseAnswer): RunPart[] {
   const ring = sortedServerPositions(serversAfter)
   return rows.map(({ key, after: { position, ringServer } }) => ({

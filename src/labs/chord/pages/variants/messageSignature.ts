@@ -3,8 +3,7 @@ import type { ChordMessage } from '../../../../protocols/chord/messages.ts'
 /**
  * Returns a string that is equal for corresponding messages in the runs of different Chord variants. This string
  * consists of the message's kind and main arguments. It omits request numbers, paths and the later entries of lists,
- * because those
- * differ between variants.
+ * because those differ between variants.
  */
 export function chordMessageComparisonKey(message: ChordMessage): string {
   return JSON.stringify([message.kind, ...mainArguments(message)])

@@ -26,10 +26,7 @@ const MAX_REPLAYED_ACTIONS = 20
 /** The run of a scenario under one protocol variant. */
 export interface ChordVariantRun extends RunSplitByAction {
   readonly variant: ChordVariant
-  /**
-   * Sentences for the user about what else had to change to run the scenario in this variant, such as a longer
-   * successor list.
-   */
+  /** Notes that tell the user which settings had to change for this variant, such as a longer successor list. */
   readonly notes: readonly string[]
 }
 

@@ -83,8 +83,8 @@ function findCorrespondingStep(step: number, from: RunSplitByAction, to: RunSpli
 }
 
 /**
- * Returns whether a scripted action has finished by this step: no message is in flight, and the action starts no later
- * step.
+ * Returns whether a scripted action has finished by this step. It has finished if no message is in flight and the
+ * action causes no further steps.
  */
 function isActionFinished(step: number, part: number, { recording, parts, scenario }: RunSplitByAction): boolean {
   if (recording.inFlightAt(step).length > 0) return false

@@ -10,16 +10,17 @@ import {
 } from './variantsUrl.ts'
 
 /**
- * `request` holds the URL that the user opened. It stays the same object when the page itself updates `text`, so those
- * updates do not load the scenario again.
+ * Stores the URL state twice. `text` changes whenever the page updates the URL. `request` changes only when the user
+ * opens a URL, and only such a change loads the scenario again.
  */
 const parseUrl = (text: string) => ({ request: { text }, text })
 const formatUrl = ({ text }: { text: string }) => text
 
 /**
- * Keeps the page's scenario and position in sync with the URL, so that a reload shows the same position. `chosen` is
- * undefined until the first scenario is loaded. `event` is the hash of the event that an old link points to. It is
- * cleared when `go` is called.
+ * Keeps the page's scenario and timeline position in sync with the URL, so that a reload shows the same position.
+ *
+ * In the result, `chosen` is the scenario, or undefined until the first one has loaded. `event` is set if a link from
+ * an older version identifies its position by an event's hash. Moving to a position with `go` clears `event`.
  */
 export function useVariantsPageState({ urlState, saveUrlState }: LabPageProps) {
   const [{ request }, setUrl] = useUrlState(urlState, saveUrlState, parseUrl, formatUrl)

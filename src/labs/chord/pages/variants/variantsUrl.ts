@@ -24,8 +24,7 @@ export type VariantScenarioLoadResult =
       readonly position: number
       /**
        * A hash that identifies the linked event. It is present only for links from an older version of Clusterscope,
-       * which
-       * numbered the positions differently.
+       * which numbered the positions differently.
        */
       readonly event?: string | undefined
     }

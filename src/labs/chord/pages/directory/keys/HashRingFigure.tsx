@@ -118,7 +118,7 @@ export function HashRingFigure({ placement, selected, inMotion, onChange }: Hash
   )
 }
 
-/** The radius of free space that the text in the ring's center needs, in multiples of its font size. */
+/** The text in the ring's center needs an empty circle. Its radius, in font sizes, for the full and the short text. */
 const TEXT_RADIUS = { full: 6.2, short: 2.9 } as const
 const MIN_FONT_SIZE = 13
 

@@ -28,8 +28,9 @@ interface HashRingKey {
   readonly angle: number
 }
 
-/** The distance from the ring to the keys, and from the keys to their labels, in pixels before zoom. */
+/** The distance from the ring to the keys, in pixels before zoom. */
 const KEY_DEPTH = 35
+/** The distance from a key to its label, in pixels before zoom. */
 const LABEL_DEPTH = 23
 
 export function layOutHashRing(size: ElementSize): RingLayout {
@@ -49,8 +50,8 @@ export function keyDistanceFromRingCenter({ radius, zoom }: RingLayout): number 
 }
 
 /**
- * The angle between adjacent keys in a row. It is slightly less than the angle of one identifier, so a key that changes
- * its owner always changes its position too.
+ * The angle between adjacent keys in a node's row. If it equaled the angle of one identifier, a key could move to
+ * another node's row and still be drawn at the same position. So it is slightly smaller.
  */
 const KEY_SPACING_deg = (360 / DIRECTORY_PAGE_ID_SPACE_SIZE) * 0.9
 
@@ -59,7 +60,8 @@ export function arcLengthPerKeyAtRadius(radius: number): number {
   return (radius * KEY_SPACING_deg * Math.PI) / 180
 }
 
-/** Places each node's keys in a row along the ring, with the row ending at the node. When a node leaves, its keys slide
+/**
+ * Places each node's keys in a row along the ring, with the row ending at the node. When a node leaves, its keys slide
  * to the row of the next node.
  */
 export function layOutHashRingKeys(keys: readonly DhtId[], nodes: readonly DhtId[]): HashRingKey[] {

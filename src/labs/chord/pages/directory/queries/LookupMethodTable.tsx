@@ -19,8 +19,8 @@ interface Row {
   readonly label: string
   readonly text: (measured: LookupMeasurement) => string
   /**
-   * The number used to decide whether the injected fault changed this metric. If it did, the cell shows the values
-   * without and with the fault.
+   * Returns the row's metric as a number. If the injected fault changes this number, the cell shows two values: without
+   * the fault and with it.
    */
   readonly value?: (measured: LookupMeasurement) => number
   /** A smaller note in the same cell. */

@@ -28,9 +28,9 @@ const MEASUREMENT_ORDER: readonly LookupMethod[] = ['directory', 'fingers', 'suc
 const DEBOUNCE_ms = 80
 
 /**
- * Measures the designs in time slices, so that the page stays responsive. A design keeps its old results until the new
- * ones are ready, and `isCurrent` says whether they match the current state. `progress` ranges from 0 to 1, and is
- * undefined while no measurement is running.
+ * Measures the lookup designs in time slices, so that the page stays responsive. The old results remain until the new
+ * results are ready. The returned `isCurrent` says whether the results match the current settings. The returned
+ * `progress` ranges from 0 to 1, and is undefined while no measurement is running.
  */
 export function useLookupMeasurements({ power, trouble }: LookupMethodSectionState) {
   const [pairs, setPairs] = useState<MeasurementsByLookupMethod>({})
