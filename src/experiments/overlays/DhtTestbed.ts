@@ -6,7 +6,7 @@ import { createDhtKernel, type DhtNodeStates, runCommandsInSequence } from './bu
 import type { AnyDhtKernel, DhtAdapter, DhtNodeCommand } from './dhtAdapters.ts'
 import type { DhtLookupRequest } from './workload.ts'
 
-/** A recorded message. `cause` is the message, timer or command that the sender was handling. */
+/** A message sent during a measurement. `cause` is the message, timer or command that the sender was handling. */
 export interface DhtSentMessage {
   readonly from: DhtId
   readonly to: DhtId
@@ -42,8 +42,8 @@ export class DhtTestbed {
   readonly #groundTruth: ReturnType<DhtAdapter['groundTruth']>
 
   /**
-   * Crashes `percent` percent of the nodes. They are chosen from the seed, as in the `crashRandomNodes` action, so the
-   * same nodes fail in every DHT.
+   * Crashes the given percentage of the nodes. The choice of nodes depends only on the random seed, as in the
+   * `failPart` action, so the same nodes fail in every DHT.
    */
   constructor(adapter: DhtAdapter, tables: DhtNodeStates, percent = 0) {
     this.adapter = adapter

@@ -77,7 +77,8 @@ function chordAdapter({ nodes: count, placement, bits, successors, seed }: DhtWo
     *join(id, via, members) {
       const sorted = sortIdsAscending(members)
       yield [id, { do: 'join', via }]
-      // The new node stabilizes by itself, but its predecessor learns about it only when the predecessor stabilizes.
+      // The new node runs stabilize() as part of its join. Its predecessor must run stabilize() too, in order to
+      // discover the new node.
       yield [sorted.at(findKeyOwnerIndex(id, sorted) - 1) as DhtId, { do: 'stabilize' }]
       yield [id, { do: 'fixFingers' }]
     },

@@ -72,8 +72,8 @@ export default defineExperiment({
   validate: validateDhtWorkload,
   async run(values, yieldControl) {
     const size = 2 ** toDhtWorkload(values).bits
-    // Each random lookup gives one new node: its key is the node's ID, and its start is the member that the node
-    // contacts.
+    // The joins reuse the generator of random lookups. A lookup's key becomes the ID of a new node, and the lookup's
+    // start node becomes the member through which the new node joins.
     return measureEachDht(
       { ...values, lookups: values.joins },
       yieldControl,

@@ -22,13 +22,14 @@ export interface ExactStalenessDistributions {
  * derivation from the WARS model (Bailis et al. 2012, section 4). WARS stands for the four delays: write,
  * acknowledgment, read and response.
  *
- * A get that starts t ms after the put returned is stale if four conditions hold, so their probabilities are
- * multiplied. (1) None of the R replicas that answer the get was among the first W to acknowledge the put:
- * `missChance`. (2) The write is still in flight to all R replicas when the put returns: `afterTheAcks`. (3) It is
- * still in flight t ms later: exp(−R × rates.W × t). (4) The read then reaches all R replicas before the write:
- * `beforeTheWrite`.
+ * A get that starts t ms after the put returned is stale if all four conditions below hold. Each line ends with the
+ * probability of its condition, and the four probabilities are multiplied.
+ * 1. None of the r replicas that answer the get was among the first w to acknowledge the put: `missChance`.
+ * 2. The write is still in flight to these r replicas when the put returns: `afterTheAcks`.
+ * 3. The write is still in flight to them t ms later: exp(−r × rates.W × t), where rates.W is the write delay's rate.
+ * 4. The read then reaches each of them before the write does: `beforeTheWrite`.
  *
- * The factors 2 and 4 are integrated numerically, to within 1e-9.
+ * The probabilities of conditions 2 and 4 are integrated numerically, to within 1e-9.
  */
 export function computeExactStaleness(
   { n, w, r }: QuorumSystemSizes,
@@ -50,8 +51,8 @@ export function computeExactStaleness(
 }
 
 /**
- * Considers R replicas that have not acknowledged when the put returns. Returns the probability that the write has not
- * even reached any of them by then. The integral runs over `put`, the time at which the put returns.
+ * Returns the probability that the write is still in flight to r given replicas when the put returns, assuming that
+ * none of them was among the first w to acknowledge. The integral runs over `put`, the time at which the put returns.
  */
 function afterTheAcks(
   { n, w, r }: QuorumSystemSizes,
@@ -67,11 +68,11 @@ function afterTheAcks(
 }
 
 /**
- * Assumes that the write is still in flight to R replicas when the get starts. Returns the probability that the read
- * reaches each of them before the write, given that they are the first R to respond.
+ * Returns the probability that the read reaches each of the first r replicas to respond before the write does. It
+ * assumes that the write is still in flight to these replicas when the get starts.
  *
- * At one replica, the read arrives first with probability `share`. The delay of such a read is exponentially
- * distributed with the rate `rates.R + rates.W`.
+ * At a single replica, the read arrives before the write with probability `share`. If it does, its delay is
+ * exponentially distributed, and the rate is the sum of the read's rate and the write's rate.
  */
 function beforeTheWrite(n: number, r: number, rates: ExponentialDelayRates, scales: IntegrandLengthScales): number {
   const all = exponentialRoundTripDistribution(rates.R, rates.S)

@@ -21,7 +21,8 @@ const MAX_ENUMERATED_N = 7
  */
 const MAX_REPLICAS = 500
 /**
- * The chart's x axis counts the replicas that lose a write. It ends here, because each point needs its own simulation.
+ * The largest value on the chart's x axis, which counts the replicas that lose a write. The limit saves time, because
+ * each point needs its own simulation.
  */
 const MAX_CHARTED_LOSSES = 50
 /** The largest k in the chart of reads that return one of the last k versions. */

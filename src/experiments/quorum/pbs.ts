@@ -15,11 +15,9 @@ import { type QuorumStalenessSamples, simulateQuorumStaleness } from './wars.ts'
 
 /** Limits the running time to minutes: the number of replicas times the number of trials may not exceed this value. */
 const MAX_WORK = 2e8
-/**
- * One chart shows how many reads return one of the last k versions. It simulates this many reads, for k up to
- * `MAX_VERSIONS`.
- */
+/** The number of simulated reads for the chart of how many reads return one of the last k versions. */
 const VERSION_TRIALS = 50_000
+/** The largest k in the chart of reads that return one of the last k versions. */
 const MAX_VERSIONS = 10
 
 const rateParameter = <Name extends string>(name: Name, meaning: string) =>

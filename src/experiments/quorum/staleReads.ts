@@ -46,9 +46,9 @@ export async function simulateQuorumMisses(
 }
 
 /**
- * Estimates the probability that a read quorum contains none of the `held` replicas that have the write. A direct
- * simulation might never see such a rare event. This function instead simulates each of the r members separately: how
- * often does this member lack the write, if all earlier members lacked it?
+ * Estimates the probability that a read quorum contains none of the `held` replicas that have the write. Drawing whole
+ * quorums might never produce such a rare event. So this function runs a separate simulation for each of the quorum's r
+ * members. Each simulation measures how often that member lacks the write, given that all earlier members lack it.
  *
  * The estimate is the product of these r fractions, and `error` is its standard error.
  */

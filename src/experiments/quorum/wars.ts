@@ -129,16 +129,16 @@ function createTrialRunner(
 type DelaySampler = ReturnType<typeof createUnroundedDelaySampler>
 
 /**
- * Fills `delays` with the delays of requests and their replies, alternately. All delays are drawn by a single call in a
- * small loop, so that the JavaScript engine can inline the sampler and the random number generator.
+ * Fills `delays` with a request's delay at each even index and its reply's delay at the next index. The loop is small
+ * and has only one call site, so that the JavaScript engine can inline the sampler and the random number generator.
  */
 function drawRoundTrips(samplers: readonly DelaySampler[], random: RandomStream, delays: Float64Array): void {
   for (let i = 0; i < delays.length; i++) delays[i] = (samplers[i % 2] as DelaySampler)(random)
 }
 
 /**
- * Inserts a value into a sorted array that holds the smallest of the `count` earlier values. If the array is full, the
- * largest value is dropped.
+ * Inserts a value into `least`, a sorted array of the smallest values seen so far. `count` is the number of values seen
+ * before this one. If the array is full, the largest value is dropped.
  */
 function keepSmallest(least: Float64Array, count: number, value: number): void {
   let at = Math.min(count, least.length - 1)

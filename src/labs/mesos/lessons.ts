@@ -6,9 +6,7 @@ import { withAgentCount } from './parameters/resizeCluster.ts'
 import { openEditorForFirstOffer, performActionAtKeyStep, rerunWithMesosConfig } from './suggestions.ts'
 import type { MesosRun, MesosScenario } from './typedRun.ts'
 
-/**
- * Caches `findFrameworkWithHeadStart`, which runs two simulations. The summary card needs it on every render.
- */
+/** Caches `findFrameworkWithHeadStart`, which runs two simulations. The summary card needs it on every render. */
 const favoredFrameworks = new WeakMap<MesosScenario, string | undefined>()
 
 /** Returns the lesson for a run in which one framework gets the whole cluster because it registered first. */
@@ -66,7 +64,7 @@ export const mesosLessons: LabLessons<MesosRun> = {
     'mesos-place-tasks': openEditorForFirstOffer,
     'mesos-answer-yourself': openEditorForFirstOffer,
   }),
-  // The settings of a challenge cannot be changed.
+  // A scenario with a `goal` is a challenge. The user cannot edit its settings, so it needs no lesson about an edit.
   forEdited: (opened) =>
     opened.branch === 0 && opened.scenario.goal === undefined
       ? (findRegistrationLesson(opened.scenario) ?? findDrfExerciseLesson(opened.scenario))

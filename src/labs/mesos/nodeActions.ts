@@ -22,8 +22,8 @@ const ALLOCATE: MenuItem = createActionMenuItem(
 )
 
 /**
- * Returns the buttons that the inspector shows for a node, such as Crash and Remove. The node's menu has these items
- * too, and adds the actions that also appear below the figure.
+ * Returns the buttons that the inspector shows for a node, such as Crash and Remove. The node's menu has the same
+ * items, plus some actions from the action bar below the figure.
  */
 export function getMesosNodeButtons(node: string, world: MesosWorld): MenuItem[] {
   const state = world.state(node)

@@ -22,8 +22,8 @@ export function describeFrameworkStatus(
   if (offers.length > 0) return policy === 'manual' ? 'waiting for your answer' : 'deciding on an offer'
   const active = Object.entries(tasks).filter(([, task]) => isTaskActive(task))
   const hosts = active.flatMap(([, { agent }]) => agent ?? [])
-  // The framework counts these tasks as running until the master marks their agent dead, but the figure shows the
-  // truth.
+  // Show the tasks on a crashed agent as lost immediately. The framework itself still believes that they are running,
+  // until the master marks the agent dead.
   const lost = hosts.filter(isAgentDown)
   if (lost.length > 0) {
     const agents = new Set(lost).size

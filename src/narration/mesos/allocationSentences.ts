@@ -116,7 +116,8 @@ export const mesosAllocationSentences: FactSentences<MesosAllocationFact> = {
     value: framework,
     says: say`${master(self)} ${changedValueInSentence('stops making offers')} to ${nodeInSentence(framework)}, because ${nodeInSentence(framework)} asked it to stop`,
   }),
-  // If an offer follows in the same step, its sentence fills the two lines of the narration, so say nothing here.
+  // The narration has only two lines. If the master makes an offer in the same step, the sentence about that offer
+  // needs both lines, so the request to resume offers gets no sentence.
   offersRevived: ({ framework, isOfferMade }) => ({
     line: 'revive.note',
     value: framework,

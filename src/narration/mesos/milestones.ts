@@ -28,7 +28,7 @@ const mesosMilestones = defineMilestones({
  */
 const FRAMEWORKS_IN_MILESTONE = 3
 
-/** In a cluster with more agents than this, playback does not stop at each further agent registration. */
+/** Playback stops at the registrations of only this many agents, and skips those of any further agents. */
 const MAX_NARRATED_AGENTS = 6
 
 const routine = () => 'routine' as const

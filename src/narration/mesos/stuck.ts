@@ -74,8 +74,8 @@ function findUnreportedFinish(framework: string, world: MesosWorld): string | un
     .filter(({ result }) => (result as { state?: string } | undefined)?.state === 'finished')
     .map(({ description }) => description)
   const tasks = unfinishedMesosTasks(frameworkStateOf(world, framework))
-  // A waiting task does not count as finished. Its last attempt may have finished after it was reported lost, but the
-  // framework will run it again anyway.
+  // A task in the state `waiting` never counts as finished. It may have been reported lost and then finished on its
+  // agent after all, but the framework has already queued it to run again.
   const hasFinished = ([task, { state, attempt }]: [string, FrameworkTask]) =>
     state !== 'waiting' && findTaskAttempt(finished, { framework, task, attempt })
   return tasks.every(hasFinished) ? tasks[0]?.[0] : undefined

@@ -64,7 +64,7 @@ function drawWrongTaskCounts({ frameworks }: DrfExercise, { solution, taskCounts
   return lines.map((line, i) => text(MARGIN, top + (i + 0.5) * LINE_HEIGHT, line, { anchor: 'start', tone: 'wrong' }))
 }
 
-/** Draws one resource to scale. The solution fills it with tasks, in the order of the rounds. */
+/** Draws a bar for one resource. If `solution` is given, fills the bar with the tasks in allocation order. */
 function drawResourceBar(exercise: DrfExercise, kind: 'cpus' | 'mem_gb', y: number, solution?: DrfSolution) {
   const total = exercise.capacity[kind]
   const toX = (free: number) => MARGIN + ((total - free) / total) * BAR.width

@@ -40,8 +40,9 @@ function drawExercise(random: ProblemRandomGenerator, count: number, isWeighted:
 }
 
 /**
- * Accepts an exercise only if the frameworks differ, and if the answer is the same under every textbook's rules: no tie
- * after each framework's first task, and no framework that is skipped because its task does not fit.
+ * Accepts an exercise only if its frameworks differ and its answer is unambiguous. Textbooks disagree on how to break
+ * ties and on what happens when a task does not fit. So there must be no tie once every framework has a task, and no
+ * framework may be skipped because its task does not fit.
  */
 function isWorthSolving({ capacity, frameworks }: DrfExercise, { rounds, final }: DrfSolution): boolean {
   const counts = final.shares.map(({ allocations }) => allocations)
@@ -101,7 +102,8 @@ function dominantResourcePart(
       value === largerNumber && demand.cpus !== demand.mem_gb
         ? 'You may have compared the amounts. Divide each amount by the capacity of the cluster first.'
         : undefined,
-    // Show the round in which every framework has exactly one task, so that its shares are those of a single task.
+    // Show the round in which every framework has exactly one task. Each framework's shares then equal the demand of
+    // one task divided by the cluster's capacity.
     at: keyStepNameOfDrfRound(rounds[frameworks.length] as DrfRound),
   }
 }

@@ -43,7 +43,10 @@ export type MesosAllocationFact = FactOf<{
   /** `agents` lists the agents that the master may offer to the framework again, because their last filter expired. */
   filterExpired: { framework: string; agents: Names; wantsOffers: boolean }
   offersSuppressed: { framework: string }
-  /** `isOfferMade` is true if the master makes an offer in the same step. Only the whole-stack lab sets this field. */
+  /**
+   * `isOfferMade` is true if the master makes an offer in the same step. Only the lab that combines Mesos with
+   * MapReduce and HDFS sets this field.
+   */
   offersRevived: { framework: string; isOfferMade?: boolean }
   weightSet: { role: string; weight: number }
   quotaSet: { role: string; quota: RoleQuota }

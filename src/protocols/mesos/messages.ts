@@ -91,7 +91,10 @@ interface AgentMessages {
   shutdownAgent: { session: number; stop: boolean }
 }
 
-/** The messages between frameworks and the master. `wishes` numbers a framework's suppress and revive requests. */
+/**
+ * The messages between frameworks and the master. In these messages, `wishes` is the sequence number of the framework's
+ * latest request to stop offers (suppress) or resume them (revive).
+ */
 interface FrameworkMessages {
   /** `failover` is true if the scheduler has restarted after a crash, which invalidates its earlier offers. */
   registerFramework: { info: FrameworkInfo; suppressed: boolean; wishes: number; failover: boolean }

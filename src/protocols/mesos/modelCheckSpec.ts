@@ -47,7 +47,8 @@ export function mesosModelCheckSpec(
 ): ModelCheckSpec<MesosNodeState, MesosMessage, MesosTimer> {
   // After an early timeout, a node sends a message again, which has the same effect as a duplicate.
   const isReliable = losses + duplicates + timeouts === 0
-  // Only the periodic allocation can place a waiting task, so a liveness property needs any number of rounds.
+  // A waiting task may need many allocation rounds before it runs. To check a liveness property, the search must
+  // therefore not limit the number of rounds.
   const hasUnlimitedRounds = isReliable && isLiveness(property) && hasFinitelyManyKeys(scenario)
   const frameworkCount = countFrameworks(scenario)
   const isFaultless = isReliable && crashes === 0 && isFaultlessMesosScenario(scenario)
@@ -87,7 +88,10 @@ export function mesosModelCheckSpec(
 const isLiveness = (property: string | undefined): boolean =>
   mesosProperties.properties.some(({ name, kind }) => name === property && kind === 'eventually')
 
-/** Whether `stateKeyWithoutCounters` removes all growing counters. This needs the Mesos architecture and a single role. */
+/**
+ * Whether the scenario has finitely many states once `stateKeyWithoutCounters` has removed the growing counters. This
+ * holds only for the Mesos architecture with a single role.
+ */
 function hasFinitelyManyKeys({ config }: Scenario): boolean {
   const { scheduler, frameworks } = config as MesosConfig
   return scheduler === 'mesos' && new Set(frameworks.map(({ role }) => role)).size <= 1
@@ -127,8 +131,8 @@ function canonicalState(state: MesosNodeState, isReliable: boolean, frameworkCou
 
 /** Clears the fields that the master keeps only for narration and for deciding when a run ends. */
 function canonicalMaster(m: MesosMasterState, isReliable: boolean, frameworkCount: number): MesosMasterState {
-  // The order in which agents registered affects the master's behavior. Store it in `operation`, so that states with
-  // different orders are not treated as equal.
+  // The order in which agents registered affects the master's behavior, so states with different orders must not be
+  // treated as equal. The field `operation` is irrelevant to the search, so it is reused for each agent's position.
   const agents = mapRecordValues(m.agents, (entry, index) => ({
     ...entry,
     operation: index,
@@ -136,9 +140,9 @@ function canonicalMaster(m: MesosMasterState, isReliable: boolean, frameworkCoun
     silent: entry.state === 'active' ? entry.silent : 0,
   }))
   const entries = Object.values(m.frameworks)
-  // If two shares are equal, the framework with fewer allocations goes first. With only one role, the counts (5, 7)
-  // therefore behave like (0, 2), so the smallest count is subtracted. A framework that has yet to register
-  // counts as 0.
+  // A framework's number of allocations only breaks ties between equal shares. With a single role, only the differences
+  // matter: the counts (5, 7) behave like (0, 2). So the smallest count is subtracted from all counts. A framework that
+  // has not registered yet has the count 0.
   const isOneRole = new Set(entries.map(({ group }) => group)).size === 1
   const least =
     isOneRole && entries.length >= frameworkCount ? Math.min(...entries.map(({ allocations }) => allocations)) : 0

@@ -122,8 +122,8 @@ function hasUnfinishedTasks(world: MesosWorld, agent?: string): boolean {
 }
 
 /**
- * Returns whether more offers could still launch a task. This is assumed until too many offers in a row have gone
- * unused. It is assumed again when the user sends a command to a framework.
+ * Returns whether more offers could still launch a task. The result is false after too many unused offers in a row,
+ * unless the user has just sent a framework a command that may change its answers.
  */
 function offersMayHelp(world: MesosWorld, master: MesosMasterState): boolean {
   const isInstructed = (name: string) => frameworkStateOf(world, name).instructed

@@ -223,8 +223,8 @@ function frameworkInstructions(action: MesosFrameworkAction, world: MesosWorld):
 }
 
 /**
- * Skips an accept or decline without an open offer, and the removal of a node that is not registered. See
- * `Protocol.script.skipsAction`.
+ * Returns true if a scenario's action has nothing to act on and must be skipped. This applies to an `accept` or
+ * `decline` when no offer is open, and to the removal of a node that is not registered.
  */
 function shouldSkipMesosAction(action: ScenarioAction, world: MesosWorld): true | undefined {
   const mesosAction = parseMesosAction(action)

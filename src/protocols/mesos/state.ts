@@ -38,7 +38,7 @@ export type TerminalTaskState = 'finished' | 'killed' | 'lost'
 
 /** A running task, as recorded by the agent that runs it. */
 export interface AgentTask extends Omit<TaskLaunch, 'agent'> {
-  /** The operation that records when this attempt starts and ends. The run's result lists these times. */
+  /** The ID of the simulator's record of this attempt's start and end times. The run's result lists these times. */
   readonly operation: OperationId
   /** Fires when the task finishes. Null if the task runs until a finish action ends it. */
   readonly timer: TimerId | null
@@ -285,8 +285,8 @@ export interface FrameworkTrackedByMaster extends FrameworkInfo {
    */
   allocations: number
   /**
-   * The resources that the framework has temporarily declined, by agent (NSDI 2011, section 3.2.3). Each decline has
-   * its own filter.
+   * The framework's offer filters, by agent (NSDI 2011, section 3.2.3). Each declined offer creates a filter, which
+   * stops the master from offering the same resources to this framework for a while.
    */
   filters: Record<string, OfferFilter[]>
 }
@@ -351,7 +351,8 @@ export interface MasterRegistry {
 interface RegisteredAgent {
   readonly session: number
   /**
-   * A new master waits only for `admitted` agents. A `lost` agent was marked dead, and a `removed` one was shut down.
+   * `admitted`: the agent is a member, so a new master waits for it to re-register. `lost`: the agent was marked dead.
+   * `removed`: the agent was shut down.
    */
   readonly state: 'admitted' | 'lost' | 'removed'
   /**

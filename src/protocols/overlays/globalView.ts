@@ -11,8 +11,8 @@ interface KeyStatus {
   /** Whether any member stores a key. */
   readonly hasKeys: boolean
   /**
-   * The members that store a key that the key's owner cannot serve. The owner neither has this value or a newer one,
-   * nor has a pointer to the member (Tapestry).
+   * The members that store a value that a get would not find. The key's owner has neither this value nor a newer one.
+   * In Tapestry, the owner also has no pointer to the member.
    */
   readonly misplacedKeyHolders: readonly DhtId[]
   /** The members that should hold a replica of a key, but lack its latest value. */

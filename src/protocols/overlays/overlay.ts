@@ -43,8 +43,7 @@ export interface OverlayAlgorithm<S extends OverlayNodeState> {
   initialState(rules: OverlaySettings): S
   /**
    * Computes correct routing tables without simulating any messages. `ids` lists all members in join order. The
-   * returned
-   * function gives the tables of one member.
+   * returned function gives the tables of one member.
    */
   computeTables(ids: readonly DhtId[], rules: OverlaySettings, random: RandomStream): (id: DhtId) => Partial<S>
 

@@ -56,7 +56,7 @@ export function editUnsentOfferAnswer(change: Partial<UnsentOfferAnswer>): void 
   useUnsentOfferAnswer.setState(({ draft }) => ({ draft: draft && { ...draft, ...change } }))
 }
 
-/** Puts down the task that the user has picked up, and applies any other change to the draft. */
+/** Deselects the task that the user is dragging or has clicked, and applies `change` to the draft. */
 export function clearPickedUpTask(change: Partial<UnsentOfferAnswer> = {}): void {
   editUnsentOfferAnswer({ ...change, held: undefined, over: undefined })
 }
@@ -65,7 +65,7 @@ export function closeOfferAnswerEditor(): void {
   useUnsentOfferAnswer.setState({ draft: undefined })
 }
 
-/** Returns the offers that a draft answers, or undefined if they are not open in this world. */
+/** Returns the offers that a draft answers, or undefined if they are not waiting for an answer at this step. */
 export function findOfferAnsweredByDraft(
   draft: UnsentOfferAnswer | undefined,
   world: MesosWorld,

@@ -84,8 +84,8 @@ export function getResourceBarScale(
   for (const { name, bars } of positions) {
     for (const { kind, box } of bars) {
       const unit = box.height / resourceAmount(capacityOf(name), kind)
-      // Use the smallest scale of all agents. A very small bar is stretched to a minimum height, so its scale would be
-      // too large.
+      // Use the smallest number of pixels per unit among all agents. A very small bar is stretched to a minimum height,
+      // so it has more pixels per unit than the other bars.
       scale[kind] = Math.min(scale[kind] ?? unit, unit)
     }
   }

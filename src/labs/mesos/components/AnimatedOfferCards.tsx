@@ -128,7 +128,7 @@ function CardPaths({ mark: { box, start, end, tone }, zoom }: { mark: OfferCardS
   )
 }
 
-/** Draws the card itself, centered on the origin, with a notch at each end of its dotted line. */
+/** Draws an offer card, centered on the origin. It looks like a ticket, with a dotted line between two notches. */
 function CardBody({ mark, zoom }: { mark: OfferCardShape; zoom: number }) {
   const { width, height } = mark.box
   const [x, y] = [-width / 2, -height / 2]

@@ -36,7 +36,7 @@ function AgentConnections({ layout: { master, ticket, agents, large, zoom } }: {
   const top = Math.min(...agents.map(({ port }) => port.y))
   if (!large || agents.length === 0) return null
   const from = { x: master.x + master.width / 2, y: master.y + master.height }
-  // Stay below the offer card too, which may be taller than the master's box.
+  // The lines must branch below both the master's box and the offer card, which may be taller than that box.
   const low = Math.max(from.y, ticket.y + ticket.height)
   const junctionY = low + Math.min(14 * zoom, (top - low) / 2)
   const branches = agents.map(({ port }) => `M${port.x} ${junctionY}V${port.y}`).join('')

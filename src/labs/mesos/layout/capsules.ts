@@ -17,8 +17,8 @@ import type { MesosFrame } from '../typedRun.ts'
 import type { MesosStageLayout } from './stageLayout.ts'
 
 /**
- * Where a message in flight may be drawn, as fractions of its path from sender to receiver. The first free position is
- * used. A `capsule` is a message with a label, and a `dot` is one without.
+ * The positions at which a message in flight may be drawn, as fractions of its path from sender to receiver. The first
+ * unoccupied position is used. `capsule` applies to messages with a label, and `dot` to messages without a label.
  */
 const REST_POSITIONS = { capsule: [0.5, 0.7, 0.3, 0.8, 0.2], dot: [0.5, 0.86, 0.14, 0.72, 0.28] } as const
 /**

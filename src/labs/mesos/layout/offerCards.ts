@@ -29,14 +29,13 @@ export interface OfferCardShape {
   readonly sentNow: boolean
   /** Whether the card stays visible after it arrives, because the user will answer it. */
   readonly stays: boolean
-  /** Whether the framework has the offer and is deciding automatically. */
+  /** Whether the offer has arrived and the framework's scheduler, not the user, is still deciding how to answer. */
   readonly thinks?: boolean
 }
 
 /**
  * The maximum number of offers that are drawn as cards. More cards would cover the figure, so further offers are drawn
- * like other
- * messages.
+ * like other messages.
  */
 const MAX_OFFER_CARDS = 2
 

@@ -64,7 +64,10 @@ const MAX_LARGE_FRAMEWORKS = 8
 const MAX_FRAMEWORK_ROWS = 2
 /** A stage narrower than this uses the phone layout. */
 const NARROW_WIDTH = 560
-/** The number of rows on a large and a small offer card. If an offer has more agents, the last row shows a count. */
+/**
+ * The number of rows on a large and on a small offer card. Each row lists one agent. If an offer has more agents than
+ * rows, the last row says how many agents are not listed.
+ */
 const OFFER_CARD_ROWS = { large: 4, small: 3 } as const
 
 export interface MesosAgentsAndFrameworks {
@@ -139,12 +142,19 @@ export function layOutMesosStage(
   }
 }
 
-/**
- * The sizes for placing the dominant share table beside a single agent, in pixels before zoom. `agent` is the width
- * reserved for an agent with two kinds of resources, and `wideAgent` for one with more. The other sizes belong to the
- * table.
- */
-const SHARE_TABLE = { agent: 345, wideAgent: 470, minWidth: 330, maxWidth: 560, header: 20, minRow: 26 } as const
+/** The sizes for placing the dominant share table beside a single agent, in pixels before zoom. */
+const SHARE_TABLE = {
+  /** The width reserved for an agent with two kinds of resources. */
+  agent: 345,
+  /** The width reserved for an agent with more than two kinds of resources. */
+  wideAgent: 470,
+  minWidth: 330,
+  maxWidth: 560,
+  /** The height of the table's header. */
+  header: 20,
+  /** The minimum height of a table row. */
+  minRow: 26,
+} as const
 
 function shareTableBox(
   { agents, frameworks }: MesosAgentsAndFrameworks,
@@ -187,8 +197,8 @@ function layOutFrameworks(
 }
 
 /**
- * The width that an agent's column needs for text next to its bars. From `tight` on, the text fits with small gaps.
- * From `roomy` on, it fits with normal gaps.
+ * The minimum width of an agent's column at which text fits next to the agent's bars. `tight` is the minimum with small
+ * gaps, and `roomy` is the minimum with normal gaps.
  */
 const SIDE_TEXT_MIN_WIDTH = { tight: 215, roomy: 250 } as const
 

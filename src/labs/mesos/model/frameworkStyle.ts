@@ -49,8 +49,8 @@ function hashNameToStyle(name: string): number {
 }
 
 /**
- * Gives each name its own style index. If an earlier name has that index, uses the next free one, as long as any is
- * free.
+ * Gives each framework name its own style index. If an earlier name already has the index derived from this name, the
+ * next free index is used. Styles repeat only when all of them are taken.
  */
 export function assignFrameworkStyles(names: readonly string[]): number[] {
   const taken = new Set<number>()
@@ -62,7 +62,10 @@ export function assignFrameworkStyles(names: readonly string[]): number[] {
   })
 }
 
-/** Returns the fill of Hadoop, MPI or Pregel on the pages with fixed examples. Hadoop and MPI look as in the lab. */
+/**
+ * Returns the SVG fill of Hadoop, MPI or Pregel for the pages that show predefined examples. Hadoop and MPI get the
+ * same fills as in the interactive Mesos lab.
+ */
 export const getFillOfExampleFramework = (name: string): string =>
   getFrameworkFill({ look: ['Hadoop', 'MPI', 'Pregel'].indexOf(name) })
 

@@ -5,8 +5,8 @@ import { mesosOperationsOf } from '../../../protocols/mesos/result.ts'
 import type { MesosScenario } from '../typedRun.ts'
 
 /**
- * The trial run stops after this many steps, to keep the page responsive. Even the largest cluster has made its first
- * offers by then.
+ * The simulation that finds out which frameworks start tasks first stops after this many steps, to keep the page
+ * responsive. Even in the largest cluster, the master has made its first offers by then.
  */
 const MAX_STEPS = 20_000
 const STEPS_PER_CHECK = 200
@@ -29,8 +29,8 @@ function findEarlyFrameworks(scenario: MesosScenario): { running: Set<string>; f
 }
 
 /**
- * Returns the framework that gets the whole cluster only because it registers first, if there is one. The scenario is
- * run with both kinds of registration, because a framework can also get everything for other reasons.
+ * Returns the framework that gets the whole cluster only because it registers first, if there is one. To rule out other
+ * causes, the scenario is run a second time with a master that waits until all frameworks have registered.
  */
 export function findFrameworkWithHeadStart(scenario: MesosScenario): string | undefined {
   const { config } = scenario

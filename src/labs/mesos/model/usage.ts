@@ -6,13 +6,16 @@ import { totalClusterResources } from '../../../protocols/mesos/master/allocatio
 import { NO_RESOURCES, type ResourceKind } from '../../../protocols/mesos/resources.ts'
 import type { MesosMasterState, MesosNodeState } from '../../../protocols/mesos/state.ts'
 
-/** Each framework's share of each resource, from 0 to 1. The shares hold from `step` until the next point. */
+/**
+ * One point of the usage chart: each framework's share of each resource, from 0 to 1. The shares stay the same from
+ * `step` until the step of the next point.
+ */
 export interface ClusterUsagePoint {
   readonly step: number
   readonly shares: Readonly<Record<ResourceKind, Readonly<Record<string, number>>>>
 }
 
-/** The points found so far, so that a growing recording is not scanned again from the start. */
+/** Caches the chart points computed so far, so that only the new steps are scanned when a run gets longer. */
 interface UsageCache {
   scanned: number
   points: readonly ClusterUsagePoint[]

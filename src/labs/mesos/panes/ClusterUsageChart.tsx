@@ -13,8 +13,8 @@ import styles from './ClusterUsageChart.module.css'
 const SIZE = { width: 184, height: 68, left: 40, right: 4, top: 6, bottom: 18 } as const
 
 /**
- * Maps a step number to its position on the timeline. The position grows by 1 from one displayed step to the next.
- * Steps that playback skips take less space.
+ * Maps a step number to its position on the timeline. Steps at which playback stops are 1 unit apart. The steps that
+ * playback skips lie closer together.
  */
 type StepPositions = Pick<Recording<MesosNodeState>, 'timelinePositionOf'>
 

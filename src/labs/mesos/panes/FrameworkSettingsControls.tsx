@@ -6,8 +6,8 @@ import styles from '../parameters/settingFields.module.css'
 import { useMesosScenario } from '../typedRun.ts'
 
 /**
- * The menu options for how long the master waits before it offers declined resources again. The menu adds the current
- * value.
+ * The menu options for how long the master waits before it offers declined resources again. If the framework's current
+ * setting is not in this list, the menu shows it as an extra option.
  */
 const FILTER_TIMES_s = [0, 1, 5, 30, 60, 300]
 

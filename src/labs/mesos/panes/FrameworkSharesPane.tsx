@@ -120,7 +120,7 @@ function ShareRow({ ranking, before, total, isWeighted, identity }: ShareRowProp
   const share = formatResourceShare(dominant)
   const old = before === undefined ? share : formatResourceShare(before.dominant)
   const kinds = resourceKindsOf(total)
-  /** Whether there is space for "4/32 =" before the percentage. */
+  /** Whether there is space to show the share as a fraction too, as in "4/32 = 13%". */
   const showsFraction = !isWeighted && kinds.length === 2 && kinds.every((kind) => resourceAmount(total, kind) < 1000)
   return (
     <tr data-shares={framework}>

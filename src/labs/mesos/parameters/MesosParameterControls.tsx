@@ -95,7 +95,7 @@ export function MesosParameterControls() {
 /** The controls for the allocation module, the registration, the allocation interval and the quotas. */
 function MasterParameters({ config }: { config: MesosConfig }) {
   const bind = createConfigInputPropsFactory(config)
-  // The stepper edits whole seconds only, so it is hidden if the scenario has a fractional interval.
+  // The control for the allocation interval accepts only whole seconds, so it is hidden for an interval such as 0.5 s.
   const hasWholeInterval = secondsToMicroseconds(config.allocation_interval_s) % secondsToMicroseconds(1) === 0
   return (
     <>

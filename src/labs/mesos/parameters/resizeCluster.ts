@@ -46,7 +46,7 @@ export function withFrameworkCount(config: MesosConfig, count: number): MesosCon
   return { ...config, frameworks }
 }
 
-/** Removes agents that no longer exist from the tasks' preferred agents. */
+/** Each task has a list of preferred agents. Removes the agents that no longer exist from these lists. */
 function withoutRemovedAgents(
   frameworks: readonly FrameworkConfig[],
   agents: readonly MesosAgentConfig[],

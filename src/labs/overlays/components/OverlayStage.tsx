@@ -27,8 +27,7 @@ export function OverlayStage() {
   return picture && <Stage picture={picture} />
 }
 
-/** The rules for scaling the figure to the stage. The figure is enlarged only if the whole figure still fits.
- */
+/** The rules for scaling the figure to the stage. The figure is enlarged only if all of it still fits. */
 const SIZING: FigureSizingRule = ({ width, presenting, pageZoom, isPhone, margin }) => ({
   normal: { maxZoom: 1.3, width: 930, height: 520 },
   presenter: { maxZoom: pageZoom, width: 600, height: 340 },

@@ -89,7 +89,8 @@ export function layOutCanFigure(picture: OverlayViewModel, square: PixelRect, ma
     usedZones.add(anchorZone.code)
     const box = canZoneToPixelRect(square, anchorZone)
     const mark = createOverlayNodeShape(id, rectCenter(box), clamp(box.width - 4, 22, height))
-    // How many times larger than its zone a node's label may be. A much larger label would hide the lookup path.
+    // A node's label must fit in its zone, but the label of an important node may be twice as large. Any larger label
+    // would hide the lookup path.
     const slack = important.has(id) ? 2 : 1
     const isNamed = mark.width <= slack * box.width && mark.height <= slack * box.height
     return isNamed || important.has(id) || messageEndpoints.has(id) ? { ...mark, isNamed } : []
@@ -181,8 +182,8 @@ function layOutInMargin(ids: readonly DhtId[], margin: PixelRect): OverlayNodeSh
 }
 
 /**
- * The width of the border around the square. The border shows the zones at the opposite edge, because the space wraps
- * around.
+ * The width of the border around CAN's square. The coordinate space wraps around, so each side of the border shows the
+ * zones from the opposite edge of the square.
  */
 export const CAN_BORDER_WIDTH = 21
 

@@ -32,9 +32,7 @@ export const HOP_NUMBER_CIRCLE_RADIUS = 9
 const MAX_DRAWN_ITEMS = 64
 /** At most this many messages are drawn with a label. Any further messages are drawn as dots. */
 const MAX_LABELED_MESSAGES = 3
-/** Message labels avoid at most this many key markers. If labels had to avoid more markers, there would be no space
- * left for the labels.
- */
+/** Message labels avoid covering at most this many key markers. Avoiding more would leave no space for the labels. */
 const MAX_AVOIDED_POINTS = 6
 
 export function layOutOverlayHops({ request }: OverlayViewModel, layout: DhtFigureLayout): OverlayHopArrowShape[] {
@@ -84,7 +82,8 @@ export function layOutOverlayMessages(
       const candidates = (isDot: boolean) => {
         if (!isDot) return candidatePositionsAlongPaths([0, 1, 2, 3].map(pathOf), DEFAULT_LABEL_POSITIONS_ON_PATH)
         const path = pathOf(isAck ? 1 : 0)
-        // Do not put a dot at the middle of a path that wraps around, because it would lie on the edge of the square.
+        // A path that wraps around CAN's square crosses the square's edge near its middle. Do not draw the message's
+        // dot there.
         return candidatePositionsAlongPaths(
           [path],
           'pieces' in path && path.pieces.length > 1 ? [0.3, 0.7, 0.8] : [0.5, 0.7, 0.3, 0.8],

@@ -47,8 +47,8 @@ export function layOutPrefixRoutingRing(
   const spread = allNodesFit ? createSpreadFunction(allIds, gap, size) : (id: number) => id
   const spotOf = (id: DhtId) => ringPointOf(ring, spread(id))
   const messageEndpoints = listMessageEndpoints(frame.inFlight)
-  // The nodes that show their ID. On a crowded ring with long IDs, only one node does, because more labels would hide
-  // the short last hops of a lookup.
+  // The nodes that are labeled with their ID. On a crowded ring with long IDs, only one node is labeled, because more
+  // labels would hide the last hops of a lookup, which are short.
   const named = new Set(allNodesFit ? allIds : isLong ? [request?.origin ?? focusedNode] : featured)
   const marks = shrinkOverlappingNodes(
     Array.from(new Set([...featured, ...(allNodesFit ? allIds : messageEndpoints)]), (id) => ({

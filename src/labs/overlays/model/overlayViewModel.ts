@@ -61,8 +61,7 @@ export function buildOverlayViewModel(frame: OverlayFrame, selected?: Address): 
 
 /**
  * Returns the node whose routing tables matter in this step: the node that runs the Kademlia lookup, the node that just
- * chose the next hop, or otherwise the node whose
- * state changed.
+ * chose the next hop, or otherwise the node whose state changed.
  */
 function findActingNode(
   { lastStep, changes }: DisplayedStepDetails,
@@ -76,8 +75,8 @@ function findActingNode(
 }
 
 /**
- * Returns the view model for the inspector. In Kademlia, the tree stays focused on the node that runs the lookup, but
- * the inspector shows the node that gains a key or a contact.
+ * Returns the view model for the inspector. It differs from the figure's view model only in Kademlia: the figure keeps
+ * showing the node that runs the lookup, while the inspector shows the node that has just gained a key or a contact.
  */
 export function getOverlayInspectorModel(picture: OverlayViewModel): OverlayViewModel {
   const { frame, focus, chosen, rules } = picture

@@ -94,7 +94,8 @@ function traceRoutedQuery(frame: OverlayFrame, last: OverlayStep | undefined): O
   const hops: VisitedOverlayNode[] = []
   let query: OverlayQuery | undefined
   for (const step of causalChain(frame, last)) {
-    // A node that discards a duplicate forwards nothing, and would otherwise be drawn as the owner of the key.
+    // Skip a step in which a node discards a duplicate query. The node does not forward that query, so the figure would
+    // wrongly show it as the end of the path, which is the key's owner.
     if (discardsDuplicate(step)) continue
     const id = step.node as DhtId
     const passed = findForwardedQuery(frame, step, query)

@@ -28,8 +28,8 @@ const MAX_LISTED_NAMES = 4
  * Returns the form field in which the user chooses a new client's side of a network partition. Returns no field if
  * there is no partition.
  *
- * Each side is identified by one of its replicas. The default is a side that has no client yet, because no existing
- * client can send requests there.
+ * Each side is identified by one of its replicas. The default is a side without a client, because the user needs a new
+ * client to reach the replicas on that side.
  */
 function partitionSideFields(frame: Frame, { nodes }: QuorumConfig): ActionFormField[] {
   const sides = getLabeledPartitionSides(frame).flatMap(({ letter, members }) => {
@@ -116,8 +116,8 @@ function PartitionAction({ frame, scenario: { config } }: QuorumRun) {
       initialSide={config.nodes.slice(Math.ceil(config.nodes.length / 2))}
       healHint="End the partition, so that all nodes can communicate again"
       submitLabel={() => 'Partition'}
-      // The form is open only while `armed` is true. Drawing a line resets `armed`, so the form closes and does not
-      // reappear when the partition heals.
+      // `armed` is true while the user may draw a partition line across the figure. Drawing the line sets it to false.
+      // This closes the form, and keeps it from reappearing when the partition heals.
       open={open && armed}
       onOpenChange={(on) => {
         onOpenChange(on)

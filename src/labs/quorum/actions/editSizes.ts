@@ -10,14 +10,14 @@ import { createReplicaCountEditor } from './replicaCountEditor.ts'
 import { formatChangedQuorumParameters, withQuorumConfig } from './scenarioEdits.ts'
 
 /**
- * Changes N in a scenario. The whole page shares this one editor, because it remembers the original scenario. Setting N
- * back to its old value then restores that scenario.
+ * Changes the number of replicas N in a scenario. This function remembers the original scenario, so that setting N back
+ * to its old value restores it. All controls must therefore use this one instance.
  */
 const withN = createReplicaCountEditor()
 
 /**
- * Reruns the open scenario with a different N, W or R. If it is the scenario of the slider screen, its actions are
- * rebuilt, so that it shows the worst case for the new sizes.
+ * Reruns the open scenario with a different N, W or R. If the scenario demonstrates the worst case for its quorum
+ * sizes, its actions are rebuilt, so that it shows the worst case for the new sizes.
  */
 export function editQuorumSizes(change: Pick<QuorumSystemSizes, 'n'> | Partial<Omit<QuorumSystemSizes, 'n'>>): void {
   const run = getRunBeingEdited() as QuorumRun | undefined

@@ -36,8 +36,9 @@ function updateBase(base: QuorumScenario, scenario: QuorumScenario): QuorumScena
 }
 
 /**
- * Whether `actions` equals `all`, except that actions on a single message, such as dropping it, may be missing. An edit
- * removes such an action if its message no longer exists (`edit` in store/session/userEdits.ts).
+ * Whether the two lists of actions are equal, except that `actions` may lack actions that target one message, such as
+ * "drop this message". Editing a scenario removes those actions if their message no longer exists (see `edit` in
+ * store/session/userEdits.ts).
  */
 function matchesIgnoringMessageActions(actions: readonly ScenarioAction[], all: readonly ScenarioAction[]): boolean {
   let found = 0

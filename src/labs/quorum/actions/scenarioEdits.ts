@@ -51,7 +51,8 @@ function isMarkStillValid({ do: verb, from }: ScenarioAction, { r }: QuorumConfi
 }
 
 /**
- * Lowers a request's own W or R to the largest possible size. Removes it in the leader scheme, which has no quorums.
+ * A put or get can set its own quorum size. Caps that size at the total number of votes. With leader-based replication,
+ * which has no quorums, removes the size from the action.
  */
 function withPossibleLevel(action: ScenarioAction, config: QuorumConfig): ScenarioAction {
   const field = action.do === 'put' ? 'w' : 'r'

@@ -86,8 +86,8 @@ function Stage({ opened }: { opened: QuorumRun }) {
   const fills = use(ComparedRunLetterContext) !== undefined && !hasAntiEntropy
   const heightAboveFooter = size ? figureHeight(size, zoom, presenting, asTabs) : 0
   const drawnHeight = size && fills ? size.height - 8 : heightAboveFooter
-  // The height reserved for the explanation of a wrong result. If the run has a violation at any step, it is reserved
-  // from the start, so that the figure does not move.
+  // The height reserved for the explanation of a wrong result. If any step of the run violates an invariant, the space
+  // is reserved at every step, so that the figure does not move when the explanation appears.
   const strip = hasViolation && size && !isLow && !presenterLayout ? stripHeight(size) : 0
   const comparison = useMemo(
     () => merkleComparisonAt(frame, selected as QuorumNodeName | undefined, config),

@@ -16,7 +16,8 @@ type SecondFramework = 'Pregel' | 'MPI'
 
 const LARGE_JOB = { count: 36, duration_s: 10 }
 /**
- * With Pregel, a small job fills exactly one node. With MPI, it leaves one CPU free, so that Hadoop shares the node.
+ * The size of a small job in each example. A node has 4 CPUs, so the 4 tasks in the Pregel example fill one node. The 3
+ * tasks in the MPI example leave one CPU free, so that the figure shows two frameworks on the same node.
  */
 const SMALL_JOBS = { Pregel: { count: 4, duration_s: 30 }, MPI: { count: 3, duration_s: 30 } }
 const SECOND_ARRIVAL_s = 35
@@ -40,8 +41,8 @@ export interface TwoFrameworkRun {
 const runCache = new Map<string, TwoFrameworkRun>()
 
 /**
- * Returns the run in which Hadoop first has a large job and the second framework a small job. Later, they swap job
- * sizes.
+ * Returns a run with two phases. First, Hadoop has a large job and the second framework has a small job. Later, Hadoop
+ * has a small job and the second framework has a large job.
  */
 export function getTwoFrameworkRun(second: SecondFramework, scheduler: 'static' | 'mesos'): TwoFrameworkRun {
   const key = `${second} ${scheduler}`

@@ -17,7 +17,8 @@ export interface DrfFrameworkRow extends Amounts {
 }
 
 /**
- * The cluster's capacity and the frameworks, as the user entered them. With 0 GPUs, the frameworks' GPUs are ignored.
+ * The cluster's capacity and the frameworks, as the user entered them. If the cluster has no GPUs, the frameworks'
+ * demands for GPUs are ignored.
  */
 export interface DrfExerciseInput extends Amounts {
   readonly frameworks: readonly DrfFrameworkRow[]
@@ -36,7 +37,7 @@ const NUMBER_FIELDS = {
   weight: { title: 'Weight', min: 0.01, max: 100 },
 } as const
 
-/** The units that may follow an amount of each resource, or a weight. */
+/** The units that the user may type after a number in each field, as in "4 GB" or "2x" for a weight. */
 export const ACCEPTED_UNITS_BY_RESOURCE = {
   cpus: [[/^(?:v?cpus?|cores?)$/i, 1]],
   mem_gb: binarySizeUnits(2 ** 30),

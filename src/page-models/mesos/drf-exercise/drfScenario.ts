@@ -13,7 +13,10 @@ import { explainChoiceInDrfRound, formatDrfTaskCounts } from './drfText.ts'
 /** A scenario may have at most 50 key steps, and one of them is needed for the final allocation. */
 const MAX_ROUNDS_WITH_KEY_STEPS = 49
 const MAX_HEADLINE_LENGTH = 200
-/** Longer than any run of an exercise, so that no task ends and no declined resources are offered again. */
+/**
+ * The duration of each task and of each offer filter. It is longer than any run of an exercise, so no task finishes and
+ * no filter expires during the run.
+ */
 const ONE_HOUR_s = 3600
 
 /** Returns the name of the step at which the master makes the round's offer. */
@@ -60,7 +63,8 @@ export function createDrfScenario(
       registration: 'together',
     },
     actions: [],
-    // The master makes one offer per second, and each framework declines at most one offer.
+    // The master makes one offer per second. The run needs one offer per round, plus at most one declined offer per
+    // framework.
     until_ms: (rounds.length + frameworks.length) * 1000 + 500,
     beats: isComplete ? [...roundKeySteps, result] : roundKeySteps,
   }
@@ -80,7 +84,10 @@ function countTasksToQueue(demand: Resources, capacity: Resources): number {
   return Math.min(MAX_DRF_ROUNDS, ...fitting) + 1
 }
 
-/** Returns the shares that a key step expects. If the user changes the run and they differ, its headline is hidden. */
+/**
+ * Returns the dominant shares that a key step expects. If the user's changes to the run lead to different shares, the
+ * key step's headline is hidden, because it would be wrong.
+ */
 function checksFor({ shares }: DrfAllocation): ScenarioKeyStep['check'] {
   return shares.map(({ framework, dominant }) => ({ path: `shares.${framework}.dominant`, equals: dominant }))
 }

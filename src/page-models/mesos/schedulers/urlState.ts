@@ -36,7 +36,7 @@ export const schedulersUrlCodec = createUrlCodecFromFields<SchedulersUrlState>(
   'path',
 )
 
-/** The whole path is the time, so a path such as `3/x` is invalid and opens the page at time 0. */
+/** Parses and formats the page's URL path, which is only a time in seconds. An invalid path gives time 0. */
 export const taskGranularityUrlCodec = createUrlCodec(
   (text) => ({ state: { now_us: TIME_FIELD.parse(text) ?? TIME_FIELD.default }, errors: [] }),
   ({ now_us }) => formatTime(now_us),

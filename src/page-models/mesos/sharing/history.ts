@@ -38,7 +38,7 @@ export interface ClusterSharingSnapshot {
 /** One snapshot for every second from 0 to the end. */
 export type ClusterSharingHistory = readonly ClusterSharingSnapshot[]
 
-/** The number of steps to simulate before yielding to the page. */
+/** The number of steps to simulate before yielding to the event loop, so that the page stays responsive. */
 const STEPS_PER_SLICE = 400
 
 /** Simulates the cluster with the given remedies. Returns undefined if `shouldContinue` cancels the simulation. */

@@ -39,8 +39,8 @@ export interface MeanDhtLookupCosts extends DhtLookupStats {
 }
 
 /**
- * The means measured so far, by node count and failure percentage. The page and the checks of a lecture share this
- * cache.
+ * Caches the mean lookup costs by node count and failure percentage. Both the comparison page and the code that
+ * verifies a lecture's numbers use this cache.
  */
 const meansCache = new Map<string, MeanDhtLookupCosts[]>()
 

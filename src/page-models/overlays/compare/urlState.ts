@@ -67,8 +67,9 @@ const query = createUrlCodecFromFields<DhtComparisonUrlState>({
 })
 
 /**
- * Parses and formats the page's state in the URL. Escapes start with ~ instead of %, because % escapes are decoded
- * before the page receives the text. A name with an escaped & would then be split into two fields.
+ * Parses and formats the page's state in the URL. Special characters are escaped with ~ instead of %, because the URL
+ * is percent-decoded before it gets here. With %, an escaped & in a name would arrive as a plain &, which separates
+ * fields.
  */
 export const dhtComparisonUrlCodec = createUrlCodec(
   (text) => query.parse(text.replace(/~(?=[0-9A-F]{2})/g, '%')),

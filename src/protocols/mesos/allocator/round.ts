@@ -76,8 +76,8 @@ export function runAllocationRound(input: AllocationRoundInput): ResourcesGrante
     for (const agent of agents) allocateByDrf(round, agent, round.sorter.orderByRole(), demandForGuarantee)
   }
   for (const agent of agents.filter(isLargeEnoughToOffer)) {
-    // An allocation changes the order, so the loop over the frameworks needs a copy of it. Without quotas no copy is
-    // needed, because the first allocation takes the whole agent and ends that loop.
+    // Each allocation reorders the frameworks, so the loop in `allocateByDrf` must iterate over a copy of the order.
+    // Without quotas no copy is needed, because the first framework gets the whole agent and the loop ends.
     const order = round.sorter.order()
     allocateByDrf(round, agent, round.hasQuotas ? [...order] : order, largestAllowedDemand)
   }
@@ -111,17 +111,26 @@ function allocateByDrf(
   }
 }
 
-/** Mesos stores the free resources R − C instead of the consumed resources C, so consuming is a subtraction. */
+/**
+ * Subtracts a demand from the free resources. The DRF paper adds the demand to the consumed resources instead, which is
+ * equivalent.
+ */
 function consume(round: Round, agent: AgentResources, demand: Resources): void {
   round.free = subtractResources(round.free, demand)
   Object.assign(agent, subtractResources(agent, demand))
 }
 
-/** A demand never exceeds the free resources, but it may be too small to offer, or the framework may not want it. */
+/**
+ * Whether the framework wants the resources in `demand`, and they are large enough to offer. There is no need to check
+ * that they fit, because `demand` was computed from the free resources.
+ */
 const mayOffer = ({ skipReason }: Round, framework: string, demand: AgentResources) =>
   skipReason(framework, demand) === undefined && isLargeEnoughToOffer(demand)
 
-/** Returns the agent's free resources, without those that a guarantee reserves or that exceed the role's limit. */
+/**
+ * Returns the most that the framework may be offered on an agent. Quotas can make this less than the agent's free
+ * resources: some are reserved for guarantees, and the framework's role must stay within its limit.
+ */
 function largestAllowedDemand(round: Round, framework: string, agent: Resources): Resources {
   return round.hasQuotas ? minResources(agent, unreservedResources(round), roomUnderLimit(round, framework)) : agent
 }

@@ -7,8 +7,8 @@ export interface FrameworkToRank {
   /** The framework's role. `a/b` is a role nested in the role `a`. */
   readonly role: string
   /**
-   * The top-level role that contains the framework. Its quota applies even with the `priority` allocator, which ignores
-   * roles when it ranks frameworks.
+   * The top-level role that contains the framework. This role's quota always applies, even if the `priority` allocator
+   * ranks the frameworks without regard to their roles.
    */
   readonly topRole: string
   /** The framework's weight among the frameworks of its role. */
@@ -90,7 +90,8 @@ export class AllocationSorter {
       topRole.allocated = addResources(topRole.allocated, claim.allocated)
       this.#topLevelRoleOf.set(claim.framework, topRole)
       const role = this.#role(claim.role, weightOf)
-      // If a role has subroles, its own frameworks go into a virtual subrole "." that competes with the other subroles.
+      // A role can contain both subroles and frameworks. Its frameworks are then grouped in an extra subrole named ".",
+      // so that they compete as one group with the real subroles.
       const hasRoles = role.children.some(({ isFramework }) => !isFramework)
       const parent = hasRoles ? this.#role(`${claim.role}/.`, () => 1) : role
       const node = createNode(claim.framework, parent, claim.weight, claim.rank, true)

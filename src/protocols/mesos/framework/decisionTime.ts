@@ -23,9 +23,9 @@ export function decisionTimeForOffer(f: FrameworkState, parts: OfferedResourceLi
 }
 
 /**
- * Remembers the jobs that the scheduler has planned for the offered resources, so that they take no decision time on
- * later offers. This applies only to
- * static partitioning, where no other framework can take the resources in the plan.
+ * Remembers the jobs that the scheduler has planned for the offered resources, so that these jobs need no decision time
+ * on later offers. This applies only to static partitioning, where no other framework can take the resources in the
+ * plan.
  */
 export function markJobsAsPlanned(f: FrameworkState, parts: OfferedResourceList): void {
   if (f.thinking?.planned !== undefined) f.thinking.planned.push(...unplannedJobsFor(f, parts))

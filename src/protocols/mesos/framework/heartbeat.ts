@@ -18,8 +18,8 @@ export function onMasterHeartbeat(
   ctx: MesosHandlerContext,
 ): void {
   const isOpen = (id: number) => offers.some(({ offer }) => offer === id)
-  // An offer with an ID above `latest` was sent after this heartbeat but arrived before it. Such an offer may be open
-  // although the heartbeat does not list it.
+  // `latest` is the highest offer ID that the master had used when it sent this heartbeat. An offer with a higher ID
+  // has overtaken the heartbeat, so it may be open although the heartbeat does not list it.
   const mayBeOpen = (id: number) => id > latest || isOpen(id)
   discardOffers(f, ({ id }) => !mayBeOpen(id), ctx)
   f.answers = f.answers.filter((answer) => answer.offers.some(mayBeOpen))

@@ -24,7 +24,10 @@ export function markTaskLaunched(
   return { framework: String(ctx.self), task: name, job, attempt, agent, ...copyResources(task), duration_us }
 }
 
-/** If the task is not queued, the array stays the same object, so that a recording need not store it again. */
+/**
+ * Removes a task from the queue. If the task is not queued, the array is not replaced. This saves memory, because the
+ * recording of a run stores every new array.
+ */
 export function removeTaskFromQueue(f: FrameworkState, name: string): void {
   const queue = unwrapDraftForReading(f.queue)
   const position = queue.indexOf(name)

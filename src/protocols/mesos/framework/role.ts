@@ -185,9 +185,8 @@ function teardown(f: FrameworkState, master: string, ctx: MesosHandlerContext): 
 }
 
 /**
- * In the shared-state architecture, requeues the tasks whose resources another framework took first. The tasks never
- * ran, so the attempt
- * does not count.
+ * In the shared-state architecture, requeues the tasks whose resources another framework took first. These tasks never
+ * ran, so the launch does not count toward their limit of attempts.
  */
 function onSharedStateConflict(
   f: FrameworkState,

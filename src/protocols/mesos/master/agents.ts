@@ -90,8 +90,7 @@ function rejectAgent(m: MesosMasterState, agent: string, session: number, ctx: M
 
 /**
  * Handles an agent's periodic report (CS162 slide 60): marks the agent alive and reconciles the allocation state with
- * the
- * reported tasks.
+ * the reported tasks.
  */
 export function onAgentReport(
   m: MesosMasterState,

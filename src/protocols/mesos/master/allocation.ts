@@ -32,9 +32,9 @@ import { hasOfferFilters, reasonNotToOffer, sendResourceOffer } from './offers.t
 import { frameworksYetToRegister, stopWaitingIfAllRegistered } from './registrationWait.ts'
 
 /**
- * `master.allocate()`: for each agent, the allocation module picks a framework, and the master offers it all
- * of the
- * agent's free resources (CS162 slide 60). A framework that has recently declined those resources is skipped.
+ * `master.allocate()`: for each agent, the allocation module picks a framework, and the master offers that framework
+ * all of the agent's free resources (CS162 slide 60). A framework that has recently declined those resources is
+ * skipped.
  *
  * @param only Restricts the round to an agent that has just registered.
  * @returns Whether any offer was made.
@@ -65,9 +65,9 @@ export function allocateResources(m: MesosMasterState, ctx: MesosHandlerContext,
 }
 
 /**
- * Returns how many more agents must re-register before a new master makes offers. If it knew only a few agents, it
- * would give most of their resources to the roles that have a quota. Like Apache Mesos, it waits until 80% of the
- * agents have re-registered or been marked dead.
+ * Returns how many more agents must re-register before a new master makes offers. Like Apache Mesos, the master waits
+ * until 80% of the agents have re-registered or been marked dead. Otherwise it would fill all quota guarantees from the
+ * first few agents, and leave almost nothing for the roles without a quota.
  */
 export function countAgentsYetToReregister(m: MesosMasterState): number {
   if (Object.keys(m.registry.quotas).length === 0) return 0

@@ -132,7 +132,10 @@ export function applySuppressOrRevive(
   return !suppressed
 }
 
-/** Sends each active framework a heartbeat that lists its unanswered offers, and counts the unanswered heartbeats. */
+/**
+ * Sends each active framework a heartbeat that lists the framework's open offers. Also disconnects any framework that
+ * has not replied to too many heartbeats in a row.
+ */
 export function sendFrameworkHeartbeats(m: MesosMasterState, ctx: MesosHandlerContext): void {
   for (const [framework, state] of Object.entries(m.registry.frameworks))
     if (state === 'removed') ctx.send(framework, { kind: 'teardown', epoch: m.epoch, again: true })
@@ -184,8 +187,8 @@ export function onFrameworkHeartbeatReply(
   if (message.instructed) onClusterChanged(m, ctx)
   const unknown = message.tasks.filter((task) => !isTaskPossiblyRunning(m, task))
   const names = unknown.map(({ task, attempt }) => `${task} ${attempt}`)
-  // The master may not know a task only because a message is still in flight. So a task counts as lost only if it is
-  // unknown to the master in two heartbeat replies in a row.
+  // A task may be unknown to the master simply because a message about it is still in flight. So the task counts as
+  // lost only if it is still unknown when the framework's next heartbeat reply lists it again.
   const lost = unknown.filter((_, i) => entry.doubts.includes(names[i] as string))
   entry.doubts = names
   for (const task of lost) sendStatusFromMaster(task, 'lost', ctx)

@@ -68,8 +68,8 @@ function becomeLeadingMaster(m: MesosMasterState, ctx: MesosHandlerContext): voi
 }
 
 /**
- * Asks every node that has not registered with this leader to register. The leader repeats this request until they have
- * registered, because real Mesos gets a reliable notification from ZooKeeper.
+ * Asks every node that has not registered with this leader to register. In real Mesos, ZooKeeper notifies the nodes
+ * reliably. Here the request can be lost, so the leader repeats it until all nodes have registered.
  */
 export function announceNewMaster(m: MesosMasterState, ctx: MesosHandlerContext): void {
   m.calls++
@@ -103,8 +103,8 @@ export function onLeaderHeartbeatTimer(m: MesosMasterState, ctx: MesosHandlerCon
     return ctx.note?.({ kind: 'registrySent' })
   }
   m.missed++
-  // Each standby waits longer than the one before it in the list. So only one of them takes over, and the others hear
-  // from it before their own timeouts.
+  // Each standby has a longer timeout than the previous standby in `m.masters`. So only one standby takes over, and its
+  // heartbeat reaches the other standbys before their timeouts expire.
   const successionRank = m.masters.indexOf(String(ctx.self)) || m.masters.length
   if (m.missed >= HEARTBEATS_PER_SESSION * successionRank && m.epoch < MAX_MASTER_EPOCH)
     return becomeLeadingMaster(m, ctx)

@@ -12,9 +12,10 @@ type Timer = PendingTimer<MesosTimer>
 // Partial-order reduction for runs without faults: if the order of some events cannot matter, the search tries only
 // one order. The chosen events are called the ample set.
 //
-// The reduction never hides a violation. It starts tasks earlier and ends them later, which can only raise an agent's
-// load. It keeps the order of the allocation rounds, which alone raise the master's totals. It also still reaches the
-// states that a run repeats forever, and only these states decide a liveness property.
+// The reduction never hides a violation, for three reasons:
+// - In the chosen order, tasks start earlier and end later. So an overloaded agent is still overloaded.
+// - Only allocation rounds hand out resources, and the search still tries every order of these rounds.
+// - A liveness property depends only on the states that a run repeats forever, and the search still reaches them.
 
 /** Returns the ample set: the only events that the search tries next. Returns undefined if it must try all events. */
 export function chooseMesosAmpleSet(context: MesosSearchContext): readonly (Message | Timer)[] | undefined {
@@ -29,15 +30,16 @@ export function chooseMesosAmpleSet(context: MesosSearchContext): readonly (Mess
   const taskMessage = messages.find(isIndependentTaskMessage)
   if (taskMessage !== undefined) return [taskMessage]
   if (mayAllocateEarly(context)) return undefined
-  // The next allocation round waits until all messages have arrived, and they commute. The only exception is two offers
-  // to one framework, because the first offer gets the first tasks.
+  // All messages arrive before the next allocation round, and their order does not affect the result, so one order is
+  // enough. The only exception is two offers to the same framework: it launches its first tasks on whichever offer
+  // arrives first.
   const other = messages.find(({ message }) => message.kind !== 'offer')
   return other === undefined ? messages.filter(({ to }) => to === messages[0]?.to) : [other]
 }
 
 /**
- * Whether the timer ends a filter that no allocation round will read. A framework that has stopped its offers gets new
- * offers only after a revive request, which clears its filters.
+ * Whether the timer is the expiry of an offer filter that can no longer affect any allocation. This includes all
+ * filters of a framework that has suppressed offers, because its request to resume offers will clear them.
  */
 function endsUnusedFilter(timer: MesosTimer, master: MesosMasterState): boolean {
   if (timer.kind !== 'filterEnds') return false
@@ -77,10 +79,13 @@ function isOrdinaryMessage({ message }: Message, master: MesosMasterState): bool
 }
 
 /**
- * Whether the search can deliver the message immediately, without also trying an allocation round first. This is safe
- * for a task's launch and for a status update to a framework, because no round depends on them. It is also safe for a
- * status update to the master: a late update has the same effect as a task that ends later, and the search tries that
- * too. The exception is a task that had already ended when the search began.
+ * Whether the search can deliver the message immediately, without also trying an allocation round first.
+ *
+ * This is safe for a task's launch and for a status update to a framework, because no round depends on them.
+ *
+ * It is also safe for a status update to the master. Delaying the update has the same effect as letting the task end
+ * later, which the search tries anyway. But a task that ended before the search began (`isInitial`) cannot end later,
+ * so the search must try to delay its update.
  */
 function isIndependentTaskMessage({ message, to, isInitial }: Message): boolean {
   if (message.kind === 'statusUpdate') return to !== FIRST_MESOS_MASTER || !isInitial

@@ -11,8 +11,9 @@ export function findWhyLivenessIsUndecided(
   areLeadsMerged: boolean,
 ): UndecidedLivenessReason | undefined {
   if (property === 'EveryTaskRuns' && isOfferWaitingForUser(world)) return 'user'
-  // The search treats states as equal if one framework has had many more allocations than another. While the other
-  // framework catches up, the search would therefore mistake this progress for an endless cycle.
+  // The search does not distinguish between large leads: a framework that is 9 allocations ahead looks the same as one
+  // that is 8 ahead. While another framework catches up, the state seems to repeat, and the search would wrongly report
+  // an endless cycle.
   return areLeadsMerged && hasLargeLead(world) && mesosHasPendingWork(world) ? 'approximation' : undefined
 }
 

@@ -10,19 +10,19 @@ import { doAllNodesAgreeWithMaster, type MesosSearchContext } from './steadyClus
 // an open offer by its position in the master's list, and a filter by its contents.
 
 /**
- * If two shares are equal, the framework with fewer allocations goes first. The difference between two frameworks'
- * numbers of allocations can grow forever. To keep the number of states finite, the search treats all larger
- * differences as this one.
+ * The largest difference between two frameworks' allocation counts that the search distinguishes. The counts are part
+ * of the state, because they break ties between equal shares. Their difference can grow forever, so it is capped at
+ * this value to keep the number of states finite.
  */
 export const MAX_ALLOCATION_COUNT_DIFFERENCE = 3
 
 /**
- * Returns a state's key without the counters that each allocation round increases, so that a search with unlimited
- * rounds ends.
+ * Returns a key that identifies a state, ignoring the counters that grow with each allocation round. Otherwise every
+ * round would create a new state, and a search with unlimited rounds would never end.
  */
 export function stateKeyWithoutCounters({ world, otherTimers }: MesosSearchContext): string | undefined {
-  // The key omits the timers of cleared filters, but a pending timeout fires only after those timers. So states with a
-  // pending timeout get no key here.
+  // A cleared filter leaves its timer running, and the key ignores such timers. But they affect when a pending timeout
+  // can fire. So two states with a pending timeout could have the same key and still behave differently.
   if (otherTimers.some(({ category }) => category === 'timeout')) return undefined
   const nodes = world.addresses.map((address) => world.state(address) as MesosNodeState)
   const openOffers = nodes.flatMap((node) => (node.role === 'master' ? node.offers.map(({ id }) => id) : []))
@@ -114,7 +114,10 @@ export function stateKeyWhenNodesAgree(context: MesosSearchContext, maxLead: num
 
 const describeAmounts = (resources: Resources): string => RESOURCE_KINDS.map((kind) => resources[kind] ?? 0).join()
 
-/** Lists a framework's filters. One filter can cover several agents, and it ends on all of them together. */
+/**
+ * Returns one string for each of a framework's offer filters. A filter can cover several agents and expires on all of
+ * them at once, so the per-agent entries are grouped by filter ID.
+ */
 function describeFilters({ filters }: FrameworkTrackedByMaster): string[] {
   const byId = new Map<number, string>()
   for (const agent of Object.keys(filters).sort())
@@ -124,8 +127,8 @@ function describeFilters({ filters }: FrameworkTrackedByMaster): string[] {
 }
 
 /**
- * Returns how many more allocations the framework has than the framework with the fewest. Each difference between two
- * consecutive frameworks counts as at most `maxLead`.
+ * Returns how many more allocations the framework has than the framework with the fewest. The counts are sorted, and
+ * each gap between them is capped at `maxLead`. With a `maxLead` of 3, the counts 1, 2 and 9 give 0, 1 and 4.
  */
 function rankOfCount(own: FrameworkTrackedByMaster, all: readonly FrameworkTrackedByMaster[], maxLead: number): number {
   if (all.some(({ group }) => group !== own.group)) return own.allocations

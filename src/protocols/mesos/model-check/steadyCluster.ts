@@ -44,9 +44,8 @@ export function isFaultlessMesosScenario({ config, actions, network }: Scenario)
 }
 
 /**
- * Whether no message is in flight and every node agrees with the master. Reports and heartbeats then repair nothing,
- * and
- * the master's state describes all running tasks and open offers.
+ * Whether no message is in flight and every node's state matches the master's record of that node. If so, reports and
+ * heartbeats change nothing, and the master's state describes all running tasks and open offers.
  */
 export function doAllNodesAgreeWithMaster({ world, messages }: MesosSearchContext): boolean {
   if (messages.length > 0) return false

@@ -17,8 +17,8 @@ import { roundToThousandths } from '../resources.ts'
 /** Size limits of a scenario, chosen so that the page can display the run and the recording fits in memory. */
 export const MESOS_LIMITS = {
   /**
-   * Memory limits the number of agents, because each step that changes an allocation records a list of all agents. A
-   * run with 2,000 tasks takes 0.4 GB with 1,000 agents, and 1.1 GB with 2,000 agents.
+   * More agents would use too much memory, because the page stores a list of all agents for each step that changes an
+   * allocation. A run with 2,000 tasks takes 0.4 GB with 1,000 agents, and 1.1 GB with 2,000 agents.
    */
   agents: 1000,
   /** The figure has space for the names of only this many frameworks. */

@@ -35,7 +35,7 @@ export function validateReportInterval(document: RawScenarioObject, isValidAt: I
   ]
 }
 
-/** Estimates the least duration of a run in seconds, from `until_ms` and the times and waits of its actions. */
+/** Estimates a run's minimum duration in seconds, from its end time (`until_ms`) and the timing of its actions. */
 function scriptedSeconds(document: RawScenarioObject): number {
   const ends_ms = [document, ...readObjectListField(document, 'actions')].map(({ until_ms, at_ms }) =>
     Number(until_ms ?? at_ms ?? 0),

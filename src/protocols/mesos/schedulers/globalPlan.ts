@@ -19,9 +19,8 @@ const MAX_SEARCH_ITERATIONS = 400
 const MAX_SEARCH_WORK = 4_000_000
 
 /**
- * Caches the global scheduler's task order for each scenario. Computing this plan is slow, and every master in every
- * run of the scenario needs the same
- * plan.
+ * Caches the global scheduler's task order for each scenario. Computing the order is slow, and every master in every
+ * run of the scenario needs the same order.
  */
 const planCache = new WeakMap<Scenario, readonly string[]>()
 

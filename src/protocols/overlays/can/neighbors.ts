@@ -80,9 +80,10 @@ export function applyZoneAdvertisement(
  * Resolves an overlap between two nodes' zones, and returns the zones that `own` keeps. An overlap arises when a node
  * was wrongly marked dead and another node took over its zone.
  *
- * If one zone contains the other, the owner of the larger zone gives up the shared area. If the zones are identical, a
- * node that owns further zones gives this one up. If neither node has further zones, they split it. So every node keeps
- * at least one zone.
+ * The rules ensure that every node keeps at least one zone:
+ * - If one zone contains the other, the owner of the larger zone loses the shared area.
+ * - If the zones are identical and one of the nodes also owns another zone, that node loses the shared zone.
+ * - If the zones are identical and neither node owns another zone, each node keeps one half.
  */
 function resolveZoneConflict(own: ZoneOwner, other: ZoneOwner): readonly CanZone[] {
   return other.zones.reduce(

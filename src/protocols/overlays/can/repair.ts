@@ -126,8 +126,8 @@ function probeNextRing(n: CanNodeState, ctx: OverlayContext): void {
   const { asked, besides, hasRival, turns } = getRepairState(n)
   const hole = CanZoneTree.of(getKnownOwners(n, ctx), n.rules.dimensions).findVacantArea(n.zones)
   if (hole.length > 0 && hasRival) {
-    // Two nodes that repair the same area would assign its zones twice, so this node waits. Each wait is longer,
-    // because repairing a large area takes time.
+    // Another node is repairing the same area. This node waits, so that the zones are not assigned twice. It waits
+    // longer each time, because the other node may need a long time for a large area.
     startOverlayRequestTimeout(n, ctx.self, { for: 'turn' }, ctx, 4 * (turns + 1) ** 2)
     return ctx.note?.({ kind: 'repairPostponed' })
   }

@@ -9,8 +9,8 @@ export interface ZoneOwner {
 }
 
 /**
- * The information that a node sends about itself. It includes the zones of the node's neighbors, so that they can find
- * each other if the node fails.
+ * The information that a node sends to its neighbors. It lists all its neighbors with their zones, so that these
+ * neighbors can find each other if the node fails.
  */
 export interface ZoneAdvertisement {
   readonly zones: readonly CanZone[]
@@ -37,8 +37,9 @@ export interface ZoneRepairProgress {
   /** The nodes that other nodes reported and that have not been probed yet. */
   readonly hearsay: readonly ZoneOwner[]
   /**
-   * Extra nodes that the user asked this node to contact. They may belong to a disconnected part of the overlay that
-   * could border this node anywhere. So if any are given, the repair probes every node that it hears about.
+   * Extra nodes that the user asked this node to contact, for example after a network partition. Their part of the
+   * overlay could border this node's zones anywhere. So if this list is not empty, the repair probes every node that a
+   * reply mentions, not only the nearby nodes.
    */
   readonly besides: readonly DhtId[]
   /**

@@ -32,8 +32,8 @@ export function zoneFromBinaryCode(code: string, dimensions: number): CanZone {
 
 /**
  * Maps a key or the ID of a joining node to a point. The ID's bits select a small cell: the first bit picks a half of
- * the x axis, the second a half of the y axis, and so on. The point lies at 3/8 of the cell's width, so it is not on
- * the border if the cell is split in half.
+ * the x axis, the second a half of the y axis, and so on. The point lies at 3/8 of the cell's width. It is not at the
+ * center, because the center would lie on a zone border if the cell were split in half.
  */
 export function idToTorusPoint(
   id: DhtId,

@@ -73,8 +73,9 @@ export function nearestSubtreeHeight({ k, bits }: OverlaySettings, sizeOf: (i: n
 /**
  * Returns how many of the lowest buckets may hold more than k contacts.
  *
- * A node must know every node in the smallest subtree around it that has k nodes (Kademlia paper, section 2.4). The
- * paper makes room by splitting the buckets of this subtree. Here they grow instead, which keeps the same contacts.
+ * A node must know every node in the smallest subtree around it that has at least k nodes (Kademlia paper, section
+ * 2.4). In the paper, the buckets of this subtree are split when they are full. This implementation lets them grow
+ * beyond k instead, so the node knows the same contacts.
  */
 export function countBucketsWithoutSizeLimit({ buckets, rules }: KademliaNodeState): number {
   return nearestSubtreeHeight(rules, (i) => (buckets[i] as readonly DhtId[]).length)

@@ -30,8 +30,8 @@ export const isMaintenanceLookup = ({ errand }: KademliaLookup): boolean =>
   errand.do === 'refresh' || errand.do === 'republish'
 
 /**
- * Starts `n.lookup(key)`. This function and the other lookup steps return the lookup if it has finished, and otherwise
- * undefined.
+ * Starts `n.lookup(key)`. Returns the lookup if it has already finished, and undefined if it is still running. The
+ * handlers for its replies and timeouts return their results in the same way.
  */
 export function startKademliaLookup(
   n: KademliaNodeState,

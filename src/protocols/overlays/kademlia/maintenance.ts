@@ -99,8 +99,9 @@ function createLookupTask(
  * Returns the bucket refreshes to run after a maintenance lookup. After a node has looked up its own ID, it refreshes
  * its lowest non-empty bucket and all higher ones.
  *
- * A node must know every node in its nearest buckets, but one lookup finds at most k. So if refreshing such a range
- * finds k nodes, each half of the range is refreshed again (Kademlia paper, section 2.4).
+ * A node must know every node in the ID ranges of its nearest buckets (Kademlia paper, section 2.4), but one lookup
+ * finds at most k nodes. If a refresh finds k nodes in one of these ranges, there may be more, so each half of the
+ * range is refreshed separately.
  */
 function getFollowUpTasks(n: KademliaNodeState, lookup: KademliaLookup, self: DhtId): KademliaMaintenanceTask[] {
   const { k, bits } = n.rules

@@ -12,8 +12,8 @@ export const pastryQueryHandlers = createQueryForwardingHandlers<PastryNodeState
     const hop = getPastryNextHop(n, ctx.self, errand.key, dead, path)
     ctx.noteDetail?.({ kind: 'pastryHopChosen', task: errand, hop, leafRange: getLeafSetRange(n), digits: n.rules })
     if (errand.do === 'join' && !hop.owner) {
-      // Send the joining node the table rows that it can reuse. If both IDs share l leading digits, these are rows 0 to
-      // l.
+      // Send the joining node the routing table rows that it can reuse. If its ID shares p leading digits with this
+      // node's ID, these are rows 0 to p.
       const rows = n.table.slice(0, sharedPrefixLength(ctx.self, origin, n.rules) + 1)
       ctx.send(origin, { kind: 'state', nodes: rows.flat(2) })
       ctx.note?.({ kind: 'tableRowsSent', to: origin })

@@ -15,7 +15,8 @@ export interface PastryNodeState extends PrefixRoutingNodeState {
 }
 
 /**
- * A next hop. `by` names the rule that chose it: the leaf set, the routing table, or the paper's "rare case" (table 1).
+ * A next hop. `by` names the rule that chose it: the leaf set, the routing table, or the fallback for a missing table
+ * entry, which the Pastry paper calls the "rare case".
  */
 interface PastryHop extends DhtNextHop {
   readonly by: 'leaves' | 'table' | 'rare'
@@ -72,8 +73,8 @@ export function getPastryNextHop(
   if (range === undefined || key === range[0] || inHalfOpenInterval(key, ...range)) return closest(n.leaves, 'leaves')
   const l = sharedPrefixLength(key, self, rules)
   const [entry] = getRoutingTableEntry(n.table, l, getIdDigit(key, l, rules))
-  // A table hop never revisits a node, and every other hop gets numerically closer. So routing cannot loop, even with
-  // incorrect tables.
+  // Routing cannot loop, even with incorrect tables. A routing table entry is used only if the query has not visited
+  // that node, and the other routing rules always choose a node that is numerically closer to the key.
   if (entry !== undefined && !dead.includes(entry) && !visited.includes(entry))
     return { next: entry, owner: false, by: 'table' }
   const rare = closest(

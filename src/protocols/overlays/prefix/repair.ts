@@ -37,8 +37,8 @@ interface RoutingTableMaintainer<S> {
 }
 
 /**
- * Returns the pseudocode of repair in Pastry and Tapestry. Only its last line differs between them, and `keys` is that
- * line.
+ * Returns the pseudocode of repair in Pastry and Tapestry. The two differ only in the last line, which handles the
+ * stored keys. The parameter `keys` is the text of that line.
  */
 export const createTableRepairPseudocode = (keys: string): PseudocodeProcedure[] => [
   definePseudocodeProcedure('repair', 'n.repair()', {
@@ -57,7 +57,8 @@ export const createTableRepairPseudocode = (keys: string): PseudocodeProcedure[]
 /** Returns the handlers that fill and repair the routing tables of a Pastry or Tapestry node. */
 export function createRoutingTableHandlers<S extends PrefixRoutingNodeState>(maintainer: RoutingTableMaintainer<S>) {
   /**
-   * Starts a repair, as in the Pastry and Tapestry papers. The node probes its contacts and removes those that time out.
+   * Starts a repair, as in the Pastry and Tapestry papers. The node probes its contacts and removes those that time
+   * out.
    * It finds replacements in the replies of the other contacts, and adds a replacement only after probing it too.
    */
   function startRepair(n: S, extraContacts: readonly DhtId[], ctx: OverlayContext): void {

@@ -54,8 +54,8 @@ export const withoutNodeInRoutingTable = (table: PrefixRoutingTable, removed: Dh
   Object.freeze(table.map((row) => row.map((entry) => entry.filter((id) => id !== removed))))
 
 /**
- * Returns, for each row and digit of a routing table, the range of IDs that belong in that entry. Rows are omitted from
- * the point where no other node shares the prefix. The entry for the node's own digit is undefined.
+ * Returns, for each row and digit of a routing table, the range of IDs that belong in that entry. Row r is included
+ * only if another node shares the first r digits with this node. The entry for the node's own digit is undefined.
  */
 export function getIdRangesOfTableEntries(
   self: DhtId,

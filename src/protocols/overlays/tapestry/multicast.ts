@@ -39,7 +39,8 @@ function sendToChildren(
   const children = entries.flatMap((entry) => entry.find((id) => id !== newcomer) ?? [])
   for (const child of children) {
     const level = sharedPrefixLength(ctx.self, child, n.rules) + 1
-    // The receiver acknowledges only after its own receivers have replied or timed out, so wait longer than it does.
+    // The child acknowledges only after its own children have replied or timed out. So this node's timeout must be
+    // longer than the child's timeout.
     const timeouts = 2 * (getIdDigitCount(n.rules) - level) + 1
     ctx.send(child, {
       kind: 'multicast',

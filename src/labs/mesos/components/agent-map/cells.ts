@@ -23,7 +23,7 @@ export interface AgentCellUsage {
   readonly declinedBy: readonly string[]
 }
 
-/** Returns the agents as the master's allocation state records them, in the order of `names`. */
+/** Returns the usage of each agent in `names`, in that order. The data comes from the master's allocation state. */
 export function buildAgentMapCells(world: MesosWorld, names: readonly string[]): AgentCellUsage[] {
   const master = leadingMasterState(world)
   const offeredTo = rollup(

@@ -35,14 +35,17 @@ export interface AgentMapContent {
   identities: FrameworkStylesByName
 }
 
-/** The minimum square sizes, in pixels, for showing letters and for a dashed outline around offered resources. */
-const [MIN_LETTERED_PITCH, MIN_DASHED_PITCH] = [22, 12]
+/** An agent's square shows a framework's letters only if the square is at least this many pixels wide. */
+const MIN_LETTERED_PITCH = 22
+/** Offered resources get a dashed outline only if the agent's square is at least this many pixels wide. */
+const MIN_DASHED_PITCH = 12
 /** A square shows a framework's letters only if that framework uses at least this fraction of the agent. */
 const MIN_LETTERED_SHARE = 0.75
 
 /**
  * Paints each agent as a square that is filled from the bottom: first the tasks in their frameworks' styles, then the
- * offered resources. The free part is empty, or hatched if the agent is idle and was declined.
+ * offered resources. The free part stays empty. It is hatched if the agent is idle and a framework has declined its
+ * resources.
  */
 export function paintAgentMap(
   context: CanvasRenderingContext2D,

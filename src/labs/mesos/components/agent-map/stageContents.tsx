@@ -71,7 +71,7 @@ export function AgentMapOutlines({ world, squares: { grid, indexOf }, active, se
   })
 }
 
-/** Returns the node at a point of a stage on which agents are drawn as squares. */
+/** Returns the framework, master or agent at a point in the figure of a large cluster, where agents are squares. */
 export function findMesosNodeAt(
   { frameworks, master }: MesosStageLayout,
   { grid, names }: AgentMapLayout,

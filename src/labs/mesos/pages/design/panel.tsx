@@ -52,7 +52,7 @@ export function PanelHeading({ title, subtitle }: { title: string; subtitle?: st
 interface PanelArrowProps extends Point {
   length: number
   down?: boolean
-  /** Hides the arrow on a phone, where the next panel is not on the right. */
+  /** Whether the arrow points right to the next panel. It is then hidden on a phone, where the panels are stacked. */
   toNextPanel?: true
 }
 

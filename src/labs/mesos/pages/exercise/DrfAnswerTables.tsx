@@ -40,7 +40,7 @@ export function DrfFinalAllocationTable({ exercise, solution }: { exercise: DrfE
       >
         {frameworks.map(({ name, demand }) => {
           const { allocations, allocated, dominant, figure } = drfShareOf(final, name)
-          // The demand gives the dominant resource even if the framework has no task.
+          // Compute the dominant resource from one task's demand, because the framework may have no allocation at all.
           const resources = dominantResourcesOf(demand, capacity)
           const [resource = 'cpus'] = resources
           return (

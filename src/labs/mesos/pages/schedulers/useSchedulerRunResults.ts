@@ -7,7 +7,7 @@ import {
 } from '../../../../page-models/mesos/schedulers/runs.ts'
 import { runCancelable } from '../../../runCancelable.ts'
 
-/** Returns the outcomes of the runs. The previous outcomes stay until the new ones have been computed. */
+/** Returns the results of the runs. After `runs` changes, returns the old results until the new ones are ready. */
 export function useSchedulerRunResults(runs: SchedulerRunsToCompare): ComparedSchedulerResults | undefined {
   const [outcomes, setOutcomes] = useState(() =>
     runs.every(isSchedulerRunCached) ? runs.map(getSchedulerRunResult) : undefined,

@@ -81,8 +81,8 @@ export function getStackedAreaPath(
 }
 
 /**
- * Returns the path of Hadoop's agent count from `now_s` on. Hadoop is the bottom area, so the count is also its top
- * edge.
+ * Returns the SVG path of the line that shows Hadoop's number of agents from `now_s` on. Hadoop is the lowest area of
+ * the stacked chart, so the line needs no vertical offset.
  */
 function getForecastPath(history: ClusterSharingHistory, now_s: number, x: Scale, y: Scale): string {
   const tops = history.slice(now_s).map(({ counts }) => y(counts.Hadoop))

@@ -5,7 +5,7 @@ import { type FrameworkStylesByName, getFrameworkFill } from '../../model/framew
 
 const STYLE_INDICES = { Hadoop: 0, MPI: 1, Spark: 2 } as const
 
-/** The frameworks' styles. All notebooks share Spark's style. */
+/** The color and pattern of each framework. Each Spark notebook is a separate framework, but all look the same. */
 export const SHARED_CLUSTER_FRAMEWORK_STYLES: FrameworkStylesByName = index(
   [
     { name: 'Hadoop', look: STYLE_INDICES.Hadoop, letters: 'H' },

@@ -29,7 +29,10 @@ export const STARVATION_REMEDY_EXPLANATIONS: Readonly<Record<StarvationRemedy | 
   quota: `Hadoop gets offers first until it has ${HADOOP_QUOTA_IN_AGENTS} agents. The notebooks keep declining the other agents.`,
 }
 
-/** Hadoop counts as starving if at least this many agents are declined in one second while it has waiting tasks. */
+/**
+ * Hadoop counts as starving if it has waiting tasks while, in the same second, other frameworks decline offers for at
+ * least this many agents.
+ */
 const MIN_DECLINED_FOR_STARVATION = 20
 
 /** Describes the cluster at a point in time, in one or two sentences. */
