@@ -47,9 +47,9 @@ function createLeaderCrashTrial(values: Values): () => LeaderCrashResult {
     const cluster = clusterOf(random.below(2 ** 31))
     const servers = followers.map((name) => cluster.state(name) as RaftServerState)
     cluster.execute({ do: 'fire', node: leader, timer: { kind: 'heartbeat' } })
-    // Crash the leader right after its heartbeat, so that it cannot repair the followers' logs. In the paper, the
-    // leader crashes at a random time before the next heartbeat. The time without a leader is therefore counted from
-    // such a random time, `crash_us`.
+    // In the paper, the leader crashes at a random time between two heartbeats. Here it crashes right after the first
+    // heartbeat, so that it cannot repair the followers' logs. To match the paper, the time without a leader is
+    // measured from a random later time, `crash_us`.
     cluster.execute({ do: 'crash', node: leader })
     const crash_us = random.below(millisecondsToMicroseconds(values.timeout_ms / 2))
     const isElected = runClusterUntil(cluster, crash_us + millisecondsToMicroseconds(MAX_LEADERLESS_TIME_ms), () =>

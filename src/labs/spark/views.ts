@@ -20,7 +20,7 @@ export const sparkViews = defineLabViews<SparkState, SparkConfig>({
   },
   panes: sparkPanes,
   lessons: sparkLessons,
-  // The figure draws no violation, so a notice names the invariant.
+  // This lab has no text of its own for a violation, so the page shows a general notice with the invariant's name.
   describeViolation: () => undefined,
   glossary: sparkGlossary,
   legend: sparkLegend,

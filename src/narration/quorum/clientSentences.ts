@@ -32,7 +32,7 @@ const distinctValues = ({ answers }: QuorumGetState) => [
   ...new Set(answers.map(({ copy }) => formatReplicaValue(copy))),
 ]
 
-/** Names the level of a request that sets its own W or R, such as " with W = ALL". */
+/** Returns a phrase such as " with W = ALL" for a request that overrides the scenario's W or R. */
 const formatOwnLevel = (letter: 'W' | 'R', level: QuorumLevel | undefined) =>
   level === undefined ? '' : ` with ${letter} = ${level}`
 

@@ -76,7 +76,8 @@ function suggestRetry(operation: UserOperation, world: QuorumWorld, { read, sche
   const obstacles = [...clientObstacles, ...request.replicas.flatMap((home) => findObstacles(client, home, world))]
   const call = say`The call ${quorumCallInSentence(request)} by ${clientInSentence(client)}`
   const { why, missing } = explainFailure(operation, world, scheme)
-  // An obstacle at the end of the run may have appeared after the failure, so it is stated but not given as the cause.
+  // These obstacles exist at the end of the run, but may have appeared after the operation failed. So the sentence
+  // mentions an obstacle without claiming that it caused the failure.
   const [obstacle] = missing.flatMap((home) => findObstacles(client, home, world))
   const says =
     result !== undefined
@@ -112,7 +113,8 @@ function explainFailure(
   const repair = op?.do === 'get' ? op.repair : null
   const refused = (op?.do === 'put' ? op.refused : repair?.refused) ?? []
   const counted = repair?.acks ?? [...acks, ...answers.map(({ from }) => from)]
-  // Refusals alone end an operation with the status `failed`. The other replies may then still be in flight.
+  // The status `failed` means that too many replicas refused. The replies of the other replicas may still have been in
+  // flight, so those replicas are not reported as silent.
   const silent = status === 'failed' ? [] : replicas.filter((name) => ![...counted, ...refused].includes(name))
   const reply = verb === 'put' ? 'acknowledgment' : repair ? 'acknowledgment of the repair' : 'response'
   const refusal = refused.length > 0 && say`${replicasInSentence(refused)} refused the ${repair ? 'repair' : 'write'}`

@@ -33,7 +33,8 @@ export const raftElectionSentences: FactSentences<RaftElectionFact, string> = {
       line: `${procedure}.newer`,
       value: `${term} > ${currentTerm}`,
       outcome,
-      // Only a reply needs a sentence here. For a request, the sentence about the request's outcome names the new term.
+      // Describe the term change here only if a reply caused it. If a request caused it, the sentence about that
+      // request already mentions the new term.
       says:
         outcome && (procedure === 'count' || procedure === 'commit')
           ? say`Server ${nodeInSentence(self)} receives a reply from ${nodeInSentence(from)} and ${changedValueInSentence(formatRaftTermChange({ term, wasLeader }))}`

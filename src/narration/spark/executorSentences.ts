@@ -24,8 +24,8 @@ function lookUpIn(lineage: readonly Rdd[]) {
 }
 
 /**
- * Finds the partitions that a task computes for a second time. `lost` is one whose stored copy was lost in a crash, and
- * `uncached` is one that was never cached.
+ * Finds the partitions that a task computes for a second time. The result's `lost` is a partition whose stored copy was
+ * lost in a crash, and `uncached` is a partition that was never cached.
  */
 export function findRecomputedPartitions({ computes }: SparkTask) {
   const cached = computes.findLast(({ isCached }) => isCached)

@@ -44,7 +44,7 @@ export const sparkTimelineMarks: FactMarks<SparkFact> = {
 }
 
 const MAX_OUTLINE_LENGTH = 10
-/** If a run has too many milestones to be key steps, some kinds are omitted. These lists are tried in order. */
+/** The kinds of milestones to leave out of the key steps. The lists are tried in order, until few enough remain. */
 const OMITTED_KINDS: readonly (readonly string[])[] = [[], ['rddDefined'], ['rddDefined', 'stageDone']]
 
 /**

@@ -37,7 +37,10 @@ function unwrap({ part: name, fact }: SubprotocolFact, self: Address) {
   return { part, narration, fact, node: part.toLocal(self) as Address }
 }
 
-/** Narrates each layer's facts as its own lab does, with the addresses and pseudocode lines of the whole stack. */
+/**
+ * Narrates each layer's events with the sentences of that layer's own lab. Node addresses and pseudocode line ids are
+ * converted to those of the combined simulation.
+ */
 export const layerFactNarration: FactNarration = {
   describe(reported, self) {
     if (!isSubprotocolFact(reported)) return stackNarration.describe(reported, self)

@@ -126,7 +126,7 @@ function drawRead(
     return { text: String(replica.value), tone: replica.value === value ? 'changed' : 'ink' } as const
   })
   if (submitted === undefined) return { title: `Read ${index + 1} asks:`, cells }
-  // Words mark a wrong answer here, because red could be read as "stale".
+  // A wrong answer is marked with text instead of red, because a student could take red to mean "stale".
   const verdict = submitted[index] === Number(value) ? '' : ' Your answer differs.'
   return { title: `Read ${index + 1} returns version ${value} (${isStale ? 'stale' : 'up to date'}).${verdict}`, cells }
 }

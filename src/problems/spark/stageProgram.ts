@@ -67,7 +67,10 @@ export function chooseRandomSparkProgram(random: ProblemRandomGenerator): StageP
   return { partitions, program: lines.join('\n') }
 }
 
-/** Chooses calls that fit the values of the pairs, which are lists after `groupByKey`. No call is repeated. */
+/**
+ * Chooses a random RDD call for each of `kinds`, without repeating a call. After `groupByKey`, the values are lists
+ * instead of numbers, so the later calls use functions that work on lists.
+ */
 function chooseCalls(kinds: readonly OperationKind[], partitions: number, random: ProblemRandomGenerator): string[] {
   const calls: string[] = []
   let hasLists = false
@@ -79,7 +82,8 @@ function chooseCalls(kinds: readonly OperationKind[], partitions: number, random
         : [
             hasLists ? 'reduceByKey((x, y) => x.concat(y))' : 'reduceByKey((x, y) => x + y)',
             'groupByKey()',
-            // On an RDD that has the partitioner already, `partitionBy` would not create a new RDD.
+            // Allow `partitionBy` only as the first key-based operation. Later, the RDD may already have this
+            // partitioner, and the call would then create no new RDD.
             ...(kinds.indexOf('byKey') === index ? [`partitionBy(${partitions})`] : []),
           ]
     const call = random.pick(candidates.filter((candidate) => !calls.includes(candidate)))

@@ -20,7 +20,8 @@ import { sortRepliesBySender, takeQuorumOfReplies } from './votes.ts'
 type QuorumModelCheckSpec = ModelCheckSpec<QuorumNodeState, QuorumMessage, QuorumTimer>
 
 /**
- * Returns the model checker's settings: those that every search uses, and the reductions that `check --plain` ignores.
+ * Returns the model checker's settings. They consist of the basic settings, which every search uses, and of extra
+ * state-space reductions, which the command `check --plain` turns off.
  */
 export function createQuorumModelCheckSpec(
   scenario: Scenario,
@@ -50,7 +51,8 @@ function createPlainSpec(
   if (isOrderRelevant) return {}
   const named = JSON.stringify([actions, placement])
   const isNamed = nodes.some((name) => named.includes(JSON.stringify(name)))
-  // A write that the replica already has still matters if the replica can lose the value, or can refuse the write.
+  // Normally, the search ignores a write whose value the replica already has. It must keep such writes if the replica
+  // can lose the value or refuse the write.
   const keepsAllWrites = !traits.isMonotonic || traits.hasAction('refuse')
   return {
     // Replicas are interchangeable if each of them stores every key and has the same number of votes, and the scenario

@@ -200,8 +200,8 @@ function createQuorumInvariantMonitors(world: World<QuorumNodeState>): Invariant
       },
       afterStep(node, input) {
         if (world.state(node)?.role !== 'replica') return false
-        // If the step handled a message about one key, only that key can have lost a replica. Otherwise, check all
-        // keys.
+        // If the step handled a message about one key, only that key's stored value can have changed. Otherwise, check
+        // all keys.
         const { key } = Object(input) as { key?: string }
         return key === undefined ? [...latestByKey.keys()].some(lacksReplicas) : lacksReplicas(key)
       },

@@ -100,8 +100,8 @@ export function includesAllVersions(copy: ReplicaValueOrNil, other: ReplicaValue
 }
 
 /**
- * Whether `copy` would add anything to `than`. This is true if `copy` has a version that is newer than, or concurrent
- * with, all versions in `than`. Any value is newer than NIL (no value).
+ * Whether the value `copy` has a version that the value `than` neither contains nor supersedes. Any value is newer than
+ * NIL (no value).
  */
 export function hasNewerVersion(copy: ReplicaValue, than: ReplicaValueOrNil): boolean {
   return listVersions(copy).some(({ version }) => !hasVersionOrNewer(than, version))

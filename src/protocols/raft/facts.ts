@@ -81,7 +81,10 @@ export type RaftElectionFact = FactOf<{
   /** `receivers` is present if the user restricted the request to some servers. */
   votesRequested: { request: RaftMessage; receivers: readonly string[] | undefined }
   nonMemberIgnored: { candidateId: string }
-  /** `votedFor` (before the request) and `logs` are undefined if the user has disabled the rule that checks them. */
+  /**
+   * `votedFor` is the server's vote before this request, and `logs` compares the candidate's log with its own. Each
+   * field is undefined if the user has disabled the corresponding check.
+   */
   voteDecided: {
     candidateId: string
     term: number
@@ -101,7 +104,8 @@ export type RaftElectionFact = FactOf<{
   }
   becameLeader: { term: number; cause: RaftElectionCause; nextIndex: number }
   /**
-   * `isRule` is true if every new leader appends a no-op entry, and false if only this `timeout` action asked for one.
+   * A new leader appended a no-op entry. `isRule` is true if the configuration requires this of every new leader. It is
+   * false if the scenario's `timeout` action requested it for this election only.
    */
   noopAppended: { isRule: boolean }
 }>
@@ -131,7 +135,7 @@ export type RaftReplicationFact = FactOf<{
   leadershipConfirmed: { follower: string }
   redundantReplyReceived: { follower: string }
   matchIndexRaised: { follower: string; index: number; isCommitted: boolean }
-  /** `entryTerm` is undefined if the user has disabled the rule that checks it. */
+  /** `entryTerm` is undefined if the user has disabled the rule that a leader commits only entries of its own term. */
   replicasCounted: {
     index: number
     holders: ServersCountedTowardMajority
@@ -158,7 +162,7 @@ export type RaftServerFact = FactOf<{
   pauseRequested: NoFactFields
   paused: NoFactFields
   resumed: Pick<RaftServerState, 'role' | 'currentTerm'>
-  /** `votedFor` is undefined if the user has disabled reading it from disk. */
+  /** `votedFor` is undefined if the user has disabled the pseudocode line that restores the vote from disk. */
   restarted: { currentTerm: number; votedFor: string | null | undefined }
 }>
 

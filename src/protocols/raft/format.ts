@@ -30,7 +30,8 @@ function electionWarnings(config: RaftConfig): ScenarioLintWarning[] {
   const logAtElection = entriesBefore(term, logs[leader] ?? [])
   const refusing = members.filter((name) => {
     const log = logs[name] ?? []
-    // The leader has written to this log since the election, so its contents at that time are unknown.
+    // Skip a log that has an entry of the leader's term. The leader has changed that log since the election, so we
+    // cannot tell how the server voted.
     return !log.includes(term) && isMoreUpToDate(log, logAtElection)
   })
   const votes = members.length - refusing.length

@@ -17,8 +17,8 @@ export function formatRaftCommandCompactly(command: RaftClientRequest | RaftLogE
 }
 
 /**
- * Formats a command for display. It differs from `formatRaftCommandCompactly` only for reads: `get(x)` instead of `x?`. The
- * older form must stay, because it appears in exported results.
+ * Formats a command for display. It differs from `formatRaftCommandCompactly` only for reads: `get(x)` instead of `x?`.
+ * Both functions are needed, because exported results use the compact form and must not change.
  */
 export const formatRaftCommand = (command: RaftClientRequest | RaftLogEntry['command']): string =>
   command.do === 'get' ? `get(${command.key})` : formatRaftCommandCompactly(command)

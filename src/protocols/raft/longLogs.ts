@@ -1,6 +1,6 @@
 /**
  * Logs are immutable lists, so every append creates a new list. To avoid reading a long log again after each append,
- * this module remembers which lists are prefixes of the same sequence. No result depends on what it remembers.
+ * this module caches which lists are prefixes of the same longer log. The cache affects only speed, never a result.
  */
 import { asReadTrackedList } from '../../engine/causes/readTracking.ts'
 import { isSameData } from '../../engine/record/difference.ts'
@@ -30,7 +30,8 @@ const MAX_RECENT_LISTS = 8
 
 const sequenceByList = new WeakMap<readonly LogItem[], Sequence>()
 /**
- * Finds the sequences that a new list may belong to. The key is the list's entry at position `MIN_LONG_LOG_LENGTH - 1`.
+ * An index of the known long logs, by their entry at position `MIN_LONG_LOG_LENGTH - 1`. A new list is compared only
+ * with the logs that have the same entry at that position.
  */
 const sequencesByEntry = new WeakMap<RaftLogEntry, Sequence[]>()
 
@@ -43,16 +44,16 @@ const entryOf = (item: LogItem | undefined): RaftLogEntry | undefined => (item &
 const isLong = (list: readonly LogItem[]) => list.length >= MIN_LONG_LOG_LENGTH && Object.isFrozen(list)
 
 /**
- * "Why?" reruns a handler and records every entry that it reads. A loop over a long log would then list each entry as a
- * possible cause. So this function returns a view of the log that records only a read of its length, or undefined
- * outside "Why?".
+ * The "Why?" feature reruns a handler and lists everything that the handler reads as a possible cause. A loop over a
+ * long log would list every entry. To avoid that, this function returns a view of the log that reports only a read of
+ * its length. It returns undefined for a short log, or if "Why?" is not running.
  */
 const trackedLongLog = <T extends LogItem>(list: readonly T[]) =>
   list.length >= MIN_LONG_LOG_LENGTH ? asReadTrackedList(list) : undefined
 
 const withoutTracking = <T extends LogItem>(list: readonly T[]): readonly T[] => trackedLongLog(list)?.items ?? list
 
-/** Whether the sequence has these items from position `start` on, or ends before it differs from them. */
+/** Whether `added` matches the sequence's items from position `start` on. Items past its end always match. */
 const agreesWith = ({ items }: Sequence, start: number, added: readonly LogItem[]) =>
   added.every((item, i) => start + i >= items.length || isSameData(items[start + i], item))
 

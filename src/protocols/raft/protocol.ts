@@ -203,7 +203,10 @@ function raftSkipsAction({ do: verb, node }: ScenarioAction, world: World<RaftNo
  * heartbeats and timers, which leave those fields unchanged.
  */
 function raftMonitors(world: World<RaftNodeState>): InvariantMonitors {
-  /** @param inputs the fields that the invariant reads. Servers replace them and never change them in place. */
+  /**
+   * @param inputs the fields that the invariant reads. They can be compared by identity, because a server replaces
+   * their values and never mutates them.
+   */
   function checkOnChange(property: string, inputs: (server: RaftServerState) => readonly unknown[]): InvariantMonitor {
     const lastInputs = new Map<Address, readonly unknown[]>()
     return {

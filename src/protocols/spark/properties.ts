@@ -29,7 +29,8 @@ const directRunOf = cacheByIdentity<SparkProgram, DirectRun>(() => ({
 /** Evaluates the next action without stages, tasks or messages. */
 function evaluateNextAction(program: SparkProgram, { results, cache, shuffleFiles }: DirectRun): SparkRecord {
   const paused = runSparkProgram(program, results)
-  // A later action computes an uncached RDD again, and its functions may then see other values in the variables.
+  // Keep uncached partitions only during this action. The next action must compute them again, because the variables
+  // that their functions read may have changed.
   const uncached = new Map<string, SparkRecords>()
   const recordsOf = (rdd: number, partition: number): SparkRecords =>
     getOrCompute((paused.rdds[rdd] as Rdd).isCached ? cache : uncached, rddBlockId(rdd, partition), () => {

@@ -95,11 +95,12 @@ const sparkProtocol: SparkProtocol = {
     ],
   },
   tableFields: ['tasks', 'history', 'blockHistory', 'mapOutputs', 'shuffleFiles'],
-  // Each task has about 60 values, so even a lesson exceeds the default.
+  // The `trace` command prints a state field in full only up to this many values. Each task adds about 60 values, so
+  // even the built-in scenarios would exceed the default limit.
   maxWholeTraceValues: 3000,
 }
 
-/** Even the validation of a scenario runs the program, so the protocol is usable only with the sandbox. */
+/** Loads the sandbox before it returns the protocol, because even validating a scenario runs the user's program. */
 export async function loadSparkProtocol(): Promise<SparkProtocol> {
   await loadSparkSandbox()
   return sparkProtocol

@@ -193,7 +193,7 @@ export interface SparkExecutorState {
   shuffleFiles: Record<string, readonly SparkRecords[]>
   /** The outcome of the latest task, which is sent again if the driver did not receive it. */
   outcome: TaskOutcome | null
-  /** The finished tasks, by id. Only the views and the result read this field, so it outlasts a crash. */
+  /** The finished tasks, by id. A crash does not erase them, because only the views and the run's result read them. */
   history: Record<string, TaskReport>
 }
 

@@ -9,8 +9,8 @@ export function nextOrPreviousReadQuorum(
   set: readonly QuorumNodeName[],
   side: -1 | 1,
 ): readonly QuorumNodeName[] {
-  // The steps below move the flagged replicas to the right. So flag the members to get the next quorum, and flag the
-  // non-members to get the previous quorum.
+  // The code below moves flags to the right. To get the next quorum, the flags mark the members. To get the previous
+  // quorum, they mark the non-members, because moving those to the right moves the members to the left.
   const flags = row.map((name) => set.includes(name) === side > 0)
   const last = flags.findLastIndex((flag, i) => flag && flags[i + 1] === false)
   if (last < 0) return set

@@ -103,7 +103,7 @@ function scrollRowIntoView(figure: Element, y: number): void {
 
 /** The width of the column of client names, in pixels. */
 const CLIENT_COLUMN_WIDTH = 62
-/** The font of the label above an interval, and the label's horizontal padding. */
+/** The font of the label above an operation's bar. */
 const FONT = '600 13px "JetBrains Mono"'
 const LABEL_PADDING = 10
 

@@ -6,7 +6,7 @@ import type { KeyLinearizabilityVerdict } from './keyVerdict.ts'
 export const linearizabilityStatusOf = ({ linearizable }: KeyLinearizabilityVerdict): InvariantStatus =>
   linearizable === null ? 'pending' : linearizable ? 'holds' : 'violated'
 
-/** Says whether a history is linearizable. The children follow the verdict. */
+/** Says whether a history is linearizable. The `children` are rendered after the verdict. */
 export function LinearizabilityHeading({
   verdict,
   children,

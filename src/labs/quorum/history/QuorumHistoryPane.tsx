@@ -70,8 +70,8 @@ const MAX_LISTED_KEYS = 16
 function KeyHistoryView({ opened, historyKey: key }: { opened: QuorumRun; historyKey: string }) {
   const { recording, length, cursor, scenario } = opened
   const [selection, select] = useState<{ of: QuorumScenario; id: OperationId }>()
-  // Keep the selection when the user switches branches. Drop it in another scenario, where the id means another
-  // operation.
+  // Keep the selected operation when the user switches branches. Clear it when another scenario opens, because the same
+  // id refers to a different operation there.
   const selected = selection?.of === scenario ? selection.id : undefined
   const messagesOf = (id: OperationId) => messagesOfQuorumOperation(recording.frame(recording.length), id)
   const markMessages = useView((view) => view.markMessages)

@@ -19,8 +19,9 @@ export type LinearizabilityConflict =
   /** A put or get of some value completed, but a later get returned NIL. */
   | { readonly kind: 'nil'; readonly done: ConflictingOperation; readonly get: ConflictingOperation }
   /**
-   * Two values must each be older than the other. For example, an operation on A returned before an operation on B
-   * began, and an operation on B returned before another operation on A began.
+   * The history requires both that value A is older than value B and that B is older than A, which is impossible. An
+   * operation on A returned before an operation on B began, and an operation on B returned before an operation on A
+   * began.
    */
   | { readonly kind: 'crossed'; readonly one: OperationsInRealTimeOrder; readonly other: OperationsInRealTimeOrder }
 

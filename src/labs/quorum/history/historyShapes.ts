@@ -11,7 +11,7 @@ export type HistoryOperationShape = OperationHistoryShapes['operations'][number]
 /** Everything that the history figure draws for one key. `now` is the x coordinate of the current step. */
 export type OperationHistoryShapes = ReturnType<typeof buildOperationHistoryShapes>
 
-/** The height of a row, and the vertical offsets of its label and its bar. */
+/** In pixels. `words` is the distance from the top of a row to its label, and `bar` is the distance to its bar. */
 export const HISTORY_ROW_DIMENSIONS = { height: 38, words: 12, bar: 17, barHeight: 17 } as const
 
 /** The figure draws at most `drawn` operations. At most `ahead` of those operations start after the current step. */
@@ -23,9 +23,9 @@ const MIN_PENDING_WIDTH = 12
 const MIN_CONTEXT_OPERATIONS = 8
 
 /**
- * Selects the operations to draw. In a long history, these are the operations nearest to step `cursor`, plus those of a
- * linearizability violation. If there is a violation, only about `fit` operations are selected, so that it is visible
- * without scrolling. `operations` must be sorted by call time.
+ * Selects the operations to draw: in a long history, those nearest to step `cursor`. The operations of a
+ * linearizability violation are always included. The total is then limited to about `fit` operations, so that the
+ * violation is visible without scrolling. `operations` must be sorted by call time.
  */
 export function selectVisibleOperations<Operation extends OperationOnKey>(
   operations: readonly Operation[],

@@ -19,8 +19,8 @@ const clientText = ({ client }: ConflictingOperation) =>
 /**
  * Names an operation in a sentence, such as "the write of 1 by client alice" or "the 2nd read by client bob".
  *
- * `earlier` holds the operations that the sentence has already mentioned. If it has reads by the same client, a read
- * without a number becomes "the later read" or "the last read".
+ * `earlier` holds the operations that the sentence has already mentioned. If they include a read by the same client,
+ * and this read has no ordinal such as "2nd", it is called "the later read" or "the last read".
  */
 function describeOperation(one: ConflictingOperation, ...earlier: readonly ConflictingOperation[]): string {
   const client = clientText(one)

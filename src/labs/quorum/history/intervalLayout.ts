@@ -113,7 +113,10 @@ function positionEndpoints(
   return needed <= 0 || needed >= usableWidth ? xs : xs.map((x) => MARGIN + ((x - MARGIN) * usableWidth) / needed)
 }
 
-/** Returns the fractional rank of a step among `ends`: from -1 (step 0) to `ends.length` (after the last endpoint). */
+/**
+ * Returns the index of a step in the sorted list `ends`, or a fractional index if the step lies between two entries.
+ * The result ranges from -1 (for step 0) to `ends.length` (after the last entry).
+ */
 function rankAmong(ends: readonly number[], step: number): number {
   const after = ends.findIndex((end) => end > step)
   if (after < 0) return ends.at(-1) === step ? ends.length - 1 : ends.length

@@ -21,8 +21,8 @@ export function layOutQuorumClient(name: QuorumNodeName, box: ClientBoxBounds, s
   const { frame, shown, focus, selected, cast, labelled = false } = scene
   const isDown = frame.status(name) === 'crashed'
   const lastOperation = lastOperationOfClient(frame, name, shown.key)
-  // A get that returned before the displayed put began is normally hidden. In a run with a partition it stays visible,
-  // because it is the latest result on that client's side.
+  // A get that returned before the displayed put began is normally hidden. In a run with a network partition
+  // (`labelled`), the get stays visible, because it is the latest result on that client's side of the partition.
   const last = lastOperation && precedesShownPut(lastOperation, scene) && !labelled ? undefined : lastOperation
   const missed = last?.do === 'get' ? findWriteMissedByRead(frame, last) : undefined
   const isStale = missed !== undefined
@@ -84,8 +84,9 @@ function precedesShownPut(lastOperation: ShownOperation, { frame, shown }: Quoru
   return returned_us !== undefined && returned_us <= begun_us
 }
 
-/** The height of a client's box before zoom, and the width below which the box counts as narrow. */
+/** The height of a client's box, in pixels before zoom. */
 const BOX_HEIGHT = 42
+/** A box that is narrower than this uses less padding. */
 const MIN_NORMAL_WIDTH = 160
 /** The total horizontal padding of a box, and the width of one character, in pixels. */
 const TEXT_METRICS = { normal: { padding: 34, charWidth: 9.2 }, narrow: { padding: 18, charWidth: 9 } }
@@ -103,7 +104,10 @@ function formatCall(operation: ShownOperation, longest = Infinity): string {
   return operation.do === 'put' ? `put(${key}, ${truncateLabel(operation.value, longest)})` : `get(${key})`
 }
 
-/** Returns the longest form of the call that fits: with its key and value, only its name, or nothing. */
+/**
+ * Returns the longest text for a call that fits: the whole call, such as `put(k14, v2)`, a shortened call, only the
+ * verb, or an empty string.
+ */
 function fitCall(operation: ShownOperation, availableChars: number): string {
   const forms = [formatCall(operation), formatCall(operation, 8), formatCall(operation, 5), operation.do]
   return forms.find((text) => text.length <= availableChars) ?? ''

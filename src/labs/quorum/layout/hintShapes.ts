@@ -9,7 +9,7 @@ import type { QuorumStageLayout } from './stageLayout.ts'
  */
 export type HandoffHintShape = NonNullable<ReturnType<typeof layOutHandoffHint>>
 
-/** The ticket's font size and padding, before zoom. */
+/** The font size of the label that lists a node's hints, before zoom. */
 const FONT_SIZE = 13
 const PADDING = 22
 /** If replicas are closer together than this, the label for hints shows only a symbol. */

@@ -82,7 +82,7 @@ function candidatePositions(rest: number): number[] {
 
 /**
  * Returns where a message in flight is drawn, as a fraction of its path. Requests and replies are both drawn near the
- * replica. `before` is the number of earlier messages on the same path, which this message stays behind.
+ * replica. `before` is the number of earlier messages on the same path. This message is drawn behind them.
  */
 function restingPosition(
   layout: QuorumStageLayout,
@@ -96,7 +96,7 @@ function restingPosition(
   const part = isSent ? DEFAULT_POSITION : 1 - DEFAULT_POSITION
   // With many replicas (`dense`), the quorum outlines are not drawn, so the message does not need to avoid them.
   const clearOfLabel = layout.dense ? part : positionLabelOutsideQuorums(curve, part, record, layout, CLEARANCE)
-  // The label also keeps this fraction of the path away from the client's box.
+  // `off` is the minimum distance between the label and the client's box, as a fraction of the path.
   const off = Math.min(1, (CLEARANCE * layout.zoom) / Math.max(1, Math.abs(curve.to.y - curve.from.y)))
   const rest = isSent ? Math.max(off, clearOfLabel) : Math.min(1 - off, clearOfLabel)
   return isSent ? Math.max(MIN_POSITION, rest - back) : Math.min(1 - MIN_POSITION, rest + back)

@@ -42,11 +42,13 @@ export interface PastMessageArrowShape {
 
 const REPLY_SYMBOLS = { acked: '✓', refused: '✕' } as const
 
-/** Where an ack's label, a response's label and the cross of a lost message appear, as fractions of the arrow. */
+/** The position of an ack's label, as a fraction of the arrow's length. */
 const ACK_AT = 0.5
+/** The position of a response's label, as a fraction of the arrow's length. */
 const ANSWER_AT = 0.55
+/** The position of the cross that marks a lost message, as a fraction of the arrow's length. */
 const LOST_AFTER = 0.4
-/** The distance from a quorum outline, which may carry a label, to the center of a label on an arrow. */
+/** The minimum distance from the center of an arrow's label to a quorum outline. */
 const LABEL_CLEARANCE = 10
 /** Arrows that are closer together or shorter than these limits show only a symbol instead of text. */
 const MIN_SPACING_FOR_LABELS = 96
@@ -139,14 +141,15 @@ export function layOutPastMessages(
   return arrows
 }
 
-/** The font size and height of a label, and the minimum gap between two labels, before zoom. */
+/** The font size of an arrow's label, before zoom. */
 const FONT_SIZE = 14.5
+/** The minimum horizontal gap between two labels. */
 const LABEL_GAP = 22
 const LINE_HEIGHT = 17
 
 /**
- * Removes overlapping labels, keeping the label of the later message. An ack's label is first shortened to its symbol.
- * Labels also avoid the `taken` areas.
+ * Where two labels overlap, keeps only the label of the later message. Labels must also stay out of the rectangles in
+ * `taken`. An ack's label is shortened to its symbol, and is removed only if it still does not fit.
  */
 function removeOverlappingLabels(
   arrows: readonly PastMessageArrowShape[],

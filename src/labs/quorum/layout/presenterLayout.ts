@@ -23,8 +23,9 @@ export interface QuorumPresenterModeLayout {
  */
 const MIN_WIDTH = 800
 const MAX_HEIGHT = 480
-/** The width of the notes beside the figure, and their height below it. */
+/** The width of the explanatory notes when they are beside the figure. */
 const NOTES_WIDTH = 222
+/** The height of the explanatory notes when they are below the figure. */
 const NOTES_HEIGHT = 66
 /**
  * When Merkle trees are shown, the figure gets this fraction of the width. At most `MAX_NODES_WITH_TREES` nodes fit in
@@ -53,7 +54,7 @@ export function layOutQuorumForPresenterMode(
     : { figure: { width, height: height - NOTES_HEIGHT * zoom }, notes: 'under', trees: false }
 }
 
-/** The height of the header above the trees and the margin around the notes, before zoom. */
+/** The height of the header above the Merkle trees, before zoom. */
 const TREES_HEADER_HEIGHT = 66
 const NOTES_MARGIN = 32
 

@@ -35,7 +35,8 @@ export function layOutQuorumOutline(
   const corner = Math.min(CORNER * zoom, half / 2)
   const [straight, dipping] = kind === 'write' ? [top, bottom] : [bottom, top]
   const corridor = straight + (kind === 'write' ? CORRIDOR : -CORRIDOR) * zoom
-  // The uneven edge returns to the corridor beside each range of members, except at the two outer ends.
+  // One long edge of the outline is straight. The opposite edge goes around each range of members. Between two ranges,
+  // it comes close to the straight edge (y = `corridor`), so that the non-members stay outside.
   const edge = spans
     .toReversed()
     .flatMap((span) => [

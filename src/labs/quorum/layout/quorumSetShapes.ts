@@ -52,16 +52,14 @@ export function layOutWriteAndReadQuorums(
 
 /** The horizontal distance from the corner of a quorum's outline to the quorum's label. */
 const INSET = 26
-/**
- * The font size of a label, and the length of outline that must stay visible beside the label, before
- * zoom.
- */
+/** The font size of a quorum's label, before zoom. */
 const FONT_SIZE = 14.5
+/** The length of the outline that must stay visible beside its label, before zoom. */
 const LABEL_MARGIN = 44
-/** The height of a label, its horizontal padding, and half the width of an arrow. */
+/** The height of a quorum's label, before zoom. */
 const LABEL_HEIGHT = 14
-const GAP = 6
-const ARROW = 4
+const LABEL_PADDING = 6
+const ARROW_HALF_WIDTH = 4
 /** The distance that a label may extend beyond the corner of a narrow outline. */
 const MAX_OVERHANG = 12
 
@@ -76,14 +74,14 @@ function positionLabel(
   layout: QuorumStageLayout,
 ): LabeledQuorumOutline['labelAt'] {
   const { zoom } = layout
-  const [width, height] = [(estimateTextWidth(label, FONT_SIZE) + GAP) * zoom, LABEL_HEIGHT * zoom]
+  const [width, height] = [(estimateTextWidth(label, FONT_SIZE) + LABEL_PADDING) * zoom, LABEL_HEIGHT * zoom]
   const [y, edge, inwards] = kind === 'write' ? [bottom, left, 1] : [top, right, -1]
   const defaultX = edge + inwards * Math.min((right - left) / 2, INSET * zoom + width / 2)
   const count = layout.low ? Math.ceil(Math.max(0, right - left - width + 2 * MAX_OVERHANG * zoom)) : 0
   const others = range(count).map((i) => edge + inwards * (width / 2 - MAX_OVERHANG * zoom + i))
   const passing = pathCrossingsAt(y, height, layout)
   const covered = (x: number) =>
-    Math.max(0, ...passing.map((path) => (width + path.width) / 2 + ARROW * zoom - Math.abs(path.x - x)))
+    Math.max(0, ...passing.map((path) => (width + path.width) / 2 + ARROW_HALF_WIDTH * zoom - Math.abs(path.x - x)))
   others.sort((a, b) => Math.abs(a - defaultX) - Math.abs(b - defaultX))
   return { x: least([defaultX, ...others], covered) as number, y, width, height }
 }

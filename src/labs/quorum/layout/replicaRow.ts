@@ -19,23 +19,22 @@ export interface QuorumParticipants {
   /** Whether the replicas have captions below them, for their votes or the order of their updates. */
   readonly hasNotes: boolean
   /**
-   * The sides of the current partition, from left to right. Without a current partition, the sides of a past or future
-   * one are used, so that no node moves when the partition starts. Empty if the run has no partition.
+   * The sides of the network partition, from left to right. While the network is not partitioned, these are the sides
+   * of an earlier or later partition in the run, so that no node moves when a partition starts. Empty if the run never
+   * has a partition.
    */
   readonly sides: readonly LabeledPartitionSide[]
   readonly isPartitioned: boolean
 }
 
-/**
- * The gap between the key's replicas and the other nodes, and the gap between the sides of a partition, as fractions of
- * the spacing.
- */
+/** The extra gap between the key's replicas and the other nodes, as a fraction of the distance between two nodes. */
 const GAP = 0.45
+/** The extra gap between two sides of a network partition, as a fraction of the distance between two nodes. */
 const PARTITION_GAP = 0.5
 
 /**
- * The storage nodes from left to right. A slot is a horizontal position, measured in node widths. A node's center is at
- * its slot plus 0.5.
+ * The horizontal positions of the storage nodes. A node's slot is the position of its left edge, measured in node
+ * widths, so its center is at slot + 0.5.
  */
 export interface ReplicaRow {
   readonly slotOf: ReadonlyMap<QuorumNodeName, number>

@@ -15,7 +15,7 @@ import { layOutHandoffHint } from './hintShapes.ts'
 import type { QuorumParticipants } from './replicaRow.ts'
 import type { QuorumStageLayout } from './stageLayout.ts'
 
-/** The smallest font size of a value, and the value's maximum width as a multiple of the circle's radius. */
+/** The smallest font size of the value in a replica's circle. */
 const MIN_FONT_SIZE = 13
 export const TEXT_WIDTH_TO_RADIUS_RATIO = 1.8
 /** The maximum width of a name, as a fraction of the spacing between replicas. */

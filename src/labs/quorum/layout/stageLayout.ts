@@ -49,13 +49,17 @@ const MIN_SPACING = 48
 const MAX_SPACING = 166
 const MAX_RADIUS = 43
 const MIN_SPACING_FOR_INLINE_STATUS = 104
-/** The font size of a name, and the width of the status label beside it. */
+/** The font size of a replica's name. */
 const NAME_FONT_SIZE = 16
+/** The width of the status label beside a replica's name. */
 const STATUS_WIDTH = 66
 const LABEL = { one: 29, two: 44, note: 18, small: 21 } as const
 /** The height reserved for a replica's name includes this much empty space below the text. */
 const SLACK = 5
-/** The range of a replica's radius in a dense layout. A larger circle would get a larger name, which would not fit. */
+/**
+ * The limits of a replica's radius when many replicas are drawn in several rows. The font of a name grows with the
+ * radius, so above `most` the name would not fit.
+ */
 const DENSE_RADIUS = { most: 24, least: 5 } as const
 /** In a dense layout, rings mark the members of a quorum. They extend this far beyond a replica's circle. */
 const RINGS = 7
@@ -67,7 +71,7 @@ const READABLE_RADIUS = 22
 const BOX = { height: 42, lowest: 34, width: 268, gap: 24 } as const
 /** With less height than this between the client rows, the quorum outlines are drawn closer to their replicas. */
 const COMPACT_HEIGHT = 250
-/** Below this height, no space is reserved for an empty row of readers. */
+/** On a stage shorter than this, the bottom row of clients gets no space while it is empty. */
 const MIN_HEIGHT_FOR_EMPTY_ROW = 310
 
 /**

@@ -9,9 +9,11 @@ export type MerkleNodeShape = ReturnType<typeof layOutMerkleTrees>['trees'][numb
 /** A tree up to this depth is drawn in full. Of a deeper tree, only the compared parts are drawn. */
 const MAX_FULLY_DRAWN_DEPTH = 3
 const MAX_ROWS = 16
-/** The font size of a key, the width reserved for the keys, and the margin beside each root. */
+/** The font size of the keys that are listed between the two trees. */
 const FONT_SIZE = 13
+/** The space for the keys between the two trees is the fraction `part` of the width, but at least `least` pixels. */
 const MIDDLE = { part: 0.36, least: 90 } as const
+/** The distance from each root to the nearest side of the drawing, in pixels. */
 const EDGE = 14
 /** If the rows are closer together than this, the keys are not shown. */
 const MIN_PITCH_FOR_LABELS = 12

@@ -25,11 +25,14 @@ interface DisplayMode {
  */
 const BESIDE = { from: 860, left: 488, right: 28, bottom: 108 } as const
 const ABOVE = { from: 560, margin: 40 } as const
-/**
- * The height of the trees in each position: `beside` the pseudocode or `above` it. `low` replaces `beside` on a stage
- * that is shorter than `lowBelow`. `head` is the height of the caption.
- */
-const HEIGHT = { beside: 176, low: 116, lowBelow: 480, above: 114, head: 30 } as const
+/** The height of the trees when they are beside the pseudocode. */
+const HEIGHT_BESIDE = 176
+/** On a stage shorter than this, the trees beside the pseudocode use `COMPACT_HEIGHT_BESIDE`. */
+const SHORT_STAGE_HEIGHT = 480
+const COMPACT_HEIGHT_BESIDE = 116
+/** The height of the trees when they are above the pseudocode. */
+const HEIGHT_ABOVE = 114
+const CAPTION_HEIGHT = 30
 
 /**
  * Positions the trees below the figure.
@@ -43,18 +46,18 @@ export function positionMerkleTrees(
   { zoom, presenting, asTabs }: DisplayMode,
 ): MerkleTreesPosition | undefined {
   if (presenting) {
-    const treeHeight = HEIGHT.beside * zoom
-    const over = Math.max(0, treeHeight + (HEIGHT.head + 12) * zoom - footerHeight)
+    const treeHeight = HEIGHT_BESIDE * zoom
+    const over = Math.max(0, treeHeight + (CAPTION_HEIGHT + 12) * zoom - footerHeight)
     return { left: 48, bottom: 12, width: Math.min(width - 96, 760 * zoom), height: treeHeight, over }
   }
   if (width < ABOVE.from) return undefined
   if (width < BESIDE.from || asTabs) {
     const treeWidth = width - 2 * ABOVE.margin
-    const over = HEIGHT.above + HEIGHT.head
-    return { left: ABOVE.margin, bottom: footerHeight + 4, width: treeWidth, height: HEIGHT.above, over }
+    const over = HEIGHT_ABOVE + CAPTION_HEIGHT
+    return { left: ABOVE.margin, bottom: footerHeight + 4, width: treeWidth, height: HEIGHT_ABOVE, over }
   }
-  const treeHeight = height < HEIGHT.lowBelow ? HEIGHT.low : HEIGHT.beside
-  const over = Math.max(0, treeHeight + HEIGHT.head + BESIDE.bottom - footerHeight)
+  const treeHeight = height < SHORT_STAGE_HEIGHT ? COMPACT_HEIGHT_BESIDE : HEIGHT_BESIDE
+  const over = Math.max(0, treeHeight + CAPTION_HEIGHT + BESIDE.bottom - footerHeight)
   const { left, right, bottom } = BESIDE
   return { left, bottom, width: width - left - right, height: treeHeight, over }
 }

@@ -36,8 +36,8 @@ export interface DisplayedPutAndGet {
   readonly put?: DisplayedQuorumPut
   readonly get?: DisplayedQuorumGet
   /**
-   * Whether the last step belongs to the put or to the get. For any other step, this names the operation that started
-   * later.
+   * The operation that the last step belongs to. If the step belongs to neither the put nor the get, this is whichever
+   * of the two started later.
    */
   readonly current?: 'put' | 'get'
 }

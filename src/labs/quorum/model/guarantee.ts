@@ -70,8 +70,8 @@ export interface QuorumOverlapOutcome {
 /**
  * Reports whether the displayed get's read quorum overlapped the write quorum of the last put before it.
  *
- * If W + R > N (`isGuaranteed`), an overlap is certain and is not reported. The function then reports only a put that
- * failed, because the guarantee does not cover it.
+ * If W + R > N (`isGuaranteed`), the quorums always overlap, so there is normally nothing to report. The exception is a
+ * failed put, because the guarantee covers only successful puts.
  */
 export function checkQuorumOverlap(
   frame: Frame,

@@ -71,8 +71,8 @@ export function formatValueChanges(values: readonly string[]): string {
 }
 
 /**
- * Lists the values that a replica applied, each after its position in the order, such as "1 a, 2 b" or "… 4 d, 5 e, 6
- * f".
+ * Formats the values that a replica applied as a numbered list, such as "1 a, 2 b". A long list shows only its end:
+ * "… 4 d, 5 e, 6 f".
  */
 export function formatNumberedUpdates(values: readonly string[]): string {
   const first = Math.max(0, values.length - MAX_LISTED_UPDATES)

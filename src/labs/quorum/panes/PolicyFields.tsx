@@ -25,7 +25,7 @@ const SCHEMES = { quorum: 'Quorum consensus', leader: 'Single leader', everyone:
 const SCHEMES_WITH_VOTES = { quorum: SCHEMES.quorum } as typeof SCHEMES
 const QUORUMS_WITH_VOTES = { strict: QUORUMS.strict, hints: QUORUMS.hints } as typeof QUORUMS
 
-/** Only the quorum scheme supports these policies. The other schemes require the values given here. */
+/** The fixed values of these policies in the schemes without quorums. Only the quorum scheme allows other values. */
 const NON_QUORUM_POLICIES = {
   read: 'none',
   versions: 'timestamp',

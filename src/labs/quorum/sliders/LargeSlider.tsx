@@ -6,7 +6,7 @@ import styles from './LargeSlider.module.css'
 const OWN_KEYS = /^(Arrow|Home$|End$)/
 
 /**
- * Keeps the arrow keys, Home and End for the slider. Otherwise, after a click on the slider, the page would use them to
+ * Stops presses of the arrow keys, Home and End from bubbling up from the slider. Otherwise the page would use them to
  * step through the run.
  */
 function keepKeys(event: KeyboardEvent): void {

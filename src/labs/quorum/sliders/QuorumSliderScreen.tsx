@@ -29,7 +29,10 @@ function watch({ currentTarget }: MouseEvent<HTMLElement>): void {
   playWorstCaseQuorumRun()
 }
 
-/** The first screen of the lab: N, W and R on sliders, their worst case, and a button that plays it. */
+/**
+ * The first screen of the lab: sliders for N, W and R, a figure of the write and read quorums that overlap least, and a
+ * button that plays this worst case.
+ */
 export function QuorumSliderScreen({ topicLine }: { topicLine: ReactNode }) {
   const opened = useQuorumRun()
   if (opened === undefined) return null

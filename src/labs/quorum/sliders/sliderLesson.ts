@@ -6,7 +6,7 @@ import { findLeastOverlappingQuorums, findSizesWithOppositeResult, WORST_CASE_NE
 
 /**
  * Returns the lesson for the run that the N, W and R sliders create. If the read is fresh, the lesson suggests sizes
- * that make it stale, and the reverse.
+ * that make it stale. If the read is stale, it suggests sizes that make it fresh.
  */
 export function buildQuorumSliderLesson(sizes: QuorumSystemSizes): Lesson {
   const { isStale } = findLeastOverlappingQuorums(sizes)

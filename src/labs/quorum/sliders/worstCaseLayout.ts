@@ -17,8 +17,9 @@ const CLIENT_GAP = 12
 const READ_SHIFT = { top: 8, bottom: 24 } as const
 /** Inside an outline: the space above a replica, and below it for its name. */
 const PADDING = { top: 20, bottom: 48 } as const
-/** The range of the arrows' height. `LABEL_OVERHANG` is the part of a quorum's label that lies below the outline. */
+/** The minimum and maximum height of the arrows between the clients and the replicas. */
 const ARROWS = { min: 30, max: 72 } as const
+/** The distance by which a quorum's label extends below its outline. */
 const LABEL_OVERHANG = 12
 
 export function layOutWorstCaseQuorums({ n, w, r }: QuorumSystemSizes, { width, height }: ElementSize) {

@@ -115,7 +115,7 @@ function Entries({
         .filter((index) => index > saved)
         .map((index) => {
           const [entry, deletedEntry] = [log[index - 1], deleted[index - 1 - unchangedCount]]
-          // A new entry shares its cell with the entry that it has just replaced.
+          // If the last step overwrote an entry, the old entry and the new entry are drawn in the same cell.
           const box = {
             x: endOf(index - 1),
             y,

@@ -25,8 +25,8 @@ import { layOutRaftPartition } from './partitionLayout.ts'
 import type { RaftLayout, RaftNodePositionAndSize } from './raftLayout.ts'
 
 /**
- * How far a message's path may bend to the right (negative: left), in pixels, best first. Because paths bend, a request
- * and its reply do not overlap.
+ * The bends to try for a message's path, in order of preference. Each is a distance in pixels: positive bends to the
+ * right, and negative to the left. Paths are bent so that a request and its reply do not overlap.
  */
 const CURVE_OFFSETS = [14, 44, -44, 80, -80, 120, -120]
 const PROBES = [0.15, 0.3, 0.4, 0.5, 0.6, 0.7, 0.85]

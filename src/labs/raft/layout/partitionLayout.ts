@@ -18,7 +18,8 @@ export function layOutRaftPartition(
 ): { lines: number[]; sides: (RaftNodePositionAndSize & { side: string })[] } {
   const nodes = sort(seats, ([, { row }]) => row)
   if (partition !== undefined && hasOverlappingGroups(partition)) {
-    // No line can show overlapping groups, so each node shows the numbers of its groups.
+    // If a node belongs to several groups of the partition, no line can separate the groups. Each node is then labeled
+    // with the numbers of its groups.
     const numbersOf = (name: Address) =>
       groupMembershipsOfNodes(partition)
         .get(name)

@@ -38,8 +38,8 @@ export interface RaftShapesProps {
 const TALLY_WIDTH = 112
 
 /**
- * Places the servers around an oval, each at the height of its log. One straight line can then show a partition through
- * both the servers and the logs.
+ * Places the servers around an oval, each at the same y coordinate as the row that shows its log. One horizontal line
+ * can then mark a network partition for both the servers and the logs.
  */
 export function layOutRaftStage(
   config: RaftConfig,

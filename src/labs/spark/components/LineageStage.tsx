@@ -47,8 +47,8 @@ function Stage({ run: { frame, recording, length } }: { run: SparkRun }) {
   const space = useSpaceAvailableToFigure(stage, SIZING)
   const model = useMemo(() => buildLineageModel(frame), [frame])
   const lastOutline = useMemo(() => buildLineageOfWholeRun(recording.frame(length)), [recording, length])
-  // The layout normally uses the RDDs at the end of the run. But running the program again clears the lineage, so the
-  // run may end with fewer RDDs than this frame has.
+  // The layout normally reserves columns for all RDDs that exist at the end of the run. But running the program again
+  // clears the lineage, so this frame may have more RDDs than the last frame. This frame's RDDs are then used.
   const outline = lastOutline.rdds.length < model.driver.rdds.length ? buildLineageOfWholeRun(frame) : lastOutline
   // Hidden columns that the user has brought into view stay in view until the user moves to another step.
   const [opened, setOpened] = useState<{ frame: unknown; rdd: number }>()

@@ -33,12 +33,15 @@ export function ProgramEditorButton({ label }: { label: string }) {
 }
 
 /**
- * Holds the source of a program to request its editor. The editor then opens and shows the error in the program's
- * draft.
+ * A store for opening the editor from other code. Set it to the source of the current program, and the editor opens and
+ * shows the error in the user's draft of that program.
  */
 export const useProgramEditorRequest = create<string | undefined>()(() => undefined)
 
-/** Shows the editor on request, and when the run of a file or link stops at an error in its program. */
+/**
+ * Opens the editor when `useProgramEditorRequest` is set. Also opens it when a scenario from a file or a link stops
+ * because its program has an error.
+ */
 export function OnDemandProgramEditor() {
   const requested = useProgramEditorRequest()
   const scenario = useSparkScenario()
@@ -53,8 +56,8 @@ export function OnDemandProgramEditor() {
     if (stoppedScenario?.lab !== 'spark' || isEmbedded || presenting || page !== undefined) return
     const { program } = stoppedScenario.config
     const trial = new AbortController()
-    // A run may also have stopped at the step limit, or because the user canceled it. The trial run tells these cases
-    // apart, because it is rejected only if the program has an error.
+    // The run may have stopped because of a program error, the step limit or the user. To find out, run the scenario
+    // again in the background. The promise is rejected only if the program has an error.
     recordRunInBackground(stoppedScenario, trial.signal).catch(() => {
       // If the program has a draft, the user has already begun to fix it, so the editor does not open by itself.
       if (sparkProgramDraftStore.read(program) === undefined) useProgramEditorRequest.setState(program)

@@ -11,8 +11,8 @@ const HEADING = '// This program has an error. Choose “Edit the program” to 
 
 /**
  * Creates a substitute for a scenario whose program is invalid, so that the page can open it and show the editor. The
- * substitute has the same input, executors and actions. Its program is the invalid program, commented out. Drafts are
- * stored by program, so this text also gives the substitute a draft of its own.
+ * substitute has the same input, executors and actions. Its program is the invalid program, commented out. The editor
+ * stores drafts by program text, so each invalid program gets a separate draft.
  */
 export async function createStandInForInvalidProgram({
   beats: _keySteps,

@@ -6,7 +6,10 @@ export interface SparkProgramDraft extends CodeDraft {
   readonly program: string
 }
 
-/** The id of a draft is the program that it was edited from, so a link to another program never replaces it. */
+/**
+ * Each draft is stored under the text of the original program, so drafts of different programs never overwrite each
+ * other.
+ */
 export const sparkProgramDraftStore = new CodeDraftStore<SparkProgramDraft>(
   'spark',
   v.object({ program: v.string(), files: v.optional(draftFilesSchema) }),

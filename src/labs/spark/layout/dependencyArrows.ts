@@ -52,8 +52,8 @@ function placeBlocks(box: PixelRect, count: number, width = COLLAPSED_SHUFFLE_FI
 }
 
 /**
- * Lists the dependencies between the figure's columns. A fold hides many RDDs, so its dependencies of the same kind are
- * merged into one.
+ * Lists the dependencies between the figure's columns. A fold (a placeholder for hidden columns) stands for many RDDs,
+ * so its dependencies of the same kind are merged into one.
  */
 function listSlotDependencies(slots: readonly PositionedColumnOrFold[]) {
   const slotOfRdd = new Map(slots.flatMap((slot, index) => slot.columns.map(({ rdd }) => [rdd.id, index] as const)))

@@ -36,7 +36,8 @@ export function choosePartitionCaption(
     const isRead = status === 'cached' && model.cacheReads.has(id)
     const isFile = rdd.operation === 'textFile'
     const texts = isRead ? [`read from ${task.executor}’s cache`] : listNoteTexts(partition, isFile)
-    // The stage header names the latest job. If an earlier job read the file, the note names that job.
+    // The header above the column names the latest job. If an earlier job read the input file, the note above the
+    // partition names that earlier job.
     const job = model.driver.stages[task.stage]?.job
     const isEarlierRead = isFile && status === 'computed' && job !== model.stageOfRdd.get(rdd.id)?.job
     return { task, texts: isEarlierRead ? [`${texts[0]} in job ${job}`, ...texts] : texts }

@@ -17,8 +17,8 @@ export const extraWidthOfShuffleFile = (fileWidth: number | undefined): number =
   fileWidth === undefined ? 0 : fileWidth - COLLAPSED_SHUFFLE_FILE_WIDTH
 
 /**
- * Returns, for each slot, the width at which its shuffle files show their records. Returns an empty list unless the
- * records of all shuffle files fit.
+ * Returns, for each column, the width that its shuffle files need to show their records. Returns an empty list if any
+ * shuffle file has too little space for its records.
  */
 export function widthsOfExpandedShuffleFiles(
   slots: readonly LineageColumnOrFold[],

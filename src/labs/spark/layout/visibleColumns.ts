@@ -16,7 +16,7 @@ export interface LineageColumnOrFold {
   readonly columns: readonly LineageColumn[]
   readonly isFold: boolean
   readonly width: number
-  /** The smallest gap to the previous slot. */
+  /** The minimum gap to the column or fold on the left. */
   readonly gap: number
 }
 
@@ -32,7 +32,7 @@ const startsWithShuffle = ({ dependencies }: LineageColumn): boolean =>
 export const totalWidthOfLineageColumns = (slots: readonly LineageColumnOrFold[]): number =>
   sum(slots, ({ width, gap }) => gap + width)
 
-/** Returns the slots that show the columns in `shown` and fold the others. */
+/** Keeps the columns in `shown`, and replaces each range of other columns with one placeholder (a fold). */
 function foldColumns(
   columns: readonly LineageColumn[],
   shown: ReadonlyMap<LineageColumn, number>,
@@ -87,7 +87,8 @@ export function chooseVisibleLineageColumns(
   const stage = model.stageOfRdd.get(focus.rdd.id)
   showWhere((column) => stage !== undefined && model.stageOfRdd.get(column.rdd.id) === stage && isNeighbor(column))
   const dependencies = [...shown.keys()].flatMap((column) => column.dependencies)
-  // A narrow parent comes first, because it is often the cached RDD that every iteration reads.
+  // Parents with a narrow dependency get space first, because one of them is often the cached RDD that every iteration
+  // reads.
   showWhere(({ rdd }) => dependencies.some(({ kind, parent }) => kind === 'narrow' && parent === rdd.id))
   showWhere(({ rdd }) => dependencies.some(({ parent }) => parent === rdd.id))
   const wasLost = ({ rdd }: LineageColumn) =>
@@ -102,7 +103,8 @@ export function chooseVisibleLineageColumns(
     (column) => !shown.has(column) && parentsOfShown.has(column.rdd.id) && childrenOf(column).length > 2,
   )
   showWhere((column) => reused.includes(column))
-  // The columns next to a reused RDD belong to the first iteration, not the current one, so they stay hidden.
+  // An RDD that every iteration reads is drawn beside the columns of the first iteration. Those neighboring columns
+  // stay hidden, because they do not belong to the current iteration.
   const extendsFocus = (column: LineageColumn) =>
     isNeighbor(column) &&
     !reused.some((other) => Math.abs(merged.indexOf(other) - merged.indexOf(column)) === 1 && shown.has(other))

@@ -55,7 +55,8 @@ export function buildLineageColumns(rdds: readonly Rdd[], canMerge: (rdd: Rdd) =
     }
     visit(last)
     for (const { parent } of shuffles) addStage(parent)
-    // The stage begins with the RDD that reads the shuffle files of the column to its left.
+    // The parent stage that was added last is now the rightmost. Add the RDD that reads its shuffle files next, so that
+    // the two columns are neighbors.
     add(shuffles.at(-1)?.reader ?? last)
     add(last)
   }

@@ -41,7 +41,7 @@ export interface LineageModel extends SparkDataStatus {
   readonly results: readonly { readonly call: string; readonly value: string }[]
 }
 
-/** Builds the outline from `world`, the last recorded state of the run. */
+/** Collects the facts that decide the order and width of the columns. `world` is the run's last recorded state. */
 export function buildLineageOfWholeRun(world: World<SparkState>): LineageOfWholeRun {
   const { rdds, jobs } = sparkDriverOf(world)
   const data = sparkDataStatusOf(world)
@@ -81,7 +81,7 @@ export function buildLineageModel(world: World<SparkState>): LineageModel {
 
 /** Returns the actions that have launched a task, by their index in the driver's results. */
 export function findLaunchedActions({ tasks, stages, jobs }: SparkDriverState): Map<number, RddAction | undefined> {
-  // A task carries the results of all earlier actions, so their number is the index of its own action.
+  // A task carries one result for each earlier action, so `task.results.length` is the index of the task's own action.
   return new Map(
     Object.values(tasks).map(({ task }) => [task.results.length, jobs[stages[task.stage]?.job ?? -1]?.action]),
   )
@@ -101,8 +101,8 @@ function listResults(driver: SparkDriverState): LineageModel['results'] {
 }
 
 /**
- * Chooses the partition to keep in view: that of the latest task during a job, and otherwise one of the newest RDD or
- * of the last action's RDD.
+ * Chooses the partition to keep in view. During a job, it is the partition of the latest task. Otherwise, it is a
+ * partition of the newest RDD, or of the RDD on which the last action was called.
  */
 function findFocus({ activeJob, jobs, tasks, definedRdds, status }: SparkDriverState): LineageModel['focus'] {
   const task = Object.values(tasks).at(-1)?.task

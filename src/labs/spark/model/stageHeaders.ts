@@ -15,12 +15,12 @@ export function assignRddsToStages({ rdds, stages }: SparkDriverState): Map<numb
       if (earlier === stage) return
       const isInSameJob = earlier?.job === stage.job
       if (isInSameJob && (stage.status === 'waiting' || earlier.status === 'running')) return
-      // A stage reads a cached RDD and does not compute it again, so the RDD stays with the job's first stage.
+      // Later stages of a job read a cached RDD without computing it, so the RDD stays assigned to the earlier stage.
       const readsCache = rdd.isCached && earlier !== undefined
       if (readsCache && isInSameJob && id !== stage.rdd) return
       assigned.set(id, stage)
-      // Only a stage of a later job also takes the cached RDD's ancestors. If it did not, the cached RDD would look
-      // like a stage boundary.
+      // Within one job, the ancestors of a cached RDD keep their stage. A stage of a later job gets the ancestors as
+      // well as the cached RDD, because otherwise the figure would show a false stage boundary between them.
       if (readsCache && isInSameJob) return
       for (const { kind, parent } of rdd.dependencies) if (kind === 'narrow') visit(parent)
     }

@@ -28,7 +28,10 @@ const MAX_RESULT_CHARACTERS = 400
 const shorten = (text: string, maxLength: number): string =>
   text.length > maxLength ? `${text.slice(0, maxLength)}…` : text
 
-/** The selected or acting node, followed by the values that the program's actions have returned. */
+/**
+ * Shows the state of the selected node, or else of the current step's node. Below it are the results of the program's
+ * actions.
+ */
 export function SparkStatePane() {
   const frame = useSparkRun()?.frame
   const selected = useSelectedNode() ?? SPARK_DRIVER

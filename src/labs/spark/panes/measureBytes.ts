@@ -40,7 +40,10 @@ async function measureSparkLesson(label: string, name: string): Promise<Measured
   return { label, program, inputBytes: bytes_read as number, shuffleBytes: bytes_shuffled as number }
 }
 
-/** Returns the MapReduce lab's PageRank chain, changed to the links and the number of iterations of a Spark lesson. */
+/**
+ * Adapts the MapReduce lab's PageRank scenario, so that it uses the same graph and the same number of iterations as a
+ * Spark lesson.
+ */
 export function toMapReducePageRank(
   chain: Scenario<{ readonly job: object }>,
   { input, program, executors }: SparkConfig,

@@ -19,8 +19,8 @@ const OVERHANG = 8
 /** Highlights the row of the layer in which the current step happens. */
 function ActiveLayerBand({ layer, plan }: { layer: WholeStackLayer; plan: WholeStackLayout }) {
   const { head, y, height, street } = plan.rows[layer]
-  // The bottom edge of the row. `street`, the line on which messages travel, is halfway between the bottom of the cells
-  // and this edge.
+  // Messages travel at y = `street`, halfway between the bottom of the cells (`y + height`) and the bottom of the row.
+  // Solving for the bottom of the row gives this formula.
   const bottom = 2 * street - (y + height)
   return (
     <rect

@@ -138,8 +138,8 @@ function repairs({ frame, config }: WholeStackViewModel, failure: Failure): Reco
     !keepStepIfNotInFuture(recoveryStep, frame.cursor) &&
     keepStepIfNotInFuture(detectionSteps.get(layer), frame.cursor) !== undefined
   const copied = (layer: WholeStackLayer, kind: 'blocks' | 'words') => {
-    // Count the new replicas only up to the step at which the layer recovered, because later copies repair a different
-    // crash.
+    // Count new replicas only up to the step at which the layer recovered. Replicas that are created later repair the
+    // damage of a different crash.
     const end = findRecoveryStep(frame, layer, crashStep.index + 1)
     const { machines } = buildWholeStackViewModel(end ? new Frame(frame.recording, end.index) : frame, config, failure)
     const count = sum(machines, ({ inherited }) => inherited[kind].length)

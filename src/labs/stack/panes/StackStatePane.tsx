@@ -20,8 +20,8 @@ import { useStackViewModel } from '../model/useStackViewModel.ts'
 import { buildStackNodeMenu } from '../nodeActions.ts'
 
 /**
- * For each layer: the title of its row in the inspector, and the names of two state fields. The "Why?" button shows the
- * history of the field `own` for a node on a machine, and of the field `masters` for the layer's master.
+ * For each layer, the title of its row in the inspector, and the state field whose history the "Why?" button shows. The
+ * second item names that field for a node on a machine, and the third item names it for the layer's master.
  */
 const FIELDS: Readonly<Record<WholeStackLayer, readonly [title: string, own: string, masters?: string]>> = {
   mapreduce: ['Tasks', 'maps', 'workers'],

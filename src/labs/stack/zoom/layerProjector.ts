@@ -71,8 +71,8 @@ export function createLayerRunExtractor(layer: WholeStackLayer): (full: LoadedRu
 
 /**
  * Describes an event in which a node receives a request from another layer. Returns undefined for other events.
- * Commands to the MapReduce client are excluded, because they come from the user, even though `submit` is also the name
- * of a request between layers.
+ * The MapReduce client is excluded, because its `submit` command comes from the user and only shares its name with a
+ * request between layers.
  */
 function describeHandover({ kind, node, input }: StepEvent): string | undefined {
   const label =

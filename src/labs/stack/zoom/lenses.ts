@@ -14,8 +14,8 @@ import { STACK_LAYER_TITLES, subprotocolOfLayer } from '../model/layerNodes.ts'
 import { createLayerRunExtractor } from './layerProjector.ts'
 
 /**
- * The sidebar panes to show when a layer is opened in its own lab, and optionally a second invariant to list. The
- * quorum lab's Sizes and Staleness panes are left out, because they only work for a store that runs by itself.
+ * For each layer, the sidebar panes to show when it is opened in its own lab. `alsoChecks` names an extra invariant to
+ * list. The quorum lab's Sizes and Staleness panes are left out, because they work only for a standalone store.
  */
 const LENS_CONTENTS: Readonly<
   Record<WholeStackLayer, Pick<SingleLayerViewOfStackRun, 'panes'> & { readonly alsoChecks?: string }>

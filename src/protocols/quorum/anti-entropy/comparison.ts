@@ -55,8 +55,8 @@ export function beginMerkleComparison(
 }
 
 /**
- * Returns the unfinished comparison with `other` that was started by `by`. Two replicas have at most one open
- * comparison per initiator.
+ * Returns the unfinished comparison with the replica `other` that the replica `by` started. In a pair of replicas, each
+ * can have started at most one unfinished comparison.
  */
 export function findUnfinishedComparison(
   n: QuorumReplicaState,

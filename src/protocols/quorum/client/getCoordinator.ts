@@ -109,9 +109,8 @@ function sendReads(op: QuorumGetState, nodes: readonly QuorumNodeName[], ctx: Qu
 }
 
 /**
- * Returns all replicas, or the replicas that the user named. If the user named too few for a read quorum, adds others
- * in
- * placement order.
+ * Returns the replicas that the user named, or all replicas if the user named none. If the named replicas are too few
+ * for a read quorum, others are added in placement order.
  */
 export function chooseReplicasToAskFirst(
   replicas: readonly QuorumNodeName[],

@@ -108,7 +108,8 @@ export function sendWriteToFallbackNodes(op: QuorumPutState, quorum: QuorumSetti
   op.standInTimer = null
   const fallbacks = assignFallbackNodes(op, findUnresponsiveReplicas(op, op.acks), quorum)
   if (fallbacks.length === 0) return
-  // A replica that refused the write did respond. The silent node is then the fallback node that replaced it.
+  // List the nodes whose acks are overdue. If a replica refused the write, the client was waiting for that replica's
+  // fallback node, so the fallback node is listed instead.
   const nodes = fallbacks.map(({ home }) =>
     op.refused.includes(home) ? (op.standIns.findLast((item) => item.home === home)?.node ?? home) : home,
   )

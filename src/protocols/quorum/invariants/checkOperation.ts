@@ -69,8 +69,8 @@ function findPutsRelevantToGet(get: UserOperation, operations: readonly UserOper
   const isRecent = ({ version }: VersionedValue) => {
     const source = recent.find((put) => isPutOfVersion(put, version))
     if (source === undefined) return false
-    // With timestamps, the put must also not precede a summarized put. Vector clocks need no such test, because their
-    // verdict ignores real time.
+    // With timestamps, the value counts as recent only if its put (`source`) had not returned before the last of the
+    // old puts (`lastSummarized`) started. With vector clocks, freshness does not depend on real time.
     return version.clock !== undefined || lastSummarized === undefined || !isBefore(source, lastSummarized)
   }
   const versions = listVersions((get.result as QuorumGetResult).copy)

@@ -111,8 +111,8 @@ const verdicts = new WeakMap<World, Map<string, KeyVerdict>>()
  * it.
  */
 export function findClientsViolatingLinearizability(world: World): ClientsViolatingLinearizability {
-  // The first check of a world uses the higher default limit. A run that is not recorded is checked only once, at its
-  // end, and that check must agree with the final result.
+  // The first check of a run uses the higher default limit on states. The reason is that a run without a recording is
+  // checked only once, at its end, and that check must agree with the run's final result.
   const bound = verdicts.has(world) ? MAX_LINEARIZABILITY_STATES_PER_KEY : undefined
   const known = verdicts.get(world) ?? new Map<string, KeyVerdict>()
   verdicts.set(world, known)

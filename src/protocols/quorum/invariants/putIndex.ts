@@ -5,9 +5,9 @@ import type { QuorumRequest } from '../messages.ts'
 interface IndexedPuts {
   /** The positions of the puts in the run's list of operations. */
   readonly positions: number[]
-  /** How many of the oldest puts are summarized in `latest`. All of these puts have returned. */
+  /** The number of old puts that a check can skip, because `latest` keeps the newest of them. All have returned. */
   summarized: number
-  /** The successful summarized puts that no other summarized put supersedes. */
+  /** The summary of the old puts: those that succeeded and that no other old put supersedes. */
   latest: UserOperation[]
   /** An operation id. Every operation with a higher id started after all summarized puts had returned. */
   returnedBy: number

@@ -17,9 +17,9 @@ type Pending = PendingMessage<QuorumMessage>
 type Write = QuorumMessageOf<'write' | 'repair'>
 
 /**
- * Returns a function that looks for one message to deliver at once. Such a message is a left mover (Lipton, 1975): if
- * some
- * run violates the property, then so does a run that delivers this message first.
+ * Returns a function that looks for a message that the model checker can deliver first, without trying other orders.
+ * This is safe if the message is a left mover (Lipton, 1975): whenever some run violates the property, a run that
+ * delivers this message first violates it too.
  */
 export function createQuorumAmpleSetFinder(
   traits: QuorumScenarioTraits,
@@ -30,16 +30,16 @@ export function createQuorumAmpleSetFinder(
   // then destroy a repair that would otherwise have arrived.
   const canGetsRunAhead = !isRepairBlocking || !traits.canLoseMessages
   // Delivering an ack early only makes its operation return earlier, which cannot hide a violation. The exception is
-  // `SetsOverlap`: it reads the write quorum, and the order of the acks selects that quorum.
+  // the property `SetsOverlap`. It checks which replicas form the write quorum, and that depends on which acks arrive
+  // first.
   const deliversAcks = canGetsRunAhead && !checks('SetsOverlap')
-  // A response can be delivered at once, because delaying its read request has the same effect as delaying the
-  // response.
-  // The get may then receive its responses in another order. That order matters with unequal votes, with asynchronous
-  // read repair, and if the get takes the first response.
+  // The search need not delay a response, because delaying its read request has the same effect. However, the get may
+  // then receive its responses in another order. So this rule is off where that order matters: with unequal votes, with
+  // asynchronous read repair, and if the get takes the first response.
   const deliversResponses =
     canGetsRunAhead && traits.hasEqualVotes && !traits.takesFirstResponse && quorum.read !== 'asyncRepair'
-  // If nothing uses the results of gets, their reads can be delivered at once, because a get then only delays its
-  // client.
+  // If nothing uses the results of gets, their read requests can be delivered at once. The only effect of a get is then
+  // to delay its client's next operation.
   const deliversReads = areGetResultsUnused(traits) && quorum.read !== 'asyncRepair'
   // If only `FreshReads` is checked, a get's result no longer matters once it cannot be stale.
   const deliversFreshReads =
@@ -50,7 +50,8 @@ export function createQuorumAmpleSetFinder(
     !traits.takesFirstResponse
   // Replicas that keep the newest version end in the same state, no matter in which order the writes arrive.
   const deliversWrites = checks('ReplicasAgree') && areGetResultsUnused(traits) && traits.isMonotonic
-  // A replica that keeps the newest version can lack a put only at the moment when that put returns.
+  // If replicas never lose a version, a put that is on W replicas stays on W replicas. So `EveryPutOnWReplicas` can
+  // become false only at the moment when a put returns.
   const checksOnlyReturningPuts =
     checks('EveryPutOnWReplicas') &&
     areGetResultsUnused(traits) &&
@@ -83,7 +84,8 @@ export function createQuorumAmpleSetFinder(
       case 'tree':
       case 'copies':
       case 'inSync':
-        // In this case anti-entropy only adds values. It cannot cause a violation, so its messages need no other order.
+        // If `checksOnlyReturningPuts` holds, anti-entropy cannot cause a violation, because it only adds values. The
+        // search then needs to try only one order of its messages.
         return checksOnlyReturningPuts && !pending.isInitial
       default:
         return false
@@ -91,12 +93,13 @@ export function createQuorumAmpleSetFinder(
   }
 
   /**
-   * Whether the order of the writes alone can select every write quorum. If stored values do not matter, a write can
-   * arrive as late as its reply would, unless its replica crashes in between.
+   * Whether the search can deliver the reply to a write at once, and still find every write quorum by delaying the
+   * write instead. This works if the stored values do not affect the property, and the replica never crashes.
    */
   function canWriteWaitInstead({ from }: Pending, operation: OperationId, { world }: Context): boolean {
     if (!isModelCheckerOperationId(operation) || crashingNodes.includes(from)) return false
-    // With several writers, a delayed write could miss a refusal that was set before the search.
+    // A replica may have been set to refuse its next write before the search began. With several writers, delaying a
+    // write could change which write is refused.
     if (traits.hasAction('refuse') && !traits.hasOneWriter) return false
     return checksOnlyQuorumOverlap(world.operations, traits)
   }
@@ -111,7 +114,8 @@ export function createQuorumAmpleSetFinder(
     const pendingPuts = operations.filter((operation) => operation.returned_us === undefined && isPutRequest(operation))
     if (checksOnlyQuorumOverlap(operations, traits))
       return !pendingPuts.some(({ id, idInNodeStates = id }) => idInNodeStates === write.operation)
-    // Every put that starts later gets a newer version, so this value cannot count as a replica of such a put.
+    // Every put that starts later gets a newer version, so storing this older value cannot help a later put to reach W
+    // replicas.
     return (
       checksOnlyReturningPuts &&
       !pendingPuts.some((put) => quorumRequestOf(put).key === write.key) &&
@@ -132,7 +136,10 @@ export function createQuorumAmpleSetFinder(
     )
   }
 
-  /** Whether `ReplicasAgree` is false after the write, so that the search still reports it as temporarily false. */
+  /**
+   * Whether some replicas still disagree after this write. Only then may the write be delivered early, because the
+   * search must not skip all states in which `ReplicasAgree` is temporarily false.
+   */
   function leavesReplicasInDisagreement({ key, copy }: Write, to: unknown, world: World<QuorumNodeState>): boolean {
     return quorum.replicasOf(key).some((name) => {
       const other = world.state(name)

@@ -23,8 +23,8 @@ import { checksOnlyQuorumOverlap } from './unreadValues.ts'
 
 /**
  * Simplifies a node's state, so that the model checker treats equivalent states as equal. Removes the data that only
- * the narration reads, and sorts the lists that a strict quorum uses as sets. A returned
- * operation is removed too, unless a late response can still start an asynchronous read repair.
+ * the narration reads, and sorts the lists whose order does not matter. Also removes each operation that has returned,
+ * unless a late response can still start an asynchronous read repair.
  */
 export function canonicalQuorumState(state: QuorumNodeState, traits: QuorumScenarioTraits): QuorumNodeState {
   if (state.role !== 'client') return state
@@ -96,9 +96,9 @@ export function isWriteObsolete(
 }
 
 /**
- * Whether a write that arrives after its operation has returned can be ignored. The replica already has this version
- * or a newer one. The write could only use up a later `refuse` action, and the search also tries runs without that
- * action.
+ * Whether the search can ignore a write whose operation has already returned, because the replica has this version or a
+ * newer one. The only possible effect is that a later `refuse` action hits this write instead of another. That is
+ * equivalent to a run without the `refuse` action, which the search also tries.
  */
 function isLateWriteObsolete(
   { key, copy }: KeyWithReplicaValue,
@@ -129,7 +129,8 @@ export function extractResultPartsThatAreChecked(
     checks('NoInventedValues') && !known,
   ]
   if (checks('Linearizable')) return [failed, (operation.result as QuorumGetResult).copy]
-  // The other properties check a get only once, so a get that passed counts like a get that returned no value.
+  // The other properties check a get only once, when it returns. Afterward, only failed checks matter, so a get that
+  // passed all checks yields false, just like an unsuccessful get.
   return failed.includes(true) && failed
 }
 

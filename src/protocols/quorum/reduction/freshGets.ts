@@ -5,14 +5,15 @@ import type { QuorumGetResult, QuorumGetState, QuorumNodeState, QuorumRequest } 
 import { compareVersions, mergeNewestVersions, type ReplicaValue } from '../versions.ts'
 
 /**
- * Caches the result for each history and get. Objects can be the keys, because the model checker reuses one object for
- * equal values.
+ * Caches whether a get is certainly fresh, by history and by get. Comparing these keys by identity works, because the
+ * model checker reuses one object for equal values.
  */
 const cache = new WeakMap<readonly UserOperation[], WeakMap<QuorumGetState, boolean>>()
 
 /**
  * Whether a client's pending get cannot return a stale value, no matter which responses it still receives. With
- * timestamps, it returns the newest value so far or a newer one. A put that has not started yet is never stale.
+ * timestamps, the get will return the newest value that it has received so far, or a newer value. Puts that have not
+ * started yet need no check, because their values cannot be stale for this get.
  */
 export function isGetCertainlyFresh(client: Address, world: World<QuorumNodeState>): boolean {
   const get = findOnlyGetOfClient(world.state(client))

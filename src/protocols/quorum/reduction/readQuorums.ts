@@ -6,8 +6,8 @@ import type { QuorumScenarioTraits } from './scenarioTraits.ts'
 import { checksOnlyQuorumOverlap } from './unreadValues.ts'
 
 /**
- * Returns the reads of one get as an ample set. If stored values do not matter, a get that has started is independent
- * of all other operations, so it can choose its read quorum first.
+ * Returns the read requests of one get as an ample set: the only events that the model checker must try next. This is
+ * safe if stored values do not affect the property, because the get is then independent of all other operations.
  */
 export function findAmpleSetOfReadRequests(
   context: AmpleSetContext<QuorumNodeState, QuorumMessage, QuorumTimer>,
@@ -20,7 +20,8 @@ export function findAmpleSetOfReadRequests(
   const get = first && findOnlyGetOfClient(context.world.state(first.from))
   if (get === undefined) return undefined
   const reads = context.messages.filter(({ message }) => message.kind === 'read' && message.operation === get.id)
-  // After a lost read, a get can still succeed with other replicas: it asks the remaining replicas or answers locally.
+  // Whether the get can still succeed after a read request is lost. It can if it has replicas left to ask, or if the
+  // scenario lets it return without a quorum (`answerLocal`).
   const hasSecondChance = get.asked.length < get.replicas.length || traits.quorum.unreachable === 'answerLocal'
   const canLoseRead =
     context.faultsLeft.losses > 0 ||

@@ -49,7 +49,8 @@ export function createQuorumModelCheckReduction(
   return {
     ...common,
     ...(!hasOptionalActions && canDeliverEarly(bounds, traits) && { ampleSet: createQuorumAmpleSetFinder(traits) }),
-    // A late write can hide that a put returned too early, so each state before it must be checked.
+    // A put may return before W replicas have stored it. A write that arrives later would hide this violation, so the
+    // model checker must also check the state before each write that it delivers early.
     hasVisibleAmpleEvents: traits.checks('EveryPutOnWReplicas'),
     symmetryClasses: findReplicaSymmetryClasses(traits),
     canonicalState: (state) => canonicalQuorumState(state, traits),
@@ -61,9 +62,9 @@ export function createQuorumModelCheckReduction(
 }
 
 /**
- * Whether delivering a message early (an ample set) cannot hide a violation. This requires that a replica replies once
- * to each request, that clients
- * do not crash, and that no timer fires while the reply is in flight or starts periodic work.
+ * Whether the model checker may deliver a message early without hiding a violation. This requires that there are no
+ * duplicated messages, no crashes chosen by the search, no client crashes, no early timeouts and no periodic
+ * anti-entropy.
  */
 function canDeliverEarly(
   { duplicates, crashes, timeouts }: ModelCheckBounds,

@@ -23,8 +23,9 @@ export interface QuorumScenarioTraits {
   readonly hasExactTimestamps: boolean
   readonly hasOneWriter: boolean
   /**
-   * Whether each `refuse` action affects one write and is the only action of its replica. If so, refusing a write whose
-   * operation has already returned is equivalent to leaving the action out, for any safety property.
+   * Whether each `refuse` action refuses only one write, and no other action targets the same replica. If so, a run in
+   * which the refused write belongs to a finished operation is equivalent to a run without the action, for every safety
+   * property.
    */
   readonly areRefusalsOptional: boolean
   /** Whether a message can be lost, for example in a network partition or in a crash of its receiver. */

@@ -4,8 +4,8 @@ import { isPutRequest } from '../invariants/checkOperation.ts'
 import type { QuorumScenarioTraits } from './scenarioTraits.ts'
 
 /**
- * Whether a put that starts later always has a newer timestamp. The search's clock advances after each put, but a put
- * from before the search can have the same timestamp as another client's put.
+ * Whether a put that starts later always has a newer timestamp. The model checker advances its clock after each put, so
+ * this normally holds. But a put that started before the search can share its timestamp with another client's put.
  */
 export function doLaterPutsHaveNewerTimestamps(
   operations: readonly UserOperation[],
@@ -18,9 +18,9 @@ export function doLaterPutsHaveNewerTimestamps(
 }
 
 /**
- * Whether the search checks only `SetsOverlap`, and stored values cannot affect it. Each get is then compared with the
- * last put that completed before it, whatever value it returns. This holds only if a read repair cannot make the get
- * fail.
+ * Whether `SetsOverlap` is the only checked property and cannot depend on the stored values. It then compares each
+ * get's quorum with the quorum of the last put that completed before the get, whichever value the get returns. The
+ * result is false if a read repair could make a get fail.
  */
 export function checksOnlyQuorumOverlap(operations: readonly UserOperation[], traits: QuorumScenarioTraits): boolean {
   const { checks, hasRepair, canLoseMessages, hasAction } = traits

@@ -16,8 +16,8 @@ import type { ClientRequestToLeader } from './messages.ts'
  * Returns how many replicas a new leader must hear from, including itself. An acknowledged put is on `ackAfter`
  * followers and the old leader, so any N − `ackAfter` replicas include one that has it.
  *
- * With `ackAfter` 0, this would require the old leader too, which is down. So N − 1 replicas are accepted, and a put
- * may be lost.
+ * With `ackAfter` 0, the formula gives all N replicas, including the old leader, which is down. So the new leader waits
+ * for only N − 1 replicas, and an acknowledged put may be lost.
  */
 const getFailoverQuorum = ({ n, ackAfter }: QuorumSettings): number => Math.max(1, n - Math.max(1, ackAfter))
 

@@ -7,7 +7,7 @@ import type { ReplicaValue } from '../versions.ts'
 import { cloneReplicaValue } from '../versions.ts'
 import type { PerKeyLeaderState, PutAwaitingReplication } from './messages.ts'
 
-/** A replica and its environment while it handles one event that concerns one key. */
+/** The data that a replica needs to handle one event for one key: its state (`n`), the settings and the context. */
 export interface LeaderSchemeStepContext {
   readonly n: QuorumReplicaState
   readonly key: string

@@ -92,8 +92,7 @@ export function onRequestVote(step: RaftStepContext, request: VoteRequest, candi
 
 /**
  * Whether to ignore a candidate because it is not a member and the cluster already has a leader (§6). A removed server
- * gets no heartbeats, so it would
- * keep starting elections and forcing leaders to step down.
+ * gets no heartbeats, so it would keep starting elections and forcing leaders to step down.
  *
  * A candidate with a newer log is not disruptive. Its log may contain the entry that made it a member.
  */

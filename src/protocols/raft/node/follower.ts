@@ -32,8 +32,8 @@ export function onAppendEntriesOrSnapshot(
     success: !isStale && update.outcome !== 'mismatch',
     index: update.index,
     isBeat: message.isBeat,
-    // The sender of a stale message may have become leader again in a later term. Round 0 keeps it from counting this
-    // reply as a confirmation of its new leadership.
+    // Reply to a stale message with heartbeat round 0. Its sender may have become leader again in a later term, and
+    // must not count this reply as a confirmation that it is still the leader.
     round: isStale ? 0 : message.round,
   } as const
   ctx.send(leaderId, reply)

@@ -85,7 +85,8 @@ export function continueSparkJob(
     return submitStages(state, stageIds, settings, ctx)
   }
   if (runningSparkTasks(state).length > 0) return
-  // A stage may have become unnecessary while it waited, because another stage cached an RDD.
+  // The job is over, so mark the stages that never ran as skipped. This includes a waiting stage that became
+  // unnecessary because another stage cached the RDD that it would have computed.
   for (const stage of stagesOfSparkJob(state, job)) stage.status = stage.attempts > 0 ? 'done' : 'skipped'
   state.activeJob = null
   const needsAnotherJob = nextJobPartitions(state).length > 0

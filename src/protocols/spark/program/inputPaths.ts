@@ -66,8 +66,8 @@ function matchPattern(pattern: string, names: readonly string[]): string[] {
   const tests = segments.map(compileSegment)
   const files = names.map((name) => ({ name, parts: splitPath(name) }))
   for (const [skipped, first] of segments.entries()) {
-    // Leading folders of the path are ignored one by one until a file matches. Stop if the ignored folder exists in the
-    // input, or if the rest of the path could match files in another folder.
+    // Drop the path's leading folders one by one until a file matches: `data/in/a.txt`, `in/a.txt`, `a.txt`. Stop if
+    // the dropped folder exists in the input, or if the shorter path could match files in another folder.
     const isAmbiguous =
       WILDCARD.test(first) ||
       names.some((name) => name.startsWith(`${segments[skipped - 1]}/`)) ||

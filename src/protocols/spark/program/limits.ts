@@ -13,8 +13,9 @@ export const SPARK_PROGRAM_LIMITS = {
   nestingDepth: 32,
   memoryBytes: 32 * 2 ** 20,
   /**
-   * In units of work (see sandbox/metering.ts). One call runs the program up to an action, or applies a function to one
-   * partition. Its limit grows with its input, so that an infinite loop over little data is stopped early.
+   * The limit for one call into the sandbox, in units of work (see sandbox/metering.ts). A call runs the program up to
+   * an action, or applies a function to one partition. The limit grows with the size of the call's input, so that an
+   * infinite loop over little data is stopped early.
    */
   workPerCall: { base: 40_000_000, perCharacter: 500, max: 200_000_000 },
 } as const

@@ -26,12 +26,13 @@ import type { Rdd, RddAction, SparkRecords, SparkWarning } from './types.ts'
 import { chargeMainThreadWork, remainingMainThreadWork } from './workBudget.ts'
 
 /**
- * The interpreter checks for interrupts only occasionally. These extra units of work let it run until the next check.
+ * Extra units of work that are added to the limit. The interpreter checks for an interrupt only occasionally, so after
+ * it has reached the limit, it needs this reserve to run until its next check.
  */
 const INTERRUPT_RESERVE = 10_000_000
 /**
- * The time to prepare the interpreter's memory, in units of work: once for each run of the program, and once for each
- * function call.
+ * The cost of preparing the interpreter's memory, in units of work. `perReplay` is charged each time the program runs
+ * from its start, and `perCall` each time one of its functions is applied.
  */
 const QUICK_WORK = { perReplay: 2_000_000, perCall: 20_000 } as const
 const { memoryBytes, workPerCall } = SPARK_PROGRAM_LIMITS
@@ -69,8 +70,8 @@ export class SparkInterpreter {
     const { context } = interpreter
     interpreter.resetAndErase(memoryBytes)
     interpreter.addFuel(workPerCall.max)
-    // Interrupt the driver's code shortly before its fuel runs out. An interrupt reports the line of an infinite loop,
-    // whereas running out of fuel reports only the line of the latest function call.
+    // Interrupt the driver's code shortly before it has used up its work limit (its fuel). An interrupt reports the
+    // line of an infinite loop, whereas running out of fuel reports only the line of the latest function call.
     const isNearLimit = () =>
       this.#isInDriverCode &&
       remainingMainThreadWork() === Number.POSITIVE_INFINITY &&
@@ -87,7 +88,10 @@ export class SparkInterpreter {
     this.#withoutProgram = interpreter.takeSnapshot()
   }
 
-  /** Runs the program from its start. Its first actions return the given results, and the next action pauses it. */
+  /**
+   * Runs the program from its start. Actions that have a result in `resultsJson` return that result at once. The
+   * program pauses at the first action without a result.
+   */
   runToNextAction(source: string, resultsJson: string): PausedSparkProgram {
     const { context } = this.#interpreter
     chargeMainThreadWork(QUICK_WORK.perReplay)
@@ -95,7 +99,8 @@ export class SparkInterpreter {
     const { code, variableNames, nextLoopLine, toSourceColumn, warnings } = this.#checked
     const toError: SandboxErrorFactory = (failure) => {
       const error = toSparkCodeError(failure, source)
-      // For the jump back to the start of a loop, the interpreter may name the statement before the loop.
+      // When an infinite loop is interrupted, the interpreter may report the line before the loop. Report the loop's
+      // own line instead.
       if (failure.problem === 'InternalError: interrupted')
         return new UserCodeError(error.reason, { line: nextLoopLine(error.line ?? 1) })
       return explainPastedCode(source, error)
@@ -161,8 +166,8 @@ export class SparkInterpreter {
   }
 
   /**
-   * Runs `work` within the budget. Inside `runWithinMainThreadLimit`, a smaller limit applies. Exceeding that limit is not an
-   * error in the program: it only makes a Web Worker run the program with the full budget.
+   * Runs `work` within the budget. Inside `runWithinMainThreadLimit`, a smaller limit applies. Exceeding that limit is
+   * not an error in the program: it only makes a Web Worker run the program with the full budget.
    */
   #runWithinLimits(budget: SandboxWorkBudget, toError: SandboxErrorFactory, work: () => string): string {
     const allowed = remainingMainThreadWork()

@@ -75,7 +75,8 @@ export function computeWithSparkCache<T extends object>(
   const { entries } = sparkCacheOf(program)
   const key = hashText(JSON.stringify(inputs))
   const remaining = budget?.remaining ?? Number.MAX_SAFE_INTEGER
-  // Whether a step fails, and in which line, depends on the remaining budget.
+  // The cache key of an error includes the remaining budget, because the budget decides whether and where the code
+  // fails.
   const errorKey = `${key} with ${remaining}`
   const known = entries.get(errorKey) ?? entries.get(key)
   if (known !== undefined && 'error' in known) throw new UserCodeError(known.error.reason, known.error)

@@ -18,7 +18,8 @@ export interface SparkProgram {
 }
 
 /**
- * Whether two programs have the same code, settings and files. `keyOfData` selects what is compared of a file's data.
+ * Whether two programs have the same code, settings and files. Two files count as equal if they have the same name and
+ * `keyOfData` returns the same value for their contents.
  */
 export const isSameSparkProgram = (
   a: SparkProgram,

@@ -39,7 +39,7 @@ export interface QuorumExerciseSystem extends SingleKeyQuorumSystem {
 
 /**
  * Builds the quorum system, with W and R lowered to the total votes if necessary. The page state keeps the original W
- * and R, so that a temporarily small N does not lose them while the user types.
+ * and R, so that they are not lost if N is briefly small while the user types a new N.
  */
 export function quorumSystemOfExercise(state: QuorumExerciseState): QuorumExerciseSystem {
   const nodes = numberedReplicaNames(state.n)

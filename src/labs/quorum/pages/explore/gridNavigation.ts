@@ -31,7 +31,8 @@ export function gridCellAfterKeyPress(
 }
 
 /**
- * Returns a key handler that moves the selection from the cell `at`. It keeps those keys from also moving the player.
+ * Returns a key handler that moves the selection from the cell `at`. The handler stops these key presses from reaching
+ * the player, which would use them to step through the run.
  */
 export const createGridKeyHandler =
   (at: GridCellPosition, rows: number, columns: number, onMove: (to: GridCellPosition) => void) =>

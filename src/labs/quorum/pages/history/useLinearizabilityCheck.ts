@@ -17,7 +17,7 @@ const createWorker = () => new Worker(new URL('./worker.ts', import.meta.url), {
 export function useLinearizabilityCheck({ text, initial }: LinearizabilityCheckInput) {
   const [checkState, setCheckState] = useState(INITIAL_STATE)
   const request = useMemo(() => ({ text, initial }), [text, initial])
-  // Withdrawing the request cancels the worker, and passing it again starts a new worker.
+  // Passing undefined instead of the request cancels the worker. Passing the request again starts a new worker.
   useWorkerTask<typeof checkUserHistory>(createWorker, checkState.kind === 'cancelled' ? undefined : request, {
     onProgress: (share) => setCheckState({ kind: 'working', share }),
     onResult: setCheckState,

@@ -9,8 +9,8 @@ export interface UserHistory extends LinearizabilityCheckInput {
 }
 
 /**
- * `characters` is the longest text that is compressed for a URL. `address` is the longest result that is put in the
- * URL, because few programs accept longer URLs.
+ * A history with more than `characters` characters is never put in the URL. A shorter history is compressed, and the
+ * result must have at most `address` characters, because few programs accept longer URLs.
  */
 const MAX_LENGTH = { characters: 1_000_000, address: 30_000 } as const
 

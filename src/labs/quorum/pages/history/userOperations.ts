@@ -28,7 +28,7 @@ export interface CheckedKeyHistory {
 /** The most states that the linearizability check explores for each key. This takes about a second. */
 const MAX_SEARCH_STATES = 50_000
 
-/** The figure is drawn as it is at this time, when every operation has ended. */
+/** A time after the end of every operation. The figure shows the history at this time, so that it is complete. */
 const END = Number.MAX_SAFE_INTEGER
 
 /**

@@ -48,8 +48,8 @@ export function buildReadFreshnessChart(result: StalenessSimulationResult | unde
 
   const own: ChartCurve = {
     ...CHOSEN_STYLE,
-    // Even with W + R ≤ N, all reads are fresh if the delays are constant. The write then reaches every replica before
-    // the first acknowledgment arrives, unless a message is lost.
+    // Even with W + R ≤ N, all reads are fresh if the delays are constant and no write is lost. The reason is that the
+    // write then reaches every replica before the first acknowledgment arrives.
     name: w + r > n ? `${sizes}, always` : isAlwaysFresh(fresh.chosen) ? 'if no write is lost' : sizes,
     points: fresh.chosen,
   }

@@ -69,13 +69,13 @@ export function checkSparkSource(source: string): InstrumentedSparkProgram {
     if (changed !== undefined && isDriverVariable(changed, path)) wrap(node, 'change', `'${changed}', `)
     if (node.type === 'ForInStatement') wrap(node.right, 'forIn')
     if (node.type === 'AssignmentExpression' && node.operator === '+=') {
-      // The target is evaluated twice, so it must have no effects.
+      // The inserted check evaluates the left side of `+=` a second time, so that expression must have no side effects.
       const target = source.slice(node.left.start, node.left.end)
       if (/^[\w$.[\]'"]+$/.test(target) && !isText(node.right)) wrap(node.right, '+=', `${target}, `)
     }
     if (node.type === 'BinaryExpression' && CHECKED_OPERATORS.includes(node.operator)) {
       const isConcatenation = node.operator === '+' && (isText(node.left) || isText(node.right))
-      // A check would make a counting loop several times slower.
+      // Insert no check in the header of a `for` loop, because it would make the loop several times slower.
       if (isConcatenation || parent?.node.type === 'ForStatement' || node.left.type === 'PrivateIdentifier') continue
       wrap(node, node.operator)
       edits.push({ offset: tokenAfter(node.left.end).start, text: ',', removed: node.operator.length })
@@ -137,8 +137,8 @@ function rootVariableOf(target: AnyNode | undefined): string | undefined {
 }
 
 /**
- * Returns a test for whether a function uses a variable that the driver declared outside that function. Only the driver
- * can run the top level, or a function that uses `sc` or calls an action.
+ * Returns a test for whether a function uses a variable that driver code declared outside that function. Driver code is
+ * the program's top level, and any function that uses `sc` or calls an action.
  */
 function createDriverVariableTest(paths: readonly SyntaxPath[]): (name: string, use: SyntaxPath) => boolean {
   const declared = new Map<AnyNode | undefined, Set<string>>()

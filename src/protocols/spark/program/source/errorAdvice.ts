@@ -27,7 +27,8 @@ const SYNTAX_ADVICE: readonly (readonly [RegExp, string])[] = [
 /**
  * Returns advice for an error of the interpreter that a habit from Python or Scala has probably caused.
  *
- * @param causeOfUndefined the latest warning of the failed call about code that gives undefined.
+ * @param causeOfUndefined The text of the latest warning about code that evaluates to undefined, if the failed code
+ * produced such a warning. That undefined value may have caused the error.
  */
 export function adviseOnProgramError(
   problem: string,

@@ -34,7 +34,8 @@ const defineOperators = (operators: readonly string[], check: string) =>
 
 /**
  * JavaScript source that warns where JavaScript silently converts a value, and Python or Scala would fail or give
- * another result. It never changes a result. It needs `refuse`, `warn`, `warnOfUndefined` and `isInTask`.
+ * another result. It never changes a result. The script that includes this source must define `refuse`, `warn`,
+ * `warnOfUndefined` and `isInTask`.
  */
 export const VALUE_CHECKS_SCRIPT = `
 const isObject = (value) => Object(value) === value
