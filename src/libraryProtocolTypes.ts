@@ -40,7 +40,10 @@ export interface ProtocolContext<Message = DefaultMessage> {
 /** Code that runs when a user clicks the command's button. */
 export type ProtocolCommandHandler<State, Message> = (state: State, ctx: ProtocolContext<Message>) => void
 
-/** A field of any node's state. TypeScript first checks `durable` with a state that has no fields yet. */
+/**
+ * The name of a field in a node's state. If `State` has no fields, any string is allowed, because TypeScript checks the
+ * `durable` list once before it has inferred the state's type.
+ */
 type StateField<State> = State extends unknown ? (keyof State extends never ? string : keyof State & string) : never
 
 /** The default export of a protocol file. The handlers change `state` in place. */
@@ -56,7 +59,7 @@ export interface ProtocolDefinition<State extends object = object, Message = Def
   onTimer?(state: NoInfer<State>, name: string, ctx: ProtocolContext<Message>): void
   /** Runs when a crashed node restarts. */
   onRecover?(state: NoInfer<State>, ctx: ProtocolContext<Message>): void
-  /** Every node offers a command that is a plain function. */
+  /** The commands that a user can run, by name. A command is available at every node, unless it lists its `nodes`. */
   readonly commands?: Readonly<
     Record<
       string,

@@ -3,7 +3,9 @@
 /** The name of a node: a number on a Chord ring, and a string in other labs. */
 export type NodeName = string | number
 
-/** Settings for a protocol in JavaScript. A scenario has its own fields for them. */
+/**
+ * Settings for running a protocol that is written in JavaScript. A scenario file has its own fields for these settings.
+ */
 export interface ProtocolOptions {
   /** The commands to run, in order. Each entry names a node and a command, such as `A:write`. */
   readonly commands?: readonly string[]
@@ -53,7 +55,7 @@ export interface CheckBounds {
   /** The maximum number of steps in each run. */
   readonly depth: number
   readonly states: number
-  /** In MB. */
+  /** The maximum memory that the search may use, in MB. */
   readonly memory: number
   /** The maximum number of lost messages in each run. */
   readonly losses: number
@@ -92,9 +94,12 @@ export interface CheckResult {
   readonly property?: string
   /** The limit that ended a `bounded` search, such as `states`, `depth` or `memory`. */
   readonly limit?: string
-  /** Set if the outcome is `holds`, but a timer of your own protocol was still set after the last allowed timeout. */
+  /**
+   * Set if the outcome is `holds`, but a run of your own protocol still had a pending timer when it reached the
+   * `timeouts` limit. The search did not check what happens when that timer fires.
+   */
   readonly reachedTimeoutLimit?: true
-  /** Set if the outcome for your own protocol may prove less than it seems to, for example if no state ever changes. */
+  /** Reasons why the check of your own protocol may prove little, for example because no node's state ever changes. */
   readonly warnings?: readonly string[]
   /** Sentences that describe which runs the search covers. */
   readonly rules: readonly string[]
@@ -156,7 +161,10 @@ export interface TraceStep {
   readonly causedBy: number | null
   /** The label of the milestone at this step. */
   readonly mark: string | null
-  /** The milestone's id, which a key step can give as `at`. For the second occurrence of an id, append ` #2`. */
+  /**
+   * The milestone's id. A key step refers to this step by giving the id in its `at` field. If the id occurs more than
+   * once in the run, append ` #2` to refer to the second occurrence.
+   */
   readonly mark_id: string | null
 }
 

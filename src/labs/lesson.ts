@@ -13,7 +13,7 @@ export type LessonSuggestion = { readonly question: string; readonly label: stri
   | { run(): void }
 )
 
-/** The texts around a run: the subject that is shown at the start, and the summary that is shown at the end. */
+/** The texts that accompany a run: its subject, shown at the start, and its summary, shown at the end. */
 export interface Lesson {
   /** The subject within the lab, such as "Joining the ring". */
   readonly subject: string
@@ -43,8 +43,8 @@ export interface LabLessons<Run = LoadedRun> {
   /** Returns the lesson for an edited scenario, if the lab can confirm that the lesson is still true of that run. */
   readonly forEdited?: (opened: Run) => Lesson | undefined
   /**
-   * Returns a different `fallback` for some runs, or undefined to use the normal one. A lab with two topics needs this,
-   * such as MapReduce and HDFS.
+   * Returns the suggestion and next link for a run that has no lesson, or undefined to use `fallback`. A lab that
+   * teaches two topics, such as MapReduce and HDFS, uses this to give each topic its own suggestion.
    */
   readonly fallbackFor?: (opened: Run) => LabLessons['fallback'] | undefined
   /**

@@ -24,7 +24,8 @@ const topic = (id: string, title: string, isCore = false, path = `/${id}`, lab =
 })
 
 /**
- * Creates a topic that the lab `custom` teaches with example protocols. Its scenario names begin with `custom-<id>`.
+ * Creates a topic that is taught with example protocols in the lab named `custom`. The names of the topic's scenarios
+ * begin with `custom-<id>`.
  */
 const exampleTopic = (id: string, title: string): Topic => topic(id, title, false, `/custom/custom-${id}`, 'custom')
 

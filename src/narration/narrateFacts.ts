@@ -8,7 +8,10 @@ type FactTable<F extends Fact, Result, Self> = {
   readonly [Kind in F['kind']]: (fact: Extract<F, { kind: Kind }>, self: Self) => Result
 }
 
-/** Describes every kind of fact, so the compiler reports a fact that has no entry. `self` is the reporting node. */
+/**
+ * For each kind of fact (something that a node reports during a step), the function that describes it in a sentence. A
+ * missing kind is a compile error. `self` is the node that reported the fact.
+ */
 export type FactSentences<F extends Fact, Self = Address> = FactTable<
   F,
   StepExplanation | readonly StepExplanation[],

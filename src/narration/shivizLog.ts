@@ -7,8 +7,8 @@ import type { Scenario } from '../engine/scenario/scenario.ts'
 import { type NarrationLabels, narrateStepAsText } from './stepSentence.ts'
 
 /**
- * ShiViz reads the first line of a file as the pattern of an event, and the second line as the separator between
- * executions. This is its default pattern, so a log that is pasted into its text field works too.
+ * The first two lines of a log for ShiViz: the regular expression that parses an event, and the separator between
+ * executions (empty here). The expression is ShiViz's default, so a log that is pasted into ShiViz also works.
  */
 const HEADER = '(?<event>.*)\\n(?<host>\\S*) (?<clock>{.*})\n\n'
 

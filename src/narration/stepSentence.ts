@@ -121,7 +121,10 @@ const quoted = (label: string): Sentence =>
 export const messageNounPhrase = (label: string, from: Address): Sentence =>
   say`The message ${quoted(label)} from ${nodeNounPhrase(from)}`
 
-/** Joins the `says` or `sends` clauses of the notes. Returns undefined if there are none. */
+/**
+ * Joins the clauses of a step's notes that describe either the node's decisions (`says`) or the messages that it sends
+ * (`sends`). Returns undefined if there are no such clauses.
+ */
 function joinClauses(notes: readonly StepNote[], kind: 'says' | 'sends', between: string): Sentence | undefined {
   let sentence: Sentence | undefined
   for (const { [kind]: clause } of notes) {

@@ -14,7 +14,7 @@ import { PAGE_RESULTS_CALCULATOR_LOADERS } from './pageFacts.ts'
 export interface FailedLectureClaim {
   /** The position of the key step in the file, such as `sections[0].stops[2].beats[1]`. */
   readonly path: string
-  /** The title of the stop. */
+  /** The title of the stop (one example in the lecture) that contains the claim. */
   readonly stop: string
   readonly claim: string
   readonly reason: string
@@ -23,7 +23,10 @@ export interface FailedLectureClaim {
 /** Loads the scenario of a lecture stop, given the name of a built-in scenario or the scenario itself. */
 type ScenarioLoader = (scenario: string | Scenario) => Promise<Scenario>
 
-/** Checks the claims of all stops, including the optional ones, and returns those that fail. */
+/**
+ * Checks the claims (key step headlines) of all examples in a lecture, including the optional examples. Returns the
+ * claims that fail.
+ */
 export async function checkLectureClaims(
   { sections }: LectureDocument,
   loadScenario: ScenarioLoader,

@@ -34,14 +34,15 @@ export interface ProblemPart {
   /** Returns a sentence about the student's wrong value if it is a common mistake, such as a missing wrap-around. */
   readonly diagnose?: (value: ProblemPartValue) => string | undefined
   /**
-   * The step of the scenario that shows the right value. It is named like the `at` field of a key step, such as "end".
+   * The name of the step that shows the right value, such as "end". It has the same format as a key step's `at` field.
    */
   readonly at: string
   /**
-   * The logical time diagram to show at that step instead of the key step's own, written as in the last part of a link.
+   * The settings of the logical time diagram at the step that shows the right value, as a URL segment such as
+   * `clocks-vector-a-b`. They override the key step's settings.
    */
   readonly logicalTime?: string
-  /** Returns the key step that shows where a wrong value first goes wrong, if that step differs from `at`. */
+  /** For a wrong answer, returns the key step that shows the student's first mistake, if that step is not `at`. */
   readonly findStepOfMistake?: (value: ProblemPartValue) => string | undefined
 }
 
@@ -62,7 +63,7 @@ export interface PracticeProblem {
    */
   readonly given: unknown
   readonly answer: unknown
-  /** The scenario file whose run gives the answer. It has a key step at the `at` of every part. */
+  /** The scenario file whose run gives the answer. For every part, it has a key step that shows the right value. */
   readonly scenario: Readonly<Record<string, unknown>>
   /** The heading of the list of parts, such as "Finger table of node 42". */
   readonly partsTitle: string

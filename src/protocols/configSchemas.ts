@@ -31,7 +31,10 @@ export const countOrListSchema = <const Options extends v.UnionOptions>(options:
     typeof value === 'number' ? 0 : Array.isArray(value) ? 1 : undefined,
   )
 
-/** Returns a function that selects an option of a union: the index of the first of `fields` that the value has. */
+/**
+ * Returns a function that decides which option of a union a value belongs to. Option `i` is recognized by the field
+ * `fields[i]`, and the first field that the value has wins.
+ */
 export const selectOptionByField =
   (fields: readonly string[]) =>
   (value: unknown): number | undefined => {

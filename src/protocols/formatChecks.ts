@@ -55,7 +55,7 @@ export function validateUnique(
   })
 }
 
-/** Returns the actions in the given lists of a document that the schema accepted, each with its position. */
+/** Returns each action that passed schema validation, with its position. Only the given lists of actions are read. */
 export function actionsAcceptedBySchema(
   document: Readonly<Record<string, unknown>>,
   isValidAt: IsValidAtPath,

@@ -8,7 +8,7 @@ export interface SandboxFailure {
   readonly stack: string
 }
 
-/** The units of work (see metering.ts) that some calls may still use. Each call subtracts its work. */
+/** A budget of work units (see metering.ts) that several calls into the sandbox share. Each call uses up a part. */
 export interface SandboxWorkBudget {
   remaining: number
 }

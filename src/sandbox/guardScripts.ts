@@ -1,8 +1,11 @@
 import { MAX_EXCEPTION_MESSAGE_LENGTH } from './limits.ts'
 
 /**
- * JavaScript source that defines `refuse`, which stops a call with a `SandboxFailure`, and `formatThrown`, which turns
- * an exception into such a failure. It needs `failureDetails`, a function that returns further fields of the failure.
+ * JavaScript source that defines two functions inside the sandbox:
+ * - `refuse` stops the current call with a `SandboxFailure`.
+ * - `formatThrown` turns an exception into a `SandboxFailure`.
+ *
+ * The script that includes this source must define `failureDetails`, which returns extra fields for each failure.
  */
 export const SANDBOX_FAILURE_SCRIPT = `
 const [{ parse, stringify }, { freeze, getPrototypeOf, values }, { isArray }] = [JSON, Object, Array]
@@ -27,9 +30,10 @@ const formatThrown = (error) => {
 `
 
 /**
- * JavaScript source that defines `deny`, which replaces globals with an explanation, and `freezeDeeply`. Freezing does
- * not protect everything, such as the items of a Map, so `freezeDeeply` first passes each object to `inspect`, which
- * may return further values to freeze. It skips the objects in `visited`, and needs `refuse`.
+ * JavaScript source that defines two functions inside the sandbox. Include `SANDBOX_FAILURE_SCRIPT` too.
+ * - `deny` makes the given globals unavailable. Code that reads one of them fails with an explanation.
+ * - `freezeDeeply` freezes objects and everything that they refer to, except the objects in `visited`. Its `inspect`
+ *   callback can return further values to freeze that are not properties, such as the items of a Map.
  */
 export const SANDBOX_FREEZE_SCRIPT = `
 const deny = (holder, names, advice, prefix = '') => {

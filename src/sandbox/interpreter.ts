@@ -8,11 +8,14 @@ const PAGE_BYTES = 65_536
 /** 256 pages are 16 MB, the minimum memory that the WebAssembly module of QuickJS requires. */
 const INITIAL_PAGES = 256
 const MAX_PAGES = 32_768
-/** QuickJS limits the recursion of JavaScript functions by the size of the C stack. */
+/** Limits the recursion of JavaScript functions. QuickJS measures recursion depth in bytes of its C stack. */
 const MAX_STACK_BYTES = 256 * 1024
 /** The size of the C stack, as the module was compiled. The stack lies between the static data and the heap. */
 const C_STACK_BYTES = 5 * 2 ** 20
-/** Limits recursion in C, such as JSON.stringify of a nested list, before the stack of the host overflows. */
+/**
+ * The maximum depth of calls in the interpreter's own C code, as when JSON.stringify handles a deeply nested list. It
+ * stops the recursion before the stack of the browser or Node.js overflows.
+ */
 const MAX_FRAMES = 2500
 /**
  * The work units (fuel) and memory pages that are reserved for our own code, which starts the interpreter and reads
@@ -81,8 +84,8 @@ export async function loadInterpreter(prelude: string): Promise<SandboxInterpret
   })
   const runtime = engine.newRuntime()
   runtime.setMaxStackSize(MAX_STACK_BYTES)
-  // `reset` restores a snapshot of the memory, which undoes everything that happens after the snapshot. So enable
-  // interrupts and create the handle of the global object first.
+  // Enable interrupts and create the handle of the global object before the first memory snapshot is taken. Otherwise
+  // `reset`, which restores that snapshot, would undo both.
   runtime.setInterruptHandler(() => false)
   const context = runtime.newContext()
   context.getProp(context.global, 'globalThis')
@@ -101,8 +104,8 @@ export async function loadInterpreter(prelude: string): Promise<SandboxInterpret
     refill(meters, pages)
   }
 
-  // The allocator calls `memory.grow` only when it has used all the pages that it is allowed. Outside `reserve`, such a
-  // call therefore means that the memory limit is exceeded.
+  // The allocator calls `memory.grow` only when it has used all of its allowed pages. Such a call therefore means that
+  // the memory limit is exceeded, unless our own function `reserve` caused it and has set `mayGrow`.
   let mayGrow = false
   let isOutOfMemory = false
   const grow = memory.grow.bind(memory)

@@ -1,6 +1,7 @@
 /**
- * JavaScript source that defines `copyJson` and `serialize`, which refuse every value that JSON would change silently.
- * There are two exceptions: a field that is undefined is omitted, and -0 becomes 0. It needs `refuse` and `LIMITS`.
+ * JavaScript source that defines `copyJson` and `serialize`. Both reject a value that JSON would change silently, with
+ * two exceptions: a field that is undefined is omitted, and -0 becomes 0. The script that includes this source must
+ * define `refuse` and `LIMITS`.
  */
 export const SANDBOX_JSON_SCRIPT = `
 const typeOf = (value) => {

@@ -18,7 +18,8 @@ export const SANDBOX_STEPS_PER_INTERRUPT = 10_000
  */
 export const SANDBOX_WORK_LIMIT = { base: 400_000_000, perCharacter: 3000 } as const satisfies Limit
 /**
- * Restoring a snapshot costs one unit of work for this many bytes, like copying inside the interpreter (metering.ts).
+ * Restoring a memory snapshot costs one unit of work per this many bytes. metering.ts charges the same rate for copying
+ * memory inside the interpreter.
  */
 export const SNAPSHOT_BYTES_PER_WORK_UNIT = 16
 
@@ -43,7 +44,7 @@ export const JOB_OUTPUT_LIMIT_BYTES = { base: 32_000_000, perInputByte: 16 } as 
 
 /**
  * Limits the total time that one user function may take over all its tasks, on the page and on the command line.
- * Exceeding it stops the job. Otherwise, the speed of the computer has no effect on the result.
+ * Exceeding it stops the job. This limit is the only way in which the computer's speed can affect the result.
  */
 export const SANDBOX_TIME_LIMIT_ms = { base: 8000, perCharacter: 0.01 } as const satisfies Limit
 

@@ -57,8 +57,8 @@ const GLOBAL_EXPORT = 3
 const GLOBAL = { stackPointer: 0, fuel: 1, frames: 2, pages: 3, byteCount: 4 } as const
 const EXPORTED_GLOBALS = ['stackPointer', 'fuel', 'frames', 'pages'] as const
 /**
- * About a million, in signed LEB128. The counters need an initial value because the module's start function runs before
- * they can be set.
+ * The initial value of each counter: about a million, in WebAssembly's integer encoding (signed LEB128). It must not be
+ * 0, because the module's start function already runs before our code can set the counters.
  */
 const INITIAL_VALUE = [0x80, 0x80, 0x3f]
 const I32_GLOBAL = [TYPE.i32, MUTABLE, OP.i32Const, ...INITIAL_VALUE, OP.end]
@@ -214,7 +214,7 @@ function meterFunction(body: Uint8Array, resultType: number): Uint8Array {
     else if (opcode === OP.call || opcode === OP.callIndirect) hasCalls = true
   }
   code.push(body.subarray(copied))
-  // A function without calls cannot recurse, so it needs no counter of its own.
+  // A function that makes no calls cannot recurse, so calling it need not count toward the fuel or the call depth.
   if (!hasCalls) return concat([locals, ...code.filter((chunk) => chunk !== LEAVE_FRAME)])
   // Wrap the body in a block, which the body's final `end` instruction closes. A branch that used to leave the function
   // now leaves only this block, so LEAVE_FRAME still runs.

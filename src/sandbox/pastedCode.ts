@@ -35,7 +35,8 @@ const MAX_LINE_LENGTH = 300
  */
 export function explainPastedCode(source: string, error: UserCodeError): UserCodeError {
   const lines = source.split('\n').map((line) => line.slice(0, MAX_LINE_LENGTH))
-  // Two fences are valid JavaScript (tagged templates), so they can cause any kind of error.
+  // A pair of Markdown code fences (```) parses as JavaScript template strings. So look for fences after any kind of
+  // error, not only after a syntax error.
   const fence = lines.findIndex((line) => MARKDOWN_FENCE.test(line))
   if (fence >= 0) {
     const reason = 'This line is a Markdown code fence. Delete both fences and the text outside them.'

@@ -36,8 +36,8 @@ export function getDisplayedStepDetails(frame: Frame): DisplayedStepDetails {
     if ((typeof value === 'number' || typeof value === 'string') && frame.status(value) !== undefined) nodes.add(value)
   }
   add(done?.node)
-  // Include the sender of the handled message, unless this step only sent messages and changed no state. In such a
-  // step, the receivers of the new messages matter more.
+  // Add the sender of the message that this step handled. Leave that sender out if the step changed no state and only
+  // sent new messages, because their receivers then matter more.
   if (changes.length > 0 || done?.sent.length === 0) add(done?.from)
   for (const change of changes) {
     add(change.before)

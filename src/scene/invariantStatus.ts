@@ -12,7 +12,7 @@ export function invariantStatus(property: Property, verdict: PropertyVerdict, co
   return isPropertyViolated(property, verdict, config) ? 'violated' : 'pending'
 }
 
-/** A status, and how many invariants have that status. Here `pending` means temporarily false. */
+/** A status, and how many invariants have that status. Invariants that cannot be checked yet are never counted. */
 export interface InvariantStatusCount {
   readonly status: InvariantStatus
   readonly count: number

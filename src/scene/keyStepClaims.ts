@@ -12,8 +12,7 @@ export interface KeyStepWithStepNumber {
   readonly definition: ScenarioKeyStep
   /**
    * True if the key step was chosen automatically and is not in the scenario file. Its headline (`definition.claim`) is
-   * then
-   * the ordinary narration of the step.
+   * then the ordinary narration of the step.
    */
   readonly isDerived?: boolean
 }
@@ -35,8 +34,8 @@ export function locateKeySteps(
 }
 
 /**
- * Matches a letter or digit. Next to such a character, `*` and `[` are ordinary text and not markup. Writing systems
- * without spaces, such as Chinese, are not matched, because their markup is always next to a letter.
+ * Matches a letter or digit. In a headline, `*` and `[` are not markup if they touch such a character, as in `2*f` or
+ * `a[0]`. Chinese and other scripts without spaces are left out, because in them even real markup touches a letter.
  */
 export const WORD_CHARACTER_PATTERN = /[\p{Script=Latin}\p{Script=Greek}\p{Script=Cyrillic}\p{N}_]/u
 const WORD = WORD_CHARACTER_PATTERN.source

@@ -64,8 +64,8 @@ export function suggestStepForFault(recording: AnyRecording, cursor: number): nu
 }
 
 /**
- * Returns the running nodes, with the best node to crash first. Nodes whose role is common, such as workers or
- * replicas, come first. Among those, the node that acts soonest comes first.
+ * Returns the running nodes, with the best node to crash first. Nodes that share their role with many others, such as
+ * workers or replicas, come first. Among those, the node that acts soonest comes first.
  */
 export function suggestNodesToCrash(recording: AnyRecording, cursor: number): readonly Address[] {
   const frame = recording.frame(cursor)

@@ -57,8 +57,8 @@ export function messagesByImportance(frame: Frame): VisibleMessage[] {
  * Returns the in-flight messages that the narration of the last step mentions: the messages that the step sent, and the
  * message that it acted on.
  *
- * Messages whose arrival is unimportant (`isRoutineStep`), such as regular heartbeats, are normally left out. They are
- * included if the narration quotes a message, such as `ping()`, and the step sent only one kind of message.
+ * Background messages, such as regular heartbeats, are normally left out. The exception is a step that sent only one
+ * kind of message and whose narration names a sent message, such as `ping()`.
  */
 export function messagesMentionedInNarration(frame: Frame): MessageRecord[] {
   const { last, inFlight, recording, featuredMessages } = frame

@@ -14,7 +14,7 @@ export function getVisibleRun(): LoadedRun | undefined {
 
 /**
  * Shows only one system (layer) of a run that combines several, or the whole run if `lens` is undefined. Clears the
- * selected node, the followed word and the open question, because the other layer may not have them.
+ * selected node, the followed word and the open question, because they may not exist in the new view.
  */
 export function setVisibleStackLayer(lens: SingleLayerViewOfStackRun | undefined): void {
   if (lens !== mainView.getState().lens)

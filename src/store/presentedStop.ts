@@ -15,9 +15,9 @@ interface PresentedPageKeySteps {
 interface PresentedStop {
   /** The small heading above the figure, in the form "Section title · Stop title". */
   readonly topic: string | undefined
-  /** Undefined if the stop is a run, whose key steps are in its scenario. */
+  /** The key steps, if the lecture is showing a page such as a calculator. Undefined if it is showing a run. */
   readonly page: PresentedPageKeySteps | undefined
 }
 
-/** The stop of a lecture that is on screen. The lecture sets both fields, and clears them when the user leaves it. */
+/** The stop (one example in a lecture) that is on screen. Both fields are undefined outside a lecture. */
 export const useCurrentLectureStopStore = create<PresentedStop>()(() => ({ topic: undefined, page: undefined }))

@@ -88,7 +88,7 @@ export interface ViewState {
   setToggle: (name: string, on: boolean) => void
 }
 
-/** The value of `logicalTime` after the user has closed a diagram that the scenario opens with. */
+/** The value of `logicalTime` if the scenario shows the logical time diagram by default, but the user has closed it. */
 export const LOGICAL_TIME_DIAGRAM_CLOSED = 'clocks-closed'
 
 const NONE: ReadonlySet<MessageId> = new Set()
@@ -121,8 +121,8 @@ export const createViewStore = (initial?: Partial<ViewState>) =>
     present: (presenting) => set({ presenting }),
     showPane: (pane) => set((view) => ({ pane, ...markSwitchChanged(view, 'pseudocode') })),
     overrideNarration: (said) => set({ narrationOverride: said }),
-    // The home page and a lecture's overview end presenter mode. A lab's page and a section's title screen do not,
-    // because they are screens of a lecture. Neither does a practice problem, which a class can solve together.
+    // Opening a page turns presenter mode off, except for pages that are shown to a class: a lab's page, the title
+    // screen of a lecture's section, and a practice problem.
     showPage: (page) =>
       set(page && !['lab', 'section', 'practice'].includes(page.kind) ? { page, presenting: false } : { page }),
     followWord: (followed) => set({ followedWord: followed }),

@@ -34,8 +34,7 @@ export interface FeatureSlotProps {
   InFlightAction: { opened: LoadedRun; className: string | undefined }
   /**
    * Appears inside the card that opens for a hovered item of the narration. If `mention` is undefined, the item is a
-   * glossary
-   * term.
+   * glossary term.
    */
   HoverActions: { opened: LoadedRun; mention: ItemMentionedInNarration | undefined }
   /** Appears beside a line of pseudocode that the user can disable or replace. `text` is the original line. */

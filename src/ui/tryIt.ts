@@ -47,7 +47,7 @@ export interface TryItEntryDefinition {
   readonly title: string
   readonly description: string
   readonly Icon: LucideIcon
-  /** The fallback for labs that have no example of their own. */
+  /** The scenario to open if the entry cannot be tried in the current run and the lab names no example for it. */
   readonly example?: TryItExampleScenario
   plan(context: TryItTabContext): TryItActionOrUnavailableReason
 }

@@ -4,8 +4,8 @@ import { markScenarioChangedAtStep, type Scenario } from '../engine/scenario/sce
 export type BuiltInScenarioFinder = (scenario: Scenario) => Promise<Scenario | undefined>
 
 /**
- * Earlier releases saved a changed run of a built-in scenario without `changed_at_step`. This function adds the field.
- * It recognizes such a file by the built-in scenario's title and key steps, and by user actions that have `at_event`.
+ * Adds `changed_at_step` to a file in which an earlier release saved a changed run of a built-in scenario. Such a file
+ * has the title and key steps of the built-in scenario, and user actions with an `at_event` field.
  */
 export async function addMissingChangedAtStepField(
   scenario: Scenario,

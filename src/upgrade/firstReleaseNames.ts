@@ -63,7 +63,8 @@ export async function loadNamesForLegacyNumbers(
 }
 
 /**
- * For each lab, the kind of timer that was added after the first release. Its steps are missing from the old numbering.
+ * For each lab, the kind of timer that was added after the first release. Old step numbers do not count the steps in
+ * which such a timer fires.
  */
 const ADDED_TIMER_KINDS: Readonly<Record<string, string>> = { mapreduce: 'mapped' }
 
@@ -84,8 +85,8 @@ export function deriveNamesForLegacyNumbers(
   const later: MessageId[] = []
   const run = new ScenarioRun(getLoadedProtocol(scenario.lab), scenario)
   const outline = attachEventTraceToRun(run, (seq, _, timer) => isLater(timer) && later.push(seq))
-  // Each old step sets at most one of the added timers. So old step n occurs within the first 2n steps of the current
-  // run.
+  // Each step of the old run starts at most one timer of a kind that was added later, so the current run has at most
+  // one extra step per old step. Old step n therefore occurs within the first 2n current steps.
   run.toEnd(2 * step)
   const names = eventNames(outline).filter((_, i) => {
     const { kind, input } = outline.steps[i] ?? {}

@@ -19,7 +19,8 @@ export async function findMilestoneIdsForOldLabels(
 ): Promise<ReadonlyMap<string, string>> {
   const ids = new Map<string, string>()
   const labels = getFirstReleaseMilestoneLabels(scenario)
-  // A lab that is newer than the first release has no old labels, except for numbered marks such as "again (2)".
+  // A lab that was added after the first release has no table of old labels. In such a lab, only a label that ends in a
+  // number in parentheses, such as "again (2)", needs to be converted.
   if (labels === undefined && !wanted.some((label) => label.endsWith(')'))) return ids
   const protocol = getLoadedProtocol(scenario.lab)
   const numberLabel = createRepeatedLabelSuffixer()

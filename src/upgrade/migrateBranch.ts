@@ -93,9 +93,10 @@ interface Translation {
  * Updates the user actions in a file from the first release, so that they refer to the same events and
  * messages as they did then.
  *
- * A file does not say which version wrote it, so an action is updated only if three conditions hold. It has `at_step`
- * but no `at_event`. The rest of the scenario equals an old built-in scenario. And the action has no effect with its
- * current numbers.
+ * A file does not say which release wrote it, so an action is updated only if all of these conditions hold:
+ * - The action has `at_step` but no `at_event`.
+ * - The rest of the scenario equals a built-in scenario of the first release.
+ * - With the numbers that the file gives, the action has no effect in today's run.
  */
 export async function migrateLegacyUserActions(scenario: Scenario): Promise<UserActionMigrationResult> {
   const unchanged = { scenario, migrated: [] }
@@ -113,8 +114,8 @@ export async function migrateLegacyUserActions(scenario: Scenario): Promise<User
   /** The actions processed so far, in their final form: migrated if needed, and otherwise unchanged. */
   const kept: ScenarioAction[] = []
   /**
-   * The actions processed so far, each moved to the event that the user originally chose. Unlike in `kept`, an action
-   * is moved here even if it also has an effect with its old numbers.
+   * The actions processed so far, each converted to the event that the user originally chose. They reconstruct the
+   * user's original run, so this list also converts the actions that `kept` leaves unchanged.
    */
   const intended: Translation[] = []
   for (const [index, before] of candidates) {
@@ -206,9 +207,9 @@ function translateByNames(action: ScenarioAction, names: Names, run: EventTraceO
 /**
  * Converts a step number of the first release to the current number, using the step's name.
  *
- * Timers have been added and removed since then, so a name such as "timer #3" may now mean another timer. The match is
- * accepted only if it lies between the same two non-timer events as before. Otherwise, the earlier of these two events
- * is used.
+ * Timers have been added and removed since that release, so a name such as "timer #3" may now mean another timer. A
+ * timer with the same name is accepted only if it still fires between the same two non-timer events. Otherwise, the
+ * result is the step of the earlier of these two events.
  */
 function stepAfter(oldStep: number, names: Names, run: EventTraceOfRun): number {
   const events = eventNames(run)
@@ -247,8 +248,8 @@ function nearestPossibleStep(
 }
 
 /**
- * Adapts a converted action to the final scenario, whose earlier actions may differ from those used for the conversion.
- * The action's step and message are looked up again by name.
+ * Finds an action's step and message again by name, in the scenario that the migration returns. Their numbers may
+ * differ there, because that scenario leaves some earlier actions unconverted.
  */
 function carryOver(action: ScenarioAction, scenario: Scenario): ScenarioAction | undefined {
   const run = outlineRun(scenario)

@@ -31,7 +31,8 @@ export async function upgradeKeySteps(scenario: Scenario): Promise<Scenario> {
 }
 
 /**
- * Replaces old labels with milestone ids in the key steps of a stop, and in those of its own scenario.
+ * Replaces old labels with milestone ids in the key steps of a stop (one example in a lecture). If the stop contains a
+ * whole scenario, that scenario's key steps are converted too.
  *
  * @param loadScenario Returns the stop's scenario, ready to run.
  */
@@ -58,10 +59,13 @@ function withIds<Owner extends Pick<Scenario, 'beats'>>(owner: Owner, ids: Reado
   return { ...owner, beats: owner.beats.map((keyStep) => ({ ...keyStep, at: ids.get(keyStep.at) ?? keyStep.at })) }
 }
 
-/** Matches `adopt(58, 50)`, but not the label `put(x) fails (2)`. */
+/** Matches a milestone id such as `adopt(58, 50)`, but not an old label such as `put(x) fails (2)`. */
 const MILESTONE_ID = /^[a-z]\w*\(.*\)(?<! \(\d+\))$/s
 
-/** Matches `notify 50>58` and `timer retry @A`, but not the labels that end with a value, such as `x is a>b`. */
+/**
+ * Matches an event name such as `notify 50>58` or `timer retry @A`. It does not match an old label whose value happens
+ * to contain `>` or `@`, such as `x is a>b`.
+ */
 const NODE_EVENT_NAME = /^(?!get returns |\S+ is )(?:(?:timer|drop|delay|duplicate) )?\S* (?:@|.*>)/
 
 const OTHER_STEP_NAMES = ['start', 'end', 'partition', 'heal', 'advance']

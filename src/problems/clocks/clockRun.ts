@@ -3,7 +3,7 @@ import { createProblemScenarioHeader, runScenarioAndObserveSteps } from '../obse
 
 export const CLOCK_PROBLEM_NODE_NAMES: readonly string[] = ['P1', 'P2', 'P3']
 
-/** Commands start at multiples of 10 ms, so no message arrives at the same time as a command. */
+/** Commands start at multiples of 10 ms and messages take 15 ms, so no message arrives when a command starts. */
 const COMMAND_INTERVAL_MS = 10
 const LATENCY_MS = 15
 

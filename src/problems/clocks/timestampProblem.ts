@@ -60,7 +60,8 @@ function chooseQuestions(events: readonly TimestampedEvent[], random: ProblemRan
   const allPairs = events.flatMap((a, i) => events.slice(i + 1).map((b): EventPair => [a, b]))
   const candidates = random.shuffle(allPairs.filter(([a, b]) => a.node !== b.node && b.send !== a))
   const ordered = candidates.filter(([a, b]) => happensBeforeByVectorClock(a, b))
-  // Choose concurrent events with different Lamport timestamps, because these wrongly suggest an order.
+  // Choose concurrent events with different Lamport timestamps. A student may wrongly conclude that the event with the
+  // smaller timestamp happens before the other event.
   const concurrent = candidates.filter(([a, b]) => !happensBeforeByVectorClock(a, b) && a.lamport < b.lamport)
   if (vectorEvent === undefined || lamportEvent === undefined || Math.min(ordered.length, concurrent.length) < 2)
     return undefined

@@ -14,7 +14,10 @@ import {
 } from './typedAnswers.ts'
 import type { ProblemVariants } from './variants.ts'
 
-/** Writes a Moodle question bank: a category for each type, and a cloze question for each variant. */
+/**
+ * Writes a Moodle question bank, with a category for each problem type and a cloze (fill-in-the-blank) question for
+ * each generated problem.
+ */
 export function formatMoodleXml(groups: readonly ProblemVariants[]): string {
   const questions = groups.flatMap(({ type, problems }) => [
     formatCategory(type),
@@ -58,7 +61,7 @@ const formatHtmlField = (name: string, html: readonly string[], file: string): s
   formatXmlElement(name, { format: 'html' }, formatXmlTextElement('text', html.join('\n')), file)
 
 function formatFigureFile(name: string, figure: ProblemFigure): string {
-  // `btoa` takes one character for each byte, so the UTF-8 bytes are read as Latin-1.
+  // `btoa` needs a string with one character per byte. Decoding the UTF-8 bytes as Latin-1 gives such a string.
   const base64 = btoa(strFromU8(strToU8(formatFigureSvg(figure)), true))
   return formatXmlElement('file', { name, path: '/', encoding: 'base64' }, base64)
 }

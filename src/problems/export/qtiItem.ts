@@ -70,7 +70,7 @@ function formatScoring(question: QtiQuestion, optionIdOf: (option: string) => st
     formatXmlElement(
       'respcondition',
       { continue: 'No' },
-      // Canvas writes and reads several `varequal` elements in one condition as alternatives.
+      // If one condition has several `varequal` elements, Canvas accepts an answer that matches any of them.
       wrapInXmlElement('conditionvar', ...formatAnswerTests(question, optionIdOf)),
       formatXmlTextElement('setvar', 100, { action: 'Set', varname: 'SCORE' }),
     ),
@@ -83,7 +83,7 @@ function formatAnswerTests({ type, acceptedAnswers }: QtiQuestion, optionIdOf: (
       formatXmlTextElement(operator, value, { respident: RESPONSE_ID })
     if (type === 'multiple_choice_question') return compare('varequal', optionIdOf(answer))
     if (type === 'short_answer_question') return compare('varequal')
-    // The range also accepts other spellings of the number, such as 3.0.
+    // Besides equality, test "at least and at most the answer". That test is numeric, so it also accepts 3.0 for 3.
     return wrapInXmlElement('or', compare('varequal'), wrapInXmlElement('and', compare('vargte'), compare('varlte')))
   })
 }

@@ -13,7 +13,7 @@ import { formatVariantsTitle, type ProblemVariants } from './variants.ts'
  */
 const FILE_DATE = '2000-01-01T12:00:00'
 
-/** Creates a QTI 1.2 zip with one quiz, which draws one variant of each type for each student. */
+/** Creates a QTI 1.2 zip with one quiz. The quiz gives each student one random variant of each problem type. */
 export function createQtiPackage(groups: readonly ProblemVariants[]): Uint8Array<ArrayBuffer> {
   const title = formatVariantsTitle(groups.map(({ type }) => type))
   const images: Record<string, string> = {}

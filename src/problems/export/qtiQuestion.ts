@@ -20,8 +20,9 @@ export interface QtiQuestion {
 }
 
 /**
- * A QTI item has one input field, and a quiz can draw only single items at random. So a problem with several parts
- * stays one item, and the student types all its parts in one line.
+ * Converts a problem to a single QTI question, which has one input field. The student types the answers to all parts in
+ * that field. Separate questions would not work: a quiz picks each question at random, so a student could get parts of
+ * different problems.
  */
 export function createQtiQuestion({ parts, partsTitle }: PracticeProblem): QtiQuestion {
   const [first] = parts

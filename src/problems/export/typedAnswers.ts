@@ -19,8 +19,8 @@ export function formatExpectedValue({ input, expected }: ProblemPart, separator:
 }
 
 /**
- * Tells the student how to type lists and sets. It depends only on the kinds of the parts, so it does not hint at the
- * answer.
+ * Returns instructions for typing lists and sets. They depend only on the kind of input that each part expects, so they
+ * do not hint at the answer.
  */
 export function describeHowToTypeLists(parts: readonly ProblemPart[]): string[] {
   if (!parts.some(expectsListOfNumbers)) return []

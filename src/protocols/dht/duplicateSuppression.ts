@@ -27,9 +27,9 @@ export const SEQUENCE_NUMBER_FIELDS: readonly (keyof SequenceNumberState)[] = ['
 const NOTHING_RECEIVED: ReceivedSequences = { highest: 0, missing: [] }
 
 /**
- * Wraps a role, so that it numbers its messages and discards duplicates. Without this, a node would forward both copies
- * of a duplicated request. The network would duplicate those again, so the copies would grow exponentially with the
- * length of the path.
+ * Wraps a node's handlers (its role), so that the node numbers its messages and discards duplicates. Without this, a
+ * node would forward both copies of a duplicated request. The network could duplicate each copy again, so the number of
+ * copies would grow exponentially with the length of the path.
  *
  * @param isRelayed whether a message may be forwarded over many hops. Only these messages are numbered.
  */

@@ -25,7 +25,10 @@ export function createDelegatingContext<M, T, F>(ctx: DhtContext<M, T, F>): DhtC
   }
 }
 
-/** Returns a context that discards facts. Use it for a batch of work that the caller reports as a single fact. */
+/**
+ * Returns a context that discards the facts that a handler reports for the narration. Use it for a batch of work that
+ * the caller describes with a single fact.
+ */
 export const createContextWithoutNarration = <M, T, F>(ctx: DhtContext<M, T, F>): DhtContext<M, T, F> => ({
   ...createDelegatingContext(ctx),
   note: undefined,

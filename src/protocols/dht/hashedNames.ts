@@ -135,8 +135,8 @@ export function listHashedNamesForResult(scenario: Scenario): UnvalidatedScenari
 
 /** Replaces a scenario's identifiers with their names, so that the names are hashed again if `bits` changes. */
 export function restoreNodeAndKeyNames(scenario: Scenario): Scenario {
-  // In older files, a text such as "0x2c" was a name and was hashed. Such names are not restored, because today they
-  // would be read as numbers.
+  // Older releases treated a text such as "0x2c" as a name and hashed it. Do not restore such a name: the parser now
+  // reads it as a number, which would give a different identifier.
   const byIdentifier = (names: readonly NamedIdentifier[]) =>
     new Map(
       names
@@ -169,8 +169,8 @@ export function withIdentifierBits(scenario: Scenario, bits: number): Scenario {
 }
 
 /**
- * Makes all identifiers `bits` bits long, without moving nodes or keys on the ring. A numeric identifier gets zero bits
- * at its end. A name gets more bits of its hash.
+ * Lengthens all identifiers to `bits` bits, without moving nodes or keys on the ring. Zero bits are appended to an
+ * identifier that was given as a number. An identifier that was hashed from a name takes more bits of the hash.
  */
 export function appendBitsToIdentifiers(scenario: Scenario, bits: number): Scenario {
   const factor = 2 ** (bits - (scenario.config as { readonly bits: number }).bits)

@@ -30,7 +30,7 @@ export function detectNameResemblingId(name: string, notation: IdentifierNotatio
     const id = Number(written)
     return id < 2 ** notation.bits ? { isList: false, intended: { id, text: written } } : { isList: false }
   }
-  // If the scenario creates its nodes by hashing, the machines really are named "node 0", "node 1", and so on.
+  // A scenario that creates its nodes by hashing names them "node 0", "node 1", and so on. Such a name is no mistake.
   if (isObject(notation.nodes) && notation.nodes.placement === 'hash' && /^node \d+$/.test(name)) return undefined
   const decimal = LABELED.exec(text)?.[1]
   if (decimal !== undefined) return single(String(Number(decimal)))

@@ -67,7 +67,7 @@ export function pathIncludingOwner(owner: DhtId, path: readonly DhtId[]): readon
 
 /** Returns the number of hops, including the last hop to the owner. */
 export function countLookupHops(owner: DhtId, { path, skipped }: LookupPath): number {
-  // `skipped` counts the nodes that did not fit in a very long path. It includes the owner.
+  // A very long path is truncated. `skipped` is then the number of nodes that were cut off, including the owner.
   return skipped === undefined ? pathIncludingOwner(owner, path).length - 1 : path.length - 1 + skipped
 }
 

@@ -22,8 +22,8 @@ function nameOfVirtualNode(machine: string, number: number): string {
  * Yields `count` × `virtualNodes` distinct identifiers, each with the number of its machine. They are hashes of the
  * names "node 0", "node 1", and so on.
  *
- * If a hash is already taken, a machine with virtual nodes tries its next name, such as "node 0/1". A machine without
- * virtual nodes is skipped.
+ * On a hash collision, a machine with several virtual nodes hashes its next name instead, such as "node 0/1". If each
+ * machine has only one identifier, the colliding machine is skipped and the next machine takes its place.
  */
 export function* generateHashedMachineIds(
   count: number,
@@ -44,8 +44,8 @@ export function* generateHashedMachineIds(
 }
 
 /**
- * Matches a valid name. The words "all" and "count" are not valid, because scenario files reserve them. Neither is a
- * number in quotes, which is probably a mistake.
+ * Matches a valid name for a node or key. It rejects "all" and "count", because scenario files reserve these words. It
+ * also rejects a number in quotes, such as "42", which is probably a mistake.
  */
 export const NODE_OR_KEY_NAME_PATTERN = /^(?=.{1,100}$)(?!(?:all|count|\s*[-+]?\d*(?:\.\d*)?\s*)$)/
 

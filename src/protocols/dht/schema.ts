@@ -18,8 +18,8 @@ import {
 const MAX_ID = 2 ** 32 - 1
 const idNumber = integerSchema(0, MAX_ID, 'an identifier')
 /**
- * The schema of an identifier in a field that does not accept names. Strings such as "0x2c" are converted to numbers
- * before validation. The schema lists them only so that JSON editors accept them.
+ * The schema of an identifier in a field that does not accept names. Validation sees only numbers, because strings such
+ * as "0x2c" are converted first. The schema still allows these strings, so that JSON editors do not flag them.
  */
 export const numericIdSchema = shapeBasedUnionSchema(
   [
@@ -34,8 +34,8 @@ export const numericIdSchema = shapeBasedUnionSchema(
 ) as v.GenericSchema<number>
 const name = v.pipe(v.string(), v.regex(NODE_OR_KEY_NAME_PATTERN, 'a name'))
 /**
- * The schema of an identifier or a name. Names are hashed to numbers before validation. The schema lists them only so
- * that JSON editors accept them.
+ * The schema of an identifier or a name. Validation sees only numbers, because names are hashed first. The schema still
+ * allows names, so that JSON editors do not flag them.
  */
 export const dhtIdSchema = shapeBasedUnionSchema(
   [

@@ -58,7 +58,7 @@ export function validateDhtActions(
   )
   const errors = idErrors.flatMap((found) => found ?? [])
   if (first === undefined) return errors
-  // An action with `at_step` may run at any point, so its effect on the membership is unknown.
+  // An action with `at_step` does not run in list order, so validation cannot tell which nodes are members by then.
   const isTracked = (action: UnvalidatedScenarioObject, i: number) =>
     idErrors[i]?.length === 0 && action.at_step === undefined
   const members: Members = {

@@ -32,7 +32,10 @@ const UI_WIDTHS = new Map(
     Array.from(characters, (character) => [character, Number(width)] as const),
   ),
 )
-/** The width of every character of the code font, and the assumed width of a letter that the table does not list. */
+/**
+ * In hundredths of the font size, the width of each character of the monospace font. It is also the estimate for a
+ * letter that `UI_CHARACTERS_BY_WIDTH` does not list.
+ */
 const DEFAULT_WIDTH = 60
 const ZERO_WIDTH = /[\p{M}\u200b-\u200f\u2066-\u2069]/u
 const FULL_WIDTH = /[\p{Script=Han}\p{Script=Hiragana}\p{Script=Katakana}\p{Script=Hangul}\p{Extended_Pictographic}]/u

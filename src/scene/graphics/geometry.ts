@@ -29,8 +29,9 @@ export function distance(a: Point, b: Point): number {
 }
 
 /**
- * De Casteljau's algorithm, which interpolates between neighboring points of a curve until one point is left. Each
- * round has its own parameter (this is called a blossom). A quadratic curve needs only two rounds.
+ * De Casteljau's algorithm: interpolates between neighboring control points, round after round, until one point is
+ * left. `first`, `second` and `last` are the interpolation fractions of the rounds. Equal fractions give a point on the
+ * curve. A quadratic curve has only two rounds and ignores `second`.
  */
 function deCasteljau({ from, control, control2, to }: BezierCurve, first: number, second: number, last: number): Point {
   const a = interpolatePoints(from, control, first)

@@ -71,8 +71,8 @@ export interface MessageDrawingModel<Path extends MessageTravelPath = BezierCurv
 type UnplacedMessage = Omit<MessageDrawingModel, keyof MessagePositionOnPath>
 
 /**
- * An area that message labels should not cover. Without a `weight`, covering it is normally forbidden. With a `weight`,
- * it is allowed, and the weight is the penalty per square pixel.
+ * An area that message labels should not cover. If `weight` is set, a label may cover the area, at a penalty of
+ * `weight` per square pixel. If `weight` is not set, a label normally must stay out of the area.
  */
 interface MessageObstacle extends PixelRect {
   readonly weight?: number
@@ -188,8 +188,8 @@ export function placeMessages<Path extends MessageTravelPath>(
   }
 
   /**
-   * A message that a key step is about keeps its label even if no position is free. It may then also use the positions
-   * that are meant for dots.
+   * Places a message if the current key step is about it. Such a message keeps its label even if no position is free,
+   * and may also use the positions that are meant for unlabeled dots.
    */
   function placeIfFeatured(route: MessageWithCandidatePositions<Path>, message: UnplacedMessage) {
     if (!route.look.isFeatured) return undefined

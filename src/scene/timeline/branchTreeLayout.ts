@@ -20,8 +20,8 @@ export interface BranchTreeLine {
  */
 export function layOutBranchTree(branches: readonly BranchWithOrigin[]): BranchTreeLine[] {
   const stepOf = ({ origin }: BranchWithOrigin) => (origin ? (origin.action.at_step ?? 0) : -1)
-  // A branch can fork at a step that its parent still shares with an ancestor. Draw such a branch as a child of that
-  // ancestor.
+  // A branch may fork so early that its parent is still identical to an ancestor at that step. Draw such a branch as a
+  // child of that ancestor.
   const reparented = branches.map((branch) => {
     let parent = branches[branch.origin?.parent ?? -1]
     while (parent?.origin && stepOf(parent) >= stepOf(branch)) parent = branches[parent.origin.parent]

@@ -27,8 +27,8 @@ export function findPropertyStatusChanges(
     if (step.verdicts[index] === VERDICT_DURING_CRASHES) continue
     const now = outcomeOfVerdict(step.verdicts[index] ?? VERDICT_HOLDS)
     if (now === outcome) continue
-    // A property may be undecided at the start of the run. Its first verdict is not reported as a change if it is the
-    // expected one: the property holds, or it only has to hold eventually.
+    // A property may be undecided at the start of the run. Its first verdict counts as a change only if it is a
+    // violation. For a property that only has to hold eventually, being false at first is no violation.
     const isExpected = now === 'holds' || kind === 'eventually'
     const isFirst = outcome === 'undecided' && isExpected && changes.length === 0
     outcome = now

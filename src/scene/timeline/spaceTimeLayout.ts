@@ -245,7 +245,7 @@ export function layOutSpaceTimeDiagram(
     }
     const glyph = glyphOf(step)
     const x = axis.x(index)
-    // A user's action on a message happens at no node, so it is drawn on the message's arrow.
+    // A user's action on a message, such as a delay, belongs to no node's lane. Draw it on the message's arrow.
     const arrow = lineOf.get(step.messageId)
     const y = step.node === null ? arrow && pointOnMessageArrow(arrow, x).y : heightOf(step.node, step.input)
     if (glyph === undefined || y === undefined) continue
@@ -279,7 +279,7 @@ export function messagesInStepRange(recording: Recording, { first, last }: Visib
   return [...before, ...sliceSortedListByKeyRange(recording.messages, first, last, ({ sentStep }) => sentStep)]
 }
 
-/** Returns whether a message has ended, is in flight, or has not been sent yet at `cursor`. */
+/** Classifies a message at step `cursor`: delivered or lost (`past`), in flight (`now`), or not sent yet (`future`). */
 export function classifyMessageAsPastOrFuture({ sentStep, endStep }: MessageArrow, cursor: number): PastNowOrFuture {
   if (sentStep > cursor) return 'future'
   return endStep <= cursor ? 'past' : 'now'
@@ -352,16 +352,16 @@ function layOutMessageArrow(
   const y2 = heightOf(record.to, record.message)
   if (y1 === undefined || y2 === undefined) return undefined
   const { id, sentStep } = record
-  // While the run is being recorded, a later arrival is not certain yet. The arrow then ends just after the last
-  // recorded step.
+  // While the run is still being recorded, an arrival after the last recorded step is not certain yet. The arrow of
+  // such a message ends just after the last recorded step.
   const endStep = isRecording && record.endStep > recorded ? Infinity : record.endStep
   const arrival = Number.isFinite(endStep) ? endStep : Math.max(recorded, sentStep) + 1
   const from = { x: axis.x(sentStep), y: y1 }
   const arrives = { x: axis.x(Math.max(arrival, sentStep + 1)), y: y2 }
   const lost = record.lost !== undefined && Number.isFinite(endStep)
   const isLostInTransit = lost && record.lost !== 'receiverDown' && record.lost !== 'partition'
-  // The arrow of a message that is lost on the way ends between the two lanes, at the step of the loss if that is
-  // later.
+  // The arrow of a message that is lost in transit ends between the sender's lane and the receiver's lane. If the loss
+  // happens in a later step than the sending, the arrow extends horizontally to that step.
   const partway = interpolatePoints(from, arrives, LOSS_POSITION)
   const lossPoint = endStep > sentStep ? { x: arrives.x, y: partway.y } : partway
   const to = isLostInTransit || endStep === sentStep ? lossPoint : arrives

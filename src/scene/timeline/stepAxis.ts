@@ -90,8 +90,8 @@ export function createStepAxis(
   openEnd = false,
   positions: StepToTimelinePositionMapping = EVERY_STEP,
   /**
-   * The timeline position of step `last`. A caller that memoizes the axis passes it, because it can still change while
-   * the run is being recorded.
+   * The timeline position of step `last`. It can change while the run is being recorded, so a caller that memoizes the
+   * axis passes it explicitly and lists it as a dependency.
    */
   lastPosition = positions.timelinePositionOf(last),
 ): StepAxis {

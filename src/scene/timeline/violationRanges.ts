@@ -9,9 +9,8 @@ export interface StepRangeWithViolation {
 }
 
 /**
- * Returns the ranges of steps between `first` and `last` in which a property is violated. Only safety properties count,
- * because a property that holds eventually may be
- * false for a while.
+ * Returns the ranges of steps between `first` and `last` in which a safety property is violated. A property that only
+ * has to hold eventually is ignored, because it may be false for a while.
  *
  * @param hidden the names of the properties that do not apply to this run.
  */

@@ -16,8 +16,8 @@ export interface ArchivedCodeDraft<Draft> {
 
 const MAX_EARLIER_DRAFTS = 15
 /**
- * Browsers store about 5 million characters per site. A longer input is stored separately from its code, so that the
- * code is saved even if the input does not fit, and so that typing code does not write the input again.
+ * Input files with more characters than this are stored separately from the code. The code is then saved even if the
+ * files exceed the browser's quota (about 5 million characters), and a keystroke does not save the files again.
  */
 const MAX_INLINE_INPUT_LENGTH = 100_000
 
@@ -26,7 +26,7 @@ export const hasLargeInputFiles = ({ files = [] }: CodeDraft): boolean =>
 
 type Stored<Draft> = Draft & { readonly hasSeparateInput?: true }
 
-/** The drafts of an editor for code and input files. The id of a draft is the code that it was edited from. */
+/** Saves the drafts of an editor for code and input files. A draft's id is the original code that the user edited. */
 export class CodeDraftStore<Draft extends CodeDraft> {
   readonly #drafts: DraftStore<Stored<Draft>>
   readonly #inputs: DraftStore<CodeDraft['files']>
@@ -47,7 +47,11 @@ export class CodeDraftStore<Draft extends CodeDraft> {
     return stored?.hasSeparateInput ? { ...stored, hasSeparateInput: undefined, files: this.#inputs.read(id) } : stored
   }
 
-  /** @param before the draft that was last read or written under this id. */
+  /**
+   * Saves a draft.
+   *
+   * @param before the previous draft with this id. Large input files are not saved again if they have not changed.
+   */
   write(id: string, draft: Draft, before?: Draft): void {
     if (!hasLargeInputFiles(draft)) {
       this.#inputs.delete(id)
@@ -62,7 +66,10 @@ export class CodeDraftStore<Draft extends CodeDraft> {
     if (!isInputStored) this.#inputs.write(id, draft.files)
   }
 
-  /** Returns the part of a draft that a reload would lose, or `lostInput` if a reload has lost the input already. */
+  /**
+   * Returns the part of a draft that the browser could not save: `all` of it, or only the `input` files. `lostInput`
+   * means that unsaved input files have already been lost in a page reload.
+   */
   findUnsavedPart(id: string): 'all' | 'input' | 'lostInput' | undefined {
     if (this.#drafts.isUnsaved(id)) return 'all'
     if (this.#inputs.isUnsaved(id)) return 'input'

@@ -15,9 +15,8 @@ function attempt<Result>(action: () => Result): Result | undefined {
 }
 
 /**
- * Saves one kind of unfinished work, such as edited code, in the browser's storage. A value is stored as JSON under the
- * key `clusterscope.PREFIX` + id. Each value has its
- * own key, so that two tabs do not overwrite each other's values.
+ * Saves one kind of unfinished work, such as edited code, in the browser's storage. Each draft is stored as JSON under
+ * its own key, `clusterscope.<prefix><id>`, so that two tabs do not overwrite each other's drafts.
  */
 export class DraftStore<Draft> {
   readonly #prefix: string

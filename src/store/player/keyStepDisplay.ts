@@ -31,7 +31,7 @@ export function applyViewTogglesOfKeyStep(
   if (show === undefined) return view
   const switches = Object.entries(show).filter(([name]) => !view.switchesChangedAtStep.includes(name))
   const { pseudocode, ...toggles } = Object.fromEntries(switches)
-  // Outside presenter mode, the sidebar shows the pseudocode anyway.
+  // A key step opens or closes the pseudocode pane only in presenter mode. Otherwise the sidebar shows the pane anyway.
   const keepsPane = pseudocode === undefined || !view.presenting || (!pseudocode && view.pane !== 'Code')
   return {
     ...view,
@@ -48,9 +48,9 @@ export function findMessageEndingAtStep({ recording }: LoadedRun, step: number) 
 }
 
 /**
- * A key step with `in_flight` shows a message on its way. This function returns the run at the moment to draw. If the
- * current step delivers a message, that is the moment before the delivery. Otherwise it is the current step, with the
- * messages that the step sends.
+ * Returns the run at the moment to draw for a key step with `in_flight`, which must show a message in flight. If the
+ * current step delivers a message, that moment is just before the delivery. Otherwise it is the current step, so the
+ * figure shows the messages that the step sends.
  */
 export function getRunWithMessageInFlight(opened: LoadedRun): LoadedRun {
   const { frame } = opened

@@ -72,8 +72,8 @@ export function keyStepsOfRun(opened: LoadedRun): readonly KeyStepWithStepNumber
 }
 
 /**
- * If the user acted after the original run had ended, moves the key step "end" back to that moment. Its headline is
- * about the original run, so it must not describe the result of the user's action.
+ * Keeps the key step "end" at the end of the original run, even if the user has appended actions. Its headline
+ * describes the original run, so it must not appear after the user's actions.
  */
 function keepEndBeforeAppendedActions(
   { tree, branch }: LoadedRun,
@@ -109,10 +109,10 @@ function createNarratedKeyStep(opened: LoadedRun, step: number, written?: Scenar
 }
 
 /**
- * Chooses key steps for a run that has none, or that the user has changed. Keeps the positions of the written key steps
+ * Chooses key steps for a run that has none, or that the user has changed. Keeps the positions of the file's key steps
  * whose checks still pass, and adds the user's actions and the run's milestones.
  *
- * @param isEdited whether the run differs from its first step onward.
+ * @param isEdited whether the user's change affects the whole run, and not only the steps after a user action.
  */
 function adaptKeySteps(
   opened: LoadedRun,
@@ -137,8 +137,8 @@ function adaptKeySteps(
         return label === undefined ? derived : { ...derived, definition: { ...derived.definition, label } }
       })
   }
-  // Keep the written key steps whose checks still pass. Drop any that falls on a user's action, because that step must
-  // describe the action instead.
+  // Keep the file's key steps whose checks still pass. Leave out a key step that has the same step number as a user's
+  // action, because the headline there must describe that action.
   const kept = written.filter(
     ({ step, definition }) =>
       !actions.includes(step) &&

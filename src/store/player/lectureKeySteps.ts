@@ -4,8 +4,8 @@ import { serializeRunParameters } from '../session/editDescription.ts'
 import type { SessionSnapshot } from '../session/openRun.ts'
 
 /**
- * The key steps that a lecture defines for its current stop (one example in the lecture). They replace the scenario's
- * own.
+ * The key steps that a lecture defines for its current stop (one example in the lecture). They replace the key steps in
+ * the scenario file.
  */
 export interface LectureKeySteps {
   readonly stop: LectureStop
@@ -39,8 +39,8 @@ export function isRunOfLectureStop({ source, scenario }: SessionSnapshot, stop: 
 const serializedRuns = new WeakMap<Scenario, string>()
 
 /**
- * Serializes the inputs that determine a run. An action's step or message number is left out if the action also has a
- * name for it, because opening the run may change that number.
+ * Serializes the inputs that determine a run. An action can refer to a step or message both by number and by name. In
+ * that case only the name is serialized, because the number may change when the run is opened.
  */
 function serializeRun(scenario: Scenario): string {
   const known = serializedRuns.get(scenario)

@@ -15,12 +15,11 @@ import {
   type SteppingMode,
 } from './stops.ts'
 
-/**
- * The durations of a step's three phases at speed 1: a message arrives, the node's state changes, and new messages
- * leave.
- */
+/** The duration of a step's first phase at speed 1, in which a message arrives. */
 const ARRIVAL_ms = 350
+/** The duration of a step's second phase at speed 1, in which the node's state changes. */
 const CHANGING_ms = 400
+/** The duration of a step's third phase at speed 1, in which new messages leave. */
 const DEPARTURE_ms = 350
 /** The pause after each step during playback, to give time to read the narration. */
 const READING_ms = 700
@@ -52,8 +51,9 @@ interface Player {
   forward: () => void
   /** Jumps to the previous step or key step, without animation. */
   back: () => void
-  /** Like `forward` and `back`, but in the stepping mode that is not selected. */
+  /** Moves forward by one key step in All messages mode, and by one ordinary step in Key steps mode. */
   forwardInOtherMode: () => void
+  /** Moves back by one key step in All messages mode, and by one ordinary step in Key steps mode. */
   backInOtherMode: () => void
   /** Whether Key steps mode is on and the cursor is at or after the last key step. */
   isPastKeySteps: () => boolean
@@ -69,8 +69,8 @@ interface Player {
 
 const reducedMotion = () => matchMedia('(prefers-reduced-motion: reduce)').matches
 /**
- * A hidden window gets no animation frames, so its animations would never end. It can still be told to step by the
- * speaker's window, so it skips animations.
+ * A hidden window skips animations, because it gets no animation frames and an animation would never finish. Such a
+ * window can still step through a run, when the speaker controls it from a second window.
  */
 const shouldSkipAnimation = () => reducedMotion() || document.hidden
 

@@ -16,8 +16,9 @@ export function listStepsVisitedInKeyStepMode(opened: LoadedRun): number[] {
 }
 
 /**
- * Returns the step that the → key visits next in All messages mode, or the cursor if there is none. The last move goes
- * to the very end of the run, where the summary appears. An embedded page has no summary and omits that move.
+ * Returns the step that the → key visits next in All messages mode, or the current step if there is none. The final key
+ * press goes to the very end of the run, where the summary appears. An embedded page has no summary, so it stops before
+ * that.
  */
 export function getNextStepForPlayback({ recording, cursor, length, isRecording }: LoadedRun): number {
   const next = recording.stopAfter(cursor)

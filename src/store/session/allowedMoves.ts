@@ -55,8 +55,8 @@ const LIST = new Intl.ListFormat('en-GB')
 const EITHER = new Intl.ListFormat('en-GB', { type: 'disjunction' })
 
 /**
- * For each kind of action: its phrase as worded in the menus, and the singular and plural noun for counting it. `…` is
- * replaced by a node name or a count, as in "drop two messages".
+ * The words that describe each kind of action: a phrase, then the singular and the plural noun for its target. The `…`
+ * in the phrase is replaced by a node name or by a count with its noun, as in "drop two messages".
  */
 const MOVE_PHRASES: Readonly<Record<string, readonly [one: string, thing: string, things: string]>> = {
   drop: ['drop …', 'message', 'messages'],

@@ -46,8 +46,8 @@ export interface Branch {
   /** The first step that differs from the original run. Infinite for the original run. */
   readonly changedAtStep: number
   /**
-   * Another branch that has the same first `steps` steps, so that their recording can be reused. It is the parent, or
-   * this branch before actions were appended. Undefined if the branch must be recorded from the start.
+   * A branch whose first `steps` steps equal this branch's, so that they need not be recorded again. It is either the
+   * parent or an older version of this branch with fewer actions. Undefined if no steps can be reused.
    */
   readonly past: { readonly branch: Branch; readonly steps: number } | undefined
 }

@@ -13,7 +13,7 @@ export const areSameKeySteps = (a: KeySteps, b: KeySteps): boolean => a === b ||
  * Key steps are written for one particular run. Returns the first step at which the current run differs from that run,
  * or `NO_CHANGED_STEP`. From that step onward, the headlines of the key steps may be false.
  *
- * @param keySteps those of the scenario, or those of a lecture's stop.
+ * @param keySteps the key steps from the scenario file, or the key steps that a lecture defines for this run.
  */
 export function firstChangedStep({ scenario, tree, branch }: SessionSnapshot, keySteps = scenario.beats): number {
   const { changedAtStep } = tree.branch(branch)
@@ -22,8 +22,8 @@ export function firstChangedStep({ scenario, tree, branch }: SessionSnapshot, ke
 }
 
 /**
- * Whether the scenario is an edited built-in scenario that still has the original's key steps. `changed_at_step` cannot
- * tell, because links omit that field.
+ * Whether the scenario is an edited built-in scenario that still has the original's key steps. This compares the two
+ * scenarios instead of reading `changed_at_step`, because a scenario from a link lacks that field.
  */
 function isEditedBuiltIn(scenario: Scenario): boolean {
   const original = getCachedBuiltInScenario(scenario.basedOn)

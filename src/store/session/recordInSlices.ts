@@ -5,7 +5,7 @@ import type { Recorder } from '../../engine/record/recorder.ts'
  * responsive.
  */
 const SLICE_ms = 8
-/** At least this many steps are recorded before the page may render, even on a slow machine. */
+/** Up to this many steps are recorded without a pause for rendering, even if they take longer than one time slice. */
 const MAX_SYNCHRONOUS_STEPS = 32
 
 /**

@@ -173,8 +173,8 @@ export const createSessionStore = (initial?: LoadedRun) =>
       requestedStep = shown.cursor
       const publish = (isStillRecording: boolean) => {
         const now = get().opened
-        // Keep the current frame until the requested step is recorded. Rendering the intermediate steps would slow down
-        // the recording.
+        // Keep showing the current step until the requested step is recorded. Rendering the steps in between would slow
+        // down the recording.
         const keepsCursor = isStillRecording && requestedStep > recording.length && now?.recording === recording
         const cursor = keepsCursor ? now.cursor : Math.min(requestedStep, recording.length)
         const frame = now?.recording === recording && now.cursor === cursor ? now.frame : frameOf(recording, cursor)
@@ -272,8 +272,8 @@ export const createSessionStore = (initial?: LoadedRun) =>
         const { opened } = get()
         if (opened === undefined) return
         const cursor = Math.min(Math.max(0, step), opened.recording.length)
-        // If the cursor does not move, keep `requestedStep`. An edit may have shortened the run, and a later edit can
-        // then return to the requested step.
+        // If the cursor does not move, do not overwrite `requestedStep`. It may lie beyond the end of a run that an
+        // edit has shortened. If a later edit makes the run longer again, the cursor returns to that step.
         if (cursor === opened.cursor && !opened.isRecording) return
         requestedStep = opened.isRecording ? Math.max(0, step) : cursor
         if (cursor === opened.cursor) return

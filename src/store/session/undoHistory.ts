@@ -27,8 +27,8 @@ const MAX_UNDO_ENTRIES = 100
 export const UNDO_MERGE_WINDOW_ms = 1000
 
 /**
- * The `change` of an edit in a code editor. Consecutive edits merge after any pause, because the editor has its own,
- * finer undo history.
+ * The label of the undo entry for an edit in a code editor. Consecutive code edits merge into one entry, however much
+ * time lies between them, because the editor has its own, finer undo history.
  */
 export const UNDO_LABEL_FOR_CODE_EDITS = 'the code'
 

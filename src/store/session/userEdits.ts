@@ -32,10 +32,7 @@ function scriptedActionsOf(protocol: AnyProtocol, original: Scenario | undefined
   return original.actions.map((action) => (action.at_step === undefined ? action : withEventNames(action, run)))
 }
 
-/**
- * Whether two actions are of the same kind and apply to the same message. Two actions without a message also count as
- * applying to the same message.
- */
+/** Whether two actions are of the same kind and apply to the same message, or both apply to no message. */
 const isEquivalentAction = (a: ScenarioAction, b: ScenarioAction): boolean =>
   a.do === b.do && a.message_name === b.message_name && (a.at_step === undefined) === (b.at_step === undefined)
 
@@ -51,8 +48,8 @@ function restoreScriptedActions(scenario: Scenario, script: readonly ScenarioAct
   const userActions = scenario.actions.filter(
     (action) => action.at_step !== undefined && !includesAction(script, action),
   )
-  // Restore an action only if it comes before all of the user's actions. A user's action starts a branch, and a branch
-  // omits the later `at_step` actions of its parent.
+  // Restore a scenario's action only if it comes before all of the user's actions. A later one was removed on purpose:
+  // a user's action starts a branch, and the branch discards the `at_step` actions after that point.
   const precedesUserActions = ({ at_step = 0 }: ScenarioAction) =>
     userActions.every((action) => (action.at_step ?? 0) > at_step)
   const actions = [...scenario.actions]
@@ -225,8 +222,8 @@ export function applyScenarioEdit(
     next: { source: { builtIn }, protocol, scenario: edited, tree: BranchTree.of(protocol, edited), branch: 0, cursor },
     removedActions,
   })
-  // Report the removed actions if the parameters changed, or if the run on screen still had one of these actions.
-  // Otherwise an earlier edit has already reported them.
+  // Tell the user about the removed actions only if this edit changed the parameters, or removed an action of the run
+  // on screen. In all other cases, an earlier edit has already shown the notice.
   const shouldNotify =
     serializeRunParameters(scenario) !== serializeRunParameters(shown) ||
     removed.some((item) => includesAction(actions, item))
@@ -254,8 +251,8 @@ function noteChangeOfRun(before: Scenario, after: Scenario, step: number): Scena
 /**
  * Determines whether the removed actions were the user's or the scenario's own.
  *
- * @param script the actions of the built-in scenario. Any other action counts as the user's. If `script` is empty, the
- * actions that created the branches count as the user's.
+ * @param script the actions of the built-in scenario. Every other action was added by the user. If `script` is empty,
+ * only the actions that created branches count as added by the user.
  */
 function classifyRemovedActions(
   removed: readonly ScenarioAction[],
@@ -302,10 +299,10 @@ function isAtEndOfBranch({ branch, recording, cursor }: LoadedRun): boolean {
 }
 
 /**
- * Returns the action with the step or time that makes it happen at the cursor, after all other actions.
+ * Returns the action with an `at_step` or `at_ms` field, so that it happens at the cursor, after all other actions.
  *
- * By default, an action starts as soon as the previous one has finished. In a lab with periodic timers, that can be
- * long before the end of the run, so `at_ms` is set.
+ * Without such a field, an action starts as soon as the previous action has finished. In a lab with periodic timers,
+ * the run continues long after that, so the action would happen too early.
  */
 function scheduleAtEnd(action: ScenarioAction, { protocol, frame, cursor, recording }: LoadedRun): ScenarioAction {
   if (cursor < recording.length) return withEventNames({ ...action, at_step: cursor }, recording)

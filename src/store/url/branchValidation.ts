@@ -2,8 +2,8 @@ import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts
 import type { BranchDefinition, CounterexampleReplaySettings } from '../session/branchTree.ts'
 
 /**
- * The maximum number of branches in a link, not counting the original run. Also limits the later actions of each
- * branch.
+ * The maximum number of branches in a link, not counting the original run. It is also the maximum number of actions
+ * that may be appended to one branch.
  */
 const MAX_BRANCHES = 200
 

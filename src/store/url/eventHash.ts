@@ -11,8 +11,8 @@ export function hashEventName(name: string): string {
 }
 
 /**
- * Whether a URL segment is an event hash. "x" alone is also accepted. It identifies no event. It only shows that the
- * link is not from the first release, which numbered steps differently.
+ * Whether a URL segment is an event hash, or just "x". A lone "x" identifies no event. Its purpose is to tell a current
+ * link from a link of the first release, which numbered steps differently.
  */
 export function isEventHash(text: string): boolean {
   return /^x[0-9a-z]{0,7}$/.test(text)

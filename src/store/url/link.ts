@@ -47,8 +47,7 @@ export interface ParsedLink {
   readonly cursor: number
   /**
    * The hash of the name of the event at `cursor`. With it, the event can be found even if its step number has changed
-   * since the link was
-   * created.
+   * since the link was created.
    */
   readonly event: string | undefined
   readonly branches: readonly BranchDefinition[]

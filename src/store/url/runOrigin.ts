@@ -5,9 +5,7 @@ interface RunOrigin {
   readonly hash: string
 }
 
-/**
- * The fields that identify a run. They are chosen because they stay the same when the user changes the run's settings.
- */
+/** Identifies a run by its lab and title, because these stay the same when the user changes the run's settings. */
 type RunIdentity = { readonly lab?: unknown; readonly title?: unknown }
 
 let latest: (RunOrigin & RunIdentity) | undefined

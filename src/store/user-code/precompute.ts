@@ -3,8 +3,7 @@ import { getLoadedProtocol } from '../../narration/registry.ts'
 
 /**
  * Runs the user's functions (such as map and reduce, or a Spark program) in a worker and caches their results, so that
- * slow functions do
- * not block the page. Returns undefined if there is nothing to wait for.
+ * slow functions do not block the page. Returns undefined if there is nothing to wait for.
  *
  * Both the caller and the user can abort `controller`. The scenario must not be run after an abort.
  *

@@ -37,7 +37,7 @@ export interface ChartCurve {
   readonly pale?: boolean
   /** The source of the data, cited in the caption. */
   readonly source?: string
-  /** The x value of the label in a small chart. By default, the label is at the end of the curve. */
+  /** In a small chart, the x value at which the curve's label is placed. By default, it is the end of the curve. */
   readonly labelAt?: number
   /** Puts the label to the left of `labelAt`, for a curve that rises steeply there. */
   readonly before?: true

@@ -10,9 +10,11 @@ export interface ChartPalette {
   /** The color of the tick labels. */
   readonly quiet: string
   readonly ink: string
-  /** For each kind of curve, the colors of its line, its bars and its label. */
+  /** The line color for each kind of curve. */
   readonly line: ColorsByCurve
+  /** The bar color for each kind of curve. */
   readonly fill: ColorsByCurve
+  /** The label color for each kind of curve. */
   readonly text: ColorsByCurve
 }
 

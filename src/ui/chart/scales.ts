@@ -22,7 +22,7 @@ export interface AxisScaleOptions {
   readonly round?: boolean
   /** Extra space before the first and after the last value, for bars. */
   readonly margin?: number
-  /** The number of ticks on a linear axis: 2 labels the ends, and 3 also labels the middle. */
+  /** The number of ticks on a linear axis. Two ticks mark the ends, and a third tick marks the middle. */
   readonly written?: 2 | 3
   /** Whether only integers get ticks. */
   readonly whole?: boolean
@@ -81,8 +81,8 @@ function logScale(axis: ChartAxis, domain: Domain, range: Domain, count: number,
 }
 
 /**
- * Replaces each end with the axis's fixed end, if it has one. A logarithmic axis ignores a fixed end that is not
- * positive.
+ * Returns the range of an axis. The axis's own `from` and `to`, if set, override `low` and `high`. A logarithmic axis
+ * ignores a `from` or `to` that is not positive.
  */
 function applyFixedEnds({ scale, from, to }: ChartAxis, [low = 0, high = 1]: readonly number[]): Domain {
   const isValidEnd = (end: number | undefined): end is number => end !== undefined && (scale === 'linear' || end > 0)

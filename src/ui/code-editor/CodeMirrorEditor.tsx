@@ -41,8 +41,8 @@ export function CodeMirrorEditor({
       if (!isReplacingText.current) reportChange(edited)
     })
     editor.current = view
-    // Outside the shadow root, key events do not appear to come from a text field, so the page would treat them as
-    // shortcuts.
+    // Keep key events from reaching the page. The editor is in a shadow root, so the page cannot see that they come
+    // from a text field and would treat them as keyboard shortcuts.
     const stopShortcuts = (event: KeyboardEvent) => {
       if (event.key !== 'Escape') event.stopPropagation()
     }

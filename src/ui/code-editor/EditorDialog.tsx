@@ -26,7 +26,7 @@ export function EditorDialog({ title, onDropFiles, onClose, children }: EditorDi
       onDragOver={keepDragInDialog}
       onDragLeave={keepDragInDialog}
       onDrop={(event) => {
-        // A code editor has already inserted a file that was dropped on it.
+        // `defaultPrevented` means that the file was dropped on a code editor, which has already inserted its text.
         if (!event.defaultPrevented) onDropFiles([...event.dataTransfer.files])
         keepDragInDialog(event)
       }}

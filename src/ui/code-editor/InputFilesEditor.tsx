@@ -18,7 +18,7 @@ interface InputFilesEditorProps {
   readonly files: readonly InputFileDraft[] | undefined
   readonly maxFiles: number
   readonly maxNameLength?: number
-  /** `removed` is a sentence that says what the change removed. */
+  /** Called with the new files. If the change removed something, `removed` is a sentence that tells the user so. */
   onChange(files: readonly InputFileDraft[], removed?: string): void
   onOpenFiles(files: readonly File[]): void
 }

@@ -4,7 +4,7 @@ import { Button } from '../controls/Button.tsx'
 import styles from './EditorDialog.module.css'
 import type { useCodeDraft } from './useCodeDraft.ts'
 
-/** Tries an editor's draft in the background. A new check, or closing the editor, cancels the running check. */
+/** Checks an editor's draft in the background. Starting a new check or closing the editor cancels the running check. */
 export function useDraftCheck() {
   const [isChecking, setChecking] = useState(false)
   const latest = useRef<AbortController>(undefined)
@@ -36,7 +36,10 @@ interface EditorStatusLineProps {
   children: ReactNode
 }
 
-/** Shows the running check with a Cancel button, or the latest removal with an Undo button, or a storage warning. */
+/**
+ * The status line of a code editor. It shows one of three things: a running check of the code with a Cancel button,
+ * what the user's last change removed with an Undo button, or a warning that the draft could not be saved.
+ */
 export function EditorStatusLine({ check, drafts: { removal, storageWarning }, children }: EditorStatusLineProps) {
   return (
     <p className={styles.status} role="status">

@@ -65,8 +65,8 @@ export function useCodeDraft<Draft extends CodeDraft>(
   const unsavedPart = store.findUnsavedPart(id)
   return {
     draft,
-    // Earlier drafts are saved without large input files. Give them the current files, so that restoring one keeps the
-    // input.
+    // Earlier drafts are saved without large input files. Add the current files to those drafts, so that the user does
+    // not lose the files by restoring an earlier draft.
     earlierDrafts: hasLargeInputFiles(draft)
       ? earlierDrafts.map((item) => ({ ...item, draft: { ...item.draft, files: item.draft.files ?? draft.files } }))
       : earlierDrafts,

@@ -42,7 +42,7 @@ export function ActionForm({ label, fields, submitLabel = () => label, onSubmit,
   const [submitText, setSubmitText] = useState(initial)
   const [refusal, setRefusal] = useState<readonly string[]>([])
   const [question, setQuestion] = useState<QuestionAboutAmbiguousInput & { readonly field: string }>()
-  /** The answer that the user chose for each field. */
+  /** For each field whose text was ambiguous, the meaning that the user chose when the form asked. */
   const answers = useRef(new Map<string, string>())
   const setOpen = (isOpen: boolean) => {
     if (isOpen) setSubmitText(initial)

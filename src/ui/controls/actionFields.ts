@@ -10,7 +10,7 @@ export type ActionFormField = { readonly name: string; readonly label: string; r
       readonly kind: 'text'
       readonly hint?: string
       readonly follows?: (values: ActionFormValues) => string
-      /** Returns a question if the text is ambiguous. The form is submitted only after the answer. */
+      /** Returns a question for the user if the text is ambiguous. The form is submitted once the user has answered. */
       readonly ask?: (text: string) => QuestionAboutAmbiguousInput | undefined
     }
   /** Checkboxes. The value is the comma-separated list of the checked options. */

@@ -11,7 +11,7 @@ type Cells = readonly (readonly string[])[]
 interface ExerciseTableColumn extends PastedTableColumn {
   /** The width in pixels. */
   readonly width?: number
-  /** The cell's text if a pasted row has none. Without it, the cell stays empty, and `parse` can ask for a value. */
+  /** The default text for this column if a pasted row has no value for it. If omitted, the cell stays empty. */
   readonly fallback?: string
 }
 

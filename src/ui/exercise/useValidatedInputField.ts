@@ -6,7 +6,7 @@ export interface InputFieldParserAndFormatter<Value, Draft> {
   value: Value
   format(value: Value): Draft
   parse(draft: Draft): ParsedInput<Value>
-  /** Called only with valid values, so the last answer stays while the draft is invalid. */
+  /** Called only with valid values, so the page keeps showing its last answer while the user's input is invalid. */
   onChange(value: Value): void
   /** An error about a value that parses but does not fit the other fields. */
   conflict?: string
@@ -19,8 +19,8 @@ export interface InputFieldParserAndFormatter<Value, Draft> {
 export function useValidatedInputField<Value, Draft>(conversion: InputFieldParserAndFormatter<Value, Draft>) {
   const { value, format, parse, onChange, conflict } = conversion
   const current = JSON.stringify(format(value))
-  // `taken` is the value that the page adopted after the edit. It is only known in the next render, because the page
-  // may sort or round the value.
+  // `taken` is the page's value right after the user's edit. If the value later differs from it, something else has
+  // changed the value. It is filled in on the next render, because the page may sort or round what the user typed.
   const [edit, setEdit] = useState<{ draft: Draft; isValid: boolean; taken: string | undefined }>()
   if (edit !== undefined && edit.taken !== current)
     setEdit(edit.taken === undefined ? { ...edit, taken: current } : undefined)

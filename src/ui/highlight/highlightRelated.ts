@@ -72,9 +72,8 @@ export function highlightRelatedElements(
     ),
   ]
   for (const element of highlighted) element.dataset.meant = ''
-  // Tell the style sheet whether the pointer is over the figure. The style sheet dims the other parts of the figure
-  // only while the pointer is outside
-  // the figure. Otherwise the figure would flicker as the pointer moves across it.
+  // Tell the style sheet whether the pointer is over the figure. If it is, the parts of the figure that are not
+  // highlighted must not be dimmed, because they would flicker as the pointer moves across them.
   if (highlighted.length > 0) page.dataset.pointing = source.closest('[data-figure]') ? 'figure' : 'words'
   return () => {
     for (const element of highlighted) delete element.dataset.meant

@@ -2,8 +2,8 @@ import type { LoadedRun } from '../../store/session/openRun.ts'
 import { type SessionState, useSession } from '../../store/session/session.ts'
 
 /**
- * Returns the run of a session with the node state and configuration types of a lab. If `lab` is given, returns
- * undefined for a run of another lab. A lab that also draws a layer of the whole stack must omit `lab`, because such a
+ * Returns a session's run, cast to a lab's types for node state and configuration. If `lab` is given, returns undefined
+ * for a run of another lab. Omit `lab` in a component that also draws one system of a combined run, because a combined
  * run belongs to the lab `stack`.
  */
 const typedRunOf = <State, Config>({ opened }: SessionState, lab?: string) =>

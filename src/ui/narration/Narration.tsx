@@ -54,7 +54,7 @@ export function StaticNarration({
   )
 }
 
-/** The maximum length of a sentence at normal font size, in characters. Only long names exceed it. */
+/** A sentence with more characters than this gets a smaller font. This happens only if it contains long names. */
 const MAX_SENTENCE_LENGTH = 150
 
 function SentenceSegments({ sentence, toneOf }: { sentence: Sentence; toneOf: NodeChipStyleGetter }) {

@@ -33,8 +33,8 @@ export function NodeInspector({
   /** The most common items of the node's menu, shown as buttons. */
   actions: readonly MenuItem[]
   /**
-   * The lab's actions, shown when the stage is too small for them. They go below the fields so that the fields stay
-   * visible.
+   * The lab's action buttons, which move here when the screen has no space for them beside the figure. They appear
+   * below the node's fields, so that the fields stay visible.
    */
   smallScreenActions?: ReactNode
   /** Additional content below the fields. */

@@ -15,8 +15,8 @@ import styles from './PseudocodeListing.module.css'
 type ListedStep = Pick<Step, 'node' | 'notes'>
 
 /**
- * Maps a line id to the nodes that are paused at that line, as threads can be. If a lab provides this map, all
- * procedures are shown, not only the running one.
+ * Maps a line id to the nodes that are paused at that line, such as the threads in the threads lab. If a lab provides
+ * this map, all procedures are shown, not only the running procedure.
  */
 export type PausedNodesByPseudocodeLine = ReadonlyMap<string, readonly Address[]>
 

@@ -17,8 +17,8 @@ interface ActionBarProps {
 }
 
 /**
- * A lab's buttons and forms, followed by the View menu on a phone. If the figure shows one layer of the lab that
- * combines all systems, these actions do not apply, and only the View menu is shown.
+ * A lab's action buttons and forms. On a phone, the View menu follows them. If the figure shows one system of a run
+ * that combines several systems, the lab's actions do not apply, and only the View menu is shown.
  */
 export function ActionBar({ toggles, className, children }: ActionBarProps) {
   const openForm = useState<string>()

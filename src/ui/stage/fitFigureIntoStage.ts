@@ -14,7 +14,7 @@ export const STAGE_WIDE_BREAKPOINT_px = 860
 /** The size that is assumed until the stage has been measured. */
 const UNMEASURED_SIZE = { width: 900, height: 500 }
 
-/** A figure grows with the stage once the stage exceeds this size, until it reaches `maxZoom`. */
+/** If the stage is larger than this `width` and `height`, the figure is scaled up, by at most the factor `maxZoom`. */
 interface ZoomLimits extends ElementSize {
   readonly maxZoom: number
 }

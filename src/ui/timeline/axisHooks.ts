@@ -62,8 +62,7 @@ function labelOf({ recording, protocol }: RecordedRun, { step, definition }: Key
 
 /**
  * The font used to measure the timeline's labels. It is the bold font of the current step's label, which needs the most
- * space. It must match
- * TimelineSlider.module.css.
+ * space. It must match TimelineSlider.module.css.
  */
 const LABEL_FONT = '650 13.5px Inter, system-ui, sans-serif'
 /** The assumed size of the plot in pixels, until it has been measured. */
@@ -71,8 +70,7 @@ export const DEFAULT_TIMELINE_PLOT_SIZE = { width: 1064, height: 176 }
 
 /**
  * Returns the timeline's axis for a range of steps. It has space for one more step if messages are still in flight at
- * the end of
- * the run.
+ * the end of the run.
  */
 export function useStepAxis(opened: LoadedRun, { first, last }: VisibleStepRange, width: number): StepAxis {
   const { recording, isRecording, length } = opened

@@ -2,7 +2,7 @@ import { useMemo, useState } from 'react'
 import { type VisibleStepRange, visibleStepRangeForCursor } from '../../scene/timeline/stepAxis.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 
-/** Returns how many times playback stops in the first `length` steps of a run, including the stop at the end. */
+/** Returns how many of a run's first `length` steps the → key visits. The last of these steps always counts. */
 export function countStepsVisitedByPlayback(recording: LoadedRun['recording'], length = recording.length): number {
   return Math.ceil(recording.timelinePositionOf(length))
 }

@@ -11,17 +11,11 @@ import { listMessageDragDestinations, type MessageDragDestination, previewMessag
 
 type Drawn = MessageDrawingModel<MessageTravelPath>
 
-/**
- * Distances in pixels before zoom.
- *
- * `SNAP_DISTANCE`: how close the pointer must be to hit a message.
- *
- * `MAX_OVERSHOOT`: how far it may pass another message and still swap the order with that message.
- *
- * `MIN_LOSS_DISTANCE`: how far it must be from the path to make the dragged message get lost.
- */
+/** The pointer hits a message within this distance, in pixels before zoom. */
 const SNAP_DISTANCE = 20
+/** A message can be dragged this far past another message and still swap order with it, in pixels before zoom. */
 const MAX_OVERSHOOT = 48
+/** A message that is released farther than this from its path is lost, in pixels before zoom. */
 const MIN_LOSS_DISTANCE = 52
 /** The number of points at which a path is sampled to measure the distance from it. */
 const PATH_SAMPLES = 40

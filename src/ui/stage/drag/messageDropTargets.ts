@@ -19,8 +19,8 @@ import type { DropPreview } from './dragBehavior.ts'
 export type MessageDragDestination = 'now' | 'lost' | MessageId
 
 /**
- * Returns the drop targets, from earliest delivery to loss. In Predict mode the messages are not sorted, because that
- * would reveal their arrival order.
+ * Returns the places where a dragged message can be released: `now`, then each message in flight in order of arrival,
+ * then `lost`. In Predict mode the messages are not sorted, because that would reveal their arrival order.
  */
 export function listMessageDragDestinations({ frame }: LoadedRun): MessageDragDestination[] {
   const inFlight = frame.revealsFuture ? frame.inFlight.toSorted(compareMessageArrival) : frame.inFlight
@@ -57,7 +57,7 @@ export function previewMessageDrag(
   const [early, late] = compareMessageArrival(dragged, other) < 0 ? [dragged, other] : [other, dragged]
   const ms = Math.floor(((late.dueAt_us ?? 0) - (early.dueAt_us ?? 0)) / 1000) + 1
   const actions = [{ do: 'delay', message: early.id, ms }]
-  // A challenge may forbid the delay but allow an immediate delivery, which gives the same order.
+  // If a challenge forbids delaying the earlier message, deliver the later message now. That swaps their order too.
   if (validateChallengeActions(opened, actions).length > 0) return deliverNow(late, early)
   return {
     description:

@@ -40,7 +40,7 @@ export function BranchMenuItems({ opened, chosen, onChoose }: BranchMenuItemsPro
 
 const WIDTH = 84
 const CORNER_RADIUS = 10
-/** Vertical lines extend this many pixels, past the edge of even a multi-line row. The row clips them. */
+/** The length of the tree's vertical lines, in pixels. It exceeds the height of any row, and the row clips the rest. */
 const LINE_OVERFLOW = 200
 
 function TreeLines({ line: { id, from, forks, passing } }: { line: BranchTreeLine }) {

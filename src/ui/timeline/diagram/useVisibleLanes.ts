@@ -9,6 +9,7 @@ import type { LoadedRun } from '../../../store/session/openRun.ts'
  * to leave space for the overview of the whole run.
  */
 const MAX_LANES = 7
+/** The maximum number of lanes in a plot that is lower than `FULL_HEIGHT`. */
 const MAX_LANES_COMPACT = 5
 /** The minimum plot height, in pixels, that fits `MAX_LANES` lanes. */
 const FULL_HEIGHT = 145
