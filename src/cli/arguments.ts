@@ -2,7 +2,7 @@ import { parseArgs } from 'node:util'
 import type { ValidationError } from '../engine/scenario/validationError.ts'
 import { findSimilarNames, formatSuggestions } from '../engine/text/similarNames.ts'
 
-/** The command-line arguments after the verb. */
+/** The command-line arguments after the verb (the subcommand, such as `run`). */
 export interface CliArguments {
   /** The positional arguments in order, such as file names. */
   readonly operands: readonly string[]

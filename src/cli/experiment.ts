@@ -17,8 +17,10 @@ const SWEEP_OPTION: Readonly<Record<string, CliOptionSpec>> = {
 }
 
 /**
- * `experiment NAME --key value …`: runs an experiment and prints its result. `--sweep 1` runs the experiment once for
- * each value of its first sweep and prints one result per line. An empty name lists all experiments.
+ * `experiment NAME --key value …`: runs an experiment and prints its result. An empty name lists all experiments.
+ *
+ * A sweep is a predefined series of parameter values. `--sweep 1` runs the experiment once for each value in its first
+ * sweep, and prints one result per line.
  */
 export async function runExperimentCommand(name: string, options: CliOptionValues): Promise<number> {
   if (name === '') {

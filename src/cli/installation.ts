@@ -19,7 +19,10 @@ export const resolvePublicFile = (name: string): string => resolve(fileURLToPath
 export const listBuiltInScenarioNames = (): string[] =>
   readdirSync(resolvePublicFile('scenarios')).map((file) => basename(file, '.json'))
 
-/** The folder in which the user typed the command. `npm run` leaves that folder, and stores it in INIT_CWD. */
+/**
+ * Returns the folder in which the user typed the command. `npm run` changes the working directory, and stores the
+ * original one in INIT_CWD.
+ */
 export const invocationFolder = (): string =>
   (process.env.npm_lifecycle_event === 'cli' ? process.env.INIT_CWD : undefined) ?? process.cwd()
 

@@ -13,7 +13,10 @@ const CONVERSION: ConversionConfig = {
 
 type JsonSchema = Readonly<Record<string, unknown>>
 
-/** The parser drops this field before it validates a scenario, so no lab's schema contains it. */
+/**
+ * The schema of the `lesson` field. No lab's schema contains this field, because the parser removes it before it
+ * validates a scenario.
+ */
 const LESSON_FIELD = {
   type: 'object',
   description: 'The texts that the page shows with a built-in scenario. In any other file, this field is ignored.',

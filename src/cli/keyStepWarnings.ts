@@ -4,8 +4,8 @@ import type { Scenario } from '../engine/scenario/scenario.ts'
 import { getLoadedProtocol } from '../narration/registry.ts'
 
 /**
- * Key steps are not checked in longer runs. The check needs a recording of every step, and recording is much slower
- * than only running the scenario.
+ * In a run with more steps than this, the key steps are not checked. The check must record every step, which is much
+ * slower than only running the scenario.
  */
 const MAX_CHECKED_STEPS = 20_000
 

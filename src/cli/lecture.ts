@@ -14,7 +14,7 @@ import { loadScenarioFromText, printScenarioWarnings } from './portable/loadScen
 /** A character takes at most 4 bytes in any encoding that the reader accepts. */
 const MAX_FILE_BYTES = 4 * LECTURE_LIMITS.characters
 
-/** `lecture FILE`: checks every claim of a lecture. Returns 1 if a claim fails. */
+/** `lecture FILE`: verifies the headline (`claim`) of every key step. Returns exit status 1 if a check fails. */
 export async function runLectureCommand(file: string): Promise<number> {
   const read = await readLecture(await readInputText(file, MAX_FILE_BYTES), {
     scenarios: listBuiltInScenarioNames(),
@@ -46,7 +46,7 @@ async function loadStopScenario(scenario: string | Scenario): Promise<Scenario> 
   return loadScenarioFromText(text, { printsWarnings: false })
 }
 
-/** An empty list of failures must not suggest that a claim without a check is true. */
+/** Warns about headlines that have no check. They can never fail, so the user might think that they were verified. */
 function warnOfUncheckedClaims({ sections }: LectureDocument): void {
   const keySteps = sections.flatMap(({ stops }) => stops).flatMap(({ beats }) => beats)
   const count = keySteps.filter(({ check }) => check.length === 0).length

@@ -47,12 +47,12 @@ function formatVerbHelp(
 
 const formatOptionHelp = (option: string, { description }: CliOptionSpec) => `  ${option.padEnd(24)} ${description}`
 
-/** Exit statuses for errors. A verb itself returns 0, or 1 if an expectation of the scenario fails. */
+/** The exit statuses for errors start at 2, because 0 means success and 1 means that an expectation or check failed. */
 const EXIT_INVALID_INPUT = 2
 const EXIT_INTERNAL_ERROR = 3
 const EXIT_OUTPUT_FAILED = 4
 
-/** Further errors are only counted, because a longer list would be hard to read. */
+/** At most this many errors are printed, followed by the number of the remaining errors. */
 const MAX_PRINTED_ERRORS = 20
 
 async function main(args: readonly string[]): Promise<number> {
@@ -101,7 +101,10 @@ function reportInvalidInput(text: string): number {
   return EXIT_INVALID_INPUT
 }
 
-/** Describes the run in which the model checker has reached an error, if the error has such a run. */
+/**
+ * If the model checker found this error in the user's code, returns lines that list the steps leading to the error.
+ * Otherwise returns an empty list.
+ */
 function formatRunToError(error: Error): string[] {
   const found = error.cause ?? error
   if (!(found instanceof ReplayableCodeError)) return []

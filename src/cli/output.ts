@@ -38,8 +38,8 @@ export const writeJsonLine = (value: unknown): Promise<void> => writeRawJsonLine
 export const writeRawJsonLine = (json: string): Promise<void> => writeStdout(`${json}\n`)
 
 /**
- * The buffer is written when it reaches this size or this age. Writing each line separately would take longer than
- * producing the lines.
+ * The buffer is flushed when it holds `bytes` bytes, or `ms` milliseconds after the last flush. Writing each line
+ * separately would take longer than producing the lines.
  */
 const BUFFER_LIMITS = { bytes: 65_536, ms: 50 } as const
 /** One UTF-16 code unit takes at most 3 bytes in UTF-8. */

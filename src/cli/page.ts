@@ -113,7 +113,7 @@ export function createStaticFileHandler(folder: string): RequestHandler {
     }
     const path = (request.url ?? '').replace(/\?.*$/, '')
     if (files.has(`${path}/index.html`)) {
-      // The relative links of a folder's index page need the final slash.
+      // Redirect to the URL with a trailing slash, so that relative links in the folder's index page work.
       response.writeHead(302, { Location: `${basename(path)}/` }).end()
       return
     }

@@ -15,7 +15,7 @@ import {
 import type { WordCountTable } from '../protocols/mapreduce/data/wordCountTable.ts'
 import type { WordCountWorkerTask } from './wordCountWorker.ts'
 
-/** One thread reads the file, and it cannot supply data fast enough for more counting threads than this. */
+/** More counting threads would not help, because the single thread that reads the file cannot keep them busy. */
 const MAX_THREADS = 8
 
 /** Counts words on all cores. Returns undefined if the text is not valid UTF-8. */

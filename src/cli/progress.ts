@@ -2,8 +2,8 @@ import type { AnyProtocol } from '../narration/registry.ts'
 import { resetProgressWatchdog } from './progressWatchdog.ts'
 
 /**
- * If standard error is not a terminal, the first line appears this long after the process starts. The interval then
- * doubles each time.
+ * If standard error is not a terminal, the first progress line appears this long after the process starts. The interval
+ * between lines then doubles after each line.
  */
 const FIRST_LOG_DELAY_ms = 10_000
 const MAX_LOG_INTERVAL_ms = 60_000

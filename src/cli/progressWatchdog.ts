@@ -20,13 +20,16 @@ export interface WatchdogTiming {
  */
 const DEFAULT_TIMING: WatchdogTiming = { first_ms: 10_200, silence_ms: 61_000, poll_ms: 200 }
 
-/** Indexes into `counters`, which the main thread increments and the watchdog thread reads. */
+/** The index in `counters` that the main thread increments while its event loop is running. The watchdog reads it. */
 const EVENT_LOOP_TURNS = 0
+/** The index in `counters` that the main thread increments each time it reports progress. */
 const REPORTS = 1
 
 const counters = new Int32Array(new SharedArrayBuffer(8))
 
-/** Plain JavaScript, so that the thread starts without loading a compiler or a file. */
+/**
+ * The code of the watchdog thread. It is plain JavaScript, so the thread starts without loading a compiler or a file.
+ */
 const THREAD_SOURCE = `
 const { writeSync } = require('node:fs')
 const { counters, first_ms, silence_ms, poll_ms, prefix } = require('node:worker_threads').workerData

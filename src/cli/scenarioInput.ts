@@ -7,8 +7,9 @@ import { InputError } from './portable/inputError.ts'
 import { createProtocolScenarioText, isProtocolSource, rejectProtocolOptions } from './portable/protocolScenario.ts'
 
 /**
- * Reads a scenario file or a protocol file, and runs a verb on the scenario's JSON. The verb gets only its own options.
- * An error in a protocol file is reported as `protocol.js:12: …`, which editors and terminals turn into a link.
+ * Reads a scenario file or a protocol file, and runs a verb (a subcommand) on the scenario's JSON. The options for
+ * protocol files are not passed to the verb. An error in a protocol file is reported as `protocol.js:12: …`, which
+ * editors and terminals turn into a link.
  */
 export async function runVerbOnScenario(
   file: string,

@@ -63,7 +63,7 @@ export function createTraceStepFormatter(
   }
 }
 
-/** Reduces the change of a large field to the entries that differ. */
+/** Shortens the before and after values of a large state field, so that they contain only the changed entries. */
 function omitUnchangedEntries(change: StateFieldChange, maxValues: number | undefined): TraceStep['changes'][number] {
   const difference = diffLargeValues(change.before, change.after, maxValues)
   return difference === undefined ? change : { ...change, ...difference, partial: true }

@@ -34,7 +34,7 @@ const violations: CliOptionSpec = {
 const violationOptions = (options: CliOptionValues): ViolationTrackingOptions =>
   'violations' in options ? { violations: true } : {}
 
-/** The settings for a protocol file. A scenario file has its own fields for them. */
+/** The options that apply only if the input is a protocol file. A scenario file contains these settings itself. */
 const PROTOCOL_FILE_OPTIONS: OptionSpecs = {
   commands: { default: 'LIST', description: 'for a protocol file: the commands to run, such as A:write,B:read' },
   seed: { default: '1', description: 'for a protocol file: the random seed' },

@@ -17,7 +17,7 @@ const MAX_BYTES = 4_000_000_000
 /** The maximum size of a text that must be held in memory: standard input, or a file that is not UTF-8. */
 const MAX_IN_MEMORY_BYTES = 512_000_000
 const LIMITS = { reducers: 1000, top: 1_000_000, split: 512_000_000, partitions: 1_000_000 } as const
-/** The size of an HDFS block (GFS, SOSP 2003, section 2.5: 64 MB). */
+/** The default size of an input split: 64 MB, the block size in the GFS paper (SOSP 2003, section 2.5). */
 const BLOCK_BYTES = 64 * 2 ** 20
 const TOKENIZER_MODES = { 'as-they-stand': 'asTheyStand', plain: 'plain' } as const
 const PARTITIONERS: readonly string[] = ['hash', 'text', 'firstLetter'] satisfies Partitioner[]

@@ -1,7 +1,8 @@
 import { writeFile } from 'node:fs/promises'
 import { lectureJsonSchema, scenarioJsonSchema } from './jsonSchema.ts'
 
-// `npm run schema`: generates the files that scenarios and lectures refer to in "$schema" from the schemas in the code.
+// `npm run schema` runs this script. It generates the JSON Schema files that scenario and lecture files refer to in
+// their "$schema" field.
 const schemas = { scenario: await scenarioJsonSchema(), lecture: lectureJsonSchema() }
 for (const [name, schema] of Object.entries(schemas)) {
   const target = new URL(`../../public/${name}.schema.json`, import.meta.url)

@@ -27,7 +27,7 @@ export function defineCommand(group: CommandGroup, id: string, spec: CommandSpec
   return { id, group, keys: [], enabled: () => true, ...spec }
 }
 
-/** Defines several commands of one group. The keys of `specs` become the command ids. */
+/** Defines several commands of one group. The property names in `specs` become the command ids. */
 export function defineCommands(group: CommandGroup, specs: Readonly<Record<string, CommandSpec>>): AppCommand[] {
   return Object.entries(specs).map(([id, spec]) => defineCommand(group, id, spec))
 }

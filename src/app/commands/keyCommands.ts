@@ -57,8 +57,7 @@ function togglePseudocode(): void {
 function presentCurrentPage(): void {
   const { page } = view()
   togglePresenterMode()
-  // The overview page of a lecture is not meant for the audience. So continue the lecture, as if the user had pressed
-  // →.
+  // The audience should not see a lecture's overview page. So go on to the lecture's screens, as the → key does.
   if (page?.kind === 'lecture') getPageNavigationHandlers()?.forward?.()
 }
 

@@ -119,10 +119,9 @@ function isHandledByControl({ key, target }: KeyboardEvent): boolean {
 
 /**
  * Returns whether the element is a slider on which the arrow keys step through the run instead of moving the slider.
- * This is true for the timeline slider.
  *
- * A parameter slider has `data-own-keys` and normally handles the arrow keys itself. The exception: a run is open and
- * the user last used the pointer.
+ * This is always true for the timeline slider. For a parameter slider (marked with `data-own-keys`), it is true only if
+ * a run is open and the user last used the pointer instead of the Tab key.
  */
 function isSteppingSlider(target: EventTarget | null): boolean {
   if (!(target instanceof Element) || !target.matches('input[type=range]')) return false

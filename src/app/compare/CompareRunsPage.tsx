@@ -20,8 +20,8 @@ import { type ComparedPair, mapComparedPair } from './runPairing.ts'
 import { useLoadedComparedRun } from './useLoadedComparedRun.ts'
 
 /**
- * Shows two runs side by side. The URL normally names the two runs. If it does not, the page uses its default runs.
- * Without default runs, it compares the open run with the run that it was derived from.
+ * Shows two runs side by side. It takes the runs from the URL, or else from the `runs` prop. If neither names any runs,
+ * it compares the open run with a related run, such as its parent branch.
  */
 export function CompareRunsPage({ lab, urlState, saveUrlState, runs }: LabPageProps) {
   const [defaultPaths] = useState(() => runs ?? pathsFromSession(lab))

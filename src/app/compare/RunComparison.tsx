@@ -20,7 +20,7 @@ interface Props {
   onChoose(side: 0 | 1, path: string | undefined): void
 }
 
-/** Shows two recorded runs side by side at one position of their shared timeline. */
+/** Shows two runs side by side at one position of their shared timeline. */
 export function RunComparison({ sides, requestedPosition, onSeek, onChoose }: Props) {
   const revealsFuture = useView((view) => view.revealsFuture)
   const presenting = useIsPresenting()

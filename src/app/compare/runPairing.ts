@@ -105,8 +105,8 @@ interface ActionStart {
 }
 
 /**
- * Returns the step at which each action starts. An action that the user added during the run is left out, unless it has
- * a `mark` (a label on the timeline). It is then aligned like an ordinary event.
+ * Returns the step at which each action starts. The result omits an action that the user added during the run, unless
+ * the action has a `mark` (a label on the timeline). The step of an omitted action is aligned like any other event.
  */
 function findActionStarts(stops: readonly Step[], actions: readonly ScenarioAction[]): ActionStart[] {
   const found = new Map<ScenarioAction, ActionStart>()

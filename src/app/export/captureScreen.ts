@@ -16,7 +16,10 @@ export interface CapturedScreen {
   readonly altText: string
 }
 
-/** The parts of a projected screen that every export format writes as text or leaves out. */
+/**
+ * Selects the topic line and the footer. They are not part of the picture, because each export format either writes
+ * them as text or omits them.
+ */
 const FRAME_SELECTOR = '[data-topic-line], [data-presenter-footer]'
 
 /** Shapes at the edge of a figure extend beyond its box by up to this many pixels. */

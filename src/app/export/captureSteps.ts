@@ -49,7 +49,7 @@ export async function captureKeyStepsForExport(
   const { milestones } = shown.recording
   const steps = keySteps.length > 0 ? keySteps.map(({ step }) => step) : [0, ...milestones.map(({ step }) => step)]
   const { title } = opened.scenario
-  // A key step's `show` and `in_flight` apply only in Key steps mode.
+  // Switch to Key steps mode, because a key step's display options (`show` and `in_flight`) apply only in that mode.
   const { steppingMode, setSteppingMode } = usePlayer.getState()
   if (keySteps.length > 0) setSteppingMode('keySteps')
   return runInLightThemePresenterMode(async () => {

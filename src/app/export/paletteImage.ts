@@ -15,7 +15,8 @@ export interface PaletteImage {
 
 const MAX_COLORS = 256
 /**
- * The palette always contains this many of the most frequent colors, even similar ones, because they fill the shapes.
+ * This many of the most frequent colors always get their own palette entry, even if they are similar to each other.
+ * They are the fill colors of the shapes, so they must be exact.
  */
 const EXACT_COLORS = 48
 /**

@@ -7,7 +7,8 @@ import type { LoadedRun } from '../../store/session/openRun.ts'
 const MAX_CLAIM_LENGTH = 200
 
 /**
- * Shortens a headline to the format's limit, which counts UTF-16 code units. `truncateLabel` counts characters instead.
+ * Shortens a headline to the limit of the scenario format. The limit is in UTF-16 code units, so `truncateLabel`, which
+ * counts characters, cannot be used here.
  */
 const truncateClaim = (claim: string): string =>
   claim.length <= MAX_CLAIM_LENGTH ? claim : `${claim.slice(0, MAX_CLAIM_LENGTH - 1)}…`

@@ -83,9 +83,8 @@ export function ShareMenu({ page }: { page: PageRoute | undefined }) {
 }
 
 /**
- * The menu with help and page commands. On a page that can be shared, it also repeats the header's buttons, which do
- * not
- * fit on a phone.
+ * The menu with help and page commands. On a page that can be shared, it also offers the commands of the header's
+ * buttons, because those buttons do not fit on a phone.
  */
 export function MainMenu({ lab, page }: { lab: Lab | undefined; page: PageRoute | undefined }) {
   const predicting = useIsInPredictMode()

@@ -82,8 +82,9 @@ function useThumbnails(): ThumbnailsByPath {
   return thumbnails
 }
 
-/** Shows the thumbnail for a path. A page can have several thumbnails, at longer paths such as `/mesos/four/bursts`. In
- * that case, shows the first one.
+/**
+ * Shows the thumbnail for a path. If only longer paths have thumbnails, such as `/mesos/four/bursts` for `/mesos/four`,
+ * shows the first of those thumbnails.
  */
 function MenuThumbnail({ path, thumbnails }: { path: string; thumbnails: ThumbnailsByPath }) {
   const markup = thumbnails[path] ?? Object.entries(thumbnails).find(([other]) => other.startsWith(`${path}/`))?.[1]

@@ -21,9 +21,9 @@ export interface ScenarioPickerSection {
 }
 
 /**
- * Returns the sections of the scenario picker. The lessons of the current topic come first, and its exercise pages follow
- * the first group of lessons. Comparisons and experiments come next. MapReduce and HDFS
- * also list each other's lessons, at the end.
+ * Returns the sections of the scenario picker. The current topic's lessons come first, with its exercise pages after
+ * the first group of lessons. Comparisons and experiments come next. The MapReduce topic ends with the HDFS lessons,
+ * and the HDFS topic ends with the MapReduce lessons.
  */
 export function buildScenarioPickerSections(lab: LabWithContents, topic: Topic): ScenarioPickerSection[] {
   const pages = lab.pages.map(({ id, title, hint }) => ({ name: id, title, hint }))

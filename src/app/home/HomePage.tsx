@@ -14,14 +14,14 @@ import { TopicCard } from './TopicCard.tsx'
 
 const START_URL = `#/chord/${HOME_PAGE_SCENARIO}/0`
 
-/** The → key opens the first run. */
+/** On the home page, the → key opens the same run as the Start button. */
 const STEP_HANDLERS = {
   forward: () => {
     location.hash = START_URL
   },
 }
 
-/** The home page: the first run, the two lectures, the core topics, then the rest. */
+/** The home page. It links to an introductory run, the two lectures, the core topics and all other content. */
 export function HomePage() {
   useTimelineKeyboardShortcuts(STEP_HANDLERS)
   return (

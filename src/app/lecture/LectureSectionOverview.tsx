@@ -17,7 +17,8 @@ interface LectureSectionOverviewProps {
 /** One section in a lecture's overview: a card for each default stop, and a list of the optional stops. */
 export function LectureSectionOverview(props: LectureSectionOverviewProps) {
   const { section, number, screenCount, currentStop, onOpen, onInclude } = props
-  // A stop stays in the list after the user ticks it, so that its checkbox keeps the focus and can be cleared again.
+  // Ticking an optional stop includes it in the lecture. The stop still stays in the list of optional stops, so that
+  // its checkbox keeps the focus and can be cleared again.
   const [wasOptional] = useState(() => section.stops.map(({ optional }) => optional === true))
   const stops = section.stops.map((stop, index) => ({ stop, index }))
   const optionalStops = stops.filter(({ stop, index }) => stop.optional || wasOptional[index])

@@ -11,8 +11,8 @@ export function LectureStopThumbnail({ stop, fallback }: { stop: LectureStop; fa
 }
 
 /**
- * The build draws thumbnails only for built-in scenarios and pages. An embedded scenario uses the thumbnail of its
- * original, or of another run of its lab.
+ * The build draws thumbnails only for built-in scenarios and pages. A scenario that is embedded in the lecture file
+ * uses the thumbnail of the built-in scenario that it is based on, or else of another run in the same lab.
  */
 function findThumbnailOfStop({ scenario, page, beats }: LectureStop): string | undefined {
   const paths = Object.keys(pictures)

@@ -7,7 +7,10 @@ import { formatTitleOrUntitled } from './editor/draftList.ts'
 import { USER_LECTURE_ID } from './lectureStore.ts'
 import { findBuiltInLectureId } from './loadLecture.ts'
 
-/** Returns the URL path that opens a lecture's overview. Unless the lecture is built in, the path holds all of it. */
+/**
+ * Returns the URL path that opens a lecture's overview. For a lecture that is not built in, the path contains the whole
+ * lecture in compressed form.
+ */
 export function formatLecturePath(lecture: LectureDocument): string {
   return `/${findBuiltInLectureId(lecture) ?? `${USER_LECTURE_ID}/~${compressForUrl(toLectureFile(lecture))}`}`
 }

@@ -18,7 +18,8 @@ function compareScreens(a: LectureScreen, b: LectureScreen): number {
 }
 
 /**
- * Counts the screens that are presented before `screen`. Optional stops are not counted, but `screen` may be in one.
+ * Counts the screens that are presented before `screen`, without those of optional stops. `screen` itself may belong to
+ * an optional stop.
  */
 export function countScreensBefore(lecture: LectureDocument, screen: LectureScreen): number {
   return listLectureScreens(lecture).filter((other) => compareScreens(other, screen) < 0).length

@@ -9,7 +9,7 @@ import { builtInScenarioNameOf, type LoadedRun } from '../../store/session/openR
 import { mainSession } from '../../store/session/session.ts'
 import { mainView } from '../../store/view.ts'
 
-/** The name in the URL of a lecture that is not built in. */
+/** The ID that the URL uses for the user's own lecture, as opposed to a built-in lecture. */
 export const USER_LECTURE_ID = 'lecture'
 
 /** The key in `sessionStorage` of the position in the lecture. */
@@ -57,7 +57,7 @@ export function isLectureScreenShown(): boolean {
   if (!isActive || lecture === undefined || screen === undefined) return false
   const { page } = mainView.getState()
   const stop = findLectureStopOfScreen(lecture, screen)
-  // A section's title screen always counts, because the app also shows it in place of a stop that failed to load.
+  // Return true for any section title screen, because the app also shows one in place of a stop that failed to load.
   if (page?.kind === 'section' || stop === undefined) return page?.kind === 'section'
   if (page !== undefined) return page.kind === 'lab' && `${page.lab}/${page.id}` === stop.page
   const { opened } = mainSession.getState()
@@ -73,8 +73,8 @@ export function followsLectureKeySteps(run: LoadedRun): boolean {
 }
 
 /**
- * Whether → (1) or ← (-1) goes to another screen of the lecture. In All messages mode and in a changed run, these keys
- * first go through the steps of the run or page.
+ * Whether the → key (1) or the ← key (-1) goes to another screen of the lecture. In All messages mode, or if the
+ * lecturer has changed the run, the key first moves through the remaining steps of the run or page.
  */
 export function doesStepChangeLectureScreen(direction: -1 | 1): boolean {
   if (!isInLecture()) return false

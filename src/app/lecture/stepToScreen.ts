@@ -39,9 +39,10 @@ function findTarget(
   direction: -1 | 1,
 ): LectureScreen | undefined {
   if (run === undefined) return findAdjacentScreen(lecture, screen, direction)
-  // The lecturer has gone through all messages or through a changed run, so the stop is finished.
+  // The run is in All messages mode or was changed, and it has no more steps in this direction. So leave this stop.
   if (!followsLectureKeySteps(run)) return findScreenOutsideCurrentStop(lecture, screen, direction)
-  // The lecturer may have moved away from the key step by single messages, and now moves back toward it.
+  // The lecturer may have stepped away from this screen's key step. If the key step lies in the requested direction,
+  // return to it instead of going to another screen.
   const step = findStepOfKeyStep(run, findKeyStepOfScreen(lecture, screen)) ?? run.cursor
   return (step - run.cursor) * direction > 0 ? screen : findAdjacentScreen(lecture, screen, direction)
 }

@@ -16,7 +16,7 @@ const LIST_HINTS = {
   set: 'Enter the numbers in any order, separated by commas, or “none”.',
 }
 
-/** The fields of an unsent answer. The answer is marked only when every entry is readable. */
+/** The form for an answer that is not submitted yet. The answer is graded only if every field can be parsed. */
 export function AnswerForm({ problem, draft }: { problem: PracticeProblem; draft: readonly string[] | undefined }) {
   const entries = problem.parts.map((_, index) => draft?.[index] ?? '')
   const [errors, setErrors] = useState<readonly (string | undefined)[]>([])

@@ -22,8 +22,8 @@ interface Props {
 export function GradedPracticeAnswer({ problem, values }: Props) {
   const marks = gradeProblemAnswers(problem, values)
   const [focusTarget] = useState(() => findRequestedAnswerFocus(problem))
-  // When the student returns from "Show me", that button gets the focus again. If it belongs to a correct entry, it
-  // exists only while all explanations are shown.
+  // When the student returns to this page, the "Show me" button that they clicked gets the focus again. A correct part
+  // has that button only while all explanations are shown, so start with them shown in that case.
   const [explainsAll, setExplainsAll] = useState(
     typeof focusTarget === 'number' && marks.parts[focusTarget]?.isCorrect === true,
   )

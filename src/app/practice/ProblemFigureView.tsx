@@ -17,7 +17,7 @@ const LINE_COLORS: Readonly<Record<FigureColorName, string>> = {
   wrong: 'var(--fail)',
 }
 
-/** Text needs more contrast than a line. */
+/** The colors for text. Some differ from the colors for lines, because text needs more contrast. */
 const TEXT_COLORS: Readonly<Record<FigureColorName, string>> = {
   ...LINE_COLORS,
   key: 'var(--key-ink)',

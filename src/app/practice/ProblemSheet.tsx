@@ -12,7 +12,7 @@ import { ProblemText } from './ProblemText.tsx'
 import { findPracticeAnswer, type PracticeAnswer, withOpenProblem } from './practiceProgress.ts'
 import { updatePracticeProgress, usePracticeProgress } from './practiceStore.ts'
 
-/** One problem: the task, the score of its set, the figure, and the answer before or after marking. */
+/** One problem: the task, the score of its set, the figure, and the answer form or the graded answer. */
 export function ProblemSheet({ type, problem }: { type: ProblemType; problem: PracticeProblem }) {
   const answer = usePracticeProgress((progress) => findPracticeAnswer(progress, problem))
   const submitted = useMemo(() => readSubmittedValues(problem, answer), [problem, answer])

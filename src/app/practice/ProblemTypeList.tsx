@@ -8,7 +8,10 @@ import styles from './ProblemTypeList.module.css'
 import { countCorrectResults, findProblemTypeProgress } from './practiceProgress.ts'
 import { resetPracticeProgress, usePracticeProgress } from './practiceStore.ts'
 
-/** The problem types by topic, each with the score of its latest set. A narrow screen shows them on request. */
+/**
+ * The problem types by topic, each with the score of its latest set. On a narrow screen, the list is collapsed until
+ * the user opens it.
+ */
 export function ProblemTypeList({ current }: { current: ProblemType | undefined }) {
   const [isOpen, setOpen] = useState(false)
   const listId = useId()

@@ -6,7 +6,9 @@ import { getLoadedProtocol } from '../../narration/registry.ts'
 import type { PracticeProblem, ProblemPart, ProblemPartValue } from '../../problems/problem.ts'
 import { formatLink } from '../../store/url/link.ts'
 
-/** Returns the URL path that opens the problem's run at the key step that shows the student's mistake or the right value. */
+/**
+ * Returns the URL path that opens the problem's run at the key step with the student's mistake or the correct value.
+ */
 export async function findUrlOfExplainingStep(
   problem: PracticeProblem,
   part: ProblemPart,

@@ -75,7 +75,7 @@ export function withOpenProblem(progress: PracticeProgress, { type, seed }: Prob
   return withTypeProgress(progress, { type, seed, results: findProblemTypeProgress(progress, type)?.results ?? [] })
 }
 
-/** Stores an unsent answer. A submitted answer is final. */
+/** Stores an answer that the student is still typing. It never replaces an answer that was already submitted. */
 export function withDraftAnswer(
   progress: PracticeProgress,
   { type, seed }: ProblemId,

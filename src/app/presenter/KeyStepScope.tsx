@@ -17,7 +17,10 @@ function useDisplayedKeyStep(): KeyStepWithStepNumber | undefined {
   return opened && findDisplayedKeyStep(opened, { steppingMode, targetKeyStep })
 }
 
-/** Makes its children see the view with the current key step's `show` applied. The user's settings do not change. */
+/**
+ * Applies the current key step's display options (its `show` field) to the child components, without changing the
+ * user's own view settings.
+ */
 export function KeyStepTogglesProvider({ children }: { children: ReactNode }) {
   const userView = useViewStore()
   const show = useDisplayedKeyStep()?.definition.show
@@ -28,7 +31,7 @@ export function KeyStepTogglesProvider({ children }: { children: ReactNode }) {
   return <ViewStoreContext value={view}>{children}</ViewStoreContext>
 }
 
-/** At an `in_flight` key step, makes its children see the run with the step's message still in flight. */
+/** If the current key step sets `in_flight`, the child components see the step's message before it is delivered. */
 export function MessageInFlightProvider({ children }: { children: ReactNode }) {
   const run = useSessionStore()
   const keyStep = useDisplayedKeyStep()

@@ -11,8 +11,8 @@ export const useBlankScreen = create(() => ({ isBlank: false }))
 export const setScreenBlank = (isBlank: boolean): void => useBlankScreen.setState({ isBlank })
 
 /**
- * Whether presenter mode switched the window to full screen. If the user did so instead, the app never switches it
- * back.
+ * Whether the app requested full screen for presenter mode. If the user entered full screen through the browser
+ * instead, the app never exits full screen.
  */
 let hasRequestedFullScreen = false
 

@@ -5,8 +5,9 @@ import styles from './FileDropZone.module.css'
 import { openFirstFile, setFileInput } from './scenarioFiles.ts'
 
 /**
- * Accepts scenarios, lectures, protocols, text files, and histories of reads and writes. The user can drop a file anywhere on
- * the page, or choose it in the file picker (see `openFilePicker`). Render this component once per page.
+ * Opens files with scenarios, lectures, protocols, plain text, or histories of reads and writes. The user can drop a
+ * file anywhere on the page, or choose it in the file picker (see `openFilePicker`). Render this component once per
+ * page.
  */
 export function FileDropZone() {
   const isOver = useFileDrop(openFirstFile)

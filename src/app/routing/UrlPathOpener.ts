@@ -11,7 +11,7 @@ import { formatPagePath } from './pagePath.ts'
 import { startNavigation } from './pendingNavigation.ts'
 import { getPathFromUrl, HOME_PATH, type UrlWriter } from './UrlWriter.ts'
 
-/** The home page does not need this code, so it stays out of the first load. */
+/** The home page does not need this code, so it stays out of the initial bundle. */
 const loadLinkDisplay = () => import('./showLinkTarget.ts')
 
 const findEditorForInvalidCode = async (document: unknown) =>
@@ -59,8 +59,8 @@ export class UrlPathOpener {
   openChangedUrl(): void {
     const path = getPathFromUrl()
     // The Back button fires both popstate and hashchange, so ignore a path that is already open or loading. During a
-    // load, compare with `#requestedPath`: `writtenPath` is still the previous path, and the user may really be
-    // going back to it.
+    // load, `writtenPath` still holds the previous path. Comparing with it would ignore a user who goes back to that
+    // path, so compare with `#requestedPath` instead.
     if (path === (this.isLoading ? this.#requestedPath : this.#writer.writtenPath)) return
     void this.#open(path)
   }
@@ -129,8 +129,8 @@ export class UrlPathOpener {
     }
     if (opened === undefined || mainView.getState().page !== undefined) return
     this.#writer.syncedRun = opened
-    // Make the URL match the screen. For example, the screen still shows the previous run if the link failed. One
-    // exception: an old link whose step was renumbered still works, so it stays in the URL until the user steps.
+    // Make the URL match the screen, which still shows the previous run if the link failed. There is one exception: if
+    // the link's step has a new number in this version of the app, keep the link until the user moves to another step.
     if ('title' in shown || !shown.hasMoved) this.#writer.write('replace', opened)
     else this.#writer.replace(path)
   }

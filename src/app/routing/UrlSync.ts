@@ -63,8 +63,8 @@ export class UrlSync {
       writer.write(isFirst || writer.isStillEditing() ? 'replace' : 'push', opened)
     } else {
       writer.syncedRun = opened
-      // A link includes the stepping mode only in some cases, depending on the run's key steps. The end of the
-      // recording can add key steps, so write the URL again.
+      // Write the URL again when the recording ends. The finished run may have more key steps, and the key steps
+      // determine whether the link includes the stepping mode.
       const hasEnded = before.isRecording && !opened.isRecording
       const isBehindPage = mainView.getState().page !== undefined
       if (!isBehindPage && (opened.cursor !== before.cursor || hasEnded)) writer.writeSoon()

@@ -99,7 +99,7 @@ async function loadRun(path: string, labs: readonly Lab[]): Promise<LinkTarget |
   if (file === undefined && name !== lab.blankScenario) return unknownScenarioError(lab, name)
   const loaded = await loadBuiltInScenario(name)
   if (!loaded.ok) return { title: `Could not load “${file?.title ?? name}”`, lines: loaded.lines, canRetry: true }
-  // The blank scenario opens as the user's own, as it does from the scenario menu.
+  // For the blank scenario, `builtIn` is undefined, so it opens as a custom scenario, as it does from the menu.
   return { link, hasStep, scenario: loaded.scenario, source: { builtIn: file?.name } }
 }
 

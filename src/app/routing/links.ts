@@ -19,8 +19,7 @@ let sync: UrlSync | undefined
 /** Opens the current URL and then keeps the URL in sync with the page. Call it once, in the top-level component. */
 export function useUrlSync(labs: readonly Lab[], lectures?: LectureRouting): void {
   useEffect(() => {
-    // A lecture preview runs in an iframe, which shares the browser history with its parent. So it must not change
-    // URLs.
+    // A lecture preview must not change the URL, because its iframe shares the browser history with the parent window.
     if (isLecturePreviewIframe) return
     const started = new UrlSync(labs, lectures)
     sync = started
@@ -44,7 +43,10 @@ export const openPracticePage = (problemType?: string): void =>
 export const openLabPage = (lab: string, id: string, rest = ''): void =>
   navigateToPath(formatPagePath({ kind: 'lab', lab, id, rest }))
 
-/** Lets `show` open another run or page without a new history entry. `isCurrent` turns false at the next navigation. */
+/**
+ * Calls `show`, which opens another run or page, without adding a browser history entry. `isCurrent` returns false once
+ * a newer navigation has started.
+ */
 export const replaceView = (show: (isCurrent: () => boolean) => Promise<void>): Promise<void> =>
   startNavigation((isCurrent) => sync?.opener.replaceView(() => show(isCurrent)) ?? show(isCurrent))
 

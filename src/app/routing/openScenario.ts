@@ -24,8 +24,8 @@ export async function showScenarioWarnings(source?: string): Promise<void> {
 }
 
 /**
- * Opens a scenario. If it cannot be run, keeps the current content and shows an error, or throws it
- * with `throwsErrors`.
+ * Opens a scenario. If the scenario cannot be run, the current content stays on screen and an error is shown. If
+ * `throwsErrors` is true, the error is thrown instead.
  *
  * @param onCodeError is called if the scenario's code throws an error before any step can be shown.
  * @returns whether the step given by `place` exists, or undefined if the scenario cannot be run.
@@ -39,8 +39,8 @@ export async function openScenario(
 ): Promise<{ readonly stepExists: boolean } | undefined> {
   stopPlayback()
   try {
-    // User actions are normally moved to the current step number of the event that they were saved after. Skip this if
-    // a link supplied a branch tree, because that tree was built with the original step numbers.
+    // Each saved user action names the event that it followed. That event's step number may have changed, so update the
+    // action's step. Skip this if a link supplied a branch tree, because the tree uses the original step numbers.
     const placed = place?.tree
       ? { scenario, strays: [] }
       : remapUserActionsByEventName(getLoadedProtocol(scenario.lab), scenario)

@@ -24,7 +24,7 @@ export async function findEditorForInvalidCode(document: unknown): Promise<(() =
   const { refusedCode } = await loadLabViews(lab)
   const schema = scenarioFormats[lab.id]?.schema
   if (!schema || !refusedCode || errors.some(({ path }) => path !== refusedCode.path)) return undefined
-  // Like `validateScenario`, ignore the lesson in a copy of a built-in file.
+  // A copy of a built-in scenario file may have a `lesson` field. Ignore that field, as `validateScenario` does.
   const { lesson: _lesson, ...fields } = Object(document)
   const parsed = v.safeParse(schema, fields)
   const standIn = parsed.success ? await refusedCode.prepare(parsed.output as Scenario) : undefined

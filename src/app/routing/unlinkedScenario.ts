@@ -11,7 +11,10 @@ import { showInfoNotice } from '../../store/notices.ts'
  */
 const stored = new DraftStore<Record<string, unknown>>('unlinkedScenario', Object, () => sessionStorage)
 
-/** Stores the scenario for a reload. Tells the user if `isNew` is true or the scenario cannot be stored. */
+/**
+ * Stores the scenario, so that it survives a reload. Shows a notice that the scenario is too large for a link if
+ * `isNew` is true or if storing fails.
+ */
 export function storeScenarioTooLargeForLink(scenario: Scenario, isNew: boolean): void {
   // In an iframe, do not store anything, because the storage is shared with the parent page.
   const canStore = !isEmbedded && !isLecturePreviewIframe

@@ -110,8 +110,8 @@ function useActiveTabbedPane(tabbedPanes: readonly SidebarPane[]): PaneId | unde
 function TabbedPaneSwitcher({ panes, inFront }: { panes: readonly SidebarPane[]; inFront: PaneId | undefined }) {
   const showPane = useView((view) => view.showPane)
   const hasChosen = useView((view) => panes.some(({ id }) => id === view.pane))
-  // While the State pane is in front by default, the row of tabs collapses to one button that opens another pane. A
-  // challenge has a different pane in front, so it keeps the full row.
+  // If the State pane is visible and the user has not chosen a pane yet, show one button that opens another pane
+  // instead of all tabs. A challenge starts with a different pane, so it shows all tabs.
   const opener = hasChosen || inFront !== 'State' ? undefined : panes.find((pane) => pane.collapsedLabel)
   return (
     <div className={styles.shared} role="group" aria-label="Sidebar tabs">

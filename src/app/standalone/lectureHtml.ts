@@ -42,7 +42,10 @@ export class LectureHtmlBuilder {
     })
   }
 
-  /** Returns a page that presents the screens and makes no request. Their pictures come from `extractStyles`. */
+  /**
+   * Returns an HTML page that presents the screens without any network request. Pass each screen's picture through
+   * `extractStyles` first.
+   */
   build(title: string, screens: readonly ExportedScreen<string>[]): string {
     // Remove carriage returns. The browser removes them before it checks the hashes in the policy below.
     const style = (viewerCss + [...this.#pictureRules].join('')).replaceAll('\r', '')

@@ -46,7 +46,7 @@ export function runLectureViewer(): void {
     if (speakerWindow?.closed === false) render(speakerWindow.document)
   }
 
-  /** While the screen is blank, the first step only brings the screen back. */
+  /** Goes to a screen. If the display is blanked, shows the current screen again instead of moving. */
   function goTo(target: number): void {
     if (!isBlank) index = Math.max(0, Math.min(screens.length - 1, target))
     isBlank = false
@@ -66,7 +66,7 @@ export function runLectureViewer(): void {
     const change = document.fullscreenElement
       ? document.exitFullscreen()
       : document.documentElement.requestFullscreen?.()
-    // The browser refuses if the key was pressed in the speaker's window. The lecture then stays in its window.
+    // The browser refuses full screen if the key was pressed in the speaker's window. The size then does not change.
     change?.catch(() => undefined)
   }
 

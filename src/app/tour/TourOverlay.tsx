@@ -40,7 +40,10 @@ function TourNote({ part }: { part: IntroTourItem }) {
   )
 }
 
-/** The notes and buttons of the introductory tour. tour.css reveals the parts of the page. Render it once per page. */
+/**
+ * Shows the notes and buttons of the introductory tour, while tour.css reveals the page's elements one by one. Render
+ * this component once per page.
+ */
 export function TourOverlay() {
   useEffect(syncTourWithSession, [])
   const { reached, fresh } = useTour()

@@ -15,8 +15,8 @@ import { InputError } from './inputError.ts'
 const MAX_CONFIGURATIONS_PER_KEY = 2_000_000
 
 /**
- * Checks a history for linearizability. Returns the result as JSON, with numbers at full precision, and the reason if
- * there is no verdict. Throws an InputError with all validation errors.
+ * Checks a history of reads and writes for linearizability. Returns the result as JSON, without rounding its numbers.
+ * If the checker cannot decide, `why` gives the reason. Throws an InputError if the history is invalid.
  */
 export function checkLinearizabilityOfText(
   history: string,

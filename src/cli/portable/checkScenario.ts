@@ -24,14 +24,14 @@ const MAX_BOUNDS: Readonly<ModelCheckBounds> = {
   timeouts: 255,
 }
 
-/** The options of a search, as the user gave them. */
+/** The options of the model checker, as the user gave them. */
 interface CheckRequest {
   readonly property: string | undefined
-  /** The bounds by name, not yet validated. */
+  /** The limits of the search, such as the number of crashes, by name. They are not validated yet. */
   readonly limits: Readonly<Record<string, unknown>>
   readonly settle: boolean
   readonly plain: boolean
-  /** The text before the name of a bound in an error message, such as `--`. */
+  /** The prefix for a limit's name in error messages, such as `--` on the command line. */
   readonly limitPrefix: string
 }
 

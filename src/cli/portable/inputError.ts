@@ -3,7 +3,7 @@ import { formatErrorLines, type ValidationError } from '../../engine/scenario/va
 /** Thrown for invalid input, before anything has been written to standard output. */
 export class InputError extends Error {
   readonly faults: readonly ValidationError[]
-  /** If the model checker has reached an error in a protocol: a scenario that leads to the error. */
+  /** A scenario that reproduces the error. Present only if the model checker found an error in the user's protocol. */
   declare readonly counterexample?: object
 
   constructor(errors: readonly ValidationError[], options?: ErrorOptions) {

@@ -17,7 +17,8 @@ export async function withScenarioText<Result>(
     return await task(await toScenarioText(input, options))
   } catch (error) {
     if (!(error instanceof UserCodeError)) throw error
-    // The lines of a copied object differ from the lines of the user's file.
+    // A protocol object runs as generated source code, whose line numbers do not match the user's file. So its error
+    // gets a different message.
     const text = isProtocolDefinition(input) ? explainErrorInCopy(error.reason) : error.message
     throw new InputError([{ path: isProtocol(input) ? 'protocol' : 'config.source', text }], { cause: error })
   }

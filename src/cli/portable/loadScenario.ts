@@ -19,7 +19,10 @@ export function printScenarioWarnings(warnings: readonly ScenarioLintWarning[]):
     console.error(`Only the first ${MAX_PRINTED_WARNINGS} of ${warnings.length} warnings are shown.`)
 }
 
-/** Call it after the run, so that the checks cannot use up the time limit of the user's functions. */
+/**
+ * Prints warnings about the functions that the user wrote. Call it after the run, because its checks would otherwise
+ * use up part of those functions' time limit.
+ */
 export function warnOfUserCode(scenario: Scenario): void {
   const { userCode } = getLoadedProtocol(scenario.lab).format
   for (const text of userCode?.warningsAfterRun?.(scenario) ?? []) console.error(`Warning: ${text}`)
@@ -35,8 +38,8 @@ const cpuTime_ms = (): number => process.cpuUsage().user / 1000
  * Parses and prepares the scenario in `source`. Throws an InputError with all validation errors, and writes warnings to
  * standard error.
  *
- * With `hasTimeLimit`, each function that the user wrote (such as map or reduce) has a time limit. The limit applies to
- * the total time of all its tasks, so use it only in a process that runs one job once.
+ * With `hasTimeLimit`, each function that the user wrote (such as map or reduce) has a time limit. The time of all
+ * calls in this process adds up, so use the limit only if the process runs a single job once.
  */
 export async function loadScenarioFromText(
   source: string,

@@ -3,7 +3,10 @@ import { InputError } from './inputError.ts'
 // The command line and the library share this folder. The library also runs in browsers, so no file here may import a
 // Node.js module.
 
-/** A variable, because bundlers treat `new URL(…, import.meta.url)` as a file that they must copy. */
+/**
+ * The URL is kept in a variable to hide it from bundlers. If they see `new URL(…, import.meta.url)`, they try to copy
+ * the target into the bundle.
+ */
 const moduleUrl = import.meta.url
 
 /**

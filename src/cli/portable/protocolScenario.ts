@@ -18,12 +18,13 @@ export async function createProtocolScenarioText(
   { commands = [], fifo, seed }: ProtocolOptions,
   { title = 'Protocol', optionPrefix = '' } = {},
 ): Promise<string> {
-  // The same file must give the same result on Windows.
+  // Remove the byte order mark and convert CRLF to LF, so that a file saved on Windows gives the same result.
   const source = text.replace(/^\uFEFF/, '').replaceAll('\r\n', '\n')
   const sandbox = await import('../../protocols/custom/runtime/protocolSandbox.ts')
   await sandbox.loadProtocolSandbox()
   const module = sandbox.loadProtocolModule(source)
-  // The validation of the scenario would report this error without its line in the file.
+  // Validate the invariants now. The scenario's validation would find the same errors later, but could not report their
+  // line numbers.
   sandbox.validateProtocolInvariants(module)
   return JSON.stringify({
     schema: SCENARIO_SCHEMA_VERSION,
@@ -55,7 +56,10 @@ function toCommandActions(commands: readonly string[], module: ProtocolModule, p
 
 const SCENARIO_FIELDS = { commands: 'actions', fifo: 'network.fifo', seed: 'seed' } as const
 
-/** Throws an InputError if an option is set, because a scenario has its own fields for these settings. */
+/**
+ * Throws an InputError if the user passed a scenario together with an option that applies only to a protocol file. A
+ * scenario has its own fields for these settings.
+ */
 export function rejectProtocolOptions(options: ProtocolOptions, optionPrefix: string): void {
   const errors = Object.entries(SCENARIO_FIELDS)
     .filter(([name]) => options[name as keyof ProtocolOptions] !== undefined)

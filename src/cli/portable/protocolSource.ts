@@ -4,8 +4,9 @@ export const PASS_THE_TEXT_ADVICE =
   "Pass the text of the protocol file instead of the object, as in check(await readFile('protocol.js', 'utf8'))."
 
 /**
- * A copied function cannot see the variables around the original. Using such a variable throws an error, except inside
- * `try` or directly after `typeof`. There, the copy would silently behave differently from the original.
+ * Matches `try` and `typeof`, which can hide a missing variable. The sandbox runs a copy of each function, and the copy
+ * cannot see variables outside the function. Using one normally throws an error. With `try` or `typeof`, the copy would
+ * instead silently behave differently from the original.
  */
 const HIDES_MISSING_VARIABLE = /\btry\s*[{/]|\btypeof\b(?!\s+[\w$]+\s*(?:\??\.|\[))/
 
@@ -15,14 +16,14 @@ export function isProtocolDefinition(value: unknown): value is object {
 }
 
 /**
- * Writes a protocol object as a JavaScript module. Calling the object's functions directly would be unsound, because
- * they could keep state in variables that the model checker cannot see.
+ * Converts a protocol object to the source code of a module, so that it can run in the sandbox. If the object's
+ * functions were called directly, they could keep state in outside variables that the model checker cannot see.
  */
 export function formatProtocolAsSource(definition: object): string {
   return `export default ${formatValue(definition, 'protocol', '')}\n`
 }
 
-/** Also stops the recursion in an object that contains itself. */
+/** Limits how deeply a protocol's values may be nested. This also prevents endless recursion on a cyclic object. */
 const MAX_INDENT = 16
 
 function formatValue(value: unknown, path: string, indent: string): string {

@@ -27,7 +27,7 @@ export async function runStreamingCommand(args: readonly string[]): Promise<numb
   const { job, warnings } = parseStreamingJob(flags)
   printWarnings(formatErrorLines(warnings))
 
-  // These checks come first, because a job can run for a long time.
+  // Check `--scenario` and `--open` before the job starts, so that the user does not wait for a long job in vain.
   const [scenarioName] = flags.get('--scenario') ?? []
   const scenarioPath = scenarioName && resolve(invocationFolder(), scenarioName)
   if (scenarioPath !== undefined) checkScenarioPath(scenarioPath, { output: resolve(invocationFolder(), job.output) })

@@ -4,10 +4,10 @@ import { findHadoopPropertyId, SUPPORTED_HADOOP_PROPERTIES } from './hadoopPrope
 import { findShippedFile } from './run/workspace.ts'
 import type { ShippedFile, StreamingCommand, StreamingJob } from './streamingJob.ts'
 
-/** The shell expands the variable and the version number, so this path is not quoted. */
+/** This path is printed without further quoting, because the shell must expand `$HADOOP_HOME` and the `*`. */
 const DEFAULT_STREAMING_JAR = '"$HADOOP_HOME"/share/hadoop/tools/lib/hadoop-streaming-*.jar'
 
-// Hadoop needs full class names, and Streaming accepts only partitioners of the older API.
+// Hadoop needs full class names. The partitioner is from the older `mapred` API, because Streaming accepts no other.
 const PARTITIONER_CLASS = 'org.apache.hadoop.mapred.lib.KeyFieldBasedPartitioner'
 const COMPARATOR_CLASS = 'org.apache.hadoop.mapreduce.lib.partition.KeyFieldBasedComparator'
 
@@ -18,7 +18,10 @@ function quoteShellWord(word: string): string {
   return `'${word.replaceAll("'", "'\\''")}'`
 }
 
-/** Returns each property once, under its current name. Flags set the partitioner and the number of reduce tasks. */
+/**
+ * Returns each `-D` property once, under its current Hadoop name. It omits the partitioner and the number of reduce
+ * tasks, because the command sets them with their own flags.
+ */
 function listProperties({ properties }: StreamingJob): string[] {
   return Object.entries(properties).flatMap(([name, value]) => {
     const id = findHadoopPropertyId(name)
@@ -38,10 +41,16 @@ function withUnshippedFiles(shipped: readonly ShippedFile[], paths: readonly str
   return files
 }
 
-/** Hadoop makes each path of `-files` absolute, joins the paths with commas, and parses them as URIs. */
+/**
+ * The characters that a path in `-files` must not contain. Hadoop makes each path absolute, joins the paths with
+ * commas, and parses them as URIs.
+ */
 const INVALID_IN_FILE_URI = /[\s"#%,<>?[\\\]^`{|}]/
 
-/** Warns about the files that the printed command cannot ship. Neither a relative path nor `%20` would help. */
+/**
+ * Returns warnings about the files that Hadoop cannot copy to a cluster, because their paths contain a character such
+ * as a space. Hadoop also refuses such a path if it is relative or escaped with `%20`.
+ */
 export function describeFilesThatHadoopRefuses(job: StreamingJob, unshippedPaths: readonly string[]): string[] {
   const warnings = withUnshippedFiles(job.files, unshippedPaths).flatMap(({ path, name }) => {
     const parts = [...resolve(invocationFolder(), path).split(sep), name]
@@ -56,7 +65,10 @@ export function describeFilesThatHadoopRefuses(job: StreamingJob, unshippedPaths
   return [...new Set(warnings)]
 }
 
-/** Replaces paths such as `src/mapper.py`, because a task on a cluster finds each file in its working directory. */
+/**
+ * Replaces paths in a command, such as `src/mapper.py`, with plain file names. On a cluster, a task finds each file
+ * directly in its working directory.
+ */
 function withTaskFileNames(command: StreamingCommand | undefined, files: readonly ShippedFile[]): string | undefined {
   return command?.text.replace(/[^\s;|&<=()'"]*[/\\][^\s;|&<=()'"]*/g, (word) => {
     const file = findShippedFile(files, word, invocationFolder())
@@ -65,8 +77,9 @@ function withTaskFileNames(command: StreamingCommand | undefined, files: readonl
 }
 
 /**
- * Returns the `hadoop jar` command that runs the same job on a cluster: first the program, then each option. The
- * command also ships `unshippedPaths`, the local files that the job used without `-files`.
+ * Returns the parts of the `hadoop jar` command that runs the same job on a cluster: first the program, then each
+ * option. `unshippedPaths` are local files that the job used although the user did not list them. The command adds them
+ * to `-files`, so that Hadoop copies them to the cluster.
  */
 export function formatHadoopCommandParts(
   job: StreamingJob,
@@ -81,7 +94,7 @@ export function formatHadoopCommandParts(
     ['-files', files.length > 0 ? [files.join(',')] : []],
     ['-input', job.inputs],
     ['-output', [job.output]],
-    // Without a mapper, Hadoop would use byte offsets as keys.
+    // Use `cat` if the job has no mapper, because Hadoop's default mapper would add byte offsets as keys.
     ['-mapper', [withTaskFileNames(job.mapper, shipped) ?? 'cat']],
     ['-combiner', [withTaskFileNames(job.combiner, shipped)]],
     ['-reducer', [withTaskFileNames(job.reducer, shipped)]],

@@ -1,6 +1,9 @@
 import { formatDidYouMean } from '../arguments.ts'
 
-/** The properties that change a job. Each has its current name first, and then its Hadoop 1 name if that differs. */
+/**
+ * The Hadoop properties that Clusterscope implements. Each entry lists the property's current name, followed by its
+ * name in Hadoop 1 if that is different.
+ */
 export const SUPPORTED_HADOOP_PROPERTIES = {
   reducers: ['mapreduce.job.reduces', 'mapred.reduce.tasks'],
   mapSeparator: ['stream.map.output.field.separator'],
@@ -43,7 +46,10 @@ const CLUSTER_SETTINGS: readonly RegExp[] = [
   /^(stream\.tmpdir|hadoop\.tmp\.dir|mapred(uce\.cluster)?\.(local|temp)\.dir)$/,
 ]
 
-/** Streaming reads text with Hadoop's older API, which has no maximum split size and passes no key to the mapper. */
+/**
+ * Properties that Hadoop Streaming ignores. It reads text with Hadoop's older API, which has no maximum split size. It
+ * also passes no key to the mapper, so it needs no separator after the key.
+ */
 const IGNORED_BY_STREAMING: readonly string[] = [
   'mapreduce.input.fileinputformat.split.maxsize',
   'mapred.max.split.size',
@@ -56,7 +62,7 @@ const HADOOP_PREFIX = /^(mapred|mapreduce|stream|dfs|fs|io|hadoop|map\.output|nu
 const CHANGES_OUTPUT =
   /^(stream|textinputformat|fs\.default|map\.output|num\.key)|[._](class|env|cache|skip|fieldsel|failures)(\.|$)|compress|(in|out)put|separator|partition|comparator|record|line/i
 
-/** Explains a property that is not in `SUPPORTED_HADOOP_PROPERTIES`. It is an error if it could change the output. */
+/** Returns a message about an unsupported property. `isError` is true if the property could change the job's output. */
 export function describeOtherProperty(name: string, value: string): { isError: boolean; text: string } {
   if (
     CLUSTER_SETTINGS.some((pattern) => pattern.test(name)) ||

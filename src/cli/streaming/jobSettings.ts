@@ -31,7 +31,7 @@ const MAX_REDUCE_TASKS = 10_000
 
 const HADOOP_DEFAULTS = { maps: 2, blockBytes: 128 * 2 ** 20, taskTimeout_ms: 600_000 } as const
 
-/** Splits `NAME=VALUE` at the first equals sign. Reports and omits each other word. */
+/** Splits each `NAME=VALUE` word at its first equals sign. For a word in any other form, adds an error to `errors`. */
 export function parseAssignments(
   flag: string,
   words: readonly string[],

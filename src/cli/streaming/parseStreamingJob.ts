@@ -50,7 +50,10 @@ export function parseStreamingJob(flags: StreamingFlagValues): {
   return { job, warnings }
 }
 
-/** Hadoop divides a combiner's output with the settings of the reducer, so a line can get another key than it had. */
+/**
+ * Returns an error if the combiner would change the keys by accident. Hadoop splits the combiner's output lines into
+ * key and value with the reducer's settings, which may differ from the mapper's settings.
+ */
 function checkCombinerKeys({ mapOutput, reduceInputSeparator, reduceOutput }: StreamingJob): ValidationError[] {
   const keyFields = mapOutput.separator === reduceInputSeparator ? mapOutput.keyFields : 1
   const settings = [
@@ -102,7 +105,10 @@ function parseShippedFiles(flags: StreamingFlagValues, diagnostics: StreamingDia
 const SHELL_OPERATOR = /^(\|\|?|&&|;|<|\d?>.*)$/
 const IDENTITY_CLASS = /^(org\.apache\.hadoop\.mapred\.lib\.)?Identity(Mapper|Reducer)$/
 
-/** Returns undefined if no command runs, so that the lines are passed on unchanged. */
+/**
+ * Parses a mapper, combiner or reducer command. Returns undefined if the user gave no command or an identity class. The
+ * job then passes the lines on unchanged.
+ */
 function parseCommand(
   path: StreamingFlag,
   text: string | undefined,

@@ -19,7 +19,10 @@ import { findUnshippedFiles, StreamingWorkspace, withShippedPrograms } from './r
 import type { StreamingJob } from './streamingJob.ts'
 import type { StreamingRecording, StreamingResources, StreamingResult, StreamingRunOptions } from './streamingResult.ts'
 
-/** One thread sorts for all tasks and cannot keep more programs busy. Each running map task also needs about 15 MB. */
+/**
+ * More parallel tasks would not be faster, because a single thread sorts the output of all tasks. Each running map task
+ * also needs about 15 MB of memory.
+ */
 const MAX_PARALLEL_TASKS = 6
 const DEFAULT_RESOURCES: StreamingResources = {
   parallelTasks: Math.min(MAX_PARALLEL_TASKS, availableParallelism()),
@@ -32,11 +35,11 @@ const MAX_MAP_TASKS = 100_000
 const PROGRESS_INTERVAL_ms = 250
 
 /**
- * Runs a Hadoop Streaming job on this computer. Throws an InputError, an OutputError or a StreamingTaskError, and then
- * leaves no output, temporary file or process behind. The same holds when the user presses Ctrl+C.
+ * Runs a Hadoop Streaming job on this computer. On failure, it throws an InputError, an OutputError or a
+ * StreamingTaskError. After a failure or Ctrl+C, no output, temporary file or child process is left behind.
  *
- * Hadoop leaves the order of equal keys open. Here, pairs with the same key keep the order of the input, and different
- * keys that the comparator considers equal are ordered by their bytes.
+ * Hadoop does not define the order of pairs with equal keys. Here, pairs with the same key keep their input order. If
+ * the comparator considers two different keys equal, they are ordered by their bytes.
  */
 export async function runStreamingJob(
   given: StreamingJob,
@@ -86,7 +89,8 @@ export async function runStreamingJob(
     context.output.commit(partFiles)
     uncommittedOutput = undefined
     const recording = context.recorder.isActive ? { files: recordedFiles, splitBytes, ...tasks } : 'tooLarge'
-    // The printed command refers to such a file by the name of the task's copy.
+    // Do not report a file that `-file` already lists, even if a command names it by its local path. The printed
+    // `hadoop jar` command replaces that path with the file's name.
     const isShipped = (path: string) =>
       job.files.some((file) => resolve(folder, file.path) === resolve(folder, path) && file.name === basename(path))
     return {

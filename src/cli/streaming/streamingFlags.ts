@@ -56,12 +56,18 @@ const UNSUPPORTED_HADOOP_FLAGS: readonly string[] =
 
 const withoutDashes = (word: string): string => word.replace(/^--?/, '')
 
-/** A word processor turns the hyphen of a flag into a longer dash, which students then copy from the assignment. */
+/**
+ * Matches a long dash in place of a flag's hyphen. Word processors make this replacement, and students then copy the
+ * command from their assignment sheet.
+ */
 const LONG_DASH = /^[–—−]/
 
 const isFlagLike = (word: string): boolean => /^-\D/.test(word) || LONG_DASH.test(word)
 
-/** Finds the flag of a word, with one dash or two. `-Dname=value` and `--scenario=FILE` include their value. */
+/**
+ * Returns the flag that an argument names, written with one or two dashes. For `-Dname=value` and `--scenario=FILE`, it
+ * also returns the value inside the argument.
+ */
 function matchFlag(word: string): { flag: StreamingFlag; inlineValues: string[] } | undefined {
   if (/^-D./s.test(word)) return { flag: '-D', inlineValues: [word.slice(2)] }
   const [, name = '', value] = /^--?([^=]*)(?:=(.*))?$/s.exec(word) ?? []
@@ -87,7 +93,7 @@ function findValueError(flag: StreamingFlag, values: readonly string[], isRepeat
   return `this option takes one value. Put a value with spaces in quotes: ${flag} "${values.join(' ')}"`
 }
 
-/** Groups the arguments by flag. The words `hadoop jar FILE` of a pasted command may come first. */
+/** Groups the arguments by flag. They may start with `hadoop jar FILE`, so that users can paste a Hadoop command. */
 export function parseStreamingFlags(args: readonly string[]): {
   jar: string | undefined
   flags: StreamingFlagValues

@@ -23,7 +23,7 @@ export interface StreamingJob {
   /** Files, folders and glob patterns. */
   readonly inputs: readonly string[]
   readonly output: string
-  /** If omitted, the input lines are the map output, as with `cat`. */
+  /** If omitted, the map tasks output their input lines unchanged, as `cat` does. */
   readonly mapper?: StreamingCommand
   readonly combiner?: StreamingCommand
   /** If omitted, the sorted pairs are the output. */
@@ -33,13 +33,16 @@ export interface StreamingJob {
   readonly files: readonly ShippedFile[]
   /** The variables from `-cmdenv`. */
   readonly environment: Readonly<Record<string, string>>
-  /** Every `-D` property, under its old and its new name. Hadoop passes properties to commands as variables. */
+  /**
+   * Every `-D` property, under both its Hadoop 1 name and its current name. Hadoop passes the properties to the
+   * commands as environment variables.
+   */
   readonly properties: Readonly<Record<string, string>>
-  /** Divides the mapper's output lines. */
+  /** How the mapper's output lines are split into key and value. */
   readonly mapOutput: KeyValueFormat
   /** Joins key and value in the input of the reducer and the combiner, even if the value is empty. */
   readonly reduceInputSeparator: ByteString
-  /** Divides the output lines of the reducer and the combiner. */
+  /** How the output lines of the reducer and the combiner are split into key and value. */
   readonly reduceOutput: KeyValueFormat
   /** Joins key and value in the output files, even if the value is empty. */
   readonly outputSeparator: ByteString
@@ -49,6 +52,6 @@ export interface StreamingJob {
   readonly comparator?: KeyFieldOptions
   /** Hadoop's split size is `max(minBytes, min(total input bytes / maps, blockBytes))`. */
   readonly splits: { readonly maps: number; readonly minBytes: number; readonly blockBytes: number }
-  /** A task fails if it neither reads, writes nor reports for this long. 0 means no limit. */
+  /** A task fails if it reads no input, writes no output and reports no progress for this long. 0 means no limit. */
   readonly taskTimeout_ms: number
 }

@@ -7,7 +7,7 @@ export interface StreamingRunOptions {
   readonly onFileWarnings?: (warnings: readonly string[]) => void
   /** Records the input and output of every task, unless the job exceeds one of these limits. */
   readonly record?: StreamingRecordingLimits
-  /** The folder at which relative paths start. By default, the folder in which the user typed the command. */
+  /** The base folder for relative paths. By default, it is the folder in which the user typed the command. */
   readonly folder?: string
   /** These settings change the speed and the memory use, but never the output. */
   readonly resources?: Partial<StreamingResources>
@@ -15,8 +15,9 @@ export interface StreamingRunOptions {
 
 export interface StreamingResources {
   readonly parallelTasks: number
-  /** A map task sorts its output and writes it to disk when it has collected this many bytes or lines. */
+  /** A map task sorts its output and writes it to disk when it has collected this many bytes. */
   readonly sortBufferBytes: number
+  /** A map task also sorts and writes its output when it has collected this many lines. */
   readonly sortBufferLines: number
   /** The maximum number of sorted runs that are merged at once. At least 2. */
   readonly mergeFactor: number
@@ -42,11 +43,16 @@ export interface StreamingResult {
   readonly counters: Readonly<Record<string, number>>
   /** The counters of `reporter:counter:` lines, by group and name. */
   readonly userCounters: Readonly<Record<string, Readonly<Record<string, number>>>>
-  /** Local files that a command names, but `-file` does not. The job needs `-file` for each of them on a cluster. */
+  /**
+   * The local files that a command uses but that were not passed to `-file`. On a cluster, the tasks would lack them.
+   */
   readonly unshippedFiles: readonly string[]
   /** Complete sentences for the user, mostly about things that would go wrong on a cluster. */
   readonly warnings: readonly string[]
-  /** Absent without the option `record`. It is `'tooLarge'` if the job exceeded the limits; the job still ran. */
+  /**
+   * The captured input and output of all tasks. Present only if the `record` option was set. It is `'tooLarge'` if the
+   * data exceeded the size limit, which does not stop the job.
+   */
   readonly recording?: StreamingRecording | 'tooLarge'
 }
 

@@ -24,8 +24,7 @@ export interface OutcomeChangingWrite {
   readonly state: unknown
   /**
    * The notes (narration) that the explained step would have produced without this write. Undefined if unknown, for
-   * example
-   * because other steps changed the same fields in between.
+   * example because other steps changed the same fields in between.
    */
   readonly otherwise: readonly StepNote[] | undefined
 }

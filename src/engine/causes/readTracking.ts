@@ -91,8 +91,9 @@ export function createReadTrackingCopy(state: unknown): { readonly copy: unknown
 }
 
 /**
- * Returns the paths in `reads` whose values differ between `before` and `after`, and removes these paths from `reads`.
- * The caller walks backward through the steps, and only the latest write to a path can have affected the read.
+ * Finds the fields in `reads` that a step changed (from `before` to `after`), and returns their paths. It also removes
+ * these paths from `reads`. The caller goes backward through the steps, and an older write to the same field cannot
+ * have affected the read.
  */
 export function removeOverwrittenReads(
   reads: TrackedFieldReads,

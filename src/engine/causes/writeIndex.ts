@@ -13,8 +13,12 @@ interface PartWrites {
   readonly parts: Map<string, PartWrites>
 }
 
-/** Indexing a field takes a pass over all writes to its parent, so deeply nested or numerous fields get no index. */
+/** Fields that are nested deeper than this get no index, because each level takes another pass over the writes. */
 const MAX_INDEXED_DEPTH = 5
+/**
+ * If a handler reads more fields of one object than this, they get no index, because each field takes a pass over all
+ * writes to that object.
+ */
 const MAX_INDEXED_PARTS = 32
 
 /** A field name that no state has. Looking up its writes finds the steps that replaced the parent value as a whole. */

@@ -65,8 +65,8 @@ export class ModelCheckActionExecutor<S, M, T, C> {
   }
 
   /**
-   * Whether an action that is not enabled, such as a command at a crashed node, may be skipped. A normal run skips it
-   * too, and without skipping, the node's later actions could never start.
+   * Whether the checker may skip an action that cannot run now, such as a command at a crashed node. A normal run also
+   * skips this action. Otherwise it would block the node's later actions forever.
    */
   #canSkip(vector: StateVector, part: number): boolean {
     const sequence = this.#script.parts[part]

@@ -5,8 +5,8 @@ import { toCanonicalJson } from '../text/canonical.ts'
 /** The scripted actions of one node, which performs them in order. */
 interface ActionSequence {
   /**
-   * The node that performs the actions. Undefined for an external event such as a crash or a partition, and for
-   * an action that may run in any order. Such a sequence has only one action, or repeats one action.
+   * The node that performs the actions. Undefined for an external event, such as a crash or a partition, and for an
+   * action that may run in any order. A sequence without a node contains one action, or several copies of one action.
    */
   readonly node: Address | undefined
   readonly actions: readonly ScenarioAction[]

@@ -100,8 +100,9 @@ export class EnabledTransitions<S, M, T, C> {
   }
 
   /**
-   * Returns the messages that may be lost or duplicated. The network never does this to a message that a node sends to
-   * itself. A user action can, so a fully asynchronous search includes such messages too.
+   * Returns the messages that may be lost or duplicated. A node's messages to itself are normally excluded, because
+   * they do not cross the network. A fully asynchronous search includes them, because the user can drop or duplicate
+   * any message.
    */
   #onNetwork(messages: readonly number[]): readonly number[] {
     if (this.#space.spec.isFullyAsynchronous) return messages

@@ -3,9 +3,8 @@ import { editScenario } from '../../store/session/editScenario.ts'
 import type { WebTiersScenario } from './typedRun.ts'
 
 /**
- * Reruns the open scenario with changed settings. Raising the fan-out adds shards if needed, and lowering the shard
- * count
- * lowers the fan-out.
+ * Reruns the open scenario with changed settings. The fan-out cannot exceed the number of shards, so raising the
+ * fan-out may add shards, and removing shards may lower the fan-out.
  */
 export function editWebTiersSettings(description: string, values: Partial<WebTiersConfig>): void {
   editScenario<WebTiersConfig>(description, (scenario) => {

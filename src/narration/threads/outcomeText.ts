@@ -25,6 +25,9 @@ export const THREADS_OUTCOME_TEXTS: Readonly<Record<ThreadsOutcomeWithoutCount, 
   eachJobOnce: 'every job is done once',
 }
 
-/** The code of an outcome with a count, such as "3 haircuts", also serves as its text. */
+/**
+ * Returns the text to display for an outcome. An outcome with a count is displayed in its encoded form, such as "3
+ * haircuts", which is already readable.
+ */
 export const formatThreadsOutcome = (outcome: ThreadsOutcome): string =>
   'count' in outcome ? encodeThreadsOutcome(outcome) : THREADS_OUTCOME_TEXTS[outcome.kind]

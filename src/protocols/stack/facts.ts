@@ -5,8 +5,8 @@ import type { MesosFact } from '../mesos/facts.ts'
 import type { QuorumFact } from '../quorum/facts.ts'
 
 /**
- * The facts of the code that connects the layers. The same nodes also report the facts of their own labs, so these
- * kinds must differ from the kinds of those labs.
+ * The facts (handlers' reports of what happened) from the code that connects the layers. A node also reports the facts
+ * of its own lab, such as Mesos, so each `kind` here must differ from every `kind` in those labs.
  */
 export type WholeStackFact = FactOf<{
   /** Reported once for each node of a crashing machine, because these nodes crash in separate steps. */

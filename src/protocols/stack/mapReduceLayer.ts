@@ -21,8 +21,8 @@ import { type AnyRole, wrapRoleAsLayer } from './layerRequests.ts'
 /**
  * Returns how many seconds the client waits for its job. After that, the scenario continues with its next action.
  *
- * The timeout is 120 s for recovery from a failure, plus four times the time that one machine needs for the input. The
- * factor is 2 × 2: the job may run twice, and the map output may be twice as large as the input.
+ * The timeout is 120 s for recovery from a failure, plus four times the time that one machine needs to process the
+ * input. The factor 4 allows for a job that runs twice and whose map output is twice as large as its input.
  */
 function stackJobTimeout_s({
   input,

@@ -136,8 +136,8 @@ function instructions(action: ScenarioAction): KernelInstruction<unknown>[] {
 }
 
 function checkOperation(operation: UserOperation, world: RunningWorld<unknown>): unknown {
-  // The quorum checker uses `invoked`, the number of operations started so far, to compare with operation IDs. The IDs
-  // are shared by all systems, so `invoked` must count the operations of all systems.
+  // `invoked` is the number of operations started so far, and the quorum checker compares it with operation IDs. All
+  // systems take their IDs from one sequence, so `invoked` must count the operations of all systems.
   if (operation.node === STORE_CLIENT_ADDRESS)
     return {
       ...checkQuorumOperation(

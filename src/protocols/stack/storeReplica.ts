@@ -52,8 +52,8 @@ export function createKeyValueStoreReplicaRole(
       }
       if (kind !== 'recover' && Object(input).do !== 'round') return runOriginal(ctx)
       const { predecessor: after, successors } = n.neighbours
-      // With N = 1 (one replica per word), the successor gets an empty list. It is still contacted, because it may have
-      // stored entries for this node while this node was down.
+      // With N = 1 (one replica per word), the successor needs none of this node's entries. This node still sends it an
+      // empty list, because the successor replies with any entries that it stored while this node was down.
       if (after !== null)
         for (const id of successors.slice(0, Math.max(1, quorum.n - 1)))
           ctx.handOver(QUORUM_SUBPROTOCOL, machineOf(id), {

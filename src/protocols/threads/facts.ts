@@ -4,7 +4,10 @@ import type { ThreadsConfig } from './config.ts'
 import type { ThreadViolation } from './releasedCodes.ts'
 import type { MemoryAccess, MemoryAccessResult, ThreadsCommand, ThreadsMessage, ThreadsTimer } from './state.ts'
 
-/** The facts that describe a line in the words of its example program, such as a haircut instead of an increment. */
+/**
+ * Reports of what a line of code did, in the terms of its example program. For example, the barber's line reports a
+ * haircut, although it only increments a counter.
+ */
 export type ThreadProgramFact = FactOf<{
   localIncremented: { value: number }
   /** `count` is the number of threads in the critical section afterward. */

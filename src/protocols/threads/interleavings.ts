@@ -13,8 +13,8 @@ export function threadInterleavingsOf(
   const question = createModelCheckQuery(threadsProtocol, { ...scenario, actions: [], may: [] }, 0, { settles: true })
   return new InterleavingCounter(question, (world) => {
     const outcome = new ThreadsSnapshot(world).outcome as NonNullable<ThreadsSnapshot['outcome']>
-    // `words` is the outcome's fixed code and not its displayed text, because results are grouped and sorted by it and
-    // must not change.
+    // Results are grouped and sorted by `words`. So `words` holds the outcome's permanent identifier instead of its
+    // displayed text, and rewording that text cannot change the results.
     return { words: encodeThreadsOutcome(outcome), isWrong: outcome.isWrong }
   })
 }

@@ -51,8 +51,8 @@ function performAccess(
       break
     case 'unlock':
       woken = release(cell, thread)
-      // `gaveWay` lists the threads that failed to get a lock and will retry. If any other thread unlocks, it has
-      // finished its work. That is progress, so there is no livelock yet.
+      // `gaveWay` lists the threads that failed to get a lock and will retry. An unlock by a thread outside this list
+      // means that the thread has finished its work. That is progress and not a livelock, so clear the list.
       if (memory.gaveWay.length > 0 && !memory.gaveWay.includes(thread)) memory.gaveWay = []
       break
     case 'down':

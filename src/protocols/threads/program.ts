@@ -41,7 +41,10 @@ export interface ProgramLine {
   readonly goto?: string
   /** Returns the safety violation that this line has just caused, if any. */
   readonly violation?: AfterAccess<ThreadViolation | false>
-  /** Returns the fact to report in place of the plain access, such as a haircut in place of an increment. */
+  /**
+   * Returns what the line did in the program's own terms, such as a haircut. The narration then describes this fact
+   * instead of the memory access.
+   */
   readonly fact?: AfterAccess<ThreadProgramFact>
   /** Whether the user can disable the line. */
   readonly canDisable?: true
@@ -103,8 +106,8 @@ export interface ThreadProgram {
    */
   leftoverWork?(cells: SharedMemoryState['cells']): ThreadsOutcome | false
   /**
-   * The outcome of a run in which all threads finish. If it is a single kind, any safety violation takes its place. A
-   * function computes the outcome from the shared objects instead.
+   * The outcome of a run in which all threads finish: either a constant, or a function that computes the outcome from
+   * the shared objects. If the run has a safety violation, the violation is reported instead of the constant.
    */
   readonly outcome:
     | ThreadsOutcomeWithoutCount

@@ -41,8 +41,8 @@ const threadsFieldLabels: Readonly<Record<string, string>> = {
 }
 
 /**
- * Random scheduling stops at this time, because a livelock may never end. The longest program needs only a fraction of
- * it.
+ * Random scheduling stops after this much simulated time, because a livelock may never end. Without a livelock, even
+ * the longest program finishes much earlier.
  */
 const MAX_RUN_TIME_us = 2000 * MEAN_SCHEDULING_DELAY_us
 

@@ -1,9 +1,9 @@
 import { typedKeys } from '../../engine/text/collections.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 
-// These strings look like English, but they are codes, and must never be reworded. Results, expected outcomes in
-// scenario
-// files and the hash of a run contain them. Everywhere else, an outcome is a `ThreadsOutcome`.
+// These strings look like English, but they are identifiers and must never be reworded. They appear in results, in the
+// expected outcomes of scenario files, and in the hash of a run. All other code represents an outcome as a
+// `ThreadsOutcome` object.
 
 /** The codes of the safety violations that a line can cause. */
 export const THREAD_VIOLATION_CODES = {

@@ -107,7 +107,7 @@ export class ThreadsSnapshot {
   get blockedByKilled(): string[] {
     const cycle = this.deadlockCycle
     const causes = new Set(this.killed.filter((name) => !cycle.includes(name)))
-    // Iterating a set also visits the entries that are added meanwhile.
+    // The loop also visits the threads that it adds to the set, so it finds the threads that wait indirectly.
     for (const cause of causes)
       for (const name of this.#names((thread) => this.waitsFor(thread).includes(cause))) causes.add(name)
     return this.blockedForever.filter((name) => causes.has(name))

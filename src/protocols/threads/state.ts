@@ -30,11 +30,9 @@ export interface MemoryAccess {
 /** Shared memory's reply to an access. */
 export interface MemoryAccessResult {
   readonly kind: 'answer'
-  /**
-   * The value of the variable or semaphore before the access. `value` is the value afterward, or 1 for a successful
-   * `try`.
-   */
+  /** The value of the variable or semaphore before the access. */
   readonly before: number
+  /** The value after the access. For a `try` operation that succeeds, it is 1. */
   readonly value: number
   readonly waits: boolean
   /** The thread that holds the lock after the access. */

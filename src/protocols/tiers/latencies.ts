@@ -15,8 +15,9 @@ const fast = (random: RandomStream) => millisecondsToMicroseconds(8 + 25 * rando
 const stalled = (random: RandomStream) => millisecondsToMicroseconds(SLOW_REPLY_THRESHOLD_ms + 30 * random.float())
 
 /**
- * Returns the function that draws a message's delay. A server's processing time is added to the delay of its reply. So
- * the nodes make no random choices, and the model checker covers all timings by trying every delivery order.
+ * Returns the function that picks a random delay for a message. The delay of a reply includes the server's random
+ * processing time. The nodes themselves therefore make no random choices, and the model checker can cover all timings
+ * by trying every delivery order.
  */
 export function createWebTiersMessageDelaySampler({
   slow,

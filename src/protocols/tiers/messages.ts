@@ -7,8 +7,8 @@ export interface WebTiersRequest {
 
 export interface WebTiersResponse {
   /**
-   * The version that was written or, for a page that was read, the version of its oldest part. Null if no reply
-   * arrived.
+   * For an update, the version that was written. For a read, the oldest version among the parts of the page. Null if no
+   * reply arrived.
    */
   readonly version: number | null
   /** The number of parts or acks that never arrived. */

@@ -12,7 +12,9 @@ export interface PdfTextStyle {
   readonly highlights?: readonly TextRange[] | undefined
 }
 
-/** Breaks text at spaces. A word that is wider than a line, such as a URL or Chinese text, breaks between characters. */
+/**
+ * Breaks text at spaces. A word that is wider than a line, such as a URL or Chinese text, breaks between characters.
+ */
 export function wrapTextToWidth(text: string, width: number, measure: (text: string) => number): string[] {
   const splitIfTooWide = (word: string) =>
     measure(word) <= width ? [word] : Array.from(new Intl.Segmenter().segment(word), ({ segment }) => segment)
@@ -30,7 +32,10 @@ export function wrapTextToWidth(text: string, width: number, measure: (text: str
   })
 }
 
-/** Splits ranges of a text at its line breaks. `start` and `end` of each result are indexes into its line. */
+/**
+ * Splits character ranges, such as highlights, at the line breaks of a text. In each resulting range, `start` and `end`
+ * are counted from the beginning of the line.
+ */
 export function splitRangesAtLines(
   text: string,
   lines: readonly string[],

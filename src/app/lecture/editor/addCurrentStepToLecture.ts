@@ -74,7 +74,7 @@ async function captureRun(): Promise<LectureStop> {
   const hasOwnDiagram = logicalTime !== undefined && logicalTime !== LOGICAL_TIME_DIAGRAM_CLOSED
   const shownKeyStep = hasOwnDiagram ? { ...keyStep, logical_time: parseLogicalTimeSettings(logicalTime) } : keyStep
   const basedOn = builtInScenarioNameOf(opened)
-  // Mark the title of a changed run, because that title describes the original run.
+  // If the user has changed the run, add "(edited)" to the title, because the title describes the original run.
   const suffix = builtIn === undefined && (branch !== 0 || basedOn !== undefined) ? ' (edited)' : ''
   return {
     title: scenario.title.slice(0, LECTURE_LIMITS.title - suffix.length) + suffix,

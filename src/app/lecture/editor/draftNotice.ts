@@ -4,8 +4,8 @@ import { combineCleanups } from '../../../ui/dom/listenToWindow.ts'
 import { useLectureEditor } from './editorStore.ts'
 
 /**
- * Shows a notice until the draft changes or the user leaves the editor. After that, its button, such as Undo, would act
- * on the wrong change.
+ * Shows a notice with a button, such as Undo. The notice disappears when the draft changes or the user leaves the
+ * editor, because the button would then apply to the wrong edit.
  */
 export function showDraftNotice(title: string, lines: readonly string[], action: NonNullable<Notice['action']>): void {
   const id = showInfoNotice(title, lines, { action })

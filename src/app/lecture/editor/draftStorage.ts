@@ -42,7 +42,7 @@ export function rememberOpenDraft(id: string): void {
   try {
     sessionStorage.setItem(OPEN_DRAFT_KEY, id)
   } catch {
-    // A reload then opens the most recently changed draft.
+    // The storage is unavailable. After a reload, the editor opens the most recently changed draft instead.
   }
 }
 

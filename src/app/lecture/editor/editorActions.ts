@@ -98,7 +98,7 @@ export function presentDraft(draft: LectureDraft): void {
   const unsubscribe = mainView.subscribe(({ presenting, page }, before) => {
     if (presenting) return
     unsubscribe()
-    // Opening the home page also ends presenter mode.
+    // If presenter mode ended because the user opened another page, such as the home page, stay on that page.
     if (page !== before.page) return
     const { screen } = useLecture.getState()
     const section = screen && draft.sections[screen.section]

@@ -1,7 +1,7 @@
 import { showLoadErrorNotice } from '../../../store/notices.ts'
 import { formatTitleOrUntitled, listLectureDrafts } from './draftList.ts'
 
-// This file is part of the first load, so it imports the editor's code on demand.
+// This file is part of the initial bundle, so it imports the editor's code on demand.
 
 const MAX_LISTED_DRAFTS = 3
 

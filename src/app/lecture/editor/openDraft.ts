@@ -63,7 +63,8 @@ export function editLecture(lecture: LectureDocument): void {
   if (earlier === undefined || lecture === EMPTY_LECTURE) return
   const copyId = useLectureEditor.getState().draftId
   const continueEarlierDraft = async () => {
-    // Deleting the new copy loses nothing, because any edit would have dismissed the notice with this button.
+    // The new copy has no edits, so it is safe to delete. An edit would have dismissed the notice whose button calls
+    // this function.
     if (await loadStoredDraft(earlier.id)) deleteStoredDraft(copyId)
   }
   showDraftNotice(

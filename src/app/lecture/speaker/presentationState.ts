@@ -18,7 +18,7 @@ export interface PresentationState {
   readonly title: string | undefined
   /** The absolute URL of the current step, or undefined if the scenario is too large for a link. */
   readonly link: string | undefined
-  /** The absolute URL of the run's next key step. Undefined while a lecture decides which screen comes next. */
+  /** The absolute URL of the run's next key step. Undefined if the next screen comes from the lecture instead. */
   readonly ahead: string | undefined
   /** Whether the QR code covers the slide. */
   readonly isQrFullScreen: boolean

@@ -76,8 +76,8 @@ function runForwardedCommand(id: string): void {
   // code.
   if (id === open) return
   const command = keyboardCommands.find((command) => command.id === id)
-  // One key can have several commands: B answers a quiz question or switches the stepping mode. The speaker view cannot
-  // know which command is enabled, so choose it here.
+  // One key can have several commands. For example, the B key answers a quiz question or switches the stepping mode.
+  // Only this window knows which command is enabled, so it makes the choice instead of the speaker view.
   const sameKeyCommands = keyboardCommands.filter(
     ({ group, keys }) => group === 'steps' && keys[0] === command?.keys[0],
   )

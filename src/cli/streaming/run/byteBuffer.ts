@@ -52,7 +52,7 @@ export class ByteBuffer {
 /** The amount of data that is collected before it is written to a file or to a program. */
 export const IO_CHUNK_BYTES = 64 * 1024
 
-/** A new file. The owner appends to `buffer`, and calls `flushIfFull` from time to time. */
+/** Writes a new file through a buffer. The caller appends bytes to `buffer`, and calls `flushIfFull` regularly. */
 export class BufferedFile {
   readonly path: string
   readonly buffer = new ByteBuffer(2 * IO_CHUNK_BYTES)

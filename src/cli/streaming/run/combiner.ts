@@ -13,8 +13,8 @@ const UNSORTED_WARNING =
   'The combiner printed its keys out of order. Hadoop does not sort them again, so a reducer can receive the same key in several groups. Print the keys in the order in which they arrive.'
 
 /**
- * Runs the combiner once on each reducer's part of a map task's output, and returns the combined runs. Hadoop may run
- * it several times, depending on its memory.
+ * Runs the combiner once on each partition of a map task's output, and returns the results as sorted runs, by reducer.
+ * Real Hadoop may run the combiner several times, depending on the available memory.
  */
 export async function combineSortedRuns(
   context: StreamingJobContext,
@@ -26,7 +26,7 @@ export async function combineSortedRuns(
   const writer = new SortedRunWriter(context.newTemporaryPath())
   try {
     for (const [reducer, runsOfReducer] of [...runs].sort(([a], [b]) => a - b)) {
-      // Hadoop divides the combiner's output with the reducer's separator, not with the mapper's.
+      // Like Hadoop, split the combiner's lines into key and value with the reducer's separator, not the mapper's.
       const onLine = splitLinesIntoPairs(context.job.reduceOutput, writeCombinedPairs(context, writer))
       await withMergedRuns(runsOfReducer, context, (merger) => {
         const input = readMergedLines(merger, ({ lines }) => {
@@ -42,7 +42,10 @@ export async function combineSortedRuns(
   }
 }
 
-/** As in Hadoop, the pairs stay with the same reducer and in the printed order, even if the combiner changes a key. */
+/**
+ * Returns a handler that writes the combiner's output pairs. As in Hadoop, the pairs are not partitioned or sorted
+ * again, even if the combiner changes a key.
+ */
 function writeCombinedPairs({ job, report }: StreamingJobContext, writer: SortedRunWriter): PairHandler {
   const { isByteOrder, sortKeyOf } = createKeyComparator(job.comparator)
   const block = new ByteBuffer(0)

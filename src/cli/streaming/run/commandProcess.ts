@@ -9,36 +9,39 @@ export interface ProcessRequest {
   readonly argv: readonly string[]
   readonly folder: string
   readonly environment: NodeJS.ProcessEnv
-  /** A chunk only has to stay valid until the next one is requested. */
+  /** The program's standard input. The producer may reuse a chunk's memory once the next chunk is requested. */
   readonly input: Iterable<Buffer> | AsyncIterable<Buffer>
   readonly output: LineSplitter
   readonly errorOutput: LineSplitter
   /** 0 means no limit. */
   readonly timeout_ms: number
-  /** Kills the process and its children at once. */
+  /** Aborting this signal kills the process and its children immediately. */
   readonly signal: AbortSignal
 }
 
 export interface ProcessOutcome {
-  /** As in a shell, 128 plus the signal's number if a signal ended the process. */
+  /** The exit status. As in a shell, it is 128 plus the signal's number if a signal ended the process. */
   readonly status: number
   readonly hasTimedOut: boolean
   /** Whether the process exited with so much input unread that Hadoop would fail with "Broken pipe". */
   readonly hasBrokenPipe: boolean
 }
 
-/** Hadoop buffers this much input, and ignores a broken pipe when it writes the buffer for the last time. */
+/**
+ * The size of Hadoop's buffer for a program's input. Hadoop ignores a broken pipe during the final flush, so a program
+ * may leave an input of this size unread without failing.
+ */
 const HADOOP_PIPE_BUFFER_BYTES = 128 * 1024
 const MAX_TIMEOUT_TICK_ms = 250
-/** After a program has failed, its background processes get this long to close the output. */
+/** After a program has failed, its background processes get this much time to close the output streams. */
 const FAILURE_GRACE_ms = 1000
 
 const isWindows = process.platform === 'win32'
 
 /**
- * Node.js connects a child process through sockets, on which opening `/dev/stdin` or `/dev/stderr` fails. This script
- * gives the program real pipes, as Hadoop does. It reports the exit status, and unread input, on descriptor 3. The
- * shell does not interpret the program's arguments.
+ * A shell script that connects the program to real pipes, as Hadoop does. Node.js would use sockets, and the program
+ * could then not open `/dev/stdin` or `/dev/stderr`. The script writes the program's exit status to file descriptor 3,
+ * and also writes "unread" there if the program left input unread. The program's arguments are passed on unchanged.
  */
 const PIPE_SCRIPT = `{ { { command -p cat 2>/dev/null || echo unread >&3; } | { ("$@") 3>&- 4>&-; echo "status $?" >&3; }
 } 2>&1 >&4 | command -p cat >&2; } 4>&1 | command -p cat`
@@ -135,24 +138,28 @@ async function writeInput(
   input: ProcessRequest['input'],
   onProgress: () => void,
 ): Promise<{ bytes: number; hasFailed: boolean }> {
-  // The callback of `write` receives the same error.
+  // Ignore the `error` event, because the callback of `write` below receives the same error.
   stdin.on('error', () => {})
   let bytes = 0
   let hasFailed = false
   for await (const chunk of input) {
     bytes += chunk.length
     hasFailed ||= await new Promise<boolean>((resolve) => stdin.write(chunk, (error) => resolve(error != null)))
-    // A short input is read to its end even after a failure, so that the counters do not depend on timing.
+    // After a failed write, stop only if the input is long. A short input is always read to its end, so that the job's
+    // record counters do not depend on when the program exited.
     if (hasFailed && bytes > HADOOP_PIPE_BUFFER_BYTES) break
     onProgress()
-    // A write can complete at once. Without a pause, a fast program would keep other tasks and Ctrl+C waiting.
+    // Yield to the event loop. Otherwise, writes that complete immediately would block the other tasks and Ctrl+C.
     await nextTurn()
   }
   stdin.end()
   return { bytes, hasFailed }
 }
 
-/** Counts ticks instead of reading the clock, so that a program is not blamed while this process is busy or suspended. */
+/**
+ * Calls `onTimeout` if the timer is not reset for `timeout_ms`. It counts timer ticks instead of reading the clock, so
+ * that the user's program does not time out just because this process was busy or suspended.
+ */
 function startIdleTimer(timeout_ms: number, onTimeout: () => void): { reset: () => void; stop: () => void } {
   const tick_ms = Math.min(MAX_TIMEOUT_TICK_ms, timeout_ms / 4)
   let idle_ms = 0

@@ -29,9 +29,10 @@ export async function findInputWarnings(files: readonly StreamingInputFile[], fo
   })
 }
 
-/** Returns undefined for UTF-8. */
+/** Describes why the start of a file is not UTF-8 text. Returns undefined if it is valid UTF-8. */
 function describeEncoding(start: Buffer): string | undefined {
-  // The sample can end in the middle of a UTF-8 character. A sample with NUL bytes may be UTF-16, and stays whole.
+  // The sample may end in the middle of a UTF-8 character, so cut it after its last ASCII byte. Do not cut a sample
+  // with NUL bytes, because it may be UTF-16.
   const end = start.includes(0) ? start.length : start.findLastIndex((byte) => byte < 0x80) + 1
   const decoded = decodeTextFile(start.subarray(0, end))
   if (!decoded.ok) return decoded.why
@@ -41,12 +42,12 @@ function describeEncoding(start: Buffer): string | undefined {
 
 const SHELL = /^(ba|da|k|z)?sh$/
 
-/** Checks the files that the tasks receive in their working directory. */
+/** Returns warnings about the scripts that are copied into each task's working directory. */
 export function findScriptWarnings(job: StreamingJob, files: readonly ShippedFile[], folder: string): string[] {
   const commands = [job.mapper, job.combiner, job.reducer].map((command) =>
     wordsOfCommand(command).map((word) => normalize(word)),
   )
-  // A command can also name a script inside a shipped folder.
+  // A command can also name a script inside a folder that was passed to `-file` or `-files`.
   const scriptsInFolders = files.flatMap(({ path, name }) =>
     [...new Set(commands.flat())]
       .filter((word) => word.startsWith(join(name, '/')))
@@ -73,8 +74,9 @@ export function findScriptWarnings(job: StreamingJob, files: readonly ShippedFil
 }
 
 /**
- * A cluster stores each shipped file in a folder of its own, and links it into the task's working directory. Python and
- * Node.js follow the link before they look for modules beside a script.
+ * Returns a warning if a script imports another of the job's files, because that import fails on a cluster. Hadoop
+ * stores each file in a separate folder, and puts only a link in the task's working directory. Python and Node.js look
+ * for modules beside the script's real location, so they do not find the other file.
  */
 function describeImport(name: string, source: string, others: string[], hasSearchPath: boolean): string | undefined {
   const explain = (module: string | undefined, advice: string) =>
@@ -90,7 +92,8 @@ function describeImport(name: string, source: string, others: string[], hasSearc
   }
   if (hasSearchPath || !isPythonScript(name, source)) return undefined
   const lines = linesOfPythonCode(source)
-  // Only the imports before the first change of the search path can fail. A resolved path leads to the wrong folder.
+  // Assume that the imports work once the script has changed `sys.path`. A change that uses `realpath` or `resolve`
+  // does not count, because it follows the script's link to a folder without the other files.
   const change = lines.findIndex((line) => /\bsys\.path\b/.test(line) && !/realpath|resolve\(/.test(line))
   const modules = lines.slice(0, change < 0 ? undefined : change).flatMap((line) => {
     const [, from, list = ''] = /^\s*(?:from\s+(\w+)|import\s+(.*))/.exec(line) ?? []

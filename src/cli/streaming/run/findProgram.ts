@@ -2,7 +2,7 @@ import { accessSync, closeSync, constants, openSync, readSync, statSync } from '
 import { basename, delimiter, resolve } from 'node:path'
 
 const EXECUTABLE_SUFFIXES = process.platform === 'win32' ? ['.exe', '.com', ''] : ['']
-/** Enough for a whole script. A shipped file can also be a large table. */
+/** Only this many bytes of a file are read. That covers a whole script, and avoids loading a large data file. */
 const MAX_SCRIPT_BYTES = 65_536
 
 export function isRegularFile(path: string): boolean {
@@ -37,7 +37,7 @@ export function explainMissingProgram(name: string, folder: string): string {
 
 const suggestPython3 = (name: string): string => (/^python2?$/.test(basename(name)) ? ' Try python3.' : '')
 
-/** Explains a failure that the first line of a script causes. The system's own messages for these are misleading. */
+/** Explains a failure that is caused by a missing or invalid `#!` line. The system's own message is misleading. */
 export function explainScriptFailure(program: string, folder: string, searchPath?: string): string | undefined {
   const name = basename(program)
   const [line = ''] = readStartOfFile(program).toString().split('\n')
@@ -65,7 +65,7 @@ export function readStartOfFile(path: string): Buffer {
     closeSync(file)
     return bytes.subarray(0, length)
   } catch {
-    // A compiled program can be executable without being readable.
+    // Treat an unreadable file as empty. A compiled program, for example, can be executable without being readable.
     return Buffer.alloc(0)
   }
 }

@@ -7,7 +7,10 @@ export interface StreamingInputFile {
   readonly size: number
 }
 
-/** Hadoop skips these files, which is why one job can read the output folder of another, with its `_SUCCESS`. */
+/**
+ * Hadoop skips input files whose names start with `_` or `.`. One job can therefore read another job's output folder
+ * without reading the `_SUCCESS` file in it.
+ */
 const isHidden = (path: string): boolean => /^[_.]/.test(basename(path))
 
 const UNSUPPORTED_COMPRESSION = /\.(bz2|deflate|lz4|snappy|zst)$/
@@ -54,7 +57,7 @@ function listVisible(folder: string): string[] {
 
 /** Returns the existing paths that match a pattern with `*`, `?`, `[a-z]` and `{a,b}`. */
 function expandPattern(pattern: string, folder: string): string[] {
-  // The shell may have expanded a pattern already, to a name that contains one of the special characters.
+  // If a file has exactly this name, use it. The name may contain a character such as `[` without being a pattern.
   if (existsSync(resolve(folder, pattern))) return [resolve(folder, pattern)]
   const matches = expandBraces(pattern).flatMap((alternative) => {
     const { root } = parse(alternative)

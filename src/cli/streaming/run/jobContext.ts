@@ -8,7 +8,7 @@ import type { StreamingWorkspace } from './workspace.ts'
 /** The objects that all tasks of a running job share. */
 export interface StreamingJobContext extends MergeEnvironment {
   readonly job: StreamingJob
-  /** The folder at which the user's relative paths start. */
+  /** The folder against which the user's relative paths are resolved. */
   readonly folder: string
   readonly mapTasks: number
   readonly workspace: StreamingWorkspace

@@ -17,12 +17,13 @@ export class JobReport {
     REDUCE_OUTPUT_RECORDS: 0,
     REDUCE_SHUFFLE_BYTES: 0,
   }
-  /** The keys are `group,name`. Neither part can contain a comma. */
+  /** The counters that the user's programs report, keyed by `group,name`. Neither part can contain a comma. */
   readonly #userCounters = new Map<string, number>()
   readonly #warnings = new Map<string, { readonly task: number; readonly text: string }>()
 
   countShuffledPair(keyLength: number, valueLength: number): void {
-    // Hadoop's map output file stores the length of each serialized Text, which contains its own length again.
+    // Hadoop stores two length fields for each key and each value: one in the serialized `Text` object, and one before
+    // that object in the map output file.
     this.counters.REDUCE_SHUFFLE_BYTES +=
       sizeWithLengthField(sizeWithLengthField(keyLength)) + sizeWithLengthField(sizeWithLengthField(valueLength))
   }
@@ -40,7 +41,7 @@ export class JobReport {
     return true
   }
 
-  /** Keeps one warning for each topic: the first warning of the task with the lowest number. */
+  /** Adds a warning. Only one warning is kept for each topic: the first one from the task with the lowest number. */
   warn(topic: string, task: number, text: string): void {
     if (task < (this.#warnings.get(topic)?.task ?? Number.POSITIVE_INFINITY)) this.#warnings.set(topic, { task, text })
   }

@@ -3,7 +3,7 @@ import { CARRIAGE_RETURN, LINE_FEED } from '../../../engine/input/lineEndings.ts
 /** Receives a line without its line ending. The bytes are valid only during the call. */
 export type LineHandler = (bytes: Buffer, start: number, end: number) => void
 
-/** Limits the memory that a program can take by printing without line endings. */
+/** The maximum length of a line. Without it, a program that never prints a line ending could fill the memory. */
 const MAX_LINE_BYTES = 64_000_000
 
 export class LineTooLongError extends Error {
@@ -23,7 +23,10 @@ export class LineSplitter {
     this.#onLine = onLine
   }
 
-  /** The caller must not change the chunk afterward, because its last line may be incomplete. */
+  /**
+   * Adds a chunk. The caller must not modify it afterward, because the splitter keeps a reference to an incomplete last
+   * line.
+   */
   push(chunk: Buffer): void {
     const { length } = chunk
     if (length === 0) return
@@ -43,7 +46,7 @@ export class LineSplitter {
     this.#endedWithCarriageReturn = chunk[length - 1] === CARRIAGE_RETURN
   }
 
-  /** Reports the last line if it has no line ending. */
+  /** Passes any remaining bytes to the line handler, as a last line that has no line ending. */
   end(): void {
     if (this.#unfinishedBytes === 0) return
     const line = Buffer.concat(this.#unfinished)

@@ -3,10 +3,13 @@ import { IO_CHUNK_BYTES } from './byteBuffer.ts'
 import { compareByteRanges } from './pairLines.ts'
 import { type KeyBlock, type SortedRun, SortedRunReader, SortedRunWriter } from './sortedRun.ts'
 
-/** Merges sorted runs with a binary heap. Blocks with the same key come in the order of their runs. */
+/**
+ * Merges sorted runs (sorted sequences of pairs on disk) with a binary heap. If several runs have the same key, the
+ * lines from the earlier run come first.
+ */
 export class SortedRunMerger {
   readonly #readers: readonly SortedRunReader[]
-  /** The indexes of the readers that have a block. The reader with the smallest key is first. */
+  /** A min-heap of indexes into `#readers`, ordered by each reader's current key. Finished readers are removed. */
   readonly #heap: number[]
   #hasStarted = false
 
@@ -49,7 +52,10 @@ export class SortedRunMerger {
 export interface MergeEnvironment {
   readonly mergeFactor: number
   readonly newTemporaryPath: () => string
-  /** Lets other tasks, timers and Ctrl+C run. Rejects if the job has failed. */
+  /**
+   * Yields to the event loop, so that other tasks, timers and the Ctrl+C handler can run. Rejects if the job has
+   * failed.
+   */
   readonly pause: () => Promise<void>
 }
 

@@ -3,7 +3,9 @@ import type { KeyValueFormat } from '../../../protocols/mapreduce/hadoop/keyValu
 import type { ByteBuffer } from './byteBuffer.ts'
 import type { LineHandler } from './lineSplitter.ts'
 
-/** Receives a pair whose key is at `start` to `keyEnd`, and whose value is at `valueStart` to `end`. */
+/**
+ * Receives a key-value pair. In `bytes`, the key is from `start` to `keyEnd`, and the value from `valueStart` to `end`.
+ */
 export type PairHandler = (bytes: Buffer, start: number, keyEnd: number, valueStart: number, end: number) => void
 
 /**
@@ -37,7 +39,7 @@ export function appendPairsAsLines(target: ByteBuffer, separatorText: string): P
   }
 }
 
-/** Like `Buffer.compare`, which is slower for short ranges. */
+/** Compares two byte ranges. It gives the same order as `Buffer.compare`, but is faster for short ranges. */
 export function compareByteRanges(
   a: Buffer,
   aStart: number,

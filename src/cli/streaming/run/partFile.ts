@@ -2,7 +2,7 @@ import { BufferedFile } from './byteBuffer.ts'
 import type { StreamingJobContext } from './jobContext.ts'
 import { appendPairsAsLines, type PairHandler } from './pairLines.ts'
 
-/** Creates a task's output file, and fills it with the pairs that `produce` passes to its argument. */
+/** Creates a task's output file. `produce` receives a callback, and calls it with each pair to write to the file. */
 export async function writeStreamingPartFile(
   { job, output }: StreamingJobContext,
   task: number,

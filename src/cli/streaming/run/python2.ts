@@ -22,7 +22,7 @@ export const isPythonScript = (name: string, source: string): boolean =>
 
 const STRING_OR_COMMENT = /#.*|("""|''')[\s\S]*?\1|"(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])*'/g
 
-/** Returns the lines of a Python script without comments, and with every string emptied. */
+/** Returns the lines of a Python script, with its comments removed and each string literal replaced by `""`. */
 export function linesOfPythonCode(source: string): string[] {
   const empty = (text: string) => (text.startsWith('#') ? '' : `""${text.replace(/[^\n]/g, '')}`)
   return source.replace(STRING_OR_COMMENT, empty).split('\n')

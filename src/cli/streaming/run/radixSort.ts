@@ -2,7 +2,9 @@ import { compareByteRanges } from './pairLines.ts'
 
 /** Insertion sort is faster than a radix pass for this many ranges or fewer. */
 const MAX_INSERTION_SORT_LENGTH = 24
-/** One bucket for each byte value, after one bucket for the ranges that have ended. */
+/**
+ * Bucket 0 is for the byte ranges that have no more bytes. The other 256 buckets are for the values of the next byte.
+ */
 const BUCKETS = 257
 
 /**
@@ -15,7 +17,8 @@ export function sortByteRanges(bytes: Buffer, starts: Int32Array, ends: Int32Arr
   const distributed = new Int32Array(count)
   const buckets = new Uint16Array(count)
   const positions = new Int32Array(BUCKETS)
-  // Each triple is a part of `order` and the number of bytes that its ranges share. Recursion could overflow the stack.
+  // The slices of `order` that are still unsorted. Each slice takes three numbers: its start, its end, and the length
+  // of the prefix that its ranges share. This list replaces recursion, which could overflow the call stack.
   const pending = [0, count, 0]
   while (pending.length > 0) {
     const depth = pending.pop() as number

@@ -8,7 +8,10 @@ import { sortByteRanges } from './radixSort.ts'
 import type { SortedRun, SortedRunWriter } from './sortedRun.ts'
 
 const NONE = -1
-/** Repeated lines take no memory, but writing many of them at once would keep the other tasks waiting. */
+/**
+ * The buffer counts as full when its repeated lines add up to this size. A repeated line is only counted and takes no
+ * memory, but writing too many of them to disk at once would block the other tasks.
+ */
 const MAX_REPEATED_BYTES = 64 * 2 ** 20
 const FNV_OFFSET = 0x811c9dc5 | 0
 const FNV_PRIME = 0x01000193
@@ -16,9 +19,9 @@ const FNV_PRIME = 0x01000193
 /**
  * Collects map output in a fixed amount of memory, and writes it as one sorted run for each reducer.
  *
- * A hash table links the lines with the same key, so only the distinct keys are partitioned and sorted. The first line
- * of a key is preceded by the reducer's number and the sort key, so sorting these bytes gives the final order. A line
- * that repeats the previous line of its key, as most lines in a word count do, is only counted.
+ * A hash table groups the lines by key, so only the distinct keys must be partitioned and sorted. Each key is stored
+ * with a prefix: its reducer's number and its sort key. Sorting the prefixed keys by their bytes gives the final order.
+ * If a line equals the previous line with the same key, as is common in a word count, only a counter is incremented.
  */
 export class SortBuffer {
   readonly #maxBytes: number
@@ -34,7 +37,7 @@ export class SortBuffer {
   readonly #lineStarts: Int32Array
   readonly #lineEnds: Int32Array
   readonly #lineCopies: Int32Array
-  /** The next line with the same key. */
+  /** For each line, the index of the next line with the same key. */
   readonly #nextLines: Int32Array
 
   #keyCount = 0
@@ -48,7 +51,7 @@ export class SortBuffer {
 
   constructor(job: StreamingJob, { sortBufferBytes, sortBufferLines }: StreamingResources) {
     this.#maxBytes = sortBufferBytes
-    // The margin lets the last line fit without growing the buffer.
+    // Allocate 10% extra, so that the line that exceeds the limit usually fits without growing the buffer.
     this.#data = new ByteBuffer(Math.ceil(1.1 * sortBufferBytes))
     this.#separatorLength = job.reduceInputSeparator.length
     this.#appendLine = appendPairsAsLines(this.#data, job.reduceInputSeparator)
@@ -109,7 +112,7 @@ export class SortBuffer {
     this.#lineEnds[line] = this.#data.length
   }
 
-  /** Writes a run for each reducer that has pairs, and empties the buffer. */
+  /** Writes a sorted run to disk for each reducer that has pairs, and empties the buffer. */
   spill(writer: SortedRunWriter, onRun: (reducer: number, run: SortedRun) => void): void {
     const { bytes } = this.#data
     let current = NONE
@@ -158,7 +161,10 @@ export class SortBuffer {
     }
   }
 
-  /** Writes the prefix of a new key, and returns the key's index. The caller appends the key's first line. */
+  /**
+   * Adds a new key and returns its index. It writes only the key's prefix (the reducer's number and the sort key). The
+   * caller must then append the key's first line.
+   */
   #addKey(bytes: Buffer, start: number, end: number): number {
     const key = this.#keyCount++
     const data = this.#data

@@ -1,7 +1,8 @@
 // A sorted run is a part of a temporary file that holds sorted pairs for one reducer.
 //
-// A run is a sequence of blocks. A block has a header, a sort key (empty for the default order), and then lines with
-// the same key, exactly as the reducer reads them. A merge therefore compares and copies blocks, not lines.
+// A run is a sequence of blocks. Each block has a header, a sort key, and lines that all have the same key. The sort
+// key encodes a custom sort order, and is empty for the default order. The lines are stored exactly as the reducer
+// reads them, so a merge can compare and copy whole blocks instead of single lines.
 
 import { closeSync, openSync, readSync } from 'node:fs'
 import { LINE_FEED } from '../../../engine/input/lineEndings.ts'
@@ -17,7 +18,10 @@ export interface SortedRun {
 /** One or more lines with the same key, in `bytes` from `start` to `end`. The first line's key ends at `keyEnd`. */
 export interface KeyBlock {
   readonly bytes: Buffer
-  /** The bytes from here to `keyEnd`, which are the sort key and the key, determine the order of the blocks. */
+  /**
+   * The offset of the sort key, which is stored directly before the key. Blocks are ordered by the bytes from this
+   * offset to `keyEnd`.
+   */
   readonly sortKeyStart: number
   readonly start: number
   readonly keyEnd: number
@@ -25,9 +29,15 @@ export interface KeyBlock {
   readonly lines: number
 }
 
-/** Four integers: the lengths of the sort key and of the key, the number of lines, and the size after the header. */
+/**
+ * A block's header has four 32-bit integers: the length of the sort key, the length of the key, the number of lines,
+ * and the size of the rest of the block.
+ */
 const HEADER_BYTES = 16
-/** A key with more lines gets several blocks, so that a reader can always hold a whole block in memory. */
+/**
+ * If the lines of one key exceed this size, they are split into several blocks, so that a reader can always hold a
+ * whole block in memory.
+ */
 const TARGET_BLOCK_BYTES = IO_CHUNK_BYTES / 4
 
 /** Writes sorted runs to a new file, one after the other. */
@@ -57,7 +67,10 @@ export class SortedRunWriter {
     return this.#file.buffer.length - this.#headerAt >= TARGET_BLOCK_BYTES
   }
 
-  /** Adds at least one and at most `copies` copies of a line with its line feed. Returns the number of copies added. */
+  /**
+   * Appends up to `copies` copies of a line, including its line feed. Returns the number of copies appended, which is
+   * at least 1.
+   */
   addLine(bytes: Buffer, start: number, end: number, copies: number): number {
     const { buffer } = this.#file
     const added = copies === 1 ? 1 : Math.min(copies, Math.ceil(TARGET_BLOCK_BYTES / (end - start)))
@@ -132,7 +145,10 @@ export class SortedRunReader implements KeyBlock {
     return true
   }
 
-  /** Opens the file for each read, so that parallel merges stay below the system's limit of open files. */
+  /**
+   * Reads more of the run into the buffer. The file is open only during the read, so that parallel merges stay below
+   * the system's limit on open files.
+   */
   #refill(neededBytes: number): void {
     const { path, end } = this.#run
     const target = neededBytes > this.bytes.length ? Buffer.allocUnsafeSlow(neededBytes) : this.bytes
@@ -166,7 +182,8 @@ export function forEachPairInBlock(block: KeyBlock, separatorLength: number, onP
   }
 }
 
-// Buffer's own methods validate their arguments, which is slow when every line has its own block.
+// Writes a 32-bit integer. Buffer's own method validates its arguments, which is too slow when each line needs a
+// header.
 function writeInteger(bytes: Buffer, at: number, value: number): void {
   bytes[at] = value
   bytes[at + 1] = value >> 8

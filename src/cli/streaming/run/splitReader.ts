@@ -18,7 +18,7 @@ const BYTE_ORDER_MARK = Buffer.from('\ufeff')
 
 const isGzipFile = (path: string): boolean => path.endsWith('.gz')
 
-/** A gzip file is one split, because it can only be decompressed from its start. */
+/** Divides the input files into splits. A gzip file stays whole, because it can only be decompressed from its start. */
 export function splitInputFiles(files: readonly StreamingInputFile[], splitBytes: number): StreamingSplit[] {
   return files.flatMap(({ path, size }, file) => {
     const ranges = isGzipFile(path) ? [{ offset: 0, length: size }] : inputSplitRanges(size, splitBytes)
@@ -27,8 +27,8 @@ export function splitInputFiles(files: readonly StreamingInputFile[], splitBytes
 }
 
 /**
- * Yields the mapper's input: the lines of a split, each ended by a line feed. A chunk is valid until the next one is
- * requested. The lines are the same as those of `readRecordsOfSplit`, which needs the whole split in memory.
+ * Yields the mapper's input in chunks: the lines of a split, each ended by a line feed. A chunk is valid until the next
+ * one is requested. The simulator's `readRecordsOfSplit` returns the same lines, but needs the whole split in memory.
  */
 export async function* readSplitAsMapperInput(
   split: StreamingSplit,
@@ -62,7 +62,7 @@ export async function* readBytesOfSplit(
     const end = findStartOfNextLine(path, offset + length)
     if (start >= end) return
     const file = createReadStream(path, { start, end: end - 1, highWaterMark: IO_CHUNK_BYTES })
-    // An error also ends the loop below, so the callback has nothing to do.
+    // The callback of `pipeline` can ignore errors, because the loop below throws them too.
     const stream = isGzipFile(path) ? pipeline(file, createGunzip({ chunkSize: IO_CHUNK_BYTES }), () => {}) : file
     let reportedBytes = 0
     for await (const chunk of stream) {
@@ -80,7 +80,7 @@ function findStartOfNextLine(path: string, offset: number): number {
   const window = Buffer.allocUnsafe(IO_CHUNK_BYTES)
   const file = openSync(path, 'r')
   try {
-    // The windows overlap by one byte, so that both bytes of a CRLF are in the same window.
+    // Consecutive reads overlap by one byte, so that one read always contains both bytes of a CRLF.
     for (let position = offset; ; position += window.length - 1) {
       const bytes = window.subarray(0, readSync(file, window, 0, window.length, position))
       const isLastWindow = bytes.length < window.length

@@ -16,11 +16,14 @@ import type { StreamingTask } from './taskEnvironment.ts'
 interface StreamingMapOutput {
   /** The sorted runs for each reducer that gets pairs from this task. */
   readonly runs: ReadonlyMap<number, readonly SortedRun[]>
-  /** Incomplete unless the job's recorder is still active. */
+  /** The task's captured input and output. It is incomplete if capturing is off or has exceeded its size limit. */
   readonly recording: StreamingMapRecording
 }
 
-/** Runs the mapper on a split. Without a sort buffer, which means 0 reducers, the task writes an output file. */
+/**
+ * Runs the mapper on a split. In a job with 0 reducers, `sortBuffer` is undefined, and the task writes its output file
+ * directly.
+ */
 export async function runStreamingMapTask(
   context: StreamingJobContext,
   task: Required<StreamingTask>,
@@ -89,7 +92,8 @@ async function sortMapOutput(
 }
 
 function recordPartitions({ job, recorder }: StreamingJobContext, runs: StreamingMapOutput['runs']): StreamingPair[][] {
-  // Empty partitions count too, so that many tasks with many reducers cannot take unlimited memory.
+  // Count one byte for each partition toward the recorder's size limit. Otherwise a job with many tasks and reducers
+  // could fill the memory with empty partitions.
   if (!recorder.reserve(job.reducers)) return []
   return Array.from({ length: job.reducers }, (_, reducer) => {
     const pairs: StreamingPair[] = []

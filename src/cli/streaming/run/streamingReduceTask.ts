@@ -7,7 +7,7 @@ import { writeStreamingPartFile } from './partFile.ts'
 import { forEachPairInBlock, type KeyBlock, type SortedRun } from './sortedRun.ts'
 import { runTaskCommand } from './taskCommand.ts'
 
-/** Merges a reducer's runs, passes the lines to the reducer, and writes its output file. */
+/** Merges the sorted map output for one reduce task, passes it to the reducer, and writes the task's output file. */
 export async function runStreamingReduceTask(
   context: StreamingJobContext,
   number: number,

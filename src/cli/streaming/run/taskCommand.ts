@@ -93,7 +93,10 @@ function formatErrorOutput(lines: readonly string[]): string[] {
   return [title, ...lines.slice(-MAX_ERROR_LINES).map((line) => `  ${stripVTControlCharacters(line)}`)]
 }
 
-/** Handles `reporter:` lines. Keeps the last other lines, with one extra line that shows whether any were dropped. */
+/**
+ * Returns a handler for a program's standard error. It interprets Hadoop's `reporter:` lines, and keeps the most recent
+ * other lines in `lines`. It keeps one line more than is shown, so that the caller can tell if lines were omitted.
+ */
 function createErrorLineHandler({ report }: StreamingJobContext, task: StreamingTask, lines: string[]): LineHandler {
   return (bytes, start, end) => {
     const line = bytes.toString('utf8', start, Math.min(end, start + MAX_ERROR_LINE_BYTES))
@@ -105,7 +108,7 @@ function createErrorLineHandler({ report }: StreamingJobContext, task: Streaming
   }
 }
 
-/** Returns undefined if Hadoop counts the outcome as a success. */
+/** Describes how a program failed. Returns undefined if Hadoop would count the outcome as a success. */
 function describeOutcome(
   { status, hasTimedOut, hasBrokenPipe }: ProcessOutcome,
   { job }: StreamingJobContext,
@@ -126,7 +129,10 @@ function describeOutcome(
   }
 }
 
-/** Looks at the scripts that the command names, and at the shipped modules that a traceback names. */
+/**
+ * Explains a failure that is caused by Python 2 code. It examines the job's files that are named in the traceback or in
+ * the command.
+ */
 function explainPython2(command: StreamingCommand, folder: string, errorOutput?: string): string | undefined {
   const modules = errorOutput?.match(/(?<=File ".*)[^/\\"]+(?=", line)/g) ?? []
   return [...modules.reverse(), ...wordsOfCommand(command)]

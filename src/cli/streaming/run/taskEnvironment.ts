@@ -8,7 +8,7 @@ export interface StreamingTask {
   readonly split?: StreamingSplit
 }
 
-/** The same in every run, so that a job that prints its task's name still gives the same output. */
+/** The job ID is constant, so that a program that prints its task's ID gives the same output every time. */
 const JOB_ID = 'local_0001'
 
 /** Returns a command's environment variables: the inherited ones, the job's properties, and those of `-cmdenv`. */

@@ -1,6 +1,7 @@
 /**
- * Runs `count` tasks, at most `slots` at a time, and returns their results in order. A task gets the number of its
- * slot. The first failure aborts `controller`, and is thrown when the other running tasks have ended.
+ * Runs `count` tasks, at most `slots` at a time, and returns their results in order. Each task receives the index of
+ * the slot that it runs in. If a task fails, this function aborts `controller`, waits for the other running tasks, and
+ * throws the first error.
  */
 export async function runTasksInSlots<T>(
   count: number,
@@ -27,7 +28,7 @@ export async function runTasksInSlots<T>(
 
 const TERMINATION_SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const
 
-/** Calls `cleanUp` if this process is interrupted or exits. Returns a function that cancels the arrangement. */
+/** Calls `cleanUp` if this process is interrupted or exits. Returns a function that unregisters `cleanUp`. */
 export function cleanUpOnTermination(cleanUp: () => void): () => void {
   const cancel = () => {
     for (const name of TERMINATION_SIGNALS) process.off(name, onSignal)
@@ -38,7 +39,7 @@ export function cleanUpOnTermination(cleanUp: () => void): () => void {
       cleanUp()
     } finally {
       cancel()
-      // Ending by the same signal tells a calling shell script to stop too.
+      // Raise the signal again. A calling shell script then sees that this process was interrupted, and also stops.
       process.kill(process.pid, name)
     }
   }

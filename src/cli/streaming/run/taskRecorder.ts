@@ -3,11 +3,11 @@ import type { StreamingPair, StreamingRecordingLimits } from '../streamingResult
 import type { LineHandler } from './lineSplitter.ts'
 import type { PairHandler } from './pairLines.ts'
 
-/** Copies the lines and pairs of tasks into lists, until the job exceeds the limit for recordings. */
+/** Captures the input and output of tasks, so that the job can be saved as a scenario. Stops at a size limit. */
 export class TaskRecorder {
   #remainingBytes: number
 
-  /** Without limits, nothing is recorded. */
+  /** If `limits` is undefined, the recorder is turned off. */
   constructor(limits: StreamingRecordingLimits | undefined) {
     this.#remainingBytes = limits?.maxBytes ?? -1
   }

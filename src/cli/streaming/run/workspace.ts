@@ -18,11 +18,14 @@ import type { ShippedFile, StreamingCommand, StreamingJob } from '../streamingJo
 import { reportingWriteErrors } from './byteBuffer.ts'
 import { findTaskProgram, isRegularFile } from './findProgram.ts'
 
-/** A job's temporary folder. It holds copies of the shipped files, the tasks' working directories and sorted runs. */
+/**
+ * A job's temporary folder. It holds copies of the files from `-file` and `-files`, the tasks' working directories, and
+ * the sorted map output.
+ */
 export class StreamingWorkspace {
   readonly #root: string
   readonly #shipped: string
-  /** The number of `..` that a path in a command may start with. */
+  /** The largest number of leading `..` segments in the name of a copied file. It is 1 for `../mapper.py`. */
   #maxParentSteps = 0
   #nextName = 0
   /** The names of the copied files, relative to a working directory. */
@@ -52,7 +55,9 @@ export class StreamingWorkspace {
     }
   }
 
-  /** Runs `task` with a new working directory, which has links to the shipped files, and a folder for TMPDIR. */
+  /**
+   * Runs `task` with two new folders: a working directory that has links to the job's files, and a folder for TMPDIR.
+   */
   async withTaskFolders<T>(task: (workingDirectory: string, temporary: string) => Promise<T>): Promise<T> {
     const root = this.newTemporaryPath()
     const workingDirectory = this.#workingDirectoryIn(root)
@@ -76,13 +81,15 @@ export class StreamingWorkspace {
     removeFolder(this.#root)
   }
 
-  /** The directory is nested so deeply that a file such as `../mapper.py` is still inside `root`. */
+  /**
+   * Returns a working directory that is deep enough below `root` for a path such as `../mapper.py` to stay in `root`.
+   */
   #workingDirectoryIn(root: string): string {
     return join(root, 'task/'.repeat(this.#maxParentSteps))
   }
 }
 
-/** Retries, because a process that has just been killed may still create a file. */
+/** Removes a folder. It retries on failure, because a process that was just killed may still create a file there. */
 const removeFolder = (path: string): void => rmSync(path, { recursive: true, force: true, maxRetries: 3 })
 
 function copyAsExecutable(source: string, copy: string): void {
@@ -98,7 +105,7 @@ function copyAsExecutable(source: string, copy: string): void {
   chmodSync(copy, 0o700)
 }
 
-/** Returns the shipped file that a path in a command leads to. */
+/** Returns the file from `-file` or `-files` that `word`, a path in a command, refers to. */
 export function findShippedFile(files: readonly ShippedFile[], word: string, folder: string): ShippedFile | undefined {
   const locate = (path: string) => (existsSync(path) ? realpathSync(path) : path)
   return (
@@ -107,7 +114,10 @@ export function findShippedFile(files: readonly ShippedFile[], word: string, fol
   )
 }
 
-/** Like Hadoop, runs the task's copy of a shipped program, even if the command gives the path of the original. */
+/**
+ * Rewrites each command whose program was passed to `-file` or `-files`, so that it runs the copy in the task's working
+ * directory instead of the original. Hadoop does the same.
+ */
 export function withShippedPrograms(job: StreamingJob, folder: string): StreamingJob {
   const [mapper, combiner, reducer] = [job.mapper, job.combiner, job.reducer].map((command) => {
     if (command === undefined) return undefined
@@ -118,7 +128,10 @@ export function withShippedPrograms(job: StreamingJob, folder: string): Streamin
   return { ...job, mapper, combiner, reducer }
 }
 
-/** Returns the local files that the commands name by a relative path, but that are not shipped under that path. */
+/**
+ * Returns the local files that a command names by a relative path, but that a task on a cluster would not find at that
+ * path, because `-file` or `-files` does not put them there.
+ */
 export function findUnshippedFiles(job: StreamingJob, folder: string): ShippedFile[] {
   const searchPath = job.environment.PATH ?? process.env.PATH
   // An installed program such as `sort` must not be replaced by a local file that happens to have the same name.
@@ -131,7 +144,10 @@ export function findUnshippedFiles(job: StreamingJob, folder: string): ShippedFi
   return [...new Set(paths)].filter((path) => !isShipped(path)).map((path) => ({ path, name: path }))
 }
 
-/** Includes the words inside an argument, such as the script in `bash -c "python3 mapper.py | sort"`. */
+/**
+ * Returns a command's arguments, and also the words inside each argument. For example, the result for `bash -c "python3
+ * mapper.py | sort"` includes `mapper.py`.
+ */
 export function wordsOfCommand(command: StreamingCommand | undefined): string[] {
   return (command?.argv ?? []).flatMap((argument) => [argument, ...argument.split(/[\s;|&<=()'"]+/)])
 }

@@ -26,7 +26,7 @@ export function formatCommandForScenario({ argv }: StreamingCommand): string {
   return shortenedTo(RECORDED_JOB_LIMITS.command, argv.map(withoutFolders).map(quoted).join(' '))
 }
 
-/** Returns the recording's commands, without the ones that the job does not use. */
+/** Returns the mapper, combiner and reducer commands to store in the scenario. Unused commands are omitted. */
 export function commandsForScenario({ mapper, combiner, reducer, reducers }: StreamingJob) {
   const commands = reducers === 0 ? { mapper } : { mapper, combiner, reducer }
   return Object.fromEntries(
@@ -34,7 +34,10 @@ export function commandsForScenario({ mapper, combiner, reducer, reducers }: Str
   ) as { readonly mapper?: string; readonly combiner?: string; readonly reducer?: string }
 }
 
-/** Returns distinct names that a scenario allows for HDFS files, as close as possible to the names of the real files. */
+/**
+ * Converts the paths of the input files to unique names that are valid as HDFS file names in a scenario. The names stay
+ * as close to the originals as possible.
+ */
 export function fileNamesForScenario(paths: readonly string[]): string[] {
   const used = new Set<string>()
   return paths.map((path) => {

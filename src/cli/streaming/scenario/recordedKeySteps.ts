@@ -15,8 +15,8 @@ const indexOfFirstNonEmpty = (lists: readonly (readonly unknown[])[]): number =>
   )
 
 /**
- * Returns one key step for each phase of a recorded job. The headlines contain no user text, because a key or a command
- * could be mistaken for the markup of a headline.
+ * Returns one key step for each phase of a prerecorded job. The headlines never quote the job's data or commands,
+ * because that text could be mistaken for headline markup.
  */
 export function createRecordedKeySteps(scenario: Scenario): ScenarioKeyStep[] {
   const job = recordedJobOf(scenario.config as MapReduceConfig) as RecordedJob
@@ -81,7 +81,7 @@ function shuffleAndReduceSteps(job: RecordedJob, mapIndex: number): ScenarioKeyS
   ]
 }
 
-/** Returns a key step at a task's milestone, which every run reaches, whichever worker runs the task. */
+/** Returns a key step at a milestone of a task. Every run reaches this milestone, whichever worker runs the task. */
 function atMilestone({ id }: Milestone, label: string, claim: string): ScenarioKeyStep {
   return { at: id, label, claim, check: [{ path: 'status', equals: 'running' }] }
 }

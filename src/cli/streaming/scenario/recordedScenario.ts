@@ -13,7 +13,7 @@ import type { StreamingJob } from '../streamingJob.ts'
 import type { StreamingPair, StreamingRecording } from '../streamingResult.ts'
 import { commandsForScenario, fileNamesForScenario, shortenedTo } from './displayNames.ts'
 
-/** Thrown if a finished job cannot be stored as a scenario. The message continues the phrase "…, because". */
+/** Thrown if a finished job cannot be stored as a scenario. The message is the reason, worded to follow "because". */
 export class UnsavableJobError extends Error {}
 
 /** The simulated duration of the largest task. It is long enough to crash a worker in the middle of the task. */
@@ -95,7 +95,10 @@ function createRecordedJob(job: StreamingJob, { maps, reduces }: StreamingRecord
   }
 }
 
-/** Returns a split size that gives the job's splits. It differs from Hadoop's if a gzip file is one large split. */
+/**
+ * Returns a split size with which the simulator creates the same splits as the real job had. It can be larger than
+ * Hadoop's split size, because Hadoop never splits a gzip file.
+ */
 function splitSizeOf({ files, maps, splitBytes }: StreamingRecording): number {
   const largestFile = Math.max(1, ...files.map(({ content }) => content.length))
   const lengthsWith = (size: number) =>

@@ -16,8 +16,8 @@ export const SCENARIO_RECORDING_LIMITS: StreamingRecordingLimits = { maxBytes: R
 const TOO_LARGE = `the job is too large to step through. A scenario holds at most ${RECORDED_JOB_LIMITS.bytes / 1e6} MB and ${RECORDED_JOB_LIMITS.records.toLocaleString('en')} lines of task data. Run the job on a sample of the input, such as its first 100 lines`
 
 /**
- * Throws an InputError if the scenario could not be saved at `path`. Call it before the job runs. An earlier recording
- * may be replaced, but no other file.
+ * Throws an InputError if the scenario cannot be saved at `path`. Call it before the job runs. An existing file may be
+ * overwritten only if it is the scenario of another prerecorded job.
  */
 export function checkScenarioPath(path: string, { output }: Pick<StreamingJob, 'output'>): void {
   const problem = resolve(path) === resolve(output) ? 'is also the output folder' : findPathProblem(path)
@@ -70,19 +70,22 @@ export function saveRecordedScenario(
   }
 }
 
-/** Also validates the document, so that the page can open every saved scenario. */
+/** Adds key steps to a scenario document. It also validates the document, so that the app can open the saved file. */
 function withKeySteps(document: Record<string, unknown>): Record<string, unknown> {
   const checked = validateScenario(document, { mapreduce: mapReduceScenarioFormat })
   if (!checked.ok) {
     if (checked.errors[0]?.path === 'config.job.recorded') throw new UnsavableJobError(TOO_LARGE)
     throw new UnsavableJobError(`the simulator cannot replay this job (${formatErrorLines(checked.errors)[0]})`)
   }
-  // The recording is the longest part, so it comes last.
+  // Put `config` last in the file, because it contains the job's captured data and is very long.
   const { config, ...description } = document
   return { ...description, beats: createRecordedKeySteps(checked.scenario), config }
 }
 
-/** Matches a list of two strings. A line break cannot occur inside a JSON string, so user text never matches. */
+/**
+ * Matches a JSON array of two strings that is spread over several lines. It cannot match inside the user's text,
+ * because JSON escapes the line breaks in a string.
+ */
 const TWO_STRINGS = /\[\n *(".*"),\n *(".*")\n *\]/g
 
 /** Formats a scenario with each key-value pair on one line. */

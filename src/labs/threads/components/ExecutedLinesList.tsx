@@ -6,8 +6,10 @@ import type { ThreadsViewModel } from '../model/threadsViewModel.ts'
 import { findOnlySharedVariable, listExecutedThreadLines } from '../model/traceRows.ts'
 import styles from './ExecutedLinesList.module.css'
 
-/** The heights of one table row and of the headings, in em. They must match ExecutedLinesList.module.css. */
-const [ROW_HEIGHT, HEAD_HEIGHT] = [2.2, 4.6]
+/** The height of one table row, in em. It must match ExecutedLinesList.module.css. */
+const ROW_HEIGHT = 2.2
+/** The height of the headings, in em. It must match ExecutedLinesList.module.css. */
+const HEAD_HEIGHT = 4.6
 
 /** Shows the interleaving so far, one line per row. Only the latest lines that fit are shown. */
 export function ExecutedLinesList({ picture }: { picture: ThreadsViewModel }) {

@@ -32,8 +32,8 @@ import { ThreadsFigure } from './ThreadsFigure.tsx'
 import styles from './ThreadsStage.module.css'
 
 /**
- * Returns the toggles for the side panel. The list of all interleavings gives away the result, so it is off unless
- * `showsInterleavings` is true. When it is on, it replaces the list of lines run so far.
+ * Returns the toggles for the side panel. The panel lists either the lines run so far or all interleavings. The list of
+ * interleavings reveals the result, so its toggle is on by default only if `showsInterleavings` is true.
  */
 export const listThreadsToggles = (showsInterleavings: boolean) =>
   [

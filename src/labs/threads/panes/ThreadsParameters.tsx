@@ -32,7 +32,7 @@ function edit(description: string, change: (config: ThreadsConfig) => ThreadsCon
     if (config.program !== before.program) return { ...old, config, actions: [], without: [] }
     const { threads } = ConfiguredThreadProgram.of(programSetupOf({ config }))
 
-    // A timer fires whenever a thread is scheduled.
+    // The simulator schedules a thread by firing its timer, so each timer step becomes a `run` action.
     const actions = old.actions.every(({ at_step }) => at_step === undefined)
       ? old.actions
       : recording.steps

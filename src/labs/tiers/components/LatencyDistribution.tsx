@@ -97,8 +97,8 @@ function summaryLines(
 type DotsProps = Scale & { tally: MultiTierLoadTestStats; height: number; below: number; isHedged: boolean }
 
 /**
- * Draws a histogram of dots, with one dot for each percentile from 1 to 99. The columns near the right edge are `below`
- * pixels shorter, to leave space for the summary text above them.
+ * Draws a histogram of dots, with one dot for each percentile from 1 to 99. The summary text is in the top right
+ * corner, and the `below` prop is its height in pixels. The columns under that text are shortened by this height.
  */
 function Dots({ tally, height, below, isHedged, xOf, span_ms }: DotsProps) {
   const width = (xOf(span_ms) - xOf(0)) / BINS

@@ -12,7 +12,8 @@ import type { WebTiersViewModel } from '../model/tiersViewModel.ts'
 import type { WebTiersLayout, WebTiersNodeBox } from './tiersLayout.ts'
 
 /**
- * With more messages than this, the least important are omitted. The bars for the reply times still cover all requests.
+ * The maximum number of messages to draw. If more are in flight, the least important ones are omitted. This limit does
+ * not apply to the bars that show the reply times.
  */
 const MAX_MESSAGES = 24
 

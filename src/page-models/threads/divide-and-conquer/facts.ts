@@ -3,8 +3,8 @@ import { countLetterInParts, SAMPLE_TEXT_FOR_LETTER_COUNT } from './letterCount.
 import { divideAndConquerUrlCodec } from './urlState.ts'
 
 /**
- * Returns the results that a lecture's headlines about this page are checked against. The result of a phase that has
- * not run yet is null.
+ * Computes this page's results, which are used to verify a lecture's headlines about the page. The result of a phase
+ * that has not run yet is null.
  */
 export async function computeDivideAndConquerFacts(urlState: string): Promise<RunResultSnapshot> {
   const { phase, workers, letter } = divideAndConquerUrlCodec.read(urlState)

@@ -3,7 +3,7 @@ import { firstYearWithTooFewMachines, growthFactorUpToYear, MOORES_LAW_percent, 
 import { growthRatesOfChart } from './growthRates.ts'
 import { dataGrowthUrlCodec } from './urlState.ts'
 
-/** Returns the results that a lecture's headlines about this page are checked against. */
+/** Computes this page's results, which are used to verify a lecture's headlines about the page. */
 export async function computeDataGrowthFacts(urlState: string): Promise<RunResultSnapshot> {
   const settings = dataGrowthUrlCodec.read(urlState)
   const factors = growthRatesOfChart(settings).map(({ id, percent }) => [

@@ -49,8 +49,9 @@ export function projectDataGrowth(growth: DataGrowthParameters, year: number) {
     alone_s,
     /** The time to read all the data if each machine reads an equal part. */
     together_s: alone_s / growth.machines,
-    /** The number of machines needed to store the data. `toRead` is the number needed to read it within a day. */
+    /** The number of machines needed to store the data. */
     toHold: machinesFor(data_bytes / disk_bytes),
+    /** The number of machines needed to read all the data within a day. */
     toRead: machinesFor(alone_s / SECONDS_PER_DAY),
   }
 }

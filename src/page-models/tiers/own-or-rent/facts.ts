@@ -3,7 +3,7 @@ import { computeCapacityCosts } from './costs.ts'
 import { CLOUD_SERVICE_MODELS } from './serviceModels.ts'
 import { ownOrRentUrlCodec } from './urlState.ts'
 
-/** Returns the results that a lecture's headlines about this page are checked against. */
+/** Computes this page's results, which are used to verify a lecture's headlines about the page. */
 export async function computeOwnOrRentFacts(urlState: string): Promise<RunResultSnapshot> {
   const costs = computeCapacityCosts(ownOrRentUrlCodec.read(urlState))
   return {

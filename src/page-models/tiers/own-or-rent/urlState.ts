@@ -17,7 +17,7 @@ export const OWN_OR_RENT_CHART_TITLES = {
 } as const
 
 export interface OwnOrRentSettings extends CapacityPlan {
-  /** The main figure. Outside presenter mode, the break-even chart and the layers also appear beside the load. */
+  /** The chart that the page shows as its main figure. */
   readonly show: keyof typeof OWN_OR_RENT_CHART_TITLES
 }
 

@@ -30,8 +30,8 @@ export function componentDependsOn(part: BigDataComponent, base: BigDataComponen
 }
 
 /**
- * Returns the components that do the same job in the other stack, such as Mesos for Yarn. A box of the generic stack
- * stands for a whole layer, so for such a box, all components of that layer are returned.
+ * Returns the components that do the same job in another stack, such as Mesos for Yarn. A component of the generic
+ * stack represents a whole layer, such as storage, so every component in that layer is equivalent to it.
  */
 export function equivalentComponents({ stack, layer, job }: BigDataComponent): readonly BigDataComponent[] {
   const others = BIG_DATA_COMPONENTS.filter((other) => other.stack !== stack && other.layer === layer)

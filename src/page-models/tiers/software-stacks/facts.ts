@@ -5,7 +5,7 @@ import { softwareStacksUrlCodec } from './urlState.ts'
 
 const ids = (parts: readonly BigDataComponent[]) => parts.map(({ id }) => id)
 
-/** Returns the results that a lecture's headlines about this page are checked against. */
+/** Computes this page's results, which are used to verify a lecture's headlines about the page. */
 export async function computeSoftwareStacksFacts(urlState: string): Promise<RunResultSnapshot> {
   const { part, without } = softwareStacksUrlCodec.read(urlState)
   return {

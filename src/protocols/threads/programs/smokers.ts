@@ -48,7 +48,10 @@ const ONE_BY_ONE: Readonly<Record<'agent' | 'smoker', ThreadRoutine['lines']>> =
   },
 }
 
-/** `table` holds the number of the smoker whose two missing ingredients are on the table. */
+/**
+ * The variant in which a smoker takes both ingredients at once. The shared variable `table` holds the number of the
+ * smoker who needs the current pair of ingredients.
+ */
 const BOTH: typeof ONE_BY_ONE = {
   agent: {
     lock: LOCK_MUTEX_LINE,

@@ -134,8 +134,8 @@ export function findAdjacentDropTarget(
   direction: -1 | 1,
 ): DraftDropTarget | undefined {
   const { stop } = locateDraftItem(draft, id) ?? {}
-  // A stop can move past a section title into another section. Leave out the first title, because no section is above
-  // it.
+  // A stop can move past a section title into another section. The first section's title is not a target, because a
+  // stop that moved above it would belong to no section.
   const items: readonly Item[] =
     stop === undefined ? draft.sections : stop.id === id ? listOutlineItems(draft).slice(1) : stop.beats
   const neighbor = items[items.findIndex((item) => item.id === id) + direction]

@@ -60,7 +60,7 @@ export function createDraftSection(section: LectureSection, originalClaims: stri
   return { ...section, id: ++lastId, stops: section.stops.map((stop) => createDraftLectureStop(stop, originalClaims)) }
 }
 
-/** @param originalClaims the result of `listOriginalHeadlines`, if the lecture is a stored draft. */
+/** @param originalClaims the headline of each key step before the user edited it. Only a stored draft has them. */
 export function createLectureDraft(lecture: LectureDocument, originalClaims: readonly string[] = []): LectureDraft {
   const remaining = [...originalClaims]
   return { ...lecture, sections: lecture.sections.map((section) => createDraftSection(section, remaining)) }

@@ -26,8 +26,9 @@ export const doesCheckPass = (check: ExpectedResultValue, result: RunResultSnaps
   doAllResultChecksPass({ check: [check] }, result)
 
 /**
- * Proposes the checks of a headline: the values that differ from the previous result. If no value differs, proposes the
- * nodes of the step's event, or else the first values of the result.
+ * Proposes the values that a key step should check to verify its headline. The first choice is the values that differ
+ * from the previous result. The second choice is the nodes involved in the step's event, and the third choice is the
+ * first few values of the result.
  */
 export function proposeKeyStepChecks(
   result: RunResultSnapshot,
@@ -76,7 +77,8 @@ function listFields(value: unknown): [string, unknown][] {
 }
 
 /**
- * Rounds a number to three decimal places. The check still passes, because it compares only the digits that it lists.
+ * Rounds a number to three decimal places. A check with the rounded number still passes, because a check compares only
+ * as many decimal places as its expected value has.
  */
 export function roundCheckedValue(value: unknown): unknown {
   return typeof value === 'number' ? Number(value.toFixed(3)) : value

@@ -22,7 +22,8 @@ export const proposeChecksAtStep = (run: RecordedScenarioRun, step: number): Exp
   proposeKeyStepChecks(computeResultAtStep(run, step), step === 0 ? undefined : computeResultAtStep(run, step - 1))
 
 /**
- * Creates a key step whose headline is the step's narration. Returns undefined if no `at` value can refer to this step.
+ * Creates a key step whose headline is the step's narration. Returns undefined if the step has no name that the key
+ * step's `at` field could refer to.
  */
 export function createKeyStepOfRun(run: RecordedScenarioRun, step: number): ScenarioKeyStep | undefined {
   const { scenario, protocol, recording } = run

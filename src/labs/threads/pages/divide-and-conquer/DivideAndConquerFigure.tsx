@@ -76,8 +76,9 @@ function TextLine({ line, markedLetter }: { line: string; markedLetter: string |
 }
 
 interface FlowArrowsProps {
-  /** The x positions of the arrows' tails, in percent of the width. `to` holds those of their heads. */
+  /** The x positions of the arrows' tails, in percent of the width. */
   from: readonly number[]
+  /** The x positions of the arrows' heads, in percent of the width. */
   to: readonly number[]
   label?: string
 }

@@ -14,8 +14,7 @@ interface MachineDemandBarsProps {
 
 /**
  * Draws the demand in each time slot as a bar, and the number of owned machines as a horizontal line. The hatched area
- * below the line is idle capacity, and the red bars
- * above it are rejected requests.
+ * below the line is idle capacity, and the red bars above the line are rejected requests.
  */
 export function MachineDemandBars({ load, owned, marked, size: { width, height } }: MachineDemandBarsProps) {
   const band = width / load.length

@@ -3,7 +3,7 @@ import { type LoadProfile, periodOfLoadProfile } from '../../../../page-models/t
 import { formatTwoSignificantDigits } from '../../../../ui/page/formatQuantities.ts'
 import { formatMachineCount } from '../../formatMachineCount.ts'
 
-/** Formats a percentage, with extra digits near the ends so that it is not rounded to 0% or 100%. */
+/** Formats a percentage. A value close to 0% or 100% gets decimals, so that it is not rounded to 0% or 100%. */
 export function formatCapacityPercent(fraction: number): string {
   const isNearAnEnd = fraction < 0.01 || (fraction > 0.99 && fraction < 1)
   // Show decimals for a value such as 37.5%. Otherwise, 37.5% utilization and 62.5% idle time would both be rounded up,
