@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { resolve } from 'node:path'
 import type { Plugin } from 'vite'
-import type { LessonLink, LessonText } from '../src/labs/lesson.ts'
+import type { LessonLink, SerializableLesson } from '../src/labs/lesson.ts'
 
 const TITLES_ID = 'virtual:scenario-titles'
 const LESSONS_PREFIX = 'virtual:lessons/'
@@ -14,7 +14,7 @@ type WrittenLink = LessonLink | { readonly title_of: string } | { readonly subje
 interface ScenarioFile {
   readonly lab: string
   readonly title: string
-  readonly lesson?: Partial<Omit<LessonText, 'next'>> & {
+  readonly lesson?: Partial<Omit<SerializableLesson, 'next'>> & {
     readonly keywords?: string
     readonly opens_in_key_steps?: true
     readonly next?: WrittenLink

@@ -1,7 +1,7 @@
 import { checkLinearizabilityOfText } from './cli/portable/checkHistoryText.ts'
 import { checkScenario } from './cli/portable/checkScenario.ts'
 import { InputError } from './cli/portable/inputError.ts'
-import { withScenarioText } from './cli/portable/libraryInput.ts'
+import { runWithInputAsScenarioJson } from './cli/portable/libraryInput.ts'
 import { loadScenarioFromText } from './cli/portable/loadScenario.ts'
 import { warnOfSkippedActions } from './cli/skippedActionWarnings.ts'
 import { createTraceStepFormatter } from './cli/traceStep.ts'
@@ -125,7 +125,7 @@ export async function check(input: string | object, options: CheckOptions = {}):
 
 /** Lists the probable mistakes in a scenario without running it. Accepts and rejects the same scenarios as `run`. */
 export async function warnings(scenario: string | object): Promise<readonly ScenarioWarning[]> {
-  return withScenarioText(scenario, {}, async (text) => {
+  return runWithInputAsScenarioJson(scenario, {}, async (text) => {
     const parsed = await readScenario(text)
     if (!parsed.ok) throw new InputError(parsed.errors)
     return findScenarioWarnings(parsed.scenario, text)
@@ -153,7 +153,7 @@ function withScenario<Result>(
   options: ProtocolOptions,
   task: (scenario: Scenario) => Result,
 ): Promise<Result> {
-  return withScenarioText(input, options, async (text) =>
+  return runWithInputAsScenarioJson(input, options, async (text) =>
     task(await loadScenarioFromText(text, { printsWarnings: false })),
   )
 }

@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-import { ReplayableCodeError } from '../engine/checker/codeError.ts'
+import { UserCodeErrorWithCounterexample } from '../engine/checker/codeError.ts'
 import { PendingEventLimitError } from '../engine/kernel/runLimit.ts'
 import { UserCodeError } from '../engine/scenario/userCodeError.ts'
 import { formatErrorLines } from '../engine/scenario/validationError.ts'
@@ -107,7 +107,7 @@ function reportInvalidInput(text: string): number {
  */
 function formatRunToError(error: Error): string[] {
   const found = error.cause ?? error
-  if (!(found instanceof ReplayableCodeError)) return []
+  if (!(found instanceof UserCodeErrorWithCounterexample)) return []
   return [
     found.steps.length === 0
       ? 'The error happens when the nodes start.'

@@ -3,7 +3,7 @@ import { QUIZ_FORMATS, type QuizFormatName } from '../problems/export/quizFormat
 import {
   generateProblemVariants,
   MAX_PROBLEM_EXPORT_SEED,
-  maxVariantCount,
+  maxVariantsPerProblemType,
   type ProblemVariants,
   type ProblemVariantsRequest,
   TooFewVariantsError,
@@ -20,7 +20,7 @@ export const problemCliOptions = {
   seed: { default: '1', description: `seed of the first problem, from 0 to ${MAX_PROBLEM_EXPORT_SEED}` },
   count: {
     default: '1',
-    description: `number of different problems of each type: at most ${maxVariantCount(1)}, or ${maxVariantCount(PROBLEM_TYPES.length)} with the type all`,
+    description: `number of different problems of each type: at most ${maxVariantsPerProblemType(1)}, or ${maxVariantsPerProblemType(PROBLEM_TYPES.length)} with the type all`,
   },
   format: {
     default: 'json',
@@ -85,7 +85,7 @@ export function parseProblemRequest(typeId: string, options: CliOptionValues, is
   checkName('TYPE', typeId, [...PROBLEM_TYPES.map(({ id }) => id), ALL_TYPES])
   const types = PROBLEM_TYPES.filter(({ id }) => typeId === ALL_TYPES || id === typeId)
   const firstSeed = parseInteger('seed', 0, MAX_PROBLEM_EXPORT_SEED)
-  const count = parseInteger('count', 1, maxVariantCount(Math.max(1, types.length)))
+  const count = parseInteger('count', 1, maxVariantsPerProblemType(Math.max(1, types.length)))
   const [format, output] = [given('format'), given('output')]
   checkName('--format', format, ['json', ...Object.keys(QUIZ_FORMATS)])
   if (format === 'qti' && output === '-' && isTerminal) {

@@ -3,7 +3,7 @@ import type { ViolationTrackingOptions } from '../engine/run/violations.ts'
 import { getLoadedProtocol } from '../narration/registry.ts'
 import { warnOfUnreachedKeySteps } from './keyStepWarnings.ts'
 import { printRunResult } from './output.ts'
-import { loadScenarioFromText, warnOfUserCode } from './portable/loadScenario.ts'
+import { loadScenarioFromText, printUserCodeWarnings } from './portable/loadScenario.ts'
 import { CliProgressReporter, formatRunProgress, withNodeCreationProgress } from './progress.ts'
 import { warnOfSkippedActions } from './skippedActionWarnings.ts'
 
@@ -21,6 +21,6 @@ export async function runScenarioCommand(source: string, options: ViolationTrack
   })
   progress.end()
   warnOfUnreachedKeySteps(scenario, result.steps)
-  warnOfUserCode(scenario)
+  printUserCodeWarnings(scenario)
   return printRunResult(result)
 }

@@ -4,14 +4,14 @@ import type { ProtocolOptions } from '../libraryTypes.ts'
 import type { CliOptionValues } from './arguments.ts'
 import { readInputText } from './input.ts'
 import { InputError } from './portable/inputError.ts'
-import { createProtocolScenarioText, isProtocolSource, rejectProtocolOptions } from './portable/protocolScenario.ts'
+import { createProtocolScenarioText, isProtocolSource, rejectProtocolOnlyOptions } from './portable/protocolScenario.ts'
 
 /**
  * Reads a scenario file or a protocol file, and runs a verb (a subcommand) on the scenario's JSON. The options for
  * protocol files are not passed to the verb. An error in a protocol file is reported as `protocol.js:12: …`, which
  * editors and terminals turn into a link.
  */
-export async function runVerbOnScenario(
+export async function runSubcommandOnScenarioFile(
   file: string,
   { commands, seed, ...otherOptions }: CliOptionValues,
   runVerb: (scenarioText: string, options: CliOptionValues) => Promise<number>,
@@ -27,7 +27,7 @@ export async function runVerbOnScenario(
     throw new InputError([{ path: file, text: 'the sandbox runs only JavaScript. Compile this file first.' }])
   }
   if (!/\.[cm]?js$/i.test(file) && !isProtocolSource(text)) {
-    rejectProtocolOptions(options, '--')
+    rejectProtocolOnlyOptions(options, '--')
     return runVerb(text, verbOptions)
   }
   const name = file === '-' ? 'standard input' : file

@@ -3,7 +3,7 @@ import type { ViolationTrackingOptions } from '../engine/run/violations.ts'
 import { getLoadedProtocol } from '../narration/registry.ts'
 import { warnOfUnreachedKeySteps } from './keyStepWarnings.ts'
 import { JsonLineWriter, printRunResult } from './output.ts'
-import { loadScenarioFromText, warnOfUserCode } from './portable/loadScenario.ts'
+import { loadScenarioFromText, printUserCodeWarnings } from './portable/loadScenario.ts'
 import { CliProgressReporter, formatRunProgress, withNodeCreationProgress } from './progress.ts'
 import { warnOfSkippedActions } from './skippedActionWarnings.ts'
 import { createTraceStepFormatter } from './traceStep.ts'
@@ -45,7 +45,7 @@ export async function runTraceCommand(
     progress.end()
     warnOfSkippedActions(stream.skippedActions())
     warnOfUnreachedKeySteps(scenario, result.steps)
-    warnOfUserCode(scenario)
+    printUserCodeWarnings(scenario)
     return printRunResult(result)
   }
   // Raise the signal again, so that the parent process can see why this process ended.

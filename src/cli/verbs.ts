@@ -1,6 +1,6 @@
 import { MAX_NODES_FOR_PER_STEP_CHECKS, type ViolationTrackingOptions } from '../engine/run/violations.ts'
 import type { CliOptionSpec, CliOptionValues } from './arguments.ts'
-import { runVerbOnScenario } from './scenarioInput.ts'
+import { runSubcommandOnScenarioFile } from './scenarioInput.ts'
 
 type OptionSpecs = Readonly<Record<string, CliOptionSpec>>
 
@@ -50,7 +50,7 @@ export const CLI_SUBCOMMANDS: Readonly<Record<string, CliSubcommand | CliSubcomm
     options: async () => PROTOCOL_FILE_OPTIONS,
     switches: { violations, fifo },
     run: (file, options) =>
-      runVerbOnScenario(file, options, async (text) =>
+      runSubcommandOnScenarioFile(file, options, async (text) =>
         (await import('./run.ts')).runScenarioCommand(text, violationOptions(options)),
       ),
   },
@@ -64,7 +64,7 @@ export const CLI_SUBCOMMANDS: Readonly<Record<string, CliSubcommand | CliSubcomm
       fifo,
     },
     run: (file, options) =>
-      runVerbOnScenario(file, options, async (text) =>
+      runSubcommandOnScenarioFile(file, options, async (text) =>
         (await import('./trace.ts')).runTraceCommand(text, 'full' in options, violationOptions(options)),
       ),
   },
@@ -80,14 +80,14 @@ export const CLI_SUBCOMMANDS: Readonly<Record<string, CliSubcommand | CliSubcomm
       plain: { description: 'search without partial-order reduction (slower, same verdict)' },
       fifo,
     },
-    run: async (file, options) => runVerbOnScenario(file, options, (await import('./check.ts')).runModelCheckCommand),
+    run: async (file, options) => runSubcommandOnScenarioFile(file, options, (await import('./check.ts')).runModelCheckCommand),
   },
   shiviz: {
     ...FILE_OPERAND,
     description: ['prints the events of a run with their vector timestamps, as a log file for the tool ShiViz'],
     options: async () => PROTOCOL_FILE_OPTIONS,
     switches: { fifo },
-    run: async (file, options) => runVerbOnScenario(file, options, (await import('./shiviz.ts')).runShivizCommand),
+    run: async (file, options) => runSubcommandOnScenarioFile(file, options, (await import('./shiviz.ts')).runShivizCommand),
   },
   linearizable: {
     ...FILE_OPERAND,

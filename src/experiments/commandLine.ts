@@ -1,5 +1,5 @@
 import type { Experiment, ParameterValue, ParameterValues } from './experiment.ts'
-import { doesSweepKeepParameter } from './sweeps.ts'
+import { doesSweepUseValueFromUser } from './sweeps.ts'
 
 /**
  * Returns the command line that reproduces a run on the page.
@@ -13,7 +13,7 @@ export function formatExperimentCommand(
 ): string {
   const sweep = index === undefined ? undefined : sweeps[index]
   const options = Object.entries(values)
-    .filter(([parameter]) => sweep === undefined || doesSweepKeepParameter(sweep, parameter))
+    .filter(([parameter]) => sweep === undefined || doesSweepUseValueFromUser(sweep, parameter))
     .map(([parameter, value]) => `--${parameter} ${quoteForShell(value)}`)
   // The command line numbers sweeps from 1.
   const swept = index === undefined ? [] : [`--sweep ${index + 1}`]

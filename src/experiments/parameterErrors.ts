@@ -35,6 +35,6 @@ export function exceedsOtherParameterError(
   }
 }
 
-export function unmetRequirementError(path: string, expected: string, got: unknown): ParameterValidationError {
+export function invalidParameterValueError(path: string, expected: string, got: unknown): ParameterValidationError {
   return { ...validationError(path, expected, got), requirement: { kind: 'other', expected } }
 }

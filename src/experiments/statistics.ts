@@ -21,7 +21,7 @@ export function percentileOfSorted(sorted: readonly number[], share: number): nu
   return sorted[Math.max(0, Math.ceil(share * sorted.length) - 1)] as number
 }
 
-export function sortSamples(values: readonly number[]): number[] {
+export function sortNumbersAscending(values: readonly number[]): number[] {
   return [...values].sort((a, b) => a - b)
 }
 
@@ -31,7 +31,7 @@ export function sortSamples(values: readonly number[]): number[] {
  * chart.
  */
 export function cumulativeDistribution(values: readonly number[], to: number): CurvePoints {
-  const done = sortSamples(values).map((value, i): [number, number] => [value, (i + 1) / values.length])
+  const done = sortNumbersAscending(values).map((value, i): [number, number] => [value, (i + 1) / values.length])
   return [[0, 0], ...done, ...((done.at(-1)?.[0] ?? to) < to ? [[to, 1] as [number, number]] : [])]
 }
 

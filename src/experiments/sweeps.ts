@@ -36,7 +36,7 @@ export function validateEveryRunOfSweep(
  * Whether the sweep keeps the user's value for the parameter `name`. False for the parameter that the sweep varies, and
  * for the parameters in `fixed`.
  */
-export function doesSweepKeepParameter({ parameter, fixed = {} }: ParameterSweep, name: string): boolean {
+export function doesSweepUseValueFromUser({ parameter, fixed = {} }: ParameterSweep, name: string): boolean {
   return name !== parameter && !Object.hasOwn(fixed, name)
 }
 

@@ -1,5 +1,5 @@
-import type { LabLessons, Lesson, LessonText } from './lesson.ts'
-import { editConfigAndShowOutcome } from './showOutcome.ts'
+import type { LabLessons, Lesson, SerializableLesson } from './lesson.ts'
+import { editConfigAndShowLastStep } from './showOutcome.ts'
 
 /**
  * Builds a lab's lessons from the texts in its scenario files. Each lesson suggests something to try, and this function
@@ -9,12 +9,12 @@ import { editConfigAndShowOutcome } from './showOutcome.ts'
  * its own (`path` or `rerun`).
  */
 export function createBuiltInLessons(
-  texts: Readonly<Record<string, LessonText>>,
+  texts: Readonly<Record<string, SerializableLesson>>,
   buttons: Readonly<Record<string, () => void>> = {},
 ): LabLessons['byScenario'] {
   const lessons = Object.entries(texts).map(([name, lesson]) => {
     const { rerun, ...suggestion } = lesson.suggestion
-    const run = rerun ? () => editConfigAndShowOutcome(rerun.setting, rerun.config) : buttons[name]
+    const run = rerun ? () => editConfigAndShowLastStep(rerun.setting, rerun.config) : buttons[name]
     return [name, { ...lesson, suggestion: { ...suggestion, run } } as Lesson]
   })
   return Object.fromEntries(lessons)

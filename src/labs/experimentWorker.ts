@@ -6,7 +6,7 @@ import { serveWorkerTask } from '../store/worker/serveWorkerTask.ts'
  * Runs one experiment job in a web worker. It returns nothing: results, errors and the end of the job are all sent
  * through `report`.
  */
-export const experimentWorkerTask = (job: ExperimentJob, report: (report: ExperimentJobReport) => void) =>
+export const runExperimentJobInWorker = (job: ExperimentJob, report: (report: ExperimentJobReport) => void) =>
   runExperimentJob(job, loadExperiment, report)
 
-serveWorkerTask(experimentWorkerTask)
+serveWorkerTask(runExperimentJobInWorker)

@@ -2,7 +2,7 @@ import type { ComponentType, ReactNode } from 'react'
 import type { Frame } from '../engine/record/frame.ts'
 import type { Scenario } from '../engine/scenario/scenario.ts'
 import type { LabQuizQuestionLoader } from '../features/predict/question.ts'
-import type { LabGlossaryAndWordTracing } from '../features/why/labExplanations.ts'
+import type { LabContentForWhyPanel } from '../features/why/labExplanations.ts'
 import type { TimelineLaneProvider } from '../scene/timeline/spaceTimeLayout.ts'
 import type { SingleLayerViewOfStackRun } from '../store/layerLens.ts'
 import type { LoadedRun } from '../store/session/openRun.ts'
@@ -132,13 +132,13 @@ export interface LabCommand {
 }
 
 /** A button that repairs a stuck run. */
-export interface StuckRunFix {
+export interface StuckRunRepairButton {
   readonly label: string
   run(): void
 }
 
 /** If a scenario cannot be opened because its code has an error, the page shows this valid scenario in its place. */
-export interface PlaceholderForInvalidCode {
+export interface FallbackScenarioForCodeError {
   readonly scenario: Scenario
   /** Opens the editor with the code that has the error. Call it once `scenario` is open. */
   showEditor(): void
@@ -146,7 +146,7 @@ export interface PlaceholderForInvalidCode {
 
 /** The components and settings that a lab provides for showing a run. */
 export interface LabViews<State = unknown, Config = unknown>
-  extends LabGlossaryAndWordTracing<State, Config>,
+  extends LabContentForWhyPanel<State, Config>,
     LabQuizQuestionLoader<Config>,
     TimelineLaneProvider<State, Config> {
   /** The figure with its actions and View menu, shown below the narration. */
@@ -175,7 +175,7 @@ export interface LabViews<State = unknown, Config = unknown>
    * Returns a button that fixes a stuck run by changing the scenario's settings. If it returns one, this button is
    * shown instead of the fix that the protocol suggests.
    */
-  readonly remedy?: (opened: LoadedRun<State, Config>) => StuckRunFix | undefined
+  readonly remedy?: (opened: LoadedRun<State, Config>) => StuckRunRepairButton | undefined
   /** A screen that replaces the stage, the sidebar and the timeline at step 0 of some runs. */
   readonly intro?: {
     isFor(opened: LoadedRun<State, Config>): boolean
@@ -197,7 +197,7 @@ export interface LabViews<State = unknown, Config = unknown>
    */
   readonly refusedCode?: {
     readonly path: string
-    prepare(refused: Scenario<Config>): Promise<PlaceholderForInvalidCode | undefined>
+    prepare(refused: Scenario<Config>): Promise<FallbackScenarioForCodeError | undefined>
   }
   /**
    * Returns a short explanation of why a property is violated, which appears below the narration. Define it if the

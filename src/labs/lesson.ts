@@ -29,7 +29,7 @@ export interface Lesson {
 }
 
 /** A lesson as the build copies it from a scenario file. It is plain data, so its suggestion has no `run` function. */
-export interface LessonText extends Omit<Lesson, 'suggestion'> {
+export interface SerializableLesson extends Omit<Lesson, 'suggestion'> {
   readonly suggestion: Pick<LessonSuggestion, 'question' | 'label'> & {
     readonly path?: string
     /** Runs the scenario again with these `config` values. `setting` names the change in the Undo button. */

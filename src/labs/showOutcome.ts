@@ -6,18 +6,18 @@ import { editScenario } from '../store/session/editScenario.ts'
 export const LAST_STEP_CURSOR = Number.MAX_SAFE_INTEGER
 
 /** Runs the changed scenario and shows its last step. `setting` names the change in error messages and in Undo. */
-export function editAndShowOutcome<Config>(setting: string, change: (scenario: Scenario<Config>) => Scenario): void {
+export function editScenarioAndShowLastStep<Config>(setting: string, change: (scenario: Scenario<Config>) => Scenario): void {
   editScenario(setting, change, LAST_STEP_CURSOR)
 }
 
-/** Like `editAndShowOutcome`, for a change of some values in the scenario's `config`. */
-export function editConfigAndShowOutcome<Config extends object>(setting: string, values: Partial<Config>): void {
+/** Like `editScenarioAndShowLastStep`, for a change of some values in the scenario's `config`. */
+export function editConfigAndShowLastStep<Config extends object>(setting: string, values: Partial<Config>): void {
   editScenarioConfig(setting, values, LAST_STEP_CURSOR)
 }
 
 /**
  * Reruns the scenario with the given pseudocode lines disabled and all other lines enabled, and shows the last step.
  */
-export function disableLinesAndShowOutcome(...lines: string[]): void {
-  editAndShowOutcome('the pseudocode', (old) => ({ ...old, without: lines }))
+export function disableCodeLinesAndShowLastStep(...lines: string[]): void {
+  editScenarioAndShowLastStep('the pseudocode', (old) => ({ ...old, without: lines }))
 }

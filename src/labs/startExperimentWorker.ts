@@ -1,6 +1,6 @@
 import type { ExperimentJob, ExperimentJobReport } from '../experiments/experimentJob.ts'
 import { runWorkerTask } from '../store/worker/runWorkerTask.ts'
-import type { experimentWorkerTask } from './experimentWorker.ts'
+import type { runExperimentJobInWorker } from './experimentWorker.ts'
 
 const LOAD_ERROR = 'The code that runs experiments could not be loaded. Check your connection'
 
@@ -15,7 +15,7 @@ export function startExperimentWorker(job: ExperimentJob, report: (report: Exper
     worker.terminate()
     report({ kind: 'failed', why: 'The result of the experiment could not be read' })
   })
-  return runWorkerTask<typeof experimentWorkerTask>(worker, job, {
+  return runWorkerTask<typeof runExperimentJobInWorker>(worker, job, {
     onProgress: report,
     onError: (message) => report({ kind: 'failed', why: message || LOAD_ERROR }),
   })

@@ -7,6 +7,6 @@ declare module 'virtual:scenario-titles' {
 }
 
 declare module 'virtual:lessons/*' {
-  const lessons: Readonly<Record<string, import('./lesson.ts').LessonText>>
+  const lessons: Readonly<Record<string, import('./lesson.ts').SerializableLesson>>
   export default lessons
 }

@@ -1,7 +1,7 @@
 import type { Fact } from '../engine/kernel/fact.ts'
 import type { Milestone } from '../engine/kernel/milestone.ts'
 import type { Address } from '../engine/kernel/role.ts'
-import type { StepExplanation, StepMark } from '../engine/record/stepNote.ts'
+import type { StepExplanation, StepTimelineMark } from '../engine/record/stepNote.ts'
 import type { FactNarration, LabProtocol, ProtocolNarration } from '../engine/run/protocol.ts'
 
 type FactTable<F extends Fact, Result, Self> = {
@@ -12,7 +12,7 @@ type FactTable<F extends Fact, Result, Self> = {
  * For each kind of fact (something that a node reports during a step), the function that describes it in a sentence. A
  * missing kind is a compile error. `self` is the node that reported the fact.
  */
-export type FactSentences<F extends Fact, Self = Address> = FactTable<
+export type SentencesByFactKind<F extends Fact, Self = Address> = FactTable<
   F,
   StepExplanation | readonly StepExplanation[],
   Self
@@ -22,13 +22,13 @@ export type FactSentences<F extends Fact, Self = Address> = FactTable<
  * Gives some kinds of fact a milestone on the timeline, or marks their step as routine so that the step controls skip
  * it. These functions run for every recorded step, so they must be fast.
  */
-export type FactMarks<F extends Fact, Self = Address> = Partial<FactTable<F, Milestone | 'routine' | undefined, Self>>
+export type TimelineMarksByFactKind<F extends Fact, Self = Address> = Partial<FactTable<F, Milestone | 'routine' | undefined, Self>>
 
-const ROUTINE: StepMark = { routine: true }
+const ROUTINE: StepTimelineMark = { routine: true }
 
 export function narrateFacts<F extends Fact, Self extends Address = Address>(
-  sentences: FactSentences<F, Self>,
-  marks: FactMarks<F, Self> = {},
+  sentences: SentencesByFactKind<F, Self>,
+  marks: TimelineMarksByFactKind<F, Self> = {},
 ): FactNarration {
   // The compiler cannot see that `table[fact.kind]` accepts `fact`.
   const lookUp = <Result>(table: Partial<FactTable<F, Result, Self>>, { kind }: Fact) =>

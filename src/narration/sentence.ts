@@ -27,7 +27,7 @@ export const nodeInSentence = (address: Address): SentenceSegment => ({ node: ad
 export const messageInSentence = (text: string): SentenceSegment => ({ call: text })
 export const keyInSentence = (address: Address): SentenceSegment => ({ key: address })
 export const changedValueInSentence = (text: string): SentenceSegment => ({ change: text })
-export const errorInSentence = (text: string): SentenceSegment => ({ wrong: text })
+export const wrongValueInSentence = (text: string): SentenceSegment => ({ wrong: text })
 
 /** Joins items as "a, b and c". */
 export const joinSentences = (items: readonly Sentence[]): Sentence =>

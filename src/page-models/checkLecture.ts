@@ -3,13 +3,13 @@ import type { LectureDocument, LectureStop } from '../engine/lecture/lecture.ts'
 import { findStepNumbersOfKeySteps } from '../engine/record/keySteps.ts'
 import { Recorder } from '../engine/record/recorder.ts'
 import { recordingStepLimit } from '../engine/record/recordingStepLimit.ts'
-import { findFailedResultChecks, type RunResultSnapshot, resultSnapshotOfFrame } from '../engine/run/runFacts.ts'
+import { findFailedResultChecks, type RunResultSnapshot, resultSnapshotOfFrame } from '../engine/run/resultSnapshot.ts'
 import type { Scenario, ScenarioKeyStep } from '../engine/scenario/scenario.ts'
 import { UserCodeError } from '../engine/scenario/userCodeError.ts'
 import { formatValueForError } from '../engine/scenario/validationError.ts'
 import { explainWhyScenarioIsTooLarge } from '../loading/pageLimits.ts'
 import { getLoadedProtocol } from '../narration/registry.ts'
-import { PAGE_RESULTS_CALCULATOR_LOADERS } from './pageFacts.ts'
+import { PAGE_RESULTS_CALCULATOR_LOADERS } from './resultCalculators.ts'
 
 export interface FailedLectureClaim {
   /** The position of the key step in the file, such as `sections[0].stops[2].beats[1]`. */

@@ -1,7 +1,7 @@
 import { invalidInputResult, type ParsedInput } from '../engine/text/parsedInput.ts'
 import { parsePastedIntegers } from '../engine/text/pastedList.ts'
 import { normalizePastedText, parsePastedNumber } from '../engine/text/pastedNumber.ts'
-import type { PracticeProblem, ProblemPart, ProblemPartValue, SubmittedPartValues } from './problem.ts'
+import type { PracticeProblem, ProblemPart, ProblemPartValue, SubmittedProblemAnswers } from './problem.ts'
 
 type ParsedPartValue = ParsedInput<ProblemPartValue>
 
@@ -77,7 +77,7 @@ function isExpectedValue({ input, expected }: ProblemPart, value: ProblemPartVal
 /** Grades each part separately. `values` has the student's value for each part, and a missing value is incorrect. */
 export function gradeProblemAnswers(
   problem: Pick<PracticeProblem, 'parts'>,
-  values: SubmittedPartValues,
+  values: SubmittedProblemAnswers,
 ): ProblemMarks {
   const parts = problem.parts.map((part, index): GradedAnswerPart => {
     const value = values[index]

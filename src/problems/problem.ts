@@ -4,7 +4,7 @@ import type { ProblemFigure } from './figure.ts'
 export type ProblemPartValue = number | string | readonly number[]
 
 /** The student's value for each part of a problem. An entry is undefined if the student left that part empty. */
-export type SubmittedPartValues = readonly (ProblemPartValue | undefined)[]
+export type SubmittedProblemAnswers = readonly (ProblemPartValue | undefined)[]
 
 /** How the student answers a part. In a `list` the order matters, and in a `set` it does not. */
 type ProblemPartInput =
@@ -72,7 +72,7 @@ export interface PracticeProblem {
    * Draws the given values. With `submitted`, which has the student's value for each part, it also draws the solution
    * and the wrong values.
    */
-  draw(submitted?: SubmittedPartValues): ProblemFigure
+  draw(submitted?: SubmittedProblemAnswers): ProblemFigure
 }
 
 type ProblemGenerator = (seed: number) => PracticeProblem

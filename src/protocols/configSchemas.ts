@@ -1,5 +1,5 @@
 import * as v from 'valibot'
-import { isObject, shapeBasedUnionSchema } from '../engine/scenario/schemaHelpers.ts'
+import { isObject, unionSchemaWithOptionSelector } from '../engine/scenario/schemaHelpers.ts'
 
 /** The schema of the name of a node, such as a worker or an executor. */
 export const nodeNameSchema = v.pipe(
@@ -27,7 +27,7 @@ export function nonEmptyListSchema<Item extends v.GenericSchema>(
 
 /** Returns the schema of a field that gives either the number of nodes or a list of nodes. */
 export const countOrListSchema = <const Options extends v.UnionOptions>(options: Options, expected: string) =>
-  shapeBasedUnionSchema(options, expected, (value) =>
+  unionSchemaWithOptionSelector(options, expected, (value) =>
     typeof value === 'number' ? 0 : Array.isArray(value) ? 1 : undefined,
   )
 
@@ -35,7 +35,7 @@ export const countOrListSchema = <const Options extends v.UnionOptions>(options:
  * Returns a function that decides which option of a union a value belongs to. Option `i` is recognized by the field
  * `fields[i]`, and the first field that the value has wins.
  */
-export const selectOptionByField =
+export const selectUnionOptionByField =
   (fields: readonly string[]) =>
   (value: unknown): number | undefined => {
     const index = fields.findIndex((field) => isObject(value) && Object.hasOwn(value, field))

@@ -1,7 +1,7 @@
 import type { PseudocodeProcedure } from '../engine/run/protocol.ts'
 
 /** Lists the user's JavaScript as one procedure. The line ids are `name.1`, `name.2`, … */
-export function createSourceListing(name: string, source: string): PseudocodeProcedure[] {
+export function createListingFromUserJavaScript(name: string, source: string): PseudocodeProcedure[] {
   const lines = source
     .trimEnd()
     .split(/\r?\n/)

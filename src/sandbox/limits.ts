@@ -51,5 +51,5 @@ export const SANDBOX_TIME_LIMIT_ms = { base: 8000, perCharacter: 0.01 } as const
 /** Exception messages are truncated because they are copied into node states and messages. */
 export const MAX_EXCEPTION_MESSAGE_LENGTH = 1000
 
-export const limitForInputSize = ({ base, perCharacter, max = Number.POSITIVE_INFINITY }: Limit, characters: number) =>
+export const scaleSandboxLimitToInputSize = ({ base, perCharacter, max = Number.POSITIVE_INFINITY }: Limit, characters: number) =>
   Math.min(max, base + perCharacter * characters)

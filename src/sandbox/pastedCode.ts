@@ -33,7 +33,7 @@ const MAX_LINE_LENGTH = 300
  * Takes the error with which `source` failed to load. If pasting the code from a chat, a slide or a TypeScript file has
  * probably caused it, returns an error that names this cause. Otherwise returns the same error.
  */
-export function explainPastedCode(source: string, error: UserCodeError): UserCodeError {
+export function explainErrorCausedByPasting(source: string, error: UserCodeError): UserCodeError {
   const lines = source.split('\n').map((line) => line.slice(0, MAX_LINE_LENGTH))
   // A pair of Markdown code fences (```) parses as JavaScript template strings. So look for fences after any kind of
   // error, not only after a syntax error.

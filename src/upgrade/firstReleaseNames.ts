@@ -37,7 +37,7 @@ interface FirstReleaseRun {
  * the step that sent it. `steps` has each step's message id, or a description if no message arrived. `variants` has the
  * step at each position of the variant comparison page.
  */
-export async function loadNamesForLegacyNumbers(
+export async function loadNamesOfOldStepsAndMessages(
   scenario: string,
 ): Promise<NamesOfOldStepAndMessageNumbers | undefined> {
   const { default: runs } = await import('./firstRelease.json')
@@ -69,13 +69,13 @@ export async function loadNamesForLegacyNumbers(
 const ADDED_TIMER_KINDS: Readonly<Record<string, string>> = { mapreduce: 'mapped' }
 
 /**
- * Like `loadNamesForLegacyNumbers`, but for a custom scenario that is encoded in an old link. It recovers the old
+ * Like `loadNamesOfOldStepsAndMessages`, but for a custom scenario that is encoded in an old link. It recovers the old
  * numbers by running the scenario and not counting the timers that were added since the first release.
  * Returns undefined if the protocol has no added timers, because the numbers are then unchanged.
  *
  * @param step The highest old step number that the caller will look up.
  */
-export function deriveNamesForLegacyNumbers(
+export function deriveNamesOfOldStepsAndMessages(
   scenario: Scenario,
   step: number,
 ): Pick<NamesOfOldStepAndMessageNumbers, 'event' | 'message'> | undefined {

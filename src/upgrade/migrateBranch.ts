@@ -13,8 +13,8 @@ import {
 import { toCanonicalJson } from '../engine/text/canonical.ts'
 import { getLoadedProtocol, scenarioFormats } from '../narration/registry.ts'
 import {
-  deriveNamesForLegacyNumbers,
-  loadNamesForLegacyNumbers,
+  deriveNamesOfOldStepsAndMessages,
+  loadNamesOfOldStepsAndMessages,
   type NamesOfOldStepAndMessageNumbers,
 } from './firstReleaseNames.ts'
 
@@ -105,7 +105,7 @@ export async function migrateLegacyUserActions(scenario: Scenario): Promise<User
     .sort(([, a], [, b]) => stepOf(a) - stepOf(b))
   if (candidates.length === 0 || candidates.length > MAX_ACTIONS) return unchanged
   const builtIn = await findFirstReleaseScenario(scenario)
-  const trunk = builtIn && (await loadNamesForLegacyNumbers(builtIn.name))
+  const trunk = builtIn && (await loadNamesOfOldStepsAndMessages(builtIn.name))
   if (builtIn === undefined || trunk === undefined || !haveNumbersMoved(builtIn.scenario, trunk)) return unchanged
 
   const script = scenario.actions.filter(({ at_step }) => at_step === undefined)
@@ -182,7 +182,7 @@ function translate(
   if (previous === undefined) {
     return action.message === undefined || wasSentInTrunk ? translateByNames(action, trunk, run) : undefined
   }
-  const names = deriveNamesForLegacyNumbers(scenario, Math.min(stepOf(action), MAX_STEPS))
+  const names = deriveNamesOfOldStepsAndMessages(scenario, Math.min(stepOf(action), MAX_STEPS))
   if (names !== undefined) return translateByNames(action, names, run)
   // The old step numbers after the first user action are unknown. Assume that this action comes as many steps after the
   // previous action as it did before.

@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test'
 import { formatMachineKeyCount, listPhysicalMachinesOnRing } from '../../src/labs/chord/layout/virtualNodeMachines.ts'
 import { FINGER_CHECK_RESULT_LABELS } from '../../src/labs/chord/model/fingerSearch.ts'
-import { findLookupComparison, formatLookupProgress } from '../../src/labs/chord/model/lookupComparison.ts'
+import { findSameKeyLookupPair, formatLookupProgress } from '../../src/labs/chord/model/lookupComparison.ts'
 import { describeWrongLookup } from '../../src/labs/chord/model/wrongLookupResult.ts'
 import { LABS } from '../../src/labs/registry.ts'
 import { mapVirtualNodesToMachines } from '../../src/protocols/chord/virtualNodes.ts'
@@ -43,7 +43,7 @@ test('C4 (CS162 slide 29): a lookup with fingers is compared hop by hop with a l
   await expectLookup(page, 'finger', 'found', 3)
   await expect(lookup(page, 'finger').getByRole('list')).toHaveAccessibleName('80, 20, 32, 45')
   await expect(page.locator('[data-lookup] > p')).toHaveText(
-    findLookupComparison(recording.frame(lastStep), scenario.config).lookups.map(formatLookupProgress),
+    findSameKeyLookupPair(recording.frame(lastStep), scenario.config).lookups.map(formatLookupProgress),
   )
   await expectLookup(page, 'successor', 'found', 5)
   await expect(paths(page, 'inside')).toHaveCount(3)

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test'
 import { listLectureScreens } from '../../src/engine/lecture/lecture.ts'
-import { PAGE_RESULTS_CALCULATOR_LOADERS } from '../../src/page-models/pageFacts.ts'
+import { PAGE_RESULTS_CALCULATOR_LOADERS } from '../../src/page-models/resultCalculators.ts'
 import { compressForUrl } from '../../src/store/url/urlCompression.ts'
 import { LECTURE_IDS, publicLecture } from '../support/lectures.ts'
 import { common } from './locators/common.ts'

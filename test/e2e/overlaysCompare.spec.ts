@@ -2,7 +2,7 @@ import { sentenceToText } from '../../src/engine/record/stepNote.ts'
 import { createLookupScenario } from '../../src/labs/overlays/pages/compare/model/lookupScenario.ts'
 import { describeDhtLookupStep, narrateDhtComparison } from '../../src/labs/overlays/pages/compare/model/narration.ts'
 import { buildDhtNetworks, measureMeanDhtLookupCosts } from '../../src/page-models/overlays/compare/dhtNetworks.ts'
-import { compareDhtLookups } from '../../src/page-models/overlays/compare/lookupComparison.ts'
+import { runSameLookupInAllDhts } from '../../src/page-models/overlays/compare/lookupComparison.ts'
 import { getPercentOfCorrectDhtLookups } from '../../src/page-models/overlays/compare/lookupMetrics.ts'
 import { dhtComparisonUrlCodec, validateIdOrName } from '../../src/page-models/overlays/compare/urlState.ts'
 import { overlayComparison as controls } from './locators/chord.ts'
@@ -15,7 +15,7 @@ const noPause = async () => {}
 
 async function modelAt(changes) {
   const settings = { ...dhtComparisonUrlCodec.defaults, ...changes }
-  return compareDhtLookups(await buildDhtNetworks(settings.nodes, settings.fail, noPause), settings)
+  return runSameLookupInAllDhts(await buildDhtNetworks(settings.nodes, settings.fail, noPause), settings)
 }
 
 test('D5 (CS162 slide 12): one lookup steps through five overlays, with different sizes and with crashed nodes', async ({

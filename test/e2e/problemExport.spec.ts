@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test'
 import { QUIZ_FORMATS, type QuizFormatName } from '../../src/problems/export/quizFormats.ts'
-import { generateProblemVariants, maxVariantCount } from '../../src/problems/export/variants.ts'
+import { generateProblemVariants, maxVariantsPerProblemType } from '../../src/problems/export/variants.ts'
 import { PROBLEM_TYPES } from '../../src/problems/problemTypes.ts'
 import { exporting, problemExport } from './locators/exporting.ts'
 import { expectNoViolations } from './support/accessibility.ts'
@@ -68,7 +68,7 @@ test('a long export can be canceled', async ({ page }) => {
   const downloads = []
   page.on('download', (download) => downloads.push(download))
   await openDialog(page, 'qti')
-  await problemExport.count(page).fill(String(maxVariantCount(1)))
+  await problemExport.count(page).fill(String(maxVariantsPerProblemType(1)))
   await problemExport.download(page).click()
   await expect(page.getByRole('progressbar')).not.toHaveAttribute('value', '0')
   await exporting.cancel(page).click()

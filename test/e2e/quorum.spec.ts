@@ -4,7 +4,7 @@ import { formatErrorSentences } from '../../src/engine/scenario/validationError.
 import { displayedOperationsAt } from '../../src/labs/quorum/model/displayedOperations.ts'
 import { explainStaleRead, findWriteMissedByRead } from '../../src/labs/quorum/model/missedPut.ts'
 import { explainStaleReadChance } from '../../src/labs/quorum/model/stalenessText.ts'
-import { formatWorstCaseHeadline } from '../../src/labs/quorum/sliders/sliderText.ts'
+import { formatLeastQuorumOverlapHeadline } from '../../src/labs/quorum/sliders/sliderText.ts'
 import { validateQuorumRequest } from '../../src/protocols/quorum/validation/validateRequest.ts'
 import { common } from './locators/common.ts'
 import { historyPane, quorum, showStaleness, sliderScreen } from './locators/quorum.ts'
@@ -25,7 +25,7 @@ test('from the home page, three actions lead to a stale read and its reason', as
   await expect(sliderScreen.figure(page)).toHaveAttribute('data-worst-case', 'fresh')
   await sliderScreen.slider(page, 'R').click({ position: { x: 10, y: 24 } })
   await expect(sliderScreen.figure(page)).toHaveAttribute('data-worst-case', 'stale')
-  await expect(common.narration(page)).toHaveText(sentenceToText(formatWorstCaseHeadline({ n: 3, w: 2, r: 1 })))
+  await expect(common.narration(page)).toHaveText(sentenceToText(formatLeastQuorumOverlapHeadline({ n: 3, w: 2, r: 1 })))
   await expect(sliderScreen.chance(page)).toHaveText('33%')
   await expect(sliderScreen.rule(page, 'overlap')).toHaveAttribute('data-holds', 'false')
   await expect(sliderScreen.rule(page, 'majority')).toHaveAttribute('data-holds', 'true')

@@ -2,7 +2,7 @@ import type { Page } from '@playwright/test'
 import { formatRingCount, formatRingMembers } from '../../src/labs/chord/model/ringCycles.ts'
 import { summarizeVariantsAtPosition } from '../../src/labs/chord/pages/variants/summarizeVariants.ts'
 import { variantStepAtTimelinePosition } from '../../src/labs/chord/pages/variants/variantComparison.ts'
-import { describeActionAtPosition, describeVariantSummaries } from '../../src/labs/chord/pages/variants/variantText.ts'
+import { describeActionAtTimelinePosition, describeVariantSummaries } from '../../src/labs/chord/pages/variants/variantText.ts'
 import { formatStepNumber } from '../../src/scene/stepNumber.ts'
 import { comparisonOf } from '../unit/labs/chord/compare/support.ts'
 import { dht, variants } from './locators/chord.ts'
@@ -121,7 +121,7 @@ test('three variants run one scenario: waiting, violations, the slider, and the 
     await expect(common.timeline(page).locator('p').first()).toHaveText(new RegExp(`^\\D*${position}\\D+45`))
     await expect(page.locator(`[data-lane="paper"] [data-broken="${position}"]`)).toBeAttached()
     await expect(page.locator('[data-lane="corrected"] [data-broken]')).toHaveCount(0)
-    await expect(page.getByText(describeActionAtPosition(model, Number(position)))).toBeVisible()
+    await expect(page.getByText(describeActionAtTimelinePosition(model, Number(position)))).toBeVisible()
     await page.keyboard.press('ArrowLeft')
     await expectSummary(page, Number(position) - 1)
   })
@@ -137,7 +137,7 @@ test('three variants run one scenario: waiting, violations, the slider, and the 
     await expectPosition(page, 45)
     const valueText = await slider.getAttribute('aria-valuetext')
     expect(valueText).toMatch(/^\D*45\D+45/)
-    expect(valueText).toContain(describeActionAtPosition(model, 45))
+    expect(valueText).toContain(describeActionAtTimelinePosition(model, 45))
     await expect(page).toHaveURL(/chord-broken-two-rings\/45\/x$/)
   })
 

@@ -6,7 +6,7 @@ import {
   DIRECTORY_PAGE_ID_SPACE_SIZE,
   directoryPageUrlCodec,
   LOG2_NODE_COUNT_LIMITS,
-  MAX_DIRECTORY_PAGE_SEED,
+  MAX_KEY_PLACEMENT_RANDOM_SEED,
   nodesAfterJoinsAndLeaves,
 } from '../../src/page-models/chord/directory/directoryState.ts'
 import {
@@ -80,7 +80,7 @@ const urlStates = fc.oneof(
       part: fc.constant('keys' as const),
       keys: fc.record({
         keys: fc.integer(DIRECTORY_KEY_COUNT_LIMITS),
-        seed: fc.nat({ max: MAX_DIRECTORY_PAGE_SEED }),
+        seed: fc.nat({ max: MAX_KEY_PLACEMENT_RANDOM_SEED }),
         key: fc.nat({ max: DIRECTORY_PAGE_ID_SPACE_SIZE - 1 }),
         changes: fc.constant(made),
         cursor: fc.nat({ max: made.length }),

@@ -1,7 +1,7 @@
 /** @module-tag slow */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { outcomeOfVerdict, type PropertyVerdict, VERDICT_DURING_CRASHES } from '../../src/engine/checker/property.ts'
+import { outcomeOfVerdict, type PropertyVerdict, VERDICT_SKIPPED_BETWEEN_CRASHES } from '../../src/engine/checker/property.ts'
 import { Recorder } from '../../src/engine/record/recorder.ts'
 import type { Scenario } from '../../src/engine/scenario/scenario.ts'
 import { getLoadedProtocol } from '../../src/narration/registry.ts'
@@ -22,7 +22,7 @@ function expectSameVerdicts(scenario: Scenario): void {
   const { recording } = recorder
   for (const { index, before, after, statusAfter, lost, verdicts } of recording.steps) {
     const isChecked = before !== after || statusAfter !== undefined || lost !== undefined
-    if (!isChecked || verdicts[0] === VERDICT_DURING_CRASHES) continue
+    if (!isChecked || verdicts[0] === VERDICT_SKIPPED_BETWEEN_CRASHES) continue
     const whole = suite.check(recording.frame(index))
     expect([index, statusesOf(verdicts)]).toEqual([index, statusesOf(whole)])
     expect(recording.frame(index).verdicts).toEqual(whole)

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import type { HistoryEntry } from '../../src/engine/linearizability/checkLinearizability.ts'
-import { codeVariantOf } from '../../src/engine/scenario/codeMutations.ts'
+import { pseudocodeMutationsOf } from '../../src/engine/scenario/codeMutations.ts'
 import type { Scenario, ScenarioAction } from '../../src/engine/scenario/scenario.ts'
 import { narratedQuorumProtocol } from '../../src/narration/quorum/protocol.ts'
 import type { QuorumConfig } from '../../src/protocols/quorum/config.ts'
@@ -192,7 +192,7 @@ function withChosenReplicas(document: Document, choices: readonly ActionSeed[]):
 }
 
 const placementFor = (scenario: Scenario) =>
-  createQuorumSettings(scenario.config as QuorumConfig, codeVariantOf(scenario))
+  createQuorumSettings(scenario.config as QuorumConfig, pseudocodeMutationsOf(scenario))
 
 const scenariosOn = (
   some: fc.Arbitrary<Sizes>,

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { produceNextState, unwrapDraftForReading } from '../../src/engine/record/draft.ts'
-import { changedTableKeys, copyAsSharedTable, tableEntries } from '../../src/engine/record/sharedTable.ts'
+import { findChangedRecordKeys, copyRecordWithStructuralSharing, fastObjectEntries } from '../../src/engine/record/sharedTable.ts'
 
 const tableOf = (size) => Object.fromEntries(Array.from({ length: size }, (_, i) => [`k${i}`, { count: i }]))
 
@@ -36,11 +36,11 @@ test('each version of a shared table equals a plain record with the same edits',
         versions.push({ shared, plain })
         const keys = new Set([...Object.keys(parent.plain), ...Object.keys(plain)])
         const changed = [...keys].filter((name) => parent.shared[name] !== shared[name])
-        expect(changedTableKeys(parent.shared, shared).sort()).toEqual(changed.sort())
+        expect(findChangedRecordKeys(parent.shared, shared).sort()).toEqual(changed.sort())
       }
       for (const { shared, plain } of versions) {
         expect(JSON.stringify(shared)).toBe(JSON.stringify(plain))
-        expect(JSON.stringify(tableEntries(shared))).toBe(JSON.stringify(Object.entries(plain)))
+        expect(JSON.stringify(fastObjectEntries(shared))).toBe(JSON.stringify(Object.entries(plain)))
         for (const name of ['a', 'b', 'k1', 'toString']) expect(name in shared).toBe(name in plain)
       }
     }),
@@ -49,7 +49,7 @@ test('each version of a shared table equals a plain record with the same edits',
 })
 
 test('a small record stays plain', () => {
-  expect(structuredClone(copyAsSharedTable(tableOf(5)))).toEqual(tableOf(5))
+  expect(structuredClone(copyRecordWithStructuralSharing(tableOf(5)))).toEqual(tableOf(5))
 })
 
 test('forReading skips the draft only until the handler may have changed the value', () => {

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { readLecture } from '../../src/loading/readLecture.ts'
-import { PAGE_RESULTS_CALCULATOR_LOADERS } from '../../src/page-models/pageFacts.ts'
+import { PAGE_RESULTS_CALCULATOR_LOADERS } from '../../src/page-models/resultCalculators.ts'
 import { publicScenarioNames, publicText } from './scenarios.ts'
 
 const FOLDER = new URL('../../public/lectures/', import.meta.url)

@@ -1,5 +1,5 @@
 import { expect, vi } from 'vitest'
-import { resultSnapshotOfFrame, valueAtResultPath } from '../../src/engine/run/runFacts.ts'
+import { resultSnapshotOfFrame, valueAtResultPath } from '../../src/engine/run/resultSnapshot.ts'
 import type { LabLessons } from '../../src/labs/lesson.ts'
 import { mainSession } from '../../src/store/session/session.ts'
 import { publicScenario } from './scenarios.ts'

@@ -1,5 +1,5 @@
 import { createPropertySuite, verdictFromViolatingItems } from '../../src/engine/checker/property.ts'
-import { createScenarioMilestone } from '../../src/engine/kernel/milestone.ts'
+import { createMilestoneForMarkedAction } from '../../src/engine/kernel/milestone.ts'
 import type { Address, TimerId } from '../../src/engine/kernel/role.ts'
 import type { Protocol } from '../../src/engine/run/protocol.ts'
 import type { Scenario, ScenarioAction } from '../../src/engine/scenario/scenario.ts'
@@ -106,9 +106,9 @@ export const relay: RelayProtocol = {
         }),
         ticked: () => [],
       },
-      { heard: ({ word }, self) => createScenarioMilestone(`${self} hears ${word}`), ticked: () => 'routine' },
+      { heard: ({ word }, self) => createMilestoneForMarkedAction(`${self} hears ${word}`), ticked: () => 'routine' },
     ),
-    milestonesOfProperty: () => ({ restored: createScenarioMilestone('even again') }),
+    milestonesOfProperty: () => ({ restored: createMilestoneForMarkedAction('even again') }),
   },
   checking: {
     evaluateResult: (operation, world) => ({ heardThen: world.state(operation.node)?.heard.length ?? null }),

@@ -1,5 +1,5 @@
 import { findStepNumbersOfKeySteps } from '../../src/engine/record/keySteps.ts'
-import { doAllResultChecksPass, resultSnapshotOfFrame } from '../../src/engine/run/runFacts.ts'
+import { doAllResultChecksPass, resultSnapshotOfFrame } from '../../src/engine/run/resultSnapshot.ts'
 import { recorded } from './scenarios.ts'
 
 /** Returns the key steps that the run does not reach, or whose checks fail. */

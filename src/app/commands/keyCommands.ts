@@ -20,7 +20,7 @@ import { endTour, isTourActive } from '../tour/tourStore.ts'
 import {
   type AppCommand,
   type CommandSpec,
-  createRunCommandCondition,
+  createEnabledCheckForActiveRun,
   defineCommand,
   defineCommands,
   featureCommandToAppCommand,
@@ -33,10 +33,10 @@ const view = mainView.getState
 const camera = useCamera.getState
 const undoHistory = () => mainSession.getState().undoHistory
 
-const canUndo = createRunCommandCondition(() => entryToUndo(undoHistory()) !== undefined)
-const canRedo = createRunCommandCondition(() => entryToRedo(undoHistory()) !== undefined)
-const canZoom = createRunCommandCondition(() => camera().controls !== undefined)
-const isViewFieldSet = (field: keyof ViewState) => createRunCommandCondition(() => view()[field] !== undefined)
+const canUndo = createEnabledCheckForActiveRun(() => entryToUndo(undoHistory()) !== undefined)
+const canRedo = createEnabledCheckForActiveRun(() => entryToRedo(undoHistory()) !== undefined)
+const canZoom = createEnabledCheckForActiveRun(() => camera().controls !== undefined)
+const isViewFieldSet = (field: keyof ViewState) => createEnabledCheckForActiveRun(() => view()[field] !== undefined)
 const zoomBy = (factor: number) => ({ repeats: true, run: () => camera().controls?.zoomBy(factor), enabled: canZoom })
 
 /**

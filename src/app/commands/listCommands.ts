@@ -24,7 +24,7 @@ import { toggleTheme } from '../shell/useTheme.ts'
 import { startTour } from '../tour/tourStore.ts'
 import {
   type AppCommand,
-  createRunCommandCondition,
+  createEnabledCheckForActiveRun,
   defineCommand,
   defineCommands,
   getActiveRun,
@@ -124,7 +124,7 @@ export function createGoToStepCommand(step: number): AppCommand {
   return defineCommand('steps', `step-${step}`, {
     title: `Go to step ${step}`,
     run: () => seekToStep(getActiveRun()?.recording.stopAt(step)),
-    enabled: createRunCommandCondition(({ recording, length }) => step <= recording.timelinePositionOf(length)),
+    enabled: createEnabledCheckForActiveRun(({ recording, length }) => step <= recording.timelinePositionOf(length)),
   })
 }
 

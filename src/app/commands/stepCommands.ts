@@ -4,10 +4,10 @@ import { getPageNavigationHandlers, type TimelineNavigationAction } from '../../
 import { usePlayer } from '../../store/player/player.ts'
 import { getNextStepForPlayback } from '../../store/player/stops.ts'
 import { canShowSummary, showSummary } from '../../store/summary.ts'
-import { doesStepChangeLectureScreen, stepThroughLecture } from '../lecture/lectureStore.ts'
+import { doesArrowKeyChangeLectureScreen, stepThroughLecture } from '../lecture/lectureStore.ts'
 import {
   type AppCommand,
-  createRunCommandCondition,
+  createEnabledCheckForActiveRun,
   defineCommands,
   featureCommandToAppCommand,
   getActiveRun,
@@ -18,14 +18,14 @@ type CommandBehavior = Pick<AppCommand, 'run' | 'enabled'>
 const player = usePlayer.getState
 const cursor = () => getActiveRun()?.cursor ?? 0
 
-const hasKeySteps = createRunCommandCondition((run) => keyStepsOfRun(run).length > 0)
-const canStepForward = createRunCommandCondition((run) => getNextStepForPlayback(run) > run.cursor)
-const canStepBack = createRunCommandCondition(() => !player().isAtStart())
-const hasSteps = createRunCommandCondition((run) => run.length > 0)
+const hasKeySteps = createEnabledCheckForActiveRun((run) => keyStepsOfRun(run).length > 0)
+const canStepForward = createEnabledCheckForActiveRun((run) => getNextStepForPlayback(run) > run.cursor)
+const canStepBack = createEnabledCheckForActiveRun(() => !player().isAtStart())
+const hasSteps = createEnabledCheckForActiveRun((run) => run.length > 0)
 /**
  * "Go to the end" stays enabled while the run is still being recorded, because more steps may follow the current one.
  */
-const canGoToEnd = createRunCommandCondition((run) => run.cursor < run.length || run.isRecording)
+const canGoToEnd = createEnabledCheckForActiveRun((run) => run.cursor < run.length || run.isRecording)
 
 export function seekToStep(step: number | undefined): void {
   if (step !== undefined) player().seek(step)
@@ -56,10 +56,10 @@ function onPageOrRun(
 /** Extends a step command so that it also moves through the screens of a lecture. */
 function withLectureNavigation(direction: -1 | 1, steps: CommandBehavior): CommandBehavior {
   return {
-    run: () => (doesStepChangeLectureScreen(direction) ? stepThroughLecture(direction) : steps.run()),
+    run: () => (doesArrowKeyChangeLectureScreen(direction) ? stepThroughLecture(direction) : steps.run()),
     // Keep "forward" enabled while the run is still being recorded. The command then waits for the next step.
     enabled: () =>
-      steps.enabled() || doesStepChangeLectureScreen(direction) || (direction > 0 && player().isWaitingForRecording()),
+      steps.enabled() || doesArrowKeyChangeLectureScreen(direction) || (direction > 0 && player().isWaitingForRecording()),
   }
 }
 
@@ -101,7 +101,7 @@ export const stepCommands: readonly AppCommand[] = [
       title: 'Show the summary after the last step in presenter mode',
       keys: FORWARD_KEYS,
       run: showSummary,
-      enabled: createRunCommandCondition(canShowSummary),
+      enabled: createEnabledCheckForActiveRun(canShowSummary),
     },
   }),
   // The quiz commands are listed before the commands below. If two enabled commands have the same key, the earlier one
@@ -134,7 +134,7 @@ export const stepCommands: readonly AppCommand[] = [
       keys: ['>'],
       repeats: true,
       run: () => seekToStep(cursor() + 1),
-      enabled: createRunCommandCondition((run) => run.cursor < run.length),
+      enabled: createEnabledCheckForActiveRun((run) => run.cursor < run.length),
     },
     'previous-event': {
       title: 'Previous event, even if it changes nothing',

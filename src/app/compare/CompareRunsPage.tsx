@@ -16,7 +16,7 @@ import {
   parseComparisonUrlState,
 } from './compareUrlState.ts'
 import { RunComparison } from './RunComparison.tsx'
-import { type ComparedPair, mapComparedPair } from './runPairing.ts'
+import { type ValuesOfBothRuns, mapValuesOfBothRuns } from './runPairing.ts'
 import { useLoadedComparedRun } from './useLoadedComparedRun.ts'
 
 /**
@@ -45,7 +45,7 @@ export function CompareRunsPage({ lab, urlState, saveUrlState, runs }: LabPagePr
     // share one entry.
     if (performance.now() - lastChoice_ms.current > UNDO_MERGE_WINDOW_ms) history.pushState(null, '', location.href)
     lastChoice_ms.current = performance.now()
-    updateComparison((old) => ({ ...old, paths: mapComparedPair(old.paths, (kept, i) => (i === side ? path : kept)) }))
+    updateComparison((old) => ({ ...old, paths: mapValuesOfBothRuns(old.paths, (kept, i) => (i === side ? path : kept)) }))
   }
   const linkError = a.error ?? b.error
   const progress = a.progress ?? b.progress
@@ -75,7 +75,7 @@ export function CompareRunsPage({ lab, urlState, saveUrlState, runs }: LabPagePr
       {progress && (
         <p className={styles.progress}>
           Simulating: {formatNumberWithSeparators(progress.steps)} steps
-          <Button onClick={() => mapComparedPair([a, b], (load) => load.progress?.stop())}>Stop and compare</Button>
+          <Button onClick={() => mapValuesOfBothRuns([a, b], (load) => load.progress?.stop())}>Stop and compare</Button>
         </p>
       )}
     </div>
@@ -93,7 +93,7 @@ const fitsInLink = (path: string | undefined): path is string =>
  * Returns two paths: a suitable run to compare with, and the open run. Returns undefined if they are too long for a
  * link.
  */
-function pathsFromSession(lab: string): ComparedPair<string> | undefined {
+function pathsFromSession(lab: string): ValuesOfBothRuns<string> | undefined {
   const { opened, undoHistory } = mainSession.getState()
   if (opened?.scenario.lab !== lab) return [`/${lab}`, `/${lab}`]
   const [a, b] = [findPathOfRunToCompare(opened, undoHistory), formatLink(opened)]

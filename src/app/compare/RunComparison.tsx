@@ -9,11 +9,11 @@ import { summarizeComparison } from './compareText.ts'
 import { diffFrames } from './frameDifferences.ts'
 import { RunComparisonTimeline } from './RunComparisonTimeline.tsx'
 import { RunDifferenceTable } from './RunDifferenceTable.tsx'
-import { alignRunPair, type ComparedPair, mapComparedPair } from './runPairing.ts'
+import { alignRunPair, type ValuesOfBothRuns, mapValuesOfBothRuns } from './runPairing.ts'
 import type { LoadedComparedRun } from './useLoadedComparedRun.ts'
 
 interface Props {
-  readonly sides: ComparedPair<LoadedComparedRun>
+  readonly sides: ValuesOfBothRuns<LoadedComparedRun>
   /** The position on the shared timeline that the URL asks for, if any. */
   readonly requestedPosition: number | undefined
   onSeek(position: number): void
@@ -29,7 +29,7 @@ export function RunComparison({ sides, requestedPosition, onSeek, onChoose }: Pr
   const position = Math.min(alignment.length, requestedPosition ?? alignment.positionOf(1, sides[1].opened.cursor))
   const runs = useMemo(
     () =>
-      mapComparedPair(sides, ({ opened }, i) => {
+      mapValuesOfBothRuns(sides, ({ opened }, i) => {
         const cursor = alignment.cursorAt(i, position)
         return { ...opened, cursor, frame: opened.recording.frame(cursor, revealsFuture) }
       }),
@@ -37,11 +37,11 @@ export function RunComparison({ sides, requestedPosition, onSeek, onChoose }: Pr
   )
   // Create new stores whenever the position changes. Updating the existing stores would take an extra render, so the
   // two figures would lag behind the timeline.
-  const sessions = useMemo(() => mapComparedPair(runs, createSessionStore), [runs])
+  const sessions = useMemo(() => mapValuesOfBothRuns(runs, createSessionStore), [runs])
   const differences = useMemo(() => diffFrames(sides, [runs[0].frame, runs[1].frame]), [sides, runs])
   return (
     <div className={styles.comparison} data-position={position}>
-      {mapComparedPair(sides, (side, i) => {
+      {mapValuesOfBothRuns(sides, (side, i) => {
         const run = { name: COMPARED_RUN_LETTERS[i], opened: runs[i], waits: alignment.isWaitingAt(i, position) }
         return (
           <SessionStoreContext key={i} value={sessions[i]}>

@@ -1,9 +1,9 @@
 import { formatCountWithSeparators } from '../../engine/text/plural.ts'
-import { findParameterChanges, serializeRunParameters } from '../../store/session/editDescription.ts'
+import { findEditedScenarioParameters, serializeRunParameters } from '../../store/session/editDescription.ts'
 import { describeBranch } from '../../ui/timeline/controls/BranchMenuItems.tsx'
 import { formatNumberWithSeparators } from '../../ui/timeline/timelineText.ts'
 import type { FrameDifferences } from './frameDifferences.ts'
-import type { AlignedRunPair, ComparedPair } from './runPairing.ts'
+import type { AlignedRunPair, ValuesOfBothRuns } from './runPairing.ts'
 import type { LoadedComparedRun } from './useLoadedComparedRun.ts'
 
 const getOriginalName = ({ opened }: LoadedComparedRun) =>
@@ -16,13 +16,13 @@ export function formatComparedRunTitle(side: LoadedComparedRun, other: LoadedCom
     opened.tree.branches.length > 1 ? [`Branch ${opened.branch + 1}, ${describeBranch(opened, opened.branch)}`] : []
   if (lab.id !== other.lab.id) return [`${lab.title}: ${scenario.title}`, ...branch].join(', ')
   if (getOriginalName(side) !== getOriginalName(other)) return [scenario.title, ...branch].join(', ')
-  const values = findParameterChanges(protocol, scenario, other.scenario).map(({ now }) => now)
+  const values = findEditedScenarioParameters(protocol, scenario, other.scenario).map(({ now }) => now)
   return [...values, ...branch].join(', ') || scenario.title
 }
 
 /** Describes where the runs diverge and how many invariants and nodes differ at the current step. */
 export function summarizeComparison(
-  sides: ComparedPair<LoadedComparedRun>,
+  sides: ValuesOfBothRuns<LoadedComparedRun>,
   { divergences }: AlignedRunPair,
   position: number,
   { nodes, checks, isPartial }: FrameDifferences,

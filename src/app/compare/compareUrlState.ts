@@ -1,12 +1,12 @@
 import type { SessionSnapshot } from '../../store/session/openRun.ts'
 import { entryToUndo, type UndoHistory } from '../../store/session/undoHistory.ts'
 import { formatLink } from '../../store/url/link.ts'
-import type { ComparedPair } from './runPairing.ts'
+import type { ValuesOfBothRuns } from './runPairing.ts'
 
 /** The URL state of a comparison: `LAB/RUN…/vs/LAB/RUN…/at/POSITION`. */
 export interface ComparisonUrlState {
   /** The paths of the two runs, not yet validated. */
-  readonly paths: ComparedPair<string>
+  readonly paths: ValuesOfBothRuns<string>
   /**
    * The position on the timeline that both runs share. If undefined, the page opens at the step given in the second
    * run's path.
@@ -15,7 +15,7 @@ export interface ComparisonUrlState {
 }
 
 /** @param defaultPaths the runs to use if the URL names none. If the URL names one run, both sides show that run. */
-export function parseComparisonUrlState(rest: string, defaultPaths: ComparedPair<string>): ComparisonUrlState {
+export function parseComparisonUrlState(rest: string, defaultPaths: ValuesOfBothRuns<string>): ComparisonUrlState {
   const at = /\/at\/(\d{1,9})$/.exec(`/${rest}`)
   const runs = `/${rest}`.slice(0, at?.index)
   const [first = '', ...others] = runs.split(/\/vs(?=\/)/)
@@ -28,7 +28,7 @@ export function parseComparisonUrlState(rest: string, defaultPaths: ComparedPair
 /** @param defaultPaths the page's default runs, which are left out of the URL. */
 export function formatComparisonUrlState(
   { paths, position }: ComparisonUrlState,
-  defaultPaths?: ComparedPair<string>,
+  defaultPaths?: ValuesOfBothRuns<string>,
 ): string {
   const runs = paths.every((path, i) => path === defaultPaths?.[i]) ? '' : paths.join('/vs')
   return `${runs}${position === undefined ? '' : `/at/${position}`}`.slice(1)

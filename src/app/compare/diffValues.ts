@@ -1,11 +1,11 @@
 import { isSameData } from '../../engine/record/difference.ts'
 import { isObject } from '../../engine/scenario/schemaHelpers.ts'
 import { type FieldLabels, formatFieldName, formatFieldPath } from '../../scene/fieldNames.ts'
-import { type ComparedPair, mapComparedPair } from './runPairing.ts'
+import { type ValuesOfBothRuns, mapValuesOfBothRuns } from './runPairing.ts'
 
 export interface DifferingValue {
   readonly what: string
-  readonly values: ComparedPair<string>
+  readonly values: ValuesOfBothRuns<string>
 }
 
 /**
@@ -28,7 +28,7 @@ export function* diffValues(
 ): Generator<DifferingValue> {
   if (isSameData(a ?? null, b ?? null)) return
   if (path.at(-1) === 'keys' && isSmallStore(a) && isSmallStore(b)) {
-    yield { what: formatFieldPath(path, labels), values: mapComparedPair([a, b], formatStore) }
+    yield { what: formatFieldPath(path, labels), values: mapValuesOfBothRuns([a, b], formatStore) }
   } else if (isObject(a) && isObject(b)) {
     for (const name of new Set([...Object.keys(a), ...Object.keys(b)])) {
       if (!IGNORED_FIELDS.test(name)) yield* diffValues(a[name], b[name], [...path, name], labels)
@@ -38,7 +38,7 @@ export function* diffValues(
   } else
     yield {
       what: formatFieldPath(path, labels),
-      values: mapComparedPair([a, b], (value) => formatComparedValue(value, labels)),
+      values: mapValuesOfBothRuns([a, b], (value) => formatComparedValue(value, labels)),
     }
 }
 

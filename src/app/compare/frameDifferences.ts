@@ -4,7 +4,7 @@ import type { Frame } from '../../engine/record/frame.ts'
 import { propertySuiteOf } from '../../engine/run/protocol.ts'
 import type { FieldLabels } from '../../scene/fieldNames.ts'
 import { type DifferingValue, diffValues } from './diffValues.ts'
-import { type ComparedPair, type ComparedRun, mapComparedPair } from './runPairing.ts'
+import { type ValuesOfBothRuns, type ComparedRun, mapValuesOfBothRuns } from './runPairing.ts'
 
 export interface ComparedInvariantStatus {
   readonly state: 'holds' | 'violated' | 'pending'
@@ -14,7 +14,7 @@ export interface ComparedInvariantStatus {
 /** The differences between the frames of two runs. */
 export interface FrameDifferences {
   /** The invariants that both runs check and whose status differs. */
-  readonly checks: readonly { readonly label: string; readonly statuses: ComparedPair<ComparedInvariantStatus> }[]
+  readonly checks: readonly { readonly label: string; readonly statuses: ValuesOfBothRuns<ComparedInvariantStatus> }[]
   readonly nodes: readonly Address[]
   readonly values: readonly (DifferingValue & { readonly node: Address })[]
   /** Whether some values or nodes were left out because of the size limits. */
@@ -25,7 +25,7 @@ const MAX_NODES = 2_000
 const MAX_VALUES_PER_NODE = 12
 const MAX_VALUES = 100
 
-export function diffFrames(runs: ComparedPair<ComparedRun>, frames: ComparedPair<Frame>): FrameDifferences {
+export function diffFrames(runs: ValuesOfBothRuns<ComparedRun>, frames: ValuesOfBothRuns<Frame>): FrameDifferences {
   const isSameLab = runs[0].protocol === runs[1].protocol
   const addresses = new Set(frames.flatMap((frame) => frame.addresses.slice(0, MAX_NODES)))
   const found: (DifferingValue & { node: Address; rank: number })[] = []
@@ -53,15 +53,15 @@ export function diffFrames(runs: ComparedPair<ComparedRun>, frames: ComparedPair
 /** Yields the differences of one node. For runs of two different labs, only the node's status can be compared. */
 function* diffNode(
   node: Address,
-  frames: ComparedPair<Frame>,
+  frames: ValuesOfBothRuns<Frame>,
   isSameLab: boolean,
   labels?: FieldLabels,
 ): Generator<DifferingValue> {
-  const statuses = mapComparedPair(frames, (frame) => frame.status(node) ?? 'absent')
+  const statuses = mapValuesOfBothRuns(frames, (frame) => frame.status(node) ?? 'absent')
   const isInBoth = !statuses.includes('absent')
   if (isSameLab || isInBoth) yield* diffValues(...statuses, ['status'])
   if (!isSameLab || !isInBoth) return
-  const states = mapComparedPair(frames, (frame) =>
+  const states = mapValuesOfBothRuns(frames, (frame) =>
     Object.fromEntries(
       Object.entries(frame.state(node) ?? {}).filter(([field]) => !frame.recording.bookkeeping.includes(field)),
     ),
@@ -69,14 +69,14 @@ function* diffNode(
   yield* diffValues(...states, [], labels)
 }
 
-function diffInvariants(runs: ComparedPair<ComparedRun>, frames: ComparedPair<Frame>): FrameDifferences['checks'] {
+function diffInvariants(runs: ValuesOfBothRuns<ComparedRun>, frames: ValuesOfBothRuns<Frame>): FrameDifferences['checks'] {
   const labels = new Map(
     runs.flatMap(({ protocol, scenario }) =>
       propertySuiteOf(protocol, scenario).properties.map(({ name, label }) => [name, label]),
     ),
   )
   return [...labels].flatMap(([name, label]) => {
-    const [a, b] = mapComparedPair(runs, (run, side) => getInvariantStatus(name, run, frames[side]))
+    const [a, b] = mapValuesOfBothRuns(runs, (run, side) => getInvariantStatus(name, run, frames[side]))
     return a && b && a.state !== b.state ? [{ label, statuses: [a, b] as const }] : []
   })
 }

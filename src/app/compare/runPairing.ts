@@ -5,12 +5,12 @@ import type { AnyProtocol } from '../../narration/registry.ts'
 import { alignRunsOnSharedTimeline, type SharedTimelineOfRuns } from '../../scene/timeline/runAlignment.ts'
 import { longestCommonSubsequence, type MatchedIndexes } from './longestCommonSubsequence.ts'
 
-export type ComparedPair<T> = readonly [T, T]
+export type ValuesOfBothRuns<T> = readonly [T, T]
 
-export const mapComparedPair = <T, U>(
-  [a, b]: ComparedPair<T>,
+export const mapValuesOfBothRuns = <T, U>(
+  [a, b]: ValuesOfBothRuns<T>,
   transform: (one: T, side: 0 | 1) => U,
-): ComparedPair<U> => [transform(a, 0), transform(b, 1)]
+): ValuesOfBothRuns<U> => [transform(a, 0), transform(b, 1)]
 
 export interface ComparedRun {
   readonly protocol: AnyProtocol
@@ -40,40 +40,40 @@ const MAX_LCS_CELLS = 4_000_000
  * First it matches the actions that occur in both runs. Then it matches equal events between those actions. This way,
  * one extra step in one run does not make all later steps differ.
  */
-export function alignRunPair(runs: ComparedPair<ComparedRun>): AlignedRunPair {
-  const stops = mapComparedPair(runs, ({ recording }) => recording.steps.filter((step) => !isRoutineStep(step)))
-  const events = mapComparedPair(runs, ({ protocol }, side) => stops[side].map((step) => getEventKey(step, protocol)))
-  const actionStarts = mapComparedPair(runs, ({ scenario }, side) => findActionStarts(stops[side], scenario.actions))
+export function alignRunPair(runs: ValuesOfBothRuns<ComparedRun>): AlignedRunPair {
+  const stops = mapValuesOfBothRuns(runs, ({ recording }) => recording.steps.filter((step) => !isRoutineStep(step)))
+  const events = mapValuesOfBothRuns(runs, ({ protocol }, side) => stops[side].map((step) => getEventKey(step, protocol)))
+  const actionStarts = mapValuesOfBothRuns(runs, ({ scenario }, side) => findActionStarts(stops[side], scenario.actions))
   const shared = longestCommonSubsequence(
-    ...mapComparedPair(actionStarts, (all) => all.map(({ name }) => name)),
+    ...mapValuesOfBothRuns(actionStarts, (all) => all.map(({ name }) => name)),
     MAX_LCS_CELLS,
-  ).map((match) => mapComparedPair(match, (i, side) => actionStarts[side][i] as ActionStart))
+  ).map((match) => mapValuesOfBothRuns(match, (i, side) => actionStarts[side][i] as ActionStart))
   const syncPoints = findSyncPoints(
     events,
-    shared.map((action) => mapComparedPair(action, ({ stop }) => stop)),
+    shared.map((action) => mapValuesOfBothRuns(action, ({ stop }) => stop)),
   )
   const alignment = alignRunsOnSharedTimeline(
-    mapComparedPair(stops, (steps, side) =>
+    mapValuesOfBothRuns(stops, (steps, side) =>
       [0, ...syncPoints.map((syncPoint) => syncPoint[side])].map((from, i, all) =>
         steps.slice(from, all[i + 1]).map(({ index }) => index),
       ),
     ),
   )
   const actions = shared.map(([{ step, label }]) => ({ position: alignment.positionOf(0, step), label }))
-  const stepKeys = mapComparedPair(stops, (steps, side) =>
+  const stepKeys = mapValuesOfBothRuns(stops, (steps, side) =>
     steps.map(({ sent }, i) => `${events[side][i]} ${sent.length}`),
   )
   return { alignment, actions, divergences: findDivergences(alignment, stepKeys) }
 }
 
 /** Returns the index pairs at which the runs are aligned: the shared actions and the equal events between them. */
-function findSyncPoints(events: ComparedPair<readonly string[]>, actions: readonly MatchedIndexes[]): MatchedIndexes[] {
-  const ends = [...actions, mapComparedPair(events, ({ length }) => length)]
+function findSyncPoints(events: ValuesOfBothRuns<readonly string[]>, actions: readonly MatchedIndexes[]): MatchedIndexes[] {
+  const ends = [...actions, mapValuesOfBothRuns(events, ({ length }) => length)]
   return ends.flatMap((end, i) => {
-    const from = mapComparedPair<number, number>(ends[i - 1] ?? [-1, -1], (stop) => stop + 1)
-    const between = mapComparedPair(events, (all, side) => all.slice(from[side], end[side]))
+    const from = mapValuesOfBothRuns<number, number>(ends[i - 1] ?? [-1, -1], (stop) => stop + 1)
+    const between = mapValuesOfBothRuns(events, (all, side) => all.slice(from[side], end[side]))
     const met = longestCommonSubsequence(...between, MAX_LCS_CELLS / ends.length).map((match) =>
-      mapComparedPair(match, (stop, side) => from[side] + stop),
+      mapValuesOfBothRuns(match, (stop, side) => from[side] + stop),
     )
     return i < actions.length ? [...met, end] : met
   })
@@ -81,12 +81,12 @@ function findSyncPoints(events: ComparedPair<readonly string[]>, actions: readon
 
 function findDivergences(
   alignment: SharedTimelineOfRuns,
-  stepKeys: ComparedPair<readonly string[]>,
+  stepKeys: ValuesOfBothRuns<readonly string[]>,
 ): AlignedRunPair['divergences'] {
   const divergences: { from: number; to: number }[] = []
   const done: [number, number] = [0, 0]
   for (let position = 1; position <= alignment.length; position++) {
-    const [a, b] = mapComparedPair(stepKeys, (all, side) =>
+    const [a, b] = mapValuesOfBothRuns(stepKeys, (all, side) =>
       alignment.isWaitingAt(side, position) ? undefined : all[done[side]++],
     )
     if (a === b) continue

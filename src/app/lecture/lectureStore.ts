@@ -68,7 +68,7 @@ export function isLectureScreenShown(): boolean {
 }
 
 /** Whether the run is in Key steps mode with the lecture's key steps, and the user has not changed the run. */
-export function followsLectureKeySteps(run: LoadedRun): boolean {
+export function isRunFollowingLectureKeySteps(run: LoadedRun): boolean {
   return usePlayer.getState().steppingMode === 'keySteps' && run.branch === 0 && lectureKeyStepsOf(run) !== undefined
 }
 
@@ -76,7 +76,7 @@ export function followsLectureKeySteps(run: LoadedRun): boolean {
  * Whether the → key (1) or the ← key (-1) goes to another screen of the lecture. In All messages mode, or if the
  * lecturer has changed the run, the key first moves through the remaining steps of the run or page.
  */
-export function doesStepChangeLectureScreen(direction: -1 | 1): boolean {
+export function doesArrowKeyChangeLectureScreen(direction: -1 | 1): boolean {
   if (!isInLecture()) return false
   const { page } = mainView.getState()
   const player = usePlayer.getState()
@@ -85,7 +85,7 @@ export function doesStepChangeLectureScreen(direction: -1 | 1): boolean {
     return player.steppingMode === 'keySteps' || !getPageNavigationHandlers()?.[direction > 0 ? 'forward' : 'back']
   }
   const run = getVisibleRun()
-  if (run === undefined || followsLectureKeySteps(run)) return true
+  if (run === undefined || isRunFollowingLectureKeySteps(run)) return true
   if (direction < 0) return player.isAtStart()
   return !player.isWaitingForRecording() && (getNextStepForPlayback(run) <= run.cursor || player.isPastKeySteps())
 }

@@ -2,7 +2,7 @@ import { usePlayer } from '../../store/player/player.ts'
 import { mainSession } from '../../store/session/session.ts'
 import { mainView } from '../../store/view.ts'
 import { readStoredLecture } from './lectureStorage.ts'
-import { followsLectureKeySteps, isInLecture, useLecture } from './lectureStore.ts'
+import { isRunFollowingLectureKeySteps, isInLecture, useLecture } from './lectureStore.ts'
 import { showScreenOfOpenLecture } from './showScreenOfOpenLecture.ts'
 import { syncLectureWithPage } from './syncLectureWithPage.ts'
 
@@ -29,7 +29,7 @@ export async function restoreLecture(openUrl: () => Promise<void>): Promise<void
   if (presenting) mainView.getState().present(true)
   // The URL of a run is written with a delay, so the stored screen can be newer than the URL.
   const run = page === undefined ? mainSession.getState().opened : undefined
-  if (run && stored.screen && followsLectureKeySteps(run) && wasPageReloaded())
+  if (run && stored.screen && isRunFollowingLectureKeySteps(run) && wasPageReloaded())
     await showScreenOfOpenLecture(stored.screen)
 }
 

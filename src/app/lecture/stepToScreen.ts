@@ -6,7 +6,7 @@ import type { LoadedRun } from '../../store/session/openRun.ts'
 import { mainSession } from '../../store/session/session.ts'
 import { mainView } from '../../store/view.ts'
 import { findAdjacentScreen, findKeyStepOfScreen, findScreenOutsideCurrentStop } from './lectureScreens.ts'
-import { followsLectureKeySteps, LECTURE_END_TITLE, useLecture } from './lectureStore.ts'
+import { isRunFollowingLectureKeySteps, LECTURE_END_TITLE, useLecture } from './lectureStore.ts'
 import { findStepOfKeyStep, showScreenOfOpenLecture } from './showScreenOfOpenLecture.ts'
 
 /** Goes to the next (1) or previous (-1) screen of the lecture. This implements `stepThroughLecture`. */
@@ -40,7 +40,7 @@ function findTarget(
 ): LectureScreen | undefined {
   if (run === undefined) return findAdjacentScreen(lecture, screen, direction)
   // The run is in All messages mode or was changed, and it has no more steps in this direction. So leave this stop.
-  if (!followsLectureKeySteps(run)) return findScreenOutsideCurrentStop(lecture, screen, direction)
+  if (!isRunFollowingLectureKeySteps(run)) return findScreenOutsideCurrentStop(lecture, screen, direction)
   // The lecturer may have stepped away from this screen's key step. If the key step lies in the requested direction,
   // return to it instead of going to another screen.
   const step = findStepOfKeyStep(run, findKeyStepOfScreen(lecture, screen)) ?? run.cursor

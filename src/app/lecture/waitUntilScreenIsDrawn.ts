@@ -1,4 +1,4 @@
-import { PAGE_RESULTS_CALCULATOR_LOADERS } from '../../page-models/pageFacts.ts'
+import { PAGE_RESULTS_CALCULATOR_LOADERS } from '../../page-models/resultCalculators.ts'
 import { whenRunMeetsCondition } from '../../store/player/steppingMode.ts'
 import { mainView } from '../../store/view.ts'
 import { finishAnimations } from '../shell/dom.ts'

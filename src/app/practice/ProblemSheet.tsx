@@ -9,7 +9,7 @@ import styles from './PracticePage.module.css'
 import { ProblemFigureView } from './ProblemFigureView.tsx'
 import { ProblemSetScore } from './ProblemSetScore.tsx'
 import { ProblemText } from './ProblemText.tsx'
-import { findPracticeAnswer, type PracticeAnswer, withOpenProblem } from './practiceProgress.ts'
+import { findPracticeAnswer, type PracticeAnswer, withLastOpenedProblem } from './practiceProgress.ts'
 import { updatePracticeProgress, usePracticeProgress } from './practiceStore.ts'
 
 /** One problem: the task, the score of its set, the figure, and the answer form or the graded answer. */
@@ -20,7 +20,7 @@ export function ProblemSheet({ type, problem }: { type: ProblemType; problem: Pr
   const heading = useRef<HTMLHeadingElement>(null)
   const taskId = useId()
   useEffect(() => {
-    updatePracticeProgress((progress) => withOpenProblem(progress, problem))
+    updatePracticeProgress((progress) => withLastOpenedProblem(progress, problem))
     // Focus the heading, unless the result of an answer already has the focus. Focusing an input field instead would
     // open a phone's keyboard, which covers the task.
     if (!document.activeElement?.closest('[data-marked-answer]')) heading.current?.focus()

@@ -71,7 +71,7 @@ function withAnswer(progress: PracticeProgress, answer: PracticeAnswer): Practic
   return { ...progress, answers: answers.slice(-MAX_STORED_ANSWERS) }
 }
 
-export function withOpenProblem(progress: PracticeProgress, { type, seed }: ProblemId): PracticeProgress {
+export function withLastOpenedProblem(progress: PracticeProgress, { type, seed }: ProblemId): PracticeProgress {
   return withTypeProgress(progress, { type, seed, results: findProblemTypeProgress(progress, type)?.results ?? [] })
 }
 

@@ -3,7 +3,7 @@ import type { KeyStepWithStepNumber } from '../../scene/keyStepClaims.ts'
 import {
   applyViewTogglesOfKeyStep,
   findDisplayedKeyStep,
-  getRunWithMessageInFlight,
+  getRunAtMomentMessageIsInFlight,
 } from '../../store/player/keyStepDisplay.ts'
 import { usePlayer } from '../../store/player/player.ts'
 import { deriveReadOnlyStore } from '../../store/runStore.ts'
@@ -41,7 +41,7 @@ export function MessageInFlightProvider({ children }: { children: ReactNode }) {
       pausedStep === undefined
         ? run
         : deriveReadOnlyStore(run, (state) =>
-            state.opened?.cursor === pausedStep ? { ...state, opened: getRunWithMessageInFlight(state.opened) } : state,
+            state.opened?.cursor === pausedStep ? { ...state, opened: getRunAtMomentMessageIsInFlight(state.opened) } : state,
           ),
     [run, pausedStep],
   )

@@ -20,12 +20,12 @@ let hasRequestedFullScreen = false
 let isFullScreenPostponed = false
 
 /** Starts presenter mode without full screen, so that the lecturer can first move the window to the projector. */
-export function presentInWindow(): void {
+export function presentWithoutFullScreen(): void {
   mainView.getState().present(true)
   isFullScreenPostponed = document.fullscreenEnabled && !hasRequestedFullScreen
 }
 
-/** Starts or ends presenter mode. If `presentInWindow` started presenter mode, switches to full screen instead. */
+/** Starts or ends presenter mode. If `presentWithoutFullScreen` started presenter mode, switches to full screen instead. */
 export function togglePresenterMode(): void {
   const { presenting, present } = mainView.getState()
   if (presenting && !isFullScreenPostponed) present(false)

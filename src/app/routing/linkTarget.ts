@@ -6,7 +6,7 @@ import { isEmbedded } from '../../store/embedded.ts'
 import type { SingleLayerViewOfStackRun } from '../../store/layerLens.ts'
 import { loadBuiltInScenario } from '../../store/loading/builtInScenarios.ts'
 import { prepareScenarioInBrowser } from '../../store/loading/scenarioFiles.ts'
-import { scenarioNamesForKeyStepMode } from '../../store/player/steppingMode.ts'
+import { scenariosThatOpenInKeyStepsMode } from '../../store/player/steppingMode.ts'
 import type { ScenarioSource } from '../../store/session/openRun.ts'
 import { type ParsedLink, parseLink } from '../../store/url/link.ts'
 import { loadLabViews, loadLabWithContents } from '../shell/labLoaders.ts'
@@ -78,7 +78,7 @@ async function loadRun(path: string, labs: readonly Lab[]): Promise<LinkTarget |
     const titles = labs.map(({ id, title }) => `${title} (${id})`)
     return { title: `There is no lab named “${link.lab}”`, lines: [`Available labs: ${titles.join(', ')}.`] }
   }
-  for (const { name, opensInKeySteps } of lab.scenarios) if (opensInKeySteps) scenarioNamesForKeyStepMode.add(name)
+  for (const { name, opensInKeySteps } of lab.scenarios) if (opensInKeySteps) scenariosThatOpenInKeyStepsMode.add(name)
   const hasStep = Boolean(path.split('/')[3])
   let written = link.scenario.kind === 'own' ? link.scenario.scenario : undefined
   if (link.scenario.kind === 'first' && history.state === TOO_LARGE_FOR_LINK_MARKER)

@@ -8,7 +8,7 @@ import type { LoadedRun } from '../../store/session/openRun.ts'
 import { mainSession } from '../../store/session/session.ts'
 import { formatLink } from '../../store/url/link.ts'
 import { mainView } from '../../store/view.ts'
-import { navigateToPath, setUrlWriterBeforeNavigation } from './openPath.ts'
+import { navigateToPath, registerBeforeNavigationUrlWriter } from './openPath.ts'
 import { formatPagePath } from './pagePath.ts'
 import { startNavigation } from './pendingNavigation.ts'
 import type { LectureRouting } from './UrlPathOpener.ts'
@@ -23,12 +23,12 @@ export function useUrlSync(labs: readonly Lab[], lectures?: LectureRouting): voi
     if (isLecturePreviewIframe) return
     const started = new UrlSync(labs, lectures)
     sync = started
-    setUrlWriterBeforeNavigation(() => started.writer.flush())
+    registerBeforeNavigationUrlWriter(() => started.writer.flush())
     const stop = started.start()
     return () => {
       stop()
       sync = undefined
-      setUrlWriterBeforeNavigation(undefined)
+      registerBeforeNavigationUrlWriter(undefined)
     }
   }, [labs, lectures])
 }

@@ -1,6 +1,6 @@
 import { type ComponentType, useEffect, useMemo, useState } from 'react'
 import type { Sentence } from '../../engine/record/stepNote.ts'
-import { doAllResultChecksPass } from '../../engine/run/runFacts.ts'
+import { doAllResultChecksPass } from '../../engine/run/resultSnapshot.ts'
 import type { ScenarioKeyStep } from '../../engine/scenario/scenario.ts'
 import type { LabPageProps, LabWithContents } from '../../labs/lab.ts'
 import { findTopic } from '../../labs/topics.ts'
@@ -75,7 +75,7 @@ function useKeyStepHeadline({ lab, id, rest }: LabPageRoute): Sentence | undefin
     if (keyStep === undefined || keyStep.check.length === 0) return
     let isCurrent = true
     const verify = async () => {
-      const { PAGE_RESULTS_CALCULATOR_LOADERS } = await import('../../page-models/pageFacts.ts')
+      const { PAGE_RESULTS_CALCULATOR_LOADERS } = await import('../../page-models/resultCalculators.ts')
       const computeFacts = await PAGE_RESULTS_CALCULATOR_LOADERS[`${lab}/${id}`]?.()
       const facts = isCurrent ? await computeFacts?.(keyStep.at) : undefined
       if (isCurrent && facts && !doAllResultChecksPass(keyStep, facts)) setRefuted(keyStep)

@@ -1,14 +1,14 @@
 import { UserCodeError } from '../../engine/scenario/userCodeError.ts'
 import type { ProtocolOptions } from '../../libraryTypes.ts'
 import { InputError } from './inputError.ts'
-import { createProtocolScenarioText, isProtocolSource, rejectProtocolOptions } from './protocolScenario.ts'
-import { formatProtocolAsSource, isProtocolDefinition, PASS_THE_TEXT_ADVICE } from './protocolSource.ts'
+import { createProtocolScenarioText, isProtocolSource, rejectProtocolOnlyOptions } from './protocolScenario.ts'
+import { formatProtocolAsSource, isProtocolDefinition, ADVICE_TO_PASS_PROTOCOL_AS_TEXT } from './protocolSource.ts'
 
 /**
  * Converts the argument of a library function to the JSON of a scenario, and passes the JSON to `task`. An error in the
  * user's protocol becomes an InputError.
  */
-export async function withScenarioText<Result>(
+export async function runWithInputAsScenarioJson<Result>(
   input: string | object,
   options: ProtocolOptions,
   task: (text: string) => Promise<Result>,
@@ -34,11 +34,11 @@ async function toScenarioText(input: string | object, options: ProtocolOptions):
   if (typeof input === 'string' && /^[^\n{]*\.(?:m?js|json)$/.test(input)) {
     throw new InputError([{ path: input, text: 'expected the text of a file, but got its name' }])
   }
-  rejectProtocolOptions(options, '')
+  rejectProtocolOnlyOptions(options, '')
   return typeof input === 'string' ? input : (JSON.stringify(input) ?? 'null')
 }
 
 function explainErrorInCopy(reason: string): string {
   if (!reason.includes('is not defined')) return reason
-  return `${reason.replace(/\.$/, '')}. The functions of a protocol object are copied into a sandbox, without the variables and functions around them. ${PASS_THE_TEXT_ADVICE}`
+  return `${reason.replace(/\.$/, '')}. The functions of a protocol object are copied into a sandbox, without the variables and functions around them. ${ADVICE_TO_PASS_PROTOCOL_AS_TEXT}`
 }

@@ -23,7 +23,7 @@ export function printScenarioWarnings(warnings: readonly ScenarioLintWarning[]):
  * Prints warnings about the functions that the user wrote. Call it after the run, because its checks would otherwise
  * use up part of those functions' time limit.
  */
-export function warnOfUserCode(scenario: Scenario): void {
+export function printUserCodeWarnings(scenario: Scenario): void {
   const { userCode } = getLoadedProtocol(scenario.lab).format
   for (const text of userCode?.warningsAfterRun?.(scenario) ?? []) console.error(`Warning: ${text}`)
 }

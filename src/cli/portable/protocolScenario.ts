@@ -60,7 +60,7 @@ const SCENARIO_FIELDS = { commands: 'actions', fifo: 'network.fifo', seed: 'seed
  * Throws an InputError if the user passed a scenario together with an option that applies only to a protocol file. A
  * scenario has its own fields for these settings.
  */
-export function rejectProtocolOptions(options: ProtocolOptions, optionPrefix: string): void {
+export function rejectProtocolOnlyOptions(options: ProtocolOptions, optionPrefix: string): void {
   const errors = Object.entries(SCENARIO_FIELDS)
     .filter(([name]) => options[name as keyof ProtocolOptions] !== undefined)
     .map(([name, field]) => ({

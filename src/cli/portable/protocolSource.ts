@@ -1,6 +1,6 @@
 import { InputError } from './inputError.ts'
 
-export const PASS_THE_TEXT_ADVICE =
+export const ADVICE_TO_PASS_PROTOCOL_AS_TEXT =
   "Pass the text of the protocol file instead of the object, as in check(await readFile('protocol.js', 'utf8'))."
 
 /**
@@ -52,4 +52,4 @@ function formatFunction(text: string, path: string): string {
 }
 
 const cannotCopyError = (path: string, reason: string) =>
-  new InputError([{ path, text: `${reason}. ${PASS_THE_TEXT_ADVICE}` }])
+  new InputError([{ path, text: `${reason}. ${ADVICE_TO_PASS_PROTOCOL_AS_TEXT}` }])

@@ -8,7 +8,7 @@ import { CliProgressReporter } from '../progress.ts'
 import { describeFilesThatHadoopRefuses, formatHadoopCommandParts } from './hadoopCommand.ts'
 import { parseStreamingJob } from './parseStreamingJob.ts'
 import { runStreamingJob } from './runStreamingJob.ts'
-import { checkScenarioPath, SCENARIO_RECORDING_LIMITS, saveRecordedScenario } from './scenario/saveScenario.ts'
+import { checkScenarioPathIsWritable, JOB_CAPTURE_LIMITS_FOR_SCENARIO, savePrerecordedJobScenario } from './scenario/saveScenario.ts'
 import { parseStreamingFlags } from './streamingFlags.ts'
 import { formatStreamingHelp } from './streamingHelp.ts'
 import type { StreamingJob } from './streamingJob.ts'
@@ -30,7 +30,7 @@ export async function runStreamingCommand(args: readonly string[]): Promise<numb
   // Check `--scenario` and `--open` before the job starts, so that the user does not wait for a long job in vain.
   const [scenarioName] = flags.get('--scenario') ?? []
   const scenarioPath = scenarioName && resolve(invocationFolder(), scenarioName)
-  if (scenarioPath !== undefined) checkScenarioPath(scenarioPath, { output: resolve(invocationFolder(), job.output) })
+  if (scenarioPath !== undefined) checkScenarioPathIsWritable(scenarioPath, { output: resolve(invocationFolder(), job.output) })
   if (flags.has('--open')) checkAppIsBuilt()
 
   let result: StreamingResult
@@ -49,7 +49,7 @@ export async function runStreamingCommand(args: readonly string[]): Promise<numb
   const commandParts = formatHadoopCommandParts(job, jar, unshippedFiles)
   console.error(`The output is in the folder ${job.output}. To run the same job on a Hadoop cluster:\n`)
   console.error(`${commandParts.join(' \\\n  ')}\n`)
-  const scenario = recording && saveRecordedScenario(job, recording, scenarioPath)
+  const scenario = recording && savePrerecordedJobScenario(job, recording, scenarioPath)
   await writeJsonLine({
     status: 'succeeded',
     output: job.output,
@@ -70,7 +70,7 @@ async function runWithProgress(job: StreamingJob, isRecorded: boolean): Promise<
   const percent = (fraction: number) => `${Math.floor(100 * fraction)}%`
   try {
     return await runStreamingJob(job, {
-      record: isRecorded ? SCENARIO_RECORDING_LIMITS : undefined,
+      record: isRecorded ? JOB_CAPTURE_LIMITS_FOR_SCENARIO : undefined,
       onFileWarnings: printWarnings,
       onProgress: ({ map, reduce }) => progress.report(() => `map ${percent(map)} reduce ${percent(reduce)}`),
     })

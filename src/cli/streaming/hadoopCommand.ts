@@ -1,8 +1,8 @@
 import { basename, normalize, resolve, sep } from 'node:path'
 import { invocationFolder } from '../installation.ts'
 import { findHadoopPropertyId, SUPPORTED_HADOOP_PROPERTIES } from './hadoopProperties.ts'
-import { findShippedFile } from './run/workspace.ts'
-import type { ShippedFile, StreamingCommand, StreamingJob } from './streamingJob.ts'
+import { findShippedFileByCommandPath } from './run/workspace.ts'
+import type { FileShippedToTasks, StreamingCommand, StreamingJob } from './streamingJob.ts'
 
 /** This path is printed without further quoting, because the shell must expand `$HADOOP_HOME` and the `*`. */
 const DEFAULT_STREAMING_JAR = '"$HADOOP_HOME"/share/hadoop/tools/lib/hadoop-streaming-*.jar'
@@ -31,7 +31,7 @@ function listProperties({ properties }: StreamingJob): string[] {
   })
 }
 
-function withUnshippedFiles(shipped: readonly ShippedFile[], paths: readonly string[]): ShippedFile[] {
+function withUnshippedFiles(shipped: readonly FileShippedToTasks[], paths: readonly string[]): FileShippedToTasks[] {
   const files = [...shipped]
   for (const path of paths) {
     if (files.some((file) => normalize(file.path) === path)) continue
@@ -69,9 +69,9 @@ export function describeFilesThatHadoopRefuses(job: StreamingJob, unshippedPaths
  * Replaces paths in a command, such as `src/mapper.py`, with plain file names. On a cluster, a task finds each file
  * directly in its working directory.
  */
-function withTaskFileNames(command: StreamingCommand | undefined, files: readonly ShippedFile[]): string | undefined {
+function withTaskFileNames(command: StreamingCommand | undefined, files: readonly FileShippedToTasks[]): string | undefined {
   return command?.text.replace(/[^\s;|&<=()'"]*[/\\][^\s;|&<=()'"]*/g, (word) => {
-    const file = findShippedFile(files, word, invocationFolder())
+    const file = findShippedFileByCommandPath(files, word, invocationFolder())
     return file === undefined || normalize(word) === file.name ? word : `./${file.name}`
   })
 }

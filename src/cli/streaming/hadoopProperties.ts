@@ -63,7 +63,7 @@ const CHANGES_OUTPUT =
   /^(stream|textinputformat|fs\.default|map\.output|num\.key)|[._](class|env|cache|skip|fieldsel|failures)(\.|$)|compress|(in|out)put|separator|partition|comparator|record|line/i
 
 /** Returns a message about an unsupported property. `isError` is true if the property could change the job's output. */
-export function describeOtherProperty(name: string, value: string): { isError: boolean; text: string } {
+export function describeUnsupportedHadoopProperty(name: string, value: string): { isError: boolean; text: string } {
   if (
     CLUSTER_SETTINGS.some((pattern) => pattern.test(name)) ||
     (OUTPUT_COMPRESSION.includes(name) && value === 'false')

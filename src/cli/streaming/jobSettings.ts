@@ -3,7 +3,7 @@ import { encodeUtf8 } from '../../engine/input/utf8.ts'
 import type { ValidationError } from '../../engine/scenario/validationError.ts'
 import { findInvalidKeyFieldOptions, type KeyFieldOptions } from '../../protocols/mapreduce/hadoop/keyFields.ts'
 import {
-  describeOtherProperty,
+  describeUnsupportedHadoopProperty,
   findHadoopPropertyId,
   type HadoopPropertyId,
   SUPPORTED_HADOOP_PROPERTIES,
@@ -32,7 +32,7 @@ const MAX_REDUCE_TASKS = 10_000
 const HADOOP_DEFAULTS = { maps: 2, blockBytes: 128 * 2 ** 20, taskTimeout_ms: 600_000 } as const
 
 /** Splits each `NAME=VALUE` word at its first equals sign. For a word in any other form, adds an error to `errors`. */
-export function parseAssignments(
+export function parseNameValueArguments(
   flag: string,
   words: readonly string[],
   errors: ValidationError[],
@@ -49,13 +49,13 @@ export function parseAssignments(
 export function parseJobSettings(flags: StreamingFlagValues, diagnostics: StreamingDiagnostics): JobSettings {
   const given = new Map<HadoopPropertyId, Setting>()
   const properties = new Map<string, string>()
-  for (const [name, value] of parseAssignments('-D', flags.get('-D') ?? [], diagnostics.errors)) {
+  for (const [name, value] of parseNameValueArguments('-D', flags.get('-D') ?? [], diagnostics.errors)) {
     const path = `-D ${name}`
     const id = findHadoopPropertyId(name)
     for (const alias of id === undefined ? [name] : SUPPORTED_HADOOP_PROPERTIES[id]) properties.set(alias, value)
     if (id !== undefined) given.set(id, { path, value })
     else {
-      const { isError, text } = describeOtherProperty(name, value)
+      const { isError, text } = describeUnsupportedHadoopProperty(name, value)
       diagnostics[isError ? 'errors' : 'warnings'].push({ path, text })
     }
   }

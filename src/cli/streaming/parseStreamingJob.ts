@@ -1,9 +1,9 @@
 import { basename } from 'node:path'
 import type { ValidationError } from '../../engine/scenario/validationError.ts'
 import { InputError } from '../portable/inputError.ts'
-import { parseAssignments, parseJobSettings, type StreamingDiagnostics } from './jobSettings.ts'
+import { parseNameValueArguments, parseJobSettings, type StreamingDiagnostics } from './jobSettings.ts'
 import type { StreamingFlag, StreamingFlagValues } from './streamingFlags.ts'
-import type { ShippedFile, StreamingCommand, StreamingJob } from './streamingJob.ts'
+import type { FileShippedToTasks, StreamingCommand, StreamingJob } from './streamingJob.ts'
 
 /** Builds a job from its flags, without reading any file. Throws an InputError that lists every mistake. */
 export function parseStreamingJob(flags: StreamingFlagValues): {
@@ -38,7 +38,7 @@ export function parseStreamingJob(flags: StreamingFlagValues): {
     combiner: commandAfterMap('-combiner'),
     reducer: commandAfterMap('-reducer'),
     files: parseShippedFiles(flags, diagnostics),
-    environment: Object.fromEntries(parseAssignments('-cmdenv', flags.get('-cmdenv') ?? [], errors)),
+    environment: Object.fromEntries(parseNameValueArguments('-cmdenv', flags.get('-cmdenv') ?? [], errors)),
   }
   if (flags.has('-input') && job.inputs.length === 0) errors.push({ path: '-input', text: 'this option needs a path' })
   for (const [name, value] of Object.entries(job.environment)) {
@@ -87,8 +87,8 @@ function toLocalPath(path: string, { errors }: StreamingDiagnostics): string {
   return local
 }
 
-function parseShippedFiles(flags: StreamingFlagValues, diagnostics: StreamingDiagnostics): ShippedFile[] {
-  const files = new Map<string, ShippedFile>()
+function parseShippedFiles(flags: StreamingFlagValues, diagnostics: StreamingDiagnostics): FileShippedToTasks[] {
+  const files = new Map<string, FileShippedToTasks>()
   for (const entry of [...(flags.get('-files') ?? []).flatMap(splitPathList), ...(flags.get('-file') ?? [])]) {
     const [, location = '', link] = /^([^#]*)(?:#(.*))?$/s.exec(entry) ?? []
     const path = toLocalPath(location, diagnostics)

@@ -8,23 +8,23 @@ import { findInputWarnings, findScriptWarnings } from './run/fileWarnings.ts'
 import { listStreamingInputFiles, type StreamingInputFile } from './run/inputPaths.ts'
 import type { StreamingJobContext } from './run/jobContext.ts'
 import { JobReport } from './run/jobReport.ts'
-import { formatStreamingPartName, StreamingOutputFolder } from './run/outputFolder.ts'
+import { formatOutputPartFileName, StreamingOutputFolder } from './run/outputFolder.ts'
 import { SortBuffer } from './run/sortBuffer.ts'
 import { readBytesOfSplit, type StreamingSplit, splitInputFiles } from './run/splitReader.ts'
 import { runStreamingMapTask } from './run/streamingMapTask.ts'
 import { runStreamingReduceTask } from './run/streamingReduceTask.ts'
-import { cleanUpOnTermination, runTasksInSlots } from './run/taskPool.ts'
-import { TaskRecorder } from './run/taskRecorder.ts'
-import { findUnshippedFiles, StreamingWorkspace, withShippedPrograms } from './run/workspace.ts'
+import { cleanUpOnTermination, runTasksWithConcurrencyLimit } from './run/taskPool.ts'
+import { TaskInputOutputRecorder } from './run/taskRecorder.ts'
+import { findFilesMissingFromFileOption, StreamingWorkspace, withCommandsUsingTaskFileCopies } from './run/workspace.ts'
 import type { StreamingJob } from './streamingJob.ts'
-import type { StreamingRecording, StreamingResources, StreamingResult, StreamingRunOptions } from './streamingResult.ts'
+import type { CapturedStreamingJobData, StreamingJobResourceLimits, StreamingResult, StreamingRunOptions } from './streamingResult.ts'
 
 /**
  * More parallel tasks would not be faster, because a single thread sorts the output of all tasks. Each running map task
  * also needs about 15 MB of memory.
  */
 const MAX_PARALLEL_TASKS = 6
-const DEFAULT_RESOURCES: StreamingResources = {
+const DEFAULT_RESOURCES: StreamingJobResourceLimits = {
   parallelTasks: Math.min(MAX_PARALLEL_TASKS, availableParallelism()),
   sortBufferBytes: 8 * 2 ** 20,
   // A larger buffer is slower, because it no longer fits in the cache of the processor.
@@ -46,13 +46,13 @@ export async function runStreamingJob(
   options: StreamingRunOptions = {},
 ): Promise<StreamingResult> {
   const { folder = invocationFolder() } = options
-  const job = withShippedPrograms(given, folder)
+  const job = withCommandsUsingTaskFileCopies(given, folder)
   const resources = { ...DEFAULT_RESOURCES, ...options.resources }
   const isRecursive = job.properties['mapreduce.input.fileinputformat.input.dir.recursive'] === 'true'
   const files = listStreamingInputFiles(job.inputs, folder, isRecursive)
   const splitBytes = chooseSplitBytes(job, files)
   const splits = splitInputFiles(files, splitBytes)
-  const unshipped = findUnshippedFiles(job, folder)
+  const unshipped = findFilesMissingFromFileOption(job, folder)
   const shipped = [...job.files, ...unshipped]
   options.onFileWarnings?.([...(await findInputWarnings(files, folder)), ...findScriptWarnings(job, shipped, folder)])
 
@@ -77,7 +77,7 @@ export async function runStreamingJob(
       workspace,
       output: uncommittedOutput,
       report: new JobReport(),
-      recorder: new TaskRecorder(options.record),
+      recorder: new TaskInputOutputRecorder(options.record),
       signal,
       mergeFactor: resources.mergeFactor,
       newTemporaryPath: workspace.newTemporaryPath,
@@ -85,7 +85,7 @@ export async function runStreamingJob(
     }
     const recordedFiles = await recordInputFiles(context, files)
     const tasks = await runTasks(context, splits, resources, controller, options.onProgress)
-    const partFiles = Array.from({ length: job.reducers || splits.length }, (_, task) => formatStreamingPartName(task))
+    const partFiles = Array.from({ length: job.reducers || splits.length }, (_, task) => formatOutputPartFileName(task))
     context.output.commit(partFiles)
     uncommittedOutput = undefined
     const recording = context.recorder.isActive ? { files: recordedFiles, splitBytes, ...tasks } : 'tooLarge'
@@ -121,7 +121,7 @@ function chooseSplitBytes(job: StreamingJob, files: readonly StreamingInputFile[
 async function recordInputFiles(
   { recorder, folder }: StreamingJobContext,
   files: readonly StreamingInputFile[],
-): Promise<StreamingRecording['files']> {
+): Promise<CapturedStreamingJobData['files']> {
   const recorded = []
   for (const [file, { path, size }] of files.entries()) {
     if (!recorder.isActive) break
@@ -138,10 +138,10 @@ async function recordInputFiles(
 async function runTasks(
   context: StreamingJobContext,
   splits: readonly StreamingSplit[],
-  resources: StreamingResources,
+  resources: StreamingJobResourceLimits,
   controller: AbortController,
   onProgress: StreamingRunOptions['onProgress'],
-): Promise<Pick<StreamingRecording, 'maps' | 'reduces'>> {
+): Promise<Pick<CapturedStreamingJobData, 'maps' | 'reduces'>> {
   const { job } = context
   const { counters } = context.report
   const inputBytes = splits.reduce((sum, { length }) => sum + length, 0)
@@ -154,7 +154,7 @@ async function runTasks(
   const timer = setInterval(reportProgress, PROGRESS_INTERVAL_ms)
   try {
     const sortBuffers: SortBuffer[] = []
-    const maps = await runTasksInSlots(splits.length, resources.parallelTasks, controller, (number, slot) => {
+    const maps = await runTasksWithConcurrencyLimit(splits.length, resources.parallelTasks, controller, (number, slot) => {
       if (job.reducers > 0) sortBuffers[slot] ??= new SortBuffer(job, resources)
       const task = { number, split: splits[number] as StreamingSplit }
       return runStreamingMapTask(context, task, sortBuffers[slot], (count) => {
@@ -163,7 +163,7 @@ async function runTasks(
     })
     sortBuffers.length = 0
     bytesRead = Number.POSITIVE_INFINITY
-    const reduces = await runTasksInSlots(job.reducers, resources.parallelTasks, controller, (number) => {
+    const reduces = await runTasksWithConcurrencyLimit(job.reducers, resources.parallelTasks, controller, (number) => {
       const runsOfReducer = maps.flatMap(({ runs }) => runs.get(number) ?? [])
       return runStreamingReduceTask(context, number, runsOfReducer)
     })

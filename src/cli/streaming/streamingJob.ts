@@ -11,7 +11,7 @@ export interface StreamingCommand {
 }
 
 /** A file or folder from `-file` or `-files`, which every task finds in its working directory. */
-export interface ShippedFile {
+export interface FileShippedToTasks {
   /** The local path, without `file://` and `#link`. */
   readonly path: string
   /** The name in the working directory. */
@@ -30,7 +30,7 @@ export interface StreamingJob {
   readonly reducer?: StreamingCommand
   /** The number of reduce tasks. With 0, each map task writes an output file, unsorted and without the combiner. */
   readonly reducers: number
-  readonly files: readonly ShippedFile[]
+  readonly files: readonly FileShippedToTasks[]
   /** The variables from `-cmdenv`. */
   readonly environment: Readonly<Record<string, string>>
   /**

@@ -6,14 +6,14 @@ export interface StreamingRunOptions {
   /** Called before the first task starts, with the probable mistakes in the input files and scripts. */
   readonly onFileWarnings?: (warnings: readonly string[]) => void
   /** Records the input and output of every task, unless the job exceeds one of these limits. */
-  readonly record?: StreamingRecordingLimits
+  readonly record?: StreamingJobCaptureLimits
   /** The base folder for relative paths. By default, it is the folder in which the user typed the command. */
   readonly folder?: string
   /** These settings change the speed and the memory use, but never the output. */
-  readonly resources?: Partial<StreamingResources>
+  readonly resources?: Partial<StreamingJobResourceLimits>
 }
 
-export interface StreamingResources {
+export interface StreamingJobResourceLimits {
   readonly parallelTasks: number
   /** A map task sorts its output and writes it to disk when it has collected this many bytes. */
   readonly sortBufferBytes: number
@@ -29,7 +29,7 @@ interface StreamingProgress {
   readonly reduce: number
 }
 
-export interface StreamingRecordingLimits {
+export interface StreamingJobCaptureLimits {
   /** The maximum total size of the input files and of all recorded lines. */
   readonly maxBytes: number
 }
@@ -53,23 +53,23 @@ export interface StreamingResult {
    * The captured input and output of all tasks. Present only if the `record` option was set. It is `'tooLarge'` if the
    * data exceeded the size limit, which does not stop the job.
    */
-  readonly recording?: StreamingRecording | 'tooLarge'
+  readonly recording?: CapturedStreamingJobData | 'tooLarge'
 }
 
-export interface StreamingRecording {
+export interface CapturedStreamingJobData {
   /** The input files in the order of their map tasks. The content of a gzip file is decompressed. */
   readonly files: readonly { readonly name: string; readonly content: ByteString }[]
   /** The split size that Hadoop's rule gives for this job. A gzip file is always one split. */
   readonly splitBytes: number
-  readonly maps: readonly StreamingMapRecording[]
+  readonly maps: readonly CapturedMapTaskData[]
   /** Empty if the job has 0 reducers. */
-  readonly reduces: readonly StreamingReduceRecording[]
+  readonly reduces: readonly CapturedReduceTaskData[]
 }
 
 /** A line of a command's output, divided into key and value by the job's separator. */
-export type StreamingPair = readonly [key: ByteString, value: ByteString]
+export type StreamingKeyValuePair = readonly [key: ByteString, value: ByteString]
 
-export interface StreamingMapRecording {
+export interface CapturedMapTaskData {
   /** An index into `files`. */
   readonly file: number
   readonly offset: number
@@ -77,16 +77,16 @@ export interface StreamingMapRecording {
   /** The lines that the mapper read, without line endings. */
   readonly input: readonly ByteString[]
   /** The pairs that the mapper printed, in the order printed. */
-  readonly output: readonly StreamingPair[]
+  readonly output: readonly StreamingKeyValuePair[]
   /** For each reducer, the pairs that it fetches from this task: sorted, and combined if the job has a combiner. */
-  readonly partitions: readonly (readonly StreamingPair[])[]
+  readonly partitions: readonly (readonly StreamingKeyValuePair[])[]
 }
 
-export interface StreamingReduceRecording {
+export interface CapturedReduceTaskData {
   /** The pairs that the reducer read, in the order read. */
-  readonly input: readonly StreamingPair[]
+  readonly input: readonly StreamingKeyValuePair[]
   /** The pairs that the reducer printed. Each one is a line of the task's part file. */
-  readonly output: readonly StreamingPair[]
+  readonly output: readonly StreamingKeyValuePair[]
 }
 
 /** Thrown when a task fails or times out. The message is complete and can be printed as it is. */

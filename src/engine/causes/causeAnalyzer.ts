@@ -9,7 +9,7 @@ import type { Protocol } from '../run/protocol.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import {
   createReadTrackingCopy,
-  removeOverwrittenReads,
+  extractReadPathsChangedByStep,
   revertChange,
   type StatePath,
   valueAtStatePath,
@@ -132,7 +132,7 @@ export class CauseAnalyzer {
       const earlier = this.#writeIndex.lastWriteBefore(step.node, actual.reads, until)
       if (earlier === undefined) break
       until = earlier.index
-      const paths = removeOverwrittenReads(actual.reads, earlier.before, earlier.after)
+      const paths = extractReadPathsChangedByStep(actual.reads, earlier.before, earlier.after)
       if (paths.length === 0) continue
       const visibleStep = isRoutineStep(earlier) ? this.#visibleStepFor(earlier, step.index) : earlier
       if (visibleStep === undefined) continue

@@ -95,7 +95,7 @@ export function createReadTrackingCopy(state: unknown): { readonly copy: unknown
  * these paths from `reads`. The caller goes backward through the steps, and an older write to the same field cannot
  * have affected the read.
  */
-export function removeOverwrittenReads(
+export function extractReadPathsChangedByStep(
   reads: TrackedFieldReads,
   before: unknown,
   after: unknown,
@@ -106,7 +106,7 @@ export function removeOverwrittenReads(
   const written: StatePath[] = []
   for (const [name, part] of reads.parts) {
     if (before[name] === after[name]) continue
-    written.push(...removeOverwrittenReads(part, before[name], after[name], [...path, name]))
+    written.push(...extractReadPathsChangedByStep(part, before[name], after[name], [...path, name]))
     if (!isArrayOrPlainObject(before[name]) || !isArrayOrPlainObject(after[name])) reads.parts.delete(name)
   }
   if (reads.listed && !isSameData(Object.keys(before), Object.keys(after))) {

@@ -5,7 +5,7 @@ import { instructionsForAction } from '../run/run.ts'
 import type { Scenario, ScenarioAction } from '../scenario/scenario.ts'
 import type { ModelCheckerActions } from './checkerScript.ts'
 import type { ModelCheckSpec } from './modelCheckSpec.ts'
-import { type NodeEventExecutor, prependRandomChoices, type SuccessorState } from './nodeInputs.ts'
+import { type NodeEventExecutor, prependChoicesToSuccessors, type SuccessorState } from './nodeInputs.ts'
 import { FIRST_SCRIPT_SLOT, PARTITION_SLOT, type StateVector } from './stateVector.ts'
 import type { StateVectorCodec } from './stateVectorCodec.ts'
 
@@ -58,7 +58,7 @@ export class ModelCheckActionExecutor<S, M, T, C> {
     let successors: readonly SuccessorState[] = [{ row: begun, choices: [] }]
     for (const instruction of instructions ?? []) {
       const executed: SuccessorState[] = []
-      for (const next of successors) executed.push(...prependRandomChoices(next, this.execute(next.row, instruction)))
+      for (const next of successors) executed.push(...prependChoicesToSuccessors(next, this.execute(next.row, instruction)))
       successors = executed
     }
     return successors

@@ -4,7 +4,7 @@ import type { SuccessorState } from './nodeInputs.ts'
 import type { StateSpace } from './stateSpace.ts'
 import {
   FIRST_SCRIPT_SLOT,
-  getUsedFaultBudget,
+  countInjectedFaults,
   HISTORY_SLOT,
   MAX_FAULT_BUDGET,
   type StateVector,
@@ -67,7 +67,7 @@ export class EnabledTransitions<S, M, T, C> {
   budgetLeft(row: StateVector, bound: keyof FaultBounds): number {
     if (bound === 'timeouts') return this.#bounds.timeouts - getEarlyTimeoutCount(row)
     if (bound === 'rounds' && this.#space.spec.hasUnlimitedRounds) return Number.POSITIVE_INFINITY
-    return Math.min(this.#bounds[bound], MAX_FAULT_BUDGET) - getUsedFaultBudget(row, SPENT_ON[bound])
+    return Math.min(this.#bounds[bound], MAX_FAULT_BUDGET) - countInjectedFaults(row, SPENT_ON[bound])
   }
 
   #forEach(row: StateVector, add: (kind: TransitionKind, target: number) => void): void {

@@ -14,7 +14,7 @@ export interface InterleavingOutcome {
 }
 
 /** An outcome with the interleavings that lead to it. */
-export interface InterleavingGroup extends InterleavingOutcome {
+export interface OutcomeWithInterleavings extends InterleavingOutcome {
   /** The number of interleavings. Undefined if the state graph has a cycle, which makes the number infinite. */
   readonly count: bigint | undefined
   /**
@@ -39,7 +39,7 @@ export interface InterleavingSummary {
   readonly count: bigint | undefined
   readonly isListed: boolean
   /** The correct outcomes come first. */
-  readonly results: readonly InterleavingGroup[]
+  readonly results: readonly OutcomeWithInterleavings[]
 }
 
 interface State {
@@ -107,7 +107,7 @@ export class InterleavingCounter<S, M, T, C> {
       totals && some.map((state) => totals.get(state) as PathTotals).reduce(addTotals, ZERO_TOTALS)
     const count = sumOf(ends)?.count
     const listed = count !== undefined && count <= maxListed ? [...pathsFrom(states[0] as State, [])] : undefined
-    const results = [...new Set(ends.map(({ ending }) => ending?.words))].map((words): InterleavingGroup => {
+    const results = [...new Set(ends.map(({ ending }) => ending?.words))].map((words): OutcomeWithInterleavings => {
       const groupEnds = ends.filter(({ ending }) => ending?.words === words)
       const first = groupEnds[0] as State
       const shortest = this.#seen.pathTo(states.indexOf(first)).map((node) => this.#space.stateCodec.address(node))

@@ -131,7 +131,7 @@ export interface ModelCheckSpec<S, M, T> {
   /** Returns warnings that the search's result may prove less than it seems to, one or two sentences each. */
   findWarnings?(coverage: ModelCheckCoverage<S>): readonly string[]
   /** Rules that make the search smaller without changing its verdict. A search with `--plain` ignores them. */
-  readonly reduction?: ModelCheckReduction<S, M, T>
+  readonly reduction?: StateSpaceReductionRules<S, M, T>
 }
 
 /** The part of the state space that a search has seen. */
@@ -143,7 +143,7 @@ export interface ModelCheckCoverage<S> {
 }
 
 /** A lab's rules for making a search smaller. Tests check that each rule leaves the search's verdict unchanged. */
-export interface ModelCheckReduction<S, M, T> {
+export interface StateSpaceReductionRules<S, M, T> {
   /**
    * Returns an ample set (Peled, 1993): some of the context's messages and `work` timers, which the search then tries
    * instead of all enabled transitions. Returns undefined if all transitions must be tried. The lab guarantees:

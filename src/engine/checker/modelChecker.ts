@@ -2,7 +2,7 @@ import type { World } from '../kernel/world.ts'
 import { propertySuiteOf } from '../run/protocol.ts'
 import { UserCodeError } from '../scenario/userCodeError.ts'
 import type { ModelCheckerActions } from './checkerScript.ts'
-import { SearchCodeError } from './codeError.ts'
+import { UserCodeErrorDuringModelCheck } from './codeError.ts'
 import { EnabledTransitions, type TakenTransition, type TransitionList } from './enabledTransitions.ts'
 import { LivenessGraph } from './livenessGraph.ts'
 import { ESTIMATED_HEAP_BYTES, MemoryBudget, MemoryLimitError } from './memoryBudget.ts'
@@ -155,7 +155,7 @@ export class ModelChecker<S, M, T, C> {
 
   /**
    * Searches until there is an outcome, or until `shouldPause` returns true. `shouldPause` is called after each
-   * transition. Throws a `SearchCodeError` if the user's code fails before a violation is found.
+   * transition. Throws a `UserCodeErrorDuringModelCheck` if the user's code fails before a violation is found.
    */
   search(shouldPause?: () => boolean): ModelCheckResult {
     if (this.#isOutOfMemory) return this.#result('bounded', 'memory')
@@ -203,7 +203,7 @@ export class ModelChecker<S, M, T, C> {
   }
 
   /** Wraps an error in the user's code together with the transitions that led to it, so that it can be replayed. */
-  #withTrace(error: UserCodeError): SearchCodeError<M, T> {
+  #withTrace(error: UserCodeError): UserCodeErrorDuringModelCheck<M, T> {
     const expansion = this.#expansion
     const path = expansion ? this.#pathTo(expansion.stateIndex) : [...(this.#probe?.path ?? [])]
     const attempt = expansion
@@ -217,7 +217,7 @@ export class ModelChecker<S, M, T, C> {
     // handler threw, there is no successor state, so use the choices of the latest handler call.
     const choices = expansion?.successor?.choices ?? this.#stateCodec.nodeTransitions.latestChoices
     if (attempt !== undefined) path.push({ ...attempt, next: { row: attempt.row, choices } })
-    return new SearchCodeError(error, createCounterexample(this.#space, path, '', false).trace)
+    return new UserCodeErrorDuringModelCheck(error, createCounterexample(this.#space, path, '', false).trace)
   }
 
   /** Sets the counterexample, and makes it as short as a limited amount of work allows. Yields to allow a pause. */

@@ -3,7 +3,7 @@ import type { NodeStatus } from '../kernel/world.ts'
 import { ESTIMATED_HEAP_BYTES, type MemoryBudget } from './memoryBudget.ts'
 import type { ModelCheckSpec } from './modelCheckSpec.ts'
 import { ValueInterningTable } from './storage/internTable.ts'
-import { PairIndex } from './storage/pairIndex.ts'
+import { IntegerPairNumbering } from './storage/pairIndex.ts'
 import { copyData, isEqualData } from './storage/plainData.ts'
 
 /** A message in flight. */
@@ -101,7 +101,7 @@ export class NodeTransitionCache<S, M, T, C> {
   readonly #behavior: Behavior<S, M, T, C>
   readonly #spec: ModelCheckSpec<S, M, T>
   /** Maps each pair of a node snapshot and an input to the index of its cached transitions in `#steps`. */
-  readonly #pairs: PairIndex
+  readonly #pairs: IntegerPairNumbering
   readonly #steps: (readonly NodeTransition[])[] = []
   #count = 0
   /** Whether some handler call had too many combinations of random choices to try them all. */
@@ -119,7 +119,7 @@ export class NodeTransitionCache<S, M, T, C> {
   ) {
     this.snapshots = new ValueInterningTable(memory)
     this.inputs = new ValueInterningTable(memory)
-    this.#pairs = new PairIndex(memory)
+    this.#pairs = new IntegerPairNumbering(memory)
     this.memory = memory
     this.#behavior = behavior
     this.addresses = addresses

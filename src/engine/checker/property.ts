@@ -42,7 +42,7 @@ export const VERDICT_NOT_APPLICABLE: PropertyVerdict = undecidedVerdict('does no
  * The verdict between the steps of a simultaneous crash of several nodes. The simulator crashes one node per step, so
  * the intermediate states are artificial and are not checked.
  */
-export const VERDICT_DURING_CRASHES: PropertyVerdict = undecidedVerdict('not checked while nodes are crashing')
+export const VERDICT_SKIPPED_BETWEEN_CRASHES: PropertyVerdict = undecidedVerdict('not checked while nodes are crashing')
 
 export type PropertyOutcome = 'holds' | 'violated' | 'undecided'
 

@@ -4,7 +4,7 @@ import { type Scenario, toScenarioDocument } from '../scenario/scenario.ts'
 import { UserCodeError } from '../scenario/userCodeError.ts'
 import { formatCountWithSeparators } from '../text/plural.ts'
 import { describeModelCheckAssumptions } from './assumptions.ts'
-import { ReplayableCodeError, SearchCodeError } from './codeError.ts'
+import { UserCodeErrorWithCounterexample, UserCodeErrorDuringModelCheck } from './codeError.ts'
 import { formatNoViolationMessage, SHORTER_COUNTEREXAMPLE_NOTICE } from './formatResult.ts'
 import { MemoryLimitError } from './memoryBudget.ts'
 import { ModelChecker } from './modelChecker.ts'
@@ -29,7 +29,7 @@ export type ModelCheckProgressListener = (progress: Pick<ModelCheckResult, 'stat
 
 /**
  * Searches all orders of events until it finds a violation, covers every reachable state, or reaches a limit. Throws a
- * `ReplayableCodeError` if the user's code fails.
+ * `UserCodeErrorWithCounterexample` if the user's code fails.
  */
 export function runModelCheck<S, M, T, C>(
   query: ModelCheckQuery<S, M, T, C>,
@@ -73,19 +73,19 @@ function search<S, M, T, C>(
   try {
     result = checker.search(report)
   } catch (error) {
-    throw error instanceof SearchCodeError ? makeReplayable(query, error) : error
+    throw error instanceof UserCodeErrorDuringModelCheck ? makeReplayable(query, error) : error
   }
   if (result.outcome !== 'violated') return { explored: result }
   return { explored: result, counterexample: toScenarioDocument(buildCounterexample(query, checker, result)) }
 }
 
-function makeReplayable<S, M, T, C>(query: ModelCheckQuery<S, M, T, C>, error: SearchCodeError<M, T>) {
+function makeReplayable<S, M, T, C>(query: ModelCheckQuery<S, M, T, C>, error: UserCodeErrorDuringModelCheck<M, T>) {
   const { may: _may, beats: _beats, ...scenario } = convertTraceToScenario(query, error.trace).scenario
   const steps = error.trace.transitions
     .filter((transition) => transition.do !== 'start')
     .flatMap((transition) => query.protocol.narration?.describeTransition?.(transition, query.protocol.label) ?? [])
   const summary = `This run of “${scenario.title}” ends with an error in the code.`
-  return new ReplayableCodeError(error, steps, toScenarioDocument({ ...scenario, summary, expect: [] }))
+  return new UserCodeErrorWithCounterexample(error, steps, toScenarioDocument({ ...scenario, summary, expect: [] }))
 }
 
 /**

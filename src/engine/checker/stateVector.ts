@@ -21,7 +21,7 @@ const BUDGET_BIT_OFFSETS = { drop: 0, duplicate: 8, crash: 16, fire: 24 } as con
 type BudgetKind = keyof typeof BUDGET_BIT_OFFSETS
 export const MAX_FAULT_BUDGET = 255
 
-export const getUsedFaultBudget = (vector: StateVector, kind: BudgetKind): number =>
+export const countInjectedFaults = (vector: StateVector, kind: BudgetKind): number =>
   ((vector[BUDGET_SLOT] as number) >>> BUDGET_BIT_OFFSETS[kind]) & MAX_FAULT_BUDGET
 
 export const consumeFaultBudget = (vector: StateVector, kind: BudgetKind): StateVector =>

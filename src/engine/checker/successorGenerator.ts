@@ -6,7 +6,7 @@ import type { ModelCheckerActions } from './checkerScript.ts'
 import { incrementEarlyTimeoutCount, isTimerEarly } from './earlyTimeouts.ts'
 import type { ModelCheckTransition } from './modelCheckResult.ts'
 import type { ModelCheckSpec, TimerCategory } from './modelCheckSpec.ts'
-import { NodeEventExecutor, prependRandomChoices, type SuccessorState } from './nodeInputs.ts'
+import { NodeEventExecutor, prependChoicesToSuccessors, type SuccessorState } from './nodeInputs.ts'
 import type { TimerHandlerInput } from './nodeTransitions.ts'
 import { consumeFaultBudget, isSameVector, type StateVector, type TransitionKind } from './stateVector.ts'
 import type { StateVectorCodec } from './stateVectorCodec.ts'
@@ -178,7 +178,7 @@ export class SuccessorStateGenerator<S, M, T, C> {
       const input = timer ?? one.row.slice(messagesAt).find((message) => this.#stateCodec.isHeartbeat(message))
       if (input === undefined) done.push(one)
       else
-        for (const next of prependRandomChoices(one, this.#inputs.apply(one.row, input, timer === undefined)))
+        for (const next of prependChoicesToSuccessors(one, this.#inputs.apply(one.row, input, timer === undefined)))
           open.push({ ...next, inputs: [...inputs, input] })
     }
     return done
@@ -211,7 +211,7 @@ export class SuccessorStateGenerator<S, M, T, C> {
         continue
       }
       this.onIntermediate?.(one.next.row)
-      for (const after of prependRandomChoices(one.next, this.#inputs.apply(one.next.row, input, first !== undefined)))
+      for (const after of prependChoicesToSuccessors(one.next, this.#inputs.apply(one.next.row, input, first !== undefined)))
         open.push({ next: after, queue: keepSendOrder(left, after.row.slice(messagesAt)) })
     }
     return done

@@ -14,7 +14,7 @@ import { type ModelCheckQuery, resolveModelCheckSpec } from './stateSpace.ts'
 /**
  * Converts a model checker trace into a scenario. The scenario repeats the original run up to the step where the search
  * started. Then it performs each transition of the trace as a user action. It ends after the last transition, so that
- * no later event can repair the violation. The trace of a `SearchCodeError` gives a scenario that ends with that error.
+ * no later event can repair the violation. The trace of a `UserCodeErrorDuringModelCheck` gives a scenario that ends with that error.
  */
 export function convertTraceToScenario<S, M, T, C>(
   query: ModelCheckQuery<S, M, T, C>,

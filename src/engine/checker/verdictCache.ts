@@ -4,7 +4,7 @@ import { isPropertyViolated, type Property } from './property.ts'
 import type { ModelCheckQuery } from './stateSpace.ts'
 import { BUDGET_SLOT, EARLY_TIMEOUTS_SLOT, HISTORY_SLOT, type StateVector } from './stateVector.ts'
 import type { StateVectorCodec } from './stateVectorCodec.ts'
-import { PairIndex } from './storage/pairIndex.ts'
+import { IntegerPairNumbering } from './storage/pairIndex.ts'
 import { StateVectorHash } from './storage/visitedStates.ts'
 
 /**
@@ -23,7 +23,7 @@ export class VerdictCache<S, M, T, C> {
    */
   readonly #byHistory = new Map<number, string | null>()
   /** Assigns an index to each distinct state, ignoring the messages in flight. */
-  readonly #nodeStates: PairIndex
+  readonly #nodeStates: IntegerPairNumbering
   /**
    * The cached results that depend on the nodes, indexed like `#nodeStates`. An entry stays undefined if the result
    * also depends on the messages in flight.
@@ -40,7 +40,7 @@ export class VerdictCache<S, M, T, C> {
     this.#properties = properties.map((property) => ({ ...property, kind: 'always' }))
     this.#stateCodec = stateCodec
     this.#memory = memory
-    this.#nodeStates = new PairIndex(memory)
+    this.#nodeStates = new IntegerPairNumbering(memory)
   }
 
   /** Whether the properties are known to hold because of the history of operations alone. */

@@ -10,4 +10,4 @@ export interface Fact {
 export type FactOf<Table> = { [Kind in keyof Table]: { readonly kind: Kind } & Readonly<Table[Kind]> }[keyof Table]
 
 /** In a table for `FactOf`, marks a fact that has no fields other than `kind`. */
-export type NoFactFields = unknown
+export type FactWithoutFields = unknown

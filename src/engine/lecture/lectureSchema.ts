@@ -1,9 +1,9 @@
 import * as v from 'valibot'
-import { expectedResultValuesSchema, keyStepSchema, limitedListSchema, textSchema } from '../scenario/schema.ts'
+import { runResultCheckListSchema, keyStepSchema, limitedListSchema, textSchema } from '../scenario/schema.ts'
 import {
   isObject,
   optionalField,
-  shapeBasedUnionSchema,
+  unionSchemaWithOptionSelector,
   strictObjectSchema,
   withDescription,
 } from '../scenario/schemaHelpers.ts'
@@ -21,12 +21,12 @@ const keyStep = strictObjectSchema({
     textSchema(2_000),
   ),
   check: v.optional(
-    expectedResultValuesSchema('Conditions that the run or page must meet for the headline to be true.', 0),
+    runResultCheckListSchema('Conditions that the run or page must meet for the headline to be true.', 0),
     [],
   ),
 })
 
-const scenario = shapeBasedUnionSchema(
+const scenario = unionSchemaWithOptionSelector(
   [v.pipe(v.string(), v.regex(/^[a-z0-9-]{1,80}$/, 'the name of a built-in scenario')), v.looseObject({})],
   'the name of a built-in scenario, or a scenario',
   (value) => (typeof value === 'string' ? 0 : isObject(value) ? 1 : undefined),

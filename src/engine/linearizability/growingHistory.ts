@@ -9,7 +9,7 @@ import { checkLinearizability, type HistoryEntry } from './checkLinearizability.
  * If the history is linearizable up to a checkpoint, later checks can start there. Their cost then does not grow with
  * the length of the run.
  */
-export class GrowingKeyHistory {
+export class IncrementalLinearizabilityChecker {
   /** The operations on the key, in invocation order. */
   readonly operations: UserOperation[] = []
   /** The number of operations that have returned. */

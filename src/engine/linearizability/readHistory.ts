@@ -3,7 +3,7 @@ import { describeJsonSyntaxError } from '../scenario/jsonSyntaxError.ts'
 import {
   isObject,
   optionalField,
-  shapeBasedUnionSchema,
+  unionSchemaWithOptionSelector,
   strictObjectSchema,
   withDescription,
 } from '../scenario/schemaHelpers.ts'
@@ -120,7 +120,7 @@ const common = {
 /** Some files write every field on every line, so `expect: null` is allowed for puts and gets. */
 const noExpectedValue = v.optional(v.null('null, because only a cas operation has an expected value'))
 
-const operationSchema = shapeBasedUnionSchema(
+const operationSchema = unionSchemaWithOptionSelector(
   [
     v.variant('do', [
       strictObjectSchema({ do: v.literal('put'), value: scalar, expect: noExpectedValue, ...common }),

@@ -1,4 +1,4 @@
-import { copyAsSharedTable } from './sharedTable.ts'
+import { copyRecordWithStructuralSharing } from './sharedTable.ts'
 
 /** An array or object of plain data. */
 type Container = Record<PropertyKey, unknown>
@@ -19,7 +19,7 @@ class Draft {
   /** The keys that have been written. */
   #written: Set<PropertyKey> | undefined
   #isFinished = false
-  /** Whether large objects in this draft are copied with `copyAsSharedTable`, which avoids copying every entry. */
+  /** Whether large objects in this draft are copied with `copyRecordWithStructuralSharing`, which avoids copying every entry. */
   readonly #sharesTables: boolean
 
   constructor(base: Container, sharesTables: boolean) {
@@ -96,7 +96,7 @@ class Draft {
 function shallowCopy(value: Container, sharesTables: boolean): Container {
   if (Array.isArray(value)) return value.slice() as unknown as Container
   // Browsers copy an object with hundreds of keys about 100 times faster with `assign` than with a spread.
-  return sharesTables ? copyAsSharedTable(value) : Object.assign({}, value)
+  return sharesTables ? copyRecordWithStructuralSharing(value) : Object.assign({}, value)
 }
 
 /** Whether a value is a mutable object that may be shared. Frozen objects need no draft. */

@@ -8,13 +8,13 @@ import type { NodeStatus } from '../kernel/world.ts'
 import type { NetworkPartition } from '../network/partition.ts'
 import type { Step } from './step.ts'
 import type { Sentence, StepNote } from './stepNote.ts'
-import type { StepReport } from './stepReport.ts'
+import type { StepFactsAndNotes } from './stepReport.ts'
 
 const NO_MESSAGES: readonly MessageId[] = []
 
 /** Computes the facts and notes of a recorded step on demand. */
 export interface StepExplainer<S> {
-  reportOf(step: RecordedStep<S>): StepReport
+  reportOf(step: RecordedStep<S>): StepFactsAndNotes
 }
 
 /**
@@ -44,7 +44,7 @@ export class RecordedStep<S> implements Step<S> {
   declare answers: number[] | undefined
   /** The text from `Protocol.narration.remark` that is appended to the step's notes. */
   declare remark: Sentence | undefined
-  #source: StepReport | StepExplainer<S>
+  #source: StepFactsAndNotes | StepExplainer<S>
 
   constructor(
     event: StepEvent,
@@ -84,7 +84,7 @@ export class RecordedStep<S> implements Step<S> {
     return this.event.timerSeq
   }
 
-  get #report(): StepReport {
+  get #report(): StepFactsAndNotes {
     return 'reportOf' in this.#source ? this.#source.reportOf(this) : this.#source
   }
 
@@ -102,7 +102,7 @@ export class RecordedStep<S> implements Step<S> {
   }
 
   /** Stores facts that cannot be recomputed, because no handler produced them. */
-  setReport(report: StepReport): void {
+  setReport(report: StepFactsAndNotes): void {
     this.#source = report
   }
 }

@@ -5,7 +5,7 @@ import type { Scenario } from '../scenario/scenario.ts'
 import { produceNextState } from './draft.ts'
 import type { RecordedStep, StepExplainer } from './recordedStep.ts'
 import type { Sentence, StepNote } from './stepNote.ts'
-import { EMPTY_STEP_REPORT, StepFactCollector, type StepReport } from './stepReport.ts'
+import { NO_STEP_FACTS_OR_NOTES, StepFactCollector, type StepFactsAndNotes } from './stepReport.ts'
 
 /**
  * Recomputes a step's facts by rerunning its handler on the recorded state. A role depends only on its state, its input
@@ -17,7 +17,7 @@ export class HandlerRerunner<S, M, T, C> implements StepExplainer<S> {
   readonly #narration: FactNarration | undefined
   readonly #tableFields: readonly string[] | undefined
   /** Caches the most recently requested step, because views request its notes repeatedly. */
-  #last: { readonly step: RecordedStep<S>; readonly report: StepReport } | undefined
+  #last: { readonly step: RecordedStep<S>; readonly report: StepFactsAndNotes } | undefined
 
   constructor(protocol: Protocol<S, M, T, C>, scenario: Scenario) {
     this.#behavior = protocol.behavior(scenario)
@@ -25,14 +25,14 @@ export class HandlerRerunner<S, M, T, C> implements StepExplainer<S> {
     this.#tableFields = protocol.tableFields
   }
 
-  reportOf(step: RecordedStep<S>): StepReport {
-    if (step.before === undefined) return EMPTY_STEP_REPORT
+  reportOf(step: RecordedStep<S>): StepFactsAndNotes {
+    if (step.before === undefined) return NO_STEP_FACTS_OR_NOTES
     if (this.#last?.step !== step) this.#last = { step, report: this.#repeat(step, step.before) }
     return this.#last.report
   }
 
   /** Runs a handler, which may mutate `state`, and returns its report. Sent messages go only to the `send` callback. */
-  rerun(invocation: HandlerInvocation, state: S, send?: (to: Address, message: M) => void): StepReport {
+  rerun(invocation: HandlerInvocation, state: S, send?: (to: Address, message: M) => void): StepFactsAndNotes {
     const { kind, node, from, input, answers } = invocation
     const reporter = new StepFactCollector(this.#narration)
     const role = this.#behavior.role(node as Address)
@@ -45,8 +45,8 @@ export class HandlerRerunner<S, M, T, C> implements StepExplainer<S> {
     return reporter
   }
 
-  #repeat(step: RecordedStep<S>, before: S): StepReport {
-    let report = EMPTY_STEP_REPORT
+  #repeat(step: RecordedStep<S>, before: S): StepFactsAndNotes {
+    let report = NO_STEP_FACTS_OR_NOTES
     const rerun = (draft: S) => {
       report = this.rerun(step, draft)
     }

@@ -131,7 +131,7 @@ const versionsByTable = new WeakMap<object, TableVersion>()
 const versionOf = (table: object) => versionsByTable.get(table)
 
 /** Returns a shallow copy of a record. The copy of a large record is a shared table. */
-export function copyAsSharedTable(table: Table): Table {
+export function copyRecordWithStructuralSharing(table: Table): Table {
   const original = versionOf(table)
   if (original === undefined && Object.keys(table).length < MIN_SHARED_TABLE_SIZE) return Object.assign({}, table)
   const version = Object.assign(new TableVersion(), original)
@@ -142,7 +142,7 @@ export function copyAsSharedTable(table: Table): Table {
 }
 
 /** The same as `Object.entries`, but much faster for a shared table. */
-export function tableEntries<V>(table: Readonly<Table<V>>): [string, V][] {
+export function fastObjectEntries<V>(table: Readonly<Table<V>>): [string, V][] {
   const entries = versionOf(table)?.entries() as [string, V][] | undefined
   // In V8, `Object.entries` is slower than this for a record with hundreds of keys.
   return entries ?? Object.keys(table).map((key) => [key, table[key] as V])
@@ -152,7 +152,7 @@ export function tableEntries<V>(table: Readonly<Table<V>>): [string, V][] {
  * Returns the keys that were added, deleted or given another value between two versions of a record. For copies of one
  * shared table, it skips the subtrees that both versions share.
  */
-export function changedTableKeys(before: Readonly<Table>, after: Readonly<Table>): string[] {
+export function findChangedRecordKeys(before: Readonly<Table>, after: Readonly<Table>): string[] {
   if (before === after) return []
   const [old, now] = [versionOf(before), versionOf(after)]
   if (old === undefined || now === undefined || old.keys !== now.keys || old.shift !== now.shift) {

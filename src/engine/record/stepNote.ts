@@ -17,10 +17,10 @@ export type SentenceSegment =
 export type Sentence = readonly SentenceSegment[]
 
 /** The narration of a fact. Every field is optional, and the notes of one step are combined. */
-export interface StepNote extends StepExplanation, StepMark {}
+export interface StepNote extends StepExplanation, StepTimelineMark {}
 
 /** The part of a note that the timeline needs for every recorded step. */
-export interface StepMark {
+export interface StepTimelineMark {
   /** Marks the step on the timeline. The narration creates milestones with `defineMilestones`. */
   milestone?: Milestone
   /**

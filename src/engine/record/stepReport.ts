@@ -6,15 +6,15 @@ import type { FactNarration, ProtocolNarration } from '../run/protocol.ts'
 import type { StepNote } from './stepNote.ts'
 
 /** The facts that a step reported, and the narration (sentences and pseudocode lines) for these facts. */
-export interface StepReport {
+export interface StepFactsAndNotes {
   readonly facts: readonly Fact[]
   readonly notes: readonly StepNote[]
 }
 
-export const EMPTY_STEP_REPORT: StepReport = { facts: [], notes: [] }
+export const NO_STEP_FACTS_OR_NOTES: StepFactsAndNotes = { facts: [], notes: [] }
 
 /** Collects the facts of one step and narrates them. */
-export class StepFactCollector implements StepReport {
+export class StepFactCollector implements StepFactsAndNotes {
   readonly facts: Fact[] = []
   readonly notes: StepNote[] = []
   readonly #narration: FactNarration | undefined

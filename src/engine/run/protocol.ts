@@ -8,7 +8,7 @@ import type { StepEvent } from '../kernel/observer.ts'
 import type { RandomStream } from '../kernel/random.ts'
 import type { Address, Behavior } from '../kernel/role.ts'
 import type { RunningWorld, UserOperation, World } from '../kernel/world.ts'
-import type { Sentence, StepExplanation, StepMark } from '../record/stepNote.ts'
+import type { Sentence, StepExplanation, StepTimelineMark } from '../record/stepNote.ts'
 import type { ScenarioFormat } from '../scenario/parse.ts'
 import type { Scenario, ScenarioAction } from '../scenario/scenario.ts'
 import type { ValidationError } from '../scenario/validationError.ts'
@@ -181,7 +181,7 @@ export interface FactNarration {
   /** Returns the sentences and pseudocode highlights of a fact. Called only for a step that is displayed. */
   describe(fact: Fact, self: Address): readonly StepExplanation[]
   /** Returns the fact's mark on the timeline, if it has one. Called for every recorded step. */
-  mark(fact: Fact, self: Address): StepMark | undefined
+  mark(fact: Fact, self: Address): StepTimelineMark | undefined
 }
 
 /** The milestones of an invariant or liveness property. */

@@ -14,7 +14,7 @@ const MAX_REALIGNED_ACTIONS = 200
 /** Only this many steps of a run are searched for the event that an action refers to. */
 const MAX_STEPS = 600_000
 
-export interface ScenarioWithRemappedActions {
+export interface ScenarioWithRenumberedActions {
   readonly scenario: Scenario
   /**
    * The actions whose event or message no longer exists. They keep their step numbers, or move to the last step if the
@@ -36,7 +36,7 @@ export function remapUserActionsByEventName<S, M, T, C>(
   protocol: Protocol<S, M, T, C>,
   scenario: Scenario,
   before?: Scenario,
-): ScenarioWithRemappedActions {
+): ScenarioWithRenumberedActions {
   const namedActions = scenario.actions
     .filter(({ at_event, message_name }) => at_event !== undefined || message_name !== undefined)
     .sort((a, b) => stepOf(a) - stepOf(b))

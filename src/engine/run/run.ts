@@ -1,6 +1,6 @@
 import type { KernelInstruction } from '../kernel/instruction.ts'
 import { Kernel } from '../kernel/kernel.ts'
-import { createScenarioMilestone, type Milestone } from '../kernel/milestone.ts'
+import { createMilestoneForMarkedAction, type Milestone } from '../kernel/milestone.ts'
 import { RandomStream } from '../kernel/random.ts'
 import { type Microseconds, millisecondsToMicroseconds, secondsToMicroseconds } from '../kernel/time.ts'
 import type { World } from '../kernel/world.ts'
@@ -314,7 +314,7 @@ export class ScenarioRun<S, M, T, C> {
   }
 
   *#instructionsFor({ action, index }: IndexedAction): Generator<QueuedInstruction<C>, undefined> {
-    const mark = action.mark === undefined ? undefined : createScenarioMilestone(action.mark, action.mark_id)
+    const mark = action.mark === undefined ? undefined : createMilestoneForMarkedAction(action.mark, action.mark_id)
     const isSkipped = this.#protocol.script?.skipsAction?.(action, this.kernel)
     if (isSkipped !== false) this.#withoutEffect.set(index, { action, index, step: this.kernel.steps })
     const label = { mark, action: index, awaitsEffect: isSkipped === undefined }

@@ -17,7 +17,7 @@ export interface CodeMutation {
 }
 
 /** Describes which pseudocode lines a scenario disables or replaces. */
-export interface CodeVariant {
+export interface ActivePseudocodeMutations {
   /** Whether a line is enabled. */
   has(line: string): boolean
   /** Returns the name of the line's selected variant, or undefined for the original line. */
@@ -28,7 +28,7 @@ export interface CodeVariant {
  * Returns which pseudocode lines a scenario disables or replaces. Query the result once, when a role is created, and
  * not inside its handlers, which run millions of times.
  */
-export function codeVariantOf({ without = [], instead = {} }: Pick<Scenario, 'without' | 'instead'>): CodeVariant {
+export function pseudocodeMutationsOf({ without = [], instead = {} }: Pick<Scenario, 'without' | 'instead'>): ActivePseudocodeMutations {
   const disabled = new Set(without)
   const forms = new Map(Object.entries(instead))
   return { has: (line) => !disabled.has(line), formOf: (line) => forms.get(line) }

@@ -54,7 +54,7 @@ export interface UserCodeProgress {
 export interface ScenarioFormat {
   readonly schema: v.GenericSchema
   /** Expands shorthand before validation, for example by converting node names to identifiers. */
-  resolve?(document: Record<string, unknown>): ResolvedScenarioDocument
+  resolve?(document: Record<string, unknown>): ScenarioWithShorthandExpanded
   /**
    * Returns the files that a scenario refers to, as paths relative to the page's folder. Their contents are loaded into
    * `Scenario.files`.
@@ -86,7 +86,7 @@ export interface ScenarioFormat {
   warnings?(scenario: Scenario): ScenarioLintWarning[]
 }
 
-export interface ResolvedScenarioDocument {
+export interface ScenarioWithShorthandExpanded {
   readonly document: Record<string, unknown>
   readonly errors: readonly ValidationError[]
 }

@@ -49,7 +49,7 @@ export interface ScenarioKeyStep {
   /** The headline, a statement about the run at this step. `*phrase*` highlights a phrase, and `[N3]` draws node N3. */
   readonly claim: string
   /** The conditions under which the claim is true. If the run does not meet them, the claim is not shown. */
-  readonly check: readonly ExpectedResultValue[]
+  readonly check: readonly RunResultCheck[]
   /** A question that the lecturer can ask at this key step. */
   readonly question?: string
   /** Speaker notes, which the audience does not see. */
@@ -72,7 +72,7 @@ export interface KeyStepLogicalTime {
   readonly cut?: readonly number[]
 }
 
-export interface ExpectedResultValue {
+export interface RunResultCheck {
   /**
    * The path of a field in the run's result, such as `nodes.50.successor`. List items are selected by id, name or
    * index.
@@ -92,7 +92,7 @@ interface ChallengeGoal {
 interface GoalCondition {
   /** A short statement of the condition. */
   readonly says: string
-  readonly check: readonly ExpectedResultValue[]
+  readonly check: readonly RunResultCheck[]
   /** If true, the condition only needs to hold after at least one step. */
   readonly ever?: boolean
 }

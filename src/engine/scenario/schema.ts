@@ -2,7 +2,7 @@ import * as v from 'valibot'
 import type { LatencyDistribution } from '../network/latency.ts'
 import { DEFAULT_NETWORK } from '../network/network.ts'
 import { SCENARIO_SCHEMA_VERSION } from './scenario.ts'
-import { isObject, optionalField, shapeBasedUnionSchema, strictObjectSchema, withDescription } from './schemaHelpers.ts'
+import { isObject, optionalField, unionSchemaWithOptionSelector, strictObjectSchema, withDescription } from './schemaHelpers.ts'
 
 /** The maximum number of actions in a scenario, of nodes in a list, and of characters in a text field. */
 export const SCENARIO_LIMITS = { actions: 10_000, nodes: 1_000_000, text: 2_000 } as const
@@ -72,7 +72,7 @@ const parts = v.pipe(
 
 /** A delay in milliseconds, or a distribution of delays. */
 export const latencySchema = v.pipe(
-  shapeBasedUnionSchema(
+  unionSchemaWithOptionSelector(
     [
       withDescription('A constant delay in milliseconds.', numberSchema(0, 1e7)),
       v.variant('kind', [
@@ -191,7 +191,7 @@ export function commonActionSchemas<A extends Schema, B extends Schema = A>(addr
   ] as const
 }
 
-export const expectedResultValuesSchema = (meaning: string, minimum = 1) =>
+export const runResultCheckListSchema = (meaning: string, minimum = 1) =>
   withDescription(
     meaning,
     v.pipe(
@@ -225,7 +225,7 @@ export const keyStepSchema = strictObjectSchema({
     'The headline of the key step. Write `*phrase*` to highlight a phrase, and `[N3]` to draw node N3. Asterisks and brackets that touch a word, as in `2*f+1` and `a[50]`, are text.',
     textSchema(200),
   ),
-  check: expectedResultValuesSchema(
+  check: runResultCheckListSchema(
     'Conditions that the run must meet for the headline to be true. If a condition is not met, the headline is not shown.',
   ),
   question: optionalField('A question that the lecturer can ask the class at this key step.', textSchema(200)),
@@ -259,7 +259,7 @@ const goal = strictObjectSchema({
       v.array(
         strictObjectSchema({
           says: withDescription('A short description of the condition.', textSchema(100)),
-          check: expectedResultValuesSchema('The checks that decide whether the condition is met.'),
+          check: runResultCheckListSchema('The checks that decide whether the condition is met.'),
           ever: optionalField(
             'If true, the condition is met if it holds at any step of the run, not only at the end.',
             v.boolean(),

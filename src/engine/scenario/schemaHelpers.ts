@@ -56,7 +56,7 @@ export function strictObjectSchema<const E extends v.ObjectEntries>(entries: E) 
  * Returns a union schema that selects one option by inspecting the value, so the errors refer to the shape that the
  * author intended. `selectOption` returns the option's index, or undefined if no option applies.
  */
-export function shapeBasedUnionSchema<const O extends v.UnionOptions>(
+export function unionSchemaWithOptionSelector<const O extends v.UnionOptions>(
   options: O,
   expected: string,
   selectOption: (value: unknown) => number | undefined,

@@ -2,5 +2,5 @@
 export const integersBetween = (from: number, to: number): readonly number[] =>
   Array.from({ length: to - from + 1 }, (_, i) => from + i)
 
-export const typedKeys = <N extends string>(record: Readonly<Record<N, unknown>>): readonly N[] =>
+export const typedObjectKeys = <N extends string>(record: Readonly<Record<N, unknown>>): readonly N[] =>
   Object.keys(record) as N[]

@@ -7,7 +7,7 @@ import { narratedChordProtocol } from '../../narration/chord/protocol.ts'
 import type { ChordConfig } from '../../protocols/chord/config.ts'
 import { createInitialChordNodesInBatches } from '../../protocols/chord/initialNodes.ts'
 import type { ChordCommand, ChordMessage, ChordState, ChordTimer } from '../../protocols/chord/messages.ts'
-import { ITEMS_PER_BATCH, pickDistinctRandomIntegers } from '../../protocols/dht/distinctIntegers.ts'
+import { ITEMS_BETWEEN_GENERATOR_YIELDS, pickDistinctRandomIntegers } from '../../protocols/dht/distinctIntegers.ts'
 import { type DhtId, findKeyOwnerIndex } from '../../protocols/dht/identifiers.ts'
 import type { DhtLookupResult } from '../../protocols/dht/lookupResults.ts'
 import type { YieldToEventLoop } from '../experiment.ts'
@@ -70,7 +70,7 @@ export async function createPopulatedChordKernel(
   let done = 0
   for (const member of createInitialChordNodesInBatches(fullConfig, new RandomStream(seed, 'workload'))) {
     if (member !== undefined) kernel.addNode(...member)
-    if (member === undefined || kernel.addresses.length % ITEMS_PER_BATCH === 0) await yieldControl(++done / slices)
+    if (member === undefined || kernel.addresses.length % ITEMS_BETWEEN_GENERATOR_YIELDS === 0) await yieldControl(++done / slices)
   }
   return kernel
 }
@@ -81,7 +81,7 @@ export async function createPopulatedChordKernel(
  */
 function countBuildSlices({ nodes, virtualNodes, keys }: ChordConfig): number {
   const ids = (nodes as ChordNodes).count * virtualNodes
-  return Math.ceil((2 * (ids + (typeof keys.count === 'number' ? keys.count : 0))) / ITEMS_PER_BATCH)
+  return Math.ceil((2 * (ids + (typeof keys.count === 'number' ? keys.count : 0))) / ITEMS_BETWEEN_GENERATOR_YIELDS)
 }
 
 export async function buildChordTestRing(
@@ -138,7 +138,7 @@ export class ChordTestRing {
     let crashed = 0
     for (const index of indexes) {
       this.kernel.execute({ do: 'crash', node: this.live[index] as DhtId })
-      if (++crashed % ITEMS_PER_BATCH === 0) await yieldControl(crashed / count)
+      if (++crashed % ITEMS_BETWEEN_GENERATOR_YIELDS === 0) await yieldControl(crashed / count)
     }
     this.live = this.live.filter((_, index) => !indexes.has(index))
   }

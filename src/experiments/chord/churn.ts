@@ -1,6 +1,6 @@
 import { bisectLeft } from 'd3-array'
 import { secondsToMicroseconds } from '../../engine/kernel/time.ts'
-import { ITEMS_PER_BATCH } from '../../protocols/dht/distinctIntegers.ts'
+import { ITEMS_BETWEEN_GENERATOR_YIELDS } from '../../protocols/dht/distinctIntegers.ts'
 import { type DhtId, findKeyOwnerIndex } from '../../protocols/dht/identifiers.ts'
 import { chartAxisFromZero, defineMetricCurve } from '../chartSpecs.ts'
 import { defineExperiment } from '../defineExperiment.ts'
@@ -173,7 +173,7 @@ class ChurningRing extends ChordTestRing {
   async start(yieldControl: () => Promise<void>): Promise<void> {
     for (const [i, node] of this.live.entries()) {
       this.command(node, { do: 'start' })
-      if (i % ITEMS_PER_BATCH === 0) await yieldControl()
+      if (i % ITEMS_BETWEEN_GENERATOR_YIELDS === 0) await yieldControl()
     }
   }
 
@@ -185,7 +185,7 @@ class ChurningRing extends ChordTestRing {
       this.kernel.step()
       if (this.#joining.length > 0 || this.#leaving.length > 0) this.#updateMembers()
       if (this.#pending.length > 0) this.#collectAnswers()
-      if (++steps % ITEMS_PER_BATCH === 0) await yieldControl()
+      if (++steps % ITEMS_BETWEEN_GENERATOR_YIELDS === 0) await yieldControl()
     }
     this.kernel.advanceTo(until_us)
     await yieldControl()

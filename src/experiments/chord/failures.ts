@@ -8,7 +8,7 @@ import {
 import { defineExperiment } from '../defineExperiment.ts'
 import type { ParameterValues, ReferenceSeries } from '../experiment.ts'
 import { defineDecimalParameter, defineIntegerParameter, SEED_PARAMETER } from '../parameters.ts'
-import { arithmeticMean, percentileOfSorted, sampleVariance, sortSamples, verticalLineAt } from '../statistics.ts'
+import { arithmeticMean, percentileOfSorted, sampleVariance, sortNumbersAscending, verticalLineAt } from '../statistics.ts'
 import { buildChordTestRing, NO_LOOKUP_ANSWERED_NOTE, seedOfTestRing } from './ChordTestRing.ts'
 import {
   buildChordHistogramSeries,
@@ -160,7 +160,7 @@ export default defineExperiment({
       }
     }
     const noneAnswered = lengths.length === 0
-    const sorted = noneAnswered ? [0] : sortSamples(lengths)
+    const sorted = noneAnswered ? [0] : sortNumbersAscending(lengths)
     const timeouts = timeoutsByRing.flat()
     const means = ringMeans(timeoutsByRing)
     return {
@@ -191,7 +191,7 @@ export default defineExperiment({
  * toward the average of all rings.
  */
 function ringMeans(samples: readonly (readonly number[])[]): number[] {
-  const means = sortSamples(samples.map(arithmeticMean))
+  const means = sortNumbersAscending(samples.map(arithmeticMean))
   const middle = arithmeticMean(means)
   const totalVariance = sampleVariance(means)
   const samplingVariance = arithmeticMean(samples.map((sample) => sampleVariance(sample) / sample.length))

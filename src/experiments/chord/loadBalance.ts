@@ -1,12 +1,12 @@
 import { range } from 'd3-array'
-import { ITEMS_PER_BATCH } from '../../protocols/dht/distinctIntegers.ts'
+import { ITEMS_BETWEEN_GENERATOR_YIELDS } from '../../protocols/dht/distinctIntegers.ts'
 import { shuffledCopy } from '../../protocols/shuffledCopy.ts'
 import { chartAxisFromZero, defineLineChart, fractionChartAxis } from '../chartSpecs.ts'
 import { defineExperiment } from '../defineExperiment.ts'
 import type { ReferenceSeries } from '../experiment.ts'
 import { validateParameterAtMost } from '../parameterErrors.ts'
 import { defineIntegerParameter, SEED_PARAMETER } from '../parameters.ts'
-import { arithmeticMean, percentileOfSorted, sortSamples } from '../statistics.ts'
+import { arithmeticMean, percentileOfSorted, sortNumbersAscending } from '../statistics.ts'
 import { buildChordTestRing } from './ChordTestRing.ts'
 import { CHORD_SERIES_NAMES } from './seriesNames.ts'
 
@@ -98,10 +98,10 @@ export default defineExperiment({
     for (const [i, id] of ids.entries()) {
       const machine = i % nodes
       loads[machine] = (loads[machine] as number) + Object.keys(ring.stateOf(id).keys).length
-      if (i % ITEMS_PER_BATCH === 0) await yieldControl(0.9 + (0.1 * i) / ids.length)
+      if (i % ITEMS_BETWEEN_GENERATOR_YIELDS === 0) await yieldControl(0.9 + (0.1 * i) / ids.length)
     }
     const average = arithmeticMean(loads)
-    const sorted = sortSamples(loads).map((load) => load / average)
+    const sorted = sortNumbersAscending(loads).map((load) => load / average)
     return {
       summary: {
         mean: average,

@@ -3,7 +3,7 @@ import { chartAxisFromZero, defineMetricCurve, log2ChartAxis } from '../chartSpe
 import { defineExperiment } from '../defineExperiment.ts'
 import { valueAboveLimitError } from '../parameterErrors.ts'
 import { defineIntegerParameter, SEED_PARAMETER } from '../parameters.ts'
-import { arithmeticMean, percentileOfSorted, relativeFrequencies, sortSamples, verticalLineAt } from '../statistics.ts'
+import { arithmeticMean, percentileOfSorted, relativeFrequencies, sortNumbersAscending, verticalLineAt } from '../statistics.ts'
 import { buildChordTestRing, seedOfTestRing } from './ChordTestRing.ts'
 import { defineChordLookupHistogram } from './lookupMetrics.ts'
 import { CHORD_SERIES_LABELS, CHORD_SERIES_NAMES } from './seriesNames.ts'
@@ -80,7 +80,7 @@ export default defineExperiment({
         await yieldWithProgress()
       }
     }
-    const sorted = sortSamples(lengths)
+    const sorted = sortNumbersAscending(lengths)
     const theory = Math.log2(nodes) / 2
     return {
       summary: {

@@ -5,7 +5,7 @@ import { reducerForKey } from '../../protocols/mapreduce/data/partitioners.ts'
 import { chartAxisFromZero, defineLineChart, defineMetricCurve, fractionChartAxis } from '../chartSpecs.ts'
 import { defineExperiment, type ExperimentMeasurement, type ParameterValuesOf } from '../defineExperiment.ts'
 import type { Experiment, ParameterValues, YieldToEventLoop } from '../experiment.ts'
-import { unmetRequirementError, validateParameterAtMost } from '../parameterErrors.ts'
+import { invalidParameterValueError, validateParameterAtMost } from '../parameterErrors.ts'
 import { defineIntegerParameter, SEED_PARAMETER } from '../parameters.ts'
 import { cumulativeDistribution, verticalLineAt } from '../statistics.ts'
 import { createMapReduceJobScenario, runMapReduceJob } from './runJob.ts'
@@ -101,7 +101,7 @@ export function createSortBenchmarkExperiment(
     validate(values) {
       if (values.maps < MIN_MAPS) {
         const expected = `at least ${MIN_MAPS}, because fewer map tasks produce too little data to keep a reducer busy for ${REDUCE_s} s`
-        return [unmetRequirementError('maps', expected, values.maps)]
+        return [invalidParameterValueError('maps', expected, values.maps)]
       }
       const maxKilled = Math.max(0, values.workers - values.slow - 1)
       return validateParameterAtMost('killed', values.killed, maxKilled, 'with these numbers of workers and stragglers')

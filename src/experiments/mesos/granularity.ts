@@ -2,7 +2,7 @@ import { group, sum } from 'd3-array'
 import { MESOS_LIMITS } from '../../protocols/mesos/scenario/config.ts'
 import { chartAxisFromZero, defineMetricCurve, log10ChartAxis } from '../chartSpecs.ts'
 import { defineExperiment } from '../defineExperiment.ts'
-import { unmetRequirementError } from '../parameterErrors.ts'
+import { invalidParameterValueError } from '../parameterErrors.ts'
 import { defineDecimalParameter, defineIntegerParameter, SEED_PARAMETER } from '../parameters.ts'
 import { arithmeticMean } from '../statistics.ts'
 import {
@@ -87,7 +87,7 @@ export default defineExperiment({
     const work_s = values.agents * TASK_SLOTS_PER_AGENT * values.job_s
     const minTask_s = Math.ceil(work_s / MESOS_LIMITS.tasks)
     return values.task_s < minTask_s
-      ? [unmetRequirementError('task_s', `at least ${minTask_s} for jobs of this size`, values.task_s)]
+      ? [invalidParameterValueError('task_s', `at least ${minTask_s} for jobs of this size`, values.task_s)]
       : []
   },
   async run(values, yieldControl) {

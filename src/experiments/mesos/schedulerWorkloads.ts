@@ -1,7 +1,7 @@
 import { RandomStream } from '../../engine/kernel/random.ts'
 import { validateScenario } from '../../engine/scenario/parse.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
-import { typedKeys } from '../../engine/text/collections.ts'
+import { typedObjectKeys } from '../../engine/text/collections.ts'
 import type { SchedulerArchitecture } from '../../protocols/mesos/scenario/config.ts'
 import { mesosScenarioFormat } from '../../protocols/mesos/scenario/format.ts'
 
@@ -59,7 +59,7 @@ export const SCHEDULER_WORKLOADS_BY_NAME = {
 } as const satisfies Readonly<Record<string, Load>>
 
 export type SchedulerWorkloadName = keyof typeof SCHEDULER_WORKLOADS_BY_NAME
-export const SCHEDULER_WORKLOAD_NAMES = typedKeys(SCHEDULER_WORKLOADS_BY_NAME)
+export const SCHEDULER_WORKLOAD_NAMES = typedObjectKeys(SCHEDULER_WORKLOADS_BY_NAME)
 
 /** A fixed amount of Hadoop work divided into `tasks` equal tasks, plus occasional small MPI jobs (CS162 slide 52). */
 const loadWithTaskCount = (tasks: number): Load => ({

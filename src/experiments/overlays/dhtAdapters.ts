@@ -15,7 +15,7 @@ import { OVERLAY_NAMES, type OverlayName } from '../../protocols/overlays/config
 import type { OverlayCommand } from '../../protocols/overlays/messages.ts'
 import { OVERLAYS_BY_NAME } from '../../protocols/overlays/overlaysByName.ts'
 import type { OverlayNodeState } from '../../protocols/overlays/peer.ts'
-import { computeOverlayMembers } from '../../protocols/overlays/population.ts'
+import { createMembersWithCorrectTables } from '../../protocols/overlays/population.ts'
 import { createOverlayBehavior } from '../../protocols/overlays/role.ts'
 import { getOverlaySettings } from '../../protocols/overlays/settings.ts'
 import { DEFAULT_TEST_RING_CONFIG, scenarioWithoutActions } from '../chord/ChordTestRing.ts'
@@ -112,7 +112,7 @@ function overlayAdapter(name: OverlayName, workload: DhtWorkload): DhtAdapter<Ov
     scenario,
     behavior: createOverlayBehavior(rules),
     router: name === 'kademlia' ? undefined : overlay.router,
-    computeTables: (ids) => computeOverlayMembers(ids, rules, seed),
+    computeTables: (ids) => createMembersWithCorrectTables(ids, rules, seed),
     join: (id, via) => [[id, { do: 'join', via }]],
     maintenance: () => [],
     countEntries: (n) => overlay.contacts(n).length,

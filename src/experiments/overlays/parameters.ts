@@ -1,6 +1,6 @@
 import type { ValidationError } from '../../engine/scenario/validationError.ts'
 import type { ExperimentParameter, ParameterValues } from '../experiment.ts'
-import { unmetRequirementError } from '../parameterErrors.ts'
+import { invalidParameterValueError } from '../parameterErrors.ts'
 import { defineChoiceParameter, defineIntegerParameter, SEED_PARAMETER } from '../parameters.ts'
 import { COMPARED_DHT_NAMES } from './dhtAdapters.ts'
 import type { DhtWorkload } from './workload.ts'
@@ -56,5 +56,5 @@ export function toDhtWorkload(values: ParameterValues): DhtWorkload {
 
 export function validateDhtWorkload(values: ParameterValues): ValidationError[] {
   const { leaves } = toDhtWorkload(values)
-  return leaves % 2 === 0 ? [] : [unmetRequirementError('leaves', 'an even number', leaves)]
+  return leaves % 2 === 0 ? [] : [invalidParameterValueError('leaves', 'an even number', leaves)]
 }

@@ -12,7 +12,7 @@ import { defineExperiment } from '../defineExperiment.ts'
 import { defineDecimalParameter, defineIntegerParameter, SEED_PARAMETER } from '../parameters.ts'
 import { probabilityOfAtLeastKSuccesses } from './probability.ts'
 import { logarithmicallySpacedValues, tabulateFunction } from './samplePoints.ts'
-import { createQuorumReference, createQuorumSeries, QUORUM_SERIES_NAMES } from './seriesNames.ts'
+import { createTheoreticalQuorumSeries, createQuorumSeries, QUORUM_SERIES_NAMES } from './seriesNames.ts'
 import { validateAtMostOtherParameter } from './sizeParameters.ts'
 
 const TRIALS_PER_YIELD = 5000
@@ -106,7 +106,7 @@ export default defineExperiment({
         ),
       ],
       reference: [
-        createQuorumReference('oneReplica', 'a system with one replica is down whenever that replica is down', [
+        createTheoreticalQuorumSeries('oneReplica', 'a system with one replica is down whenever that replica is down', [
           [0.001, 0.001],
           [0.5, 0.5],
         ]),

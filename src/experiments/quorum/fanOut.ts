@@ -5,7 +5,7 @@ import { defineChoiceParameter, defineDecimalParameter, defineIntegerParameter, 
 import { FAN_OUT_CHARTS, FAN_OUT_SWEEPS } from './fanOutCharts.ts'
 import { type FanOutLatencyResults, SHARD_LATENCY_MODELS, simulateFanOut } from './fanOutTrials.ts'
 import { logarithmicallySpacedValues, tabulateFunction } from './samplePoints.ts'
-import { createQuorumReference, createQuorumSeries } from './seriesNames.ts'
+import { createTheoreticalQuorumSeries, createQuorumSeries } from './seriesNames.ts'
 import { exponentialRateParameter } from './sizeParameters.ts'
 
 /** Limits the running time: the number of shards times the number of trials may not exceed this value. */
@@ -108,7 +108,7 @@ export function meanSlowestShardLatency(shards: number, rate: number, hedge: num
 }
 
 const exactSlowest = (xs: readonly number[], shards: number, rate: number): ReferenceSeries =>
-  createQuorumReference(
+  createTheoreticalQuorumSeries(
     'exactSlowestShard',
     '(1 − exp(−rate x))^k',
     tabulateFunction(xs, (x) => (-Math.expm1(-rate * x)) ** shards),

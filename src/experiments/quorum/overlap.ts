@@ -6,9 +6,9 @@ import { defineIntegerParameter, SEED_PARAMETER } from '../parameters.ts'
 import { wilsonConfidenceInterval95 } from '../statistics.ts'
 import { QUORUM_OVERLAP_CHARTS, QUORUM_OVERLAP_SWEEPS } from './overlapCharts.ts'
 import { tabulateFunction } from './samplePoints.ts'
-import { createQuorumReference, createQuorumSeries } from './seriesNames.ts'
+import { createTheoreticalQuorumSeries, createQuorumSeries } from './seriesNames.ts'
 import { quorumSizeParameters, validateAtMostOtherParameter } from './sizeParameters.ts'
-import { countStaleQuorumPairs, estimateRareMissProbability, simulateQuorumMisses } from './staleReads.ts'
+import { countQuorumPairsWithStaleRead, estimateRareStaleReadProbability, countSimulatedStaleReadQuorums } from './staleReads.ts'
 import { probabilityOfReadingLastKVersions } from './versionStaleness.ts'
 
 /**
@@ -80,17 +80,17 @@ export default defineExperiment({
     const held = w - lost
     const probability = probabilityOfDisjointQuorums(n, held, r)
     const pairs = binomialCoefficient(n, w) * binomialCoefficient(n, r)
-    const stale = n <= MAX_ENUMERATED_N ? countStaleQuorumPairs(n, w, r, lost) : pairs * probability
-    const misses = await simulateQuorumMisses(n, held, r, trials, random, (share) => yieldControl(0.5 * share))
+    const stale = n <= MAX_ENUMERATED_N ? countQuorumPairsWithStaleRead(n, w, r, lost) : pairs * probability
+    const misses = await countSimulatedStaleReadQuorums(n, held, r, trials, random, (share) => yieldControl(0.5 * share))
     const [simulatedLow, simulatedHigh] = wilsonConfidenceInterval95(misses, trials)
-    const stepwise = await estimateRareMissProbability(n, held, r, trials, random, (share) =>
+    const stepwise = await estimateRareStaleReadProbability(n, held, r, trials, random, (share) =>
       yieldControl(0.5 + 0.3 * share),
     )
     const losses = integersBetween(0, Math.min(w, MAX_CHARTED_LOSSES))
     const drawn: [number, number][] = []
     const draws = Math.ceil(trials / losses.length)
     for (const k of losses) {
-      const missed = await simulateQuorumMisses(n, w - k, r, draws, random, (share) =>
+      const missed = await countSimulatedStaleReadQuorums(n, w - k, r, draws, random, (share) =>
         yieldControl(0.8 + (0.2 * (k + share)) / losses.length),
       )
       drawn.push([k, missed / draws])
@@ -116,7 +116,7 @@ export default defineExperiment({
         createQuorumSeries('withinVersions', tabulateFunction(integersBetween(1, MAX_VERSIONS), withinLast)),
       ],
       reference: [
-        createQuorumReference(
+        createTheoreticalQuorumSeries(
           'staleFormula',
           'Bailis et al. 2012, section 3.1, with W − k replicas',
           losses.map((k) => [k, probabilityOfDisjointQuorums(n, w - k, r)]),

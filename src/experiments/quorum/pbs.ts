@@ -8,7 +8,7 @@ import { LATENCY_PRESETS, quorumDelayModelForPreset } from './latencyFits.ts'
 import { BOUNDED_STALENESS_CHARTS, BOUNDED_STALENESS_SWEEPS } from './pbsCharts.ts'
 import { PUBLISHED_STALENESS_METRICS, STALENESS_METRIC_DESCRIPTIONS } from './pbsMetrics.ts'
 import { logarithmicallySpacedValues, quadraticallySpacedValues, tabulateFunction } from './samplePoints.ts'
-import { createQuorumReference, createQuorumSeries } from './seriesNames.ts'
+import { createTheoreticalQuorumSeries, createQuorumSeries } from './seriesNames.ts'
 import { exponentialRateParameter, quorumSizeParameters, validateAtMostOtherParameter } from './sizeParameters.ts'
 import { probabilityOfReadingLastKVersions, simulateVersionStaleness } from './versionStaleness.ts'
 import { type QuorumStalenessSamples, simulateQuorumStaleness } from './wars.ts'
@@ -77,7 +77,7 @@ export default defineExperiment({
       series: [...measuredSeries(grids, samples), createQuorumSeries('withinVersions', versions.map(toVersionPoint))],
       reference: [
         ...(exact ? exactReferences(grids, exact) : []),
-        createQuorumReference(
+        createTheoreticalQuorumSeries(
           'withinVersionsFormula',
           'Bailis et al. 2012, section 3.1',
           versions.map((_, i) => toVersionPoint(probabilityOfReadingLastKVersions(sizes, i + 1), i)),
@@ -127,9 +127,9 @@ const measuredSeries = ({ t_ms, latency_ms }: Grids, samples: QuorumStalenessSam
 function exactReferences({ t_ms, latency_ms }: Grids, exact: ExactStalenessDistributions): ReferenceSeries[] {
   const source = 'derived from the WARS model with exponential delays (Bailis et al. 2012, section 4)'
   return [
-    createQuorumReference('exactFreshness', source, tabulateFunction(t_ms, exact.fresh)),
-    createQuorumReference('exactReadLatency', source, tabulateFunction(latency_ms, exact.read)),
-    createQuorumReference('exactWriteLatency', source, tabulateFunction(latency_ms, exact.write)),
+    createTheoreticalQuorumSeries('exactFreshness', source, tabulateFunction(t_ms, exact.fresh)),
+    createTheoreticalQuorumSeries('exactReadLatency', source, tabulateFunction(latency_ms, exact.read)),
+    createTheoreticalQuorumSeries('exactWriteLatency', source, tabulateFunction(latency_ms, exact.write)),
   ]
 }
 

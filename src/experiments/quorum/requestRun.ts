@@ -50,7 +50,7 @@ const KEY = 'x'
 export const numberedReplicaNames = (count: number): string[] => range(count).map((i) => `N${i + 1}`)
 
 /** Returns the entries for a put that reaches only some replicas, because the others are down during the put. */
-export function createPartialPutSteps(
+export function createStepsForPutToSomeReplicas(
   reached: readonly string[],
   all: readonly string[],
   value: string,

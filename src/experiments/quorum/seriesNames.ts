@@ -42,7 +42,7 @@ export const createQuorumSeries = (key: SeriesKey, points: CurvePoints): Experim
 })
 
 /** Returns a theoretical curve, with the name and the legend text that belong to `key`. */
-export function createQuorumReference(key: SeriesKey, source: string, curve: CurvePoints): ReferenceSeries {
+export function createTheoreticalQuorumSeries(key: SeriesKey, source: string, curve: CurvePoints): ReferenceSeries {
   const { points, ...names } = createQuorumSeries(key, curve)
   return { ...names, source, points }
 }

@@ -1,10 +1,10 @@
 import type { RandomStream } from '../../engine/kernel/random.ts'
 import { listSubsetsAsBitMasks } from '../../protocols/quorum/combinatorics.ts'
 import type { YieldToEventLoop } from '../experiment.ts'
-import { doesRandomQuorumMiss } from './versionStaleness.ts'
+import { isRandomQuorumDisjointFromGiven } from './versionStaleness.ts'
 
 const TRIALS_PER_YIELD = 10_000
-/** The maximum number of random draws in one call of `estimateRareMissProbability`. */
+/** The maximum number of random draws in one call of `estimateRareStaleReadProbability`. */
 const MAX_DRAWS = 20_000_000
 
 /**
@@ -14,7 +14,7 @@ const MAX_DRAWS = 20_000_000
  *
  * The code lets the first `lost` replicas lose the write. By symmetry, any other choice would give the same count.
  */
-export function countStaleQuorumPairs(n: number, w: number, r: number, lost: number): number {
+export function countQuorumPairsWithStaleRead(n: number, w: number, r: number, lost: number): number {
   const readQuorums = listSubsetsAsBitMasks(n, r)
   let stale = 0
   for (const write of listSubsetsAsBitMasks(n, w)) {
@@ -29,7 +29,7 @@ export function countStaleQuorumPairs(n: number, w: number, r: number, lost: num
  * Draws `trials` random read quorums, and returns how many of them contain no replica with the latest write. `held` is
  * the number of replicas that have this write.
  */
-export async function simulateQuorumMisses(
+export async function countSimulatedStaleReadQuorums(
   n: number,
   held: number,
   r: number,
@@ -39,7 +39,7 @@ export async function simulateQuorumMisses(
 ): Promise<number> {
   let misses = 0
   for (let trial = 0; trial < trials; trial++) {
-    if (doesRandomQuorumMiss(n, r, held, random)) misses++
+    if (isRandomQuorumDisjointFromGiven(n, r, held, random)) misses++
     if (trial % TRIALS_PER_YIELD === 0) await yieldControl(trial / trials)
   }
   return misses
@@ -52,7 +52,7 @@ export async function simulateQuorumMisses(
  *
  * The estimate is the product of these r fractions, and `error` is its standard error.
  */
-export async function estimateRareMissProbability(
+export async function estimateRareStaleReadProbability(
   n: number,
   held: number,
   r: number,
@@ -64,7 +64,7 @@ export async function estimateRareMissProbability(
   let probability = 1
   let relativeVariance = 0
   for (let read = 0; read < r; read++) {
-    const misses = await simulateQuorumMisses(n - read, held, 1, draws, random, (share) =>
+    const misses = await countSimulatedStaleReadQuorums(n - read, held, 1, draws, random, (share) =>
       yieldControl((read + share) / r),
     )
     if (misses === 0) return { probability: 0, error: 0 }

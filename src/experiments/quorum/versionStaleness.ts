@@ -18,7 +18,7 @@ export function probabilityOfReadingLastKVersions({ n, w, r }: QuorumSystemSizes
  * Draws a random quorum of `drawn` out of n replicas. Returns true if it has no replica in common with another, fixed
  * quorum of size `others`.
  */
-export function doesRandomQuorumMiss(n: number, drawn: number, others: number, random: RandomStream): boolean {
+export function isRandomQuorumDisjointFromGiven(n: number, drawn: number, others: number, random: RandomStream): boolean {
   for (let i = 0; i < drawn; i++) if (random.below(n - i) < others) return false
   return true
 }
@@ -37,7 +37,7 @@ export async function simulateVersionStaleness(
   const foundAt = Array<number>(maxVersions).fill(0)
   for (let get = 0; get < gets; get++) {
     let behind = 0
-    while (behind < maxVersions && doesRandomQuorumMiss(n, w, r, random)) behind++
+    while (behind < maxVersions && isRandomQuorumDisjointFromGiven(n, w, r, random)) behind++
     if (behind < maxVersions) foundAt[behind] = (foundAt[behind] as number) + 1
     if (get % TRIALS_PER_YIELD === 0) await yieldControl(get / gets)
   }

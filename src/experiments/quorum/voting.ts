@@ -58,14 +58,14 @@ export function probabilityOfNoQuorum(votes: readonly number[], need: number, p:
 }
 
 /** Returns the replicas' indices in the most harmful order of failure: the replica with the most votes comes first. */
-export function worstFailureOrder(votes: readonly number[]): number[] {
+export function worstCaseReplicaFailureOrder(votes: readonly number[]): number[] {
   return votes.map((_, i) => i).sort((a, b) => (votes[b] as number) - (votes[a] as number) || b - a)
 }
 
 /** Returns the largest number of replicas that can be down, whichever they are, while `need` votes remain. */
 export function countToleratedReplicaFailures(votes: readonly number[], need: number): number {
   let left = sumOfVotes(votes)
-  return worstFailureOrder(votes).findIndex((i) => {
+  return worstCaseReplicaFailureOrder(votes).findIndex((i) => {
     left -= votes[i] as number
     return left < need
   })

@@ -12,7 +12,7 @@ import {
 import { defineExperiment, type ParameterValuesOf } from '../defineExperiment.ts'
 import type { ParameterSweep } from '../experiment.ts'
 import { defineChoiceParameter, defineIntegerParameter, SEED_PARAMETER } from '../parameters.ts'
-import { arithmeticMean, percentileOfSorted, sortSamples } from '../statistics.ts'
+import { arithmeticMean, percentileOfSorted, sortNumbersAscending } from '../statistics.ts'
 import {
   createRaftClusterFactory,
   RAFT_DELAYS_FITTED_TO_PAPER,
@@ -164,7 +164,7 @@ export default defineExperiment({
     const crash = createLeaderCrashTrial(values)
     const trials: LeaderCrashResult[] = []
     while (trials.length < values.trials) await yieldControl(trials.push(crash()) / values.trials)
-    const times = sortSamples(trials.map(({ time_ms }) => time_ms))
+    const times = sortNumbersAscending(trials.map(({ time_ms }) => time_ms))
     const elected = trials.filter(({ isElected }) => isElected).length
     const unelected = trials.length - elected
     return {

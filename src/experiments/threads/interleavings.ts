@@ -10,7 +10,7 @@ import { parseThreadsOutcome } from '../../protocols/threads/releasedCodes.ts'
 import { chartAxisFromZero, defineLineChart, linearChartAxis } from '../chartSpecs.ts'
 import { defineExperiment } from '../defineExperiment.ts'
 import type { ParameterValues } from '../experiment.ts'
-import { unmetRequirementError } from '../parameterErrors.ts'
+import { invalidParameterValueError } from '../parameterErrors.ts'
 import { defineChoiceParameter, defineIntegerParameter } from '../parameters.ts'
 
 /** The search stops after this many states, because they take about half a gigabyte of memory. */
@@ -68,7 +68,7 @@ export default defineExperiment({
     // Only the number of threads can be invalid, because the other parameters are fully checked by their own bounds.
     const [program] = String(values.program).split('-')
     const { threads } = THREAD_PROGRAMS[program as ThreadProgramName]
-    return [unmetRequirementError('threads', formatAllowedThreadCount(threads), values.threads)]
+    return [invalidParameterValueError('threads', formatAllowedThreadCount(threads), values.threads)]
   },
   async run(values, yieldControl) {
     const read = scenarioOf(values)

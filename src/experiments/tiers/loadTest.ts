@@ -6,12 +6,12 @@ import type { UserOperation } from '../../engine/kernel/world.ts'
 import type { NetworkConfig } from '../../engine/network/network.ts'
 import { WEB_TIERS_USERS, type WebTiersConfig } from '../../protocols/tiers/config.ts'
 import { SLOW_REPLY_THRESHOLD_ms } from '../../protocols/tiers/latencies.ts'
-import { rangeFromOne } from '../../protocols/tiers/names.ts'
+import { integersFromOneTo } from '../../protocols/tiers/names.ts'
 import { createInitialWebTiersNodes } from '../../protocols/tiers/population.ts'
 import { getWebTiersResponse } from '../../protocols/tiers/properties.ts'
 import { createWebTiersBehavior } from '../../protocols/tiers/protocol.ts'
 import { getRequestLatency_ms, getWebTiersCacheStats, type WebTiersCacheStats } from '../../protocols/tiers/result.ts'
-import { percentileOfSorted, sortSamples } from '../statistics.ts'
+import { percentileOfSorted, sortNumbersAscending } from '../statistics.ts'
 
 /** The settings for sending many requests to one cloud service. */
 export interface MultiTierLoadTestConfig {
@@ -80,19 +80,19 @@ export function startMultiTierLoadTest(loadTest: MultiTierLoadTestConfig): {
 function latencyStats(
   operations: readonly UserOperation[],
 ): Omit<MultiTierLoadTestStats, keyof WebTiersCacheStats | 'sent' | 'lost'> {
-  const times = sortSamples(operations.flatMap((operation) => getRequestLatency_ms(operation) ?? []))
+  const times = sortNumbersAscending(operations.flatMap((operation) => getRequestLatency_ms(operation) ?? []))
   return {
     answered: times.length,
     slow: times.filter((ms) => ms >= SLOW_REPLY_THRESHOLD_ms).length,
     incomplete: operations.filter((operation) => getWebTiersResponse(operation)?.missing).length,
-    percentiles_ms: times.length === 0 ? [] : rangeFromOne(100).map((i) => percentileOfSorted(times, i / 100)),
+    percentiles_ms: times.length === 0 ? [] : integersFromOneTo(100).map((i) => percentileOfSorted(times, i / 100)),
   }
 }
 
 /** Returns a function that draws keys according to Zipf's law. */
 function zipfKeySampler({ config: { keys, skew }, seed }: MultiTierLoadTestConfig): () => number {
   const random = new RandomStream(seed, 'workload')
-  const sums = cumsum(rangeFromOne(keys), (key) => key ** -skew)
+  const sums = cumsum(integersFromOneTo(keys), (key) => key ** -skew)
   const total = sums.at(-1) ?? 0
   return () => {
     const drawn = random.float() * total

@@ -16,7 +16,7 @@ import {
   type LogicalTimeModel,
   MAX_DIAGRAM_NODES,
 } from './diagramModel.ts'
-import { type AnswerWithReason, describeLogicalEvent, explainCausalOrder, explainCutConsistency } from './eventText.ts'
+import { type DiagramStatementWithReason, describeLogicalEvent, explainCausalOrder, explainCutConsistency } from './eventText.ts'
 import { LogicalTimeDiagram } from './LogicalTimeDiagram.tsx'
 import styles from './LogicalTimeFigure.module.css'
 import {
@@ -134,7 +134,7 @@ export function LogicalTimeFigure({ settings }: { settings: LogicalTimeSettings 
 
 interface AnswerProps {
   kind: 'order' | 'consistent' | 'inconsistent'
-  text: AnswerWithReason
+  text: DiagramStatementWithReason
   children: ReactNode
 }
 
@@ -149,7 +149,7 @@ function Answer({ kind, text, children }: AnswerProps) {
   )
 }
 
-function explainChosenEvents(opened: LoadedRun, { history, chosen }: LogicalTimeModel): AnswerWithReason {
+function explainChosenEvents(opened: LoadedRun, { history, chosen }: LogicalTimeModel): DiagramStatementWithReason {
   const [first, second] = chosen as [LogicalEvent, LogicalEvent?]
   if (second !== undefined) return explainCausalOrder(history, first, second)
   return {

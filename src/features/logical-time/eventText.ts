@@ -3,20 +3,20 @@ import type { EventHistory, LogicalEvent, LogicalMessage } from '../../engine/lo
 import { causalOrderOf, findCausalPath } from '../../engine/logical-time/happensBefore.ts'
 import type { Recording } from '../../engine/record/recording.ts'
 import { formatCount } from '../../engine/text/plural.ts'
-import type { NarrationLabels } from '../../narration/stepSentence.ts'
+import type { MessageLabelerAndNarration } from '../../narration/stepSentence.ts'
 import { formatNodeName } from '../../scene/nodeName.ts'
 import { describeStepEvent } from '../../ui/timeline/timelineText.ts'
 import { formatEventAsLetters } from './diagramModel.ts'
 
 /** A statement below the logical time diagram, such as "The cut is consistent.", and the reason why it is true. */
-export interface AnswerWithReason {
+export interface DiagramStatementWithReason {
   readonly answer: string
   readonly reason: string
 }
 
 export interface RecordingWithMessageLabels {
   readonly recording: Recording
-  readonly protocol: NarrationLabels
+  readonly protocol: MessageLabelerAndNarration
 }
 
 const MAX_LISTED_ITEMS = 4
@@ -47,7 +47,7 @@ export function describeLogicalEvent(event: LogicalEvent, { recording, protocol 
 }
 
 /** Says whether one of two different events happens before the other, and why. */
-export function explainCausalOrder(history: EventHistory, first: LogicalEvent, second: LogicalEvent): AnswerWithReason {
+export function explainCausalOrder(history: EventHistory, first: LogicalEvent, second: LogicalEvent): DiagramStatementWithReason {
   const [earlier, later] = causalOrderOf(first, second) === 'after' ? [second, first] : [first, second]
   const path = findCausalPath(history, earlier, later)?.map(formatEventAsLetters)
   const [a, b] = [formatEventAsLetters(earlier), formatEventAsLetters(later)]
@@ -93,8 +93,8 @@ export function explainLamportClockComparison(first: LogicalEvent, second: Logic
 /** Says whether a cut is consistent, and names the messages that cross it. */
 export function explainCutConsistency(
   { receivedButNotSent, inFlight }: CutConsistencyResult,
-  labels: NarrationLabels,
-): AnswerWithReason {
+  labels: MessageLabelerAndNarration,
+): DiagramStatementWithReason {
   const nameOf = ({ record }: LogicalMessage) =>
     `“${labels.label(record.message)}” from ${formatNodeName(record.from)} to ${formatNodeName(record.to)}`
   const [offender, ...others] = receivedButNotSent

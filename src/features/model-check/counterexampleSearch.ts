@@ -1,5 +1,5 @@
 import { describeModelCheckAssumptions } from '../../engine/checker/assumptions.ts'
-import type { SearchCodeError } from '../../engine/checker/codeError.ts'
+import type { UserCodeErrorDuringModelCheck } from '../../engine/checker/codeError.ts'
 import { createModelCheckQuery, defaultModelCheckSettings } from '../../engine/checker/createQuery.ts'
 import { ModelChecker } from '../../engine/checker/modelChecker.ts'
 import type { ModelCheckResult, ModelCheckTrace } from '../../engine/checker/modelCheckResult.ts'
@@ -98,7 +98,7 @@ export class CounterexampleSearch {
   }
 
   /** Returns the run that leads to an error that `runFor` has thrown. */
-  runToError({ trace, reason, line, column }: SearchCodeError): NarratedCounterexample {
+  runToError({ trace, reason, line, column }: UserCodeErrorDuringModelCheck): NarratedCounterexample {
     const { narration, label } = this.#query.protocol
     const event = narration?.describeTransition?.(trace.transitions.at(-1) ?? { do: 'start' }, label) ?? ''
     return { ...this.#buildCounterexample(trace), error: { reason, line, column, event } }

@@ -6,10 +6,10 @@ import styles from './FinalVerdictIcons.module.css'
 import { ModelCheckButton } from './ModelCheckButton.tsx'
 import { ModelCheckPanel } from './ModelCheckPanel.tsx'
 import { useModelCheckStore } from './modelCheckStore.ts'
-import { PseudocodeLineEditMenu } from './PseudocodeLineEditMenu.tsx'
+import { PseudocodeMutationMenu } from './PseudocodeMutationMenu.tsx'
 import { TRY_IT_ENTRIES_FOR_MODEL_CHECKER } from './tryItEntries.ts'
-import type { VerdictChangedByCodeEdit } from './useVerdictsChangedByCodeEdit.ts'
-import { useVerdictsChangedByCodeEdit } from './useVerdictsChangedByCodeEdit.ts'
+import type { VerdictChangedByCodeEdit } from './useVerdictsChangedByMutation.ts'
+import { useVerdictsChangedByMutation } from './useVerdictsChangedByMutation.ts'
 
 /**
  * Adds two tools to the run page. "Can this break?" searches for a violation of an invariant. A menu disables or
@@ -17,14 +17,14 @@ import { useVerdictsChangedByCodeEdit } from './useVerdictsChangedByCodeEdit.ts'
  */
 export const modelCheckFeature: RunPageFeature = {
   InvariantList: CheckableInvariantList,
-  ListingLineMenu: PseudocodeLineEditMenu,
+  ListingLineMenu: PseudocodeMutationMenu,
   tryIt: TRY_IT_ENTRIES_FOR_MODEL_CHECKER,
 }
 
 /** While the user model-checks an invariant, the list shows only that invariant and the result of the check. */
 function CheckableInvariantList({ opened, rows }: InvariantListProps) {
   const checked = useModelCheckStore(({ target }) => target?.property)
-  const changes = useVerdictsChangedByCodeEdit(opened)
+  const changes = useVerdictsChangedByMutation(opened)
   const ends = checked === undefined ? changes : undefined
   // List an invariant first if the user's code changes affect its verdict.
   const sorted = rows

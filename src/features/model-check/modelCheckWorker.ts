@@ -1,4 +1,4 @@
-import { SearchCodeError } from '../../engine/checker/codeError.ts'
+import { UserCodeErrorDuringModelCheck } from '../../engine/checker/codeError.ts'
 import { thrownErrorMessage } from '../../engine/text/errorMessage.ts'
 import { prepareScenario } from '../../loading/prepareScenario.ts'
 import { getLoadedProtocol } from '../../narration/registry.ts'
@@ -60,7 +60,7 @@ async function handleCommand(command: ModelCheckWorkerCommand): Promise<void> {
 
 self.addEventListener('message', ({ data }: MessageEvent<ModelCheckWorkerCommand>) => {
   handleCommand(data).catch((error: unknown) => {
-    const counterexample = error instanceof SearchCodeError ? search?.runToError(error) : undefined
+    const counterexample = error instanceof UserCodeErrorDuringModelCheck ? search?.runToError(error) : undefined
     postReport({ kind: 'failed', why: thrownErrorMessage(error), counterexample })
   })
 })

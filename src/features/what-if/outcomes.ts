@@ -1,7 +1,7 @@
 import type { Property } from '../../engine/checker/property.ts'
 import { groupItemsBy } from '../../engine/groupItemsBy.ts'
 import type { Sentence } from '../../engine/record/stepNote.ts'
-import { errorInSentence } from '../../narration/sentence.ts'
+import { wrongValueInSentence } from '../../narration/sentence.ts'
 import type { DeliveryOrderOutcome } from './deliveryOrders.ts'
 
 /** A group of delivery orders that reach the same milestones and violate the same properties. */
@@ -97,7 +97,7 @@ export function summarizeOutcomes(
       ? `${count} messages are in flight. `
       : `${count} of the ${moved + others} messages in flight are reordered. `
   const names = outcomes.map((outcome) => formatOutcomeName(outcome, outcomes))
-  const [first, second] = names.map((name, i) => (outcomes[i]?.violated.length ? errorInSentence(name) : name))
+  const [first, second] = names.map((name, i) => (outcomes[i]?.violated.length ? wrongValueInSentence(name) : name))
   if (first === undefined) return [opening]
   if (second === undefined) {
     const all = total === 2 ? 'Both delivery orders give' : `All ${total} delivery orders give`

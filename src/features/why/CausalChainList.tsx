@@ -9,7 +9,7 @@ import { useStepNumberFormatter } from '../../ui/hooks/useStepNumberFormatter.ts
 import { StaticNarration } from '../../ui/narration/Narration.tsx'
 import type { CausalChain, CausalChainEntry } from './causalChain.ts'
 import { traceCauses, traceEffects } from './causalChain.ts'
-import { useLabGlossaryAndWordTracing } from './labExplanations.ts'
+import { useLabContentForWhyPanel } from './labExplanations.ts'
 import { useCauseAnalyzer } from './useCauseAnalyzer.ts'
 import styles from './WhyPanel.module.css'
 import type { WhyPanelQuestion } from './whyStore.ts'
@@ -55,7 +55,7 @@ const PAGE_SIZE = 8
 export function CausalChainList({ opened, question }: { opened: LoadedRun; question: WhyPanelQuestion }) {
   const { recording, protocol, listing, cursor, length } = opened
   const { tab, value } = question
-  const { wordTracing } = useLabGlossaryAndWordTracing()
+  const { wordTracing } = useLabContentForWhyPanel()
   const word = tab === 'causes' && wordTracing ? question.word : undefined
   const horizon = opened.frame.revealsFuture ? undefined : cursor
   const causes = useCauseAnalyzer(opened)

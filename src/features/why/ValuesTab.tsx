@@ -8,7 +8,7 @@ import type { LoadedRun } from '../../store/session/openRun.ts'
 import { useView } from '../../store/view.ts'
 import { Button } from '../../ui/controls/Button.tsx'
 import { showCausesOfItemInNarration } from './askWhyAbout.ts'
-import { useLabGlossaryAndWordTracing } from './labExplanations.ts'
+import { useLabContentForWhyPanel } from './labExplanations.ts'
 import { findPathsOfChangedStateValues, formatShortValue } from './stateValues.ts'
 import styles from './WhyPanel.module.css'
 import { openQuestionInWhyPanel } from './whyStore.ts'
@@ -21,7 +21,7 @@ const PAGE_SIZE = 16
  */
 export function WhyPanelValuesTab({ opened }: { opened: LoadedRun }) {
   const { frame, protocol } = opened
-  const { wordTracing } = useLabGlossaryAndWordTracing()
+  const { wordTracing } = useLabContentForWhyPanel()
   const selected = useView((view) => view.selected)
   const followWord = useView((view) => view.followWord)
   const node = (selected !== undefined && frame.status(selected) ? selected : frame.last?.node) ?? undefined

@@ -10,7 +10,7 @@ import { Button } from '../../ui/controls/Button.tsx'
 import { useKeyboardFocusWhileOpen } from '../../ui/hooks/useKeyboardFocusWhileOpen.ts'
 import { PanelCloseButton } from '../PanelCloseButton.tsx'
 import { CausalChainList } from './CausalChainList.tsx'
-import { useLabGlossaryAndWordTracing } from './labExplanations.ts'
+import { useLabContentForWhyPanel } from './labExplanations.ts'
 import { WhyPanelValuesTab } from './ValuesTab.tsx'
 import styles from './WhyPanel.module.css'
 import { goBackInWhyPanel, selectWhyPanelTab, useWhyPanelStore } from './whyStore.ts'
@@ -71,7 +71,7 @@ export function WhyPanel() {
 
 /** Shows the lab's glossary, starting with the terms in the current narration. */
 function GlossaryTab({ opened }: { opened: LoadedRun }) {
-  const { glossary } = useLabGlossaryAndWordTracing()
+  const { glossary } = useLabContentForWhyPanel()
   const mentioned = splitAtGlossaryTerms(
     sentenceToText(captionForFrame(opened.frame, opened.protocol, '')),
     glossary,

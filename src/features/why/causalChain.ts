@@ -4,11 +4,11 @@ import type { Recording } from '../../engine/record/recording.ts'
 import { isRoutineStep, type Step } from '../../engine/record/step.ts'
 import { type Sentence, type StepNote, sentenceToText } from '../../engine/record/stepNote.ts'
 import type { PseudocodeProcedure } from '../../engine/run/protocol.ts'
-import { errorInSentence, say } from '../../narration/sentence.ts'
+import { wrongValueInSentence, say } from '../../narration/sentence.ts'
 import {
   findPseudocodeLine,
   messageNounPhrase,
-  type NarrationLabels,
+  type MessageLabelerAndNarration,
   narrateStep,
   nodeNounPhrase,
 } from '../../narration/stepSentence.ts'
@@ -43,7 +43,7 @@ export interface CausalChainEntry {
 export interface CausalAnalysisContext {
   readonly causes: CauseAnalyzer
   readonly recording: Recording
-  readonly names: NarrationLabels
+  readonly names: MessageLabelerAndNarration
   readonly fieldLabels?: FieldLabels
   readonly listing: readonly PseudocodeProcedure[]
   /** In Predict mode, the last step that the user may see. Undefined if all steps may be shown. */
@@ -155,7 +155,7 @@ function* missedMessageLinks(run: CausalAnalysisContext, step: Step): CausalChai
     const otherwise = describeAlternative(run, step, notes, 'If this message had arrived first: ')
     // Do not reveal the effect of an in-flight message that the user may be about to predict.
     if (otherwise === undefined || record.endStep > (run.horizon ?? Infinity)) continue
-    const fate = errorInSentence(record.endStep < step.index ? 'was lost' : 'is still in flight')
+    const fate = wrongValueInSentence(record.endStep < step.index ? 'was lost' : 'is still in flight')
     yield {
       step: record.sentStep,
       parentStep: step.index,

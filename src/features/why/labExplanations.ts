@@ -5,7 +5,7 @@ import { TimelineLaneProviderContext } from '../../ui/narration/useNodeChipStyle
 import type { CausalChainEntry } from './causalChain.ts'
 
 /** The lab-specific content of the "Why?" panel. */
-export interface LabGlossaryAndWordTracing<State = unknown, Config = unknown> {
+export interface LabContentForWhyPanel<State = unknown, Config = unknown> {
   readonly glossary: Glossary
   /**
    * Present if the lab can follow a word of its input through the run, as MapReduce can. `listWords` returns the words
@@ -17,6 +17,6 @@ export interface LabGlossaryAndWordTracing<State = unknown, Config = unknown> {
   }
 }
 
-export function useLabGlossaryAndWordTracing(): LabGlossaryAndWordTracing {
+export function useLabContentForWhyPanel(): LabContentForWhyPanel {
   return { glossary: {}, ...use(TimelineLaneProviderContext) }
 }

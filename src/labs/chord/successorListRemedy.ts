@@ -6,8 +6,8 @@ import { usePlayer } from '../../store/player/player.ts'
 import { whenRunIsFullyRecorded } from '../../store/player/steppingMode.ts'
 import { performAction } from '../../store/session/performAction.ts'
 import { mainSession } from '../../store/session/session.ts'
-import type { StuckRunFix } from '../lab.ts'
-import { editConfigAndShowOutcome } from '../showOutcome.ts'
+import type { StuckRunRepairButton } from '../lab.ts'
+import { editConfigAndShowLastStep } from '../showOutcome.ts'
 import { listJoinedChordNodes } from './model/contacts.ts'
 import type { ChordPointerName } from './model/pointerChanges.ts'
 import { countNodesWithStatus } from './model/ringSnapshot.ts'
@@ -22,7 +22,7 @@ const MAX_NODES = 64
  * A node with only one successor pointer cannot route past a crashed successor. This fix runs the scenario again with
  * successor lists, then lets the ring repair itself while the crashed nodes stay down.
  */
-export function suggestSuccessorListFix({ frame, scenario }: ChordRun): StuckRunFix | undefined {
+export function suggestRerunWithSuccessorLists({ frame, scenario }: ChordRun): StuckRunRepairButton | undefined {
   const { successors } = scenario.config
   if (successors > 1 || scenario.goal !== undefined || frame.addresses.length > MAX_NODES) return undefined
   const isCutOff = (id: DhtId) => pointsToCrashed(frame, id, 'successor')
@@ -33,7 +33,7 @@ export function suggestSuccessorListFix({ frame, scenario }: ChordRun): StuckRun
 
 function repair(successors: number): void {
   const before = mainSession.getState().opened?.tree
-  editConfigAndShowOutcome<ChordConfig>('the successor list', { successors })
+  editConfigAndShowLastStep<ChordConfig>('the successor list', { successors })
   const edited = mainSession.getState().opened?.tree
   if (edited === before) return
   void whenRunIsFullyRecorded((opened) => opened.tree === edited && stabilizeAtEnd(opened as ChordRun))

@@ -25,7 +25,7 @@ import { ChordCodePane } from './panes/ChordCodePane.tsx'
 import { ChordInspector } from './panes/ChordInspector.tsx'
 import { ChordParameters } from './settings/ChordParameters.tsx'
 import { RingNodesAndBitsForm } from './settings/RingNodesAndBitsForm.tsx'
-import { suggestSuccessorListFix } from './successorListRemedy.ts'
+import { suggestRerunWithSuccessorLists } from './successorListRemedy.ts'
 import type { ChordFrame } from './typedRun.ts'
 
 const chordGlossary: Glossary = { ...commonGlossaryTerms, ...dhtGlossaryTerms, ...chordGlossaryTerms }
@@ -37,7 +37,7 @@ export const chordViews = defineLabViews<ChordState, ChordConfig>({
   Parameters: ChordParameters,
   QuickSettings: RingNodesAndBitsForm,
   lessons: chordLessons,
-  remedy: suggestSuccessorListFix,
+  remedy: suggestRerunWithSuccessorLists,
   loadQuestions: () => import('./questions.ts'),
   panes: [
     createCodePane(ChordCodePane),

@@ -6,7 +6,7 @@ import type { LabViews } from '../lab.ts'
 import { createCodePane, createInvariantsPane, createSidebarPane } from '../sidebarPanes.tsx'
 import { CustomProtocolNetworkFields } from './components/CustomProtocolNetworkFields.tsx'
 import { CustomStage } from './components/CustomStage.tsx'
-import { useEditorShowsUnrunCode } from './editor/editorVisibility.ts'
+import { useEditorShowsCodeNotYetRun } from './editor/editorVisibility.ts'
 import { EDIT_PROTOCOL_COMMAND, PROTOCOL_EDITOR_VIEWS } from './editor/protocolEditorViews.tsx'
 import { customLegend } from './legend.tsx'
 import { customLessons } from './lessons.ts'
@@ -32,7 +32,7 @@ export const customViews: LabViews = {
   lessons: customLessons,
   // A user's invariant returns only true or false, so the notice about a violation cannot give a reason.
   describeViolation: () => undefined,
-  useHidesVerdicts: useEditorShowsUnrunCode,
+  useHidesVerdicts: useEditorShowsCodeNotYetRun,
   glossary: { ...commonGlossaryTerms, ...exampleProtocolGlossaryTerms, ...logicalClockGlossaryTerms },
   legend: customLegend,
   ...defaultTimelineLaneProvider,

@@ -7,7 +7,7 @@ import { type ActionFormField, integerField } from '../../ui/controls/actionFiel
 import { MoreActionsMenu } from '../../ui/menus/MoreActionsMenu.tsx'
 import { crashRandomNodes } from './crashRandomNodes.ts'
 import {
-  createIdentifierField,
+  createIdentifierFormField,
   findNodeNameById,
   hashNamesAndPerformAction,
   parseIdentifierOrName,
@@ -42,7 +42,7 @@ export function DhtActionForms({ bits, world, live, selected, keys, routingChoic
   // the key, start node, routing or ring.
   const latest = findLatestLookup(world)
   const start = latest !== undefined && live.includes(latest.from) ? latest.from : first
-  const identifier = createIdentifierField(bits)
+  const identifier = createIdentifierFormField(bits)
   const names = useHashedNames()
   // The nodes for the drop-down list. A text field replaces a list that is longer than `MAX_NODE_OPTIONS`, so build at
   // most one entry more than that limit.

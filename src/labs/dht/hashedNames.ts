@@ -23,7 +23,7 @@ export const findNodeNameById = (names: readonly NamedIdentifier[], id: DhtId): 
   names.find(({ kind, identifier }) => kind === 'node' && identifier === id)?.name
 
 /** Creates a form field that accepts an identifier or a name. */
-export const createIdentifierField = (bits: number) =>
+export const createIdentifierFormField = (bits: number) =>
   ({
     kind: 'text',
     hint: `0 to ${2 ** bits - 1}, or a name`,

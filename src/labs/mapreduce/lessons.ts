@@ -4,11 +4,11 @@ import { PAGERANK_JOB, SECONDARY_SORT_JOB } from '../../protocols/mapreduce/user
 import { builtInScenarioNameOf } from '../../store/session/openRun.ts'
 import { createBuiltInLessons } from '../builtInLessons.ts'
 import type { LabLessons } from '../lesson.ts'
-import { editConfigAndShowOutcome } from '../showOutcome.ts'
+import { editConfigAndShowLastStep } from '../showOutcome.ts'
 import { findTopic } from '../topics.ts'
 import type { MapReduceRun } from './typedRun.ts'
 
-const rerunWithJob = (job: MapReduceConfig['job']) => () => editConfigAndShowOutcome('functions', { job })
+const rerunWithJob = (job: MapReduceConfig['job']) => () => editConfigAndShowLastStep('functions', { job })
 
 const { map, compare, reduce } = SECONDARY_SORT_JOB
 

@@ -12,7 +12,7 @@ import {
   hadoopTextHash,
 } from '../../protocols/mapreduce/data/partitioners.ts'
 import type { JobProcessingOptions } from '../../protocols/mapreduce/data/taskExecution.ts'
-import { recordedJobOf } from '../../protocols/mapreduce/recorded/schema.ts'
+import { prerecordedJobOf } from '../../protocols/mapreduce/recorded/schema.ts'
 import { mapReduceSettingsOf } from '../../protocols/mapreduce/settings.ts'
 import type { MapAttempt, MapReduceState, MapReduceWorkerState } from '../../protocols/mapreduce/state.ts'
 import { formatQuotedKey } from '../../protocols/mapreduce/text/phrases.ts'
@@ -73,7 +73,7 @@ const askReducer: QuizQuestionGenerator<MapReduceConfig> = (step, { recording, c
   const map = doneMaps(step.after).find(({ task }) => !had.includes(task))
   // Skip the question for a prerecorded Hadoop Streaming job. Its partitioner can hash any part of a key, and the
   // question's explanation does not cover that case.
-  if (map === undefined || recordedJobOf(config)) return undefined
+  if (map === undefined || prerecordedJobOf(config)) return undefined
   // In a chain, ask only during the first job: later, the workers may hold map outputs of different jobs.
   if (((step.after as MapReduceWorkerState).chain?.job ?? 1) > 1) return undefined
   // Ask only about a word that no earlier map task has output. Otherwise the figure would already show the word's

@@ -1,7 +1,7 @@
 import { decodeUtf8, encodeUtf8 } from '../../engine/input/utf8.ts'
 import { SCENARIO_SCHEMA_VERSION } from '../../engine/scenario/scenario.ts'
 import { MAPREDUCE_LIMITS, type MapReduceConfig } from '../../protocols/mapreduce/config.ts'
-import { recordedJobOf } from '../../protocols/mapreduce/recorded/schema.ts'
+import { prerecordedJobOf } from '../../protocols/mapreduce/recorded/schema.ts'
 import {
   configuredSplitBytes,
   contentsOfJobInputFiles,
@@ -78,7 +78,7 @@ export function createScenarioFromInput(
     )
   }
   // A prerecorded Hadoop Streaming job can only replay its original input, so it is not copied to the new scenario.
-  const current = open?.config?.input && !recordedJobOf(open?.config) ? open : undefined
+  const current = open?.config?.input && !prerecordedJobOf(open?.config) ? open : undefined
   const base = current?.config
   const files = current === undefined ? [] : contentsOfJobInputFiles(current)
   const splits = base === undefined ? DEFAULT_MAPPERS : countSplitsOfFiles(files, configuredSplitBytes(base))

@@ -1,7 +1,7 @@
 import type { Recording } from '../../engine/record/recording.ts'
 import type { MapReduceConfig } from '../../protocols/mapreduce/config.ts'
 import { inapplicableOutputProperties } from '../../protocols/mapreduce/recorded/recordedOutput.ts'
-import { recordedJobOf } from '../../protocols/mapreduce/recorded/schema.ts'
+import { prerecordedJobOf } from '../../protocols/mapreduce/recorded/schema.ts'
 import type { MapReduceState } from '../../protocols/mapreduce/state.ts'
 import { commonGlossaryTerms } from '../../scene/glossary/common.ts'
 import { hdfsGlossaryTerms } from '../../scene/glossary/hdfs.ts'
@@ -59,7 +59,7 @@ const mapReduceGlossary: Glossary = { ...commonGlossaryTerms, ...mapReduceGlossa
 const hasJob = ({ config }: MapReduceScenario) => config.input !== undefined
 const hasNoJob = (scenario: MapReduceScenario) => !hasJob(scenario)
 const isJobEditable = (scenario: MapReduceScenario) =>
-  hasJob(scenario) && scenario.goal === undefined && recordedJobOf(scenario.config) === undefined
+  hasJob(scenario) && scenario.goal === undefined && prerecordedJobOf(scenario.config) === undefined
 
 /** These invariants do not apply to a scenario without a job. */
 const JOB_INVARIANTS = ['EachSplitCountedOnce', 'CountsAddUp', 'OutputIsDirectCount', 'OutputIsRecordedOutput']

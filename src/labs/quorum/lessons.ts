@@ -5,7 +5,7 @@ import { usePlayer } from '../../store/player/player.ts'
 import { whenRunIsFullyRecorded } from '../../store/player/steppingMode.ts'
 import { createBuiltInLessons } from '../builtInLessons.ts'
 import type { LabLessons } from '../lesson.ts'
-import { editAndShowOutcome, LAST_STEP_CURSOR } from '../showOutcome.ts'
+import { editScenarioAndShowLastStep, LAST_STEP_CURSOR } from '../showOutcome.ts'
 import { withQuorumConfig } from './actions/scenarioEdits.ts'
 import { buildQuorumSliderLesson } from './sliders/sliderLesson.ts'
 import { isWorstCaseQuorumRun } from './sliders/sliderRun.ts'
@@ -18,7 +18,7 @@ import type { QuorumRun, QuorumScenario } from './typedRun.ts'
  * shown.
  */
 function rerun(change: (scenario: QuorumScenario) => QuorumScenario, operation?: number): void {
-  editAndShowOutcome('the scenario', change)
+  editScenarioAndShowLastStep('the scenario', change)
   if (operation === undefined) return
   void whenRunIsFullyRecorded(({ recording }) =>
     usePlayer.getState().seek(recording.operationRecords[operation]?.returnedStep ?? LAST_STEP_CURSOR),

@@ -2,26 +2,26 @@ import texts from 'virtual:lessons/raft'
 import { performAction } from '../../store/session/performAction.ts'
 import { createBuiltInLessons } from '../builtInLessons.ts'
 import type { LabLessons } from '../lesson.ts'
-import { disableLinesAndShowOutcome, editAndShowOutcome } from '../showOutcome.ts'
+import { disableCodeLinesAndShowLastStep, editScenarioAndShowLastStep } from '../showOutcome.ts'
 
 export const raftLessons: LabLessons = {
   byScenario: createBuiltInLessons(texts, {
     'raft-election': () => performAction({ do: 'crash', node: 'S5' }),
     'raft-split-vote': () =>
-      editAndShowOutcome('the timeouts', (old) => ({
+      editScenarioAndShowLastStep('the timeouts', (old) => ({
         ...old,
         actions: old.actions.filter((action) => action.do !== 'timeout'),
       })),
     'raft-request': () =>
-      editAndShowOutcome('the crashed servers', (old) => ({
+      editScenarioAndShowLastStep('the crashed servers', (old) => ({
         ...old,
         actions: [{ do: 'crash', node: 'S4' }, { do: 'crash', node: 'S5' }, ...old.actions],
       })),
-    'raft-figure-7': () => disableLinesAndShowOutcome('append.match'),
-    'raft-figure-8-kept': () => disableLinesAndShowOutcome('vote.complete'),
-    'raft-figure-8-lost': () => disableLinesAndShowOutcome(),
-    'raft-retry': () => disableLinesAndShowOutcome('serve.known', 'commit.once'),
-    'raft-read-index': () => disableLinesAndShowOutcome('serve.confirm'),
+    'raft-figure-7': () => disableCodeLinesAndShowLastStep('append.match'),
+    'raft-figure-8-kept': () => disableCodeLinesAndShowLastStep('vote.complete'),
+    'raft-figure-8-lost': () => disableCodeLinesAndShowLastStep(),
+    'raft-retry': () => disableCodeLinesAndShowLastStep('serve.known', 'commit.once'),
+    'raft-read-index': () => disableCodeLinesAndShowLastStep('serve.confirm'),
   }),
   fallback: {
     suggestion: {

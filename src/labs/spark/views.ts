@@ -16,7 +16,7 @@ export const sparkViews = defineLabViews<SparkState, SparkConfig>({
   Parameters: SparkParameters,
   refusedCode: {
     path: 'config.program',
-    prepare: async (refused) => (await import('./editor/refusedProgram.ts')).createStandInForInvalidProgram(refused),
+    prepare: async (refused) => (await import('./editor/refusedProgram.ts')).createScenarioForEditingBadProgram(refused),
   },
   panes: sparkPanes,
   lessons: sparkLessons,

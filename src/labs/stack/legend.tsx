@@ -1,8 +1,8 @@
 import type { LegendEntry } from '../lab.ts'
-import { StackTile, type StackTileStyle } from './components/StackTile.tsx'
+import { TaskOrBlockTile, type TaskOrBlockTileStyle } from './components/TaskOrBlockTile.tsx'
 
-const tile = (tone: StackTileStyle, label: string, round: number) => (
-  <StackTile box={{ x: 6, y: 4, width: 52, height: 24 }} tone={tone} round={round} wordings={[label]} />
+const tile = (tone: TaskOrBlockTileStyle, label: string, round: number) => (
+  <TaskOrBlockTile box={{ x: 6, y: 4, width: 52, height: 24 }} tone={tone} round={round} wordings={[label]} />
 )
 
 export const stackLegend: readonly LegendEntry[] = [
@@ -22,7 +22,7 @@ export const stackLegend: readonly LegendEntry[] = [
     meaning: 'Resources that another framework uses, so the job cannot have them.',
   },
   {
-    drawing: <StackTile box={{ x: 20, y: 3, width: 24, height: 26 }} tone="read" wordings={['1']} />,
+    drawing: <TaskOrBlockTile box={{ x: 20, y: 3, width: 24, height: 26 }} tone="read" wordings={['1']} />,
     name: 'Block',
     meaning: 'A replica of an HDFS block. The box is filled in when the current map task reads this replica.',
   },

@@ -2,7 +2,7 @@ import texts from 'virtual:lessons/threads'
 import type { ThreadsConfig } from '../../protocols/threads/config.ts'
 import { createBuiltInLessons } from '../builtInLessons.ts'
 import type { LabLessons } from '../lesson.ts'
-import { editAndShowOutcome } from '../showOutcome.ts'
+import { editScenarioAndShowLastStep } from '../showOutcome.ts'
 
 /**
  * Returns the actions that schedule threads in the given order. For example, `AAB` runs two lines of thread A and then
@@ -13,9 +13,9 @@ const runInOrder = (order: string) => order.split('').map((node) => ({ do: 'run'
 export const threadsLessons: LabLessons = {
   byScenario: createBuiltInLessons(texts, {
     'threads-counter': () =>
-      editAndShowOutcome('the interleaving', (old) => ({ ...old, actions: runInOrder('AAABBB') })),
+      editScenarioAndShowLastStep('the interleaving', (old) => ({ ...old, actions: runInOrder('AAABBB') })),
     'threads-semaphore': () =>
-      editAndShowOutcome<ThreadsConfig>('the variant', (old) => ({
+      editScenarioAndShowLastStep<ThreadsConfig>('the variant', (old) => ({
         ...old,
         config: { ...old.config, variant: 'variable' },
         actions: runInOrder('ABCABCABC'),

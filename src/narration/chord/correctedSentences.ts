@@ -6,11 +6,11 @@ import {
   dhtNodeInSentence as node,
   dhtNodeAtSentenceStart as subject,
 } from '../dht/sentences.ts'
-import type { FactSentences } from '../narrateFacts.ts'
+import type { SentencesByFactKind } from '../narrateFacts.ts'
 import { changedValueInSentence, messageInSentence, say } from '../sentence.ts'
 import { formatSuccessorList } from './phrases.ts'
 
-export const zaveChordSentences: FactSentences<ZaveChordFact, DhtId> = {
+export const zaveChordSentences: SentencesByFactKind<ZaveChordFact, DhtId> = {
   successorListAdopted: ({ source, list, isChanged }, self) => ({
     line: source === 'successor' ? 'sfs.copy' : 'sfp.adopt',
     value: formatNodeIds(list),

@@ -1,13 +1,13 @@
 import type { ChordFingerFact } from '../../protocols/chord/facts.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import { dhtNodeInSentence as node, dhtNodeAtSentenceStart as subject } from '../dht/sentences.ts'
-import type { FactSentences } from '../narrateFacts.ts'
+import type { SentencesByFactKind } from '../narrateFacts.ts'
 import { changedValueInSentence, messageInSentence, say } from '../sentence.ts'
 
 const formatFingerRange = ({ first, last, firstFinger }: Record<'first' | 'last' | 'firstFinger', number>): string =>
   first === last ? `finger ${first + firstFinger}` : `fingers ${first + firstFinger} to ${last + firstFinger}`
 
-export const chordFingerSentences: FactSentences<ChordFingerFact, DhtId> = {
+export const chordFingerSentences: SentencesByFactKind<ChordFingerFact, DhtId> = {
   fixFingersRefused: (_, self) => ({
     says: say`${subject(self)} cannot build its finger table, because it has no successor yet`,
   }),

@@ -7,7 +7,7 @@ import {
   type PendingChordRequest,
 } from '../../protocols/chord/messages.ts'
 import { formatFingerHopInterval } from '../../protocols/chord/node/routing.ts'
-import type { ChordHopWithSearchDetails } from '../../protocols/chord/node/traceHop.ts'
+import type { ChordHopWithTestedFingers } from '../../protocols/chord/node/traceHop.ts'
 import { type DhtId, inHalfOpenInterval } from '../../protocols/dht/identifiers.ts'
 import {
   describeIgnoredDhtReply,
@@ -15,11 +15,11 @@ import {
   dhtNodeInSentence as node,
   dhtNodeAtSentenceStart as subject,
 } from '../dht/sentences.ts'
-import type { FactSentences } from '../narrateFacts.ts'
+import type { SentencesByFactKind } from '../narrateFacts.ts'
 import { changedValueInSentence, keyInSentence, messageInSentence, say } from '../sentence.ts'
 import { describeChordNextHop, formatKeysForSentence } from './phrases.ts'
 
-export const chordLookupSentences: FactSentences<ChordLookupFact, DhtId> = {
+export const chordLookupSentences: SentencesByFactKind<ChordLookupFact, DhtId> = {
   ownIdTested: ({ key }, self) => ({ line: 'lookup.own', value: `${key} = ${self}`, outcome: key === self }),
   ownRangeTested: ({ key, predecessor, isOwner }, self) => ({
     line: 'lookup.own',
@@ -129,7 +129,7 @@ export const chordLookupSentences: FactSentences<ChordLookupFact, DhtId> = {
 }
 
 /** Says why a node chose this next hop. `sought` names the key or identifier that the query looks for. */
-function describeHopChoice(sought: SentenceSegment, hop: ChordHopWithSearchDetails): Sentence {
+function describeHopChoice(sought: SentenceSegment, hop: ChordHopWithTestedFingers): Sentence {
   if (hop.tested === undefined)
     return say`${sought} lies ${hop.owner ? 'between itself and' : 'beyond'} its successor, ${node(hop.next)}`
   return hop.fingerRule === 'atMostKey'
@@ -138,7 +138,7 @@ function describeHopChoice(sought: SentenceSegment, hop: ChordHopWithSearchDetai
 }
 
 /** Annotates the pseudocode of `closest_preceding_node` with the fingers that it tested and the result of each test. */
-function annotateFingerSearch({ routing }: ChordQuery, hop: ChordHopWithSearchDetails, self: DhtId): StepExplanation[] {
+function annotateFingerSearch({ routing }: ChordQuery, hop: ChordHopWithTestedFingers, self: DhtId): StepExplanation[] {
   const { next, tested, passedIndex } = hop
   if (tested === undefined)
     return hop.owner || routing === undefined ? [] : [{ line: 'lookup.successor', value: `n′ = ${next}` }]

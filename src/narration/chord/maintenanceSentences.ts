@@ -7,7 +7,7 @@ import {
   dhtNodeInSentence as node,
   dhtNodeAtSentenceStart as subject,
 } from '../dht/sentences.ts'
-import type { FactSentences } from '../narrateFacts.ts'
+import type { SentencesByFactKind } from '../narrateFacts.ts'
 import { changedValueInSentence, messageInSentence, say } from '../sentence.ts'
 import { formatSuccessorList } from './phrases.ts'
 
@@ -18,7 +18,7 @@ const TIMEOUT_OUTCOMES = {
   predecessorKept: ', but keeps it as its predecessor',
 }
 
-export const chordMaintenanceSentences: FactSentences<ChordMaintenanceFact, DhtId> = {
+export const chordMaintenanceSentences: SentencesByFactKind<ChordMaintenanceFact, DhtId> = {
   timersStarted: (_, self) => ({
     says: say`${subject(self)} starts the timers that make it check its pointers at regular intervals`,
   }),

@@ -2,7 +2,7 @@ import type { ChordFact } from '../../protocols/chord/facts.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import { countLookupHops } from '../../protocols/dht/lookupResults.ts'
 import { dhtTimelineMarks } from '../dht/milestones.ts'
-import type { FactMarks } from '../narrateFacts.ts'
+import type { TimelineMarksByFactKind } from '../narrateFacts.ts'
 import { chordMilestones, predecessorChangedMilestone, successorChangedMilestone } from './milestones.ts'
 
 const routine = () => 'routine' as const
@@ -11,7 +11,7 @@ const routineIf = (isRoutine: boolean) => (isRoutine ? 'routine' : undefined)
 const routineIfPeriodic = ({ isPeriodic }: { isPeriodic: boolean }) => routineIf(isPeriodic)
 const markDead = ({ dead }: { dead: DhtId }, self: DhtId) => chordMilestones.drop(self, dead)
 
-export const chordTimelineMarks: FactMarks<ChordFact, DhtId> = {
+export const chordTimelineMarks: TimelineMarksByFactKind<ChordFact, DhtId> = {
   ...dhtTimelineMarks,
 
   queryAnswered({ answer: { query, owner, value } }) {

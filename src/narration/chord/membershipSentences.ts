@@ -2,11 +2,11 @@ import type { ChordMembershipFact } from '../../protocols/chord/facts.ts'
 import { formatChordMessageLabel, formatNodeIds } from '../../protocols/chord/messages.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import { dhtNodeInSentence as node, dhtNodeAtSentenceStart as subject } from '../dht/sentences.ts'
-import type { FactSentences } from '../narrateFacts.ts'
+import type { SentencesByFactKind } from '../narrateFacts.ts'
 import { changedValueInSentence, messageInSentence, say } from '../sentence.ts'
 import { describeChordNextHop, formatSuccessorList } from './phrases.ts'
 
-export const chordMembershipSentences: FactSentences<ChordMembershipFact, DhtId> = {
+export const chordMembershipSentences: SentencesByFactKind<ChordMembershipFact, DhtId> = {
   ringCreated: (_, self) => ({
     line: 'create.succ',
     says: say`${subject(self)} runs create() and starts a new ring in which it is its own successor`,

@@ -1,6 +1,6 @@
 import type { Sentence } from '../../engine/record/stepNote.ts'
 import { type ChordKeyValueStore, formatKeysForLabel, formatNodeIds } from '../../protocols/chord/messages.ts'
-import type { ChordHopWithSearchDetails } from '../../protocols/chord/node/traceHop.ts'
+import type { ChordHopWithTestedFingers } from '../../protocols/chord/node/traceHop.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import { dhtNodeInSentence as node } from '../dht/sentences.ts'
 import { say } from '../sentence.ts'
@@ -20,7 +20,7 @@ export function describeChordNextHop({
   successor,
   fingerIndex,
   firstFinger,
-}: ChordHopWithSearchDetails): Sentence {
+}: ChordHopWithTestedFingers): Sentence {
   if (next === successor) return say`${node(next)} (its successor)`
   return say`${node(next)} (${fingerIndex < 0 ? 'from its successor list' : `finger ${fingerIndex + firstFinger}`})`
 }

@@ -5,7 +5,7 @@ import { chordProtocol } from '../../protocols/chord/protocol.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import { createDhtWhatIfSimulator } from '../../protocols/dht/trialRun.ts'
 import { dhtSentences, dhtNodeInSentence as node } from '../dht/sentences.ts'
-import type { FactSentences } from '../narrateFacts.ts'
+import type { SentencesByFactKind } from '../narrateFacts.ts'
 import { narrateFacts, withNarration } from '../narrateFacts.ts'
 import { say } from '../sentence.ts'
 import { zaveChordSentences } from './correctedSentences.ts'
@@ -16,9 +16,9 @@ import { chordTimelineMarks } from './marks.ts'
 import { chordMembershipSentences } from './membershipSentences.ts'
 import { CHORD_PROPERTY_MILESTONES } from './repairMilestones.ts'
 import { chordStorageSentences } from './storageSentences.ts'
-import { findUnfinishedChordWork } from './stuckWork.ts'
+import { findChordProblemsAtEndOfRun } from './stuckWork.ts'
 
-const sentences: FactSentences<ChordFact, DhtId> = {
+const sentences: SentencesByFactKind<ChordFact, DhtId> = {
   ...dhtSentences,
   ...chordLookupSentences,
   ...chordFingerSentences,
@@ -39,7 +39,7 @@ export const narratedChordProtocol = withNarration(chordProtocol, {
   stuck(world, scenario) {
     const config = scenario.config as ChordConfig
     const manual = { ...scenario, config: { ...config, maintenance: 'manual' } }
-    return findUnfinishedChordWork(
+    return findChordProblemsAtEndOfRun(
       world,
       config,
       createDhtWhatIfSimulator(chordProtocol, world, manual, clearChordRequests),

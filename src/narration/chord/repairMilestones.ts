@@ -8,7 +8,7 @@ import {
   chordMilestones,
   JOIN_COMPLETE_MILESTONE,
   JOINED_WITH_STALE_FINGERS_MILESTONE,
-  ONLY_FINGERS_STALE_MILESTONE,
+  REPAIRED_EXCEPT_FINGERS_MILESTONE,
   RING_STABILIZED_MILESTONE,
 } from './milestones.ts'
 
@@ -18,7 +18,7 @@ const usesFingers = (config: unknown): boolean => (config as ChordConfig).routin
 const milestoneWhenRingIdeal: MilestoneRule = ({ config, holds, topologyChange: cause }) => {
   const isJoin = cause?.kind === 'command' && (cause.input as ChordCommand).do === 'join'
   if (usesFingers(config) && !holds('FingersCorrect'))
-    return isJoin ? JOINED_WITH_STALE_FINGERS_MILESTONE : ONLY_FINGERS_STALE_MILESTONE
+    return isJoin ? JOINED_WITH_STALE_FINGERS_MILESTONE : REPAIRED_EXCEPT_FINGERS_MILESTONE
   if (isJoin) return JOIN_COMPLETE_MILESTONE
   return cause?.kind === 'crash' ? chordMilestones.ringRepaired() : RING_STABILIZED_MILESTONE
 }

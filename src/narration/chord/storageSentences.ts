@@ -6,11 +6,11 @@ import {
   dhtNodeInSentence as node,
   dhtNodeAtSentenceStart as subject,
 } from '../dht/sentences.ts'
-import type { FactSentences } from '../narrateFacts.ts'
+import type { SentencesByFactKind } from '../narrateFacts.ts'
 import { changedValueInSentence, messageInSentence, say } from '../sentence.ts'
 import { formatKeysForSentence } from './phrases.ts'
 
-export const chordStorageSentences: FactSentences<ChordStorageFact, DhtId> = {
+export const chordStorageSentences: SentencesByFactKind<ChordStorageFact, DhtId> = {
   keysTransferred: ({ keys, to, cause }) => ({
     line: 'notify.transfer',
     value: formatKeysForLabel(keys),

@@ -42,7 +42,7 @@ const MAX_NODES_FOR_PAIR_TRIALS = 4
  * Returns the problems left at the end of a run: a network partition, incomplete joins, wrong pointers and unanswered
  * operations. Each suggested repair is first tested on a copy of the ring.
  */
-export function findUnfinishedChordWork(
+export function findChordProblemsAtEndOfRun(
   world: World<ChordState>,
   config: ChordConfig,
   trial: DhtWhatIfSimulator<ChordState>,

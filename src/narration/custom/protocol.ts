@@ -2,7 +2,7 @@ import { loadCustomProtocol } from '../../protocols/custom/protocol.ts'
 import { defineMilestones } from '../defineMilestones.ts'
 import { narrateFacts, withNarration } from '../narrateFacts.ts'
 import { customSentences, describeCustomEvent } from './sentences.ts'
-import { explainStoppedRun } from './stoppedRun.ts'
+import { explainWhichLimitEndedRun } from './stoppedRun.ts'
 import { describeCustomTransition } from './transitionSentence.ts'
 
 const milestones = defineMilestones({ violated: (invariant: string) => `${invariant} is violated` })
@@ -12,6 +12,6 @@ export const loadNarratedCustomProtocol = async () =>
     facts: narrateFacts(customSentences, { startedWithoutEffect: () => 'routine' }),
     milestonesOfProperty: (name) => ({ lost: () => milestones.violated(name) }),
     describeTransition: describeCustomTransition,
-    stuck: explainStoppedRun,
+    stuck: explainWhichLimitEndedRun,
     describeEvent: describeCustomEvent,
   })

@@ -12,10 +12,10 @@ import {
   listCustomMessageFields,
   shortenWithEllipsis,
 } from '../../protocols/custom/messages.ts'
-import type { ProtocolEffect, ProtocolHandlerInput, ProtocolJson } from '../../protocols/custom/runtime/types.ts'
+import type { ProtocolEffect, ProtocolHandlerInput, ProtocolJsonValue } from '../../protocols/custom/runtime/types.ts'
 import type { CustomCommand, CustomNodeState, CustomTimer } from '../../protocols/custom/state.ts'
 import { explanation } from '../explanation.ts'
-import type { FactSentences } from '../narrateFacts.ts'
+import type { SentencesByFactKind } from '../narrateFacts.ts'
 import { nodesInSentence } from '../nodesInSentence.ts'
 import { changedValueInSentence, joinSentences, messageInSentence, say } from '../sentence.ts'
 import { nodeNounPhrase } from '../stepSentence.ts'
@@ -25,7 +25,7 @@ const MAX_NAMED_ITEMS = 3
 const MAX_VALUE_CHARACTERS = 40
 const MAX_MESSAGE_FIELD_CHARACTERS = 60
 
-export const customSentences: FactSentences<CustomFact> = {
+export const customSentences: SentencesByFactKind<CustomFact> = {
   handlerRan(run, self) {
     const { sourceLine, effects } = run
     const lines = new Set([sourceLine, ...effects.map(({ line }) => line)])
@@ -156,7 +156,7 @@ function describeTimers(effects: readonly ProtocolEffect[]): readonly Sentence[]
 }
 
 /** Names a message with its fields, as in: “accept” (ballot: 2, value: 'red'). */
-function quoteMessage(body: ProtocolJson): Sentence {
+function quoteMessage(body: ProtocolJsonValue): Sentence {
   const label = say`“${messageInSentence(formatCustomMessageLabel({ body }))}”`
   const fields = listCustomMessageFields({ body }).map(({ name, value }) => `${name}: ${value}`)
   if (fields.length === 0) return label
@@ -165,7 +165,7 @@ function quoteMessage(body: ProtocolJson): Sentence {
 
 const formatChoice = ({ options, index }: ProtocolEffect & { kind: 'choose' }): string => formatValue(options[index])
 
-const formatValue = (value: ProtocolJson | undefined): string =>
+const formatValue = (value: ProtocolJsonValue | undefined): string =>
   shortenWithEllipsis(formatProtocolValue(value), MAX_VALUE_CHARACTERS)
 
 function limitItems(items: readonly Sentence[], describeRest: (count: number) => string): readonly Sentence[] {

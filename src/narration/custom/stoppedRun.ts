@@ -4,11 +4,11 @@ import type { Frame } from '../../engine/record/frame.ts'
 import type { StuckWork } from '../../engine/run/protocol.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { formatCountWithSeparators } from '../../engine/text/plural.ts'
-import { MAX_CUSTOM_RUN_STEPS, MAX_CUSTOM_RUN_WAIT_s } from '../../protocols/custom/progress.ts'
+import { MAX_CUSTOM_RUN_STEPS, MAX_RUN_TIME_AFTER_LAST_ACTION_s } from '../../protocols/custom/progress.ts'
 import type { CustomNodeState } from '../../protocols/custom/state.ts'
 
 /** Tells the user which limit ended a run that could have continued. */
-export function explainStoppedRun(end: World<CustomNodeState>, { until_ms }: Scenario): StuckWork[] {
+export function explainWhichLimitEndedRun(end: World<CustomNodeState>, { until_ms }: Scenario): StuckWork[] {
   const { steps, hasPendingEvents, isCutOff } = progressOf(end)
   if (isCutOff) {
     const limit = formatCountWithSeparators(steps, 'step')
@@ -24,7 +24,7 @@ export function explainStoppedRun(end: World<CustomNodeState>, { until_ms }: Sce
   return [
     {
       says: [
-        `The run was stopped, because the nodes still send messages or set timers more than ${MAX_CUSTOM_RUN_WAIT_s} s after the last action`,
+        `The run was stopped, because the nodes still send messages or set timers more than ${MAX_RUN_TIME_AFTER_LAST_ACTION_s} s after the last action`,
       ],
       remedy: { label: 'Continue the run', actions: [{ do: 'advance', seconds: 1 }] },
     },

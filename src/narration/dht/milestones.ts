@@ -1,13 +1,13 @@
 import { formatCountWithSeparators } from '../../engine/text/plural.ts'
 import type { DhtFact } from '../../protocols/dht/facts.ts'
 import { defineMilestones } from '../defineMilestones.ts'
-import type { FactMarks } from '../narrateFacts.ts'
+import type { TimelineMarksByFactKind } from '../narrateFacts.ts'
 
 /** The milestones of the actions that Chord and the other overlays share. */
 const dhtMilestones = defineMilestones({
   failNodes: (count: number) => formatCountWithSeparators(count, 'node crashes', 'nodes crash'),
 })
 
-export const dhtTimelineMarks: FactMarks<DhtFact> = {
+export const dhtTimelineMarks: TimelineMarksByFactKind<DhtFact> = {
   crashedWithOthers: ({ count, isLast }) => (isLast ? dhtMilestones.failNodes(count) : 'routine'),
 }

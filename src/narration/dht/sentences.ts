@@ -2,7 +2,7 @@ import type { Address } from '../../engine/kernel/role.ts'
 import type { Sentence } from '../../engine/record/stepNote.ts'
 import type { StuckWork } from '../../engine/run/protocol.ts'
 import type { DhtFact } from '../../protocols/dht/facts.ts'
-import type { FactSentences } from '../narrateFacts.ts'
+import type { SentencesByFactKind } from '../narrateFacts.ts'
 import { joinSentences, nodeInSentence, say } from '../sentence.ts'
 
 /** Returns "Node 4", for the start of a sentence. */
@@ -37,4 +37,4 @@ export const dhtSentences = {
           says: say`${count.toLocaleString('en')} of the ${liveBefore.toLocaleString('en')} nodes crash at the same time`,
         }
       : [],
-} satisfies FactSentences<DhtFact>
+} satisfies SentencesByFactKind<DhtFact>

@@ -5,7 +5,7 @@ import { formatBlockPositionInFile } from '../../protocols/hdfs/text/blockOrdina
 import type { HdfsUserCommand } from '../../protocols/mapreduce/messages.ts'
 import { NAMENODE } from '../../protocols/mapreduce/state.ts'
 import { explanation } from '../explanation.ts'
-import type { FactSentences } from '../narrateFacts.ts'
+import type { SentencesByFactKind } from '../narrateFacts.ts'
 import { changedValueInSentence, messageInSentence, nodeInSentence, say } from '../sentence.ts'
 import { nodeAsSentenceObject, nodeAsSentenceSubject } from './nodePhrases.ts'
 
@@ -24,7 +24,7 @@ function describeIntent(command: HdfsUserCommand): string {
   }
 }
 
-export const hdfsClientSentences: FactSentences<HdfsClientFact> = {
+export const hdfsClientSentences: SentencesByFactKind<HdfsClientFact> = {
   operationStarted: ({ command }, self) => explanation`${nodeAsSentenceSubject(self)} ${describeIntent(command)}`,
   operationFailed: ({ operation, file, why }, self) =>
     explanation`${nodeAsSentenceSubject(self)} cannot ${operation === 'append' ? 'append to' : operation} ${file}: ${formatHdfsFailure(why)}`,

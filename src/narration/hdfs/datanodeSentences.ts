@@ -5,14 +5,14 @@ import type { BlockId } from '../../protocols/hdfs/state.ts'
 import { NAMENODE } from '../../protocols/mapreduce/state.ts'
 import { formatTruncatedList } from '../../protocols/mapreduce/text/phrases.ts'
 import { explanation } from '../explanation.ts'
-import type { FactSentences } from '../narrateFacts.ts'
+import type { SentencesByFactKind } from '../narrateFacts.ts'
 import { changedValueInSentence, messageInSentence, nodeInSentence, say } from '../sentence.ts'
 import { nodeAsSentenceObject } from './nodePhrases.ts'
 
 const namenode = nodeInSentence(NAMENODE)
 const blockLabel = (block: BlockId, data: FileData) => `${block}: ${formatDataSizeLabel(data)}`
 
-export const datanodeSentences: FactSentences<DatanodeFact> = {
+export const datanodeSentences: SentencesByFactKind<DatanodeFact> = {
   blockStored: ({ block, file, data }, self) => ({
     line: 'store.disk',
     value: blockLabel(block, data),

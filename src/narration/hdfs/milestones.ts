@@ -1,6 +1,6 @@
 import type { HdfsFact } from '../../protocols/hdfs/facts.ts'
 import { defineMilestones } from '../defineMilestones.ts'
-import type { FactMarks } from '../narrateFacts.ts'
+import type { TimelineMarksByFactKind } from '../narrateFacts.ts'
 
 const milestones = defineMilestones({
   fileWritten: (file: string) => `${file} written`,
@@ -15,7 +15,7 @@ const milestones = defineMilestones({
 
 const routine = () => 'routine' as const
 
-export const hdfsTimelineMarks: FactMarks<HdfsFact> = {
+export const hdfsTimelineMarks: TimelineMarksByFactKind<HdfsFact> = {
   fileWritten: ({ file }) => milestones.fileWritten(file),
   leaseRecovered: ({ file }) => milestones.leaseRecovered(file),
   recordAppended: ({ file }) => milestones.recordAppended(file),

@@ -10,7 +10,7 @@ import { formatBalancerOutcome, formatDiskUsage } from '../../protocols/hdfs/tex
 import { NAMENODE } from '../../protocols/mapreduce/state.ts'
 import { formatTruncatedList } from '../../protocols/mapreduce/text/phrases.ts'
 import { explanation } from '../explanation.ts'
-import type { FactSentences } from '../narrateFacts.ts'
+import type { SentencesByFactKind } from '../narrateFacts.ts'
 import { changedValueInSentence, messageInSentence, nodeInSentence, say } from '../sentence.ts'
 import { formatPlacementReason } from './formatPlacementReason.ts'
 import { nodeAsSentenceObject } from './nodePhrases.ts'
@@ -28,7 +28,7 @@ const DELETION_REASONS: Readonly<Record<ReplicaDeletionReason, string>> = {
   tie: 'chosen from several equally suitable datanodes',
 }
 
-export const namenodeSentences: FactSentences<NamenodeFact> = {
+export const namenodeSentences: SentencesByFactKind<NamenodeFact> = {
   blockAllocated({ client, file, block, placements, isFileCreated, isHdfsOnly }) {
     const pipeline = placements.map(({ datanode }) => datanode)
     // In a scenario with a MapReduce job, the narration is about the job, so it omits why each datanode was chosen.

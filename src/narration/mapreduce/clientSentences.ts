@@ -3,13 +3,13 @@ import type { JobClientFact } from '../../protocols/mapreduce/facts.ts'
 import { MAPREDUCE_CLIENT, MAPREDUCE_MASTER } from '../../protocols/mapreduce/state.ts'
 import { formatJobFailure } from '../../protocols/mapreduce/text/failures.ts'
 import { explanation } from '../explanation.ts'
-import type { FactSentences } from '../narrateFacts.ts'
+import type { SentencesByFactKind } from '../narrateFacts.ts'
 import { changedValueInSentence, nodeInSentence, say } from '../sentence.ts'
 import { formatJobInChain } from './jobPhrases.ts'
 
 const client = nodeInSentence(MAPREDUCE_CLIENT)
 
-export const jobClientSentences: FactSentences<JobClientFact> = {
+export const jobClientSentences: SentencesByFactKind<JobClientFact> = {
   inputWriteStarted: ({ fileCount }) => ({
     line: 'submit.write',
     value: formatCount(fileCount, 'file'),

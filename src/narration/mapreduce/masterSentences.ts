@@ -13,7 +13,7 @@ import { formatJobFailure } from '../../protocols/mapreduce/text/failures.ts'
 import { formatTruncatedList } from '../../protocols/mapreduce/text/phrases.ts'
 import { formatMapReduceTask } from '../../protocols/mapreduce/text/taskNames.ts'
 import { explanation } from '../explanation.ts'
-import type { FactSentences } from '../narrateFacts.ts'
+import type { SentencesByFactKind } from '../narrateFacts.ts'
 import { nodesInSentence } from '../nodesInSentence.ts'
 import { changedValueInSentence, nodeInSentence, say } from '../sentence.ts'
 import { formatJobInChain, formatMapReduceTasks } from './jobPhrases.ts'
@@ -41,7 +41,7 @@ function formatAssignments(assigned: readonly TaskAssignment[]): Sentence {
   return say`${tasks} to ${assigned.length === 1 ? 'worker' : 'workers'} ${nodesInSentence(assigned.map(({ worker }) => worker))}`
 }
 
-export const jobMasterSentences: FactSentences<JobMasterFact> = {
+export const jobMasterSentences: SentencesByFactKind<JobMasterFact> = {
   jobAccepted: ({ fileCount, chain }) => ({
     line: 'run.splits',
     value: formatCount(fileCount, 'file'),

@@ -1,6 +1,6 @@
 import type { JobFact } from '../../protocols/mapreduce/facts.ts'
 import { defineMilestones } from '../defineMilestones.ts'
-import type { FactMarks } from '../narrateFacts.ts'
+import type { TimelineMarksByFactKind } from '../narrateFacts.ts'
 
 export const mapReduceMilestones = defineMilestones({
   inputWritten: () => 'Input in HDFS',
@@ -29,7 +29,7 @@ export const mapReduceMilestones = defineMilestones({
 const routine = () => 'routine' as const
 const routineIfLate = ({ isLate }: { isLate: boolean }) => (isLate ? 'routine' : undefined)
 
-export const mapReduceTimelineMarks: FactMarks<JobFact> = {
+export const mapReduceTimelineMarks: TimelineMarksByFactKind<JobFact> = {
   inputWritten: () => mapReduceMilestones.inputWritten(),
   jobResubmitted: () => mapReduceMilestones.rerunJob(),
   jobAbortedByClient: () => mapReduceMilestones.jobFailed(),

@@ -8,7 +8,7 @@ import { formatJobFailure } from '../../protocols/mapreduce/text/failures.ts'
 import { formatEmittedPairs, formatPartitionPreview } from '../../protocols/mapreduce/text/phrases.ts'
 import { formatMapReduceTask } from '../../protocols/mapreduce/text/taskNames.ts'
 import { explanation } from '../explanation.ts'
-import type { FactSentences } from '../narrateFacts.ts'
+import type { SentencesByFactKind } from '../narrateFacts.ts'
 import { changedValueInSentence, messageInSentence, nodeInSentence, say } from '../sentence.ts'
 import { formatMapReduceTasks } from './jobPhrases.ts'
 
@@ -41,7 +41,7 @@ function describeLocalWrite(fact: Extract<JobWorkerFact, { kind: 'mapOutputWritt
   return say`${changedValueInSentence(`combines ${formatCount(emitted, 'pair')} into ${written}`)} and writes the result`
 }
 
-export const jobWorkerSentences: FactSentences<JobWorkerFact> = {
+export const jobWorkerSentences: SentencesByFactKind<JobWorkerFact> = {
   pingAnswered: (_, self) => ({
     line: 'ping.answer',
     says: say`${theWorker(self)} answers the master’s ping with a heartbeat`,

@@ -2,14 +2,14 @@ import type { Address } from '../../engine/kernel/role.ts'
 import type { MesosAgentFact, MesosAgentOrFrameworkFact } from '../../protocols/mesos/facts.ts'
 import { formatShortList } from '../../protocols/mesos/messages.ts'
 import { formatResources } from '../../protocols/mesos/resources.ts'
-import type { FactSentences } from '../narrateFacts.ts'
+import type { SentencesByFactKind } from '../narrateFacts.ts'
 import { changedValueInSentence, messageInSentence, nodeInSentence, say } from '../sentence.ts'
 import { formatMesosTask, formatNumberOfTasks, formatTaskWithJob } from './phrases.ts'
 
 const subject = (self: Address, role = 'agent') =>
   say`${role === 'agent' ? 'Agent' : 'Framework'} ${nodeInSentence(self)}`
 
-export const mesosAgentSentences: FactSentences<MesosAgentOrFrameworkFact | MesosAgentFact> = {
+export const mesosAgentSentences: SentencesByFactKind<MesosAgentOrFrameworkFact | MesosAgentFact> = {
   registrationConfirmed: ({ role }, self) => ({
     says: say`${subject(self, role)} receives the master’s confirmation that it is registered`,
   }),

@@ -1,6 +1,6 @@
 import type { Address } from '../../engine/kernel/role.ts'
 import type { Sentence } from '../../engine/record/stepNote.ts'
-import { typedKeys } from '../../engine/text/collections.ts'
+import { typedObjectKeys } from '../../engine/text/collections.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import {
   ALLOCATION_MODULES,
@@ -18,8 +18,8 @@ import {
   formatResources,
   RESOURCE_LABELS,
 } from '../../protocols/mesos/resources.ts'
-import type { FactSentences } from '../narrateFacts.ts'
-import { changedValueInSentence, errorInSentence, nodeInSentence, say } from '../sentence.ts'
+import type { SentencesByFactKind } from '../narrateFacts.ts'
+import { changedValueInSentence, wrongValueInSentence, nodeInSentence, say } from '../sentence.ts'
 import {
   formatMesosTask,
   formatNamesOfPlacedTasks,
@@ -28,7 +28,7 @@ import {
   masterAsSentenceSubject as master,
 } from './phrases.ts'
 
-export const mesosAllocationSentences: FactSentences<MesosAllocationFact> = {
+export const mesosAllocationSentences: SentencesByFactKind<MesosAllocationFact> = {
   offerMade({ decision: { picked, parts, standings, passed, reason }, allocator, isFirstInRound }, self) {
     const module = ALLOCATION_MODULES[allocator]
     const own = standings.find(({ framework }) => framework === picked) as FrameworkShare
@@ -172,7 +172,7 @@ export const mesosAllocationSentences: FactSentences<MesosAllocationFact> = {
     line: 'accept.conflict',
     value: formatNamesOfPlacedTasks(launches),
     outcome: true,
-    sends: say`reports ${errorInSentence(launches.length === 1 ? `a conflict on agent ${launches[0]?.agent}` : `${launches.length} conflicts`)} to ${nodeInSentence(framework)}`,
+    sends: say`reports ${wrongValueInSentence(launches.length === 1 ? `a conflict on agent ${launches[0]?.agent}` : `${launches.length} conflicts`)} to ${nodeInSentence(framework)}`,
   }),
 }
 
@@ -230,7 +230,7 @@ function describePrecedence(module: AllocationModule, precedence: RankingReason 
 
 /** Explains why higher-ranked frameworks were skipped: ", because MPI does not want offers". */
 function describeSkipped(passed: readonly SkippedFramework[]): string {
-  const reasons = typedKeys(SKIP_EXPLANATIONS).flatMap((because) => {
+  const reasons = typedObjectKeys(SKIP_EXPLANATIONS).flatMap((because) => {
     const names = passed.filter((item) => item.because === because).map(({ framework }) => framework)
     return names.length === 0 ? [] : SKIP_EXPLANATIONS[because](formatShortList(names), names.length === 1)
   })

@@ -3,7 +3,7 @@ import type { MesosFrameworkFact } from '../../protocols/mesos/facts.ts'
 import { formatAgentList, formatShortList } from '../../protocols/mesos/messages.ts'
 import type { OfferedResourceList } from '../../protocols/mesos/resources.ts'
 import { MAX_LAUNCH_ATTEMPTS } from '../../protocols/mesos/state.ts'
-import type { FactSentences } from '../narrateFacts.ts'
+import type { SentencesByFactKind } from '../narrateFacts.ts'
 import { changedValueInSentence, messageInSentence, nodeInSentence, say } from '../sentence.ts'
 import {
   formatMesosTask,
@@ -19,7 +19,7 @@ const replyWithDecline = (parts: OfferedResourceList) =>
 const putsBack = (tasks: readonly string[]) =>
   changedValueInSentence(`puts ${formatShortList(tasks)} back in its queue`)
 
-export const mesosFrameworkSentences: FactSentences<MesosFrameworkFact> = {
+export const mesosFrameworkSentences: SentencesByFactKind<MesosFrameworkFact> = {
   frameworkRegistering: ({ taskCount }, self) => ({
     line: 'register.framework',
     says: say`${subject(self)} has ${formatNumberOfTasks(taskCount)} waiting to run`,

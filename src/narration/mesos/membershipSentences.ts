@@ -5,12 +5,12 @@ import { MAX_MISSED_AGENT_REPORTS } from '../../protocols/mesos/master/agents.ts
 import { ZOOKEEPER_SESSION_TIMEOUT_us } from '../../protocols/mesos/master/leadership.ts'
 import { formatShortList } from '../../protocols/mesos/messages.ts'
 import { formatResources } from '../../protocols/mesos/resources.ts'
-import type { FactSentences } from '../narrateFacts.ts'
+import type { SentencesByFactKind } from '../narrateFacts.ts'
 import { changedValueInSentence, nodeInSentence, say } from '../sentence.ts'
 import { describeWaitForRegistrations } from './allocationSentences.ts'
 import { formatTaskWithJob, masterAsSentenceSubject as master } from './phrases.ts'
 
-export const mesosMembershipSentences: FactSentences<MesosMembershipFact> = {
+export const mesosMembershipSentences: SentencesByFactKind<MesosMembershipFact> = {
   masterStarted: ({ isLeader }, self) => ({
     says: isLeader
       ? say`${master(self)} starts and waits for agents and frameworks to register`

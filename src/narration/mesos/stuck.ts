@@ -22,7 +22,7 @@ import {
   subtractResources,
   sumResources,
 } from '../../protocols/mesos/resources.ts'
-import { mesosOperationsOf } from '../../protocols/mesos/result.ts'
+import { getMesosOperationsBySubject } from '../../protocols/mesos/result.ts'
 import {
   FIRST_MESOS_MASTER,
   type FrameworkTask,
@@ -70,7 +70,7 @@ export function diagnoseStuckMesosTasks(world: MesosWorld): StuckMesosTaskDiagno
  * unless this is true of all the framework's unfinished tasks.
  */
 function findUnreportedFinish(framework: string, world: MesosWorld): string | undefined {
-  const finished = mesosOperationsOf(world, 'task')
+  const finished = getMesosOperationsBySubject(world, 'task')
     .filter(({ result }) => (result as { state?: string } | undefined)?.state === 'finished')
     .map(({ description }) => description)
   const tasks = unfinishedMesosTasks(frameworkStateOf(world, framework))

@@ -6,7 +6,7 @@ import {
   dhtNodeInSentence as node,
   dhtNodeAtSentenceStart as subject,
 } from '../dht/sentences.ts'
-import type { FactSentences } from '../narrateFacts.ts'
+import type { SentencesByFactKind } from '../narrateFacts.ts'
 import { changedValueInSentence, messageInSentence, nodeInSentence, say } from '../sentence.ts'
 import { formatShortNodeList, overlayNodesInSentence, targetKeyOrIdInSentence } from './phrases.ts'
 
@@ -18,7 +18,7 @@ const LINE_OF_UPDATE = {
   correction: 'update.neighbour',
 }
 
-export const canOverlaySentences: FactSentences<CanOverlayFact, DhtId> = {
+export const canOverlaySentences: SentencesByFactKind<CanOverlayFact, DhtId> = {
   canHopChosen({ task, point, hop }, self) {
     const target = targetKeyOrIdInSentence(task)
     const test = { line: 'route.if', value: formatCanPoint(point), outcome: hop?.owner === true }

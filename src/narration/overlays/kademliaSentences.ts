@@ -8,7 +8,7 @@ import {
   dhtNodeInSentence as node,
   dhtNodeAtSentenceStart as subject,
 } from '../dht/sentences.ts'
-import type { FactSentences } from '../narrateFacts.ts'
+import type { SentencesByFactKind } from '../narrateFacts.ts'
 import { changedValueInSentence, keyInSentence, messageInSentence, say } from '../sentence.ts'
 import {
   describeFailedOverlayOperation,
@@ -17,7 +17,7 @@ import {
   overlayNodesInSentence,
 } from './phrases.ts'
 
-export const kademliaOverlaySentences: FactSentences<KademliaOverlayFact, DhtId> = {
+export const kademliaOverlaySentences: SentencesByFactKind<KademliaOverlayFact, DhtId> = {
   kademliaJoinStarted: ({ via }, self) => ({
     line: 'join.ask',
     value: `w = ${via}`,

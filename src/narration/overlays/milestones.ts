@@ -6,7 +6,7 @@ import type { OverlayFact } from '../../protocols/overlays/facts.ts'
 import type { OverlayKeyOperation } from '../../protocols/overlays/peer.ts'
 import { defineMilestones } from '../defineMilestones.ts'
 import { dhtTimelineMarks } from '../dht/milestones.ts'
-import type { FactMarks } from '../narrateFacts.ts'
+import type { TimelineMarksByFactKind } from '../narrateFacts.ts'
 
 /** The milestones of CAN, Pastry, Tapestry and Kademlia. */
 const milestones = defineMilestones({
@@ -50,7 +50,7 @@ function markAnswer({ task, answer }: { task: OverlayKeyOperation; answer: DhtLo
 const markJoin = ({ via }: { via: DhtId }, self: DhtId) => milestones.sendJoin(self, via)
 const routine = () => 'routine' as const
 
-export const overlayTimelineMarks: FactMarks<OverlayFact, DhtId> = {
+export const overlayTimelineMarks: TimelineMarksByFactKind<OverlayFact, DhtId> = {
   ...dhtTimelineMarks,
   duplicateDiscarded: routine,
   nothingChanged: routine,

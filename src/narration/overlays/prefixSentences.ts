@@ -6,7 +6,7 @@ import {
   dhtNodeInSentence as node,
   dhtNodeAtSentenceStart as subject,
 } from '../dht/sentences.ts'
-import type { FactSentences } from '../narrateFacts.ts'
+import type { SentencesByFactKind } from '../narrateFacts.ts'
 import { changedValueInSentence, keyInSentence, say } from '../sentence.ts'
 import {
   formatShortNodeList,
@@ -29,7 +29,7 @@ const LINE_OF_COPY = {
 }
 
 /** The sentences that describe the steps of Pastry and Tapestry, the two overlays that route by prefix. */
-export const prefixOverlaySentences: FactSentences<PrefixOverlayFact, DhtId> = {
+export const prefixOverlaySentences: SentencesByFactKind<PrefixOverlayFact, DhtId> = {
   probeAnswered: () => ({ line: 'probe.reply', sends: say`replies with the nodes that it knows` }),
   probeTimedOut: ({ to, isRemoved }, self) => ({
     line: 'repair.forget',

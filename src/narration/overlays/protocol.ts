@@ -5,20 +5,20 @@ import type { OverlayFact } from '../../protocols/overlays/facts.ts'
 import { clearPendingOverlayWork } from '../../protocols/overlays/peer.ts'
 import { overlayProtocol } from '../../protocols/overlays/protocol.ts'
 import { dhtSentences, dhtNodeInSentence as node } from '../dht/sentences.ts'
-import type { FactSentences } from '../narrateFacts.ts'
+import type { SentencesByFactKind } from '../narrateFacts.ts'
 import { narrateFacts, withNarration } from '../narrateFacts.ts'
-import { errorInSentence, say } from '../sentence.ts'
+import { wrongValueInSentence, say } from '../sentence.ts'
 import { canOverlaySentences } from './canSentences.ts'
 import { kademliaOverlaySentences } from './kademliaSentences.ts'
 import { OVERLAY_PROPERTY_MILESTONES, overlayTimelineMarks } from './milestones.ts'
 import { prefixOverlaySentences } from './prefixSentences.ts'
-import { sharedOverlaySentences } from './sharedSentences.ts'
+import { sentencesCommonToOverlays } from './sharedSentences.ts'
 import { findUnfinishedOverlayWork } from './stuckWork.ts'
 
-const sentences: FactSentences<OverlayFact, DhtId> = {
+const sentences: SentencesByFactKind<OverlayFact, DhtId> = {
   ...dhtSentences,
   duplicateDiscarded: (fact, self) => ({ line: 'receive.duplicate', ...dhtSentences.duplicateDiscarded(fact, self) }),
-  ...sharedOverlaySentences,
+  ...sentencesCommonToOverlays,
   ...canOverlaySentences,
   ...prefixOverlaySentences,
   ...kademliaOverlaySentences,
@@ -35,7 +35,7 @@ export const narratedOverlayProtocol = withNarration(overlayProtocol, {
   remark(operation) {
     if (!isWrongOverlayAnswer(operation)) return undefined
     const { responsible } = operation.judgement as OverlayAnswerVerdict
-    return say`, which is ${errorInSentence('wrong')}: ${responsible === null ? 'no live node' : node(responsible)} is responsible`
+    return say`, which is ${wrongValueInSentence('wrong')}: ${responsible === null ? 'no live node' : node(responsible)} is responsible`
   },
   // Do not show the loss of a maintenance message as a step of its own. The user sees the timeout that follows instead.
   isLossRoutine: (message) =>

@@ -1,5 +1,5 @@
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
-import type { SharedOverlayFact } from '../../protocols/overlays/facts.ts'
+import type { FactCommonToOverlays } from '../../protocols/overlays/facts.ts'
 import { formatOverlayKeyOperation, formatOverlayMessage } from '../../protocols/overlays/messages.ts'
 import type { OverlayKeyOperation } from '../../protocols/overlays/peer.ts'
 import {
@@ -7,8 +7,8 @@ import {
   dhtNodeInSentence as node,
   dhtNodeAtSentenceStart as subject,
 } from '../dht/sentences.ts'
-import type { FactSentences } from '../narrateFacts.ts'
-import { changedValueInSentence, errorInSentence, keyInSentence, messageInSentence, say } from '../sentence.ts'
+import type { SentencesByFactKind } from '../narrateFacts.ts'
+import { changedValueInSentence, wrongValueInSentence, keyInSentence, messageInSentence, say } from '../sentence.ts'
 import {
   describeFailedOverlayOperation,
   formatShortNodeList,
@@ -25,7 +25,7 @@ const LINE_OF_REPLY = {
 }
 const LINE_OF_PROBE = { known: 'repair.probe', candidates: 'repair.more', fartherAway: 'repair.ring' }
 
-export const sharedOverlaySentences: FactSentences<SharedOverlayFact, DhtId> = {
+export const sentencesCommonToOverlays: SentencesByFactKind<FactCommonToOverlays, DhtId> = {
   nothingChanged: () => [],
   refusedBeforeJoin({ input }, self) {
     const label =
@@ -53,7 +53,7 @@ export const sharedOverlaySentences: FactSentences<SharedOverlayFact, DhtId> = {
   hopTimedOut: ({ to }) => ({
     line: 'route.retry',
     value: `${to} timed out`,
-    says: say`The request to ${node(to)} ${errorInSentence('times out')}`,
+    says: say`The request to ${node(to)} ${wrongValueInSentence('times out')}`,
   }),
   valueStored: ({ value }) => ({
     line: 'deliver.serve',

@@ -12,8 +12,8 @@ import {
 } from '../../protocols/quorum/messages.ts'
 import { formatVectorClock } from '../../protocols/quorum/versions.ts'
 import { countVotes, type QuorumLevel, sendersOfReplies, takeQuorumOfReplies } from '../../protocols/quorum/votes.ts'
-import type { FactSentences } from '../narrateFacts.ts'
-import { changedValueInSentence, errorInSentence, messageInSentence, nodeInSentence, say } from '../sentence.ts'
+import type { SentencesByFactKind } from '../narrateFacts.ts'
+import { changedValueInSentence, wrongValueInSentence, messageInSentence, nodeInSentence, say } from '../sentence.ts'
 import {
   clientAtSentenceStart,
   clientInSentence,
@@ -84,7 +84,7 @@ function describeRepair({ repair, votes }: QuorumGetState) {
   }
 }
 
-export const quorumClientSentences: FactSentences<QuorumClientFact> = {
+export const quorumClientSentences: SentencesByFactKind<QuorumClientFact> = {
   putStarted({ op, level }, self) {
     const { replicas } = op
     const { clock } = op.version
@@ -188,7 +188,7 @@ export const quorumClientSentences: FactSentences<QuorumClientFact> = {
       result === undefined
         ? say`${clientAtSentenceStart(self)} receives the value ${formatReplicaValue(copy)} from replica ${nodeInSentence(from)} too late to change the result of ${quorumCallInSentence(op)}`
         : isNewer
-          ? say`${clientAtSentenceStart(self)} has already returned ${errorInSentence(`the outdated value ${formatReplicaValue(result)}`)}, because the newer value ${formatReplicaValue(copy)} from ${nodeInSentence(from)} came too late for its read quorum`
+          ? say`${clientAtSentenceStart(self)} has already returned ${wrongValueInSentence(`the outdated value ${formatReplicaValue(result)}`)}, because the newer value ${formatReplicaValue(copy)} from ${nodeInSentence(from)} came too late for its read quorum`
           : say`${clientAtSentenceStart(self)} has already returned the value ${formatReplicaValue(result)} for ${quorumCallInSentence(op)}, so the late response from replica ${nodeInSentence(from)} does not change the result`,
   }),
   responsesCompared: ({ op, differ }) => ({

@@ -1,12 +1,12 @@
 import type { LeaderSchemeFact } from '../../protocols/quorum/facts.ts'
 import { formatQuorumMessage, formatReplicaValue } from '../../protocols/quorum/messages.ts'
-import type { FactSentences } from '../narrateFacts.ts'
+import type { SentencesByFactKind } from '../narrateFacts.ts'
 import { changedValueInSentence, keyInSentence, messageInSentence, nodeInSentence, say } from '../sentence.ts'
 import {
   clientAtSentenceStart,
   clientInSentence,
   formatRepliesReceivedOfNeeded,
-  formatVersionComparison,
+  formatIncomingVersusStoredVersion,
   keyUpdateInSentence,
   quorumCallInSentence,
   quorumOutcomeInSentence,
@@ -15,7 +15,7 @@ import {
 } from './phrases.ts'
 import { WRITE_NOT_REFUSED_EXPLANATION } from './replicaSentences.ts'
 
-export const leaderSchemeSentences: FactSentences<LeaderSchemeFact> = {
+export const leaderSchemeSentences: SentencesByFactKind<LeaderSchemeFact> = {
   requestSentToLeader: ({ op, to }, self) => ({
     line: 'ask.send',
     value: `${to}, term ${op.term}`,
@@ -120,7 +120,7 @@ export const leaderSchemeSentences: FactSentences<LeaderSchemeFact> = {
     WRITE_NOT_REFUSED_EXPLANATION,
     {
       line: 'follow.store',
-      value: formatVersionComparison(fact),
+      value: formatIncomingVersusStoredVersion(fact),
       outcome: fact.isNewer,
       says: fact.isNewer
         ? say`Follower ${nodeInSentence(self)} updates ${keyUpdateInSentence(fact)}`

@@ -5,7 +5,7 @@ import type { QuorumFact } from '../../protocols/quorum/facts.ts'
 import { type QuorumOperationState, truncateQuorumLabel } from '../../protocols/quorum/messages.ts'
 import { listSiblingValues, type ReplicaValue } from '../../protocols/quorum/versions.ts'
 import { defineMilestones } from '../defineMilestones.ts'
-import type { FactMarks } from '../narrateFacts.ts'
+import type { TimelineMarksByFactKind } from '../narrateFacts.ts'
 import { formatRepliesReceivedOfNeeded } from './phrases.ts'
 
 /**
@@ -60,7 +60,7 @@ function markFailure({ op }: { op: QuorumOperationState }): Milestone {
 
 const markResult = ({ copy }: { copy?: ReplicaValue | null }) => milestones.getOk(...listSiblingValues(copy))
 
-export const quorumTimelineMarks: FactMarks<QuorumFact> = {
+export const quorumTimelineMarks: TimelineMarksByFactKind<QuorumFact> = {
   putStarted: ({ op }) => milestones.putSent(op.value),
   putSucceeded: ({ op }) => milestones.putOk(op.value, op.acks.length),
   putFailed: markFailure,

@@ -8,7 +8,7 @@ import type { QuorumSizeInVotes } from '../../protocols/quorum/votes.ts'
 import { countVotes } from '../../protocols/quorum/votes.ts'
 import {
   changedValueInSentence,
-  errorInSentence,
+  wrongValueInSentence,
   joinSentences,
   keyInSentence,
   messageInSentence,
@@ -71,7 +71,7 @@ export const replicaValueInSentence = (copy: ReplicaValueOrNil) => messageInSent
 export const keyUpdateInSentence = ({ key, old, copy }: WriteArrivingAtReplica): Sentence =>
   say`${keyInSentence(key)} ${changedValueInSentence(`from ${formatReplicaValue(old)} to ${formatReplicaValue(copy)}`)}`
 
-export const formatVersionComparison = ({ old, copy }: WriteArrivingAtReplica): string =>
+export const formatIncomingVersusStoredVersion = ({ old, copy }: WriteArrivingAtReplica): string =>
   `${formatReplicaValue(copy)} newer than ${formatReplicaValue(old)}`
 
 /** Names an operation in a sentence: "put(x, V1)" or "get(x)". */
@@ -83,6 +83,6 @@ export function quorumOutcomeInSentence(op: QuorumOperationState, result?: Repli
   const outcome =
     op.status === 'ok'
       ? changedValueInSentence(`returns ${op.do === 'put' ? 'ok' : formatReplicaValue(result)}`)
-      : errorInSentence(op.status === 'failed' ? 'fails' : 'is unavailable')
+      : wrongValueInSentence(op.status === 'failed' ? 'fails' : 'is unavailable')
   return say`${quorumCallInSentence(op)} ${outcome}`
 }

@@ -6,7 +6,7 @@ import { didLastResultBreakLinearizability } from '../../protocols/quorum/invari
 import type { QuorumRequest } from '../../protocols/quorum/messages.ts'
 import { quorumProtocol } from '../../protocols/quorum/protocol.ts'
 import { narrateFacts, withNarration } from '../narrateFacts.ts'
-import { errorInSentence, say } from '../sentence.ts'
+import { wrongValueInSentence, say } from '../sentence.ts'
 import { antiEntropySentences } from './antiEntropySentences.ts'
 import { quorumClientSentences } from './clientSentences.ts'
 import { leaderSchemeSentences } from './leaderSentences.ts'
@@ -33,10 +33,10 @@ function explainWrongQuorumRead(operation: UserOperation, world: World): Sentenc
   if (readVerdict === undefined) return undefined
   if (!readVerdict.fresh) {
     const missed = findPutByVersion(readVerdict.newest, world.operations)
-    return say`: ${errorInSentence('a stale read')}, because it misses the write of ${missed?.value ?? 'a newer value'}`
+    return say`: ${wrongValueInSentence('a stale read')}, because it misses the write of ${missed?.value ?? 'a newer value'}`
   }
   const { key } = description as QuorumRequest
   return didLastResultBreakLinearizability(world, key)
-    ? say`. This result makes the history ${errorInSentence('not linearizable')}`
+    ? say`. This result makes the history ${wrongValueInSentence('not linearizable')}`
     : undefined
 }

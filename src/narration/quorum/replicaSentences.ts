@@ -4,11 +4,11 @@ import type { QuorumReplicaFact } from '../../protocols/quorum/facts.ts'
 import { MAX_HANDOFF_ATTEMPTS } from '../../protocols/quorum/hintedHandoff.ts'
 import { formatReplicaValue } from '../../protocols/quorum/messages.ts'
 import { haveSameVersions, listVersions } from '../../protocols/quorum/versions.ts'
-import type { FactSentences } from '../narrateFacts.ts'
+import type { SentencesByFactKind } from '../narrateFacts.ts'
 import { changedValueInSentence, keyInSentence, messageInSentence, nodeInSentence, say } from '../sentence.ts'
 import {
   clientInSentence,
-  formatVersionComparison,
+  formatIncomingVersusStoredVersion,
   keyUpdateInSentence,
   replicasInSentence,
   replicaValueInSentence,
@@ -23,7 +23,7 @@ export const WRITE_NOT_REFUSED_EXPLANATION: StepExplanation = {
   outcome: false,
 }
 
-export const quorumReplicaSentences: FactSentences<QuorumReplicaFact> = {
+export const quorumReplicaSentences: SentencesByFactKind<QuorumReplicaFact> = {
   refusalsScheduled: ({ count }, self) => ({
     line: 'write.refuse',
     says:
@@ -44,7 +44,7 @@ export const quorumReplicaSentences: FactSentences<QuorumReplicaFact> = {
     const { key, copy, stored, checksVersion } = fact
     return [
       WRITE_NOT_REFUSED_EXPLANATION,
-      checksVersion ? { line: 'write.if', value: formatVersionComparison(fact), outcome: true } : {},
+      checksVersion ? { line: 'write.if', value: formatIncomingVersusStoredVersion(fact), outcome: true } : {},
       {
         line: 'write.store',
         says:
@@ -58,7 +58,7 @@ export const quorumReplicaSentences: FactSentences<QuorumReplicaFact> = {
     WRITE_NOT_REFUSED_EXPLANATION,
     {
       line: 'write.if',
-      value: formatVersionComparison(fact),
+      value: formatIncomingVersusStoredVersion(fact),
       outcome: false,
       says: haveSameVersions(fact.old, fact.copy)
         ? say`Replica ${nodeInSentence(self)} already stores this version of ${keyInSentence(fact.key)}, so nothing changes`

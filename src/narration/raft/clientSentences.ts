@@ -1,9 +1,9 @@
 import type { RaftClientFact } from '../../protocols/raft/facts.ts'
 import { formatRaftRequest } from '../../protocols/raft/labels.ts'
-import type { FactSentences } from '../narrateFacts.ts'
-import { changedValueInSentence, errorInSentence, messageInSentence, nodeInSentence, say } from '../sentence.ts'
+import type { SentencesByFactKind } from '../narrateFacts.ts'
+import { changedValueInSentence, wrongValueInSentence, messageInSentence, nodeInSentence, say } from '../sentence.ts'
 
-export const raftClientSentences: FactSentences<RaftClientFact, string> = {
+export const raftClientSentences: SentencesByFactKind<RaftClientFact, string> = {
   requestQueued: ({ asked, awaitedSeq }, self) => ({
     says: say`Client ${nodeInSentence(self)} queues ${formatRaftRequest(asked)}, because it is still waiting for the reply to request ${awaitedSeq}`,
   }),
@@ -20,7 +20,7 @@ export const raftClientSentences: FactSentences<RaftClientFact, string> = {
     says: say`Client ${nodeInSentence(self)} times out after ${after_ms} ms without a result`,
   }),
   requestAbandoned: ({ asked }) => ({
-    sends: say`${errorInSentence('gives up')} and cannot know whether ${formatRaftRequest(asked)} took effect`,
+    sends: say`${wrongValueInSentence('gives up')} and cannot know whether ${formatRaftRequest(asked)} took effect`,
   }),
   redirectReceived: ({ from, leaderId }, self) => ({
     line: 'client.redirect',

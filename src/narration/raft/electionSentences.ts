@@ -1,9 +1,9 @@
 import type { RaftElectionCause, RaftElectionFact } from '../../protocols/raft/facts.ts'
-import type { FactSentences } from '../narrateFacts.ts'
+import type { SentencesByFactKind } from '../narrateFacts.ts'
 import { changedValueInSentence, nodeInSentence, say } from '../sentence.ts'
 import {
-  describeMajorityCount,
-  formatMajorityCount,
+  describeServerCountOutOfCluster,
+  formatCountOutOfClusterSize,
   formatRaftTermChange,
   highlightStaleTermCheck,
   raftMessageInSentence,
@@ -22,10 +22,10 @@ const PROCEDURES = {
 
 function describeCause(cause: RaftElectionCause, ballot: 'vote' | 'pre-vote'): string {
   if (cause === 'timeout') return 'reaches its election timeout'
-  return cause === 'onlyMember' ? 'is the only member' : `has ${ballot}s from ${describeMajorityCount(cause)}`
+  return cause === 'onlyMember' ? 'is the only member' : `has ${ballot}s from ${describeServerCountOutOfCluster(cause)}`
 }
 
-export const raftElectionSentences: FactSentences<RaftElectionFact, string> = {
+export const raftElectionSentences: SentencesByFactKind<RaftElectionFact, string> = {
   termCompared({ message: { kind, term }, from, currentTerm, wasLeader }, self) {
     const procedure = PROCEDURES[kind]
     const outcome = term > currentTerm
@@ -99,10 +99,10 @@ export const raftElectionSentences: FactSentences<RaftElectionFact, string> = {
   }),
   voteCounted({ voter, reply: { kind, voteGranted }, votes, wins }, self) {
     const ballot = kind === 'vote' ? 'vote' : 'pre-vote'
-    const count = `${ballot}s from ${describeMajorityCount(votes)}`
+    const count = `${ballot}s from ${describeServerCountOutOfCluster(votes)}`
     return {
       line: 'count.majority',
-      value: formatMajorityCount(votes),
+      value: formatCountOutOfClusterSize(votes),
       outcome: wins,
       says: wins
         ? undefined

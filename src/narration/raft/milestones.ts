@@ -1,7 +1,7 @@
 import { formatCount } from '../../engine/text/plural.ts'
 import type { RaftFact } from '../../protocols/raft/facts.ts'
 import { defineMilestones } from '../defineMilestones.ts'
-import type { FactMarks } from '../narrateFacts.ts'
+import type { TimelineMarksByFactKind } from '../narrateFacts.ts'
 
 const milestones = defineMilestones({
   becomeCandidate: (server: string, term: number) => `${server} is candidate, term ${term}`,
@@ -20,7 +20,7 @@ const milestones = defineMilestones({
 
 const routine = () => 'routine' as const
 
-export const raftTimelineMarks: FactMarks<RaftFact, string> = {
+export const raftTimelineMarks: TimelineMarksByFactKind<RaftFact, string> = {
   steppedDown: (_, self) => milestones.stepDown(self),
   becameCandidate: ({ term }, self) => milestones.becomeCandidate(self, term),
   becameLeader: ({ term }, self) => milestones.becomeLeader(self, term),

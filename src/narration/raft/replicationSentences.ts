@@ -1,9 +1,9 @@
 import type { RaftBroadcastCause, RaftReplicationFact } from '../../protocols/raft/facts.ts'
 import { formatRaftCommand, formatRaftMessageLabel, formatRaftRequest } from '../../protocols/raft/labels.ts'
-import type { FactSentences } from '../narrateFacts.ts'
+import type { SentencesByFactKind } from '../narrateFacts.ts'
 import { changedValueInSentence, messageInSentence, nodeInSentence, say } from '../sentence.ts'
 import { describeHandledLeaderMessage } from './followerSentences.ts'
-import { describeMajorityCount, formatLogEntryRange, formatMajorityCount, raftMessageInSentence } from './phrases.ts'
+import { describeServerCountOutOfCluster, formatLogEntryRange, formatCountOutOfClusterSize, raftMessageInSentence } from './phrases.ts'
 
 const withArticle = (label: string) => say`${label === 'heartbeat' ? 'a ' : ''}${messageInSentence(label)}`
 
@@ -16,7 +16,7 @@ export const RAFT_LINE_ID_BY_BROADCAST_CAUSE: Record<RaftBroadcastCause, string>
   finalConfiguration: 'change.finish',
 }
 
-export const raftReplicationSentences: FactSentences<RaftReplicationFact, string> = {
+export const raftReplicationSentences: SentencesByFactKind<RaftReplicationFact, string> = {
   leaderMessageHandled: describeHandledLeaderMessage,
 
   requestRedirected: ({ client, role, redirect }, self) => ({
@@ -90,9 +90,9 @@ export const raftReplicationSentences: FactSentences<RaftReplicationFact, string
       : undefined,
   }),
   replicasCounted({ index, holders, isOnMajority, entryTerm, currentTerm, oldCommitIndex, commits }, self) {
-    const servers = describeMajorityCount(holders)
+    const servers = describeServerCountOutOfCluster(holders)
     const knows = say`Leader ${nodeInSentence(self)} knows that entry ${index} is on ${servers}`
-    const majority = { line: 'commit.majority', value: formatMajorityCount(holders), outcome: isOnMajority }
+    const majority = { line: 'commit.majority', value: formatCountOutOfClusterSize(holders), outcome: isOnMajority }
     if (!isOnMajority) return { ...majority, says: say`${knows}, which is not enough to commit it` }
     return [
       majority,

@@ -1,11 +1,11 @@
 import type { RaftServerFact } from '../../protocols/raft/facts.ts'
 import { formatRaftCommandCompactly } from '../../protocols/raft/labels.ts'
-import type { FactSentences } from '../narrateFacts.ts'
+import type { SentencesByFactKind } from '../narrateFacts.ts'
 import { changedValueInSentence, nodeInSentence, say } from '../sentence.ts'
 import { formatLogEntryRange } from './phrases.ts'
 import { RAFT_LINE_ID_BY_BROADCAST_CAUSE } from './replicationSentences.ts'
 
-export const raftServerSentences: FactSentences<RaftServerFact, string> = {
+export const raftServerSentences: SentencesByFactKind<RaftServerFact, string> = {
   changePostponed: ({ currentTerm }) => ({ line: 'change.ownTerm', value: `no commit in term ${currentTerm}` }),
   configurationAppended: ({ command, cause }) => ({
     line: RAFT_LINE_ID_BY_BROADCAST_CAUSE[cause],

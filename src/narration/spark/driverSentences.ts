@@ -4,12 +4,12 @@ import type { Rdd } from '../../protocols/spark/program/types.ts'
 import type { SparkTask } from '../../protocols/spark/state.ts'
 import { findCachedInputOfTask } from '../../protocols/spark/state.ts'
 import { explanation } from '../explanation.ts'
-import type { FactSentences } from '../narrateFacts.ts'
-import { changedValueInSentence, errorInSentence, joinSentences, nodeInSentence, say } from '../sentence.ts'
+import type { SentencesByFactKind } from '../narrateFacts.ts'
+import { changedValueInSentence, wrongValueInSentence, joinSentences, nodeInSentence, say } from '../sentence.ts'
 import {
   DRIVER_AS_SENTENCE_SUBJECT,
   executorAsSentenceSubject,
-  formatExecutorDataCounts,
+  formatCacheAndShuffleFileCounts,
   formatRddName,
   formatSparkTask,
   sparkProgramLineId,
@@ -17,7 +17,7 @@ import {
 
 const MAX_RESULT_CHARACTERS = 40
 
-export const sparkDriverSentences: FactSentences<SparkDriverFact> = {
+export const sparkDriverSentences: SentencesByFactKind<SparkDriverFact> = {
   programStarted: ({ application }) => ({
     says:
       application === 1
@@ -101,12 +101,12 @@ export const sparkDriverSentences: FactSentences<SparkDriverFact> = {
   executorTimedOut: ({ executor }) =>
     explanation`${executorAsSentenceSubject(executor)} does not reply, so the driver marks it lost`,
   executorLost({ executor, cachedPartitions, shuffleFiles }) {
-    const lost = formatExecutorDataCounts(cachedPartitions, shuffleFiles)
+    const lost = formatCacheAndShuffleFileCounts(cachedPartitions, shuffleFiles)
     return {
       says:
         lost === ''
           ? say`${executorAsSentenceSubject(executor)} held no data that the driver knew of`
-          : say`${DRIVER_AS_SENTENCE_SUBJECT} marks the data on executor ${nodeInSentence(executor)} as missing: ${errorInSentence(lost)}`,
+          : say`${DRIVER_AS_SENTENCE_SUBJECT} marks the data on executor ${nodeInSentence(executor)} as missing: ${wrongValueInSentence(lost)}`,
     }
   },
   lostExecutorsProbed: ({ count }) =>
@@ -114,7 +114,7 @@ export const sparkDriverSentences: FactSentences<SparkDriverFact> = {
   executorRegistered: ({ executor }) =>
     explanation`${executorAsSentenceSubject(executor)} has restarted without its data, and can run tasks again`,
   jobAborted: ({ task, failures }) =>
-    explanation`${DRIVER_AS_SENTENCE_SUBJECT} ${errorInSentence('aborts the job')}, because ${formatSparkTask(task)} failed ${failures} times`,
+    explanation`${DRIVER_AS_SENTENCE_SUBJECT} ${wrongValueInSentence('aborts the job')}, because ${formatSparkTask(task)} failed ${failures} times`,
   driverIgnoredMessage: () => explanation`${DRIVER_AS_SENTENCE_SUBJECT} ignores a duplicated or outdated message`,
   driverCrashed: () =>
     explanation`${DRIVER_AS_SENTENCE_SUBJECT} crashes. Only the driver knows the lineage, so the program fails`,

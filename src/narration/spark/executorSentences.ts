@@ -6,11 +6,11 @@ import type { Rdd } from '../../protocols/spark/program/types.ts'
 import type { PartitionToCompute, SparkTask } from '../../protocols/spark/state.ts'
 import { findCachedInputOfTask } from '../../protocols/spark/state.ts'
 import { explanation } from '../explanation.ts'
-import type { FactSentences } from '../narrateFacts.ts'
-import { changedValueInSentence, errorInSentence, joinSentences, nodeInSentence, say } from '../sentence.ts'
+import type { SentencesByFactKind } from '../narrateFacts.ts'
+import { changedValueInSentence, wrongValueInSentence, joinSentences, nodeInSentence, say } from '../sentence.ts'
 import {
   executorAsSentenceSubject,
-  formatExecutorDataCounts,
+  formatCacheAndShuffleFileCounts,
   formatRddPartition,
   formatSparkTask,
   sparkProgramLineId,
@@ -35,7 +35,7 @@ export function findRecomputedPartitions({ computes }: SparkTask) {
   }
 }
 
-export const sparkExecutorSentences: FactSentences<SparkExecutorFact> = {
+export const sparkExecutorSentences: SentencesByFactKind<SparkExecutorFact> = {
   taskStarted({ task, lineage }, self) {
     const { rddOf, nameOf } = lookUpIn(lineage)
     const cached = findCachedInputOfTask(task)
@@ -101,18 +101,18 @@ export const sparkExecutorSentences: FactSentences<SparkExecutorFact> = {
   fetchRetried: ({ source }, self) =>
     explanation`${executorAsSentenceSubject(self)} has no reply from executor ${nodeInSentence(source)}, so it sends its fetch request again`,
   fetchFailed: ({ task, source, cause }, self) =>
-    explanation`${executorAsSentenceSubject(source)} ${cause === 'timeout' ? 'does not reply' : 'has lost the data'}, so ${errorInSentence(`${formatSparkTask(task)} fails`)} on executor ${nodeInSentence(self)}`,
+    explanation`${executorAsSentenceSubject(source)} ${cause === 'timeout' ? 'does not reply' : 'has lost the data'}, so ${wrongValueInSentence(`${formatSparkTask(task)} fails`)} on executor ${nodeInSentence(self)}`,
   restartRequested: (_, self) =>
     explanation`${executorAsSentenceSubject(self)} learns that the driver marked it lost, so it registers as a new, empty executor`,
   executorIgnoredMessage: (_, self) =>
     explanation`${executorAsSentenceSubject(self)} ignores a duplicated or outdated message`,
   executorCrashed({ cachedPartitions, shuffleFiles }, self) {
-    const data = formatExecutorDataCounts(cachedPartitions, shuffleFiles)
+    const data = formatCacheAndShuffleFileCounts(cachedPartitions, shuffleFiles)
     return {
       says:
         data === ''
           ? say`${executorAsSentenceSubject(self)} crashes. It held no cached partitions or shuffle files`
-          : say`${executorAsSentenceSubject(self)} crashes and loses ${errorInSentence(data)}. The driver does not know this yet`,
+          : say`${executorAsSentenceSubject(self)} crashes and loses ${wrongValueInSentence(data)}. The driver does not know this yet`,
     }
   },
   executorRecovered: (_, self) =>

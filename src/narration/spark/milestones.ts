@@ -1,7 +1,7 @@
 import type { SparkFact } from '../../protocols/spark/facts.ts'
 import type { Rdd } from '../../protocols/spark/program/types.ts'
 import { defineMilestones } from '../defineMilestones.ts'
-import type { FactMarks } from '../narrateFacts.ts'
+import type { TimelineMarksByFactKind } from '../narrateFacts.ts'
 import { findRecomputedPartitions } from './executorSentences.ts'
 
 const milestones = defineMilestones({
@@ -18,7 +18,7 @@ const milestones = defineMilestones({
 
 const routine = () => 'routine' as const
 
-export const sparkTimelineMarks: FactMarks<SparkFact> = {
+export const sparkTimelineMarks: TimelineMarksByFactKind<SparkFact> = {
   rddsDefined({ rdds }) {
     const { iteration, line } = rdds.at(-1) as Rdd
     return iteration > 0 ? undefined : milestones.rddDefined(line)

@@ -21,7 +21,7 @@ export const formatRddPartition = (rdd: Rdd, partition: number): string =>
   `partition ${partition} of ${formatRddName(rdd)}`
 
 /** Returns "1 cached partition and 2 shuffle files", or an empty string if there is no data. */
-export function formatExecutorDataCounts(cached: number, files: number): string {
+export function formatCacheAndShuffleFileCounts(cached: number, files: number): string {
   const counts = [
     cached > 0 && formatCount(cached, 'cached partition'),
     files > 0 && formatCount(files, 'shuffle file'),

@@ -1,10 +1,10 @@
 import { formatShortList } from '../../protocols/mesos/messages.ts'
 import { STORE_CLIENT_ADDRESS } from '../../protocols/stack/addresses.ts'
 import type { WholeStackFact } from '../../protocols/stack/facts.ts'
-import type { FactSentences } from '../narrateFacts.ts'
+import type { SentencesByFactKind } from '../narrateFacts.ts'
 import {
   changedValueInSentence,
-  errorInSentence,
+  wrongValueInSentence,
   keyInSentence,
   messageInSentence,
   nodeInSentence,
@@ -13,10 +13,10 @@ import {
 
 const THE_STORE_CLIENT = say`The ${nodeInSentence(STORE_CLIENT_ADDRESS)} client`
 
-export const wholeStackSentences: FactSentences<WholeStackFact> = {
+export const wholeStackSentences: SentencesByFactKind<WholeStackFact> = {
   machineCrashed: ({ machine, isLastNode }, self) => ({
     says: isLastNode
-      ? say`${errorInSentence(`Machine ${machine} crashes`)}, with its worker, datanode, Mesos agent, Chord node and replica. No layer has detected the crash yet`
+      ? say`${wrongValueInSentence(`Machine ${machine} crashes`)}, with its worker, datanode, Mesos agent, Chord node and replica. No layer has detected the crash yet`
       : say`The crash of machine ${machine} stops ${typeof self === 'number' ? 'Chord node ' : ''}${nodeInSentence(self)}`,
   }),
 
@@ -74,7 +74,7 @@ export const wholeStackSentences: FactSentences<WholeStackFact> = {
     says: say`${THE_STORE_CLIENT} gets no usable lookup result, so it starts the lookup again at machine ${machine}`,
   }),
   storeRequestAbandoned: () => ({
-    sends: say`${errorInSentence('abandons the request')}, because too few replicas respond`,
+    sends: say`${wrongValueInSentence('abandons the request')}, because too few replicas respond`,
   }),
   postponedPutsResumed: () => ({ says: say`${THE_STORE_CLIENT} learns that a replica has recovered` }),
 

@@ -10,8 +10,8 @@ import { RecordedStep, type StepExplainer } from '../../engine/record/recordedSt
 import { type OperationRecord, Recording } from '../../engine/record/recording.ts'
 import { isRoutineStep, type MessageRecord, type Step, type TimerRecord } from '../../engine/record/step.ts'
 import { type StepNote, sentenceToText } from '../../engine/record/stepNote.ts'
-import type { StepReport } from '../../engine/record/stepReport.ts'
-import { type NarrationLabels, narrateStep } from '../stepSentence.ts'
+import type { StepFactsAndNotes } from '../../engine/record/stepReport.ts'
+import { type MessageLabelerAndNarration, narrateStep } from '../stepSentence.ts'
 import { renameNodesAndLineInNote } from './renameNodesAndLineInNote.ts'
 
 /** Selects which subprotocol to display, in a run that combines several protocols. */
@@ -53,7 +53,7 @@ export class SubprotocolProjection implements StepExplainer<unknown> {
   readonly #own: Recording<unknown>
   readonly #part: Subprotocol
   readonly #has: SubprotocolSelection['has']
-  readonly #names: NarrationLabels
+  readonly #names: MessageLabelerAndNarration
   readonly #nodes: readonly Address[]
   readonly #read = { messages: 0, timers: 0, operations: 0 }
   /**
@@ -66,7 +66,7 @@ export class SubprotocolProjection implements StepExplainer<unknown> {
     operations: [],
   }
 
-  constructor(whole: Recording<unknown>, { part, has }: SubprotocolSelection, names: NarrationLabels) {
+  constructor(whole: Recording<unknown>, { part, has }: SubprotocolSelection, names: MessageLabelerAndNarration) {
     this.#whole = whole
     this.#part = part
     this.#has = has
@@ -93,7 +93,7 @@ export class SubprotocolProjection implements StepExplainer<unknown> {
     return own
   }
 
-  reportOf(step: RecordedStep<unknown>): StepReport {
+  reportOf(step: RecordedStep<unknown>): StepFactsAndNotes {
     const original = this.#whole.step(step.index) as Step<unknown>
     if (!isEventOfOtherSubprotocol(step) || !step.isRoutine) {
       return {

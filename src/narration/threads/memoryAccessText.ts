@@ -2,7 +2,7 @@ import type { Address } from '../../engine/kernel/role.ts'
 import type { Sentence } from '../../engine/record/stepNote.ts'
 import type { ThreadLabFact } from '../../protocols/threads/facts.ts'
 import { nodesInSentence } from '../nodesInSentence.ts'
-import { changedValueInSentence, errorInSentence, nodeInSentence, say } from '../sentence.ts'
+import { changedValueInSentence, wrongValueInSentence, nodeInSentence, say } from '../sentence.ts'
 
 /** Describes a thread's access to shared memory. The sentence omits its subject, the thread's name. */
 export function describeMemoryAccess(
@@ -22,8 +22,8 @@ export function describeMemoryAccess(
     case 'lock':
       if (!waits) return say`${changedValueInSentence(`acquires ${lock}`)}`
       if (holder === thread)
-        return say`requests ${lock}, which it already holds, so ${errorInSentence('it blocks forever')}`
-      return say`requests ${lock} and blocks, because ${nodeInSentence(holder as string)} holds it${answer.closesRing ? say`. Deadlock: ${errorInSentence(`each thread waits for another’s ${lockNoun ?? 'lock'}`)}` : ''}`
+        return say`requests ${lock}, which it already holds, so ${wrongValueInSentence('it blocks forever')}`
+      return say`requests ${lock} and blocks, because ${nodeInSentence(holder as string)} holds it${answer.closesRing ? say`. Deadlock: ${wrongValueInSentence(`each thread waits for another’s ${lockNoun ?? 'lock'}`)}` : ''}`
     case 'try':
       return value === 1
         ? say`tries to acquire ${lock} and ${changedValueInSentence('succeeds')}`

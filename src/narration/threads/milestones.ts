@@ -2,7 +2,7 @@ import type { Address } from '../../engine/kernel/role.ts'
 import type { ThreadLabFact } from '../../protocols/threads/facts.ts'
 import type { ThreadViolation } from '../../protocols/threads/releasedCodes.ts'
 import { defineMilestones } from '../defineMilestones.ts'
-import type { FactMarks } from '../narrateFacts.ts'
+import type { TimelineMarksByFactKind } from '../narrateFacts.ts'
 import { THREADS_OUTCOME_TEXTS } from './outcomeText.ts'
 
 const threadsMilestones = defineMilestones({
@@ -13,7 +13,7 @@ const threadsMilestones = defineMilestones({
 
 const routine = () => 'routine' as const
 
-export const threadTimelineMarks: FactMarks<ThreadLabFact> = {
+export const threadTimelineMarks: TimelineMarksByFactKind<ThreadLabFact> = {
   threadBlocked: (_, self) => threadsMilestones.block(self),
   violationCaused: ({ violation }) => threadsMilestones.violation(violation),
   threadStarted: routine,

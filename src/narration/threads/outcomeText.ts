@@ -1,7 +1,7 @@
-import type { ThreadsOutcome, ThreadsOutcomeWithoutCount } from '../../protocols/threads/releasedCodes.ts'
+import type { ThreadsOutcome, NonNumericThreadsOutcome } from '../../protocols/threads/releasedCodes.ts'
 import { encodeThreadsOutcome } from '../../protocols/threads/releasedCodes.ts'
 
-export const THREADS_OUTCOME_TEXTS: Readonly<Record<ThreadsOutcomeWithoutCount, string>> = {
+export const THREADS_OUTCOME_TEXTS: Readonly<Record<NonNumericThreadsOutcome, string>> = {
   lostUpdate: 'an update is lost',
   tooManyInside: 'too many threads are in the critical section',
   missingItem: 'there was no item to take',

@@ -4,15 +4,15 @@ import type { ThreadLabFact } from '../../protocols/threads/facts.ts'
 import type { ThreadsMessage } from '../../protocols/threads/state.ts'
 import { formatThreadsMessage } from '../../protocols/threads/text.ts'
 import { explanation } from '../explanation.ts'
-import type { FactSentences } from '../narrateFacts.ts'
-import { changedValueInSentence, errorInSentence, messageInSentence, nodeInSentence, say } from '../sentence.ts'
+import type { SentencesByFactKind } from '../narrateFacts.ts'
+import { changedValueInSentence, wrongValueInSentence, messageInSentence, nodeInSentence, say } from '../sentence.ts'
 import { describeMemoryAccess } from './memoryAccessText.ts'
 import { THREADS_OUTCOME_TEXTS } from './outcomeText.ts'
 
 const subject = (self: Address) => say`Thread ${nodeInSentence(self)}`
 const quote = (message: ThreadsMessage) => messageInSentence(formatThreadsMessage(message))
 
-export const threadFactSentences: FactSentences<ThreadLabFact> = {
+export const threadFactSentences: SentencesByFactKind<ThreadLabFact> = {
   threadStarted: (_, self) => explanation`${subject(self)} is ready to run`,
   threadWoken: (_, self) => explanation`${subject(self)} is unblocked and can run again`,
   threadBlocked: ({ line }) => ({ line, value: 'blocked' }),
@@ -21,7 +21,7 @@ export const threadFactSentences: FactSentences<ThreadLabFact> = {
     ...(assigned && { value: Object.values(assigned).join(', ') }),
     ...(condition !== undefined && { value: condition ? 'yes' : 'no' }),
   }),
-  violationCaused: ({ violation }) => explanation`Error: ${errorInSentence(THREADS_OUTCOME_TEXTS[violation])}`,
+  violationCaused: ({ violation }) => explanation`Error: ${wrongValueInSentence(THREADS_OUTCOME_TEXTS[violation])}`,
 
   accessStarted: ({ access }, self) =>
     explanation`${subject(self)} is scheduled and starts ${quote(access)} on shared memory`,

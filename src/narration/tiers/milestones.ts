@@ -1,7 +1,7 @@
 import type { Address } from '../../engine/kernel/role.ts'
 import type { WebTiersFact } from '../../protocols/tiers/facts.ts'
 import { defineMilestones } from '../defineMilestones.ts'
-import type { FactMarks } from '../narrateFacts.ts'
+import type { TimelineMarksByFactKind } from '../narrateFacts.ts'
 
 const milestones = defineMilestones({
   askShard: (web: Address, shard: Address) => `${web} queries shard ${shard}`,
@@ -22,7 +22,7 @@ const milestones = defineMilestones({
   publishIndex: () => 'Index rebuilt',
 })
 
-export const webTiersTimelineMarks: FactMarks<WebTiersFact> = {
+export const webTiersTimelineMarks: TimelineMarksByFactKind<WebTiersFact> = {
   responseReceived: ({ message, key, missing }, self) =>
     message.kind === 'page'
       ? milestones.receivePage(self, key)

@@ -5,7 +5,7 @@ import { getWebTiersRequest, wasStaleRead } from '../../protocols/tiers/properti
 import { webTiersProtocol } from '../../protocols/tiers/protocol.ts'
 import { getRequestLatency_ms } from '../../protocols/tiers/result.ts'
 import { narrateFacts, withNarration } from '../narrateFacts.ts'
-import { errorInSentence, messageInSentence, nodeInSentence, say } from '../sentence.ts'
+import { wrongValueInSentence, messageInSentence, nodeInSentence, say } from '../sentence.ts'
 import { webTiersTimelineMarks } from './milestones.ts'
 import { webTiersSentences } from './sentences.ts'
 
@@ -13,7 +13,7 @@ export const narratedWebTiersProtocol = withNarration(webTiersProtocol, {
   facts: narrateFacts(webTiersSentences, webTiersTimelineMarks),
   stuck: findTiersStuckWork,
   remark: (operation) =>
-    say` after ${Math.round(getRequestLatency_ms(operation) ?? 0)} ms${wasStaleRead(operation) ? say`. This is ${errorInSentence('a stale read')}: a newer version was confirmed before the request` : ''}`,
+    say` after ${Math.round(getRequestLatency_ms(operation) ?? 0)} ms${wasStaleRead(operation) ? say`. This is ${wrongValueInSentence('a stale read')}: a newer version was confirmed before the request` : ''}`,
 })
 
 /** Returns the requests that got no reply, except those that the user repeated later. */

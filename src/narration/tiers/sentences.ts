@@ -4,10 +4,10 @@ import { INDEX_REBUILD_ms } from '../../protocols/tiers/latencies.ts'
 import { formatWebTiersMessage, type WebTiersMessage } from '../../protocols/tiers/messages.ts'
 import { DATABASE_NODE, INDEX_NODE } from '../../protocols/tiers/names.ts'
 import { explanation } from '../explanation.ts'
-import type { FactSentences } from '../narrateFacts.ts'
+import type { SentencesByFactKind } from '../narrateFacts.ts'
 import {
   changedValueInSentence,
-  errorInSentence,
+  wrongValueInSentence,
   keyInSentence,
   messageInSentence,
   nodeInSentence,
@@ -26,14 +26,14 @@ function formatMissingReplies({ verb, count, next }: MissingReplies): string {
   return next === DATABASE_NODE ? 'the database' : `${noun} ${next}`
 }
 
-export const webTiersSentences: FactSentences<WebTiersFact> = {
+export const webTiersSentences: SentencesByFactKind<WebTiersFact> = {
   requestSent: ({ message, key }, self) => ({
     line: 'user.send',
     says: say`User ${nodeInSentence(self)} sends ${quote(message)} to the load balancer, to ${message.kind === 'update' ? 'write a new version of' : 'read'} page ${key}`,
   }),
   responseReceived({ message, missing }, self) {
     const noun = message.kind === 'page' ? 'part' : 'acknowledgment'
-    const gaps = missing > 0 ? say` (${errorInSentence(`${missing} ${noun}${missing === 1 ? '' : 's'} missing`)})` : ''
+    const gaps = missing > 0 ? say` (${wrongValueInSentence(`${missing} ${noun}${missing === 1 ? '' : 's'} missing`)})` : ''
     return { line: 'user.wait', says: say`User ${nodeInSentence(self)} receives ${quote(message)}${gaps}` }
   },
   requestBalanced: ({ message, web }, self) => ({
@@ -86,7 +86,7 @@ export const webTiersSentences: FactSentences<WebTiersFact> = {
   hedgeDue: ({ after_ms, missing }, self) =>
     explanation`After ${after_ms} ms, web server ${nodeInSentence(self)} is still waiting for ${formatMissingReplies(missing)}, so it makes a hedged request`,
   timedOut: ({ missing }, self) =>
-    explanation`${errorInSentence('Timeout')}: web server ${nodeInSentence(self)} is still waiting for ${formatMissingReplies(missing)}`,
+    explanation`${wrongValueInSentence('Timeout')}: web server ${nodeInSentence(self)} is still waiting for ${formatMissingReplies(missing)}`,
   responseSent: ({ message }) => ({
     line: message.kind === 'page' ? 'answer.reply' : 'update.reply',
     sends: say`sends ${quote(message)} back to the user`,
@@ -134,7 +134,7 @@ export const webTiersSentences: FactSentences<WebTiersFact> = {
   }),
   lookupDropped: ({ message }) => ({
     line: 'find.line',
-    says: say`The ${INDEX} ${errorInSentence('drops')} ${quote(message)}, because its queue is full`,
+    says: say`The ${INDEX} ${wrongValueInSentence('drops')} ${quote(message)}, because its queue is full`,
   }),
   rowLocated: ({ key }) => ({
     line: 'find.place',

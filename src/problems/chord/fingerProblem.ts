@@ -4,7 +4,7 @@ import { fingerStart } from '../../protocols/chord/node/fixFingers.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import type { ProblemFigure } from '../figure.ts'
 import { runScenarioAndObserveSteps } from '../observedRun.ts'
-import type { PracticeProblem, ProblemPart, ProblemPartValue, SubmittedPartValues } from '../problem.ts'
+import type { PracticeProblem, ProblemPart, ProblemPartValue, SubmittedProblemAnswers } from '../problem.ts'
 import { NUMERIC_ANSWER_INPUT } from '../problem.ts'
 import { createProblemRandomGenerator, type ProblemRandomGenerator } from '../problemRandom.ts'
 import {
@@ -15,9 +15,9 @@ import {
   type PracticeRing,
 } from './ring.ts'
 import { drawPracticeRing, type RingProblemArrow } from './ringFigure.ts'
-import { createRingScenario, createStartKeyStep, joinAndStabilizeActions } from './ringScenario.ts'
+import { createRingScenario, createFirstKeyStepOfProblem, joinAndStabilizeActions } from './ringScenario.ts'
 import {
-  describeFingerRule,
+  describeFingerTableDefinition,
   describePracticeRing,
   formatFingerStartCalculation,
   formatIdsWithNoun,
@@ -60,7 +60,7 @@ export function generateFingerTableProblem(seed: number): PracticeProblem {
       at: run.firstStepWhere((table) => table.length > i),
     }),
   )
-  const rules = describeFingerRule(task)
+  const rules = describeFingerTableDefinition(task)
   return {
     type: TYPE,
     seed,
@@ -137,10 +137,10 @@ function keyStepsOf(task: FingerTask, parts: readonly ProblemPart[]): Record<str
     }
   })
   const claim = `Node ${task.node} will join the ring and then *fill its finger table*.`
-  return [createStartKeyStep(`nodes.${task.node}`, null, claim), ...steps]
+  return [createFirstKeyStepOfProblem(`nodes.${task.node}`, null, claim), ...steps]
 }
 
-function drawFingers(task: FingerTask, fingers: readonly DhtId[], submitted?: SubmittedPartValues): ProblemFigure {
+function drawFingers(task: FingerTask, fingers: readonly DhtId[], submitted?: SubmittedProblemAnswers): ProblemFigure {
   const { node } = task
   const given = { ring: task, mainNode: node, description: describePracticeRing(task) }
   if (submitted === undefined) return drawPracticeRing(given)

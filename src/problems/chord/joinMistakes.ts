@@ -24,7 +24,7 @@ export function explainWrongJoinPredecessor(
     : `Node ${value} is the successor. The predecessor is the next node counterclockwise.`
 }
 
-export function explainWrongMovedKeys(
+export function explainMistakeInMovedKeysAnswer(
   task: ChordJoinQuestion,
   answer: ChordJoinAnswer,
   value: ProblemPartValue,
@@ -49,7 +49,7 @@ export function explainWrongMovedKeys(
     : `Key ${missing} moves too, because node ${joining} is now the first node after it.`
 }
 
-export function explainWrongChangedFingerTables(
+export function explainMistakeInChangedTablesAnswer(
   task: ChordJoinQuestion,
   { successor, changedTables }: ChordJoinAnswer,
   value: ProblemPartValue,

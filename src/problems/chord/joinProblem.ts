@@ -9,10 +9,10 @@ import { NUMERIC_ANSWER_INPUT } from '../problem.ts'
 import { createProblemRandomGenerator } from '../problemRandom.ts'
 import {
   describeChangedFinger,
-  explainWrongChangedFingerTables,
+  explainMistakeInChangedTablesAnswer,
   explainWrongJoinPredecessor,
   explainWrongJoinSuccessor,
-  explainWrongMovedKeys,
+  explainMistakeInMovedKeysAnswer,
 } from './joinMistakes.ts'
 import {
   type ChordJoinAnswer,
@@ -23,8 +23,8 @@ import {
 } from './joinTask.ts'
 import { lastNodeBefore } from './ring.ts'
 import { drawPracticeRing } from './ringFigure.ts'
-import { createRingScenario, createStartKeyStep, joinAndStabilizeActions } from './ringScenario.ts'
-import { describeFingerRule, describePracticeRing, formatIdsWithNoun, KEY_OWNERSHIP_RULE_TEXT } from './ringText.ts'
+import { createRingScenario, createFirstKeyStepOfProblem, joinAndStabilizeActions } from './ringScenario.ts'
+import { describeFingerTableDefinition, describePracticeRing, formatIdsWithNoun, KEY_OWNERSHIP_RULE_TEXT } from './ringText.ts'
 
 const TYPE = 'chord-join'
 
@@ -60,7 +60,7 @@ export function generateJoinProblem(seed: number): PracticeProblem {
     input: { kind: 'set' },
     expected: movedKeys,
     explanation: `Node ${joining} now owns the range ${range}, so it takes over ${formatIdsWithNoun('key', movedKeys)} from node ${successor}.`,
-    diagnose: (value) => explainWrongMovedKeys(task, answer, value),
+    diagnose: (value) => explainMistakeInMovedKeysAnswer(task, answer, value),
     at: run.firstStepWhere((seen) => seen.movedKeys.length > 0),
   }
   const tablesPart: ProblemPart = {
@@ -68,7 +68,7 @@ export function generateJoinProblem(seed: number): PracticeProblem {
     input: { kind: 'set' },
     expected: changedTables,
     explanation: `The tables of ${formatIdsWithNoun('node', changedTables)} change, because each has a finger that starts in ${range}.`,
-    diagnose: (value) => explainWrongChangedFingerTables(task, answer, value),
+    diagnose: (value) => explainMistakeInChangedTablesAnswer(task, answer, value),
     at: 'end',
   }
   const keyStepOf = ({ at, explanation }: ProblemPart, label: string, path: string, equals: number | string) => ({
@@ -80,7 +80,7 @@ export function generateJoinProblem(seed: number): PracticeProblem {
   // Each step of a run can have only one key step, and the last step is reserved for the summary. So the filter below
   // drops any key step that falls on the last step.
   const keySteps = [
-    createStartKeyStep(
+    createFirstKeyStepOfProblem(
       `nodes.${joining}`,
       null,
       `Node ${joining} will *join the ring*. Then every node will refresh its finger table.`,
@@ -96,7 +96,7 @@ export function generateJoinProblem(seed: number): PracticeProblem {
     })),
     keyStepOf(tablesPart, 'All tables correct', 'properties.FingersCorrect', 'holds'),
   ].filter(({ at }) => at !== run.lastStep)
-  const rules = `Answer for the time when all pointers and fingers are correct again. ${KEY_OWNERSHIP_RULE_TEXT} ${describeFingerRule(task)}`
+  const rules = `Answer for the time when all pointers and fingers are correct again. ${KEY_OWNERSHIP_RULE_TEXT} ${describeFingerTableDefinition(task)}`
   return {
     type: TYPE,
     seed,

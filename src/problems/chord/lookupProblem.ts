@@ -3,13 +3,13 @@ import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import { summarizeLookupWithVerdict } from '../../protocols/dht/lookupResults.ts'
 import type { ProblemFigure } from '../figure.ts'
 import { runScenarioAndObserveSteps } from '../observedRun.ts'
-import type { PracticeProblem, ProblemPart, ProblemPartValue, SubmittedPartValues } from '../problem.ts'
+import type { PracticeProblem, ProblemPart, ProblemPartValue, SubmittedProblemAnswers } from '../problem.ts'
 import { NUMERIC_ANSWER_INPUT } from '../problem.ts'
 import { createProblemRandomGenerator, type ProblemRandomGenerator } from '../problemRandom.ts'
 import { explainLookupHop, explainWrongLookupPath, type LookupPathQuestion } from './lookupHops.ts'
 import { createPracticeRing, fingersOnPracticeRing, firstNodeAtOrAfter, lastNodeBefore } from './ring.ts'
 import { drawPracticeRing, type RingProblemArrow } from './ringFigure.ts'
-import { createRingScenario, createStartKeyStep } from './ringScenario.ts'
+import { createRingScenario, createFirstKeyStepOfProblem } from './ringScenario.ts'
 import { describePracticeRing, formatIdsWithNoun } from './ringText.ts'
 import { explainWrongSuccessor } from './successorMistakes.ts'
 
@@ -75,7 +75,7 @@ export function generateLookupProblem(seed: number): PracticeProblem {
     },
   ]
   const keySteps = [
-    createStartKeyStep(
+    createFirstKeyStepOfProblem(
       'operations.length',
       0,
       `Node [${from}] will *look up key ${key}* with the help of finger tables.`,
@@ -116,7 +116,7 @@ function chooseTask(random: ProblemRandomGenerator): LookupPathQuestion {
   }
 }
 
-function drawLookup(task: LookupPathQuestion, path: readonly DhtId[], submitted?: SubmittedPartValues): ProblemFigure {
+function drawLookup(task: LookupPathQuestion, path: readonly DhtId[], submitted?: SubmittedProblemAnswers): ProblemFigure {
   const keyLegend = { text: 'Box: the key', tone: 'key' } as const
   const given = {
     ring: task,
@@ -144,7 +144,7 @@ function listEnteredHops({ from }: LookupPathQuestion, entered: ProblemPartValue
 function firstWrongHop(
   task: LookupPathQuestion,
   path: readonly DhtId[],
-  [firstHop, , entered]: SubmittedPartValues,
+  [firstHop, , entered]: SubmittedProblemAnswers,
 ): RingProblemArrow | undefined {
   const laterHops = listEnteredHops(task, entered)
   const hops = firstHop === path[1] || firstHop === undefined ? laterHops : [firstHop]

@@ -4,7 +4,7 @@ import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import { summarizeLookupWithVerdict } from '../../protocols/dht/lookupResults.ts'
 import type { ProblemFigure } from '../figure.ts'
 import { runScenarioAndObserveSteps } from '../observedRun.ts'
-import type { PracticeProblem, ProblemPart, SubmittedPartValues } from '../problem.ts'
+import type { PracticeProblem, ProblemPart, SubmittedProblemAnswers } from '../problem.ts'
 import { NUMERIC_ANSWER_INPUT } from '../problem.ts'
 import { createProblemRandomGenerator, type ProblemRandomGenerator } from '../problemRandom.ts'
 import {
@@ -15,7 +15,7 @@ import {
   type PracticeRing,
 } from './ring.ts'
 import { drawPracticeRing } from './ringFigure.ts'
-import { createRingScenario, createStartKeyStep } from './ringScenario.ts'
+import { createRingScenario, createFirstKeyStepOfProblem } from './ringScenario.ts'
 import { describePracticeRing, formatIdsWithNoun, KEY_OWNERSHIP_RULE_TEXT } from './ringText.ts'
 import { explainWrongSuccessor } from './successorMistakes.ts'
 
@@ -49,7 +49,7 @@ export function generateKeyOwnerProblem(seed: number): PracticeProblem {
     }
   })
   const keySteps = [
-    createStartKeyStep(
+    createFirstKeyStepOfProblem(
       'operations.length',
       0,
       `Node [${from}] will *look up the owners* of ${formatIdsWithNoun('key', keys)}.`,
@@ -103,7 +103,7 @@ function chooseTask(random: ProblemRandomGenerator): OwnerTask {
   }
 }
 
-function drawOwners(task: OwnerTask, owners: readonly DhtId[], submitted?: SubmittedPartValues): ProblemFigure {
+function drawOwners(task: OwnerTask, owners: readonly DhtId[], submitted?: SubmittedProblemAnswers): ProblemFigure {
   const description = describePracticeRing(task)
   // The keys are drawn only with the solution, because their positions would reveal their owners.
   if (submitted === undefined) return drawPracticeRing({ ring: task, description })

@@ -26,7 +26,7 @@ export function createRingScenario(
 /**
  * Returns the first key step of a Chord problem. The key step checks that the result has the value `equals` at `path`.
  */
-export function createStartKeyStep(path: string, equals: unknown, claim: string) {
+export function createFirstKeyStepOfProblem(path: string, equals: unknown, claim: string) {
   return { at: 'start', check: [{ path, equals }], label: 'Start', claim }
 }
 

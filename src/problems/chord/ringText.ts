@@ -12,7 +12,7 @@ export function describePracticeRing({ bits, nodes }: PracticeRing): string {
   return `A Chord ring has IDs of m = ${bits} bits (0 to ${2 ** bits - 1}) and the ${formatIdsWithNoun('node', nodes)}.`
 }
 
-export function describeFingerRule({ bits }: PracticeRing): string {
+export function describeFingerTableDefinition({ bits }: PracticeRing): string {
   return `Fingers are numbered from 0. Finger i of node n is the first node at or after (n + 2ⁱ) mod ${2 ** bits}.`
 }
 

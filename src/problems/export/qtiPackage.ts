@@ -5,7 +5,7 @@ import { formatFigureSvg } from './figureSvg.ts'
 import { formatXmlDocument, formatXmlElement, formatXmlTextElement, wrapInXmlElement } from './markup.ts'
 import { formatFigureImageHtml } from './problemHtml.ts'
 import { formatQtiItem } from './qtiItem.ts'
-import { formatVariantsTitle, type ProblemVariants } from './variants.ts'
+import { formatProblemExportTitle, type ProblemVariants } from './variants.ts'
 
 /**
  * The date of every file in the zip. Zip files store local time, so a fixed date without a time zone gives the same
@@ -15,7 +15,7 @@ const FILE_DATE = '2000-01-01T12:00:00'
 
 /** Creates a QTI 1.2 zip with one quiz. The quiz gives each student one random variant of each problem type. */
 export function createQtiPackage(groups: readonly ProblemVariants[]): Uint8Array<ArrayBuffer> {
-  const title = formatVariantsTitle(groups.map(({ type }) => type))
+  const title = formatProblemExportTitle(groups.map(({ type }) => type))
   const images: Record<string, string> = {}
   const sections = groups.map(({ type, problems }) => {
     const items = problems.map((problem) => {
@@ -28,7 +28,7 @@ export function createQtiPackage(groups: readonly ProblemVariants[]): Uint8Array
       const figureHtml = formatFigureImageHtml(figure, `%24IMS-CC-FILEBASE%24/${path}`)
       return formatQtiItem(problem, `${type.title}, seed ${problem.seed}`, figureHtml)
     })
-    return formatRandomSection(formatVariantsTitle([type]), items)
+    return formatRandomSection(formatProblemExportTitle([type]), items)
   })
   // A platform can overwrite a quiz that has the same identifier, so the identifier depends on the content.
   const id = `clusterscope_${hashText(sections.join(''))}`

@@ -32,7 +32,7 @@ export class TooFewVariantsError extends Error {
   }
 }
 
-export const maxVariantCount = (typeCount: number): number => Math.floor(MAX_EXPORTED_PROBLEMS / typeCount)
+export const maxVariantsPerProblemType = (typeCount: number): number => Math.floor(MAX_EXPORTED_PROBLEMS / typeCount)
 
 /**
  * Generates problems from consecutive seeds, and skips each seed that repeats an earlier problem.
@@ -60,7 +60,7 @@ export async function generateProblemVariants(
 }
 
 /** Returns the title of an export: the name of its only type, or a general title for several types. */
-export function formatVariantsTitle(types: readonly ProblemType[]): string {
+export function formatProblemExportTitle(types: readonly ProblemType[]): string {
   const [first] = types
   return first && types.length === 1 ? `${first.topic}: ${first.title}` : 'Distributed systems problems'
 }

@@ -2,7 +2,7 @@ import type { PracticeProblem, ProblemPart, ProblemType } from '../problem.ts'
 import { formatFigureSvg } from './figureSvg.ts'
 import { formatXmlElement, formatXmlTextElement, wrapInXmlElement } from './markup.ts'
 import { drawProblemSolution, formatPromptHtml, formatSolutionHtml } from './problemHtml.ts'
-import { formatVariantsTitle, type ProblemVariants } from './variants.ts'
+import { formatProblemExportTitle, type ProblemVariants } from './variants.ts'
 import { WORKSHEET_CSS } from './worksheetStyles.ts'
 
 /** The problems that one student gets. A sheet starts on a new page, and so does its answer key. */
@@ -16,7 +16,7 @@ interface Sheet {
  * @param includesStyles false for printing inside the app, whose Content Security Policy forbids a style element.
  */
 export function formatWorksheetHtml(groups: readonly ProblemVariants[], { includesStyles = true } = {}): string {
-  const title = formatVariantsTitle(groups.map(({ type }) => type))
+  const title = formatProblemExportTitle(groups.map(({ type }) => type))
   const sheets = divideIntoSheets(title, groups)
   const head = wrapInXmlElement(
     'head',
@@ -35,7 +35,7 @@ function divideIntoSheets(title: string, groups: readonly ProblemVariants[]): Sh
   if (groups.length === 1) {
     return [{ title, problems: firstProblems.map((problem, index) => ({ heading: `Problem ${index + 1}`, problem })) }]
   }
-  const headingOf = (type: ProblemType, index: number) => `Problem ${index + 1}. ${formatVariantsTitle([type])}`
+  const headingOf = (type: ProblemType, index: number) => `Problem ${index + 1}. ${formatProblemExportTitle([type])}`
   return firstProblems.map((_, variant) => ({
     title: `${title}, variant ${variant + 1}`,
     problems: groups.map(({ type, problems }, index) => ({

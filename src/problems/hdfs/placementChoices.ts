@@ -5,7 +5,7 @@ import type { ProblemRandomGenerator } from '../problemRandom.ts'
  * Lists datanodes in alphabetical order, so that their order does not reveal which datanode comes first in the
  * pipeline.
  */
-export const formatPlacementChoice = (replicas: readonly string[]): string => [...replicas].sort().join(', ')
+export const formatReplicaDatanodeList = (replicas: readonly string[]): string => [...replicas].sort().join(', ')
 
 /** Returns placements that break the default policy, each with the reason. The cluster needs 3 racks of 3 datanodes. */
 export function createWrongPlacements(
@@ -45,5 +45,5 @@ export function createWrongPlacements(
             [[near[1], third[1], third[2]], notOnWriter],
           ]),
         ]
-  return new Map(wrong.map(([names, reason]) => [formatPlacementChoice(names.map(String)), reason]))
+  return new Map(wrong.map(([names, reason]) => [formatReplicaDatanodeList(names.map(String)), reason]))
 }

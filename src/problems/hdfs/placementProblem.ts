@@ -6,7 +6,7 @@ import type { BlockInfo } from '../../protocols/hdfs/state.ts'
 import type { PracticeProblem, ProblemPart } from '../problem.ts'
 import { createKnownMistakeExplainer, NUMERIC_ANSWER_INPUT } from '../problem.ts'
 import { createProblemRandomGenerator } from '../problemRandom.ts'
-import { createWrongPlacements, formatPlacementChoice } from './placementChoices.ts'
+import { createWrongPlacements, formatReplicaDatanodeList } from './placementChoices.ts'
 import { drawHdfsPlacementFigure } from './placementFigure.ts'
 
 const TYPE = 'hdfs-placement'
@@ -100,7 +100,7 @@ export function generateHdfsPlacementProblem(seed: number): PracticeProblem {
     blocks: blocks.length,
     last_block_mb: blockSizes_mb.at(-1) ?? 0,
     storage_mb: onDisks.reduce((sum, { data }) => sum + data.length, 0) / BYTES_PER_MB,
-    placement: formatPlacementChoice(replicas),
+    placement: formatReplicaDatanodeList(replicas),
   }
 
   const wrongPlacements = createWrongPlacements(datanodes, writerDatanode, replication, random)

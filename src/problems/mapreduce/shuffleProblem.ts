@@ -16,7 +16,7 @@ import {
 } from './shuffleMistakes.ts'
 import {
   chooseShuffleQuestion,
-  keysOfSameReducer,
+  keysSharingReducerWithQuestionKey,
   type ShuffleAnswer,
   type ShufflePair,
   type ShuffleQuestion,
@@ -84,7 +84,7 @@ export function generateShuffleProblem(seed: number): PracticeProblem {
       input: NUMERIC_ANSWER_INPUT,
       expected: pairCount,
       working: `${pieces.map(({ records }) => records).join(' + ')} = ${pairCount}`,
-      explanation: `Reducer ${reducer} is responsible for keys ${joinItemsWithAnd(keysOfSameReducer(task))}. The map tasks send it ${pairCount} pairs with these keys.`,
+      explanation: `Reducer ${reducer} is responsible for keys ${joinItemsWithAnd(keysSharingReducerWithQuestionKey(task))}. The map tasks send it ${pairCount} pairs with these keys.`,
       diagnose: (value) => explainWrongShufflePairCount(task, answer, value),
       at: shuffledAt,
     },

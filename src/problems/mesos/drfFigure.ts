@@ -1,13 +1,13 @@
 import { formatCount } from '../../engine/text/plural.ts'
-import { type DrfExercise, type DrfSolution, drfShareOf } from '../../page-models/mesos/drf-exercise/drfRounds.ts'
+import { type DrfExercise, type DrfSolution, getFrameworkShareInDrfAllocation } from '../../page-models/mesos/drf-exercise/drfRounds.ts'
 import type { FigureShape, ProblemFigure } from '../figure.ts'
 import { withDefaultTextStyle } from '../figure.ts'
-import type { SubmittedPartValues } from '../problem.ts'
+import type { SubmittedProblemAnswers } from '../problem.ts'
 
 interface Submission {
   readonly solution: DrfSolution
   /** The student's number of tasks for each framework. */
-  readonly taskCounts: SubmittedPartValues
+  readonly taskCounts: SubmittedProblemAnswers
 }
 
 const WIDTH = 480
@@ -41,7 +41,7 @@ function drawTable({ capacity, frameworks }: DrfExercise, submission: Submission
     ]),
     ...frameworks.flatMap(({ name, weight }, index) => {
       const y = rowCenter(index + 2)
-      const tasks = submission && drfShareOf(submission.solution.final, name).allocations
+      const tasks = submission && getFrameworkShareInDrfAllocation(submission.solution.final, name).allocations
       return [
         ...(isWeighted ? [text(COLUMNS.weight, y, weight)] : []),
         text(COLUMNS.tasks, y, tasks ?? '?', { isBold: true, tone: tasks === undefined ? 'muted' : 'ink' }),
@@ -56,7 +56,7 @@ function drawTable({ capacity, frameworks }: DrfExercise, submission: Submission
  */
 function drawWrongTaskCounts({ frameworks }: DrfExercise, { solution, taskCounts }: Submission): FigureShape[] {
   const lines = frameworks.flatMap(({ name }, index) => {
-    const [entered, tasks] = [taskCounts[index], drfShareOf(solution.final, name).allocations]
+    const [entered, tasks] = [taskCounts[index], getFrameworkShareInDrfAllocation(solution.final, name).allocations]
     if (typeof entered !== 'number' || entered === tasks || String(entered).length > 6) return []
     return [`${name} gets ${formatCount(tasks, 'task')}, but you answered ${entered}.`]
   })

@@ -1,6 +1,6 @@
 import { formatCount } from '../../engine/text/plural.ts'
 import {
-  createPartialPutSteps,
+  createStepsForPutToSomeReplicas,
   numberedReplicaNames,
   type QuorumRequestOutcome,
   replaceQuorumKeyStepHeadlines,
@@ -43,11 +43,11 @@ export function generateQuorumOverlapProblem(seed: number): PracticeProblem {
   const [writeQuorum, others] = [nodes.slice(0, w), nodes.slice(w)]
   const run = runQuorumRequests('Quorum overlap', { nodes, w, r }, [
     { do: 'put', value: 'v1', level: 'ALL' },
-    ...createPartialPutSteps(writeQuorum, nodes, 'v2'),
+    ...createStepsForPutToSomeReplicas(writeQuorum, nodes, 'v2'),
     { do: 'get', from: nodes.slice(-r) },
     { do: 'get', level: others.length, from: others },
     { do: 'get', level: others.length + 1, from: nodes.slice(w - 1) },
-    ...createPartialPutSteps(others, nodes, 'v3'),
+    ...createStepsForPutToSomeReplicas(others, nodes, 'v3'),
     { do: 'crash', nodes: nodes.slice(w - 1) },
     { do: 'put', value: 'v4' },
   ])

@@ -1,10 +1,10 @@
 import {
-  createPartialPutSteps,
+  createStepsForPutToSomeReplicas,
   numberedReplicaNames,
   type QuorumRequestOutcome,
   runQuorumRequests,
 } from '../../experiments/quorum/requestRun.ts'
-import type { PracticeProblem, ProblemPart, SubmittedPartValues } from '../problem.ts'
+import type { PracticeProblem, ProblemPart, SubmittedProblemAnswers } from '../problem.ts'
 import { NUMERIC_ANSWER_INPUT } from '../problem.ts'
 import { createProblemRandomGenerator, type ProblemRandomGenerator } from '../problemRandom.ts'
 import { drawReplicaRows, type ReplicaFigureRow } from './replicaRows.ts'
@@ -44,7 +44,7 @@ export function generateQuorumStaleReadProblem(seed: number): PracticeProblem {
   const nodes = numberedReplicaNames(n)
   const { outcomes, scenario } = runQuorumRequests('Stale read', { nodes, w, r }, [
     { do: 'put', value: '1', level: 'ALL' },
-    ...writes.flatMap((reached, i) => createPartialPutSteps(reached, nodes, String(i + 2))),
+    ...writes.flatMap((reached, i) => createStepsForPutToSomeReplicas(reached, nodes, String(i + 2))),
     ...reads.map((from) => ({ do: 'get', from }) as const),
   ])
   const gets = outcomes.filter(({ request }) => request.do === 'get')
@@ -118,7 +118,7 @@ function createStaleReadsPart(gets: readonly QuorumRequestOutcome[], staleReads:
 function drawRead(
   { value, isStale, repliedBy, replicas }: QuorumRequestOutcome,
   index: number,
-  submitted: SubmittedPartValues | undefined,
+  submitted: SubmittedProblemAnswers | undefined,
 ): ReplicaFigureRow {
   const cells = replicas.map((replica) => {
     if (!repliedBy.includes(replica.name)) return undefined

@@ -14,7 +14,7 @@ import {
   explainWrongWideDependencies,
   formatRddList,
   isKeyBasedRddOperation,
-  listShuffledParents,
+  listWideDependencyParentIds,
 } from './stageReasons.ts'
 
 const TYPE = 'spark-stages'
@@ -33,9 +33,9 @@ export function generateSparkStagesProblem(seed: number): PracticeProblem {
   const rddsOfStages = stages.map(
     (_, id) => tasks.find(({ stage }) => stage === id)?.computes.map(({ rdd }) => rdd) ?? [],
   )
-  const wideIds = rdds.filter((rdd) => listShuffledParents(rdd).length > 0).map(({ id }) => id)
+  const wideIds = rdds.filter((rdd) => listWideDependencyParentIds(rdd).length > 0).map(({ id }) => id)
   const answer = { wideRdds: wideIds.map((id) => id + 1), stages: stages.length, tasks: tasks.length }
-  const shuffles = formatCount(rdds.flatMap(listShuffledParents).length, 'shuffle')
+  const shuffles = formatCount(rdds.flatMap(listWideDependencyParentIds).length, 'shuffle')
   const wideRdds = `${formatRddList(rdds, wideIds)} ${wideIds.length > 1 ? 'have' : 'has'} a wide dependency`
   const contents = rddsOfStages.map((ids, stage) => `Stage ${stage} computes ${formatRddList(rdds, ids)}`)
   const definedAt = run.firstStepWhere((seen) => seen.definedRdds === rdds.length)

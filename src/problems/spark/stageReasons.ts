@@ -9,7 +9,7 @@ export const formatRddList = (rdds: readonly Rdd[], ids: readonly number[]): str
 
 export const isKeyBasedRddOperation = ({ operation }: Rdd): boolean => OPERATIONS_BY_KEY.includes(operation)
 
-export const listShuffledParents = ({ dependencies }: Rdd): number[] =>
+export const listWideDependencyParentIds = ({ dependencies }: Rdd): number[] =>
   dependencies.flatMap(({ kind, parent }) => (kind === 'shuffle' ? [parent] : []))
 
 /** Says whether an RDD's operation needs a shuffle, and why. */
@@ -18,7 +18,7 @@ export function explainRddDependencies(rdds: readonly Rdd[], rdd: Rdd): string {
   if (rdd.dependencies.length === 0) return `${subject} has no input RDD, so it needs no shuffle.`
   if (!isKeyBasedRddOperation(rdd)) return `${subject} needs no shuffle, because it handles each record separately.`
   const parents = rdd.dependencies.map(({ parent }) => parent)
-  const shuffled = listShuffledParents(rdd)
+  const shuffled = listWideDependencyParentIds(rdd)
   if (shuffled.length === 0) {
     const verb = parents.length > 1 ? 'have' : 'has'
     return `${subject} needs no shuffle, because ${formatRddList(rdds, parents)} already ${verb} the hash partitioner.`
@@ -39,7 +39,7 @@ function hasLostPartitioner(rdds: readonly Rdd[], id: number): boolean {
 /** Explains the first RDD that the student has classified wrongly. `value` lists RDDs by the numbers in their names. */
 export function explainWrongWideDependencies(rdds: readonly Rdd[], value: ProblemPartValue): string | undefined {
   if (typeof value !== 'object') return undefined
-  const wrong = rdds.find((rdd) => value.includes(rdd.id + 1) !== listShuffledParents(rdd).length > 0)
+  const wrong = rdds.find((rdd) => value.includes(rdd.id + 1) !== listWideDependencyParentIds(rdd).length > 0)
   if (wrong === undefined) return `The program has only rdd1 to rdd${rdds.length}.`
   if (!isKeyBasedRddOperation(wrong)) return explainRddDependencies(rdds, wrong)
   return value.includes(wrong.id + 1)
@@ -48,9 +48,9 @@ export function explainWrongWideDependencies(rdds: readonly Rdd[], value: Proble
 }
 
 export function explainWrongStageCount(rdds: readonly Rdd[], value: ProblemPartValue): string | undefined {
-  const shuffleCount = rdds.flatMap(listShuffledParents).length
+  const shuffleCount = rdds.flatMap(listWideDependencyParentIds).length
   const inputsByKey = rdds.filter(isKeyBasedRddOperation).flatMap(({ dependencies }) => dependencies)
-  const wideCount = rdds.filter((rdd) => listShuffledParents(rdd).length > 0).length
+  const wideCount = rdds.filter((rdd) => listWideDependencyParentIds(rdd).length > 0).length
   if (value === wideCount + 1) return 'The join shuffles both of its inputs, and each input needs its own stage.'
   if (value === shuffleCount) return 'This is the number of shuffles. One more stage computes the result of the action.'
   if (value === inputsByKey.length + 1) return 'An input that already has the hash partitioner is not shuffled again.'

@@ -3,7 +3,7 @@ import { commonActionSchemas, defineActionSchema, integerSchema, numberSchema } 
 import {
   isObject,
   optionalField,
-  shapeBasedUnionSchema,
+  unionSchemaWithOptionSelector,
   strictObjectSchema,
   withDescription,
 } from '../../engine/scenario/schemaHelpers.ts'
@@ -18,7 +18,7 @@ import {
   dhtNodesSchema,
   dhtPutActionSchema,
   dhtRequestFieldSchemas,
-  keyAsStringSchema,
+  dhtKeyAsPropertyNameSchema,
   nodeAndKeyNamesSchema,
   nodeOrAllSchema,
   numericIdSchema,
@@ -42,7 +42,7 @@ const nodeState = strictObjectSchema({
 })
 
 const ms = numberSchema(1, 1e9)
-const interval = shapeBasedUnionSchema(
+const interval = unionSchemaWithOptionSelector(
   [
     withDescription('A fixed interval, in milliseconds.', ms),
     withDescription(
@@ -57,7 +57,7 @@ const interval = shapeBasedUnionSchema(
   (value) => (typeof value === 'number' ? 0 : isObject(value) ? 1 : undefined),
 )
 
-const maintenance = shapeBasedUnionSchema(
+const maintenance = unionSchemaWithOptionSelector(
   [
     withDescription(
       'Nodes run maintenance, such as stabilize(), only when an action in the scenario starts it.',
@@ -97,7 +97,7 @@ export const chordConfigSchema = strictObjectSchema({
   names: nodeAndKeyNamesSchema,
   state: optionalField(
     'Maps the identifier of a node to its initial successors and predecessor. Use it to start with a ring whose pointers are wrong.',
-    v.record(keyAsStringSchema, nodeState),
+    v.record(dhtKeyAsPropertyNameSchema, nodeState),
   ),
   successors: optionalField(
     'How many of the next nodes on the ring each node remembers (its successor list). The paper calls this number r.',

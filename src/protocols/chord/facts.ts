@@ -1,4 +1,4 @@
-import type { FactOf, NoFactFields } from '../../engine/kernel/fact.ts'
+import type { FactOf, FactWithoutFields } from '../../engine/kernel/fact.ts'
 import type { Role } from '../../engine/kernel/role.ts'
 import type { DhtFact } from '../dht/facts.ts'
 import type { DhtContext } from '../dht/forwardingContext.ts'
@@ -14,7 +14,7 @@ import type {
   ChordTimer,
   PendingChordRequest,
 } from './messages.ts'
-import type { ChordHopWithSearchDetails } from './node/traceHop.ts'
+import type { ChordHopWithTestedFingers } from './node/traceHop.ts'
 
 type Pointer = DhtId | null
 type Ids = readonly DhtId[]
@@ -42,8 +42,8 @@ export type ChordLookupFact = FactOf<{
    * `isAsking` is true in an iterative lookup, where the node asks the chosen node for a next hop instead of forwarding
    * the query.
    */
-  hopChosen: { query: ChordQuery; hop: ChordHopWithSearchDetails; isAsking: boolean }
-  hopSuggested: { query: ChordQuery; hop: ChordHopWithSearchDetails; to: DhtId; isOwner: boolean }
+  hopChosen: { query: ChordQuery; hop: ChordHopWithTestedFingers; isAsking: boolean }
+  hopSuggested: { query: ChordQuery; hop: ChordHopWithTestedFingers; to: DhtId; isOwner: boolean }
   noHopToSuggest: { key: DhtId; to: DhtId }
   hopLearned: { query: ChordQuery; from: DhtId; next: DhtId; owner: boolean }
   /** `adviser` is the node that is asked for another hop. It is undefined if this node chooses the hop itself. */
@@ -54,14 +54,14 @@ export type ChordLookupFact = FactOf<{
   queryFailed: { query: ChordQuery; isReported: boolean }
   queryServed: { answer: ChordAnswerMessage; oldValue: string | undefined; predecessor: Pointer }
   queryAnswered: { answer: ChordAnswerMessage }
-  operationTimedOut: NoFactFields
+  operationTimedOut: FactWithoutFields
   requestAcknowledged: { request: PendingChordRequest; from: DhtId }
   lateReplyIgnored: { from: DhtId }
 }>
 
 /** `index`, `first` and `last` count from 0. `firstFinger` (0 or 1) is added to them for display. */
 export type ChordFingerFact = FactOf<{
-  fixFingersRefused: NoFactFields
+  fixFingersRefused: FactWithoutFields
   /** `isContinued` is true if the node has just set the previous fingers, in the same step. */
   fingerLookupStarted: { index: number; start: DhtId; firstFinger: number; isContinued: boolean }
   fingerSent: { query: ChordQuery; finger: DhtId }
@@ -71,7 +71,7 @@ export type ChordFingerFact = FactOf<{
 }>
 
 export type ChordMaintenanceFact = FactOf<{
-  timersStarted: NoFactFields
+  timersStarted: FactWithoutFields
   procedureStarted: { procedure: ChordMaintenanceProcedure } & Periodic
   procedureSkipped: { procedure: ChordMaintenanceProcedure; reason: 'noOtherNode' | 'partOfStabilize' } & Periodic
   stabilizeRefused: { reason: 'noSuccessor' | 'busy'; isCorrected: boolean }
@@ -128,18 +128,18 @@ export type ZaveChordFact = FactOf<{
 }>
 
 export type ChordMembershipFact = FactOf<{
-  ringCreated: NoFactFields
+  ringCreated: FactWithoutFields
   joinRequested: { via: DhtId }
   joinRangeTested: { joining: DhtId; successor: DhtId; isInside: boolean }
-  joinForwarded: { hop: ChordHopWithSearchDetails }
+  joinForwarded: { hop: ChordHopWithTestedFingers }
   joinAnswered: { joining: DhtId; successor: DhtId; includesList: boolean }
-  repeatedJoinReplyIgnored: NoFactFields
+  repeatedJoinReplyIgnored: FactWithoutFields
   /** `needsList` is true if the node adopts the successor only after it has copied that node's list. */
   successorFound: { successor: DhtId; needsList: boolean }
   joinedWithList: { list: Ids }
   joinTimedOut: { successor: DhtId }
   ignoredBeforeJoin: { message: ChordMessage }
-  leaveStarted: NoFactFields
+  leaveStarted: FactWithoutFields
   leaveSentToSuccessor: { successor: DhtId; hasOnlyKeys: boolean }
   leaveSentToPredecessor: { predecessor: DhtId }
   /** `changes` has the new value of each pointer that changed. */
@@ -151,7 +151,7 @@ export type ChordStorageFact = FactOf<{
   keysTransferred: { keys: ChordKeyValueStore; to: DhtId; cause: 'newOwner' | 'put' }
   keysReceived: { keys: ChordKeyValueStore; from: DhtId }
   keysInherited: { keys: ChordKeyValueStore }
-  keysRefused: NoFactFields
+  keysRefused: FactWithoutFields
   replicasSent: { keys: ChordKeyValueStore; holders: Ids }
   replicasReceived: { keys: ChordKeyValueStore; from: DhtId; isNew: boolean }
   replicasReleased: { dropped: Ids; from: DhtId }

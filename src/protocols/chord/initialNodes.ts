@@ -1,5 +1,5 @@
 import type { RandomStream } from '../../engine/kernel/random.ts'
-import { ITEMS_PER_BATCH, pickDistinctIntegersInBatches, runGeneratorToCompletion } from '../dht/distinctIntegers.ts'
+import { ITEMS_BETWEEN_GENERATOR_YIELDS, pickDistinctIntegersInBatches, runGeneratorToCompletion } from '../dht/distinctIntegers.ts'
 import { type DhtId, findKeyOwnerIndex, sortIdsAscending } from '../dht/identifiers.ts'
 import { initialDhtKeys } from '../dht/initialKeys.ts'
 import { generateHashedMachineIds } from '../dht/nameHashing.ts'
@@ -19,7 +19,7 @@ export function* createInitialChordNodes(config: ChordConfig, workload: RandomSt
 
 /**
  * Like `createInitialChordNodes`, but lets the caller pause during the slow preparation. Before the first node is ready, it
- * yields `undefined` after every `ITEMS_PER_BATCH` random numbers or keys.
+ * yields `undefined` after every `ITEMS_BETWEEN_GENERATOR_YIELDS` random numbers or keys.
  */
 export function* createInitialChordNodesInBatches(
   config: ChordConfig,
@@ -101,7 +101,7 @@ function* keyStores(
       if (store === undefined) stores.set(holder, { [key]: value })
       else store[key] = value
     }
-    if (++stored % ITEMS_PER_BATCH === 0) yield
+    if (++stored % ITEMS_BETWEEN_GENERATOR_YIELDS === 0) yield
   }
   return stores
 }

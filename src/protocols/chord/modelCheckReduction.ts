@@ -1,5 +1,5 @@
 import { ENVIRONMENT_ACTION_VERBS } from '../../engine/checker/checkerScript.ts'
-import type { ModelCheckReduction } from '../../engine/checker/modelCheckSpec.ts'
+import type { StateSpaceReductionRules } from '../../engine/checker/modelCheckSpec.ts'
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
 import type { ChordConfig } from './config.ts'
 import type { ChordMessage, ChordState, ChordTimer } from './messages.ts'
@@ -10,7 +10,7 @@ import { emptyChordState } from './state.ts'
 export function createChordModelCheckReduction(
   scenario: Scenario,
   maintenanceVerbs: readonly string[],
-): ModelCheckReduction<ChordState, ChordMessage, ChordTimer> {
+): StateSpaceReductionRules<ChordState, ChordMessage, ChordTimer> {
   const hasFingerTimer = chordSettingsOf(scenario).periods?.fixFingers !== undefined
   const areCrashesFinal = !canNodeRestart(scenario)
   // If the user has changed the pseudocode, the search keeps the scenario's maintenance actions. A counterexample can

@@ -4,7 +4,7 @@ import type { LabProtocol } from '../../engine/run/protocol.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import { SEQUENCE_NUMBER_FIELDS, withDuplicateSuppression } from '../dht/duplicateSuppression.ts'
-import { listHashedNamesForResult } from '../dht/hashedNames.ts'
+import { createNamesFieldOfRunResult } from '../dht/hashedNames.ts'
 import { type DhtId, inHalfOpenInterval } from '../dht/identifiers.ts'
 import {
   instructionsForCommonDhtAction,
@@ -30,8 +30,8 @@ import {
   formatChordMessageLabel,
 } from './messages.ts'
 import { createChordModelCheckSpec } from './modelCheckSpec.ts'
-import { withWaitingForManualMaintenance } from './node/awaitedMaintenance.ts'
-import { isPeriodicMaintenanceMessage, isRelayedChordMessage } from './node/requests.ts'
+import { withScenarioWaitingForMaintenance } from './node/awaitedMaintenance.ts'
+import { isPeriodicMaintenanceMessage, isMultiHopChordMessage } from './node/requests.ts'
 import { createChordNodeRole } from './node/role.ts'
 import { chordSettingsOf, phasesOfMaintenanceRound } from './settings.ts'
 import { emptyChordState, successorListOf } from './state.ts'
@@ -112,8 +112,8 @@ export const chordProtocol: LabProtocol<ChordState, ChordMessage, ChordTimer, Ch
   behavior(scenario) {
     const settings = chordSettingsOf(scenario)
     let role = createChordNodeRole(settings)
-    if (settings.periods !== undefined) role = withWaitingForManualMaintenance(role)
-    if (scenario.network.duplication > 0) role = withDuplicateSuppression(role, isRelayedChordMessage)
+    if (settings.periods !== undefined) role = withScenarioWaitingForMaintenance(role)
+    if (scenario.network.duplication > 0) role = withDuplicateSuppression(role, isMultiHopChordMessage)
     return {
       role: () => role,
       ...(settings.periods && { isBackground: isPeriodicMaintenanceMessage }),
@@ -143,7 +143,7 @@ export const chordProtocol: LabProtocol<ChordState, ChordMessage, ChordTimer, Ch
     bookkeeping: ['waiting', 'unanswered', 'requests', 'deferred', 'periodic', 'nextFinger', ...SEQUENCE_NUMBER_FIELDS],
     fieldLabels: chordFieldLabels,
     parameters: describeChordParameters,
-    legend: listHashedNamesForResult,
+    legend: createNamesFieldOfRunResult,
   },
 }
 

@@ -1,12 +1,12 @@
 import type { Microseconds } from '../../engine/kernel/time.ts'
-import { type CodeVariant, codeVariantOf } from '../../engine/scenario/codeMutations.ts'
+import { type ActivePseudocodeMutations, pseudocodeMutationsOf } from '../../engine/scenario/codeMutations.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { dhtRequestTimeoutFor } from '../dht/pendingRequests.ts'
 import type { ChordConfig } from './config.ts'
 import type { ChordMaintenanceProcedure } from './messages.ts'
 
 export type ChordVariant = ChordConfig['variant']
-export type ChordFingerRule = NonNullable<ChordConfig['fingerRule']>
+export type ChordFingerEligibilityRule = NonNullable<ChordConfig['fingerRule']>
 export type PeriodicChordProcedure = 'stabilize' | 'fixFingers' | 'checkPredecessor'
 export type MaintenanceInterval = number | { readonly min: number; readonly max: number }
 
@@ -18,7 +18,7 @@ export interface ChordSettings extends Pick<ChordConfig, 'bits' | 'replicas' | '
   readonly successors: number
 
   /** Whether a lookup may follow a finger that equals the key. */
-  readonly fingerRule: ChordFingerRule
+  readonly fingerRule: ChordFingerEligibilityRule
   /** The number that the page shows for the first finger: 0 as in the lecture, or 1 as in the paper. */
   readonly firstFinger: number
 
@@ -37,7 +37,7 @@ export interface ChordSettings extends Pick<ChordConfig, 'bits' | 'replicas' | '
    */
   readonly periods: Partial<Record<PeriodicChordProcedure, MaintenanceInterval>> | undefined
   /** The pseudocode lines that the user has disabled or replaced. */
-  readonly code: CodeVariant
+  readonly code: ActivePseudocodeMutations
 }
 
 export function chordSettingsOf(scenario: Pick<Scenario, 'config' | 'network' | 'without' | 'instead'>): ChordSettings {
@@ -58,7 +58,7 @@ export function chordSettingsOf(scenario: Pick<Scenario, 'config' | 'network' | 
     waits: variant !== 'lecture' || successors > 1,
     looksAtItself: variant === 'lecture',
     timeout_us: dhtRequestTimeoutFor(scenario.network.latency_ms),
-    code: codeVariantOf(scenario),
+    code: pseudocodeMutationsOf(scenario),
     periods:
       maintenance === 'manual'
         ? undefined

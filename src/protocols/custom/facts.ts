@@ -1,4 +1,4 @@
-import type { FactOf, NoFactFields } from '../../engine/kernel/fact.ts'
+import type { FactOf, FactWithoutFields } from '../../engine/kernel/fact.ts'
 import type { ProtocolEffect, ProtocolHandlerInput } from './runtime/types.ts'
 import type { CustomNodeState } from './state.ts'
 
@@ -16,6 +16,6 @@ export type CustomFact = FactOf<{
   handlerRan: CustomHandlerRun
   /** The user's handler called `ctx.say(text)`. */
   textSaid: { text: string }
-  startedWithoutEffect: NoFactFields
+  startedWithoutEffect: FactWithoutFields
   crashed: { before: CustomNodeState; after: CustomNodeState }
 }>

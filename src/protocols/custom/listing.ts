@@ -1,5 +1,5 @@
 import type { PseudocodeProcedure } from '../../engine/run/protocol.ts'
-import { createSourceListing } from '../sourceListing.ts'
+import { createListingFromUserJavaScript } from '../sourceListing.ts'
 
 /** Returns the id that the code listing uses for a line of the user's module. Lines are numbered from 1. */
 export const customSourceLineId = (line: number): string => `protocol.${line}`
@@ -8,4 +8,4 @@ export const customSourceLineNumber = (id: string): number => Number(id.split('.
 
 /** The listing is the user's whole module, because a handler may call functions that are defined anywhere in it. */
 export const createCustomCodeListing = (source: string): PseudocodeProcedure[] =>
-  createSourceListing('protocol', source)
+  createListingFromUserJavaScript('protocol', source)

@@ -1,6 +1,6 @@
 import { isObject } from '../../engine/scenario/schemaHelpers.ts'
 import { formatProtocolValue } from './formatValue.ts'
-import type { ProtocolJson } from './runtime/types.ts'
+import type { ProtocolJsonValue } from './runtime/types.ts'
 import type { CustomMessage } from './state.ts'
 
 /** A message's label is shortened to this length, so that it fits on an arrow in the figure. */
@@ -12,12 +12,12 @@ const MAX_LABEL_CHARACTERS = 24
 const MAX_KIND_CHARACTERS = 80
 
 /** Returns the `type` field of a message. A message that is only a string is its own type. */
-function typeOfBody(body: ProtocolJson): string | undefined {
+function typeOfBody(body: ProtocolJsonValue): string | undefined {
   const type = isObject(body) ? body.type : body
   return typeof type === 'string' && type !== '' ? type : undefined
 }
 
-export function createCustomMessage(body: ProtocolJson): CustomMessage {
+export function createCustomMessage(body: ProtocolJsonValue): CustomMessage {
   return { kind: typeOfBody(body)?.slice(0, MAX_KIND_CHARACTERS) ?? 'message', body }
 }
 
@@ -31,7 +31,7 @@ export function listCustomMessageFields({ body }: Pick<CustomMessage, 'body'>): 
   if (!isObject(body) || typeOfBody(body) === undefined) return []
   return Object.entries(body)
     .filter(([name]) => name !== 'type')
-    .map(([name, value]) => ({ name, value: formatProtocolValue(value as ProtocolJson) }))
+    .map(([name, value]) => ({ name, value: formatProtocolValue(value as ProtocolJsonValue) }))
 }
 
 export function shortenWithEllipsis(text: string, maxCharacters: number): string {

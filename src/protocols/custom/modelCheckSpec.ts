@@ -2,7 +2,7 @@ import type { ModelCheckBounds, ModelCheckSpec } from '../../engine/checker/mode
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { loadProtocolModule } from './runtime/protocolSandbox.ts'
 import type { CustomConfig, CustomMessage, CustomNodeState, CustomTimer } from './state.ts'
-import { findCustomVerdictWarnings } from './verdictWarnings.ts'
+import { findWarningsAboutInvariantResults } from './verdictWarnings.ts'
 
 const DEFAULT_BOUNDS: Partial<ModelCheckBounds> = { timeouts: 2 }
 
@@ -55,7 +55,7 @@ function customModelCheckSpec(
         : []),
     ],
     findWarnings: (coverage) => [
-      ...findCustomVerdictWarnings(module, property, coverage),
+      ...findWarningsAboutInvariantResults(module, property, coverage),
       ...(coverage.holds ? warnOfUnsearchedFaults(scenario, bounds) : []),
     ],
     reduction: { postponesIgnoredMessages: !isFifo, triesRandomRuns: true },

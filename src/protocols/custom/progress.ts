@@ -12,8 +12,8 @@ import type { CustomCommand, CustomNodeState } from './state.ts'
 /**
  * A protocol with a periodic timer never runs out of events, so a run continues only this long after the last action.
  */
-export const MAX_CUSTOM_RUN_WAIT_s = 5
-/** A run may exceed `MAX_CUSTOM_RUN_WAIT_s` until it has this many steps, so that slow timers still get to fire. */
+export const MAX_RUN_TIME_AFTER_LAST_ACTION_s = 5
+/** A run may exceed `MAX_RUN_TIME_AFTER_LAST_ACTION_s` until it has this many steps, so that slow timers still get to fire. */
 const MIN_STEPS_BEFORE_STOPPING = 200
 /** Ends a run in which little or no simulated time passes, such as that of a node that keeps messaging itself. */
 export const MAX_CUSTOM_RUN_STEPS = 10_000
@@ -28,7 +28,7 @@ export const customProtocolRunLimits: NonNullable<Protocol<CustomNodeState, neve
   {
     maxSteps: MAX_CUSTOM_RUN_STEPS,
     shouldStopWaiting: ({ steps }, waited_us) =>
-      steps >= MIN_STEPS_BEFORE_STOPPING && waited_us >= secondsToMicroseconds(MAX_CUSTOM_RUN_WAIT_s),
+      steps >= MIN_STEPS_BEFORE_STOPPING && waited_us >= secondsToMicroseconds(MAX_RUN_TIME_AFTER_LAST_ACTION_s),
   }
 
 /** Measures the computation that the user's handlers and invariants do in one run, and decides when to stop the run. */

@@ -1,4 +1,4 @@
-import type { ProtocolJson, ProtocolNodeState } from './runtime/types.ts'
+import type { ProtocolJsonValue, ProtocolNodeState } from './runtime/types.ts'
 
 export interface CustomConfig {
   /** The user's JavaScript module. */
@@ -14,7 +14,7 @@ export interface CustomMessage {
   /** The `type` field of the body, or `message` if it has none. Event names use it, as in `prepare C>P1`. */
   readonly kind: string
   /** The value that the handler passed to `ctx.send`. */
-  readonly body: ProtocolJson
+  readonly body: ProtocolJsonValue
 }
 
 /** A timer of a user's protocol. `kind` is the name that the handler passed to `ctx.setTimer`. */

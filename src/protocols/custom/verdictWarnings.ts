@@ -14,7 +14,7 @@ const MAX_LISTED_FIELDS = 4
 type StatesByNode = ModelCheckCoverage<CustomNodeState>['statesByNode']
 
 /** Returns the reasons why a verdict on a user's protocol may not mean what the user thinks. */
-export function findCustomVerdictWarnings(
+export function findWarningsAboutInvariantResults(
   module: ProtocolModule,
   property: string | undefined,
   { holds, statesByNode }: ModelCheckCoverage<CustomNodeState>,

@@ -3,7 +3,7 @@ import type { RandomStream } from '../../engine/kernel/random.ts'
 /**
  * A long computation yields after this many random numbers or keys, so that its caller can keep the page responsive.
  */
-export const ITEMS_PER_BATCH = 1024
+export const ITEMS_BETWEEN_GENERATOR_YIELDS = 1024
 
 /** Draws `count` distinct integers below `size`. `count` must be at most `size`. */
 export function pickDistinctRandomIntegers(count: number, size: number, random: RandomStream): Set<number> {
@@ -20,7 +20,7 @@ export function* pickDistinctIntegersInBatches(
   for (let limit = size - count; limit < size; limit++) {
     const candidate = random.below(limit + 1)
     drawn.add(drawn.has(candidate) ? limit : candidate)
-    if (drawn.size % ITEMS_PER_BATCH === 0) yield
+    if (drawn.size % ITEMS_BETWEEN_GENERATOR_YIELDS === 0) yield
   }
   return drawn
 }

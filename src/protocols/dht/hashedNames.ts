@@ -1,10 +1,10 @@
-import type { ResolvedScenarioDocument } from '../../engine/scenario/parse.ts'
+import type { ScenarioWithShorthandExpanded } from '../../engine/scenario/parse.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { isObject } from '../../engine/scenario/schemaHelpers.ts'
 import type { DhtId } from './identifiers.ts'
-import { hashNameToId, isHexOrBinaryNumber, isValidNodeOrKeyName, MAX_HASHED_NAMES } from './nameHashing.ts'
+import { hashNameToId, isHexOrBinaryNumber, isValidNodeOrKeyName, MAX_NODE_OR_KEY_NAMES_PER_LIST } from './nameHashing.ts'
 import type { UnvalidatedScenarioObject } from './nameValidation.ts'
-import { type ScenarioSectionWithNames, validateHashedNames } from './nameValidation.ts'
+import { type ConfigOrActionWithHashedNames, validateHashedNames } from './nameValidation.ts'
 
 /**
  * The original names of nodes and keys, such as "ada", before they were hashed to identifiers. The configuration and
@@ -34,7 +34,7 @@ const SCRIPTS = ['actions', 'may', 'solution'] as const
  * Returns a copy of a configuration or an action in which `replace` has been applied to every node and key. The input
  * has not been validated, so it may have any shape.
  */
-export function replaceNodesAndKeys(part: UnvalidatedScenarioObject, replace: Replace): UnvalidatedScenarioObject {
+export function mapNodeAndKeyIdsInScenarioPart(part: UnvalidatedScenarioObject, replace: Replace): UnvalidatedScenarioObject {
   const replaceAll = (found: unknown, kind: Kind): unknown =>
     Array.isArray(found) ? found.map((item) => replaceAll(item, kind)) : replace(found, kind)
   const result = { ...part }
@@ -66,16 +66,16 @@ export function transformConfigAndActions(
 
 export function readSavedNodeOrKeyNames({ names }: UnvalidatedScenarioObject, kind: Kind): string[] {
   const list: unknown = isObject(names) ? names[kind] : undefined
-  return Array.isArray(list) ? list.slice(0, MAX_HASHED_NAMES + 1).filter(isValidNodeOrKeyName) : []
+  return Array.isArray(list) ? list.slice(0, MAX_NODE_OR_KEY_NAMES_PER_LIST + 1).filter(isValidNodeOrKeyName) : []
 }
 
 /** Replaces the names in a configuration or an action with identifiers, and stores the names under `names`. */
 export function replaceNamesWithHashedIds<Part extends UnvalidatedScenarioObject>(part: Part, bits: number): Part {
   const found: Partial<Record<Kind, Set<string>>> = {}
-  const result = replaceNodesAndKeys(part, (name, kind) => {
+  const result = mapNodeAndKeyIdsInScenarioPart(part, (name, kind) => {
     if (!isValidNodeOrKeyName(name)) return name
     found[kind] ??= new Set(readSavedNodeOrKeyNames(part, kind))
-    if (found[kind].size > MAX_HASHED_NAMES) return name
+    if (found[kind].size > MAX_NODE_OR_KEY_NAMES_PER_LIST) return name
     found[kind].add(name.normalize())
     return hashNameToId(name, bits)
   })
@@ -88,11 +88,11 @@ export function replaceNamesWithHashedIds<Part extends UnvalidatedScenarioObject
 }
 
 /** Hashes the names in a scenario document, and reports collisions and unknown names. */
-export function hashNodeAndKeyNames(document: UnvalidatedScenarioObject): ResolvedScenarioDocument {
+export function hashNodeAndKeyNames(document: UnvalidatedScenarioObject): ScenarioWithShorthandExpanded {
   const { config } = document
   if (!isObject(config) || !isBits(config.bits)) return { document, errors: [] }
   const { bits } = config
-  const named: ScenarioSectionWithNames[] = []
+  const named: ConfigOrActionWithHashedNames[] = []
   const resolved = transformConfigAndActions(document, (written, path) => {
     const part = replaceNamesWithHashedIds(written, bits)
     if (part.names !== undefined)
@@ -128,7 +128,7 @@ export function listNamedIdentifiers({ config, actions }: Pick<Scenario, 'config
 }
 
 /** Returns the `names` field of a run's result, or an empty object if the scenario has no names. */
-export function listHashedNamesForResult(scenario: Scenario): UnvalidatedScenarioObject {
+export function createNamesFieldOfRunResult(scenario: Scenario): UnvalidatedScenarioObject {
   const names = listNamedIdentifiers(scenario)
   return names.length === 0 ? {} : { names }
 }
@@ -155,7 +155,7 @@ export function restoreNodeAndKeyNames(scenario: Scenario): Scenario {
   const { bits } = scenario.config as UnvalidatedScenarioObject
   return transformConfigAndActions({ ...scenario }, ({ names, ...part }) => {
     const own = byIdentifier(listNamedIdentifiers({ config: { bits, names }, actions: [] }))
-    return replaceNodesAndKeys(
+    return mapNodeAndKeyIdsInScenarioPart(
       part,
       (found, kind) => own.get(`${kind} ${found as DhtId}`) ?? all.get(`${kind} ${found as DhtId}`) ?? found,
     )
@@ -176,6 +176,6 @@ export function appendBitsToIdentifiers(scenario: Scenario, bits: number): Scena
   const factor = 2 ** (bits - (scenario.config as { readonly bits: number }).bits)
   const wider: Replace = (found) => (/^\d+$/.test(found as string) ? Number(found) * factor : found)
   return transformConfigAndActions({ ...withIdentifierBits(scenario, bits) }, (part) =>
-    replaceNamesWithHashedIds(replaceNodesAndKeys(part, wider), bits),
+    replaceNamesWithHashedIds(mapNodeAndKeyIdsInScenarioPart(part, wider), bits),
   ) as unknown as Scenario
 }

@@ -56,7 +56,7 @@ export const isValidNodeOrKeyName = (found: unknown): found is string =>
  * The most names that one list may contain. More names would take too long to hash each time that a scenario is
  * validated.
  */
-export const MAX_HASHED_NAMES = 10_000
+export const MAX_NODE_OR_KEY_NAMES_PER_LIST = 10_000
 
 /**
  * Matches a hexadecimal or binary number, such as 0x2c or 0b101. The binary prefix must be lowercase, because the page

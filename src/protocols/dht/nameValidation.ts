@@ -2,13 +2,13 @@ import { isObject } from '../../engine/scenario/schemaHelpers.ts'
 import { formatValueForError, type ValidationError } from '../../engine/scenario/validationError.ts'
 import { detectNameResemblingId } from './identifierLookalikes.ts'
 import type { DhtId } from './identifiers.ts'
-import { hashNameToId, isValidNodeOrKeyName, MAX_HASHED_NAMES } from './nameHashing.ts'
+import { hashNameToId, isValidNodeOrKeyName, MAX_NODE_OR_KEY_NAMES_PER_LIST } from './nameHashing.ts'
 
 /** An object of a scenario file, such as its configuration or one action, whose fields may have any type. */
 export type UnvalidatedScenarioObject = Record<string, unknown>
 
 /** A configuration or an action after hashing, with the names that it contained. */
-export interface ScenarioSectionWithNames {
+export interface ConfigOrActionWithHashedNames {
   readonly path: string
   readonly part: UnvalidatedScenarioObject
   readonly nodes: readonly string[]
@@ -21,14 +21,14 @@ export interface ScenarioSectionWithNames {
  * @param config the configuration before hashing.
  */
 export function validateHashedNames(
-  parts: readonly ScenarioSectionWithNames[],
+  parts: readonly ConfigOrActionWithHashedNames[],
   config: UnvalidatedScenarioObject,
   bits: number,
 ): ValidationError[] {
   const tooMany = parts.flatMap((part) =>
     (['nodes', 'keys'] as const).flatMap((kind) =>
-      part[kind].length > MAX_HASHED_NAMES
-        ? { path: part.path, text: `at most ${MAX_HASHED_NAMES} ${kind} can have names` }
+      part[kind].length > MAX_NODE_OR_KEY_NAMES_PER_LIST
+        ? { path: part.path, text: `at most ${MAX_NODE_OR_KEY_NAMES_PER_LIST} ${kind} can have names` }
         : [],
     ),
   )
@@ -49,7 +49,7 @@ const collisionError = (path: string, kind: string, other: string, name: string,
  * Reports a name in `config.names` whose hash matches no node or key. This happens when someone edits `bits` in a saved
  * file: the hash of the name changes, but the saved identifiers do not.
  */
-function validateSavedNames([first]: readonly ScenarioSectionWithNames[], bits: number): ValidationError[] {
+function validateSavedNames([first]: readonly ConfigOrActionWithHashedNames[], bits: number): ValidationError[] {
   if (first?.path !== 'config') return []
   const nodes = new Set([first.part.nodes].flat())
   const lost =
@@ -69,7 +69,7 @@ function validateSavedNames([first]: readonly ScenarioSectionWithNames[], bits: 
  * node that joins. Without this check, a misspelled name could hash to another node's identifier and go unnoticed.
  */
 function validateNodeNames(
-  parts: readonly ScenarioSectionWithNames[],
+  parts: readonly ConfigOrActionWithHashedNames[],
   config: UnvalidatedScenarioObject,
   bits: number,
 ): ValidationError[] {
@@ -104,7 +104,7 @@ function unknownNode(path: string, name: string, known: Iterable<string>, bits: 
  * share an identifier.
  */
 function validateKeyNames(
-  parts: readonly ScenarioSectionWithNames[],
+  parts: readonly ConfigOrActionWithHashedNames[],
   config: UnvalidatedScenarioObject,
   bits: number,
 ): ValidationError[] {

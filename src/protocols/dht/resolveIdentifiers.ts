@@ -1,15 +1,15 @@
-import type { ResolvedScenarioDocument } from '../../engine/scenario/parse.ts'
+import type { ScenarioWithShorthandExpanded } from '../../engine/scenario/parse.ts'
 import { isObject } from '../../engine/scenario/schemaHelpers.ts'
 import { formatDocumentPath, formatValueForError, type ValidationError } from '../../engine/scenario/validationError.ts'
-import { hashNodeAndKeyNames, replaceNodesAndKeys, transformConfigAndActions } from './hashedNames.ts'
+import { hashNodeAndKeyNames, mapNodeAndKeyIdsInScenarioPart, transformConfigAndActions } from './hashedNames.ts'
 import { isHexOrBinaryNumber } from './nameHashing.ts'
 import type { UnvalidatedScenarioObject } from './nameValidation.ts'
 
 /** Replaces `0x…`, `0b…` and names with numbers. The document has not been validated yet, so it may have any shape. */
-export function convertIdentifiersToNumbers(document: UnvalidatedScenarioObject): ResolvedScenarioDocument {
+export function convertIdentifiersToNumbers(document: UnvalidatedScenarioObject): ScenarioWithShorthandExpanded {
   const { config, allowed } = document
   if (!isObject(config)) return { document, errors: [] }
-  const numeric = transformConfigAndActions(document, (part) => replaceNodesAndKeys(part, toNumber))
+  const numeric = transformConfigAndActions(document, (part) => mapNodeAndKeyIdsInScenarioPart(part, toNumber))
   if (isObject(config.state)) {
     const pointers = Object.entries(config.state).map(([node, state]) => [
       toNumber(node),

@@ -3,7 +3,7 @@ import { defineActionSchema, integerSchema, SCENARIO_LIMITS } from '../../engine
 import {
   isObject,
   optionalField,
-  shapeBasedUnionSchema,
+  unionSchemaWithOptionSelector,
   strictObjectSchema,
   withDescription,
 } from '../../engine/scenario/schemaHelpers.ts'
@@ -11,7 +11,7 @@ import { FIELDS_THAT_ACCEPT_NAMES } from './hashedNames.ts'
 import {
   HEX_OR_BINARY_PATTERN,
   isValidNodeOrKeyName,
-  MAX_HASHED_NAMES,
+  MAX_NODE_OR_KEY_NAMES_PER_LIST,
   NODE_OR_KEY_NAME_PATTERN,
 } from './nameHashing.ts'
 
@@ -21,7 +21,7 @@ const idNumber = integerSchema(0, MAX_ID, 'an identifier')
  * The schema of an identifier in a field that does not accept names. Validation sees only numbers, because strings such
  * as "0x2c" are converted first. The schema still allows these strings, so that JSON editors do not flag them.
  */
-export const numericIdSchema = shapeBasedUnionSchema(
+export const numericIdSchema = unionSchemaWithOptionSelector(
   [
     idNumber,
     withDescription(
@@ -37,7 +37,7 @@ const name = v.pipe(v.string(), v.regex(NODE_OR_KEY_NAME_PATTERN, 'a name'))
  * The schema of an identifier or a name. Validation sees only numbers, because names are hashed first. The schema still
  * allows names, so that JSON editors do not flag them.
  */
-export const dhtIdSchema = shapeBasedUnionSchema(
+export const dhtIdSchema = unionSchemaWithOptionSelector(
   [
     idNumber,
     withDescription(
@@ -49,7 +49,7 @@ export const dhtIdSchema = shapeBasedUnionSchema(
   (value) => (isValidNodeOrKeyName(value) ? 1 : 0),
 ) as v.GenericSchema<number>
 
-const nameList = v.pipe(v.array(name), v.maxLength(MAX_HASHED_NAMES, `at most ${MAX_HASHED_NAMES} names`))
+const nameList = v.pipe(v.array(name), v.maxLength(MAX_NODE_OR_KEY_NAMES_PER_LIST, `at most ${MAX_NODE_OR_KEY_NAMES_PER_LIST} names`))
 export const nodeAndKeyNamesSchema = optionalField(
   'If you gave names to nodes or keys, this field remembers them, because the saved file has only their hashes (identifiers). The app adds it when you save.',
   strictObjectSchema({
@@ -72,7 +72,7 @@ export function addNamesFieldToActionSchemas<
   ) as unknown as Actions
 }
 
-export const nodeOrAllSchema = shapeBasedUnionSchema(
+export const nodeOrAllSchema = unionSchemaWithOptionSelector(
   [
     withDescription('The node that performs the action.', dhtIdSchema),
     withDescription('Every live node performs it, lowest identifier first.', v.literal('all')),
@@ -81,7 +81,7 @@ export const nodeOrAllSchema = shapeBasedUnionSchema(
   (value) => (typeof value === 'number' || isValidNodeOrKeyName(value) ? 0 : value === 'all' ? 1 : undefined),
 )
 const INTEGER = /^(0|[1-9]\d{0,9})$/
-export const keyAsStringSchema = v.pipe(
+export const dhtKeyAsPropertyNameSchema = v.pipe(
   v.string(),
   v.regex(new RegExp(`${INTEGER.source}|${HEX_OR_BINARY_PATTERN.source}`), 'a key (an integer in quotes)'),
 )
@@ -94,7 +94,7 @@ const keyOrName = v.pipe(
 )
 const value = v.pipe(v.string(), v.maxLength(200, 'at most 200 characters'))
 
-export const dhtNodesSchema = shapeBasedUnionSchema(
+export const dhtNodesSchema = unionSchemaWithOptionSelector(
   [
     withDescription(
       'The identifiers of the nodes.',
@@ -116,7 +116,7 @@ export const dhtNodesSchema = shapeBasedUnionSchema(
   (value) => (Array.isArray(value) ? 0 : isObject(value) ? 1 : undefined),
 )
 
-export const dhtKeysSchema = shapeBasedUnionSchema(
+export const dhtKeysSchema = unionSchemaWithOptionSelector(
   [
     strictObjectSchema({
       count: withDescription(

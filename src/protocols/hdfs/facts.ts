@@ -1,9 +1,9 @@
-import type { FactOf, NoFactFields } from '../../engine/kernel/fact.ts'
+import type { FactOf, FactWithoutFields } from '../../engine/kernel/fact.ts'
 import type { Address } from '../../engine/kernel/role.ts'
 import type { FileBlockLocations, HdfsUserCommand } from '../mapreduce/messages.ts'
 import type { HdfsFailure } from './failures.ts'
 import type { FileData } from './fileData.ts'
-import type { ReplicaChoice } from './namenode/replicaPlacement.ts'
+import type { ChosenDatanodeWithReason } from './namenode/replicaPlacement.ts'
 import type { BalancerOutcome, BlockId, ReplicaDeletionReason } from './state.ts'
 
 /**
@@ -32,7 +32,7 @@ type RecordWrite = { block: BlockId; offset: number; isFull: boolean }
  */
 export type NamenodeFact = FactOf<{
   blockAllocated: FileRequest &
-    Block & { placements: readonly ReplicaChoice[]; isFileCreated: boolean; isHdfsOnly: boolean }
+    Block & { placements: readonly ChosenDatanodeWithReason[]; isFileCreated: boolean; isHdfsOnly: boolean }
   writeRefused: { client: Address; request: 'allocate' | 'complete'; why: HdfsFailure }
   closeCameTooLate: FileRequest
   fileClosed: FileRequest & { isFirst: boolean }
@@ -42,12 +42,12 @@ export type NamenodeFact = FactOf<{
   abandonedFileDiscarded: { writer: string; file: string; blocks: readonly BlockId[] }
   leaseRecovered: { file: string; holder: Address; blockCount: number; bytes: number }
 
-  maintenanceStarted: NoFactFields
+  maintenanceStarted: FactWithoutFields
   datanodeHeartbeatReceived: { datanode: string }
   datanodeMarkedAlive: { datanode: string; isMaintaining: boolean }
   datanodesMarkedDead: { datanodes: readonly string[]; isMaintaining: boolean }
-  datanodesChecked: NoFactFields
-  datanodeChecksPaused: NoFactFields
+  datanodesChecked: FactWithoutFields
+  datanodeChecksPaused: FactWithoutFields
   replicasRejected: {
     datanode: string
     garbage: readonly BlockId[]
@@ -55,7 +55,7 @@ export type NamenodeFact = FactOf<{
     surplus: readonly (readonly [BlockId, ReplicaDeletionReason])[]
   }
 
-  replicasMissing: NoFactFields
+  replicasMissing: FactWithoutFields
   reReplicationStarted: { transfers: readonly ReplicaTransfer[] }
   leasesRevoked: { blocks: readonly BlockId[] }
   outdatedCopyIgnored: Replica
@@ -75,7 +75,7 @@ export type NamenodeFact = FactOf<{
   leaseGranted: Block & { primary: string; secondaries: readonly string[] }
   leaseTakenBack: Block
 
-  balancerAlreadyRunning: NoFactFields
+  balancerAlreadyRunning: FactWithoutFields
   balancerRoundPlanned: { round: number; moveCount: number }
   /** The balancer starts to move a block. Further moves in the same step are only counted, in `moreMovesStarted`. */
   blockMoveStarted: Block & { from: string; to: string; sourceUse: number; targetUse: number }
@@ -99,20 +99,20 @@ export type DatanodeFact = FactOf<{
   replicasDeleted: { blocks: readonly BlockId[] }
 
   recordBuffered: { bytes: number; client: Address; next: Address | undefined }
-  recordNotBuffered: NoFactFields
-  duplicateAppendIgnored: NoFactFields
+  recordNotBuffered: FactWithoutFields
+  duplicateAppendIgnored: FactWithoutFields
   recordOrdered: RecordWrite & { secondaries: readonly string[] }
   recordApplied: RecordWrite & { ok: boolean; primary: Address }
   secondaryConfirmed: { secondary: string; waitsFor: readonly string[] }
-  allSecondariesConfirmed: NoFactFields
+  allSecondariesConfirmed: FactWithoutFields
   secondaryFailed: { secondary: string }
   secondaryTimedOut: { secondary: string }
   /** `offset` is null if the append failed. */
   appendAnswered: Block & { client: Address; offset: number | null; isFull: boolean }
 
   leaseRequested: Block & { hadLease: boolean }
-  leaseReceived: NoFactFields
-  lateLeaseIgnored: NoFactFields
+  leaseReceived: FactWithoutFields
+  lateLeaseIgnored: FactWithoutFields
   leaseUnusable: Block
   leaseReturned: Block
   leaseNotReturned: Block & { hasLease: boolean }
@@ -147,7 +147,7 @@ export type HdfsClientFact = FactOf<{
   fileWritten: { file: string }
 
   primaryRequested: { file: string; fullBlock: BlockId | null }
-  oldLeaseAwaited: NoFactFields
+  oldLeaseAwaited: FactWithoutFields
   recordPushed: Block & { replicas: readonly string[]; bytes: number }
   bufferingConfirmed: { datanode: string }
   appendRequested: Block & { primary: string }

@@ -1,10 +1,10 @@
-import type { NoFactFields } from '../../engine/kernel/fact.ts'
+import type { FactWithoutFields } from '../../engine/kernel/fact.ts'
 import type { Address, OperationId, TimerId } from '../../engine/kernel/role.ts'
 import { formatTruncatedList } from '../mapreduce/text/phrases.ts'
 import type { UnionByKind } from '../unionByKind.ts'
 import type { HdfsFailure } from './failures.ts'
 import { type FileData, formatDataSizeLabel } from './fileData.ts'
-import type { BlockId, BlockInfo, BlockSegment } from './state.ts'
+import type { BlockId, BlockInfo, RecordOrPaddingInBlock } from './state.ts'
 import { formatBlockPositionInFile } from './text/blockOrdinal.ts'
 
 /** The messages of HDFS. Messages that carry file data never pass through the namenode. */
@@ -116,7 +116,7 @@ type FileAndBlockMessage = UnionByKind<{
     index: number
     block: BlockId
     data: FileData
-    parts?: readonly BlockSegment[]
+    parts?: readonly RecordOrPaddingInBlock[]
     stamp?: number
     moves?: true
   }
@@ -207,14 +207,14 @@ type RecordAppendMessage = UnionByKind<{
 
 export type HdfsTimer = UnionByKind<{
   /** The namenode's periodic timer. */
-  datanodeTick: NoFactFields
+  datanodeTick: FactWithoutFields
   /** A writer's or a reader's request has timed out. */
   noWrite: { writer: string }
   noRead: { reader: string }
   /** The next datanode of a pipeline has not acknowledged. */
   noRelay: { block: BlockId }
   /** A datanode's next heartbeat. */
-  beat: NoFactFields
+  beat: FactWithoutFields
   /** A user's delete request has timed out. */
   noDelete: { user: string }
   /**

@@ -203,12 +203,12 @@ export interface StoredBlock {
    * The appended records and the padding between them, in order. The bytes before the first segment come from the write
    * that created the file. Absent if no record was appended to the block.
    */
-  readonly parts?: readonly BlockSegment[]
+  readonly parts?: readonly RecordOrPaddingInBlock[]
   readonly stamp?: number
 }
 
 /** A range of a block that holds one record, or padding. */
-export interface BlockSegment {
+export interface RecordOrPaddingInBlock {
   /** The start offset within the block. */
   readonly from: number
   readonly bytes: number

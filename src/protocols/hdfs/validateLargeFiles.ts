@@ -3,7 +3,7 @@ import { formatBinarySize } from '../../engine/text/binarySize.ts'
 import { sumOfField, sumOverItems } from '../collections.ts'
 import { MAPREDUCE_LIMITS, type MapReduceConfig, workerConfigsOf } from '../mapreduce/config.ts'
 import { jobInputFiles } from '../mapreduce/data/inputFiles.ts'
-import { MAX_BYTES_WITH_CONTENTS } from './fileData.ts'
+import { MAX_FILE_BYTES_WITH_CONTENTS } from './fileData.ts'
 import { LARGE_FILE_LIMITS } from './largeFileLimits.ts'
 
 type Action = Readonly<Record<string, unknown>> | null
@@ -12,9 +12,9 @@ const numberOrZero = (value: unknown): number => (typeof value === 'number' ? va
 
 /** Whether an action, which may not be valid, writes a file that has a size but no contents. */
 export const isLargeFileWrite = (action: Action): boolean =>
-  action?.do === 'write' && numberOrZero(action.bytes) > MAX_BYTES_WITH_CONTENTS
+  action?.do === 'write' && numberOrZero(action.bytes) > MAX_FILE_BYTES_WITH_CONTENTS
 
-export const WHY_JOB_CANNOT_READ_LARGE_FILE = `a file of more than ${MAX_BYTES_WITH_CONTENTS} bytes has no contents that a job could read`
+export const WHY_JOB_CANNOT_READ_LARGE_FILE = `a file of more than ${MAX_FILE_BYTES_WITH_CONTENTS} bytes has no contents that a job could read`
 
 /** Checks that the large files can be simulated in reasonable time, and that no job reads a large file. */
 export function validateLargeFiles(config: MapReduceConfig, actions: readonly Action[]): ValidationError[] {
@@ -29,7 +29,7 @@ export function validateLargeFiles(config: MapReduceConfig, actions: readonly Ac
     .map(({ index, bytes }) =>
       validationError(
         ['actions', index, 'bytes'],
-        `at most ${MAX_BYTES_WITH_CONTENTS} bytes for the job’s input (${WHY_JOB_CANNOT_READ_LARGE_FILE})`,
+        `at most ${MAX_FILE_BYTES_WITH_CONTENTS} bytes for the job’s input (${WHY_JOB_CANNOT_READ_LARGE_FILE})`,
         bytes,
       ),
     )
@@ -51,7 +51,7 @@ export function validateLargeFiles(config: MapReduceConfig, actions: readonly Ac
 }
 
 /** Returns an error message if these writes create more blocks than the page can simulate, and otherwise undefined. */
-export function explainPageBlockLimitExceeded(actions: readonly Action[], blockBytes: number): string | undefined {
+export function explainTooManyBlocksForBrowser(actions: readonly Action[], blockBytes: number): string | undefined {
   const sizes = actions.filter(isLargeFileWrite).map((action) => numberOrZero(action?.bytes))
   const blocks = sumOverItems(sizes, (bytes) => Math.ceil(bytes / blockBytes))
   if (blocks <= LARGE_FILE_LIMITS.blocksOnPage) return undefined

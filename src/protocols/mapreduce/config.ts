@@ -2,12 +2,12 @@ import * as v from 'valibot'
 import { commonActionSchemas, defineActionSchema, integerSchema, numberSchema } from '../../engine/scenario/schema.ts'
 import {
   optionalField,
-  shapeBasedUnionSchema,
+  unionSchemaWithOptionSelector,
   strictObjectSchema,
   withDescription,
 } from '../../engine/scenario/schemaHelpers.ts'
-import { countOrListSchema, nodeNameSchema, nonEmptyListSchema, selectOptionByField } from '../configSchemas.ts'
-import { MAX_BYTES_WITH_CONTENTS } from '../hdfs/fileData.ts'
+import { countOrListSchema, nodeNameSchema, nonEmptyListSchema, selectUnionOptionByField } from '../configSchemas.ts'
+import { MAX_FILE_BYTES_WITH_CONTENTS } from '../hdfs/fileData.ts'
 import { LARGE_FILE_LIMITS } from '../hdfs/largeFileLimits.ts'
 import { createTextInputSchemas } from '../textInput.ts'
 import { JOB_LIMITS, jobSchema } from './jobSchema.ts'
@@ -15,7 +15,7 @@ import { MAPREDUCE_CLIENT, MAPREDUCE_MASTER, NAMENODE } from './state.ts'
 
 /** The size limits of a scenario. */
 export const MAPREDUCE_LIMITS = {
-  bytes: MAX_BYTES_WITH_CONTENTS,
+  bytes: MAX_FILE_BYTES_WITH_CONTENTS,
   /** The size that is assumed for a built-in text, because a scenario is validated before its files are loaded. */
   publicBytes: 2_000_000,
   workers: 200,
@@ -64,7 +64,7 @@ const pair = v.strictTuple(
   'a pair [key, value]',
 )
 
-const input = shapeBasedUnionSchema(
+const input = unionSchemaWithOptionSelector(
   [
     ...createTextInputSchemas(withDescription('The file name in HDFS.', fileName), MAPREDUCE_LIMITS),
     withDescription(
@@ -80,7 +80,7 @@ const input = shapeBasedUnionSchema(
     ),
   ],
   '{"text"}, {"file"}, {"files"} or {"pairs"}',
-  selectOptionByField(['text', 'file', 'files', 'pairs']),
+  selectUnionOptionByField(['text', 'file', 'files', 'pairs']),
 )
 
 const worker = strictObjectSchema({

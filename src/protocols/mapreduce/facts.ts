@@ -1,4 +1,4 @@
-import type { FactOf, NoFactFields } from '../../engine/kernel/fact.ts'
+import type { FactOf, FactWithoutFields } from '../../engine/kernel/fact.ts'
 import type { HdfsFact } from '../hdfs/facts.ts'
 import type {
   DataLocality,
@@ -25,16 +25,16 @@ type Acknowledged = { isLate: boolean }
 export type JobClientFact = FactOf<{
   inputWriteStarted: { fileCount: number }
   inputFileWritten: { file: string }
-  inputWritten: NoFactFields
+  inputWritten: FactWithoutFields
   jobSubmitted: InChain
-  alreadySubmitted: NoFactFields
-  submissionConfirmed: NoFactFields
+  alreadySubmitted: FactWithoutFields
+  submissionConfirmed: FactWithoutFields
   intermediateJobDone: { job: number }
   jobOutcomeReceived: { why: JobFailure | null; isChain: boolean }
-  jobOutcomeUnknown: NoFactFields
+  jobOutcomeUnknown: FactWithoutFields
   jobAbortedByClient: { why: JobFailure }
   jobResubmitted: InChain
-  nothingToResubmit: NoFactFields
+  nothingToResubmit: FactWithoutFields
 }>
 
 export type JobMasterFact = FactOf<{
@@ -44,7 +44,7 @@ export type JobMasterFact = FactOf<{
   /** `job` is the position in the chain, or 1 for a single job. */
   tasksCreated: { job: number; mapCount: number; reducerCount: number; inputBytes: number }
   jobEnded: InChain & { why: JobFailure | null }
-  jobEndResent: NoFactFields
+  jobEndResent: FactWithoutFields
   jobClosed: Acknowledged & { hasReducers: boolean; isWordCount: boolean; reports: readonly ReduceTaskReport[] }
   chainedJobClosed: Acknowledged & { chain: JobPositionInChain; read: number; written: number }
   failedJobClosed: Acknowledged & { why: JobFailure }
@@ -65,10 +65,10 @@ export type JobMasterFact = FactOf<{
   fetchFailureReceived: Worker & { map: number }
   unfetchableMapRequeued: { map: number }
   tasksRequeued: { tasks: readonly MapReduceTaskId[] }
-  taskReportIgnored: NoFactFields
+  taskReportIgnored: FactWithoutFields
 
   workersPinged: { count: number }
-  pingsStopped: NoFactFields
+  pingsStopped: FactWithoutFields
   workerHeartbeatReceived: Worker & { hasLostAssignments: boolean }
   workerRegistered: Worker
   workerTimedOut: Worker
@@ -76,9 +76,9 @@ export type JobMasterFact = FactOf<{
 }>
 
 export type JobWorkerFact = FactOf<{
-  pingAnswered: NoFactFields
-  timedOutWaitingForPing: NoFactFields
-  registrationSent: NoFactFields
+  pingAnswered: FactWithoutFields
+  timedOutWaitingForPing: FactWithoutFields
+  registrationSent: FactWithoutFields
   registrationConfirmed: { wasMarkedDead: boolean }
   workerRecovered: { isHdfsOnly: boolean }
   /** `from` and `to` are the old and the new slowdown factor. A factor of 1 is normal speed. */
@@ -87,10 +87,10 @@ export type JobWorkerFact = FactOf<{
   attemptStopped: Attempt
   attemptFailureReported: Attempt & { why: JobFailure }
   /** In a chain of jobs, a worker or the master has ignored a delayed message of an earlier job. */
-  earlierJobMessageIgnored: NoFactFields
+  earlierJobMessageIgnored: FactWithoutFields
 
   mapStarted: Task & { file: string; bytes: number }
-  lastLineIncomplete: NoFactFields
+  lastLineIncomplete: FactWithoutFields
   mapFunctionStarted: { bytes: number; isRecorded: boolean }
   /**
    * `pairs` is the output for the first `MAP_PREVIEW_LINE_LIMITS.counted` lines, or null if the map function fails on

@@ -28,15 +28,15 @@ import {
 } from './config.ts'
 import { jobInputFiles } from './data/inputFiles.ts'
 import { mapReduceProperties } from './properties.ts'
-import { recordedOutputLines } from './recorded/replay.ts'
-import { explainWhyRecordedJobIsFixed } from './recorded/restrictions.ts'
-import { recordedJobOf } from './recorded/schema.ts'
-import { measureRecordedJob, validateRecordedJob } from './recorded/validateRecordedJob.ts'
+import { prerecordedOutputLines } from './recorded/replay.ts'
+import { explainWhyPrerecordedJobIsReadOnly } from './recorded/restrictions.ts'
+import { prerecordedJobOf } from './recorded/schema.ts'
+import { measurePrerecordedJobSize, validatePrerecordedJob } from './recorded/validatePrerecordedJob.ts'
 import { MAPREDUCE_CLIENT, MAPREDUCE_MASTER, NAMENODE } from './state.ts'
 import { mapReduceUserCodeRunner } from './user-functions/precompute.ts'
 import { loadMapReduceSandbox } from './user-functions/sandbox.ts'
 
-const whyUnavailable = explainWhyRecordedJobIsFixed
+const whyUnavailable = explainWhyPrerecordedJobIsReadOnly
 
 /** The lines of the MapReduce and HDFS pseudocode that the user can disable or replace. */
 const mapReduceMutations: readonly CodeMutation[] = [
@@ -71,7 +71,7 @@ export const mapReduceScenarioFormat: ScenarioFormat = {
       const sizeErrors = validateSizes(config, document)
       return [
         ...validateNames(config),
-        ...(sizeErrors.length > 0 ? sizeErrors : validateRecordedJob(config)),
+        ...(sizeErrors.length > 0 ? sizeErrors : validatePrerecordedJob(config)),
         ...validateWriteSizes(config, actionsOf(document)),
         ...validateLargeFiles(config, actionsOf(document)),
         ...validateActions(document, config, isValid),
@@ -128,8 +128,8 @@ function validateSizes(config: MapReduceConfig, document: Fields): ValidationErr
   ]
   // The job's output is also stored in blocks. It contains each word plus a count, so it is estimated at four times the
   // size of the input. A prerecorded job's output is known.
-  const recorded = recordedJobOf(config)
-  const outputBytes = recorded ? recordedOutputLines(recorded).flat().join('\n').length : 4 * bytes
+  const recorded = prerecordedJobOf(config)
+  const outputBytes = recorded ? prerecordedOutputLines(recorded).flat().join('\n').length : 4 * bytes
   const outputBlocks = Math.ceil(outputBytes / block_bytes) + reducers
   if (errors.length === 0 && outputBlocks > 4 * MAPREDUCE_LIMITS.blocks + MAPREDUCE_LIMITS.reducers) {
     errors.push(validationError('config.block_bytes', `at most ${MAPREDUCE_LIMITS.blocks} output blocks`, outputBlocks))
@@ -173,8 +173,8 @@ function estimateHeartbeats(config: MapReduceConfig, bytes: number, maps: number
   // The key-value pairs are at most five times as large as the input text. The worst case is a word of one letter,
   // which gets a 4-byte count.
   const perByte = 1 / read_mb_s + 1 / map_mb_s + 5 / reduce_mb_s + 10 / net_mb_s
-  const recorded = recordedJobOf(config)
-  const recorded_s = recorded ? (measureRecordedJob(recorded).bytes / 1e6) * (1 / reduce_mb_s + 1 / net_mb_s) : 0
+  const recorded = prerecordedJobOf(config)
+  const recorded_s = recorded ? (measurePrerecordedJobSize(recorded).bytes / 1e6) * (1 / reduce_mb_s + 1 / net_mb_s) : 0
   // Each job of a chain is assumed to have as much input as the first job.
   const jobs = plannedJobsOf(config)
   const tasks = jobs.length * maps + sumOfField(jobs, 'reducers')

@@ -4,8 +4,8 @@ import type { NamenodeState } from '../hdfs/state.ts'
 import { plannedJobsOf } from './chain/jobs.ts'
 import { type MapReduceConfig, type MapReduceWorkerConfig, workerConfigsOf } from './config.ts'
 import { jobInputFiles } from './data/inputFiles.ts'
-import { recordedOutputFile, recordedOutputLines } from './recorded/replay.ts'
-import { recordedJobOf } from './recorded/schema.ts'
+import { prerecordedOutputFileContents, prerecordedOutputLines } from './recorded/replay.ts'
+import { prerecordedJobOf } from './recorded/schema.ts'
 import { inputModeOfMapFunction } from './settings.ts'
 import {
   MAPREDUCE_CLIENT,
@@ -34,14 +34,14 @@ export function mapReduceInitialNodes(config: MapReduceConfig, texts: Scenario['
 function clientState(config: MapReduceConfig, texts: Scenario['files']): MapReduceClientState {
   const jobs = plannedJobsOf(config)
   const [{ functions }] = jobs
-  const recorded = recordedJobOf(config)
+  const recorded = prerecordedJobOf(config)
   return {
     role: 'client',
     input: jobInputFiles(config, texts),
     map: inputModeOfMapFunction(config),
     ...(functions && { own: functions }),
     ...(jobs.length > 1 && { chain: { jobs, partitioner: config.partitioner, job: 1 } }),
-    ...(recorded && { recordedOutput: recordedOutputLines(recorded).map((_, i) => recordedOutputFile(recorded, i)) }),
+    ...(recorded && { recordedOutput: prerecordedOutputLines(recorded).map((_, i) => prerecordedOutputFileContents(recorded, i)) }),
     phase: 'idle',
     written: 0,
     write: null,

@@ -3,12 +3,12 @@ import { integerSchema } from '../../engine/scenario/schema.ts'
 import {
   isObject,
   optionalField,
-  shapeBasedUnionSchema,
+  unionSchemaWithOptionSelector,
   strictObjectSchema,
   withDescription,
 } from '../../engine/scenario/schemaHelpers.ts'
 import { nonEmptyListSchema } from '../configSchemas.ts'
-import { recordedJobSchema } from './recorded/schema.ts'
+import { prerecordedJobSchema } from './recorded/schema.ts'
 
 /**
  * The limits of a user's job. `source` limits the characters in one function's source code. `chainedJobs` limits the
@@ -69,7 +69,7 @@ const userJob = strictObjectSchema({
 })
 
 /** The schema of `config.job`. */
-export const jobSchema = shapeBasedUnionSchema(
+export const jobSchema = unionSchemaWithOptionSelector(
   [
     withDescription(
       'The built-in job. It counts words or, if the input is pairs, sums the values of each key.',
@@ -87,7 +87,7 @@ export const jobSchema = shapeBasedUnionSchema(
     ),
     withDescription(
       'A job that `clusterscope streaming --scenario` has recorded. The simulation replays it and runs no command.',
-      strictObjectSchema({ recorded: withDescription('The input and output of each task.', recordedJobSchema) }),
+      strictObjectSchema({ recorded: withDescription('The input and output of each task.', prerecordedJobSchema) }),
     ),
   ],
   '"wordcount", {"map", "combine", "reduce"} or a list of jobs',

@@ -192,7 +192,7 @@ const listingWith = (texts: Readonly<Record<string, string>>): readonly Pseudoco
 export const USER_JOB_PSEUDOCODE = listingWith(USER_FUNCTION_LINES)
 
 /** The pseudocode for a prerecorded Hadoop Streaming job. */
-export const RECORDED_JOB_PSEUDOCODE = listingWith(RECORDED_JOB_LINES)
+export const PRERECORDED_JOB_PSEUDOCODE = listingWith(RECORDED_JOB_LINES)
 
 /** The pseudocode for a prerecorded job without reducers. */
 export const MAP_ONLY_JOB_PSEUDOCODE = listingWith({ ...RECORDED_JOB_LINES, 'map.write': 'write the output to HDFS' })

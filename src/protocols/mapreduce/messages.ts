@@ -1,9 +1,9 @@
-import type { NoFactFields } from '../../engine/kernel/fact.ts'
+import type { FactWithoutFields } from '../../engine/kernel/fact.ts'
 import { type HdfsMessage, type HdfsTimer, hdfsMessageLabel } from '../hdfs/messages.ts'
 import type { UnionByKind } from '../unionByKind.ts'
 import type {
   InputSplit,
-  JobSubmissionTag,
+  ChainedJobSubmissionId,
   MapOutputLocation,
   MapOutputPartition,
   MapTaskReport,
@@ -20,7 +20,7 @@ export interface FileBlockLocations {
 }
 
 /** Messages of the job, between the client, the master and the workers. In a chain, `chain` identifies the job. */
-export type JobMessage = UntaggedJobMessage & { readonly chain?: JobSubmissionTag }
+export type JobMessage = UntaggedJobMessage & { readonly chain?: ChainedJobSubmissionId }
 
 export type JobMessageOf<Kind extends JobMessage['kind']> = Extract<JobMessage, { kind: Kind }>
 
@@ -102,7 +102,7 @@ type UntaggedJobMessage = UnionByKind<{
   copied: { attempt: TaskAttemptId }
   /** Master to client: the job is over. Answered by `noted`. */
   jobEnded: { run: number; why: JobFailure | null }
-  noted: NoFactFields
+  noted: FactWithoutFields
 }>
 
 export type MapReduceMessage = JobMessage | HdfsMessage
@@ -111,9 +111,9 @@ export type MapReduceTimer = JobTimer | HdfsTimer
 
 type JobTimer = UnionByKind<{
   /** The master's periodic timer, at which it pings the workers. */
-  tick: NoFactFields
+  tick: FactWithoutFields
   /** A request about the job, sent by the client or the master, has timed out. */
-  noAnswer: NoFactFields
+  noAnswer: FactWithoutFields
   /** A map task has emitted its pairs. The timer `worked` fires immediately afterward. */
   mapped: { attempt: TaskAttemptId }
   /** A task's computation time has elapsed. */
@@ -121,7 +121,7 @@ type JobTimer = UnionByKind<{
   /** A reducer's request for a partition of a map output has timed out. */
   noPiece: { attempt: TaskAttemptId }
   /** A worker has received no message from the master for too long. */
-  silence: NoFactFields
+  silence: FactWithoutFields
 }>
 
 /** A command that a scenario action gives to a node. */

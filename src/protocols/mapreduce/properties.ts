@@ -15,22 +15,22 @@ import { getOrCompute, sumOfField, sumOverItems } from '../collections.ts'
 import {
   checkAppendedAtLeastOnce,
   checkBlocksReplicated,
-  createCachedUnderReplicationSearch,
+  createCachedUnderReplicationFinder,
   findFilesReadIncorrectly,
   findUnderReplicatedBlocks,
   isFileDataSentViaNamenode,
-  type UnderReplicationSearch,
+  type UnderReplicatedBlockFinder,
 } from '../hdfs/checks/invariants.ts'
 import type { BlockInfo } from '../hdfs/state.ts'
 import type { JobWithInput } from './chain/directRun.ts'
-import { computeInputOfLastChainedJob, mapWholeFiles } from './chain/directRun.ts'
+import { computeInputOfLastChainedJob, runMapOnUnsplitFiles } from './chain/directRun.ts'
 import { blocksOfOutputFile, type MapReduceCluster, mapReduceClusterOf, readHdfsFileContent } from './cluster.ts'
 import { countOutputLines, findUnexpectedPairs, type OutputLineCounts } from './data/compareOutput.ts'
 import { splitIntoNormalizedWords } from './data/normalizeWords.ts'
 import { formatOutputFile } from './data/outputFile.ts'
 import { parsePairs } from './data/pairs.ts'
 import { executeReduceTask } from './data/taskExecution.ts'
-import { checkRecordedOutput, RECORDED_OUTPUT_PROPERTY } from './recorded/recordedOutput.ts'
+import { checkOutputMatchesPrerecordedJob, PRERECORDED_OUTPUT_PROPERTY } from './recorded/recordedOutput.ts'
 import {
   type KeyValuePair,
   type MapInputMode,
@@ -83,7 +83,7 @@ export function sequentialJobResult(
 function runSequentially(own: UserJobFunctions, { input, map }: JobWithInput): SequentialResult {
   const shape = { map, own, combiner: false, partitioner: 'hash', reducers: 1 } as const
   const done = catchUserFunctionError(() => {
-    const pieces = mapWholeFiles(input, shape).flat()
+    const pieces = runMapOnUnsplitFiles(input, shape).flat()
     return executeReduceTask(pieces, pieces.length, own)
   })
   if (done instanceof UserFunctionError) return FAILED_RUN
@@ -241,7 +241,7 @@ interface Survey {
    * output.
    */
   readonly output: OutputCheck | undefined
-  readonly search: UnderReplicationSearch
+  readonly search: UnderReplicatedBlockFinder
 }
 
 function survey(world: World<MapReduceState>, search = findUnderReplicatedBlocks): Survey {
@@ -346,12 +346,12 @@ const PROPERTIES: readonly (Property & { readonly check: (survey: Survey) => Pro
     kind: 'always',
     check: ({ world, cluster }) => checkAppendedAtLeastOnce(world, cluster),
   },
-  { ...RECORDED_OUTPUT_PROPERTY, check: ({ cluster }) => checkRecordedOutput(cluster) },
+  { ...PRERECORDED_OUTPUT_PROPERTY, check: ({ cluster }) => checkOutputMatchesPrerecordedJob(cluster) },
 ]
 
 /** Most steps do not change the namenode's file table, so this checker does not read all files after every step. */
 function createIncrementalChecker(world: World<MapReduceState>): IncrementalChecker {
-  const search = createCachedUnderReplicationSearch()
+  const search = createCachedUnderReplicationFinder()
   return {
     sent() {},
     ended() {},

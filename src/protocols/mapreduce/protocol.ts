@@ -5,7 +5,7 @@ import type { World } from '../../engine/kernel/world.ts'
 import type { InvariantMonitors } from '../../engine/run/invariantMonitor.ts'
 import type { LabProtocol } from '../../engine/run/protocol.ts'
 import { isViolation } from '../../engine/run/violations.ts'
-import { codeVariantOf } from '../../engine/scenario/codeMutations.ts'
+import { pseudocodeMutationsOf } from '../../engine/scenario/codeMutations.ts'
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import { sumOverItems } from '../collections.ts'
@@ -16,7 +16,7 @@ import {
   isRepairBlockedByPartition,
   nextCommandToStartMaintenance,
 } from '../hdfs/namenode/onDemandMaintenance.ts'
-import { explainPageBlockLimitExceeded } from '../hdfs/validateLargeFiles.ts'
+import { explainTooManyBlocksForBrowser } from '../hdfs/validateLargeFiles.ts'
 import { plannedJobsOf } from './chain/jobs.ts'
 import { createJobChainMasterRole, createJobChainWorkerRole } from './chain/roles.ts'
 import { isJobRunning, mapReduceClusterOf } from './cluster.ts'
@@ -29,7 +29,7 @@ import {
   HDFS_PSEUDOCODE,
   MAP_ONLY_JOB_PSEUDOCODE,
   MAPREDUCE_PSEUDOCODE,
-  RECORDED_JOB_PSEUDOCODE,
+  PRERECORDED_JOB_PSEUDOCODE,
   USER_JOB_PSEUDOCODE,
 } from './listing.ts'
 import {
@@ -43,7 +43,7 @@ import {
 import { mapReduceModelCheckSpec } from './modelCheckSpec.ts'
 import { mapReducePreconditionErrors } from './preconditions.ts'
 import { attemptIdsWithDuplicateFetch, mapReduceProperties } from './properties.ts'
-import { recordedJobOf } from './recorded/schema.ts'
+import { prerecordedJobOf } from './recorded/schema.ts'
 import { mapReduceResult } from './result.ts'
 import { mapReduceClientRole } from './roles/client.ts'
 import { mapReduceMasterRole } from './roles/master.ts'
@@ -94,17 +94,17 @@ export const mapReduceProtocol: MapReduceProtocol = {
   lab: 'mapreduce',
   format: mapReduceScenarioFormat,
   describeTooLargeForPage: ({ actions, config }) =>
-    explainPageBlockLimitExceeded(actions, (config as MapReduceConfig).block_bytes),
+    explainTooManyBlocksForBrowser(actions, (config as MapReduceConfig).block_bytes),
   suite: mapReduceProperties,
   listing: ({ config }) => {
     const { input, job } = config as MapReduceConfig
     if (input === undefined) return HDFS_PSEUDOCODE
-    const recorded = recordedJobOf({ job })
-    if (recorded !== undefined) return recorded.reduces.length > 0 ? RECORDED_JOB_PSEUDOCODE : MAP_ONLY_JOB_PSEUDOCODE
+    const recorded = prerecordedJobOf({ job })
+    if (recorded !== undefined) return recorded.reduces.length > 0 ? PRERECORDED_JOB_PSEUDOCODE : MAP_ONLY_JOB_PSEUDOCODE
     return job === 'wordcount' ? MAPREDUCE_PSEUDOCODE : USER_JOB_PSEUDOCODE
   },
   behavior: (scenario) => {
-    const [config, code] = [scenario.config as MapReduceConfig, codeVariantOf(scenario)]
+    const [config, code] = [scenario.config as MapReduceConfig, pseudocodeMutationsOf(scenario)]
     const settings = mapReduceSettingsOf(config, code)
     const jobs = settings.chain && settingsOfEachJob(config, code)
     // The casts are safe because `mapReduceInitialNodes` gives each node the state type of its role.

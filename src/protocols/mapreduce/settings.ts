@@ -1,7 +1,7 @@
 import type { Address, HandlerContext, Role } from '../../engine/kernel/role.ts'
 import { type Microseconds, secondsToMicroseconds } from '../../engine/kernel/time.ts'
 import type { MessageDelaySource } from '../../engine/network/transit.ts'
-import { codeVariantOf } from '../../engine/scenario/codeMutations.ts'
+import { pseudocodeMutationsOf } from '../../engine/scenario/codeMutations.ts'
 import { withoutUndefinedFields } from '../collections.ts'
 import { plannedJobsOf } from './chain/jobs.ts'
 import { type MapReduceConfig, workerConfigsOf } from './config.ts'
@@ -9,7 +9,7 @@ import { countInputFiles } from './data/inputFiles.ts'
 import type { JobProcessingOptions } from './data/taskExecution.ts'
 import type { MapReduceFact } from './facts.ts'
 import type { MapReduceCommand, MapReduceMessage, MapReduceTimer } from './messages.ts'
-import { recordedJobOf } from './recorded/schema.ts'
+import { prerecordedJobOf } from './recorded/schema.ts'
 import type { JobPositionInChain, MapInputMode } from './state.ts'
 
 export type MapReduceContext = HandlerContext<MapReduceMessage, MapReduceTimer, MapReduceFact>
@@ -80,11 +80,11 @@ const PACKET_BYTES = 64 * 1024
 const BALANCER_mb_s = 1
 
 /** Returns the settings of one job. In a chain of jobs, `job` is the job's position, starting at 1. */
-export function mapReduceSettingsOf(config: MapReduceConfig, code = codeVariantOf({}), job = 1): MapReduceSettings {
+export function mapReduceSettingsOf(config: MapReduceConfig, code = pseudocodeMutationsOf({}), job = 1): MapReduceSettings {
   const { read_mb_s, map_mb_s, reduce_mb_s, net_mb_s, task_start_s } = config.costs
   const jobs = plannedJobsOf(config)
   const { functions, reducers, skipCombiner } = jobs[job - 1] ?? jobs[0]
-  const recorded = recordedJobOf(config)
+  const recorded = prerecordedJobOf(config)
   const timeout_us = secondsToMicroseconds(config.timeout_s)
   // One megabyte per second equals one byte per microsecond.
   const transfer_us = (bytes: number) => Math.ceil(bytes / net_mb_s)
@@ -145,7 +145,7 @@ export function mapReduceSettingsOf(config: MapReduceConfig, code = codeVariantO
 }
 
 /** Returns the settings of each job of a chain. The list has one item if the scenario has a single job. */
-export function settingsOfEachJob(config: MapReduceConfig, code = codeVariantOf({})): MapReduceSettings[] {
+export function settingsOfEachJob(config: MapReduceConfig, code = pseudocodeMutationsOf({})): MapReduceSettings[] {
   return plannedJobsOf(config).map((_, i) => mapReduceSettingsOf(config, code, i + 1))
 }
 

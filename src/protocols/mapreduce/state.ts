@@ -85,7 +85,7 @@ export interface JobPositionInChain {
 /**
  * Identifies one submission of a job in a chain. `run` increases with every submission, `job` is the job's position.
  */
-export interface JobSubmissionTag {
+export interface ChainedJobSubmissionId {
   readonly run: number
   readonly job: number
 }
@@ -310,7 +310,7 @@ export interface MapReduceWorkerState extends HdfsClientState, DatanodeAppendSta
    */
   heartbeatsUntilReport?: number
   /** The job of a chain that `maps` and `reduces` belong to. */
-  chain?: JobSubmissionTag
+  chain?: ChainedJobSubmissionId
   /** The tasktracker's map attempts, with their output on the local disk. A crash loses them. */
   maps: Record<TaskAttemptId, MapAttempt>
   reduces: Record<TaskAttemptId, ReduceAttempt>
@@ -446,12 +446,12 @@ export function parseAttemptId(id: TaskAttemptId): { kind: MapReduceTaskKind; ta
  * Returns the id under which an attempt reads or writes an HDFS file. In a chain, attempt ids repeat in every job, so
  * the run number is added: `m2.1@3`.
  */
-export function hdfsClientIdOfAttempt(id: TaskAttemptId, tag: JobSubmissionTag | undefined): string {
+export function hdfsClientIdOfAttempt(id: TaskAttemptId, tag: ChainedJobSubmissionId | undefined): string {
   return tag === undefined ? id : `${id}@${tag.run}`
 }
 
 /** The inverse of `hdfsClientIdOfAttempt`. */
-export const attemptIdOfHdfsClient = (user: string): TaskAttemptId => user.replace(/@\d+$/, '')
+export const attemptIdFromHdfsClientId = (user: string): TaskAttemptId => user.replace(/@\d+$/, '')
 
 /**
  * Returns the name of a reduce task's output file, such as `part-r-00000`. Each job of a chain except the last writes

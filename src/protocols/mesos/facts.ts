@@ -1,4 +1,4 @@
-import type { FactOf, NoFactFields } from '../../engine/kernel/fact.ts'
+import type { FactOf, FactWithoutFields } from '../../engine/kernel/fact.ts'
 import type { HandlerContext, Role, TimerId } from '../../engine/kernel/role.ts'
 import type { Microseconds } from '../../engine/kernel/time.ts'
 import type { FrameworkShare } from './allocator/modules.ts'
@@ -25,7 +25,7 @@ export type MesosAllocationFact = FactOf<{
     hasQuotas: boolean
     holders: Names
   }
-  noOffersWanted: NoFactFields
+  noOffersWanted: FactWithoutFields
   offerAccepted: {
     framework: string
     launched: readonly TaskLaunch[]
@@ -65,11 +65,11 @@ export type MesosMembershipFact = FactOf<{
   masterStarted: { isLeader: boolean }
   leaderElected: { awaitedAgentCount: number }
   leaderCrashed: { hasStandby: boolean }
-  registrySent: NoFactFields
+  registrySent: FactWithoutFields
   registryReceived: { wasLeader: boolean }
-  standbyKeptWaiting: NoFactFields
+  standbyKeptWaiting: FactWithoutFields
   oldLeaderCorrected: { leader: string }
-  oldTimerIgnored: NoFactFields
+  oldTimerIgnored: FactWithoutFields
   ignoredByMaster: {
     from: string
     reason: 'standby' | 'unregistered' | 'oldReport' | 'oldStatusUpdate' | 'oldAccept' | 'oldDecline' | 'oldRequest'
@@ -132,16 +132,16 @@ export type MesosAgentFact = FactOf<{
   statusAcknowledged: { update: TaskStatusUpdate }
   executorStopped: { framework: string; killed: Names }
   agentShutDown: { taskCount: number }
-  oldShutdownIgnored: NoFactFields
+  oldShutdownIgnored: FactWithoutFields
 }>
 
 export type MesosFrameworkFact = FactOf<{
   frameworkRegistering: { taskCount: number }
   configured: { refuse_us: Microseconds; suppresses: boolean }
   tasksSubmitted: { tasks: Names }
-  schedulerStopped: NoFactFields
+  schedulerStopped: FactWithoutFields
 
-  duplicateOfferIgnored: NoFactFields
+  duplicateOfferIgnored: FactWithoutFields
   offerLeftToUser: { parts: OfferedResourceList }
   decisionStarted: { parts: OfferedResourceList; think_us: Microseconds }
   /** `willSuppress` means that the framework suppresses offers later in the same step. */
@@ -150,8 +150,8 @@ export type MesosFrameworkFact = FactOf<{
   declinedAsUnusable: { parts: OfferedResourceList; hasWaitingTasks: boolean }
   /** `agents` is null if the user declined the whole offer. */
   declinedByUser: { agents: Names | null }
-  noTasksChosen: NoFactFields
-  noOfferToAnswer: NoFactFields
+  noTasksChosen: FactWithoutFields
+  noOfferToAnswer: FactWithoutFields
   offerDiscarded: { requeued: Names; abandoned: Names }
   conflictReceived: { requeued: Names }
   /** A job stops waiting for data locality. `tasks` lists its waiting tasks, which may now run on any agent. */

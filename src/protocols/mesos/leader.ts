@@ -7,7 +7,7 @@ import type { MesosWorld } from './world.ts'
  * are the leader, the one with the highest epoch is chosen.
  */
 export function mesosLeaderOf(world: MesosWorld): string {
-  const { masters } = firstMasterState(world)
+  const { masters } = initialLeadingMasterState(world)
   const epochOf = (name: string) => {
     const { leading, epoch } = world.state(name) as MesosMasterState
     return leading ? epoch : 0
@@ -16,7 +16,7 @@ export function mesosLeaderOf(world: MesosWorld): string {
 }
 
 /** Returns the state of the master that leads at the start of a run. In most scenarios, it is the only master. */
-export const firstMasterState = (world: MesosWorld): MesosMasterState =>
+export const initialLeadingMasterState = (world: MesosWorld): MesosMasterState =>
   world.state(FIRST_MESOS_MASTER) as MesosMasterState
 
 /** Returns whether a network partition separates a node from the leading master. */
@@ -32,7 +32,7 @@ export function leadingMasterState(world: MesosWorld): MesosMasterState {
 
 /** Returns whether a live standby master can take over when the leader fails. */
 export function hasStandbyMaster(world: MesosWorld): boolean {
-  return firstMasterState(world).masters.some((name) => {
+  return initialLeadingMasterState(world).masters.some((name) => {
     const { leading, epoch } = world.state(name) as MesosMasterState
     return world.status(name) === 'up' && !leading && epoch < MAX_MASTER_EPOCH
   })

@@ -1,4 +1,4 @@
-import type { NoFactFields } from '../../engine/kernel/fact.ts'
+import type { FactWithoutFields } from '../../engine/kernel/fact.ts'
 import type { Microseconds } from '../../engine/kernel/time.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import type { RoleQuota } from './allocator/quota.ts'
@@ -119,7 +119,7 @@ interface FrameworkMessages {
   revive: { wishes: number }
   /** Tells the scheduler of a removed framework to stop. The master repeats it until the framework answers. */
   teardown: { epoch: number; again: boolean }
-  stopped: NoFactFields
+  stopped: FactWithoutFields
 }
 
 interface LeadershipMessages {
@@ -153,17 +153,17 @@ export type MesosTimer = TaggedUnion<
      * Starts an allocation round immediately, because resources or demand have changed. Only the scheduler
      * architectures other than Mesos use it.
      */
-    allocateNow: NoFactFields
+    allocateNow: FactWithoutFields
     /** The global scheduler has finished planning a job. */
     decided: { tasks: readonly string[] }
     /** The leader sends its next heartbeat, or a standby checks whether the leader has failed. */
-    session: NoFactFields
+    session: FactWithoutFields
     failoverEnds: { framework: string }
     offerTimeout: { offer: number }
     filterEnds: { framework: string; filter: number }
-    report: NoFactFields
+    report: FactWithoutFields
     taskEnds: MesosTaskAttempt
-    register: NoFactFields
+    register: FactWithoutFields
     /** A job has waited long enough for an agent that stores its input. */
     patience: { job: string }
     /** A framework's decision time for an offer has elapsed. */
@@ -177,7 +177,7 @@ export type MesosCommand = TaggedUnion<
     /** Starts the node. If `agent` or `framework` is given, the node is created from that description. */
     start: { agent?: AgentSpec; framework?: FrameworkSpec; report_us?: Microseconds }
     // Commands for the master
-    allocate: NoFactFields
+    allocate: FactWithoutFields
     setWeight: { role: string; weight: number }
     setQuota: { role: string; quota: RoleQuota }
     removeAgent: { agent: string }
@@ -186,8 +186,8 @@ export type MesosCommand = TaggedUnion<
     submit: { tasks: readonly MesosTaskSpec[] }
     accept: { launches: readonly UserRequestedTaskLaunch[]; refuse_us: Microseconds | null }
     decline: { agents: readonly string[] | null; refuse_us: Microseconds | null }
-    revive: NoFactFields
-    suppress: NoFactFields
+    revive: FactWithoutFields
+    suppress: FactWithoutFields
     configure: { refuse_us: Microseconds | null; suppresses: boolean | null }
     // Commands for an agent
     finish: { framework: string; task: string }

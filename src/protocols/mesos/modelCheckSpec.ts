@@ -7,7 +7,7 @@ import { chooseMesosAmpleSet } from './model-check/ampleSet.ts'
 import { findWhyLivenessIsUndecided } from './model-check/livenessLimits.ts'
 import {
   MAX_ALLOCATION_COUNT_DIFFERENCE,
-  stateKeyWhenNodesAgree,
+  stateKeyIfNodesAgreeWithMaster,
   stateKeyWithoutCounters,
 } from './model-check/stateKeys.ts'
 import { doAllNodesAgreeWithMaster, isFaultlessMesosScenario } from './model-check/steadyCluster.ts'
@@ -65,7 +65,7 @@ export function mesosModelCheckSpec(
         hasVisibleAmpleEvents: true,
         areFailureDetectorsIdle: doAllNodesAgreeWithMaster,
         stateKey: (context) =>
-          stateKeyWhenNodesAgree(
+          stateKeyIfNodesAgreeWithMaster(
             context,
             hasUnlimitedRounds ? MAX_ALLOCATION_COUNT_DIFFERENCE : Number.POSITIVE_INFINITY,
           ),

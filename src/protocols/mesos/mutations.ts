@@ -1,4 +1,4 @@
-import type { CodeMutation, CodeVariant } from '../../engine/scenario/codeMutations.ts'
+import type { CodeMutation, ActivePseudocodeMutations } from '../../engine/scenario/codeMutations.ts'
 
 /** The lines of the Mesos pseudocode that a scenario can disable or replace. */
 export const mesosMutations: readonly CodeMutation[] = [
@@ -28,7 +28,7 @@ export type MesosMutationFlags = Readonly<
   >
 >
 
-export const mesosMutationFlagsOf = (code: CodeVariant): MesosMutationFlags => ({
+export const mesosMutationFlagsOf = (code: ActivePseudocodeMutations): MesosMutationFlags => ({
   countsTwice: code.formOf('register.agent') === 'twice',
   recordsAllocations: code.has('accept.book'),
   freesDeclined: code.has('decline.back'),

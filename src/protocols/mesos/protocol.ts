@@ -1,7 +1,7 @@
 import { createCommandInstruction, type KernelInstruction } from '../../engine/kernel/instruction.ts'
 import { secondsToMicroseconds } from '../../engine/kernel/time.ts'
 import type { LabProtocol } from '../../engine/run/protocol.ts'
-import { codeVariantOf } from '../../engine/scenario/codeMutations.ts'
+import { pseudocodeMutationsOf } from '../../engine/scenario/codeMutations.ts'
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import { mesosAgentRole } from './agentRole.ts'
@@ -81,7 +81,7 @@ type MesosInstruction = KernelInstruction<MesosCommand>
  * `state.role`. The node's address would not tell which, because agents and frameworks can have any name.
  */
 function createDispatchingRole(scenario: Scenario): MesosRole<MesosNodeState> {
-  const flags = mesosMutationFlagsOf(codeVariantOf(scenario))
+  const flags = mesosMutationFlagsOf(pseudocodeMutationsOf(scenario))
   const roles = {
     master: createMesosMasterRole(flags),
     agent: mesosAgentRole,

@@ -413,9 +413,9 @@ export interface MesosMasterState {
 export type MesosNodeState = MesosMasterState | AgentState | FrameworkState
 
 /** Maximum number of allocation decisions that the master keeps in `ledger`. */
-export const MAX_REMEMBERED_ALLOCATIONS = 12
+export const MAX_LOGGED_ALLOCATION_DECISIONS = 12
 /** Maximum number of offer IDs that a node remembers in order to detect duplicates. */
-export const MAX_REMEMBERED_OFFERS = 50
+export const MAX_OFFER_IDS_FOR_DEDUPLICATION = 50
 /** Maximum number of attempts per task. (Hadoop abandons a map task after four failures.) */
 export const MAX_LAUNCH_ATTEMPTS = 8
 /** Number of times a node sends an unanswered message before the run stops waiting for the answer. */

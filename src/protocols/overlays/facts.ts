@@ -1,4 +1,4 @@
-import type { FactOf, NoFactFields } from '../../engine/kernel/fact.ts'
+import type { FactOf, FactWithoutFields } from '../../engine/kernel/fact.ts'
 import type { DhtFact } from '../dht/facts.ts'
 import type { DhtContext } from '../dht/forwardingContext.ts'
 import type { DhtId } from '../dht/identifiers.ts'
@@ -20,14 +20,14 @@ export type OverlayProbeReason = 'known' | 'candidates' | 'fartherAway'
 export type ZoneUpdateCause = 'join' | 'split' | 'takeover' | 'conflict' | 'correction'
 
 /** How a Pastry or Tapestry node has learned that another node is alive. */
-export type ProofOfLivenessKind = 'probe' | 'probeReply' | 'pastryArrival' | 'tapestryInsertion'
+export type EvidenceThatNodeIsAlive = 'probe' | 'probeReply' | 'pastryArrival' | 'tapestryInsertion'
 
 /** The list of nodes from which a joining Pastry or Tapestry node copies entries. */
 export type SourceOfCopiedTableEntries = 'tableRows' | 'leafSet' | 'surrogateTable' | 'multicast'
 
 /** The facts that several overlays report, mostly about queries that are forwarded hop by hop. */
-export type SharedOverlayFact = FactOf<{
-  nothingChanged: NoFactFields
+export type FactCommonToOverlays = FactOf<{
+  nothingChanged: FactWithoutFields
   refusedBeforeJoin: { input: OverlayMessage | OverlayKeyOperation | 'repair' }
   joinRequested: { via: DhtId }
   queryForwarded: { task: OverlayKeyOperation; to: DhtId }
@@ -36,13 +36,13 @@ export type SharedOverlayFact = FactOf<{
   valueStored: { value: string }
   valueRead: { value: string | null }
   answerSent: { message: OverlayMessageOf<'answer'>; to: DhtId }
-  answerTimedOut: NoFactFields
+  answerTimedOut: FactWithoutFields
   queryFinished: { task: OverlayKeyOperation; answer: DhtLookupResult }
   lateReplyIgnored: { from: DhtId; reply: 'answer' | 'zone' | 'view' | 'alive' | 'reached' }
   keysHandedOver: { keys: Ids }
-  handedOverKeyDeleted: NoFactFields
+  handedOverKeyDeleted: FactWithoutFields
   repairStarted: { overlay: OverlayName }
-  repairAlreadyRunning: NoFactFields
+  repairAlreadyRunning: FactWithoutFields
   probesSent: { to: Ids; reason: OverlayProbeReason }
 }>
 
@@ -54,9 +54,9 @@ export type CanOverlayFact = FactOf<{
   zoneUpdateSent: { to: Ids; cause: ZoneUpdateCause }
   zonesOfNodeChecked: { other: DhtId; wasNeighbor: boolean; isNeighbor: boolean; hasChanged: boolean }
   sharedAreaYielded: { to: DhtId }
-  canProbeAnswered: NoFactFields
+  canProbeAnswered: FactWithoutFields
   canProbeTimedOut: { to: DhtId }
-  repairPostponed: NoFactFields
+  repairPostponed: FactWithoutFields
   takeoverRequested: { zone: CanZone; newOwner: DhtId }
   takeoverRefused: { zone: CanZone }
   zoneTakenOver: { zone: CanZone }
@@ -65,13 +65,13 @@ export type CanOverlayFact = FactOf<{
 
 /** The facts of Pastry and Tapestry, which both route by prefix. */
 export type PrefixOverlayFact = FactOf<{
-  probeAnswered: NoFactFields
+  probeAnswered: FactWithoutFields
   probeTimedOut: { to: DhtId; isRemoved: boolean }
-  probingFinished: NoFactFields
+  probingFinished: FactWithoutFields
   /** `row` is the routing table row to which the contact was added. It is undefined if the table did not change. */
-  liveContactLearned: { contact: DhtId; source: ProofOfLivenessKind; isAdded: boolean; row: number | undefined }
+  liveContactLearned: { contact: DhtId; source: EvidenceThatNodeIsAlive; isAdded: boolean; row: number | undefined }
   entriesCopied: { from: DhtId; source: SourceOfCopiedTableEntries; added: Ids }
-  tableBuilt: NoFactFields
+  tableBuilt: FactWithoutFields
   arrivalAnnounced: { to: Ids }
 
   pastryHopChosen: {
@@ -84,7 +84,7 @@ export type PrefixOverlayFact = FactOf<{
   leafSetAndTableSent: { to: DhtId }
 
   tapestryHopChosen: { task: OverlayKeyOperation; hop: DhtNextHop; digits: IdDigitFormat }
-  surrogateReached: NoFactFields
+  surrogateReached: FactWithoutFields
   objectPublished: { key: DhtId; value: string }
   objectsRepublished: { keys: Ids }
   objectFound: { key: DhtId }
@@ -122,17 +122,17 @@ export type KademliaOverlayFact = FactOf<{
   lookupFinished: { task: OverlayKeyOperation; answer: DhtLookupResult }
 
   ownReplicaStored: { key: DhtId }
-  ownReplicaDeleted: NoFactFields
+  ownReplicaDeleted: FactWithoutFields
   storesSent: { key: DhtId; closest: Ids; to: Ids }
   storeReceived: { key: DhtId; value: string; isStored: boolean }
   storeConfirmed: { key: DhtId; from: DhtId }
   replicasShared: { keys: Ids; to: DhtId }
 
-  ownIdRefreshed: NoFactFields
+  ownIdRefreshed: FactWithoutFields
   bucketRefreshed: { id: DhtId }
   keyRepublished: { key: DhtId }
 }>
 
-export type OverlayFact = DhtFact | SharedOverlayFact | CanOverlayFact | PrefixOverlayFact | KademliaOverlayFact
+export type OverlayFact = DhtFact | FactCommonToOverlays | CanOverlayFact | PrefixOverlayFact | KademliaOverlayFact
 
 export type OverlayContext = DhtContext<OverlayMessage, DhtRequestTimeout, OverlayFact>

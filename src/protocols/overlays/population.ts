@@ -35,7 +35,7 @@ export function getOverlayJoinOrder(
 }
 
 /** Yields members with correct routing tables, without simulating any messages. `ids` is in join order. */
-export function* computeOverlayMembers(
+export function* createMembersWithCorrectTables(
   ids: readonly DhtId[],
   rules: OverlaySettings,
   seed: number,
@@ -52,7 +52,7 @@ export function* computeOverlayMembers(
 function createSetupKernel(config: OverlayConfig, ids: readonly DhtId[], seed: number): OverlayKernel {
   const rules = getOverlaySettings({ config, network: DEFAULT_NETWORK })
   const kernel: OverlayKernel = new Kernel(createOverlayBehavior(rules), DEFAULT_NETWORK, seed)
-  for (const [id, state] of computeOverlayMembers(ids, rules, seed)) kernel.addNode(id, state)
+  for (const [id, state] of createMembersWithCorrectTables(ids, rules, seed)) kernel.addNode(id, state)
   return kernel
 }
 

@@ -6,7 +6,7 @@ import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import { definePseudocodeProcedure } from '../definePseudocodeProcedure.ts'
 import { SEQUENCE_NUMBER_FIELDS, withDuplicateSuppression } from '../dht/duplicateSuppression.ts'
-import { listHashedNamesForResult } from '../dht/hashedNames.ts'
+import { createNamesFieldOfRunResult } from '../dht/hashedNames.ts'
 import type { DhtId } from '../dht/identifiers.ts'
 import { instructionsForCommonDhtAction, instructionsToStartDhtNode, nodesTargetedByAction } from '../dht/liveNodes.ts'
 import { buildDhtRunResult } from '../dht/lookupResults.ts'
@@ -78,7 +78,7 @@ export const overlayProtocol: LabProtocol<OverlayNodeState, OverlayMessage, DhtR
         ...overlay.parameters(rules),
       }
     },
-    legend: listHashedNamesForResult,
+    legend: createNamesFieldOfRunResult,
   },
 }
 

@@ -8,7 +8,7 @@ import {
 } from '../../engine/scenario/schema.ts'
 import {
   optionalField,
-  shapeBasedUnionSchema,
+  unionSchemaWithOptionSelector,
   strictObjectSchema,
   withDescription,
 } from '../../engine/scenario/schemaHelpers.ts'
@@ -78,7 +78,7 @@ const voteCount = v.pipe(
   v.maxValue(QUORUM_LIMITS.replicas * QUORUM_LIMITS.votes, VOTE_COUNT),
 )
 const LEVEL = 'a number, "ONE", "QUORUM" or "ALL"'
-const level = shapeBasedUnionSchema([voteCount, v.picklist(QUORUM_LEVEL_NAMES)], LEVEL, (given) =>
+const level = unionSchemaWithOptionSelector([voteCount, v.picklist(QUORUM_LEVEL_NAMES)], LEVEL, (given) =>
   typeof given === 'number' ? 0 : typeof given === 'string' ? 1 : undefined,
 )
 

@@ -1,4 +1,4 @@
-import type { FactOf, NoFactFields } from '../../engine/kernel/fact.ts'
+import type { FactOf, FactWithoutFields } from '../../engine/kernel/fact.ts'
 import type { HandlerContext, Role } from '../../engine/kernel/role.ts'
 import type { MerkleComparison } from './anti-entropy/messages.ts'
 import type {
@@ -18,9 +18,9 @@ import type { ReplicaValue, ReplicaValueOrNil } from './versions.ts'
 import type { QuorumLevel } from './votes.ts'
 
 /** `op` is a copy of the client's record of the operation, taken after the event. */
-type PutEvent<Fields = NoFactFields> = { op: QuorumPutState } & Fields
-type GetEvent<Fields = NoFactFields> = { op: QuorumGetState } & Fields
-type OperationEvent<Fields = NoFactFields> = { op: QuorumOperationState } & Fields
+type PutEvent<Fields = FactWithoutFields> = { op: QuorumPutState } & Fields
+type GetEvent<Fields = FactWithoutFields> = { op: QuorumGetState } & Fields
+type OperationEvent<Fields = FactWithoutFields> = { op: QuorumOperationState } & Fields
 
 type Sender = { from: QuorumNodeName }
 type Receiver = { to: QuorumNodeName }
@@ -130,7 +130,7 @@ export type LeaderSchemeFact = FactOf<{
   putForwarded: { copy: ReplicaValue; followers: readonly QuorumNodeName[] }
   putCommitted: WriteArrivingAtReplica & { isNewer: boolean }
   putAcknowledged: Receiver
-  lateForwardingStarted: NoFactFields
+  lateForwardingStarted: FactWithoutFields
   forwardedPutReceived: WriteArrivingAtReplica & Sender & { isNewer: boolean }
   followerAckIgnored: Sender
   /** `entry` is the put after the leader has counted this ack, and before the leader commits the put. */

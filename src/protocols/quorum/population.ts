@@ -11,7 +11,7 @@ export function createInitialQuorumNodes(
   config: QuorumConfig,
   actions: readonly ScenarioAction[],
 ): [QuorumNodeName, QuorumNodeState][] {
-  const { writers, others } = getClientsOfScriptedActions(actions)
+  const { writers, others } = getClientsNamedInScenarioActions(actions)
   return [...writers, ...config.nodes, ...others].map((name) => [
     name,
     config.nodes.includes(name) ? newReplica() : createQuorumClientState(),
@@ -39,7 +39,7 @@ function newReplica(): QuorumReplicaState {
  * Returns the clients that the scenario's actions name, split into those that put and the others. Actions that the user
  * added during the run (those with `at_step`) are ignored.
  */
-export function getClientsOfScriptedActions(actions: readonly ScenarioAction[]): {
+export function getClientsNamedInScenarioActions(actions: readonly ScenarioAction[]): {
   writers: QuorumNodeName[]
   others: QuorumNodeName[]
 } {

@@ -5,7 +5,7 @@ import type { UserOperation, World } from '../../engine/kernel/world.ts'
 import { createLatencySampler } from '../../engine/network/latency.ts'
 import type { InvariantMonitors } from '../../engine/run/invariantMonitor.ts'
 import type { LabProtocol } from '../../engine/run/protocol.ts'
-import { codeVariantOf } from '../../engine/scenario/codeMutations.ts'
+import { pseudocodeMutationsOf } from '../../engine/scenario/codeMutations.ts'
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
 import type { ValidationError } from '../../engine/scenario/validationError.ts'
 import { createQuorumClientRole } from './client/clientRole.ts'
@@ -14,7 +14,7 @@ import { quorumFieldLabels } from './fieldLabels.ts'
 import { quorumScenarioFormat } from './format.ts'
 import { hasHintToDeliver } from './hintedHandoff.ts'
 import { checkQuorumOperation, didOperationSucceed, quorumRequestOf } from './invariants/checkOperation.ts'
-import { areLatestPutsOnWriteQuorum, findPutsThatNeedWriteQuorum } from './invariants/invariantInput.ts'
+import { areLatestPutsOnWriteQuorum, findPutsToCheckForWReplicas } from './invariants/invariantInput.ts'
 import { quorumProperties } from './invariants/properties.ts'
 import { createQuorumPseudocode } from './listing.ts'
 import {
@@ -93,7 +93,7 @@ type QuorumBehavior = Behavior<QuorumNodeState, QuorumMessage, QuorumTimer, Quor
 function createBehavior(scenario: Scenario): QuorumBehavior {
   const config = scenario.config as QuorumConfig
   const replicas = new Set<unknown>(config.nodes)
-  const quorum = createQuorumSettings(config, codeVariantOf(scenario))
+  const quorum = createQuorumSettings(config, pseudocodeMutationsOf(scenario))
   const client = createQuorumClientRole(quorum)
   const replica = quorum.scheme === 'leader' ? createLeaderBasedReplicaRole(quorum) : createQuorumReplicaRole(quorum)
   return {
@@ -195,7 +195,7 @@ function createQuorumInvariantMonitors(world: World<QuorumNodeState>): Invariant
       afterReturn(operation) {
         const { do: verb, key } = quorumRequestOf(operation)
         if (verb !== 'put' || !didOperationSucceed(operation)) return false
-        latestByKey.set(key, findPutsThatNeedWriteQuorum(latestByKey.get(key) ?? [], operation))
+        latestByKey.set(key, findPutsToCheckForWReplicas(latestByKey.get(key) ?? [], operation))
         return lacksReplicas(key)
       },
       afterStep(node, input) {

@@ -1,5 +1,5 @@
 import { type Microseconds, millisecondsToMicroseconds, secondsToMicroseconds } from '../../engine/kernel/time.ts'
-import type { CodeVariant } from '../../engine/scenario/codeMutations.ts'
+import type { ActivePseudocodeMutations } from '../../engine/scenario/codeMutations.ts'
 import type { QuorumConfig } from './config.ts'
 import type { QuorumNodeName } from './messages.ts'
 import { createFallbackPlacement, createReplicaPlacement } from './placement.ts'
@@ -22,7 +22,7 @@ export interface QuorumSettings extends QuorumConfig {
   /** The interval between a replica's periodic anti-entropy rounds. Undefined if there are none. */
   readonly antiEntropy_us: Microseconds | undefined
   /** Says which pseudocode lines the user has disabled or replaced. */
-  readonly code: CodeVariant
+  readonly code: ActivePseudocodeMutations
 
   /** Returns a key's N replicas in order of preference. */
   replicasOf(key: string): readonly QuorumNodeName[]
@@ -43,7 +43,7 @@ export function quorumSizeForRequest(
   return { size, awaited: quorum.code.formOf(`${verb}.wait`) === 'oneLess' ? Math.max(1, size - 1) : size }
 }
 
-export function createQuorumSettings(config: QuorumConfig, code: CodeVariant): QuorumSettings {
+export function createQuorumSettings(config: QuorumConfig, code: ActivePseudocodeMutations): QuorumSettings {
   const { n, timeout_ms, sloppy, hintedHandoff, ackAfter, forward_ms, standIn_ms, handoff_ms, antiEntropy_s } = config
   return {
     ...config,

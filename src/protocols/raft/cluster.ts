@@ -19,7 +19,7 @@ export function raftServersOf(world: World<RaftNodeState>): NamedRaftServer[] {
 }
 
 /** Returns the latest configuration in the log of server `s`. */
-export function latestConfigurationInWorld(world: World<RaftNodeState>, s: RaftServerState): RaftClusterMembership {
+export function latestMembershipKnownToServer(world: World<RaftNodeState>, s: RaftServerState): RaftClusterMembership {
   const servers = world.addresses.filter((name) => world.state(name)?.role !== 'client')
   return latestClusterConfiguration(s, servers as string[])
 }
@@ -51,7 +51,7 @@ export function findRaftLeader(world: World<RaftNodeState>): NamedRaftServer | u
  */
 export function laggingRaftMembers(world: World<RaftNodeState>, [leader, l]: NamedRaftServer): string[] {
   const last = lastLogIndex(l)
-  const voters = votersInConfiguration(latestConfigurationInWorld(world, l))
+  const voters = votersInConfiguration(latestMembershipKnownToServer(world, l))
   return voters.filter(reaches(world, leader)).filter((name) => {
     const s = world.state(name) as RaftServerState
     const isUpToDate = s.currentTerm === l.currentTerm && s.leaderId === leader && s.commitIndex >= l.commitIndex

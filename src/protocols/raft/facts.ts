@@ -1,4 +1,4 @@
-import type { FactOf, NoFactFields } from '../../engine/kernel/fact.ts'
+import type { FactOf, FactWithoutFields } from '../../engine/kernel/fact.ts'
 import type { Address, HandlerContext, Role } from '../../engine/kernel/role.ts'
 import type {
   RaftClientRequest,
@@ -28,7 +28,7 @@ export interface RaftTermChange {
 }
 
 /** The last entries of a candidate's log and of the voter's log, compared by their terms or else by their indexes. */
-export interface RaftLogComparison {
+export interface CandidateAndVoterLogComparison {
   readonly by: 'term' | 'index'
   readonly candidate: number
   readonly own: number
@@ -73,9 +73,9 @@ export type RaftElectionFact = FactOf<{
     currentTerm: number
     wasLeader: boolean
   }
-  steppedDown: NoFactFields
+  steppedDown: FactWithoutFields
 
-  nonMemberTimedOut: NoFactFields
+  nonMemberTimedOut: FactWithoutFields
   preVoteStarted: { currentTerm: number }
   becameCandidate: { term: number; cause: RaftElectionCause }
   /** `receivers` is present if the user restricted the request to some servers. */
@@ -91,7 +91,7 @@ export type RaftElectionFact = FactOf<{
     reply: RaftMessageOfKind<'vote'>
     termChange: RaftTermChange | undefined
     votedFor: string | null | undefined
-    logs: RaftLogComparison | undefined
+    logs: CandidateAndVoterLogComparison | undefined
     refusal: RaftVoteRefusal | undefined
   }
   preVoteDecided: { candidateId: string; reply: RaftMessageOfKind<'preVote'>; hasLiveLeader: boolean }
@@ -124,13 +124,13 @@ export type RaftReplicationFact = FactOf<{
   requestRedirected: { client: string; role: RaftServerState['role']; redirect: RaftMessage }
   /** `isDuplicate` is undefined if the user has disabled the check for duplicates. */
   requestAccepted: RaftRequestId & { isDuplicate: boolean | undefined }
-  changeRequested: NoFactFields
+  changeRequested: FactWithoutFields
   readQueued: { asked: RaftClientRequest }
   commandAppended: { asked: RaftClientRequest; index: number }
   clientAnswered: { client: string; reply: RaftMessage }
   entriesSent: { follower: string; message: RaftMessage }
   entriesBroadcast: { cause: RaftBroadcastCause; messages: readonly RaftMessage[] }
-  heartbeatsSent: NoFactFields
+  heartbeatsSent: FactWithoutFields
   nextIndexLowered: { follower: string; nextIndex: number }
   leadershipConfirmed: { follower: string }
   redundantReplyReceived: { follower: string }
@@ -151,16 +151,16 @@ export type RaftReplicationFact = FactOf<{
 export type RaftServerFact = FactOf<{
   changePostponed: { currentTerm: number }
   configurationAppended: { command: Extract<RaftLogEntry['command'], { do: 'configure' }>; cause: RaftBroadcastCause }
-  removedFromCluster: NoFactFields
-  snapshotRequested: NoFactFields
+  removedFromCluster: FactWithoutFields
+  snapshotRequested: FactWithoutFields
   snapshotTaken: { lastIncludedIndex: number }
 
-  leaderPresumedDead: NoFactFields
+  leaderPresumedDead: FactWithoutFields
   commandIgnored: { verb: 'timeout' | 'replicate' }
   replicationRequested: { sent: RaftMessage['kind'] }
   timerSwitched: { isHeld: boolean; isLeader: boolean }
-  pauseRequested: NoFactFields
-  paused: NoFactFields
+  pauseRequested: FactWithoutFields
+  paused: FactWithoutFields
   resumed: Pick<RaftServerState, 'role' | 'currentTerm'>
   /** `votedFor` is undefined if the user has disabled the pseudocode line that restores the vote from disk. */
   restarted: { currentTerm: number; votedFor: string | null | undefined }
@@ -174,7 +174,7 @@ export type RaftClientFact = FactOf<{
   requestAbandoned: { asked: RaftClientRequest }
   redirectReceived: { from: Address; leaderId: string | null }
   replyReceived: { from: Address; asked: RaftClientRequest; value: string | null }
-  replyIgnored: NoFactFields
+  replyIgnored: FactWithoutFields
   retryTimerSwitched: { isHeld: boolean }
 }>
 
@@ -184,7 +184,7 @@ export type RaftContext = HandlerContext<RaftMessage, RaftTimer, RaftFact>
 export type RaftServerOrClientRole<S> = Role<S, RaftMessage, RaftTimer, RaftCommand, RaftFact>
 
 /** The server and its environment during one step. Every rule receives this object. */
-export interface RaftStepContext {
+export interface RaftServerHandlerContext {
   readonly s: RaftServerState
   readonly self: string
   readonly ctx: RaftContext

@@ -6,7 +6,7 @@ import type { RaftServerState } from './state.ts'
  * Calls `step`, and then records in `s.past` what the step did: becoming leader, applying entries, or overwriting
  * entries as leader. The safety properties are checked against this record.
  */
-export function runStepAndRecordHistory(s: RaftServerState, step: () => void): void {
+export function runStepAndUpdateHistoryVariables(s: RaftServerState, step: () => void): void {
   const { role, currentTerm, commitIndex, log, snapshot } = s
   step()
   const staysLeader = role === 'leader' && s.role === 'leader' && s.currentTerm === currentTerm

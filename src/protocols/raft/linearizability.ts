@@ -5,7 +5,7 @@ import {
   type HistoryEntry,
   type LinearizabilityResult,
 } from '../../engine/linearizability/checkLinearizability.ts'
-import { GrowingKeyHistory } from '../../engine/linearizability/growingHistory.ts'
+import { IncrementalLinearizabilityChecker } from '../../engine/linearizability/growingHistory.ts'
 import type { RaftClientRequest, RaftRequestOutcome } from './state.ts'
 
 export interface RaftLinearizabilityResult {
@@ -34,7 +34,7 @@ function toHistoryEntry({ description, result, judgement }: UserOperation, call:
  */
 export function trackRaftLinearizability(world: World): () => RaftLinearizabilityResult {
   const changes = followOperationChanges(world)
-  const histories = new Map<string, GrowingKeyHistory>()
+  const histories = new Map<string, IncrementalLinearizabilityChecker>()
   const doubtfulKeys = new Set<string>()
   const toEntry = (operation: UserOperation) => toHistoryEntry(operation, operation.id - 1)
   let result = LINEARIZABLE
@@ -44,13 +44,13 @@ export function trackRaftLinearizability(world: World): () => RaftLinearizabilit
     for (const operation of changed) {
       const asked = operation.description as RaftClientRequest
       if (asked.do === 'change') continue
-      const history = histories.get(asked.key) ?? new GrowingKeyHistory(toEntry)
+      const history = histories.get(asked.key) ?? new IncrementalLinearizabilityChecker(toEntry)
       histories.set(asked.key, history)
       history.update(operation)
       if (operation.returned_us !== undefined) changedKeys.add(asked.key)
     }
     for (const key of changedKeys) {
-      const history = histories.get(key) as GrowingKeyHistory
+      const history = histories.get(key) as IncrementalLinearizabilityChecker
       const checkAll = () => checkLinearizability(history.operations.flatMap((one) => toEntry(one) ?? [])).verdict
       if (history.check(checkAll)) doubtfulKeys.delete(key)
       else doubtfulKeys.add(key)

@@ -5,10 +5,10 @@ import type { World } from '../../engine/kernel/world.ts'
 import type { InvariantMonitor, InvariantMonitors } from '../../engine/run/invariantMonitor.ts'
 import type { LabProtocol } from '../../engine/run/protocol.ts'
 import { isViolation } from '../../engine/run/violations.ts'
-import { codeVariantOf } from '../../engine/scenario/codeMutations.ts'
+import { pseudocodeMutationsOf } from '../../engine/scenario/codeMutations.ts'
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { formatCount } from '../../engine/text/plural.ts'
-import { areRaftTimersFrozen, findRaftLeader, latestConfigurationInWorld, raftServersOf } from './cluster.ts'
+import { areRaftTimersFrozen, findRaftLeader, latestMembershipKnownToServer, raftServersOf } from './cluster.ts'
 import type { RaftAction, RaftConfig } from './config.ts'
 import type { RaftFact, RaftServerOrClientRole } from './facts.ts'
 import { raftFieldLabels } from './fieldLabels.ts'
@@ -44,7 +44,7 @@ export const raftProtocol: LabProtocol<RaftNodeState, RaftMessage, RaftTimer, Ra
   format: raftScenarioFormat,
   suite: raftProperties,
   listing: (scenario) => createRaftPseudocode(configOf(scenario)),
-  behavior: (scenario) => createRaftBehavior(configOf(scenario), codeVariantOf(scenario)),
+  behavior: (scenario) => createRaftBehavior(configOf(scenario), pseudocodeMutationsOf(scenario)),
   initialNodes: (scenario) => createInitialRaftNodes(configOf(scenario)),
   instructions: (action, world, scenario) => instructions(action as RaftAction, world, configOf(scenario)),
   label: formatRaftMessageLabel,
@@ -83,7 +83,7 @@ export const raftProtocol: LabProtocol<RaftNodeState, RaftMessage, RaftTimer, Ra
 
 export function createRaftBehavior(
   config: RaftConfig,
-  code = codeVariantOf({}),
+  code = pseudocodeMutationsOf({}),
 ): Behavior<RaftNodeState, RaftMessage, RaftTimer, RaftCommand> {
   const settings = { ...config, code }
   const [server, client] = [createRaftServerRole(settings), createRaftClientRole(settings)]
@@ -159,7 +159,7 @@ function result(world: World<RaftNodeState>): Record<string, unknown> {
   return {
     leader: findRaftLeader(world)?.[0] ?? null,
     servers: raftServersOf(world).map(([name, s]) => {
-      const { members, old = null } = latestConfigurationInWorld(world, s)
+      const { members, old = null } = latestMembershipKnownToServer(world, s)
       return {
         name,
         alive: world.status(name) === 'up',

@@ -1,5 +1,5 @@
 import type { OperationId, TimerId } from '../../engine/kernel/role.ts'
-import type { CodeVariant } from '../../engine/scenario/codeMutations.ts'
+import type { ActivePseudocodeMutations } from '../../engine/scenario/codeMutations.ts'
 import type { RaftConfig } from './config.ts'
 
 /**
@@ -80,7 +80,7 @@ export interface RaftServerState {
   leaderId: string | null
   votes: string[]
   /** The options that a `timeout` action set for the current election. */
-  campaign: RaftElectionOptions
+  campaign: ScriptedRaftElectionOverrides
   // Volatile state that only a leader uses. It is reset after each election.
   nextIndex: Record<string, number>
   matchIndex: Record<string, number>
@@ -105,7 +105,7 @@ export interface RaftServerState {
   past: RaftServerHistory
 }
 
-export interface RaftElectionOptions {
+export interface ScriptedRaftElectionOverrides {
   readonly reaches?: readonly string[]
   readonly noop?: true
 }
@@ -170,8 +170,8 @@ export interface RaftTimer {
 
 export type RaftCommand =
   | { readonly do: 'start' | 'hold' | 'release' | 'snapshot' | 'pause' }
-  | ({ readonly do: 'timeout' } & RaftElectionOptions)
+  | ({ readonly do: 'timeout' } & ScriptedRaftElectionOverrides)
   | { readonly do: 'replicate'; readonly to: string }
   | { readonly do: 'request'; readonly asked: RaftClientRequest; readonly via: string | null }
 
-export type RaftSettings = RaftConfig & { readonly code: CodeVariant }
+export type RaftSettings = RaftConfig & { readonly code: ActivePseudocodeMutations }

@@ -1,4 +1,4 @@
-import type { FactOf, NoFactFields } from '../../engine/kernel/fact.ts'
+import type { FactOf, FactWithoutFields } from '../../engine/kernel/fact.ts'
 import type { Address } from '../../engine/kernel/role.ts'
 import type { Rdd, RddAction, SparkRecord } from './program/types.ts'
 import type { SparkJob, SparkTask, TaskReport } from './state.ts'
@@ -22,9 +22,9 @@ export type SparkDriverFact = FactOf<{
   lostExecutorsProbed: { count: number }
   executorRegistered: { executor: string }
   jobAborted: { task: SparkTask; failures: number }
-  driverIgnoredMessage: NoFactFields
-  driverCrashed: NoFactFields
-  driverRecovered: NoFactFields
+  driverIgnoredMessage: FactWithoutFields
+  driverCrashed: FactWithoutFields
+  driverRecovered: FactWithoutFields
 }>
 
 export type SparkExecutorFact = FactOf<{
@@ -34,14 +34,14 @@ export type SparkExecutorFact = FactOf<{
   blocksReceived: { from: Address; records: number; isComplete: boolean }
   taskComputed: { report: TaskReport; lineage: readonly Rdd[] }
 
-  outdatedTaskRefused: NoFactFields
+  outdatedTaskRefused: FactWithoutFields
   duplicateTaskAnswered: { task: SparkTask; isRunning: boolean }
   fetchRetried: { source: string }
   fetchFailed: { task: SparkTask; source: string; cause: FetchFailureCause }
-  restartRequested: NoFactFields
-  executorIgnoredMessage: NoFactFields
+  restartRequested: FactWithoutFields
+  executorIgnoredMessage: FactWithoutFields
   executorCrashed: { cachedPartitions: number; shuffleFiles: number }
-  executorRecovered: NoFactFields
+  executorRecovered: FactWithoutFields
 }>
 
 export type FetchFailureCause = 'dataLost' | 'timeout'

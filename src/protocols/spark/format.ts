@@ -9,14 +9,14 @@ import {
 } from '../../engine/scenario/schema.ts'
 import {
   optionalField,
-  shapeBasedUnionSchema,
+  unionSchemaWithOptionSelector,
   strictObjectSchema,
   withDescription,
 } from '../../engine/scenario/schemaHelpers.ts'
 import { UserCodeError } from '../../engine/scenario/userCodeError.ts'
 import type { ValidationError } from '../../engine/scenario/validationError.ts'
 import { catchUserCodeError } from '../../sandbox/failures.ts'
-import { countOrListSchema, nodeNameSchema, nonEmptyListSchema, selectOptionByField } from '../configSchemas.ts'
+import { countOrListSchema, nodeNameSchema, nonEmptyListSchema, selectUnionOptionByField } from '../configSchemas.ts'
 import { actionsAcceptedBySchema, validateNodesOfAction, validateUnique } from '../formatChecks.ts'
 import { builtInTextPathsOf, createTextInputSchemas } from '../textInput.ts'
 import { type SparkConfig, sparkExecutorNames } from './config.ts'
@@ -52,13 +52,13 @@ const executorsSchema = countOrListSchema(
   'a number of executors or a list of names',
 )
 
-const inputSchema = shapeBasedUnionSchema(
+const inputSchema = unionSchemaWithOptionSelector(
   createTextInputSchemas(
     withDescription('The name by which sc.textFile reads the file. It may include folders.', fileNameSchema),
     SPARK_INPUT_LIMITS,
   ),
   '{"text"}, {"file"} or {"files"}',
-  selectOptionByField(['text', 'file', 'files']),
+  selectUnionOptionByField(['text', 'file', 'files']),
 )
 
 const configSchema = strictObjectSchema({

@@ -38,7 +38,7 @@ interface ShuffleFileStatus {
   readonly lostOn: string | null
 }
 
-export interface SparkDataStatus {
+export interface PartitionAndShuffleFileStatuses {
   /**
    * The status of each partition, keyed by `rddBlockId`. A partition has no entry until a task starts to compute it.
    */
@@ -50,7 +50,7 @@ export interface SparkDataStatus {
 /**
  * Returns the actual status of all partitions and shuffle files, including losses that the driver has not noticed yet.
  */
-export function sparkDataStatusOf(world: World<SparkState>): SparkDataStatus {
+export function partitionAndShuffleFileStatusesOf(world: World<SparkState>): PartitionAndShuffleFileStatuses {
   const partitions = new Map<string, RddPartitionStatus>()
   const shuffleFiles = new Map<string, ShuffleFileStatus>()
   for (const { task } of Object.values(sparkDriverOf(world).tasks)) {

@@ -8,7 +8,7 @@ import { sumOverItems } from '../collections.ts'
 import type { SparkConfig } from './config.ts'
 import type { SparkCommand, SparkMessage, SparkTimer } from './messages.ts'
 import { type SparkCacheEntry, sparkCacheOf, storeSparkCacheEntry } from './program/resultCache.ts'
-import { chargeMainThreadWork, runWithinMainThreadLimit } from './program/workBudget.ts'
+import { subtractFromMainThreadWorkBudget, runWithinMainThreadLimit } from './program/workBudget.ts'
 import { sparkProperties } from './properties.ts'
 import { sparkProgramOf } from './settings.ts'
 import { formatSparkWarning, type SparkDriverState, type SparkState, sparkDriverOf } from './state.ts'
@@ -40,7 +40,7 @@ export function createSparkUserCodeRunner(
     catchUserCodeError(() => {
       const run = new ScenarioRun(getProtocol(), scenario)
       while (run.step()) {
-        chargeMainThreadWork(WORK_PER_STEP)
+        subtractFromMainThreadWorkBudget(WORK_PER_STEP)
         sparkProperties.checkProperty(run.kernel, 'ResultsAreCorrect')
         onStep?.(sparkDriverOf(run.kernel))
       }

@@ -4,7 +4,7 @@ import type { LabProtocol } from '../../engine/run/protocol.ts'
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
 import type { ValidationError } from '../../engine/scenario/validationError.ts'
 import { formatCount } from '../../engine/text/plural.ts'
-import { createSourceListing } from '../sourceListing.ts'
+import { createListingFromUserJavaScript } from '../sourceListing.ts'
 import { type SparkConfig, sparkExecutorNames, withoutCacheCalls } from './config.ts'
 import { createSparkDriverRole, createSparkDriverState } from './driver/role.ts'
 import { createSparkExecutorRole, createSparkExecutorState } from './executor/role.ts'
@@ -62,7 +62,7 @@ const sparkProtocol: SparkProtocol = {
   // The engine handles the common actions, such as crash, so the action is always a submit.
   instructions: (action, world) =>
     checkPreconditions(action, world).length > 0 ? [] : [createCommandInstruction(SPARK_DRIVER, { do: 'submit' })],
-  listing: (scenario) => createSourceListing('program', configOf(scenario).program),
+  listing: (scenario) => createListingFromUserJavaScript('program', configOf(scenario).program),
   label: formatSparkMessageLabel,
   result: sparkResultOf,
   script: { checkPreconditions },

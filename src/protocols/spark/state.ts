@@ -124,7 +124,7 @@ export interface LaunchedTask {
 }
 
 /** The driver's knowledge of an executor. An executor runs one task at a time. */
-export interface TrackedExecutor {
+export interface ExecutorAsKnownToDriver {
   incarnation: number
   isAlive: boolean
   task: SparkTask | null
@@ -158,7 +158,7 @@ export interface SparkDriverState {
   queuedStages: number[]
   /** Every task of this application, by id, in launch order. The scheduler never reads it. */
   tasks: Record<string, LaunchedTask>
-  executors: Record<string, TrackedExecutor>
+  executors: Record<string, ExecutorAsKnownToDriver>
   /** The map output tracker: the executor of each shuffle file, by `shuffleFileId`. */
   mapOutputs: Record<string, string>
   /** The executor of each cached partition, by `rddBlockId`. */

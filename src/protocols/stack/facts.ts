@@ -1,4 +1,4 @@
-import type { FactOf, NoFactFields } from '../../engine/kernel/fact.ts'
+import type { FactOf, FactWithoutFields } from '../../engine/kernel/fact.ts'
 import type { DhtId } from '../dht/identifiers.ts'
 import type { MapReduceFact } from '../mapreduce/facts.ts'
 import type { MesosFact } from '../mesos/facts.ts'
@@ -13,29 +13,29 @@ export type WholeStackFact = FactOf<{
   machineCrashed: { machine: string; isLastNode: boolean }
 
   slotsRequested: { tasks: readonly string[] }
-  slotChangeForwarded: NoFactFields
+  slotChangeForwarded: FactWithoutFields
   /** `isInputLocal` is undefined for a reduce task. */
   slotUsed: { task: string; machine: string; isInputLocal: boolean | undefined }
   slotUnusable: { task: string; machine: string }
   slotReleased: { task: string }
   slotLost: { slot: string }
   machineLostWithSlot: { machine: string }
-  workerPingsStopped: NoFactFields
+  workerPingsStopped: FactWithoutFields
   jobWaitTimedOut: { after_s: number }
 
-  countsPassedToStore: NoFactFields
+  countsPassedToStore: FactWithoutFields
   countsQueued: { reduce: number; count: number }
-  storeReadQueued: NoFactFields
+  storeReadQueued: FactWithoutFields
   replicaLookupStarted: { word: string; id: DhtId }
   replicaListSent: { id: DhtId; replicas: readonly DhtId[] }
   replicaListIgnored: { reason: 'late' | 'tooFewReplicas' }
   replicaLookupRetried: { machine: string }
-  storeRequestAbandoned: NoFactFields
+  storeRequestAbandoned: FactWithoutFields
   postponedPutsResumed: { count: number }
 
-  ringNeighborsUnchanged: NoFactFields
-  ringNeighborsLearned: NoFactFields
-  ownedKeysShared: NoFactFields
+  ringNeighborsUnchanged: FactWithoutFields
+  ringNeighborsLearned: FactWithoutFields
+  ownedKeysShared: FactWithoutFields
   sharedKeysMerged: { from: string; copied: readonly string[] }
 }>
 

@@ -5,7 +5,7 @@ import type { RandomStream } from '../../engine/kernel/random.ts'
 import type { Address, Behavior } from '../../engine/kernel/role.ts'
 import { secondsToMicroseconds } from '../../engine/kernel/time.ts'
 import type { World } from '../../engine/kernel/world.ts'
-import { codeVariantOf } from '../../engine/scenario/codeMutations.ts'
+import { pseudocodeMutationsOf } from '../../engine/scenario/codeMutations.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import type { ChordState } from '../chord/messages.ts'
 import type { DhtId } from '../dht/identifiers.ts'
@@ -44,7 +44,7 @@ export function createWholeStackBehavior(scenario: Scenario): Behavior<unknown, 
     machineNamesInConfig(config).find((name) => ringIdOfMachineOrWord(name) === id) as string
   const quorum = createQuorumSettings(
     scenarioForSubprotocol(scenario, 'quorum').config as QuorumConfig,
-    codeVariantOf({}),
+    pseudocodeMutationsOf({}),
   )
   const [client, replica] = [
     createKeyValueStoreClientRole(quorum, machineOf),

@@ -1,4 +1,4 @@
-import type { FactOf, NoFactFields } from '../../engine/kernel/fact.ts'
+import type { FactOf, FactWithoutFields } from '../../engine/kernel/fact.ts'
 import type { Address, HandlerContext, Role } from '../../engine/kernel/role.ts'
 import type { ThreadsConfig } from './config.ts'
 import type { ThreadViolation } from './releasedCodes.ts'
@@ -13,12 +13,12 @@ export type ThreadProgramFact = FactOf<{
   /** `count` is the number of threads in the critical section afterward. */
   criticalSectionCrossed: { isEntry: boolean; count: number }
   bufferChanged: { isAdded: boolean; count: number; capacity: number }
-  philosopherAte: NoFactFields
+  philosopherAte: FactWithoutFields
   hairCut: { count: number }
-  customerLeft: NoFactFields
+  customerLeft: FactWithoutFields
   ingredientsLaid: { pair: number; ingredients: readonly string[] }
   ingredientsTaken: { ingredients: readonly string[] }
-  smoked: NoFactFields
+  smoked: FactWithoutFields
   resultStored: { from: string; value: number; slot: number }
   jobQueueChecked: { job: number; isEmpty: boolean }
   jobDone: { job: number }
@@ -27,8 +27,8 @@ export type ThreadProgramFact = FactOf<{
 export type ThreadLabFact =
   | ThreadProgramFact
   | FactOf<{
-      threadStarted: NoFactFields
-      threadWoken: NoFactFields
+      threadStarted: FactWithoutFields
+      threadWoken: FactWithoutFields
       /** `line` is the thread's program counter, as in `ThreadState`. */
       threadBlocked: { line: string }
       lineFinished: {
@@ -55,7 +55,7 @@ export type ThreadLabFact =
       mailSent: { mail: ThreadsMessage; to: string }
       mailQueued: { mail: ThreadsMessage }
       mailReceived: { from: string; value: number }
-      inboxEmpty: NoFactFields
+      inboxEmpty: FactWithoutFields
     }>
 
 export type ThreadHandlerContext = HandlerContext<ThreadsMessage, ThreadsTimer, ThreadLabFact>

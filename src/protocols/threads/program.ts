@@ -1,6 +1,6 @@
 import type { Property } from '../../engine/checker/property.ts'
 import type { ThreadProgramFact } from './facts.ts'
-import type { ThreadsOutcome, ThreadsOutcomeWithoutCount, ThreadViolation } from './releasedCodes.ts'
+import type { ThreadsOutcome, NonNumericThreadsOutcome, ThreadViolation } from './releasedCodes.ts'
 import type { MemoryAccess, SharedMemoryState, ThreadProgramSetup } from './state.ts'
 
 /** The thread's own data that a line can read. */
@@ -110,7 +110,7 @@ export interface ThreadProgram {
    * the shared objects. If the run has a safety violation, the violation is reported instead of the constant.
    */
   readonly outcome:
-    | ThreadsOutcomeWithoutCount
+    | NonNumericThreadsOutcome
     | ((cells: SharedMemoryState['cells'], violation: ThreadViolation | undefined) => ThreadsOutcome)
 }
 
@@ -126,7 +126,7 @@ export const LOCK_MUTEX_LINE = createSynchronizationCallLine('lock', 'm')
 export const UNLOCK_MUTEX_LINE = createSynchronizationCallLine('unlock', 'm')
 
 /** Returns the `access` of a line that performs the same operation in every thread and round. */
-export const createFixedMemoryAccess = (op: MemoryAccess['op'], on: string) => (): MemoryAccess => ({ op, on })
+export const createConstantMemoryAccess = (op: MemoryAccess['op'], on: string) => (): MemoryAccess => ({ op, on })
 export const createAtomicAddAccess = (on: string, value: number) => (): MemoryAccess => ({ op: 'add', on, value })
 
 export const alphabeticThreadNames = (count: number): string[] => 'ABCDEFG'.split('').slice(0, count)

@@ -1,4 +1,4 @@
-import { typedKeys } from '../../engine/text/collections.ts'
+import { typedObjectKeys } from '../../engine/text/collections.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 
 // These strings look like English, but they are identifiers and must never be reworded. They appear in results, in the
@@ -37,10 +37,10 @@ export const THREADS_OUTCOME_CODES = {
   eachJobOnce: 'each job is done once',
 } as const
 
-export type ThreadsOutcomeWithoutCount = keyof typeof THREADS_OUTCOME_CODES
+export type NonNumericThreadsOutcome = keyof typeof THREADS_OUTCOME_CODES
 
 export type ThreadsOutcome =
-  | { readonly kind: ThreadsOutcomeWithoutCount }
+  | { readonly kind: NonNumericThreadsOutcome }
   | { readonly kind: 'counter' | 'haircuts'; readonly count: number }
 
 export function encodeThreadsOutcome(outcome: ThreadsOutcome): string {
@@ -49,7 +49,7 @@ export function encodeThreadsOutcome(outcome: ThreadsOutcome): string {
 }
 
 export function parseThreadsOutcome(code: string): ThreadsOutcome {
-  const kind = typedKeys(THREADS_OUTCOME_CODES).find((item) => THREADS_OUTCOME_CODES[item] === code)
+  const kind = typedObjectKeys(THREADS_OUTCOME_CODES).find((item) => THREADS_OUTCOME_CODES[item] === code)
   if (kind !== undefined) return { kind }
   return { kind: code.startsWith('counter') ? 'counter' : 'haircuts', count: Number(/\d+/.exec(code)?.[0]) }
 }

@@ -1,5 +1,5 @@
 import type { Address } from '../../engine/kernel/role.ts'
-import type { CodeVariant } from '../../engine/scenario/codeMutations.ts'
+import type { ActivePseudocodeMutations } from '../../engine/scenario/codeMutations.ts'
 import type { WebTiersConfig } from './config.ts'
 import type { WebTiersHandlerContext, WebTiersRole } from './facts.ts'
 import { type CacheReplicaState, NO_OP_WEB_TIERS_HANDLERS, type WebTiersRequestIdAndKey } from './messages.ts'
@@ -8,7 +8,7 @@ import { INDEX_NODE } from './names.ts'
 /** Returns the role of a shard's replica: an in-memory cache with least-recently-used eviction. */
 export function createCacheReplicaRole(
   { cacheSize }: WebTiersConfig,
-  code: CodeVariant,
+  code: ActivePseudocodeMutations,
 ): WebTiersRole<CacheReplicaState> {
   function keep(replica: CacheReplicaState, key: number, version: number, ctx: WebTiersHandlerContext): void {
     if (version < (replica.versions[key] ?? 0) && code.has('keep.if')) {

@@ -1,4 +1,4 @@
-import type { FactOf, NoFactFields } from '../../engine/kernel/fact.ts'
+import type { FactOf, FactWithoutFields } from '../../engine/kernel/fact.ts'
 import type { Address, HandlerContext, Role } from '../../engine/kernel/role.ts'
 import type { WebTiersCommand, WebTiersMessage, WebTiersRequest, WebTiersResponse, WebTiersTimer } from './messages.ts'
 
@@ -30,29 +30,29 @@ export type WebTiersFact = FactOf<{
   hedgeDue: { after_ms: number; missing: MissingReplies }
   timedOut: { missing: MissingReplies }
   responseSent: { message: WebTiersMessage }
-  webServerRecovered: NoFactFields
+  webServerRecovered: FactWithoutFields
 
   cacheHit: { key: number }
   cacheMiss: { key: number }
   versionCached: { key: number; version: number; evicted: number | undefined }
   olderVersionIgnored: { version: number }
   cacheEmptied: { cause: 'command' | 'crash' }
-  stalled: NoFactFields
+  stalled: FactWithoutFields
   replicaReplied: { message: WebTiersMessage; web: Address; isStalled: boolean }
 
   lookupQueued: { message: WebTiersMessage; position: number }
   lookupDropped: { message: WebTiersMessage }
   rowLocated: { key: number }
   rowForwarded: { message: WebTiersMessage; to: Address; isForWebServer: boolean }
-  indexSwitched: NoFactFields
-  indexRecovered: NoFactFields
+  indexSwitched: FactWithoutFields
+  indexRecovered: FactWithoutFields
   rowRead: { row: WebTiersMessage; key: number; seeks: number }
   rowWritten: { key: number; version: number; web: Address }
   tableSent: { to: Address }
-  scanRequested: NoFactFields
-  rebuildStarted: NoFactFields
-  rebuildFinished: NoFactFields
-  backgroundJobsRecovered: NoFactFields
+  scanRequested: FactWithoutFields
+  rebuildStarted: FactWithoutFields
+  rebuildFinished: FactWithoutFields
+  backgroundJobsRecovered: FactWithoutFields
 }>
 
 export type WebTiersHandlerContext = HandlerContext<WebTiersMessage, WebTiersTimer, WebTiersFact>

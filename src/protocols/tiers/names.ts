@@ -7,13 +7,13 @@ export const INDEX_NODE = 'index'
 export const DATABASE_NODE = 'db'
 export const BACKGROUND_JOBS_NODE = 'jobs'
 
-export const rangeFromOne = (count: number): readonly number[] => integersBetween(1, count)
+export const integersFromOneTo = (count: number): readonly number[] => integersBetween(1, count)
 
 /**
  * The replicas' names, such as "3a", by shard. They are precomputed because a load test looks them up millions of
  * times.
  */
-const REPLICA_NAMES = rangeFromOne(WEB_TIERS_LIMITS.shards).map((shard) =>
+const REPLICA_NAMES = integersFromOneTo(WEB_TIERS_LIMITS.shards).map((shard) =>
   'abc'.split('').map((letter) => shard + letter),
 )
 
@@ -25,7 +25,7 @@ export const getShardReplicas = (shard: number, { replicas }: WebTiersConfig): s
   REPLICA_NAMES[shard - 1]?.slice(0, replicas) ?? []
 
 export const getAllCacheReplicas = (config: WebTiersConfig): string[] =>
-  rangeFromOne(config.shards).flatMap((shard) => getShardReplicas(shard, config))
+  integersFromOneTo(config.shards).flatMap((shard) => getShardReplicas(shard, config))
 
 export const getAllWebTiersNodes = (config: WebTiersConfig): string[] => [
   ...WEB_TIERS_USERS,
@@ -42,7 +42,7 @@ export const getAllWebTiersNodes = (config: WebTiersConfig): string[] => [
  * number and wrapping around. With 8 shards and a fan-out of 3, page 7 is on shards 7, 8 and 1.
  */
 export function getShardsStoringPage(key: number, { shards, fanOut }: WebTiersConfig): number[] {
-  return rangeFromOne(fanOut).map((i) => ((key + i - 2) % shards) + 1)
+  return integersFromOneTo(fanOut).map((i) => ((key + i - 2) % shards) + 1)
 }
 
 export function doesShardStorePartOfPage(shard: number, key: number, { shards, fanOut }: WebTiersConfig): boolean {

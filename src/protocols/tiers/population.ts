@@ -7,7 +7,7 @@ import {
   getShardReplicas,
   INDEX_NODE,
   LOAD_BALANCER_NODE,
-  rangeFromOne,
+  integersFromOneTo,
   WEB_SERVER_NODES,
 } from './names.ts'
 
@@ -15,8 +15,8 @@ export function* createInitialWebTiersNodes(config: WebTiersConfig): Generator<[
   for (const name of WEB_TIERS_USERS) yield [name, { role: 'user' }]
   yield [LOAD_BALANCER_NODE, { role: 'balancer', turn: 0 }]
   for (const name of WEB_SERVER_NODES) yield [name, { role: 'web', open: [] }]
-  const keys = config.warm ? rangeFromOne(config.keys) : []
-  for (const shard of rangeFromOne(config.shards)) {
+  const keys = config.warm ? integersFromOneTo(config.keys) : []
+  for (const shard of integersFromOneTo(config.shards)) {
     const popular = keys.filter((key) => doesShardStorePartOfPage(shard, key, config)).slice(0, config.cacheSize)
     for (const name of getShardReplicas(shard, config))
       yield [

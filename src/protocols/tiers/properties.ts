@@ -42,7 +42,7 @@ const summarizeOperations = createOperationSummarizer<OperationSummary>(
  * Whether a returned page is stale. It is stale if an update had been confirmed before the page was requested, and some
  * part of the page is older than that update.
  */
-export function didReadMissConfirmedUpdate(page: UserOperation, { operations }: World<WebTiersNodeState>): boolean {
+export function isReadOlderThanConfirmedUpdate(page: UserOperation, { operations }: World<WebTiersNodeState>): boolean {
   const { do: verb, key } = getWebTiersRequest(page)
   const version = getWebTiersResponse(page)?.version ?? null
   if (verb !== 'request' || version === null) return false

@@ -2,7 +2,7 @@ import type { ModelCheckSpec } from '../../engine/checker/modelCheckSpec.ts'
 import { createCommandInstruction, type KernelInstruction } from '../../engine/kernel/instruction.ts'
 import type { Address, Behavior } from '../../engine/kernel/role.ts'
 import type { LabProtocol } from '../../engine/run/protocol.ts'
-import { codeVariantOf } from '../../engine/scenario/codeMutations.ts'
+import { pseudocodeMutationsOf } from '../../engine/scenario/codeMutations.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { validationError } from '../../engine/scenario/validationError.ts'
 import { createCacheReplicaRole } from './cacheReplica.ts'
@@ -21,7 +21,7 @@ import {
 import { BACKGROUND_JOBS_NODE, DATABASE_NODE, INDEX_NODE, LOAD_BALANCER_NODE, WEB_SERVER_NODES } from './names.ts'
 import { describeWebTiersParameters } from './parameters.ts'
 import { createInitialWebTiersNodes } from './population.ts'
-import { didReadMissConfirmedUpdate, webTiersProperties } from './properties.ts'
+import { isReadOlderThanConfirmedUpdate, webTiersProperties } from './properties.ts'
 import { buildWebTiersResult } from './result.ts'
 import { backgroundJobsRole, indexServerRole, webTiersDatabaseRole } from './secondTier.ts'
 import { loadBalancerRole, webTiersUserRole } from './userAndBalancer.ts'
@@ -86,7 +86,7 @@ export const webTiersProtocol: LabProtocol<WebTiersNodeState, WebTiersMessage, W
         : [validationError('node', needed === 'up' ? 'a node that is running' : 'a node that has crashed', target)]
     },
   },
-  checking: { evaluateResult: didReadMissConfirmedUpdate, modelCheckSpec: () => tiersModelCheckSpec },
+  checking: { evaluateResult: isReadOlderThanConfirmedUpdate, modelCheckSpec: () => tiersModelCheckSpec },
   display: { fieldLabels: tiersFieldLabels, parameters: describeWebTiersParameters },
 }
 
@@ -94,7 +94,7 @@ export function createWebTiersBehavior(
   scenario: Pick<Scenario, 'config' | 'without'>,
 ): Behavior<WebTiersNodeState, WebTiersMessage, WebTiersTimer, WebTiersCommand> {
   const config = scenario.config as WebTiersConfig
-  const code = codeVariantOf(scenario)
+  const code = pseudocodeMutationsOf(scenario)
   const [web, replica] = [createWebServerRole(config, code), createCacheReplicaRole(config, code)]
   const roles = new Map<Address, WebTiersRole<WebTiersNodeState>>([
     ...WEB_TIERS_USERS.map((name) => [name, webTiersUserRole] as const),

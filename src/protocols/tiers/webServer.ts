@@ -1,6 +1,6 @@
 import type { Address } from '../../engine/kernel/role.ts'
 import { millisecondsToMicroseconds } from '../../engine/kernel/time.ts'
-import type { CodeVariant } from '../../engine/scenario/codeMutations.ts'
+import type { ActivePseudocodeMutations } from '../../engine/scenario/codeMutations.ts'
 import type { WebTiersConfig } from './config.ts'
 import type { MissingReplies, WebTiersHandlerContext, WebTiersRole } from './facts.ts'
 import { WEB_SERVER_TIMEOUT_ms } from './latencies.ts'
@@ -15,7 +15,7 @@ import {
 } from './names.ts'
 
 /** Returns the role of a web server. Its only state is its pending requests. */
-export function createWebServerRole(config: WebTiersConfig, code: CodeVariant): WebTiersRole<WebServerState> {
+export function createWebServerRole(config: WebTiersConfig, code: ActivePseudocodeMutations): WebTiersRole<WebServerState> {
   const hedges = config.hedge_ms > 0 && config.replicas > 1 && code.has('answer.hedge')
   const awaitsAcks = config.updates === 'wait' && code.has('update.wait')
   return {

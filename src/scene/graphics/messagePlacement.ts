@@ -142,7 +142,7 @@ export function* candidatePositionsAlongPaths<Path extends MessageTravelPath>(
  * Joins two lists of points into one path, and returns the position where they meet. `behind` is the part that the
  * message has traveled, and `ahead` is the remaining part.
  */
-export function joinPathsAtMessagePosition(
+export function joinTraveledAndRemainingPath(
   behind: readonly Point[],
   ahead: readonly Point[],
 ): MessagePositionOnPath<RoundedPolyline> {
@@ -258,7 +258,7 @@ export const getRectOfMessageAtRest = (message: MessageDrawingModel<MessageTrave
   messageRect(message, zoom, MESSAGE_LABEL_DIMENSIONS.margin, pointOnTravelPath(message.curve, message.rest))
 
 /** Converts messages from the units of a figure to screen pixels. `origin` is the figure's corner on screen. */
-export function scaleMessages(
+export function convertMessagesToScreenPixels(
   messages: readonly MessageDrawingModel<MessageTravelPath>[],
   zoom: number,
   origin: Point = ORIGIN_POINT,

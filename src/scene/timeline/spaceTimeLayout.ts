@@ -175,7 +175,7 @@ export interface VerticalRangeOfLanes {
 }
 
 /** How much of the run has been recorded. */
-export interface RecordedLengthAndStatus {
+export interface RunRecordingProgress {
   /** The last recorded step. */
   readonly recorded: number
   /** Whether recording is still in progress. If so, message arrivals after `recorded` are not known yet. */
@@ -214,7 +214,7 @@ export function getDistanceBetweenLanes([first = 0, second]: readonly number[], 
  */
 export function layOutSpaceTimeDiagram(
   recording: Recording,
-  extent: RecordedLengthAndStatus,
+  extent: RunRecordingProgress,
   addresses: readonly Address[],
   axis: StepAxis,
   band: VerticalRangeOfLanes,
@@ -280,7 +280,7 @@ export function messagesInStepRange(recording: Recording, { first, last }: Visib
 }
 
 /** Classifies a message at step `cursor`: delivered or lost (`past`), in flight (`now`), or not sent yet (`future`). */
-export function classifyMessageAsPastOrFuture({ sentStep, endStep }: MessageArrow, cursor: number): PastNowOrFuture {
+export function classifyMessageAsPastNowOrFuture({ sentStep, endStep }: MessageArrow, cursor: number): PastNowOrFuture {
   if (sentStep > cursor) return 'future'
   return endStep <= cursor ? 'past' : 'now'
 }
@@ -342,7 +342,7 @@ function glyphOf({ kind, statusAfter }: Step): EventGlyph | undefined {
 
 function layOutMessageArrow(
   record: MessageRecord,
-  { recorded, isRecording }: RecordedLengthAndStatus,
+  { recorded, isRecording }: RunRecordingProgress,
   heightOf: (node: Address, input: unknown) => number | undefined,
   axis: StepAxis,
   spacing: number,

@@ -41,7 +41,7 @@ export function applyViewTogglesOfKeyStep(
 }
 
 /** Returns the message that a step delivers or loses, if that message was in flight before the step. */
-export function findMessageEndingAtStep({ recording }: LoadedRun, step: number) {
+export function findMessageDeliveredOrLostAtStep({ recording }: LoadedRun, step: number) {
   const id = recording.step(step)?.messageId
   const record = id == null ? undefined : recording.message(id)
   return record?.endStep === step && record.sentStep < step ? record : undefined
@@ -52,9 +52,9 @@ export function findMessageEndingAtStep({ recording }: LoadedRun, step: number) 
  * current step delivers a message, that moment is just before the delivery. Otherwise it is the current step, so the
  * figure shows the messages that the step sends.
  */
-export function getRunWithMessageInFlight(opened: LoadedRun): LoadedRun {
+export function getRunAtMomentMessageIsInFlight(opened: LoadedRun): LoadedRun {
   const { frame } = opened
-  const arriving = findMessageEndingAtStep(opened, opened.cursor)
+  const arriving = findMessageDeliveredOrLostAtStep(opened, opened.cursor)
   const cursor = arriving ? opened.cursor - 1 : opened.cursor
   const featured = arriving ? [arriving.id] : (frame.last?.sent ?? [])
   return { ...opened, cursor, frame: new Frame(frame.recording, cursor, frame.revealsFuture, featured) }

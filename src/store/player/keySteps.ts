@@ -1,6 +1,6 @@
 import type { Recording } from '../../engine/record/recording.ts'
 import type { Sentence } from '../../engine/record/stepNote.ts'
-import { doAllResultChecksPass, resultSnapshotOfFrame } from '../../engine/run/runFacts.ts'
+import { doAllResultChecksPass, resultSnapshotOfFrame } from '../../engine/run/resultSnapshot.ts'
 import type { ScenarioKeyStep } from '../../engine/scenario/scenario.ts'
 import { narrateStepAsText } from '../../narration/stepSentence.ts'
 import { chooseKeyStepsAutomatically, stepsShowingEffectOfAction } from '../../scene/derivedKeySteps.ts'
@@ -13,7 +13,7 @@ import { builtInScenarioNameOf, type LoadedRun, lastActionStep } from '../sessio
 import { type LectureKeySteps, lectureKeyStepsOf } from './lectureKeySteps.ts'
 
 /** A run with more steps than this opens in Key steps mode. */
-export const MAX_SHORT_RUN_STEPS = 25
+export const MAX_STEPS_TO_OPEN_IN_ALL_MESSAGES = 25
 const MIN_KEY_STEPS = 6
 const DEFAULT_KEY_STEPS = 8
 
@@ -37,7 +37,7 @@ const canDerive = ({ scenario }: LoadedRun) => !isEmbedded && scenario.goal === 
 /** Whether the run has key steps, or will have them once it is recorded. */
 export function hasKeySteps(opened: LoadedRun): boolean {
   if (lectureKeyStepsOf(opened) !== undefined) return true
-  return Boolean(opened.scenario.beats?.length) || (canDerive(opened) && opened.length > MAX_SHORT_RUN_STEPS)
+  return Boolean(opened.scenario.beats?.length) || (canDerive(opened) && opened.length > MAX_STEPS_TO_OPEN_IN_ALL_MESSAGES)
 }
 
 /**
@@ -148,7 +148,7 @@ function adaptKeySteps(
     written.find(({ definition }) => definition === listed[0])?.step ??
     recording.milestones.find(({ kind }) => kind === protocol.narration?.lessonStartsAt)?.step ??
     0
-  const minimum = length > MAX_SHORT_RUN_STEPS ? MIN_KEY_STEPS : 0
+  const minimum = length > MAX_STEPS_TO_OPEN_IN_ALL_MESSAGES ? MIN_KEY_STEPS : 0
   const steps = chooseKeyStepsAutomatically(recording, {
     required: [start, ...kept.map(({ step }) => step), ...effects],
     preferred: written.map(({ step }) => step),

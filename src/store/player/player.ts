@@ -5,7 +5,7 @@ import { getVisibleRun } from '../activeLayer.ts'
 import { isEmbedded } from '../embedded.ts'
 import type { LoadedRun } from '../session/openRun.ts'
 import { mainSession } from '../session/session.ts'
-import { findMessageEndingAtStep } from './keyStepDisplay.ts'
+import { findMessageDeliveredOrLostAtStep } from './keyStepDisplay.ts'
 import { hasKeySteps, keyStepsOfRun } from './keySteps.ts'
 import { currentStepAnimation, endStepAnimation, runAnimationPhase } from './stepAnimation.ts'
 import {
@@ -151,7 +151,7 @@ export const usePlayer = create<Player>()((set, get) => {
     const stops = stopsUpToKeyStep(opened, keyStep)
     const each_ms = BETWEEN_KEY_STEPS_ms / stops.length
     const isInFlight = keyStepsOfRun(opened).find(({ step }) => step === keyStep)?.definition.in_flight
-    const stopsBeforeArrival = isInFlight && findMessageEndingAtStep(opened, keyStep) !== undefined
+    const stopsBeforeArrival = isInFlight && findMessageDeliveredOrLostAtStep(opened, keyStep) !== undefined
     set({ targetKeyStep: keyStep })
     const go = () => {
       const now = getVisibleRun()

@@ -1,12 +1,12 @@
 import { isEmbedded } from '../embedded.ts'
 import { builtInScenarioNameOf, type LoadedRun } from '../session/openRun.ts'
 import { mainSession } from '../session/session.ts'
-import { hasKeySteps, keyStepsOfRun, MAX_SHORT_RUN_STEPS } from './keySteps.ts'
+import { hasKeySteps, keyStepsOfRun, MAX_STEPS_TO_OPEN_IN_ALL_MESSAGES } from './keySteps.ts'
 import { usePlayer } from './player.ts'
 import { listStepsVisitedInKeyStepMode, type SteppingMode } from './stops.ts'
 
 /** The names of the built-in scenarios that open in Key steps mode even if their run is short. */
-export const scenarioNamesForKeyStepMode = new Set<string | undefined>()
+export const scenariosThatOpenInKeyStepsMode = new Set<string | undefined>()
 
 /** The mode in which a run opens. */
 function defaultSteppingMode(opened: LoadedRun): SteppingMode {
@@ -14,7 +14,7 @@ function defaultSteppingMode(opened: LoadedRun): SteppingMode {
   // A built-in scenario without key steps of its own opens in All messages mode. Such a scenario is a challenge, a
   // blank scenario or a quiz, in which the user must act.
   if (!hasKeySteps(opened) || (source.builtIn !== undefined && !scenario.beats)) return 'events'
-  return length > MAX_SHORT_RUN_STEPS || scenarioNamesForKeyStepMode.has(builtInScenarioNameOf(opened))
+  return length > MAX_STEPS_TO_OPEN_IN_ALL_MESSAGES || scenariosThatOpenInKeyStepsMode.has(builtInScenarioNameOf(opened))
     ? 'keySteps'
     : 'events'
 }

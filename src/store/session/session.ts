@@ -29,7 +29,7 @@ import {
 import {
   applyScenarioEdit,
   applyUserActions,
-  type RemovedActionsKind,
+  type OriginOfActionsRemovedByEdit,
   type SessionChangeResult,
   toSessionSnapshot,
 } from './userEdits.ts'
@@ -108,7 +108,7 @@ function showSimulationError(error: unknown): void {
   showErrorNotice('The simulation stopped because of an error', [thrownErrorMessage(error)], NOTICE_UNTIL_PAGE_CHANGES)
 }
 
-const REMOVED_ACTIONS_TITLES: Readonly<Record<RemovedActionsKind, string>> = {
+const REMOVED_ACTIONS_TITLES: Readonly<Record<OriginOfActionsRemovedByEdit, string>> = {
   byHand: 'Your actions on messages (such as drops) were removed',
   allOfScript: 'The scenario’s actions on messages (such as drops) were removed',
   someOfScript: 'Some of the scenario’s actions on messages (such as drops) were removed',
@@ -116,7 +116,7 @@ const REMOVED_ACTIONS_TITLES: Readonly<Record<RemovedActionsKind, string>> = {
 
 /** Shows a notice that the user's or the scenario's actions on messages were removed. */
 export function showRemovedActionsNotice(
-  leftOut: RemovedActionsKind,
+  leftOut: OriginOfActionsRemovedByEdit,
   undoHint = 'Choose Undo to return to the previous run.',
 ): void {
   showInfoNotice(

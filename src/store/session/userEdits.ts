@@ -68,7 +68,7 @@ export type SessionChangeResult =
       readonly ok: true
       readonly next: SessionSnapshot
       /** Set if actions were removed because the messages that they apply to no longer exist. */
-      readonly removedActions?: RemovedActionsKind
+      readonly removedActions?: OriginOfActionsRemovedByEdit
     }
   | { readonly ok: false; readonly errors: readonly ValidationError[] }
 
@@ -76,7 +76,7 @@ export type SessionChangeResult =
  * Says which actions on messages (such as drops) an edit removed. `byHand`: actions that the user added. `allOfScript`
  * and `someOfScript`: all or some of the scenario's own actions on messages.
  */
-export type RemovedActionsKind = 'byHand' | 'allOfScript' | 'someOfScript'
+export type OriginOfActionsRemovedByEdit = 'byHand' | 'allOfScript' | 'someOfScript'
 
 /**
  * Applies the user's actions after the current step. This normally creates a new branch. At the end of a branch or of
@@ -216,7 +216,7 @@ export function applyScenarioEdit(
   const succeed = (
     edited: Scenario,
     builtIn: string | undefined,
-    removedActions?: RemovedActionsKind,
+    removedActions?: OriginOfActionsRemovedByEdit,
   ): SessionChangeResult => ({
     ok: true,
     next: { source: { builtIn }, protocol, scenario: edited, tree: BranchTree.of(protocol, edited), branch: 0, cursor },
@@ -259,7 +259,7 @@ function classifyRemovedActions(
   { actions }: Scenario,
   script: readonly ScenarioAction[],
   { origins }: BranchTree,
-): RemovedActionsKind {
+): OriginOfActionsRemovedByEdit {
   const userActions = origins.flatMap(({ action, later = [] }) => [action, ...later])
   const isUserAction = (action: ScenarioAction) =>
     script.length > 0 ? !includesAction(script, action) : includesAction(userActions, action)

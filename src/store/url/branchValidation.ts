@@ -21,7 +21,7 @@ export function areBranchesWithinSizeLimits(scenario: Scenario, branches: readon
 }
 
 /** Parses the branch origins in a link. Returns an error message if they are malformed. */
-export function parseBranchOrigins(found: unknown): readonly BranchDefinition[] | string {
+export function parseBranchDefinitionsInLink(found: unknown): readonly BranchDefinition[] | string {
   if (!Array.isArray(found)) return 'The link is damaged: its list of branches (alternative runs) cannot be read.'
   if (found.length > MAX_BRANCHES)
     return `The link has ${found.length} branches (alternative runs), but the limit is ${MAX_BRANCHES}.`

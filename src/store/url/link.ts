@@ -8,7 +8,7 @@ import { hasSameKeyStepsAsBuiltIn } from '../loading/builtInScenarios.ts'
 import type { SteppingMode } from '../player/stops.ts'
 import type { BranchDefinition, BranchId } from '../session/branchTree.ts'
 import type { ScenarioSource } from '../session/openRun.ts'
-import { areBranchesWithinSizeLimits, isIntegerUpTo, parseBranchOrigins } from './branchValidation.ts'
+import { areBranchesWithinSizeLimits, isIntegerUpTo, parseBranchDefinitionsInLink } from './branchValidation.ts'
 import { eventHashOfStep, isEventHash } from './eventHash.ts'
 import { compressForUrl, decompressFromUrl } from './urlCompression.ts'
 
@@ -117,7 +117,7 @@ export function formatLink(
 }
 
 /** Returns the URL path that opens a scenario at its start. `builtIn` is the scenario's name if it is built in. */
-export const formatLinkToNewScenario = (
+export const formatLinkToScenarioStart = (
   scenario: Scenario,
   builtIn?: string,
   pace?: SteppingMode,
@@ -221,7 +221,7 @@ function readScenario(lab: string, name: string): { scenario: LinkedScenario; is
 
 function readBranches(packed: string): Pick<ParsedLink, 'branches' | 'branch' | 'event' | 'usesV1Numbering'> {
   const { v, branches, current, event } = readPacked(packed, 'branches', ['branches', 'current'], ['event'])
-  const origins = parseBranchOrigins(branches)
+  const origins = parseBranchDefinitionsInLink(branches)
   if (typeof origins === 'string') reject('invalid', origins)
   if (!isIntegerUpTo(current, origins.length))
     reject('invalid', 'The link points to a branch (an alternative run), but that branch is missing from the link.')

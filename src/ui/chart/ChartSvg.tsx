@@ -10,7 +10,7 @@ import {
 } from 'd3-shape'
 import type { Point } from '../../scene/graphics/geometry.ts'
 import type { ChartCurve, ChartModel } from './chartModel.ts'
-import type { ChartLabel, ChartLayout, PlacedChartCurve } from './layoutTypes.ts'
+import type { ChartLabel, ChartLayout, ChartCurveInPixels } from './layoutTypes.ts'
 import { CHART_FONT_FAMILY, type ChartPalette } from './palette.ts'
 
 const SHAPES: readonly SymbolType[] = [symbolCircle, symbolSquare, symbolTriangle, symbolDiamond, symbolWye]
@@ -107,7 +107,7 @@ const path = line<Point>(
   ({ y }) => y,
 )
 
-function CurveShape({ placed, layout, palette }: Omit<ChartSvgProps, 'chart'> & { placed: PlacedChartCurve }) {
+function CurveShape({ placed, layout, palette }: Omit<ChartSvgProps, 'chart'> & { placed: ChartCurveInPixels }) {
   const { area, small } = layout
   const { curve, points, isVertical, bar } = placed
   const opacity = curve.pale ? 0.45 : undefined

@@ -1,7 +1,7 @@
 import { least } from 'd3-array'
 import { clamp } from '../../scene/graphics/geometry.ts'
 import { type ChartCurve, isVerticalLine } from './chartModel.ts'
-import type { ChartLabel, ChartLayoutOptions, PlacedChartCurve, PlotArea } from './layoutTypes.ts'
+import type { ChartLabel, ChartLayoutOptions, ChartCurveInPixels, PlotArea } from './layoutTypes.ts'
 
 /** The margins that the curve labels need, and a function that positions the labels once the curves are laid out. */
 export interface ChartLabelLayout {
@@ -11,7 +11,7 @@ export interface ChartLabelLayout {
     /** The part of the top margin that holds the labels of vertical lines. */
     readonly over: number
   }
-  place(curves: readonly PlacedChartCurve[], area: PlotArea): readonly ChartLabel[]
+  place(curves: readonly ChartCurveInPixels[], area: PlotArea): readonly ChartLabel[]
 }
 
 /** The maximum fraction of the chart's width for labels at the ends of the lines. */
@@ -89,7 +89,7 @@ function layOutLegend(curves: readonly ChartCurve[], width: number, measure: (te
 }
 
 /** Places each label next to the last point of its line, and moves labels apart where lines end close together. */
-function placeLabelsAtEnds(placed: readonly PlacedChartCurve[], area: PlotArea, row: number): ChartLabel[] {
+function placeLabelsAtEnds(placed: readonly ChartCurveInPixels[], area: PlotArea, row: number): ChartLabel[] {
   const ends = placed
     .filter(({ curve, isVertical }) => !isVertical && curve.shape === 'line')
     .flatMap(({ curve, points }) => {
@@ -130,7 +130,7 @@ export function spreadPositionsApart(positions: readonly number[], gap: number, 
 
 /** Places the labels of a small chart on their curves: below the point at `labelAt`, or else above the last point. */
 function placeLabelsOnCurves(
-  placed: readonly PlacedChartCurve[],
+  placed: readonly ChartCurveInPixels[],
   area: PlotArea,
   row: number,
   measure: (text: string) => number,
@@ -152,7 +152,7 @@ function placeLabelsOnCurves(
 
 /** Places the label of each vertical line above the line's top end, each in its own row. */
 function placeVerticalLineLabels(
-  placed: readonly PlacedChartCurve[],
+  placed: readonly ChartCurveInPixels[],
   area: PlotArea,
   row: number,
   measure: (text: string) => number,

@@ -2,7 +2,7 @@ import { groupItemsBy } from '../../engine/groupItemsBy.ts'
 import { clamp } from '../../scene/graphics/geometry.ts'
 import { type ChartModel, filterPlottablePoints, isVerticalLine } from './chartModel.ts'
 import { placeChartLabels } from './labels.ts'
-import type { ChartLayout, ChartLayoutOptions, PlacedChartCurve, PlacedChartPoint, PlotArea } from './layoutTypes.ts'
+import type { ChartLayout, ChartLayoutOptions, ChartCurveInPixels, ChartPointWithPixelPosition, PlotArea } from './layoutTypes.ts'
 import { type AxisScaleOptions, createAxisScale } from './scales.ts'
 
 /** The bars at one x value are together this wide, as a fraction of the distance between two integer x values. */
@@ -47,7 +47,7 @@ export function layOutChart(chart: ChartModel, options: ChartLayoutOptions): Cha
   const unit = chart.x.scale === 'linear' ? x.at(1) - x.at(0) : fontSize
   const band = unit * BAR_SHARE
   const barWidth = Math.max(1, band / Math.max(1, bars.length))
-  const placed = curves.map((curve): PlacedChartCurve => {
+  const placed = curves.map((curve): ChartCurveInPixels => {
     const all = curve.points.map((point) => ({ x: x.at(point[0]), y: y.at(point[1]), point }))
     return {
       curve,
@@ -64,7 +64,7 @@ export function layOutChart(chart: ChartModel, options: ChartLayoutOptions): Cha
 const MAX_POINTS = 1000
 
 /** Keeps only the highest and the lowest point in each pixel column. The resulting line covers the same pixels. */
-function downsample(points: readonly PlacedChartPoint[]): readonly PlacedChartPoint[] {
+function downsample(points: readonly ChartPointWithPixelPosition[]): readonly ChartPointWithPixelPosition[] {
   if (points.length <= MAX_POINTS) return points
   return [...groupItemsBy(points, ({ x }) => Math.round(x)).values()].flatMap((column) => {
     const low = column.reduce((a, b) => (b.y < a.y ? b : a))

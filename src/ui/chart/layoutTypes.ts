@@ -18,16 +18,16 @@ export interface ChartLayoutOptions extends ElementSize {
 export type PlotArea = PixelBounds
 
 /** A curve with the pixel positions of its points. */
-export interface PlacedChartCurve {
+export interface ChartCurveInPixels {
   readonly curve: ChartCurve
   /** The points, downsampled to the chart's width. */
-  readonly points: readonly PlacedChartPoint[]
+  readonly points: readonly ChartPointWithPixelPosition[]
   readonly isVertical: boolean
   /** The width of each bar and the offset of its left edge from its x value, in pixels. */
   readonly bar: { readonly width: number; readonly offset: number }
 }
 
-export interface PlacedChartPoint extends Point {
+export interface ChartPointWithPixelPosition extends Point {
   readonly point: ChartPoint
 }
 
@@ -38,7 +38,7 @@ export interface ChartLayout extends Pick<ChartLayoutOptions, 'fontSize' | 'smal
   readonly titleY: number
   readonly x: AxisScale
   readonly y: AxisScale
-  readonly curves: readonly PlacedChartCurve[]
+  readonly curves: readonly ChartCurveInPixels[]
   readonly labels: readonly ChartLabel[]
 }
 

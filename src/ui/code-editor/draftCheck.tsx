@@ -5,7 +5,7 @@ import styles from './EditorDialog.module.css'
 import type { useCodeDraft } from './useCodeDraft.ts'
 
 /** Checks an editor's draft in the background. Starting a new check or closing the editor cancels the running check. */
-export function useDraftCheck() {
+export function useBackgroundCheckOfCodeDraft() {
   const [isChecking, setChecking] = useState(false)
   const latest = useRef<AbortController>(undefined)
   useEffect(() => () => latest.current?.abort(), [])
@@ -30,7 +30,7 @@ export function useDraftCheck() {
 }
 
 interface EditorStatusLineProps {
-  check: ReturnType<typeof useDraftCheck>
+  check: ReturnType<typeof useBackgroundCheckOfCodeDraft>
   drafts: Pick<ReturnType<typeof useCodeDraft>, 'removal' | 'storageWarning'>
   /** The text to show during a check. */
   children: ReactNode

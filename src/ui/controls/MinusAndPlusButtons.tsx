@@ -2,7 +2,7 @@ import { Minus, Plus } from 'lucide-react'
 import type { PropsWithChildren } from 'react'
 
 /** The props of a control for a number that the user changes in fixed steps. */
-export interface SteppedNumberProps {
+export interface PlusMinusNumberControlProps {
   label: string
   value: number
   min: number
@@ -20,7 +20,7 @@ export function MinusAndPlusButtons({
   step = 1,
   onChange,
   children,
-}: PropsWithChildren<SteppedNumberProps>) {
+}: PropsWithChildren<PlusMinusNumberControlProps>) {
   return (
     <>
       <button

@@ -1,8 +1,8 @@
-import type { SteppedNumberProps } from './MinusAndPlusButtons.tsx'
+import type { PlusMinusNumberControlProps } from './MinusAndPlusButtons.tsx'
 import { MinusAndPlusButtons } from './MinusAndPlusButtons.tsx'
 import styles from './NumberStepper.module.css'
 
-interface NumberStepperProps extends SteppedNumberProps {
+interface NumberStepperProps extends PlusMinusNumberControlProps {
   title: string
 }
 

@@ -1,4 +1,4 @@
-import { typedKeys } from '../../engine/text/collections.ts'
+import { typedObjectKeys } from '../../engine/text/collections.ts'
 import type { ChoiceControlProps } from './LabeledSelect.tsx'
 import styles from './SegmentedControl.module.css'
 
@@ -6,7 +6,7 @@ import styles from './SegmentedControl.module.css'
 export function SegmentedControl<V extends string>({ label, options, value, onChange }: ChoiceControlProps<V>) {
   return (
     <div className={styles.segments} role="group" aria-label={label}>
-      {typedKeys(options).map((name) => (
+      {typedObjectKeys(options).map((name) => (
         <button key={name} type="button" aria-pressed={name === value} onClick={() => onChange(name)}>
           {options[name]}
         </button>

@@ -1,7 +1,7 @@
 import { type ReactNode, useId } from 'react'
 import { parsePastedInteger } from '../../engine/text/pastedList.ts'
 import type { ChoiceControlProps } from '../controls/LabeledSelect.tsx'
-import type { SteppedNumberProps } from '../controls/MinusAndPlusButtons.tsx'
+import type { PlusMinusNumberControlProps } from '../controls/MinusAndPlusButtons.tsx'
 import { MinusAndPlusButtons } from '../controls/MinusAndPlusButtons.tsx'
 import { handlePasteIntoListField } from '../controls/pasteHandlers.ts'
 import { SegmentedControl } from '../controls/SegmentedControl.tsx'
@@ -67,7 +67,7 @@ function useTextInput<Value>(conversion: InputFieldParserAndFormatter<Value, str
 }
 
 /** A small whole number, which the user can type or change with the minus and plus buttons. */
-export function ExerciseNumberField(props: Omit<SteppedNumberProps, 'step'>) {
+export function ExerciseNumberField(props: Omit<PlusMinusNumberControlProps, 'step'>) {
   const { label, value, min, max, onChange } = props
   const parse = (text: string) => parsePastedInteger(text, { min, max })
   const { input, setDraft, errorMessage } = useTextInput<number>({ value, format: String, parse, onChange })

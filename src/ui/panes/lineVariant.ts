@@ -1,4 +1,4 @@
-import { type CodeMutation, codeVariantOf } from '../../engine/scenario/codeMutations.ts'
+import { type CodeMutation, pseudocodeMutationsOf } from '../../engine/scenario/codeMutations.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { scenarioOfCurrentBranch } from '../../store/session/openRun.ts'
 import { useSession } from '../../store/session/session.ts'
@@ -9,7 +9,7 @@ export function getPseudocodeLineVariant(
   scenario: Pick<Scenario, 'without' | 'instead'>,
   line: string,
 ): PseudocodeLineVariant {
-  const code = codeVariantOf(scenario)
+  const code = pseudocodeMutationsOf(scenario)
   const variant = code.formOf(line)
   if (!code.has(line)) return 'out'
   return variant === undefined ? 'own' : { as: variant }

@@ -1,12 +1,12 @@
 import type { Recording } from '../../engine/record/recording.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
-import type { NarrationLabels } from '../../narration/stepSentence.ts'
+import type { MessageLabelerAndNarration } from '../../narration/stepSentence.ts'
 import { splitCamelCase } from '../../scene/fieldNames.ts'
 
 /** Describes an action in the imperative: `drop notify(50)`, `crash 58`, `join 50 through 15`. */
 export function describeUserAction(
   action: ScenarioAction,
-  names: NarrationLabels,
+  names: MessageLabelerAndNarration,
   recording: Recording | undefined,
 ): string {
   const { do: verb, message, ms } = action

@@ -3,7 +3,7 @@ import type { Recording } from '../../engine/record/recording.ts'
 import type { MessageRecord, Step } from '../../engine/record/step.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { formatCountWithSeparators } from '../../engine/text/plural.ts'
-import { describeMessageLoss, type NarrationLabels } from '../../narration/stepSentence.ts'
+import { describeMessageLoss, type MessageLabelerAndNarration } from '../../narration/stepSentence.ts'
 import { formatNodeName } from '../../scene/nodeName.ts'
 import { formatStepNumber } from '../../scene/stepNumber.ts'
 import type { Branch } from '../../store/session/branchTree.ts'
@@ -38,7 +38,7 @@ export function formatInFlightCount(inFlight: number): string {
 }
 
 /** Describes the kind of event in a step and the node at which it happens. */
-export function describeStepEvent(step: Step, names: NarrationLabels): string {
+export function describeStepEvent(step: Step, names: MessageLabelerAndNarration): string {
   const [node, from] = [formatNodeName(step.node), formatNodeName(step.from)]
   const customText = names.narration?.describeEvent?.(step)
   if (customText !== undefined) return customText
@@ -114,7 +114,7 @@ export function describeMessageTiming(
 }
 
 /** Describes the action that created a branch and the step after which it happened. */
-export function describeBranchOrigin(branch: Branch, names: NarrationLabels, recording: Recording | undefined): string {
+export function describeBranchOrigin(branch: Branch, names: MessageLabelerAndNarration, recording: Recording | undefined): string {
   const { origin } = branch
   if (origin === undefined) return 'the original scenario'
   const step = origin.action.at_step ?? 0

@@ -1,7 +1,7 @@
 import { expect } from 'vitest'
 import { findStepNumbersOfKeySteps } from '../../../src/engine/record/keySteps.ts'
 import { Recorder } from '../../../src/engine/record/recorder.ts'
-import { findFailedResultChecks, resultSnapshotOfFrame } from '../../../src/engine/run/runFacts.ts'
+import { findFailedResultChecks, resultSnapshotOfFrame } from '../../../src/engine/run/resultSnapshot.ts'
 import { getLoadedProtocol } from '../../../src/narration/registry.ts'
 import type { PracticeProblem } from '../../../src/problems/problem.ts'
 import { read } from '../../support/scenarios.ts'

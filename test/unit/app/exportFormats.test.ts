@@ -6,7 +6,7 @@ import { encodeGif } from '../../../src/app/export/gif.ts'
 import { createPaletteImage, encodePalettePng } from '../../../src/app/export/paletteImage.ts'
 import { createHandoutPdf } from '../../../src/app/export/pdf/handoutPdf.ts'
 import { createSlidesPdf } from '../../../src/app/export/pdf/slidesPdf.ts'
-import { splitRangesAtLines, wrapTextToWidth } from '../../../src/app/export/pdf/wrapText.ts'
+import { splitTextRangesAtLineBreaks, wrapTextToWidth } from '../../../src/app/export/pdf/wrapText.ts'
 import { createSlideDeck } from '../../../src/app/export/slides.ts'
 import { LectureHtmlBuilder } from '../../../src/app/standalone/lectureHtml.ts'
 
@@ -89,7 +89,7 @@ test('text wraps at spaces, and inside a word only if the word is wider than a l
 })
 
 test('a highlight that crosses a line break is split', () => {
-  expect(splitRangesAtLines('ab ab cd ef', ['ab ab', 'cd', 'ef'], [[3, 7]])).toEqual([
+  expect(splitTextRangesAtLineBreaks('ab ab cd ef', ['ab ab', 'cd', 'ef'], [[3, 7]])).toEqual([
     { row: 0, start: 3, end: 5 },
     { row: 1, start: 0, end: 1 },
   ])

@@ -8,7 +8,7 @@ import { LECTURE_1, LECTURE_2 } from '../../../src/app/lecture/lectureTitles.ts'
 import { loadLabsWithContents } from '../../../src/app/shell/labLoaders.ts'
 import { listLectureScreens } from '../../../src/engine/lecture/lecture.ts'
 import { LABS } from '../../../src/labs/registry.ts'
-import { PAGE_RESULTS_CALCULATOR_LOADERS } from '../../../src/page-models/pageFacts.ts'
+import { PAGE_RESULTS_CALCULATOR_LOADERS } from '../../../src/page-models/resultCalculators.ts'
 import { LECTURE_IDS, publicLecture } from '../../support/lectures.ts'
 
 /** The figure codes of the two lectures, as listed in docs/lectures.md. */

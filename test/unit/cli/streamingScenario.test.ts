@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process'
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, inject, test } from 'vitest'
-import { fileNamesForScenario, formatCommandForScenario } from '../../../src/cli/streaming/scenario/displayNames.ts'
+import { toUniqueHdfsFileNames, formatCommandForScenario } from '../../../src/cli/streaming/scenario/displayNames.ts'
 import { findStepNumbersOfKeySteps } from '../../../src/engine/record/keySteps.ts'
 import { ScenarioRun } from '../../../src/engine/run/run.ts'
 import { narratedMapReduceProtocol } from '../../../src/narration/mapreduce/protocol.ts'
@@ -11,7 +11,7 @@ import {
   mapReduceClusterOf,
   readHdfsFileContent,
 } from '../../../src/protocols/mapreduce/cluster.ts'
-import { checkRecordedOutput } from '../../../src/protocols/mapreduce/recorded/recordedOutput.ts'
+import { checkOutputMatchesPrerecordedJob } from '../../../src/protocols/mapreduce/recorded/recordedOutput.ts'
 import { read } from '../../support/scenarios.ts'
 import { commandOf, createJobFolder, readJobOutput } from '../../support/streamingRunner.ts'
 import { untrueKeySteps } from '../../support/untrueKeySteps.ts'
@@ -127,7 +127,7 @@ describe('a recorded job', () => {
   test('fails its invariant if an output file differs from the recording', SLOW, () => {
     const cluster = clusterAtEnd(runJob(WORDS, MAPPER).readScenario())
     const client = { ...cluster.client, recordedOutput: ['other\t1\n'] }
-    expect(checkRecordedOutput({ ...cluster, client, namenode: structuredClone(cluster.namenode) }).holds).toBe(false)
+    expect(checkOutputMatchesPrerecordedJob({ ...cluster, client, namenode: structuredClone(cluster.namenode) }).holds).toBe(false)
   })
 
   test('never runs the commands in its file', SLOW, () => {
@@ -224,7 +224,7 @@ test('commands lose their folders, but awk patterns stay', () => {
 
 test('input files get distinct names that a scenario allows', () => {
   const long = 'x'.repeat(30)
-  expect(fileNamesForScenario(['a/data.txt', 'b/data.txt', '1 é.txt', 'part-00000', long, long])).toEqual([
+  expect(toUniqueHdfsFileNames(['a/data.txt', 'b/data.txt', '1 é.txt', 'part-00000', long, long])).toEqual([
     'data.txt',
     'data.txt-2',
     'in-1_.txt',

@@ -10,7 +10,7 @@ import { getLoadedProtocol } from '../../../src/narration/registry.ts'
 import { toAgentSpecs } from '../../../src/protocols/mesos/scenario/specs.ts'
 import { captionBeforeFirstStep } from '../../../src/scene/caption.ts'
 import {
-  findParameterChanges,
+  findEditedScenarioParameters,
   producesSameRun,
   withTitleDescribingEdits,
 } from '../../../src/store/session/editDescription.ts'
@@ -129,7 +129,7 @@ describe('the title and summary of a built-in scenario after any edit', () => {
       expect(producesSameRun(edited, original)).toBe(isSame)
       if (isSame) continue
       const described = withTitleDescribingEdits(protocol, edited, original)
-      const changes = findParameterChanges(protocol, edited, original)
+      const changes = findEditedScenarioParameters(protocol, edited, original)
       expect(changes).not.toEqual([])
       expect(described.title).toContain(original.title)
       for (const { name: parameter, now } of changes) {

@@ -6,7 +6,7 @@ import { simulate } from '../../../src/engine/run/simulation.ts'
 import { CounterexampleSearch } from '../../../src/features/model-check/counterexampleSearch.ts'
 import { narratedQuorumProtocol } from '../../../src/narration/quorum/protocol.ts'
 import { narratedRaftProtocol } from '../../../src/narration/raft/protocol.ts'
-import { runStepAndRecordHistory } from '../../../src/protocols/raft/historyVariables.ts'
+import { runStepAndUpdateHistoryVariables } from '../../../src/protocols/raft/historyVariables.ts'
 import { BranchTree } from '../../../src/store/session/branchTree.ts'
 import { raftDocument, raftScenario } from '../../support/raft.ts'
 import { publicScenario, recorded } from '../../support/scenarios.ts'
@@ -132,7 +132,7 @@ test('a paused leader is still the leader when it resumes, but a crashed leader 
 test('LeaderAppendOnly detects a leader that truncates its log', () => {
   const { kernel } = new ScenarioRun(narratedRaftProtocol, builtIn('figure-7'))
   const leader = kernel.state('L')
-  runStepAndRecordHistory(leader, () => Object.assign(leader, { log: leader.log.slice(0, -1) }))
+  runStepAndUpdateHistoryVariables(leader, () => Object.assign(leader, { log: leader.log.slice(0, -1) }))
   expect(narratedRaftProtocol.suite.checkProperty(kernel, 'LeaderAppendOnly')).toEqual({ holds: false, where: ['L'] })
 })
 

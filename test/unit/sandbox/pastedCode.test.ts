@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import { UserCodeError } from '../../../src/engine/scenario/userCodeError.ts'
-import { explainPastedCode } from '../../../src/sandbox/pastedCode.ts'
+import { explainErrorCausedByPasting } from '../../../src/sandbox/pastedCode.ts'
 
 const syntaxError = new UserCodeError('SyntaxError: unexpected token.', { line: 2, column: 3 })
-const explain = (line) => explainPastedCode(`// A comment\n${line}`, syntaxError)
+const explain = (line) => explainErrorCausedByPasting(`// A comment\n${line}`, syntaxError)
 
 test.each([
   ['nodes: [‘A’, ‘B’],', /curly quotes/],
@@ -28,6 +28,6 @@ test.each(["ctx.say('It’s late' +)", 'send({ type: ping, n: 1 )', 'x = (a ? b 
 )
 
 test('a Markdown fence explains any error', () => {
-  const error = explainPastedCode('\n```js\nmap()\n```', new UserCodeError('TypeError: not a function.'))
+  const error = explainErrorCausedByPasting('\n```js\nmap()\n```', new UserCodeError('TypeError: not a function.'))
   expect(error).toMatchObject({ reason: expect.stringMatching(/Markdown/), line: 2 })
 })

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { summarizeComparison } from '../../../src/app/compare/compareText.ts'
 import { formatComparisonUrlState, parseComparisonUrlState } from '../../../src/app/compare/compareUrlState.ts'
 import { diffFrames } from '../../../src/app/compare/frameDifferences.ts'
-import { alignRunPair, type ComparedRun, mapComparedPair } from '../../../src/app/compare/runPairing.ts'
+import { alignRunPair, type ComparedRun, mapValuesOfBothRuns } from '../../../src/app/compare/runPairing.ts'
 import type { LoadedComparedRun } from '../../../src/app/compare/useLoadedComparedRun.ts'
 import type { ScenarioAction } from '../../../src/engine/scenario/scenario.ts'
 import { getLoadedProtocol } from '../../../src/narration/registry.ts'
@@ -19,7 +19,7 @@ function run(name: string, change = (actions: readonly ScenarioAction[]) => acti
 const atEnd = (...runs: [ComparedRun, ComparedRun]) =>
   diffFrames(
     runs,
-    mapComparedPair(runs, ({ recording }) => recording.frame(recording.length)),
+    mapValuesOfBothRuns(runs, ({ recording }) => recording.frame(recording.length)),
   )
 
 test.each([
@@ -36,7 +36,7 @@ test.each([
   expect(atEnd(a, again)).toMatchObject({ nodes: [], checks: [] })
   const { alignment, divergences } = alignRunPair([a, b])
   expect(divergences).not.toEqual([])
-  mapComparedPair([a, b], ({ recording }, side) => {
+  mapValuesOfBothRuns([a, b], ({ recording }, side) => {
     let cursor = 0
     for (let position = 1; position <= alignment.length; position++) {
       if (!alignment.isWaitingAt(side, position)) cursor = recording.stopAfter(cursor)
@@ -54,13 +54,13 @@ test('an unnoticed crash makes the runs differ in one step and one value', () =>
 })
 
 test('states that differ before the events do are reported as such, with one row for a key store', () => {
-  const sides = mapComparedPair(
+  const sides = mapValuesOfBothRuns(
     ['chord-join-50', 'chord-lost-notify'],
     (name) => ({ ...run(name), lab: { id: 'chord' } }) as LoadedComparedRun,
   )
   const differences = diffFrames(
     sides,
-    mapComparedPair(sides, ({ recording }) => recording.frame(3)),
+    mapValuesOfBothRuns(sides, ({ recording }) => recording.frame(3)),
   )
   expect(summarizeComparison(sides, alignRunPair(sides), 3, differences, true)).toMatchInlineSnapshot(
     `"Both runs have the same events before step 11, but their states are not the same: 1 invariant and 7 nodes already differ."`,
@@ -88,7 +88,7 @@ test('runs of two labs are aligned at the marks that they share', () => {
   ] as const
   const { actions, alignment } = alignRunPair(runs)
   const met = actions.map(({ position }) =>
-    mapComparedPair(runs, ({ recording }, side) => recording.step(alignment.cursorAt(side, position))?.milestone?.id),
+    mapValuesOfBothRuns(runs, ({ recording }, side) => recording.step(alignment.cursorAt(side, position))?.milestone?.id),
   )
   expect(met).toEqual([
     ['put(1)', 'put(1)'],

@@ -4,7 +4,7 @@ import { listDhtNodesForTimeline } from '../../../src/labs/dht/lanes.ts'
 import { getLoadedProtocol } from '../../../src/narration/registry.ts'
 import { chooseVisibleLanes } from '../../../src/scene/timeline/laneFolding.ts'
 import {
-  classifyMessageAsPastOrFuture,
+  classifyMessageAsPastNowOrFuture,
   findDiagramHoverTarget,
   laneYPositions,
   layOutSpaceTimeDiagram,
@@ -166,7 +166,7 @@ describe('the markers', () => {
 
   test('a message is in the future, in flight or in the past, depending on the cursor', () => {
     const mark = layout.messages.find(({ sentStep }) => sentStep === 10)
-    expect([9, 10, 11].map((cursor) => mark && classifyMessageAsPastOrFuture(mark, cursor))).toEqual([
+    expect([9, 10, 11].map((cursor) => mark && classifyMessageAsPastNowOrFuture(mark, cursor))).toEqual([
       'future',
       'now',
       'past',

@@ -7,7 +7,7 @@ import { getDisplayedStepDetails } from '../../../src/scene/frameFocus.ts'
 import type { LoadedRun } from '../../../src/store/session/openRun.ts'
 import { mainSession } from '../../../src/store/session/session.ts'
 import { applyUserActions } from '../../../src/store/session/userEdits.ts'
-import { previewMessageDrag } from '../../../src/ui/stage/drag/messageDropTargets.ts'
+import { previewEffectOfMessageDrag } from '../../../src/ui/stage/drag/messageDropTargets.ts'
 import { chordResult, publicScenario, recorded } from '../../support/scenarios.ts'
 
 async function openAt(name: string, cursor: number): Promise<LoadedRun> {
@@ -56,11 +56,11 @@ test.each(['quorum-cap-stock', 'quorum-stale-read'])(
       for (const { id } of inFlight.filter((item) => item !== dragged)) {
         const isFirst = (run: typeof original) =>
           Number(run.message(dragged.id)?.endStep) < Number(run.message(id)?.endStep)
-        const { description, actions } = previewMessageDrag(opened, dragged, id)
+        const { description, actions } = previewEffectOfMessageDrag(opened, dragged, id)
         expect(isFirst(recorded(opened.protocol, branchOf(opened, actions)))).toBe(!isFirst(original))
         phrasesByOutcome[isFirst(original) ? 'later' : 'earlier'].add(changeIn(description))
         const predicting = { ...opened, frame: opened.recording.frame(1, false) }
-        const predicted = previewMessageDrag(predicting, dragged, id)
+        const predicted = previewEffectOfMessageDrag(predicting, dragged, id)
         expect(predicted.actions).toEqual([{ do: 'deliver', message: dragged.id }])
         phrasesByOutcome.atOnce.add(changeIn(predicted.description))
       }

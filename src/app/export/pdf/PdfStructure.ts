@@ -29,7 +29,7 @@ export class PdfStructure {
     const elements = this.#elementsByPage.get(page) ?? []
     this.#elementsByPage.set(page, elements)
     const id = elements.length
-    markPdfContent(page, tag, `/MCID ${id}`, draw)
+    drawAsPdfMarkedContent(page, tag, `/MCID ${id}`, draw)
     const alt = altText === undefined ? {} : { Alt: PDFHexString.fromText(altText) }
     elements.push(
       context.register(context.obj({ Type: 'StructElem', S: tag, P: this.#document, Pg: page.ref, K: id, ...alt })),
@@ -51,7 +51,7 @@ export class PdfStructure {
 }
 
 /** Attaches `properties`, the entries of a PDF dictionary, to everything that `draw` adds to the page. */
-export function markPdfContent(page: PDFPage, tag: string, properties: string, draw: () => void): void {
+export function drawAsPdfMarkedContent(page: PDFPage, tag: string, properties: string, draw: () => void): void {
   page.pushOperators(
     PDFOperator.of(PDFOperatorNames.BeginMarkedContentSequence, [PDFName.of(tag), `<<${properties}>>`]),
   )

@@ -17,9 +17,9 @@ import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
 import { EXPORT_AUTHOR_NAME } from '../exportedScreen.ts'
 import type { PaletteImage } from '../paletteImage.ts'
 import { EXPORT_COLORS, type PageRectangle } from '../slideLayout.ts'
-import { markPdfContent, PdfStructure, type PdfTag } from './PdfStructure.ts'
+import { drawAsPdfMarkedContent, PdfStructure, type PdfTag } from './PdfStructure.ts'
 import type { TextRasterizer } from './rasterizeText.ts'
-import { PDF_LINE_HEIGHT, type PdfTextStyle, splitRangesAtLines, wrapTextToWidth } from './wrapText.ts'
+import { PDF_LINE_HEIGHT, type PdfTextStyle, splitTextRangesAtLineBreaks, wrapTextToWidth } from './wrapText.ts'
 
 /** Text or a picture that is measured but not placed yet. */
 export interface PdfBlock {
@@ -81,7 +81,7 @@ export class PdfWriter {
     const height = PDF_LINE_HEIGHT * size * lines.length
     const drawLines = (page: PDFPage, x: number, y: number) => {
       if (image) this.#drawImage(page, image, { x, y, width, height })
-      for (const { row, start, end } of splitRangesAtLines(text, lines, highlights)) {
+      for (const { row, start, end } of splitTextRangesAtLineBreaks(text, lines, highlights)) {
         const widthUpTo = (index: number) => measure(lines[row]?.slice(0, index) ?? '')
         const top = y + size * (0.15 + PDF_LINE_HEIGHT * row)
         drawHighlight(page, {
@@ -100,7 +100,7 @@ export class PdfWriter {
         // Invisible letters on top of the image represent the real text, so that readers can search and copy it.
         const substitute = Array.from(line, (letter) => (hasGlyph(letter) ? letter : '?')).join('')
         const drawSubstitute = () => page.drawText(substitute, { ...options, opacity: 0 })
-        markPdfContent(page, 'Span', `/ActualText ${PDFHexString.fromText(line).toString()}`, drawSubstitute)
+        drawAsPdfMarkedContent(page, 'Span', `/ActualText ${PDFHexString.fromText(line).toString()}`, drawSubstitute)
       }
     }
     return { height, draw: (page, x, y) => this.#structure.addElement(page, tag, () => drawLines(page, x, y)) }

@@ -36,7 +36,7 @@ export function wrapTextToWidth(text: string, width: number, measure: (text: str
  * Splits character ranges, such as highlights, at the line breaks of a text. In each resulting range, `start` and `end`
  * are counted from the beginning of the line.
  */
-export function splitRangesAtLines(
+export function splitTextRangesAtLineBreaks(
   text: string,
   lines: readonly string[],
   ranges: readonly TextRange[],

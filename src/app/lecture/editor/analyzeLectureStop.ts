@@ -4,11 +4,11 @@ import { Recorder } from '../../../engine/record/recorder.ts'
 import { recordingStepLimit } from '../../../engine/record/recordingStepLimit.ts'
 import { propertySuiteOf } from '../../../engine/run/protocol.ts'
 import { remapUserActionsByEventName } from '../../../engine/run/realignActions.ts'
-import type { RunResultSnapshot } from '../../../engine/run/runFacts.ts'
-import type { ExpectedResultValue, Scenario } from '../../../engine/scenario/scenario.ts'
+import type { RunResultSnapshot } from '../../../engine/run/resultSnapshot.ts'
+import type { RunResultCheck, Scenario } from '../../../engine/scenario/scenario.ts'
 import { findLabById } from '../../../labs/registry.ts'
 import { getLoadedProtocol } from '../../../narration/registry.ts'
-import { PAGE_RESULTS_CALCULATOR_LOADERS } from '../../../page-models/pageFacts.ts'
+import { PAGE_RESULTS_CALCULATOR_LOADERS } from '../../../page-models/resultCalculators.ts'
 import { recordRunIncrementally } from '../../../store/session/recordInSlices.ts'
 import type { FigureToggle } from '../../../ui/stage/ViewMenu.tsx'
 import { loadLabViews } from '../../shell/labLoaders.ts'
@@ -19,7 +19,7 @@ import { computeResultAtStep, proposeChecksAtStep } from './model/runKeyStep.ts'
 interface KeyStepAnalysis {
   /** The values that the key step's checks are compared with. */
   readonly result: RunResultSnapshot
-  readonly proposedChecks: readonly ExpectedResultValue[]
+  readonly proposedChecks: readonly RunResultCheck[]
   /** Whether the step delivers or sends a message. */
   readonly hasMessage: boolean
 }

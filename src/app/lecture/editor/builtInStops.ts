@@ -1,7 +1,7 @@
 import type { LectureStop } from '../../../engine/lecture/lecture.ts'
 import { LABS } from '../../../labs/registry.ts'
 import { findTopic } from '../../../labs/topics.ts'
-import { PAGE_RESULTS_CALCULATOR_LOADERS } from '../../../page-models/pageFacts.ts'
+import { PAGE_RESULTS_CALCULATOR_LOADERS } from '../../../page-models/resultCalculators.ts'
 import { captionBeforeFirstStep } from '../../../scene/caption.ts'
 import { loadLabsWithContents } from '../../shell/labLoaders.ts'
 import { LECTURE_1, LECTURE_2 } from '../lectureTitles.ts'

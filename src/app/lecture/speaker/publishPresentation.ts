@@ -16,7 +16,7 @@ import { combineCleanups } from '../../../ui/dom/listenToWindow.ts'
 import { keyboardCommands } from '../../commands/keyCommands.ts'
 import { useDialogs } from '../../dialogs/dialogStore.ts'
 import { useImageCaptureStatus } from '../../export/useImageCaptureStatus.ts'
-import { presentInWindow, setScreenBlank, useBlankScreen } from '../../presenter/presenterMode.ts'
+import { presentWithoutFullScreen, setScreenBlank, useBlankScreen } from '../../presenter/presenterMode.ts'
 import { getCurrentLink, toAbsoluteLink } from '../../routing/links.ts'
 import { findAdjacentScreen, findScreenOutsideCurrentStop, formatTopicLine } from '../lectureScreens.ts'
 import { findLectureStopOfScreen, isInLecture, useLecture } from '../lectureStore.ts'
@@ -56,7 +56,7 @@ export function createPresentationPublisher(channel: SpeakerViewChannel): Presen
     hasSubscriber = true
     sentLecture = undefined
     const { page } = mainView.getState()
-    if (request.kind === 'present' && (page === undefined || page.kind === 'lab' || isInLecture())) presentInWindow()
+    if (request.kind === 'present' && (page === undefined || page.kind === 'lab' || isInLecture())) presentWithoutFullScreen()
     publish()
   }
   const stores = [mainSession, usePlayer, mainView, useLecture, useDialogs, useImageCaptureStatus, useBlankScreen]

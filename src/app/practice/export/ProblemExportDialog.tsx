@@ -1,6 +1,6 @@
 import { type ReactElement, useId, useState } from 'react'
 import { parsePastedInteger } from '../../../engine/text/pastedList.ts'
-import { formatVariantsTitle, MAX_PROBLEM_EXPORT_SEED, maxVariantCount } from '../../../problems/export/variants.ts'
+import { formatProblemExportTitle, MAX_PROBLEM_EXPORT_SEED, maxVariantsPerProblemType } from '../../../problems/export/variants.ts'
 import { PROBLEM_TYPES } from '../../../problems/problemTypes.ts'
 import fieldStyles from '../../../ui/controls/Field.module.css'
 import { SegmentedControl } from '../../../ui/controls/SegmentedControl.tsx'
@@ -18,12 +18,12 @@ export function ProblemExportDialog(): ReactElement {
   const [seedText, setSeedText] = useState('1')
   const openType = PROBLEM_TYPES.find(({ id }) => id === typeId)
   const types = openType && scope === 'one' ? [openType] : PROBLEM_TYPES
-  const count = parseInteger(countText, 1, maxVariantCount(types.length))
+  const count = parseInteger(countText, 1, maxVariantsPerProblemType(types.length))
   const firstSeed = parseInteger(seedText, 0, MAX_PROBLEM_EXPORT_SEED)
   return (
     <Dialog title="Export problems">
       <ExportChoices
-        title={formatVariantsTitle(types)}
+        title={formatProblemExportTitle(types)}
         choices={[createProblemExportChoice(format, { types, count: count.value, firstSeed: firstSeed.value })]}
         isDisabled={count.error !== undefined || firstSeed.error !== undefined}
       >

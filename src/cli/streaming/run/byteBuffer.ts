@@ -61,7 +61,7 @@ export class BufferedFile {
 
   constructor(path: string) {
     this.path = path
-    this.#descriptor = reportingWriteErrors(path, () => openSync(path, 'wx'))
+    this.#descriptor = runAndWrapWriteErrors(path, () => openSync(path, 'wx'))
   }
 
   get size(): number {
@@ -74,7 +74,7 @@ export class BufferedFile {
 
   flush(): void {
     const content = this.buffer.take()
-    reportingWriteErrors(this.path, () => {
+    runAndWrapWriteErrors(this.path, () => {
       for (let done = 0; done < content.length; ) done += writeSync(this.#descriptor as number, content, done)
     })
     this.#flushedBytes += content.length
@@ -88,7 +88,7 @@ export class BufferedFile {
 }
 
 /** Runs `write`, and turns a system error such as a full disk into an OutputError. */
-export function reportingWriteErrors<T>(path: string, write: () => T): T {
+export function runAndWrapWriteErrors<T>(path: string, write: () => T): T {
   try {
     return write()
   } catch (error) {

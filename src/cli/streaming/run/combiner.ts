@@ -2,9 +2,9 @@ import type { ByteString } from '../../../engine/input/utf8.ts'
 import { createKeyComparator } from '../../../protocols/mapreduce/hadoop/keyComparator.ts'
 import { ByteBuffer } from './byteBuffer.ts'
 import type { StreamingJobContext } from './jobContext.ts'
-import { withMergedRuns } from './mergeRuns.ts'
-import { appendPairsAsLines, type PairHandler, splitLinesIntoPairs } from './pairLines.ts'
-import { type SortedRun, SortedRunWriter } from './sortedRun.ts'
+import { withSortedRunMerger } from './mergeRuns.ts'
+import { createPairLineAppender, type KeyValueBytesHandler, createKeyValueLineSplitter } from './pairLines.ts'
+import { type SortedRunLocation, SortedRunWriter } from './sortedRun.ts'
 import { readMergedLines } from './streamingReduceTask.ts'
 import { runTaskCommand } from './taskCommand.ts'
 import type { StreamingTask } from './taskEnvironment.ts'
@@ -16,19 +16,19 @@ const UNSORTED_WARNING =
  * Runs the combiner once on each partition of a map task's output, and returns the results as sorted runs, by reducer.
  * Real Hadoop may run the combiner several times, depending on the available memory.
  */
-export async function combineSortedRuns(
+export async function runCombinerOnMapOutput(
   context: StreamingJobContext,
   task: StreamingTask,
-  runs: ReadonlyMap<number, readonly SortedRun[]>,
-): Promise<Map<number, SortedRun[]>> {
+  runs: ReadonlyMap<number, readonly SortedRunLocation[]>,
+): Promise<Map<number, SortedRunLocation[]>> {
   const { counters } = context.report
-  const combined = new Map<number, SortedRun[]>()
+  const combined = new Map<number, SortedRunLocation[]>()
   const writer = new SortedRunWriter(context.newTemporaryPath())
   try {
     for (const [reducer, runsOfReducer] of [...runs].sort(([a], [b]) => a - b)) {
       // Like Hadoop, split the combiner's lines into key and value with the reducer's separator, not the mapper's.
-      const onLine = splitLinesIntoPairs(context.job.reduceOutput, writeCombinedPairs(context, writer))
-      await withMergedRuns(runsOfReducer, context, (merger) => {
+      const onLine = createKeyValueLineSplitter(context.job.reduceOutput, writeCombinedPairs(context, writer))
+      await withSortedRunMerger(runsOfReducer, context, (merger) => {
         const input = readMergedLines(merger, ({ lines }) => {
           counters.COMBINE_INPUT_RECORDS += lines
         })
@@ -46,10 +46,10 @@ export async function combineSortedRuns(
  * Returns a handler that writes the combiner's output pairs. As in Hadoop, the pairs are not partitioned or sorted
  * again, even if the combiner changes a key.
  */
-function writeCombinedPairs({ job, report }: StreamingJobContext, writer: SortedRunWriter): PairHandler {
+function writeCombinedPairs({ job, report }: StreamingJobContext, writer: SortedRunWriter): KeyValueBytesHandler {
   const { isByteOrder, sortKeyOf } = createKeyComparator(job.comparator)
   const block = new ByteBuffer(0)
-  const appendLine = appendPairsAsLines(block, job.reduceInputSeparator)
+  const appendLine = createPairLineAppender(block, job.reduceInputSeparator)
   let previousSortKey: ByteString = ''
   return (bytes, start, keyEnd, valueStart, end) => {
     report.counters.COMBINE_OUTPUT_RECORDS++

@@ -4,7 +4,7 @@ import type { Readable } from 'node:stream'
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import type { LineSplitter } from './lineSplitter.ts'
 
-export interface ProcessRequest {
+export interface ChildProcessOptions {
   /** The program's absolute path, and its arguments. */
   readonly argv: readonly string[]
   readonly folder: string
@@ -47,7 +47,7 @@ const PIPE_SCRIPT = `{ { { command -p cat 2>/dev/null || echo unread >&3; } | { 
 } 2>&1 >&4 | command -p cat >&2; } 4>&1 | command -p cat`
 
 /** Runs a program until it and its children have closed their output. Rejects if the input or a line handler throws. */
-export async function runCommandProcess(request: ProcessRequest): Promise<ProcessOutcome> {
+export async function runCommandProcess(request: ChildProcessOptions): Promise<ProcessOutcome> {
   const { signal } = request
   signal.throwIfAborted()
   const child = startProcess(request)
@@ -112,7 +112,7 @@ export async function runCommandProcess(request: ProcessRequest): Promise<Proces
   }
 }
 
-function startProcess({ argv, folder, environment }: ProcessRequest): ChildProcessWithoutNullStreams {
+function startProcess({ argv, folder, environment }: ChildProcessOptions): ChildProcessWithoutNullStreams {
   const options = { cwd: folder, env: environment }
   if (isWindows) return spawn(argv[0] as string, argv.slice(1), options)
   // `detached` starts a new process group, so that one signal reaches the program and all of its children.
@@ -135,7 +135,7 @@ function killWithChildren({ pid, exitCode }: ChildProcessWithoutNullStreams): vo
 
 async function writeInput(
   { stdin }: ChildProcessWithoutNullStreams,
-  input: ProcessRequest['input'],
+  input: ChildProcessOptions['input'],
   onProgress: () => void,
 ): Promise<{ bytes: number; hasFailed: boolean }> {
   // Ignore the `error` event, because the callback of `write` below receives the same error.

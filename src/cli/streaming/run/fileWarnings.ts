@@ -3,7 +3,7 @@
 import { basename, join, normalize, relative, resolve } from 'node:path'
 import { decodeTextFile } from '../../../engine/text/decode.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
-import type { ShippedFile, StreamingJob } from '../streamingJob.ts'
+import type { FileShippedToTasks, StreamingJob } from '../streamingJob.ts'
 import { isRegularFile, readStartOfFile } from './findProgram.ts'
 import type { StreamingInputFile } from './inputPaths.ts'
 import { isPythonScript, linesOfPythonCode } from './python2.ts'
@@ -43,7 +43,7 @@ function describeEncoding(start: Buffer): string | undefined {
 const SHELL = /^(ba|da|k|z)?sh$/
 
 /** Returns warnings about the scripts that are copied into each task's working directory. */
-export function findScriptWarnings(job: StreamingJob, files: readonly ShippedFile[], folder: string): string[] {
+export function findScriptWarnings(job: StreamingJob, files: readonly FileShippedToTasks[], folder: string): string[] {
   const commands = [job.mapper, job.combiner, job.reducer].map((command) =>
     wordsOfCommand(command).map((word) => normalize(word)),
   )

@@ -1,12 +1,12 @@
 import type { StreamingJob } from '../streamingJob.ts'
 import type { JobReport } from './jobReport.ts'
-import type { MergeEnvironment } from './mergeRuns.ts'
+import type { SortedRunMergeContext } from './mergeRuns.ts'
 import type { StreamingOutputFolder } from './outputFolder.ts'
-import type { TaskRecorder } from './taskRecorder.ts'
+import type { TaskInputOutputRecorder } from './taskRecorder.ts'
 import type { StreamingWorkspace } from './workspace.ts'
 
 /** The objects that all tasks of a running job share. */
-export interface StreamingJobContext extends MergeEnvironment {
+export interface StreamingJobContext extends SortedRunMergeContext {
   readonly job: StreamingJob
   /** The folder against which the user's relative paths are resolved. */
   readonly folder: string
@@ -14,7 +14,7 @@ export interface StreamingJobContext extends MergeEnvironment {
   readonly workspace: StreamingWorkspace
   readonly output: StreamingOutputFolder
   readonly report: JobReport
-  readonly recorder: TaskRecorder
+  readonly recorder: TaskInputOutputRecorder
   /** Aborted when a task fails. */
   readonly signal: AbortSignal
 }

@@ -1,7 +1,7 @@
 import { rmSync } from 'node:fs'
 import { IO_CHUNK_BYTES } from './byteBuffer.ts'
 import { compareByteRanges } from './pairLines.ts'
-import { type KeyBlock, type SortedRun, SortedRunReader, SortedRunWriter } from './sortedRun.ts'
+import { type BlockOfLinesWithSameKey, type SortedRunLocation, SortedRunReader, SortedRunWriter } from './sortedRun.ts'
 
 /**
  * Merges sorted runs (sorted sequences of pairs on disk) with a binary heap. If several runs have the same key, the
@@ -13,13 +13,13 @@ export class SortedRunMerger {
   readonly #heap: number[]
   #hasStarted = false
 
-  constructor(runs: readonly SortedRun[]) {
+  constructor(runs: readonly SortedRunLocation[]) {
     this.#readers = runs.map((run) => new SortedRunReader(run)).filter((reader) => reader.next())
     this.#heap = this.#readers.map((_, index) => index).sort((a, b) => this.#compare(a, b))
   }
 
   /** Returns the next block, which is valid until the next call, or undefined after the last block. */
-  next(): KeyBlock | undefined {
+  next(): BlockOfLinesWithSameKey | undefined {
     const heap = this.#heap
     if (this.#hasStarted && heap.length > 0) {
       const first = heap[0] as number
@@ -49,7 +49,7 @@ export class SortedRunMerger {
   }
 }
 
-export interface MergeEnvironment {
+export interface SortedRunMergeContext {
   readonly mergeFactor: number
   readonly newTemporaryPath: () => string
   /**
@@ -62,9 +62,9 @@ export interface MergeEnvironment {
 const BYTES_BETWEEN_PAUSES = 16 * IO_CHUNK_BYTES
 
 /** Calls `read` with a merger of all runs. If there are too many runs, neighboring runs are first merged on disk. */
-export async function withMergedRuns<T>(
-  runs: readonly SortedRun[],
-  environment: MergeEnvironment,
+export async function withSortedRunMerger<T>(
+  runs: readonly SortedRunLocation[],
+  environment: SortedRunMergeContext,
   read: (merger: SortedRunMerger) => Promise<T>,
 ): Promise<T> {
   const { mergeFactor } = environment
@@ -82,7 +82,7 @@ export async function withMergedRuns<T>(
   return result
 }
 
-async function mergeToFile(runs: readonly SortedRun[], environment: MergeEnvironment): Promise<SortedRun> {
+async function mergeToFile(runs: readonly SortedRunLocation[], environment: SortedRunMergeContext): Promise<SortedRunLocation> {
   const merger = new SortedRunMerger(runs)
   const writer = new SortedRunWriter(environment.newTemporaryPath())
   try {

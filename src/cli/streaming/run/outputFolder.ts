@@ -1,9 +1,9 @@
 import { lstatSync, mkdirSync, renameSync, rmdirSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { InputError } from '../../portable/inputError.ts'
-import { reportingWriteErrors } from './byteBuffer.ts'
+import { runAndWrapWriteErrors } from './byteBuffer.ts'
 
-export const formatStreamingPartName = (task: number): string => `part-${String(task).padStart(5, '0')}`
+export const formatOutputPartFileName = (task: number): string => `part-${String(task).padStart(5, '0')}`
 
 /** The job's output folder. As in Hadoop, the part files stay in `_temporary` until the whole job has succeeded. */
 export class StreamingOutputFolder {
@@ -14,13 +14,13 @@ export class StreamingOutputFolder {
 
   /** Creates the folder. Throws an InputError if it exists. `name` is the path as the user typed it. */
   constructor(path: string, name: string) {
-    if (reportingWriteErrors(name, () => lstatSync(path, { throwIfNoEntry: false })) !== undefined) {
+    if (runAndWrapWriteErrors(name, () => lstatSync(path, { throwIfNoEntry: false })) !== undefined) {
       const text = 'this path already exists, and Hadoop never overwrites output. Delete it or choose another name.'
       throw new InputError([{ path: `-output ${name}`, text }])
     }
     this.#path = path
     this.#temporary = join(path, '_temporary')
-    this.#firstCreated = reportingWriteErrors(name, () => {
+    this.#firstCreated = runAndWrapWriteErrors(name, () => {
       const firstParent = mkdirSync(dirname(path), { recursive: true })
       // Without `recursive`, this fails if another job has just created the same folder.
       mkdirSync(path)
@@ -30,11 +30,11 @@ export class StreamingOutputFolder {
   }
 
   pathOfPart(task: number): string {
-    return join(this.#temporary, formatStreamingPartName(task))
+    return join(this.#temporary, formatOutputPartFileName(task))
   }
 
   commit(partFiles: readonly string[]): void {
-    reportingWriteErrors(this.#path, () => {
+    runAndWrapWriteErrors(this.#path, () => {
       for (const name of partFiles) renameSync(join(this.#temporary, name), join(this.#path, name))
       rmdirSync(this.#temporary)
       writeFileSync(join(this.#path, '_SUCCESS'), '')

@@ -6,13 +6,13 @@ import type { LineHandler } from './lineSplitter.ts'
 /**
  * Receives a key-value pair. In `bytes`, the key is from `start` to `keyEnd`, and the value from `valueStart` to `end`.
  */
-export type PairHandler = (bytes: Buffer, start: number, keyEnd: number, valueStart: number, end: number) => void
+export type KeyValueBytesHandler = (bytes: Buffer, start: number, keyEnd: number, valueStart: number, end: number) => void
 
 /**
  * Divides each line into key and value. If a line has too few separators, the whole line is the key. Creates no
  * strings, because a job can have billions of lines.
  */
-export function splitLinesIntoPairs(format: KeyValueFormat, onPair: PairHandler): LineHandler {
+export function createKeyValueLineSplitter(format: KeyValueFormat, onPair: KeyValueBytesHandler): LineHandler {
   const separator = Buffer.from(format.separator, 'latin1')
   const { length } = separator
   const firstByte = separator[0]
@@ -29,7 +29,7 @@ export function splitLinesIntoPairs(format: KeyValueFormat, onPair: PairHandler)
 }
 
 /** Returns a handler that appends each pair as a line. As in Hadoop, the separator is written even without a value. */
-export function appendPairsAsLines(target: ByteBuffer, separatorText: string): PairHandler {
+export function createPairLineAppender(target: ByteBuffer, separatorText: string): KeyValueBytesHandler {
   const separator = Buffer.from(separatorText, 'latin1')
   return (bytes, start, keyEnd, valueStart, end) => {
     target.append(bytes, start, keyEnd)

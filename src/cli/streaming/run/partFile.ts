@@ -1,15 +1,15 @@
 import { BufferedFile } from './byteBuffer.ts'
 import type { StreamingJobContext } from './jobContext.ts'
-import { appendPairsAsLines, type PairHandler } from './pairLines.ts'
+import { createPairLineAppender, type KeyValueBytesHandler } from './pairLines.ts'
 
 /** Creates a task's output file. `produce` receives a callback, and calls it with each pair to write to the file. */
 export async function writeStreamingPartFile(
   { job, output }: StreamingJobContext,
   task: number,
-  produce: (onPair: PairHandler) => Promise<void>,
+  produce: (onPair: KeyValueBytesHandler) => Promise<void>,
 ): Promise<void> {
   const file = new BufferedFile(output.pathOfPart(task))
-  const appendLine = appendPairsAsLines(file.buffer, job.outputSeparator)
+  const appendLine = createPairLineAppender(file.buffer, job.outputSeparator)
   try {
     await produce((bytes, start, keyEnd, valueStart, end) => {
       appendLine(bytes, start, keyEnd, valueStart, end)

@@ -1,11 +1,11 @@
 import { createKeyComparator, type KeyComparator } from '../../../protocols/mapreduce/hadoop/keyComparator.ts'
 import { createPartitioner } from '../../../protocols/mapreduce/hadoop/keyPartitioner.ts'
 import type { StreamingJob } from '../streamingJob.ts'
-import type { StreamingResources } from '../streamingResult.ts'
+import type { StreamingJobResourceLimits } from '../streamingResult.ts'
 import { ByteBuffer } from './byteBuffer.ts'
-import { appendPairsAsLines, compareByteRanges, type PairHandler } from './pairLines.ts'
+import { createPairLineAppender, compareByteRanges, type KeyValueBytesHandler } from './pairLines.ts'
 import { sortByteRanges } from './radixSort.ts'
-import type { SortedRun, SortedRunWriter } from './sortedRun.ts'
+import type { SortedRunLocation, SortedRunWriter } from './sortedRun.ts'
 
 const NONE = -1
 /**
@@ -27,7 +27,7 @@ export class SortBuffer {
   readonly #maxBytes: number
   readonly #data: ByteBuffer
   readonly #separatorLength: number
-  readonly #appendLine: PairHandler
+  readonly #appendLine: KeyValueBytesHandler
   readonly #comparator: KeyComparator
   readonly #reducerOf: (key: string) => number
   readonly #reducerNumberBytes: number
@@ -49,12 +49,12 @@ export class SortBuffer {
   /** A hash table of key indexes, with linear probing. It is at most half full. */
   readonly #slots: Int32Array
 
-  constructor(job: StreamingJob, { sortBufferBytes, sortBufferLines }: StreamingResources) {
+  constructor(job: StreamingJob, { sortBufferBytes, sortBufferLines }: StreamingJobResourceLimits) {
     this.#maxBytes = sortBufferBytes
     // Allocate 10% extra, so that the line that exceeds the limit usually fits without growing the buffer.
     this.#data = new ByteBuffer(Math.ceil(1.1 * sortBufferBytes))
     this.#separatorLength = job.reduceInputSeparator.length
-    this.#appendLine = appendPairsAsLines(this.#data, job.reduceInputSeparator)
+    this.#appendLine = createPairLineAppender(this.#data, job.reduceInputSeparator)
     this.#comparator = createKeyComparator(job.comparator)
     this.#reducerOf = createPartitioner(job.partitioner, job.reducers)
     this.#reducerNumberBytes = Math.ceil(Math.log2(job.reducers) / 8)
@@ -113,7 +113,7 @@ export class SortBuffer {
   }
 
   /** Writes a sorted run to disk for each reducer that has pairs, and empties the buffer. */
-  spill(writer: SortedRunWriter, onRun: (reducer: number, run: SortedRun) => void): void {
+  spill(writer: SortedRunWriter, onRun: (reducer: number, run: SortedRunLocation) => void): void {
     const { bytes } = this.#data
     let current = NONE
     for (const key of sortByteRanges(bytes, this.#prefixStarts, this.#keyEnds, this.#keyCount)) {

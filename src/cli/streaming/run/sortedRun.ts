@@ -7,16 +7,16 @@
 import { closeSync, openSync, readSync } from 'node:fs'
 import { LINE_FEED } from '../../../engine/input/lineEndings.ts'
 import { BufferedFile, IO_CHUNK_BYTES } from './byteBuffer.ts'
-import type { PairHandler } from './pairLines.ts'
+import type { KeyValueBytesHandler } from './pairLines.ts'
 
-export interface SortedRun {
+export interface SortedRunLocation {
   readonly path: string
   readonly start: number
   readonly end: number
 }
 
 /** One or more lines with the same key, in `bytes` from `start` to `end`. The first line's key ends at `keyEnd`. */
-export interface KeyBlock {
+export interface BlockOfLinesWithSameKey {
   readonly bytes: Buffer
   /**
    * The offset of the sort key, which is stored directly before the key. Blocks are ordered by the bytes from this
@@ -93,7 +93,7 @@ export class SortedRunWriter {
     this.#file.flushIfFull()
   }
 
-  addBlock({ bytes, sortKeyStart, start, keyEnd, end, lines }: KeyBlock): void {
+  addBlock({ bytes, sortKeyStart, start, keyEnd, end, lines }: BlockOfLinesWithSameKey): void {
     this.startBlock(bytes, sortKeyStart, start, keyEnd)
     this.#file.buffer.append(bytes, start, end)
     this.#lines = lines
@@ -101,7 +101,7 @@ export class SortedRunWriter {
   }
 
   /** Ends the current run and returns it, so that it can be read. */
-  endRun(): SortedRun {
+  endRun(): SortedRunLocation {
     this.#file.flush()
     const run = { path: this.#file.path, start: this.#runStart, end: this.#file.size }
     this.#runStart = run.end
@@ -114,18 +114,18 @@ export class SortedRunWriter {
 }
 
 /** Reads a run block by block. The fields describe the current block, and change with each call of `next`. */
-export class SortedRunReader implements KeyBlock {
+export class SortedRunReader implements BlockOfLinesWithSameKey {
   bytes: Buffer
   sortKeyStart = 0
   start = 0
   keyEnd = 0
   end = 0
   lines = 0
-  readonly #run: SortedRun
+  readonly #run: SortedRunLocation
   #position: number
   #filled = 0
 
-  constructor(run: SortedRun) {
+  constructor(run: SortedRunLocation) {
     this.#run = run
     this.#position = run.start
     this.bytes = Buffer.allocUnsafeSlow(Math.min(IO_CHUNK_BYTES, run.end - run.start))
@@ -170,7 +170,7 @@ export class SortedRunReader implements KeyBlock {
   }
 }
 
-export function forEachPairInBlock(block: KeyBlock, separatorLength: number, onPair: PairHandler): void {
+export function forEachPairInBlock(block: BlockOfLinesWithSameKey, separatorLength: number, onPair: KeyValueBytesHandler): void {
   const { bytes } = block
   const keyLength = block.keyEnd - block.start
   for (let start = block.start; start < block.end; ) {

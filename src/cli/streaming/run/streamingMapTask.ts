@@ -1,23 +1,23 @@
 import { rmSync } from 'node:fs'
 import type { ByteString } from '../../../engine/input/utf8.ts'
-import { sizeWithLengthField } from '../../../protocols/hadoopSizes.ts'
-import type { StreamingMapRecording, StreamingPair } from '../streamingResult.ts'
-import { combineSortedRuns } from './combiner.ts'
+import { bytesIncludingHadoopLengthPrefix } from '../../../protocols/hadoopSizes.ts'
+import type { CapturedMapTaskData, StreamingKeyValuePair } from '../streamingResult.ts'
+import { runCombinerOnMapOutput } from './combiner.ts'
 import type { StreamingJobContext } from './jobContext.ts'
 import { SortedRunMerger } from './mergeRuns.ts'
-import { type PairHandler, splitLinesIntoPairs } from './pairLines.ts'
+import { type KeyValueBytesHandler, createKeyValueLineSplitter } from './pairLines.ts'
 import { writeStreamingPartFile } from './partFile.ts'
 import type { SortBuffer } from './sortBuffer.ts'
-import { forEachPairInBlock, type SortedRun, SortedRunWriter } from './sortedRun.ts'
+import { forEachPairInBlock, type SortedRunLocation, SortedRunWriter } from './sortedRun.ts'
 import { readSplitAsMapperInput } from './splitReader.ts'
 import { runTaskCommand } from './taskCommand.ts'
 import type { StreamingTask } from './taskEnvironment.ts'
 
 interface StreamingMapOutput {
   /** The sorted runs for each reducer that gets pairs from this task. */
-  readonly runs: ReadonlyMap<number, readonly SortedRun[]>
+  readonly runs: ReadonlyMap<number, readonly SortedRunLocation[]>
   /** The task's captured input and output. It is incomplete if capturing is off or has exceeded its size limit. */
-  readonly recording: StreamingMapRecording
+  readonly recording: CapturedMapTaskData
 }
 
 /**
@@ -33,9 +33,9 @@ export async function runStreamingMapTask(
   const { job, recorder } = context
   const { counters } = context.report
   const input: ByteString[] = []
-  const output: StreamingPair[] = []
+  const output: StreamingKeyValuePair[] = []
   const recordLine = recorder.recordLinesIn(input)
-  const runMapper = (onPair: PairHandler) => {
+  const runMapper = (onPair: KeyValueBytesHandler) => {
     const lines = readSplitAsMapperInput(
       task.split,
       (bytes, start, end) => {
@@ -44,21 +44,21 @@ export async function runStreamingMapTask(
       },
       onBytesRead,
     )
-    const countPair: PairHandler = (bytes, start, keyEnd, valueStart, end) => {
+    const countPair: KeyValueBytesHandler = (bytes, start, keyEnd, valueStart, end) => {
       counters.MAP_OUTPUT_RECORDS++
-      counters.MAP_OUTPUT_BYTES += sizeWithLengthField(keyEnd - start) + sizeWithLengthField(end - valueStart)
+      counters.MAP_OUTPUT_BYTES += bytesIncludingHadoopLengthPrefix(keyEnd - start) + bytesIncludingHadoopLengthPrefix(end - valueStart)
       onPair(bytes, start, keyEnd, valueStart, end)
     }
-    const onLine = splitLinesIntoPairs(job.mapOutput, recorder.recordPairsIn(output, countPair))
+    const onLine = createKeyValueLineSplitter(job.mapOutput, recorder.recordPairsIn(output, countPair))
     return runTaskCommand(context, task, 'mapper', lines, onLine)
   }
-  let runs = new Map<number, SortedRun[]>()
+  let runs = new Map<number, SortedRunLocation[]>()
   if (sortBuffer === undefined) await writeStreamingPartFile(context, task.number, runMapper)
   else {
     const spillFile = context.newTemporaryPath()
     runs = await sortMapOutput(context, sortBuffer, spillFile, runMapper)
     if (job.combiner !== undefined) {
-      runs = await combineSortedRuns(context, task, runs)
+      runs = await runCombinerOnMapOutput(context, task, runs)
       rmSync(spillFile)
     }
   }
@@ -70,11 +70,11 @@ async function sortMapOutput(
   { job, report }: StreamingJobContext,
   sortBuffer: SortBuffer,
   spillFile: string,
-  runMapper: (onPair: PairHandler) => Promise<void>,
-): Promise<Map<number, SortedRun[]>> {
-  const runs = new Map<number, SortedRun[]>()
+  runMapper: (onPair: KeyValueBytesHandler) => Promise<void>,
+): Promise<Map<number, SortedRunLocation[]>> {
+  const runs = new Map<number, SortedRunLocation[]>()
   const writer = new SortedRunWriter(spillFile)
-  const addRun = (reducer: number, run: SortedRun) => {
+  const addRun = (reducer: number, run: SortedRunLocation) => {
     if (!runs.has(reducer)) runs.set(reducer, [])
     runs.get(reducer)?.push(run)
   }
@@ -91,12 +91,12 @@ async function sortMapOutput(
   }
 }
 
-function recordPartitions({ job, recorder }: StreamingJobContext, runs: StreamingMapOutput['runs']): StreamingPair[][] {
+function recordPartitions({ job, recorder }: StreamingJobContext, runs: StreamingMapOutput['runs']): StreamingKeyValuePair[][] {
   // Count one byte for each partition toward the recorder's size limit. Otherwise a job with many tasks and reducers
   // could fill the memory with empty partitions.
   if (!recorder.reserve(job.reducers)) return []
   return Array.from({ length: job.reducers }, (_, reducer) => {
-    const pairs: StreamingPair[] = []
+    const pairs: StreamingKeyValuePair[] = []
     const onPair = recorder.recordPairsIn(pairs)
     const merger = new SortedRunMerger(runs.get(reducer) ?? [])
     for (let block = merger.next(); block !== undefined && recorder.isActive; block = merger.next()) {

@@ -1,31 +1,31 @@
-import type { StreamingPair, StreamingReduceRecording } from '../streamingResult.ts'
+import type { StreamingKeyValuePair, CapturedReduceTaskData } from '../streamingResult.ts'
 import { ByteBuffer, IO_CHUNK_BYTES } from './byteBuffer.ts'
 import type { StreamingJobContext } from './jobContext.ts'
-import { type SortedRunMerger, withMergedRuns } from './mergeRuns.ts'
-import { compareByteRanges, type PairHandler, splitLinesIntoPairs } from './pairLines.ts'
+import { type SortedRunMerger, withSortedRunMerger } from './mergeRuns.ts'
+import { compareByteRanges, type KeyValueBytesHandler, createKeyValueLineSplitter } from './pairLines.ts'
 import { writeStreamingPartFile } from './partFile.ts'
-import { forEachPairInBlock, type KeyBlock, type SortedRun } from './sortedRun.ts'
+import { forEachPairInBlock, type BlockOfLinesWithSameKey, type SortedRunLocation } from './sortedRun.ts'
 import { runTaskCommand } from './taskCommand.ts'
 
 /** Merges the sorted map output for one reduce task, passes it to the reducer, and writes the task's output file. */
 export async function runStreamingReduceTask(
   context: StreamingJobContext,
   number: number,
-  runs: readonly SortedRun[],
-): Promise<StreamingReduceRecording> {
+  runs: readonly SortedRunLocation[],
+): Promise<CapturedReduceTaskData> {
   const { job, recorder, report } = context
   const { counters } = report
-  const input: StreamingPair[] = []
-  const output: StreamingPair[] = []
+  const input: StreamingKeyValuePair[] = []
+  const output: StreamingKeyValuePair[] = []
   const separatorLength = job.reduceInputSeparator.length
   const recordInput = recorder.recordPairsIn(input)
   const startsGroup = createGroupDetector()
-  const onBlock = (block: KeyBlock) => {
+  const onBlock = (block: BlockOfLinesWithSameKey) => {
     counters.REDUCE_INPUT_RECORDS += block.lines
     if (startsGroup(block)) counters.REDUCE_INPUT_GROUPS++
     if (recorder.isActive) forEachPairInBlock(block, separatorLength, recordInput)
   }
-  const reduce = async (merger: SortedRunMerger, writePair: PairHandler) => {
+  const reduce = async (merger: SortedRunMerger, writePair: KeyValueBytesHandler) => {
     const onPair = recorder.recordPairsIn(output, (bytes, start, keyEnd, valueStart, end) => {
       counters.REDUCE_OUTPUT_RECORDS++
       writePair(bytes, start, keyEnd, valueStart, end)
@@ -41,18 +41,18 @@ export async function runStreamingReduceTask(
     const hasInput = runs.some(({ start, end }) => start < end)
     const text = `Reduce task ${number} received no input, but its reducer printed output. Hadoop discards such output.`
     const onLine = hasInput
-      ? splitLinesIntoPairs(job.reduceOutput, onPair)
+      ? createKeyValueLineSplitter(job.reduceOutput, onPair)
       : () => report.warn('no input', number, text)
     await runTaskCommand(context, { number }, 'reducer', readMergedLines(merger, onBlock), onLine)
   }
-  await withMergedRuns(runs, context, (merger) =>
+  await withSortedRunMerger(runs, context, (merger) =>
     writeStreamingPartFile(context, number, (writePair) => reduce(merger, writePair)),
   )
   return { input, output }
 }
 
 /** Yields the input of a reducer or combiner. A chunk is valid until the next one is requested. */
-export function* readMergedLines(merger: SortedRunMerger, onBlock: (block: KeyBlock) => void): Generator<Buffer> {
+export function* readMergedLines(merger: SortedRunMerger, onBlock: (block: BlockOfLinesWithSameKey) => void): Generator<Buffer> {
   const chunk = new ByteBuffer(2 * IO_CHUNK_BYTES)
   for (let block = merger.next(); block !== undefined; block = merger.next()) {
     onBlock(block)
@@ -63,7 +63,7 @@ export function* readMergedLines(merger: SortedRunMerger, onBlock: (block: KeyBl
 }
 
 /** Returns a function that tells whether a block's key differs from the key of the previous block. */
-function createGroupDetector(): (block: KeyBlock) => boolean {
+function createGroupDetector(): (block: BlockOfLinesWithSameKey) => boolean {
   const previous = new ByteBuffer(0)
   let isFirst = true
   return ({ bytes, start, keyEnd }) => {

@@ -2,7 +2,7 @@ import { relative, resolve } from 'node:path'
 import { stripVTControlCharacters } from 'node:util'
 import type { StreamingCommand } from '../streamingJob.ts'
 import { StreamingTaskError } from '../streamingResult.ts'
-import { type ProcessOutcome, type ProcessRequest, runCommandProcess } from './commandProcess.ts'
+import { type ProcessOutcome, type ChildProcessOptions, runCommandProcess } from './commandProcess.ts'
 import {
   explainMissingProgram,
   explainScriptFailure,
@@ -32,7 +32,7 @@ export async function runTaskCommand(
   context: StreamingJobContext,
   task: StreamingTask,
   role: CommandRole,
-  input: ProcessRequest['input'],
+  input: ChildProcessOptions['input'],
   onOutputLine: LineHandler,
 ): Promise<void> {
   const { job, signal } = context

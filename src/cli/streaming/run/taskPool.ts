@@ -3,7 +3,7 @@
  * the slot that it runs in. If a task fails, this function aborts `controller`, waits for the other running tasks, and
  * throws the first error.
  */
-export async function runTasksInSlots<T>(
+export async function runTasksWithConcurrencyLimit<T>(
   count: number,
   slots: number,
   controller: AbortController,

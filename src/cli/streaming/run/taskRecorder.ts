@@ -1,14 +1,14 @@
 import type { ByteString } from '../../../engine/input/utf8.ts'
-import type { StreamingPair, StreamingRecordingLimits } from '../streamingResult.ts'
+import type { StreamingKeyValuePair, StreamingJobCaptureLimits } from '../streamingResult.ts'
 import type { LineHandler } from './lineSplitter.ts'
-import type { PairHandler } from './pairLines.ts'
+import type { KeyValueBytesHandler } from './pairLines.ts'
 
 /** Captures the input and output of tasks, so that the job can be saved as a scenario. Stops at a size limit. */
-export class TaskRecorder {
+export class TaskInputOutputRecorder {
   #remainingBytes: number
 
   /** If `limits` is undefined, the recorder is turned off. */
-  constructor(limits: StreamingRecordingLimits | undefined) {
+  constructor(limits: StreamingJobCaptureLimits | undefined) {
     this.#remainingBytes = limits?.maxBytes ?? -1
   }
 
@@ -29,7 +29,7 @@ export class TaskRecorder {
   }
 
   /** Returns a handler that records each pair and passes it on to `next`. */
-  recordPairsIn(list: StreamingPair[], next: PairHandler = () => {}): PairHandler {
+  recordPairsIn(list: StreamingKeyValuePair[], next: KeyValueBytesHandler = () => {}): KeyValueBytesHandler {
     if (!this.isActive) return next
     return (bytes, start, keyEnd, valueStart, end) => {
       if (this.reserve(end - start + 1)) {

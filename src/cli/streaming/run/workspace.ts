@@ -14,8 +14,8 @@ import {
 import { tmpdir } from 'node:os'
 import { basename, dirname, isAbsolute, join, normalize, resolve, sep } from 'node:path'
 import { InputError } from '../../portable/inputError.ts'
-import type { ShippedFile, StreamingCommand, StreamingJob } from '../streamingJob.ts'
-import { reportingWriteErrors } from './byteBuffer.ts'
+import type { FileShippedToTasks, StreamingCommand, StreamingJob } from '../streamingJob.ts'
+import { runAndWrapWriteErrors } from './byteBuffer.ts'
 import { findTaskProgram, isRegularFile } from './findProgram.ts'
 
 /**
@@ -32,14 +32,14 @@ export class StreamingWorkspace {
   readonly #names: string[] = []
 
   constructor() {
-    this.#root = reportingWriteErrors(tmpdir(), () => mkdtempSync(resolve(tmpdir(), 'clusterscope-streaming-')))
+    this.#root = runAndWrapWriteErrors(tmpdir(), () => mkdtempSync(resolve(tmpdir(), 'clusterscope-streaming-')))
     this.#shipped = join(this.#root, 'files')
   }
 
   readonly newTemporaryPath = (): string => join(this.#root, String(this.#nextName++))
 
   /** Copies the files, so that they can be made executable without changing the originals. */
-  ship(files: readonly ShippedFile[], folder: string): void {
+  ship(files: readonly FileShippedToTasks[], folder: string): void {
     this.#maxParentSteps = Math.max(0, ...files.map(({ name }) => name.split(sep).lastIndexOf('..') + 1))
     for (const { path, name } of files) {
       if (this.#names.includes(name)) continue
@@ -62,7 +62,7 @@ export class StreamingWorkspace {
     const root = this.newTemporaryPath()
     const workingDirectory = this.#workingDirectoryIn(root)
     const temporary = this.newTemporaryPath()
-    reportingWriteErrors(root, () => {
+    runAndWrapWriteErrors(root, () => {
       for (const path of [workingDirectory, temporary]) mkdirSync(path, { recursive: true })
       for (const name of this.#names) {
         const [copy, link] = [join(this.#workingDirectoryIn(this.#shipped), name), join(workingDirectory, name)]
@@ -106,7 +106,7 @@ function copyAsExecutable(source: string, copy: string): void {
 }
 
 /** Returns the file from `-file` or `-files` that `word`, a path in a command, refers to. */
-export function findShippedFile(files: readonly ShippedFile[], word: string, folder: string): ShippedFile | undefined {
+export function findShippedFileByCommandPath(files: readonly FileShippedToTasks[], word: string, folder: string): FileShippedToTasks | undefined {
   const locate = (path: string) => (existsSync(path) ? realpathSync(path) : path)
   return (
     files.find(({ name }) => name === normalize(word)) ??
@@ -118,11 +118,11 @@ export function findShippedFile(files: readonly ShippedFile[], word: string, fol
  * Rewrites each command whose program was passed to `-file` or `-files`, so that it runs the copy in the task's working
  * directory instead of the original. Hadoop does the same.
  */
-export function withShippedPrograms(job: StreamingJob, folder: string): StreamingJob {
+export function withCommandsUsingTaskFileCopies(job: StreamingJob, folder: string): StreamingJob {
   const [mapper, combiner, reducer] = [job.mapper, job.combiner, job.reducer].map((command) => {
     if (command === undefined) return undefined
     const [program, ...args] = command.argv
-    const file = program === basename(program) ? undefined : findShippedFile(job.files, program, folder)
+    const file = program === basename(program) ? undefined : findShippedFileByCommandPath(job.files, program, folder)
     return file === undefined ? command : { ...command, argv: [`./${file.name}`, ...args] as const }
   })
   return { ...job, mapper, combiner, reducer }
@@ -132,7 +132,7 @@ export function withShippedPrograms(job: StreamingJob, folder: string): Streamin
  * Returns the local files that a command names by a relative path, but that a task on a cluster would not find at that
  * path, because `-file` or `-files` does not put them there.
  */
-export function findUnshippedFiles(job: StreamingJob, folder: string): ShippedFile[] {
+export function findFilesMissingFromFileOption(job: StreamingJob, folder: string): FileShippedToTasks[] {
   const searchPath = job.environment.PATH ?? process.env.PATH
   // An installed program such as `sort` must not be replaced by a local file that happens to have the same name.
   const isInstalled = (word: string) => word === basename(word) && findTaskProgram(word, sep, searchPath) !== undefined

@@ -1,6 +1,6 @@
 // A scenario is meant to be shared, so it must not reveal the folders or the variables of the user's computer.
 
-import { RECORDED_JOB_LIMITS } from '../../../protocols/mapreduce/recorded/schema.ts'
+import { PRERECORDED_JOB_LIMITS } from '../../../protocols/mapreduce/recorded/schema.ts'
 import type { StreamingCommand, StreamingJob } from '../streamingJob.ts'
 
 const MAX_FILE_NAME_LENGTH = 24
@@ -18,16 +18,16 @@ const quoted = (argument: string): string => {
   return argument.includes("'") ? `"${argument}"` : `'${argument}'`
 }
 
-export const shortenedTo = (length: number, text: string): string =>
+export const truncateToLengthWithEllipsis = (length: number, text: string): string =>
   text.length <= length ? text : `${text.slice(0, length - 1).toWellFormed()}…`
 
 /** Returns a command for display. Absolute paths are reduced to their file names. */
 export function formatCommandForScenario({ argv }: StreamingCommand): string {
-  return shortenedTo(RECORDED_JOB_LIMITS.command, argv.map(withoutFolders).map(quoted).join(' '))
+  return truncateToLengthWithEllipsis(PRERECORDED_JOB_LIMITS.command, argv.map(withoutFolders).map(quoted).join(' '))
 }
 
 /** Returns the mapper, combiner and reducer commands to store in the scenario. Unused commands are omitted. */
-export function commandsForScenario({ mapper, combiner, reducer, reducers }: StreamingJob) {
+export function formatJobCommandsForScenario({ mapper, combiner, reducer, reducers }: StreamingJob) {
   const commands = reducers === 0 ? { mapper } : { mapper, combiner, reducer }
   return Object.fromEntries(
     Object.entries(commands).flatMap(([name, command]) => (command ? [[name, formatCommandForScenario(command)]] : [])),
@@ -38,7 +38,7 @@ export function commandsForScenario({ mapper, combiner, reducer, reducers }: Str
  * Converts the paths of the input files to unique names that are valid as HDFS file names in a scenario. The names stay
  * as close to the originals as possible.
  */
-export function fileNamesForScenario(paths: readonly string[]): string[] {
+export function toUniqueHdfsFileNames(paths: readonly string[]): string[] {
   const used = new Set<string>()
   return paths.map((path) => {
     const plain = path.replace(/^.*[\\/]/s, '').replace(/[^\w.-]+/g, '_')

@@ -3,8 +3,8 @@ import type { Scenario, ScenarioKeyStep } from '../../../engine/scenario/scenari
 import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
 import { mapReduceMilestones } from '../../../narration/mapreduce/milestones.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
-import { recordedOutputLines } from '../../../protocols/mapreduce/recorded/replay.ts'
-import { type RecordedJob, recordedJobOf } from '../../../protocols/mapreduce/recorded/schema.ts'
+import { prerecordedOutputLines } from '../../../protocols/mapreduce/recorded/replay.ts'
+import { type PrerecordedJob, prerecordedJobOf } from '../../../protocols/mapreduce/recorded/schema.ts'
 
 const count = formatCountWithSeparators
 const totalLength = (lists: readonly (readonly unknown[])[]): number => lists.reduce((sum, l) => sum + l.length, 0)
@@ -18,11 +18,11 @@ const indexOfFirstNonEmpty = (lists: readonly (readonly unknown[])[]): number =>
  * Returns one key step for each phase of a prerecorded job. The headlines never quote the job's data or commands,
  * because that text could be mistaken for headline markup.
  */
-export function createRecordedKeySteps(scenario: Scenario): ScenarioKeyStep[] {
-  const job = recordedJobOf(scenario.config as MapReduceConfig) as RecordedJob
+export function createPrerecordedJobKeySteps(scenario: Scenario): ScenarioKeyStep[] {
+  const job = prerecordedJobOf(scenario.config as MapReduceConfig) as PrerecordedJob
   const mapIndex = indexOfFirstNonEmpty(job.maps.map(({ output }) => output))
   const emitted = count(job.maps[mapIndex]?.output.length ?? 0, 'pair')
-  const files = recordedOutputLines(job)
+  const files = prerecordedOutputLines(job)
   return [
     {
       at: 'submit client>master',
@@ -46,7 +46,7 @@ export function createRecordedKeySteps(scenario: Scenario): ScenarioKeyStep[] {
   ]
 }
 
-function shuffleAndReduceSteps(job: RecordedJob, mapIndex: number): ScenarioKeyStep[] {
+function shuffleAndReduceSteps(job: PrerecordedJob, mapIndex: number): ScenarioKeyStep[] {
   const { output = [], combined } = job.maps[mapIndex] ?? {}
   const reducer = indexOfFirstNonEmpty(job.reduces.map(({ input }) => input))
   const { input = [], output: lines = [] } = job.reduces[reducer] ?? {}

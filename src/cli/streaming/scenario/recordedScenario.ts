@@ -8,10 +8,10 @@ import {
   checksumOfMapTask,
   checksumOfReduceTask,
 } from '../../../protocols/mapreduce/recorded/checksums.ts'
-import type { RecordedJob, RecordedPair } from '../../../protocols/mapreduce/recorded/schema.ts'
+import type { PrerecordedJob, PrerecordedKeyValuePair } from '../../../protocols/mapreduce/recorded/schema.ts'
 import type { StreamingJob } from '../streamingJob.ts'
-import type { StreamingPair, StreamingRecording } from '../streamingResult.ts'
-import { commandsForScenario, fileNamesForScenario, shortenedTo } from './displayNames.ts'
+import type { StreamingKeyValuePair, CapturedStreamingJobData } from '../streamingResult.ts'
+import { formatJobCommandsForScenario, toUniqueHdfsFileNames, truncateToLengthWithEllipsis } from './displayNames.ts'
 
 /** Thrown if a finished job cannot be stored as a scenario. The message is the reason, worded to follow "because". */
 export class UnsavableJobError extends Error {}
@@ -23,8 +23,8 @@ const MAX_OUTPUT_BLOCKS = 8
 const MAX_TITLE_LENGTH = 120
 
 /** Returns a scenario document that replays the job. It has no key steps yet. Throws an `UnsavableJobError`. */
-export function createRecordedScenario(job: StreamingJob, recording: StreamingRecording): Record<string, unknown> {
-  const names = fileNamesForScenario(recording.files.map(({ name }) => name))
+export function createPrerecordedJobScenario(job: StreamingJob, recording: CapturedStreamingJobData): Record<string, unknown> {
+  const names = toUniqueHdfsFileNames(recording.files.map(({ name }) => name))
   const files = recording.files.map(({ name, content }, i) => ({
     name: names[i],
     text: textOf(content, `the input file ${name}`),
@@ -38,7 +38,7 @@ export function createRecordedScenario(job: StreamingJob, recording: StreamingRe
   return {
     schema: SCENARIO_SCHEMA_VERSION,
     lab: 'mapreduce',
-    title: shortenedTo(MAX_TITLE_LENGTH, `Recorded job: ${commands.join(' | ') || names.join(', ')}`),
+    title: truncateToLengthWithEllipsis(MAX_TITLE_LENGTH, `Recorded job: ${commands.join(' | ') || names.join(', ')}`),
     summary:
       'A recording of a Hadoop Streaming job. Each task replays the output of the real command, so no command runs. The workers and all times are simulated.',
     seed: 1,
@@ -68,9 +68,9 @@ export function createRecordedScenario(job: StreamingJob, recording: StreamingRe
   }
 }
 
-function createRecordedJob(job: StreamingJob, { maps, reduces }: StreamingRecording): RecordedJob {
-  const commands = commandsForScenario(job)
-  const linesOf = (pairs: readonly StreamingPair[], source: string) =>
+function createRecordedJob(job: StreamingJob, { maps, reduces }: CapturedStreamingJobData): PrerecordedJob {
+  const commands = formatJobCommandsForScenario(job)
+  const linesOf = (pairs: readonly StreamingKeyValuePair[], source: string) =>
     pairs.map(([key, value]) => textOf(key + job.outputSeparator + value, source))
   return {
     ...commands,
@@ -99,7 +99,7 @@ function createRecordedJob(job: StreamingJob, { maps, reduces }: StreamingRecord
  * Returns a split size with which the simulator creates the same splits as the real job had. It can be larger than
  * Hadoop's split size, because Hadoop never splits a gzip file.
  */
-function splitSizeOf({ files, maps, splitBytes }: StreamingRecording): number {
+function splitSizeOf({ files, maps, splitBytes }: CapturedStreamingJobData): number {
   const largestFile = Math.max(1, ...files.map(({ content }) => content.length))
   const lengthsWith = (size: number) =>
     files.flatMap(({ content }) => inputSplitRanges(content.length, size).map(({ length }) => length)).join()
@@ -115,7 +115,7 @@ function textOf(bytes: ByteString, source: string): string {
   return buffer.toString('utf8')
 }
 
-const pairsAsText = (pairs: readonly StreamingPair[], source: string): RecordedPair[] =>
+const pairsAsText = (pairs: readonly StreamingKeyValuePair[], source: string): PrerecordedKeyValuePair[] =>
   pairs.map(([key, value]) => [textOf(key, source), textOf(value, source)])
 
 const keyFieldsAsText = ({ options, separator }: KeyFieldOptions) => ({
@@ -123,7 +123,7 @@ const keyFieldsAsText = ({ options, separator }: KeyFieldOptions) => ({
   separator: textOf(separator, 'the separator of the key fields'),
 })
 
-const sizeOfPairs = (pairs: readonly StreamingPair[]): number =>
+const sizeOfPairs = (pairs: readonly StreamingKeyValuePair[]): number =>
   pairs.reduce((sum, [key, value]) => sum + key.length + value.length + 2, 0)
 
 /** Returns the rate in MB/s at which `bytes` take `seconds`. A scenario's minimum rate is one byte per second. */

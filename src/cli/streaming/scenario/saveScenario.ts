@@ -3,23 +3,23 @@ import { dirname, resolve } from 'node:path'
 import { MAX_SCENARIO_CHARACTERS, validateScenario } from '../../../engine/scenario/parse.ts'
 import { formatErrorLines } from '../../../engine/scenario/validationError.ts'
 import { mapReduceScenarioFormat } from '../../../protocols/mapreduce/format.ts'
-import { RECORDED_JOB_LIMITS, recordedJobOf } from '../../../protocols/mapreduce/recorded/schema.ts'
+import { PRERECORDED_JOB_LIMITS, prerecordedJobOf } from '../../../protocols/mapreduce/recorded/schema.ts'
 import { writeOutputFile } from '../../output.ts'
 import { InputError } from '../../portable/inputError.ts'
 import type { StreamingJob } from '../streamingJob.ts'
-import type { StreamingRecording, StreamingRecordingLimits } from '../streamingResult.ts'
-import { createRecordedKeySteps } from './recordedKeySteps.ts'
-import { createRecordedScenario, UnsavableJobError } from './recordedScenario.ts'
+import type { CapturedStreamingJobData, StreamingJobCaptureLimits } from '../streamingResult.ts'
+import { createPrerecordedJobKeySteps } from './recordedKeySteps.ts'
+import { createPrerecordedJobScenario, UnsavableJobError } from './recordedScenario.ts'
 
-export const SCENARIO_RECORDING_LIMITS: StreamingRecordingLimits = { maxBytes: RECORDED_JOB_LIMITS.bytes }
+export const JOB_CAPTURE_LIMITS_FOR_SCENARIO: StreamingJobCaptureLimits = { maxBytes: PRERECORDED_JOB_LIMITS.bytes }
 
-const TOO_LARGE = `the job is too large to step through. A scenario holds at most ${RECORDED_JOB_LIMITS.bytes / 1e6} MB and ${RECORDED_JOB_LIMITS.records.toLocaleString('en')} lines of task data. Run the job on a sample of the input, such as its first 100 lines`
+const TOO_LARGE = `the job is too large to step through. A scenario holds at most ${PRERECORDED_JOB_LIMITS.bytes / 1e6} MB and ${PRERECORDED_JOB_LIMITS.records.toLocaleString('en')} lines of task data. Run the job on a sample of the input, such as its first 100 lines`
 
 /**
  * Throws an InputError if the scenario cannot be saved at `path`. Call it before the job runs. An existing file may be
  * overwritten only if it is the scenario of another prerecorded job.
  */
-export function checkScenarioPath(path: string, { output }: Pick<StreamingJob, 'output'>): void {
+export function checkScenarioPathIsWritable(path: string, { output }: Pick<StreamingJob, 'output'>): void {
   const problem = resolve(path) === resolve(output) ? 'is also the output folder' : findPathProblem(path)
   if (problem !== undefined) throw new InputError([{ path: '--scenario', text: `"${path}" ${problem}` }])
 }
@@ -41,7 +41,7 @@ function findPathProblem(path: string): string | undefined {
 
 function isRecording(path: string): boolean {
   try {
-    return recordedJobOf(JSON.parse(readFileSync(path, 'utf8')).config) !== undefined
+    return prerecordedJobOf(JSON.parse(readFileSync(path, 'utf8')).config) !== undefined
   } catch {
     return false
   }
@@ -51,14 +51,14 @@ function isRecording(path: string): boolean {
  * Returns the text of a scenario that replays a finished job, and writes it to `path` if a path is given. If the job
  * cannot be stored, prints the reason on standard error and returns undefined.
  */
-export function saveRecordedScenario(
+export function savePrerecordedJobScenario(
   job: StreamingJob,
-  recording: StreamingRecording | 'tooLarge',
+  recording: CapturedStreamingJobData | 'tooLarge',
   path: string | undefined,
 ): string | undefined {
   try {
     if (recording === 'tooLarge') throw new UnsavableJobError(TOO_LARGE)
-    const text = formatScenario(withKeySteps(createRecordedScenario(job, recording)))
+    const text = formatScenario(withKeySteps(createPrerecordedJobScenario(job, recording)))
     if (path !== undefined) writeOutputFile(path, text)
     return text
   } catch (error) {
@@ -79,7 +79,7 @@ function withKeySteps(document: Record<string, unknown>): Record<string, unknown
   }
   // Put `config` last in the file, because it contains the job's captured data and is very long.
   const { config, ...description } = document
-  return { ...description, beats: createRecordedKeySteps(checked.scenario), config }
+  return { ...description, beats: createPrerecordedJobKeySteps(checked.scenario), config }
 }
 
 /**

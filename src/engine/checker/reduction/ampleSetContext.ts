@@ -10,7 +10,7 @@ import { FIRST_SCRIPT_SLOT, type StateVector } from '../stateVector.ts'
  * The data that every `LazyAmpleSetContext` of one search shares. `messages` and `timers` cache decoded events by their
  * id.
  */
-export interface SharedAmpleSetData<S, M, T, C> {
+export interface AmpleSetSearchData<S, M, T, C> {
   readonly space: StateSpace<S, M, T, C>
   readonly enabled: EnabledTransitions<S, M, T, C>
   readonly messages: PendingMessage<M>[]
@@ -19,13 +19,13 @@ export interface SharedAmpleSetData<S, M, T, C> {
 
 /** Decodes the parts of a state that a lab reads to choose an ample set. */
 export class LazyAmpleSetContext<S, M, T, C> implements AmpleSetContext<S, M, T> {
-  readonly #source: SharedAmpleSetData<S, M, T, C>
+  readonly #source: AmpleSetSearchData<S, M, T, C>
   readonly #row: StateVector
   #world: RunningWorld<S> | undefined
   #messages: PendingMessage<M>[] | undefined
   #timers: PendingTimer<T>[] | undefined
 
-  constructor(source: SharedAmpleSetData<S, M, T, C>, row: StateVector) {
+  constructor(source: AmpleSetSearchData<S, M, T, C>, row: StateVector) {
     this.#source = source
     this.#row = row
   }

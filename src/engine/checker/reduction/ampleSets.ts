@@ -2,14 +2,14 @@ import type { EnabledTransitions, TakenTransition, TransitionList } from '../ena
 import type { StateSpace } from '../stateSpace.ts'
 import { isSameVector, type StateVector, type TransitionKind } from '../stateVector.ts'
 import type { VerdictCache } from '../verdictCache.ts'
-import { LazyAmpleSetContext, type SharedAmpleSetData } from './ampleSetContext.ts'
+import { LazyAmpleSetContext, type AmpleSetSearchData } from './ampleSetContext.ts'
 
 /** `runChain` stops after this many transitions, so that the search can pause and check its limits. */
 const MAX_CHAIN_LENGTH = 256
 
 /** Partial-order reduction with the ample sets that a lab chooses (Peled, 1993). */
 export class AmpleSetReducer<S, M, T, C> {
-  readonly #source: SharedAmpleSetData<S, M, T, C>
+  readonly #source: AmpleSetSearchData<S, M, T, C>
   readonly #verdicts: VerdictCache<S, M, T, C>
 
   constructor(

@@ -2,13 +2,13 @@ import type { EnabledTransitions } from '../enabledTransitions.ts'
 import type { StateSpace } from '../stateSpace.ts'
 import type { StateVector } from '../stateVector.ts'
 import { StateVectorHash } from '../storage/visitedStates.ts'
-import { LazyAmpleSetContext, type SharedAmpleSetData } from './ampleSetContext.ts'
+import { LazyAmpleSetContext, type AmpleSetSearchData } from './ampleSetContext.ts'
 
 /**
  * Hashes the string that `ModelCheckSpec.stateKey` returns for a state, so that equivalent states get the same hash.
  */
 export class StateKeyHasher<S, M, T, C> {
-  readonly #source: SharedAmpleSetData<S, M, T, C>
+  readonly #source: AmpleSetSearchData<S, M, T, C>
 
   constructor(space: StateSpace<S, M, T, C>, enabled: EnabledTransitions<S, M, T, C>) {
     this.#source = { space, enabled, messages: [], timers: [] }

@@ -7,7 +7,7 @@ import { Button } from '../../../ui/controls/Button.tsx'
 import { useStableValue } from '../../../ui/hooks/useStableValue.ts'
 import { ActionBar } from '../../../ui/stage/ActionBar.tsx'
 import { DhtActionForms, findLatestLookup } from '../../dht/DhtActionForms.tsx'
-import { createIdentifierField, hashNamesAndPerformAction, parseIdentifierOrName } from '../../dht/hashedNames.ts'
+import { createIdentifierFormField, hashNamesAndPerformAction, parseIdentifierOrName } from '../../dht/hashedNames.ts'
 import { runMaintenanceOnAllNodes } from '../../dht/maintenance.ts'
 import { defaultContactNode, listJoinedChordNodes } from '../model/contacts.ts'
 import { isShallowEqualList } from '../model/ringSnapshot.ts'
@@ -35,7 +35,7 @@ export function ChordActionBar({ config, frame, selected }: ChordActionBarProps)
       {live.length === 0 ? (
         <ActionForm
           label="Add a node"
-          fields={[{ name: 'node', label: 'Identifier', ...createIdentifierField(config.bits), initial: '0' }]}
+          fields={[{ name: 'node', label: 'Identifier', ...createIdentifierFormField(config.bits), initial: '0' }]}
           onSubmit={({ node }) =>
             hashNamesAndPerformAction({ do: 'create', node: parseIdentifierOrName(node) }, config.bits, node)
           }

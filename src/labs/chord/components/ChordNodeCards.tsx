@@ -14,7 +14,7 @@ import { getRingNodeStatus, isShallowEqualList } from '../model/ringSnapshot.ts'
 import { type ChordNodeAtDisplayedStep, getOldAndNewSuccessorList } from '../model/successorLists.ts'
 import type { ChordFrame } from '../typedRun.ts'
 import styles from './ChordNodeCards.module.css'
-import { renderChordPointer } from './renderPointer.tsx'
+import { renderSuccessorOrPredecessor } from './renderPointer.tsx'
 
 /** A card lists at most this many keys. With more, it shows the node's key range. */
 const MAX_LISTED_KEYS = 2
@@ -111,7 +111,7 @@ function EmptySlot() {
 function PointerRow({ kind, node }: { kind: ChordPointerName; node: ChordNodeAtDisplayedStep }) {
   const isSuccessor = kind === 'successor'
   const isChanged = findFieldChangeInCurrentStep(node.focus, node.id, kind) !== undefined
-  const pointer = renderChordPointer(node, kind)
+  const pointer = renderSuccessorOrPredecessor(node, kind)
   return (
     <span className={styles.pointer} data-field={kind}>
       <svg width="34" height="12" viewBox="0 0 34 12" aria-hidden="true">

@@ -10,8 +10,8 @@ import { ZoomButtons } from '../../../ui/stage/zoom/ZoomButtons.tsx'
 import { findRingNodeAtPoint } from '../layout/ringShapes.ts'
 import type { RingSidePanelLayout } from '../layout/sidePanelLayout.ts'
 import { hasFullWidthNodeCards, hasNodeCardsOnBothSides } from '../layout/stageLayout.ts'
-import { buildChordStageShapes, isSpaceAroundRingEmpty } from '../layout/stageShapes.ts'
-import { findCurrentWrongLookupResult, findVisibleLookupComparison } from '../model/lookupComparison.ts'
+import { buildChordStageShapes, hasNoLabelsOrPathsOutsideRing } from '../layout/stageShapes.ts'
+import { findCurrentWrongLookupResult, findVisibleSameKeyLookupPair } from '../model/lookupComparison.ts'
 import { findPointerChangesDuringRun } from '../model/pointerChanges.ts'
 import { isRingBroken } from '../model/ringCycles.ts'
 import { listChordToggles } from '../model/ringToggles.ts'
@@ -25,7 +25,7 @@ import { ChordTableView } from './ChordTableView.tsx'
 import { FingerIntervalsOnRing } from './finger-table/FingerIntervalsOnRing.tsx'
 import { FingerTablePanel } from './finger-table/FingerTablePanel.tsx'
 import { useFingerTable } from './finger-table/useFingerTable.ts'
-import { LookupComparisonPanel } from './LookupComparisonPanel.tsx'
+import { LookupPathComparisonPanel } from './LookupPathComparisonPanel.tsx'
 import { LookupSuccessRateNotice } from './LookupSuccessRateNotice.tsx'
 import { getChordNodeMenuItems } from './nodeMenuItems.ts'
 import { ChangedPointersNote } from './ring/ChangedPointersNote.tsx'
@@ -63,7 +63,7 @@ function Stage({ opened }: { opened: ChordRun }) {
   const { box, size, presenting, toggles } = stage
   const clicked = stage.chosen as DhtId | undefined
   const [shownPaths] = useLookupPathSelection()
-  const comparison = useMemo(() => findVisibleLookupComparison(frame, config), [frame, config])
+  const comparison = useMemo(() => findVisibleSameKeyLookupPair(frame, config), [frame, config])
   const wrongAnswer = useMemo(() => findCurrentWrongLookupResult(frame), [frame])
   const broken = useMemo(() => frame.addresses.length <= MAX_NODES_FOR_SPLIT_CHECK && isRingBroken(frame), [frame])
 
@@ -141,7 +141,7 @@ function Stage({ opened }: { opened: ChordRun }) {
   const width = size?.width ?? 0
   const isPhone = width < STAGE_PHONE_BREAKPOINT_px
   const columns = size && !side && hasNodeCardsOnBothSides(size, zoom, presenting) ? 'two' : undefined
-  const hasOuterIntervals = hasFingerTable && shapes !== undefined && isSpaceAroundRingEmpty(shapes)
+  const hasOuterIntervals = hasFingerTable && shapes !== undefined && hasNoLabelsOrPathsOutsideRing(shapes)
   // Whether to show the notice about crashed nodes and the lookup success rate. On a phone, this notice appears in the
   // State pane instead.
   const showsSuccessRate =
@@ -159,7 +159,7 @@ function Stage({ opened }: { opened: ChordRun }) {
   )
   const panelNotice = side !== undefined && !side.panel.isBelowRing && !hasLists && notice
   const lookups = comparison && (
-    <LookupComparisonPanel comparison={comparison} frame={frame} scenario={opened.scenario} hasPlot={!isPhone} />
+    <LookupPathComparisonPanel comparison={comparison} frame={frame} scenario={opened.scenario} hasPlot={!isPhone} />
   )
   const rightOfRing = side ? width - side.bounds.right : 0
   return (

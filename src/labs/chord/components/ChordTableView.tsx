@@ -12,7 +12,7 @@ import type { ChordNodeAtDisplayedStep } from '../model/successorLists.ts'
 import { getOldAndNewSuccessorList } from '../model/successorLists.ts'
 import type { ChordFrame } from '../typedRun.ts'
 import styles from './ChordTableView.module.css'
-import { renderChordPointer } from './renderPointer.tsx'
+import { renderSuccessorOrPredecessor } from './renderPointer.tsx'
 
 interface ChordTableViewProps {
   frame: ChordFrame
@@ -49,9 +49,9 @@ export function ChordTableView({ frame, focus, ids, config, selected }: ChordTab
           const cells = [
             id,
             getRingNodeStatus(frame, id),
-            renderChordPointer(node, 'successor'),
+            renderSuccessorOrPredecessor(node, 'successor'),
             hasLists && renderFurtherSuccessors(node),
-            renderChordPointer(node, 'predecessor'),
+            renderSuccessorOrPredecessor(node, 'predecessor'),
             formatOwnedKeyRange(id, state, 2 ** config.bits),
             Object.keys(state.keys).join(', '),
           ]

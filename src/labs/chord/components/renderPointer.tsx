@@ -6,7 +6,7 @@ import type { ChordPointerName } from '../model/pointerChanges.ts'
 import type { ChordNodeAtDisplayedStep } from '../model/successorLists.ts'
 
 /** Renders a node's successor or predecessor. A pointer that the step changes is rendered as "old → new". */
-export function renderChordPointer(
+export function renderSuccessorOrPredecessor(
   { id, state, focus }: ChordNodeAtDisplayedStep,
   name: ChordPointerName,
   render: (pointer: unknown) => ReactNode = formatNodeIdOrNil,

@@ -6,7 +6,7 @@ import { STAGE_PHONE_BREAKPOINT_px } from '../../../ui/stage/fitFigureIntoStage.
 import { StackLayerNodeMenuContext } from '../../../ui/stage/stackLayerContext.ts'
 import type { StageState } from '../../../ui/stage/useStage.ts'
 import type { RingLayout } from '../../dht/ring/ringGeometry.ts'
-import { isRingDrawnWithDots } from '../../dht/ring/ringNodes.ts'
+import { areRingNodesDrawnAsDots } from '../../dht/ring/ringNodes.ts'
 import { layOutRingWithSidePanel, type RingSidePanelLayout } from '../layout/sidePanelLayout.ts'
 import { layOutRingWithCards, summaryCardWidthBesideRing, withSpaceForMachineLabels } from '../layout/stageLayout.ts'
 
@@ -33,7 +33,7 @@ export function useChordStageLayout(
   // Whether to reserve space for the summary card beside the ring. A ring with many nodes gets no such space,
   // because the zoom buttons appear there.
   const hasSummary =
-    !isRingDrawnWithDots(nodeCount) &&
+    !areRingNodesDrawnAsDots(nodeCount) &&
     use(ComparedRunLetterContext) === undefined &&
     use(StackLayerNodeMenuContext) === undefined &&
     !presenting

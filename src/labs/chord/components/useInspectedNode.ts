@@ -3,7 +3,7 @@ import type { ChordConfig } from '../../../protocols/chord/config.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { useView } from '../../../store/view.ts'
 import { useSelectedNode } from '../../../ui/hooks/useSelectedNode.ts'
-import { findLookupComparison } from '../model/lookupComparison.ts'
+import { findSameKeyLookupPair } from '../model/lookupComparison.ts'
 import type { ChordFrame } from '../typedRun.ts'
 import { useChordRun } from '../typedRun.ts'
 
@@ -27,6 +27,6 @@ function findRoutingNode(frame: ChordFrame, config: ChordConfig): DhtId | undefi
   const hasRunLine = (id: string) => last.notes.some(({ line }) => line === id)
   const hasForwarded = last.sent.length > 0 && (hasRunLine('lookup.forward') || hasRunLine('lookup.last'))
   const isFollowed =
-    hasRunLine('timeout.retry') || (hasForwarded && (hasRunLine('closest.if') || findLookupComparison(frame, config)))
+    hasRunLine('timeout.retry') || (hasForwarded && (hasRunLine('closest.if') || findSameKeyLookupPair(frame, config)))
   return isFollowed ? (last.node as DhtId) : undefined
 }

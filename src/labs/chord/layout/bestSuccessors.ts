@@ -1,6 +1,6 @@
 import { analyzeChordRing } from '../../../protocols/chord/checks/ringSurvey.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
-import { isRingDrawnWithDots } from '../../dht/ring/ringNodes.ts'
+import { areRingNodesDrawnAsDots } from '../../dht/ring/ringNodes.ts'
 import { successorPointerPath } from '../../dht/ring/ringPointers.ts'
 import type { ChordFrame } from '../typedRun.ts'
 import { createRingNodeRadiusGetter } from './nodeShapes.ts'
@@ -15,7 +15,7 @@ import type { ChordRingShapes } from './ringShapes.ts'
  * successor. Pale background arrows get the normal color, unless the ring has many nodes.
  */
 export function withFirstLiveSuccessorArrows(shapes: ChordRingShapes, frame: ChordFrame): ChordRingShapes {
-  const dense = isRingDrawnWithDots(shapes.nodes.length)
+  const dense = areRingNodesDrawnAsDots(shapes.nodes.length)
   const { best } = analyzeChordRing(frame)
   const arrow = createSuccessorArrowBuilder(shapes)
   const pointers = shapes.pointers.flatMap((pointer): RingPointerArrow[] => {

@@ -13,7 +13,7 @@ import {
   buildFingerRows,
   findFormerFingerTargets,
   formatFingerArrowLabel,
-  getNumberOfFirstFinger,
+  getFingerNumberingBase,
   groupFingersByTarget,
 } from '../model/fingerRows.ts'
 import { candidateFingerLabelPositions, rectsAlongCurve } from './fingerLabelPositions.ts'
@@ -58,7 +58,7 @@ export function layOutFingerArrows(
 ): FingerArrow[] {
   const state = frame.state(id)
   if (state === undefined || frame.status(id) !== 'up') return []
-  const firstFinger = getNumberOfFirstFinger(frame)
+  const firstFinger = getFingerNumberingBase(frame)
   const unlabeledArrowTo = (to: DhtId, tone: FingerArrow['tone']): FingerArrow => {
     const curve = fingerArrowCurve(layout, id, to, radiusOf(id), radiusOf(to))
     return { from: id, to, label: '', labelAt: curve.from, curve, tone }

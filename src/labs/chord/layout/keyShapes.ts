@@ -2,7 +2,7 @@ import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { DisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import { distance, type Point } from '../../../scene/graphics/geometry.ts'
 import { keyRangeBandSvgPath, type RingLayout, ringPointOf } from '../../dht/ring/ringGeometry.ts'
-import { isRingDrawnWithDots, ringNodeRadius } from '../../dht/ring/ringNodes.ts'
+import { areRingNodesDrawnAsDots, ringNodeRadius } from '../../dht/ring/ringNodes.ts'
 import { chordQueryIn } from '../model/chordQueryIn.ts'
 import { getKeyRangeStart, listStoredRingKeys, type RingSnapshot } from '../model/ringSnapshot.ts'
 import type { RingViewport } from './ringViewport.ts'
@@ -107,7 +107,7 @@ export const keyDiamondRadius = (keyCount: number, { zoom }: RingLayout): number
 function isCovered({ ids }: RingSnapshot, layout: RingLayout, at: Point): boolean {
   const reach = HALF_DIAMOND * layout.zoom
   return (
-    !isRingDrawnWithDots(ids.length) &&
+    !areRingNodesDrawnAsDots(ids.length) &&
     ids.some((id, i) => {
       const radius = ringNodeRadius(layout, ids, i)
       return radius > 1.5 * reach && distance(ringPointOf(layout, id), at) < radius + reach

@@ -11,7 +11,7 @@ import {
   smoothPathThrough,
 } from '../../dht/ring/ringPointers.ts'
 import type { LookupPathSelection } from '../components/useLookupPathSelection.ts'
-import type { LookupComparison } from '../model/lookupComparison.ts'
+import type { SameKeyLookupPair } from '../model/lookupComparison.ts'
 
 const SAMPLES = 24
 
@@ -65,7 +65,7 @@ const SECOND_LOOKUP_DEPTH = 0.62
 
 /** Lays out the paths of the compared lookups: the first inside the ring and the second outside. */
 export function layOutLookupPaths(
-  { lookups, from }: LookupComparison,
+  { lookups, from }: SameKeyLookupPair,
   layout: RingLayout,
   radiusOf: (id: DhtId) => number,
   mode: ChordConfig['mode'],

@@ -7,7 +7,7 @@ import { clamp, type Point, rectCenteredAt } from '../../../scene/graphics/geome
 import { type RingLayout, ringPointOf } from '../../dht/ring/ringGeometry.ts'
 import type { RingNodeLabel } from '../../dht/ring/ringLabels.ts'
 import { ringLabelPosition, ringLabelsOverlap } from '../../dht/ring/ringLabels.ts'
-import { idFitsInsideNode, isRingDrawnWithDots, ringNodeRadius } from '../../dht/ring/ringNodes.ts'
+import { idFitsInsideNode, areRingNodesDrawnAsDots, ringNodeRadius } from '../../dht/ring/ringNodes.ts'
 import { findRingNodeIndex, type RingNodeStatus } from '../model/ringSnapshot.ts'
 import type { ChordFrame } from '../typedRun.ts'
 import type { RingViewport } from './ringViewport.ts'
@@ -57,7 +57,7 @@ export function layOutRingNodes(
   hovered: DhtId | undefined,
 ): RingNodeShape[] {
   const count = snapshot.ids.length
-  const dense = isRingDrawnWithDots(count)
+  const dense = areRingNodesDrawnAsDots(count)
   const rank = (id: DhtId) => (id === selected || id === hovered ? 0 : inFocus.has(id) ? 1 : 2)
   const special = [selected, hovered, ...inFocus, ...onRoute, ...fingers].filter((id) => id !== undefined)
   const drawn = new Set(usesCanvas ? special : [...visible.map((i) => snapshot.ids[i] as DhtId), ...special])
@@ -124,7 +124,7 @@ export function layOutRingNodeLabels(
   nodes: readonly RingNodeShape[],
 ): RingNodeLabel[] {
   const labels = nodes.flatMap(({ id, labelAt }) => (labelAt === undefined ? [] : [{ id, at: labelAt }]))
-  const dense = isRingDrawnWithDots(snapshot.ids.length)
+  const dense = areRingNodesDrawnAsDots(snapshot.ids.length)
   return labeled.flatMap((index) => {
     const id = snapshot.ids[index] as DhtId
     const radius = enlargedRadius(ringNodeRadius(layout, snapshot.ids, index), dense, layout.zoom)

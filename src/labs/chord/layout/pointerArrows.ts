@@ -3,7 +3,7 @@ import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { findFieldChangeInCurrentStep } from '../../../scene/frameFocus.ts'
 import { type BezierCurve, curveToSvgPath, distance } from '../../../scene/graphics/geometry.ts'
 import { ringPointOf } from '../../dht/ring/ringGeometry.ts'
-import { isRingDrawnWithDots } from '../../dht/ring/ringNodes.ts'
+import { areRingNodesDrawnAsDots } from '../../dht/ring/ringNodes.ts'
 import { predecessorArrowCurve, successorPointerPath } from '../../dht/ring/ringPointers.ts'
 import type { ChordPointerName } from '../model/pointerChanges.ts'
 import { CHORD_POINTER_NAMES } from '../model/pointerChanges.ts'
@@ -46,7 +46,7 @@ export function layOutPointerArrows(
   toggles: ChordToggleValues,
 ): RingPointerArrow[] {
   const pointers: RingPointerArrow[] = []
-  const dense = isRingDrawnWithDots(snapshot.ids.length)
+  const dense = areRingNodesDrawnAsDots(snapshot.ids.length)
   const add = (kind: ChordPointerName, tone: RingPointerArrow['tone'], from: DhtId, to: unknown) => {
     const isSuccessor = kind === 'successor'
     if (typeof to !== 'number' || (to === from && !isSuccessor)) return

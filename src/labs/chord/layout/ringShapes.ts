@@ -7,10 +7,10 @@ import { type BezierCurve, distance, type Point, pointOnCurve } from '../../../s
 import { findHopsOfCurrentRequest, listMessageEndpoints } from '../../dht/ring/requestRoute.ts'
 import { type RingLayout, ringPointOf } from '../../dht/ring/ringGeometry.ts'
 import type { RingNodeLabel } from '../../dht/ring/ringLabels.ts'
-import { isRingDrawnWithDots } from '../../dht/ring/ringNodes.ts'
+import { areRingNodesDrawnAsDots } from '../../dht/ring/ringNodes.ts'
 import { findNearestRingNode } from '../../dht/ring/ringViewport.ts'
 import type { LookupPathSelection } from '../components/useLookupPathSelection.ts'
-import type { LookupComparison } from '../model/lookupComparison.ts'
+import type { SameKeyLookupPair } from '../model/lookupComparison.ts'
 import { buildRingSnapshot, findNextJoiningNode } from '../model/ringSnapshot.ts'
 import type { ChordToggleValues } from '../model/ringToggles.ts'
 import type { ChordFrame } from '../typedRun.ts'
@@ -51,7 +51,7 @@ function clipFingerArrows(
   { layout, snapshot, area, clip }: RingWithPositionedNodes,
   arrows: FingerArrow[],
 ): FingerArrow[] {
-  if (!isRingDrawnWithDots(snapshot.ids.length)) return arrows
+  if (!areRingNodesDrawnAsDots(snapshot.ids.length)) return arrows
   const { zoom } = layout
   const taken: { at: Point; width: number }[] = []
   const isFree = (at: Point, width: number) =>
@@ -145,7 +145,7 @@ export function layOutChordRing(
  */
 export function withComparedLookupPaths(
   shapes: ChordRingShapes,
-  comparison: LookupComparison,
+  comparison: SameKeyLookupPair,
   mode: ChordConfig['mode'],
   shown: LookupPathSelection,
 ): ChordRingShapes {

@@ -1,9 +1,9 @@
 import { analyzeChordRing } from '../../../protocols/chord/checks/ringSurvey.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { DisplayedStepDetails } from '../../../scene/frameFocus.ts'
-import { isRingDrawnWithDots } from '../../dht/ring/ringNodes.ts'
+import { areRingNodesDrawnAsDots } from '../../dht/ring/ringNodes.ts'
 import type { LookupPathSelection } from '../components/useLookupPathSelection.ts'
-import type { LookupComparison } from '../model/lookupComparison.ts'
+import type { SameKeyLookupPair } from '../model/lookupComparison.ts'
 import type { ChordToggleValues } from '../model/ringToggles.ts'
 import type { ChordFrame, ChordScenario } from '../typedRun.ts'
 import { createSuccessorArrowBuilder, withFirstLiveSuccessorArrows } from './bestSuccessors.ts'
@@ -19,7 +19,7 @@ export interface ChordStageInputs {
   readonly toggles: ChordToggleValues
   readonly selected: DhtId | undefined
   readonly hovered: DhtId | undefined
-  readonly comparison: LookupComparison | undefined
+  readonly comparison: SameKeyLookupPair | undefined
   readonly shownPaths: LookupPathSelection
   /** Whether the nodes form no ring, or more than one. */
   readonly broken: boolean
@@ -42,7 +42,7 @@ export function buildChordStageShapes(scene: RingViewport, content: ChordStageIn
   if (comparison) return withComparedLookupPaths(all, comparison, scenario.config.mode, content.shownPaths)
   // While the finger table is shown, hide the pointers that this step does not change. They would cross the finger
   // arrows and intervals.
-  const hidesUnchanged = hasFingerTable && !shown.pointers && isSpaceAroundRingEmpty(all)
+  const hidesUnchanged = hasFingerTable && !shown.pointers && hasNoLabelsOrPathsOutsideRing(all)
   const pointers = all.pointers.filter(
     ({ tone }) => !(tone === 'old' && showsWholeRun) && !(tone === 'plain' && hidesUnchanged),
   )
@@ -56,8 +56,8 @@ export function buildChordStageShapes(scene: RingViewport, content: ChordStageIn
 }
 
 /** Returns whether the space around the ring is free of node labels and lookup paths. */
-export function isSpaceAroundRingEmpty({ scene: { snapshot, layout }, paths = [] }: ChordRingShapes): boolean {
-  return !isRingDrawnWithDots(snapshot.ids.length) && !layout.lettered && paths.every(({ side }) => side === 'inside')
+export function hasNoLabelsOrPathsOutsideRing({ scene: { snapshot, layout }, paths = [] }: ChordRingShapes): boolean {
+  return !areRingNodesDrawnAsDots(snapshot.ids.length) && !layout.lettered && paths.every(({ side }) => side === 'inside')
 }
 
 /**

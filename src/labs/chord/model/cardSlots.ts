@@ -37,7 +37,7 @@ export function rankCardSlotsByDistance(size: number): NodeCardSlotRanking {
  * computation starts at the latest multiple of this number, such as step 512 for step 600. The fixed starting point
  * gives a step the same slots, no matter how the user reached that step.
  */
-export const CARD_LAYOUT_REPLAY_STEP_LIMIT = 256
+export const MAX_STEPS_REPLAYED_FOR_CARD_SLOTS = 256
 
 /** The node in each card slot, or undefined for an empty slot. */
 export type NodeCardSlots = readonly (DhtId | undefined)[]
@@ -54,7 +54,7 @@ export function assignNodeCardSlots(
 ): NodeCardSlots {
   const recording = frame.recording as Recording<ChordState>
   const number = Math.floor(recording.timelinePositionOf(frame.cursor))
-  const first = number - (number % CARD_LAYOUT_REPLAY_STEP_LIMIT)
+  const first = number - (number % MAX_STEPS_REPLAYED_FOR_CARD_SLOTS)
   let owners: NodeCardSlots = preferredSlots(0).map(() => undefined)
   const lastSlot = new Map<DhtId | undefined, number>()
   for (let stop = first; stop < number; stop++) {

@@ -82,7 +82,7 @@ export const formatFingerArrowLabel = (fingers: FingerRange, firstFinger: number
   `i = ${formatFingerNumberRange(fingers, firstFinger)}`
 
 /** Returns the number that the run's scenario gives to the first finger: 0 or 1. */
-export function getNumberOfFirstFinger(frame: ChordFrame): number {
+export function getFingerNumberingBase(frame: ChordFrame): number {
   return (frame.recording as { readonly config?: ChordConfig }).config?.firstFinger ?? 0
 }
 

@@ -1,7 +1,7 @@
 import type { Step } from '../../../engine/record/step.ts'
 import type { ChordFact } from '../../../protocols/chord/facts.ts'
 import { formatFingerHopInterval } from '../../../protocols/chord/node/routing.ts'
-import type { ChordHopWithSearchDetails, TestedFinger } from '../../../protocols/chord/node/traceHop.ts'
+import type { ChordHopWithTestedFingers, TestedFinger } from '../../../protocols/chord/node/traceHop.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { ChordFrame } from '../typedRun.ts'
 import type { FingerRow } from './fingerRows.ts'
@@ -34,7 +34,7 @@ export function getFingersTriedForNextHop(frame: ChordFrame, id: DhtId): Fingers
 /**
  * Returns the next hops that a node chose in a step, either to forward a query itself or to suggest to another node.
  */
-const listChosenHops = ({ facts }: Step): ChordHopWithSearchDetails[] =>
+const listChosenHops = ({ facts }: Step): ChordHopWithTestedFingers[] =>
   (facts as readonly ChordFact[]).flatMap((fact) =>
     fact.kind === 'hopChosen' || fact.kind === 'hopSuggested' ? [fact.hop] : [],
   )
@@ -42,12 +42,12 @@ const listChosenHops = ({ facts }: Step): ChordHopWithSearchDetails[] =>
 /**
  * Returns the index of the finger whose lookup fix_fingers() starts in a step. If it starts several, returns the last.
  */
-export const findIndexOfFingerBeingFixed = ({ facts }: Step): number | undefined =>
+export const findIndexOfFingerBeingRefreshed = ({ facts }: Step): number | undefined =>
   (facts as readonly ChordFact[]).findLast((fact) => fact.kind === 'fingerLookupStarted')?.index
 
 /** Returns the index of the finger that fix_fingers looks up, or else of the finger that a lookup selects. */
 export const findIndexOfFingerUsedInStep = (step: Step): number | undefined =>
-  findIndexOfFingerBeingFixed(step) ??
+  findIndexOfFingerBeingRefreshed(step) ??
   listChosenHops(step).findLast((hop) => hop.passedIndex !== undefined)?.passedIndex
 
 /** Returns the result for each finger. The search starts at the last finger and stops at the first match. */

@@ -7,7 +7,7 @@ import type { FingerRange } from './fingerRows.ts'
 import { buildFingerRows, type FingerRow, isFingerChanged } from './fingerRows.ts'
 import {
   type FingerCheckResult,
-  findIndexOfFingerBeingFixed,
+  findIndexOfFingerBeingRefreshed,
   getFingerCheckResults,
   getFingersTriedForNextHop,
 } from './fingerSearch.ts'
@@ -50,7 +50,7 @@ export function buildFingerTableModel(
     after !== undefined && frame.status(after) === 'up' && after !== findKeyOwner(start, joined)
   const stale = new Set(rows.filter(isStale).map(({ i }) => i))
   const used =
-    (frame.last?.node === owner ? findIndexOfFingerBeingFixed(frame.last) : undefined) ??
+    (frame.last?.node === owner ? findIndexOfFingerBeingRefreshed(frame.last) : undefined) ??
     rows.find(({ i }) => search?.results.get(i) === 'yes')?.i
   const [first, last] = [rows.findIndex(isFingerChanged), rows.findLastIndex(isFingerChanged)]
   const table = { owner, rows, stale, search }

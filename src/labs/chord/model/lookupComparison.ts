@@ -32,7 +32,7 @@ export interface ChordLookupProgress {
 }
 
 /** Two lookups of the same key from the same node, shown side by side. The current step belongs to one of them. */
-export interface LookupComparison {
+export interface SameKeyLookupPair {
   readonly key: DhtId
   readonly from: DhtId
   /** At most two lookups. A lookup with fingers comes before a lookup with successors only. */
@@ -46,7 +46,7 @@ export interface LookupComparison {
  * If there is no other lookup, returns undefined, unless the current lookup explicitly chooses a routing method. Then
  * the result holds only the current lookup, because a second lookup with the other method usually follows.
  */
-export function findLookupComparison(frame: ChordFrame, config: ChordConfig): LookupComparison | undefined {
+export function findSameKeyLookupPair(frame: ChordFrame, config: ChordConfig): SameKeyLookupPair | undefined {
   // Use the operation that the last step belongs to, or else the operation of the next step.
   const current = findCausingOperation(frame) ?? queryOf(frame.next)?.operation
   const operations = frame.operations.filter((operation) => requestOf(operation).do === 'lookup')
@@ -89,8 +89,8 @@ function describeRepeat(frame: ChordFrame, first: UserOperation, second: UserOpe
  * Returns the comparison to show. Returns undefined for a very large ring, because the numbered paths would
  * overlap.
  */
-export function findVisibleLookupComparison(frame: ChordFrame, config: ChordConfig): LookupComparison | undefined {
-  return frame.addresses.length > MAX_NODES_AND_KEYS_IN_SVG ? undefined : findLookupComparison(frame, config)
+export function findVisibleSameKeyLookupPair(frame: ChordFrame, config: ChordConfig): SameKeyLookupPair | undefined {
+  return frame.addresses.length > MAX_NODES_AND_KEYS_IN_SVG ? undefined : findSameKeyLookupPair(frame, config)
 }
 
 /** The maximum number of `causedBy` links to follow back from a step when searching for its operation. */

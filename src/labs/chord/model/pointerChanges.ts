@@ -1,7 +1,7 @@
 import type { StateFieldChange } from '../../../engine/record/step.ts'
 import type { ChordState } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
-import { isRingDrawnWithDots } from '../../dht/ring/ringNodes.ts'
+import { areRingNodesDrawnAsDots } from '../../dht/ring/ringNodes.ts'
 import type { ChordFrame } from '../typedRun.ts'
 
 export const CHORD_POINTER_NAMES = ['successor', 'predecessor'] as const
@@ -22,7 +22,7 @@ export interface PointerChangesDuringRun {
  * nodes to draw them.
  */
 export function findPointerChangesDuringRun(frame: ChordFrame): PointerChangesDuringRun | undefined {
-  if (isRingDrawnWithDots(frame.addresses.length)) return undefined
+  if (areRingNodesDrawnAsDots(frame.addresses.length)) return undefined
   const { recording } = frame
   let baseline = frame.cursor
   while (baseline > 0 && recording.step(baseline)?.kind !== 'crash') baseline--

@@ -15,14 +15,14 @@ import { ChordActionBar } from '../components/ChordActionBar.tsx'
 import { LookupSuccessRateNotice } from '../components/LookupSuccessRateNotice.tsx'
 import { MeanHopsPlot } from '../components/MeanHopsPlot.tsx'
 import { getChordInspectorActions } from '../components/nodeMenuItems.ts'
-import { renderChordPointer } from '../components/renderPointer.tsx'
+import { renderSuccessorOrPredecessor } from '../components/renderPointer.tsx'
 import { useInspectedChordNode } from '../components/useInspectedNode.ts'
 import {
   formatMachineKeyCount,
   listPhysicalMachinesOnRing,
   type PhysicalMachineOnRing,
 } from '../layout/virtualNodeMachines.ts'
-import { findVisibleLookupComparison } from '../model/lookupComparison.ts'
+import { findVisibleSameKeyLookupPair } from '../model/lookupComparison.ts'
 import { chipStyleForRingNodeStatus, formatOwnedKeyRange } from '../model/nodeText.ts'
 import { getRingNodeStatus } from '../model/ringSnapshot.ts'
 import type { ChordRun, ChordScenario } from '../typedRun.ts'
@@ -125,17 +125,17 @@ function NodePane({ frame, scenario }: ChordRun) {
         onPhone && (
           <>
             <LookupSuccessRateNotice frame={frame} scenario={scenario} />
-            {findVisibleLookupComparison(frame, config) && <MeanHopsPlot frame={frame} scenario={scenario} />}
+            {findVisibleSameKeyLookupPair(frame, config) && <MeanHopsPlot frame={frame} scenario={scenario} />}
           </>
         )
       }
     >
       <HashedNameList />
       <InspectorField title="Predecessor" name="predecessor">
-        {renderChordPointer(node, 'predecessor', renderPointerAsChip)}
+        {renderSuccessorOrPredecessor(node, 'predecessor', renderPointerAsChip)}
       </InspectorField>
       <InspectorField title="Successor" name="successor">
-        {renderChordPointer(node, 'successor', renderPointerAsChip)}
+        {renderSuccessorOrPredecessor(node, 'successor', renderPointerAsChip)}
       </InspectorField>
       {config.successors > 1 && <SuccessorListFields {...node} />}
       {hasKeyRange && (

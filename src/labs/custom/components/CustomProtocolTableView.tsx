@@ -3,7 +3,7 @@ import type { CustomMessage } from '../../../protocols/custom/state.ts'
 import { DataTable, TableView } from '../../../ui/stage/TableView.tsx'
 import { formatNodeCardTimers } from '../model/nodeCards.ts'
 import type { CustomViewModel } from '../model/useCustomViewModel.ts'
-import { FullFieldValue } from '../panes/FullFieldValue.tsx'
+import { UntruncatedFieldValue } from '../panes/UntruncatedFieldValue.tsx'
 
 /** The table view of the figure. It shows every value in full. */
 export function CustomProtocolTableView({ model: { cards, frame, module, formatLabel } }: { model: CustomViewModel }) {
@@ -22,7 +22,7 @@ export function CustomProtocolTableView({ model: { cards, frame, module, formatL
           isDown ? status : 'up',
           ...names.map((name) => {
             const field = fields.find((candidate) => candidate.name === name)
-            return field ? <FullFieldValue key={name} field={field} /> : '–'
+            return field ? <UntruncatedFieldValue key={name} field={field} /> : '–'
           }),
           formatNodeCardTimers(timers) || '–',
         ])}

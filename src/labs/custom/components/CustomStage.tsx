@@ -1,5 +1,5 @@
 import { useMemo } from 'react'
-import { scaleMessages } from '../../../scene/graphics/messagePlacement.ts'
+import { convertMessagesToScreenPixels } from '../../../scene/graphics/messagePlacement.ts'
 import { type FigureSizingRule, useSpaceAvailableToFigure } from '../../../ui/stage/fitFigureIntoStage.ts'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
 import { useStage } from '../../../ui/stage/useStage.ts'
@@ -36,7 +36,7 @@ function Stage({ model }: { model: CustomViewModel }) {
   const samples = useMemo(() => collectNodeCardContents(recording, length, module), [recording, length, module])
   const layout = useMemo(() => layOutCustomFigure(samples, space.width, space.height), [samples, space])
   const messages = useMemo(
-    () => scaleMessages(layOutCustomMessages(frame, layout, formatLabel), space.zoom, space.origin),
+    () => convertMessagesToScreenPixels(layOutCustomMessages(frame, layout, formatLabel), space.zoom, space.origin),
     [frame, layout, formatLabel, space],
   )
   return (

@@ -6,7 +6,7 @@ import { builtInScenarioNameOf, type LoadedRun, scenarioOfCurrentBranch } from '
 import { mainSession } from '../../../store/session/session.ts'
 import { recordRunInBackground } from '../../../store/session/trialRun.ts'
 import { UNDO_LABEL_FOR_CODE_EDITS } from '../../../store/session/undoHistory.ts'
-import { formatLinkToNewScenario } from '../../../store/url/link.ts'
+import { formatLinkToScenarioStart } from '../../../store/url/link.ts'
 import { mainView } from '../../../store/view.ts'
 import { withReplacedProtocolCode } from './editedScenario.ts'
 import { type ProtocolEditorState, useProtocolEditor } from './editorState.ts'
@@ -89,7 +89,7 @@ function rememberDraftOfTab(): void {
 }
 
 export const formatLinkToProtocolRun = (scenario: Scenario, builtIn?: string): string =>
-  formatLinkToNewScenario(scenario, builtIn) ?? '/custom/custom-new'
+  formatLinkToScenarioStart(scenario, builtIn) ?? '/custom/custom-new'
 
 export function editProtocolText(text: string): void {
   // Record that the editor is open. Otherwise it would close if the user's edits restored a lesson's original code.

@@ -66,7 +66,7 @@ export function useHasEditThatHasNotRun(): boolean {
  * Whether the visible editor shows edits that have not run. The page then hides the run's verdicts, because they would
  * seem to be about the edited code.
  */
-export function useEditorShowsUnrunCode(): boolean {
+export function useEditorShowsCodeNotYetRun(): boolean {
   const [hasUnrunEdit, isOpen] = [useHasEditThatHasNotRun(), useIsProtocolEditorOpen()]
   return useView(({ presenting, page }) => !presenting && page === undefined) && isOpen && hasUnrunEdit
 }

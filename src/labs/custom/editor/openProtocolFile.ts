@@ -1,7 +1,7 @@
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { CUSTOM_PROTOCOL_LIMITS } from '../../../protocols/custom/runtime/limits.ts'
 import { loadBuiltInScenario } from '../../../store/loading/builtInScenarios.ts'
-import type { PlaceholderForInvalidCode } from '../../lab.ts'
+import type { FallbackScenarioForCodeError } from '../../lab.ts'
 import { customContents } from '../contents.ts'
 import { formatLinkToProtocolRun, openProtocolDraft } from './editorStore.ts'
 import { protocolSourceOf } from './editorVisibility.ts'
@@ -33,7 +33,7 @@ const STAND_IN_HEADING = '// This example runs until the code in the editor has 
  * Handles a scenario that cannot be opened because its code has an error. The code becomes a draft for the user to fix,
  * and the blank protocol runs in the meantime.
  */
-export async function prepareDraftOfInvalidProtocol(refused: Scenario): Promise<PlaceholderForInvalidCode | undefined> {
+export async function prepareDraftOfInvalidProtocol(refused: Scenario): Promise<FallbackScenarioForCodeError | undefined> {
   const blank = await loadBuiltInScenario(customContents.blankScenario)
   if (!blank.ok) return undefined
   const [source, runSource] = [protocolSourceOf(refused), STAND_IN_HEADING + protocolSourceOf(blank.scenario)]

@@ -5,7 +5,7 @@ import { loadProtocolModule } from '../../../protocols/custom/runtime/protocolSa
 import type { ProtocolModule } from '../../../protocols/custom/runtime/types.ts'
 import type { CustomNodeState } from '../../../protocols/custom/state.ts'
 import type { LoadedRun } from '../../../store/session/openRun.ts'
-import { useEditorShowsUnrunCode } from '../editor/editorVisibility.ts'
+import { useEditorShowsCodeNotYetRun } from '../editor/editorVisibility.ts'
 import { useCustomProtocolRun } from '../typedRun.ts'
 import { buildNodeCards, type NodeCard } from './nodeCards.ts'
 
@@ -21,7 +21,7 @@ export interface CustomViewModel extends LoadedRun<CustomNodeState> {
 /** Returns the view model of the open run, or undefined if the run belongs to another lab. */
 export function useCustomViewModel(): CustomViewModel | undefined {
   const run = useCustomProtocolRun()
-  const hidesVerdicts = useEditorShowsUnrunCode()
+  const hidesVerdicts = useEditorShowsCodeNotYetRun()
   const source = run?.scenario.config.source
   const module = useMemo(() => (source === undefined ? undefined : loadProtocolModule(source)), [source])
   return useMemo(() => {

@@ -1,11 +1,11 @@
 import { InvariantsPane } from '../../../ui/invariants/InvariantsPane.tsx'
 import { useProtocolEditor } from '../editor/editorState.ts'
-import { useEditorShowsUnrunCode, useHasEditThatHasNotRun } from '../editor/editorVisibility.ts'
+import { useEditorShowsCodeNotYetRun, useHasEditThatHasNotRun } from '../editor/editorVisibility.ts'
 import styles from './panes.module.css'
 
 /** Shows the invariants and the model checker. They are hidden while the editor shows edits that have not run yet. */
 export function CustomInvariantsPane() {
-  const [hasUnrunEdit, isEditorAhead] = [useHasEditThatHasNotRun(), useEditorShowsUnrunCode()]
+  const [hasUnrunEdit, isEditorAhead] = [useHasEditThatHasNotRun(), useEditorShowsCodeNotYetRun()]
   const hasError = useProtocolEditor(({ error }) => error !== undefined)
   if (isEditorAhead) {
     return (

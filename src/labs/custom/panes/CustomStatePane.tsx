@@ -6,7 +6,7 @@ import { CustomProtocolActionBar } from '../components/CustomProtocolActionBar.t
 import { getCustomNodeMenu } from '../components/nodeMenu.ts'
 import { formatNodeCardTimers } from '../model/nodeCards.ts'
 import { useCustomViewModel } from '../model/useCustomViewModel.ts'
-import { FullFieldValue } from './FullFieldValue.tsx'
+import { UntruncatedFieldValue } from './UntruncatedFieldValue.tsx'
 import styles from './panes.module.css'
 
 /** The whole state of the selected node, including the values that its card shortens. */
@@ -32,7 +32,7 @@ export function CustomStatePane() {
         {showsFields &&
           card.fields.map((field) => (
             <InspectorField key={field.name} title={field.name} name={field.name} wraps>
-              <FullFieldValue field={field} />
+              <UntruncatedFieldValue field={field} />
               {field.isDurable && <small>durable</small>}
             </InspectorField>
           ))}

@@ -5,7 +5,7 @@ import { clockwiseAngle, type RingLayout } from './ringGeometry.ts'
 const MIN_DENSE_NODES = 33
 
 /** Whether the nodes are drawn as dots, with identifier labels next to only a few of them. */
-export function isRingDrawnWithDots(nodes: number): boolean {
+export function areRingNodesDrawnAsDots(nodes: number): boolean {
   return nodes >= MIN_DENSE_NODES
 }
 
@@ -44,7 +44,7 @@ export function ringNodeRadius(layout: RingLayout, sorted: readonly number[], i:
   const maxRadius = 18 * zoom
   const fits = Math.min(maxRadius, gap / 2 - 2)
   if (layout.lettered) return clamp(fits, LETTERED_RADIUS.min * zoom, LETTERED_RADIUS.max * zoom)
-  if (!isRingDrawnWithDots(count)) return Math.max(9, fits)
+  if (!areRingNodesDrawnAsDots(count)) return Math.max(9, fits)
   const minRadius = minRadiusForId(layout) * zoom
   const spacing = meanNodeSpacing(layout, count)
   const dot = clamp(spacing / Math.PI, 3, 6) * zoom
@@ -56,7 +56,7 @@ export function ringNodeRadius(layout: RingLayout, sorted: readonly number[], i:
 /** Whether the identifier fits inside a node of this radius. */
 export function idFitsInsideNode(layout: RingLayout, radius: number, nodes: number): boolean {
   if (layout.lettered) return false
-  if (isRingDrawnWithDots(nodes)) return radius >= minRadiusForId(layout) * layout.zoom
+  if (areRingNodesDrawnAsDots(nodes)) return radius >= minRadiusForId(layout) * layout.zoom
   // On a ring with few nodes, a long identifier may stick out of its circle a little. It counts as not fitting only if
   // close neighbors have shrunk the circle below this radius.
   const crowded = Math.min(12, 3.7 * String(layout.size - 1).length - 3)

@@ -6,7 +6,7 @@ import type {
   ParameterValues,
 } from '../../../experiments/experiment.ts'
 import { describeAllowedValues } from '../../../experiments/parameterValues.ts'
-import { doesSweepKeepParameter } from '../../../experiments/sweeps.ts'
+import { doesSweepUseValueFromUser } from '../../../experiments/sweeps.ts'
 import type { ExperimentJobStatus, ExperimentRunEntry } from './experimentRunsStore.ts'
 import { findSweepByIndex } from './experimentRunsStore.ts'
 
@@ -73,7 +73,7 @@ export function describeRunParameters(
   const differ = (name: string) => others.some(({ values }) => values[name] !== entry.values[name])
   const sweep = findSweepByIndex(experiment, entry.sweep)
   const words = experiment.parameters
-    .filter((parameter) => sweep === undefined || doesSweepKeepParameter(sweep, parameter.name))
+    .filter((parameter) => sweep === undefined || doesSweepUseValueFromUser(sweep, parameter.name))
     .filter((parameter) => differ(parameter.name) || entry.values[parameter.name] !== parameter.default)
     .map(({ name }) => formatParameterWithValue(name, entry.values))
   return words.length === 0 ? 'default values' : words.join(', ')

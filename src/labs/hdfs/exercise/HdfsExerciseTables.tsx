@@ -1,6 +1,6 @@
 import { formatExactBinarySize } from '../../../engine/text/binarySize.ts'
 import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
-import type { HdfsFilePlacement, HdfsFileWrite } from '../../../page-models/hdfs/write-exercise/fileWrite.ts'
+import type { HdfsFilePlacement, HdfsFileWriteParameters } from '../../../page-models/hdfs/write-exercise/fileWrite.ts'
 import type { HdfsExerciseSettings } from '../../../page-models/hdfs/write-exercise/settings.ts'
 import { ExerciseSection } from '../../../ui/exercise/ExercisePage.tsx'
 import { TableColumnTitles } from '../../mapreduce/components/TableColumnTitles.tsx'
@@ -9,7 +9,7 @@ import { listShownBlockIndexes } from './shownBlocks.ts'
 const MAX_BLOCK_ROWS = 10
 
 export interface HdfsExerciseAnswerProps {
-  readonly write: HdfsFileWrite & HdfsExerciseSettings
+  readonly write: HdfsFileWriteParameters & HdfsExerciseSettings
   readonly placement: HdfsFilePlacement
 }
 

@@ -1,6 +1,6 @@
 import { formatExactBinarySize } from '../../../engine/text/binarySize.ts'
 import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
-import type { HdfsFilePlacement, HdfsFileWrite } from '../../../page-models/hdfs/write-exercise/fileWrite.ts'
+import type { HdfsFilePlacement, HdfsFileWriteParameters } from '../../../page-models/hdfs/write-exercise/fileWrite.ts'
 
 const MAX_LISTED_SIZES = 4
 
@@ -14,7 +14,7 @@ function formatBlockSizes(blockBytes: number, { blockCount, lastBlockBytes }: Hd
 
 /** Returns the answer to the exercise as a headline. Text between asterisks is highlighted. */
 export function formatHdfsExerciseHeadline(
-  { fileBytes, blockBytes }: HdfsFileWrite,
+  { fileBytes, blockBytes }: HdfsFileWriteParameters,
   placement: HdfsFilePlacement,
 ): string {
   const blocks = formatCountWithSeparators(placement.blockCount, 'block')

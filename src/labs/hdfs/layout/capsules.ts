@@ -5,7 +5,7 @@ import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
 import { countMonospaceCharsThatFit } from '../../../scene/graphics/fitText.ts'
 import type { Point } from '../../../scene/graphics/geometry.ts'
 import {
-  joinPathsAtMessagePosition,
+  joinTraveledAndRemainingPath,
   MESSAGE_LABEL_DIMENSIONS,
   type MessageDrawingModel,
   placeMessages,
@@ -64,7 +64,7 @@ export function layOutHdfsMessages(
       *candidates() {
         for (const y of ys)
           for (const t of CANDIDATE_POSITIONS)
-            yield joinPathsAtMessagePosition(
+            yield joinTraveledAndRemainingPath(
               [...from, { x: start, y }, { x: start + (end - start) * t, y }],
               [{ x: end, y }, ...to],
             )

@@ -1,5 +1,5 @@
 import { useMemo, useState } from 'react'
-import { typedKeys } from '../../../engine/text/collections.ts'
+import { typedObjectKeys } from '../../../engine/text/collections.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { plannedJobsOf } from '../../../protocols/mapreduce/chain/jobs.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
@@ -17,7 +17,7 @@ import { layOutJobFigureAtStep } from '../layout/jobFrameLayout.ts'
 import { JOB_COLUMN_GROUP_TITLES, type JobColumnGroup, layOutJob } from '../layout/jobLayout.ts'
 import { findColumnGroupOfCurrentEvent } from '../layout/visibleSection.ts'
 import { findJobOnMaster, lastStepOfDisplayedJob, positionOfDisplayedJob } from '../model/displayedJob.ts'
-import { buildJobViewModel, countJobTasks, listCoordinatingNodes, listWorkerNames } from '../model/jobViewModel.ts'
+import { buildJobViewModel, countJobTasks, listNonWorkerNodes, listWorkerNames } from '../model/jobViewModel.ts'
 import { formatChainedJobTitle } from '../text/chainText.ts'
 import type { MapReduceRun } from '../typedRun.ts'
 import { JobFigure } from './JobFigure.tsx'
@@ -76,7 +76,7 @@ export function JobStage({ opened }: { opened: MapReduceRun }) {
       stage={stage}
       figureClass={styles.figure}
       label={`${isChain ? `${formatChainedJobTitle(jobs, positionOfDisplayedJob(frame))}. ` : ''}MapReduce job with ${formatCount(maps, 'map task')} and ${formatCount(reducers, 'reducer')}`}
-      ids={[...listCoordinatingNodes(frame), ...listWorkerNames(frame)]}
+      ids={[...listNonWorkerNodes(frame), ...listWorkerNames(frame)]}
       menuTitle={String}
       menuOf={(id) => buildMapReduceNodeMenu(String(id), frame)}
       staticShapes={diagram ?? (frameLayout && <JobFigure drawing={frameLayout} />)}
@@ -86,7 +86,7 @@ export function JobStage({ opened }: { opened: MapReduceRun }) {
     >
       {layout?.part && reducers > 0 && !toggles.table && !diagram && (
         <div className={styles.parts} role="group" aria-label="Phase to show">
-          {typedKeys(JOB_COLUMN_GROUP_TITLES).map((name) => (
+          {typedObjectKeys(JOB_COLUMN_GROUP_TITLES).map((name) => (
             <button
               key={name}
               type="button"

@@ -7,7 +7,7 @@ import styles from '../follow-word/FollowWordButton.module.css'
 import { formatSplitHosts, type InputSplitViewModel } from '../model/inputSplits.ts'
 import type { JobViewModel } from '../model/jobViewModel.ts'
 import type { MapTaskViewModel } from '../model/mapTasks.ts'
-import { listArrivedKeys, type ReduceTaskViewModel } from '../model/reduceTasks.ts'
+import { listKeysReceivedByReducer, type ReduceTaskViewModel } from '../model/reduceTasks.ts'
 
 /** The maximum number of rows in a table. If there are more, the caption gives the total. */
 const MAX_ROWS = 200
@@ -85,7 +85,7 @@ function renderPairs(pairs: readonly KeyValuePair[]): ReactNode {
 }
 
 function renderReducerInput({ rows }: ReduceTaskViewModel): ReactNode {
-  return listArrivedKeys(rows).map(([word, values], i) => (
+  return listKeysReceivedByReducer(rows).map(([word, values], i) => (
     <Fragment key={i}>
       {i > 0 && '; '}
       <FollowWordButton word={word}>{`${formatQuotedKey(word)} → [${values.join(', ')}]`}</FollowWordButton>

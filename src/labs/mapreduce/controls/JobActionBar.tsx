@@ -4,7 +4,7 @@ import type { Address } from '../../../engine/kernel/role.ts'
 import type { World } from '../../../engine/kernel/world.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import { mapReducePreconditionErrors } from '../../../protocols/mapreduce/preconditions.ts'
-import { recordedJobOf } from '../../../protocols/mapreduce/recorded/schema.ts'
+import { prerecordedJobOf } from '../../../protocols/mapreduce/recorded/schema.ts'
 import { readJobOutput } from '../../../protocols/mapreduce/result.ts'
 import { MAPREDUCE_CLIENT, type MapReduceState } from '../../../protocols/mapreduce/state.ts'
 import { performAction } from '../../../store/session/performAction.ts'
@@ -22,8 +22,8 @@ import { useNounForJobKeys } from '../follow-word/useNounForJobKeys.ts'
 import { JobEditorButton } from '../functions/JobEditorButton.tsx'
 import { listWorkerNames } from '../model/jobViewModel.ts'
 import { findClientState, hdfsBlocksByFile } from '../model/nodeStates.ts'
-import { isWordCountJob, urlSegmentForJob, urlSegmentForOutput } from '../pages/word-counts/inputUrl.ts'
-import { RecordedCommandsMenu } from '../recorded/RecordedCommandsMenu.tsx'
+import { isWordCountJob, urlSegmentForWordCountJob, urlSegmentForJobOutput } from '../pages/word-counts/inputUrl.ts'
+import { PrerecordedJobCommandsMenu } from '../recorded/PrerecordedJobCommandsMenu.tsx'
 import type { MapReduceScenario } from '../typedRun.ts'
 import { useMapReduceScenario } from '../typedRun.ts'
 import { InputTextMenu } from './InputTextMenu.tsx'
@@ -43,7 +43,7 @@ export function JobActionBar({ world, selected }: HadoopActionBarProps) {
   const client = findClientState(world)
   const hasJob = client !== undefined && client.input.length > 0
   const scenario = useMapReduceScenario()
-  const recorded = scenario && recordedJobOf(scenario.config)
+  const recorded = scenario && prerecordedJobOf(scenario.config)
   const { toggles } = useMapReduceToggles()
   const canSubmit = mapReducePreconditionErrors({ do: 'submit' }, world).length === 0
   if (use(StackLayerNodeMenuContext))
@@ -74,7 +74,7 @@ export function JobActionBar({ world, selected }: HadoopActionBarProps) {
         ? faultControls
         : hasJob && (
             <>
-              {recorded ? <RecordedCommandsMenu job={recorded} /> : inputControl}
+              {recorded ? <PrerecordedJobCommandsMenu job={recorded} /> : inputControl}
               <FollowWordMenu />
             </>
           )}
@@ -126,11 +126,11 @@ function needsNamedFiles(config: MapReduceConfig): boolean {
  * each word occurs. Any other job links to its output pairs.
  */
 function resultPathOf(scenario: MapReduceScenario, world: World<MapReduceState>): string {
-  if (isWordCountJob(scenario.config)) return urlSegmentForJob(scenario)
+  if (isWordCountJob(scenario.config)) return urlSegmentForWordCountJob(scenario)
   const pairs = readJobOutput(world).flatMap(({ reducer, pairs }) =>
     pairs.map(([key, value]) => [reducer, key, value] as const),
   )
-  return urlSegmentForOutput(scenario.title, pairs)
+  return urlSegmentForJobOutput(scenario.title, pairs)
 }
 
 /** A popup in which the user picks a word to follow through the job. */

@@ -1,11 +1,11 @@
 import { userJobsOf } from '../../../protocols/mapreduce/chain/jobs.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
-import { recordedJobOf } from '../../../protocols/mapreduce/recorded/schema.ts'
+import { prerecordedJobOf } from '../../../protocols/mapreduce/recorded/schema.ts'
 import { createConfigInputPropsFactory } from '../../../store/session/editConfig.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { NumberStepper } from '../../../ui/controls/NumberStepper.tsx'
 import { Popup } from '../../../ui/menus/Popup.tsx'
-import { WHY_RECORDED_JOB_IS_FIXED } from '../recorded/RecordedCommandsMenu.tsx'
+import { WHY_PRERECORDED_JOB_IS_READ_ONLY } from '../recorded/PrerecordedJobCommandsMenu.tsx'
 import { editMapReduceConfig } from '../typedRun.ts'
 import styles from './Menus.module.css'
 import { SelectWithHint } from './menuFields.tsx'
@@ -28,13 +28,13 @@ const PARTITIONERS = {
 /** A popup with the job's settings. Every change reruns the job immediately. */
 export function JobSettingsMenu({ config }: { config: MapReduceConfig }) {
   const edit = editMapReduceConfig
-  const isRecorded = recordedJobOf(config) !== undefined
+  const isRecorded = prerecordedJobOf(config) !== undefined
   const bind = createConfigInputPropsFactory(config)
   return (
     <Popup trigger={<Button>Job settings…</Button>} side="bottom" aria-label="Job settings">
       <div className={styles.form}>
         {isRecorded ? (
-          <p className={styles.hint}>{WHY_RECORDED_JOB_IS_FIXED}</p>
+          <p className={styles.hint}>{WHY_PRERECORDED_JOB_IS_READ_ONLY}</p>
         ) : (
           <SelectWithHint
             label="Partition by"

@@ -1,7 +1,7 @@
 import { userJobsOf } from '../../../protocols/mapreduce/chain/jobs.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import { MAPREDUCE_LIMITS, workerConfigsOf } from '../../../protocols/mapreduce/config.ts'
-import { recordedJobOf } from '../../../protocols/mapreduce/recorded/schema.ts'
+import { prerecordedJobOf } from '../../../protocols/mapreduce/recorded/schema.ts'
 import { getCachedBuiltInScenario } from '../../../store/loading/builtInScenarios.ts'
 import { createConfigInputPropsFactory } from '../../../store/session/editConfig.ts'
 import { NumberStepper } from '../../../ui/controls/NumberStepper.tsx'
@@ -14,7 +14,7 @@ import {
   minWorkerCountForActions,
   withWorkerCount,
 } from '../jobSizes.ts'
-import { WHY_RECORDED_JOB_IS_FIXED } from '../recorded/RecordedCommandsMenu.tsx'
+import { WHY_PRERECORDED_JOB_IS_READ_ONLY } from '../recorded/PrerecordedJobCommandsMenu.tsx'
 import type { MapReduceScenario } from '../typedRun.ts'
 import { editMapReduceConfig, useMapReduceScenario } from '../typedRun.ts'
 import { JobSettingsMenu } from './JobSettingsMenu.tsx'
@@ -25,7 +25,7 @@ export function MapReduceParameters() {
   if (scenario === undefined) return null
   const { config } = scenario
   if (config.input === undefined) return <HdfsParameters scenario={scenario} />
-  const recorded = recordedJobOf(config)
+  const recorded = prerecordedJobOf(config)
   const jobs = userJobsOf(config)
   // If every job sets its own number of reducers in the job editor, the Reducers control would have no effect and is
   // hidden.
@@ -68,7 +68,7 @@ function FixedCount({ label, value }: { label: string; value: number }) {
   return (
     <NumberStepper
       label={label}
-      title={WHY_RECORDED_JOB_IS_FIXED}
+      title={WHY_PRERECORDED_JOB_IS_READ_ONLY}
       value={value}
       min={value}
       max={value}

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { typedKeys } from '../../../engine/text/collections.ts'
+import { typedObjectKeys } from '../../../engine/text/collections.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import type { BuiltInText } from '../textScenario.ts'
 import { BUILT_IN_TEXTS } from '../textScenario.ts'
@@ -27,7 +27,7 @@ export function SelectWithHint<Value extends string>({
       <label>
         <span>{label}</span>
         <select value={value} onChange={({ target }) => onChange(target.value as Value)}>
-          {typedKeys(options).map((option) => (
+          {typedObjectKeys(options).map((option) => (
             <option key={option} value={option}>
               {options[option].label}
             </option>

@@ -1,9 +1,9 @@
 import { useMemo } from 'react'
-import { typedKeys } from '../../../engine/text/collections.ts'
+import { typedObjectKeys } from '../../../engine/text/collections.ts'
 import { truncateLabel } from '../../../scene/graphics/fitText.ts'
 import { type PixelRect, padRect, rectCenter } from '../../../scene/graphics/geometry.ts'
 import { divideEvenly } from '../layout/evenDivision.ts'
-import type { TaskWorkerStatus } from '../model/attempts.ts'
+import type { TaskPlacementAndRetryStatus } from '../model/attempts.ts'
 import { buildJobViewModel } from '../model/jobViewModel.ts'
 import type { DiagramPoint, JobDiagramProps } from './diagramParts.tsx'
 import { DiagramArrow, type DiagramArrowTone, DiagramBox, DiagramText, positionInCenteredRow } from './diagramParts.tsx'
@@ -121,7 +121,7 @@ export function ExecutionOverviewDiagram({ opened: { frame, scenario }, area }: 
             {label('local write', 726, labelY('map'))}
             {label('remote read', 1106, TOP - 24)}
             {label('write', 1538, labelY('reduce'))}
-            {typedKeys(COLUMNS).map((column) => (
+            {typedObjectKeys(COLUMNS).map((column) => (
               <DiagramText key={column} x={centerOf(column)} y={height - 16} anchor="middle" size={28}>
                 {COLUMNS[column].title}
               </DiagramText>
@@ -154,7 +154,7 @@ function SchedulingArrow({ column, bottom, tone }: { column: Column; bottom: num
   )
 }
 
-function WorkerBox({ box, task: { worker, down } }: { box: PixelRect; task: TaskWorkerStatus }) {
+function WorkerBox({ box, task: { worker, down } }: { box: PixelRect; task: TaskPlacementAndRetryStatus }) {
   const look = worker === undefined ? 'planned' : down ? 'failed' : 'plain'
   return <DiagramBox box={box} look={look} label={`Worker ${truncateLabel(worker ?? '', 5)}`} />
 }

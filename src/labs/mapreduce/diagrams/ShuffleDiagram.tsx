@@ -6,7 +6,7 @@ import { buildJobViewModel } from '../model/jobViewModel.ts'
 import styles from './diagram.module.css'
 import type { JobDiagramProps } from './diagramParts.tsx'
 import { DiagramArrow, DiagramBox, DiagramText, positionInCenteredRow } from './diagramParts.tsx'
-import { DiagramKeyWithValues, DiagramPair, DiagramReducerSwatch } from './pairText.tsx'
+import { DiagramKeyWithValues, DiagramKeyValuePairText, DiagramReducerSwatch } from './pairText.tsx'
 import { DIAGRAM_WIDTH, ScaledDiagram } from './ScaledDiagram.tsx'
 import type { MapperInShuffleDiagram, ReducerInShuffleDiagram, ShuffleDiagramModel } from './shuffleModel.ts'
 import { buildShuffleDiagramModel } from './shuffleModel.ts'
@@ -154,7 +154,7 @@ function MapperBoxes({ mapper, model, row: { from, size, center } }: RowProps & 
       )}
       {(hasCombiner || stored.length === 0) &&
         emitted.map((pair, i) => (
-          <DiagramPair
+          <DiagramKeyValuePairText
             key={i}
             pair={pair}
             x={MAPPER_WIDTH - 72}
@@ -182,7 +182,7 @@ function MapperBoxes({ mapper, model, row: { from, size, center } }: RowProps & 
       )}
       {stored.map(({ pair, reducer }, i) => (
         <g key={i}>
-          <DiagramPair pair={pair} x={right - 72} y={yOf(i, stored.length)} anchor="end" maxWidth={170} />
+          <DiagramKeyValuePairText pair={pair} x={right - 72} y={yOf(i, stored.length)} anchor="end" maxWidth={170} />
           <DiagramReducerSwatch reducer={reducer} x={right - 38} y={yOf(i, stored.length)} />
         </g>
       ))}
@@ -236,7 +236,7 @@ function ReducerBoxes({
         fontSize={50}
       />
       {output?.map((pair, i) => (
-        <DiagramPair
+        <DiagramKeyValuePairText
           key={pair[0]}
           pair={pair}
           x={file.x + file.width / 2}

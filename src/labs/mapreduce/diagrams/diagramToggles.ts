@@ -1,4 +1,4 @@
-import { typedKeys } from '../../../engine/text/collections.ts'
+import { typedObjectKeys } from '../../../engine/text/collections.ts'
 import { workerConfigsOf } from '../../../protocols/mapreduce/config.ts'
 import type { FigureToggle } from '../../../ui/stage/ViewMenu.tsx'
 import type { MapReduceScenario } from '../typedRun.ts'
@@ -35,7 +35,7 @@ export function listDiagramToggles(
     readPath: !hasJob && scenario.actions.some((action) => action.do === 'read'),
     disks: !hasJob && hasFewMachines && workers.every(({ disk_mb }) => disk_mb !== undefined),
   }
-  return typedKeys(DIAGRAM_LABELS)
+  return typedObjectKeys(DIAGRAM_LABELS)
     .filter((name) => isOffered[name])
     .map((name) => ({ name, label: DIAGRAM_LABELS[name], on: false }))
 }

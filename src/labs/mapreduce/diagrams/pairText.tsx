@@ -21,7 +21,7 @@ interface PairTextProps extends Point {
 }
 
 /** Draws a pair such as (a, 1). */
-export function DiagramPair({ pair: [fullKey, value], maxWidth, ...position }: PairTextProps) {
+export function DiagramKeyValuePairText({ pair: [fullKey, value], maxWidth, ...position }: PairTextProps) {
   const key = truncateLabel(fullKey, MAX_KEY_LENGTH)
   return (
     <DiagramText {...position} tone="code" size={fitFontSize(`(${key}, ${value})`, 42, maxWidth)}>

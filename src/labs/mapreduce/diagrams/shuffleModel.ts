@@ -4,7 +4,7 @@ import { comparePairKeys } from '../../../protocols/mapreduce/data/pairs.ts'
 import type { KeyValuePair } from '../../../protocols/mapreduce/state.ts'
 import type { JobViewModel } from '../model/jobViewModel.ts'
 import type { MapTaskViewModel } from '../model/mapTasks.ts'
-import { listArrivedKeys } from '../model/reduceTasks.ts'
+import { listKeysReceivedByReducer } from '../model/reduceTasks.ts'
 
 const MAX_MAPPERS = 4
 const MAX_PAIRS_PER_MAPPER = 2
@@ -39,7 +39,7 @@ export interface MapperInShuffleDiagram extends MapTaskViewModel {
 export interface ReducerInShuffleDiagram {
   readonly index: number
   /** The values that have arrived, grouped by key. The keys are sorted. */
-  readonly groups: ReturnType<typeof listArrivedKeys>
+  readonly groups: ReturnType<typeof listKeysReceivedByReducer>
   /** The pairs in the reducer's output file. Undefined until the file is stored. */
   readonly output: readonly KeyValuePair[] | undefined
 }
@@ -78,7 +78,7 @@ export function buildShuffleDiagramModel(
       const file = job.outputs[index]
       return {
         index,
-        groups: listArrivedKeys(rows),
+        groups: listKeysReceivedByReducer(rows),
         output: file?.status === 'stored' ? file.pairs : undefined,
       }
     })

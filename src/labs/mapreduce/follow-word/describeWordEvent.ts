@@ -4,7 +4,7 @@ import { changedValueInSentence, nodeInSentence, say } from '../../../narration/
 import type { ValueOfPair } from '../../../protocols/mapreduce/state.ts'
 import { formatKeyValuePair, formatQuotedKey, formatTruncatedList } from '../../../protocols/mapreduce/text/phrases.ts'
 import { spellOutCount } from './phaseSummaries.ts'
-import type { FollowedWordEvent, ReduceCallsForWord } from './wordEvents.ts'
+import type { FollowedWordEvent, ReduceCallsForFollowedWord } from './wordEvents.ts'
 
 /**
  * Returns the narration for a step that affects the followed word, such as "Map task 0 on worker w1 emits ("rose", 1)
@@ -56,7 +56,7 @@ export function describeFollowedWordEvent(
 
 function describeReducedWord(
   { address, kind, reducer = 0 }: FollowedWordEvent,
-  { inputKeys, output }: ReduceCallsForWord,
+  { inputKeys, output }: ReduceCallsForFollowedWord,
 ): Sentence {
   const pairs = changedValueInSentence(
     formatTruncatedList(output.map((pair) => formatKeyValuePair(...pair))) || 'no pairs',

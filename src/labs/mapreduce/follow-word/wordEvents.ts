@@ -5,7 +5,7 @@ import type { Recording } from '../../../engine/record/recording.ts'
 import type { Step } from '../../../engine/record/step.ts'
 import { cacheByIdentity } from '../../../protocols/collections.ts'
 import { pairValueForDisplay } from '../../../protocols/mapreduce/data/byteStrings.ts'
-import { findKeysDisplayedAs, keyAsText, withoutTuplePrefix } from '../../../protocols/mapreduce/data/keys.ts'
+import { internalKeysForDisplayedKey, keyAsText, withoutTuplePrefix } from '../../../protocols/mapreduce/data/keys.ts'
 import { parsePair, payloadSizeOfPair } from '../../../protocols/mapreduce/data/pairs.ts'
 import type { JobProcessingOptions } from '../../../protocols/mapreduce/data/taskExecution.ts'
 import {
@@ -24,7 +24,7 @@ import { findReduceCallsOfAttempt, type ReduceCall } from '../model/reducerGroup
 export type FollowedWordEventKind = 'map' | 'combine' | 'shuffle' | 'reduce' | 'output'
 
 /** The input keys and the output of the reduce calls that received or emitted the followed word. */
-export interface ReduceCallsForWord {
+export interface ReduceCallsForFollowedWord {
   /** The keys of the groups that these calls received. */
   readonly inputKeys: readonly string[]
   readonly output: readonly KeyValuePair[]
@@ -50,7 +50,7 @@ export interface FollowedWordEvent {
    * The details of the reduce calls. Present only in the unusual cases: reduce emitted no pair, several pairs or
    * another key, or the word was grouped with other keys.
    */
-  readonly reduced?: ReduceCallsForWord
+  readonly reduced?: ReduceCallsForFollowedWord
   /**
    * True for a reducer of a prerecorded Hadoop Streaming job. `values` then come from all output lines that have the
    * word as their key.
@@ -174,7 +174,7 @@ function eventsOfReduce(
  * Returns the reduce output that concerns a word: all output of the call that received the word, plus any pairs that
  * other calls emitted with the word as their key.
  */
-function findReducedWord(groups: readonly ReduceCall[], key: ByteString): ReduceCallsForWord | undefined {
+function findReducedWord(groups: readonly ReduceCall[], key: ByteString): ReduceCallsForFollowedWord | undefined {
   const isWord = (other: ByteString) => withoutTuplePrefix(other) === key
   const calls = groups.flatMap(({ keys, output }) => {
     if (keys.some(isWord)) return [{ keys, output }]
@@ -203,7 +203,7 @@ function eventIfKeyOccurs(
  * passed as JSON text. The lines of a key need not be adjacent, because combine and reduce may emit any keys.
  */
 export function findValuesForKey(data: ByteString, key: ByteString): ValueOfPair[] {
-  return findKeysDisplayedAs(key).flatMap((stored) => {
+  return internalKeysForDisplayedKey(key).flatMap((stored) => {
     const head = `${stored}\t`
     const nextLineAfter = (from: number) => data.indexOf(`\n${head}`, from) + 1 || undefined
     const values: ValueOfPair[] = []

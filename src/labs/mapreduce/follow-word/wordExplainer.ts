@@ -1,7 +1,7 @@
 import { encodeUtf8 } from '../../../engine/input/utf8.ts'
 import { javaStringHash } from '../../../engine/text/javaStringHash.ts'
 import type { CausalChainEntry } from '../../../features/why/causalChain.ts'
-import type { LabGlossaryAndWordTracing } from '../../../features/why/labExplanations.ts'
+import type { LabContentForWhyPanel } from '../../../features/why/labExplanations.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import {
   alphabetIndexOfFirstLetter,
@@ -17,7 +17,7 @@ import {
   processingOptionsOfEachJob,
 } from '../model/displayedJob.ts'
 import { outputPairsSortedByCount } from '../model/outputKeys.ts'
-import { explainRecordedReducerChoice } from '../recorded/recordedKeys.ts'
+import { explainReducerOfPrerecordedKey } from '../recorded/recordedKeys.ts'
 import { describeFollowedWordEvent } from './describeWordEvent.ts'
 import { type FollowedWordEventKind, filterWordEventsByJob, findEventsOfWord } from './wordEvents.ts'
 
@@ -34,7 +34,7 @@ const NEXT_EVENT_KIND: Partial<Record<FollowedWordEventKind, FollowedWordEventKi
  * order.
  */
 export const followedWordExplainer: NonNullable<
-  LabGlossaryAndWordTracing<MapReduceState, MapReduceConfig>['wordTracing']
+  LabContentForWhyPanel<MapReduceState, MapReduceConfig>['wordTracing']
 > = {
   listWords({ recording, length, scenario, frame }) {
     const { config } = scenario
@@ -78,7 +78,7 @@ function explainReducerChoice(
 ): string {
   const key = encodeUtf8(word)
   if (reducers === 1) return 'there is only one reducer'
-  if (recorded !== undefined) return explainRecordedReducerChoice(recorded, word, reducer)
+  if (recorded !== undefined) return explainReducerOfPrerecordedKey(recorded, word, reducer)
   if (own?.partition !== undefined) return `the job’s partition function returns ${reducer} for this key`
   if (partitioner === 'firstLetter') {
     return alphabetIndexOfFirstLetter(key) === undefined

@@ -1,7 +1,7 @@
 import { useEffect, useEffectEvent, useMemo, useState } from 'react'
 import { MAPREDUCE_LIMITS } from '../../../protocols/mapreduce/config.ts'
 import { useSessionStore } from '../../../store/session/session.ts'
-import { EditorStatusLine, useDraftCheck } from '../../../ui/code-editor/draftCheck.tsx'
+import { EditorStatusLine, useBackgroundCheckOfCodeDraft } from '../../../ui/code-editor/draftCheck.tsx'
 import styles from '../../../ui/code-editor/EditorDialog.module.css'
 import { EditorDialog } from '../../../ui/code-editor/EditorDialog.tsx'
 import { InputFilesEditor } from '../../../ui/code-editor/InputFilesEditor.tsx'
@@ -38,7 +38,7 @@ function JobEditor({ scenario, onClose }: { scenario: MapReduceScenario; onClose
   const { draft, earlierDrafts } = drafts
   const [wantedJob, selectJob] = useState(0)
   const [error, setError] = useState<JobDraftError>()
-  const check = useDraftCheck()
+  const check = useBackgroundCheckOfCodeDraft()
 
   const runningFiles = useMemo(() => inputFilesOfScenario(scenario), [scenario])
   const files = draft.files ?? runningFiles

@@ -7,12 +7,12 @@ import { scenarioFormats } from '../../../narration/registry.ts'
 import { JOB_LIMITS } from '../../../protocols/mapreduce/jobSchema.ts'
 import type { JobFunctionName } from '../../../protocols/mapreduce/text/failures.ts'
 import {
-  type FailedRecord,
+  type InputOfFailedUserFunction,
   findFirstFailureOfUserJobs,
   type UserJobFailureReport,
 } from '../../../protocols/mapreduce/user-functions/findFirstFailureOfUserJobs.ts'
 import { loadMapReduceSandbox } from '../../../protocols/mapreduce/user-functions/sandbox.ts'
-import { explainPastedCode } from '../../../sandbox/pastedCode.ts'
+import { explainErrorCausedByPasting } from '../../../sandbox/pastedCode.ts'
 import { precomputeUserFunctionResults } from '../../../store/user-code/precompute.ts'
 import type { MapReduceScenario } from '../typedRun.ts'
 import { JOB_FUNCTION_NAMES_IN_EDITOR } from './functionTemplates.ts'
@@ -99,7 +99,7 @@ function formatValidationError(error: ValidationError): string {
 function explainLoadFailure(failure: UserJobFailureReport, { jobs }: JobEditorDraft): UserJobFailureReport {
   if (failure.record !== undefined) return failure
   const error = new UserCodeError(`SyntaxError: ${failure.message}.`, { line: failure.line })
-  const explained = explainPastedCode(jobs[failure.job]?.[failure.function] ?? '', error)
+  const explained = explainErrorCausedByPasting(jobs[failure.job]?.[failure.function] ?? '', error)
   return explained === error ? failure : { ...failure, line: explained.line, message: explained.reason }
 }
 
@@ -122,7 +122,7 @@ function describeTrialFailure({
   }
 }
 
-function describeRecord(record: FailedRecord): JobFunctionError['record'] {
+function describeRecord(record: InputOfFailedUserFunction): JobFunctionError['record'] {
   const shorten = (text: string) => (text.length > MAX_RECORD_LENGTH ? `${text.slice(0, MAX_RECORD_LENGTH)}…` : text)
   if (record.kind === 'keys') {
     const label =

@@ -22,7 +22,7 @@ import type { JobColumn } from './columnWidths.ts'
 import { findJobFigureBox, type JobLayout } from './jobLayout.ts'
 import type { JobFigureShapes } from './messageCurves.ts'
 import { curveOfJobMessage } from './messageCurves.ts'
-import { findJobMessagePath, shortJobMessageLabel } from './messageEndpoints.ts'
+import { findJobMessageSourceAndTarget, shortJobMessageLabel } from './messageEndpoints.ts'
 import { layOutPartitionPairs, layOutPartitionRows } from './partitionRows.ts'
 
 const MAX_LISTED_PAIRS = 3
@@ -52,7 +52,7 @@ export function layOutJobMessages(
     const own = followed && partition ? labelForFollowedWord(partition, followed.word) : undefined
     const look = followed?.isNarrated && own === undefined ? { ...defaultLook, tone: 'waiting' as const } : defaultLook
     const keepsLabel = look.tone !== 'waiting' && (i === 0 || look.tone === 'next')
-    const curve = curveOfJobMessage(findJobMessagePath({ ...record, message }, viewModel), shapes)
+    const curve = curveOfJobMessage(findJobMessageSourceAndTarget({ ...record, message }, viewModel), shapes)
     return {
       record,
       look,

@@ -7,12 +7,12 @@ import { getDisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import type { MessageDrawingModel } from '../../../scene/graphics/messagePlacement.ts'
 import { tryParseAttemptId } from '../model/attempts.ts'
 import { currentJobPhase } from '../model/jobPhase.ts'
-import { type JobViewModel, listCoordinatingNodes, listWorkerNames } from '../model/jobViewModel.ts'
+import { type JobViewModel, listNonWorkerNodes, listWorkerNames } from '../model/jobViewModel.ts'
 import { type FollowedWordStatus, layOutJobMessages } from './capsules.ts'
 import { layOutColumnHeadings } from './columnHeadings.ts'
 import { findJobFigureBox, type JobLayout } from './jobLayout.ts'
 import type { InputReplicaShape, JobFigureShapes } from './messageCurves.ts'
-import { findJobMessagePath, type JobMessageEndpoint } from './messageEndpoints.ts'
+import { findJobMessageSourceAndTarget, type JobMessageEndpoint } from './messageEndpoints.ts'
 import type { MapReduceNodeChip } from './nodeChips.ts'
 import { layOutNodeChips } from './nodeChips.ts'
 import { layOutShuffleLines, type ShuffleLineShape } from './shuffleLines.ts'
@@ -35,7 +35,7 @@ export function layOutJobFigureAtStep(
   followed?: FollowedWordStatus,
 ): JobFigureAtStep {
   const chipPositions = layout.hasNodes
-    ? layOutNodeChips(layout, listCoordinatingNodes(frame), listWorkerNames(frame))
+    ? layOutNodeChips(layout, listNonWorkerNodes(frame), listWorkerNames(frame))
     : []
   const { nodes } = getDisplayedStepDetails(frame)
   const chips = chipPositions.map((place): MapReduceNodeChip => {
@@ -97,7 +97,7 @@ const nameOfEndpoint = (endpoint: JobMessageEndpoint): string => Object.values(e
 /** Returns the elements to highlight: the endpoints of the delivered message, or the task whose timer fired. */
 function activeEndpoints(step: Step | undefined, viewModel: JobViewModel): JobMessageEndpoint[] {
   if (step?.kind === 'message' && step.from !== null && step.node !== null) {
-    const { from, to } = findJobMessagePath(
+    const { from, to } = findJobMessageSourceAndTarget(
       { from: step.from, to: step.node, message: step.input as MapReduceMessage },
       viewModel,
     )

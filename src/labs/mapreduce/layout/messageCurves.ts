@@ -11,7 +11,7 @@ import {
 import type { JobViewModel } from '../model/jobViewModel.ts'
 import type { JobColumnHeading } from './columnHeadings.ts'
 import { findJobFigureBox, type JobLayout } from './jobLayout.ts'
-import type { JobMessageEndpoint, JobMessagePath } from './messageEndpoints.ts'
+import type { JobMessageEndpoint, JobMessageSourceAndTarget } from './messageEndpoints.ts'
 import type { MapReduceNodeChip } from './nodeChips.ts'
 import { findPartitionRowBox } from './partitionRows.ts'
 import type { MapAndReduceTiles } from './taskTiles.ts'
@@ -49,7 +49,7 @@ const SIDE_OFFSET_PX = 64
 const HEADING_OFFSET_PX = 6
 
 /** Returns the curve of a message between its two endpoints. */
-export function curveOfJobMessage({ from, to }: JobMessagePath, anchors: JobFigureShapes): BezierCurve {
+export function curveOfJobMessage({ from, to }: JobMessageSourceAndTarget, anchors: JobFigureShapes): BezierCurve {
   if (from.at === 'node' && to.at === 'node') return curveBetweenNodes(from.address, to.address, anchors)
   if (from.at === 'node') return curveFromNode(from.address, to, anchors)
   if (to.at === 'node' || to.at === 'partition') return reversed(curveOfJobMessage({ from: to, to: from }, anchors))

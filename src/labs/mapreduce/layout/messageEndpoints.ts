@@ -3,7 +3,7 @@ import { formatDataSizeLabel, hasFileContents } from '../../../protocols/hdfs/fi
 import { formatBlockPositionInFile } from '../../../protocols/hdfs/text/blockOrdinal.ts'
 import type { MapReduceMessage } from '../../../protocols/mapreduce/messages.ts'
 import { mapReduceMessageLabel } from '../../../protocols/mapreduce/messages.ts'
-import { attemptIdOfHdfsClient, MAPREDUCE_MASTER, NAMENODE } from '../../../protocols/mapreduce/state.ts'
+import { attemptIdFromHdfsClientId, MAPREDUCE_MASTER, NAMENODE } from '../../../protocols/mapreduce/state.ts'
 import { tryParseAttemptId } from '../model/attempts.ts'
 import type { InputWritePipeline } from '../model/inputPipelines.ts'
 import { fileBlockKey } from '../model/inputSplits.ts'
@@ -18,7 +18,7 @@ export type JobMessageEndpoint =
   | { readonly at: 'partition'; readonly map: number; readonly reducer: number }
 
 /** The two endpoints of a message in the job figure. */
-export interface JobMessagePath {
+export interface JobMessageSourceAndTarget {
   readonly from: JobMessageEndpoint
   readonly to: JobMessageEndpoint
 }
@@ -35,7 +35,7 @@ interface SentMessage {
  * Returns the endpoints of a message. They are the tasks, splits or partitions that the message concerns, if the
  * columns show them. Otherwise they are the sending and receiving nodes.
  */
-export function findJobMessagePath({ from, to, message }: SentMessage, viewModel: JobViewModel): JobMessagePath {
+export function findJobMessageSourceAndTarget({ from, to, message }: SentMessage, viewModel: JobViewModel): JobMessageSourceAndTarget {
   const nodes = { from: atNode(from), to: atNode(to) }
   if (belongsToEarlierJob(message, viewModel)) return nodes
   const [master, namenode] = [atNode(MAPREDUCE_MASTER), atNode(NAMENODE)]
@@ -104,7 +104,7 @@ export function findJobMessagePath({ from, to, message }: SentMessage, viewModel
 function attemptEndpoint(id: string, node: Address, viewModel: JobViewModel): JobMessageEndpoint {
   const name = tryParseAttemptId(id)
   if (name === undefined) return atNode(node)
-  const isBackup = viewModel.reduces[name.task]?.backup?.id === attemptIdOfHdfsClient(id)
+  const isBackup = viewModel.reduces[name.task]?.backup?.id === attemptIdFromHdfsClientId(id)
   return { at: isBackup ? 'backup' : name.kind, index: name.task }
 }
 

@@ -1,5 +1,5 @@
 import type { World } from '../../../engine/kernel/world.ts'
-import { hasTasksOfJob } from '../../../protocols/mapreduce/chain/progress.ts'
+import { workerHasTasksOfJob } from '../../../protocols/mapreduce/chain/progress.ts'
 import type {
   MapAttempt,
   MapReduceState,
@@ -8,7 +8,7 @@ import type {
   TaskAttemptId,
   TrackedTaskAttempt,
 } from '../../../protocols/mapreduce/state.ts'
-import { attemptIdOfHdfsClient, findTaskOfJob, parseAttemptId } from '../../../protocols/mapreduce/state.ts'
+import { attemptIdFromHdfsClientId, findTaskOfJob, parseAttemptId } from '../../../protocols/mapreduce/state.ts'
 import { findJobOnMaster } from './displayedJob.ts'
 
 /**
@@ -16,7 +16,7 @@ import { findJobOnMaster } from './displayedJob.ts'
  * the name of a client's write.
  */
 export function tryParseAttemptId(text: string): ReturnType<typeof parseAttemptId> | undefined {
-  const id = attemptIdOfHdfsClient(text)
+  const id = attemptIdFromHdfsClientId(text)
   return /^[mr]\d+\.\d+$/.test(id) ? parseAttemptId(id) : undefined
 }
 
@@ -38,7 +38,7 @@ export const isTaskPending = ({ status }: { readonly status: string }): boolean 
   status === 'planned' || status === 'waiting'
 
 /** Where a map or reduce task runs, according to the master's records of its attempts. */
-export interface TaskWorkerStatus {
+export interface TaskPlacementAndRetryStatus {
   /** The worker that runs or ran the task's main attempt. */
   readonly worker: string | undefined
   /** Whether that worker has crashed, even if the master has not noticed yet. */
@@ -51,7 +51,7 @@ export interface TaskWorkerStatus {
   readonly byBackup: boolean
 }
 
-interface TaskAttemptSummary extends TaskWorkerStatus {
+interface TaskAttemptSummary extends TaskPlacementAndRetryStatus {
   /** The attempt whose output was accepted, or else the first running attempt. Undefined if there is neither. */
   readonly main: TrackedTaskAttempt | undefined
   /** The backup attempt that runs in addition to a slow attempt. */
@@ -87,5 +87,5 @@ export function findWorkerOfDisplayedJob(
   worker: string,
 ): MapReduceWorkerState | undefined {
   const state = world.state(worker)
-  return state?.role === 'worker' && hasTasksOfJob(state, findJobOnMaster(world)) ? state : undefined
+  return state?.role === 'worker' && workerHasTasksOfJob(state, findJobOnMaster(world)) ? state : undefined
 }

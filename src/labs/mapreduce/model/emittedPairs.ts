@@ -11,7 +11,7 @@ import {
   mapEachRecord,
   wordCountMap,
 } from '../../../protocols/mapreduce/data/taskExecution.ts'
-import { recordedMapperOutput } from '../../../protocols/mapreduce/recorded/replay.ts'
+import { prerecordedMapperOutput } from '../../../protocols/mapreduce/recorded/replay.ts'
 import type { KeyValuePair, MapAttempt, MapInputMode, ValueOfPair } from '../../../protocols/mapreduce/state.ts'
 import { catchUserFunctionError, UserFunctionError } from '../../../protocols/mapreduce/user-functions/sandbox.ts'
 import { getOrCreate } from '../getOrCreate.ts'
@@ -43,7 +43,7 @@ export function computeEmittedPairs(attempt: MapAttempt | undefined, functions: 
   return getOrCreate(emissionCache, attempt.read, () => {
     if (functions.recorded !== undefined) {
       // A prerecorded job does not say which input line produced a pair, so all pairs form one list.
-      const pairs = recordedMapperOutput(functions.recorded, attempt.task)
+      const pairs = prerecordedMapperOutput(functions.recorded, attempt.task)
       return { lines: [pairs.slice(0, MAX_SHOWN_RECORDED_PAIRS).map(decodePairForDisplay)], count: pairs.length }
     }
     const records = readRecordsOfSplit(attempt.split, contentsOfFileData(attempt.read.data), functions.map)
@@ -62,7 +62,7 @@ export function emittedValuesForKey(
   functions: Functions,
 ): ValueOfPair[] {
   if (functions.recorded !== undefined) {
-    const pairs = recordedMapperOutput(functions.recorded, task)
+    const pairs = prerecordedMapperOutput(functions.recorded, task)
     return pairs.filter(([emitted]) => emitted === key).map(([, value]) => pairValueForDisplay(value))
   }
   const records = readRecordsOfSplit(split, contentsOfFileData(read.data), functions.map)

@@ -76,7 +76,7 @@ export function buildJobViewModel(
 }
 
 /** Returns those of the client, the namenode and the master that exist. */
-export const listCoordinatingNodes = (world: World<MapReduceState>): string[] =>
+export const listNonWorkerNodes = (world: World<MapReduceState>): string[] =>
   [MAPREDUCE_CLIENT, NAMENODE, MAPREDUCE_MASTER].filter((address) => world.status(address) !== undefined)
 
 /** Returns the workers in the order of the scenario. */

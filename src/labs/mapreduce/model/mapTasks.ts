@@ -11,7 +11,7 @@ import {
   type MapReduceState,
   type MapTask,
 } from '../../../protocols/mapreduce/state.ts'
-import type { TaskWorkerStatus } from './attempts.ts'
+import type { TaskPlacementAndRetryStatus } from './attempts.ts'
 import { findWorkerOfDisplayedJob, summarizeAttempts } from './attempts.ts'
 import { computeEmittedPairs, decodePairForDisplay, type EmittedPairs } from './emittedPairs.ts'
 import type { InputSplitViewModel } from './inputSplits.ts'
@@ -26,7 +26,7 @@ export interface MapPartitionViewModel {
 }
 
 /** A map task as the figure shows it. */
-export interface MapTaskViewModel extends TaskWorkerStatus {
+export interface MapTaskViewModel extends TaskPlacementAndRetryStatus {
   readonly index: number
   /** `planned` means that the job has not started yet. `done` means that the output can be fetched. */
   readonly status: 'planned' | 'waiting' | 'running' | 'done'

@@ -1,9 +1,9 @@
 import { ascending } from 'd3-array'
 import type { World } from '../../../engine/kernel/world.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
-import { recordedJobOf } from '../../../protocols/mapreduce/recorded/schema.ts'
+import { prerecordedJobOf } from '../../../protocols/mapreduce/recorded/schema.ts'
 import type { KeyValuePair, MapReduceState } from '../../../protocols/mapreduce/state.ts'
-import { countRecordedKeys } from '../recorded/recordedKeys.ts'
+import { countPairsPerKeyInPrerecordedJob } from '../recorded/recordedKeys.ts'
 import { countJobTasks } from './jobViewModel.ts'
 import { buildOutputFileViewModels } from './outputFiles.ts'
 
@@ -13,8 +13,8 @@ export function outputPairsSortedByCount(
   config: MapReduceConfig,
 ): readonly KeyValuePair[] {
   // The reducer of a prerecorded Hadoop Streaming job may print any text, so list the keys of the map output instead.
-  const recorded = recordedJobOf(config)
-  if (recorded !== undefined) return countRecordedKeys(recorded)
+  const recorded = prerecordedJobOf(config)
+  if (recorded !== undefined) return countPairsPerKeyInPrerecordedJob(recorded)
   const { reducers } = countJobTasks(world, config)
   const outputs = buildOutputFileViewModels(world, Array(reducers).fill(false), true)
   const pairs = outputs.flatMap(({ pairs }) => pairs)

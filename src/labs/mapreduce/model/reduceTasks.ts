@@ -27,13 +27,13 @@ import {
 } from '../../../protocols/mapreduce/state.ts'
 import { formatKeyValuePair, formatPairValue } from '../../../protocols/mapreduce/text/phrases.ts'
 import { getOrCreate } from '../getOrCreate.ts'
-import { sortRecordedKeys } from '../recorded/recordedKeys.ts'
-import type { TaskWorkerStatus } from './attempts.ts'
+import { sortKeysOfPrerecordedJob } from '../recorded/recordedKeys.ts'
+import type { TaskPlacementAndRetryStatus } from './attempts.ts'
 import { findWorkerOfDisplayedJob, summarizeAttempts } from './attempts.ts'
 import { decodePairForDisplay } from './emittedPairs.ts'
 import type { MapTaskViewModel } from './mapTasks.ts'
 import { findClientState } from './nodeStates.ts'
-import { findReduceCallsOfAttempt, type ReduceCall, sortArrivedKeysForDisplay } from './reducerGroups.ts'
+import { findReduceCallsOfAttempt, type ReduceCall, sortReducerKeysForDisplay } from './reducerGroups.ts'
 
 /** One key at its reducer, with its values. */
 export interface ReducerKeyWithValues {
@@ -66,7 +66,7 @@ export function valuesInReduceOrder({ values, fresh, sum, isInOrder }: ReducerKe
 }
 
 /** Returns each key for which values have arrived, with these values in the order in which reduce receives them. */
-export const listArrivedKeys = (rows: readonly ReducerKeyWithValues[]) =>
+export const listKeysReceivedByReducer = (rows: readonly ReducerKeyWithValues[]) =>
   rows.map((row) => [row.word, valuesInReduceOrder(row)] as const).filter(([, { length }]) => length > 0)
 
 /**
@@ -76,7 +76,7 @@ export const listArrivedKeys = (rows: readonly ReducerKeyWithValues[]) =>
 export type PartitionFetchStatus = 'here' | 'asked' | 'coming' | 'none'
 
 /** A reduce task as the figure shows it. */
-export interface ReduceTaskViewModel extends TaskWorkerStatus {
+export interface ReduceTaskViewModel extends TaskPlacementAndRetryStatus {
   readonly index: number
   readonly status: 'planned' | 'waiting' | 'copying' | 'sorting' | 'writing' | 'done'
   /** The backup attempt that runs in addition to a slow attempt. */
@@ -223,7 +223,7 @@ function rowsOf(
   const before = pieces.slice(0, pieces.length - fresh.length)
   const [values, freshOf] = [valuesByKey(before), valuesByKey(fresh)]
   const keys = new Set([...values.keys(), ...freshOf.keys(), ...toCome])
-  return (recorded ? sortRecordedKeys(recorded, [...keys]) : sortArrivedKeysForDisplay([...keys], own)).map((key) => ({
+  return (recorded ? sortKeysOfPrerecordedJob(recorded, [...keys]) : sortReducerKeysForDisplay([...keys], own)).map((key) => ({
     word: keyAsText(key),
     values: values.get(key) ?? [],
     fresh: freshOf.get(key) ?? [],

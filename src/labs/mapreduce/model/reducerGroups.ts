@@ -3,7 +3,7 @@ import { sortKeysInDefaultOrder } from '../../../protocols/mapreduce/data/keys.t
 import { parseKeysWithValues, parsePairs } from '../../../protocols/mapreduce/data/pairs.ts'
 import { sortKeysIntoGroups } from '../../../protocols/mapreduce/data/shuffleRules.ts'
 import type { KeyValuePair, ReduceAttempt, UserJobFunctions, ValueOfPair } from '../../../protocols/mapreduce/state.ts'
-import { catchUserFunctionError, finishesWithinWorkLimit } from '../../../protocols/mapreduce/user-functions/sandbox.ts'
+import { catchUserFunctionError, tryRunWithinSandboxWorkLimit } from '../../../protocols/mapreduce/user-functions/sandbox.ts'
 import { getOrCreate } from '../getOrCreate.ts'
 
 /** One call of reduce. */
@@ -59,14 +59,14 @@ const PREVIEW_SORT_LIMITS = { keys: 200, work: 5_000_000 } as const
  * Orders the keys of a reducer that has not sorted them yet. If the job's compare function fails or would take too
  * long, the keys stay in the order in which they arrived.
  */
-export function sortArrivedKeysForDisplay(
+export function sortReducerKeysForDisplay(
   keys: readonly ByteString[],
   own: UserJobFunctions | undefined,
 ): readonly ByteString[] {
   if (own?.compare === undefined) return sortKeysInDefaultOrder(keys)
   let ordered = keys
   if (keys.length > PREVIEW_SORT_LIMITS.keys) return ordered
-  finishesWithinWorkLimit(PREVIEW_SORT_LIMITS.work, () => {
+  tryRunWithinSandboxWorkLimit(PREVIEW_SORT_LIMITS.work, () => {
     const groups = catchUserFunctionError(() => sortKeysIntoGroups(keys, own))
     if (Array.isArray(groups)) ordered = groups.flat()
   })

@@ -11,7 +11,7 @@ import {
 import { findWorkerOfDisplayedJob } from './attempts.ts'
 
 /** The size of the finished map tasks' output, with and without the combiner. */
-export interface ShuffleSizeComparison {
+export interface ShuffleSizeWithAndWithoutCombiner {
   /** The bytes and pairs with the combiner, and without it. */
   readonly with: ShuffleDataSize
   readonly without: ShuffleDataSize
@@ -30,11 +30,11 @@ interface ShuffleDataSize {
 }
 
 /** Adds up the output sizes that the finished map tasks have reported. */
-export function compareShuffleSizes(
+export function measureCombinerEffectOnShuffle(
   world: World<MapReduceState>,
   job: MapReduceJob | null,
   combiner: boolean,
-): ShuffleSizeComparison {
+): ShuffleSizeWithAndWithoutCombiner {
   const emitted: ShuffleDataSize[] = []
   const combined: ShuffleDataSize[] = []
   job?.maps.forEach(({ report, output }, index) => {

@@ -1,6 +1,6 @@
 import { useMemo, useState } from 'react'
 import type { World } from '../../../engine/kernel/world.ts'
-import { typedKeys } from '../../../engine/text/collections.ts'
+import { typedObjectKeys } from '../../../engine/text/collections.ts'
 import { mapReduceClusterOf } from '../../../protocols/mapreduce/cluster.ts'
 import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
 import { useView } from '../../../store/view.ts'
@@ -55,7 +55,7 @@ function Sections({ opened }: { opened: MapReduceRun }) {
   }, [world, config])
   const section = chosen === 'jobs' && chain.length === 0 ? suggested : (chosen ?? suggested)
   const titles = { task: details.title, workers: 'Workers', bytes: 'Bytes shuffled', jobs: 'Jobs' }
-  const sections = typedKeys(titles).filter((id) => id !== 'jobs' || chain.length > 0)
+  const sections = typedObjectKeys(titles).filter((id) => id !== 'jobs' || chain.length > 0)
   return (
     <div className={styles.whole} data-behind={isFollowing || undefined}>
       <section className={`${shared.pane} ${styles.pane}`} aria-label="Job">

@@ -1,11 +1,11 @@
 import { use } from 'react'
 import { mapReduceClusterOf } from '../../../protocols/mapreduce/cluster.ts'
-import { recordedJobOf } from '../../../protocols/mapreduce/recorded/schema.ts'
+import { prerecordedJobOf } from '../../../protocols/mapreduce/recorded/schema.ts'
 import { findCombinerOutputMismatch } from '../../../protocols/mapreduce/user-functions/combinerMismatch.ts'
 import { StackLayerNodeMenuContext } from '../../../ui/stage/stackLayerContext.ts'
 import { formatNumberWithSeparators } from '../../../ui/timeline/timelineText.ts'
 import { findJobOnMaster, optionsOfDisplayedJob } from '../model/displayedJob.ts'
-import { compareShuffleSizes, type ShuffleSizeComparison } from '../model/shuffleVolume.ts'
+import { measureCombinerEffectOnShuffle, type ShuffleSizeWithAndWithoutCombiner } from '../model/shuffleVolume.ts'
 import type { MapReduceRun } from '../typedRun.ts'
 import { editMapReduceConfig } from '../typedRun.ts'
 import { JobCountersPopup } from './JobCountersPopup.tsx'
@@ -20,9 +20,9 @@ export function ShuffleBytesChart({ opened }: { opened: MapReduceRun }) {
   const { config } = opened.scenario
   const job = findJobOnMaster(world)
   const { combiner, own } = optionsOfDisplayedJob(world, config)
-  const bytes = compareShuffleSizes(world, job, combiner)
+  const bytes = measureCombinerEffectOnShuffle(world, job, combiner)
   const canCombine = own === undefined || own.combine !== undefined
-  const recorded = recordedJobOf(config)
+  const recorded = prerecordedJobOf(config)
   // If a prerecorded job ran without a combiner, its size with a combiner is unknown, so there is nothing to compare.
   if (recorded !== undefined && !config.combiner)
     return (
@@ -78,7 +78,7 @@ function CombinerSwitch({ on }: { on: boolean }) {
  * One bar of the comparison. For the combiner setting that the run uses, the bar is solid for the bytes fetched so far
  * and pale for the rest. For the other setting, it is only an outline.
  */
-function Bar({ name, bytes }: { name: 'with' | 'without'; bytes: ShuffleSizeComparison }) {
+function Bar({ name, bytes }: { name: 'with' | 'without'; bytes: ShuffleSizeWithAndWithoutCombiner }) {
   const amount = bytes[name]
   const counted = bytes.combiner === (name === 'with')
   const maxBytes = Math.max(1, bytes.with.bytes, bytes.without.bytes)
@@ -101,7 +101,7 @@ function Bar({ name, bytes }: { name: 'with' | 'without'; bytes: ShuffleSizeComp
 
 /** Returns a note such as "The combiner merges 25 pairs into 13." */
 function describeCombinerEffect(
-  { with: combined, without, combiner, fetched }: ShuffleSizeComparison,
+  { with: combined, without, combiner, fetched }: ShuffleSizeWithAndWithoutCombiner,
   canCombine: boolean,
 ): string {
   if (without.pairs === 0) return 'No map task has finished yet.'

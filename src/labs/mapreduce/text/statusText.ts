@@ -1,7 +1,7 @@
 import { sum } from 'd3-array'
 import type { World } from '../../../engine/kernel/world.ts'
 import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
-import { hasTasksOfJob } from '../../../protocols/mapreduce/chain/progress.ts'
+import { workerHasTasksOfJob } from '../../../protocols/mapreduce/chain/progress.ts'
 import {
   MAPREDUCE_MASTER,
   type MapReduceMasterState,
@@ -36,7 +36,7 @@ export function describeWorkerActivity(world: World<MapReduceState>, worker: str
   }
   const state = world.state(worker) as MapReduceWorkerState
   const slow = state.slow > 1 ? ', slow' : ''
-  const attempts = hasTasksOfJob(state, master?.job)
+  const attempts = workerHasTasksOfJob(state, master?.job)
     ? [...Object.values(state.maps), ...Object.values(state.reduces)]
     : []
   const nameOf = (id: TaskAttemptId) => `${formatMapReduceTask(id)}${isBackupAttempt(master, id) ? ' backup' : ''}`

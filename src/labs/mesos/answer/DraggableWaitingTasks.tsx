@@ -13,11 +13,11 @@ import { type FrameworkStyle, formatMesosTaskLabel, getFrameworkFill } from '../
 import type { OfferAwaitingUser } from '../model/openOffers.ts'
 import {
   editUnsentOfferAnswer,
-  findAgentsThatFit,
+  findAgentsWithRoomForTask,
   getUnusedOfferedResources,
   getWaitingTask,
   type OfferAnswerEditorPartProps,
-  previewPickedUpTask,
+  previewPlacementOfDraggedTask,
   type UnsentOfferAnswer,
 } from './draft.ts'
 import styles from './OfferAnswerEditor.module.css'
@@ -56,7 +56,7 @@ export function DraggableWaitingTasks({
   const more = answer.waiting.length - shown.length
   const left = getUnusedOfferedResources(answer, places)
   const canPlaceMore = answer.waiting.some(
-    ([name, task]) => places[name] === undefined && findAgentsThatFit(task, left).length > 0,
+    ([name, task]) => places[name] === undefined && findAgentsWithRoomForTask(task, left).length > 0,
   )
   return (
     <div className={styles.tray}>
@@ -97,7 +97,7 @@ export function DraggableWaitingTasks({
                 <b>{labelOf(name)}</b>
                 <span className="visually-hidden">{name}</span>
                 {formatResourceAmounts(task)}
-                <small>{describePlacement(answer, draft, name, findAgentsThatFit(task, left))}</small>
+                <small>{describePlacement(answer, draft, name, findAgentsWithRoomForTask(task, left))}</small>
               </span>
             </button>
           </li>
@@ -118,7 +118,7 @@ function describePlacement(
   const agent = draft.places[name]
   if (agent !== undefined) return `on ${agent}`
   if (agents.length === 0) return 'fits on no agent'
-  if (previewPickedUpTask(answer, draft)?.stranded.includes(name))
+  if (previewPlacementOfDraggedTask(answer, draft)?.stranded.includes(name))
     return (
       <mark>
         fits on <s>{agents.length === 1 ? agents[0] : `${agents.length} agents`}</s> → none

@@ -8,7 +8,7 @@ import { type FrameworkStyle, formatMesosTaskLabel, getActiveFrameworkStyles } f
 import type { OfferAwaitingUser } from '../model/openOffers.ts'
 import { DraggableWaitingTasks, TaskResourceBars } from './DraggableWaitingTasks.tsx'
 import {
-  clearPickedUpTask,
+  deselectDraggedTask,
   closeOfferAnswerEditor,
   type OfferAnswerEditorPartProps,
   placeRemainingTasks,
@@ -59,14 +59,14 @@ export function OfferAnswerEditor({
 
   const focusOn = (selector: string) => sheet.current?.querySelector<HTMLElement>(selector)?.focus()
   const placeTask = (task: string, agent: string) => {
-    if (!previewTaskPlacement(answer, draft.places, task, agent).isPossible) return clearPickedUpTask()
-    clearPickedUpTask({ places: { ...draft.places, [task]: agent } })
+    if (!previewTaskPlacement(answer, draft.places, task, agent).isPossible) return deselectDraggedTask()
+    deselectDraggedTask({ places: { ...draft.places, [task]: agent } })
     // Focus the next unplaced task, which saves keyboard users many key presses.
     const next = waiting.find(([name]) => name !== task && draft.places[name] === undefined)?.[0]
     focusOn(next === undefined ? '[data-send]' : taskButtonSelector(next))
   }
   const placeRemaining = () =>
-    clearPickedUpTask({ places: placeRemainingTasks(answer, draft.places, frameworkStateOf(world, framework)) })
+    deselectDraggedTask({ places: placeRemainingTasks(answer, draft.places, frameworkStateOf(world, framework)) })
   const drag = useTaskDrag(dragImage, placeTask)
   const handleEscape = (event: KeyboardEvent) => {
     if (event.key !== 'Escape') return
@@ -75,7 +75,7 @@ export function OfferAnswerEditor({
     else {
       drag.stop()
       focusOn(taskButtonSelector(draft.held))
-      clearPickedUpTask()
+      deselectDraggedTask()
     }
   }
   const draggedTask = waiting.find(([name]) => name === drag.carried)

@@ -8,7 +8,7 @@ import {
   editUnsentOfferAnswer,
   getUnusedOfferedResources,
   type OfferAnswerEditorPartProps,
-  previewPickedUpTask,
+  previewPlacementOfDraggedTask,
 } from './draft.ts'
 import styles from './OfferAnswerEditor.module.css'
 
@@ -23,7 +23,7 @@ export function OfferAnswerSummary({ answer, draft, labelOf }: OfferAnswerEditor
   const { places, over, refuse_s } = draft
   const launches = Object.entries(places)
   const left = [...getUnusedOfferedResources(answer, places)]
-  const preview = previewPickedUpTask(answer, draft)
+  const preview = previewPlacementOfDraggedTask(answer, draft)
   const times = sort(new Set([0, answer.refuse_s, 60]))
   return (
     <div className={styles.stub}>

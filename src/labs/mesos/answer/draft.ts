@@ -57,7 +57,7 @@ export function editUnsentOfferAnswer(change: Partial<UnsentOfferAnswer>): void 
 }
 
 /** Deselects the task that the user is dragging or has clicked, and applies `change` to the draft. */
-export function clearPickedUpTask(change: Partial<UnsentOfferAnswer> = {}): void {
+export function deselectDraggedTask(change: Partial<UnsentOfferAnswer> = {}): void {
   editUnsentOfferAnswer({ ...change, held: undefined, over: undefined })
 }
 
@@ -112,23 +112,23 @@ export function previewTaskPlacement(
     spent: isPossible ? nonzeroResourceKinds(task).filter((kind) => resourceAmount(left, kind) === 0) : [],
     /** The unplaced tasks that fit on some agent now but would fit on none afterward. */
     stranded: unplaced
-      .filter(([, one]) => findAgentsThatFit(one, before).length > 0 && findAgentsThatFit(one, after).length === 0)
+      .filter(([, one]) => findAgentsWithRoomForTask(one, before).length > 0 && findAgentsWithRoomForTask(one, after).length === 0)
       .map(([one]) => one),
     /** The other agents on which the task fits. */
-    others: findAgentsThatFit(task, before).filter((item) => item !== agent),
+    others: findAgentsWithRoomForTask(task, before).filter((item) => item !== agent),
   }
 }
 
 /**
  * Previews placing the task that the user holds on the agent under the pointer. Returns undefined if either is missing.
  */
-export const previewPickedUpTask = (answer: OfferAwaitingUser, { places, held, over }: UnsentOfferAnswer) =>
+export const previewPlacementOfDraggedTask = (answer: OfferAwaitingUser, { places, held, over }: UnsentOfferAnswer) =>
   held === undefined || over === undefined ? undefined : previewTaskPlacement(answer, places, held, over)
 
 export const getWaitingTask = ({ waiting }: OfferAwaitingUser, name: string): FrameworkTask =>
   (waiting.find(([one]) => one === name) as (typeof waiting)[number])[1]
 
-export function findAgentsThatFit(task: Resources, left: ReadonlyMap<string, Resources>): string[] {
+export function findAgentsWithRoomForTask(task: Resources, left: ReadonlyMap<string, Resources>): string[] {
   return [...left].flatMap(([agent, available]) => (resourcesFit(task, available) ? [agent] : []))
 }
 

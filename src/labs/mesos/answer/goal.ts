@@ -6,7 +6,7 @@ import { frameworkStateOf, type MesosWorld } from '../../../protocols/mesos/worl
 import type { InvariantStatus } from '../../../scene/invariantStatus.ts'
 import { formatMesosTaskLabel, getActiveFrameworkStyles } from '../model/frameworkStyle.ts'
 import { getMesosAgentsAndFrameworks } from '../model/participants.ts'
-import { type DraftTaskPlacements, findAgentsThatFit } from './draft.ts'
+import { type DraftTaskPlacements, findAgentsWithRoomForTask } from './draft.ts'
 
 /**
  * One condition that the user's answer to an offer should meet, such as "Place all your tasks". Includes feedback on
@@ -110,7 +110,7 @@ function checkSpaceForOthers(
     const free = left.get(task.agent ?? '')
     if (task.agent && free !== undefined) left.set(task.agent, subtractResources(free, task))
   }
-  const fittingAgents = findAgentsThatFit(competitor.next, left)
+  const fittingAgents = findAgentsWithRoomForTask(competitor.next, left)
   const part = { id: 'room', label: `Leave ${formatResources(competitor.next)} for ${competitor.name}’s task` } as const
   return fittingAgents.length === 0
     ? { ...part, status: 'violated', feedback: `${competitor.name}’s task fits on no agent and must wait.` }

@@ -4,7 +4,7 @@ import { formatShortList } from '../../../protocols/mesos/messages.ts'
 import { formatResources, RESOURCE_LABELS } from '../../../protocols/mesos/resources.ts'
 import type { OfferAwaitingUser } from '../model/openOffers.ts'
 import {
-  findAgentsThatFit,
+  findAgentsWithRoomForTask,
   getUnusedOfferedResources,
   getWaitingTask,
   previewTaskPlacement,
@@ -34,7 +34,7 @@ export function narrateUnsentOfferAnswer(
   const task = getWaitingTask(answer, held)
   if (over === undefined) {
     const { [held]: _, ...others } = places
-    const agents = findAgentsThatFit(task, getUnusedOfferedResources(answer, others))
+    const agents = findAgentsWithRoomForTask(task, getUnusedOfferedResources(answer, others))
     return agents.length === 0
       ? say`${you} ${name} needs ${formatResources(task)} and ${changedValueInSentence('fits on none of the offered agents')}.`
       : say`${you} ${name} needs ${formatResources(task)} and fits on ${formatShortList(agents)}.`

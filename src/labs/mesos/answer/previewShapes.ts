@@ -13,7 +13,7 @@ import { type AgentShape, buildResourceBar, getAgentInputFiles } from '../layout
 import type { AgentLayout } from '../layout/stageLayout.ts'
 import { getAllFrameworkStyles } from '../model/frameworkStyle.ts'
 import type { OfferAwaitingUser } from '../model/openOffers.ts'
-import { getUnusedOfferedResources, getWaitingTask, previewPickedUpTask, type UnsentOfferAnswer } from './draft.ts'
+import { getUnusedOfferedResources, getWaitingTask, previewPlacementOfDraggedTask, type UnsentOfferAnswer } from './draft.ts'
 
 /**
  * Returns the shapes of the offered agents, as they would look if the user's answer were sent now. If the user is
@@ -28,7 +28,7 @@ export function buildOfferedAgentShapes(
 ): AgentShape[] {
   const { held, over } = draft
   const isPreviewing =
-    held !== undefined && over !== undefined && previewPickedUpTask(answer, draft)?.isPossible === true
+    held !== undefined && over !== undefined && previewPlacementOfDraggedTask(answer, draft)?.isPossible === true
   const placed = isPreviewing ? { ...draft.places, [held]: over } : draft.places
   const identities = getAllFrameworkStyles(world)
   const left = getUnusedOfferedResources(answer, placed)

@@ -1,6 +1,6 @@
 import { type PointerEvent, type RefObject, useRef, useState } from 'react'
 import type { Point } from '../../../scene/graphics/geometry.ts'
-import { clearPickedUpTask, editUnsentOfferAnswer } from './draft.ts'
+import { deselectDraggedTask, editUnsentOfferAnswer } from './draft.ts'
 
 /** The distance in pixels that the pointer must move before a press becomes a drag. */
 const DRAG_THRESHOLD = 6
@@ -49,11 +49,11 @@ export function useTaskDrag(
     onPointerUp(event: PointerEvent<HTMLElement>) {
       const agent = carried === undefined ? undefined : agentAt(event)
       if (agent !== undefined) placeTask(task, agent)
-      else if (carried !== undefined) clearPickedUpTask()
+      else if (carried !== undefined) deselectDraggedTask()
       stop()
     },
     onPointerCancel() {
-      if (carried !== undefined) clearPickedUpTask()
+      if (carried !== undefined) deselectDraggedTask()
       stop()
     },
     // Ignore the click event that ends a drag.

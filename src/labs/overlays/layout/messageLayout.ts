@@ -10,7 +10,7 @@ import {
   type MessageDrawingModel,
   type MessageWithCandidatePositions,
   placeMessages,
-  scaleMessages,
+  convertMessagesToScreenPixels,
 } from '../../../scene/graphics/messagePlacement.ts'
 import { type MessageTravelPath, pointOnTravelPath, travelPathToSvg } from '../../../scene/graphics/travelPath.ts'
 import { messagesByImportance } from '../../../scene/visibleMessages.ts'
@@ -108,7 +108,7 @@ export function layOutOverlayMessages(
       maxLabels: MAX_LABELED_MESSAGES,
     },
   )
-  return scaleMessages(messages, zoom)
+  return convertMessagesToScreenPixels(messages, zoom)
 }
 
 /** Returns the boxes that hop numbers and messages cover, in pixels before zoom. */

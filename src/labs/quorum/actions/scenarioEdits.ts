@@ -13,7 +13,7 @@ import type { QuorumScenario } from '../typedRun.ts'
 export const MAX_REPLICAS_ON_SLIDER = 12
 
 /** Returns the sizes 1 to n, or only `maxCount` of them centered on the chosen size. */
-export function listQuorumSizesAround(chosen: number, n: number, maxCount: number): number[] {
+export function listQuorumSizesNearChosenSize(chosen: number, n: number, maxCount: number): number[] {
   const count = Math.min(n, maxCount)
   const first = clamp(chosen - Math.floor(maxCount / 2), 1, n - count + 1)
   return range(first, first + count)

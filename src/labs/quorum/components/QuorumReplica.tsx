@@ -3,7 +3,7 @@ import { ORIGIN_POINT, rectCenteredAt } from '../../../scene/graphics/geometry.t
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
 import type { HandoffHintShape } from '../layout/hintShapes.ts'
 import type { QuorumReplicaShape } from '../layout/quorumShapes.ts'
-import { TEXT_WIDTH_TO_RADIUS_RATIO } from '../layout/replicaShapes.ts'
+import { VALUE_WIDTH_TO_REPLICA_RADIUS_RATIO } from '../layout/replicaShapes.ts'
 import styles from './QuorumFigure.module.css'
 
 /** Draws a replica: a circle with its value, its name and its status label. */
@@ -14,7 +14,7 @@ export function QuorumReplica({ replica, zoom }: { replica: QuorumReplicaShape; 
   // A long value uses a smaller font, so that it fits in the circle.
   const size = Math.max(
     minFontSize,
-    Math.min(22 * zoom, radius * 0.55, (TEXT_WIDTH_TO_RADIUS_RATIO * radius) / estimateTextWidth(replica.value, 1)),
+    Math.min(22 * zoom, radius * 0.55, (VALUE_WIDTH_TO_REPLICA_RADIUS_RATIO * radius) / estimateTextWidth(replica.value, 1)),
   )
   const labelSize = isLarge ? Math.max(14, 16 * zoom) : minFontSize
   const isTiny = radius < 11

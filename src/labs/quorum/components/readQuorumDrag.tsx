@@ -1,7 +1,7 @@
 import type { Sentence } from '../../../engine/record/stepNote.ts'
 import {
   changedValueInSentence,
-  errorInSentence,
+  wrongValueInSentence,
   keyInSentence,
   nodeInSentence,
   say,
@@ -82,6 +82,6 @@ function describeOverlap(read: readonly QuorumNodeName[], write: readonly Quorum
   if (write.length === 0) return []
   const both = read.filter((name) => write.includes(name))
   return both.length === 0
-    ? say` This quorum ${errorInSentence('does not overlap the write quorum')}.`
+    ? say` This quorum ${wrongValueInSentence('does not overlap the write quorum')}.`
     : say` This quorum overlaps the write quorum in ${formatNames(both)}.`
 }

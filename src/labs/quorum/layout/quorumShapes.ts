@@ -1,4 +1,4 @@
-import { typedKeys } from '../../../engine/text/collections.ts'
+import { typedObjectKeys } from '../../../engine/text/collections.ts'
 import { rectCenteredAt } from '../../../scene/graphics/geometry.ts'
 import { getRectOfMessageAtRest } from '../../../scene/graphics/messagePlacement.ts'
 import { latestVersionsOfKey, readQuorumOf, writeQuorumOf } from '../model/displayedOperations.ts'
@@ -32,7 +32,7 @@ export function layOutQuorumShapes(scene: QuorumDrawingContext, toggles: Record<
   const latest = latestVersionsOfKey(frame, shown.key)
   const missed = findWriteMissedByRead(frame, shown.get)
   const notes = buildReplicaCaptions(frame, scheme, cast.replicas, shown.key, scene.votes)
-  const ringKinds = toggles.sets && layout.dense ? typedKeys(quorums) : []
+  const ringKinds = toggles.sets && layout.dense ? typedObjectKeys(quorums) : []
   const replicas = [...cast.replicas, ...cast.others].map((name) => ({
     ...layOutQuorumReplica(name, scene, latest, missed, notes.get(name)),
     /**

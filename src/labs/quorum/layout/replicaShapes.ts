@@ -17,7 +17,7 @@ import type { QuorumStageLayout } from './stageLayout.ts'
 
 /** The smallest font size of the value in a replica's circle. */
 const MIN_FONT_SIZE = 13
-export const TEXT_WIDTH_TO_RADIUS_RATIO = 1.8
+export const VALUE_WIDTH_TO_REPLICA_RADIUS_RATIO = 1.8
 /** The maximum width of a name, as a fraction of the spacing between replicas. */
 const NAME_WIDTH = 0.86
 const NOTE_FONT_SIZE = 13
@@ -54,7 +54,7 @@ export function layOutQuorumReplica(
   const old = key === undefined ? undefined : (change?.before as Record<string, ReplicaValue> | undefined)?.[key]
   const hint = layOutHandoffHint(state?.hints ?? [], layout)
   const fitted = (value: string) =>
-    truncateTextToWidth(value, TEXT_WIDTH_TO_RADIUS_RATIO * layout.radius, MIN_FONT_SIZE * Math.max(1, layout.zoom))
+    truncateTextToWidth(value, VALUE_WIDTH_TO_REPLICA_RADIUS_RATIO * layout.radius, MIN_FONT_SIZE * Math.max(1, layout.zoom))
   return {
     name,
     /** The name, truncated to fit. */

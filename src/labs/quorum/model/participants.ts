@@ -3,7 +3,7 @@ import type { ScenarioAction } from '../../../engine/scenario/scenario.ts'
 import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
 import type { QuorumNodeName, QuorumReplicaState } from '../../../protocols/quorum/messages.ts'
 import { createReplicaPlacement } from '../../../protocols/quorum/placement.ts'
-import { getClientsOfScriptedActions } from '../../../protocols/quorum/population.ts'
+import { getClientsNamedInScenarioActions } from '../../../protocols/quorum/population.ts'
 import type { QuorumParticipants } from '../layout/replicaRow.ts'
 import { getLabeledPartitionSides } from './partitionSides.ts'
 import { isQuorumPut, quorumClientsOf, quorumOperationsOf, quorumOperationsOnKey } from './typedFrame.ts'
@@ -61,7 +61,7 @@ export function findWriterClients(frame: Frame, actions: readonly ScenarioAction
   const actualWriters = quorumOperationsOf(frame)
     .filter(isQuorumPut)
     .map(({ node }) => node)
-  return new Set([...getClientsOfScriptedActions(actions).writers, ...actualWriters])
+  return new Set([...getClientsNamedInScenarioActions(actions).writers, ...actualWriters])
 }
 
 /** Returns the most recently active clients that fit in a row, in their original order. */

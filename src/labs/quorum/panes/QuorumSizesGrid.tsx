@@ -1,10 +1,10 @@
 import { type CSSProperties, useId } from 'react'
 import type { QuorumSystemSizes } from '../../../experiments/quorum/wars.ts'
-import { listQuorumSizesAround } from '../actions/scenarioEdits.ts'
+import { listQuorumSizesNearChosenSize } from '../actions/scenarioEdits.ts'
 import { createGridKeyHandler } from '../pages/explore/gridNavigation.ts'
 import styles from './QuorumSizesGrid.module.css'
 
-export interface QuorumSizesCell {
+export interface QuorumSizesGridCell {
   readonly text: string
   /** The unabbreviated text of the cell, for screen readers. */
   readonly label: string
@@ -21,7 +21,7 @@ interface QuorumSizesGridProps {
   name: string
   sizes: QuorumSystemSizes
   maxSize: number
-  cellOf(w: number, r: number): QuorumSizesCell
+  cellOf(w: number, r: number): QuorumSizesGridCell
   onChoose: QuorumSizesChangeHandler
 }
 
@@ -33,8 +33,8 @@ interface QuorumSizesGridProps {
  */
 export function QuorumSizesGrid({ name, sizes: { n, w, r }, maxSize, cellOf, onChoose }: QuorumSizesGridProps) {
   const id = useId()
-  const rows = listQuorumSizesAround(w, n, maxSize)
-  const columns = listQuorumSizesAround(r, n, maxSize)
+  const rows = listQuorumSizesNearChosenSize(w, n, maxSize)
+  const columns = listQuorumSizesNearChosenSize(r, n, maxSize)
   const isDense = columns.length > MAX_COLUMNS_WITH_FULL_LABELS
   const move = createGridKeyHandler({ row: w - 1, column: r - 1 }, n, n, ({ row, column }) =>
     onChoose({ w: row + 1, r: column + 1 }),

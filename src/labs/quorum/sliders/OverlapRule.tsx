@@ -1,9 +1,9 @@
 import { range } from 'd3-array'
 import type { QuorumSystemSizes } from '../../../experiments/quorum/wars.ts'
 import styles from './OverlapRule.module.css'
-import { QuorumRuleVerdict } from './RuleVerdict.tsx'
-import { describeSizesWithOppositeResult } from './sliderText.ts'
-import { findLeastOverlappingQuorums, findSizesWithOppositeResult } from './worstCase.ts'
+import { QuorumInequalityWithVerdict } from './RuleVerdict.tsx'
+import { describeSizesThatFlipReadFreshness } from './sliderText.ts'
+import { findLeastOverlappingQuorums, findSizesThatFlipReadFreshness } from './worstCase.ts'
 
 /**
  * Shows whether W + R > N holds. Below the rule, a small sketch shows similar sizes for which the rule has the opposite
@@ -16,11 +16,11 @@ export function QuorumOverlapRule({ sizes }: { sizes: QuorumSystemSizes }) {
     <section className={styles.rule}>
       <div className={styles.box} data-holds={holds}>
         <h2>First rule: W + R &gt; N</h2>
-        <QuorumRuleVerdict id="overlap" inequality={`${w} + ${r} > ${n}`} holds={holds} />
+        <QuorumInequalityWithVerdict id="overlap" inequality={`${w} + ${r} > ${n}`} holds={holds} />
       </div>
       <div className={styles.opposite}>
-        <Sketch sizes={findSizesWithOppositeResult(sizes)} />
-        <p>{describeSizesWithOppositeResult(sizes)}</p>
+        <Sketch sizes={findSizesThatFlipReadFreshness(sizes)} />
+        <p>{describeSizesThatFlipReadFreshness(sizes)}</p>
       </div>
     </section>
   )

@@ -9,10 +9,10 @@ import { MAX_REPLICAS_ON_SLIDER } from '../actions/scenarioEdits.ts'
 import { useQuorumRun } from '../typedRun.ts'
 import { LargeQuorumSlider } from './LargeSlider.tsx'
 import { QuorumOverlapRule } from './OverlapRule.tsx'
-import { QuorumSizeResultsPanel } from './QuorumSizeResultsPanel.tsx'
+import { QuorumSizeConsequencesPanel } from './QuorumSizeConsequencesPanel.tsx'
 import styles from './QuorumSliderScreen.module.css'
 import { playWorstCaseQuorumRun, setQuorumSizesFromSliders } from './sliderRun.ts'
-import { formatWorstCaseHeadline } from './sliderText.ts'
+import { formatLeastQuorumOverlapHeadline } from './sliderText.ts'
 import { WorstCaseQuorumFigure } from './WorstCaseQuorumFigure.tsx'
 
 const SLIDERS = [
@@ -45,7 +45,7 @@ export function QuorumSliderScreen({ topicLine }: { topicLine: ReactNode }) {
         <section className={styles.stage} aria-label="Figure" data-stage>
           {topicLine}
           <div className={styles.headline}>
-            <Narration sentence={lectureHeadline ?? formatWorstCaseHeadline(sizes)} />
+            <Narration sentence={lectureHeadline ?? formatLeastQuorumOverlapHeadline(sizes)} />
           </div>
           <WorstCaseQuorumFigure sizes={sizes} />
           <div className={styles.controls}>
@@ -71,7 +71,7 @@ export function QuorumSliderScreen({ topicLine }: { topicLine: ReactNode }) {
             </div>
           </div>
         </section>
-        <QuorumSizeResultsPanel sizes={sizes} onChoose={choose} />
+        <QuorumSizeConsequencesPanel sizes={sizes} onChoose={choose} />
       </div>
     </div>
   )

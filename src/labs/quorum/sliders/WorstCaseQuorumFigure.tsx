@@ -5,9 +5,9 @@ import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import { clamp, type PixelRect, rectCenter, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
 import { type ElementSize, useElementSize } from '../../../ui/hooks/useElementSize.ts'
 import { replicaNameAt } from '../pages/explore/quorumPair.ts'
-import { describeWorstCaseFigure } from './sliderText.ts'
+import { describeLeastQuorumOverlapFigure } from './sliderText.ts'
 import styles from './WorstCaseQuorumFigure.module.css'
-import { findLeastOverlappingQuorums, WORST_CASE_KEY, WORST_CASE_NEW_VALUE, WORST_CASE_OLD_VALUE } from './worstCase.ts'
+import { findLeastOverlappingQuorums, QUORUM_SLIDER_DEMO_KEY, QUORUM_SLIDER_DEMO_NEW_VALUE, QUORUM_SLIDER_DEMO_OLD_VALUE } from './worstCase.ts'
 import { layOutWorstCaseQuorums, type WorstCaseQuorumLayout } from './worstCaseLayout.ts'
 
 /** A completed write, and the read that shares the fewest replicas with it. */
@@ -33,7 +33,7 @@ function Drawing({ sizes, size }: { sizes: QuorumSystemSizes; size: ElementSize 
   const unshared = Math.min(writeEnd, readQuorum.x) - writeQuorum.x
   const writeLabelSpan = unshared >= MIN_LABEL_SPAN ? { ...writeQuorum, width: unshared } : writeQuorum
   return (
-    <svg {...size} role="img" aria-label={describeWorstCaseFigure(sizes)} data-worst-case={isStale ? 'stale' : 'fresh'}>
+    <svg {...size} role="img" aria-label={describeLeastQuorumOverlapFigure(sizes)} data-worst-case={isStale ? 'stale' : 'fresh'}>
       <marker id={marker} viewBox="0 0 10 10" refX="8" refY="5" markerWidth="6" markerHeight="6" orient="auto">
         <path d="M1 1 9 5 1 9z" className={styles.arrowhead} />
       </marker>
@@ -74,12 +74,12 @@ function Drawing({ sizes, size }: { sizes: QuorumSystemSizes; size: ElementSize 
       <Client
         box={writer}
         name="1. Writer"
-        call={`put(${WORST_CASE_KEY}, ${WORST_CASE_NEW_VALUE})`}
+        call={`put(${QUORUM_SLIDER_DEMO_KEY}, ${QUORUM_SLIDER_DEMO_NEW_VALUE})`}
         hasTwoLines={hasTwoLines}
       >
         → ok
       </Client>
-      <Client box={reader} name="2. Reader" call={`get(${WORST_CASE_KEY})`} hasTwoLines={hasTwoLines}>
+      <Client box={reader} name="2. Reader" call={`get(${QUORUM_SLIDER_DEMO_KEY})`} hasTwoLines={hasTwoLines}>
         <tspan className={isStale ? styles.stale : styles.fresh}>
           → {result} ({isStale ? 'stale' : 'fresh'})
         </tspan>
@@ -138,7 +138,7 @@ function Replica({ index, sizes, layout }: { index: number; sizes: QuorumSystemS
     <g className={styles.replica} data-replica={replicaNameAt(index)} data-age={age}>
       <circle cx={x} cy={centerY} r={radius} />
       <text className={styles.value} x={x} y={centerY + fontSize * 0.35} fontSize={fontSize}>
-        {isNew ? WORST_CASE_NEW_VALUE : WORST_CASE_OLD_VALUE}
+        {isNew ? QUORUM_SLIDER_DEMO_NEW_VALUE : QUORUM_SLIDER_DEMO_OLD_VALUE}
       </text>
       <text x={x} y={centerY + radius + 23} fontSize={pitch < 50 ? 13 : 15}>
         <tspan className={styles.name}>{pitch < 36 ? index + 1 : replicaNameAt(index)}</tspan>

@@ -2,7 +2,7 @@ import type { QuorumSystemSizes } from '../../../experiments/quorum/wars.ts'
 import type { Lesson } from '../../lesson.ts'
 import { playWorstCaseQuorumRun, setQuorumSizesFromSliders } from './sliderRun.ts'
 import { formatChangedQuorumSizes } from './sliderText.ts'
-import { findLeastOverlappingQuorums, findSizesWithOppositeResult, WORST_CASE_NEW_VALUE } from './worstCase.ts'
+import { findLeastOverlappingQuorums, findSizesThatFlipReadFreshness, QUORUM_SLIDER_DEMO_NEW_VALUE } from './worstCase.ts'
 
 /**
  * Returns the lesson for the run that the N, W and R sliders create. If the read is fresh, the lesson suggests sizes
@@ -10,7 +10,7 @@ import { findLeastOverlappingQuorums, findSizesWithOppositeResult, WORST_CASE_NE
  */
 export function buildQuorumSliderLesson(sizes: QuorumSystemSizes): Lesson {
   const { isStale } = findLeastOverlappingQuorums(sizes)
-  const change = formatChangedQuorumSizes(sizes, findSizesWithOppositeResult(sizes))
+  const change = formatChangedQuorumSizes(sizes, findSizesThatFlipReadFreshness(sizes))
   return {
     subject: 'Choosing N, W and R',
     source: 'slide 3',
@@ -18,10 +18,10 @@ export function buildQuorumSliderLesson(sizes: QuorumSystemSizes): Lesson {
       ? 'If W + R ≤ N, every replica in a read quorum may have missed the latest write. The read is then stale.'
       : 'If W + R > N, every read quorum overlaps every write quorum, so every read finds the latest value.',
     suggestion: {
-      question: `Does the read ${isStale ? '' : 'still '}return ${WORST_CASE_NEW_VALUE} with ${change}?`,
+      question: `Does the read ${isStale ? '' : 'still '}return ${QUORUM_SLIDER_DEMO_NEW_VALUE} with ${change}?`,
       label: `Set ${change}`,
       run: () => {
-        setQuorumSizesFromSliders(findSizesWithOppositeResult(sizes))
+        setQuorumSizesFromSliders(findSizesThatFlipReadFreshness(sizes))
         playWorstCaseQuorumRun()
       },
     },

@@ -6,7 +6,7 @@ import { builtInScenarioNameOf } from '../../../store/session/openRun.ts'
 import { formatChangedQuorumParameters, MAX_REPLICAS_ON_SLIDER } from '../actions/scenarioEdits.ts'
 import type { QuorumRun, QuorumScenario } from '../typedRun.ts'
 import { editQuorumScenario } from '../typedRun.ts'
-import { buildWorstCaseScenario, lastStepOfInitialWrite, QUORUM_SLIDER_SCENARIO_NAME } from './sliderScenario.ts'
+import { buildLeastQuorumOverlapScenario, lastStepOfInitialWrite, QUORUM_SLIDER_SCENARIO_NAME } from './sliderScenario.ts'
 
 /**
  * Whether the open run is the one that the N, W and R sliders create: the worst case for those sizes. The result is
@@ -16,7 +16,7 @@ export function isWorstCaseQuorumRun(opened: QuorumRun): boolean {
   const { scenario, branch } = opened
   if (builtInScenarioNameOf(opened) !== QUORUM_SLIDER_SCENARIO_NAME || branch !== 0) return false
   const { config } = scenario
-  return config.n <= MAX_REPLICAS_ON_SLIDER && producesSameRun(scenario, buildWorstCaseScenario(config))
+  return config.n <= MAX_REPLICAS_ON_SLIDER && producesSameRun(scenario, buildLeastQuorumOverlapScenario(config))
 }
 
 /**
@@ -29,7 +29,7 @@ export function setQuorumSizesFromSliders(change: Partial<QuorumSystemSizes>, cu
     formatChangedQuorumParameters(change),
     (old) => {
       const { n, w, r } = { ...old.config, ...change }
-      const { config, actions, beats = [] } = buildWorstCaseScenario({ n, w: Math.min(w, n), r: Math.min(r, n) })
+      const { config, actions, beats = [] } = buildLeastQuorumOverlapScenario({ n, w: Math.min(w, n), r: Math.min(r, n) })
       return { ...old, config, actions, beats }
     },
     cursor,

@@ -11,10 +11,10 @@ import { formatCount } from '../../../engine/text/plural.ts'
 import type { QuorumSystemSizes } from '../../../experiments/quorum/wars.ts'
 import { quorumScenarioFormat } from '../../../protocols/quorum/format.ts'
 import { formatReplicaNamesByIndex, replicaNameAt } from '../pages/explore/quorumPair.ts'
-import { findLeastOverlappingQuorums, WORST_CASE_KEY, WORST_CASE_NEW_VALUE, WORST_CASE_OLD_VALUE } from './worstCase.ts'
+import { findLeastOverlappingQuorums, QUORUM_SLIDER_DEMO_KEY, QUORUM_SLIDER_DEMO_NEW_VALUE, QUORUM_SLIDER_DEMO_OLD_VALUE } from './worstCase.ts'
 
 /**
- * The built-in scenario that opens on the sliders. Its file equals `buildWorstCaseScenario` for N = 3, W = 2 and R = 2.
+ * The built-in scenario that opens on the sliders. Its file equals `buildLeastQuorumOverlapScenario` for N = 3, W = 2 and R = 2.
  */
 export const QUORUM_SLIDER_SCENARIO_NAME = 'quorum-sliders'
 
@@ -25,7 +25,7 @@ export const lastStepOfInitialWrite = (n: number): number => 2 * n + 1
  * Builds the worst case: every replica has the old value, the new value reaches only the write quorum, and the read
  * quorum overlaps the write quorum as little as possible.
  */
-export function buildWorstCaseScenario(sizes: QuorumSystemSizes): Scenario {
+export function buildLeastQuorumOverlapScenario(sizes: QuorumSystemSizes): Scenario {
   const { n, w, r } = sizes
   const nodes = range(n).map(replicaNameAt)
   const document = {
@@ -34,7 +34,7 @@ export function buildWorstCaseScenario(sizes: QuorumSystemSizes): Scenario {
     title: 'Quorum overlap',
     summary: 'Choose N, W and R with the sliders, and see whether a read can miss the latest write.',
     network: { latency_ms: 10 },
-    config: { nodes, n, w, r, placement: { [WORST_CASE_KEY]: nodes } },
+    config: { nodes, n, w, r, placement: { [QUORUM_SLIDER_DEMO_KEY]: nodes } },
     actions: actionsFor(sizes),
     beats: keyStepsFor(sizes),
   }
@@ -50,13 +50,13 @@ function actionsFor(sizes: QuorumSystemSizes): ScenarioAction[] {
   // + 1 of them: N writes, one timer and N acknowledgments.
   const firstWriteId = 2 * n + 2
   return [
-    { do: 'put', client: 'writer', key: WORST_CASE_KEY, value: WORST_CASE_OLD_VALUE },
-    { do: 'put', client: 'writer', key: WORST_CASE_KEY, value: WORST_CASE_NEW_VALUE },
+    { do: 'put', client: 'writer', key: QUORUM_SLIDER_DEMO_KEY, value: QUORUM_SLIDER_DEMO_OLD_VALUE },
+    { do: 'put', client: 'writer', key: QUORUM_SLIDER_DEMO_KEY, value: QUORUM_SLIDER_DEMO_NEW_VALUE },
     ...range(w, n).map((replica) => ({ do: 'drop', message: firstWriteId + replica, at_step: writeStep })),
     {
       do: 'get',
       client: 'reader',
-      key: WORST_CASE_KEY,
+      key: QUORUM_SLIDER_DEMO_KEY,
       from: findLeastOverlappingQuorums(sizes).read.map(replicaNameAt),
     },
   ]
@@ -66,40 +66,40 @@ function keyStepsFor(sizes: QuorumSystemSizes): ScenarioKeyStep[] {
   const { n, w, r } = sizes
   const { write, read, overlap, isStale, result } = findLeastOverlappingQuorums(sizes)
   const stores = (index: number, equals: string) => ({
-    path: `replicas.${WORST_CASE_KEY}.${replicaNameAt(index)}.value`,
+    path: `replicas.${QUORUM_SLIDER_DEMO_KEY}.${replicaNameAt(index)}.value`,
     equals,
   })
   return [
     {
       at: 'start',
       label: 'Sliders',
-      claim: `Key ${WORST_CASE_KEY} has N = ${formatCount(n, 'replica')}. A write needs a *quorum* of W = ${w}, and a read needs a quorum of R = ${r}.`,
+      claim: `Key ${QUORUM_SLIDER_DEMO_KEY} has N = ${formatCount(n, 'replica')}. A write needs a *quorum* of W = ${w}, and a read needs a quorum of R = ${r}.`,
       check: [{ path: 'operations.length', equals: 0 }],
       question: 'For which values of W and R can a read miss the latest write?',
     },
     {
       at: `ack ${replicaNameAt(n - 1)}>writer`,
       label: 'Old value',
-      claim: `Before the next write, every replica stores the *old value ${WORST_CASE_OLD_VALUE}*.`,
-      check: [stores(0, WORST_CASE_OLD_VALUE), stores(n - 1, WORST_CASE_OLD_VALUE)],
+      claim: `Before the next write, every replica stores the *old value ${QUORUM_SLIDER_DEMO_OLD_VALUE}*.`,
+      check: [stores(0, QUORUM_SLIDER_DEMO_OLD_VALUE), stores(n - 1, QUORUM_SLIDER_DEMO_OLD_VALUE)],
     },
     {
-      at: `putSent(${WORST_CASE_NEW_VALUE})`,
+      at: `putSent(${QUORUM_SLIDER_DEMO_NEW_VALUE})`,
       label: 'Write begins',
-      claim: `The writer sends the *new value ${WORST_CASE_NEW_VALUE}* to every replica. It will wait for W = ${formatCount(w, 'acknowledgment')}.`,
+      claim: `The writer sends the *new value ${QUORUM_SLIDER_DEMO_NEW_VALUE}* to every replica. It will wait for W = ${formatCount(w, 'acknowledgment')}.`,
       check: [{ path: 'operations.1.status', equals: 'pending' }],
     },
     {
-      at: `putOk(${WORST_CASE_NEW_VALUE}, ${w})`,
+      at: `putOk(${QUORUM_SLIDER_DEMO_NEW_VALUE}, ${w})`,
       label: 'Write succeeds',
-      claim: `The write succeeds, because the *write quorum* (${formatReplicaNamesByIndex(write)}) has stored ${WORST_CASE_NEW_VALUE}.`,
+      claim: `The write succeeds, because the *write quorum* (${formatReplicaNamesByIndex(write)}) has stored ${QUORUM_SLIDER_DEMO_NEW_VALUE}.`,
       check: [{ path: 'operations.1.acks', equals: write.map(replicaNameAt) }],
       notes: 'The writer cannot tell whether the replicas outside the write quorum have the new value.',
     },
     {
       at: 'get @reader',
       label: 'Read begins',
-      claim: `The reader asks the *read quorum* (${formatReplicaNamesByIndex(read)}). This is the worst case: no choice has fewer replicas with ${WORST_CASE_NEW_VALUE}.`,
+      claim: `The reader asks the *read quorum* (${formatReplicaNamesByIndex(read)}). This is the worst case: no choice has fewer replicas with ${QUORUM_SLIDER_DEMO_NEW_VALUE}.`,
       check: [{ path: 'operations.2.status', equals: 'pending' }],
       question: 'Which value will the read return?',
     },
@@ -107,7 +107,7 @@ function keyStepsFor(sizes: QuorumSystemSizes): ScenarioKeyStep[] {
       at: 'end',
       label: isStale ? 'Stale read' : 'Fresh read',
       claim: isStale
-        ? `A *stale read*: the quorums do not overlap, so the read returns ${result} although the write of ${WORST_CASE_NEW_VALUE} has completed.`
+        ? `A *stale read*: the quorums do not overlap, so the read returns ${result} although the write of ${QUORUM_SLIDER_DEMO_NEW_VALUE} has completed.`
         : `The read returns the new value ${result}, because the *quorums overlap* in ${formatReplicaNamesByIndex(overlap)}.`,
       check: [{ path: 'operations.2.value', equals: result }],
       question: `Which is the smallest R that guarantees an overlap with W = ${w}?`,

@@ -1,18 +1,18 @@
 import type { Sentence } from '../../../engine/record/stepNote.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import type { QuorumSystemSizes } from '../../../experiments/quorum/wars.ts'
-import { changedValueInSentence, errorInSentence, say } from '../../../narration/sentence.ts'
+import { changedValueInSentence, wrongValueInSentence, say } from '../../../narration/sentence.ts'
 import { binomialCoefficient } from '../../../protocols/quorum/combinatorics.ts'
 import { formatReplicaNamesByIndex } from '../pages/explore/quorumPair.ts'
-import { findLeastOverlappingQuorums, findSizesWithOppositeResult } from './worstCase.ts'
+import { findLeastOverlappingQuorums, findSizesThatFlipReadFreshness } from './worstCase.ts'
 
-export function formatWorstCaseHeadline(sizes: QuorumSystemSizes): Sentence {
+export function formatLeastQuorumOverlapHeadline(sizes: QuorumSystemSizes): Sentence {
   const { n, w, r } = sizes
   const { isStale, overlap } = findLeastOverlappingQuorums(sizes)
   if (isStale) {
     const others = n - w
     const asked = r < others ? `${r} of the other ${others}` : `the other ${others === 1 ? 'one' : others}`
-    return say`${errorInSentence('A read can be stale')}, because the quorums need not overlap. The write reaches ${w} of the ${n} replicas, and the read may ask only ${asked}.`
+    return say`${wrongValueInSentence('A read can be stale')}, because the quorums need not overlap. The write reaches ${w} of the ${n} replicas, and the read may ask only ${asked}.`
   }
   const asked =
     overlap.length === 1 ? `${formatReplicaNamesByIndex(overlap)}, which has` : `${overlap.length} replicas that have`
@@ -30,8 +30,8 @@ export const formatChangedQuorumSizes = (from: QuorumSystemSizes, to: QuorumSyst
  * Describes a small change to the sizes that would turn a stale read into a fresh one, or a fresh read into a stale
  * one.
  */
-export function describeSizesWithOppositeResult(sizes: QuorumSystemSizes): string {
-  const opposite = findSizesWithOppositeResult(sizes)
+export function describeSizesThatFlipReadFreshness(sizes: QuorumSystemSizes): string {
+  const opposite = findSizesThatFlipReadFreshness(sizes)
   const changes = formatChangedQuorumSizes(sizes, opposite)
   const { isStale, overlap } = findLeastOverlappingQuorums(opposite)
   return isStale
@@ -43,7 +43,7 @@ export function describeSizesWithOppositeResult(sizes: QuorumSystemSizes): strin
  * Says how many of the possible read quorums miss the write. There are "N choose R" read quorums, and "N − W choose R"
  * of them miss it.
  */
-export function formatCountOfStaleQuorums({ n, w, r }: QuorumSystemSizes): string {
+export function formatCountOfQuorumsThatMissWrite({ n, w, r }: QuorumSystemSizes): string {
   const [misses, all] = [binomialCoefficient(n - w, r), binomialCoefficient(n, r)]
   if (all === 1) return 'The read asks every replica, so it cannot miss the write.'
   if (misses === 0) return `Each of the ${all} possible read quorums includes a replica with the new value.`
@@ -53,13 +53,13 @@ export function formatCountOfStaleQuorums({ n, w, r }: QuorumSystemSizes): strin
 /** Whether any two write quorums overlap. */
 export const isWriteQuorumMajority = ({ n, w }: QuorumSystemSizes): boolean => w > n / 2
 
-export const describeMajorityRule = (sizes: QuorumSystemSizes): string =>
+export const describeWhetherWriteQuorumsOverlap = (sizes: QuorumSystemSizes): string =>
   isWriteQuorumMajority(sizes)
     ? 'Any two write quorums overlap, so only one side of a network partition can accept writes.'
     : 'Two write quorums need not overlap, so both sides of a network partition may accept writes.'
 
 /** Describes the figure for screen readers. */
-export function describeWorstCaseFigure(sizes: QuorumSystemSizes): string {
+export function describeLeastQuorumOverlapFigure(sizes: QuorumSystemSizes): string {
   const { write, read, overlap, isStale, result } = findLeastOverlappingQuorums(sizes)
   const outcome = isStale ? 'They do not overlap' : `They overlap in ${formatReplicaNamesByIndex(overlap)}`
   return `${formatCount(sizes.n, 'replica')}. The write quorum is ${formatReplicaNamesByIndex(write)}. The worst-case read quorum is ${formatReplicaNamesByIndex(read)}. ${outcome}, so the read returns ${result}.`

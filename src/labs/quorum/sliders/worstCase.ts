@@ -1,9 +1,9 @@
 import type { QuorumSystemSizes } from '../../../experiments/quorum/wars.ts'
 import { quorumPairWithLeastOverlap, replicasInBothQuorums } from '../pages/explore/quorumPair.ts'
 
-export const WORST_CASE_KEY = 'k14'
-export const WORST_CASE_OLD_VALUE = 'v1'
-export const WORST_CASE_NEW_VALUE = 'v2'
+export const QUORUM_SLIDER_DEMO_KEY = 'k14'
+export const QUORUM_SLIDER_DEMO_OLD_VALUE = 'v1'
+export const QUORUM_SLIDER_DEMO_NEW_VALUE = 'v2'
 
 /** Returns the write quorum and the read quorum that share the fewest replicas. Replicas are indices from 0. */
 export function findLeastOverlappingQuorums(sizes: QuorumSystemSizes) {
@@ -15,7 +15,7 @@ export function findLeastOverlappingQuorums(sizes: QuorumSystemSizes) {
     overlap,
     isStale,
     /** The value that the read returns. */
-    result: isStale ? WORST_CASE_OLD_VALUE : WORST_CASE_NEW_VALUE,
+    result: isStale ? QUORUM_SLIDER_DEMO_OLD_VALUE : QUORUM_SLIDER_DEMO_NEW_VALUE,
   }
 }
 
@@ -23,7 +23,7 @@ export function findLeastOverlappingQuorums(sizes: QuorumSystemSizes) {
  * Returns similar sizes with the opposite result: they allow a stale read if the given sizes do not, and the reverse.
  * Changes R if that is enough, and otherwise W or N.
  */
-export function findSizesWithOppositeResult({ n, w, r }: QuorumSystemSizes): QuorumSystemSizes {
+export function findSizesThatFlipReadFreshness({ n, w, r }: QuorumSystemSizes): QuorumSystemSizes {
   if (w + r <= n) return { n, w, r: n - w + 1 }
   if (w < n) return { n, w, r: n - w }
   if (r < n) return { n, w: n - r, r }

@@ -2,13 +2,13 @@ import { areRaftTimersFrozen } from '../../../protocols/raft/cluster.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import { formatSvgPoint, ORIGIN_POINT, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
 import { layOutRaftPartition } from '../layout/partitionLayout.ts'
-import type { RaftShapesProps } from '../layout/raftLayout.ts'
+import type { RaftViewModelAndLayoutProps } from '../layout/raftLayout.ts'
 import styles from './figure.module.css'
 
 const PARTITION_LABEL_WIDTH = 112
 
 /** Draws the annotations for the whole cluster: the network partition, the "timers frozen" label and the log legend. */
-export function RaftClusterAnnotations({ model: { frame }, layout }: RaftShapesProps) {
+export function RaftClusterAnnotations({ model: { frame }, layout }: RaftViewModelAndLayoutProps) {
   const { lines, sides } = layOutRaftPartition(frame.networkPartition, layout)
   const { width, height, x, isNarrow } = layout
   // Whether the word "partition" is written on the partition line. If the rows are short, it would touch their text, so

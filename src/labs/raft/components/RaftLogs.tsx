@@ -1,7 +1,7 @@
 import type { Address } from '../../../engine/kernel/role.ts'
 import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
 import { clamp } from '../../../scene/graphics/geometry.ts'
-import type { RaftShapesProps } from '../layout/raftLayout.ts'
+import type { RaftViewModelAndLayoutProps } from '../layout/raftLayout.ts'
 import { getVisibleLogIndices, type RaftLayout } from '../layout/raftLayout.ts'
 import type { RaftServerViewModel } from '../model/raftViewModel.ts'
 import { describeProgressToMajority, formatRaftServerStatus, formatRaftStateMachine } from '../model/text.ts'
@@ -14,7 +14,7 @@ interface RowProps {
   readonly indices: readonly number[]
 }
 
-interface RaftLogsProps extends RaftShapesProps {
+interface RaftLogsProps extends RaftViewModelAndLayoutProps {
   focusedServer?: Address | undefined
 }
 

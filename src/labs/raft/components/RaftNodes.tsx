@@ -2,12 +2,12 @@ import type { Address } from '../../../engine/kernel/role.ts'
 import { votersInConfiguration } from '../../../protocols/raft/log.ts'
 import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
 import { formatSvgPoint } from '../../../scene/graphics/geometry.ts'
-import type { RaftNodePositionAndSize, RaftShapesProps } from '../layout/raftLayout.ts'
+import type { RaftNodePositionAndSize, RaftViewModelAndLayoutProps } from '../layout/raftLayout.ts'
 import { getRaftDisplayedRole, type RaftServerViewModel } from '../model/raftViewModel.ts'
 import { isRaftServerRequestingVotes, listRaftClientRequests } from '../model/text.ts'
 import styles from './figure.module.css'
 
-interface RaftNodesProps extends RaftShapesProps {
+interface RaftNodesProps extends RaftViewModelAndLayoutProps {
   chosen?: Address | undefined
 }
 

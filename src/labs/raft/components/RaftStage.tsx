@@ -3,7 +3,7 @@ import { useMemo } from 'react'
 import type { NetworkPartition } from '../../../engine/network/partition.ts'
 import { lastLogIndex } from '../../../protocols/raft/log.ts'
 import type { RaftNodeState } from '../../../protocols/raft/state.ts'
-import { scaleMessages } from '../../../scene/graphics/messagePlacement.ts'
+import { convertMessagesToScreenPixels } from '../../../scene/graphics/messagePlacement.ts'
 import { usePresenterZoom } from '../../../store/presenterZoom.ts'
 import { type FigureSizingRule, useSpaceAvailableToFigure } from '../../../ui/stage/fitFigureIntoStage.ts'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
@@ -67,7 +67,7 @@ function Stage({ model }: { model: RaftViewModel }) {
   const extent = useRunExtent()
   const layout = useMemo(() => layOutRaftStage(config, extent, space.width, space.height), [config, extent, space])
   const messages = useMemo(
-    () => scaleMessages(layOutRaftMessages(model, layout, toggles.heartbeats), space.zoom, space.origin),
+    () => convertMessagesToScreenPixels(layOutRaftMessages(model, layout, toggles.heartbeats), space.zoom, space.origin),
     [model, layout, toggles, space],
   )
   return (

@@ -30,7 +30,7 @@ export interface RaftNodePositionAndSize extends Point {
 export type RaftLayout = ReturnType<typeof layOutRaftStage>
 
 /** The props of a component that draws one group of shapes in the Raft figure. */
-export interface RaftShapesProps {
+export interface RaftViewModelAndLayoutProps {
   model: RaftViewModel
   layout: RaftLayout
 }

@@ -1,7 +1,7 @@
 import { useMemo, useState } from 'react'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { SPARK_DRIVER } from '../../../protocols/spark/state.ts'
-import { scaleMessages } from '../../../scene/graphics/messagePlacement.ts'
+import { convertMessagesToScreenPixels } from '../../../scene/graphics/messagePlacement.ts'
 import { type FigureSizingRule, useSpaceAvailableToFigure } from '../../../ui/stage/fitFigureIntoStage.ts'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
 import { useStage } from '../../../ui/stage/useStage.ts'
@@ -60,7 +60,7 @@ function Stage({ run: { frame, recording, length } }: { run: SparkRun }) {
   )
   const nodes = useMemo(() => layOutSparkNodes(frame.addresses, layout.cluster), [frame, layout])
   const messages = useMemo(
-    () => scaleMessages(layOutSparkMessages(frame, nodes, layout.cluster), space.zoom, space.origin),
+    () => convertMessagesToScreenPixels(layOutSparkMessages(frame, nodes, layout.cluster), space.zoom, space.origin),
     [frame, nodes, layout, space],
   )
   const isEmpty = outline.rdds.length === 0

@@ -1,6 +1,6 @@
 import { rddBlockId } from '../../../protocols/spark/state.ts'
 import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
-import type { LineageDrawingProps, PositionedColumnOrFold } from '../layout/lineageLayout.ts'
+import type { LineageDrawingProps, PositionedRddColumnOrPlaceholder } from '../layout/lineageLayout.ts'
 import { choosePartitionCaption } from '../layout/partitionNotes.ts'
 import { SHUFFLE_FILE_GAP } from '../layout/shuffleFileWidths.ts'
 import { CACHED_TAG_WIDTH } from '../layout/visibleColumns.ts'
@@ -14,7 +14,7 @@ import { PartitionBox } from './PartitionBox.tsx'
  * only its outline is drawn.
  */
 export function RddColumn({ model, layout, index, chosen }: LineageDrawingProps & { index: number }) {
-  const { x, width, boxes, columns, fileWidth } = layout.slots[index] as PositionedColumnOrFold
+  const { x, width, boxes, columns, fileWidth } = layout.slots[index] as PositionedRddColumnOrPlaceholder
   const { rdd, chain, operations } = columns[0] as LineageColumn
   const isDefined = (chain[0] ?? rdd).id < model.driver.definedRdds
   const isCached = isDefined && model.driver.rdds[rdd.id]?.isCached

@@ -5,7 +5,7 @@ import { DEFAULT_INPUT_NAME } from '../../../protocols/textInput.ts'
 import { ArchivedDraftSelectOptions } from '../../../ui/code-editor/ArchivedDraftSelectOptions.tsx'
 import { CodeEditor } from '../../../ui/code-editor/CodeEditor.tsx'
 import { detectNonJavaScriptLanguage } from '../../../ui/code-editor/detectNonJavaScriptLanguage.ts'
-import { EditorStatusLine, useDraftCheck } from '../../../ui/code-editor/draftCheck.tsx'
+import { EditorStatusLine, useBackgroundCheckOfCodeDraft } from '../../../ui/code-editor/draftCheck.tsx'
 import styles from '../../../ui/code-editor/EditorDialog.module.css'
 import { EditorDialog } from '../../../ui/code-editor/EditorDialog.tsx'
 import { InputFilesEditor } from '../../../ui/code-editor/InputFilesEditor.tsx'
@@ -53,7 +53,7 @@ export function ProgramEditorDialog({ scenario, checksOnOpen, onClose }: Program
   const { draft, earlierDrafts } = drafts
   const [error, setError] = useState<UserCodeError>()
   const [progress, setProgress] = useState('')
-  const check = useDraftCheck()
+  const check = useBackgroundCheckOfCodeDraft()
   const errorMark = useMemo(() => error && { line: error.line }, [error])
   const language = error && detectNonJavaScriptLanguage(draft.program)
   const isEdited = draft.program !== original || draft.files !== undefined

@@ -2,9 +2,9 @@ import { validateScenario } from '../../../engine/scenario/parse.ts'
 import { scenarioFormats } from '../../../narration/registry.ts'
 import { SPARK_PROGRAM_LIMITS } from '../../../protocols/spark/program/limits.ts'
 import { prepareScenarioInBrowser } from '../../../store/loading/scenarioFiles.ts'
-import type { PlaceholderForInvalidCode } from '../../lab.ts'
+import type { FallbackScenarioForCodeError } from '../../lab.ts'
 import type { SparkScenario } from '../typedRun.ts'
-import { useProgramEditorRequest } from './ProgramEditorButton.tsx'
+import { useRequestToOpenProgramEditor } from './ProgramEditorButton.tsx'
 import { sparkProgramDraftStore } from './sparkProgramDraftStore.ts'
 
 const HEADING = '// This program has an error. Choose “Edit the program” to fix it.\n'
@@ -14,11 +14,11 @@ const HEADING = '// This program has an error. Choose “Edit the program” to 
  * substitute has the same input, executors and actions. Its program is the invalid program, commented out. The editor
  * stores drafts by program text, so each invalid program gets a separate draft.
  */
-export async function createStandInForInvalidProgram({
+export async function createScenarioForEditingBadProgram({
   beats: _keySteps,
   basedOn: _lesson,
   ...refused
-}: SparkScenario): Promise<PlaceholderForInvalidCode | undefined> {
+}: SparkScenario): Promise<FallbackScenarioForCodeError | undefined> {
   const { config } = refused
   const program = (HEADING + config.program.replace(/^/gm, '// ')).slice(0, SPARK_PROGRAM_LIMITS.sourceCharacters)
   const checked = validateScenario(
@@ -34,7 +34,7 @@ export async function createStandInForInvalidProgram({
       // no other way to reach it.
       const first = sparkProgramDraftStore.read(config.program) ?? { program: config.program }
       if (sparkProgramDraftStore.read(program) === undefined) sparkProgramDraftStore.write(program, first)
-      useProgramEditorRequest.setState(program)
+      useRequestToOpenProgramEditor.setState(program)
     },
   }
 }

@@ -2,7 +2,7 @@ import { range } from 'd3-array'
 import type { RddDependency } from '../../../protocols/spark/program/types.ts'
 import { formatSvgPoint, type PixelRect, type Point, rectCenter } from '../../../scene/graphics/geometry.ts'
 import type { LineageColumn } from '../model/lineageColumns.ts'
-import type { LineageLayout, PositionedColumnOrFold } from './lineageLayout.ts'
+import type { LineageLayout, PositionedRddColumnOrPlaceholder } from './lineageLayout.ts'
 import { COLLAPSED_SHUFFLE_FILE_WIDTH, SHUFFLE_FILE_GAP } from './shuffleFileWidths.ts'
 
 const MIN_BLOCK_PITCH = 8
@@ -55,7 +55,7 @@ function placeBlocks(box: PixelRect, count: number, width = COLLAPSED_SHUFFLE_FI
  * Lists the dependencies between the figure's columns. A fold (a placeholder for hidden columns) stands for many RDDs,
  * so its dependencies of the same kind are merged into one.
  */
-function listSlotDependencies(slots: readonly PositionedColumnOrFold[]) {
+function listSlotDependencies(slots: readonly PositionedRddColumnOrPlaceholder[]) {
   const slotOfRdd = new Map(slots.flatMap((slot, index) => slot.columns.map(({ rdd }) => [rdd.id, index] as const)))
   const found = new Map<string, { from: number; to: number; child: LineageColumn; dependency: RddDependency }>()
   slots.forEach((slot, to) => {
@@ -78,7 +78,7 @@ export function layOutDependencyArrows({ slots }: LineageLayout): {
   const arrows: DependencyArrow[] = []
   const files = new Map<string, PlacedShuffleFile>()
   for (const { from, to, child, dependency } of listSlotDependencies(slots)) {
-    const [parentSlot, childSlot] = [slots[from], slots[to]] as [PositionedColumnOrFold, PositionedColumnOrFold]
+    const [parentSlot, childSlot] = [slots[from], slots[to]] as [PositionedRddColumnOrPlaceholder, PositionedRddColumnOrPlaceholder]
     const parentCount = parentSlot.columns.find(({ rdd }) => rdd.id === dependency.parent)?.rdd.partitions ?? 0
     const sources = parentSlot.boxes.filter(({ partition }) => partition < parentCount)
     const targets = childSlot.boxes.filter(({ partition }) => partition < child.rdd.partitions)

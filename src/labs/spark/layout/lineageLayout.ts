@@ -6,7 +6,7 @@ import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
 import type { LineageColumn } from '../model/lineageColumns.ts'
 import type { LineageModel, LineageOfWholeRun } from '../model/lineageModel.ts'
 import { extraWidthOfShuffleFile, widthsOfExpandedShuffleFiles } from './shuffleFileWidths.ts'
-import { chooseVisibleLineageColumns, type LineageColumnOrFold, totalWidthOfLineageColumns } from './visibleColumns.ts'
+import { chooseVisibleLineageColumns, type RddColumnOrPlaceholder, totalWidthOfLineageColumns } from './visibleColumns.ts'
 
 /** The height of the three lines above the partitions: the stage header, the RDD's name and its operation. */
 const HEADER_HEIGHT = 62
@@ -24,7 +24,7 @@ const MAX_BOX_HEIGHT = 96
 const MAX_GAP_STRETCH = 3
 const MAX_COLUMN_STRETCH = 1.5
 
-export interface PositionedColumnOrFold extends LineageColumnOrFold {
+export interface PositionedRddColumnOrPlaceholder extends RddColumnOrPlaceholder {
   readonly x: number
   /** The width of the column's shuffle files, if there is space to show their records. */
   readonly fileWidth: number | undefined
@@ -37,7 +37,7 @@ export interface PositionedColumnOrFold extends LineageColumnOrFold {
 
 export interface LineageLayout {
   readonly width: number
-  readonly slots: readonly PositionedColumnOrFold[]
+  readonly slots: readonly PositionedRddColumnOrPlaceholder[]
   /** The visible rows. Row `p` holds partition `p` of each RDD. */
   readonly rows: readonly { readonly partition: number; readonly y: number; readonly height: number }[]
   /** The number of rows, including those that do not fit. */
@@ -81,7 +81,7 @@ export function layOutLineage(
   const gutter = width < 640 || (hasFold(74) && !hasFold(20)) ? 20 : 74
   const chosen = choose(gutter)
 
-  const partitionsOf = ({ columns }: LineageColumnOrFold) => Math.max(...columns.map(({ rdd }) => rdd.partitions))
+  const partitionsOf = ({ columns }: RddColumnOrPlaceholder) => Math.max(...columns.map(({ rdd }) => rdd.partitions))
   const rowCount = Math.max(1, ...chosen.filter(({ isFold }) => !isFold).map(partitionsOf))
   const available = height - HEADER_HEIGHT - FOOTER_HEIGHT - CLUSTER_HEIGHT
   const hasNotes = available / rowCount >= NOTE_HEIGHT + MIN_BOX_HEIGHT + BYPASS_HEIGHT
@@ -142,7 +142,7 @@ export function layOutLineage(
 }
 
 function placeHeaders(
-  slots: readonly PositionedColumnOrFold[],
+  slots: readonly PositionedRddColumnOrPlaceholder[],
   model: LineageModel,
   width: number,
 ): LineageLayout['headers'] {

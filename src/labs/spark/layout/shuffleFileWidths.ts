@@ -1,7 +1,7 @@
 import { sum } from 'd3-array'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import type { LineageOfWholeRun } from '../model/lineageModel.ts'
-import { type LineageColumnOrFold, totalWidthOfLineageColumns } from './visibleColumns.ts'
+import { type RddColumnOrPlaceholder, totalWidthOfLineageColumns } from './visibleColumns.ts'
 
 /** The space between a partition and its shuffle file. */
 export const SHUFFLE_FILE_GAP = 6
@@ -21,7 +21,7 @@ export const extraWidthOfShuffleFile = (fileWidth: number | undefined): number =
  * shuffle file has too little space for its records.
  */
 export function widthsOfExpandedShuffleFiles(
-  slots: readonly LineageColumnOrFold[],
+  slots: readonly RddColumnOrPlaceholder[],
   { shuffleBlockTexts }: LineageOfWholeRun,
   { width, boxHeight }: { width: number; boxHeight: number },
 ): (number | undefined)[] {

@@ -12,7 +12,7 @@ const NARROW_GAP = 20
 const SHUFFLE_GAP = 62
 
 /** A vertical strip of the figure: one column, or a fold that replaces consecutive hidden columns. */
-export interface LineageColumnOrFold {
+export interface RddColumnOrPlaceholder {
   readonly columns: readonly LineageColumn[]
   readonly isFold: boolean
   readonly width: number
@@ -29,15 +29,15 @@ function measureColumn({ rdd, operations }: LineageColumn, { recordTexts }: Line
 const startsWithShuffle = ({ dependencies }: LineageColumn): boolean =>
   dependencies.some(({ kind }) => kind === 'shuffle')
 
-export const totalWidthOfLineageColumns = (slots: readonly LineageColumnOrFold[]): number =>
+export const totalWidthOfLineageColumns = (slots: readonly RddColumnOrPlaceholder[]): number =>
   sum(slots, ({ width, gap }) => gap + width)
 
 /** Keeps the columns in `shown`, and replaces each range of other columns with one placeholder (a fold). */
 function foldColumns(
   columns: readonly LineageColumn[],
   shown: ReadonlyMap<LineageColumn, number>,
-): LineageColumnOrFold[] {
-  const slots: (LineageColumnOrFold & { columns: LineageColumn[] })[] = []
+): RddColumnOrPlaceholder[] {
+  const slots: (RddColumnOrPlaceholder & { columns: LineageColumn[] })[] = []
   for (const column of columns) {
     const width = shown.get(column)
     const previous = slots.at(-1)
@@ -58,10 +58,10 @@ export function chooseVisibleLineageColumns(
   outline: LineageOfWholeRun,
   model: LineageModel,
   { width, focusRdd, showsEveryRdd }: { width: number; focusRdd: number; showsEveryRdd: boolean },
-): LineageColumnOrFold[] {
+): RddColumnOrPlaceholder[] {
   const withWidths = (columns: readonly LineageColumn[]) =>
     new Map(columns.map((column) => [column, measureColumn(column, outline)]))
-  const fits = (slots: readonly LineageColumnOrFold[]) => totalWidthOfLineageColumns(slots) <= width
+  const fits = (slots: readonly RddColumnOrPlaceholder[]) => totalWidthOfLineageColumns(slots) <= width
   const unmerged = buildLineageColumns(outline.rdds, () => false)
   const merged = showsEveryRdd ? unmerged : buildLineageColumns(outline.rdds, ({ id }) => !outline.actionRdds.has(id))
   const whole = [unmerged, merged].map((columns) => foldColumns(columns, withWidths(columns))).find(fits)

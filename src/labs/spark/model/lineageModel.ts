@@ -2,8 +2,8 @@ import { range, rollup } from 'd3-array'
 import type { World } from '../../../engine/kernel/world.ts'
 import {
   type RddPartitionStatus,
-  type SparkDataStatus,
-  sparkDataStatusOf,
+  type PartitionAndShuffleFileStatuses,
+  partitionAndShuffleFileStatusesOf,
 } from '../../../protocols/spark/partitionStatus.ts'
 import type { Rdd, RddAction } from '../../../protocols/spark/program/types.ts'
 import {
@@ -29,7 +29,7 @@ export interface LineageOfWholeRun {
   readonly shuffleBlockTexts: ReadonlyMap<number | null, readonly string[]>
 }
 
-export interface LineageModel extends SparkDataStatus {
+export interface LineageModel extends PartitionAndShuffleFileStatuses {
   readonly driver: SparkDriverState
   /** The stage whose header appears above each RDD, by RDD id. */
   readonly stageOfRdd: ReadonlyMap<number, SparkStage>
@@ -44,7 +44,7 @@ export interface LineageModel extends SparkDataStatus {
 /** Collects the facts that decide the order and width of the columns. `world` is the run's last recorded state. */
 export function buildLineageOfWholeRun(world: World<SparkState>): LineageOfWholeRun {
   const { rdds, jobs } = sparkDriverOf(world)
-  const data = sparkDataStatusOf(world)
+  const data = partitionAndShuffleFileStatusesOf(world)
   const recordTexts = rdds.map((rdd) =>
     listPartitionStatuses(data, rdd).flatMap((status) => status?.records?.sample.map(formatRecordForFigure) ?? []),
   )
@@ -70,7 +70,7 @@ export function buildLineageModel(world: World<SparkState>): LineageModel {
   )
   const cacheReads = new Set(inputs.filter(({ block }) => block === null).map(({ id }) => id))
   return {
-    ...sparkDataStatusOf(world),
+    ...partitionAndShuffleFileStatusesOf(world),
     driver,
     stageOfRdd,
     cacheReads,
@@ -80,7 +80,7 @@ export function buildLineageModel(world: World<SparkState>): LineageModel {
 }
 
 /** Returns the actions that have launched a task, by their index in the driver's results. */
-export function findLaunchedActions({ tasks, stages, jobs }: SparkDriverState): Map<number, RddAction | undefined> {
+export function findRddActionsWithLaunchedTasks({ tasks, stages, jobs }: SparkDriverState): Map<number, RddAction | undefined> {
   // A task carries one result for each earlier action, so `task.results.length` is the index of the task's own action.
   return new Map(
     Object.values(tasks).map(({ task }) => [task.results.length, jobs[stages[task.stage]?.job ?? -1]?.action]),
@@ -89,7 +89,7 @@ export function findLaunchedActions({ tasks, stages, jobs }: SparkDriverState): 
 
 function listResults(driver: SparkDriverState): LineageModel['results'] {
   const { results, rdds } = driver
-  const actions = findLaunchedActions(driver)
+  const actions = findRddActionsWithLaunchedTasks(driver)
   return results.map((value, index) => {
     const action = actions.get(index)
     // An action such as `take(0)` needs no task.
@@ -113,7 +113,7 @@ function findFocus({ activeJob, jobs, tasks, definedRdds, status }: SparkDriverS
 }
 
 /** Returns the status of each partition of an RDD. It is undefined for a partition that no task has started. */
-export function listPartitionStatuses(data: SparkDataStatus, rdd: Rdd): (RddPartitionStatus | undefined)[] {
+export function listPartitionStatuses(data: PartitionAndShuffleFileStatuses, rdd: Rdd): (RddPartitionStatus | undefined)[] {
   return range(rdd.partitions).map((partition) => data.partitions.get(rddBlockId(rdd.id, partition)))
 }
 

@@ -1,14 +1,14 @@
 import type { World } from '../../../engine/kernel/world.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
-import { formatExecutorDataCounts } from '../../../narration/spark/phrases.ts'
-import { sparkDataStatusOf } from '../../../protocols/spark/partitionStatus.ts'
+import { formatCacheAndShuffleFileCounts } from '../../../narration/spark/phrases.ts'
+import { partitionAndShuffleFileStatusesOf } from '../../../protocols/spark/partitionStatus.ts'
 import type { SparkState } from '../../../protocols/spark/state.ts'
 
 /** Says which data a run computed more than once, and why. Returns undefined if it repeated no work. */
 export function describeRepeatedSparkWork(world: World<SparkState>): string | undefined {
-  const data = sparkDataStatusOf(world)
+  const data = partitionAndShuffleFileStatusesOf(world)
   const partitions = [...data.partitions.values()]
-  const restored = formatExecutorDataCounts(
+  const restored = formatCacheAndShuffleFileCounts(
     partitions.filter(({ status, lostOn }) => status === 'cached' && lostOn !== null).length,
     [...data.shuffleFiles.values()].filter(({ status, lostOn }) => status === 'stored' && lostOn !== null).length,
   )

@@ -1,19 +1,19 @@
 import { useEffect, useState } from 'react'
 import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
 import { useSparkScenario } from '../typedRun.ts'
-import { findBytesReadComparisonKind } from './comparedRuns.ts'
-import type { BytesReadComparison } from './measureBytes.ts'
+import { findBytesReadBenchmarkForScenario } from './comparedRuns.ts'
+import type { BytesReadByAlternativePrograms } from './measureBytes.ts'
 import styles from './panes.module.css'
 
 /** Compares the bytes that a lesson's program reads with the bytes that its alternatives read. */
 export function BytesReadComparisonPane() {
   const scenario = useSparkScenario()
-  const kind = scenario && findBytesReadComparisonKind(scenario)
-  const [measured, setMeasured] = useState<Readonly<Record<string, BytesReadComparison | 'failed'>>>({})
+  const kind = scenario && findBytesReadBenchmarkForScenario(scenario)
+  const [measured, setMeasured] = useState<Readonly<Record<string, BytesReadByAlternativePrograms | 'failed'>>>({})
   useEffect(() => {
     if (kind === undefined) return
     void import('./measureBytes.ts')
-      .then(({ measureBytesReadComparison }) => measureBytesReadComparison(kind))
+      .then(({ measureBytesReadByAlternatives }) => measureBytesReadByAlternatives(kind))
       .catch(() => 'failed' as const)
       .then((result) => setMeasured((old) => ({ ...old, [kind]: result })))
   }, [kind])

@@ -16,7 +16,7 @@ import { useSelectedNode } from '../../../ui/hooks/useSelectedNode.ts'
 import { InspectorField, NodeInspector } from '../../../ui/panes/NodeInspector.tsx'
 import { SparkActionBar } from '../controls/SparkActionBar.tsx'
 import { buildSparkNodeMenu } from '../controls/sparkNodeMenu.ts'
-import { findLaunchedActions } from '../model/lineageModel.ts'
+import { findRddActionsWithLaunchedTasks } from '../model/lineageModel.ts'
 import { formatRecordForFigure } from '../model/recordText.ts'
 import { useSparkRun } from '../typedRun.ts'
 import styles from './panes.module.css'
@@ -148,7 +148,7 @@ function ExecutorFields({
 function ActionResults({ driver }: { driver: SparkDriverState }) {
   const { results } = driver
   if (results.length === 0) return null
-  const actions = findLaunchedActions(driver)
+  const actions = findRddActionsWithLaunchedTasks(driver)
   return (
     <section className={styles.section} data-action-results>
       <h2>Results of actions</h2>

@@ -3,9 +3,9 @@ import { withoutCacheCalls } from '../../../protocols/spark/config.ts'
 import { getCachedBuiltInScenario } from '../../../store/loading/builtInScenarios.ts'
 import type { SparkScenario } from '../typedRun.ts'
 
-export type BytesReadComparisonKind = 'pageRank' | 'wordCount'
+export type BytesReadBenchmarkName = 'pageRank' | 'wordCount'
 
-const KIND_BY_LESSON: Readonly<Record<string, BytesReadComparisonKind>> = {
+const KIND_BY_LESSON: Readonly<Record<string, BytesReadBenchmarkName>> = {
   'spark-pagerank': 'pageRank',
   'spark-pagerank-no-cache': 'pageRank',
   'spark-reduce-by-key': 'wordCount',
@@ -19,7 +19,7 @@ const serializeWork = ({ config }: SparkScenario): string =>
  * Returns the comparison to show for a scenario. Undefined unless the scenario has the program and the input of a
  * lesson.
  */
-export function findBytesReadComparisonKind(scenario: SparkScenario): BytesReadComparisonKind | undefined {
+export function findBytesReadBenchmarkForScenario(scenario: SparkScenario): BytesReadBenchmarkName | undefined {
   return Object.entries(KIND_BY_LESSON).find(([name]) => {
     const lesson = getCachedBuiltInScenario<SparkConfig>(name)
     return lesson !== undefined && serializeWork(lesson) === serializeWork(scenario)

@@ -4,7 +4,7 @@ import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { getLoadedProtocol } from '../../../narration/registry.ts'
 import { type SparkConfig, sparkExecutorNames } from '../../../protocols/spark/config.ts'
 import { loadBuiltInScenario } from '../../../store/loading/builtInScenarios.ts'
-import type { BytesReadComparisonKind } from './comparedRuns.ts'
+import type { BytesReadBenchmarkName } from './comparedRuns.ts'
 
 interface MeasuredRun {
   readonly label: string
@@ -14,7 +14,7 @@ interface MeasuredRun {
   readonly shuffleBytes: number
 }
 
-export interface BytesReadComparison {
+export interface BytesReadByAlternativePrograms {
   readonly title: string
   readonly runs: readonly MeasuredRun[]
   readonly conclusion: string
@@ -61,7 +61,7 @@ export function toMapReducePageRank(
   return { ...chain, config: { ...config, input: { text }, reducers, job: { ...config.job, repeat } } }
 }
 
-async function comparePageRank(): Promise<BytesReadComparison> {
+async function comparePageRank(): Promise<BytesReadByAlternativePrograms> {
   const [chain, lesson, uncached, cached] = await Promise.all([
     loadLesson<{ readonly job: object }>('mapreduce-pagerank'),
     loadLesson('spark-pagerank'),
@@ -81,7 +81,7 @@ async function comparePageRank(): Promise<BytesReadComparison> {
   }
 }
 
-async function compareWordCounts(): Promise<BytesReadComparison> {
+async function compareWordCounts(): Promise<BytesReadByAlternativePrograms> {
   const [grouped, reduced] = await Promise.all([
     measureSparkLesson('groupByKey', 'spark-group-by-key'),
     measureSparkLesson('reduceByKey', 'spark-reduce-by-key'),
@@ -94,5 +94,5 @@ async function compareWordCounts(): Promise<BytesReadComparison> {
 }
 
 /** Simulates the compared runs, without faults. */
-export const measureBytesReadComparison = (kind: BytesReadComparisonKind): Promise<BytesReadComparison> =>
+export const measureBytesReadByAlternatives = (kind: BytesReadBenchmarkName): Promise<BytesReadByAlternativePrograms> =>
   kind === 'pageRank' ? comparePageRank() : compareWordCounts()

@@ -10,7 +10,7 @@ import type { SidebarPane } from '../../../ui/panes/sidebarPane.ts'
 import { createCodePane, createInvariantsPane, createSidebarPane } from '../../sidebarPanes.tsx'
 import { useSparkRun } from '../typedRun.ts'
 import { BytesReadComparisonPane } from './BytesReadComparisonPane.tsx'
-import { findBytesReadComparisonKind } from './comparedRuns.ts'
+import { findBytesReadBenchmarkForScenario } from './comparedRuns.ts'
 import styles from './panes.module.css'
 import { SparkStatePane } from './SparkStatePane.tsx'
 
@@ -47,7 +47,7 @@ export const sparkPanes: readonly SidebarPane<SparkConfig>[] = [
   createSidebarPane('State', SparkStatePane),
   createSidebarPane('Load', BytesReadComparisonPane, {
     label: 'Bytes',
-    appliesTo: (scenario) => findBytesReadComparisonKind(scenario) !== undefined,
+    appliesTo: (scenario) => findBytesReadBenchmarkForScenario(scenario) !== undefined,
     showsInPresenterMode: true,
   }),
   createInvariantsPane(),

@@ -3,18 +3,18 @@ import { HADOOP_FRAMEWORK_NAME } from '../../../protocols/stack/addresses.ts'
 import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
 import { type PixelRect, rectCenter } from '../../../scene/graphics/geometry.ts'
 import type { WholeStackLayout } from '../layout/stackLayout.ts'
-import { layOutCellTiles, type MaxItemsPerMachine } from '../layout/tiles.ts'
+import { layOutCellTiles, type MaxTasksAndBlocksPerMachine } from '../layout/tiles.ts'
 import { taskOfAttemptId } from '../model/machineContents.ts'
 import type { StackMachineViewModel, WholeStackViewModel } from '../model/stackViewModel.ts'
 import { roundedSumBy } from '../model/statusText.ts'
 import styles from './figure.module.css'
-import { StackTile, type StackTileStyle } from './StackTile.tsx'
+import { TaskOrBlockTile, type TaskOrBlockTileStyle } from './TaskOrBlockTile.tsx'
 
 /** The props that all parts of the stack figure share. */
 export interface StackFigureProps {
   readonly picture: WholeStackViewModel
   readonly plan: WholeStackLayout
-  readonly extent: MaxItemsPerMachine
+  readonly extent: MaxTasksAndBlocksPerMachine
   /** The node that the user has selected. */
   readonly chosen?: Address | undefined
 }
@@ -36,7 +36,7 @@ const isCurrentTask = ({ picture: { currentTask }, machine }: MachineCellProps, 
 export function MapReduceTasksCell(props: MachineCellProps) {
   const rects = taskTileRects(props)
   return props.machine.tasks.map(({ id, task, is }, i) => (
-    <StackTile
+    <TaskOrBlockTile
       key={id}
       box={rects[i] as PixelRect}
       round={12}
@@ -75,7 +75,7 @@ export function MesosResourcesCell(props: MachineCellProps) {
           mesosTasks.map(({ framework, task, [kind]: amount }, k) => {
             const hadoopTask = framework === HADOOP_FRAMEWORK_NAME && taskOfAttemptId(task)
             return (
-              <StackTile
+              <TaskOrBlockTile
                 key={`${framework} ${task}`}
                 box={part(used(k), amount)}
                 round={3}
@@ -85,7 +85,7 @@ export function MesosResourcesCell(props: MachineCellProps) {
             )
           })}
         {isUp && onOffer > 0 && (
-          <StackTile
+          <TaskOrBlockTile
             box={part(used(mesosTasks.length), onOffer)}
             round={3}
             tone="offered"
@@ -106,7 +106,7 @@ export function HdfsBlocksCell(props: MachineCellProps) {
   const { name, isUp, blocks, incomingBlocks, before, inherited } = props.machine
   const { currentTask } = props.picture
   const rects = blockTileRects(props)
-  const toneOf = (id: string): StackTileStyle => {
+  const toneOf = (id: string): TaskOrBlockTileStyle => {
     if (!isUp) return 'lost'
     if (incomingBlocks.includes(id)) return 'due'
     if (!before.blocks.includes(id)) return 'new'
@@ -114,7 +114,7 @@ export function HdfsBlocksCell(props: MachineCellProps) {
     return inherited.blocks.includes(id) ? 'again' : 'plain'
   }
   return [...blocks, ...incomingBlocks].map((id, i) => (
-    <StackTile key={id} box={rects[i] as PixelRect} tone={toneOf(id)} wordings={[id.replace('blk_', '')]} />
+    <TaskOrBlockTile key={id} box={rects[i] as PixelRect} tone={toneOf(id)} wordings={[id.replace('blk_', '')]} />
   ))
 }
 
@@ -126,7 +126,7 @@ export function WordCountsCell({ cell, machine, picture: { request } }: MachineC
   const count = words.get(word)
   const height = Math.min(cell.height, cell.height > 50 ? 30 : 20)
   const box = { ...cell, y: cell.y + cell.height - height, height }
-  const toneOf = (): StackTileStyle => {
+  const toneOf = (): TaskOrBlockTileStyle => {
     if (!isUp) return 'lost'
     if (count === undefined) return 'due'
     if (!before.words.has(word)) return 'new'
@@ -140,7 +140,7 @@ export function WordCountsCell({ cell, machine, picture: { request } }: MachineC
   return (
     <>
       {(count !== undefined || request?.replicas.includes(name)) && (
-        <StackTile
+        <TaskOrBlockTile
           box={box}
           round={5}
           tone={toneOf()}

@@ -2,7 +2,7 @@ import { ZoomIn } from 'lucide-react'
 import { use, useMemo } from 'react'
 import { WHOLE_STACK_LAYERS } from '../../../protocols/stack/layers.ts'
 import { nodesOnMachine } from '../../../protocols/stack/parts.ts'
-import { scaleMessages } from '../../../scene/graphics/messagePlacement.ts'
+import { convertMessagesToScreenPixels } from '../../../scene/graphics/messagePlacement.ts'
 import { ComparedRunLetterContext } from '../../../store/compareSide.ts'
 import { isEmbedded } from '../../../store/embedded.ts'
 import type { SpaceAvailableToFigure } from '../../../ui/stage/fitFigureIntoStage.ts'
@@ -13,7 +13,7 @@ import { useStage } from '../../../ui/stage/useStage.ts'
 import { layOutWholeStackMessages, STACK_MESSAGE_LABEL_SCALE } from '../layout/messages.ts'
 import type { WholeStackLayout } from '../layout/stackLayout.ts'
 import { layOutWholeStack } from '../layout/stackLayout.ts'
-import { findMaxItemsPerMachine } from '../layout/tiles.ts'
+import { findMaxTasksAndBlocksPerMachine } from '../layout/tiles.ts'
 import { getCrashEffectsOnLayers } from '../model/crashEffects.ts'
 import { findMachineOfNode, STACK_LAYER_TITLES } from '../model/layerNodes.ts'
 import type { WholeStackViewModel } from '../model/stackViewModel.ts'
@@ -44,7 +44,7 @@ const SIZING: FigureSizingRule = ({ presenting, isPhone, margin }) => ({
 export function StackStage() {
   const model = useStackViewModel()
   const { recording, length } = useWholeStackRun() ?? {}
-  const capacity = useMemo(() => findMaxItemsPerMachine(recording?.steps.slice(0, length) ?? []), [recording, length])
+  const capacity = useMemo(() => findMaxTasksAndBlocksPerMachine(recording?.steps.slice(0, length) ?? []), [recording, length])
   const stage = useStage(STACK_VIEW_TOGGLES)
   const { chosen, toggles } = stage
   const space = useSpaceAvailableToFigure(stage, SIZING)
@@ -66,7 +66,7 @@ export function StackStage() {
           <StackMastersAndClients {...figure} />
         </g>
       }
-      messages={scaleMessages(layOutWholeStackMessages(model, layout, toggles.upkeep), zoom, origin)}
+      messages={convertMessagesToScreenPixels(layOutWholeStackMessages(model, layout, toggles.upkeep), zoom, origin)}
       zoom={zoom * STACK_MESSAGE_LABEL_SCALE}
       tableView={<StackTables model={model} />}
       actions={<StackActionBar model={model} />}

@@ -4,7 +4,7 @@ import { isRoutineStep } from '../../../engine/record/step.ts'
 import { narratedWholeStackProtocol } from '../../../narration/stack/protocol.ts'
 import { interpolatePoints, type Point, rectCenter, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
 import {
-  joinPathsAtMessagePosition,
+  joinTraveledAndRemainingPath,
   type MessageDrawingModel,
   type MessageWithCandidatePositions,
   placeMessages,
@@ -98,7 +98,7 @@ export function layOutWholeStackMessages(
         const xs = isDot
           ? [0.7, 0.5, 0.3].map((t) => interpolatePoints(start, end, t).x)
           : coordinatesAround((start.x + end.x) / 2, reach)
-        for (const x of xs) yield joinPathsAtMessagePosition([...out, { x, y: start.y }], into)
+        for (const x of xs) yield joinTraveledAndRemainingPath([...out, { x, y: start.y }], into)
       }
       const label = narratedWholeStackProtocol.label(record.message as SubprotocolEnvelope)
       // Mark the end of the horizontal line as an obstacle, so that labels do not cover the arrowhead.

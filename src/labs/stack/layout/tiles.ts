@@ -8,12 +8,12 @@ import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
  * The largest number of tasks and blocks on any one machine during the run. Cells reserve space for them from the
  * start, so that nothing moves.
  */
-export interface MaxItemsPerMachine {
+export interface MaxTasksAndBlocksPerMachine {
   readonly tasks: number
   readonly blocks: number
 }
 
-export function findMaxItemsPerMachine(steps: readonly Step[]): MaxItemsPerMachine {
+export function findMaxTasksAndBlocksPerMachine(steps: readonly Step[]): MaxTasksAndBlocksPerMachine {
   const workers = steps.flatMap(({ after }) => (Object(after).role === 'worker' ? (after as MapReduceWorkerState) : []))
   const maxCount = (itemsOf: (worker: MapReduceWorkerState) => object) =>
     workers.reduce((count, worker) => Math.max(count, Object.keys(itemsOf(worker)).length), 2)

@@ -12,7 +12,7 @@ import {
 } from '../../../protocols/stack/layers.ts'
 import { ringIdOfMachineOrWord } from '../../../protocols/stack/parts.ts'
 import { HEALTH_PROPERTY_NAME_BY_LAYER, wholeStackProperties } from '../../../protocols/stack/properties.ts'
-import { keepStepIfNotInFuture } from './outages.ts'
+import { stepIfAtOrBeforeCursor } from './outages.ts'
 import { buildWholeStackViewModel, type WholeStackViewModel } from './stackViewModel.ts'
 
 type Failure = NonNullable<WholeStackViewModel['failure']>
@@ -43,10 +43,10 @@ export function getCrashEffectsOnLayers(model: WholeStackViewModel): CrashEffect
   const { frame, failure } = model
   if (failure === undefined) return []
   const { crashStep, machine } = failure
-  const back = keepStepIfNotInFuture(failure.recoveryStep, frame.cursor)
+  const back = stepIfAtOrBeforeCursor(failure.recoveryStep, frame.cursor)
   const [why, lost, repair] = [detectionReasons(model, failure), losses(model, failure), repairs(model, failure)]
   return WHOLE_STACK_LAYERS.map((layer) => {
-    const step = keepStepIfNotInFuture(failure.detectionSteps.get(layer), frame.cursor)
+    const step = stepIfAtOrBeforeCursor(failure.detectionSteps.get(layer), frame.cursor)
     const noticed = step === crashStep ? undefined : step
     const end = step ?? back
     const recoveryStep = lost[layer] ? findRecoveryStep(frame, layer, crashStep.index + 1) : undefined
@@ -86,7 +86,7 @@ function detectionReasons(
   { frame, config: { parts } }: WholeStackViewModel,
   { detectionSteps }: Failure,
 ): Record<WholeStackLayer, string> {
-  const step = keepStepIfNotInFuture(detectionSteps.get('mapreduce'), frame.cursor)
+  const step = stepIfAtOrBeforeCursor(detectionSteps.get('mapreduce'), frame.cursor)
   const pings = `${parts.mapreduce.timeout_s} s`
   const waiting = isJobRunning(getMapReduceClusterInStack(frame))
     ? `Needs a Mesos report or ${pings} timeout`
@@ -135,8 +135,8 @@ function repairs({ frame, config }: WholeStackViewModel, failure: Failure): Reco
     attempts.slice((then[i]?.attempts.length || 1) - 1, -1).some(({ worker }) => worker === machine),
   )
   const hasRemovedMachine = (layer: WholeStackLayer) =>
-    !keepStepIfNotInFuture(recoveryStep, frame.cursor) &&
-    keepStepIfNotInFuture(detectionSteps.get(layer), frame.cursor) !== undefined
+    !stepIfAtOrBeforeCursor(recoveryStep, frame.cursor) &&
+    stepIfAtOrBeforeCursor(detectionSteps.get(layer), frame.cursor) !== undefined
   const copied = (layer: WholeStackLayer, kind: 'blocks' | 'words') => {
     // Count new replicas only up to the step at which the layer recovered. Replicas that are created later repair the
     // damage of a different crash.

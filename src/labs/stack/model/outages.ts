@@ -52,7 +52,7 @@ function updateDetection(
 }
 
 /** Returns the step if it is at or before the cursor. */
-export const keepStepIfNotInFuture = (step: Step | undefined, cursor: number): Step | undefined =>
+export const stepIfAtOrBeforeCursor = (step: Step | undefined, cursor: number): Step | undefined =>
   step !== undefined && step.index <= cursor ? step : undefined
 
 export const isOutageUndetected = (
@@ -61,5 +61,5 @@ export const isOutageUndetected = (
   cursor: number,
 ): boolean =>
   crashStep.index <= cursor &&
-  !keepStepIfNotInFuture(recoveryStep, cursor) &&
-  !keepStepIfNotInFuture(detectionSteps.get(layer), cursor)
+  !stepIfAtOrBeforeCursor(recoveryStep, cursor) &&
+  !stepIfAtOrBeforeCursor(detectionSteps.get(layer), cursor)

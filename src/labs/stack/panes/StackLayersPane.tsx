@@ -4,7 +4,7 @@ import { useView } from '../../../store/view.ts'
 import { useStepNumberFormatter } from '../../../ui/hooks/useStepNumberFormatter.ts'
 import { type CrashEffectOnLayer, formatSecondsSince, getCrashEffectsOnLayers } from '../model/crashEffects.ts'
 import { STACK_LAYER_TITLES } from '../model/layerNodes.ts'
-import { keepStepIfNotInFuture } from '../model/outages.ts'
+import { stepIfAtOrBeforeCursor } from '../model/outages.ts'
 import type { WholeStackViewModel } from '../model/stackViewModel.ts'
 import { describeLayerStatuses } from '../model/statusText.ts'
 import { useStackViewModel } from '../model/useStackViewModel.ts'
@@ -21,7 +21,7 @@ export function StackLayersPane() {
   if (model === undefined) return null
   const { failure, frame, config, active } = model
   const effects = getCrashEffectsOnLayers(model)
-  const back = keepStepIfNotInFuture(failure?.recoveryStep, frame.cursor)
+  const back = stepIfAtOrBeforeCursor(failure?.recoveryStep, frame.cursor)
   const span_s = Math.max(config.parts.mapreduce.datanode_timeout_s, ...effects.map(({ undetected_s }) => undetected_s))
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: keyboard users must be able to scroll a pane that overflows the sidebar

@@ -1,5 +1,5 @@
 import { useMemo } from 'react'
-import type { InterleavingGroup, InterleavingSummary } from '../../../engine/checker/interleavings.ts'
+import type { OutcomeWithInterleavings, InterleavingSummary } from '../../../engine/checker/interleavings.ts'
 import type { Address } from '../../../engine/kernel/role.ts'
 import { Recorder } from '../../../engine/record/recorder.ts'
 import { formatThreadsOutcome } from '../../../narration/threads/outcomeText.ts'
@@ -104,7 +104,7 @@ function ResultHeader({
   chance = 0,
   orders,
   isListed,
-}: InterleavingGroup & { isListed: boolean }) {
+}: OutcomeWithInterleavings & { isListed: boolean }) {
   const outcome = formatThreadsOutcome(parseThreadsOutcome(code))
   return (
     <div className={styles.head}>

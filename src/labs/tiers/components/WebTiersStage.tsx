@@ -2,7 +2,7 @@ import { useEffect, useMemo } from 'react'
 import type { UserOperation } from '../../../engine/kernel/world.ts'
 import { LOAD_BALANCER_NODE, WEB_SERVER_NODES } from '../../../protocols/tiers/names.ts'
 import { getRequestLatency_ms } from '../../../protocols/tiers/result.ts'
-import { scaleMessages } from '../../../scene/graphics/messagePlacement.ts'
+import { convertMessagesToScreenPixels } from '../../../scene/graphics/messagePlacement.ts'
 import { type FigureSizingRule, useSpaceAvailableToFigure } from '../../../ui/stage/fitFigureIntoStage.ts'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
 import { useStage } from '../../../ui/stage/useStage.ts'
@@ -58,7 +58,7 @@ function Stage({ scenario, frame, recording, length }: WebTiersRun) {
   const model = useMemo(() => buildWebTiersViewModel(frame, config), [frame, config])
   const layout = useMemo(() => layOutWebTiers(config, width, height), [config, width, height])
   const messages = useMemo(
-    () => scaleMessages(layOutWebTiersMessages(model, layout), zoom, origin),
+    () => convertMessagesToScreenPixels(layOutWebTiersMessages(model, layout), zoom, origin),
     [model, layout, origin, zoom],
   )
   const slot = useLoadTestGroupId()

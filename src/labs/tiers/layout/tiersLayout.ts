@@ -6,7 +6,7 @@ import {
   getShardReplicas,
   INDEX_NODE,
   LOAD_BALANCER_NODE,
-  rangeFromOne,
+  integersFromOneTo,
   WEB_SERVER_NODES,
 } from '../../../protocols/tiers/names.ts'
 import { clamp, type Point } from '../../../scene/graphics/geometry.ts'
@@ -65,7 +65,7 @@ export function layOutWebTiers(config: WebTiersConfig, width: number, height: nu
   column(WEB_TIERS_USERS, size / 2, 0)
   column([LOAD_BALANCER_NODE], (size / 2 + webs) / 2, 1)
   column(WEB_SERVER_NODES, webs, 2)
-  for (const shard of rangeFromOne(config.shards))
+  for (const shard of integersFromOneTo(config.shards))
     for (const [i, name] of getShardReplicas(shard, config).entries())
       nodeBoxes.set(name, {
         x: shards + (i + 0.5) * step,

@@ -10,7 +10,7 @@ export const LECTURE_EXAMPLE_KEY: DhtId = 14
 
 export const DIRECTORY_KEY_COUNT_LIMITS = { min: 12, max: DIRECTORY_PAGE_ID_SPACE_SIZE, step: 4 } as const
 const DIRECTORY_NODE_LIMITS = { min: 2, max: 16 } as const
-export const MAX_DIRECTORY_PAGE_SEED = 1_000_000
+export const MAX_KEY_PLACEMENT_RANDOM_SEED = 1_000_000
 /** The maximum number of joins and leaves on the page. It is far more than a user would step through. */
 export const MAX_MEMBERSHIP_CHANGES = 60
 
@@ -138,7 +138,7 @@ function parseKeysSection([count, seed, key, cursor, script = '', ...more]: read
   const { keys } = DEFAULT_DIRECTORY_PAGE_STATE
   const place = {
     keys: number('number of keys', count, DIRECTORY_KEY_COUNT_LIMITS.min, DIRECTORY_KEY_COUNT_LIMITS.max, keys.keys),
-    seed: number('seed', seed, 0, MAX_DIRECTORY_PAGE_SEED, keys.seed),
+    seed: number('seed', seed, 0, MAX_KEY_PLACEMENT_RANDOM_SEED, keys.seed),
     key: number('key', key, 0, DIRECTORY_PAGE_ID_SPACE_SIZE - 1, keys.key),
   }
   const changes = parseChanges(script, errors)

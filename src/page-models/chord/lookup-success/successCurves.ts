@@ -2,7 +2,7 @@ import { buildChordTestRing } from '../../../experiments/chord/ChordTestRing.ts'
 import { createYieldToEventLoop } from '../../../experiments/experiment.ts'
 import { NO_PROGRESS_OR_CANCEL } from '../../silentComputation.ts'
 
-export const LOOKUP_SUCCESS_NODE_COUNT = 1024
+export const NODES_IN_LOOKUP_SUCCESS_RING = 1024
 /** The compared lengths k of the successor list. The longest is log₂ of the number of nodes (CS162 slide 30). */
 const SUCCESSOR_LIST_LENGTHS = [1, 3, 10] as const
 export const CRASHED_NODE_PERCENTAGES: readonly number[] = [0, 10, 20, 30, 40, 50, 60, 70]
@@ -30,11 +30,11 @@ export function measureLookupSuccessCurves(): Promise<readonly LookupSuccessCurv
  */
 async function measureCurve(successors: number): Promise<LookupSuccessCurve> {
   const pause = createYieldToEventLoop(NO_PROGRESS_OR_CANCEL)
-  const nodes = { count: LOOKUP_SUCCESS_NODE_COUNT, placement: 'random' } as const
+  const nodes = { count: NODES_IN_LOOKUP_SUCCESS_RING, placement: 'random' } as const
   const ring = await buildChordTestRing({ nodes, successors }, SEED, pause)
   const correctPercentages: number[] = []
   for (const crashed of CRASHED_NODE_PERCENTAGES) {
-    const survivors = Math.round(LOOKUP_SUCCESS_NODE_COUNT * (1 - crashed / 100))
+    const survivors = Math.round(NODES_IN_LOOKUP_SUCCESS_RING * (1 - crashed / 100))
     await ring.crashRandomNodes(ring.live.length - survivors, pause)
     let correct = 0
     for (let i = 0; i < LOOKUPS_PER_CURVE_POINT; i++) {

@@ -10,7 +10,7 @@ export interface DatanodeInRack {
 }
 
 /** One file that is written to an empty cluster. */
-export interface HdfsFileWrite {
+export interface HdfsFileWriteParameters {
   readonly fileBytes: number
   readonly blockBytes: number
   readonly replication: number
@@ -38,7 +38,7 @@ export function createDatanodesInRacks(racks: number, datanodesPerRack: number):
   }))
 }
 
-export const configForFileWrite = ({ blockBytes, replication, datanodes }: HdfsFileWrite) => ({
+export const configForFileWrite = ({ blockBytes, replication, datanodes }: HdfsFileWriteParameters) => ({
   block_bytes: blockBytes,
   replication,
   workers: datanodes,
@@ -48,7 +48,7 @@ export const configForFileWrite = ({ blockBytes, replication, datanodes }: HdfsF
  * Returns the write pipelines (lists of datanodes) of the first blocks. The namenode chooses datanodes round robin, so
  * later blocks repeat these pipelines in order.
  */
-function findRepeatingPipelines(write: HdfsFileWrite): string[][] {
+function findRepeatingPipelines(write: HdfsFileWriteParameters): string[][] {
   const namenode = createInitialNamenodeState(v.parse(mapReduceConfigSchema, configForFileWrite(write)))
   const request = { source: write.writer, has: [], count: write.replication, bytes: write.blockBytes, excluded: [] }
   const start = namenode.nextDatanode
@@ -59,7 +59,7 @@ function findRepeatingPipelines(write: HdfsFileWrite): string[][] {
 }
 
 /** Computes the blocks, placement and storage of a file. The running time does not depend on the number of blocks. */
-export function placeHdfsFile(write: HdfsFileWrite): HdfsFilePlacement {
+export function placeHdfsFile(write: HdfsFileWriteParameters): HdfsFilePlacement {
   const { fileBytes, blockBytes } = write
   const pipelines = findRepeatingPipelines(write)
   const blockCount = Math.ceil(fileBytes / blockBytes)

@@ -1,7 +1,7 @@
 import { SCENARIO_SCHEMA_VERSION } from '../../../engine/scenario/scenario.ts'
 import { formatExactBinarySize } from '../../../engine/text/binarySize.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
-import { configForFileWrite, type HdfsFileWrite, placeHdfsFile } from './fileWrite.ts'
+import { configForFileWrite, type HdfsFileWriteParameters, placeHdfsFile } from './fileWrite.ts'
 
 /** The simulated write stops after this many blocks, because further blocks would only repeat the same steps. */
 export const MAX_SIMULATED_HDFS_BLOCKS = 64
@@ -18,7 +18,7 @@ export const stepSelectorsForFileWrite = (writer: string, blockCount: number) =>
 })
 
 /** Returns the scenario that writes the file or, if the file has too many blocks, its first blocks. */
-export function createFileWriteScenario(whole: HdfsFileWrite) {
+export function createFileWriteScenario(whole: HdfsFileWriteParameters) {
   const { blockBytes, writer, datanodes } = whole
   const fileBytes = Math.min(whole.fileBytes, MAX_SIMULATED_HDFS_BLOCKS * blockBytes)
   const { blockCount, lastBlockBytes, replicasPerBlock, storedBytes, blockAt } = placeHdfsFile({ ...whole, fileBytes })

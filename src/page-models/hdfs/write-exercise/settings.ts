@@ -9,7 +9,7 @@ import {
 import { binarySizeUnits, parsePastedNumber } from '../../../engine/text/pastedNumber.ts'
 import { createUrlCodecFromFields, type UrlField, urlChoiceField } from '../../../engine/text/urlCodec.ts'
 import { LARGE_FILE_LIMITS } from '../../../protocols/hdfs/largeFileLimits.ts'
-import type { HdfsFileWrite } from './fileWrite.ts'
+import type { HdfsFileWriteParameters } from './fileWrite.ts'
 
 export const HDFS_EXERCISE_LIMITS = {
   fileBytes: LARGE_FILE_LIMITS.bytes,
@@ -19,7 +19,7 @@ export const HDFS_EXERCISE_LIMITS = {
   datanodesPerRack: 10,
 } as const
 
-export interface HdfsExerciseSettings extends Omit<HdfsFileWrite, 'datanodes'> {
+export interface HdfsExerciseSettings extends Omit<HdfsFileWriteParameters, 'datanodes'> {
   readonly racks: number
   readonly datanodesPerRack: number
   /** The node that writes the file: a client outside the cluster, or the first datanode. */

@@ -1,4 +1,4 @@
-import type { RunResultSnapshot } from '../../../engine/run/runFacts.ts'
+import type { RunResultSnapshot } from '../../../engine/run/resultSnapshot.ts'
 import { createUrlCodecFromFields, urlChoiceField } from '../../../engine/text/urlCodec.ts'
 import { createDatanodesInRacks } from '../../hdfs/write-exercise/fileWrite.ts'
 import { simulateSmallHadoopRun } from '../simulateSmallRun.ts'

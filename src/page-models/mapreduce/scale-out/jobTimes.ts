@@ -1,6 +1,6 @@
 import { range } from 'd3-array'
 import { findOperationById } from '../../../engine/kernel/world.ts'
-import type { RunResultSnapshot } from '../../../engine/run/runFacts.ts'
+import type { RunResultSnapshot } from '../../../engine/run/resultSnapshot.ts'
 import { createUrlCodecFromFields, urlChoiceField } from '../../../engine/text/urlCodec.ts'
 import { simulateSmallHadoopRun } from '../simulateSmallRun.ts'
 

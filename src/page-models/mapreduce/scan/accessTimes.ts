@@ -31,5 +31,5 @@ export const sequentialScanSeconds = (update: DatabaseUpdateWorkload): number =>
   update.records * transferSeconds(update)
 
 /** The percentage of updated records above which the scan is faster. It does not depend on the number of records. */
-export const breakEvenPercent = (update: DatabaseUpdateWorkload): number =>
+export const scanVsSeekBreakEvenPercent = (update: DatabaseUpdateWorkload): number =>
   (100 * transferSeconds(update)) / seekAndTransferSeconds(update)

@@ -4,20 +4,20 @@ import { createIdenticalAgents, runOneAllocationRound } from '../../../experimen
 const NODE_COUNTS = [1000, 10_000, 20_000, 30_000, 50_000]
 export const FRAMEWORKS_IN_SCALABILITY_FIGURE = 20
 
-export interface AllocatorComparisonCount {
+export interface FrameworkComparisonsPerRound {
   readonly nodes: number
   /** How often the master compares two frameworks while it offers every node once. */
   readonly comparisons: number
   readonly perNode: number
 }
 
-let costs: readonly AllocatorComparisonCount[] | undefined
+let costs: readonly FrameworkComparisonsPerRound[] | undefined
 
 /**
  * Runs the master's allocator on clusters of several sizes. It counts comparisons instead of measuring time, so every
  * computer gets the same result.
  */
-export function getAllocatorComparisonCounts(): readonly AllocatorComparisonCount[] {
+export function countFrameworkComparisonsPerRound(): readonly FrameworkComparisonsPerRound[] {
   costs ??= NODE_COUNTS.map((nodes) => {
     const { comparisons } = runOneAllocationRound(createIdenticalAgents(nodes), FRAMEWORKS_IN_SCALABILITY_FIGURE)
     return { nodes, comparisons, perNode: comparisons / nodes }

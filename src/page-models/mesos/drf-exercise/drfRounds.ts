@@ -82,7 +82,7 @@ export function solveDrfExercise({ capacity, frameworks }: DrfExercise): DrfSolu
   }
 }
 
-export const drfShareOf = ({ shares }: DrfAllocation, name: string): FrameworkShare =>
+export const getFrameworkShareInDrfAllocation = ({ shares }: DrfAllocation, name: string): FrameworkShare =>
   shares.find(({ framework }) => framework === name) as FrameworkShare
 
 /** Returns the dominant resource: the one of which `amounts` takes the largest share. A tie gives several resources. */
@@ -93,4 +93,4 @@ export function dominantResourcesOf(amounts: Resources, capacity: Resources): Re
   )
 }
 
-export const hasDrfWeights = ({ shares }: DrfAllocation): boolean => shares.some(({ weight }) => weight !== 1)
+export const hasNonDefaultDrfWeights = ({ shares }: DrfAllocation): boolean => shares.some(({ weight }) => weight !== 1)

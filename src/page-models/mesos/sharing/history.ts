@@ -2,7 +2,7 @@ import { range, sum } from 'd3-array'
 import { ScenarioRun } from '../../../engine/run/run.ts'
 import { integersBetween } from '../../../engine/text/collections.ts'
 import { narratedMesosProtocol } from '../../../narration/mesos/protocol.ts'
-import { mesosOperationsOf } from '../../../protocols/mesos/result.ts'
+import { getMesosOperationsBySubject } from '../../../protocols/mesos/result.ts'
 import {
   type AppliedStarvationRemedy,
   CLUSTER_SHARING_DURATION_s,
@@ -50,14 +50,14 @@ export async function simulateClusterSharing(
   while (!run.toEnd(run.kernel.steps + STEPS_PER_SLICE)) if (!(await shouldContinue())) return undefined
   const rows = range(CLUSTER_SHARING_DURATION_s + 1).map((): Row => ({ tasks: new Map(), offers: new Map() }))
   const starts: number[] = []
-  for (const { description, invoked_us, returned_us } of mesosOperationsOf(run.kernel, 'task')) {
+  for (const { description, invoked_us, returned_us } of getMesosOperationsBySubject(run.kernel, 'task')) {
     const { agent, framework } = description
     const first_s = Math.floor(invoked_us / 1e6)
     const end_s = Math.ceil((returned_us ?? Number.POSITIVE_INFINITY) / 1e6)
     for (const row of rows.slice(first_s, end_s)) row.tasks.set(agent, framework)
     if (framework === HADOOP_NAME_IN_SHARED_CLUSTER) starts.push(first_s)
   }
-  for (const { description, invoked_us } of mesosOperationsOf(run.kernel, 'offer')) {
+  for (const { description, invoked_us } of getMesosOperationsBySubject(run.kernel, 'offer')) {
     const { framework, resources } = description
     if (!SPARK_NOTEBOOK_NAMES.includes(framework)) continue
     // The master makes offers every second, but sometimes skips a second when all frameworks have declined. Count

@@ -5,7 +5,7 @@ import type { CanNodeState } from '../../../protocols/overlays/can/state.ts'
 import { distanceToZones, idToTorusPoint } from '../../../protocols/overlays/can/zones.ts'
 import { xorDistance } from '../../../protocols/overlays/kademlia/buckets.ts'
 import { formatIdDigits, sharedPrefixLength } from '../../../protocols/overlays/prefix/digits.ts'
-import { type DhtLookupRun, getNodesReachedByStep } from './lookupComparison.ts'
+import { type DhtLookupRun, getNodesReachedUpToStep } from './lookupComparison.ts'
 
 /** Describes one DHT for the page, including how it formats a key and measures distance. */
 interface DhtDescription {
@@ -20,7 +20,7 @@ interface DhtDescription {
   distance(run: DhtLookupRun, step: number): number
 }
 
-const getCurrentNode = (run: DhtLookupRun, step: number): DhtId => getNodesReachedByStep(run, step).at(-1) as DhtId
+const getCurrentNode = (run: DhtLookupRun, step: number): DhtId => getNodesReachedUpToStep(run, step).at(-1) as DhtId
 
 const PREFIX_METRIC: Pick<DhtDescription, 'measure' | 'keyText' | 'distance'> = {
   measure: 'Shared digits',
@@ -73,6 +73,6 @@ export const DHT_DESCRIPTIONS: Readonly<Record<ComparedDhtName, DhtDescription>>
     measure: 'XOR distance',
     rule: ({ k, alpha }) => `Query ${alpha} nodes at a time until the ${k} closest have replied.`,
     keyText: (key, { bits }) => formatIdDigits(key, { bits, digitBits: 1 }),
-    distance: (run, step) => Math.min(...getNodesReachedByStep(run, step).map((id) => xorDistance(id, run.key))),
+    distance: (run, step) => Math.min(...getNodesReachedUpToStep(run, step).map((id) => xorDistance(id, run.key))),
   },
 }

@@ -25,7 +25,7 @@ export interface DhtLookupRun extends DhtLookupRequest, DhtLookupOutcome {
 }
 
 /** The same lookup in all five DHTs. */
-export interface DhtLookupComparison extends DhtLookupRequest {
+export interface LookupComparedAcrossDhts extends DhtLookupRequest {
   readonly networks: DhtNetworks
   readonly runs: readonly DhtLookupRun[]
   readonly end: number
@@ -34,10 +34,10 @@ export interface DhtLookupComparison extends DhtLookupRequest {
 /**
  * Runs the lookup in all five DHTs. If the start ID is not a live node, the next live node clockwise starts the lookup.
  */
-export function compareDhtLookups(
+export function runSameLookupInAllDhts(
   networks: DhtNetworks,
   input: Pick<DhtComparisonUrlState, 'key' | 'from'>,
-): DhtLookupComparison {
+): LookupComparedAcrossDhts {
   const { workload, live, testbeds } = networks
   // Converts the user's text to an ID. While a larger network is being built, the page still shows the old network, and
   // the ID may be too large for it. So the ID is taken modulo the size of the ID space.
@@ -70,7 +70,7 @@ export const getLookupHopsAtStep = ({ queries }: DhtLookupRun, step: number): Dh
   queries.filter((hop) => hop.step === step)
 
 /** Returns the nodes that have received the query by the end of a step, beginning with the start node. */
-export const getNodesReachedByStep = ({ from, queries }: DhtLookupRun, step: number): DhtId[] => [
+export const getNodesReachedUpToStep = ({ from, queries }: DhtLookupRun, step: number): DhtId[] => [
   from,
   ...queries.filter((hop) => hop.step <= step && !hop.isUnanswered).map(({ to }) => to),
 ]

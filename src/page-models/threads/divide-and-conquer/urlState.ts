@@ -1,9 +1,9 @@
-import { typedKeys } from '../../../engine/text/collections.ts'
+import { typedObjectKeys } from '../../../engine/text/collections.ts'
 import { createUrlCodecFromFields, urlChoiceField } from '../../../engine/text/urlCodec.ts'
 
 export const DIVIDE_AND_CONQUER_PHASES = { partition: 'Partition', compute: 'Compute', combine: 'Combine' } as const
 export const DIVIDE_AND_CONQUER_WORKER_COUNTS: readonly number[] = [2, 3]
-export const COUNTABLE_LETTERS: readonly string[] = ['e', 'o', 's']
+export const LETTER_CHOICES_FOR_COUNTING: readonly string[] = ['e', 'o', 's']
 
 export interface DivideAndConquerSettings {
   /** The last phase that has finished. */
@@ -13,7 +13,7 @@ export interface DivideAndConquerSettings {
 }
 
 export const divideAndConquerUrlCodec = createUrlCodecFromFields<DivideAndConquerSettings>({
-  phase: urlChoiceField(typedKeys(DIVIDE_AND_CONQUER_PHASES), 'combine'),
+  phase: urlChoiceField(typedObjectKeys(DIVIDE_AND_CONQUER_PHASES), 'combine'),
   workers: urlChoiceField(DIVIDE_AND_CONQUER_WORKER_COUNTS, 3),
-  letter: urlChoiceField(COUNTABLE_LETTERS, 'e'),
+  letter: urlChoiceField(LETTER_CHOICES_FOR_COUNTING, 'e'),
 })

@@ -27,7 +27,7 @@ export const growthFactorUpToYear = (percent: number, year: number): number =>
 /** Returns the annual growth in percent that multiplies a value by `times` in `years` years. */
 export const annualGrowthPercent = (times: number, years: number): number => 100 * (times ** (1 / years) - 1)
 
-export const MOORES_LAW_percent = annualGrowthPercent(2, 2)
+export const MOORES_LAW_ANNUAL_GROWTH_percent = annualGrowthPercent(2, 2)
 
 /**
  * Rounds up to a whole number of machines. The value is first reduced very slightly, so that a floating-point result

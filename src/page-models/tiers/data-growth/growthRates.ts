@@ -1,4 +1,4 @@
-import { MOORES_LAW_percent } from './growth.ts'
+import { MOORES_LAW_ANNUAL_GROWTH_percent } from './growth.ts'
 import { type DataGrowthSettings, dataGrowthUrlCodec } from './urlState.ts'
 
 /** The last year of the chart on slide 37. */
@@ -29,7 +29,7 @@ export function growthRatesOfChart(settings: DataGrowthSettings): readonly Annua
   const moore: AnnualGrowthRate = {
     id: 'moore',
     name: 'Moore’s law',
-    percent: MOORES_LAW_percent,
+    percent: MOORES_LAW_ANNUAL_GROWTH_percent,
     source: 'G. Moore, 1975',
   }
   const speed: AnnualGrowthRate = { id: 'speed', name: 'Disk read speed', ...adjustable('rate_percent', DISK_SOURCE) }

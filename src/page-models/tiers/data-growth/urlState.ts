@@ -1,4 +1,4 @@
-import { integersBetween, typedKeys } from '../../../engine/text/collections.ts'
+import { integersBetween, typedObjectKeys } from '../../../engine/text/collections.ts'
 import { createUrlCodecFromFields, urlChoiceField } from '../../../engine/text/urlCodec.ts'
 import { annualGrowthPercent, type DataGrowthParameters, GROWTH_YEARS } from './growth.ts'
 
@@ -42,7 +42,7 @@ const sliderField = (name: DataGrowthSliderName, defaultValue: number) =>
  * come from.
  */
 export const dataGrowthUrlCodec = createUrlCodecFromFields<DataGrowthSettings>({
-  show: urlChoiceField(typedKeys(DATA_GROWTH_CHART_TITLES), 'pass'),
+  show: urlChoiceField(typedObjectKeys(DATA_GROWTH_CHART_TITLES), 'pass'),
   year: sliderField('year', 2020),
   machines: sliderField('machines', 100),
   data_tb: sliderField('data_tb', 0.5),

@@ -1,4 +1,4 @@
-import { typedKeys } from '../../../engine/text/collections.ts'
+import { typedObjectKeys } from '../../../engine/text/collections.ts'
 
 /** The number of machines needed in each hour of a day, or in each month of a year. */
 export type LoadProfile = readonly number[]
@@ -17,7 +17,7 @@ export const LOAD_PRESETS = {
 export type LoadPresetName = keyof typeof LOAD_PRESETS
 
 export const findLoadPresetName = (load: LoadProfile): LoadPresetName | undefined =>
-  typedKeys(LOAD_PRESETS).find((name) => LOAD_PRESETS[name].join() === load.join())
+  typedObjectKeys(LOAD_PRESETS).find((name) => LOAD_PRESETS[name].join() === load.join())
 
 /** The day or year that a load profile covers, divided into time slots (hours or months) of equal length. */
 export interface LoadProfilePeriod {
@@ -56,7 +56,7 @@ export interface LoadChartPoint {
 /**
  * Returns the load with a straight line drawn between two points. The line fills any slots that a fast pointer skipped.
  */
-export function withLineDrawnOnLoad(load: LoadProfile, from: LoadChartPoint, to: LoadChartPoint): LoadProfile {
+export function drawLineOnLoadProfile(load: LoadProfile, from: LoadChartPoint, to: LoadChartPoint): LoadProfile {
   return load.map((old, slot) => {
     const fraction = slot === to.slot ? 1 : (slot - from.slot) / (to.slot - from.slot)
     return fraction > 0 && fraction <= 1 ? Math.round(from.machines + fraction * (to.machines - from.machines)) : old

@@ -1,4 +1,4 @@
-import { integersBetween, typedKeys } from '../../../engine/text/collections.ts'
+import { integersBetween, typedObjectKeys } from '../../../engine/text/collections.ts'
 import { createUrlCodecFromFields, urlChoiceField } from '../../../engine/text/urlCodec.ts'
 import type { CapacityPlan } from './costs.ts'
 import {
@@ -25,7 +25,7 @@ export const MAX_HOURLY_PRICE_IN_CENTS = 20
 
 /** Parses the name of a preset load, or the demand for each of 24 hours or 12 months, separated by dots. */
 function parseLoad(text: string): LoadProfile | undefined {
-  const name = typedKeys(LOAD_PRESETS).find((item) => item === text)
+  const name = typedObjectKeys(LOAD_PRESETS).find((item) => item === text)
   if (name !== undefined) return LOAD_PRESETS[name]
   if (!/^\d{1,3}(\.\d{1,3}){11,23}$/.test(text)) return undefined
   const load = text.split('.').map(Number)
@@ -41,5 +41,5 @@ export const ownOrRentUrlCodec = createUrlCodecFromFields<OwnOrRentSettings>({
   owned: urlChoiceField<CapacityPlan['owned']>(['peak', ...integersBetween(0, MAX_MACHINES_NEEDED)], 'peak'),
   own_ct: urlChoiceField(PRICES_ct, 4),
   rent_ct: urlChoiceField(PRICES_ct, 10),
-  show: urlChoiceField(typedKeys(OWN_OR_RENT_CHART_TITLES), 'load'),
+  show: urlChoiceField(typedObjectKeys(OWN_OR_RENT_CHART_TITLES), 'load'),
 })

@@ -17,7 +17,7 @@ import {
   analyzeChordRing,
   type ChordRingAnalysis,
   findPrincipalNodes,
-  knowsNodeThatSuccessorSkips,
+  listsNodeSkippedBySuccessor,
 } from './ringSurvey.ts'
 
 /**
@@ -85,7 +85,7 @@ function skippingLists({ ring, members, states, best, listLength }: ChordRingAna
   if (listLength > 1) {
     for (const before of members) {
       const id = best.get(before) ?? null
-      if (id !== null && knowsNodeThatSuccessorSkips(before, id, states)) skipping.add(id)
+      if (id !== null && listsNodeSkippedBySuccessor(before, id, states)) skipping.add(id)
     }
   }
   return sortIdsAscending(skipping)

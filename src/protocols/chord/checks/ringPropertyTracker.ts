@@ -4,10 +4,10 @@ import type { ChordConfig } from '../config.ts'
 import type { ChordKeyValueStore, ChordMessage, ChordState } from '../messages.ts'
 import { EMPTY_KEY_VALUE_STORE, emptyChordState, keysInMessage, successorListOf } from '../state.ts'
 import { FingerCorrectnessTracker } from './fingerTracker.ts'
-import { CircularIdSet, includeInSetIf } from './idCircle.ts'
+import { CircularIdSet, addToOrRemoveFromSet } from './idCircle.ts'
 import { KeyLocationTracker } from './keyLocationTracker.ts'
 import { sampleIdsEvenly } from './lookupStatistics.ts'
-import { findPrincipalNodes, knowsNodeThatSuccessorSkips } from './ringSurvey.ts'
+import { findPrincipalNodes, listsNodeSkippedBySuccessor } from './ringSurvey.ts'
 import { ChordRingTopology } from './ringTopology.ts'
 
 /** The last observed state of a node. */
@@ -165,24 +165,24 @@ export class RingPropertyTracker {
     const { state, isLive } = this.#seen.get(id) as NodeSnapshot
     const index = live.indexAtOrAfter(id)
     const isAlone = live.size === 1 && state.predecessor === null
-    includeInSetIf(isLive && state.successor !== live.at(index + 1), this.wrongSuccessors, id)
-    includeInSetIf(isLive && !isAlone && state.predecessor !== live.at(index - 1), this.wrongPredecessors, id)
+    addToOrRemoveFromSet(isLive && state.successor !== live.at(index + 1), this.wrongSuccessors, id)
+    addToOrRemoveFromSet(isLive && !isAlone && state.predecessor !== live.at(index - 1), this.wrongPredecessors, id)
     const hasWrongList = isLive && successorListOf(state).some((entry, i) => entry !== live.at(index + 1 + i))
-    includeInSetIf(hasWrongList, this.#wrongLists, id)
+    addToOrRemoveFromSet(hasWrongList, this.#wrongLists, id)
   }
 
   #compareLists(changed: readonly DhtId[]): void {
     const { ring } = this
     const knowing = new Set(changed)
     for (const id of changed) for (const one of ring.listedBy(id)) knowing.add(one)
-    for (const id of knowing) includeInSetIf(this.#knowsSkipped(id), this.#knowSkipped, id)
+    for (const id of knowing) addToOrRemoveFromSet(this.#knowsSkipped(id), this.#knowSkipped, id)
     if (this.listLength <= 1) return
     if (!this.hasBase || changed.some((id) => this.#invalidatesBase(id))) this.#base = this.#findBase()
   }
 
   #knowsSkipped(id: DhtId): boolean {
     const best = this.ring.bestSuccessor(id)
-    return best !== null && knowsNodeThatSuccessorSkips(id, best, this.ring.pointers)
+    return best !== null && listsNodeSkippedBySuccessor(id, best, this.ring.pointers)
   }
 
   /**

@@ -91,7 +91,7 @@ export function findSuccessorCycles(members: readonly DhtId[], best: ReadonlyMap
 }
 
 /** Whether node `id` has a live member in its successor list that the list of node `successor` skips. */
-export function knowsNodeThatSuccessorSkips(id: DhtId, successor: DhtId, states: LiveNodes): boolean {
+export function listsNodeSkippedBySuccessor(id: DhtId, successor: DhtId, states: LiveNodes): boolean {
   const list = extendedSuccessorList(successor, states)
   const known = successorListOf(states.get(id) as SuccessorPointers)
   return known.some((entry) => isMember(entry, states) && isSkippedBySuccessorList(entry, list))

@@ -15,7 +15,7 @@ interface AwaitedContext extends ChordContext {
  * not wait for maintenance, because periodic maintenance never ends. The wrapper marks all messages and timers that
  * such an action causes as `isAwaited`.
  */
-export function withWaitingForManualMaintenance(role: ChordRole): ChordRole {
+export function withScenarioWaitingForMaintenance(role: ChordRole): ChordRole {
   return {
     ...role,
     onCommand(n, command, ctx: ChordContext) {

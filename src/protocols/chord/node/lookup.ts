@@ -21,7 +21,7 @@ import { addNodeToQueryPath } from './queryPath.ts'
 import { beginChordRequest } from './requests.ts'
 import { type ChordRoutingSettings, chooseChordNextHop, routingSettingsForJoin } from './routing.ts'
 import { forwardKeyToOwner, replicateChordKeys } from './storage.ts'
-import { addSearchDetailsToChordHop } from './traceHop.ts'
+import { addTestedFingersToChordHop } from './traceHop.ts'
 
 /**
  * Handlers for the protocol's internal queries (joins and finger lookups), called once the key's successor has been
@@ -119,7 +119,7 @@ export function createLookupHandlers(settings: ChordSettings, internalQueries: I
   }
 
   function trace(n: ChordState, query: ChordQuery, hop: DhtNextHop, dead: readonly DhtId[], ctx: ChordContext) {
-    return addSearchDetailsToChordHop(n, ctx.self, query.key, hop, { ...settings, ...routingOf(query) }, dead)
+    return addTestedFingersToChordHop(n, ctx.self, query.key, hop, { ...settings, ...routingOf(query) }, dead)
   }
 
   /**

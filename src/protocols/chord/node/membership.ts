@@ -13,7 +13,7 @@ import type { ZaveMaintenanceRules } from './correctedMaintenance.ts'
 import { beginChordRequest, hasPendingChordRequest } from './requests.ts'
 import { chooseChordNextHop, routingSettingsForJoin } from './routing.ts'
 import { deleteTransferredKeys, replicateOwnedKeys, transferKeysToPredecessor } from './storage.ts'
-import { addSearchDetailsToChordHop } from './traceHop.ts'
+import { addTestedFingersToChordHop } from './traceHop.ts'
 
 /**
  * Returns the successor for a node that joins directly after `self`. A node that rejoins after a crash may still be in
@@ -64,7 +64,7 @@ export function createJoinAndLeaveHandlers(settings: ChordSettings, corrected: Z
     ctx.send(hop.next, { kind: 'join', node: joining })
     ctx.noteDetail?.({
       kind: 'joinForwarded',
-      hop: addSearchDetailsToChordHop(n, self, joining, hop, { ...settings, ...rules }),
+      hop: addTestedFingersToChordHop(n, self, joining, hop, { ...settings, ...rules }),
     })
   }
 

@@ -1,5 +1,5 @@
 import { millisecondsToMicroseconds } from '../../../engine/kernel/time.ts'
-import { typedKeys } from '../../../engine/text/collections.ts'
+import { typedObjectKeys } from '../../../engine/text/collections.ts'
 import type { ChordContext } from '../facts.ts'
 import type { ChordState } from '../messages.ts'
 import type { ChordSettings, MaintenanceInterval, PeriodicChordProcedure } from '../settings.ts'
@@ -13,7 +13,7 @@ const TIMERS = {
 
 /** Manages the timers that repeat each maintenance procedure (the scenario's `config.maintenance`). */
 export function createMaintenanceTimers({ periods }: ChordSettings) {
-  const kinds = typedKeys(TIMERS).filter((kind) => periods?.[kind] !== undefined)
+  const kinds = typedObjectKeys(TIMERS).filter((kind) => periods?.[kind] !== undefined)
 
   return {
     /** Starts each timer at a random point of its period, so that nodes that start together do not run in lockstep. */

@@ -55,7 +55,7 @@ const RELAYED_KINDS: ReadonlySet<ChordMessage['kind']> = new Set(['join', 'query
  * Whether handling this message may send another message in a long chain. Such chains occur in lookups, joins, finger
  * table rebuilds and key transfers.
  */
-export function isRelayedChordMessage(message: ChordMessage): boolean {
+export function isMultiHopChordMessage(message: ChordMessage): boolean {
   return RELAYED_KINDS.has(message.kind)
 }
 

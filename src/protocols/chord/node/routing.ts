@@ -1,7 +1,7 @@
 import { type DhtId, inHalfOpenInterval, inOpenInterval } from '../../dht/identifiers.ts'
 import type { DhtNextHop } from '../../dht/simulateLookup.ts'
 import type { ChordState } from '../messages.ts'
-import type { ChordFingerRule, ChordSettings } from '../settings.ts'
+import type { ChordFingerEligibilityRule, ChordSettings } from '../settings.ts'
 
 const NOBODY: readonly DhtId[] = []
 
@@ -9,7 +9,7 @@ const NOBODY: readonly DhtId[] = []
 export type ChordRoutingSettings = Pick<ChordSettings, 'routing' | 'bits' | 'fingerRule'>
 
 /** Whether a lookup for `key` may jump from node `from` to node `to`. */
-export function isAllowedFingerHop(to: DhtId, from: DhtId, key: DhtId, rule: ChordFingerRule): boolean {
+export function isAllowedFingerHop(to: DhtId, from: DhtId, key: DhtId, rule: ChordFingerEligibilityRule): boolean {
   return inOpenInterval(to, from, key) || (rule === 'atMostKey' && to === key && from !== key)
 }
 
@@ -22,7 +22,7 @@ export function routingSettingsForJoin({ routing, bits }: ChordRoutingSettings):
 }
 
 /** Formats the interval that `isAllowedFingerHop` tests: "(80, 42)" or "(80, 42]". */
-export function formatFingerHopInterval(from: DhtId | string, key: DhtId | string, rule: ChordFingerRule): string {
+export function formatFingerHopInterval(from: DhtId | string, key: DhtId | string, rule: ChordFingerEligibilityRule): string {
   return `(${from}, ${key}${rule === 'atMostKey' ? ']' : ')'}`
 }
 

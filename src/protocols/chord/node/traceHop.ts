@@ -11,7 +11,7 @@ export interface TestedFinger {
 }
 
 /** A next hop with the details of how it was chosen. */
-export interface ChordHopWithSearchDetails extends DhtNextHop, Pick<ChordSettings, 'fingerRule' | 'firstFinger'> {
+export interface ChordHopWithTestedFingers extends DhtNextHop, Pick<ChordSettings, 'fingerRule' | 'firstFinger'> {
   readonly key: DhtId
   readonly successor: DhtId
   /** The index of the last finger that points to the chosen node, or -1 if no finger does. */
@@ -28,14 +28,14 @@ export interface ChordHopWithSearchDetails extends DhtNextHop, Pick<ChordSetting
 }
 
 /** Repeats the search of `chooseChordNextHop` finger by finger, to report each test. */
-export function addSearchDetailsToChordHop(
+export function addTestedFingersToChordHop(
   { fingers, successor }: Readonly<ChordState>,
   self: DhtId,
   key: DhtId,
   hop: DhtNextHop,
   { routing, fingerRule, firstFinger }: Pick<ChordSettings, 'routing' | 'fingerRule' | 'firstFinger'>,
   dead: readonly DhtId[] = [],
-): ChordHopWithSearchDetails {
+): ChordHopWithTestedFingers {
   const traced = {
     ...hop,
     key,

@@ -29,7 +29,7 @@ class DescriptionError extends Error {
 }
 
 /** Validates the default export of a module. Throws a `UserCodeError`. */
-export function parseProtocolDescription(source: string, outline: SandboxValueOutline): Description {
+export function parseProtocolDefaultExport(source: string, outline: SandboxValueOutline): Description {
   try {
     return { source, ...parseDefaultExport(outline) }
   } catch (error) {

@@ -23,7 +23,7 @@ const MAX_SEARCHED_LINE_LENGTH = 500
  * If the code has changed a frozen object, adds the name of its variable to the failure. The interpreter's own message
  * does not include the name.
  */
-export function addConstantNameToFailure(failure: ProtocolCallFailure, source: string): ProtocolCallFailure {
+export function addFrozenVariableNameToFailure(failure: ProtocolCallFailure, source: string): ProtocolCallFailure {
   if (!FROZEN_OBJECT_ERROR_PATTERN.test(failure.problem)) return failure
   const { line = 0 } = findPositionInStack(failure.stack, PROTOCOL_FILE_NAME)
   const changes = source.split('\n')[line - 1]?.slice(0, MAX_SEARCHED_LINE_LENGTH).matchAll(OBJECT_CHANGE) ?? []

@@ -3,10 +3,10 @@ import { parseSandboxReply, runWithinSandboxLimits, type SandboxWorkBudget } fro
 import type { SandboxEntryPoint } from '../../../sandbox/interpreter.ts'
 import { loadInterpreter, type SandboxInterpreter, type SandboxSnapshot } from '../../../sandbox/interpreter.ts'
 import { SNAPSHOT_BYTES_PER_WORK_UNIT } from '../../../sandbox/limits.ts'
-import { explainPastedCode } from '../../../sandbox/pastedCode.ts'
-import { assertDurableFieldsExist, parseProtocolDescription, type SandboxValueOutline } from './description.ts'
+import { explainErrorCausedByPasting } from '../../../sandbox/pastedCode.ts'
+import { assertDurableFieldsExist, parseProtocolDefaultExport, type SandboxValueOutline } from './description.ts'
 import {
-  addConstantNameToFailure,
+  addFrozenVariableNameToFailure,
   PROTOCOL_FILE_NAME,
   type ProtocolCallFailure,
   toProtocolCodeError,
@@ -15,7 +15,7 @@ import { type InstrumentedModule, instrumentProtocol } from './instrument.ts'
 import { CUSTOM_PROTOCOL_LIMITS } from './limits.ts'
 import { createMissingFieldExplainer } from './missingField.ts'
 import { PROTOCOL_SETUP_SCRIPT } from './setupScript.ts'
-import { findSourceWarnings } from './sourceWarnings.ts'
+import { findLikelyMistakesInSource } from './sourceWarnings.ts'
 import { listSyntaxNodes, type SyntaxNode } from './syntaxTree.ts'
 import type { ProtocolModule, ProtocolNodeState } from './types.ts'
 
@@ -73,7 +73,7 @@ export class ProtocolInterpreter {
     try {
       return this.#evaluate(source)
     } catch (error) {
-      throw error instanceof UserCodeError ? explainPastedCode(source, error) : error
+      throw error instanceof UserCodeError ? explainErrorCausedByPasting(source, error) : error
     }
   }
 
@@ -83,11 +83,11 @@ export class ProtocolInterpreter {
     const syntax = runWithinSandboxLimits(this.#interpreter, budget, toProtocolCodeError, () => this.#parse(source))
     const instrumented = instrumentProtocol(source, syntax)
     const locate = (failure: ProtocolCallFailure) =>
-      addConstantNameToFailure({ ...failure, stack: restoreColumns(failure.stack, instrumented) }, source)
+      addFrozenVariableNameToFailure({ ...failure, stack: restoreColumns(failure.stack, instrumented) }, source)
     const toLoadError = (failure: ProtocolCallFailure) => toProtocolCodeError(locate(failure))
     this.#interpreter.reset(CUSTOM_PROTOCOL_LIMITS.memoryBytes, this.#withoutModule)
     const description = runWithinSandboxLimits(this.#interpreter, budget, toLoadError, () =>
-      parseProtocolDescription(source, this.#outline(instrumented.code, toLoadError)),
+      parseProtocolDefaultExport(source, this.#outline(instrumented.code, toLoadError)),
     )
     this.#interpreter.addFuel(CUSTOM_PROTOCOL_LIMITS.workPerCall)
     this.#enter('setNodes', JSON.stringify(description.nodes))
@@ -99,7 +99,7 @@ export class ProtocolInterpreter {
       return (reply as { state: ProtocolNodeState }).state
     })
     const fieldOrders = initialStates.map((state) => Object.keys(state))
-    const warnings = findSourceWarnings(syntax, fieldOrders.flat())
+    const warnings = findLikelyMistakesInSource(syntax, fieldOrders.flat())
     const module = { ...description, initialStates, fieldOrders, warnings }
     assertDurableFieldsExist(module)
     const explainMissingField = createMissingFieldExplainer(syntax, fieldOrders.flat())

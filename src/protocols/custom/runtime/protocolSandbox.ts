@@ -8,7 +8,7 @@ import type {
   ProtocolHandlerCall,
   ProtocolHandlerInput,
   ProtocolHandlerResult,
-  ProtocolJson,
+  ProtocolJsonValue,
   ProtocolModule,
   ProtocolNodeState,
   SourceLineRange,
@@ -48,7 +48,7 @@ export function runProtocolHandler(module: ProtocolModule, call: ProtocolHandler
     const json = JSON.stringify(withSortedKeys([node, state, input, choices]))
     const reply = withSortedKeys(interpreter.get().call(evaluated, { operation: 'handle', json, budget, toError })) as
       | Omit<ProtocolHandlerResult, 'work'>
-      | { readonly options: readonly ProtocolJson[] }
+      | { readonly options: readonly ProtocolJsonValue[] }
     if ('state' in reply) return { ...reply, work: CUSTOM_PROTOCOL_LIMITS.workPerCall - budget.remaining }
     const index = call.choose(reply.options)
     if (reply.options[index] === undefined) throw new RangeError(`ctx.choose has no option ${index}`)

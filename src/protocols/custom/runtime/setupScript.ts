@@ -5,7 +5,7 @@ import { PROTOCOL_FILE_NAME } from './failures.ts'
 import { TRACE_INVARIANT_READS_SCRIPT } from './invariantReadsScript.ts'
 import { PROTOCOL_ISOLATION_SCRIPT } from './isolationScript.ts'
 import { CUSTOM_PROTOCOL_LIMITS } from './limits.ts'
-import { DETECT_LOST_UPDATES_SCRIPT } from './lostUpdateScript.ts'
+import { DETECT_UPDATES_TO_STATE_COPY_SCRIPT } from './lostUpdateScript.ts'
 
 /**
  * JavaScript source whose value is the only entry point into the sandbox: a function that takes the name of an
@@ -31,7 +31,7 @@ const onUnknownStringField = (text, key) => {
     'The order of the parameters is ' + handler + '(state, ' + parameters + ', ctx).')
 }
 ${SANDBOX_FAILURE_SCRIPT}${PROTOCOL_ISOLATION_SCRIPT}${SANDBOX_JSON_SCRIPT}${PROTOCOL_CONTEXT_SCRIPT}
-${DETECT_LOST_UPDATES_SCRIPT}${TRACE_INVARIANT_READS_SCRIPT}
+${DETECT_UPDATES_TO_STATE_COPY_SCRIPT}${TRACE_INVARIANT_READS_SCRIPT}
 const outline = (value, depth) => {
   if (typeof value === 'function') {
     const from = (value.fileName === FILE && value.lineNumber >>> 0) || 1

@@ -10,7 +10,7 @@ const COPYING_METHODS = ['concat', 'filter', 'slice', 'toSorted', 'toReversed', 
  *
  * @param stateFields the fields of the initial states.
  */
-export function findSourceWarnings(nodes: readonly SyntaxNode[], stateFields: readonly string[]): string[] {
+export function findLikelyMistakesInSource(nodes: readonly SyntaxNode[], stateFields: readonly string[]): string[] {
   const writtenFields = new Set(nodes.map(({ node }) => propertyNameOf(assignmentTargetOf(node))))
   const usesAssign = nodes.some(({ node }) => propertyNameOf(node) === 'assign')
   const unwrittenFields = usesAssign ? [] : stateFields.filter((field) => !writtenFields.has(field))

@@ -1,11 +1,11 @@
-export type ProtocolJson = null | boolean | number | string | readonly ProtocolJson[] | ProtocolNodeState
+export type ProtocolJsonValue = null | boolean | number | string | readonly ProtocolJsonValue[] | ProtocolNodeState
 
 /**
  * The state of one node. The sandbox sorts the keys of every object that enters or leaves it, so two states that differ
  * only in the order of their keys behave the same.
  */
 export interface ProtocolNodeState {
-  readonly [field: string]: ProtocolJson
+  readonly [field: string]: ProtocolJsonValue
 }
 
 /** The first and last line of a function in the module. The first line of the module is line 1. */
@@ -49,15 +49,15 @@ export interface StateAccessByInvariant {
 
 export type ProtocolHandlerInput =
   | { readonly handler: 'onStart' | 'onRecover' }
-  | { readonly handler: 'onMessage'; readonly message: ProtocolJson; readonly from: string }
+  | { readonly handler: 'onMessage'; readonly message: ProtocolJsonValue; readonly from: string }
   | { readonly handler: 'onTimer' | 'command'; readonly name: string }
 
 /** One call of a `ctx` method. A broadcast becomes one `send` for each peer. */
 export type ProtocolEffect = { readonly line: number | null } & (
-  | { readonly kind: 'send'; readonly to: string; readonly message: ProtocolJson }
+  | { readonly kind: 'send'; readonly to: string; readonly message: ProtocolJsonValue }
   | { readonly kind: 'setTimer'; readonly name: string; readonly ms: number }
   | { readonly kind: 'clearTimer'; readonly name: string }
-  | { readonly kind: 'choose'; readonly options: readonly ProtocolJson[]; readonly index: number }
+  | { readonly kind: 'choose'; readonly options: readonly ProtocolJsonValue[]; readonly index: number }
   | { readonly kind: 'say'; readonly text: string }
 )
 
@@ -66,7 +66,7 @@ export interface ProtocolHandlerCall {
   readonly state: ProtocolNodeState
   readonly input: ProtocolHandlerInput
   /** Decides one call of `ctx.choose`, and returns the index of the chosen option. `options` is never empty. */
-  choose(options: readonly ProtocolJson[]): number
+  choose(options: readonly ProtocolJsonValue[]): number
 }
 
 export interface ProtocolHandlerResult {

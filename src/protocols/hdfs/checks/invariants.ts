@@ -8,18 +8,18 @@ import {
 import { decodeUtf8 } from '../../../engine/input/utf8.ts'
 import { createOperationSummarizer, upsertInInvocationOrder } from '../../../engine/kernel/operationChanges.ts'
 import { operationIdKnownToNodes, type UserOperation, type World } from '../../../engine/kernel/world.ts'
-import { changedTableKeys } from '../../../engine/record/sharedTable.ts'
+import { findChangedRecordKeys } from '../../../engine/record/sharedTable.ts'
 import { cacheByIdentity, getOrCompute } from '../../collections.ts'
 import type { MapReduceCluster } from '../../mapreduce/cluster.ts'
 import type { MapReduceMessage, MapReduceOperation } from '../../mapreduce/messages.ts'
 import { fileDataBytesInMessage } from '../../mapreduce/settings.ts'
 import { type MapReduceState, NAMENODE } from '../../mapreduce/state.ts'
 import { generateSampleFileData, generateSampleRecordText } from '../client/userOperations.ts'
-import { createDataWithoutContents, type FileData, hasFileContents, sliceFileData } from '../fileData.ts'
+import { createSizeOnlyFileData, type FileData, hasFileContents, sliceFileData } from '../fileData.ts'
 import { findBlockById, listClosedHdfsFiles } from '../namenode/blockIndex.ts'
 import { isMaintenancePending, needsBlockMaintenance } from '../namenode/onDemandMaintenance.ts'
 import { isBlockMaintenanceActive } from '../namenode/reReplication.ts'
-import type { BlockInfo, BlockSegment, NamenodeState } from '../state.ts'
+import type { BlockInfo, RecordOrPaddingInBlock, NamenodeState } from '../state.ts'
 import { type AppendedRecord, consistsOfWholeRecords } from './appendedRecords.ts'
 import { sizesOfFilesCreatedByWrite } from './writeOutcomes.ts'
 
@@ -35,11 +35,11 @@ interface ReplicationCacheEntry {
 const replicationCache = new WeakMap<readonly BlockInfo[], ReplicationCacheEntry>()
 
 /** Returns the blocks of complete files that have too few live replicas, or undefined if no file is complete. */
-export type UnderReplicationSearch = (cluster: MapReduceCluster) => readonly string[] | undefined
+export type UnderReplicatedBlockFinder = (cluster: MapReduceCluster) => readonly string[] | undefined
 
 const crashedWorkerNames = ({ workers }: MapReduceCluster) => workers.flatMap(({ name, isUp }) => (isUp ? [] : [name]))
 
-export const findUnderReplicatedBlocks: UnderReplicationSearch = (cluster) => {
+export const findUnderReplicatedBlocks: UnderReplicatedBlockFinder = (cluster) => {
   const { namenode, workers } = cluster
   const isDown = new Set(crashedWorkerNames(cluster))
   const down = [...isDown].join(' ')
@@ -65,7 +65,7 @@ export const findUnderReplicatedBlocks: UnderReplicationSearch = (cluster) => {
  * last time and the same workers are down, it checks only the files that have changed. It finds them by comparing
  * references, so the file table must not be modified in place.
  */
-export function createCachedUnderReplicationSearch(): UnderReplicationSearch {
+export function createCachedUnderReplicationFinder(): UnderReplicatedBlockFinder {
   let last:
     | { readonly files: NamenodeState['files']; readonly down: string; readonly found: readonly string[] | undefined }
     | undefined
@@ -73,7 +73,7 @@ export function createCachedUnderReplicationSearch(): UnderReplicationSearch {
     const { files } = cluster.namenode
     const down = crashedWorkerNames(cluster).join(' ')
     if (last?.files === files && last.down === down) return last.found
-    const changed = last?.down === down && last.found?.length === 0 ? changedTableKeys(last.files, files) : []
+    const changed = last?.down === down && last.found?.length === 0 ? findChangedRecordKeys(last.files, files) : []
     const remaining = changed.filter((file) => Object.hasOwn(files, file))
     const changedFiles = Object.fromEntries(remaining.map((file) => [file, files[file] as readonly BlockInfo[]]))
     const inChangedFiles = findUnderReplicatedBlocks({
@@ -94,7 +94,7 @@ function isRepairComing(world: World<MapReduceState>, cluster: MapReduceCluster)
 export function checkBlocksReplicated(
   world: World<MapReduceState>,
   cluster: MapReduceCluster,
-  search: UnderReplicationSearch,
+  search: UnderReplicatedBlockFinder,
 ): PropertyVerdict {
   const where = search(cluster)
   if (where === undefined) return nothingToCheckVerdict('no complete file yet')
@@ -136,7 +136,7 @@ const fileOf = ({ description }: UserOperation) => (description as MapReduceOper
 
 function dataOfRead({ result }: UserOperation): FileData | undefined {
   const { text, bytes } = (result ?? {}) as { text?: string; bytes?: number }
-  return text ?? (typeof bytes === 'number' ? createDataWithoutContents(bytes) : undefined)
+  return text ?? (typeof bytes === 'number' ? createSizeOnlyFileData(bytes) : undefined)
 }
 
 /**
@@ -206,7 +206,7 @@ function isWhatWasWritten(
  * can be cached, because `parts` is never modified in place.
  */
 const recordOffsetsIn = cacheByIdentity(
-  (parts: readonly BlockSegment[]) => new Set(parts.map(({ record, from }) => `${record} at ${from}`)),
+  (parts: readonly RecordOrPaddingInBlock[]) => new Set(parts.map(({ record, from }) => `${record} at ${from}`)),
 )
 
 /** Checks that every acknowledged append is at the same offset on every replica. */

@@ -36,7 +36,7 @@ export function startFileRead(
 }
 
 /** Continues a read up to the new end offset `to`. */
-export function extendFileRead(
+export function continueFileReadToOffset(
   read: FileReadProgress,
   to: number,
   settings: MapReduceSettings,

@@ -3,7 +3,7 @@ import { MAX_REQUEST_TRIES, type MapReduceContext, type MapReduceSettings } from
 import { NAMENODE } from '../../mapreduce/state.ts'
 import { type FileData, hasFileContents, sliceFileData } from '../fileData.ts'
 import type { HdfsMessage, HdfsMessageOf, HdfsTimer } from '../messages.ts'
-import { isWriterIdOfUser } from '../namenode/writeLeases.ts'
+import { isUserOperationWriterId } from '../namenode/writeLeases.ts'
 import type { FileWriteProgress } from '../state.ts'
 import { endFileOperation, failFileOperation } from './endOperation.ts'
 
@@ -169,7 +169,7 @@ function sendRequest(write: FileWriteProgress, settings: MapReduceSettings, ctx:
   }
   write.timer = ctx.setTimer(timer, settings.replyTimeout(0), 'foreground')
   if (write.phase === 'allocate') {
-    const bytes = isWriterIdOfUser(writer) ? { bytes: blockData(write, settings).length } : {}
+    const bytes = isUserOperationWriterId(writer) ? { bytes: blockData(write, settings).length } : {}
     const large = hasFileContents(write.data) ? {} : { isLarge: true as const }
     ctx.send(NAMENODE, { kind: 'allocate', writer, file, index, excluded: [...write.excluded], ...bytes, ...large })
     ctx.note?.({ kind: 'blockRequested', file, index })

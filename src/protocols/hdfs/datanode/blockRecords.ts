@@ -1,12 +1,12 @@
 import type { OperationId } from '../../../engine/kernel/role.ts'
 import {
   concatFileData,
-  createDataWithoutContents,
+  createSizeOnlyFileData,
   type FileData,
   hasFileContents,
   sliceFileData,
 } from '../fileData.ts'
-import type { BlockSegment, StoredBlock } from '../state.ts'
+import type { RecordOrPaddingInBlock, StoredBlock } from '../state.ts'
 
 /** The byte that fills the parts of a block that hold no record. */
 export const BLOCK_PADDING_BYTE = '\0'
@@ -24,7 +24,7 @@ interface PlacedRecord {
 export function rebuildBlockFromRecords(block: StoredBlock, bytes: number, added?: PlacedRecord): StoredBlock {
   const { parts: before = [] } = block
   const end = added === undefined ? 0 : added.from + added.data.length
-  const isKept = ({ from, bytes: length }: BlockSegment) =>
+  const isKept = ({ from, bytes: length }: RecordOrPaddingInBlock) =>
     from + length <= bytes && (added === undefined || from >= end || from + length <= added.from)
   const records = before.flatMap((part): PlacedRecord[] =>
     part.record !== null && isKept(part)
@@ -33,12 +33,12 @@ export function rebuildBlockFromRecords(block: StoredBlock, bytes: number, added
   )
   if (added !== undefined) records.push(added)
   let data = sliceFileData(block.data, 0, before[0]?.from)
-  const parts: BlockSegment[] = []
+  const parts: RecordOrPaddingInBlock[] = []
   const padTo = (to: number) => {
     if (to > data.length) parts.push({ from: data.length, bytes: to - data.length, record: null })
     data = hasFileContents(data)
       ? data.padEnd(to, BLOCK_PADDING_BYTE)
-      : createDataWithoutContents(Math.max(to, data.length))
+      : createSizeOnlyFileData(Math.max(to, data.length))
   }
   for (const { from, record, data: text } of records.sort((a, b) => a.from - b.from)) {
     padTo(from)

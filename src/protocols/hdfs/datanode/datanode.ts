@@ -1,5 +1,5 @@
 import { unwrapDraftForReading } from '../../../engine/record/draft.ts'
-import { tableEntries } from '../../../engine/record/sharedTable.ts'
+import { fastObjectEntries } from '../../../engine/record/sharedTable.ts'
 import { ownEntryOf, withoutUndefinedFields } from '../../collections.ts'
 import type { MapReduceContext, MapReduceSettings } from '../../mapreduce/settings.ts'
 import { type MapReduceWorkerState, NAMENODE } from '../../mapreduce/state.ts'
@@ -108,7 +108,7 @@ export function sendDatanodeHeartbeat(
     ctx.note?.({ kind: 'datanodeHeartbeatSent', hasBlockReport: false })
     return
   }
-  const stored = tableEntries(unwrapDraftForReading(d.blocks))
+  const stored = fastObjectEntries(unwrapDraftForReading(d.blocks))
   const blocks = stored.map(([block]) => block)
   if (stored.some(([, { index, data }]) => index >= RARE_REPORTS.blocks && !hasFileContents(data))) {
     d.heartbeatsUntilReport = RARE_REPORTS.heartbeats - 1

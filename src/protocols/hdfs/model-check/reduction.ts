@@ -1,4 +1,4 @@
-import type { ModelCheckBounds, ModelCheckReduction } from '../../../engine/checker/modelCheckSpec.ts'
+import type { ModelCheckBounds, StateSpaceReductionRules } from '../../../engine/checker/modelCheckSpec.ts'
 import type { World } from '../../../engine/kernel/world.ts'
 import type { Scenario, ScenarioAction } from '../../../engine/scenario/scenario.ts'
 import { mapRecordValues } from '../../collections.ts'
@@ -18,7 +18,7 @@ export function createHdfsStateSpaceReduction(
   scenario: Scenario,
   property: string | undefined,
   { losses, duplicates, crashes, timeouts }: ModelCheckBounds,
-): ModelCheckReduction<MapReduceState, MapReduceMessage, MapReduceTimer> {
+): StateSpaceReductionRules<MapReduceState, MapReduceMessage, MapReduceTimer> {
   const isFaultFree = losses + duplicates + crashes + timeouts === 0
   const reads = countActions(scenario, 'read')
   const hasNothingToCheck =

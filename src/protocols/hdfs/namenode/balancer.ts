@@ -2,13 +2,13 @@ import type { Address } from '../../../engine/kernel/role.ts'
 import { sumOfField, sumOverItems, withoutUndefinedFields } from '../../collections.ts'
 import type { MapReduceOperation } from '../../mapreduce/messages.ts'
 import type { MapReduceContext, MapReduceSettings } from '../../mapreduce/settings.ts'
-import { MAX_BYTES_WITH_CONTENTS } from '../fileData.ts'
+import { MAX_FILE_BYTES_WITH_CONTENTS } from '../fileData.ts'
 import type { BalancerOutcome, BalancerRun, BlockId, BlockInfo, BlockMove, NamenodeState } from '../state.ts'
 import { formatBalancerOutcome, formatBlockMoveReason } from '../text/reasonTexts.ts'
 import { findBlockById } from './blockIndex.ts'
 import {
   blockLeaseHolder,
-  createDiscardStampsField,
+  versionStampsForDiscardMessage,
   liveDatanodesOfBlock,
   setReplicasOfBlock,
 } from './blockMetadata.ts'
@@ -211,7 +211,7 @@ export function completeBlockMove(n: NamenodeState, block: BlockId, from: Addres
   move.phase = isSafe && others.includes(move.to) ? 'done' : 'failed'
   if (move.phase === 'done') {
     setReplicasOfBlock(n, block, others)
-    ctx.send(move.from, { kind: 'discard', blocks: [block], ...createDiscardStampsField([block], () => info?.stamp) })
+    ctx.send(move.from, { kind: 'discard', blocks: [block], ...versionStampsForDiscardMessage([block], () => info?.stamp) })
     ctx.note?.({ kind: 'blockMoved', block, from: move.from, to: move.to })
   }
   continueBalancing(n, b, ctx)
@@ -226,7 +226,7 @@ export function expireBlockMoves(n: NamenodeState, settings: MapReduceSettings, 
     const { phase, bytes, tick, from, to } = move
     const isDead = n.datanodes[from]?.alive !== true || n.datanodes[to]?.alive !== true
     // The balancer's transfers are throttled, so a block of a large file needs a longer timeout.
-    const throttled_us = bytes > MAX_BYTES_WITH_CONTENTS ? settings.blockMoveTime(bytes) : 0
+    const throttled_us = bytes > MAX_FILE_BYTES_WITH_CONTENTS ? settings.blockMoveTime(bytes) : 0
     const timeout_us = settings.replyTimeout(bytes, MAX_CONCURRENT_MOVES) + throttled_us
     const isLate = n.tick - tick > Math.ceil(timeout_us / settings.heartbeat_us)
     if ((phase === 'copying' && (isDead || isLate)) || (phase === 'waiting' && isDead)) move.phase = 'failed'

@@ -1,7 +1,7 @@
 // A file of 1 TB has thousands of blocks, too many to scan at every step. A file's block list is frozen and only ever
 // replaced, so an index of the list can be cached.
 import { unwrapDraftForReading } from '../../../engine/record/draft.ts'
-import { tableEntries } from '../../../engine/record/sharedTable.ts'
+import { fastObjectEntries } from '../../../engine/record/sharedTable.ts'
 import type { BlockId, BlockInfo, NamenodeState } from '../state.ts'
 
 /** A condition that depends only on a block's size and replicas, so one check covers a whole `BlockGroup`. */
@@ -64,7 +64,7 @@ export function hasMatchingBlock(blocks: readonly BlockInfo[], test: BlockTest):
 }
 
 /** Returns the name and the blocks of each complete file. */
-export const listClosedHdfsFiles = (n: Pick<NamenodeState, 'files'>) => tableEntries(unwrapDraftForReading(n.files))
+export const listClosedHdfsFiles = (n: Pick<NamenodeState, 'files'>) => fastObjectEntries(unwrapDraftForReading(n.files))
 
 /** Returns the complete files that have at least one block that passes the test. */
 export function findFilesWithMatchingBlock(n: NamenodeState, test: BlockTest): [string, readonly BlockInfo[]][] {

@@ -5,7 +5,7 @@ import type { BlockId, BlockInfo, NamenodeState, ReplicaDeletionReason } from '.
 import { hasMatchingBlock, listClosedHdfsFiles } from './blockIndex.ts'
 import {
   blockLeaseHolder,
-  createDiscardStampsField,
+  versionStampsForDiscardMessage,
   liveDatanodesOfBlock,
   registerReplicasOnDatanode,
   updateBlockInfos,
@@ -61,7 +61,7 @@ export function processBlockReport(
   ctx.send(from, {
     kind: 'discard',
     blocks: discarded,
-    ...createDiscardStampsField(discarded, (id) => grown[id]?.stamp),
+    ...versionStampsForDiscardMessage(discarded, (id) => grown[id]?.stamp),
   })
   ctx.note?.({ kind: 'replicasRejected', datanode: from, garbage, stale, surplus: [...surplus] })
   return true

@@ -26,7 +26,7 @@ import {
   deleteOpenFile,
   expireWriteLeases,
   findLeasedFile,
-  isWriterIdOfUser,
+  isUserOperationWriterId,
   leaseRevocationReason,
   rememberWritePipeline,
 } from './writeLeases.ts'
@@ -81,10 +81,10 @@ function allocate(
 ): void {
   const { blockBytes, isHdfsOnly } = settings
   const { writer, file, index, excluded, bytes = blockBytes } = message
-  const refusal = isWriterIdOfUser(writer) ? allocationRefusalReason(n, message) : undefined
+  const refusal = isUserOperationWriterId(writer) ? allocationRefusalReason(n, message) : undefined
   if (refusal !== undefined) return refuse(writer, refusal, 'allocate', from, ctx)
   let open = n.open[writer]
-  const isFileCreated = open?.file !== file && isWriterIdOfUser(writer)
+  const isFileCreated = open?.file !== file && isUserOperationWriterId(writer)
   if (open?.file !== file) {
     open = { file, blocks: [] }
     n.open[writer] = open
@@ -133,7 +133,7 @@ function complete(
   }
   // If several reduce attempts write the same file, the first one wins, and the others get no error. Only a user is
   // told that the name is taken. A repeated request with the same blocks is not a conflict.
-  const isTaken = isWriterIdOfUser(writer) && !isFirst && n.files[file]?.[0]?.id !== blocks[0]?.id
+  const isTaken = isUserOperationWriterId(writer) && !isFirst && n.files[file]?.[0]?.id !== blocks[0]?.id
   if (isFirst) n.files[file] = Object.freeze(blocks.map(freezeBlockInfo))
   delete n.open[writer]
   ctx.send(from, { kind: 'completed', writer, file, ...(isTaken && { taken: true }) })

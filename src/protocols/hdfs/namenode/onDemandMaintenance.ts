@@ -5,7 +5,7 @@
 import type { KernelInstruction } from '../../../engine/kernel/instruction.ts'
 import type { World } from '../../../engine/kernel/world.ts'
 import { areSeparatedByPartition } from '../../../engine/network/partition.ts'
-import { codeVariantOf } from '../../../engine/scenario/codeMutations.ts'
+import { pseudocodeMutationsOf } from '../../../engine/scenario/codeMutations.ts'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { isJobRunning, type MapReduceCluster, mapReduceClusterOf } from '../../mapreduce/cluster.ts'
 import type { MapReduceConfig } from '../../mapreduce/config.ts'
@@ -61,7 +61,7 @@ function shouldStart(world: World<MapReduceState>, cluster: MapReduceCluster, sc
   }
   // If the user has disabled the pseudocode line that forwards blocks, each block has only one replica. While all
   // workers are up, do not re-replicate these blocks, so that the user sees the effect of the disabled line.
-  if (!codeVariantOf(scenario).has('store.forward') && workers.every(({ isUp }) => isUp)) return false
+  if (!pseudocodeMutationsOf(scenario).has('store.forward') && workers.every(({ isUp }) => isUp)) return false
   return needsBlockMaintenance(world, cluster)
 }
 

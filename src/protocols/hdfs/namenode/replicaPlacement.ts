@@ -3,7 +3,7 @@ import type { NamenodeState, PlacementReason, ReplicaDeletionReason } from '../s
 import { getBlockListLookupTables } from './blockIndex.ts'
 
 /** A datanode chosen to receive or to delete a replica, and the rule that chose it. */
-export interface ReplicaChoice<Reason = PlacementReason> {
+export interface ChosenDatanodeWithReason<Reason = PlacementReason> {
   readonly datanode: string
   readonly reason: Reason
 }
@@ -29,7 +29,7 @@ const TERABYTE = 1e12
 export function chooseReplicaTargets(
   n: NamenodeState,
   { source, has, count, bytes, excluded }: ReplicaPlacementRequest,
-): ReplicaChoice[] {
+): ChosenDatanodeWithReason[] {
   const names = Object.keys(n.datanodes)
   const isUsable = (name: string) =>
     n.datanodes[name]?.alive === true &&
@@ -40,7 +40,7 @@ export function chooseReplicaTargets(
   const start = isWriter ? names.indexOf(source as string) : n.nextDatanode
   let free = names.map((_, i) => names[(start + i) % names.length] as string).filter(isUsable)
   const chosen = [...has]
-  const choices: ReplicaChoice[] = []
+  const choices: ChosenDatanodeWithReason[] = []
   while (chosen.length < count && free.length > 0) {
     const choice = chooseNextTarget(n, source, chosen, has.length > 0, free)
     choices.push(choice)
@@ -53,7 +53,7 @@ export function chooseReplicaTargets(
 }
 
 /** Orders a pipeline so that each datanode is followed by the nearest remaining datanode. */
-function orderPipeline(n: NamenodeState, choices: readonly ReplicaChoice[]): ReplicaChoice[] {
+function orderPipeline(n: NamenodeState, choices: readonly ChosenDatanodeWithReason[]): ChosenDatanodeWithReason[] {
   const remaining = [...choices]
   const chain = remaining.splice(0, 1)
   while (remaining.length > 0) {
@@ -74,10 +74,10 @@ function chooseNextTarget(
   chosen: readonly string[],
   isCopy: boolean,
   free: readonly string[],
-): ReplicaChoice {
+): ChosenDatanodeWithReason {
   const rack = (name: Address | undefined) => n.datanodes[name as string]?.rack
   const [first, second] = chosen
-  const pick = (reason: PlacementReason, isSuitable: (name: string) => boolean): ReplicaChoice => {
+  const pick = (reason: PlacementReason, isSuitable: (name: string) => boolean): ChosenDatanodeWithReason => {
     const found = free.find(isSuitable)
     return found === undefined
       ? { datanode: free[0] as string, reason: { kind: 'fallback' } }
@@ -146,11 +146,11 @@ export function chooseSurplusReplicas(
   replicas: readonly string[],
   wanted: number,
   free: (datanode: string) => number,
-): ReplicaChoice<ReplicaDeletionReason>[] {
+): ChosenDatanodeWithReason<ReplicaDeletionReason>[] {
   const rack = (name: string) => n.datanodes[name]?.rack
   const isOverdue = (name: string) => n.tick - (n.datanodes[name]?.heard ?? 0) > OVERDUE_HEARTBEATS
   const remaining = [...replicas]
-  const surplus: ReplicaChoice<ReplicaDeletionReason>[] = []
+  const surplus: ChosenDatanodeWithReason<ReplicaDeletionReason>[] = []
   while (remaining.length > wanted) {
     const isAlone = (name: string) => remaining.filter((other) => rack(other) === rack(name)).length === 1
     const among = new Set(remaining.map(rack)).size === 2 ? remaining.filter((name) => !isAlone(name)) : remaining

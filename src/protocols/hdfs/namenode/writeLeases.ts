@@ -14,7 +14,7 @@ type LeasedFile = HdfsFileBeingWritten & { lease: WriteLease }
 /** Returns the writer id for a user's write operation. */
 export const writerIdForUserOperation = (operation: number): string => `write ${operation}`
 
-export const isWriterIdOfUser = (writer: string): boolean => writer.startsWith('write ')
+export const isUserOperationWriterId = (writer: string): boolean => writer.startsWith('write ')
 
 /** The open file with this name, if a user holds its lease. */
 export function findLeasedFile(n: NamenodeState, file: string): LeasedFile | undefined {
@@ -105,7 +105,7 @@ function recoverableBlocks({ blocks, lease }: LeasedFile): BlockInfo[] {
  * if no such file is open.
  */
 export function deleteOpenFile(n: NamenodeState, file: string): boolean {
-  const writer = Object.keys(n.open).find((item) => isWriterIdOfUser(item) && n.open[item]?.file === file)
+  const writer = Object.keys(n.open).find((item) => isUserOperationWriterId(item) && n.open[item]?.file === file)
   if (writer === undefined) return false
   delete n.open[writer]
   n.revokedLeases ??= {}

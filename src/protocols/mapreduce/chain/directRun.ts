@@ -13,7 +13,7 @@ const UNSPLIT = Number.MAX_SAFE_INTEGER
  * Runs one map task on each whole input file, and returns the partitions of each task. Throws a `UserFunctionError` if
  * a user function fails.
  */
-export function mapWholeFiles(input: readonly JobInputFile[], shape: JobProcessingOptions): MapOutputPartition[][] {
+export function runMapOnUnsplitFiles(input: readonly JobInputFile[], shape: JobProcessingOptions): MapOutputPartition[][] {
   const settings = { shape, fileCount: input.length, splitBytes: UNSPLIT }
   return input.map(({ name, data }) => {
     const split = { offset: 0, length: data.length, fileBytes: data.length }
@@ -28,7 +28,7 @@ function computeOutputFiles(
   shape: JobProcessingOptions,
   position: JobPositionInChain,
 ): JobInputFile[] {
-  const mapOutputs = mapWholeFiles(input, shape)
+  const mapOutputs = runMapOnUnsplitFiles(input, shape)
   return Array.from({ length: shape.reducers }, (_, reducer) => {
     const pieces = mapOutputs.flatMap((output) => output[reducer] ?? [])
     const { output } = checkReduceOutputSize(executeReduceTask(pieces, pieces.length, shape.own), { shape })

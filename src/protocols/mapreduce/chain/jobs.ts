@@ -1,7 +1,7 @@
 import { withoutUndefinedFields } from '../../collections.ts'
 import type { MapReduceConfig } from '../config.ts'
 import type { UserJob } from '../jobSchema.ts'
-import { recordedJobOf } from '../recorded/schema.ts'
+import { prerecordedJobOf } from '../recorded/schema.ts'
 import type { PlannedJob } from '../state.ts'
 
 /** Returns the jobs with user-defined functions as the scenario lists them, without expanding `repeat`. */
@@ -17,7 +17,7 @@ export function userJobsOf({ job }: Pick<MapReduceConfig, 'job'>): readonly User
 export function plannedJobsOf(
   config: Pick<MapReduceConfig, 'job' | 'reducers'>,
 ): readonly [PlannedJob, ...PlannedJob[]] {
-  const recorded = recordedJobOf(config)
+  const recorded = prerecordedJobOf(config)
   if (recorded !== undefined) return [{ reducers: recorded.reduces.length }]
   const [first = { reducers: config.reducers }, ...later] = userJobsOf(config).flatMap(
     ({ name, reducers = config.reducers, repeat = 1, skipCombiner, ...functions }) =>

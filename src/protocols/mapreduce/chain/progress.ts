@@ -25,6 +25,6 @@ export function chainProgressOf({ client, master }: Pick<MapReduceCluster, 'clie
  * Whether the tasks on a worker belong to this job. In a chain of jobs, a worker keeps the tasks of the previous job
  * until it receives the first message of the next job.
  */
-export function hasTasksOfJob(worker: MapReduceWorkerState, job: MapReduceJob | null | undefined): boolean {
+export function workerHasTasksOfJob(worker: MapReduceWorkerState, job: MapReduceJob | null | undefined): boolean {
   return job?.chain === undefined || worker.chain?.run === job.run
 }

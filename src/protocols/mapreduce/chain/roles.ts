@@ -10,7 +10,7 @@ import { mapReduceMasterRole } from '../roles/master.ts'
 import { killAllAttempts, mapReduceWorkerRole } from '../roles/workerRole.ts'
 import type { MapReduceContext, MapReduceRole, MapReduceSettings } from '../settings.ts'
 import {
-  type JobSubmissionTag,
+  type ChainedJobSubmissionId,
   MAPREDUCE_CLIENT,
   type MapReduceMasterState,
   type MapReduceWorkerState,
@@ -34,13 +34,13 @@ const TASK_MESSAGES: ReadonlySet<MapReduceMessage['kind']> = new Set([
   'jobEnded',
 ])
 
-const tagOf = (message: MapReduceMessage): JobSubmissionTag | undefined => (message as JobMessage).chain
+const tagOf = (message: MapReduceMessage): ChainedJobSubmissionId | undefined => (message as JobMessage).chain
 
 /**
  * Returns a context whose `send` adds `tag` to every message about tasks, so that the receiver can tell the message's
  * job.
  */
-function taggingContext(ctx: MapReduceContext, tag: JobSubmissionTag | undefined): MapReduceContext {
+function taggingContext(ctx: MapReduceContext, tag: ChainedJobSubmissionId | undefined): MapReduceContext {
   if (tag === undefined) return ctx
   return {
     self: ctx.self,
@@ -61,7 +61,7 @@ function taggingContext(ctx: MapReduceContext, tag: JobSubmissionTag | undefined
 /** Returns a role that passes each event to the role of the node's current job. */
 function roleOfCurrentJob<S>(
   roles: readonly MapReduceRole<S>[],
-  currentTag: (state: S) => JobSubmissionTag | undefined,
+  currentTag: (state: S) => ChainedJobSubmissionId | undefined,
 ): Required<Omit<MapReduceRole<S>, 'onCrash'>> {
   const role = (state: S) => roles[(currentTag(state)?.job ?? 1) - 1] as MapReduceRole<S>
   const tagging = (state: S, ctx: MapReduceContext) => taggingContext(ctx, currentTag(state))
@@ -93,7 +93,7 @@ export function createJobChainWorkerRole(jobs: readonly MapReduceSettings[]): Ma
   }
 }
 
-const tagOfMaster = ({ job }: MapReduceMasterState): JobSubmissionTag | undefined =>
+const tagOfMaster = ({ job }: MapReduceMasterState): ChainedJobSubmissionId | undefined =>
   job?.chain && { run: job.run, job: job.chain.job }
 
 /** The master in a chain. It runs one job at a time, and keeps the records of the finished jobs. */

@@ -30,7 +30,7 @@ export const keyAsText = (key: ByteString): string => decodeUtf8(withoutTuplePre
 /**
  * Returns the internal keys that are displayed as this text. Text such as `["a",1]` can be a string key or a tuple key.
  */
-export const findKeysDisplayedAs = (text: ByteString): ByteString[] =>
+export const internalKeysForDisplayedKey = (text: ByteString): ByteString[] =>
   text[0] === '[' ? [text, TUPLE_PREFIX + text] : [text]
 
 /**

@@ -2,7 +2,7 @@
  * Matches a simple word: ASCII letters and digits, with optional punctuation before and after them. Such words do not
  * need the slow `Intl.Segmenter`.
  */
-export const SIMPLE_WORD_PATTERN = /^[!-/:-@[-`{-~]*([A-Za-z0-9]+)[!-/:-@[-`{-~]*$/
+export const ASCII_WORD_PATTERN = /^[!-/:-@[-`{-~]*([A-Za-z0-9]+)[!-/:-@[-`{-~]*$/
 
 /** `Intl.Segmenter` copies the whole text for each word, so it is given at most this many characters at a time. */
 export const MAX_SEGMENTER_INPUT_LENGTH = 1000
@@ -22,7 +22,7 @@ let segmenter: Intl.Segmenter | undefined
  * gives two words. In languages without spaces, the dictionaries of the browser or Node.js determine the words.
  */
 export function splitIntoNormalizedWords(text: string): readonly string[] {
-  const simple = SIMPLE_WORD_PATTERN.exec(text)?.[1]
+  const simple = ASCII_WORD_PATTERN.exec(text)?.[1]
   if (simple !== undefined) return [simple.toLowerCase()]
   segmenter ??= new Intl.Segmenter('en', { granularity: 'word' })
   const words: string[] = []

@@ -1,6 +1,6 @@
 import type { ByteString } from '../../../engine/input/utf8.ts'
 import type { World } from '../../../engine/kernel/world.ts'
-import { hasTasksOfJob } from '../chain/progress.ts'
+import { workerHasTasksOfJob } from '../chain/progress.ts'
 import { type KeyValuePair, MAPREDUCE_MASTER, type MapReduceState, type ReduceTaskReport } from '../state.ts'
 import { STRING_TYPE_PREFIX, withoutStringTypePrefix } from './byteStrings.ts'
 import { withoutTuplePrefix } from './keys.ts'
@@ -47,7 +47,7 @@ export function findReportOfReduceTask(world: World<MapReduceState>, task: numbe
   if (winner) return winner.report
   for (const address of world.addresses) {
     const state = world.state(address)
-    if (state?.role !== 'worker' || !hasTasksOfJob(state, job)) continue
+    if (state?.role !== 'worker' || !workerHasTasksOfJob(state, job)) continue
     const attempt = Object.values(state.reduces).find((item) => item.task === task && item.report !== null)
     if (attempt?.report) return attempt.report
   }

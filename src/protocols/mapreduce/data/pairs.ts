@@ -1,5 +1,5 @@
 import type { ByteString } from '../../../engine/input/utf8.ts'
-import { sizeOfLengthField, sizeWithLengthField } from '../../hadoopSizes.ts'
+import { hadoopLengthPrefixBytes, bytesIncludingHadoopLengthPrefix } from '../../hadoopSizes.ts'
 import type { KeyValuePair, ValueOfPair } from '../state.ts'
 import { withoutStringTypePrefix } from './byteStrings.ts'
 import { isTupleKey } from './keys.ts'
@@ -12,7 +12,7 @@ const keyBytes = (key: ByteString): number => (isTupleKey(key) ? key.length - 1 
 /** Returns the size of a value as a Hadoop IntWritable, DoubleWritable or length-prefixed Text. */
 function valueBytes(value: ValueOfPair): number {
   if (typeof value === 'number') return Number.isInteger(value) ? 4 : 8
-  return sizeWithLengthField(withoutStringTypePrefix(value).length)
+  return bytesIncludingHadoopLengthPrefix(withoutStringTypePrefix(value).length)
 }
 
 /**
@@ -25,7 +25,7 @@ export function payloadSizeOfPair([key, value]: KeyValuePair): number {
 
 /** Returns the size of a pair in Hadoop's serialization, where the key is a length-prefixed Text. */
 export function serializedSizeOfPair(pair: KeyValuePair): number {
-  return sizeOfLengthField(keyBytes(pair[0])) + payloadSizeOfPair(pair)
+  return hadoopLengthPrefixBytes(keyBytes(pair[0])) + payloadSizeOfPair(pair)
 }
 
 /**
@@ -35,7 +35,7 @@ export function serializedSizeOfPair(pair: KeyValuePair): number {
 export function sizeOfPairInPartitionFile(pair: KeyValuePair): number {
   const bytes = serializedSizeOfPair(pair)
   const value = valueBytes(pair[1])
-  return sizeOfLengthField(bytes - value) + sizeOfLengthField(value) + bytes
+  return hadoopLengthPrefixBytes(bytes - value) + hadoopLengthPrefixBytes(value) + bytes
 }
 
 /** Orders keys by their bytes, as Hadoop compares Text. */

@@ -3,7 +3,7 @@ import { decodeUtf8, encodeUtf8 } from '../../../engine/input/utf8.ts'
 import { sumOfField, sumOverItems } from '../../collections.ts'
 import { PARTITION_FILE_OVERHEAD_BYTES } from '../../hadoopSizes.ts'
 import type { Partitioner } from '../config.ts'
-import type { RecordedJob } from '../recorded/schema.ts'
+import type { PrerecordedJob } from '../recorded/schema.ts'
 import type {
   KeyValuePair,
   MapInputMode,
@@ -33,7 +33,7 @@ export interface JobProcessingOptions {
   /** User-defined functions that replace those of word count. */
   readonly own?: UserJobFunctions
   /** For a prerecorded job, the stored output of each task. The tasks replay this output and run no functions. */
-  readonly recorded?: RecordedJob
+  readonly recorded?: PrerecordedJob
   readonly combiner: boolean
   /** Whether the user has changed the combiner's pseudocode line to average the values instead of adding them. */
   readonly averages?: boolean

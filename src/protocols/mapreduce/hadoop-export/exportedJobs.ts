@@ -1,7 +1,7 @@
 import { withoutUndefinedFields } from '../../collections.ts'
 import { userJobsOf } from '../chain/jobs.ts'
 import type { MapReduceConfig } from '../config.ts'
-import { MAX_SEGMENTER_INPUT_LENGTH, SEGMENTER_CHUNK_PATTERN, SIMPLE_WORD_PATTERN } from '../data/normalizeWords.ts'
+import { MAX_SEGMENTER_INPUT_LENGTH, SEGMENTER_CHUNK_PATTERN, ASCII_WORD_PATTERN } from '../data/normalizeWords.ts'
 import type { UserJob } from '../jobSchema.ts'
 import { inputModeOfMapFunction } from '../settings.ts'
 import { EXAMPLE_JOBS, type ExampleJob, exampleJobFunctions } from '../user-functions/exampleJobs.ts'
@@ -64,7 +64,7 @@ const PLAIN_WORDS_MAP = String.raw`const segmenter = new Intl.Segmenter('en', { 
 
 // Splits a token into lowercase words without punctuation.
 function wordsOf(token) {
-  const simple = ${SIMPLE_WORD_PATTERN}.exec(token)
+  const simple = ${ASCII_WORD_PATTERN}.exec(token)
   if (simple) return [simple[1].toLowerCase()]
   // The segmenter is slow on long strings.
   const parts = token.length > ${MAX_SEGMENTER_INPUT_LENGTH} ? token.match(${SEGMENTER_CHUNK_PATTERN}) : [token]

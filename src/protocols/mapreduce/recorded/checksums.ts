@@ -1,5 +1,5 @@
 import type { ByteString } from '../../../engine/input/utf8.ts'
-import type { RecordedMapTask, RecordedReduceTask } from './schema.ts'
+import type { PrerecordedMapTask, PrerecordedReduceTask } from './schema.ts'
 
 /** A 32-bit FNV-1a hash of the value's JSON. It detects accidental edits, and is not a signature. */
 function checksumOf(value: unknown): string {
@@ -15,7 +15,7 @@ export const checksumOfMapTask = ({
   output,
   combined,
   lines,
-}: Pick<RecordedMapTask, 'output' | 'combined' | 'lines'>): string => checksumOf([output, combined, lines])
+}: Pick<PrerecordedMapTask, 'output' | 'combined' | 'lines'>): string => checksumOf([output, combined, lines])
 
-export const checksumOfReduceTask = ({ input, output }: Pick<RecordedReduceTask, 'input' | 'output'>): string =>
+export const checksumOfReduceTask = ({ input, output }: Pick<PrerecordedReduceTask, 'input' | 'output'>): string =>
   checksumOf([input, output])

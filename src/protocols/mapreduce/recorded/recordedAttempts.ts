@@ -5,23 +5,23 @@ import { startFileWrite } from '../../hdfs/client/writer.ts'
 import { serializeKeysWithValues, serializePairs } from '../data/pairs.ts'
 import type { MapReduceContext, MapReduceSettings } from '../settings.ts'
 import { type MapAttempt, nameOfOutputFile, type ReduceAttempt } from '../state.ts'
-import { recordedOutputFile, replayReduceTask } from './replay.ts'
-import type { RecordedJob } from './schema.ts'
+import { prerecordedOutputFileContents, replayReduceTask } from './replay.ts'
+import type { PrerecordedJob } from './schema.ts'
 
 /** In a job without reducers, each map task writes its own output file to HDFS. */
 export function startWritingMapOutputFile(
-  job: RecordedJob,
+  job: PrerecordedJob,
   a: MapAttempt,
   settings: MapReduceSettings,
   ctx: MapReduceContext,
 ): void {
   ctx.note?.({ kind: 'mapOutputFileStarted', task: a.task, lineCount: a.report?.outputRecords ?? 0 })
-  a.write = startFileWrite(a.id, nameOfOutputFile(a.task), recordedOutputFile(job, a.task), settings, ctx)
+  a.write = startFileWrite(a.id, nameOfOutputFile(a.task), prerecordedOutputFileContents(job, a.task), settings, ctx)
 }
 
 /** Sorts the fetched pairs as in the real job, and starts to write the prerecorded output to HDFS. */
 export function replayReducer(
-  job: RecordedJob,
+  job: PrerecordedJob,
   a: ReduceAttempt,
   settings: MapReduceSettings,
   ctx: MapReduceContext,
@@ -38,5 +38,5 @@ export function replayReducer(
     inputRecords: report.inputRecords,
     lineCount: output.length,
   })
-  a.write = startFileWrite(a.id, nameOfOutputFile(a.task), recordedOutputFile(job, a.task), settings, ctx)
+  a.write = startFileWrite(a.id, nameOfOutputFile(a.task), prerecordedOutputFileContents(job, a.task), settings, ctx)
 }

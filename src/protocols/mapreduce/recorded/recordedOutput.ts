@@ -8,9 +8,9 @@ import {
 import { getOrCompute } from '../../collections.ts'
 import type { BlockInfo } from '../../hdfs/state.ts'
 import { blocksOfOutputFile, type MapReduceCluster, readHdfsFileContent } from '../cluster.ts'
-import { recordedJobOf } from './schema.ts'
+import { prerecordedJobOf } from './schema.ts'
 
-export const RECORDED_OUTPUT_PROPERTY: Property = {
+export const PRERECORDED_OUTPUT_PROPERTY: Property = {
   name: 'OutputIsRecordedOutput',
   label: 'Output matches the recording',
   meaning:
@@ -23,12 +23,12 @@ export const RECORDED_OUTPUT_PROPERTY: Property = {
  * with the output of the real job. Any other job's output is compared with a sequential run.
  */
 export const inapplicableOutputProperties = (config: unknown): readonly string[] =>
-  recordedJobOf(config as object) ? ['CountsAddUp', 'OutputIsDirectCount'] : [RECORDED_OUTPUT_PROPERTY.name]
+  prerecordedJobOf(config as object) ? ['CountsAddUp', 'OutputIsDirectCount'] : [PRERECORDED_OUTPUT_PROPERTY.name]
 
 /** A complete file does not change, so each file is compared only once. */
 const fileMatches = new WeakMap<readonly BlockInfo[], boolean>()
 
-export function checkRecordedOutput({ client, master, namenode, workers }: MapReduceCluster): PropertyVerdict {
+export function checkOutputMatchesPrerecordedJob({ client, master, namenode, workers }: MapReduceCluster): PropertyVerdict {
   if (client.recordedOutput === undefined) return VERDICT_NOT_APPLICABLE
   if (master.job === null) return undecidedVerdict('no job yet')
   const holds = client.recordedOutput.every((expected, task) => {

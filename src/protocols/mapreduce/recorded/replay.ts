@@ -12,32 +12,32 @@ import {
   partitionFromPairs,
 } from '../data/taskExecution.ts'
 import type { KeyValuePair, MapOutputPartition, ValueOfPair } from '../state.ts'
-import type { RecordedJob, RecordedMapTask, RecordedPair, RecordedReduceTask } from './schema.ts'
-import { partitionRecordedMapOutput } from './shuffle.ts'
+import type { PrerecordedJob, PrerecordedMapTask, PrerecordedKeyValuePair, PrerecordedReduceTask } from './schema.ts'
+import { partitionPrerecordedMapOutput } from './shuffle.ts'
 
 /** In the simulator's messages, the first tab ends the key. So a tab inside a key is written and shown as `\t`. */
-export const escapeRecordedKey = (key: string): string => key.replaceAll('\t', '\\t')
+export const escapeTabsInKey = (key: string): string => key.replaceAll('\t', '\\t')
 
 /** Hadoop Streaming treats every value as text, even if it looks like a number. */
-const toTextPair = ([key, value]: RecordedPair): KeyValuePair => [
+const toTextPair = ([key, value]: PrerecordedKeyValuePair): KeyValuePair => [
   encodeUtf8(key),
   STRING_TYPE_PREFIX + encodeUtf8(value),
 ]
 
-const toSimulatedPair = ([key, value]: RecordedPair): KeyValuePair => toTextPair([escapeRecordedKey(key), value])
+const toSimulatedPair = ([key, value]: PrerecordedKeyValuePair): KeyValuePair => toTextPair([escapeTabsInKey(key), value])
 
 /** Returns the pairs that the mapper wrote. A prerecorded job does not store which input line gave a pair. */
-export function recordedMapperOutput(job: RecordedJob, task: number): KeyValuePair[] {
-  return (job.maps[task] as RecordedMapTask).output.map(toSimulatedPair)
+export function prerecordedMapperOutput(job: PrerecordedJob, task: number): KeyValuePair[] {
+  return (job.maps[task] as PrerecordedMapTask).output.map(toSimulatedPair)
 }
 
 /** Returns the partitions and the report of a map task that has read `inputRecords` lines. */
-export function replayMapTask(job: RecordedJob, task: number, inputRecords: number): MapTaskResult {
-  const recorded = job.maps[task] as RecordedMapTask
+export function replayMapTask(job: PrerecordedJob, task: number, inputRecords: number): MapTaskResult {
+  const recorded = job.maps[task] as PrerecordedMapTask
   const counts = { inputRecords, outputRecords: 0, outputBytes: 0, pairBytes: 0 }
   for (const pair of recorded.output) countEmittedPair(counts, toTextPair(pair))
   // Compute the sizes from the original keys. Only `data` uses the escaped keys, in which a tab is written as `\t`.
-  const output = partitionRecordedMapOutput(job, recorded).map((pairs) => ({
+  const output = partitionPrerecordedMapOutput(job, recorded).map((pairs) => ({
     ...partitionFromPairs(pairs.map(toTextPair)),
     data: serializePairs(pairs.map(toSimulatedPair)),
   }))
@@ -45,25 +45,25 @@ export function replayMapTask(job: RecordedJob, task: number, inputRecords: numb
 }
 
 /** Returns the lines of each output file. Without reducers, the map tasks write the files. */
-export const recordedOutputLines = ({ maps, reduces }: RecordedJob): (readonly string[])[] =>
+export const prerecordedOutputLines = ({ maps, reduces }: PrerecordedJob): (readonly string[])[] =>
   reduces.length > 0 ? reduces.map(({ output }) => output) : maps.map(({ lines = [] }) => lines)
 
 /** Returns the contents of an output file of the real job. */
-export function recordedOutputFile(job: RecordedJob, task: number): ByteString {
-  return encodeUtf8((recordedOutputLines(job)[task] ?? []).map((line) => `${line}\n`).join(''))
+export function prerecordedOutputFileContents(job: PrerecordedJob, task: number): ByteString {
+  return encodeUtf8((prerecordedOutputLines(job)[task] ?? []).map((line) => `${line}\n`).join(''))
 }
 
 /** Divides each line of an output file at its first tab. A line without a tab is a key with an empty value. */
-export const splitOutputLines = (content: string): RecordedPair[] =>
+export const splitOutputLines = (content: string): PrerecordedKeyValuePair[] =>
   content.split('\n').slice(0, -1).map(splitAtFirstTab)
 
 /** Returns the result of a reduce task that has fetched `pieces`, the partitions that are not empty. */
 export function replayReduceTask(
-  job: RecordedJob,
+  job: PrerecordedJob,
   task: number,
   pieces: readonly MapOutputPartition[],
 ): ReduceTaskResult {
-  const recorded = job.reduces[task] as RecordedReduceTask
+  const recorded = job.reduces[task] as PrerecordedReduceTask
   const input = recorded.input.map(toSimulatedPair)
   // The prerecorded output is correct only for the prerecorded input. Validation should already guarantee that the
   // input matches.
@@ -75,7 +75,7 @@ export function replayReduceTask(
 
 const sortLines = (data: ByteString): ByteString => data.split('\n').sort().join('\n')
 
-function splitAtFirstTab(line: string): RecordedPair {
+function splitAtFirstTab(line: string): PrerecordedKeyValuePair {
   const tab = line.indexOf('\t')
   return tab < 0 ? [line, ''] : [line.slice(0, tab), line.slice(tab + 1)]
 }

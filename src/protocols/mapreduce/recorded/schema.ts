@@ -5,11 +5,11 @@ import { optionalField, strictObjectSchema, withDescription } from '../../../eng
  * The limits of a prerecorded job. `records` limits the total number of pairs and output lines, and `bytes` their total
  * size. With these limits, an exported scenario still fits into `MAX_SCENARIO_CHARACTERS`.
  */
-export const RECORDED_JOB_LIMITS = { command: 500, records: 250_000, bytes: 4_000_000 } as const
+export const PRERECORDED_JOB_LIMITS = { command: 500, records: 250_000, bytes: 4_000_000 } as const
 
 const displayText = v.pipe(
   v.string('text'),
-  v.maxLength(RECORDED_JOB_LIMITS.command, `at most ${RECORDED_JOB_LIMITS.command} characters`),
+  v.maxLength(PRERECORDED_JOB_LIMITS.command, `at most ${PRERECORDED_JOB_LIMITS.command} characters`),
 )
 const line = v.pipe(v.string('text'), v.regex(/^[^\n]*$/, 'text on one line'))
 const pairs = v.array(v.strictTuple([line, line], 'a pair [key, value]'))
@@ -38,7 +38,7 @@ const reduceTask = strictObjectSchema({
 })
 
 /** The schema of `config.job.recorded`. */
-export const recordedJobSchema = strictObjectSchema({
+export const prerecordedJobSchema = strictObjectSchema({
   mapper: optionalField('The mapper command. The page shows it as text and never runs it.', displayText),
   combiner: optionalField('The combiner command. The page shows it as text and never runs it.', displayText),
   reducer: optionalField('The reducer command. The page shows it as text and never runs it.', displayText),
@@ -58,12 +58,12 @@ export const recordedJobSchema = strictObjectSchema({
 })
 
 /** A run of `clusterscope streaming`: what each task read and wrote. All strings are text, not bytes. */
-export type RecordedJob = v.InferOutput<typeof recordedJobSchema>
-export type RecordedMapTask = RecordedJob['maps'][number]
-export type RecordedReduceTask = RecordedJob['reduces'][number]
-export type RecordedPair = RecordedMapTask['output'][number]
+export type PrerecordedJob = v.InferOutput<typeof prerecordedJobSchema>
+export type PrerecordedMapTask = PrerecordedJob['maps'][number]
+export type PrerecordedReduceTask = PrerecordedJob['reduces'][number]
+export type PrerecordedKeyValuePair = PrerecordedMapTask['output'][number]
 
 /** Returns the scenario's prerecorded job, or undefined if the scenario has no job of this kind. */
-export function recordedJobOf({ job }: { readonly job?: unknown }): RecordedJob | undefined {
-  return typeof job === 'object' && job !== null && 'recorded' in job ? (job.recorded as RecordedJob) : undefined
+export function prerecordedJobOf({ job }: { readonly job?: unknown }): PrerecordedJob | undefined {
+  return typeof job === 'object' && job !== null && 'recorded' in job ? (job.recorded as PrerecordedJob) : undefined
 }

@@ -6,23 +6,23 @@ import { encodeUtf8 } from '../../../engine/input/utf8.ts'
 import { createKeyComparator } from '../hadoop/keyComparator.ts'
 import type { KeyFieldOptions } from '../hadoop/keyFields.ts'
 import { createPartitioner } from '../hadoop/keyPartitioner.ts'
-import type { RecordedJob, RecordedMapTask, RecordedPair } from './schema.ts'
+import type { PrerecordedJob, PrerecordedMapTask, PrerecordedKeyValuePair } from './schema.ts'
 
-const withByteSeparator = (fields: RecordedJob['partitioner']): KeyFieldOptions | undefined =>
+const withByteSeparator = (fields: PrerecordedJob['partitioner']): KeyFieldOptions | undefined =>
   fields && { options: fields.options, separator: encodeUtf8(fields.separator) }
 
-export const partitionerOfRecordedJob = (job: RecordedJob): ((key: ByteString) => number) =>
+export const partitionerOfPrerecordedJob = (job: PrerecordedJob): ((key: ByteString) => number) =>
   createPartitioner(withByteSeparator(job.partitioner), job.reduces.length)
 
-export const keyOrderOfRecordedJob = (job: RecordedJob): ((a: ByteString, b: ByteString) => number) =>
+export const keyComparatorOfPrerecordedJob = (job: PrerecordedJob): ((a: ByteString, b: ByteString) => number) =>
   createKeyComparator(withByteSeparator(job.comparator)).compare
 
 /** Returns the pairs that a map task writes to its local disk for each reducer. */
-export function partitionRecordedMapOutput(job: RecordedJob, task: RecordedMapTask): RecordedPair[][] {
+export function partitionPrerecordedMapOutput(job: PrerecordedJob, task: PrerecordedMapTask): PrerecordedKeyValuePair[][] {
   if (task.combined !== undefined) return task.combined
-  const reducerOf = partitionerOfRecordedJob(job)
-  const compare = keyOrderOfRecordedJob(job)
-  const partitions = job.reduces.map((): { key: ByteString; pair: RecordedPair }[] => [])
+  const reducerOf = partitionerOfPrerecordedJob(job)
+  const compare = keyComparatorOfPrerecordedJob(job)
+  const partitions = job.reduces.map((): { key: ByteString; pair: PrerecordedKeyValuePair }[] => [])
   for (const pair of task.output) {
     const key = encodeUtf8(pair[0])
     partitions[reducerOf(key)]?.push({ key, pair })

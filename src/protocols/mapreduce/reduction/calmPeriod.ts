@@ -4,7 +4,7 @@
 // the other causes of an interruption.
 
 import type { AmpleSetContext } from '../../../engine/checker/modelCheckSpec.ts'
-import { codeVariantOf } from '../../../engine/scenario/codeMutations.ts'
+import { pseudocodeMutationsOf } from '../../../engine/scenario/codeMutations.ts'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { cacheByIdentity } from '../../collections.ts'
 import { isBlockMaintenanceActive } from '../../hdfs/namenode/reReplication.ts'
@@ -36,7 +36,7 @@ const CALM_ACTIONS: ReadonlySet<string> = new Set(['submit', 'slow', 'crash', 'a
  */
 export function canUserFunctionFail(scenario: Scenario): boolean {
   const config = scenario.config as MapReduceConfig
-  const jobs = settingsOfEachJob(config, codeVariantOf(scenario))
+  const jobs = settingsOfEachJob(config, pseudocodeMutationsOf(scenario))
   const { shape, lines } = jobs[0] as MapReduceSettings
   if (shape.own === undefined) return false
   // With these pseudocode changes, the functions get inputs that the test run below does not cover, so they may fail.

@@ -12,7 +12,7 @@ import type {
   TrackedTaskAttempt,
 } from '../state.ts'
 
-export function withoutUnreadJobData(state: MapReduceState, status?: NodeStatus | 'absent'): MapReduceState {
+export function withoutJobDataIrrelevantToChecker(state: MapReduceState, status?: NodeStatus | 'absent'): MapReduceState {
   if (state.role === 'master') return withoutDeadMasterData(state)
   if (state.role !== 'worker') return state
   if (status === 'crashed') return withoutVolatileData(state)
@@ -49,7 +49,7 @@ function withoutDeadMasterData(master: MapReduceMasterState): MapReduceMasterSta
  * Whether a message can still have an effect. An update about map outputs has no effect once the reducer has fetched
  * all its input.
  */
-export function isJobMessageRelevant(message: MapReduceMessage, receiver: MapReduceState): boolean {
+export function canJobMessageStillHaveEffect(message: MapReduceMessage, receiver: MapReduceState): boolean {
   if (message.kind !== 'outputs' || receiver.role !== 'worker') return true
   if ((message as JobMessage).chain?.run !== receiver.chain?.run) return true
   return (receiver.reduces[message.attempt]?.phase ?? 'copying') === 'copying'

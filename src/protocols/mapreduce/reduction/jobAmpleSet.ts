@@ -14,7 +14,7 @@ import type { MapReduceMessage, MapReduceTimer } from '../messages.ts'
 import { attemptIdsWithDuplicateFetch } from '../properties.ts'
 import type { MapReduceSettings } from '../settings.ts'
 import {
-  attemptIdOfHdfsClient,
+  attemptIdFromHdfsClientId,
   formatAttemptId,
   MAPREDUCE_CLIENT,
   type MapReduceJob,
@@ -178,14 +178,14 @@ const ownerOf = cacheByIdentity(({ message }: Pending): string | undefined => {
     case 'located':
     case 'read':
     case 'data':
-      return attemptIdOfHdfsClient(message.reader)
+      return attemptIdFromHdfsClientId(message.reader)
     case 'allocate':
     case 'allocated':
     case 'write':
     case 'stored':
     case 'complete':
     case 'completed':
-      return attemptIdOfHdfsClient(message.writer)
+      return attemptIdFromHdfsClientId(message.writer)
     default:
       return undefined
   }

@@ -1,5 +1,5 @@
-import type { ModelCheckReduction } from '../../../engine/checker/modelCheckSpec.ts'
-import { codeVariantOf } from '../../../engine/scenario/codeMutations.ts'
+import type { StateSpaceReductionRules } from '../../../engine/checker/modelCheckSpec.ts'
+import { pseudocodeMutationsOf } from '../../../engine/scenario/codeMutations.ts'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import type { MapReduceConfig } from '../config.ts'
 import type { MapReduceMessage, MapReduceTimer } from '../messages.ts'
@@ -7,7 +7,7 @@ import { inapplicableOutputProperties } from '../recorded/recordedOutput.ts'
 import { mapReduceSettingsOf } from '../settings.ts'
 import type { MapReduceState } from '../state.ts'
 import { canUserFunctionFail } from './calmPeriod.ts'
-import { isJobMessageRelevant, withoutUnreadJobData } from './deadData.ts'
+import { canJobMessageStillHaveEffect, withoutJobDataIrrelevantToChecker } from './deadData.ts'
 import { chooseJobAmpleSet } from './jobAmpleSet.ts'
 
 /** These properties can fail only after a user has performed the given action. */
@@ -20,15 +20,15 @@ const REQUIRED_ACTIONS: Readonly<Record<string, string>> = {
 export function createJobStateSpaceReduction(
   scenario: Scenario,
   property: string | undefined,
-): ModelCheckReduction<MapReduceState, MapReduceMessage, MapReduceTimer> {
+): StateSpaceReductionRules<MapReduceState, MapReduceMessage, MapReduceTimer> {
   if (property !== undefined && hasNothingToCheck(scenario, property)) return { isDecided: () => true }
-  const settings = mapReduceSettingsOf(scenario.config as MapReduceConfig, codeVariantOf(scenario))
+  const settings = mapReduceSettingsOf(scenario.config as MapReduceConfig, pseudocodeMutationsOf(scenario))
   // Ample sets are used only if no task can fail, because repeated failures end the job and so interrupt all other
   // attempts.
   let canTaskFail: boolean | undefined
   return {
-    canonicalState: withoutUnreadJobData,
-    isMessageRelevant: (message, _sender, receiver) => isJobMessageRelevant(message, receiver),
+    canonicalState: withoutJobDataIrrelevantToChecker,
+    isMessageRelevant: (message, _sender, receiver) => canJobMessageStillHaveEffect(message, receiver),
     ampleSet(context) {
       canTaskFail ??= settings.shape.recorded !== undefined || canUserFunctionFail(scenario)
       return canTaskFail ? undefined : chooseJobAmpleSet(context, settings)

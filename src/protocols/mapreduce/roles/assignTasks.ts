@@ -16,7 +16,7 @@ import {
 } from '../state.ts'
 
 /** The master's decisions about a new task attempt. */
-export interface AttemptPlan {
+export interface TaskAttemptPlacement {
   readonly kind: MapReduceTaskKind
   readonly task: number
   readonly worker: string
@@ -30,7 +30,7 @@ export interface AttemptPlan {
 export function assignTask(
   m: MapReduceMasterState,
   job: MapReduceJob,
-  { kind, task, worker, locality, backup }: AttemptPlan,
+  { kind, task, worker, locality, backup }: TaskAttemptPlacement,
   ctx: MapReduceContext,
 ): TaskAssignment {
   const found = findTaskOfJob(job, kind, task) as MapReduceTask

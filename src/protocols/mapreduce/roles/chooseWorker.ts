@@ -8,7 +8,7 @@ import type {
   TrackedWorker,
 } from '../state.ts'
 import { findTaskOfJob } from '../state.ts'
-import type { AttemptPlan } from './assignTasks.ts'
+import type { TaskAttemptPlacement } from './assignTasks.ts'
 
 export function attemptsOfTask(
   job: MapReduceJob,
@@ -30,7 +30,7 @@ export function workersWithFreeSlot(m: MapReduceMasterState, kind: MapReduceTask
 export function chooseWorker(
   m: MapReduceMasterState,
   job: MapReduceJob,
-  { kind, task, locality }: Pick<AttemptPlan, 'kind' | 'task' | 'locality'>,
+  { kind, task, locality }: Pick<TaskAttemptPlacement, 'kind' | 'task' | 'locality'>,
   free: ReadonlySet<string>,
 ): string | undefined {
   // A reduce task has no locality, because its input comes from all map tasks.

@@ -1,13 +1,13 @@
 import { isLastRecordIncomplete, readRecordsOfSplit } from '../../../engine/input/recordReader.ts'
 import { sumOfField } from '../../collections.ts'
 import { endFileOperation } from '../../hdfs/client/endOperation.ts'
-import { extendFileRead, startFileRead } from '../../hdfs/client/reader.ts'
+import { continueFileReadToOffset, startFileRead } from '../../hdfs/client/reader.ts'
 import { contentsOfFileData } from '../../hdfs/fileData.ts'
 import { MAP_PREVIEW_LINE_LIMITS } from '../constants.ts'
 import { executeMapTask, type JobProcessingOptions, mapEachRecord } from '../data/taskExecution.ts'
 import type { JobMessageOf } from '../messages.ts'
 import { startWritingMapOutputFile } from '../recorded/recordedAttempts.ts'
-import { recordedMapperOutput, replayMapTask } from '../recorded/replay.ts'
+import { prerecordedMapperOutput, replayMapTask } from '../recorded/replay.ts'
 import type { MapReduceContext, MapReduceSettings } from '../settings.ts'
 import {
   cloneMapTaskReport,
@@ -83,7 +83,7 @@ export function continueMapAttempt(
   if (needsMoreData) {
     ctx.note?.({ kind: 'lastLineIncomplete' })
     const blockEnd = (Math.floor(end / settings.blockBytes) + 1) * settings.blockBytes
-    extendFileRead(a.read, Math.min(end + BUFFER_BYTES, blockEnd, split.fileBytes), settings, ctx)
+    continueFileReadToOffset(a.read, Math.min(end + BUFFER_BYTES, blockEnd, split.fileBytes), settings, ctx)
     return
   }
   a.phase = 'mapping'
@@ -105,7 +105,7 @@ export function continueMapAttempt(
 export function emitMapPairs(a: MapAttempt, { shape }: MapReduceSettings, ctx: MapReduceContext): void {
   a.phase = 'writing'
   const { task } = a
-  if (shape.recorded) ctx.note?.({ kind: 'recordedMapperRan', task, pairs: recordedMapperOutput(shape.recorded, task) })
+  if (shape.recorded) ctx.note?.({ kind: 'recordedMapperRan', task, pairs: prerecordedMapperOutput(shape.recorded, task) })
   else ctx.noteDetail?.({ kind: 'mapFunctionRan', task, ...mapFirstLines(a, shape) })
 }
 

@@ -8,7 +8,7 @@ import {
   parseAttemptId,
   type TaskAssignment,
 } from '../state.ts'
-import type { AttemptPlan } from './assignTasks.ts'
+import type { TaskAttemptPlacement } from './assignTasks.ts'
 import { assignTask } from './assignTasks.ts'
 import { attemptsOfTask, chooseWorker, hasFreeTaskSlot, workersWithFreeSlot } from './chooseWorker.ts'
 
@@ -42,7 +42,7 @@ export function scheduleWaitingTasks(
 function tryToAssign(
   m: MapReduceMasterState,
   job: MapReduceJob,
-  plan: Omit<AttemptPlan, 'worker'>,
+  plan: Omit<TaskAttemptPlacement, 'worker'>,
   free: Set<string>,
   ctx: MapReduceContext,
 ): TaskAssignment | undefined {

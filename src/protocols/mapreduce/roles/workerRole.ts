@@ -27,7 +27,7 @@ import type { HdfsMessage, HdfsTimer } from '../../hdfs/messages.ts'
 import type { JobMessageOf } from '../messages.ts'
 import type { MapReduceContext, MapReduceRole, MapReduceSettings } from '../settings.ts'
 import {
-  attemptIdOfHdfsClient,
+  attemptIdFromHdfsClientId,
   MAPREDUCE_MASTER,
   type MapAttempt,
   type MapReduceWorkerState,
@@ -277,7 +277,7 @@ function updateMapRead(
   settings: MapReduceSettings,
   ctx: MapReduceContext,
 ): void {
-  const a = ownEntryOf(w.maps, attemptIdOfHdfsClient(event.reader))
+  const a = ownEntryOf(w.maps, attemptIdFromHdfsClientId(event.reader))
   if (a?.read.reader !== event.reader || a.phase !== 'reading') return
   handleFileReadEvent(a.read, event, w.blocks, settings, ctx)
   continueMapAttempt(w, a, settings, ctx)
@@ -295,7 +295,7 @@ function updateOutputWrite(
     handleFileWriteEvent(map.write, event, settings, ctx)
     return continueWritingMapOutputFile(map, ctx)
   }
-  const reduce = ownEntryOf(w.reduces, attemptIdOfHdfsClient(event.writer))
+  const reduce = ownEntryOf(w.reduces, attemptIdFromHdfsClientId(event.writer))
   if (reduce?.write?.writer !== event.writer) return
   handleFileWriteEvent(reduce.write, event, settings, ctx)
   continueReduceAttempt(reduce, ctx)

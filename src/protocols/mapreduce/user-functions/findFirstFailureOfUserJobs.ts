@@ -7,11 +7,11 @@ import type { MapReduceConfig } from '../config.ts'
 import { jobInputFiles } from '../data/inputFiles.ts'
 import { settingsOfEachJob } from '../settings.ts'
 import { formatFunctionFailureReason, type JobFunctionName } from '../text/failures.ts'
-import { runTasksWithoutSimulation, type UnsimulatedTaskOutcome } from './runTasks.ts'
+import { runTasksWithoutSimulation, type TaskOutcomeWithoutSimulation } from './runTasks.ts'
 import type { UserFunctionError } from './sandbox.ts'
 
 /** The input on which a function failed: a line for map, two keys for compare, and otherwise one key. */
-export type FailedRecord =
+export type InputOfFailedUserFunction =
   | { readonly kind: 'line'; readonly file: string; readonly lineNumber: number; readonly text: string }
   /** The keys as JSON: `"rose"` or `["rose",2]`. */
   | { readonly kind: 'keys'; readonly keys: readonly string[] }
@@ -26,7 +26,7 @@ export interface UserJobFailureReport {
   readonly line: number | null
   readonly message: string
   /** Absent if no single record caused the failure, as with a syntax error. */
-  readonly record?: FailedRecord
+  readonly record?: InputOfFailedUserFunction
 }
 
 /**
@@ -59,8 +59,8 @@ export function findFirstFailureOfUserJobs(
 
 function findFailedRecord(
   { failure, inputs }: UserFunctionError,
-  { split, settings }: UnsimulatedTaskOutcome,
-): FailedRecord | undefined {
+  { split, settings }: TaskOutcomeWithoutSimulation,
+): InputOfFailedUserFunction | undefined {
   const [first] = inputs
   if (first === undefined) return undefined
   if (failure.name !== 'map' || split === undefined)

@@ -17,7 +17,7 @@ type UserPair = readonly [DecodedMapReduceKey, ValueOfPair]
  */
 const mapsWithAmbiguousText = new Set<string>()
 
-export const hasEmittedNumberOrJsonText = ({ map }: UserJobFunctions): boolean => mapsWithAmbiguousText.has(map)
+export const hasEmittedNumberOrJsonLikeString = ({ map }: UserJobFunctions): boolean => mapsWithAmbiguousText.has(map)
 
 /** Decodes a value for the sandbox. `STRING_TYPE_PREFIX` stays in place, because the code in the sandbox removes it. */
 const textOf = (value: ValueOfPair): ValueOfPair => (typeof value === 'number' ? value : decodeUtf8(value))

@@ -1,4 +1,4 @@
-import { codeVariantOf } from '../../../engine/scenario/codeMutations.ts'
+import { pseudocodeMutationsOf } from '../../../engine/scenario/codeMutations.ts'
 import type { UserCodeRunner } from '../../../engine/scenario/parse.ts'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { MAX_WORK_UNITS_ON_MAIN_THREAD } from '../../../sandbox/limits.ts'
@@ -11,10 +11,10 @@ import { mapEachRecord } from '../data/taskExecution.ts'
 import { sequentialJobResult } from '../properties.ts'
 import { type MapReduceSettings, settingsOfEachJob } from '../settings.ts'
 import type { JobInputFile } from '../state.ts'
-import { cachedFunctionOutcomes, isJobCached, markJobCached, type UserFunctionOutcomes } from './resultCache.ts'
+import { cachedFunctionOutcomes, areJobFunctionResultsCached, markJobFunctionResultsCached, type UserFunctionOutcomes } from './resultCache.ts'
 import { runTasksWithoutSimulation } from './runTasks.ts'
-import { catchUserFunctionError, finishesWithinWorkLimit } from './sandbox.ts'
-import { compareWithParsedTextValues } from './textValues.ts'
+import { catchUserFunctionError, tryRunWithinSandboxWorkLimit } from './sandbox.ts'
+import { computeEffectOfParsingTextValues } from './textValues.ts'
 
 /** Small jobs are first tried on the main thread. A job with more input than this always runs in a Web Worker. */
 const MAX_QUICK_INPUT_BYTES = 50_000
@@ -29,7 +29,7 @@ interface PrecomputedJob {
 }
 
 /**
- * The recent results of `compareWithParsedTextValues`, by job, so that the page does not repeat the Web Worker's work.
+ * The recent results of `computeEffectOfParsingTextValues`, by job, so that the page does not repeat the Web Worker's work.
  */
 const differences = new Map<string, string | undefined>()
 const MAX_STORED_DIFFERENCES = 10
@@ -43,7 +43,7 @@ function storeDifference(key: string, difference: string | undefined): void {
 export function describeEffectOfParsingValues(scenario: Scenario): string | undefined {
   if (userJobsOf(configOf(scenario)).length === 0) return undefined
   const key = keyOf(scenario)
-  if (!differences.has(key)) storeDifference(key, compareWithParsedTextValues(scenario))
+  if (!differences.has(key)) storeDifference(key, computeEffectOfParsingTextValues(scenario))
   return differences.get(key)
 }
 
@@ -53,7 +53,7 @@ export function describeEffectOfParsingValues(scenario: Scenario): string | unde
  */
 function callFunctions(scenario: Scenario, input: readonly JobInputFile[]): void {
   const config = configOf(scenario)
-  const jobs = settingsOfEachJob(config, codeVariantOf(scenario))
+  const jobs = settingsOfEachJob(config, pseudocodeMutationsOf(scenario))
   for (const { split, settings } of runTasksWithoutSimulation(jobs, input)) {
     if (split === undefined) continue
     const { records, file } = split
@@ -74,12 +74,12 @@ export const mapReduceUserCodeRunner: UserCodeRunner = {
   isReady(scenario) {
     if (userJobsOf(configOf(scenario)).length === 0) return true
     const key = keyOf(scenario)
-    if (isJobCached(key)) return true
+    if (areJobFunctionResultsCached(key)) return true
     const input = filesOf(scenario)
     const isSmall = sumOverItems(input, ({ data }) => data.length) <= MAX_QUICK_INPUT_BYTES
     const isQuick =
-      isSmall && finishesWithinWorkLimit(MAX_WORK_UNITS_ON_MAIN_THREAD, () => callFunctions(scenario, input))
-    if (isQuick) markJobCached(key)
+      isSmall && tryRunWithinSandboxWorkLimit(MAX_WORK_UNITS_ON_MAIN_THREAD, () => callFunctions(scenario, input))
+    if (isQuick) markJobFunctionResultsCached(key)
     return isQuick
   },
   precompute(scenario): PrecomputedJob {
@@ -89,11 +89,11 @@ export const mapReduceUserCodeRunner: UserCodeRunner = {
   adopt(scenario, results) {
     const job = results as PrecomputedJob | undefined
     const key = keyOf(scenario)
-    markJobCached(key, job?.outcomes)
+    markJobFunctionResultsCached(key, job?.outcomes)
     if (job !== undefined) storeDifference(key, job.textValueDifference)
   },
   warningsAfterRun(scenario) {
-    const difference = compareWithParsedTextValues(scenario)
+    const difference = computeEffectOfParsingTextValues(scenario)
     const advice = 'Add "parseTextValues": true to the job to convert the values, or false to keep them as text.'
     return difference === undefined ? [] : [`${difference} ${advice}`]
   },

@@ -52,10 +52,10 @@ export function runFunctionInSandboxCached(
 
 export const cachedFunctionOutcomes = (): UserFunctionOutcomes => outcomes
 
-export const isJobCached = (jobKey: string): boolean => completeJobs.has(jobKey)
+export const areJobFunctionResultsCached = (jobKey: string): boolean => completeJobs.has(jobKey)
 
 /** Records that the cache has all outcomes of a job. `computed` adds the outcomes that a Web Worker has computed. */
-export function markJobCached(jobKey: string, computed: UserFunctionOutcomes = new Map()): void {
+export function markJobFunctionResultsCached(jobKey: string, computed: UserFunctionOutcomes = new Map()): void {
   if (computed.size > 0) clearIfFull()
   for (const [key, outcome] of computed) store(key, outcome)
   if (completeJobs.has(jobKey)) return

@@ -10,7 +10,7 @@ import { checkMapOutputSize, checkReduceOutputSize } from './outputLimit.ts'
 import { catchUserFunctionError, UserFunctionError } from './sandbox.ts'
 
 /** A task that has run outside the simulation. */
-export interface UnsimulatedTaskOutcome {
+export interface TaskOutcomeWithoutSimulation {
   /** The index of the task's job in the chain. Each round of a repeated job counts. */
   readonly job: number
   readonly settings: MapReduceSettings
@@ -27,7 +27,7 @@ export interface UnsimulatedTaskOutcome {
 export function* runTasksWithoutSimulation(
   jobs: readonly MapReduceSettings[],
   input: readonly JobInputFile[],
-): Generator<UnsimulatedTaskOutcome, readonly JobInputFile[] | undefined> {
+): Generator<TaskOutcomeWithoutSimulation, readonly JobInputFile[] | undefined> {
   let files = input
   for (const [job, settings] of jobs.entries()) {
     const { shape, splitBytes, chain } = settings

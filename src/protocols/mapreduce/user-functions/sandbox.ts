@@ -1,7 +1,7 @@
 import type { SandboxInterpreter } from '../../../sandbox/interpreter.ts'
 import { createLazyInterpreter } from '../../../sandbox/lazyInterpreter.ts'
 import {
-  limitForInputSize,
+  scaleSandboxLimitToInputSize,
   MAX_EXCEPTION_MESSAGE_LENGTH,
   SANDBOX_MEMORY_LIMIT_BYTES,
   SANDBOX_OUTPUT_LIMIT,
@@ -58,7 +58,7 @@ let clock: (() => number) | undefined
 /** The remaining time budget of each user function in milliseconds, keyed by the function's source code. */
 const timeLeft = new Map<string, number>()
 /**
- * The units of work (fuel) that user functions may still use in the current call of `finishesWithinWorkLimit`. Infinite
+ * The units of work (fuel) that user functions may still use in the current call of `tryRunWithinSandboxWorkLimit`. Infinite
  * at all other times.
  */
 let trialFuel = Number.POSITIVE_INFINITY
@@ -79,7 +79,7 @@ class TrialExceeded extends Error {}
  * Runs `work` and returns true if it finishes. Stops it and returns false as soon as the user functions that it calls
  * have used `fuel` units of work in total.
  */
-export function finishesWithinWorkLimit(fuel: number, work: () => void): boolean {
+export function tryRunWithinSandboxWorkLimit(fuel: number, work: () => void): boolean {
   trialFuel = fuel
   try {
     work()
@@ -156,10 +156,10 @@ function runTask(interpreter: SandboxInterpreter, task: Task): unknown[] {
     interpreter.addFuel(granted)
   }
   let stepsLeft: number = SANDBOX_STEP_LIMIT.base
-  let outputLeft = limitForInputSize(SANDBOX_OUTPUT_LIMIT, characters)
+  let outputLeft = scaleSandboxLimitToInputSize(SANDBOX_OUTPUT_LIMIT, characters)
 
   if (isLate()) throw stopped('time')
-  interpreter.reset(limitForInputSize(SANDBOX_MEMORY_LIMIT_BYTES, characters))
+  interpreter.reset(scaleSandboxLimitToInputSize(SANDBOX_MEMORY_LIMIT_BYTES, characters))
   grantFuel(SANDBOX_WORK_LIMIT.base)
   try {
     context.runtime.setInterruptHandler(() => {

@@ -3,14 +3,14 @@
 // without this setting is run with both rules, and the user gets a warning if the outputs differ.
 
 import { decodeUtf8 } from '../../../engine/input/utf8.ts'
-import { codeVariantOf } from '../../../engine/scenario/codeMutations.ts'
+import { pseudocodeMutationsOf } from '../../../engine/scenario/codeMutations.ts'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { userJobsOf } from '../chain/jobs.ts'
 import type { MapReduceConfig } from '../config.ts'
 import { jobInputFiles } from '../data/inputFiles.ts'
 import type { UserJob } from '../jobSchema.ts'
 import { settingsOfEachJob } from '../settings.ts'
-import { hasEmittedNumberOrJsonText } from './functionCalls.ts'
+import { hasEmittedNumberOrJsonLikeString } from './functionCalls.ts'
 import { runTasksWithoutSimulation } from './runTasks.ts'
 
 const MAX_SHOWN_LINE_LENGTH = 60
@@ -25,9 +25,9 @@ export function withParsedTextValues(config: MapReduceConfig): MapReduceConfig {
  * Says how `parseTextValues` would change the output, or returns undefined if it would not. Call this function only
  * after the job has run. It skips the comparison unless that run emitted a string that looks like a number or JSON.
  */
-export function compareWithParsedTextValues(scenario: Scenario): string | undefined {
+export function computeEffectOfParsingTextValues(scenario: Scenario): string | undefined {
   const config = scenario.config as MapReduceConfig
-  if (!userJobsOf(config).some((job) => job.parseTextValues === undefined && hasEmittedNumberOrJsonText(job)))
+  if (!userJobsOf(config).some((job) => job.parseTextValues === undefined && hasEmittedNumberOrJsonLikeString(job)))
     return undefined
   const parsed = computeOutputLines(scenario, withParsedTextValues(config))
   if (parsed === undefined) return undefined
@@ -42,7 +42,7 @@ export function compareWithParsedTextValues(scenario: Scenario): string | undefi
 /** Runs the job without the simulation, and returns the lines of its output files, or undefined if the job fails. */
 function computeOutputLines(scenario: Scenario, config: MapReduceConfig): string[] | undefined {
   const tasks = runTasksWithoutSimulation(
-    settingsOfEachJob(config, codeVariantOf(scenario)),
+    settingsOfEachJob(config, pseudocodeMutationsOf(scenario)),
     jobInputFiles(config, scenario.files),
   )
   let next = tasks.next()

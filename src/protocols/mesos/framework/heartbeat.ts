@@ -1,5 +1,5 @@
 import { unwrapDraftForReading } from '../../../engine/record/draft.ts'
-import { tableEntries } from '../../../engine/record/sharedTable.ts'
+import { fastObjectEntries } from '../../../engine/record/sharedTable.ts'
 import type { MesosHandlerContext } from '../facts.ts'
 import { copyOfferPayload, type MesosMessageOf, type TaskBelievedActive } from '../messages.ts'
 import type { FrameworkState } from '../state.ts'
@@ -42,7 +42,7 @@ export function onMasterHeartbeat(
 
 /** Returns the tasks that the framework has launched and that have not ended, as far as it knows. */
 export function getTasksBelievedActive(f: FrameworkState, framework: string): TaskBelievedActive[] {
-  return tableEntries(unwrapDraftForReading(f.tasks))
+  return fastObjectEntries(unwrapDraftForReading(f.tasks))
     .filter(([, { state }]) => state === 'staging' || state === 'running')
     .map(([task, { state, attempt, agent, offer }]) => {
       return { framework, task, attempt, agent: agent ?? '', offer: offer ?? 0, runs: state === 'running' }

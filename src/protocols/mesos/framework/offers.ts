@@ -2,7 +2,7 @@ import type { MesosHandlerContext } from '../facts.ts'
 import type { OfferPayload } from '../messages.ts'
 import {
   type FrameworkState,
-  MAX_REMEMBERED_OFFERS,
+  MAX_OFFER_IDS_FOR_DEDUPLICATION,
   type MesosTaskPlacement,
   pushAndDropOldest,
   type ReceivedOffer,
@@ -20,7 +20,7 @@ import { sendOfferReply } from './replies.ts'
 export function onResourceOffer(f: FrameworkState, offered: OfferPayload, ctx: MesosHandlerContext): void {
   const { offer, parts, tasks } = offered
   if (f.seen.includes(offer)) return ctx.note?.({ kind: 'duplicateOfferIgnored' })
-  pushAndDropOldest(f.seen, offer, MAX_REMEMBERED_OFFERS)
+  pushAndDropOldest(f.seen, offer, MAX_OFFER_IDS_FOR_DEDUPLICATION)
   if (tasks !== undefined) return launchAssignedTasks(f, offer, tasks, ctx)
   const isManual = f.policy === 'manual'
   const think_us = isManual ? 0 : decisionTimeForOffer(f, parts)

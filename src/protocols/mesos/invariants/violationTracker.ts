@@ -1,12 +1,12 @@
 import type { RunningWorld } from '../../../engine/kernel/world.ts'
-import { changedTableKeys } from '../../../engine/record/sharedTable.ts'
+import { findChangedRecordKeys } from '../../../engine/record/sharedTable.ts'
 import { leadingMasterState } from '../leader.ts'
 import type { Resources } from '../resources.ts'
 import type { FrameworkState, MesosMasterState, MesosNodeState } from '../state.ts'
 import {
   addOrRemoveViolator,
   findMesosViolations,
-  hasEntries,
+  isNonEmptyRecord,
   isAgentOverloaded,
   isTaskUnstartedOrFailed,
   type MesosViolations,
@@ -52,7 +52,7 @@ export class MesosViolationTracker {
       }
       if (state?.role !== 'framework') continue
       addOrRemoveViolator(this.found.waiting, name, isLive && this.#hasUnstartedTask(name, state.tasks))
-      this.found.hasTasks ||= hasEntries(state.tasks)
+      this.found.hasTasks ||= isNonEmptyRecord(state.tasks)
     }
     this.#collectChangedAgents(agents)
     for (const name of agents)
@@ -66,7 +66,7 @@ export class MesosViolationTracker {
     if (now === before) return
     this.#master = now
     if (now.agents !== before.agents) {
-      this.found.hasAgents = hasEntries(now.agents)
+      this.found.hasAgents = isNonEmptyRecord(now.agents)
       for (const name of Object.keys(now.agents)) if (now.agents[name] !== before.agents[name]) agents.add(name)
       // After a leader change, also check the agents that only the old leader knew, so that their old violations are
       // cleared.
@@ -83,7 +83,7 @@ export class MesosViolationTracker {
   #hasUnstartedTask(framework: string, tasks: FrameworkState['tasks']): boolean {
     const known = this.#unstartedTasks.get(framework)
     const names = known?.names ?? new Set<string>()
-    for (const name of changedTableKeys(known?.tasks ?? {}, tasks))
+    for (const name of findChangedRecordKeys(known?.tasks ?? {}, tasks))
       addOrRemoveViolator(names, name, isTaskUnstartedOrFailed(tasks[name]?.state))
     this.#unstartedTasks.set(framework, { tasks, names })
     return names.size > 0

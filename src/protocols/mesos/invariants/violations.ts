@@ -23,7 +23,7 @@ export function offeredResourcesByAgent(master: MesosMasterState): Map<string, R
   return resourcesOfOffers(doOffersLockResources(master) ? master.offers : [])
 }
 
-export function hasEntries(record: Readonly<Record<string, unknown>>): boolean {
+export function isNonEmptyRecord(record: Readonly<Record<string, unknown>>): boolean {
   for (const _ in record) return true
   return false
 }
@@ -96,7 +96,7 @@ export function findMesosViolations(world: MesosWorld) {
   const master = leadingMasterState(world)
   const found = {
     /** Whether the master knows any agent. If not, the invariants about agents have nothing to check. */
-    hasAgents: hasEntries(master.agents),
+    hasAgents: isNonEmptyRecord(master.agents),
     /** Whether any framework has a task. If not, the invariant about tasks has nothing to check. */
     hasTasks: false,
     /** Live agents whose tasks use more than the agent's capacity. */
@@ -116,7 +116,7 @@ export function findMesosViolations(world: MesosWorld) {
   }
   for (const address of world.addresses) {
     const state = world.state(address)
-    if (state?.role === 'framework' && hasEntries(state.tasks)) found.hasTasks = true
+    if (state?.role === 'framework' && isNonEmptyRecord(state.tasks)) found.hasTasks = true
     if (world.status(address) !== 'up') continue
     if (state?.role === 'agent' && isAgentOverloaded(state)) found.overloaded.add(String(address))
     if (state?.role === 'framework' && Object.values(state.tasks).some((task) => isTaskUnstartedOrFailed(task.state)))

@@ -13,7 +13,7 @@ import {
 import { runNonMesosScheduler } from '../schedulers/allocate.ts'
 import {
   type FrameworkTrackedByMaster,
-  MAX_REMEMBERED_ALLOCATIONS,
+  MAX_LOGGED_ALLOCATION_DECISIONS,
   type MesosMasterState,
   type OfferFilter,
   pushAndDropOldest,
@@ -145,7 +145,7 @@ function makeOffer(
     passed,
     reason: precedence ?? null,
   }
-  pushAndDropOldest(m.ledger, decision, MAX_REMEMBERED_ALLOCATIONS)
+  pushAndDropOldest(m.ledger, decision, MAX_LOGGED_ALLOCATION_DECISIONS)
   ctx.note?.({ kind: 'offerMade', decision, allocator: m.allocator, isFirstInRound })
 }
 

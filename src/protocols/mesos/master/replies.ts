@@ -14,7 +14,7 @@ import {
 } from '../resources.ts'
 import { doesTaskStillFitOnAgent, reportSharedStateConflicts } from '../schedulers/sharedState.ts'
 import {
-  MAX_REMEMBERED_OFFERS,
+  MAX_OFFER_IDS_FOR_DEDUPLICATION,
   type MesosMasterState,
   pushAndDropOldest,
   shallowCopyEach,
@@ -62,7 +62,7 @@ export function onOfferAccepted(
   const conflicts = doOffersLockResources(m) ? [] : refused
   for (const offer of open) {
     closeOffer(m, offer, outcomeOf(launched, conflicts), ctx, conflicts)
-    pushAndDropOldest(m.accepted, offer.id, MAX_REMEMBERED_OFFERS)
+    pushAndDropOldest(m.accepted, offer.id, MAX_OFFER_IDS_FOR_DEDUPLICATION)
   }
   if (conflicts.length === 0) addOfferFilter(m, framework, rest.filter(isLargeEnoughToOffer), answer.refuse_us, ctx)
   m.fruitless = launched.length > 0 ? 0 : m.fruitless + 1

@@ -1,10 +1,10 @@
 import type { PendingMessage, PendingTimer } from '../../../engine/checker/modelCheckSpec.ts'
-import { firstMasterState } from '../leader.ts'
+import { initialLeadingMasterState } from '../leader.ts'
 import { frameworksWantingOffers } from '../master/allocationState.ts'
 import type { MesosMessage, MesosTimer } from '../messages.ts'
 import { FIRST_MESOS_MASTER, type MesosMasterState } from '../state.ts'
 import { frameworkStateOf } from '../world.ts'
-import { doAllNodesAgreeWithMaster, type MesosSearchContext } from './steadyCluster.ts'
+import { doAllNodesAgreeWithMaster, type MesosModelCheckContext } from './steadyCluster.ts'
 
 type Message = PendingMessage<MesosMessage>
 type Timer = PendingTimer<MesosTimer>
@@ -18,10 +18,10 @@ type Timer = PendingTimer<MesosTimer>
 // - A liveness property depends only on the states that a run repeats forever, and the search still reaches them.
 
 /** Returns the ample set: the only events that the search tries next. Returns undefined if it must try all events. */
-export function chooseMesosAmpleSet(context: MesosSearchContext): readonly (Message | Timer)[] | undefined {
+export function chooseMesosAmpleSet(context: MesosModelCheckContext): readonly (Message | Timer)[] | undefined {
   if (context.actions.length > 0) return undefined
   const { messages, timers } = context
-  const master = firstMasterState(context.world)
+  const master = initialLeadingMasterState(context.world)
   const unusedFilter = timers.find(({ timer }) => endsUnusedFilter(timer, master))
   if (unusedFilter !== undefined) return [unusedFilter]
   if (messages.length === 0) return areAllocationsOver(context, master) ? timers.slice(0, 1) : undefined
@@ -48,7 +48,7 @@ function endsUnusedFilter(timer: MesosTimer, master: MesosMasterState): boolean 
 }
 
 /** Whether the master will make no more offers. If so, the order in which the remaining tasks end does not matter. */
-function areAllocationsOver(context: MesosSearchContext, master: MesosMasterState): boolean {
+function areAllocationsOver(context: MesosModelCheckContext, master: MesosMasterState): boolean {
   const hasRounds = context.faultsLeft.rounds > 0 && frameworksWantingOffers(master).length > 0
   return (
     !hasRounds && !context.timers.some(({ timer }) => timer.kind === 'patience') && doAllNodesAgreeWithMaster(context)
@@ -93,7 +93,7 @@ function isIndependentTaskMessage({ message, to, isInitial }: Message): boolean 
 }
 
 /** Whether a pending timer or message can cause an extra allocation round or a delayed reply to an offer. */
-function mayAllocateEarly({ world, messages, timers }: MesosSearchContext): boolean {
+function mayAllocateEarly({ world, messages, timers }: MesosModelCheckContext): boolean {
   if (timers.some(({ timer }) => timer.kind === 'patience' || timer.kind === 'thought')) return true
   return messages.some(({ message, from, to }) => {
     switch (message.kind) {

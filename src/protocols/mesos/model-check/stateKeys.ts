@@ -1,9 +1,9 @@
 import { toCanonicalJson } from '../../../engine/text/canonical.ts'
-import { firstMasterState } from '../leader.ts'
+import { initialLeadingMasterState } from '../leader.ts'
 import { RESOURCE_KINDS, type Resources } from '../resources.ts'
 import type { FrameworkState, FrameworkTrackedByMaster, MesosMasterState, MesosNodeState } from '../state.ts'
 import { frameworkStateOf } from '../world.ts'
-import { doAllNodesAgreeWithMaster, type MesosSearchContext } from './steadyCluster.ts'
+import { doAllNodesAgreeWithMaster, type MesosModelCheckContext } from './steadyCluster.ts'
 
 // The model checker treats two states as equal if they have the same key. This file computes the keys of states in
 // which no message is in flight. The IDs of offers and filters grow forever, so a key leaves them out: it identifies
@@ -20,7 +20,7 @@ export const MAX_ALLOCATION_COUNT_DIFFERENCE = 3
  * Returns a key that identifies a state, ignoring the counters that grow with each allocation round. Otherwise every
  * round would create a new state, and a search with unlimited rounds would never end.
  */
-export function stateKeyWithoutCounters({ world, otherTimers }: MesosSearchContext): string | undefined {
+export function stateKeyWithoutCounters({ world, otherTimers }: MesosModelCheckContext): string | undefined {
   // A cleared filter leaves its timer running, and the key ignores such timers. But they affect when a pending timeout
   // can fire. So two states with a pending timeout could have the same key and still behave differently.
   if (otherTimers.some(({ category }) => category === 'timeout')) return undefined
@@ -76,10 +76,10 @@ function frameworkWithoutCounters(framework: FrameworkState, openOffers: readonl
  *
  * @param maxLead Larger differences between two frameworks' numbers of allocations are treated as this difference.
  */
-export function stateKeyWhenNodesAgree(context: MesosSearchContext, maxLead: number): string | undefined {
+export function stateKeyIfNodesAgreeWithMaster(context: MesosModelCheckContext, maxLead: number): string | undefined {
   if (context.actions.length > 0 || !doAllNodesAgreeWithMaster(context)) return undefined
   const { world } = context
-  const master = firstMasterState(world)
+  const master = initialLeadingMasterState(world)
   const frameworkOf = (name: string) => frameworkStateOf(world, name)
   const names = Object.keys(master.frameworks).sort()
   const entryOf = (name: string) => master.frameworks[name] as FrameworkTrackedByMaster

@@ -1,6 +1,6 @@
 import type { AmpleSetContext } from '../../../engine/checker/modelCheckSpec.ts'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
-import { firstMasterState } from '../leader.ts'
+import { initialLeadingMasterState } from '../leader.ts'
 import { openOffersTo } from '../master/allocationState.ts'
 import type { MesosMessage, MesosTimer } from '../messages.ts'
 import type { MesosConfig } from '../scenario/config.ts'
@@ -12,7 +12,7 @@ import {
   type MesosNodeState,
 } from '../state.ts'
 
-export type MesosSearchContext = AmpleSetContext<MesosNodeState, MesosMessage, MesosTimer>
+export type MesosModelCheckContext = AmpleSetContext<MesosNodeState, MesosMessage, MesosTimer>
 
 /** The actions that cannot make a node fail, lose a message or withdraw an offer. */
 const FAULTLESS_ACTIONS: ReadonlySet<string> = new Set([
@@ -47,9 +47,9 @@ export function isFaultlessMesosScenario({ config, actions, network }: Scenario)
  * Whether no message is in flight and every node's state matches the master's record of that node. If so, reports and
  * heartbeats change nothing, and the master's state describes all running tasks and open offers.
  */
-export function doAllNodesAgreeWithMaster({ world, messages }: MesosSearchContext): boolean {
+export function doAllNodesAgreeWithMaster({ world, messages }: MesosModelCheckContext): boolean {
   if (messages.length > 0) return false
-  const master = firstMasterState(world)
+  const master = initialLeadingMasterState(world)
   return world.addresses.every((address) => {
     const node = world.state(address) as MesosNodeState
     if (world.status(address) !== 'up') return false

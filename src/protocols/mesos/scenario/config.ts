@@ -8,7 +8,7 @@ import {
 import {
   isObject,
   optionalField,
-  shapeBasedUnionSchema,
+  unionSchemaWithOptionSelector,
   strictObjectSchema,
   withDescription,
 } from '../../../engine/scenario/schemaHelpers.ts'
@@ -124,7 +124,7 @@ const agent = strictObjectSchema({
   rack: optionalField('The rack that contains the agent.', nodeName),
 })
 
-const agents = shapeBasedUnionSchema(
+const agents = unionSchemaWithOptionSelector(
   [
     withDescription('A list of agents.', listOf(agent, MESOS_LIMITS.agents, 'agents')),
     withDescription(

@@ -10,7 +10,7 @@ export function readObjectListField(fields: RawScenarioObject, name: string): Ra
   return Array.isArray(found) ? found : []
 }
 
-export type MesosMemberRole = 'agent' | 'framework'
+export type AgentOrFrameworkRole = 'agent' | 'framework'
 
 /** The participants found so far while a scenario is validated: node names, their roles, and each framework's tasks. */
 export class NodesDeclaredInScenario {
@@ -20,7 +20,7 @@ export class NodesDeclaredInScenario {
   tasks = 0
 
   readonly masters: readonly string[]
-  readonly #roles = new Map<unknown, MesosMemberRole>()
+  readonly #roles = new Map<unknown, AgentOrFrameworkRole>()
   readonly #removed = new Set<unknown>()
   readonly #tasksOf = new Map<unknown, Set<string>>()
 
@@ -29,7 +29,7 @@ export class NodesDeclaredInScenario {
   }
 
   /** Adds an agent or a framework. Returns a validation error if the name is already in use. */
-  addNode(name: unknown, role: MesosMemberRole, path: DocumentPath): ValidationError[] {
+  addNode(name: unknown, role: AgentOrFrameworkRole, path: DocumentPath): ValidationError[] {
     if (this.#roles.has(name) || this.masters.includes(name as string)) {
       return [validationError(path, 'a name that is not already in use', name)]
     }
@@ -41,7 +41,7 @@ export class NodesDeclaredInScenario {
     this.#removed.add(name)
   }
 
-  roleOf(name: unknown): MesosMemberRole | undefined {
+  roleOf(name: unknown): AgentOrFrameworkRole | undefined {
     return this.#roles.get(name)
   }
 
@@ -54,7 +54,7 @@ export class NodesDeclaredInScenario {
    * Returns the names of all agents, all frameworks or all nodes. Only error messages need the list, so it is built
    * lazily.
    */
-  namesOf(role: MesosMemberRole | 'node'): Iterable<unknown> {
+  namesOf(role: AgentOrFrameworkRole | 'node'): Iterable<unknown> {
     const list = () =>
       role === 'node'
         ? [...this.masters, ...this.#roles.keys()]
@@ -62,7 +62,7 @@ export class NodesDeclaredInScenario {
     return { [Symbol.iterator]: () => list().values() }
   }
 
-  count(role: MesosMemberRole): number {
+  count(role: AgentOrFrameworkRole): number {
     return [...this.namesOf(role)].length
   }
 

@@ -59,7 +59,7 @@ export function toFrameworkSpec(config: FrameworkConfig, cluster: MesosConfig) {
     tasksPerOffer: config.tasksPerOffer ?? null,
     failover_us: secondsToMicrosecondsOrNull(config.failover_timeout_s),
     tasks: toMesosTaskSpecs(config.tasks),
-    thinking: decisionTimeOf({
+    thinking: schedulerDecisionTimeFromConfig({
       decision_s: config.decision_s ?? cluster.decision_s,
       per_task_s: config.per_task_s ?? cluster.per_task_s,
       scheduler: cluster.scheduler,
@@ -71,7 +71,7 @@ export function toFrameworkSpec(config: FrameworkConfig, cluster: MesosConfig) {
  * Returns the scheduler's decision times, or undefined if decisions take no time. With static partitioning, the result
  * also has a `planned` list, because each job is planned only once.
  */
-export function decisionTimeOf({
+export function schedulerDecisionTimeFromConfig({
   decision_s = 0,
   per_task_s = 0,
   scheduler,

@@ -7,7 +7,7 @@ import {
 import { DownNodeTracker } from '../../downNodes.ts'
 import { validatePartitionGroups } from '../../validatePartitionGroups.ts'
 import {
-  type MesosMemberRole,
+  type AgentOrFrameworkRole,
   type NodesDeclaredInScenario,
   type RawScenarioObject,
   readObjectListField,
@@ -87,7 +87,7 @@ function registerAdditions(
 
 const NODE_NOUNS = { agent: 'an agent', framework: 'a framework', node: 'a master, agent or framework' }
 
-type RoleOf = (name: unknown) => MesosMemberRole | undefined
+type RoleOf = (name: unknown) => AgentOrFrameworkRole | undefined
 
 /** Checks that every name in an action refers to a node of the right kind. */
 function validateNames(
@@ -97,13 +97,13 @@ function validateNames(
   roleOf: RoleOf,
 ): ValidationError[] {
   if (roster.isIncomplete) return []
-  const describeExpected = (name: unknown, role: MesosMemberRole | 'node'): string | undefined => {
+  const describeExpected = (name: unknown, role: AgentOrFrameworkRole | 'node'): string | undefined => {
     const found = roleOf(name)
     const isNode = found !== undefined || roster.masters.includes(name as string)
     if (role === 'node' ? isNode : found === role) return undefined
     return `the name of ${NODE_NOUNS[role]} that exists at that time`
   }
-  const requireRole = (name: unknown, role: MesosMemberRole | 'node', where: DocumentPath): ValidationError[] => {
+  const requireRole = (name: unknown, role: AgentOrFrameworkRole | 'node', where: DocumentPath): ValidationError[] => {
     const expected = typeof name === 'string' ? describeExpected(name, role) : undefined
     return expected === undefined ? [] : [validationError([...path, ...where], expected, name, roster.namesOf(role))]
   }

@@ -5,7 +5,7 @@ import type { MesosMasterState } from '../state.ts'
 import { assignPlannedTasks } from './assign.ts'
 import { sendFreeResourcesToFrameworks } from './sharedState.ts'
 import type { NonMesosSchedulerState } from './state.ts'
-import { offerStaticPartitions } from './staticPartition.ts'
+import { offerResourcesPerStaticPartition } from './staticPartition.ts'
 
 /** `master.allocate()` for the architectures other than Mesos. Returns whether any offer was made. */
 export function runNonMesosScheduler(
@@ -28,7 +28,7 @@ function allocateByArchitecture(
 ): boolean {
   switch (scheduler.kind) {
     case 'static':
-      return offerStaticPartitions(m, scheduler, ctx)
+      return offerResourcesPerStaticPartition(m, scheduler, ctx)
     case 'global':
       return assignPlannedTasks(m, scheduler, ctx)
     case 'sharedState':

@@ -1,6 +1,6 @@
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import type { MesosConfig } from '../scenario/config.ts'
-import { decisionTimeOf, namesOf, toAgentSpecs } from '../scenario/specs.ts'
+import { schedulerDecisionTimeFromConfig, namesOf, toAgentSpecs } from '../scenario/specs.ts'
 import { planGlobalTaskOrder } from './globalPlan.ts'
 import type { NonMesosSchedulerState } from './state.ts'
 import { divideAgentsAmongFrameworks } from './staticPartition.ts'
@@ -20,7 +20,7 @@ export function createSchedulerState(scenario: Scenario): NonMesosSchedulerState
       return {
         kind: 'global',
         order: planGlobalTaskOrder(scenario),
-        thinking: decisionTimeOf(config),
+        thinking: schedulerDecisionTimeFromConfig(config),
         waiting: [],
         busy: false,
       }

@@ -30,7 +30,7 @@ function ownerOf(m: MesosMasterState, { owners }: StaticPartitionState, agent: s
 }
 
 /** Offers each framework the free resources of its own agents, even if the agents of other frameworks are idle. */
-export function offerStaticPartitions(
+export function offerResourcesPerStaticPartition(
   m: MesosMasterState,
   partition: StaticPartitionState,
   ctx: MesosHandlerContext,

@@ -14,7 +14,7 @@ export const createZoneAdvertisement = ({ zones, version = 0, neighbours }: CanN
 })
 
 /** Sets the node's neighbors to the candidates whose zones touch its own. */
-export function setAdjacentZoneNeighbors(n: CanNodeState, candidates: readonly ZoneNeighbor[]): void {
+export function setNeighborsFromTouchingZones(n: CanNodeState, candidates: readonly ZoneNeighbor[]): void {
   n.neighbours = Object.freeze(
     candidates.filter(({ zones }) => anyZonesTouch(zones, n.zones)).sort((a, b) => a.id - b.id),
   )
@@ -23,7 +23,7 @@ export function setAdjacentZoneNeighbors(n: CanNodeState, candidates: readonly Z
 export function setOwnedZones(n: CanNodeState, zones: readonly CanZone[], candidates = n.neighbours): void {
   n.zones = Object.freeze(zones)
   n.version = (n.version ?? 0) + 1
-  setAdjacentZoneNeighbors(n, candidates)
+  setNeighborsFromTouchingZones(n, candidates)
 }
 
 export function sendZoneUpdate(
@@ -44,9 +44,9 @@ export function sendZoneUpdate(
  * Removes the neighbors that are listed in `dead` and whose zones overlap `zones`. A live node has taken over `zones`,
  * so these entries are outdated.
  */
-export function removeReplacedNeighbors(n: CanNodeState, dead: readonly DhtId[], zones: readonly CanZone[]): void {
+export function removeNeighborsAfterZoneTakeover(n: CanNodeState, dead: readonly DhtId[], zones: readonly CanZone[]): void {
   if (dead.length > 0)
-    setAdjacentZoneNeighbors(
+    setNeighborsFromTouchingZones(
       n,
       n.neighbours.filter((neighbour) => !(dead.includes(neighbour.id) && anyZonesOverlap(neighbour.zones, zones))),
     )
@@ -61,7 +61,7 @@ export function applyZoneAdvertisement(
 ): boolean {
   const known = n.neighbours.find(({ id }) => id === from)
   const latest = known !== undefined && known.version > view.version ? known : { id: from, ...view }
-  setAdjacentZoneNeighbors(n, [...n.neighbours.filter((neighbour) => neighbour !== known), latest])
+  setNeighborsFromTouchingZones(n, [...n.neighbours.filter((neighbour) => neighbour !== known), latest])
   const kept = resolveZoneConflict({ id: ctx.self, zones: n.zones }, latest)
   if (!areZonesEqual(kept, n.zones)) {
     const previousNeighbors = getZoneNeighborIds(n)
@@ -109,7 +109,7 @@ export function handleNeighborZoneUpdate(
   ctx: OverlayContext,
 ): void {
   const { version } = n
-  removeReplacedNeighbors(n, dead, view.zones)
+  removeNeighborsAfterZoneTakeover(n, dead, view.zones)
   applyZoneAdvertisement(n, from, view, ctx)
   const believed = view.neighbours.find(({ id }) => id === ctx.self)
   const isMistaken =

@@ -15,9 +15,9 @@ import {
   applyZoneAdvertisement,
   createZoneAdvertisement,
   getZoneNeighborIds,
-  removeReplacedNeighbors,
+  removeNeighborsAfterZoneTakeover,
   sendZoneUpdate,
-  setAdjacentZoneNeighbors,
+  setNeighborsFromTouchingZones,
   setOwnedZones,
 } from './neighbors.ts'
 import type { CanNodeState, ZoneOwner, ZoneRepairProgress } from './state.ts'
@@ -176,7 +176,7 @@ export function handleZoneTakeoverRequest(
     ctx.note?.({ kind: 'takeoverRefused', zone })
   } else {
     setOwnedZones(n, addAndMergeZone(n.zones, zone))
-    removeReplacedNeighbors(n, dead, [zone])
+    removeNeighborsAfterZoneTakeover(n, dead, [zone])
     ctx.note?.({ kind: 'zoneTakenOver', zone })
     sendZoneUpdate(n, [...idsOfOverlayNodes(live), ...around], 'takeover', ctx, { dead })
   }
@@ -189,7 +189,7 @@ function finishRepair(n: CanNodeState, ctx: OverlayContext): void {
   delete n.upkeep
   const deadNeighbors = getZoneNeighborIds(n).filter((id) => dead.includes(id))
   if (deadNeighbors.length > 0 && isOverlayCodeLineEnabled(n.rules, 'repair.forget')) {
-    setAdjacentZoneNeighbors(
+    setNeighborsFromTouchingZones(
       n,
       n.neighbours.filter(({ id }) => !deadNeighbors.includes(id)),
     )

@@ -2,7 +2,7 @@ import type { PseudocodeProcedure } from '../../../engine/run/protocol.ts'
 import { definePseudocodeProcedure } from '../../definePseudocodeProcedure.ts'
 import type { DhtId } from '../../dht/identifiers.ts'
 import { endDhtRequest } from '../../dht/pendingRequests.ts'
-import type { OverlayContext, OverlayProbeReason, ProofOfLivenessKind, SourceOfCopiedTableEntries } from '../facts.ts'
+import type { OverlayContext, OverlayProbeReason, EvidenceThatNodeIsAlive, SourceOfCopiedTableEntries } from '../facts.ts'
 import type { OverlayMessageOf } from '../messages.ts'
 import { EMPTY_LIST, hasPendingRequestFor, type OverlayNodeState, startOverlayRequestTimeout } from '../peer.ts'
 import { isOverlayCodeLineEnabled } from '../settings.ts'
@@ -124,7 +124,7 @@ export function createRoutingTableHandlers<S extends PrefixRoutingNodeState>(mai
   }
 
   /** Adds a node that is known to be alive. Returns whether a table changed. */
-  function addLiveContact(n: S, other: DhtId, source: ProofOfLivenessKind, ctx: OverlayContext): boolean {
+  function addLiveContact(n: S, other: DhtId, source: EvidenceThatNodeIsAlive, ctx: OverlayContext): boolean {
     const { table } = n
     const isAdded = maintainer.add(n, ctx.self, other)
     const row = n.table === table ? undefined : sharedPrefixLength(ctx.self, other, n.rules)

@@ -15,7 +15,7 @@ import {
   addMessageToTrafficCounts,
   beginMerkleComparison,
   getValuesOfSharedKeys,
-  matchMessageToComparison,
+  matchMessageToMerkleComparison,
   recordHashComparisonResults,
 } from './comparison.ts'
 import { getMerkleChildren, getMerkleLeafPathForKey, getMerkleLevel, MERKLE_ROOT_PATH } from './merkle.ts'
@@ -41,7 +41,7 @@ interface ComparisonStep extends ReplicaWithAntiEntropyPartner {
 }
 
 export function handleAntiEntropyMessage(pair: ReplicaWithAntiEntropyPartner, message: AntiEntropyMessage): void {
-  const comparison = matchMessageToComparison(pair, message)
+  const comparison = matchMessageToMerkleComparison(pair, message)
   if (comparison === undefined) return pair.ctx.note?.({ kind: 'comparisonMessageIgnored', from: pair.other })
   const step = { ...pair, comparison, session: message }
   if (message.kind === 'tree') compareHashes(step, message)

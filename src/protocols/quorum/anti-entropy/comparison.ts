@@ -29,7 +29,7 @@ export function beginMerkleComparison(
 ): MerkleComparison {
   const { n, other, quorum } = pair
   const shared = getValuesOfSharedKeys(pair)
-  const replaced = findUnfinishedComparison(n, other, by)
+  const replaced = findUnfinishedMerkleComparison(n, other, by)
   const open = n.comparisons.filter((comparison) => !comparison.done && comparison !== replaced)
   const comparison: MerkleComparison = {
     with: other,
@@ -58,7 +58,7 @@ export function beginMerkleComparison(
  * Returns the unfinished comparison with the replica `other` that the replica `by` started. In a pair of replicas, each
  * can have started at most one unfinished comparison.
  */
-export function findUnfinishedComparison(
+export function findUnfinishedMerkleComparison(
   n: QuorumReplicaState,
   other: QuorumNodeName,
   by: QuorumNodeName,
@@ -106,7 +106,7 @@ export function addMessageToTrafficCounts(
 /** Returns the comparison that a message belongs to, and updates its counters. A new root hash begins a comparison.
  * Returns undefined if the comparison has finished or the message is a duplicate.
  */
-export function matchMessageToComparison(
+export function matchMessageToMerkleComparison(
   pair: ReplicaWithAntiEntropyPartner,
   message: AntiEntropyMessage,
 ): MerkleComparison | undefined {

@@ -3,7 +3,7 @@ import type { QuorumContext } from '../facts.ts'
 import type { QuorumReplicaState } from '../messages.ts'
 import type { QuorumSettings } from '../settings.ts'
 import { startAntiEntropy } from './antiEntropy.ts'
-import { findUnfinishedComparison } from './comparison.ts'
+import { findUnfinishedMerkleComparison } from './comparison.ts'
 
 /**
  * Sets the timer for a replica's next periodic round. Sets no timer once the replica has run its share of the rounds
@@ -26,7 +26,7 @@ export function runAntiEntropyRound(n: QuorumReplicaState, quorum: QuorumSetting
   const others = quorum.nodes.filter((name) => name !== ctx.self)
   const other = others[n.rounds % Math.max(others.length, 1)]
   if (other === undefined) return
-  const open = findUnfinishedComparison(n, other, ctx.self)
+  const open = findUnfinishedMerkleComparison(n, other, ctx.self)
   if (open === undefined || open.waited >= open.patience) startAntiEntropy({ n, other, quorum, ctx }, true)
   else {
     // A skipped round counts toward the limit on rounds, so a run on a slow network still ends.

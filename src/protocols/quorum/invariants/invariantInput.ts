@@ -72,7 +72,7 @@ function addToSummary(summary: OperationSummary, operation: UserOperation): void
   const { do: verb, key, replicas } = quorumRequestOf(operation)
   const isOk = didOperationSucceed(operation)
   const before = summary.keys.get(key)?.latest ?? []
-  const latest = verb === 'put' && isOk ? findPutsThatNeedWriteQuorum(before, operation) : before
+  const latest = verb === 'put' && isOk ? findPutsToCheckForWReplicas(before, operation) : before
   summary.keys.set(key, { key, replicas, latest })
   summary.isAnswered ||= isOk
   const get = (operation.judgement as QuorumOperationVerdict | undefined)?.get
@@ -163,7 +163,7 @@ export function trackDataForQuorumInvariants(world: World<QuorumNodeState>): () 
  * Returns the successful puts that `EveryPutOnWReplicas` must check. An older put needs no check if a newer put has at
  * least the same W, because every replica with the newer put counts for the older put too.
  */
-export function findPutsThatNeedWriteQuorum(earlier: readonly UserOperation[], put: UserOperation): UserOperation[] {
+export function findPutsToCheckForWReplicas(earlier: readonly UserOperation[], put: UserOperation): UserOperation[] {
   const puts = [...earlier, put].sort((a, b) => a.id - b.id)
   return findPutsNotSuperseded(puts, (newer, older) => quorumRequestOf(newer).need >= quorumRequestOf(older).need)
 }

@@ -2,7 +2,7 @@ import { groupItemsBy } from '../../../engine/groupItemsBy.ts'
 import { followOperationChanges } from '../../../engine/kernel/operationChanges.ts'
 import type { UserOperation, World } from '../../../engine/kernel/world.ts'
 import { checkLinearizability, type HistoryEntry } from '../../../engine/linearizability/checkLinearizability.ts'
-import { GrowingKeyHistory } from '../../../engine/linearizability/growingHistory.ts'
+import { IncrementalLinearizabilityChecker } from '../../../engine/linearizability/growingHistory.ts'
 import { linearizationPoints } from '../../../engine/linearizability/linearizationPoints.ts'
 import type { QuorumGetResult, QuorumRequest } from '../messages.ts'
 import {
@@ -131,18 +131,18 @@ export function trackQuorumLinearizability(world: World): () => ClientsViolating
   let found = findClientsViolatingLinearizability(world)
   const known = verdicts.get(world) as Map<string, KeyVerdict>
   const changes = followOperationChanges(world)
-  const histories = new Map<string, GrowingKeyHistory>()
+  const histories = new Map<string, IncrementalLinearizabilityChecker>()
   return () => {
     const changedKeys = new Set<string>()
     for (const operation of changes()) {
       const { key } = quorumRequestOf(operation)
-      const history = histories.get(key) ?? new GrowingKeyHistory(toHistoryEntry)
+      const history = histories.get(key) ?? new IncrementalLinearizabilityChecker(toHistoryEntry)
       histories.set(key, history)
       history.update(operation)
       changedKeys.add(key)
     }
     for (const key of changedKeys) {
-      const history = histories.get(key) as GrowingKeyHistory
+      const history = histories.get(key) as IncrementalLinearizabilityChecker
       const { operations, returned } = history
       const before = known.get(key)
       if (!needsCheck(before, returned)) continue

@@ -6,11 +6,11 @@ import { areSeparatedByPartition, type NetworkPartition } from '../../../engine/
 import { isPutRequest, quorumRequestOf } from '../invariants/checkOperation.ts'
 import type { QuorumMessage, QuorumMessageOf, QuorumNodeState, QuorumTimer } from '../messages.ts'
 import { hasNewerVersion } from '../versions.ts'
-import { isWriteObsolete } from './equivalentStates.ts'
+import { isWriteRedundantAtReplica } from './equivalentStates.ts'
 import { isGetCertainlyFresh } from './freshGets.ts'
 import { findAmpleSetOfReadRequests } from './readQuorums.ts'
 import { areGetResultsUnused, type QuorumScenarioTraits } from './scenarioTraits.ts'
-import { checksOnlyQuorumOverlap, doLaterPutsHaveNewerTimestamps } from './unreadValues.ts'
+import { isOnlyQuorumOverlapRelevant, doLaterPutsHaveNewerTimestamps } from './unreadValues.ts'
 
 type Context = AmpleSetContext<QuorumNodeState, QuorumMessage, QuorumTimer>
 type Pending = PendingMessage<QuorumMessage>
@@ -74,7 +74,7 @@ export function createQuorumAmpleSetFinder(
         return deliversReads || (deliversFreshReads && isGetCertainlyFresh(from, context.world))
       case 'write':
       case 'repair':
-        if (deliversAcks && isWriteObsolete(message, context.world.state(to), traits)) return true
+        if (deliversAcks && isWriteRedundantAtReplica(message, context.world.state(to), traits)) return true
         if (isWriteUnobserved(message, to, context)) return true
         return (
           deliversWrites &&
@@ -101,7 +101,7 @@ export function createQuorumAmpleSetFinder(
     // A replica may have been set to refuse its next write before the search began. With several writers, delaying a
     // write could change which write is refused.
     if (traits.hasAction('refuse') && !traits.hasOneWriter) return false
-    return checksOnlyQuorumOverlap(world.operations, traits)
+    return isOnlyQuorumOverlapRelevant(world.operations, traits)
   }
 
   /**
@@ -112,7 +112,7 @@ export function createQuorumAmpleSetFinder(
     if (receiver?.role !== 'replica' || receiver.refusing > 0) return false
     const { operations } = world
     const pendingPuts = operations.filter((operation) => operation.returned_us === undefined && isPutRequest(operation))
-    if (checksOnlyQuorumOverlap(operations, traits))
+    if (isOnlyQuorumOverlapRelevant(operations, traits))
       return !pendingPuts.some(({ id, idInNodeStates = id }) => idInNodeStates === write.operation)
     // Every put that starts later gets a newer version, so storing this older value cannot help a later put to reach W
     // replicas.

@@ -19,7 +19,7 @@ import type { KeyWithReplicaValue } from '../versions.ts'
 import { hasNewerVersion, mergeNewestVersions } from '../versions.ts'
 import { sortRepliesBySender } from '../votes.ts'
 import { areGetResultsUnused, type QuorumScenarioTraits } from './scenarioTraits.ts'
-import { checksOnlyQuorumOverlap } from './unreadValues.ts'
+import { isOnlyQuorumOverlapRelevant } from './unreadValues.ts'
 
 /**
  * Simplifies a node's state, so that the model checker treats equivalent states as equal. Removes the data that only
@@ -50,7 +50,7 @@ function canonicalGet(op: QuorumGetState, traits: QuorumScenarioTraits): QuorumG
   if (read === 'asyncRepair' || read === 'blockingRepair') return { ...op, repair, answers: sorted }
   // Otherwise, the get uses only the newest value, no matter which replica sent it.
   const isUnused =
-    areGetResultsUnused(traits) || (!traits.hasRepair && traits.hasOneWriter && checksOnlyQuorumOverlap([], traits))
+    areGetResultsUnused(traits) || (!traits.hasRepair && traits.hasOneWriter && isOnlyQuorumOverlapRelevant([], traits))
   const copy = isUnused ? null : mergeNewestVersions(sorted.map((answer) => answer.copy))
   return { ...op, answers: sorted.map(({ from }) => ({ from, copy })) }
 }
@@ -76,7 +76,7 @@ export function canQuorumMessageHaveEffect(
     case 'write':
     case 'repair':
       if (!isDone(message.operation)) return true
-      return !(isWriteObsolete(message, receiver, traits) || isLateWriteObsolete(message, receiver, traits))
+      return !(isWriteRedundantAtReplica(message, receiver, traits) || isLateWriteObsolete(message, receiver, traits))
     default:
       return true
   }
@@ -86,7 +86,7 @@ export function canQuorumMessageHaveEffect(
  * Whether a write can only produce an ack, now and at any later time. The replica already has this version or a newer
  * one, never loses it, and never refuses a write.
  */
-export function isWriteObsolete(
+export function isWriteRedundantAtReplica(
   { key, copy }: KeyWithReplicaValue,
   receiver: QuorumNodeState | undefined,
   { isMonotonic, hasAction }: QuorumScenarioTraits,
@@ -110,7 +110,7 @@ function isLateWriteObsolete(
 }
 
 /** Returns the parts of a returned operation that the checked properties read. */
-export function extractResultPartsThatAreChecked(
+export function extractResultFieldsUsedByInvariants(
   operation: UserOperation,
   history: readonly UserOperation[],
   traits: QuorumScenarioTraits,
@@ -119,7 +119,7 @@ export function extractResultPartsThatAreChecked(
   if (!didOperationSucceed(operation)) return false
   if (isPutRequest(operation)) {
     if (!checks('SetsOverlap')) return checks('EveryPutOnWReplicas', 'FreshReads', 'Linearizable', 'ReplicasAgree')
-    if (checksOnlyQuorumOverlap(history, traits) && isPutSupersededForAllGets(operation, history)) return false
+    if (isOnlyQuorumOverlapRelevant(history, traits) && isPutSupersededForAllGets(operation, history)) return false
     return (operation.result as QuorumPutResult).acks.toSorted()
   }
   const { overlaps, fresh, known } = (operation.judgement as QuorumOperationVerdict).get ?? {}

@@ -3,7 +3,7 @@ import { isModelCheckerOperationId } from '../../../engine/checker/nodeTransitio
 import type { QuorumMessage, QuorumNodeState, QuorumTimer } from '../messages.ts'
 import { findOnlyGetOfClient } from './freshGets.ts'
 import type { QuorumScenarioTraits } from './scenarioTraits.ts'
-import { checksOnlyQuorumOverlap } from './unreadValues.ts'
+import { isOnlyQuorumOverlapRelevant } from './unreadValues.ts'
 
 /**
  * Returns the read requests of one get as an ample set: the only events that the model checker must try next. This is
@@ -13,7 +13,7 @@ export function findAmpleSetOfReadRequests(
   context: AmpleSetContext<QuorumNodeState, QuorumMessage, QuorumTimer>,
   traits: QuorumScenarioTraits,
 ): readonly PendingMessage<QuorumMessage>[] | undefined {
-  if (traits.hasRepair || !checksOnlyQuorumOverlap(context.world.operations, traits)) return undefined
+  if (traits.hasRepair || !isOnlyQuorumOverlapRelevant(context.world.operations, traits)) return undefined
   const first = context.messages.find(
     ({ message }) => message.kind === 'read' && isModelCheckerOperationId(message.operation),
   )

@@ -1,4 +1,4 @@
-import type { ModelCheckBounds, ModelCheckReduction } from '../../../engine/checker/modelCheckSpec.ts'
+import type { ModelCheckBounds, StateSpaceReductionRules } from '../../../engine/checker/modelCheckSpec.ts'
 import type { UserOperation } from '../../../engine/kernel/world.ts'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { isPutRequest } from '../invariants/checkOperation.ts'
@@ -8,13 +8,13 @@ import {
   canOperationOrderAffectCheck,
   canonicalQuorumState,
   canQuorumMessageHaveEffect,
-  extractResultPartsThatAreChecked,
+  extractResultFieldsUsedByInvariants,
 } from './equivalentStates.ts'
 import { findRedundantGets } from './redundantGets.ts'
 import type { QuorumScenarioTraits } from './scenarioTraits.ts'
 import { findReplicaSymmetryClasses } from './symmetricReplicas.ts'
 
-type QuorumReduction = ModelCheckReduction<QuorumNodeState, QuorumMessage, QuorumTimer>
+type QuorumReduction = StateSpaceReductionRules<QuorumNodeState, QuorumMessage, QuorumTimer>
 
 /**
  * The search ignores these actions. They refer to a time or to a message number, and the search's states have neither.
@@ -56,7 +56,7 @@ export function createQuorumModelCheckReduction(
     canonicalState: (state) => canonicalQuorumState(state, traits),
     isMessageRelevant: (message, _sender, receiver, isDone) =>
       canQuorumMessageHaveEffect(message, receiver, isDone, traits),
-    relevantResult: (operation, history) => extractResultPartsThatAreChecked(operation, history, traits),
+    relevantResult: (operation, history) => extractResultFieldsUsedByInvariants(operation, history, traits),
     isOrderRelevant: (earlier, later) => canOperationOrderAffectCheck(earlier, later, traits),
   }
 }

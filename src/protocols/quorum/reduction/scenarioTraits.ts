@@ -1,5 +1,5 @@
 import type { ModelCheckBounds } from '../../../engine/checker/modelCheckSpec.ts'
-import { codeVariantOf } from '../../../engine/scenario/codeMutations.ts'
+import { pseudocodeMutationsOf } from '../../../engine/scenario/codeMutations.ts'
 import type { Scenario, ScenarioAction } from '../../../engine/scenario/scenario.ts'
 import type { QuorumConfig } from '../config.ts'
 import { createQuorumSettings, type QuorumSettings } from '../settings.ts'
@@ -41,7 +41,7 @@ export function findQuorumScenarioTraits(
   property: string | undefined,
   { losses, crashes }: ModelCheckBounds,
 ): QuorumScenarioTraits {
-  const quorum = createQuorumSettings(scenario.config as QuorumConfig, codeVariantOf(scenario))
+  const quorum = createQuorumSettings(scenario.config as QuorumConfig, pseudocodeMutationsOf(scenario))
   const { scheme, code, nodes, votes } = quorum
   const actions = [...scenario.actions, ...(scenario.may ?? [])]
   const verbs = new Set(actions.map((action) => action.do))

@@ -5,7 +5,7 @@ import { failWriteIfSetToRefuse, handleStorageFailureCommand, sendWriteRefusal }
 import type { QuorumSettings } from '../settings.ts'
 import { cloneReplicaValue, hasNewerVersion, mergeNewestVersions } from '../versions.ts'
 import { mergeValueDuringFailover, sendLatestValueToNewLeader, startLeaderFailover } from './failover.ts'
-import type { LeaderSchemeStepContext } from './leaderState.ts'
+import type { LeaderSchemeHandlerContext } from './leaderState.ts'
 import {
   adoptLeaderTerm,
   createUnreplicatedPut,
@@ -52,7 +52,7 @@ export function createLeaderBasedReplicaRole(quorum: QuorumSettings): QuorumRole
 }
 
 function handleMessage(
-  step: LeaderSchemeStepContext,
+  step: LeaderSchemeHandlerContext,
   message: LeaderBasedReplicationMessage,
   from: QuorumNodeName,
 ): void {
@@ -83,7 +83,7 @@ function handleMessage(
  * the next index in the leader's order of writes.
  */
 function serveRequest(
-  step: LeaderSchemeStepContext,
+  step: LeaderSchemeHandlerContext,
   { operation, put }: ClientRequestToLeader,
   from: QuorumNodeName,
   wasQueued = false,
@@ -117,7 +117,7 @@ function serveRequest(
 }
 
 /** Applies a put at the leader and acknowledges it to the client. */
-function commitEntry({ n, order, key, ctx }: LeaderSchemeStepContext, entry: PutAwaitingReplication): void {
+function commitEntry({ n, order, key, ctx }: LeaderSchemeHandlerContext, entry: PutAwaitingReplication): void {
   const isNewer = hasNewerVersion(entry.copy, n.copies[key])
   ctx.noteDetail?.(copyData({ kind: 'putCommitted', key, old: n.copies[key], copy: entry.copy, isNewer }))
   entry.answered = true
@@ -131,7 +131,7 @@ function commitEntry({ n, order, key, ctx }: LeaderSchemeStepContext, entry: Put
 
 /** `follower.forward(k, v, t, i)`: stores a put from the leader of the current term or a later term. */
 function handleForward(
-  step: LeaderSchemeStepContext,
+  step: LeaderSchemeHandlerContext,
   { operation, term, copy }: QuorumMessageOf<'forward'>,
   from: QuorumNodeName,
 ): void {
@@ -147,7 +147,7 @@ function handleForward(
 
 /** Counts a follower's acknowledgment of a put, and commits the put once `ackAfter` followers have stored it. */
 function handleStored(
-  step: LeaderSchemeStepContext,
+  step: LeaderSchemeHandlerContext,
   { term, writer, seq }: QuorumMessageOf<'stored'>,
   from: QuorumNodeName,
 ): void {
@@ -166,7 +166,7 @@ function handleStored(
 }
 
 /** Completes the failover and serves the requests that were queued during it. */
-function becomeLeader(step: LeaderSchemeStepContext): void {
+function becomeLeader(step: LeaderSchemeHandlerContext): void {
   const { order, ctx } = step
   order.leads = true
   order.heard = null

@@ -1,4 +1,4 @@
-import type { RaftElectionCause, RaftLogComparison, RaftStepContext, RaftVoteRefusal } from '../facts.ts'
+import type { RaftElectionCause, CandidateAndVoterLogComparison, RaftServerHandlerContext, RaftVoteRefusal } from '../facts.ts'
 import {
   appendLogEntry,
   hasMajorityInConfiguration,
@@ -7,7 +7,7 @@ import {
   latestClusterConfiguration,
   votersInConfiguration,
 } from '../log.ts'
-import type { RaftElectionOptions, RaftMessageOfKind, RaftServerState } from '../state.ts'
+import type { ScriptedRaftElectionOverrides, RaftMessageOfKind, RaftServerState } from '../state.ts'
 import { processPendingLeaderWork } from './leader.ts'
 import { broadcastAppendEntries } from './replication.ts'
 import { cancelLeaderAliveTimer, resetRaftServerTimer, updateTerm } from './termsAndTimers.ts'
@@ -18,7 +18,7 @@ type VoteRequest = RaftMessageOfKind<'requestVote' | 'requestPreVote'>
  * Starts an election (§5.2), unless the server is not a cluster member. A removed server still counts as a member until
  * the entry that removes it is committed, because the cluster may need it to commit that entry.
  */
-export function onElectionTimeout(step: RaftStepContext, campaign: RaftElectionOptions): void {
+export function onElectionTimeout(step: RaftServerHandlerContext, campaign: ScriptedRaftElectionOverrides): void {
   const { s, self, ctx, settings } = step
   const canBeCandidate = [lastLogIndex(s), s.commitIndex].some((index) =>
     votersInConfiguration(latestClusterConfiguration(s, settings.servers, index)).includes(self),
@@ -34,7 +34,7 @@ export function onElectionTimeout(step: RaftStepContext, campaign: RaftElectionO
 }
 
 /** On conversion to candidate: increment currentTerm, vote for self, and send RequestVote to all other servers. */
-function startElection(step: RaftStepContext, cause: RaftElectionCause): void {
+function startElection(step: RaftServerHandlerContext, cause: RaftElectionCause): void {
   const { s, self, ctx } = step
   s.role = 'candidate'
   s.currentTerm++
@@ -43,7 +43,7 @@ function startElection(step: RaftStepContext, cause: RaftElectionCause): void {
   requestVotes(step, 'requestVote', s.currentTerm)
 }
 
-function requestVotes(step: RaftStepContext, kind: VoteRequest['kind'], term: number): void {
+function requestVotes(step: RaftServerHandlerContext, kind: VoteRequest['kind'], term: number): void {
   const { s, self, ctx, settings } = step
   const configuration = latestClusterConfiguration(s, settings.servers)
   const { reaches } = s.campaign
@@ -62,13 +62,13 @@ function requestVotes(step: RaftStepContext, kind: VoteRequest['kind'], term: nu
  * Compares a candidate's log with the voter's log (§5.4.1). The log whose last entry has the later term is more
  * up-to-date. If these terms are equal, the longer log is more up-to-date.
  */
-const compareLogs = (s: RaftServerState, request: VoteRequest): RaftLogComparison =>
+const compareLogs = (s: RaftServerState, request: VoteRequest): CandidateAndVoterLogComparison =>
   request.lastLogTerm === lastLogTerm(s)
     ? { by: 'index', candidate: request.lastLogIndex, own: lastLogIndex(s) }
     : { by: 'term', candidate: request.lastLogTerm, own: lastLogTerm(s) }
 
 /** Handles RequestVote. The numbered comments quote the "receiver implementation" in figure 2 of the paper. */
-export function onRequestVote(step: RaftStepContext, request: VoteRequest, candidateId: string): void {
+export function onRequestVote(step: RaftServerHandlerContext, request: VoteRequest, candidateId: string): void {
   const { s, ctx, settings } = step
   const { term } = request
   if (isDisruptive(step, request, candidateId)) return ctx.note?.({ kind: 'nonMemberIgnored', candidateId })
@@ -96,7 +96,7 @@ export function onRequestVote(step: RaftStepContext, request: VoteRequest, candi
  *
  * A candidate with a newer log is not disruptive. Its log may contain the entry that made it a member.
  */
-function isDisruptive({ s, settings }: RaftStepContext, request: VoteRequest, candidateId: string): boolean {
+function isDisruptive({ s, settings }: RaftServerHandlerContext, request: VoteRequest, candidateId: string): boolean {
   const { candidate, own } = compareLogs(s, request)
   return (
     s.leaderId !== null &&
@@ -107,7 +107,7 @@ function isDisruptive({ s, settings }: RaftStepContext, request: VoteRequest, ca
 
 /** Handles a PreVote request (Ongaro's dissertation, §9.6). The reply is not binding and changes no state. */
 export function onRequestPreVote(
-  { s, ctx, settings }: RaftStepContext,
+  { s, ctx, settings }: RaftServerHandlerContext,
   request: VoteRequest,
   candidateId: string,
 ): void {
@@ -122,7 +122,7 @@ export function onRequestPreVote(
 
 /** A candidate that receives votes from a majority of the servers becomes leader. */
 export function onRequestVoteReply(
-  step: RaftStepContext,
+  step: RaftServerHandlerContext,
   reply: RaftMessageOfKind<'vote' | 'preVote'>,
   voter: string,
 ): void {
@@ -141,7 +141,7 @@ export function onRequestVoteReply(
   if (wins) winElection(step, votes)
 }
 
-function winElection(step: RaftStepContext, cause: RaftElectionCause): void {
+function winElection(step: RaftServerHandlerContext, cause: RaftElectionCause): void {
   const { s, self, ctx, settings } = step
   if (s.role === 'precandidate') return startElection(step, cause)
   s.role = 'leader'

@@ -1,4 +1,4 @@
-import type { FollowerLogUpdateOutcome, RaftStepContext } from '../facts.ts'
+import type { FollowerLogUpdateOutcome, RaftServerHandlerContext } from '../facts.ts'
 import { lastLogIndex, logEntriesBetween, logTermAt } from '../log.ts'
 import { concatLogs } from '../longLogs.ts'
 import type { RaftMessageOfKind, RaftServerState } from '../state.ts'
@@ -10,7 +10,7 @@ import { followLeader, updateTerm } from './termsAndTimers.ts'
  * "receiver implementation" of AppendEntries in figure 2 of the paper.
  */
 export function onAppendEntriesOrSnapshot(
-  step: RaftStepContext,
+  step: RaftServerHandlerContext,
   message: RaftMessageOfKind<'appendEntries' | 'installSnapshot'>,
   leaderId: string,
 ): void {
@@ -41,7 +41,7 @@ export function onAppendEntriesOrSnapshot(
 }
 
 function appendEntries(
-  step: RaftStepContext,
+  step: RaftServerHandlerContext,
   { prevLogIndex, prevLogTerm, entries, leaderCommit }: RaftMessageOfKind<'appendEntries'>,
 ): FollowerLogUpdateOutcome {
   const { s, settings } = step

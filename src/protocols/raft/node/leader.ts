@@ -1,4 +1,4 @@
-import type { RaftStepContext } from '../facts.ts'
+import type { RaftServerHandlerContext } from '../facts.ts'
 import {
   appendLogEntry,
   hasMajorityInConfiguration,
@@ -24,7 +24,7 @@ import { updateTerm } from './termsAndTimers.ts'
  * client.
  */
 export function onRaftClientRequest(
-  step: RaftStepContext,
+  step: RaftServerHandlerContext,
   { seq, asked }: RaftMessageOfKind<'request'>,
   client: string,
 ): void {
@@ -60,7 +60,7 @@ export function onRaftClientRequest(
  * follower. On failure, it lowers nextIndex and retries.
  */
 export function onAppendEntriesReply(
-  step: RaftStepContext,
+  step: RaftServerHandlerContext,
   reply: RaftMessageOfKind<'appended'>,
   follower: string,
 ): void {
@@ -81,7 +81,7 @@ export function onAppendEntriesReply(
   serveReads(step)
 }
 
-function onMatch(step: RaftStepContext, follower: string, index: number): void {
+function onMatch(step: RaftServerHandlerContext, follower: string, index: number): void {
   const { s, ctx } = step
   s.matchIndex[follower] = index
   s.nextIndex[follower] = index + 1
@@ -93,7 +93,7 @@ function onMatch(step: RaftStepContext, follower: string, index: number): void {
 }
 
 const storesEntry =
-  ({ s, self }: RaftStepContext, index: number) =>
+  ({ s, self }: RaftServerHandlerContext, index: number) =>
   (name: string) =>
     name === self || (s.matchIndex[name] ?? 0) >= index
 
@@ -101,7 +101,7 @@ const storesEntry =
  * Returns the highest log index, at most `upTo`, whose entry is stored on a majority. The search stops at
  * `commitIndex`.
  */
-function lastOnMajority(step: RaftStepContext, upTo: number): number {
+function lastOnMajority(step: RaftServerHandlerContext, upTo: number): number {
   const configuration = latestClusterConfiguration(step.s, step.settings.servers)
   let index = upTo
   while (index > step.s.commitIndex && !hasMajorityInConfiguration(configuration, storesEntry(step, index))) index--
@@ -113,7 +113,7 @@ function lastOnMajority(step: RaftStepContext, upTo: number): number {
  * commitIndex = N. An entry from an earlier term is not committed by counting replicas, because a server whose log ends
  * in a later term could still be elected (§5.4.2).
  */
-function advanceCommitIndex(step: RaftStepContext, upTo: number): void {
+function advanceCommitIndex(step: RaftServerHandlerContext, upTo: number): void {
   const { s, ctx, settings } = step
   const { currentTerm, commitIndex: oldCommitIndex } = s
   const N = lastOnMajority(step, upTo)
@@ -142,7 +142,7 @@ function advanceCommitIndex(step: RaftStepContext, upTo: number): void {
  * continues a membership change. Such work exists if the leader alone is a majority, or if a new configuration has
  * changed which servers form a majority.
  */
-export function processPendingLeaderWork(step: RaftStepContext): void {
+export function processPendingLeaderWork(step: RaftServerHandlerContext): void {
   const { s } = step
   do {
     const N = lastOnMajority(step, lastLogIndex(s))
@@ -155,7 +155,7 @@ export function processPendingLeaderWork(step: RaftStepContext): void {
  * Serves pending reads (§8). A leader may have been deposed without knowing it, so it first waits for a majority to
  * answer a heartbeat that was sent after the read arrived.
  */
-function serveReads(step: RaftStepContext): void {
+function serveReads(step: RaftServerHandlerContext): void {
   const { s, self, settings } = step
   if (s.reads.length === 0 || logTermAt(s, s.commitIndex) !== s.currentTerm) return
   const configuration = latestClusterConfiguration(s, settings.servers)

@@ -1,4 +1,4 @@
-import type { RaftBroadcastCause, RaftStepContext } from '../facts.ts'
+import type { RaftBroadcastCause, RaftServerHandlerContext } from '../facts.ts'
 import { appendLogEntry, latestClusterConfiguration, logTermAt } from '../log.ts'
 import type { RaftClusterMembership } from '../state.ts'
 import { broadcastAppendEntries } from './replication.ts'
@@ -12,7 +12,7 @@ const isSame = (a: readonly string[], b: readonly string[]) => a.length === b.le
  * Takes the next step of a membership change once the previous step is committed: by joint consensus (§6), or one
  * server at a time (Ongaro's dissertation, §4.1). Returns whether it appended an entry.
  */
-export function advanceMembershipChange(step: RaftStepContext): boolean {
+export function advanceMembershipChange(step: RaftServerHandlerContext): boolean {
   const { s, self, ctx, settings } = step
   const { members, old, index } = latestClusterConfiguration(s, settings.servers)
   if (index > s.commitIndex) return false
@@ -43,7 +43,7 @@ export function advanceMembershipChange(step: RaftStepContext): boolean {
   return configure(step, { members: next }, 'nextConfiguration')
 }
 
-function configure(step: RaftStepContext, configuration: RaftClusterMembership, cause: RaftBroadcastCause): true {
+function configure(step: RaftServerHandlerContext, configuration: RaftClusterMembership, cause: RaftBroadcastCause): true {
   const { s, ctx } = step
   const { goal } = s
   const command = { do: 'configure', ...configuration } as const

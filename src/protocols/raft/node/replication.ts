@@ -1,4 +1,4 @@
-import type { RaftBroadcastCause, RaftStepContext } from '../facts.ts'
+import type { RaftBroadcastCause, RaftServerHandlerContext } from '../facts.ts'
 import { latestClusterConfiguration, logEntriesBetween, logTermAt, votersInConfiguration } from '../log.ts'
 import type { RaftMessage } from '../state.ts'
 import { resetRaftServerTimer } from './termsAndTimers.ts'
@@ -7,7 +7,7 @@ import { resetRaftServerTimer } from './termsAndTimers.ts'
  * Returns the servers that a leader replicates to: the voters, the servers whose removal is not committed yet, and the
  * servers that are about to join.
  */
-function followersOf({ s, self, settings: { servers } }: RaftStepContext): string[] {
+function followersOf({ s, self, settings: { servers } }: RaftServerHandlerContext): string[] {
   const latest = latestClusterConfiguration(s, servers)
   const leaving =
     latest.index > s.commitIndex ? votersInConfiguration(latestClusterConfiguration(s, servers, s.commitIndex)) : []
@@ -16,7 +16,7 @@ function followersOf({ s, self, settings: { servers } }: RaftStepContext): strin
 }
 
 function sendEntries(
-  { s, ctx, settings }: RaftStepContext,
+  { s, ctx, settings }: RaftServerHandlerContext,
   follower: string,
   isBeat = false,
   maxEntries = s.isHeld ? 1 : settings.batch,
@@ -39,19 +39,19 @@ function sendEntries(
 }
 
 /** Sends a follower the entries from its `nextIndex`, or the snapshot if those entries were discarded. */
-export function replicateToFollower(step: RaftStepContext, follower: string, maxEntries?: number): RaftMessage {
+export function replicateToFollower(step: RaftServerHandlerContext, follower: string, maxEntries?: number): RaftMessage {
   const message = sendEntries(step, follower, false, maxEntries)
   step.ctx.note?.({ kind: 'entriesSent', follower, message })
   return message
 }
 
-export function broadcastAppendEntries(step: RaftStepContext, cause: RaftBroadcastCause): void {
+export function broadcastAppendEntries(step: RaftServerHandlerContext, cause: RaftBroadcastCause): void {
   if (step.s.isHeld) return
   const messages = followersOf(step).map((name) => sendEntries(step, name))
   if (messages.length > 0) step.ctx.note?.({ kind: 'entriesBroadcast', cause, messages })
 }
 
-export function sendLeaderHeartbeats(step: RaftStepContext): void {
+export function sendLeaderHeartbeats(step: RaftServerHandlerContext): void {
   for (const name of followersOf(step)) sendEntries(step, name, true)
   resetRaftServerTimer(step)
   step.ctx.note?.({ kind: 'heartbeatsSent' })

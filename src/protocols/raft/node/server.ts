@@ -1,5 +1,5 @@
-import type { RaftContext, RaftServerOrClientRole, RaftStepContext } from '../facts.ts'
-import { runStepAndRecordHistory } from '../historyVariables.ts'
+import type { RaftContext, RaftServerOrClientRole, RaftServerHandlerContext } from '../facts.ts'
+import { runStepAndUpdateHistoryVariables } from '../historyVariables.ts'
 import type { RaftCommand, RaftMessage, RaftServerState, RaftSettings, RaftTimer } from '../state.ts'
 import { onElectionTimeout, onRequestPreVote, onRequestVote, onRequestVoteReply } from './election.ts'
 import { onAppendEntriesOrSnapshot } from './follower.ts'
@@ -14,8 +14,8 @@ import { cancelLeaderAliveTimer, fieldsResetOnBecomingFollower, resetRaftServerT
  */
 export function createRaftServerRole(settings: RaftSettings): RaftServerOrClientRole<RaftServerState> {
   /** Runs one of Raft's rules, and then takes a snapshot if the rule has committed enough entries. */
-  const run = (s: RaftServerState, ctx: RaftContext, rule: (step: RaftStepContext) => void) =>
-    runStepAndRecordHistory(s, () => {
+  const run = (s: RaftServerState, ctx: RaftContext, rule: (step: RaftServerHandlerContext) => void) =>
+    runStepAndUpdateHistoryVariables(s, () => {
       const step = { s, self: ctx.self as string, ctx, settings }
       const before = s.commitIndex
       rule(step)
@@ -30,7 +30,7 @@ export function createRaftServerRole(settings: RaftSettings): RaftServerOrClient
   }
 }
 
-function onMessage(step: RaftStepContext, message: RaftMessage, from: string): void {
+function onMessage(step: RaftServerHandlerContext, message: RaftMessage, from: string): void {
   switch (message.kind) {
     case 'requestVote':
       return onRequestVote(step, message, from)
@@ -49,7 +49,7 @@ function onMessage(step: RaftStepContext, message: RaftMessage, from: string): v
   }
 }
 
-function onTimer(step: RaftStepContext, { kind }: RaftTimer): void {
+function onTimer(step: RaftServerHandlerContext, { kind }: RaftTimer): void {
   if (kind === 'loyalty') {
     step.s.loyalty = null
     return step.ctx.note?.({ kind: 'leaderPresumedDead' })
@@ -59,7 +59,7 @@ function onTimer(step: RaftStepContext, { kind }: RaftTimer): void {
   else onElectionTimeout(step, {})
 }
 
-function onCommand(step: RaftStepContext, command: RaftCommand): void {
+function onCommand(step: RaftServerHandlerContext, command: RaftCommand): void {
   const { s, ctx } = step
   switch (command.do) {
     case 'timeout': {
@@ -87,7 +87,7 @@ function onCommand(step: RaftStepContext, command: RaftCommand): void {
   }
 }
 
-function onRecover(step: RaftStepContext): void {
+function onRecover(step: RaftServerHandlerContext): void {
   const { s, ctx, settings } = step
   if (s.isPaused) ctx.note?.({ kind: 'resumed', role: s.role, currentTerm: s.currentTerm })
   else {

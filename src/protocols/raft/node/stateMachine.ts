@@ -1,4 +1,4 @@
-import type { RaftStepContext } from '../facts.ts'
+import type { RaftServerHandlerContext } from '../facts.ts'
 import { latestClusterConfiguration, logEntriesBetween, logTermAt } from '../log.ts'
 import { concatLogs } from '../longLogs.ts'
 import type { RaftLogEntry, RaftRequestId, RaftStateMachine } from '../state.ts'
@@ -10,7 +10,7 @@ export const isRequestApplied = ({ sessions }: RaftStateMachine, { client, seq }
   seq <= (sessions[client]?.seq ?? 0)
 
 export function replyToRaftClient(
-  { ctx }: RaftStepContext,
+  { ctx }: RaftServerHandlerContext,
   { client, seq }: RaftRequestId,
   value: string | null,
 ): void {
@@ -20,7 +20,7 @@ export function replyToRaftClient(
 }
 
 /** Sends the saved reply to a request, unless its client has already moved on to a later request. */
-export function sendSavedReply(step: RaftStepContext, serial: RaftRequestId): void {
+export function sendSavedReply(step: RaftServerHandlerContext, serial: RaftRequestId): void {
   const session = step.s.machine.sessions[serial.client]
   if (session?.seq === serial.seq) replyToRaftClient(step, serial, session.value)
 }
@@ -29,7 +29,7 @@ export function sendSavedReply(step: RaftStepContext, serial: RaftRequestId): vo
  * Applies the entries up to `index`. A retried request may be in the log twice, but its sequence number ensures that it
  * is applied only once (§8).
  */
-export function commitAndApplyUpTo(step: RaftStepContext, index: number): void {
+export function commitAndApplyUpTo(step: RaftServerHandlerContext, index: number): void {
   const { s, settings } = step
   for (const entry of logEntriesBetween(s, s.commitIndex, index)) {
     const { serial } = entry
@@ -53,7 +53,7 @@ function applyEntry(machine: RaftStateMachine, { command, serial }: RaftLogEntry
 }
 
 /** Replaces the applied entries with a snapshot (§7). Each server does this independently. */
-export function takeRaftSnapshot({ s, ctx, settings }: RaftStepContext): void {
+export function takeRaftSnapshot({ s, ctx, settings }: RaftServerHandlerContext): void {
   const { commitIndex, snapshot } = s
   const lastIncludedTerm = logTermAt(s, commitIndex)
   if (lastIncludedTerm === undefined || commitIndex === snapshot.lastIncludedIndex) return

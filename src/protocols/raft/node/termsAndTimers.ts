@@ -1,5 +1,5 @@
 import { millisecondsToMicroseconds } from '../../../engine/kernel/time.ts'
-import type { RaftStepContext, RaftTermChange } from '../facts.ts'
+import type { RaftServerHandlerContext, RaftTermChange } from '../facts.ts'
 import type { RaftMessage, RaftServerState } from '../state.ts'
 
 /** Restarts a server's timer: the next heartbeat for a leader, and otherwise a randomized election timeout. */
@@ -7,7 +7,7 @@ export function resetRaftServerTimer({
   s,
   ctx,
   settings: { timeout_ms, spread_ms, heartbeat_ms = timeout_ms / 2 },
-}: RaftStepContext): void {
+}: RaftServerHandlerContext): void {
   if (s.timer !== null) ctx.cancelTimer(s.timer)
   if (s.isHeld) s.timer = null
   else if (s.role === 'leader')
@@ -18,7 +18,7 @@ export function resetRaftServerTimer({
   }
 }
 
-export function cancelLeaderAliveTimer({ s, ctx }: RaftStepContext): void {
+export function cancelLeaderAliveTimer({ s, ctx }: RaftServerHandlerContext): void {
   if (s.loyalty !== null) ctx.cancelTimer(s.loyalty)
   s.loyalty = null
 }
@@ -41,7 +41,7 @@ export const fieldsResetOnBecomingFollower = () =>
     goal: null,
   }) satisfies Partial<RaftServerState>
 
-export function becomeFollower(step: RaftStepContext): void {
+export function becomeFollower(step: RaftServerHandlerContext): void {
   const wasLeader = step.s.role === 'leader'
   Object.assign(step.s, fieldsResetOnBecomingFollower())
   if (!wasLeader) return
@@ -54,7 +54,7 @@ export function becomeFollower(step: RaftStepContext): void {
  * follower.
  */
 export function updateTerm(
-  step: RaftStepContext,
+  step: RaftServerHandlerContext,
   message: Extract<RaftMessage, { term: number }>,
   from: string,
 ): RaftTermChange | undefined {
@@ -69,7 +69,7 @@ export function updateTerm(
   return { term, wasLeader }
 }
 
-export function followLeader(step: RaftStepContext, leaderId: string): void {
+export function followLeader(step: RaftServerHandlerContext, leaderId: string): void {
   const { s, ctx, settings } = step
   if (s.role !== 'follower') becomeFollower(step)
   s.leaderId = leaderId

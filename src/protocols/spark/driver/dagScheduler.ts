@@ -13,7 +13,7 @@ import {
   type SparkTask,
   shuffleFileId,
   type TaskOutcome,
-  type TrackedExecutor,
+  type ExecutorAsKnownToDriver,
 } from '../state.ts'
 import { findMissingPartitions, getMissingParentStages, stagesOfSparkJob } from './stages.ts'
 import { blocksCachedByTask, planSparkTask, type SparkTaskPlan } from './taskPlan.ts'
@@ -75,7 +75,7 @@ export function submitStages(
   function launchTask(stage: SparkStage, partition: number, plan: SparkTaskPlan, executor: string): void {
     if (stage.status !== 'running') stage.attempts++
     stage.status = 'running'
-    const tracked = state.executors[executor] as TrackedExecutor
+    const tracked = state.executors[executor] as ExecutorAsKnownToDriver
     const attempt = stage.launches[partition] ?? 0
     stage.launches[partition] = attempt + 1
     const task: SparkTask = Object.freeze({
@@ -141,7 +141,7 @@ export function handleExecutorLost(
   { executor, incarnation }: ExecutorProcessId,
   ctx: SparkHandlerContext,
 ): void {
-  const tracked = state.executors[executor] as TrackedExecutor
+  const tracked = state.executors[executor] as ExecutorAsKnownToDriver
   if (!tracked.isAlive || tracked.incarnation !== incarnation) return
   tracked.isAlive = false
   const unregister = (locations: Record<string, string>): number => {
@@ -189,7 +189,7 @@ function endTask(
   status: LaunchedTask['status'],
   ctx?: SparkHandlerContext,
 ): void {
-  Object.assign(state.executors[task.executor] as TrackedExecutor, { task: null, timeouts: 0 })
+  Object.assign(state.executors[task.executor] as ExecutorAsKnownToDriver, { task: null, timeouts: 0 })
   state.tasks[task.id] = Object.freeze({ task, status })
   ctx?.replaceTimer({ kind: 'taskTimeout', executor: task.executor }, undefined)
 }

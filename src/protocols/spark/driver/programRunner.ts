@@ -1,10 +1,10 @@
 import { millisecondsToMicroseconds } from '../../../engine/kernel/time.ts'
 import type { SparkHandlerContext } from '../messages.ts'
-import { choosePartitionsOfJob } from '../program/actions.ts'
+import { choosePartitionsForNextJob } from '../program/actions.ts'
 import { runSparkProgram } from '../program/programSandbox.ts'
 import { cacheKeyOfSparkRecords, computeWithSparkCache, getLineageAndNextAction } from '../program/resultCache.ts'
 import type { Rdd, RddAction } from '../program/types.ts'
-import { chargeSparkWork, SPARK_SIMULATION_WORK_COSTS } from '../program/workBudget.ts'
+import { subtractFromSparkWorkBudget, SPARK_SIMULATION_WORK_COSTS } from '../program/workBudget.ts'
 import { type SparkSettings, sparkRunBudgetOf } from '../settings.ts'
 import { addSparkWarnings, type SparkDriverState, type SparkStage, type SparkTask } from '../state.ts'
 import { findRunnableStages, runningSparkTasks, submitStages } from './dagScheduler.ts'
@@ -17,7 +17,7 @@ const pausedProgramOf = ({ program, results }: SparkDriverState) => getLineageAn
 
 function nextJobPartitions(state: SparkDriverState): number[] {
   const action = pausedProgramOf(state).action as RddAction
-  return choosePartitionsOfJob(action, (state.rdds[action.rdd] as Rdd).partitions, Object.values(state.taskResults))
+  return choosePartitionsForNextJob(action, (state.rdds[action.rdd] as Rdd).partitions, Object.values(state.taskResults))
 }
 
 /**
@@ -27,7 +27,7 @@ function nextJobPartitions(state: SparkDriverState): number[] {
 export function resumeSparkProgram(state: SparkDriverState, settings: SparkSettings, ctx: SparkHandlerContext): void {
   const { replayWork, action, warnings } = pausedProgramOf(state)
   addSparkWarnings(state, warnings)
-  chargeSparkWork(sparkRunBudgetOf(settings, ctx), replayWork, action?.line)
+  subtractFromSparkWorkBudget(sparkRunBudgetOf(settings, ctx), replayWork, action?.line)
   scheduleNextStep(state, ctx)
 }
 
@@ -59,7 +59,7 @@ export function stepSparkProgram(state: SparkDriverState, settings: SparkSetting
   if (partitions.length === 0) return finishAction(state, settings, ctx)
   const job = createJobStages(state, pausedProgramOf(state).action as RddAction, partitions)
   const stageWork = SPARK_SIMULATION_WORK_COSTS.perStage * stagesOfSparkJob(state, job).length
-  chargeSparkWork(sparkRunBudgetOf(settings, ctx), stageWork, job.action.line)
+  subtractFromSparkWorkBudget(sparkRunBudgetOf(settings, ctx), stageWork, job.action.line)
   state.jobs.push(job)
   state.activeJob = job
   ctx.note?.({ kind: 'jobStarted', job, neededStages: countNeededStages(state, job) })

@@ -2,7 +2,7 @@ import { secondsToMicroseconds } from '../../../engine/kernel/time.ts'
 import type { SparkHandlerContext, SparkRole } from '../messages.ts'
 import type { SparkProgram } from '../program/types.ts'
 import type { SparkSettings } from '../settings.ts'
-import type { SparkDriverState, SparkTask, TrackedExecutor } from '../state.ts'
+import type { SparkDriverState, SparkTask, ExecutorAsKnownToDriver } from '../state.ts'
 import { failSparkProgram, handleExecutorLost, handleTaskCompletion } from './dagScheduler.ts'
 import { continueSparkJob, resumeSparkProgram, stepSparkProgram } from './programRunner.ts'
 
@@ -25,7 +25,7 @@ const createApplicationState = () => ({
 })
 
 export function createSparkDriverState(program: SparkProgram, executors: readonly string[]): SparkDriverState {
-  const track = (): TrackedExecutor => ({ incarnation: 0, isAlive: true, task: null, launches: 0, timeouts: 0 })
+  const track = (): ExecutorAsKnownToDriver => ({ incarnation: 0, isAlive: true, task: null, launches: 0, timeouts: 0 })
   return {
     role: 'driver',
     program,
@@ -53,7 +53,7 @@ export function createSparkDriverRole(settings: SparkSettings): SparkRole<SparkD
   }
 
   function handleTaskTimeout(state: SparkDriverState, executor: string, ctx: SparkHandlerContext): void {
-    const tracked = state.executors[executor] as TrackedExecutor
+    const tracked = state.executors[executor] as ExecutorAsKnownToDriver
     const task = tracked.task as SparkTask
     if (++tracked.timeouts < settings.maxRequests) {
       ctx.send(executor, { kind: 'launchTask', task })
@@ -72,7 +72,7 @@ export function createSparkDriverRole(settings: SparkSettings): SparkRole<SparkD
     incarnation: number,
     ctx: SparkHandlerContext,
   ): void {
-    const tracked = state.executors[executor] as TrackedExecutor
+    const tracked = state.executors[executor] as ExecutorAsKnownToDriver
     if (incarnation <= tracked.incarnation) return ctx.note?.({ kind: 'driverIgnoredMessage' })
     ctx.note?.({ kind: 'executorRegistered', executor })
     handleExecutorLost(state, { executor, incarnation: tracked.incarnation }, ctx)
@@ -90,7 +90,7 @@ export function createSparkDriverRole(settings: SparkSettings): SparkRole<SparkD
     },
     onMessage(state, message, from, ctx) {
       const executor = from as string
-      const tracked = state.executors[executor] as TrackedExecutor
+      const tracked = state.executors[executor] as ExecutorAsKnownToDriver
       if (message.kind === 'registerExecutor') return handleRegistration(state, executor, message.incarnation, ctx)
       if (message.kind !== 'stillRunning' && message.kind !== 'taskFinished' && message.kind !== 'fetchFailed') return
       const { task } = message.kind === 'taskFinished' ? message.report : message
@@ -108,7 +108,7 @@ export function createSparkDriverRole(settings: SparkSettings): SparkRole<SparkD
       if (timer.kind === 'runProgram') return stepSparkProgram(state, settings, ctx)
       const lost = state.status === 'running' ? lostSparkExecutors(state) : []
       for (const name of lost)
-        ctx.send(name, { kind: 'restartExecutor', incarnation: (state.executors[name] as TrackedExecutor).incarnation })
+        ctx.send(name, { kind: 'restartExecutor', incarnation: (state.executors[name] as ExecutorAsKnownToDriver).incarnation })
       state.isProbingLostExecutors = lost.length > 0
       if (lost.length > 0) ctx.setTimer(timer, PROBE_INTERVAL_us, 'background')
       ctx.note?.({ kind: 'lostExecutorsProbed', count: lost.length })

@@ -7,7 +7,7 @@ import {
   type SparkTask,
   shuffleFileId,
   type TaskInput,
-  type TrackedExecutor,
+  type ExecutorAsKnownToDriver,
 } from '../state.ts'
 
 export type SparkTaskPlan = Pick<SparkTask, 'computes' | 'inputs'>
@@ -18,7 +18,7 @@ export function planSparkTask(state: SparkDriverState, stage: SparkStage, taskPa
   const inputs: TaskInput[] = []
   const visited = new Set<string>()
   const read = (executor: string, input: Omit<TaskInput, 'executor' | 'incarnation'>): void => {
-    inputs.push({ ...input, executor, incarnation: (state.executors[executor] as TrackedExecutor).incarnation })
+    inputs.push({ ...input, executor, incarnation: (state.executors[executor] as ExecutorAsKnownToDriver).incarnation })
   }
 
   const visit = (rdd: number, partition: number, isForLostData: boolean): void => {

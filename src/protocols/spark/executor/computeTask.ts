@@ -3,7 +3,7 @@ import { PARTITION_FILE_OVERHEAD_BYTES } from '../../hadoopSizes.ts'
 import { runSparkProgram } from '../program/programSandbox.ts'
 import { cacheKeyOfSparkRecords, computeWithSparkCache } from '../program/resultCache.ts'
 import type { Rdd, SparkProgram, SparkRecords } from '../program/types.ts'
-import { chargeSparkWork, SPARK_SIMULATION_WORK_COSTS } from '../program/workBudget.ts'
+import { subtractFromSparkWorkBudget, SPARK_SIMULATION_WORK_COSTS } from '../program/workBudget.ts'
 import {
   type RecordSample,
   type RunningSparkTask,
@@ -63,7 +63,7 @@ function computeOutputs(
   const { perTask, perTaskItem, perRecord, perResultCharacter } = SPARK_SIMULATION_WORK_COSTS
   const items = task.inputs.length + task.computes.length
   const taskWork = perTask + perTaskItem * items + perResultCharacter * paused.resultCharacters
-  chargeSparkWork(runBudget, taskWork, paused.action?.line)
+  subtractFromSparkWorkBudget(runBudget, taskWork, paused.action?.line)
   const partitions = new Map<string, SparkRecords>()
   const shuffleBlocks = new Map<string, SparkRecords>()
   const cached: SparkRecords[] = []
@@ -89,7 +89,7 @@ function computeOutputs(
         (_, map) => shuffleBlocks.get(`${shuffleFileId(dependency.shuffle, map)}_${partition}`) as SparkRecords,
       ).flat()
     })
-    for (const { length } of inputs) chargeSparkWork(runBudget, perRecord * length, line)
+    for (const { length } of inputs) subtractFromSparkWorkBudget(runBudget, perRecord * length, line)
     const records = Object.freeze(paused.computePartition(rdd, partition, inputs))
     partitions.set(rddBlockId(rdd, partition), records)
     if (isCached) cached.push(records)

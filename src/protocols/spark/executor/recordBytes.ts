@@ -1,14 +1,14 @@
 import { encodeUtf8 } from '../../../engine/input/utf8.ts'
 import { sumOverItems } from '../../collections.ts'
-import { sizeOfLengthField, sizeWithLengthField } from '../../hadoopSizes.ts'
+import { hadoopLengthPrefixBytes, bytesIncludingHadoopLengthPrefix } from '../../hadoopSizes.ts'
 import type { SparkRecord, SparkRecords } from '../program/types.ts'
 
 function sizeOfValue(value: SparkRecord): number {
   if (typeof value === 'number') return Number.isInteger(value) ? 4 : 8
-  if (typeof value === 'string') return sizeWithLengthField(encodeUtf8(value).length)
+  if (typeof value === 'string') return bytesIncludingHadoopLengthPrefix(encodeUtf8(value).length)
   if (typeof value !== 'object' || value === null) return 1
   const items: SparkRecords = Array.isArray(value) ? value : Object.entries(value).flat()
-  return sizeOfLengthField(items.length) + sumOverItems(items, sizeOfValue)
+  return hadoopLengthPrefixBytes(items.length) + sumOverItems(items, sizeOfValue)
 }
 
 /**
@@ -19,7 +19,7 @@ export function sizeOfSparkRecords(records: SparkRecords): number {
   let bytes = 0
   for (const record of records) {
     const fields: SparkRecords = Array.isArray(record) && record.length === 2 ? record : [record]
-    for (const field of fields) bytes += sizeWithLengthField(sizeOfValue(field))
+    for (const field of fields) bytes += bytesIncludingHadoopLengthPrefix(sizeOfValue(field))
   }
   return bytes
 }

@@ -13,7 +13,7 @@ const TAKE_OVERESTIMATE = 1.5
  * `RDD.take`, `take` starts with one partition, and then estimates from the records found so far how many more it
  * needs.
  */
-export function choosePartitionsOfJob(
+export function choosePartitionsForNextJob(
   { count }: RddAction,
   partitions: number,
   taskResults: readonly SparkRecords[],

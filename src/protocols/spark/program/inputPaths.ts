@@ -1,7 +1,7 @@
 import { UserCodeError } from '../../../engine/scenario/userCodeError.ts'
 import { withoutUndefinedFields } from '../../collections.ts'
 import { DEFAULT_INPUT_NAME } from '../../textInput.ts'
-import { chargeMainThreadWork } from './workBudget.ts'
+import { subtractFromMainThreadWorkBudget } from './workBudget.ts'
 
 export interface MatchedInputFiles {
   /** Indexes into the list of names, in the order in which Spark reads the files. */
@@ -73,7 +73,7 @@ function matchPattern(pattern: string, names: readonly string[]): string[] {
       names.some((name) => name.startsWith(`${segments[skipped - 1]}/`)) ||
       (skipped === segments.length - 1 && names.includes(first) && names.some((name) => name.endsWith(`/${first}`)))
     if (skipped > 0 && hasFolders && isAmbiguous) break
-    chargeMainThreadWork(WORK_PER_PATTERN * names.length)
+    subtractFromMainThreadWorkBudget(WORK_PER_PATTERN * names.length)
     const rest = tests.slice(skipped)
     // A folder selects the files directly inside it. Hadoop hides the files whose names start with _ or a period.
     const found = files.filter(

@@ -6,7 +6,7 @@ import { SPARK_PROGRAM_LIMITS } from './limits.ts'
 import type { Rdd, RddDependency, SparkProgram, SparkRecords, SparkWarning } from './types.ts'
 
 /** A transformation, as the sandbox recorded it. */
-export interface RecordedTransformationCall
+export interface CapturedRddTransformationCall
   extends Pick<Rdd, 'operation' | 'name' | 'line' | 'column' | 'isCached' | 'partitionFunction'> {
   readonly parents: readonly number[]
   /** The number of partitions, if the call gives one. */
@@ -28,7 +28,7 @@ const UNION_ADVICE =
   'A union has the partitions of both RDDs. In a loop, set their number after each union, for example with distinct(n).'
 
 export function buildLineage(
-  calls: readonly RecordedTransformationCall[],
+  calls: readonly CapturedRddTransformationCall[],
   program: SparkProgram,
 ): { rdds: Rdd[]; warnings: SparkWarning[] } {
   const iterations = new Map<string, number>()
@@ -40,7 +40,7 @@ export function buildLineage(
    * file.
    */
   const pathsByFile = new Map<number | undefined, string>()
-  const findFiles = ({ file: path = '', line }: RecordedTransformationCall) => {
+  const findFiles = ({ file: path = '', line }: CapturedRddTransformationCall) => {
     const { files, warning } = matchInputFiles(path, fileNames, line)
     const [file] = files
     const other = files.length === 1 ? (pathsByFile.get(file) ?? path) : path
@@ -79,11 +79,11 @@ const hasPartitioner = (rdd: Rdd, wanted: Partitioning) =>
   rdd.partitioner !== null && rdd.partitions === wanted.partitions && rdd.partitionFunction === wanted.partitionFunction
 
 function shapeOf(
-  call: RecordedTransformationCall,
+  call: CapturedRddTransformationCall,
   parents: readonly Rdd[],
   { files, defaultParallelism }: SparkProgram,
   shuffle: (parent: number) => RddDependency,
-  findFiles: (call: RecordedTransformationCall) => readonly number[],
+  findFiles: (call: CapturedRddTransformationCall) => readonly number[],
 ): RddShape {
   const first = parents[0] as Rdd
   switch (call.operation) {

@@ -12,18 +12,18 @@ import {
 import type { SandboxEntryPoint } from '../../../sandbox/interpreter.ts'
 import { loadInterpreter, type SandboxInterpreter, type SandboxSnapshot } from '../../../sandbox/interpreter.ts'
 import {
-  limitForInputSize,
+  scaleSandboxLimitToInputSize,
   SNAPSHOT_BYTES_PER_WORK_UNIT,
   WORK_UNITS_PER_SANDBOX_RESET,
 } from '../../../sandbox/limits.ts'
-import { explainPastedCode } from '../../../sandbox/pastedCode.ts'
+import { explainErrorCausedByPasting } from '../../../sandbox/pastedCode.ts'
 import { SPARK_PROGRAM_LIMITS } from './limits.ts'
-import type { RecordedTransformationCall } from './lineage.ts'
+import type { CapturedRddTransformationCall } from './lineage.ts'
 import { SPARK_PROGRAM_FILE_NAME, SPARK_SETUP_SCRIPT } from './setupScript.ts'
 import { checkSparkSource, type InstrumentedSparkProgram } from './source/checkedSource.ts'
 import { adviseOnProgramError } from './source/errorAdvice.ts'
 import type { Rdd, RddAction, SparkRecords, SparkWarning } from './types.ts'
-import { chargeMainThreadWork, remainingMainThreadWork } from './workBudget.ts'
+import { subtractFromMainThreadWorkBudget, remainingMainThreadWork } from './workBudget.ts'
 
 /**
  * Extra units of work that are added to the limit. The interpreter checks for an interrupt only occasionally, so after
@@ -38,7 +38,7 @@ const QUICK_WORK = { perReplay: 2_000_000, perCall: 20_000 } as const
 const { memoryBytes, workPerCall } = SPARK_PROGRAM_LIMITS
 
 export interface PausedSparkProgram {
-  readonly calls: readonly RecordedTransformationCall[]
+  readonly calls: readonly CapturedRddTransformationCall[]
   readonly action: RddAction | null
   readonly source: string
   readonly warnings: readonly SparkWarning[]
@@ -48,7 +48,7 @@ export interface PausedSparkProgram {
 }
 
 /** 'test' returns 1 or 0 for each item. 'fold' takes lists, and reduces each list to one value. */
-export type SparkFunctionMode = 'map' | 'flatMap' | 'test' | 'fold' | 'partition'
+export type UserFunctionApplicationMode = 'map' | 'flatMap' | 'test' | 'fold' | 'partition'
 
 /** An object as the sandbox returns it, with a stack trace in place of its line and column. */
 type WithStack<T> = Omit<T, 'line' | 'column' | 'name'> & { readonly stack: string }
@@ -94,7 +94,7 @@ export class SparkInterpreter {
    */
   runToNextAction(source: string, resultsJson: string): PausedSparkProgram {
     const { context } = this.#interpreter
-    chargeMainThreadWork(QUICK_WORK.perReplay)
+    subtractFromMainThreadWorkBudget(QUICK_WORK.perReplay)
     if (this.#checked?.source !== source) this.#checked = { ...checkSparkSource(source), source }
     const { code, variableNames, nextLoopLine, toSourceColumn, warnings } = this.#checked
     const toError: SandboxErrorFactory = (failure) => {
@@ -103,10 +103,10 @@ export class SparkInterpreter {
       // own line instead.
       if (failure.problem === 'InternalError: interrupted')
         return new UserCodeError(error.reason, { line: nextLoopLine(error.line ?? 1) })
-      return explainPastedCode(source, error)
+      return explainErrorCausedByPasting(source, error)
     }
     this.#interpreter.resetAndErase(memoryBytes, this.#withoutProgram)
-    const limit = limitForInputSize(workPerCall, resultsJson.length) + INTERRUPT_RESERVE
+    const limit = scaleSandboxLimitToInputSize(workPerCall, resultsJson.length) + INTERRUPT_RESERVE
     const budget = { remaining: limit }
     const reply = this.#runWithinLimits(budget, toError, () => {
       this.#enter('start', resultsJson)
@@ -122,7 +122,7 @@ export class SparkInterpreter {
       return this.#enter('describe', 'null')
     })
     const description = parseSandboxReply(reply, toError) as {
-      calls: WithStack<RecordedTransformationCall>[]
+      calls: WithStack<CapturedRddTransformationCall>[]
       action?: WithStack<RddAction>
       warnings: WithStack<SparkWarning>[]
     }
@@ -145,14 +145,14 @@ export class SparkInterpreter {
   apply(
     { snapshot, source }: PausedSparkProgram,
     owner: Rdd | RddAction,
-    mode: SparkFunctionMode,
+    mode: UserFunctionApplicationMode,
     items: SparkRecords,
   ): { output: SparkRecords; warnings: SparkWarning[]; work: number } {
-    chargeMainThreadWork(QUICK_WORK.perCall)
+    subtractFromMainThreadWorkBudget(QUICK_WORK.perCall)
     const json = JSON.stringify([mode, 'id' in owner ? owner.id : null, items])
     const toError = (failure: SandboxFailure) =>
       toSparkCodeError(failure, source, `in the function passed to ${owner.operation}`, owner.line)
-    const limit = limitForInputSize(workPerCall, json.length)
+    const limit = scaleSandboxLimitToInputSize(workPerCall, json.length)
     const budget = { remaining: limit }
     this.#interpreter.reset(memoryBytes, snapshot)
     const reply = this.#runWithinLimits(budget, toError, () => this.#enter('apply', json))
@@ -174,12 +174,12 @@ export class SparkInterpreter {
     if (allowed >= budget.remaining) return runWithinSandboxLimits(this.#interpreter, budget, toError, work)
     const quick = { remaining: allowed }
     const giveUp: SandboxErrorFactory = (failure) => {
-      chargeMainThreadWork(allowed + 1)
+      subtractFromMainThreadWorkBudget(allowed + 1)
       return toError(failure)
     }
     const reply = runWithinSandboxLimits(this.#interpreter, quick, giveUp, work)
     budget.remaining -= allowed - quick.remaining
-    chargeMainThreadWork(allowed - quick.remaining)
+    subtractFromMainThreadWorkBudget(allowed - quick.remaining)
     return reply
   }
 }

@@ -4,7 +4,7 @@ import { UserCodeError } from '../../../engine/scenario/userCodeError.ts'
 import type { SandboxWorkBudget } from '../../../sandbox/failures.ts'
 import { catchUserCodeError } from '../../../sandbox/failures.ts'
 import { createLazyInterpreter } from '../../../sandbox/lazyInterpreter.ts'
-import { applyActionToPartition, choosePartitionsOfJob, mergeActionResults } from './actions.ts'
+import { applyActionToPartition, choosePartitionsForNextJob, mergeActionResults } from './actions.ts'
 import { SPARK_PROGRAM_LIMITS } from './limits.ts'
 import { buildLineage } from './lineage.ts'
 import type { PausedSparkProgram } from './programInterpreter.ts'
@@ -16,7 +16,7 @@ import {
 } from './transformations.ts'
 import type { Rdd, RddAction, SparkProgram, SparkProgramState, SparkRecords } from './types.ts'
 import { isSameSparkProgram } from './types.ts'
-import { chargeMainThreadWork, chargeSparkWork } from './workBudget.ts'
+import { subtractFromMainThreadWorkBudget, subtractFromSparkWorkBudget } from './workBudget.ts'
 
 /**
  * The cache is small, because each paused program holds a snapshot of the interpreter's memory, usually about 0.5 MB.
@@ -53,7 +53,7 @@ export function runSparkProgram(
   const { rdds, action, calls, replayWork } = pause
   const warnings = [...pause.warnings]
   const charge = ({ line }: Rdd | RddAction, work: number) => {
-    if (budget !== undefined) chargeSparkWork(budget, work, line)
+    if (budget !== undefined) subtractFromSparkWorkBudget(budget, work, line)
   }
   const runnerOf =
     (owner: Rdd | RddAction): SparkFunctionRunner =>
@@ -67,7 +67,7 @@ export function runSparkProgram(
   const checkSize = <T>(owner: Rdd | RddAction, value: T): T => {
     const characters = JSON.stringify(value).length
     checkRecordLimits(owner, Array.isArray(value) ? value.length : 1, characters)
-    chargeMainThreadWork(HOST_WORK.perCharacter * characters)
+    subtractFromMainThreadWorkBudget(HOST_WORK.perCharacter * characters)
     charge(owner, HOST_WORK.perPartition + HOST_WORK.perCharacter * characters)
     return value
   }
@@ -91,7 +91,7 @@ export function runSparkProgram(
       return checkSize(child, splitIntoShuffleBuckets(child, records, runnerOf(child), runnerOf(partitionerOwner)))
     },
     nextJobPartitions: (taskResults) =>
-      choosePartitionsOfJob(pending, (rdds[pending.rdd] as Rdd).partitions, taskResults),
+      choosePartitionsForNextJob(pending, (rdds[pending.rdd] as Rdd).partitions, taskResults),
     computeTaskResult: (records) => applyActionToPartition(pending, records, runnerOf(pending)),
     mergeTaskResults: (taskResults) => checkSize(pending, mergeActionResults(pending, taskResults, runnerOf(pending))),
   }

@@ -2,7 +2,7 @@ import { SANDBOX_FAILURE_SCRIPT, SANDBOX_FREEZE_SCRIPT } from '../../../sandbox/
 import { SANDBOX_JSON_SCRIPT } from '../../../sandbox/jsonScript.ts'
 import { SPARK_PROGRAM_LIMITS } from './limits.ts'
 import { ADVICE_ON_PRINT_CALLS } from './source/errorAdvice.ts'
-import { VALUE_CHECKS_SCRIPT } from './source/valueChecksScript.ts'
+import { TYPE_COERCION_WARNINGS_SCRIPT } from './source/valueChecksScript.ts'
 
 /** The name of the user's program in stack traces. */
 export const SPARK_PROGRAM_FILE_NAME = 'program.js'
@@ -236,7 +236,7 @@ let warnings = new Map()
 const warn = (code, text) => warnings.has(code) || warnings.set(code, { code, text, stack: new Error().stack.slice(0, 500) })
 // The undefined value often causes an error later, and a call that fails returns no warnings.
 const warnOfUndefined = (code, text) => warn(code, (causeOfUndefined = text))
-${SANDBOX_FAILURE_SCRIPT}${SANDBOX_FREEZE_SCRIPT}${SANDBOX_JSON_SCRIPT}${TASK_SCRIPT}${DRIVER_SCRIPT}${VALUE_CHECKS_SCRIPT}
+${SANDBOX_FAILURE_SCRIPT}${SANDBOX_FREEZE_SCRIPT}${SANDBOX_JSON_SCRIPT}${TASK_SCRIPT}${DRIVER_SCRIPT}${TYPE_COERCION_WARNINGS_SCRIPT}
 const REPEATABLE = 'A lost partition is recomputed, so the program must give the same records every time.'
 deny(Math, ['random'], REPEATABLE, 'Math.')
 deny(globalThis, ['Date', 'performance'], REPEATABLE)

@@ -3,11 +3,11 @@ import { toCanonicalJson } from '../../../engine/text/canonical.ts'
 import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
 import { SPARK_PROGRAM_LIMITS } from './limits.ts'
 import { hashPartitionOfKey } from './partitioner.ts'
-import type { SparkFunctionMode } from './programInterpreter.ts'
+import type { UserFunctionApplicationMode } from './programInterpreter.ts'
 import type { Rdd, RddAction, SparkRecord, SparkRecords } from './types.ts'
 
 /** Applies the function of one RDD or action to a list of items in the sandbox. */
-export type SparkFunctionRunner = (mode: SparkFunctionMode, items: SparkRecords) => SparkRecords
+export type SparkFunctionRunner = (mode: UserFunctionApplicationMode, items: SparkRecords) => SparkRecords
 
 type Pair = readonly [key: SparkRecord, value: SparkRecord]
 type Group = readonly [key: SparkRecord, values: SparkRecord[]]

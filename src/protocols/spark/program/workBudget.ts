@@ -23,7 +23,7 @@ export const SPARK_SIMULATION_WORK_COSTS = {
 export const createSparkWorkBudget = (): SandboxWorkBudget => ({ remaining: MAX_TOTAL_WORK })
 
 /** Subtracts `work` from the budget. If the budget is exceeded, the error names `line` of the program. */
-export function chargeSparkWork(budget: SandboxWorkBudget, work: number, line: number | undefined): void {
+export function subtractFromSparkWorkBudget(budget: SandboxWorkBudget, work: number, line: number | undefined): void {
   budget.remaining -= work
   if (budget.remaining < 0)
     throw new UserCodeError(
@@ -40,7 +40,7 @@ let quickWork = Number.POSITIVE_INFINITY
 /** The work that is still allowed inside `runWithinMainThreadLimit`. Elsewhere it is infinite. */
 export const remainingMainThreadWork = (): number => quickWork
 
-export function chargeMainThreadWork(work: number): void {
+export function subtractFromMainThreadWorkBudget(work: number): void {
   quickWork -= work
   if (quickWork < 0) throw new QuickWorkExceeded()
 }

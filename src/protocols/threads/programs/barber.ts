@@ -1,6 +1,6 @@
 import {
   createAtomicAddAccess,
-  createFixedMemoryAccess,
+  createConstantMemoryAccess,
   createSynchronizationCallLine,
   LOCK_MUTEX_LINE,
   numberedThreadNames,
@@ -41,12 +41,12 @@ export const sleepingBarberProgram: ThreadProgram = {
         lines: {
           look: hasBell && {
             text: 'while seated = 0',
-            access: createFixedMemoryAccess('read', 'seated'),
+            access: createConstantMemoryAccess('read', 'seated'),
             test: { holds: (_, { value }) => value === 0, otherwise: 'fetch' },
           },
           sleep: hasBell
-            ? { text: '  wait(bell)', access: createFixedMemoryAccess('wait', 'bell'), goto: 'look', isIdle: true }
-            : { text: 'down(guests)', access: createFixedMemoryAccess('down', 'guests'), isIdle: true },
+            ? { text: '  wait(bell)', access: createConstantMemoryAccess('wait', 'bell'), goto: 'look', isIdle: true }
+            : { text: 'down(guests)', access: createConstantMemoryAccess('down', 'guests'), isIdle: true },
           lock: !hasBell && LOCK_MUTEX_LINE,
           fetch: { text: 'seated = seated − 1', access: createAtomicAddAccess('seated', -1) },
           unlock: !hasBell && UNLOCK_MUTEX_LINE,
@@ -67,12 +67,12 @@ export const sleepingBarberProgram: ThreadProgram = {
           lock: !hasBell && LOCK_MUTEX_LINE,
           look: {
             text: `if seated ≥ ${CHAIRS}`,
-            access: createFixedMemoryAccess('read', 'seated'),
+            access: createConstantMemoryAccess('read', 'seated'),
             test: { holds: (_, { value }) => value >= CHAIRS, otherwise: 'sit' },
           },
           leave: hasBell
             ? { text: '  leave', fact: () => ({ kind: 'customerLeft' }), goto: 'end' }
-            : { text: '  unlock(m); leave', access: createFixedMemoryAccess('unlock', 'm'), goto: 'end' },
+            : { text: '  unlock(m); leave', access: createConstantMemoryAccess('unlock', 'm'), goto: 'end' },
           sit: {
             text: 'seated = seated + 1',
             access: createAtomicAddAccess('seated', 1),

@@ -1,6 +1,6 @@
 import {
   createAtomicAddAccess,
-  createFixedMemoryAccess,
+  createConstantMemoryAccess,
   createSynchronizationCallLine,
   LOCK_MUTEX_LINE,
   numberedThreadNames,
@@ -48,12 +48,12 @@ export const conditionVariableProgram: ThreadProgram = {
         lock: LOCK_MUTEX_LINE,
         look: {
           text: `${variant} items ≤ 0`,
-          access: createFixedMemoryAccess('read', 'items'),
+          access: createConstantMemoryAccess('read', 'items'),
           test: { holds: (_, { value }) => value <= 0, otherwise: 'take' },
         },
         wait: {
           text: '  wait(filled, m)',
-          access: createFixedMemoryAccess('wait', 'filled'),
+          access: createConstantMemoryAccess('wait', 'filled'),
           goto: variant === 'while' ? 'look' : 'take',
         },
         take: {

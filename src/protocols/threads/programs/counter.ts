@@ -1,6 +1,6 @@
 import {
   alphabeticThreadNames,
-  createFixedMemoryAccess,
+  createConstantMemoryAccess,
   LOCK_MUTEX_LINE,
   type ThreadProgram,
   UNLOCK_MUTEX_LINE,
@@ -27,7 +27,7 @@ export const sharedCounterProgram: ThreadProgram = {
         lock: variant === 'lock' && LOCK_MUTEX_LINE,
         read: {
           text: 'r = counter',
-          access: createFixedMemoryAccess('read', 'counter'),
+          access: createConstantMemoryAccess('read', 'counter'),
           sets: (_, { value }) => ({ r: value }),
         },
         add: {

@@ -1,7 +1,7 @@
 import {
   alphabeticThreadNames,
   createAtomicAddAccess,
-  createFixedMemoryAccess,
+  createConstantMemoryAccess,
   createSynchronizationCallLine,
   type ThreadProgram,
 } from '../program.ts'
@@ -33,7 +33,7 @@ export const semaphoreProgram: ThreadProgram = {
         lines: {
           look: isPlain && {
             text: 'if free ≤ 0: return',
-            access: createFixedMemoryAccess('read', 'free'),
+            access: createConstantMemoryAccess('read', 'free'),
             test: { holds: (_, { value }) => value <= 0, otherwise: 'take' },
             goto: 'end',
           },

@@ -1,5 +1,5 @@
 import {
-  createFixedMemoryAccess,
+  createConstantMemoryAccess,
   LOCK_MUTEX_LINE,
   numberedThreadNames,
   type ThreadProgram,
@@ -32,7 +32,7 @@ export const workQueueProgram: ThreadProgram = {
         lock: variant === 'lock' && LOCK_MUTEX_LINE,
         read: {
           text: 'j = next',
-          access: createFixedMemoryAccess('read', 'next'),
+          access: createConstantMemoryAccess('read', 'next'),
           sets: (_, { value }) => ({ j: value }),
         },
         write: { text: 'next = j + 1', access: ({ locals: { j = 0 } }) => ({ op: 'write', on: 'next', value: j + 1 }) },

@@ -7,7 +7,7 @@ import type { DragGesture } from '../../../store/dragStore.ts'
 import type { LoadedRun } from '../../../store/session/openRun.ts'
 import { DragPreviewLabel, DropTargetOutline } from './DragGhost.tsx'
 import type { DragBehavior } from './dragBehavior.ts'
-import { listMessageDragDestinations, type MessageDragDestination, previewMessageDrag } from './messageDropTargets.ts'
+import { listMessageDragDestinations, type MessageDragDestination, previewEffectOfMessageDrag } from './messageDropTargets.ts'
 
 type Drawn = MessageDrawingModel<MessageTravelPath>
 
@@ -66,7 +66,7 @@ export function createMessageDragBehavior(
           />
         </>
       )
-      return { ...previewMessageDrag(opened, record, target), ghost }
+      return { ...previewEffectOfMessageDrag(opened, record, target), ghost }
     },
   }
 }

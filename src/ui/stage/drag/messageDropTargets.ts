@@ -2,7 +2,7 @@ import type { MessageId } from '../../../engine/kernel/instruction.ts'
 import type { MessageRecord } from '../../../engine/record/step.ts'
 import {
   changedValueInSentence,
-  errorInSentence,
+  wrongValueInSentence,
   messageInSentence,
   nodeInSentence,
   say,
@@ -27,7 +27,7 @@ export function listMessageDragDestinations({ frame }: LoadedRun): MessageDragDe
   return ['now', ...inFlight.map(({ id }) => id), 'lost']
 }
 
-export function previewMessageDrag(
+export function previewEffectOfMessageDrag(
   opened: LoadedRun,
   dragged: MessageRecord,
   target: MessageDragDestination,
@@ -43,7 +43,7 @@ export function previewMessageDrag(
   if (target === 'now') return deliverNow(dragged)
   if (target === 'lost')
     return {
-      description: say`If you release now, ${name(dragged)} ${errorInSentence('is lost')}.`,
+      description: say`If you release now, ${name(dragged)} ${wrongValueInSentence('is lost')}.`,
       actions: [{ do: 'drop', message: dragged.id }],
     }
   if (other === undefined) {

@@ -22,7 +22,7 @@ export interface StageCameraOptions<L> {
   /** The maximum zoom factor. 1 disables zooming. */
   readonly maxZoom: number
   /** Returns the camera that keeps the same content centered after the layout changes. */
-  mapToLayout(camera: Camera, before: LayoutWithSize<L>, after: LayoutWithSize<L>): Camera
+  mapToLayout(camera: Camera, before: FigureLayoutWithViewportSize<L>, after: FigureLayoutWithViewportSize<L>): Camera
   /** Corrects a camera position so that some content stays in view. Needed if the drawing has large empty areas. */
   constrain?(camera: Camera, layout: L): Camera
   /**
@@ -34,7 +34,7 @@ export interface StageCameraOptions<L> {
   handlesDoubleClick(event: MouseEvent | TouchEvent): boolean
 }
 
-export interface LayoutWithSize<L> {
+export interface FigureLayoutWithViewportSize<L> {
   readonly layout: L
   readonly size: ElementSize
 }
@@ -49,7 +49,7 @@ export function useStageCamera<L>(
 ): Camera {
   const camera = useCamera((store) => store.camera)
   const latestCallbacks = useRef({ anchor, isTaken: handlesDoubleClick })
-  const shown = useRef<{ readonly subject: unknown; readonly sized: LayoutWithSize<L> }>(undefined)
+  const shown = useRef<{ readonly subject: unknown; readonly sized: FigureLayoutWithViewportSize<L> }>(undefined)
   const movable = maxZoom > 1 && size !== undefined
 
   useLayoutEffect(() => {

@@ -7,7 +7,7 @@ import type { GanttBarShape } from '../../../scene/timeline/gantt.ts'
 import type { VisibleLanes } from '../../../scene/timeline/laneFolding.ts'
 import type { EventMarker, MessageArrow, PastNowOrFuture } from '../../../scene/timeline/spaceTimeLayout.ts'
 import {
-  classifyMessageAsPastOrFuture,
+  classifyMessageAsPastNowOrFuture,
   laneOfNode,
   pointOnMessageArrow,
   type SpaceTimeLayout,
@@ -102,7 +102,7 @@ export function SpaceTimeDiagram(props: SpaceTimeDiagramProps) {
   const hoveredMessage = useView((view) => view.hoveredMessage)
   const marked = useView((view) => view.markedMessages)
 
-  const inFlight = layout.messages.filter((message) => classifyMessageAsPastOrFuture(message, cursor) === 'now')
+  const inFlight = layout.messages.filter((message) => classifyMessageAsPastNowOrFuture(message, cursor) === 'now')
   const tones = new Map(visibleMessages(frame).map(({ record, look }) => [record.id, look.tone]))
   const playhead = { axis, ...getPlaybackPosition(opened) }
   const { top, bottom } = rows.lanes
@@ -150,7 +150,7 @@ export function SpaceTimeDiagram(props: SpaceTimeDiagramProps) {
           <DiagramMessage
             key={message.id}
             message={message}
-            tense={classifyMessageAsPastOrFuture(message, cursor)}
+            tense={classifyMessageAsPastNowOrFuture(message, cursor)}
             highlighted={message.id === hoveredMessage || marked.has(message.id)}
           />
         ))}

@@ -11,7 +11,7 @@ import { computeResultAtStep, createKeyStepOfRun } from '../../../../src/app/lec
 import { serializeLecture } from '../../../../src/engine/lecture/lecture.ts'
 import { parseLectureFile } from '../../../../src/engine/lecture/parseLectureFile.ts'
 import { findStepNumbersOfKeySteps } from '../../../../src/engine/record/keySteps.ts'
-import { doAllResultChecksPass } from '../../../../src/engine/run/runFacts.ts'
+import { doAllResultChecksPass } from '../../../../src/engine/run/resultSnapshot.ts'
 import { LABS } from '../../../../src/labs/registry.ts'
 import { getLoadedProtocol } from '../../../../src/narration/registry.ts'
 import { publicScenario, recorded } from '../../../support/scenarios.ts'

@@ -5,7 +5,7 @@ import {
   NO_PRACTICE_PROGRESS,
   parsePracticeProgress,
   withDraftAnswer,
-  withOpenProblem,
+  withLastOpenedProblem,
   withSubmittedAnswer,
 } from '../../../../src/app/practice/practiceProgress.ts'
 import { parsePracticeRoute } from '../../../../src/app/practice/practiceRoute.ts'
@@ -22,7 +22,7 @@ const afterSubmitting = (seeds: number[]) =>
 
 describe('practice progress', () => {
   it('keeps a full set until the next answer starts a new set', () => {
-    const full = withOpenProblem(afterSubmitting([1, 2, 3, 4, 5]), problem(6))
+    const full = withLastOpenedProblem(afterSubmitting([1, 2, 3, 4, 5]), problem(6))
     expect(findResultsOfProblemSet(full, problem(5)).map(({ isCorrect }) => isCorrect)).toEqual([
       false,
       true,

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { RandomStream } from '../../../../src/engine/kernel/random.ts'
 import { findStepNumbersOfKeySteps } from '../../../../src/engine/record/keySteps.ts'
 import { sentenceToText } from '../../../../src/engine/record/stepNote.ts'
-import { findFailedResultChecks, resultSnapshotOfFrame } from '../../../../src/engine/run/runFacts.ts'
+import { findFailedResultChecks, resultSnapshotOfFrame } from '../../../../src/engine/run/resultSnapshot.ts'
 import { toScenarioDocument } from '../../../../src/engine/scenario/scenario.ts'
 import {
   chordExerciseUrlCodec,
@@ -12,7 +12,7 @@ import {
 } from '../../../../src/labs/chord/pages/exercise/exerciseForm.ts'
 import { layOutExerciseRing } from '../../../../src/labs/chord/pages/exercise/exerciseRingLayout.ts'
 import { createChordExerciseScenario } from '../../../../src/labs/chord/pages/exercise/exerciseScenario.ts'
-import { describeChordAnswer } from '../../../../src/labs/chord/pages/exercise/exerciseText.ts'
+import { describeChordExerciseAnswer } from '../../../../src/labs/chord/pages/exercise/exerciseText.ts'
 import { solveChordExercise } from '../../../../src/labs/chord/pages/exercise/solveExercise.ts'
 import { narratedChordProtocol } from '../../../../src/narration/chord/protocol.ts'
 import { distance } from '../../../../src/scene/graphics/geometry.ts'
@@ -44,7 +44,7 @@ describe('the answer', () => {
 
   test('headlines and key steps', () => {
     const texts = ['firstFinger=1', 'question=fail', 'question=lookup', 'question=lookup&key=2'].map((url) => [
-      sentenceToText(describeChordAnswer(solve(url))),
+      sentenceToText(describeChordExerciseAnswer(solve(url))),
       ...createChordExerciseScenario(solve(url)).beats.map(({ claim }) => claim),
     ])
     expect(texts).toMatchSnapshot()

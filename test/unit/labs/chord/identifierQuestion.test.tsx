@@ -1,6 +1,6 @@
 import { fireEvent, render, screen, within } from '@testing-library/react'
 import { beforeEach, expect, test, vi } from 'vitest'
-import { createIdentifierField, parseIdentifierOrName } from '../../../../src/labs/dht/hashedNames.ts'
+import { createIdentifierFormField, parseIdentifierOrName } from '../../../../src/labs/dht/hashedNames.ts'
 import { mainSession } from '../../../../src/store/session/session.ts'
 import { ActionForm } from '../../../../src/ui/controls/ActionForm.tsx'
 import { scenarioOf } from '../../app/testLab.ts'
@@ -16,7 +16,7 @@ function submitKey(text: string) {
       open
       onOpenChange={() => {}}
       fields={[
-        { name: 'key', label: 'key', ...createIdentifierField(6), initial: '1' },
+        { name: 'key', label: 'key', ...createIdentifierFormField(6), initial: '1' },
         { name: 'value', label: 'value', kind: 'text', initial: 'V1', follows: ({ key }) => `V${key}` },
       ]}
       onSubmit={({ key, value }) => submitted(parseIdentifierOrName(key), value)}

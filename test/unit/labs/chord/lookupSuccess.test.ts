@@ -1,12 +1,12 @@
 /** @module-tag slow */
 import { expect, test } from 'vitest'
-import { computeLookupSuccessFacts } from '../../../../src/page-models/chord/lookup-success/facts.ts'
+import { computeLookupSuccessPageResults } from '../../../../src/page-models/chord/lookup-success/pageResults.ts'
 import { measureLookupSuccessCurves } from '../../../../src/page-models/chord/lookup-success/successCurves.ts'
 
 test('C5 (CS162 slide 30): with k = log M, almost all lookups survive the crash of half of the nodes', {
   tags: ['slow'],
 }, async () => {
-  const { nodes, correct } = await computeLookupSuccessFacts('crashed=50')
+  const { nodes, correct } = await computeLookupSuccessPageResults('crashed=50')
   expect(Math.log2(nodes)).toBe(10)
   expect(correct[10]).toBeGreaterThanOrEqual(97)
   // With one successor, about half of the nodes have lost their only pointer to the next node.

@@ -6,7 +6,7 @@ import { layOutLookupPaths } from '../../../../src/labs/chord/layout/lookupPathS
 import type { ChordRingShapes } from '../../../../src/labs/chord/layout/ringShapes.ts'
 import { buildFingerRows } from '../../../../src/labs/chord/model/fingerRows.ts'
 import { getFingerCheckResults, getFingersTriedForNextHop } from '../../../../src/labs/chord/model/fingerSearch.ts'
-import { findLookupComparison, formatLookupProgress } from '../../../../src/labs/chord/model/lookupComparison.ts'
+import { findSameKeyLookupPair, formatLookupProgress } from '../../../../src/labs/chord/model/lookupComparison.ts'
 import { ringPointOf } from '../../../../src/labs/dht/ring/ringGeometry.ts'
 import type { ChordConfig } from '../../../../src/protocols/chord/config.ts'
 import type { ChordState } from '../../../../src/protocols/chord/messages.ts'
@@ -20,7 +20,7 @@ const layout = { centre: { x: 400, y: 300 }, radius: 220, size: 128, zoom: 1 }
 function opened(scenario: Scenario) {
   const recording: Recording<ChordState> = recordedChord(scenario)
   const config = scenario.config as ChordConfig
-  const comparison = (step: number) => findLookupComparison(recording.frame(step), config)
+  const comparison = (step: number) => findSameKeyLookupPair(recording.frame(step), config)
   const progress = (step: number) =>
     comparison(step)?.lookups.map((lookup) => [lookup.routing, lookup.state, lookup.hops, lookup.path.join(' ')])
   const texts = (step: number) => comparison(step)?.lookups.map(formatLookupProgress)

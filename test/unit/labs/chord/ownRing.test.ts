@@ -8,7 +8,7 @@ import {
   parseNodeList,
   resizeRingIdSpace,
 } from '../../../../src/labs/chord/settings/customRing.ts'
-import { suggestSuccessorListFix } from '../../../../src/labs/chord/successorListRemedy.ts'
+import { suggestRerunWithSuccessorLists } from '../../../../src/labs/chord/successorListRemedy.ts'
 import { nodesWithWrongPointers } from '../../../../src/protocols/chord/checks/properties.ts'
 import { analyzeChordRing } from '../../../../src/protocols/chord/checks/ringSurvey.ts'
 import { useNotices } from '../../../../src/store/notices.ts'
@@ -88,9 +88,9 @@ describe('a crash at the end of the tour', () => {
     'of node %i is repaired by one remedy while the node stays down',
     async (node) => {
       await openAtEnd('chord-join-50')
-      expect(suggestSuccessorListFix(opened())).toBeUndefined()
+      expect(suggestRerunWithSuccessorLists(opened())).toBeUndefined()
       mainSession.getState().act({ do: 'crash', node })
-      suggestSuccessorListFix(opened()).run()
+      suggestRerunWithSuccessorLists(opened()).run()
       await recorded()
       const end = opened().recording.frame(opened().length)
       expect([

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import {
   findCurrentWrongLookupResult,
-  findLookupComparison,
+  findSameKeyLookupPair,
   formatLookupProgress,
 } from '../../../../src/labs/chord/model/lookupComparison.ts'
 import { describeWrongLookup } from '../../../../src/labs/chord/model/wrongLookupResult.ts'
@@ -41,7 +41,7 @@ test('nothing is reported for a correct answer, or after the next event', () => 
 test('a compared lookup is marked as wrong based on the ring at the time of its answer', () => {
   const scenario = chordScenario([lookup, ...crashes, lookup], { config })
   const recording = recordedChord(scenario)
-  const { lookups = [] } = findLookupComparison(recording.frame(recording.length), scenario.config as ChordConfig) ?? {}
+  const { lookups = [] } = findSameKeyLookupPair(recording.frame(recording.length), scenario.config as ChordConfig) ?? {}
   expect(lookups).toMatchObject([
     { hops: 2, wrong: undefined },
     { hops: 1, wrong: { key: 30, owner: 38 } },

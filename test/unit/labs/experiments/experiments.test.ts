@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 import type { ParameterSweep } from '../../../../src/experiments/experiment.ts'
 import {
   exceedsOtherParameterError,
-  unmetRequirementError,
+  invalidParameterValueError,
   valueAboveLimitError,
 } from '../../../../src/experiments/parameterErrors.ts'
 import { defaultParameterValues, validateParameters } from '../../../../src/experiments/parameterValues.ts'
@@ -215,7 +215,7 @@ describe('formatting', () => {
       ...validateParameters(coinExperiment, { tosses: 0, side: 'edge', fairCoin: 2 }).errors,
       valueAboveLimitError('trials', '500 with 3 replicas', 900),
       exceedsOtherParameterError('stabilizeMin_s', 45, 'stabilizeMax_s', 60),
-      unmetRequirementError('leaves', 'an even number', 3),
+      invalidParameterValueError('leaves', 'an even number', 3),
     ]
     expect(errors.map(({ requirement }) => requirement.kind)).toEqual([
       'domain',

@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, test } from 'vitest'
 import { filterWordEventsByJob, findEventsOfWord } from '../../../../src/labs/mapreduce/follow-word/wordEvents.ts'
-import { findJobMessagePath } from '../../../../src/labs/mapreduce/layout/messageEndpoints.ts'
+import { findJobMessageSourceAndTarget } from '../../../../src/labs/mapreduce/layout/messageEndpoints.ts'
 import {
   lastStepOfDisplayedJob,
   processingOptionsOfEachJob,
@@ -8,7 +8,7 @@ import {
 import { buildTaskTimelineBars } from '../../../../src/labs/mapreduce/timeline/taskBars.ts'
 import { loadMapReduceSandbox } from '../../../../src/protocols/mapreduce/user-functions/sandbox.ts'
 import { job } from '../../protocols/mapreduce/support.ts'
-import { arrivalStep, jobViewModelAt, type RecordedJob, recordJob, stepWhere } from './support.ts'
+import { arrivalStep, jobViewModelAt, type PrerecordedJob, recordJob, stepWhere } from './support.ts'
 
 const SUM = '(key, values) => values.reduce((a, b) => a + b)'
 const JOBS = [
@@ -16,7 +16,7 @@ const JOBS = [
   { map: '(file, line) => [[line.split("\\t")[0], 10 * line.split("\\t")[1]]]', reduce: SUM },
 ]
 
-let run: RecordedJob
+let run: PrerecordedJob
 beforeAll(async () => {
   await loadMapReduceSandbox(() => 0)
   run = recordJob(job({ input: { text: 'a b a\n' }, job: JOBS, workers: 1 }))
@@ -53,7 +53,7 @@ describe('the page shows one job of a chain at a time', () => {
 
   test('a delayed message of the first job is drawn between nodes, not between the second job’s tasks', () => {
     const viewModel = jobViewModelAt(run, milestone('chainedJobStarts(2)'))
-    const sourceOf = (message) => findJobMessagePath({ from: 'w1', to: 'master', message }, viewModel).from.at
+    const sourceOf = (message) => findJobMessageSourceAndTarget({ from: 'w1', to: 'master', message }, viewModel).from.at
     expect([1, 2].map((i) => sourceOf({ kind: 'mapDone', task: 0, chain: { run: i, job: i } }))).toEqual([
       'node',
       'map',

@@ -24,7 +24,7 @@ import type { PixelRect } from '../../../../src/scene/graphics/geometry.ts'
 import { pointOnTravelPath } from '../../../../src/scene/graphics/travelPath.ts'
 import { numbersIn } from '../../../support/numbersIn.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
-import { arrivalStep, milestoneStep, type RecordedJob, recordJob, runOf, stepWhere } from './support.ts'
+import { arrivalStep, milestoneStep, type PrerecordedJob, recordJob, runOf, stepWhere } from './support.ts'
 
 const silent = runOf('mapreduce-hdfs-silent')
 /** The step in which the namenode orders re-replication of the blocks on the two dead datanodes. */
@@ -33,10 +33,10 @@ beforeAll(() => {
   ordered = milestoneStep(silent, 'markDead(w1, w3)')
 })
 
-const viewModelAt = ({ recording, config }: RecordedJob, cursor: number) =>
+const viewModelAt = ({ recording, config }: PrerecordedJob, cursor: number) =>
   buildHdfsViewModel(recording.frame(cursor) as Frame<unknown>, config)
 
-function drawingAt(recorded: RecordedJob, cursor: number, size = { width: 1008, height: 564 }): HdfsFigureAtStep {
+function drawingAt(recorded: PrerecordedJob, cursor: number, size = { width: 1008, height: 564 }): HdfsFigureAtStep {
   const picture = viewModelAt(recorded, cursor)
   const toggles = { heartbeats: true, daemons: false }
   const layout = layOutHdfs(size, 1, picture.racks)
@@ -254,7 +254,7 @@ describe('the layout of HDFS', () => {
   })
 
   test('free slots are shown only for a disk whose size is known', () => {
-    const freeAtEnd = (recorded: RecordedJob) =>
+    const freeAtEnd = (recorded: PrerecordedJob) =>
       drawingAt(recorded, recorded.recording.length).datanodes.map(({ free }) => free.length)
     expect(freeAtEnd(silent)).toEqual([0, 0, 0, 0, 0, 0])
     expect(freeAtEnd(runOf('mapreduce-hdfs-rebalance'))).toEqual([5, 5, 5, 5, 6])

@@ -11,10 +11,10 @@ import { currentJobPhase } from '../../../../src/labs/mapreduce/model/jobPhase.t
 import { buildPhaseDetails } from '../../../../src/labs/mapreduce/model/phaseDetails.ts'
 import { valuesInReduceOrder } from '../../../../src/labs/mapreduce/model/reduceTasks.ts'
 import { buildTaskTimelineBars, listMapReduceTimelineLanes } from '../../../../src/labs/mapreduce/timeline/taskBars.ts'
-import { jobViewModelAt, type RecordedJob, runOf } from './support.ts'
+import { jobViewModelAt, type PrerecordedJob, runOf } from './support.ts'
 
 const wordCount = runOf('mapreduce-word-count')
-const keyStepsOf = ({ recording, scenario }: RecordedJob) => findStepNumbersOfKeySteps(recording, scenario.beats, true)
+const keyStepsOf = ({ recording, scenario }: PrerecordedJob) => findStepNumbersOfKeySteps(recording, scenario.beats, true)
 const GROUP_BY_KEY = 5
 
 describe('word count in key steps', () => {
@@ -92,7 +92,7 @@ test('a long key and a long list are truncated to the width of the box', () => {
 })
 
 describe('HDFS', () => {
-  const atEnd = ({ recording, config }: RecordedJob) => buildHdfsViewModel(recording.frame(recording.length), config)
+  const atEnd = ({ recording, config }: PrerecordedJob) => buildHdfsViewModel(recording.frame(recording.length), config)
 
   test('its timeline shows messages, with lanes for the client and the namenode', () => {
     const { recording } = runOf('mapreduce-hdfs-write')

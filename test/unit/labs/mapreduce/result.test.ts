@@ -17,8 +17,8 @@ import {
 } from '../../../../src/labs/mapreduce/pages/word-counts/counting/wordTables.ts'
 import {
   parseWordCountInput,
-  urlSegmentForJob,
-  urlSegmentForOutput,
+  urlSegmentForWordCountJob,
+  urlSegmentForJobOutput,
 } from '../../../../src/labs/mapreduce/pages/word-counts/inputUrl.ts'
 import { splitIntoNormalizedWords } from '../../../../src/protocols/mapreduce/data/normalizeWords.ts'
 import {
@@ -216,7 +216,7 @@ describe('the words of a text', () => {
 describe('the URL of a counted text', () => {
   test('contains the input of a job, and reopens it', () => {
     const scenario = publicScenario('mapreduce-word-count')
-    const opened = parseWordCountInput(urlSegmentForJob(scenario))
+    const opened = parseWordCountInput(urlSegmentForWordCountJob(scenario))
     expect(opened).toMatchObject({
       kind: 'job',
       name: scenario.title,
@@ -229,7 +229,7 @@ describe('the URL of a counted text', () => {
       [0, 'is', 'd1, d2'],
       [1, 'rose', 3],
     ] as const
-    expect(parseWordCountInput(urlSegmentForOutput('Inverted index', pairs))).toEqual({
+    expect(parseWordCountInput(urlSegmentForJobOutput('Inverted index', pairs))).toEqual({
       kind: 'written',
       name: 'Inverted index',
       pairs,

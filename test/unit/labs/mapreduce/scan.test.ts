@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { buildAccessTimeChart } from '../../../../src/labs/mapreduce/pages/sequential-access/chart.ts'
 import { describeAccessTimes } from '../../../../src/labs/mapreduce/pages/sequential-access/comparisonText.ts'
 import {
-  breakEvenPercent,
+  scanVsSeekBreakEvenPercent,
   randomAccessSeconds,
   sequentialScanSeconds,
 } from '../../../../src/page-models/mapreduce/scan/accessTimes.ts'
@@ -32,11 +32,11 @@ test('at the break-even point, both methods take the same time for any number of
     { ...databaseWorkloadUrlCodec.defaults, records: 500, bytes: 1e6 },
     { ...databaseWorkloadUrlCodec.defaults, seek_ms: 0.1 },
   ]) {
-    const at = { ...update, percent: breakEvenPercent(update) }
+    const at = { ...update, percent: scanVsSeekBreakEvenPercent(update) }
     expect(randomAccessSeconds(at) / sequentialScanSeconds(at)).toBeCloseTo(1, 9)
   }
-  expect(breakEvenPercent({ ...databaseWorkloadUrlCodec.defaults, records: 7 })).toBe(
-    breakEvenPercent(databaseWorkloadUrlCodec.defaults),
+  expect(scanVsSeekBreakEvenPercent({ ...databaseWorkloadUrlCodec.defaults, records: 7 })).toBe(
+    scanVsSeekBreakEvenPercent(databaseWorkloadUrlCodec.defaults),
   )
 })
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { findJobOnMaster } from '../../../../src/labs/mapreduce/model/displayedJob.ts'
 import { formatSplitLocation } from '../../../../src/labs/mapreduce/model/inputSplits.ts'
-import { compareShuffleSizes } from '../../../../src/labs/mapreduce/model/shuffleVolume.ts'
+import { measureCombinerEffectOnShuffle } from '../../../../src/labs/mapreduce/model/shuffleVolume.ts'
 import { describeWorkerActivity } from '../../../../src/labs/mapreduce/text/statusText.ts'
 import { formatReducerLetterRange } from '../../../../src/protocols/mapreduce/data/partitioners.ts'
 import { MAPREDUCE_MASTER } from '../../../../src/protocols/mapreduce/state.ts'
@@ -223,7 +223,7 @@ describe('bytes shuffled', () => {
   test('are 106 B with the combiner and 169 B without it', () => {
     const { recording } = wordCount
     const end = recording.frame(recording.length)
-    expect(compareShuffleSizes(end, findJobOnMaster(end), true)).toEqual({
+    expect(measureCombinerEffectOnShuffle(end, findJobOnMaster(end), true)).toEqual({
       with: { bytes: 106, pairs: 16 },
       without: { bytes: 169, pairs: 26 },
       combiner: true,
@@ -235,8 +235,8 @@ describe('bytes shuffled', () => {
     const plain = runOf('mapreduce-pairs').recording
     const combined = runOf('mapreduce-pairs-combined').recording
     const [a, b] = [plain.frame(plain.length), combined.frame(combined.length)]
-    const without = compareShuffleSizes(a, findJobOnMaster(a), false)
-    const with_ = compareShuffleSizes(b, findJobOnMaster(b), true)
+    const without = measureCombinerEffectOnShuffle(a, findJobOnMaster(a), false)
+    const with_ = measureCombinerEffectOnShuffle(b, findJobOnMaster(b), true)
     expect(without.with).toEqual(with_.with)
     expect(without.without).toEqual(with_.without)
     expect(without.fetched).toBe(without.without.bytes)

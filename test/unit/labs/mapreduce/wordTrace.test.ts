@@ -16,13 +16,13 @@ import type { MapReduceConfig } from '../../../../src/protocols/mapreduce/config
 import { mapReduceSettingsOf } from '../../../../src/protocols/mapreduce/settings.ts'
 import { numbersIn } from '../../../support/numbersIn.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
-import { arrivalStep, jobViewModelAt, type RecordedJob, recordJob, runOf } from './support.ts'
+import { arrivalStep, jobViewModelAt, type PrerecordedJob, recordJob, runOf } from './support.ts'
 
 const wordCount = runOf('mapreduce-word-count')
-const shapeIn = ({ config }: RecordedJob) => mapReduceSettingsOf(config).shape
-const trailIn = (recorded: RecordedJob, word: string) =>
+const shapeIn = ({ config }: PrerecordedJob) => mapReduceSettingsOf(config).shape
+const trailIn = (recorded: PrerecordedJob, word: string) =>
   findEventsOfWord(recorded.recording, recorded.recording.length, word, shapeIn(recorded))
-const journeyIn = (recorded: RecordedJob, word: string) =>
+const journeyIn = (recorded: PrerecordedJob, word: string) =>
   summarizeWordByPhase(word, trailIn(recorded, word), shapeIn(recorded))
 const countsOf = (journey) => Object.fromEntries(journey.map(({ kind, count }) => [kind, count]))
 const textsOf = (journey) => journey.map(({ count, label, detail }) => `${count} ${label}: ${detail}`)

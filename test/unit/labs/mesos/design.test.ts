@@ -2,14 +2,14 @@ import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, test } from 'vitest'
 import { drawMesosDesignThumbnail } from '../../../../src/labs/mesos/pages/design/drawThumbnail.tsx'
 import { MESOS_DESIGN_FIGURES_BY_NAME } from '../../../../src/labs/mesos/pages/design/figures.ts'
-import { getAllocatorComparisonCounts } from '../../../../src/page-models/mesos/design/allocationCost.ts'
-import { getMesosDesignFacts } from '../../../../src/page-models/mesos/design/facts.ts'
+import { countFrameworkComparisonsPerRound } from '../../../../src/page-models/mesos/design/allocationCost.ts'
+import { computeMesosDesignPageResults } from '../../../../src/page-models/mesos/design/pageResults.ts'
 import { placeExampleJobs } from '../../../../src/page-models/mesos/design/frameworkModel.ts'
 import { getTwoFrameworkRun, getTwoFrameworkStatusAt } from '../../../../src/page-models/mesos/design/partitionModel.ts'
-import { MAX_DESIGN_PAGE_PLAYHEAD_s, mesosDesignUrlCodec } from '../../../../src/page-models/mesos/design/urlState.ts'
+import { MAX_DESIGN_PAGE_SLIDER_TIME_s, mesosDesignUrlCodec } from '../../../../src/page-models/mesos/design/urlState.ts'
 
 const statusesOf = (run) =>
-  Array.from({ length: MAX_DESIGN_PAGE_PLAYHEAD_s }, (_, i) => getTwoFrameworkStatusAt(run, i + 0.5))
+  Array.from({ length: MAX_DESIGN_PAGE_SLIDER_TIME_s }, (_, i) => getTwoFrameworkStatusAt(run, i + 0.5))
 
 test('M1 (slide 50): a partition limits a framework to 50%, and sharing lifts the limit', { tags: ['slow'] }, () => {
   const [partitioned, shared] = [getTwoFrameworkRun('Pregel', 'static'), getTwoFrameworkRun('Pregel', 'mesos')]
@@ -21,7 +21,7 @@ test('M1 (slide 50): a partition limits a framework to 50%, and sharing lifts th
   // The four jobs need 2 × (36 × 10 s + 4 × 30 s) of CPU time.
   expect(partitioned.utilization).toBeCloseTo(960 / (16 * 85))
   expect(shared.utilization).toBeGreaterThan(partitioned.utilization)
-  expect(partitioned.makespan_s).toBeLessThanOrEqual(MAX_DESIGN_PAGE_PLAYHEAD_s)
+  expect(partitioned.makespan_s).toBeLessThanOrEqual(MAX_DESIGN_PAGE_SLIDER_TIME_s)
 })
 
 test('M2 (slide 51): only with Mesos does a node run tasks of both frameworks', { tags: ['slow'] }, () => {
@@ -41,15 +41,15 @@ test('M3 (slide 49): four executors run tasks 1 and 5, 2 and 6, 3 and 7, and 4',
 test('M5 and M6 (slides 54 to 58): the master needs fewer inputs, but the schedule is longer', {
   tags: ['slow'],
 }, async () => {
-  expect(await getMesosDesignFacts('figure=two-level')).toMatchObject({ inputs: { global: 5, master: 2 } })
-  expect(await getMesosDesignFacts('figure=offers-vs-global')).toMatchObject({
+  expect(await computeMesosDesignPageResults('figure=two-level')).toMatchObject({ inputs: { global: 5, master: 2 } })
+  expect(await computeMesosDesignPageResults('figure=offers-vs-global')).toMatchObject({
     global: { makespan_s: 25, tasks: 29 },
     mesos: { makespan_s: 30, tasks: 29 },
   })
 })
 
 test('M10 (slide 53): the work per node does not grow from 1,000 to 50,000 nodes', { tags: ['slow'] }, () => {
-  const costs = getAllocatorComparisonCounts()
+  const costs = countFrameworkComparisonsPerRound()
   expect([costs[0].nodes, costs.at(-1).nodes]).toEqual([1000, 50_000])
   // A binary search among 20 frameworks needs 4 or 5 comparisons.
   for (const { perNode } of costs) expect(Math.floor(perNode)).toBe(4)

@@ -20,7 +20,7 @@ import {
   measureMeanDhtLookupCosts,
 } from '../../../../src/page-models/overlays/compare/dhtNetworks.ts'
 import {
-  compareDhtLookups,
+  runSameLookupInAllDhts,
   getLookupHopsAtStep,
 } from '../../../../src/page-models/overlays/compare/lookupComparison.ts'
 import { getPercentOfCorrectDhtLookups } from '../../../../src/page-models/overlays/compare/lookupMetrics.ts'
@@ -32,7 +32,7 @@ import { read } from '../../../support/scenarios.ts'
 
 async function races(nodes, fail, count) {
   const field = await buildDhtNetworks(nodes, fail, NO_OP_YIELD)
-  return Array.from({ length: count }, (_, i) => compareDhtLookups(field, { key: `key ${i}`, from: `node ${i}` }))
+  return Array.from({ length: count }, (_, i) => runSameLookupInAllDhts(field, { key: `key ${i}`, from: `node ${i}` }))
 }
 
 async function expectColumnsToMatchTheirLabs(nodes, fail) {
@@ -61,7 +61,7 @@ test('with 64 nodes and a third of them failed, each column matches the run in i
 )
 
 test('the default lookup: Pastry goes from node 46 to node 43, and the five overlays name two owners', async () => {
-  const race = compareDhtLookups(
+  const race = runSameLookupInAllDhts(
     await buildDhtNetworks(dhtComparisonUrlCodec.defaults.nodes, dhtComparisonUrlCodec.defaults.fail, NO_OP_YIELD),
     dhtComparisonUrlCodec.defaults,
   )
@@ -90,7 +90,7 @@ test('when 500 of 1,000 nodes fail, Chord still answers 98% of the lookups corre
   const [chordMeans] = await measureMeanDhtLookupCosts(field, NO_OP_YIELD)
   expect([field.live.length, getPercentOfCorrectDhtLookups(chordMeans)]).toEqual([500, 98])
   expect(
-    sentenceToText(narrateDhtComparison(compareDhtLookups(field, dhtComparisonUrlCodec.defaults), 0)),
+    sentenceToText(narrateDhtComparison(runSameLookupInAllDhts(field, dhtComparisonUrlCodec.defaults), 0)),
   ).toMatchInlineSnapshot(
     `"Node 541 looks up key 2587 in five DHTs with the same 1,000 nodes. 500 nodes have crashed, and no routing table has been repaired."`,
   )

@@ -10,7 +10,7 @@ import {
 import { withQuorumConfig, withReplicaCount } from '../../../../src/labs/quorum/actions/scenarioEdits.ts'
 import {
   runUntilQuorumsAreLost,
-  runWorstCaseOfQuorumPair,
+  runWriteAndReadWithLeastOverlap,
 } from '../../../../src/labs/quorum/pages/exercise/exerciseRuns.ts'
 import {
   parseFailureProbability,
@@ -18,7 +18,7 @@ import {
   quorumSystemOfExercise,
 } from '../../../../src/labs/quorum/pages/exercise/exerciseState.ts'
 import {
-  formatLiveReplicaProbability,
+  formatLiveSetsProbabilityFormula,
   formatProbabilityAsPercent,
 } from '../../../../src/labs/quorum/pages/exercise/probabilityText.ts'
 import { parseQuorumRequestList } from '../../../../src/labs/quorum/pages/exercise/requestList.ts'
@@ -35,7 +35,7 @@ test('N = 8 has 36 pairs with R + W > N, and 26 that also have W > N/2', () => {
 test.each([1, 4, 5])('with N = %i, a pair is illegal exactly if its run shows a conflict', { tags: ['slow'] }, (n) => {
   for (let w = 1; w <= n; w++)
     for (let r = 1; r <= n; r++) {
-      const { scenario } = runWorstCaseOfQuorumPair(systemOf(`n=${n}&w=${w}&r=${r}`), 'both')
+      const { scenario } = runWriteAndReadWithLeastOverlap(systemOf(`n=${n}&w=${w}&r=${r}`), 'both')
       const [, , get, secondPut] = quorumResult(read(scenario)).operations
       const conflict = get.outcome === 'stale' ? 'readWrite' : secondPut.status === 'ok' ? 'writeWrite' : undefined
       expect(findViolatedQuorumCondition(n, w, r, 'both')).toBe(conflict)
@@ -43,7 +43,7 @@ test.each([1, 4, 5])('with N = %i, a pair is illegal exactly if its run shows a 
 })
 
 test('the worst case with votes finds quorums that do not overlap', () => {
-  const { outcomes } = runWorstCaseOfQuorumPair(systemOf('n=3&votes=3+2+2&w=4&r=3'), 'readWrite')
+  const { outcomes } = runWriteAndReadWithLeastOverlap(systemOf('n=3&votes=3+2+2&w=4&r=3'), 'readWrite')
   expect(outcomes.at(-1)).toMatchObject({ isStale: true, repliedBy: ['N1'] })
 })
 
@@ -129,7 +129,7 @@ test('editing a scenario keeps the levels of its requests possible', () => {
 
 test('the formula of a number of live votes has a term for each number of live replicas', () => {
   const formulas = countReplicaSetsByVotes([3, 1, 1, 1]).map((counts) =>
-    formatLiveReplicaProbability(counts, 0.02).replace(/\s/g, ''),
+    formatLiveSetsProbabilityFormula(counts, 0.02).replace(/\s/g, ''),
   )
   expect(formulas.slice(0, 4)).toEqual(['0.02⁴', '3×0.98×0.02³', '3×0.98²×0.02²', '0.98×0.02³+0.98³×0.02'])
 })

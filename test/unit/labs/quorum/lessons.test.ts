@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
-import { resultSnapshotOfFrame, valueAtResultPath } from '../../../../src/engine/run/runFacts.ts'
+import { resultSnapshotOfFrame, valueAtResultPath } from '../../../../src/engine/run/resultSnapshot.ts'
 import { editQuorumSizes } from '../../../../src/labs/quorum/actions/editSizes.ts'
 import { withQuorumConfig } from '../../../../src/labs/quorum/actions/scenarioEdits.ts'
 import { quorumLessons } from '../../../../src/labs/quorum/lessons.ts'

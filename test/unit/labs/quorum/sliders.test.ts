@@ -1,19 +1,19 @@
 import { describe, expect, test } from 'vitest'
 import { sentenceToText } from '../../../../src/engine/record/stepNote.ts'
-import { doAllResultChecksPass, resultSnapshotOfFrame } from '../../../../src/engine/run/runFacts.ts'
+import { doAllResultChecksPass, resultSnapshotOfFrame } from '../../../../src/engine/run/resultSnapshot.ts'
 import { MAX_REPLICAS_ON_SLIDER } from '../../../../src/labs/quorum/actions/scenarioEdits.ts'
 import { replicaNameAt } from '../../../../src/labs/quorum/pages/explore/quorumPair.ts'
-import { buildWorstCaseScenario, lastStepOfInitialWrite } from '../../../../src/labs/quorum/sliders/sliderScenario.ts'
+import { buildLeastQuorumOverlapScenario, lastStepOfInitialWrite } from '../../../../src/labs/quorum/sliders/sliderScenario.ts'
 import {
-  describeMajorityRule,
-  describeSizesWithOppositeResult,
-  formatCountOfStaleQuorums,
-  formatWorstCaseHeadline,
+  describeWhetherWriteQuorumsOverlap,
+  describeSizesThatFlipReadFreshness,
+  formatCountOfQuorumsThatMissWrite,
+  formatLeastQuorumOverlapHeadline,
   isWriteQuorumMajority,
 } from '../../../../src/labs/quorum/sliders/sliderText.ts'
 import {
   findLeastOverlappingQuorums,
-  findSizesWithOppositeResult,
+  findSizesThatFlipReadFreshness,
 } from '../../../../src/labs/quorum/sliders/worstCase.ts'
 import { layOutWorstCaseQuorums } from '../../../../src/labs/quorum/sliders/worstCaseLayout.ts'
 import { getLoadedProtocol } from '../../../../src/narration/registry.ts'
@@ -28,7 +28,7 @@ const ALL_SIZES = upTo(MAX_REPLICAS_ON_SLIDER).flatMap(sizesFor)
 function expectDrawnCases(n: number) {
   const protocol = getLoadedProtocol('quorum')
   for (const sizes of sizesFor(n)) {
-    const scenario = buildWorstCaseScenario(sizes)
+    const scenario = buildLeastQuorumOverlapScenario(sizes)
     const recording = recorded(protocol, scenario)
     const factsAt = (step: number) => resultSnapshotOfFrame(protocol, recording.frame(step))
     const valuesAt = (step: number) => Object.values(factsAt(step).replicas.k14).map(({ value }) => value)
@@ -60,7 +60,7 @@ describe('the simulation matches the case that is drawn', () => {
 })
 
 test('the built-in file is the generated scenario for N = 3, W = 2 and R = 2', () => {
-  const { config, network, actions, beats } = buildWorstCaseScenario({ n: 3, w: 2, r: 2 })
+  const { config, network, actions, beats } = buildLeastQuorumOverlapScenario({ n: 3, w: 2, r: 2 })
   expect(publicScenario('quorum-sliders')).toMatchObject({ config, network, actions, beats })
 })
 
@@ -71,7 +71,7 @@ test('W > N/2 holds exactly when any two write quorums overlap', () => {
 
 test('the suggested sizes are valid and have the opposite outcome', () => {
   const wrong = ALL_SIZES.filter((sizes) => {
-    const { n, w, r } = findSizesWithOppositeResult(sizes)
+    const { n, w, r } = findSizesThatFlipReadFreshness(sizes)
     const isValid = Math.min(w, r) >= 1 && Math.max(w, r) <= n
     return !isValid || findLeastOverlappingQuorums({ n, w, r }).isStale === findLeastOverlappingQuorums(sizes).isStale
   })
@@ -105,10 +105,10 @@ test('the texts follow the sizes', () => {
   ].map(([n, w, r]) => {
     const sizes = { n, w, r }
     return [
-      sentenceToText(formatWorstCaseHeadline(sizes)),
-      describeSizesWithOppositeResult(sizes),
-      formatCountOfStaleQuorums(sizes),
-      describeMajorityRule(sizes),
+      sentenceToText(formatLeastQuorumOverlapHeadline(sizes)),
+      describeSizesThatFlipReadFreshness(sizes),
+      formatCountOfQuorumsThatMissWrite(sizes),
+      describeWhetherWriteQuorumsOverlap(sizes),
     ]
   })
   expect(texts).toMatchSnapshot()

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import { simulate } from '../../../../src/engine/run/simulation.ts'
-import { findBytesReadComparisonKind } from '../../../../src/labs/spark/panes/comparedRuns.ts'
-import { measureBytesReadComparison, toMapReducePageRank } from '../../../../src/labs/spark/panes/measureBytes.ts'
+import { findBytesReadBenchmarkForScenario } from '../../../../src/labs/spark/panes/comparedRuns.ts'
+import { measureBytesReadByAlternatives, toMapReducePageRank } from '../../../../src/labs/spark/panes/measureBytes.ts'
 import { prepareScenario } from '../../../../src/loading/prepareScenario.ts'
 import { getLoadedProtocol } from '../../../../src/narration/registry.ts'
 import { loadBuiltInScenario } from '../../../../src/store/loading/builtInScenarios.ts'
@@ -28,7 +28,7 @@ test('the compared MapReduce chain computes the same ranks as Spark', { tags: ['
 test('only MapReduce reads its input in every iteration, and cache() saves shuffle reads', {
   tags: ['slow'],
 }, async () => {
-  const [mapReduce, uncached, cached] = (await measureBytesReadComparison('pageRank')).runs
+  const [mapReduce, uncached, cached] = (await measureBytesReadByAlternatives('pageRank')).runs
   const inputBytes = publicScenario('spark-pagerank').config.input.files[0].text.length
   expect([uncached.inputBytes, cached.inputBytes]).toEqual([inputBytes, inputBytes])
   expect(mapReduce.inputBytes).toBeGreaterThan(10 * inputBytes)
@@ -36,14 +36,14 @@ test('only MapReduce reads its input in every iteration, and cache() saves shuff
 })
 
 test('reduceByKey shuffles fewer bytes than groupByKey for the same input', { tags: ['slow'] }, async () => {
-  const [grouped, reduced] = (await measureBytesReadComparison('wordCount')).runs
+  const [grouped, reduced] = (await measureBytesReadByAlternatives('wordCount')).runs
   expect(publicScenario('spark-group-by-key').config.input).toEqual(publicScenario('spark-reduce-by-key').config.input)
   expect(reduced.shuffleBytes).toBeLessThan(grouped.shuffleBytes)
 })
 
 test('a comparison applies only to the program and the input of its lesson', () => {
   const lesson = publicScenario('spark-pagerank')
-  const kindWith = (changes) => findBytesReadComparisonKind({ ...lesson, config: { ...lesson.config, ...changes } })
+  const kindWith = (changes) => findBytesReadBenchmarkForScenario({ ...lesson, config: { ...lesson.config, ...changes } })
   expect(kindWith({ executors: 5 })).toBe('pageRank')
   expect(kindWith({ program: lesson.config.program.replace('i < 10', 'i < 3') })).toBeUndefined()
   expect(kindWith({ input: { text: '1 2\n2 1\n' } })).toBeUndefined()

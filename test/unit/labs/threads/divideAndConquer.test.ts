@@ -1,18 +1,18 @@
 import { expect, test } from 'vitest'
-import { computeDivideAndConquerFacts } from '../../../../src/page-models/threads/divide-and-conquer/facts.ts'
+import { computeDivideAndConquerPageResults } from '../../../../src/page-models/threads/divide-and-conquer/pageResults.ts'
 import {
   countLetterInParts,
   SAMPLE_TEXT_FOR_LETTER_COUNT,
 } from '../../../../src/page-models/threads/divide-and-conquer/letterCount.ts'
 
 test('K7: three workers each count in two lines, and each result appears only after its phase', async () => {
-  expect(await computeDivideAndConquerFacts('phase=partition')).toMatchObject({
+  expect(await computeDivideAndConquerPageResults('phase=partition')).toMatchObject({
     lines: [2, 2, 2],
     counts: null,
     total: null,
   })
-  expect(await computeDivideAndConquerFacts('phase=compute')).toMatchObject({ counts: [5, 5, 7], total: null })
-  expect(await computeDivideAndConquerFacts('phase=combine')).toMatchObject({ counts: [5, 5, 7], total: 17 })
+  expect(await computeDivideAndConquerPageResults('phase=compute')).toMatchObject({ counts: [5, 5, 7], total: null })
+  expect(await computeDivideAndConquerPageResults('phase=combine')).toMatchObject({ counts: [5, 5, 7], total: 17 })
 })
 
 test.each([1, 2, 3, 4, 7])(

@@ -7,7 +7,7 @@ import {
   formatCapacityPercent,
 } from '../../../../src/labs/tiers/pages/own-or-rent/text.ts'
 import { computeCapacityCosts, totalCostInCents } from '../../../../src/page-models/tiers/own-or-rent/costs.ts'
-import { LOAD_PRESETS, withLineDrawnOnLoad } from '../../../../src/page-models/tiers/own-or-rent/loadProfiles.ts'
+import { LOAD_PRESETS, drawLineOnLoadProfile } from '../../../../src/page-models/tiers/own-or-rent/loadProfiles.ts'
 import {
   CLOUD_SERVICE_MODELS,
   formatProviderManagedLayers,
@@ -83,10 +83,10 @@ test('zero load, zero owned machines and very small fractions are described corr
 })
 
 test('a fast drag fills exactly the time slots that it crosses', () => {
-  expect(withLineDrawnOnLoad([1, 1, 1, 1, 40, 1], { slot: 4, machines: 40 }, { slot: 1, machines: 10 })).toEqual([
+  expect(drawLineOnLoadProfile([1, 1, 1, 1, 40, 1], { slot: 4, machines: 40 }, { slot: 1, machines: 10 })).toEqual([
     1, 10, 20, 30, 40, 1,
   ])
-  expect(withLineDrawnOnLoad([1, 1, 1], { slot: 1, machines: 5 }, { slot: 1, machines: 9 })).toEqual([1, 9, 1])
+  expect(drawLineOnLoadProfile([1, 1, 1], { slot: 1, machines: 5 }, { slot: 1, machines: 9 })).toEqual([1, 9, 1])
 })
 
 test('the label for the idle share covers no bar', () => {

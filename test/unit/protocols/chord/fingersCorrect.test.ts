@@ -7,7 +7,7 @@ import {
   chordMilestones,
   JOIN_COMPLETE_MILESTONE,
   JOINED_WITH_STALE_FINGERS_MILESTONE,
-  ONLY_FINGERS_STALE_MILESTONE,
+  REPAIRED_EXCEPT_FINGERS_MILESTONE,
   RING_STABILIZED_MILESTONE,
 } from '../../../../src/narration/chord/milestones.ts'
 import { narratedChordProtocol } from '../../../../src/narration/chord/protocol.ts'
@@ -143,7 +143,7 @@ describe('the milestones of a repair', () => {
 
   test('after a departure, an ideal ring can still have stale fingers', () => {
     const later = [{ do: 'leave', node: 8 }]
-    expect(lastMilestone(afterJoin(3, {}, later))).toMatchObject(ONLY_FINGERS_STALE_MILESTONE)
+    expect(lastMilestone(afterJoin(3, {}, later))).toMatchObject(REPAIRED_EXCEPT_FINGERS_MILESTONE)
   })
 
   test('stale fingers do not matter if lookups follow successors', () => {

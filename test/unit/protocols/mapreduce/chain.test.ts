@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { beforeAll, describe, expect, test } from 'vitest'
 import { mapReduceUserCodeRunner } from '../../../../src/protocols/mapreduce/user-functions/precompute.ts'
 import {
-  finishesWithinWorkLimit,
+  tryRunWithinSandboxWorkLimit,
   loadMapReduceSandbox,
 } from '../../../../src/protocols/mapreduce/user-functions/sandbox.ts'
 import {
@@ -113,7 +113,7 @@ describe('a chain of jobs', () => {
     const scenario = job({ ...THREE_JOBS, input: { text: 'x y z\ny z\nz\n' }, split_bytes: 5, combiner: true })
     const run = () => [record(scenario), resultOf(scenario)]
     mapReduceUserCodeRunner.precompute(scenario)
-    expect(finishesWithinWorkLimit(0, run)).toBe(true)
+    expect(tryRunWithinSandboxWorkLimit(0, run)).toBe(true)
   })
 })
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { splitLinesIntoPairs } from '../../../../src/cli/streaming/run/pairLines.ts'
+import { createKeyValueLineSplitter } from '../../../../src/cli/streaming/run/pairLines.ts'
 import { encodeUtf8 } from '../../../../src/engine/input/utf8.ts'
 import { createKeyComparator } from '../../../../src/protocols/mapreduce/hadoop/keyComparator.ts'
 import { findInvalidKeyFieldOptions } from '../../../../src/protocols/mapreduce/hadoop/keyFields.ts'
@@ -88,7 +88,7 @@ test.each([
   ['a:::b::c', '::', 2, ['a:::b', 'c']],
 ])('splits %j at the separator %j after field %i', (line, separator, keyFields, expected) => {
   const parts: string[] = []
-  const split = splitLinesIntoPairs({ separator, keyFields }, (_, start, keyEnd, valueStart, end) => {
+  const split = createKeyValueLineSplitter({ separator, keyFields }, (_, start, keyEnd, valueStart, end) => {
     parts.push(line.slice(start, keyEnd), line.slice(valueStart, end))
   })
   split(Buffer.from(line), 0, line.length)

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { narratedMapReduceProtocol } from '../../../../src/narration/mapreduce/protocol.ts'
 import { mapReduceUserCodeRunner } from '../../../../src/protocols/mapreduce/user-functions/precompute.ts'
-import { finishesWithinWorkLimit } from '../../../../src/protocols/mapreduce/user-functions/sandbox.ts'
+import { tryRunWithinSandboxWorkLimit } from '../../../../src/protocols/mapreduce/user-functions/sandbox.ts'
 import { recorded } from '../../../support/scenarios.ts'
 import { job, resultOf } from './support.ts'
 
@@ -16,9 +16,9 @@ test.each([
   const map = '(file, line) => line.split(" ").filter(Boolean).map((word) => [word, 1])'
   const scenario = job({ ...config, job: { map, reduce: SUM } })
   const run = () => recorded(narratedMapReduceProtocol, scenario).steps.map((step) => step.notes)
-  expect(finishesWithinWorkLimit(0, run)).toBe(false)
+  expect(tryRunWithinSandboxWorkLimit(0, run)).toBe(false)
   mapReduceUserCodeRunner.precompute(scenario)
-  expect(finishesWithinWorkLimit(0, run)).toBe(true)
+  expect(tryRunWithinSandboxWorkLimit(0, run)).toBe(true)
   expect(resultOf(scenario).status).toBe('done')
 })
 

@@ -4,7 +4,7 @@ import { formatJobFailure } from '../../../../src/protocols/mapreduce/text/failu
 import { checkMapOutputSize } from '../../../../src/protocols/mapreduce/user-functions/outputLimit.ts'
 import {
   catchUserFunctionError,
-  finishesWithinWorkLimit,
+  tryRunWithinSandboxWorkLimit,
   runFunctionInSandbox,
   UserFunctionError,
 } from '../../../../src/protocols/mapreduce/user-functions/sandbox.ts'
@@ -53,7 +53,7 @@ describe('the limits of the sandbox', () => {
     '{ const bytes = new Uint8Array(1e7); for (let i = 0; i < 1e3; i++) bytes.fill(1) }',
     '{ const text = "x".repeat(1e5); while (true) try { JSON.stringify(text) } catch {} }',
   ])('the work inside %s is counted', (work) => {
-    expect(finishesWithinWorkLimit(2e6, () => mapFailure(`() => { ${work}; return [] }`))).toBe(false)
+    expect(tryRunWithinSandboxWorkLimit(2e6, () => mapFailure(`() => { ${work}; return [] }`))).toBe(false)
   })
 
   test.each([
@@ -66,7 +66,7 @@ describe('the limits of the sandbox', () => {
     'numbers.sort()',
   ])('100 calls of %s cost more fuel than the loop around them', (work) => {
     const finishes = (body: string) =>
-      finishesWithinWorkLimit(2e6, () =>
+      tryRunWithinSandboxWorkLimit(2e6, () =>
         mapFailure(`() => {
           const [json, list, numbers] = ['"' + 'x'.repeat(1e5) + '"', Array(2e4).fill(1), new Float64Array(1e5)]
           for (let i = 0; i < 100; i++) ${body}
@@ -78,7 +78,7 @@ describe('the limits of the sandbox', () => {
 
   test('a function needs exactly the same fuel, whatever ran before it', () => {
     const source = '() => { const seen = new Map(); for (let i = 0; i < 200; i++) seen.set({}, i); return [] }'
-    const finishes = (fuel: number) => finishesWithinWorkLimit(fuel, () => mapFailure(source))
+    const finishes = (fuel: number) => tryRunWithinSandboxWorkLimit(fuel, () => mapFailure(source))
     let [tooLittle, enough] = [0, 2 ** 20]
     while (enough - tooLittle > 1) {
       const middle = (tooLittle + enough) / 2

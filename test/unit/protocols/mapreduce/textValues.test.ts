@@ -7,7 +7,7 @@ import {
   mapReduceUserCodeRunner,
 } from '../../../../src/protocols/mapreduce/user-functions/precompute.ts'
 import { loadMapReduceSandbox } from '../../../../src/protocols/mapreduce/user-functions/sandbox.ts'
-import { compareWithParsedTextValues } from '../../../../src/protocols/mapreduce/user-functions/textValues.ts'
+import { computeEffectOfParsingTextValues } from '../../../../src/protocols/mapreduce/user-functions/textValues.ts'
 import { runPipe, simulatedOutput } from '../../../support/exportedJob.ts'
 import { job, jobDocument } from './support.ts'
 
@@ -20,7 +20,7 @@ const sum = '(key, values) => values.reduce((a, b) => a + b, 0)'
 function differenceOf(config) {
   const scenario = job({ input, ...config })
   simulatedOutput(scenario)
-  return compareWithParsedTextValues(scenario)
+  return computeEffectOfParsingTextValues(scenario)
 }
 
 // The converted outputs are those of release c050a76.

@@ -9,7 +9,7 @@ import { getLoadedProtocol } from '../../../../src/narration/registry.ts'
 import { narrateStepAsText } from '../../../../src/narration/stepSentence.ts'
 import { sizeOfPairInPartitionFile } from '../../../../src/protocols/mapreduce/data/pairs.ts'
 import { sizeOfSparkRecords } from '../../../../src/protocols/spark/executor/recordBytes.ts'
-import { sparkDataStatusOf } from '../../../../src/protocols/spark/partitionStatus.ts'
+import { partitionAndShuffleFileStatusesOf } from '../../../../src/protocols/spark/partitionStatus.ts'
 import { read, validationErrors } from '../../../support/scenarios.ts'
 import { sparkScenarioWithWrongResult } from '../../../support/sparkScenarios.ts'
 import { forgetInSparkDriver, simulateWithBug } from '../invariants/support.ts'
@@ -68,7 +68,7 @@ describe('without failures', () => {
     const { status, stages, tasks, end, recording } = run("sc.textFile('a').map((line) => line)\n  .distinct()")
     expect([status, stages, tasks, recording.messages.length]).toEqual(['done', [], [], 0])
     expect([1, 2, 3].map((step) => recording.frame(step).state('driver').definedRdds)).toEqual([0, 2, 3])
-    expect(sparkDataStatusOf(end).partitions.size).toBe(0)
+    expect(partitionAndShuffleFileStatusesOf(end).partitions.size).toBe(0)
   })
 
   test('a second job skips the stage before a cached RDD and runs where the partitions are cached', () => {
@@ -145,7 +145,7 @@ describe('with failures', () => {
 
   test('a cached partition is shown as lost from the crash until it is recomputed', () => {
     const { recording, end } = run(CACHED_COUNTS, [SUBMIT, crash('E2', 1900)])
-    const statusAt = (step) => sparkDataStatusOf(recording.frame(step)).partitions.get('rdd_3_1')?.status
+    const statusAt = (step) => partitionAndShuffleFileStatusesOf(recording.frame(step)).partitions.get('rdd_3_1')?.status
     const statuses = Array.from({ length: recording.length + 1 }, (_, step) => statusAt(step))
     expect(statuses.filter((status, i) => status !== statuses[i - 1])).toEqual([
       'computing',
@@ -154,7 +154,7 @@ describe('with failures', () => {
       'computing',
       'cached',
     ])
-    expect(sparkDataStatusOf(end).partitions.get('rdd_3_1')).toMatchObject({
+    expect(partitionAndShuffleFileStatusesOf(end).partitions.get('rdd_3_1')).toMatchObject({
       lostOn: 'E2',
       recomputed: 'lost',
       records: { sample: [['a', 2]] },

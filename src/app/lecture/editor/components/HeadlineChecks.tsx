@@ -1,14 +1,14 @@
 import { useState } from 'react'
-import type { ExpectedResultValue } from '../../../../engine/scenario/scenario.ts'
+import type { RunResultCheck } from '../../../../engine/scenario/scenario.ts'
 import { editDraft } from '../editorStore.ts'
-import { describeCheck, formatCheckedValue } from '../model/describeCheck.ts'
+import { describeCheck, formatValueOfKeyStepCheck } from '../model/describeCheck.ts'
 import { updateDraftKeyStep } from '../model/draftEdits.ts'
 import type { DraftKeyStep } from '../model/lectureDraft.ts'
-import { doesCheckPass, readCheckedValue, roundCheckedValue } from '../model/proposeKeyStepChecks.ts'
+import { doesCheckPass, readResultValueAtCheckPath, roundValueOfKeyStepCheck } from '../model/proposeKeyStepChecks.ts'
 import type { LectureStopAnalysisState } from '../useLectureStopAnalysis.ts'
 import styles from './EditorForm.module.css'
 
-const keyOf = ({ path, equals }: ExpectedResultValue) => JSON.stringify([path, equals])
+const keyOf = ({ path, equals }: RunResultCheck) => JSON.stringify([path, equals])
 
 /** The checks of a headline as checkboxes: the key step's own checks, and those that the editor proposes. */
 export function HeadlineChecks({ keyStep, analysis, error }: LectureStopAnalysisState & { keyStep: DraftKeyStep }) {
@@ -17,8 +17,8 @@ export function HeadlineChecks({ keyStep, analysis, error }: LectureStopAnalysis
   const { result, proposedChecks = [] } = analysis?.keySteps.get(keyStep.at) ?? {}
   const listed = new Map([...initialChecks, ...proposedChecks, ...keyStep.check].map((check) => [keyOf(check), check]))
   const ticked = new Set(keyStep.check.map(keyOf))
-  const isFailing = (check: ExpectedResultValue) => result !== undefined && !doesCheckPass(check, result)
-  const toggle = (key: string, toggled: ExpectedResultValue) => {
+  const isFailing = (check: RunResultCheck) => result !== undefined && !doesCheckPass(check, result)
+  const toggle = (key: string, toggled: RunResultCheck) => {
     const check = ticked.has(key) ? keyStep.check.filter((other) => keyOf(other) !== key) : [...keyStep.check, toggled]
     editDraft((draft) => updateDraftKeyStep(draft, keyStep.id, { check }))
   }
@@ -43,7 +43,7 @@ export function HeadlineChecks({ keyStep, analysis, error }: LectureStopAnalysis
             {result && isFailing(check) && (
               <strong>
                 {' '}
-                Fails: the value is {formatCheckedValue(roundCheckedValue(readCheckedValue(check, result)))}.
+                Fails: the value is {formatValueOfKeyStepCheck(roundValueOfKeyStepCheck(readResultValueAtCheckPath(check, result)))}.
               </strong>
             )}
           </span>

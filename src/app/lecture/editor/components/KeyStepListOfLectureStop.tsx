@@ -1,5 +1,5 @@
 import { TriangleAlert } from 'lucide-react'
-import { doAllResultChecksPass } from '../../../../engine/run/runFacts.ts'
+import { doAllResultChecksPass } from '../../../../engine/run/resultSnapshot.ts'
 import { stripHeadlineMarkup } from '../../../../scene/keyStepClaims.ts'
 import type { LectureStopAnalysis } from '../analyzeLectureStop.ts'
 import type { DraftItemId, DraftKeyStep, DraftLectureStop } from '../model/lectureDraft.ts'

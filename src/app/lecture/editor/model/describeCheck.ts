@@ -1,4 +1,4 @@
-import type { ExpectedResultValue } from '../../../../engine/scenario/scenario.ts'
+import type { RunResultCheck } from '../../../../engine/scenario/scenario.ts'
 
 const EVENT_SUBJECTS: Readonly<Record<string, string>> = {
   'event.node': 'The active node',
@@ -15,9 +15,9 @@ function toWords(name: string): string {
     .toLowerCase()
 }
 
-export function formatCheckedValue(value: unknown): string {
+export function formatValueOfKeyStepCheck(value: unknown): string {
   if (value === null) return 'not set'
-  if (Array.isArray(value)) return value.length === 0 ? 'empty' : value.map(formatCheckedValue).join(', ')
+  if (Array.isArray(value)) return value.length === 0 ? 'empty' : value.map(formatValueOfKeyStepCheck).join(', ')
   return typeof value === 'object' ? 'a group of values' : typeof value === 'string' ? value : JSON.stringify(value)
 }
 
@@ -27,10 +27,10 @@ export function formatCheckedValue(value: unknown): string {
  * @param invariantLabels the label of each invariant, by name.
  */
 export function describeCheck(
-  { path, equals }: ExpectedResultValue,
+  { path, equals }: RunResultCheck,
   invariantLabels: ReadonlyMap<string, string> = new Map(),
 ): string {
-  const value = formatCheckedValue(equals)
+  const value = formatValueOfKeyStepCheck(equals)
   const [first = '', second = '', ...rest] = path.split('.')
   if (Object.hasOwn(EVENT_SUBJECTS, path)) return `${EVENT_SUBJECTS[path]} is ${value}`
   if (first === 'properties') {

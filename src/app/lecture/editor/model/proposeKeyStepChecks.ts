@@ -1,5 +1,5 @@
-import { doAllResultChecksPass, type RunResultSnapshot, valueAtResultPath } from '../../../../engine/run/runFacts.ts'
-import type { ExpectedResultValue } from '../../../../engine/scenario/scenario.ts'
+import { doAllResultChecksPass, type RunResultSnapshot, valueAtResultPath } from '../../../../engine/run/resultSnapshot.ts'
+import type { RunResultCheck } from '../../../../engine/scenario/scenario.ts'
 import { toCanonicalJson } from '../../../../engine/text/canonical.ts'
 
 const MAX_PROPOSED_CHECKS = 4
@@ -19,10 +19,10 @@ function isCheckableValue(value: unknown): boolean {
   return (Array.isArray(value) ? value : [value]).every(isScalar) && JSON.stringify(value).length <= MAX_TEXT_LENGTH
 }
 
-export const readCheckedValue = ({ path }: Pick<ExpectedResultValue, 'path'>, result: RunResultSnapshot): unknown =>
+export const readResultValueAtCheckPath = ({ path }: Pick<RunResultCheck, 'path'>, result: RunResultSnapshot): unknown =>
   valueAtResultPath(result, path.split('.')) ?? null
 
-export const doesCheckPass = (check: ExpectedResultValue, result: RunResultSnapshot): boolean =>
+export const doesCheckPass = (check: RunResultCheck, result: RunResultSnapshot): boolean =>
   doAllResultChecksPass({ check: [check] }, result)
 
 /**
@@ -33,11 +33,11 @@ export const doesCheckPass = (check: ExpectedResultValue, result: RunResultSnaps
 export function proposeKeyStepChecks(
   result: RunResultSnapshot,
   previous: RunResultSnapshot | undefined,
-): ExpectedResultValue[] {
+): RunResultCheck[] {
   const { event, ...state } = result
   const { node, from } = Object(event) as { node?: unknown; from?: unknown }
-  const firstPassing = (checks: Iterable<ExpectedResultValue>, max: number) => {
-    const found: ExpectedResultValue[] = []
+  const firstPassing = (checks: Iterable<RunResultCheck>, max: number) => {
+    const found: RunResultCheck[] = []
     for (const check of checks) {
       if (check.path.length <= MAX_TEXT_LENGTH && doesCheckPass(check, result)) found.push(check)
       if (found.length === max) break
@@ -52,12 +52,12 @@ export function proposeKeyStepChecks(
   return candidates.find(({ length }) => length > 0) ?? []
 }
 
-function* listChangedValues(value: unknown, before: unknown, path: readonly string[]): Generator<ExpectedResultValue> {
+function* listChangedValues(value: unknown, before: unknown, path: readonly string[]): Generator<RunResultCheck> {
   if (value === before || value === undefined) return
   if (isCheckableValue(value)) {
     const isNewAndEmpty = before === undefined && (value === null || (Array.isArray(value) && value.length === 0))
     if (!isNewAndEmpty && toCanonicalJson(value) !== toCanonicalJson(before)) {
-      yield { path: path.join('.'), equals: roundCheckedValue(value) }
+      yield { path: path.join('.'), equals: roundValueOfKeyStepCheck(value) }
     }
     return
   }
@@ -80,6 +80,6 @@ function listFields(value: unknown): [string, unknown][] {
  * Rounds a number to three decimal places. A check with the rounded number still passes, because a check compares only
  * as many decimal places as its expected value has.
  */
-export function roundCheckedValue(value: unknown): unknown {
+export function roundValueOfKeyStepCheck(value: unknown): unknown {
   return typeof value === 'number' ? Number(value.toFixed(3)) : value
 }

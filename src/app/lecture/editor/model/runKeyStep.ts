@@ -2,8 +2,8 @@ import { findStepNumbersOfKeySteps } from '../../../../engine/record/keySteps.ts
 import { addNumbersToRepeatedMilestones } from '../../../../engine/record/milestoneNames.ts'
 import type { Recording } from '../../../../engine/record/recording.ts'
 import { eventName } from '../../../../engine/run/eventNames.ts'
-import { type RunResultSnapshot, resultSnapshotOfFrame } from '../../../../engine/run/runFacts.ts'
-import type { ExpectedResultValue, Scenario, ScenarioKeyStep } from '../../../../engine/scenario/scenario.ts'
+import { type RunResultSnapshot, resultSnapshotOfFrame } from '../../../../engine/run/resultSnapshot.ts'
+import type { RunResultCheck, Scenario, ScenarioKeyStep } from '../../../../engine/scenario/scenario.ts'
 import type { AnyProtocol } from '../../../../narration/registry.ts'
 import { captionBeforeFirstStep, captionForFrame } from '../../../../scene/caption.ts'
 import { narrationToHeadline } from './headlineMarkup.ts'
@@ -18,7 +18,7 @@ interface RecordedScenarioRun {
 export const computeResultAtStep = ({ protocol, recording }: RecordedScenarioRun, step: number): RunResultSnapshot =>
   resultSnapshotOfFrame(protocol, recording.frame(step))
 
-export const proposeChecksAtStep = (run: RecordedScenarioRun, step: number): ExpectedResultValue[] =>
+export const proposeChecksAtStep = (run: RecordedScenarioRun, step: number): RunResultCheck[] =>
   proposeKeyStepChecks(computeResultAtStep(run, step), step === 0 ? undefined : computeResultAtStep(run, step - 1))
 
 /**

@@ -1,5 +1,5 @@
 import { formatCount } from '../../../../engine/text/plural.ts'
-import { findFreeYForNoteInRing } from '../../layout/placeRingNote.ts'
+import { findYPositionForNoteInRing } from '../../layout/placeRingNote.ts'
 import type { ChordRingShapes } from '../../layout/ringShapes.ts'
 import type { PointerChangesDuringRun } from '../../model/pointerChanges.ts'
 import styles from './RingAnnotations.module.css'
@@ -12,7 +12,7 @@ export function ChangedPointersNote({ marks, changes, since }: { marks: ChordRin
   const count = changes.length
   const { centre, zoom } = marks.scene.layout
   const scale = Math.max(1, zoom)
-  const y = findFreeYForNoteInRing(marks)
+  const y = findYPositionForNoteInRing(marks)
   if (y === undefined) return null
   return (
     <text className={styles.note} x={centre.x} y={y} fontSize={13.5 * scale} data-changed-pointers={count}>

@@ -8,9 +8,9 @@ import { useSession } from '../../../../store/session/session.ts'
 import { useView } from '../../../../store/view.ts'
 import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
 import { useStableValue } from '../../../../ui/hooks/useStableValue.ts'
-import { type LayoutWithSize, useStageCamera } from '../../../../ui/stage/zoom/useStageCamera.ts'
+import { type FigureLayoutWithViewportSize, useStageCamera } from '../../../../ui/stage/zoom/useStageCamera.ts'
 import { centerOfFigure, type RingLayout, ringPointOf } from '../../../dht/ring/ringGeometry.ts'
-import { isRingDrawnWithDots } from '../../../dht/ring/ringNodes.ts'
+import { areRingNodesDrawnAsDots } from '../../../dht/ring/ringNodes.ts'
 import { adjustCameraToResizedRing, keepRingVisible, maxRingZoom } from '../../../dht/ring/ringViewport.ts'
 import { computeRingViewport, MAX_NODES_AND_KEYS_IN_SVG } from '../../layout/ringViewport.ts'
 import { buildRingSnapshot, isSameRingSnapshot, listStoredRingKeys } from '../../model/ringSnapshot.ts'
@@ -43,7 +43,7 @@ export function useRingViewport(
     [snapshot, keys],
   )
   // Zooming and panning are offered only if the ring has so many nodes that they are drawn as dots.
-  const movable = isRingDrawnWithDots(snapshot.ids.length) && !table
+  const movable = areRingNodesDrawnAsDots(snapshot.ids.length) && !table
   const usesCanvas = itemCount > MAX_NODES_AND_KEYS_IN_SVG
   const camera = useStageCamera(box, {
     subject,
@@ -65,11 +65,11 @@ export function useRingViewport(
   return { scene, movable, hovered: usesCanvas ? hovered : undefined, hover: usesCanvas ? hover : undefined }
 }
 
-function carryCameraOver(camera: Camera, before: LayoutWithSize<RingLayout>, after: LayoutWithSize<RingLayout>) {
+function carryCameraOver(camera: Camera, before: FigureLayoutWithViewportSize<RingLayout>, after: FigureLayoutWithViewportSize<RingLayout>) {
   return adjustCameraToResizedRing(camera, framed(before), framed(after))
 }
 
-function framed({ layout, size }: LayoutWithSize<RingLayout>) {
+function framed({ layout, size }: FigureLayoutWithViewportSize<RingLayout>) {
   return { layout, middle: centerOfFigure(size) }
 }
 

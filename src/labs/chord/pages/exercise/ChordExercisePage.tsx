@@ -9,7 +9,7 @@ import { ExerciseFingerTables, LookupHopTable } from './ExerciseTables.tsx'
 import { chordExerciseUrlCodec, fillChordFormWithExamples, toChordExercise } from './exerciseForm.ts'
 import { chipStyleOfExerciseNode } from './exerciseRingLayout.ts'
 import { createChordExerciseScenario } from './exerciseScenario.ts'
-import { describeChordAnswer, formatChordQuestion } from './exerciseText.ts'
+import { describeChordExerciseAnswer, formatChordQuestion } from './exerciseText.ts'
 import { solveChordExercise } from './solveExercise.ts'
 
 /** The page "Enter your own exercise". The user types a ring and a question, and the page shows the full answer. */
@@ -41,7 +41,7 @@ export function ChordExercisePage(props: LabPageProps) {
       topic="Chord"
       question={formatChordQuestion(exercise)}
       fields={fields}
-      headline={describeChordAnswer(solution)}
+      headline={describeChordExerciseAnswer(solution)}
       toneOf={(id) => chipStyleOfExerciseNode(solution, Number(id))}
       note={
         current === undefined && 'This is the answer for your last valid input. Correct the marked field to update it.'

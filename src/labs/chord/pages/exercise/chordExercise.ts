@@ -1,12 +1,12 @@
 import type { ChordConfig } from '../../../../protocols/chord/config.ts'
-import type { ChordFingerRule } from '../../../../protocols/chord/settings.ts'
+import type { ChordFingerEligibilityRule } from '../../../../protocols/chord/settings.ts'
 import type { DhtId } from '../../../../protocols/dht/identifiers.ts'
 
 export interface ChordLookupQuestion {
   readonly kind: 'lookup'
   readonly from: DhtId
   readonly key: DhtId
-  readonly fingerRule: ChordFingerRule
+  readonly fingerRule: ChordFingerEligibilityRule
 }
 
 export interface ChordJoinOrFailureQuestion {

@@ -2,7 +2,7 @@ import { integersBetween } from '../../../../engine/text/collections.ts'
 import { type ParsedInput, urlListFieldFromParser } from '../../../../engine/text/parsedInput.ts'
 import { parsePastedInteger, parsePastedIntegers } from '../../../../engine/text/pastedList.ts'
 import { createUrlCodecFromFields, type UrlField, urlChoiceField } from '../../../../engine/text/urlCodec.ts'
-import type { ChordFingerRule } from '../../../../protocols/chord/settings.ts'
+import type { ChordFingerEligibilityRule } from '../../../../protocols/chord/settings.ts'
 import { type DhtId, sortIdsAscending } from '../../../../protocols/dht/identifiers.ts'
 import type { ChordExercise } from './chordExercise.ts'
 
@@ -24,7 +24,7 @@ interface ChoiceFields {
   readonly m: number
   readonly firstFinger: number
   readonly question: ChordExercise['question']['kind']
-  readonly rule: ChordFingerRule
+  readonly rule: ChordFingerEligibilityRule
 }
 
 /** The user's input. An identifier field is undefined until the user edits it. */

@@ -22,7 +22,7 @@ export function formatChordQuestion({ question }: ChordExercise): string {
   return `Node ${question.node} ${question.kind === 'join' ? 'joins' : 'fails'}`
 }
 
-export function describeChordAnswer({ answer }: ChordExerciseSolution): Sentence {
+export function describeChordExerciseAnswer({ answer }: ChordExerciseSolution): Sentence {
   return answer.kind === 'lookup' ? describeLookup(answer) : describeMembershipChange(answer)
 }
 

@@ -4,7 +4,7 @@ import { ColumnHeaderRow } from '../../../../ui/page/tableRows.tsx'
 import { renderValueChange } from '../../../../ui/panes/ValueDiff.tsx'
 import styles from './HashingExercise.module.css'
 import type { HashRingServer } from './hashingInput.ts'
-import type { HashingExerciseAnswer, HashingSchemeServerField } from './solveHashing.ts'
+import type { HashingExerciseAnswer, RingOrModuloServerFieldName } from './solveHashing.ts'
 
 const formatChange = (before: number, after: number) => (before === after ? `${after}` : `${before} → ${after}`)
 
@@ -15,7 +15,7 @@ const formatNumbering = (servers: readonly HashRingServer[]) =>
 export function HashingExerciseTables({ answer }: { answer: HashingExerciseAnswer }) {
   const { change, rows, serversBefore, serversAfter, movedOnRing, movedByModulo } = answer
   const movedSuffix = (moved: readonly number[]) => change && `: ${formatCount(moved.length, 'key moves', 'keys move')}`
-  const load = (name: string, scheme: HashingSchemeServerField) => {
+  const load = (name: string, scheme: RingOrModuloServerFieldName) => {
     const count = (when: 'before' | 'after') => rows.filter((row) => row[when][scheme] === name).length
     return renderValueChange(count('before'), count('after'))
   }

@@ -2,7 +2,7 @@ import type { Sentence } from '../../../../engine/record/stepNote.ts'
 import { formatCount } from '../../../../engine/text/plural.ts'
 import { changedValueInSentence, say } from '../../../../narration/sentence.ts'
 import { formatKeyListOrKeyCount } from '../../model/nodeText.ts'
-import type { HashingExerciseAnswer, HashingSchemeServerField } from './solveHashing.ts'
+import type { HashingExerciseAnswer, RingOrModuloServerFieldName } from './solveHashing.ts'
 
 const MAX_LISTED_KEYS = 5
 
@@ -24,7 +24,7 @@ export function describeHashingAnswer({
 }: HashingExerciseAnswer): Sentence {
   const ofAll = (count: number) => `${count} of ${formatCount(rows.length, 'key')}`
   if (change === undefined) {
-    const largestLoad = (scheme: HashingSchemeServerField) =>
+    const largestLoad = (scheme: RingOrModuloServerFieldName) =>
       Math.max(...serversAfter.map(({ name }) => rows.filter(({ after }) => after[scheme] === name).length))
     return say`Each key belongs to ${changedValueInSentence('the next server clockwise')}. The busiest server stores ${ofAll(largestLoad('ringServer'))}. With mod ${serversAfter.length}, the busiest server stores ${formatCount(largestLoad('moduloServer'), 'key')}.`
   }

@@ -37,7 +37,7 @@ export interface HashingExerciseAnswer {
   readonly movedByModulo: readonly number[]
 }
 
-export type HashingSchemeServerField = 'ringServer' | 'moduloServer'
+export type RingOrModuloServerFieldName = 'ringServer' | 'moduloServer'
 
 export const sortedServerPositions = (servers: readonly HashRingServer[]): number[] =>
   sortIdsAscending(servers.flatMap(({ positions }) => positions))
@@ -70,7 +70,7 @@ export function solveHashingExercise(exercise: HashingExercise): HashingExercise
     before: locateKey(key, servers),
     after: locateKey(key, serversAfter),
   }))
-  const movedKeys = (scheme: HashingSchemeServerField) =>
+  const movedKeys = (scheme: RingOrModuloServerFieldName) =>
     rows.filter(({ before, after }) => before[scheme] !== after[scheme]).map(({ key }) => key)
   return {
     change,

@@ -2,7 +2,7 @@ import type { ComponentType } from 'react'
 import { formatCount } from '../../../../engine/text/plural.ts'
 import {
   CRASHED_NODE_PERCENTAGES,
-  LOOKUP_SUCCESS_NODE_COUNT,
+  NODES_IN_LOOKUP_SUCCESS_RING,
   LOOKUPS_PER_CURVE_POINT,
   type LookupSuccessCurve,
   measureLookupSuccessCurves,
@@ -62,7 +62,7 @@ function LookupSuccessPage({ curves, ...props }: LabPageProps & { curves: readon
           </CalculatorSection>
           <CalculatorSection title="How this is measured">
             <p>
-              Each curve comes from a simulated ring of {LOOKUP_SUCCESS_NODE_COUNT.toLocaleString('en')} nodes with
+              Each curve comes from a simulated ring of {NODES_IN_LOOKUP_SUCCESS_RING.toLocaleString('en')} nodes with
               finger tables. Random nodes crash, and no stabilization runs. Each point is the result of{' '}
               {LOOKUPS_PER_CURVE_POINT} lookups of random keys. A lookup is correct if it finds the first live node at
               or after the key. <a href="#/chord/experiments/failures">Measure other rings</a>

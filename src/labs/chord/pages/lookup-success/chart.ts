@@ -1,6 +1,6 @@
 import {
   CRASHED_NODE_PERCENTAGES,
-  LOOKUP_SUCCESS_NODE_COUNT,
+  NODES_IN_LOOKUP_SUCCESS_RING,
   type LookupSuccessCurve,
 } from '../../../../page-models/chord/lookup-success/successCurves.ts'
 import { type ChartCurve, type ChartModel, CURVE_COLORS } from '../../../../ui/chart/chartModel.ts'
@@ -9,7 +9,7 @@ const formatPercent = (value: number): string => `${Math.floor(value)}%`
 
 /** Returns the chart of correct lookups against crashed nodes. The longest successor list gets the accent color. */
 export function buildLookupSuccessChart(curves: readonly LookupSuccessCurve[]): ChartModel {
-  const crashedLabel = `Crashed nodes (of ${LOOKUP_SUCCESS_NODE_COUNT.toLocaleString('en')})`
+  const crashedLabel = `Crashed nodes (of ${NODES_IN_LOOKUP_SUCCESS_RING.toLocaleString('en')})`
   return {
     title: 'Correct lookups before any repair',
     x: {

@@ -11,7 +11,7 @@ import { formatNumberWithSeparators } from '../../../../ui/timeline/timelineText
 import styles from './ChordVariantsTimeline.module.css'
 import { bottomYOfVariantLanes, VariantTimelineLanes } from './VariantTimelineLanes.tsx'
 import { type ChordVariantComparison, findActionTimelinePositions } from './variantComparison.ts'
-import { describeActionAtPosition } from './variantText.ts'
+import { describeActionAtTimelinePosition } from './variantText.ts'
 
 /**
  * The font size of milestone labels. It is larger on a wide screen, so that the back row of a lecture hall can read
@@ -47,7 +47,7 @@ export function ChordVariantsTimeline({ comparison, position, onGo }: VariantsTi
       }),
     [comparison, axis, fonts],
   )
-  const positionText = describeActionAtPosition(comparison, position)
+  const positionText = describeActionAtTimelinePosition(comparison, position)
   const bottom = bottomYOfVariantLanes(columns.length)
   return (
     <section className={styles.timeline} aria-label="Timeline">

@@ -36,7 +36,7 @@ export function describeVariantSummaries(summaries: readonly VariantSummary[]): 
 }
 
 /** Describes a position, such as "Action 8 of 10: fail 19", or "Start" before the first action. */
-export function describeActionAtPosition(
+export function describeActionAtTimelinePosition(
   { alignment, script, protocol }: ChordVariantComparison,
   position: number,
 ): string {

@@ -8,7 +8,7 @@ import { createBoundedCache } from '../../getOrCreate.ts'
 import type { InputSplitViewModel } from '../../model/inputSplits.ts'
 import type { JobViewModel } from '../../model/jobViewModel.ts'
 import type { MapTaskViewModel } from '../../model/mapTasks.ts'
-import { listArrivedKeys } from '../../model/reduceTasks.ts'
+import { listKeysReceivedByReducer } from '../../model/reduceTasks.ts'
 import { findJobFigureBox, JOB_LINE_HEIGHT_RANGE, type JobLayout } from '../jobLayout.ts'
 import {
   createTokenForPair,
@@ -100,7 +100,7 @@ export function layOutTaskTextRow(
   const ofReduce = () => {
     const written = outputs[index]?.pairs ?? []
     if (part === 'output' && written.length > 0) return pairs(written)
-    return listArrivedKeys(reduces[index]?.rows ?? []).map(([word, values]) => ({
+    return listKeysReceivedByReducer(reduces[index]?.rows ?? []).map(([word, values]) => ({
       text: `${word}→[${values.join(', ')}]`,
       keys: [word],
     }))

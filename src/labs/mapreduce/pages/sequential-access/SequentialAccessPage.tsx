@@ -1,5 +1,5 @@
 import { useId, useMemo, useState } from 'react'
-import { typedKeys } from '../../../../engine/text/collections.ts'
+import { typedObjectKeys } from '../../../../engine/text/collections.ts'
 import {
   countUpdatedRecords,
   type DatabaseUpdateWorkload,
@@ -34,7 +34,7 @@ export function SequentialAccessPage(props: LabPageProps) {
     <div className={styles.page} data-projected>
       <form data-aside className={styles.setup} aria-label="Parameters" noValidate onSubmit={(e) => e.preventDefault()}>
         <h1>Sequential vs. random access</h1>
-        {typedKeys(DATABASE_WORKLOAD_FIELDS).map((name) => (
+        {typedObjectKeys(DATABASE_WORKLOAD_FIELDS).map((name) => (
           <NumberField
             key={name}
             field={DATABASE_WORKLOAD_FIELDS[name]}

@@ -1,6 +1,6 @@
 import { sort } from 'd3-array'
 import {
-  breakEvenPercent,
+  scanVsSeekBreakEvenPercent,
   type DatabaseUpdateWorkload,
   randomAccessSeconds,
   sequentialScanSeconds,
@@ -23,7 +23,7 @@ export function buildAccessTimeChart(update: DatabaseUpdateWorkload): ChartModel
   const percents = sort(new Set([...PERCENTS, update.percent]))
   const hours = (of: (update: DatabaseUpdateWorkload) => number): readonly ChartPoint[] =>
     percents.map((percent) => [percent, of({ ...update, percent }) / 3600])
-  const breakEven = breakEvenPercent(update)
+  const breakEven = scanVsSeekBreakEvenPercent(update)
   return {
     title: 'Update time vs. percentage of records updated',
     x: { label: 'Records updated (%)', scale: 'log10', from: MIN_UPDATED_PERCENT, to: 100 },

@@ -1,5 +1,5 @@
 import {
-  breakEvenPercent,
+  scanVsSeekBreakEvenPercent,
   type DatabaseUpdateWorkload,
   randomAccessSeconds,
   sequentialScanSeconds,
@@ -15,6 +15,6 @@ export function describeAccessTimes(update: DatabaseUpdateWorkload): readonly st
   return [
     `Updating ${formatChartNumber(update.percent)}% of the records by random access takes ${formatReadableDuration(seeking)}.`,
     `A sequential scan of all records takes ${formatReadableDuration(scanning)}: ${wins}.`,
-    `The scan is faster if more than ${formatTwoSignificantDigits(breakEvenPercent(update))}% of the records change.`,
+    `The scan is faster if more than ${formatTwoSignificantDigits(scanVsSeekBreakEvenPercent(update))}% of the records change.`,
   ]
 }

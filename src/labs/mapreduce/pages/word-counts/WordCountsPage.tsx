@@ -4,7 +4,7 @@ import { Button } from '../../../../ui/controls/Button.tsx'
 import { useUrlState } from '../../../../ui/page/useUrlState.ts'
 import type { LabPageProps } from '../../../lab.ts'
 import type { WordMatchingMode } from './counting/wordTables.ts'
-import { parseWordCountInput, urlSegmentForCurrentJob, urlSegmentForFile, type WordCountInput } from './inputUrl.ts'
+import { parseWordCountInput, urlSegmentForOpenWordCountJob, urlSegmentForFile, type WordCountInput } from './inputUrl.ts'
 import { JobOutputTable } from './JobOutputTable.tsx'
 import { simulateFirstLinesOfFile } from './simulateText.ts'
 import { type TextWithWordCounts, useWordCounts } from './useWordCounts.ts'
@@ -39,7 +39,7 @@ function formatUrlState({ text, mode, word }: UrlState): string {
 /** The page that counts the words of a whole text and shows where each word occurs. */
 export function WordCountsPage({ lab, urlState, saveUrlState }: LabPageProps) {
   // If the URL names no text, use the text of the open scenario and write it into the URL.
-  const [open] = useState(urlSegmentForCurrentJob)
+  const [open] = useState(urlSegmentForOpenWordCountJob)
   const segment = urlState || open
   useEffect(() => {
     if (segment !== urlState) saveUrlState(segment)

@@ -63,7 +63,7 @@ export function isWordCountJob({ input, job }: MapReduceConfig): boolean {
  * Returns the URL segment for a word count scenario. It contains the compressed job, or a placeholder if the job is too
  * large.
  */
-export function urlSegmentForJob({ title, config, files }: MapReduceScenario): string {
+export function urlSegmentForWordCountJob({ title, config, files }: MapReduceScenario): string {
   const { input, split_bytes, block_bytes, reducers, partitioner, words } = config
   const counted = { input, split_bytes, block_bytes, reducers, partitioner, words }
   const size = input !== undefined && 'text' in input ? input.text.length : 0
@@ -72,7 +72,7 @@ export function urlSegmentForJob({ title, config, files }: MapReduceScenario): s
 }
 
 /** Returns the URL segment for a job's output pairs. */
-export function urlSegmentForOutput(name: string, pairs: readonly ReducerOutputPair[]): string {
+export function urlSegmentForJobOutput(name: string, pairs: readonly ReducerOutputPair[]): string {
   const packed = pairs.length > MAX_URL_LENGTH ? '' : tryPack({ v: 1, name, pairs })
   return packed || storeInMemory({ kind: 'written', name, pairs })
 }
@@ -84,10 +84,10 @@ function tryPack(content: object): string {
 }
 
 /** Returns the URL segment for the open word count scenario, or an empty string if none is open. */
-export function urlSegmentForCurrentJob(): string {
+export function urlSegmentForOpenWordCountJob(): string {
   const scenario = mainSession.getState().opened?.scenario as MapReduceScenario | undefined
   const isCounted = scenario?.lab === 'mapreduce' && isWordCountJob(scenario.config)
-  return isCounted ? urlSegmentForJob(scenario) : ''
+  return isCounted ? urlSegmentForWordCountJob(scenario) : ''
 }
 
 /** Returns the text or the pairs that a URL segment refers to, or an error message. The segment is untrusted input. */

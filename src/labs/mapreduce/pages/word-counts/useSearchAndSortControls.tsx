@@ -1,6 +1,6 @@
 import { Search } from 'lucide-react'
 import { useState } from 'react'
-import { typedKeys } from '../../../../engine/text/collections.ts'
+import { typedObjectKeys } from '../../../../engine/text/collections.ts'
 import { SegmentedControl } from '../../../../ui/controls/SegmentedControl.tsx'
 import styles from './WordCountResults.module.css'
 
@@ -15,7 +15,7 @@ export function useSearchAndSortControls<Order extends string>(
   orders: Record<Order, string>,
 ) {
   const [search, setSearch] = useState('')
-  const [order, setOrder] = useState(typedKeys(orders)[0] as Order)
+  const [order, setOrder] = useState(typedObjectKeys(orders)[0] as Order)
   const controls = (
     <>
       <label className={styles.search}>

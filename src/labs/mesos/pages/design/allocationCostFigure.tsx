@@ -1,8 +1,8 @@
 import { max, ticks } from 'd3-array'
 import {
-  type AllocatorComparisonCount,
+  type FrameworkComparisonsPerRound,
   FRAMEWORKS_IN_SCALABILITY_FIGURE,
-  getAllocatorComparisonCounts,
+  countFrameworkComparisonsPerRound,
 } from '../../../../page-models/mesos/design/allocationCost.ts'
 import styles from './MesosDesignPage.module.css'
 import { type MesosDesignFigure, PanelAxis, PanelGridLine, PanelHeading, PanelText } from './panel.tsx'
@@ -12,8 +12,8 @@ const formatNumber = (value: number) => value.toLocaleString('en')
 
 /** Shows how the work of one allocation round grows with the cluster (CS162 slide 53). */
 export function buildAllocationCostFigure(): MesosDesignFigure {
-  const costs = getAllocatorComparisonCounts()
-  const largest = costs.at(-1) as AllocatorComparisonCount
+  const costs = countFrameworkComparisonsPerRound()
+  const largest = costs.at(-1) as FrameworkComparisonsPerRound
   return {
     sentence: `To allocate a node, Mesos compares the shares of two frameworks about *${Math.round(largest.perNode)} times*, even in a cluster of ${formatNumber(largest.nodes)} nodes.`,
     panels: [
@@ -33,7 +33,7 @@ export function buildAllocationCostFigure(): MesosDesignFigure {
 
 interface CostPanelProps {
   title: string
-  costs: readonly AllocatorComparisonCount[]
+  costs: readonly FrameworkComparisonsPerRound[]
   field: 'comparisons' | 'perNode'
   /** The space for the labels of the y axis. */
   left: number

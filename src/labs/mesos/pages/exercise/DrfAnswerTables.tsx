@@ -3,8 +3,8 @@ import {
   type DrfExercise,
   type DrfSolution,
   dominantResourcesOf,
-  drfShareOf,
-  hasDrfWeights,
+  getFrameworkShareInDrfAllocation,
+  hasNonDefaultDrfWeights,
 } from '../../../../page-models/mesos/drf-exercise/drfRounds.ts'
 import { explainChoiceInDrfRound, formatDrfShare } from '../../../../page-models/mesos/drf-exercise/drfText.ts'
 import { formatResourceAmounts, RESOURCE_LABELS, resourceAmount } from '../../../../protocols/mesos/resources.ts'
@@ -15,7 +15,7 @@ import styles from './DrfExercise.module.css'
 export function DrfFinalAllocationTable({ exercise, solution }: { exercise: DrfExercise; solution: DrfSolution }) {
   const { capacity, frameworks } = exercise
   const { final, rounds, isComplete } = solution
-  const isWeighted = hasDrfWeights(final)
+  const isWeighted = hasNonDefaultDrfWeights(final)
   return (
     <ExerciseSection
       title={isComplete ? 'Final allocation' : `Allocation after ${rounds.length} rounds`}
@@ -39,7 +39,7 @@ export function DrfFinalAllocationTable({ exercise, solution }: { exercise: DrfE
         ]}
       >
         {frameworks.map(({ name, demand }) => {
-          const { allocations, allocated, dominant, figure } = drfShareOf(final, name)
+          const { allocations, allocated, dominant, figure } = getFrameworkShareInDrfAllocation(final, name)
           // Compute the dominant resource from one task's demand, because the framework may have no allocation at all.
           const resources = dominantResourcesOf(demand, capacity)
           const [resource = 'cpus'] = resources
@@ -64,7 +64,7 @@ export function DrfFinalAllocationTable({ exercise, solution }: { exercise: DrfE
 }
 
 export function DrfRoundsTable({ solution: { rounds, final } }: { solution: DrfSolution }) {
-  const measure = hasDrfWeights(final) ? 'weighted share' : 'dominant share'
+  const measure = hasNonDefaultDrfWeights(final) ? 'weighted share' : 'dominant share'
   const firstSkip = rounds.findIndex(({ skipped }) => skipped.length > 0)
   return (
     <ExerciseSection

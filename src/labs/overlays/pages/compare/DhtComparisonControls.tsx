@@ -2,7 +2,7 @@ import { type ReactNode, useId, useState } from 'react'
 import { getDhtDisplayName } from '../../../../experiments/overlays/dhtAdapters.ts'
 import { DHT_DESCRIPTIONS } from '../../../../page-models/overlays/compare/dhtDescriptions.ts'
 import { SAMPLE_LOOKUP_COUNT } from '../../../../page-models/overlays/compare/dhtNetworks.ts'
-import type { DhtLookupComparison, DhtLookupRun } from '../../../../page-models/overlays/compare/lookupComparison.ts'
+import type { LookupComparedAcrossDhts, DhtLookupRun } from '../../../../page-models/overlays/compare/lookupComparison.ts'
 import {
   DHT_COMPARISON_NODE_COUNTS,
   dhtParametersForNodeCount,
@@ -56,7 +56,7 @@ const SIZE_LABELS = Object.fromEntries(DHT_COMPARISON_NODE_COUNTS.map((nodes) =>
 
 interface DhtComparisonControlsProps {
   state: DhtComparisonUrlState
-  comparison: DhtLookupComparison | undefined
+  comparison: LookupComparedAcrossDhts | undefined
   onChange(changes: Partial<DhtComparisonUrlState>): void
   children: ReactNode
 }

@@ -11,8 +11,8 @@ import {
   measureMeanDhtLookupCosts,
   SAMPLE_LOOKUP_COUNT,
 } from '../../../../page-models/overlays/compare/dhtNetworks.ts'
-import type { DhtLookupComparison } from '../../../../page-models/overlays/compare/lookupComparison.ts'
-import { compareDhtLookups } from '../../../../page-models/overlays/compare/lookupComparison.ts'
+import type { LookupComparedAcrossDhts } from '../../../../page-models/overlays/compare/lookupComparison.ts'
+import { runSameLookupInAllDhts } from '../../../../page-models/overlays/compare/lookupComparison.ts'
 import { getDhtLookupMetrics } from '../../../../page-models/overlays/compare/lookupMetrics.ts'
 import {
   type DhtComparisonUrlState,
@@ -64,7 +64,7 @@ export function DhtComparisonPage(props: LabPageProps) {
   const [state, set] = usePageState(props, dhtComparisonUrlCodec)
   const { nodes, fail, key, from } = state
   const { networks, means, share } = useDhtNetworks(nodes, fail)
-  const comparison = useMemo(() => networks && compareDhtLookups(networks, { key, from }), [networks, key, from])
+  const comparison = useMemo(() => networks && runSameLookupInAllDhts(networks, { key, from }), [networks, key, from])
   const [asTable, setAsTable] = useState(false)
   // Messages are animated only when the user moves one step forward.
   const [hasStepped, setStepped] = useState(false)
@@ -152,7 +152,7 @@ function useDhtNetworks(nodes: number, fail: number): MeasuredNetworks & { share
 }
 
 interface DhtComparisonTablesProps {
-  comparison: DhtLookupComparison
+  comparison: LookupComparedAcrossDhts
   step: number
   means: readonly MeanDhtLookupCosts[] | undefined
 }

@@ -2,7 +2,7 @@ import { range } from 'd3-array'
 import type { ReactNode } from 'react'
 import { useRef } from 'react'
 import { getDhtDisplayName } from '../../../../experiments/overlays/dhtAdapters.ts'
-import type { DhtLookupComparison } from '../../../../page-models/overlays/compare/lookupComparison.ts'
+import type { LookupComparedAcrossDhts } from '../../../../page-models/overlays/compare/lookupComparison.ts'
 import { getLookupHopsAtStep } from '../../../../page-models/overlays/compare/lookupComparison.ts'
 import { estimateTextWidth } from '../../../../scene/graphics/fitText.ts'
 import { PlayButton } from '../../../../ui/controls/PlayButton.tsx'
@@ -16,7 +16,7 @@ import { formatDhtStepLabel } from './model/narration.ts'
  * Draws the paths of the five lookups above the slider. Each step lists the contacted nodes, or shows one symbol for
  * each node if their IDs do not fit.
  */
-function DhtLookupLanes({ comparison, step }: { comparison: DhtLookupComparison; step: number }) {
+function DhtLookupLanes({ comparison, step }: { comparison: LookupComparedAcrossDhts; step: number }) {
   const frame = useRef<HTMLDivElement>(null)
   const stepWidth = (useElementSize(frame)?.width ?? 0) / comparison.end
   const positionOf = (at: number) => `${(100 * at) / comparison.end}%`
@@ -55,7 +55,7 @@ function DhtLookupLanes({ comparison, step }: { comparison: DhtLookupComparison;
 const STEP_DURATION_ms = 1100
 
 interface DhtComparisonTimelineProps {
-  comparison: DhtLookupComparison
+  comparison: LookupComparedAcrossDhts
   step: number
   onGo(step: number): void
   children: ReactNode

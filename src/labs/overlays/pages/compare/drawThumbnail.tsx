@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { loadDhtComparison } from '../../../../page-models/overlays/compare/facts.ts'
+import { loadDhtComparison } from '../../../../page-models/overlays/compare/pageResults.ts'
 import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
 import { DhtDiagram } from './DhtDiagram.tsx'
 

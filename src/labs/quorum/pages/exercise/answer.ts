@@ -2,4 +2,4 @@ import type { ComponentProps } from 'react'
 import type { ExercisePage } from '../../../../ui/exercise/ExercisePage.tsx'
 
 /** The parts of the exercise page that depend on the chosen question. */
-export type QuorumExerciseAnswer = Omit<ComponentProps<typeof ExercisePage>, 'topic' | 'fields'>
+export type QuorumExerciseAnswerProps = Omit<ComponentProps<typeof ExercisePage>, 'topic' | 'fields'>

@@ -7,17 +7,17 @@ import {
 } from '../../../../experiments/quorum/voting.ts'
 import { ExerciseSection } from '../../../../ui/exercise/ExercisePage.tsx'
 import { ColumnHeaderRow, RowWithHeader } from '../../../../ui/page/tableRows.tsx'
-import type { QuorumExerciseAnswer } from './answer.ts'
+import type { QuorumExerciseAnswerProps } from './answer.ts'
 import { runUntilQuorumsAreLost } from './exerciseRuns.ts'
 import type { QuorumExerciseSystem } from './exerciseState.ts'
 import {
   formatAvailabilityPercent,
-  formatLiveReplicaProbability,
+  formatLiveSetsProbabilityFormula,
   formatProbabilityAsPercent,
 } from './probabilityText.ts'
 
 /** Shows how likely reads and writes are to find a quorum if each replica is down with probability `p`. */
-export function buildQuorumAvailabilityAnswer(system: QuorumExerciseSystem, p: number): QuorumExerciseAnswer {
+export function buildQuorumAvailabilityAnswer(system: QuorumExerciseSystem, p: number): QuorumExerciseAnswerProps {
   const { voteCounts, votes, totalVotes, w, r } = system
   const noun = votes ? 'vote' : 'replica'
   const readBlocked = probabilityOfNoQuorum(voteCounts, r, p)
@@ -75,7 +75,7 @@ export function buildQuorumAvailabilityAnswer(system: QuorumExerciseSystem, p: n
                   key={live}
                   cells={[
                     live,
-                    formatLiveReplicaProbability(setCounts[live] ?? [], p),
+                    formatLiveSetsProbabilityFormula(setCounts[live] ?? [], p),
                     formatProbabilityAsPercent(probability),
                     ...operations.map(({ name, need }) => (live >= need ? 'available' : <b key={name}>blocked</b>)),
                   ]}

@@ -1,5 +1,5 @@
 import {
-  createPartialPutSteps,
+  createStepsForPutToSomeReplicas,
   type QuorumRequestRun,
   type QuorumScriptStep,
   replaceQuorumKeyStepHeadlines,
@@ -9,7 +9,7 @@ import {
   countToleratedReplicaFailures,
   findQuorumWithFewestVotes,
   type RequiredQuorumOverlaps,
-  worstFailureOrder,
+  worstCaseReplicaFailureOrder,
 } from '../../../../experiments/quorum/voting.ts'
 import type { QuorumExerciseSystem } from './exerciseState.ts'
 
@@ -17,16 +17,16 @@ import type { QuorumExerciseSystem } from './exerciseState.ts'
  * Tries the worst case for the chosen W and R: a write reaches only a write quorum, and a read prefers the other
  * replicas. If the rule also requires W > N/2, a second write then tries to succeed on those other replicas alone.
  */
-export function runWorstCaseOfQuorumPair(system: QuorumExerciseSystem, rule: RequiredQuorumOverlaps): QuorumRequestRun {
+export function runWriteAndReadWithLeastOverlap(system: QuorumExerciseSystem, rule: RequiredQuorumOverlaps): QuorumRequestRun {
   const { nodes, voteCounts, w, r } = system
   const writeQuorum = findQuorumWithFewestVotes(voteCounts, w).map((i) => nodes[i] as string)
   const others = nodes.filter((name) => !writeQuorum.includes(name))
   const candidates = [...others, ...writeQuorum.toReversed()]
   const run = runQuorumRequests(`The worst case for W = ${w} and R = ${r}`, system, [
     { do: 'put', value: 'v1', level: 'ALL' },
-    ...createPartialPutSteps(writeQuorum, nodes, 'v2'),
+    ...createStepsForPutToSomeReplicas(writeQuorum, nodes, 'v2'),
     { do: 'get', from: system.votes ? candidates : candidates.slice(0, r) },
-    ...(rule === 'both' ? createPartialPutSteps(others, nodes, 'v3') : []),
+    ...(rule === 'both' ? createStepsForPutToSomeReplicas(others, nodes, 'v3') : []),
   ])
   const secondWrite = run.outcomes[3]
   if (secondWrite === undefined) return run
@@ -42,7 +42,7 @@ export function runWorstCaseOfQuorumPair(system: QuorumExerciseSystem, rule: Req
  */
 export function runUntilQuorumsAreLost(system: QuorumExerciseSystem): QuorumRequestRun {
   const { nodes, voteCounts, w, r } = system
-  const order = worstFailureOrder(voteCounts).map((i) => nodes[i] as string)
+  const order = worstCaseReplicaFailureOrder(voteCounts).map((i) => nodes[i] as string)
   const writeLimit = countToleratedReplicaFailures(voteCounts, w)
   const readLimit = countToleratedReplicaFailures(voteCounts, r)
   const entries: QuorumScriptStep[] = [{ do: 'put', value: 'v1' }]

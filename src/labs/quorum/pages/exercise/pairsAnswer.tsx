@@ -9,9 +9,9 @@ import {
 import { ExerciseSection } from '../../../../ui/exercise/ExercisePage.tsx'
 import { ColumnHeaderRow, RowWithHeader } from '../../../../ui/page/tableRows.tsx'
 import type { QuorumSizesChangeHandler } from '../../panes/QuorumSizesGrid.tsx'
-import { type QuorumSizesCell, QuorumSizesGrid } from '../../panes/QuorumSizesGrid.tsx'
-import type { QuorumExerciseAnswer } from './answer.ts'
-import { runWorstCaseOfQuorumPair } from './exerciseRuns.ts'
+import { type QuorumSizesGridCell, QuorumSizesGrid } from '../../panes/QuorumSizesGrid.tsx'
+import type { QuorumExerciseAnswerProps } from './answer.ts'
+import { runWriteAndReadWithLeastOverlap } from './exerciseRuns.ts'
 import type { QuorumExerciseSystem } from './exerciseState.ts'
 import styles from './QuorumExercisePage.module.css'
 
@@ -23,7 +23,7 @@ export function buildLegalQuorumPairsAnswer(
   system: QuorumExerciseSystem,
   rule: RequiredQuorumOverlaps,
   onChoose: QuorumSizesChangeHandler,
-): QuorumExerciseAnswer {
+): QuorumExerciseAnswerProps {
   const { totalVotes: total, votes, w, r } = system
   const letter = votes ? 'V' : 'N'
   const rows = listLegalQuorumSizes(total, rule).filter(({ reads }) => reads.length > 0)
@@ -33,7 +33,7 @@ export function buildLegalQuorumPairsAnswer(
     if (violated === undefined) return 'legal'
     return `not legal, because ${violated === 'readWrite' ? `R + W ≤ ${letter}` : `W ≤ ${letter}/2`}`
   }
-  const cellOf = (w: number, r: number): QuorumSizesCell => {
+  const cellOf = (w: number, r: number): QuorumSizesGridCell => {
     const label = describePair(w, r)
     const isLegal = label === 'legal'
     return { text: isLegal ? '✓' : '✕', label, risk: isLegal ? 0 : 0.15 }
@@ -44,7 +44,7 @@ export function buildLegalQuorumPairsAnswer(
     question: 'Legal pairs',
     headline: `With ${subject}, *${formatCount(count, 'pair')}* (R, W) ${count === 1 ? 'satisfies' : 'satisfy'} ${condition}.`,
     note: `The selected pair, R = ${r} and W = ${w}, is ${describePair(w, r)}. Select a cell to step through the worst case of another pair.`,
-    scenario: () => runWorstCaseOfQuorumPair(system, rule).scenario,
+    scenario: () => runWriteAndReadWithLeastOverlap(system, rule).scenario,
     figure: (
       <div className={styles.grid} style={{ '--max-row-height': '40px' } as CSSProperties}>
         <QuorumSizesGrid

@@ -26,7 +26,7 @@ function formatPower(base: number, exponent: number): string[] {
  *
  * @param setCounts the number of sets of each size, from no replica to all replicas.
  */
-export function formatLiveReplicaProbability(setCounts: readonly number[], p: number): string {
+export function formatLiveSetsProbabilityFormula(setCounts: readonly number[], p: number): string {
   const terms = setCounts.flatMap((count, up) => {
     const factors = [...formatPower(1 - p, up), ...formatPower(p, setCounts.length - 1 - up)]
     return count === 0 ? [] : [(count === 1 ? factors : [count, ...factors]).join('\u00a0×\u00a0')]

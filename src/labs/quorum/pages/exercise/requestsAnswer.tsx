@@ -4,7 +4,7 @@ import { formatQuorumSize } from '../../../../narration/quorum/phrases.ts'
 import { countVotes } from '../../../../protocols/quorum/votes.ts'
 import { ExerciseSection } from '../../../../ui/exercise/ExercisePage.tsx'
 import { ColumnHeaderRow } from '../../../../ui/page/tableRows.tsx'
-import type { QuorumExerciseAnswer } from './answer.ts'
+import type { QuorumExerciseAnswerProps } from './answer.ts'
 import type { QuorumExerciseSystem } from './exerciseState.ts'
 import styles from './QuorumExercisePage.module.css'
 import { parseQuorumRequestList } from './requestList.ts'
@@ -13,7 +13,7 @@ const SYNTAX =
   'Write one line for each step: “put v1 QUORUM”, “get ONE”, “get R=2 from N1, N2”, “crash N3” or “recover N3”.'
 
 /** Runs the user's requests, and shows each result with the values on the replicas. */
-export function buildQuorumRequestsAnswer(system: QuorumExerciseSystem, text: string): QuorumExerciseAnswer {
+export function buildQuorumRequestsAnswer(system: QuorumExerciseSystem, text: string): QuorumExerciseAnswerProps {
   const entries = parseQuorumRequestList(text, system)
   // A valid list becomes invalid if the user removes a replica that it names.
   if (!entries.ok)

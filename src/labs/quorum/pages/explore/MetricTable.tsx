@@ -1,5 +1,5 @@
 import type { QuorumSizesChangeHandler } from '../../panes/QuorumSizesGrid.tsx'
-import { MAX_COLUMNS_WITH_FULL_LABELS, type QuorumSizesCell, QuorumSizesGrid } from '../../panes/QuorumSizesGrid.tsx'
+import { MAX_COLUMNS_WITH_FULL_LABELS, type QuorumSizesGridCell, QuorumSizesGrid } from '../../panes/QuorumSizesGrid.tsx'
 import type { QuorumCalculatorSettings } from './exploreSettings.ts'
 import { withQuorumParameters } from './exploreSettings.ts'
 import styles from './MetricTable.module.css'
@@ -13,7 +13,7 @@ interface QuorumMetricTableProps {
 /** Shows the selected metric for each W and R. */
 export function QuorumMetricTable({ settings, onChoose }: QuorumMetricTableProps) {
   const metric = quorumMetricById(settings.figure)
-  const cellOf = (w: number, r: number): QuorumSizesCell => {
+  const cellOf = (w: number, r: number): QuorumSizesGridCell => {
     const value = metric.of(withQuorumParameters(settings, { w, r }))
     return {
       text: (metric.short ?? metric.text)(value),

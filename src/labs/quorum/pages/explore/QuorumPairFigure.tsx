@@ -8,8 +8,8 @@ import styles from './QuorumPairFigure.module.css'
 import {
   describeQuorumPair,
   formatReplicaNamesByIndex,
-  overlapReplicasThatKeepValue,
-  type QuorumPair,
+  replicasInBothQuorumsWithValue,
+  type WriteAndReadQuorumPair,
   replicaNameAt,
   replicasInBothQuorums,
 } from './quorumPair.ts'
@@ -25,7 +25,7 @@ const NAME_HEIGHT = 24
  * Draws the replicas in a row, with v2 on those that the put reached. The write quorum has a solid outline, the read
  * quorum has a dashed outline, and their overlap is shaded.
  */
-export function QuorumPairFigure({ n, pair, label }: { n: number; pair: QuorumPair; label: string }) {
+export function QuorumPairFigure({ n, pair, label }: { n: number; pair: WriteAndReadQuorumPair; label: string }) {
   const box = useRef<HTMLDivElement>(null)
   const width = useElementSize(box)?.width || 640
   const description = `${label}: write quorum ${formatReplicaNamesByIndex(pair.write)}; read quorum ${formatReplicaNamesByIndex(pair.read)}. ${describeQuorumPair(pair)}`
@@ -41,7 +41,7 @@ export function QuorumPairFigure({ n, pair, label }: { n: number; pair: QuorumPa
 
 interface ReplicaRowProps {
   readonly n: number
-  readonly pair: QuorumPair
+  readonly pair: WriteAndReadQuorumPair
   readonly width: number
 }
 
@@ -57,7 +57,7 @@ function FewReplicas({ n, pair, width }: ReplicaRowProps) {
     layOutQuorumOutline(kind, row, (i) => pair[kind].includes(i), layout) as QuorumOutline
   const [write, read] = [outlineOf('write'), outlineOf('read')]
   const both = replicasInBothQuorums(pair)
-  const held = overlapReplicasThatKeepValue(pair)
+  const held = replicasInBothQuorumsWithValue(pair)
   return (
     <>
       {findRangesOfAdjacentMembers(n, (i) => both.includes(i)).map(([from, to]) => (
@@ -88,7 +88,7 @@ function FewReplicas({ n, pair, width }: ReplicaRowProps) {
 
 type State = 'new' | 'lost' | 'old'
 
-function stateOf(index: number, { write, lost }: QuorumPair): State {
+function stateOf(index: number, { write, lost }: WriteAndReadQuorumPair): State {
   if (lost.includes(index)) return 'lost'
   return write.includes(index) ? 'new' : 'old'
 }

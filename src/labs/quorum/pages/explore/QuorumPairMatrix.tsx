@@ -5,7 +5,7 @@ import { clamp } from '../../../../scene/graphics/geometry.ts'
 import { useElementSize } from '../../../../ui/hooks/useElementSize.ts'
 import { createGridKeyHandler, type GridCellPosition } from './gridNavigation.ts'
 import styles from './QuorumPairMatrix.module.css'
-import type { QuorumPair } from './quorumPair.ts'
+import type { WriteAndReadQuorumPair } from './quorumPair.ts'
 import { describeQuorumPair, formatReplicaNamesByIndex } from './quorumPair.ts'
 
 /** The size of a cell, in pixels. */
@@ -20,7 +20,7 @@ const MIN_CELL_SIZE_FOR_TEXT = 15
 interface QuorumPairMatrixProps {
   n: number
   /** The pair of quorums in the selected cell, `at`. */
-  pair: QuorumPair
+  pair: WriteAndReadQuorumPair
   sets: QuorumOverlapMatrix
   at: GridCellPosition
   onChoose(cell: GridCellPosition): void

@@ -2,8 +2,8 @@ import { range } from 'd3-array'
 import type { Scenario } from '../../../../engine/scenario/scenario.ts'
 import { SCENARIO_SCHEMA_VERSION } from '../../../../engine/scenario/scenario.ts'
 import { QUORUM_LIMITS } from '../../../../protocols/quorum/config.ts'
-import { formatLinkToNewScenario } from '../../../../store/url/link.ts'
-import { formatReplicaNamesByIndex, type QuorumPair, replicaNameAt, replicasInBothQuorums } from './quorumPair.ts'
+import { formatLinkToScenarioStart } from '../../../../store/url/link.ts'
+import { formatReplicaNamesByIndex, type WriteAndReadQuorumPair, replicaNameAt, replicasInBothQuorums } from './quorumPair.ts'
 
 const KEY = 'x'
 
@@ -11,7 +11,7 @@ const KEY = 'x'
  * Builds a scenario for one quorum pair. Every replica starts with v1. A put of v2 reaches exactly the write quorum,
  * because the other replicas refuse it. Then the `lost` members lose their disks, and a get reads from the read quorum.
  */
-export function scenarioForQuorumPair(n: number, pair: QuorumPair): Scenario {
+export function scenarioForQuorumPair(n: number, pair: WriteAndReadQuorumPair): Scenario {
   const { write, read, lost } = pair
   const nodes = range(n).map(replicaNameAt)
   const [w, r] = [write.length, read.length]
@@ -48,8 +48,8 @@ export function scenarioForQuorumPair(n: number, pair: QuorumPair): Scenario {
 }
 
 /** Returns the URL of the pair's scenario, or undefined if the lab cannot run that many replicas. */
-export function scenarioUrlForQuorumPair(n: number, pair: QuorumPair): string | undefined {
+export function scenarioUrlForQuorumPair(n: number, pair: WriteAndReadQuorumPair): string | undefined {
   if (n > QUORUM_LIMITS.replicas) return undefined
-  const path = formatLinkToNewScenario(scenarioForQuorumPair(n, pair))
+  const path = formatLinkToScenarioStart(scenarioForQuorumPair(n, pair))
   return path && `#${path}`
 }

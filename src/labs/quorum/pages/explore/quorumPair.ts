@@ -5,7 +5,7 @@ import { formatReplicaNames } from '../../text.ts'
 import type { QuorumSystemParameters } from './metrics.ts'
 
 /** One write quorum and one read quorum. Replicas are zero-based indices. */
-export interface QuorumPair {
+export interface WriteAndReadQuorumPair {
   readonly write: readonly number[]
   /** The members of the write quorum that have lost their data. */
   readonly lost: readonly number[]
@@ -13,21 +13,21 @@ export interface QuorumPair {
 }
 
 /** Returns the pair with the smallest overlap: the first W replicas and the last R replicas. */
-export function quorumPairWithLeastOverlap({ n, w, r, lost }: Omit<QuorumSystemParameters, 'p'>): QuorumPair {
+export function quorumPairWithLeastOverlap({ n, w, r, lost }: Omit<QuorumSystemParameters, 'p'>): WriteAndReadQuorumPair {
   return { write: range(w), lost: range(w - lost, w), read: range(n - r, n) }
 }
 
 /** Converts two bitmasks to a pair. The last `lost` members of the write quorum have lost their data. */
-export function quorumPairFromBitmasks(write: number, read: number, lost: number): QuorumPair {
+export function quorumPairFromBitmasks(write: number, read: number, lost: number): WriteAndReadQuorumPair {
   const held = clearHighestBits(write, lost)
   return { write: bitMaskToIndices(write), lost: bitMaskToIndices(write ^ held), read: bitMaskToIndices(read) }
 }
 
 /** Returns the replicas that are in both quorums. */
-export const replicasInBothQuorums = ({ write, read }: QuorumPair): number[] => write.filter((i) => read.includes(i))
+export const replicasInBothQuorums = ({ write, read }: WriteAndReadQuorumPair): number[] => write.filter((i) => read.includes(i))
 
 /** Returns the replicas that are in both quorums and still have the value. */
-export const overlapReplicasThatKeepValue = (pair: QuorumPair): number[] =>
+export const replicasInBothQuorumsWithValue = (pair: WriteAndReadQuorumPair): number[] =>
   replicasInBothQuorums(pair).filter((i) => !pair.lost.includes(i))
 
 export const replicaNameAt = (index: number): string => `N${index + 1}`
@@ -36,9 +36,9 @@ export const replicaNameAt = (index: number): string => `N${index + 1}`
 export const formatReplicaNamesByIndex = (indices: readonly number[]) => formatReplicaNames(indices.map(replicaNameAt))
 
 /** Explains whether a read with this pair of quorums sees the write, and why. */
-export function describeQuorumPair(pair: QuorumPair): string {
+export function describeQuorumPair(pair: WriteAndReadQuorumPair): string {
   const both = replicasInBothQuorums(pair)
-  const surviving = overlapReplicasThatKeepValue(pair)
+  const surviving = replicasInBothQuorumsWithValue(pair)
 
   if (both.length === 0) return 'The quorums do not overlap, so the read is stale.'
   if (surviving.length === 0) {

@@ -7,7 +7,7 @@ import { Button } from '../../../../ui/controls/Button.tsx'
 import type { LabPageProps } from '../../../lab.ts'
 import styles from './LinearizabilityCheckPage.module.css'
 import { UserHistoryVerdictPanel } from './UserHistoryVerdictPanel.tsx'
-import { decodeHistoryUrlState, encodeHistoryUrlState, type UserHistory } from './userHistoryUrl.ts'
+import { decodeHistoryUrlState, encodeHistoryUrlState, type UserSuppliedOperationHistory } from './userHistoryUrl.ts'
 
 const EXAMPLE = `{"client": "a", "do": "put", "value": 1, "call": 1, "return": 6}
 {"client": "b", "do": "get", "value": 1, "call": 2, "return": 3}
@@ -35,7 +35,7 @@ let draft = ''
 export function LinearizabilityCheckPage({ lab, urlState }: LabPageProps) {
   const found = useMemo(() => decodeHistoryUrlState(urlState), [urlState])
   const own = typeof found === 'object' ? found : undefined
-  const show = (history: UserHistory) => {
+  const show = (history: UserSuppliedOperationHistory) => {
     // Add an entry to the browser's history, so that the Back button returns to the previous input.
     location.hash = `/${lab}/history/${encodeHistoryUrlState(history)}`
   }
@@ -64,7 +64,7 @@ export function LinearizabilityCheckPage({ lab, urlState }: LabPageProps) {
 /** A history with more characters is not shown in the text field, because editing it would be slow. */
 const MAX_EDITABLE_LENGTH = 100_000
 
-function HistoryForm({ own, onShow }: { own: UserHistory | undefined; onShow: (history: UserHistory) => void }) {
+function HistoryForm({ own, onShow }: { own: UserSuppliedOperationHistory | undefined; onShow: (history: UserSuppliedOperationHistory) => void }) {
   const isEditable = own === undefined || own.text.length <= MAX_EDITABLE_LENGTH
   const handleSubmit = (event: FormEvent<HTMLFormElement>) => {
     event.preventDefault()

@@ -10,7 +10,7 @@ import { LinearizabilityHeading } from '../../history/LinearizabilityHeading.tsx
 import type { LinearizabilityCheckResult } from './checkUserHistory.ts'
 import styles from './LinearizabilityCheckPage.module.css'
 import { useLinearizabilityCheck } from './useLinearizabilityCheck.ts'
-import type { UserHistory } from './userHistoryUrl.ts'
+import type { UserSuppliedOperationHistory } from './userHistoryUrl.ts'
 import {
   buildUserHistoryShapes,
   type CheckedKeyHistory,
@@ -19,7 +19,7 @@ import {
 } from './userOperations.ts'
 
 /** Checks a user's history, and shows the verdict and a figure for the selected key. */
-export function UserHistoryVerdictPanel({ own }: { own: UserHistory }) {
+export function UserHistoryVerdictPanel({ own }: { own: UserSuppliedOperationHistory }) {
   const { checkState, cancel, retry } = useLinearizabilityCheck(own)
   const [chosen, choose] = useState(0)
   switch (checkState.kind) {

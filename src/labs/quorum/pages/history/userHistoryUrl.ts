@@ -4,7 +4,7 @@ import { compressForUrl, decompressFromUrl } from '../../../../store/url/urlComp
 import type { LinearizabilityCheckInput } from './checkUserHistory.ts'
 
 /** A history that the user pasted or opened from a file. */
-export interface UserHistory extends LinearizabilityCheckInput {
+export interface UserSuppliedOperationHistory extends LinearizabilityCheckInput {
   readonly name: string
 }
 
@@ -15,7 +15,7 @@ export interface UserHistory extends LinearizabilityCheckInput {
 const MAX_LENGTH = { characters: 1_000_000, address: 30_000 } as const
 
 /** A history that is too large for a URL is kept here. The URL then contains only its key in this map. */
-const inMemoryHistories = new Map<string, UserHistory>()
+const inMemoryHistories = new Map<string, UserSuppliedOperationHistory>()
 
 /** Returns the URL state for a text, or undefined if the text does not look like a history. */
 export async function historyUrlStateForText(name: string, text: string): Promise<string | undefined> {
@@ -23,7 +23,7 @@ export async function historyUrlStateForText(name: string, text: string): Promis
 }
 
 /** Returns the URL state for a history: the compressed history, or the id of an in-memory entry if it is too large. */
-export function encodeHistoryUrlState(history: UserHistory): string {
+export function encodeHistoryUrlState(history: UserSuppliedOperationHistory): string {
   const { name, text, initial } = history
   const packed = text.length > MAX_LENGTH.characters ? undefined : `~${compressForUrl({ v: 1, name, text, initial })}`
   if (packed !== undefined && packed.length <= MAX_LENGTH.address) return packed
@@ -39,7 +39,7 @@ export function encodeHistoryUrlState(history: UserHistory): string {
  * Decodes a history from untrusted URL state. Returns undefined if there is none, or an error message if it cannot be
  * loaded.
  */
-export function decodeHistoryUrlState(rest: string): UserHistory | string | undefined {
+export function decodeHistoryUrlState(rest: string): UserSuppliedOperationHistory | string | undefined {
   if (rest === '') return undefined
   if (!/^(?:~|%7E)/i.test(rest)) {
     return inMemoryHistories.get(rest) ?? 'The history was too large to store in the link. Open its file again.'
@@ -48,6 +48,6 @@ export function decodeHistoryUrlState(rest: string): UserHistory | string | unde
   const { v, name, text, initial } = Object(unpacked.ok ? unpacked.value : {}) as Record<string, unknown>
   const isValid = v === 1 && [name, text, initial].every((item) => typeof item === 'string')
   return isValid
-    ? ({ name, text, initial } as UserHistory)
+    ? ({ name, text, initial } as UserSuppliedOperationHistory)
     : 'The link is incomplete or damaged. Copy it again, or ask for the original file.'
 }

@@ -16,7 +16,7 @@ import { RaftFigure8Sidebar } from './RaftFigure8Sidebar.tsx'
 import { RAFT_FIGURE8_SCENARIO_NAMES, type RaftFigure8RunsByCommitRule, recordRaftFigure8Runs } from './runs.ts'
 import { narrateFigure8Panel } from './text.ts'
 import {
-  COMMIT_RULE_ON_OFF_LABELS,
+  CURRENT_TERM_RULE_ON_OFF_LABELS,
   RAFT_FIGURE8_PANEL_LETTERS,
   type RaftFigure8PanelLetter,
   raftFigure8UrlCodec,
@@ -74,7 +74,7 @@ export function RaftFigure8Page(props: LabPageProps) {
           Commit only current-term entries
           <SegmentedControl
             label="Current-term rule"
-            options={COMMIT_RULE_ON_OFF_LABELS}
+            options={CURRENT_TERM_RULE_ON_OFF_LABELS}
             value={state.line}
             onChange={(line) => set({ line })}
           />

@@ -4,7 +4,7 @@ import {
   SAMPLE_TEXT_FOR_LETTER_COUNT,
 } from '../../../../page-models/threads/divide-and-conquer/letterCount.ts'
 import {
-  COUNTABLE_LETTERS,
+  LETTER_CHOICES_FOR_COUNTING,
   DIVIDE_AND_CONQUER_PHASES,
   DIVIDE_AND_CONQUER_WORKER_COUNTS,
   type DivideAndConquerSettings,
@@ -18,7 +18,7 @@ import type { LabPageProps } from '../../../lab.ts'
 import { DivideAndConquerFigure } from './DivideAndConquerFigure.tsx'
 
 const WORKER_OPTIONS = Object.fromEntries(DIVIDE_AND_CONQUER_WORKER_COUNTS.map((count) => [count, `${count} workers`]))
-const LETTER_OPTIONS = Object.fromEntries(COUNTABLE_LETTERS.map((letter) => [letter, `Count “${letter}”`]))
+const LETTER_OPTIONS = Object.fromEntries(LETTER_CHOICES_FOR_COUNTING.map((letter) => [letter, `Count “${letter}”`]))
 
 function describePhase(
   { phase, workers, letter }: DivideAndConquerSettings,

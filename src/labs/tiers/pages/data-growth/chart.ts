@@ -3,7 +3,7 @@ import {
   GROWTH_LAST_YEAR,
   GROWTH_YEARS,
   growthFactorUpToYear,
-  MOORES_LAW_percent,
+  MOORES_LAW_ANNUAL_GROWTH_percent,
   projectDataGrowth,
   SECONDS_PER_DAY,
 } from '../../../../page-models/tiers/data-growth/growth.ts'
@@ -73,7 +73,7 @@ function selectedCurves(settings: DataGrowthSettings): Omit<ChartModel, 'x'> {
       y: { label: `Growth factor since ${GROWTH_FIRST_YEAR} (log scale)`, scale: 'log10' },
       curves: [
         line('data', 'now', 0, (year) => growthFactorUpToYear(settings.data_percent, year)),
-        line('Moore’s law', 'cat-5', 3, (year) => growthFactorUpToYear(MOORES_LAW_percent, year)),
+        line('Moore’s law', 'cat-5', 3, (year) => growthFactorUpToYear(MOORES_LAW_ANNUAL_GROWTH_percent, year)),
         line('disk read speed', 'cat-2', 1, (year) => growthFactorUpToYear(settings.rate_percent, year)),
       ],
     }

@@ -3,7 +3,7 @@ import {
   GROWTH_FIRST_YEAR,
   GROWTH_LAST_YEAR,
   growthFactorUpToYear,
-  MOORES_LAW_percent,
+  MOORES_LAW_ANNUAL_GROWTH_percent,
   projectDataGrowth,
 } from '../../../../page-models/tiers/data-growth/growth.ts'
 import { DATA_SOURCES_CHART_LAST_YEAR } from '../../../../page-models/tiers/data-growth/growthRates.ts'
@@ -21,9 +21,9 @@ export function formatDataGrowthHeadline(settings: DataGrowthSettings): string {
   const lastYear = show === 'science' ? DATA_SOURCES_CHART_LAST_YEAR : year
   const factor = (percent: number) => formatTwoSignificantDigits(growthFactorUpToYear(percent, lastYear))
   if (show === 'science')
-    return `From ${GROWTH_FIRST_YEAR} to ${lastYear}, the amount of all data grows *${factor(settings.data_percent)}×*, and transistor counts (Moore’s law) grow ${factor(MOORES_LAW_percent)}×.`
+    return `From ${GROWTH_FIRST_YEAR} to ${lastYear}, the amount of all data grows *${factor(settings.data_percent)}×*, and transistor counts (Moore’s law) grow ${factor(MOORES_LAW_ANNUAL_GROWTH_percent)}×.`
   if (show === 'growth')
-    return `From ${GROWTH_FIRST_YEAR} to ${lastYear}, data grows *${factor(settings.data_percent)}×*, transistor counts (Moore’s law) grow ${factor(MOORES_LAW_percent)}×, and disk read speed grows ${factor(settings.rate_percent)}×.`
+    return `From ${GROWTH_FIRST_YEAR} to ${lastYear}, data grows *${factor(settings.data_percent)}×*, transistor counts (Moore’s law) grow ${factor(MOORES_LAW_ANNUAL_GROWTH_percent)}×, and disk read speed grows ${factor(settings.rate_percent)}×.`
   const first = firstYearWithTooFewMachines(settings, show === 'size' ? 'toHold' : 'toRead', 1)
   if (show === 'size') {
     const limitText = first

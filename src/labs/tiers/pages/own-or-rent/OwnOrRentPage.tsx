@@ -5,7 +5,7 @@ import {
   type LoadPresetName,
   type LoadProfile,
   periodOfLoadProfile,
-  withLineDrawnOnLoad,
+  drawLineOnLoadProfile,
 } from '../../../../page-models/tiers/own-or-rent/loadProfiles.ts'
 import {
   CLOUD_SERVICE_MODELS,
@@ -66,7 +66,7 @@ export function OwnOrRentPage(props: LabPageProps) {
         load={load}
         costs={costs}
         size={size}
-        onStroke={(from, to) => set((old) => ({ load: withLineDrawnOnLoad(old.load, from, to) }))}
+        onStroke={(from, to) => set((old) => ({ load: drawLineOnLoadProfile(old.load, from, to) }))}
         onOwn={(owned) => set({ owned })}
       />
     )

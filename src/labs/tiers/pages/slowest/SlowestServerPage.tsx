@@ -1,8 +1,8 @@
 import { ArrowRight, Play } from 'lucide-react'
 import { useDeferredValue, useMemo } from 'react'
 import { slowRequestProbability } from '../../../../experiments/tiers/loadTest.ts'
-import { rangeFromOne } from '../../../../protocols/tiers/names.ts'
-import { formatLinkToNewScenario } from '../../../../store/url/link.ts'
+import { integersFromOneTo } from '../../../../protocols/tiers/names.ts'
+import { formatLinkToScenarioStart } from '../../../../store/url/link.ts'
 import type { ChartModel } from '../../../../ui/chart/chartModel.ts'
 import { createVerticalLine } from '../../../../ui/chart/chartModel.ts'
 import { InteractiveChart } from '../../../../ui/chart/InteractiveChart.tsx'
@@ -38,7 +38,7 @@ function chanceOfSlowRequestChart(fanOut: number): ChartModel {
     x: { label: 'Servers per request (k)', scale: 'linear', from: 0, to: MAX_FAN_OUT },
     y: { label: 'Slow requests', scale: 'linear', from: 0, to: 100, text: (percent) => `${Math.round(percent)}%` },
     curves: [
-      { name: 'Chance', shape: 'line', tone: 'now', mark: 0, points: rangeFromOne(MAX_FAN_OUT).map(pointAt) },
+      { name: 'Chance', shape: 'line', tone: 'now', mark: 0, points: integersFromOneTo(MAX_FAN_OUT).map(pointAt) },
       createVerticalLine(`k = ${fanOut}`, fanOut),
     ],
   }
@@ -81,7 +81,7 @@ export function SlowestServerPage(props: LabPageProps) {
           </div>
           <a
             className={`${buttons.button} ${buttons.solid} ${styles.link}`}
-            href={`#${formatLinkToNewScenario(example.scenario, undefined, 'keySteps')}`}
+            href={`#${formatLinkToScenarioStart(example.scenario, undefined, 'keySteps')}`}
             data-aside
           >
             <Play size={16} aria-hidden="true" />

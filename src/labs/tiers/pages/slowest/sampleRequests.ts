@@ -5,7 +5,7 @@ import { DATA_CENTER_NETWORK } from '../../../../experiments/tiers/loadTest.ts'
 import { narratedWebTiersProtocol } from '../../../../narration/tiers/protocol.ts'
 import { createWebTiersConfig, type WebTiersConfig } from '../../../../protocols/tiers/config.ts'
 import { SLOW_REPLY_THRESHOLD_ms } from '../../../../protocols/tiers/latencies.ts'
-import { rangeFromOne } from '../../../../protocols/tiers/names.ts'
+import { integersFromOneTo } from '../../../../protocols/tiers/names.ts'
 import { buildWebTiersViewModel } from '../../model/tiersViewModel.ts'
 import type { WebTiersScenario } from '../../typedRun.ts'
 
@@ -35,7 +35,7 @@ export const isSlowReply = (reply_ms: number): boolean => reply_ms >= SLOW_REPLY
 /** Simulates requests that each need a reply from `fanOut` servers. The requests differ only in their seed. */
 export function simulateSampleRequests(fanOut: number): SampledRequest[] {
   const config = createWebTiersConfig({ fanOut, shards: fanOut, replicas: 1, keys: 1, slow: SLOW_REPLY_PROBABILITY })
-  return rangeFromOne(SAMPLE_SIZE).map((number) => {
+  return integersFromOneTo(SAMPLE_SIZE).map((number) => {
     const scenario = scenarioOf(config, number)
     const recorder = new Recorder(narratedWebTiersProtocol, scenario)
     while (!recorder.advance(1000));

@@ -1,5 +1,5 @@
 import { Equal, Layers2, Play, X } from 'lucide-react'
-import { typedKeys } from '../../../../engine/text/collections.ts'
+import { typedObjectKeys } from '../../../../engine/text/collections.ts'
 import {
   getRelationToSelectedComponent,
   type RelationToSelectedComponent,
@@ -24,7 +24,7 @@ interface SoftwareStacksFigureProps {
 export function SoftwareStacksFigure({ selection, onChoose }: SoftwareStacksFigureProps) {
   return (
     <div className={styles.stacks} data-flows>
-      {typedKeys(BIG_DATA_STACK_NAMES).map((stack) => (
+      {typedObjectKeys(BIG_DATA_STACK_NAMES).map((stack) => (
         <section key={stack} className={styles.stack} aria-label={BIG_DATA_STACK_NAMES[stack]} data-stack={stack}>
           <h2>
             {BIG_DATA_STACK_NAMES[stack]} {stack === 'bdas' && <small>Berkeley Data Analytics Stack</small>}

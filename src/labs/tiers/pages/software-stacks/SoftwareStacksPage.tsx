@@ -1,4 +1,4 @@
-import { typedKeys } from '../../../../engine/text/collections.ts'
+import { typedObjectKeys } from '../../../../engine/text/collections.ts'
 import {
   componentDependencies,
   componentDependsOn,
@@ -95,7 +95,7 @@ export function SoftwareStacksPage(props: LabPageProps) {
 }
 
 function SoftwareStacksTables({ selection }: { selection: SelectedAndRemovedComponents }) {
-  return typedKeys(BIG_DATA_STACK_NAMES).map((stack) => (
+  return typedObjectKeys(BIG_DATA_STACK_NAMES).map((stack) => (
     <DataTable
       key={stack}
       caption={BIG_DATA_STACK_NAMES[stack]}

@@ -6,11 +6,11 @@ import {
   calledMethodOf,
   enclosingScopesOf,
   expressionModifiedBy,
-  listSyntaxPaths,
+  listSyntaxNodesWithAncestors,
   receiverOf,
-  type SyntaxPath,
+  type SyntaxNodeWithAncestors,
 } from './syntaxTree.ts'
-import { CHECKED_OPERATORS, VALUE_CHECKS_GLOBAL_NAME } from './valueChecksScript.ts'
+import { OPERATORS_WITH_OPERAND_CHECKS, TYPE_COERCION_CHECKS_GLOBAL_NAME } from './valueChecksScript.ts'
 
 export interface InstrumentedSparkProgram {
   /** The program, with calls that check the operands of its operators. Every statement stays in its line. */
@@ -50,7 +50,7 @@ export function checkSparkSource(source: string): InstrumentedSparkProgram {
   const edits: Edit[] = []
   const closings: Edit[] = []
   const wrap = ({ start, end }: AnyNode, check: string, before = '') => {
-    edits.push({ offset: start, text: ` ${VALUE_CHECKS_GLOBAL_NAME}['${check}'](${before}` })
+    edits.push({ offset: start, text: ` ${TYPE_COERCION_CHECKS_GLOBAL_NAME}['${check}'](${before}` })
     closings.push({ offset: end, text: ')' })
   }
   for (const path of paths) {
@@ -73,7 +73,7 @@ export function checkSparkSource(source: string): InstrumentedSparkProgram {
       const target = source.slice(node.left.start, node.left.end)
       if (/^[\w$.[\]'"]+$/.test(target) && !isText(node.right)) wrap(node.right, '+=', `${target}, `)
     }
-    if (node.type === 'BinaryExpression' && CHECKED_OPERATORS.includes(node.operator)) {
+    if (node.type === 'BinaryExpression' && OPERATORS_WITH_OPERAND_CHECKS.includes(node.operator)) {
       const isConcatenation = node.operator === '+' && (isText(node.left) || isText(node.right))
       // Insert no check in the header of a `for` loop, because it would make the loop several times slower.
       if (isConcatenation || parent?.node.type === 'ForStatement' || node.left.type === 'PrivateIdentifier') continue
@@ -105,9 +105,9 @@ export function checkSparkSource(source: string): InstrumentedSparkProgram {
   return { code: code + source.slice(copied), warnings, variableNames, nextLoopLine, toSourceColumn }
 }
 
-function parseProgram(source: string, tokens: Token[]): SyntaxPath[] {
+function parseProgram(source: string, tokens: Token[]): SyntaxNodeWithAncestors[] {
   try {
-    return listSyntaxPaths(parse(source, { ecmaVersion: 'latest', preserveParens: true, onToken: tokens }))
+    return listSyntaxNodesWithAncestors(parse(source, { ecmaVersion: 'latest', preserveParens: true, onToken: tokens }))
   } catch {
     return []
   }
@@ -140,7 +140,7 @@ function rootVariableOf(target: AnyNode | undefined): string | undefined {
  * Returns a test for whether a function uses a variable that driver code declared outside that function. Driver code is
  * the program's top level, and any function that uses `sc` or calls an action.
  */
-function createDriverVariableTest(paths: readonly SyntaxPath[]): (name: string, use: SyntaxPath) => boolean {
+function createDriverVariableTest(paths: readonly SyntaxNodeWithAncestors[]): (name: string, use: SyntaxNodeWithAncestors) => boolean {
   const declared = new Map<AnyNode | undefined, Set<string>>()
   const driverScopes = new Set<AnyNode | undefined>([paths[0]?.node])
   for (const path of paths) {
@@ -159,7 +159,7 @@ function createDriverVariableTest(paths: readonly SyntaxPath[]): (name: string, 
   }
 }
 
-function isDeclaration({ node, parent }: SyntaxPath): boolean {
+function isDeclaration({ node, parent }: SyntaxNodeWithAncestors): boolean {
   const outer = parent?.node
   if (parent === undefined || outer === undefined) return false
   if (outer.type === 'VariableDeclarator') return outer.id === node

@@ -1,5 +1,5 @@
 import type { AnyNode } from 'acorn'
-import { calledMethodOf, expressionModifiedBy, listSyntaxPaths, type SyntaxPath } from './syntaxTree.ts'
+import { calledMethodOf, expressionModifiedBy, listSyntaxNodesWithAncestors, type SyntaxNodeWithAncestors } from './syntaxTree.ts'
 
 /** Valid JavaScript that cannot mean what its author intended. A fatal mistake stops the program. */
 export interface SyntaxMistake {
@@ -34,14 +34,14 @@ function findIgnoredValue(expressions: readonly AnyNode[]): SyntaxMistake | unde
   const text = 'In JavaScript, (x, y) is only y, and x is ignored. Write a pair as [x, y].'
   const ignored = expressions
     .slice(0, -1)
-    .map((expression) => listSyntaxPaths(expression).map(({ node }) => node))
+    .map((expression) => listSyntaxNodesWithAncestors(expression).map(({ node }) => node))
     .filter((nodes) => !nodes.some(hasEffect))
   if (ignored.length === 0) return undefined
   return ignored.every((nodes) => nodes.some(mayHaveEffect)) ? warning(text) : fatal(text)
 }
 
 /** Finds the habits from Python and Scala that JavaScript would accept with another meaning. */
-export function findSyntaxMistake({ node, parent }: SyntaxPath): SyntaxMistake | undefined {
+export function findSyntaxMistake({ node, parent }: SyntaxNodeWithAncestors): SyntaxMistake | undefined {
   if ('async' in node && node.async)
     return fatal('A program cannot use async or await. An action returns its value, so remove both words.')
   if (node.type === 'SequenceExpression') return findIgnoredValue(node.expressions)
@@ -76,7 +76,7 @@ function findUnusedValue(node: AnyNode): SyntaxMistake | undefined {
     : undefined
 }
 
-function isCondition(node: AnyNode, { node: outer, parent }: SyntaxPath): boolean {
+function isCondition(node: AnyNode, { node: outer, parent }: SyntaxNodeWithAncestors): boolean {
   if (outer.type === 'IfStatement') return outer.test === node
   return outer.type === 'ArrowFunctionExpression' && parent !== undefined && calledMethodOf(parent.node) === 'filter'
 }

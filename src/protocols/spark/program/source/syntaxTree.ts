@@ -1,16 +1,16 @@
 import type { AnyNode } from 'acorn'
 
 /** A node of a syntax tree with the nodes that contain it, innermost first. */
-export interface SyntaxPath {
+export interface SyntaxNodeWithAncestors {
   readonly node: AnyNode
-  readonly parent: SyntaxPath | undefined
+  readonly parent: SyntaxNodeWithAncestors | undefined
 }
 
 const isNode = (value: unknown): value is AnyNode => typeof (value as AnyNode | null)?.type === 'string'
 
 /** Lists all nodes, each after its parent. It does not recurse, because a program can be deeply nested. */
-export function listSyntaxPaths(root: AnyNode): SyntaxPath[] {
-  const paths: SyntaxPath[] = [{ node: root, parent: undefined }]
+export function listSyntaxNodesWithAncestors(root: AnyNode): SyntaxNodeWithAncestors[] {
+  const paths: SyntaxNodeWithAncestors[] = [{ node: root, parent: undefined }]
   for (const parent of paths)
     for (const node of Object.values(parent.node).flat()) if (isNode(node)) paths.push({ node, parent })
   return paths
@@ -38,7 +38,7 @@ export function expressionModifiedBy(node: AnyNode): AnyNode | undefined {
 }
 
 /** The functions that contain a node, innermost first, followed by the whole program. */
-export function enclosingScopesOf(path: SyntaxPath): AnyNode[] {
+export function enclosingScopesOf(path: SyntaxNodeWithAncestors): AnyNode[] {
   const scopes: AnyNode[] = []
   for (let outer = path.parent; outer !== undefined; outer = outer.parent)
     if (/Function|Program/.test(outer.node.type)) scopes.push(outer.node)

@@ -1,9 +1,9 @@
 /** The global object whose functions replace the program's operators: see checkedSource.ts. */
-export const VALUE_CHECKS_GLOBAL_NAME = '$valueChecks'
+export const TYPE_COERCION_CHECKS_GLOBAL_NAME = '$valueChecks'
 
 const ORDER_OPERATORS = ['<', '<=', '>', '>=']
 const EQUALITY_OPERATORS = ['===', '!==', '==', '!=']
-export const CHECKED_OPERATORS = ['+', 'in', ...ORDER_OPERATORS, ...EQUALITY_OPERATORS]
+export const OPERATORS_WITH_OPERAND_CHECKS = ['+', 'in', ...ORDER_OPERATORS, ...EQUALITY_OPERATORS]
 
 /** Fields from Scala and Python that JavaScript would read as undefined, with the code to write instead. */
 const MISSING_FIELDS = {
@@ -37,7 +37,7 @@ const defineOperators = (operators: readonly string[], check: string) =>
  * another result. It never changes a result. The script that includes this source must define `refuse`, `warn`,
  * `warnOfUndefined` and `isInTask`.
  */
-export const VALUE_CHECKS_SCRIPT = `
+export const TYPE_COERCION_WARNINGS_SCRIPT = `
 const isObject = (value) => Object(value) === value
 const isNumericText = (value) => typeof value === 'string' && value.trim() !== '' && isFinite(value)
 const quote = (value) => {

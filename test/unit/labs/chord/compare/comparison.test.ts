@@ -9,7 +9,7 @@ import {
   variantStepAtTimelinePosition,
 } from '../../../../../src/labs/chord/pages/variants/variantComparison.ts'
 import {
-  describeActionAtPosition,
+  describeActionAtTimelinePosition,
   describeVariantSummaries,
   describeVariantViolations,
   violatesRingCountInvariant,
@@ -91,7 +91,7 @@ describe('Zave 2012, figure "AtMostOneRing", under the three variants', () => {
     const comparison = await comparisonOf(publicScenario('chord-broken-two-rings'))
     const breaks = comparison.alignment.positionOf(1, 38)
     expect(actionAt(comparison, breaks)).toMatchObject({ do: 'fail', node: 19 })
-    expect(describeActionAtPosition(comparison, breaks)).toMatchInlineSnapshot(`"Action 8 of 10: fail 19"`)
+    expect(describeActionAtTimelinePosition(comparison, breaks)).toMatchInlineSnapshot(`"Action 8 of 10: fail 19"`)
     expect(at(comparison, breaks - 1).map(({ broken }) => broken)).toEqual([undefined, undefined, undefined])
     const paper = at(comparison, breaks)[1]
     expect(paper?.standings.find(({ property }) => property.name === 'AtMostOneRing')).toMatchObject({
@@ -118,7 +118,7 @@ test('Zave 2012, figure "AtLeastOneRing": at the end, the paper variant has no r
   expect(end.map(({ cycles }) => cycles.length)).toEqual([1, 0, 1])
   expect(end[1]?.rings).toMatchInlineSnapshot(`"no ring"`)
   expect(actionAt(comparison, comparison.columns[1]?.broken[0]?.from)).toBe(comparison.script[7])
-  expect(describeActionAtPosition(comparison, comparison.columns[1]?.broken[0]?.from)).toMatchInlineSnapshot(
+  expect(describeActionAtTimelinePosition(comparison, comparison.columns[1]?.broken[0]?.from)).toMatchInlineSnapshot(
     `"Action 8 of 8: stabilize 6"`,
   )
 })
@@ -128,7 +128,7 @@ test('a result that all variants share is stated once', async () => {
   const [{ rings }] = at(comparison, 0)
   expect(describeVariantSummaries(at(comparison, 0)).split(rings)).toHaveLength(2)
   expect(describeVariantSummaries(at(comparison, 0))).toMatchInlineSnapshot(`"All three versions: one ring."`)
-  expect(describeActionAtPosition(comparison, 0)).toMatchInlineSnapshot(`"Start"`)
+  expect(describeActionAtTimelinePosition(comparison, 0)).toMatchInlineSnapshot(`"Start"`)
 })
 
 test('at the last position every run is at its end, including background events', async () => {

@@ -6,7 +6,7 @@ import {
   DIRECTORY_KEY_COUNT_LIMITS,
   DIRECTORY_PAGE_ID_SPACE_SIZE,
   type KeyPlacementState,
-  MAX_DIRECTORY_PAGE_SEED,
+  MAX_KEY_PLACEMENT_RANDOM_SEED,
   nodesAfterJoinsAndLeaves,
   type RingMembershipChange,
 } from '../../../../../page-models/chord/directory/directoryState.ts'
@@ -64,7 +64,7 @@ export function KeyPlacementToolbar({ state, keys, asTable, onChange, onEdit, on
         title="Random seed. The same seed gives the same keys."
         value={state.seed}
         min={0}
-        max={MAX_DIRECTORY_PAGE_SEED}
+        max={MAX_KEY_PLACEMENT_RANDOM_SEED}
         onChange={(seed) => onEdit({ seed })}
       />
       <label className={styles.check}>

@@ -5,7 +5,7 @@ import { curveSection, rectCenter } from '../../../../../scene/graphics/geometry
 import { createBentCurveBetween, svgBoxPath, svgDiamondPath, trimCurveAtNodeEdges } from '../../../layout/curves.ts'
 import { canPointToPixels, canZoneToPixelRect, shortestCurveOnTorus } from '../../../layout/torus.ts'
 import type { DhtDiagramLayoutFunction } from './diagramLayout.ts'
-import { getVisitedDhtNodes, labelDhtNodes } from './nodeShapes.ts'
+import { getReachedOrContactedDhtNodes, labelDhtNodes } from './nodeShapes.ts'
 
 /** With more zones than this, the borders are drawn thinner, so that they do not obscure the lookup path. */
 const MAX_OUTLINED_ZONES = 64
@@ -23,7 +23,7 @@ export const layOutCanDiagram: DhtDiagramLayoutFunction = (run, step, { width, h
   const boxOf = (id: DhtId) => canZoneToPixelRect(square, (testbed.tables.get(id) as CanNodeState).zones[0] as CanZone)
   const middle = (id: DhtId) => rectCenter(boxOf(id))
   const outline = (ids: Iterable<DhtId>) => Array.from(ids, (id) => svgBoxPath(boxOf(id))).join('')
-  const visited = getVisitedDhtNodes(run, step)
+  const visited = getReachedOrContactedDhtNodes(run, step)
   const named = isNamed ? [...testbed.tables.keys()] : []
   const extent = (id: DhtId) => (visited.includes(id) ? { width: 20, height: 20 } : { width: 14, height: 12 })
   return {

@@ -9,7 +9,7 @@ import {
 import { type RingLayout, ringPointOf } from '../../../../dht/ring/ringGeometry.ts'
 import { svgDiamondPath, trimCurveAtNodeEdges } from '../../../layout/curves.ts'
 import type { DhtDiagramLayoutFunction } from './diagramLayout.ts'
-import { getVisitedDhtNodes, labelDhtNodes, svgCirclePath } from './nodeShapes.ts'
+import { getReachedOrContactedDhtNodes, labelDhtNodes, svgCirclePath } from './nodeShapes.ts'
 
 /** More dots than this would merge into a second ring, so larger networks show only the nodes on the lookup path. */
 const MAX_NODE_DOTS = 64
@@ -60,7 +60,7 @@ export const layOutChordDiagram: DhtDiagramLayoutFunction = (run, step, { width,
         curves: [trimCurveAtNodeEdges({ from, control, to }, { width: 0, height: 0 }, { width: 6, height: 6 })],
       }
     }),
-    ...labelDhtNodes(run, named, getVisitedDhtNodes(run, step), beside, () => ({ height: 19 })),
+    ...labelDhtNodes(run, named, getReachedOrContactedDhtNodes(run, step), beside, () => ({ height: 19 })),
   }
 }
 

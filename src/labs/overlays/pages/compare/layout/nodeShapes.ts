@@ -1,7 +1,7 @@
 import {
   type DhtLookupRun,
   getLookupHopsAtStep,
-  getNodesReachedByStep,
+  getNodesReachedUpToStep,
 } from '../../../../../page-models/overlays/compare/lookupComparison.ts'
 import type { DhtId } from '../../../../../protocols/dht/identifiers.ts'
 import { formatSvgPoint, type Point } from '../../../../../scene/graphics/geometry.ts'
@@ -39,8 +39,8 @@ export function labelDhtNodes(
 }
 
 /** Returns the nodes that the lookup has reached so far, and the nodes that it contacts in this step. */
-export function getVisitedDhtNodes(run: DhtLookupRun, step: number): DhtId[] {
-  return [...getNodesReachedByStep(run, step), ...getLookupHopsAtStep(run, step).map(({ to }) => to)]
+export function getReachedOrContactedDhtNodes(run: DhtLookupRun, step: number): DhtId[] {
+  return [...getNodesReachedUpToStep(run, step), ...getLookupHopsAtStep(run, step).map(({ to }) => to)]
 }
 
 export const svgCirclePath = ({ x, y }: Point, r: number): string =>

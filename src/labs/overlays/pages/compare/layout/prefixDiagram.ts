@@ -1,7 +1,7 @@
 import {
   type DhtLookupHop,
   type DhtLookupRun,
-  getNodesReachedByStep,
+  getNodesReachedUpToStep,
 } from '../../../../../page-models/overlays/compare/lookupComparison.ts'
 import type { DhtId } from '../../../../../protocols/dht/identifiers.ts'
 import { getIdDigitCount } from '../../../../../protocols/overlays/prefix/digits.ts'
@@ -27,10 +27,10 @@ const LINE_SPACING = { least: 44, most: 100 }
  * them. The line shows the node's digits, and the routing table row from which the node chooses the next hop.
  */
 export const layOutPrefixRoutingDiagram: DhtDiagramLayoutFunction = (run, step, { width, height }) => {
-  const path = getNodesReachedByStep(run, run.end)
+  const path = getNodesReachedUpToStep(run, run.end)
   const availableHeight = height - TOP - 16
   const lines = Math.min(path.length, Math.max(2, 1 + Math.floor(availableHeight / LINE_SPACING.least)))
-  const reached = getNodesReachedByStep(run, step).length
+  const reached = getNodesReachedUpToStep(run, step).length
   const first = Math.max(0, Math.min(reached + 1, path.length) - lines)
   const pitch = Math.min(LINE_SPACING.most, availableHeight / Math.max(1, lines - 1))
   const digits = Math.max(0.27 * width, 10.5 * getIdDigitCount(run.workload))
@@ -52,7 +52,7 @@ export const layOutPrefixRoutingDiagram: DhtDiagramLayoutFunction = (run, step, 
         ? { pills: [createDhtPillShapedLabel(id, at)] }
         : { words: [createDhtDiagramLabel(run, id, at)] },
     )
-    const tries = run.queries.filter((hop) => getNodesReachedByStep(run, hop.step - 1).length === first + line + 1)
+    const tries = run.queries.filter((hop) => getNodesReachedUpToStep(run, hop.step - 1).length === first + line + 1)
     const hop = tries.find((candidate) => candidate.step === step) ?? tries.at(-1)
     const row = { x: x + pill / 2, y: at.y - CELL_HEIGHT / 2, width: width - x - pill / 2 - 1, height: CELL_HEIGHT }
     const next = line + 1 < lines ? { x: x + 7, y: at.y + pitch - 14 } : undefined

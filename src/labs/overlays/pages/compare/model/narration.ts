@@ -1,8 +1,8 @@
 import type { Sentence } from '../../../../../engine/record/stepNote.ts'
 import { getDhtDisplayName } from '../../../../../experiments/overlays/dhtAdapters.ts'
-import { errorInSentence, keyInSentence, nodeInSentence, say } from '../../../../../narration/sentence.ts'
+import { wrongValueInSentence, keyInSentence, nodeInSentence, say } from '../../../../../narration/sentence.ts'
 import {
-  type DhtLookupComparison,
+  type LookupComparedAcrossDhts,
   type DhtLookupRun,
   getLookupHopsAtStep,
 } from '../../../../../page-models/overlays/compare/lookupComparison.ts'
@@ -16,7 +16,7 @@ function clause(runs: readonly DhtLookupRun[], singular: string, plural: string)
   return [`${runs.length === 5 ? 'all five DHTs' : titles} ${runs.length === 1 ? singular : plural}`]
 }
 
-export function narrateDhtComparison(comparison: DhtLookupComparison, step: number): Sentence {
+export function narrateDhtComparison(comparison: LookupComparedAcrossDhts, step: number): Sentence {
   if (step === 0) return narrateFirstStep(comparison)
   if (step === comparison.end) return narrateLastStep(comparison)
   const unfinished = comparison.runs.filter(({ end }) => end > step)
@@ -42,15 +42,15 @@ export function narrateDhtComparison(comparison: DhtLookupComparison, step: numb
   return [`At step ${step}, ${clauses.join('; ')}.`]
 }
 
-function narrateFirstStep({ from, key: sought, networks: { workload, live } }: DhtLookupComparison): Sentence {
+function narrateFirstStep({ from, key: sought, networks: { workload, live } }: LookupComparedAcrossDhts): Sentence {
   const failed = workload.nodes - live.length
   const asks = say`Node ${nodeInSentence(from)} looks up ${keyInSentence(sought)} in five DHTs with the same ${workload.nodes.toLocaleString('en')} nodes.`
   return failed === 0
     ? say`A distributed hash table (DHT) finds the node that stores a key. ${asks}`
-    : say`${asks} ${errorInSentence(`${failed.toLocaleString('en')} nodes have crashed`)}, and no routing table has been repaired.`
+    : say`${asks} ${wrongValueInSentence(`${failed.toLocaleString('en')} nodes have crashed`)}, and no routing table has been repaired.`
 }
 
-function narrateLastStep({ runs, key: sought }: DhtLookupComparison): Sentence {
+function narrateLastStep({ runs, key: sought }: LookupComparedAcrossDhts): Sentence {
   const [missing] = clause(
     runs.filter(({ isCorrect }) => !isCorrect),
     'does',

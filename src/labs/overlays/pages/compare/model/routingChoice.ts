@@ -1,7 +1,7 @@
 import {
   type DhtLookupHop,
   type DhtLookupRun,
-  getNodesReachedByStep,
+  getNodesReachedUpToStep,
 } from '../../../../../page-models/overlays/compare/lookupComparison.ts'
 import { type DhtId, sortIdsAscending } from '../../../../../protocols/dht/identifiers.ts'
 import { getPastryNextHop, type PastryNodeState } from '../../../../../protocols/overlays/pastry/routing.ts'
@@ -29,7 +29,7 @@ export function getPrefixNextHopCandidates(
       from,
       key,
       dead,
-      getNodesReachedByStep(run, step - 1).slice(0, -1),
+      getNodesReachedUpToStep(run, step - 1).slice(0, -1),
     )
     if (by === 'leaves') return { title: 'leaf set', cells: sortIdsAscending((n as PastryNodeState).leaves) }
     if (by === 'rare') return { title: 'closer node', cells: [to] }

@@ -1,4 +1,4 @@
-import type { RunResultSnapshot } from '../../../engine/run/runFacts.ts'
+import type { RunResultSnapshot } from '../../../engine/run/resultSnapshot.ts'
 import { componentDependsOn, componentsBrokenByRemoval, equivalentComponents } from './dependencies.ts'
 import { BIG_DATA_COMPONENTS, type BigDataComponent } from './stackComponents.ts'
 import { softwareStacksUrlCodec } from './urlState.ts'
@@ -6,7 +6,7 @@ import { softwareStacksUrlCodec } from './urlState.ts'
 const ids = (parts: readonly BigDataComponent[]) => parts.map(({ id }) => id)
 
 /** Computes this page's results, which are used to verify a lecture's headlines about the page. */
-export async function computeSoftwareStacksFacts(urlState: string): Promise<RunResultSnapshot> {
+export async function computeSoftwareStacksPageResults(urlState: string): Promise<RunResultSnapshot> {
   const { part, without } = softwareStacksUrlCodec.read(urlState)
   return {
     base: ids(BIG_DATA_COMPONENTS.filter((component) => componentDependsOn(part, component))),

@@ -1,13 +1,13 @@
-import type { RunResultSnapshot } from '../../../engine/run/runFacts.ts'
-import { LOOKUP_SUCCESS_NODE_COUNT, measureLookupSuccessCurves, percentOfCorrectLookupsAt } from './successCurves.ts'
+import type { RunResultSnapshot } from '../../../engine/run/resultSnapshot.ts'
+import { NODES_IN_LOOKUP_SUCCESS_RING, measureLookupSuccessCurves, percentOfCorrectLookupsAt } from './successCurves.ts'
 import { lookupSuccessUrlCodec } from './urlState.ts'
 
 /** Computes the page's numbers. For example, `correct.10` is the percentage of correct lookups with 10 successors. */
-export async function computeLookupSuccessFacts(urlState: string): Promise<RunResultSnapshot> {
+export async function computeLookupSuccessPageResults(urlState: string): Promise<RunResultSnapshot> {
   const { crashed } = lookupSuccessUrlCodec.read(urlState)
   const curves = await measureLookupSuccessCurves()
   const correct = Object.fromEntries(
     curves.map((curve) => [curve.successors, percentOfCorrectLookupsAt(curve, crashed)]),
   )
-  return { nodes: LOOKUP_SUCCESS_NODE_COUNT, crashed, correct }
+  return { nodes: NODES_IN_LOOKUP_SUCCESS_RING, crashed, correct }
 }

@@ -1,10 +1,10 @@
-import type { RunResultSnapshot } from '../../../engine/run/runFacts.ts'
-import { firstYearWithTooFewMachines, growthFactorUpToYear, MOORES_LAW_percent, projectDataGrowth } from './growth.ts'
+import type { RunResultSnapshot } from '../../../engine/run/resultSnapshot.ts'
+import { firstYearWithTooFewMachines, growthFactorUpToYear, MOORES_LAW_ANNUAL_GROWTH_percent, projectDataGrowth } from './growth.ts'
 import { growthRatesOfChart } from './growthRates.ts'
 import { dataGrowthUrlCodec } from './urlState.ts'
 
 /** Computes this page's results, which are used to verify a lecture's headlines about the page. */
-export async function computeDataGrowthFacts(urlState: string): Promise<RunResultSnapshot> {
+export async function computeDataGrowthPageResults(urlState: string): Promise<RunResultSnapshot> {
   const settings = dataGrowthUrlCodec.read(urlState)
   const factors = growthRatesOfChart(settings).map(({ id, percent }) => [
     id,
@@ -15,7 +15,7 @@ export async function computeDataGrowthFacts(urlState: string): Promise<RunResul
     times: Object.fromEntries(factors),
     alone_hours: alone_s / 3600,
     data_times: growthFactorUpToYear(settings.data_percent, settings.year),
-    moore_times: growthFactorUpToYear(MOORES_LAW_percent, settings.year),
+    moore_times: growthFactorUpToYear(MOORES_LAW_ANNUAL_GROWTH_percent, settings.year),
     full_year: firstYearWithTooFewMachines(settings, 'toHold', 1),
     day_year: firstYearWithTooFewMachines(settings, 'toRead', 1),
     together_minutes: together_s / 60,

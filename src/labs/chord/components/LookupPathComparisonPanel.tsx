@@ -1,8 +1,8 @@
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { NodeChip } from '../../../ui/narration/NodeChip.tsx'
-import { type ChordLookupProgress, formatLookupProgress, type LookupComparison } from '../model/lookupComparison.ts'
+import { type ChordLookupProgress, formatLookupProgress, type SameKeyLookupPair } from '../model/lookupComparison.ts'
 import type { ChordFrame, ChordScenario } from '../typedRun.ts'
-import styles from './LookupComparisonPanel.module.css'
+import styles from './LookupPathComparisonPanel.module.css'
 import { MeanHopsPlot } from './MeanHopsPlot.tsx'
 import { type LookupPathSelection, useLookupPathSelection } from './useLookupPathSelection.ts'
 
@@ -11,7 +11,7 @@ const HEAD_NODES = 5
 const TAIL_NODES = 2
 
 interface LookupComparisonPanelProps {
-  comparison: LookupComparison
+  comparison: SameKeyLookupPair
   frame: ChordFrame
   scenario: ChordScenario
   /** Whether to show the plot of mean hops. */
@@ -22,7 +22,7 @@ interface LookupComparisonPanelProps {
  * Compares lookups of one key from one node: their paths, their hop counts, and the mean hop count for a ring of this
  * size.
  */
-export function LookupComparisonPanel({ comparison, frame, scenario, hasPlot }: LookupComparisonPanelProps) {
+export function LookupPathComparisonPanel({ comparison, frame, scenario, hasPlot }: LookupComparisonPanelProps) {
   const { lookups, from, key } = comparison
   const { mode } = scenario.config
   return (

@@ -1,4 +1,4 @@
-import type { RunResultSnapshot } from '../../../engine/run/runFacts.ts'
+import type { RunResultSnapshot } from '../../../engine/run/resultSnapshot.ts'
 import type { SchedulerRunResult } from '../../../experiments/mesos/runScheduler.ts'
 import { WORKLOAD_FRAMEWORK_NAMES } from '../../../experiments/mesos/schedulerWorkloads.ts'
 import {
@@ -11,13 +11,13 @@ import { getClusterStatusAt } from './snapshot.ts'
 import { schedulersUrlCodec, taskGranularityUrlCodec } from './urlState.ts'
 
 /** Returns the results of the page “Four scheduler architectures”, by architecture. */
-export async function getSchedulersPageFacts(urlState: string): Promise<RunResultSnapshot> {
+export async function computeSchedulersPageResults(urlState: string): Promise<RunResultSnapshot> {
   const { load, now_us } = schedulersUrlCodec.read(urlState)
   return factsOf(SCHEDULER_RUNS_BY_WORKLOAD[load].map(getSchedulerRunResult), now_us, ({ scheduler }) => scheduler)
 }
 
 /** Returns the results of the page “Task granularity”, by granularity. */
-export async function getGranularityPageFacts(urlState: string): Promise<RunResultSnapshot> {
+export async function computeGranularityPageResults(urlState: string): Promise<RunResultSnapshot> {
   const { now_us } = taskGranularityUrlCodec.read(urlState)
   return factsOf(TASK_GRANULARITY_RUNS.map(getSchedulerRunResult), now_us, ({ load }) => load)
 }

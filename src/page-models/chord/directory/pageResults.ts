@@ -1,4 +1,4 @@
-import type { RunResultSnapshot } from '../../../engine/run/runFacts.ts'
+import type { RunResultSnapshot } from '../../../engine/run/resultSnapshot.ts'
 import { nodeByModuloHashing } from '../../../protocols/chord/keyAssignment.ts'
 import { NO_PROGRESS_OR_CANCEL } from '../../silentComputation.ts'
 import {
@@ -12,7 +12,7 @@ import { computeKeyPlacement } from './keyPlacement.ts'
 import { measureLookupSystem } from './measureLookupSystem.ts'
 
 /** Computes the numbers that the directory page shows for a URL state. */
-export async function computeDirectoryPageFacts(urlState: string): Promise<RunResultSnapshot> {
+export async function computeKeyDirectoryPageResults(urlState: string): Promise<RunResultSnapshot> {
   const { part, keys, queries } = directoryPageUrlCodec.read(urlState)
   return part === 'keys' ? keyPlacementFacts(keys) : queryFacts(queries)
 }

@@ -7,7 +7,7 @@ import {
 } from '../checker/property.ts'
 import type { StepEvent } from '../kernel/observer.ts'
 import type { World } from '../kernel/world.ts'
-import type { ExpectedResultValue, ScenarioKeyStep } from '../scenario/scenario.ts'
+import type { RunResultCheck, ScenarioKeyStep } from '../scenario/scenario.ts'
 import { type Protocol, propertySuiteOf } from './protocol.ts'
 
 /**
@@ -56,9 +56,9 @@ export function doAllResultChecksPass({ check }: Pick<ScenarioKeyStep, 'check'>,
 
 /** Returns the checks that fail, each with the value that the result has instead. */
 export function findFailedResultChecks(
-  checks: readonly ExpectedResultValue[],
+  checks: readonly RunResultCheck[],
   facts: RunResultSnapshot,
-): (ExpectedResultValue & { readonly actual: unknown })[] {
+): (RunResultCheck & { readonly actual: unknown })[] {
   return checks
     .map((check) => ({ ...check, actual: valueAtResultPath(facts, check.path.split('.')) ?? null }))
     .filter(({ actual, equals }) => !matchesExpected(actual, equals))

@@ -1,16 +1,16 @@
-import type { RunResultSnapshot } from '../../../engine/run/runFacts.ts'
+import type { RunResultSnapshot } from '../../../engine/run/resultSnapshot.ts'
 import { createYieldToEventLoop } from '../../../experiments/experiment.ts'
 import { NO_PROGRESS_OR_CANCEL } from '../../silentComputation.ts'
 import { DHT_DESCRIPTIONS } from './dhtDescriptions.ts'
 import { buildDhtNetworks, type MeanDhtLookupCosts, measureMeanDhtLookupCosts } from './dhtNetworks.ts'
-import { compareDhtLookups, type DhtLookupComparison } from './lookupComparison.ts'
+import { runSameLookupInAllDhts, type LookupComparedAcrossDhts } from './lookupComparison.ts'
 import { getPercentOfCorrectDhtLookups } from './lookupMetrics.ts'
 import { dhtComparisonUrlCodec } from './urlState.ts'
 
 /** Runs the five lookups that a URL state describes. */
-export async function loadDhtComparison(urlState: string): Promise<{ comparison: DhtLookupComparison; step: number }> {
+export async function loadDhtComparison(urlState: string): Promise<{ comparison: LookupComparedAcrossDhts; step: number }> {
   const state = dhtComparisonUrlCodec.read(urlState)
-  const comparison = compareDhtLookups(
+  const comparison = runSameLookupInAllDhts(
     await buildDhtNetworks(state.nodes, state.fail, createYieldToEventLoop(NO_PROGRESS_OR_CANCEL)),
     state,
   )
@@ -18,7 +18,7 @@ export async function loadDhtComparison(urlState: string): Promise<{ comparison:
 }
 
 /** Computes the numbers that the comparison page shows for a URL state. */
-export async function computeDhtComparisonFacts(urlState: string): Promise<RunResultSnapshot> {
+export async function computeDhtComparisonPageResults(urlState: string): Promise<RunResultSnapshot> {
   const { comparison, step } = await loadDhtComparison(urlState)
   const means = await measureMeanDhtLookupCosts(comparison.networks, createYieldToEventLoop(NO_PROGRESS_OR_CANCEL))
   return Object.fromEntries(

@@ -3,7 +3,7 @@ import { LOST_FIELD_TEXT, type NodeCardField } from '../model/nodeCards.ts'
 import styles from './panes.module.css'
 
 /** A field's whole value, which wraps if it is long. */
-export function FullFieldValue({ field: { value, oldValue, isLost } }: { field: NodeCardField }) {
+export function UntruncatedFieldValue({ field: { value, oldValue, isLost } }: { field: NodeCardField }) {
   if (isLost) return <span className={styles.lost}>{LOST_FIELD_TEXT}</span>
   return (
     <code className={styles.value}>

@@ -17,7 +17,7 @@ export type VerdictChangedByCodeEdit = Readonly<Record<keyof VerdictsOfOriginalA
  * property is undefined if both verdicts agree. Returns undefined if the code is unchanged or the comparison has not
  * finished.
  */
-export function useVerdictsChangedByCodeEdit(
+export function useVerdictsChangedByMutation(
   opened: LoadedRun,
 ): readonly (VerdictChangedByCodeEdit | undefined)[] | undefined {
   const shown = scenarioOfCurrentBranch(opened)

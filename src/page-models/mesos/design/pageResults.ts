@@ -1,15 +1,15 @@
-import type { RunResultSnapshot } from '../../../engine/run/runFacts.ts'
+import type { RunResultSnapshot } from '../../../engine/run/resultSnapshot.ts'
 import type { SchedulerRunResult } from '../../../experiments/mesos/runScheduler.ts'
 import { getSchedulerWorkloadByName } from '../../../experiments/mesos/schedulerWorkloads.ts'
 import { getSchedulerRunResult } from '../schedulers/runs.ts'
-import { getAllocatorComparisonCounts } from './allocationCost.ts'
+import { countFrameworkComparisonsPerRound } from './allocationCost.ts'
 import { EXAMPLE_HADOOP_JOBS, placeExampleJobs } from './frameworkModel.ts'
 import { getTwoFrameworkRun, getTwoFrameworkStatusAt } from './partitionModel.ts'
 import { INFORMATION_NEEDED_BY_MASTER, INFORMATION_NEEDED_TO_SCHEDULE } from './schedulerInputs.ts'
 import { mesosDesignUrlCodec } from './urlState.ts'
 
 /** Returns the results that the chosen figure of the page “The design of Mesos” shows. */
-export async function getMesosDesignFacts(urlState: string): Promise<RunResultSnapshot> {
+export async function computeMesosDesignPageResults(urlState: string): Promise<RunResultSnapshot> {
   const { figure, now_s, load } = mesosDesignUrlCodec.read(urlState)
   const partition = (...args: Parameters<typeof getTwoFrameworkRun>) => {
     const run = getTwoFrameworkRun(...args)
@@ -33,7 +33,7 @@ export async function getMesosDesignFacts(urlState: string): Promise<RunResultSn
     case 'multiprogramming':
       return { static: partition('MPI', 'static'), mesos: partition('MPI', 'mesos') }
     case 'scale':
-      return { costs: getAllocatorComparisonCounts() }
+      return { costs: countFrameworkComparisonsPerRound() }
     case 'global':
     case 'global-cost':
       return { inputs: { ...inputs, fromFrameworks: inputs.global - inputs.master }, global: schedule('global') }

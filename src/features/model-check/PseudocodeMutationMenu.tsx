@@ -8,10 +8,10 @@ import { useMenuRequestHandler } from '../../ui/menus/useMenuRequestHandler.ts'
 import type { PseudocodeLineVariant } from '../../ui/panes/lineVariant.ts'
 import type { FeatureSlotProps } from '../../ui/slots.tsx'
 import { setPseudocodeLineVariant } from './codeMutations.ts'
-import styles from './PseudocodeLineEditMenu.module.css'
+import styles from './PseudocodeMutationMenu.module.css'
 
 /** A menu that disables or replaces a line of pseudocode. A changed line also gets a Restore button. */
-export function PseudocodeLineEditMenu({ mutation, variant, text }: FeatureSlotProps['ListingLineMenu']) {
+export function PseudocodeMutationMenu({ mutation, variant, text }: FeatureSlotProps['ListingLineMenu']) {
   const set = (next: PseudocodeLineVariant) => setPseudocodeLineVariant(mutation.line, text, next)
 
   const [opening, setOpening] = useState<{ readonly instruction?: string }>()

@@ -1,18 +1,18 @@
 import { Fragment } from 'react'
-import type { RecordedJob } from '../../../protocols/mapreduce/recorded/schema.ts'
+import type { PrerecordedJob } from '../../../protocols/mapreduce/recorded/schema.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { Popup } from '../../../ui/menus/Popup.tsx'
-import styles from './RecordedCommandsMenu.module.css'
+import styles from './PrerecordedJobCommandsMenu.module.css'
 
 /** Why the input and the settings of a prerecorded job cannot be changed. */
-export const WHY_RECORDED_JOB_IS_FIXED =
+export const WHY_PRERECORDED_JOB_IS_READ_ONLY =
   'A recorded job cannot run its commands again, so its input, mappers, reducers, partitioner and combiner are fixed.'
 
 /**
  * A popup that shows the commands of a prerecorded job as text. It replaces the text and job editors, because a
  * prerecorded job cannot be edited.
  */
-export function RecordedCommandsMenu({ job }: { job: RecordedJob }) {
+export function PrerecordedJobCommandsMenu({ job }: { job: PrerecordedJob }) {
   const { mapper, combiner, reducer, partitioner, comparator, reduces } = job
   const rows: readonly (readonly [name: string, code: string | undefined, fallback: string])[] = [
     ['Mapper', mapper, 'None: the input lines are the pairs'],

@@ -2,7 +2,7 @@ import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import { type PixelRect, rectCenter } from '../../../scene/graphics/geometry.ts'
 import styles from './figure.module.css'
 
-export type StackTileStyle =
+export type TaskOrBlockTileStyle =
   | 'plain'
   | 'running'
   | 'done'
@@ -18,7 +18,7 @@ export type StackTileStyle =
 
 interface StackTileProps {
   box: PixelRect
-  tone: StackTileStyle
+  tone: TaskOrBlockTileStyle
   round?: number
   wordings: readonly string[]
 }
@@ -28,7 +28,7 @@ interface StackTileProps {
  * `round` is the corner radius. If `round` is omitted, one corner is cut off instead, which is the symbol for an HDFS
  * block.
  */
-export function StackTile({ box, tone, round, wordings }: StackTileProps) {
+export function TaskOrBlockTile({ box, tone, round, wordings }: StackTileProps) {
   const { x, y, width, height } = box
   const label =
     height < 12

@@ -3,9 +3,9 @@ import { countToleratedFailures, probabilityOfDisjointQuorums } from '../../../p
 import { formatWholePercent } from '../model/stalenessText.ts'
 import { MAX_COLUMNS_WITH_FULL_LABELS } from '../panes/QuorumSizesGrid.tsx'
 import { StaleReadChanceGrid } from '../panes/StaleReadChanceGrid.tsx'
-import styles from './QuorumSizeResultsPanel.module.css'
-import { QuorumRuleVerdict } from './RuleVerdict.tsx'
-import { describeMajorityRule, formatCountOfStaleQuorums, isWriteQuorumMajority } from './sliderText.ts'
+import styles from './QuorumSizeConsequencesPanel.module.css'
+import { QuorumInequalityWithVerdict } from './RuleVerdict.tsx'
+import { describeWhetherWriteQuorumsOverlap, formatCountOfQuorumsThatMissWrite, isWriteQuorumMajority } from './sliderText.ts'
 
 interface QuorumSizeConsequencesProps {
   sizes: QuorumSystemSizes
@@ -13,7 +13,7 @@ interface QuorumSizeConsequencesProps {
 }
 
 /** Shows the consequences of the chosen sizes, and the chance of a stale read for every other W and R. */
-export function QuorumSizeResultsPanel({ sizes, onChoose }: QuorumSizeConsequencesProps) {
+export function QuorumSizeConsequencesPanel({ sizes, onChoose }: QuorumSizeConsequencesProps) {
   const { n, w, r } = sizes
   const chance = probabilityOfDisjointQuorums(n, w, r)
   return (
@@ -26,7 +26,7 @@ export function QuorumSizeResultsPanel({ sizes, onChoose }: QuorumSizeConsequenc
             = C({n - w}, {r}) / C({n}, {r})
           </small>
         </p>
-        <p className={styles.caption}>{formatCountOfStaleQuorums(sizes)}</p>
+        <p className={styles.caption}>{formatCountOfQuorumsThatMissWrite(sizes)}</p>
       </section>
       <section>
         <h2>Failures tolerated</h2>
@@ -40,8 +40,8 @@ export function QuorumSizeResultsPanel({ sizes, onChoose }: QuorumSizeConsequenc
       </section>
       <section>
         <h2>Second rule: W &gt; N/2</h2>
-        <QuorumRuleVerdict id="majority" inequality={`${w} > ${n / 2}`} holds={isWriteQuorumMajority(sizes)} />
-        <p className={styles.caption}>{describeMajorityRule(sizes)}</p>
+        <QuorumInequalityWithVerdict id="majority" inequality={`${w} > ${n / 2}`} holds={isWriteQuorumMajority(sizes)} />
+        <p className={styles.caption}>{describeWhetherWriteQuorumsOverlap(sizes)}</p>
       </section>
       <section className={styles.table}>
         <h2>Chance of a stale read for each W and R{n > MAX_COLUMNS_WITH_FULL_LABELS && ', in %'}</h2>

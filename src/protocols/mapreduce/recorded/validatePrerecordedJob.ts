@@ -8,9 +8,9 @@ import { validateAtMost } from '../../formatChecks.ts'
 import type { MapReduceConfig } from '../config.ts'
 import { jobInputFiles } from '../data/inputFiles.ts'
 import { checksumOfMapInput, checksumOfMapTask, checksumOfReduceTask } from './checksums.ts'
-import { recordedOutputLines } from './replay.ts'
-import { RECORDED_JOB_LIMITS, type RecordedJob, type RecordedPair, recordedJobOf } from './schema.ts'
-import { keyOrderOfRecordedJob, partitionRecordedMapOutput } from './shuffle.ts'
+import { prerecordedOutputLines } from './replay.ts'
+import { PRERECORDED_JOB_LIMITS, type PrerecordedJob, type PrerecordedKeyValuePair, prerecordedJobOf } from './schema.ts'
+import { keyComparatorOfPrerecordedJob, partitionPrerecordedMapOutput } from './shuffle.ts'
 
 const PATH = 'config.job.recorded'
 
@@ -20,13 +20,13 @@ const mismatch = (path: string, problem: string): ValidationError => ({
 })
 
 /** Returns the number of prerecorded pairs and output lines, and their size in bytes. */
-export function measureRecordedJob(job: RecordedJob): { records: number; bytes: number } {
+export function measurePrerecordedJobSize(job: PrerecordedJob): { records: number; bytes: number } {
   const { maps, reduces } = job
   const pairs = [
     ...maps.flatMap(({ output, combined = [] }) => [...output, ...combined.flat()]),
     ...reduces.flatMap(({ input }) => input),
   ]
-  const lines = [...pairs.map(([key, value]) => key + value), ...recordedOutputLines(job).flat()]
+  const lines = [...pairs.map(([key, value]) => key + value), ...prerecordedOutputLines(job).flat()]
   return { records: lines.length, bytes: sumOverItems(lines, (line) => encodeUtf8(line).length + 1) }
 }
 
@@ -34,8 +34,8 @@ export function measureRecordedJob(job: RecordedJob): { records: number; bytes: 
  * Checks that a prerecorded job matches the scenario's input and settings. Reports only the first kind of mismatch,
  * because the later checks would repeat it for every task.
  */
-export function validateRecordedJob(config: MapReduceConfig): ValidationError[] {
-  const job = recordedJobOf(config)
+export function validatePrerecordedJob(config: MapReduceConfig): ValidationError[] {
+  const job = prerecordedJobOf(config)
   if (job === undefined) return []
   for (const check of [checkSize, checkSettings, checkChecksums, checkInput, checkShuffle]) {
     const errors = check(job, config)
@@ -44,14 +44,14 @@ export function validateRecordedJob(config: MapReduceConfig): ValidationError[] 
   return []
 }
 
-function checkSize(job: RecordedJob): ValidationError[] {
-  const { records, bytes } = measureRecordedJob(job)
-  return records > RECORDED_JOB_LIMITS.records
-    ? validateAtMost(PATH, RECORDED_JOB_LIMITS.records, 'pairs and lines', records)
-    : validateAtMost(PATH, RECORDED_JOB_LIMITS.bytes, 'bytes of pairs and lines', bytes)
+function checkSize(job: PrerecordedJob): ValidationError[] {
+  const { records, bytes } = measurePrerecordedJobSize(job)
+  return records > PRERECORDED_JOB_LIMITS.records
+    ? validateAtMost(PATH, PRERECORDED_JOB_LIMITS.records, 'pairs and lines', records)
+    : validateAtMost(PATH, PRERECORDED_JOB_LIMITS.bytes, 'bytes of pairs and lines', bytes)
 }
 
-function checkSettings(job: RecordedJob, { input, reducers, combiner }: MapReduceConfig): ValidationError[] {
+function checkSettings(job: PrerecordedJob, { input, reducers, combiner }: MapReduceConfig): ValidationError[] {
   if (input === undefined || !('files' in input))
     return [mismatch('config.input', 'a recorded job needs its input files in the field "files"')]
   // `config.reducers` cannot be 0, so a job without reducers leaves it at its default of 1.
@@ -69,7 +69,7 @@ function checkSettings(job: RecordedJob, { input, reducers, combiner }: MapReduc
   )
 }
 
-function checkChecksums({ maps, reduces }: RecordedJob): ValidationError[] {
+function checkChecksums({ maps, reduces }: PrerecordedJob): ValidationError[] {
   const edited = [
     ...maps.flatMap((task, i) => (task.checksum === checksumOfMapTask(task) ? [] : [`maps[${i}]`])),
     ...reduces.flatMap((task, i) => (task.checksum === checksumOfReduceTask(task) ? [] : [`reduces[${i}]`])),
@@ -77,7 +77,7 @@ function checkChecksums({ maps, reduces }: RecordedJob): ValidationError[] {
   return edited.map((task) => mismatch(`${PATH}.${task}`, 'the data of this task was edited after the recording'))
 }
 
-function checkInput({ maps }: RecordedJob, config: MapReduceConfig): ValidationError[] {
+function checkInput({ maps }: PrerecordedJob, config: MapReduceConfig): ValidationError[] {
   const splits = jobInputFiles(config).flatMap(({ data }, file) =>
     inputSplitRanges(data.length, config.split_bytes ?? config.block_bytes).map((range) => ({ file, data, range })),
   )
@@ -94,9 +94,9 @@ function checkInput({ maps }: RecordedJob, config: MapReduceConfig): ValidationE
 }
 
 /** Checks that Hadoop's partitioning and sorting turn the prerecorded map output into the prerecorded reducer input. */
-function checkShuffle(job: RecordedJob): ValidationError[] {
-  const partitions = job.maps.map((task) => partitionRecordedMapOutput(job, task))
-  const compare = keyOrderOfRecordedJob(job)
+function checkShuffle(job: PrerecordedJob): ValidationError[] {
+  const partitions = job.maps.map((task) => partitionPrerecordedMapOutput(job, task))
+  const compare = keyComparatorOfPrerecordedJob(job)
   return job.reduces.flatMap(({ input }, i) => {
     const path = `${PATH}.reduces[${i}].input`
     const shuffled = partitions.flatMap((ofMap) => ofMap[i] ?? [])
@@ -110,7 +110,7 @@ function checkShuffle(job: RecordedJob): ValidationError[] {
   })
 }
 
-const ignoringOrder = (pairs: readonly RecordedPair[]): string =>
+const ignoringOrder = (pairs: readonly PrerecordedKeyValuePair[]): string =>
   pairs
     .map((pair) => JSON.stringify(pair))
     .sort()

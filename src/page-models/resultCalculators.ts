@@ -1,0 +1,29 @@
+import type { RunResultSnapshot } from '../engine/run/resultSnapshot.ts'
+
+/** Computes the results that a page shows for a URL state. A lecture's headlines are checked against these results. */
+export type PageResultsCalculator = (urlState: string) => Promise<RunResultSnapshot>
+
+/** The pages that a lecture can show, as `LAB/PAGE`. Each loads on demand. */
+export const PAGE_RESULTS_CALCULATOR_LOADERS: Readonly<Record<string, () => Promise<PageResultsCalculator>>> = {
+  // Chord and the other DHTs
+  'chord/directory': async () => (await import('./chord/directory/pageResults.ts')).computeKeyDirectoryPageResults,
+  'chord/lookup-success': async () => (await import('./chord/lookup-success/pageResults.ts')).computeLookupSuccessPageResults,
+  'overlays/compare': async () => (await import('./overlays/compare/pageResults.ts')).computeDhtComparisonPageResults,
+
+  // Mesos
+  'mesos/design': async () => (await import('./mesos/design/pageResults.ts')).computeMesosDesignPageResults,
+  'mesos/four': async () => (await import('./mesos/schedulers/pageResults.ts')).computeSchedulersPageResults,
+  'mesos/grain': async () => (await import('./mesos/schedulers/pageResults.ts')).computeGranularityPageResults,
+  'mesos/sharing': async () => (await import('./mesos/sharing/pageResults.ts')).computeClusterSharingPageResults,
+
+  // MapReduce
+  'mapreduce/blocks': async () => (await import('./mapreduce/blocks/storedFile.ts')).computeHdfsFilePageResults,
+  'mapreduce/scale-out': async () => (await import('./mapreduce/scale-out/jobTimes.ts')).computeScaleOutPageResults,
+  'mapreduce/scan': async () => (await import('./mapreduce/scan/pageResults.ts')).computeSequentialAccessPageResults,
+
+  // Cloud computing and concurrency
+  'threads/divide': async () => (await import('./threads/divide-and-conquer/pageResults.ts')).computeDivideAndConquerPageResults,
+  'tiers/deluge': async () => (await import('./tiers/data-growth/pageResults.ts')).computeDataGrowthPageResults,
+  'tiers/rent': async () => (await import('./tiers/own-or-rent/pageResults.ts')).computeOwnOrRentPageResults,
+  'tiers/stacks': async () => (await import('./tiers/software-stacks/pageResults.ts')).computeSoftwareStacksPageResults,
+}
