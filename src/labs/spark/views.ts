@@ -16,7 +16,8 @@ export const sparkViews = defineLabViews<SparkState, SparkConfig>({
   Parameters: SparkParameters,
   refusedCode: {
     path: 'config.program',
-    prepare: async (refused) => (await import('./editor/refusedProgram.ts')).createScenarioForEditingBadProgram(refused),
+    prepare: async (refused) =>
+      (await import('./editor/refusedProgram.ts')).createScenarioForEditingBadProgram(refused),
   },
   panes: sparkPanes,
   lessons: sparkLessons,

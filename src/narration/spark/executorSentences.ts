@@ -7,7 +7,7 @@ import type { PartitionToCompute, SparkTask } from '../../protocols/spark/state.
 import { findCachedInputOfTask } from '../../protocols/spark/state.ts'
 import { explanation } from '../explanation.ts'
 import type { SentencesByFactKind } from '../narrateFacts.ts'
-import { changedValueInSentence, wrongValueInSentence, joinSentences, nodeInSentence, say } from '../sentence.ts'
+import { changedValueInSentence, joinSentences, nodeInSentence, say, wrongValueInSentence } from '../sentence.ts'
 import {
   executorAsSentenceSubject,
   formatCacheAndShuffleFileCounts,

@@ -2,6 +2,7 @@ import type { World } from '../../engine/kernel/world.ts'
 import type { StuckWork } from '../../engine/run/protocol.ts'
 import { lostSparkExecutors } from '../../protocols/spark/driver/role.ts'
 import type { SparkFact } from '../../protocols/spark/facts.ts'
+import { formatSparkProgramFailure } from '../../protocols/spark/programFailure.ts'
 import { isWaitingForExecutors } from '../../protocols/spark/progress.ts'
 import { loadSparkProtocol } from '../../protocols/spark/protocol.ts'
 import { SPARK_DRIVER, type SparkState, sparkDriverOf } from '../../protocols/spark/state.ts'
@@ -25,7 +26,7 @@ function findStuckWork(world: World<SparkState>): StuckWork[] {
     const recovery = world.status(SPARK_DRIVER) === 'up' ? [] : [{ do: 'recover', node: SPARK_DRIVER }]
     const heal = world.networkPartition === undefined ? [] : [{ do: 'heal' }]
     const remedy = { label: 'Run the program again', actions: [...recovery, ...heal, { do: 'submit' }] }
-    return [{ says: say`The program failed, because ${driver.failure}`, remedy }]
+    return [{ says: say`The program failed, because ${formatSparkProgramFailure(driver.failure)}`, remedy }]
   }
   if (!isWaitingForExecutors(world)) return []
   const says = say`The job cannot continue, because the ${nodeInSentence(SPARK_DRIVER)} has lost every executor`

@@ -2,7 +2,7 @@ import type { Address } from '../../engine/kernel/role.ts'
 import type { Sentence } from '../../engine/record/stepNote.ts'
 import type { ThreadLabFact } from '../../protocols/threads/facts.ts'
 import { nodesInSentence } from '../nodesInSentence.ts'
-import { changedValueInSentence, wrongValueInSentence, nodeInSentence, say } from '../sentence.ts'
+import { changedValueInSentence, nodeInSentence, say, wrongValueInSentence } from '../sentence.ts'
 
 /** Describes a thread's access to shared memory. The sentence omits its subject, the thread's name. */
 export function describeMemoryAccess(

@@ -5,7 +5,7 @@ import type { ThreadsMessage } from '../../protocols/threads/state.ts'
 import { formatThreadsMessage } from '../../protocols/threads/text.ts'
 import { explanation } from '../explanation.ts'
 import type { SentencesByFactKind } from '../narrateFacts.ts'
-import { changedValueInSentence, wrongValueInSentence, messageInSentence, nodeInSentence, say } from '../sentence.ts'
+import { changedValueInSentence, messageInSentence, nodeInSentence, say, wrongValueInSentence } from '../sentence.ts'
 import { describeMemoryAccess } from './memoryAccessText.ts'
 import { THREADS_OUTCOME_TEXTS } from './outcomeText.ts'
 

@@ -9,8 +9,8 @@ import {
 } from '../../engine/scenario/schema.ts'
 import {
   optionalField,
-  unionSchemaWithOptionSelector,
   strictObjectSchema,
+  unionSchemaWithOptionSelector,
   withDescription,
 } from '../../engine/scenario/schemaHelpers.ts'
 import { UserCodeError } from '../../engine/scenario/userCodeError.ts'

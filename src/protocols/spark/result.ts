@@ -1,5 +1,6 @@
 import type { World } from '../../engine/kernel/world.ts'
 import { sumOfField, sumOverItems } from '../collections.ts'
+import { formatSparkProgramFailure } from './programFailure.ts'
 import { findTaskReport, type SparkState, sparkDriverOf, type TaskReport } from './state.ts'
 
 function bytesOfReports(reports: readonly TaskReport[]) {
@@ -21,7 +22,7 @@ export function sparkResultOf(world: World<SparkState>) {
   }))
   return {
     status: driver.status,
-    failure: driver.failure,
+    failure: driver.failure && formatSparkProgramFailure(driver.failure),
     results: driver.results,
     warnings: driver.warnings ?? [],
     stages: driver.stages.map(({ id, job, rdd, shuffle, partitions, status, attempts, launches }) => ({

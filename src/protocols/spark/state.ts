@@ -1,5 +1,6 @@
 import type { World } from '../../engine/kernel/world.ts'
 import type { Rdd, RddAction, SparkProgram, SparkRecords, SparkWarning } from './program/types.ts'
+import type { SparkProgramFailure } from './programFailure.ts'
 
 export const SPARK_DRIVER = 'driver'
 
@@ -139,7 +140,7 @@ export interface SparkDriverState {
   /** Counts the submissions. Each one is a new application, which starts with no stages, cache or shuffle files. */
   application: number
   status: 'idle' | 'running' | 'done' | 'failed'
-  failure: string | null
+  failure: SparkProgramFailure | null
   /** The lineage up to the next action. So far, the program has created only the first `definedRdds` of these RDDs. */
   rdds: readonly Rdd[]
   definedRdds: number

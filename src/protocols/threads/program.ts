@@ -1,6 +1,6 @@
 import type { Property } from '../../engine/checker/property.ts'
 import type { ThreadProgramFact } from './facts.ts'
-import type { ThreadsOutcome, NonNumericThreadsOutcome, ThreadViolation } from './releasedCodes.ts'
+import type { NonNumericThreadsOutcome, ThreadsOutcome, ThreadViolation } from './releasedCodes.ts'
 import type { MemoryAccess, SharedMemoryState, ThreadProgramSetup } from './state.ts'
 
 /** The thread's own data that a line can read. */

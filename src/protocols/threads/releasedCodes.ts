@@ -48,8 +48,6 @@ export function encodeThreadsOutcome(outcome: ThreadsOutcome): string {
   return outcome.kind === 'counter' ? `counter is ${outcome.count}` : formatCount(outcome.count, 'haircut')
 }
 
-export function parseThreadsOutcome(code: string): ThreadsOutcome {
-  const kind = typedObjectKeys(THREADS_OUTCOME_CODES).find((item) => THREADS_OUTCOME_CODES[item] === code)
-  if (kind !== undefined) return { kind }
-  return { kind: code.startsWith('counter') ? 'counter' : 'haircuts', count: Number(/\d+/.exec(code)?.[0]) }
-}
+/** Returns undefined for the code of an outcome that contains a number. */
+export const threadsOutcomeKindOfCode = (code: string): NonNumericThreadsOutcome | undefined =>
+  typedObjectKeys(THREADS_OUTCOME_CODES).find((kind) => THREADS_OUTCOME_CODES[kind] === code)

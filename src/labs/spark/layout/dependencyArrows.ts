@@ -78,7 +78,10 @@ export function layOutDependencyArrows({ slots }: LineageLayout): {
   const arrows: DependencyArrow[] = []
   const files = new Map<string, PlacedShuffleFile>()
   for (const { from, to, child, dependency } of listSlotDependencies(slots)) {
-    const [parentSlot, childSlot] = [slots[from], slots[to]] as [PositionedRddColumnOrPlaceholder, PositionedRddColumnOrPlaceholder]
+    const [parentSlot, childSlot] = [slots[from], slots[to]] as [
+      PositionedRddColumnOrPlaceholder,
+      PositionedRddColumnOrPlaceholder,
+    ]
     const parentCount = parentSlot.columns.find(({ rdd }) => rdd.id === dependency.parent)?.rdd.partitions ?? 0
     const sources = parentSlot.boxes.filter(({ partition }) => partition < parentCount)
     const targets = childSlot.boxes.filter(({ partition }) => partition < child.rdd.partitions)

@@ -6,7 +6,11 @@ import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
 import type { LineageColumn } from '../model/lineageColumns.ts'
 import type { LineageModel, LineageOfWholeRun } from '../model/lineageModel.ts'
 import { extraWidthOfShuffleFile, widthsOfExpandedShuffleFiles } from './shuffleFileWidths.ts'
-import { chooseVisibleLineageColumns, type RddColumnOrPlaceholder, totalWidthOfLineageColumns } from './visibleColumns.ts'
+import {
+  chooseVisibleLineageColumns,
+  type RddColumnOrPlaceholder,
+  totalWidthOfLineageColumns,
+} from './visibleColumns.ts'
 
 /** The height of the three lines above the partitions: the stage header, the RDD's name and its operation. */
 const HEADER_HEIGHT = 62

@@ -1,9 +1,9 @@
 import { range, rollup } from 'd3-array'
 import type { World } from '../../../engine/kernel/world.ts'
 import {
-  type RddPartitionStatus,
   type PartitionAndShuffleFileStatuses,
   partitionAndShuffleFileStatusesOf,
+  type RddPartitionStatus,
 } from '../../../protocols/spark/partitionStatus.ts'
 import type { Rdd, RddAction } from '../../../protocols/spark/program/types.ts'
 import {
@@ -80,7 +80,11 @@ export function buildLineageModel(world: World<SparkState>): LineageModel {
 }
 
 /** Returns the actions that have launched a task, by their index in the driver's results. */
-export function findRddActionsWithLaunchedTasks({ tasks, stages, jobs }: SparkDriverState): Map<number, RddAction | undefined> {
+export function findRddActionsWithLaunchedTasks({
+  tasks,
+  stages,
+  jobs,
+}: SparkDriverState): Map<number, RddAction | undefined> {
   // A task carries one result for each earlier action, so `task.results.length` is the index of the task's own action.
   return new Map(
     Object.values(tasks).map(({ task }) => [task.results.length, jobs[stages[task.stage]?.job ?? -1]?.action]),
@@ -113,7 +117,10 @@ function findFocus({ activeJob, jobs, tasks, definedRdds, status }: SparkDriverS
 }
 
 /** Returns the status of each partition of an RDD. It is undefined for a partition that no task has started. */
-export function listPartitionStatuses(data: PartitionAndShuffleFileStatuses, rdd: Rdd): (RddPartitionStatus | undefined)[] {
+export function listPartitionStatuses(
+  data: PartitionAndShuffleFileStatuses,
+  rdd: Rdd,
+): (RddPartitionStatus | undefined)[] {
   return range(rdd.partitions).map((partition) => data.partitions.get(rddBlockId(rdd.id, partition)))
 }
 

@@ -94,5 +94,6 @@ async function compareWordCounts(): Promise<BytesReadByAlternativePrograms> {
 }
 
 /** Simulates the compared runs, without faults. */
-export const measureBytesReadByAlternatives = (kind: BytesReadBenchmarkName): Promise<BytesReadByAlternativePrograms> =>
-  kind === 'pageRank' ? comparePageRank() : compareWordCounts()
+export const measureBytesReadByAlternatives = (
+  kind: BytesReadBenchmarkName,
+): Promise<BytesReadByAlternativePrograms> => (kind === 'pageRank' ? comparePageRank() : compareWordCounts())

@@ -1,11 +1,10 @@
 import { useMemo } from 'react'
-import type { OutcomeWithInterleavings, InterleavingSummary } from '../../../engine/checker/interleavings.ts'
+import type { InterleavingSummary, OutcomeWithInterleavings } from '../../../engine/checker/interleavings.ts'
 import type { Address } from '../../../engine/kernel/role.ts'
 import { Recorder } from '../../../engine/record/recorder.ts'
-import { formatThreadsOutcome } from '../../../narration/threads/outcomeText.ts'
+import { formatThreadsOutcomeCode } from '../../../narration/threads/outcomeText.ts'
 import { narratedThreadsProtocol } from '../../../narration/threads/protocol.ts'
 import { ConfiguredThreadProgram, programSetupOf } from '../../../protocols/threads/code.ts'
-import { parseThreadsOutcome } from '../../../protocols/threads/releasedCodes.ts'
 import { useView } from '../../../store/view.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { threadTurnsOf } from '../model/threadsViewModel.ts'
@@ -105,7 +104,7 @@ function ResultHeader({
   orders,
   isListed,
 }: OutcomeWithInterleavings & { isListed: boolean }) {
-  const outcome = formatThreadsOutcome(parseThreadsOutcome(code))
+  const outcome = formatThreadsOutcomeCode(code)
   return (
     <div className={styles.head}>
       <p className={isListed ? '' : styles.stacked}>

@@ -1,9 +1,11 @@
 // The names of the functions follow DAGScheduler.scala in Spark.
 
 import type { SparkHandlerContext } from '../messages.ts'
+import type { SparkProgramFailure } from '../programFailure.ts'
 import { type SparkSettings, sparkTaskDuration } from '../settings.ts'
 import {
   addSparkWarnings,
+  type ExecutorAsKnownToDriver,
   type ExecutorProcessId,
   findCachedInputOfTask,
   type LaunchedTask,
@@ -13,7 +15,6 @@ import {
   type SparkTask,
   shuffleFileId,
   type TaskOutcome,
-  type ExecutorAsKnownToDriver,
 } from '../state.ts'
 import { findMissingPartitions, getMissingParentStages, stagesOfSparkJob } from './stages.ts'
 import { blocksCachedByTask, planSparkTask, type SparkTaskPlan } from './taskPlan.ts'
@@ -168,7 +169,11 @@ function handleTaskFailure(
   const { failures } = state.stages[task.stage] as SparkStage
   failures[task.partition] = (failures[task.partition] ?? 0) + 1
   if (failures[task.partition] !== MAX_TASK_FAILURES) return
-  failSparkProgram(state, `task ${task.partition} of stage ${task.stage} failed ${MAX_TASK_FAILURES} times`, ctx)
+  failSparkProgram(
+    state,
+    { kind: 'taskFailed', partition: task.partition, stage: task.stage, times: MAX_TASK_FAILURES },
+    ctx,
+  )
   ctx.note?.({ kind: 'jobAborted', task, failures: MAX_TASK_FAILURES })
 }
 
@@ -176,7 +181,11 @@ function handleTaskFailure(
  * Ends the program with a failure, and kills its running tasks. After a driver crash, omit `ctx`: there are no timers
  * to cancel.
  */
-export function failSparkProgram(state: SparkDriverState, reason: string, ctx?: SparkHandlerContext): void {
+export function failSparkProgram(
+  state: SparkDriverState,
+  reason: SparkProgramFailure,
+  ctx?: SparkHandlerContext,
+): void {
   for (const task of runningSparkTasks(state)) endTask(state, task, 'killed', ctx)
   for (const stage of state.activeJob === null ? [] : stagesOfSparkJob(state, state.activeJob))
     if (stage.status === 'running' || stage.status === 'waiting') stage.status = 'failed'

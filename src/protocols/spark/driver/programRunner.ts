@@ -4,7 +4,7 @@ import { choosePartitionsForNextJob } from '../program/actions.ts'
 import { runSparkProgram } from '../program/programSandbox.ts'
 import { cacheKeyOfSparkRecords, computeWithSparkCache, getLineageAndNextAction } from '../program/resultCache.ts'
 import type { Rdd, RddAction } from '../program/types.ts'
-import { subtractFromSparkWorkBudget, SPARK_SIMULATION_WORK_COSTS } from '../program/workBudget.ts'
+import { SPARK_SIMULATION_WORK_COSTS, subtractFromSparkWorkBudget } from '../program/workBudget.ts'
 import { type SparkSettings, sparkRunBudgetOf } from '../settings.ts'
 import { addSparkWarnings, type SparkDriverState, type SparkStage, type SparkTask } from '../state.ts'
 import { findRunnableStages, runningSparkTasks, submitStages } from './dagScheduler.ts'
@@ -17,7 +17,11 @@ const pausedProgramOf = ({ program, results }: SparkDriverState) => getLineageAn
 
 function nextJobPartitions(state: SparkDriverState): number[] {
   const action = pausedProgramOf(state).action as RddAction
-  return choosePartitionsForNextJob(action, (state.rdds[action.rdd] as Rdd).partitions, Object.values(state.taskResults))
+  return choosePartitionsForNextJob(
+    action,
+    (state.rdds[action.rdd] as Rdd).partitions,
+    Object.values(state.taskResults),
+  )
 }
 
 /**

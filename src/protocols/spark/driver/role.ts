@@ -2,7 +2,7 @@ import { secondsToMicroseconds } from '../../../engine/kernel/time.ts'
 import type { SparkHandlerContext, SparkRole } from '../messages.ts'
 import type { SparkProgram } from '../program/types.ts'
 import type { SparkSettings } from '../settings.ts'
-import type { SparkDriverState, SparkTask, ExecutorAsKnownToDriver } from '../state.ts'
+import type { ExecutorAsKnownToDriver, SparkDriverState, SparkTask } from '../state.ts'
 import { failSparkProgram, handleExecutorLost, handleTaskCompletion } from './dagScheduler.ts'
 import { continueSparkJob, resumeSparkProgram, stepSparkProgram } from './programRunner.ts'
 
@@ -108,7 +108,10 @@ export function createSparkDriverRole(settings: SparkSettings): SparkRole<SparkD
       if (timer.kind === 'runProgram') return stepSparkProgram(state, settings, ctx)
       const lost = state.status === 'running' ? lostSparkExecutors(state) : []
       for (const name of lost)
-        ctx.send(name, { kind: 'restartExecutor', incarnation: (state.executors[name] as ExecutorAsKnownToDriver).incarnation })
+        ctx.send(name, {
+          kind: 'restartExecutor',
+          incarnation: (state.executors[name] as ExecutorAsKnownToDriver).incarnation,
+        })
       state.isProbingLostExecutors = lost.length > 0
       if (lost.length > 0) ctx.setTimer(timer, PROBE_INTERVAL_us, 'background')
       ctx.note?.({ kind: 'lostExecutorsProbed', count: lost.length })
@@ -116,7 +119,7 @@ export function createSparkDriverRole(settings: SparkSettings): SparkRole<SparkD
     onCrash(state, ctx) {
       state.isProbingLostExecutors = false
       if (state.status !== 'running') return
-      failSparkProgram(state, 'the driver crashed')
+      failSparkProgram(state, { kind: 'driverCrashed' })
       ctx.note?.({ kind: 'driverCrashed' })
     },
     onRecover(_state, ctx) {

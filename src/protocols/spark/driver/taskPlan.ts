@@ -1,5 +1,6 @@
 import type { Rdd } from '../program/types.ts'
 import {
+  type ExecutorAsKnownToDriver,
   type PartitionToCompute,
   rddBlockId,
   type SparkDriverState,
@@ -7,7 +8,6 @@ import {
   type SparkTask,
   shuffleFileId,
   type TaskInput,
-  type ExecutorAsKnownToDriver,
 } from '../state.ts'
 
 export type SparkTaskPlan = Pick<SparkTask, 'computes' | 'inputs'>

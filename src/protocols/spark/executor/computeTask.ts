@@ -3,7 +3,7 @@ import { PARTITION_FILE_OVERHEAD_BYTES } from '../../hadoopSizes.ts'
 import { runSparkProgram } from '../program/programSandbox.ts'
 import { cacheKeyOfSparkRecords, computeWithSparkCache } from '../program/resultCache.ts'
 import type { Rdd, SparkProgram, SparkRecords } from '../program/types.ts'
-import { subtractFromSparkWorkBudget, SPARK_SIMULATION_WORK_COSTS } from '../program/workBudget.ts'
+import { SPARK_SIMULATION_WORK_COSTS, subtractFromSparkWorkBudget } from '../program/workBudget.ts'
 import {
   type RecordSample,
   type RunningSparkTask,

@@ -1,6 +1,6 @@
 import { encodeUtf8 } from '../../../engine/input/utf8.ts'
 import { sumOverItems } from '../../collections.ts'
-import { hadoopLengthPrefixBytes, bytesIncludingHadoopLengthPrefix } from '../../hadoopSizes.ts'
+import { bytesIncludingHadoopLengthPrefix, hadoopLengthPrefixBytes } from '../../hadoopSizes.ts'
 import type { SparkRecord, SparkRecords } from '../program/types.ts'
 
 function sizeOfValue(value: SparkRecord): number {

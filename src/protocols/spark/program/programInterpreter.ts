@@ -12,8 +12,8 @@ import {
 import type { SandboxEntryPoint } from '../../../sandbox/interpreter.ts'
 import { loadInterpreter, type SandboxInterpreter, type SandboxSnapshot } from '../../../sandbox/interpreter.ts'
 import {
-  scaleSandboxLimitToInputSize,
   SNAPSHOT_BYTES_PER_WORK_UNIT,
+  scaleSandboxLimitToInputSize,
   WORK_UNITS_PER_SANDBOX_RESET,
 } from '../../../sandbox/limits.ts'
 import { explainErrorCausedByPasting } from '../../../sandbox/pastedCode.ts'
@@ -23,7 +23,7 @@ import { SPARK_PROGRAM_FILE_NAME, SPARK_SETUP_SCRIPT } from './setupScript.ts'
 import { checkSparkSource, type InstrumentedSparkProgram } from './source/checkedSource.ts'
 import { adviseOnProgramError } from './source/errorAdvice.ts'
 import type { Rdd, RddAction, SparkRecords, SparkWarning } from './types.ts'
-import { subtractFromMainThreadWorkBudget, remainingMainThreadWork } from './workBudget.ts'
+import { remainingMainThreadWork, subtractFromMainThreadWorkBudget } from './workBudget.ts'
 
 /**
  * Extra units of work that are added to the limit. The interpreter checks for an interrupt only occasionally, so after

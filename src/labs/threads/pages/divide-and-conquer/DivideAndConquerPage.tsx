@@ -4,11 +4,11 @@ import {
   SAMPLE_TEXT_FOR_LETTER_COUNT,
 } from '../../../../page-models/threads/divide-and-conquer/letterCount.ts'
 import {
-  LETTER_CHOICES_FOR_COUNTING,
   DIVIDE_AND_CONQUER_PHASES,
   DIVIDE_AND_CONQUER_WORKER_COUNTS,
   type DivideAndConquerSettings,
   divideAndConquerUrlCodec,
+  LETTER_CHOICES_FOR_COUNTING,
 } from '../../../../page-models/threads/divide-and-conquer/urlState.ts'
 import { SegmentedControl } from '../../../../ui/controls/SegmentedControl.tsx'
 import { CalculatorPage } from '../../../../ui/page/CalculatorPage.tsx'

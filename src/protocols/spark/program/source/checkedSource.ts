@@ -140,7 +140,9 @@ function rootVariableOf(target: AnyNode | undefined): string | undefined {
  * Returns a test for whether a function uses a variable that driver code declared outside that function. Driver code is
  * the program's top level, and any function that uses `sc` or calls an action.
  */
-function createDriverVariableTest(paths: readonly SyntaxNodeWithAncestors[]): (name: string, use: SyntaxNodeWithAncestors) => boolean {
+function createDriverVariableTest(
+  paths: readonly SyntaxNodeWithAncestors[],
+): (name: string, use: SyntaxNodeWithAncestors) => boolean {
   const declared = new Map<AnyNode | undefined, Set<string>>()
   const driverScopes = new Set<AnyNode | undefined>([paths[0]?.node])
   for (const path of paths) {

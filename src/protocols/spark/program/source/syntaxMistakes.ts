@@ -1,5 +1,10 @@
 import type { AnyNode } from 'acorn'
-import { calledMethodOf, expressionModifiedBy, listSyntaxNodesWithAncestors, type SyntaxNodeWithAncestors } from './syntaxTree.ts'
+import {
+  calledMethodOf,
+  expressionModifiedBy,
+  listSyntaxNodesWithAncestors,
+  type SyntaxNodeWithAncestors,
+} from './syntaxTree.ts'
 
 /** Valid JavaScript that cannot mean what its author intended. A fatal mistake stops the program. */
 export interface SyntaxMistake {

@@ -107,7 +107,7 @@ const valueChecks = {
     return value
   },
 }
-Object.defineProperty(globalThis, '${VALUE_CHECKS_GLOBAL_NAME}', { value: valueChecks })
+Object.defineProperty(globalThis, '${TYPE_COERCION_CHECKS_GLOBAL_NAME}', { value: valueChecks })
 
 const checkMethod = (prototype, name, check) => {
   const method = prototype[name]
