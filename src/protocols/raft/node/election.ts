@@ -1,4 +1,9 @@
-import type { RaftElectionCause, CandidateAndVoterLogComparison, RaftServerHandlerContext, RaftVoteRefusal } from '../facts.ts'
+import type {
+  CandidateAndVoterLogComparison,
+  RaftElectionCause,
+  RaftServerHandlerContext,
+  RaftVoteRefusal,
+} from '../facts.ts'
 import {
   appendLogEntry,
   hasMajorityInConfiguration,
@@ -7,7 +12,7 @@ import {
   latestClusterConfiguration,
   votersInConfiguration,
 } from '../log.ts'
-import type { ScriptedRaftElectionOverrides, RaftMessageOfKind, RaftServerState } from '../state.ts'
+import type { RaftMessageOfKind, RaftServerState, ScriptedRaftElectionOverrides } from '../state.ts'
 import { processPendingLeaderWork } from './leader.ts'
 import { broadcastAppendEntries } from './replication.ts'
 import { cancelLeaderAliveTimer, resetRaftServerTimer, updateTerm } from './termsAndTimers.ts'
@@ -132,8 +137,9 @@ export function onRequestVoteReply(
   // that term.
   const isAhead = kind === 'preVote' && voteGranted
   if (!isAhead && updateTerm(step, reply, voter)) return
-  if (s.role !== (kind === 'vote' ? 'candidate' : 'precandidate') || term !== s.currentTerm + Number(isAhead))
-    return ctx.note?.({ kind: 'lateVoteIgnored', voter })
+  const electionTerm = isAhead ? s.currentTerm + 1 : s.currentTerm
+  const isCampaigning = s.role === (kind === 'vote' ? 'candidate' : 'precandidate')
+  if (!isCampaigning || term !== electionTerm) return ctx.note?.({ kind: 'lateVoteIgnored', voter })
   if (voteGranted && !s.votes.includes(voter)) s.votes.push(voter)
   const votes = { configuration: latestClusterConfiguration(s, settings.servers), servers: [...s.votes] }
   const wins = hasMajorityInConfiguration(votes.configuration, (name) => votes.servers.includes(name))

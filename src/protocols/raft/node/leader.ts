@@ -67,17 +67,26 @@ export function onAppendEntriesReply(
   const { s, ctx } = step
   const { term, success, index, round } = reply
   if (updateTerm(step, reply, follower)) return
-  const isCurrent = s.role === 'leader' && term === s.currentTerm
+  if (s.role !== 'leader' || term !== s.currentTerm) return ctx.note?.({ kind: 'redundantReplyReceived', follower })
+  const confirmsLeadership = round > (s.heardRound[follower] ?? 0)
+  if (confirmsLeadership) s.heardRound[follower] = round
+
   const [matchIndex = 0, nextIndex = 1] = [s.matchIndex[follower], s.nextIndex[follower]]
-  const confirms = isCurrent && round > (s.heardRound[follower] ?? 0)
-  if (confirms) s.heardRound[follower] = round
-  if (isCurrent && success && index > matchIndex) return onMatch(step, follower, index)
-  if (isCurrent && !success && index + 1 < nextIndex && index >= matchIndex) {
-    s.nextIndex[follower] = index + 1
-    ctx.note?.({ kind: 'nextIndexLowered', follower, nextIndex: index + 1 })
-    replicateToFollower(step, follower)
-  } else if (confirms && s.reads.length > 0) ctx.note?.({ kind: 'leadershipConfirmed', follower })
-  else return ctx.note?.({ kind: 'redundantReplyReceived', follower })
+  // If successful: update nextIndex and matchIndex for the follower.
+  if (success && index > matchIndex) return onMatch(step, follower, index)
+  // If AppendEntries fails because of log inconsistency: decrement nextIndex and retry.
+  if (!success && index + 1 < nextIndex && index >= matchIndex) return onMismatch(step, follower, index + 1)
+
+  // The reply says nothing new about the log, but waiting reads may need it as proof of leadership (section 8).
+  if (!confirmsLeadership || s.reads.length === 0) return ctx.note?.({ kind: 'redundantReplyReceived', follower })
+  ctx.note?.({ kind: 'leadershipConfirmed', follower })
+  serveReads(step)
+}
+
+function onMismatch(step: RaftServerHandlerContext, follower: string, nextIndex: number): void {
+  step.s.nextIndex[follower] = nextIndex
+  step.ctx.note?.({ kind: 'nextIndexLowered', follower, nextIndex })
+  replicateToFollower(step, follower)
   serveReads(step)
 }
 

@@ -43,7 +43,11 @@ export function advanceMembershipChange(step: RaftServerHandlerContext): boolean
   return configure(step, { members: next }, 'nextConfiguration')
 }
 
-function configure(step: RaftServerHandlerContext, configuration: RaftClusterMembership, cause: RaftBroadcastCause): true {
+function configure(
+  step: RaftServerHandlerContext,
+  configuration: RaftClusterMembership,
+  cause: RaftBroadcastCause,
+): true {
   const { s, ctx } = step
   const { goal } = s
   const command = { do: 'configure', ...configuration } as const

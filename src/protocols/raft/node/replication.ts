@@ -39,7 +39,11 @@ function sendEntries(
 }
 
 /** Sends a follower the entries from its `nextIndex`, or the snapshot if those entries were discarded. */
-export function replicateToFollower(step: RaftServerHandlerContext, follower: string, maxEntries?: number): RaftMessage {
+export function replicateToFollower(
+  step: RaftServerHandlerContext,
+  follower: string,
+  maxEntries?: number,
+): RaftMessage {
   const message = sendEntries(step, follower, false, maxEntries)
   step.ctx.note?.({ kind: 'entriesSent', follower, message })
   return message

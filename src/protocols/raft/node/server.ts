@@ -1,4 +1,4 @@
-import type { RaftContext, RaftServerOrClientRole, RaftServerHandlerContext } from '../facts.ts'
+import type { RaftContext, RaftServerHandlerContext, RaftServerOrClientRole } from '../facts.ts'
 import { runStepAndUpdateHistoryVariables } from '../historyVariables.ts'
 import type { RaftCommand, RaftMessage, RaftServerState, RaftSettings, RaftTimer } from '../state.ts'
 import { onElectionTimeout, onRequestPreVote, onRequestVote, onRequestVoteReply } from './election.ts'
