@@ -10,10 +10,13 @@ export const ownEntryOf = <Value>(table: Readonly<Record<string, Value>>, key: s
   Object.hasOwn(table, key) ? table[key] : undefined
 
 /** Returns a record with the same keys, in which each value is replaced with the result of `transform`. */
-export const mapRecordValues = <From, To>(
-  record: Readonly<Record<string, From>>,
-  transform: (value: From) => To,
-): Record<string, To> => Object.fromEntries(Object.entries(record).map(([key, value]) => [key, transform(value)]))
+export function mapRecordValues<Key extends string, From, To>(
+  record: Readonly<Record<Key, From>>,
+  transform: (value: From, index: number) => To,
+): Record<Key, To> {
+  const entries = Object.entries<From>(record).map(([key, value], index) => [key, transform(value, index)])
+  return Object.fromEntries(entries)
+}
 
 /** Omits the fields that are undefined. Such a field would otherwise appear in states, messages and results. */
 export const withoutUndefinedFields = <const T extends object>(fields: T): T =>

@@ -79,7 +79,9 @@ describe('the files in src', () => {
       .flatMap(({ path, narrationFields }) => narrationFields.map((field) => `${path}: ${field}`))
     expect(found).toEqual([])
     const narrated = "ctx.note?.({ kind: 'crashed', says: [`Node ` + id] }); ctx.note?.({ sends: messages })"
-    expect(readSource('src/protocols/a.ts', narrated).narrationFields).toEqual(['says'])
+    expect(readSource('src/protocols/a.ts', narrated).narrationFields).toEqual(['fact', 'says'])
+    const withText = "ctx.note?.({ kind: 'crashed', text: 'It crashed.' }); ctx.note?.({ kind: 'crashed', node })"
+    expect(readSource('src/protocols/a.ts', withText).narrationFields).toEqual(['fact'])
   })
 
   test('no file bypasses the type checker', () => {

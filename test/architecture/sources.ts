@@ -113,8 +113,15 @@ function impurityIn(node: Node): string | undefined {
 
 const isText = (node: Node) => node.type === 'TemplateLiteral' || literalOf(node) !== undefined
 
+const isFactReport = ({ type, callee }: Node) =>
+  type === 'CallExpression' && isNode(callee) && /^note(Detail)?$/.test(nameOf(callee.property) ?? '')
+
+const hasWords = (node: Node) =>
+  /[a-z] | [a-z]/i.test(node.type === 'TemplateElement' ? (node.value as { raw: string }).raw : (literalOf(node) ?? ''))
+
 /** Returns the name of a field of an object literal if the field gives a protocol narration, or holds a sentence. */
 function narrationFieldIn(node: Node): string | undefined {
+  if (isFactReport(node) && [...nodesIn(node.arguments)].some(hasWords)) return 'fact'
   if (node.type !== 'ObjectExpression') return undefined
   // A call is skipped, because the schema of a challenge has a field `says` with a description.
   const isNarration = ({ key, value }: Node) =>

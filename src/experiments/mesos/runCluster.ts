@@ -49,8 +49,10 @@ export async function runAndCollectTaskAttempts(
 }
 
 function collectAttempts(world: MesosWorld): TimedTaskAttempt[] {
-  return getMesosOperationsBySubject(world, 'task').map(({ description, invoked_us, returned_us = Number.POSITIVE_INFINITY }) => {
-    const { framework, task, agent } = description
-    return { framework, task, agent, started_s: invoked_us / 1e6, ended_s: returned_us / 1e6 }
-  })
+  return getMesosOperationsBySubject(world, 'task').map(
+    ({ description, invoked_us, returned_us = Number.POSITIVE_INFINITY }) => {
+      const { framework, task, agent } = description
+      return { framework, task, agent, started_s: invoked_us / 1e6, ended_s: returned_us / 1e6 }
+    },
+  )
 }

@@ -1,5 +1,6 @@
 import { group } from 'd3-array'
 import { formatCount } from '../../engine/text/plural.ts'
+import { ALLOCATION_CRITERIA } from '../../narration/mesos/phrases.ts'
 import { ALLOCATION_MODULES } from '../../protocols/mesos/allocator/modules.ts'
 import { formatShortList, type MesosMessage } from '../../protocols/mesos/messages.ts'
 import { formatResources, resourceKindsOf } from '../../protocols/mesos/resources.ts'
@@ -164,7 +165,7 @@ export function explainWhyFrameworkWasPicked(
     standings.some(({ framework }) => framework === name) ? name : `role ${name}`,
   )
   if (by === 'figure')
-    return `The master chose ${one}, which has ${module.criterion}${first.weight === second.weight ? '' : ' per unit of weight'} (${module.formatSortKey(first.figure)} vs. ${other}’s ${module.formatSortKey(second.figure)}).`
+    return `The master chose ${one}, which has ${ALLOCATION_CRITERIA[allocator]}${first.weight === second.weight ? '' : ' per unit of weight'} (${module.formatSortKey(first.figure)} vs. ${other}’s ${module.formatSortKey(second.figure)}).`
   const tieText = `There is a tie between ${one} and ${other} at ${module.formatSortKey(first.figure)}`
   return by === 'allocations'
     ? `${tieText}, but ${one} has been offered fewer agents so far (${first.allocations} vs. ${second.allocations}).`

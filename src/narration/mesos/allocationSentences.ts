@@ -2,11 +2,7 @@ import type { Address } from '../../engine/kernel/role.ts'
 import type { Sentence } from '../../engine/record/stepNote.ts'
 import { typedObjectKeys } from '../../engine/text/collections.ts'
 import { formatCount } from '../../engine/text/plural.ts'
-import {
-  ALLOCATION_MODULES,
-  type AllocationModule,
-  type FrameworkShare,
-} from '../../protocols/mesos/allocator/modules.ts'
+import { ALLOCATION_MODULES, type FrameworkShare } from '../../protocols/mesos/allocator/modules.ts'
 import type { RoleQuota } from '../../protocols/mesos/allocator/quota.ts'
 import type { SkippedFramework } from '../../protocols/mesos/allocator/round.ts'
 import type { RankingReason } from '../../protocols/mesos/allocator/sorter.ts'
@@ -18,9 +14,11 @@ import {
   formatResources,
   RESOURCE_LABELS,
 } from '../../protocols/mesos/resources.ts'
+import type { AllocationModuleName } from '../../protocols/mesos/scenario/config.ts'
 import type { SentencesByFactKind } from '../narrateFacts.ts'
-import { changedValueInSentence, wrongValueInSentence, nodeInSentence, say } from '../sentence.ts'
+import { changedValueInSentence, nodeInSentence, say, wrongValueInSentence } from '../sentence.ts'
 import {
+  ALLOCATION_CRITERIA,
   formatMesosTask,
   formatNamesOfPlacedTasks,
   formatTaskLaunches,
@@ -45,7 +43,7 @@ export const mesosAllocationSentences: SentencesByFactKind<MesosAllocationFact> 
       {
         line: 'allocate.offer',
         value: all,
-        says: say`${master(self)} picks ${nodeInSentence(picked)}${passed.length > 0 ? describeSkipped(passed) : describePrecedence(module, reason)}`,
+        says: say`${master(self)} picks ${nodeInSentence(picked)}${passed.length > 0 ? describeSkipped(passed) : describePrecedence(allocator, reason)}`,
       },
       send,
     ]
@@ -218,12 +216,13 @@ function describeAllocationEffect({
 }
 
 /** Explains why a framework ranks above the next one: ", which has the lowest dominant share (0% vs. Hadoop’s 20%)". */
-function describePrecedence(module: AllocationModule, precedence: RankingReason | null): string {
+function describePrecedence(allocator: AllocationModuleName, precedence: RankingReason | null): string {
+  const module = ALLOCATION_MODULES[allocator]
   if (precedence === null) return ', the only framework'
   const { by, first, second } = precedence
-  const isWeighted = module !== ALLOCATION_MODULES.priority && (first.weight !== 1 || second.weight !== 1)
+  const isWeighted = allocator !== 'priority' && (first.weight !== 1 || second.weight !== 1)
   if (by === 'figure')
-    return `, which has ${module.criterion}${isWeighted ? ' per unit of weight' : ''} (${module.formatSortKey(first.figure)} vs. ${second.name}’s ${module.formatSortKey(second.figure)})`
+    return `, which has ${ALLOCATION_CRITERIA[allocator]}${isWeighted ? ' per unit of weight' : ''} (${module.formatSortKey(first.figure)} vs. ${second.name}’s ${module.formatSortKey(second.figure)})`
   const tie = `, which ties with ${second.name} at ${module.formatSortKey(first.figure)}`
   return by === 'allocations' ? `${tie} but has had fewer offers` : `${tie} but comes first alphabetically`
 }

@@ -2,6 +2,7 @@ import type { Address } from '../../engine/kernel/role.ts'
 import type { Sentence } from '../../engine/record/stepNote.ts'
 import { formatShortList } from '../../protocols/mesos/messages.ts'
 import { formatResources, type Resources, sumResources } from '../../protocols/mesos/resources.ts'
+import type { AllocationModuleName } from '../../protocols/mesos/scenario/config.ts'
 import type { MesosTaskPlacement } from '../../protocols/mesos/state.ts'
 import { nodeInSentence, say } from '../sentence.ts'
 
@@ -38,3 +39,10 @@ export const formatNamesOfPlacedTasks = (launches: readonly MesosTaskPlacement[]
   formatShortList(launches.map(({ task }) => task))
 
 export const formatNumberOfTasks = (count: number): string => (count === 1 ? '1 task' : `${count || 'no'} tasks`)
+
+/** For each allocation module, the property of the framework that gets the next offer. */
+export const ALLOCATION_CRITERIA: Readonly<Record<AllocationModuleName, string>> = {
+  drf: 'the lowest dominant share',
+  fair: 'the lowest CPU share',
+  priority: 'the highest priority',
+}

@@ -1,5 +1,9 @@
 import { formatCount } from '../../engine/text/plural.ts'
-import { type DrfExercise, type DrfSolution, getFrameworkShareInDrfAllocation } from '../../page-models/mesos/drf-exercise/drfRounds.ts'
+import {
+  type DrfExercise,
+  type DrfSolution,
+  getFrameworkShareInDrfAllocation,
+} from '../../page-models/mesos/drf-exercise/drfRounds.ts'
 import type { FigureShape, ProblemFigure } from '../figure.ts'
 import { withDefaultTextStyle } from '../figure.ts'
 import type { SubmittedProblemAnswers } from '../problem.ts'

@@ -1,4 +1,4 @@
-import { mapRecordValues } from '../mapRecordValues.ts'
+import { mapRecordValues } from '../collections.ts'
 import { cancelTimerIfSet, type MesosHandlerContext, type MesosRole } from './facts.ts'
 import type { MesosMessageOf, TaskStatusUpdate } from './messages.ts'
 import { copyResources } from './resources.ts'

@@ -1,6 +1,6 @@
 import type { ModelCheckBounds, ModelCheckSpec, TimerCategory } from '../../engine/checker/modelCheckSpec.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
-import { mapRecordValues } from '../mapRecordValues.ts'
+import { mapRecordValues } from '../collections.ts'
 import { mesosProperties } from './invariants/properties.ts'
 import { MESOS_HEARTBEAT_KINDS, type MesosMessage, type MesosTimer } from './messages.ts'
 import { chooseMesosAmpleSet } from './model-check/ampleSet.ts'

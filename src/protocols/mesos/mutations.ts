@@ -1,4 +1,4 @@
-import type { CodeMutation, ActivePseudocodeMutations } from '../../engine/scenario/codeMutations.ts'
+import type { ActivePseudocodeMutations, CodeMutation } from '../../engine/scenario/codeMutations.ts'
 
 /** The lines of the Mesos pseudocode that a scenario can disable or replace. */
 export const mesosMutations: readonly CodeMutation[] = [

@@ -1,6 +1,6 @@
 import type { Microseconds } from '../../engine/kernel/time.ts'
 import type { UserOperation } from '../../engine/kernel/world.ts'
-import { mapRecordValues } from '../mapRecordValues.ts'
+import { mapRecordValues } from '../collections.ts'
 import { dominantShare } from './allocator/modules.ts'
 import { leadingMasterState } from './leader.ts'
 import { totalClusterResources } from './master/allocationState.ts'
@@ -63,7 +63,9 @@ export function buildMesosResult(world: MesosWorld): Record<string, unknown> {
 
 function taskRows(world: MesosWorld) {
   const key = ({ framework, task, attempt }: MesosTaskAttempt) => JSON.stringify([framework, task, attempt])
-  const runs = new Map(getMesosOperationsBySubject(world, 'task').map((operation) => [key(operation.description), operation]))
+  const runs = new Map(
+    getMesosOperationsBySubject(world, 'task').map((operation) => [key(operation.description), operation]),
+  )
   return mesosNodesWithRole(world, 'framework').flatMap(([framework, { tasks }]) => {
     return Object.entries(tasks).map(([task, { job, agent, prefers, attempt, ...one }]) => {
       const run = runs.get(key({ framework, task, attempt }))

@@ -8,8 +8,8 @@ import { type FrameworkStyle, formatMesosTaskLabel, getActiveFrameworkStyles } f
 import type { OfferAwaitingUser } from '../model/openOffers.ts'
 import { DraggableWaitingTasks, TaskResourceBars } from './DraggableWaitingTasks.tsx'
 import {
-  deselectDraggedTask,
   closeOfferAnswerEditor,
+  deselectDraggedTask,
   type OfferAnswerEditorPartProps,
   placeRemainingTasks,
   previewTaskPlacement,

@@ -112,7 +112,10 @@ export function previewTaskPlacement(
     spent: isPossible ? nonzeroResourceKinds(task).filter((kind) => resourceAmount(left, kind) === 0) : [],
     /** The unplaced tasks that fit on some agent now but would fit on none afterward. */
     stranded: unplaced
-      .filter(([, one]) => findAgentsWithRoomForTask(one, before).length > 0 && findAgentsWithRoomForTask(one, after).length === 0)
+      .filter(
+        ([, one]) =>
+          findAgentsWithRoomForTask(one, before).length > 0 && findAgentsWithRoomForTask(one, after).length === 0,
+      )
       .map(([one]) => one),
     /** The other agents on which the task fits. */
     others: findAgentsWithRoomForTask(task, before).filter((item) => item !== agent),

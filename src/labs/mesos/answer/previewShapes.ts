@@ -13,7 +13,12 @@ import { type AgentShape, buildResourceBar, getAgentInputFiles } from '../layout
 import type { AgentLayout } from '../layout/stageLayout.ts'
 import { getAllFrameworkStyles } from '../model/frameworkStyle.ts'
 import type { OfferAwaitingUser } from '../model/openOffers.ts'
-import { getUnusedOfferedResources, getWaitingTask, previewPlacementOfDraggedTask, type UnsentOfferAnswer } from './draft.ts'
+import {
+  getUnusedOfferedResources,
+  getWaitingTask,
+  previewPlacementOfDraggedTask,
+  type UnsentOfferAnswer,
+} from './draft.ts'
 
 /**
  * Returns the shapes of the offered agents, as they would look if the user's answer were sent now. If the user is

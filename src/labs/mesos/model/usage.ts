@@ -1,6 +1,6 @@
 import { isSameData } from '../../../engine/record/difference.ts'
 import type { Recording } from '../../../engine/record/recording.ts'
-import { mapRecordValues } from '../../../protocols/mapRecordValues.ts'
+import { mapRecordValues } from '../../../protocols/collections.ts'
 import { shareOfResource } from '../../../protocols/mesos/allocator/modules.ts'
 import { totalClusterResources } from '../../../protocols/mesos/master/allocationState.ts'
 import { NO_RESOURCES, type ResourceKind } from '../../../protocols/mesos/resources.ts'

@@ -1,7 +1,7 @@
 import { useState } from 'react'
 import { secondsToMicroseconds } from '../../../engine/kernel/time.ts'
 import { integersBetween } from '../../../engine/text/collections.ts'
-import { mapRecordValues } from '../../../protocols/mapRecordValues.ts'
+import { mapRecordValues } from '../../../protocols/collections.ts'
 import { ALLOCATION_MODULES } from '../../../protocols/mesos/allocator/modules.ts'
 import {
   formatResources,

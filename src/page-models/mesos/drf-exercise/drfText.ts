@@ -1,5 +1,10 @@
 import { formatCount } from '../../../engine/text/plural.ts'
-import { type DrfAllocation, type DrfRound, getFrameworkShareInDrfAllocation, hasNonDefaultDrfWeights } from './drfRounds.ts'
+import {
+  type DrfAllocation,
+  type DrfRound,
+  getFrameworkShareInDrfAllocation,
+  hasNonDefaultDrfWeights,
+} from './drfRounds.ts'
 
 const LIST = new Intl.ListFormat('en-GB')
 

@@ -37,8 +37,7 @@ export interface AllocationModule {
   readonly title: string
   /** The pseudocode line that describes this policy in the listing. */
   readonly line: string
-  /** The selection criterion for use in a sentence, such as "the lowest dominant share". */
-  readonly criterion: string
+
   /**
    * Returns the sort key; the smallest key gets the next offer. `rank` is the framework's 0-based index in the
    * scenario's list.
@@ -58,7 +57,7 @@ export const ALLOCATION_MODULES: Readonly<Record<AllocationModuleName, Allocatio
   drf: {
     title: 'dominant share',
     line: 'f = lowest dominant share (DRF)',
-    criterion: 'the lowest dominant share',
+
     sortKey: (allocated, weight, _rank, total) => roundForComparison(dominantShare(allocated, total).dominant / weight),
     formatSortKey: formatResourceShare,
   },
@@ -66,7 +65,7 @@ export const ALLOCATION_MODULES: Readonly<Record<AllocationModuleName, Allocatio
   fair: {
     title: 'CPU share',
     line: 'f = lowest CPU share',
-    criterion: 'the lowest CPU share',
+
     sortKey: (allocated, weight, _rank, total) =>
       roundForComparison(shareOfResource(allocated, total, 'cpus') / weight),
     formatSortKey: formatResourceShare,
@@ -75,7 +74,7 @@ export const ALLOCATION_MODULES: Readonly<Record<AllocationModuleName, Allocatio
   priority: {
     title: 'strict priority',
     line: 'f = highest priority',
-    criterion: 'the highest priority',
+
     sortKey: (_allocated, _weight, rank) => rank,
     formatSortKey: (sortKey) => `rank ${sortKey + 1}`,
   },

@@ -6,8 +6,8 @@ import type { FrameworkState, MesosMasterState, MesosNodeState } from '../state.
 import {
   addOrRemoveViolator,
   findMesosViolations,
-  isNonEmptyRecord,
   isAgentOverloaded,
+  isNonEmptyRecord,
   isTaskUnstartedOrFailed,
   type MesosViolations,
   offeredResourcesByAgent,

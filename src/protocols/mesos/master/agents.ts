@@ -216,7 +216,8 @@ function dropAgent(m: MesosMasterState, agent: string, state: 'lost' | 'removed'
   const entry = m.agents[agent] as AgentTrackedByMaster
   for (const offer of m.offers.filter(({ parts }) => parts.some((part) => part.agent === agent)))
     rescindOffer(m, offer, ctx)
-  for (const allocatedTask of [...entry.tasks]) {
+  // The loop removes each task from `entry.tasks`, so it iterates over a copy.
+  for (const allocatedTask of entry.tasks.slice()) {
     const { framework, task } = allocatedTask
     markTaskResourcesFree(m, agent, allocatedTask)
     if (!isFrameworkActive(m, framework)) continue

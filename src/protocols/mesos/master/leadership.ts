@@ -1,5 +1,5 @@
 import { secondsToMicroseconds } from '../../../engine/kernel/time.ts'
-import { mapRecordValues } from '../../mapRecordValues.ts'
+import { mapRecordValues } from '../../collections.ts'
 import { copyRoleQuota } from '../allocator/quota.ts'
 import type { MesosHandlerContext } from '../facts.ts'
 import type { MesosMessageOf } from '../messages.ts'

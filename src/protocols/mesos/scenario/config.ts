@@ -8,8 +8,8 @@ import {
 import {
   isObject,
   optionalField,
-  unionSchemaWithOptionSelector,
   strictObjectSchema,
+  unionSchemaWithOptionSelector,
   withDescription,
 } from '../../../engine/scenario/schemaHelpers.ts'
 import { roundToThousandths } from '../resources.ts'

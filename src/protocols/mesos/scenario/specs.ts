@@ -128,7 +128,7 @@ export function createAgentState({ rack, ...total }: AgentSpec, report_us: Micro
 }
 
 /** Returns the state of a framework that has not registered yet. */
-export function createFrameworkState({ name: _, tasks, thinking, ...settings }: FrameworkSpec): FrameworkState {
+export function createFrameworkState({ name: _name, tasks, thinking, ...settings }: FrameworkSpec): FrameworkState {
   return {
     role: 'framework',
     ...settings,

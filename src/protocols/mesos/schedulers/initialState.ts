@@ -1,6 +1,6 @@
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import type { MesosConfig } from '../scenario/config.ts'
-import { schedulerDecisionTimeFromConfig, namesOf, toAgentSpecs } from '../scenario/specs.ts'
+import { namesOf, schedulerDecisionTimeFromConfig, toAgentSpecs } from '../scenario/specs.ts'
 import { planGlobalTaskOrder } from './globalPlan.ts'
 import type { NonMesosSchedulerState } from './state.ts'
 import { divideAgentsAmongFrameworks } from './staticPartition.ts'

@@ -1,6 +1,6 @@
 import { useMemo } from 'react'
 import { MAX_DESIGN_PAGE_SLIDER_TIME_s, mesosDesignUrlCodec } from '../../../../page-models/mesos/design/urlState.ts'
-import { mapRecordValues } from '../../../../protocols/mapRecordValues.ts'
+import { mapRecordValues } from '../../../../protocols/collections.ts'
 import { LabeledSelect } from '../../../../ui/controls/LabeledSelect.tsx'
 import { ParameterSlider } from '../../../../ui/controls/ParameterSlider.tsx'
 import { useMediaQuery } from '../../../../ui/hooks/useMediaQuery.ts'

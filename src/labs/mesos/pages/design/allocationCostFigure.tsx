@@ -1,8 +1,8 @@
 import { max, ticks } from 'd3-array'
 import {
-  type FrameworkComparisonsPerRound,
-  FRAMEWORKS_IN_SCALABILITY_FIGURE,
   countFrameworkComparisonsPerRound,
+  FRAMEWORKS_IN_SCALABILITY_FIGURE,
+  type FrameworkComparisonsPerRound,
 } from '../../../../page-models/mesos/design/allocationCost.ts'
 import styles from './MesosDesignPage.module.css'
 import { type MesosDesignFigure, PanelAxis, PanelGridLine, PanelHeading, PanelText } from './panel.tsx'
