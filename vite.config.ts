@@ -120,6 +120,8 @@ export default defineConfig({
     modulePreload: { polyfill: false },
     license: { fileName: LICENSES_FILE },
     rolldownOptions: {
+      // Without this option, the build compiles every icon of lucide-react, although the app uses only a few.
+      experimental: { lazyBarrel: true },
       output: {
         codeSplitting: {
           // A page waits for all of its chunks and each chunk costs a request, so the number of chunks is kept small.

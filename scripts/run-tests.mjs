@@ -13,7 +13,17 @@ import { join } from 'node:path'
 import { install, root } from './install.mjs'
 import { installOtherBrowsers } from './other-browsers.mjs'
 import { installPython } from './system-packages.mjs'
-import { asOneCheck, build, checkTypes, lint, playwright, print, reportFolder, vitest } from './test-stages.mjs'
+import {
+  asOneCheck,
+  build,
+  checkTypes,
+  lint,
+  lintWholeProgram,
+  playwright,
+  print,
+  reportFolder,
+  vitest,
+} from './test-stages.mjs'
 
 /**
  * @typedef {import('./test-stages.mjs').Counts} Counts
@@ -54,6 +64,7 @@ const QUICK_WITH_BUILD = [
 
 /** @type {Stage[]} */
 const SLOW = [
+  ['type-aware lint and unused code', lintWholeProgram],
   ['slow unit and property tests', () => vitest('slow', ['--tagsFilter=slow'])],
   ['Chromium, slow tests', () => playwright('slow', ['--project=e2e', '--grep-invert=@quick'])],
   ['Firefox and WebKit', testOtherBrowsers],

@@ -70,10 +70,14 @@ async function runAndCount(report, start, count) {
 }
 
 export async function lint() {
-  const isFormatted = await runTool('@biomejs/biome/bin/biome', ['check', '.'])
+  return asOneCheck(await runTool('@biomejs/biome/bin/biome', ['check', '.']))
+}
+
+/** These two linters analyze the whole program, which takes too long for the quick tier. */
+export async function lintWholeProgram() {
   const isClean = await runTool('oxlint/bin/oxlint', ['--type-aware', '-D', 'typescript/no-floating-promises'])
   const hasNoDeadExports = await runTool('knip/bin/knip.js', ['--no-progress'])
-  return asOneCheck(isFormatted && isClean && hasNoDeadExports)
+  return asOneCheck(isClean && hasNoDeadExports)
 }
 
 export async function checkTypes() {

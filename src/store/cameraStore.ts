@@ -1,5 +1,6 @@
 import { create } from 'zustand'
-import { type Camera, DEFAULT_CAMERA } from '../scene/graphics/camera.ts'
+import type { Camera } from '../scene/graphics/camera.ts'
+import { DEFAULT_CAMERA } from '../scene/graphics/defaultCamera.ts'
 import type { Point } from '../scene/graphics/geometry.ts'
 
 /** The factor by which one key press or button click zooms in. */

@@ -39,12 +39,12 @@ const runs = samplesByLab(
 /** The quick tier already checks this route in normal mode, so the sweep checks it only in presenter mode. */
 const QUICK_ROUTE = 'chord-join-50/8'
 
-test('the home page has no accessibility violation', { tag: '@quick' }, async ({ page }) => {
+test('the home page has no accessibility violation', async ({ page }) => {
   await open(page, '')
   await expectNoViolations(page, 'home')
 })
 
-test('join(50) has no accessibility violation', { tag: '@quick' }, async ({ page }) => {
+test('join(50) has no accessibility violation', async ({ page }) => {
   await open(page, `#/chord/${QUICK_ROUTE}`)
   await expectNoViolations(page, QUICK_ROUTE)
 })

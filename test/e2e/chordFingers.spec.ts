@@ -8,7 +8,7 @@ import { frameOf, pressTo } from './support/stepping.ts'
 // Without motion, a step shows its final state at once.
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
-test('C4 (CS162 slide 29): node 80 builds its finger table entry by entry', { tag: '@quick' }, async ({ page }) => {
+test('C4 (CS162 slide 29): node 80 builds its finger table entry by entry', async ({ page }) => {
   const model = await modelOf('chord-fingers-80')
   await open(page, '#/chord/chord-fingers-80/13')
   await dht.node(page, 80).click()

@@ -25,9 +25,9 @@ async function expectLookup(page: Page, routing: string, state: string, hops: nu
   await expect(lookup(page, routing)).toHaveAttribute('data-hops', String(hops))
 }
 
-test('C4 (CS162 slide 29): a lookup with fingers is compared hop by hop with a lookup with successors', {
-  tag: '@quick',
-}, async ({ page }) => {
+test('C4 (CS162 slide 29): a lookup with fingers is compared hop by hop with a lookup with successors', async ({
+  page,
+}) => {
   const { recording, scenario, lastStep } = await modelOf('chord-lookup-42')
   await open(page, '#/chord/chord-lookup-42')
   await page.keyboard.press('ArrowRight')

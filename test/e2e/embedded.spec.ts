@@ -48,9 +48,7 @@ test.describe('a run embedded in another page', () => {
   test.use({ fresh: true })
 
   for (const sandbox of ['', 'sandbox="allow-scripts"']) {
-    test(`steps by button, key and postMessage, and reports its start and end ${sandbox}`, {
-      tag: sandbox === '' ? '@quick' : [],
-    }, async ({ page }) => {
+    test(`steps by button, key and postMessage, and reports its start and end ${sandbox}`, async ({ page }) => {
       const code = await copyEmbedCode(page, LAST_STEP - 3)
       await openHostPage(page, code.replace('<iframe', `<iframe ${sandbox}`))
       const frame = page.frameLocator('iframe')

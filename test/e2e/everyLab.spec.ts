@@ -60,7 +60,7 @@ async function toMessages(page: Page) {
 }
 
 for (const { lab, first } of labContents) {
-  test(`${lab} opens and steps`, { tag: '@quick' }, async ({ page }) => {
+  test(`${lab} opens and steps`, async ({ page }) => {
     await page.goto(`./#/${lab}`)
     await waitUntilReady(page)
     await expect(page).toHaveURL(new RegExp(`#/${lab}/${first}/\\d+`))

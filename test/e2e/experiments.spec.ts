@@ -57,9 +57,7 @@ test('the picker opens the experiments of a lab, and Back returns to the run', a
   await expect(common.narration(page)).toBeVisible()
 })
 
-test('a small experiment runs in a worker and produces numbers, a chart and downloads', { tag: '@quick' }, async ({
-  page,
-}) => {
+test('a small experiment runs in a worker and produces numbers, a chart and downloads', async ({ page }) => {
   await page.emulateMedia({ colorScheme: 'dark' })
   await openExperiment(page, small)
   await runToEnd(page)

@@ -19,7 +19,7 @@ async function openExportDialog(page: Page) {
   await expect(page.getByRole('dialog')).toBeVisible()
 }
 
-test('the exported SVG is self-contained and has the same text as the screen', { tag: '@quick' }, async ({ page }) => {
+test('the exported SVG is self-contained and has the same text as the screen', async ({ page }) => {
   const model = await modelOf('chord-join-50')
   await openExportDialog(page)
   const { name, content } = await downloadExport(page, exporting.svg)

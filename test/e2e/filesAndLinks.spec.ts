@@ -122,7 +122,7 @@ async function linkWithBranch(page: Page): Promise<string> {
   return page.evaluate(() => location.hash)
 }
 
-test('a link opens the same frame in another browser', { tag: '@quick' }, async ({ page, browser, baseURL }) => {
+test('a link opens the same frame in another browser', async ({ page, browser, baseURL }) => {
   const link = await linkWithBranch(page)
   const other = await (await browser.newContext({ baseURL, reducedMotion: 'reduce' })).newPage()
   await open(other, link)

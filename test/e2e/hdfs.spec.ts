@@ -12,7 +12,7 @@ import { lastStep } from './support/stepping.ts'
 // Without motion, each step is drawn in its final state at once.
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
-test('a file is written and read back', { tag: '@quick' }, async ({ page }) => {
+test('a file is written and read back', async ({ page }) => {
   await open(page, '#/mapreduce/mapreduce-hdfs-write/0')
   await page.keyboard.press('End')
   await actions.write.perform(page, { file: 'mine.txt' })

@@ -78,9 +78,7 @@ test('change highlighting, the run hash, a lookup with successors, and the keys 
   })
 })
 
-test('a frame is the same whether it is reached forward, backward or by scrubbing', {
-  tag: '@quick',
-}, async ({ page }) => {
+test('a frame is the same whether it is reached forward, backward or by scrubbing', async ({ page }) => {
   await open(page, '#/chord/chord-join-50')
   const frames = [await frameOf(page)]
   for (let step = 1; step <= 16; step++) {

@@ -12,9 +12,7 @@ import { expectStep, pressTo } from './support/stepping.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
-test('the keyboard steps, jumps between milestones, and goes to the start and the end', { tag: '@quick' }, async ({
-  page,
-}) => {
+test('the keyboard steps, jumps between milestones, and goes to the start and the end', async ({ page }) => {
   await open(page, '#/chord/chord-join-50')
   await pressTo(page, 'ArrowRight', 1)
   await pressTo(page, '.', 2)
@@ -80,9 +78,9 @@ test('after a click on a parameter slider, the arrow keys still step the run', a
   await expect(slider).toHaveValue('1')
 })
 
-test('P enters presenter mode, which shows the narration but not the next milestone, and Escape leaves it', {
-  tag: '@quick',
-}, async ({ page }) => {
+test('P enters presenter mode, which shows the narration but not the next milestone, and Escape leaves it', async ({
+  page,
+}) => {
   await page.setViewportSize({ width: 1920, height: 1080 })
   await open(page, '#/chord/chord-join-50/10')
   await enterPresenterMode(page)

@@ -314,7 +314,7 @@ test('texts and sizes: a typed text, a file, reducers, mappers and workers', asy
   })
 })
 
-test('a user’s functions run in the sandbox', { tag: '@quick' }, async ({ page }) => {
+test('a user’s functions run in the sandbox', async ({ page }) => {
   const { protocol, scenario } = await modelOf('mapreduce-pairs-combined')
   const means = exampleJobFunctions(
     EXAMPLE_JOBS.find(({ id }) => id === 'means'),

@@ -228,7 +228,7 @@ test('a quota is set in Settings, reserves resources for a framework, and can be
   await expectNarration(page, model, model.stepOf('offer(Hadoop)'))
 })
 
-test('a user answers the offer by mouse and by keyboard', { tag: '@quick' }, async ({ page }) => {
+test('a user answers the offer by mouse and by keyboard', async ({ page }) => {
   const model = await modelOf('mesos-answer-yourself')
   const end = model.recording.frame(model.lastStep)
   const [answer] = findOffersAwaitingUser(end)

@@ -19,7 +19,7 @@ async function visitThenGoOffline(page: Page) {
   await page.context().setOffline(true)
 }
 
-test('after one visit, the app loads and steps without a network', { tag: '@quick' }, async ({ page }) => {
+test('after one visit, the app loads and steps without a network', async ({ page }) => {
   await visitThenGoOffline(page)
   await page.reload()
   await waitUntilReady(page)

@@ -11,9 +11,7 @@ import { expectStep } from './support/stepping.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
-test('D5, CAN: a lookup goes from zone to zone; a crashed node’s zone is taken over', {
-  tag: '@quick',
-}, async ({ page }) => {
+test('D5, CAN: a lookup goes from zone to zone; a crashed node’s zone is taken over', async ({ page }) => {
   await open(page, '#/overlays/overlays-can-lookup/0')
   await page.keyboard.press('End')
   await expect(page.locator('[data-hop]')).toHaveCount(4)

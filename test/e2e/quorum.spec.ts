@@ -25,7 +25,9 @@ test('from the home page, three actions lead to a stale read and its reason', as
   await expect(sliderScreen.figure(page)).toHaveAttribute('data-worst-case', 'fresh')
   await sliderScreen.slider(page, 'R').click({ position: { x: 10, y: 24 } })
   await expect(sliderScreen.figure(page)).toHaveAttribute('data-worst-case', 'stale')
-  await expect(common.narration(page)).toHaveText(sentenceToText(formatLeastQuorumOverlapHeadline({ n: 3, w: 2, r: 1 })))
+  await expect(common.narration(page)).toHaveText(
+    sentenceToText(formatLeastQuorumOverlapHeadline({ n: 3, w: 2, r: 1 })),
+  )
   await expect(sliderScreen.chance(page)).toHaveText('33%')
   await expect(sliderScreen.rule(page, 'overlap')).toHaveAttribute('data-holds', 'false')
   await expect(sliderScreen.rule(page, 'majority')).toHaveAttribute('data-holds', 'true')
@@ -45,9 +47,7 @@ test('from the home page, three actions lead to a stale read and its reason', as
   })
 })
 
-test('CS162 slides 4 and 5: a put succeeds although N3 refuses, and a get returns its value', {
-  tag: '@quick',
-}, async ({ page }) => {
+test('CS162 slides 4 and 5: a put succeeds although N3 refuses, and a get returns its value', async ({ page }) => {
   const model = await modelOf('quorum-put-k14')
   const putReturns = model.stepOf('putOk(V14, 2)')
   await open(page, `#/quorum/quorum-put-k14/${putReturns - 1}`)

@@ -16,9 +16,7 @@ const historyTab = (page: Page) => quorum.historyTab(common.sidebarTabs(page))
 /** The ids of the operations in `quorum-new-then-old` and `quorum-write-back`. */
 const [WRITER, ALICE, BOB] = [1, 2, 3]
 
-test('a violated invariant opens the history at the step that is not linearizable', {
-  tag: '@quick',
-}, async ({ page }) => {
+test('a violated invariant opens the history at the step that is not linearizable', async ({ page }) => {
   const model = await modelOf('quorum-new-then-old')
   const violatedAt = model.stepOf('getOk()')
   const operations = historyOperationsOfKey(model.recording, 'x')

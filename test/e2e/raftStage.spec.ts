@@ -7,7 +7,7 @@ import { clickMoreAction } from './support/stageMenus.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
-test('Raft, §5.2: a candidate with a majority of the votes becomes the leader', { tag: '@quick' }, async ({ page }) => {
+test('Raft, §5.2: a candidate with a majority of the votes becomes the leader', async ({ page }) => {
   const model = await modelOf('raft-election')
   const elected = model.recording.steps.find(({ milestone }) => milestone?.kind === 'becomeLeader')
   await open(page, `#/raft/raft-election/${elected.index - 1}`)

@@ -2,7 +2,10 @@ import type { Page } from '@playwright/test'
 import { formatRingCount, formatRingMembers } from '../../src/labs/chord/model/ringCycles.ts'
 import { summarizeVariantsAtPosition } from '../../src/labs/chord/pages/variants/summarizeVariants.ts'
 import { variantStepAtTimelinePosition } from '../../src/labs/chord/pages/variants/variantComparison.ts'
-import { describeActionAtTimelinePosition, describeVariantSummaries } from '../../src/labs/chord/pages/variants/variantText.ts'
+import {
+  describeActionAtTimelinePosition,
+  describeVariantSummaries,
+} from '../../src/labs/chord/pages/variants/variantText.ts'
 import { formatStepNumber } from '../../src/scene/stepNumber.ts'
 import { comparisonOf } from '../unit/labs/chord/compare/support.ts'
 import { dht, variants } from './locators/chord.ts'

@@ -57,15 +57,30 @@ function formatWording({ scenario, protocol, steps }) {
   return [scenario.title, '', ...lines, ''].join('\n')
 }
 
+async function expectGoldenFiles(name: string) {
+  const run = record(name)
+  expect(simulate(run.protocol, run.scenario).hash).toBe(run.result.hash)
+  const file = new URL(`./${name}.txt`, import.meta.url)
+  if (isUpdating) writeFileSync(file, formatBehavior(run))
+  expect(formatBehavior(run)).toBe(readFileSync(file, 'utf8'))
+  await expect(formatWording(run)).toMatchFileSnapshot(`./wording/${name}.txt`)
+}
+
+const QUICK_SCENARIOS = [
+  'chord-join-50',
+  'quorum-put-k14',
+  'mesos-two-frameworks',
+  'mapreduce-word-count',
+  'mapreduce-hdfs-write',
+]
+
 describe('golden traces of the built-in scenarios', () => {
-  test.each(shortScenarioNames)('%s', async (name) => {
-    const run = record(name)
-    expect(simulate(run.protocol, run.scenario).hash).toBe(run.result.hash)
-    const file = new URL(`./${name}.txt`, import.meta.url)
-    if (isUpdating) writeFileSync(file, formatBehavior(run))
-    expect(formatBehavior(run)).toBe(readFileSync(file, 'utf8'))
-    await expect(formatWording(run)).toMatchFileSnapshot(`./wording/${name}.txt`)
-  })
+  test.each(QUICK_SCENARIOS)('%s', expectGoldenFiles)
+  test.each(shortScenarioNames.filter((name) => !QUICK_SCENARIOS.includes(name)))(
+    '%s',
+    { tags: ['slow'] },
+    expectGoldenFiles,
+  )
 
   test.each(['.', './wording'])('every file in %s belongs to a scenario', (folder) => {
     const files = readdirSync(new URL(folder, import.meta.url)).filter((file) => file.endsWith('.txt'))

@@ -1,7 +1,11 @@
 /** @module-tag slow */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { outcomeOfVerdict, type PropertyVerdict, VERDICT_SKIPPED_BETWEEN_CRASHES } from '../../src/engine/checker/property.ts'
+import {
+  outcomeOfVerdict,
+  type PropertyVerdict,
+  VERDICT_SKIPPED_BETWEEN_CRASHES,
+} from '../../src/engine/checker/property.ts'
 import { Recorder } from '../../src/engine/record/recorder.ts'
 import type { Scenario } from '../../src/engine/scenario/scenario.ts'
 import { getLoadedProtocol } from '../../src/narration/registry.ts'

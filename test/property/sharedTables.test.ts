@@ -1,7 +1,11 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { produceNextState, unwrapDraftForReading } from '../../src/engine/record/draft.ts'
-import { findChangedRecordKeys, copyRecordWithStructuralSharing, fastObjectEntries } from '../../src/engine/record/sharedTable.ts'
+import {
+  copyRecordWithStructuralSharing,
+  fastObjectEntries,
+  findChangedRecordKeys,
+} from '../../src/engine/record/sharedTable.ts'
 
 const tableOf = (size) => Object.fromEntries(Array.from({ length: size }, (_, i) => [`k${i}`, { count: i }]))
 
@@ -52,7 +56,7 @@ test('a small record stays plain', () => {
   expect(structuredClone(copyRecordWithStructuralSharing(tableOf(5)))).toEqual(tableOf(5))
 })
 
-test('forReading skips the draft only until the handler may have changed the value', () => {
+test('unwrapDraftForReading skips the draft only until the handler may have changed the value', () => {
   const before = { table: tableOf(2) }
   produceNextState(before, ({ table }) => {
     expect(unwrapDraftForReading(table)).toBe(before.table)

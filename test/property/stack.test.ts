@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { beforeAll, describe, expect, test } from 'vitest'
-import { ScenarioRun } from '../../src/engine/run/run.ts'
 import { propertyOutcomesByName } from '../../src/engine/run/resultSnapshot.ts'
+import { ScenarioRun } from '../../src/engine/run/run.ts'
 import { simulate } from '../../src/engine/run/simulation.ts'
 import { NARRATED_PROTOCOLS_BY_LAYER } from '../../src/narration/stack/layers.ts'
 import { narratedWholeStackProtocol } from '../../src/narration/stack/protocol.ts'

@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { expect, test } from 'vitest'
 import { findStepNumbersOfKeySteps } from '../../src/engine/record/keySteps.ts'
 import { eventName } from '../../src/engine/run/eventNames.ts'

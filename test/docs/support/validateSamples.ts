@@ -29,7 +29,7 @@ function checkFragment(field: 'config' | 'actions', lab: string, text: string): 
   const isHdfs = lab === 'hdfs'
   const format = scenarioFormats[isHdfs ? 'mapreduce' : lab]
   if (format === undefined) return [`no such lab: ${lab}`]
-  const base = JSON.parse(publicText(isHdfs ? 'mapreduce-hdfs-write' : `${lab}-new`))
+  const { lesson: _, ...base } = JSON.parse(publicText(isHdfs ? 'mapreduce-hdfs-write' : `${lab}-new`))
   const parsed: unknown = JSON.parse(text)
   const value = isObject(parsed) && field in parsed ? parsed[field] : parsed
   // The base scenario supplies the required fields that a fragment omits.

@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process'
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, inject, test } from 'vitest'
-import { toUniqueHdfsFileNames, formatCommandForScenario } from '../../../src/cli/streaming/scenario/displayNames.ts'
+import { formatCommandForScenario, toUniqueHdfsFileNames } from '../../../src/cli/streaming/scenario/displayNames.ts'
 import { findStepNumbersOfKeySteps } from '../../../src/engine/record/keySteps.ts'
 import { ScenarioRun } from '../../../src/engine/run/run.ts'
 import { narratedMapReduceProtocol } from '../../../src/narration/mapreduce/protocol.ts'
@@ -127,7 +127,9 @@ describe('a recorded job', () => {
   test('fails its invariant if an output file differs from the recording', SLOW, () => {
     const cluster = clusterAtEnd(runJob(WORDS, MAPPER).readScenario())
     const client = { ...cluster.client, recordedOutput: ['other\t1\n'] }
-    expect(checkOutputMatchesPrerecordedJob({ ...cluster, client, namenode: structuredClone(cluster.namenode) }).holds).toBe(false)
+    expect(
+      checkOutputMatchesPrerecordedJob({ ...cluster, client, namenode: structuredClone(cluster.namenode) }).holds,
+    ).toBe(false)
   })
 
   test('never runs the commands in its file', SLOW, () => {

@@ -52,7 +52,7 @@ describe('steps', () => {
 
   test('notes are kept in order, and the last line that they name is the running line', () => {
     const recording = record([sendWord('A', 'B', 'one')])
-    expect(stepOf(recording, 2).notes.map((note) => note.line)).toEqual(['hear.note'])
+    expect(stepOf(recording, 2).notes).toMatchObject([{ line: 'hear.note' }, { milestone: { label: 'B hears one' } }])
     expect(lastPseudocodeLineId(stepOf(recording, 2))).toBe('hear.note')
     expect(lastPseudocodeLineId(stepOf(recording, 1))).toBeUndefined()
     const twoLines = { ...stepOf(recording, 2), notes: [{ line: 'a' }, { line: 'b' }, { value: 'c' }] }

@@ -32,7 +32,7 @@ const withAction = (action: unknown) =>
 const withConfig = (config: Document) => chordDocument([], { config })
 
 describe('valid scenarios are parsed', () => {
-  test.each(publicScenarioNames)('public/scenarios/%s.json', (name) => {
+  test.each(publicScenarioNames)('public/scenarios/%s.json', { tags: ['slow'] }, (name) => {
     expect(validationErrors(publicText(name))).toEqual([])
     expect(publicScenario(name)).toMatchObject({ schema: 'clusterscope/1', lab: name.split('-')[0] })
   })
@@ -440,7 +440,7 @@ describe('hostile documents', () => {
 })
 
 describe('serialization and error formatting', () => {
-  test.each(publicScenarioNames)('%s: parse → serialize → parse is the identity', (name) => {
+  test.each(publicScenarioNames)('%s: parse → serialize → parse is the identity', { tags: ['slow'] }, (name) => {
     const scenario = publicScenario(name)
     const again = parseScenario(serializeScenario(scenario), scenarioFormats)
     expect(again).toEqual({ ok: true, scenario: toScenarioDocument(scenario) })

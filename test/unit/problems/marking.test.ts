@@ -5,7 +5,7 @@ import { createProblemRandomGenerator } from '../../../src/problems/problemRando
 
 const parse = (kind: 'number' | 'list' | 'set', text: string) => parseStudentAnswer({ input: { kind } }, text)
 
-describe('parsePartValue', () => {
+describe('parseStudentAnswer', () => {
   it.each(['49', ' 49 ', 'N49', 'n49', 'node 49', 'Key 49.', '49 MB', '４９', '049', '4.9e1'])(
     'reads %j as 49',
     (text) => {
@@ -54,7 +54,7 @@ describe('parsePartValue', () => {
   })
 })
 
-describe('markProblem', () => {
+describe('gradeProblemAnswers', () => {
   const common = { label: '', explanation: '', at: 'end' }
   const parts: ProblemPart[] = [
     { ...common, input: { kind: 'number' }, expected: 17, diagnose: (value) => (value === 6 ? 'before' : undefined) },
@@ -75,7 +75,7 @@ describe('markProblem', () => {
   })
 })
 
-describe('createProblemRandom', () => {
+describe('createProblemRandomGenerator', () => {
   const draw = (type: string, seed: number) => createProblemRandomGenerator(type, seed).distinctIntegers(6, 0, 63)
 
   it('depends on the type and the seed, and on nothing else', () => {

@@ -88,7 +88,10 @@ test('runs of two labs are aligned at the marks that they share', () => {
   ] as const
   const { actions, alignment } = alignRunPair(runs)
   const met = actions.map(({ position }) =>
-    mapValuesOfBothRuns(runs, ({ recording }, side) => recording.step(alignment.cursorAt(side, position))?.milestone?.id),
+    mapValuesOfBothRuns(
+      runs,
+      ({ recording }, side) => recording.step(alignment.cursorAt(side, position))?.milestone?.id,
+    ),
   )
   expect(met).toEqual([
     ['put(1)', 'put(1)'],

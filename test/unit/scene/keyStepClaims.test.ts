@@ -1,6 +1,10 @@
 import { describe, expect, test } from 'vitest'
 import { sentenceToText } from '../../../src/engine/record/stepNote.ts'
-import { doAllResultChecksPass, resultSnapshotOfFrame, valueAtResultPath } from '../../../src/engine/run/resultSnapshot.ts'
+import {
+  doAllResultChecksPass,
+  resultSnapshotOfFrame,
+  valueAtResultPath,
+} from '../../../src/engine/run/resultSnapshot.ts'
 import { getLoadedProtocol } from '../../../src/narration/registry.ts'
 import {
   locateKeySteps,

@@ -17,7 +17,8 @@ import {
   visibleRingArcs,
   zoomRingLayout,
 } from '../../../src/labs/dht/ring/ringViewport.ts'
-import { DEFAULT_CAMERA, isPointInBounds, viewportBounds } from '../../../src/scene/graphics/camera.ts'
+import { isPointInBounds, viewportBounds } from '../../../src/scene/graphics/camera.ts'
+import { DEFAULT_CAMERA } from '../../../src/scene/graphics/defaultCamera.ts'
 import { distance, type Point, pointOnCurve } from '../../../src/scene/graphics/geometry.ts'
 
 const size = 2 ** 20

@@ -34,7 +34,11 @@ describe('in_flight', () => {
   function pauseAtFirstStep(matches) {
     const recording = recorded(getLoadedProtocol('chord'), publicScenario('chord-join-50'))
     const step = recording.steps.find(matches)
-    const paused = getRunAtMomentMessageIsInFlight({ recording, cursor: step.index, frame: recording.frame(step.index) })
+    const paused = getRunAtMomentMessageIsInFlight({
+      recording,
+      cursor: step.index,
+      frame: recording.frame(step.index),
+    })
     const messages = visibleMessages(paused.frame)
     return {
       step,

@@ -8,7 +8,7 @@ import { type FigureSizingRule, fitFigureIntoStage } from '../../../src/ui/stage
 import { buildNodeMenu, createActionMenuItem } from '../../../src/ui/stage/nodeMenu.ts'
 import { DataTable } from '../../../src/ui/stage/TableView.tsx'
 
-describe('fitFigure', () => {
+describe('fitFigureIntoStage', () => {
   const sizing: FigureSizingRule = ({ pageZoom }) => ({
     normal: { maxZoom: 1.5, width: 800, height: 400 },
     presenter: { maxZoom: pageZoom, width: 400, height: 200 },

@@ -7,7 +7,7 @@ import { clamp, type Point, rectCenteredAt } from '../../../scene/graphics/geome
 import { type RingLayout, ringPointOf } from '../../dht/ring/ringGeometry.ts'
 import type { RingNodeLabel } from '../../dht/ring/ringLabels.ts'
 import { ringLabelPosition, ringLabelsOverlap } from '../../dht/ring/ringLabels.ts'
-import { idFitsInsideNode, areRingNodesDrawnAsDots, ringNodeRadius } from '../../dht/ring/ringNodes.ts'
+import { areRingNodesDrawnAsDots, idFitsInsideNode, ringNodeRadius } from '../../dht/ring/ringNodes.ts'
 import { findRingNodeIndex, type RingNodeStatus } from '../model/ringSnapshot.ts'
 import type { ChordFrame } from '../typedRun.ts'
 import type { RingViewport } from './ringViewport.ts'

@@ -1,10 +1,11 @@
-import { type Camera, DEFAULT_CAMERA, type PixelBounds, viewportBounds } from '../../../scene/graphics/camera.ts'
+import { type Camera, type PixelBounds, viewportBounds } from '../../../scene/graphics/camera.ts'
+import { DEFAULT_CAMERA } from '../../../scene/graphics/defaultCamera.ts'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
 import type { RingLayout } from '../../dht/ring/ringGeometry.ts'
 import { selectNodesToLabelOnRing } from '../../dht/ring/ringLabels.ts'
 import {
-  idFitsInsideNode,
   areRingNodesDrawnAsDots,
+  idFitsInsideNode,
   MIN_NODE_SPACING_FOR_LABELS,
   meanNodeSpacing,
   ringNodeRadius,

@@ -57,7 +57,9 @@ export function buildChordStageShapes(scene: RingViewport, content: ChordStageIn
 
 /** Returns whether the space around the ring is free of node labels and lookup paths. */
 export function hasNoLabelsOrPathsOutsideRing({ scene: { snapshot, layout }, paths = [] }: ChordRingShapes): boolean {
-  return !areRingNodesDrawnAsDots(snapshot.ids.length) && !layout.lettered && paths.every(({ side }) => side === 'inside')
+  return (
+    !areRingNodesDrawnAsDots(snapshot.ids.length) && !layout.lettered && paths.every(({ side }) => side === 'inside')
+  )
 }
 
 /**

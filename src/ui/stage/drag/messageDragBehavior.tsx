@@ -7,7 +7,11 @@ import type { DragGesture } from '../../../store/dragStore.ts'
 import type { LoadedRun } from '../../../store/session/openRun.ts'
 import { DragPreviewLabel, DropTargetOutline } from './DragGhost.tsx'
 import type { DragBehavior } from './dragBehavior.ts'
-import { listMessageDragDestinations, type MessageDragDestination, previewEffectOfMessageDrag } from './messageDropTargets.ts'
+import {
+  listMessageDragDestinations,
+  type MessageDragDestination,
+  previewEffectOfMessageDrag,
+} from './messageDropTargets.ts'
 
 type Drawn = MessageDrawingModel<MessageTravelPath>
 

@@ -2,10 +2,10 @@ import type { MessageId } from '../../../engine/kernel/instruction.ts'
 import type { MessageRecord } from '../../../engine/record/step.ts'
 import {
   changedValueInSentence,
-  wrongValueInSentence,
   messageInSentence,
   nodeInSentence,
   say,
+  wrongValueInSentence,
 } from '../../../narration/sentence.ts'
 import { validateChallengeActions } from '../../../store/session/allowedMoves.ts'
 import type { LoadedRun } from '../../../store/session/openRun.ts'

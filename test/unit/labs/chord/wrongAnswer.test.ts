@@ -41,7 +41,8 @@ test('nothing is reported for a correct answer, or after the next event', () => 
 test('a compared lookup is marked as wrong based on the ring at the time of its answer', () => {
   const scenario = chordScenario([lookup, ...crashes, lookup], { config })
   const recording = recordedChord(scenario)
-  const { lookups = [] } = findSameKeyLookupPair(recording.frame(recording.length), scenario.config as ChordConfig) ?? {}
+  const { lookups = [] } =
+    findSameKeyLookupPair(recording.frame(recording.length), scenario.config as ChordConfig) ?? {}
   expect(lookups).toMatchObject([
     { hops: 2, wrong: undefined },
     { hops: 1, wrong: { key: 30, owner: 38 } },

@@ -53,7 +53,8 @@ describe('the page shows one job of a chain at a time', () => {
 
   test('a delayed message of the first job is drawn between nodes, not between the second job’s tasks', () => {
     const viewModel = jobViewModelAt(run, milestone('chainedJobStarts(2)'))
-    const sourceOf = (message) => findJobMessageSourceAndTarget({ from: 'w1', to: 'master', message }, viewModel).from.at
+    const sourceOf = (message) =>
+      findJobMessageSourceAndTarget({ from: 'w1', to: 'master', message }, viewModel).from.at
     expect([1, 2].map((i) => sourceOf({ kind: 'mapDone', task: 0, chain: { run: i, job: i } }))).toEqual([
       'node',
       'map',

@@ -14,7 +14,8 @@ import { buildTaskTimelineBars, listMapReduceTimelineLanes } from '../../../../s
 import { jobViewModelAt, type PrerecordedJob, runOf } from './support.ts'
 
 const wordCount = runOf('mapreduce-word-count')
-const keyStepsOf = ({ recording, scenario }: PrerecordedJob) => findStepNumbersOfKeySteps(recording, scenario.beats, true)
+const keyStepsOf = ({ recording, scenario }: PrerecordedJob) =>
+  findStepNumbersOfKeySteps(recording, scenario.beats, true)
 const GROUP_BY_KEY = 5
 
 describe('word count in key steps', () => {

@@ -17,8 +17,8 @@ import {
 } from '../../../../src/labs/mapreduce/pages/word-counts/counting/wordTables.ts'
 import {
   parseWordCountInput,
-  urlSegmentForWordCountJob,
   urlSegmentForJobOutput,
+  urlSegmentForWordCountJob,
 } from '../../../../src/labs/mapreduce/pages/word-counts/inputUrl.ts'
 import { splitIntoNormalizedWords } from '../../../../src/protocols/mapreduce/data/normalizeWords.ts'
 import {

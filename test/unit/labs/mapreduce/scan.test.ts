@@ -2,8 +2,8 @@ import { expect, test } from 'vitest'
 import { buildAccessTimeChart } from '../../../../src/labs/mapreduce/pages/sequential-access/chart.ts'
 import { describeAccessTimes } from '../../../../src/labs/mapreduce/pages/sequential-access/comparisonText.ts'
 import {
-  scanVsSeekBreakEvenPercent,
   randomAccessSeconds,
+  scanVsSeekBreakEvenPercent,
   sequentialScanSeconds,
 } from '../../../../src/page-models/mapreduce/scan/accessTimes.ts'
 import { databaseWorkloadUrlCodec } from '../../../../src/page-models/mapreduce/scan/urlState.ts'

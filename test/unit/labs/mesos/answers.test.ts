@@ -42,7 +42,10 @@ describe('composing an answer, where S1 has <8 CPU, 8 GB>, S2 has <8, 16> and S3
 
   test('a task fits on the agents that have enough resources left after the earlier placements', () => {
     const agentsOf = (task, places) =>
-      findAgentsWithRoomForTask(answer.waiting.find(([name]) => name === task)[1], getUnusedOfferedResources(answer, places))
+      findAgentsWithRoomForTask(
+        answer.waiting.find(([name]) => name === task)[1],
+        getUnusedOfferedResources(answer, places),
+      )
     expect(agentsOf('task 2', {})).toEqual(['S2', 'S3'])
     expect(agentsOf('task 2', { 'task 1': 'S2' })).toEqual(['S3'])
     expect(agentsOf('task 4', {})).toEqual([])

@@ -3,10 +3,13 @@ import { expect, test } from 'vitest'
 import { drawMesosDesignThumbnail } from '../../../../src/labs/mesos/pages/design/drawThumbnail.tsx'
 import { MESOS_DESIGN_FIGURES_BY_NAME } from '../../../../src/labs/mesos/pages/design/figures.ts'
 import { countFrameworkComparisonsPerRound } from '../../../../src/page-models/mesos/design/allocationCost.ts'
-import { computeMesosDesignPageResults } from '../../../../src/page-models/mesos/design/pageResults.ts'
 import { placeExampleJobs } from '../../../../src/page-models/mesos/design/frameworkModel.ts'
+import { computeMesosDesignPageResults } from '../../../../src/page-models/mesos/design/pageResults.ts'
 import { getTwoFrameworkRun, getTwoFrameworkStatusAt } from '../../../../src/page-models/mesos/design/partitionModel.ts'
-import { MAX_DESIGN_PAGE_SLIDER_TIME_s, mesosDesignUrlCodec } from '../../../../src/page-models/mesos/design/urlState.ts'
+import {
+  MAX_DESIGN_PAGE_SLIDER_TIME_s,
+  mesosDesignUrlCodec,
+} from '../../../../src/page-models/mesos/design/urlState.ts'
 
 const statusesOf = (run) =>
   Array.from({ length: MAX_DESIGN_PAGE_SLIDER_TIME_s }, (_, i) => getTwoFrameworkStatusAt(run, i + 0.5))

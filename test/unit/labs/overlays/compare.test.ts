@@ -20,8 +20,8 @@ import {
   measureMeanDhtLookupCosts,
 } from '../../../../src/page-models/overlays/compare/dhtNetworks.ts'
 import {
-  runSameLookupInAllDhts,
   getLookupHopsAtStep,
+  runSameLookupInAllDhts,
 } from '../../../../src/page-models/overlays/compare/lookupComparison.ts'
 import { getPercentOfCorrectDhtLookups } from '../../../../src/page-models/overlays/compare/lookupMetrics.ts'
 import {

@@ -3,10 +3,13 @@ import { sentenceToText } from '../../../../src/engine/record/stepNote.ts'
 import { doAllResultChecksPass, resultSnapshotOfFrame } from '../../../../src/engine/run/resultSnapshot.ts'
 import { MAX_REPLICAS_ON_SLIDER } from '../../../../src/labs/quorum/actions/scenarioEdits.ts'
 import { replicaNameAt } from '../../../../src/labs/quorum/pages/explore/quorumPair.ts'
-import { buildLeastQuorumOverlapScenario, lastStepOfInitialWrite } from '../../../../src/labs/quorum/sliders/sliderScenario.ts'
 import {
-  describeWhetherWriteQuorumsOverlap,
+  buildLeastQuorumOverlapScenario,
+  lastStepOfInitialWrite,
+} from '../../../../src/labs/quorum/sliders/sliderScenario.ts'
+import {
   describeSizesThatFlipReadFreshness,
+  describeWhetherWriteQuorumsOverlap,
   formatCountOfQuorumsThatMissWrite,
   formatLeastQuorumOverlapHeadline,
   isWriteQuorumMajority,

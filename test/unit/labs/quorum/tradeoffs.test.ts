@@ -18,10 +18,10 @@ import {
   describeOverlapGuarantee,
   describeQuorumPair,
   formatReplicaNamesByIndex,
-  replicasInBothQuorumsWithValue,
   quorumPairFromBitmasks,
   quorumPairWithLeastOverlap,
   replicasInBothQuorums,
+  replicasInBothQuorumsWithValue,
 } from '../../../../src/labs/quorum/pages/explore/quorumPair.ts'
 import { computeQuorumOverlapMatrix } from '../../../../src/protocols/quorum/combinatorics.ts'
 import { parseLink } from '../../../../src/store/url/link.ts'

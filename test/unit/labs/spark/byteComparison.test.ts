@@ -43,7 +43,8 @@ test('reduceByKey shuffles fewer bytes than groupByKey for the same input', { ta
 
 test('a comparison applies only to the program and the input of its lesson', () => {
   const lesson = publicScenario('spark-pagerank')
-  const kindWith = (changes) => findBytesReadBenchmarkForScenario({ ...lesson, config: { ...lesson.config, ...changes } })
+  const kindWith = (changes) =>
+    findBytesReadBenchmarkForScenario({ ...lesson, config: { ...lesson.config, ...changes } })
   expect(kindWith({ executors: 5 })).toBe('pageRank')
   expect(kindWith({ program: lesson.config.program.replace('i < 10', 'i < 3') })).toBeUndefined()
   expect(kindWith({ input: { text: '1 2\n2 1\n' } })).toBeUndefined()

@@ -35,7 +35,10 @@ test('a draft is deleted once a link holds its run', () => {
 })
 
 test('opening a refused program again keeps the unfinished fix', { tags: ['slow'] }, async () => {
-  const standIn = await createScenarioForEditingBadProgram({ ...blank, config: { ...blank.config, program: 'count(=' } })
+  const standIn = await createScenarioForEditingBadProgram({
+    ...blank,
+    config: { ...blank.config, program: 'count(=' },
+  })
   const id = standIn.scenario.config.program
   standIn.showEditor()
   expect(sparkProgramDraftStore.read(id)).toEqual({ program: 'count(=' })

@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { describe, expect, test } from 'vitest'
 import { worldOfSubprotocol } from '../../../../src/engine/compose/protocolPart.ts'
 import type { World } from '../../../../src/engine/kernel/world.ts'

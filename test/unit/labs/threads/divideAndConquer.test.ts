@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { computeDivideAndConquerPageResults } from '../../../../src/page-models/threads/divide-and-conquer/pageResults.ts'
 import {
   countLetterInParts,
   SAMPLE_TEXT_FOR_LETTER_COUNT,
 } from '../../../../src/page-models/threads/divide-and-conquer/letterCount.ts'
+import { computeDivideAndConquerPageResults } from '../../../../src/page-models/threads/divide-and-conquer/pageResults.ts'
 
 test('K7: three workers each count in two lines, and each result appears only after its phase', async () => {
   expect(await computeDivideAndConquerPageResults('phase=partition')).toMatchObject({

@@ -7,7 +7,7 @@ import {
   formatCapacityPercent,
 } from '../../../../src/labs/tiers/pages/own-or-rent/text.ts'
 import { computeCapacityCosts, totalCostInCents } from '../../../../src/page-models/tiers/own-or-rent/costs.ts'
-import { LOAD_PRESETS, drawLineOnLoadProfile } from '../../../../src/page-models/tiers/own-or-rent/loadProfiles.ts'
+import { drawLineOnLoadProfile, LOAD_PRESETS } from '../../../../src/page-models/tiers/own-or-rent/loadProfiles.ts'
 import {
   CLOUD_SERVICE_MODELS,
   formatProviderManagedLayers,

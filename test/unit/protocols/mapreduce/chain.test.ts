@@ -2,8 +2,8 @@ import fc from 'fast-check'
 import { beforeAll, describe, expect, test } from 'vitest'
 import { mapReduceUserCodeRunner } from '../../../../src/protocols/mapreduce/user-functions/precompute.ts'
 import {
-  tryRunWithinSandboxWorkLimit,
   loadMapReduceSandbox,
+  tryRunWithinSandboxWorkLimit,
 } from '../../../../src/protocols/mapreduce/user-functions/sandbox.ts'
 import {
   errorPaths,

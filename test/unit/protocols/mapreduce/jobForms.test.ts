@@ -115,7 +115,7 @@ describe('partition and compare', () => {
   })
 })
 
-describe('tryJobs', () => {
+describe('findFirstFailureOfUserJobs', () => {
   const counting = { map: EMIT_WORDS, reduce: COUNT }
 
   test('finds no failure in a working job', () => {

@@ -4,8 +4,8 @@ import { formatJobFailure } from '../../../../src/protocols/mapreduce/text/failu
 import { checkMapOutputSize } from '../../../../src/protocols/mapreduce/user-functions/outputLimit.ts'
 import {
   catchUserFunctionError,
-  tryRunWithinSandboxWorkLimit,
   runFunctionInSandbox,
+  tryRunWithinSandboxWorkLimit,
   UserFunctionError,
 } from '../../../../src/protocols/mapreduce/user-functions/sandbox.ts'
 import { failureOf, job, outputPairs, resultOf } from './support.ts'

@@ -65,7 +65,7 @@ describe('config.registration', () => {
   })
 })
 
-describe('findFrameworkFavoredByRegistration', () => {
+describe('findFrameworkWithHeadStart', () => {
   it('names the framework that got everything because it registered first', () => {
     expect(findFrameworkWithHeadStart(twoEqualFrameworks())).toBe('A')
     expect(findFrameworkWithHeadStart(twoEqualFrameworks({ frameworks: frameworks.toReversed() }))).toBe('B')

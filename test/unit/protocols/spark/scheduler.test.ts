@@ -145,7 +145,8 @@ describe('with failures', () => {
 
   test('a cached partition is shown as lost from the crash until it is recomputed', () => {
     const { recording, end } = run(CACHED_COUNTS, [SUBMIT, crash('E2', 1900)])
-    const statusAt = (step) => partitionAndShuffleFileStatusesOf(recording.frame(step)).partitions.get('rdd_3_1')?.status
+    const statusAt = (step) =>
+      partitionAndShuffleFileStatusesOf(recording.frame(step)).partitions.get('rdd_3_1')?.status
     const statuses = Array.from({ length: recording.length + 1 }, (_, step) => statusAt(step))
     expect(statuses.filter((status, i) => status !== statuses[i - 1])).toEqual([
       'computing',
