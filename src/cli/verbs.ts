@@ -80,14 +80,16 @@ export const CLI_SUBCOMMANDS: Readonly<Record<string, CliSubcommand | CliSubcomm
       plain: { description: 'search without partial-order reduction (slower, same verdict)' },
       fifo,
     },
-    run: async (file, options) => runSubcommandOnScenarioFile(file, options, (await import('./check.ts')).runModelCheckCommand),
+    run: async (file, options) =>
+      runSubcommandOnScenarioFile(file, options, (await import('./check.ts')).runModelCheckCommand),
   },
   shiviz: {
     ...FILE_OPERAND,
     description: ['prints the events of a run with their vector timestamps, as a log file for the tool ShiViz'],
     options: async () => PROTOCOL_FILE_OPTIONS,
     switches: { fifo },
-    run: async (file, options) => runSubcommandOnScenarioFile(file, options, (await import('./shiviz.ts')).runShivizCommand),
+    run: async (file, options) =>
+      runSubcommandOnScenarioFile(file, options, (await import('./shiviz.ts')).runShivizCommand),
   },
   linearizable: {
     ...FILE_OPERAND,

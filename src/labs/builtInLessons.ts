@@ -15,7 +15,7 @@ export function createBuiltInLessons(
   const lessons = Object.entries(texts).map(([name, lesson]) => {
     const { rerun, ...suggestion } = lesson.suggestion
     const run = rerun ? () => editConfigAndShowLastStep(rerun.setting, rerun.config) : buttons[name]
-    return [name, { ...lesson, suggestion: { ...suggestion, run } } as Lesson]
+    return [name, { ...lesson, suggestion: run ? { ...suggestion, run } : suggestion } as Lesson]
   })
   return Object.fromEntries(lessons)
 }

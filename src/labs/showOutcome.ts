@@ -6,7 +6,10 @@ import { editScenario } from '../store/session/editScenario.ts'
 export const LAST_STEP_CURSOR = Number.MAX_SAFE_INTEGER
 
 /** Runs the changed scenario and shows its last step. `setting` names the change in error messages and in Undo. */
-export function editScenarioAndShowLastStep<Config>(setting: string, change: (scenario: Scenario<Config>) => Scenario): void {
+export function editScenarioAndShowLastStep<Config>(
+  setting: string,
+  change: (scenario: Scenario<Config>) => Scenario,
+): void {
   editScenario(setting, change, LAST_STEP_CURSOR)
 }
 

@@ -22,7 +22,9 @@ export type SentencesByFactKind<F extends Fact, Self = Address> = FactTable<
  * Gives some kinds of fact a milestone on the timeline, or marks their step as routine so that the step controls skip
  * it. These functions run for every recorded step, so they must be fast.
  */
-export type TimelineMarksByFactKind<F extends Fact, Self = Address> = Partial<FactTable<F, Milestone | 'routine' | undefined, Self>>
+export type TimelineMarksByFactKind<F extends Fact, Self = Address> = Partial<
+  FactTable<F, Milestone | 'routine' | undefined, Self>
+>
 
 const ROUTINE: StepTimelineMark = { routine: true }
 

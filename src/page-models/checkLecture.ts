@@ -70,15 +70,15 @@ function checkRun(scenario: Scenario, keySteps: readonly ScenarioKeyStep[]): (st
 }
 
 async function checkPage({ page = '', beats }: LectureStop): Promise<(string | undefined)[]> {
-  const computeFacts = await PAGE_RESULTS_CALCULATOR_LOADERS[page]?.()
-  if (computeFacts === undefined) return beats.map(() => `there is no page ${JSON.stringify(page)}`)
+  const computeResults = await PAGE_RESULTS_CALCULATOR_LOADERS[page]?.()
+  if (computeResults === undefined) return beats.map(() => `there is no page ${JSON.stringify(page)}`)
   const reasons: (string | undefined)[] = []
-  for (const keyStep of beats) reasons.push(describeFailedChecks(keyStep, await computeFacts(keyStep.at)))
+  for (const keyStep of beats) reasons.push(describeFailedChecks(keyStep, await computeResults(keyStep.at)))
   return reasons
 }
 
-function describeFailedChecks({ check }: ScenarioKeyStep, facts: RunResultSnapshot): string | undefined {
-  const lines = findFailedResultChecks(check, facts).map(
+function describeFailedChecks({ check }: ScenarioKeyStep, results: RunResultSnapshot): string | undefined {
+  const lines = findFailedResultChecks(check, results).map(
     ({ path, equals, actual }) =>
       `${path}: expected ${formatValueForError(equals)}, got ${formatValueForError(actual)}`,
   )

@@ -7,7 +7,8 @@ export type PageResultsCalculator = (urlState: string) => Promise<RunResultSnaps
 export const PAGE_RESULTS_CALCULATOR_LOADERS: Readonly<Record<string, () => Promise<PageResultsCalculator>>> = {
   // Chord and the other DHTs
   'chord/directory': async () => (await import('./chord/directory/pageResults.ts')).computeKeyDirectoryPageResults,
-  'chord/lookup-success': async () => (await import('./chord/lookup-success/pageResults.ts')).computeLookupSuccessPageResults,
+  'chord/lookup-success': async () =>
+    (await import('./chord/lookup-success/pageResults.ts')).computeLookupSuccessPageResults,
   'overlays/compare': async () => (await import('./overlays/compare/pageResults.ts')).computeDhtComparisonPageResults,
 
   // Mesos
@@ -22,7 +23,8 @@ export const PAGE_RESULTS_CALCULATOR_LOADERS: Readonly<Record<string, () => Prom
   'mapreduce/scan': async () => (await import('./mapreduce/scan/pageResults.ts')).computeSequentialAccessPageResults,
 
   // Cloud computing and concurrency
-  'threads/divide': async () => (await import('./threads/divide-and-conquer/pageResults.ts')).computeDivideAndConquerPageResults,
+  'threads/divide': async () =>
+    (await import('./threads/divide-and-conquer/pageResults.ts')).computeDivideAndConquerPageResults,
   'tiers/deluge': async () => (await import('./tiers/data-growth/pageResults.ts')).computeDataGrowthPageResults,
   'tiers/rent': async () => (await import('./tiers/own-or-rent/pageResults.ts')).computeOwnOrRentPageResults,
   'tiers/stacks': async () => (await import('./tiers/software-stacks/pageResults.ts')).computeSoftwareStacksPageResults,

@@ -51,5 +51,7 @@ export const SANDBOX_TIME_LIMIT_ms = { base: 8000, perCharacter: 0.01 } as const
 /** Exception messages are truncated because they are copied into node states and messages. */
 export const MAX_EXCEPTION_MESSAGE_LENGTH = 1000
 
-export const scaleSandboxLimitToInputSize = ({ base, perCharacter, max = Number.POSITIVE_INFINITY }: Limit, characters: number) =>
-  Math.min(max, base + perCharacter * characters)
+export const scaleSandboxLimitToInputSize = (
+  { base, perCharacter, max = Number.POSITIVE_INFINITY }: Limit,
+  characters: number,
+) => Math.min(max, base + perCharacter * characters)

@@ -55,5 +55,7 @@ function stepsSharedWithOriginal(branches: readonly Fork[], id: number): number 
 }
 
 /** Returns the name of the event that a first release's link to Chord's variant comparison page points at. */
-export const findEventNameInOldChordVariantsLink = async (builtIn: string, position: number): Promise<string | undefined> =>
-  (await loadNamesOfOldStepsAndMessages(builtIn))?.variantComparisonEvent(position)
+export const findEventNameInOldChordVariantsLink = async (
+  builtIn: string,
+  position: number,
+): Promise<string | undefined> => (await loadNamesOfOldStepsAndMessages(builtIn))?.variantComparisonEvent(position)

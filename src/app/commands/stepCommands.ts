@@ -59,7 +59,9 @@ function withLectureNavigation(direction: -1 | 1, steps: CommandBehavior): Comma
     run: () => (doesArrowKeyChangeLectureScreen(direction) ? stepThroughLecture(direction) : steps.run()),
     // Keep "forward" enabled while the run is still being recorded. The command then waits for the next step.
     enabled: () =>
-      steps.enabled() || doesArrowKeyChangeLectureScreen(direction) || (direction > 0 && player().isWaitingForRecording()),
+      steps.enabled() ||
+      doesArrowKeyChangeLectureScreen(direction) ||
+      (direction > 0 && player().isWaitingForRecording()),
   }
 }
 

@@ -16,7 +16,7 @@ import {
   parseComparisonUrlState,
 } from './compareUrlState.ts'
 import { RunComparison } from './RunComparison.tsx'
-import { type ValuesOfBothRuns, mapValuesOfBothRuns } from './runPairing.ts'
+import { mapValuesOfBothRuns, type ValuesOfBothRuns } from './runPairing.ts'
 import { useLoadedComparedRun } from './useLoadedComparedRun.ts'
 
 /**
@@ -45,7 +45,10 @@ export function CompareRunsPage({ lab, urlState, saveUrlState, runs }: LabPagePr
     // share one entry.
     if (performance.now() - lastChoice_ms.current > UNDO_MERGE_WINDOW_ms) history.pushState(null, '', location.href)
     lastChoice_ms.current = performance.now()
-    updateComparison((old) => ({ ...old, paths: mapValuesOfBothRuns(old.paths, (kept, i) => (i === side ? path : kept)) }))
+    updateComparison((old) => ({
+      ...old,
+      paths: mapValuesOfBothRuns(old.paths, (kept, i) => (i === side ? path : kept)),
+    }))
   }
   const linkError = a.error ?? b.error
   const progress = a.progress ?? b.progress

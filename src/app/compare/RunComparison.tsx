@@ -9,7 +9,7 @@ import { summarizeComparison } from './compareText.ts'
 import { diffFrames } from './frameDifferences.ts'
 import { RunComparisonTimeline } from './RunComparisonTimeline.tsx'
 import { RunDifferenceTable } from './RunDifferenceTable.tsx'
-import { alignRunPair, type ValuesOfBothRuns, mapValuesOfBothRuns } from './runPairing.ts'
+import { alignRunPair, mapValuesOfBothRuns, type ValuesOfBothRuns } from './runPairing.ts'
 import type { LoadedComparedRun } from './useLoadedComparedRun.ts'
 
 interface Props {

@@ -1,7 +1,7 @@
 import { isSameData } from '../../engine/record/difference.ts'
 import { isObject } from '../../engine/scenario/schemaHelpers.ts'
 import { type FieldLabels, formatFieldName, formatFieldPath } from '../../scene/fieldNames.ts'
-import { type ValuesOfBothRuns, mapValuesOfBothRuns } from './runPairing.ts'
+import { mapValuesOfBothRuns, type ValuesOfBothRuns } from './runPairing.ts'
 
 export interface DifferingValue {
   readonly what: string

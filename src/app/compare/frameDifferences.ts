@@ -4,7 +4,7 @@ import type { Frame } from '../../engine/record/frame.ts'
 import { propertySuiteOf } from '../../engine/run/protocol.ts'
 import type { FieldLabels } from '../../scene/fieldNames.ts'
 import { type DifferingValue, diffValues } from './diffValues.ts'
-import { type ValuesOfBothRuns, type ComparedRun, mapValuesOfBothRuns } from './runPairing.ts'
+import { type ComparedRun, mapValuesOfBothRuns, type ValuesOfBothRuns } from './runPairing.ts'
 
 export interface ComparedInvariantStatus {
   readonly state: 'holds' | 'violated' | 'pending'
@@ -69,7 +69,10 @@ function* diffNode(
   yield* diffValues(...states, [], labels)
 }
 
-function diffInvariants(runs: ValuesOfBothRuns<ComparedRun>, frames: ValuesOfBothRuns<Frame>): FrameDifferences['checks'] {
+function diffInvariants(
+  runs: ValuesOfBothRuns<ComparedRun>,
+  frames: ValuesOfBothRuns<Frame>,
+): FrameDifferences['checks'] {
   const labels = new Map(
     runs.flatMap(({ protocol, scenario }) =>
       propertySuiteOf(protocol, scenario).properties.map(({ name, label }) => [name, label]),

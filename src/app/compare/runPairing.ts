@@ -42,8 +42,12 @@ const MAX_LCS_CELLS = 4_000_000
  */
 export function alignRunPair(runs: ValuesOfBothRuns<ComparedRun>): AlignedRunPair {
   const stops = mapValuesOfBothRuns(runs, ({ recording }) => recording.steps.filter((step) => !isRoutineStep(step)))
-  const events = mapValuesOfBothRuns(runs, ({ protocol }, side) => stops[side].map((step) => getEventKey(step, protocol)))
-  const actionStarts = mapValuesOfBothRuns(runs, ({ scenario }, side) => findActionStarts(stops[side], scenario.actions))
+  const events = mapValuesOfBothRuns(runs, ({ protocol }, side) =>
+    stops[side].map((step) => getEventKey(step, protocol)),
+  )
+  const actionStarts = mapValuesOfBothRuns(runs, ({ scenario }, side) =>
+    findActionStarts(stops[side], scenario.actions),
+  )
   const shared = longestCommonSubsequence(
     ...mapValuesOfBothRuns(actionStarts, (all) => all.map(({ name }) => name)),
     MAX_LCS_CELLS,
@@ -67,7 +71,10 @@ export function alignRunPair(runs: ValuesOfBothRuns<ComparedRun>): AlignedRunPai
 }
 
 /** Returns the index pairs at which the runs are aligned: the shared actions and the equal events between them. */
-function findSyncPoints(events: ValuesOfBothRuns<readonly string[]>, actions: readonly MatchedIndexes[]): MatchedIndexes[] {
+function findSyncPoints(
+  events: ValuesOfBothRuns<readonly string[]>,
+  actions: readonly MatchedIndexes[],
+): MatchedIndexes[] {
   const ends = [...actions, mapValuesOfBothRuns(events, ({ length }) => length)]
   return ends.flatMap((end, i) => {
     const from = mapValuesOfBothRuns<number, number>(ends[i - 1] ?? [-1, -1], (stop) => stop + 1)

@@ -2,7 +2,7 @@ import { usePlayer } from '../../store/player/player.ts'
 import { mainSession } from '../../store/session/session.ts'
 import { mainView } from '../../store/view.ts'
 import { readStoredLecture } from './lectureStorage.ts'
-import { isRunFollowingLectureKeySteps, isInLecture, useLecture } from './lectureStore.ts'
+import { isInLecture, isRunFollowingLectureKeySteps, useLecture } from './lectureStore.ts'
 import { showScreenOfOpenLecture } from './showScreenOfOpenLecture.ts'
 import { syncLectureWithPage } from './syncLectureWithPage.ts'
 

@@ -41,7 +41,9 @@ export function MessageInFlightProvider({ children }: { children: ReactNode }) {
       pausedStep === undefined
         ? run
         : deriveReadOnlyStore(run, (state) =>
-            state.opened?.cursor === pausedStep ? { ...state, opened: getRunAtMomentMessageIsInFlight(state.opened) } : state,
+            state.opened?.cursor === pausedStep
+              ? { ...state, opened: getRunAtMomentMessageIsInFlight(state.opened) }
+              : state,
           ),
     [run, pausedStep],
   )

@@ -76,9 +76,9 @@ function useKeyStepHeadline({ lab, id, rest }: LabPageRoute): Sentence | undefin
     let isCurrent = true
     const verify = async () => {
       const { PAGE_RESULTS_CALCULATOR_LOADERS } = await import('../../page-models/resultCalculators.ts')
-      const computeFacts = await PAGE_RESULTS_CALCULATOR_LOADERS[`${lab}/${id}`]?.()
-      const facts = isCurrent ? await computeFacts?.(keyStep.at) : undefined
-      if (isCurrent && facts && !doAllResultChecksPass(keyStep, facts)) setRefuted(keyStep)
+      const computeResults = await PAGE_RESULTS_CALCULATOR_LOADERS[`${lab}/${id}`]?.()
+      const results = isCurrent ? await computeResults?.(keyStep.at) : undefined
+      if (isCurrent && results && !doAllResultChecksPass(keyStep, results)) setRefuted(keyStep)
     }
     verify().catch(() => isCurrent && setRefuted(keyStep))
     return () => {

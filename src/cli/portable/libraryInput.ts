@@ -2,7 +2,7 @@ import { UserCodeError } from '../../engine/scenario/userCodeError.ts'
 import type { ProtocolOptions } from '../../libraryTypes.ts'
 import { InputError } from './inputError.ts'
 import { createProtocolScenarioText, isProtocolSource, rejectProtocolOnlyOptions } from './protocolScenario.ts'
-import { formatProtocolAsSource, isProtocolDefinition, ADVICE_TO_PASS_PROTOCOL_AS_TEXT } from './protocolSource.ts'
+import { ADVICE_TO_PASS_PROTOCOL_AS_TEXT, formatProtocolAsSource, isProtocolDefinition } from './protocolSource.ts'
 
 /**
  * Converts the argument of a library function to the JSON of a scenario, and passes the JSON to `task`. An error in the

@@ -8,7 +8,11 @@ import { CliProgressReporter } from '../progress.ts'
 import { describeFilesThatHadoopRefuses, formatHadoopCommandParts } from './hadoopCommand.ts'
 import { parseStreamingJob } from './parseStreamingJob.ts'
 import { runStreamingJob } from './runStreamingJob.ts'
-import { checkScenarioPathIsWritable, JOB_CAPTURE_LIMITS_FOR_SCENARIO, savePrerecordedJobScenario } from './scenario/saveScenario.ts'
+import {
+  checkScenarioPathIsWritable,
+  JOB_CAPTURE_LIMITS_FOR_SCENARIO,
+  savePrerecordedJobScenario,
+} from './scenario/saveScenario.ts'
 import { parseStreamingFlags } from './streamingFlags.ts'
 import { formatStreamingHelp } from './streamingHelp.ts'
 import type { StreamingJob } from './streamingJob.ts'
@@ -30,7 +34,8 @@ export async function runStreamingCommand(args: readonly string[]): Promise<numb
   // Check `--scenario` and `--open` before the job starts, so that the user does not wait for a long job in vain.
   const [scenarioName] = flags.get('--scenario') ?? []
   const scenarioPath = scenarioName && resolve(invocationFolder(), scenarioName)
-  if (scenarioPath !== undefined) checkScenarioPathIsWritable(scenarioPath, { output: resolve(invocationFolder(), job.output) })
+  if (scenarioPath !== undefined)
+    checkScenarioPathIsWritable(scenarioPath, { output: resolve(invocationFolder(), job.output) })
   if (flags.has('--open')) checkAppIsBuilt()
 
   let result: StreamingResult

@@ -69,7 +69,10 @@ export function describeFilesThatHadoopRefuses(job: StreamingJob, unshippedPaths
  * Replaces paths in a command, such as `src/mapper.py`, with plain file names. On a cluster, a task finds each file
  * directly in its working directory.
  */
-function withTaskFileNames(command: StreamingCommand | undefined, files: readonly FileShippedToTasks[]): string | undefined {
+function withTaskFileNames(
+  command: StreamingCommand | undefined,
+  files: readonly FileShippedToTasks[],
+): string | undefined {
   return command?.text.replace(/[^\s;|&<=()'"]*[/\\][^\s;|&<=()'"]*/g, (word) => {
     const file = findShippedFileByCommandPath(files, word, invocationFolder())
     return file === undefined || normalize(word) === file.name ? word : `./${file.name}`

@@ -1,7 +1,7 @@
 import { basename } from 'node:path'
 import type { ValidationError } from '../../engine/scenario/validationError.ts'
 import { InputError } from '../portable/inputError.ts'
-import { parseNameValueArguments, parseJobSettings, type StreamingDiagnostics } from './jobSettings.ts'
+import { parseJobSettings, parseNameValueArguments, type StreamingDiagnostics } from './jobSettings.ts'
 import type { StreamingFlag, StreamingFlagValues } from './streamingFlags.ts'
 import type { FileShippedToTasks, StreamingCommand, StreamingJob } from './streamingJob.ts'
 

@@ -17,7 +17,12 @@ import { cleanUpOnTermination, runTasksWithConcurrencyLimit } from './run/taskPo
 import { TaskInputOutputRecorder } from './run/taskRecorder.ts'
 import { findFilesMissingFromFileOption, StreamingWorkspace, withCommandsUsingTaskFileCopies } from './run/workspace.ts'
 import type { StreamingJob } from './streamingJob.ts'
-import type { CapturedStreamingJobData, StreamingJobResourceLimits, StreamingResult, StreamingRunOptions } from './streamingResult.ts'
+import type {
+  CapturedStreamingJobData,
+  StreamingJobResourceLimits,
+  StreamingResult,
+  StreamingRunOptions,
+} from './streamingResult.ts'
 
 /**
  * More parallel tasks would not be faster, because a single thread sorts the output of all tasks. Each running map task
@@ -154,13 +159,18 @@ async function runTasks(
   const timer = setInterval(reportProgress, PROGRESS_INTERVAL_ms)
   try {
     const sortBuffers: SortBuffer[] = []
-    const maps = await runTasksWithConcurrencyLimit(splits.length, resources.parallelTasks, controller, (number, slot) => {
-      if (job.reducers > 0) sortBuffers[slot] ??= new SortBuffer(job, resources)
-      const task = { number, split: splits[number] as StreamingSplit }
-      return runStreamingMapTask(context, task, sortBuffers[slot], (count) => {
-        bytesRead += count
-      })
-    })
+    const maps = await runTasksWithConcurrencyLimit(
+      splits.length,
+      resources.parallelTasks,
+      controller,
+      (number, slot) => {
+        if (job.reducers > 0) sortBuffers[slot] ??= new SortBuffer(job, resources)
+        const task = { number, split: splits[number] as StreamingSplit }
+        return runStreamingMapTask(context, task, sortBuffers[slot], (count) => {
+          bytesRead += count
+        })
+      },
+    )
     sortBuffers.length = 0
     bytesRead = Number.POSITIVE_INFINITY
     const reduces = await runTasksWithConcurrencyLimit(job.reducers, resources.parallelTasks, controller, (number) => {

@@ -6,7 +6,7 @@ import type { Scenario, ScenarioAction } from '../scenario/scenario.ts'
 import type { ModelCheckerActions } from './checkerScript.ts'
 import type { ModelCheckSpec } from './modelCheckSpec.ts'
 import { type NodeEventExecutor, prependChoicesToSuccessors, type SuccessorState } from './nodeInputs.ts'
-import { FIRST_SCRIPT_SLOT, PARTITION_SLOT, type StateVector } from './stateVector.ts'
+import { FIRST_ACTION_COUNT_SLOT, PARTITION_SLOT, type StateVector } from './stateVector.ts'
 import type { StateVectorCodec } from './stateVectorCodec.ts'
 
 type InstructionCache<C> = Map<ScenarioAction, Map<Microseconds, readonly KernelInstruction<C>[]>>
@@ -44,7 +44,7 @@ export class ModelCheckActionExecutor<S, M, T, C> {
     if (kind === 'crash' || kind === 'recover') return { do: kind, node: this.#stateCodec.address(target) }
     const { parts, may } = this.#script
     return (
-      kind === 'may' ? may[target] : parts[target]?.actions[vector[FIRST_SCRIPT_SLOT + target] as number]
+      kind === 'may' ? may[target] : parts[target]?.actions[vector[FIRST_ACTION_COUNT_SLOT + target] as number]
     ) as ScenarioAction
   }
 
@@ -53,12 +53,13 @@ export class ModelCheckActionExecutor<S, M, T, C> {
     if (instructions === undefined && !(kind === 'act' && this.#canSkip(vector, target))) return []
     const begun =
       kind === 'act'
-        ? vector.with(FIRST_SCRIPT_SLOT + target, (vector[FIRST_SCRIPT_SLOT + target] as number) + 1)
+        ? vector.with(FIRST_ACTION_COUNT_SLOT + target, (vector[FIRST_ACTION_COUNT_SLOT + target] as number) + 1)
         : vector
     let successors: readonly SuccessorState[] = [{ row: begun, choices: [] }]
     for (const instruction of instructions ?? []) {
       const executed: SuccessorState[] = []
-      for (const next of successors) executed.push(...prependChoicesToSuccessors(next, this.execute(next.row, instruction)))
+      for (const next of successors)
+        executed.push(...prependChoicesToSuccessors(next, this.execute(next.row, instruction)))
       successors = executed
     }
     return successors
@@ -71,7 +72,7 @@ export class ModelCheckActionExecutor<S, M, T, C> {
   #canSkip(vector: StateVector, part: number): boolean {
     const sequence = this.#script.parts[part]
     if (!this.#spec.isFullyAsynchronous || sequence?.node === undefined) return false
-    return (vector[FIRST_SCRIPT_SLOT + part] as number) + 1 < sequence.actions.length
+    return (vector[FIRST_ACTION_COUNT_SLOT + part] as number) + 1 < sequence.actions.length
   }
 
   /** Returns the instructions of an action in this state, or undefined if the action is not enabled. */

@@ -3,8 +3,8 @@ import type { FaultBounds } from './modelCheckSpec.ts'
 import type { SuccessorState } from './nodeInputs.ts'
 import type { StateSpace } from './stateSpace.ts'
 import {
-  FIRST_SCRIPT_SLOT,
   countInjectedFaults,
+  FIRST_ACTION_COUNT_SLOT,
   HISTORY_SLOT,
   MAX_FAULT_BUDGET,
   type StateVector,
@@ -85,7 +85,7 @@ export class EnabledTransitions<S, M, T, C> {
     for (const timer of timers.work) add('fire', timer)
     script.parts.forEach(({ node, actions }, part) => {
       const isIdle = node === undefined || !stateCodec.histories.isBusy(row[HISTORY_SLOT] as number, node)
-      if ((row[FIRST_SCRIPT_SLOT + part] as number) < actions.length && isIdle) add('act', part)
+      if ((row[FIRST_ACTION_COUNT_SLOT + part] as number) < actions.length && isIdle) add('act', part)
     })
     for (const i of script.may.keys()) add('may', i)
     if (this.budgetLeft(row, 'crashes') > 0) for (const i of script.addresses.keys()) add('crash', i)

@@ -23,7 +23,7 @@ import { choosePartialOrderReduction, createStateSpace, type ModelCheckQuery, ty
 import {
   decodeTransition,
   encodeTransition,
-  FIRST_SCRIPT_SLOT,
+  FIRST_ACTION_COUNT_SLOT,
   HISTORY_SLOT,
   type StateVector,
   type TransitionKind,
@@ -448,7 +448,7 @@ export class ModelChecker<S, M, T, C> {
     const { operations } = this.#stateCodec.histories.get(row[HISTORY_SLOT] as number)
     return (
       this.#script.may.length === 0 &&
-      this.#script.parts.every(({ actions }, part) => row[FIRST_SCRIPT_SLOT + part] === actions.length) &&
+      this.#script.parts.every(({ actions }, part) => row[FIRST_ACTION_COUNT_SLOT + part] === actions.length) &&
       operations.length > 0 &&
       operations.every(({ returned_us }) => returned_us !== undefined)
     )

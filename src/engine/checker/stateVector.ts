@@ -8,13 +8,15 @@
 export type StateVector = readonly number[]
 
 /**
- * The indices of the first entries of a state vector. From `FIRST_SCRIPT_SLOT` on, each sequence of scenario actions
+ * The indices of the first entries of a state vector. From `FIRST_ACTION_COUNT_SLOT` on, each sequence of scenario actions
  * has one entry, which counts its completed actions. The entries for nodes and messages follow.
  */
-export const [HISTORY_SLOT, BUDGET_SLOT, PARTITION_SLOT, EARLY_TIMEOUTS_SLOT, FIRST_SCRIPT_SLOT] = [0, 1, 2, 3, 4]
+export const [HISTORY_SLOT, FAULT_COUNTS_SLOT, PARTITION_SLOT, EARLY_TIMEOUTS_SLOT, FIRST_ACTION_COUNT_SLOT] = [
+  0, 1, 2, 3, 4,
+]
 
 /**
- * The number at `BUDGET_SLOT` packs four 8-bit counters, at these bit offsets. Each counts the transitions of one kind
+ * The number at `FAULT_COUNTS_SLOT` packs four 8-bit counters, at these bit offsets. Each counts the transitions of one kind
  * so far. `fire` counts only periodic timers.
  */
 const BUDGET_BIT_OFFSETS = { drop: 0, duplicate: 8, crash: 16, fire: 24 } as const
@@ -22,10 +24,10 @@ type BudgetKind = keyof typeof BUDGET_BIT_OFFSETS
 export const MAX_FAULT_BUDGET = 255
 
 export const countInjectedFaults = (vector: StateVector, kind: BudgetKind): number =>
-  ((vector[BUDGET_SLOT] as number) >>> BUDGET_BIT_OFFSETS[kind]) & MAX_FAULT_BUDGET
+  ((vector[FAULT_COUNTS_SLOT] as number) >>> BUDGET_BIT_OFFSETS[kind]) & MAX_FAULT_BUDGET
 
 export const consumeFaultBudget = (vector: StateVector, kind: BudgetKind): StateVector =>
-  vector.with(BUDGET_SLOT, (vector[BUDGET_SLOT] as number) + 2 ** BUDGET_BIT_OFFSETS[kind])
+  vector.with(FAULT_COUNTS_SLOT, (vector[FAULT_COUNTS_SLOT] as number) + 2 ** BUDGET_BIT_OFFSETS[kind])
 
 export const isSameVector = (a: StateVector, b: StateVector): boolean =>
   a.length === b.length && a.every((number, i) => number === b[i])

@@ -10,7 +10,7 @@ import type { ModelCheckSpec, TimerCategory } from './modelCheckSpec.ts'
 import type { MessageHandlerInput, NodeSnapshot, NodeTransitionCache, TimerHandlerInput } from './nodeTransitions.ts'
 import { OperationHistoryTable } from './operationHistories.ts'
 import {
-  FIRST_SCRIPT_SLOT,
+  FIRST_ACTION_COUNT_SLOT,
   HISTORY_SLOT,
   insertIntoSortedSuffix,
   PARTITION_SLOT,
@@ -73,7 +73,7 @@ export class StateVectorCodec<S, M, T, C> implements StateVectorReader<S> {
     this.#spec = spec
     this.#config = kernel.config
     this.#start_us = kernel.now_us
-    this.nodesAt = FIRST_SCRIPT_SLOT + script.parts.length + (startup.length > 0 ? 1 : 0)
+    this.nodesAt = FIRST_ACTION_COUNT_SLOT + script.parts.length + (startup.length > 0 ? 1 : 0)
     this.messagesAt = this.nodesAt + cells.addresses.length
     this.start = this.#read(kernel)
   }
@@ -173,7 +173,7 @@ export class StateVectorCodec<S, M, T, C> implements StateVectorReader<S> {
     let ticks = 0
     for (let part = 0; part < parts.length; part++) {
       const actions = parts[part]?.actions ?? []
-      for (let i = 0; i < (vector[FIRST_SCRIPT_SLOT + part] as number); i++)
+      for (let i = 0; i < (vector[FIRST_ACTION_COUNT_SLOT + part] as number); i++)
         if (this.timed.has(actions[i] as ScenarioAction)) ticks++
     }
     return this.#start_us + ticks * TICK_us

@@ -211,7 +211,10 @@ export class SuccessorStateGenerator<S, M, T, C> {
         continue
       }
       this.onIntermediate?.(one.next.row)
-      for (const after of prependChoicesToSuccessors(one.next, this.#inputs.apply(one.next.row, input, first !== undefined)))
+      for (const after of prependChoicesToSuccessors(
+        one.next,
+        this.#inputs.apply(one.next.row, input, first !== undefined),
+      ))
         open.push({ next: after, queue: keepSendOrder(left, after.row.slice(messagesAt)) })
     }
     return done

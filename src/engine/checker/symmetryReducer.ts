@@ -1,6 +1,6 @@
 import type { Address } from '../kernel/role.ts'
 import { addressPermutations, NodePermutation } from './nodePermutation.ts'
-import { BUDGET_SLOT, HISTORY_SLOT, PARTITION_SLOT, type StateVector } from './stateVector.ts'
+import { FAULT_COUNTS_SLOT, HISTORY_SLOT, PARTITION_SLOT, type StateVector } from './stateVector.ts'
 import type { StateVectorCodec } from './stateVectorCodec.ts'
 import { mixBits } from './storage/plainData.ts'
 import { StateVectorHash } from './storage/visitedStates.ts'
@@ -78,7 +78,7 @@ export class SymmetryReducer<S, M, T, C> {
     const { nodesAt, messagesAt } = this.#stateCodec
     const hash = new StateVectorHash()
     hash.add(HISTORY_SLOT, permutation.history(vector[HISTORY_SLOT] as number))
-    for (let at = BUDGET_SLOT; at < nodesAt; at++) hash.add(at, vector[at] as number)
+    for (let at = FAULT_COUNTS_SLOT; at < nodesAt; at++) hash.add(at, vector[at] as number)
     for (let at = nodesAt; at < messagesAt; at++)
       hash.add(nodesAt + (permutation.nodeIndices[at - nodesAt] as number), permutation.cell(vector[at] as number))
     for (let at = messagesAt; at < vector.length; at++) hash.add(messagesAt, permutation.input(vector[at] as number))

@@ -2,7 +2,7 @@ import { propertySuiteOf } from '../run/protocol.ts'
 import { ESTIMATED_HEAP_BYTES, type MemoryBudget } from './memoryBudget.ts'
 import { isPropertyViolated, type Property } from './property.ts'
 import type { ModelCheckQuery } from './stateSpace.ts'
-import { BUDGET_SLOT, EARLY_TIMEOUTS_SLOT, HISTORY_SLOT, type StateVector } from './stateVector.ts'
+import { EARLY_TIMEOUTS_SLOT, FAULT_COUNTS_SLOT, HISTORY_SLOT, type StateVector } from './stateVector.ts'
 import type { StateVectorCodec } from './stateVectorCodec.ts'
 import { IntegerPairNumbering } from './storage/pairIndex.ts'
 import { StateVectorHash } from './storage/visitedStates.ts'
@@ -76,7 +76,7 @@ export class VerdictCache<S, M, T, C> {
     const hash = new StateVectorHash()
     // Leave the counts of faults and timeouts out of the hash, because no property can read them.
     for (let at = 0; at < this.#stateCodec.messagesAt; at++)
-      if (at !== BUDGET_SLOT && at !== EARLY_TIMEOUTS_SLOT) hash.add(at, vector[at] as number)
+      if (at !== FAULT_COUNTS_SLOT && at !== EARLY_TIMEOUTS_SLOT) hash.add(at, vector[at] as number)
     const index = this.#nodeStates.add(hash.low, hash.high)
     if (index === this.#byNodes.length) {
       this.#byNodes.push(undefined)

@@ -1,10 +1,10 @@
 import * as v from 'valibot'
-import { runResultCheckListSchema, keyStepSchema, limitedListSchema, textSchema } from '../scenario/schema.ts'
+import { keyStepSchema, limitedListSchema, runResultCheckListSchema, textSchema } from '../scenario/schema.ts'
 import {
   isObject,
   optionalField,
-  unionSchemaWithOptionSelector,
   strictObjectSchema,
+  unionSchemaWithOptionSelector,
   withDescription,
 } from '../scenario/schemaHelpers.ts'
 import { LECTURE_SCHEMA_VERSION } from './lecture.ts'

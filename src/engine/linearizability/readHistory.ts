@@ -3,8 +3,8 @@ import { describeJsonSyntaxError } from '../scenario/jsonSyntaxError.ts'
 import {
   isObject,
   optionalField,
-  unionSchemaWithOptionSelector,
   strictObjectSchema,
+  unionSchemaWithOptionSelector,
   withDescription,
 } from '../scenario/schemaHelpers.ts'
 import { errorsFromSchemaIssues, type ValidationError, validationError } from '../scenario/validationError.ts'

@@ -1,8 +1,8 @@
 import { noopObserver, type StepEvent } from '../kernel/observer.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import { type Protocol, propertySuiteOf } from './protocol.ts'
-import { ScenarioRun } from './run.ts'
 import { doAllResultChecksPass, resultSnapshotOfWorld } from './resultSnapshot.ts'
+import { ScenarioRun } from './run.ts'
 
 /** Whether a run has met a challenge's goal, overall and for each of the goal's conditions. */
 export interface ChallengeGoalVerdict {

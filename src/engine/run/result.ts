@@ -4,8 +4,8 @@ import { sentenceToText } from '../record/stepNote.ts'
 import type { Scenario, ScenarioAction } from '../scenario/scenario.ts'
 import { type ChallengeGoalVerdict, evaluateChallengeGoal } from './goal.ts'
 import { type Protocol, propertySuiteOf } from './protocol.ts'
-import type { ScenarioRun } from './run.ts'
 import { propertyOutcomesByName } from './resultSnapshot.ts'
+import type { ScenarioRun } from './run.ts'
 import type { InvariantViolation } from './violations.ts'
 
 /** The result of a finished run, as `cli run` prints it. */

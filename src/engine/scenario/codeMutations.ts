@@ -28,7 +28,10 @@ export interface ActivePseudocodeMutations {
  * Returns which pseudocode lines a scenario disables or replaces. Query the result once, when a role is created, and
  * not inside its handlers, which run millions of times.
  */
-export function pseudocodeMutationsOf({ without = [], instead = {} }: Pick<Scenario, 'without' | 'instead'>): ActivePseudocodeMutations {
+export function pseudocodeMutationsOf({
+  without = [],
+  instead = {},
+}: Pick<Scenario, 'without' | 'instead'>): ActivePseudocodeMutations {
   const disabled = new Set(without)
   const forms = new Map(Object.entries(instead))
   return { has: (line) => !disabled.has(line), formOf: (line) => forms.get(line) }

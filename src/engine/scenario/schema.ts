@@ -2,7 +2,13 @@ import * as v from 'valibot'
 import type { LatencyDistribution } from '../network/latency.ts'
 import { DEFAULT_NETWORK } from '../network/network.ts'
 import { SCENARIO_SCHEMA_VERSION } from './scenario.ts'
-import { isObject, optionalField, unionSchemaWithOptionSelector, strictObjectSchema, withDescription } from './schemaHelpers.ts'
+import {
+  isObject,
+  optionalField,
+  strictObjectSchema,
+  unionSchemaWithOptionSelector,
+  withDescription,
+} from './schemaHelpers.ts'
 
 /** The maximum number of actions in a scenario, of nodes in a list, and of characters in a text field. */
 export const SCENARIO_LIMITS = { actions: 10_000, nodes: 1_000_000, text: 2_000 } as const

@@ -70,7 +70,8 @@ export async function createPopulatedChordKernel(
   let done = 0
   for (const member of createInitialChordNodesInBatches(fullConfig, new RandomStream(seed, 'workload'))) {
     if (member !== undefined) kernel.addNode(...member)
-    if (member === undefined || kernel.addresses.length % ITEMS_BETWEEN_GENERATOR_YIELDS === 0) await yieldControl(++done / slices)
+    if (member === undefined || kernel.addresses.length % ITEMS_BETWEEN_GENERATOR_YIELDS === 0)
+      await yieldControl(++done / slices)
   }
   return kernel
 }

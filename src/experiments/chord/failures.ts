@@ -8,7 +8,13 @@ import {
 import { defineExperiment } from '../defineExperiment.ts'
 import type { ParameterValues, ReferenceSeries } from '../experiment.ts'
 import { defineDecimalParameter, defineIntegerParameter, SEED_PARAMETER } from '../parameters.ts'
-import { arithmeticMean, percentileOfSorted, sampleVariance, sortNumbersAscending, verticalLineAt } from '../statistics.ts'
+import {
+  arithmeticMean,
+  percentileOfSorted,
+  sampleVariance,
+  sortNumbersAscending,
+  verticalLineAt,
+} from '../statistics.ts'
 import { buildChordTestRing, NO_LOOKUP_ANSWERED_NOTE, seedOfTestRing } from './ChordTestRing.ts'
 import {
   buildChordHistogramSeries,

@@ -3,7 +3,13 @@ import { chartAxisFromZero, defineMetricCurve, log2ChartAxis } from '../chartSpe
 import { defineExperiment } from '../defineExperiment.ts'
 import { valueAboveLimitError } from '../parameterErrors.ts'
 import { defineIntegerParameter, SEED_PARAMETER } from '../parameters.ts'
-import { arithmeticMean, percentileOfSorted, relativeFrequencies, sortNumbersAscending, verticalLineAt } from '../statistics.ts'
+import {
+  arithmeticMean,
+  percentileOfSorted,
+  relativeFrequencies,
+  sortNumbersAscending,
+  verticalLineAt,
+} from '../statistics.ts'
 import { buildChordTestRing, seedOfTestRing } from './ChordTestRing.ts'
 import { defineChordLookupHistogram } from './lookupMetrics.ts'
 import { CHORD_SERIES_LABELS, CHORD_SERIES_NAMES } from './seriesNames.ts'

@@ -12,7 +12,7 @@ import { defineExperiment } from '../defineExperiment.ts'
 import { defineDecimalParameter, defineIntegerParameter, SEED_PARAMETER } from '../parameters.ts'
 import { probabilityOfAtLeastKSuccesses } from './probability.ts'
 import { logarithmicallySpacedValues, tabulateFunction } from './samplePoints.ts'
-import { createTheoreticalQuorumSeries, createQuorumSeries, QUORUM_SERIES_NAMES } from './seriesNames.ts'
+import { createQuorumSeries, createTheoreticalQuorumSeries, QUORUM_SERIES_NAMES } from './seriesNames.ts'
 import { validateAtMostOtherParameter } from './sizeParameters.ts'
 
 const TRIALS_PER_YIELD = 5000

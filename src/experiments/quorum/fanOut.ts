@@ -5,7 +5,7 @@ import { defineChoiceParameter, defineDecimalParameter, defineIntegerParameter, 
 import { FAN_OUT_CHARTS, FAN_OUT_SWEEPS } from './fanOutCharts.ts'
 import { type FanOutLatencyResults, SHARD_LATENCY_MODELS, simulateFanOut } from './fanOutTrials.ts'
 import { logarithmicallySpacedValues, tabulateFunction } from './samplePoints.ts'
-import { createTheoreticalQuorumSeries, createQuorumSeries } from './seriesNames.ts'
+import { createQuorumSeries, createTheoreticalQuorumSeries } from './seriesNames.ts'
 import { exponentialRateParameter } from './sizeParameters.ts'
 
 /** Limits the running time: the number of shards times the number of trials may not exceed this value. */

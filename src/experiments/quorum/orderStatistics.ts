@@ -6,7 +6,7 @@ import { integrateToInfinity } from '../integrate.ts'
 import { defineIntegerParameter, SEED_PARAMETER } from '../parameters.ts'
 import { probabilityOfAtLeastKSuccesses } from './probability.ts'
 import { tabulateFunction } from './samplePoints.ts'
-import { createTheoreticalQuorumSeries, createQuorumSeries, QUORUM_SERIES_NAMES } from './seriesNames.ts'
+import { createQuorumSeries, createTheoreticalQuorumSeries, QUORUM_SERIES_NAMES } from './seriesNames.ts'
 import { validateAtMostOtherParameter } from './sizeParameters.ts'
 
 const TRIALS_PER_YIELD = 2000

@@ -6,9 +6,13 @@ import { defineIntegerParameter, SEED_PARAMETER } from '../parameters.ts'
 import { wilsonConfidenceInterval95 } from '../statistics.ts'
 import { QUORUM_OVERLAP_CHARTS, QUORUM_OVERLAP_SWEEPS } from './overlapCharts.ts'
 import { tabulateFunction } from './samplePoints.ts'
-import { createTheoreticalQuorumSeries, createQuorumSeries } from './seriesNames.ts'
+import { createQuorumSeries, createTheoreticalQuorumSeries } from './seriesNames.ts'
 import { quorumSizeParameters, validateAtMostOtherParameter } from './sizeParameters.ts'
-import { countQuorumPairsWithStaleRead, estimateRareStaleReadProbability, countSimulatedStaleReadQuorums } from './staleReads.ts'
+import {
+  countQuorumPairsWithStaleRead,
+  countSimulatedStaleReadQuorums,
+  estimateRareStaleReadProbability,
+} from './staleReads.ts'
 import { probabilityOfReadingLastKVersions } from './versionStaleness.ts'
 
 /**
@@ -81,7 +85,9 @@ export default defineExperiment({
     const probability = probabilityOfDisjointQuorums(n, held, r)
     const pairs = binomialCoefficient(n, w) * binomialCoefficient(n, r)
     const stale = n <= MAX_ENUMERATED_N ? countQuorumPairsWithStaleRead(n, w, r, lost) : pairs * probability
-    const misses = await countSimulatedStaleReadQuorums(n, held, r, trials, random, (share) => yieldControl(0.5 * share))
+    const misses = await countSimulatedStaleReadQuorums(n, held, r, trials, random, (share) =>
+      yieldControl(0.5 * share),
+    )
     const [simulatedLow, simulatedHigh] = wilsonConfidenceInterval95(misses, trials)
     const stepwise = await estimateRareStaleReadProbability(n, held, r, trials, random, (share) =>
       yieldControl(0.5 + 0.3 * share),

@@ -18,7 +18,12 @@ export function probabilityOfReadingLastKVersions({ n, w, r }: QuorumSystemSizes
  * Draws a random quorum of `drawn` out of n replicas. Returns true if it has no replica in common with another, fixed
  * quorum of size `others`.
  */
-export function isRandomQuorumDisjointFromGiven(n: number, drawn: number, others: number, random: RandomStream): boolean {
+export function isRandomQuorumDisjointFromGiven(
+  n: number,
+  drawn: number,
+  others: number,
+  random: RandomStream,
+): boolean {
   for (let i = 0; i < drawn; i++) if (random.below(n - i) < others) return false
   return true
 }

@@ -16,7 +16,12 @@ import {
   type LogicalTimeModel,
   MAX_DIAGRAM_NODES,
 } from './diagramModel.ts'
-import { type DiagramStatementWithReason, describeLogicalEvent, explainCausalOrder, explainCutConsistency } from './eventText.ts'
+import {
+  type DiagramStatementWithReason,
+  describeLogicalEvent,
+  explainCausalOrder,
+  explainCutConsistency,
+} from './eventText.ts'
 import { LogicalTimeDiagram } from './LogicalTimeDiagram.tsx'
 import styles from './LogicalTimeFigure.module.css'
 import {

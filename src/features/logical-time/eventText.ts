@@ -47,7 +47,11 @@ export function describeLogicalEvent(event: LogicalEvent, { recording, protocol 
 }
 
 /** Says whether one of two different events happens before the other, and why. */
-export function explainCausalOrder(history: EventHistory, first: LogicalEvent, second: LogicalEvent): DiagramStatementWithReason {
+export function explainCausalOrder(
+  history: EventHistory,
+  first: LogicalEvent,
+  second: LogicalEvent,
+): DiagramStatementWithReason {
   const [earlier, later] = causalOrderOf(first, second) === 'after' ? [second, first] : [first, second]
   const path = findCausalPath(history, earlier, later)?.map(formatEventAsLetters)
   const [a, b] = [formatEventAsLetters(earlier), formatEventAsLetters(later)]

@@ -4,11 +4,11 @@ import type { Recording } from '../../engine/record/recording.ts'
 import { isRoutineStep, type Step } from '../../engine/record/step.ts'
 import { type Sentence, type StepNote, sentenceToText } from '../../engine/record/stepNote.ts'
 import type { PseudocodeProcedure } from '../../engine/run/protocol.ts'
-import { wrongValueInSentence, say } from '../../narration/sentence.ts'
+import { say, wrongValueInSentence } from '../../narration/sentence.ts'
 import {
   findPseudocodeLine,
-  messageNounPhrase,
   type MessageLabelerAndNarration,
+  messageNounPhrase,
   narrateStep,
   nodeNounPhrase,
 } from '../../narration/stepSentence.ts'

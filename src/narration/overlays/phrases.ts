@@ -3,7 +3,7 @@ import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import { formatOverlayKeyOperation } from '../../protocols/overlays/messages.ts'
 import type { OverlayKeyOperation } from '../../protocols/overlays/peer.ts'
 import { dhtNodeListInSentence, dhtNodeAtSentenceStart as subject } from '../dht/sentences.ts'
-import { wrongValueInSentence, keyInSentence, messageInSentence, say } from '../sentence.ts'
+import { keyInSentence, messageInSentence, say, wrongValueInSentence } from '../sentence.ts'
 
 /** Returns "node 4", "nodes 4 and 8" or "nodes 4, 8 and 12". For more than three nodes, returns only their count. */
 export const overlayNodesInSentence = (ids: readonly DhtId[]): Sentence =>

@@ -8,7 +8,7 @@ import {
   dhtNodeAtSentenceStart as subject,
 } from '../dht/sentences.ts'
 import type { SentencesByFactKind } from '../narrateFacts.ts'
-import { changedValueInSentence, wrongValueInSentence, keyInSentence, messageInSentence, say } from '../sentence.ts'
+import { changedValueInSentence, keyInSentence, messageInSentence, say, wrongValueInSentence } from '../sentence.ts'
 import {
   describeFailedOverlayOperation,
   formatShortNodeList,

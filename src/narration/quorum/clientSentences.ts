@@ -13,7 +13,7 @@ import {
 import { formatVectorClock } from '../../protocols/quorum/versions.ts'
 import { countVotes, type QuorumLevel, sendersOfReplies, takeQuorumOfReplies } from '../../protocols/quorum/votes.ts'
 import type { SentencesByFactKind } from '../narrateFacts.ts'
-import { changedValueInSentence, wrongValueInSentence, messageInSentence, nodeInSentence, say } from '../sentence.ts'
+import { changedValueInSentence, messageInSentence, nodeInSentence, say, wrongValueInSentence } from '../sentence.ts'
 import {
   clientAtSentenceStart,
   clientInSentence,

@@ -5,8 +5,8 @@ import { changedValueInSentence, keyInSentence, messageInSentence, nodeInSentenc
 import {
   clientAtSentenceStart,
   clientInSentence,
-  formatRepliesReceivedOfNeeded,
   formatIncomingVersusStoredVersion,
+  formatRepliesReceivedOfNeeded,
   keyUpdateInSentence,
   quorumCallInSentence,
   quorumOutcomeInSentence,

@@ -8,12 +8,12 @@ import type { QuorumSizeInVotes } from '../../protocols/quorum/votes.ts'
 import { countVotes } from '../../protocols/quorum/votes.ts'
 import {
   changedValueInSentence,
-  wrongValueInSentence,
   joinSentences,
   keyInSentence,
   messageInSentence,
   nodeInSentence,
   say,
+  wrongValueInSentence,
 } from '../sentence.ts'
 
 /** A sentence names at most this many replicas. For a longer list, it gives only the count. */

@@ -6,7 +6,7 @@ import { didLastResultBreakLinearizability } from '../../protocols/quorum/invari
 import type { QuorumRequest } from '../../protocols/quorum/messages.ts'
 import { quorumProtocol } from '../../protocols/quorum/protocol.ts'
 import { narrateFacts, withNarration } from '../narrateFacts.ts'
-import { wrongValueInSentence, say } from '../sentence.ts'
+import { say, wrongValueInSentence } from '../sentence.ts'
 import { antiEntropySentences } from './antiEntropySentences.ts'
 import { quorumClientSentences } from './clientSentences.ts'
 import { leaderSchemeSentences } from './leaderSentences.ts'

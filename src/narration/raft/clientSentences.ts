@@ -1,7 +1,7 @@
 import type { RaftClientFact } from '../../protocols/raft/facts.ts'
 import { formatRaftRequest } from '../../protocols/raft/labels.ts'
 import type { SentencesByFactKind } from '../narrateFacts.ts'
-import { changedValueInSentence, wrongValueInSentence, messageInSentence, nodeInSentence, say } from '../sentence.ts'
+import { changedValueInSentence, messageInSentence, nodeInSentence, say, wrongValueInSentence } from '../sentence.ts'
 
 export const raftClientSentences: SentencesByFactKind<RaftClientFact, string> = {
   requestQueued: ({ asked, awaitedSeq }, self) => ({

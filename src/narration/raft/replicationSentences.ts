@@ -3,7 +3,12 @@ import { formatRaftCommand, formatRaftMessageLabel, formatRaftRequest } from '..
 import type { SentencesByFactKind } from '../narrateFacts.ts'
 import { changedValueInSentence, messageInSentence, nodeInSentence, say } from '../sentence.ts'
 import { describeHandledLeaderMessage } from './followerSentences.ts'
-import { describeServerCountOutOfCluster, formatLogEntryRange, formatCountOutOfClusterSize, raftMessageInSentence } from './phrases.ts'
+import {
+  describeServerCountOutOfCluster,
+  formatCountOutOfClusterSize,
+  formatLogEntryRange,
+  raftMessageInSentence,
+} from './phrases.ts'
 
 const withArticle = (label: string) => say`${label === 'heartbeat' ? 'a ' : ''}${messageInSentence(label)}`
 

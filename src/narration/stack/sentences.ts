@@ -4,11 +4,11 @@ import type { WholeStackFact } from '../../protocols/stack/facts.ts'
 import type { SentencesByFactKind } from '../narrateFacts.ts'
 import {
   changedValueInSentence,
-  wrongValueInSentence,
   keyInSentence,
   messageInSentence,
   nodeInSentence,
   say,
+  wrongValueInSentence,
 } from '../sentence.ts'
 
 const THE_STORE_CLIENT = say`The ${nodeInSentence(STORE_CLIENT_ADDRESS)} client`

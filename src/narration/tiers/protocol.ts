@@ -5,7 +5,7 @@ import { getWebTiersRequest, wasStaleRead } from '../../protocols/tiers/properti
 import { webTiersProtocol } from '../../protocols/tiers/protocol.ts'
 import { getRequestLatency_ms } from '../../protocols/tiers/result.ts'
 import { narrateFacts, withNarration } from '../narrateFacts.ts'
-import { wrongValueInSentence, messageInSentence, nodeInSentence, say } from '../sentence.ts'
+import { messageInSentence, nodeInSentence, say, wrongValueInSentence } from '../sentence.ts'
 import { webTiersTimelineMarks } from './milestones.ts'
 import { webTiersSentences } from './sentences.ts'
 

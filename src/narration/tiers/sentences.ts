@@ -7,11 +7,11 @@ import { explanation } from '../explanation.ts'
 import type { SentencesByFactKind } from '../narrateFacts.ts'
 import {
   changedValueInSentence,
-  wrongValueInSentence,
   keyInSentence,
   messageInSentence,
   nodeInSentence,
   say,
+  wrongValueInSentence,
 } from '../sentence.ts'
 
 const quote = (message: WebTiersMessage) => messageInSentence(formatWebTiersMessage(message))
@@ -33,7 +33,8 @@ export const webTiersSentences: SentencesByFactKind<WebTiersFact> = {
   }),
   responseReceived({ message, missing }, self) {
     const noun = message.kind === 'page' ? 'part' : 'acknowledgment'
-    const gaps = missing > 0 ? say` (${wrongValueInSentence(`${missing} ${noun}${missing === 1 ? '' : 's'} missing`)})` : ''
+    const gaps =
+      missing > 0 ? say` (${wrongValueInSentence(`${missing} ${noun}${missing === 1 ? '' : 's'} missing`)})` : ''
     return { line: 'user.wait', says: say`User ${nodeInSentence(self)} receives ${quote(message)}${gaps}` }
   },
   requestBalanced: ({ message, web }, self) => ({

@@ -15,7 +15,7 @@ import {
   type PracticeRing,
 } from './ring.ts'
 import { drawPracticeRing, type RingProblemArrow } from './ringFigure.ts'
-import { createRingScenario, createFirstKeyStepOfProblem, joinAndStabilizeActions } from './ringScenario.ts'
+import { createFirstKeyStepOfProblem, createRingScenario, joinAndStabilizeActions } from './ringScenario.ts'
 import {
   describeFingerTableDefinition,
   describePracticeRing,

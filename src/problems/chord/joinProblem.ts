@@ -10,9 +10,9 @@ import { createProblemRandomGenerator } from '../problemRandom.ts'
 import {
   describeChangedFinger,
   explainMistakeInChangedTablesAnswer,
+  explainMistakeInMovedKeysAnswer,
   explainWrongJoinPredecessor,
   explainWrongJoinSuccessor,
-  explainMistakeInMovedKeysAnswer,
 } from './joinMistakes.ts'
 import {
   type ChordJoinAnswer,
@@ -23,8 +23,13 @@ import {
 } from './joinTask.ts'
 import { lastNodeBefore } from './ring.ts'
 import { drawPracticeRing } from './ringFigure.ts'
-import { createRingScenario, createFirstKeyStepOfProblem, joinAndStabilizeActions } from './ringScenario.ts'
-import { describeFingerTableDefinition, describePracticeRing, formatIdsWithNoun, KEY_OWNERSHIP_RULE_TEXT } from './ringText.ts'
+import { createFirstKeyStepOfProblem, createRingScenario, joinAndStabilizeActions } from './ringScenario.ts'
+import {
+  describeFingerTableDefinition,
+  describePracticeRing,
+  formatIdsWithNoun,
+  KEY_OWNERSHIP_RULE_TEXT,
+} from './ringText.ts'
 
 const TYPE = 'chord-join'
 

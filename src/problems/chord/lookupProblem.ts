@@ -9,7 +9,7 @@ import { createProblemRandomGenerator, type ProblemRandomGenerator } from '../pr
 import { explainLookupHop, explainWrongLookupPath, type LookupPathQuestion } from './lookupHops.ts'
 import { createPracticeRing, fingersOnPracticeRing, firstNodeAtOrAfter, lastNodeBefore } from './ring.ts'
 import { drawPracticeRing, type RingProblemArrow } from './ringFigure.ts'
-import { createRingScenario, createFirstKeyStepOfProblem } from './ringScenario.ts'
+import { createFirstKeyStepOfProblem, createRingScenario } from './ringScenario.ts'
 import { describePracticeRing, formatIdsWithNoun } from './ringText.ts'
 import { explainWrongSuccessor } from './successorMistakes.ts'
 
@@ -116,7 +116,11 @@ function chooseTask(random: ProblemRandomGenerator): LookupPathQuestion {
   }
 }
 
-function drawLookup(task: LookupPathQuestion, path: readonly DhtId[], submitted?: SubmittedProblemAnswers): ProblemFigure {
+function drawLookup(
+  task: LookupPathQuestion,
+  path: readonly DhtId[],
+  submitted?: SubmittedProblemAnswers,
+): ProblemFigure {
   const keyLegend = { text: 'Box: the key', tone: 'key' } as const
   const given = {
     ring: task,

@@ -15,7 +15,7 @@ import {
   type PracticeRing,
 } from './ring.ts'
 import { drawPracticeRing } from './ringFigure.ts'
-import { createRingScenario, createFirstKeyStepOfProblem } from './ringScenario.ts'
+import { createFirstKeyStepOfProblem, createRingScenario } from './ringScenario.ts'
 import { describePracticeRing, formatIdsWithNoun, KEY_OWNERSHIP_RULE_TEXT } from './ringText.ts'
 import { explainWrongSuccessor } from './successorMistakes.ts'
 

@@ -82,7 +82,9 @@ function formatGap(part: ProblemPart): string {
     const options = input.options.map((option) => `${option === expected ? '=' : ''}${escapeGapText(option)}`)
     return `{1:MULTICHOICE:${options.join('~')}}`
   }
-  const spellings = new Set(ACCEPTED_LIST_SEPARATORS.map((separator) => `=${formatCorrectAnswerAsTyped(part, separator)}`))
+  const spellings = new Set(
+    ACCEPTED_LIST_SEPARATORS.map((separator) => `=${formatCorrectAnswerAsTyped(part, separator)}`),
+  )
   return `{1:SHORTANSWER:${[...spellings].join('~')}}`
 }
 

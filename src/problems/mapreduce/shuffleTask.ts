@@ -65,7 +65,9 @@ export function chooseShuffleQuestion(random: ProblemRandomGenerator): ShuffleQu
     const areDifferent = [values, groups.map(sumShuffleValues)].every((list) => new Set(list).size === list.length)
     const usedReducers = new Set(shuffleKeysOf(task).map((key) => reducerForKey(key, 'hash', reducers)))
     const isPartitioned = usedReducers.size === reducers && keysSharingReducerWithQuestionKey(task).length >= 2
-    const fitsFigure = keys.every((key) => valuesOfQuestionKeyByMapTask({ ...task, key }).flat().length <= MAX_VALUES_PER_KEY)
+    const fitsFigure = keys.every(
+      (key) => valuesOfQuestionKeyByMapTask({ ...task, key }).flat().length <= MAX_VALUES_PER_KEY,
+    )
     if (isCombinable && areDifferent && isPartitioned && fitsFigure) return task
   }
 }

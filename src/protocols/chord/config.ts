@@ -3,8 +3,8 @@ import { commonActionSchemas, defineActionSchema, integerSchema, numberSchema } 
 import {
   isObject,
   optionalField,
-  unionSchemaWithOptionSelector,
   strictObjectSchema,
+  unionSchemaWithOptionSelector,
   withDescription,
 } from '../../engine/scenario/schemaHelpers.ts'
 import {
@@ -14,11 +14,11 @@ import {
   dhtGetActionSchema,
   dhtIdSchema,
   dhtJoinActionSchema,
+  dhtKeyAsPropertyNameSchema,
   dhtKeysSchema,
   dhtNodesSchema,
   dhtPutActionSchema,
   dhtRequestFieldSchemas,
-  dhtKeyAsPropertyNameSchema,
   nodeAndKeyNamesSchema,
   nodeOrAllSchema,
   numericIdSchema,

@@ -1,5 +1,9 @@
 import type { RandomStream } from '../../engine/kernel/random.ts'
-import { ITEMS_BETWEEN_GENERATOR_YIELDS, pickDistinctIntegersInBatches, runGeneratorToCompletion } from '../dht/distinctIntegers.ts'
+import {
+  ITEMS_BETWEEN_GENERATOR_YIELDS,
+  pickDistinctIntegersInBatches,
+  runGeneratorToCompletion,
+} from '../dht/distinctIntegers.ts'
 import { type DhtId, findKeyOwnerIndex, sortIdsAscending } from '../dht/identifiers.ts'
 import { initialDhtKeys } from '../dht/initialKeys.ts'
 import { generateHashedMachineIds } from '../dht/nameHashing.ts'

@@ -31,7 +31,7 @@ import {
 } from './messages.ts'
 import { createChordModelCheckSpec } from './modelCheckSpec.ts'
 import { withScenarioWaitingForMaintenance } from './node/awaitedMaintenance.ts'
-import { isPeriodicMaintenanceMessage, isMultiHopChordMessage } from './node/requests.ts'
+import { isMultiHopChordMessage, isPeriodicMaintenanceMessage } from './node/requests.ts'
 import { createChordNodeRole } from './node/role.ts'
 import { chordSettingsOf, phasesOfMaintenanceRound } from './settings.ts'
 import { emptyChordState, successorListOf } from './state.ts'

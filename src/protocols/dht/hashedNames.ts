@@ -2,7 +2,12 @@ import type { ScenarioWithShorthandExpanded } from '../../engine/scenario/parse.
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { isObject } from '../../engine/scenario/schemaHelpers.ts'
 import type { DhtId } from './identifiers.ts'
-import { hashNameToId, isHexOrBinaryNumber, isValidNodeOrKeyName, MAX_NODE_OR_KEY_NAMES_PER_LIST } from './nameHashing.ts'
+import {
+  hashNameToId,
+  isHexOrBinaryNumber,
+  isValidNodeOrKeyName,
+  MAX_NODE_OR_KEY_NAMES_PER_LIST,
+} from './nameHashing.ts'
 import type { UnvalidatedScenarioObject } from './nameValidation.ts'
 import { type ConfigOrActionWithHashedNames, validateHashedNames } from './nameValidation.ts'
 
@@ -34,7 +39,10 @@ const SCRIPTS = ['actions', 'may', 'solution'] as const
  * Returns a copy of a configuration or an action in which `replace` has been applied to every node and key. The input
  * has not been validated, so it may have any shape.
  */
-export function mapNodeAndKeyIdsInScenarioPart(part: UnvalidatedScenarioObject, replace: Replace): UnvalidatedScenarioObject {
+export function mapNodeAndKeyIdsInScenarioPart(
+  part: UnvalidatedScenarioObject,
+  replace: Replace,
+): UnvalidatedScenarioObject {
   const replaceAll = (found: unknown, kind: Kind): unknown =>
     Array.isArray(found) ? found.map((item) => replaceAll(item, kind)) : replace(found, kind)
   const result = { ...part }

@@ -3,8 +3,8 @@ import { defineActionSchema, integerSchema, SCENARIO_LIMITS } from '../../engine
 import {
   isObject,
   optionalField,
-  unionSchemaWithOptionSelector,
   strictObjectSchema,
+  unionSchemaWithOptionSelector,
   withDescription,
 } from '../../engine/scenario/schemaHelpers.ts'
 import { FIELDS_THAT_ACCEPT_NAMES } from './hashedNames.ts'
@@ -49,7 +49,10 @@ export const dhtIdSchema = unionSchemaWithOptionSelector(
   (value) => (isValidNodeOrKeyName(value) ? 1 : 0),
 ) as v.GenericSchema<number>
 
-const nameList = v.pipe(v.array(name), v.maxLength(MAX_NODE_OR_KEY_NAMES_PER_LIST, `at most ${MAX_NODE_OR_KEY_NAMES_PER_LIST} names`))
+const nameList = v.pipe(
+  v.array(name),
+  v.maxLength(MAX_NODE_OR_KEY_NAMES_PER_LIST, `at most ${MAX_NODE_OR_KEY_NAMES_PER_LIST} names`),
+)
 export const nodeAndKeyNamesSchema = optionalField(
   'If you gave names to nodes or keys, this field remembers them, because the saved file has only their hashes (identifiers). The app adds it when you save.',
   strictObjectSchema({

@@ -2,8 +2,8 @@ import * as v from 'valibot'
 import { commonActionSchemas, defineActionSchema, integerSchema, numberSchema } from '../../engine/scenario/schema.ts'
 import {
   optionalField,
-  unionSchemaWithOptionSelector,
   strictObjectSchema,
+  unionSchemaWithOptionSelector,
   withDescription,
 } from '../../engine/scenario/schemaHelpers.ts'
 import { countOrListSchema, nodeNameSchema, nonEmptyListSchema, selectUnionOptionByField } from '../configSchemas.ts'

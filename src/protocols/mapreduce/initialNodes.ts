@@ -41,7 +41,9 @@ function clientState(config: MapReduceConfig, texts: Scenario['files']): MapRedu
     map: inputModeOfMapFunction(config),
     ...(functions && { own: functions }),
     ...(jobs.length > 1 && { chain: { jobs, partitioner: config.partitioner, job: 1 } }),
-    ...(recorded && { recordedOutput: prerecordedOutputLines(recorded).map((_, i) => prerecordedOutputFileContents(recorded, i)) }),
+    ...(recorded && {
+      recordedOutput: prerecordedOutputLines(recorded).map((_, i) => prerecordedOutputFileContents(recorded, i)),
+    }),
     phase: 'idle',
     written: 0,
     write: null,

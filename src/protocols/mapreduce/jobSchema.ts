@@ -3,8 +3,8 @@ import { integerSchema } from '../../engine/scenario/schema.ts'
 import {
   isObject,
   optionalField,
-  unionSchemaWithOptionSelector,
   strictObjectSchema,
+  unionSchemaWithOptionSelector,
   withDescription,
 } from '../../engine/scenario/schemaHelpers.ts'
 import { nonEmptyListSchema } from '../configSchemas.ts'

@@ -2,8 +2,8 @@ import type { FactWithoutFields } from '../../engine/kernel/fact.ts'
 import { type HdfsMessage, type HdfsTimer, hdfsMessageLabel } from '../hdfs/messages.ts'
 import type { UnionByKind } from '../unionByKind.ts'
 import type {
-  InputSplit,
   ChainedJobSubmissionId,
+  InputSplit,
   MapOutputLocation,
   MapOutputPartition,
   MapTaskReport,

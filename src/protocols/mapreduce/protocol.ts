@@ -100,7 +100,8 @@ export const mapReduceProtocol: MapReduceProtocol = {
     const { input, job } = config as MapReduceConfig
     if (input === undefined) return HDFS_PSEUDOCODE
     const recorded = prerecordedJobOf({ job })
-    if (recorded !== undefined) return recorded.reduces.length > 0 ? PRERECORDED_JOB_PSEUDOCODE : MAP_ONLY_JOB_PSEUDOCODE
+    if (recorded !== undefined)
+      return recorded.reduces.length > 0 ? PRERECORDED_JOB_PSEUDOCODE : MAP_ONLY_JOB_PSEUDOCODE
     return job === 'wordcount' ? MAPREDUCE_PSEUDOCODE : USER_JOB_PSEUDOCODE
   },
   behavior: (scenario) => {
@@ -137,8 +138,8 @@ export const mapReduceProtocol: MapReduceProtocol = {
         return [createCommandInstruction(own.node, { do: 'slow', factor: own.factor })]
       case 'read': {
         // A user action comes directly from the UI, so fields with defaults may be missing.
-        const { file, offset = 0, length } = own
-        return [userInstruction(own.client, { do: 'read', file, offset, length })]
+        const { file, offset, length } = own
+        return [userInstruction(own.client, { do: 'read', file, offset: offset ?? 0, length })]
       }
       case 'write':
       case 'append':

@@ -80,7 +80,11 @@ const PACKET_BYTES = 64 * 1024
 const BALANCER_mb_s = 1
 
 /** Returns the settings of one job. In a chain of jobs, `job` is the job's position, starting at 1. */
-export function mapReduceSettingsOf(config: MapReduceConfig, code = pseudocodeMutationsOf({}), job = 1): MapReduceSettings {
+export function mapReduceSettingsOf(
+  config: MapReduceConfig,
+  code = pseudocodeMutationsOf({}),
+  job = 1,
+): MapReduceSettings {
   const { read_mb_s, map_mb_s, reduce_mb_s, net_mb_s, task_start_s } = config.costs
   const jobs = plannedJobsOf(config)
   const { functions, reducers, skipCombiner } = jobs[job - 1] ?? jobs[0]

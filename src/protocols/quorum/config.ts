@@ -8,8 +8,8 @@ import {
 } from '../../engine/scenario/schema.ts'
 import {
   optionalField,
-  unionSchemaWithOptionSelector,
   strictObjectSchema,
+  unionSchemaWithOptionSelector,
   withDescription,
 } from '../../engine/scenario/schemaHelpers.ts'
 import { QUORUM_LEVEL_NAMES } from './votes.ts'

@@ -6,8 +6,8 @@ import {
   doesShardStorePartOfPage,
   getShardReplicas,
   INDEX_NODE,
-  LOAD_BALANCER_NODE,
   integersFromOneTo,
+  LOAD_BALANCER_NODE,
   WEB_SERVER_NODES,
 } from './names.ts'
 

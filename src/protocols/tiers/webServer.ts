@@ -15,7 +15,10 @@ import {
 } from './names.ts'
 
 /** Returns the role of a web server. Its only state is its pending requests. */
-export function createWebServerRole(config: WebTiersConfig, code: ActivePseudocodeMutations): WebTiersRole<WebServerState> {
+export function createWebServerRole(
+  config: WebTiersConfig,
+  code: ActivePseudocodeMutations,
+): WebTiersRole<WebServerState> {
   const hedges = config.hedge_ms > 0 && config.replicas > 1 && code.has('answer.hedge')
   const awaitsAcks = config.updates === 'wait' && code.has('update.wait')
   return {

@@ -1,8 +1,8 @@
 import {
   outcomeOfVerdict,
   type Property,
-  VERDICT_SKIPPED_BETWEEN_CRASHES,
   VERDICT_HOLDS,
+  VERDICT_SKIPPED_BETWEEN_CRASHES,
 } from '../../engine/checker/property.ts'
 import type { Recording } from '../../engine/record/recording.ts'
 

@@ -37,7 +37,9 @@ const canDerive = ({ scenario }: LoadedRun) => !isEmbedded && scenario.goal === 
 /** Whether the run has key steps, or will have them once it is recorded. */
 export function hasKeySteps(opened: LoadedRun): boolean {
   if (lectureKeyStepsOf(opened) !== undefined) return true
-  return Boolean(opened.scenario.beats?.length) || (canDerive(opened) && opened.length > MAX_STEPS_TO_OPEN_IN_ALL_MESSAGES)
+  return (
+    Boolean(opened.scenario.beats?.length) || (canDerive(opened) && opened.length > MAX_STEPS_TO_OPEN_IN_ALL_MESSAGES)
+  )
 }
 
 /**

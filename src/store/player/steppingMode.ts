@@ -14,7 +14,8 @@ function defaultSteppingMode(opened: LoadedRun): SteppingMode {
   // A built-in scenario without key steps of its own opens in All messages mode. Such a scenario is a challenge, a
   // blank scenario or a quiz, in which the user must act.
   if (!hasKeySteps(opened) || (source.builtIn !== undefined && !scenario.beats)) return 'events'
-  return length > MAX_STEPS_TO_OPEN_IN_ALL_MESSAGES || scenariosThatOpenInKeyStepsMode.has(builtInScenarioNameOf(opened))
+  return length > MAX_STEPS_TO_OPEN_IN_ALL_MESSAGES ||
+    scenariosThatOpenInKeyStepsMode.has(builtInScenarioNameOf(opened))
     ? 'keySteps'
     : 'events'
 }

@@ -20,7 +20,10 @@ interface ParameterChange {
  * not be true of the edited run.
  */
 export function withTitleDescribingEdits(protocol: AnyProtocol, edited: Scenario, original: Scenario): Scenario {
-  const changes = [...findEditedScenarioParameters(protocol, edited, original), ...restoredLines(protocol, edited, original)]
+  const changes = [
+    ...findEditedScenarioParameters(protocol, edited, original),
+    ...restoredLines(protocol, edited, original),
+  ]
   const from = `“${original.title}”`
   if (hasEditedCode(protocol, edited, original)) {
     const change = protocol.display?.nameCodeChange?.(edited, original)
@@ -64,7 +67,11 @@ function restoredLines(protocol: AnyProtocol, edited: Scenario, original: Scenar
     }))
 }
 
-export function findEditedScenarioParameters(protocol: AnyProtocol, edited: Scenario, original: Scenario): ParameterChange[] {
+export function findEditedScenarioParameters(
+  protocol: AnyProtocol,
+  edited: Scenario,
+  original: Scenario,
+): ParameterChange[] {
   const old = parametersOf(protocol, original)
   return Object.entries(parametersOf(protocol, edited)).flatMap(([name, now]) =>
     now === old[name] ? [] : [{ name, now, before: old[name] }],

@@ -10,7 +10,7 @@ import {
 } from 'd3-shape'
 import type { Point } from '../../scene/graphics/geometry.ts'
 import type { ChartCurve, ChartModel } from './chartModel.ts'
-import type { ChartLabel, ChartLayout, ChartCurveInPixels } from './layoutTypes.ts'
+import type { ChartCurveInPixels, ChartLabel, ChartLayout } from './layoutTypes.ts'
 import { CHART_FONT_FAMILY, type ChartPalette } from './palette.ts'
 
 const SHAPES: readonly SymbolType[] = [symbolCircle, symbolSquare, symbolTriangle, symbolDiamond, symbolWye]

@@ -1,7 +1,7 @@
 import { least } from 'd3-array'
 import { clamp } from '../../scene/graphics/geometry.ts'
 import { type ChartCurve, isVerticalLine } from './chartModel.ts'
-import type { ChartLabel, ChartLayoutOptions, ChartCurveInPixels, PlotArea } from './layoutTypes.ts'
+import type { ChartCurveInPixels, ChartLabel, ChartLayoutOptions, PlotArea } from './layoutTypes.ts'
 
 /** The margins that the curve labels need, and a function that positions the labels once the curves are laid out. */
 export interface ChartLabelLayout {

@@ -2,7 +2,13 @@ import { groupItemsBy } from '../../engine/groupItemsBy.ts'
 import { clamp } from '../../scene/graphics/geometry.ts'
 import { type ChartModel, filterPlottablePoints, isVerticalLine } from './chartModel.ts'
 import { placeChartLabels } from './labels.ts'
-import type { ChartLayout, ChartLayoutOptions, ChartCurveInPixels, ChartPointWithPixelPosition, PlotArea } from './layoutTypes.ts'
+import type {
+  ChartCurveInPixels,
+  ChartLayout,
+  ChartLayoutOptions,
+  ChartPointWithPixelPosition,
+  PlotArea,
+} from './layoutTypes.ts'
 import { type AxisScaleOptions, createAxisScale } from './scales.ts'
 
 /** The bars at one x value are together this wide, as a fraction of the distance between two integer x values. */

@@ -36,8 +36,7 @@ export function useValidatedInputField<Value, Draft>(conversion: InputFieldParse
 
   // A change to another field, such as more ID bits, can make an invalid draft valid.
   useEffect(() => {
-    // oxlint-disable-next-line react/set-state-in-effect -- `setDraft` also notifies the page, which a render must not
-    // do
+    // oxlint-disable-next-line react/set-state-in-effect -- `setDraft` notifies the page, so a render cannot call it
     if (edit?.isValid === false && parsed.ok) setDraft(edit.draft)
   })
   return { draft, setDraft, error: parsed.ok ? conflict : parsed.error }

@@ -114,7 +114,11 @@ export function describeMessageTiming(
 }
 
 /** Describes the action that created a branch and the step after which it happened. */
-export function describeBranchOrigin(branch: Branch, names: MessageLabelerAndNarration, recording: Recording | undefined): string {
+export function describeBranchOrigin(
+  branch: Branch,
+  names: MessageLabelerAndNarration,
+  recording: Recording | undefined,
+): string {
   const { origin } = branch
   if (origin === undefined) return 'the original scenario'
   const step = origin.action.at_step ?? 0

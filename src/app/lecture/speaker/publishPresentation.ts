@@ -56,7 +56,8 @@ export function createPresentationPublisher(channel: SpeakerViewChannel): Presen
     hasSubscriber = true
     sentLecture = undefined
     const { page } = mainView.getState()
-    if (request.kind === 'present' && (page === undefined || page.kind === 'lab' || isInLecture())) presentWithoutFullScreen()
+    if (request.kind === 'present' && (page === undefined || page.kind === 'lab' || isInLecture()))
+      presentWithoutFullScreen()
     publish()
   }
   const stores = [mainSession, usePlayer, mainView, useLecture, useDialogs, useImageCaptureStatus, useBlankScreen]

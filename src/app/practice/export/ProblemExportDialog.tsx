@@ -1,6 +1,10 @@
 import { type ReactElement, useId, useState } from 'react'
 import { parsePastedInteger } from '../../../engine/text/pastedList.ts'
-import { formatProblemExportTitle, MAX_PROBLEM_EXPORT_SEED, maxVariantsPerProblemType } from '../../../problems/export/variants.ts'
+import {
+  formatProblemExportTitle,
+  MAX_PROBLEM_EXPORT_SEED,
+  maxVariantsPerProblemType,
+} from '../../../problems/export/variants.ts'
 import { PROBLEM_TYPES } from '../../../problems/problemTypes.ts'
 import fieldStyles from '../../../ui/controls/Field.module.css'
 import { SegmentedControl } from '../../../ui/controls/SegmentedControl.tsx'

@@ -3,7 +3,7 @@ import { createKeyComparator } from '../../../protocols/mapreduce/hadoop/keyComp
 import { ByteBuffer } from './byteBuffer.ts'
 import type { StreamingJobContext } from './jobContext.ts'
 import { withSortedRunMerger } from './mergeRuns.ts'
-import { createPairLineAppender, type KeyValueBytesHandler, createKeyValueLineSplitter } from './pairLines.ts'
+import { createKeyValueLineSplitter, createPairLineAppender, type KeyValueBytesHandler } from './pairLines.ts'
 import { type SortedRunLocation, SortedRunWriter } from './sortedRun.ts'
 import { readMergedLines } from './streamingReduceTask.ts'
 import { runTaskCommand } from './taskCommand.ts'

@@ -1,4 +1,4 @@
-import { PARTITION_FILE_OVERHEAD_BYTES, bytesIncludingHadoopLengthPrefix } from '../../../protocols/hadoopSizes.ts'
+import { bytesIncludingHadoopLengthPrefix, PARTITION_FILE_OVERHEAD_BYTES } from '../../../protocols/hadoopSizes.ts'
 import type { StreamingResult } from '../streamingResult.ts'
 
 /** Hadoop's default for `mapreduce.job.counters.max`. */
@@ -25,7 +25,8 @@ export class JobReport {
     // Hadoop stores two length fields for each key and each value: one in the serialized `Text` object, and one before
     // that object in the map output file.
     this.counters.REDUCE_SHUFFLE_BYTES +=
-      bytesIncludingHadoopLengthPrefix(bytesIncludingHadoopLengthPrefix(keyLength)) + bytesIncludingHadoopLengthPrefix(bytesIncludingHadoopLengthPrefix(valueLength))
+      bytesIncludingHadoopLengthPrefix(bytesIncludingHadoopLengthPrefix(keyLength)) +
+      bytesIncludingHadoopLengthPrefix(bytesIncludingHadoopLengthPrefix(valueLength))
   }
 
   /** Handles the text after `reporter:counter:`. Returns false if it is not `group,name,amount`. */

@@ -82,7 +82,10 @@ export async function withSortedRunMerger<T>(
   return result
 }
 
-async function mergeToFile(runs: readonly SortedRunLocation[], environment: SortedRunMergeContext): Promise<SortedRunLocation> {
+async function mergeToFile(
+  runs: readonly SortedRunLocation[],
+  environment: SortedRunMergeContext,
+): Promise<SortedRunLocation> {
   const merger = new SortedRunMerger(runs)
   const writer = new SortedRunWriter(environment.newTemporaryPath())
   try {

@@ -6,7 +6,13 @@ import type { LineHandler } from './lineSplitter.ts'
 /**
  * Receives a key-value pair. In `bytes`, the key is from `start` to `keyEnd`, and the value from `valueStart` to `end`.
  */
-export type KeyValueBytesHandler = (bytes: Buffer, start: number, keyEnd: number, valueStart: number, end: number) => void
+export type KeyValueBytesHandler = (
+  bytes: Buffer,
+  start: number,
+  keyEnd: number,
+  valueStart: number,
+  end: number,
+) => void
 
 /**
  * Divides each line into key and value. If a line has too few separators, the whole line is the key. Creates no

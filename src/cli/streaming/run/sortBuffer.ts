@@ -3,7 +3,7 @@ import { createPartitioner } from '../../../protocols/mapreduce/hadoop/keyPartit
 import type { StreamingJob } from '../streamingJob.ts'
 import type { StreamingJobResourceLimits } from '../streamingResult.ts'
 import { ByteBuffer } from './byteBuffer.ts'
-import { createPairLineAppender, compareByteRanges, type KeyValueBytesHandler } from './pairLines.ts'
+import { compareByteRanges, createPairLineAppender, type KeyValueBytesHandler } from './pairLines.ts'
 import { sortByteRanges } from './radixSort.ts'
 import type { SortedRunLocation, SortedRunWriter } from './sortedRun.ts'
 

@@ -170,7 +170,11 @@ export class SortedRunReader implements BlockOfLinesWithSameKey {
   }
 }
 
-export function forEachPairInBlock(block: BlockOfLinesWithSameKey, separatorLength: number, onPair: KeyValueBytesHandler): void {
+export function forEachPairInBlock(
+  block: BlockOfLinesWithSameKey,
+  separatorLength: number,
+  onPair: KeyValueBytesHandler,
+): void {
   const { bytes } = block
   const keyLength = block.keyEnd - block.start
   for (let start = block.start; start < block.end; ) {

@@ -5,7 +5,7 @@ import type { CapturedMapTaskData, StreamingKeyValuePair } from '../streamingRes
 import { runCombinerOnMapOutput } from './combiner.ts'
 import type { StreamingJobContext } from './jobContext.ts'
 import { SortedRunMerger } from './mergeRuns.ts'
-import { type KeyValueBytesHandler, createKeyValueLineSplitter } from './pairLines.ts'
+import { createKeyValueLineSplitter, type KeyValueBytesHandler } from './pairLines.ts'
 import { writeStreamingPartFile } from './partFile.ts'
 import type { SortBuffer } from './sortBuffer.ts'
 import { forEachPairInBlock, type SortedRunLocation, SortedRunWriter } from './sortedRun.ts'
@@ -46,7 +46,8 @@ export async function runStreamingMapTask(
     )
     const countPair: KeyValueBytesHandler = (bytes, start, keyEnd, valueStart, end) => {
       counters.MAP_OUTPUT_RECORDS++
-      counters.MAP_OUTPUT_BYTES += bytesIncludingHadoopLengthPrefix(keyEnd - start) + bytesIncludingHadoopLengthPrefix(end - valueStart)
+      counters.MAP_OUTPUT_BYTES +=
+        bytesIncludingHadoopLengthPrefix(keyEnd - start) + bytesIncludingHadoopLengthPrefix(end - valueStart)
       onPair(bytes, start, keyEnd, valueStart, end)
     }
     const onLine = createKeyValueLineSplitter(job.mapOutput, recorder.recordPairsIn(output, countPair))
@@ -91,7 +92,10 @@ async function sortMapOutput(
   }
 }
 
-function recordPartitions({ job, recorder }: StreamingJobContext, runs: StreamingMapOutput['runs']): StreamingKeyValuePair[][] {
+function recordPartitions(
+  { job, recorder }: StreamingJobContext,
+  runs: StreamingMapOutput['runs'],
+): StreamingKeyValuePair[][] {
   // Count one byte for each partition toward the recorder's size limit. Otherwise a job with many tasks and reducers
   // could fill the memory with empty partitions.
   if (!recorder.reserve(job.reducers)) return []

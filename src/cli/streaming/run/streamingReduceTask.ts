@@ -1,10 +1,10 @@
-import type { StreamingKeyValuePair, CapturedReduceTaskData } from '../streamingResult.ts'
+import type { CapturedReduceTaskData, StreamingKeyValuePair } from '../streamingResult.ts'
 import { ByteBuffer, IO_CHUNK_BYTES } from './byteBuffer.ts'
 import type { StreamingJobContext } from './jobContext.ts'
 import { type SortedRunMerger, withSortedRunMerger } from './mergeRuns.ts'
-import { compareByteRanges, type KeyValueBytesHandler, createKeyValueLineSplitter } from './pairLines.ts'
+import { compareByteRanges, createKeyValueLineSplitter, type KeyValueBytesHandler } from './pairLines.ts'
 import { writeStreamingPartFile } from './partFile.ts'
-import { forEachPairInBlock, type BlockOfLinesWithSameKey, type SortedRunLocation } from './sortedRun.ts'
+import { type BlockOfLinesWithSameKey, forEachPairInBlock, type SortedRunLocation } from './sortedRun.ts'
 import { runTaskCommand } from './taskCommand.ts'
 
 /** Merges the sorted map output for one reduce task, passes it to the reducer, and writes the task's output file. */
@@ -52,7 +52,10 @@ export async function runStreamingReduceTask(
 }
 
 /** Yields the input of a reducer or combiner. A chunk is valid until the next one is requested. */
-export function* readMergedLines(merger: SortedRunMerger, onBlock: (block: BlockOfLinesWithSameKey) => void): Generator<Buffer> {
+export function* readMergedLines(
+  merger: SortedRunMerger,
+  onBlock: (block: BlockOfLinesWithSameKey) => void,
+): Generator<Buffer> {
   const chunk = new ByteBuffer(2 * IO_CHUNK_BYTES)
   for (let block = merger.next(); block !== undefined; block = merger.next()) {
     onBlock(block)

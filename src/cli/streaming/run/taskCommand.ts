@@ -2,7 +2,7 @@ import { relative, resolve } from 'node:path'
 import { stripVTControlCharacters } from 'node:util'
 import type { StreamingCommand } from '../streamingJob.ts'
 import { StreamingTaskError } from '../streamingResult.ts'
-import { type ProcessOutcome, type ChildProcessOptions, runCommandProcess } from './commandProcess.ts'
+import { type ChildProcessOptions, type ProcessOutcome, runCommandProcess } from './commandProcess.ts'
 import {
   explainMissingProgram,
   explainScriptFailure,

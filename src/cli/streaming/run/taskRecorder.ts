@@ -1,5 +1,5 @@
 import type { ByteString } from '../../../engine/input/utf8.ts'
-import type { StreamingKeyValuePair, StreamingJobCaptureLimits } from '../streamingResult.ts'
+import type { StreamingJobCaptureLimits, StreamingKeyValuePair } from '../streamingResult.ts'
 import type { LineHandler } from './lineSplitter.ts'
 import type { KeyValueBytesHandler } from './pairLines.ts'
 

@@ -106,7 +106,11 @@ function copyAsExecutable(source: string, copy: string): void {
 }
 
 /** Returns the file from `-file` or `-files` that `word`, a path in a command, refers to. */
-export function findShippedFileByCommandPath(files: readonly FileShippedToTasks[], word: string, folder: string): FileShippedToTasks | undefined {
+export function findShippedFileByCommandPath(
+  files: readonly FileShippedToTasks[],
+  word: string,
+  folder: string,
+): FileShippedToTasks | undefined {
   const locate = (path: string) => (existsSync(path) ? realpathSync(path) : path)
   return (
     files.find(({ name }) => name === normalize(word)) ??

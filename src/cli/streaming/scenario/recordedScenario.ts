@@ -10,7 +10,7 @@ import {
 } from '../../../protocols/mapreduce/recorded/checksums.ts'
 import type { PrerecordedJob, PrerecordedKeyValuePair } from '../../../protocols/mapreduce/recorded/schema.ts'
 import type { StreamingJob } from '../streamingJob.ts'
-import type { StreamingKeyValuePair, CapturedStreamingJobData } from '../streamingResult.ts'
+import type { CapturedStreamingJobData, StreamingKeyValuePair } from '../streamingResult.ts'
 import { formatJobCommandsForScenario, toUniqueHdfsFileNames, truncateToLengthWithEllipsis } from './displayNames.ts'
 
 /** Thrown if a finished job cannot be stored as a scenario. The message is the reason, worded to follow "because". */
@@ -23,7 +23,10 @@ const MAX_OUTPUT_BLOCKS = 8
 const MAX_TITLE_LENGTH = 120
 
 /** Returns a scenario document that replays the job. It has no key steps yet. Throws an `UnsavableJobError`. */
-export function createPrerecordedJobScenario(job: StreamingJob, recording: CapturedStreamingJobData): Record<string, unknown> {
+export function createPrerecordedJobScenario(
+  job: StreamingJob,
+  recording: CapturedStreamingJobData,
+): Record<string, unknown> {
   const names = toUniqueHdfsFileNames(recording.files.map(({ name }) => name))
   const files = recording.files.map(({ name, content }, i) => ({
     name: names[i],

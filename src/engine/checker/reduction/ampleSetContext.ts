@@ -4,7 +4,7 @@ import type { EnabledTransitions } from '../enabledTransitions.ts'
 import type { AmpleSetContext, FaultBounds, PendingMessage, PendingTimer } from '../modelCheckSpec.ts'
 import type { TimerHandlerInput } from '../nodeTransitions.ts'
 import type { StateSpace } from '../stateSpace.ts'
-import { FIRST_SCRIPT_SLOT, type StateVector } from '../stateVector.ts'
+import { FIRST_ACTION_COUNT_SLOT, type StateVector } from '../stateVector.ts'
 
 /**
  * The data that every `LazyAmpleSetContext` of one search shares. `messages` and `timers` cache decoded events by their
@@ -66,7 +66,7 @@ export class LazyAmpleSetContext<S, M, T, C> implements AmpleSetContext<S, M, T>
     const { parts, may } = this.#source.space.script
     const left = [...may]
     for (const [part, { actions }] of parts.entries())
-      for (let i = this.#row[FIRST_SCRIPT_SLOT + part] as number; i < actions.length; i++)
+      for (let i = this.#row[FIRST_ACTION_COUNT_SLOT + part] as number; i < actions.length; i++)
         left.push(actions[i] as ScenarioAction)
     return left
   }

@@ -2,7 +2,7 @@ import type { EnabledTransitions, TakenTransition, TransitionList } from '../ena
 import type { StateSpace } from '../stateSpace.ts'
 import { isSameVector, type StateVector, type TransitionKind } from '../stateVector.ts'
 import type { VerdictCache } from '../verdictCache.ts'
-import { LazyAmpleSetContext, type AmpleSetSearchData } from './ampleSetContext.ts'
+import { type AmpleSetSearchData, LazyAmpleSetContext } from './ampleSetContext.ts'
 
 /** `runChain` stops after this many transitions, so that the search can pause and check its limits. */
 const MAX_CHAIN_LENGTH = 256

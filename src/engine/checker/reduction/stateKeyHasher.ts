@@ -2,7 +2,7 @@ import type { EnabledTransitions } from '../enabledTransitions.ts'
 import type { StateSpace } from '../stateSpace.ts'
 import type { StateVector } from '../stateVector.ts'
 import { StateVectorHash } from '../storage/visitedStates.ts'
-import { LazyAmpleSetContext, type AmpleSetSearchData } from './ampleSetContext.ts'
+import { type AmpleSetSearchData, LazyAmpleSetContext } from './ampleSetContext.ts'
 
 /**
  * Hashes the string that `ModelCheckSpec.stateKey` returns for a state, so that equivalent states get the same hash.

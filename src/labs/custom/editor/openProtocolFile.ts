@@ -33,7 +33,9 @@ const STAND_IN_HEADING = '// This example runs until the code in the editor has 
  * Handles a scenario that cannot be opened because its code has an error. The code becomes a draft for the user to fix,
  * and the blank protocol runs in the meantime.
  */
-export async function prepareDraftOfInvalidProtocol(refused: Scenario): Promise<FallbackScenarioForCodeError | undefined> {
+export async function prepareDraftOfInvalidProtocol(
+  refused: Scenario,
+): Promise<FallbackScenarioForCodeError | undefined> {
   const blank = await loadBuiltInScenario(customContents.blankScenario)
   if (!blank.ok) return undefined
   const [source, runSource] = [protocolSourceOf(refused), STAND_IN_HEADING + protocolSourceOf(blank.scenario)]

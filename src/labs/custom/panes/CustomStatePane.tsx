@@ -6,8 +6,8 @@ import { CustomProtocolActionBar } from '../components/CustomProtocolActionBar.t
 import { getCustomNodeMenu } from '../components/nodeMenu.ts'
 import { formatNodeCardTimers } from '../model/nodeCards.ts'
 import { useCustomViewModel } from '../model/useCustomViewModel.ts'
-import { UntruncatedFieldValue } from './UntruncatedFieldValue.tsx'
 import styles from './panes.module.css'
+import { UntruncatedFieldValue } from './UntruncatedFieldValue.tsx'
 
 /** The whole state of the selected node, including the values that its card shortens. */
 export function CustomStatePane() {

@@ -25,7 +25,10 @@ const MAX_HOPS = 64
  * The route is still returned while the reply is in flight and in the step where it arrives. The result is empty if the
  * request was never forwarded.
  */
-export function findHopsOfCurrentRequest(frame: Frame, { label: labelOf }: MessageLabelerAndNarration): ForwardedRequestHop[] {
+export function findHopsOfCurrentRequest(
+  frame: Frame,
+  { label: labelOf }: MessageLabelerAndNarration,
+): ForwardedRequestHop[] {
   const inFlight = messagesMentionedInNarration(frame)[0]
   const arrived = frame.last && isMessage(frame.last) ? frame.last : undefined
   const head = inFlight?.message ?? arrived?.input

@@ -33,43 +33,42 @@ const NEXT_EVENT_KIND: Partial<Record<FollowedWordEventKind, FollowedWordEventKi
  * Explains why a word ends up at its reducer. It lists the partitioner's rule first, then the word's steps in reverse
  * order.
  */
-export const followedWordExplainer: NonNullable<
-  LabContentForWhyPanel<MapReduceState, MapReduceConfig>['wordTracing']
-> = {
-  listWords({ recording, length, scenario, frame }) {
-    const { config } = scenario
-    if (config.input === undefined) return []
-    const lastStep = lastStepOfDisplayedJob(recording, length, frame.cursor)
-    const world = frame.revealsFuture ? recording.frame(lastStep) : frame
-    return outputPairsSortedByCount(world, config)
-      .slice(0, MAX_SUGGESTED_WORDS)
-      .map(([word]) => word)
-  },
-  traceWord({ recording, length, scenario, frame }, word, until) {
-    const { config } = scenario
-    const shape = optionsOfDisplayedJob(frame, config)
-    const all = findEventsOfWord(recording, length, word, ...processingOptionsOfEachJob(config))
-    const events = filterWordEventsByJob(all, positionOfDisplayedJob(frame)).filter(({ step }) => step <= until)
-    const chain = events
-      .map(
-        (event): CausalChainEntry => ({
-          step: event.step,
-          parentStep: events.find(
-            ({ step, kind, map = event.map }) =>
-              step >= event.step && kind === NEXT_EVENT_KIND[event.kind] && map === event.map,
-          )?.step,
-          kind: 'chain',
-          relation: event.kind === 'combine' && !shape.combiner ? 'partition' : event.kind,
-          sentence: describeFollowedWordEvent(event, word, events, shape.combiner),
-        }),
-      )
-      .reverse()
-    const first = events.find(({ kind }) => kind === 'combine')
-    if (first?.reducer === undefined) return chain
-    const rule = `The key “${word}” goes to reducer ${first.reducer}, because ${explainReducerChoice(word, first.reducer, shape)}. Every map task uses the same partitioner.`
-    return [{ step: first.step, kind: 'state', relation: 'partitioner', sentence: [rule] }, ...chain]
-  },
-}
+export const followedWordExplainer: NonNullable<LabContentForWhyPanel<MapReduceState, MapReduceConfig>['wordTracing']> =
+  {
+    listWords({ recording, length, scenario, frame }) {
+      const { config } = scenario
+      if (config.input === undefined) return []
+      const lastStep = lastStepOfDisplayedJob(recording, length, frame.cursor)
+      const world = frame.revealsFuture ? recording.frame(lastStep) : frame
+      return outputPairsSortedByCount(world, config)
+        .slice(0, MAX_SUGGESTED_WORDS)
+        .map(([word]) => word)
+    },
+    traceWord({ recording, length, scenario, frame }, word, until) {
+      const { config } = scenario
+      const shape = optionsOfDisplayedJob(frame, config)
+      const all = findEventsOfWord(recording, length, word, ...processingOptionsOfEachJob(config))
+      const events = filterWordEventsByJob(all, positionOfDisplayedJob(frame)).filter(({ step }) => step <= until)
+      const chain = events
+        .map(
+          (event): CausalChainEntry => ({
+            step: event.step,
+            parentStep: events.find(
+              ({ step, kind, map = event.map }) =>
+                step >= event.step && kind === NEXT_EVENT_KIND[event.kind] && map === event.map,
+            )?.step,
+            kind: 'chain',
+            relation: event.kind === 'combine' && !shape.combiner ? 'partition' : event.kind,
+            sentence: describeFollowedWordEvent(event, word, events, shape.combiner),
+          }),
+        )
+        .reverse()
+      const first = events.find(({ kind }) => kind === 'combine')
+      if (first?.reducer === undefined) return chain
+      const rule = `The key “${word}” goes to reducer ${first.reducer}, because ${explainReducerChoice(word, first.reducer, shape)}. Every map task uses the same partitioner.`
+      return [{ step: first.step, kind: 'state', relation: 'partitioner', sentence: [rule] }, ...chain]
+    },
+  }
 
 function explainReducerChoice(
   word: string,

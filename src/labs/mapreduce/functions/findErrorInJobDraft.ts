@@ -7,8 +7,8 @@ import { scenarioFormats } from '../../../narration/registry.ts'
 import { JOB_LIMITS } from '../../../protocols/mapreduce/jobSchema.ts'
 import type { JobFunctionName } from '../../../protocols/mapreduce/text/failures.ts'
 import {
-  type InputOfFailedUserFunction,
   findFirstFailureOfUserJobs,
+  type InputOfFailedUserFunction,
   type UserJobFailureReport,
 } from '../../../protocols/mapreduce/user-functions/findFirstFailureOfUserJobs.ts'
 import { loadMapReduceSandbox } from '../../../protocols/mapreduce/user-functions/sandbox.ts'

@@ -35,7 +35,10 @@ interface SentMessage {
  * Returns the endpoints of a message. They are the tasks, splits or partitions that the message concerns, if the
  * columns show them. Otherwise they are the sending and receiving nodes.
  */
-export function findJobMessageSourceAndTarget({ from, to, message }: SentMessage, viewModel: JobViewModel): JobMessageSourceAndTarget {
+export function findJobMessageSourceAndTarget(
+  { from, to, message }: SentMessage,
+  viewModel: JobViewModel,
+): JobMessageSourceAndTarget {
   const nodes = { from: atNode(from), to: atNode(to) }
   if (belongsToEarlierJob(message, viewModel)) return nodes
   const [master, namenode] = [atNode(MAPREDUCE_MASTER), atNode(NAMENODE)]

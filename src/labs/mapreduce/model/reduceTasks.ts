@@ -223,12 +223,14 @@ function rowsOf(
   const before = pieces.slice(0, pieces.length - fresh.length)
   const [values, freshOf] = [valuesByKey(before), valuesByKey(fresh)]
   const keys = new Set([...values.keys(), ...freshOf.keys(), ...toCome])
-  return (recorded ? sortKeysOfPrerecordedJob(recorded, [...keys]) : sortReducerKeysForDisplay([...keys], own)).map((key) => ({
-    word: keyAsText(key),
-    values: values.get(key) ?? [],
-    fresh: freshOf.get(key) ?? [],
-    sum: undefined,
-  }))
+  return (recorded ? sortKeysOfPrerecordedJob(recorded, [...keys]) : sortReducerKeysForDisplay([...keys], own)).map(
+    (key) => ({
+      word: keyAsText(key),
+      values: values.get(key) ?? [],
+      fresh: freshOf.get(key) ?? [],
+      sum: undefined,
+    }),
+  )
 }
 
 function rowOfGroup(group: ReduceCall): ReducerKeyWithValues {

@@ -3,7 +3,10 @@ import { sortKeysInDefaultOrder } from '../../../protocols/mapreduce/data/keys.t
 import { parseKeysWithValues, parsePairs } from '../../../protocols/mapreduce/data/pairs.ts'
 import { sortKeysIntoGroups } from '../../../protocols/mapreduce/data/shuffleRules.ts'
 import type { KeyValuePair, ReduceAttempt, UserJobFunctions, ValueOfPair } from '../../../protocols/mapreduce/state.ts'
-import { catchUserFunctionError, tryRunWithinSandboxWorkLimit } from '../../../protocols/mapreduce/user-functions/sandbox.ts'
+import {
+  catchUserFunctionError,
+  tryRunWithinSandboxWorkLimit,
+} from '../../../protocols/mapreduce/user-functions/sandbox.ts'
 import { getOrCreate } from '../getOrCreate.ts'
 
 /** One call of reduce. */

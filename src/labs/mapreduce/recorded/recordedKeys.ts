@@ -4,7 +4,10 @@ import { encodeUtf8 } from '../../../engine/input/utf8.ts'
 import { cacheByIdentity } from '../../../protocols/collections.ts'
 import { escapeTabsInKey } from '../../../protocols/mapreduce/recorded/replay.ts'
 import type { PrerecordedJob } from '../../../protocols/mapreduce/recorded/schema.ts'
-import { keyComparatorOfPrerecordedJob, partitionerOfPrerecordedJob } from '../../../protocols/mapreduce/recorded/shuffle.ts'
+import {
+  keyComparatorOfPrerecordedJob,
+  partitionerOfPrerecordedJob,
+} from '../../../protocols/mapreduce/recorded/shuffle.ts'
 import type { KeyValuePair } from '../../../protocols/mapreduce/state.ts'
 
 /** Returns the keys that the mappers emitted, each with its number of pairs, most frequent first. */

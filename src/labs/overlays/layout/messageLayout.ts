@@ -5,12 +5,12 @@ import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import { type BezierCurve, distance, type Point, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
 import {
   candidatePositionsAlongPaths,
+  convertMessagesToScreenPixels,
   DEFAULT_LABEL_POSITIONS_ON_PATH,
   MESSAGE_LABEL_DIMENSIONS,
   type MessageDrawingModel,
   type MessageWithCandidatePositions,
   placeMessages,
-  convertMessagesToScreenPixels,
 } from '../../../scene/graphics/messagePlacement.ts'
 import { type MessageTravelPath, pointOnTravelPath, travelPathToSvg } from '../../../scene/graphics/travelPath.ts'
 import { messagesByImportance } from '../../../scene/visibleMessages.ts'

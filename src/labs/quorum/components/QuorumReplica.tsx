@@ -14,7 +14,11 @@ export function QuorumReplica({ replica, zoom }: { replica: QuorumReplicaShape; 
   // A long value uses a smaller font, so that it fits in the circle.
   const size = Math.max(
     minFontSize,
-    Math.min(22 * zoom, radius * 0.55, (VALUE_WIDTH_TO_REPLICA_RADIUS_RATIO * radius) / estimateTextWidth(replica.value, 1)),
+    Math.min(
+      22 * zoom,
+      radius * 0.55,
+      (VALUE_WIDTH_TO_REPLICA_RADIUS_RATIO * radius) / estimateTextWidth(replica.value, 1),
+    ),
   )
   const labelSize = isLarge ? Math.max(14, 16 * zoom) : minFontSize
   const isTiny = radius < 11

@@ -1,10 +1,10 @@
 import type { Sentence } from '../../../engine/record/stepNote.ts'
 import {
   changedValueInSentence,
-  wrongValueInSentence,
   keyInSentence,
   nodeInSentence,
   say,
+  wrongValueInSentence,
 } from '../../../narration/sentence.ts'
 import type { QuorumNodeName } from '../../../protocols/quorum/messages.ts'
 import type { Point } from '../../../scene/graphics/geometry.ts'

@@ -54,7 +54,11 @@ export function layOutQuorumReplica(
   const old = key === undefined ? undefined : (change?.before as Record<string, ReplicaValue> | undefined)?.[key]
   const hint = layOutHandoffHint(state?.hints ?? [], layout)
   const fitted = (value: string) =>
-    truncateTextToWidth(value, VALUE_WIDTH_TO_REPLICA_RADIUS_RATIO * layout.radius, MIN_FONT_SIZE * Math.max(1, layout.zoom))
+    truncateTextToWidth(
+      value,
+      VALUE_WIDTH_TO_REPLICA_RADIUS_RATIO * layout.radius,
+      MIN_FONT_SIZE * Math.max(1, layout.zoom),
+    )
   return {
     name,
     /** The name, truncated to fit. */

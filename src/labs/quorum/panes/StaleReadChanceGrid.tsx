@@ -3,7 +3,7 @@ import { probabilityOfDisjointQuorums } from '../../../protocols/quorum/combinat
 import { MAX_REPLICAS_ON_SLIDER } from '../actions/scenarioEdits.ts'
 import { formatWholePercent } from '../model/stalenessText.ts'
 import type { QuorumSizesChangeHandler } from './QuorumSizesGrid.tsx'
-import { MAX_COLUMNS_WITH_FULL_LABELS, type QuorumSizesGridCell, QuorumSizesGrid } from './QuorumSizesGrid.tsx'
+import { MAX_COLUMNS_WITH_FULL_LABELS, QuorumSizesGrid, type QuorumSizesGridCell } from './QuorumSizesGrid.tsx'
 
 /** The chance of a stale read for each W and R. A dense table omits the percent signs. */
 export function StaleReadChanceGrid({

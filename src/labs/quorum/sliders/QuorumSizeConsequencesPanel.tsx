@@ -5,7 +5,11 @@ import { MAX_COLUMNS_WITH_FULL_LABELS } from '../panes/QuorumSizesGrid.tsx'
 import { StaleReadChanceGrid } from '../panes/StaleReadChanceGrid.tsx'
 import styles from './QuorumSizeConsequencesPanel.module.css'
 import { QuorumInequalityWithVerdict } from './RuleVerdict.tsx'
-import { describeWhetherWriteQuorumsOverlap, formatCountOfQuorumsThatMissWrite, isWriteQuorumMajority } from './sliderText.ts'
+import {
+  describeWhetherWriteQuorumsOverlap,
+  formatCountOfQuorumsThatMissWrite,
+  isWriteQuorumMajority,
+} from './sliderText.ts'
 
 interface QuorumSizeConsequencesProps {
   sizes: QuorumSystemSizes
@@ -40,7 +44,11 @@ export function QuorumSizeConsequencesPanel({ sizes, onChoose }: QuorumSizeConse
       </section>
       <section>
         <h2>Second rule: W &gt; N/2</h2>
-        <QuorumInequalityWithVerdict id="majority" inequality={`${w} > ${n / 2}`} holds={isWriteQuorumMajority(sizes)} />
+        <QuorumInequalityWithVerdict
+          id="majority"
+          inequality={`${w} > ${n / 2}`}
+          holds={isWriteQuorumMajority(sizes)}
+        />
         <p className={styles.caption}>{describeWhetherWriteQuorumsOverlap(sizes)}</p>
       </section>
       <section className={styles.table}>

@@ -7,7 +7,12 @@ import { type ElementSize, useElementSize } from '../../../ui/hooks/useElementSi
 import { replicaNameAt } from '../pages/explore/quorumPair.ts'
 import { describeLeastQuorumOverlapFigure } from './sliderText.ts'
 import styles from './WorstCaseQuorumFigure.module.css'
-import { findLeastOverlappingQuorums, QUORUM_SLIDER_DEMO_KEY, QUORUM_SLIDER_DEMO_NEW_VALUE, QUORUM_SLIDER_DEMO_OLD_VALUE } from './worstCase.ts'
+import {
+  findLeastOverlappingQuorums,
+  QUORUM_SLIDER_DEMO_KEY,
+  QUORUM_SLIDER_DEMO_NEW_VALUE,
+  QUORUM_SLIDER_DEMO_OLD_VALUE,
+} from './worstCase.ts'
 import { layOutWorstCaseQuorums, type WorstCaseQuorumLayout } from './worstCaseLayout.ts'
 
 /** A completed write, and the read that shares the fewest replicas with it. */
@@ -33,7 +38,12 @@ function Drawing({ sizes, size }: { sizes: QuorumSystemSizes; size: ElementSize 
   const unshared = Math.min(writeEnd, readQuorum.x) - writeQuorum.x
   const writeLabelSpan = unshared >= MIN_LABEL_SPAN ? { ...writeQuorum, width: unshared } : writeQuorum
   return (
-    <svg {...size} role="img" aria-label={describeLeastQuorumOverlapFigure(sizes)} data-worst-case={isStale ? 'stale' : 'fresh'}>
+    <svg
+      {...size}
+      role="img"
+      aria-label={describeLeastQuorumOverlapFigure(sizes)}
+      data-worst-case={isStale ? 'stale' : 'fresh'}
+    >
       <marker id={marker} viewBox="0 0 10 10" refX="8" refY="5" markerWidth="6" markerHeight="6" orient="auto">
         <path d="M1 1 9 5 1 9z" className={styles.arrowhead} />
       </marker>

@@ -2,7 +2,11 @@ import type { QuorumSystemSizes } from '../../../experiments/quorum/wars.ts'
 import type { Lesson } from '../../lesson.ts'
 import { playWorstCaseQuorumRun, setQuorumSizesFromSliders } from './sliderRun.ts'
 import { formatChangedQuorumSizes } from './sliderText.ts'
-import { findLeastOverlappingQuorums, findSizesThatFlipReadFreshness, QUORUM_SLIDER_DEMO_NEW_VALUE } from './worstCase.ts'
+import {
+  findLeastOverlappingQuorums,
+  findSizesThatFlipReadFreshness,
+  QUORUM_SLIDER_DEMO_NEW_VALUE,
+} from './worstCase.ts'
 
 /**
  * Returns the lesson for the run that the N, W and R sliders create. If the read is fresh, the lesson suggests sizes

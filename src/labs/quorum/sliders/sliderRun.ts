@@ -6,7 +6,11 @@ import { builtInScenarioNameOf } from '../../../store/session/openRun.ts'
 import { formatChangedQuorumParameters, MAX_REPLICAS_ON_SLIDER } from '../actions/scenarioEdits.ts'
 import type { QuorumRun, QuorumScenario } from '../typedRun.ts'
 import { editQuorumScenario } from '../typedRun.ts'
-import { buildLeastQuorumOverlapScenario, lastStepOfInitialWrite, QUORUM_SLIDER_SCENARIO_NAME } from './sliderScenario.ts'
+import {
+  buildLeastQuorumOverlapScenario,
+  lastStepOfInitialWrite,
+  QUORUM_SLIDER_SCENARIO_NAME,
+} from './sliderScenario.ts'
 
 /**
  * Whether the open run is the one that the N, W and R sliders create: the worst case for those sizes. The result is
@@ -29,7 +33,11 @@ export function setQuorumSizesFromSliders(change: Partial<QuorumSystemSizes>, cu
     formatChangedQuorumParameters(change),
     (old) => {
       const { n, w, r } = { ...old.config, ...change }
-      const { config, actions, beats = [] } = buildLeastQuorumOverlapScenario({ n, w: Math.min(w, n), r: Math.min(r, n) })
+      const {
+        config,
+        actions,
+        beats = [],
+      } = buildLeastQuorumOverlapScenario({ n, w: Math.min(w, n), r: Math.min(r, n) })
       return { ...old, config, actions, beats }
     },
     cursor,

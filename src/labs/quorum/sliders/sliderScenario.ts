@@ -11,7 +11,12 @@ import { formatCount } from '../../../engine/text/plural.ts'
 import type { QuorumSystemSizes } from '../../../experiments/quorum/wars.ts'
 import { quorumScenarioFormat } from '../../../protocols/quorum/format.ts'
 import { formatReplicaNamesByIndex, replicaNameAt } from '../pages/explore/quorumPair.ts'
-import { findLeastOverlappingQuorums, QUORUM_SLIDER_DEMO_KEY, QUORUM_SLIDER_DEMO_NEW_VALUE, QUORUM_SLIDER_DEMO_OLD_VALUE } from './worstCase.ts'
+import {
+  findLeastOverlappingQuorums,
+  QUORUM_SLIDER_DEMO_KEY,
+  QUORUM_SLIDER_DEMO_NEW_VALUE,
+  QUORUM_SLIDER_DEMO_OLD_VALUE,
+} from './worstCase.ts'
 
 /**
  * The built-in scenario that opens on the sliders. Its file equals `buildLeastQuorumOverlapScenario` for N = 3, W = 2 and R = 2.

@@ -1,7 +1,7 @@
 import type { Sentence } from '../../../engine/record/stepNote.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import type { QuorumSystemSizes } from '../../../experiments/quorum/wars.ts'
-import { changedValueInSentence, wrongValueInSentence, say } from '../../../narration/sentence.ts'
+import { changedValueInSentence, say, wrongValueInSentence } from '../../../narration/sentence.ts'
 import { binomialCoefficient } from '../../../protocols/quorum/combinatorics.ts'
 import { formatReplicaNamesByIndex } from '../pages/explore/quorumPair.ts'
 import { findLeastOverlappingQuorums, findSizesThatFlipReadFreshness } from './worstCase.ts'

@@ -67,7 +67,8 @@ function Stage({ model }: { model: RaftViewModel }) {
   const extent = useRunExtent()
   const layout = useMemo(() => layOutRaftStage(config, extent, space.width, space.height), [config, extent, space])
   const messages = useMemo(
-    () => convertMessagesToScreenPixels(layOutRaftMessages(model, layout, toggles.heartbeats), space.zoom, space.origin),
+    () =>
+      convertMessagesToScreenPixels(layOutRaftMessages(model, layout, toggles.heartbeats), space.zoom, space.origin),
     [model, layout, toggles, space],
   )
   return (

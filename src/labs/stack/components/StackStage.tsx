@@ -44,7 +44,10 @@ const SIZING: FigureSizingRule = ({ presenting, isPhone, margin }) => ({
 export function StackStage() {
   const model = useStackViewModel()
   const { recording, length } = useWholeStackRun() ?? {}
-  const capacity = useMemo(() => findMaxTasksAndBlocksPerMachine(recording?.steps.slice(0, length) ?? []), [recording, length])
+  const capacity = useMemo(
+    () => findMaxTasksAndBlocksPerMachine(recording?.steps.slice(0, length) ?? []),
+    [recording, length],
+  )
   const stage = useStage(STACK_VIEW_TOGGLES)
   const { chosen, toggles } = stage
   const space = useSpaceAvailableToFigure(stage, SIZING)

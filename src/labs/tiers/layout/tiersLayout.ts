@@ -5,8 +5,8 @@ import {
   DATABASE_NODE,
   getShardReplicas,
   INDEX_NODE,
-  LOAD_BALANCER_NODE,
   integersFromOneTo,
+  LOAD_BALANCER_NODE,
   WEB_SERVER_NODES,
 } from '../../../protocols/tiers/names.ts'
 import { clamp, type Point } from '../../../scene/graphics/geometry.ts'

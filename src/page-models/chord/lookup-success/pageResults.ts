@@ -1,5 +1,5 @@
 import type { RunResultSnapshot } from '../../../engine/run/resultSnapshot.ts'
-import { NODES_IN_LOOKUP_SUCCESS_RING, measureLookupSuccessCurves, percentOfCorrectLookupsAt } from './successCurves.ts'
+import { measureLookupSuccessCurves, NODES_IN_LOOKUP_SUCCESS_RING, percentOfCorrectLookupsAt } from './successCurves.ts'
 import { lookupSuccessUrlCodec } from './urlState.ts'
 
 /** Computes the page's numbers. For example, `correct.10` is the percentage of correct lookups with 10 successors. */

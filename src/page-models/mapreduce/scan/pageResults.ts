@@ -1,5 +1,5 @@
 import type { RunResultSnapshot } from '../../../engine/run/resultSnapshot.ts'
-import { scanVsSeekBreakEvenPercent, randomAccessSeconds, sequentialScanSeconds } from './accessTimes.ts'
+import { randomAccessSeconds, scanVsSeekBreakEvenPercent, sequentialScanSeconds } from './accessTimes.ts'
 import { databaseWorkloadUrlCodec } from './urlState.ts'
 
 /** Computes the results of the page "Sequential vs. random access" for a URL state. */

@@ -3,12 +3,14 @@ import { createYieldToEventLoop } from '../../../experiments/experiment.ts'
 import { NO_PROGRESS_OR_CANCEL } from '../../silentComputation.ts'
 import { DHT_DESCRIPTIONS } from './dhtDescriptions.ts'
 import { buildDhtNetworks, type MeanDhtLookupCosts, measureMeanDhtLookupCosts } from './dhtNetworks.ts'
-import { runSameLookupInAllDhts, type LookupComparedAcrossDhts } from './lookupComparison.ts'
+import { type LookupComparedAcrossDhts, runSameLookupInAllDhts } from './lookupComparison.ts'
 import { getPercentOfCorrectDhtLookups } from './lookupMetrics.ts'
 import { dhtComparisonUrlCodec } from './urlState.ts'
 
 /** Runs the five lookups that a URL state describes. */
-export async function loadDhtComparison(urlState: string): Promise<{ comparison: LookupComparedAcrossDhts; step: number }> {
+export async function loadDhtComparison(
+  urlState: string,
+): Promise<{ comparison: LookupComparedAcrossDhts; step: number }> {
   const state = dhtComparisonUrlCodec.read(urlState)
   const comparison = runSameLookupInAllDhts(
     await buildDhtNetworks(state.nodes, state.fail, createYieldToEventLoop(NO_PROGRESS_OR_CANCEL)),

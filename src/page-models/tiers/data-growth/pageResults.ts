@@ -1,5 +1,10 @@
 import type { RunResultSnapshot } from '../../../engine/run/resultSnapshot.ts'
-import { firstYearWithTooFewMachines, growthFactorUpToYear, MOORES_LAW_ANNUAL_GROWTH_percent, projectDataGrowth } from './growth.ts'
+import {
+  firstYearWithTooFewMachines,
+  growthFactorUpToYear,
+  MOORES_LAW_ANNUAL_GROWTH_percent,
+  projectDataGrowth,
+} from './growth.ts'
 import { growthRatesOfChart } from './growthRates.ts'
 import { dataGrowthUrlCodec } from './urlState.ts'
 

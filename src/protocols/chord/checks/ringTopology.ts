@@ -4,7 +4,7 @@ import { liveDhtNodes } from '../../dht/liveNodes.ts'
 import type { ChordState } from '../messages.ts'
 import type { SuccessorPointers } from '../state.ts'
 import { successorListOf } from '../state.ts'
-import { CircularIdSet, addToOrRemoveFromSet } from './idCircle.ts'
+import { addToOrRemoveFromSet, CircularIdSet } from './idCircle.ts'
 import { findBestSuccessor, findSuccessorCycles } from './ringSurvey.ts'
 
 /**

@@ -22,7 +22,11 @@ export function routingSettingsForJoin({ routing, bits }: ChordRoutingSettings):
 }
 
 /** Formats the interval that `isAllowedFingerHop` tests: "(80, 42)" or "(80, 42]". */
-export function formatFingerHopInterval(from: DhtId | string, key: DhtId | string, rule: ChordFingerEligibilityRule): string {
+export function formatFingerHopInterval(
+  from: DhtId | string,
+  key: DhtId | string,
+  rule: ChordFingerEligibilityRule,
+): string {
   return `(${from}, ${key}${rule === 'atMostKey' ? ']' : ')'}`
 }
 

@@ -19,7 +19,7 @@ import { createSizeOnlyFileData, type FileData, hasFileContents, sliceFileData }
 import { findBlockById, listClosedHdfsFiles } from '../namenode/blockIndex.ts'
 import { isMaintenancePending, needsBlockMaintenance } from '../namenode/onDemandMaintenance.ts'
 import { isBlockMaintenanceActive } from '../namenode/reReplication.ts'
-import type { BlockInfo, RecordOrPaddingInBlock, NamenodeState } from '../state.ts'
+import type { BlockInfo, NamenodeState, RecordOrPaddingInBlock } from '../state.ts'
 import { type AppendedRecord, consistsOfWholeRecords } from './appendedRecords.ts'
 import { sizesOfFilesCreatedByWrite } from './writeOutcomes.ts'
 

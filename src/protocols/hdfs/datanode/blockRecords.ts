@@ -1,11 +1,5 @@
 import type { OperationId } from '../../../engine/kernel/role.ts'
-import {
-  concatFileData,
-  createSizeOnlyFileData,
-  type FileData,
-  hasFileContents,
-  sliceFileData,
-} from '../fileData.ts'
+import { concatFileData, createSizeOnlyFileData, type FileData, hasFileContents, sliceFileData } from '../fileData.ts'
 import type { RecordOrPaddingInBlock, StoredBlock } from '../state.ts'
 
 /** The byte that fills the parts of a block that hold no record. */

@@ -8,9 +8,9 @@ import { formatBalancerOutcome, formatBlockMoveReason } from '../text/reasonText
 import { findBlockById } from './blockIndex.ts'
 import {
   blockLeaseHolder,
-  versionStampsForDiscardMessage,
   liveDatanodesOfBlock,
   setReplicasOfBlock,
+  versionStampsForDiscardMessage,
 } from './blockMetadata.ts'
 import { datanodeCapacity, datanodeFreeBytes } from './replicaPlacement.ts'
 
@@ -211,7 +211,11 @@ export function completeBlockMove(n: NamenodeState, block: BlockId, from: Addres
   move.phase = isSafe && others.includes(move.to) ? 'done' : 'failed'
   if (move.phase === 'done') {
     setReplicasOfBlock(n, block, others)
-    ctx.send(move.from, { kind: 'discard', blocks: [block], ...versionStampsForDiscardMessage([block], () => info?.stamp) })
+    ctx.send(move.from, {
+      kind: 'discard',
+      blocks: [block],
+      ...versionStampsForDiscardMessage([block], () => info?.stamp),
+    })
     ctx.note?.({ kind: 'blockMoved', block, from: move.from, to: move.to })
   }
   continueBalancing(n, b, ctx)

@@ -64,7 +64,8 @@ export function hasMatchingBlock(blocks: readonly BlockInfo[], test: BlockTest):
 }
 
 /** Returns the name and the blocks of each complete file. */
-export const listClosedHdfsFiles = (n: Pick<NamenodeState, 'files'>) => fastObjectEntries(unwrapDraftForReading(n.files))
+export const listClosedHdfsFiles = (n: Pick<NamenodeState, 'files'>) =>
+  fastObjectEntries(unwrapDraftForReading(n.files))
 
 /** Returns the complete files that have at least one block that passes the test. */
 export function findFilesWithMatchingBlock(n: NamenodeState, test: BlockTest): [string, readonly BlockInfo[]][] {

@@ -5,10 +5,10 @@ import type { BlockId, BlockInfo, NamenodeState, ReplicaDeletionReason } from '.
 import { hasMatchingBlock, listClosedHdfsFiles } from './blockIndex.ts'
 import {
   blockLeaseHolder,
-  versionStampsForDiscardMessage,
   liveDatanodesOfBlock,
   registerReplicasOnDatanode,
   updateBlockInfos,
+  versionStampsForDiscardMessage,
 } from './blockMetadata.ts'
 import { chooseSurplusReplicas, datanodeFreeBytes } from './replicaPlacement.ts'
 import { rememberReplicasOfOpenFiles } from './writeLeases.ts'

@@ -13,7 +13,10 @@ const UNSPLIT = Number.MAX_SAFE_INTEGER
  * Runs one map task on each whole input file, and returns the partitions of each task. Throws a `UserFunctionError` if
  * a user function fails.
  */
-export function runMapOnUnsplitFiles(input: readonly JobInputFile[], shape: JobProcessingOptions): MapOutputPartition[][] {
+export function runMapOnUnsplitFiles(
+  input: readonly JobInputFile[],
+  shape: JobProcessingOptions,
+): MapOutputPartition[][] {
   const settings = { shape, fileCount: input.length, splitBytes: UNSPLIT }
   return input.map(({ name, data }) => {
     const split = { offset: 0, length: data.length, fileBytes: data.length }

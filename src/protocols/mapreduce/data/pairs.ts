@@ -1,5 +1,5 @@
 import type { ByteString } from '../../../engine/input/utf8.ts'
-import { hadoopLengthPrefixBytes, bytesIncludingHadoopLengthPrefix } from '../../hadoopSizes.ts'
+import { bytesIncludingHadoopLengthPrefix, hadoopLengthPrefixBytes } from '../../hadoopSizes.ts'
 import type { KeyValuePair, ValueOfPair } from '../state.ts'
 import { withoutStringTypePrefix } from './byteStrings.ts'
 import { isTupleKey } from './keys.ts'

@@ -121,7 +121,7 @@ export function createMapTaskResult(
     ...counts,
     combineInputRecords: hasCombiner ? counts.outputRecords : 0,
     combineOutputRecords: hasCombiner ? sumOfField(output, 'records') : 0,
-    partitions: output.map(({ data, ...sizes }) => sizes),
+    partitions: output.map(({ data: _data, ...sizes }) => sizes),
   }
   return { output, report }
 }

@@ -1,7 +1,7 @@
 import { withoutUndefinedFields } from '../../collections.ts'
 import { userJobsOf } from '../chain/jobs.ts'
 import type { MapReduceConfig } from '../config.ts'
-import { MAX_SEGMENTER_INPUT_LENGTH, SEGMENTER_CHUNK_PATTERN, ASCII_WORD_PATTERN } from '../data/normalizeWords.ts'
+import { ASCII_WORD_PATTERN, MAX_SEGMENTER_INPUT_LENGTH, SEGMENTER_CHUNK_PATTERN } from '../data/normalizeWords.ts'
 import type { UserJob } from '../jobSchema.ts'
 import { inputModeOfMapFunction } from '../settings.ts'
 import { EXAMPLE_JOBS, type ExampleJob, exampleJobFunctions } from '../user-functions/exampleJobs.ts'

@@ -28,7 +28,12 @@ export const inapplicableOutputProperties = (config: unknown): readonly string[]
 /** A complete file does not change, so each file is compared only once. */
 const fileMatches = new WeakMap<readonly BlockInfo[], boolean>()
 
-export function checkOutputMatchesPrerecordedJob({ client, master, namenode, workers }: MapReduceCluster): PropertyVerdict {
+export function checkOutputMatchesPrerecordedJob({
+  client,
+  master,
+  namenode,
+  workers,
+}: MapReduceCluster): PropertyVerdict {
   if (client.recordedOutput === undefined) return VERDICT_NOT_APPLICABLE
   if (master.job === null) return undecidedVerdict('no job yet')
   const holds = client.recordedOutput.every((expected, task) => {

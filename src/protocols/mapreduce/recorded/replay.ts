@@ -12,7 +12,7 @@ import {
   partitionFromPairs,
 } from '../data/taskExecution.ts'
 import type { KeyValuePair, MapOutputPartition, ValueOfPair } from '../state.ts'
-import type { PrerecordedJob, PrerecordedMapTask, PrerecordedKeyValuePair, PrerecordedReduceTask } from './schema.ts'
+import type { PrerecordedJob, PrerecordedKeyValuePair, PrerecordedMapTask, PrerecordedReduceTask } from './schema.ts'
 import { partitionPrerecordedMapOutput } from './shuffle.ts'
 
 /** In the simulator's messages, the first tab ends the key. So a tab inside a key is written and shown as `\t`. */
@@ -24,7 +24,8 @@ const toTextPair = ([key, value]: PrerecordedKeyValuePair): KeyValuePair => [
   STRING_TYPE_PREFIX + encodeUtf8(value),
 ]
 
-const toSimulatedPair = ([key, value]: PrerecordedKeyValuePair): KeyValuePair => toTextPair([escapeTabsInKey(key), value])
+const toSimulatedPair = ([key, value]: PrerecordedKeyValuePair): KeyValuePair =>
+  toTextPair([escapeTabsInKey(key), value])
 
 /** Returns the pairs that the mapper wrote. A prerecorded job does not store which input line gave a pair. */
 export function prerecordedMapperOutput(job: PrerecordedJob, task: number): KeyValuePair[] {

@@ -6,7 +6,7 @@ import { encodeUtf8 } from '../../../engine/input/utf8.ts'
 import { createKeyComparator } from '../hadoop/keyComparator.ts'
 import type { KeyFieldOptions } from '../hadoop/keyFields.ts'
 import { createPartitioner } from '../hadoop/keyPartitioner.ts'
-import type { PrerecordedJob, PrerecordedMapTask, PrerecordedKeyValuePair } from './schema.ts'
+import type { PrerecordedJob, PrerecordedKeyValuePair, PrerecordedMapTask } from './schema.ts'
 
 const withByteSeparator = (fields: PrerecordedJob['partitioner']): KeyFieldOptions | undefined =>
   fields && { options: fields.options, separator: encodeUtf8(fields.separator) }
@@ -18,7 +18,10 @@ export const keyComparatorOfPrerecordedJob = (job: PrerecordedJob): ((a: ByteStr
   createKeyComparator(withByteSeparator(job.comparator)).compare
 
 /** Returns the pairs that a map task writes to its local disk for each reducer. */
-export function partitionPrerecordedMapOutput(job: PrerecordedJob, task: PrerecordedMapTask): PrerecordedKeyValuePair[][] {
+export function partitionPrerecordedMapOutput(
+  job: PrerecordedJob,
+  task: PrerecordedMapTask,
+): PrerecordedKeyValuePair[][] {
   if (task.combined !== undefined) return task.combined
   const reducerOf = partitionerOfPrerecordedJob(job)
   const compare = keyComparatorOfPrerecordedJob(job)

@@ -9,7 +9,12 @@ import type { MapReduceConfig } from '../config.ts'
 import { jobInputFiles } from '../data/inputFiles.ts'
 import { checksumOfMapInput, checksumOfMapTask, checksumOfReduceTask } from './checksums.ts'
 import { prerecordedOutputLines } from './replay.ts'
-import { PRERECORDED_JOB_LIMITS, type PrerecordedJob, type PrerecordedKeyValuePair, prerecordedJobOf } from './schema.ts'
+import {
+  PRERECORDED_JOB_LIMITS,
+  type PrerecordedJob,
+  type PrerecordedKeyValuePair,
+  prerecordedJobOf,
+} from './schema.ts'
 import { keyComparatorOfPrerecordedJob, partitionPrerecordedMapOutput } from './shuffle.ts'
 
 const PATH = 'config.job.recorded'

@@ -105,7 +105,8 @@ export function continueMapAttempt(
 export function emitMapPairs(a: MapAttempt, { shape }: MapReduceSettings, ctx: MapReduceContext): void {
   a.phase = 'writing'
   const { task } = a
-  if (shape.recorded) ctx.note?.({ kind: 'recordedMapperRan', task, pairs: prerecordedMapperOutput(shape.recorded, task) })
+  if (shape.recorded)
+    ctx.note?.({ kind: 'recordedMapperRan', task, pairs: prerecordedMapperOutput(shape.recorded, task) })
   else ctx.noteDetail?.({ kind: 'mapFunctionRan', task, ...mapFirstLines(a, shape) })
 }
 

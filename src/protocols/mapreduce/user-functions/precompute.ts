@@ -11,7 +11,12 @@ import { mapEachRecord } from '../data/taskExecution.ts'
 import { sequentialJobResult } from '../properties.ts'
 import { type MapReduceSettings, settingsOfEachJob } from '../settings.ts'
 import type { JobInputFile } from '../state.ts'
-import { cachedFunctionOutcomes, areJobFunctionResultsCached, markJobFunctionResultsCached, type UserFunctionOutcomes } from './resultCache.ts'
+import {
+  areJobFunctionResultsCached,
+  cachedFunctionOutcomes,
+  markJobFunctionResultsCached,
+  type UserFunctionOutcomes,
+} from './resultCache.ts'
 import { runTasksWithoutSimulation } from './runTasks.ts'
 import { catchUserFunctionError, tryRunWithinSandboxWorkLimit } from './sandbox.ts'
 import { computeEffectOfParsingTextValues } from './textValues.ts'

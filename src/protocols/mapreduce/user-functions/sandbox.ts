@@ -1,7 +1,6 @@
 import type { SandboxInterpreter } from '../../../sandbox/interpreter.ts'
 import { createLazyInterpreter } from '../../../sandbox/lazyInterpreter.ts'
 import {
-  scaleSandboxLimitToInputSize,
   MAX_EXCEPTION_MESSAGE_LENGTH,
   SANDBOX_MEMORY_LIMIT_BYTES,
   SANDBOX_OUTPUT_LIMIT,
@@ -9,6 +8,7 @@ import {
   SANDBOX_STEPS_PER_INTERRUPT,
   SANDBOX_TIME_LIMIT_ms,
   SANDBOX_WORK_LIMIT,
+  scaleSandboxLimitToInputSize,
   WORK_UNITS_PER_SANDBOX_RESET,
 } from '../../../sandbox/limits.ts'
 import { sumOverItems } from '../../collections.ts'

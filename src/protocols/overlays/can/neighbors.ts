@@ -44,7 +44,11 @@ export function sendZoneUpdate(
  * Removes the neighbors that are listed in `dead` and whose zones overlap `zones`. A live node has taken over `zones`,
  * so these entries are outdated.
  */
-export function removeNeighborsAfterZoneTakeover(n: CanNodeState, dead: readonly DhtId[], zones: readonly CanZone[]): void {
+export function removeNeighborsAfterZoneTakeover(
+  n: CanNodeState,
+  dead: readonly DhtId[],
+  zones: readonly CanZone[],
+): void {
   if (dead.length > 0)
     setNeighborsFromTouchingZones(
       n,

@@ -2,7 +2,12 @@ import type { PseudocodeProcedure } from '../../../engine/run/protocol.ts'
 import { definePseudocodeProcedure } from '../../definePseudocodeProcedure.ts'
 import type { DhtId } from '../../dht/identifiers.ts'
 import { endDhtRequest } from '../../dht/pendingRequests.ts'
-import type { OverlayContext, OverlayProbeReason, EvidenceThatNodeIsAlive, SourceOfCopiedTableEntries } from '../facts.ts'
+import type {
+  EvidenceThatNodeIsAlive,
+  OverlayContext,
+  OverlayProbeReason,
+  SourceOfCopiedTableEntries,
+} from '../facts.ts'
 import type { OverlayMessageOf } from '../messages.ts'
 import { EMPTY_LIST, hasPendingRequestFor, type OverlayNodeState, startOverlayRequestTimeout } from '../peer.ts'
 import { isOverlayCodeLineEnabled } from '../settings.ts'

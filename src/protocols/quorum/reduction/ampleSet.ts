@@ -10,7 +10,7 @@ import { isWriteRedundantAtReplica } from './equivalentStates.ts'
 import { isGetCertainlyFresh } from './freshGets.ts'
 import { findAmpleSetOfReadRequests } from './readQuorums.ts'
 import { areGetResultsUnused, type QuorumScenarioTraits } from './scenarioTraits.ts'
-import { isOnlyQuorumOverlapRelevant, doLaterPutsHaveNewerTimestamps } from './unreadValues.ts'
+import { doLaterPutsHaveNewerTimestamps, isOnlyQuorumOverlapRelevant } from './unreadValues.ts'
 
 type Context = AmpleSetContext<QuorumNodeState, QuorumMessage, QuorumTimer>
 type Pending = PendingMessage<QuorumMessage>

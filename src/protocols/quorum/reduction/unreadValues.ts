@@ -22,7 +22,10 @@ export function doLaterPutsHaveNewerTimestamps(
  * get's quorum with the quorum of the last put that completed before the get, whichever value the get returns. The
  * result is false if a read repair could make a get fail.
  */
-export function isOnlyQuorumOverlapRelevant(operations: readonly UserOperation[], traits: QuorumScenarioTraits): boolean {
+export function isOnlyQuorumOverlapRelevant(
+  operations: readonly UserOperation[],
+  traits: QuorumScenarioTraits,
+): boolean {
   const { checks, hasRepair, canLoseMessages, hasAction } = traits
   if (!checks('SetsOverlap') || checks('FreshReads') || !traits.areRefusalsOptional) return false
   return !(hasRepair && (canLoseMessages || hasAction('refuse'))) && doLaterPutsHaveNewerTimestamps(operations, traits)

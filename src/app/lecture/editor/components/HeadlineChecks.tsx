@@ -43,7 +43,8 @@ export function HeadlineChecks({ keyStep, analysis, error }: LectureStopAnalysis
             {result && isFailing(check) && (
               <strong>
                 {' '}
-                Fails: the value is {formatValueOfKeyStepCheck(roundValueOfKeyStepCheck(readResultValueAtCheckPath(check, result)))}.
+                Fails: the value is{' '}
+                {formatValueOfKeyStepCheck(roundValueOfKeyStepCheck(readResultValueAtCheckPath(check, result)))}.
               </strong>
             )}
           </span>

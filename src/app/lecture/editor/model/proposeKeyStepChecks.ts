@@ -1,4 +1,8 @@
-import { doAllResultChecksPass, type RunResultSnapshot, valueAtResultPath } from '../../../../engine/run/resultSnapshot.ts'
+import {
+  doAllResultChecksPass,
+  type RunResultSnapshot,
+  valueAtResultPath,
+} from '../../../../engine/run/resultSnapshot.ts'
 import type { RunResultCheck } from '../../../../engine/scenario/scenario.ts'
 import { toCanonicalJson } from '../../../../engine/text/canonical.ts'
 
@@ -19,8 +23,10 @@ function isCheckableValue(value: unknown): boolean {
   return (Array.isArray(value) ? value : [value]).every(isScalar) && JSON.stringify(value).length <= MAX_TEXT_LENGTH
 }
 
-export const readResultValueAtCheckPath = ({ path }: Pick<RunResultCheck, 'path'>, result: RunResultSnapshot): unknown =>
-  valueAtResultPath(result, path.split('.')) ?? null
+export const readResultValueAtCheckPath = (
+  { path }: Pick<RunResultCheck, 'path'>,
+  result: RunResultSnapshot,
+): unknown => valueAtResultPath(result, path.split('.')) ?? null
 
 export const doesCheckPass = (check: RunResultCheck, result: RunResultSnapshot): boolean =>
   doAllResultChecksPass({ check: [check] }, result)

@@ -65,7 +65,11 @@ export function useRingViewport(
   return { scene, movable, hovered: usesCanvas ? hovered : undefined, hover: usesCanvas ? hover : undefined }
 }
 
-function carryCameraOver(camera: Camera, before: FigureLayoutWithViewportSize<RingLayout>, after: FigureLayoutWithViewportSize<RingLayout>) {
+function carryCameraOver(
+  camera: Camera,
+  before: FigureLayoutWithViewportSize<RingLayout>,
+  after: FigureLayoutWithViewportSize<RingLayout>,
+) {
   return adjustCameraToResizedRing(camera, framed(before), framed(after))
 }
 

@@ -32,7 +32,8 @@ export function SuccessorListPanel({ frame, focus, ids }: SuccessorListPanelProp
       <NodeChip key={i} address={id} tone={chipStyleForRingNodeStatus(getRingNodeStatus(frame, id))} />
     ))
   const current = ids.find((id) => id === focus.nodes[0])
-  const inputs = current === undefined ? undefined : findSourcesOfNewSuccessorList(focus, current, listOf(current).after)
+  const inputs =
+    current === undefined ? undefined : findSourcesOfNewSuccessorList(focus, current, listOf(current).after)
 
   if (current !== undefined && inputs !== undefined) {
     const { before, after, changed } = listOf(current)

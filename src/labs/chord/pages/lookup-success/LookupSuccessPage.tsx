@@ -2,10 +2,10 @@ import type { ComponentType } from 'react'
 import { formatCount } from '../../../../engine/text/plural.ts'
 import {
   CRASHED_NODE_PERCENTAGES,
-  NODES_IN_LOOKUP_SUCCESS_RING,
   LOOKUPS_PER_CURVE_POINT,
   type LookupSuccessCurve,
   measureLookupSuccessCurves,
+  NODES_IN_LOOKUP_SUCCESS_RING,
   percentOfCorrectLookupsAt,
 } from '../../../../page-models/chord/lookup-success/successCurves.ts'
 import { lookupSuccessUrlCodec } from '../../../../page-models/chord/lookup-success/urlState.ts'

@@ -1,7 +1,7 @@
 import {
   CRASHED_NODE_PERCENTAGES,
-  NODES_IN_LOOKUP_SUCCESS_RING,
   type LookupSuccessCurve,
+  NODES_IN_LOOKUP_SUCCESS_RING,
 } from '../../../../page-models/chord/lookup-success/successCurves.ts'
 import { type ChartCurve, type ChartModel, CURVE_COLORS } from '../../../../ui/chart/chartModel.ts'
 

@@ -1,8 +1,8 @@
 import { sort } from 'd3-array'
 import {
-  scanVsSeekBreakEvenPercent,
   type DatabaseUpdateWorkload,
   randomAccessSeconds,
+  scanVsSeekBreakEvenPercent,
   sequentialScanSeconds,
 } from '../../../../page-models/mapreduce/scan/accessTimes.ts'
 import { MIN_UPDATED_PERCENT } from '../../../../page-models/mapreduce/scan/urlState.ts'

@@ -1,7 +1,7 @@
 import {
-  scanVsSeekBreakEvenPercent,
   type DatabaseUpdateWorkload,
   randomAccessSeconds,
+  scanVsSeekBreakEvenPercent,
   sequentialScanSeconds,
 } from '../../../../page-models/mapreduce/scan/accessTimes.ts'
 import { formatChartNumber } from '../../../../ui/chart/chartModel.ts'

@@ -4,7 +4,12 @@ import { Button } from '../../../../ui/controls/Button.tsx'
 import { useUrlState } from '../../../../ui/page/useUrlState.ts'
 import type { LabPageProps } from '../../../lab.ts'
 import type { WordMatchingMode } from './counting/wordTables.ts'
-import { parseWordCountInput, urlSegmentForOpenWordCountJob, urlSegmentForFile, type WordCountInput } from './inputUrl.ts'
+import {
+  parseWordCountInput,
+  urlSegmentForFile,
+  urlSegmentForOpenWordCountJob,
+  type WordCountInput,
+} from './inputUrl.ts'
 import { JobOutputTable } from './JobOutputTable.tsx'
 import { simulateFirstLinesOfFile } from './simulateText.ts'
 import { type TextWithWordCounts, useWordCounts } from './useWordCounts.ts'

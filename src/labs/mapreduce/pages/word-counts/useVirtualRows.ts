@@ -9,12 +9,12 @@ export const LIST_ROW_HEIGHT_PX = 31
  * Tracks which rows of a long list are in view, so that only these need to be rendered. The list scrolls back to the
  * top when `items` changes, for example after a new search.
  */
-export function useVirtualRows(box: RefObject<HTMLElement | null>, items: readonly unknown[], height: number) {
+export function useVirtualRows(boxRef: RefObject<HTMLElement | null>, items: readonly unknown[], height: number) {
   const [top, setTop] = useState(0)
   // biome-ignore lint/correctness/useExhaustiveDependencies: the effect must run again when the list changes
   useEffect(() => {
-    if (box.current !== null) box.current.scrollTop = 0
-  }, [items])
+    if (boxRef.current !== null) boxRef.current.scrollTop = 0
+  }, [boxRef, items])
   const first = clamp(Math.floor(top / LIST_ROW_HEIGHT_PX), 0, items.length - 1)
   return {
     top,

@@ -2,7 +2,10 @@ import { type ReactNode, useId, useState } from 'react'
 import { getDhtDisplayName } from '../../../../experiments/overlays/dhtAdapters.ts'
 import { DHT_DESCRIPTIONS } from '../../../../page-models/overlays/compare/dhtDescriptions.ts'
 import { SAMPLE_LOOKUP_COUNT } from '../../../../page-models/overlays/compare/dhtNetworks.ts'
-import type { LookupComparedAcrossDhts, DhtLookupRun } from '../../../../page-models/overlays/compare/lookupComparison.ts'
+import type {
+  DhtLookupRun,
+  LookupComparedAcrossDhts,
+} from '../../../../page-models/overlays/compare/lookupComparison.ts'
 import {
   DHT_COMPARISON_NODE_COUNTS,
   dhtParametersForNodeCount,

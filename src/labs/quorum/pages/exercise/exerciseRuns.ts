@@ -17,7 +17,10 @@ import type { QuorumExerciseSystem } from './exerciseState.ts'
  * Tries the worst case for the chosen W and R: a write reaches only a write quorum, and a read prefers the other
  * replicas. If the rule also requires W > N/2, a second write then tries to succeed on those other replicas alone.
  */
-export function runWriteAndReadWithLeastOverlap(system: QuorumExerciseSystem, rule: RequiredQuorumOverlaps): QuorumRequestRun {
+export function runWriteAndReadWithLeastOverlap(
+  system: QuorumExerciseSystem,
+  rule: RequiredQuorumOverlaps,
+): QuorumRequestRun {
   const { nodes, voteCounts, w, r } = system
   const writeQuorum = findQuorumWithFewestVotes(voteCounts, w).map((i) => nodes[i] as string)
   const others = nodes.filter((name) => !writeQuorum.includes(name))

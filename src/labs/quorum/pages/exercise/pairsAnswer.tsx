@@ -9,7 +9,7 @@ import {
 import { ExerciseSection } from '../../../../ui/exercise/ExercisePage.tsx'
 import { ColumnHeaderRow, RowWithHeader } from '../../../../ui/page/tableRows.tsx'
 import type { QuorumSizesChangeHandler } from '../../panes/QuorumSizesGrid.tsx'
-import { type QuorumSizesGridCell, QuorumSizesGrid } from '../../panes/QuorumSizesGrid.tsx'
+import { QuorumSizesGrid, type QuorumSizesGridCell } from '../../panes/QuorumSizesGrid.tsx'
 import type { QuorumExerciseAnswerProps } from './answer.ts'
 import { runWriteAndReadWithLeastOverlap } from './exerciseRuns.ts'
 import type { QuorumExerciseSystem } from './exerciseState.ts'

@@ -1,5 +1,9 @@
 import type { QuorumSizesChangeHandler } from '../../panes/QuorumSizesGrid.tsx'
-import { MAX_COLUMNS_WITH_FULL_LABELS, type QuorumSizesGridCell, QuorumSizesGrid } from '../../panes/QuorumSizesGrid.tsx'
+import {
+  MAX_COLUMNS_WITH_FULL_LABELS,
+  QuorumSizesGrid,
+  type QuorumSizesGridCell,
+} from '../../panes/QuorumSizesGrid.tsx'
 import type { QuorumCalculatorSettings } from './exploreSettings.ts'
 import { withQuorumParameters } from './exploreSettings.ts'
 import styles from './MetricTable.module.css'

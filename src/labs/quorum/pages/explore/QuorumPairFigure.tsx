@@ -8,10 +8,10 @@ import styles from './QuorumPairFigure.module.css'
 import {
   describeQuorumPair,
   formatReplicaNamesByIndex,
-  replicasInBothQuorumsWithValue,
-  type WriteAndReadQuorumPair,
   replicaNameAt,
   replicasInBothQuorums,
+  replicasInBothQuorumsWithValue,
+  type WriteAndReadQuorumPair,
 } from './quorumPair.ts'
 
 /** With more replicas than this, the figure draws small dots without names. */

@@ -3,7 +3,12 @@ import type { Scenario } from '../../../../engine/scenario/scenario.ts'
 import { SCENARIO_SCHEMA_VERSION } from '../../../../engine/scenario/scenario.ts'
 import { QUORUM_LIMITS } from '../../../../protocols/quorum/config.ts'
 import { formatLinkToScenarioStart } from '../../../../store/url/link.ts'
-import { formatReplicaNamesByIndex, type WriteAndReadQuorumPair, replicaNameAt, replicasInBothQuorums } from './quorumPair.ts'
+import {
+  formatReplicaNamesByIndex,
+  replicaNameAt,
+  replicasInBothQuorums,
+  type WriteAndReadQuorumPair,
+} from './quorumPair.ts'
 
 const KEY = 'x'
 

@@ -13,7 +13,12 @@ export interface WriteAndReadQuorumPair {
 }
 
 /** Returns the pair with the smallest overlap: the first W replicas and the last R replicas. */
-export function quorumPairWithLeastOverlap({ n, w, r, lost }: Omit<QuorumSystemParameters, 'p'>): WriteAndReadQuorumPair {
+export function quorumPairWithLeastOverlap({
+  n,
+  w,
+  r,
+  lost,
+}: Omit<QuorumSystemParameters, 'p'>): WriteAndReadQuorumPair {
   return { write: range(w), lost: range(w - lost, w), read: range(n - r, n) }
 }
 
@@ -24,7 +29,8 @@ export function quorumPairFromBitmasks(write: number, read: number, lost: number
 }
 
 /** Returns the replicas that are in both quorums. */
-export const replicasInBothQuorums = ({ write, read }: WriteAndReadQuorumPair): number[] => write.filter((i) => read.includes(i))
+export const replicasInBothQuorums = ({ write, read }: WriteAndReadQuorumPair): number[] =>
+  write.filter((i) => read.includes(i))
 
 /** Returns the replicas that are in both quorums and still have the value. */
 export const replicasInBothQuorumsWithValue = (pair: WriteAndReadQuorumPair): number[] =>

@@ -64,7 +64,13 @@ export function LinearizabilityCheckPage({ lab, urlState }: LabPageProps) {
 /** A history with more characters is not shown in the text field, because editing it would be slow. */
 const MAX_EDITABLE_LENGTH = 100_000
 
-function HistoryForm({ own, onShow }: { own: UserSuppliedOperationHistory | undefined; onShow: (history: UserSuppliedOperationHistory) => void }) {
+function HistoryForm({
+  own,
+  onShow,
+}: {
+  own: UserSuppliedOperationHistory | undefined
+  onShow: (history: UserSuppliedOperationHistory) => void
+}) {
   const isEditable = own === undefined || own.text.length <= MAX_EDITABLE_LENGTH
   const handleSubmit = (event: FormEvent<HTMLFormElement>) => {
     event.preventDefault()

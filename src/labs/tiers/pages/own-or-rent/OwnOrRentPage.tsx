@@ -1,11 +1,11 @@
 import { computeCapacityCosts } from '../../../../page-models/tiers/own-or-rent/costs.ts'
 import {
+  drawLineOnLoadProfile,
   findLoadPresetName,
   LOAD_PRESETS,
   type LoadPresetName,
   type LoadProfile,
   periodOfLoadProfile,
-  drawLineOnLoadProfile,
 } from '../../../../page-models/tiers/own-or-rent/loadProfiles.ts'
 import {
   CLOUD_SERVICE_MODELS,

@@ -1,10 +1,10 @@
 import type { Sentence } from '../../../../../engine/record/stepNote.ts'
 import { getDhtDisplayName } from '../../../../../experiments/overlays/dhtAdapters.ts'
-import { wrongValueInSentence, keyInSentence, nodeInSentence, say } from '../../../../../narration/sentence.ts'
+import { keyInSentence, nodeInSentence, say, wrongValueInSentence } from '../../../../../narration/sentence.ts'
 import {
-  type LookupComparedAcrossDhts,
   type DhtLookupRun,
   getLookupHopsAtStep,
+  type LookupComparedAcrossDhts,
 } from '../../../../../page-models/overlays/compare/lookupComparison.ts'
 
 const LIST = new Intl.ListFormat('en-GB')
