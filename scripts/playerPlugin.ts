@@ -8,7 +8,8 @@ const PLAYER_FILE = 'player.html'
  * The lazily loaded modules that a run needs: its protocol, its views, the interpreter for the user's code, and the
  * logical time diagram, which a key step can open.
  */
-const RUN_MODULES = /\/(?:protocol|views|interpreter|\w+Interpreter)\.ts$|\/LogicalTimeFigure\.tsx$|quickjs/
+const RUN_MODULES =
+  /\/(?:protocol|views|interpreter|\w+Interpreter)\.ts$|\/LogicalTimeDiagramWithControls\.tsx$|quickjs/
 
 /** Leaves all other lazy modules out of the bundle, because the standalone player never loads them. */
 const excludeOtherLazyModules: Plugin = {

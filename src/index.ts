@@ -1,8 +1,8 @@
-import { checkLinearizabilityOfText } from './cli/portable/checkHistoryText.ts'
-import { checkScenario } from './cli/portable/checkScenario.ts'
+import { parseHistoryAndCheckLinearizability } from './cli/portable/checkHistoryText.ts'
 import { InputError } from './cli/portable/inputError.ts'
-import { runWithInputAsScenarioJson } from './cli/portable/libraryInput.ts'
+import { convertToScenarioJsonThenCall } from './cli/portable/libraryInput.ts'
 import { loadScenarioFromText } from './cli/portable/loadScenario.ts'
+import { modelCheckScenario } from './cli/portable/modelCheckScenario.ts'
 import { warnOfSkippedActions } from './cli/skippedActionWarnings.ts'
 import { createTraceStepFormatter } from './cli/traceStep.ts'
 import { Recorder } from './engine/record/recorder.ts'
@@ -120,12 +120,16 @@ export async function check(input: string | object, options: CheckOptions = {}):
   const limits = Object.fromEntries(Object.entries(bounds).filter(([, value]) => value !== undefined))
   const request = { property, limits, settle, plain, limitPrefix: '' }
   // The cast is safe: the outcome `unfinished` occurs only when a search is paused, and this search never is.
-  return withScenario(input, { commands, fifo, seed }, (scenario) => checkScenario(scenario, request) as CheckResult)
+  return withScenario(
+    input,
+    { commands, fifo, seed },
+    (scenario) => modelCheckScenario(scenario, request) as CheckResult,
+  )
 }
 
 /** Lists the probable mistakes in a scenario without running it. Accepts and rejects the same scenarios as `run`. */
 export async function warnings(scenario: string | object): Promise<readonly ScenarioWarning[]> {
-  return runWithInputAsScenarioJson(scenario, {}, async (text) => {
+  return convertToScenarioJsonThenCall(scenario, {}, async (text) => {
     const parsed = await readScenario(text)
     if (!parsed.ok) throw new InputError(parsed.errors)
     return findScenarioWarnings(parsed.scenario, text)
@@ -145,7 +149,7 @@ export function linearizability(
   { initial = null }: { readonly initial?: Scalar | null } = {},
 ): HistoryJudgement {
   const text = typeof history === 'string' ? history : history.map((item) => JSON.stringify(item)).join('\n')
-  return JSON.parse(checkLinearizabilityOfText(text, initial).json) as HistoryJudgement
+  return JSON.parse(parseHistoryAndCheckLinearizability(text, initial).json) as HistoryJudgement
 }
 
 function withScenario<Result>(
@@ -153,7 +157,7 @@ function withScenario<Result>(
   options: ProtocolOptions,
   task: (scenario: Scenario) => Result,
 ): Promise<Result> {
-  return runWithInputAsScenarioJson(input, options, async (text) =>
+  return convertToScenarioJsonThenCall(input, options, async (text) =>
     task(await loadScenarioFromText(text, { printsWarnings: false })),
   )
 }

@@ -11,7 +11,7 @@ import { type DialogName, useDialogs } from './dialogs/dialogStore.ts'
 import { AppHeader } from './header/AppHeader.tsx'
 import { useCurrentProtocolLayer } from './layer/useCurrentProtocolLayer.ts'
 import { useIsChoosingLectureStep } from './lecture/editor/choosingStep.ts'
-import { LECTURE_ROUTING } from './lecture/lectureRouting.ts'
+import { LECTURE_URL_HANDLERS } from './lecture/lectureRouting.ts'
 import { useSpeakerViewSync } from './lecture/speaker/useSpeakerViewSync.ts'
 import { BlankScreen } from './presenter/BlankScreen.tsx'
 import { useFullScreenSync } from './presenter/presenterMode.ts'
@@ -72,7 +72,7 @@ const CommonDialogs = lazyComponent(async () => (await import('./dialogs/CommonD
 const COMMON_DIALOG_NAMES: readonly DialogName[] = ['help', 'glossary', 'run', 'qr', 'rename']
 
 function AppShell() {
-  useUrlSync(LABS, LECTURE_ROUTING)
+  useUrlSync(LABS, LECTURE_URL_HANDLERS)
   useSpeakerViewSync()
   useApplyTheme()
   useFullScreenSync()

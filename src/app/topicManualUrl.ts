@@ -1,4 +1,4 @@
-import type { Topic } from '../labs/topics.ts'
+import type { CourseTopic } from '../labs/topics.ts'
 import { userManualUrl } from '../ui/manualUrl.ts'
 
 /** The topics whose page in the manual is not named after the topic's ID. */
@@ -12,4 +12,4 @@ const TOPIC_PAGES: Readonly<Record<string, string>> = {
   custom: 'own-protocols',
 }
 
-export const userManualUrlForTopic = ({ id }: Topic): string => userManualUrl(TOPIC_PAGES[id] ?? id)
+export const userManualUrlForTopic = ({ id }: CourseTopic): string => userManualUrl(TOPIC_PAGES[id] ?? id)

@@ -1,5 +1,5 @@
 import { parseArgs } from 'node:util'
-import type { ValidationError } from '../engine/scenario/validationError.ts'
+import type { ValidationError } from '../engine/scenario/createExpectedGotError.ts'
 import { findSimilarNames, formatSuggestions } from '../engine/text/similarNames.ts'
 
 /** The command-line arguments after the verb (the subcommand, such as `run`). */

@@ -1,8 +1,8 @@
 import { DEFAULT_MODEL_CHECK_BOUNDS, type ModelCheckBounds } from '../engine/checker/modelCheckSpec.ts'
 import type { CliOptionSpec, CliOptionValues } from './arguments.ts'
 import { writeJsonLine } from './output.ts'
-import { checkScenario } from './portable/checkScenario.ts'
 import { loadScenarioFromText } from './portable/loadScenario.ts'
+import { modelCheckScenario } from './portable/modelCheckScenario.ts'
 import { CliProgressReporter } from './progress.ts'
 
 const BOUND_DESCRIPTIONS: Readonly<Record<keyof ModelCheckBounds, string>> = {
@@ -37,7 +37,7 @@ export async function runModelCheckCommand(source: string, options: CliOptionVal
   const scenario = await loadScenarioFromText(source)
   const { property, settle: _settle, plain: _plain, ...limits } = options
   const request = { property, limits, settle: 'settle' in options, plain: 'plain' in options, limitPrefix: '--' }
-  const found = checkScenario(scenario, request, ({ states, depth }) =>
+  const found = modelCheckScenario(scenario, request, ({ states, depth }) =>
     progress.report(() => `${states.toLocaleString('en')} states checked, search depth ${depth}`),
   )
   progress.end()

@@ -1,7 +1,7 @@
 import type { Experiment, ParameterValues } from '../experiments/experiment.ts'
 import { describeAllowedValues, validateCliParameters } from '../experiments/parameterValues.ts'
 import { experimentNames, loadExperiment } from '../experiments/registry.ts'
-import { parameterValuesOfSweep, validateEveryRunOfSweep } from '../experiments/sweeps.ts'
+import { parameterValuesPerSweepRun, validateEveryRunOfSweep } from '../experiments/sweeps.ts'
 import { type CliOptionSpec, type CliOptionValues, formatDidYouMean } from './arguments.ts'
 import { readInputText } from './input.ts'
 import { writeJsonLine } from './output.ts'
@@ -77,7 +77,7 @@ function resolveSweepPoints(
   if (sweep !== undefined) {
     const errors = validateEveryRunOfSweep(experiment, sweep, values)
     if (errors.length > 0) throw new InputError(errors)
-    return parameterValuesOfSweep(sweep, values)
+    return parameterValuesPerSweepRun(sweep, values)
   }
   const known = sweeps.map(({ title }, i) => `${i + 1} (${title})`)
   const text =

@@ -23,7 +23,7 @@ export const listBuiltInScenarioNames = (): string[] =>
  * Returns the folder in which the user typed the command. `npm run` changes the working directory, and stores the
  * original one in INIT_CWD.
  */
-export const invocationFolder = (): string =>
+export const getUserWorkingDirectory = (): string =>
   (process.env.npm_lifecycle_event === 'cli' ? process.env.INIT_CWD : undefined) ?? process.cwd()
 
 /**
@@ -32,7 +32,7 @@ export const invocationFolder = (): string =>
  */
 export function resolveInputPath(name: string): string {
   const candidates = [
-    resolve(invocationFolder(), name),
+    resolve(getUserWorkingDirectory(), name),
     resolve(name),
     resolvePublicFile(name),
     resolvePublicFile(`scenarios/${name}.json`),

@@ -3,7 +3,7 @@ import { HISTORY_LIMITS } from '../engine/linearizability/readHistory.ts'
 import type { CliOptionSpec, CliOptionValues } from './arguments.ts'
 import { readInputText } from './input.ts'
 import { writeRawJsonLine } from './output.ts'
-import { checkLinearizabilityOfText } from './portable/checkHistoryText.ts'
+import { parseHistoryAndCheckLinearizability } from './portable/checkHistoryText.ts'
 import { CliProgressReporter } from './progress.ts'
 
 export const linearizabilityCliOptions = {
@@ -16,7 +16,7 @@ export const linearizabilityCliOptions = {
 /** `linearizable FILE`: checks whether a history of register operations is linearizable. */
 export async function runLinearizabilityCommand(file: string, options: CliOptionValues): Promise<number> {
   const progress = new CliProgressReporter()
-  const { json, why } = checkLinearizabilityOfText(
+  const { json, why } = parseHistoryAndCheckLinearizability(
     await readInputText(file, HISTORY_LIMITS.bytes),
     parseHistoryValue(options.initial ?? linearizabilityCliOptions.initial.default),
     ({ done, keys, configurations }) =>

@@ -1,8 +1,8 @@
 #!/usr/bin/env node
 import { UserCodeErrorWithCounterexample } from '../engine/checker/codeError.ts'
 import { PendingEventLimitError } from '../engine/kernel/runLimit.ts'
+import { formatErrorLines } from '../engine/scenario/createExpectedGotError.ts'
 import { UserCodeError } from '../engine/scenario/userCodeError.ts'
-import { formatErrorLines } from '../engine/scenario/validationError.ts'
 import type { CliOptionSpec } from './arguments.ts'
 import { formatDidYouMean, parseCliArguments, validateCliOptions } from './arguments.ts'
 import { cliCommandPrefix, readPackageVersion } from './installation.ts'

@@ -6,7 +6,7 @@ import { readFile, stat } from 'node:fs/promises'
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { basename, extname, join, relative, sep } from 'node:path'
-import { validationError } from '../engine/scenario/validationError.ts'
+import { createExpectedGotError } from '../engine/scenario/createExpectedGotError.ts'
 import type { CliOptionSpec, CliOptionValues } from './arguments.ts'
 import { builtWebAppFolder } from './installation.ts'
 import { writeStdout } from './output.ts'
@@ -40,7 +40,7 @@ export async function runServeAppCommand(options: CliOptionValues): Promise<numb
   const wanted = options.port ?? serveAppCliOptions.port.default
   const port = Number(wanted)
   if (!/^\d+$/.test(wanted) || port > 65_535) {
-    throw new InputError([validationError('--port', 'an integer from 0 to 65535', wanted)])
+    throw new InputError([createExpectedGotError('--port', 'an integer from 0 to 65535', wanted)])
   }
   const handleRequest = createStaticFileHandler(builtWebAppFolder)
   await serveUntilInterrupted(port, FIRST_PAGE, handleRequest, async (url, message) => {

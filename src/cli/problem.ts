@@ -1,4 +1,4 @@
-import { type ValidationError, validationError } from '../engine/scenario/validationError.ts'
+import { createExpectedGotError, type ValidationError } from '../engine/scenario/createExpectedGotError.ts'
 import { QUIZ_FORMATS, type QuizFormatName } from '../problems/export/quizFormats.ts'
 import {
   generateProblemVariants,
@@ -79,7 +79,7 @@ export function parseProblemRequest(typeId: string, options: CliOptionValues, is
     const text = given(name)
     const value = Number(text)
     const isValid = /^\d+$/.test(text) && value >= min && value <= max
-    if (!isValid) errors.push(validationError(`--${name}`, `an integer from ${min} to ${max}`, text))
+    if (!isValid) errors.push(createExpectedGotError(`--${name}`, `an integer from ${min} to ${max}`, text))
     return value
   }
   checkName('TYPE', typeId, [...PROBLEM_TYPES.map(({ id }) => id), ALL_TYPES])

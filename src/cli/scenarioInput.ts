@@ -4,7 +4,7 @@ import type { ProtocolOptions } from '../libraryTypes.ts'
 import type { CliOptionValues } from './arguments.ts'
 import { readInputText } from './input.ts'
 import { InputError } from './portable/inputError.ts'
-import { createProtocolScenarioText, isProtocolSource, rejectProtocolOnlyOptions } from './portable/protocolScenario.ts'
+import { isProtocolSource, rejectProtocolOnlyOptions, wrapProtocolInScenarioJson } from './portable/protocolScenario.ts'
 
 /**
  * Reads a scenario file or a protocol file, and runs a verb (a subcommand) on the scenario's JSON. The options for
@@ -32,7 +32,7 @@ export async function runSubcommandOnScenarioFile(
   }
   const name = file === '-' ? 'standard input' : file
   try {
-    const scenarioText = await createProtocolScenarioText(text, options, { title: basename(name), optionPrefix: '--' })
+    const scenarioText = await wrapProtocolInScenarioJson(text, options, { title: basename(name), optionPrefix: '--' })
     return await runVerb(scenarioText, verbOptions)
   } catch (error) {
     if (!(error instanceof UserCodeError)) throw error

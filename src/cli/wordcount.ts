@@ -1,7 +1,7 @@
 import { closeSync, openSync, readSync, statSync } from 'node:fs'
 import { countInputSplits } from '../engine/input/inputSplits.ts'
-import { type ValidationError, validationError } from '../engine/scenario/validationError.ts'
-import { FILE_TYPE_SAMPLE_BYTES, findUtf8TextOffset } from '../engine/text/decode.ts'
+import { createExpectedGotError, type ValidationError } from '../engine/scenario/createExpectedGotError.ts'
+import { FILE_TYPE_SAMPLE_BYTES, findStartOfUtf8Text } from '../engine/text/decode.ts'
 import type { MapReduceConfig, Partitioner } from '../protocols/mapreduce/config.ts'
 import type { TextSource } from '../protocols/mapreduce/data/parallelWordCount.ts'
 import type { CliOptionSpec, CliOptionValues } from './arguments.ts'
@@ -75,7 +75,7 @@ async function countFile(name: string, job: Job): Promise<WordCountReport | unde
   try {
     const head = new Uint8Array(FILE_TYPE_SAMPLE_BYTES)
     readFully(file, head, 0)
-    const start = findUtf8TextOffset(head)
+    const start = findStartOfUtf8Text(head)
     if (start === undefined) return undefined
     const read = (target: Uint8Array, offset: number) => readFully(file, target, start + offset)
     return await countSource({ size: found.size - start, isText: false, read }, job)
@@ -107,7 +107,7 @@ async function countSource(
   const splits = countInputSplits(source.size, splitBytes)
   if (splits * reducers > LIMITS.partitions) {
     throw new InputError([
-      validationError('--split-bytes', `at most ${LIMITS.partitions} partitions`, splits * reducers),
+      createExpectedGotError('--split-bytes', `at most ${LIMITS.partitions} partitions`, splits * reducers),
     ])
   }
   const progress = new CliProgressReporter()
@@ -126,16 +126,16 @@ function parseJobOptions(options: CliOptionValues): Job {
     const text = given(name)
     const value = Number(text)
     const isValid = /^\d+$/.test(text) && value >= min && value <= max
-    if (!isValid) errors.push(validationError(`--${name}`, `an integer from ${min} to ${max}`, text))
+    if (!isValid) errors.push(createExpectedGotError(`--${name}`, `an integer from ${min} to ${max}`, text))
     return value
   }
   const partitioner = given('partitioner')
   if (!PARTITIONERS.includes(partitioner)) {
-    errors.push(validationError('--partitioner', `one of ${PARTITIONERS.join(', ')}`, partitioner))
+    errors.push(createExpectedGotError('--partitioner', `one of ${PARTITIONERS.join(', ')}`, partitioner))
   }
   const words = given('words')
   if (!Object.hasOwn(TOKENIZER_MODES, words)) {
-    errors.push(validationError('--words', `one of ${Object.keys(TOKENIZER_MODES).join(', ')}`, words))
+    errors.push(createExpectedGotError('--words', `one of ${Object.keys(TOKENIZER_MODES).join(', ')}`, words))
   }
   const reducers = parseInteger('reducers', 1, LIMITS.reducers)
   const top = parseInteger('top', 0, LIMITS.top)

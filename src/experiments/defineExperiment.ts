@@ -21,7 +21,7 @@ export type ParameterValuesOf<Parameters extends readonly ExperimentParameter[]>
  * The fields of a result that an experiment computes. `defineExperiment` adds the experiment's name and the parameter
  * values.
  */
-export type ExperimentMeasurement = Pick<ExperimentResult, 'summary' | 'series' | 'note'> &
+export type ComputedExperimentResult = Pick<ExperimentResult, 'summary' | 'series' | 'note'> &
   Partial<Pick<ExperimentResult, 'reference'>>
 
 interface ExperimentDefinition<Parameters extends readonly ExperimentParameter[]>
@@ -32,7 +32,7 @@ interface ExperimentDefinition<Parameters extends readonly ExperimentParameter[]
     values: ParameterValuesOf<Parameters>,
     yieldControl: YieldToEventLoop,
     control: ExperimentCallbacks,
-  ): Promise<ExperimentMeasurement>
+  ): Promise<ComputedExperimentResult>
 }
 
 /**

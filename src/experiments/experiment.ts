@@ -1,4 +1,4 @@
-import type { ValidationError } from '../engine/scenario/validationError.ts'
+import type { ValidationError } from '../engine/scenario/createExpectedGotError.ts'
 
 /** The definition of one input of an experiment. Its name is also its command-line option. */
 export type ExperimentParameter = { readonly name: string; readonly meaning: string } & (
@@ -57,7 +57,7 @@ export interface ExperimentResult {
 }
 
 /** The value of a summary metric that a paper measured or derived for certain parameter values. */
-export interface PublishedMetric {
+export interface MetricValueFromPaper {
   readonly figure: string
   readonly value: number
   /** The citation of the paper, including the section or table that gives the value. */
@@ -151,7 +151,7 @@ export interface Experiment {
    * Values from papers to compare with the metrics of a single run. A value that is already in the `reference` list of
    * a sweep is not repeated here.
    */
-  readonly published?: readonly PublishedMetric[]
+  readonly published?: readonly MetricValueFromPaper[]
   readonly charts: readonly ExperimentChartSpec[]
   readonly sweeps?: readonly ParameterSweep[]
   /** Checks constraints between parameters. It is called only if each value is valid by itself. */

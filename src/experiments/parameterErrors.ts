@@ -1,4 +1,4 @@
-import { validationError } from '../engine/scenario/validationError.ts'
+import { createExpectedGotError } from '../engine/scenario/createExpectedGotError.ts'
 import type { ParameterValidationError } from './experiment.ts'
 
 /**
@@ -19,7 +19,7 @@ export function validateParameterAtMost(
  * `500 with 3 replicas`.
  */
 export function valueAboveLimitError(path: string, limit: string, got: unknown): ParameterValidationError {
-  return { ...validationError(path, `at most ${limit}`, got), requirement: { kind: 'maximum', limit } }
+  return { ...createExpectedGotError(path, `at most ${limit}`, got), requirement: { kind: 'maximum', limit } }
 }
 
 /** Returns the error for a value that is greater than `max`, the value of another parameter. */
@@ -30,11 +30,11 @@ export function exceedsOtherParameterError(
   got: unknown,
 ): ParameterValidationError {
   return {
-    ...validationError(path, `at most ${max} (the value of ${parameter})`, got),
+    ...createExpectedGotError(path, `at most ${max} (the value of ${parameter})`, got),
     requirement: { kind: 'maximumParameter', max, parameter },
   }
 }
 
 export function invalidParameterValueError(path: string, expected: string, got: unknown): ParameterValidationError {
-  return { ...validationError(path, expected, got), requirement: { kind: 'other', expected } }
+  return { ...createExpectedGotError(path, expected, got), requirement: { kind: 'other', expected } }
 }

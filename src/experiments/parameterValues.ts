@@ -1,4 +1,4 @@
-import { type ValidationError, validationError } from '../engine/scenario/validationError.ts'
+import { createExpectedGotError, type ValidationError } from '../engine/scenario/createExpectedGotError.ts'
 import { parsePastedNumber } from '../engine/text/pastedNumber.ts'
 import type {
   Experiment,
@@ -33,7 +33,7 @@ export function validateParameters(
       : parameter.default
     if (value === undefined)
       errors.push({
-        ...validationError(parameter.name, describeAllowedValues(parameter), given[parameter.name]),
+        ...createExpectedGotError(parameter.name, describeAllowedValues(parameter), given[parameter.name]),
         requirement: { kind: 'domain', parameter },
       })
     else values[parameter.name] = value

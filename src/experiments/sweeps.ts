@@ -12,7 +12,7 @@ import { validateParameters } from './parameterValues.ts'
  * Returns the parameter values for each run of a sweep: the given values, overridden by the sweep's fixed values and
  * its swept parameter.
  */
-export function parameterValuesOfSweep(sweep: ParameterSweep, values: ParameterValues): readonly ParameterValues[] {
+export function parameterValuesPerSweepRun(sweep: ParameterSweep, values: ParameterValues): readonly ParameterValues[] {
   return sweep.values.map((value) => ({ ...values, ...sweep.fixed, [sweep.parameter]: value }))
 }
 
@@ -25,7 +25,7 @@ export function validateEveryRunOfSweep(
   sweep: ParameterSweep,
   values: ParameterValues,
 ): readonly ParameterValidationError[] {
-  for (const point of parameterValuesOfSweep(sweep, values)) {
+  for (const point of parameterValuesPerSweepRun(sweep, values)) {
     const checked = validateParameters(experiment, point)
     if ('errors' in checked) return checked.errors
   }

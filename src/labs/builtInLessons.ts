@@ -8,7 +8,7 @@ import { editConfigAndShowLastStep } from './showOutcome.ts'
  * @param buttons the click handlers by scenario name. A handler is needed only if the suggestion defines no action of
  * its own (`path` or `rerun`).
  */
-export function createBuiltInLessons(
+export function attachButtonHandlersToLessons(
   texts: Readonly<Record<string, SerializableLesson>>,
   buttons: Readonly<Record<string, () => void>> = {},
 ): LabLessons['byScenario'] {

@@ -4,7 +4,7 @@ import type { Scenario } from '../engine/scenario/scenario.ts'
 import type { LabQuizQuestionLoader } from '../features/predict/question.ts'
 import type { LabContentForWhyPanel } from '../features/why/labExplanations.ts'
 import type { TimelineLaneProvider } from '../scene/timeline/spaceTimeLayout.ts'
-import type { SingleLayerViewOfStackRun } from '../store/layerLens.ts'
+import type { StackLayerView } from '../store/layerLens.ts'
 import type { LoadedRun } from '../store/session/openRun.ts'
 import type { ElementSize } from '../ui/hooks/useElementSize.ts'
 import type { SidebarPane } from '../ui/panes/sidebarPane.ts'
@@ -87,7 +87,7 @@ export interface Lab {
    * Loads the views that show a single layer of this lab's runs. Each view reuses the figure of another lab, such as
    * the Chord ring for the Chord layer.
    */
-  loadLenses?(): Promise<readonly SingleLayerViewOfStackRun[]>
+  loadLenses?(): Promise<readonly StackLayerView[]>
 }
 
 /** The scenarios and pages of a lab. */

@@ -8,7 +8,7 @@ export interface LessonLink {
 }
 
 /** One experiment that the summary suggests. Its button opens `path` or calls `run`. */
-export type LessonSuggestion = { readonly question: string; readonly label: string } & (
+export type SuggestedLessonExperiment = { readonly question: string; readonly label: string } & (
   | { readonly path: string }
   | { run(): void }
 )
@@ -24,13 +24,13 @@ export interface Lesson {
    * scenario.
    */
   readonly summary: string
-  readonly suggestion: LessonSuggestion
+  readonly suggestion: SuggestedLessonExperiment
   readonly next: LessonLink
 }
 
 /** A lesson as the build copies it from a scenario file. It is plain data, so its suggestion has no `run` function. */
 export interface SerializableLesson extends Omit<Lesson, 'suggestion'> {
-  readonly suggestion: Pick<LessonSuggestion, 'question' | 'label'> & {
+  readonly suggestion: Pick<SuggestedLessonExperiment, 'question' | 'label'> & {
     readonly path?: string
     /** Runs the scenario again with these `config` values. `setting` names the change in the Undo button. */
     readonly rerun?: { readonly setting: string; readonly config: object }

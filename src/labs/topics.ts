@@ -4,7 +4,7 @@ import type { Scenario } from '../engine/scenario/scenario.ts'
  * An entry of the Topics menu and the home page. Most labs are one topic. HDFS shares the MapReduce lab, and the lab
  * `custom` has several topics.
  */
-export interface Topic {
+export interface CourseTopic {
   readonly id: string
   readonly title: string
   /** The id of the topic's lab. */
@@ -15,7 +15,7 @@ export interface Topic {
   readonly isCore: boolean
 }
 
-const topic = (id: string, title: string, isCore = false, path = `/${id}`, lab = id): Topic => ({
+const topic = (id: string, title: string, isCore = false, path = `/${id}`, lab = id): CourseTopic => ({
   id,
   title,
   lab,
@@ -27,10 +27,11 @@ const topic = (id: string, title: string, isCore = false, path = `/${id}`, lab =
  * Creates a topic that is taught with example protocols in the lab named `custom`. The names of the topic's scenarios
  * begin with `custom-<id>`.
  */
-const exampleTopic = (id: string, title: string): Topic => topic(id, title, false, `/custom/custom-${id}`, 'custom')
+const exampleTopic = (id: string, title: string): CourseTopic =>
+  topic(id, title, false, `/custom/custom-${id}`, 'custom')
 
 /** All topics, in teaching order. */
-export const TOPICS: readonly Topic[] = [
+export const COURSE_TOPICS: readonly CourseTopic[] = [
   topic('quorum', 'Quorums', true),
   topic('chord', 'Chord', true),
   topic('mesos', 'Mesos', true),
@@ -55,9 +56,9 @@ const HDFS_NAMES = /^mapreduce-(hdfs-|challenge-lost-block)|^(scan|blocks|hdfs-e
  * Returns the topic of a built-in scenario or page. Without a name, returns the lab's main topic.
  * @returns undefined for an unknown lab.
  */
-export function findTopic(lab: string, scenarioName = ''): Topic | undefined {
+export function findCourseTopic(lab: string, scenarioName = ''): CourseTopic | undefined {
   const id = lab === 'mapreduce' && HDFS_NAMES.test(scenarioName) ? 'hdfs' : lab
-  const topics = TOPICS.filter((candidate) => candidate.lab === lab)
+  const topics = COURSE_TOPICS.filter((candidate) => candidate.lab === lab)
   return (
     topics.find((candidate) => scenarioName.startsWith(`custom-${candidate.id}`)) ??
     topics.find((candidate) => candidate.id === id)
@@ -65,15 +66,15 @@ export function findTopic(lab: string, scenarioName = ''): Topic | undefined {
 }
 
 /** Returns the topic of a run. A user's own scenario in the MapReduce lab teaches HDFS if it has no job. */
-export function findTopicOfScenario(
+export function findCourseTopicOfScenario(
   scenario: Pick<Scenario, 'lab' | 'config' | 'beats'>,
   builtInName: string | undefined,
-): Topic | undefined {
+): CourseTopic | undefined {
   const { lab, config, beats } = scenario as Scenario<{ readonly input?: unknown }>
   // A practice problem about logical clocks has no built-in name. Recognize it by its key steps, which all show the
   // logical time diagram.
   if (lab === 'custom' && builtInName === undefined && beats?.length && beats.every((keyStep) => keyStep.logical_time))
-    return TOPICS.find(({ id }) => id === 'logical-clocks')
+    return COURSE_TOPICS.find(({ id }) => id === 'logical-clocks')
   const isOwnHdfsRun = lab === 'mapreduce' && builtInName === undefined && !config.input
-  return isOwnHdfsRun ? TOPICS.find(({ id }) => id === 'hdfs') : findTopic(lab, builtInName)
+  return isOwnHdfsRun ? COURSE_TOPICS.find(({ id }) => id === 'hdfs') : findCourseTopic(lab, builtInName)
 }

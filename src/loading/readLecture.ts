@@ -1,16 +1,20 @@
 import type { LectureDocument, LectureStop } from '../engine/lecture/lecture.ts'
 import type { LectureFile } from '../engine/lecture/lectureSchema.ts'
 import { parseLectureFile } from '../engine/lecture/parseLectureFile.ts'
+import {
+  createExpectedGotError,
+  type ValidationError,
+  withSpellingSuggestions,
+} from '../engine/scenario/createExpectedGotError.ts'
 import { duplicateFieldWarnings } from '../engine/scenario/duplicateFields.ts'
 import type { Scenario, ScenarioKeyStep } from '../engine/scenario/scenario.ts'
-import { type ValidationError, validationError, withSpellingSuggestions } from '../engine/scenario/validationError.ts'
 import type { ScenarioLintWarning } from '../engine/scenario/warning.ts'
 import { upgradeLectureStop } from '../upgrade/upgradeFile.ts'
 import { readScenario } from './readScenario.ts'
 import { findScenarioWarnings } from './scenarioWarnings.ts'
 
 /** The built-in scenarios and pages that a lecture can refer to. The app and the command line load them differently. */
-export interface LectureCatalog {
+export interface ContentAvailableToLectures {
   /** The names of the built-in scenarios. */
   readonly scenarios: readonly string[]
   /** The pages whose headlines can be checked, as `LAB/PAGE`. */
@@ -30,7 +34,7 @@ export type LectureReadResult =
 type FileStop = LectureFile['sections'][number]['stops'][number]
 
 /** Reads a lecture from JSON text. Returns either the whole lecture or the validation errors with their paths. */
-export async function readLecture(text: string, catalog: LectureCatalog): Promise<LectureReadResult> {
+export async function readLecture(text: string, catalog: ContentAvailableToLectures): Promise<LectureReadResult> {
   const parsed = parseLectureFile(text)
   if (!parsed.ok) return parsed
   const { $schema: _location, ...file } = parsed.file
@@ -61,13 +65,13 @@ export async function readLecture(text: string, catalog: LectureCatalog): Promis
  * Converts the stops (the lecture's examples) from earlier releases. If a stop's scenario cannot be loaded, the stop
  * stays unchanged, and the error is reported when the stop is shown or checked.
  */
-const upgradeStops = (stops: LectureStop[], { loadScenario }: LectureCatalog) =>
+const upgradeStops = (stops: LectureStop[], { loadScenario }: ContentAvailableToLectures) =>
   loadScenario ? Promise.all(stops.map((stop) => upgradeLectureStop(stop, loadScenario).catch(() => stop))) : stops
 
 async function readStop(
   stop: FileStop,
   path: string,
-  catalog: LectureCatalog,
+  catalog: ContentAvailableToLectures,
 ): Promise<LectureStop | ValidationError[]> {
   const { scenario, beats, ...rest } = stop
   const { page } = rest
@@ -77,16 +81,16 @@ async function readStop(
   const withKeySteps = (source: Pick<LectureStop, 'scenario'>, keySteps: readonly ScenarioKeyStep[] | undefined) =>
     keySteps?.length
       ? { ...rest, ...source, beats: keySteps }
-      : [validationError(`${path}.beats`, 'at least one key step', beats)]
+      : [createExpectedGotError(`${path}.beats`, 'at least one key step', beats)]
   if (page !== undefined) {
     if (catalog.pages.includes(page)) return withKeySteps({}, beats)
-    return [validationError(`${path}.page`, 'a page that a lecture can show', page, catalog.pages)]
+    return [createExpectedGotError(`${path}.page`, 'a page that a lecture can show', page, catalog.pages)]
   }
   if (typeof scenario === 'string') {
     if (catalog.scenarios.includes(scenario)) {
       return withKeySteps({ scenario }, beats ?? (await catalog.loadKeySteps(scenario)))
     }
-    return [validationError(`${path}.scenario`, 'the name of a built-in scenario', scenario, catalog.scenarios)]
+    return [createExpectedGotError(`${path}.scenario`, 'the name of a built-in scenario', scenario, catalog.scenarios)]
   }
   const read = await readScenario(JSON.stringify(scenario))
   if (read.ok) return withKeySteps({ scenario: read.scenario }, beats ?? read.scenario.beats)

@@ -1,5 +1,5 @@
 import type { LabProtocol } from '../engine/run/protocol.ts'
-import type { ScenarioFormat } from '../engine/scenario/parse.ts'
+import type { ScenarioParsingRules } from '../engine/scenario/parse.ts'
 
 /** A protocol for callers that do not need to know its state and message types. */
 export type AnyProtocol = LabProtocol<unknown, unknown, unknown, unknown>
@@ -15,7 +15,7 @@ const loaders: Readonly<Record<string, () => Promise<unknown>>> = {
   spark: async () => (await import('./spark/protocol.ts')).loadNarratedSparkProtocol(),
   tiers: async () => (await import('./tiers/protocol.ts')).narratedWebTiersProtocol,
   threads: async () => (await import('./threads/protocol.ts')).narratedThreadsProtocol,
-  stack: async () => (await import('./stack/protocol.ts')).narratedWholeStackProtocol,
+  stack: async () => (await import('./stack/protocol.ts')).narratedCombinedSystemsProtocol,
   custom: async () => (await import('./custom/protocol.ts')).loadNarratedCustomProtocol(),
 }
 
@@ -43,7 +43,7 @@ export function getLoadedProtocol(lab: string): AnyProtocol {
  * The scenario format of each lab. Every lab has a key, but reading its value throws until the lab's protocol is
  * loaded.
  */
-export const scenarioFormats: Readonly<Record<string, ScenarioFormat>> = Object.create(
+export const scenarioFormats: Readonly<Record<string, ScenarioParsingRules>> = Object.create(
   null,
   Object.fromEntries(
     Object.keys(loaders).map((lab) => [lab, { enumerable: true, get: () => getLoadedProtocol(lab).format }]),

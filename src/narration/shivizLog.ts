@@ -4,7 +4,7 @@ import { Recorder } from '../engine/record/recorder.ts'
 import type { Recording } from '../engine/record/recording.ts'
 import type { Protocol } from '../engine/run/protocol.ts'
 import type { Scenario } from '../engine/scenario/scenario.ts'
-import { type MessageLabelerAndNarration, narrateStepAsText } from './stepSentence.ts'
+import { type NarratableProtocol, narrateStepAsText } from './stepSentence.ts'
 
 /**
  * The first two lines of a log for ShiViz: the regular expression that parses an event, and the separator between
@@ -65,7 +65,7 @@ function countExportedSteps(recording: Recording<unknown>): number {
   return recording.length
 }
 
-function describeMessages({ kind, messages }: LogicalEvent, labels: MessageLabelerAndNarration): string {
+function describeMessages({ kind, messages }: LogicalEvent, labels: NarratableProtocol): string {
   if (kind === 'local') return ''
   const listed = messages
     .slice(0, MAX_LISTED_MESSAGES)

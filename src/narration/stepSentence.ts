@@ -7,7 +7,7 @@ import type { ProtocolNarration, PseudocodeProcedure } from '../engine/run/proto
 import { messageInSentence, nodeInSentence, say } from './sentence.ts'
 
 /** The parts of a protocol that the narration needs to describe messages and events. */
-export interface MessageLabelerAndNarration {
+export interface NarratableProtocol {
   label(message: unknown): string
   readonly narration?: ProtocolNarration<unknown, unknown>
 }
@@ -20,8 +20,8 @@ const LOSS_DESCRIPTIONS: Readonly<Record<LossReason, string>> = {
 }
 
 /** Returns the full narration of a step: the node's decision, followed by the messages that it sends. */
-export function narrateStep<S>(step: Step<S>, labels: MessageLabelerAndNarration): Sentence {
-  const says = narrateStepDecision(step, labels)
+export function narrateStep<S>(step: Step<S>, labels: NarratableProtocol): Sentence {
+  const says = narrateStepWithoutSends(step, labels)
   const sends = joinClauses(step.notes, 'sends', ' and ')
   if (sends === undefined) return says === undefined ? defaultNarration(step, labels) : [...says, '.']
   if (says === undefined) return [...subject(step.node as Address), ' ', ...sends, '.']
@@ -29,12 +29,12 @@ export function narrateStep<S>(step: Step<S>, labels: MessageLabelerAndNarration
 }
 
 /** Returns the narration as plain text, for the command line and the ARIA live region. */
-export function narrateStepAsText<S>(step: Step<S>, labels: MessageLabelerAndNarration): string {
+export function narrateStepAsText<S>(step: Step<S>, labels: NarratableProtocol): string {
   return sentenceToText(narrateStep(step, labels))
 }
 
 /** Returns the narration of a step's decision, without the messages that it sends and without a final period. */
-export function narrateStepDecision<S>(step: Step<S>, labels: MessageLabelerAndNarration): Sentence | undefined {
+export function narrateStepWithoutSends<S>(step: Step<S>, labels: NarratableProtocol): Sentence | undefined {
   const said = joinClauses(step.notes, 'says', '. ')
   if (said !== undefined) return said
   return step.kind === 'message' || step.kind === 'command' || step.kind === 'timer'
@@ -43,7 +43,7 @@ export function narrateStepDecision<S>(step: Step<S>, labels: MessageLabelerAndN
 }
 
 /** Returns a generic sentence, including its period, for a step that has no narration of its own. */
-function defaultNarration<S>(step: Step<S>, labels: MessageLabelerAndNarration): Sentence {
+function defaultNarration<S>(step: Step<S>, labels: NarratableProtocol): Sentence {
   const at = step.node as Address
   const message = () => messageNounPhrase(labels.label(step.input), step.from as Address)
   switch (step.kind) {
@@ -76,7 +76,7 @@ function defaultNarration<S>(step: Step<S>, labels: MessageLabelerAndNarration):
   }
 }
 
-function narrateLoss<S>(step: Step<S>, labels: MessageLabelerAndNarration): Sentence {
+function narrateLoss<S>(step: Step<S>, labels: NarratableProtocol): Sentence {
   const from = step.from as Address
   const lost = say`${messageNounPhrase(labels.label(step.input), from)} is lost, because ${describeLossReason(step)}.`
   const consequence = labels.narration?.explainLoss?.(step.input, from)

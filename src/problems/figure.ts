@@ -46,6 +46,6 @@ export function drawFigureText(x: number, y: number, text: string | number, styl
 }
 
 /** Returns a version of `drawFigureText` with another default style. */
-export function withDefaultTextStyle(defaults: TextStyle): typeof drawFigureText {
+export function createFigureTextDrawer(defaults: TextStyle): typeof drawFigureText {
   return (x, y, text, style) => drawFigureText(x, y, text, { ...defaults, ...style })
 }

@@ -1,11 +1,11 @@
 import type { RunningWorld } from '../engine/kernel/world.ts'
-import { eventNames } from '../engine/run/eventNames.ts'
 import type { LabProtocol } from '../engine/run/protocol.ts'
 import { ScenarioRun } from '../engine/run/run.ts'
 import { attachEventTraceToRun } from '../engine/run/runTrace.ts'
+import { stableNamesOfSteps } from '../engine/run/stableNamesOfSteps.ts'
+import { formatErrorLines } from '../engine/scenario/createExpectedGotError.ts'
 import { validateScenario } from '../engine/scenario/parse.ts'
 import { SCENARIO_SCHEMA_VERSION } from '../engine/scenario/scenario.ts'
-import { formatErrorLines } from '../engine/scenario/validationError.ts'
 
 /** A finished run, with the values that an `observe` function read after each step. */
 interface ObservedRun<Observation> {
@@ -34,7 +34,7 @@ export function runScenarioAndObserveSteps<S, M, T, C, Observation>(
   const trace = attachEventTraceToRun(run)
   const observations = [observe(run.kernel)]
   while (run.step()) observations.push(observe(run.kernel))
-  const names = ['start', ...eventNames(trace)]
+  const names = ['start', ...stableNamesOfSteps(trace)]
   return {
     last: observations.at(-1) as Observation,
     lastStep: names.at(-1) as string,

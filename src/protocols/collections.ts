@@ -6,7 +6,7 @@ export const sumOfField = <Field extends string>(items: readonly Record<Field, n
   items.reduce((sum, item) => sum + item[field], 0)
 
 /** Looks up a key, and ignores inherited properties such as `constructor`. */
-export const ownEntryOf = <Value>(table: Readonly<Record<string, Value>>, key: string): Value | undefined =>
+export const getOwnPropertyValue = <Value>(table: Readonly<Record<string, Value>>, key: string): Value | undefined =>
   Object.hasOwn(table, key) ? table[key] : undefined
 
 /** Returns a record with the same keys, in which each value is replaced with the result of `transform`. */

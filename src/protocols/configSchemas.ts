@@ -35,7 +35,7 @@ export const countOrListSchema = <const Options extends v.UnionOptions>(options:
  * Returns a function that decides which option of a union a value belongs to. Option `i` is recognized by the field
  * `fields[i]`, and the first field that the value has wins.
  */
-export const selectUnionOptionByField =
+export const createUnionOptionSelector =
   (fields: readonly string[]) =>
   (value: unknown): number | undefined => {
     const index = fields.findIndex((field) => isObject(value) && Object.hasOwn(value, field))

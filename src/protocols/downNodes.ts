@@ -1,4 +1,8 @@
-import { type DocumentPath, type ValidationError, validationError } from '../engine/scenario/validationError.ts'
+import {
+  createExpectedGotError,
+  type DocumentPath,
+  type ValidationError,
+} from '../engine/scenario/createExpectedGotError.ts'
 
 /** Tracks which nodes are down while a scenario's actions are validated in order. */
 export class DownNodeTracker {
@@ -42,6 +46,6 @@ export class DownNodeTracker {
   recover(name: unknown, path: DocumentPath): ValidationError[] {
     const isFine = this.#down.has(name) || this.isUncertain(name)
     this.markUp(name)
-    return isFine ? [] : [validationError(path, 'a node that has crashed earlier in the run', name)]
+    return isFine ? [] : [createExpectedGotError(path, 'a node that has crashed earlier in the run', name)]
   }
 }

@@ -1,37 +1,38 @@
-import type { ScenarioAction } from '../engine/scenario/scenario.ts'
 import {
+  createExpectedGotError,
   type DocumentPath,
   type IsValidAtPath,
   type ValidationError,
-  validationError,
-} from '../engine/scenario/validationError.ts'
+} from '../engine/scenario/createExpectedGotError.ts'
+import type { ScenarioAction } from '../engine/scenario/scenario.ts'
 import { validatePartitionGroups } from './validatePartitionGroups.ts'
 
 /** Returns an error if `count` exceeds `limit`: "expected at most 8 reducers, got 9". */
 export function validateAtMost(path: string, limit: number, noun: string, count: number): ValidationError[] {
-  return count > limit ? [validationError(path, `at most ${limit} ${noun}`, count)] : []
+  return count > limit ? [createExpectedGotError(path, `at most ${limit} ${noun}`, count)] : []
 }
 
 /**
  * Returns an error unless `name` is one of the `known` names. The error suggests a known name with similar spelling.
  */
-export function validateKnownName(
+export function validateNameIsKnown(
   path: string | DocumentPath,
   name: unknown,
   known: readonly unknown[],
   expected = `one of ${known.join(', ')}`,
 ): ValidationError[] {
-  return known.includes(name) ? [] : [validationError(path, expected, name, known)]
+  return known.includes(name) ? [] : [createExpectedGotError(path, expected, name, known)]
 }
 
 /** Checks that an action names only nodes that exist, in its field `node` or in the groups of a network partition. */
-export function validateNodesOfAction(
+export function validateNodesInActionExist(
   { node, groups }: ScenarioAction,
   path: DocumentPath,
   nodes: readonly unknown[],
   expected = `one of ${nodes.join(', ')}`,
 ): ValidationError[] {
-  if (groups === undefined) return node === undefined ? [] : validateKnownName([...path, 'node'], node, nodes, expected)
+  if (groups === undefined)
+    return node === undefined ? [] : validateNameIsKnown([...path, 'node'], node, nodes, expected)
   const known = new Set(nodes)
   return validatePartitionGroups(
     groups as unknown[][],
@@ -49,7 +50,7 @@ export function validateUnique(
 ): ValidationError[] {
   const seen = new Set<unknown>()
   return items.flatMap((item, i) => {
-    if (seen.has(item)) return validationError(pathOf(i), expected, item)
+    if (seen.has(item)) return createExpectedGotError(pathOf(i), expected, item)
     seen.add(item)
     return []
   })

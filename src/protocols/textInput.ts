@@ -11,7 +11,7 @@ export type TextInput =
   | { readonly files: readonly { readonly name: string; readonly text: string }[] }
 
 /** The file name for input that is given as plain text. */
-export const DEFAULT_INPUT_NAME = 'input'
+export const DEFAULT_INPUT_FILE_NAME = 'input'
 
 const builtInFileSchema = v.pipe(
   v.string('a path'),
@@ -60,7 +60,7 @@ export function textInputFiles(
   input: TextInput,
   texts: Readonly<Record<string, string>> = {},
 ): { name: string; data: ByteString }[] {
-  if ('text' in input) return [{ name: DEFAULT_INPUT_NAME, data: encodeUtf8(input.text) }]
+  if ('text' in input) return [{ name: DEFAULT_INPUT_FILE_NAME, data: encodeUtf8(input.text) }]
   if ('files' in input) return input.files.map(({ name, text }) => ({ name, data: encodeUtf8(text) }))
   return [{ name: input.file.slice(input.file.lastIndexOf('/') + 1), data: encodeUtf8(texts[input.file] ?? '') }]
 }

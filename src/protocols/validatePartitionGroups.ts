@@ -1,4 +1,8 @@
-import { type DocumentPath, type ValidationError, validationError } from '../engine/scenario/validationError.ts'
+import {
+  createExpectedGotError,
+  type DocumentPath,
+  type ValidationError,
+} from '../engine/scenario/createExpectedGotError.ts'
 
 /**
  * Validates the groups of a network partition action.
@@ -17,7 +21,7 @@ export function validatePartitionGroups<Name>(
     return group.flatMap((name, i) => {
       const expectation = expected(name) ?? (seen.has(name) ? 'each node at most once per group' : undefined)
       seen.add(name)
-      return expectation === undefined ? [] : [validationError([...path, g, i], expectation, name, known)]
+      return expectation === undefined ? [] : [createExpectedGotError([...path, g, i], expectation, name, known)]
     })
   })
 }

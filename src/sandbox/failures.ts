@@ -42,7 +42,7 @@ function explainLimit(failure: SandboxFailure): Omit<SandboxFailure, 'stack'> {
 }
 
 /** Returns the innermost position in a stack trace that lies in the given file. */
-export function findPositionInStack(stack: string, file: string): { line?: number; column?: number } {
+export function findLineAndColumnInStackTrace(stack: string, file: string): { line?: number; column?: number } {
   const [, line, column] = new RegExp(`${file.replace('.', '\\.')}:(\\d{1,6})(?::(\\d{1,6}))?`).exec(stack) ?? []
   return { line: line === undefined ? line : Number(line), column: column === undefined ? column : Number(column) }
 }
@@ -61,7 +61,7 @@ export function toUserCodeError(
 ): UserCodeError {
   const { problem, advice } = explainLimit(failure)
   const sentence = `${problem.replace(/\.$/, '')}${location === undefined ? '' : `, ${location}`}.`
-  const { line = fallbackLine, column } = findPositionInStack(failure.stack, file)
+  const { line = fallbackLine, column } = findLineAndColumnInStackTrace(failure.stack, file)
   return new UserCodeError(advice === undefined ? sentence : `${sentence} ${advice}`, { line, column })
 }
 

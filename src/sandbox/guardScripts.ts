@@ -7,7 +7,7 @@ import { MAX_EXCEPTION_MESSAGE_LENGTH } from './limits.ts'
  *
  * The script that includes this source must define `failureDetails`, which returns extra fields for each failure.
  */
-export const SANDBOX_FAILURE_SCRIPT = `
+export const SANDBOX_ERROR_HELPERS_SOURCE = `
 const [{ parse, stringify }, { freeze, getPrototypeOf, values }, { isArray }] = [JSON, Object, Array]
 
 // The reply of a call that was stopped. It stays set if the user's code catches the exception.
@@ -30,12 +30,12 @@ const formatThrown = (error) => {
 `
 
 /**
- * JavaScript source that defines two functions inside the sandbox. Include `SANDBOX_FAILURE_SCRIPT` too.
+ * JavaScript source that defines two functions inside the sandbox. Include `SANDBOX_ERROR_HELPERS_SOURCE` too.
  * - `deny` makes the given globals unavailable. Code that reads one of them fails with an explanation.
  * - `freezeDeeply` freezes objects and everything that they refer to, except the objects in `visited`. Its `inspect`
  *   callback can return further values to freeze that are not properties, such as the items of a Map.
  */
-export const SANDBOX_FREEZE_SCRIPT = `
+export const SANDBOX_LOCKDOWN_HELPERS_SOURCE = `
 const deny = (holder, names, advice, prefix = '') => {
   for (const name of names)
     Object.defineProperty(holder, name, { configurable: true, get: () => refuse(prefix + name + ' is not available', advice) })

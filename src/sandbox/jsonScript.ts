@@ -3,7 +3,7 @@
  * two exceptions: a field that is undefined is omitted, and -0 becomes 0. The script that includes this source must
  * define `refuse` and `LIMITS`.
  */
-export const SANDBOX_JSON_SCRIPT = `
+export const SANDBOX_JSON_HELPERS_SOURCE = `
 const typeOf = (value) => {
   if (value === undefined || value === null || typeof value === 'number') return String(value)
   if (typeof value === 'bigint') return 'BigInt'

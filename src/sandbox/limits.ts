@@ -16,7 +16,7 @@ export const SANDBOX_STEPS_PER_INTERRUPT = 10_000
  * Limits all work of the interpreter, including its built-in functions, such as regular expressions. metering.ts
  * defines one unit of work.
  */
-export const SANDBOX_WORK_LIMIT = { base: 400_000_000, perCharacter: 3000 } as const satisfies Limit
+export const SANDBOX_WORK_UNIT_LIMIT = { base: 400_000_000, perCharacter: 3000 } as const satisfies Limit
 /**
  * Restoring a memory snapshot costs one unit of work per this many bytes. metering.ts charges the same rate for copying
  * memory inside the interpreter.
@@ -37,7 +37,7 @@ export const SANDBOX_MEMORY_LIMIT_BYTES: Limit = { base: 64 * 2 ** 20, perCharac
  * Limits the size of one task's output, in characters. The output is copied out of the interpreter, so the
  * interpreter's memory limit does not cover it.
  */
-export const SANDBOX_OUTPUT_LIMIT: Limit = { base: 4_000_000, perCharacter: 8, max: 64_000_000 }
+export const SANDBOX_OUTPUT_LIMIT_CHARS: Limit = { base: 4_000_000, perCharacter: 8, max: 64_000_000 }
 
 /** The total output size allowed for all map tasks of a job. The same limit applies separately to all reduce tasks. */
 export const JOB_OUTPUT_LIMIT_BYTES = { base: 32_000_000, perInputByte: 16 } as const

@@ -3,7 +3,7 @@ import type { Frame } from '../engine/record/frame.ts'
 import { type Sentence, sentenceToText } from '../engine/record/stepNote.ts'
 import type { Scenario } from '../engine/scenario/scenario.ts'
 import { nodeInSentence } from '../narration/sentence.ts'
-import { type MessageLabelerAndNarration, narrateStep } from '../narration/stepSentence.ts'
+import { type NarratableProtocol, narrateStep } from '../narration/stepSentence.ts'
 
 /** The approximate number of characters that fit into two lines of narration. */
 const MAX_CAPTION_LENGTH = 140
@@ -24,7 +24,7 @@ function withQuestion(narration: Sentence, { next }: Frame): Sentence {
 /**
  * Returns the caption for step 0: as many sentences of the scenario's summary as fit into two lines, or else the title.
  */
-export function captionBeforeFirstStep({ summary, title }: Pick<Scenario, 'summary' | 'title'>): string {
+export function narrationBeforeFirstStep({ summary, title }: Pick<Scenario, 'summary' | 'title'>): string {
   let opening = ''
   for (const sentence of summary.split(/(?<=[.!?])\s+/)) {
     const longer = opening === '' ? sentence : `${opening} ${sentence}`
@@ -39,7 +39,7 @@ export function captionBeforeFirstStep({ summary, title }: Pick<Scenario, 'summa
  *
  * @param opening the sentence to show before the first step.
  */
-export function captionForFrame(frame: Frame, names: MessageLabelerAndNarration, opening: string): Sentence {
+export function narrationForFrame(frame: Frame, names: NarratableProtocol, opening: string): Sentence {
   if (frame.last === undefined) return [opening]
   const narration = narrateStep(frame.last, names)
   return frame.revealsFuture ? narration : withQuestion(narration, frame)

@@ -37,11 +37,11 @@ export function locateKeySteps(
  * Matches a letter or digit. In a headline, `*` and `[` are not markup if they touch such a character, as in `2*f` or
  * `a[0]`. Chinese and other scripts without spaces are left out, because in them even real markup touches a letter.
  */
-export const WORD_CHARACTER_PATTERN = /[\p{Script=Latin}\p{Script=Greek}\p{Script=Cyrillic}\p{N}_]/u
-const WORD = WORD_CHARACTER_PATTERN.source
+export const LETTER_OR_DIGIT_REGEX = /[\p{Script=Latin}\p{Script=Greek}\p{Script=Cyrillic}\p{N}_]/u
+const WORD = LETTER_OR_DIGIT_REGEX.source
 
 /** Matches `*highlighted text*` in a headline. It does not match the multiplication signs in `2*f+1` or `2 * f`. */
-export const HEADLINE_HIGHLIGHT_PATTERN = new RegExp(
+export const HEADLINE_HIGHLIGHT_MARKUP_REGEX = new RegExp(
   String.raw`((?<!${WORD}|[)\]*])\*(?!\s)[^*]+(?<!\s)\*(?!${WORD}|\*))`,
   'gu',
 )
@@ -63,7 +63,7 @@ export function parseKeyStepHeadline(claim: string, addresses?: readonly Address
   }
   const parseText = (text: string) => text.split(NODE_NAME).map((part, i) => (i % 2 === 1 ? parseNode(part) : part))
   return claim
-    .split(HEADLINE_HIGHLIGHT_PATTERN)
+    .split(HEADLINE_HIGHLIGHT_MARKUP_REGEX)
     .flatMap((part, i) => (i % 2 === 1 ? [changedValueInSentence(part.slice(1, -1))] : parseText(part)))
     .filter((segment) => segment !== '')
 }

@@ -1,7 +1,7 @@
 import type { Frame } from '../engine/record/frame.ts'
 import type { MessageRecord } from '../engine/record/step.ts'
 import type { Sentence, SentenceSegment } from '../engine/record/stepNote.ts'
-import type { MessageLabelerAndNarration } from '../narration/stepSentence.ts'
+import type { NarratableProtocol } from '../narration/stepSentence.ts'
 import { visibleStateChanges } from './frameFocus.ts'
 
 /** A node, call, key or changed value that a narration sentence refers to. */
@@ -30,7 +30,7 @@ const hasWord = (text: string | undefined, word: string) => text?.split(/[\s,:()
 export function findNarrationHighlightTargets(
   { kind, text }: ItemMentionedInNarration,
   frame: Frame,
-  names: MessageLabelerAndNarration,
+  names: NarratableProtocol,
 ): NarrationHighlightTargets {
   const step = frame.last
   const lines = (step?.notes ?? [])

@@ -57,7 +57,7 @@ export function suggestLineToDisable(
  * Suggests a step at which the user could inject a fault. This is normally the current step. At the start or near the
  * end of the run, it is the middle step, so that the fault has a visible effect.
  */
-export function suggestStepForFault(recording: AnyRecording, cursor: number): number {
+export function suggestStepToInjectFault(recording: AnyRecording, cursor: number): number {
   const next = recording.stopAfter(cursor)
   if (cursor > 0 && recording.stopAfter(next) > next) return cursor
   return recording.stopAt(Math.ceil(recording.timelinePositionOf(recording.length) / 2))

@@ -1,7 +1,7 @@
 import type { MessageId } from '../engine/kernel/instruction.ts'
 import type { Frame } from '../engine/record/frame.ts'
 import { isRoutineStep, type MessageRecord } from '../engine/record/step.ts'
-import { kindOfHandlerInput } from '../engine/run/eventNames.ts'
+import { kindOfHandlerInput } from '../engine/run/stableNamesOfSteps.ts'
 
 /**
  * The emphasis of a drawn message. `told`: the narration mentions it (full color). `next`: it arrives next (outlined).

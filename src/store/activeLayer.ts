@@ -1,4 +1,4 @@
-import type { SingleLayerViewOfStackRun } from './layerLens.ts'
+import type { StackLayerView } from './layerLens.ts'
 import type { LoadedRun } from './session/openRun.ts'
 import { mainSession } from './session/session.ts'
 import { mainView } from './view.ts'
@@ -16,7 +16,7 @@ export function getVisibleRun(): LoadedRun | undefined {
  * Shows only one system (layer) of a run that combines several, or the whole run if `lens` is undefined. Clears the
  * selected node, the followed word and the open question, because they may not exist in the new view.
  */
-export function setVisibleStackLayer(lens: SingleLayerViewOfStackRun | undefined): void {
+export function setVisibleStackLayer(lens: StackLayerView | undefined): void {
   if (lens !== mainView.getState().lens)
     mainView.setState({ lens, selected: undefined, followedWord: undefined, posedQuestion: undefined })
 }

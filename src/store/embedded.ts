@@ -21,6 +21,6 @@ export const initialTheme = embedOption === 'light' || embedOption === 'dark' ? 
 const NO_STORAGE: StateStorage = { getItem: () => null, setItem() {}, removeItem() {} }
 
 /** Returns the storage for a persisted store. An embedded page neither saves state nor reads the full app's state. */
-export function storageUnlessEmbedded<State>(storage: () => StateStorage): PersistStorage<State> | undefined {
+export function createStorageUnlessEmbedded<State>(storage: () => StateStorage): PersistStorage<State> | undefined {
   return createJSONStorage(() => (isEmbedded ? NO_STORAGE : storage()))
 }

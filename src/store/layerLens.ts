@@ -8,7 +8,7 @@ import type { LoadedRun } from './session/openRun.ts'
  * A view of one system (a layer, such as HDFS) in a run that combines several systems. The layer is drawn with the
  * components of that system's own lab. Only the display changes: actions still apply to the whole run.
  */
-export interface SingleLayerViewOfStackRun {
+export interface StackLayerView {
   /** The layer's id in the URL. */
   readonly id: string
   readonly title: string
@@ -22,7 +22,7 @@ export interface SingleLayerViewOfStackRun {
   /** The names of the invariants to hide, because they are about other layers. */
   readonly hidden: readonly string[]
   /** Returns the views of all layers of the run, including this one. */
-  all(): readonly SingleLayerViewOfStackRun[]
+  all(): readonly StackLayerView[]
   /**
    * Converts the whole run to the form that the layer's lab expects. Always returns the same object for the same
    * `whole`.

@@ -12,9 +12,9 @@ export type RequestToOpenMenu = {
 } & ({ readonly message: MessageId } | { readonly nodes: readonly Address[] } | { readonly line: string })
 
 /** Holds the pending request to open a menu. The component that owns the menu opens it and then clears the request. */
-export const usePendingMenuRequest = create<{ readonly request: RequestToOpenMenu | undefined }>()(() => ({
+export const usePendingRequestToOpenMenu = create<{ readonly request: RequestToOpenMenu | undefined }>()(() => ({
   request: undefined,
 }))
 
 export const sendRequestToOpenMenu = (request: RequestToOpenMenu | undefined): void =>
-  usePendingMenuRequest.setState({ request })
+  usePendingRequestToOpenMenu.setState({ request })

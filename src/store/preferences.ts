@@ -1,6 +1,6 @@
 import { create } from 'zustand'
 import { persist } from 'zustand/middleware'
-import { initialTheme, storageUnlessEmbedded } from './embedded.ts'
+import { createStorageUnlessEmbedded, initialTheme } from './embedded.ts'
 
 type Theme = 'system' | 'light' | 'dark'
 
@@ -29,7 +29,7 @@ export const usePreferences = create<Preferences>()(
     }),
     {
       name: 'clusterscope.preferences',
-      storage: storageUnlessEmbedded(() => localStorage),
+      storage: createStorageUnlessEmbedded(() => localStorage),
       // A user with saved preferences has visited before, even if the saved data has no `isNewcomer` field.
       merge: (saved, defaults) => (saved ? { ...defaults, isNewcomer: false, ...saved } : defaults),
     },

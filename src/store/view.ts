@@ -4,7 +4,7 @@ import type { MessageId } from '../engine/kernel/instruction.ts'
 import type { Address } from '../engine/kernel/role.ts'
 import type { LectureDocument } from '../engine/lecture/lecture.ts'
 import type { Sentence } from '../engine/record/stepNote.ts'
-import type { SingleLayerViewOfStackRun } from './layerLens.ts'
+import type { StackLayerView } from './layerLens.ts'
 import type { PaneId } from './paneId.ts'
 import { type ReadOnlyStore, useStoreSelector } from './runStore.ts'
 
@@ -53,7 +53,7 @@ export interface ViewState {
    * In a run that combines several systems, the one system (layer) that the user has opened. Undefined if the whole run
    * is shown.
    */
-  readonly lens: SingleLayerViewOfStackRun | undefined
+  readonly lens: StackLayerView | undefined
   /** The pane that the user chose among the panes that share one area. */
   readonly pane: PaneId | undefined
   /** Replaces the narration while the user prepares an action that is not part of the run yet. */

@@ -1,7 +1,7 @@
 import { type ComponentType, createContext, use } from 'react'
 import type { MessageId } from '../engine/kernel/instruction.ts'
 import type { MessageRecord } from '../engine/record/step.ts'
-import type { CodeMutation } from '../engine/scenario/codeMutations.ts'
+import type { MutablePseudocodeLine } from '../engine/scenario/codeMutations.ts'
 import type { ItemMentionedInNarration } from '../scene/mention.ts'
 import type { SpaceTimeLayout } from '../scene/timeline/spaceTimeLayout.ts'
 import type { StepAxis } from '../scene/timeline/stepAxis.ts'
@@ -14,7 +14,7 @@ import type { SidebarPane } from './panes/sidebarPane.ts'
 import type { TryItEntryDefinition } from './tryIt.ts'
 
 /** The places where a feature can add a component, with the props that the component receives. */
-export interface FeatureSlotProps {
+export interface FeaturePropsBySlotName {
   /**
    * Covers parts of the run page. In Predict mode, the component can replace the sidebar by using the CSS class
    * `sidebarClass`.
@@ -38,12 +38,12 @@ export interface FeatureSlotProps {
    */
   HoverActions: { opened: LoadedRun; mention: ItemMentionedInNarration | undefined }
   /** Appears beside a line of pseudocode that the user can disable or replace. `text` is the original line. */
-  ListingLineMenu: { mutation: CodeMutation; variant: PseudocodeLineVariant; text: string }
+  ListingLineMenu: { mutation: MutablePseudocodeLine; variant: PseudocodeLineVariant; text: string }
 }
 
 export type InvariantListProps = { opened: LoadedRun; rows: readonly InvariantRowModel[] }
 
-type SlotComponents = { readonly [Name in keyof FeatureSlotProps]?: ComponentType<FeatureSlotProps[Name]> }
+type SlotComponents = { readonly [Name in keyof FeaturePropsBySlotName]?: ComponentType<FeaturePropsBySlotName[Name]> }
 
 /**
  * The components that a feature adds to the run page. Shared components never import a feature. They render named
@@ -74,7 +74,9 @@ export function useFeatureSlotContents<Name extends keyof RunPageFeature>(
   return use(RunPageFeaturesContext).flatMap((feature) => (feature[name] ? [feature[name]] : []))
 }
 
-type SlotRequest = { [Name in keyof FeatureSlotProps]: { name: Name } & FeatureSlotProps[Name] }[keyof FeatureSlotProps]
+type SlotRequest = {
+  [Name in keyof FeaturePropsBySlotName]: { name: Name } & FeaturePropsBySlotName[Name]
+}[keyof FeaturePropsBySlotName]
 
 /** Renders the components that features add to a slot. */
 export function FeatureSlot({ name, ...props }: SlotRequest) {

@@ -20,7 +20,7 @@ export interface TryItTabOptions<Run = LoadedRun> {
 }
 
 /** The current run and the parts of its lab that the entries of the Try it tab read. */
-export interface TryItTabContext {
+export interface TryItTabInputs {
   readonly opened: LoadedRun
   readonly views: TimelineLaneProvider & { readonly tryIt?: TryItTabOptions }
   readonly scenarios: readonly { readonly name: string }[]
@@ -49,5 +49,5 @@ export interface TryItEntryDefinition {
   readonly Icon: LucideIcon
   /** The scenario to open if the entry cannot be tried in the current run and the lab names no example for it. */
   readonly example?: TryItExampleScenario
-  plan(context: TryItTabContext): TryItActionOrUnavailableReason
+  plan(context: TryItTabInputs): TryItActionOrUnavailableReason
 }

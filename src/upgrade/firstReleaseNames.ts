@@ -1,7 +1,12 @@
 import type { MessageId } from '../engine/kernel/instruction.ts'
-import { createRepeatedNameSuffixer, eventNames, kindOfHandlerInput, messageName } from '../engine/run/eventNames.ts'
 import { ScenarioRun } from '../engine/run/run.ts'
 import { attachEventTraceToRun } from '../engine/run/runTrace.ts'
+import {
+  createRepeatedNameSuffixer,
+  kindOfHandlerInput,
+  stableNameOfMessage,
+  stableNamesOfSteps,
+} from '../engine/run/stableNamesOfSteps.ts'
 import type { Scenario } from '../engine/scenario/scenario.ts'
 import { getLoadedProtocol } from '../narration/registry.ts'
 
@@ -9,7 +14,7 @@ import { getLoadedProtocol } from '../narration/registry.ts'
  * Translates the step and message numbers in old links into names that still work. The numbers are those that a
  * built-in scenario had in the first release.
  */
-export interface NamesOfOldStepAndMessageNumbers {
+export interface FirstReleaseNameLookup {
   event(step: number): string | undefined
   message(id: MessageId): string | undefined
   /** Returns the step that sent a message. */
@@ -37,9 +42,7 @@ interface FirstReleaseRun {
  * the step that sent it. `steps` has each step's message id, or a description if no message arrived. `variants` has the
  * step at each position of the variant comparison page.
  */
-export async function loadNamesOfOldStepsAndMessages(
-  scenario: string,
-): Promise<NamesOfOldStepAndMessageNumbers | undefined> {
+export async function loadFirstReleaseNameLookup(scenario: string): Promise<FirstReleaseNameLookup | undefined> {
   const { default: runs } = await import('./firstRelease.json')
   const run = (runs as Readonly<Record<string, FirstReleaseRun>>)[scenario]
   if (run === undefined) return undefined
@@ -69,16 +72,16 @@ export async function loadNamesOfOldStepsAndMessages(
 const ADDED_TIMER_KINDS: Readonly<Record<string, string>> = { mapreduce: 'mapped' }
 
 /**
- * Like `loadNamesOfOldStepsAndMessages`, but for a custom scenario that is encoded in an old link. It recovers the old
+ * Like `loadFirstReleaseNameLookup`, but for a custom scenario that is encoded in an old link. It recovers the old
  * numbers by running the scenario and not counting the timers that were added since the first release.
  * Returns undefined if the protocol has no added timers, because the numbers are then unchanged.
  *
  * @param step The highest old step number that the caller will look up.
  */
-export function deriveNamesOfOldStepsAndMessages(
+export function deriveFirstReleaseNameLookup(
   scenario: Scenario,
   step: number,
-): Pick<NamesOfOldStepAndMessageNumbers, 'event' | 'message'> | undefined {
+): Pick<FirstReleaseNameLookup, 'event' | 'message'> | undefined {
   const addedKind = ADDED_TIMER_KINDS[scenario.lab]
   if (addedKind === undefined) return undefined
   const isLater = (timer: unknown) => kindOfHandlerInput(timer) === addedKind
@@ -88,14 +91,14 @@ export function deriveNamesOfOldStepsAndMessages(
   // Each step of the old run starts at most one timer of a kind that was added later, so the current run has at most
   // one extra step per old step. Old step n therefore occurs within the first 2n current steps.
   run.toEnd(2 * step)
-  const names = eventNames(outline).filter((_, i) => {
+  const names = stableNamesOfSteps(outline).filter((_, i) => {
     const { kind, input } = outline.steps[i] ?? {}
     return kind !== 'timer' || !isLater(input)
   })
   return {
     event: (number) => names[number - 1],
     message: (id) =>
-      messageName(
+      stableNameOfMessage(
         outline,
         later.reduce((now, seq) => (seq <= now ? now + 1 : now), id),
       ),

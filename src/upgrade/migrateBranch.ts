@@ -1,8 +1,8 @@
-import { type EventTraceOfRun, eventNames, messageNames } from '../engine/run/eventNames.ts'
 import { withEventNames } from '../engine/run/realignActions.ts'
 import { ScenarioRun } from '../engine/run/run.ts'
 import { runAndTraceEvents } from '../engine/run/runTrace.ts'
 import { formatActionWithNumber } from '../engine/run/skippedActions.ts'
+import { type EventTraceOfRun, stableNamesOfMessages, stableNamesOfSteps } from '../engine/run/stableNamesOfSteps.ts'
 import { validateScenario } from '../engine/scenario/parse.ts'
 import {
   SCENARIO_SCHEMA_VERSION,
@@ -13,9 +13,9 @@ import {
 import { toCanonicalJson } from '../engine/text/canonical.ts'
 import { getLoadedProtocol, scenarioFormats } from '../narration/registry.ts'
 import {
-  deriveNamesOfOldStepsAndMessages,
-  loadNamesOfOldStepsAndMessages,
-  type NamesOfOldStepAndMessageNumbers,
+  deriveFirstReleaseNameLookup,
+  type FirstReleaseNameLookup,
+  loadFirstReleaseNameLookup,
 } from './firstReleaseNames.ts'
 
 /**
@@ -81,7 +81,7 @@ export interface UserActionMigrationResult {
   readonly migrated: readonly MigratedAction[]
 }
 
-type Names = Pick<NamesOfOldStepAndMessageNumbers, 'event' | 'message'>
+type Names = Pick<FirstReleaseNameLookup, 'event' | 'message'>
 
 /** An action with the numbers of the first release, and the same action with the current numbers. */
 interface Translation {
@@ -105,7 +105,7 @@ export async function migrateLegacyUserActions(scenario: Scenario): Promise<User
     .sort(([, a], [, b]) => stepOf(a) - stepOf(b))
   if (candidates.length === 0 || candidates.length > MAX_ACTIONS) return unchanged
   const builtIn = await findFirstReleaseScenario(scenario)
-  const trunk = builtIn && (await loadNamesOfOldStepsAndMessages(builtIn.name))
+  const trunk = builtIn && (await loadFirstReleaseNameLookup(builtIn.name))
   if (builtIn === undefined || trunk === undefined || !haveNumbersMoved(builtIn.scenario, trunk)) return unchanged
 
   const script = scenario.actions.filter(({ at_step }) => at_step === undefined)
@@ -149,8 +149,8 @@ function haveNumbersMoved(builtIn: Scenario, released: Names): boolean {
   const run = outlineRun(builtIn)
   return (
     released.event(run.steps.length + 1) !== undefined ||
-    eventNames(run).some((name, i) => name !== released.event(i + 1)) ||
-    messageNames(run).some((name, i) => name !== released.message(run.messages[i]?.id ?? 0))
+    stableNamesOfSteps(run).some((name, i) => name !== released.event(i + 1)) ||
+    stableNamesOfMessages(run).some((name, i) => name !== released.message(run.messages[i]?.id ?? 0))
   )
 }
 
@@ -172,7 +172,7 @@ function hasEffect(action: ScenarioAction, scenario: Scenario): boolean {
 function translate(
   action: ScenarioAction,
   scenario: Scenario,
-  trunk: NamesOfOldStepAndMessageNumbers,
+  trunk: FirstReleaseNameLookup,
   earlier: readonly Translation[],
 ): ScenarioAction | undefined {
   const run = outlineRun(scenario)
@@ -182,7 +182,7 @@ function translate(
   if (previous === undefined) {
     return action.message === undefined || wasSentInTrunk ? translateByNames(action, trunk, run) : undefined
   }
-  const names = deriveNamesOfOldStepsAndMessages(scenario, Math.min(stepOf(action), MAX_STEPS))
+  const names = deriveFirstReleaseNameLookup(scenario, Math.min(stepOf(action), MAX_STEPS))
   if (names !== undefined) return translateByNames(action, names, run)
   // The old step numbers after the first user action are unknown. Assume that this action comes as many steps after the
   // previous action as it did before.
@@ -212,7 +212,7 @@ function translateByNames(action: ScenarioAction, names: Names, run: EventTraceO
  * result is the step of the earlier of these two events.
  */
 function stepAfter(oldStep: number, names: Names, run: EventTraceOfRun): number {
-  const events = eventNames(run)
+  const events = stableNamesOfSteps(run)
   const stepToday = (step: number) => events.indexOf(names.event(step) ?? '') + 1
   const nearestAnchor = (direction: 1 | -1) => {
     for (let step = oldStep; names.event(step) !== undefined; step += direction) {
@@ -253,22 +253,23 @@ function nearestPossibleStep(
  */
 function carryOver(action: ScenarioAction, scenario: Scenario): ScenarioAction | undefined {
   const run = outlineRun(scenario)
-  const at_step = eventNames(run).indexOf(action.at_event ?? '') + 1 || Math.min(stepOf(action), run.steps.length)
+  const at_step =
+    stableNamesOfSteps(run).indexOf(action.at_event ?? '') + 1 || Math.min(stepOf(action), run.steps.length)
   return placeAction(action, at_step, action.message_name, run)
 }
 
 /**
- * Moves an action to `step`. An action on a message is applied to the message called `messageName`, at the nearest step
+ * Moves an action to `step`. An action on a message is applied to the message called `stableNameOfMessage`, at the nearest step
  * at which that message is in flight. Returns undefined if the run has no such message.
  */
 function placeAction(
   action: ScenarioAction,
   step: number,
-  messageName: unknown,
+  stableNameOfMessage: unknown,
   run: EventTraceOfRun,
 ): ScenarioAction | undefined {
   if (action.message === undefined) return withEventNames({ ...action, at_step: step }, run)
-  const message = run.messages[messageNames(run).indexOf(String(messageName))]
+  const message = run.messages[stableNamesOfMessages(run).indexOf(String(stableNameOfMessage))]
   if (message === undefined) return undefined
   const at_step = Math.max(message.sentStep, Math.min(step, message.endStep - 1))
   return withEventNames({ ...action, message: message.id, at_step }, run)

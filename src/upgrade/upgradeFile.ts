@@ -4,7 +4,7 @@
 
 import type { LectureStop } from '../engine/lecture/lecture.ts'
 import type { Scenario, ScenarioAction, ScenarioKeyStep } from '../engine/scenario/scenario.ts'
-import { addMissingChangedAtStepField, type BuiltInScenarioFinder } from './addMissingChangedAtStepField.ts'
+import { type BuiltInScenarioFinder, backfillChangedAtStepField } from './backfillChangedAtStepField.ts'
 
 /**
  * Upgrades a scenario file, which must be ready to run.
@@ -20,7 +20,7 @@ export async function upgradeScenarioFile(
   const { migrateLegacyUserActions, formatMigratedAction } = await import('./migrateBranch.ts')
   const { scenario, migrated } = await migrateLegacyUserActions(written)
   return {
-    scenario: await upgradeKeySteps(findBuiltIn ? await addMissingChangedAtStepField(scenario, findBuiltIn) : scenario),
+    scenario: await upgradeKeySteps(findBuiltIn ? await backfillChangedAtStepField(scenario, findBuiltIn) : scenario),
     lines: migrated.map(formatMigratedAction),
   }
 }

@@ -1,5 +1,5 @@
 import type { Scenario, ScenarioAction } from '../engine/scenario/scenario.ts'
-import { deriveNamesOfOldStepsAndMessages, loadNamesOfOldStepsAndMessages } from './firstReleaseNames.ts'
+import { deriveFirstReleaseNameLookup, loadFirstReleaseNameLookup } from './firstReleaseNames.ts'
 
 /** The run is simulated for at most this many old steps, which takes a few seconds. */
 const MAX_STEPS = 1_000_000
@@ -29,8 +29,8 @@ export async function findEventNamesForOldLink<Branch extends Fork>(
   const last = Math.max(cursor, ...branches.map(({ action }) => action.at_step as number))
   const names =
     builtIn === undefined
-      ? deriveNamesOfOldStepsAndMessages(scenario, Math.min(last, MAX_STEPS))
-      : await loadNamesOfOldStepsAndMessages(builtIn)
+      ? deriveFirstReleaseNameLookup(scenario, Math.min(last, MAX_STEPS))
+      : await loadFirstReleaseNameLookup(builtIn)
   if (names === undefined) return undefined
   const withName = (action: ScenarioAction): ScenarioAction => {
     const at_event = names.event(action.at_step as number)
@@ -55,7 +55,7 @@ function stepsSharedWithOriginal(branches: readonly Fork[], id: number): number 
 }
 
 /** Returns the name of the event that a first release's link to Chord's variant comparison page points at. */
-export const findEventNameInOldChordVariantsLink = async (
+export const eventNameForOldChordComparisonLink = async (
   builtIn: string,
   position: number,
-): Promise<string | undefined> => (await loadNamesOfOldStepsAndMessages(builtIn))?.variantComparisonEvent(position)
+): Promise<string | undefined> => (await loadFirstReleaseNameLookup(builtIn))?.variantComparisonEvent(position)

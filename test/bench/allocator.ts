@@ -2,10 +2,10 @@ import { ALLOCATION_MODULES } from '../../src/protocols/mesos/allocator/modules.
 import { runAllocationRound } from '../../src/protocols/mesos/allocator/round.ts'
 import { AllocationSorter, type FrameworkToRank } from '../../src/protocols/mesos/allocator/sorter.ts'
 import {
-  type AgentResources,
   addResources,
   NO_RESOURCES,
   type Resources,
+  type ResourcesOnAgent,
   sumResources,
 } from '../../src/protocols/mesos/resources.ts'
 import { compareWithBaseline, type Ratio } from './measure.ts'
@@ -16,7 +16,7 @@ const AGENT: Resources = { cpus: 8, mem_gb: 16 }
 function cluster(
   agents: number,
   frameworks: number,
-): { parts: AgentResources[]; claims: FrameworkToRank[]; total: Resources } {
+): { parts: ResourcesOnAgent[]; claims: FrameworkToRank[]; total: Resources } {
   const parts = Array.from({ length: agents }, (_, i) => ({ agent: `S${i + 1}`, ...AGENT }))
   const claims = Array.from({ length: frameworks }, (_, i) => ({
     framework: `F${i + 1}`,

@@ -1,6 +1,6 @@
 import { createPropertySuite, VERDICT_HOLDS } from '../../src/engine/checker/property.ts'
 import { Kernel } from '../../src/engine/kernel/kernel.ts'
-import type { Address, Behavior, Role } from '../../src/engine/kernel/role.ts'
+import type { Address, ProtocolBehavior, Role } from '../../src/engine/kernel/role.ts'
 import type { LatencyDistribution } from '../../src/engine/network/latency.ts'
 import type { Protocol } from '../../src/engine/run/protocol.ts'
 import { SCENARIO_SCHEMA_VERSION, type Scenario } from '../../src/engine/scenario/scenario.ts'
@@ -52,7 +52,7 @@ function forwardingRole(nodes: number): Role<BenchState, Message, Timer, Command
 
 export type Model = { readonly name: 'hold' } | { readonly name: 'messages'; readonly latency_ms: LatencyDistribution }
 
-function behaviourOf(model: Model, nodes: number): Behavior<BenchState, Message, Timer, Command> {
+function behaviourOf(model: Model, nodes: number): ProtocolBehavior<BenchState, Message, Timer, Command> {
   const role = model.name === 'hold' ? holdRole : forwardingRole(nodes)
   return { role: () => role, spawn: () => undefined }
 }

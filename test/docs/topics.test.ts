@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { simulate } from '../../src/engine/run/simulation.ts'
-import { findTopic, TOPICS } from '../../src/labs/topics.ts'
+import { COURSE_TOPICS, findCourseTopic } from '../../src/labs/topics.ts'
 import { getLoadedProtocol } from '../../src/narration/registry.ts'
 import { publicScenario, publicScenarioNames, publicText } from '../support/scenarios.ts'
 import { appPathsOf } from './support/appUrls.ts'
@@ -41,7 +41,7 @@ function missingNames(names: Iterable<string>, ...pages: Page[]): string[] {
   return [...new Set(names)].filter((name) => !words.has(name))
 }
 
-describe.each(TOPICS)('the page of the topic $id', ({ id, lab }) => {
+describe.each(COURSE_TOPICS)('the page of the topic $id', ({ id, lab }) => {
   test('follows the outline', () => {
     const page = readTopicPage(id)
     const headings = tokensOf(page, 'heading')
@@ -60,10 +60,10 @@ describe.each(TOPICS)('the page of the topic $id', ({ id, lab }) => {
 
   test('names the result fields and invariants of its scenarios', { tags: ['slow'] }, () => {
     // MapReduce and HDFS share a lab and its result, and each page describes its own part.
-    const pages = TOPICS.filter((topic) => topic.lab === lab).map((topic) => readTopicPage(topic.id))
+    const pages = COURSE_TOPICS.filter((topic) => topic.lab === lab).map((topic) => readTopicPage(topic.id))
     const sections = (title: string) => pages.map((page) => sectionOf(page, title))
     const results = publicScenarioNames
-      .filter((name) => findTopic(JSON.parse(publicText(name)).lab, name)?.id === id)
+      .filter((name) => findCourseTopic(JSON.parse(publicText(name)).lab, name)?.id === id)
       .map(publicScenario)
       .map((scenario) => simulate(getLoadedProtocol(scenario.lab), scenario))
     const fields = results.flatMap(Object.keys).filter((field) => !SHARED_FIELDS.includes(field))
@@ -77,7 +77,7 @@ describe.each(TOPICS)('the page of the topic $id', ({ id, lab }) => {
 })
 
 test('every built-in scenario is named on a topic page', () => {
-  expect(missingNames(publicScenarioNames, ...TOPICS.map(({ id }) => readTopicPage(id)))).toEqual([])
+  expect(missingNames(publicScenarioNames, ...COURSE_TOPICS.map(({ id }) => readTopicPage(id)))).toEqual([])
 })
 
 test('the reference names the result fields that all labs share', () => {

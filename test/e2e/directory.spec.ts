@@ -5,7 +5,10 @@ import {
   narrateLookupMethod,
 } from '../../src/labs/chord/pages/directory/queries/designSteps.ts'
 import { directoryPageUrlCodec } from '../../src/page-models/chord/directory/directoryState.ts'
-import { computeKeyPlacement, narrateKeyPlacement } from '../../src/page-models/chord/directory/keyPlacement.ts'
+import {
+  compareHashingSchemes,
+  narrateHashingSchemeComparison,
+} from '../../src/page-models/chord/directory/keyPlacement.ts'
 import { measureLookupSystem } from '../../src/page-models/chord/directory/measureLookupSystem.ts'
 import { directory } from './locators/chord.ts'
 import { common } from './locators/common.ts'
@@ -23,7 +26,7 @@ const expectMeasured = (page: Page) => expect(page.locator('[data-measured="true
 async function expectKeysNarration(page: Page, route: string) {
   const { keys } = directoryPageUrlCodec.read(route)
   await expect(plainNarration(page)).toHaveText(
-    sentenceToText(narrateKeyPlacement(computeKeyPlacement(keys), keys.key)),
+    sentenceToText(narrateHashingSchemeComparison(compareHashingSchemes(keys), keys.key)),
   )
 }
 

@@ -1,6 +1,6 @@
 import type { Locator, Page } from '@playwright/test'
 import { sentenceToText } from '../../src/engine/record/stepNote.ts'
-import { findKeyOwnerChanges, narrateNodeMove } from '../../src/labs/chord/model/nodeMove.ts'
+import { findKeysReassignedByNodeMove, narrateNodeMove } from '../../src/labs/chord/model/nodeMove.ts'
 import { buildRingSnapshot } from '../../src/labs/chord/model/ringSnapshot.ts'
 import { getDisplayedStepDetails } from '../../src/scene/frameFocus.ts'
 import type { Point } from '../../src/scene/graphics/geometry.ts'
@@ -66,7 +66,7 @@ test('dragging a node previews the keys that would move, Escape cancels, and the
   const frame = model.recording.frame(16)
   const layout = buildRingSnapshot(frame, getDisplayedStepDetails(frame))
   const preview = (position: number) =>
-    sentenceToText(narrateNodeMove(32, position, findKeyOwnerChanges(layout, 32, position)))
+    sentenceToText(narrateNodeMove(32, position, findKeysReassignedByNodeMove(layout, 32, position)))
   await expect(plainNarration(page)).toContainText(preview(26))
   await press(page, 'Escape')
   await release()

@@ -1,5 +1,5 @@
 import type { Locator, Page } from '@playwright/test'
-import { TOPICS, type Topic } from '../../src/labs/topics.ts'
+import { COURSE_TOPICS, type CourseTopic } from '../../src/labs/topics.ts'
 import { home } from './locators/home.ts'
 import { sliderScreen } from './locators/quorum.ts'
 import { findClippedPanes, keyObjectVisibility, listControls } from './support/firstScreen.ts'
@@ -23,7 +23,7 @@ async function lessonReady(page: Page) {
   await waitUntilReady(page)
 }
 
-async function openTopic(page: Page, { id }: Topic) {
+async function openTopic(page: Page, { id }: CourseTopic) {
   await openAsUser(page, '')
   await home.topic(page, id).click()
   await lessonReady(page)
@@ -47,7 +47,7 @@ async function isKeyObjectOneTapAway(page: Page): Promise<boolean> {
   return false
 }
 
-for (const topic of TOPICS) {
+for (const topic of COURSE_TOPICS) {
   test(`the first screen of ${topic.id} has few controls and shows its key object`, async ({ page }) => {
     await openTopic(page, topic)
     const controls = await page.evaluate(listControls)

@@ -1,4 +1,4 @@
-import { TOPICS } from '../../src/labs/topics.ts'
+import { COURSE_TOPICS } from '../../src/labs/topics.ts'
 import { common } from './locators/common.ts'
 import { home } from './locators/home.ts'
 import { expect, open, test, waitUntilReady } from './support/fixtures.ts'
@@ -6,8 +6,8 @@ import { expectStep } from './support/stepping.ts'
 
 test('the home page links to every topic and lecture, and core topics have a thumbnail', async ({ page }) => {
   await open(page, '')
-  await expect(page.locator('main [data-topic]')).toHaveCount(TOPICS.length)
-  for (const { id, path, isCore } of TOPICS) {
+  await expect(page.locator('main [data-topic]')).toHaveCount(COURSE_TOPICS.length)
+  for (const { id, path, isCore } of COURSE_TOPICS) {
     await expect(home.topic(page, id)).toHaveAttribute('href', `#${path}`)
     if (isCore) await expect(home.topic(page, id).locator('svg text').first()).toBeVisible()
   }

@@ -1,5 +1,5 @@
 import { sentenceToText } from '../../src/engine/record/stepNote.ts'
-import { narrateStepDecision } from '../../src/narration/stepSentence.ts'
+import { narrateStepWithoutSends } from '../../src/narration/stepSentence.ts'
 import { common } from './locators/common.ts'
 import { SPOILERS } from './locators/exercises.ts'
 import { actions, forms } from './locators/manualActions.ts'
@@ -50,7 +50,7 @@ test('shortcuts start playback and prediction, but not while the user types in a
     await expect(page.locator('main')).not.toContainText(SPOILERS['chord-join-50'])
     await pressTo(page, 'ArrowRight', 11)
     await expect(plainNarration(page)).toContainText(
-      sentenceToText(narrateStepDecision(model.recording.step(11), model.protocol)),
+      sentenceToText(narrateStepWithoutSends(model.recording.step(11), model.protocol)),
     )
   })
 

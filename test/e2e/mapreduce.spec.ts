@@ -4,7 +4,7 @@ import { simulate } from '../../src/engine/run/simulation.ts'
 import { describeFollowedWordEvent } from '../../src/labs/mapreduce/follow-word/describeWordEvent.ts'
 import { summarizeWordByPhase } from '../../src/labs/mapreduce/follow-word/phaseSummaries.ts'
 import { findEventsOfWord } from '../../src/labs/mapreduce/follow-word/wordEvents.ts'
-import { describeReducerKeys } from '../../src/labs/mapreduce/model/reduceTasks.ts'
+import { describeKeysAssignedToReducer } from '../../src/labs/mapreduce/model/reduceTasks.ts'
 import { describeWorkerActivity } from '../../src/labs/mapreduce/text/statusText.ts'
 import { mapReduceSettingsOf } from '../../src/protocols/mapreduce/settings.ts'
 import { EXAMPLE_JOBS, exampleJobFunctions } from '../../src/protocols/mapreduce/user-functions/exampleJobs.ts'
@@ -275,7 +275,7 @@ test('texts and sizes: a typed text, a file, reducers, mappers and workers', asy
     await job.runText(page).click()
     await expectStep(page, 0)
     await expect(job.task(page, 'r0')).toContainText(
-      describeReducerKeys(0, { partitioner: 'firstLetter', reducers: 4 }, true),
+      describeKeysAssignedToReducer(0, { partitioner: 'firstLetter', reducers: 4 }, true),
     )
   })
 

@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test'
-import { randomAccessSeconds, sequentialScanSeconds } from '../../src/page-models/mapreduce/scan/accessTimes.ts'
+import { sequentialScanSeconds, totalRandomAccessSeconds } from '../../src/page-models/mapreduce/scan/accessTimes.ts'
 import { databaseWorkloadUrlCodec } from '../../src/page-models/mapreduce/scan/urlState.ts'
 import { formatReadableDuration } from '../../src/ui/page/formatQuantities.ts'
 import { scan } from './locators/mapreduce.ts'
@@ -8,7 +8,7 @@ import { openFromPicker } from './support/mapreduce.ts'
 
 const method = (page: Page, name: string) => page.locator(`[data-way="${name}"]`)
 const seekTime = (change) =>
-  formatReadableDuration(randomAccessSeconds({ ...databaseWorkloadUrlCodec.defaults, ...change }))
+  formatReadableDuration(totalRandomAccessSeconds({ ...databaseWorkloadUrlCodec.defaults, ...change }))
 
 test('R7: the picker opens the page, its chart responds to keys and drags, and its fields are validated', async ({
   page,

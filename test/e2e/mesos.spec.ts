@@ -7,7 +7,7 @@ import { findOffersAwaitingUser } from '../../src/labs/mesos/model/openOffers.ts
 import {
   describeFrameworkStatus,
   explainWhyFrameworkWasPicked,
-  summarizeOfferRanking,
+  summarizeFrameworkRanking,
 } from '../../src/labs/mesos/text.ts'
 import { ALLOCATION_MODULES } from '../../src/protocols/mesos/allocator/modules.ts'
 import { formatResourceAmount, formatResourceShare, formatResources } from '../../src/protocols/mesos/resources.ts'
@@ -145,14 +145,14 @@ test('DRF (NSDI 2011, section 4.1): the offer history explains why each framewor
   const [last, ...earlier] = recording.frame(step).state('master').ledger.toReversed()
   await open(page, `#/mesos/mesos-drf/${step}`)
   await selectMaster(page)
-  await expect(ui.ledger(page)).toContainText(summarizeOfferRanking(last, 'drf'))
+  await expect(ui.ledger(page)).toContainText(summarizeFrameworkRanking(last, 'drf'))
   await ui.ledger(page).getByRole('button').click()
   const why = ui.ledgerTable(page, 'A')
   await expect(why.getByRole('row', { name: /^A / })).toHaveText(`A${formatResourceShare(8 / 18)}12`)
   await expect(why.getByRole('columnheader').last()).toBeInViewport()
   await expect(page.getByText(explainWhyFrameworkWasPicked(last, 'drf'))).toBeInViewport()
   await expect(ui.earlierOffers(page).getByRole('listitem')).toHaveText(
-    earlier.map((decision) => summarizeOfferRanking(decision, 'drf')),
+    earlier.map((decision) => summarizeFrameworkRanking(decision, 'drf')),
   )
 
   await test.step('an earlier offer expands to show the shares at that time', async () => {

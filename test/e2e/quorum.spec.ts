@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test'
 import { sentenceToText } from '../../src/engine/record/stepNote.ts'
-import { formatErrorSentences } from '../../src/engine/scenario/validationError.ts'
+import { formatErrorSentences } from '../../src/engine/scenario/createExpectedGotError.ts'
 import { displayedOperationsAt } from '../../src/labs/quorum/model/displayedOperations.ts'
 import { explainStaleRead, findWriteMissedByRead } from '../../src/labs/quorum/model/missedPut.ts'
 import { explainStaleReadChance } from '../../src/labs/quorum/model/stalenessText.ts'

@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test'
 import { getCrashEffectsOnLayers } from '../../src/labs/stack/model/crashEffects.ts'
 import { machineOutagesOf } from '../../src/labs/stack/model/outages.ts'
-import { buildWholeStackViewModel } from '../../src/labs/stack/model/stackViewModel.ts'
+import { buildCombinedSystemsViewModel } from '../../src/labs/stack/model/stackViewModel.ts'
 import { common } from './locators/common.ts'
 import { stack } from './locators/stack.ts'
 import { expect, open, test } from './support/fixtures.ts'
@@ -21,7 +21,7 @@ async function toEnd(page: Page) {
 
 /** Returns a row of the table of failure costs, as the model computes it. */
 function costAt({ recording, scenario }: RunModel, step: number, layer: string) {
-  const picture = buildWholeStackViewModel(recording.frame(step), scenario.config, machineOutagesOf(recording)[0])
+  const picture = buildCombinedSystemsViewModel(recording.frame(step), scenario.config, machineOutagesOf(recording)[0])
   return getCrashEffectsOnLayers(picture).find((cost) => cost.layer === layer)
 }
 

@@ -1,10 +1,10 @@
 import type { Page } from '@playwright/test'
 import { formatRingCount, formatRingMembers } from '../../src/labs/chord/model/ringCycles.ts'
-import { summarizeVariantsAtPosition } from '../../src/labs/chord/pages/variants/summarizeVariants.ts'
+import { summarizeVariantsAtTimelinePosition } from '../../src/labs/chord/pages/variants/summarizeVariants.ts'
 import { variantStepAtTimelinePosition } from '../../src/labs/chord/pages/variants/variantComparison.ts'
 import {
   describeActionAtTimelinePosition,
-  describeVariantSummaries,
+  describeChordVariantStatuses,
 } from '../../src/labs/chord/pages/variants/variantText.ts'
 import { formatStepNumber } from '../../src/scene/stepNumber.ts'
 import { comparisonOf } from '../unit/labs/chord/compare/support.ts'
@@ -68,7 +68,7 @@ const modelOfPage = async (name = 'chord-broken-two-rings') => comparisonOf((awa
 
 async function expectSummary(page: Page, position: number) {
   await expect(page.getByTestId('summary')).toHaveText(
-    describeVariantSummaries(summarizeVariantsAtPosition(await modelOfPage(), position)),
+    describeChordVariantStatuses(summarizeVariantsAtTimelinePosition(await modelOfPage(), position)),
   )
 }
 

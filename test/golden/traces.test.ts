@@ -2,8 +2,8 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { Recorder } from '../../src/engine/record/recorder.ts'
 import { isRoutineStep, lastPseudocodeLineId } from '../../src/engine/record/step.ts'
-import { eventNames } from '../../src/engine/run/eventNames.ts'
 import { simulate } from '../../src/engine/run/simulation.ts'
+import { stableNamesOfSteps } from '../../src/engine/run/stableNamesOfSteps.ts'
 import { getLoadedProtocol } from '../../src/narration/registry.ts'
 import { narrateStepAsText } from '../../src/narration/stepSentence.ts'
 import { publicScenario, shortScenarioNames } from '../support/scenarios.ts'
@@ -26,7 +26,7 @@ function record(name: string) {
 }
 
 function formatBehavior({ scenario, recording, steps, result }) {
-  const names = eventNames(recording)
+  const names = stableNamesOfSteps(recording)
   const lines = steps.map((step) =>
     [
       step.index,

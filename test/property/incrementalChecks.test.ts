@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import {
   outcomeOfVerdict,
   type PropertyVerdict,
-  VERDICT_SKIPPED_BETWEEN_CRASHES,
+  VERDICT_SKIPPED_DURING_MULTI_NODE_CRASH,
 } from '../../src/engine/checker/property.ts'
 import { Recorder } from '../../src/engine/record/recorder.ts'
 import type { Scenario } from '../../src/engine/scenario/scenario.ts'
@@ -26,7 +26,7 @@ function expectSameVerdicts(scenario: Scenario): void {
   const { recording } = recorder
   for (const { index, before, after, statusAfter, lost, verdicts } of recording.steps) {
     const isChecked = before !== after || statusAfter !== undefined || lost !== undefined
-    if (!isChecked || verdicts[0] === VERDICT_SKIPPED_BETWEEN_CRASHES) continue
+    if (!isChecked || verdicts[0] === VERDICT_SKIPPED_DURING_MULTI_NODE_CRASH) continue
     const whole = suite.check(recording.frame(index))
     expect([index, statusesOf(verdicts)]).toEqual([index, statusesOf(whole)])
     expect(recording.frame(index).verdicts).toEqual(whole)

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { scenarioJsonSchema } from '../../src/cli/jsonSchema.ts'
-import type { Address, Behavior, HandlerContext, Role } from '../../src/engine/kernel/role.ts'
+import type { Address, HandlerContext, ProtocolBehavior, Role } from '../../src/engine/kernel/role.ts'
 import type { UserOperation, World } from '../../src/engine/kernel/world.ts'
 import { Recorder } from '../../src/engine/record/recorder.ts'
 import type { Recording } from '../../src/engine/record/recording.ts'
@@ -352,7 +352,7 @@ function deepFrozen<V>(value: V): V {
 }
 
 /** Wraps a behavior so that every value that enters or leaves a handler is frozen, except the node's state. */
-function withFrozenValues<S, M, T, C>(behaviour: Behavior<S, M, T, C>): Behavior<S, M, T, C> {
+function withFrozenValues<S, M, T, C>(behaviour: ProtocolBehavior<S, M, T, C>): ProtocolBehavior<S, M, T, C> {
   const frozenContext = (ctx: HandlerContext<M, T>): HandlerContext<M, T> => ({
     self: ctx.self,
     send: (to, message) => ctx.send(to, deepFrozen(message)),

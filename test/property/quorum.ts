@@ -1,4 +1,7 @@
-import { checkLinearizability, type HistoryEntry } from '../../src/engine/linearizability/checkLinearizability.ts'
+import {
+  checkLinearizability,
+  type KeyedRegisterOperation,
+} from '../../src/engine/linearizability/checkLinearizability.ts'
 import { simulate } from '../../src/engine/run/simulation.ts'
 import { narratedQuorumProtocol } from '../../src/narration/quorum/protocol.ts'
 import type { QuorumConfig } from '../../src/protocols/quorum/config.ts'
@@ -48,13 +51,13 @@ const notViolated = (...outcomes: readonly unknown[]) =>
  * Returns whether an order of the operations respects their times, explains their results and includes every completed
  * operation.
  */
-function isValidLinearization(history: readonly HistoryEntry[], order: readonly number[]): boolean {
+function isValidLinearization(history: readonly KeyedRegisterOperation[], order: readonly number[]): boolean {
   let value: string | null = null
   for (const [position, index] of order.entries()) {
-    const one = history[index] as HistoryEntry
+    const one = history[index] as KeyedRegisterOperation
     const isTooLate = order
       .slice(position + 1)
-      .some((later) => ((history[later] as HistoryEntry).return ?? Number.POSITIVE_INFINITY) < one.call)
+      .some((later) => ((history[later] as KeyedRegisterOperation).return ?? Number.POSITIVE_INFINITY) < one.call)
     if (isTooLate) return false
     if (one.do === 'get' && one.value !== value) return false
     if (one.do === 'cas' && one.ok === false && one.expect === value) return false
@@ -66,7 +69,7 @@ function isValidLinearization(history: readonly HistoryEntry[], order: readonly 
 }
 
 /** The reference checker, which tries every order that respects the times. It is slow but obviously correct. */
-function isLinearizable(left: readonly HistoryEntry[], value: string | null = null): boolean {
+function isLinearizable(left: readonly KeyedRegisterOperation[], value: string | null = null): boolean {
   if (left.every((item) => item.return === null)) return true
   return left.some((item) => {
     const others = left.filter((other) => other !== item)
@@ -215,7 +218,7 @@ export const quorumLaws: readonly Law[] = [
         )
       else
         demand(
-          !isLinearizable(witness.map((i) => history[i] as HistoryEntry)),
+          !isLinearizable(witness.map((i) => history[i] as KeyedRegisterOperation)),
           () => `the witness ${witness.join()} can be explained`,
         )
     },
@@ -223,4 +226,4 @@ export const quorumLaws: readonly Law[] = [
 ]
 
 /** A get that never returned is not part of a linearization. */
-const belongsInOrder = (one: HistoryEntry | undefined) => one?.do !== 'get' || one.return !== null
+const belongsInOrder = (one: KeyedRegisterOperation | undefined) => one?.do !== 'get' || one.return !== null

@@ -1,5 +1,5 @@
 import fc from 'fast-check'
-import type { HistoryEntry } from '../../src/engine/linearizability/checkLinearizability.ts'
+import type { KeyedRegisterOperation } from '../../src/engine/linearizability/checkLinearizability.ts'
 import { pseudocodeMutationsOf } from '../../src/engine/scenario/codeMutations.ts'
 import type { Scenario, ScenarioAction } from '../../src/engine/scenario/scenario.ts'
 import { narratedQuorumProtocol } from '../../src/narration/quorum/protocol.ts'
@@ -354,7 +354,7 @@ export const quorumBranchings: fc.Arbitrary<Branching> = branching(
 )
 
 /** Short histories of one register, with arbitrarily overlapping operations. */
-export const histories: fc.Arbitrary<HistoryEntry[]> = fc.array(
+export const histories: fc.Arbitrary<KeyedRegisterOperation[]> = fc.array(
   fc
     .record({
       verb: fc.nat({ max: 9 }),
@@ -364,7 +364,7 @@ export const histories: fc.Arbitrary<HistoryEntry[]> = fc.array(
       call: fc.nat({ max: 12 }),
       length: fc.option(fc.nat({ max: 5 }), { nil: null, freq: 5 }),
     })
-    .map(({ verb, value, expected, ok, call, length }): HistoryEntry => {
+    .map(({ verb, value, expected, ok, call, length }): KeyedRegisterOperation => {
       const end = length === null ? null : call + length
       const entry = { key: 'x', call, return: end }
       if (verb < 4) return { ...entry, do: 'put', value }

@@ -4,7 +4,7 @@ import { propertyOutcomesByName } from '../../src/engine/run/resultSnapshot.ts'
 import { ScenarioRun } from '../../src/engine/run/run.ts'
 import { simulate } from '../../src/engine/run/simulation.ts'
 import { NARRATED_PROTOCOLS_BY_LAYER } from '../../src/narration/stack/layers.ts'
-import { narratedWholeStackProtocol } from '../../src/narration/stack/protocol.ts'
+import { narratedCombinedSystemsProtocol } from '../../src/narration/stack/protocol.ts'
 import { ringIdOfMachineOrWord, scenarioForSubprotocol } from '../../src/protocols/stack/parts.ts'
 import { publicScenario, publicText, read, validationErrors } from '../support/scenarios.ts'
 
@@ -12,7 +12,7 @@ const faultFreeScenario = publicScenario('stack-word-count')
 let whole: ReturnType<typeof simulate>
 let pairs: [string, number][]
 beforeAll(() => {
-  whole = simulate(narratedWholeStackProtocol, faultFreeScenario)
+  whole = simulate(narratedCombinedSystemsProtocol, faultFreeScenario)
   pairs = whole.parts.mapreduce.output.flatMap((file) => file.pairs)
 })
 
@@ -23,13 +23,16 @@ const edited = (change) => {
 }
 
 function expectCorrectAndRecovered(scenario) {
-  const run = new ScenarioRun(narratedWholeStackProtocol, scenario)
+  const run = new ScenarioRun(narratedCombinedSystemsProtocol, scenario)
   expect(run.toEnd(50_000)).toBe(true)
   const broken = Object.entries(
-    propertyOutcomesByName(narratedWholeStackProtocol.suite, narratedWholeStackProtocol.suite.check(run.kernel)),
+    propertyOutcomesByName(
+      narratedCombinedSystemsProtocol.suite,
+      narratedCombinedSystemsProtocol.suite.check(run.kernel),
+    ),
   ).filter(([, outcome]) => outcome !== 'holds')
   expect(broken).toEqual([])
-  const { gets, parts, machines } = narratedWholeStackProtocol.result(run.kernel)
+  const { gets, parts, machines } = narratedCombinedSystemsProtocol.result(run.kernel)
   expect(gets).toMatchObject([{ key: 'rose', count: 4 }])
   expect(parts.mapreduce.output).toEqual(whole.parts.mapreduce.output)
   // A finished job holds no resources.
@@ -131,7 +134,7 @@ test('the job waits while another framework holds all resources', () => {
     Object.assign(mesos.frameworks[0], { tasks: [{ cpus: 4, mem_gb: 8, duration_s: 20, count: 6 }] }),
   )
   const at = (until_ms) =>
-    simulate(narratedWholeStackProtocol, { ...read(full), until_ms }).parts.mapreduce.counters.MAP_OUTPUT_RECORDS
+    simulate(narratedCombinedSystemsProtocol, { ...read(full), until_ms }).parts.mapreduce.counters.MAP_OUTPUT_RECORDS
   expect([at(19_000), at(30_000)]).toEqual([0, 26])
 })
 
@@ -145,7 +148,7 @@ test('a run that cannot recover ends, even if a heartbeat is always in flight', 
     mapreduce.heartbeat_s = 1
     one.actions = ['w2', 'w3', 'w4'].map((node) => ({ do: 'crash', node }))
   })
-  expect(new ScenarioRun(narratedWholeStackProtocol, read(busy)).toEnd(50_000)).toBe(true)
+  expect(new ScenarioRun(narratedCombinedSystemsProtocol, read(busy)).toEnd(50_000)).toBe(true)
 })
 
 describe('the count is correct', { tags: ['slow'] }, () => {
@@ -181,7 +184,7 @@ describe('the count is correct', { tags: ['slow'] }, () => {
 
   test('for a job that takes minutes', () => {
     const long = edited((_, { mapreduce }) => Object.assign(mapreduce, { input: { text: 'a rose is\n'.repeat(200) } }))
-    expect(simulate(narratedWholeStackProtocol, read(long)).gets).toMatchObject([{ count: 200 }])
+    expect(simulate(narratedCombinedSystemsProtocol, read(long)).gets).toMatchObject([{ count: 200 }])
   })
 })
 

@@ -1,7 +1,7 @@
 /** @module-tag slow */
 import { expect, test } from 'vitest'
 import { findStepNumbersOfKeySteps } from '../../src/engine/record/keySteps.ts'
-import { eventName } from '../../src/engine/run/eventNames.ts'
+import { stableNameOfStep } from '../../src/engine/run/stableNamesOfSteps.ts'
 import { upgradeKeySteps } from '../../src/upgrade/upgradeFile.ts'
 import { recorded } from '../support/scenarios.ts'
 import released from './key-steps.json'
@@ -12,7 +12,11 @@ async function expectReleasedKeySteps(file: string) {
   const { protocol, scenario } = openStored(file)
   const recording = recorded(protocol, scenario)
   const steps = findStepNumbersOfKeySteps(recording, (await upgradeKeySteps(scenario)).beats, true)
-  const resolved = scenario.beats.map(({ at }, i) => [at, steps[i] ?? null, eventName(recording, steps[i]) ?? null])
+  const resolved = scenario.beats.map(({ at }, i) => [
+    at,
+    steps[i] ?? null,
+    stableNameOfStep(recording, steps[i]) ?? null,
+  ])
   expect(resolved).toEqual(released[file])
 }
 

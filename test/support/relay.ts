@@ -1,9 +1,9 @@
-import { createPropertySuite, verdictFromViolatingItems } from '../../src/engine/checker/property.ts'
-import { createMilestoneForMarkedAction } from '../../src/engine/kernel/milestone.ts'
+import { createPropertySuite, createVerdictFromViolations } from '../../src/engine/checker/property.ts'
+import { createMilestoneFromActionMark } from '../../src/engine/kernel/milestone.ts'
 import type { Address, TimerId } from '../../src/engine/kernel/role.ts'
 import type { Protocol } from '../../src/engine/run/protocol.ts'
 import type { Scenario, ScenarioAction } from '../../src/engine/scenario/scenario.ts'
-import { narrateFacts } from '../../src/narration/narrateFacts.ts'
+import { createFactNarration } from '../../src/narration/createFactNarration.ts'
 import { messageInSentence, nodeInSentence, say } from '../../src/narration/sentence.ts'
 
 /**
@@ -55,7 +55,7 @@ export const relay: RelayProtocol = {
         meaning: 'Every live node has heard an even number of words.',
         kind: 'eventually',
         check: (world) =>
-          verdictFromViolatingItems(
+          createVerdictFromViolations(
             world.addresses.filter((at) => world.status(at) === 'up' && (world.state(at)?.heard.length ?? 0) % 2 === 1),
           ),
       },
@@ -97,7 +97,7 @@ export const relay: RelayProtocol = {
       world.addresses.some((at) => world.status(at) === 'up' && (world.state(at)?.work ?? 0) > 0),
   },
   narration: {
-    facts: narrateFacts(
+    facts: createFactNarration(
       {
         said: ({ word, to }) => ({ sends: say`says ${messageInSentence(word)} to ${nodeInSentence(to)}` }),
         heard: ({ word }, self) => ({
@@ -106,9 +106,9 @@ export const relay: RelayProtocol = {
         }),
         ticked: () => [],
       },
-      { heard: ({ word }, self) => createMilestoneForMarkedAction(`${self} hears ${word}`), ticked: () => 'routine' },
+      { heard: ({ word }, self) => createMilestoneFromActionMark(`${self} hears ${word}`), ticked: () => 'routine' },
     ),
-    milestonesOfProperty: () => ({ restored: createMilestoneForMarkedAction('even again') }),
+    milestonesOfProperty: () => ({ restored: createMilestoneFromActionMark('even again') }),
   },
   checking: {
     evaluateResult: (operation, world) => ({ heardThen: world.state(operation.node)?.heard.length ?? null }),

@@ -14,3 +14,6 @@ configure({ asyncUtilTimeout: 60_000 })
 
 // Testing Library cleans up automatically only if the test runner's functions are global.
 afterEach(cleanup)
+
+// The simulated DOM would send requests to localhost:3000, where an unrelated server may be running.
+globalThis.fetch = () => Promise.reject(new TypeError('Unit tests have no network.'))

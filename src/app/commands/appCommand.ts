@@ -44,12 +44,12 @@ export const isRunActive = () => getActiveRun() !== undefined
  * Creates the `enabled` function for a command. The command is enabled only if a run is on screen and `condition` is
  * true for that run.
  */
-export const createEnabledCheckForActiveRun = (condition: (run: LoadedRun) => boolean) => () => {
+export const createActiveRunPredicate = (condition: (run: LoadedRun) => boolean) => () => {
   const run = getActiveRun()
   return run !== undefined && condition(run)
 }
 
 export const featureCommandToAppCommand = (command: FeatureCommand): AppCommand => ({
   ...command,
-  enabled: createEnabledCheckForActiveRun((run) => command.enabled?.(run) ?? true),
+  enabled: createActiveRunPredicate((run) => command.enabled?.(run) ?? true),
 })

@@ -20,7 +20,7 @@ import { endTour, isTourActive } from '../tour/tourStore.ts'
 import {
   type AppCommand,
   type CommandSpec,
-  createEnabledCheckForActiveRun,
+  createActiveRunPredicate,
   defineCommand,
   defineCommands,
   featureCommandToAppCommand,
@@ -33,10 +33,10 @@ const view = mainView.getState
 const camera = useCamera.getState
 const undoHistory = () => mainSession.getState().undoHistory
 
-const canUndo = createEnabledCheckForActiveRun(() => entryToUndo(undoHistory()) !== undefined)
-const canRedo = createEnabledCheckForActiveRun(() => entryToRedo(undoHistory()) !== undefined)
-const canZoom = createEnabledCheckForActiveRun(() => camera().controls !== undefined)
-const isViewFieldSet = (field: keyof ViewState) => createEnabledCheckForActiveRun(() => view()[field] !== undefined)
+const canUndo = createActiveRunPredicate(() => entryToUndo(undoHistory()) !== undefined)
+const canRedo = createActiveRunPredicate(() => entryToRedo(undoHistory()) !== undefined)
+const canZoom = createActiveRunPredicate(() => camera().controls !== undefined)
+const isViewFieldSet = (field: keyof ViewState) => createActiveRunPredicate(() => view()[field] !== undefined)
 const zoomBy = (factor: number) => ({ repeats: true, run: () => camera().controls?.zoomBy(factor), enabled: canZoom })
 
 /**
@@ -68,7 +68,7 @@ function canPresent(): boolean {
 }
 
 /** The commands that have keyboard shortcuts. The help dialog lists them in this order. */
-export const keyboardCommands: readonly AppCommand[] = [
+export const commandsWithShortcuts: readonly AppCommand[] = [
   ...stepCommands,
   ...defineCommands('actions', {
     undo: { title: 'Undo', keys: ['Mod+z'], repeats: true, run: undoLastAction, enabled: canUndo },

@@ -1,7 +1,7 @@
 import { usePreferences } from '../../store/preferences.ts'
 import { listenToWindow } from '../../ui/dom/listenToWindow.ts'
 import { type AppCommand, isRunActive } from './appCommand.ts'
-import { keyboardCommands } from './keyCommands.ts'
+import { commandsWithShortcuts } from './keyCommands.ts'
 
 /**
  * True after a pointer press, and false after Tab. After a pointer press, Space and the arrow keys control the run even
@@ -67,7 +67,7 @@ export function findCommandForKeyEvent(event: KeyboardEvent): AppCommand | undef
 }
 
 function findCommandForKey(key: string, event: KeyboardEvent): AppCommand | undefined {
-  const bound = keyboardCommands.filter(({ keys }) => keys.includes(key))
+  const bound = commandsWithShortcuts.filter(({ keys }) => keys.includes(key))
   const command = bound.find(({ enabled }) => enabled()) ?? bound[0]
   return event.repeat && command?.repeats !== true ? undefined : command
 }

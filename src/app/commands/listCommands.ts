@@ -1,6 +1,6 @@
 import { findExercisePage } from '../../labs/exercisePages.ts'
 import type { LabCommand, LabWithContents } from '../../labs/lab.ts'
-import { findTopic, TOPICS } from '../../labs/topics.ts'
+import { COURSE_TOPICS, findCourseTopic } from '../../labs/topics.ts'
 import { stopPlayback } from '../../store/player/player.ts'
 import { usePreferences } from '../../store/preferences.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
@@ -24,13 +24,13 @@ import { toggleTheme } from '../shell/useTheme.ts'
 import { startTour } from '../tour/tourStore.ts'
 import {
   type AppCommand,
-  createEnabledCheckForActiveRun,
+  createActiveRunPredicate,
   defineCommand,
   defineCommands,
   getActiveRun,
   isRunActive,
 } from './appCommand.ts'
-import { keyboardCommands } from './keyCommands.ts'
+import { commandsWithShortcuts } from './keyCommands.ts'
 import { seekToStep } from './stepCommands.ts'
 
 const otherCommands: readonly AppCommand[] = [
@@ -86,7 +86,7 @@ const otherCommands: readonly AppCommand[] = [
   }),
 ]
 
-const topicCommands = TOPICS.map(({ id, title, path }) =>
+const topicCommands = COURSE_TOPICS.map(({ id, title, path }) =>
   defineCommand('topics', `topic-${id}`, { title, run: () => navigateToPath(path) }),
 )
 
@@ -101,7 +101,7 @@ export function listCommands(
 ): readonly AppCommand[] {
   const run = getActiveRun()
   return [
-    ...keyboardCommands,
+    ...commandsWithShortcuts,
     ...labCommands.map((command) => defineCommand('actions', command.id, command)),
     ...(run === undefined ? [] : branchCommands(run)),
     ...topicCommands,
@@ -124,13 +124,13 @@ export function createGoToStepCommand(step: number): AppCommand {
   return defineCommand('steps', `step-${step}`, {
     title: `Go to step ${step}`,
     run: () => seekToStep(getActiveRun()?.recording.stopAt(step)),
-    enabled: createEnabledCheckForActiveRun(({ recording, length }) => step <= recording.timelinePositionOf(length)),
+    enabled: createActiveRunPredicate(({ recording, length }) => step <= recording.timelinePositionOf(length)),
   })
 }
 
 function createOpenCommands(lab: LabWithContents): AppCommand[] {
   const openTitle = (name: string, title: string) => {
-    const topic = findTopic(lab.id, name)?.title ?? lab.title
+    const topic = findCourseTopic(lab.id, name)?.title ?? lab.title
     return title.startsWith(`${topic}:`) ? `Open ${title}` : `Open ${topic}: ${title}`
   }
   const open = lab.scenarios.map(({ name, title, keywords = '', group = '' }) =>

@@ -7,7 +7,7 @@ import { canShowSummary, showSummary } from '../../store/summary.ts'
 import { doesArrowKeyChangeLectureScreen, stepThroughLecture } from '../lecture/lectureStore.ts'
 import {
   type AppCommand,
-  createEnabledCheckForActiveRun,
+  createActiveRunPredicate,
   defineCommands,
   featureCommandToAppCommand,
   getActiveRun,
@@ -18,14 +18,14 @@ type CommandBehavior = Pick<AppCommand, 'run' | 'enabled'>
 const player = usePlayer.getState
 const cursor = () => getActiveRun()?.cursor ?? 0
 
-const hasKeySteps = createEnabledCheckForActiveRun((run) => keyStepsOfRun(run).length > 0)
-const canStepForward = createEnabledCheckForActiveRun((run) => getNextStepForPlayback(run) > run.cursor)
-const canStepBack = createEnabledCheckForActiveRun(() => !player().isAtStart())
-const hasSteps = createEnabledCheckForActiveRun((run) => run.length > 0)
+const hasKeySteps = createActiveRunPredicate((run) => keyStepsOfRun(run).length > 0)
+const canStepForward = createActiveRunPredicate((run) => getNextStepForPlayback(run) > run.cursor)
+const canStepBack = createActiveRunPredicate(() => !player().isAtStart())
+const hasSteps = createActiveRunPredicate((run) => run.length > 0)
 /**
  * "Go to the end" stays enabled while the run is still being recorded, because more steps may follow the current one.
  */
-const canGoToEnd = createEnabledCheckForActiveRun((run) => run.cursor < run.length || run.isRecording)
+const canGoToEnd = createActiveRunPredicate((run) => run.cursor < run.length || run.isRecording)
 
 export function seekToStep(step: number | undefined): void {
   if (step !== undefined) player().seek(step)
@@ -103,7 +103,7 @@ export const stepCommands: readonly AppCommand[] = [
       title: 'Show the summary after the last step in presenter mode',
       keys: FORWARD_KEYS,
       run: showSummary,
-      enabled: createEnabledCheckForActiveRun(canShowSummary),
+      enabled: createActiveRunPredicate(canShowSummary),
     },
   }),
   // The quiz commands are listed before the commands below. If two enabled commands have the same key, the earlier one
@@ -136,7 +136,7 @@ export const stepCommands: readonly AppCommand[] = [
       keys: ['>'],
       repeats: true,
       run: () => seekToStep(cursor() + 1),
-      enabled: createEnabledCheckForActiveRun((run) => run.cursor < run.length),
+      enabled: createActiveRunPredicate((run) => run.cursor < run.length),
     },
     'previous-event': {
       title: 'Previous event, even if it changes nothing',

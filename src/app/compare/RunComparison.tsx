@@ -3,7 +3,7 @@ import { COMPARED_RUN_LETTERS, ComparedRunLetterContext } from '../../store/comp
 import { createSessionStore, SessionStoreContext } from '../../store/session/session.ts'
 import { useIsPresenting, useView } from '../../store/view.ts'
 import { ComparedRunHeader } from './ComparedRunHeader.tsx'
-import { ComparedRunStage } from './ComparedRunStage.tsx'
+import { ComparedRunNarrationAndFigure } from './ComparedRunNarrationAndFigure.tsx'
 import styles from './CompareRunsPage.module.css'
 import { summarizeComparison } from './compareText.ts'
 import { diffFrames } from './frameDifferences.ts'
@@ -56,7 +56,7 @@ export function RunComparison({ sides, requestedPosition, onSeek, onChoose }: Pr
                     onChoose(i, path)
                   }}
                 />
-                <ComparedRunStage {...run} views={side.views} marked={differences.nodes} />
+                <ComparedRunNarrationAndFigure {...run} views={side.views} marked={differences.nodes} />
               </ComparedRunLetterContext>
             </section>
           </SessionStoreContext>

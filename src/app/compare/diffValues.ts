@@ -1,4 +1,4 @@
-import { isSameData } from '../../engine/record/difference.ts'
+import { areEqualAsJson } from '../../engine/record/difference.ts'
 import { isObject } from '../../engine/scenario/schemaHelpers.ts'
 import { type FieldLabels, formatFieldName, formatFieldPath } from '../../scene/fieldNames.ts'
 import { mapValuesOfBothRuns, type ValuesOfBothRuns } from './runPairing.ts'
@@ -26,7 +26,7 @@ export function* diffValues(
   path: readonly (string | number)[],
   labels?: FieldLabels,
 ): Generator<DifferingValue> {
-  if (isSameData(a ?? null, b ?? null)) return
+  if (areEqualAsJson(a ?? null, b ?? null)) return
   if (path.at(-1) === 'keys' && isSmallStore(a) && isSmallStore(b)) {
     yield { what: formatFieldPath(path, labels), values: mapValuesOfBothRuns([a, b], formatStore) }
   } else if (isObject(a) && isObject(b)) {

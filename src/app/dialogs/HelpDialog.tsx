@@ -3,7 +3,7 @@ import { usePreferences } from '../../store/preferences.ts'
 import { userManualUrl } from '../../ui/manualUrl.ts'
 import type { CommandGroup } from '../commands/commandGroups.ts'
 import { KeyCaps } from '../commands/KeyCaps.tsx'
-import { keyboardCommands } from '../commands/keyCommands.ts'
+import { commandsWithShortcuts } from '../commands/keyCommands.ts'
 import { useCurrentTopic } from '../header/useCurrentTopic.ts'
 import { userManualUrlForTopic } from '../topicManualUrl.ts'
 import { Dialog } from './Dialog.tsx'
@@ -23,7 +23,7 @@ export function HelpDialog({ legend }: { legend: readonly LegendEntry[] }) {
             <section key={group} className={styles.part}>
               <h3>{title}</h3>
               <dl>
-                {keyboardCommands
+                {commandsWithShortcuts
                   .filter((command) => command.group === group)
                   .map(({ id, title: commandTitle, keys }) => (
                     <div key={id}>

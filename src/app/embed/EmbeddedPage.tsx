@@ -3,7 +3,7 @@ import { useLoadedRun } from '../../store/session/session.ts'
 import { useView } from '../../store/view.ts'
 import { ProtocolLayerProvider } from '../layer/ProtocolLayerProvider.tsx'
 import { useCurrentProtocolLayer } from '../layer/useCurrentProtocolLayer.ts'
-import { LECTURE_ROUTING } from '../lecture/lectureRouting.ts'
+import { LECTURE_URL_HANDLERS } from '../lecture/lectureRouting.ts'
 import { getCurrentLink, useUrlSync } from '../routing/links.ts'
 import { Logo } from '../shell/Logo.tsx'
 import { useLabViews } from '../shell/labLoaders.ts'
@@ -12,7 +12,7 @@ import { MinimalRunPage } from './MinimalRunPage.tsx'
 
 /** Shows a run inside an iframe on another site. */
 export function EmbeddedPage() {
-  useUrlSync(LABS, LECTURE_ROUTING)
+  useUrlSync(LABS, LECTURE_URL_HANDLERS)
   const page = useView((view) => view.page)
   const opened = useLoadedRun()
   const views = useLabViews(findLabById(opened?.scenario.lab))

@@ -1,7 +1,7 @@
 import { ChevronLeft, ChevronRight } from 'lucide-react'
 import { type CSSProperties, type ReactNode, useEffect } from 'react'
-import { FigureOrLogicalTimeDiagram } from '../../features/logical-time/logicalTimeFeature.tsx'
-import { useHeadlineForEditedDiagram } from '../../features/logical-time/settings.ts'
+import { LogicalTimeDiagramOrChildren } from '../../features/logical-time/logicalTimeFeature.tsx'
+import { useHeadlineIfSelectionChanged } from '../../features/logical-time/settings.ts'
 import type { LabViews } from '../../labs/lab.ts'
 import { keyStepsOfRun } from '../../store/player/keySteps.ts'
 import { usePlayer } from '../../store/player/player.ts'
@@ -15,9 +15,9 @@ import { TimelineLaneProviderContext } from '../../ui/narration/useNodeChipStyle
 import { SharedSvgDefs } from '../../ui/stage/SharedSvgDefs.tsx'
 import { formatNumberWithSeparators } from '../../ui/timeline/timelineText.ts'
 import { type AppCommand, isRunActive } from '../commands/appCommand.ts'
-import { keyboardCommands } from '../commands/keyCommands.ts'
+import { commandsWithShortcuts } from '../commands/keyCommands.ts'
 import { findCommandForKeyEvent } from '../commands/keyEvents.ts'
-import { KeyStepTogglesProvider, MessageInFlightProvider } from '../presenter/KeyStepScope.tsx'
+import { KeyStepTogglesProvider, SessionBeforeDeliveryProvider } from '../presenter/KeyStepScope.tsx'
 import { useInertWhileNavigating } from '../routing/pendingNavigation.ts'
 import { CompactTimelineSlider, KeyStepProgressTrack } from '../run-page/PresenterBar.tsx'
 import { NoticeList } from '../shell/NoticeList.tsx'
@@ -50,7 +50,7 @@ function handleHostMessage({ source, data }: MessageEvent<unknown>): void {
   if (source !== parent || typeof data !== 'object' || data === null) return
   const { type, go } = data as { readonly type?: unknown; readonly go?: unknown }
   if (type !== 'clusterscope' || (go !== 'forward' && go !== 'back')) return
-  const command = keyboardCommands.find(({ id }) => id === go)
+  const command = commandsWithShortcuts.find(({ id }) => id === go)
   if (command) stepOrNotifyHost(command)
 }
 
@@ -92,7 +92,7 @@ function RunView({ opened, views, home }: { opened: LoadedRun; views: LabViews; 
   const keySteps = isKeyStepMode ? keyStepsOfRun(opened) : []
   const isAtEnd = recording.stopAfter(cursor) <= cursor
   const run = useInertWhileNavigating()
-  const diagramHeadline = useHeadlineForEditedDiagram()
+  const diagramHeadline = useHeadlineIfSelectionChanged()
   return (
     <TimelineLaneProviderContext value={views}>
       <main ref={run} className={styles.run} data-ready="true" data-step={cursor} data-steps={length}>
@@ -103,11 +103,11 @@ function RunView({ opened, views, home }: { opened: LoadedRun; views: LabViews; 
         </div>
         <div className={styles.figure}>
           <KeyStepTogglesProvider>
-            <MessageInFlightProvider>
-              <FigureOrLogicalTimeDiagram>
+            <SessionBeforeDeliveryProvider>
+              <LogicalTimeDiagramOrChildren>
                 <views.Stage />
-              </FigureOrLogicalTimeDiagram>
-            </MessageInFlightProvider>
+              </LogicalTimeDiagramOrChildren>
+            </SessionBeforeDeliveryProvider>
           </KeyStepTogglesProvider>
         </div>
         <footer className={styles.bar}>

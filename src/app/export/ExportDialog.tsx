@@ -2,7 +2,7 @@ import type { ReactElement } from 'react'
 import { useLoadedRun } from '../../store/session/session.ts'
 import { useView } from '../../store/view.ts'
 import { Dialog } from '../dialogs/Dialog.tsx'
-import { PageExportChoices } from './PageExportChoices.tsx'
+import { NonRunPageExportChoices } from './NonRunPageExportChoices.tsx'
 import { RunExportChoices } from './RunExportChoices.tsx'
 
 /** A dialog that exports the run or page that is on screen. */
@@ -10,6 +10,8 @@ export function ExportDialog(): ReactElement {
   const opened = useLoadedRun()
   const isPage = useView((view) => view.page !== undefined)
   return (
-    <Dialog title="Export">{isPage ? <PageExportChoices /> : opened && <RunExportChoices opened={opened} />}</Dialog>
+    <Dialog title="Export">
+      {isPage ? <NonRunPageExportChoices /> : opened && <RunExportChoices opened={opened} />}
+    </Dialog>
   )
 }

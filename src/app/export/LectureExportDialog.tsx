@@ -6,11 +6,11 @@ import { LectureHtmlBuilder } from '../standalone/lectureHtml.ts'
 import { captureLecture } from './captureLecture.ts'
 import { type ExportChoice, ExportChoices } from './ExportChoices.tsx'
 import {
-  createDocumentFormats,
-  DEFAULT_SPEAKER_NOTES_CHOICE,
+  createSlideAndHandoutFormats,
+  DEFAULT_SPEAKER_NOTES_EXPORT_SETTINGS,
   type ExportFormat,
   keepSpeakerNotesIf,
-  type SpeakerNotesChoice,
+  type SpeakerNotesExportSettings,
 } from './exportFormats.ts'
 import { useLectureToExport } from './openLectureExport.ts'
 import { SpeakerNotesOptions } from './SpeakerNotesOptions.tsx'
@@ -19,7 +19,7 @@ import { rasterizeForSlide } from './stageImage.ts'
 /** A dialog that exports the lecture that was passed to `openLectureExport`. */
 export function LectureExportDialog(): ReactElement {
   const { lecture } = useLectureToExport()
-  const [notesChoice, setNotesChoice] = useState(DEFAULT_SPEAKER_NOTES_CHOICE)
+  const [notesChoice, setNotesChoice] = useState(DEFAULT_SPEAKER_NOTES_EXPORT_SETTINGS)
   return (
     <Dialog title="Export lecture">
       {lecture && (
@@ -31,9 +31,9 @@ export function LectureExportDialog(): ReactElement {
   )
 }
 
-function listChoices(lecture: LectureDocument, notesChoice: SpeakerNotesChoice): readonly ExportChoice[] {
+function listChoices(lecture: LectureDocument, notesChoice: SpeakerNotesExportSettings): readonly ExportChoice[] {
   const { title } = lecture
-  const documents = createDocumentFormats(
+  const documents = createSlideAndHandoutFormats(
     title,
     (progress) => captureLecture(lecture, rasterizeForSlide, progress),
     notesChoice,

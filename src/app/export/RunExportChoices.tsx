@@ -13,15 +13,15 @@ import {
 } from './captureSteps.ts'
 import { type ExportChoice, ExportChoices } from './ExportChoices.tsx'
 import {
-  createDocumentFormats,
   createImageFormats,
-  DEFAULT_SPEAKER_NOTES_CHOICE,
+  createSlideAndHandoutFormats,
+  DEFAULT_SPEAKER_NOTES_EXPORT_SETTINGS,
   type ExportFormat,
 } from './exportFormats.ts'
 import { SpeakerNotesOptions } from './SpeakerNotesOptions.tsx'
-import { scenarioWithShownKeySteps } from './shownKeySteps.ts'
+import { prepareScenarioForExport } from './shownKeySteps.ts'
 import { captureRunFigureImage } from './stageImage.ts'
-import { exportTrace } from './trace.ts'
+import { formatTraceAsJsonLines } from './trace.ts'
 
 const htmlFormat = (opened: LoadedRun): ExportFormat => ({
   label: 'HTML file',
@@ -29,7 +29,7 @@ const htmlFormat = (opened: LoadedRun): ExportFormat => ({
   type: 'text/html',
   make: async () => {
     const { steppingMode } = usePlayer.getState()
-    return [createStandaloneHtml(await loadPlayer(), scenarioWithShownKeySteps(opened), opened.cursor, steppingMode)]
+    return [createStandaloneHtml(await loadPlayer(), prepareScenarioForExport(opened), opened.cursor, steppingMode)]
   },
 })
 
@@ -54,7 +54,7 @@ const traceFormat = ({ protocol, tree, branch, length }: LoadedRun): ExportForma
   label: 'JSON Lines',
   extension: 'jsonl',
   type: 'application/jsonl',
-  make: (progress) => exportTrace(protocol, tree.branch(branch).scenario, length, progress),
+  make: (progress) => formatTraceAsJsonLines(protocol, tree.branch(branch).scenario, length, progress),
 })
 
 const shivizFormat = ({ protocol, tree, branch }: LoadedRun): ExportFormat => ({
@@ -73,7 +73,7 @@ const shivizFormat = ({ protocol, tree, branch }: LoadedRun): ExportFormat => ({
 export function RunExportChoices({ opened }: { opened: LoadedRun }): ReactElement {
   const [from, setFrom] = useState(0)
   const [to, setTo] = useState(opened.length)
-  const [notesChoice, setNotesChoice] = useState(DEFAULT_SPEAKER_NOTES_CHOICE)
+  const [notesChoice, setNotesChoice] = useState(DEFAULT_SPEAKER_NOTES_EXPORT_SETTINGS)
   const { title } = opened.scenario
   const stepField = (label: string, value: number, set: (step: number) => void) => (
     <label>
@@ -88,7 +88,7 @@ export function RunExportChoices({ opened }: { opened: LoadedRun }): ReactElemen
       />
     </label>
   )
-  const documentFormats = createDocumentFormats(
+  const documentFormats = createSlideAndHandoutFormats(
     title,
     (progress) => captureKeyStepsForExport(opened, progress),
     notesChoice,

@@ -1,14 +1,14 @@
 import type { ReactElement } from 'react'
 import styles from './ExportDialog.module.css'
-import type { SpeakerNotesChoice } from './exportFormats.ts'
+import type { SpeakerNotesExportSettings } from './exportFormats.ts'
 
 interface Props {
-  readonly choice: SpeakerNotesChoice
-  onChange(choice: SpeakerNotesChoice): void
+  readonly choice: SpeakerNotesExportSettings
+  onChange(choice: SpeakerNotesExportSettings): void
 }
 
 export function SpeakerNotesOptions({ choice, onChange }: Props): ReactElement {
-  const checkbox = (key: keyof SpeakerNotesChoice, label: string) => (
+  const checkbox = (key: keyof SpeakerNotesExportSettings, label: string) => (
     <label className={styles.option}>
       <input
         type="checkbox"

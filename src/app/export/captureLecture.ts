@@ -1,5 +1,5 @@
 import { type LectureDocument, listLectureScreens } from '../../engine/lecture/lecture.ts'
-import { findKeyStepOfScreen, formatTopicLine } from '../lecture/lectureScreens.ts'
+import { findKeyStepOfScreen, formatLectureBreadcrumb } from '../lecture/lectureScreens.ts'
 import { openScreenCaptureIframe } from './captureFrame.ts'
 import type { ExportedScreen } from './exportedScreen.ts'
 import type { ProgressReporter } from './progressReporter.ts'
@@ -22,7 +22,7 @@ export async function captureLecture<Picture>(
   try {
     for (const [i, screen] of screens.entries()) {
       await progress.report(i / screens.length)
-      const topic = formatTopicLine(lecture, screen)
+      const topic = formatLectureBreadcrumb(lecture, screen)
       const keyStep = findKeyStepOfScreen(lecture, screen)
       if (keyStep === undefined) {
         const { title = '', summary } = lecture.sections[screen.section] ?? {}

@@ -1,7 +1,7 @@
 import { getVisibleRun } from '../../store/activeLayer.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { mainView } from '../../store/view.ts'
-import { getViewportRect } from '../../ui/dom/cssZoom.ts'
+import { getElementRectInViewport } from '../../ui/dom/cssZoom.ts'
 import { finishAnimations, unionOfRects } from '../shell/dom.ts'
 import { NOT_EXPORTED_SELECTOR } from './domToSvg.ts'
 import type { TextRange } from './exportedScreen.ts'
@@ -33,7 +33,7 @@ export const waitForPaint = (): Promise<void> =>
   })
 
 /** Runs `capture` in presenter mode and the light theme, and then restores the user's mode and theme. */
-export async function runInLightThemePresenterMode<Result>(capture: () => Promise<Result>): Promise<Result> {
+export async function withLightThemeAndPresenterMode<Result>(capture: () => Promise<Result>): Promise<Result> {
   const root = document.documentElement
   const { theme } = root.dataset
   const { presenting, present } = mainView.getState()
@@ -65,7 +65,7 @@ export async function captureShownScreen(title: string): Promise<CapturedScreen>
   const parts = findContentParts(main, [...main.querySelectorAll(FRAME_SELECTOR), ...(narration ? [narration] : [])])
   if (parts.length === 0) throw new Error('this page has no figure.')
   const area = unionOfRects(
-    parts.map((part) => getViewportRect(part)),
+    parts.map((part) => getElementRectInViewport(part)),
     MARGIN_px,
   )
   const picture = await captureAreaImage(parts, area, title)

@@ -1,11 +1,11 @@
 import { sentenceToText } from '../../engine/record/stepNote.ts'
-import { captionBeforeFirstStep, captionForFrame } from '../../scene/caption.ts'
+import { narrationBeforeFirstStep, narrationForFrame } from '../../scene/caption.ts'
 import { getVisibleRun } from '../../store/activeLayer.ts'
 import { currentKeyStepHeadline, keyStepsOfRun } from '../../store/player/keySteps.ts'
 import { usePlayer } from '../../store/player/player.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { mainSession } from '../../store/session/session.ts'
-import { captureShownScreen, runInLightThemePresenterMode, waitForPaint } from './captureScreen.ts'
+import { captureShownScreen, waitForPaint, withLightThemeAndPresenterMode } from './captureScreen.ts'
 import type { ExportedScreen } from './exportedScreen.ts'
 import type { ProgressReporter } from './progressReporter.ts'
 import { captureRunFigureImage, rasterizeForSlide, readSvgPixels } from './stageImage.ts'
@@ -52,7 +52,7 @@ export async function captureKeyStepsForExport(
   // Switch to Key steps mode, because a key step's display options (`show` and `in_flight`) apply only in that mode.
   const { steppingMode, setSteppingMode } = usePlayer.getState()
   if (keySteps.length > 0) setSteppingMode('keySteps')
-  return runInLightThemePresenterMode(async () => {
+  return withLightThemeAndPresenterMode(async () => {
     const screens: ExportedScreen[] = []
     for await (const now of visitSteps(opened, [...new Set(steps)].slice(0, MAX_EXPORT_FRAMES), progress)) {
       const claim = currentKeyStepHeadline(now)
@@ -62,7 +62,7 @@ export async function captureKeyStepsForExport(
       const shownScreen = await captureShownScreen(title)
       const { picture, altText } = shownScreen
       const headline = sentenceToText(
-        claim ?? captionForFrame(now.frame, now.protocol, captionBeforeFirstStep(now.scenario)),
+        claim ?? narrationForFrame(now.frame, now.protocol, narrationBeforeFirstStep(now.scenario)),
       )
       screens.push({
         topic: title,

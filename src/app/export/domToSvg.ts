@@ -1,4 +1,4 @@
-import { getCssZoom, getViewportRect } from '../../ui/dom/cssZoom.ts'
+import { getCssZoom, getElementRectInViewport } from '../../ui/dom/cssZoom.ts'
 import { cloneSvgWithStyles, createSvgElement, type SvgAttributes, toRgbColor } from './standaloneSvg.ts'
 
 /** The viewport position of the image's top left corner. */
@@ -20,7 +20,7 @@ export function convertDomToSvg(element: Element, origin: Origin): SVGElement {
   const style = getComputedStyle(element)
   if (style.display === 'none' || element.matches(NOT_EXPORTED_SELECTOR)) return group
   if (style.opacity !== '1') group.setAttribute('opacity', style.opacity)
-  const { left, top, width, height } = getViewportRect(element)
+  const { left, top, width, height } = getElementRectInViewport(element)
   const [x, y] = [left - origin.left, top - origin.top]
   if (element instanceof SVGSVGElement) {
     const copy = cloneSvgWithStyles(element)
@@ -39,7 +39,7 @@ export function convertDomToSvg(element: Element, origin: Origin): SVGElement {
   } else {
     if (style.visibility === 'visible')
       for (const box of element.getClientRects())
-        group.append(...drawBox(getViewportRect(element, box), style, origin, getCssZoom(element)))
+        group.append(...drawBox(getElementRectInViewport(element, box), style, origin, getCssZoom(element)))
     group.append(...drawBeforeMarker(element, style, origin))
     for (const child of element.childNodes) {
       if (child instanceof Element) group.append(convertDomToSvg(child, origin))
@@ -154,7 +154,7 @@ function measureTextLines(text: Text, parent: Element): TextLine[] {
     // For the first word of a line, WebKit also reports an empty rectangle at the end of the line before.
     const [first, ...others] = [...range.getClientRects()].filter(({ width }) => width > 0)
     if (first === undefined) continue
-    const { left, right, top, height } = getViewportRect(parent, first)
+    const { left, right, top, height } = getElementRectInViewport(parent, first)
     const isComplete = others.length === 0
     const line = lines.at(-1)
     if (line === undefined || Math.abs(line.top - top) >= 2) {

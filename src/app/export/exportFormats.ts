@@ -15,21 +15,21 @@ export interface ExportFormat {
 }
 
 /** Whether the exported slides and the handout include the speaker notes. */
-export interface SpeakerNotesChoice {
+export interface SpeakerNotesExportSettings {
   readonly inSlides: boolean
   readonly inHandout: boolean
 }
 
 /** By default the handout leaves out the notes, because students receive it and the notes contain the answers. */
-export const DEFAULT_SPEAKER_NOTES_CHOICE: SpeakerNotesChoice = { inSlides: true, inHandout: false }
+export const DEFAULT_SPEAKER_NOTES_EXPORT_SETTINGS: SpeakerNotesExportSettings = { inSlides: true, inHandout: false }
 
 type ScreenCapturer = (progress: ProgressReporter) => Promise<readonly ExportedScreen[]>
 
 /** Returns the formats that turn screens into slides or pages. Their libraries are large, so they load on demand. */
-export function createDocumentFormats(
+export function createSlideAndHandoutFormats(
   title: string,
   capture: ScreenCapturer,
-  { inSlides, inHandout } = DEFAULT_SPEAKER_NOTES_CHOICE,
+  { inSlides, inHandout } = DEFAULT_SPEAKER_NOTES_EXPORT_SETTINGS,
 ): Record<'powerPoint' | 'pdfSlides' | 'pdfHandout', ExportFormat> {
   const pdf = { extension: 'pdf', type: 'application/pdf' }
   return {

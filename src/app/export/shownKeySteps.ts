@@ -1,4 +1,4 @@
-import { eventNames } from '../../engine/run/eventNames.ts'
+import { stableNamesOfSteps } from '../../engine/run/stableNamesOfSteps.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { keyStepsOfRun } from '../../store/player/keySteps.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
@@ -17,11 +17,11 @@ const truncateClaim = (claim: string): string =>
  * Returns the scenario of the current branch, ready for export. If the app generated key steps for this run, they are
  * written into the scenario, because the exported file cannot generate them.
  */
-export function scenarioWithShownKeySteps(opened: LoadedRun): Scenario {
+export function prepareScenarioForExport(opened: LoadedRun): Scenario {
   const { scenario } = opened.tree.branch(opened.branch)
   const shown = keyStepsOfRun(opened)
   if (!shown.some(({ isDerived }) => isDerived)) return scenario
-  const names = ['start', ...eventNames(opened.recording)]
+  const names = ['start', ...stableNamesOfSteps(opened.recording)]
   const keySteps = shown.map(({ step, definition, isDerived }) => {
     if (!isDerived) return definition
     // The scenario format requires a `check` that verifies each key step's headline. A generated headline only

@@ -27,7 +27,7 @@ const row = (y: number, height: number): PageRectangle => ({
   height,
 })
 
-export const SLIDE_BOXES = {
+export const SLIDE_LAYOUT_RECTANGLES = {
   topic: row(16, 22),
   headline: row(40, 68),
   picture: row(110, 376),
@@ -39,8 +39,8 @@ export const SLIDE_BOXES = {
 } as const satisfies Record<string, PageRectangle>
 
 /** Centers a picture in the slide's picture area. */
-export function placeSlidePicture(picture: ElementSize): PageRectangle {
-  const box = SLIDE_BOXES.picture
+export function fitPictureOnSlide(picture: ElementSize): PageRectangle {
+  const box = SLIDE_LAYOUT_RECTANGLES.picture
   const size = scaleToFit(picture, box)
   return { x: box.x + (box.width - size.width) / 2, y: box.y + (box.height - size.height) / 2, ...size }
 }

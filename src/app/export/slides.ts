@@ -7,9 +7,9 @@ import { encodePalettePng } from './paletteImage.ts'
 import {
   chooseSlideFontSizes,
   EXPORT_COLORS,
+  fitPictureOnSlide,
   type PageRectangle,
-  placeSlidePicture,
-  SLIDE_BOXES,
+  SLIDE_LAYOUT_RECTANGLES,
 } from './slideLayout.ts'
 
 const POINTS_PER_INCH = 72
@@ -28,8 +28,8 @@ export async function createSlideDeck(
   file.subject = ''
   file.layout = 'LAYOUT_WIDE'
   file.theme = { headFontFace: 'Georgia', bodyFontFace: 'Arial' }
-  defineMaster(file, KEY_STEP_MASTER, SLIDE_BOXES.headline, 'top')
-  defineMaster(file, SECTION_MASTER, SLIDE_BOXES.sectionTitle, 'middle')
+  defineMaster(file, KEY_STEP_MASTER, SLIDE_LAYOUT_RECTANGLES.headline, 'top')
+  defineMaster(file, SECTION_MASTER, SLIDE_LAYOUT_RECTANGLES.sectionTitle, 'middle')
   for (const screen of screens) addSlide(file, screen)
   return repairArchive((await file.write({ outputType: 'uint8array' })) as Uint8Array)
 }
@@ -46,7 +46,12 @@ function defineMaster(file: PptxGenJS, title: string, box: PageRectangle, valign
   file.defineSlideMaster({
     title,
     objects: [{ placeholder: { options: { name: 'headline', type: 'title', ...toInches(box), ...style }, text: '' } }],
-    slideNumber: { ...toInches(SLIDE_BOXES.number), align: 'right', fontSize: 12, color: EXPORT_COLORS.mutedText },
+    slideNumber: {
+      ...toInches(SLIDE_LAYOUT_RECTANGLES.number),
+      align: 'right',
+      fontSize: 12,
+      color: EXPORT_COLORS.mutedText,
+    },
   })
 }
 
@@ -58,16 +63,23 @@ function addSlide(file: PptxGenJS, screen: ExportedScreen): void {
     text && slide.addText(stripControlCharacters(text), { ...toInches(box), margin: 0, ...style })
   const muted = { color: EXPORT_COLORS.mutedText }
   slide.addText(stripControlCharacters(headline), { placeholder: 'headline', fontSize: sizes.headline })
-  addText(topic, picture ? SLIDE_BOXES.topic : SLIDE_BOXES.sectionTopic, { ...muted, fontSize: sizes.topic })
-  addText(summary, SLIDE_BOXES.sectionSummary, { ...muted, fontSize: sizes.summary, valign: 'top' })
+  addText(topic, picture ? SLIDE_LAYOUT_RECTANGLES.topic : SLIDE_LAYOUT_RECTANGLES.sectionTopic, {
+    ...muted,
+    fontSize: sizes.topic,
+  })
+  addText(summary, SLIDE_LAYOUT_RECTANGLES.sectionSummary, { ...muted, fontSize: sizes.summary, valign: 'top' })
   if (picture) {
     slide.addImage({
       data: `data:image/png;base64,${encodeBase64(encodePalettePng(picture))}`,
       altText: stripControlCharacters(altText),
-      ...toInches(placeSlidePicture(picture)),
+      ...toInches(fitPictureOnSlide(picture)),
     })
   }
-  addText(question, SLIDE_BOXES.question, { color: EXPORT_COLORS.text, fontSize: sizes.question, bold: true })
+  addText(question, SLIDE_LAYOUT_RECTANGLES.question, {
+    color: EXPORT_COLORS.text,
+    fontSize: sizes.question,
+    bold: true,
+  })
   slide.addNotes(stripControlCharacters(formatSpeakerNotes(screen)))
 }
 

@@ -8,7 +8,7 @@ import type { ProgressReporter } from './progressReporter.ts'
 const STEPS_PER_BATCH = 500
 
 /** Returns the output of `clusterscope trace` for a scenario, in chunks. */
-export async function exportTrace(
+export async function formatTraceAsJsonLines(
   protocol: AnyProtocol,
   scenario: Scenario,
   steps: number,

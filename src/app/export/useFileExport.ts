@@ -4,7 +4,7 @@ import { formatFileName } from '../routing/scenarioFiles.ts'
 import type { ExportFormat } from './exportFormats.ts'
 import { createProgressReporter } from './progressReporter.ts'
 
-export interface FileExport {
+export interface FileExportController {
   /** The completed part of the running export, from 0 to 1. Undefined if no export is running. */
   readonly fraction: number | undefined
   readonly statusText: string
@@ -13,7 +13,7 @@ export interface FileExport {
 }
 
 /** Exports one file at a time, and names it after `title`. Closing the dialog cancels the export. */
-export function useFileExport(title: string): FileExport {
+export function useFileExport(title: string): FileExportController {
   const [fraction, setFraction] = useState<number>()
   const [statusText, setStatusText] = useState('')
   const controllerRef = useRef<AbortController>(undefined)

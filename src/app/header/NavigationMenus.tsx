@@ -1,6 +1,6 @@
 import { ChevronDown } from 'lucide-react'
 import { DropdownMenu } from 'radix-ui'
-import { TOPICS } from '../../labs/topics.ts'
+import { COURSE_TOPICS } from '../../labs/topics.ts'
 import type { PageRoute } from '../../store/view.ts'
 import { Button } from '../../ui/controls/Button.tsx'
 import menu from '../../ui/menus/ContextMenu.module.css'
@@ -35,7 +35,7 @@ export function NavigationMenus({ page }: { page: PageRoute | undefined }) {
       />
     ))
   const topicLinks = (isCore: boolean) =>
-    TOPICS.filter((topic) => topic.isCore === isCore).map((topic) => (
+    COURSE_TOPICS.filter((topic) => topic.isCore === isCore).map((topic) => (
       <MenuLink key={topic.id} path={topic.path} title={topic.title} isCurrent={topic === currentTopic} />
     ))
   return (

@@ -1,7 +1,7 @@
 import { DropdownMenu } from 'radix-ui'
 import { useEffect, useState } from 'react'
 import type { LabWithContents } from '../../labs/lab.ts'
-import type { Topic } from '../../labs/topics.ts'
+import type { CourseTopic } from '../../labs/topics.ts'
 import menu from '../../ui/menus/ContextMenu.module.css'
 import { createDialogOpener } from '../dialogs/dialogStore.ts'
 import { PrerenderedSvg } from '../home/PrerenderedSvg.tsx'
@@ -15,7 +15,7 @@ import styles from './ScenarioMenu.module.css'
 
 export interface ScenarioMenuProps {
   readonly lab: LabWithContents
-  readonly topic: Topic | undefined
+  readonly topic: CourseTopic | undefined
   /** The name of the built-in scenario or the id of the page that is open. */
   readonly current: string | undefined
   /** True if a run is open, false if a page is open. */

@@ -2,7 +2,7 @@ import { ChevronDown } from 'lucide-react'
 import { DropdownMenu } from 'radix-ui'
 import { type ComponentType, useState } from 'react'
 import type { LabWithContents } from '../../labs/lab.ts'
-import { findTopic, findTopicOfScenario } from '../../labs/topics.ts'
+import { findCourseTopic, findCourseTopicOfScenario } from '../../labs/topics.ts'
 import { showLoadErrorNotice } from '../../store/notices.ts'
 import { useSession } from '../../store/session/session.ts'
 import type { PageRoute } from '../../store/view.ts'
@@ -16,10 +16,13 @@ export function ScenarioPicker({ lab, page }: { lab: LabWithContents; page: Page
   const openedFrom = useSession((session) => session.opened?.source.builtIn)
   const basedOn = useSession((session) => session.opened?.scenario.basedOn)
   const entry = page?.kind === 'lab' ? lab.pages.find(({ id }) => id === page.id) : undefined
-  const topicOfRun = useSession(({ opened }) => opened && findTopicOfScenario(opened.scenario, openedFrom ?? basedOn))
+  const topicOfRun = useSession(
+    ({ opened }) => opened && findCourseTopicOfScenario(opened.scenario, openedFrom ?? basedOn),
+  )
   const title = entry?.title ?? scenarioTitle
   const source = entry?.id ?? openedFrom
-  const topic = entry === undefined && topicOfRun?.lab === lab.id ? topicOfRun : findTopic(lab.id, source ?? basedOn)
+  const topic =
+    entry === undefined && topicOfRun?.lab === lab.id ? topicOfRun : findCourseTopic(lab.id, source ?? basedOn)
   // Show "edited" only for a changed built-in scenario, not for a scenario that the user created or renamed.
   const isEdited =
     source === undefined && (basedOn !== undefined || lab.scenarios.some((builtIn) => builtIn.title === title))

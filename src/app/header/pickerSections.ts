@@ -1,6 +1,6 @@
 import { findExercisePage } from '../../labs/exercisePages.ts'
 import type { LabWithContents } from '../../labs/lab.ts'
-import { findTopic, type Topic } from '../../labs/topics.ts'
+import { type CourseTopic, findCourseTopic } from '../../labs/topics.ts'
 
 /** The number of entries in the first section that get a thumbnail. They fill one row. */
 export const MAX_PICKER_THUMBNAILS = 4
@@ -25,7 +25,7 @@ export interface ScenarioPickerSection {
  * the first group of lessons. Comparisons and experiments come next. The MapReduce topic ends with the HDFS lessons,
  * and the HDFS topic ends with the MapReduce lessons.
  */
-export function buildScenarioPickerSections(lab: LabWithContents, topic: Topic): ScenarioPickerSection[] {
+export function buildScenarioPickerSections(lab: LabWithContents, topic: CourseTopic): ScenarioPickerSection[] {
   const pages = lab.pages.map(({ id, title, hint }) => ({ name: id, title, hint }))
   const opening = pages.filter(({ name }) => topic.path === `/${lab.id}/${name}`)
   const exercises = pages.filter(({ name }) => findExercisePage(lab.id, name))
@@ -36,7 +36,7 @@ export function buildScenarioPickerSections(lab: LabWithContents, topic: Topic):
     ...pages
       .filter((entry) => !opening.includes(entry) && !exercises.includes(entry))
       .map((entry) => ({ entry, heading: 'Comparisons and experiments' })),
-  ].map((item) => ({ ...item, owner: findTopic(lab.id, item.entry.name) ?? topic }))
+  ].map((item) => ({ ...item, owner: findCourseTopic(lab.id, item.entry.name) ?? topic }))
   const ordered = [
     ...all.filter(({ owner }) => owner === topic),
     ...all

@@ -2,17 +2,17 @@ import pictures from 'virtual:home-pictures'
 import lectures from 'virtual:lecture-outlines'
 import { Play } from 'lucide-react'
 import { EXERCISE_PAGES } from '../../labs/exercisePages.ts'
-import { TOPICS } from '../../labs/topics.ts'
+import { COURSE_TOPICS } from '../../labs/topics.ts'
 import { userManualUrl } from '../../ui/manualUrl.ts'
 import { useTimelineKeyboardShortcuts } from '../../ui/page/useTimelineKeyboardShortcuts.ts'
 import { SharedSvgDefs } from '../../ui/stage/SharedSvgDefs.tsx'
 import styles from './HomePage.module.css'
-import { HomePageActivityItems } from './HomePageActivityItems.tsx'
-import { HOME_PAGE_SCENARIO, TOPIC_CARDS, TOPIC_SUBTITLES } from './homeContent.ts'
+import { START_BUTTON_SCENARIO_NAME, TOPIC_CARDS, TOPIC_SUBTITLES } from './homeContent.ts'
+import { LearningActivityLinks } from './LearningActivityLinks.tsx'
 import { LectureCard } from './LectureCard.tsx'
 import { TopicCard } from './TopicCard.tsx'
 
-const START_URL = `#/chord/${HOME_PAGE_SCENARIO}/0`
+const START_URL = `#/chord/${START_BUTTON_SCENARIO_NAME}/0`
 
 /** On the home page, the → key opens the same run as the Start button. */
 const STEP_HANDLERS = {
@@ -54,7 +54,7 @@ export function HomePage() {
         </p>
         <ul>
           {Object.entries(TOPIC_CARDS).map(([id, text]) => {
-            const topic = TOPICS.find((candidate) => candidate.id === id)
+            const topic = COURSE_TOPICS.find((candidate) => candidate.id === id)
             return topic && <TopicCard key={id} topic={topic} text={text} cover={pictures.covers[id] ?? ''} />
           })}
         </ul>
@@ -74,7 +74,7 @@ export function HomePage() {
       <section className={`${styles.strip} ${styles.moreTopics}`}>
         <h2>More topics</h2>
         <ul>
-          {TOPICS.filter(({ isCore }) => !isCore).map(({ id, title, path }) => (
+          {COURSE_TOPICS.filter(({ isCore }) => !isCore).map(({ id, title, path }) => (
             <li key={id}>
               <a href={`#${path}`} data-topic={id}>
                 <b>{title}</b>
@@ -87,7 +87,7 @@ export function HomePage() {
       <section className={styles.strip}>
         <h2>Make it yours</h2>
         <ul>
-          <HomePageActivityItems />
+          <LearningActivityLinks />
         </ul>
       </section>
     </main>

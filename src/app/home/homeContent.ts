@@ -1,7 +1,7 @@
 import type { LessonLink } from '../../labs/lesson.ts'
 
 /** The run that the Start button and the → key open. */
-export const HOME_PAGE_SCENARIO = 'chord-join-50'
+export const START_BUTTON_SCENARIO_NAME = 'chord-join-50'
 
 /** The text on the card of a core topic. */
 export interface TopicCardText {

@@ -3,7 +3,7 @@ import type { LectureFile } from '../../engine/lecture/lectureSchema.ts'
 import { Recorder } from '../../engine/record/recorder.ts'
 import type { LabThumbnail, LabWithContents } from '../../labs/lab.ts'
 import { LABS } from '../../labs/registry.ts'
-import { TOPICS } from '../../labs/topics.ts'
+import { COURSE_TOPICS } from '../../labs/topics.ts'
 import { readScenario } from '../../loading/readScenario.ts'
 import { getLoadedProtocol } from '../../narration/registry.ts'
 import { locateKeySteps } from '../../scene/keyStepClaims.ts'
@@ -15,9 +15,9 @@ import { mapReduceTopicThumbnail } from './covers/mapReduceCover.tsx'
 import { mesosTopicThumbnail } from './covers/mesosCover.tsx'
 import { quorumTopicThumbnail } from './covers/quorumCover.tsx'
 import type { TopicThumbnail } from './covers/topicCover.ts'
-import { HOME_PAGE_SCENARIO } from './homeContent.ts'
+import { START_BUTTON_SCENARIO_NAME } from './homeContent.ts'
 import {
-  formatPageThumbnailPath,
+  formatUrlPathAtMiddleKeyStep,
   type HomeThumbnails,
   RUN_THUMBNAIL_SIZE,
   type ThumbnailsByPath,
@@ -65,7 +65,7 @@ function listStopPaths(labs: readonly LabWithContents[]): string[] {
   const lectures = Object.values(lectureTexts).map((text): LectureFile => JSON.parse(text))
   const stops = lectures.flatMap(({ sections }) => sections).flatMap((section) => section.stops)
   return stops.flatMap(({ scenario, page, beats }) => {
-    if (page !== undefined) return [formatPageThumbnailPath(page, beats)]
+    if (page !== undefined) return [formatUrlPathAtMiddleKeyStep(page, beats)]
     const lab = labs.find(({ scenarios }) => scenarios.some(({ name }) => name === scenario))
     return lab && typeof scenario === 'string' ? [`/${lab.id}/${scenario}`] : []
   })
@@ -73,7 +73,7 @@ function listStopPaths(labs: readonly LabWithContents[]): string[] {
 
 /** Returns the entries that the scenario picker shows with a thumbnail. */
 function listFirstLessonPaths(labs: readonly LabWithContents[]): string[] {
-  return TOPICS.flatMap((topic) => {
+  return COURSE_TOPICS.flatMap((topic) => {
     const lab = labs.find(({ id }) => id === topic.lab)
     const entries = (lab && buildScenarioPickerSections(lab, topic)[0]?.entries) ?? []
     return entries.slice(0, MAX_PICKER_THUMBNAILS).map(({ name }) => `/${topic.lab}/${name}`)
@@ -122,7 +122,7 @@ export async function renderHomeThumbnails(): Promise<HomeThumbnails> {
   })
   return {
     covers: Object.fromEntries(await Promise.all(covers)),
-    startSteps: (await record(HOME_PAGE_SCENARIO)).recording.length,
+    startSteps: (await record(START_BUTTON_SCENARIO_NAME)).recording.length,
   }
 }
 

@@ -3,7 +3,7 @@ import { useEffect, useMemo } from 'react'
 import type { Lab, LabViews } from '../../labs/lab.ts'
 import { LABS } from '../../labs/registry.ts'
 import { setVisibleStackLayer } from '../../store/activeLayer.ts'
-import type { SingleLayerViewOfStackRun } from '../../store/layerLens.ts'
+import type { StackLayerView } from '../../store/layerLens.ts'
 import { useIsPresenting } from '../../store/view.ts'
 import { LabRunPage } from '../run-page/LabRunPage.tsx'
 import { loadLabViews } from '../shell/labLoaders.ts'
@@ -49,7 +49,7 @@ function focusIfLost(selector: string): void {
 /**
  * A navigation bar that shows the current layer and links to the whole run and to the other layers at the same step.
  */
-function LayerBar({ lens, whole }: { lens: SingleLayerViewOfStackRun; whole: string }) {
+function LayerBar({ lens, whole }: { lens: StackLayerView; whole: string }) {
   const presenting = useIsPresenting()
   // Preload the labs of the other layers. Otherwise the view of all layers would appear briefly when the user switches
   // layers. A load error is ignored here and reported when the user opens that layer.

@@ -1,13 +1,13 @@
 import { type ReactNode, useMemo } from 'react'
 import type { Address } from '../../engine/kernel/role.ts'
-import type { SingleLayerViewOfStackRun } from '../../store/layerLens.ts'
+import type { StackLayerView } from '../../store/layerLens.ts'
 import { deriveReadOnlyStore } from '../../store/runStore.ts'
 import { performAction } from '../../store/session/performAction.ts'
 import { mainSession, SessionStoreContext, useLoadedRun } from '../../store/session/session.ts'
-import { StackLayerNodeMenuContext } from '../../ui/stage/stackLayerContext.ts'
+import { NodeMenusInStackLayerContext } from '../../ui/stage/stackLayerContext.ts'
 
 interface ProtocolLayerProviderProps {
-  lens: SingleLayerViewOfStackRun | undefined
+  lens: StackLayerView | undefined
   children: ReactNode
 }
 
@@ -42,7 +42,7 @@ export function ProtocolLayerProvider({ lens, children }: ProtocolLayerProviderP
   )
   return (
     <SessionStoreContext value={layerSession}>
-      <StackLayerNodeMenuContext value={layerContext}>{children}</StackLayerNodeMenuContext>
+      <NodeMenusInStackLayerContext value={layerContext}>{children}</NodeMenusInStackLayerContext>
     </SessionStoreContext>
   )
 }

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import type { LabViews } from '../../labs/lab.ts'
-import type { SingleLayerViewOfStackRun } from '../../store/layerLens.ts'
+import type { StackLayerView } from '../../store/layerLens.ts'
 import { deriveReadOnlyStore } from '../../store/runStore.ts'
 import { mainSession, SessionStoreContext } from '../../store/session/session.ts'
 import { mainView, ViewStoreContext } from '../../store/view.ts'
@@ -13,11 +13,7 @@ import { TimelineLaneProviderContext } from '../../ui/narration/useNodeChipStyle
  * Also returns `WholeRunScope`, a wrapper whose children see the whole run. The invariants and the parameters need this
  * wrapper.
  */
-export function createProtocolLayerViews(
-  lens: SingleLayerViewOfStackRun,
-  layerLabViews: LabViews,
-  wholeRunViews: LabViews,
-) {
+export function createProtocolLayerViews(lens: StackLayerView, layerLabViews: LabViews, wholeRunViews: LabViews) {
   const source = { ...wholeRunViews, glossary: { ...wholeRunViews.glossary, ...layerLabViews.glossary } }
   const wholeRunView = deriveReadOnlyStore(mainView, (view) =>
     view.selected === undefined ? view : { ...view, selected: lens.part.toGlobal(view.selected) },

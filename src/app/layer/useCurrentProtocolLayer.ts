@@ -1,11 +1,11 @@
 import type { LabViews } from '../../labs/lab.ts'
 import { findLabById } from '../../labs/registry.ts'
-import type { SingleLayerViewOfStackRun } from '../../store/layerLens.ts'
+import type { StackLayerView } from '../../store/layerLens.ts'
 import { useView } from '../../store/view.ts'
 import { useLabViews } from '../shell/labLoaders.ts'
 
 export interface CurrentProtocolLayer {
-  readonly lens: SingleLayerViewOfStackRun
+  readonly lens: StackLayerView
   /** The views of the layer's own lab. */
   readonly views: LabViews
 }

@@ -3,7 +3,7 @@ import type { LectureDocument, LectureScreen } from '../../engine/lecture/lectur
 import { listenToWindow } from '../../ui/dom/listenToWindow.ts'
 import { useElementSize } from '../../ui/hooks/useElementSize.ts'
 import styles from './LectureScreenPreview.module.css'
-import type { LecturePreviewMessage } from './receivePreviewScreens.ts'
+import type { LecturePreviewMessage } from './listenForScreensToPreview.ts'
 
 /** The screen is laid out at this width and then scaled down. */
 const SCREEN_WIDTH_px = 1920

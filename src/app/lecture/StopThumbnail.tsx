@@ -2,7 +2,7 @@ import pictures from 'virtual:lecture-pictures'
 import type { ReactNode } from 'react'
 import type { LectureStop } from '../../engine/lecture/lecture.ts'
 import { PrerenderedSvg } from '../home/PrerenderedSvg.tsx'
-import { formatPageThumbnailPath } from '../home/thumbnailData.ts'
+import { formatUrlPathAtMiddleKeyStep } from '../home/thumbnailData.ts'
 
 /** A small picture of a stop's run or page, or `fallback` if there is none. */
 export function LectureStopThumbnail({ stop, fallback }: { stop: LectureStop; fallback: ReactNode }) {
@@ -23,7 +23,7 @@ function findThumbnailOfStop({ scenario, page, beats }: LectureStop): string | u
         paths.find((candidate) => candidate.startsWith(`/${scenario.lab}/${scenario.lab}-`)))
       : page === undefined
         ? findRun(scenario)
-        : (paths.find((candidate) => candidate === formatPageThumbnailPath(page, beats)) ??
+        : (paths.find((candidate) => candidate === formatUrlPathAtMiddleKeyStep(page, beats)) ??
           paths.find((candidate) => candidate.startsWith(`/${page}/`)))
   return path === undefined ? undefined : pictures[path]
 }

@@ -1,8 +1,8 @@
-import { type LectureDocument, toLectureFile } from '../../engine/lecture/lecture.ts'
+import { type LectureDocument, lectureToJsonValue } from '../../engine/lecture/lecture.ts'
 import { showErrorNotice } from '../../store/notices.ts'
 import { MAX_LINK_LENGTH } from '../../store/url/link.ts'
 import { compressForUrl } from '../../store/url/urlCompression.ts'
-import { copyAndNotify, toAbsoluteLink } from '../routing/links.ts'
+import { copyToClipboardAndNotify, toAbsoluteLink } from '../routing/links.ts'
 import { formatTitleOrUntitled } from './editor/draftList.ts'
 import { USER_LECTURE_ID } from './lectureStore.ts'
 import { findBuiltInLectureId } from './loadLecture.ts'
@@ -12,7 +12,7 @@ import { findBuiltInLectureId } from './loadLecture.ts'
  * lecture in compressed form.
  */
 export function formatLecturePath(lecture: LectureDocument): string {
-  return `/${findBuiltInLectureId(lecture) ?? `${USER_LECTURE_ID}/~${compressForUrl(toLectureFile(lecture))}`}`
+  return `/${findBuiltInLectureId(lecture) ?? `${USER_LECTURE_ID}/~${compressForUrl(lectureToJsonValue(lecture))}`}`
 }
 
 /** Copies the link to a lecture, unless the link is so long that the app would refuse to open it. */
@@ -23,5 +23,5 @@ export function copyLectureLink(lecture: LectureDocument): void {
     return
   }
   const description = `a copy of “${formatTitleOrUntitled(lecture)}”, including the speaker notes`
-  void copyAndNotify('link', toAbsoluteLink(path), description)
+  void copyToClipboardAndNotify('link', toAbsoluteLink(path), description)
 }

@@ -1,6 +1,6 @@
 import type { LectureDocument } from '../../engine/lecture/lecture.ts'
 import { LECTURE_LIMITS } from '../../engine/lecture/lectureSchema.ts'
-import { formatErrorLines } from '../../engine/scenario/validationError.ts'
+import { formatErrorLines } from '../../engine/scenario/createExpectedGotError.ts'
 import { thrownErrorMessage } from '../../engine/text/errorMessage.ts'
 import { MAX_LINK_LENGTH } from '../../store/url/link.ts'
 import { decompressFromUrl } from '../../store/url/urlCompression.ts'
@@ -9,7 +9,7 @@ import type { LinkOpeningError } from '../routing/linkTarget.ts'
 import { navigateToPath } from '../routing/openPath.ts'
 import { formatLecturePath } from './lectureLink.ts'
 import { USER_LECTURE_ID, useLecture } from './lectureStore.ts'
-import { loadBuiltInLecture, readLectureText, showLectureWarnings } from './loadLecture.ts'
+import { loadBuiltInLecture, parseLectureFileText, showLectureWarnings } from './loadLecture.ts'
 import { syncLectureWithPage } from './syncLectureWithPage.ts'
 
 const LINK_PROBLEMS = {
@@ -49,7 +49,7 @@ async function loadLectureByName(name: string): Promise<LectureDocument | LinkOp
     }
     const unpacked = decompressFromUrl(data.replace(/^~/, ''), LECTURE_LIMITS.characters)
     if (!unpacked.ok) return refuseLink(LINK_PROBLEMS[unpacked.reason])
-    const read = await readLectureText(JSON.stringify(unpacked.value))
+    const read = await parseLectureFileText(JSON.stringify(unpacked.value))
     return read.ok ? read.lecture : refuseLink(...formatErrorLines(read.errors))
   } catch (error) {
     return { title: 'Could not load the lecture', lines: [thrownErrorMessage(error)], canRetry: true }
@@ -58,7 +58,7 @@ async function loadLectureByName(name: string): Promise<LectureDocument | LinkOp
 
 /** Opens the overview of a lecture file. Returns the validation errors, or an empty list if the file is valid. */
 export async function openLectureFile(text: string, isCurrent: () => boolean): Promise<readonly string[]> {
-  const read = await readLectureText(text)
+  const read = await parseLectureFileText(text)
   if (!read.ok) return formatErrorLines(read.errors)
   if (!isCurrent()) return []
   syncLectureWithPage()

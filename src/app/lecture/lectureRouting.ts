@@ -1,8 +1,8 @@
-import type { LectureRouting } from '../routing/UrlPathOpener.ts'
-import { LECTURE_POSITION_KEY } from './lectureStore.ts'
+import type { LectureUrlHandlers } from '../routing/UrlPathOpener.ts'
+import { LECTURE_POSITION_STORAGE_KEY } from './lectureStore.ts'
 
 /** Connects lectures to the URL. Their code is loaded only when a lecture is needed. */
-export const LECTURE_ROUTING: LectureRouting = {
+export const LECTURE_URL_HANDLERS: LectureUrlHandlers = {
   isLecturePath: (path) => /^\/lecture(?:-[12])?(?:\/|$)/.test(path),
   loadPage: (path) =>
     import('./lectureRoute.ts').then(
@@ -11,13 +11,16 @@ export const LECTURE_ROUTING: LectureRouting = {
     ),
   openFirstUrl: (openUrl) =>
     hasStoredLecture()
-      ? import('./restoreLecture.ts').then(({ restoreLecture }) => restoreLecture(openUrl), openUrl)
+      ? import('./resumeLectureAfterReload.ts').then(
+          ({ resumeLectureAfterReload }) => resumeLectureAfterReload(openUrl),
+          openUrl,
+        )
       : openUrl(),
 }
 
 function hasStoredLecture(): boolean {
   try {
-    return sessionStorage.getItem(LECTURE_POSITION_KEY) !== null
+    return sessionStorage.getItem(LECTURE_POSITION_STORAGE_KEY) !== null
   } catch {
     return false
   }

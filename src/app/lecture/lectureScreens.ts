@@ -52,7 +52,7 @@ export function findScreenOutsideCurrentStop(
 }
 
 /** Returns "Section · Stop title", or the lecture's title for the title screen of a section. */
-export function formatTopicLine(lecture: LectureDocument, screen: LectureScreen): string {
+export function formatLectureBreadcrumb(lecture: LectureDocument, screen: LectureScreen): string {
   const stop = findLectureStopOfScreen(lecture, screen)
   return stop === undefined ? lecture.title : `${lecture.sections[screen.section]?.title} · ${stop.title}`
 }

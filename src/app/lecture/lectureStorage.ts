@@ -1,12 +1,12 @@
 import * as v from 'valibot'
-import { type LectureDocument, toLectureFile } from '../../engine/lecture/lecture.ts'
+import { type LectureDocument, lectureToJsonValue } from '../../engine/lecture/lecture.ts'
 import { isEmbedded } from '../../store/embedded.ts'
 import { showInfoNotice } from '../../store/notices.ts'
 import { mainView } from '../../store/view.ts'
 import { useImageCaptureStatus } from '../export/useImageCaptureStatus.ts'
 import { lectureHasScreen } from './lectureScreens.ts'
-import { LECTURE_POSITION_KEY, type LectureProgress, useLecture } from './lectureStore.ts'
-import { findBuiltInLectureId, loadBuiltInLecture, readLectureText } from './loadLecture.ts'
+import { LECTURE_POSITION_STORAGE_KEY, type LectureProgress, useLecture } from './lectureStore.ts'
+import { findBuiltInLectureId, loadBuiltInLecture, parseLectureFileText } from './loadLecture.ts'
 
 /**
  * The `sessionStorage` key of the open lecture. It is stored separately from the position, because it is large and
@@ -40,7 +40,7 @@ export function saveLecturePosition(): void {
   try {
     if (lecture !== savedLecture) saveLecture(lecture)
     const position = { id, screen, isActive, presenting: mainView.getState().presenting }
-    if (isLectureStored) sessionStorage.setItem(LECTURE_POSITION_KEY, JSON.stringify(position))
+    if (isLectureStored) sessionStorage.setItem(LECTURE_POSITION_STORAGE_KEY, JSON.stringify(position))
   } catch {
     isLectureStored = false
     showInfoNotice('The browser cannot store this lecture', ['If you reload the page, open the lecture again.'])
@@ -49,9 +49,9 @@ export function saveLecturePosition(): void {
 
 function saveLecture(lecture: LectureDocument): void {
   savedLecture = lecture
-  for (const key of [LECTURE_POSITION_KEY, LECTURE_FILE_KEY]) sessionStorage.removeItem(key)
+  for (const key of [LECTURE_POSITION_STORAGE_KEY, LECTURE_FILE_KEY]) sessionStorage.removeItem(key)
   if (findBuiltInLectureId(lecture) === undefined) {
-    sessionStorage.setItem(LECTURE_FILE_KEY, JSON.stringify(toLectureFile(lecture)))
+    sessionStorage.setItem(LECTURE_FILE_KEY, JSON.stringify(lectureToJsonValue(lecture)))
   }
   isLectureStored = true
 }
@@ -64,10 +64,10 @@ export async function readStoredLecture(): Promise<
   try {
     const { screen, ...position } = v.parse(
       positionSchema,
-      JSON.parse(sessionStorage.getItem(LECTURE_POSITION_KEY) ?? ''),
+      JSON.parse(sessionStorage.getItem(LECTURE_POSITION_STORAGE_KEY) ?? ''),
     )
     const text = sessionStorage.getItem(LECTURE_FILE_KEY)
-    const read = text === null ? { lecture: await loadBuiltInLecture(position.id) } : await readLectureText(text)
+    const read = text === null ? { lecture: await loadBuiltInLecture(position.id) } : await parseLectureFileText(text)
     if (!('lecture' in read)) return undefined
     const { lecture } = read
     return { ...position, lecture, screen: screen && lectureHasScreen(lecture, screen) ? screen : undefined }

@@ -13,7 +13,7 @@ import { mainView } from '../../store/view.ts'
 export const USER_LECTURE_ID = 'lecture'
 
 /** The key in `sessionStorage` of the position in the lecture. */
-export const LECTURE_POSITION_KEY = 'clusterscope.lecture'
+export const LECTURE_POSITION_STORAGE_KEY = 'clusterscope.lecture'
 
 export const LECTURE_END_TITLE = 'End of the lecture'
 

@@ -1,8 +1,8 @@
 import * as v from 'valibot'
 import type { LectureDocument } from '../../engine/lecture/lecture.ts'
+import { formatErrorLines } from '../../engine/scenario/createExpectedGotError.ts'
 import type { ScenarioKeyStep } from '../../engine/scenario/scenario.ts'
 import { keyStepSchema } from '../../engine/scenario/schema.ts'
-import { formatErrorLines } from '../../engine/scenario/validationError.ts'
 import type { ScenarioLintWarning } from '../../engine/scenario/warning.ts'
 import { LABS } from '../../labs/registry.ts'
 import { type LectureReadResult, readLecture } from '../../loading/readLecture.ts'
@@ -13,7 +13,7 @@ import { mainView, type PageRoute } from '../../store/view.ts'
 import { loadScenarioOfLectureStop } from './loadScenarioOfLectureStop.ts'
 
 /** Reads a lecture file. The text is untrusted. Rejects only if a part of the app cannot be loaded. */
-export async function readLectureText(text: string, { isBuiltIn = false } = {}): Promise<LectureReadResult> {
+export async function parseLectureFileText(text: string, { isBuiltIn = false } = {}): Promise<LectureReadResult> {
   const labs = await Promise.all(LABS.map(({ loadContents }) => loadContents()))
   return readLecture(text, {
     scenarios: labs.flatMap(({ scenarios, blankScenario }) => [...scenarios.map(({ name }) => name), blankScenario]),
@@ -51,7 +51,7 @@ const builtInLectures = new Map<string, LectureDocument>()
 export async function loadBuiltInLecture(id: string): Promise<LectureDocument> {
   const known = builtInLectures.get(id)
   if (known !== undefined) return known
-  const read = await readLectureText(await fetchTextFile(`lectures/${encodeURIComponent(id)}.json`), {
+  const read = await parseLectureFileText(await fetchTextFile(`lectures/${encodeURIComponent(id)}.json`), {
     isBuiltIn: true,
   })
   if (!read.ok) throw new Error(formatErrorLines(read.errors).join('\n'))

@@ -6,13 +6,13 @@ import { setVisibleStackLayer } from '../../store/activeLayer.ts'
 import { isLectureExportIframe, isLecturePreviewIframe } from '../../store/embedded.ts'
 import { NOTICE_UNTIL_PAGE_CHANGES, showErrorNotice, useNotices } from '../../store/notices.ts'
 import { keyStepsOfRun } from '../../store/player/keySteps.ts'
-import { isRunOfLectureStop } from '../../store/player/lectureKeySteps.ts'
+import { runsSameScenarioAsLectureStop } from '../../store/player/lectureKeySteps.ts'
 import { stopPlayback, usePlayer } from '../../store/player/player.ts'
 import { whenRunMeetsCondition } from '../../store/player/steppingMode.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { mainSession } from '../../store/session/session.ts'
 import { mainView } from '../../store/view.ts'
-import { addHistoryEntry, replaceView } from '../routing/links.ts'
+import { addHistoryEntry, navigateWithoutHistoryEntry } from '../routing/links.ts'
 import { openScenario } from '../routing/openScenario.ts'
 import { loadLabViews, loadLabWithContents } from '../shell/labLoaders.ts'
 import { findKeyStepOfScreen } from './lectureScreens.ts'
@@ -43,7 +43,7 @@ export async function showScreenOfOpenLecture(screen: LectureScreen): Promise<st
   useNotices.getState().clearStepNotices()
   useLecture.setState({ screen, isActive: true, isLoading: true })
   usePlayer.getState().setSteppingMode('keySteps')
-  await replaceView(async (isCurrent) => {
+  await navigateWithoutHistoryEntry(async (isCurrent) => {
     const showTitle = () => mainView.getState().showPage({ kind: 'section', id, lecture, section: screen.section })
     try {
       if (stop === undefined) showTitle()
@@ -76,7 +76,7 @@ async function showLabPage(path: string, rest: string, isCurrent: () => boolean)
 
 async function showRun(stop: LectureStop, keyStep: ScenarioKeyStep | undefined, isCurrent: () => boolean) {
   const { opened, switchTo } = mainSession.getState()
-  if (opened !== undefined && isRunOfLectureStop(opened, stop)) {
+  if (opened !== undefined && runsSameScenarioAsLectureStop(opened, stop)) {
     switchTo(0)
     setVisibleStackLayer(undefined)
     mainView.getState().showPage(undefined)

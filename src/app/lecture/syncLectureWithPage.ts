@@ -4,7 +4,7 @@ import { usePlayer } from '../../store/player/player.ts'
 import { useCurrentLectureStopStore } from '../../store/presentedStop.ts'
 import { mainSession, type SessionState } from '../../store/session/session.ts'
 import { mainView, type ViewState } from '../../store/view.ts'
-import { findKeyStepOfScreen, formatTopicLine } from './lectureScreens.ts'
+import { findKeyStepOfScreen, formatLectureBreadcrumb } from './lectureScreens.ts'
 import { saveLecturePosition } from './lectureStorage.ts'
 import {
   findLectureStopOfScreen,
@@ -40,7 +40,7 @@ function publishScreen(): void {
     screen?.stop !== undefined && void showScreenOfOpenLecture({ ...screen, keyStep })
   if (setLectureKeySteps(stop && { stop, current, onSelect })) mainSession.getState().refreshFrame()
   useCurrentLectureStopStore.setState({
-    topic: isShown ? formatTopicLine(lecture, screen) : undefined,
+    topic: isShown ? formatLectureBreadcrumb(lecture, screen) : undefined,
     page:
       stop?.page === undefined || screen?.stop === undefined
         ? undefined

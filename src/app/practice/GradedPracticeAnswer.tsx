@@ -11,7 +11,7 @@ import styles from './Answer.module.css'
 import { clearRequestedAnswerFocus, findRequestedAnswerFocus, requestAnswerFocus } from './answerFocus.ts'
 import { NewProblemButton } from './NewProblemButton.tsx'
 import { ProblemText } from './ProblemText.tsx'
-import { findUrlOfExplainingStep } from './partStepPath.ts'
+import { findUrlOfStepThatExplainsAnswer } from './partStepPath.ts'
 
 interface Props {
   readonly problem: PracticeProblem
@@ -36,7 +36,7 @@ export function GradedPracticeAnswer({ problem, values }: Props) {
 
   async function showStep(part: ProblemPart, index: number): Promise<void> {
     try {
-      const path = await findUrlOfExplainingStep(problem, part, values[index])
+      const path = await findUrlOfStepThatExplainsAnswer(problem, part, values[index])
       rememberPageThatOpenedRun('problem', problem.scenario)
       requestAnswerFocus(problem, index)
       navigateToPath(path)

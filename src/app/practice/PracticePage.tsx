@@ -7,7 +7,7 @@ import { mainView, useIsPresenting } from '../../store/view.ts'
 import { Button } from '../../ui/controls/Button.tsx'
 import { NewProblemButton } from './NewProblemButton.tsx'
 import styles from './PracticePage.module.css'
-import { ProblemSheet } from './ProblemSheet.tsx'
+import { PracticeProblemView } from './PracticeProblemView.tsx'
 import { ProblemTypeList } from './ProblemTypeList.tsx'
 import { findProblemTypeProgress } from './practiceProgress.ts'
 import { formatProblemPath, parsePracticeRoute } from './practiceRoute.ts'
@@ -51,7 +51,7 @@ export function PracticePage({ rest }: { rest: string }) {
         {!route.ok ? (
           <ProblemError title={route.title} advice={route.advice} type={route.type} />
         ) : loaded?.problem ? (
-          <ProblemSheet key={`${loaded.type.id}/${loaded.seed}`} type={loaded.type} problem={loaded.problem} />
+          <PracticeProblemView key={`${loaded.type.id}/${loaded.seed}`} type={loaded.type} problem={loaded.problem} />
         ) : (
           loaded?.error !== undefined && (
             <ProblemError title="Could not open this problem" advice={loaded.error} type={loaded.type} />

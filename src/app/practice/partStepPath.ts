@@ -1,6 +1,6 @@
 import { findStepNumbersOfKeySteps } from '../../engine/record/keySteps.ts'
 import { Recorder } from '../../engine/record/recorder.ts'
-import { formatErrorLines } from '../../engine/scenario/validationError.ts'
+import { formatErrorLines } from '../../engine/scenario/createExpectedGotError.ts'
 import { readScenario } from '../../loading/readScenario.ts'
 import { getLoadedProtocol } from '../../narration/registry.ts'
 import type { PracticeProblem, ProblemPart, ProblemPartValue } from '../../problems/problem.ts'
@@ -9,7 +9,7 @@ import { formatLink } from '../../store/url/link.ts'
 /**
  * Returns the URL path that opens the problem's run at the key step with the student's mistake or the correct value.
  */
-export async function findUrlOfExplainingStep(
+export async function findUrlOfStepThatExplainsAnswer(
   problem: PracticeProblem,
   part: ProblemPart,
   entered: ProblemPartValue | undefined,

@@ -25,7 +25,7 @@ const typeProgressSchema = v.object({
 
 export type PracticeAnswer = v.InferOutput<typeof answerSchema>
 type TypeProgress = v.InferOutput<typeof typeProgressSchema>
-export type PracticeSetResults = TypeProgress['results']
+export type ProblemSetResults = TypeProgress['results']
 type ProblemId = Pick<PracticeAnswer, 'type' | 'seed'>
 
 /** In both lists, the item that was used last is at the end. */
@@ -53,12 +53,12 @@ export const findPracticeAnswer = ({ answers }: PracticeProgress, id: ProblemId)
   answers.find(({ type, seed }) => type === id.type && seed === id.seed)
 
 /** Returns the results of the set that a problem belongs to. After five results, another problem starts a new set. */
-export function findResultsOfProblemSet(progress: PracticeProgress, { type, seed }: ProblemId): PracticeSetResults {
+export function findResultsOfProblemSet(progress: PracticeProgress, { type, seed }: ProblemId): ProblemSetResults {
   const results = findProblemTypeProgress(progress, type)?.results ?? []
   return results.length < PROBLEMS_PER_SET || results.some((result) => result.seed === seed) ? results : []
 }
 
-export const countCorrectResults = (results: PracticeSetResults): number =>
+export const countCorrectResults = (results: ProblemSetResults): number =>
   results.filter(({ isCorrect }) => isCorrect).length
 
 function withTypeProgress(progress: PracticeProgress, changed: TypeProgress): PracticeProgress {

@@ -3,7 +3,7 @@ import type { KeyStepWithStepNumber } from '../../scene/keyStepClaims.ts'
 import {
   applyViewTogglesOfKeyStep,
   findDisplayedKeyStep,
-  getRunAtMomentMessageIsInFlight,
+  rewindRunToShowMessageInFlight,
 } from '../../store/player/keyStepDisplay.ts'
 import { usePlayer } from '../../store/player/player.ts'
 import { deriveReadOnlyStore } from '../../store/runStore.ts'
@@ -32,7 +32,7 @@ export function KeyStepTogglesProvider({ children }: { children: ReactNode }) {
 }
 
 /** If the current key step sets `in_flight`, the child components see the step's message before it is delivered. */
-export function MessageInFlightProvider({ children }: { children: ReactNode }) {
+export function SessionBeforeDeliveryProvider({ children }: { children: ReactNode }) {
   const run = useSessionStore()
   const keyStep = useDisplayedKeyStep()
   const pausedStep = keyStep?.definition.in_flight ? keyStep.step : undefined
@@ -42,7 +42,7 @@ export function MessageInFlightProvider({ children }: { children: ReactNode }) {
         ? run
         : deriveReadOnlyStore(run, (state) =>
             state.opened?.cursor === pausedStep
-              ? { ...state, opened: getRunAtMomentMessageIsInFlight(state.opened) }
+              ? { ...state, opened: rewindRunToShowMessageInFlight(state.opened) }
               : state,
           ),
     [run, pausedStep],

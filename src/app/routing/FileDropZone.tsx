@@ -2,7 +2,7 @@ import { FileJson } from 'lucide-react'
 import { useEffect, useState } from 'react'
 import { listenToWindow } from '../../ui/dom/listenToWindow.ts'
 import styles from './FileDropZone.module.css'
-import { openFirstFile, setFileInput } from './scenarioFiles.ts'
+import { openFirstFile, registerFilePickerElement } from './scenarioFiles.ts'
 
 /**
  * Opens files with scenarios, lectures, protocols, plain text, or histories of reads and writes. The user can drop a
@@ -14,7 +14,7 @@ export function FileDropZone() {
   return (
     <>
       <input
-        ref={setFileInput}
+        ref={registerFilePickerElement}
         type="file"
         accept=".json,application/json,.txt,text/plain,.jsonl,.ndjson,.edn,.log,.js,.mjs"
         hidden

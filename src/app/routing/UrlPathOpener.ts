@@ -14,15 +14,17 @@ import { getPathFromUrl, HOME_PATH, type UrlWriter } from './UrlWriter.ts'
 /** The home page does not need this code, so it stays out of the initial bundle. */
 const loadLinkDisplay = () => import('./showLinkTarget.ts')
 
-const findEditorForInvalidCode = async (document: unknown) =>
+const createEditorOpenerForInvalidCode = async (document: unknown) =>
   document === undefined
     ? undefined
-    : import('./refusedCode.ts').then((loaded) => loaded.findEditorForInvalidCode(document)).catch(() => undefined)
+    : import('./refusedCode.ts')
+        .then((loaded) => loaded.createEditorOpenerForInvalidCode(document))
+        .catch(() => undefined)
 
 /**
  * The functions that open lecture URLs. They are passed in, because importing the lecture code would create a cycle.
  */
-export interface LectureRouting {
+export interface LectureUrlHandlers {
   isLecturePath(path: string): boolean
   loadPage(path: string): Promise<PageRoute | LinkOpeningError>
   /** Calls `openUrl` when the app starts, and continues the lecture that was in progress before a reload. */
@@ -32,19 +34,19 @@ export interface LectureRouting {
 /** Opens the run or page that a path names, and then makes the URL match the screen. */
 export class UrlPathOpener {
   readonly #labs: readonly Lab[]
-  readonly #lectures: LectureRouting | undefined
+  readonly #lectures: LectureUrlHandlers | undefined
   readonly #writer: UrlWriter
   /** Incremented for each navigation, so that a slow load cannot overwrite a later one. */
   #navigationId = 0
   isLoading = false
   /** True while this class changes the session itself, so that these changes are not written to the URL. */
   isApplyingUrl = false
-  /** True while `replaceView` changes the session. It writes the URL once, at the end. */
+  /** True while `navigateWithoutHistoryEntry` changes the session. It writes the URL once, at the end. */
   isReplacingView = false
   /** The path that was most recently requested. */
   #requestedPath: string | undefined
 
-  constructor(labs: readonly Lab[], lectures: LectureRouting | undefined, writer: UrlWriter) {
+  constructor(labs: readonly Lab[], lectures: LectureUrlHandlers | undefined, writer: UrlWriter) {
     this.#labs = labs
     this.#lectures = lectures
     this.#writer = writer
@@ -72,7 +74,7 @@ export class UrlPathOpener {
   }
 
   /** Lets `show` open any run or page, and then writes the result to the current history entry. */
-  async replaceView(show: () => Promise<void>): Promise<void> {
+  async navigateWithoutHistoryEntry(show: () => Promise<void>): Promise<void> {
     const navigationId = ++this.#navigationId
     this.#writer.cancelScheduledWrite()
     this.isLoading = false
@@ -113,9 +115,9 @@ export class UrlPathOpener {
     const target = page ?? (await loadLinkTarget(path, this.#labs))
     if (navigationId !== this.#navigationId) return
     const shown = 'title' in target ? target : await this.#showTarget(target, navigationId)
-    const openInEditor = 'title' in shown ? await findEditorForInvalidCode(shown.document) : undefined
+    const openInEditor = 'title' in shown ? await createEditorOpenerForInvalidCode(shown.document) : undefined
     if (navigationId !== this.#navigationId) return
-    if (openInEditor !== undefined) return this.replaceView(openInEditor)
+    if (openInEditor !== undefined) return this.navigateWithoutHistoryEntry(openInEditor)
     this.isLoading = false
     const { opened } = mainSession.getState()
     // If the link failed and no run is open, show the lab's first scenario or the home page instead of an empty page.

@@ -5,7 +5,7 @@ import { mainSession } from '../../store/session/session.ts'
 import { mainView } from '../../store/view.ts'
 import { combineCleanups, listenToWindow } from '../../ui/dom/listenToWindow.ts'
 import { clearNoticesOnNavigation } from './clearNotices.ts'
-import { type LectureRouting, UrlPathOpener } from './UrlPathOpener.ts'
+import { type LectureUrlHandlers, UrlPathOpener } from './UrlPathOpener.ts'
 import { HOME_PATH, UrlWriter } from './UrlWriter.ts'
 
 /**
@@ -16,7 +16,7 @@ export class UrlSync {
   readonly writer = new UrlWriter()
   readonly opener: UrlPathOpener
 
-  constructor(labs: readonly Lab[], lectures?: LectureRouting) {
+  constructor(labs: readonly Lab[], lectures?: LectureUrlHandlers) {
     this.opener = new UrlPathOpener(labs, lectures, this.writer)
   }
 

@@ -1,6 +1,6 @@
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { showLoadErrorNotice } from '../../store/notices.ts'
-import { steppingModeForLink } from '../../store/player/steppingMode.ts'
+import { steppingModeToWriteInLink } from '../../store/player/steppingMode.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { mainSession } from '../../store/session/session.ts'
 import { entryToUndo, type UndoEntry } from '../../store/session/undoHistory.ts'
@@ -105,7 +105,7 @@ export class UrlWriter {
   }
 
   #pathOf(opened: LoadedRun): string {
-    const path = formatLink(opened, this.layer, steppingModeForLink(opened), mainView.getState().logicalTime)
+    const path = formatLink(opened, this.layer, steppingModeToWriteInLink(opened), mainView.getState().logicalTime)
     if (path !== undefined) return path
     const { scenario } = opened.tree.branch(opened.branch)
     const isNew = this.#unlinked?.scenario !== opened.scenario

@@ -3,7 +3,7 @@ import { findSimilarNames, formatSuggestions } from '../../engine/text/similarNa
 import type { Lab, LabWithContents } from '../../labs/lab.ts'
 import { loadProtocol } from '../../narration/registry.ts'
 import { isEmbedded } from '../../store/embedded.ts'
-import type { SingleLayerViewOfStackRun } from '../../store/layerLens.ts'
+import type { StackLayerView } from '../../store/layerLens.ts'
 import { loadBuiltInScenario } from '../../store/loading/builtInScenarios.ts'
 import { prepareScenarioInBrowser } from '../../store/loading/scenarioFiles.ts'
 import { scenariosThatOpenInKeyStepsMode } from '../../store/player/steppingMode.ts'
@@ -21,7 +21,7 @@ export interface LinkTarget {
   readonly source: ScenarioSource
   /** False if the link names only a lab or a scenario. The run then opens at the start of the lesson. */
   readonly hasStep: boolean
-  readonly lens?: SingleLayerViewOfStackRun
+  readonly lens?: StackLayerView
 }
 
 /** The reason why a link cannot be opened, as text for a notice. */

@@ -3,32 +3,32 @@ import type { Lab } from '../../labs/lab.ts'
 import { formatStepNumber } from '../../scene/stepNumber.ts'
 import { isLecturePreviewIframe } from '../../store/embedded.ts'
 import { showErrorNotice, showInfoNotice } from '../../store/notices.ts'
-import { steppingModeForLink } from '../../store/player/steppingMode.ts'
+import { steppingModeToWriteInLink } from '../../store/player/steppingMode.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { mainSession } from '../../store/session/session.ts'
 import { formatLink } from '../../store/url/link.ts'
 import { mainView } from '../../store/view.ts'
-import { navigateToPath, registerBeforeNavigationUrlWriter } from './openPath.ts'
+import { navigateToPath, setBeforeNavigationCallback } from './openPath.ts'
 import { formatPagePath } from './pagePath.ts'
 import { startNavigation } from './pendingNavigation.ts'
-import type { LectureRouting } from './UrlPathOpener.ts'
+import type { LectureUrlHandlers } from './UrlPathOpener.ts'
 import { UrlSync } from './UrlSync.ts'
 
 let sync: UrlSync | undefined
 
 /** Opens the current URL and then keeps the URL in sync with the page. Call it once, in the top-level component. */
-export function useUrlSync(labs: readonly Lab[], lectures?: LectureRouting): void {
+export function useUrlSync(labs: readonly Lab[], lectures?: LectureUrlHandlers): void {
   useEffect(() => {
     // A lecture preview must not change the URL, because its iframe shares the browser history with the parent window.
     if (isLecturePreviewIframe) return
     const started = new UrlSync(labs, lectures)
     sync = started
-    registerBeforeNavigationUrlWriter(() => started.writer.flush())
+    setBeforeNavigationCallback(() => started.writer.flush())
     const stop = started.start()
     return () => {
       stop()
       sync = undefined
-      registerBeforeNavigationUrlWriter(undefined)
+      setBeforeNavigationCallback(undefined)
     }
   }, [labs, lectures])
 }
@@ -47,10 +47,10 @@ export const openLabPage = (lab: string, id: string, rest = ''): void =>
  * Calls `show`, which opens another run or page, without adding a browser history entry. `isCurrent` returns false once
  * a newer navigation has started.
  */
-export const replaceView = (show: (isCurrent: () => boolean) => Promise<void>): Promise<void> =>
-  startNavigation((isCurrent) => sync?.opener.replaceView(() => show(isCurrent)) ?? show(isCurrent))
+export const navigateWithoutHistoryEntry = (show: (isCurrent: () => boolean) => Promise<void>): Promise<void> =>
+  startNavigation((isCurrent) => sync?.opener.navigateWithoutHistoryEntry(() => show(isCurrent)) ?? show(isCurrent))
 
-/** Makes the Back button return to the current view after a `replaceView`. */
+/** Makes the Back button return to the current view after a `navigateWithoutHistoryEntry`. */
 export function addHistoryEntry(): void {
   sync?.writer.flush()
   if (sync !== undefined) history.pushState(null, '', location.href)
@@ -70,7 +70,7 @@ export function getCurrentLink(): string | undefined {
   const { opened } = mainSession.getState()
   const path =
     page === undefined
-      ? opened && formatLink(opened, lens?.id, steppingModeForLink(opened), logicalTime)
+      ? opened && formatLink(opened, lens?.id, steppingModeToWriteInLink(opened), logicalTime)
       : formatPagePath(page)
   return path === undefined ? undefined : toAbsoluteLink(path)
 }
@@ -116,7 +116,7 @@ async function copyForCurrentStep(
     ])
     return
   }
-  await copyAndNotify(
+  await copyToClipboardAndNotify(
     itemName,
     formatText(link, opened),
     `${opened.scenario.title || 'this scenario'} at step ${formatStepNumber(opened.recording, opened.cursor)}`,
@@ -125,10 +125,10 @@ async function copyForCurrentStep(
 
 /** Copies the link to a page that is not a run. The confirmation uses `description` to say what the link opens. */
 export const copyPageLink = (description: string) =>
-  copyAndNotify('link', getCurrentLink() ?? location.href, description)
+  copyToClipboardAndNotify('link', getCurrentLink() ?? location.href, description)
 
 /** Copies a text to the clipboard. The confirmation uses `description` to say what the text opens. */
-export async function copyAndNotify(itemName: string, text: string, description: string): Promise<void> {
+export async function copyToClipboardAndNotify(itemName: string, text: string, description: string): Promise<void> {
   try {
     await navigator.clipboard.writeText(text)
     showInfoNotice(`Copied the ${itemName}`, [

@@ -1,4 +1,5 @@
 import { looksLikeLectureFile } from '../../engine/lecture/parseLectureFile.ts'
+import { formatErrorLines } from '../../engine/scenario/createExpectedGotError.ts'
 import {
   MAX_SCENARIO_CHARACTERS,
   type ScenarioParseResult,
@@ -6,7 +7,6 @@ import {
   validateScenario,
 } from '../../engine/scenario/parse.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
-import { formatErrorLines } from '../../engine/scenario/validationError.ts'
 import type { LabPageEntry } from '../../labs/lab.ts'
 import { LABS } from '../../labs/registry.ts'
 import { readScenario } from '../../loading/readScenario.ts'
@@ -98,11 +98,11 @@ function replaceInput(scenario: Scenario): boolean {
   return edit(() => scenario, 0, 'text').length === 0
 }
 
-/** Calls `findEditorForInvalidCode` with the text of a scenario file. Rejects if the text is not JSON. */
+/** Calls `createEditorOpenerForInvalidCode` with the text of a scenario file. Rejects if the text is not JSON. */
 async function findEditorForRefusedText(text: string) {
   if (text.length > MAX_SCENARIO_CHARACTERS) return undefined
   const document: unknown = JSON.parse(text)
-  return (await import('./refusedCode.ts')).findEditorForInvalidCode(document)
+  return (await import('./refusedCode.ts')).createEditorOpenerForInvalidCode(document)
 }
 
 /** A lab page and its URL state. */

@@ -1,7 +1,7 @@
 let flushLink: (() => void) | undefined
 
 /** Registers the function that writes the current step to the URL before a navigation. */
-export function registerBeforeNavigationUrlWriter(flush: (() => void) | undefined): void {
+export function setBeforeNavigationCallback(flush: (() => void) | undefined): void {
   flushLink = flush
 }
 

@@ -1,7 +1,7 @@
 import * as v from 'valibot'
+import { formatErrorLines } from '../../engine/scenario/createExpectedGotError.ts'
 import { validateScenario } from '../../engine/scenario/parse.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
-import { formatErrorLines } from '../../engine/scenario/validationError.ts'
 import { findLabById } from '../../labs/registry.ts'
 import { scenarioFormats } from '../../narration/registry.ts'
 import { isEmbedded } from '../../store/embedded.ts'
@@ -16,7 +16,7 @@ import { openScenario } from './openScenario.ts'
  *
  * @param document a scenario that is invalid, or whose code threw an error before its run could open.
  */
-export async function findEditorForInvalidCode(document: unknown): Promise<(() => Promise<void>) | undefined> {
+export async function createEditorOpenerForInvalidCode(document: unknown): Promise<(() => Promise<void>) | undefined> {
   const lab = findLabById(Object(document).lab)
   const checked = validateScenario(document, scenarioFormats)
   if (lab === undefined || isEmbedded) return undefined

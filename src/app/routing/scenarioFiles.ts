@@ -7,7 +7,7 @@ import { startNavigation } from './pendingNavigation.ts'
 let fileInput: HTMLInputElement | undefined
 
 /** Registers the hidden input that `openFilePicker` clicks. */
-export function setFileInput(input: HTMLInputElement | null): void {
+export function registerFilePickerElement(input: HTMLInputElement | null): void {
   fileInput = input ?? undefined
 }
 

@@ -1,4 +1,4 @@
-import { formatErrorLines } from '../../engine/scenario/validationError.ts'
+import { formatErrorLines } from '../../engine/scenario/createExpectedGotError.ts'
 import { findScenarioWarnings } from '../../loading/scenarioWarnings.ts'
 import { showInfoNotice } from '../../store/notices.ts'
 import type { BranchTree } from '../../store/session/branchTree.ts'

@@ -1,7 +1,7 @@
 import { type ComponentType, type CSSProperties, Fragment, type ReactNode, useMemo, useRef } from 'react'
 import { createPortal } from 'react-dom'
-import { FigureOrLogicalTimeDiagram } from '../../features/logical-time/logicalTimeFeature.tsx'
-import { useHeadlineForEditedDiagram, useLogicalTimeSettings } from '../../features/logical-time/settings.ts'
+import { LogicalTimeDiagramOrChildren } from '../../features/logical-time/logicalTimeFeature.tsx'
+import { useHeadlineIfSelectionChanged, useLogicalTimeSettings } from '../../features/logical-time/settings.ts'
 import type { Lab, LabViews, LabWithContents } from '../../labs/lab.ts'
 import { useCurrentPanel } from '../../store/panel.ts'
 import { usePlayer } from '../../store/player/player.ts'
@@ -17,18 +17,18 @@ import { FigureZoomContext } from '../../ui/stage/zoom/figureZoom.ts'
 import { formatStepPosition } from '../../ui/timeline/controls/stepCounterText.ts'
 import { Timeline } from '../../ui/timeline/Timeline.tsx'
 import { RUN_PAGE_FEATURES } from '../features.ts'
-import { KeyStepTogglesProvider, MessageInFlightProvider } from '../presenter/KeyStepScope.tsx'
+import { KeyStepTogglesProvider, SessionBeforeDeliveryProvider } from '../presenter/KeyStepScope.tsx'
 import { useInertWhileNavigating } from '../routing/pendingNavigation.ts'
 import sidebar from '../sidebar/Sidebar.module.css'
 import { Sidebar } from '../sidebar/Sidebar.tsx'
-import { selectSidebarPanes, withSelectedEventsPane } from '../sidebar/selectPanes.ts'
+import { selectSidebarPanes, withLogicalTimeEventsPane } from '../sidebar/selectPanes.ts'
 import { SummaryCard } from '../summary/SummaryCard.tsx'
 import { SUMMARY_PANE, useSummaryCardContainer } from '../summary/useSummaryCardContainer.ts'
 import { BackToExerciseLink } from './BackToExerciseLink.tsx'
 import styles from './LabRunPage.module.css'
 import { LabContext } from './labContext.ts'
 import { PresenterBar } from './PresenterBar.tsx'
-import { StuckRunNotice } from './StuckRunNotice.tsx'
+import { RunFailureNotice } from './RunFailureNotice.tsx'
 import { TopicBreadcrumb } from './TopicBreadcrumb.tsx'
 import { usePrintScaling } from './usePrintScaling.ts'
 import { useUnreachedKeyStepWarning } from './useUnreachedKeyStepWarning.ts'
@@ -69,10 +69,9 @@ function RunPageLayout({ lab, views, WholeRunScope = Fragment, children }: Props
   const presenting = useIsPresenting()
   const said = useView((view) => view.narrationOverride)
   const pane = useView((view) => view.pane)
-  // When presenting in Key steps mode, only the key step's headline is shown, so `StuckRunNotice` is hidden.
   const isKeyStepMode = usePlayer((player) => player.steppingMode === 'keySteps')
   const logicalTime = useLogicalTimeSettings()
-  const diagramHeadline = useHeadlineForEditedDiagram()
+  const diagramHeadline = useHeadlineIfSelectionChanged()
   const pageZoom = usePresenterZoom()
   const figure = useRef<HTMLDivElement>(null)
   usePrintScaling(figure)
@@ -91,7 +90,7 @@ function RunPageLayout({ lab, views, WholeRunScope = Fragment, children }: Props
   const hasSummary = summaryTarget === 'sidebar' && (!presenting || pane === 'Summary')
   const runPanes = hasSummary ? [SUMMARY_PANE, ...labPanes] : labPanes
   const hasChosenEvents = !presenting && Boolean(logicalTime?.events?.length)
-  const panes = panel ? [panel] : hasChosenEvents ? withSelectedEventsPane(runPanes) : runPanes
+  const panes = panel ? [panel] : hasChosenEvents ? withLogicalTimeEventsPane(runPanes) : runPanes
   const { revealsFuture } = opened.frame
   // Hide the sidebar while the user predicts the next step, because the lab's panes would reveal the answer.
   const showsSidebar = revealsFuture || presenting || panel !== undefined
@@ -144,7 +143,7 @@ function RunPageLayout({ lab, views, WholeRunScope = Fragment, children }: Props
                     <StepNarration headline={diagramHeadline} opened={opened} />
                   </div>
                   {said === undefined && !(presenting && isKeyStepMode) && (
-                    <StuckRunNotice opened={opened} views={views} presenting={presenting} />
+                    <RunFailureNotice opened={opened} views={views} presenting={presenting} />
                   )}
                 </div>
                 <div
@@ -154,11 +153,11 @@ function RunPageLayout({ lab, views, WholeRunScope = Fragment, children }: Props
                   style={{ '--zoom': zoom } as CSSProperties}
                 >
                   <FigureZoomContext value={zoom}>
-                    <MessageInFlightProvider>
-                      <FigureOrLogicalTimeDiagram>
+                    <SessionBeforeDeliveryProvider>
+                      <LogicalTimeDiagramOrChildren>
                         <views.Stage />
-                      </FigureOrLogicalTimeDiagram>
-                    </MessageInFlightProvider>
+                      </LogicalTimeDiagramOrChildren>
+                    </SessionBeforeDeliveryProvider>
                   </FigureZoomContext>
                 </div>
               </section>

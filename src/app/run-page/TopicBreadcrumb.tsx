@@ -1,5 +1,5 @@
 import type { LabLessons } from '../../labs/lesson.ts'
-import { findTopicOfScenario } from '../../labs/topics.ts'
+import { findCourseTopicOfScenario } from '../../labs/topics.ts'
 import { getCachedBuiltInScenario } from '../../store/loading/builtInScenarios.ts'
 import { useCurrentLectureStopStore } from '../../store/presentedStop.ts'
 import { hasEditedCode } from '../../store/session/editDescription.ts'
@@ -21,7 +21,7 @@ export function TopicBreadcrumb({ opened, lessons }: { opened: LoadedRun; lesson
   const subject = lesson?.subject ?? title
   return (
     <p className={styles.topic} data-topic-line>
-      <b>{findTopicOfScenario(opened.scenario, name)?.title}</b>
+      <b>{findCourseTopicOfScenario(opened.scenario, name)?.title}</b>
       {subject && <bdi> · {subject}</bdi>}
       {lesson?.source && <span className={styles.source}> · {lesson.source}</span>}
     </p>

@@ -3,7 +3,7 @@ import type { Sentence } from '../../engine/record/stepNote.ts'
 import { doAllResultChecksPass } from '../../engine/run/resultSnapshot.ts'
 import type { ScenarioKeyStep } from '../../engine/scenario/scenario.ts'
 import type { LabPageProps, LabWithContents } from '../../labs/lab.ts'
-import { findTopic } from '../../labs/topics.ts'
+import { findCourseTopic } from '../../labs/topics.ts'
 import { parseKeyStepHeadline } from '../../scene/keyStepClaims.ts'
 import { showLoadErrorNotice } from '../../store/notices.ts'
 import { useCurrentLectureStopStore } from '../../store/presentedStop.ts'
@@ -47,7 +47,9 @@ export function LabPageHost({ lab, page }: { lab: LabWithContents; page: LabPage
       data-ready={Content ? 'true' : undefined}
     >
       <SharedSvgDefs />
-      {presenting && <TopicLine topic={`${findTopic(lab.id, page.id)?.title ?? lab.title} · ${entry?.title ?? ''}`} />}
+      {presenting && (
+        <TopicLine topic={`${findCourseTopic(lab.id, page.id)?.title ?? lab.title} · ${entry?.title ?? ''}`} />
+      )}
       {Content && (
         <LectureHeadlineContext value={claim}>
           <Content

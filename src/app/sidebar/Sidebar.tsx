@@ -2,7 +2,7 @@ import { type ComponentType, Fragment, useEffect, useMemo, useState } from 'reac
 import type { PaneId } from '../../store/paneId.ts'
 import { sidebarTabOf, useSidebar } from '../../store/sidebar.ts'
 import { useView, useViewStore } from '../../store/view.ts'
-import { InvariantStatusPortalsContext } from '../../ui/invariants/InvariantSummary.tsx'
+import { InvariantPortalTargetsContext } from '../../ui/invariants/InvariantSummary.tsx'
 import type { SidebarPane } from '../../ui/panes/sidebarPane.ts'
 import { FeatureSlot } from '../../ui/slots.tsx'
 import styles from './Sidebar.module.css'
@@ -52,7 +52,7 @@ export function Sidebar({ panes, presenting, QuickSettings }: Props) {
         </div>
       )}
       {openTab && <SidebarTabs tabs={tabs} openTab={openTab} badgeRef={setBadge} />}
-      <InvariantStatusPortalsContext value={slots}>
+      <InvariantPortalTargetsContext value={slots}>
         {panes.map((pane) => {
           const { id, Content, kind, onlyNarrow } = pane
           const isTabbed = tabbedPanes.includes(pane)
@@ -82,7 +82,7 @@ export function Sidebar({ panes, presenting, QuickSettings }: Props) {
             </Fragment>
           )
         })}
-      </InvariantStatusPortalsContext>
+      </InvariantPortalTargetsContext>
       {openTab === 'step' && (
         <div className={styles.why}>
           <FeatureSlot name="SidebarFooter" />

@@ -34,6 +34,6 @@ export function selectSidebarPanes(
 }
 
 /** Replaces the panes of the Step tab with the events that the user has chosen in the logical time diagram. */
-export function withSelectedEventsPane(panes: readonly SidebarPane[]): readonly SidebarPane[] {
+export function withLogicalTimeEventsPane(panes: readonly SidebarPane[]): readonly SidebarPane[] {
   return [LOGICAL_TIME_EVENTS_PANE, ...panes.filter(({ id }) => id === 'Settings' || sidebarTabOf(id) !== 'step')]
 }

@@ -3,7 +3,7 @@ import { EXPORT_AUTHOR_NAME, type ExportedScreen } from '../export/exportedScree
 import { encodeBase64 } from '../shell/base64.ts'
 import { escapeHtmlText, toScriptSafeJson } from './htmlEscaping.ts'
 import viewerCss from './lectureViewer.css?raw'
-import { runLectureViewer } from './lectureViewer.ts'
+import { startExportedLectureViewer } from './lectureViewer.ts'
 
 const VIEWER_MARKUP = `<main>
 <p id="topic" dir="auto"></p>
@@ -49,7 +49,7 @@ export class LectureHtmlBuilder {
   build(title: string, screens: readonly ExportedScreen<string>[]): string {
     // Remove carriage returns. The browser removes them before it checks the hashes in the policy below.
     const style = (viewerCss + [...this.#pictureRules].join('')).replaceAll('\r', '')
-    const script = `(${runLectureViewer.toString()})()`.replaceAll('\r', '')
+    const script = `(${startExportedLectureViewer.toString()})()`.replaceAll('\r', '')
     const policy = [
       "default-src 'none'",
       `script-src '${cspHashOf(script)}'`,

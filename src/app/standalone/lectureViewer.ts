@@ -4,7 +4,7 @@ import type { ExportedScreen } from '../export/exportedScreen.ts'
  * The script of an exported lecture. The file contains the source text of this function, so the function must not use
  * any value from outside its body.
  */
-export function runLectureViewer(): void {
+export function startExportedLectureViewer(): void {
   const MIN_SWIPE_px = 50
   const find = (id: string, page = document) => page.getElementById(id) as HTMLElement
   const screens: readonly ExportedScreen<string>[] = JSON.parse(find('screens').textContent ?? '')

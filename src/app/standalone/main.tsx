@@ -1,10 +1,10 @@
 import { createRoot } from 'react-dom/client'
+import { formatErrorLines } from '../../engine/scenario/createExpectedGotError.ts'
 import { validateScenario } from '../../engine/scenario/parse.ts'
 import { withScenarioFiles } from '../../engine/scenario/scenario.ts'
-import { formatErrorLines } from '../../engine/scenario/validationError.ts'
 import { findLabById } from '../../labs/registry.ts'
+import { loadScenarioDependencies } from '../../loading/loadScenarioDependencies.ts'
 import { assertScenarioFitsInBrowser } from '../../loading/pageLimits.ts'
-import { prepareScenario } from '../../loading/prepareScenario.ts'
 import { getLoadedProtocol, loadProtocol, scenarioFormats } from '../../narration/registry.ts'
 import { connectStores } from '../../store/connectStores.ts'
 import { usePlayer } from '../../store/player/player.ts'
@@ -34,7 +34,7 @@ async function start(): Promise<void> {
   if (!checked.ok) throw new Error(formatErrorLines(checked.errors).join('\n'))
   const scenario = withScenarioFiles(checked.scenario, run.files)
   assertScenarioFitsInBrowser(getLoadedProtocol(lab), scenario)
-  await prepareScenario(scenario, { now: () => performance.now() })
+  await loadScenarioDependencies(scenario, { now: () => performance.now() })
   const views = await findLabById(lab)?.load()
   root.render(<MinimalRunPage views={views} home={PRODUCT_NAME} />)
   usePlayer.getState().setSteppingMode(run.pace)

@@ -1,7 +1,7 @@
 import { ArrowRight } from 'lucide-react'
 import { use, useMemo } from 'react'
 import type { LabViews } from '../../labs/lab.ts'
-import type { Lesson, LessonLink, LessonSuggestion } from '../../labs/lesson.ts'
+import type { Lesson, LessonLink, SuggestedLessonExperiment } from '../../labs/lesson.ts'
 import { summarizeRun } from '../../scene/runSummary.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { useLoadedRun } from '../../store/session/session.ts'
@@ -10,14 +10,14 @@ import { isInLecture, stepThroughLecture, useLecture } from '../lecture/lectureS
 import { navigateToPath } from '../routing/openPath.ts'
 import { LabContext } from '../run-page/labContext.ts'
 import styles from './SummaryCard.module.css'
-import { getSummaryContent } from './summaryContent.ts'
+import { getRunSummaryTexts } from './summaryContent.ts'
 
 /** The card at the end of a run: its main idea or outcome, one thing to try, and the next topic. */
 export function SummaryCard() {
   const opened = useLoadedRun()
   const views = use(LabContext)?.views
   if (opened === undefined || views === undefined) return null
-  const { summary, suggestion, next }: Partial<Lesson> = views.lessons ? getSummaryContent(opened, views.lessons) : {}
+  const { summary, suggestion, next }: Partial<Lesson> = views.lessons ? getRunSummaryTexts(opened, views.lessons) : {}
   return (
     <section className={styles.card} aria-label="Summary" data-summary>
       <h2>Summary</h2>
@@ -40,7 +40,7 @@ export function SummaryCard() {
   )
 }
 
-const applySuggestion = (suggestion: LessonSuggestion) =>
+const applySuggestion = (suggestion: SuggestedLessonExperiment) =>
   'path' in suggestion ? navigateToPath(suggestion.path) : suggestion.run()
 
 function Outcome({ opened: { recording, protocol, scenario }, views }: { opened: LoadedRun; views: LabViews }) {

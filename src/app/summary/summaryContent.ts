@@ -2,7 +2,7 @@ import type { LabLessons, Lesson } from '../../labs/lesson.ts'
 import { builtInScenarioNameOf, type LoadedRun } from '../../store/session/openRun.ts'
 
 /** Returns the texts of the summary card. `summary` is absent if none was written for this run. */
-export function getSummaryContent(opened: LoadedRun, lessons: LabLessons): LabLessons['fallback'] & Partial<Lesson> {
+export function getRunSummaryTexts(opened: LoadedRun, lessons: LabLessons): LabLessons['fallback'] & Partial<Lesson> {
   const name = builtInScenarioNameOf(opened)
   const original = name === undefined ? undefined : lessons.byScenario[name]
   const isUnchanged = opened.source.builtIn !== undefined && opened.branch === 0

@@ -1,5 +1,5 @@
 import { mainSession } from '../../store/session/session.ts'
-import type { TryItEntryDefinition, TryItExampleScenario, TryItTabContext } from '../../ui/tryIt.ts'
+import type { TryItEntryDefinition, TryItExampleScenario, TryItTabInputs } from '../../ui/tryIt.ts'
 import { navigateToPath } from '../routing/openPath.ts'
 
 /**
@@ -15,7 +15,7 @@ export interface TryItEntry {
  * Builds the entry for one feature in the "Try it" tab. If the feature cannot be used in this run, the entry opens an
  * example scenario, when there is one. Returns undefined if the lab does not have the feature.
  */
-export function buildTryItEntry(feature: TryItEntryDefinition, context: TryItTabContext): TryItEntry | undefined {
+export function buildTryItEntry(feature: TryItEntryDefinition, context: TryItTabInputs): TryItEntry | undefined {
   const plan = feature.plan(context)
   if (plan === undefined) return undefined
   if ('start' in plan) return { description: feature.description, start: plan.start }
@@ -32,7 +32,7 @@ export function buildTryItEntry(feature: TryItEntryDefinition, context: TryItTab
 
 function startInExample(
   feature: TryItEntryDefinition,
-  context: TryItTabContext,
+  context: TryItTabInputs,
   { lab, name, step }: TryItExampleScenario,
 ): void {
   const unsubscribe = mainSession.subscribe(({ opened }) => {

@@ -1,24 +1,24 @@
 import { CircleX, Code, Columns2, Flag, MailX, TextCursorInput } from 'lucide-react'
 import { closeLogicalTime } from '../../features/logical-time/settings.ts'
 import { EXERCISE_PAGES } from '../../labs/exercisePages.ts'
-import { findTopic, findTopicOfScenario } from '../../labs/topics.ts'
+import { findCourseTopic, findCourseTopicOfScenario } from '../../labs/topics.ts'
 import {
   searchFramesFromCursor,
   suggestMessageToDrop,
   suggestNodesToCrash,
-  suggestStepForFault,
+  suggestStepToInjectFault,
 } from '../../scene/startingPoints.ts'
 import { openComparisonPage } from '../../store/compareSide.ts'
 import { sendRequestToOpenMenu } from '../../store/menuRequest.ts'
 import { usePlayer } from '../../store/player/player.ts'
 import { builtInScenarioNameOf } from '../../store/session/openRun.ts'
-import type { TryItActionOrUnavailableReason, TryItEntryDefinition, TryItTabContext } from '../../ui/tryIt.ts'
+import type { TryItActionOrUnavailableReason, TryItEntryDefinition, TryItTabInputs } from '../../ui/tryIt.ts'
 import { RUN_PAGE_FEATURES } from '../features.ts'
 import { navigateToPath } from '../routing/openPath.ts'
 
 const seek = (step: number) => usePlayer.getState().seek(step)
 
-function planDrop({ opened: { recording, cursor }, views }: TryItTabContext): TryItActionOrUnavailableReason {
+function planDrop({ opened: { recording, cursor }, views }: TryItTabInputs): TryItActionOrUnavailableReason {
   if (views.tryIt?.hasNoNetwork) return undefined
   const point = searchFramesFromCursor(recording, cursor, suggestMessageToDrop)
   if (point === undefined) return { obstacle: 'No node sends a message in this run.' }
@@ -35,8 +35,8 @@ function planDrop({ opened: { recording, cursor }, views }: TryItTabContext): Tr
   }
 }
 
-function planCrash({ opened: { recording, cursor }, views }: TryItTabContext): TryItActionOrUnavailableReason {
-  const step = suggestStepForFault(recording, cursor)
+function planCrash({ opened: { recording, cursor }, views }: TryItTabInputs): TryItActionOrUnavailableReason {
+  const step = suggestStepToInjectFault(recording, cursor)
   const nodes = suggestNodesToCrash(recording, step)
   if (nodes.length === 0) return { obstacle: 'No node is running at this step.' }
   return {
@@ -52,19 +52,19 @@ function planCrash({ opened: { recording, cursor }, views }: TryItTabContext): T
   }
 }
 
-function planChallenge({ opened, scenarios }: TryItTabContext): TryItActionOrUnavailableReason {
+function planChallenge({ opened, scenarios }: TryItTabInputs): TryItActionOrUnavailableReason {
   const { lab } = opened.scenario
   const challenges = scenarios.filter(({ name }) => name.startsWith(`${lab}-challenge-`))
-  const topic = findTopicOfScenario(opened.scenario, builtInScenarioNameOf(opened))
-  const challenge = challenges.find(({ name }) => findTopic(lab, name) === topic) ?? challenges[0]
+  const topic = findCourseTopicOfScenario(opened.scenario, builtInScenarioNameOf(opened))
+  const challenge = challenges.find(({ name }) => findCourseTopic(lab, name) === topic) ?? challenges[0]
   return challenge && { start: () => navigateToPath(`/${lab}/${challenge.name}`) }
 }
 
 /** Returns a plan that opens the exercise page with one of the given ids, if the run's topic has such a page. */
 const planExercise =
   (...pages: string[]) =>
-  ({ opened }: TryItTabContext): TryItActionOrUnavailableReason => {
-    const topic = findTopicOfScenario(opened.scenario, builtInScenarioNameOf(opened))
+  ({ opened }: TryItTabInputs): TryItActionOrUnavailableReason => {
+    const topic = findCourseTopicOfScenario(opened.scenario, builtInScenarioNameOf(opened))
     const exercise = EXERCISE_PAGES.find((link) => link.topic === topic?.id && pages.includes(link.page))
     return exercise && { start: () => navigateToPath(`/${exercise.lab}/${exercise.page}`) }
   }

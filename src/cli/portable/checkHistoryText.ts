@@ -18,7 +18,7 @@ const MAX_CONFIGURATIONS_PER_KEY = 2_000_000
  * Checks a history of reads and writes for linearizability. Returns the result as JSON, without rounding its numbers.
  * If the checker cannot decide, `why` gives the reason. Throws an InputError if the history is invalid.
  */
-export function checkLinearizabilityOfText(
+export function parseHistoryAndCheckLinearizability(
   history: string,
   initial: HistoryPrimitiveValue | null,
   onProgress?: (progress: LinearizabilityProgress) => void,

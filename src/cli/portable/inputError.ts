@@ -1,4 +1,4 @@
-import { formatErrorLines, type ValidationError } from '../../engine/scenario/validationError.ts'
+import { formatErrorLines, type ValidationError } from '../../engine/scenario/createExpectedGotError.ts'
 
 /** Thrown for invalid input, before anything has been written to standard output. */
 export class InputError extends Error {

@@ -1,14 +1,14 @@
 import { UserCodeError } from '../../engine/scenario/userCodeError.ts'
 import type { ProtocolOptions } from '../../libraryTypes.ts'
 import { InputError } from './inputError.ts'
-import { createProtocolScenarioText, isProtocolSource, rejectProtocolOnlyOptions } from './protocolScenario.ts'
+import { isProtocolSource, rejectProtocolOnlyOptions, wrapProtocolInScenarioJson } from './protocolScenario.ts'
 import { ADVICE_TO_PASS_PROTOCOL_AS_TEXT, formatProtocolAsSource, isProtocolDefinition } from './protocolSource.ts'
 
 /**
  * Converts the argument of a library function to the JSON of a scenario, and passes the JSON to `task`. An error in the
  * user's protocol becomes an InputError.
  */
-export async function runWithInputAsScenarioJson<Result>(
+export async function convertToScenarioJsonThenCall<Result>(
   input: string | object,
   options: ProtocolOptions,
   task: (text: string) => Promise<Result>,
@@ -29,7 +29,7 @@ const isProtocol = (input: string | object) =>
 
 async function toScenarioText(input: string | object, options: ProtocolOptions): Promise<string> {
   if (isProtocol(input)) {
-    return createProtocolScenarioText(typeof input === 'string' ? input : formatProtocolAsSource(input), options)
+    return wrapProtocolInScenarioJson(typeof input === 'string' ? input : formatProtocolAsSource(input), options)
   }
   if (typeof input === 'string' && /^[^\n{]*\.(?:m?js|json)$/.test(input)) {
     throw new InputError([{ path: input, text: 'expected the text of a file, but got its name' }])

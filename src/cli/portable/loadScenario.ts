@@ -1,14 +1,14 @@
 import { remapUserActionsByEventName } from '../../engine/run/realignActions.ts'
+import { formatErrorLines } from '../../engine/scenario/createExpectedGotError.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
-import { formatErrorLines } from '../../engine/scenario/validationError.ts'
 import type { ScenarioLintWarning } from '../../engine/scenario/warning.ts'
-import { prepareScenario } from '../../loading/prepareScenario.ts'
+import { loadScenarioDependencies } from '../../loading/loadScenarioDependencies.ts'
 import { readScenario } from '../../loading/readScenario.ts'
 import { findScenarioWarnings } from '../../loading/scenarioWarnings.ts'
 import { getLoadedProtocol } from '../../narration/registry.ts'
 import { upgradeScenarioFile } from '../../upgrade/upgradeFile.ts'
 import { InputError } from './inputError.ts'
-import { readBuiltInText } from './packageFiles.ts'
+import { readBundledTextFile } from './packageFiles.ts'
 
 /** Limits the output, because a generated file can repeat one mistake thousands of times. */
 const MAX_PRINTED_WARNINGS = 20
@@ -48,8 +48,8 @@ export async function loadScenarioFromText(
   const parsed = await readScenario(source)
   if (!parsed.ok) throw new InputError(parsed.errors)
   if (printsWarnings) printScenarioWarnings(findScenarioWarnings(parsed.scenario, source))
-  const prepared = await prepareScenario(parsed.scenario, {
-    readFile: readBuiltInText,
+  const prepared = await loadScenarioDependencies(parsed.scenario, {
+    readFile: readBundledTextFile,
     now: hasTimeLimit ? cpuTime_ms : undefined,
   })
   const { scenario, lines } = await upgradeScenarioFile(prepared)

@@ -20,7 +20,7 @@ export const packageRootUrl = (): URL => new URL(isInstalledPackage ? '../' : '.
 export const publicFolderUrl = (): URL => new URL(isInstalledPackage ? 'dist/' : 'public/', packageRootUrl())
 
 /** Reads a text that ships with the package, such as `texts/sonnets.txt`. Throws an InputError if that fails. */
-export async function readBuiltInText(path: string): Promise<string> {
+export async function readBundledTextFile(path: string): Promise<string> {
   const fs = globalThis.process?.getBuiltinModule?.('fs')
   if (fs === undefined) {
     throw new InputError([

@@ -1,5 +1,5 @@
+import { createExpectedGotError, withSpellingSuggestions } from '../../engine/scenario/createExpectedGotError.ts'
 import { SCENARIO_SCHEMA_VERSION } from '../../engine/scenario/scenario.ts'
-import { validationError, withSpellingSuggestions } from '../../engine/scenario/validationError.ts'
 import type { ProtocolOptions } from '../../libraryTypes.ts'
 import type { ProtocolModule } from '../../protocols/custom/runtime/types.ts'
 import { InputError } from './inputError.ts'
@@ -13,7 +13,7 @@ export const isProtocolSource = (text: string): boolean => !/^\s*[{[]/.test(text
  *
  * @param optionPrefix the text before the name of an option in an error message, such as `--`.
  */
-export async function createProtocolScenarioText(
+export async function wrapProtocolInScenarioJson(
   text: string,
   { commands = [], fifo, seed }: ProtocolOptions,
   { title = 'Protocol', optionPrefix = '' } = {},
@@ -44,13 +44,13 @@ function toCommandActions(commands: readonly string[], module: ProtocolModule, p
     ),
   )
   const known = [...actions.keys()]
-  if (!Array.isArray(commands)) throw new InputError([validationError(path, 'a list of commands', commands)])
+  if (!Array.isArray(commands)) throw new InputError([createExpectedGotError(path, 'a list of commands', commands)])
   const unknown = commands.filter((command) => !actions.has(command))
   if (unknown.length === 0) return commands.map((command) => actions.get(command) as object)
   if (known.length === 0) throw new InputError([{ path, text: 'this protocol has no commands' }])
   const expected = `a node and one of its commands, such as ${known[0]}`
   throw new InputError(
-    withSpellingSuggestions(unknown.map((command) => validationError(path, expected, command, known))),
+    withSpellingSuggestions(unknown.map((command) => createExpectedGotError(path, expected, command, known))),
   )
 }
 

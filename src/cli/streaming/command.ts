@@ -1,6 +1,6 @@
 import { join, resolve } from 'node:path'
-import { formatErrorLines } from '../../engine/scenario/validationError.ts'
-import { invocationFolder } from '../installation.ts'
+import { formatErrorLines } from '../../engine/scenario/createExpectedGotError.ts'
+import { getUserWorkingDirectory } from '../installation.ts'
 import { writeJsonLine, writeStdout } from '../output.ts'
 import { checkAppIsBuilt, serveAppWithScenario } from '../page.ts'
 import { InputError } from '../portable/inputError.ts'
@@ -33,9 +33,9 @@ export async function runStreamingCommand(args: readonly string[]): Promise<numb
 
   // Check `--scenario` and `--open` before the job starts, so that the user does not wait for a long job in vain.
   const [scenarioName] = flags.get('--scenario') ?? []
-  const scenarioPath = scenarioName && resolve(invocationFolder(), scenarioName)
+  const scenarioPath = scenarioName && resolve(getUserWorkingDirectory(), scenarioName)
   if (scenarioPath !== undefined)
-    checkScenarioPathIsWritable(scenarioPath, { output: resolve(invocationFolder(), job.output) })
+    checkScenarioPathIsWritable(scenarioPath, { output: resolve(getUserWorkingDirectory(), job.output) })
   if (flags.has('--open')) checkAppIsBuilt()
 
   let result: StreamingResult

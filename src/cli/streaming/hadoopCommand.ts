@@ -1,5 +1,5 @@
 import { basename, normalize, resolve, sep } from 'node:path'
-import { invocationFolder } from '../installation.ts'
+import { getUserWorkingDirectory } from '../installation.ts'
 import { findHadoopPropertyId, SUPPORTED_HADOOP_PROPERTIES } from './hadoopProperties.ts'
 import { findShippedFileByCommandPath } from './run/workspace.ts'
 import type { FileShippedToTasks, StreamingCommand, StreamingJob } from './streamingJob.ts'
@@ -53,7 +53,7 @@ const INVALID_IN_FILE_URI = /[\s"#%,<>?[\\\]^`{|}]/
  */
 export function describeFilesThatHadoopRefuses(job: StreamingJob, unshippedPaths: readonly string[]): string[] {
   const warnings = withUnshippedFiles(job.files, unshippedPaths).flatMap(({ path, name }) => {
-    const parts = [...resolve(invocationFolder(), path).split(sep), name]
+    const parts = [...resolve(getUserWorkingDirectory(), path).split(sep), name]
     return parts.flatMap((part, i) => {
       const [character] = INVALID_IN_FILE_URI.exec(part) ?? []
       if (character === undefined) return []
@@ -74,7 +74,7 @@ function withTaskFileNames(
   files: readonly FileShippedToTasks[],
 ): string | undefined {
   return command?.text.replace(/[^\s;|&<=()'"]*[/\\][^\s;|&<=()'"]*/g, (word) => {
-    const file = findShippedFileByCommandPath(files, word, invocationFolder())
+    const file = findShippedFileByCommandPath(files, word, getUserWorkingDirectory())
     return file === undefined || normalize(word) === file.name ? word : `./${file.name}`
   })
 }

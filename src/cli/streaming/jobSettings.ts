@@ -1,6 +1,6 @@
 import type { ByteString } from '../../engine/input/utf8.ts'
 import { encodeUtf8 } from '../../engine/input/utf8.ts'
-import type { ValidationError } from '../../engine/scenario/validationError.ts'
+import type { ValidationError } from '../../engine/scenario/createExpectedGotError.ts'
 import { findInvalidKeyFieldOptions, type KeyFieldOptions } from '../../protocols/mapreduce/hadoop/keyFields.ts'
 import {
   describeUnsupportedHadoopProperty,

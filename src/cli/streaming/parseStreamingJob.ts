@@ -1,5 +1,5 @@
 import { basename } from 'node:path'
-import type { ValidationError } from '../../engine/scenario/validationError.ts'
+import type { ValidationError } from '../../engine/scenario/createExpectedGotError.ts'
 import { InputError } from '../portable/inputError.ts'
 import { parseJobSettings, parseNameValueArguments, type StreamingDiagnostics } from './jobSettings.ts'
 import type { StreamingFlag, StreamingFlagValues } from './streamingFlags.ts'

@@ -2,12 +2,12 @@ import { availableParallelism } from 'node:os'
 import { basename, relative, resolve } from 'node:path'
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { countInputSplits } from '../../engine/input/inputSplits.ts'
-import { invocationFolder } from '../installation.ts'
+import { getUserWorkingDirectory } from '../installation.ts'
 import { InputError } from '../portable/inputError.ts'
-import { findInputWarnings, findScriptWarnings } from './run/fileWarnings.ts'
+import { findInputEncodingWarnings, findScriptWarnings } from './run/fileWarnings.ts'
 import { listStreamingInputFiles, type StreamingInputFile } from './run/inputPaths.ts'
 import type { StreamingJobContext } from './run/jobContext.ts'
-import { JobReport } from './run/jobReport.ts'
+import { JobCountersAndWarnings } from './run/jobReport.ts'
 import { formatOutputPartFileName, StreamingOutputFolder } from './run/outputFolder.ts'
 import { SortBuffer } from './run/sortBuffer.ts'
 import { readBytesOfSplit, type StreamingSplit, splitInputFiles } from './run/splitReader.ts'
@@ -15,7 +15,7 @@ import { runStreamingMapTask } from './run/streamingMapTask.ts'
 import { runStreamingReduceTask } from './run/streamingReduceTask.ts'
 import { cleanUpOnTermination, runTasksWithConcurrencyLimit } from './run/taskPool.ts'
 import { TaskInputOutputRecorder } from './run/taskRecorder.ts'
-import { findFilesMissingFromFileOption, StreamingWorkspace, withCommandsUsingTaskFileCopies } from './run/workspace.ts'
+import { findNeededButUnshippedFiles, rewriteCommandsToUseShippedFiles, StreamingWorkspace } from './run/workspace.ts'
 import type { StreamingJob } from './streamingJob.ts'
 import type {
   CapturedStreamingJobData,
@@ -50,16 +50,19 @@ export async function runStreamingJob(
   given: StreamingJob,
   options: StreamingRunOptions = {},
 ): Promise<StreamingResult> {
-  const { folder = invocationFolder() } = options
-  const job = withCommandsUsingTaskFileCopies(given, folder)
+  const { folder = getUserWorkingDirectory() } = options
+  const job = rewriteCommandsToUseShippedFiles(given, folder)
   const resources = { ...DEFAULT_RESOURCES, ...options.resources }
   const isRecursive = job.properties['mapreduce.input.fileinputformat.input.dir.recursive'] === 'true'
   const files = listStreamingInputFiles(job.inputs, folder, isRecursive)
   const splitBytes = chooseSplitBytes(job, files)
   const splits = splitInputFiles(files, splitBytes)
-  const unshipped = findFilesMissingFromFileOption(job, folder)
+  const unshipped = findNeededButUnshippedFiles(job, folder)
   const shipped = [...job.files, ...unshipped]
-  options.onFileWarnings?.([...(await findInputWarnings(files, folder)), ...findScriptWarnings(job, shipped, folder)])
+  options.onFileWarnings?.([
+    ...(await findInputEncodingWarnings(files, folder)),
+    ...findScriptWarnings(job, shipped, folder),
+  ])
 
   const controller = new AbortController()
   let workspace: StreamingWorkspace | undefined
@@ -81,7 +84,7 @@ export async function runStreamingJob(
       mapTasks: splits.length,
       workspace,
       output: uncommittedOutput,
-      report: new JobReport(),
+      report: new JobCountersAndWarnings(),
       recorder: new TaskInputOutputRecorder(options.record),
       signal,
       mergeFactor: resources.mergeFactor,

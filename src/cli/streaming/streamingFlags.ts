@@ -1,4 +1,4 @@
-import type { ValidationError } from '../../engine/scenario/validationError.ts'
+import type { ValidationError } from '../../engine/scenario/createExpectedGotError.ts'
 import { formatDidYouMean } from '../arguments.ts'
 
 interface StreamingFlagSpec {

@@ -1,6 +1,6 @@
 import type { ByteString } from '../../engine/input/utf8.ts'
 import type { KeyFieldOptions } from '../../protocols/mapreduce/hadoop/keyFields.ts'
-import type { KeyValueFormat } from '../../protocols/mapreduce/hadoop/keyValueLines.ts'
+import type { KeyValueLineFormat } from '../../protocols/mapreduce/hadoop/keyValueLines.ts'
 
 /** A mapper, combiner or reducer. */
 export interface StreamingCommand {
@@ -39,11 +39,11 @@ export interface StreamingJob {
    */
   readonly properties: Readonly<Record<string, string>>
   /** How the mapper's output lines are split into key and value. */
-  readonly mapOutput: KeyValueFormat
+  readonly mapOutput: KeyValueLineFormat
   /** Joins key and value in the input of the reducer and the combiner, even if the value is empty. */
   readonly reduceInputSeparator: ByteString
   /** How the output lines of the reducer and the combiner are split into key and value. */
-  readonly reduceOutput: KeyValueFormat
+  readonly reduceOutput: KeyValueLineFormat
   /** Joins key and value in the output files, even if the value is empty. */
   readonly outputSeparator: ByteString
   /** The options of KeyFieldBasedPartitioner. If omitted, the whole key is hashed. */

@@ -1,5 +1,5 @@
 import type { Address } from '../kernel/role.ts'
-import { isSameData } from '../record/difference.ts'
+import { areEqualAsJson } from '../record/difference.ts'
 import { produceNextState } from '../record/draft.ts'
 import { lastIndexAtMost, type Recording } from '../record/recording.ts'
 import { type HandlerInvocation, HandlerRerunner } from '../record/rerunExplainer.ts'
@@ -9,15 +9,15 @@ import type { Protocol } from '../run/protocol.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import {
   createReadTrackingCopy,
-  extractReadPathsChangedByStep,
   revertChange,
   type StatePath,
+  takeChangedPathsFromReadSet,
   valueAtStatePath,
 } from './readTracking.ts'
 import { StateWriteIndex } from './writeIndex.ts'
 
 /** A cause of the step that is being explained: an earlier step whose write to the node's state changed the outcome. */
-export interface OutcomeChangingWrite {
+export interface WriteThatChangedOutcome {
   readonly step: Step
   readonly paths: readonly StatePath[]
   /** The node state from which the handler read `paths`. */
@@ -81,7 +81,7 @@ export class CauseAnalyzer {
     for (let effect = step; ; ) {
       const cause = this.#recording.step(effect.causedBy ?? 0)
       if (cause === undefined) return undefined
-      const isRound = effect.kind === 'timer' && cause.kind === 'timer' && isSameData(effect.input, cause.input)
+      const isRound = effect.kind === 'timer' && cause.kind === 'timer' && areEqualAsJson(effect.input, cause.input)
       if (isRound) return undefined
       if (!isRoutineStep(cause)) return cause
       if (cause.kind === 'timer') return undefined
@@ -104,7 +104,7 @@ export class CauseAnalyzer {
    * The step may receive a reply from a routine (hidden) step at another node, such as the result of a memory read in
    * the threads lab. Then the writes that affected the reply are returned too.
    */
-  writers(step: Step): OutcomeChangingWrite[] {
+  writers(step: Step): WriteThatChangedOutcome[] {
     const sender = step.kind === 'message' ? this.#recording.step(step.causedBy ?? 0) : undefined
     const isAnswer = sender?.kind === 'message' && isRoutineStep(sender)
     const remoteWrites = isAnswer ? this.#writers(sender, 'sent') : []
@@ -123,25 +123,25 @@ export class CauseAnalyzer {
     return replyStep ?? this.trigger(routine)
   }
 
-  #writers(step: Step, by: 'notes' | 'sent'): OutcomeChangingWrite[] {
+  #writers(step: Step, by: 'notes' | 'sent'): WriteThatChangedOutcome[] {
     const actual = this.#rerun(step, step.before)
     if (actual === undefined || step.node === null) return []
-    const writers: OutcomeChangingWrite[] = []
+    const writers: WriteThatChangedOutcome[] = []
     let tried = 0
     for (let until = step.index; tried < MAX_CANDIDATES; ) {
       const earlier = this.#writeIndex.lastWriteBefore(step.node, actual.reads, until)
       if (earlier === undefined) break
       until = earlier.index
-      const paths = extractReadPathsChangedByStep(actual.reads, earlier.before, earlier.after)
+      const paths = takeChangedPathsFromReadSet(actual.reads, earlier.before, earlier.after)
       if (paths.length === 0) continue
       const visibleStep = isRoutineStep(earlier) ? this.#visibleStepFor(earlier, step.index) : earlier
       if (visibleStep === undefined) continue
       tried++
       const other = this.#rerun(step, revertChange(step.before, earlier.before, earlier.after))
-      if (isSameData(other?.[by], actual[by]) || writers.some((writer) => writer.step === visibleStep)) continue
+      if (areEqualAsJson(other?.[by], actual[by]) || writers.some((writer) => writer.step === visibleStep)) continue
       const isStillCurrent = stateChangesOf(earlier).every(
         ({ field, after }) =>
-          this.#recording.bookkeeping.includes(field) || isSameData(valueAtStatePath(step.before, [field]), after),
+          this.#recording.bookkeeping.includes(field) || areEqualAsJson(valueAtStatePath(step.before, [field]), after),
       )
       writers.push({
         step: visibleStep,
@@ -170,7 +170,7 @@ export class CauseAnalyzer {
       .flatMap((record) => {
         if (record.endStep > step.index && this.#origin(record.sentStep) === this.#origin(step.index)) return []
         const otherwise = this.#rerun(step, this.#stateAfterDelivery(record, step.before))?.notes
-        return otherwise === undefined || isSameData(otherwise, actual.notes) ? [] : [{ record, otherwise }]
+        return otherwise === undefined || areEqualAsJson(otherwise, actual.notes) ? [] : [{ record, otherwise }]
       })
   }
 
@@ -189,7 +189,7 @@ export class CauseAnalyzer {
     return findLastStep(
       this.#recording.stateChangingSteps(node),
       cursor,
-      (step) => !isSameData(valueAtStatePath(step.before, path), valueAtStatePath(step.after, path)),
+      (step) => !areEqualAsJson(valueAtStatePath(step.before, path), valueAtStatePath(step.after, path)),
     )
   }
 

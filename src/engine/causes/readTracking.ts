@@ -1,4 +1,4 @@
-import { isSameData } from '../record/difference.ts'
+import { areEqualAsJson } from '../record/difference.ts'
 
 /** The field names that lead from a node's state to a nested value. */
 export type StatePath = readonly string[]
@@ -95,7 +95,7 @@ export function createReadTrackingCopy(state: unknown): { readonly copy: unknown
  * these paths from `reads`. The caller goes backward through the steps, and an older write to the same field cannot
  * have affected the read.
  */
-export function extractReadPathsChangedByStep(
+export function takeChangedPathsFromReadSet(
   reads: TrackedFieldReads,
   before: unknown,
   after: unknown,
@@ -106,10 +106,10 @@ export function extractReadPathsChangedByStep(
   const written: StatePath[] = []
   for (const [name, part] of reads.parts) {
     if (before[name] === after[name]) continue
-    written.push(...extractReadPathsChangedByStep(part, before[name], after[name], [...path, name]))
+    written.push(...takeChangedPathsFromReadSet(part, before[name], after[name], [...path, name]))
     if (!isArrayOrPlainObject(before[name]) || !isArrayOrPlainObject(after[name])) reads.parts.delete(name)
   }
-  if (reads.listed && !isSameData(Object.keys(before), Object.keys(after))) {
+  if (reads.listed && !areEqualAsJson(Object.keys(before), Object.keys(after))) {
     reads.listed = false
     written.push(path)
   }

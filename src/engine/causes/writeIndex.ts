@@ -1,5 +1,5 @@
 import type { Address } from '../kernel/role.ts'
-import { isSameData } from '../record/difference.ts'
+import { areEqualAsJson } from '../record/difference.ts'
 import { lastIndexAtMost, type Recording } from '../record/recording.ts'
 import type { Step } from '../record/step.ts'
 import { isArrayOrPlainObject, type StatePath, type TrackedFieldReads } from './readTracking.ts'
@@ -78,7 +78,7 @@ function writesToPart({ path, steps, parts }: PartWrites, name: string): PartWri
 function changesPath({ before, after }: Step, path: StatePath): boolean {
   for (const name of path) {
     if (!isArrayOrPlainObject(before) || !isArrayOrPlainObject(after)) break
-    if (name === KEY_LIST) return !isSameData(Object.keys(before), Object.keys(after))
+    if (name === KEY_LIST) return !areEqualAsJson(Object.keys(before), Object.keys(after))
     before = before[name]
     after = after[name]
   }

@@ -1,4 +1,4 @@
-import { isSameData } from '../record/difference.ts'
+import { areEqualAsJson } from '../record/difference.ts'
 import type { ScenarioAction } from '../scenario/scenario.ts'
 import { DEFAULT_MODEL_CHECK_BOUNDS, type ModelCheckBounds } from './modelCheckSpec.ts'
 import { MAX_RANDOM_CHOICE_OUTCOMES } from './nodeTransitions.ts'
@@ -39,7 +39,7 @@ export function describeModelCheckAssumptions<S, M, T, C>(query: Omit<ModelCheck
     ...(may.length === 0
       ? []
       : [
-          `These actions may happen at any time and any number of times: ${(isSameData(may, usual) && mayDescription) || may.map(describeAction).join(', ')}.`,
+          `These actions may happen at any time and any number of times: ${(areEqualAsJson(may, usual) && mayDescription) || may.map(describeAction).join(', ')}.`,
         ]),
     ...(isFullyAsynchronous ? [describeAsynchronousTimers(bounds)] : describeTimers(bounds, hasUnlimitedRounds)),
     faultLimits.length === 0

@@ -19,7 +19,7 @@ export const ENVIRONMENT_ACTION_VERBS = ['crash', 'fail', 'recover', 'partition'
  * Groups equal user actions into one sequence, because swapping equal actions changes nothing. Each of `extraActions`
  * gets its own sequence, unless it equals a user action.
  */
-export function groupUnorderedActions(
+export function groupEqualActions(
   userActions: readonly ScenarioAction[],
   extraActions: readonly ScenarioAction[],
 ): ScenarioAction[][] {

@@ -5,7 +5,7 @@ import { EARLY_TIMEOUTS_SLOT, type StateVector } from './stateVector.ts'
  * Whether a timer of this category would fire early, that is, before events that it normally waits for. A timeout waits
  * for all messages and work timers. Periodic timers and failure detectors wait for all messages and timeouts.
  */
-export function isTimerEarly(
+export function wouldTimerFirePrematurely(
   category: TimerCategory,
   hasMessages: boolean,
   timers: Readonly<Record<'work' | 'timeout', readonly number[]>>,

@@ -1,4 +1,4 @@
-import { getEarlyTimeoutCount, isTimerEarly } from './earlyTimeouts.ts'
+import { getEarlyTimeoutCount, wouldTimerFirePrematurely } from './earlyTimeouts.ts'
 import type { FaultBounds } from './modelCheckSpec.ts'
 import type { SuccessorState } from './nodeInputs.ts'
 import type { StateSpace } from './stateSpace.ts'
@@ -34,7 +34,7 @@ export interface TakenTransition {
  * work could produce the reply. When no timeout is pending either, periodic timers and failure detectors fire. Messages
  * are lost, nodes crash and timers fire early as often as the bounds allow.
  */
-export class EnabledTransitions<S, M, T, C> {
+export class EnabledTransitionFinder<S, M, T, C> {
   readonly #space: StateSpace<S, M, T, C>
   readonly #bounds: FaultBounds
   readonly #settles: boolean
@@ -92,9 +92,12 @@ export class EnabledTransitions<S, M, T, C> {
     const canFireEarly = this.budgetLeft(row, 'timeouts') > 0
     if (spec.isFullyAsynchronous)
       for (const i of script.addresses.keys()) if (stateCodec.node(row, i).status === 'crashed') add('recover', i)
-    if (canFireEarly || !(spec.isFullyAsynchronous || isTimerEarly('timeout', messages.length > 0, timers)))
+    if (
+      canFireEarly ||
+      !(spec.isFullyAsynchronous || wouldTimerFirePrematurely('timeout', messages.length > 0, timers))
+    )
       for (const timer of timers.timeout) add('fire', timer)
-    if (!canFireEarly && isTimerEarly('periodic', messages.length > 0, timers)) return
+    if (!canFireEarly && wouldTimerFirePrematurely('periodic', messages.length > 0, timers)) return
     if (timers.watch.length > 0 && !this.#settles) add('watch', 0)
     if (this.budgetLeft(row, 'rounds') > 0) for (const timer of timers.periodic) add('fire', timer)
   }

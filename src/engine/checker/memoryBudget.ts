@@ -11,7 +11,7 @@ const BYTES_PER_MB = 2 ** 20
  * The heap bytes that each kind of stored item takes in V8 on a 64-bit machine, including the unused space in arrays
  * that grow. Hash tables and the queue report their exact sizes instead.
  */
-export const ESTIMATED_HEAP_BYTES = {
+export const ESTIMATED_HEAP_BYTES_PER_ITEM = {
   /** One visited state: its parent, the transition from the parent, and its entry in a liveness graph. */
   state: 44,
   edge: 24,

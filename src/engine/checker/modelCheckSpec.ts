@@ -129,13 +129,13 @@ export interface ModelCheckSpec<S, M, T> {
   /** Further rules about which runs the search covers or omits, one sentence each. */
   readonly rules?: readonly string[]
   /** Returns warnings that the search's result may prove less than it seems to, one or two sentences each. */
-  findWarnings?(coverage: ModelCheckCoverage<S>): readonly string[]
+  findWarnings?(coverage: ExploredNodeStates<S>): readonly string[]
   /** Rules that make the search smaller without changing its verdict. A search with `--plain` ignores them. */
   readonly reduction?: StateSpaceReductionRules<S, M, T>
 }
 
 /** The part of the state space that a search has seen. */
-export interface ModelCheckCoverage<S> {
+export interface ExploredNodeStates<S> {
   /** Whether the search has finished without a violation. */
   readonly holds: boolean
   /** The different states of each node, in the order of the nodes. It is empty unless `holds` is true. */

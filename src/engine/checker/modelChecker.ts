@@ -3,9 +3,9 @@ import { propertySuiteOf } from '../run/protocol.ts'
 import { UserCodeError } from '../scenario/userCodeError.ts'
 import type { ModelCheckerActions } from './checkerScript.ts'
 import { UserCodeErrorDuringModelCheck } from './codeError.ts'
-import { EnabledTransitions, type TakenTransition, type TransitionList } from './enabledTransitions.ts'
+import { EnabledTransitionFinder, type TakenTransition, type TransitionList } from './enabledTransitions.ts'
 import { LivenessGraph } from './livenessGraph.ts'
-import { ESTIMATED_HEAP_BYTES, MemoryBudget, MemoryLimitError } from './memoryBudget.ts'
+import { ESTIMATED_HEAP_BYTES_PER_ITEM, MemoryBudget, MemoryLimitError } from './memoryBudget.ts'
 import type { ModelCheckLimitKind, ModelCheckResult, ModelCheckTrace } from './modelCheckResult.ts'
 import { DEFAULT_MODEL_CHECK_BOUNDS, type ModelCheckBounds, type UndecidedLivenessReason } from './modelCheckSpec.ts'
 import type { SuccessorState } from './nodeInputs.ts'
@@ -64,7 +64,7 @@ export class ModelChecker<S, M, T, C> {
   readonly #successors: SuccessorStateGenerator<S, M, T, C>
   readonly #symmetry: SymmetryReducer<S, M, T, C>
   readonly #keys: StateKeyHasher<S, M, T, C>
-  readonly #enabled: EnabledTransitions<S, M, T, C>
+  readonly #enabled: EnabledTransitionFinder<S, M, T, C>
   readonly #space: StateSpace<S, M, T, C>
   readonly #sleep: SleepSetReducer<S, M, T, C> | undefined
   readonly #probe: RandomRunViolationFinder<S, M, T, C> | undefined
@@ -129,7 +129,7 @@ export class ModelChecker<S, M, T, C> {
     this.#successors = successors
     this.#symmetry = symmetry
     this.#verdicts = new VerdictCache(query, properties, stateCodec, this.#memory)
-    this.#enabled = new EnabledTransitions(space, this.#bounds, query.settles === true)
+    this.#enabled = new EnabledTransitionFinder(space, this.#bounds, query.settles === true)
     this.#space = space
     this.#keys = new StateKeyHasher(space, this.#enabled)
     const method = choosePartialOrderReduction(query, spec)
@@ -351,7 +351,7 @@ export class ModelChecker<S, M, T, C> {
     if (this.#stateCodec.startupStepsLeft(row) > 0) this.#startupStates++
     if (this.#ample !== undefined) {
       this.#proviso.addState('true')
-      this.#memory.allocate(ESTIMATED_HEAP_BYTES.edge)
+      this.#memory.allocate(ESTIMATED_HEAP_BYTES_PER_ITEM.edge)
     }
     this.#sleep?.addState()
     this.#hasReachedTimeoutLimit ||= this.#hasBlockedTimeout(row)
@@ -365,7 +365,7 @@ export class ModelChecker<S, M, T, C> {
       this.#liveness.addState(isWaiting ? 'waiting' : 'false')
       if (limit !== undefined) {
         this.#livenessLimits.set(stateIndex, limit)
-        this.#memory.allocate(ESTIMATED_HEAP_BYTES.edge)
+        this.#memory.allocate(ESTIMATED_HEAP_BYTES_PER_ITEM.edge)
       }
     }
     return stateIndex
@@ -408,14 +408,14 @@ export class ModelChecker<S, M, T, C> {
       // these faults through other messages, and the edge is then disabled.
       if (expansion.isReduced && kind !== 'drop' && kind !== 'duplicate') {
         this.#proviso.addEdge(stateIndex, next)
-        this.#memory.allocate(ESTIMATED_HEAP_BYTES.edge)
+        this.#memory.allocate(ESTIMATED_HEAP_BYTES_PER_ITEM.edge)
       }
       // A state still counts as terminal if its only transitions are crashes or lead back to the same state.
       if ((next === stateIndex && chainEnd === successor) || kind === 'crash') continue
       expansion.isEnd = false
       if (this.#liveness === undefined || this.#liveness.statusOf(stateIndex) === 'true') continue
       this.#liveness.addEdge(stateIndex, next)
-      this.#memory.allocate(ESTIMATED_HEAP_BYTES.edge)
+      this.#memory.allocate(ESTIMATED_HEAP_BYTES_PER_ITEM.edge)
     }
   }
 

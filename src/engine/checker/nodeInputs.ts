@@ -2,7 +2,7 @@ import type { Protocol } from '../run/protocol.ts'
 import type { NodeTransition } from './nodeTransitions.ts'
 import { HISTORY_SLOT, type StateVector } from './stateVector.ts'
 import type { StateVectorCodec } from './stateVectorCodec.ts'
-import { IntegerPairNumbering } from './storage/pairIndex.ts'
+import { IntegerPairInterningTable } from './storage/pairIndex.ts'
 
 /** A possible next state, with the outcomes of the random choices that lead to it. */
 export interface SuccessorState {
@@ -19,7 +19,7 @@ export class NodeEventExecutor<S, M, T, C> {
   readonly #protocol: Protocol<S, M, T, C>
   readonly #stateCodec: StateVectorCodec<S, M, T, C>
   /** Assigns an index in `#historyCache` to each pair of an operation history and a node's transition. */
-  readonly #historySteps: IntegerPairNumbering
+  readonly #historySteps: IntegerPairInterningTable
   /**
    * Caches the id of the operation history that results from a node's transition. An entry stays undefined if the new
    * history also depends on node states or messages in flight.
@@ -33,7 +33,7 @@ export class NodeEventExecutor<S, M, T, C> {
   constructor(protocol: Protocol<S, M, T, C>, stateCodec: StateVectorCodec<S, M, T, C>) {
     this.#protocol = protocol
     this.#stateCodec = stateCodec
-    this.#historySteps = new IntegerPairNumbering(stateCodec.nodeTransitions.memory)
+    this.#historySteps = new IntegerPairInterningTable(stateCodec.nodeTransitions.memory)
     const { start, messagesAt } = stateCodec
     this.#irrelevantAtStart = start.slice(messagesAt).filter((message) => !stateCodec.matters(message, start))
   }

@@ -1,9 +1,9 @@
-import type { Address, Behavior, HandlerContext, OperationId, Role, TimerId } from '../kernel/role.ts'
+import type { Address, HandlerContext, OperationId, ProtocolBehavior, Role, TimerId } from '../kernel/role.ts'
 import type { NodeStatus } from '../kernel/world.ts'
-import { ESTIMATED_HEAP_BYTES, type MemoryBudget } from './memoryBudget.ts'
+import { ESTIMATED_HEAP_BYTES_PER_ITEM, type MemoryBudget } from './memoryBudget.ts'
 import type { ModelCheckSpec } from './modelCheckSpec.ts'
 import { ValueInterningTable } from './storage/internTable.ts'
-import { IntegerPairNumbering } from './storage/pairIndex.ts'
+import { IntegerPairInterningTable } from './storage/pairIndex.ts'
 import { copyData, isEqualData } from './storage/plainData.ts'
 
 /** A message in flight. */
@@ -43,7 +43,7 @@ export interface NodeSnapshot<S> {
 }
 
 /** A handler's effect on a user operation: starting it or replying to it. */
-export type OperationEffect =
+export type OperationStartOrReply =
   | { readonly do: 'begin'; readonly operation: OperationId; readonly description: unknown }
   | { readonly do: 'reply'; readonly operation: OperationId; readonly result: unknown }
 
@@ -55,7 +55,7 @@ export interface NodeTransition {
   readonly snapshot: number
   /** The interned ids of the sent messages, in sending order. */
   readonly sent: readonly number[]
-  readonly effects: readonly OperationEffect[]
+  readonly effects: readonly OperationStartOrReply[]
   /** The outcomes of the handler's random choices (`ctx.choose`), in call order. */
   readonly choices: readonly number[]
 }
@@ -98,10 +98,10 @@ export class NodeTransitionCache<S, M, T, C> {
   readonly memory: MemoryBudget
   readonly addresses: readonly Address[]
   readonly #nodeIndices: ReadonlyMap<Address, number>
-  readonly #behavior: Behavior<S, M, T, C>
+  readonly #behavior: ProtocolBehavior<S, M, T, C>
   readonly #spec: ModelCheckSpec<S, M, T>
   /** Maps each pair of a node snapshot and an input to the index of its cached transitions in `#steps`. */
-  readonly #pairs: IntegerPairNumbering
+  readonly #pairs: IntegerPairInterningTable
   readonly #steps: (readonly NodeTransition[])[] = []
   #count = 0
   /** Whether some handler call had too many combinations of random choices to try them all. */
@@ -112,14 +112,14 @@ export class NodeTransitionCache<S, M, T, C> {
   readonly snapshotsByNode: readonly Set<number>[]
 
   constructor(
-    behavior: Behavior<S, M, T, C>,
+    behavior: ProtocolBehavior<S, M, T, C>,
     addresses: readonly Address[],
     spec: ModelCheckSpec<S, M, T>,
     memory: MemoryBudget,
   ) {
     this.snapshots = new ValueInterningTable(memory)
     this.inputs = new ValueInterningTable(memory)
-    this.#pairs = new IntegerPairNumbering(memory)
+    this.#pairs = new IntegerPairInterningTable(memory)
     this.memory = memory
     this.#behavior = behavior
     this.addresses = addresses
@@ -168,8 +168,8 @@ export class NodeTransitionCache<S, M, T, C> {
       this.#steps[key] = steps
       this.memory.allocate(
         steps.reduce<number>(
-          (sum, { sent }) => sum + ESTIMATED_HEAP_BYTES.localStep(sent.length),
-          ESTIMATED_HEAP_BYTES.cacheEntry,
+          (sum, { sent }) => sum + ESTIMATED_HEAP_BYTES_PER_ITEM.localStep(sent.length),
+          ESTIMATED_HEAP_BYTES_PER_ITEM.cacheEntry,
         ),
       )
     }
@@ -207,7 +207,7 @@ export class NodeTransitionCache<S, M, T, C> {
     const pendingTimers = [...timers]
     if (input.kind === 'timer') pendingTimers.splice(pendingTimers.indexOf(number), 1)
     const sent: number[] = []
-    const effects: OperationEffect[] = []
+    const effects: OperationStartOrReply[] = []
     const { ignoresOperations, isFullyAsynchronous } = this.#spec
     const choices: number[] = []
     this.latestChoices = choices

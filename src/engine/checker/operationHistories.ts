@@ -1,7 +1,7 @@
 import type { Address, OperationId } from '../kernel/role.ts'
 import type { UserOperation } from '../kernel/world.ts'
 import type { MemoryBudget } from './memoryBudget.ts'
-import type { OperationEffect } from './nodeTransitions.ts'
+import type { OperationStartOrReply } from './nodeTransitions.ts'
 import { ValueInterningTable } from './storage/internTable.ts'
 
 /** An operation as the model checker stores it. */
@@ -70,7 +70,7 @@ export class OperationHistoryTable {
   after(
     history: number,
     node: Address,
-    effects: readonly OperationEffect[],
+    effects: readonly OperationStartOrReply[],
     evaluate: (operation: UserOperation, operations: readonly UserOperation[]) => unknown,
   ): number {
     let { entries } = this.get(history)

@@ -42,7 +42,9 @@ export const VERDICT_NOT_APPLICABLE: PropertyVerdict = undecidedVerdict('does no
  * The verdict between the steps of a simultaneous crash of several nodes. The simulator crashes one node per step, so
  * the intermediate states are artificial and are not checked.
  */
-export const VERDICT_SKIPPED_BETWEEN_CRASHES: PropertyVerdict = undecidedVerdict('not checked while nodes are crashing')
+export const VERDICT_SKIPPED_DURING_MULTI_NODE_CRASH: PropertyVerdict = undecidedVerdict(
+  'not checked while nodes are crashing',
+)
 
 export type PropertyOutcome = 'holds' | 'violated' | 'undecided'
 
@@ -52,7 +54,7 @@ export function outcomeOfVerdict({ holds, isUndecided }: PropertyVerdict): Prope
 }
 
 /** Returns a verdict that holds if the list of offending nodes or keys is empty. */
-export function verdictFromViolatingItems(where: readonly Address[]): PropertyVerdict {
+export function createVerdictFromViolations(where: readonly Address[]): PropertyVerdict {
   return where.length === 0 ? VERDICT_HOLDS : { holds: false, where }
 }
 
@@ -119,14 +121,14 @@ export interface PropertySuite<S> {
   /** Returns the verdict of one property without evaluating the others. */
   checkProperty(world: World<S>, name: string): PropertyVerdict
   /** Creates a checker that follows a run step by step, for systems so large that checking the whole state is slow. */
-  createIncrementalChecker?(world: RunningWorld<S>): IncrementalChecker
+  createIncrementalChecker?(world: RunningWorld<S>): IncrementalPropertyChecker
 }
 
 /**
  * Checks properties during a run, at a cost that depends only on what changed. It reports whether each property holds;
  * only `check` reports the offending nodes. Node states must not be mutated in place while it is in use.
  */
-export interface IncrementalChecker {
+export interface IncrementalPropertyChecker {
   /** Called when a message is sent. */
   sent(message: unknown): void
   /** Called when a message is no longer in flight. */
@@ -142,7 +144,7 @@ export interface IncrementalChecker {
 export function createPropertySuite<S, V>(
   survey: (world: World<S>) => V,
   properties: readonly (Property & { readonly check: (survey: V) => PropertyVerdict })[],
-  createIncrementalChecker?: (world: RunningWorld<S>) => IncrementalChecker,
+  createIncrementalChecker?: (world: RunningWorld<S>) => IncrementalPropertyChecker,
 ): PropertySuite<S> {
   return {
     properties,

@@ -2,7 +2,7 @@ import type { Address } from '../kernel/role.ts'
 import type { Protocol } from '../run/protocol.ts'
 import { instructionsForAction, type ScenarioRun } from '../run/run.ts'
 import type { Scenario, ScenarioAction } from '../scenario/scenario.ts'
-import { groupUnorderedActions, ModelCheckerActions } from './checkerScript.ts'
+import { groupEqualActions, ModelCheckerActions } from './checkerScript.ts'
 import { MemoryBudget } from './memoryBudget.ts'
 import { DEFAULT_MODEL_CHECK_BOUNDS, type ModelCheckBounds, type ModelCheckSpec } from './modelCheckSpec.ts'
 import { NodeTransitionCache } from './nodeTransitions.ts'
@@ -59,7 +59,7 @@ export function createStateSpace<S, M, T, C>(
   const userActions = spec.isFullyAsynchronous ? run.pendingUserActions.filter(isSearched) : []
   const script = new ModelCheckerActions(
     run.planned.filter(isSearched),
-    groupUnorderedActions(userActions, spec.extraActions ?? []),
+    groupEqualActions(userActions, spec.extraActions ?? []),
     scenario.may ?? [],
     kernel.addresses,
     (action) =>

@@ -3,7 +3,7 @@ import type { Protocol } from '../run/protocol.ts'
 import type { Scenario, ScenarioAction } from '../scenario/scenario.ts'
 import { ModelCheckActionExecutor } from './actionExecutor.ts'
 import type { ModelCheckerActions } from './checkerScript.ts'
-import { incrementEarlyTimeoutCount, isTimerEarly } from './earlyTimeouts.ts'
+import { incrementEarlyTimeoutCount, wouldTimerFirePrematurely } from './earlyTimeouts.ts'
 import type { ModelCheckTransition } from './modelCheckResult.ts'
 import type { ModelCheckSpec, TimerCategory } from './modelCheckSpec.ts'
 import { NodeEventExecutor, prependChoicesToSuccessors, type SuccessorState } from './nodeInputs.ts'
@@ -159,7 +159,10 @@ export class SuccessorStateGenerator<S, M, T, C> {
   ): readonly SuccessorState[] {
     if (category === 'work') return successors
     const hasMessages = vector.length > this.#stateCodec.messagesAt
-    if (!this.#spec.isFullyAsynchronous && !isTimerEarly(category, hasMessages, this.#stateCodec.timersOf(vector)))
+    if (
+      !this.#spec.isFullyAsynchronous &&
+      !wouldTimerFirePrematurely(category, hasMessages, this.#stateCodec.timersOf(vector))
+    )
       return successors
     return successors.map((next) =>
       isSameVector(next.row, vector) ? next : { ...next, row: incrementEarlyTimeoutCount(next.row) },

@@ -1,10 +1,10 @@
 import { propertySuiteOf } from '../run/protocol.ts'
-import { ESTIMATED_HEAP_BYTES, type MemoryBudget } from './memoryBudget.ts'
+import { ESTIMATED_HEAP_BYTES_PER_ITEM, type MemoryBudget } from './memoryBudget.ts'
 import { isPropertyViolated, type Property } from './property.ts'
 import type { ModelCheckQuery } from './stateSpace.ts'
 import { EARLY_TIMEOUTS_SLOT, FAULT_COUNTS_SLOT, HISTORY_SLOT, type StateVector } from './stateVector.ts'
 import type { StateVectorCodec } from './stateVectorCodec.ts'
-import { IntegerPairNumbering } from './storage/pairIndex.ts'
+import { IntegerPairInterningTable } from './storage/pairIndex.ts'
 import { StateVectorHash } from './storage/visitedStates.ts'
 
 /**
@@ -23,7 +23,7 @@ export class VerdictCache<S, M, T, C> {
    */
   readonly #byHistory = new Map<number, string | null>()
   /** Assigns an index to each distinct state, ignoring the messages in flight. */
-  readonly #nodeStates: IntegerPairNumbering
+  readonly #nodeStates: IntegerPairInterningTable
   /**
    * The cached results that depend on the nodes, indexed like `#nodeStates`. An entry stays undefined if the result
    * also depends on the messages in flight.
@@ -40,7 +40,7 @@ export class VerdictCache<S, M, T, C> {
     this.#properties = properties.map((property) => ({ ...property, kind: 'always' }))
     this.#stateCodec = stateCodec
     this.#memory = memory
-    this.#nodeStates = new IntegerPairNumbering(memory)
+    this.#nodeStates = new IntegerPairInterningTable(memory)
   }
 
   /** Whether the properties are known to hold because of the history of operations alone. */
@@ -80,7 +80,7 @@ export class VerdictCache<S, M, T, C> {
     const index = this.#nodeStates.add(hash.low, hash.high)
     if (index === this.#byNodes.length) {
       this.#byNodes.push(undefined)
-      this.#memory.allocate(ESTIMATED_HEAP_BYTES.arrayItem)
+      this.#memory.allocate(ESTIMATED_HEAP_BYTES_PER_ITEM.arrayItem)
     }
     return index
   }

@@ -1,10 +1,10 @@
 import type { Fact } from '../kernel/fact.ts'
-import type { Address, Behavior, HandlerContext, Role } from '../kernel/role.ts'
-import { kindOfHandlerInput } from '../run/eventNames.ts'
+import type { Address, HandlerContext, ProtocolBehavior, Role } from '../kernel/role.ts'
 import type { PseudocodeProcedure } from '../run/protocol.ts'
+import { kindOfHandlerInput } from '../run/stableNamesOfSteps.ts'
 import type { Subprotocol, SubprotocolContext, SubprotocolEnvelope, SubprotocolFact } from './protocolPart.ts'
 
-type AnyBehavior = Behavior<unknown, unknown, unknown, unknown>
+type AnyBehavior = ProtocolBehavior<unknown, unknown, unknown, unknown>
 
 /**
  * Combines several protocols, such as HDFS and Mesos, so that they run in one simulation. The code of each protocol is
@@ -13,7 +13,7 @@ type AnyBehavior = Behavior<unknown, unknown, unknown, unknown>
 export function composeBehaviors(
   behaviors: ReadonlyMap<Subprotocol, AnyBehavior>,
   isBackgroundHandover: (command: unknown) => boolean,
-): Behavior<unknown, SubprotocolEnvelope, unknown, unknown> {
+): ProtocolBehavior<unknown, SubprotocolEnvelope, unknown, unknown> {
   const members = [...behaviors].map(([part, behavior]) => ({
     part,
     behaviour: behavior,
@@ -75,7 +75,7 @@ function contextOf(
  * Prefixes the procedure names and line ids of a subprotocol's pseudocode with the subprotocol's name, as in
  * `name/line`. This keeps them unique when several protocols run together.
  */
-export function addPrefixToPseudocode(
+export function namespaceSubprotocolPseudocode(
   { name }: Subprotocol,
   listing: readonly PseudocodeProcedure[],
 ): PseudocodeProcedure[] {

@@ -1,15 +1,15 @@
 import { FifoChannels } from '../network/fifoChannels.ts'
 import { type NetworkConfig, SimulatedNetwork } from '../network/network.ts'
-import type { MessageDelaySource } from '../network/transit.ts'
+import type { MessageDelayGenerator } from '../network/transit.ts'
 import { toCanonicalJson } from '../text/canonical.ts'
 import { NodeAddressIndex } from './addressIndex.ts'
 import { KernelContext, type KernelEffects } from './context.ts'
 import { EventKind, EventQueue } from './eventQueue.ts'
 import type { MessageId } from './instruction.ts'
 import type { KernelObserver, LossReason } from './observer.ts'
-import { type OperationEvaluator, OperationLog } from './operationLog.ts'
+import { OperationLog, type OperationResultEvaluator } from './operationLog.ts'
 import { RandomStreams } from './random.ts'
-import type { Address, Behavior, OperationId, TimerId } from './role.ts'
+import type { Address, OperationId, ProtocolBehavior, TimerId } from './role.ts'
 import { maxPendingEvents, PendingEventLimitError } from './runLimit.ts'
 import { NodeStatusTable } from './statusTable.ts'
 import type { Microseconds } from './time.ts'
@@ -31,8 +31,8 @@ export class EventLoop<S, M, T, C> implements RunningWorld<S>, KernelEffects<M, 
   isCutOff = false
   readonly addresses: Address[] = []
   config: unknown
-  protected readonly behavior: Behavior<S, M, T, C>
-  readonly #evaluateResult: OperationEvaluator<S> | undefined
+  protected readonly behavior: ProtocolBehavior<S, M, T, C>
+  readonly #evaluateResult: OperationResultEvaluator<S> | undefined
   protected readonly queue = new EventQueue()
   readonly #timers = new TimerIndex(this.queue)
   /** The timers that `replaceTimer` has set, by node index and value. Some of them may have fired already. */
@@ -61,10 +61,10 @@ export class EventLoop<S, M, T, C> implements RunningWorld<S>, KernelEffects<M, 
    * @param choices The outcomes of the first random choices. Later choices depend on the seed.
    */
   constructor(
-    behavior: Behavior<S, M, T, C>,
+    behavior: ProtocolBehavior<S, M, T, C>,
     network: NetworkConfig,
     seed: number,
-    evaluateResult?: OperationEvaluator<S>,
+    evaluateResult?: OperationResultEvaluator<S>,
     choices: readonly number[] = [],
   ) {
     this.#choices = choices
@@ -315,7 +315,7 @@ export class EventLoop<S, M, T, C> implements RunningWorld<S>, KernelEffects<M, 
     return this.fifoChannels?.schedule(from, to, dueAt, this.#seq + 1) ?? dueAt
   }
 
-  #transitTime(message: M, transit: MessageDelaySource, from: Address, to: Address): Microseconds {
+  #transitTime(message: M, transit: MessageDelayGenerator, from: Address, to: Address): Microseconds {
     const behavior = this.behavior
     return behavior.transit === undefined ? transit.delay() : behavior.transit(message, transit, from, to)
   }

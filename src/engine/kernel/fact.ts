@@ -7,7 +7,9 @@ export interface Fact {
 }
 
 /** Builds a union of fact types from a table: `{ joined: { id: number } }` gives `{ kind: 'joined', id: number }`. */
-export type FactOf<Table> = { [Kind in keyof Table]: { readonly kind: Kind } & Readonly<Table[Kind]> }[keyof Table]
+export type FactUnionFromTable<Table> = {
+  [Kind in keyof Table]: { readonly kind: Kind } & Readonly<Table[Kind]>
+}[keyof Table]
 
-/** In a table for `FactOf`, marks a fact that has no fields other than `kind`. */
+/** In a table for `FactUnionFromTable`, marks a fact that has no fields other than `kind`. */
 export type FactWithoutFields = unknown

@@ -19,6 +19,6 @@ export interface Milestone {
 export type MilestoneArgument = string | number | boolean | null
 
 /** Creates the milestone that a scenario puts on one of its actions with `mark`. */
-export function createMilestoneForMarkedAction(label: string, id: string = label): Milestone {
+export function createMilestoneFromActionMark(label: string, id: string = label): Milestone {
   return { kind: 'mark', args: [id], id, label }
 }

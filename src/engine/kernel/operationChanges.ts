@@ -4,7 +4,7 @@ import { findOperationById, type UserOperation, type World } from './world.ts'
  * Follows the operations of a running world. Each call of the returned function lists the operations that have started
  * or returned since the previous call, in invocation order. It reads only the new and the pending operations.
  */
-export function followOperationChanges(world: Pick<World, 'operations'>): () => UserOperation[] {
+export function createOperationChangePoller(world: Pick<World, 'operations'>): () => UserOperation[] {
   let known = 0
   let pending: UserOperation[] = []
   return () => {
@@ -36,7 +36,7 @@ export function createOperationSummarizer<T>(
   const remembered = new WeakMap<readonly UserOperation[], { summary: T; changes: () => UserOperation[] }>()
   return (operations) => {
     if (operations.length >= MIN_REMEMBERED_OPERATIONS && !remembered.has(operations))
-      remembered.set(operations, { summary: createEmpty(), changes: followOperationChanges({ operations }) })
+      remembered.set(operations, { summary: createEmpty(), changes: createOperationChangePoller({ operations }) })
     const known = remembered.get(operations)
     const summary = known?.summary ?? createEmpty()
     for (const operation of known?.changes() ?? operations) add(summary, operation)

@@ -3,7 +3,7 @@ import type { Microseconds } from './time.ts'
 import type { RunningWorld, UserOperation } from './world.ts'
 
 /** Evaluates an operation's result at the moment when it returns. The kernel stores the value with the operation. */
-export type OperationEvaluator<S> = (operation: UserOperation, world: RunningWorld<S>) => unknown
+export type OperationResultEvaluator<S> = (operation: UserOperation, world: RunningWorld<S>) => unknown
 
 /** The user operations of a run, in invocation order. */
 export class OperationLog {
@@ -33,7 +33,7 @@ export class OperationLog {
     id: OperationId,
     result: unknown,
     returned_us: Microseconds,
-    evaluate: OperationEvaluator<S> | undefined,
+    evaluate: OperationResultEvaluator<S> | undefined,
     world: RunningWorld<S>,
   ): UserOperation | undefined {
     const index = id - 1 - this.#discardedCount

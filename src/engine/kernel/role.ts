@@ -1,4 +1,4 @@
-import type { MessageDelaySource } from '../network/transit.ts'
+import type { MessageDelayGenerator } from '../network/transit.ts'
 import type { Fact } from './fact.ts'
 import type { Microseconds } from './time.ts'
 
@@ -68,7 +68,7 @@ export interface Role<S, M, T, C, F = Fact> {
 }
 
 /** The part of a protocol that the kernel needs to run it. */
-export interface Behavior<S, M, T, C> {
+export interface ProtocolBehavior<S, M, T, C> {
   /** Returns the role of a node. */
   role(address: Address): Role<S, M, T, C>
   /**
@@ -80,7 +80,7 @@ export interface Behavior<S, M, T, C> {
    * the message's size, or requests and replies may have different distributions. Not called for a message that a node
    * sends to itself.
    */
-  transit?(message: M, network: MessageDelaySource, from: Address, to: Address): Microseconds
+  transit?(message: M, network: MessageDelayGenerator, from: Address, to: Address): Microseconds
   /**
    * Whether a message is periodic maintenance, such as a heartbeat. A run counts as idle even while such background
    * messages are in flight. The result must always be the same for the same message.

@@ -57,7 +57,7 @@ export function countNonOptionalLectureStops({ sections }: LectureDocument): num
 }
 
 /** Converts a lecture to the JSON value of its file. */
-export function toLectureFile(lecture: LectureDocument): unknown {
+export function lectureToJsonValue(lecture: LectureDocument): unknown {
   const toFileStop = (stop: LectureStop) =>
     typeof stop.scenario === 'object' ? { ...stop, scenario: toScenarioDocument(stop.scenario) } : stop
   return {
@@ -67,5 +67,5 @@ export function toLectureFile(lecture: LectureDocument): unknown {
 }
 
 export function serializeLecture(lecture: LectureDocument): string {
-  return `${JSON.stringify(toLectureFile(lecture), null, 2)}\n`
+  return `${JSON.stringify(lectureToJsonValue(lecture), null, 2)}\n`
 }

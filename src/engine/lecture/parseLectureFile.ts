@@ -1,13 +1,13 @@
 import * as v from 'valibot'
-import { findNestingError, parseJsonDocument } from '../scenario/jsonDocument.ts'
-import { isObject } from '../scenario/schemaHelpers.ts'
 import {
+  createExpectedGotError,
   errorsFromSchemaIssues,
   formatValueForError,
   type ValidationError,
-  validationError,
   withSpellingSuggestions,
-} from '../scenario/validationError.ts'
+} from '../scenario/createExpectedGotError.ts'
+import { parseJsonDocument, validateNestingDepth } from '../scenario/jsonDocument.ts'
+import { isObject } from '../scenario/schemaHelpers.ts'
 import { LECTURE_SCHEMA_VERSION } from './lecture.ts'
 import { LECTURE_LIMITS, type LectureFile, lectureSchema } from './lectureSchema.ts'
 
@@ -34,15 +34,16 @@ export function parseLectureFile(text: string): ParsedLectureFile {
 
 /** Finds an error in the document as a whole, such as too deep nesting. The fields then need not be validated. */
 function findDocumentError(document: unknown): ValidationError | undefined {
-  const nestingError = findNestingError(document)
+  const nestingError = validateNestingDepth(document)
   if (nestingError !== undefined) return nestingError
-  if (!isObject(document)) return validationError('', 'an object with the fields schema, title and sections', document)
+  if (!isObject(document))
+    return createExpectedGotError('', 'an object with the fields schema, title and sections', document)
   const { schema, sections } = document
   if (typeof schema === 'string' && Number(/^clusterscope-lecture\/(\d+)$/.exec(schema)?.[1]) > 1) {
     const text = `the format ${formatValueForError(schema)} needs a newer version of Clusterscope; this version reads "${LECTURE_SCHEMA_VERSION}"`
     return { path: 'schema', code: 'newerVersion', text }
   }
-  if (schema !== LECTURE_SCHEMA_VERSION) return validationError('schema', `"${LECTURE_SCHEMA_VERSION}"`, schema)
+  if (schema !== LECTURE_SCHEMA_VERSION) return createExpectedGotError('schema', `"${LECTURE_SCHEMA_VERSION}"`, schema)
   return findLongList(listOf(sections))
 }
 
@@ -50,19 +51,27 @@ function findDocumentError(document: unknown): ValidationError | undefined {
 function findLongList(sections: readonly unknown[]): ValidationError | undefined {
   const limits = LECTURE_LIMITS
   if (sections.length > limits.sections) {
-    return validationError('sections', `at most ${limits.sections} sections`, sections.length)
+    return createExpectedGotError('sections', `at most ${limits.sections} sections`, sections.length)
   }
   let stopCount = 0
   for (const [i, section] of sections.entries()) {
     const stops = listOf(Object(section).stops)
     stopCount += stops.length
     if (stopCount > limits.stops) {
-      return validationError(['sections', i, 'stops'], `at most ${limits.stops} stops in the whole lecture`, stopCount)
+      return createExpectedGotError(
+        ['sections', i, 'stops'],
+        `at most ${limits.stops} stops in the whole lecture`,
+        stopCount,
+      )
     }
     for (const [j, stop] of stops.entries()) {
       const { length } = listOf(Object(stop).beats)
       if (length > limits.keySteps) {
-        return validationError(['sections', i, 'stops', j, 'beats'], `at most ${limits.keySteps} key steps`, length)
+        return createExpectedGotError(
+          ['sections', i, 'stops', j, 'beats'],
+          `at most ${limits.keySteps} key steps`,
+          length,
+        )
       }
     }
   }

@@ -1,5 +1,9 @@
 import { HighPrecisionNumber } from '../text/longNumber.ts'
-import { checkLinearizability, type HistoryEntry, type LinearizabilityProgress } from './checkLinearizability.ts'
+import {
+  checkLinearizability,
+  type KeyedRegisterOperation,
+  type LinearizabilityProgress,
+} from './checkLinearizability.ts'
 import type { HistoryPrimitiveValue, ParsedHistoryOperation } from './historyOperation.ts'
 
 /** The result of checking a user's history for linearizability. */
@@ -44,7 +48,7 @@ export function checkHistoryLinearizability(
 }
 
 /** Converts an operation for the checker, which represents the initial value of every register as `null`. */
-function toHistoryEntry({ given, call, return: end }: ParsedHistoryOperation, initial: string): HistoryEntry {
+function toHistoryEntry({ given, call, return: end }: ParsedHistoryOperation, initial: string): KeyedRegisterOperation {
   const registerValue = (value: HistoryPrimitiveValue | null) =>
     serializeHistoryValue(value) === initial ? null : serializeHistoryValue(value)
   const key = serializeHistoryValue(given.key)

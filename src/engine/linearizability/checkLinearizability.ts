@@ -3,7 +3,7 @@ import type { RegisterOperation } from './registerOperation.ts'
 import { LinearizationSearch } from './registerSearch.ts'
 
 /** One operation of a history. Times may have any unit, because only their order matters. */
-export type HistoryEntry = RegisterOperation & { readonly key: string }
+export type KeyedRegisterOperation = RegisterOperation & { readonly key: string }
 
 /** The result of a linearizability check. The witness refers to history entries by index. */
 export interface LinearizabilityResult {
@@ -36,7 +36,7 @@ const DEFAULT_MAX_SEARCH_STATES = 50_000
  * start as NIL (`null`).
  */
 export function checkLinearizability(
-  history: readonly HistoryEntry[],
+  history: readonly KeyedRegisterOperation[],
   bound = DEFAULT_MAX_SEARCH_STATES,
   onProgress?: (progress: LinearizabilityProgress) => void,
 ): LinearizabilityResult {
@@ -46,7 +46,7 @@ export function checkLinearizability(
   for (const [done, indices] of groups.entries()) {
     const reportProgress = (configurations: number) => onProgress?.({ done, keys: groups.length, configurations })
     reportProgress(0)
-    const operations = indices.map((index) => history[index] as HistoryEntry)
+    const operations = indices.map((index) => history[index] as KeyedRegisterOperation)
     const badRead = findReadOfUnwrittenValue(operations)
     if (badRead >= 0) return { verdict: false, witness: [indices[badRead] as number] }
     const search = new LinearizationSearch(operations, bound)
@@ -61,7 +61,7 @@ export function checkLinearizability(
   return undecided ? { verdict: null, witness: [] } : { verdict: true, witness: order }
 }
 
-function groupIndicesByKey(history: readonly HistoryEntry[]): readonly number[][] {
+function groupIndicesByKey(history: readonly KeyedRegisterOperation[]): readonly number[][] {
   const groups = new Map<string, number[]>()
   history.forEach(({ key }, index) => {
     const group = groups.get(key)

@@ -1,6 +1,6 @@
 import { upsertInInvocationOrder } from '../kernel/operationChanges.ts'
 import type { UserOperation } from '../kernel/world.ts'
-import { checkLinearizability, type HistoryEntry } from './checkLinearizability.ts'
+import { checkLinearizability, type KeyedRegisterOperation } from './checkLinearizability.ts'
 
 /**
  * The operations on one key during a run, for checking linearizability after every return.
@@ -16,10 +16,15 @@ export class IncrementalLinearizabilityChecker {
   returned = 0
   /** The position of the latest checkpoint in `operations`. */
   #checkpoint: number | undefined
-  readonly #toEntry: (operation: UserOperation, operations: readonly UserOperation[]) => HistoryEntry | undefined
+  readonly #toEntry: (
+    operation: UserOperation,
+    operations: readonly UserOperation[],
+  ) => KeyedRegisterOperation | undefined
 
   /** @param toEntry Returns undefined for an operation that does not constrain the history, such as a failed get. */
-  constructor(toEntry: (operation: UserOperation, operations: readonly UserOperation[]) => HistoryEntry | undefined) {
+  constructor(
+    toEntry: (operation: UserOperation, operations: readonly UserOperation[]) => KeyedRegisterOperation | undefined,
+  ) {
     this.#toEntry = toEntry
   }
 
@@ -45,7 +50,7 @@ export class IncrementalLinearizabilityChecker {
     return verdict
   }
 
-  #endsWithCheckpoint(entries: readonly HistoryEntry[]): boolean {
+  #endsWithCheckpoint(entries: readonly KeyedRegisterOperation[]): boolean {
     const { operations } = this
     if (operations.length === 0 || this.returned < operations.length) return false
     const last = this.#toEntry(operations.at(-1) as UserOperation, operations)
@@ -58,7 +63,10 @@ export class IncrementalLinearizabilityChecker {
  * Checks a history whose first entry is a checkpoint. That entry is treated as a put of the value that it read or
  * wrote.
  */
-function isLinearizableFromFirst([first, ...later]: readonly HistoryEntry[], bound: number | undefined): boolean {
-  const put = { ...first, do: 'put' } as HistoryEntry
+function isLinearizableFromFirst(
+  [first, ...later]: readonly KeyedRegisterOperation[],
+  bound: number | undefined,
+): boolean {
+  const put = { ...first, do: 'put' } as KeyedRegisterOperation
   return checkLinearizability([put, ...later], bound).verdict === true
 }

@@ -1,5 +1,5 @@
+import { createExpectedGotError } from '../scenario/createExpectedGotError.ts'
 import { isObject } from '../scenario/schemaHelpers.ts'
-import { validationError } from '../scenario/validationError.ts'
 import type { ValueWithLineNumber } from '../text/ednJsonReader.ts'
 import { HighPrecisionNumber, timestampsToRanks } from '../text/longNumber.ts'
 import type { HistoryPrimitiveValue, ParsedHistoryOperation, RawHistoryOperation } from './historyOperation.ts'
@@ -104,7 +104,7 @@ function sortByTime(events: readonly HistoryEvent[]): readonly HistoryEvent[] {
  */
 function parseEvent({ line, value: record }: ValueWithLineNumber, errors: LineValidationError[]): HistoryEvent[] {
   const reportError = (field: string, expected: string, got: unknown, known?: readonly string[]) => {
-    errors.push({ line, ...validationError(field, expected, got, known) })
+    errors.push({ line, ...createExpectedGotError(field, expected, got, known) })
     return []
   }
   if (!isObject(record)) return reportError('', 'an object', record)

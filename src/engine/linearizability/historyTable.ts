@@ -1,4 +1,4 @@
-import { EdnJsonSyntaxError, readFirstEdnOrJsonValue, type ValueWithLineNumber } from '../text/ednJsonReader.ts'
+import { EdnOrJsonSyntaxError, readFirstEdnOrJsonValue, type ValueWithLineNumber } from '../text/ednJsonReader.ts'
 import type { LineValidationError } from './lineError.ts'
 
 // The `history.txt` of Maelstrom and Jepsen has one event per line: process, type, function, value and, optionally, an
@@ -37,7 +37,7 @@ export function parseTabularHistory(text: string, errors: LineValidationError[])
       const value = readFirstEdnOrJsonValue(`[${rest}`, 'edn')
       records.push({ line, value: { process: readFirstEdnOrJsonValue(process, 'edn'), type, f, value } })
     } catch (error) {
-      if (!(error instanceof EdnJsonSyntaxError)) throw error
+      if (!(error instanceof EdnOrJsonSyntaxError)) throw error
       errors.push({ line, path: 'value', text: error.message })
     }
   }

@@ -1,4 +1,4 @@
-import { type ValidationError, withSpellingSuggestions } from '../scenario/validationError.ts'
+import { type ValidationError, withSpellingSuggestions } from '../scenario/createExpectedGotError.ts'
 
 /** A validation error in one line of a history. Its `path` is the field within that line, or empty. */
 export interface LineValidationError extends ValidationError {

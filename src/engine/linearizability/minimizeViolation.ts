@@ -1,6 +1,6 @@
 import type { RegisterOperation } from './registerOperation.ts'
 import { LinearizationSearch } from './registerSearch.ts'
-import { UnlinearizedReadWriteCounts } from './valueUsage.ts'
+import { RemainingReadsAndWritesByValue } from './valueUsage.ts'
 
 /**
  * Shrinks a non-linearizable history of one register to a minimal subset that is still not linearizable, as far as
@@ -44,7 +44,7 @@ export function shrinkNonLinearizableHistory(
     }
   }
   removeWherePossible(changesNothing)
-  const demand = new UnlinearizedReadWriteCounts(kept.map(operation))
+  const demand = new RemainingReadsAndWritesByValue(kept.map(operation))
   removeWherePossible((entry) => entry.do === 'put' && !demand.isWanted(entry.value))
   return kept
 }

@@ -1,4 +1,9 @@
 import * as v from 'valibot'
+import {
+  createExpectedGotError,
+  errorsFromSchemaIssues,
+  type ValidationError,
+} from '../scenario/createExpectedGotError.ts'
 import { describeJsonSyntaxError } from '../scenario/jsonSyntaxError.ts'
 import {
   isObject,
@@ -7,9 +12,8 @@ import {
   unionSchemaWithOptionSelector,
   withDescription,
 } from '../scenario/schemaHelpers.ts'
-import { errorsFromSchemaIssues, type ValidationError, validationError } from '../scenario/validationError.ts'
 import {
-  EdnJsonSyntaxError,
+  EdnOrJsonSyntaxError,
   readEdnOrJsonValues,
   readFirstEdnOrJsonValue,
   type ValueWithLineNumber,
@@ -39,7 +43,7 @@ export function parseOperationHistory(text: string): HistoryParseResult {
   if (records.length > maxRecords) {
     return {
       ok: false,
-      errors: [validationError(areEvents ? 'events' : 'operations', `at most ${maxRecords}`, records.length)],
+      errors: [createExpectedGotError(areEvents ? 'events' : 'operations', `at most ${maxRecords}`, records.length)],
     }
   }
   const operations = areEvents ? combineEventsIntoOperations(records, errors) : parseOperations(records, errors)
@@ -71,7 +75,7 @@ function parseRecords(text: string, errors: LineValidationError[]): ValueWithLin
     // The text is a JSON array, or its objects span several lines.
     if (/^\s*(?:\[|\{\s*\n)/.test(text)) return readEdnOrJsonValues(text, 'json')
   } catch (error) {
-    if (!(error instanceof EdnJsonSyntaxError)) throw error
+    if (!(error instanceof EdnOrJsonSyntaxError)) throw error
     errors.push({ line: error.line, path: '', text: error.message })
     return []
   }
@@ -166,7 +170,7 @@ function validateTimes(document: unknown): ValidationError[] {
   const [first, last] = hasLongNumber([call, end]) ? timestampsToRanks([call, end]) : [call, end]
   return (last as number) >= (first as number)
     ? []
-    : [validationError('return', `a time at or after the call time ${textOf(call)}`, end)]
+    : [createExpectedGotError('return', `a time at or after the call time ${textOf(call)}`, end)]
 }
 
 const textOf = (value: number | HighPrecisionNumber) => (typeof value === 'number' ? String(value) : value.text)

@@ -1,5 +1,5 @@
 import type { RegisterOperation } from './registerOperation.ts'
-import { UnlinearizedReadWriteCounts } from './valueUsage.ts'
+import { RemainingReadsAndWritesByValue } from './valueUsage.ts'
 
 /**
  * The average number of operations that the search may scan per search state. Limiting only the number of states would
@@ -61,7 +61,7 @@ export class LinearizationSearch {
   readonly #byCall: readonly number[]
   readonly #head: number
   /** The values that the remaining operations read and write. */
-  readonly #demand: UnlinearizedReadWriteCounts
+  readonly #demand: RemainingReadsAndWritesByValue
   #remainingCompleted: number
 
   /**
@@ -71,7 +71,7 @@ export class LinearizationSearch {
   constructor(operations: readonly RegisterOperation[], bound: number) {
     this.#operations = operations
     this.#bound = bound
-    this.#demand = new UnlinearizedReadWriteCounts(operations.filter(isRelevant))
+    this.#demand = new RemainingReadsAndWritesByValue(operations.filter(isRelevant))
     this.#byCall = operations
       .map((_, i) => i)
       .filter((i) => isRelevant(operations[i] as RegisterOperation))

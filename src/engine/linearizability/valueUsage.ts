@@ -15,7 +15,7 @@ interface Counts {
 /**
  * Counts which values the remaining operations of a linearization search still read, and which they can still write.
  */
-export class UnlinearizedReadWriteCounts {
+export class RemainingReadsAndWritesByValue {
   readonly #counts = new Map<string | null, Counts>()
   /**
    * Whether the history has a failed compare-and-set. Its failure can be explained by any value except the expected

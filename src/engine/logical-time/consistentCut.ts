@@ -1,4 +1,4 @@
-import type { EventHistory, LogicalEvent, LogicalMessage } from './eventHistory.ts'
+import type { EventHistory, LogicalEvent, MessageBetweenEvents } from './eventHistory.ts'
 
 /**
  * A cut through a space-time diagram, as in the Chandy–Lamport snapshot algorithm. Entry i is the number of events of
@@ -9,9 +9,9 @@ export type EventCut = readonly number[]
 export interface CutConsistencyResult {
   readonly isConsistent: boolean
   /** The messages that make the cut inconsistent: it includes the receive event but not the send event. */
-  readonly receivedButNotSent: readonly LogicalMessage[]
+  readonly receivedButNotSent: readonly MessageBetweenEvents[]
   /** The messages that are sent inside the cut and not received inside it. Lost messages are omitted. */
-  readonly inFlight: readonly LogicalMessage[]
+  readonly inFlight: readonly MessageBetweenEvents[]
 }
 
 function isInsideCut(cut: EventCut, event: LogicalEvent): boolean {
@@ -19,8 +19,8 @@ function isInsideCut(cut: EventCut, event: LogicalEvent): boolean {
 }
 
 export function checkCutConsistency(history: EventHistory, cut: EventCut): CutConsistencyResult {
-  const receivedButNotSent: LogicalMessage[] = []
-  const inFlight: LogicalMessage[] = []
+  const receivedButNotSent: MessageBetweenEvents[] = []
+  const inFlight: MessageBetweenEvents[] = []
   for (const message of history.messages) {
     const isSent = isInsideCut(cut, message.send)
     const isReceived = message.receive !== undefined && isInsideCut(cut, message.receive)

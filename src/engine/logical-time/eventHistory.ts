@@ -20,14 +20,14 @@ export interface LogicalEvent {
   /** The number of the step that contains the event. */
   readonly step: number
   /** The messages that a send event sends, or the one message that a receive event receives. */
-  readonly messages: readonly LogicalMessage[]
+  readonly messages: readonly MessageBetweenEvents[]
   readonly lamport: number
   /** The vector timestamp, in the order of `EventHistory.nodes`. */
   readonly vector: readonly number[]
 }
 
 /** A message with its send and receive events. A duplicated message shares the send event of the original. */
-export interface LogicalMessage {
+export interface MessageBetweenEvents {
   readonly record: MessageRecord
   readonly send: LogicalEvent
   /** Undefined if the message is lost or still in flight. */
@@ -46,11 +46,11 @@ export interface EventHistory {
   readonly events: readonly LogicalEvent[]
   /** The events of each node, in the order of `nodes`. */
   readonly eventsByNode: readonly (readonly LogicalEvent[])[]
-  readonly messages: readonly LogicalMessage[]
+  readonly messages: readonly MessageBetweenEvents[]
 }
 
 type RecordedRun = Pick<Recording, 'steps' | 'message' | 'addressesAt'>
-type PendingMessage = Omit<LogicalMessage, 'receive'> & { receive: LogicalEvent | undefined }
+type PendingMessage = Omit<MessageBetweenEvents, 'receive'> & { receive: LogicalEvent | undefined }
 
 /** Returns the events of the steps up to `lastStep`. Time and memory grow with the number of events times nodes. */
 export function buildEventHistory(recording: RecordedRun, lastStep: number = recording.steps.length): EventHistory {
@@ -60,9 +60,14 @@ export function buildEventHistory(recording: RecordedRun, lastStep: number = rec
   const events: LogicalEvent[] = []
   const eventsByNode = nodes.map((): LogicalEvent[] => [])
   const messages = new Map<MessageId, PendingMessage>()
-  const sentBy = new Map<LogicalEvent, LogicalMessage[]>()
+  const sentBy = new Map<LogicalEvent, MessageBetweenEvents[]>()
 
-  function addEvent(node: Address, step: number, kind: LogicalEvent['kind'], received?: LogicalMessage): LogicalEvent {
+  function addEvent(
+    node: Address,
+    step: number,
+    kind: LogicalEvent['kind'],
+    received?: MessageBetweenEvents,
+  ): LogicalEvent {
     const nodeIndex = nodeIndices.get(node) as number
     const ownEvents = eventsByNode[nodeIndex] as LogicalEvent[]
     const previous = ownEvents.at(-1)

@@ -2,7 +2,7 @@ import type { RandomStream, RandomStreams } from '../kernel/random.ts'
 import type { Address } from '../kernel/role.ts'
 import { createLatencySampler, type LatencyDistribution, type LatencySampler } from './latency.ts'
 import { areSeparatedByPartition, type NetworkPartition } from './partition.ts'
-import type { MessageDelaySource } from './transit.ts'
+import type { MessageDelayGenerator } from './transit.ts'
 
 /** A scenario's network settings. */
 export interface NetworkConfig {
@@ -21,12 +21,12 @@ export const DEFAULT_NETWORK: NetworkConfig = { latency_ms: 10, loss: 0, duplica
 /** Decides for each message whether it arrives, how often, and when. */
 export class SimulatedNetwork {
   /** The source of delays for original messages. */
-  readonly transit: MessageDelaySource
+  readonly transit: MessageDelayGenerator
   /**
    * The source of delays for duplicated messages. It has a separate random stream, so a duplicate does not change the
    * delays of other messages.
    */
-  readonly duplicateTransit: MessageDelaySource
+  readonly duplicateTransit: MessageDelayGenerator
   #config: NetworkConfig
   readonly #sampler: LatencySampler
   readonly #random: RandomStreams
@@ -40,7 +40,7 @@ export class SimulatedNetwork {
     this.duplicateTransit = this.#transitWith(random.duplication)
   }
 
-  #transitWith(stream: RandomStream): MessageDelaySource {
+  #transitWith(stream: RandomStream): MessageDelayGenerator {
     return { delay: () => this.#sampler(stream), draw: (sampler) => sampler(stream) }
   }
 

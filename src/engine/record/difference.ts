@@ -11,12 +11,14 @@ export interface ValueDifference {
 const MAX_SMALL_VALUE_LEAVES = 500
 
 /** Whether two values serialize to the same JSON. Shared objects are not traversed. */
-export function isSameData(a: unknown, b: unknown): boolean {
+export function areEqualAsJson(a: unknown, b: unknown): boolean {
   if (a === b) return true
   if (!isCompound(a) || !isCompound(b) || Array.isArray(a) !== Array.isArray(b)) return false
   const names = Object.keys(a)
   const others = Object.keys(b)
-  return names.length === others.length && names.every((name, i) => name === others[i] && isSameData(a[name], b[name]))
+  return (
+    names.length === others.length && names.every((name, i) => name === others[i] && areEqualAsJson(a[name], b[name]))
+  )
 }
 
 /**
@@ -35,7 +37,7 @@ export function diffLargeValues(
   const [old, current] = Array.isArray(before) ? trimCommonEnds(before, after as unknown as unknown[]) : [before, after]
   for (const name in old) {
     if (!(name in current)) found.before[name] = old[name]
-    else if (!isSameData(old[name], current[name])) {
+    else if (!areEqualAsJson(old[name], current[name])) {
       const inner = diffLargeValues(old[name], current[name])
       found.before[name] = inner === undefined ? old[name] : inner.before
       found.after[name] = inner === undefined ? current[name] : inner.after
@@ -72,10 +74,10 @@ function isLarge(value: unknown, maxLeaves: number): boolean {
 function trimCommonEnds(before: readonly unknown[], after: readonly unknown[]): [Compound, Compound] {
   let start = 0
   const shorter = Math.min(before.length, after.length)
-  while (start < shorter && isSameData(before[start], after[start])) start++
+  while (start < shorter && areEqualAsJson(before[start], after[start])) start++
   let moved = 0
   if (before.length !== after.length) {
-    while (moved < shorter - start && isSameData(before.at(-1 - moved), after.at(-1 - moved))) moved++
+    while (moved < shorter - start && areEqualAsJson(before.at(-1 - moved), after.at(-1 - moved))) moved++
   }
   const byIndex = (list: readonly unknown[]): Compound =>
     Object.fromEntries(list.slice(start, list.length - moved).map((entry, i) => [start + i, entry]))

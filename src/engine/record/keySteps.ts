@@ -1,4 +1,4 @@
-import { eventNames } from '../run/eventNames.ts'
+import { stableNamesOfSteps } from '../run/stableNamesOfSteps.ts'
 import type { ScenarioKeyStep } from '../scenario/scenario.ts'
 import { addNumbersToRepeatedMilestones } from './milestoneNames.ts'
 import type { Recording } from './recording.ts'
@@ -19,7 +19,7 @@ export function findStepNumbersOfKeySteps(
   steps.set('start', 0)
   if (recording.complete) steps.set('end', recording.length)
   if (byEvent && keySteps.some(({ at }) => !steps.has(at))) {
-    eventNames(recording).forEach((name, i) => {
+    stableNamesOfSteps(recording).forEach((name, i) => {
       if (!steps.has(name)) steps.set(name, i + 1)
     })
   }

@@ -1,4 +1,4 @@
-import { createRepeatedNameSuffixer } from '../run/eventNames.ts'
+import { createRepeatedNameSuffixer } from '../run/stableNamesOfSteps.ts'
 import type { RecordedMilestone } from './recording.ts'
 
 /** The milestones that have been processed so far, and the functions that add "#2" or "(2)" to later repetitions. */

@@ -1,8 +1,8 @@
 import {
-  type IncrementalChecker,
+  type IncrementalPropertyChecker,
   type PropertySuite,
   type PropertyVerdict,
-  VERDICT_SKIPPED_BETWEEN_CRASHES,
+  VERDICT_SKIPPED_DURING_MULTI_NODE_CRASH,
 } from '../checker/property.ts'
 import type { MessageId } from '../kernel/instruction.ts'
 import type { Milestone } from '../kernel/milestone.ts'
@@ -81,7 +81,7 @@ export class Recorder<S, M, T, C> {
   #failure: unknown
   #topologyChange: StepEvent | undefined
   readonly #verdictsDuringCrashes: readonly PropertyVerdict[]
-  readonly #incrementalChecker: IncrementalChecker | undefined
+  readonly #incrementalChecker: IncrementalPropertyChecker | undefined
 
   constructor(protocol: Protocol<S, M, T, C>, scenario: Scenario, fork?: RecordingBranchPoint<S>) {
     this.#protocol = protocol
@@ -108,7 +108,7 @@ export class Recorder<S, M, T, C> {
       kernel.attach(this.#createObserver(), (index) => past.state(kernel.addresses[index] as Address) as S)
     }
     this.#incrementalChecker = this.#suite.createIncrementalChecker?.(kernel)
-    this.#verdictsDuringCrashes = this.#suite.properties.map(() => VERDICT_SKIPPED_BETWEEN_CRASHES)
+    this.#verdictsDuringCrashes = this.#suite.properties.map(() => VERDICT_SKIPPED_DURING_MULTI_NODE_CRASH)
     this.#verdicts = this.recording.steps.at(-1)?.verdicts ?? this.recording.initialVerdicts
     this.#lastChecked = lastCheckedVerdicts(this.recording)
     this.#topologyChange = this.recording.steps.findLast(changesTopology)
@@ -314,7 +314,7 @@ export class Recorder<S, M, T, C> {
 
 /** Returns the verdicts of the last step that was not in the middle of simultaneous crashes. */
 function lastCheckedVerdicts(recording: Recording): readonly PropertyVerdict[] {
-  const step = recording.steps.findLast(({ verdicts }) => verdicts[0] !== VERDICT_SKIPPED_BETWEEN_CRASHES)
+  const step = recording.steps.findLast(({ verdicts }) => verdicts[0] !== VERDICT_SKIPPED_DURING_MULTI_NODE_CRASH)
   return step?.verdicts ?? recording.initialVerdicts
 }
 

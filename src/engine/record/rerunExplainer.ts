@@ -1,6 +1,6 @@
 import type { Fact } from '../kernel/fact.ts'
-import type { Address, Behavior, HandlerContext } from '../kernel/role.ts'
-import type { FactNarration, Protocol } from '../run/protocol.ts'
+import type { Address, HandlerContext, ProtocolBehavior } from '../kernel/role.ts'
+import type { FactNarrator, Protocol } from '../run/protocol.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import { produceNextState } from './draft.ts'
 import type { RecordedStep, StepExplainer } from './recordedStep.ts'
@@ -13,8 +13,8 @@ import { NO_STEP_FACTS_OR_NOTES, StepFactCollector, type StepFactsAndNotes } fro
  * rerun has no side effects.
  */
 export class HandlerRerunner<S, M, T, C> implements StepExplainer<S> {
-  readonly #behavior: Behavior<S, M, T, C>
-  readonly #narration: FactNarration | undefined
+  readonly #behavior: ProtocolBehavior<S, M, T, C>
+  readonly #narration: FactNarrator | undefined
   readonly #tableFields: readonly string[] | undefined
   /** Caches the most recently requested step, because views request its notes repeatedly. */
   #last: { readonly step: RecordedStep<S>; readonly report: StepFactsAndNotes } | undefined

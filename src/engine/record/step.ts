@@ -7,7 +7,7 @@ import type { Address } from '../kernel/role.ts'
 import type { Microseconds } from '../kernel/time.ts'
 import type { NodeStatus } from '../kernel/world.ts'
 import type { NetworkPartition } from '../network/partition.ts'
-import { isSameData } from './difference.ts'
+import { areEqualAsJson } from './difference.ts'
 import type { StepNote } from './stepNote.ts'
 
 /** One executed event with its effects. Steps count from 1, and step 0 is the initial state. */
@@ -102,7 +102,7 @@ export function stateChangesOf<S>(step: Step<S>): StateFieldChange[] {
   const before = (step.before ?? {}) as Record<string, unknown>
   const after = (step.after ?? {}) as Record<string, unknown>
   const compare = (field: string) => {
-    if (isSameData(before[field], after[field])) return
+    if (areEqualAsJson(before[field], after[field])) return
     changes.push({ node, field, before: before[field] ?? null, after: after[field] ?? null })
   }
   for (const field in before) compare(field)

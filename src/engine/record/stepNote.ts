@@ -17,10 +17,10 @@ export type SentenceSegment =
 export type Sentence = readonly SentenceSegment[]
 
 /** The narration of a fact. Every field is optional, and the notes of one step are combined. */
-export interface StepNote extends StepExplanation, StepTimelineMark {}
+export interface StepNote extends StepExplanation, StepTimelineAnnotation {}
 
 /** The part of a note that the timeline needs for every recorded step. */
-export interface StepTimelineMark {
+export interface StepTimelineAnnotation {
   /** Marks the step on the timeline. The narration creates milestones with `defineMilestones`. */
   milestone?: Milestone
   /**

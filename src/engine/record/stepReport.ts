@@ -2,7 +2,7 @@ import type { Fact } from '../kernel/fact.ts'
 import type { StepEvent } from '../kernel/observer.ts'
 import type { Address } from '../kernel/role.ts'
 import type { World } from '../kernel/world.ts'
-import type { FactNarration, ProtocolNarration } from '../run/protocol.ts'
+import type { FactNarrator, ProtocolNarration } from '../run/protocol.ts'
 import type { StepNote } from './stepNote.ts'
 
 /** The facts that a step reported, and the narration (sentences and pseudocode lines) for these facts. */
@@ -17,9 +17,9 @@ export const NO_STEP_FACTS_OR_NOTES: StepFactsAndNotes = { facts: [], notes: [] 
 export class StepFactCollector implements StepFactsAndNotes {
   readonly facts: Fact[] = []
   readonly notes: StepNote[] = []
-  readonly #narration: FactNarration | undefined
+  readonly #narration: FactNarrator | undefined
 
-  constructor(narration: FactNarration | undefined) {
+  constructor(narration: FactNarrator | undefined) {
     this.#narration = narration
   }
 

@@ -1,4 +1,4 @@
-import type { IncrementalChecker, PropertySuite, PropertyVerdict } from '../checker/property.ts'
+import type { IncrementalPropertyChecker, PropertySuite, PropertyVerdict } from '../checker/property.ts'
 import type { MessageId } from '../kernel/instruction.ts'
 import type { KernelObserver, LossReason, StepEvent } from '../kernel/observer.ts'
 import type { Microseconds } from '../kernel/time.ts'
@@ -6,7 +6,7 @@ import type { NodeStatus, UserOperation } from '../kernel/world.ts'
 import { type Protocol, propertySuiteOf } from '../run/protocol.ts'
 import { buildRunResult, type SimulationResult } from '../run/result.ts'
 import { ScenarioRun } from '../run/run.ts'
-import { findDelayedArrivalTimes } from '../run/runTrace.ts'
+import { arrivalTimesOfDelayedMessages } from '../run/runTrace.ts'
 import type { SkippedAction } from '../run/skippedActions.ts'
 import { TraceHash } from '../run/traceHash.ts'
 import type { ViolationTrackingOptions } from '../run/violations.ts'
@@ -53,7 +53,7 @@ export class StepStream<S, M, T, C> {
    * must be checked after every change.
    */
   readonly #hasVerdictMilestones: boolean
-  readonly #incrementalChecker: IncrementalChecker | undefined
+  readonly #incrementalChecker: IncrementalPropertyChecker | undefined
   readonly #tracker: ViolationTracker<S>
   #verdicts: readonly PropertyVerdict[]
   #done: StreamedStep<S> | undefined
@@ -75,7 +75,7 @@ export class StepStream<S, M, T, C> {
     this.#protocol = protocol
     this.#scenario = scenario
     this.#suite = propertySuiteOf(protocol, scenario)
-    this.#delays = findDelayedArrivalTimes(protocol, scenario)
+    this.#delays = arrivalTimesOfDelayedMessages(protocol, scenario)
     this.#run = new ScenarioRun(protocol, scenario)
     this.#hasVerdictMilestones = this.#suite.properties.some(({ name }) =>
       protocol.narration?.milestonesOfProperty?.(name),

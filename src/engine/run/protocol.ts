@@ -6,12 +6,12 @@ import type { KernelInstruction } from '../kernel/instruction.ts'
 import type { Milestone } from '../kernel/milestone.ts'
 import type { StepEvent } from '../kernel/observer.ts'
 import type { RandomStream } from '../kernel/random.ts'
-import type { Address, Behavior } from '../kernel/role.ts'
+import type { Address, ProtocolBehavior } from '../kernel/role.ts'
 import type { RunningWorld, UserOperation, World } from '../kernel/world.ts'
-import type { Sentence, StepExplanation, StepTimelineMark } from '../record/stepNote.ts'
-import type { ScenarioFormat } from '../scenario/parse.ts'
+import type { Sentence, StepExplanation, StepTimelineAnnotation } from '../record/stepNote.ts'
+import type { ValidationError } from '../scenario/createExpectedGotError.ts'
+import type { ScenarioParsingRules } from '../scenario/parse.ts'
 import type { Scenario, ScenarioAction } from '../scenario/scenario.ts'
-import type { ValidationError } from '../scenario/validationError.ts'
 import type { InvariantMonitors } from './invariantMonitor.ts'
 
 /** One procedure of pseudocode, as the listing shows it. */
@@ -30,7 +30,7 @@ export interface PseudocodeLine {
 }
 
 /** Work that remains unfinished when a run can make no more progress. */
-export interface StuckWork {
+export interface BlockedWorkExplanation {
   /** Explains what is blocked and why: "8 does not know 10 yet". */
   readonly says: Sentence
   /** The actions that would unblock the work. Absent if nothing can. */
@@ -57,7 +57,7 @@ export interface Protocol<S, M, T, C> {
    */
   readonly suite: PropertySuite<S> | ((config: unknown) => PropertySuite<S>)
   /** Returns the code that the nodes run. */
-  behavior(scenario: Scenario): Behavior<S, M, T, C> & RunWorkLimit<S>
+  behavior(scenario: Scenario): ProtocolBehavior<S, M, T, C> & RunCutoffRule<S>
   /** Returns the nodes that exist at the start, in creation order. */
   initialNodes(scenario: Scenario, workload: RandomStream): Iterable<readonly [Address, S]>
   /**
@@ -86,7 +86,7 @@ export interface Protocol<S, M, T, C> {
 }
 
 /** Lets a protocol stop a run that has become too expensive, for example because it sends too many messages. */
-export interface RunWorkLimit<S> {
+export interface RunCutoffRule<S> {
   /** Called before each step. Returns true to end the run. */
   mustCutOff?(world: World<S>, pendingEvents: number, steps: number): boolean
 }
@@ -156,12 +156,12 @@ interface ProtocolProgress<S, C> {
   /** The run ends after this many steps, even if the scenario waits for a later time. */
   readonly maxSteps?: number
   /** Returns the unfinished work at the end of a run, most important first. The list is empty if all work is done. */
-  stuck?(world: World<S>, scenario: Scenario): readonly StuckWork[]
+  stuck?(world: World<S>, scenario: Scenario): readonly BlockedWorkExplanation[]
   /**
    * Returns the error, if any, of a function that the scenario defines, such as its map function. The error is read
    * from the run's final state, but the page shows it at every step.
    */
-  userCodeFailure?(end: World<S>): StuckWork | undefined
+  userCodeFailure?(end: World<S>): BlockedWorkExplanation | undefined
 }
 
 /** Support for checking the properties in `Protocol.suite`, during a run and in the model checker. */
@@ -177,15 +177,15 @@ interface ProtocolChecking<S, M, T> {
 }
 
 /** Turns the facts that handlers report into notes. `self` is the node that reports the fact. */
-export interface FactNarration {
+export interface FactNarrator {
   /** Returns the sentences and pseudocode highlights of a fact. Called only for a step that is displayed. */
   describe(fact: Fact, self: Address): readonly StepExplanation[]
   /** Returns the fact's mark on the timeline, if it has one. Called for every recorded step. */
-  mark(fact: Fact, self: Address): StepTimelineMark | undefined
+  mark(fact: Fact, self: Address): StepTimelineAnnotation | undefined
 }
 
 /** The milestones of an invariant or liveness property. */
-export interface PropertyMilestones {
+export interface VerdictChangeMilestones {
   /** Shown when the property was false and becomes true again. */
   readonly restored?: Milestone | MilestoneRule
   /** Shown when the property becomes false, unless the step has another milestone. */
@@ -196,9 +196,9 @@ export interface PropertyMilestones {
  * The sentences and labels that explain a run. They are defined in `src/narration/`, apart from the protocol's logic.
  */
 export interface ProtocolNarration<S, M> {
-  readonly facts?: FactNarration
+  readonly facts?: FactNarrator
   /** Returns the milestones of the property with this name, if it has any. */
-  milestonesOfProperty?(name: string): PropertyMilestones | undefined
+  milestonesOfProperty?(name: string): VerdictChangeMilestones | undefined
   /** Returns a short description of an event, if the default text for a message or timer is not informative enough. */
   describeEvent?(event: StepEvent): string | undefined
   /** Describes a transition of the model checker without running its handler, which may be code that throws. */
@@ -232,11 +232,11 @@ export interface ProtocolNarration<S, M> {
    * Chooses the automatic key steps of a long run, such as a chain of MapReduce jobs. Returns undefined to use the
    * general rules.
    */
-  outline?(milestones: readonly (Milestone & { readonly step: number })[]): readonly LabeledStep[] | undefined
+  outline?(milestones: readonly (Milestone & { readonly step: number })[]): readonly StepNumberWithLabel[] | undefined
 }
 
 /** A step number with its label on the timeline. */
-export interface LabeledStep {
+export interface StepNumberWithLabel {
   readonly step: number
   readonly label: string
 }
@@ -264,7 +264,7 @@ interface ProtocolDisplay {
 
 /** A protocol that has a lab, and therefore also a scenario file format. */
 export interface LabProtocol<S, M, T, C> extends Protocol<S, M, T, C> {
-  readonly format: ScenarioFormat
+  readonly format: ScenarioParsingRules
   /**
    * The maximum number of steps that the page records automatically. The default is 200,000. Raise it only if the steps
    * of this protocol use little memory (a few hundred bytes each).

@@ -1,9 +1,15 @@
 import type { Scenario, ScenarioAction } from '../scenario/scenario.ts'
 import { actionsBeforeStep } from '../scenario/scenario.ts'
-import { type EventTraceOfRun, eventName, eventNames, messageName, messageNames } from './eventNames.ts'
 import type { Protocol } from './protocol.ts'
 import { ScenarioRun } from './run.ts'
 import { runAndTraceEvents } from './runTrace.ts'
+import {
+  type EventTraceOfRun,
+  stableNameOfMessage,
+  stableNameOfStep,
+  stableNamesOfMessages,
+  stableNamesOfSteps,
+} from './stableNamesOfSteps.ts'
 
 /**
  * Updating the step numbers of user actions takes one run of the scenario per action. If there are more actions than
@@ -90,7 +96,10 @@ function stepOf({ at_step }: ScenarioAction): number {
 
 function namesOf(action: ScenarioAction, run: EventTraceOfRun): readonly (string | undefined)[] {
   const { message } = action
-  return [eventName(run, stepOf(action)), message === undefined ? undefined : messageName(run, Number(message))]
+  return [
+    stableNameOfStep(run, stepOf(action)),
+    message === undefined ? undefined : stableNameOfMessage(run, Number(message)),
+  ]
 }
 
 function isAligned(action: ScenarioAction, run: EventTraceOfRun): boolean {
@@ -99,11 +108,11 @@ function isAligned(action: ScenarioAction, run: EventTraceOfRun): boolean {
 }
 
 function realignAction(action: ScenarioAction, run: EventTraceOfRun): { action: ScenarioAction; isStray: boolean } {
-  const event = action.at_event === undefined ? stepOf(action) : eventNames(run).indexOf(action.at_event) + 1
+  const event = action.at_event === undefined ? stepOf(action) : stableNamesOfSteps(run).indexOf(action.at_event) + 1
   const isGone = event === 0 && action.at_event !== undefined
   const at_step = Math.min(isGone ? stepOf(action) : event, run.steps.length)
   if (action.message === undefined) return { action: withEventNames({ ...action, at_step }, run), isStray: isGone }
-  const message = run.messages[messageNames(run).indexOf(String(action.message_name))]
+  const message = run.messages[stableNamesOfMessages(run).indexOf(String(action.message_name))]
   if (message === undefined) return { action: { ...action, at_step }, isStray: true }
   // An action can be applied to a message only while the message is in flight.
   const stepInFlight = Math.max(message.sentStep, Math.min(at_step, message.endStep - 1))

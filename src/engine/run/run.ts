@@ -1,12 +1,12 @@
 import type { KernelInstruction } from '../kernel/instruction.ts'
 import { Kernel } from '../kernel/kernel.ts'
-import { createMilestoneForMarkedAction, type Milestone } from '../kernel/milestone.ts'
+import { createMilestoneFromActionMark, type Milestone } from '../kernel/milestone.ts'
 import { RandomStream } from '../kernel/random.ts'
 import { type Microseconds, millisecondsToMicroseconds, secondsToMicroseconds } from '../kernel/time.ts'
 import type { World } from '../kernel/world.ts'
 import type { Scenario, ScenarioAction } from '../scenario/scenario.ts'
 import { commonActionToInstruction } from './commonActions.ts'
-import type { Protocol, RunWorkLimit } from './protocol.ts'
+import type { Protocol, RunCutoffRule } from './protocol.ts'
 import type { SkippedAction } from './skippedActions.ts'
 
 /** Identifies the action that an instruction came from. */
@@ -61,7 +61,7 @@ export class ScenarioRun<S, M, T, C> {
   readonly #userActionsByStep: Map<number, IndexedAction[]>
   readonly #until_us: Microseconds
   readonly #maxSteps: number
-  readonly #workLimit: RunWorkLimit<S>
+  readonly #workLimit: RunCutoffRule<S>
   /** The milestone of the action whose first step is being executed. */
   mark: Milestone | undefined
   /**
@@ -314,7 +314,7 @@ export class ScenarioRun<S, M, T, C> {
   }
 
   *#instructionsFor({ action, index }: IndexedAction): Generator<QueuedInstruction<C>, undefined> {
-    const mark = action.mark === undefined ? undefined : createMilestoneForMarkedAction(action.mark, action.mark_id)
+    const mark = action.mark === undefined ? undefined : createMilestoneFromActionMark(action.mark, action.mark_id)
     const isSkipped = this.#protocol.script?.skipsAction?.(action, this.kernel)
     if (isSkipped !== false) this.#withoutEffect.set(index, { action, index, step: this.kernel.steps })
     const label = { mark, action: index, awaitsEffect: isSkipped === undefined }

@@ -2,9 +2,9 @@ import type { MessageId } from '../kernel/instruction.ts'
 import { type KernelObserver, noopObserver, type StepEvent } from '../kernel/observer.ts'
 import type { Microseconds } from '../kernel/time.ts'
 import type { Scenario } from '../scenario/scenario.ts'
-import type { EventTraceOfRun, TracedMessage } from './eventNames.ts'
 import type { Protocol } from './protocol.ts'
 import { ScenarioRun } from './run.ts'
+import type { EventTraceOfRun, TracedMessage } from './stableNamesOfSteps.ts'
 
 /**
  * Runs a scenario and returns its events and messages, without node states. This is enough to name the events, and
@@ -56,7 +56,7 @@ export function attachEventTraceToRun<S, M, T, C>(
 }
 
 /** Returns the final arrival time of each message that the scenario delays. Other messages are omitted. */
-export function findDelayedArrivalTimes<S, M, T, C>(
+export function arrivalTimesOfDelayedMessages<S, M, T, C>(
   protocol: Protocol<S, M, T, C>,
   scenario: Scenario,
 ): ReadonlyMap<MessageId, Microseconds> {

@@ -1,8 +1,8 @@
+import { createExpectedGotError, formatDocumentPath, type ValidationError } from './createExpectedGotError.ts'
 import type { Scenario } from './scenario.ts'
-import { formatDocumentPath, type ValidationError, validationError } from './validationError.ts'
 
 /** A pseudocode line that a user may disable or replace with a variant. */
-export interface CodeMutation {
+export interface MutablePseudocodeLine {
   /** The line's id in the listing, in the form `procedure.line`. */
   readonly line: string
   /**
@@ -40,11 +40,11 @@ export function pseudocodeMutationsOf({
 /** Validates the lines that a scenario disables (`without`) or replaces (`instead`). */
 export function validateCodeMutations(
   { without, instead, config }: { readonly without?: unknown; readonly instead?: unknown; readonly config?: unknown },
-  mutations: readonly CodeMutation[],
+  mutations: readonly MutablePseudocodeLine[],
 ): ValidationError[] {
-  const unknownLine = (path: string, got: unknown, allowed: readonly CodeMutation[]) => {
+  const unknownLine = (path: string, got: unknown, allowed: readonly MutablePseudocodeLine[]) => {
     const lines = allowed.map(({ line }) => line)
-    return validationError(path, `one of ${lines.join(', ')}`, got, lines)
+    return createExpectedGotError(path, `one of ${lines.join(', ')}`, got, lines)
   }
   const removable = mutations.filter(({ canDisable }) => canDisable)
   const disabled = Array.isArray(without) ? (without as readonly unknown[]) : []
@@ -73,7 +73,9 @@ export function validateCodeMutations(
         ]
       const isKnown = typeof form === 'string' && Object.hasOwn(forms, form)
       const path = formatDocumentPath(['instead', line])
-      return isKnown ? [] : [validationError(path, `one of ${Object.keys(forms).join(', ')}`, form, Object.keys(forms))]
+      return isKnown
+        ? []
+        : [createExpectedGotError(path, `one of ${Object.keys(forms).join(', ')}`, form, Object.keys(forms))]
     }),
   ]
 }

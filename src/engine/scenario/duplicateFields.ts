@@ -1,4 +1,4 @@
-import { formatDocumentPath } from './validationError.ts'
+import { formatDocumentPath } from './createExpectedGotError.ts'
 import type { ScenarioLintWarning } from './warning.ts'
 
 /** An object or a list whose closing bracket has not been reached. */

@@ -1,5 +1,5 @@
+import type { ValidationError } from './createExpectedGotError.ts'
 import { describeJsonSyntaxError } from './jsonSyntaxError.ts'
-import type { ValidationError } from './validationError.ts'
 
 /** The maximum nesting depth of lists and objects. No valid file is this deep, and the call stack allows far more. */
 const MAX_DEPTH = 100
@@ -25,7 +25,7 @@ export function parseJsonDocument(text: string, noun: string, maxCharacters: num
 }
 
 /** Detects nesting that would overflow the stack of recursive code. `JSON.parse` itself accepts such nesting. */
-export function findNestingError(document: unknown): ValidationError | undefined {
+export function validateNestingDepth(document: unknown): ValidationError | undefined {
   if (!isDeeperThan(MAX_DEPTH, document)) return undefined
   return { path: '', text: `lists and objects are nested more than ${MAX_DEPTH} levels deep` }
 }

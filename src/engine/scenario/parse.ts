@@ -1,9 +1,7 @@
 import * as v from 'valibot'
-import { type CodeMutation, validateCodeMutations } from './codeMutations.ts'
-import { findNestingError, parseJsonDocument } from './jsonDocument.ts'
-import { SCENARIO_SCHEMA_VERSION, type Scenario, toScenarioDocument } from './scenario.ts'
-import { isObject } from './schemaHelpers.ts'
+import { type MutablePseudocodeLine, validateCodeMutations } from './codeMutations.ts'
 import {
+  createExpectedGotError,
   type DocumentPath,
   errorsFromSchemaIssues,
   formatDocumentPath,
@@ -11,9 +9,11 @@ import {
   type IsValidAtPath,
   unknownFieldError,
   type ValidationError,
-  validationError,
   withSpellingSuggestions,
-} from './validationError.ts'
+} from './createExpectedGotError.ts'
+import { parseJsonDocument, validateNestingDepth } from './jsonDocument.ts'
+import { SCENARIO_SCHEMA_VERSION, type Scenario, toScenarioDocument } from './scenario.ts'
+import { isObject } from './schemaHelpers.ts'
 import type { ScenarioLintWarning } from './warning.ts'
 
 /**
@@ -32,7 +32,7 @@ export interface UserCodeRunner {
    */
   isReady(scenario: Scenario): boolean
   /** Computes the results that a run needs, in a form that a worker can post. It may pass early results to `report`. */
-  precompute(scenario: Scenario, report: (progress: UserCodeProgress) => void): unknown
+  precompute(scenario: Scenario, report: (progress: UserCodeProgressReport) => void): unknown
   /**
    * Caches the results that `precompute` returned in a worker. Afterward `isReady` returns true for this scenario, even
    * if the worker produced no results.
@@ -44,14 +44,14 @@ export interface UserCodeRunner {
   warningsAfterRun?(scenario: Scenario): string[]
 }
 
-export interface UserCodeProgress {
+export interface UserCodeProgressReport {
   /** A sentence for the user. */
   readonly text: string
   readonly results: unknown
 }
 
 /** Describes how to parse and validate a lab's scenarios. */
-export interface ScenarioFormat {
+export interface ScenarioParsingRules {
   readonly schema: v.GenericSchema
   /** Expands shorthand before validation, for example by converting node names to identifiers. */
   resolve?(document: Record<string, unknown>): ScenarioWithShorthandExpanded
@@ -76,7 +76,7 @@ export interface ScenarioFormat {
   /** Whether a scenario may set `network.fifo`. The lab's model checker settings must then keep the order too. */
   readonly supportsFifo?: boolean
   /** The pseudocode lines that may be disabled or replaced. */
-  readonly mutations?: readonly CodeMutation[]
+  readonly mutations?: readonly MutablePseudocodeLine[]
   /**
    * Validates constraints between fields, which the schema cannot express, such as an identifier that does not fit in
    * `bits`. `isValid(path)` returns whether the schema accepted the value at `path`. Only such values may be read.
@@ -96,7 +96,10 @@ export type ScenarioParseResult =
   | { readonly ok: false; readonly errors: readonly ValidationError[] }
 
 /** Parses and validates a scenario from JSON text. Returns either the whole scenario or all validation errors. */
-export function parseScenario(text: string, formats: Readonly<Record<string, ScenarioFormat>>): ScenarioParseResult {
+export function parseScenario(
+  text: string,
+  formats: Readonly<Record<string, ScenarioParsingRules>>,
+): ScenarioParseResult {
   const parsed = parseJsonDocument(text, 'scenario', MAX_SCENARIO_CHARACTERS)
   return parsed.ok ? validateScenario(parsed.document, formats) : failWith(parsed.error)
 }
@@ -104,13 +107,13 @@ export function parseScenario(text: string, formats: Readonly<Record<string, Sce
 /** Validates a scenario that has already been parsed into an object. */
 export function validateScenario(
   document: unknown,
-  formats: Readonly<Record<string, ScenarioFormat>>,
+  formats: Readonly<Record<string, ScenarioParsingRules>>,
 ): ScenarioParseResult {
-  const nestingError = findNestingError(document)
+  const nestingError = validateNestingDepth(document)
   if (nestingError !== undefined) return failWith(nestingError)
   if (!isObject(document)) {
     return failWith(
-      validationError('', 'a scenario object with the fields schema, lab, title, config and actions', document),
+      createExpectedGotError('', 'a scenario object with the fields schema, lab, title, config and actions', document),
     )
   }
   // Remove the `lesson` field, so that it does not appear in links and exports. It is needed only at build time.
@@ -125,7 +128,8 @@ export function validateScenario(
   if (newer !== undefined) return failWith(newer)
   const labs = Object.keys(formats)
   const format = typeof fields.lab === 'string' && Object.hasOwn(formats, fields.lab) ? formats[fields.lab] : undefined
-  if (format === undefined) return failWith(validationError('lab', `one of ${labs.join(', ')}`, fields.lab, labs))
+  if (format === undefined)
+    return failWith(createExpectedGotError('lab', `one of ${labs.join(', ')}`, fields.lab, labs))
   const resolved = format.resolve?.(fields) ?? { document: fields, errors: [] }
   const checked = checkFields(resolved.document, format)
   if (checked.ok && resolved.errors.length === 0) return checked
@@ -138,7 +142,7 @@ export function validateScenario(
   return { ok: false, errors: withSpellingSuggestions([...resolved.errors, ...others]) }
 }
 
-function checkFields(fields: Record<string, unknown>, format: ScenarioFormat): ScenarioParseResult {
+function checkFields(fields: Record<string, unknown>, format: ScenarioParsingRules): ScenarioParseResult {
   const parsed = v.safeParse(format.schema, fields)
   const schemaErrors = parsed.success ? [] : errorsFromSchemaIssues(parsed.issues)
   const invalidPaths = new Set(schemaErrors.flatMap(({ path }) => withParents(path)))
@@ -194,21 +198,21 @@ function newerVersionError(schema: unknown): ValidationError | undefined {
   }
 }
 
-function validateFifoSupport({ network }: Record<string, unknown>, format: ScenarioFormat): ValidationError[] {
+function validateFifoSupport({ network }: Record<string, unknown>, format: ScenarioParsingRules): ValidationError[] {
   if (format.supportsFifo || !isObject(network) || network.fifo !== true) return []
   return [{ path: 'network.fifo', text: 'FIFO channels are available only in your own protocol (the lab "custom")' }]
 }
 
 function validateExpectations(
   fields: Record<string, unknown>,
-  { properties }: ScenarioFormat,
+  { properties }: ScenarioParsingRules,
   isValid: IsValidAtPath,
 ): ValidationError[] {
   if (properties === undefined || !Array.isArray(fields.expect)) return []
   return fields.expect.flatMap((expectation: { property: string }, i) => {
     if (!isValid(['expect', i]) || properties.includes(expectation.property)) return []
     const path = formatDocumentPath(['expect', i, 'property'])
-    return [validationError(path, `one of ${properties.join(', ')}`, expectation.property, properties)]
+    return [createExpectedGotError(path, `one of ${properties.join(', ')}`, expectation.property, properties)]
   })
 }
 
@@ -226,7 +230,7 @@ function validateTotalAdvance(fields: Record<string, unknown>, isValid: IsValidA
     0,
   )
   return total > MAX_ADVANCE_s
-    ? [validationError('actions', `"advance" actions that total at most ${MAX_ADVANCE_s} s`, total)]
+    ? [createExpectedGotError('actions', `"advance" actions that total at most ${MAX_ADVANCE_s} s`, total)]
     : []
 }
 
@@ -242,7 +246,11 @@ function validateActionTimes(fields: Record<string, unknown>, isValid: IsValidAt
     if (at_ms === undefined) return
     if (at_ms < latest)
       errors.push(
-        validationError(['actions', i, 'at_ms'], `at least ${latest}, which is the time of an earlier action`, at_ms),
+        createExpectedGotError(
+          ['actions', i, 'at_ms'],
+          `at least ${latest}, which is the time of an earlier action`,
+          at_ms,
+        ),
       )
     else latest = at_ms
   })

@@ -60,11 +60,11 @@ export interface ScenarioKeyStep {
   readonly show?: Readonly<Record<string, boolean>>
   /** Whether to stop halfway through the step, while its message is still in flight. */
   readonly in_flight?: boolean
-  readonly logical_time?: KeyStepLogicalTime
+  readonly logical_time?: LogicalTimeSettingsOfKeyStep
 }
 
 /** The settings with which a key step shows the logical time diagram. */
-export interface KeyStepLogicalTime {
+export interface LogicalTimeSettingsOfKeyStep {
   readonly timestamps: 'none' | 'lamport' | 'vector'
   /** At most two events to select in the diagram, each given by the letter that labels it. */
   readonly events?: readonly string[]

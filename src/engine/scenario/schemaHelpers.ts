@@ -1,5 +1,5 @@
 import * as v from 'valibot'
-import { describeExpectedValue } from './validationError.ts'
+import { describeExpectedValue } from './createExpectedGotError.ts'
 
 /** Adds a description to a schema. It appears in the published JSON Schema. */
 export function withDescription<S extends v.GenericSchema>(description: string, schema: S) {

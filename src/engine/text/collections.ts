@@ -1,5 +1,5 @@
 /** Returns the integers from `from` to `to`, inclusive. */
-export const integersBetween = (from: number, to: number): readonly number[] =>
+export const inclusiveIntegerRange = (from: number, to: number): readonly number[] =>
   Array.from({ length: to - from + 1 }, (_, i) => from + i)
 
 export const typedObjectKeys = <N extends string>(record: Readonly<Record<N, unknown>>): readonly N[] =>

@@ -68,7 +68,7 @@ export const FILE_TYPE_SAMPLE_BYTES = 65_536
  * caller can then stream the file from that offset. Returns undefined if these bytes are not UTF-8 or contain no
  * complete line; the file must then be decoded as a whole.
  */
-export function findUtf8TextOffset(head: Uint8Array<ArrayBuffer>): number | undefined {
+export function findStartOfUtf8Text(head: Uint8Array<ArrayBuffer>): number | undefined {
   const decoded = decodeToUtf8(head.subarray(0, head.lastIndexOf(LF) + 1))
   const isPlain = decoded.ok && decoded.note === undefined && decoded.bytes.buffer === head.buffer
   return isPlain && decoded.bytes.length > 0 ? decoded.bytes.byteOffset - head.byteOffset : undefined

@@ -8,7 +8,7 @@ export interface ValueWithLineNumber {
 }
 
 /** A syntax error in EDN or JSON text, with its line number. */
-export class EdnJsonSyntaxError extends Error {
+export class EdnOrJsonSyntaxError extends Error {
   readonly line: number
 
   constructor(line: number, message: string) {
@@ -23,7 +23,7 @@ const MAX_DEPTH = 100
 /**
  * Parses the top-level values of a text in JSON or EDN (Clojure's data format). If the text is one list, returns its
  * items. Numbers keep all their digits. EDN keywords and symbols become strings, sets become lists, and tags are
- * ignored. Commas are optional in both formats. Throws an `EdnJsonSyntaxError` for invalid text.
+ * ignored. Commas are optional in both formats. Throws an `EdnOrJsonSyntaxError` for invalid text.
  */
 export function readEdnOrJsonValues(text: string, syntax: 'edn' | 'json'): ValueWithLineNumber[] {
   const reader = new Reader(text, syntax === 'json')
@@ -164,8 +164,8 @@ class Reader {
     }
   }
 
-  #error(message: string): EdnJsonSyntaxError {
-    return new EdnJsonSyntaxError(this.#lineHere(), message)
+  #error(message: string): EdnOrJsonSyntaxError {
+    return new EdnOrJsonSyntaxError(this.#lineHere(), message)
   }
 }
 

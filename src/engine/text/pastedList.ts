@@ -148,7 +148,7 @@ function classifyEntries(text: string, names: RegExp | undefined): ListEntry[] {
  *
  * @param names a pattern for entries that must also count as names. It is tested with any trailing colon included.
  */
-export function parseNamedIntegers(
+export function parseNamedIntegerLists(
   text: string,
   rules: IntegerListRules,
   names?: RegExp,
@@ -180,7 +180,7 @@ export function parseNamedIntegers(
 
 /** Parses a list of whole numbers without names, in the given order. */
 export function parsePastedIntegers(text: string, rules: IntegerListRules): ParsedInput<number[]> {
-  const parsed = parseNamedIntegers(text, rules)
+  const parsed = parseNamedIntegerLists(text, rules)
   if (!parsed.ok) return parsed
   const name = parsed.value.find((group) => group.name !== undefined)?.name
   if (name === undefined) return { ok: true, value: parsed.value[0]?.values ?? [] }

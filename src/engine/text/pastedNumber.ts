@@ -55,5 +55,5 @@ const SIZE_UNITS = [
 ]
 
 /** The units from bytes to PB, for a field whose own unit has `unitBytes` bytes. 1 KB is 1,024 bytes. */
-export const binarySizeUnits = (unitBytes: number): UnitConversionTable =>
+export const createByteUnitConversionTable = (unitBytes: number): UnitConversionTable =>
   SIZE_UNITS.map((pattern, power) => [pattern, 1024 ** power / unitBytes])

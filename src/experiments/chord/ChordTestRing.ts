@@ -57,7 +57,7 @@ export interface ChordLookupOutcome {
  * Creates a simulation kernel that holds all nodes of a ring in their initial state. No invariants are checked while it
  * runs, because each experiment checks the lookup results itself.
  */
-export async function createPopulatedChordKernel(
+export async function createKernelWithChordNodes(
   config: ChordTestRingConfig,
   seed: number,
   yieldControl: YieldToEventLoop = NO_OP_YIELD,
@@ -90,7 +90,7 @@ export async function buildChordTestRing(
   seed: number,
   yieldControl: YieldToEventLoop = NO_OP_YIELD,
 ): Promise<ChordTestRing> {
-  return new ChordTestRing(await createPopulatedChordKernel(config, seed, yieldControl), seed)
+  return new ChordTestRing(await createKernelWithChordNodes(config, seed, yieldControl), seed)
 }
 
 /** A simulated Chord ring for experiments, with the list of its live nodes. */

@@ -10,7 +10,7 @@ import { defineDecimalParameter, defineIntegerParameter, SEED_PARAMETER } from '
 import { arithmeticMean } from '../statistics.ts'
 import {
   ChordTestRing,
-  createPopulatedChordKernel,
+  createKernelWithChordNodes,
   NO_LOOKUP_ANSWERED_NOTE,
   toChordLookupOutcome,
 } from './ChordTestRing.ts'
@@ -110,7 +110,7 @@ export default defineExperiment({
   async run({ nodes, successors, rate, stabilizeMin_s: min, stabilizeMax_s: max, lookups, seed }, yieldControl) {
     const every = (rounds: number) => ({ min: rounds * min * 1000, max: rounds * max * 1000 })
 
-    const kernel = await createPopulatedChordKernel(
+    const kernel = await createKernelWithChordNodes(
       {
         nodes: { count: nodes, placement: 'random' },
         successors,

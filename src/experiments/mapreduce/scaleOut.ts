@@ -1,9 +1,5 @@
 import { log10ChartAxis } from '../chartSpecs.ts'
-import {
-  createSortBenchmarkExperiment,
-  SIMULATED_JOB_TIME_CURVE,
-  SORT_BENCHMARK_TOTAL_WORK_s,
-} from './sortBenchmark.ts'
+import { createSortBenchmarkExperiment, SIMULATED_JOB_TIME_CURVE, SORT_JOB_SEQUENTIAL_TIME_s } from './sortBenchmark.ts'
 
 const WORKERS = [2, 5, 10, 20, 50, 100, 200]
 
@@ -29,7 +25,7 @@ export default createSortBenchmarkExperiment(
             name: 'work / workers',
             label: 'Ideal speedup',
             source: 'total task time divided by the number of workers',
-            points: WORKERS.map((workers) => [workers, SORT_BENCHMARK_TOTAL_WORK_s / workers]),
+            points: WORKERS.map((workers) => [workers, SORT_JOB_SEQUENTIAL_TIME_s / workers]),
           },
         ],
       },

@@ -3,7 +3,7 @@ import { RandomStream } from '../../engine/kernel/random.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { reducerForKey } from '../../protocols/mapreduce/data/partitioners.ts'
 import { chartAxisFromZero, defineLineChart, defineMetricCurve, fractionChartAxis } from '../chartSpecs.ts'
-import { defineExperiment, type ExperimentMeasurement, type ParameterValuesOf } from '../defineExperiment.ts'
+import { type ComputedExperimentResult, defineExperiment, type ParameterValuesOf } from '../defineExperiment.ts'
 import type { Experiment, ParameterValues, YieldToEventLoop } from '../experiment.ts'
 import { invalidParameterValueError, validateParameterAtMost } from '../parameterErrors.ts'
 import { defineIntegerParameter, SEED_PARAMETER } from '../parameters.ts'
@@ -112,12 +112,12 @@ export function createSortBenchmarkExperiment(
 
 const [MAP_s, REDUCE_s, SLOWNESS] = [22, 230, 4.7] as const
 /** The time that all tasks would take in sequence, with the default parameters. */
-export const SORT_BENCHMARK_TOTAL_WORK_s = 375 * MAP_s + 100 * REDUCE_s
+export const SORT_JOB_SEQUENTIAL_TIME_s = 375 * MAP_s + 100 * REDUCE_s
 /** Workers that are not stragglers are faster or slower by up to this fraction. */
 const SPEED_VARIATION = 0.05
 
 /** Runs the job in the simulation engine, with the real scheduler, heartbeats and backup tasks. */
-async function runSortJob(values: Values, yieldControl: YieldToEventLoop): Promise<ExperimentMeasurement> {
+async function runSortJob(values: Values, yieldControl: YieldToEventLoop): Promise<ComputedExperimentResult> {
   const tasks = values.maps + values.reducers
   const { job, operations } = await runMapReduceJob(sortScenario(values), ({ mapsDone, reducesDone }) =>
     yieldControl(Math.min(1, (mapsDone + reducesDone) / tasks)),

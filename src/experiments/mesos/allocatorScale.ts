@@ -2,8 +2,8 @@ import { range } from 'd3-array'
 import { RandomStream } from '../../engine/kernel/random.ts'
 import { ALLOCATION_MODULES } from '../../protocols/mesos/allocator/modules.ts'
 import { runAllocationRound } from '../../protocols/mesos/allocator/round.ts'
-import { AllocationSorter, frameworkWithoutResources } from '../../protocols/mesos/allocator/sorter.ts'
-import { type AgentResources, sumResources } from '../../protocols/mesos/resources.ts'
+import { AllocationSorter, createEmptyFrameworkToRank } from '../../protocols/mesos/allocator/sorter.ts'
+import { type ResourcesOnAgent, sumResources } from '../../protocols/mesos/resources.ts'
 import { defineLineChart, log10ChartAxis } from '../chartSpecs.ts'
 import { defineExperiment } from '../defineExperiment.ts'
 import { defineIntegerParameter, SEED_PARAMETER } from '../parameters.ts'
@@ -87,10 +87,10 @@ export default defineExperiment({
   },
 })
 
-export const createIdenticalAgents = (count: number): AgentResources[] =>
+export const createIdenticalAgents = (count: number): ResourcesOnAgent[] =>
   range(count).map((i) => ({ agent: `S${i + 1}`, cpus: 8, mem_gb: 16 }))
 
-function createRandomAgents(count: number, seed: number): AgentResources[] {
+function createRandomAgents(count: number, seed: number): ResourcesOnAgent[] {
   const random = new RandomStream(seed, 'workload')
   return createIdenticalAgents(count).map(({ agent }) => ({
     agent,
@@ -103,7 +103,7 @@ function createRandomAgents(count: number, seed: number): AgentResources[] {
  * Returns the time of one allocation round in milliseconds. It takes the fastest of several measurements to exclude
  * noise.
  */
-function timeAllocation(agents: readonly AgentResources[], frameworks: number): number {
+function timeAllocation(agents: readonly ResourcesOnAgent[], frameworks: number): number {
   const end_ms = performance.now() + TIMING_BUDGET_ms
   let fastest = Number.POSITIVE_INFINITY
   do {
@@ -121,10 +121,10 @@ function timeAllocation(agents: readonly AgentResources[], frameworks: number): 
 
 /** Runs one DRF allocation round for frameworks that hold no resources yet. */
 export function runOneAllocationRound(
-  parts: readonly AgentResources[],
+  parts: readonly ResourcesOnAgent[],
   frameworks: number,
 ): { comparisons: number; shares: readonly number[] } {
-  const claims = range(frameworks).map((rank) => frameworkWithoutResources(`F${rank + 1}`, 1, rank))
+  const claims = range(frameworks).map((rank) => createEmptyFrameworkToRank(`F${rank + 1}`, 1, rank))
   const free = sumResources(parts)
   const sorter = new AllocationSorter(ALLOCATION_MODULES.drf, claims, () => 1, free)
   const grants = runAllocationRound({ sorter, agents: parts, free, quotas: {}, skipReason: () => undefined })

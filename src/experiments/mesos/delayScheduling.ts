@@ -6,7 +6,7 @@ import { defineExperiment, type ParameterValuesOf } from '../defineExperiment.ts
 import { validateParameterAtMost } from '../parameterErrors.ts'
 import { defineChoiceParameter, defineDecimalParameter, defineIntegerParameter, SEED_PARAMETER } from '../parameters.ts'
 import { arithmeticMean } from '../statistics.ts'
-import { JOB_COMPLETION_CHART, jobCompletionSeries } from './jobTimes.ts'
+import { createJobCompletionCdfSeries, JOB_COMPLETION_CHART } from './jobTimes.ts'
 import { createMesosExperimentScenario, runAndCollectTaskAttempts, type TimedTaskAttempt } from './runCluster.ts'
 
 /** The number of replicas of each block, as in HDFS. */
@@ -112,7 +112,7 @@ export default defineExperiment({
         local: arithmeticMean(tasks.map((task) => (task.task.prefers.includes(runOf(task).agent) ? 1 : 0))),
         meanJob_s: arithmeticMean(jobs_s),
       },
-      series: [jobCompletionSeries(jobs_s)],
+      series: [createJobCompletionCdfSeries(jobs_s)],
     }
   },
 })

@@ -14,7 +14,7 @@ import {
   type JobInGranularityExperiment,
   TASK_SLOTS_PER_AGENT,
 } from './granularityWorkload.ts'
-import { JOB_COMPLETION_CHART, jobCompletionSeries } from './jobTimes.ts'
+import { createJobCompletionCdfSeries, JOB_COMPLETION_CHART } from './jobTimes.ts'
 import { createMesosExperimentScenario, runAndCollectTaskAttempts, type TimedTaskAttempt } from './runCluster.ts'
 
 const TASK_DURATIONS_s = [10, 20, 50, 100, 200]
@@ -113,7 +113,7 @@ export default defineExperiment({
         meanLarge_s: arithmeticMean(timesOf(large, lastEnd)),
         lost_s: cpuSecondsLostInCrashes(attempts, crashes),
       },
-      series: [jobCompletionSeries(small_s)],
+      series: [createJobCompletionCdfSeries(small_s)],
     }
   },
 })

@@ -12,6 +12,6 @@ export const JOB_COMPLETION_CHART = defineLineChart(
   [COMPLETED.name],
 )
 
-export function jobCompletionSeries(times_s: readonly number[]): ExperimentSeries {
+export function createJobCompletionCdfSeries(times_s: readonly number[]): ExperimentSeries {
   return { ...COMPLETED, points: cumulativeDistribution(times_s, 0) }
 }

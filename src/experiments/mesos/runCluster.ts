@@ -2,7 +2,7 @@ import * as v from 'valibot'
 import { ScenarioRun } from '../../engine/run/run.ts'
 import { SCENARIO_SCHEMA_VERSION, type Scenario } from '../../engine/scenario/scenario.ts'
 import { narratedMesosProtocol } from '../../narration/mesos/protocol.ts'
-import { getMesosOperationsBySubject } from '../../protocols/mesos/result.ts'
+import { getMesosOperationsAbout } from '../../protocols/mesos/result.ts'
 import type { mesosActionSchema, mesosConfigSchema } from '../../protocols/mesos/scenario/config.ts'
 import { mesosScenarioFormat } from '../../protocols/mesos/scenario/format.ts'
 import type { MesosWorld } from '../../protocols/mesos/world.ts'
@@ -49,7 +49,7 @@ export async function runAndCollectTaskAttempts(
 }
 
 function collectAttempts(world: MesosWorld): TimedTaskAttempt[] {
-  return getMesosOperationsBySubject(world, 'task').map(
+  return getMesosOperationsAbout(world, 'task').map(
     ({ description, invoked_us, returned_us = Number.POSITIVE_INFINITY }) => {
       const { framework, task, agent } = description
       return { framework, task, agent, started_s: invoked_us / 1e6, ended_s: returned_us / 1e6 }

@@ -4,7 +4,7 @@ import type { UserOperation } from '../../engine/kernel/world.ts'
 import { ScenarioRun } from '../../engine/run/run.ts'
 import { narratedMesosProtocol } from '../../narration/mesos/protocol.ts'
 import { jobOfTask } from '../../protocols/mesos/framework/placement.ts'
-import { getMesosOperationsBySubject } from '../../protocols/mesos/result.ts'
+import { getMesosOperationsAbout } from '../../protocols/mesos/result.ts'
 import type { MesosConfig, SchedulerArchitecture } from '../../protocols/mesos/scenario/config.ts'
 import { namesOf, toAgentSpecs } from '../../protocols/mesos/scenario/specs.ts'
 import { frameworkStateOf } from '../../protocols/mesos/world.ts'
@@ -87,7 +87,7 @@ export function runSchedulerWorkload(
     from_us: invoked_us,
     to_us: returned_us,
   })
-  const tasks = getMesosOperationsBySubject(run.kernel, 'task').map((operation) => {
+  const tasks = getMesosOperationsAbout(run.kernel, 'task').map((operation) => {
     const { agent, framework, task } = operation.description
     const arrived_us = arrivals.get(jobOfTask(frameworkStateOf(run.kernel, framework), task)) ?? 0
     return { machine: agent, framework, arrived_us, ...spanOf(operation) }
@@ -95,7 +95,7 @@ export function runSchedulerWorkload(
   const locked: MachineInterval[] = []
   const conflicts: PlacementConflict[] = []
   let answers = 0
-  for (const offer of getMesosOperationsBySubject(run.kernel, 'offer')) {
+  for (const offer of getMesosOperationsAbout(run.kernel, 'offer')) {
     const { framework, resources } = offer.description
     const span = spanOf(offer)
     const answer = offer.result as { conflicts?: readonly { agent: string }[] } | undefined

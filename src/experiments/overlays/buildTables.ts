@@ -3,7 +3,7 @@ import { RandomStream } from '../../engine/kernel/random.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import type { YieldToEventLoop } from '../experiment.ts'
 import type { AnyDhtKernel, DhtAdapter, DhtNodeCommand } from './dhtAdapters.ts'
-import type { DhtWorkload } from './workload.ts'
+import type { DhtComparisonSettings } from './workload.ts'
 
 /** The state of every node, including its routing tables. */
 export type DhtNodeStates = ReadonlyMap<DhtId, object>
@@ -28,7 +28,7 @@ export function runCommandsInSequence(kernel: AnyDhtKernel, commands: Iterable<D
 export async function buildDhtNodeStates(
   adapter: DhtAdapter,
   ids: readonly DhtId[],
-  workload: DhtWorkload,
+  workload: DhtComparisonSettings,
   yieldControl: YieldToEventLoop,
 ): Promise<DhtNodeStates> {
   const tables = new Map<DhtId, object>()

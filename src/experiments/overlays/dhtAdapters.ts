@@ -1,6 +1,6 @@
 import type { Kernel } from '../../engine/kernel/kernel.ts'
 import { RandomStream } from '../../engine/kernel/random.ts'
-import type { Behavior } from '../../engine/kernel/role.ts'
+import type { ProtocolBehavior } from '../../engine/kernel/role.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { narratedChordProtocol } from '../../narration/chord/protocol.ts'
 import { createChordRouter } from '../../protocols/chord/checks/lookupStatistics.ts'
@@ -15,11 +15,11 @@ import { OVERLAY_NAMES, type OverlayName } from '../../protocols/overlays/config
 import type { OverlayCommand } from '../../protocols/overlays/messages.ts'
 import { OVERLAYS_BY_NAME } from '../../protocols/overlays/overlaysByName.ts'
 import type { OverlayNodeState } from '../../protocols/overlays/peer.ts'
-import { createMembersWithCorrectTables } from '../../protocols/overlays/population.ts'
+import { createConvergedOverlayNodes } from '../../protocols/overlays/population.ts'
 import { createOverlayBehavior } from '../../protocols/overlays/role.ts'
 import { getOverlaySettings } from '../../protocols/overlays/settings.ts'
 import { DEFAULT_TEST_RING_CONFIG, scenarioWithoutActions } from '../chord/ChordTestRing.ts'
-import type { DhtWorkload } from './workload.ts'
+import type { DhtComparisonSettings } from './workload.ts'
 
 export const COMPARED_DHT_NAMES = ['chord', ...OVERLAY_NAMES] as const
 export type ComparedDhtName = (typeof COMPARED_DHT_NAMES)[number]
@@ -39,7 +39,7 @@ export interface DhtAdapter<S extends object = object> {
    * experiment.
    */
   readonly scenario: Scenario
-  readonly behavior: Behavior<S, unknown, unknown, Command>
+  readonly behavior: ProtocolBehavior<S, unknown, unknown, Command>
   /**
    * Computes a lookup's path directly from the routing tables, without sending messages. Absent for Kademlia, where the
    * path can only be found by running the protocol.
@@ -62,10 +62,16 @@ export interface DhtAdapter<S extends object = object> {
   groundTruth(members: ReadonlyMap<DhtId, S>): { ownerOf(key: DhtId): DhtId | undefined }
 }
 
-export const createDhtAdapter = (name: ComparedDhtName, workload: DhtWorkload): DhtAdapter =>
+export const createDhtAdapter = (name: ComparedDhtName, workload: DhtComparisonSettings): DhtAdapter =>
   name === 'chord' ? chordAdapter(workload) : overlayAdapter(name, workload)
 
-function chordAdapter({ nodes: count, placement, bits, successors, seed }: DhtWorkload): DhtAdapter<ChordState> {
+function chordAdapter({
+  nodes: count,
+  placement,
+  bits,
+  successors,
+  seed,
+}: DhtComparisonSettings): DhtAdapter<ChordState> {
   const config: ChordConfig = { ...DEFAULT_TEST_RING_CONFIG, bits, successors, nodes: { count, placement } }
   const scenario = scenarioWithoutActions('chord', config, seed)
   return {
@@ -98,7 +104,7 @@ function chordAdapter({ nodes: count, placement, bits, successors, seed }: DhtWo
   }
 }
 
-function overlayAdapter(name: OverlayName, workload: DhtWorkload): DhtAdapter<OverlayNodeState> {
+function overlayAdapter(name: OverlayName, workload: DhtComparisonSettings): DhtAdapter<OverlayNodeState> {
   const { nodes: count, placement, seed, successors: _successors, ...settings } = workload
   const scenario = scenarioWithoutActions(
     'overlays',
@@ -112,7 +118,7 @@ function overlayAdapter(name: OverlayName, workload: DhtWorkload): DhtAdapter<Ov
     scenario,
     behavior: createOverlayBehavior(rules),
     router: name === 'kademlia' ? undefined : overlay.router,
-    computeTables: (ids) => createMembersWithCorrectTables(ids, rules, seed),
+    computeTables: (ids) => createConvergedOverlayNodes(ids, rules, seed),
     join: (id, via) => [[id, { do: 'join', via }]],
     maintenance: () => [],
     countEntries: (n) => overlay.contacts(n).length,

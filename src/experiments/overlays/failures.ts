@@ -12,7 +12,7 @@ import {
 } from './charts.ts'
 import { collectLookupStats } from './lookupStats.ts'
 import { measureEachDht } from './measure.ts'
-import { dhtExperimentParameters, validateDhtWorkload } from './parameters.ts'
+import { dhtExperimentParameters, validateDhtComparisonSettings } from './parameters.ts'
 
 /** The length of Chord's successor list. It equals the size of Pastry's leaf set, so that the comparison is fair. */
 const SUCCESSORS = 8
@@ -91,7 +91,7 @@ export default defineExperiment({
     ),
     defineDhtComparisonSweep('Correct lookups vs. number of nodes', 'Right', CORRECT_AXIS, NODE_COUNT_SWEEP),
   ],
-  validate: validateDhtWorkload,
+  validate: validateDhtComparisonSettings,
   run: (values, yieldControl) =>
     measureEachDht(values, yieldControl, async (testbed, lookups, yieldControl) => {
       const { right, hops, timeouts, messages, rightPaths } = await collectLookupStats(testbed, lookups, yieldControl)

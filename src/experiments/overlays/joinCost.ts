@@ -10,7 +10,7 @@ import {
   type TheoreticalCurve,
 } from './charts.ts'
 import { measureEachDht } from './measure.ts'
-import { dhtExperimentParameters, toDhtWorkload, validateDhtWorkload } from './parameters.ts'
+import { dhtExperimentParameters, toDhtComparisonSettings, validateDhtComparisonSettings } from './parameters.ts'
 
 const FORMULAS: readonly TheoreticalCurve[] = [
   {
@@ -69,9 +69,9 @@ export default defineExperiment({
       FORMULAS,
     ),
   ],
-  validate: validateDhtWorkload,
+  validate: validateDhtComparisonSettings,
   async run(values, yieldControl) {
-    const size = 2 ** toDhtWorkload(values).bits
+    const size = 2 ** toDhtComparisonSettings(values).bits
     // The joins reuse the generator of random lookups. A lookup's key becomes the ID of a new node, and the lookup's
     // start node becomes the member through which the new node joins.
     return measureEachDht(

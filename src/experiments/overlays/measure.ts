@@ -1,13 +1,13 @@
-import type { ExperimentMeasurement } from '../defineExperiment.ts'
+import type { ComputedExperimentResult } from '../defineExperiment.ts'
 import type { CurvePoints, ExperimentSeries, ParameterValues, YieldToEventLoop } from '../experiment.ts'
 import { buildDhtNodeStates } from './buildTables.ts'
 import { DhtTestbed } from './DhtTestbed.ts'
 import { COMPARED_DHT_NAMES, createDhtAdapter, getDhtDisplayName } from './dhtAdapters.ts'
-import { toDhtWorkload } from './parameters.ts'
-import { type DhtLookupRequest, generateLookupRequests, workloadNodeIds } from './workload.ts'
+import { toDhtComparisonSettings } from './parameters.ts'
+import { type DhtLookupRequest, generateDhtNodeIds, generateLookupRequests } from './workload.ts'
 
 /** The results for one DHT. */
-export interface DhtMeasurement {
+export interface ResultsOfOneDht {
   /** The metrics by name. The experiment's summary puts the DHT's name in front, so `Hops` becomes `chordHops`. */
   readonly figures: Readonly<Record<string, number>>
   readonly points: CurvePoints
@@ -24,11 +24,11 @@ export async function measureEachDht(
     testbed: DhtTestbed,
     lookups: readonly DhtLookupRequest[],
     yieldControl: YieldToEventLoop,
-  ) => Promise<DhtMeasurement>,
-): Promise<ExperimentMeasurement> {
+  ) => Promise<ResultsOfOneDht>,
+): Promise<ComputedExperimentResult> {
   const { lookups: count = 0, failed = 0 } = values
-  const workload = toDhtWorkload(values)
-  const ids = workloadNodeIds(workload)
+  const workload = toDhtComparisonSettings(values)
+  const ids = generateDhtNodeIds(workload)
   const names = COMPARED_DHT_NAMES.filter((name) => values.overlay === 'all' || values.overlay === name)
   const summary: Record<string, number> = {}
   const series: ExperimentSeries[] = []

@@ -1,9 +1,9 @@
-import type { ValidationError } from '../../engine/scenario/validationError.ts'
+import type { ValidationError } from '../../engine/scenario/createExpectedGotError.ts'
 import type { ExperimentParameter, ParameterValues } from '../experiment.ts'
 import { invalidParameterValueError } from '../parameterErrors.ts'
 import { defineChoiceParameter, defineIntegerParameter, SEED_PARAMETER } from '../parameters.ts'
 import { COMPARED_DHT_NAMES } from './dhtAdapters.ts'
-import type { DhtWorkload } from './workload.ts'
+import type { DhtComparisonSettings } from './workload.ts'
 
 const MAX_BITS = 32
 const DEFAULT_DIGIT_BITS = 2
@@ -47,14 +47,14 @@ export function dhtExperimentParameters<Own extends ExperimentParameter = never>
  * Converts parameter values into a workload. The ID length is 32 bits, rounded down to a whole number of digits. For
  * example, 3-bit digits give 30-bit IDs.
  */
-export function toDhtWorkload(values: ParameterValues): DhtWorkload {
+export function toDhtComparisonSettings(values: ParameterValues): DhtComparisonSettings {
   const { nodes, placement, tables, successors, dimensions, digitBits, leaves, backups, k, alpha, seed } =
-    values as Omit<DhtWorkload, 'bits'>
+    values as Omit<DhtComparisonSettings, 'bits'>
   const bits = MAX_BITS - (MAX_BITS % digitBits)
   return { nodes, placement, tables, successors, dimensions, digitBits, leaves, backups, k, alpha, seed, bits }
 }
 
-export function validateDhtWorkload(values: ParameterValues): ValidationError[] {
-  const { leaves } = toDhtWorkload(values)
+export function validateDhtComparisonSettings(values: ParameterValues): ValidationError[] {
+  const { leaves } = toDhtComparisonSettings(values)
   return leaves % 2 === 0 ? [] : [invalidParameterValueError('leaves', 'an even number', leaves)]
 }

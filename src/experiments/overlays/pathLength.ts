@@ -12,7 +12,7 @@ import {
 } from './charts.ts'
 import type { DhtTestbed } from './DhtTestbed.ts'
 import { measureEachDht } from './measure.ts'
-import { DEFAULT_DIGITS_PER_ID, dhtExperimentParameters, validateDhtWorkload } from './parameters.ts'
+import { DEFAULT_DIGITS_PER_ID, dhtExperimentParameters, validateDhtComparisonSettings } from './parameters.ts'
 import type { DhtLookupRequest } from './workload.ts'
 
 const FORMULAS: readonly TheoreticalCurve[] = [
@@ -80,7 +80,7 @@ export default defineExperiment({
       FORMULAS,
     ),
   ],
-  validate: validateDhtWorkload,
+  validate: validateDhtComparisonSettings,
   run: (values, yieldControl) =>
     measureEachDht(values, yieldControl, async (testbed, lookups, yieldControl) => {
       const paths: number[] = []

@@ -9,7 +9,7 @@ import {
   type TheoreticalCurve,
 } from './charts.ts'
 import { measureEachDht } from './measure.ts'
-import { DEFAULT_DIGITS_PER_ID, dhtExperimentParameters, validateDhtWorkload } from './parameters.ts'
+import { DEFAULT_DIGITS_PER_ID, dhtExperimentParameters, validateDhtComparisonSettings } from './parameters.ts'
 
 const FORMULAS: readonly TheoreticalCurve[] = [
   {
@@ -72,7 +72,7 @@ export default defineExperiment({
       FORMULAS,
     ),
   ],
-  validate: validateDhtWorkload,
+  validate: validateDhtComparisonSettings,
   run: (values, yieldControl) =>
     measureEachDht(values, yieldControl, async (testbed) => {
       const entries = testbed.live.map((id) => testbed.entriesOf(id))

@@ -3,12 +3,12 @@ import { RandomStream } from '../../engine/kernel/random.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import { hashNameToId } from '../../protocols/dht/nameHashing.ts'
 import type { OverlayConfig } from '../../protocols/overlays/config.ts'
-import { getOverlayJoinOrder } from '../../protocols/overlays/population.ts'
+import { initialOverlayIdsInJoinOrder } from '../../protocols/overlays/population.ts'
 
 /**
  * The settings for comparing five DHTs: the nodes that they all use, and the parameters that are specific to each DHT.
  */
-export interface DhtWorkload
+export interface DhtComparisonSettings
   extends Pick<OverlayConfig, 'bits' | 'dimensions' | 'digitBits' | 'leaves' | 'backups' | 'k' | 'alpha'> {
   readonly nodes: number
   readonly placement: 'hash' | 'random' | 'even'
@@ -24,12 +24,12 @@ export interface DhtLookupRequest {
 }
 
 /** Returns the node IDs in join order. They are the same as in a scenario with that many nodes. */
-export const workloadNodeIds = ({ nodes: count, placement, bits, seed }: DhtWorkload): readonly DhtId[] =>
-  getOverlayJoinOrder({ nodes: { count, placement }, bits }, new RandomStream(seed, 'workload'))
+export const generateDhtNodeIds = ({ nodes: count, placement, bits, seed }: DhtComparisonSettings): readonly DhtId[] =>
+  initialOverlayIdsInJoinOrder({ nodes: { count, placement }, bits }, new RandomStream(seed, 'workload'))
 
 /** Generates lookups for hashed key names. Each lookup starts at a random node in `live`. */
 export function generateLookupRequests(
-  { bits, seed }: DhtWorkload,
+  { bits, seed }: DhtComparisonSettings,
   live: readonly DhtId[],
   count: number,
 ): DhtLookupRequest[] {

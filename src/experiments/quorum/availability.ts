@@ -1,6 +1,6 @@
 import { cumsum } from 'd3-array'
 import { RandomStream } from '../../engine/kernel/random.ts'
-import { integersBetween } from '../../engine/text/collections.ts'
+import { inclusiveIntegerRange } from '../../engine/text/collections.ts'
 import {
   defineLineChart,
   defineMetricCurve,
@@ -77,7 +77,7 @@ export default defineExperiment({
     }
     // simulated[i] is the fraction of trials in which at least i replicas were up.
     const simulated = [0, ...cumsum(counts)].map((below) => (trials - below) / trials)
-    const sizes = integersBetween(1, n)
+    const sizes = inclusiveIntegerRange(1, n)
     return {
       summary: {
         probability: probabilityOfAtLeastKSuccesses(q, n, 1 - p),

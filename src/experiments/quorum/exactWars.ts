@@ -2,13 +2,13 @@ import { binomialCoefficient, probabilityOfDisjointQuorums } from '../../protoco
 import { type IntegrandLengthScales, integrateToInfinity } from '../integrate.ts'
 import type { ExponentialDelayRates } from './latencyFits.ts'
 import { exponentialRoundTripDistribution, probabilityOfAtLeastKSuccesses } from './probability.ts'
-import type { QuorumSystemSizes } from './wars.ts'
+import type { ReplicaCountAndQuorumSizes } from './wars.ts'
 
 /**
  * The probability of a fresh read, and the read and write latencies, of a quorum system. They are computed from
  * formulas instead of by simulation.
  */
-export interface ExactStalenessDistributions {
+export interface ExactFreshnessAndLatencyCurves {
   /** Returns the probability that a get is fresh if it starts t milliseconds after the put returned. */
   fresh(t_ms: number): number
   /** Returns the fraction of gets that take at most x milliseconds. */
@@ -31,10 +31,10 @@ export interface ExactStalenessDistributions {
  *
  * The probabilities of conditions 2 and 4 are integrated numerically, to within 1e-9.
  */
-export function computeExactStaleness(
-  { n, w, r }: QuorumSystemSizes,
+export function computeExactFreshnessAndLatency(
+  { n, w, r }: ReplicaCountAndQuorumSizes,
   rates: ExponentialDelayRates,
-): ExactStalenessDistributions {
+): ExactFreshnessAndLatencyCurves {
   const scales = scalesOf(rates)
   const [write, read] = [
     exponentialRoundTripDistribution(rates.W, rates.A),
@@ -55,7 +55,7 @@ export function computeExactStaleness(
  * none of them was among the first w to acknowledge. The integral runs over `put`, the time at which the put returns.
  */
 function afterTheAcks(
-  { n, w, r }: QuorumSystemSizes,
+  { n, w, r }: ReplicaCountAndQuorumSizes,
   rates: ExponentialDelayRates,
   scales: IntegrandLengthScales,
 ): number {

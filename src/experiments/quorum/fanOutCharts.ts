@@ -1,5 +1,5 @@
 import { sum } from 'd3-array'
-import { integersBetween } from '../../engine/text/collections.ts'
+import { inclusiveIntegerRange } from '../../engine/text/collections.ts'
 import {
   chartAxisFromZero,
   defineLineChart,
@@ -32,7 +32,7 @@ const HEDGES = [0.5, 0.8, 0.9, 0.95, 0.99, 1]
  * Returns 1 + 1/2 + … + 1/k. The slowest of k exponential delays is, on average, this many times as long as a single
  * delay.
  */
-const harmonic = (k: number) => sum(integersBetween(1, k), (i) => 1 / i)
+const harmonic = (k: number) => sum(inclusiveIntegerRange(1, k), (i) => 1 / i)
 
 /** The sweeps vary the number of shards, or how long a request waits before it asks a slow shard again (hedging). */
 export const FAN_OUT_SWEEPS: readonly ParameterSweep[] = [

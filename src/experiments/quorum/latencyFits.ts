@@ -29,8 +29,8 @@ const SSD: QuorumMessageLatencies = { W: SSD_LEG, A: SSD_LEG, R: SSD_LEG, S: SSD
 const DISK: QuorumMessageLatencies = { ...SSD, W: DISK_WRITE }
 const YMMR: QuorumMessageLatencies = { W: fitted(0.939, 3, 3.35, 0.0028), A: YMMR_READ, R: YMMR_READ, S: YMMR_READ }
 
-export const LATENCY_PRESETS = ['exponential', 'SSD', 'DISK', 'YMMR', 'WAN'] as const
-export type LatencyPreset = (typeof LATENCY_PRESETS)[number]
+export const LATENCY_PRESET_NAMES = ['exponential', 'SSD', 'DISK', 'YMMR', 'WAN'] as const
+export type LatencyPresetName = (typeof LATENCY_PRESET_NAMES)[number]
 
 /**
  * The message delays of a quorum system. `legs` has one distribution for each kind of message: write, acknowledgment,
@@ -47,7 +47,7 @@ export interface QuorumDelayModel {
  * LinkedIn, and YMMR on measurements at Yammer. WAN is like DISK, but the replicas are at separate sites, 75 ms apart.
  * `rates` is used only for the preset `exponential`.
  */
-export function quorumDelayModelForPreset(fit: LatencyPreset, rates: ExponentialDelayRates): QuorumDelayModel {
+export function quorumDelayModelForPreset(fit: LatencyPresetName, rates: ExponentialDelayRates): QuorumDelayModel {
   const legs = fit === 'exponential' ? exponentialLegs(rates) : { SSD, DISK, YMMR, WAN: DISK }[fit]
   return { legs, remote_ms: fit === 'WAN' ? 75 : 0 }
 }

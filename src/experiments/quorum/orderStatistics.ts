@@ -1,5 +1,5 @@
 import { RandomStream } from '../../engine/kernel/random.ts'
-import { integersBetween } from '../../engine/text/collections.ts'
+import { inclusiveIntegerRange } from '../../engine/text/collections.ts'
 import { chartAxisFromZero, defineLineChart, defineMetricCurve, linearChartAxis } from '../chartSpecs.ts'
 import { defineExperiment } from '../defineExperiment.ts'
 import { integrateToInfinity } from '../integrate.ts'
@@ -65,7 +65,7 @@ export default defineExperiment({
       for (let i = 0; i < n; i++) sums[i] = (sums[i] as number) + (trips[i] as number)
       if (trial % TRIALS_PER_YIELD === 0) await yieldControl(trial / trials)
     }
-    const ranks = integersBetween(1, n)
+    const ranks = inclusiveIntegerRange(1, n)
     return {
       summary: { mean: meanTimeOfKthReply(k, n, legs), simulated: (sums[k - 1] as number) / trials },
       series: [

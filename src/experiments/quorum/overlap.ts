@@ -1,5 +1,5 @@
 import { RandomStream } from '../../engine/kernel/random.ts'
-import { integersBetween } from '../../engine/text/collections.ts'
+import { inclusiveIntegerRange } from '../../engine/text/collections.ts'
 import { binomialCoefficient, probabilityOfDisjointQuorums } from '../../protocols/quorum/combinatorics.ts'
 import { defineExperiment } from '../defineExperiment.ts'
 import { defineIntegerParameter, SEED_PARAMETER } from '../parameters.ts'
@@ -10,10 +10,10 @@ import { createQuorumSeries, createTheoreticalQuorumSeries } from './seriesNames
 import { quorumSizeParameters, validateAtMostOtherParameter } from './sizeParameters.ts'
 import {
   countQuorumPairsWithStaleRead,
-  countSimulatedStaleReadQuorums,
+  countStaleReadsInRandomTrials,
   estimateRareStaleReadProbability,
 } from './staleReads.ts'
-import { probabilityOfReadingLastKVersions } from './versionStaleness.ts'
+import { probabilityOfReadWithinKVersions } from './versionStaleness.ts'
 
 /**
  * With at most this many replicas, stale reads are counted by trying every pair of a write quorum and a read quorum.
@@ -85,23 +85,21 @@ export default defineExperiment({
     const probability = probabilityOfDisjointQuorums(n, held, r)
     const pairs = binomialCoefficient(n, w) * binomialCoefficient(n, r)
     const stale = n <= MAX_ENUMERATED_N ? countQuorumPairsWithStaleRead(n, w, r, lost) : pairs * probability
-    const misses = await countSimulatedStaleReadQuorums(n, held, r, trials, random, (share) =>
-      yieldControl(0.5 * share),
-    )
+    const misses = await countStaleReadsInRandomTrials(n, held, r, trials, random, (share) => yieldControl(0.5 * share))
     const [simulatedLow, simulatedHigh] = wilsonConfidenceInterval95(misses, trials)
     const stepwise = await estimateRareStaleReadProbability(n, held, r, trials, random, (share) =>
       yieldControl(0.5 + 0.3 * share),
     )
-    const losses = integersBetween(0, Math.min(w, MAX_CHARTED_LOSSES))
+    const losses = inclusiveIntegerRange(0, Math.min(w, MAX_CHARTED_LOSSES))
     const drawn: [number, number][] = []
     const draws = Math.ceil(trials / losses.length)
     for (const k of losses) {
-      const missed = await countSimulatedStaleReadQuorums(n, w - k, r, draws, random, (share) =>
+      const missed = await countStaleReadsInRandomTrials(n, w - k, r, draws, random, (share) =>
         yieldControl(0.8 + (0.2 * (k + share)) / losses.length),
       )
       drawn.push([k, missed / draws])
     }
-    const withinLast = (versions: number) => probabilityOfReadingLastKVersions({ n, w: held, r }, versions)
+    const withinLast = (versions: number) => probabilityOfReadWithinKVersions({ n, w: held, r }, versions)
     return {
       summary: {
         stale,
@@ -119,7 +117,7 @@ export default defineExperiment({
       },
       series: [
         createQuorumSeries('simulated', drawn),
-        createQuorumSeries('withinVersions', tabulateFunction(integersBetween(1, MAX_VERSIONS), withinLast)),
+        createQuorumSeries('withinVersions', tabulateFunction(inclusiveIntegerRange(1, MAX_VERSIONS), withinLast)),
       ],
       reference: [
         createTheoreticalQuorumSeries(

@@ -3,14 +3,14 @@ import { defineExperiment } from '../defineExperiment.ts'
 import type { ExperimentSeries, ReferenceSeries } from '../experiment.ts'
 import { validateParameterAtMost } from '../parameterErrors.ts'
 import { defineChoiceParameter, defineIntegerParameter, SEED_PARAMETER } from '../parameters.ts'
-import { computeExactStaleness, type ExactStalenessDistributions } from './exactWars.ts'
-import { LATENCY_PRESETS, quorumDelayModelForPreset } from './latencyFits.ts'
+import { computeExactFreshnessAndLatency, type ExactFreshnessAndLatencyCurves } from './exactWars.ts'
+import { LATENCY_PRESET_NAMES, quorumDelayModelForPreset } from './latencyFits.ts'
 import { BOUNDED_STALENESS_CHARTS, BOUNDED_STALENESS_SWEEPS } from './pbsCharts.ts'
 import { PUBLISHED_STALENESS_METRICS, STALENESS_METRIC_DESCRIPTIONS } from './pbsMetrics.ts'
 import { logarithmicallySpacedValues, quadraticallySpacedValues, tabulateFunction } from './samplePoints.ts'
 import { createQuorumSeries, createTheoreticalQuorumSeries } from './seriesNames.ts'
 import { exponentialRateParameter, quorumSizeParameters, validateAtMostOtherParameter } from './sizeParameters.ts'
-import { probabilityOfReadingLastKVersions, simulateVersionStaleness } from './versionStaleness.ts'
+import { probabilityOfReadWithinKVersions, simulateVersionStaleness } from './versionStaleness.ts'
 import { type QuorumStalenessSamples, simulateQuorumStaleness } from './wars.ts'
 
 /** Limits the running time to minutes: the number of replicas times the number of trials may not exceed this value. */
@@ -32,7 +32,7 @@ const PARAMETERS = [
     'fit',
     'Distribution of message delays. SSD and DISK are based on measurements at the company LinkedIn, and YMMR at the company Yammer. WAN is DISK plus a 75 ms wide-area network delay.',
     'exponential',
-    LATENCY_PRESETS,
+    LATENCY_PRESET_NAMES,
   ),
   rateParameter('rateW', 'Speed of write requests'),
   rateParameter('rateA', 'Speed of write acknowledgments'),
@@ -70,7 +70,7 @@ export default defineExperiment({
     const versions = await simulateVersionStaleness(sizes, MAX_VERSIONS, VERSION_TRIALS, random, (share) =>
       yieldControl(0.9 + 0.1 * share),
     )
-    const exact = values.fit === 'exponential' ? computeExactStaleness(sizes, rates) : undefined
+    const exact = values.fit === 'exponential' ? computeExactFreshnessAndLatency(sizes, rates) : undefined
     const grids = gridsOf(samples)
     return {
       summary: { ...summaryOf(samples), ...(exact && { exactFreshAt0: exact.fresh(0) }) },
@@ -80,7 +80,7 @@ export default defineExperiment({
         createTheoreticalQuorumSeries(
           'withinVersionsFormula',
           'Bailis et al. 2012, section 3.1',
-          versions.map((_, i) => toVersionPoint(probabilityOfReadingLastKVersions(sizes, i + 1), i)),
+          versions.map((_, i) => toVersionPoint(probabilityOfReadWithinKVersions(sizes, i + 1), i)),
         ),
       ],
     }
@@ -124,7 +124,7 @@ const measuredSeries = ({ t_ms, latency_ms }: Grids, samples: QuorumStalenessSam
   createQuorumSeries('writeLatency', samples.write_ms.curveAt(latency_ms)),
 ]
 
-function exactReferences({ t_ms, latency_ms }: Grids, exact: ExactStalenessDistributions): ReferenceSeries[] {
+function exactReferences({ t_ms, latency_ms }: Grids, exact: ExactFreshnessAndLatencyCurves): ReferenceSeries[] {
   const source = 'derived from the WARS model with exponential delays (Bailis et al. 2012, section 4)'
   return [
     createTheoreticalQuorumSeries('exactFreshness', source, tabulateFunction(t_ms, exact.fresh)),

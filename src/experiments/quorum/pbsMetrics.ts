@@ -1,4 +1,4 @@
-import type { PublishedMetric } from '../experiment.ts'
+import type { MetricValueFromPaper } from '../experiment.ts'
 
 export const STALENESS_METRIC_DESCRIPTIONS: Readonly<Record<string, string>> = {
   freshAt0: 'Fraction of reads that are fresh if they start as soon as the write returns.',
@@ -17,7 +17,7 @@ export const STALENESS_METRIC_DESCRIPTIONS: Readonly<Record<string, string>> = {
  * Returns the parameter values for a result of Bailis et al. 2012, who use N = 3 replicas and a read quorum of R = 1.
  */
 const paperSettings = (fit: string, w: number) => ({ n: 3, w, r: 1, fit })
-const fresh = (fit: string, value: number): PublishedMetric => ({
+const fresh = (fit: string, value: number): MetricValueFromPaper => ({
   figure: 'freshAt0',
   value,
   source: 'Bailis et al. 2012, section 5',
@@ -30,7 +30,7 @@ const fresh = (fit: string, value: number): PublishedMetric => ({
  */
 const LOW_ESTIMATE_NOTE =
   'the paper’s estimate is too low: its simulator tries longer and longer times t, and a lucky random sample can make it stop too early'
-const timeUntilFresh = (fit: string, w: number, value: number): PublishedMetric => ({
+const timeUntilFresh = (fit: string, w: number, value: number): MetricValueFromPaper => ({
   figure: 't999_ms',
   value,
   source: 'Bailis et al. 2012, table 4',
@@ -39,7 +39,7 @@ const timeUntilFresh = (fit: string, w: number, value: number): PublishedMetric 
 })
 
 /** The paper's results for the delays of production systems. */
-export const PUBLISHED_STALENESS_METRICS: readonly PublishedMetric[] = [
+export const PUBLISHED_STALENESS_METRICS: readonly MetricValueFromPaper[] = [
   fresh('SSD', 0.974),
   fresh('DISK', 0.439),
   fresh('YMMR', 0.893),

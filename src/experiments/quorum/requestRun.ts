@@ -1,9 +1,9 @@
 import { range } from 'd3-array'
 import { Recorder } from '../../engine/record/recorder.ts'
-import { eventNames } from '../../engine/run/eventNames.ts'
+import { stableNamesOfSteps } from '../../engine/run/stableNamesOfSteps.ts'
+import { formatErrorLines } from '../../engine/scenario/createExpectedGotError.ts'
 import { validateScenario } from '../../engine/scenario/parse.ts'
 import { SCENARIO_SCHEMA_VERSION, type ScenarioKeyStep } from '../../engine/scenario/scenario.ts'
-import { formatErrorLines } from '../../engine/scenario/validationError.ts'
 import { formatQuorumSize } from '../../narration/quorum/phrases.ts'
 import { narratedQuorumProtocol } from '../../narration/quorum/protocol.ts'
 import type { QuorumOperationVerdict } from '../../protocols/quorum/invariants/checkOperation.ts'
@@ -39,7 +39,7 @@ export interface QuorumRequestOutcome {
   readonly at: string
 }
 
-export interface QuorumRequestRun {
+export interface QuorumScriptResult {
   readonly outcomes: readonly QuorumRequestOutcome[]
   /** The scenario file, with one key step for each request. */
   readonly scenario: Readonly<Record<string, unknown>> & { readonly beats: readonly ScenarioKeyStep[] }
@@ -50,7 +50,7 @@ const KEY = 'x'
 export const numberedReplicaNames = (count: number): string[] => range(count).map((i) => `N${i + 1}`)
 
 /** Returns the entries for a put that reaches only some replicas, because the others are down during the put. */
-export function createStepsForPutToSomeReplicas(
+export function createPartialWriteScript(
   reached: readonly string[],
   all: readonly string[],
   value: string,
@@ -64,11 +64,11 @@ export function createStepsForPutToSomeReplicas(
 }
 
 /** Runs a list of requests in the engine. */
-export function runQuorumRequests(
+export function runQuorumScript(
   title: string,
   { nodes, votes, w, r }: SingleKeyQuorumSystem,
   entries: readonly QuorumScriptStep[],
-): QuorumRequestRun {
+): QuorumScriptResult {
   const document = {
     schema: SCENARIO_SCHEMA_VERSION,
     lab: 'quorum',
@@ -83,7 +83,7 @@ export function runQuorumRequests(
   const recorder = new Recorder(narratedQuorumProtocol, checked.scenario)
   recorder.advance(Number.POSITIVE_INFINITY)
   const { recording } = recorder
-  const names = eventNames(recording)
+  const names = stableNamesOfSteps(recording)
   const outcomes = recording.operationsAt(recording.length).map(({ id, description, result, judgement }) => {
     const request = description as QuorumRequest
     const { status, acks, answers = [], copy } = result as Partial<QuorumPutResult & QuorumGetResult>
@@ -108,9 +108,9 @@ export function runQuorumRequests(
 
 /** Replaces the headlines of some key steps. `claims` maps the name of a step to its new headline. */
 export function replaceQuorumKeyStepHeadlines(
-  run: QuorumRequestRun,
+  run: QuorumScriptResult,
   claims: ReadonlyMap<string, string>,
-): QuorumRequestRun {
+): QuorumScriptResult {
   const keySteps = run.scenario.beats.map((step) => ({ ...step, claim: claims.get(step.at) ?? step.claim }))
   return { ...run, scenario: { ...run.scenario, beats: keySteps } }
 }

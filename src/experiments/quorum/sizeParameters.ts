@@ -1,4 +1,4 @@
-import type { ValidationError } from '../../engine/scenario/validationError.ts'
+import type { ValidationError } from '../../engine/scenario/createExpectedGotError.ts'
 import { exceedsOtherParameterError } from '../parameterErrors.ts'
 import { defineDecimalParameter, defineIntegerParameter } from '../parameters.ts'
 

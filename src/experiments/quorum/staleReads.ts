@@ -1,7 +1,7 @@
 import type { RandomStream } from '../../engine/kernel/random.ts'
 import { listSubsetsAsBitMasks } from '../../protocols/quorum/combinatorics.ts'
 import type { YieldToEventLoop } from '../experiment.ts'
-import { isRandomQuorumDisjointFromGiven } from './versionStaleness.ts'
+import { drawQuorumAndCheckIfDisjoint } from './versionStaleness.ts'
 
 const TRIALS_PER_YIELD = 10_000
 /** The maximum number of random draws in one call of `estimateRareStaleReadProbability`. */
@@ -29,7 +29,7 @@ export function countQuorumPairsWithStaleRead(n: number, w: number, r: number, l
  * Draws `trials` random read quorums, and returns how many of them contain no replica with the latest write. `held` is
  * the number of replicas that have this write.
  */
-export async function countSimulatedStaleReadQuorums(
+export async function countStaleReadsInRandomTrials(
   n: number,
   held: number,
   r: number,
@@ -39,7 +39,7 @@ export async function countSimulatedStaleReadQuorums(
 ): Promise<number> {
   let misses = 0
   for (let trial = 0; trial < trials; trial++) {
-    if (isRandomQuorumDisjointFromGiven(n, r, held, random)) misses++
+    if (drawQuorumAndCheckIfDisjoint(n, r, held, random)) misses++
     if (trial % TRIALS_PER_YIELD === 0) await yieldControl(trial / trials)
   }
   return misses
@@ -64,7 +64,7 @@ export async function estimateRareStaleReadProbability(
   let probability = 1
   let relativeVariance = 0
   for (let read = 0; read < r; read++) {
-    const misses = await countSimulatedStaleReadQuorums(n - read, held, 1, draws, random, (share) =>
+    const misses = await countStaleReadsInRandomTrials(n - read, held, 1, draws, random, (share) =>
       yieldControl((read + share) / r),
     )
     if (misses === 0) return { probability: 0, error: 0 }

@@ -1,5 +1,5 @@
 import { sum } from 'd3-array'
-import { integersBetween } from '../../engine/text/collections.ts'
+import { inclusiveIntegerRange } from '../../engine/text/collections.ts'
 
 /**
  * `readWrite` requires R + W > N, so that every read overlaps every write. `both` also requires W > N/2, so that any
@@ -22,7 +22,7 @@ export function findViolatedQuorumCondition(
 
 /** Returns the legal values of R for each W from 1 to `total`. */
 export function listLegalQuorumSizes(total: number, rule: RequiredQuorumOverlaps): { w: number; reads: number[] }[] {
-  const sizes = integersBetween(1, total)
+  const sizes = inclusiveIntegerRange(1, total)
   return sizes.map((w) => ({ w, reads: sizes.filter((r) => !findViolatedQuorumCondition(total, w, r, rule)) }))
 }
 
@@ -42,7 +42,7 @@ export function distributionOfLiveVotes(votes: readonly number[], p: number): nu
 }
 
 /** Returns a table whose entry [k][u] is the number of sets of u replicas that have exactly k votes together. */
-export function countReplicaSetsByVotes(votes: readonly number[]): number[][] {
+export function countReplicaSetsByVotesAndSize(votes: readonly number[]): number[][] {
   return votes.reduce(
     (before, count, i) =>
       Array.from({ length: before.length + count }, (_, k) =>

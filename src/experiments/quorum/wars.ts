@@ -5,14 +5,14 @@ import type { YieldToEventLoop } from '../experiment.ts'
 import type { QuorumDelayModel } from './latencyFits.ts'
 
 /** The number of replicas, and the sizes of the write quorum and the read quorum. */
-export interface QuorumSystemSizes {
+export interface ReplicaCountAndQuorumSizes {
   readonly n: number
   readonly w: number
   readonly r: number
 }
 
 /** The settings for simulating stale reads: the number of replicas, the quorum sizes and the message delays. */
-export type StalenessSimulationSettings = QuorumSystemSizes & QuorumDelayModel
+export type StalenessSimulationSettings = ReplicaCountAndQuorumSizes & QuorumDelayModel
 
 /** The results of simulating many puts, each followed by a get. */
 export interface QuorumStalenessSamples {

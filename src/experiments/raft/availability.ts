@@ -13,7 +13,7 @@ import { probabilityOfAtLeastKSuccesses } from '../quorum/probability.ts'
 import { wilsonConfidenceInterval95 } from '../statistics.ts'
 import { raftTimingParameters } from './cluster.ts'
 import { fractionFinishedOverTime } from './completionCurve.ts'
-import { type AvailabilityTrialResult, createAvailabilityTrial } from './outages.ts'
+import { type AvailabilityTrialResult, createAvailabilityTrialRunner } from './outages.ts'
 
 const MAJORITY = { name: 'chance of a majority', label: 'probability that a majority is up' }
 const CURVES = {
@@ -84,7 +84,7 @@ export default defineExperiment({
     },
   ],
   async run(values, yieldControl) {
-    const probe = createAvailabilityTrial(values)
+    const probe = createAvailabilityTrialRunner(values)
     const all: AvailabilityTrialResult[] = []
     while (all.length < values.requests) await yieldControl(all.push(probe()) / values.requests)
     const times = all.flatMap(({ time_ms }) => time_ms ?? [])

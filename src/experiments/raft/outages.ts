@@ -1,6 +1,6 @@
 import { RandomStream } from '../../engine/kernel/random.ts'
 import { type Microseconds, millisecondsToMicroseconds, secondsToMicroseconds } from '../../engine/kernel/time.ts'
-import { findRaftLeader, serversReachingMajority } from '../../protocols/raft/cluster.ts'
+import { findRaftLeader, serversConnectedToMajority } from '../../protocols/raft/cluster.ts'
 import type { RaftRequestOutcome } from '../../protocols/raft/state.ts'
 import {
   createRaftClusterFactory,
@@ -28,7 +28,7 @@ export interface AvailabilityTrialResult {
 }
 
 /** Returns a function that sends one put to a new cluster, so that all requests are independent trials. */
-export function createAvailabilityTrial(values: OutageValues): () => AvailabilityTrialResult {
+export function createAvailabilityTrialRunner(values: OutageValues): () => AvailabilityTrialResult {
   const clusterOf = createRaftClusterFactory(values, {
     clients: [CLIENT],
     retry_ms: values.patience_ms / CLIENT_ATTEMPTS,
@@ -40,7 +40,7 @@ export function createAvailabilityTrial(values: OutageValues): () => Availabilit
     const run = withOutages(cluster, values, random)
     run(sent_us)
     const found = {
-      hasMajority: serversReachingMajority(cluster).length > 0,
+      hasMajority: serversConnectedToMajority(cluster).length > 0,
       hasLeader: findRaftLeader(cluster) !== undefined,
     }
     cluster.execute({ do: 'command', node: CLIENT, command: PUT })

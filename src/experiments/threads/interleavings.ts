@@ -1,7 +1,7 @@
 import { sum } from 'd3-array'
 import { type ScenarioParseResult, validateScenario } from '../../engine/scenario/parse.ts'
 import { SCENARIO_SCHEMA_VERSION } from '../../engine/scenario/scenario.ts'
-import { formatThreadsOutcomeCode } from '../../narration/threads/outcomeText.ts'
+import { describeThreadsOutcomeFromCode } from '../../narration/threads/outcomeText.ts'
 import { THREAD_PROGRAMS } from '../../protocols/threads/code.ts'
 import { MAX_THREAD_ROUNDS, THREAD_PROGRAM_NAMES, type ThreadProgramName } from '../../protocols/threads/config.ts'
 import { formatAllowedThreadCount, threadsScenarioFormat } from '../../protocols/threads/format.ts'
@@ -91,7 +91,7 @@ export default defineExperiment({
     }
     const results = all.results.map(
       (result) =>
-        `${formatThreadsOutcomeCode(result.words)} (${result.count?.toLocaleString('en') ?? 'infinitely many'})`,
+        `${describeThreadsOutcomeFromCode(result.words)} (${result.count?.toLocaleString('en') ?? 'infinitely many'})`,
     )
     return {
       summary: { states: all.states, results: all.results.length, ...counted },

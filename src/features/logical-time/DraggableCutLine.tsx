@@ -5,7 +5,7 @@ import { clamp } from '../../scene/graphics/geometry.ts'
 import { formatNodeName } from '../../scene/nodeName.ts'
 import { getPointerPosition } from '../../ui/dom/pointerPosition.ts'
 import { computeCutPositionsOnLanes, createSvgPathAcrossLanes, type LogicalTimeDiagramLayout } from './diagramLayout.ts'
-import { formatEventAsLetters } from './diagramModel.ts'
+import { letterLabelOfEvent } from './diagramModel.ts'
 import styles from './LogicalTimeDiagram.module.css'
 
 interface DraggableCutProps {
@@ -80,7 +80,7 @@ export function DraggableCutLine({ layout, cut, lineGroup, onChange, onReveal }:
             aria-valuemin={0}
             aria-valuemax={events.length}
             aria-valuenow={count}
-            aria-valuetext={last === undefined ? 'before the first event' : `after event ${formatEventAsLetters(last)}`}
+            aria-valuetext={last === undefined ? 'before the first event' : `after event ${letterLabelOfEvent(last)}`}
             onPointerDown={(event) => {
               // Do not focus the handle, so that the arrow keys still step through the run after a drag.
               event.preventDefault()

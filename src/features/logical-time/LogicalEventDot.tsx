@@ -1,7 +1,7 @@
 import type { KeyboardEvent } from 'react'
 import type { LogicalEvent } from '../../engine/logical-time/eventHistory.ts'
 import { EVENT_DOT_RADIUS, formatEventTimestamp, type LogicalEventPosition } from './diagramLayout.ts'
-import { formatEventAsLetters } from './diagramModel.ts'
+import { letterLabelOfEvent } from './diagramModel.ts'
 import styles from './LogicalTimeDiagram.module.css'
 import type { TimestampKind } from './settings.ts'
 
@@ -21,7 +21,7 @@ interface EventDotProps {
 /** An event with its letter and its timestamp. It is a toggle button that chooses the event. */
 export function LogicalEventDot(props: EventDotProps) {
   const { event, place, description, timestamps, tone, isChosen, isTabStop, onChoose, onMoveFocus } = props
-  const letters = formatEventAsLetters(event)
+  const letters = letterLabelOfEvent(event)
   const timestamp = formatEventTimestamp(event, timestamps)
   function onKeyDown(keyEvent: KeyboardEvent): void {
     const { key } = keyEvent

@@ -1,16 +1,16 @@
 import { useMemo, useState } from 'react'
 import { flushSync } from 'react-dom'
 import type { CutConsistencyResult, EventCut } from '../../engine/logical-time/consistentCut.ts'
-import type { LogicalEvent, LogicalMessage } from '../../engine/logical-time/eventHistory.ts'
+import type { LogicalEvent, MessageBetweenEvents } from '../../engine/logical-time/eventHistory.ts'
 import { findCausalPath } from '../../engine/logical-time/happensBefore.ts'
 import { truncateTextToWidth } from '../../scene/graphics/fitText.ts'
 import { formatNodeName } from '../../scene/nodeName.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
-import { DiagramMessage } from '../../ui/timeline/diagram/SpaceTimeDiagram.tsx'
-import { CausalRegions } from './CausalRegions.tsx'
+import { DiagramMessageArrow } from '../../ui/timeline/diagram/SpaceTimeDiagram.tsx'
+import { CausalPastAndFutureShading } from './CausalPastAndFutureShading.tsx'
 import { DraggableCutLine } from './DraggableCutLine.tsx'
 import { computeCutPositionsOnLanes, layOutLogicalMessageArrow, layOutLogicalTimeDiagram } from './diagramLayout.ts'
-import { formatEventAsLetters, type LogicalTimeModel } from './diagramModel.ts'
+import { type EventHistoryWithSelection, letterLabelOfEvent } from './diagramModel.ts'
 import { describeLogicalEvent } from './eventText.ts'
 import { LogicalEventDot } from './LogicalEventDot.tsx'
 import styles from './LogicalTimeDiagram.module.css'
@@ -19,7 +19,7 @@ import { NODE_NAME_COLUMN_WIDTH, useDiagramScroll, useScrollToPosition } from '.
 
 interface EventDiagramProps {
   opened: LoadedRun
-  model: LogicalTimeModel
+  model: EventHistoryWithSelection
   timestamps: TimestampKind
   /** Whether to hide the timestamps of events after the current step, so that students can work them out. */
   hidesFutureTimestamps: boolean
@@ -56,7 +56,7 @@ export function LogicalTimeDiagram(props: EventDiagramProps) {
     (first && second && (findCausalPath(history, first, second) ?? findCausalPath(history, second, first))) || []
   const offending = new Set(verdict?.receivedButNotSent)
   const inFlight = new Set(verdict?.inFlight)
-  const crossingOf = (message: LogicalMessage) =>
+  const crossingOf = (message: MessageBetweenEvents) =>
     offending.has(message) ? 'offending' : inFlight.has(message) ? 'in-flight' : undefined
   const toneOf = ({ messages, step }: LogicalEvent) => {
     if (messages.some((message) => offending.has(message))) return 'offending'
@@ -68,7 +68,7 @@ export function LogicalTimeDiagram(props: EventDiagramProps) {
     flushSync(() => setFocusedIndex(target.index))
     reveal(placeOf(target))
     box.current
-      ?.querySelector<SVGElement>(`[data-logical-event="${formatEventAsLetters(target)}"]`)
+      ?.querySelector<SVGElement>(`[data-logical-event="${letterLabelOfEvent(target)}"]`)
       ?.focus({ preventScroll: true })
   }
 
@@ -94,7 +94,7 @@ export function LogicalTimeDiagram(props: EventDiagramProps) {
           role="group"
           aria-label="Events. Use the up and down arrow keys to move between events, and Enter to choose an event."
         >
-          {first && <CausalRegions layout={layout} event={first} />}
+          {first && <CausalPastAndFutureShading layout={layout} event={first} />}
           {laneYs.map((y) => (
             <path key={y} className={styles.lane} d={`M0 ${y}H${width}`} />
           ))}
@@ -112,7 +112,7 @@ export function LogicalTimeDiagram(props: EventDiagramProps) {
             return (
               isNearView(placeOf(send).x, placeOf(receive).x) && (
                 <g key={record.id} className={styles.arrow} data-crossing={crossingOf(message)}>
-                  <DiagramMessage
+                  <DiagramMessageArrow
                     message={{ id: record.id, lost: isLost, ...layOutLogicalMessageArrow(layout, message) }}
                     tense={receive.step <= cursor ? 'past' : 'future'}
                     highlighted={false}

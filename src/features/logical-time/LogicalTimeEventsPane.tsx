@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import type { EventHistory, LogicalEvent } from '../../engine/logical-time/eventHistory.ts'
 import { type CausalOrder, causalOrderOf } from '../../engine/logical-time/happensBefore.ts'
 import { useLoadedRun } from '../../store/session/session.ts'
-import { buildLogicalTimeModel, formatEventAsLetters } from './diagramModel.ts'
+import { buildEventHistoryWithSelection, letterLabelOfEvent } from './diagramModel.ts'
 import { describeLogicalEvent, explainLamportClockComparison, explainVectorClockComparison } from './eventText.ts'
 import styles from './LogicalTimeEventsPane.module.css'
 import { useLogicalTimeSettings } from './settings.ts'
@@ -19,7 +19,7 @@ export function LogicalTimeEventsPane() {
   const opened = useLoadedRun()
   const settings = useLogicalTimeSettings()
   if (opened === undefined || settings === undefined) return null
-  const { history, chosen } = buildLogicalTimeModel(opened, settings)
+  const { history, chosen } = buildEventHistoryWithSelection(opened, settings)
   const [first, second] = chosen
   if (first === undefined) return <p className={styles.pane}>This run does not have the chosen event.</p>
   return (
@@ -28,7 +28,7 @@ export function LogicalTimeEventsPane() {
       <ul>
         {chosen.map((event) => (
           <li key={event.index}>
-            <b>Event {formatEventAsLetters(event)}:</b> {describeLogicalEvent(event, opened)}.
+            <b>Event {letterLabelOfEvent(event)}:</b> {describeLogicalEvent(event, opened)}.
           </li>
         ))}
       </ul>
@@ -43,7 +43,7 @@ export function LogicalTimeEventsPane() {
           </p>
         </>
       )}
-      <h2>Relative to event {formatEventAsLetters(first)}</h2>
+      <h2>Relative to event {letterLabelOfEvent(first)}</h2>
       <dl>
         {RELATIONS.map(([order, title]) => {
           const events = history.events.filter((event) => causalOrderOf(event, first) === order)
@@ -53,7 +53,7 @@ export function LogicalTimeEventsPane() {
               <dd>
                 {events.length > MAX_LISTED_EVENTS
                   ? `${events.length} events`
-                  : events.map(formatEventAsLetters).join(', ') || 'none'}
+                  : events.map(letterLabelOfEvent).join(', ') || 'none'}
               </dd>
             </div>
           )
@@ -75,7 +75,7 @@ function TimestampTable({ history, first, second }: TimestampTableProps) {
   const cells = (values: readonly ReactNode[]) => values.map((value, column) => <td key={column}>{value}</td>)
   const row = (event: LogicalEvent) => (
     <tr>
-      <th scope="row">{formatEventAsLetters(event)}</th>
+      <th scope="row">{letterLabelOfEvent(event)}</th>
       {cells(valuesOf(event))}
     </tr>
   )

@@ -3,9 +3,9 @@ import {
   type EventHistory,
   formatVectorTimestamp,
   type LogicalEvent,
-  type LogicalMessage,
+  type MessageBetweenEvents,
 } from '../../engine/logical-time/eventHistory.ts'
-import { clamp, type Point, pointAtDistanceBeforeEnd } from '../../scene/graphics/geometry.ts'
+import { clamp, type Point, pointBeforeEndOfLine } from '../../scene/graphics/geometry.ts'
 import { type MessageArrowPaths, messageArrowPaths } from '../../scene/timeline/spaceTimeLayout.ts'
 import type { ElementSize } from '../../ui/hooks/useElementSize.ts'
 import type { TimestampKind } from './settings.ts'
@@ -124,7 +124,7 @@ function placeColumns(
 /** Returns the arrow of a message. A message that is never received ends before its receiver. */
 export function layOutLogicalMessageArrow(
   layout: LogicalTimeDiagramLayout,
-  { record, send, receive, isLost }: LogicalMessage,
+  { record, send, receive, isLost }: MessageBetweenEvents,
 ): MessageArrowPaths {
   const from = layout.placeOf(send)
   const receiverY = layout.laneYs[layout.history.nodes.indexOf(record.to)] as number
@@ -133,7 +133,7 @@ export function layOutLogicalMessageArrow(
   const to =
     receive === undefined
       ? { x: from.x + MIN_LANE_GAP * 0.35, y: receiverY + shortOfReceiver }
-      : pointAtDistanceBeforeEnd(from, layout.placeOf(receive), EVENT_DOT_RADIUS - 4)
+      : pointBeforeEndOfLine(from, layout.placeOf(receive), EVENT_DOT_RADIUS - 4)
   return messageArrowPaths(
     { from, to, bump: isToSelf && receive ? EVENT_DOT_RADIUS * 1.5 : 0, lost: isLost },
     ARROW_SCALE,

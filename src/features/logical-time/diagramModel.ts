@@ -6,8 +6,8 @@ import type { LogicalTimeSettings } from './settings.ts'
 
 // The diagram's size is limited, because every event has a vector timestamp with one number per node. So time and
 // memory grow with the number of steps times the number of nodes.
-export const MAX_DIAGRAM_STEPS = 2000
-export const MAX_DIAGRAM_NODES = 128
+export const MAX_STEPS_IN_LOGICAL_TIME_DIAGRAM = 2000
+export const MAX_NODES_IN_LOGICAL_TIME_DIAGRAM = 128
 
 /** The part of a run that the diagram shows. */
 interface LimitedHistory {
@@ -17,7 +17,7 @@ interface LimitedHistory {
 }
 
 /** The events of the diagram, with the events and the cut that the user has chosen among them. */
-export interface LogicalTimeModel extends LimitedHistory {
+export interface EventHistoryWithSelection extends LimitedHistory {
   /** At most two events, in the order in which the user chose them. */
   readonly chosen: readonly LogicalEvent[]
   readonly cut: EventCut | undefined
@@ -26,18 +26,18 @@ export interface LogicalTimeModel extends LimitedHistory {
 const ALPHABET = 'abcdefghijklmnopqrstuvwxyz'
 
 /** Names the events like the columns of a spreadsheet: a to z, and then aa, ab and so on. */
-export function formatEventAsLetters({ index }: Pick<LogicalEvent, 'index'>): string {
-  const prefix = index < ALPHABET.length ? '' : formatEventAsLetters({ index: Math.floor(index / ALPHABET.length) - 1 })
+export function letterLabelOfEvent({ index }: Pick<LogicalEvent, 'index'>): string {
+  const prefix = index < ALPHABET.length ? '' : letterLabelOfEvent({ index: Math.floor(index / ALPHABET.length) - 1 })
   return prefix + ALPHABET[index % ALPHABET.length]
 }
 
-export function buildLogicalTimeModel(
+export function buildEventHistoryWithSelection(
   { recording, length, cursor, frame }: Pick<LoadedRun, 'recording' | 'length' | 'cursor' | 'frame'>,
   settings: LogicalTimeSettings,
-): LogicalTimeModel {
+): EventHistoryWithSelection {
   const { history, limit } = limitedHistoryOf(recording, frame.revealsFuture ? length : cursor)
   const chosen = [...new Set(settings.events)].flatMap(
-    (letters) => history.events.find((event) => formatEventAsLetters(event) === letters) ?? [],
+    (letters) => history.events.find((event) => letterLabelOfEvent(event) === letters) ?? [],
   )
   const counts = settings.cut
   const cut = counts && history.eventsByNode.map((events, node) => Math.min(counts[node] ?? 0, events.length))
@@ -54,23 +54,23 @@ export function createCutAfterStep(history: EventHistory, step: number): EventCu
 const histories = new WeakMap<Recording, LimitedHistory & { readonly stepCount: number }>()
 
 function limitedHistoryOf(recording: Recording, length: number): LimitedHistory {
-  const stepCount = Math.min(length, MAX_DIAGRAM_STEPS + 1)
+  const stepCount = Math.min(length, MAX_STEPS_IN_LOGICAL_TIME_DIAGRAM + 1)
   const known = histories.get(recording)
   if (known?.stepCount === stepCount) return known
   const lastStep = lastStepWithinLimits(recording, stepCount)
-  const limit = lastStep === stepCount ? undefined : lastStep === MAX_DIAGRAM_STEPS ? 'steps' : 'nodes'
+  const limit = lastStep === stepCount ? undefined : lastStep === MAX_STEPS_IN_LOGICAL_TIME_DIAGRAM ? 'steps' : 'nodes'
   const limited = { history: buildEventHistory(recording, lastStep), limit, stepCount } as const
   histories.set(recording, limited)
   return limited
 }
 
 function lastStepWithinLimits(recording: Recording, length: number): number {
-  const steps = recording.steps.slice(0, Math.min(length, MAX_DIAGRAM_STEPS))
+  const steps = recording.steps.slice(0, Math.min(length, MAX_STEPS_IN_LOGICAL_TIME_DIAGRAM))
   const nodes = new Set<unknown>()
   for (const { index, node, sent } of steps) {
     if (node !== null) nodes.add(node)
     for (const id of sent) nodes.add(recording.message(id)?.to)
-    if (nodes.size > MAX_DIAGRAM_NODES) return index - 1
+    if (nodes.size > MAX_NODES_IN_LOGICAL_TIME_DIAGRAM) return index - 1
   }
   return steps.length
 }

@@ -1,12 +1,12 @@
 import type { CutConsistencyResult } from '../../engine/logical-time/consistentCut.ts'
-import type { EventHistory, LogicalEvent, LogicalMessage } from '../../engine/logical-time/eventHistory.ts'
+import type { EventHistory, LogicalEvent, MessageBetweenEvents } from '../../engine/logical-time/eventHistory.ts'
 import { causalOrderOf, findCausalPath } from '../../engine/logical-time/happensBefore.ts'
 import type { Recording } from '../../engine/record/recording.ts'
 import { formatCount } from '../../engine/text/plural.ts'
-import type { MessageLabelerAndNarration } from '../../narration/stepSentence.ts'
+import type { NarratableProtocol } from '../../narration/stepSentence.ts'
 import { formatNodeName } from '../../scene/nodeName.ts'
 import { describeStepEvent } from '../../ui/timeline/timelineText.ts'
-import { formatEventAsLetters } from './diagramModel.ts'
+import { letterLabelOfEvent } from './diagramModel.ts'
 
 /** A statement below the logical time diagram, such as "The cut is consistent.", and the reason why it is true. */
 export interface DiagramStatementWithReason {
@@ -14,9 +14,9 @@ export interface DiagramStatementWithReason {
   readonly reason: string
 }
 
-export interface RecordingWithMessageLabels {
+export interface RecordingAndMessageLabeler {
   readonly recording: Recording
-  readonly protocol: MessageLabelerAndNarration
+  readonly protocol: NarratableProtocol
 }
 
 const MAX_LISTED_ITEMS = 4
@@ -29,7 +29,7 @@ function formatShortList(items: readonly string[]): string {
 }
 
 /** Describes an event, such as `P2 sends “m3” to P1`. */
-export function describeLogicalEvent(event: LogicalEvent, { recording, protocol }: RecordingWithMessageLabels): string {
+export function describeLogicalEvent(event: LogicalEvent, { recording, protocol }: RecordingAndMessageLabeler): string {
   const node = formatNodeName(event.node)
   const [first] = event.messages
   if (first === undefined) {
@@ -53,8 +53,8 @@ export function explainCausalOrder(
   second: LogicalEvent,
 ): DiagramStatementWithReason {
   const [earlier, later] = causalOrderOf(first, second) === 'after' ? [second, first] : [first, second]
-  const path = findCausalPath(history, earlier, later)?.map(formatEventAsLetters)
-  const [a, b] = [formatEventAsLetters(earlier), formatEventAsLetters(later)]
+  const path = findCausalPath(history, earlier, later)?.map(letterLabelOfEvent)
+  const [a, b] = [letterLabelOfEvent(earlier), letterLabelOfEvent(later)]
   if (path === undefined) {
     return {
       answer: `Events ${a} and ${b} are concurrent.`,
@@ -81,7 +81,7 @@ export function explainVectorClockComparison(
     nodes.filter((_, entry) => (a.vector[entry] as number) > (b.vector[entry] as number)).map(formatNodeName)
   const order = causalOrderOf(first, second)
   const [earlier, later] = order === 'after' ? [second, first] : [first, second]
-  const [a, b] = [formatEventAsLetters(earlier), formatEventAsLetters(later)]
+  const [a, b] = [letterLabelOfEvent(earlier), letterLabelOfEvent(later)]
   return order === 'concurrent'
     ? `Event ${a} has the larger entry for ${formatShortList(largerAt(first, second))}, and event ${b} for ${formatShortList(largerAt(second, first))}. So neither event happens before the other.`
     : `No entry of event ${a} is larger than the same entry of event ${b}. So event ${a} happens before event ${b}.`
@@ -91,22 +91,22 @@ export function explainVectorClockComparison(
 export function explainLamportClockComparison(first: LogicalEvent, second: LogicalEvent): string {
   if (first.lamport === second.lamport) return 'Two events with equal timestamps are always concurrent.'
   const [low, high] = first.lamport < second.lamport ? [first, second] : [second, first]
-  return `${low.lamport} < ${high.lamport} shows only that event ${formatEventAsLetters(high)} does not happen before event ${formatEventAsLetters(low)}. It does not tell whether the events are concurrent.`
+  return `${low.lamport} < ${high.lamport} shows only that event ${letterLabelOfEvent(high)} does not happen before event ${letterLabelOfEvent(low)}. It does not tell whether the events are concurrent.`
 }
 
 /** Says whether a cut is consistent, and names the messages that cross it. */
 export function explainCutConsistency(
   { receivedButNotSent, inFlight }: CutConsistencyResult,
-  labels: MessageLabelerAndNarration,
+  labels: NarratableProtocol,
 ): DiagramStatementWithReason {
-  const nameOf = ({ record }: LogicalMessage) =>
+  const nameOf = ({ record }: MessageBetweenEvents) =>
     `“${labels.label(record.message)}” from ${formatNodeName(record.from)} to ${formatNodeName(record.to)}`
   const [offender, ...others] = receivedButNotSent
   if (offender?.receive !== undefined) {
     const more = others.length > 0 ? ` The same is true of ${formatCount(others.length, 'other message')}.` : ''
     return {
       answer: 'The cut is inconsistent.',
-      reason: `Message ${nameOf(offender)} is received inside the cut (event ${formatEventAsLetters(offender.receive)}) but sent outside it (event ${formatEventAsLetters(offender.send)}).${more}`,
+      reason: `Message ${nameOf(offender)} is received inside the cut (event ${letterLabelOfEvent(offender.receive)}) but sent outside it (event ${letterLabelOfEvent(offender.send)}).${more}`,
     }
   }
   const crossing =

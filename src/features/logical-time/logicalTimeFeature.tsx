@@ -5,7 +5,9 @@ import type { SidebarPane } from '../../ui/panes/sidebarPane.ts'
 import type { RunPageFeature } from '../../ui/slots.tsx'
 import { showLogicalTime, useLogicalTimeSettings } from './settings.ts'
 
-const LazyFigure = lazy(async () => ({ default: (await import('./LogicalTimeFigure.tsx')).LogicalTimeFigure }))
+const LazyFigure = lazy(async () => ({
+  default: (await import('./LogicalTimeDiagramWithControls.tsx')).LogicalTimeDiagramWithControls,
+}))
 const LazyPane = lazy(async () => ({ default: (await import('./LogicalTimeEventsPane.tsx')).LogicalTimeEventsPane }))
 
 /** "Logical time": timestamps, happens-before and cuts on a large space-time diagram of the run. */
@@ -37,7 +39,7 @@ export const LOGICAL_TIME_EVENTS_PANE: SidebarPane = {
 }
 
 /** Shows the logical time diagram while it is open, and otherwise its children: the lab's own figure. */
-export function FigureOrLogicalTimeDiagram({ children }: { children: ReactNode }) {
+export function LogicalTimeDiagramOrChildren({ children }: { children: ReactNode }) {
   const settings = useLogicalTimeSettings()
   if (settings === undefined) return children
   return (

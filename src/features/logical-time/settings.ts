@@ -1,14 +1,14 @@
-import type { KeyStepLogicalTime } from '../../engine/scenario/scenario.ts'
+import type { LogicalTimeSettingsOfKeyStep } from '../../engine/scenario/scenario.ts'
 import { findDisplayedKeyStep } from '../../store/player/keyStepDisplay.ts'
 import { usePlayer, useSteppingMode } from '../../store/player/player.ts'
-import { keyStepsUseLogicalTime, mainSession, useLoadedRun, useSession } from '../../store/session/session.ts'
+import { anyKeyStepShowsLogicalTime, mainSession, useLoadedRun, useSession } from '../../store/session/session.ts'
 import { LOGICAL_TIME_DIAGRAM_CLOSED, mainView, useView } from '../../store/view.ts'
 
 /**
  * The kind of timestamps, the chosen events and the cut. The settings may come from a link, so they may name events
  * that do not exist in the run.
  */
-export type LogicalTimeSettings = KeyStepLogicalTime
+export type LogicalTimeSettings = LogicalTimeSettingsOfKeyStep
 
 export type TimestampKind = LogicalTimeSettings['timestamps']
 
@@ -35,7 +35,7 @@ export function showLogicalTime(settings: LogicalTimeSettings = DEFAULT_SETTINGS
 }
 
 export function closeLogicalTime(): void {
-  const isOpenByDefault = keyStepsUseLogicalTime(mainSession.getState())
+  const isOpenByDefault = anyKeyStepShowsLogicalTime(mainSession.getState())
   mainView.setState({ logicalTime: isOpenByDefault ? LOGICAL_TIME_DIAGRAM_CLOSED : undefined })
 }
 
@@ -53,7 +53,7 @@ export function useLogicalTimeSettingsOfKeyStep(): LogicalTimeSettings | undefin
  */
 export function useLogicalTimeSettings(): LogicalTimeSettings | undefined {
   const segment = useView((view) => view.logicalTime)
-  const isOpenByDefault = useSession(keyStepsUseLogicalTime)
+  const isOpenByDefault = useSession(anyKeyStepShowsLogicalTime)
   const ofKeyStep = useLogicalTimeSettingsOfKeyStep()
   if (segment === LOGICAL_TIME_DIAGRAM_CLOSED) return undefined
   if (segment !== undefined) return parseLogicalTimeSettings(segment)
@@ -64,7 +64,7 @@ export function useLogicalTimeSettings(): LogicalTimeSettings | undefined {
  * A key step's headline may describe a particular cut or pair of events. If the user has chosen another cut or other
  * events, the headline could be false, so this hook returns a general sentence to show instead.
  */
-export function useHeadlineForEditedDiagram(): string | undefined {
+export function useHeadlineIfSelectionChanged(): string | undefined {
   const shown = useLogicalTimeSettings()
   const ofKeyStep = useLogicalTimeSettingsOfKeyStep()
   if (shown === undefined || ofKeyStep === undefined) return undefined

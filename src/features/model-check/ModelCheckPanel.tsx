@@ -8,7 +8,7 @@ import { useLoadedRun, useSession } from '../../store/session/session.ts'
 import { Button } from '../../ui/controls/Button.tsx'
 import { NumberStepper } from '../../ui/controls/NumberStepper.tsx'
 import { useStepNumberFormatter } from '../../ui/hooks/useStepNumberFormatter.ts'
-import { StaticNarration } from '../../ui/narration/Narration.tsx'
+import { NarrationWithoutAriaLive } from '../../ui/narration/Narration.tsx'
 import { useNodeChipStyle } from '../../ui/narration/useNodeChipStyle.ts'
 import type { ModelCheckProgress, NarratedCounterexample } from './counterexampleSearch.ts'
 import styles from './ModelCheckPanel.module.css'
@@ -192,7 +192,7 @@ function CounterexampleSteps({ counterexample }: { counterexample: NarratedCount
       {counterexample.steps.map(({ step, number, says }, i) => (
         <li key={step} aria-current={step === cursor ? 'step' : undefined}>
           <span>{number}</span>
-          <StaticNarration sentence={says} toneOf={toneOf} />
+          <NarrationWithoutAriaLive sentence={says} toneOf={toneOf} />
           {i === counterexample.steps.length - 1 && !counterexample.error && (
             <b className={styles.yes}>The counterexample ends here.</b>
           )}

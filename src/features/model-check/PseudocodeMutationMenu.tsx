@@ -1,23 +1,23 @@
 import { DropdownMenu } from 'radix-ui'
 import { useRef, useState } from 'react'
-import { isSameData } from '../../engine/record/difference.ts'
+import { areEqualAsJson } from '../../engine/record/difference.ts'
 import { useSession } from '../../store/session/session.ts'
 import menu from '../../ui/menus/ContextMenu.module.css'
 import { MenuContent, MenuInstructionRow } from '../../ui/menus/ContextMenu.tsx'
-import { useMenuRequestHandler } from '../../ui/menus/useMenuRequestHandler.ts'
+import { useHandleRequestToOpenMenu } from '../../ui/menus/useHandleRequestToOpenMenu.ts'
 import type { PseudocodeLineVariant } from '../../ui/panes/lineVariant.ts'
-import type { FeatureSlotProps } from '../../ui/slots.tsx'
+import type { FeaturePropsBySlotName } from '../../ui/slots.tsx'
 import { setPseudocodeLineVariant } from './codeMutations.ts'
 import styles from './PseudocodeMutationMenu.module.css'
 
 /** A menu that disables or replaces a line of pseudocode. A changed line also gets a Restore button. */
-export function PseudocodeMutationMenu({ mutation, variant, text }: FeatureSlotProps['ListingLineMenu']) {
+export function PseudocodeMutationMenu({ mutation, variant, text }: FeaturePropsBySlotName['ListingLineMenu']) {
   const set = (next: PseudocodeLineVariant) => setPseudocodeLineVariant(mutation.line, text, next)
 
   const [opening, setOpening] = useState<{ readonly instruction?: string }>()
   const whyUnavailable = useSession(({ opened }) => mutation.whyUnavailable?.(opened?.scenario.config))
   const renderItem = (next: PseudocodeLineVariant, label: string, code?: string) =>
-    !isSameData(next, variant) && (
+    !areEqualAsJson(next, variant) && (
       <DropdownMenu.Item
         key={JSON.stringify(next)}
         className={menu.item}
@@ -29,7 +29,7 @@ export function PseudocodeMutationMenu({ mutation, variant, text }: FeatureSlotP
       </DropdownMenu.Item>
     )
   const trigger = useRef<HTMLButtonElement>(null)
-  useMenuRequestHandler((request) => {
+  useHandleRequestToOpenMenu((request) => {
     // A lab can render its pseudocode twice, for wide and for narrow screens. Only the visible copy (with an
     // `offsetParent`) opens the menu.
     if (!('line' in request) || request.line !== mutation.line || !trigger.current?.offsetParent) return false

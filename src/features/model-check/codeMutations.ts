@@ -1,5 +1,5 @@
-import { eventNames } from '../../engine/run/eventNames.ts'
 import { runAndTraceEvents } from '../../engine/run/runTrace.ts'
+import { stableNamesOfSteps } from '../../engine/run/stableNamesOfSteps.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { editScenario } from '../../store/session/editScenario.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
@@ -43,9 +43,9 @@ const MAX_EXTRA_STEPS = 1000
  */
 function stepOfSameEvent({ protocol, recording, cursor }: LoadedRun, changed: Scenario): number {
   const { steps, messages } = recording
-  const before = eventNames({ steps: steps.slice(0, cursor), messages })
+  const before = stableNamesOfSteps({ steps: steps.slice(0, cursor), messages })
   const after = new Map(
-    eventNames(runAndTraceEvents(protocol, changed, cursor + MAX_EXTRA_STEPS)).map((name, i) => [name, i + 1]),
+    stableNamesOfSteps(runAndTraceEvents(protocol, changed, cursor + MAX_EXTRA_STEPS)).map((name, i) => [name, i + 1]),
   )
   return after.get(before.findLast((name) => after.has(name)) ?? '') ?? 0
 }

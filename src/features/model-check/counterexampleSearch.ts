@@ -13,7 +13,7 @@ import type { Sentence } from '../../engine/record/stepNote.ts'
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { UserCodeError, type UserCodePosition } from '../../engine/scenario/userCodeError.ts'
 import type { AnyProtocol } from '../../narration/registry.ts'
-import { narrateStep, narrateStepDecision } from '../../narration/stepSentence.ts'
+import { narrateStep, narrateStepWithoutSends } from '../../narration/stepSentence.ts'
 import { formatStepNumber } from '../../scene/stepNumber.ts'
 import type { BranchDefinition } from '../../store/session/branchTree.ts'
 
@@ -136,7 +136,7 @@ export class CounterexampleSearch {
         .map((step) => ({
           step: step.index,
           number: formatStepNumber(recording, step.index),
-          says: narrateStepDecision(step, protocol) ?? narrateStep(step, protocol),
+          says: narrateStepWithoutSends(step, protocol) ?? narrateStep(step, protocol),
         })),
     }
   }

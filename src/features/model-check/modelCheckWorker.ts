@@ -1,6 +1,6 @@
 import { UserCodeErrorDuringModelCheck } from '../../engine/checker/codeError.ts'
 import { thrownErrorMessage } from '../../engine/text/errorMessage.ts'
-import { prepareScenario } from '../../loading/prepareScenario.ts'
+import { loadScenarioDependencies } from '../../loading/loadScenarioDependencies.ts'
 import { getLoadedProtocol } from '../../narration/registry.ts'
 import {
   CounterexampleSearch,
@@ -52,7 +52,7 @@ async function handleCommand(command: ModelCheckWorkerCommand): Promise<void> {
   if (command === 'further') {
     if (lastProgress?.outcome === 'bounded') search?.raiseBounds()
   } else {
-    await prepareScenario(command.scenario)
+    await loadScenarioDependencies(command.scenario)
     search = new CounterexampleSearch(getLoadedProtocol(command.scenario.lab), command)
   }
   if (search !== undefined) await runSearch(search)

@@ -1,11 +1,11 @@
 import { ListX, Search } from 'lucide-react'
 import { propertySuiteOf } from '../../engine/run/protocol.ts'
-import { searchFramesFromCursor, suggestLineToDisable, suggestStepForFault } from '../../scene/startingPoints.ts'
+import { searchFramesFromCursor, suggestLineToDisable, suggestStepToInjectFault } from '../../scene/startingPoints.ts'
 import { sendRequestToOpenMenu } from '../../store/menuRequest.ts'
 import { jumpToStep } from '../../store/player/player.ts'
 import { useSidebar } from '../../store/sidebar.ts'
 import { mainView } from '../../store/view.ts'
-import type { TryItActionOrUnavailableReason, TryItEntryDefinition, TryItTabContext } from '../../ui/tryIt.ts'
+import type { TryItActionOrUnavailableReason, TryItEntryDefinition, TryItTabInputs } from '../../ui/tryIt.ts'
 import { useModelCheckStore } from './modelCheckStore.ts'
 
 export const TRY_IT_ENTRIES_FOR_MODEL_CHECKER: readonly TryItEntryDefinition[] = [
@@ -27,7 +27,7 @@ export const TRY_IT_ENTRIES_FOR_MODEL_CHECKER: readonly TryItEntryDefinition[] =
 
 function planDisableLine({
   opened: { recording, cursor, protocol, listing, scenario },
-}: TryItTabContext): TryItActionOrUnavailableReason {
+}: TryItTabInputs): TryItActionOrUnavailableReason {
   const lines = (protocol.format.mutations ?? [])
     .filter(({ canDisable, whyUnavailable }) => canDisable && !whyUnavailable?.(scenario.config))
     .map(({ line }) => line)
@@ -51,8 +51,8 @@ function planDisableLine({
 function planModelCheck({
   opened: { recording, cursor, protocol, scenario },
   views,
-}: TryItTabContext): TryItActionOrUnavailableReason {
-  const step = suggestStepForFault(recording, cursor)
+}: TryItTabInputs): TryItActionOrUnavailableReason {
+  const step = suggestStepToInjectFault(recording, cursor)
   const { verdicts } = recording.frame(step)
   const hidden = views.hiddenProperties?.(scenario.config) ?? []
   const relevant = propertySuiteOf(protocol, scenario)

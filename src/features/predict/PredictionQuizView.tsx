@@ -1,7 +1,7 @@
 import { createPortal } from 'react-dom'
 import { useIsPresenting } from '../../store/view.ts'
 import { Button } from '../../ui/controls/Button.tsx'
-import type { FeatureSlotProps } from '../../ui/slots.tsx'
+import type { FeaturePropsBySlotName } from '../../ui/slots.tsx'
 import { QuizChoiceOverlay } from './ChoiceOverlay.tsx'
 import { ExitPredictModeButton } from './ExitPredictModeButton.tsx'
 import styles from './Quiz.module.css'
@@ -21,7 +21,7 @@ export function PredictionQuizView({
   questionGenerators,
   figure,
   sidebarClass,
-}: FeatureSlotProps['PageOverlay'] & { questionGenerators: readonly QuizQuestionGenerator[] }) {
+}: FeaturePropsBySlotName['PageOverlay'] & { questionGenerators: readonly QuizQuestionGenerator[] }) {
   const quiz = useQuiz(opened, questionGenerators)
   const presenting = useIsPresenting()
   return (

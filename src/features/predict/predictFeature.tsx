@@ -5,7 +5,7 @@ import { useCurrentPanel } from '../../store/panel.ts'
 import { mainSession } from '../../store/session/session.ts'
 import { mainView } from '../../store/view.ts'
 import { TimelineLaneProviderContext } from '../../ui/narration/useNodeChipStyle.ts'
-import type { FeatureSlotProps, RunPageFeature } from '../../ui/slots.tsx'
+import type { FeaturePropsBySlotName, RunPageFeature } from '../../ui/slots.tsx'
 import type { PredictionQuizView } from './PredictionQuizView.tsx'
 import type { LabQuizQuestionLoader, QuizQuestionGenerator } from './question.ts'
 
@@ -18,7 +18,7 @@ export const predictionQuizFeature: RunPageFeature = {
  * Loads Predict mode on demand. React.lazy is not used because it caches a failed load, so pressing Q again would not
  * retry.
  */
-function LazyPredictView(props: FeatureSlotProps['PageOverlay']) {
+function LazyPredictView(props: FeaturePropsBySlotName['PageOverlay']) {
   const loadQuestions = (use(TimelineLaneProviderContext) as (TimelineLaneProvider & LabQuizQuestionLoader) | undefined)
     ?.loadQuestions
   const isCovered = useCurrentPanel(({ id }) => id !== undefined)

@@ -4,7 +4,7 @@ import type { Step } from '../../engine/record/step.ts'
 import type { Sentence } from '../../engine/record/stepNote.ts'
 import type { PseudocodeProcedure } from '../../engine/run/protocol.ts'
 import { messageInSentence, nodeInSentence, say } from '../../narration/sentence.ts'
-import { findPseudocodeLine, type MessageLabelerAndNarration } from '../../narration/stepSentence.ts'
+import { findPseudocodeLine, type NarratableProtocol } from '../../narration/stepSentence.ts'
 import type { FieldLabels } from '../../scene/fieldNames.ts'
 
 /** One possible answer to a Predict question. */
@@ -44,7 +44,7 @@ export interface QuizQuestion extends QuizQuestionDraft {
 /** The run data from which Predict questions are generated. */
 export interface QuizContext<Config = unknown> {
   readonly recording: Recording
-  readonly names: MessageLabelerAndNarration & { readonly display?: { readonly fieldLabels?: FieldLabels } }
+  readonly names: NarratableProtocol & { readonly display?: { readonly fieldLabels?: FieldLabels } }
   readonly listing: readonly PseudocodeProcedure[]
   readonly config: Config
 }

@@ -75,7 +75,7 @@ export const generateQuestionAboutLineThatRuns: QuizQuestionGenerator = (step, c
   }
 }
 
-export const generateQuestionAboutLineResult: QuizQuestionGenerator = (step, context) => {
+export const generateQuestionAboutComputedValue: QuizQuestionGenerator = (step, context) => {
   const line = findPseudocodeLine(context.listing, lastPseudocodeLineId(step) ?? '')?.line
   if (line === undefined) return undefined
   const valuesOf = ({ notes }: Step) =>

@@ -6,8 +6,8 @@ import {
   type StepExecutedByNode,
 } from './question.ts'
 import {
+  generateQuestionAboutComputedValue,
   generateQuestionAboutCondition,
-  generateQuestionAboutLineResult,
   generateQuestionAboutLineThatRuns,
   generateQuestionAboutReceiver,
   generateQuestionAboutStateChange,
@@ -28,20 +28,20 @@ const GENERATOR_ORDERS = [
   [
     generateQuestionAboutLineThatRuns,
     generateQuestionAboutCondition,
-    generateQuestionAboutLineResult,
+    generateQuestionAboutComputedValue,
     generateQuestionAboutReceiver,
     generateQuestionAboutStateChange,
   ],
   [
     generateQuestionAboutCondition,
-    generateQuestionAboutLineResult,
+    generateQuestionAboutComputedValue,
     generateQuestionAboutLineThatRuns,
     generateQuestionAboutStateChange,
     generateQuestionAboutReceiver,
   ],
   [
     generateQuestionAboutReceiver,
-    generateQuestionAboutLineResult,
+    generateQuestionAboutComputedValue,
     generateQuestionAboutLineThatRuns,
     generateQuestionAboutCondition,
     generateQuestionAboutStateChange,

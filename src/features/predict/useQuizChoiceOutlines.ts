@@ -1,5 +1,5 @@
 import { useLayoutEffect, useState } from 'react'
-import { isSameData } from '../../engine/record/difference.ts'
+import { areEqualAsJson } from '../../engine/record/difference.ts'
 import type { PixelRect, Point } from '../../scene/graphics/geometry.ts'
 import type { QuizChoice } from './question.ts'
 
@@ -58,7 +58,7 @@ export function useQuizChoiceOutlines(
           return outline ? [{ label, ...outline }] : []
         }),
       )
-      setOutlines((old) => (isSameData(old, found) ? old : found))
+      setOutlines((old) => (areEqualAsJson(old, found) ? old : found))
     }
     const scheduleMeasure = () => {
       frame ||= requestAnimationFrame(measure)

@@ -1,8 +1,8 @@
 import { pointOnMessageArrow } from '../../scene/timeline/spaceTimeLayout.ts'
 import { useLoadedRun } from '../../store/session/session.ts'
-import type { FeatureSlotProps } from '../../ui/slots.tsx'
+import type { FeaturePropsBySlotName } from '../../ui/slots.tsx'
 import { useLaneYLookup } from '../../ui/timeline/diagram/useLaneYLookup.ts'
-import { getFractionalStepOfPlayhead, getPlaybackPosition } from '../../ui/timeline/scrubber/playhead.ts'
+import { getFractionalStepOfPlayhead, getPlayheadStepPosition } from '../../ui/timeline/scrubber/playhead.ts'
 import { ARRIVAL_BADGE_RADIUS, ArrivalOrderBadge } from './ArrivalOrderBadge.tsx'
 import styles from './DeliveryOrderPreviewOverlay.module.css'
 import { usePreviewedDeliveryOrder } from './whatIfStore.ts'
@@ -15,13 +15,13 @@ export function DeliveryOrderPreviewOverlay({
   axis,
   layout: { lanes, messages },
   trackY,
-}: FeatureSlotProps['TimelineOverlay']) {
+}: FeaturePropsBySlotName['TimelineOverlay']) {
   const opened = useLoadedRun()
   const laneYOf = useLaneYLookup(lanes, trackY)
   const order = usePreviewedDeliveryOrder((preview) => preview.order)
   if (opened === undefined || order.length === 0) return null
   const spacing = Math.max(MIN_BADGE_SPACING, axis.spacing)
-  const now = axis.x(getFractionalStepOfPlayhead(getPlaybackPosition(opened)))
+  const now = axis.x(getFractionalStepOfPlayhead(getPlayheadStepPosition(opened)))
   const next = Math.max(axis.x(opened.cursor) + spacing, now + MIN_BADGE_SPACING)
   const first = Math.min(next, axis.width - (order.length - 1) * spacing)
   const arrivals = order.map((id, i) => {

@@ -4,7 +4,7 @@ import { formatNodeName } from '../../scene/nodeName.ts'
 import { closePanel } from '../../store/panel.ts'
 import { Button } from '../../ui/controls/Button.tsx'
 import { LabeledSelect } from '../../ui/controls/LabeledSelect.tsx'
-import type { DeliveryOrderOutcome, ReorderedMessage } from './deliveryOrders.ts'
+import type { DeliveryOrderOutcome, ReorderableMessage } from './deliveryOrders.ts'
 import styles from './OutcomeCard.module.css'
 import { formatDeliveryOrderCount, formatOutcomeHeading, type WhatIfOutcome } from './outcomes.ts'
 import { previewDeliveryOrder } from './whatIfStore.ts'
@@ -12,7 +12,7 @@ import { previewDeliveryOrder } from './whatIfStore.ts'
 interface Props {
   readonly outcome: WhatIfOutcome
   readonly all: readonly WhatIfOutcome[]
-  readonly messages: readonly ReorderedMessage[]
+  readonly messages: readonly ReorderableMessage[]
   onWatch(result: DeliveryOrderOutcome): void
 }
 
@@ -66,7 +66,7 @@ export function WhatIfOutcomeCard({ outcome, all, messages, onWatch }: Props) {
         <summary>Messages in this order</summary>
         <ol data-order={result.order.join()}>
           {result.order.map((id, i) => {
-            const { label, from, to } = messages.find((message) => message.id === id) as ReorderedMessage
+            const { label, from, to } = messages.find((message) => message.id === id) as ReorderableMessage
             return (
               <li key={id}>
                 The message <code dir="auto">{label}</code> from {formatNodeName(from)} arrives at {formatNodeName(to)}.

@@ -1,12 +1,12 @@
 import { formatNodeName } from '../../scene/nodeName.ts'
 import { DataTable } from '../../ui/stage/TableView.tsx'
-import type { DeliveryOrderOutcome, ReorderedMessage } from './deliveryOrders.ts'
+import type { DeliveryOrderOutcome, ReorderableMessage } from './deliveryOrders.ts'
 import { formatOutcomeHeading, type WhatIfOutcome } from './outcomes.ts'
 import styles from './WhatIfPanel.module.css'
 
 interface Props {
   readonly outcomes: readonly WhatIfOutcome[]
-  readonly messages: readonly ReorderedMessage[]
+  readonly messages: readonly ReorderableMessage[]
 }
 
 /** All outcomes in one table, which is collapsed at first. */

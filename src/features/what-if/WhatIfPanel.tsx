@@ -4,7 +4,7 @@ import { usePlayer } from '../../store/player/player.ts'
 import { type LoadedRun, scenarioOfCurrentBranch } from '../../store/session/openRun.ts'
 import { mainSession, useLoadedRun } from '../../store/session/session.ts'
 import { useIsPresenting, useView } from '../../store/view.ts'
-import { useKeyboardFocusWhileOpen } from '../../ui/hooks/useKeyboardFocusWhileOpen.ts'
+import { useFocusPanelUntilClosed } from '../../ui/hooks/useFocusPanelUntilClosed.ts'
 import { TimelineLaneProviderContext } from '../../ui/narration/useNodeChipStyle.ts'
 import { PanelCloseButton } from '../PanelCloseButton.tsx'
 import { defineBranchWithDeliveryOrder } from './deliveryOrderBranch.ts'
@@ -15,7 +15,7 @@ import { groupDeliveryOrdersByOutcome, summarizeOutcomes, type WhatIfOutcome } f
 import type { MessagesToReorder } from './simulateOrders.ts'
 import { useWhatIfSimulation } from './useWhatIfSimulation.ts'
 import styles from './WhatIfPanel.module.css'
-import { WhatIfProgress } from './WhatIfProgress.tsx'
+import { WhatIfProgressIndicator } from './WhatIfProgressIndicator.tsx'
 import { previewDeliveryOrder } from './whatIfStore.ts'
 
 /** Shows the outcomes of all orders in which the messages in flight after the current step can arrive. */
@@ -42,7 +42,7 @@ function WhatIfContent({ opened }: { opened: LoadedRun }) {
   useOutcomeNarration(state === 'done' ? reordering : undefined, outcomes)
   const presenting = useIsPresenting()
   const box = useRef<HTMLElement>(null)
-  useKeyboardFocusWhileOpen(box, '[data-asks-futures]')
+  useFocusPanelUntilClosed(box, '[data-asks-futures]')
   useEffect(() => () => previewDeliveryOrder([]), [])
   const watch = (result: DeliveryOrderOutcome) => {
     const player = usePlayer.getState()
@@ -64,7 +64,7 @@ function WhatIfContent({ opened }: { opened: LoadedRun }) {
         <h2 className={presenting ? 'visually-hidden' : undefined}>What if the order changes?</h2>
         <PanelCloseButton />
       </header>
-      <WhatIfProgress {...simulation} />
+      <WhatIfProgressIndicator {...simulation} />
       <ul className={styles.outcomes}>
         {outcomes.map((outcome) => (
           <WhatIfOutcomeCard

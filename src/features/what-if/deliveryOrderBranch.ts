@@ -1,6 +1,6 @@
 import type { MessageId } from '../../engine/kernel/instruction.ts'
-import { messageName } from '../../engine/run/eventNames.ts'
 import { withEventNames } from '../../engine/run/realignActions.ts'
+import { stableNameOfMessage } from '../../engine/run/stableNamesOfSteps.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import type { BranchDefinition } from '../../store/session/branchTree.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
@@ -19,7 +19,7 @@ export function defineBranchWithDeliveryOrder(
     if (before === undefined) return first
     // `at_event` names the event after which this action runs. That event is the arrival of the previous message, and
     // it has the same name as that message.
-    return { ...first, at_step: cursor + i, at_event: messageName(recording, before) as string }
+    return { ...first, at_step: cursor + i, at_event: stableNameOfMessage(recording, before) as string }
   })
   return { parent: branch, action: action as ScenarioAction, later }
 }

@@ -6,13 +6,13 @@ import type { Milestone } from '../../engine/kernel/milestone.ts'
 import { noopObserver } from '../../engine/kernel/observer.ts'
 import type { Address } from '../../engine/kernel/role.ts'
 import { type StepNote, sentenceToText } from '../../engine/record/stepNote.ts'
-import { kindOfHandlerInput } from '../../engine/run/eventNames.ts'
 import { type Protocol, propertySuiteOf } from '../../engine/run/protocol.ts'
 import { ScenarioRun } from '../../engine/run/run.ts'
+import { kindOfHandlerInput } from '../../engine/run/stableNamesOfSteps.ts'
 import { actionsBeforeStep, type Scenario } from '../../engine/scenario/scenario.ts'
 
 /** A message in flight whose position in the delivery order is varied. */
-export interface ReorderedMessage {
+export interface ReorderableMessage {
   readonly id: MessageId
   readonly from: Address
   readonly to: Address
@@ -42,7 +42,7 @@ export const MAX_REORDERED_MESSAGES = 5
 const MAX_STEPS = 5_000
 
 /** Whether `order` keeps the messages of each channel in the order in which they are `scheduled`. */
-const isFifoOrder = (order: readonly ReorderedMessage[], scheduled: readonly ReorderedMessage[]): boolean =>
+const isFifoOrder = (order: readonly ReorderableMessage[], scheduled: readonly ReorderableMessage[]): boolean =>
   order.every((a, i) =>
     order.slice(i + 1).every((b) => a.from !== b.from || a.to !== b.to || scheduled.indexOf(a) < scheduled.indexOf(b)),
   )
@@ -56,14 +56,14 @@ const isFifoOrder = (order: readonly ReorderedMessage[], scheduled: readonly Reo
  */
 export class DeliveryOrderEnumerator<S, M, T, C> {
   /** The messages that are reordered, sorted by arrival time. */
-  readonly messages: readonly ReorderedMessage[]
+  readonly messages: readonly ReorderableMessage[]
   /** The number of other messages in flight. They keep the scenario's normal delays. */
   readonly others: number
   readonly total: number
   readonly #protocol: Protocol<S, M, T, C>
   readonly #scenario: Scenario
   readonly #step: number
-  readonly #orders: Iterator<ReorderedMessage[]>
+  readonly #orders: Iterator<ReorderableMessage[]>
 
   constructor(protocol: Protocol<S, M, T, C>, scenario: Scenario, step: number) {
     this.#protocol = protocol
@@ -71,7 +71,7 @@ export class DeliveryOrderEnumerator<S, M, T, C> {
     this.#step = step
     const { kernel } = this.#runToStep()
     const behavior = protocol.behavior(scenario)
-    const all: (ReorderedMessage & { readonly due_us: number; readonly isAwaited: boolean })[] = []
+    const all: (ReorderableMessage & { readonly due_us: number; readonly isAwaited: boolean })[] = []
     kernel.eachPending((event) => {
       if (event.kind !== 'message' || event.from === event.to) return
       const { id, from, to, due_us } = event

@@ -1,8 +1,8 @@
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { thrownErrorMessage } from '../../engine/text/errorMessage.ts'
-import { prepareScenario } from '../../loading/prepareScenario.ts'
+import { loadScenarioDependencies } from '../../loading/loadScenarioDependencies.ts'
 import { getLoadedProtocol } from '../../narration/registry.ts'
-import { DeliveryOrderEnumerator, type DeliveryOrderOutcome, type ReorderedMessage } from './deliveryOrders.ts'
+import { DeliveryOrderEnumerator, type DeliveryOrderOutcome, type ReorderableMessage } from './deliveryOrders.ts'
 
 /**
  * A scenario, and the step after which its in-flight messages are reordered. The scenario must include the contents of
@@ -15,7 +15,7 @@ export interface WhatIfRequest {
 
 /** The messages that are reordered after a step, and the resulting number of delivery orders. */
 export interface MessagesToReorder {
-  readonly messages: readonly ReorderedMessage[]
+  readonly messages: readonly ReorderableMessage[]
   /** The number of in-flight messages that keep their original delays. */
   readonly others: number
   /** The number of delivery orders. */
@@ -38,7 +38,7 @@ export async function simulateDeliveryOrders(
   report: (report: WhatIfProgressReport) => void,
 ): Promise<void> {
   try {
-    await prepareScenario(scenario)
+    await loadScenarioDependencies(scenario)
     const simulation = new DeliveryOrderEnumerator(getLoadedProtocol(scenario.lab), scenario, step)
     const { messages, others, total } = simulation
     report({ reordering: { messages, others, total } })

@@ -10,14 +10,14 @@ interface SimulationState extends WhatIfProgressReport {
   readonly state: 'working' | 'done' | 'cancelled' | 'failed'
 }
 
-export type WhatIfSimulation = SimulationState & { readonly cancel: () => void }
+export type WhatIfSimulationHandle = SimulationState & { readonly cancel: () => void }
 
 const INITIAL_SIMULATION: SimulationState = { results: [], state: 'working' }
 
 const createWorker = () => new Worker(new URL('./whatIfWorker.ts', import.meta.url), { type: 'module' })
 
 /** Simulates all delivery orders in a worker. Stops the worker when the component unmounts. */
-export function useWhatIfSimulation(scenario: Scenario, step: number): WhatIfSimulation {
+export function useWhatIfSimulation(scenario: Scenario, step: number): WhatIfSimulationHandle {
   const [simulation, setSimulation] = useState(INITIAL_SIMULATION)
   const request = useMemo(() => ({ scenario, step }), [scenario, step])
   const addReport = (report: WhatIfProgressReport) => setSimulation((before) => withReport(before, report))

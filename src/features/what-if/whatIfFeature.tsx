@@ -1,8 +1,8 @@
 import { Split } from 'lucide-react'
 import { searchFramesFromCursor } from '../../scene/startingPoints.ts'
 import { jumpToStep } from '../../store/player/player.ts'
-import type { FeatureSlotProps, RunPageFeature } from '../../ui/slots.tsx'
-import type { TryItActionOrUnavailableReason, TryItTabContext } from '../../ui/tryIt.ts'
+import type { FeaturePropsBySlotName, RunPageFeature } from '../../ui/slots.tsx'
+import type { TryItActionOrUnavailableReason, TryItTabInputs } from '../../ui/tryIt.ts'
 import { ArrivalOrderBadge } from './ArrivalOrderBadge.tsx'
 import { DeliveryOrderPreviewOverlay } from './DeliveryOrderPreviewOverlay.tsx'
 import { WhatIfPanel } from './WhatIfPanel.tsx'
@@ -39,12 +39,12 @@ export const whatIfFeature: RunPageFeature = {
     ),
 }
 
-function PreviewedPositionBadge({ message, ...position }: FeatureSlotProps['MessageBadge']) {
+function PreviewedPositionBadge({ message, ...position }: FeaturePropsBySlotName['MessageBadge']) {
   const number = usePreviewedDeliveryOrder(({ order }) => order.indexOf(message) + 1)
   return number > 0 && <ArrivalOrderBadge {...position} number={number} />
 }
 
-function planDeliveryOrders({ opened: { recording, cursor }, views }: TryItTabContext): TryItActionOrUnavailableReason {
+function planDeliveryOrders({ opened: { recording, cursor }, views }: TryItTabInputs): TryItActionOrUnavailableReason {
   if (views.tryIt?.hasNoNetwork) return undefined
   const point = searchFramesFromCursor(recording, cursor, (frame) => isWhatIfAvailable({ frame }) || undefined)
   if (point === undefined) return { obstacle: 'This run sends only one message at a time.' }

@@ -6,7 +6,7 @@ import { formatStepNumber } from '../../scene/stepNumber.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { Button } from '../../ui/controls/Button.tsx'
 import { useStepNumberFormatter } from '../../ui/hooks/useStepNumberFormatter.ts'
-import { StaticNarration } from '../../ui/narration/Narration.tsx'
+import { NarrationWithoutAriaLive } from '../../ui/narration/Narration.tsx'
 import type { CausalChain, CausalChainEntry } from './causalChain.ts'
 import { traceCauses, traceEffects } from './causalChain.ts'
 import { useLabContentForWhyPanel } from './labExplanations.ts'
@@ -146,7 +146,7 @@ function CausalLinkRow({ link, isShown, isAsked }: { link: CausalChainEntry; isS
         )}
       </div>
       <div className={styles.told}>
-        <StaticNarration sentence={sentence} />
+        <NarrationWithoutAriaLive sentence={sentence} />
         {lineResults?.map(({ line, result }, i) => (
           <p key={i} className={styles.found}>
             <span>{line}</span> <b>{result}</b>

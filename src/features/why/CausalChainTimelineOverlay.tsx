@@ -1,7 +1,7 @@
 import { clamp, formatSvgPoint } from '../../scene/graphics/geometry.ts'
 import { useSession } from '../../store/session/session.ts'
 import { useStepNumberFormatter } from '../../ui/hooks/useStepNumberFormatter.ts'
-import type { FeatureSlotProps } from '../../ui/slots.tsx'
+import type { FeaturePropsBySlotName } from '../../ui/slots.tsx'
 import { useLaneYLookup } from '../../ui/timeline/diagram/useLaneYLookup.ts'
 import styles from './CausalChainTimelineOverlay.module.css'
 import { useWhyPanelStore } from './whyStore.ts'
@@ -12,7 +12,11 @@ const LABEL_HEIGHT = 18
  * Draws the steps of the causal chain on their timeline lanes and connects them. Steps of a node without a lane are
  * drawn on the timeline's slider.
  */
-export function CausalChainTimelineOverlay({ axis, layout: { lanes }, trackY }: FeatureSlotProps['TimelineOverlay']) {
+export function CausalChainTimelineOverlay({
+  axis,
+  layout: { lanes },
+  trackY,
+}: FeaturePropsBySlotName['TimelineOverlay']) {
   const recording = useSession((session) => session.opened?.recording)
   const laneYOf = useLaneYLookup(lanes, trackY)
   const links = useWhyPanelStore((why) => why.links)

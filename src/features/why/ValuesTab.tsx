@@ -1,15 +1,15 @@
 import { type ReactNode, useState } from 'react'
 import { valueAtStatePath } from '../../engine/causes/readTracking.ts'
-import { captionForFrame } from '../../scene/caption.ts'
+import { narrationForFrame } from '../../scene/caption.ts'
 import { formatFieldPath } from '../../scene/fieldNames.ts'
 import { listItemsMentionedInSentence } from '../../scene/mention.ts'
 import { formatNodeName } from '../../scene/nodeName.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { useView } from '../../store/view.ts'
 import { Button } from '../../ui/controls/Button.tsx'
-import { showCausesOfItemInNarration } from './askWhyAbout.ts'
+import { showCausesOfMentionedItem } from './askWhyAbout.ts'
 import { useLabContentForWhyPanel } from './labExplanations.ts'
-import { findPathsOfChangedStateValues, formatShortValue } from './stateValues.ts'
+import { findStatePathsChangedSinceStart, formatShortValue } from './stateValues.ts'
 import styles from './WhyPanel.module.css'
 import { openQuestionInWhyPanel } from './whyStore.ts'
 
@@ -32,12 +32,12 @@ export function WhyPanelValuesTab({ opened }: { opened: LoadedRun }) {
   return (
     <>
       <ButtonGroup title="Mentioned in this step">
-        {listItemsMentionedInSentence(captionForFrame(frame, protocol, '')).map((mention, i) => (
+        {listItemsMentionedInSentence(narrationForFrame(frame, protocol, '')).map((mention, i) => (
           <Button
             key={i}
             data-mention={mention.kind}
             data-text={mention.text}
-            onClick={() => showCausesOfItemInNarration(mention, opened)}
+            onClick={() => showCausesOfMentionedItem(mention, opened)}
           >
             {mention.text}
           </Button>
@@ -52,7 +52,7 @@ export function WhyPanelValuesTab({ opened }: { opened: LoadedRun }) {
       </ButtonGroup>
       {node !== undefined && (
         <ButtonGroup title={`Values that have changed at ${formatNodeName(node)}`}>
-          {findPathsOfChangedStateValues(frame, node).map((path, i) => (
+          {findStatePathsChangedSinceStart(frame, node).map((path, i) => (
             <Button key={i} onClick={() => openQuestionInWhyPanel({ value: { node, path } })}>
               {formatFieldPath(path, protocol.display?.fieldLabels)}{' '}
               <b>{formatShortValue(valueAtStatePath(frame.state(node), path))}</b>

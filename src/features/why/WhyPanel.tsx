@@ -1,13 +1,13 @@
 import { ArrowLeft } from 'lucide-react'
 import { useEffect, useRef } from 'react'
 import { sentenceToText } from '../../engine/record/stepNote.ts'
-import { captionForFrame } from '../../scene/caption.ts'
+import { narrationForFrame } from '../../scene/caption.ts'
 import { glossaryTermName, splitAtGlossaryTerms } from '../../scene/glossary/terms.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { useLoadedRun } from '../../store/session/session.ts'
 import { useIsPresenting } from '../../store/view.ts'
 import { Button } from '../../ui/controls/Button.tsx'
-import { useKeyboardFocusWhileOpen } from '../../ui/hooks/useKeyboardFocusWhileOpen.ts'
+import { useFocusPanelUntilClosed } from '../../ui/hooks/useFocusPanelUntilClosed.ts'
 import { PanelCloseButton } from '../PanelCloseButton.tsx'
 import { CausalChainList } from './CausalChainList.tsx'
 import { useLabContentForWhyPanel } from './labExplanations.ts'
@@ -29,7 +29,7 @@ export function WhyPanel() {
   const presenting = useIsPresenting()
   const box = useRef<HTMLElement>(null)
   const question = questions.at(-1)
-  useKeyboardFocusWhileOpen(box, '[data-asks-why]')
+  useFocusPanelUntilClosed(box, '[data-asks-why]')
   useEffect(() => {
     if (question === undefined) return
     // The clicked button was unmounted with the previous answer, so move the focus to the panel.
@@ -73,7 +73,7 @@ export function WhyPanel() {
 function GlossaryTab({ opened }: { opened: LoadedRun }) {
   const { glossary } = useLabContentForWhyPanel()
   const mentioned = splitAtGlossaryTerms(
-    sentenceToText(captionForFrame(opened.frame, opened.protocol, '')),
+    sentenceToText(narrationForFrame(opened.frame, opened.protocol, '')),
     glossary,
   ).map(({ term }) => term)
   const all = Object.keys(glossary).sort((a, b) => a.localeCompare(b, 'en'))

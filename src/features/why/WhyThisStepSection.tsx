@@ -2,7 +2,7 @@ import { useMemo } from 'react'
 import { useCurrentPanel } from '../../store/panel.ts'
 import { type LoadedRun, scenarioOfCurrentBranch } from '../../store/session/openRun.ts'
 import { mainSession, SessionStoreContext, useLoadedRun } from '../../store/session/session.ts'
-import { StaticNarration } from '../../ui/narration/Narration.tsx'
+import { NarrationWithoutAriaLive } from '../../ui/narration/Narration.tsx'
 import { describeDirectCause } from './directCause.ts'
 import { useCauseAnalyzer } from './useCauseAnalyzer.ts'
 import styles from './WhyThisStepSection.module.css'
@@ -38,7 +38,7 @@ function Cause({ opened }: { opened: LoadedRun }) {
     () => describeDirectCause(step, { causes, recording, names: protocol, actions: scenario.actions }),
     [step, causes, recording, protocol, scenario],
   )
-  return <StaticNarration sentence={sentence} />
+  return <NarrationWithoutAriaLive sentence={sentence} />
 }
 
 export function OpenWhyPanelButton({ label }: { label: string }) {

@@ -6,7 +6,7 @@ import { findFieldPathInNodeState } from './stateValues.ts'
 import { openQuestionInWhyPanel } from './whyStore.ts'
 
 /** Opens the causes of an item that the narration mentions. For a node, opens the list of its values instead. */
-export function showCausesOfItemInNarration(mention: ItemMentionedInNarration, { frame, protocol }: LoadedRun): void {
+export function showCausesOfMentionedItem(mention: ItemMentionedInNarration, { frame, protocol }: LoadedRun): void {
   if (mention.kind === 'node') showCausesOfNodeField(mention.text, '')
   else openQuestionInWhyPanel({ step: findNarrationHighlightTargets(mention, frame, protocol).origin ?? 0 })
 }

@@ -1,4 +1,4 @@
-import type { CauseAnalyzer, OutcomeChangingWrite } from '../../engine/causes/causeAnalyzer.ts'
+import type { CauseAnalyzer, WriteThatChangedOutcome } from '../../engine/causes/causeAnalyzer.ts'
 import { valueAtStatePath } from '../../engine/causes/readTracking.ts'
 import type { Recording } from '../../engine/record/recording.ts'
 import { isRoutineStep, type Step } from '../../engine/record/step.ts'
@@ -7,8 +7,8 @@ import type { PseudocodeProcedure } from '../../engine/run/protocol.ts'
 import { say, wrongValueInSentence } from '../../narration/sentence.ts'
 import {
   findPseudocodeLine,
-  type MessageLabelerAndNarration,
   messageNounPhrase,
+  type NarratableProtocol,
   narrateStep,
   nodeNounPhrase,
 } from '../../narration/stepSentence.ts'
@@ -43,7 +43,7 @@ export interface CausalChainEntry {
 export interface CausalAnalysisContext {
   readonly causes: CauseAnalyzer
   readonly recording: Recording
-  readonly names: MessageLabelerAndNarration
+  readonly names: NarratableProtocol
   readonly fieldLabels?: FieldLabels
   readonly listing: readonly PseudocodeProcedure[]
   /** In Predict mode, the last step that the user may see. Undefined if all steps may be shown. */
@@ -192,7 +192,7 @@ function describeTrigger({ names, recording }: CausalAnalysisContext, cause: Ste
 
 function describeWrittenFields(
   { recording, fieldLabels }: CausalAnalysisContext,
-  { paths, state }: OutcomeChangingWrite,
+  { paths, state }: WriteThatChangedOutcome,
   reader: Step,
 ): string {
   const shown = paths.filter(([field = '']) => !recording.bookkeeping.includes(field))

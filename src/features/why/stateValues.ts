@@ -1,6 +1,6 @@
 import { isArrayOrPlainObject, type StatePath, valueAtStatePath } from '../../engine/causes/readTracking.ts'
 import type { Address } from '../../engine/kernel/role.ts'
-import { isSameData } from '../../engine/record/difference.ts'
+import { areEqualAsJson } from '../../engine/record/difference.ts'
 import type { Frame } from '../../engine/record/frame.ts'
 
 const MAX_VALUE_LENGTH = 28
@@ -17,9 +17,9 @@ export function formatShortValue(value: unknown): string | undefined {
 }
 
 /** Returns the paths of the values in a node's state that differ from the initial state. */
-export function findPathsOfChangedStateValues(frame: Frame, node: Address): StatePath[] {
+export function findStatePathsChangedSinceStart(frame: Frame, node: Address): StatePath[] {
   const differing = (first: unknown, now: unknown, path: StatePath): StatePath[] => {
-    if (isSameData(first, now)) return []
+    if (areEqualAsJson(first, now)) return []
     if (!isArrayOrPlainObject(now) || Array.isArray(now) || path.length === MAX_PATH_DEPTH) return [path]
     return Object.keys(now).flatMap((name) => differing(valueAtStatePath(first, [name]), now[name], [...path, name]))
   }

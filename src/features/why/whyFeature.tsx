@@ -1,7 +1,7 @@
 import { findNarrationHighlightTargets } from '../../scene/mention.ts'
 import { Button } from '../../ui/controls/Button.tsx'
-import type { FeatureSlotProps, RunPageFeature } from '../../ui/slots.tsx'
-import { showCausesOfItemInNarration, showCausesOfNodeField } from './askWhyAbout.ts'
+import type { FeaturePropsBySlotName, RunPageFeature } from '../../ui/slots.tsx'
+import { showCausesOfMentionedItem, showCausesOfNodeField } from './askWhyAbout.ts'
 import { CausalChainTimelineOverlay } from './CausalChainTimelineOverlay.tsx'
 import { WhyPanel } from './WhyPanel.tsx'
 import { OpenWhyPanelButton, WhyThisStepSection } from './WhyThisStepSection.tsx'
@@ -20,10 +20,10 @@ export const whyPanelFeature: RunPageFeature = {
   onFieldClick: showCausesOfNodeField,
 }
 
-function WhyHoverActions({ opened, mention }: FeatureSlotProps['HoverActions']) {
+function WhyHoverActions({ opened, mention }: FeaturePropsBySlotName['HoverActions']) {
   if (mention === undefined)
     return <Button onClick={() => openQuestionInWhyPanel({ tab: 'terms' })}>Open the glossary</Button>
-  const askCauses = () => showCausesOfItemInNarration(mention, opened)
+  const askCauses = () => showCausesOfMentionedItem(mention, opened)
   if (mention.kind === 'node') return <Button onClick={askCauses}>Explain this node’s state</Button>
   const askEffects = () =>
     openQuestionInWhyPanel({

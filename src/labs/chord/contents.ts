@@ -1,6 +1,6 @@
 import type { LabContentsDefinition } from '../lab.ts'
 
-export const chordContents: LabContentsDefinition = {
+export const chordTableOfContents: LabContentsDefinition = {
   scenarioGroups: {
     '': ['chord-join-50', 'chord-key-mapping', 'chord-lookup-37', 'chord-lost-notify'],
     'Finger tables': ['chord-fingers-80', 'chord-lookup-42', 'chord-lookup-54'],

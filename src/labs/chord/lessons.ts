@@ -2,7 +2,7 @@ import texts from 'virtual:lessons/chord'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { usePlayer } from '../../store/player/player.ts'
 import { performAction } from '../../store/session/performAction.ts'
-import { createBuiltInLessons } from '../builtInLessons.ts'
+import { attachButtonHandlersToLessons } from '../builtInLessons.ts'
 import type { LabLessons } from '../lesson.ts'
 import { editChordScenario } from './typedRun.ts'
 
@@ -13,7 +13,7 @@ const play =
   }
 
 export const chordLessons: LabLessons = {
-  byScenario: createBuiltInLessons(texts, {
+  byScenario: attachButtonHandlersToLessons(texts, {
     'chord-key-mapping': play(
       { do: 'join', node: 63, via: 58 },
       { do: 'stabilize', node: 63 },

@@ -18,12 +18,12 @@ import {
 import { ChordStage } from './components/ChordStage.tsx'
 import { chordLegend } from './legend.tsx'
 import { chordLessons } from './lessons.ts'
-import { inapplicableChordProperties } from './model/hiddenProperties.ts'
+import { inapplicableChordInvariantNames } from './model/hiddenProperties.ts'
 import { getRingNodeStatus } from './model/ringSnapshot.ts'
 import { listChordToggles } from './model/ringToggles.ts'
 import { ChordCodePane } from './panes/ChordCodePane.tsx'
 import { ChordInspector } from './panes/ChordInspector.tsx'
-import { ChordParameters } from './settings/ChordParameters.tsx'
+import { ChordParameterControls } from './settings/ChordParameterControls.tsx'
 import { RingNodesAndBitsForm } from './settings/RingNodesAndBitsForm.tsx'
 import { suggestRerunWithSuccessorLists } from './successorListRemedy.ts'
 import type { ChordFrame } from './typedRun.ts'
@@ -34,7 +34,7 @@ const chordGlossary: Glossary = { ...commonGlossaryTerms, ...dhtGlossaryTerms, .
 export const chordViews = defineLabViews<ChordState, ChordConfig>({
   Stage: ChordStage,
   listToggles: ({ config }) => listChordToggles(config),
-  Parameters: ChordParameters,
+  Parameters: ChordParameterControls,
   QuickSettings: RingNodesAndBitsForm,
   lessons: chordLessons,
   remedy: suggestRerunWithSuccessorLists,
@@ -42,14 +42,14 @@ export const chordViews = defineLabViews<ChordState, ChordConfig>({
   panes: [
     createCodePane(ChordCodePane),
     createSidebarPane('State', ChordInspector),
-    createInvariantsPane(createFilteredInvariantList(inapplicableChordProperties)),
+    createInvariantsPane(createFilteredInvariantList(inapplicableChordInvariantNames)),
   ],
   glossary: chordGlossary,
   tryIt: { examples: { disable: 'chord-join-50' } },
   legend: chordLegend,
   commands: createDhtPaletteCommands('chord', 'Run stabilization on all nodes'),
   lanes: listDhtNodesForTimeline,
-  hiddenProperties: inapplicableChordProperties,
+  hiddenProperties: inapplicableChordInvariantNames,
   laneState(frame: ChordFrame, address: Address) {
     if (frame.status(address) === undefined) return 'absent'
     const status = getRingNodeStatus(frame, address as DhtId)

@@ -5,8 +5,8 @@ import { SvgGroupWithHiddenText, ThumbnailMessages } from '../../ui/stage/Thumbn
 import type { LabThumbnail } from '../lab.ts'
 import { CustomNodeShape } from './components/CustomNodeShape.tsx'
 import styles from './components/figure.module.css'
-import { layOutCustomFigure } from './layout/customLayout.ts'
-import { layOutCustomMessages } from './layout/messageLayout.ts'
+import { layOutCustomProtocolFigure } from './layout/customLayout.ts'
+import { layOutCustomProtocolMessages } from './layout/messageLayout.ts'
 import { buildNodeCards, type NodeCard } from './model/nodeCards.ts'
 
 const FIGURE_WIDTH = 600
@@ -19,7 +19,7 @@ export default {
     const cards = buildNodeCards(frame, loadProtocolModule(config.source))
     const zoom = (width - 2 * MARGIN) / FIGURE_WIDTH
     const samples = cards.map(({ node, fields }) => ({ node, fieldLists: [fields], hasTimers: false }))
-    const layout = layOutCustomFigure(samples, FIGURE_WIDTH, (height - 2 * MARGIN) / zoom)
+    const layout = layOutCustomProtocolFigure(samples, FIGURE_WIDTH, (height - 2 * MARGIN) / zoom)
     return (
       <g transform={`translate(${MARGIN} ${MARGIN}) scale(${zoom})`}>
         <SvgGroupWithHiddenText>
@@ -48,7 +48,7 @@ export default {
             )
           })}
         </SvgGroupWithHiddenText>
-        <ThumbnailMessages messages={layOutCustomMessages(frame, layout, () => '')} />
+        <ThumbnailMessages messages={layOutCustomProtocolMessages(frame, layout, () => '')} />
       </g>
     )
   },

@@ -1,7 +1,7 @@
 import type { LabContentsDefinition } from '../lab.ts'
 
-/** This lab's scenarios belong to four different topics. `findTopic` derives the topic from a scenario's name. */
-export const customContents: LabContentsDefinition = {
+/** This lab's scenarios belong to four different topics. `findCourseTopic` derives the topic from a scenario's name. */
+export const customProtocolLabContents: LabContentsDefinition = {
   scenarioGroups: {
     'Example protocols': ['custom-new', 'custom-snapshot', 'custom-gossip', 'custom-primary-backup'],
     'Examples with a bug': ['custom-snapshot-broken', 'custom-gossip-broken', 'custom-primary-backup-broken'],

@@ -4,7 +4,7 @@ import styles from './components/figure.module.css'
 
 const CHANGED_FIELD = { name: 'count', value: '2', oldValue: '1', isDurable: false, isLost: false }
 
-export const customLegend: readonly LegendEntry[] = [
+export const customProtocolLegend: readonly LegendEntry[] = [
   {
     drawing: (
       <g data-active>

@@ -1,9 +1,9 @@
 import texts from 'virtual:lessons/custom'
-import { createBuiltInLessons } from '../builtInLessons.ts'
+import { attachButtonHandlersToLessons } from '../builtInLessons.ts'
 import type { LabLessons } from '../lesson.ts'
 
-export const customLessons: LabLessons = {
-  byScenario: createBuiltInLessons(texts),
+export const customProtocolLessons: LabLessons = {
+  byScenario: attachButtonHandlersToLessons(texts),
   fallback: {
     suggestion: {
       question: 'Does your protocol survive a crash? See how a forgotten vote breaks two-phase commit.',

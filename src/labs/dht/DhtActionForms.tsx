@@ -9,8 +9,8 @@ import { crashRandomNodes } from './crashRandomNodes.ts'
 import {
   createIdentifierFormField,
   findNodeNameById,
-  hashNamesAndPerformAction,
   parseIdentifierOrName,
+  performActionWithHashedNames,
   useHashedNames,
 } from './hashedNames.ts'
 
@@ -73,11 +73,11 @@ export function DhtActionForms({ bits, world, live, selected, keys, routingChoic
         from: parseIdentifierOrName(from),
         ...(routing !== undefined && routing !== routingChoice?.defaultValue && { routing }),
       }
-      return hashNamesAndPerformAction(action, bits)
+      return performActionWithHashedNames(action, bits)
     }
   const join = ({ node, via }: Readonly<Record<string, string>>) => {
     const action = { do: 'join', node: parseIdentifierOrName(node), via: parseIdentifierOrName(via) }
-    return hashNamesAndPerformAction(action, bits, node)
+    return performActionWithHashedNames(action, bits, node)
   }
   return (
     <>

@@ -50,7 +50,7 @@ export const parseIdentifierOrName = (text = ''): DhtId | string =>
  * Returns a line such as "“0x2c” is identifier 44." for hexadecimal or binary input. Error messages use decimal
  * identifiers, so the user might not recognize the node otherwise.
  */
-export function explainNonDecimalIdentifier(text = ''): string[] {
+export function describeIdentifierInDecimal(text = ''): string[] {
   const input = text.trim()
   return isHexOrBinaryNumber(input) ? [`“${input}” is identifier ${Number(input)}.`] : []
 }
@@ -60,8 +60,8 @@ export function explainNonDecimalIdentifier(text = ''): string[] {
  *
  * @param typedNode the action's node as the user typed it.
  */
-export const hashNamesAndPerformAction = (action: ScenarioAction, bits: number, typedNode?: string): boolean =>
-  performAction(replaceNamesWithHashedIds(action, bits), 1, explainNonDecimalIdentifier(typedNode))
+export const performActionWithHashedNames = (action: ScenarioAction, bits: number, typedNode?: string): boolean =>
+  performAction(replaceNamesWithHashedIds(action, bits), 1, describeIdentifierInDecimal(typedNode))
 
 /**
  * Returns the question that a form asks if the text is not a valid identifier but resembles one. The user can correct

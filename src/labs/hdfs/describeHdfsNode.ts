@@ -1,13 +1,13 @@
 import type { World } from '../../engine/kernel/world.ts'
 import { formatBinarySize } from '../../engine/text/binarySize.ts'
 import { formatCountWithSeparators } from '../../engine/text/plural.ts'
-import { MAX_FILE_BYTES_WITH_CONTENTS } from '../../protocols/hdfs/fileData.ts'
+import { MAX_SIMULATED_FILE_CONTENT_BYTES } from '../../protocols/hdfs/fileData.ts'
 import type { MapReduceState } from '../../protocols/mapreduce/state.ts'
 import { describeMapReduceNode } from '../mapreduce/text/statusText.ts'
 import type { HdfsViewModel } from './model/hdfsViewModel.ts'
 
 function formatDiskSpace(used: number, disk: number | undefined): string {
-  if (used > MAX_FILE_BYTES_WITH_CONTENTS) {
+  if (used > MAX_SIMULATED_FILE_CONTENT_BYTES) {
     return `, ${formatBinarySize(used)}${disk === undefined ? '' : ` of ${formatBinarySize(disk)}`} used`
   }
   return disk === undefined ? '' : `, ${used.toLocaleString('en')} of ${disk.toLocaleString('en')} bytes used`

@@ -5,7 +5,7 @@ import { curveToSvgPath, type PixelRect, pointOnCurve } from '../../scene/graphi
 import { HdfsThumbnail } from '../hdfs/components/HdfsThumbnail.tsx'
 import type { LabThumbnail, LabThumbnailProps } from '../lab.ts'
 import boxes from './components/boxes/boxes.module.css'
-import { DocumentShape, reducerFillStyle } from './components/shapes.tsx'
+import { DocumentShape, svgFillForReducer } from './components/shapes.tsx'
 import styles from './JobThumbnail.module.css'
 import { layOutJobThumbnail, type ThumbnailShuffleLine } from './layout/thumbnailLayout.ts'
 import { buildJobViewModel } from './model/jobViewModel.ts'
@@ -47,7 +47,7 @@ function JobPreview({ frame, config, width, height }: ThumbnailProps) {
                 records > 0 && (
                   <rect
                     key={reducer}
-                    fill={reducerFillStyle(reducer)}
+                    fill={svgFillForReducer(reducer)}
                     x={partition.x + 5}
                     y={partition.y + 3 + (reducer + 0.15) * part}
                     width={partition.width * Math.min(0.7, 0.3 + 0.1 * records)}
@@ -71,7 +71,7 @@ function JobPreview({ frame, config, width, height }: ThumbnailProps) {
               {...box}
               rx={8}
             />
-            <rect fill={reducerFillStyle(index)} x={box.x + 7} y={box.y + 7} width={11} height={11} rx={2} />
+            <rect fill={svgFillForReducer(index)} x={box.x + 7} y={box.y + 7} width={11} height={11} rx={2} />
             <PlaceholderLines
               box={{ ...box, x: box.x + 4, y: box.y + 12 }}
               widths={rows.slice(0, 2).map((row) => (row.values.length > 0 ? 0.62 : 0.25))}

@@ -2,10 +2,10 @@ import texts from 'virtual:lessons/mapreduce'
 import type { MapReduceConfig } from '../../protocols/mapreduce/config.ts'
 import { PAGERANK_JOB, SECONDARY_SORT_JOB } from '../../protocols/mapreduce/user-functions/courseJobs.ts'
 import { builtInScenarioNameOf } from '../../store/session/openRun.ts'
-import { createBuiltInLessons } from '../builtInLessons.ts'
+import { attachButtonHandlersToLessons } from '../builtInLessons.ts'
 import type { LabLessons } from '../lesson.ts'
 import { editConfigAndShowLastStep } from '../showOutcome.ts'
-import { findTopic } from '../topics.ts'
+import { findCourseTopic } from '../topics.ts'
 import type { MapReduceRun } from './typedRun.ts'
 
 const rerunWithJob = (job: MapReduceConfig['job']) => () => editConfigAndShowLastStep('functions', { job })
@@ -23,12 +23,12 @@ const HDFS_FALLBACK: LabLessons['fallback'] = {
 
 function isHdfsRun(opened: MapReduceRun): boolean {
   const { lab, config } = opened.scenario
-  return config.input === undefined || findTopic(lab, builtInScenarioNameOf(opened))?.id === 'hdfs'
+  return config.input === undefined || findCourseTopic(lab, builtInScenarioNameOf(opened))?.id === 'hdfs'
 }
 
 /** The lessons of both topics of this lab, MapReduce and HDFS. */
 export const mapReduceLessons: LabLessons<MapReduceRun> = {
-  byScenario: createBuiltInLessons(texts, {
+  byScenario: attachButtonHandlersToLessons(texts, {
     'mapreduce-secondary-sort': rerunWithJob({ map, compare, reduce }),
     'mapreduce-pagerank': rerunWithJob({ ...PAGERANK_JOB, repeat: 10 }),
   }),

@@ -1,6 +1,6 @@
 import type { Recording } from '../../engine/record/recording.ts'
 import type { MapReduceConfig } from '../../protocols/mapreduce/config.ts'
-import { inapplicableOutputProperties } from '../../protocols/mapreduce/recorded/recordedOutput.ts'
+import { inapplicableOutputInvariantNames } from '../../protocols/mapreduce/recorded/recordedOutput.ts'
 import { prerecordedJobOf } from '../../protocols/mapreduce/recorded/schema.ts'
 import type { MapReduceState } from '../../protocols/mapreduce/state.ts'
 import { commonGlossaryTerms } from '../../scene/glossary/common.ts'
@@ -17,21 +17,21 @@ import {
   createSidebarPane,
 } from '../sidebarPanes.tsx'
 import { MapReduceStage } from './components/MapReduceStage.tsx'
-import { MapReduceParameters } from './controls/MapReduceParameters.tsx'
+import { MapReduceParameterControls } from './controls/MapReduceParameterControls.tsx'
 import { listMapReduceToggles } from './controls/useMapReduceToggles.ts'
 import { countOccurrencesFromValues } from './follow-word/countOccurrencesFromValues.ts'
 import { FollowedWordPane } from './follow-word/FollowedWordPane.tsx'
 import { findEventsOfWord } from './follow-word/wordEvents.ts'
 import { followedWordExplainer } from './follow-word/wordExplainer.ts'
-import { requestJobEditor } from './functions/OnDemandJobEditor.tsx'
+import { openJobEditor } from './functions/OnDemandJobEditor.tsx'
 import { mapReduceLessons } from './lessons.ts'
 import { processingOptionsOfEachJob } from './model/displayedJob.ts'
 import { JobCodePane } from './panes/JobCodePane.tsx'
-import { JobInvariants } from './panes/JobInvariants.tsx'
+import { JobInvariantsPane } from './panes/JobInvariantsPane.tsx'
 import { JobStatePane } from './panes/JobStatePane.tsx'
 import { mapReduceLegend } from './text/legend.tsx'
 import { createScenarioFromDroppedText } from './textScenario.ts'
-import { buildTaskTimelineBars, formatMapReduceTimelineRow, listMapReduceTimelineLanes } from './timeline/taskBars.ts'
+import { buildTaskTimelineBars, formatMapReduceLaneLabel, listMapReduceTimelineLanes } from './timeline/taskBars.ts'
 import type { MapReduceScenario } from './typedRun.ts'
 
 /** The maximum stroke width of a line between two lanes. */
@@ -68,21 +68,21 @@ const JOB_INVARIANTS = ['EachSplitCountedOnce', 'CountsAddUp', 'OutputIsDirectCo
 export const mapReduceViews = defineLabViews<MapReduceState, MapReduceConfig>({
   Stage: MapReduceStage,
   listToggles: listMapReduceToggles,
-  Parameters: MapReduceParameters,
+  Parameters: MapReduceParameterControls,
   loadQuestions: () => import('./questions.ts'),
   panes: [
     createCodePane(JobCodePane),
     createSidebarPane('Word', FollowedWordPane, { appliesTo: hasJob }),
     createSidebarPane('Master', JobStatePane, { label: 'Job', appliesTo: hasJob }),
     createSidebarPane('Block', HdfsBlockPane, { appliesTo: hasNoJob }),
-    createInvariantsPane(JobInvariants, { appliesTo: hasJob }),
+    createInvariantsPane(JobInvariantsPane, { appliesTo: hasJob }),
     createInvariantsPane(
       createFilteredInvariantList(() => JOB_INVARIANTS),
       { appliesTo: hasNoJob },
     ),
   ],
-  hiddenProperties: inapplicableOutputProperties,
-  tryIt: { planJobEditor: ({ scenario }) => (isJobEditable(scenario) ? { start: requestJobEditor } : undefined) },
+  hiddenProperties: inapplicableOutputInvariantNames,
+  tryIt: { planJobEditor: ({ scenario }) => (isJobEditable(scenario) ? { start: openJobEditor } : undefined) },
   lessons: mapReduceLessons,
   glossary: mapReduceGlossary,
   wordTracing: followedWordExplainer,
@@ -91,7 +91,7 @@ export const mapReduceViews = defineLabViews<MapReduceState, MapReduceConfig>({
   laneState: (frame, address) =>
     frame.status(address) === undefined ? 'absent' : frame.status(address) === 'up' ? 'member' : 'down',
   bars: buildTaskTimelineBars,
-  formatLane: formatMapReduceTimelineRow,
+  formatLane: formatMapReduceLaneLabel,
   touches: wordTimelineMarkers,
   createTextScenario: createScenarioFromDroppedText,
 })

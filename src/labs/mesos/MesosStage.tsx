@@ -13,7 +13,7 @@ import { findOfferAnsweredByDraft, openOfferAnswerEditor, useUnsentOfferAnswer }
 import { OfferAnswerEditor } from './answer/OfferAnswerEditor.tsx'
 import { AnimatedOfferCards } from './components/AnimatedOfferCards.tsx'
 import {
-  AgentMapBackground,
+  AgentMapCanvasLayer,
   AgentMapOutlines,
   AgentMapSummary,
   findMesosNodeAt,
@@ -25,8 +25,8 @@ import { layOutMesosStage } from './layout/stageLayout.ts'
 import bar from './MesosActionBar.module.css'
 import { MesosActionBar, OfferAnswerButtons } from './MesosActionBar.tsx'
 import { findOffersAwaitingUser } from './model/openOffers.ts'
-import { findManualFramework, getMesosAgentsAndFrameworks } from './model/participants.ts'
-import { getMesosNodeMenu } from './nodeActions.ts'
+import { findUserControlledFramework, getMesosAgentsAndFrameworks } from './model/participants.ts'
+import { getMesosNodeMenuItems } from './nodeActions.ts'
 import { MESOS_TOGGLES } from './toggles.ts'
 import { type MesosFrame, useMesosRun } from './typedRun.ts'
 
@@ -71,7 +71,7 @@ function ClusterStage({ frame }: { frame: MesosFrame }) {
     const narrow = size.width < STAGE_PHONE_BREAKPOINT_px
 
     // If the user answers a framework's offers, always reserve space for the buttons, so that the figure does not move.
-    const hasManualFrameworks = findManualFramework(frame) !== undefined
+    const hasManualFrameworks = findUserControlledFramework(frame) !== undefined
     const bottomSpace = narrow ? (hasManualFrameworks ? ANSWER_BAR_HEIGHT : 8) : presenting ? 12 : ACTION_BAR_HEIGHT
     return layOutMesosStage(getMesosAgentsAndFrameworks(frame), size, narrow ? Math.min(0.9, zoom) : zoom, bottomSpace)
   }, [frame, size, zoom, presenting])
@@ -90,8 +90,8 @@ function ClusterStage({ frame }: { frame: MesosFrame }) {
       label={`Mesos cluster with ${agents.length} agents and ${frameworks.length} frameworks`}
       ids={ids}
       menuTitle={String}
-      menuOf={(id) => getMesosNodeMenu(String(id), frame)}
-      background={squares && size && <AgentMapBackground world={frame} squares={squares} size={size} />}
+      menuOf={(id) => getMesosNodeMenuItems(String(id), frame)}
+      background={squares && size && <AgentMapCanvasLayer world={frame} squares={squares} size={size} />}
       nodeUnder={squares && ((at) => findMesosNodeAt(layout, squares, leader, at))}
       staticShapes={
         shapes &&

@@ -1,17 +1,17 @@
 import texts from 'virtual:lessons/mesos'
-import { createBuiltInLessons } from '../builtInLessons.ts'
+import { attachButtonHandlersToLessons } from '../builtInLessons.ts'
 import type { LabLessons, Lesson } from '../lesson.ts'
-import { findFrameworkWithHeadStart } from './model/registrationOrder.ts'
+import { findFrameworkFavoredByJoinOrder } from './model/registrationOrder.ts'
 import { withAgentCount } from './parameters/resizeCluster.ts'
-import { openEditorForFirstOffer, performActionAtKeyStep, rerunWithMesosConfig } from './suggestions.ts'
+import { goToKeyStepAndPerformAction, openEditorForFirstOffer, rerunWithMesosConfig } from './suggestions.ts'
 import type { MesosRun, MesosScenario } from './typedRun.ts'
 
-/** Caches `findFrameworkWithHeadStart`, which runs two simulations. The summary card needs it on every render. */
+/** Caches `findFrameworkFavoredByJoinOrder`, which runs two simulations. The summary card needs it on every render. */
 const favoredFrameworks = new WeakMap<MesosScenario, string | undefined>()
 
 /** Returns the lesson for a run in which one framework gets the whole cluster because it registered first. */
 function findRegistrationLesson(edited: MesosScenario): Lesson | undefined {
-  if (!favoredFrameworks.has(edited)) favoredFrameworks.set(edited, findFrameworkWithHeadStart(edited))
+  if (!favoredFrameworks.has(edited)) favoredFrameworks.set(edited, findFrameworkFavoredByJoinOrder(edited))
   const framework = favoredFrameworks.get(edited)
   if (framework === undefined) return undefined
   return {
@@ -46,17 +46,17 @@ function findDrfExerciseLesson({ config }: MesosScenario): Lesson | undefined {
 }
 
 export const mesosLessons: LabLessons<MesosRun> = {
-  byScenario: createBuiltInLessons(texts, {
+  byScenario: attachButtonHandlersToLessons(texts, {
     'mesos-blue-file': () =>
       rerunWithMesosConfig('the scheduling policy', (config) => ({
         ...config,
         frameworks: config.frameworks.map((framework) => ({ ...framework, policy: 'greedy' })),
       })),
-    'mesos-jobs-and-tasks': () => performActionAtKeyStep('runTask master>S3 #3', { do: 'crash', node: 'S3' }),
+    'mesos-jobs-and-tasks': () => goToKeyStepAndPerformAction('runTask master>S3 #3', { do: 'crash', node: 'S3' }),
     'mesos-200-agents': () => rerunWithMesosConfig('agents', (config) => withAgentCount(config, 100)),
-    'mesos-three-masters': () => performActionAtKeyStep('becomeLeader(master 2)', { do: 'failMaster' }),
+    'mesos-three-masters': () => goToKeyStepAndPerformAction('becomeLeader(master 2)', { do: 'failMaster' }),
     'mesos-gpus': () =>
-      performActionAtKeyStep('runTask master>S1 #6', {
+      goToKeyStepAndPerformAction('runTask master>S1 #6', {
         do: 'submit',
         framework: 'Torch',
         task: { cpus: 4, mem_gb: 12, gpus: 1, duration_s: 12, count: 2 },

@@ -5,7 +5,7 @@ import { buildNodeMenu, createActionMenuItem } from '../../ui/stage/nodeMenu.ts'
 import { editFrameworkSettings } from './parameters/frameworkSettings.ts'
 
 /** Returns the menu items that are currently available for a node. */
-export function getMesosNodeMenu(node: string, world: MesosWorld): MenuItem[] {
+export function getMesosNodeMenuItems(node: string, world: MesosWorld): MenuItem[] {
   const state = world.status(node) === 'up' ? world.state(node) : undefined
   const buttons = getMesosNodeButtons(node, world)
   if (state?.role === 'framework' && state.offers.length > 0) {

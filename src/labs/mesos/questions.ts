@@ -6,8 +6,8 @@ import {
 } from '../../features/predict/question.ts'
 import { masterAsSentenceSubject } from '../../narration/mesos/phrases.ts'
 import { nodeInSentence, say } from '../../narration/sentence.ts'
-import { narrateStepDecision } from '../../narration/stepSentence.ts'
-import { formatShortList, type MesosMessage } from '../../protocols/mesos/messages.ts'
+import { narrateStepWithoutSends } from '../../narration/stepSentence.ts'
+import { formatTruncatedNameList, type MesosMessage } from '../../protocols/mesos/messages.ts'
 import { addResources, formatResources, isLargeEnoughToOffer } from '../../protocols/mesos/resources.ts'
 import type { MesosNodeState } from '../../protocols/mesos/state.ts'
 
@@ -17,7 +17,7 @@ const askWhichFramework: QuizQuestionGenerator = (step, trace) => {
   if (master?.role !== 'master' || offer === undefined) return undefined
   return {
     kind: 'offered',
-    reason: sentenceToText(narrateStepDecision(step, trace.names) ?? []),
+    reason: sentenceToText(narrateStepWithoutSends(step, trace.names) ?? []),
     prompt: say`${masterAsSentenceSubject(step.node)} has free resources. Which framework gets the next offer?`,
     choices: Object.entries(master.frameworks).map(([name, { allocated, offered, suppressed }]) => {
       const held = addResources(allocated, offered)
@@ -41,7 +41,7 @@ const askWhichAgent: QuizQuestionGenerator = (step, trace) => {
   const framework = step.before as MesosNodeState
   const prefers = (framework.role === 'framework' && framework.tasks[launch.task]?.prefers) || []
   const preferenceText =
-    prefers.length > 0 ? `The task prefers ${formatShortList(prefers)}` : 'The task has no preferred agent'
+    prefers.length > 0 ? `The task prefers ${formatTruncatedNameList(prefers)}` : 'The task has no preferred agent'
   return {
     kind: 'agent',
     given: `${preferenceText}. The framework picks the first agent with enough resources.`,

@@ -1,5 +1,5 @@
 import type { Recording } from '../../engine/record/recording.ts'
-import { kindOfHandlerInput } from '../../engine/run/eventNames.ts'
+import { kindOfHandlerInput } from '../../engine/run/stableNamesOfSteps.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import type { MesosConfig } from '../../protocols/mesos/scenario/config.ts'
 import { keyStepsOfRun } from '../../store/player/keySteps.ts'
@@ -32,7 +32,7 @@ function firstTasksPlacedStep({ steps }: Recording): number {
  * Moves to a key step, and performs the action there. `at` names the key step, for example "becomeLeader(master 2)".
  * Does nothing if the run has no such key step.
  */
-export function performActionAtKeyStep(at: string, action: ScenarioAction): void {
+export function goToKeyStepAndPerformAction(at: string, action: ScenarioAction): void {
   const { opened } = mainSession.getState()
   const found = opened && keyStepsOfRun(opened).find(({ definition }) => definition.at === at)
   if (found === undefined) return

@@ -1,15 +1,15 @@
 import { group } from 'd3-array'
 import { formatCount } from '../../engine/text/plural.ts'
-import { ALLOCATION_CRITERIA } from '../../narration/mesos/phrases.ts'
+import { NEXT_OFFER_CRITERION_TEXTS } from '../../narration/mesos/phrases.ts'
 import { ALLOCATION_MODULES } from '../../protocols/mesos/allocator/modules.ts'
-import { formatShortList, type MesosMessage } from '../../protocols/mesos/messages.ts'
+import { formatTruncatedNameList, type MesosMessage } from '../../protocols/mesos/messages.ts'
 import { formatResources, resourceKindsOf } from '../../protocols/mesos/resources.ts'
 import type { AllocationModuleName } from '../../protocols/mesos/scenario/config.ts'
 import {
   type AgentState,
-  type AllocationDecision,
   type FrameworkState,
   isTaskActive,
+  type OfferAllocationDecision,
 } from '../../protocols/mesos/state.ts'
 import { type FrameworkStyle, formatMesosTaskLabel } from './model/frameworkStyle.ts'
 
@@ -37,10 +37,10 @@ export function describeFrameworkStatus(
     const rest = queue.length === 0 ? '' : `, ${queue.length} waiting`
     const jobs = formatJobCounts(tasks)
     if (jobs !== undefined) return `${jobs}${rest}`
-    return `${placed.length} tasks on ${formatShortList([...new Set(hosts)])}${rest}`
+    return `${placed.length} tasks on ${formatTruncatedNameList([...new Set(hosts)])}${rest}`
   }
   if (placed.length > 0 && queue.length === 0)
-    return `${formatCount(placed.length, 'task')}: ${formatShortList(placed)}`
+    return `${formatCount(placed.length, 'task')}: ${formatTruncatedNameList(placed)}`
   if (placed.length > 0) return `${placed.length} launched, ${queue.length} waiting`
   if (next !== undefined) {
     // If the task needs more kinds of resources than CPU and memory, the list would not fit in the framework's box.
@@ -61,7 +61,7 @@ export function describeFrameworkStatus(
 function formatJobCounts(tasks: FrameworkState['tasks']): string | undefined {
   const byJob = group(Object.values(tasks).filter(isTaskActive), ({ job }) => job)
   if (byJob.has(null)) return undefined
-  return formatShortList([...byJob].map(([job, { length }]) => `${job}: ${formatCount(length, 'task')}`))
+  return formatTruncatedNameList([...byJob].map(([job, { length }]) => `${job}: ${formatCount(length, 'task')}`))
 }
 
 /** Returns the short label that is drawn on a message in the figure. */
@@ -101,7 +101,7 @@ export function describeRunningTasks(tasks: AgentState['tasks']): string {
 export function describeAgentExecutors({ executors, tasks }: AgentState): string {
   const parts = Object.keys(executors).map((framework) => {
     const own = tasks.filter((task) => task.framework === framework)
-    return `${framework}: ${formatShortList(own.map(({ task }) => task)) || 'idle'}`
+    return `${framework}: ${formatTruncatedNameList(own.map(({ task }) => task)) || 'idle'}`
   })
   return parts.join('; ') || 'none'
 }
@@ -134,8 +134,8 @@ export const FRAMEWORK_SKIP_REASON_LABELS = {
  * Names the framework that got an offer and compares it with the others: "to MPI (0%); Hadoop 20%". For a skipped
  * framework, gives the reason instead of its share.
  */
-export function summarizeOfferRanking(
-  { picked, standings, passed }: AllocationDecision,
+export function summarizeFrameworkRanking(
+  { picked, standings, passed }: OfferAllocationDecision,
   allocator: AllocationModuleName,
 ): string {
   const module = ALLOCATION_MODULES[allocator]
@@ -147,12 +147,12 @@ export function summarizeOfferRanking(
       return `${standing.framework} ${because === undefined ? module.formatSortKey(standing.figure) : FRAMEWORK_SKIP_REASON_LABELS[because]}`
     })
   const to = own === undefined ? `to ${picked}` : `to ${picked} (${module.formatSortKey(own.figure)})`
-  return others.length === 0 ? to : `${to}; ${formatShortList(others)}`
+  return others.length === 0 ? to : `${to}; ${formatTruncatedNameList(others)}`
 }
 
 /** Explains why the master chose this framework over the runner-up. */
 export function explainWhyFrameworkWasPicked(
-  { reason, standings }: AllocationDecision,
+  { reason, standings }: OfferAllocationDecision,
   allocator: AllocationModuleName,
 ): string {
   if (reason === null)
@@ -165,7 +165,7 @@ export function explainWhyFrameworkWasPicked(
     standings.some(({ framework }) => framework === name) ? name : `role ${name}`,
   )
   if (by === 'figure')
-    return `The master chose ${one}, which has ${ALLOCATION_CRITERIA[allocator]}${first.weight === second.weight ? '' : ' per unit of weight'} (${module.formatSortKey(first.figure)} vs. ${other}’s ${module.formatSortKey(second.figure)}).`
+    return `The master chose ${one}, which has ${NEXT_OFFER_CRITERION_TEXTS[allocator]}${first.weight === second.weight ? '' : ' per unit of weight'} (${module.formatSortKey(first.figure)} vs. ${other}’s ${module.formatSortKey(second.figure)}).`
   const tieText = `There is a tie between ${one} and ${other} at ${module.formatSortKey(first.figure)}`
   return by === 'allocations'
     ? `${tieText}, but ${one} has been offered fewer agents so far (${first.allocations} vs. ${second.allocations}).`

@@ -4,7 +4,7 @@ import { leadingMasterState } from '../../protocols/mesos/leader.ts'
 import type { MesosConfig } from '../../protocols/mesos/scenario/config.ts'
 import type { MesosNodeState } from '../../protocols/mesos/state.ts'
 import { mesosNodesWithRole } from '../../protocols/mesos/world.ts'
-import { nodeOfStep } from '../../scene/timeline/laneFolding.ts'
+import { nodeWhereStepHappens } from '../../scene/timeline/laneFolding.ts'
 import { defineLabViews } from '../lab.ts'
 import { createCodePane, createInvariantsPane, createSidebarPane } from '../sidebarPanes.tsx'
 import { mesosGlossary } from './glossary.ts'
@@ -60,7 +60,7 @@ export const mesosViews = defineLabViews<MesosNodeState, MesosConfig>({
  */
 function getLanes(recording: Recording<MesosNodeState>, length: number): readonly Address[] {
   const frame = recording.frame(length)
-  const involved = new Set(recording.steps.slice(0, length).map((step) => nodeOfStep(recording, step)))
+  const involved = new Set(recording.steps.slice(0, length).map((step) => nodeWhereStepHappens(recording, step)))
   const namesWith = (role: MesosNodeState['role']) => mesosNodesWithRole(frame, role).map(([name]) => name)
   return [...namesWith('framework'), ...namesWith('master'), ...namesWith('agent').filter((name) => involved.has(name))]
 }

@@ -4,13 +4,13 @@ import styles from './components/figure.module.css'
 import { IdDigitRow } from './components/IdDigitRow.tsx'
 import { OverlayHopArrows } from './components/OverlayHopArrows.tsx'
 import { svgDiamondPath } from './layout/curves.ts'
-import { compareIdDigits } from './layout/digitBoxes.ts'
+import { compareIdDigitsWithKey } from './layout/digitBoxes.ts'
 
 const drawDigits = (marks: 'prefix' | 'difference', digitBits: number, id: DhtId, key: DhtId) => (
   <IdDigitRow
     x={3}
     y={16}
-    boxes={compareIdDigits(id, key, { bits: 3 * digitBits, digitBits }, 3)}
+    boxes={compareIdDigitsWithKey(id, key, { bits: 3 * digitBits, digitBits }, 3)}
     pitch={20}
     height={22}
     marks={marks}

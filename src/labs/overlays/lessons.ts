@@ -1,9 +1,9 @@
 import texts from 'virtual:lessons/overlays'
-import { createBuiltInLessons } from '../builtInLessons.ts'
+import { attachButtonHandlersToLessons } from '../builtInLessons.ts'
 import type { LabLessons } from '../lesson.ts'
 
 export const overlayLessons: LabLessons = {
-  byScenario: createBuiltInLessons(texts),
+  byScenario: attachButtonHandlersToLessons(texts),
   fallback: {
     suggestion: {
       question: 'Which DHT needs the fewest hops in a large network?',

@@ -10,13 +10,13 @@ import {
   createInvariantsPane,
   createSidebarPane,
 } from '../sidebarPanes.tsx'
-import { OverlayParameters } from './components/OverlayParameters.tsx'
+import { OverlayParameterControls } from './components/OverlayParameterControls.tsx'
 import { OverlayStage } from './components/OverlayStage.tsx'
 import { overlayGlossary } from './glossary.ts'
 import { overlayLegend } from './legend.tsx'
 import { overlayLessons } from './lessons.ts'
 import { getOverlayNodeStatus } from './model/nodeStatus.ts'
-import { TOGGLES_BY_DHT } from './model/toggles.ts'
+import { FIGURE_TOGGLES_BY_DHT } from './model/toggles.ts'
 import { OverlayCodePane } from './panes/OverlayCodePane.tsx'
 import { OverlayInspector } from './panes/OverlayInspector.tsx'
 
@@ -26,8 +26,8 @@ const hiddenProperties = (config: OverlayConfig) => inapplicableOverlayPropertie
 /** The views of the lab for CAN, Pastry, Tapestry and Kademlia. */
 export const overlayViews = defineLabViews<OverlayNodeState, OverlayConfig>({
   Stage: OverlayStage,
-  listToggles: ({ config }) => TOGGLES_BY_DHT[config.overlay],
-  Parameters: OverlayParameters,
+  listToggles: ({ config }) => FIGURE_TOGGLES_BY_DHT[config.overlay],
+  Parameters: OverlayParameterControls,
   panes: [
     createCodePane(OverlayCodePane),
     createSidebarPane('State', OverlayInspector),

@@ -1,6 +1,6 @@
 import type { LabContentsDefinition } from '../lab.ts'
 
-export const buildQuorumLabContents: LabContentsDefinition = {
+export const quorumContents: LabContentsDefinition = {
   scenarioGroups: {
     'Read and write quorums': [
       'quorum-sliders',
@@ -38,7 +38,7 @@ export const buildQuorumLabContents: LabContentsDefinition = {
       hint: 'Test a log of reads and writes for linearizability',
       load: async () => (await import('./pages/history/LinearizabilityCheckPage.tsx')).LinearizabilityCheckPage,
       urlStateForText: async (name, text) =>
-        (await import('./pages/history/userHistoryUrl.ts')).historyUrlStateForText(name, text),
+        (await import('./pages/history/userHistoryUrl.ts')).encodeUrlStateIfTextIsHistory(name, text),
     },
     {
       id: 'leaders',

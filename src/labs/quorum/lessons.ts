@@ -3,7 +3,7 @@ import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import type { QuorumConfig } from '../../protocols/quorum/config.ts'
 import { usePlayer } from '../../store/player/player.ts'
 import { whenRunIsFullyRecorded } from '../../store/player/steppingMode.ts'
-import { createBuiltInLessons } from '../builtInLessons.ts'
+import { attachButtonHandlersToLessons } from '../builtInLessons.ts'
 import type { LabLessons } from '../lesson.ts'
 import { editScenarioAndShowLastStep, LAST_STEP_CURSOR } from '../showOutcome.ts'
 import { withQuorumConfig } from './actions/scenarioEdits.ts'
@@ -33,7 +33,7 @@ const setActions = (change: (actions: readonly ScenarioAction[]) => ScenarioActi
 
 export const quorumLessons: LabLessons<QuorumRun> = {
   byScenario: {
-    ...createBuiltInLessons(texts, {
+    ...attachButtonHandlersToLessons(texts, {
       'quorum-overlap': setConfig({ r: 1 }, 7),
       'quorum-lost-copy': setConfig({ r: 3 }, 1),
       'quorum-lost-copy-overlap': setActions((actions) => [

@@ -11,7 +11,7 @@ import { quorumLessons } from './lessons.ts'
 import { QuorumCodePane } from './panes/QuorumCodePane.tsx'
 import { QuorumInspector } from './panes/QuorumInspector.tsx'
 import { QuorumInvariantsPane } from './panes/QuorumInvariantsPane.tsx'
-import { QuorumParameters } from './panes/QuorumParameters.tsx'
+import { QuorumParameterControls } from './panes/QuorumParameterControls.tsx'
 import { QuorumSizesPane } from './panes/QuorumSizesPane.tsx'
 import { StalenessPane } from './panes/StalenessPane.tsx'
 import { QuorumSliderScreen } from './sliders/QuorumSliderScreen.tsx'
@@ -21,7 +21,7 @@ import { QUORUM_TOGGLES } from './toggles.ts'
 export const quorumViews = defineLabViews<QuorumNodeState, QuorumConfig>({
   Stage: QuorumStage,
   listToggles: () => QUORUM_TOGGLES,
-  Parameters: QuorumParameters,
+  Parameters: QuorumParameterControls,
   intro: { isFor: isWorstCaseQuorumRun, Screen: QuorumSliderScreen },
   lessons: quorumLessons,
   compareView: { Sliders: QuorumSizesPane },

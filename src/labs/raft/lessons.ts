@@ -1,11 +1,11 @@
 import texts from 'virtual:lessons/raft'
 import { performAction } from '../../store/session/performAction.ts'
-import { createBuiltInLessons } from '../builtInLessons.ts'
+import { attachButtonHandlersToLessons } from '../builtInLessons.ts'
 import type { LabLessons } from '../lesson.ts'
 import { disableCodeLinesAndShowLastStep, editScenarioAndShowLastStep } from '../showOutcome.ts'
 
 export const raftLessons: LabLessons = {
-  byScenario: createBuiltInLessons(texts, {
+  byScenario: attachButtonHandlersToLessons(texts, {
     'raft-election': () => performAction({ do: 'crash', node: 'S5' }),
     'raft-split-vote': () =>
       editScenarioAndShowLastStep('the timeouts', (old) => ({

@@ -3,7 +3,7 @@ import type { RaftNodeState } from '../../protocols/raft/state.ts'
 import { defaultTimelineLaneProvider } from '../../scene/timeline/defaultLanes.ts'
 import { defineLabViews } from '../lab.ts'
 import { createCodePane, createInvariantsPane, createSidebarPane } from '../sidebarPanes.tsx'
-import { RaftParameters } from './components/RaftParameters.tsx'
+import { RaftParameterControls } from './components/RaftParameterControls.tsx'
 import { RaftStage } from './components/RaftStage.tsx'
 import { raftGlossary } from './glossary.ts'
 import { raftLegend } from './legend.tsx'
@@ -11,17 +11,17 @@ import { raftLessons } from './lessons.ts'
 import { describeRaftViolation } from './model/describeViolation.ts'
 import { RAFT_TOGGLES } from './model/toggles.ts'
 import { RaftCodePane } from './panes/RaftCodePane.tsx'
-import { RaftInvariants } from './panes/RaftInvariants.tsx'
+import { RaftInvariantsPane } from './panes/RaftInvariantsPane.tsx'
 import { RaftStatePane } from './panes/RaftStatePane.tsx'
 
 export const raftViews = defineLabViews<RaftNodeState, RaftConfig>({
   Stage: RaftStage,
   listToggles: () => RAFT_TOGGLES,
-  Parameters: RaftParameters,
+  Parameters: RaftParameterControls,
   panes: [
     createCodePane(RaftCodePane),
     createSidebarPane('State', RaftStatePane),
-    createInvariantsPane(RaftInvariants),
+    createInvariantsPane(RaftInvariantsPane),
   ],
   lessons: raftLessons,
   describeViolation: describeRaftViolation,

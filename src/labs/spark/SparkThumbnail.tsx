@@ -1,4 +1,4 @@
-import type { SparkState } from '../../protocols/spark/state.ts'
+import type { SparkNodeState } from '../../protocols/spark/state.ts'
 import { SvgGroupWithHiddenText } from '../../ui/stage/ThumbnailParts.tsx'
 import type { LabThumbnail } from '../lab.ts'
 import { LineageGraph } from './components/LineageGraph.tsx'
@@ -25,4 +25,4 @@ export default {
       </svg>
     )
   },
-} satisfies LabThumbnail<SparkState>
+} satisfies LabThumbnail<SparkNodeState>

@@ -1,6 +1,6 @@
 import type { LegendEntry } from '../lab.ts'
 import styles from './components/lineage.module.css'
-import { fileIconSvgPath } from './components/PartitionBox.tsx'
+import { fileIconSvgPath } from './components/RddPartitionBox.tsx'
 
 const partitionEntry = (status: string, name: string, meaning: string): LegendEntry => ({
   drawing: (

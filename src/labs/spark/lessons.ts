@@ -1,19 +1,19 @@
 import texts from 'virtual:lessons/spark'
 import type { World } from '../../engine/kernel/world.ts'
-import { type SparkState, sparkDriverOf } from '../../protocols/spark/state.ts'
+import { type SparkNodeState, sparkDriverOf } from '../../protocols/spark/state.ts'
 import { summarizeRun } from '../../scene/runSummary.ts'
-import { createBuiltInLessons } from '../builtInLessons.ts'
-import type { LabLessons, Lesson, LessonSuggestion } from '../lesson.ts'
+import { attachButtonHandlersToLessons } from '../builtInLessons.ts'
+import type { LabLessons, Lesson, SuggestedLessonExperiment } from '../lesson.ts'
 import { describeRepeatedSparkWork } from './model/repeatedWork.ts'
 import type { SparkRun } from './typedRun.ts'
 
-const CRASH_AN_EXECUTOR: LessonSuggestion = {
+const CRASH_AN_EXECUTOR: SuggestedLessonExperiment = {
   question: 'A cached partition has no replica. What happens if its executor crashes?',
   label: 'See an executor crash',
   path: '/spark/spark-recovery',
 }
 
-const CRASH_A_WORKER: LessonSuggestion = {
+const CRASH_A_WORKER: SuggestedLessonExperiment = {
   question: 'Which tasks does MapReduce run again when a worker crashes?',
   label: 'See a worker crash',
   path: '/mapreduce/mapreduce-worker-crash',
@@ -32,7 +32,7 @@ const FALLBACK: LabLessons['fallback'] = {
  * Summarizes an edited run, including the work that Spark repeated. Suggests an experiment that this run does not show.
  */
 function summarizeEditedRun({ recording, protocol, scenario }: SparkRun): Lesson {
-  const world = recording.frame(recording.length) as World<SparkState>
+  const world = recording.frame(recording.length) as World<SparkNodeState>
   const hasCrash = recording.steps.some(({ kind }) => kind === 'crash')
   const hasCache = sparkDriverOf(world).rdds.some(({ isCached }) => isCached)
   return {
@@ -44,7 +44,7 @@ function summarizeEditedRun({ recording, protocol, scenario }: SparkRun): Lesson
 }
 
 export const sparkLessons: LabLessons<SparkRun> = {
-  byScenario: createBuiltInLessons(texts),
+  byScenario: attachButtonHandlersToLessons(texts),
   forEdited: summarizeEditedRun,
   fallback: FALLBACK,
 }

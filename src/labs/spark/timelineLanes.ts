@@ -1,7 +1,7 @@
 import type { Address } from '../../engine/kernel/role.ts'
 import type { Recording } from '../../engine/record/recording.ts'
 import type { Step } from '../../engine/record/step.ts'
-import { SPARK_DRIVER, type SparkState, type SparkTask } from '../../protocols/spark/state.ts'
+import { SPARK_DRIVER_ADDRESS, type SparkNodeState, type SparkTask } from '../../protocols/spark/state.ts'
 import { defaultTimelineLaneProvider } from '../../scene/timeline/defaultLanes.ts'
 import type { GanttTaskBar, TimelineLaneProvider } from '../../scene/timeline/spaceTimeLayout.ts'
 
@@ -26,7 +26,7 @@ function createTaskBar(task: SparkTask, from: number): GanttTaskBar {
 function listTaskBars(recording: Recording, length: number): GanttTaskBar[] {
   const bars: GanttTaskBar[] = []
   const running = new Map<Address, { readonly task: SparkTask; readonly bar: number }>()
-  for (const { after, index, node, statusAfter } of recording.steps.slice(0, length) as Step<SparkState>[]) {
+  for (const { after, index, node, statusAfter } of recording.steps.slice(0, length) as Step<SparkNodeState>[]) {
     if (node === null || after?.role !== 'executor') continue
     const task = statusAfter === 'crashed' ? undefined : after.running?.task
     const open = running.get(node)
@@ -44,7 +44,7 @@ function listTaskBars(recording: Recording, length: number): GanttTaskBar[] {
 /** One lane for each executor, with one bar for each task. */
 export const sparkTimelineLanes: TimelineLaneProvider = {
   ...defaultTimelineLaneProvider,
-  lanes: (recording) => recording.addressesAt(0).filter((address) => address !== SPARK_DRIVER),
+  lanes: (recording) => recording.addressesAt(0).filter((address) => address !== SPARK_DRIVER_ADDRESS),
   formatLane: (address) => `executor ${address}`,
   bars: listTaskBars,
 }

@@ -1,13 +1,13 @@
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import type { SparkConfig } from '../../protocols/spark/config.ts'
-import type { SparkState } from '../../protocols/spark/state.ts'
+import type { SparkNodeState } from '../../protocols/spark/state.ts'
 import { editScenario } from '../../store/session/editScenario.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { useTypedLabRun, useTypedLabScenario } from '../../ui/hooks/useTypedLabRun.ts'
 
 export type SparkScenario = Scenario<SparkConfig>
-export type SparkRun = LoadedRun<SparkState, SparkConfig>
+export type SparkRun = LoadedRun<SparkNodeState, SparkConfig>
 
-export const useSparkRun = () => useTypedLabRun<SparkState, SparkConfig>('spark')
+export const useSparkRun = () => useTypedLabRun<SparkNodeState, SparkConfig>('spark')
 export const useSparkScenario = () => useTypedLabScenario<SparkConfig>('spark')
 export const editSparkScenario = editScenario<SparkConfig>

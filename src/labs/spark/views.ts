@@ -1,23 +1,22 @@
 import type { SparkConfig } from '../../protocols/spark/config.ts'
-import type { SparkState } from '../../protocols/spark/state.ts'
+import type { SparkNodeState } from '../../protocols/spark/state.ts'
 import { defineLabViews } from '../lab.ts'
-import { LineageStage } from './components/LineageStage.tsx'
 import { LINEAGE_TOGGLES } from './components/lineageToggles.ts'
-import { SparkParameters } from './controls/SparkParameters.tsx'
+import { SparkLabStage } from './components/SparkLabStage.tsx'
+import { SparkParameterControls } from './controls/SparkParameterControls.tsx'
 import { sparkGlossary } from './glossary.ts'
 import { sparkLegend } from './legend.tsx'
 import { sparkLessons } from './lessons.ts'
 import { sparkPanes } from './panes/sparkPanes.tsx'
 import { sparkTimelineLanes } from './timelineLanes.ts'
 
-export const sparkViews = defineLabViews<SparkState, SparkConfig>({
-  Stage: LineageStage,
+export const sparkViews = defineLabViews<SparkNodeState, SparkConfig>({
+  Stage: SparkLabStage,
   listToggles: () => LINEAGE_TOGGLES,
-  Parameters: SparkParameters,
+  Parameters: SparkParameterControls,
   refusedCode: {
     path: 'config.program',
-    prepare: async (refused) =>
-      (await import('./editor/refusedProgram.ts')).createScenarioForEditingBadProgram(refused),
+    prepare: async (refused) => (await import('./editor/refusedProgram.ts')).createFallbackForInvalidProgram(refused),
   },
   panes: sparkPanes,
   lessons: sparkLessons,

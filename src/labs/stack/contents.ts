@@ -1,6 +1,6 @@
 import type { LabContentsDefinition } from '../lab.ts'
 
-export const wholeStackContents: LabContentsDefinition = {
+export const combinedSystemsContents: LabContentsDefinition = {
   scenarioGroups: {
     '': ['stack-word-count', 'stack-machine-dies', 'stack-replica-dies'],
   },

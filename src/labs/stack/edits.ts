@@ -1,11 +1,14 @@
 import { isMachineName } from '../../protocols/stack/addresses.ts'
-import type { WholeStackConfig } from '../../protocols/stack/config.ts'
-import type { WholeStackScenario } from './typedRun.ts'
+import type { CombinedSystemsConfig } from '../../protocols/stack/config.ts'
+import type { CombinedSystemsScenario } from './typedRun.ts'
 
-type Parts = WholeStackConfig['parts']
+type Parts = CombinedSystemsConfig['parts']
 
 /** Limits the HDFS replication factor and N to the number of machines, and limits W and R to N. */
-function withValidSizes(scenario: WholeStackScenario, { machines, parts }: WholeStackConfig): WholeStackScenario {
+function withValidSizes(
+  scenario: CombinedSystemsScenario,
+  { machines, parts }: CombinedSystemsConfig,
+): CombinedSystemsScenario {
   const { mapreduce, quorum } = parts
   const n = Math.min(quorum.n, machines.count)
   return {
@@ -21,16 +24,16 @@ function withValidSizes(scenario: WholeStackScenario, { machines, parts }: Whole
   }
 }
 
-export function withMachineCount(scenario: WholeStackScenario, count: number): WholeStackScenario {
+export function withMachineCount(scenario: CombinedSystemsScenario, count: number): CombinedSystemsScenario {
   const { machines, parts } = scenario.config
   return withValidSizes(scenario, { machines: { ...machines, count }, parts })
 }
 
 export function withSubprotocolConfig<P extends keyof Parts>(
-  scenario: WholeStackScenario,
+  scenario: CombinedSystemsScenario,
   part: P,
   values: Partial<Parts[P]>,
-): WholeStackScenario {
+): CombinedSystemsScenario {
   const { machines, parts } = scenario.config
   return withValidSizes(scenario, { machines, parts: { ...parts, [part]: { ...parts[part], ...values } } })
 }
@@ -39,5 +42,5 @@ export function withSubprotocolConfig<P extends keyof Parts>(
  * Returns the lowest machine count that the user may choose. It is at least 4, and high enough to keep every machine
  * that an action refers to. For example, an action that crashes w6 requires 6 machines.
  */
-export const minMachineCount = ({ actions }: WholeStackScenario): number =>
+export const minMachineCount = ({ actions }: CombinedSystemsScenario): number =>
   Math.max(4, ...actions.map(({ node }) => (isMachineName(node) ? Number(String(node).slice(1)) : 0)))

@@ -1,11 +1,11 @@
 import texts from 'virtual:lessons/stack'
 import { performAction } from '../../store/session/performAction.ts'
-import { createBuiltInLessons } from '../builtInLessons.ts'
+import { attachButtonHandlersToLessons } from '../builtInLessons.ts'
 import type { LabLessons } from '../lesson.ts'
 import { crashOrRecoverMachine } from './nodeActions.ts'
 
 export const stackLessons: LabLessons = {
-  byScenario: createBuiltInLessons(texts, {
+  byScenario: attachButtonHandlersToLessons(texts, {
     'stack-word-count': () => performAction({ do: 'get', key: 'be' }),
     'stack-machine-dies': () => crashOrRecoverMachine('recover', 'w3'),
     'stack-replica-dies': () => crashOrRecoverMachine('crash', 'w6'),

@@ -1,24 +1,24 @@
 import type { Address } from '../../engine/kernel/role.ts'
 import { getMapReduceClusterInStack, isMachineUp, wordCountsWrittenToStore } from '../../protocols/stack/layers.ts'
-import { nodesOnMachine } from '../../protocols/stack/parts.ts'
+import { nodeAddressesOnMachine } from '../../protocols/stack/parts.ts'
 import { performAction } from '../../store/session/performAction.ts'
 import type { MenuItem } from '../../ui/menus/ContextMenu.tsx'
 import { createActionMenuItem } from '../../ui/stage/nodeMenu.ts'
 import { findMachineOfNode, layerOfNode, STACK_LAYER_TITLES } from './model/layerNodes.ts'
-import type { WholeStackViewModel } from './model/stackViewModel.ts'
+import type { CombinedSystemsViewModel } from './model/stackViewModel.ts'
 import { openLayerInLab } from './zoom/openLayerInLab.ts'
 
 /** Crashes or recovers a machine. This takes one step for each node on the machine. */
 export const crashOrRecoverMachine = (verb: 'crash' | 'recover', node: string): boolean =>
-  performAction({ do: verb, node }, nodesOnMachine(node).length)
+  performAction({ do: verb, node }, nodeAddressesOnMachine(node).length)
 
-export const canSubmitJob = ({ frame }: WholeStackViewModel): boolean =>
+export const canSubmitJob = ({ frame }: CombinedSystemsViewModel): boolean =>
   getMapReduceClusterInStack(frame).client.phase === 'idle'
 
 const MAX_READ_ITEMS = 4
 
 /** Returns the menu items for a node, with the most common action first. */
-export function buildStackNodeMenu(node: Address, model: WholeStackViewModel): MenuItem[] {
+export function buildStackNodeMenu(node: Address, model: CombinedSystemsViewModel): MenuItem[] {
   const { frame, config, machines } = model
   const [name, layer] = [findMachineOfNode(node, config), layerOfNode(node)]
   const items: MenuItem[] = []

@@ -1,10 +1,10 @@
 import type { Scenario } from '../../engine/scenario/scenario.ts'
-import type { WholeStackConfig } from '../../protocols/stack/config.ts'
+import type { CombinedSystemsConfig } from '../../protocols/stack/config.ts'
 import { editScenario } from '../../store/session/editScenario.ts'
 import { useTypedLabRun, useTypedLabScenario } from '../../ui/hooks/useTypedLabRun.ts'
 
-export type WholeStackScenario = Scenario<WholeStackConfig>
+export type CombinedSystemsScenario = Scenario<CombinedSystemsConfig>
 
-export const useWholeStackRun = () => useTypedLabRun<unknown, WholeStackConfig>('stack')
-export const useWholeStackScenario = () => useTypedLabScenario<WholeStackConfig>('stack')
-export const editWholeStackScenario = editScenario<WholeStackConfig>
+export const useCombinedSystemsRun = () => useTypedLabRun<unknown, CombinedSystemsConfig>('stack')
+export const useCombinedSystemsScenario = () => useTypedLabScenario<CombinedSystemsConfig>('stack')
+export const editCombinedSystemsScenario = editScenario<CombinedSystemsConfig>

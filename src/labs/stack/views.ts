@@ -1,5 +1,5 @@
-import type { WholeStackConfig } from '../../protocols/stack/config.ts'
-import { WHOLE_STACK_LAYERS } from '../../protocols/stack/layers.ts'
+import type { CombinedSystemsConfig } from '../../protocols/stack/config.ts'
+import { COMBINED_SYSTEMS_LAYERS } from '../../protocols/stack/layers.ts'
 import { defaultTimelineLaneProvider } from '../../scene/timeline/defaultLanes.ts'
 import type { TimelineLaneProvider } from '../../scene/timeline/spaceTimeLayout.ts'
 import { InvariantsPane } from '../../ui/invariants/InvariantsPane.tsx'
@@ -15,7 +15,7 @@ import { isOutageUndetected, machineOutagesOf } from './model/outages.ts'
 import { StackLayersPane } from './panes/StackLayersPane.tsx'
 import { StackParameters } from './panes/StackParameters.tsx'
 import { StackStatePane } from './panes/StackStatePane.tsx'
-import type { WholeStackScenario } from './typedRun.ts'
+import type { CombinedSystemsScenario } from './typedRun.ts'
 import { STACK_VIEW_TOGGLES } from './viewOptions.ts'
 
 /** The names of the timeline lanes. “MapReduce” is too long, so that lane is called “Job”. */
@@ -24,11 +24,11 @@ const LANES = { ...STACK_LAYER_TITLES, mapreduce: 'Job' }
 /** One timeline lane per layer. A lane is red while its layer has not yet detected a machine's crash. */
 const stackTimelineLanes: TimelineLaneProvider = {
   ...defaultTimelineLaneProvider,
-  lanes: () => WHOLE_STACK_LAYERS.map((layer) => LANES[layer]),
+  lanes: () => COMBINED_SYSTEMS_LAYERS.map((layer) => LANES[layer]),
   shared: {
     laneOf: (node, input) => LANES[layerOfNode(node, input)],
     stateAt: (recording, step, lane) =>
-      WHOLE_STACK_LAYERS.some(
+      COMBINED_SYSTEMS_LAYERS.some(
         (layer) =>
           LANES[layer] === lane && machineOutagesOf(recording).some((item) => isOutageUndetected(item, layer, step)),
       )
@@ -39,10 +39,10 @@ const stackTimelineLanes: TimelineLaneProvider = {
 
 const LAYERS_PANE = createSidebarPane('Layers', StackLayersPane, { showsInPresenterMode: true })
 
-const hasCrash = ({ actions }: WholeStackScenario) => actions.some((action) => action.do === 'crash')
-const hasNoCrash = (scenario: WholeStackScenario) => !hasCrash(scenario)
+const hasCrash = ({ actions }: CombinedSystemsScenario) => actions.some((action) => action.do === 'crash')
+const hasNoCrash = (scenario: CombinedSystemsScenario) => !hasCrash(scenario)
 
-export const wholeStackViews = defineLabViews<unknown, WholeStackConfig>({
+export const combinedSystemsViews = defineLabViews<unknown, CombinedSystemsConfig>({
   Stage: StackStage,
   listToggles: () => STACK_VIEW_TOGGLES,
   Parameters: StackParameters,

@@ -1,6 +1,6 @@
 import type { LabContentsDefinition } from '../lab.ts'
 
-export const buildThreadsLabContents: LabContentsDefinition = {
+export const threadsContents: LabContentsDefinition = {
   scenarioGroups: {
     'Shared data': [
       'threads-counter',

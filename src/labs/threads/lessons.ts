@@ -1,6 +1,6 @@
 import texts from 'virtual:lessons/threads'
 import type { ThreadsConfig } from '../../protocols/threads/config.ts'
-import { createBuiltInLessons } from '../builtInLessons.ts'
+import { attachButtonHandlersToLessons } from '../builtInLessons.ts'
 import type { LabLessons } from '../lesson.ts'
 import { editScenarioAndShowLastStep } from '../showOutcome.ts'
 
@@ -11,7 +11,7 @@ import { editScenarioAndShowLastStep } from '../showOutcome.ts'
 const runInOrder = (order: string) => order.split('').map((node) => ({ do: 'run', node }))
 
 export const threadsLessons: LabLessons = {
-  byScenario: createBuiltInLessons(texts, {
+  byScenario: attachButtonHandlersToLessons(texts, {
     'threads-counter': () =>
       editScenarioAndShowLastStep('the interleaving', (old) => ({ ...old, actions: runInOrder('AAABBB') })),
     'threads-semaphore': () =>

@@ -1,13 +1,13 @@
 import { lastPseudocodeLineId } from '../../engine/record/step.ts'
 import { findProcedureWhereStepBegins, type QuizQuestionGenerator } from '../../features/predict/question.ts'
-import { generateQuestionAboutLineResult } from '../../features/predict/questionGenerators.ts'
+import { generateQuestionAboutComputedValue } from '../../features/predict/questionGenerators.ts'
 import { messageInSentence, nodeInSentence, say } from '../../narration/sentence.ts'
 
 // Asks for the result of the line that a thread runs. The prompt names the line instead of the simulated message to the
 // shared memory, because the page never shows such messages.
 
 const askResult: QuizQuestionGenerator = (step, trace) => {
-  const draft = generateQuestionAboutLineResult(step, trace)
+  const draft = generateQuestionAboutComputedValue(step, trace)
   const line = findProcedureWhereStepBegins(step, trace)?.lines.find(({ id }) => id === lastPseudocodeLineId(step))
   return (
     draft &&

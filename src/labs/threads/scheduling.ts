@@ -1,13 +1,13 @@
 import type { Address } from '../../engine/kernel/role.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
-import { ConfiguredThreadProgram, programSetupOf } from '../../protocols/threads/code.ts'
+import { ConfiguredThreadProgram, threadProgramSetupOf } from '../../protocols/threads/code.ts'
 import type { ThreadsSnapshot } from '../../protocols/threads/snapshot.ts'
 import { usePlayer } from '../../store/player/player.ts'
 import { performAction } from '../../store/session/performAction.ts'
 import { mainSession } from '../../store/session/session.ts'
 import { mainView } from '../../store/view.ts'
 import type { MenuItem } from '../../ui/menus/ContextMenu.tsx'
-import { lastStepOfCodeLine } from './model/threadsViewModel.ts'
+import { findStepThatFinishesCodeLine } from './model/threadsViewModel.ts'
 import { editThreadsScenario } from './typedRun.ts'
 
 /**
@@ -18,8 +18,8 @@ function performBetweenLines(action: ScenarioAction): boolean {
   const { opened } = mainSession.getState()
   if (opened === undefined) return false
   const { recording, cursor, scenario } = opened
-  const started = ConfiguredThreadProgram.of(programSetupOf(scenario)).threads.length
-  const at_step = lastStepOfCodeLine(recording, Math.max(started, cursor))
+  const started = ConfiguredThreadProgram.of(threadProgramSetupOf(scenario)).threads.length
+  const at_step = findStepThatFinishesCodeLine(recording, Math.max(started, cursor))
   usePlayer.getState().seek(at_step)
   if (!performAction({ ...action, at_step })) return false
   // The action creates a new run, which is recorded in the background. Wait until the recording is complete, and then
@@ -29,7 +29,7 @@ function performBetweenLines(action: ScenarioAction): boolean {
     if (now?.isRecording) return
     stop()
     if (now !== undefined)
-      mainSession.getState().goTo(lastStepOfCodeLine(now.recording, now.recording.stopAfter(at_step)))
+      mainSession.getState().goTo(findStepThatFinishesCodeLine(now.recording, now.recording.stopAfter(at_step)))
   }
   const stop = mainSession.subscribe(show)
   show()

@@ -1,5 +1,5 @@
 import type { ThreadsConfig } from '../../protocols/threads/config.ts'
-import { inapplicableThreadInvariants } from '../../protocols/threads/properties.ts'
+import { inapplicableThreadInvariantNames } from '../../protocols/threads/properties.ts'
 import type { ThreadsNodeState } from '../../protocols/threads/state.ts'
 import { SHARED_MEMORY_ADDRESS } from '../../protocols/threads/state.ts'
 import { commonGlossaryTerms } from '../../scene/glossary/common.ts'
@@ -7,7 +7,7 @@ import { concurrencyGlossaryTerms } from '../../scene/glossary/concurrency.ts'
 import type { Glossary } from '../../scene/glossary/terms.ts'
 import { defineLabViews } from '../lab.ts'
 import { createCodePane, createInvariantsPane, createSidebarPane } from '../sidebarPanes.tsx'
-import { listThreadsToggles, ThreadsStage } from './components/ThreadsStage.tsx'
+import { listThreadsPanelToggles, ThreadsStage } from './components/ThreadsStage.tsx'
 import { threadsLegend } from './legend.tsx'
 import { threadsLessons } from './lessons.ts'
 import { InterleavingsPane, ThreadsCodePane, ThreadsInvariantsPane } from './panes/ThreadsPanes.tsx'
@@ -18,7 +18,7 @@ const threadsGlossary: Glossary = { ...commonGlossaryTerms, ...concurrencyGlossa
 
 export const threadsViews = defineLabViews<ThreadsNodeState, ThreadsConfig>({
   Stage: ThreadsStage,
-  listToggles: () => listThreadsToggles(false),
+  listToggles: () => listThreadsPanelToggles(false),
   Parameters: ThreadsParameters,
   compareView: { toggles: { orders: false, trace: false } },
   loadQuestions: () => import('./questions.ts'),
@@ -44,5 +44,5 @@ export const threadsViews = defineLabViews<ThreadsNodeState, ThreadsConfig>({
   legend: threadsLegend,
   lanes: (recording, length) => recording.addressesAt(length).filter((name) => name !== SHARED_MEMORY_ADDRESS),
   laneState: (frame, name) => (frame.status(name) === 'up' ? 'member' : 'down'),
-  hiddenProperties: (config) => inapplicableThreadInvariants(config.program),
+  hiddenProperties: (config) => inapplicableThreadInvariantNames(config.program),
 })

@@ -1,6 +1,6 @@
 import type { LabContentsDefinition } from '../lab.ts'
 
-export const buildWebTiersLabContents: LabContentsDefinition = {
+export const webTiersContents: LabContentsDefinition = {
   scenarioGroups: {
     'Fan-out': ['tiers-fan-out', 'tiers-hedged', 'tiers-hundred'],
     Updates: ['tiers-update', 'tiers-stale'],

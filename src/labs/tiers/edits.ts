@@ -21,7 +21,7 @@ export function editWebTiersSettings(description: string, values: Partial<WebTie
  * Returns the lowest numbers of shards and replicas that the user may choose. Every replica that an action refers to
  * must still exist. For example, an action on replica `3b` requires 3 shards and 2 replicas.
  */
-export function minShardAndReplicaCounts({ actions }: WebTiersScenario): Partial<WebTiersConfig> {
+export function minAllowedShardsAndReplicas({ actions }: WebTiersScenario): Partial<WebTiersConfig> {
   const named = actions
     .flatMap(({ node, groups }) => [node, groups].flat(2))
     .map(String)

@@ -1,9 +1,9 @@
 import texts from 'virtual:lessons/tiers'
-import { createBuiltInLessons } from '../builtInLessons.ts'
+import { attachButtonHandlersToLessons } from '../builtInLessons.ts'
 import type { LabLessons } from '../lesson.ts'
 
 export const tiersLessons: LabLessons = {
-  byScenario: createBuiltInLessons(texts),
+  byScenario: attachButtonHandlersToLessons(texts),
   fallback: {
     suggestion: {
       question: 'How many servers can a request use before most requests are slow?',

@@ -1,12 +1,12 @@
 import type { ZaveChordFact } from '../../protocols/chord/facts.ts'
 import { formatNodeIds } from '../../protocols/chord/messages.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
+import type { SentencesByFactKind } from '../createFactNarration.ts'
 import {
   describeMissingDhtReply,
   dhtNodeInSentence as node,
   dhtNodeAtSentenceStart as subject,
 } from '../dht/sentences.ts'
-import type { SentencesByFactKind } from '../narrateFacts.ts'
 import { changedValueInSentence, messageInSentence, say } from '../sentence.ts'
 import { formatSuccessorList } from './phrases.ts'
 

@@ -1,7 +1,7 @@
 import type { ChordFingerFact } from '../../protocols/chord/facts.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
+import type { SentencesByFactKind } from '../createFactNarration.ts'
 import { dhtNodeInSentence as node, dhtNodeAtSentenceStart as subject } from '../dht/sentences.ts'
-import type { SentencesByFactKind } from '../narrateFacts.ts'
 import { changedValueInSentence, messageInSentence, say } from '../sentence.ts'
 
 const formatFingerRange = ({ first, last, firstFinger }: Record<'first' | 'last' | 'firstFinger', number>): string =>

@@ -6,16 +6,16 @@ import {
   formatChordQueryLabel,
   type PendingChordRequest,
 } from '../../protocols/chord/messages.ts'
-import { formatFingerHopInterval } from '../../protocols/chord/node/routing.ts'
+import { formatEligibleFingerInterval } from '../../protocols/chord/node/routing.ts'
 import type { ChordHopWithTestedFingers } from '../../protocols/chord/node/traceHop.ts'
 import { type DhtId, inHalfOpenInterval } from '../../protocols/dht/identifiers.ts'
+import type { SentencesByFactKind } from '../createFactNarration.ts'
 import {
   describeIgnoredDhtReply,
   describeMissingDhtReply,
   dhtNodeInSentence as node,
   dhtNodeAtSentenceStart as subject,
 } from '../dht/sentences.ts'
-import type { SentencesByFactKind } from '../narrateFacts.ts'
 import { changedValueInSentence, keyInSentence, messageInSentence, say } from '../sentence.ts'
 import { describeChordNextHop, formatKeysForSentence } from './phrases.ts'
 
@@ -142,7 +142,7 @@ function annotateFingerSearch({ routing }: ChordQuery, hop: ChordHopWithTestedFi
   const { next, tested, passedIndex } = hop
   if (tested === undefined)
     return hop.owner || routing === undefined ? [] : [{ line: 'lookup.successor', value: `n′ = ${next}` }]
-  const interval = formatFingerHopInterval(self, hop.key, hop.fingerRule)
+  const interval = formatEligibleFingerInterval(self, hop.key, hop.fingerRule)
   const isFromList = next !== hop.successor && next !== tested.find(({ result }) => result === 'yes')?.node
   return [
     { line: 'lookup.closest', value: `n′ = ${next}` },

@@ -1,8 +1,8 @@
 import type { ChordFact } from '../../protocols/chord/facts.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import { countLookupHops } from '../../protocols/dht/lookupResults.ts'
+import type { TimelineMarksByFactKind } from '../createFactNarration.ts'
 import { dhtTimelineMarks } from '../dht/milestones.ts'
-import type { TimelineMarksByFactKind } from '../narrateFacts.ts'
 import { chordMilestones, predecessorChangedMilestone, successorChangedMilestone } from './milestones.ts'
 
 const routine = () => 'routine' as const

@@ -1,8 +1,8 @@
 import type { ChordMembershipFact } from '../../protocols/chord/facts.ts'
 import { formatChordMessageLabel, formatNodeIds } from '../../protocols/chord/messages.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
+import type { SentencesByFactKind } from '../createFactNarration.ts'
 import { dhtNodeInSentence as node, dhtNodeAtSentenceStart as subject } from '../dht/sentences.ts'
-import type { SentencesByFactKind } from '../narrateFacts.ts'
 import { changedValueInSentence, messageInSentence, say } from '../sentence.ts'
 import { describeChordNextHop, formatSuccessorList } from './phrases.ts'
 

@@ -51,7 +51,7 @@ export const JOINED_WITH_STALE_FINGERS_MILESTONE: Milestone = {
  * All successors and predecessors are correct again after a crash or a departure, but some fingers are still out of
  * date.
  */
-export const REPAIRED_EXCEPT_FINGERS_MILESTONE: Milestone = {
+export const REPAIRED_WITH_STALE_FINGERS_MILESTONE: Milestone = {
   ...chordMilestones.ringRepaired(),
   label: 'Ring correct, fingers stale',
 }

@@ -1,5 +1,5 @@
 import type { Sentence } from '../../engine/record/stepNote.ts'
-import { type ChordKeyValueStore, formatKeysForLabel, formatNodeIds } from '../../protocols/chord/messages.ts'
+import { type ChordKeyValueStore, formatKeysForMessageLabel, formatNodeIds } from '../../protocols/chord/messages.ts'
 import type { ChordHopWithTestedFingers } from '../../protocols/chord/node/traceHop.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import { dhtNodeInSentence as node } from '../dht/sentences.ts'
@@ -10,7 +10,7 @@ export const formatSuccessorList = (ids: readonly DhtId[]): string => `[${format
 
 /** Formats at most three keys for a sentence: "keys 46 and 48". */
 export function formatKeysForSentence(keys: ChordKeyValueStore): string {
-  const list = formatKeysForLabel(keys)
+  const list = formatKeysForMessageLabel(keys)
   return Object.keys(keys).length > 3 ? list : list.replace(/, (\d+)$/, ' and $1')
 }
 

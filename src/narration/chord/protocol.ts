@@ -4,9 +4,9 @@ import { clearChordRequests } from '../../protocols/chord/node/requests.ts'
 import { chordProtocol } from '../../protocols/chord/protocol.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import { createDhtWhatIfSimulator } from '../../protocols/dht/trialRun.ts'
+import type { SentencesByFactKind } from '../createFactNarration.ts'
+import { createFactNarration, withNarration } from '../createFactNarration.ts'
 import { dhtSentences, dhtNodeInSentence as node } from '../dht/sentences.ts'
-import type { SentencesByFactKind } from '../narrateFacts.ts'
-import { narrateFacts, withNarration } from '../narrateFacts.ts'
 import { say } from '../sentence.ts'
 import { zaveChordSentences } from './correctedSentences.ts'
 import { chordFingerSentences } from './fingerSentences.ts'
@@ -14,7 +14,7 @@ import { chordLookupSentences } from './lookupSentences.ts'
 import { chordMaintenanceSentences } from './maintenanceSentences.ts'
 import { chordTimelineMarks } from './marks.ts'
 import { chordMembershipSentences } from './membershipSentences.ts'
-import { CHORD_PROPERTY_MILESTONES } from './repairMilestones.ts'
+import { CHORD_MILESTONES_BY_PROPERTY } from './repairMilestones.ts'
 import { chordStorageSentences } from './storageSentences.ts'
 import { findChordProblemsAtEndOfRun } from './stuckWork.ts'
 
@@ -29,8 +29,8 @@ const sentences: SentencesByFactKind<ChordFact, DhtId> = {
 }
 
 export const narratedChordProtocol = withNarration(chordProtocol, {
-  facts: narrateFacts(sentences, chordTimelineMarks),
-  milestonesOfProperty: (name) => CHORD_PROPERTY_MILESTONES[name],
+  facts: createFactNarration(sentences, chordTimelineMarks),
+  milestonesOfProperty: (name) => CHORD_MILESTONES_BY_PROPERTY[name],
   // The lecture's basic Chord has no timeouts (slide 13), so a query without a request number is never retried.
   explainLoss: (message, from) =>
     message.kind === 'query' && message.query.operation !== 0 && message.request === undefined

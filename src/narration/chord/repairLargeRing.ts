@@ -1,4 +1,4 @@
-import type { StuckWork } from '../../engine/run/protocol.ts'
+import type { BlockedWorkExplanation } from '../../engine/run/protocol.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { nodesWithWrongPointers } from '../../protocols/chord/checks/properties.ts'
 import type { ChordRingAnalysis } from '../../protocols/chord/checks/ringSurvey.ts'
@@ -7,7 +7,7 @@ import { phasesOfMaintenanceRound } from '../../protocols/chord/settings.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
 
 /** Actions that repair a ring, with the label of the button that runs them. */
-export type ChordRingRepairSuggestion = NonNullable<StuckWork['remedy']>
+export type ChordRingRepairSuggestion = NonNullable<BlockedWorkExplanation['remedy']>
 
 /** If more nodes than this have wrong pointers, maintenance runs on the whole ring. */
 const MAX_NODES_FOR_LOCAL_REPAIR = 16

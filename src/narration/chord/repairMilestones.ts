@@ -1,6 +1,6 @@
 import type { MilestoneRule } from '../../engine/checker/property.ts'
 import type { Milestone } from '../../engine/kernel/milestone.ts'
-import type { PropertyMilestones } from '../../engine/run/protocol.ts'
+import type { VerdictChangeMilestones } from '../../engine/run/protocol.ts'
 import type { ChordConfig } from '../../protocols/chord/config.ts'
 import type { ChordCommand } from '../../protocols/chord/messages.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
@@ -8,7 +8,7 @@ import {
   chordMilestones,
   JOIN_COMPLETE_MILESTONE,
   JOINED_WITH_STALE_FINGERS_MILESTONE,
-  REPAIRED_EXCEPT_FINGERS_MILESTONE,
+  REPAIRED_WITH_STALE_FINGERS_MILESTONE,
   RING_STABILIZED_MILESTONE,
 } from './milestones.ts'
 
@@ -18,7 +18,7 @@ const usesFingers = (config: unknown): boolean => (config as ChordConfig).routin
 const milestoneWhenRingIdeal: MilestoneRule = ({ config, holds, topologyChange: cause }) => {
   const isJoin = cause?.kind === 'command' && (cause.input as ChordCommand).do === 'join'
   if (usesFingers(config) && !holds('FingersCorrect'))
-    return isJoin ? JOINED_WITH_STALE_FINGERS_MILESTONE : REPAIRED_EXCEPT_FINGERS_MILESTONE
+    return isJoin ? JOINED_WITH_STALE_FINGERS_MILESTONE : REPAIRED_WITH_STALE_FINGERS_MILESTONE
   if (isJoin) return JOIN_COMPLETE_MILESTONE
   return cause?.kind === 'crash' ? chordMilestones.ringRepaired() : RING_STABILIZED_MILESTONE
 }
@@ -36,7 +36,7 @@ const ifOnlyFingersMatter =
   ({ config, holds }) =>
     usesFingers(config) && holds('Ideal') ? milestone : undefined
 
-export const CHORD_PROPERTY_MILESTONES: Readonly<Record<string, PropertyMilestones>> = {
+export const CHORD_MILESTONES_BY_PROPERTY: Readonly<Record<string, VerdictChangeMilestones>> = {
   Ideal: { restored: milestoneWhenRingIdeal, lost: milestoneWhenRingNotIdeal },
   FingersCorrect: {
     restored: ifOnlyFingersMatter(chordMilestones.fingersRepaired()),

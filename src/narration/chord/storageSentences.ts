@@ -1,19 +1,19 @@
 import type { ChordStorageFact } from '../../protocols/chord/facts.ts'
-import { formatKeysForLabel } from '../../protocols/chord/messages.ts'
+import { formatKeysForMessageLabel } from '../../protocols/chord/messages.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
+import type { SentencesByFactKind } from '../createFactNarration.ts'
 import {
   dhtNodeListInSentence,
   dhtNodeInSentence as node,
   dhtNodeAtSentenceStart as subject,
 } from '../dht/sentences.ts'
-import type { SentencesByFactKind } from '../narrateFacts.ts'
 import { changedValueInSentence, messageInSentence, say } from '../sentence.ts'
 import { formatKeysForSentence } from './phrases.ts'
 
 export const chordStorageSentences: SentencesByFactKind<ChordStorageFact, DhtId> = {
   keysTransferred: ({ keys, to, cause }) => ({
     line: 'notify.transfer',
-    value: formatKeysForLabel(keys),
+    value: formatKeysForMessageLabel(keys),
     sends: say`transfers ${messageInSentence(formatKeysForSentence(keys))} to the ${cause === 'put' ? 'owner' : 'new owner'}, ${node(to)}`,
   }),
   keysReceived: ({ keys, from }, self) => ({

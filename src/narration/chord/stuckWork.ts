@@ -1,6 +1,6 @@
 import type { UserOperation, World } from '../../engine/kernel/world.ts'
 import type { Sentence } from '../../engine/record/stepNote.ts'
-import type { StuckWork } from '../../engine/run/protocol.ts'
+import type { BlockedWorkExplanation } from '../../engine/run/protocol.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { nodesWithWrongPointers } from '../../protocols/chord/checks/properties.ts'
 import { analyzeChordRing, type ChordRingAnalysis } from '../../protocols/chord/checks/ringSurvey.ts'
@@ -46,7 +46,7 @@ export function findChordProblemsAtEndOfRun(
   world: World<ChordState>,
   config: ChordConfig,
   trial: DhtWhatIfSimulator<ChordState>,
-): readonly StuckWork[] {
+): readonly BlockedWorkExplanation[] {
   const view = analyzeChordRing(world)
   const waiting = unanswered(world)
   const wrong = nodesWithWrongPointers(view)

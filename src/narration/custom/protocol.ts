@@ -1,17 +1,17 @@
 import { loadCustomProtocol } from '../../protocols/custom/protocol.ts'
+import { createFactNarration, withNarration } from '../createFactNarration.ts'
 import { defineMilestones } from '../defineMilestones.ts'
-import { narrateFacts, withNarration } from '../narrateFacts.ts'
-import { customSentences, describeCustomEvent } from './sentences.ts'
+import { customProtocolSentences, describeCustomProtocolEvent } from './sentences.ts'
 import { explainWhichLimitEndedRun } from './stoppedRun.ts'
-import { describeCustomTransition } from './transitionSentence.ts'
+import { describeCustomProtocolTransition } from './transitionSentence.ts'
 
 const milestones = defineMilestones({ violated: (invariant: string) => `${invariant} is violated` })
 
 export const loadNarratedCustomProtocol = async () =>
   withNarration(await loadCustomProtocol(), {
-    facts: narrateFacts(customSentences, { startedWithoutEffect: () => 'routine' }),
+    facts: createFactNarration(customProtocolSentences, { startedWithoutEffect: () => 'routine' }),
     milestonesOfProperty: (name) => ({ lost: () => milestones.violated(name) }),
-    describeTransition: describeCustomTransition,
+    describeTransition: describeCustomProtocolTransition,
     stuck: explainWhichLimitEndedRun,
-    describeEvent: describeCustomEvent,
+    describeEvent: describeCustomProtocolEvent,
   })

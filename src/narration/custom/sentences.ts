@@ -1,10 +1,10 @@
 import type { StepEvent } from '../../engine/kernel/observer.ts'
 import type { Address } from '../../engine/kernel/role.ts'
-import { isSameData } from '../../engine/record/difference.ts'
+import { areEqualAsJson } from '../../engine/record/difference.ts'
 import type { Sentence, StepExplanation } from '../../engine/record/stepNote.ts'
 import { isObject } from '../../engine/scenario/schemaHelpers.ts'
 import { formatCount } from '../../engine/text/plural.ts'
-import type { CustomFact, CustomHandlerRun } from '../../protocols/custom/facts.ts'
+import type { CompletedCustomHandlerCall, CustomFact } from '../../protocols/custom/facts.ts'
 import { formatProtocolValue } from '../../protocols/custom/formatValue.ts'
 import { customSourceLineId } from '../../protocols/custom/listing.ts'
 import {
@@ -14,8 +14,8 @@ import {
 } from '../../protocols/custom/messages.ts'
 import type { ProtocolEffect, ProtocolHandlerInput, ProtocolJsonValue } from '../../protocols/custom/runtime/types.ts'
 import type { CustomCommand, CustomNodeState, CustomTimer } from '../../protocols/custom/state.ts'
+import type { SentencesByFactKind } from '../createFactNarration.ts'
 import { explanation } from '../explanation.ts'
-import type { SentencesByFactKind } from '../narrateFacts.ts'
 import { nodesInSentence } from '../nodesInSentence.ts'
 import { changedValueInSentence, joinSentences, messageInSentence, say } from '../sentence.ts'
 import { nodeNounPhrase } from '../stepSentence.ts'
@@ -25,7 +25,7 @@ const MAX_NAMED_ITEMS = 3
 const MAX_VALUE_CHARACTERS = 40
 const MAX_MESSAGE_FIELD_CHARACTERS = 60
 
-export const customSentences: SentencesByFactKind<CustomFact> = {
+export const customProtocolSentences: SentencesByFactKind<CustomFact> = {
   handlerRan(run, self) {
     const { sourceLine, effects } = run
     const lines = new Set([sourceLine, ...effects.map(({ line }) => line)])
@@ -64,13 +64,16 @@ function explainLine(line: number, effects: readonly ProtocolEffect[]): StepExpl
 }
 
 /** Returns the timeline's text for a timer or a command that the user's module has named, and otherwise undefined. */
-export function describeCustomEvent({ kind, node, input }: StepEvent): string | undefined {
+export function describeCustomProtocolEvent({ kind, node, input }: StepEvent): string | undefined {
   if (kind === 'timer') return `the timer “${(input as CustomTimer).kind}” fires at ${node}`
   const command = input as CustomCommand
   return kind === 'command' && command.handler === 'command' ? `${node} runs the command “${command.do}”` : undefined
 }
 
-function generateNarration({ input, before, after, effects }: CustomHandlerRun, node: Address): StepExplanation {
+function generateNarration(
+  { input, before, after, effects }: CompletedCustomHandlerCall,
+  node: Address,
+): StepExplanation {
   const choices = effects.flatMap((effect) => (effect.kind === 'choose' ? [[formatChoice(effect)]] : []))
   const chosen = limitItems(choices, (count) => formatCount(count, 'other value'))
   const decisions = [
@@ -109,7 +112,7 @@ function describeChanges(before: CustomNodeState, after: CustomNodeState, prefix
     if (!Object.hasOwn(after, field)) return [say`deletes ${path}`]
     if (isObject(old) && isObject(value))
       return describeChanges(old as CustomNodeState, value as CustomNodeState, `${path}.`)
-    if (Array.isArray(old) && Array.isArray(value) && isSameData(old, value.slice(0, -1)))
+    if (Array.isArray(old) && Array.isArray(value) && areEqualAsJson(old, value.slice(0, -1)))
       return [say`appends ${changedValueInSentence(formatValue(value.at(-1)))} to ${path}`]
     return [say`sets ${path} to ${changedValueInSentence(formatValue(value))}`]
   })
@@ -117,7 +120,7 @@ function describeChanges(before: CustomNodeState, after: CustomNodeState, prefix
 
 function changedFields(before: CustomNodeState, after: CustomNodeState): string[] {
   return Object.keys({ ...before, ...after })
-    .filter((field) => !isSameData(before[field], after[field]))
+    .filter((field) => !areEqualAsJson(before[field], after[field]))
     .sort()
 }
 

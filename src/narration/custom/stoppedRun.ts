@@ -1,14 +1,17 @@
 import { Kernel } from '../../engine/kernel/kernel.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import type { Frame } from '../../engine/record/frame.ts'
-import type { StuckWork } from '../../engine/run/protocol.ts'
+import type { BlockedWorkExplanation } from '../../engine/run/protocol.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { formatCountWithSeparators } from '../../engine/text/plural.ts'
 import { MAX_CUSTOM_RUN_STEPS, MAX_RUN_TIME_AFTER_LAST_ACTION_s } from '../../protocols/custom/progress.ts'
 import type { CustomNodeState } from '../../protocols/custom/state.ts'
 
 /** Tells the user which limit ended a run that could have continued. */
-export function explainWhichLimitEndedRun(end: World<CustomNodeState>, { until_ms }: Scenario): StuckWork[] {
+export function explainWhichLimitEndedRun(
+  end: World<CustomNodeState>,
+  { until_ms }: Scenario,
+): BlockedWorkExplanation[] {
   const { steps, hasPendingEvents, isCutOff } = progressOf(end)
   if (isCutOff) {
     const limit = formatCountWithSeparators(steps, 'step')

@@ -1,7 +1,7 @@
 import type { ModelCheckTransition } from '../../engine/checker/modelCheckResult.ts'
 
 /** Describes a transition of the model checker without running its handler, because the user's code may throw. */
-export function describeCustomTransition<M>(
+export function describeCustomProtocolTransition<M>(
   transition: ModelCheckTransition<M, unknown>,
   label: (message: M) => string,
 ): string {

@@ -1,7 +1,7 @@
 import { formatCountWithSeparators } from '../../engine/text/plural.ts'
 import type { DhtFact } from '../../protocols/dht/facts.ts'
+import type { TimelineMarksByFactKind } from '../createFactNarration.ts'
 import { defineMilestones } from '../defineMilestones.ts'
-import type { TimelineMarksByFactKind } from '../narrateFacts.ts'
 
 /** The milestones of the actions that Chord and the other overlays share. */
 const dhtMilestones = defineMilestones({

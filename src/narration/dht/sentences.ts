@@ -1,8 +1,8 @@
 import type { Address } from '../../engine/kernel/role.ts'
 import type { Sentence } from '../../engine/record/stepNote.ts'
-import type { StuckWork } from '../../engine/run/protocol.ts'
+import type { BlockedWorkExplanation } from '../../engine/run/protocol.ts'
 import type { DhtFact } from '../../protocols/dht/facts.ts'
-import type { SentencesByFactKind } from '../narrateFacts.ts'
+import type { SentencesByFactKind } from '../createFactNarration.ts'
 import { joinSentences, nodeInSentence, say } from '../sentence.ts'
 
 /** Returns "Node 4", for the start of a sentence. */
@@ -15,7 +15,7 @@ export const dhtNodeInSentence = (id: Address): Sentence => say`node ${nodeInSen
 export const dhtNodeListInSentence = (ids: readonly Address[]): Sentence =>
   say`${ids.length === 1 ? 'node ' : 'nodes '}${joinSentences(ids.map((id) => [nodeInSentence(id)]))}`
 
-export const PARTITIONED_NETWORK_PROBLEM: StuckWork = {
+export const PARTITIONED_NETWORK_PROBLEM: BlockedWorkExplanation = {
   says: say`The network is partitioned`,
   remedy: { label: 'Heal the network', actions: [{ do: 'heal' }] },
 }

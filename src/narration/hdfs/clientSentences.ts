@@ -4,8 +4,8 @@ import { formatDataSize, formatDataSizeLabel, formatFileSize } from '../../proto
 import { formatBlockPositionInFile } from '../../protocols/hdfs/text/blockOrdinal.ts'
 import type { HdfsUserCommand } from '../../protocols/mapreduce/messages.ts'
 import { NAMENODE } from '../../protocols/mapreduce/state.ts'
+import type { SentencesByFactKind } from '../createFactNarration.ts'
 import { explanation } from '../explanation.ts'
-import type { SentencesByFactKind } from '../narrateFacts.ts'
 import { changedValueInSentence, messageInSentence, nodeInSentence, say } from '../sentence.ts'
 import { nodeAsSentenceObject, nodeAsSentenceSubject } from './nodePhrases.ts'
 

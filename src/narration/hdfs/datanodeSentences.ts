@@ -4,8 +4,8 @@ import { type FileData, formatDataSizeLabel } from '../../protocols/hdfs/fileDat
 import type { BlockId } from '../../protocols/hdfs/state.ts'
 import { NAMENODE } from '../../protocols/mapreduce/state.ts'
 import { formatTruncatedList } from '../../protocols/mapreduce/text/phrases.ts'
+import type { SentencesByFactKind } from '../createFactNarration.ts'
 import { explanation } from '../explanation.ts'
-import type { SentencesByFactKind } from '../narrateFacts.ts'
 import { changedValueInSentence, messageInSentence, nodeInSentence, say } from '../sentence.ts'
 import { nodeAsSentenceObject } from './nodePhrases.ts'
 

@@ -1,7 +1,7 @@
-import type { PlacementReason } from '../../protocols/hdfs/state.ts'
+import type { ReplicaPlacementReason } from '../../protocols/hdfs/state.ts'
 
 /** Returns a few words that say why a datanode was chosen for a replica, such as "different rack". */
-export function formatPlacementReason(reason: PlacementReason): string {
+export function formatPlacementReason(reason: ReplicaPlacementReason): string {
   switch (reason.kind) {
     case 'writer':
       return 'local to the writer'

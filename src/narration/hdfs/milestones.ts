@@ -1,6 +1,6 @@
 import type { HdfsFact } from '../../protocols/hdfs/facts.ts'
+import type { TimelineMarksByFactKind } from '../createFactNarration.ts'
 import { defineMilestones } from '../defineMilestones.ts'
-import type { TimelineMarksByFactKind } from '../narrateFacts.ts'
 
 const milestones = defineMilestones({
   fileWritten: (file: string) => `${file} written`,

@@ -1,4 +1,4 @@
-import type { StuckWork } from '../../engine/run/protocol.ts'
+import type { BlockedWorkExplanation } from '../../engine/run/protocol.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import { formatBlockPositionInFile } from '../../protocols/hdfs/text/blockOrdinal.ts'
 import type { MapReduceCluster } from '../../protocols/mapreduce/cluster.ts'
@@ -7,7 +7,7 @@ import { nodesInSentence } from '../nodesInSentence.ts'
 import { say } from '../sentence.ts'
 
 /** Describes the blocks whose replicas are all on crashed datanodes, and suggests which datanodes to recover. */
-export function describeUnavailableBlocks({ namenode, workers }: MapReduceCluster): StuckWork[] {
+export function describeUnavailableBlocks({ namenode, workers }: MapReduceCluster): BlockedWorkExplanation[] {
   const up = new Set(workers.flatMap(({ name, isUp }) => (isUp ? [name] : [])))
   const lost = Object.entries(namenode.files).flatMap(([file, blocks]) =>
     blocks.flatMap(({ id, replicas }, index) =>

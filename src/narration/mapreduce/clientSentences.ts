@@ -2,10 +2,10 @@ import { formatCount } from '../../engine/text/plural.ts'
 import type { JobClientFact } from '../../protocols/mapreduce/facts.ts'
 import { MAPREDUCE_CLIENT, MAPREDUCE_MASTER } from '../../protocols/mapreduce/state.ts'
 import { formatJobFailure } from '../../protocols/mapreduce/text/failures.ts'
+import type { SentencesByFactKind } from '../createFactNarration.ts'
 import { explanation } from '../explanation.ts'
-import type { SentencesByFactKind } from '../narrateFacts.ts'
 import { changedValueInSentence, nodeInSentence, say } from '../sentence.ts'
-import { formatJobInChain } from './jobPhrases.ts'
+import { formatJobPositionInChain } from './jobPhrases.ts'
 
 const client = nodeInSentence(MAPREDUCE_CLIENT)
 
@@ -20,7 +20,7 @@ export const jobClientSentences: SentencesByFactKind<JobClientFact> = {
   jobSubmitted: ({ chain }) => ({
     line: 'submit.job',
     value: 'job',
-    sends: say`submits ${formatJobInChain(chain)} to the ${nodeInSentence(MAPREDUCE_MASTER)}`,
+    sends: say`submits ${formatJobPositionInChain(chain)} to the ${nodeInSentence(MAPREDUCE_MASTER)}`,
   }),
   alreadySubmitted: () => explanation`The ${client} has already submitted its job`,
   submissionConfirmed: () => ({
@@ -43,6 +43,6 @@ export const jobClientSentences: SentencesByFactKind<JobClientFact> = {
   jobAbortedByClient: ({ why }) =>
     explanation`The ${client} ${changedValueInSentence('aborts the job')}: ${formatJobFailure(why)}`,
   jobResubmitted: ({ chain }) =>
-    explanation`The ${client} ${changedValueInSentence(`runs ${chain ? formatJobInChain(chain) : 'the failed job'} again`)}`,
+    explanation`The ${client} ${changedValueInSentence(`runs ${chain ? formatJobPositionInChain(chain) : 'the failed job'} again`)}`,
   nothingToResubmit: () => explanation`The ${client} has no failed job to run again`,
 }

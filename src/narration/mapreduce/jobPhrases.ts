@@ -13,6 +13,6 @@ export function formatMapReduceTasks(ids: readonly string[], shown = 3): string 
 }
 
 /** Returns "job 2 of 3" for a job in a chain, and otherwise "the job". */
-export function formatJobInChain(chain: JobPositionInChain | undefined): string {
+export function formatJobPositionInChain(chain: JobPositionInChain | undefined): string {
   return chain === undefined ? 'the job' : `job ${chain.job} of ${chain.jobCount}`
 }

@@ -12,11 +12,11 @@ import {
 import { formatJobFailure } from '../../protocols/mapreduce/text/failures.ts'
 import { formatTruncatedList } from '../../protocols/mapreduce/text/phrases.ts'
 import { formatMapReduceTask } from '../../protocols/mapreduce/text/taskNames.ts'
+import type { SentencesByFactKind } from '../createFactNarration.ts'
 import { explanation } from '../explanation.ts'
-import type { SentencesByFactKind } from '../narrateFacts.ts'
 import { nodesInSentence } from '../nodesInSentence.ts'
 import { changedValueInSentence, nodeInSentence, say } from '../sentence.ts'
-import { formatJobInChain, formatMapReduceTasks } from './jobPhrases.ts'
+import { formatJobPositionInChain, formatMapReduceTasks } from './jobPhrases.ts'
 
 const master = nodeInSentence(MAPREDUCE_MASTER)
 const client = nodeInSentence(MAPREDUCE_CLIENT)
@@ -45,7 +45,7 @@ export const jobMasterSentences: SentencesByFactKind<JobMasterFact> = {
   jobAccepted: ({ fileCount, chain }) => ({
     line: 'run.splits',
     value: formatCount(fileCount, 'file'),
-    says: say`The ${master} ${changedValueInSentence(`accepts ${formatJobInChain(chain)}`)}`,
+    says: say`The ${master} ${changedValueInSentence(`accepts ${formatJobPositionInChain(chain)}`)}`,
     sends: say`asks the ${namenode} where the input blocks are stored`,
   }),
   duplicateSubmissionAnswered: ({ isOver }) => ({
@@ -67,7 +67,7 @@ export const jobMasterSentences: SentencesByFactKind<JobMasterFact> = {
     line: 'done.end',
     value: why ? 'failed' : 'done',
     ...(why && explanation`The ${master} ${changedValueInSentence('aborts the job')}: ${formatJobFailure(why)}`),
-    sends: say`tells the ${client} that ${formatJobInChain(chain)} ${why ? 'has failed' : 'is done'}`,
+    sends: say`tells the ${client} that ${formatJobPositionInChain(chain)} ${why ? 'has failed' : 'is done'}`,
   }),
   jobEndResent: () => ({ sends: say`tells the ${client} again that the job has ended` }),
   jobClosed({ hasReducers, isWordCount, reports }) {
@@ -79,7 +79,7 @@ export const jobMasterSentences: SentencesByFactKind<JobMasterFact> = {
     return explanation`The ${master} has finished the job. The shuffle moved ${formatCount(SHUFFLED_BYTES, 'byte')}, and the output has ${output}`
   },
   chainedJobClosed: ({ chain, read, written }) =>
-    explanation`The ${master} has finished ${formatJobInChain(chain)}, which read ${formatCount(read, 'byte')} from HDFS and wrote ${formatCount(written, 'byte')} to HDFS`,
+    explanation`The ${master} has finished ${formatJobPositionInChain(chain)}, which read ${formatCount(read, 'byte')} from HDFS and wrote ${formatCount(written, 'byte')} to HDFS`,
   failedJobClosed: ({ why }) => explanation`The ${master} has ended the job, which failed: ${formatJobFailure(why)}`,
 
   attemptAssigned: ({ task, worker, locality, backup }) => [

@@ -1,6 +1,6 @@
 import type { JobFact } from '../../protocols/mapreduce/facts.ts'
+import type { TimelineMarksByFactKind } from '../createFactNarration.ts'
 import { defineMilestones } from '../defineMilestones.ts'
-import type { TimelineMarksByFactKind } from '../narrateFacts.ts'
 
 export const mapReduceMilestones = defineMilestones({
   inputWritten: () => 'Input in HDFS',

@@ -1,10 +1,10 @@
 import type { MapReduceFact } from '../../protocols/mapreduce/facts.ts'
 import { mapReduceProtocol } from '../../protocols/mapreduce/protocol.ts'
+import { createFactNarration, withNarration } from '../createFactNarration.ts'
 import { hdfsClientSentences } from '../hdfs/clientSentences.ts'
 import { datanodeSentences } from '../hdfs/datanodeSentences.ts'
 import { hdfsTimelineMarks } from '../hdfs/milestones.ts'
 import { namenodeSentences } from '../hdfs/namenodeSentences.ts'
-import { narrateFacts, withNarration } from '../narrateFacts.ts'
 import { chooseKeyStepsOfJobChain } from './chainKeySteps.ts'
 import { jobClientSentences } from './clientSentences.ts'
 import { jobMasterSentences } from './masterSentences.ts'
@@ -13,7 +13,7 @@ import { findStuckMapReduceWork, findUserFunctionFailure } from './stuckWork.ts'
 import { jobWorkerSentences } from './workerSentences.ts'
 
 export const narratedMapReduceProtocol = withNarration(mapReduceProtocol, {
-  facts: narrateFacts<MapReduceFact>(
+  facts: createFactNarration<MapReduceFact>(
     {
       ...namenodeSentences,
       ...datanodeSentences,

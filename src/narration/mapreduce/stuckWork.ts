@@ -1,7 +1,7 @@
 import type { Address } from '../../engine/kernel/role.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import { areSeparatedByPartition } from '../../engine/network/partition.ts'
-import type { StuckWork } from '../../engine/run/protocol.ts'
+import type { BlockedWorkExplanation } from '../../engine/run/protocol.ts'
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { isBlockMaintenanceActive } from '../../protocols/hdfs/namenode/reReplication.ts'
 import { isJobRunning, mapReduceClusterOf } from '../../protocols/mapreduce/cluster.ts'
@@ -17,7 +17,10 @@ import { nodeInSentence, say } from '../sentence.ts'
  * Returns the work that is still unfinished when the simulation has nothing left to do. Each item may suggest actions
  * that would let the work finish.
  */
-export function findStuckMapReduceWork(world: World<MapReduceState>, { actions, until_ms }: Scenario): StuckWork[] {
+export function findStuckMapReduceWork(
+  world: World<MapReduceState>,
+  { actions, until_ms }: Scenario,
+): BlockedWorkExplanation[] {
   const cluster = mapReduceClusterOf(world)
   const { client, namenode } = cluster
   // A scenario with only HDFS has no job to wait for.
@@ -49,7 +52,7 @@ export function findStuckMapReduceWork(world: World<MapReduceState>, { actions, 
 }
 
 /** Reports a job that failed in a user-defined function or at a size limit. Running the job again would not help. */
-export function findUserFunctionFailure(end: World<MapReduceState>): StuckWork | undefined {
+export function findUserFunctionFailure(end: World<MapReduceState>): BlockedWorkExplanation | undefined {
   const { job } = mapReduceClusterOf(end).master
   if (job?.phase !== 'failed' || job.why === null) return undefined
   const { kind } = rootCauseOfFailure(job.why)
@@ -58,7 +61,7 @@ export function findUserFunctionFailure(end: World<MapReduceState>): StuckWork |
 }
 
 /** Describes a job that never started, because the client was down when it should have submitted the job. */
-const neverSubmitted = (isDown: boolean): StuckWork => ({
+const neverSubmitted = (isDown: boolean): BlockedWorkExplanation => ({
   says: isDown
     ? say`The job has not started, because the ${nodeInSentence(MAPREDUCE_CLIENT)} is down`
     : say`The job has not started, because the ${nodeInSentence(MAPREDUCE_CLIENT)} was down when it should have submitted the job`,
@@ -68,13 +71,13 @@ const neverSubmitted = (isDown: boolean): StuckWork => ({
   },
 })
 
-const waitsForClient: StuckWork = {
+const waitsForClient: BlockedWorkExplanation = {
   says: say`The job cannot finish, because the ${nodeInSentence(MAPREDUCE_CLIENT)} is down`,
   remedy: { label: 'Recover the client', actions: [{ do: 'recover', node: MAPREDUCE_CLIENT }] },
 }
 
 /** A recovered master aborts its job, so the job must be run again (Dean and Ghemawat, OSDI 2004). */
-const waitsForMaster: StuckWork = {
+const waitsForMaster: BlockedWorkExplanation = {
   says: say`The job cannot finish, because the ${nodeInSentence(MAPREDUCE_MASTER)} is down`,
   remedy: {
     label: 'Recover the master and rerun the job',
@@ -83,7 +86,7 @@ const waitsForMaster: StuckWork = {
 }
 
 /** Describes a failed job. The remedy heals the network, recovers all crashed nodes and resubmits the job. */
-function failedJob(why: string, world: World<MapReduceState>): StuckWork {
+function failedJob(why: string, world: World<MapReduceState>): BlockedWorkExplanation {
   const down = world.addresses.filter((address) => world.status(address) === 'crashed').map(String)
   const heal = healActions(world)
   const steps = [

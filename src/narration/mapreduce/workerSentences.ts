@@ -7,8 +7,8 @@ import { MAPREDUCE_MASTER, type MapOutputPartition } from '../../protocols/mapre
 import { formatJobFailure } from '../../protocols/mapreduce/text/failures.ts'
 import { formatEmittedPairs, formatPartitionPreview } from '../../protocols/mapreduce/text/phrases.ts'
 import { formatMapReduceTask } from '../../protocols/mapreduce/text/taskNames.ts'
+import type { SentencesByFactKind } from '../createFactNarration.ts'
 import { explanation } from '../explanation.ts'
-import type { SentencesByFactKind } from '../narrateFacts.ts'
 import { changedValueInSentence, messageInSentence, nodeInSentence, say } from '../sentence.ts'
 import { formatMapReduceTasks } from './jobPhrases.ts'
 

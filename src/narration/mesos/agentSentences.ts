@@ -1,10 +1,10 @@
 import type { Address } from '../../engine/kernel/role.ts'
 import type { MesosAgentFact, MesosAgentOrFrameworkFact } from '../../protocols/mesos/facts.ts'
-import { formatShortList } from '../../protocols/mesos/messages.ts'
+import { formatTruncatedNameList } from '../../protocols/mesos/messages.ts'
 import { formatResources } from '../../protocols/mesos/resources.ts'
-import type { SentencesByFactKind } from '../narrateFacts.ts'
+import type { SentencesByFactKind } from '../createFactNarration.ts'
 import { changedValueInSentence, messageInSentence, nodeInSentence, say } from '../sentence.ts'
-import { formatMesosTask, formatNumberOfTasks, formatTaskWithJob } from './phrases.ts'
+import { formatMesosTask, formatNumberOfTasks, formatTaskAndJobNames } from './phrases.ts'
 
 const subject = (self: Address, role = 'agent') =>
   say`${role === 'agent' ? 'Agent' : 'Framework'} ${nodeInSentence(self)}`
@@ -31,7 +31,7 @@ export const mesosAgentSentences: SentencesByFactKind<MesosAgentOrFrameworkFact 
   }),
   taskStarted({ launch, isNewExecutor }, self) {
     const { framework, task, job } = launch
-    const runs = say`${changedValueInSentence(`runs ${formatTaskWithJob(formatMesosTask(task), job)}`)} with ${formatResources(launch)}`
+    const runs = say`${changedValueInSentence(`runs ${formatTaskAndJobNames(formatMesosTask(task), job)}`)} with ${formatResources(launch)}`
     return [
       { line: 'run.executor', value: 'no executor', outcome: isNewExecutor },
       {
@@ -50,7 +50,7 @@ export const mesosAgentSentences: SentencesByFactKind<MesosAgentOrFrameworkFact 
   taskFinished: ({ launch }, self) => ({
     line: 'ends.send',
     value: `${launch.task} finished`,
-    says: say`${subject(self)} ${changedValueInSentence(`finishes ${launch.framework}’s ${formatTaskWithJob(launch.task, launch.job)}`)}, which used ${formatResources(launch)}`,
+    says: say`${subject(self)} ${changedValueInSentence(`finishes ${launch.framework}’s ${formatTaskAndJobNames(launch.task, launch.job)}`)}, which used ${formatResources(launch)}`,
     sends: say`sends a status update to the master`,
   }),
   statusAcknowledged: ({ update: { framework, task, state } }, self) => ({
@@ -59,7 +59,7 @@ export const mesosAgentSentences: SentencesByFactKind<MesosAgentOrFrameworkFact 
   }),
   executorStopped: ({ framework, killed }, self) => ({
     line: 'shutdown.kill',
-    value: formatShortList(killed),
+    value: formatTruncatedNameList(killed),
     says: say`${subject(self)} stops ${nodeInSentence(framework)}’s executor and ${changedValueInSentence(`kills ${formatNumberOfTasks(killed.length)}`)}`,
     ...(killed.length > 0 && { sends: say`sends status updates to the master` }),
   }),

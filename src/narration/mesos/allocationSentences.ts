@@ -7,23 +7,23 @@ import type { RoleQuota } from '../../protocols/mesos/allocator/quota.ts'
 import type { SkippedFramework } from '../../protocols/mesos/allocator/round.ts'
 import type { RankingReason } from '../../protocols/mesos/allocator/sorter.ts'
 import type { MesosAllocationFact } from '../../protocols/mesos/facts.ts'
-import { formatAgentList, formatShortList } from '../../protocols/mesos/messages.ts'
+import { formatAgentNamesInOffer, formatTruncatedNameList } from '../../protocols/mesos/messages.ts'
 import {
-  formatResourceAmounts,
   formatResourceShare,
   formatResources,
+  formatResourcesWithoutBrackets,
   RESOURCE_LABELS,
 } from '../../protocols/mesos/resources.ts'
 import type { AllocationModuleName } from '../../protocols/mesos/scenario/config.ts'
-import type { SentencesByFactKind } from '../narrateFacts.ts'
+import type { SentencesByFactKind } from '../createFactNarration.ts'
 import { changedValueInSentence, nodeInSentence, say, wrongValueInSentence } from '../sentence.ts'
 import {
-  ALLOCATION_CRITERIA,
   formatMesosTask,
   formatNamesOfPlacedTasks,
   formatTaskLaunches,
   formatTotalResources,
   masterAsSentenceSubject as master,
+  NEXT_OFFER_CRITERION_TEXTS,
 } from './phrases.ts'
 
 export const mesosAllocationSentences: SentencesByFactKind<MesosAllocationFact> = {
@@ -34,7 +34,7 @@ export const mesosAllocationSentences: SentencesByFactKind<MesosAllocationFact> 
     const send = {
       line: 'allocate.send',
       value: `to ${picked}`,
-      sends: say`offers ${nodeInSentence(picked)} ${changedValueInSentence(all)} on ${formatAgentList(parts)}`,
+      sends: say`offers ${nodeInSentence(picked)} ${changedValueInSentence(all)} on ${formatAgentNamesInOffer(parts)}`,
     }
     // Only the first offer of a round explains why its framework was picked.
     if (!isFirstInRound) return send
@@ -90,8 +90,8 @@ export const mesosAllocationSentences: SentencesByFactKind<MesosAllocationFact> 
       value: refuse_us === 0 ? 'none' : `${refuse_us / 1e6} s`,
       says:
         refuse_us === 0
-          ? say`${master(self)} ${changedValueInSentence('frees the resources')} that ${nodeInSentence(framework)} declined on ${formatAgentList(parts)}`
-          : say`${master(self)} ${changedValueInSentence('frees the declined resources')} on ${formatAgentList(parts)} and sets a filter: it will not offer them to ${nodeInSentence(framework)} for ${refuse_us / 1e6} s`,
+          ? say`${master(self)} ${changedValueInSentence('frees the resources')} that ${nodeInSentence(framework)} declined on ${formatAgentNamesInOffer(parts)}`
+          : say`${master(self)} ${changedValueInSentence('frees the declined resources')} on ${formatAgentNamesInOffer(parts)} and sets a filter: it will not offer them to ${nodeInSentence(framework)} for ${refuse_us / 1e6} s`,
     },
   ],
   offerRescinded: ({ framework }) => ({ sends: say`withdraws its offer to ${nodeInSentence(framework)}` }),
@@ -162,8 +162,8 @@ export const mesosAllocationSentences: SentencesByFactKind<MesosAllocationFact> 
     ...copies.map((parts) => ({ line: 'allocate.offer', value: formatTotalResources(parts) })),
     {
       line: 'allocate.send',
-      value: `to ${formatShortList(frameworks)}`,
-      says: say`${master(self)} shows ${changedValueInSentence('all free resources')} to ${formatShortList(frameworks)} without locking them`,
+      value: `to ${formatTruncatedNameList(frameworks)}`,
+      says: say`${master(self)} shows ${changedValueInSentence('all free resources')} to ${formatTruncatedNameList(frameworks)} without locking them`,
     },
   ],
   conflictsFound: ({ framework, launches }) => ({
@@ -181,7 +181,7 @@ export function describeWaitForRegistrations(
   agentCount: number,
 ): Sentence | undefined {
   if (frameworks.length > 0)
-    return say`${master(self)} makes no offers until ${formatShortList(frameworks)} ${frameworks.length === 1 ? 'has' : 'have'} registered`
+    return say`${master(self)} makes no offers until ${formatTruncatedNameList(frameworks)} ${frameworks.length === 1 ? 'has' : 'have'} registered`
   if (agentCount === 0) return undefined
   return say`${master(self)} makes no offers until ${changedValueInSentence(`${formatCount(agentCount, 'more agent has', 'more agents have')} re-registered`)}, so that it does not violate a quota`
 }
@@ -194,7 +194,7 @@ function describeNoOffer(fact: MesosAllocationFact & { kind: 'noOfferMade' }, se
   const holders = [...new Set(fact.holders)]
   return holders.length === 0
     ? say`${master(self)} has no free resources to offer`
-    : say`${master(self)} has no free resources to offer, because ${formatShortList(holders)} ${holders.length === 1 ? 'has not answered its offer' : 'have not answered their offers'}`
+    : say`${master(self)} has no free resources to offer, because ${formatTruncatedNameList(holders)} ${holders.length === 1 ? 'has not answered its offer' : 'have not answered their offers'}`
 }
 
 /** Returns an optional clause about the shares or the unused resources after an allocation. */
@@ -222,7 +222,7 @@ function describePrecedence(allocator: AllocationModuleName, precedence: Ranking
   const { by, first, second } = precedence
   const isWeighted = allocator !== 'priority' && (first.weight !== 1 || second.weight !== 1)
   if (by === 'figure')
-    return `, which has ${ALLOCATION_CRITERIA[allocator]}${isWeighted ? ' per unit of weight' : ''} (${module.formatSortKey(first.figure)} vs. ${second.name}’s ${module.formatSortKey(second.figure)})`
+    return `, which has ${NEXT_OFFER_CRITERION_TEXTS[allocator]}${isWeighted ? ' per unit of weight' : ''} (${module.formatSortKey(first.figure)} vs. ${second.name}’s ${module.formatSortKey(second.figure)})`
   const tie = `, which ties with ${second.name} at ${module.formatSortKey(first.figure)}`
   return by === 'allocations' ? `${tie} but has had fewer offers` : `${tie} but comes first alphabetically`
 }
@@ -231,7 +231,7 @@ function describePrecedence(allocator: AllocationModuleName, precedence: Ranking
 function describeSkipped(passed: readonly SkippedFramework[]): string {
   const reasons = typedObjectKeys(SKIP_EXPLANATIONS).flatMap((because) => {
     const names = passed.filter((item) => item.because === because).map(({ framework }) => framework)
-    return names.length === 0 ? [] : SKIP_EXPLANATIONS[because](formatShortList(names), names.length === 1)
+    return names.length === 0 ? [] : SKIP_EXPLANATIONS[because](formatTruncatedNameList(names), names.length === 1)
   })
   return `, because ${reasons.join(' and ')}`
 }
@@ -244,8 +244,8 @@ const SKIP_EXPLANATIONS: Record<SkippedFramework['because'], (names: string, isO
 }
 
 function formatQuota({ guarantee, limit }: RoleQuota): string {
-  const guaranteeText = formatResourceAmounts(guarantee)
-  const limitText = formatResourceAmounts(limit)
+  const guaranteeText = formatResourcesWithoutBrackets(guarantee)
+  const limitText = formatResourcesWithoutBrackets(limit)
   return [
     guaranteeText === '' ? 'no guarantee' : `a guarantee of ${guaranteeText}`,
     ...(limitText === '' ? [] : [`a limit of ${limitText}`]),

@@ -1,23 +1,23 @@
 import type { Address } from '../../engine/kernel/role.ts'
 import type { MesosFrameworkFact } from '../../protocols/mesos/facts.ts'
-import { formatAgentList, formatShortList } from '../../protocols/mesos/messages.ts'
+import { formatAgentNamesInOffer, formatTruncatedNameList } from '../../protocols/mesos/messages.ts'
 import type { OfferedResourceList } from '../../protocols/mesos/resources.ts'
 import { MAX_LAUNCH_ATTEMPTS } from '../../protocols/mesos/state.ts'
-import type { SentencesByFactKind } from '../narrateFacts.ts'
+import type { SentencesByFactKind } from '../createFactNarration.ts'
 import { changedValueInSentence, messageInSentence, nodeInSentence, say } from '../sentence.ts'
 import {
   formatMesosTask,
   formatNumberOfTasks,
+  formatTaskAndJobNames,
   formatTaskLaunches,
-  formatTaskWithJob,
   formatTotalResources,
 } from './phrases.ts'
 
 const subject = (self: Address) => say`Framework ${nodeInSentence(self)}`
 const replyWithDecline = (parts: OfferedResourceList) =>
-  say`replies with ${messageInSentence(`decline(${formatAgentList(parts)})`)}`
+  say`replies with ${messageInSentence(`decline(${formatAgentNamesInOffer(parts)})`)}`
 const putsBack = (tasks: readonly string[]) =>
-  changedValueInSentence(`puts ${formatShortList(tasks)} back in its queue`)
+  changedValueInSentence(`puts ${formatTruncatedNameList(tasks)} back in its queue`)
 
 export const mesosFrameworkSentences: SentencesByFactKind<MesosFrameworkFact> = {
   frameworkRegistering: ({ taskCount }, self) => ({
@@ -30,8 +30,8 @@ export const mesosFrameworkSentences: SentencesByFactKind<MesosFrameworkFact> = 
   }),
   tasksSubmitted: ({ tasks }, self) => ({
     line: 'submit.queue',
-    value: formatShortList(tasks),
-    says: say`${subject(self)} adds ${changedValueInSentence(tasks.length === 0 ? 'no new tasks' : formatShortList(tasks))} to its queue`,
+    value: formatTruncatedNameList(tasks),
+    says: say`${subject(self)} adds ${changedValueInSentence(tasks.length === 0 ? 'no new tasks' : formatTruncatedNameList(tasks))} to its queue`,
   }),
   schedulerStopped: (_, self) => ({
     says: say`${subject(self)} has been removed from the cluster, so its scheduler stops`,
@@ -41,17 +41,17 @@ export const mesosFrameworkSentences: SentencesByFactKind<MesosFrameworkFact> = 
   offerLeftToUser: ({ parts }, self) => ({
     line: 'offer.pick',
     value: 'you decide',
-    says: say`${subject(self)} is offered ${changedValueInSentence(formatTotalResources(parts))} on ${formatAgentList(parts)}. You are its scheduler, so you decide how to answer`,
+    says: say`${subject(self)} is offered ${changedValueInSentence(formatTotalResources(parts))} on ${formatAgentNamesInOffer(parts)}. You are its scheduler, so you decide how to answer`,
   }),
   decisionStarted: ({ parts, think_us }, self) => ({
     line: 'offer.think',
     value: `${think_us / 1e6} s`,
-    says: say`${subject(self)} sees ${formatTotalResources(parts)} available on ${formatAgentList(parts)} and ${changedValueInSentence(`needs ${think_us / 1e6} s to decide`)}`,
+    says: say`${subject(self)} sees ${formatTotalResources(parts)} available on ${formatAgentNamesInOffer(parts)} and ${changedValueInSentence(`needs ${think_us / 1e6} s to decide`)}`,
   }),
   tasksPlaced({ launches, willSuppress, scheduler }, self) {
     const list =
       launches.length > 2
-        ? `${launches.length} tasks on ${formatShortList([...new Set(launches.map(({ agent }) => agent))])}`
+        ? `${launches.length} tasks on ${formatTruncatedNameList([...new Set(launches.map(({ agent }) => agent))])}`
         : launches.map(({ task, agent }) => `${formatMesosTask(task)} on ${agent}`).join(' and ')
     const value = formatTaskLaunches(launches)
     const tasks = launches.length === 1 ? 'the task' : 'the tasks'
@@ -79,13 +79,13 @@ export const mesosFrameworkSentences: SentencesByFactKind<MesosFrameworkFact> = 
   declinedAsUnusable: ({ parts, hasWaitingTasks }, self) => ({
     line: 'offer.pick',
     value: 'no task fits',
-    says: say`${subject(self)} has no ${hasWaitingTasks ? `task that fits the offer of ${formatTotalResources(parts)} on ${formatAgentList(parts)}` : 'waiting tasks'}`,
+    says: say`${subject(self)} has no ${hasWaitingTasks ? `task that fits the offer of ${formatTotalResources(parts)} on ${formatAgentNamesInOffer(parts)}` : 'waiting tasks'}`,
     sends: replyWithDecline(parts),
   }),
   declinedByUser: ({ agents }, self) => ({
     line: 'offer.reply',
-    says: say`${subject(self)} declines ${changedValueInSentence(agents === null ? 'the offer' : `the resources on ${formatShortList(agents)}`)} at your request`,
-    sends: say`sends ${messageInSentence(agents === null ? 'decline' : `decline(${formatShortList(agents)})`)} to the master`,
+    says: say`${subject(self)} declines ${changedValueInSentence(agents === null ? 'the offer' : `the resources on ${formatTruncatedNameList(agents)}`)} at your request`,
+    sends: say`sends ${messageInSentence(agents === null ? 'decline' : `decline(${formatTruncatedNameList(agents)})`)} to the master`,
   }),
   noTasksChosen: (_, self) => ({
     line: 'offer.reply',
@@ -101,7 +101,7 @@ export const mesosFrameworkSentences: SentencesByFactKind<MesosFrameworkFact> = 
     const abandons =
       abandoned.length === 0
         ? []
-        : say`. It abandons ${changedValueInSentence(formatShortList(abandoned))}, because ${MAX_LAUNCH_ATTEMPTS} attempts to launch used offers that were no longer open`
+        : say`. It abandons ${changedValueInSentence(formatTruncatedNameList(abandoned))}, because ${MAX_LAUNCH_ATTEMPTS} attempts to launch used offers that were no longer open`
     return { line: 'offer.rescinded', says: say`${subject(self)} discards ${discards}${abandons}` }
   },
   conflictReceived: ({ requeued }, self) => ({
@@ -113,7 +113,7 @@ export const mesosFrameworkSentences: SentencesByFactKind<MesosFrameworkFact> = 
   localityWaitEnded: ({ tasks, wait_us }, self) => ({
     says:
       tasks.length > 0
-        ? say`${subject(self)} has waited ${wait_us / 1e6} s for data locality and now lets ${formatShortList(tasks)} run ${changedValueInSentence('on any agent')}`
+        ? say`${subject(self)} has waited ${wait_us / 1e6} s for data locality and now lets ${formatTruncatedNameList(tasks)} run ${changedValueInSentence('on any agent')}`
         : say`${subject(self)} stops waiting for data locality, because all tasks of the job are already placed`,
   }),
 
@@ -154,7 +154,7 @@ export const mesosFrameworkSentences: SentencesByFactKind<MesosFrameworkFact> = 
     says:
       state === 'running'
         ? say`${subject(self)} learns that ${changedValueInSentence(`${formatMesosTask(task)} has started`)} on agent ${nodeInSentence(agent)}`
-        : say`${subject(self)} learns that ${formatTaskWithJob(formatMesosTask(task), job)} on agent ${nodeInSentence(agent)} ${state === 'finished' ? 'has' : 'was'} ${changedValueInSentence(state)}`,
+        : say`${subject(self)} learns that ${formatTaskAndJobNames(formatMesosTask(task), job)} on agent ${nodeInSentence(agent)} ${state === 'finished' ? 'has' : 'was'} ${changedValueInSentence(state)}`,
     ...(state !== 'running' && { sends: say`acknowledges the status update` }),
   }),
   oldStatusIgnored: ({ update: { task, state }, agent }, self) => ({

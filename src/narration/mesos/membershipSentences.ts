@@ -3,12 +3,12 @@ import type { Sentence } from '../../engine/record/stepNote.ts'
 import type { MesosMembershipFact } from '../../protocols/mesos/facts.ts'
 import { MAX_MISSED_AGENT_REPORTS } from '../../protocols/mesos/master/agents.ts'
 import { ZOOKEEPER_SESSION_TIMEOUT_us } from '../../protocols/mesos/master/leadership.ts'
-import { formatShortList } from '../../protocols/mesos/messages.ts'
+import { formatTruncatedNameList } from '../../protocols/mesos/messages.ts'
 import { formatResources } from '../../protocols/mesos/resources.ts'
-import type { SentencesByFactKind } from '../narrateFacts.ts'
+import type { SentencesByFactKind } from '../createFactNarration.ts'
 import { changedValueInSentence, nodeInSentence, say } from '../sentence.ts'
 import { describeWaitForRegistrations } from './allocationSentences.ts'
-import { formatTaskWithJob, masterAsSentenceSubject as master } from './phrases.ts'
+import { formatTaskAndJobNames, masterAsSentenceSubject as master } from './phrases.ts'
 
 export const mesosMembershipSentences: SentencesByFactKind<MesosMembershipFact> = {
   masterStarted: ({ isLeader }, self) => ({
@@ -101,7 +101,7 @@ export const mesosMembershipSentences: SentencesByFactKind<MesosMembershipFact> 
     {
       line: 'status.free',
       value: formatResources(resources),
-      says: say`${master(self)} frees ${changedValueInSentence(formatResources(resources))} on agent ${nodeInSentence(agent)}, because ${nodeInSentence(framework)}’s ${formatTaskWithJob(task, job)} ${state === 'finished' ? 'has' : 'was'} ${state}`,
+      says: say`${master(self)} frees ${changedValueInSentence(formatResources(resources))} on agent ${nodeInSentence(agent)}, because ${nodeInSentence(framework)}’s ${formatTaskAndJobNames(task, job)} ${state === 'finished' ? 'has' : 'was'} ${state}`,
       sends: describeForwarding(agent, framework, isFrameworkGone),
     },
   ],
@@ -142,7 +142,7 @@ export const mesosMembershipSentences: SentencesByFactKind<MesosMembershipFact> 
     says: say`${master(self)} has already registered framework ${nodeInSentence(framework)}`,
   }),
   registrationTimedOut: ({ missing, after_s }, self) => ({
-    says: say`${master(self)} ${changedValueInSentence('stops waiting')} for ${formatShortList(missing)}, which did not register within ${after_s} s`,
+    says: say`${master(self)} ${changedValueInSentence('stops waiting')} for ${formatTruncatedNameList(missing)}, which did not register within ${after_s} s`,
   }),
   unknownFrameworkReplied: ({ framework }, self) => ({
     says: say`${master(self)} has no registration for framework ${nodeInSentence(framework)}`,
@@ -158,7 +158,7 @@ export const mesosMembershipSentences: SentencesByFactKind<MesosMembershipFact> 
   }),
   tasksFoundMissing: ({ framework, tasks }, self) => ({
     line: 'status.forward',
-    says: say`${master(self)} finds that no agent is running ${nodeInSentence(framework)}’s ${formatShortList(tasks)}`,
+    says: say`${master(self)} finds that no agent is running ${nodeInSentence(framework)}’s ${formatTruncatedNameList(tasks)}`,
     sends: say`tells ${nodeInSentence(framework)} that ${tasks.length === 1 ? 'the task was' : 'the tasks were'} ${changedValueInSentence('lost')}`,
   }),
   frameworkDisconnected: ({ framework, hadOffers }, self) => ({
@@ -168,7 +168,7 @@ export const mesosMembershipSentences: SentencesByFactKind<MesosMembershipFact> 
   }),
   frameworkRemoved: ({ framework, hosts, cause, failover_us }, self) => ({
     says: say`${master(self)} ${changedValueInSentence(`removes framework ${framework}`)} ${cause === 'operator' ? 'at the operator’s request' : `because the framework did not reconnect within ${(failover_us as number) / 1e6} s`}`,
-    sends: say`tells ${nodeInSentence(framework)} to stop${hosts.length === 0 ? [] : say` and tells ${formatShortList(hosts)} to kill ${nodeInSentence(framework)}’s tasks`}`,
+    sends: say`tells ${nodeInSentence(framework)} to stop${hosts.length === 0 ? [] : say` and tells ${formatTruncatedNameList(hosts)} to kill ${nodeInSentence(framework)}’s tasks`}`,
   }),
   teardownResent: ({ framework }, self) => ({
     says: say`${master(self)} has already removed framework ${nodeInSentence(framework)}`,

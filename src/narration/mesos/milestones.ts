@@ -1,7 +1,7 @@
 import type { Address } from '../../engine/kernel/role.ts'
 import type { MesosFact } from '../../protocols/mesos/facts.ts'
+import type { TimelineMarksByFactKind } from '../createFactNarration.ts'
 import { defineMilestones } from '../defineMilestones.ts'
-import type { TimelineMarksByFactKind } from '../narrateFacts.ts'
 
 const mesosMilestones = defineMilestones({
   offer: (framework: Address) => `Offer to ${framework}`,
@@ -35,7 +35,7 @@ const routine = () => 'routine' as const
 const routineIf = (condition: boolean) => (condition ? 'routine' : undefined)
 const declined = (_: unknown, self: Address) => mesosMilestones.decline(self)
 
-export const mesosMilestonesByFact: TimelineMarksByFactKind<MesosFact> = {
+export const mesosTimelineMarks: TimelineMarksByFactKind<MesosFact> = {
   offerMade: ({ decision }) => mesosMilestones.offer(decision.picked),
   offerTimedOut: ({ framework }) => mesosMilestones.rescindOffer(framework),
   partitionOffered: ({ framework }) => mesosMilestones.offerPartition(framework),

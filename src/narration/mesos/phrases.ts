@@ -1,6 +1,6 @@
 import type { Address } from '../../engine/kernel/role.ts'
 import type { Sentence } from '../../engine/record/stepNote.ts'
-import { formatShortList } from '../../protocols/mesos/messages.ts'
+import { formatTruncatedNameList } from '../../protocols/mesos/messages.ts'
 import { formatResources, type Resources, sumResources } from '../../protocols/mesos/resources.ts'
 import type { AllocationModuleName } from '../../protocols/mesos/scenario/config.ts'
 import type { MesosTaskPlacement } from '../../protocols/mesos/state.ts'
@@ -20,7 +20,7 @@ export function formatTaskLaunches(launches: readonly MesosTaskPlacement[]): str
 }
 
 /** Formats a task with its job: "task 3 (job 1)". */
-export function formatTaskWithJob(task: string, job: string | null): string {
+export function formatTaskAndJobNames(task: string, job: string | null): string {
   return job === null ? task : `${task} (${job})`
 }
 
@@ -36,12 +36,12 @@ export function formatMesosTask(name: string): string {
 export const formatTotalResources = (parts: readonly Resources[]): string => formatResources(sumResources(parts))
 
 export const formatNamesOfPlacedTasks = (launches: readonly MesosTaskPlacement[]): string =>
-  formatShortList(launches.map(({ task }) => task))
+  formatTruncatedNameList(launches.map(({ task }) => task))
 
 export const formatNumberOfTasks = (count: number): string => (count === 1 ? '1 task' : `${count || 'no'} tasks`)
 
 /** For each allocation module, the property of the framework that gets the next offer. */
-export const ALLOCATION_CRITERIA: Readonly<Record<AllocationModuleName, string>> = {
+export const NEXT_OFFER_CRITERION_TEXTS: Readonly<Record<AllocationModuleName, string>> = {
   drf: 'the lowest dominant share',
   fair: 'the lowest CPU share',
   priority: 'the highest priority',

@@ -5,20 +5,20 @@ import { MAX_MISSED_AGENT_REPORTS } from '../../protocols/mesos/master/agents.ts
 import { MAX_UNANSWERED_HEARTBEATS } from '../../protocols/mesos/master/frameworks.ts'
 import { isMesosBackgroundMessage, mesosProtocol } from '../../protocols/mesos/protocol.ts'
 import type { MesosWorld } from '../../protocols/mesos/world.ts'
-import { narrateFacts, withNarration } from '../narrateFacts.ts'
+import { createFactNarration, withNarration } from '../createFactNarration.ts'
 import { nodeInSentence, say } from '../sentence.ts'
 import { mesosAgentSentences } from './agentSentences.ts'
 import { mesosAllocationSentences } from './allocationSentences.ts'
 import { mesosFrameworkSentences } from './frameworkSentences.ts'
 import { describeLeadingMasterCrash, mesosMembershipSentences } from './membershipSentences.ts'
-import { mesosMilestonesByFact } from './milestones.ts'
+import { mesosTimelineMarks } from './milestones.ts'
 import { masterAsSentenceSubject } from './phrases.ts'
 import { diagnoseStuckMesosTasks } from './stuck.ts'
 
 export const narratedMesosProtocol = withNarration(mesosProtocol, {
-  facts: narrateFacts<MesosFact>(
+  facts: createFactNarration<MesosFact>(
     { ...mesosAllocationSentences, ...mesosMembershipSentences, ...mesosAgentSentences, ...mesosFrameworkSentences },
-    mesosMilestonesByFact,
+    mesosTimelineMarks,
   ),
   stuck: diagnoseStuckMesosTasks,
   lessonStartsAt: 'offer',

@@ -1,5 +1,5 @@
 import type { Sentence } from '../../engine/record/stepNote.ts'
-import type { StuckWork } from '../../engine/run/protocol.ts'
+import type { BlockedWorkExplanation } from '../../engine/run/protocol.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { resourcesLeftUnderQuotaLimit, resourcesMissingForGuarantee } from '../../protocols/mesos/allocator/quota.ts'
 import { planTaskLaunches } from '../../protocols/mesos/framework/placement.ts'
@@ -11,7 +11,7 @@ import {
 } from '../../protocols/mesos/leader.ts'
 import { MAX_MISSED_AGENT_REPORTS } from '../../protocols/mesos/master/agents.ts'
 import { activeAgents, openOffersTo } from '../../protocols/mesos/master/allocationState.ts'
-import { formatShortList } from '../../protocols/mesos/messages.ts'
+import { formatTruncatedNameList } from '../../protocols/mesos/messages.ts'
 import { mesosHasPendingWork, unfinishedMesosTasks } from '../../protocols/mesos/progress.ts'
 import {
   formatResourceAmount,
@@ -22,9 +22,9 @@ import {
   subtractResources,
   sumResources,
 } from '../../protocols/mesos/resources.ts'
-import { getMesosOperationsBySubject } from '../../protocols/mesos/result.ts'
+import { getMesosOperationsAbout } from '../../protocols/mesos/result.ts'
 import {
-  FIRST_MESOS_MASTER,
+  FIRST_MESOS_MASTER_NAME,
   type FrameworkTask,
   findTaskAttempt,
   isWithinMesosRole,
@@ -40,7 +40,7 @@ type StuckTaskClaim =
   | { readonly kind: 'tasksWait'; readonly framework: string }
   | { readonly kind: 'taskWaits' | 'finishedUnnoticed'; readonly framework: string; readonly task: string }
 
-export interface StuckMesosTaskDiagnosis extends StuckWork {
+export interface StuckMesosTaskDiagnosis extends BlockedWorkExplanation {
   readonly claim?: StuckTaskClaim | undefined
 }
 
@@ -60,7 +60,7 @@ export function diagnoseStuckMesosTasks(world: MesosWorld): StuckMesosTaskDiagno
   const claim = kept === undefined ? claimAbout(first, world) : undefined
   const what = claim === undefined ? say`Tasks are waiting` : formatClaim(claim)
   const leader = mesosLeaderOf(world)
-  const label = leader === FIRST_MESOS_MASTER ? 'Recover the master' : `Recover ${leader}`
+  const label = leader === FIRST_MESOS_MASTER_NAME ? 'Recover the master' : `Recover ${leader}`
   const says = say`${what}, because the leading master is down`
   return [{ ...withRemedy(says, label, { do: 'recover', node: leader }), claim }]
 }
@@ -70,7 +70,7 @@ export function diagnoseStuckMesosTasks(world: MesosWorld): StuckMesosTaskDiagno
  * unless this is true of all the framework's unfinished tasks.
  */
 function findUnreportedFinish(framework: string, world: MesosWorld): string | undefined {
-  const finished = getMesosOperationsBySubject(world, 'task')
+  const finished = getMesosOperationsAbout(world, 'task')
     .filter(({ result }) => (result as { state?: string } | undefined)?.state === 'finished')
     .map(({ description }) => description)
   const tasks = unfinishedMesosTasks(frameworkStateOf(world, framework))
@@ -99,7 +99,7 @@ function formatClaim(claim: StuckTaskClaim): Sentence {
 function diagnoseUnreachable(
   name: string,
   world: MesosWorld,
-): { why: string; remedy: NonNullable<StuckWork['remedy']> } | undefined {
+): { why: string; remedy: NonNullable<BlockedWorkExplanation['remedy']> } | undefined {
   if (world.status(name) === 'crashed')
     return { why: 'is down', remedy: { label: `Recover ${name}`, actions: [{ do: 'recover', node: name }] } }
   return isPartitionedFromMesosLeader(world, name)
@@ -150,7 +150,7 @@ function diagnoseFramework(name: string, world: MesosWorld): StuckMesosTaskDiagn
 /**
  * Diagnoses a task that fits on an agent but is blocked by its role's quota limit or by the guarantees of other roles.
  */
-function diagnoseQuota(name: string, task: string, world: MesosWorld): StuckWork | undefined {
+function diagnoseQuota(name: string, task: string, world: MesosWorld): BlockedWorkExplanation | undefined {
   const master = leadingMasterState(world)
   const { group, tasks } = frameworkStateOf(world, name)
   const needs = tasks[task] as FrameworkTask
@@ -176,7 +176,7 @@ function diagnoseQuota(name: string, task: string, world: MesosWorld): StuckWork
   const kept = short.map((kind) =>
     formatResourceAmount(kind, sumResources(reservingRoles.map(({ missing }) => missing))[kind] ?? 0),
   )
-  const roles = formatShortList(reservingRoles.map(({ role }) => role))
+  const roles = formatTruncatedNameList(reservingRoles.map(({ role }) => role))
   return withRemedy(
     say`${nodeInSentence(name)}’s ${task} is waiting, because ${kept.join(', ')} is reserved by the quota for ${roles}`,
     `Remove the guarantee for ${roles}`,
@@ -185,7 +185,7 @@ function diagnoseQuota(name: string, task: string, world: MesosWorld): StuckWork
 }
 
 /** Diagnoses an unanswered offer, whose resources no other framework can use. */
-function diagnoseOpenOffer(framework: string, id: number, world: MesosWorld): StuckWork {
+function diagnoseOpenOffer(framework: string, id: number, world: MesosWorld): BlockedWorkExplanation {
   const unreachable = diagnoseUnreachable(framework, world)
   if (unreachable !== undefined)
     return {
@@ -206,7 +206,12 @@ function diagnoseOpenOffer(framework: string, id: number, world: MesosWorld): St
     : withRemedy(says, 'Decline the offer', { do: 'decline', framework })
 }
 
-function diagnoseOversizedTask(name: string, task: string, needs: Resources, world: MesosWorld): StuckWork {
+function diagnoseOversizedTask(
+  name: string,
+  task: string,
+  needs: Resources,
+  world: MesosWorld,
+): BlockedWorkExplanation {
   const { agents } = leadingMasterState(world)
   const unreachable = mesosNodesWithRole(world, 'agent').find(
     ([agent, { total }]) => agents[agent]?.state !== 'active' && resourcesFit(needs, total),
@@ -236,7 +241,7 @@ function diagnoseOversizedTask(name: string, task: string, needs: Resources, wor
  * Diagnoses a framework that starves because higher-ranked frameworks keep declining the offers. The remedy suppresses
  * their offers.
  */
-function diagnoseStarvation(name: string, world: MesosWorld): StuckWork {
+function diagnoseStarvation(name: string, world: MesosWorld): BlockedWorkExplanation {
   const { frameworks } = leadingMasterState(world)
   const others = Object.keys(frameworks).filter(
     (other) => other !== name && frameworks[other]?.suppressed === false && world.status(other) === 'up',
@@ -247,11 +252,11 @@ function diagnoseStarvation(name: string, world: MesosWorld): StuckWork {
   return withRemedy(says, `Offer only to ${name}`, ...suppress, { do: 'revive', framework: name })
 }
 
-function suggestRevive(framework: string): StuckWork {
+function suggestRevive(framework: string): BlockedWorkExplanation {
   const says = say`${nodeInSentence(framework)} has waiting tasks but receives no offers`
   return withRemedy(says, 'Request offers again', { do: 'revive', framework })
 }
 
-function withRemedy(says: Sentence, label: string, ...actions: ScenarioAction[]): StuckWork {
+function withRemedy(says: Sentence, label: string, ...actions: ScenarioAction[]): BlockedWorkExplanation {
   return { says, remedy: { label, actions } }
 }

@@ -1,12 +1,12 @@
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import { COORDINATE_AXIS_NAMES, formatCanPoint, formatCanZone } from '../../protocols/overlays/can/zones.ts'
 import type { CanOverlayFact } from '../../protocols/overlays/facts.ts'
+import type { SentencesByFactKind } from '../createFactNarration.ts'
 import {
   describeMissingDhtReply,
   dhtNodeInSentence as node,
   dhtNodeAtSentenceStart as subject,
 } from '../dht/sentences.ts'
-import type { SentencesByFactKind } from '../narrateFacts.ts'
 import { changedValueInSentence, messageInSentence, nodeInSentence, say } from '../sentence.ts'
 import { formatShortNodeList, overlayNodesInSentence, targetKeyOrIdInSentence } from './phrases.ts'
 

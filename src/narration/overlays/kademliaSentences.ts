@@ -2,13 +2,13 @@ import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import type { KademliaOverlayFact } from '../../protocols/overlays/facts.ts'
 import { getBucketIndex } from '../../protocols/overlays/kademlia/buckets.ts'
 import { formatOverlayKeyOperation } from '../../protocols/overlays/messages.ts'
+import type { SentencesByFactKind } from '../createFactNarration.ts'
 import {
   describeIgnoredDhtReply,
   describeMissingDhtReply,
   dhtNodeInSentence as node,
   dhtNodeAtSentenceStart as subject,
 } from '../dht/sentences.ts'
-import type { SentencesByFactKind } from '../narrateFacts.ts'
 import { changedValueInSentence, keyInSentence, messageInSentence, say } from '../sentence.ts'
 import {
   describeFailedOverlayOperation,

@@ -1,12 +1,12 @@
 import type { Milestone } from '../../engine/kernel/milestone.ts'
-import type { PropertyMilestones } from '../../engine/run/protocol.ts'
+import type { VerdictChangeMilestones } from '../../engine/run/protocol.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import { countLookupHops, type DhtLookupResult, formatHopCount } from '../../protocols/dht/lookupResults.ts'
 import type { OverlayFact } from '../../protocols/overlays/facts.ts'
 import type { OverlayKeyOperation } from '../../protocols/overlays/peer.ts'
+import type { TimelineMarksByFactKind } from '../createFactNarration.ts'
 import { defineMilestones } from '../defineMilestones.ts'
 import { dhtTimelineMarks } from '../dht/milestones.ts'
-import type { TimelineMarksByFactKind } from '../narrateFacts.ts'
 
 /** The milestones of CAN, Pastry, Tapestry and Kademlia. */
 const milestones = defineMilestones({
@@ -31,7 +31,7 @@ const milestones = defineMilestones({
   bucketsRepaired: () => 'Buckets filled',
 })
 
-export const OVERLAY_PROPERTY_MILESTONES: Readonly<Record<string, PropertyMilestones>> = {
+export const OVERLAY_MILESTONES_BY_PROPERTY: Readonly<Record<string, VerdictChangeMilestones>> = {
   NeighboursAgree: { restored: milestones.neighborsRepaired() },
   LeafSetsRight: { restored: milestones.leafSetsRepaired() },
   NoFalseHoles: { restored: milestones.tablesRepaired() },

@@ -1,12 +1,12 @@
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
-import type { PrefixOverlayFact } from '../../protocols/overlays/facts.ts'
+import type { PastryOrTapestryFact } from '../../protocols/overlays/facts.ts'
 import { formatIdDigits, sharedPrefixLength } from '../../protocols/overlays/prefix/digits.ts'
+import type { SentencesByFactKind } from '../createFactNarration.ts'
 import {
   describeMissingDhtReply,
   dhtNodeInSentence as node,
   dhtNodeAtSentenceStart as subject,
 } from '../dht/sentences.ts'
-import type { SentencesByFactKind } from '../narrateFacts.ts'
 import { changedValueInSentence, keyInSentence, say } from '../sentence.ts'
 import {
   formatShortNodeList,
@@ -29,7 +29,7 @@ const LINE_OF_COPY = {
 }
 
 /** The sentences that describe the steps of Pastry and Tapestry, the two overlays that route by prefix. */
-export const prefixOverlaySentences: SentencesByFactKind<PrefixOverlayFact, DhtId> = {
+export const prefixOverlaySentences: SentencesByFactKind<PastryOrTapestryFact, DhtId> = {
   probeAnswered: () => ({ line: 'probe.reply', sends: say`replies with the nodes that it knows` }),
   probeTimedOut: ({ to, isRemoved }, self) => ({
     line: 'repair.forget',

@@ -1,16 +1,16 @@
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import { createDhtWhatIfSimulator } from '../../protocols/dht/trialRun.ts'
-import { isWrongOverlayAnswer, type OverlayAnswerVerdict } from '../../protocols/overlays/checkAnswer.ts'
+import { hasWrongOverlayLookupResult, type OverlayLookupVerdict } from '../../protocols/overlays/checkAnswer.ts'
 import type { OverlayFact } from '../../protocols/overlays/facts.ts'
 import { clearPendingOverlayWork } from '../../protocols/overlays/peer.ts'
 import { overlayProtocol } from '../../protocols/overlays/protocol.ts'
+import type { SentencesByFactKind } from '../createFactNarration.ts'
+import { createFactNarration, withNarration } from '../createFactNarration.ts'
 import { dhtSentences, dhtNodeInSentence as node } from '../dht/sentences.ts'
-import type { SentencesByFactKind } from '../narrateFacts.ts'
-import { narrateFacts, withNarration } from '../narrateFacts.ts'
 import { say, wrongValueInSentence } from '../sentence.ts'
 import { canOverlaySentences } from './canSentences.ts'
 import { kademliaOverlaySentences } from './kademliaSentences.ts'
-import { OVERLAY_PROPERTY_MILESTONES, overlayTimelineMarks } from './milestones.ts'
+import { OVERLAY_MILESTONES_BY_PROPERTY, overlayTimelineMarks } from './milestones.ts'
 import { prefixOverlaySentences } from './prefixSentences.ts'
 import { sentencesCommonToOverlays } from './sharedSentences.ts'
 import { findUnfinishedOverlayWork } from './stuckWork.ts'
@@ -25,16 +25,16 @@ const sentences: SentencesByFactKind<OverlayFact, DhtId> = {
 }
 
 export const narratedOverlayProtocol = withNarration(overlayProtocol, {
-  facts: narrateFacts(sentences, overlayTimelineMarks),
-  milestonesOfProperty: (name) => OVERLAY_PROPERTY_MILESTONES[name],
+  facts: createFactNarration(sentences, overlayTimelineMarks),
+  milestonesOfProperty: (name) => OVERLAY_MILESTONES_BY_PROPERTY[name],
   stuck: (world, scenario) =>
     findUnfinishedOverlayWork(
       world,
       createDhtWhatIfSimulator(overlayProtocol, world, scenario, clearPendingOverlayWork),
     ),
   remark(operation) {
-    if (!isWrongOverlayAnswer(operation)) return undefined
-    const { responsible } = operation.judgement as OverlayAnswerVerdict
+    if (!hasWrongOverlayLookupResult(operation)) return undefined
+    const { responsible } = operation.judgement as OverlayLookupVerdict
     return say`, which is ${wrongValueInSentence('wrong')}: ${responsible === null ? 'no live node' : node(responsible)} is responsible`
   },
   // Do not show the loss of a maintenance message as a step of its own. The user sees the timeout that follows instead.

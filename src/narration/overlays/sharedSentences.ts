@@ -2,12 +2,12 @@ import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import type { FactCommonToOverlays } from '../../protocols/overlays/facts.ts'
 import { formatOverlayKeyOperation, formatOverlayMessage } from '../../protocols/overlays/messages.ts'
 import type { OverlayKeyOperation } from '../../protocols/overlays/peer.ts'
+import type { SentencesByFactKind } from '../createFactNarration.ts'
 import {
   describeIgnoredDhtReply,
   dhtNodeInSentence as node,
   dhtNodeAtSentenceStart as subject,
 } from '../dht/sentences.ts'
-import type { SentencesByFactKind } from '../narrateFacts.ts'
 import { changedValueInSentence, keyInSentence, messageInSentence, say, wrongValueInSentence } from '../sentence.ts'
 import {
   describeFailedOverlayOperation,

@@ -1,9 +1,9 @@
 import type { World } from '../../engine/kernel/world.ts'
-import type { StuckWork } from '../../engine/run/protocol.ts'
+import type { BlockedWorkExplanation } from '../../engine/run/protocol.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { type DhtId, sortIdsAscending } from '../../protocols/dht/identifiers.ts'
 import { liveDhtNodes } from '../../protocols/dht/liveNodes.ts'
-import { summarizeLookupWithVerdict } from '../../protocols/dht/lookupResults.ts'
+import { toCheckedDhtLookup } from '../../protocols/dht/lookupResults.ts'
 import type { DhtWhatIfSimulator } from '../../protocols/dht/trialRun.ts'
 import { GlobalViewOfOverlay } from '../../protocols/overlays/globalView.ts'
 import type { OverlayNodeState } from '../../protocols/overlays/peer.ts'
@@ -25,7 +25,7 @@ const MAX_TRIAL_NODES = 32
 const MAX_REPAIR_ROUNDS = 4
 
 /** Returns the work that is unfinished at the end of a run, with suggested remedies. */
-export function findUnfinishedOverlayWork(world: World<OverlayNodeState>, trial: TrialRun): StuckWork[] {
+export function findUnfinishedOverlayWork(world: World<OverlayNodeState>, trial: TrialRun): BlockedWorkExplanation[] {
   const view = new GlobalViewOfOverlay(world)
   const [member] = sortIdsAscending(view.members.keys())
   if (member === undefined)
@@ -37,7 +37,7 @@ export function findUnfinishedOverlayWork(world: World<OverlayNodeState>, trial:
     ]
   const nonMembers = liveDhtNodes(world).filter((id) => !view.members.has(id))
   const outdated = findOutdatedNodes(view)
-  const found: StuckWork[] = [
+  const found: BlockedWorkExplanation[] = [
     ...(outdated.length === 0 ? [] : [suggestRepair(view, outdated, member, trial)]),
     ...nonMembers.map((id) => ({
       says: say`${subject(id)} has not joined`,
@@ -59,7 +59,12 @@ function findOutdatedNodes(view: GlobalViewOfOverlay): DhtId[] {
   )
 }
 
-function suggestRepair(view: GlobalViewOfOverlay, outdated: readonly DhtId[], via: DhtId, trial: TrialRun): StuckWork {
+function suggestRepair(
+  view: GlobalViewOfOverlay,
+  outdated: readonly DhtId[],
+  via: DhtId,
+  trial: TrialRun,
+): BlockedWorkExplanation {
   const says = say`Routing tables or keys are out of date at ${overlayNodesInSentence(outdated)}`
   const repair: ScenarioAction = { do: 'repair', node: 'all' }
   if (view.members.size > MAX_TRIAL_NODES) return { says, remedy: { label: 'Repair all', actions: [repair] } }
@@ -78,10 +83,8 @@ function suggestRepair(view: GlobalViewOfOverlay, outdated: readonly DhtId[], vi
 }
 
 /** Returns the requests that got no answer, except those that were repeated later. */
-function findUnansweredRequests({ world, members }: GlobalViewOfOverlay, member: DhtId): StuckWork[] {
-  const latest = new Map(
-    world.operations.map(summarizeLookupWithVerdict).map((item) => [`${item.do}(${item.key})`, item]),
-  )
+function findUnansweredRequests({ world, members }: GlobalViewOfOverlay, member: DhtId): BlockedWorkExplanation[] {
+  const latest = new Map(world.operations.map(toCheckedDhtLookup).map((item) => [`${item.do}(${item.key})`, item]))
   return [...latest].flatMap(([requestText, { do: verb, key: asked, from, owner }]) => {
     if (owner !== null) return []
     const says = say`${messageInSentence(requestText)} from ${node(from)} got no reply`

@@ -3,7 +3,7 @@ import { formatCount } from '../../engine/text/plural.ts'
 import { MERKLE_ROOT_PATH } from '../../protocols/quorum/anti-entropy/merkle.ts'
 import type { AntiEntropyCost, AntiEntropyFact, WriteArrivingAtReplica } from '../../protocols/quorum/facts.ts'
 import { formatReplicaValue } from '../../protocols/quorum/messages.ts'
-import type { SentencesByFactKind } from '../narrateFacts.ts'
+import type { SentencesByFactKind } from '../createFactNarration.ts'
 import { changedValueInSentence, messageInSentence, nodeInSentence, say } from '../sentence.ts'
 
 const IN_SYNC = messageInSentence('“in sync”')

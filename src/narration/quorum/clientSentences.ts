@@ -11,8 +11,13 @@ import {
   type ReadRepairState,
 } from '../../protocols/quorum/messages.ts'
 import { formatVectorClock } from '../../protocols/quorum/versions.ts'
-import { countVotes, type QuorumLevel, sendersOfReplies, takeQuorumOfReplies } from '../../protocols/quorum/votes.ts'
-import type { SentencesByFactKind } from '../narrateFacts.ts'
+import {
+  countVotes,
+  firstRepliesFormingQuorum,
+  type QuorumLevel,
+  sendersOfReplies,
+} from '../../protocols/quorum/votes.ts'
+import type { SentencesByFactKind } from '../createFactNarration.ts'
 import { changedValueInSentence, messageInSentence, nodeInSentence, say, wrongValueInSentence } from '../sentence.ts'
 import {
   clientAtSentenceStart,
@@ -27,7 +32,7 @@ import {
 
 const formatAcks = (op: QuorumPutState) => formatQuorumProgress(op.acks, op, 'ack')
 const formatResponses = (op: QuorumGetState) =>
-  formatQuorumProgress(sendersOfReplies(takeQuorumOfReplies(op.answers, op)), op, 'response')
+  formatQuorumProgress(sendersOfReplies(firstRepliesFormingQuorum(op.answers, op)), op, 'response')
 const distinctValues = ({ answers }: QuorumGetState) => [
   ...new Set(answers.map(({ copy }) => formatReplicaValue(copy))),
 ]

@@ -1,21 +1,21 @@
-import type { LeaderSchemeFact } from '../../protocols/quorum/facts.ts'
+import type { LeaderBasedReplicationFact } from '../../protocols/quorum/facts.ts'
 import { formatQuorumMessage, formatReplicaValue } from '../../protocols/quorum/messages.ts'
-import type { SentencesByFactKind } from '../narrateFacts.ts'
+import type { SentencesByFactKind } from '../createFactNarration.ts'
 import { changedValueInSentence, keyInSentence, messageInSentence, nodeInSentence, say } from '../sentence.ts'
 import {
   clientAtSentenceStart,
   clientInSentence,
-  formatIncomingVersusStoredVersion,
-  formatRepliesReceivedOfNeeded,
+  formatReplyCountTowardQuorum,
+  formatWriteIsNewerCondition,
   keyUpdateInSentence,
   quorumCallInSentence,
   quorumOutcomeInSentence,
   replicasInSentence,
   replicaValueInSentence,
 } from './phrases.ts'
-import { WRITE_NOT_REFUSED_EXPLANATION } from './replicaSentences.ts'
+import { WRITE_ACCEPTED_EXPLANATION } from './replicaSentences.ts'
 
-export const leaderSchemeSentences: SentencesByFactKind<LeaderSchemeFact> = {
+export const leaderBasedReplicationSentences: SentencesByFactKind<LeaderBasedReplicationFact> = {
   requestSentToLeader: ({ op, to }, self) => ({
     line: 'ask.send',
     value: `${to}, term ${op.term}`,
@@ -92,7 +92,7 @@ export const leaderSchemeSentences: SentencesByFactKind<LeaderSchemeFact> = {
     says: say`The leader ${nodeInSentence(self)} ignores a duplicate request to write the value ${value}`,
   }),
   putOrdered: ({ key, copy, waitsForFollowers }, self) => ({
-    ...WRITE_NOT_REFUSED_EXPLANATION,
+    ...WRITE_ACCEPTED_EXPLANATION,
     says: waitsForFollowers
       ? say`The leader ${nodeInSentence(self)} assigns sequence number ${String(copy.version.index)} to the write of ${keyInSentence(key)} = ${copy.value}`
       : undefined,
@@ -117,10 +117,10 @@ export const leaderSchemeSentences: SentencesByFactKind<LeaderSchemeFact> = {
     says: say`Replica ${nodeInSentence(self)} starts to replicate the writes that it acknowledged as the leader`,
   }),
   forwardedPutReceived: (fact, self) => [
-    WRITE_NOT_REFUSED_EXPLANATION,
+    WRITE_ACCEPTED_EXPLANATION,
     {
       line: 'follow.store',
-      value: formatIncomingVersusStoredVersion(fact),
+      value: formatWriteIsNewerCondition(fact),
       outcome: fact.isNewer,
       says: fact.isNewer
         ? say`Follower ${nodeInSentence(self)} updates ${keyUpdateInSentence(fact)}`
@@ -141,7 +141,7 @@ export const leaderSchemeSentences: SentencesByFactKind<LeaderSchemeFact> = {
     const outcome = acks.length > ackAfter
     const check = {
       line: 'lead.wait',
-      value: formatRepliesReceivedOfNeeded(acks.length - 1, ackAfter, 'follower'),
+      value: formatReplyCountTowardQuorum(acks.length - 1, ackAfter, 'follower'),
       outcome,
     }
     if (!outcome)
@@ -180,7 +180,7 @@ export const leaderSchemeSentences: SentencesByFactKind<LeaderSchemeFact> = {
   }),
   latestValueMerged: ({ from, copy, newest, count, need }, self) => ({
     line: 'take.adopt',
-    value: formatRepliesReceivedOfNeeded(count, need, 'replica'),
+    value: formatReplyCountTowardQuorum(count, need, 'replica'),
     says: say`Replica ${nodeInSentence(self)} receives the value ${formatReplicaValue(copy)} from ${nodeInSentence(from)} and keeps the newest, ${formatReplicaValue(newest)}`,
   }),
   becameLeader: ({ term }) => ({

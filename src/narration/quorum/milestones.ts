@@ -4,9 +4,9 @@ import { formatCount } from '../../engine/text/plural.ts'
 import type { QuorumFact } from '../../protocols/quorum/facts.ts'
 import { type QuorumOperationState, truncateQuorumLabel } from '../../protocols/quorum/messages.ts'
 import { listSiblingValues, type ReplicaValue } from '../../protocols/quorum/versions.ts'
+import type { TimelineMarksByFactKind } from '../createFactNarration.ts'
 import { defineMilestones } from '../defineMilestones.ts'
-import type { TimelineMarksByFactKind } from '../narrateFacts.ts'
-import { formatRepliesReceivedOfNeeded } from './phrases.ts'
+import { formatReplyCountTowardQuorum } from './phrases.ts'
 
 /**
  * Formats the result of a get: NIL if there is no value, or else its concurrent values (siblings) separated by " | ".
@@ -19,7 +19,7 @@ const milestones = defineMilestones({
   putSent: (value: string) => `${formatPut(value)} sent`,
   putOk: (value: string, acks: number) => `${formatPut(value)} ok, ${formatCount(acks, 'ack')}`,
   putOkBelowQuorum: (value: string, acks: number, needed: number) =>
-    `${formatPut(value)} ok, ${formatRepliesReceivedOfNeeded(acks, needed, 'ack')}`,
+    `${formatPut(value)} ok, ${formatReplyCountTowardQuorum(acks, needed, 'ack')}`,
   putOkViaLeader: (value: string, replicas: number) => `${formatPut(value)} ok, ${formatCount(replicas, 'ack')}`,
   putFailed: (value: string) => `${formatPut(value)} fails`,
   putUnavailable: (value: string) => `${formatPut(value)} unavailable`,

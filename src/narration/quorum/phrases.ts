@@ -46,7 +46,7 @@ export function clientInSentence(name: Address): Sentence {
 }
 
 /** Formats progress toward a quorum: "1 of 2 acks". */
-export function formatRepliesReceivedOfNeeded(have: number, need: number, noun: string): string {
+export function formatReplyCountTowardQuorum(have: number, need: number, noun: string): string {
   return `${have} of ${formatCount(need, noun)}`
 }
 
@@ -56,9 +56,9 @@ export function formatQuorumProgress(
   { need, votes }: QuorumSizeInVotes,
   noun: string,
 ): string {
-  if (votes === undefined) return formatRepliesReceivedOfNeeded(senders.length, need, noun)
+  if (votes === undefined) return formatReplyCountTowardQuorum(senders.length, need, noun)
   const have = countVotes(senders, votes)
-  return have > need ? `${have} votes (${need} needed)` : formatRepliesReceivedOfNeeded(have, need, 'vote')
+  return have > need ? `${have} votes (${need} needed)` : formatReplyCountTowardQuorum(have, need, 'vote')
 }
 
 /** Formats the size of a quorum: "2 acks", or "4 votes" with weighted voting. */
@@ -71,7 +71,7 @@ export const replicaValueInSentence = (copy: ReplicaValueOrNil) => messageInSent
 export const keyUpdateInSentence = ({ key, old, copy }: WriteArrivingAtReplica): Sentence =>
   say`${keyInSentence(key)} ${changedValueInSentence(`from ${formatReplicaValue(old)} to ${formatReplicaValue(copy)}`)}`
 
-export const formatIncomingVersusStoredVersion = ({ old, copy }: WriteArrivingAtReplica): string =>
+export const formatWriteIsNewerCondition = ({ old, copy }: WriteArrivingAtReplica): string =>
   `${formatReplicaValue(copy)} newer than ${formatReplicaValue(old)}`
 
 /** Names an operation in a sentence: "put(x, V1)" or "get(x)". */

@@ -5,18 +5,23 @@ import { findPutByVersion, type QuorumOperationVerdict } from '../../protocols/q
 import { didLastResultBreakLinearizability } from '../../protocols/quorum/invariants/linearizability.ts'
 import type { QuorumRequest } from '../../protocols/quorum/messages.ts'
 import { quorumProtocol } from '../../protocols/quorum/protocol.ts'
-import { narrateFacts, withNarration } from '../narrateFacts.ts'
+import { createFactNarration, withNarration } from '../createFactNarration.ts'
 import { say, wrongValueInSentence } from '../sentence.ts'
 import { antiEntropySentences } from './antiEntropySentences.ts'
 import { quorumClientSentences } from './clientSentences.ts'
-import { leaderSchemeSentences } from './leaderSentences.ts'
+import { leaderBasedReplicationSentences } from './leaderSentences.ts'
 import { quorumTimelineMarks } from './milestones.ts'
 import { quorumReplicaSentences } from './replicaSentences.ts'
 import { findUnfinishedQuorumWork } from './stuckWork.ts'
 
 export const narratedQuorumProtocol = withNarration(quorumProtocol, {
-  facts: narrateFacts<QuorumFact>(
-    { ...quorumClientSentences, ...quorumReplicaSentences, ...antiEntropySentences, ...leaderSchemeSentences },
+  facts: createFactNarration<QuorumFact>(
+    {
+      ...quorumClientSentences,
+      ...quorumReplicaSentences,
+      ...antiEntropySentences,
+      ...leaderBasedReplicationSentences,
+    },
     quorumTimelineMarks,
   ),
   stuck: findUnfinishedQuorumWork,

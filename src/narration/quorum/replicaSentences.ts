@@ -4,11 +4,11 @@ import type { QuorumReplicaFact } from '../../protocols/quorum/facts.ts'
 import { MAX_HANDOFF_ATTEMPTS } from '../../protocols/quorum/hintedHandoff.ts'
 import { formatReplicaValue } from '../../protocols/quorum/messages.ts'
 import { haveSameVersions, listVersions } from '../../protocols/quorum/versions.ts'
-import type { SentencesByFactKind } from '../narrateFacts.ts'
+import type { SentencesByFactKind } from '../createFactNarration.ts'
 import { changedValueInSentence, keyInSentence, messageInSentence, nodeInSentence, say } from '../sentence.ts'
 import {
   clientInSentence,
-  formatIncomingVersusStoredVersion,
+  formatWriteIsNewerCondition,
   keyUpdateInSentence,
   replicasInSentence,
   replicaValueInSentence,
@@ -17,7 +17,7 @@ import {
 /**
  * Highlights the pseudocode line "if write fails" as false. Every write that a replica accepts starts with this note.
  */
-export const WRITE_NOT_REFUSED_EXPLANATION: StepExplanation = {
+export const WRITE_ACCEPTED_EXPLANATION: StepExplanation = {
   line: 'write.refuse',
   value: 'write fails',
   outcome: false,
@@ -35,7 +35,7 @@ export const quorumReplicaSentences: SentencesByFactKind<QuorumReplicaFact> = {
     says: say`Replica ${nodeInSentence(self)} loses its disk, and with it ${changedValueInSentence(formatCount(valueCount, 'stored value'))}`,
   }),
   writeRefused: ({ key, old, copy }, self) => ({
-    ...WRITE_NOT_REFUSED_EXPLANATION,
+    ...WRITE_ACCEPTED_EXPLANATION,
     outcome: true,
     says: say`Replica ${nodeInSentence(self)} fails to store the value ${formatReplicaValue(copy)}, so ${keyInSentence(key)} ${changedValueInSentence(`stays ${formatReplicaValue(old)}`)}`,
   }),
@@ -43,8 +43,8 @@ export const quorumReplicaSentences: SentencesByFactKind<QuorumReplicaFact> = {
   valueStored(fact, self) {
     const { key, copy, stored, checksVersion } = fact
     return [
-      WRITE_NOT_REFUSED_EXPLANATION,
-      checksVersion ? { line: 'write.if', value: formatIncomingVersusStoredVersion(fact), outcome: true } : {},
+      WRITE_ACCEPTED_EXPLANATION,
+      checksVersion ? { line: 'write.if', value: formatWriteIsNewerCondition(fact), outcome: true } : {},
       {
         line: 'write.store',
         says:
@@ -55,10 +55,10 @@ export const quorumReplicaSentences: SentencesByFactKind<QuorumReplicaFact> = {
     ]
   },
   valueKept: (fact, self) => [
-    WRITE_NOT_REFUSED_EXPLANATION,
+    WRITE_ACCEPTED_EXPLANATION,
     {
       line: 'write.if',
-      value: formatIncomingVersusStoredVersion(fact),
+      value: formatWriteIsNewerCondition(fact),
       outcome: false,
       says: haveSameVersions(fact.old, fact.copy)
         ? say`Replica ${nodeInSentence(self)} already stores this version of ${keyInSentence(fact.key)}, so nothing changes`
@@ -66,7 +66,7 @@ export const quorumReplicaSentences: SentencesByFactKind<QuorumReplicaFact> = {
     },
   ],
   unorderedUpdateApplied: (fact, self) => [
-    WRITE_NOT_REFUSED_EXPLANATION,
+    WRITE_ACCEPTED_EXPLANATION,
     {
       line: 'apply.store',
       says: haveSameVersions(fact.old, fact.copy)
@@ -86,7 +86,7 @@ export const quorumReplicaSentences: SentencesByFactKind<QuorumReplicaFact> = {
   }),
 
   hintReceived: ({ home, key, copy, isNew, isSloppy }, self) => [
-    WRITE_NOT_REFUSED_EXPLANATION,
+    WRITE_ACCEPTED_EXPLANATION,
     {
       line: 'write.hint',
       value: `${formatReplicaValue(copy)} for ${home}`,

@@ -2,12 +2,12 @@ import type { Address } from '../../engine/kernel/role.ts'
 import type { UserOperation, World } from '../../engine/kernel/world.ts'
 import { areSeparatedByPartition } from '../../engine/network/partition.ts'
 import type { Sentence } from '../../engine/record/stepNote.ts'
-import type { StuckWork } from '../../engine/run/protocol.ts'
+import type { BlockedWorkExplanation } from '../../engine/run/protocol.ts'
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { findClientOperation } from '../../protocols/quorum/client/operations.ts'
 import type { QuorumConfig } from '../../protocols/quorum/config.ts'
 import { didOperationSucceed, quorumRequestOf } from '../../protocols/quorum/invariants/checkOperation.ts'
-import { compareLiveReplicas } from '../../protocols/quorum/invariants/invariantInput.ts'
+import { summarizeLiveReplicaFreshness } from '../../protocols/quorum/invariants/invariantInput.ts'
 import type {
   HandoffHint,
   QuorumClientState,
@@ -19,7 +19,7 @@ import type {
   QuorumRequest,
 } from '../../protocols/quorum/messages.ts'
 import { valueStoredOnReplica } from '../../protocols/quorum/messages.ts'
-import { replicasOfUsedKeys } from '../../protocols/quorum/result.ts'
+import { replicasByAccessedKey } from '../../protocols/quorum/result.ts'
 import { hasNewerVersion, hasVersionOrNewer, listVersions } from '../../protocols/quorum/versions.ts'
 import { keyInSentence, nodeInSentence, say } from '../sentence.ts'
 import { clientInSentence, quorumCallInSentence, replicasInSentence, replicaValueInSentence } from './phrases.ts'
@@ -37,7 +37,7 @@ interface Obstacle {
  * Returns the work that is unfinished at the end of a run: unsuccessful operations, undelivered hints and diverged
  * replicas.
  */
-export function findUnfinishedQuorumWork(world: QuorumWorld, { config, actions }: Scenario): StuckWork[] {
+export function findUnfinishedQuorumWork(world: QuorumWorld, { config, actions }: Scenario): BlockedWorkExplanation[] {
   const quorum = config as QuorumConfig
   const compares = quorum.antiEntropy_s !== undefined || actions.some((action) => action.do === 'antiEntropy')
   const repairs = quorum.scheme === 'quorum' && (quorum.read !== 'none' || compares)
@@ -66,7 +66,11 @@ function findUnsuccessfulOperations({ operations }: QuorumWorld): UserOperation[
   })
 }
 
-function suggestRetry(operation: UserOperation, world: QuorumWorld, { read, scheme }: QuorumConfig): StuckWork {
+function suggestRetry(
+  operation: UserOperation,
+  world: QuorumWorld,
+  { read, scheme }: QuorumConfig,
+): BlockedWorkExplanation {
   const { node: client, result } = operation
   const request = quorumRequestOf(operation)
   // A get also writes if it repairs replicas before it returns.
@@ -145,7 +149,7 @@ function suggestHintDelivery(
   { holder, hint }: HeldHint,
   world: QuorumWorld,
   { hintedHandoff }: QuorumConfig,
-): StuckWork {
+): BlockedWorkExplanation {
   const { home, key, copy } = hint
   const obstacles = obstaclesToWrites(holder, home, world)
   const [first] = obstacles
@@ -170,9 +174,9 @@ function suggestHintDelivery(
  * Reports live replicas that lack a value that other replicas have. This is a problem only if the scenario has read
  * repair or anti-entropy, which should have updated those replicas.
  */
-function findDivergedReplicas(world: QuorumWorld): StuckWork[] {
-  return [...replicasOfUsedKeys(world)].flatMap(([key, replicas]) => {
-    const { live, newest, outdated } = compareLiveReplicas(key, replicas, world)
+function findDivergedReplicas(world: QuorumWorld): BlockedWorkExplanation[] {
+  return [...replicasByAccessedKey(world)].flatMap(([key, replicas]) => {
+    const { live, newest, outdated } = summarizeLiveReplicaFreshness(key, replicas, world)
     // Choose a replica with the latest value as the source of the repair. If the concurrent versions are spread over
     // several replicas, none has them all, so the first live replica is used.
     const source = live.find((name) => !outdated.includes(name)) ?? live[0]
@@ -224,7 +228,7 @@ function createRemedy(
   obstacles: readonly Obstacle[],
   finalLabel: string,
   last: readonly ScenarioAction[],
-): StuckWork['remedy'] {
+): BlockedWorkExplanation['remedy'] {
   const uniqueObstacles = [
     ...new Map(obstacles.map((obstacle) => [JSON.stringify(obstacle.action), obstacle])).values(),
   ]

@@ -1,11 +1,11 @@
 import type { RaftClientFact } from '../../protocols/raft/facts.ts'
-import { formatRaftRequest } from '../../protocols/raft/labels.ts'
-import type { SentencesByFactKind } from '../narrateFacts.ts'
+import { formatRaftRequestAsCall } from '../../protocols/raft/labels.ts'
+import type { SentencesByFactKind } from '../createFactNarration.ts'
 import { changedValueInSentence, messageInSentence, nodeInSentence, say, wrongValueInSentence } from '../sentence.ts'
 
 export const raftClientSentences: SentencesByFactKind<RaftClientFact, string> = {
   requestQueued: ({ asked, awaitedSeq }, self) => ({
-    says: say`Client ${nodeInSentence(self)} queues ${formatRaftRequest(asked)}, because it is still waiting for the reply to request ${awaitedSeq}`,
+    says: say`Client ${nodeInSentence(self)} queues ${formatRaftRequestAsCall(asked)}, because it is still waiting for the reply to request ${awaitedSeq}`,
   }),
   requestStarted: ({ seq }, self) => ({
     line: 'client.send',
@@ -13,14 +13,14 @@ export const raftClientSentences: SentencesByFactKind<RaftClientFact, string> = 
     says: say`Client ${nodeInSentence(self)} starts a new request`,
   }),
   requestSent: ({ asked, server, seq, isRetry }) => ({
-    sends: say`${isRetry ? 'resends' : 'sends'} ${messageInSentence(formatRaftRequest(asked))} to server ${nodeInSentence(server)} with sequence number ${seq}`,
+    sends: say`${isRetry ? 'resends' : 'sends'} ${messageInSentence(formatRaftRequestAsCall(asked))} to server ${nodeInSentence(server)} with sequence number ${seq}`,
   }),
   requestTimedOut: ({ after_ms }, self) => ({
     line: 'client.retry',
     says: say`Client ${nodeInSentence(self)} times out after ${after_ms} ms without a result`,
   }),
   requestAbandoned: ({ asked }) => ({
-    sends: say`${wrongValueInSentence('gives up')} and cannot know whether ${formatRaftRequest(asked)} took effect`,
+    sends: say`${wrongValueInSentence('gives up')} and cannot know whether ${formatRaftRequestAsCall(asked)} took effect`,
   }),
   redirectReceived: ({ from, leaderId }, self) => ({
     line: 'client.redirect',
@@ -33,7 +33,7 @@ export const raftClientSentences: SentencesByFactKind<RaftClientFact, string> = 
     const outcome = asked.do === 'get' ? `returned ${value ?? 'NIL'}` : 'succeeded'
     return {
       line: 'client.done',
-      says: say`Client ${nodeInSentence(self)} receives the reply from server ${nodeInSentence(from)}: ${changedValueInSentence(`${formatRaftRequest(asked)} ${outcome}`)}`,
+      says: say`Client ${nodeInSentence(self)} receives the reply from server ${nodeInSentence(from)}: ${changedValueInSentence(`${formatRaftRequestAsCall(asked)} ${outcome}`)}`,
     }
   },
   replyIgnored: (_, self) => ({

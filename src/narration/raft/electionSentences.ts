@@ -1,11 +1,11 @@
 import type { RaftElectionCause, RaftElectionFact } from '../../protocols/raft/facts.ts'
-import type { SentencesByFactKind } from '../narrateFacts.ts'
+import type { SentencesByFactKind } from '../createFactNarration.ts'
 import { changedValueInSentence, nodeInSentence, say } from '../sentence.ts'
 import {
-  describeServerCountOutOfCluster,
-  formatCountOutOfClusterSize,
+  explainStaleTermCheck,
   formatRaftTermChange,
-  highlightStaleTermCheck,
+  formatServerTally,
+  formatServerTallyWithNoun,
   raftMessageInSentence,
 } from './phrases.ts'
 
@@ -22,7 +22,7 @@ const PROCEDURES = {
 
 function describeCause(cause: RaftElectionCause, ballot: 'vote' | 'pre-vote'): string {
   if (cause === 'timeout') return 'reaches its election timeout'
-  return cause === 'onlyMember' ? 'is the only member' : `has ${ballot}s from ${describeServerCountOutOfCluster(cause)}`
+  return cause === 'onlyMember' ? 'is the only member' : `has ${ballot}s from ${formatServerTallyWithNoun(cause)}`
 }
 
 export const raftElectionSentences: SentencesByFactKind<RaftElectionFact, string> = {
@@ -65,7 +65,7 @@ export const raftElectionSentences: SentencesByFactKind<RaftElectionFact, string
     says: say`Server ${nodeInSentence(self)} ignores the RequestVote from ${nodeInSentence(candidateId)}: it already has a leader and does not know ${nodeInSentence(candidateId)} as a cluster member`,
   }),
   voteDecided({ candidateId, term, reply, termChange, votedFor, logs, refusal }, self) {
-    const notes = [highlightStaleTermCheck('vote', term, reply.term)]
+    const notes = [explainStaleTermCheck('vote', term, reply.term)]
     if (votedFor !== undefined && refusal !== 'staleTerm')
       notes.push({ line: 'vote.once', value: String(votedFor), outcome: refusal !== 'alreadyVoted' })
     if (logs && (refusal === undefined || refusal === 'logBehind'))
@@ -99,10 +99,10 @@ export const raftElectionSentences: SentencesByFactKind<RaftElectionFact, string
   }),
   voteCounted({ voter, reply: { kind, voteGranted }, votes, wins }, self) {
     const ballot = kind === 'vote' ? 'vote' : 'pre-vote'
-    const count = `${ballot}s from ${describeServerCountOutOfCluster(votes)}`
+    const count = `${ballot}s from ${formatServerTallyWithNoun(votes)}`
     return {
       line: 'count.majority',
-      value: formatCountOutOfClusterSize(votes),
+      value: formatServerTally(votes),
       outcome: wins,
       says: wins
         ? undefined

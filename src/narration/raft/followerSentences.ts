@@ -1,15 +1,15 @@
 import type { Sentence, StepExplanation } from '../../engine/record/stepNote.ts'
 import type { RaftReplicationFact } from '../../protocols/raft/facts.ts'
 import { changedValueInSentence, joinSentences, nodeInSentence, say } from '../sentence.ts'
-import { formatLogEntryRange, formatRaftTermChange, highlightStaleTermCheck, raftMessageInSentence } from './phrases.ts'
+import { explainStaleTermCheck, formatLogEntryRange, formatRaftTermChange, raftMessageInSentence } from './phrases.ts'
 
 type Handled = Extract<RaftReplicationFact, { kind: 'leaderMessageHandled' }>
 
 /** Describes in one sentence everything that AppendEntries or InstallSnapshot did to its receiver. */
-export function describeHandledLeaderMessage(fact: Handled, self: string): StepExplanation[] {
+export function describeEffectsOfLeaderMessage(fact: Handled, self: string): StepExplanation[] {
   const { leaderId, message, reply, termChange, checksTerm, isNewLeader } = fact
   const notes = checksTerm
-    ? [highlightStaleTermCheck(message.kind === 'appendEntries' ? 'append' : 'install', message.term, reply.term)]
+    ? [explainStaleTermCheck(message.kind === 'appendEntries' ? 'append' : 'install', message.term, reply.term)]
     : []
   const actions: Sentence[] = []
   if (termChange) actions.push([formatRaftTermChange(termChange)])

@@ -1,7 +1,7 @@
 import { formatCount } from '../../engine/text/plural.ts'
 import type { RaftFact } from '../../protocols/raft/facts.ts'
+import type { TimelineMarksByFactKind } from '../createFactNarration.ts'
 import { defineMilestones } from '../defineMilestones.ts'
-import type { TimelineMarksByFactKind } from '../narrateFacts.ts'
 
 const milestones = defineMilestones({
   becomeCandidate: (server: string, term: number) => `${server} is candidate, term ${term}`,

@@ -14,16 +14,16 @@ export const formatRaftTermChange = ({ term, wasLeader }: RaftTermChange): strin
   `${wasLeader ? 'becomes a follower in' : 'moves to'} term ${term}`
 
 /** Returns "3 of 5", or "1 of 3 and 3 of 5" for a joint configuration. */
-export const formatCountOutOfClusterSize = (
+export const formatServerTally = (
   { configuration, servers }: ServersCountedTowardMajority,
   separator = ' and ',
 ): string => formatCountTowardMajority(configuration, (name) => servers.includes(name), separator)
 
 /** Returns "3 of 5 servers", or "1 of 3 old and 3 of 5 new servers" for a joint configuration. */
-export const describeServerCountOutOfCluster = (count: ServersCountedTowardMajority): string =>
-  `${formatCountOutOfClusterSize(count, ' old and ')}${count.configuration.old ? ' new' : ''} servers`
+export const formatServerTallyWithNoun = (count: ServersCountedTowardMajority): string =>
+  `${formatServerTally(count, ' old and ')}${count.configuration.old ? ' new' : ''} servers`
 
-export const highlightStaleTermCheck = (procedure: string, term: number, currentTerm: number): StepExplanation => ({
+export const explainStaleTermCheck = (procedure: string, term: number, currentTerm: number): StepExplanation => ({
   line: `${procedure}.older`,
   value: `${term} < ${currentTerm}`,
   outcome: term < currentTerm,

@@ -1,15 +1,15 @@
 import type { World } from '../../engine/kernel/world.ts'
-import type { StuckWork } from '../../engine/run/protocol.ts'
+import type { BlockedWorkExplanation } from '../../engine/run/protocol.ts'
 import {
-  areRaftTimersFrozen,
   findRaftLeader,
+  hasLiveRaftNodeWithFrozenTimers,
   raftServersOf,
-  serversReachingMajority,
+  serversConnectedToMajority,
 } from '../../protocols/raft/cluster.ts'
 import type { RaftFact } from '../../protocols/raft/facts.ts'
 import { isRaftHeartbeat, raftProtocol } from '../../protocols/raft/protocol.ts'
 import type { RaftNodeState } from '../../protocols/raft/state.ts'
-import { narrateFacts, withNarration } from '../narrateFacts.ts'
+import { createFactNarration, withNarration } from '../createFactNarration.ts'
 import { nodeInSentence, say } from '../sentence.ts'
 import { raftClientSentences } from './clientSentences.ts'
 import { raftElectionSentences } from './electionSentences.ts'
@@ -18,7 +18,7 @@ import { raftReplicationSentences } from './replicationSentences.ts'
 import { raftServerSentences } from './serverSentences.ts'
 
 export const narratedRaftProtocol = withNarration(raftProtocol, {
-  facts: narrateFacts<RaftFact, string>(
+  facts: createFactNarration<RaftFact, string>(
     { ...raftElectionSentences, ...raftReplicationSentences, ...raftServerSentences, ...raftClientSentences },
     raftTimelineMarks,
   ),
@@ -31,11 +31,11 @@ export const narratedRaftProtocol = withNarration(raftProtocol, {
 })
 
 /** Explains why a run ended without a leader, and suggests a remedy. */
-function explainMissingRaftLeader(world: World<RaftNodeState>): StuckWork[] {
+function explainMissingRaftLeader(world: World<RaftNodeState>): BlockedWorkExplanation[] {
   if (findRaftLeader(world)) return []
   const down = raftServersOf(world).filter(([name]) => world.status(name) !== 'up')
-  if (serversReachingMajority(world).length > 0) {
-    const remedy = areRaftTimersFrozen(world)
+  if (serversConnectedToMajority(world).length > 0) {
+    const remedy = hasLiveRaftNodeWithFrozenTimers(world)
       ? { label: 'Unfreeze timers', actions: [{ do: 'release' }] }
       : { label: 'Wait 1 second', actions: [{ do: 'advance', seconds: 1 }] }
     return [{ says: say`No server has won an election yet`, remedy }]

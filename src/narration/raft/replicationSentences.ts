@@ -1,14 +1,9 @@
 import type { RaftBroadcastCause, RaftReplicationFact } from '../../protocols/raft/facts.ts'
-import { formatRaftCommand, formatRaftMessageLabel, formatRaftRequest } from '../../protocols/raft/labels.ts'
-import type { SentencesByFactKind } from '../narrateFacts.ts'
+import { formatRaftCommand, formatRaftMessageLabel, formatRaftRequestAsCall } from '../../protocols/raft/labels.ts'
+import type { SentencesByFactKind } from '../createFactNarration.ts'
 import { changedValueInSentence, messageInSentence, nodeInSentence, say } from '../sentence.ts'
-import { describeHandledLeaderMessage } from './followerSentences.ts'
-import {
-  describeServerCountOutOfCluster,
-  formatCountOutOfClusterSize,
-  formatLogEntryRange,
-  raftMessageInSentence,
-} from './phrases.ts'
+import { describeEffectsOfLeaderMessage } from './followerSentences.ts'
+import { formatLogEntryRange, formatServerTally, formatServerTallyWithNoun, raftMessageInSentence } from './phrases.ts'
 
 const withArticle = (label: string) => say`${label === 'heartbeat' ? 'a ' : ''}${messageInSentence(label)}`
 
@@ -22,7 +17,7 @@ export const RAFT_LINE_ID_BY_BROADCAST_CAUSE: Record<RaftBroadcastCause, string>
 }
 
 export const raftReplicationSentences: SentencesByFactKind<RaftReplicationFact, string> = {
-  leaderMessageHandled: describeHandledLeaderMessage,
+  leaderMessageHandled: describeEffectsOfLeaderMessage,
 
   requestRedirected: ({ client, role, redirect }, self) => ({
     line: 'serve.redirect',
@@ -50,7 +45,7 @@ export const raftReplicationSentences: SentencesByFactKind<RaftReplicationFact, 
   }),
   readQueued: ({ asked }, self) => ({
     line: 'serve.read',
-    says: say`Leader ${nodeInSentence(self)} does not add ${messageInSentence(formatRaftRequest(asked))} to its log, but must check that it is still the leader`,
+    says: say`Leader ${nodeInSentence(self)} does not add ${messageInSentence(formatRaftRequestAsCall(asked))} to its log, but must check that it is still the leader`,
   }),
   commandAppended: ({ asked, index }, self) => ({
     line: 'serve.append',
@@ -95,9 +90,9 @@ export const raftReplicationSentences: SentencesByFactKind<RaftReplicationFact, 
       : undefined,
   }),
   replicasCounted({ index, holders, isOnMajority, entryTerm, currentTerm, oldCommitIndex, commits }, self) {
-    const servers = describeServerCountOutOfCluster(holders)
+    const servers = formatServerTallyWithNoun(holders)
     const knows = say`Leader ${nodeInSentence(self)} knows that entry ${index} is on ${servers}`
-    const majority = { line: 'commit.majority', value: formatCountOutOfClusterSize(holders), outcome: isOnMajority }
+    const majority = { line: 'commit.majority', value: formatServerTally(holders), outcome: isOnMajority }
     if (!isOnMajority) return { ...majority, says: say`${knows}, which is not enough to commit it` }
     return [
       majority,

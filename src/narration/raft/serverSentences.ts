@@ -1,6 +1,6 @@
 import type { RaftServerFact } from '../../protocols/raft/facts.ts'
 import { formatRaftCommandCompactly } from '../../protocols/raft/labels.ts'
-import type { SentencesByFactKind } from '../narrateFacts.ts'
+import type { SentencesByFactKind } from '../createFactNarration.ts'
 import { changedValueInSentence, nodeInSentence, say } from '../sentence.ts'
 import { formatLogEntryRange } from './phrases.ts'
 import { RAFT_LINE_ID_BY_BROADCAST_CAUSE } from './replicationSentences.ts'

@@ -3,8 +3,8 @@ import type { SparkDriverFact } from '../../protocols/spark/facts.ts'
 import type { Rdd } from '../../protocols/spark/program/types.ts'
 import type { SparkTask } from '../../protocols/spark/state.ts'
 import { findCachedInputOfTask } from '../../protocols/spark/state.ts'
+import type { SentencesByFactKind } from '../createFactNarration.ts'
 import { explanation } from '../explanation.ts'
-import type { SentencesByFactKind } from '../narrateFacts.ts'
 import { changedValueInSentence, joinSentences, nodeInSentence, say, wrongValueInSentence } from '../sentence.ts'
 import {
   DRIVER_AS_SENTENCE_SUBJECT,

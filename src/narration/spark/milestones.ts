@@ -1,7 +1,7 @@
 import type { SparkFact } from '../../protocols/spark/facts.ts'
 import type { Rdd } from '../../protocols/spark/program/types.ts'
+import type { TimelineMarksByFactKind } from '../createFactNarration.ts'
 import { defineMilestones } from '../defineMilestones.ts'
-import type { TimelineMarksByFactKind } from '../narrateFacts.ts'
 import { findRecomputedPartitions } from './executorSentences.ts'
 
 const milestones = defineMilestones({

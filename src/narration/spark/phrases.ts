@@ -2,13 +2,13 @@ import type { Address } from '../../engine/kernel/role.ts'
 import type { Sentence } from '../../engine/record/stepNote.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import type { Rdd } from '../../protocols/spark/program/types.ts'
-import { SPARK_DRIVER, type SparkTask } from '../../protocols/spark/state.ts'
+import { SPARK_DRIVER_ADDRESS, type SparkTask } from '../../protocols/spark/state.ts'
 import { nodeInSentence, say } from '../sentence.ts'
 
 /** Returns the id that the code listing uses for a line of the user's program. Lines are numbered from 1. */
 export const sparkProgramLineId = (line: number): string => `program.${line}`
 
-export const DRIVER_AS_SENTENCE_SUBJECT: Sentence = say`The ${nodeInSentence(SPARK_DRIVER)}`
+export const DRIVER_AS_SENTENCE_SUBJECT: Sentence = say`The ${nodeInSentence(SPARK_DRIVER_ADDRESS)}`
 
 export const executorAsSentenceSubject = (name: Address): Sentence => say`Executor ${nodeInSentence(name)}`
 

@@ -1,6 +1,6 @@
-import type { WholeStackFact } from '../../protocols/stack/facts.ts'
+import type { CombinedSystemsFact } from '../../protocols/stack/facts.ts'
+import type { TimelineMarksByFactKind } from '../createFactNarration.ts'
 import { defineMilestones } from '../defineMilestones.ts'
-import type { TimelineMarksByFactKind } from '../narrateFacts.ts'
 
 /** The milestones that exist only in the lab that combines all systems. */
 const milestones = defineMilestones({
@@ -9,7 +9,7 @@ const milestones = defineMilestones({
   storeUnavailable: () => 'Store unavailable',
 })
 
-export const wholeStackMarks: TimelineMarksByFactKind<WholeStackFact> = {
+export const combinedSystemsMarks: TimelineMarksByFactKind<CombinedSystemsFact> = {
   machineCrashed: ({ machine, isLastNode }) => (isLastNode ? milestones.crashMachine(machine) : 'routine'),
   machineLostWithSlot: ({ machine }) => milestones.jobLosesMachine(machine),
   workerPingsStopped: () => 'routine',

@@ -1,12 +1,12 @@
 import type { SubprotocolName } from '../../protocols/stack/addresses.ts'
 import { isReplicaMaintenanceRequest } from '../../protocols/stack/nodes.ts'
-import { wholeStackProtocol } from '../../protocols/stack/protocol.ts'
-import { withNarration } from '../narrateFacts.ts'
-import { layerFactNarration, NARRATED_PROTOCOLS_BY_LAYER } from './layers.ts'
+import { combinedSystemsProtocol } from '../../protocols/stack/protocol.ts'
+import { withNarration } from '../createFactNarration.ts'
+import { NARRATED_PROTOCOLS_BY_LAYER, stackLayersNarration } from './layers.ts'
 import { findStuckWorkInLayers } from './stuckWork.ts'
 
-export const narratedWholeStackProtocol = withNarration(wholeStackProtocol, {
-  facts: layerFactNarration,
+export const narratedCombinedSystemsProtocol = withNarration(combinedSystemsProtocol, {
+  facts: stackLayersNarration,
   stuck: findStuckWorkInLayers,
   lessonStartsAt: 'inputWritten',
   isLossRoutine: ({ kind, part, body, isHandover }) =>

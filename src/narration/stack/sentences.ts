@@ -1,7 +1,7 @@
-import { formatShortList } from '../../protocols/mesos/messages.ts'
+import { formatTruncatedNameList } from '../../protocols/mesos/messages.ts'
 import { STORE_CLIENT_ADDRESS } from '../../protocols/stack/addresses.ts'
-import type { WholeStackFact } from '../../protocols/stack/facts.ts'
-import type { SentencesByFactKind } from '../narrateFacts.ts'
+import type { CombinedSystemsFact } from '../../protocols/stack/facts.ts'
+import type { SentencesByFactKind } from '../createFactNarration.ts'
 import {
   changedValueInSentence,
   keyInSentence,
@@ -13,14 +13,17 @@ import {
 
 const THE_STORE_CLIENT = say`The ${nodeInSentence(STORE_CLIENT_ADDRESS)} client`
 
-export const wholeStackSentences: SentencesByFactKind<WholeStackFact> = {
+export const combinedSystemsSentences: SentencesByFactKind<CombinedSystemsFact> = {
   machineCrashed: ({ machine, isLastNode }, self) => ({
     says: isLastNode
       ? say`${wrongValueInSentence(`Machine ${machine} crashes`)}, with its worker, datanode, Mesos agent, Chord node and replica. No layer has detected the crash yet`
       : say`The crash of machine ${machine} stops ${typeof self === 'number' ? 'Chord node ' : ''}${nodeInSentence(self)}`,
   }),
 
-  slotsRequested: ({ tasks }) => ({ line: 'slots.ask', sends: say`requests resources for ${formatShortList(tasks)}` }),
+  slotsRequested: ({ tasks }) => ({
+    line: 'slots.ask',
+    sends: say`requests resources for ${formatTruncatedNameList(tasks)}`,
+  }),
   slotChangeForwarded: () => ({ sends: say`notifies the jobtracker` }),
   slotUsed: ({ task, machine, isInputLocal }, self) => ({
     line: 'slots.launched',
@@ -91,6 +94,6 @@ export const wholeStackSentences: SentencesByFactKind<WholeStackFact> = {
       ? { says: say`Replica ${nodeInSentence(self)} already has every key that ${nodeInSentence(from)} sent` }
       : {
           line: 'share.keep',
-          says: say`Replica ${nodeInSentence(self)} ${changedValueInSentence(`copies the missing keys ${formatShortList(copied)}`)} from ${nodeInSentence(from)}`,
+          says: say`Replica ${nodeInSentence(self)} ${changedValueInSentence(`copies the missing keys ${formatTruncatedNameList(copied)}`)} from ${nodeInSentence(from)}`,
         },
 }

@@ -1,23 +1,23 @@
 import type { World } from '../../engine/kernel/world.ts'
-import type { StuckWork } from '../../engine/run/protocol.ts'
+import type { BlockedWorkExplanation } from '../../engine/run/protocol.ts'
 import { formatJobFailure, type JobFailure } from '../../protocols/mapreduce/text/failures.ts'
 import {
+  COMBINED_SYSTEMS_LAYERS,
   getMapReduceClusterInStack,
   isMachineUp,
   machineNamesInWorld,
-  WHOLE_STACK_LAYERS,
 } from '../../protocols/stack/layers.ts'
-import { HEALTH_PROPERTY_NAME_BY_LAYER, wholeStackProperties } from '../../protocols/stack/properties.ts'
+import { combinedSystemsProperties, HEALTH_PROPERTY_NAME_BY_LAYER } from '../../protocols/stack/properties.ts'
 import { say } from '../sentence.ts'
 
-export function findStuckWorkInLayers(world: World): StuckWork[] {
+export function findStuckWorkInLayers(world: World): BlockedWorkExplanation[] {
   const { phase, why } = getMapReduceClusterInStack(world).client
   if (phase === 'idle') return []
   if (phase === 'failed') return [{ says: say`The job has failed: ${formatJobFailure(why as JobFailure)}` }]
-  const broken = WHOLE_STACK_LAYERS.find(
-    (layer) => !wholeStackProperties.checkProperty(world, HEALTH_PROPERTY_NAME_BY_LAYER[layer]).holds,
+  const broken = COMBINED_SYSTEMS_LAYERS.find(
+    (layer) => !combinedSystemsProperties.checkProperty(world, HEALTH_PROPERTY_NAME_BY_LAYER[layer]).holds,
   )
-  const label = wholeStackProperties.properties.find(
+  const label = combinedSystemsProperties.properties.find(
     ({ name }) => broken && name === HEALTH_PROPERTY_NAME_BY_LAYER[broken],
   )?.label
   if (label === undefined) return []

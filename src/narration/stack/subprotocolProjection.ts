@@ -11,11 +11,11 @@ import { type OperationRecord, Recording } from '../../engine/record/recording.t
 import { isRoutineStep, type MessageRecord, type Step, type TimerRecord } from '../../engine/record/step.ts'
 import { type StepNote, sentenceToText } from '../../engine/record/stepNote.ts'
 import type { StepFactsAndNotes } from '../../engine/record/stepReport.ts'
-import { type MessageLabelerAndNarration, narrateStep } from '../stepSentence.ts'
-import { renameNodesAndLineInNote } from './renameNodesAndLineInNote.ts'
+import { type NarratableProtocol, narrateStep } from '../stepSentence.ts'
+import { mapNoteNodesAndLineId } from './mapNoteNodesAndLineId.ts'
 
 /** Selects which subprotocol to display, in a run that combines several protocols. */
-export interface SubprotocolSelection {
+export interface SubprotocolFilter {
   readonly part: Subprotocol
   /**
    * Narrows the selection if the subprotocol contains several systems. Returns whether a message or timer belongs to
@@ -52,8 +52,8 @@ export class SubprotocolProjection implements StepExplainer<unknown> {
   readonly #whole: Recording<unknown>
   readonly #own: Recording<unknown>
   readonly #part: Subprotocol
-  readonly #has: SubprotocolSelection['has']
-  readonly #names: MessageLabelerAndNarration
+  readonly #has: SubprotocolFilter['has']
+  readonly #names: NarratableProtocol
   readonly #nodes: readonly Address[]
   readonly #read = { messages: 0, timers: 0, operations: 0 }
   /**
@@ -66,7 +66,7 @@ export class SubprotocolProjection implements StepExplainer<unknown> {
     operations: [],
   }
 
-  constructor(whole: Recording<unknown>, { part, has }: SubprotocolSelection, names: MessageLabelerAndNarration) {
+  constructor(whole: Recording<unknown>, { part, has }: SubprotocolFilter, names: NarratableProtocol) {
     this.#whole = whole
     this.#part = part
     this.#has = has
@@ -206,7 +206,7 @@ export class SubprotocolProjection implements StepExplainer<unknown> {
 
 /** Converts the node names and the pseudocode line of a note to those of the subprotocol's own lab. */
 const toLocalNote = (part: Subprotocol, note: StepNote): StepNote =>
-  renameNodesAndLineInNote(
+  mapNoteNodesAndLineId(
     note,
     (line) => line.slice(part.name.length + 1),
     (node) => ({ node: part.toLocal(node) ?? node }),

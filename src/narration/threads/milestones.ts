@@ -1,8 +1,8 @@
 import type { Address } from '../../engine/kernel/role.ts'
 import type { ThreadLabFact } from '../../protocols/threads/facts.ts'
 import type { ThreadViolation } from '../../protocols/threads/releasedCodes.ts'
+import type { TimelineMarksByFactKind } from '../createFactNarration.ts'
 import { defineMilestones } from '../defineMilestones.ts'
-import type { TimelineMarksByFactKind } from '../narrateFacts.ts'
 import { THREADS_OUTCOME_TEXTS } from './outcomeText.ts'
 
 const threadsMilestones = defineMilestones({

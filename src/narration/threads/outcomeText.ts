@@ -1,5 +1,5 @@
 import type { NonNumericThreadsOutcome, ThreadsOutcome } from '../../protocols/threads/releasedCodes.ts'
-import { encodeThreadsOutcome, threadsOutcomeKindOfCode } from '../../protocols/threads/releasedCodes.ts'
+import { decodeNonNumericThreadsOutcome, encodeThreadsOutcome } from '../../protocols/threads/releasedCodes.ts'
 
 export const THREADS_OUTCOME_TEXTS: Readonly<Record<NonNumericThreadsOutcome, string>> = {
   lostUpdate: 'an update is lost',
@@ -33,7 +33,7 @@ export const formatThreadsOutcome = (outcome: ThreadsOutcome): string =>
   'count' in outcome ? encodeThreadsOutcome(outcome) : THREADS_OUTCOME_TEXTS[outcome.kind]
 
 /** Like `formatThreadsOutcome`, for the code under which results list an outcome. */
-export function formatThreadsOutcomeCode(code: string): string {
-  const kind = threadsOutcomeKindOfCode(code)
+export function describeThreadsOutcomeFromCode(code: string): string {
+  const kind = decodeNonNumericThreadsOutcome(code)
   return kind === undefined ? code : THREADS_OUTCOME_TEXTS[kind]
 }

@@ -1,13 +1,13 @@
 import { threadsProtocol } from '../../protocols/threads/protocol.ts'
 import { SHARED_MEMORY_ADDRESS } from '../../protocols/threads/state.ts'
-import { narrateFacts, withNarration } from '../narrateFacts.ts'
+import { createFactNarration, withNarration } from '../createFactNarration.ts'
 import { nodeInSentence, say } from '../sentence.ts'
 import { threadTimelineMarks } from './milestones.ts'
 import { threadFactSentences } from './sentences.ts'
 import { findStuckThreads } from './stuck.ts'
 
 export const narratedThreadsProtocol = withNarration(threadsProtocol, {
-  facts: narrateFacts(threadFactSentences, threadTimelineMarks),
+  facts: createFactNarration(threadFactSentences, threadTimelineMarks),
   stuck: findStuckThreads,
   explainCrash: (name) => say`Thread ${nodeInSentence(name)} is killed. Any locks that it holds are never released`,
   describeEvent: ({ kind, node: name, from }) =>

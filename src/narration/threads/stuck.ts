@@ -1,6 +1,6 @@
 import type { World } from '../../engine/kernel/world.ts'
 import type { Sentence } from '../../engine/record/stepNote.ts'
-import type { StuckWork } from '../../engine/run/protocol.ts'
+import type { BlockedWorkExplanation } from '../../engine/run/protocol.ts'
 import { type ThreadStatus, ThreadsSnapshot } from '../../protocols/threads/snapshot.ts'
 import type { ThreadsNodeState } from '../../protocols/threads/state.ts'
 import { explanation } from '../explanation.ts'
@@ -18,7 +18,7 @@ export function describeWhatThreadWaitsFor({ memory }: ThreadsSnapshot, { waitsA
  * Explains why a run ended before all threads had finished. Returns nothing if the user only has to pick the next
  * thread.
  */
-export function findStuckThreads(world: World<ThreadsNodeState>): StuckWork[] {
+export function findStuckThreads(world: World<ThreadsNodeState>): BlockedWorkExplanation[] {
   const snapshot = new ThreadsSnapshot(world)
   const { deadlocked, deadlockCycle, blockedByKilled, killed, ready } = snapshot
   if (deadlockCycle.length > 1)

@@ -1,7 +1,7 @@
 import type { Address } from '../../engine/kernel/role.ts'
 import type { WebTiersFact } from '../../protocols/tiers/facts.ts'
+import type { TimelineMarksByFactKind } from '../createFactNarration.ts'
 import { defineMilestones } from '../defineMilestones.ts'
-import type { TimelineMarksByFactKind } from '../narrateFacts.ts'
 
 const milestones = defineMilestones({
   askShard: (web: Address, shard: Address) => `${web} queries shard ${shard}`,

@@ -1,23 +1,23 @@
 import type { World } from '../../engine/kernel/world.ts'
-import type { StuckWork } from '../../engine/run/protocol.ts'
+import type { BlockedWorkExplanation } from '../../engine/run/protocol.ts'
 import type { WebTiersNodeState } from '../../protocols/tiers/messages.ts'
 import { getWebTiersRequest, wasStaleRead } from '../../protocols/tiers/properties.ts'
 import { webTiersProtocol } from '../../protocols/tiers/protocol.ts'
 import { getRequestLatency_ms } from '../../protocols/tiers/result.ts'
-import { narrateFacts, withNarration } from '../narrateFacts.ts'
+import { createFactNarration, withNarration } from '../createFactNarration.ts'
 import { messageInSentence, nodeInSentence, say, wrongValueInSentence } from '../sentence.ts'
 import { webTiersTimelineMarks } from './milestones.ts'
 import { webTiersSentences } from './sentences.ts'
 
 export const narratedWebTiersProtocol = withNarration(webTiersProtocol, {
-  facts: narrateFacts(webTiersSentences, webTiersTimelineMarks),
+  facts: createFactNarration(webTiersSentences, webTiersTimelineMarks),
   stuck: findTiersStuckWork,
   remark: (operation) =>
     say` after ${Math.round(getRequestLatency_ms(operation) ?? 0)} ms${wasStaleRead(operation) ? say`. This is ${wrongValueInSentence('a stale read')}: a newer version was confirmed before the request` : ''}`,
 })
 
 /** Returns the requests that got no reply, except those that the user repeated later. */
-function findTiersStuckWork(world: World<WebTiersNodeState>): StuckWork[] {
+function findTiersStuckWork(world: World<WebTiersNodeState>): BlockedWorkExplanation[] {
   const repairActions = [
     ...(world.networkPartition === undefined ? [] : [{ do: 'heal' }]),
     ...world.addresses

@@ -1,10 +1,10 @@
 import type { Address } from '../../engine/kernel/role.ts'
-import type { MissingReplies, WebTiersFact } from '../../protocols/tiers/facts.ts'
+import type { AwaitedRepliesOfWebRequest, WebTiersFact } from '../../protocols/tiers/facts.ts'
 import { INDEX_REBUILD_ms } from '../../protocols/tiers/latencies.ts'
 import { formatWebTiersMessage, type WebTiersMessage } from '../../protocols/tiers/messages.ts'
 import { DATABASE_NODE, INDEX_NODE } from '../../protocols/tiers/names.ts'
+import type { SentencesByFactKind } from '../createFactNarration.ts'
 import { explanation } from '../explanation.ts'
-import type { SentencesByFactKind } from '../narrateFacts.ts'
 import {
   changedValueInSentence,
   keyInSentence,
@@ -20,7 +20,7 @@ const replica = (self: Address) => say`Replica ${nodeInSentence(self)}`
 const INDEX = nodeInSentence(INDEX_NODE)
 const DATABASE = say`Database ${nodeInSentence(DATABASE_NODE)}`
 
-function formatMissingReplies({ verb, count, next }: MissingReplies): string {
+function formatMissingReplies({ verb, count, next }: AwaitedRepliesOfWebRequest): string {
   const noun = verb === 'request' ? 'shard' : 'replica'
   if (count > 1) return `${count} ${noun}s`
   return next === DATABASE_NODE ? 'the database' : `${noun} ${next}`

@@ -1,4 +1,4 @@
-import { integersBetween } from '../../engine/text/collections.ts'
+import { inclusiveIntegerRange } from '../../engine/text/collections.ts'
 import { narratedChordProtocol } from '../../narration/chord/protocol.ts'
 import { fingerStart } from '../../protocols/chord/node/fixFingers.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
@@ -10,12 +10,12 @@ import { createProblemRandomGenerator, type ProblemRandomGenerator } from '../pr
 import {
   createPracticeRing,
   firstNodeAtOrAfter,
-  isCloserToPreviousNode,
+  isPredecessorCloserThanOwner,
   lastNodeBefore,
   type PracticeRing,
 } from './ring.ts'
 import { drawPracticeRing, type RingProblemArrow } from './ringFigure.ts'
-import { createFirstKeyStepOfProblem, createRingScenario, joinAndStabilizeActions } from './ringScenario.ts'
+import { createChordProblemStartKeyStep, createJoinAndStabilizeActions, createRingScenario } from './ringScenario.ts'
 import {
   describeFingerTableDefinition,
   describePracticeRing,
@@ -41,7 +41,7 @@ export function generateFingerTableProblem(seed: number): PracticeProblem {
     { bits, nodes: others },
     [],
     [
-      ...joinAndStabilizeActions(node, lastNodeBefore(task, node)),
+      ...createJoinAndStabilizeActions(node, lastNodeBefore(task, node)),
       ...[...others, node].map((id) => ({ do: 'fixFingers', node: id })),
     ],
   )
@@ -87,11 +87,11 @@ function chooseTask(random: ProblemRandomGenerator): FingerTask {
   for (;;) {
     const ring = createPracticeRing(random, bits, random.integer(6, 8))
     const task = { ...ring, node: random.pick(ring.nodes) }
-    const starts = integersBetween(0, bits - 1).map((i) => startOf(task, i))
+    const starts = inclusiveIntegerRange(0, bits - 1).map((i) => startOf(task, i))
     const fingers = starts.map((start) => firstNodeAtOrAfter(ring, start))
     const needsModulo = starts.some((start, i) => start < task.node && fingers[i] !== ring.nodes[0])
     const hasCloserNode = starts.some(
-      (start) => isCloserToPreviousNode(ring, start) && lastNodeBefore(ring, start) !== task.node,
+      (start) => isPredecessorCloserThanOwner(ring, start) && lastNodeBefore(ring, start) !== task.node,
     )
     if (needsModulo && hasCloserNode && new Set(fingers).size >= 3 && !fingers.includes(task.node)) return task
   }
@@ -137,7 +137,7 @@ function keyStepsOf(task: FingerTask, parts: readonly ProblemPart[]): Record<str
     }
   })
   const claim = `Node ${task.node} will join the ring and then *fill its finger table*.`
-  return [createFirstKeyStepOfProblem(`nodes.${task.node}`, null, claim), ...steps]
+  return [createChordProblemStartKeyStep(`nodes.${task.node}`, null, claim), ...steps]
 }
 
 function drawFingers(task: FingerTask, fingers: readonly DhtId[], submitted?: SubmittedProblemAnswers): ProblemFigure {

@@ -24,7 +24,7 @@ export function explainWrongJoinPredecessor(
     : `Node ${value} is the successor. The predecessor is the next node counterclockwise.`
 }
 
-export function explainMistakeInMovedKeysAnswer(
+export function explainWrongListOfMovedKeys(
   task: ChordJoinQuestion,
   answer: ChordJoinAnswer,
   value: ProblemPartValue,
@@ -49,7 +49,7 @@ export function explainMistakeInMovedKeysAnswer(
     : `Key ${missing} moves too, because node ${joining} is now the first node after it.`
 }
 
-export function explainMistakeInChangedTablesAnswer(
+export function explainWrongChangedFingerTables(
   task: ChordJoinQuestion,
   { successor, changedTables }: ChordJoinAnswer,
   value: ProblemPartValue,

@@ -9,10 +9,10 @@ import { NUMERIC_ANSWER_INPUT } from '../problem.ts'
 import { createProblemRandomGenerator } from '../problemRandom.ts'
 import {
   describeChangedFinger,
-  explainMistakeInChangedTablesAnswer,
-  explainMistakeInMovedKeysAnswer,
+  explainWrongChangedFingerTables,
   explainWrongJoinPredecessor,
   explainWrongJoinSuccessor,
+  explainWrongListOfMovedKeys,
 } from './joinMistakes.ts'
 import {
   type ChordJoinAnswer,
@@ -23,7 +23,7 @@ import {
 } from './joinTask.ts'
 import { lastNodeBefore } from './ring.ts'
 import { drawPracticeRing } from './ringFigure.ts'
-import { createFirstKeyStepOfProblem, createRingScenario, joinAndStabilizeActions } from './ringScenario.ts'
+import { createChordProblemStartKeyStep, createJoinAndStabilizeActions, createRingScenario } from './ringScenario.ts'
 import {
   describeFingerTableDefinition,
   describePracticeRing,
@@ -37,7 +37,7 @@ export function generateJoinProblem(seed: number): PracticeProblem {
   const task = chooseChordJoinQuestion(createProblemRandomGenerator(TYPE, seed))
   const { bits, nodes, keys, joining } = task
   const scenario = createRingScenario(`Node ${joining} joins the ring`, task, keys, [
-    ...joinAndStabilizeActions(joining, lastNodeBefore(task, joining)),
+    ...createJoinAndStabilizeActions(joining, lastNodeBefore(task, joining)),
     { do: 'fixFingers', node: 'all' },
   ])
   const run = runScenarioAndObserveSteps(narratedChordProtocol, scenario, (world) => observeJoin(task, world))
@@ -65,7 +65,7 @@ export function generateJoinProblem(seed: number): PracticeProblem {
     input: { kind: 'set' },
     expected: movedKeys,
     explanation: `Node ${joining} now owns the range ${range}, so it takes over ${formatIdsWithNoun('key', movedKeys)} from node ${successor}.`,
-    diagnose: (value) => explainMistakeInMovedKeysAnswer(task, answer, value),
+    diagnose: (value) => explainWrongListOfMovedKeys(task, answer, value),
     at: run.firstStepWhere((seen) => seen.movedKeys.length > 0),
   }
   const tablesPart: ProblemPart = {
@@ -73,7 +73,7 @@ export function generateJoinProblem(seed: number): PracticeProblem {
     input: { kind: 'set' },
     expected: changedTables,
     explanation: `The tables of ${formatIdsWithNoun('node', changedTables)} change, because each has a finger that starts in ${range}.`,
-    diagnose: (value) => explainMistakeInChangedTablesAnswer(task, answer, value),
+    diagnose: (value) => explainWrongChangedFingerTables(task, answer, value),
     at: 'end',
   }
   const keyStepOf = ({ at, explanation }: ProblemPart, label: string, path: string, equals: number | string) => ({
@@ -85,7 +85,7 @@ export function generateJoinProblem(seed: number): PracticeProblem {
   // Each step of a run can have only one key step, and the last step is reserved for the summary. So the filter below
   // drops any key step that falls on the last step.
   const keySteps = [
-    createFirstKeyStepOfProblem(
+    createChordProblemStartKeyStep(
       `nodes.${joining}`,
       null,
       `Node ${joining} will *join the ring*. Then every node will refresh its finger table.`,

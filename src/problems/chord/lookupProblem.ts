@@ -1,6 +1,6 @@
 import { narratedChordProtocol } from '../../narration/chord/protocol.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
-import { summarizeLookupWithVerdict } from '../../protocols/dht/lookupResults.ts'
+import { toCheckedDhtLookup } from '../../protocols/dht/lookupResults.ts'
 import type { ProblemFigure } from '../figure.ts'
 import { runScenarioAndObserveSteps } from '../observedRun.ts'
 import type { PracticeProblem, ProblemPart, ProblemPartValue, SubmittedProblemAnswers } from '../problem.ts'
@@ -9,7 +9,7 @@ import { createProblemRandomGenerator, type ProblemRandomGenerator } from '../pr
 import { explainLookupHop, explainWrongLookupPath, type LookupPathQuestion } from './lookupHops.ts'
 import { createPracticeRing, fingersOnPracticeRing, firstNodeAtOrAfter, lastNodeBefore } from './ring.ts'
 import { drawPracticeRing, type RingProblemArrow } from './ringFigure.ts'
-import { createFirstKeyStepOfProblem, createRingScenario } from './ringScenario.ts'
+import { createChordProblemStartKeyStep, createRingScenario } from './ringScenario.ts'
 import { describePracticeRing, formatIdsWithNoun } from './ringText.ts'
 import { explainWrongSuccessor } from './successorMistakes.ts'
 
@@ -29,7 +29,7 @@ export function generateLookupProblem(seed: number): PracticeProblem {
   const scenario = createRingScenario(`Node ${from} looks up key ${key}`, task, [key], [{ do: 'lookup', from, key }])
   const run = runScenarioAndObserveSteps(narratedChordProtocol, scenario, (world) => ({
     steps: world.steps,
-    path: world.operations.flatMap((operation) => summarizeLookupWithVerdict(operation).path),
+    path: world.operations.flatMap((operation) => toCheckedDhtLookup(operation).path),
   }))
   const { path } = run.last
   const owner = path.at(-1) as DhtId
@@ -75,7 +75,7 @@ export function generateLookupProblem(seed: number): PracticeProblem {
     },
   ]
   const keySteps = [
-    createFirstKeyStepOfProblem(
+    createChordProblemStartKeyStep(
       'operations.length',
       0,
       `Node [${from}] will *look up key ${key}* with the help of finger tables.`,

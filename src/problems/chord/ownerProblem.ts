@@ -1,7 +1,7 @@
-import { integersBetween } from '../../engine/text/collections.ts'
+import { inclusiveIntegerRange } from '../../engine/text/collections.ts'
 import { narratedChordProtocol } from '../../narration/chord/protocol.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
-import { summarizeLookupWithVerdict } from '../../protocols/dht/lookupResults.ts'
+import { toCheckedDhtLookup } from '../../protocols/dht/lookupResults.ts'
 import type { ProblemFigure } from '../figure.ts'
 import { runScenarioAndObserveSteps } from '../observedRun.ts'
 import type { PracticeProblem, ProblemPart, SubmittedProblemAnswers } from '../problem.ts'
@@ -10,12 +10,12 @@ import { createProblemRandomGenerator, type ProblemRandomGenerator } from '../pr
 import {
   createPracticeRing,
   firstNodeAtOrAfter,
-  isCloserToPreviousNode,
+  isPredecessorCloserThanOwner,
   lastNodeBefore,
   type PracticeRing,
 } from './ring.ts'
 import { drawPracticeRing } from './ringFigure.ts'
-import { createFirstKeyStepOfProblem, createRingScenario } from './ringScenario.ts'
+import { createChordProblemStartKeyStep, createRingScenario } from './ringScenario.ts'
 import { describePracticeRing, formatIdsWithNoun, KEY_OWNERSHIP_RULE_TEXT } from './ringText.ts'
 import { explainWrongSuccessor } from './successorMistakes.ts'
 
@@ -33,7 +33,7 @@ export function generateKeyOwnerProblem(seed: number): PracticeProblem {
   const lookups = keys.map((key) => ({ do: 'lookup', from, key }))
   const scenario = createRingScenario(`The owners of ${formatIdsWithNoun('key', keys)}`, task, keys, lookups)
   const run = runScenarioAndObserveSteps(narratedChordProtocol, scenario, (world) =>
-    world.operations.flatMap((operation) => summarizeLookupWithVerdict(operation).owner ?? []),
+    world.operations.flatMap((operation) => toCheckedDhtLookup(operation).owner ?? []),
   )
   const owners = run.last
   const parts = owners.map((owner, i): ProblemPart => {
@@ -49,7 +49,7 @@ export function generateKeyOwnerProblem(seed: number): PracticeProblem {
     }
   })
   const keySteps = [
-    createFirstKeyStepOfProblem(
+    createChordProblemStartKeyStep(
       'operations.length',
       0,
       `Node [${from}] will *look up the owners* of ${formatIdsWithNoun('key', keys)}.`,
@@ -91,9 +91,9 @@ function chooseTask(random: ProblemRandomGenerator): OwnerTask {
   const size = 2 ** bits
   for (;;) {
     const ring = createPracticeRing(random, bits, random.integer(6, 8))
-    const freeIds = integersBetween(0, size - 1).filter((id) => !ring.nodes.includes(id))
+    const freeIds = inclusiveIntegerRange(0, size - 1).filter((id) => !ring.nodes.includes(id))
     const wrapping = freeIds.filter((id) => firstNodeAtOrAfter(ring, id) < id)
-    const misleading = freeIds.filter((id) => isCloserToPreviousNode(ring, id))
+    const misleading = freeIds.filter((id) => isPredecessorCloserThanOwner(ring, id))
     if (wrapping.length === 0 || misleading.length === 0) continue
     const keys = random.shuffle([wrapping, ring.nodes, misleading, freeIds, freeIds].map((ids) => random.pick(ids)))
     const haveDifferentOwners = new Set(keys.map((key) => firstNodeAtOrAfter(ring, key))).size === keys.length

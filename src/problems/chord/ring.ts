@@ -1,4 +1,4 @@
-import { integersBetween } from '../../engine/text/collections.ts'
+import { inclusiveIntegerRange } from '../../engine/text/collections.ts'
 import { fingerStart } from '../../protocols/chord/node/fixFingers.ts'
 import { type DhtId, findKeyOwner, sortIdsAscending } from '../../protocols/dht/identifiers.ts'
 import type { ProblemRandomGenerator } from '../problemRandom.ts'
@@ -47,7 +47,7 @@ export function lastNodeBefore({ nodes }: PracticeRing, id: DhtId): DhtId {
 }
 
 /** Whether the node before `id` is closer than its owner, so that choosing the nearest node is a mistake. */
-export function isCloserToPreviousNode(ring: PracticeRing, id: DhtId): boolean {
+export function isPredecessorCloserThanOwner(ring: PracticeRing, id: DhtId): boolean {
   const size = 2 ** ring.bits
   return (
     clockwiseIdDistance(lastNodeBefore(ring, id), id, size) <
@@ -60,5 +60,7 @@ export function isCloserToPreviousNode(ring: PracticeRing, id: DhtId): boolean {
  * from running the protocol.
  */
 export function fingersOnPracticeRing(ring: PracticeRing, node: DhtId): DhtId[] {
-  return integersBetween(0, ring.bits - 1).map((i) => firstNodeAtOrAfter(ring, fingerStart(node, i, 2 ** ring.bits)))
+  return inclusiveIntegerRange(0, ring.bits - 1).map((i) =>
+    firstNodeAtOrAfter(ring, fingerStart(node, i, 2 ** ring.bits)),
+  )
 }

@@ -1,4 +1,4 @@
-import { integersBetween } from '../../engine/text/collections.ts'
+import { inclusiveIntegerRange } from '../../engine/text/collections.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import type { FigureColorName, FigurePoint, FigureShape, ProblemFigure } from '../figure.ts'
 import { drawFigureText } from '../figure.ts'
@@ -64,7 +64,7 @@ export function drawPracticeRing(content: RingFigureContent): ProblemFigure {
   ]
   const tick = (id: number, radius: number) =>
     `M${formatSvgPathPoint(at(id, RADIUS + 9))}L${formatSvgPathPoint(at(id, radius))}`
-  const ticks = integersBetween(0, size - 1).map((id) => tick(id, RADIUS + (id % 8 === 0 ? 18 : 13)))
+  const ticks = inclusiveIntegerRange(0, size - 1).map((id) => tick(id, RADIUS + (id % 8 === 0 ? 18 : 13)))
   const shapes: FigureShape[] = [
     { kind: 'circle', ...RING_FIGURE_CENTER, radius: RADIUS, stroke: 'track', strokeWidth: 13 },
     { kind: 'path', d: ticks.join(''), stroke: 'muted', strokeWidth: 0.75 },

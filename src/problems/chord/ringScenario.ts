@@ -26,12 +26,12 @@ export function createRingScenario(
 /**
  * Returns the first key step of a Chord problem. The key step checks that the result has the value `equals` at `path`.
  */
-export function createFirstKeyStepOfProblem(path: string, equals: unknown, claim: string) {
+export function createChordProblemStartKeyStep(path: string, equals: unknown, claim: string) {
   return { at: 'start', check: [{ path, equals }], label: 'Start', claim }
 }
 
 /** Returns the actions that make `node` join, and that correct all successors and predecessors. */
-export function joinAndStabilizeActions(node: DhtId, predecessor: DhtId): ScenarioFields[] {
+export function createJoinAndStabilizeActions(node: DhtId, predecessor: DhtId): ScenarioFields[] {
   return [
     { do: 'join', node, via: predecessor },
     { do: 'stabilize', node },

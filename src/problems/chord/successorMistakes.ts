@@ -1,6 +1,6 @@
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import type { ProblemPartValue } from '../problem.ts'
-import { firstNodeAtOrAfter, isCloserToPreviousNode, lastNodeBefore, type PracticeRing } from './ring.ts'
+import { firstNodeAtOrAfter, isPredecessorCloserThanOwner, lastNodeBefore, type PracticeRing } from './ring.ts'
 
 /** Explains why a number cannot be the answer to a question that asks for a node. */
 export function explainIfNodeNotOnRing({ bits, nodes }: PracticeRing, value: number): string | undefined {
@@ -28,7 +28,7 @@ export function explainWrongSuccessor(
   if (value !== lastNodeBefore(ring, id)) return undefined
   if (owner < id)
     return `Node ${value} lies before ${name}. Keep going clockwise: the ring wraps around from ID ${2 ** ring.bits - 1} to ID 0.`
-  return isCloserToPreviousNode(ring, id)
+  return isPredecessorCloserThanOwner(ring, id)
     ? `Node ${value} is closer to ${name}, but it lies before ${name}. Always go clockwise.`
     : `Node ${value} is the predecessor of ${name}. You need the successor, which is the next node clockwise.`
 }

@@ -1,5 +1,5 @@
 import type { FigurePoint } from '../figure.ts'
-import { drawFigureText, type FigureShape, type ProblemFigure, withDefaultTextStyle } from '../figure.ts'
+import { createFigureTextDrawer, drawFigureText, type FigureShape, type ProblemFigure } from '../figure.ts'
 import { CLOCK_PROBLEM_NODE_NAMES, formatVectorInBrackets, type TimestampedEvent } from './clockRun.ts'
 
 const WIDTH = 480
@@ -13,7 +13,7 @@ const TABLE_ROW_HEIGHT = 24
 const yOf = (node: string) => TOP + CLOCK_PROBLEM_NODE_NAMES.indexOf(node) * ROW_HEIGHT
 const DIAGRAM_HEIGHT = 2 * TOP + (CLOCK_PROBLEM_NODE_NAMES.length - 1) * ROW_HEIGHT
 
-const label = withDefaultTextStyle({ anchor: 'start' })
+const label = createFigureTextDrawer({ anchor: 'start' })
 
 /**
  * Draws a space-time diagram of the events, which are in the order of time.

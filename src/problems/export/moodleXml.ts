@@ -9,7 +9,7 @@ import {
   describeExpectedAnswerKind,
   describeHowToTypeLists,
   expectsListOfNumbers,
-  formatCorrectAnswerAsTyped,
+  formatCorrectAnswerAsInputText,
   formatLabeledValue,
 } from './typedAnswers.ts'
 import type { ProblemVariants } from './variants.ts'
@@ -83,7 +83,7 @@ function formatGap(part: ProblemPart): string {
     return `{1:MULTICHOICE:${options.join('~')}}`
   }
   const spellings = new Set(
-    ACCEPTED_LIST_SEPARATORS.map((separator) => `=${formatCorrectAnswerAsTyped(part, separator)}`),
+    ACCEPTED_LIST_SEPARATORS.map((separator) => `=${formatCorrectAnswerAsInputText(part, separator)}`),
   )
   return `{1:SHORTANSWER:${[...spellings].join('~')}}`
 }

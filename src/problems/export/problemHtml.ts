@@ -1,7 +1,7 @@
 import type { ProblemFigure } from '../figure.ts'
 import type { PracticeProblem } from '../problem.ts'
 import { escapeMarkup, formatXmlElement, formatXmlTextElement, wrapInXmlElement } from './markup.ts'
-import { formatCorrectAnswerAsTyped, formatLabeledValue } from './typedAnswers.ts'
+import { formatCorrectAnswerAsInputText, formatLabeledValue } from './typedAnswers.ts'
 
 /** Writes the task and its conventions as paragraphs, and its program as a code block. */
 export function formatPromptHtml({ prompt, rules, code }: PracticeProblem): string {
@@ -24,7 +24,7 @@ export function formatSolutionHtml({ parts }: PracticeProblem): string {
   const items = parts.map((part) =>
     wrapInXmlElement(
       'li',
-      formatXmlTextElement('strong', formatLabeledValue(part.label, formatCorrectAnswerAsTyped(part))),
+      formatXmlTextElement('strong', formatLabeledValue(part.label, formatCorrectAnswerAsInputText(part))),
       '<br/>',
       escapeMarkup(part.explanation),
       ...(part.working ? [formatXmlTextElement('em', part.working)] : []),

@@ -5,7 +5,7 @@ import {
   describeExpectedAnswerKind,
   describeHowToTypeLists,
   expectsListOfNumbers,
-  formatCorrectAnswerAsTyped,
+  formatCorrectAnswerAsInputText,
   formatLabeledValue,
 } from './typedAnswers.ts'
 
@@ -33,7 +33,7 @@ export function createQtiQuestion({ parts, partsTitle }: PracticeProblem): QtiQu
     type: first.input.kind === 'choice' ? 'multiple_choice_question' : 'numerical_question',
     instructionsHtml: wrapInXmlElement('p', formatXmlTextElement('strong', first.label)),
     options: first.input.kind === 'choice' ? first.input.options : [],
-    acceptedAnswers: [formatCorrectAnswerAsTyped(first)],
+    acceptedAnswers: [formatCorrectAnswerAsInputText(first)],
   }
 }
 
@@ -56,7 +56,7 @@ function createShortAnswerQuestion(title: string, parts: readonly ProblemPart[])
   const partSeparators = hasLists ? ['; ', ';'] : [...ACCEPTED_LIST_SEPARATORS, '; ', ';']
   const spellings = partSeparators.flatMap((partSeparator) =>
     ACCEPTED_LIST_SEPARATORS.map((separator) =>
-      parts.map((part) => formatCorrectAnswerAsTyped(part, separator)).join(partSeparator),
+      parts.map((part) => formatCorrectAnswerAsInputText(part, separator)).join(partSeparator),
     ),
   )
   const order = `Type all ${parts.length} answers in one line, in the order above, separated by ${hasLists ? 'semicolons' : 'commas'}.`

@@ -12,7 +12,7 @@ const EMPTY_LIST = formatStudentAnswer([])
 export const expectsListOfNumbers = ({ input }: ProblemPart): boolean => input.kind === 'list' || input.kind === 'set'
 
 /** Writes the right value of a part as a student types it. A set is in increasing order. */
-export function formatCorrectAnswerAsTyped({ input, expected }: ProblemPart, separator: string = ', '): string {
+export function formatCorrectAnswerAsInputText({ input, expected }: ProblemPart, separator: string = ', '): string {
   if (typeof expected !== 'object') return String(expected)
   const values = input.kind === 'set' ? expected.toSorted((a, b) => a - b) : expected
   return values.length === 0 ? EMPTY_LIST : values.join(separator)

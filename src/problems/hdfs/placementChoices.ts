@@ -8,7 +8,7 @@ import type { ProblemRandomGenerator } from '../problemRandom.ts'
 export const formatReplicaDatanodeList = (replicas: readonly string[]): string => [...replicas].sort().join(', ')
 
 /** Returns placements that break the default policy, each with the reason. The cluster needs 3 racks of 3 datanodes. */
-export function createWrongPlacements(
+export function createInvalidReplicaPlacements(
   datanodes: readonly DatanodeInRack[],
   writer: DatanodeInRack,
   replication: number,

@@ -1,12 +1,15 @@
 import { BYTES_PER_MB } from '../../engine/text/binarySize.ts'
 import { createDatanodesInRacks } from '../../page-models/hdfs/write-exercise/fileWrite.ts'
-import { createFileWriteScenario, stepSelectorsForFileWrite } from '../../page-models/hdfs/write-exercise/scenario.ts'
+import {
+  createFileWriteScenario,
+  stepSelectorsByHdfsAnswerPart,
+} from '../../page-models/hdfs/write-exercise/scenario.ts'
 import { simulateSmallHadoopRun } from '../../page-models/mapreduce/simulateSmallRun.ts'
 import type { BlockInfo } from '../../protocols/hdfs/state.ts'
 import type { PracticeProblem, ProblemPart } from '../problem.ts'
 import { createKnownMistakeExplainer, NUMERIC_ANSWER_INPUT } from '../problem.ts'
 import { createProblemRandomGenerator } from '../problemRandom.ts'
-import { createWrongPlacements, formatReplicaDatanodeList } from './placementChoices.ts'
+import { createInvalidReplicaPlacements, formatReplicaDatanodeList } from './placementChoices.ts'
 import { drawHdfsPlacementFigure } from './placementFigure.ts'
 
 const TYPE = 'hdfs-placement'
@@ -26,7 +29,7 @@ interface SizeAnswers {
 function createSizeParts(given: GivenSizes, answer: SizeAnswers, writer: string): ProblemPart[] {
   const { file_mb, block_mb, replication } = given
   const { blocks, last_block_mb, storage_mb } = answer
-  const at = stepSelectorsForFileWrite(writer, blocks)
+  const at = stepSelectorsByHdfsAnswerPart(writer, blocks)
   const input = NUMERIC_ANSWER_INPUT
   return [
     {
@@ -103,7 +106,7 @@ export function generateHdfsPlacementProblem(seed: number): PracticeProblem {
     placement: formatReplicaDatanodeList(replicas),
   }
 
-  const wrongPlacements = createWrongPlacements(datanodes, writerDatanode, replication, random)
+  const wrongPlacements = createInvalidReplicaPlacements(datanodes, writerDatanode, replication, random)
   const placements = random.shuffle([answer.placement, ...wrongPlacements.keys()])
   const racks: Record<string, string[]> = {}
   for (const { name, rack } of datanodes) racks[rack] = [...(racks[rack] ?? []), name]
@@ -115,7 +118,7 @@ export function generateHdfsPlacementProblem(seed: number): PracticeProblem {
     expected: answer.placement,
     explanation: `The first replica stays on the writer’s datanode ${writer}. ${replication === 2 ? `Datanode ${replicas[1]} is` : `Datanodes ${replicas[1]} and ${replicas[2]} are both`} in another rack, ${remoteRack}.`,
     diagnose: createKnownMistakeExplainer([...wrongPlacements]),
-    at: stepSelectorsForFileWrite(writer, blocks.length).placement,
+    at: stepSelectorsByHdfsAnswerPart(writer, blocks.length).placement,
   }
   const parts = [...createSizeParts(given, answer, writer), placementPart]
 

@@ -1,13 +1,13 @@
 import type { ProblemPartValue } from '../problem.ts'
 import {
-  keysSharingReducerWithQuestionKey,
+  emittedValuesOfAskedKey,
+  keysOnSameReducerAsAskedKey,
   type ShuffleAnswer,
   type ShuffleQuestion,
   sumShuffleValues,
-  valuesOfQuestionKeyByMapTask,
 } from './shuffleTask.ts'
 
-export function explainWrongReducerNumber(
+export function explainWrongReducerIndex(
   { reducers }: ShuffleQuestion,
   { reducer }: ShuffleAnswer,
   value: ProblemPartValue,
@@ -26,7 +26,7 @@ export function explainWrongReducerInputValues(
 ): string | undefined {
   if (typeof value !== 'object') return undefined
   const { key, combiner, mapOutputs } = task
-  const groups = valuesOfQuestionKeyByMapTask(task)
+  const groups = emittedValuesOfAskedKey(task)
   const isEntered = (list: readonly number[]) =>
     list.every((item) => value.includes(item)) && value.every((item) => list.includes(item))
   if (combiner && isEntered(groups.flat()))
@@ -37,7 +37,7 @@ export function explainWrongReducerInputValues(
     return `The sum ${output} is the output of reduce. Values from different map tasks reach the reducer separately.`
   if (value.every((item) => values.includes(item)))
     return `Some values are missing. The reducer fetches key ${key} from every map task.`
-  const reducerKeys = keysSharingReducerWithQuestionKey(task)
+  const reducerKeys = keysOnSameReducerAsAskedKey(task)
   const valuesOfAllKeys = mapOutputs.flat().flatMap(([other, item]) => (reducerKeys.includes(other) ? [item] : []))
   return isEntered(valuesOfAllKeys)
     ? `The reducer groups its pairs by key, so list only the values of key ${key}.`
@@ -49,7 +49,7 @@ export function explainWrongReduceOutput(
   { values }: ShuffleAnswer,
   value: ProblemPartValue,
 ): string | undefined {
-  const groups = valuesOfQuestionKeyByMapTask(task)
+  const groups = emittedValuesOfAskedKey(task)
   if (value === values.length || value === groups.flat().length)
     return 'Reduce adds up the values. It does not count them.'
   return groups.some((group) => sumShuffleValues(group) === value)
@@ -63,7 +63,7 @@ export function explainWrongShufflePairCount(
   value: ProblemPartValue,
 ): string | undefined {
   const { key, combiner, mapOutputs } = task
-  const reducerKeys = keysSharingReducerWithQuestionKey(task)
+  const reducerKeys = keysOnSameReducerAsAskedKey(task)
   const emittedKeys = mapOutputs.map((pairs) =>
     pairs.map(([other]) => other).filter((other) => reducerKeys.includes(other)),
   )

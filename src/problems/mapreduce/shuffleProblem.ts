@@ -10,13 +10,13 @@ import { joinItemsWithAnd } from '../problemText.ts'
 import { describeMapOutputs, drawShuffleFigure } from './shuffleFigure.ts'
 import {
   explainWrongReduceOutput,
+  explainWrongReducerIndex,
   explainWrongReducerInputValues,
-  explainWrongReducerNumber,
   explainWrongShufflePairCount,
 } from './shuffleMistakes.ts'
 import {
   chooseShuffleQuestion,
-  keysSharingReducerWithQuestionKey,
+  keysOnSameReducerAsAskedKey,
   type ShuffleAnswer,
   type ShufflePair,
   type ShuffleQuestion,
@@ -57,7 +57,7 @@ export function generateShuffleProblem(seed: number): PracticeProblem {
       expected: reducer,
       working: partition,
       explanation: `Key ${key} goes to reducer ${reducer}, because its hash is ${key.charCodeAt(0)} and ${partition}.`,
-      diagnose: (value) => explainWrongReducerNumber(task, answer, value),
+      diagnose: (value) => explainWrongReducerIndex(task, answer, value),
       at: shuffledAt,
     },
     {
@@ -84,7 +84,7 @@ export function generateShuffleProblem(seed: number): PracticeProblem {
       input: NUMERIC_ANSWER_INPUT,
       expected: pairCount,
       working: `${pieces.map(({ records }) => records).join(' + ')} = ${pairCount}`,
-      explanation: `Reducer ${reducer} is responsible for keys ${joinItemsWithAnd(keysSharingReducerWithQuestionKey(task))}. The map tasks send it ${pairCount} pairs with these keys.`,
+      explanation: `Reducer ${reducer} is responsible for keys ${joinItemsWithAnd(keysOnSameReducerAsAskedKey(task))}. The map tasks send it ${pairCount} pairs with these keys.`,
       diagnose: (value) => explainWrongShufflePairCount(task, answer, value),
       at: shuffledAt,
     },

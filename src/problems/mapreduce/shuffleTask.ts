@@ -30,7 +30,7 @@ export const sumShuffleValues = (values: readonly number[]): number => values.re
 export const formatShufflePair = ([key, value]: ShufflePair): string => `(${key}, ${value})`
 
 /** Returns the key's values in each map task that emits the key. */
-export function valuesOfQuestionKeyByMapTask({ mapOutputs, key }: ShuffleQuestion): number[][] {
+export function emittedValuesOfAskedKey({ mapOutputs, key }: ShuffleQuestion): number[][] {
   return mapOutputs
     .map((pairs) => pairs.filter(([other]) => other === key).map(([, value]) => value))
     .filter((values) => values.length > 0)
@@ -41,7 +41,7 @@ export function shuffleKeysOf({ mapOutputs }: ShuffleQuestion): string[] {
 }
 
 /** Returns all keys that go to the same reducer as the problem's key, including that key. */
-export function keysSharingReducerWithQuestionKey(task: ShuffleQuestion): string[] {
+export function keysOnSameReducerAsAskedKey(task: ShuffleQuestion): string[] {
   const reducerOf = (key: string) => reducerForKey(key, 'hash', task.reducers)
   return shuffleKeysOf(task).filter((key) => reducerOf(key) === reducerOf(task.key))
 }
@@ -59,14 +59,14 @@ export function chooseShuffleQuestion(random: ProblemRandomGenerator): ShuffleQu
       Array.from({ length: PAIRS_PER_MAP_TASK }, (): ShufflePair => [random.pick(keys), random.integer(1, 9)]),
     )
     const task = { mapOutputs, reducers, combiner, key: random.pick(keys) }
-    const groups = valuesOfQuestionKeyByMapTask(task)
+    const groups = emittedValuesOfAskedKey(task)
     const values = groups.flat()
     const isCombinable = groups.length >= 2 && values.length > groups.length
     const areDifferent = [values, groups.map(sumShuffleValues)].every((list) => new Set(list).size === list.length)
     const usedReducers = new Set(shuffleKeysOf(task).map((key) => reducerForKey(key, 'hash', reducers)))
-    const isPartitioned = usedReducers.size === reducers && keysSharingReducerWithQuestionKey(task).length >= 2
+    const isPartitioned = usedReducers.size === reducers && keysOnSameReducerAsAskedKey(task).length >= 2
     const fitsFigure = keys.every(
-      (key) => valuesOfQuestionKeyByMapTask({ ...task, key }).flat().length <= MAX_VALUES_PER_KEY,
+      (key) => emittedValuesOfAskedKey({ ...task, key }).flat().length <= MAX_VALUES_PER_KEY,
     )
     if (isCombinable && areDifferent && isPartitioned && fitsFigure) return task
   }

@@ -2,10 +2,10 @@ import { formatCount } from '../../engine/text/plural.ts'
 import {
   type DrfExercise,
   type DrfSolution,
-  getFrameworkShareInDrfAllocation,
+  getDrfShareOfFramework,
 } from '../../page-models/mesos/drf-exercise/drfRounds.ts'
 import type { FigureShape, ProblemFigure } from '../figure.ts'
-import { withDefaultTextStyle } from '../figure.ts'
+import { createFigureTextDrawer } from '../figure.ts'
 import type { SubmittedProblemAnswers } from '../problem.ts'
 
 interface Submission {
@@ -22,7 +22,7 @@ const BAR = { width: WIDTH - 2 * MARGIN, height: 38, spacing: 78 }
 /** The right edges of the table's columns. */
 const COLUMNS = { cpus: 205, mem_gb: 300, weight: 385, tasks: WIDTH - MARGIN }
 
-const text = withDefaultTextStyle({ size: 17, anchor: 'end' })
+const text = createFigureTextDrawer({ size: 17, anchor: 'end' })
 
 const rowCenter = (row: number) => (row + 0.5) * ROW_HEIGHT
 
@@ -45,7 +45,7 @@ function drawTable({ capacity, frameworks }: DrfExercise, submission: Submission
     ]),
     ...frameworks.flatMap(({ name, weight }, index) => {
       const y = rowCenter(index + 2)
-      const tasks = submission && getFrameworkShareInDrfAllocation(submission.solution.final, name).allocations
+      const tasks = submission && getDrfShareOfFramework(submission.solution.final, name).allocations
       return [
         ...(isWeighted ? [text(COLUMNS.weight, y, weight)] : []),
         text(COLUMNS.tasks, y, tasks ?? '?', { isBold: true, tone: tasks === undefined ? 'muted' : 'ink' }),
@@ -60,7 +60,7 @@ function drawTable({ capacity, frameworks }: DrfExercise, submission: Submission
  */
 function drawWrongTaskCounts({ frameworks }: DrfExercise, { solution, taskCounts }: Submission): FigureShape[] {
   const lines = frameworks.flatMap(({ name }, index) => {
-    const [entered, tasks] = [taskCounts[index], getFrameworkShareInDrfAllocation(solution.final, name).allocations]
+    const [entered, tasks] = [taskCounts[index], getDrfShareOfFramework(solution.final, name).allocations]
     if (typeof entered !== 'number' || entered === tasks || String(entered).length > 6) return []
     return [`${name} gets ${formatCount(tasks, 'task')}, but you answered ${entered}.`]
   })

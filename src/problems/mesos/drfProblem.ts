@@ -8,7 +8,7 @@ import {
   type DrfFramework,
   type DrfRound,
   type DrfSolution,
-  getFrameworkShareInDrfAllocation,
+  getDrfShareOfFramework,
   solveDrfExercise,
 } from '../../page-models/mesos/drf-exercise/drfRounds.ts'
 import { createDrfScenario, keyStepNameOfDrfRound } from '../../page-models/mesos/drf-exercise/drfScenario.ts'
@@ -47,7 +47,7 @@ function drawExercise(random: ProblemRandomGenerator, count: number, isWeighted:
 function isWorthSolving({ capacity, frameworks }: DrfExercise, { rounds, final }: DrfSolution): boolean {
   const counts = final.shares.map(({ allocations }) => allocations)
   const hasTie = ({ before, picked }: DrfRound) =>
-    before.shares.filter(({ figure }) => figure === getFrameworkShareInDrfAllocation(before, picked).figure).length > 1
+    before.shares.filter(({ figure }) => figure === getDrfShareOfFramework(before, picked).figure).length > 1
   return (
     rounds.length >= 5 &&
     rounds.length <= 10 &&
@@ -114,7 +114,7 @@ function taskCountPart(
   exercise: DrfExercise,
   { rounds, final }: DrfSolution,
 ): ProblemPart {
-  const { dominant, resource } = getFrameworkShareInDrfAllocation(final, name)
+  const { dominant, resource } = getDrfShareOfFramework(final, name)
   const ownRounds = rounds.flatMap(({ picked }, index) => (picked === name ? [index + 1] : []))
   const unweighted = solveDrfExercise({
     ...exercise,
@@ -129,7 +129,7 @@ function taskCountPart(
     working: `${expected} × ${demand[resource]}/${exercise.capacity[resource]} = ${formatDrfShare(dominant)}`,
     explanation: `${name} launches a task in rounds ${joinItemsWithAnd(ownRounds)}, so it runs ${expected} tasks. Its dominant share is then ${formatDrfShare(dominant)}${weight === 1 ? '' : `, which counts as ${formatDrfShare(dominant / weight)} because of its weight`}.`,
     diagnose(value) {
-      if (value === getFrameworkShareInDrfAllocation(unweighted.final, name).allocations)
+      if (value === getDrfShareOfFramework(unweighted.final, name).allocations)
         return 'Your answer is the result without weights. Divide each dominant share by the framework’s weight before you compare.'
       if (value === expected + 1)
         return `Your answer is one task too many. At the end, ${formatAmounts(final.free)} are free, but a task of ${name} needs ${formatAmounts(demand)}.`

@@ -1,10 +1,10 @@
 import { formatCount } from '../../engine/text/plural.ts'
 import {
-  createStepsForPutToSomeReplicas,
+  createPartialWriteScript,
   numberedReplicaNames,
   type QuorumRequestOutcome,
   replaceQuorumKeyStepHeadlines,
-  runQuorumRequests,
+  runQuorumScript,
 } from '../../experiments/quorum/requestRun.ts'
 import type { PracticeProblem, ProblemPart } from '../problem.ts'
 import { createKnownMistakeExplainer, NUMERIC_ANSWER_INPUT } from '../problem.ts'
@@ -41,13 +41,13 @@ export function generateQuorumOverlapProblem(seed: number): PracticeProblem {
   const r = random.integer(n - w + 2, n - 1)
   const nodes = numberedReplicaNames(n)
   const [writeQuorum, others] = [nodes.slice(0, w), nodes.slice(w)]
-  const run = runQuorumRequests('Quorum overlap', { nodes, w, r }, [
+  const run = runQuorumScript('Quorum overlap', { nodes, w, r }, [
     { do: 'put', value: 'v1', level: 'ALL' },
-    ...createStepsForPutToSomeReplicas(writeQuorum, nodes, 'v2'),
+    ...createPartialWriteScript(writeQuorum, nodes, 'v2'),
     { do: 'get', from: nodes.slice(-r) },
     { do: 'get', level: others.length, from: others },
     { do: 'get', level: others.length + 1, from: nodes.slice(w - 1) },
-    ...createStepsForPutToSomeReplicas(others, nodes, 'v3'),
+    ...createPartialWriteScript(others, nodes, 'v3'),
     { do: 'crash', nodes: nodes.slice(w - 1) },
     { do: 'put', value: 'v4' },
   ])

@@ -1,8 +1,8 @@
 import {
-  createStepsForPutToSomeReplicas,
+  createPartialWriteScript,
   numberedReplicaNames,
   type QuorumRequestOutcome,
-  runQuorumRequests,
+  runQuorumScript,
 } from '../../experiments/quorum/requestRun.ts'
 import type { PracticeProblem, ProblemPart, SubmittedProblemAnswers } from '../problem.ts'
 import { NUMERIC_ANSWER_INPUT } from '../problem.ts'
@@ -42,9 +42,9 @@ export function generateQuorumStaleReadProblem(seed: number): PracticeProblem {
   const given = chooseInstance(createProblemRandomGenerator(TYPE, seed))
   const { n, w, r, writes, reads } = given
   const nodes = numberedReplicaNames(n)
-  const { outcomes, scenario } = runQuorumRequests('Stale read', { nodes, w, r }, [
+  const { outcomes, scenario } = runQuorumScript('Stale read', { nodes, w, r }, [
     { do: 'put', value: '1', level: 'ALL' },
-    ...writes.flatMap((reached, i) => createStepsForPutToSomeReplicas(reached, nodes, String(i + 2))),
+    ...writes.flatMap((reached, i) => createPartialWriteScript(reached, nodes, String(i + 2))),
     ...reads.map((from) => ({ do: 'get', from }) as const),
   ])
   const gets = outcomes.filter(({ request }) => request.do === 'get')

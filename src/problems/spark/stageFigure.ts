@@ -1,6 +1,6 @@
 import type { Rdd } from '../../protocols/spark/program/types.ts'
 import type { FigurePoint } from '../figure.ts'
-import { type FigureShape, type ProblemFigure, withDefaultTextStyle } from '../figure.ts'
+import { createFigureTextDrawer, type FigureShape, type ProblemFigure } from '../figure.ts'
 import { formatRddList } from './stageReasons.ts'
 
 const WIDTH = 480
@@ -9,7 +9,7 @@ const ROW_HEIGHT = 56
 /** The margin of a stage's background around each of its RDDs. */
 const MARGIN = 4
 
-const label = withDefaultTextStyle({ size: 15, anchor: 'start' })
+const label = createFigureTextDrawer({ size: 15, anchor: 'start' })
 
 /**
  * Draws the lineage graph from top to bottom. The graph must be a tree with at most one join.

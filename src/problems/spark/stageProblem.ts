@@ -1,7 +1,7 @@
 import type { World } from '../../engine/kernel/world.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import { getLoadedProtocol } from '../../narration/registry.ts'
-import { type SparkState, sparkDriverOf } from '../../protocols/spark/state.ts'
+import { type SparkNodeState, sparkDriverOf } from '../../protocols/spark/state.ts'
 import { createProblemScenarioHeader, runScenarioAndObserveSteps } from '../observedRun.ts'
 import type { PracticeProblem, ProblemPart } from '../problem.ts'
 import { NUMERIC_ANSWER_INPUT } from '../problem.ts'
@@ -114,7 +114,7 @@ export function generateSparkStagesProblem(seed: number): PracticeProblem {
 }
 
 function observeDriver(world: World) {
-  const { rdds, definedRdds, stages, tasks } = sparkDriverOf(world as World<SparkState>)
+  const { rdds, definedRdds, stages, tasks } = sparkDriverOf(world as World<SparkNodeState>)
   return {
     rdds,
     definedRdds,

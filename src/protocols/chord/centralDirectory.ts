@@ -1,4 +1,4 @@
-import type { Address, Behavior, OperationId } from '../../engine/kernel/role.ts'
+import type { Address, OperationId, ProtocolBehavior } from '../../engine/kernel/role.ts'
 import { type DhtId, findKeyOwner } from '../dht/identifiers.ts'
 
 export const CENTRAL_DIRECTORY_ADDRESS = 'directory'
@@ -32,7 +32,7 @@ interface DirectoryLookupCommand {
  * The design that Chord replaces (CS162 slide 11): nodes store the keys, and every lookup goes through one central
  * directory. If the directory fails, all lookups fail.
  */
-export const centralDirectoryBehavior: Behavior<
+export const centralDirectoryBehavior: ProtocolBehavior<
   CentralDirectoryState,
   DirectoryMessage,
   never,

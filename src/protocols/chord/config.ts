@@ -14,7 +14,6 @@ import {
   dhtGetActionSchema,
   dhtIdSchema,
   dhtJoinActionSchema,
-  dhtKeyAsPropertyNameSchema,
   dhtKeysSchema,
   dhtNodesSchema,
   dhtPutActionSchema,
@@ -22,6 +21,7 @@ import {
   nodeAndKeyNamesSchema,
   nodeOrAllSchema,
   numericIdSchema,
+  numericKeyStringSchema,
 } from '../dht/schema.ts'
 
 /**
@@ -97,7 +97,7 @@ export const chordConfigSchema = strictObjectSchema({
   names: nodeAndKeyNamesSchema,
   state: optionalField(
     'Maps the identifier of a node to its initial successors and predecessor. Use it to start with a ring whose pointers are wrong.',
-    v.record(dhtKeyAsPropertyNameSchema, nodeState),
+    v.record(numericKeyStringSchema, nodeState),
   ),
   successors: optionalField(
     'How many of the next nodes on the ring each node remembers (its successor list). The paper calls this number r.',

@@ -1,4 +1,4 @@
-import type { FactOf, FactWithoutFields } from '../../engine/kernel/fact.ts'
+import type { FactUnionFromTable, FactWithoutFields } from '../../engine/kernel/fact.ts'
 import type { Role } from '../../engine/kernel/role.ts'
 import type { DhtFact } from '../dht/facts.ts'
 import type { DhtContext } from '../dht/forwardingContext.ts'
@@ -31,7 +31,7 @@ interface StabilizeOptions extends Periodic {
   readonly notifies: boolean
 }
 
-export type ChordLookupFact = FactOf<{
+export type ChordLookupFact = FactUnionFromTable<{
   ownIdTested: { key: DhtId }
   ownRangeTested: { key: DhtId; predecessor: Pointer; isOwner: boolean }
   /**
@@ -60,7 +60,7 @@ export type ChordLookupFact = FactOf<{
 }>
 
 /** `index`, `first` and `last` count from 0. `firstFinger` (0 or 1) is added to them for display. */
-export type ChordFingerFact = FactOf<{
+export type ChordFingerFact = FactUnionFromTable<{
   fixFingersRefused: FactWithoutFields
   /** `isContinued` is true if the node has just set the previous fingers, in the same step. */
   fingerLookupStarted: { index: number; start: DhtId; firstFinger: number; isContinued: boolean }
@@ -70,7 +70,7 @@ export type ChordFingerFact = FactOf<{
   lateFingerIgnored: { index: number; firstFinger: number }
 }>
 
-export type ChordMaintenanceFact = FactOf<{
+export type ChordMaintenanceFact = FactUnionFromTable<{
   timersStarted: FactWithoutFields
   procedureStarted: { procedure: ChordMaintenanceProcedure } & Periodic
   procedureSkipped: { procedure: ChordMaintenanceProcedure; reason: 'noOtherNode' | 'partOfStabilize' } & Periodic
@@ -106,7 +106,7 @@ export type ChordMaintenanceFact = FactOf<{
 }>
 
 /** The facts that only Zave's corrected maintenance reports. */
-export type ZaveChordFact = FactOf<{
+export type ZaveChordFact = FactUnionFromTable<{
   successorListAdopted: {
     source: 'successor' | 'closerSuccessor'
     list: Ids
@@ -127,7 +127,7 @@ export type ZaveChordFact = FactOf<{
   requestAbandoned: { to: DhtId }
 }>
 
-export type ChordMembershipFact = FactOf<{
+export type ChordMembershipFact = FactUnionFromTable<{
   ringCreated: FactWithoutFields
   joinRequested: { via: DhtId }
   joinRangeTested: { joining: DhtId; successor: DhtId; isInside: boolean }
@@ -146,7 +146,7 @@ export type ChordMembershipFact = FactOf<{
   neighborLeft: { gone: DhtId; changes: { predecessor?: Pointer; successor?: Pointer; list?: Ids } }
 }>
 
-export type ChordStorageFact = FactOf<{
+export type ChordStorageFact = FactUnionFromTable<{
   /** `cause` is `put` if a user's write arrived at this node, although the key belongs to this node's predecessor. */
   keysTransferred: { keys: ChordKeyValueStore; to: DhtId; cause: 'newOwner' | 'put' }
   keysReceived: { keys: ChordKeyValueStore; from: DhtId }

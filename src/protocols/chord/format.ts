@@ -1,9 +1,13 @@
 import { RandomStream } from '../../engine/kernel/random.ts'
-import type { CodeMutation } from '../../engine/scenario/codeMutations.ts'
-import type { ScenarioFormat } from '../../engine/scenario/parse.ts'
+import type { MutablePseudocodeLine } from '../../engine/scenario/codeMutations.ts'
+import {
+  createExpectedGotError,
+  type IsValidAtPath,
+  type ValidationError,
+} from '../../engine/scenario/createExpectedGotError.ts'
+import type { ScenarioParsingRules } from '../../engine/scenario/parse.ts'
 import { SCENARIO_LIMITS, scenarioSchema } from '../../engine/scenario/schema.ts'
 import { isObject } from '../../engine/scenario/schemaHelpers.ts'
-import { type IsValidAtPath, type ValidationError, validationError } from '../../engine/scenario/validationError.ts'
 import type { UnvalidatedScenarioObject } from '../dht/nameValidation.ts'
 import { warnAboutNamesResemblingIds } from '../dht/nameWarnings.ts'
 import { convertIdentifiersToNumbers } from '../dht/resolveIdentifiers.ts'
@@ -17,7 +21,7 @@ import { initialRingIdentifiers } from './initialNodes.ts'
  * The lines of Chord's pseudocode that the user can disable or replace. The model checker can then show which invariant
  * the change breaks.
  */
-const chordMutations: readonly CodeMutation[] = [
+const chordMutations: readonly MutablePseudocodeLine[] = [
   // In stabilize, x is the predecessor of node n's successor, so x = n on a correct ring. This mutation lets x = n pass
   // the test. The node then becomes its own successor and forms a separate ring.
   { line: 'stabilize.if', instead: { withSelf: 'if x ∈ [n, succ)' } },
@@ -31,7 +35,7 @@ const chordMutations: readonly CodeMutation[] = [
 ]
 
 /** The format of Chord scenarios: the schema, and the constraints between fields. */
-export const chordScenarioFormat: ScenarioFormat = {
+export const chordScenarioFormat: ScenarioParsingRules = {
   schema: scenarioSchema('chord', chordConfigSchema, chordActionSchema),
   resolve: convertIdentifiersToNumbers,
   warnings: warnAboutNamesResemblingIds,
@@ -58,7 +62,9 @@ function validateConfig(config: ChordConfig, isValid: IsValidAtPath): Validation
   if (machines !== undefined && Array.isArray(config.nodes)) errors.push(...validateDhtNodes(config.nodes, size))
   else if (count > size) {
     const detail = virtual === 1 ? '' : `, including ${virtual} virtual nodes per machine`
-    errors.push(validationError('config.nodes.count', `at most ${size} nodes (one per identifier)${detail}`, machines))
+    errors.push(
+      createExpectedGotError('config.nodes.count', `at most ${size} nodes (one per identifier)${detail}`, machines),
+    )
   }
   errors.push(
     ...validateAtMost('config.virtualNodes', SCENARIO_LIMITS.nodes, 'virtual nodes in total', count),
@@ -96,16 +102,18 @@ function validateTablesAndTimers(config: ChordConfig, count: number, isValid: Is
   const holders = `(the owner plus a successor list of length ${successors})`
   errors.push(...validateAtMost('config.replicas', successors + 1, holders, replicas))
   if (countOrOne('virtualNodes', config, isValid) > 1 && Array.isArray(config.nodes)) {
-    errors.push(validationError('config.virtualNodes', '1 when `nodes` is a list of identifiers', config.virtualNodes))
+    errors.push(
+      createExpectedGotError('config.virtualNodes', '1 when `nodes` is a list of identifiers', config.virtualNodes),
+    )
   }
   if (config.variant === 'corrected' && successors < 2) {
-    errors.push(validationError('config.successors', 'at least 2 when `variant` is "corrected"', successors))
+    errors.push(createExpectedGotError('config.successors', 'at least 2 when `variant` is "corrected"', successors))
   }
   const { maintenance } = config
   if (!isValid(['config', 'maintenance']) || !isObject(maintenance)) return errors
   for (const [field, interval] of Object.entries(maintenance)) {
     if (typeof interval === 'object' && interval.min > interval.max) {
-      errors.push(validationError(`config.maintenance.${field}`, 'min to be no greater than max', interval))
+      errors.push(createExpectedGotError(`config.maintenance.${field}`, 'min to be no greater than max', interval))
     }
   }
   return errors
@@ -120,10 +128,10 @@ function validateInitialPointers(config: ChordConfig, isValid: IsValidAtPath): V
   for (const [node, { successors, predecessor }] of Object.entries(config.state ?? {})) {
     const path = ['config', 'state', node] as const
     if (isValid(['config', 'nodes']) && named?.has(Number(node)) !== true) {
-      errors.push(validationError(path, 'a node that is listed in `nodes`', Number(node)))
+      errors.push(createExpectedGotError(path, 'a node that is listed in `nodes`', Number(node)))
     }
     if (length !== undefined && successors.length > length) {
-      errors.push(validationError([...path, 'successors'], `at most ${length} successors`, successors))
+      errors.push(createExpectedGotError([...path, 'successors'], `at most ${length} successors`, successors))
     }
     errors.push(...successors.flatMap((successor, i) => validateIdRange(size, [...path, 'successors', i], successor)))
     if (typeof predecessor === 'number') errors.push(...validateIdRange(size, [...path, 'predecessor'], predecessor))

@@ -1,11 +1,11 @@
 import type { RandomStream } from '../../engine/kernel/random.ts'
 import {
   ITEMS_BETWEEN_GENERATOR_YIELDS,
-  pickDistinctIntegersInBatches,
+  pickDistinctIntegersPausably,
   runGeneratorToCompletion,
 } from '../dht/distinctIntegers.ts'
 import { type DhtId, findKeyOwnerIndex, sortIdsAscending } from '../dht/identifiers.ts'
-import { initialDhtKeys } from '../dht/initialKeys.ts'
+import { buildInitialDhtKeysPausably } from '../dht/initialKeys.ts'
 import { generateHashedMachineIds } from '../dht/nameHashing.ts'
 import { IdealFingerTableCalculator } from './checks/fingerSweep.ts'
 import type { ChordConfig } from './config.ts'
@@ -69,7 +69,7 @@ function* identifiersInSlices(
   const wanted = count * virtualNodes
   if (placement === 'even') return Array.from({ length: wanted }, (_, i) => Math.floor((i * size) / wanted))
   if (placement === 'hash') return hashed(count, virtualNodes, bits)
-  return sortIdsAscending(yield* pickDistinctIntegersInBatches(wanted, size, workload))
+  return sortIdsAscending(yield* pickDistinctIntegersPausably(wanted, size, workload))
 }
 
 /**
@@ -97,7 +97,7 @@ function* keyStores(
 ): Generator<undefined, Map<DhtId, Record<DhtId, string>>> {
   const stores = new Map<DhtId, Record<DhtId, string>>()
   let stored = 0
-  for (const [key, value] of yield* initialDhtKeys(config, workload)) {
+  for (const [key, value] of yield* buildInitialDhtKeysPausably(config, workload)) {
     const owner = findKeyOwnerIndex(key, ids)
     for (let j = 0; j < Math.min(config.replicas, ids.length); j++) {
       const holder = ids[(owner + j) % ids.length] as DhtId

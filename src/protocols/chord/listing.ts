@@ -1,7 +1,7 @@
 import type { PseudocodeLine, PseudocodeProcedure } from '../../engine/run/protocol.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { definePseudocodeProcedure } from '../definePseudocodeProcedure.ts'
-import { formatFingerHopInterval } from './node/routing.ts'
+import { formatEligibleFingerInterval } from './node/routing.ts'
 import type { ChordSettings } from './settings.ts'
 
 const JOIN_LINES = { clear: 'pred = nil', ask: 'succ = n′.find_successor(n)' }
@@ -62,7 +62,7 @@ const FINGER_LOOKUP = definePseudocodeProcedure('lookup', 'n.lookup(key)', {
 const defineClosestPrecedingNode = ({ fingerRule, firstFinger }: ChordSettings): PseudocodeProcedure =>
   definePseudocodeProcedure('closest_preceding_node', 'n.closest_preceding_node(id)', {
     'closest.for': firstFinger === 0 ? 'for i = m − 1 downto 0' : 'for i = m downto 1',
-    'closest.if': `  if finger[i] ∈ ${formatFingerHopInterval('n', 'id', fingerRule)}`,
+    'closest.if': `  if finger[i] ∈ ${formatEligibleFingerInterval('n', 'id', fingerRule)}`,
     'closest.return': '    return finger[i]',
     'closest.self': 'return n',
   })

@@ -31,7 +31,7 @@ export interface ChordState extends StateWithPendingDhtRequests<PendingChordRequ
    * Other nodes' requests for this node's pointers. This node answers them only after its own stabilize has finished
    * (`corrected` variant).
    */
-  deferred?: DeferredChordRequest[]
+  deferred?: ChordRequestWithDeferredReply[]
 }
 
 export type PendingChordRequest = PendingDhtRequest & ChordRequestPurpose
@@ -81,7 +81,7 @@ interface Awaitable {
 }
 
 /** A request for a node's state whose reply has been postponed. */
-export interface DeferredChordRequest extends Awaitable {
+export interface ChordRequestWithDeferredReply extends Awaitable {
   readonly from: DhtId
   readonly about: 'predecessor' | 'successors' | 'join'
   readonly request?: number
@@ -244,7 +244,7 @@ export function formatChordMessageLabel(message: ChordMessage): string {
     case 'wait':
       return message.kind
     case 'transfer':
-      return formatKeysForLabel(message.keys)
+      return formatKeysForMessageLabel(message.keys)
     case 'replicate':
       return `replicate ${Object.keys(message.keys).slice(0, 3).join(', ')}`
     case 'release':
@@ -301,7 +301,7 @@ export function formatNodeIds(ids: readonly DhtId[]): string {
 }
 
 /** Formats at most three keys for a label: "keys 46, 48". */
-export function formatKeysForLabel(keys: ChordKeyValueStore): string {
+export function formatKeysForMessageLabel(keys: ChordKeyValueStore): string {
   const all = Object.keys(keys)
   const shown = all.slice(0, 3).join(', ')
   return `${all.length === 1 ? 'key' : 'keys'} ${shown}${all.length > 3 ? ` and ${all.length - 3} more` : ''}`

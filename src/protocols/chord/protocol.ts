@@ -4,7 +4,7 @@ import type { LabProtocol } from '../../engine/run/protocol.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import { SEQUENCE_NUMBER_FIELDS, withDuplicateSuppression } from '../dht/duplicateSuppression.ts'
-import { createNamesFieldOfRunResult } from '../dht/hashedNames.ts'
+import { namedIdentifiersAsResultField } from '../dht/hashedNames.ts'
 import { type DhtId, inHalfOpenInterval } from '../dht/identifiers.ts'
 import {
   instructionsForCommonDhtAction,
@@ -13,7 +13,7 @@ import {
   nodesTargetedByAction,
 } from '../dht/liveNodes.ts'
 import { buildDhtRunResult, type DhtLookupResult } from '../dht/lookupResults.ts'
-import { createDhtActionChecks } from '../dht/preconditions.ts'
+import { createDhtPreconditionChecks } from '../dht/preconditions.ts'
 import { chordProperties } from './checks/properties.ts'
 import { ChordRingTopology } from './checks/ringTopology.ts'
 import type { ChordAction, ChordConfig } from './config.ts'
@@ -30,7 +30,7 @@ import {
   formatChordMessageLabel,
 } from './messages.ts'
 import { createChordModelCheckSpec } from './modelCheckSpec.ts'
-import { withScenarioWaitingForMaintenance } from './node/awaitedMaintenance.ts'
+import { withManualMaintenanceAwaited } from './node/awaitedMaintenance.ts'
 import { isMultiHopChordMessage, isPeriodicMaintenanceMessage } from './node/requests.ts'
 import { createChordNodeRole } from './node/role.ts'
 import { chordSettingsOf, phasesOfMaintenanceRound } from './settings.ts'
@@ -112,7 +112,7 @@ export const chordProtocol: LabProtocol<ChordState, ChordMessage, ChordTimer, Ch
   behavior(scenario) {
     const settings = chordSettingsOf(scenario)
     let role = createChordNodeRole(settings)
-    if (settings.periods !== undefined) role = withScenarioWaitingForMaintenance(role)
+    if (settings.periods !== undefined) role = withManualMaintenanceAwaited(role)
     if (scenario.network.duplication > 0) role = withDuplicateSuppression(role, isMultiHopChordMessage)
     return {
       role: () => role,
@@ -133,7 +133,7 @@ export const chordProtocol: LabProtocol<ChordState, ChordMessage, ChordTimer, Ch
       if (chordSettingsOf(scenario).periods === undefined) return
       for (const node of world.addresses) yield createCommandInstruction(node, { do: 'start' })
     },
-    ...createDhtActionChecks<ChordState>((n) => n.successor !== null, 'ring'),
+    ...createDhtPreconditionChecks<ChordState>((n) => n.successor !== null, 'ring'),
   },
   checking: {
     evaluateResult: (operation, world) => ({ ok: isAnsweredByCorrectOwner(operation, world) }),
@@ -143,7 +143,7 @@ export const chordProtocol: LabProtocol<ChordState, ChordMessage, ChordTimer, Ch
     bookkeeping: ['waiting', 'unanswered', 'requests', 'deferred', 'periodic', 'nextFinger', ...SEQUENCE_NUMBER_FIELDS],
     fieldLabels: chordFieldLabels,
     parameters: describeChordParameters,
-    legend: createNamesFieldOfRunResult,
+    legend: namedIdentifiersAsResultField,
   },
 }
 

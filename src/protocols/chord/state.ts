@@ -48,7 +48,7 @@ export function storeChordKeys(n: ChordState, keys: ChordKeyValueStore): void {
 }
 
 /** Returns the keys that a message transfers to a new owner. */
-export function keysInMessage(message: ChordMessage): ChordKeyValueStore {
+export function keysTransferredByMessage(message: ChordMessage): ChordKeyValueStore {
   return message.kind === 'transfer' || message.kind === 'leaving' ? message.keys : EMPTY_KEY_VALUE_STORE
 }
 

@@ -1,9 +1,9 @@
-import type { FactOf, FactWithoutFields } from '../../engine/kernel/fact.ts'
+import type { FactUnionFromTable, FactWithoutFields } from '../../engine/kernel/fact.ts'
 import type { ProtocolEffect, ProtocolHandlerInput } from './runtime/types.ts'
 import type { CustomNodeState } from './state.ts'
 
 /** One call of a user's handler, with its outcome. */
-export interface CustomHandlerRun {
+export interface CompletedCustomHandlerCall {
   readonly input: ProtocolHandlerInput
   /** The number of the line at which the handler starts in the user's code. Undefined if the input has no handler. */
   readonly sourceLine: number | undefined
@@ -12,8 +12,8 @@ export interface CustomHandlerRun {
   readonly effects: readonly ProtocolEffect[]
 }
 
-export type CustomFact = FactOf<{
-  handlerRan: CustomHandlerRun
+export type CustomFact = FactUnionFromTable<{
+  handlerRan: CompletedCustomHandlerCall
   /** The user's handler called `ctx.say(text)`. */
   textSaid: { text: string }
   startedWithoutEffect: FactWithoutFields

@@ -1,11 +1,11 @@
 import * as v from 'valibot'
-import type { ScenarioFormat } from '../../engine/scenario/parse.ts'
+import type { DocumentPath, IsValidAtPath, ValidationError } from '../../engine/scenario/createExpectedGotError.ts'
+import type { ScenarioParsingRules } from '../../engine/scenario/parse.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { commonActionSchemas, defineActionSchema, scenarioSchema, textSchema } from '../../engine/scenario/schema.ts'
 import { isObject, strictObjectSchema, withDescription } from '../../engine/scenario/schemaHelpers.ts'
 import { UserCodeError } from '../../engine/scenario/userCodeError.ts'
-import type { DocumentPath, IsValidAtPath, ValidationError } from '../../engine/scenario/validationError.ts'
-import { actionsAcceptedBySchema, validateKnownName, validateNodesOfAction } from '../formatChecks.ts'
+import { actionsAcceptedBySchema, validateNameIsKnown, validateNodesInActionExist } from '../formatChecks.ts'
 import { CUSTOM_PROTOCOL_LIMITS } from './runtime/limits.ts'
 import { loadProtocolModule, validateProtocolInvariants } from './runtime/protocolSandbox.ts'
 import type { ProtocolModule } from './runtime/types.ts'
@@ -34,7 +34,7 @@ const actionSchema = v.variant('do', [
  * The format of a scenario with a user's protocol. Validation runs the user's module, because the module defines the
  * valid names of nodes, commands and invariants.
  */
-export const customScenarioFormat: ScenarioFormat = {
+export const customScenarioFormat: ScenarioParsingRules = {
   schema: scenarioSchema('custom', configSchema, actionSchema),
   supportsFifo: true,
   check(document, isValidAt) {
@@ -58,7 +58,7 @@ export const customScenarioFormat: ScenarioFormat = {
 
 function validateAction(module: ProtocolModule, action: ScenarioAction, path: DocumentPath): ValidationError[] {
   const { nodes, commands } = module
-  if (action.do !== 'command') return validateNodesOfAction(action, path, nodes)
+  if (action.do !== 'command') return validateNodesInActionExist(action, path, nodes)
   const command = commands.find(({ name }) => name === action.name)
   return command === undefined
     ? validateName([...path, 'name'], action.name, commands.map(nameOf), 'commands')
@@ -81,7 +81,7 @@ function validateExpectedInvariants(
 const nameOf = ({ name }: { readonly name: string }): string => name
 
 function validateName(path: DocumentPath, name: unknown, known: readonly string[], noun: string): ValidationError[] {
-  return validateKnownName(
+  return validateNameIsKnown(
     path,
     name,
     known,

@@ -32,7 +32,7 @@ export const customProtocolRunLimits: NonNullable<Protocol<CustomNodeState, neve
   }
 
 /** Measures the computation that the user's handlers and invariants do in one run, and decides when to stop the run. */
-export function createCustomRunWorkLimiter(module: ProtocolModule) {
+export function createProtocolComputeLimiter(module: ProtocolModule) {
   let [handlerWork, invariantWork, checkedJson] = [0, 0, '']
   return {
     addHandlerWork(work: number): void {

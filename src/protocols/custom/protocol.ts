@@ -4,7 +4,7 @@ import { customScenarioFormat } from './format.ts'
 import { createCustomCodeListing } from './listing.ts'
 import { formatCustomMessageLabel } from './messages.ts'
 import { customModelCheckSettings } from './modelCheckSpec.ts'
-import { createCustomRunWorkLimiter, customProtocolRunLimits } from './progress.ts'
+import { createProtocolComputeLimiter, customProtocolRunLimits } from './progress.ts'
 import { customPropertySuite } from './properties.ts'
 import { createCustomRole } from './role.ts'
 import { loadProtocolModule, loadProtocolSandbox } from './runtime/protocolSandbox.ts'
@@ -27,7 +27,7 @@ const customProtocol: CustomProtocol = {
   suite: (config) => customPropertySuite(moduleOf(config)),
   behavior({ config }) {
     const module = moduleOf(config)
-    const { addHandlerWork, mustCutOff } = createCustomRunWorkLimiter(module)
+    const { addHandlerWork, mustCutOff } = createProtocolComputeLimiter(module)
     const role = createCustomRole(module, addHandlerWork)
     return { role: () => role, spawn: () => undefined, mustCutOff }
   },

@@ -1,10 +1,10 @@
 import type { HandlerContext, Role } from '../../engine/kernel/role.ts'
 import { millisecondsToMicroseconds } from '../../engine/kernel/time.ts'
-import { isSameData } from '../../engine/record/difference.ts'
+import { areEqualAsJson } from '../../engine/record/difference.ts'
 import { unwrapDraftForReading } from '../../engine/record/draft.ts'
 import type { CustomFact } from './facts.ts'
 import { createCustomMessage } from './messages.ts'
-import { findHandlerLines, runProtocolHandler } from './runtime/protocolSandbox.ts'
+import { findHandlerSourceRange, runProtocolHandler } from './runtime/protocolSandbox.ts'
 import type { ProtocolEffect, ProtocolHandlerInput, ProtocolModule } from './runtime/types.ts'
 import type { CustomCommand, CustomMessage, CustomNodeState, CustomTimer } from './state.ts'
 
@@ -36,7 +36,7 @@ export function createCustomRole(
     ctx.noteDetail?.({
       kind: 'handlerRan',
       input,
-      sourceLine: findHandlerLines(module, input)?.from,
+      sourceLine: findHandlerSourceRange(module, input)?.from,
       before,
       after,
       effects,
@@ -95,7 +95,7 @@ function stateAfterCrash(module: ProtocolModule, node: string, state: CustomNode
  */
 function overwriteState(state: Record<string, unknown>, after: CustomNodeState): boolean {
   const removed = Object.keys(state).filter((field) => !Object.hasOwn(after, field))
-  const changed = Object.keys(after).filter((field) => !isSameData(state[field], after[field]))
+  const changed = Object.keys(after).filter((field) => !areEqualAsJson(state[field], after[field]))
   for (const field of removed) delete state[field]
   for (const field of changed) state[field] = after[field]
   return removed.length + changed.length > 0

@@ -1,7 +1,7 @@
-import type { ModelCheckCoverage } from '../../engine/checker/modelCheckSpec.ts'
-import { isSameData } from '../../engine/record/difference.ts'
+import type { ExploredNodeStates } from '../../engine/checker/modelCheckSpec.ts'
+import { areEqualAsJson } from '../../engine/record/difference.ts'
 import { checkProtocolInvariants, findValuesReadByInvariants } from './runtime/protocolSandbox.ts'
-import type { ProtocolModule, StateAccessByInvariant } from './runtime/types.ts'
+import type { ProtocolModule, StatePathReadByInvariant } from './runtime/types.ts'
 import type { CustomNodeState } from './state.ts'
 
 /**
@@ -11,13 +11,13 @@ import type { CustomNodeState } from './state.ts'
 const TRACED_COMBINATIONS = 16
 const MAX_LISTED_FIELDS = 4
 
-type StatesByNode = ModelCheckCoverage<CustomNodeState>['statesByNode']
+type StatesByNode = ExploredNodeStates<CustomNodeState>['statesByNode']
 
 /** Returns the reasons why a verdict on a user's protocol may not mean what the user thinks. */
 export function findWarningsAboutInvariantResults(
   module: ProtocolModule,
   property: string | undefined,
-  { holds, statesByNode }: ModelCheckCoverage<CustomNodeState>,
+  { holds, statesByNode }: ExploredNodeStates<CustomNodeState>,
 ): readonly string[] {
   const { initialStates, invariants, warnings } = module
   const isChecked = (name: string) => property === undefined || property === name
@@ -28,7 +28,7 @@ export function findWarningsAboutInvariantResults(
       `The invariant "${name}" is already false for the states from init. An invariant must be true all the time, not only at the end.`
     return [...falseAtStart.map(explain), ...warnings]
   }
-  if (statesByNode.every((states, node) => states.every((state) => isSameData(state, initialStates[node]))))
+  if (statesByNode.every((states, node) => states.every((state) => areEqualAsJson(state, initialStates[node]))))
     return ['The state of every node keeps its value from init, so this result proves nothing.', ...warnings]
   const combinations = Array.from({ length: TRACED_COMBINATIONS }, (_, i) =>
     statesByNode.map((states) => states[Math.floor(((i + 1) * (states.length - 1)) / TRACED_COMBINATIONS)] ?? {}),
@@ -50,7 +50,7 @@ const isContainer = (value: unknown): value is Readonly<Record<string, unknown>>
   typeof value === 'object' && value !== null
 
 function describeUnknownField(
-  reads: readonly StateAccessByInvariant[],
+  reads: readonly StatePathReadByInvariant[],
   statesByNode: StatesByNode,
   { nodes }: ProtocolModule,
 ) {
@@ -71,7 +71,7 @@ function describeUnknownField(
  * initial states is enough: while those stay the same, the invariant runs the same code and reads nothing else.
  */
 function describeConstantReads(
-  reads: readonly StateAccessByInvariant[],
+  reads: readonly StatePathReadByInvariant[],
   statesByNode: StatesByNode,
   module: ProtocolModule,
 ) {
@@ -93,7 +93,7 @@ function describeConstantReads(
  * to its type, plus its keys if the invariant listed them. Its field values are omitted, because reading a field is
  * tracked as a separate read.
  */
-function observe(state: unknown, { path, isKeys }: StateAccessByInvariant): unknown {
+function observe(state: unknown, { path, isKeys }: StatePathReadByInvariant): unknown {
   const value = path.slice(1).reduce((outer, key) => (isContainer(outer) ? outer[key] : undefined), state)
   if (!isContainer(value)) return JSON.stringify(value)
   return `${Array.isArray(value) ? 'array' : 'object'} ${isKeys ? JSON.stringify(Object.keys(value)) : ''}`

@@ -7,10 +7,10 @@ export const ITEMS_BETWEEN_GENERATOR_YIELDS = 1024
 
 /** Draws `count` distinct integers below `size`. `count` must be at most `size`. */
 export function pickDistinctRandomIntegers(count: number, size: number, random: RandomStream): Set<number> {
-  return runGeneratorToCompletion(pickDistinctIntegersInBatches(count, size, random))
+  return runGeneratorToCompletion(pickDistinctIntegersPausably(count, size, random))
 }
 
-export function* pickDistinctIntegersInBatches(
+export function* pickDistinctIntegersPausably(
   count: number,
   size: number,
   random: RandomStream,

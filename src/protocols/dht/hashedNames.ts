@@ -39,7 +39,7 @@ const SCRIPTS = ['actions', 'may', 'solution'] as const
  * Returns a copy of a configuration or an action in which `replace` has been applied to every node and key. The input
  * has not been validated, so it may have any shape.
  */
-export function mapNodeAndKeyIdsInScenarioPart(
+export function replaceIdsInConfigOrAction(
   part: UnvalidatedScenarioObject,
   replace: Replace,
 ): UnvalidatedScenarioObject {
@@ -80,7 +80,7 @@ export function readSavedNodeOrKeyNames({ names }: UnvalidatedScenarioObject, ki
 /** Replaces the names in a configuration or an action with identifiers, and stores the names under `names`. */
 export function replaceNamesWithHashedIds<Part extends UnvalidatedScenarioObject>(part: Part, bits: number): Part {
   const found: Partial<Record<Kind, Set<string>>> = {}
-  const result = mapNodeAndKeyIdsInScenarioPart(part, (name, kind) => {
+  const result = replaceIdsInConfigOrAction(part, (name, kind) => {
     if (!isValidNodeOrKeyName(name)) return name
     found[kind] ??= new Set(readSavedNodeOrKeyNames(part, kind))
     if (found[kind].size > MAX_NODE_OR_KEY_NAMES_PER_LIST) return name
@@ -136,7 +136,7 @@ export function listNamedIdentifiers({ config, actions }: Pick<Scenario, 'config
 }
 
 /** Returns the `names` field of a run's result, or an empty object if the scenario has no names. */
-export function createNamesFieldOfRunResult(scenario: Scenario): UnvalidatedScenarioObject {
+export function namedIdentifiersAsResultField(scenario: Scenario): UnvalidatedScenarioObject {
   const names = listNamedIdentifiers(scenario)
   return names.length === 0 ? {} : { names }
 }
@@ -163,7 +163,7 @@ export function restoreNodeAndKeyNames(scenario: Scenario): Scenario {
   const { bits } = scenario.config as UnvalidatedScenarioObject
   return transformConfigAndActions({ ...scenario }, ({ names, ...part }) => {
     const own = byIdentifier(listNamedIdentifiers({ config: { bits, names }, actions: [] }))
-    return mapNodeAndKeyIdsInScenarioPart(
+    return replaceIdsInConfigOrAction(
       part,
       (found, kind) => own.get(`${kind} ${found as DhtId}`) ?? all.get(`${kind} ${found as DhtId}`) ?? found,
     )
@@ -180,10 +180,10 @@ export function withIdentifierBits(scenario: Scenario, bits: number): Scenario {
  * Lengthens all identifiers to `bits` bits, without moving nodes or keys on the ring. Zero bits are appended to an
  * identifier that was given as a number. An identifier that was hashed from a name takes more bits of the hash.
  */
-export function appendBitsToIdentifiers(scenario: Scenario, bits: number): Scenario {
+export function widenIdentifiersToBits(scenario: Scenario, bits: number): Scenario {
   const factor = 2 ** (bits - (scenario.config as { readonly bits: number }).bits)
   const wider: Replace = (found) => (/^\d+$/.test(found as string) ? Number(found) * factor : found)
   return transformConfigAndActions({ ...withIdentifierBits(scenario, bits) }, (part) =>
-    replaceNamesWithHashedIds(mapNodeAndKeyIdsInScenarioPart(part, wider), bits),
+    replaceNamesWithHashedIds(replaceIdsInConfigOrAction(part, wider), bits),
   ) as unknown as Scenario
 }

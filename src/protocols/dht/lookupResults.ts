@@ -32,7 +32,7 @@ interface CheckedDhtLookup extends DhtOperation, DhtLookupVerdict, DhtLookupResu
   readonly hops: number | null
 }
 
-export function summarizeLookupWithVerdict({ description, result, judgement }: UserOperation): CheckedDhtLookup {
+export function toCheckedDhtLookup({ description, result, judgement }: UserOperation): CheckedDhtLookup {
   const question = description as DhtOperation
   const answer = result as DhtLookupResult | undefined
   const owner = answer?.owner ?? null
@@ -54,7 +54,7 @@ export function buildDhtRunResult<S>(world: World<S>, describeNode: (state: S) =
   const ids = sortIdsAscending(world.addresses as readonly DhtId[])
   return {
     nodes: ids.map((id) => ({ id, alive: world.status(id) === 'up', ...describeNode(world.state(id) as S) })),
-    operations: world.operations.map(summarizeLookupWithVerdict),
+    operations: world.operations.map(toCheckedDhtLookup),
   }
 }
 

@@ -1,5 +1,5 @@
+import { formatValueForError, type ValidationError } from '../../engine/scenario/createExpectedGotError.ts'
 import { isObject } from '../../engine/scenario/schemaHelpers.ts'
-import { formatValueForError, type ValidationError } from '../../engine/scenario/validationError.ts'
 import { detectNameResemblingId } from './identifierLookalikes.ts'
 import type { DhtId } from './identifiers.ts'
 import { hashNameToId, isValidNodeOrKeyName, MAX_NODE_OR_KEY_NAMES_PER_LIST } from './nameHashing.ts'

@@ -1,5 +1,5 @@
+import { formatValueForError } from '../../engine/scenario/createExpectedGotError.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
-import { formatValueForError } from '../../engine/scenario/validationError.ts'
 import type { ScenarioLintWarning } from '../../engine/scenario/warning.ts'
 import {
   FIELDS_THAT_ACCEPT_NAMES,

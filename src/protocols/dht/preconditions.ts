@@ -1,6 +1,6 @@
 import type { World } from '../../engine/kernel/world.ts'
+import type { ValidationError } from '../../engine/scenario/createExpectedGotError.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
-import type { ValidationError } from '../../engine/scenario/validationError.ts'
 import type { NodeAndKeyNames } from './hashedNames.ts'
 
 const MAINTENANCE = new Set(['stabilize', 'reconcile', 'update', 'fixFingers', 'checkPredecessor', 'repair'])
@@ -10,7 +10,7 @@ const MAINTENANCE = new Set(['stabilize', 'reconcile', 'update', 'fixFingers', '
  *
  * @param overlayName The word for the whole system in the error messages, such as "ring".
  */
-export function createDhtActionChecks<S>(isMember: (state: S) => boolean, overlayName: string) {
+export function createDhtPreconditionChecks<S>(isMember: (state: S) => boolean, overlayName: string) {
   /** Returns the reason why the node in one field of a user's action cannot take part in that action. */
   function findObstacle(action: ScenarioAction, field: string, world: World<S>): string | undefined {
     const id = action[field]

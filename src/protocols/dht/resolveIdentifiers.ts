@@ -1,7 +1,11 @@
+import {
+  formatDocumentPath,
+  formatValueForError,
+  type ValidationError,
+} from '../../engine/scenario/createExpectedGotError.ts'
 import type { ScenarioWithShorthandExpanded } from '../../engine/scenario/parse.ts'
 import { isObject } from '../../engine/scenario/schemaHelpers.ts'
-import { formatDocumentPath, formatValueForError, type ValidationError } from '../../engine/scenario/validationError.ts'
-import { hashNodeAndKeyNames, mapNodeAndKeyIdsInScenarioPart, transformConfigAndActions } from './hashedNames.ts'
+import { hashNodeAndKeyNames, replaceIdsInConfigOrAction, transformConfigAndActions } from './hashedNames.ts'
 import { isHexOrBinaryNumber } from './nameHashing.ts'
 import type { UnvalidatedScenarioObject } from './nameValidation.ts'
 
@@ -9,7 +13,7 @@ import type { UnvalidatedScenarioObject } from './nameValidation.ts'
 export function convertIdentifiersToNumbers(document: UnvalidatedScenarioObject): ScenarioWithShorthandExpanded {
   const { config, allowed } = document
   if (!isObject(config)) return { document, errors: [] }
-  const numeric = transformConfigAndActions(document, (part) => mapNodeAndKeyIdsInScenarioPart(part, toNumber))
+  const numeric = transformConfigAndActions(document, (part) => replaceIdsInConfigOrAction(part, toNumber))
   if (isObject(config.state)) {
     const pointers = Object.entries(config.state).map(([node, state]) => [
       toNumber(node),

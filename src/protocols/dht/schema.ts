@@ -84,7 +84,7 @@ export const nodeOrAllSchema = unionSchemaWithOptionSelector(
   (value) => (typeof value === 'number' || isValidNodeOrKeyName(value) ? 0 : value === 'all' ? 1 : undefined),
 )
 const INTEGER = /^(0|[1-9]\d{0,9})$/
-export const dhtKeyAsPropertyNameSchema = v.pipe(
+export const numericKeyStringSchema = v.pipe(
   v.string(),
   v.regex(new RegExp(`${INTEGER.source}|${HEX_OR_BINARY_PATTERN.source}`), 'a key (an integer in quotes)'),
 )

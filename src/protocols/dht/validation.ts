@@ -1,9 +1,9 @@
 import {
+  createExpectedGotError,
   type DocumentPath,
   type IsValidAtPath,
   type ValidationError,
-  validationError,
-} from '../../engine/scenario/validationError.ts'
+} from '../../engine/scenario/createExpectedGotError.ts'
 import { DownNodeTracker } from '../downNodes.ts'
 import { validatePartitionGroups } from '../validatePartitionGroups.ts'
 import type { DhtId } from './identifiers.ts'
@@ -11,7 +11,7 @@ import type { UnvalidatedScenarioObject } from './nameValidation.ts'
 
 /** Returns an error if `found` is outside an identifier space of this size. */
 export function validateIdRange(size: number, path: DocumentPath, found: number): ValidationError[] {
-  return found < size ? [] : [validationError(path, `an identifier from 0 to ${size - 1}`, found)]
+  return found < size ? [] : [createExpectedGotError(path, `an identifier from 0 to ${size - 1}`, found)]
 }
 
 /** Checks that the node identifiers are unique and in range. */
@@ -20,7 +20,7 @@ export function validateDhtNodes(nodes: readonly DhtId[], size: number): Validat
   return nodes.flatMap((node, i) => {
     const path = ['config', 'nodes', i]
     const errors = validateIdRange(size, path, node)
-    if (seen.has(node)) errors.push(validationError(path, 'an identifier that is not already in the list', node))
+    if (seen.has(node)) errors.push(createExpectedGotError(path, 'an identifier that is not already in the list', node))
     seen.add(node)
     return errors
   })
@@ -31,7 +31,13 @@ export function validateDhtKeys(keys: UnvalidatedScenarioObject, size: number, o
   if (typeof count !== 'number')
     return Object.keys(keys).flatMap((key) => validateIdRange(size, ['config', 'keys', key], Number(key)))
   return count > size
-    ? [validationError('config.keys.count', `at most ${size}, the number of identifiers in the ${overlayName}`, count)]
+    ? [
+        createExpectedGotError(
+          'config.keys.count',
+          `at most ${size}, the number of identifiers in the ${overlayName}`,
+          count,
+        ),
+      ]
     : []
 }
 
@@ -77,7 +83,8 @@ function validateActionIds(action: UnvalidatedScenarioObject, index: number, siz
     typeof found === 'number' && found >= size ? `an identifier from 0 to ${size - 1}` : undefined
   for (const field of ['node', 'via', 'from', 'key']) {
     const expectation = expected(action[field])
-    if (expectation !== undefined) errors.push(validationError(['actions', index, field], expectation, action[field]))
+    if (expectation !== undefined)
+      errors.push(createExpectedGotError(['actions', index, field], expectation, action[field]))
   }
   if (action.do !== 'partition') return errors
   const groups = action.groups as readonly (readonly DhtId[])[]
@@ -112,9 +119,9 @@ function validateMembership(
     else if (down.isUncertain(found)) continue
     else if (field === 'node' && isArrival) {
       if (present.has(found) && !joined.has(found))
-        errors.push(validationError(path, `a node that is not in the ${overlayName} yet`, found))
+        errors.push(createExpectedGotError(path, `a node that is not in the ${overlayName} yet`, found))
     } else if (!present.has(found))
-      errors.push(validationError(path, `a node that is in the ${overlayName} when this action runs`, found))
+      errors.push(createExpectedGotError(path, `a node that is in the ${overlayName} when this action runs`, found))
   }
   if (action.do === 'failPart') down.crashSomeOf(present)
   for (const id of node === 'all' ? [...present] : [node as DhtId]) {

@@ -1,4 +1,4 @@
-import type { FactOf, FactWithoutFields } from '../../engine/kernel/fact.ts'
+import type { FactUnionFromTable, FactWithoutFields } from '../../engine/kernel/fact.ts'
 import type { Address } from '../../engine/kernel/role.ts'
 import type { FileBlockLocations, HdfsUserCommand } from '../mapreduce/messages.ts'
 import type { HdfsFailure } from './failures.ts'
@@ -30,7 +30,7 @@ type RecordWrite = { block: BlockId; offset: number; isFull: boolean }
  * The events that the namenode reports for the narration. Where an event has the field `isMaintaining`, that field says
  * whether block reports and re-replication are active.
  */
-export type NamenodeFact = FactOf<{
+export type NamenodeFact = FactUnionFromTable<{
   blockAllocated: FileRequest &
     Block & { placements: readonly ChosenDatanodeWithReason[]; isFileCreated: boolean; isHdfsOnly: boolean }
   writeRefused: { client: Address; request: 'allocate' | 'complete'; why: HdfsFailure }
@@ -84,7 +84,7 @@ export type NamenodeFact = FactOf<{
   balancerEnded: { outcome: BalancerOutcome; moveCount: number }
 }>
 
-export type DatanodeFact = FactOf<{
+export type DatanodeFact = FactUnionFromTable<{
   blockStored: BlockData & { file: string }
   duplicateBlockIgnored: Block
   blockForwarded: BlockData & { next: string }
@@ -120,7 +120,7 @@ export type DatanodeFact = FactOf<{
 }>
 
 /** The facts of a node that uses HDFS: the client, or a worker that runs a task or a user's operation. */
-export type HdfsClientFact = FactOf<{
+export type HdfsClientFact = FactUnionFromTable<{
   operationStarted: { command: HdfsUserCommand }
   operationFailed: { operation: 'read' | 'write' | 'append'; file: string; why: HdfsFailure }
   timedOut: { waitingFor: Address }

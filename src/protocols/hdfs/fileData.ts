@@ -2,7 +2,7 @@ import { formatBinarySize } from '../../engine/text/binarySize.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 
 /** The largest file whose contents are simulated. A larger file has only a size. */
-export const MAX_FILE_BYTES_WITH_CONTENTS = 8_000_000
+export const MAX_SIMULATED_FILE_CONTENT_BYTES = 8_000_000
 
 /** Part of a file: its contents with one character per byte or, for a large file, only the number of bytes. */
 export type FileData = string | { readonly length: number }
@@ -31,7 +31,7 @@ export const formatDataSizeLabel = (data: FileData): string =>
 
 /** Formats a size for a sentence: "64 bytes", or "128 MB" if the file is too large for its contents to be simulated. */
 export const formatFileSize = (bytes: number): string =>
-  bytes > MAX_FILE_BYTES_WITH_CONTENTS ? formatBinarySize(bytes) : formatCount(bytes, 'byte')
+  bytes > MAX_SIMULATED_FILE_CONTENT_BYTES ? formatBinarySize(bytes) : formatCount(bytes, 'byte')
 
 /** Formats a size for a sentence: "64 bytes", or "2 MB" for data without contents. */
 export const formatDataSize = (data: FileData): string =>

@@ -89,7 +89,7 @@ export type BalancerOutcome =
   | { readonly kind: 'crashed'; readonly node: Address }
 
 /** The placement rule that chose a datanode. `fallback` means that no usable datanode satisfied the intended rule. */
-export type PlacementReason =
+export type ReplicaPlacementReason =
   | { readonly kind: 'writer' | 'roundRobin' | 'otherRack' | 'fewestReplicas' | 'fallback' }
   | { readonly kind: 'sameRack'; readonly node: Address }
 
@@ -134,7 +134,7 @@ export interface UnderReplicatedBlock {
   readonly copy: {
     readonly from: string
     readonly to: string
-    readonly reason: PlacementReason
+    readonly reason: ReplicaPlacementReason
     readonly tick: number
   } | null
 }

@@ -1,9 +1,9 @@
-import { type ValidationError, validationError } from '../../engine/scenario/validationError.ts'
+import { createExpectedGotError, type ValidationError } from '../../engine/scenario/createExpectedGotError.ts'
 import { formatBinarySize } from '../../engine/text/binarySize.ts'
 import { sumOfField, sumOverItems } from '../collections.ts'
 import { MAPREDUCE_LIMITS, type MapReduceConfig, workerConfigsOf } from '../mapreduce/config.ts'
 import { jobInputFiles } from '../mapreduce/data/inputFiles.ts'
-import { MAX_FILE_BYTES_WITH_CONTENTS } from './fileData.ts'
+import { MAX_SIMULATED_FILE_CONTENT_BYTES } from './fileData.ts'
 import { LARGE_FILE_LIMITS } from './largeFileLimits.ts'
 
 type Action = Readonly<Record<string, unknown>> | null
@@ -12,9 +12,9 @@ const numberOrZero = (value: unknown): number => (typeof value === 'number' ? va
 
 /** Whether an action, which may not be valid, writes a file that has a size but no contents. */
 export const isLargeFileWrite = (action: Action): boolean =>
-  action?.do === 'write' && numberOrZero(action.bytes) > MAX_FILE_BYTES_WITH_CONTENTS
+  action?.do === 'write' && numberOrZero(action.bytes) > MAX_SIMULATED_FILE_CONTENT_BYTES
 
-export const WHY_JOB_CANNOT_READ_LARGE_FILE = `a file of more than ${MAX_FILE_BYTES_WITH_CONTENTS} bytes has no contents that a job could read`
+export const WHY_JOB_CANNOT_READ_LARGE_FILE = `a file of more than ${MAX_SIMULATED_FILE_CONTENT_BYTES} bytes has no contents that a job could read`
 
 /** Checks that the large files can be simulated in reasonable time, and that no job reads a large file. */
 export function validateLargeFiles(config: MapReduceConfig, actions: readonly Action[]): ValidationError[] {
@@ -27,16 +27,16 @@ export function validateLargeFiles(config: MapReduceConfig, actions: readonly Ac
   const jobErrors = writes
     .filter(({ file }) => jobInputFiles(config).some(({ name }) => name === file))
     .map(({ index, bytes }) =>
-      validationError(
+      createExpectedGotError(
         ['actions', index, 'bytes'],
-        `at most ${MAX_FILE_BYTES_WITH_CONTENTS} bytes for the job’s input (${WHY_JOB_CANNOT_READ_LARGE_FILE})`,
+        `at most ${MAX_SIMULATED_FILE_CONTENT_BYTES} bytes for the job’s input (${WHY_JOB_CANNOT_READ_LARGE_FILE})`,
         bytes,
       ),
     )
   const blocks = sumOverItems(writes, ({ bytes }) => Math.ceil(bytes / config.block_bytes))
   if (blocks > LARGE_FILE_LIMITS.blocks) {
     const expected = `at most ${LARGE_FILE_LIMITS.blocks} written blocks in total (use larger blocks or smaller files)`
-    return [...jobErrors, validationError('config.block_bytes', expected, blocks)]
+    return [...jobErrors, createExpectedGotError('config.block_bytes', expected, blocks)]
   }
   const bytesReadBy = (action: Action) => {
     const sizes = writes.map(({ file, bytes }) => (action?.do === 'read' && file === action.file ? bytes : 0))
@@ -47,11 +47,11 @@ export function validateLargeFiles(config: MapReduceConfig, actions: readonly Ac
   const heartbeats = Math.round((transfer_s / config.heartbeat_s) * workerConfigsOf(config).length)
   if (heartbeats <= MAPREDUCE_LIMITS.heartbeats) return jobErrors
   const expected = `at most ${MAPREDUCE_LIMITS.heartbeats} heartbeats while ${formatBinarySize(transferred)} are transferred (increase heartbeat_s or costs.net_mb_s)`
-  return [...jobErrors, validationError('config.heartbeat_s', expected, heartbeats)]
+  return [...jobErrors, createExpectedGotError('config.heartbeat_s', expected, heartbeats)]
 }
 
 /** Returns an error message if these writes create more blocks than the page can simulate, and otherwise undefined. */
-export function explainTooManyBlocksForBrowser(actions: readonly Action[], blockBytes: number): string | undefined {
+export function errorIfTooManyBlocksForBrowser(actions: readonly Action[], blockBytes: number): string | undefined {
   const sizes = actions.filter(isLargeFileWrite).map((action) => numberOrZero(action?.bytes))
   const blocks = sumOverItems(sizes, (bytes) => Math.ceil(bytes / blockBytes))
   if (blocks <= LARGE_FILE_LIMITS.blocksOnPage) return undefined

@@ -1,6 +1,6 @@
 import type { ByteString } from '../../engine/input/utf8.ts'
 import type { World } from '../../engine/kernel/world.ts'
-import { ownEntryOf } from '../collections.ts'
+import { getOwnPropertyValue } from '../collections.ts'
 import { contentsOfFileData } from '../hdfs/fileData.ts'
 import type { BlockInfo, NamenodeState } from '../hdfs/state.ts'
 import {
@@ -57,7 +57,7 @@ export function readHdfsFileContent(
 
 /** Returns the blocks of a reduce task's output file, or undefined until the file is complete. */
 export function blocksOfOutputFile({ files }: NamenodeState, reduce: number): readonly BlockInfo[] | undefined {
-  return ownEntryOf(files, nameOfOutputFile(reduce))
+  return getOwnPropertyValue(files, nameOfOutputFile(reduce))
 }
 
 /** Returns the contents of a reduce task's output file, or undefined if the file is not complete or not readable. */

@@ -6,8 +6,8 @@ import {
   unionSchemaWithOptionSelector,
   withDescription,
 } from '../../engine/scenario/schemaHelpers.ts'
-import { countOrListSchema, nodeNameSchema, nonEmptyListSchema, selectUnionOptionByField } from '../configSchemas.ts'
-import { MAX_FILE_BYTES_WITH_CONTENTS } from '../hdfs/fileData.ts'
+import { countOrListSchema, createUnionOptionSelector, nodeNameSchema, nonEmptyListSchema } from '../configSchemas.ts'
+import { MAX_SIMULATED_FILE_CONTENT_BYTES } from '../hdfs/fileData.ts'
 import { LARGE_FILE_LIMITS } from '../hdfs/largeFileLimits.ts'
 import { createTextInputSchemas } from '../textInput.ts'
 import { JOB_LIMITS, jobSchema } from './jobSchema.ts'
@@ -15,7 +15,7 @@ import { MAPREDUCE_CLIENT, MAPREDUCE_MASTER, NAMENODE } from './state.ts'
 
 /** The size limits of a scenario. */
 export const MAPREDUCE_LIMITS = {
-  bytes: MAX_FILE_BYTES_WITH_CONTENTS,
+  bytes: MAX_SIMULATED_FILE_CONTENT_BYTES,
   /** The size that is assumed for a built-in text, because a scenario is validated before its files are loaded. */
   publicBytes: 2_000_000,
   workers: 200,
@@ -80,7 +80,7 @@ const input = unionSchemaWithOptionSelector(
     ),
   ],
   '{"text"}, {"file"}, {"files"} or {"pairs"}',
-  selectUnionOptionByField(['text', 'file', 'files', 'pairs']),
+  createUnionOptionSelector(['text', 'file', 'files', 'pairs']),
 )
 
 const worker = strictObjectSchema({

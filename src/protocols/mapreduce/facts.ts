@@ -1,4 +1,4 @@
-import type { FactOf, FactWithoutFields } from '../../engine/kernel/fact.ts'
+import type { FactUnionFromTable, FactWithoutFields } from '../../engine/kernel/fact.ts'
 import type { HdfsFact } from '../hdfs/facts.ts'
 import type {
   DataLocality,
@@ -22,7 +22,7 @@ type InChain = { chain: JobPositionInChain | undefined }
 /** `isLate` is true if the master was no longer waiting for the client's acknowledgment. */
 type Acknowledged = { isLate: boolean }
 
-export type JobClientFact = FactOf<{
+export type JobClientFact = FactUnionFromTable<{
   inputWriteStarted: { fileCount: number }
   inputFileWritten: { file: string }
   inputWritten: FactWithoutFields
@@ -37,7 +37,7 @@ export type JobClientFact = FactOf<{
   nothingToResubmit: FactWithoutFields
 }>
 
-export type JobMasterFact = FactOf<{
+export type JobMasterFact = FactUnionFromTable<{
   jobAccepted: InChain & { fileCount: number }
   duplicateSubmissionAnswered: { isOver: boolean }
   blockListRequestedAgain: { files: readonly string[] }
@@ -75,7 +75,7 @@ export type JobMasterFact = FactOf<{
   workerRestartDetected: Worker
 }>
 
-export type JobWorkerFact = FactOf<{
+export type JobWorkerFact = FactUnionFromTable<{
   pingAnswered: FactWithoutFields
   timedOutWaitingForPing: FactWithoutFields
   registrationSent: FactWithoutFields

@@ -1,23 +1,27 @@
 import * as v from 'valibot'
 import { countInputSplits } from '../../engine/input/inputSplits.ts'
 import type { LatencyDistribution } from '../../engine/network/latency.ts'
-import type { CodeMutation } from '../../engine/scenario/codeMutations.ts'
-import type { ScenarioFormat } from '../../engine/scenario/parse.ts'
+import type { MutablePseudocodeLine } from '../../engine/scenario/codeMutations.ts'
+import {
+  createExpectedGotError,
+  type IsValidAtPath,
+  type ValidationError,
+} from '../../engine/scenario/createExpectedGotError.ts'
+import type { ScenarioParsingRules } from '../../engine/scenario/parse.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { latencySchema, scenarioSchema } from '../../engine/scenario/schema.ts'
 import { isObject } from '../../engine/scenario/schemaHelpers.ts'
-import { type IsValidAtPath, type ValidationError, validationError } from '../../engine/scenario/validationError.ts'
 import { sumOfField, sumOverItems } from '../collections.ts'
 import {
   actionsAcceptedBySchema,
   validateAtMost,
-  validateKnownName,
-  validateNodesOfAction,
+  validateNameIsKnown,
+  validateNodesInActionExist,
   validateUnique,
 } from '../formatChecks.ts'
 import { isLargeFileWrite, validateLargeFiles, WHY_JOB_CANNOT_READ_LARGE_FILE } from '../hdfs/validateLargeFiles.ts'
 import { builtInTextPathsOf } from '../textInput.ts'
-import { plannedJobsOf, userJobsOf } from './chain/jobs.ts'
+import { plannedJobsOf, userDefinedJobsOf } from './chain/jobs.ts'
 import { validateJobChainLimits } from './chain/limits.ts'
 import {
   MAPREDUCE_LIMITS,
@@ -29,17 +33,17 @@ import {
 import { jobInputFiles } from './data/inputFiles.ts'
 import { mapReduceProperties } from './properties.ts'
 import { prerecordedOutputLines } from './recorded/replay.ts'
-import { explainWhyPrerecordedJobIsReadOnly } from './recorded/restrictions.ts'
+import { mutationRefusalIfJobIsPrerecorded } from './recorded/restrictions.ts'
 import { prerecordedJobOf } from './recorded/schema.ts'
 import { measurePrerecordedJobSize, validatePrerecordedJob } from './recorded/validatePrerecordedJob.ts'
 import { MAPREDUCE_CLIENT, MAPREDUCE_MASTER, NAMENODE } from './state.ts'
 import { mapReduceUserCodeRunner } from './user-functions/precompute.ts'
 import { loadMapReduceSandbox } from './user-functions/sandbox.ts'
 
-const whyUnavailable = explainWhyPrerecordedJobIsReadOnly
+const whyUnavailable = mutationRefusalIfJobIsPrerecorded
 
 /** The lines of the MapReduce and HDFS pseudocode that the user can disable or replace. */
-const mapReduceMutations: readonly CodeMutation[] = [
+const mapReduceMutations: readonly MutablePseudocodeLine[] = [
   // Without the barrier, a reducer uses only the outputs that exist so far, and finishes before the other map tasks.
   { line: 'schedule.barrier', instead: { early: 'if any map task is done (no barrier)' }, whyUnavailable },
   { line: 'map.finish', canDisable: true, whyUnavailable },
@@ -55,13 +59,13 @@ type Fields = Record<string, unknown>
 type Sizes = Pick<MapReduceConfig, 'workers'> & Partial<Pick<MapReduceConfig, 'block_bytes'>>
 
 /** The format of MapReduce scenarios: the schema, and the constraints between fields. */
-export const mapReduceScenarioFormat: ScenarioFormat = {
+export const mapReduceScenarioFormat: ScenarioParsingRules = {
   schema: scenarioSchema('mapreduce', mapReduceConfigSchema, mapReduceActionSchema),
   properties: mapReduceProperties.properties.map((property) => property.name),
   mutations: mapReduceMutations,
   files: builtInTextPathsOf,
   async prepare(scenario: Scenario, now) {
-    if (userJobsOf(scenario.config as MapReduceConfig).length > 0) await loadMapReduceSandbox(now)
+    if (userDefinedJobsOf(scenario.config as MapReduceConfig).length > 0) await loadMapReduceSandbox(now)
   },
   userCode: mapReduceUserCodeRunner,
   check(document, isValid) {
@@ -112,7 +116,7 @@ function validateSizes(config: MapReduceConfig, document: Fields): ValidationErr
   const sizes = fileSizes(config)
   const bytes = sumOverItems(sizes, (size) => size)
   if (bytes > MAPREDUCE_LIMITS.bytes)
-    return [validationError('config.input', `at most ${MAPREDUCE_LIMITS.bytes} bytes`, bytes)]
+    return [createExpectedGotError('config.input', `at most ${MAPREDUCE_LIMITS.bytes} bytes`, bytes)]
   const chainErrors = validateJobChainLimits(config, sizes)
   if (chainErrors.length > 0) return chainErrors
   const { block_bytes, split_bytes = block_bytes } = config
@@ -132,12 +136,14 @@ function validateSizes(config: MapReduceConfig, document: Fields): ValidationErr
   const outputBytes = recorded ? prerecordedOutputLines(recorded).flat().join('\n').length : 4 * bytes
   const outputBlocks = Math.ceil(outputBytes / block_bytes) + reducers
   if (errors.length === 0 && outputBlocks > 4 * MAPREDUCE_LIMITS.blocks + MAPREDUCE_LIMITS.reducers) {
-    errors.push(validationError('config.block_bytes', `at most ${MAPREDUCE_LIMITS.blocks} output blocks`, outputBlocks))
+    errors.push(
+      createExpectedGotError('config.block_bytes', `at most ${MAPREDUCE_LIMITS.blocks} output blocks`, outputBlocks),
+    )
   }
   const heartbeatCount = estimateHeartbeats(config, bytes, maps, document)
   if (heartbeatCount > MAPREDUCE_LIMITS.heartbeats) {
     const expected = `a job that needs at most ${MAPREDUCE_LIMITS.heartbeats} worker heartbeats`
-    errors.push(validationError('config.heartbeat_s', expected, Math.round(heartbeatCount)))
+    errors.push(createExpectedGotError('config.heartbeat_s', expected, Math.round(heartbeatCount)))
   }
   return errors
 }
@@ -154,7 +160,7 @@ function validateWriteSizes({ block_bytes }: MapReduceConfig, actions: readonly 
   const bytes = sumOverItems(sizes, (size) => size)
   const blocks = sumOverItems(sizes, (size) => Math.ceil(size / block_bytes))
   if (bytes > MAPREDUCE_LIMITS.bytes)
-    return [validationError('actions', `at most ${MAPREDUCE_LIMITS.bytes} written bytes in total`, bytes)]
+    return [createExpectedGotError('actions', `at most ${MAPREDUCE_LIMITS.bytes} written bytes in total`, bytes)]
   return validateAtMost('config.block_bytes', MAPREDUCE_LIMITS.blocks, 'written blocks in total', blocks)
 }
 
@@ -211,27 +217,33 @@ function validateActions(document: Fields, config: Sizes, isValid: IsValidAtPath
   return actionsAcceptedBySchema(document, isValid).flatMap(({ action, path }) => {
     const errors: ValidationError[] = []
     if (action.do === 'submit') {
-      if (submitted) errors.push(validationError([...path, 'do'], 'at most one submit action', 'submit'))
+      if (submitted) errors.push(createExpectedGotError([...path, 'do'], 'at most one submit action', 'submit'))
       submitted = true
     }
     const hasInput = isObject(document.config) && document.config.input !== undefined
     if (!hasInput && (action.do === 'submit' || action.do === 'resubmit')) {
       const reason = actionsOf(document).some(isLargeFileWrite) ? ` (${WHY_JOB_CANNOT_READ_LARGE_FILE})` : ''
-      errors.push(validationError('config.input', `an input for the job${reason}`, undefined))
+      errors.push(createExpectedGotError('config.input', `an input for the job${reason}`, undefined))
     }
     if (hasInput && (action.do === 'append' || action.do === 'rebalance')) {
-      errors.push(validationError([...path, 'do'], 'a scenario without config.input (HDFS without a job)', action.do))
+      errors.push(
+        createExpectedGotError([...path, 'do'], 'a scenario without config.input (HDFS without a job)', action.do),
+      )
     }
     const { block_bytes } = config
     if (action.do === 'append' && block_bytes !== undefined && (action.bytes as number) > block_bytes / 4) {
       const atMost = Math.floor(block_bytes / 4)
       errors.push(
-        validationError([...path, 'bytes'], `a record of at most ${atMost} bytes (a quarter of a block)`, action.bytes),
+        createExpectedGotError(
+          [...path, 'bytes'],
+          `a record of at most ${atMost} bytes (a quarter of a block)`,
+          action.bytes,
+        ),
       )
     }
     if (action.client !== undefined)
       errors.push(
-        ...validateKnownName(
+        ...validateNameIsKnown(
           [...path, 'client'],
           action.client,
           [MAPREDUCE_CLIENT, ...workers],
@@ -239,11 +251,11 @@ function validateActions(document: Fields, config: Sizes, isValid: IsValidAtPath
         ),
       )
     if (action.do === 'slow')
-      return [...errors, ...validateNodesOfAction(action, path, workers, 'the name of a worker')]
+      return [...errors, ...validateNodesInActionExist(action, path, workers, 'the name of a worker')]
     const expected =
       action.do === 'partition'
         ? 'the name of a node in the cluster'
         : `${MAPREDUCE_CLIENT}, ${MAPREDUCE_MASTER}, ${NAMENODE} or a worker`
-    return [...errors, ...validateNodesOfAction(action, path, nodes, expected)]
+    return [...errors, ...validateNodesInActionExist(action, path, nodes, expected)]
   })
 }

@@ -1,8 +1,8 @@
 import type { World } from '../../engine/kernel/world.ts'
+import type { ValidationError } from '../../engine/scenario/createExpectedGotError.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
-import type { ValidationError } from '../../engine/scenario/validationError.ts'
 import { findLeasedFile } from '../hdfs/namenode/writeLeases.ts'
-import { explainTooManyBlocksForBrowser, isLargeFileWrite } from '../hdfs/validateLargeFiles.ts'
+import { errorIfTooManyBlocksForBrowser, isLargeFileWrite } from '../hdfs/validateLargeFiles.ts'
 import { mapReduceClusterOf } from './cluster.ts'
 import type { MapReduceConfig } from './config.ts'
 import type { MapReduceOperation } from './messages.ts'
@@ -36,7 +36,7 @@ export function mapReducePreconditionErrors(action: ScenarioAction, world: World
     if (action.do !== 'write' && !fileExists) return errorWith(`HDFS has no file named ${file}.`)
     if (!isLargeFileWrite(action) || world.config === undefined) return []
     const earlier = world.operations.map(({ description }) => description as MapReduceOperation)
-    const reason = explainTooManyBlocksForBrowser([...earlier, action], (world.config as MapReduceConfig).block_bytes)
+    const reason = errorIfTooManyBlocksForBrowser([...earlier, action], (world.config as MapReduceConfig).block_bytes)
     return reason === undefined ? [] : errorWith(reason)
   }
   const { node } = action

@@ -1,13 +1,13 @@
 import {
   createPropertySuite,
-  type IncrementalChecker,
+  createVerdictFromViolations,
+  type IncrementalPropertyChecker,
   nothingToCheckVerdict,
   type Property,
   type PropertyVerdict,
   undecidedVerdict,
   VERDICT_HOLDS,
   VERDICT_NOT_APPLICABLE,
-  verdictFromViolatingItems,
 } from '../../engine/checker/property.ts'
 import { decodeUtf8 } from '../../engine/input/utf8.ts'
 import type { World } from '../../engine/kernel/world.ts'
@@ -25,7 +25,7 @@ import type { BlockInfo } from '../hdfs/state.ts'
 import type { JobWithInput } from './chain/directRun.ts'
 import { computeInputOfLastChainedJob, runMapOnUnsplitFiles } from './chain/directRun.ts'
 import { blocksOfOutputFile, type MapReduceCluster, mapReduceClusterOf, readHdfsFileContent } from './cluster.ts'
-import { countOutputLines, findUnexpectedPairs, type OutputLineCounts } from './data/compareOutput.ts'
+import { countOccurrencesOfEachPair, findUnexpectedPairs, type PairOccurrenceCounts } from './data/compareOutput.ts'
 import { splitIntoNormalizedWords } from './data/normalizeWords.ts'
 import { formatOutputFile } from './data/outputFile.ts'
 import { parsePairs } from './data/pairs.ts'
@@ -51,7 +51,7 @@ interface SequentialResult {
   /**
    * How often each output pair occurs. Present only for user-defined functions, which may write a key more than once.
    */
-  readonly lines?: OutputLineCounts
+  readonly lines?: PairOccurrenceCounts
   readonly lineCount: number
   /** The number of groups that a user-defined reduce function received. */
   readonly groupCount?: number
@@ -96,7 +96,7 @@ function runSequentially(own: UserJobFunctions, { input, map }: JobWithInput): S
     own.partition === undefined && own.compare === undefined && ![own.map, own.reduce].some(callsGlobalEmit)
   return {
     counts: new Map(pairs.map(([key, value]) => [decodeUtf8(key), value])),
-    lines: countOutputLines(pairs),
+    lines: countOccurrencesOfEachPair(pairs),
     lineCount: pairs.length,
     groupCount: done.groups.length,
     sum: sumOf(pairs),
@@ -255,7 +255,7 @@ const repeated = new WeakMap<readonly number[], { readonly length: number; reado
  * Returns a list with the reduce attempt's id if the attempt has fetched a map output twice, or else an empty list.
  * Items are only ever added to `copied`, so the cached result is valid while its length is the same.
  */
-export function attemptIdsWithDuplicateFetch({ copied, id }: ReduceAttempt): readonly string[] {
+export function listAttemptIdIfFetchedTwice({ copied, id }: ReduceAttempt): readonly string[] {
   const known = repeated.get(copied)
   if (known?.length === copied.length) return known.where
   const where = new Set(copied).size === copied.length ? [] : [id]
@@ -291,9 +291,9 @@ const PROPERTIES: readonly (Property & { readonly check: (survey: Survey) => Pro
       const { job } = cluster.master
       if (job === null) return nothingToCheckVerdict('no job yet')
       const where = cluster.workers.flatMap(({ state }) =>
-        Object.values(state.reduces).flatMap(attemptIdsWithDuplicateFetch),
+        Object.values(state.reduces).flatMap(listAttemptIdIfFetchedTwice),
       )
-      return where.length === 0 && job.phase === 'failed' ? FAILED : verdictFromViolatingItems(where)
+      return where.length === 0 && job.phase === 'failed' ? FAILED : createVerdictFromViolations(where)
     },
   },
   {
@@ -328,7 +328,7 @@ const PROPERTIES: readonly (Property & { readonly check: (survey: Survey) => Pro
     meaning:
       'File data moves only between clients and datanodes; the namenode handles only metadata (GFS, section 2.3).',
     kind: 'always',
-    check: ({ world }) => verdictFromViolatingItems(isFileDataSentViaNamenode(world) ? [NAMENODE] : []),
+    check: ({ world }) => createVerdictFromViolations(isFileDataSentViaNamenode(world) ? [NAMENODE] : []),
   },
   {
     name: 'ReadsReturnWhatWasWritten',
@@ -336,7 +336,7 @@ const PROPERTIES: readonly (Property & { readonly check: (survey: Survey) => Pro
     meaning:
       'A read returns the bytes that were written at that position. After appends, it returns only whole records and padding.',
     kind: 'always',
-    check: ({ world, cluster }) => verdictFromViolatingItems(findFilesReadIncorrectly(world, cluster)),
+    check: ({ world, cluster }) => createVerdictFromViolations(findFilesReadIncorrectly(world, cluster)),
   },
   {
     name: 'AppendedAtLeastOnce',
@@ -350,7 +350,7 @@ const PROPERTIES: readonly (Property & { readonly check: (survey: Survey) => Pro
 ]
 
 /** Most steps do not change the namenode's file table, so this checker does not read all files after every step. */
-function createIncrementalChecker(world: World<MapReduceState>): IncrementalChecker {
+function createIncrementalChecker(world: World<MapReduceState>): IncrementalPropertyChecker {
   const search = createCachedUnderReplicationFinder()
   return {
     sent() {},

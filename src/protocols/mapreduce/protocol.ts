@@ -12,11 +12,11 @@ import { sumOverItems } from '../collections.ts'
 import { checkAppendedAtLeastOnce, findFilesReadIncorrectly } from '../hdfs/checks/invariants.ts'
 import { namenodeRole } from '../hdfs/namenode/namenode.ts'
 import {
-  isMaintenancePending,
   isRepairBlockedByPartition,
-  nextCommandToStartMaintenance,
+  nextBlockMaintenanceStartCommand,
+  shouldWaitForBlockMaintenance,
 } from '../hdfs/namenode/onDemandMaintenance.ts'
-import { explainTooManyBlocksForBrowser } from '../hdfs/validateLargeFiles.ts'
+import { errorIfTooManyBlocksForBrowser } from '../hdfs/validateLargeFiles.ts'
 import { plannedJobsOf } from './chain/jobs.ts'
 import { createJobChainMasterRole, createJobChainWorkerRole } from './chain/roles.ts'
 import { isJobRunning, mapReduceClusterOf } from './cluster.ts'
@@ -42,7 +42,7 @@ import {
 } from './messages.ts'
 import { mapReduceModelCheckSpec } from './modelCheckSpec.ts'
 import { mapReducePreconditionErrors } from './preconditions.ts'
-import { attemptIdsWithDuplicateFetch, mapReduceProperties } from './properties.ts'
+import { listAttemptIdIfFetchedTwice, mapReduceProperties } from './properties.ts'
 import { prerecordedJobOf } from './recorded/schema.ts'
 import { mapReduceResult } from './result.ts'
 import { mapReduceClientRole } from './roles/client.ts'
@@ -94,7 +94,7 @@ export const mapReduceProtocol: MapReduceProtocol = {
   lab: 'mapreduce',
   format: mapReduceScenarioFormat,
   describeTooLargeForPage: ({ actions, config }) =>
-    explainTooManyBlocksForBrowser(actions, (config as MapReduceConfig).block_bytes),
+    errorIfTooManyBlocksForBrowser(actions, (config as MapReduceConfig).block_bytes),
   suite: mapReduceProperties,
   listing: ({ config }) => {
     const { input, job } = config as MapReduceConfig
@@ -167,9 +167,12 @@ export const mapReduceProtocol: MapReduceProtocol = {
   progress: {
     hasUnfinishedWork: (world) => {
       const cluster = mapReduceClusterOf(world)
-      return (world.status(MAPREDUCE_MASTER) === 'up' && isJobRunning(cluster)) || isMaintenancePending(world, cluster)
+      return (
+        (world.status(MAPREDUCE_MASTER) === 'up' && isJobRunning(cluster)) ||
+        shouldWaitForBlockMaintenance(world, cluster)
+      )
     },
-    whenSettled: nextCommandToStartMaintenance,
+    whenSettled: nextBlockMaintenanceStartCommand,
     shouldStopWaiting: isRepairBlockedByPartition,
   },
   checking: { monitors: mapReduceMonitors, modelCheckSpec: mapReduceModelCheckSpec },
@@ -199,7 +202,7 @@ function mapReduceMonitors(world: World<MapReduceState>): InvariantMonitors {
         const state = world.state(node)
         return (
           state?.role === 'worker' &&
-          Object.values(state.reduces).some((item) => attemptIdsWithDuplicateFetch(item).length > 0)
+          Object.values(state.reduces).some((item) => listAttemptIdIfFetchedTwice(item).length > 0)
         )
       },
     },

@@ -1,7 +1,7 @@
 import { decodeUtf8 } from '../../engine/input/utf8.ts'
 import { findOperationById, type UserOperation, type World } from '../../engine/kernel/world.ts'
 import { hdfsWriteResultOf } from '../hdfs/checks/writeOutcomes.ts'
-import { hdfsBytesOfJob, inputFileNames, outputFileNames } from './chain/files.ts'
+import { hdfsBytesReadAndWrittenByJob, inputFileNames, outputFileNames } from './chain/files.ts'
 import { chainProgressOf } from './chain/progress.ts'
 import { type MapReduceCluster, mapReduceClusterOf, readOutputFile } from './cluster.ts'
 import { hadoopTaskCounters } from './counters.ts'
@@ -9,7 +9,7 @@ import { decodePairValue } from './data/byteStrings.ts'
 import { keyAsText } from './data/keys.ts'
 import { findReportOfReduceTask, parseOutputFile } from './data/outputFile.ts'
 import { parseKeysWithValues } from './data/pairs.ts'
-import { splitOutputLines } from './recorded/replay.ts'
+import { splitOutputIntoKeyValuePairs } from './recorded/replay.ts'
 import {
   formatAttemptId,
   type MapReduceJob,
@@ -62,7 +62,7 @@ function timeBetween(first: MapReduceJob, last: MapReduceJob, { operations }: Wo
 function chainedJobs(cluster: MapReduceCluster, world: World<MapReduceState>) {
   const jobs = chainProgressOf(cluster)
   return jobs.map(({ job, name, round, reducers, status, record }) => {
-    const { read, written } = record === undefined ? { read: 0, written: 0 } : hdfsBytesOfJob(record)
+    const { read, written } = record === undefined ? { read: 0, written: 0 } : hdfsBytesReadAndWrittenByJob(record)
     return {
       job,
       name: name ?? null,
@@ -111,7 +111,7 @@ export function readJobOutput(
     const content = readOutputFile(cluster, reducer)
     if (content === undefined) return []
     // The values of a prerecorded job are always text.
-    if (recordedOutput) return [{ reducer, pairs: splitOutputLines(decodeUtf8(content)) }]
+    if (recordedOutput) return [{ reducer, pairs: splitOutputIntoKeyValuePairs(decodeUtf8(content)) }]
     const pairs = parseOutputFile(content, findReportOfReduceTask(world, reducer)?.stringLines)
     return [{ reducer, pairs: pairs.map(([key, value]) => [decodeUtf8(key), decodePairValue(value)] as const) }]
   })

@@ -1,6 +1,6 @@
 import type { Address, HandlerContext, Role } from '../../engine/kernel/role.ts'
 import { type Microseconds, secondsToMicroseconds } from '../../engine/kernel/time.ts'
-import type { MessageDelaySource } from '../../engine/network/transit.ts'
+import type { MessageDelayGenerator } from '../../engine/network/transit.ts'
 import { pseudocodeMutationsOf } from '../../engine/scenario/codeMutations.ts'
 import { withoutUndefinedFields } from '../collections.ts'
 import { plannedJobsOf } from './chain/jobs.ts'
@@ -40,11 +40,11 @@ export interface MapReduceSettings {
   /** Returns the time to sort and reduce `bytes` on a worker of this speed. */
   reduceTime(bytes: number, speed: number): Microseconds
   /** Returns the transit time of a message: the network delay plus the time to transfer its data at `net_mb_s`. */
-  transit(message: MapReduceMessage, network: MessageDelaySource, from: Address, to: Address): Microseconds
+  transit(message: MapReduceMessage, network: MessageDelayGenerator, from: Address, to: Address): Microseconds
   readonly isHdfsOnly: boolean
   /**
    * Whether block reports and re-replication are active from the start of the run. For a job in the MapReduce lab this
-   * is false: they start only when needed (see `nextCommandToStartMaintenance`).
+   * is false: they start only when needed (see `nextBlockMaintenanceStartCommand`).
    */
   readonly keepsBlocks: boolean
   /** Whether the master chooses the workers for its tasks. On Mesos, the resource offers determine the workers. */

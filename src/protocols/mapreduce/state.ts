@@ -31,7 +31,7 @@ export type DataLocality = 'node' | 'rack' | 'remote'
 
 /**
  * A number, a string, or a list or object as JSON. A string that looks like a number or JSON begins with
- * `STRING_TYPE_PREFIX`.
+ * `AMBIGUOUS_STRING_MARKER`.
  */
 export type ValueOfPair = number | ByteString
 
@@ -60,7 +60,7 @@ export interface UserJobFunctions {
   readonly partition?: string
   /** If omitted, the keys have the default sort order. */
   readonly compare?: string
-  /** If true, values get no `STRING_TYPE_PREFIX`, so the text "3" reaches reduce as a number. */
+  /** If true, values get no `AMBIGUOUS_STRING_MARKER`, so the text "3" reaches reduce as a number. */
   readonly parseTextValues?: boolean
 }
 
@@ -380,7 +380,7 @@ export interface ReduceAttempt extends WorkerAttempt {
    */
   grouped: ByteString | null
   /**
-   * The output pairs, one `key\tvalue\n` line each. String values may have `STRING_TYPE_PREFIX` here, but not in the
+   * The output pairs, one `key\tvalue\n` line each. String values may have `AMBIGUOUS_STRING_MARKER` here, but not in the
    * file in HDFS.
    */
   output: ByteString | null

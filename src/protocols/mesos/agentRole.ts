@@ -4,13 +4,13 @@ import type { MesosMessageOf, TaskStatusUpdate } from './messages.ts'
 import { copyResources } from './resources.ts'
 import {
   type AgentState,
-  type AgentTask,
-  findAgentTask,
   findTaskAttempt,
+  findTaskRunningOnAgent,
   isSameAttempt,
+  MAX_JOINS_PER_AGENT,
   MAX_MESOS_SEND_ATTEMPTS,
-  MAX_TIMES_AGENT_JOINS,
   type MesosTaskAttempt,
+  type TaskRunningOnAgent,
   type TerminalTaskState,
   toTaskLaunch,
 } from './state.ts'
@@ -22,7 +22,7 @@ import {
 export const mesosAgentRole: MesosRole<AgentState> = {
   onCommand(a, command, ctx) {
     if (command.do === 'start') beginSession(a, ctx)
-    if (command.do === 'finish') finishTask(a, findAgentTask(a, command), ctx)
+    if (command.do === 'finish') finishTask(a, findTaskRunningOnAgent(a, command), ctx)
   },
 
   onMessage(a, message, from, ctx) {
@@ -162,13 +162,13 @@ function runTask(a: AgentState, { launch, session, info }: MesosMessageOf<'runTa
  * Finishes a task. The agent frees the task's resources immediately. The master frees them only when it receives the
  * status update.
  */
-function finishTask(a: AgentState, task: AgentTask | undefined, ctx: MesosHandlerContext): void {
+function finishTask(a: AgentState, task: TaskRunningOnAgent | undefined, ctx: MesosHandlerContext): void {
   if (task === undefined) return
   endTask(a, task, 'finished', ctx)
   ctx.note?.({ kind: 'taskFinished', launch: toTaskLaunch(task, String(ctx.self)) })
 }
 
-function endTask(a: AgentState, task: AgentTask, state: TerminalTaskState, ctx: MesosHandlerContext): void {
+function endTask(a: AgentState, task: TaskRunningOnAgent, state: TerminalTaskState, ctx: MesosHandlerContext): void {
   cancelTimerIfSet(task.timer, ctx)
   ctx.reply(task.operation, { state })
   const attempt = attemptOf(task)
@@ -201,7 +201,7 @@ function shutdownFramework(a: AgentState, framework: string, ctx: MesosHandlerCo
 function shutdown(a: AgentState, { session, stop }: MesosMessageOf<'shutdownAgent'>, ctx: MesosHandlerContext): void {
   if (session !== a.session) return ctx.note?.({ kind: 'oldShutdownIgnored' })
   ctx.note?.({ kind: 'agentShutDown', taskCount: a.tasks.length })
-  if (!stop && a.session < MAX_TIMES_AGENT_JOINS) return beginSession(a, ctx, true)
+  if (!stop && a.session < MAX_JOINS_PER_AGENT) return beginSession(a, ctx, true)
   for (const task of a.tasks) ctx.reply(task.operation, { state: 'lost' })
   a.tasks = []
   a.executors = {}

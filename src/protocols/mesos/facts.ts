@@ -1,4 +1,4 @@
-import type { FactOf, FactWithoutFields } from '../../engine/kernel/fact.ts'
+import type { FactUnionFromTable, FactWithoutFields } from '../../engine/kernel/fact.ts'
 import type { HandlerContext, Role, TimerId } from '../../engine/kernel/role.ts'
 import type { Microseconds } from '../../engine/kernel/time.ts'
 import type { FrameworkShare } from './allocator/modules.ts'
@@ -6,7 +6,7 @@ import type { RoleQuota } from './allocator/quota.ts'
 import type { MesosCommand, MesosMessage, MesosTimer, TaskStatusUpdate } from './messages.ts'
 import type { OfferedResourceList, Resources } from './resources.ts'
 import type { AllocationModuleName } from './scenario/config.ts'
-import type { AllocationDecision, FrameworkState, MesosTaskPlacement, TaskLaunch } from './state.ts'
+import type { FrameworkState, MesosTaskPlacement, OfferAllocationDecision, TaskLaunch } from './state.ts'
 
 type Names = readonly string[]
 
@@ -14,8 +14,8 @@ type Names = readonly string[]
 type Architecture = FrameworkState['scheduler']
 
 /** The events that the master reports to the narration about offers and the frameworks' replies. */
-export type MesosAllocationFact = FactOf<{
-  offerMade: { decision: AllocationDecision; allocator: AllocationModuleName; isFirstInRound: boolean }
+export type MesosAllocationFact = FactUnionFromTable<{
+  offerMade: { decision: OfferAllocationDecision; allocator: AllocationModuleName; isFirstInRound: boolean }
   /** `holders` are the frameworks that have not answered their offers. */
   noOfferMade: {
     isUserRequest: boolean
@@ -61,7 +61,7 @@ export type MesosAllocationFact = FactOf<{
 }>
 
 /** The events that the master reports to the narration about agents, frameworks and other masters. */
-export type MesosMembershipFact = FactOf<{
+export type MesosMembershipFact = FactUnionFromTable<{
   masterStarted: { isLeader: boolean }
   leaderElected: { awaitedAgentCount: number }
   leaderCrashed: { hasStandby: boolean }
@@ -118,12 +118,12 @@ export type MesosMembershipFact = FactOf<{
 }>
 
 /** The events that both agents and frameworks report to the narration. */
-export type MesosAgentOrFrameworkFact = FactOf<{
+export type MesosAgentOrFrameworkFact = FactUnionFromTable<{
   registrationConfirmed: { role: 'agent' | 'framework' }
   otherMasterIgnored: { role: 'agent' | 'framework'; leader: string }
 }>
 
-export type MesosAgentFact = FactOf<{
+export type MesosAgentFact = FactUnionFromTable<{
   agentRegistering: { total: Resources; taskCount: number; wasDropped: boolean }
   reportSent: { taskCount: number }
   taskStarted: { launch: TaskLaunch; isNewExecutor: boolean }
@@ -135,7 +135,7 @@ export type MesosAgentFact = FactOf<{
   oldShutdownIgnored: FactWithoutFields
 }>
 
-export type MesosFrameworkFact = FactOf<{
+export type MesosFrameworkFact = FactUnionFromTable<{
   frameworkRegistering: { taskCount: number }
   configured: { refuse_us: Microseconds; suppresses: boolean }
   tasksSubmitted: { tasks: Names }

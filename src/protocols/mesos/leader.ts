@@ -1,5 +1,5 @@
 import { areSeparatedByPartition } from '../../engine/network/partition.ts'
-import { FIRST_MESOS_MASTER, MAX_MASTER_EPOCH, type MesosMasterState } from './state.ts'
+import { FIRST_MESOS_MASTER_NAME, MAX_MASTER_EPOCH, type MesosMasterState } from './state.ts'
 import type { MesosWorld } from './world.ts'
 
 /**
@@ -12,12 +12,12 @@ export function mesosLeaderOf(world: MesosWorld): string {
     const { leading, epoch } = world.state(name) as MesosMasterState
     return leading ? epoch : 0
   }
-  return masters.reduce((latest, name) => (epochOf(name) > epochOf(latest) ? name : latest), FIRST_MESOS_MASTER)
+  return masters.reduce((latest, name) => (epochOf(name) > epochOf(latest) ? name : latest), FIRST_MESOS_MASTER_NAME)
 }
 
 /** Returns the state of the master that leads at the start of a run. In most scenarios, it is the only master. */
 export const initialLeadingMasterState = (world: MesosWorld): MesosMasterState =>
-  world.state(FIRST_MESOS_MASTER) as MesosMasterState
+  world.state(FIRST_MESOS_MASTER_NAME) as MesosMasterState
 
 /** Returns whether a network partition separates a node from the leading master. */
 export const isPartitionedFromMesosLeader = (world: MesosWorld, name: string): boolean =>

@@ -211,16 +211,16 @@ export function formatMesosMessage(message: MesosMessage): string {
     case 'report':
       return `report: ${formatCount(message.tasks.length, 'task')}`
     case 'offer':
-      return `offer(${formatAgentList(message.parts)})`
+      return `offer(${formatAgentNamesInOffer(message.parts)})`
     case 'accept':
-      return `accept(${formatShortList(message.launches.map(({ task, agent }) => `${task} on ${agent}`))})`
+      return `accept(${formatTruncatedNameList(message.launches.map(({ task, agent }) => `${task} on ${agent}`))})`
     case 'decline':
-      return message.agents === null ? 'decline' : `decline(${formatShortList(message.agents)})`
+      return message.agents === null ? 'decline' : `decline(${formatTruncatedNameList(message.agents)})`
 
     case 'handOver':
       return `jobs: ${formatCount(message.tasks.length, 'task')}`
     case 'conflict':
-      return `conflict(${formatShortList(message.tasks)})`
+      return `conflict(${formatTruncatedNameList(message.tasks)})`
     case 'runTask':
       return `run(${message.launch.task})`
     case 'statusUpdate':
@@ -237,12 +237,12 @@ export function formatMesosMessage(message: MesosMessage): string {
 }
 
 /** Lists the agents of an offer, up to three: "S1, S2, S3 and 2 more". */
-export function formatAgentList(parts: OfferedResourceList): string {
-  return formatShortList(parts.map(({ agent }) => agent))
+export function formatAgentNamesInOffer(parts: OfferedResourceList): string {
+  return formatTruncatedNameList(parts.map(({ agent }) => agent))
 }
 
 /** Lists up to three names and counts the rest: "A, B, C and 2 more". */
-export function formatShortList(names: readonly string[]): string {
+export function formatTruncatedNameList(names: readonly string[]): string {
   const more = names.length - 3
   return more > 0 ? `${names.slice(0, 3).join(', ')} and ${more} more` : names.join(', ')
 }

@@ -6,11 +6,11 @@ import { MESOS_HEARTBEAT_KINDS, type MesosMessage, type MesosTimer } from './mes
 import { chooseMesosAmpleSet } from './model-check/ampleSet.ts'
 import { findWhyLivenessIsUndecided } from './model-check/livenessLimits.ts'
 import {
-  MAX_ALLOCATION_COUNT_DIFFERENCE,
+  MAX_ALLOCATION_LEAD_IN_STATE_KEY,
   stateKeyIfNodesAgreeWithMaster,
-  stateKeyWithoutCounters,
+  stateKeyIgnoringRoundCounters,
 } from './model-check/stateKeys.ts'
-import { doAllNodesAgreeWithMaster, isFaultlessMesosScenario } from './model-check/steadyCluster.ts'
+import { doAllNodesAgreeWithMaster, isOneMasterScenarioWithoutFaults } from './model-check/steadyCluster.ts'
 import type { MesosConfig } from './scenario/config.ts'
 import {
   type AgentState,
@@ -37,8 +37,8 @@ const TIMINGS: Readonly<Record<MesosTimer['kind'], TimerCategory>> = {
   session: 'watch',
 }
 
-const ALLOCATION_LEAD_ASSUMPTION = `and that a framework’s lead in offers received matters only up to ${MAX_ALLOCATION_COUNT_DIFFERENCE} offers`
-const ALLOCATION_LEAD_RULE = `If two shares are equal, the framework that has had fewer offers goes first. The search does not distinguish a lead of ${MAX_ALLOCATION_COUNT_DIFFERENCE} offered agents from a larger lead.`
+const ALLOCATION_LEAD_ASSUMPTION = `and that a framework’s lead in offers received matters only up to ${MAX_ALLOCATION_LEAD_IN_STATE_KEY} offers`
+const ALLOCATION_LEAD_RULE = `If two shares are equal, the framework that has had fewer offers goes first. The search does not distinguish a lead of ${MAX_ALLOCATION_LEAD_IN_STATE_KEY} offered agents from a larger lead.`
 
 export function mesosModelCheckSpec(
   scenario: Scenario,
@@ -51,11 +51,11 @@ export function mesosModelCheckSpec(
   // therefore not limit the number of rounds.
   const hasUnlimitedRounds = isReliable && isLiveness(property) && hasFinitelyManyKeys(scenario)
   const frameworkCount = countFrameworks(scenario)
-  const isFaultless = isReliable && crashes === 0 && isFaultlessMesosScenario(scenario)
+  const isFaultless = isReliable && crashes === 0 && isOneMasterScenarioWithoutFaults(scenario)
   return {
     ...(hasUnlimitedRounds && {
       hasUnlimitedRounds,
-      stateKey: stateKeyWithoutCounters,
+      stateKey: stateKeyIgnoringRoundCounters,
       restrictions: [ALLOCATION_LEAD_ASSUMPTION],
     }),
     findLivenessLimit: (world) => findWhyLivenessIsUndecided(world, property, hasUnlimitedRounds),
@@ -67,7 +67,7 @@ export function mesosModelCheckSpec(
         stateKey: (context) =>
           stateKeyIfNodesAgreeWithMaster(
             context,
-            hasUnlimitedRounds ? MAX_ALLOCATION_COUNT_DIFFERENCE : Number.POSITIVE_INFINITY,
+            hasUnlimitedRounds ? MAX_ALLOCATION_LEAD_IN_STATE_KEY : Number.POSITIVE_INFINITY,
           ),
       },
     }),
@@ -89,7 +89,7 @@ const isLiveness = (property: string | undefined): boolean =>
   mesosProperties.properties.some(({ name, kind }) => name === property && kind === 'eventually')
 
 /**
- * Whether the scenario has finitely many states once `stateKeyWithoutCounters` has removed the growing counters. This
+ * Whether the scenario has finitely many states once `stateKeyIgnoringRoundCounters` has removed the growing counters. This
  * holds only for the Mesos architecture with a single role.
  */
 function hasFinitelyManyKeys({ config }: Scenario): boolean {

@@ -1,7 +1,7 @@
-import type { ActivePseudocodeMutations, CodeMutation } from '../../engine/scenario/codeMutations.ts'
+import type { ActivePseudocodeMutations, MutablePseudocodeLine } from '../../engine/scenario/codeMutations.ts'
 
 /** The lines of the Mesos pseudocode that a scenario can disable or replace. */
-export const mesosMutations: readonly CodeMutation[] = [
+export const mesosMutations: readonly MutablePseudocodeLine[] = [
   { line: 'register.agent', instead: { twice: 'master: count the resources twice' } },
   { line: 'accept.book', canDisable: true },
   { line: 'decline.back', canDisable: true },

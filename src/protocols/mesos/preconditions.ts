@@ -1,5 +1,5 @@
+import type { ValidationError } from '../../engine/scenario/createExpectedGotError.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
-import type { ValidationError } from '../../engine/scenario/validationError.ts'
 import { isMesosLeaderUp } from './leader.ts'
 import {
   addResources,
@@ -8,12 +8,12 @@ import {
   type Resources,
   resourcesFit,
   resourcesNeededForLaunch,
-  resourcesOfOffers,
+  sumOfferedResourcesByAgent,
 } from './resources.ts'
 import type { MesosAction } from './scenario/config.ts'
 import { parseMesosAction } from './scenario/parseAction.ts'
 import { toMesosTaskSpecs } from './scenario/specs.ts'
-import { type FrameworkState, findAgentTask, type MesosNodeState } from './state.ts'
+import { type FrameworkState, findTaskRunningOnAgent, type MesosNodeState } from './state.ts'
 import { hasLiveMesosNodeWhere, type MesosWorld } from './world.ts'
 
 const preconditionError = (text: string): ValidationError[] => [{ path: '', text }]
@@ -54,7 +54,7 @@ function checkMesosAction(action: MesosAction, world: MesosWorld): ValidationErr
       return checkFrameworkAction(action, world)
     case 'finish':
       return errorUnless(
-        hasLiveMesosNodeWhere(world, 'agent', (agent) => findAgentTask(agent, action) !== undefined),
+        hasLiveMesosNodeWhere(world, 'agent', (agent) => findTaskRunningOnAgent(agent, action) !== undefined),
         `${action.framework}’s ${action.task} is not running at this step.`,
       )
     default:
@@ -96,7 +96,7 @@ function checkFrameworkAction(action: MesosFrameworkAction, world: MesosWorld): 
   if (action.do !== 'accept' && action.do !== 'decline') return []
   if (state.offers.length === 0) return preconditionError(`${action.framework} has no open offer at this step.`)
   if (action.do === 'accept') return checkLaunches(action, state)
-  const offered = resourcesOfOffers(state.offers)
+  const offered = sumOfferedResourcesByAgent(state.offers)
   const notOffered = action.agents?.find((agent) => !offered.has(agent))
   return errorUnless(notOffered === undefined, `Agent ${notOffered} is not included in any open offer.`)
 }
@@ -109,7 +109,7 @@ function checkLaunches(
   { framework, launches }: Extract<MesosAction, { do: 'accept' }>,
   state: FrameworkState,
 ): ValidationError[] {
-  const left = resourcesOfOffers(state.offers)
+  const left = sumOfferedResourcesByAgent(state.offers)
   const demands = new Map<string, Resources>()
   const named = new Set<string>()
   for (const { task, agent, ...given } of launches) {

@@ -3,10 +3,10 @@ import { getTasksBelievedActive } from './framework/heartbeat.ts'
 import { hasStandbyMaster, isMesosLeaderUp, isPartitionedFromMesosLeader, leadingMasterState } from './leader.ts'
 import { activeAgents, frameworksWantingOffers, isFrameworkRemoved, openOffersTo } from './master/allocationState.ts'
 import { didFrameworkMissTaskStart, isTaskPossiblyRunning } from './master/frameworks.ts'
-import { wereTooManyOffersUnused } from './master/offers.ts'
+import { hasTooManyUnusedOffersInARow } from './master/offers.ts'
 import { isLargeEnoughToOffer } from './resources.ts'
 import { canOfferAgentTo } from './schedulers/allocate.ts'
-import { globalQueueHasAllTasksOf } from './schedulers/global.ts'
+import { areAllTasksKnownToGlobalScheduler } from './schedulers/global.ts'
 import {
   type AgentState,
   type FrameworkState,
@@ -99,7 +99,7 @@ function frameworkIsUnsettled(state: FrameworkState, { name, isUp, isWaiting, wo
     entry.wishes !== state.wishes ||
     (hasUndeliveredOffer && offersMayHelp(world, master)) ||
     expected.some((task) => !isTaskPossiblyRunning(master, task) || didFrameworkMissTaskStart(master, task)) ||
-    (master.scheduler?.kind === 'global' && !globalQueueHasAllTasksOf(master, master.scheduler, name, state))
+    (master.scheduler?.kind === 'global' && !areAllTasksKnownToGlobalScheduler(master, master.scheduler, name, state))
   )
 }
 
@@ -127,7 +127,7 @@ function hasUnfinishedTasks(world: MesosWorld, agent?: string): boolean {
  */
 function offersMayHelp(world: MesosWorld, master: MesosMasterState): boolean {
   const isInstructed = (name: string) => frameworkStateOf(world, name).instructed
-  return !wereTooManyOffersUnused(master) || frameworksWantingOffers(master).some(isInstructed)
+  return !hasTooManyUnusedOffersInARow(master) || frameworksWantingOffers(master).some(isInstructed)
 }
 
 /**

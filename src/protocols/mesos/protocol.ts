@@ -25,7 +25,7 @@ import { mesosModelCheckSpec } from './modelCheckSpec.ts'
 import { mesosMutationFlagsOf } from './mutations.ts'
 import { checkMesosPreconditions, type MesosFrameworkAction } from './preconditions.ts'
 import { mesosHasPendingWork } from './progress.ts'
-import { formatResources, resourcesOfOffers } from './resources.ts'
+import { formatResources, sumOfferedResourcesByAgent } from './resources.ts'
 import { buildMesosResult } from './result.ts'
 import type { MesosAction, MesosConfig } from './scenario/config.ts'
 import { mesosScenarioFormat } from './scenario/format.ts'
@@ -41,7 +41,7 @@ import {
   toMesosTaskSpecs,
   toRoleQuota,
 } from './scenario/specs.ts'
-import { findAgentTask, type MesosNodeState } from './state.ts'
+import { findTaskRunningOnAgent, type MesosNodeState } from './state.ts'
 import { type MesosWorld, mesosNodesWithRole } from './world.ts'
 
 const POLICIES = {
@@ -189,7 +189,7 @@ function startNewNode(name: string, start: MesosCommand, world: MesosWorld): Mes
  */
 function finishTask(framework: string, task: string, world: MesosWorld): MesosInstruction[] {
   const runs = mesosNodesWithRole(world, 'agent').flatMap(([agent, state]) => {
-    const run = findAgentTask(state, { framework, task })
+    const run = findTaskRunningOnAgent(state, { framework, task })
     return run && world.status(agent) === 'up' ? [{ agent, attempt: run.attempt }] : []
   })
   const [last] = runs.sort((a, b) => b.attempt - a.attempt)
@@ -250,5 +250,5 @@ function hasTarget(action: MesosAction, world: MesosWorld): boolean {
 
 function offeredAgents(framework: string, world: MesosWorld): string[] {
   const state = world.state(framework)
-  return state?.role === 'framework' ? [...resourcesOfOffers(state.offers).keys()] : []
+  return state?.role === 'framework' ? [...sumOfferedResourcesByAgent(state.offers).keys()] : []
 }

@@ -13,12 +13,12 @@ export interface Resources {
 }
 
 /** The resources of one agent within an offer. */
-export interface AgentResources extends Resources {
+export interface ResourcesOnAgent extends Resources {
   readonly agent: string
 }
 
 /** The contents of an offer: the offered resources of each agent. */
-export type OfferedResourceList = readonly AgentResources[]
+export type OfferedResourceList = readonly ResourcesOnAgent[]
 
 /** The resource kinds in display order: CPU and memory first, then the optional kinds. */
 export const RESOURCE_KINDS = ['cpus', 'mem_gb', 'gpus', 'net_mbps'] as const
@@ -93,19 +93,19 @@ export function sumResources(all: readonly Resources[]): Resources {
 }
 
 /** Adds up the resources of each agent in a list that may name an agent several times. */
-export function sumResourcesByAgent(parts: readonly AgentResources[]): Map<string, Resources> {
+export function sumResourcesByAgent(parts: readonly ResourcesOnAgent[]): Map<string, Resources> {
   const sums = new Map<string, Resources>()
   for (const part of parts) sums.set(part.agent, addResources(sums.get(part.agent) ?? NO_RESOURCES, part))
   return sums
 }
 
 /** Converts a map from agent names to resources into a list with one entry for each agent. */
-export const toAgentResources = (byAgent: ReadonlyMap<string, Resources>): AgentResources[] =>
+export const toAgentResources = (byAgent: ReadonlyMap<string, Resources>): ResourcesOnAgent[] =>
   [...byAgent].map(([agent, resources]) => ({ agent, ...resources }))
 
 /** Returns the total resources that the offers contain on each agent. */
-export const resourcesOfOffers = (
-  offers: readonly { readonly parts: readonly AgentResources[] }[],
+export const sumOfferedResourcesByAgent = (
+  offers: readonly { readonly parts: readonly ResourcesOnAgent[] }[],
 ): Map<string, Resources> => sumResourcesByAgent(offers.flatMap(({ parts }) => parts))
 
 /** Returns whether `demand` is at most `supply` for every resource kind. */
@@ -132,14 +132,14 @@ export function isLargeEnoughToOffer({ cpus, mem_gb }: Resources): boolean {
 }
 
 /** Formats resources as "6 CPU, 4 GB", for labels that have no space for the brackets. */
-export function formatResourceAmounts(resources: Partial<Resources>): string {
+export function formatResourcesWithoutBrackets(resources: Partial<Resources>): string {
   return resourceKindsOf(resources)
     .map((kind) => formatResourceAmount(kind, resourceAmount(resources, kind)))
     .join(', ')
 }
 
 /** Formats resources as "<6 CPU, 4 GB>", the notation of the slides. */
-export const formatResources = (resources: Resources): string => `<${formatResourceAmounts(resources)}>`
+export const formatResources = (resources: Resources): string => `<${formatResourcesWithoutBrackets(resources)}>`
 
 export const RESOURCE_UNITS: Readonly<Record<ResourceKind, string>> = {
   cpus: 'CPU',

@@ -32,7 +32,7 @@ type MesosOperation<Subject> = UserOperation & {
 }
 
 /** Returns the operations about offers, task attempts or agents, in the order in which they began. */
-export function getMesosOperationsBySubject<Subject extends MesosOperationDescription['of']>(
+export function getMesosOperationsAbout<Subject extends MesosOperationDescription['of']>(
   { operations }: MesosWorld,
   subject: Subject,
 ): MesosOperation<Subject>[] {
@@ -48,7 +48,7 @@ export function buildMesosResult(world: MesosWorld): Record<string, unknown> {
   // Only the current leader's offers are open. Unanswered offers of earlier leaders count as rescinded.
   const open = new Set(master.offers.map(({ operation }) => operation))
   return {
-    offers: getMesosOperationsBySubject(world, 'offer').map(({ id, description, invoked_us, result: answer }) => ({
+    offers: getMesosOperationsAbout(world, 'offer').map(({ id, description, invoked_us, result: answer }) => ({
       time_us: invoked_us,
       framework: description.framework,
       resources: description.resources,
@@ -64,7 +64,7 @@ export function buildMesosResult(world: MesosWorld): Record<string, unknown> {
 function taskRows(world: MesosWorld) {
   const key = ({ framework, task, attempt }: MesosTaskAttempt) => JSON.stringify([framework, task, attempt])
   const runs = new Map(
-    getMesosOperationsBySubject(world, 'task').map((operation) => [key(operation.description), operation]),
+    getMesosOperationsAbout(world, 'task').map((operation) => [key(operation.description), operation]),
   )
   return mesosNodesWithRole(world, 'framework').flatMap(([framework, { tasks }]) => {
     return Object.entries(tasks).map(([task, { job, agent, prefers, attempt, ...one }]) => {
@@ -107,7 +107,7 @@ function dominantSharesOf(master: MesosMasterState): Record<string, ReturnType<t
  * by tasks divided by the CPU-seconds that the registered agents provided. The fraction is 0 if they provided none.
  */
 function utilization(world: MesosWorld): Partial<Record<ResourceKind, number>> {
-  const memberships = getMesosOperationsBySubject(world, 'agent')
+  const memberships = getMesosOperationsAbout(world, 'agent')
   const leftAt = new Map(
     memberships.map(({ description: { agent, session }, returned_us }) => [`${agent} ${session}`, returned_us]),
   )
@@ -119,7 +119,7 @@ function utilization(world: MesosWorld): Partial<Record<ResourceKind, number>> {
   for (const { description, invoked_us, returned_us } of memberships) {
     add(capacity, description.total, invoked_us, returned_us ?? world.now_us)
   }
-  for (const { description, invoked_us, returned_us } of getMesosOperationsBySubject(world, 'task')) {
+  for (const { description, invoked_us, returned_us } of getMesosOperationsAbout(world, 'task')) {
     const { agent, session } = description
     const end_us = Math.min(returned_us ?? world.now_us, leftAt.get(`${agent} ${session}`) ?? world.now_us)
     add(used, description, invoked_us, Math.max(invoked_us, end_us))

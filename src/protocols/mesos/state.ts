@@ -4,15 +4,15 @@ import type { FrameworkShare } from './allocator/modules.ts'
 import type { RoleQuota } from './allocator/quota.ts'
 import type { SkippedFramework } from './allocator/round.ts'
 import type { RankingReason } from './allocator/sorter.ts'
-import { type AgentResources, copyResources, type OfferedResourceList, type Resources } from './resources.ts'
+import { copyResources, type OfferedResourceList, type Resources, type ResourcesOnAgent } from './resources.ts'
 import type { AllocationModuleName, FrameworkConfig } from './scenario/config.ts'
 import type { NonMesosSchedulerState, SchedulerDecisionTime } from './schedulers/state.ts'
 
 /** The name of the initial leader. It is the only master unless the scenario configures more. */
-export const FIRST_MESOS_MASTER = 'master'
+export const FIRST_MESOS_MASTER_NAME = 'master'
 /** Returns "master", "master 2", "master 3" and so on. */
 export const mesosMasterNames = (count: number): string[] =>
-  Array.from({ length: count }, (_, i) => (i === 0 ? FIRST_MESOS_MASTER : `${FIRST_MESOS_MASTER} ${i + 1}`))
+  Array.from({ length: count }, (_, i) => (i === 0 ? FIRST_MESOS_MASTER_NAME : `${FIRST_MESOS_MASTER_NAME} ${i + 1}`))
 
 /** One attempt of a framework to run a task. A lost task is retried with the next attempt number. */
 export interface MesosTaskAttempt {
@@ -37,7 +37,7 @@ export type TerminalTaskState = 'finished' | 'killed' | 'lost'
 // ---- Agents
 
 /** A running task, as recorded by the agent that runs it. */
-export interface AgentTask extends Omit<TaskLaunch, 'agent'> {
+export interface TaskRunningOnAgent extends Omit<TaskLaunch, 'agent'> {
   /** The ID of the simulator's record of this attempt's start and end times. The run's result lists these times. */
   readonly operation: OperationId
   /** Fires when the task finishes. Null if the task runs until a finish action ends it. */
@@ -69,17 +69,17 @@ export interface AgentState {
   reporting: boolean
   /** The frameworks that have an executor on this agent, with the information that a new master needs about them. */
   executors: Record<string, FrameworkInfo>
-  tasks: AgentTask[]
+  tasks: TaskRunningOnAgent[]
   updates: UnacknowledgedUpdate[]
   /** The latest attempt number started on this agent, by framework and task. Prevents starting an attempt twice. */
   started: Record<string, Record<string, number>>
 }
 
 /** Returns the attempt of a task that runs on the agent, or undefined if the task does not run there. */
-export const findAgentTask = (
+export const findTaskRunningOnAgent = (
   { tasks }: AgentState,
   { framework, task }: Omit<MesosTaskAttempt, 'attempt'>,
-): AgentTask | undefined => tasks.find((running) => running.framework === framework && running.task === task)
+): TaskRunningOnAgent | undefined => tasks.find((running) => running.framework === framework && running.task === task)
 
 // ---- Frameworks
 
@@ -296,7 +296,7 @@ export interface UnansweredOffer {
   readonly id: number
   readonly framework: string
   readonly operation: OperationId
-  parts: AgentResources[]
+  parts: ResourcesOnAgent[]
   timer: TimerId | null
   /** The tasks that a global scheduler has assigned to these resources. */
   readonly tasks: readonly MesosTaskPlacement[] | undefined
@@ -322,7 +322,7 @@ export interface OfferFilter extends Resources {
 }
 
 /** One decision of the allocation module: the shares of all frameworks and the resulting offer. */
-export interface AllocationDecision {
+export interface OfferAllocationDecision {
   readonly offer: number
   readonly picked: string
   readonly parts: OfferedResourceList
@@ -402,7 +402,7 @@ export interface MesosMasterState {
    */
   fruitless: number
   /** The most recent allocation decisions, newest last. */
-  ledger: AllocationDecision[]
+  ledger: OfferAllocationDecision[]
   /**
    * The state of an alternative scheduler architecture. Undefined means Mesos, which offers each resource to one
    * framework at a time.
@@ -425,7 +425,7 @@ export const MAX_MESOS_SEND_ATTEMPTS = 10
  */
 export const MAX_MASTER_EPOCH = 20
 /** Maximum number of times an agent joins the cluster. An agent that is marked dead this often shuts down. */
-export const MAX_TIMES_AGENT_JOINS = 10
+export const MAX_JOINS_PER_AGENT = 10
 
 /** Appends an item, then trims the list to its last `length` items. */
 export function pushAndDropOldest<T>(list: T[], item: T, length: number): void {

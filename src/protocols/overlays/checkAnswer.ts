@@ -4,17 +4,17 @@ import type { DhtLookupResult, DhtLookupVerdict, DhtOperation } from '../dht/loo
 import { getOverlayGlobalView } from './globalView.ts'
 import type { OverlayNodeState } from './peer.ts'
 
-export interface OverlayAnswerVerdict extends DhtLookupVerdict {
+export interface OverlayLookupVerdict extends DhtLookupVerdict {
   /**
    * The node that is really responsible for the key, computed from all live members. Null if no node is responsible.
    */
   readonly responsible: DhtId | null
 }
 
-export function checkOverlayAnswer(
+export function checkOverlayLookupResult(
   { description, result }: UserOperation,
   world: RunningWorld<OverlayNodeState>,
-): OverlayAnswerVerdict {
+): OverlayLookupVerdict {
   const { owner, value } = result as DhtLookupResult
   const { groundTruth, overlay } = getOverlayGlobalView(world)
   const responsible = groundTruth.ownerOf((description as DhtOperation).key) ?? null
@@ -22,5 +22,5 @@ export function checkOverlayAnswer(
 }
 
 /** Whether an answer names the wrong node. A failed lookup names no node, so it does not count as wrong. */
-export const isWrongOverlayAnswer = ({ result, judgement }: UserOperation): boolean =>
+export const hasWrongOverlayLookupResult = ({ result, judgement }: UserOperation): boolean =>
   (judgement as DhtLookupVerdict | undefined)?.ok === false && (result as DhtLookupResult).owner !== null

@@ -22,7 +22,7 @@ export type OverlayName = (typeof OVERLAY_NAMES)[number]
 /**
  * The maximum number of initial nodes whose joins are simulated before a run. More would block the page for too long.
  */
-export const MAX_SIMULATED_JOINS = 64
+export const MAX_JOINS_SIMULATED_BEFORE_RUN = 64
 
 export const overlayConfigSchema = strictObjectSchema({
   overlay: withDescription('The DHT protocol that the nodes run.', v.picklist(OVERLAY_NAMES)),
@@ -38,7 +38,7 @@ export const overlayConfigSchema = strictObjectSchema({
   ),
   names: nodeAndKeyNamesSchema,
   tables: optionalField(
-    `How the initial routing tables are built: "joined" simulates every join, and "computed" calculates them from the list of nodes. The default is "joined" for up to ${MAX_SIMULATED_JOINS} nodes.`,
+    `How the initial routing tables are built: "joined" simulates every join, and "computed" calculates them from the list of nodes. The default is "joined" for up to ${MAX_JOINS_SIMULATED_BEFORE_RUN} nodes.`,
     v.picklist(['joined', 'computed']),
   ),
   dimensions: optionalField(

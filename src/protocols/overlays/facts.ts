@@ -1,4 +1,4 @@
-import type { FactOf, FactWithoutFields } from '../../engine/kernel/fact.ts'
+import type { FactUnionFromTable, FactWithoutFields } from '../../engine/kernel/fact.ts'
 import type { DhtFact } from '../dht/facts.ts'
 import type { DhtContext } from '../dht/forwardingContext.ts'
 import type { DhtId } from '../dht/identifiers.ts'
@@ -13,7 +13,10 @@ import type { IdDigitFormat } from './prefix/digits.ts'
 
 type Ids = readonly DhtId[]
 
-/** Why a node probes other nodes: they are in its tables, a reply named them, or they lie around an unowned area. */
+/**
+ * Why a node probes other nodes: they are in its own tables (`known`), a reply named them (`candidates`), or they may
+ * border a part of the CAN space whose owner is unknown (`fartherAway`).
+ */
 export type OverlayProbeReason = 'known' | 'candidates' | 'fartherAway'
 
 /** The event that makes a CAN node send its zones to other nodes. */
@@ -26,7 +29,7 @@ export type EvidenceThatNodeIsAlive = 'probe' | 'probeReply' | 'pastryArrival' |
 export type SourceOfCopiedTableEntries = 'tableRows' | 'leafSet' | 'surrogateTable' | 'multicast'
 
 /** The facts that several overlays report, mostly about queries that are forwarded hop by hop. */
-export type FactCommonToOverlays = FactOf<{
+export type FactCommonToOverlays = FactUnionFromTable<{
   nothingChanged: FactWithoutFields
   refusedBeforeJoin: { input: OverlayMessage | OverlayKeyOperation | 'repair' }
   joinRequested: { via: DhtId }
@@ -46,7 +49,7 @@ export type FactCommonToOverlays = FactOf<{
   probesSent: { to: Ids; reason: OverlayProbeReason }
 }>
 
-export type CanOverlayFact = FactOf<{
+export type CanOverlayFact = FactUnionFromTable<{
   canHopChosen: { task: OverlayKeyOperation; point: CanPoint; hop: DhtNextHop | null }
   /** `splitAxis` is undefined if the node gives away a whole zone. */
   zoneGiven: { to: DhtId; splitAxis: number | undefined }
@@ -64,7 +67,7 @@ export type CanOverlayFact = FactOf<{
 }>
 
 /** The facts of Pastry and Tapestry, which both route by prefix. */
-export type PrefixOverlayFact = FactOf<{
+export type PastryOrTapestryFact = FactUnionFromTable<{
   probeAnswered: FactWithoutFields
   probeTimedOut: { to: DhtId; isRemoved: boolean }
   probingFinished: FactWithoutFields
@@ -99,7 +102,7 @@ export type PrefixOverlayFact = FactOf<{
   multicastFinished: { newcomer: DhtId }
 }>
 
-export type KademliaOverlayFact = FactOf<{
+export type KademliaOverlayFact = FactUnionFromTable<{
   kademliaJoinStarted: { via: DhtId }
   kademliaOperationStarted: { task: OverlayKeyOperation }
   /** `before` and `after` are all k-buckets of the node, before and after it added the contact. */
@@ -133,6 +136,6 @@ export type KademliaOverlayFact = FactOf<{
   keyRepublished: { key: DhtId }
 }>
 
-export type OverlayFact = DhtFact | FactCommonToOverlays | CanOverlayFact | PrefixOverlayFact | KademliaOverlayFact
+export type OverlayFact = DhtFact | FactCommonToOverlays | CanOverlayFact | PastryOrTapestryFact | KademliaOverlayFact
 
 export type OverlayContext = DhtContext<OverlayMessage, DhtRequestTimeout, OverlayFact>

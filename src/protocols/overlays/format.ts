@@ -1,14 +1,19 @@
 import { RandomStream } from '../../engine/kernel/random.ts'
-import type { ScenarioFormat } from '../../engine/scenario/parse.ts'
+import { createExpectedGotError, type ValidationError } from '../../engine/scenario/createExpectedGotError.ts'
+import type { ScenarioParsingRules } from '../../engine/scenario/parse.ts'
 import { scenarioSchema } from '../../engine/scenario/schema.ts'
 import { isObject } from '../../engine/scenario/schemaHelpers.ts'
-import { type ValidationError, validationError } from '../../engine/scenario/validationError.ts'
 import { warnAboutNamesResemblingIds } from '../dht/nameWarnings.ts'
 import { convertIdentifiersToNumbers } from '../dht/resolveIdentifiers.ts'
 import { validateDhtActions, validateDhtKeys, validateDhtNodes } from '../dht/validation.ts'
 import { validateAtMost } from '../formatChecks.ts'
-import { MAX_SIMULATED_JOINS, type OverlayConfig, overlayActionSchema, overlayConfigSchema } from './config.ts'
-import { getOverlayJoinOrder } from './population.ts'
+import {
+  MAX_JOINS_SIMULATED_BEFORE_RUN,
+  type OverlayConfig,
+  overlayActionSchema,
+  overlayConfigSchema,
+} from './config.ts'
+import { initialOverlayIdsInJoinOrder } from './population.ts'
 import { overlayProperties } from './properties.ts'
 import { OVERLAY_LINES_USER_CAN_DISABLE } from './settings.ts'
 
@@ -20,7 +25,7 @@ const MAX_OVERLAY_NODES = 4096
 const MAX_KEYS = 1000
 
 /** The scenario format of the overlays lab: the schema and the checks that involve several fields. */
-export const overlayScenarioFormat: ScenarioFormat = {
+export const overlayScenarioFormat: ScenarioParsingRules = {
   schema: scenarioSchema('overlays', overlayConfigSchema, overlayActionSchema),
   resolve: convertIdentifiersToNumbers,
   warnings: warnAboutNamesResemblingIds,
@@ -34,7 +39,7 @@ export const overlayScenarioFormat: ScenarioFormat = {
     const actions = Array.isArray(document.actions) ? (document.actions as Record<string, unknown>[]) : []
     const canComputeNodes = hasNodes && nodeErrors.length === 0 && isValidAt(['seed'])
     const first = canComputeNodes
-      ? getOverlayJoinOrder(config, new RandomStream(Number(document.seed ?? 1), 'workload'))
+      ? initialOverlayIdsInJoinOrder(config, new RandomStream(Number(document.seed ?? 1), 'workload'))
       : undefined
     return [
       ...nodeErrors,
@@ -43,7 +48,7 @@ export const overlayScenarioFormat: ScenarioFormat = {
       ...validateDhtActions(actions, { size: 2 ** config.bits, first, whole: 'overlay' }, isValidAt),
       ...actions.flatMap((one, i) =>
         isValidAt(['actions', i]) && one.do === 'join' && one.via === one.node
-          ? [validationError(`actions[${i}].via`, 'a node other than the joining node', one.via)]
+          ? [createExpectedGotError(`actions[${i}].via`, 'a node other than the joining node', one.via)]
           : [],
       ),
     ]
@@ -53,9 +58,15 @@ export const overlayScenarioFormat: ScenarioFormat = {
 function validateNodes({ nodes, bits, tables }: OverlayConfig): ValidationError[] {
   const count = Array.isArray(nodes) ? nodes.length : nodes.count
   const maxNodes = Math.min(MAX_OVERLAY_NODES, 2 ** bits)
-  if (count < 1 || count > maxNodes) return [validationError('config.nodes', `1 to ${maxNodes} nodes`, count)]
-  if (tables === 'joined' && count > MAX_SIMULATED_JOINS)
-    return [validationError('config.tables', `"computed" for more than ${MAX_SIMULATED_JOINS} nodes`, tables)]
+  if (count < 1 || count > maxNodes) return [createExpectedGotError('config.nodes', `1 to ${maxNodes} nodes`, count)]
+  if (tables === 'joined' && count > MAX_JOINS_SIMULATED_BEFORE_RUN)
+    return [
+      createExpectedGotError(
+        'config.tables',
+        `"computed" for more than ${MAX_JOINS_SIMULATED_BEFORE_RUN} nodes`,
+        tables,
+      ),
+    ]
   return Array.isArray(nodes) ? validateDhtNodes(nodes, 2 ** bits) : []
 }
 
@@ -69,6 +80,6 @@ function validateKeys(config: OverlayConfig): ValidationError[] {
 function validateDigitBits({ overlay, bits, digitBits }: OverlayConfig): ValidationError[] {
   const hasDigits = overlay === 'pastry' || overlay === 'tapestry'
   return hasDigits && bits % digitBits > 0
-    ? [validationError('config.bits', `a multiple of digitBits (${digitBits})`, bits)]
+    ? [createExpectedGotError('config.bits', `a multiple of digitBits (${digitBits})`, bits)]
     : []
 }

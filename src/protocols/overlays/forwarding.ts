@@ -10,10 +10,10 @@ import type { OverlayMessage, OverlayMessageOf } from './messages.ts'
 import {
   deleteKeyAfterTransfer,
   EMPTY_LIST,
+  type ForwardedOverlayQuery,
   getKeysStoredOnOverlayNode,
   type OverlayKeyOperation,
   type OverlayNodeState,
-  type OverlayQuery,
   type PendingOverlayRequest,
   startOverlayRequestTimeout,
   storeOverlayKey,
@@ -26,9 +26,9 @@ interface QueryForwarder<S> {
    * Chooses and reports the next hop. The hop has `owner` set if the query has arrived. Returns null if there is no
    * route.
    */
-  chooseNextHop(n: S, query: OverlayQuery, ctx: OverlayContext): DhtNextHop | null
+  chooseNextHop(n: S, query: ForwardedOverlayQuery, ctx: OverlayContext): DhtNextHop | null
   /** Handles a join query at the member that is responsible for the new node's ID. */
-  acceptJoin(n: S, query: OverlayQuery, ctx: OverlayContext): void
+  acceptJoin(n: S, query: ForwardedOverlayQuery, ctx: OverlayContext): void
 }
 
 /**
@@ -71,7 +71,7 @@ function createQuery(
   task: OverlayKeyOperation,
   dead: readonly DhtId[],
   ctx: OverlayContext,
-): OverlayQuery {
+): ForwardedOverlayQuery {
   const origin = ctx.self
   return {
     errand: task,
@@ -83,7 +83,7 @@ function createQuery(
 }
 
 /** Stores or reads the key at the query's destination, and replies to the origin. */
-function serveQuery(n: OverlayNodeState, query: OverlayQuery, ctx: OverlayContext): void {
+function serveQuery(n: OverlayNodeState, query: ForwardedOverlayQuery, ctx: OverlayContext): void {
   const { errand } = query
   if (errand.item !== undefined && storeOverlayKey(n, errand.key, errand.item)) {
     ctx.note?.({ kind: 'valueStored', value: errand.item.value })
@@ -95,7 +95,7 @@ function serveQuery(n: OverlayNodeState, query: OverlayQuery, ctx: OverlayContex
 
 function respond(
   n: OverlayNodeState,
-  { origin, request, path, dead }: OverlayQuery,
+  { origin, request, path, dead }: ForwardedOverlayQuery,
   { owner, value }: Pick<DhtLookupResult, 'owner' | 'value'>,
   ctx: OverlayContext,
 ): void {
@@ -134,7 +134,7 @@ export function createQueryForwardingHandlers<S extends OverlayNodeState>(forwar
     route(n, createQuery(n, task, EMPTY_LIST, ctx), ctx)
   }
 
-  function route(n: S, query: OverlayQuery, ctx: OverlayContext): void {
+  function route(n: S, query: ForwardedOverlayQuery, ctx: OverlayContext): void {
     const hop = forwarder.chooseNextHop(n, query, ctx)
     if (hop === null) return respond(n, query, FAILED_DHT_LOOKUP, ctx)
     if (hop.owner) return query.errand.do === 'join' ? forwarder.acceptJoin(n, query, ctx) : serveQuery(n, query, ctx)

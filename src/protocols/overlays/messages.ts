@@ -3,7 +3,7 @@ import type { DhtId } from '../dht/identifiers.ts'
 import type { DhtLookupResult } from '../dht/lookupResults.ts'
 import type { ZoneAdvertisement, ZoneNeighbor, ZoneWithoutOwner } from './can/state.ts'
 import type { CanZone } from './can/zones.ts'
-import type { OverlayKeyOperation, OverlayQuery, OverlayStoredValue } from './peer.ts'
+import type { ForwardedOverlayQuery, OverlayKeyOperation, OverlayStoredValue } from './peer.ts'
 
 export type OverlayMessage = (OneWayMessage | (RequestOrReply & { readonly request: number })) &
   MessageWithSequenceNumber
@@ -11,7 +11,7 @@ export type OverlayMessage = (OneWayMessage | (RequestOrReply & { readonly reque
 /** The messages that carry a `request` number. The sender of a request waits for the reply with the same number. */
 type RequestOrReply =
   // Messages that forward a query in CAN, Pastry and Tapestry
-  | { readonly kind: 'route'; readonly query: OverlayQuery }
+  | { readonly kind: 'route'; readonly query: ForwardedOverlayQuery }
   | { readonly kind: 'ack' }
   | { readonly kind: 'answer'; readonly answer: DhtLookupResult }
   // Messages that only CAN uses

@@ -31,7 +31,7 @@ export interface OverlayKeyOperation {
 /**
  * A key operation, such as a lookup or a join, that is being forwarded from node to node. `errand` is the operation.
  */
-export interface OverlayQuery {
+export interface ForwardedOverlayQuery {
   readonly errand: OverlayKeyOperation
   readonly origin: DhtId
   /** The number of the origin's request. The final answer carries this number back to the origin. */
@@ -46,7 +46,7 @@ export interface OverlayQuery {
 type OverlayRequestPurpose =
   | { readonly for: 'answer'; readonly errand: OverlayKeyOperation }
   /** `query` is the query as this node received it, so that the node can retry with another next hop. */
-  | { readonly for: 'hop'; readonly query: OverlayQuery }
+  | { readonly for: 'hop'; readonly query: ForwardedOverlayQuery }
   | { readonly for: 'probe' | 'takeover' | 'turn' }
   | { readonly for: 'multicast'; readonly newcomer: DhtId }
   /**

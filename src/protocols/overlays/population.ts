@@ -4,10 +4,10 @@ import { DEFAULT_NETWORK } from '../../engine/network/network.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { pickDistinctRandomIntegers, runGeneratorToCompletion } from '../dht/distinctIntegers.ts'
 import { type DhtId, sortIdsAscending } from '../dht/identifiers.ts'
-import { initialDhtKeys } from '../dht/initialKeys.ts'
+import { buildInitialDhtKeysPausably } from '../dht/initialKeys.ts'
 import { generateHashedMachineIds } from '../dht/nameHashing.ts'
 import type { DhtRequestTimeout } from '../dht/pendingRequests.ts'
-import { MAX_SIMULATED_JOINS, type OverlayConfig } from './config.ts'
+import { MAX_JOINS_SIMULATED_BEFORE_RUN, type OverlayConfig } from './config.ts'
 import { GlobalViewOfOverlay } from './globalView.ts'
 import type { OverlayCommand, OverlayMessage } from './messages.ts'
 import { OVERLAYS_BY_NAME } from './overlaysByName.ts'
@@ -19,7 +19,7 @@ import { getOverlaySettings } from './settings.ts'
 type OverlayKernel = Kernel<OverlayNodeState, OverlayMessage, DhtRequestTimeout, OverlayCommand>
 
 /** Returns the initial nodes in join order. */
-export function getOverlayJoinOrder(
+export function initialOverlayIdsInJoinOrder(
   { nodes, bits }: Pick<OverlayConfig, 'nodes' | 'bits'>,
   workload: RandomStream,
 ): readonly DhtId[] {
@@ -35,7 +35,7 @@ export function getOverlayJoinOrder(
 }
 
 /** Yields members with correct routing tables, without simulating any messages. `ids` is in join order. */
-export function* createMembersWithCorrectTables(
+export function* createConvergedOverlayNodes(
   ids: readonly DhtId[],
   rules: OverlaySettings,
   seed: number,
@@ -52,7 +52,7 @@ export function* createMembersWithCorrectTables(
 function createSetupKernel(config: OverlayConfig, ids: readonly DhtId[], seed: number): OverlayKernel {
   const rules = getOverlaySettings({ config, network: DEFAULT_NETWORK })
   const kernel: OverlayKernel = new Kernel(createOverlayBehavior(rules), DEFAULT_NETWORK, seed)
-  for (const [id, state] of createMembersWithCorrectTables(ids, rules, seed)) kernel.addNode(id, state)
+  for (const [id, state] of createConvergedOverlayNodes(ids, rules, seed)) kernel.addNode(id, state)
   return kernel
 }
 
@@ -90,13 +90,13 @@ export function* createInitialOverlayNodes(
 }
 
 function buildOverlay(config: OverlayConfig, seed: number, workload: RandomStream): OverlayKernel {
-  const ids = getOverlayJoinOrder(config, workload)
-  const { tables = ids.length <= MAX_SIMULATED_JOINS ? 'joined' : 'computed' } = config
+  const ids = initialOverlayIdsInJoinOrder(config, workload)
+  const { tables = ids.length <= MAX_JOINS_SIMULATED_BEFORE_RUN ? 'joined' : 'computed' } = config
   const kernel = createSetupKernel(config, tables === 'joined' ? ids.slice(0, 1) : ids, seed)
   for (let i = kernel.addresses.length; i < ids.length; i++)
     runToCompletion(kernel, ids[i] as DhtId, { do: 'join', via: ids[workload.below(i)] as DhtId })
   const { groundTruth, overlay } = new GlobalViewOfOverlay(kernel)
-  for (const [key, value] of runGeneratorToCompletion(initialDhtKeys(config, workload))) {
+  for (const [key, value] of runGeneratorToCompletion(buildInitialDhtKeysPausably(config, workload))) {
     // Simulate the put only if it leaves pointers along its route (Tapestry). Otherwise store the key directly.
     if (overlay.pointers !== undefined)
       runToCompletion(kernel, ids[workload.below(ids.length)] as DhtId, { do: 'put', key, value, version: 0 })

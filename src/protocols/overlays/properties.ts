@@ -1,15 +1,15 @@
 import {
   createPropertySuite,
+  createVerdictFromViolations,
   nothingToCheckVerdict,
   type Property,
   type PropertySuite,
   type PropertyVerdict,
   VERDICT_NOT_APPLICABLE,
-  verdictFromViolatingItems,
 } from '../../engine/checker/property.ts'
 import { type DhtId, sortIdsAscending } from '../dht/identifiers.ts'
 import type { DhtLookupResult } from '../dht/lookupResults.ts'
-import { isWrongOverlayAnswer } from './checkAnswer.ts'
+import { hasWrongOverlayLookupResult } from './checkAnswer.ts'
 import type { OverlayName } from './config.ts'
 import { GlobalViewOfOverlay, getOverlayGlobalView } from './globalView.ts'
 import type { RoutingTableInvariantName } from './overlay.ts'
@@ -144,7 +144,7 @@ const PROPERTIES: readonly CheckedProperty[] = [
         ({ result }) => result !== undefined && (result as DhtLookupResult).owner !== null,
       )
       return hasAnswers
-        ? new Set(operations.filter(isWrongOverlayAnswer).map((operation) => operation.node as DhtId))
+        ? new Set(operations.filter(hasWrongOverlayLookupResult).map((operation) => operation.node as DhtId))
         : nothingToCheckVerdict('no lookups yet')
     },
   },
@@ -156,7 +156,7 @@ export const overlayProperties: PropertySuite<OverlayNodeState> = createProperty
     ...property,
     check(view: GlobalViewOfOverlay) {
       const found = checkView(view)
-      return 'holds' in found ? found : verdictFromViolatingItems(sortIdsAscending(found))
+      return 'holds' in found ? found : createVerdictFromViolations(sortIdsAscending(found))
     },
   })),
   (world) => ({

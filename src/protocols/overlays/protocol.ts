@@ -6,13 +6,13 @@ import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import { definePseudocodeProcedure } from '../definePseudocodeProcedure.ts'
 import { SEQUENCE_NUMBER_FIELDS, withDuplicateSuppression } from '../dht/duplicateSuppression.ts'
-import { createNamesFieldOfRunResult } from '../dht/hashedNames.ts'
+import { namedIdentifiersAsResultField } from '../dht/hashedNames.ts'
 import type { DhtId } from '../dht/identifiers.ts'
 import { instructionsForCommonDhtAction, instructionsToStartDhtNode, nodesTargetedByAction } from '../dht/liveNodes.ts'
 import { buildDhtRunResult } from '../dht/lookupResults.ts'
 import type { DhtRequestTimeout } from '../dht/pendingRequests.ts'
-import { createDhtActionChecks } from '../dht/preconditions.ts'
-import { checkOverlayAnswer } from './checkAnswer.ts'
+import { createDhtPreconditionChecks } from '../dht/preconditions.ts'
+import { checkOverlayLookupResult } from './checkAnswer.ts'
 import type { OverlayAction, OverlayConfig } from './config.ts'
 import { OVERLAY_FIELD_LABELS } from './fieldLabels.ts'
 import { overlayScenarioFormat } from './format.ts'
@@ -57,10 +57,10 @@ export const overlayProtocol: LabProtocol<OverlayNodeState, OverlayMessage, DhtR
   instructions: (action, world) => instructions(action as unknown as OverlayAction, world),
   label: formatOverlayMessage,
   result: (world) => buildDhtRunResult(world, describeNode),
-  script: createDhtActionChecks<OverlayNodeState>((n) => n.isMember, 'overlay'),
+  script: createDhtPreconditionChecks<OverlayNodeState>((n) => n.isMember, 'overlay'),
   checking: {
     monitors: createOverlayMonitors,
-    evaluateResult: checkOverlayAnswer,
+    evaluateResult: checkOverlayLookupResult,
     modelCheckSpec: () => ({ arrivesImmediately: ({ kind }) => kind === 'ack' }),
   },
   display: {
@@ -78,7 +78,7 @@ export const overlayProtocol: LabProtocol<OverlayNodeState, OverlayMessage, DhtR
         ...overlay.parameters(rules),
       }
     },
-    legend: createNamesFieldOfRunResult,
+    legend: namedIdentifiersAsResultField,
   },
 }
 

@@ -1,4 +1,4 @@
-import type { Behavior, Role } from '../../engine/kernel/role.ts'
+import type { ProtocolBehavior, Role } from '../../engine/kernel/role.ts'
 import type { DhtId } from '../dht/identifiers.ts'
 import { type DhtOperation, FAILED_DHT_LOOKUP } from '../dht/lookupResults.ts'
 import { type DhtRequestTimeout, endDhtRequest } from '../dht/pendingRequests.ts'
@@ -18,7 +18,7 @@ const MEMBER_ONLY_MESSAGES: ReadonlySet<OverlayMessage['kind']> = new Set([
   'multicast',
 ])
 
-export type OverlayBehavior = Behavior<OverlayNodeState, OverlayMessage, DhtRequestTimeout, OverlayCommand>
+export type OverlayBehavior = ProtocolBehavior<OverlayNodeState, OverlayMessage, DhtRequestTimeout, OverlayCommand>
 
 /** Returns the event handlers that the kernel runs for the nodes of an overlay. */
 export function createOverlayBehavior(rules: OverlaySettings): OverlayBehavior {

@@ -1,4 +1,4 @@
-import { integersBetween } from '../../engine/text/collections.ts'
+import { inclusiveIntegerRange } from '../../engine/text/collections.ts'
 
 /**
  * Returns C(n, k). The result is exact for n ≤ 50, where every intermediate value stays below 2^53. Above that, it is
@@ -25,7 +25,7 @@ export function countQuorumPairs(n: number, w: number, r: number): QuorumPairCou
 
 /** Returns all subsets of n replicas that have `size` members, as bit masks. */
 export function listSubsetsAsBitMasks(n: number, size: number): number[] {
-  return integersBetween(0, 2 ** n - 1).filter((bits) => bitMaskToIndices(bits).length === size)
+  return inclusiveIntegerRange(0, 2 ** n - 1).filter((bits) => bitMaskToIndices(bits).length === size)
 }
 
 /**
@@ -44,7 +44,7 @@ export function countToleratedFailures(n: number, need: number): number {
 
 /** Returns the indices of the set bits in a mask. */
 export function bitMaskToIndices(bits: number): number[] {
-  return integersBetween(0, 31 - Math.clz32(bits)).filter((i) => (bits & (1 << i)) !== 0)
+  return inclusiveIntegerRange(0, 31 - Math.clz32(bits)).filter((i) => (bits & (1 << i)) !== 0)
 }
 
 /**

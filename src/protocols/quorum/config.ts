@@ -83,7 +83,7 @@ const level = unionSchemaWithOptionSelector([voteCount, v.picklist(QUORUM_LEVEL_
 )
 
 /** The schemas of the fields N, W and R, for a store in which every replica has one vote. */
-export const quorumSizeSchemasWithoutVotes = {
+export const unweightedQuorumSizeSchemas = {
   n: withDescription('N: the number of replicas of each key.', count),
   w: withDescription('W: the size of the write quorum. A write waits for this many acknowledgments.', count),
   r: withDescription('R: the size of the read quorum. A read waits for this many responses.', count),
@@ -91,7 +91,7 @@ export const quorumSizeSchemasWithoutVotes = {
 
 export const quorumConfigSchema = strictObjectSchema({
   nodes: withDescription('The names of the storage nodes.', replicaList),
-  n: quorumSizeSchemasWithoutVotes.n,
+  n: unweightedQuorumSizeSchemas.n,
   w: withDescription(
     'W: the size of the write quorum. A write waits for this many acknowledgments (at most N), or for this many votes if replicas have votes.',
     voteCount,

@@ -1,4 +1,4 @@
-import type { FactOf, FactWithoutFields } from '../../engine/kernel/fact.ts'
+import type { FactUnionFromTable, FactWithoutFields } from '../../engine/kernel/fact.ts'
 import type { HandlerContext, Role } from '../../engine/kernel/role.ts'
 import type { MerkleComparison } from './anti-entropy/messages.ts'
 import type {
@@ -29,7 +29,7 @@ type Receiver = { to: QuorumNodeName }
  */
 export type WriteArrivingAtReplica = { key: string; old: ReplicaValueOrNil; copy: ReplicaValue }
 
-export type QuorumClientFact = FactOf<{
+export type QuorumClientFact = FactUnionFromTable<{
   putStarted: PutEvent<{ level: QuorumLevel | undefined }>
   /** An ack that does not complete the write quorum: the put still waits for more acks, or has already returned. */
   ackReceived: PutEvent<Sender & { hasNewer: boolean }>
@@ -74,7 +74,7 @@ export type QuorumClientFact = FactOf<{
   pendingOperationsLost: { count: number }
 }>
 
-export type QuorumReplicaFact = FactOf<{
+export type QuorumReplicaFact = FactUnionFromTable<{
   refusalsScheduled: { count: number }
   diskWiped: { valueCount: number }
   writeRefused: WriteArrivingAtReplica
@@ -93,7 +93,7 @@ export type QuorumReplicaFact = FactOf<{
   handoffAckReceived: Sender & { copy: ReplicaValue; isHintDeleted: boolean }
 }>
 
-export type AntiEntropyFact = FactOf<{
+export type AntiEntropyFact = FactUnionFromTable<{
   comparisonStarted: Receiver & { rootHash: string | undefined; keys: number; periodic: boolean }
   comparisonSkipped: Receiver
   comparisonMessageIgnored: Sender
@@ -113,7 +113,7 @@ export type AntiEntropyFact = FactOf<{
 /** The data that a comparison has sent, and the number of values that a full transfer would send. */
 export type AntiEntropyCost = Pick<MerkleComparison, 'spent' | 'keys'>
 
-export type LeaderSchemeFact = FactOf<{
+export type LeaderBasedReplicationFact = FactUnionFromTable<{
   requestSentToLeader: OperationEvent<Receiver>
   requestRedirected: OperationEvent<Sender & Receiver>
   leaderReplied: OperationEvent<Sender & { copy: ReplicaValueOrNil }>
@@ -146,7 +146,7 @@ export type LeaderSchemeFact = FactOf<{
   rejectionReceived: Sender & { term: number; oldTerm: number; stepsDown: boolean }
 }>
 
-export type QuorumFact = QuorumClientFact | QuorumReplicaFact | AntiEntropyFact | LeaderSchemeFact
+export type QuorumFact = QuorumClientFact | QuorumReplicaFact | AntiEntropyFact | LeaderBasedReplicationFact
 
 export interface QuorumContext extends HandlerContext<QuorumMessage, QuorumTimer, QuorumFact> {
   readonly self: QuorumNodeName

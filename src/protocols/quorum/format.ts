@@ -1,14 +1,14 @@
 import { groupItemsBy } from '../../engine/groupItemsBy.ts'
-import type { CodeMutation } from '../../engine/scenario/codeMutations.ts'
-import type { ScenarioFormat } from '../../engine/scenario/parse.ts'
-import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
-import { scenarioSchema } from '../../engine/scenario/schema.ts'
+import type { MutablePseudocodeLine } from '../../engine/scenario/codeMutations.ts'
 import {
+  createExpectedGotError,
   formatValueForError,
   type IsValidAtPath,
   type ValidationError,
-  validationError,
-} from '../../engine/scenario/validationError.ts'
+} from '../../engine/scenario/createExpectedGotError.ts'
+import type { ScenarioParsingRules } from '../../engine/scenario/parse.ts'
+import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
+import { scenarioSchema } from '../../engine/scenario/schema.ts'
 import { validateAtMost, validateUnique } from '../formatChecks.ts'
 import { QUORUM_LIMITS, type QuorumConfig, quorumActionSchema, quorumConfigSchema } from './config.ts'
 import { quorumProperties } from './invariants/properties.ts'
@@ -19,7 +19,7 @@ import { validateQuorumSize, validateReplicaVotes } from './validation/validateV
  * The lines of quorum consensus that the user can disable or replace. The model checker can then find the resulting
  * violations.
  */
-const quorumMutations: readonly CodeMutation[] = [
+const quorumMutations: readonly MutablePseudocodeLine[] = [
   { line: 'put.wait', instead: { oneLess: 'wait for W − 1 acks' } },
   { line: 'get.wait', instead: { oneLess: 'wait for R − 1 responses' } },
   { line: 'get.return', instead: { first: 'return the first response' } },
@@ -32,7 +32,7 @@ const quorumMutations: readonly CodeMutation[] = [
 const DEFAULTS = { placement: {}, scheme: 'quorum', ackAfter: 0, merkleDepth: 3, versions: 'timestamp' } as const
 
 /** The scenario format of the quorum lab: the schema and the checks that involve several fields. */
-export const quorumScenarioFormat: ScenarioFormat = {
+export const quorumScenarioFormat: ScenarioParsingRules = {
   schema: scenarioSchema('quorum', quorumConfigSchema, quorumActionSchema),
   properties: quorumProperties.properties.map((property) => property.name),
   mutations: quorumMutations,
@@ -58,7 +58,8 @@ function validateConfig(config: QuorumConfig, isValidAt: IsValidAtPath): Validat
   const { nodes, n } = config
   const errors = validateUnique(nodes, (i) => ['config', 'nodes', i], 'a replica that is not already in the list')
   if (!isCount(n, 'n', isValidAt)) return errors
-  if (n > nodes.length) errors.push(validationError('config.n', `at most ${nodes.length}, the number of nodes`, n))
+  if (n > nodes.length)
+    errors.push(createExpectedGotError('config.n', `at most ${nodes.length}, the number of nodes`, n))
   if (isValidAt(['config', 'votes'])) {
     errors.push(...validateReplicaVotes(config))
     for (const field of ['w', 'r'] as const)
@@ -74,13 +75,13 @@ function validatePolicies(config: QuorumConfig, isValidAt: IsValidAtPath): Valid
   const errors: ValidationError[] = []
   if (!isValidAt(['config', 'scheme'])) return errors
   if (scheme !== 'leader' && ackAfter > 0)
-    errors.push(validationError('config.ackAfter', '0 unless the scheme is "leader"', ackAfter))
+    errors.push(createExpectedGotError('config.ackAfter', '0 unless the scheme is "leader"', ackAfter))
   if (scheme === 'quorum') return errors
   for (const [field, requiredValue] of Object.entries(NON_QUORUM_VALUES)) {
     const found = config[field as keyof typeof NON_QUORUM_VALUES]
     if (found !== undefined && found !== requiredValue && isValidAt(['config', field])) {
       const expected = `${formatValueForError(requiredValue)} when the scheme is ${formatValueForError(scheme)}`
-      errors.push(validationError(`config.${field}`, expected, found))
+      errors.push(createExpectedGotError(`config.${field}`, expected, found))
     }
   }
   return errors
@@ -103,14 +104,16 @@ function validatePlacement({ nodes, n, placement }: QuorumConfig, isValidAt: IsV
   if (!isValidAt(['config', 'placement']) || placement === undefined) return []
   const entries = Object.entries(placement)
   if (entries.length > QUORUM_LIMITS.keys)
-    return [validationError('config.placement', `at most ${QUORUM_LIMITS.keys} keys`, entries.length)]
+    return [createExpectedGotError('config.placement', `at most ${QUORUM_LIMITS.keys} keys`, entries.length)]
   return entries.flatMap(([key, replicas]) => {
     const path = ['config', 'placement', key]
     const unknownNodeErrors = replicas.flatMap((name, i) =>
-      nodes.includes(name) ? [] : [validationError([...path, i], `one of ${formatNameList(nodes)}`, name, nodes)],
+      nodes.includes(name)
+        ? []
+        : [createExpectedGotError([...path, i], `one of ${formatNameList(nodes)}`, name, nodes)],
     )
     if (unknownNodeErrors.length > 0) return unknownNodeErrors
-    if (replicas.length !== n) return [validationError(path, `exactly n = ${n} replicas`, replicas)]
+    if (replicas.length !== n) return [createExpectedGotError(path, `exactly n = ${n} replicas`, replicas)]
     return validateUnique(replicas, (i) => [...path, i], 'a replica that is not already in the list')
   })
 }

@@ -40,7 +40,7 @@ export function storeHandoffHint(
     known.copy = mergeNewestVersions([known.copy, copy]) as ReplicaValue
     known.tries = 0
   }
-  cancelHandoffTimer(n, ctx)
+  cancelHintDeliveryTimer(n, ctx)
   scheduleHandoff(n, quorum, ctx)
 }
 
@@ -76,7 +76,7 @@ export function attemptHintedHandoff(n: QuorumReplicaState, quorum: QuorumSettin
   ctx.note?.({ kind: 'handoffAttempted', first: copyData(first), count: pending.length, lastAttemptsTo })
 }
 
-export function cancelHandoffTimer(n: QuorumReplicaState, ctx: QuorumContext): void {
+export function cancelHintDeliveryTimer(n: QuorumReplicaState, ctx: QuorumContext): void {
   if (n.handoffTimer !== null) ctx.cancelTimer(n.handoffTimer)
   n.handoffTimer = null
 }
@@ -92,7 +92,7 @@ export function deleteDeliveredHint(
   ctx.note?.({ kind: 'handoffAckReceived', from: home, copy, isHintDeleted: index >= 0 })
   if (index < 0) return
   n.hints.splice(index, 1)
-  if (!n.hints.some(hasAttemptsLeft)) cancelHandoffTimer(n, ctx)
+  if (!n.hints.some(hasAttemptsLeft)) cancelHintDeliveryTimer(n, ctx)
 }
 
 /** Whether some live node has a hint that it can still deliver to the intended replica. */

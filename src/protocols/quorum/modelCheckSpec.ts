@@ -15,7 +15,7 @@ import type {
 import { createQuorumModelCheckReduction } from './reduction/reduction.ts'
 import { findQuorumScenarioTraits, type QuorumScenarioTraits } from './reduction/scenarioTraits.ts'
 import { includesAllVersions } from './versions.ts'
-import { sortRepliesBySender, takeQuorumOfReplies } from './votes.ts'
+import { firstRepliesFormingQuorum, sortRepliesBySender } from './votes.ts'
 
 type QuorumModelCheckSpec = ModelCheckSpec<QuorumNodeState, QuorumMessage, QuorumTimer>
 
@@ -81,7 +81,7 @@ function withoutReturned(client: QuorumClientState): QuorumClientState {
  * dropped.
  */
 function withSortedAnswers(op: QuorumGetState): QuorumGetState {
-  const answers = op.repair === null ? op.answers : takeQuorumOfReplies(op.answers, op)
+  const answers = op.repair === null ? op.answers : firstRepliesFormingQuorum(op.answers, op)
   return { ...op, answers: sortRepliesBySender(answers) }
 }
 

@@ -44,8 +44,8 @@ export function getClientsNamedInScenarioActions(actions: readonly ScenarioActio
   others: QuorumNodeName[]
 } {
   const planned = actions.filter((action) => action.at_step === undefined)
-  const named = new Set(planned.flatMap(getClientOfAction))
-  const putting = new Set(planned.flatMap((action) => (action.do === 'put' ? getClientOfAction(action) : [])))
+  const named = new Set(planned.flatMap(clientNamesInAction))
+  const putting = new Set(planned.flatMap((action) => (action.do === 'put' ? clientNamesInAction(action) : [])))
   return {
     writers: [...named].filter((name) => putting.has(name)),
     others: [...named].filter((name) => !putting.has(name)),
@@ -56,7 +56,7 @@ export function getClientsNamedInScenarioActions(actions: readonly ScenarioActio
  * Returns the client that an action names, as a list of zero or one names. The action creates that client if it does
  * not exist yet.
  */
-export function getClientOfAction(action: ScenarioAction): QuorumNodeName[] {
+export function clientNamesInAction(action: ScenarioAction): QuorumNodeName[] {
   if (action.do === 'put' || action.do === 'get') return [action.client as QuorumNodeName]
   return action.do === 'clockSkew' ? [action.node as QuorumNodeName] : []
 }

@@ -1,20 +1,20 @@
 import { createCommandInstruction, type KernelInstruction } from '../../engine/kernel/instruction.ts'
-import type { Behavior } from '../../engine/kernel/role.ts'
+import type { ProtocolBehavior } from '../../engine/kernel/role.ts'
 import { millisecondsToMicroseconds } from '../../engine/kernel/time.ts'
 import type { UserOperation, World } from '../../engine/kernel/world.ts'
 import { createLatencySampler } from '../../engine/network/latency.ts'
 import type { InvariantMonitors } from '../../engine/run/invariantMonitor.ts'
 import type { LabProtocol } from '../../engine/run/protocol.ts'
 import { pseudocodeMutationsOf } from '../../engine/scenario/codeMutations.ts'
+import type { ValidationError } from '../../engine/scenario/createExpectedGotError.ts'
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
-import type { ValidationError } from '../../engine/scenario/validationError.ts'
 import { createQuorumClientRole } from './client/clientRole.ts'
 import type { QuorumAction, QuorumConfig } from './config.ts'
 import { quorumFieldLabels } from './fieldLabels.ts'
 import { quorumScenarioFormat } from './format.ts'
 import { hasHintToDeliver } from './hintedHandoff.ts'
 import { checkQuorumOperation, didOperationSucceed, quorumRequestOf } from './invariants/checkOperation.ts'
-import { areLatestPutsOnWriteQuorum, findPutsToCheckForWReplicas } from './invariants/invariantInput.ts'
+import { areLatestPutsOnWriteQuorum, selectPutsForReplicaCountCheck } from './invariants/invariantInput.ts'
 import { quorumProperties } from './invariants/properties.ts'
 import { createQuorumPseudocode } from './listing.ts'
 import {
@@ -25,7 +25,7 @@ import {
   type QuorumTimer,
 } from './messages.ts'
 import { createQuorumModelCheckSpec } from './modelCheckSpec.ts'
-import { createInitialQuorumNodes, createQuorumClientState, getClientOfAction } from './population.ts'
+import { clientNamesInAction, createInitialQuorumNodes, createQuorumClientState } from './population.ts'
 import { createQuorumReplicaRole } from './replica.ts'
 import { buildQuorumResult } from './result.ts'
 import { createLeaderBasedReplicaRole } from './scheme/leader.ts'
@@ -88,7 +88,7 @@ export const quorumProtocol: LabProtocol<QuorumNodeState, QuorumMessage, QuorumT
   display: { fieldLabels: quorumFieldLabels, parameters: describeQuorumParameters },
 }
 
-type QuorumBehavior = Behavior<QuorumNodeState, QuorumMessage, QuorumTimer, QuorumCommand>
+type QuorumBehavior = ProtocolBehavior<QuorumNodeState, QuorumMessage, QuorumTimer, QuorumCommand>
 
 function createBehavior(scenario: Scenario): QuorumBehavior {
   const config = scenario.config as QuorumConfig
@@ -170,7 +170,7 @@ function instructions(action: QuorumAction, world: World<QuorumNodeState>): Kern
 
 /** Returns the reasons why a manual action cannot be performed in the current state. */
 function checkQuorumPreconditions(action: ScenarioAction, world: World<QuorumNodeState>): ValidationError[] {
-  const [client] = getClientOfAction(action)
+  const [client] = clientNamesInAction(action)
   const name = client ?? action.node
   if (name === undefined) return []
   const status = world.status(name)
@@ -195,7 +195,7 @@ function createQuorumInvariantMonitors(world: World<QuorumNodeState>): Invariant
       afterReturn(operation) {
         const { do: verb, key } = quorumRequestOf(operation)
         if (verb !== 'put' || !didOperationSucceed(operation)) return false
-        latestByKey.set(key, findPutsToCheckForWReplicas(latestByKey.get(key) ?? [], operation))
+        latestByKey.set(key, selectPutsForReplicaCountCheck(latestByKey.get(key) ?? [], operation))
         return lacksReplicas(key)
       },
       afterStep(node, input) {

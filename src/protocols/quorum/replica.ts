@@ -5,7 +5,7 @@ import { runAntiEntropyRound, scheduleAntiEntropy } from './anti-entropy/schedul
 import type { QuorumContext, QuorumRole } from './facts.ts'
 import {
   attemptHintedHandoff,
-  cancelHandoffTimer,
+  cancelHintDeliveryTimer,
   deleteDeliveredHint,
   restartHintedHandoff,
   storeHandoffHint,
@@ -66,7 +66,7 @@ function wipeDisk(n: QuorumReplicaState, ctx: QuorumContext): void {
   n.hints = []
   // The leader state was on the disk too, so nothing is left to forward.
   n.orders = {}
-  cancelHandoffTimer(n, ctx)
+  cancelHintDeliveryTimer(n, ctx)
   ctx.note?.({ kind: 'diskWiped', valueCount })
 }
 
@@ -83,7 +83,7 @@ function write(
   ctx: QuorumContext,
 ): void {
   const { operation, key, copy } = message
-  if (failWriteIfSetToRefuse(n, key, copy, ctx)) return sendWriteRefusal(from, operation, ctx)
+  if (refuseWriteIfFaultInjected(n, key, copy, ctx)) return sendWriteRefusal(from, operation, ctx)
   const home = message.kind === 'write' ? message.home : undefined
   if (home !== undefined) storeHandoffHint(n, home, message, quorum, ctx)
   else if (quorum.scheme === 'everyone') applyUnorderedUpdate(n, message, ctx)
@@ -102,7 +102,7 @@ function write(
 /**
  * Fails this write if the replica was set to refuse writes, and counts the refusal. Returns whether the write failed.
  */
-export function failWriteIfSetToRefuse(
+export function refuseWriteIfFaultInjected(
   n: QuorumReplicaState,
   key: string,
   copy: ReplicaValue,
@@ -159,7 +159,7 @@ function handleHandoff(
   quorum: QuorumSettings,
   ctx: QuorumContext,
 ): void {
-  if (failWriteIfSetToRefuse(n, key, copy, ctx)) return
+  if (refuseWriteIfFaultInjected(n, key, copy, ctx)) return
   store(n, { key, copy }, quorum, ctx)
   ctx.send(from, { kind: 'handedOff', key, copy: cloneReplicaValue(copy) })
   ctx.note?.({ kind: 'handoffAckSent', to: from })

@@ -21,13 +21,13 @@ export function buildQuorumResult(world: World<QuorumNodeState>): Record<string,
 }
 
 /** Maps each key that an operation has used to its replicas. */
-export function replicasOfUsedKeys({ operations }: World): Map<string, readonly QuorumNodeName[]> {
+export function replicasByAccessedKey({ operations }: World): Map<string, readonly QuorumNodeName[]> {
   return new Map(operations.map(quorumRequestOf).map(({ key, replicas }) => [key, replicas]))
 }
 
 function replicasByKey(world: World<QuorumNodeState>): Record<string, unknown> {
   return Object.fromEntries(
-    Array.from(replicasOfUsedKeys(world), ([key, replicas]) => [
+    Array.from(replicasByAccessedKey(world), ([key, replicas]) => [
       key,
       Object.fromEntries(replicas.map((name) => [name, valueStoredOnReplica(world, name, key) ?? null])),
     ]),

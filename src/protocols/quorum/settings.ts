@@ -3,7 +3,7 @@ import type { ActivePseudocodeMutations } from '../../engine/scenario/codeMutati
 import type { QuorumConfig } from './config.ts'
 import type { QuorumNodeName } from './messages.ts'
 import { createFallbackPlacement, createReplicaPlacement } from './placement.ts'
-import { type QuorumLevel, resolveQuorumLevel, totalVotesOf } from './votes.ts'
+import { type QuorumLevel, resolveQuorumLevel, totalReplicaVotes } from './votes.ts'
 
 /** The settings that all nodes share: the scenario's configuration, and the values that are computed from it. */
 export interface QuorumSettings extends QuorumConfig {
@@ -39,7 +39,7 @@ export function quorumSizeForRequest(
   level: QuorumLevel | undefined,
   quorum: QuorumSettings,
 ): { readonly size: number; readonly awaited: number } {
-  const size = resolveQuorumLevel(level ?? (verb === 'put' ? quorum.w : quorum.r), totalVotesOf(quorum))
+  const size = resolveQuorumLevel(level ?? (verb === 'put' ? quorum.w : quorum.r), totalReplicaVotes(quorum))
   return { size, awaited: quorum.code.formOf(`${verb}.wait`) === 'oneLess' ? Math.max(1, size - 1) : size }
 }
 

@@ -27,7 +27,7 @@ export const formsQuorum = (replicas: readonly string[], { need, votes }: Quorum
   countVotes(replicas, votes) >= need
 
 /** Returns the votes of all replicas of a key, which is N without weighted voting. */
-export function totalVotesOf(config: {
+export function totalReplicaVotes(config: {
   readonly n: number
   readonly nodes?: readonly string[]
   readonly votes?: ReplicaVotes | undefined
@@ -42,7 +42,7 @@ export function resolveQuorumLevel(level: QuorumLevel, totalVotes: number): numb
 }
 
 /** Returns the first replies that together have `need` votes, or all replies if they have fewer votes. */
-export function takeQuorumOfReplies<Reply extends { readonly from: string }>(
+export function firstRepliesFormingQuorum<Reply extends { readonly from: string }>(
   replies: readonly Reply[],
   { need, votes }: QuorumSizeInVotes,
 ): Reply[] {

@@ -28,7 +28,7 @@ const reaches = (world: World<RaftNodeState>, from: string) => (to: string) =>
   world.status(to) === 'up' && !areSeparatedByPartition(world.networkPartition, from, to)
 
 /** Returns the live servers that can reach a majority of the members in their own configuration. */
-export function serversReachingMajority(world: World<RaftNodeState>): NamedRaftServer[] {
+export function serversConnectedToMajority(world: World<RaftNodeState>): NamedRaftServer[] {
   const servers = raftServersOf(world)
   const names = servers.map(([name]) => name)
   return servers.filter(
@@ -40,7 +40,7 @@ export function serversReachingMajority(world: World<RaftNodeState>): NamedRaftS
 
 /** Returns the leader with the highest term among the leaders that can reach a majority. */
 export function findRaftLeader(world: World<RaftNodeState>): NamedRaftServer | undefined {
-  return serversReachingMajority(world)
+  return serversConnectedToMajority(world)
     .filter(([, s]) => s.role === 'leader')
     .sort(([, a], [, b]) => b.currentTerm - a.currentTerm)[0]
 }
@@ -59,5 +59,5 @@ export function laggingRaftMembers(world: World<RaftNodeState>, [leader, l]: Nam
   })
 }
 
-export const areRaftTimersFrozen = (world: World<RaftNodeState>): boolean =>
+export const hasLiveRaftNodeWithFrozenTimers = (world: World<RaftNodeState>): boolean =>
   world.addresses.some((name) => world.status(name) === 'up' && world.state(name)?.isHeld)

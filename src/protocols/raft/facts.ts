@@ -1,4 +1,4 @@
-import type { FactOf, FactWithoutFields } from '../../engine/kernel/fact.ts'
+import type { FactUnionFromTable, FactWithoutFields } from '../../engine/kernel/fact.ts'
 import type { Address, HandlerContext, Role } from '../../engine/kernel/role.ts'
 import type {
   RaftClientRequest,
@@ -64,9 +64,9 @@ export type FollowerLogUpdateOutcome = { readonly index: number } & (
     }
 )
 
-export type RaftVoteRefusal = 'staleTerm' | 'alreadyVoted' | 'logBehind'
+export type RaftVoteRefusalReason = 'staleTerm' | 'alreadyVoted' | 'logBehind'
 
-export type RaftElectionFact = FactOf<{
+export type RaftElectionFact = FactUnionFromTable<{
   termCompared: {
     message: Extract<RaftMessage, { term: number }>
     from: string
@@ -92,7 +92,7 @@ export type RaftElectionFact = FactOf<{
     termChange: RaftTermChange | undefined
     votedFor: string | null | undefined
     logs: CandidateAndVoterLogComparison | undefined
-    refusal: RaftVoteRefusal | undefined
+    refusal: RaftVoteRefusalReason | undefined
   }
   preVoteDecided: { candidateId: string; reply: RaftMessageOfKind<'preVote'>; hasLiveLeader: boolean }
   lateVoteIgnored: { voter: string }
@@ -110,7 +110,7 @@ export type RaftElectionFact = FactOf<{
   noopAppended: { isRule: boolean }
 }>
 
-export type RaftReplicationFact = FactOf<{
+export type RaftReplicationFact = FactUnionFromTable<{
   leaderMessageHandled: {
     leaderId: string
     message: RaftMessageOfKind<'appendEntries' | 'installSnapshot'>
@@ -148,7 +148,7 @@ export type RaftReplicationFact = FactOf<{
 }>
 
 /** The facts that a server reports about membership changes, snapshots, timers and recovery. */
-export type RaftServerFact = FactOf<{
+export type RaftServerFact = FactUnionFromTable<{
   changePostponed: { currentTerm: number }
   configurationAppended: { command: Extract<RaftLogEntry['command'], { do: 'configure' }>; cause: RaftBroadcastCause }
   removedFromCluster: FactWithoutFields
@@ -166,7 +166,7 @@ export type RaftServerFact = FactOf<{
   restarted: { currentTerm: number; votedFor: string | null | undefined }
 }>
 
-export type RaftClientFact = FactOf<{
+export type RaftClientFact = FactUnionFromTable<{
   requestQueued: { asked: RaftClientRequest; awaitedSeq: number }
   requestStarted: { seq: number }
   requestSent: { asked: RaftClientRequest; server: string; seq: number; isRetry: boolean }

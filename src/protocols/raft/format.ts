@@ -1,8 +1,12 @@
 import * as v from 'valibot'
-import type { ScenarioFormat } from '../../engine/scenario/parse.ts'
+import {
+  createExpectedGotError,
+  type DocumentPath,
+  type ValidationError,
+} from '../../engine/scenario/createExpectedGotError.ts'
+import type { ScenarioParsingRules } from '../../engine/scenario/parse.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { scenarioSchema } from '../../engine/scenario/schema.ts'
-import { type DocumentPath, type ValidationError, validationError } from '../../engine/scenario/validationError.ts'
 import type { ScenarioLintWarning } from '../../engine/scenario/warning.ts'
 import { actionsAcceptedBySchema, validateAtMost } from '../formatChecks.ts'
 import { validatePartitionGroups } from '../validatePartitionGroups.ts'
@@ -77,7 +81,7 @@ function isMoreUpToDate(log: Log, other: Log): boolean {
 }
 
 /** The format of Raft scenarios: the schema, and the constraints between fields. */
-export const raftScenarioFormat: ScenarioFormat = {
+export const raftScenarioFormat: ScenarioParsingRules = {
   schema: scenarioSchema('raft', raftConfigSchema, raftActionSchema),
   mutations: RAFT_LINES_USER_CAN_DISABLE,
   // Warns about initial states that Raft cannot reach. A violation after such a start would say nothing about Raft.
@@ -100,8 +104,8 @@ export const raftScenarioFormat: ScenarioFormat = {
 /** Checks that a name, or each name in a list, is known and not repeated. */
 function validateNames(path: string | DocumentPath, named: unknown, known: readonly string[]): ValidationError[] {
   return [named ?? []].flat().flatMap((name, i, all) => {
-    if (!known.includes(name as string)) return validationError(path, `one of ${known.join(', ')}`, name, known)
-    return all.indexOf(name) < i ? validationError(path, 'a list without duplicate names', name) : []
+    if (!known.includes(name as string)) return createExpectedGotError(path, `one of ${known.join(', ')}`, name, known)
+    return all.indexOf(name) < i ? createExpectedGotError(path, 'a list without duplicate names', name) : []
   })
 }
 
@@ -111,18 +115,26 @@ function validateConfig(config: RaftConfig): ValidationError[] {
   return [
     ...validateNames('config', nodes, nodes),
     ...nodes.flatMap((name) =>
-      name === 'all' || name in Object.prototype ? validationError('config', 'a name that is not reserved', name) : [],
+      name === 'all' || name in Object.prototype
+        ? createExpectedGotError('config', 'a name that is not reserved', name)
+        : [],
     ),
     ...validateNames('config.members', members, servers),
     ...validateNames('config.leader', leader, members ?? servers),
     ...validateNames('config.logs', Object.keys(logs), servers),
     ...Object.entries(logs).flatMap(([name, terms]) =>
       terms.some((one, i) => one < (terms[i - 1] ?? 0))
-        ? validationError(`config.logs.${name}`, 'a list of terms that never decrease', terms)
+        ? createExpectedGotError(`config.logs.${name}`, 'a list of terms that never decrease', terms)
         : [],
     ),
     ...(term !== undefined && term < highestInitialTerm(config)
-      ? [validationError('config.term', `at least ${highestInitialTerm(config)}, the highest term in the logs`, term)]
+      ? [
+          createExpectedGotError(
+            'config.term',
+            `at least ${highestInitialTerm(config)}, the highest term in the logs`,
+            term,
+          ),
+        ]
       : []),
   ]
 }
@@ -140,14 +152,14 @@ function validateInitialLogs(config: RaftConfig): ValidationError[] {
     servers.filter((name) => logOf(name).some((entry, i) => matters(entry, i) && entry !== model[i]))
   if (2 * holders.length <= members.length || differ((_, i) => i < committed).length > 0)
     return [
-      validationError(
+      createExpectedGotError(
         'config.committed',
         'a smaller number (a majority of the members must store every committed entry, and no log may have a different entry at that index)',
         committed,
       ),
     ]
   return differ((entry) => leader !== undefined && entry === term).map((name) =>
-    validationError(
+    createExpectedGotError(
       `config.logs.${name}`,
       `a log that agrees with leader ${leader} (every entry from term ${term} must also be in the leader’s log)`,
       logOf(name),

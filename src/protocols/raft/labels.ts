@@ -24,7 +24,7 @@ export const formatRaftCommand = (command: RaftClientRequest | RaftLogEntry['com
   command.do === 'get' ? `get(${command.key})` : formatRaftCommandCompactly(command)
 
 /** A client's request as a call: `put(x, 9)`, `get(x)`, `setMembers(5)`. */
-export function formatRaftRequest(asked: RaftClientRequest): string {
+export function formatRaftRequestAsCall(asked: RaftClientRequest): string {
   if (asked.do === 'put') return `put(${asked.key}, ${asked.value})`
   return asked.do === 'get' ? `get(${asked.key})` : `setMembers(${asked.members.length})`
 }
@@ -51,7 +51,7 @@ export function formatRaftMessageLabel(message: RaftMessage): string {
     case 'appended':
       return message.success ? `success(${message.index})` : 'failure'
     case 'request':
-      return formatRaftRequest(message.asked)
+      return formatRaftRequestAsCall(message.asked)
     case 'reply':
       return message.value === null ? 'ok' : `ok(${message.value})`
     case 'redirect':

@@ -1,8 +1,8 @@
-import { followOperationChanges } from '../../engine/kernel/operationChanges.ts'
+import { createOperationChangePoller } from '../../engine/kernel/operationChanges.ts'
 import type { UserOperation, World } from '../../engine/kernel/world.ts'
 import {
   checkLinearizability,
-  type HistoryEntry,
+  type KeyedRegisterOperation,
   type LinearizabilityResult,
 } from '../../engine/linearizability/checkLinearizability.ts'
 import { IncrementalLinearizabilityChecker } from '../../engine/linearizability/growingHistory.ts'
@@ -20,7 +20,10 @@ const LINEARIZABLE: RaftLinearizabilityResult = { verdict: true, witness: [] }
 let latest: { readonly text: string; readonly found: LinearizabilityResult } | undefined
 
 /** @param call The number of operations that started before this operation. */
-function toHistoryEntry({ description, result, judgement }: UserOperation, call: number): HistoryEntry | undefined {
+function toHistoryEntry(
+  { description, result, judgement }: UserOperation,
+  call: number,
+): KeyedRegisterOperation | undefined {
   const asked = description as RaftClientRequest
   const outcome = result as RaftRequestOutcome | undefined
   const end = outcome?.status === 'ok' ? (judgement as number) - 0.5 : null
@@ -33,7 +36,7 @@ function toHistoryEntry({ description, result, judgement }: UserOperation, call:
  * which an operation has just returned, and gives no witness for a linearizable history.
  */
 export function trackRaftLinearizability(world: World): () => RaftLinearizabilityResult {
-  const changes = followOperationChanges(world)
+  const changes = createOperationChangePoller(world)
   const histories = new Map<string, IncrementalLinearizabilityChecker>()
   const doubtfulKeys = new Set<string>()
   const toEntry = (operation: UserOperation) => toHistoryEntry(operation, operation.id - 1)

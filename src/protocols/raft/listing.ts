@@ -1,5 +1,5 @@
 import type { PseudocodeProcedure } from '../../engine/run/protocol.ts'
-import type { CodeMutation } from '../../engine/scenario/codeMutations.ts'
+import type { MutablePseudocodeLine } from '../../engine/scenario/codeMutations.ts'
 import { definePseudocodeProcedure } from '../definePseudocodeProcedure.ts'
 import type { RaftConfig } from './config.ts'
 
@@ -106,7 +106,7 @@ export function createRaftPseudocode({ preVote, readIndex, noop, membership }: R
   ]
 }
 
-export const RAFT_LINES_USER_CAN_DISABLE: readonly CodeMutation[] = [
+export const RAFT_LINES_USER_CAN_DISABLE: readonly MutablePseudocodeLine[] = [
   'commit.ownTerm',
   'vote.complete',
   'vote.once',

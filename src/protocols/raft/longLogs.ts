@@ -3,7 +3,7 @@
  * this module caches which lists are prefixes of the same longer log. The cache affects only speed, never a result.
  */
 import { asReadTrackedList } from '../../engine/causes/readTracking.ts'
-import { isSameData } from '../../engine/record/difference.ts'
+import { areEqualAsJson } from '../../engine/record/difference.ts'
 import type { RaftAppliedEntry, RaftLogEntry } from './state.ts'
 
 type LogItem = RaftLogEntry | RaftAppliedEntry
@@ -36,7 +36,7 @@ const sequenceByList = new WeakMap<readonly LogItem[], Sequence>()
 const sequencesByEntry = new WeakMap<RaftLogEntry, Sequence[]>()
 
 export const isSameLogEntry = (a: RaftLogEntry | undefined, b: RaftLogEntry | undefined): boolean =>
-  a === b || (a?.term === b?.term && isSameData(a, b))
+  a === b || (a?.term === b?.term && areEqualAsJson(a, b))
 
 const entryOf = (item: LogItem | undefined): RaftLogEntry | undefined => (item && 'entry' in item ? item.entry : item)
 
@@ -55,7 +55,7 @@ const withoutTracking = <T extends LogItem>(list: readonly T[]): readonly T[] =>
 
 /** Whether `added` matches the sequence's items from position `start` on. Items past its end always match. */
 const agreesWith = ({ items }: Sequence, start: number, added: readonly LogItem[]) =>
-  added.every((item, i) => start + i >= items.length || isSameData(items[start + i], item))
+  added.every((item, i) => start + i >= items.length || areEqualAsJson(items[start + i], item))
 
 function extend({ items, configurations }: Sequence, start: number, added: readonly LogItem[]): void {
   for (const item of added.slice(items.length - start)) {

@@ -1,6 +1,11 @@
 import { millisecondsToMicroseconds } from '../../engine/kernel/time.ts'
 import type { World } from '../../engine/kernel/world.ts'
-import { areRaftTimersFrozen, findRaftLeader, laggingRaftMembers, serversReachingMajority } from './cluster.ts'
+import {
+  findRaftLeader,
+  hasLiveRaftNodeWithFrozenTimers,
+  laggingRaftMembers,
+  serversConnectedToMajority,
+} from './cluster.ts'
 import type { RaftConfig } from './config.ts'
 import type { RaftNodeState } from './state.ts'
 
@@ -17,14 +22,14 @@ export function shouldStopWaitingForRaftLeader(
 ): boolean {
   return (
     waited_us > MAX_ELECTION_TIMEOUTS * millisecondsToMicroseconds(timeout_ms + spread_ms) &&
-    !areRaftTimersFrozen(world) &&
+    !hasLiveRaftNodeWithFrozenTimers(world) &&
     world.operations.every(({ node, returned_us }) => returned_us !== undefined || world.status(node) !== 'up')
   )
 }
 
 /** Whether the timers can still make progress, by electing a leader or by bringing followers up to date. */
 export function hasRaftPendingWork(world: World<RaftNodeState>): boolean {
-  if (areRaftTimersFrozen(world)) return world.messagesInFlight().length > 0
+  if (hasLiveRaftNodeWithFrozenTimers(world)) return world.messagesInFlight().length > 0
   const leader = findRaftLeader(world)
-  return leader ? laggingRaftMembers(world, leader).length > 0 : serversReachingMajority(world).length > 0
+  return leader ? laggingRaftMembers(world, leader).length > 0 : serversConnectedToMajority(world).length > 0
 }

@@ -1,11 +1,11 @@
 import {
   createPropertySuite,
-  type IncrementalChecker,
+  createVerdictFromViolations,
+  type IncrementalPropertyChecker,
   type PropertySuite,
   type PropertyVerdict,
   VERDICT_HOLDS,
   VERDICT_UNDECIDED,
-  verdictFromViolatingItems,
 } from '../../engine/checker/property.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import { findRaftLeader, raftServersOf } from './cluster.ts'
@@ -26,7 +26,7 @@ const noServer =
   (conflicts: (s: RaftServerState, other: RaftServerState, isSelf: boolean) => boolean) =>
   (world: World<RaftNodeState>): PropertyVerdict => {
     const servers = raftServersOf(world)
-    return verdictFromViolatingItems(
+    return createVerdictFromViolations(
       servers
         .filter(([name, s]) => servers.some(([another, other]) => conflicts(s, other, name === another)))
         .map(([name]) => name),
@@ -127,7 +127,7 @@ function verdictOfHistory({ verdict, witness }: RaftLinearizabilityResult): Prop
  * Checks all properties after each step. Only linearizability needs an incremental check, because the other checks are
  * already fast.
  */
-function createIncrementalChecker(world: World<RaftNodeState>): IncrementalChecker {
+function createIncrementalChecker(world: World<RaftNodeState>): IncrementalPropertyChecker {
   const checkHistory = trackRaftLinearizability(world)
   return {
     sent: () => {},

@@ -1,5 +1,5 @@
 import { createCommandInstruction, type KernelInstruction } from '../../engine/kernel/instruction.ts'
-import type { Address, Behavior } from '../../engine/kernel/role.ts'
+import type { Address, ProtocolBehavior } from '../../engine/kernel/role.ts'
 import { millisecondsToMicroseconds } from '../../engine/kernel/time.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import type { InvariantMonitor, InvariantMonitors } from '../../engine/run/invariantMonitor.ts'
@@ -8,7 +8,12 @@ import { isViolation } from '../../engine/run/violations.ts'
 import { pseudocodeMutationsOf } from '../../engine/scenario/codeMutations.ts'
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { formatCount } from '../../engine/text/plural.ts'
-import { areRaftTimersFrozen, findRaftLeader, latestMembershipKnownToServer, raftServersOf } from './cluster.ts'
+import {
+  findRaftLeader,
+  hasLiveRaftNodeWithFrozenTimers,
+  latestMembershipKnownToServer,
+  raftServersOf,
+} from './cluster.ts'
 import type { RaftAction, RaftConfig } from './config.ts'
 import type { RaftFact, RaftServerOrClientRole } from './facts.ts'
 import { raftFieldLabels } from './fieldLabels.ts'
@@ -60,9 +65,9 @@ export const raftProtocol: LabProtocol<RaftNodeState, RaftMessage, RaftTimer, Ra
         ? [{ path: '', text: `${client as string} has crashed or is paused. Recover it first.` }]
         : [],
     missedWhileDown: (name, world) =>
-      world.state(name)?.isHeld === areRaftTimersFrozen(world)
+      world.state(name)?.isHeld === hasLiveRaftNodeWithFrozenTimers(world)
         ? []
-        : [createCommandInstruction(name, { do: areRaftTimersFrozen(world) ? 'hold' : 'release' })],
+        : [createCommandInstruction(name, { do: hasLiveRaftNodeWithFrozenTimers(world) ? 'hold' : 'release' })],
   },
   progress: {
     hasUnfinishedWork: hasRaftPendingWork,
@@ -84,7 +89,7 @@ export const raftProtocol: LabProtocol<RaftNodeState, RaftMessage, RaftTimer, Ra
 export function createRaftBehavior(
   config: RaftConfig,
   code = pseudocodeMutationsOf({}),
-): Behavior<RaftNodeState, RaftMessage, RaftTimer, RaftCommand> {
+): ProtocolBehavior<RaftNodeState, RaftMessage, RaftTimer, RaftCommand> {
   const settings = { ...config, code }
   const [server, client] = [createRaftServerRole(settings), createRaftClientRole(settings)]
   return {

@@ -80,7 +80,7 @@ export interface RaftServerState {
   leaderId: string | null
   votes: string[]
   /** The options that a `timeout` action set for the current election. */
-  campaign: ScriptedRaftElectionOverrides
+  campaign: RaftElectionOptionsFromScenario
   // Volatile state that only a leader uses. It is reset after each election.
   nextIndex: Record<string, number>
   matchIndex: Record<string, number>
@@ -105,7 +105,7 @@ export interface RaftServerState {
   past: RaftServerHistory
 }
 
-export interface ScriptedRaftElectionOverrides {
+export interface RaftElectionOptionsFromScenario {
   readonly reaches?: readonly string[]
   readonly noop?: true
 }
@@ -170,7 +170,7 @@ export interface RaftTimer {
 
 export type RaftCommand =
   | { readonly do: 'start' | 'hold' | 'release' | 'snapshot' | 'pause' }
-  | ({ readonly do: 'timeout' } & ScriptedRaftElectionOverrides)
+  | ({ readonly do: 'timeout' } & RaftElectionOptionsFromScenario)
   | { readonly do: 'replicate'; readonly to: string }
   | { readonly do: 'request'; readonly asked: RaftClientRequest; readonly via: string | null }
 

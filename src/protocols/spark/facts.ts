@@ -1,9 +1,9 @@
-import type { FactOf, FactWithoutFields } from '../../engine/kernel/fact.ts'
+import type { FactUnionFromTable, FactWithoutFields } from '../../engine/kernel/fact.ts'
 import type { Address } from '../../engine/kernel/role.ts'
 import type { Rdd, RddAction, SparkRecord } from './program/types.ts'
 import type { SparkJob, SparkTask, TaskReport } from './state.ts'
 
-export type SparkDriverFact = FactOf<{
+export type SparkDriverFact = FactUnionFromTable<{
   programStarted: { application: number }
   rddsDefined: { rdds: readonly Rdd[] }
   /** The job needs only `neededStages` of its stages, because the output of the others already exists. */
@@ -27,7 +27,7 @@ export type SparkDriverFact = FactOf<{
   driverRecovered: FactWithoutFields
 }>
 
-export type SparkExecutorFact = FactOf<{
+export type SparkExecutorFact = FactUnionFromTable<{
   taskStarted: { task: SparkTask; lineage: readonly Rdd[] }
   /** `block` is null for a cached partition. `records` is undefined if a restart has lost the data. */
   blocksServed: { reader: string; block: number | null; records: number | undefined }

@@ -1,5 +1,6 @@
 import * as v from 'valibot'
-import type { ScenarioFormat } from '../../engine/scenario/parse.ts'
+import type { ValidationError } from '../../engine/scenario/createExpectedGotError.ts'
+import type { ScenarioParsingRules } from '../../engine/scenario/parse.ts'
 import {
   commonActionSchemas,
   defineActionSchema,
@@ -14,18 +15,17 @@ import {
   withDescription,
 } from '../../engine/scenario/schemaHelpers.ts'
 import { UserCodeError } from '../../engine/scenario/userCodeError.ts'
-import type { ValidationError } from '../../engine/scenario/validationError.ts'
 import { catchUserCodeError } from '../../sandbox/failures.ts'
-import { countOrListSchema, nodeNameSchema, nonEmptyListSchema, selectUnionOptionByField } from '../configSchemas.ts'
-import { actionsAcceptedBySchema, validateNodesOfAction, validateUnique } from '../formatChecks.ts'
+import { countOrListSchema, createUnionOptionSelector, nodeNameSchema, nonEmptyListSchema } from '../configSchemas.ts'
+import { actionsAcceptedBySchema, validateNodesInActionExist, validateUnique } from '../formatChecks.ts'
 import { builtInTextPathsOf, createTextInputSchemas } from '../textInput.ts'
 import { type SparkConfig, sparkExecutorNames } from './config.ts'
 import { SPARK_PROGRAM_LIMITS } from './program/limits.ts'
 import { getLineageAndNextAction } from './program/resultCache.ts'
-import { runWithinMainThreadLimit } from './program/workBudget.ts'
+import { runWithinMainThreadWorkBudget } from './program/workBudget.ts'
 import { sparkProperties } from './properties.ts'
 import { sparkProgramOf } from './settings.ts'
-import { SPARK_DRIVER } from './state.ts'
+import { SPARK_DRIVER_ADDRESS } from './state.ts'
 
 export const MAX_SPARK_EXECUTORS = 8
 export const SPARK_INPUT_LIMITS = {
@@ -41,7 +41,7 @@ const fileNameSchema = v.pipe(
 
 const executorNameSchema = v.pipe(
   nodeNameSchema,
-  v.check((name) => name !== SPARK_DRIVER && !(name in {}), 'a different name (this name is reserved)'),
+  v.check((name) => name !== SPARK_DRIVER_ADDRESS && !(name in {}), 'a different name (this name is reserved)'),
 )
 
 const executorsSchema = countOrListSchema(
@@ -58,7 +58,7 @@ const inputSchema = unionSchemaWithOptionSelector(
     SPARK_INPUT_LIMITS,
   ),
   '{"text"}, {"file"} or {"files"}',
-  selectUnionOptionByField(['text', 'file', 'files']),
+  createUnionOptionSelector(['text', 'file', 'files']),
 )
 
 const configSchema = strictObjectSchema({
@@ -75,14 +75,14 @@ const actionSchema = v.variant('do', [
   ...commonActionSchemas(nodeNameSchema),
 ])
 
-export const sparkScenarioFormat: ScenarioFormat = {
+export const sparkScenarioFormat: ScenarioParsingRules = {
   schema: scenarioSchema('spark', configSchema, actionSchema),
   properties: sparkProperties.properties.map(({ name }) => name),
   files: builtInTextPathsOf,
   check(document, isValidAt) {
     const parsed = v.safeParse(configSchema, document.config)
     if (!parsed.success) return []
-    const nodes = [SPARK_DRIVER, ...sparkExecutorNames(parsed.output)]
+    const nodes = [SPARK_DRIVER_ADDRESS, ...sparkExecutorNames(parsed.output)]
     const { input } = parsed.output
     const fileNames = input !== undefined && 'files' in input ? input.files.map(({ name }) => name) : []
 
@@ -91,7 +91,7 @@ export const sparkScenarioFormat: ScenarioFormat = {
       ...validateUnique(nodes.slice(1), (i) => ['config', 'executors', i], 'a name that is not already used'),
       ...validateUnique(fileNames, (i) => ['config', 'input', 'files', i, 'name'], 'a name that is not already used'),
       ...validateProgram(parsed.output),
-      ...actions.flatMap(({ action, path }) => validateNodesOfAction(action, path, nodes)),
+      ...actions.flatMap(({ action, path }) => validateNodesInActionExist(action, path, nodes)),
     ]
   },
 }
@@ -102,7 +102,7 @@ export const sparkScenarioFormat: ScenarioFormat = {
  */
 function validateProgram(config: SparkConfig): ValidationError[] {
   const outcome = catchUserCodeError(() =>
-    runWithinMainThreadLimit(() => getLineageAndNextAction(sparkProgramOf(config), [])),
+    runWithinMainThreadWorkBudget(() => getLineageAndNextAction(sparkProgramOf(config), [])),
   )
   return outcome instanceof UserCodeError ? [{ path: 'config.program', text: outcome.message }] : []
 }

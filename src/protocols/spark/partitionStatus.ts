@@ -2,9 +2,9 @@ import type { World } from '../../engine/kernel/world.ts'
 import {
   findTaskReport,
   type PartitionToCompute,
-  type RecordSample,
   rddBlockId,
-  type SparkState,
+  type SparkNodeState,
+  type SparkRecordsSummary,
   type SparkTask,
   shuffleFileId,
   sparkDriverOf,
@@ -20,7 +20,7 @@ export interface RddPartitionStatus {
   /** The task that most recently computed the partition, or is computing it now. */
   readonly task: SparkTask
   /** The partition's size and first records. Null until the partition has been computed once. */
-  readonly records: RecordSample | null
+  readonly records: SparkRecordsSummary | null
   readonly recomputed: PartitionToCompute['recomputed']
   /** The executor that lost the partition. It stays set after the recomputation. */
   readonly lostOn: string | null
@@ -33,7 +33,7 @@ export interface RddPartitionStatus {
 interface ShuffleFileStatus {
   readonly status: 'stored' | 'lost'
   readonly task: SparkTask
-  readonly blocks: readonly RecordSample[]
+  readonly blocks: readonly SparkRecordsSummary[]
   /** The executor that lost the file. It stays set after the file has been written again. */
   readonly lostOn: string | null
 }
@@ -50,7 +50,7 @@ export interface PartitionAndShuffleFileStatuses {
 /**
  * Returns the actual status of all partitions and shuffle files, including losses that the driver has not noticed yet.
  */
-export function partitionAndShuffleFileStatusesOf(world: World<SparkState>): PartitionAndShuffleFileStatuses {
+export function partitionAndShuffleFileStatusesOf(world: World<SparkNodeState>): PartitionAndShuffleFileStatuses {
   const partitions = new Map<string, RddPartitionStatus>()
   const shuffleFiles = new Map<string, ShuffleFileStatus>()
   for (const { task } of Object.values(sparkDriverOf(world).tasks)) {

@@ -7,11 +7,11 @@ import { catchUserCodeError } from '../../sandbox/failures.ts'
 import { sumOverItems } from '../collections.ts'
 import type { SparkConfig } from './config.ts'
 import type { SparkCommand, SparkMessage, SparkTimer } from './messages.ts'
-import { type SparkCacheEntry, sparkCacheOf, storeSparkCacheEntry } from './program/resultCache.ts'
-import { runWithinMainThreadLimit, subtractFromMainThreadWorkBudget } from './program/workBudget.ts'
+import { memoTableOfSparkProgram, type SparkMemoEntry, storeSparkMemoEntry } from './program/resultCache.ts'
+import { runWithinMainThreadWorkBudget, subtractFromMainThreadWorkBudget } from './program/workBudget.ts'
 import { sparkProperties } from './properties.ts'
 import { sparkProgramOf } from './settings.ts'
-import { formatSparkWarning, type SparkDriverState, type SparkState, sparkDriverOf } from './state.ts'
+import { formatSparkWarning, type SparkDriverState, type SparkNodeState, sparkDriverOf } from './state.ts'
 
 /** Simulating one step takes about as long as this many units of work in the sandbox. */
 const WORK_PER_STEP = 10_000
@@ -32,8 +32,8 @@ function formatProgress({ activeJob, tasks }: SparkDriverState): string {
  * Returns the runner that computes a program's results in advance. It simulates the whole scenario, because the
  * scenario's faults decide which tasks run.
  */
-export function createSparkUserCodeRunner(
-  getProtocol: () => Protocol<SparkState, SparkMessage, SparkTimer, SparkCommand>,
+export function createSparkResultPrecomputer(
+  getProtocol: () => Protocol<SparkNodeState, SparkMessage, SparkTimer, SparkCommand>,
 ): UserCodeRunner {
   function fillCache(scenario: Scenario, onStep?: (driver: SparkDriverState) => void): void {
     // An error in the program is cached too, so the recorded run later stops at the same step.
@@ -46,20 +46,21 @@ export function createSparkUserCodeRunner(
       }
     })
   }
-  const markComplete = (scenario: Scenario) => sparkCacheOf(programOf(scenario)).completeRuns.add(runKeyOf(scenario))
+  const markComplete = (scenario: Scenario) =>
+    memoTableOfSparkProgram(programOf(scenario)).completeRuns.add(runKeyOf(scenario))
   return {
     codeName: 'the Spark program',
     isReady(scenario) {
-      if (sparkCacheOf(programOf(scenario)).completeRuns.has(runKeyOf(scenario))) return true
+      if (memoTableOfSparkProgram(programOf(scenario)).completeRuns.has(runKeyOf(scenario))) return true
       const inputBytes = sumOverItems(programOf(scenario).files, ({ data }) => data.length)
-      const isQuick = inputBytes <= MAX_QUICK_INPUT_BYTES && runWithinMainThreadLimit(() => fillCache(scenario))
+      const isQuick = inputBytes <= MAX_QUICK_INPUT_BYTES && runWithinMainThreadWorkBudget(() => fillCache(scenario))
       if (isQuick) markComplete(scenario)
       return isQuick
     },
     precompute(scenario, report) {
       // The Web Worker posts each cache entry separately, because receiving all of them at once would block the page.
-      const entries: SparkCacheEntry[] = []
-      const cache = sparkCacheOf(programOf(scenario))
+      const entries: SparkMemoEntry[] = []
+      const cache = memoTableOfSparkProgram(programOf(scenario))
       cache.onEntry = (entry) => entries.push(entry)
       fillCache(scenario, (driver) => {
         for (const entry of entries.splice(0)) report({ text: formatProgress(driver), results: [entry] })
@@ -74,7 +75,7 @@ export function createSparkUserCodeRunner(
       return (sparkDriverOf(run.kernel).warnings ?? []).map(formatSparkWarning)
     },
     adopt(scenario, results, isPartial) {
-      for (const entry of (results ?? []) as SparkCacheEntry[]) storeSparkCacheEntry(programOf(scenario), entry)
+      for (const entry of (results ?? []) as SparkMemoEntry[]) storeSparkMemoEntry(programOf(scenario), entry)
       if (!isPartial) markComplete(scenario)
     },
   }

@@ -3,20 +3,20 @@ import type { World } from '../../engine/kernel/world.ts'
 import { areSeparatedByPartition } from '../../engine/network/partition.ts'
 import type { Protocol } from '../../engine/run/protocol.ts'
 import { lostSparkExecutors } from './driver/role.ts'
-import { SPARK_DRIVER, type SparkState, sparkDriverOf } from './state.ts'
+import { SPARK_DRIVER_ADDRESS, type SparkNodeState, sparkDriverOf } from './state.ts'
 
 /** A run waits only this long for a lost executor to register again. On a very lossy network, that may never happen. */
 const MAX_WAIT_FOR_EXECUTOR_us = secondsToMicroseconds(120)
 
-export function isWaitingForExecutors(world: World<SparkState>): boolean {
+export function isWaitingForExecutors(world: World<SparkNodeState>): boolean {
   const driver = sparkDriverOf(world)
   return driver.activeJob !== null && Object.values(driver.executors).every(({ isAlive }) => !isAlive)
 }
 
-const canReachDriver = (world: World<SparkState>, executor: string): boolean =>
-  world.status(executor) === 'up' && !areSeparatedByPartition(world.networkPartition, SPARK_DRIVER, executor)
+const canReachDriver = (world: World<SparkNodeState>, executor: string): boolean =>
+  world.status(executor) === 'up' && !areSeparatedByPartition(world.networkPartition, SPARK_DRIVER_ADDRESS, executor)
 
-export const sparkRunEndRules: NonNullable<Protocol<SparkState, never, never, never>['progress']> = {
+export const sparkRunEndRules: NonNullable<Protocol<SparkNodeState, never, never, never>['progress']> = {
   hasUnfinishedWork: (world) =>
     isWaitingForExecutors(world) &&
     lostSparkExecutors(sparkDriverOf(world)).some((name) => canReachDriver(world, name)),

@@ -1,17 +1,24 @@
 import {
   createPropertySuite,
+  createVerdictFromViolations,
   nothingToCheckVerdict,
   type PropertyVerdict,
-  verdictFromViolatingItems,
 } from '../../engine/checker/property.ts'
 import { isEqualData } from '../../engine/checker/storage/plainData.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import { cacheByIdentity, getOrCompute } from '../collections.ts'
 import { blocksCachedByTask } from './driver/taskPlan.ts'
 import { runSparkProgram } from './program/programSandbox.ts'
-import { computeWithSparkCache } from './program/resultCache.ts'
+import { memoizeSparkComputation } from './program/resultCache.ts'
 import type { Rdd, RddAction, SparkProgram, SparkRecord, SparkRecords } from './program/types.ts'
-import { rddBlockId, SPARK_DRIVER, type SparkState, shuffleFileId, sparkDriverOf, sparkExecutorOf } from './state.ts'
+import {
+  rddBlockId,
+  SPARK_DRIVER_ADDRESS,
+  type SparkNodeState,
+  shuffleFileId,
+  sparkDriverOf,
+  sparkExecutorOf,
+} from './state.ts'
 
 /** The results of a run on one machine, with the cached partitions and shuffle files that it has computed so far. */
 interface DirectRun {
@@ -56,7 +63,7 @@ function evaluateNextAction(program: SparkProgram, { results, cache, shuffleFile
 }
 
 function directResultOf(program: SparkProgram, action: number): SparkRecord | undefined {
-  return computeWithSparkCache(program, ['direct', action], undefined, () => {
+  return memoizeSparkComputation(program, ['direct', action], undefined, () => {
     const direct = directRunOf(program)
     // The second condition stops at the program's end. If the simulated run got a wrong result, it may have called more
     // actions than this run does.
@@ -69,16 +76,16 @@ function directResultOf(program: SparkProgram, action: number): SparkRecord | un
 /** The results change only when an action returns, so most steps reuse a verdict. */
 const verdictsByResults = new WeakMap<SparkRecords, PropertyVerdict>()
 
-function checkResults(world: World<SparkState>): PropertyVerdict {
+function checkResults(world: World<SparkNodeState>): PropertyVerdict {
   const { program, results } = sparkDriverOf(world)
   if (results.length === 0) return nothingToCheckVerdict('no action has returned yet')
   return getOrCompute(verdictsByResults, results, () => {
     const isCorrect = results.every((result, i) => isEqualData(result, directResultOf(program, i)))
-    return verdictFromViolatingItems(isCorrect ? [] : [SPARK_DRIVER])
+    return createVerdictFromViolations(isCorrect ? [] : [SPARK_DRIVER_ADDRESS])
   })
 }
 
-function checkRecomputation(world: World<SparkState>): PropertyVerdict {
+function checkRecomputation(world: World<SparkNodeState>): PropertyVerdict {
   const driver = sparkDriverOf(world)
   const available = Object.entries(driver.executors).flatMap(([name, { isAlive, incarnation }]) => {
     const executor = sparkExecutorOf(world, name)
@@ -96,11 +103,11 @@ function checkRecomputation(world: World<SparkState>): PropertyVerdict {
     ]
     return outputs.some(exists) ? task.executor : []
   })
-  return verdictFromViolatingItems(offenders)
+  return createVerdictFromViolations(offenders)
 }
 
 export const sparkProperties = createPropertySuite(
-  (world: World<SparkState>) => world,
+  (world: World<SparkNodeState>) => world,
   [
     {
       name: 'ResultsAreCorrect',

@@ -1,8 +1,8 @@
 import { createCommandInstruction } from '../../engine/kernel/instruction.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import type { LabProtocol } from '../../engine/run/protocol.ts'
+import type { ValidationError } from '../../engine/scenario/createExpectedGotError.ts'
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
-import type { ValidationError } from '../../engine/scenario/validationError.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import { createListingFromUserJavaScript } from '../sourceListing.ts'
 import { type SparkConfig, sparkExecutorNames, withoutCacheCalls } from './config.ts'
@@ -17,21 +17,21 @@ import {
   type SparkTimer,
 } from './messages.ts'
 import { SPARK_MODEL_CHECK_SPEC } from './modelCheckSpec.ts'
-import { createSparkUserCodeRunner } from './precompute.ts'
+import { createSparkResultPrecomputer } from './precompute.ts'
 import { loadSparkSandbox } from './program/programSandbox.ts'
 import { sparkRunEndRules } from './progress.ts'
 import { sparkProperties } from './properties.ts'
 import { sparkResultOf } from './result.ts'
 import { sparkProgramOf, sparkSettingsOf } from './settings.ts'
-import { SPARK_DRIVER, type SparkState, sparkDriverOf } from './state.ts'
+import { SPARK_DRIVER_ADDRESS, type SparkNodeState, sparkDriverOf } from './state.ts'
 
-type SparkProtocol = LabProtocol<SparkState, SparkMessage, SparkTimer, SparkCommand>
+type SparkProtocol = LabProtocol<SparkNodeState, SparkMessage, SparkTimer, SparkCommand>
 
 const configOf = ({ config }: Scenario) => config as unknown as SparkConfig
 
-function checkPreconditions(action: ScenarioAction, world: World<SparkState>): ValidationError[] {
+function checkPreconditions(action: ScenarioAction, world: World<SparkNodeState>): ValidationError[] {
   if (action.do !== 'submit') return []
-  if (world.status(SPARK_DRIVER) !== 'up')
+  if (world.status(SPARK_DRIVER_ADDRESS) !== 'up')
     return [{ path: '', text: 'The program cannot start, because the driver has crashed.' }]
   return sparkDriverOf(world).status === 'running' ? [{ path: '', text: 'The program is already running.' }] : []
 }
@@ -39,17 +39,17 @@ function checkPreconditions(action: ScenarioAction, world: World<SparkState>): V
 /** Runs the program in `config.program`. An error in that code throws a `UserCodeError`. */
 const sparkProtocol: SparkProtocol = {
   lab: 'spark',
-  format: { ...sparkScenarioFormat, userCode: createSparkUserCodeRunner(() => sparkProtocol) },
+  format: { ...sparkScenarioFormat, userCode: createSparkResultPrecomputer(() => sparkProtocol) },
   suite: sparkProperties,
   behavior(scenario) {
     const settings = sparkSettingsOf(scenario)
-    const driver: SparkRole<SparkState> = createSparkDriverRole(settings)
-    const executor: SparkRole<SparkState> = createSparkExecutorRole(
+    const driver: SparkRole<SparkNodeState> = createSparkDriverRole(settings)
+    const executor: SparkRole<SparkNodeState> = createSparkExecutorRole(
       sparkProgramOf(configOf(scenario), scenario.files),
       settings,
     )
     return {
-      role: (address) => (address === SPARK_DRIVER ? driver : executor),
+      role: (address) => (address === SPARK_DRIVER_ADDRESS ? driver : executor),
       spawn: () => undefined,
       isBackground: ({ kind }) => kind === 'restartExecutor',
     }
@@ -57,11 +57,13 @@ const sparkProtocol: SparkProtocol = {
   initialNodes(scenario) {
     const executors = sparkExecutorNames(configOf(scenario))
     const driver = createSparkDriverState(sparkProgramOf(configOf(scenario), scenario.files), executors)
-    return [[SPARK_DRIVER, driver], ...executors.map((name) => [name, createSparkExecutorState()] as const)]
+    return [[SPARK_DRIVER_ADDRESS, driver], ...executors.map((name) => [name, createSparkExecutorState()] as const)]
   },
   // The engine handles the common actions, such as crash, so the action is always a submit.
   instructions: (action, world) =>
-    checkPreconditions(action, world).length > 0 ? [] : [createCommandInstruction(SPARK_DRIVER, { do: 'submit' })],
+    checkPreconditions(action, world).length > 0
+      ? []
+      : [createCommandInstruction(SPARK_DRIVER_ADDRESS, { do: 'submit' })],
   listing: (scenario) => createListingFromUserJavaScript('program', configOf(scenario).program),
   label: formatSparkMessageLabel,
   result: sparkResultOf,

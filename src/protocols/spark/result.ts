@@ -1,7 +1,7 @@
 import type { World } from '../../engine/kernel/world.ts'
 import { sumOfField, sumOverItems } from '../collections.ts'
 import { formatSparkProgramFailure } from './programFailure.ts'
-import { findTaskReport, type SparkState, sparkDriverOf, type TaskReport } from './state.ts'
+import { findTaskReport, type SparkNodeState, sparkDriverOf, type TaskReport } from './state.ts'
 
 function bytesOfReports(reports: readonly TaskReport[]) {
   return {
@@ -14,7 +14,7 @@ function bytesOfReports(reports: readonly TaskReport[]) {
 }
 
 /** Describes the latest submission of the program. A task's bytes count once its executor has finished it. */
-export function sparkResultOf(world: World<SparkState>) {
+export function sparkResultOf(world: World<SparkNodeState>) {
   const driver = sparkDriverOf(world)
   const tasks = Object.values(driver.tasks).map((launched) => ({
     ...launched,

@@ -16,7 +16,7 @@ export interface SparkSettings {
   readonly timeout_us: Microseconds
   /** A node gives up after this many requests without a reply. */
   readonly maxRequests: number
-  /** The computation that all nodes together may still do, which keeps a run short. Read it with `sparkRunBudgetOf`. */
+  /** The computation that all nodes together may still do, which keeps a run short. Read it with `workBudgetForSparkHandler`. */
   readonly runBudget: SandboxWorkBudget
 }
 
@@ -40,7 +40,7 @@ export function sparkSettingsOf({ network }: Scenario): SparkSettings {
  * Returns the budget that a handler's work is subtracted from. Only the simulation uses the shared budget. The
  * narration and the model checker get a fresh one, because they run handlers again and again.
  */
-export const sparkRunBudgetOf = ({ runBudget }: SparkSettings, ctx: SparkHandlerContext): SandboxWorkBudget =>
+export const workBudgetForSparkHandler = ({ runBudget }: SparkSettings, ctx: SparkHandlerContext): SandboxWorkBudget =>
   ctx instanceof KernelContext ? runBudget : createSparkWorkBudget()
 
 /** Caches the program of each config, because encoding a large input as UTF-8 is slow. */

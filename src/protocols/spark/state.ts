@@ -2,7 +2,7 @@ import type { World } from '../../engine/kernel/world.ts'
 import type { Rdd, RddAction, SparkProgram, SparkRecords, SparkWarning } from './program/types.ts'
 import type { SparkProgramFailure } from './programFailure.ts'
 
-export const SPARK_DRIVER = 'driver'
+export const SPARK_DRIVER_ADDRESS = 'driver'
 
 /** Names one partition of an RDD, as Spark's block manager does. */
 export const rddBlockId = (rdd: number, partition: number): string => `rdd_${rdd}_${partition}`
@@ -97,7 +97,7 @@ export const findCachedInputOfTask = ({ inputs }: Pick<SparkTask, 'inputs'>): Ta
   inputs.find(({ block }) => block === null)
 
 /** The size and the first records of a partition or block. */
-export interface RecordSample {
+export interface SparkRecordsSummary {
   readonly count: number
   readonly bytes: number
   readonly sample: SparkRecords
@@ -106,9 +106,9 @@ export interface RecordSample {
 export interface TaskReport {
   readonly task: SparkTask
   /** One entry for each entry of `task.computes`. */
-  readonly computed: readonly RecordSample[]
+  readonly computed: readonly SparkRecordsSummary[]
   /** One entry for each block of the shuffle file that the task wrote. Empty in a result stage. */
-  readonly written: readonly RecordSample[]
+  readonly written: readonly SparkRecordsSummary[]
   /** Bytes from the input file, and bytes from local or remote shuffle files. */
   readonly bytesRead: number
   readonly bytesShuffled: number
@@ -118,7 +118,7 @@ export interface TaskReport {
   readonly warnings?: readonly SparkWarning[]
 }
 
-export interface LaunchedTask {
+export interface SparkTaskWithStatus {
   readonly task: SparkTask
   /** `lost`: the driver lost the task's executor. `killed`: the program failed while the task ran. */
   readonly status: 'running' | 'done' | 'fetchFailed' | 'lost' | 'killed'
@@ -158,7 +158,7 @@ export interface SparkDriverState {
   /** The ids of the stages whose input is complete, but which still have tasks that wait for a free executor. */
   queuedStages: number[]
   /** Every task of this application, by id, in launch order. The scheduler never reads it. */
-  tasks: Record<string, LaunchedTask>
+  tasks: Record<string, SparkTaskWithStatus>
   executors: Record<string, ExecutorAsKnownToDriver>
   /** The map output tracker: the executor of each shuffle file, by `shuffleFileId`. */
   mapOutputs: Record<string, string>
@@ -202,12 +202,12 @@ export type TaskOutcome =
   | { readonly kind: 'taskFinished'; readonly report: TaskReport }
   | { readonly kind: 'fetchFailed'; readonly task: SparkTask; readonly source: ExecutorProcessId }
 
-export type SparkState = SparkDriverState | SparkExecutorState
+export type SparkNodeState = SparkDriverState | SparkExecutorState
 
-export const sparkDriverOf = (world: World<SparkState>): SparkDriverState =>
-  world.state(SPARK_DRIVER) as SparkDriverState
+export const sparkDriverOf = (world: World<SparkNodeState>): SparkDriverState =>
+  world.state(SPARK_DRIVER_ADDRESS) as SparkDriverState
 
-export const sparkExecutorOf = (world: World<SparkState>, name: string): SparkExecutorState =>
+export const sparkExecutorOf = (world: World<SparkNodeState>, name: string): SparkExecutorState =>
   world.state(name) as SparkExecutorState
 
 const MAX_WARNINGS = 20
@@ -225,7 +225,7 @@ export function addSparkWarnings(driver: SparkDriverState, found: readonly Spark
 export const formatSparkWarning = ({ line, text }: SparkWarning): string => `Line ${line}: ${text}`
 
 /** Returns the report of a task that its executor has finished, even if the driver does not know that yet. */
-export function findTaskReport(world: World<SparkState>, task: SparkTask): TaskReport | undefined {
+export function findTaskReport(world: World<SparkNodeState>, task: SparkTask): TaskReport | undefined {
   const { application, history } = sparkExecutorOf(world, task.executor)
   return application === task.application ? history[task.id] : undefined
 }

@@ -43,7 +43,7 @@ const AGENTS = definePart('mesos', 'agent', { master: 'Mesos' })
  * Returns whether a framework may use this name. Frameworks get no prefix, so the name must not collide with any other
  * address.
  */
-export const isValidFrameworkName = (name: Address): boolean =>
+export const isAllowedMesosFrameworkName = (name: Address): boolean =>
   name !== 'master' &&
   !isMachineName(name) &&
   [MAPREDUCE_SUBPROTOCOL, QUORUM_SUBPROTOCOL, CHORD_SUBPROTOCOL, AGENTS].every(
@@ -54,7 +54,7 @@ export const MESOS_SUBPROTOCOL: Subprotocol = {
   name: 'mesos',
   toGlobal: (local) => (local === 'master' || isMachineName(local) ? AGENTS.toGlobal(local) : local),
   labelOf: (local) => (local === 'master' ? 'Mesos master' : String(local)),
-  toLocal: (address) => AGENTS.toLocal(address) ?? (isValidFrameworkName(address) ? address : undefined),
+  toLocal: (address) => AGENTS.toLocal(address) ?? (isAllowedMesosFrameworkName(address) ? address : undefined),
 }
 
 export const SUBPROTOCOLS_BY_NAME = {

@@ -1,10 +1,10 @@
-import { isSameData } from '../../engine/record/difference.ts'
+import { areEqualAsJson } from '../../engine/record/difference.ts'
 import type { ChordState } from '../chord/messages.ts'
 import { successorListOf } from '../chord/state.ts'
 import type { DhtId } from '../dht/identifiers.ts'
 import type { DhtLookupResult } from '../dht/lookupResults.ts'
 import { CHORD_SUBPROTOCOL, QUORUM_SUBPROTOCOL, STORE_CLIENT_ADDRESS } from './addresses.ts'
-import { type AnyRole, type LayerHandlerContext, type RingNeighbors, wrapRoleAsLayer } from './layerRequests.ts'
+import { type LayerHandlerContext, type RingNeighbors, type UntypedNodeRole, wrapRoleAsLayer } from './layerRequests.ts'
 
 export const ringNeighborsOf = (n: ChordState): RingNeighbors =>
   Object.freeze({ predecessor: n.predecessor, successors: successorListOf(n) })
@@ -14,7 +14,11 @@ export const ringNeighborsOf = (n: ChordState): RingNeighbors =>
  * a key's owner. The owner then tells the store client which nodes hold the replicas: the owner itself and its
  * successors.
  */
-export function createChordLayerRole(lab: AnyRole, replicaCount: number, machineOf: (id: DhtId) => string): AnyRole {
+export function createChordLayerRole(
+  lab: UntypedNodeRole,
+  replicaCount: number,
+  machineOf: (id: DhtId) => string,
+): UntypedNodeRole {
   return wrapRoleAsLayer<ChordState>(lab, (n, { input, request, runOriginal }, ctx) => {
     if (request?.do === 'introduce') return sendReplicaList(n, request.key, replicaCount, ctx)
     const before = ringNeighborsOf(n)
@@ -29,7 +33,7 @@ export function createChordLayerRole(lab: AnyRole, replicaCount: number, machine
       },
     })
     const after = ringNeighborsOf(n)
-    if (!isSameData(before, after))
+    if (!areEqualAsJson(before, after))
       ctx.handOver(QUORUM_SUBPROTOCOL, machineOf(ctx.self as DhtId), { do: 'neighbours', ...after })
     else if (lookupKey === undefined) ctx.note?.({ kind: 'ringNeighborsUnchanged' })
   })

@@ -3,7 +3,7 @@ import { commonActionSchemas, defineActionSchema, integerSchema, numberSchema } 
 import { optionalField, strictObjectSchema, withDescription } from '../../engine/scenario/schemaHelpers.ts'
 import { mapReduceConfigSchema } from '../mapreduce/config.ts'
 import { mesosConfigSchema } from '../mesos/scenario/config.ts'
-import { quorumSizeSchemasWithoutVotes } from '../quorum/config.ts'
+import { unweightedQuorumSizeSchemas } from '../quorum/config.ts'
 
 function pickFields<E extends v.ObjectEntries, K extends keyof E>(
   { entries }: { readonly entries: E },
@@ -19,7 +19,7 @@ function pickFields<E extends v.ObjectEntries, K extends keyof E>(
 const seconds = (meaning: string, defaultValue: number, max: number) =>
   optionalField(meaning, numberSchema(1, max), defaultValue)
 
-export const wholeStackConfigSchema = strictObjectSchema({
+export const combinedSystemsConfigSchema = strictObjectSchema({
   machines: withDescription(
     'The machines, named w1, w2 and so on. Each runs a MapReduce worker, a datanode, a Mesos agent, a Chord node and a replica of the store.',
     strictObjectSchema({
@@ -83,17 +83,17 @@ export const wholeStackConfigSchema = strictObjectSchema({
       ),
       quorum: withDescription(
         'Settings of the key-value store that holds the results.',
-        strictObjectSchema(quorumSizeSchemasWithoutVotes),
+        strictObjectSchema(unweightedQuorumSizeSchemas),
       ),
     }),
   ),
 })
 
-export type WholeStackConfig = v.InferOutput<typeof wholeStackConfigSchema>
+export type CombinedSystemsConfig = v.InferOutput<typeof combinedSystemsConfigSchema>
 
 const word = v.pipe(v.string(), v.minLength(1, 'at least one character'), v.maxLength(40, 'at most 40 characters'))
 
-export const wholeStackActionSchema = v.variant('do', [
+export const combinedSystemsActionSchema = v.variant('do', [
   defineActionSchema(
     'submit',
     'The client submits the MapReduce job that counts words. The action is complete when all counts are in the key-value store.',

@@ -1,4 +1,4 @@
-import type { FactOf, FactWithoutFields } from '../../engine/kernel/fact.ts'
+import type { FactUnionFromTable, FactWithoutFields } from '../../engine/kernel/fact.ts'
 import type { DhtId } from '../dht/identifiers.ts'
 import type { MapReduceFact } from '../mapreduce/facts.ts'
 import type { MesosFact } from '../mesos/facts.ts'
@@ -8,7 +8,7 @@ import type { QuorumFact } from '../quorum/facts.ts'
  * The facts (handlers' reports of what happened) from the code that connects the layers. A node also reports the facts
  * of its own lab, such as Mesos, so each `kind` here must differ from every `kind` in those labs.
  */
-export type WholeStackFact = FactOf<{
+export type CombinedSystemsFact = FactUnionFromTable<{
   /** Reported once for each node of a crashing machine, because these nodes crash in separate steps. */
   machineCrashed: { machine: string; isLastNode: boolean }
 
@@ -42,4 +42,4 @@ export type WholeStackFact = FactOf<{
 /**
  * A fact (a handler's report of what happened) from any layer. Chord's are omitted, because no code here reads them.
  */
-export type FactOfAnyLayer = WholeStackFact | MapReduceFact | MesosFact | QuorumFact
+export type FactOfAnyLayer = CombinedSystemsFact | MapReduceFact | MesosFact | QuorumFact

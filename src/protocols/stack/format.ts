@@ -1,16 +1,20 @@
 import * as v from 'valibot'
 import type { LatencyDistribution } from '../../engine/network/latency.ts'
-import type { ScenarioFormat } from '../../engine/scenario/parse.ts'
+import {
+  createExpectedGotError,
+  formatDocumentPath,
+  type ValidationError,
+} from '../../engine/scenario/createExpectedGotError.ts'
+import type { ScenarioParsingRules } from '../../engine/scenario/parse.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { scenarioSchema } from '../../engine/scenario/schema.ts'
 import { isObject } from '../../engine/scenario/schemaHelpers.ts'
-import { formatDocumentPath, type ValidationError, validationError } from '../../engine/scenario/validationError.ts'
 import { dhtRequestTimeoutFor } from '../dht/pendingRequests.ts'
 import { actionsAcceptedBySchema, validateAtMost } from '../formatChecks.ts'
-import { HADOOP_FRAMEWORK_NAME, isValidFrameworkName, SUBPROTOCOL_NAMES } from './addresses.ts'
-import { type WholeStackConfig, wholeStackActionSchema, wholeStackConfigSchema } from './config.ts'
+import { HADOOP_FRAMEWORK_NAME, isAllowedMesosFrameworkName, SUBPROTOCOL_NAMES } from './addresses.ts'
+import { type CombinedSystemsConfig, combinedSystemsActionSchema, combinedSystemsConfigSchema } from './config.ts'
 import { machineNamesInConfig, parseSubprotocolScenario } from './parts.ts'
-import { wholeStackProperties } from './properties.ts'
+import { combinedSystemsProperties } from './properties.ts'
 
 /**
  * The size limits of a scenario. They are low to keep runs short: each distinct word needs a Chord lookup and a put,
@@ -23,17 +27,17 @@ const JOB_PATH = 'config.parts.mapreduce'
  * The scenario format of the lab that combines all systems. Each system's settings are validated by its own lab. This
  * format adds the checks that involve several systems.
  */
-export const wholeStackScenarioFormat: ScenarioFormat = {
-  schema: scenarioSchema('stack', wholeStackConfigSchema, wholeStackActionSchema),
-  properties: wholeStackProperties.properties.map(({ name }) => name),
+export const combinedSystemsScenarioFormat: ScenarioParsingRules = {
+  schema: scenarioSchema('stack', combinedSystemsConfigSchema, combinedSystemsActionSchema),
+  properties: combinedSystemsProperties.properties.map(({ name }) => name),
   check({ config: given, actions, network }, isValidAt) {
-    const { success, output: config } = v.safeParse(wholeStackConfigSchema, given)
+    const { success, output: config } = v.safeParse(combinedSystemsConfigSchema, given)
     if (!success) return []
     const errors = [...validateJob(config), ...validateFrameworks(config)]
     return [
       ...(errors.length > 0 ? errors : validateParts(config)),
       ...(isObject(network) && network.loss
-        ? [validationError('network.loss', '0, because requests between layers are not retried', network.loss)]
+        ? [createExpectedGotError('network.loss', '0, because requests between layers are not retried', network.loss)]
         : []),
       ...(isObject(network) && isValidAt(['network'])
         ? validateLatency(network.latency_ms as LatencyDistribution | undefined)
@@ -48,10 +52,10 @@ export const wholeStackScenarioFormat: ScenarioFormat = {
 function validateLatency(latency: LatencyDistribution = 0): ValidationError[] {
   if (dhtRequestTimeoutFor(latency) <= dhtRequestTimeoutFor(LIMITS.delay_ms)) return []
   const expected = `a latency of at most ${LIMITS.delay_ms} ms, because a lookup times out after one second`
-  return [validationError('network.latency_ms', expected, latency)]
+  return [createExpectedGotError('network.latency_ms', expected, latency)]
 }
 
-function validateParts(config: WholeStackConfig): ValidationError[] {
+function validateParts(config: CombinedSystemsConfig): ValidationError[] {
   return SUBPROTOCOL_NAMES.flatMap((part) => {
     const read = parseSubprotocolScenario(config, part)
     const prefixPath = (text: string) => text.replace(/^config/, `config.parts.${part}`)
@@ -63,16 +67,16 @@ function validateParts(config: WholeStackConfig): ValidationError[] {
 
 const validateKey = (path: string, word: string): ValidationError[] =>
   word in Object.prototype
-    ? [validationError(path, 'a different word, because JavaScript reserves this one as a property name', word)]
+    ? [createExpectedGotError(path, 'a different word, because JavaScript reserves this one as a property name', word)]
     : []
 const atMost = (path: string, what: keyof typeof LIMITS, count: number): ValidationError[] =>
   validateAtMost(path, LIMITS[what], what, count)
 
-function validateJob({ parts }: WholeStackConfig): ValidationError[] {
+function validateJob({ parts }: CombinedSystemsConfig): ValidationError[] {
   const { input, block_bytes, reducers } = parts.mapreduce
   const path = `${JOB_PATH}.input`
   const texts = input && ('text' in input ? [input.text] : 'files' in input && input.files.map(({ text }) => text))
-  if (!texts) return [validationError(path, '{"text"} or {"files"}', input)]
+  if (!texts) return [createExpectedGotError(path, '{"text"} or {"files"}', input)]
   const long = atMost(path, 'characters', texts.join('').length)
   if (long.length > 0) return long
   const words = [...new Set(texts.join(' ').match(/[^ \t\n\r\f\ufeff]+/g))]
@@ -85,30 +89,30 @@ function validateJob({ parts }: WholeStackConfig): ValidationError[] {
   ]
 }
 
-function validateFrameworks({ parts }: WholeStackConfig): ValidationError[] {
+function validateFrameworks({ parts }: CombinedSystemsConfig): ValidationError[] {
   const { frameworks } = parts.mesos
   const path = 'config.parts.mesos.frameworks'
   const taskCount = frameworks.flatMap(({ tasks }) => tasks).reduce((sum, { count }) => sum + count, 0)
   return [
     ...atMost(path, 'tasks', taskCount),
     ...frameworks.flatMap(({ name, policy }, i) => [
-      ...(isValidFrameworkName(name) && name !== HADOOP_FRAMEWORK_NAME
+      ...(isAllowedMesosFrameworkName(name) && name !== HADOOP_FRAMEWORK_NAME
         ? []
-        : [validationError(`${path}[${i}].name`, 'a name that no other node in the stack uses', name)]),
-      ...(policy === 'manual' ? [validationError(`${path}[${i}].policy`, 'greedy or delay', policy)] : []),
+        : [createExpectedGotError(`${path}[${i}].name`, 'a name that no other node in the stack uses', name)]),
+      ...(policy === 'manual' ? [createExpectedGotError(`${path}[${i}].policy`, 'greedy or delay', policy)] : []),
     ]),
   ]
 }
 
-function validateAction(action: ScenarioAction, path: string, config: WholeStackConfig): ValidationError[] {
+function validateAction(action: ScenarioAction, path: string, config: CombinedSystemsConfig): ValidationError[] {
   const machines = machineNamesInConfig(config)
   if (action.do === 'get') return validateKey(`${path}.key`, action.key as string)
   if (action.do === 'partition') {
     const expected = 'an action other than partition, because requests between layers are not retried'
-    return [validationError(`${path}.do`, expected, action.do)]
+    return [createExpectedGotError(`${path}.do`, expected, action.do)]
   }
   const targetsMachine = action.node !== undefined && action.do !== 'fire'
   return targetsMachine && !machines.includes(action.node as string)
-    ? [validationError(`${path}.node`, `one of ${machines.join(', ')}`, action.node, machines)]
+    ? [createExpectedGotError(`${path}.node`, `one of ${machines.join(', ')}`, action.node, machines)]
     : []
 }

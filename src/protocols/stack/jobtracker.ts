@@ -11,7 +11,7 @@ import {
   parseAttemptId,
 } from '../mapreduce/state.ts'
 import { HADOOP_FRAMEWORK_NAME, MESOS_SUBPROTOCOL } from './addresses.ts'
-import { type AnyRole, type LayerHandlerContext, wrapRoleAsLayer } from './layerRequests.ts'
+import { type LayerHandlerContext, type UntypedNodeRole, wrapRoleAsLayer } from './layerRequests.ts'
 
 interface StackJobtrackerState extends MapReduceMasterState {
   /**
@@ -34,7 +34,7 @@ function taskIn(job: MapReduceJob, slot: string): MapReduceTask {
  * Creates the MapReduce master that runs on Mesos (NSDI 2011, section 5.1). It does not place tasks itself, but runs
  * each task where Mesos has allocated resources.
  */
-export function createJobtrackerOnMesos(settings: MapReduceSettings): AnyRole {
+export function createJobtrackerOnMesos(settings: MapReduceSettings): UntypedNodeRole {
   return wrapRoleAsLayer<StackJobtrackerState>(
     mapReduceMasterRole(settings),
     (m, { kind, request, runOriginal }, ctx) => {

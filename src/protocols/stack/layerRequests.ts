@@ -1,7 +1,7 @@
 import type { Subprotocol, SubprotocolContext } from '../../engine/compose/protocolPart.ts'
 import type { Address, Role } from '../../engine/kernel/role.ts'
 import type { DhtId } from '../dht/identifiers.ts'
-import { formatShortList } from '../mesos/messages.ts'
+import { formatTruncatedNameList } from '../mesos/messages.ts'
 import type { MesosTaskSpec } from '../mesos/scenario/specs.ts'
 import type { ReplicaValue } from '../quorum/versions.ts'
 import type { FactOfAnyLayer } from './facts.ts'
@@ -42,7 +42,7 @@ export type RequestBetweenLayers =
 export function formatRequestBetweenLayers(request: RequestBetweenLayers): string {
   switch (request.do) {
     case 'submit':
-      return `request resources for ${formatShortList(request.tasks.map(({ name }) => name))}`
+      return `request resources for ${formatTruncatedNameList(request.tasks.map(({ name }) => name))}`
     case 'finish':
       return `release ${request.task}`
     case 'launched':
@@ -65,7 +65,7 @@ export function formatRequestBetweenLayers(request: RequestBetweenLayers): strin
   }
 }
 
-export type AnyRole<S = unknown> = Role<S, unknown, unknown, unknown>
+export type UntypedNodeRole<S = unknown> = Role<S, unknown, unknown, unknown>
 
 export interface LayerHandlerContext extends SubprotocolContext<unknown, unknown, FactOfAnyLayer> {
   handOver(part: Subprotocol, to: Address, request: RequestBetweenLayers): void
@@ -87,8 +87,8 @@ export interface LayerHandlerInput {
 export function wrapRoleAsLayer<S>(
   lab: unknown,
   step: (state: S, event: LayerHandlerInput, ctx: LayerHandlerContext) => void,
-): AnyRole {
-  const role = lab as AnyRole
+): UntypedNodeRole {
+  const role = lab as UntypedNodeRole
   const run = (
     state: unknown,
     kind: LayerHandlerInput['kind'],

@@ -20,8 +20,8 @@ import type { KeyValueStoreClientState } from './storeClient.ts'
 import type { KeyValueStoreReplicaState } from './storeReplica.ts'
 
 /** The systems from top to bottom. HDFS is shown as its own layer, but the MapReduce protocol simulates it. */
-export const WHOLE_STACK_LAYERS = ['mapreduce', 'mesos', 'hdfs', 'chord', 'quorum'] as const
-export type WholeStackLayer = (typeof WHOLE_STACK_LAYERS)[number]
+export const COMBINED_SYSTEMS_LAYERS = ['mapreduce', 'mesos', 'hdfs', 'chord', 'quorum'] as const
+export type CombinedSystemsLayer = (typeof COMBINED_SYSTEMS_LAYERS)[number]
 
 export const machineNamesInWorld = ({ addresses }: World): string[] =>
   addresses.map((address) => QUORUM_SUBPROTOCOL.toLocal(address)).filter(isMachineName) as string[]
@@ -81,7 +81,7 @@ export function underReplicatedWords(
 }
 
 /** Returns whether a layer still considers a machine alive. */
-export function layerConsidersMachineAlive(world: World, layer: WholeStackLayer, machine: string): boolean {
+export function layerConsidersMachineAlive(world: World, layer: CombinedSystemsLayer, machine: string): boolean {
   const others = liveMachinesInRingOrder(world).filter((name) => name !== machine)
   switch (layer) {
     case 'mapreduce':

@@ -16,7 +16,7 @@ import {
 } from '../mapreduce/state.ts'
 import { QUORUM_SUBPROTOCOL, STORE_CLIENT_ADDRESS } from './addresses.ts'
 import { createJobtrackerOnMesos } from './jobtracker.ts'
-import { type AnyRole, wrapRoleAsLayer } from './layerRequests.ts'
+import { type UntypedNodeRole, wrapRoleAsLayer } from './layerRequests.ts'
 
 /**
  * Returns how many seconds the client waits for its job. After that, the scenario continues with its next action.
@@ -40,18 +40,21 @@ function stackJobTimeout_s({
 export function createMapReduceLayerRoles(
   config: MapReduceConfig,
   datanode_timeout_s: number,
-): (address: Address) => AnyRole {
+): (address: Address) => UntypedNodeRole {
   const settings: MapReduceSettings = { ...mapReduceSettingsOf(config), keepsBlocks: true, placesTasks: false }
-  const roles: Readonly<Record<Address, AnyRole>> = {
+  const roles: Readonly<Record<Address, UntypedNodeRole>> = {
     [MAPREDUCE_CLIENT]: clientWithTimeout(settings, stackJobTimeout_s(config)),
     [MAPREDUCE_MASTER]: createJobtrackerOnMesos(settings),
-    [NAMENODE]: namenodeRole({ ...settings, patience: Math.ceil(datanode_timeout_s / config.heartbeat_s) }) as AnyRole,
+    [NAMENODE]: namenodeRole({
+      ...settings,
+      patience: Math.ceil(datanode_timeout_s / config.heartbeat_s),
+    }) as UntypedNodeRole,
   }
   const onMachine = storingWorker(settings)
   return (address) => roles[address] ?? onMachine
 }
 
-function clientWithTimeout(settings: MapReduceSettings, timeout_s: number): AnyRole {
+function clientWithTimeout(settings: MapReduceSettings, timeout_s: number): UntypedNodeRole {
   return wrapRoleAsLayer<MapReduceClientState & { patience?: TimerId }>(
     mapReduceClientRole(settings),
     (c, { input, runOriginal }, ctx) => {
@@ -72,7 +75,7 @@ function clientWithTimeout(settings: MapReduceSettings, timeout_s: number): AnyR
  * Returns a worker that also sends its reduce output to the key-value store. It does so in the same step in which it
  * reports the task as done, so a crash cannot separate the two.
  */
-function storingWorker(settings: MapReduceSettings): AnyRole {
+function storingWorker(settings: MapReduceSettings): UntypedNodeRole {
   return wrapRoleAsLayer<MapReduceWorkerState>(mapReduceWorkerRole(settings), (w, { kind, runOriginal }, ctx) => {
     // Tell the store client that this machine is back. The machine's store replica is already running, because the
     // worker restarts last.

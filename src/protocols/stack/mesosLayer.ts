@@ -3,13 +3,13 @@ import type { MesosMessage } from '../mesos/messages.ts'
 import type { MesosNodeState } from '../mesos/state.ts'
 import { HADOOP_FRAMEWORK_NAME, MAPREDUCE_SUBPROTOCOL } from './addresses.ts'
 import type { FactOfAnyLayer } from './facts.ts'
-import { type AnyRole, type LayerHandlerContext, wrapRoleAsLayer } from './layerRequests.ts'
+import { type LayerHandlerContext, type UntypedNodeRole, wrapRoleAsLayer } from './layerRequests.ts'
 
 /**
  * Creates the Mesos handlers for the lab that combines all systems. They notify the jobtracker when one of Hadoop's
  * tasks starts on an agent, and when Hadoop's scheduler learns that a task is lost.
  */
-export function createMesosLayerRole(lab: AnyRole): AnyRole {
+export function createMesosLayerRole(lab: UntypedNodeRole): UntypedNodeRole {
   return wrapRoleAsLayer<MesosNodeState>(lab, (state, { kind, input, runOriginal }, ctx) => {
     const message = kind === 'message' ? (input as MesosMessage) : undefined
     const count = () =>

@@ -2,7 +2,7 @@ import { composeBehaviors } from '../../engine/compose/composeBehaviors.ts'
 import { type SubprotocolEnvelope, worldOfSubprotocol } from '../../engine/compose/protocolPart.ts'
 import type { KernelInstruction } from '../../engine/kernel/instruction.ts'
 import type { RandomStream } from '../../engine/kernel/random.ts'
-import type { Address, Behavior } from '../../engine/kernel/role.ts'
+import type { Address, ProtocolBehavior } from '../../engine/kernel/role.ts'
 import { secondsToMicroseconds } from '../../engine/kernel/time.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import { pseudocodeMutationsOf } from '../../engine/scenario/codeMutations.ts'
@@ -23,8 +23,8 @@ import {
   type SubprotocolName,
 } from './addresses.ts'
 import { createChordLayerRole, ringNeighborsOf } from './chordLayer.ts'
-import type { WholeStackConfig } from './config.ts'
-import type { AnyRole, RequestBetweenLayers } from './layerRequests.ts'
+import type { CombinedSystemsConfig } from './config.ts'
+import type { RequestBetweenLayers, UntypedNodeRole } from './layerRequests.ts'
 import { createMapReduceLayerRoles } from './mapReduceLayer.ts'
 import { createMesosLayerRole } from './mesosLayer.ts'
 import { machineNamesInConfig, PROTOCOLS_BY_LAYER, ringIdOfMachineOrWord, scenarioForSubprotocol } from './parts.ts'
@@ -35,8 +35,10 @@ export const isReplicaMaintenanceRequest = (request: unknown): boolean =>
   ['share', 'neighbours'].includes((request as RequestBetweenLayers).do)
 
 /** Combines the roles of the four labs, each wrapped in the code that connects it to the other layers. */
-export function createWholeStackBehavior(scenario: Scenario): Behavior<unknown, SubprotocolEnvelope, unknown, unknown> {
-  const config = scenario.config as WholeStackConfig
+export function createCombinedSystemsBehavior(
+  scenario: Scenario,
+): ProtocolBehavior<unknown, SubprotocolEnvelope, unknown, unknown> {
+  const config = scenario.config as CombinedSystemsConfig
   const { parts } = config
   const standaloneBehavior = (part: SubprotocolName) =>
     PROTOCOLS_BY_LAYER[part].behavior(scenarioForSubprotocol(scenario, part))
@@ -52,7 +54,7 @@ export function createWholeStackBehavior(scenario: Scenario): Behavior<unknown, 
   ]
   const mesos = createMesosLayerRole(standaloneBehavior('mesos').role(MAPREDUCE_MASTER))
   const ring = createChordLayerRole(standaloneBehavior('chord').role(0), quorum.n, machineOf)
-  const roles: Readonly<Record<SubprotocolName, (address: Address) => AnyRole>> = {
+  const roles: Readonly<Record<SubprotocolName, (address: Address) => UntypedNodeRole>> = {
     mapreduce: createMapReduceLayerRoles(
       scenarioForSubprotocol(scenario, 'mapreduce').config as MapReduceConfig,
       parts.mapreduce.datanode_timeout_s,
@@ -70,8 +72,8 @@ export function createWholeStackBehavior(scenario: Scenario): Behavior<unknown, 
 }
 
 /** Returns the initial nodes of the four labs, with the state fields that the stack adds. */
-export function createWholeStackNodes(scenario: Scenario, workload: RandomStream): Map<Address, unknown> {
-  const config = scenario.config as WholeStackConfig
+export function createCombinedSystemsNodes(scenario: Scenario, workload: RandomStream): Map<Address, unknown> {
+  const config = scenario.config as CombinedSystemsConfig
   const nodes = new Map<Address, unknown>()
   for (const part of SUBPROTOCOL_NAMES)
     for (const [local, state] of PROTOCOLS_BY_LAYER[part].initialNodes(
@@ -103,7 +105,7 @@ export function* instructionsToStartLayers(scenario: Scenario, world: World): Ge
       worldOfSubprotocol(SUBPROTOCOLS_BY_NAME[part], world),
     ) ?? [])
       if (one.do === 'command') yield { ...one, node: SUBPROTOCOLS_BY_NAME[part].toGlobal(one.node) }
-  for (const name of machineNamesInConfig(scenario.config as WholeStackConfig)) {
+  for (const name of machineNamesInConfig(scenario.config as CombinedSystemsConfig)) {
     yield { do: 'command', node: MAPREDUCE_SUBPROTOCOL.toGlobal(name), command: { do: 'beat' } }
     yield { do: 'command', node: QUORUM_SUBPROTOCOL.toGlobal(name), command: { do: 'round' } }
   }

@@ -16,7 +16,7 @@ import {
   SUBPROTOCOL_NAMES,
   type SubprotocolName,
 } from './addresses.ts'
-import type { WholeStackConfig } from './config.ts'
+import type { CombinedSystemsConfig } from './config.ts'
 
 export const PROTOCOLS_BY_LAYER = {
   mapreduce: mapReduceProtocol,
@@ -39,18 +39,18 @@ export function ringIdOfMachineOrWord(name: string): DhtId {
   return id
 }
 
-export const machineNamesInConfig = ({ machines }: WholeStackConfig): string[] =>
+export const machineNamesInConfig = ({ machines }: CombinedSystemsConfig): string[] =>
   Array.from({ length: machines.count }, (_, i) => `w${i + 1}`)
 
 /** Returns the addresses of the nodes on a machine, from the bottom layer to the top. */
-export const nodesOnMachine = (machine: string): Address[] => [
+export const nodeAddressesOnMachine = (machine: string): Address[] => [
   QUORUM_SUBPROTOCOL.toGlobal(machine),
   ringIdOfMachineOrWord(machine),
   MESOS_SUBPROTOCOL.toGlobal(machine),
   MAPREDUCE_SUBPROTOCOL.toGlobal(machine),
 ]
 
-function configsOf(config: WholeStackConfig): Record<SubprotocolName, object> {
+function configsOf(config: CombinedSystemsConfig): Record<SubprotocolName, object> {
   const { parts } = config
   const { cpus, mem_gb } = config.machines
   const names = machineNamesInConfig(config)
@@ -77,7 +77,7 @@ function configsOf(config: WholeStackConfig): Record<SubprotocolName, object> {
 /**
  * Builds a scenario that contains only one of the systems, and validates it with the format of that system's own lab.
  */
-export function parseSubprotocolScenario(config: WholeStackConfig, lab: SubprotocolName): ScenarioParseResult {
+export function parseSubprotocolScenario(config: CombinedSystemsConfig, lab: SubprotocolName): ScenarioParseResult {
   return validateScenario(
     { schema: SCENARIO_SCHEMA_VERSION, lab, title: lab, config: configsOf(config)[lab], actions: [] },
     { [lab]: PROTOCOLS_BY_LAYER[lab].format },
@@ -91,7 +91,7 @@ const partScenarioCache = new WeakMap<object, Readonly<Record<SubprotocolName, S
  * validated.
  */
 export function scenarioForSubprotocol({ config, network, seed, title }: Scenario, part: SubprotocolName): Scenario {
-  const stackConfig = config as WholeStackConfig
+  const stackConfig = config as CombinedSystemsConfig
   const all =
     partScenarioCache.get(stackConfig) ??
     (Object.fromEntries(

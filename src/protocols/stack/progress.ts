@@ -11,7 +11,7 @@ import {
   underReplicatedWords,
 } from './layers.ts'
 import { PROTOCOLS_BY_LAYER } from './parts.ts'
-import { HEALTH_PROPERTY_NAME_BY_LAYER, wholeStackProperties } from './properties.ts'
+import { combinedSystemsProperties, HEALTH_PROPERTY_NAME_BY_LAYER } from './properties.ts'
 
 const MAX_REPAIR_WAIT_us = secondsToMicroseconds(180)
 
@@ -34,7 +34,7 @@ export function anyLayerHasPendingWork(world: World): boolean {
       PROTOCOLS_BY_LAYER[part].progress?.hasUnfinishedWork?.(worldOfSubprotocol(SUBPROTOCOLS_BY_NAME[part], world)),
     ) ||
     live.some((name) => !layerConsidersMachineAlive(world, 'hdfs', name)) ||
-    !wholeStackProperties.checkProperty(world, HEALTH_PROPERTY_NAME_BY_LAYER.chord).holds ||
+    !combinedSystemsProperties.checkProperty(world, HEALTH_PROPERTY_NAME_BY_LAYER.chord).holds ||
     underReplicatedWords(world).length > 0
   )
 }

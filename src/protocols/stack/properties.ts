@@ -1,9 +1,9 @@
 import {
   createPropertySuite,
+  createVerdictFromViolations,
   type Property,
   type PropertyVerdict,
   undecidedVerdict,
-  verdictFromViolatingItems,
 } from '../../engine/checker/property.ts'
 import { worldOfSubprotocol } from '../../engine/compose/protocolPart.ts'
 import type { World } from '../../engine/kernel/world.ts'
@@ -13,13 +13,13 @@ import { successorListOf } from '../chord/state.ts'
 import { sequentialJobResult } from '../mapreduce/properties.ts'
 import { SUBPROTOCOLS_BY_NAME, type SubprotocolName } from './addresses.ts'
 import {
+  type CombinedSystemsLayer,
   getMapReduceClusterInStack,
   isMachineUp,
   layerConsidersMachineAlive,
   liveMachinesInRingOrder,
   machineNamesInWorld,
   underReplicatedWords,
-  type WholeStackLayer,
   wordCountsWrittenToStore,
 } from './layers.ts'
 import { PROTOCOLS_BY_LAYER, ringIdOfMachineOrWord } from './parts.ts'
@@ -43,7 +43,7 @@ function propertyOfPart(part: SubprotocolName, name: string): Property & { check
 const masterMatchesAgents = propertyOfPart('mesos', 'BooksAgree')
 
 /** For each layer, the name of the property that holds when the layer is healthy. */
-export const HEALTH_PROPERTY_NAME_BY_LAYER: Readonly<Record<WholeStackLayer, string>> = {
+export const HEALTH_PROPERTY_NAME_BY_LAYER: Readonly<Record<CombinedSystemsLayer, string>> = {
   mapreduce: 'OutputIsDirectCount',
   mesos: 'BooksAgree',
   hdfs: 'BlocksReplicated',
@@ -51,7 +51,7 @@ export const HEALTH_PROPERTY_NAME_BY_LAYER: Readonly<Record<WholeStackLayer, str
   quorum: 'ResultsStored',
 }
 
-export const wholeStackProperties = createPropertySuite(
+export const combinedSystemsProperties = createPropertySuite(
   (world: World) => world,
   [
     propertyOfPart('mapreduce', 'OutputIsDirectCount'),
@@ -61,7 +61,7 @@ export const wholeStackProperties = createPropertySuite(
         const mistaken = machineNamesInWorld(world).filter(
           (name) => isMachineUp(world, name) !== layerConsidersMachineAlive(world, 'mesos', name),
         )
-        return mistaken.length > 0 ? verdictFromViolatingItems(mistaken) : masterMatchesAgents.check(world)
+        return mistaken.length > 0 ? createVerdictFromViolations(mistaken) : masterMatchesAgents.check(world)
       },
     },
     propertyOfPart('mapreduce', 'BlocksReplicated'),
@@ -72,7 +72,7 @@ export const wholeStackProperties = createPropertySuite(
       meaning: 'Every live Chord node has the correct predecessor and the correct successors.',
       check(world) {
         const ids = liveMachinesInRingOrder(world).map(ringIdOfMachineOrWord)
-        return verdictFromViolatingItems(
+        return createVerdictFromViolations(
           ids.filter((id, i) => {
             const n = world.state(id) as ChordState
             return (
@@ -97,7 +97,7 @@ export const wholeStackProperties = createPropertySuite(
           ([word, count]) => put.get(word) !== String(count),
         )
         const missing = underReplicatedWords(world, (word, count) => count === put.get(word))
-        return verdictFromViolatingItems([...missing, ...wrong.map(([word]) => word)])
+        return createVerdictFromViolations([...missing, ...wrong.map(([word]) => word)])
       },
     },
     propertyOfPart('mesos', 'NoAgentOverCapacity'),

@@ -1,4 +1,4 @@
-import { addPrefixToPseudocode } from '../../engine/compose/composeBehaviors.ts'
+import { namespaceSubprotocolPseudocode } from '../../engine/compose/composeBehaviors.ts'
 import {
   type SubprotocolEnvelope,
   toSubprotocolOperation,
@@ -21,22 +21,22 @@ import {
   SUBPROTOCOLS_BY_NAME,
   type SubprotocolName,
 } from './addresses.ts'
-import type { WholeStackConfig } from './config.ts'
-import type { WholeStackFact } from './facts.ts'
-import { wholeStackScenarioFormat } from './format.ts'
+import type { CombinedSystemsConfig } from './config.ts'
+import type { CombinedSystemsFact } from './facts.ts'
+import { combinedSystemsScenarioFormat } from './format.ts'
 import { formatRequestBetweenLayers, type RequestBetweenLayers } from './layerRequests.ts'
 import {
+  COMBINED_SYSTEMS_LAYERS,
   isMachineUp,
   layerConsidersMachineAlive,
   liveMachinesInRingOrder,
   machineNamesInWorld,
-  WHOLE_STACK_LAYERS,
 } from './layers.ts'
 import { pseudocodeForSubprotocol } from './listing.ts'
-import { createWholeStackBehavior, createWholeStackNodes, instructionsToStartLayers } from './nodes.ts'
-import { nodesOnMachine, PROTOCOLS_BY_LAYER, ringIdOfMachineOrWord } from './parts.ts'
+import { createCombinedSystemsBehavior, createCombinedSystemsNodes, instructionsToStartLayers } from './nodes.ts'
+import { nodeAddressesOnMachine, PROTOCOLS_BY_LAYER, ringIdOfMachineOrWord } from './parts.ts'
 import { anyLayerHasPendingWork, shouldStopAwaitingRepairs } from './progress.ts'
-import { wholeStackProperties } from './properties.ts'
+import { combinedSystemsProperties } from './properties.ts'
 
 /** Display names of the state fields of all systems, and of the fields that connect them. */
 const stackFieldLabels: Readonly<Record<string, string>> = {
@@ -57,16 +57,16 @@ const mapReduceScript = PROTOCOLS_BY_LAYER.mapreduce.script
 const mapReduceWorld = (world: World) => worldOfSubprotocol(MAPREDUCE_SUBPROTOCOL, world)
 
 /** Runs MapReduce, HDFS, Mesos, Chord and a quorum store in one kernel, on the same machines. */
-export const wholeStackProtocol: LabProtocol<unknown, SubprotocolEnvelope, unknown, unknown> = {
+export const combinedSystemsProtocol: LabProtocol<unknown, SubprotocolEnvelope, unknown, unknown> = {
   lab: 'stack',
-  format: wholeStackScenarioFormat,
-  suite: wholeStackProperties,
+  format: combinedSystemsScenarioFormat,
+  suite: combinedSystemsProperties,
   listing: (scenario) =>
     SUBPROTOCOL_NAMES.flatMap((part) =>
-      addPrefixToPseudocode(SUBPROTOCOLS_BY_NAME[part], pseudocodeForSubprotocol(scenario, part)),
+      namespaceSubprotocolPseudocode(SUBPROTOCOLS_BY_NAME[part], pseudocodeForSubprotocol(scenario, part)),
     ),
-  behavior: createWholeStackBehavior,
-  initialNodes: createWholeStackNodes,
+  behavior: createCombinedSystemsBehavior,
+  initialNodes: createCombinedSystemsNodes,
   instructions,
   label: ({ part, body, isHandover }) =>
     isHandover
@@ -110,7 +110,7 @@ export const wholeStackProtocol: LabProtocol<unknown, SubprotocolEnvelope, unkno
     ],
     fieldLabels: stackFieldLabels,
     parameters({ config }) {
-      const { machines, parts } = config as WholeStackConfig
+      const { machines, parts } = config as CombinedSystemsConfig
       const { n, w, r } = parts.quorum
       return {
         machines: `${machines.count} machines`,
@@ -127,10 +127,10 @@ function instructions(action: ScenarioAction): KernelInstruction<unknown>[] {
   if (action.do === 'submit') return [createCommandInstruction(MAPREDUCE_CLIENT, { do: 'submit' })]
   if (action.do === 'get') return [createCommandInstruction(STORE_CLIENT_ADDRESS, { do: 'get', key: action.key })]
   const machine = action.node as string
-  const nodes = nodesOnMachine(machine)
+  const nodes = nodeAddressesOnMachine(machine)
   if (action.do === 'recover') return nodes.map((node) => ({ do: 'recover', node }))
   return nodes.map((node) => {
-    const fact: WholeStackFact = { kind: 'machineCrashed', machine, isLastNode: node === nodes.at(-1) }
+    const fact: CombinedSystemsFact = { kind: 'machineCrashed', machine, isLastNode: node === nodes.at(-1) }
     return { do: 'crash', node, fact, hasMoreCrashes: !fact.isLastNode }
   })
 }
@@ -158,7 +158,7 @@ function result(world: World): Record<string, unknown> {
       name,
       ringId: ringIdOfMachineOrWord(name),
       alive: isMachineUp(world, name),
-      countedOnBy: WHOLE_STACK_LAYERS.filter((layer) => layerConsidersMachineAlive(world, layer, name)),
+      countedOnBy: COMBINED_SYSTEMS_LAYERS.filter((layer) => layerConsidersMachineAlive(world, layer, name)),
     })),
     gets: world.operations.flatMap(({ node: client, description, result: answer }) => {
       const request = description as QuorumRequest

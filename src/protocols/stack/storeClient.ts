@@ -4,7 +4,7 @@ import { createQuorumClientRole } from '../quorum/client/clientRole.ts'
 import type { QuorumClientState, QuorumGetResult, QuorumPutResult } from '../quorum/messages.ts'
 import type { QuorumSettings } from '../quorum/settings.ts'
 import { CHORD_SUBPROTOCOL } from './addresses.ts'
-import { type AnyRole, type LayerHandlerContext, wrapRoleAsLayer } from './layerRequests.ts'
+import { type LayerHandlerContext, type UntypedNodeRole, wrapRoleAsLayer } from './layerRequests.ts'
 import { ringIdOfMachineOrWord } from './parts.ts'
 
 /** A put or a get that has not succeeded yet. A get has the value null. */
@@ -37,7 +37,10 @@ const MAX_LOOKUP_ATTEMPTS = 30
  * Creates the store client. It looks up a word's replicas in the Chord ring, then runs the quorum lab's client against
  * those replicas.
  */
-export function createKeyValueStoreClientRole(quorum: QuorumSettings, machineOf: (id: DhtId) => string): AnyRole {
+export function createKeyValueStoreClientRole(
+  quorum: QuorumSettings,
+  machineOf: (id: DhtId) => string,
+): UntypedNodeRole {
   function lookUp(c: KeyValueStoreClientState, ctx: LayerHandlerContext): void {
     const [request] = c.errands
     if (request === undefined) return

@@ -6,10 +6,10 @@ import type { QuorumSettings } from '../quorum/settings.ts'
 import { cloneReplicaValue, includesAllVersions, type ReplicaValue } from '../quorum/versions.ts'
 import { QUORUM_SUBPROTOCOL } from './addresses.ts'
 import {
-  type AnyRole,
   type LayerHandlerContext,
   type RequestBetweenLayers,
   type RingNeighbors,
+  type UntypedNodeRole,
   wrapRoleAsLayer,
 } from './layerRequests.ts'
 import { ringIdOfMachineOrWord } from './parts.ts'
@@ -40,7 +40,7 @@ export function createKeyValueStoreReplicaRole(
   quorum: QuorumSettings,
   period_us: Microseconds,
   machineOf: (id: DhtId) => string,
-): AnyRole {
+): UntypedNodeRole {
   return wrapRoleAsLayer<KeyValueStoreReplicaState>(
     createQuorumReplicaRole(quorum),
     (n, { kind, input, request, runOriginal }, ctx) => {

@@ -27,7 +27,10 @@ export const THREAD_PROGRAMS: Readonly<Record<ThreadProgramName, ThreadProgram>>
   queue: workQueueProgram,
 }
 
-export function programSetupOf({ config, without = [] }: Pick<Scenario, 'config' | 'without'>): ThreadProgramSetup {
+export function threadProgramSetupOf({
+  config,
+  without = [],
+}: Pick<Scenario, 'config' | 'without'>): ThreadProgramSetup {
   const { program, variant, threads, rounds } = config as ThreadsConfig
   const definition = THREAD_PROGRAMS[program]
   return Object.freeze({

@@ -1,4 +1,4 @@
-import type { FactOf, FactWithoutFields } from '../../engine/kernel/fact.ts'
+import type { FactUnionFromTable, FactWithoutFields } from '../../engine/kernel/fact.ts'
 import type { Address, HandlerContext, Role } from '../../engine/kernel/role.ts'
 import type { ThreadsConfig } from './config.ts'
 import type { ThreadViolation } from './releasedCodes.ts'
@@ -8,7 +8,7 @@ import type { MemoryAccess, MemoryAccessResult, ThreadsCommand, ThreadsMessage, 
  * Reports of what a line of code did, in the terms of its example program. For example, the barber's line reports a
  * haircut, although it only increments a counter.
  */
-export type ThreadProgramFact = FactOf<{
+export type ProgramSpecificThreadFact = FactUnionFromTable<{
   localIncremented: { value: number }
   /** `count` is the number of threads in the critical section afterward. */
   criticalSectionCrossed: { isEntry: boolean; count: number }
@@ -25,8 +25,8 @@ export type ThreadProgramFact = FactOf<{
 }>
 
 export type ThreadLabFact =
-  | ThreadProgramFact
-  | FactOf<{
+  | ProgramSpecificThreadFact
+  | FactUnionFromTable<{
       threadStarted: FactWithoutFields
       threadWoken: FactWithoutFields
       /** `line` is the thread's program counter, as in `ThreadState`. */

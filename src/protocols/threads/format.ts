@@ -1,9 +1,9 @@
-import type { ScenarioFormat } from '../../engine/scenario/parse.ts'
+import { createExpectedGotError, type ValidationError } from '../../engine/scenario/createExpectedGotError.ts'
+import type { ScenarioParsingRules } from '../../engine/scenario/parse.ts'
 import { scenarioSchema } from '../../engine/scenario/schema.ts'
 import { isObject } from '../../engine/scenario/schemaHelpers.ts'
-import { type ValidationError, validationError } from '../../engine/scenario/validationError.ts'
-import { actionsAcceptedBySchema, validateKnownName } from '../formatChecks.ts'
-import { ConfiguredThreadProgram, programSetupOf, THREAD_PROGRAMS } from './code.ts'
+import { actionsAcceptedBySchema, validateNameIsKnown } from '../formatChecks.ts'
+import { ConfiguredThreadProgram, THREAD_PROGRAMS, threadProgramSetupOf } from './code.ts'
 import {
   MAX_THREAD_ROUNDS,
   THREAD_PROGRAM_NAMES,
@@ -17,13 +17,14 @@ import { threadsProperties } from './properties.ts'
 const OPTIONAL_LINES = THREAD_PROGRAM_NAMES.flatMap((program) =>
   Object.keys(THREAD_PROGRAMS[program].variants).flatMap((variant) =>
     [
-      ...ConfiguredThreadProgram.of(programSetupOf({ config: { program, variant, rounds: MAX_THREAD_ROUNDS } })).lines,
+      ...ConfiguredThreadProgram.of(threadProgramSetupOf({ config: { program, variant, rounds: MAX_THREAD_ROUNDS } }))
+        .lines,
     ].flatMap(([id, { canDisable }]) => (canDisable ? id : [])),
   ),
 )
 
 /** The format of threads scenarios: the schema and the checks that involve several fields. */
-export const threadsScenarioFormat: ScenarioFormat = {
+export const threadsScenarioFormat: ScenarioParsingRules = {
   schema: scenarioSchema('threads', threadsConfigSchema, threadsActionSchema),
   mutations: [...new Set(OPTIONAL_LINES)].map((line) => ({ line, canDisable: true })),
   properties: threadsProperties.properties.map(({ name }) => name),
@@ -31,15 +32,15 @@ export const threadsScenarioFormat: ScenarioFormat = {
     if (!isObject(config) || !isValidAt(['config'])) return []
     const configErrors = validateConfig(config as unknown as ThreadsConfig)
     if (configErrors.length > 0) return configErrors
-    const { threads } = ConfiguredThreadProgram.of(programSetupOf({ config }))
+    const { threads } = ConfiguredThreadProgram.of(threadProgramSetupOf({ config }))
     return [
       ...['loss', 'duplication'].flatMap((field) =>
         isObject(network) && isValidAt(['network', field]) && network[field]
-          ? validationError(`network.${field}`, '0, because all threads run on one machine', network[field])
+          ? createExpectedGotError(`network.${field}`, '0, because all threads run on one machine', network[field])
           : [],
       ),
       ...actionsAcceptedBySchema({ actions }, isValidAt).flatMap(({ action: { node }, path }) =>
-        node === undefined ? [] : validateKnownName([...path, 'node'], node, threads),
+        node === undefined ? [] : validateNameIsKnown([...path, 'node'], node, threads),
       ),
     ]
   },
@@ -51,10 +52,10 @@ export function formatAllowedThreadCount({ noun, min, max }: ThreadProgram['thre
 }
 
 function validateConfig(config: ThreadsConfig): ValidationError[] {
-  const { variant, threads } = programSetupOf({ config })
+  const { variant, threads } = threadProgramSetupOf({ config })
   const { variants, threads: range } = THREAD_PROGRAMS[config.program]
-  const errors = validateKnownName('config.variant', variant, Object.keys(variants))
+  const errors = validateNameIsKnown('config.variant', variant, Object.keys(variants))
   if (threads < range.min || threads > range.max)
-    errors.push(validationError('config.threads', formatAllowedThreadCount(range), threads))
+    errors.push(createExpectedGotError('config.threads', formatAllowedThreadCount(range), threads))
   return errors
 }

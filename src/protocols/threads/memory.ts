@@ -11,7 +11,7 @@ export function createSharedMemoryRole(code: ConfiguredThreadProgram): ThreadsRo
       // Wake the other threads before answering the calling thread. The answer completes the line of code, so all
       // effects of the line must be visible by then.
       for (const name of answer.woken)
-        if (findObjectBlockingThread(memory, name) === undefined) ctx.send(name, { kind: 'wake' })
+        if (findObjectThatBlocksThread(memory, name) === undefined) ctx.send(name, { kind: 'wake' })
       ctx.send(from, answer)
       ctx.note?.({ kind: 'accessPerformed', access, thread: from })
     },
@@ -102,7 +102,7 @@ function release(lock: SharedObjectState, thread: string): string[] {
 }
 
 /** Returns the name of the shared object on which a thread is blocked, if any. */
-export function findObjectBlockingThread({ cells }: SharedMemoryState, thread: string): string | undefined {
+export function findObjectThatBlocksThread({ cells }: SharedMemoryState, thread: string): string | undefined {
   return Object.keys(cells).find((name) => cells[name]?.queue.includes(thread))
 }
 
@@ -115,7 +115,7 @@ export function isInDeadlockCycle(memory: SharedMemoryState, thread: string): bo
   let current: string | null | undefined = thread
   while (current != null && !visited.has(current)) {
     visited.add(current)
-    current = memory.cells[findObjectBlockingThread(memory, current) ?? '']?.holder
+    current = memory.cells[findObjectThatBlocksThread(memory, current) ?? '']?.holder
   }
   return current === thread
 }

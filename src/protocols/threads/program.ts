@@ -1,5 +1,5 @@
 import type { Property } from '../../engine/checker/property.ts'
-import type { ThreadProgramFact } from './facts.ts'
+import type { ProgramSpecificThreadFact } from './facts.ts'
 import type { NonNumericThreadsOutcome, ThreadsOutcome, ThreadViolation } from './releasedCodes.ts'
 import type { MemoryAccess, SharedMemoryState, ThreadProgramSetup } from './state.ts'
 
@@ -14,14 +14,14 @@ export interface ThreadLocalContext {
 /**
  * The value that a line gets from a shared memory access or from a message. `before` is the value before the access.
  */
-export interface ReceivedValue {
+export interface ValueFromMemoryOrMessage {
   readonly value: number
   readonly before: number
   readonly from?: string
 }
 
 /** A function that runs after a line has accessed shared memory or received a message. */
-type AfterAccess<Result> = (local: ThreadLocalContext, received: ReceivedValue) => Result
+type AfterAccess<Result> = (local: ThreadLocalContext, received: ValueFromMemoryOrMessage) => Result
 
 /** A line of a program. Lines are atomic: other threads can run between two lines, but never during one. */
 export interface ProgramLine {
@@ -45,7 +45,7 @@ export interface ProgramLine {
    * Returns what the line did in the program's own terms, such as a haircut. The narration then describes this fact
    * instead of the memory access.
    */
-  readonly fact?: AfterAccess<ThreadProgramFact>
+  readonly fact?: AfterAccess<ProgramSpecificThreadFact>
   /** Whether the user can disable the line. */
   readonly canDisable?: true
   /**
@@ -126,8 +126,8 @@ export const LOCK_MUTEX_LINE = createSynchronizationCallLine('lock', 'm')
 export const UNLOCK_MUTEX_LINE = createSynchronizationCallLine('unlock', 'm')
 
 /** Returns the `access` of a line that performs the same operation in every thread and round. */
-export const createConstantMemoryAccess = (op: MemoryAccess['op'], on: string) => (): MemoryAccess => ({ op, on })
-export const createAtomicAddAccess = (on: string, value: number) => (): MemoryAccess => ({ op: 'add', on, value })
+export const createMemoryAccessGetter = (op: MemoryAccess['op'], on: string) => (): MemoryAccess => ({ op, on })
+export const createAtomicAddAccessGetter = (on: string, value: number) => (): MemoryAccess => ({ op: 'add', on, value })
 
 export const alphabeticThreadNames = (count: number): string[] => 'ABCDEFG'.split('').slice(0, count)
 export const numberedThreadNames = (letter: string, count: number): string[] =>

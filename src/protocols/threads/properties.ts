@@ -1,7 +1,7 @@
 import {
   createPropertySuite,
+  createVerdictFromViolations,
   VERDICT_NOT_APPLICABLE,
-  verdictFromViolatingItems,
 } from '../../engine/checker/property.ts'
 import { THREAD_PROGRAMS } from './code.ts'
 import type { ThreadProgramName } from './config.ts'
@@ -18,7 +18,7 @@ export const threadsProperties = createPropertySuite<ThreadsNodeState, ThreadsSn
       kind: 'always' as const,
       check: (snapshot: ThreadsSnapshot) =>
         snapshot.code.program.invariant === invariant
-          ? verdictFromViolatingItems(snapshot.violators)
+          ? createVerdictFromViolations(snapshot.violators)
           : VERDICT_NOT_APPLICABLE,
     })),
     {
@@ -27,7 +27,7 @@ export const threadsProperties = createPropertySuite<ThreadsNodeState, ThreadsSn
       kind: 'always',
       meaning:
         'Threads never wait in a cycle for each other’s locks. While there is work to do, at least one thread can run. Waiting for a killed thread is not a deadlock.',
-      check: ({ deadlocked }) => verdictFromViolatingItems(deadlocked),
+      check: ({ deadlocked }) => createVerdictFromViolations(deadlocked),
     },
     {
       name: 'NoLivelock',
@@ -35,25 +35,25 @@ export const threadsProperties = createPropertySuite<ThreadsNodeState, ThreadsSn
       kind: 'always',
       meaning:
         'The threads never get stuck in a loop in which they all release their locks and retry without making progress.',
-      check: ({ livelocked }) => verdictFromViolatingItems(livelocked),
+      check: ({ livelocked }) => createVerdictFromViolations(livelocked),
     },
     {
       name: 'NoRace',
       label: 'No data race',
       kind: 'always',
       meaning: 'Two threads are never about to access the same shared variable at once, unless both only read it.',
-      check: ({ race }) => verdictFromViolatingItems(race?.threads ?? []),
+      check: ({ race }) => createVerdictFromViolations(race?.threads ?? []),
     },
     {
       name: 'AllFinish',
       label: 'All threads finish',
       kind: 'eventually',
       meaning: 'Every thread has finished or has no work left to do. Killed threads are not counted.',
-      check: ({ busy }) => verdictFromViolatingItems(busy),
+      check: ({ busy }) => createVerdictFromViolations(busy),
     },
   ],
 )
 
 /** Returns the names of the invariants that belong to other programs and do not apply to this one. */
-export const inapplicableThreadInvariants = (program: ThreadProgramName): string[] =>
+export const inapplicableThreadInvariantNames = (program: ThreadProgramName): string[] =>
   PROGRAM_INVARIANTS.filter((invariant) => invariant !== THREAD_PROGRAMS[program].invariant).map(({ name }) => name)

@@ -4,7 +4,7 @@ import type { LabProtocol } from '../../engine/run/protocol.ts'
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import { definePseudocodeProcedure } from '../definePseudocodeProcedure.ts'
-import { ConfiguredThreadProgram, codeLinesOfRoutine, programSetupOf, THREAD_PROGRAMS } from './code.ts'
+import { ConfiguredThreadProgram, codeLinesOfRoutine, THREAD_PROGRAMS, threadProgramSetupOf } from './code.ts'
 import type { ThreadsConfig } from './config.ts'
 import type { ThreadsRole } from './facts.ts'
 import { threadsScenarioFormat } from './format.ts'
@@ -52,7 +52,7 @@ export const threadsProtocol: LabProtocol<ThreadsNodeState, ThreadsMessage, Thre
   format: threadsScenarioFormat,
   suite: threadsProperties,
   listing: (scenario) =>
-    ConfiguredThreadProgram.of(programSetupOf(scenario)).routines.map((routine) =>
+    ConfiguredThreadProgram.of(threadProgramSetupOf(scenario)).routines.map((routine) =>
       definePseudocodeProcedure(
         routine.name,
         routine.signature,
@@ -60,7 +60,7 @@ export const threadsProtocol: LabProtocol<ThreadsNodeState, ThreadsMessage, Thre
       ),
     ),
   behavior(scenario) {
-    const code = ConfiguredThreadProgram.of(programSetupOf(scenario))
+    const code = ConfiguredThreadProgram.of(threadProgramSetupOf(scenario))
     const [memory, thread] = [createSharedMemoryRole(code), createThreadRole(code)]
     return {
       role: (address) => (address === SHARED_MEMORY_ADDRESS ? memory : thread) as ThreadsRole<ThreadsNodeState>,
@@ -75,7 +75,7 @@ export const threadsProtocol: LabProtocol<ThreadsNodeState, ThreadsMessage, Thre
   script: {
     skipsAction: skipsThreadsAction,
     startupInstructions: (scenario) =>
-      ConfiguredThreadProgram.of(programSetupOf(scenario)).threads.map((name) =>
+      ConfiguredThreadProgram.of(threadProgramSetupOf(scenario)).threads.map((name) =>
         createCommandInstruction(name, { do: 'start' }),
       ),
     checkPreconditions: ({ do: verb, node: name }, world) =>
@@ -106,7 +106,7 @@ export const threadsProtocol: LabProtocol<ThreadsNodeState, ThreadsMessage, Thre
     bookkeeping: ['setup', 'gaveWay', 'scheduler', 'isTakenOver'],
     fieldLabels: threadsFieldLabels,
     parameters(scenario) {
-      const { program, variant, threads: count, rounds } = programSetupOf(scenario)
+      const { program, variant, threads: count, rounds } = threadProgramSetupOf(scenario)
       const { title, variants, threads } = THREAD_PROGRAMS[program]
       const { noun, singular = noun } = threads
       return {
@@ -120,7 +120,7 @@ export const threadsProtocol: LabProtocol<ThreadsNodeState, ThreadsMessage, Thre
 }
 
 function* population(scenario: Scenario): Generator<[string, ThreadsNodeState]> {
-  const setup = programSetupOf(scenario)
+  const setup = threadProgramSetupOf(scenario)
   const code = ConfiguredThreadProgram.of(setup)
   for (const name of code.threads) {
     const line = code.lineIdsOf(name)[0] as string

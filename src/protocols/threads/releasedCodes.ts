@@ -49,5 +49,5 @@ export function encodeThreadsOutcome(outcome: ThreadsOutcome): string {
 }
 
 /** Returns undefined for the code of an outcome that contains a number. */
-export const threadsOutcomeKindOfCode = (code: string): NonNumericThreadsOutcome | undefined =>
+export const decodeNonNumericThreadsOutcome = (code: string): NonNumericThreadsOutcome | undefined =>
   typedObjectKeys(THREADS_OUTCOME_CODES).find((kind) => THREADS_OUTCOME_CODES[kind] === code)

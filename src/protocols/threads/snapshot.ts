@@ -1,7 +1,7 @@
 import type { World } from '../../engine/kernel/world.ts'
 import { ConfiguredThreadProgram } from './code.ts'
-import { findObjectBlockingThread, isInDeadlockCycle } from './memory.ts'
-import { type ThreadsOutcome, type ThreadViolation, threadsOutcomeKindOfCode } from './releasedCodes.ts'
+import { findObjectThatBlocksThread, isInDeadlockCycle } from './memory.ts'
+import { decodeNonNumericThreadsOutcome, type ThreadsOutcome, type ThreadViolation } from './releasedCodes.ts'
 import { SHARED_MEMORY_ADDRESS, type SharedMemoryState, type ThreadState, type ThreadsNodeState } from './state.ts'
 
 /** A thread's status, derived from its own state and from shared memory. */
@@ -37,7 +37,7 @@ export class ThreadsSnapshot {
         state,
         phase,
         holds: Object.keys(memory.cells).filter((cell) => memory.cells[cell]?.holder === name),
-        waitsAt: findObjectBlockingThread(memory, name),
+        waitsAt: findObjectThatBlocksThread(memory, name),
         isBusy: phase !== 'done' && phase !== 'killed' && !isIdle,
       }
     })
@@ -62,7 +62,7 @@ export class ThreadsSnapshot {
   /** A safety violation that any thread has caused. */
   get violation(): ThreadViolation | undefined {
     const code = this.threads.find(({ state }) => state.wrong !== null)?.state.wrong
-    return code ? (threadsOutcomeKindOfCode(code) as ThreadViolation) : undefined
+    return code ? (decodeNonNumericThreadsOutcome(code) as ThreadViolation) : undefined
   }
 
   /**

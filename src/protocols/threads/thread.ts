@@ -1,6 +1,6 @@
 import type { ConfiguredThreadProgram } from './code.ts'
 import type { ThreadHandlerContext, ThreadLabFact, ThreadsRole } from './facts.ts'
-import type { ProgramLine, ReceivedValue } from './program.ts'
+import type { ProgramLine, ValueFromMemoryOrMessage } from './program.ts'
 import { THREAD_VIOLATION_CODES } from './releasedCodes.ts'
 import { type MemoryAccessResult, SHARED_MEMORY_ADDRESS, THREAD_SCHEDULING_TIMER, type ThreadState } from './state.ts'
 
@@ -11,7 +11,7 @@ import { type MemoryAccessResult, SHARED_MEMORY_ADDRESS, THREAD_SCHEDULING_TIMER
 export const MEAN_SCHEDULING_DELAY_us = 1000
 const RANDOM_RESOLUTION = 4096
 
-const NO_VALUE: ReceivedValue = { value: 0, before: 0 }
+const NO_VALUE: ValueFromMemoryOrMessage = { value: 0, before: 0 }
 
 /**
  * Creates the handlers of a thread, which runs one line each time it is scheduled.
@@ -106,7 +106,7 @@ function block(thread: ThreadState, fact: ThreadLabFact | undefined, ctx: Thread
 function finishLine(
   code: ConfiguredThreadProgram,
   thread: ThreadState,
-  received: ReceivedValue,
+  received: ValueFromMemoryOrMessage,
   fact: ThreadLabFact | undefined,
   ctx: ThreadHandlerContext,
 ): void {

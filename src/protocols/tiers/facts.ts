@@ -1,15 +1,15 @@
-import type { FactOf, FactWithoutFields } from '../../engine/kernel/fact.ts'
+import type { FactUnionFromTable, FactWithoutFields } from '../../engine/kernel/fact.ts'
 import type { Address, HandlerContext, Role } from '../../engine/kernel/role.ts'
 import type { WebTiersCommand, WebTiersMessage, WebTiersRequest, WebTiersResponse, WebTiersTimer } from './messages.ts'
 
 /** The replies that a web server still needs for a request. `next` is the first shard or node that has not replied. */
-export interface MissingReplies {
+export interface AwaitedRepliesOfWebRequest {
   readonly verb: WebTiersRequest['do']
   readonly count: number
   readonly next: Address | undefined
 }
 
-export type WebTiersFact = FactOf<{
+export type WebTiersFact = FactUnionFromTable<{
   requestSent: { message: WebTiersMessage; key: number }
   responseReceived: { message: WebTiersMessage; key: number; missing: WebTiersResponse['missing'] }
   requestBalanced: { message: WebTiersMessage; web: Address }
@@ -25,10 +25,10 @@ export type WebTiersFact = FactOf<{
   indexQueried: { key: number }
   writeSent: { key: number }
   updatePropagated: { message: WebTiersMessage; version: number; replicaCount: number }
-  replyCounted: { from: Address; missing: MissingReplies }
+  replyCounted: { from: Address; missing: AwaitedRepliesOfWebRequest }
   replyIgnored: { message: WebTiersMessage; from: Address }
-  hedgeDue: { after_ms: number; missing: MissingReplies }
-  timedOut: { missing: MissingReplies }
+  hedgeDue: { after_ms: number; missing: AwaitedRepliesOfWebRequest }
+  timedOut: { missing: AwaitedRepliesOfWebRequest }
   responseSent: { message: WebTiersMessage }
   webServerRecovered: FactWithoutFields
 

@@ -1,9 +1,9 @@
-import type { CodeMutation } from '../../engine/scenario/codeMutations.ts'
-import type { ScenarioFormat } from '../../engine/scenario/parse.ts'
+import type { MutablePseudocodeLine } from '../../engine/scenario/codeMutations.ts'
+import { createExpectedGotError } from '../../engine/scenario/createExpectedGotError.ts'
+import type { ScenarioParsingRules } from '../../engine/scenario/parse.ts'
 import { scenarioSchema } from '../../engine/scenario/schema.ts'
 import { isObject } from '../../engine/scenario/schemaHelpers.ts'
-import { validationError } from '../../engine/scenario/validationError.ts'
-import { actionsAcceptedBySchema, validateNodesOfAction } from '../formatChecks.ts'
+import { actionsAcceptedBySchema, validateNodesInActionExist } from '../formatChecks.ts'
 import { createWebTiersConfig, type WebTiersConfig, webTiersActionSchema, webTiersConfigSchema } from './config.ts'
 import { getAllCacheReplicas, getAllWebTiersNodes } from './names.ts'
 import { webTiersProperties } from './properties.ts'
@@ -11,9 +11,9 @@ import { webTiersProperties } from './properties.ts'
 const LINES = ['answer.hedge', 'answer.retry', 'answer.index', 'update.wait', 'ask.keep', 'put.keep', 'keep.if']
 
 /** The lines that the user can disable. Disabling some makes pages incorrect, and disabling others makes them slow. */
-const tiersMutations: readonly CodeMutation[] = LINES.map((line) => ({ line, canDisable: true }))
+const tiersMutations: readonly MutablePseudocodeLine[] = LINES.map((line) => ({ line, canDisable: true }))
 
-export const webTiersScenarioFormat: ScenarioFormat = {
+export const webTiersScenarioFormat: ScenarioParsingRules = {
   schema: scenarioSchema('tiers', webTiersConfigSchema, webTiersActionSchema),
   mutations: tiersMutations,
   properties: webTiersProperties.properties.map(({ name }) => name),
@@ -33,15 +33,16 @@ export const webTiersScenarioFormat: ScenarioFormat = {
     const actionErrors = actionsAcceptedBySchema(document, isValidAt, ['actions', 'may', 'solution']).flatMap(
       ({ action, path }) => {
         const { do: verb, key } = action
-        if (Number(key) > config.keys) return validationError([...path, 'key'], `a key from 1 to ${config.keys}`, key)
+        if (Number(key) > config.keys)
+          return createExpectedGotError([...path, 'key'], `a key from 1 to ${config.keys}`, key)
         return verb === 'stall' || verb === 'clear'
-          ? validateNodesOfAction(action, path, replicaNames, expectedReplica)
-          : validateNodesOfAction(action, path, nodes, expectedNode)
+          ? validateNodesInActionExist(action, path, replicaNames, expectedReplica)
+          : validateNodesInActionExist(action, path, nodes, expectedNode)
       },
     )
     return [
       ...(config.fanOut > config.shards
-        ? [validationError('config.fanOut', `at most ${config.shards}, the number of shards`, config.fanOut)]
+        ? [createExpectedGotError('config.fanOut', `at most ${config.shards}, the number of shards`, config.fanOut)]
         : []),
       ...actionErrors,
     ]

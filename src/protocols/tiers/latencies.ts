@@ -1,6 +1,6 @@
 import type { RandomStream } from '../../engine/kernel/random.ts'
 import { type Microseconds, millisecondsToMicroseconds } from '../../engine/kernel/time.ts'
-import type { MessageDelaySource } from '../../engine/network/transit.ts'
+import type { MessageDelayGenerator } from '../../engine/network/transit.ts'
 import type { WebTiersConfig } from './config.ts'
 import type { WebTiersMessage } from './messages.ts'
 
@@ -21,7 +21,7 @@ const stalled = (random: RandomStream) => millisecondsToMicroseconds(SLOW_REPLY_
  */
 export function createWebTiersMessageDelaySampler({
   slow,
-}: WebTiersConfig): (message: WebTiersMessage, network: MessageDelaySource) => Microseconds {
+}: WebTiersConfig): (message: WebTiersMessage, network: MessageDelayGenerator) => Microseconds {
   const replyTime = (random: RandomStream) => (random.float() < slow ? stalled(random) : fast(random))
   return (message, network) => {
     if (message.kind === 'part' || message.kind === 'ack')

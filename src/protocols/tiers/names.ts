@@ -1,4 +1,4 @@
-import { integersBetween } from '../../engine/text/collections.ts'
+import { inclusiveIntegerRange } from '../../engine/text/collections.ts'
 import { WEB_TIERS_LIMITS, WEB_TIERS_USERS, type WebTiersConfig } from './config.ts'
 
 export const LOAD_BALANCER_NODE = 'lb'
@@ -7,7 +7,7 @@ export const INDEX_NODE = 'index'
 export const DATABASE_NODE = 'db'
 export const BACKGROUND_JOBS_NODE = 'jobs'
 
-export const integersFromOneTo = (count: number): readonly number[] => integersBetween(1, count)
+export const integersFromOneTo = (count: number): readonly number[] => inclusiveIntegerRange(1, count)
 
 /**
  * The replicas' names, such as "3a", by shard. They are precomputed because a load test looks them up millions of

@@ -1,8 +1,8 @@
 import {
   createPropertySuite,
+  createVerdictFromViolations,
   type PropertySuite,
   type PropertyVerdict,
-  verdictFromViolatingItems,
 } from '../../engine/checker/property.ts'
 import { createOperationSummarizer, upsertInInvocationOrder } from '../../engine/kernel/operationChanges.ts'
 import type { UserOperation, World } from '../../engine/kernel/world.ts'
@@ -58,7 +58,7 @@ export function isReadOlderThanConfirmedUpdate(page: UserOperation, { operations
 export const wasStaleRead = ({ judgement }: UserOperation): boolean => judgement === true
 
 const holdsIfNone = (operations: readonly UserOperation[]): PropertyVerdict =>
-  verdictFromViolatingItems([...new Set(operations.map(({ node }) => node))])
+  createVerdictFromViolations([...new Set(operations.map(({ node }) => node))])
 
 export const webTiersProperties: PropertySuite<WebTiersNodeState> = createPropertySuite(
   (world: World<WebTiersNodeState>) => summarizeOperations(world.operations),

@@ -1,10 +1,10 @@
 import type { ModelCheckSpec } from '../../engine/checker/modelCheckSpec.ts'
 import { createCommandInstruction, type KernelInstruction } from '../../engine/kernel/instruction.ts'
-import type { Address, Behavior } from '../../engine/kernel/role.ts'
+import type { Address, ProtocolBehavior } from '../../engine/kernel/role.ts'
 import type { LabProtocol } from '../../engine/run/protocol.ts'
 import { pseudocodeMutationsOf } from '../../engine/scenario/codeMutations.ts'
+import { createExpectedGotError } from '../../engine/scenario/createExpectedGotError.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
-import { validationError } from '../../engine/scenario/validationError.ts'
 import { createCacheReplicaRole } from './cacheReplica.ts'
 import { WEB_TIERS_USERS, type WebTiersAction, type WebTiersConfig } from './config.ts'
 import type { WebTiersRole } from './facts.ts'
@@ -83,7 +83,13 @@ export const webTiersProtocol: LabProtocol<WebTiersNodeState, WebTiersMessage, W
       const needed = action.do === 'recover' ? 'crashed' : 'up'
       return target === undefined || world.status(target) === needed
         ? []
-        : [validationError('node', needed === 'up' ? 'a node that is running' : 'a node that has crashed', target)]
+        : [
+            createExpectedGotError(
+              'node',
+              needed === 'up' ? 'a node that is running' : 'a node that has crashed',
+              target,
+            ),
+          ]
     },
   },
   checking: { evaluateResult: isReadOlderThanConfirmedUpdate, modelCheckSpec: () => tiersModelCheckSpec },
@@ -92,7 +98,7 @@ export const webTiersProtocol: LabProtocol<WebTiersNodeState, WebTiersMessage, W
 
 export function createWebTiersBehavior(
   scenario: Pick<Scenario, 'config' | 'without'>,
-): Behavior<WebTiersNodeState, WebTiersMessage, WebTiersTimer, WebTiersCommand> {
+): ProtocolBehavior<WebTiersNodeState, WebTiersMessage, WebTiersTimer, WebTiersCommand> {
   const config = scenario.config as WebTiersConfig
   const code = pseudocodeMutationsOf(scenario)
   const [web, replica] = [createWebServerRole(config, code), createCacheReplicaRole(config, code)]

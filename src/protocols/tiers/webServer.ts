@@ -2,7 +2,7 @@ import type { Address } from '../../engine/kernel/role.ts'
 import { millisecondsToMicroseconds } from '../../engine/kernel/time.ts'
 import type { ActivePseudocodeMutations } from '../../engine/scenario/codeMutations.ts'
 import type { WebTiersConfig } from './config.ts'
-import type { MissingReplies, WebTiersHandlerContext, WebTiersRole } from './facts.ts'
+import type { AwaitedRepliesOfWebRequest, WebTiersHandlerContext, WebTiersRole } from './facts.ts'
 import { WEB_SERVER_TIMEOUT_ms } from './latencies.ts'
 import { NO_OP_WEB_TIERS_HANDLERS, type PendingWebRequest, type WebServerState } from './messages.ts'
 import {
@@ -144,7 +144,7 @@ function reply(web: WebServerState, pending: PendingWebRequest, ctx: WebTiersHan
   ctx.note?.({ kind: 'responseSent', message })
 }
 
-const missingRepliesOf = ({ do: verb, missing }: PendingWebRequest): MissingReplies => ({
+const missingRepliesOf = ({ do: verb, missing }: PendingWebRequest): AwaitedRepliesOfWebRequest => ({
   verb,
   count: missing.length,
   next: missing[0],

@@ -73,7 +73,7 @@ export function roundToTenth(value: number): number {
 }
 
 /** Returns the point on the line from `from` to `to` that is `by` pixels before `to`. */
-export function pointAtDistanceBeforeEnd(from: Point, to: Point, by: number): Point {
+export function pointBeforeEndOfLine(from: Point, to: Point, by: number): Point {
   const length = distance(from, to)
   return length <= by ? from : interpolatePoints(from, to, 1 - by / length)
 }

@@ -142,7 +142,7 @@ export function* candidatePositionsAlongPaths<Path extends MessageTravelPath>(
  * Joins two lists of points into one path, and returns the position where they meet. `behind` is the part that the
  * message has traveled, and `ahead` is the remaining part.
  */
-export function joinTraveledAndRemainingPath(
+export function positionAtJoinOfPolylines(
   behind: readonly Point[],
   ahead: readonly Point[],
 ): MessagePositionOnPath<RoundedPolyline> {
@@ -254,7 +254,7 @@ export function messageRect(message: UnplacedMessage, zoom: number, margin: numb
 }
 
 /** Returns the rectangle that a message covers between steps, with its margin. */
-export const getRectOfMessageAtRest = (message: MessageDrawingModel<MessageTravelPath>, zoom: number): PixelRect =>
+export const getMessageRectBetweenSteps = (message: MessageDrawingModel<MessageTravelPath>, zoom: number): PixelRect =>
   messageRect(message, zoom, MESSAGE_LABEL_DIMENSIONS.margin, pointOnTravelPath(message.curve, message.rest))
 
 /** Converts messages from the units of a figure to screen pixels. `origin` is the figure's corner on screen. */

@@ -6,7 +6,7 @@ import {
   formatSvgPoint,
   interpolatePoints,
   type Point,
-  pointAtDistanceBeforeEnd,
+  pointBeforeEndOfLine,
   pointOnCurve,
   transformCurve,
 } from './geometry.ts'
@@ -71,7 +71,7 @@ function polylineToSvg(corners: readonly Point[]): string {
     if (before === undefined) return `M${formatSvgPoint(corner)}`
     if (after === undefined) return `L${formatSvgPoint(corner)}`
     const radius = Math.min(CORNER_RADIUS, distance(before, corner) / 2, distance(corner, after) / 2)
-    const toward = (neighbor: Point) => formatSvgPoint(pointAtDistanceBeforeEnd(neighbor, corner, radius))
+    const toward = (neighbor: Point) => formatSvgPoint(pointBeforeEndOfLine(neighbor, corner, radius))
     return `L${toward(before)}Q${formatSvgPoint(corner)} ${toward(after)}`
   })
   return segments.join('')

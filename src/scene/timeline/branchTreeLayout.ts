@@ -1,10 +1,10 @@
-import { type BranchWithOrigin, listBranchesDepthFirst } from './forks.ts'
+import { type BranchIdAndParent, listBranchesDepthFirst } from './forks.ts'
 
 /**
  * A branch, drawn as a horizontal line in its own row. Horizontal positions are in 0..1, and a fork at a later step is
  * further right.
  */
-export interface BranchTreeLine {
+export interface BranchLineLayout {
   readonly id: number
   /** The position at which the line begins. */
   readonly from: number
@@ -18,8 +18,8 @@ export interface BranchTreeLine {
  * Lays out the branch tree with one row per branch. Among the children of a branch, the one that forks latest gets the
  * row directly below the parent. This order keeps the lines from crossing.
  */
-export function layOutBranchTree(branches: readonly BranchWithOrigin[]): BranchTreeLine[] {
-  const stepOf = ({ origin }: BranchWithOrigin) => (origin ? (origin.action.at_step ?? 0) : -1)
+export function layOutBranchTree(branches: readonly BranchIdAndParent[]): BranchLineLayout[] {
+  const stepOf = ({ origin }: BranchIdAndParent) => (origin ? (origin.action.at_step ?? 0) : -1)
   // A branch may fork so early that its parent is still identical to an ancestor at that step. Draw such a branch as a
   // child of that ancestor.
   const reparented = branches.map((branch) => {
@@ -29,7 +29,7 @@ export function layOutBranchTree(branches: readonly BranchWithOrigin[]): BranchT
   })
   const steps = [...new Set(reparented.map(stepOf))].sort((a, b) => a - b)
   const rows = listBranchesDepthFirst(reparented.toSorted((a, b) => stepOf(b) - stepOf(a))).map(({ id }, _, all) => {
-    const branch = reparented[id] as BranchWithOrigin
+    const branch = reparented[id] as BranchIdAndParent
     const parentRow = all.findIndex((row) => row.id === branch.origin?.parent)
     return { id, from: steps.indexOf(stepOf(branch)) / steps.length, parentRow }
   })

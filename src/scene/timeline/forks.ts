@@ -1,7 +1,7 @@
 import { groupItemsBy } from '../../engine/groupItemsBy.ts'
 
 /** The data needed to lay out a branch: its id, and the step at which it forks from its parent. */
-export interface BranchWithOrigin {
+export interface BranchIdAndParent {
   readonly id: number
   readonly origin: { readonly parent: number; readonly action: { readonly at_step?: number } } | undefined
 }
@@ -17,7 +17,7 @@ export interface BranchForkPoint {
  * Returns the steps at which branches fork off the branch `current`, in order. This includes forks in the early steps
  * that `current` shares with its ancestors.
  */
-export function findForkPoints(branches: readonly BranchWithOrigin[], current: number): BranchForkPoint[] {
+export function findForkPoints(branches: readonly BranchIdAndParent[], current: number): BranchForkPoint[] {
   const sharedUntil = new Map<number, number>()
   let until = Infinity
   for (let branch = branches[current]; branch !== undefined; ) {
@@ -42,13 +42,13 @@ export interface BranchTreeRow {
 }
 
 /** Returns the branches in depth-first order, with siblings in order of creation. */
-export function listBranchesDepthFirst(branches: readonly BranchWithOrigin[]): BranchTreeRow[] {
+export function listBranchesDepthFirst(branches: readonly BranchIdAndParent[]): BranchTreeRow[] {
   const children = groupItemsBy(branches, ({ origin }) => origin?.parent)
   const rowsBelow = (parent: number | undefined, depth: number): BranchTreeRow[] =>
     children.get(parent)?.flatMap(({ id }) => [{ id, depth }, ...rowsBelow(id, depth + 1)]) ?? []
   return rowsBelow(undefined, 0)
 }
 
-function forkStep({ origin }: BranchWithOrigin): number {
+function forkStep({ origin }: BranchIdAndParent): number {
   return origin?.action.at_step ?? 0
 }

@@ -7,7 +7,7 @@ import type { StepAxis, StepToTimelinePositionMapping } from './stepAxis.ts'
  *
  * @param stops the step numbers of at least two key steps, in ascending order.
  */
-export function createAxisOfKeySteps(
+export function createAxisWithEvenKeyStepSpacing(
   stops: readonly number[],
   width: number,
   recording: StepToTimelinePositionMapping,

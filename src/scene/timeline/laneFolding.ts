@@ -1,5 +1,5 @@
 import type { Address } from '../../engine/kernel/role.ts'
-import { isSameData } from '../../engine/record/difference.ts'
+import { areEqualAsJson } from '../../engine/record/difference.ts'
 import type { Recording } from '../../engine/record/recording.ts'
 import type { Step } from '../../engine/record/step.ts'
 import type { VisibleStepRange } from './stepAxis.ts'
@@ -26,7 +26,7 @@ export interface LaneVisibilityOptions {
  * Returns the node at which a step happens. For a dropped message, returns the receiver, because the lost message is
  * drawn toward the receiver's lane.
  */
-export function nodeOfStep(recording: Recording, { kind, node, messageId }: Step): Address | null {
+export function nodeWhereStepHappens(recording: Recording, { kind, node, messageId }: Step): Address | null {
   return kind === 'drop' && messageId !== null ? (recording.message(messageId)?.to ?? null) : node
 }
 
@@ -34,7 +34,7 @@ export function nodeOfStep(recording: Recording, { kind, node, messageId }: Step
 function nodesOf(recording: Recording, index: number): Address[] {
   const step = recording.step(index)
   if (step === undefined) return []
-  return [nodeOfStep(recording, step), step.from].filter((node) => node !== null)
+  return [nodeWhereStepHappens(recording, step), step.from].filter((node) => node !== null)
 }
 
 /** Returns the nodes involved in the visible steps, starting with the steps nearest to `cursor`. */
@@ -77,7 +77,7 @@ export function chooseVisibleLanes(
   const show = (addresses: readonly Address[]): VisibleLanes => {
     const foldedAreIdle = active.every((address) => addresses.includes(address))
     const next = { addresses, folded: lanes.length - addresses.length, foldedAreIdle }
-    return previous && isSameData(previous, next) ? previous : next
+    return previous && areEqualAsJson(previous, next) ? previous : next
   }
   if (lanes.length <= limit.lanes && !limit.hideIdle) return show(lanes)
   // If no node is active in the visible steps, show the first few lanes, so that the timeline is not empty.

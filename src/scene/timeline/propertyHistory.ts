@@ -2,7 +2,7 @@ import {
   outcomeOfVerdict,
   type Property,
   VERDICT_HOLDS,
-  VERDICT_SKIPPED_BETWEEN_CRASHES,
+  VERDICT_SKIPPED_DURING_MULTI_NODE_CRASH,
 } from '../../engine/checker/property.ts'
 import type { Recording } from '../../engine/record/recording.ts'
 
@@ -24,7 +24,7 @@ export function findPropertyStatusChanges(
   let outcome = outcomeOfVerdict(recording.initialVerdicts[index] ?? VERDICT_HOLDS)
   for (const step of recording.verdictChanges) {
     // When several nodes crash at once, properties are checked only after the last crash.
-    if (step.verdicts[index] === VERDICT_SKIPPED_BETWEEN_CRASHES) continue
+    if (step.verdicts[index] === VERDICT_SKIPPED_DURING_MULTI_NODE_CRASH) continue
     const now = outcomeOfVerdict(step.verdicts[index] ?? VERDICT_HOLDS)
     if (now === outcome) continue
     // A property may be undecided at the start of the run. Its first verdict counts as a change only if it is a

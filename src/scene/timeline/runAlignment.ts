@@ -1,7 +1,7 @@
 import type { Recording } from '../../engine/record/recording.ts'
 import { isRoutineStep } from '../../engine/record/step.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
-import { findFirstIndex } from './stepAxis.ts'
+import { binarySearchFirstIndex } from './stepAxis.ts'
 
 /**
  * The step numbers of a run, with one list (a "part") per action of the scenario. Part 0 has the steps before the first
@@ -75,7 +75,8 @@ export function alignRunsOnSharedTimeline(runs: readonly StepsGroupedByAction[])
     length += width
   }
   const before = runs.map(lastStopsBeforeParts)
-  const partAt = (position: number) => Math.max(0, findFirstIndex(parts, (p) => (starts[p] ?? 0) >= position) - 1)
+  const partAt = (position: number) =>
+    Math.max(0, binarySearchFirstIndex(parts, (p) => (starts[p] ?? 0) >= position) - 1)
   const cursorAt = (run: number, position: number) => {
     const part = partAt(position)
     const stops = runs[run]?.[part] ?? []
@@ -90,7 +91,7 @@ export function alignRunsOnSharedTimeline(runs: readonly StepsGroupedByAction[])
       const part = partAt(position)
       return position - (starts[part] ?? 0) > stopsIn(run, part)
     },
-    positionOf: (run, cursor) => findFirstIndex(length, (position) => cursorAt(run, position) >= cursor),
+    positionOf: (run, cursor) => binarySearchFirstIndex(length, (position) => cursorAt(run, position) >= cursor),
     partAt,
     widthOf: (part) => widths[part] ?? 0,
     stopsIn,

@@ -13,7 +13,7 @@ import {
   formatSvgPoint,
   interpolatePoints,
   type Point,
-  pointAtDistanceBeforeEnd,
+  pointBeforeEndOfLine,
 } from '../graphics/geometry.ts'
 import { type StepAxis, sliceSortedListByKeyRange, type VisibleStepRange } from './stepAxis.ts'
 
@@ -378,7 +378,7 @@ export function messageArrowPaths(
   scale: number,
 ): MessageArrowPaths {
   const control = bump > 0 ? { x: (from.x + to.x) / 2, y: from.y - 2 * bump } : undefined
-  const end = lost ? to : pointAtDistanceBeforeEnd(from, to, (ARROW_GAP + 3) * scale)
+  const end = lost ? to : pointBeforeEndOfLine(from, to, (ARROW_GAP + 3) * scale)
   return {
     line: control ? curveToSvgPath({ from, control, to }) : `M${formatSvgPoint(from)}L${formatSvgPoint(end)}`,
     head: lost ? createCrossMarkSvgPath(to, 4 * scale) : headPath(control ?? from, to, scale),
@@ -389,7 +389,7 @@ export function messageArrowPaths(
 function headPath(origin: Point, to: Point, scale: number): string {
   const length = distance(origin, to)
   if (length <= 2 * ARROW_GAP * scale) return ''
-  const tip = pointAtDistanceBeforeEnd(origin, to, (ARROW_GAP - 1) * scale)
+  const tip = pointBeforeEndOfLine(origin, to, (ARROW_GAP - 1) * scale)
   const ux = (to.x - origin.x) / length
   const uy = (to.y - origin.y) / length
   const wing = (side: number) =>

@@ -120,7 +120,7 @@ export function createStepAxis(
  * Binary search: returns the first index below `count` that satisfies the predicate, or `count` if none does. The
  * predicate must also be true for all later indices.
  */
-export function findFirstIndex(count: number, predicate: (index: number) => boolean): number {
+export function binarySearchFirstIndex(count: number, predicate: (index: number) => boolean): number {
   let low = 0
   let high = count
   while (low < high) {
@@ -141,6 +141,6 @@ export function sliceSortedListByKeyRange<I>(
   last: number,
   keyOf: (item: I) => number,
 ): readonly I[] {
-  const firstAtLeast = (key: number) => findFirstIndex(items.length, (i) => keyOf(items[i] as I) >= key)
+  const firstAtLeast = (key: number) => binarySearchFirstIndex(items.length, (i) => keyOf(items[i] as I) >= key)
   return items.slice(firstAtLeast(first), firstAtLeast(last + 1))
 }

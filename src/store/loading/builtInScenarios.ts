@@ -1,6 +1,6 @@
+import { formatErrorLines } from '../../engine/scenario/createExpectedGotError.ts'
 import { MAX_SCENARIO_CHARACTERS } from '../../engine/scenario/parse.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
-import { formatErrorLines } from '../../engine/scenario/validationError.ts'
 import { readScenario } from '../../loading/readScenario.ts'
 import { readResponseText } from './readResponseText.ts'
 import { prepareScenarioInBrowser, type ScenarioLoadResult } from './scenarioFiles.ts'

@@ -1,8 +1,8 @@
 import { MAX_SCENARIO_CHARACTERS } from '../../engine/scenario/parse.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { thrownErrorMessage } from '../../engine/text/errorMessage.ts'
+import { loadScenarioDependencies } from '../../loading/loadScenarioDependencies.ts'
 import { assertScenarioFitsInBrowser } from '../../loading/pageLimits.ts'
-import { prepareScenario } from '../../loading/prepareScenario.ts'
 import { getLoadedProtocol } from '../../narration/registry.ts'
 import { precomputeUserFunctionResults } from '../user-code/precompute.ts'
 import { readResponseText } from './readResponseText.ts'
@@ -19,7 +19,7 @@ const texts = new Map<string, string>()
  */
 export async function prepareScenarioInBrowser(scenario: Scenario): Promise<ScenarioLoadResult> {
   try {
-    const prepared = await prepareScenario(scenario, { readFile: fetchTextFile, now: () => performance.now() })
+    const prepared = await loadScenarioDependencies(scenario, { readFile: fetchTextFile, now: () => performance.now() })
     assertScenarioFitsInBrowser(getLoadedProtocol(prepared.lab), prepared)
     const controller = new AbortController()
     await precomputeUserFunctionResults(prepared, controller)

@@ -52,7 +52,7 @@ export function findMessageDeliveredOrLostAtStep({ recording }: LoadedRun, step:
  * current step delivers a message, that moment is just before the delivery. Otherwise it is the current step, so the
  * figure shows the messages that the step sends.
  */
-export function getRunAtMomentMessageIsInFlight(opened: LoadedRun): LoadedRun {
+export function rewindRunToShowMessageInFlight(opened: LoadedRun): LoadedRun {
   const { frame } = opened
   const arriving = findMessageDeliveredOrLostAtStep(opened, opened.cursor)
   const cursor = arriving ? opened.cursor - 1 : opened.cursor

@@ -8,12 +8,12 @@ import { type KeyStepWithStepNumber, locateKeySteps, parseKeyStepHeadline } from
 import { describeUserCodeFailure } from '../../scene/runSummary.ts'
 import { isEmbedded } from '../embedded.ts'
 import { getCachedBuiltInScenario } from '../loading/builtInScenarios.ts'
-import { firstChangedStep, NO_CHANGED_STEP } from '../session/firstChangedStep.ts'
-import { builtInScenarioNameOf, type LoadedRun, lastActionStep } from '../session/openRun.ts'
+import { firstStepChangedByUser, NO_CHANGED_STEP } from '../session/firstStepChangedByUser.ts'
+import { builtInScenarioNameOf, type LoadedRun, lastStepCausedByAction } from '../session/openRun.ts'
 import { type LectureKeySteps, lectureKeyStepsOf } from './lectureKeySteps.ts'
 
 /** A run with more steps than this opens in Key steps mode. */
-export const MAX_STEPS_TO_OPEN_IN_ALL_MESSAGES = 25
+export const KEY_STEPS_MODE_THRESHOLD_STEPS = 25
 const MIN_KEY_STEPS = 6
 const DEFAULT_KEY_STEPS = 8
 
@@ -37,9 +37,7 @@ const canDerive = ({ scenario }: LoadedRun) => !isEmbedded && scenario.goal === 
 /** Whether the run has key steps, or will have them once it is recorded. */
 export function hasKeySteps(opened: LoadedRun): boolean {
   if (lectureKeyStepsOf(opened) !== undefined) return true
-  return (
-    Boolean(opened.scenario.beats?.length) || (canDerive(opened) && opened.length > MAX_STEPS_TO_OPEN_IN_ALL_MESSAGES)
-  )
+  return Boolean(opened.scenario.beats?.length) || (canDerive(opened) && opened.length > KEY_STEPS_MODE_THRESHOLD_STEPS)
 }
 
 /**
@@ -47,7 +45,7 @@ export function hasKeySteps(opened: LoadedRun): boolean {
  * that step onward, so they are not shown.
  */
 export const firstStepWithOutdatedHeadlines = (opened: LoadedRun): number =>
-  firstChangedStep(opened, lectureKeyStepsOf(opened)?.stop.beats)
+  firstStepChangedByUser(opened, lectureKeyStepsOf(opened)?.stop.beats)
 
 /**
  * Returns the key steps in the recorded part of a run. They normally come from the lecture's stop or from the scenario
@@ -150,7 +148,7 @@ function adaptKeySteps(
     written.find(({ definition }) => definition === listed[0])?.step ??
     recording.milestones.find(({ kind }) => kind === protocol.narration?.lessonStartsAt)?.step ??
     0
-  const minimum = length > MAX_STEPS_TO_OPEN_IN_ALL_MESSAGES ? MIN_KEY_STEPS : 0
+  const minimum = length > KEY_STEPS_MODE_THRESHOLD_STEPS ? MIN_KEY_STEPS : 0
   const steps = chooseKeyStepsAutomatically(recording, {
     required: [start, ...kept.map(({ step }) => step), ...effects],
     preferred: written.map(({ step }) => step),
@@ -172,7 +170,7 @@ function userActionSteps(opened: LoadedRun): number[] {
   }
   const scripted = getCachedBuiltInScenario(builtInScenarioNameOf(opened))?.actions.length ?? 1
   if (scenario.actions.length <= scripted) return []
-  return [lastActionStep(recording)]
+  return [lastStepCausedByAction(recording)]
 }
 
 /** Returns the error of a function that the user wrote, such as a map function, once the run has been recorded. */

@@ -26,11 +26,11 @@ export function setLectureKeySteps(next: LectureKeySteps | undefined): boolean {
 
 /** Returns the lecture's key steps if they were written for this run or for the run that it branches from. */
 export function lectureKeyStepsOf(run: SessionSnapshot): LectureKeySteps | undefined {
-  return active && isRunOfLectureStop(run, active.stop) ? active : undefined
+  return active && runsSameScenarioAsLectureStop(run, active.stop) ? active : undefined
 }
 
 /** Whether a run has the scenario of a lecture stop, without any later edits. */
-export function isRunOfLectureStop({ source, scenario }: SessionSnapshot, stop: LectureStop): boolean {
+export function runsSameScenarioAsLectureStop({ source, scenario }: SessionSnapshot, stop: LectureStop): boolean {
   if (typeof stop.scenario !== 'object') return stop.scenario !== undefined && source.builtIn === stop.scenario
   return source.builtIn === undefined && serializeRun(scenario) === serializeRun(stop.scenario)
 }

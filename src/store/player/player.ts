@@ -9,7 +9,7 @@ import { findMessageDeliveredOrLostAtStep } from './keyStepDisplay.ts'
 import { hasKeySteps, keyStepsOfRun } from './keySteps.ts'
 import { currentStepAnimation, endStepAnimation, runAnimationPhase } from './stepAnimation.ts'
 import {
-  getFirstStepForPlayback,
+  getEarliestStepToRewindTo,
   getNextStepForPlayback,
   listStepsVisitedInKeyStepMode,
   type SteppingMode,
@@ -106,7 +106,7 @@ export const usePlayer = create<Player>()((set, get) => {
 
   function start(): number {
     const opened = getVisibleRun()
-    return opened === undefined ? 0 : getFirstStepForPlayback(opened, get().steppingMode)
+    return opened === undefined ? 0 : getEarliestStepToRewindTo(opened, get().steppingMode)
   }
 
   const commit = (next: number): void => mainSession.getState().goTo(next)
@@ -237,7 +237,7 @@ export const usePlayer = create<Player>()((set, get) => {
   function backBy(mode: SteppingMode): void {
     const opened = getVisibleRun()
     if (opened === undefined) return
-    const stop = Math.max(getFirstStepForPlayback(opened, mode), opened.recording.stopBefore(opened.cursor))
+    const stop = Math.max(getEarliestStepToRewindTo(opened, mode), opened.recording.stopBefore(opened.cursor))
     get().seek(adjacentKeyStep(-1, mode) ?? stop)
   }
 

@@ -1,7 +1,7 @@
 import { isEmbedded } from '../embedded.ts'
 import { builtInScenarioNameOf, type LoadedRun } from '../session/openRun.ts'
 import { mainSession } from '../session/session.ts'
-import { hasKeySteps, keyStepsOfRun, MAX_STEPS_TO_OPEN_IN_ALL_MESSAGES } from './keySteps.ts'
+import { hasKeySteps, KEY_STEPS_MODE_THRESHOLD_STEPS, keyStepsOfRun } from './keySteps.ts'
 import { usePlayer } from './player.ts'
 import { listStepsVisitedInKeyStepMode, type SteppingMode } from './stops.ts'
 
@@ -14,14 +14,13 @@ function defaultSteppingMode(opened: LoadedRun): SteppingMode {
   // A built-in scenario without key steps of its own opens in All messages mode. Such a scenario is a challenge, a
   // blank scenario or a quiz, in which the user must act.
   if (!hasKeySteps(opened) || (source.builtIn !== undefined && !scenario.beats)) return 'events'
-  return length > MAX_STEPS_TO_OPEN_IN_ALL_MESSAGES ||
-    scenariosThatOpenInKeyStepsMode.has(builtInScenarioNameOf(opened))
+  return length > KEY_STEPS_MODE_THRESHOLD_STEPS || scenariosThatOpenInKeyStepsMode.has(builtInScenarioNameOf(opened))
     ? 'keySteps'
     : 'events'
 }
 
 /** Returns the stepping mode to use when a link to the current step does not specify one. */
-export function steppingModeImpliedByLink(opened: LoadedRun): SteppingMode {
+export function steppingModeIfLinkOmitsIt(opened: LoadedRun): SteppingMode {
   return defaultSteppingMode(opened) === 'keySteps' && listStepsVisitedInKeyStepMode(opened).includes(opened.cursor)
     ? 'keySteps'
     : 'events'
@@ -31,9 +30,9 @@ export function steppingModeImpliedByLink(opened: LoadedRun): SteppingMode {
  * Returns the stepping mode to write into a link to the current step. Returns undefined if the link would open in that
  * mode anyway.
  */
-export function steppingModeForLink(opened: LoadedRun): SteppingMode | undefined {
+export function steppingModeToWriteInLink(opened: LoadedRun): SteppingMode | undefined {
   const { steppingMode } = usePlayer.getState()
-  return isEmbedded || !hasKeySteps(opened) || steppingMode === steppingModeImpliedByLink(opened)
+  return isEmbedded || !hasKeySteps(opened) || steppingMode === steppingModeIfLinkOmitsIt(opened)
     ? undefined
     : steppingMode
 }
@@ -63,14 +62,14 @@ export function whenRunMeetsCondition(
 export function applySteppingModeFromLink(named: SteppingMode | undefined): void {
   const linked = mainSession.getState().opened
   if (linked === undefined || isEmbedded) return
-  const pace = named ?? steppingModeImpliedByLink(linked)
+  const pace = named ?? steppingModeIfLinkOmitsIt(linked)
   usePlayer.getState().setSteppingMode(pace)
   if (named !== undefined || !linked.isRecording) return
   const isUntouched = ({ recording, cursor }: LoadedRun) =>
     recording === linked.recording && cursor === linked.cursor && usePlayer.getState().steppingMode === pace
   void whenRunMeetsCondition(
     (opened) => !opened.isRecording || !isUntouched(opened),
-    (opened) => isUntouched(opened) && usePlayer.getState().setSteppingMode(steppingModeImpliedByLink(opened)),
+    (opened) => isUntouched(opened) && usePlayer.getState().setSteppingMode(steppingModeIfLinkOmitsIt(opened)),
   )
 }
 

@@ -29,7 +29,7 @@ export function getNextStepForPlayback({ recording, cursor, length, isRecording 
  * Returns the earliest step that the ← and Home keys go back to. In Key steps mode this is the first key step, because
  * earlier steps only set up the scenario. If the cursor is already before that step, returns 0.
  */
-export function getFirstStepForPlayback(opened: LoadedRun, mode: SteppingMode): number {
+export function getEarliestStepToRewindTo(opened: LoadedRun, mode: SteppingMode): number {
   const first = mode === 'keySteps' && !isEmbedded ? (keyStepsOfRun(opened)[0]?.step ?? 0) : 0
   return first <= opened.cursor ? first : 0
 }

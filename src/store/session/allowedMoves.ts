@@ -1,5 +1,5 @@
+import type { ValidationError } from '../../engine/scenario/createExpectedGotError.ts'
 import type { AllowedChallengeAction, ScenarioAction } from '../../engine/scenario/scenario.ts'
-import type { ValidationError } from '../../engine/scenario/validationError.ts'
 import { splitCamelCase } from '../../scene/fieldNames.ts'
 import type { BranchId, BranchTree } from './branchTree.ts'
 import type { SessionSnapshot } from './openRun.ts'

@@ -1,5 +1,5 @@
+import { formatErrorSentences, type ValidationError } from '../../engine/scenario/createExpectedGotError.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
-import { formatErrorSentences, type ValidationError } from '../../engine/scenario/validationError.ts'
 import { NOTICE_UNTIL_PAGE_CHANGES, showErrorNotice } from '../notices.ts'
 import { hasKeySteps } from '../player/keySteps.ts'
 import { stopPlayback, usePlayer } from '../player/player.ts'

@@ -34,7 +34,7 @@ export interface LoadedRun<State = unknown, Config = unknown> extends SessionSna
 }
 
 /** Returns the number of the last step that an action caused directly, or 0. Messages and timers do not count. */
-export const lastActionStep = ({ steps }: Recording): number =>
+export const lastStepCausedByAction = ({ steps }: Recording): number =>
   steps.findLastIndex(({ kind }) => !['message', 'lost', 'timer'].includes(kind)) + 1
 
 /** The name of the built-in scenario that is open, or that the open scenario was edited from. */

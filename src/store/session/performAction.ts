@@ -1,5 +1,5 @@
+import { formatErrorSentences } from '../../engine/scenario/createExpectedGotError.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
-import { formatErrorSentences } from '../../engine/scenario/validationError.ts'
 import { NOTICE_UNTIL_STEP_CHANGES, showErrorNotice } from '../notices.ts'
 import { stopPlayback } from '../player/player.ts'
 import { mainSession } from './session.ts'

@@ -20,7 +20,7 @@ const MIN_PROGRESS_INTERVAL_ms = 250
 const RECORD_TO_RENDER_RATIO = 10
 
 /** Callbacks for the progress of a recording. */
-export interface RecordingListener {
+export interface RecordingProgressCallbacks {
   /**
    * Called after the first steps are recorded, then periodically, and at the end. Also called as soon as `awaitedStep`
    * is recorded. `inProgress` is false on the last call.
@@ -41,7 +41,7 @@ export interface RecordingListener {
 export function recordRunIncrementally(
   recorder: Recorder<unknown, unknown, unknown, unknown>,
   maxSteps: number,
-  listener: RecordingListener,
+  listener: RecordingProgressCallbacks,
 ): () => void {
   let stopped = false
   let nextReportTime = 0

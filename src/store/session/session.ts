@@ -2,9 +2,9 @@ import { createContext, use } from 'react'
 import { createStore } from 'zustand'
 import type { Recording } from '../../engine/record/recording.ts'
 import { recordingStepLimit } from '../../engine/record/recordingStepLimit.ts'
+import type { ValidationError } from '../../engine/scenario/createExpectedGotError.ts'
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { UserCodeError } from '../../engine/scenario/userCodeError.ts'
-import type { ValidationError } from '../../engine/scenario/validationError.ts'
 import { thrownErrorMessage } from '../../engine/text/errorMessage.ts'
 import { assertScenarioFitsInBrowser } from '../../loading/pageLimits.ts'
 import { getLoadedProtocol } from '../../narration/registry.ts'
@@ -29,7 +29,7 @@ import {
 import {
   applyScenarioEdit,
   applyUserActions,
-  type OriginOfActionsRemovedByEdit,
+  type RemovedActionsKind,
   type SessionChangeResult,
   toSessionSnapshot,
 } from './userEdits.ts'
@@ -108,7 +108,7 @@ function showSimulationError(error: unknown): void {
   showErrorNotice('The simulation stopped because of an error', [thrownErrorMessage(error)], NOTICE_UNTIL_PAGE_CHANGES)
 }
 
-const REMOVED_ACTIONS_TITLES: Readonly<Record<OriginOfActionsRemovedByEdit, string>> = {
+const REMOVED_ACTIONS_TITLES: Readonly<Record<RemovedActionsKind, string>> = {
   byHand: 'Your actions on messages (such as drops) were removed',
   allOfScript: 'The scenario’s actions on messages (such as drops) were removed',
   someOfScript: 'Some of the scenario’s actions on messages (such as drops) were removed',
@@ -116,7 +116,7 @@ const REMOVED_ACTIONS_TITLES: Readonly<Record<OriginOfActionsRemovedByEdit, stri
 
 /** Shows a notice that the user's or the scenario's actions on messages were removed. */
 export function showRemovedActionsNotice(
-  leftOut: OriginOfActionsRemovedByEdit,
+  leftOut: RemovedActionsKind,
   undoHint = 'Choose Undo to return to the previous run.',
 ): void {
   showInfoNotice(
@@ -356,7 +356,7 @@ export const useSessionStore = () => use(SessionStoreContext)
 /**
  * Whether any key step of the open scenario shows the logical time diagram. The scenario then opens with the diagram.
  */
-export const keyStepsUseLogicalTime = ({ opened }: SessionState): boolean | undefined =>
+export const anyKeyStepShowsLogicalTime = ({ opened }: SessionState): boolean | undefined =>
   opened?.scenario.beats?.some((keyStep) => keyStep.logical_time)
 
 /** Selects from the session of the run that the component belongs to. */

@@ -2,6 +2,7 @@ import type { MessageRecord } from '../../engine/record/step.ts'
 import { remapUserActionsByEventName, withEventNames } from '../../engine/run/realignActions.ts'
 import { ScenarioRun } from '../../engine/run/run.ts'
 import { attachEventTraceToRun, runAndTraceEvents } from '../../engine/run/runTrace.ts'
+import type { ValidationError } from '../../engine/scenario/createExpectedGotError.ts'
 import { validateScenario } from '../../engine/scenario/parse.ts'
 import {
   markScenarioChangedAtStep,
@@ -10,15 +11,14 @@ import {
   toScenarioDocument,
   withScenarioFiles,
 } from '../../engine/scenario/scenario.ts'
-import type { ValidationError } from '../../engine/scenario/validationError.ts'
 import type { AnyProtocol } from '../../narration/registry.ts'
 import { scenarioFormats } from '../../narration/registry.ts'
 import { getCachedBuiltInScenario } from '../loading/builtInScenarios.ts'
 import { validateChallengeActions } from './allowedMoves.ts'
 import { actionsForNewBranch, BranchTree } from './branchTree.ts'
 import { producesSameRun, serializeRunParameters, withTitleDescribingEdits } from './editDescription.ts'
-import { areSameKeySteps, firstChangedStep } from './firstChangedStep.ts'
-import { type LoadedRun, lastActionStep, type SessionSnapshot } from './openRun.ts'
+import { areSameKeySteps, firstStepChangedByUser } from './firstStepChangedByUser.ts'
+import { type LoadedRun, lastStepCausedByAction, type SessionSnapshot } from './openRun.ts'
 
 /**
  * Returns the actions of a built-in scenario. Each action with `at_step` also gets the name of the event at that step.
@@ -68,7 +68,7 @@ export type SessionChangeResult =
       readonly ok: true
       readonly next: SessionSnapshot
       /** Set if actions were removed because the messages that they apply to no longer exist. */
-      readonly removedActions?: OriginOfActionsRemovedByEdit
+      readonly removedActions?: RemovedActionsKind
     }
   | { readonly ok: false; readonly errors: readonly ValidationError[] }
 
@@ -76,7 +76,7 @@ export type SessionChangeResult =
  * Says which actions on messages (such as drops) an edit removed. `byHand`: actions that the user added. `allOfScript`
  * and `someOfScript`: all or some of the scenario's own actions on messages.
  */
-export type OriginOfActionsRemovedByEdit = 'byHand' | 'allOfScript' | 'someOfScript'
+export type RemovedActionsKind = 'byHand' | 'allOfScript' | 'someOfScript'
 
 /**
  * Applies the user's actions after the current step. This normally creates a new branch. At the end of a branch or of
@@ -200,7 +200,7 @@ export function applyScenarioEdit(
   const script = scriptedActionsOf(protocol, getCachedBuiltInScenario(source.builtIn ?? shown.basedOn))
   const before = markScenarioChangedAtStep(
     restoreScriptedActions({ ...shown, actions }, script),
-    firstChangedStep(opened),
+    firstStepChangedByUser(opened),
   )
   const changed = noteChangeOfRun(before, change(before), changedAtStep)
   const checked = validateScenario(toScenarioDocument(changed), scenarioFormats)
@@ -216,7 +216,7 @@ export function applyScenarioEdit(
   const succeed = (
     edited: Scenario,
     builtIn: string | undefined,
-    removedActions?: OriginOfActionsRemovedByEdit,
+    removedActions?: RemovedActionsKind,
   ): SessionChangeResult => ({
     ok: true,
     next: { source: { builtIn }, protocol, scenario: edited, tree: BranchTree.of(protocol, edited), branch: 0, cursor },
@@ -259,7 +259,7 @@ function classifyRemovedActions(
   { actions }: Scenario,
   script: readonly ScenarioAction[],
   { origins }: BranchTree,
-): OriginOfActionsRemovedByEdit {
+): RemovedActionsKind {
   const userActions = origins.flatMap(({ action, later = [] }) => [action, ...later])
   const isUserAction = (action: ScenarioAction) =>
     script.length > 0 ? !includesAction(script, action) : includesAction(userActions, action)
@@ -287,7 +287,7 @@ export function toSessionSnapshot({
 function isAtEndOfScenario({ source, tree, recording, isRecording, cursor, scenario }: LoadedRun): boolean {
   const isOwn = source.builtIn === undefined && scenario.until_ms === undefined && scenario.goal === undefined
   if (!isOwn || tree.branches.length > 1 || isRecording || !recording.complete) return false
-  return cursor >= lastActionStep(recording)
+  return cursor >= lastStepCausedByAction(recording)
 }
 
 /**

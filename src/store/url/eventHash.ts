@@ -1,4 +1,4 @@
-import { type EventTraceOfRun, eventName, eventNames } from '../../engine/run/eventNames.ts'
+import { type EventTraceOfRun, stableNameOfStep, stableNamesOfSteps } from '../../engine/run/stableNamesOfSteps.ts'
 
 /**
  * Returns the identifier of an event in a link: "x" plus the FNV-1a hash of its name. The name itself contains
@@ -20,7 +20,7 @@ export function isEventHash(text: string): boolean {
 
 /** Returns the event hash of a step. Returns undefined for step 0, whose number never changes. */
 export function eventHashOfStep(run: EventTraceOfRun, step: number): string | undefined {
-  const name = eventName(run, step)
+  const name = stableNameOfStep(run, step)
   return name && hashEventName(name)
 }
 
@@ -29,6 +29,6 @@ export function eventHashOfStep(run: EventTraceOfRun, step: number): string | un
  */
 export function findStepByEventHash(run: EventTraceOfRun, eventHash: string, expected: number): number | undefined {
   if (eventHashOfStep(run, expected) === eventHash) return expected
-  const index = eventNames(run).findIndex((name) => hashEventName(name) === eventHash)
+  const index = stableNamesOfSteps(run).findIndex((name) => hashEventName(name) === eventHash)
   return index < 0 ? undefined : index + 1
 }

@@ -1,5 +1,5 @@
+import { formatErrorLines } from '../../engine/scenario/createExpectedGotError.ts'
 import { validateScenario } from '../../engine/scenario/parse.ts'
-import { formatErrorLines } from '../../engine/scenario/validationError.ts'
 import { thrownErrorMessage } from '../../engine/text/errorMessage.ts'
 import { loadProtocol, scenarioFormats } from '../../narration/registry.ts'
 import { showErrorNotice } from '../notices.ts'
@@ -7,12 +7,12 @@ import { linkToScenario } from './linkToScenario.ts'
 import { rememberPageThatOpenedRun } from './runOrigin.ts'
 
 /** The contents of a scenario file. It is validated like a file, so it may omit the fields that have defaults. */
-export type ExerciseScenario = { readonly lab: string } | Readonly<Record<string, unknown>>
+export type UnvalidatedExerciseScenario = { readonly lab: string } | Readonly<Record<string, unknown>>
 
 const ERROR_TITLE = 'Could not open this exercise as a run'
 
 /** Opens an exercise as the user's own scenario. */
-export async function openExerciseAsRun(createScenario: () => ExerciseScenario): Promise<void> {
+export async function openExerciseAsRun(createScenario: () => UnvalidatedExerciseScenario): Promise<void> {
   try {
     const scenario = createScenario()
     await loadProtocol(String(scenario.lab))

@@ -1,5 +1,6 @@
 import { remapUserActionsByEventName } from '../../engine/run/realignActions.ts'
 import { ScenarioRun } from '../../engine/run/run.ts'
+import { formatErrorLines } from '../../engine/scenario/createExpectedGotError.ts'
 import { validateScenario } from '../../engine/scenario/parse.ts'
 import {
   type Scenario,
@@ -8,7 +9,6 @@ import {
   withScenarioFiles,
 } from '../../engine/scenario/scenario.ts'
 import { UserCodeError } from '../../engine/scenario/userCodeError.ts'
-import { formatErrorLines } from '../../engine/scenario/validationError.ts'
 import { getLoadedProtocol, scenarioFormats } from '../../narration/registry.ts'
 import { findEventNamesForOldLink } from '../../upgrade/upgradeLink.ts'
 import { type BranchDefinition, type BranchId, BranchTree } from '../session/branchTree.ts'

@@ -2,7 +2,7 @@ import type { UserCodeRunner } from '../../engine/scenario/parse.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { showInfoNotice, useNotices } from '../notices.ts'
 import { runWorkerTask } from '../worker/runWorkerTask.ts'
-import type { userFunctionsWorkerTask } from './worker.ts'
+import type { precomputeUserFunctionsTask } from './worker.ts'
 
 /** A notice with a Cancel button appears if the worker has not finished after this time. */
 const NOTICE_DELAY_ms = 700
@@ -48,7 +48,7 @@ export async function runUserFunctionsInWorker(
   try {
     return await new Promise((resolve, reject) => {
       controller.signal.addEventListener('abort', () => resolve(undefined))
-      runWorkerTask<typeof userFunctionsWorkerTask>(worker, scenario, {
+      runWorkerTask<typeof precomputeUserFunctionsTask>(worker, scenario, {
         onProgress({ text, results }) {
           userCode.adopt(scenario, results, true)
           progress = [text]

@@ -1,16 +1,16 @@
 import { simulate } from '../../engine/run/simulation.ts'
-import type { UserCodeProgress } from '../../engine/scenario/parse.ts'
+import type { UserCodeProgressReport } from '../../engine/scenario/parse.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
-import { prepareScenario } from '../../loading/prepareScenario.ts'
+import { loadScenarioDependencies } from '../../loading/loadScenarioDependencies.ts'
 import { getLoadedProtocol } from '../../narration/registry.ts'
 import { serveWorkerTask } from '../worker/serveWorkerTask.ts'
 
 /** Returns the results of a scenario's user functions. */
-export async function userFunctionsWorkerTask(
+export async function precomputeUserFunctionsTask(
   scenario: Scenario,
-  report: (progress: UserCodeProgress) => void,
+  report: (progress: UserCodeProgressReport) => void,
 ): Promise<unknown> {
-  await prepareScenario(scenario, { now: () => performance.now() })
+  await loadScenarioDependencies(scenario, { now: () => performance.now() })
   const protocol = getLoadedProtocol(scenario.lab)
   // If a line of pseudocode is disabled or changed, the user's functions may get different inputs. Simulate the run to
   // find those inputs.
@@ -19,4 +19,4 @@ export async function userFunctionsWorkerTask(
   return protocol.format.userCode?.precompute(scenario, report)
 }
 
-serveWorkerTask(userFunctionsWorkerTask)
+serveWorkerTask(precomputeUserFunctionsTask)

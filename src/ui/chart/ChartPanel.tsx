@@ -5,22 +5,22 @@ import { LabeledCheckbox } from '../controls/LabeledCheckbox.tsx'
 import { downloadFile } from '../dom/download.ts'
 import styles from './ChartPanel.module.css'
 import { ChartTable } from './ChartTable.tsx'
-import { type ChartModel, formatChartSources } from './chartModel.ts'
+import { type ChartModel, formatChartCitations } from './chartModel.ts'
 import { exportChartSvg } from './exportChartSvg.tsx'
-import { InteractiveChart, type SelectedXValueOfChart } from './InteractiveChart.tsx'
+import { type ChartXSelection, InteractiveChart } from './InteractiveChart.tsx'
 
 interface ChartPanelProps {
   chart: ChartModel
   height: number
   /** The name of the downloaded file, without the extension. */
   fileName: string
-  choice?: SelectedXValueOfChart
+  choice?: ChartXSelection
 }
 
 /** A chart with its title, its sources, a table view and an SVG download button. */
 export function ChartPanel({ chart, height, fileName, choice }: ChartPanelProps) {
   const [asTable, setAsTable] = useState(false)
-  const sources = formatChartSources(chart)
+  const sources = formatChartCitations(chart)
   const isEmpty = chart.curves.every(({ points }) => points.length === 0)
   return (
     <figure className={styles.figure}>

@@ -8,20 +8,20 @@ import { type ChartAxis, type ChartModel, describeChart, formatAxisValue } from 
 import styles from './InteractiveChart.module.css'
 import { layOutChart } from './layOutChart.ts'
 import type { ChartLayout } from './layoutTypes.ts'
-import { THEMED_CHART_PALETTE } from './palette.ts'
+import { CURRENT_THEME_CHART_PALETTE } from './palette.ts'
 import {
   type ChartValuesAtX,
-  chartIndexAfterKeyPress,
   findIndexOfNearestX,
   formatChartValuesAtX,
   getChartValuesByX,
+  pointIndexAfterKeyPress,
 } from './readings.ts'
 
 /** A chart at least this wide uses a larger font, so that it is readable from the back of a lecture hall. */
 const LARGE_FONT_MIN_WIDTH_px = 940
 
 /** An x value that the user selects on the chart by dragging or with the arrow keys. */
-export interface SelectedXValueOfChart {
+export interface ChartXSelection {
   /** The selected value. Must be the x of a point on a curve. */
   readonly x: number
   choose(x: number): void
@@ -31,7 +31,7 @@ interface InteractiveChartProps {
   chart: ChartModel
   height: number
   small?: boolean
-  choice?: SelectedXValueOfChart
+  choice?: ChartXSelection
 }
 
 /**
@@ -59,7 +59,7 @@ export function InteractiveChart({ chart, height, small = false, choice }: Inter
   return (
     <div ref={box} className={styles.chart} style={{ height }}>
       <svg width={width} height={height} role="img" aria-label={describeChart(chart)}>
-        <ChartSvg chart={chart} layout={layout} palette={THEMED_CHART_PALETTE} />
+        <ChartSvg chart={chart} layout={layout} palette={CURRENT_THEME_CHART_PALETTE} />
       </svg>
       <ChartCrosshair chart={chart} layout={layout} width={width} choice={choice} />
     </div>
@@ -100,7 +100,7 @@ function ChartCrosshair({ chart, layout, width, choice }: ChartCrosshairProps) {
     selectReading(findIndexOfNearestX(readings, getPointerPosition(event).x + area.left, x.at))
   }
   const handleKeyDown = (event: KeyboardEvent) => {
-    const to = chartIndexAfterKeyPress(event.key, index, readings.length)
+    const to = pointIndexAfterKeyPress(event.key, index, readings.length)
     if (to === undefined || event.ctrlKey || event.altKey || event.metaKey) return
     event.preventDefault()
     selectReading(to)

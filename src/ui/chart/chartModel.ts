@@ -118,7 +118,7 @@ export function describeChart({ title, x, y, curves }: ChartModel): string {
  * Returns the caption lines that cite the sources of the dashed curves. With several sources, each line names its
  * curves.
  */
-export function formatChartSources({ curves }: ChartModel): readonly string[] {
+export function formatChartCitations({ curves }: ChartModel): readonly string[] {
   const cited = curves.filter(({ source }) => source !== undefined)
   return [...groupItemsBy(cited, ({ source }) => source)].map(([source, group], _, all) =>
     all.length === 1

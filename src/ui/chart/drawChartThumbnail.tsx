@@ -4,7 +4,7 @@ import type { ElementSize } from '../hooks/useElementSize.ts'
 import { ChartSvg } from './ChartSvg.tsx'
 import type { ChartModel } from './chartModel.ts'
 import { layOutChart } from './layOutChart.ts'
-import { THEMED_CHART_PALETTE } from './palette.ts'
+import { CURRENT_THEME_CHART_PALETTE } from './palette.ts'
 
 const FONT_px = 20
 
@@ -15,5 +15,5 @@ export function drawChartThumbnail(fullChart: ChartModel, size: ElementSize): Re
   const { x, y, ...layout } = layOutChart(chart, { ...size, fontSize: FONT_px, small: true, measure })
   // A thumbnail has no space for tick labels.
   const layoutWithoutTicks = { ...layout, x: { ...x, ticks: [] }, y: { ...y, ticks: [] } }
-  return <ChartSvg chart={chart} layout={layoutWithoutTicks} palette={THEMED_CHART_PALETTE} />
+  return <ChartSvg chart={chart} layout={layoutWithoutTicks} palette={CURRENT_THEME_CHART_PALETTE} />
 }

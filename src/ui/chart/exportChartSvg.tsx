@@ -3,7 +3,7 @@ import { createRoot } from 'react-dom/client'
 import { measureTextWidth } from '../dom/measureText.ts'
 import { serializeSvg } from '../dom/xml.ts'
 import { ChartSvg } from './ChartSvg.tsx'
-import { type ChartModel, describeChart, formatChartSources } from './chartModel.ts'
+import { type ChartModel, describeChart, formatChartCitations } from './chartModel.ts'
 import { layOutChart } from './layOutChart.ts'
 import { CHART_FONT_FAMILY, LIGHT_CHART_PALETTE } from './palette.ts'
 
@@ -16,7 +16,7 @@ const SOURCE_LINE = 20
 
 /** Returns a chart as a standalone SVG file, in the light theme, with inline styles and its sources below it. */
 export function exportChartSvg(chart: ChartModel): string {
-  const sources = formatChartSources(chart)
+  const sources = formatChartCitations(chart)
   const height = TITLE + HEIGHT + PAD + sources.length * SOURCE_LINE
   const layout = layOutChart(chart, {
     width: WIDTH - 2 * PAD,

@@ -44,7 +44,7 @@ function createPalette(token: (name: string) => string): ChartPalette {
 }
 
 /** The palette that follows the page's current theme through CSS variables. */
-export const THEMED_CHART_PALETTE: ChartPalette = createPalette((name) => `var(--${name})`)
+export const CURRENT_THEME_CHART_PALETTE: ChartPalette = createPalette((name) => `var(--${name})`)
 
 /** The light theme's colors, for exported charts. A test checks that they match `tokens.css`. */
 export const LIGHT_THEME_COLORS: Readonly<Record<string, string>> = {

@@ -39,7 +39,7 @@ export function formatChartValuesAtX({ x, y }: ChartModel, reading: ChartValuesA
 }
 
 /** Returns the index of the data point that a key press moves to, or undefined if the key is not a navigation key. */
-export function chartIndexAfterKeyPress(key: string, index: number, count: number): number | undefined {
+export function pointIndexAfterKeyPress(key: string, index: number, count: number): number | undefined {
   const page = Math.max(1, Math.round(count / 10))
   const moves: Readonly<Record<string, number>> = {
     ArrowRight: index + 1,

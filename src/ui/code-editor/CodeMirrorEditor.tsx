@@ -1,7 +1,12 @@
 import { EditorView } from '@codemirror/view'
 import { useEffect, useEffectEvent, useRef } from 'react'
 import { createJavaScriptEditor } from './createJavaScriptEditor.ts'
-import { type CodeErrorHighlight, markErrorLine, markRunningCode, type RunningFunctionHighlight } from './lineMarks.ts'
+import {
+  type CodeErrorHighlight,
+  markErrorLine,
+  markRunningFunction,
+  type RunningFunctionHighlight,
+} from './lineMarks.ts'
 
 export interface CodeEditorProps {
   /** The name of the field for screen readers. */
@@ -66,7 +71,7 @@ export function CodeMirrorEditor({
   }, [error])
 
   useEffect(() => {
-    if (editor.current !== undefined) markRunningCode(editor.current, running)
+    if (editor.current !== undefined) markRunningFunction(editor.current, running)
   }, [running])
 
   useEffect(() => {

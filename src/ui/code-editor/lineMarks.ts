@@ -61,7 +61,7 @@ export function markErrorLine(view: EditorView, error: CodeErrorHighlight | unde
 }
 
 /** Marks the running function, or removes the mark. Scrolls to the function unless the user is typing. */
-export function markRunningCode(view: EditorView, running: RunningFunctionHighlight | undefined): void {
+export function markRunningFunction(view: EditorView, running: RunningFunctionHighlight | undefined): void {
   if (running === undefined) return runningMarks.show(view, [])
   const { doc } = view.state
   const { from, to, label, notes } = running

@@ -18,7 +18,7 @@ function dividesRectsByZoom(): boolean {
 }
 
 /** Returns an element's client rectangle in viewport pixels (the unit of pointer events), even under CSS `zoom`. */
-export function getViewportRect(element: Element, rect: DOMRect = element.getBoundingClientRect()): DOMRect {
+export function getElementRectInViewport(element: Element, rect: DOMRect = element.getBoundingClientRect()): DOMRect {
   const zoom = getCssZoom(element)
   if (zoom === 1 || !dividesRectsByZoom()) return rect
   return new DOMRect(rect.x * zoom, rect.y * zoom, rect.width * zoom, rect.height * zoom)

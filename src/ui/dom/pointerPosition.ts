@@ -1,6 +1,6 @@
 import type { MouseEvent } from 'react'
 import type { Point } from '../../scene/graphics/geometry.ts'
-import { getViewportRect } from './cssZoom.ts'
+import { getElementRectInViewport } from './cssZoom.ts'
 
 /**
  * Returns the pointer's position relative to the event's `currentTarget`, in CSS pixels before zoom. In presenter mode,
@@ -11,7 +11,7 @@ export function getPointerPosition({
   clientX,
   clientY,
 }: Pick<MouseEvent<HTMLElement>, 'currentTarget' | 'clientX' | 'clientY'>): Point {
-  const { left, top, width } = getViewportRect(currentTarget)
+  const { left, top, width } = getElementRectInViewport(currentTarget)
   const zoom = width / currentTarget.offsetWidth || 1
   return { x: (clientX - left) / zoom, y: (clientY - top) / zoom }
 }

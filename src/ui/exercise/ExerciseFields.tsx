@@ -6,7 +6,7 @@ import { MinusAndPlusButtons } from '../controls/MinusAndPlusButtons.tsx'
 import { handlePasteIntoListField } from '../controls/pasteHandlers.ts'
 import { SegmentedControl } from '../controls/SegmentedControl.tsx'
 import styles from './ExerciseFields.module.css'
-import { type InputFieldParserAndFormatter, useValidatedInputField } from './useValidatedInputField.ts'
+import { useValidatedInputField, type ValidatedInputFieldOptions } from './useValidatedInputField.ts'
 
 /** The error below a field. The element always exists, so that screen readers announce a new error. */
 export function ExerciseFieldError({ id, error }: { id: string; error: string | undefined }) {
@@ -17,7 +17,7 @@ export function ExerciseFieldError({ id, error }: { id: string; error: string | 
   )
 }
 
-interface ExerciseTextFieldProps<Value> extends InputFieldParserAndFormatter<Value, string> {
+interface ExerciseTextFieldProps<Value> extends ValidatedInputFieldOptions<Value, string> {
   /** The label should include the field's limits, as in "Nodes (IDs from 0 to 31)". */
   label: string
   /** The width in pixels. */
@@ -50,7 +50,7 @@ export function ExerciseTextField<Value>(props: ExerciseTextFieldProps<Value>) {
 }
 
 /** Returns the attributes of a text input that edits a value, and the element that shows why its text is invalid. */
-function useTextInput<Value>(conversion: InputFieldParserAndFormatter<Value, string>) {
+function useTextInput<Value>(conversion: ValidatedInputFieldOptions<Value, string>) {
   const { draft, setDraft, error } = useValidatedInputField(conversion)
   const id = useId()
   const input = {
@@ -90,7 +90,7 @@ export function ExerciseNumberField(props: Omit<PlusMinusNumberControlProps, 'st
   )
 }
 
-interface ExerciseInlineFieldProps<Value> extends InputFieldParserAndFormatter<Value, string> {
+interface ExerciseInlineFieldProps<Value> extends ValidatedInputFieldOptions<Value, string> {
   /** The field's name for screen readers, such as "Node that joins". */
   label: string
   before: string

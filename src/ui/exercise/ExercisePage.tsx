@@ -2,9 +2,9 @@ import { ArrowRight } from 'lucide-react'
 import type { ReactNode } from 'react'
 import type { Sentence } from '../../engine/record/stepNote.ts'
 import { parseKeyStepHeadline } from '../../scene/keyStepClaims.ts'
-import { type ExerciseScenario, openExerciseAsRun } from '../../store/url/openExerciseAsRun.ts'
+import { openExerciseAsRun, type UnvalidatedExerciseScenario } from '../../store/url/openExerciseAsRun.ts'
 import { Button } from '../controls/Button.tsx'
-import { PageNarration } from '../narration/Narration.tsx'
+import { NarrationOrLectureHeadline } from '../narration/Narration.tsx'
 import type { NodeChipStyleGetter } from '../narration/NodeChip.tsx'
 import { getPlainNodeChipStyle } from '../narration/NodeChip.tsx'
 import { flushUrlState } from '../page/useUrlState.ts'
@@ -22,7 +22,7 @@ interface ExercisePageProps {
   /** The style of each node's chip in the headline. */
   toneOf?: NodeChipStyleGetter
   /** Creates the scenario that "Step through it" opens. Without it, the button is disabled. */
-  scenario: (() => ExerciseScenario) | undefined
+  scenario: (() => UnvalidatedExerciseScenario) | undefined
   /** A sentence below the headline, such as the reason why there is no run. */
   note?: ReactNode
   /** A drawing beside the answer. An `svg` with a `viewBox` is scaled to the column. */
@@ -45,7 +45,7 @@ export function ExercisePage(props: ExercisePageProps) {
           {[topic, 'Your own exercise', question].filter(Boolean).join(' · ')}
         </p>
         <div className={styles.headline}>
-          <PageNarration
+          <NarrationOrLectureHeadline
             sentence={typeof headline === 'string' ? parseKeyStepHeadline(headline, []) : headline}
             toneOf={toneOf}
           />

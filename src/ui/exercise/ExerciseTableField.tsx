@@ -4,7 +4,7 @@ import { type PastedTableColumn, parsePastedTable } from '../../engine/text/past
 import { Button } from '../controls/Button.tsx'
 import styles from './ExerciseFields.module.css'
 import { ExerciseFieldError } from './ExerciseFields.tsx'
-import { type InputFieldParserAndFormatter, useValidatedInputField } from './useValidatedInputField.ts'
+import { useValidatedInputField, type ValidatedInputFieldOptions } from './useValidatedInputField.ts'
 
 type Cells = readonly (readonly string[])[]
 
@@ -16,7 +16,7 @@ interface ExerciseTableColumn extends PastedTableColumn {
 }
 
 /** `format` and `parse` convert between the value and rows of cells. An error should name its row and column. */
-interface ExerciseTableFieldProps<Value> extends InputFieldParserAndFormatter<Value, Cells> {
+interface ExerciseTableFieldProps<Value> extends ValidatedInputFieldOptions<Value, Cells> {
   label: string
   columns: readonly ExerciseTableColumn[]
   /** The noun for one row, such as "framework". */

@@ -2,7 +2,7 @@ import { useEffect, useState } from 'react'
 import type { ParsedInput } from '../../engine/text/parsedInput.ts'
 
 /** How a field converts between a valid value and the draft that the user edits. */
-export interface InputFieldParserAndFormatter<Value, Draft> {
+export interface ValidatedInputFieldOptions<Value, Draft> {
   value: Value
   format(value: Value): Draft
   parse(draft: Draft): ParsedInput<Value>
@@ -16,7 +16,7 @@ export interface InputFieldParserAndFormatter<Value, Draft> {
  * Keeps the user's input exactly as it was typed, and reports its value whenever it is valid. The draft is discarded
  * when something else changes the value, such as the browser's Back button.
  */
-export function useValidatedInputField<Value, Draft>(conversion: InputFieldParserAndFormatter<Value, Draft>) {
+export function useValidatedInputField<Value, Draft>(conversion: ValidatedInputFieldOptions<Value, Draft>) {
   const { value, format, parse, onChange, conflict } = conversion
   const current = JSON.stringify(format(value))
   // `taken` is the page's value right after the user's edit. If the value later differs from it, something else has

@@ -1,7 +1,7 @@
 import { type ReactNode, useEffect } from 'react'
 import { glossaryTermName, splitAtGlossaryTerms } from '../../scene/glossary/terms.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
-import { getViewportRect } from '../dom/cssZoom.ts'
+import { getElementRectInViewport } from '../dom/cssZoom.ts'
 import { FeatureSlot } from '../slots.tsx'
 import styles from './HoverHighlight.module.css'
 import {
@@ -41,7 +41,7 @@ export function HoverHighlight({ opened }: { opened: LoadedRun }) {
 
 /** A card below the hovered text, or above it if the text is in the lower half of the screen. */
 function ExplanationCard({ beside, children }: { beside: HighlightableElement; children: ReactNode }) {
-  const { left, top, bottom } = getViewportRect(beside)
+  const { left, top, bottom } = getElementRectInViewport(beside)
   const height = top < window.innerHeight / 2 ? { top: bottom + 6 } : { bottom: window.innerHeight - top + 6 }
   return (
     <div

@@ -7,7 +7,7 @@ import { INVARIANT_STATUS_ICONS } from './InvariantStatusIcon.tsx'
 import styles from './InvariantSummary.module.css'
 
 /** The sidebar elements that show the status of the invariants while the Invariants tab is closed. */
-export const InvariantStatusPortalsContext = createContext<{
+export const InvariantPortalTargetsContext = createContext<{
   readonly badge: HTMLElement | null
   readonly alert: HTMLElement | null
 }>({ badge: null, alert: null })
@@ -25,7 +25,7 @@ interface Row extends Pick<InvariantRowModel, 'label' | 'status' | 'verdict'> {
  * the other tabs.
  */
 export function InvariantSummary({ rows }: { rows: readonly Row[] }) {
-  const { badge, alert } = use(InvariantStatusPortalsContext)
+  const { badge, alert } = use(InvariantPortalTargetsContext)
   const violated = rows.filter(({ status }) => status === 'violated')
   const worst = countInvariantsWithWorstStatus(rows)
   const reported = violated.length > 0 ? violated : rows.filter((row) => row.failsWithChangedCode)

@@ -24,7 +24,12 @@ export function Narration({ sentence, isLive = true, toneOf }: NarrationProps) {
 
   return (
     <>
-      <StaticNarration sentence={sentence} toneOf={toneOf ?? toneInRun} data-testid="narration" aria-hidden="true" />
+      <NarrationWithoutAriaLive
+        sentence={sentence}
+        toneOf={toneOf ?? toneInRun}
+        data-testid="narration"
+        aria-hidden="true"
+      />
       <p className="visually-hidden" aria-live={isLive ? 'polite' : 'off'}>
         {sentenceToText(sentence)}
       </p>
@@ -33,7 +38,7 @@ export function Narration({ sentence, isLive = true, toneOf }: NarrationProps) {
 }
 
 /** The narration of a lab page. During a lecture, the lecture's headline replaces it. */
-export function PageNarration({ sentence, ...options }: NarrationProps) {
+export function NarrationOrLectureHeadline({ sentence, ...options }: NarrationProps) {
   return <Narration sentence={useContext(LectureHeadlineContext) ?? sentence} {...options} />
 }
 
@@ -41,7 +46,7 @@ export function PageNarration({ sentence, ...options }: NarrationProps) {
  * Shows a sentence like `Narration`, but screen readers do not announce its changes. Use it for text that never
  * changes, or for items in a list.
  */
-export function StaticNarration({
+export function NarrationWithoutAriaLive({
   sentence,
   toneOf = getPlainNodeChipStyle,
   ...attributes

@@ -1,4 +1,4 @@
-import { captionBeforeFirstStep, captionForFrame } from '../../scene/caption.ts'
+import { narrationBeforeFirstStep, narrationForFrame } from '../../scene/caption.ts'
 import {
   currentKeyStepHeadline,
   finalKeyStepHeadline,
@@ -35,7 +35,10 @@ export function StepNarration({ opened, headline }: StepNarrationProps) {
   return (
     <Narration
       sentence={
-        said ?? asked ?? claim ?? captionForFrame(shown.frame, opened.protocol, captionBeforeFirstStep(opened.scenario))
+        said ??
+        asked ??
+        claim ??
+        narrationForFrame(shown.frame, opened.protocol, narrationBeforeFirstStep(opened.scenario))
       }
     />
   )

@@ -3,7 +3,7 @@ import { parseKeyStepHeadline } from '../../scene/keyStepClaims.ts'
 import { LabeledCheckbox } from '../controls/LabeledCheckbox.tsx'
 import { type ElementSize, useElementSize } from '../hooks/useElementSize.ts'
 import { InvariantStatusIcon } from '../invariants/InvariantStatusIcon.tsx'
-import { PageNarration } from '../narration/Narration.tsx'
+import { NarrationOrLectureHeadline } from '../narration/Narration.tsx'
 import styles from './CalculatorPage.module.css'
 
 /**
@@ -38,7 +38,7 @@ export function CalculatorPage({
     <div className={styles.sheet} data-projected>
       <h1 className="visually-hidden">{title}</h1>
       <div className={styles.narration}>
-        <PageNarration sentence={parseKeyStepHeadline(sentence, nodes)} />
+        <NarrationOrLectureHeadline sentence={parseKeyStepHeadline(sentence, nodes)} />
       </div>
       <div ref={box} className={styles.figure}>
         {asTable ? (

@@ -6,7 +6,7 @@ import { Button } from '../controls/Button.tsx'
 import type { MenuItem } from '../menus/ContextMenu.tsx'
 import { NodeChip, type NodeChipStyle } from '../narration/NodeChip.tsx'
 import { useFeatureSlotContents } from '../slots.tsx'
-import { StackLayerNodeMenuContext } from '../stage/stackLayerContext.ts'
+import { NodeMenusInStackLayerContext } from '../stage/stackLayerContext.ts'
 import { InFlightMessageList } from './InFlightMessageList.tsx'
 import styles from './NodeInspector.module.css'
 
@@ -42,7 +42,7 @@ export function NodeInspector({
   /** The node's `InspectorField` elements. */
   children?: ReactNode
 }) {
-  const actions = use(StackLayerNodeMenuContext)?.menuOf(address) ?? ownActions
+  const actions = use(NodeMenusInStackLayerContext)?.menuOf(address) ?? ownActions
   const chosen = useView((view) => view.selected)
   const isUp = useSession(({ opened }) => opened?.frame.status(address) === 'up')
   return (

@@ -14,5 +14,5 @@ export function ValueDiff({ before, after }: { before: ReactNode; after: ReactNo
 }
 
 /** Renders a value as it is, or as a `ValueDiff` if it has changed. */
-export const renderValueChange = (before: string | number, after: string | number): ReactNode =>
+export const renderValueOrDiff = (before: string | number, after: string | number): ReactNode =>
   before === after ? after : <ValueDiff before={before} after={after} />

@@ -1,4 +1,4 @@
-import { type CodeMutation, pseudocodeMutationsOf } from '../../engine/scenario/codeMutations.ts'
+import { type MutablePseudocodeLine, pseudocodeMutationsOf } from '../../engine/scenario/codeMutations.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { scenarioOfCurrentBranch } from '../../store/session/openRun.ts'
 import { useSession } from '../../store/session/session.ts'
@@ -21,7 +21,7 @@ export function getPseudocodeLineVariant(
  */
 export function useEditOptionsOfPseudocodeLine(
   line: string,
-): { mutation: CodeMutation; variant: PseudocodeLineVariant } | undefined {
+): { mutation: MutablePseudocodeLine; variant: PseudocodeLineVariant } | undefined {
   const mutation = useSession(({ opened }) => opened?.protocol.format.mutations?.find((item) => item.line === line))
   const scenario = useSession(({ opened }) => opened && scenarioOfCurrentBranch(opened))
   return mutation && scenario && { mutation, variant: getPseudocodeLineVariant(scenario, line) }

@@ -7,7 +7,7 @@ import { ActionForm, type ActionFormProps } from '../controls/ActionForm.tsx'
 import { checkboxesField } from '../controls/actionFields.ts'
 import { Button } from '../controls/Button.tsx'
 import { ExpandedActionFormContext } from '../controls/openActionForm.ts'
-import { StackLayerNodeMenuContext } from './stackLayerContext.ts'
+import { NodeMenusInStackLayerContext } from './stackLayerContext.ts'
 import { type FigureToggle, PhoneViewMenu } from './ViewMenu.tsx'
 
 interface ActionBarProps {
@@ -22,7 +22,7 @@ interface ActionBarProps {
  */
 export function ActionBar({ toggles, className, children }: ActionBarProps) {
   const openForm = useState<string>()
-  if (use(StackLayerNodeMenuContext)) return <PhoneViewMenu toggles={toggles} />
+  if (use(NodeMenusInStackLayerContext)) return <PhoneViewMenu toggles={toggles} />
   return (
     <div className={className}>
       <ExpandedActionFormContext value={openForm}>{children}</ExpandedActionFormContext>

@@ -15,16 +15,16 @@ import type { MessageDrawingModel } from '../../scene/graphics/messagePlacement.
 import type { MessageTravelPath } from '../../scene/graphics/travelPath.ts'
 import { isEmbedded } from '../../store/embedded.ts'
 import { useView } from '../../store/view.ts'
-import { getViewportRect } from '../dom/cssZoom.ts'
+import { getElementRectInViewport } from '../dom/cssZoom.ts'
 import { getPointerPosition } from '../dom/pointerPosition.ts'
 import { ContextMenu, type MenuItem } from '../menus/ContextMenu.tsx'
-import { useMenuRequestHandler } from '../menus/useMenuRequestHandler.ts'
+import { useHandleRequestToOpenMenu } from '../menus/useHandleRequestToOpenMenu.ts'
 import { AnimatedMessages } from './AnimatedMessages.tsx'
 import type { DragBehaviorFactory } from './drag/dragBehavior.ts'
 import { FigureDragController } from './drag/FigureDragController.tsx'
 import { MessageMenu } from './MessageMenu.tsx'
 import styles from './StageFigure.module.css'
-import { StackLayerNodeMenuContext } from './stackLayerContext.ts'
+import { NodeMenusInStackLayerContext } from './stackLayerContext.ts'
 import type { StageState } from './useStage.ts'
 import { ViewMenu } from './ViewMenu.tsx'
 
@@ -106,7 +106,7 @@ export function StageFigure({
 }) {
   const select = useView((view) => view.select)
   const { box, size, chosen, selected, presenting, toggles } = stage
-  const layer = use(StackLayerNodeMenuContext)
+  const layer = use(NodeMenusInStackLayerContext)
   const [menu, setMenu] = useState<OpenMenu>()
   // A click also focuses the figure, but only keyboard users need to see the focus ring.
   const [clicked, setClicked] = useState(false)
@@ -127,7 +127,7 @@ export function StageFigure({
     return text === undefined ? undefined : ids.find((id) => String(id) === text)
   }
   const press = useLongPress(nodeAt, openNode)
-  useMenuRequestHandler((request) => {
+  useHandleRequestToOpenMenu((request) => {
     if (box.current === null || 'line' in request) return false
     const { instruction } = request
     if ('message' in request) {
@@ -252,7 +252,7 @@ function handleSelectionKey(
  */
 function getMenuPosition(figure: HTMLElement, kind: 'node' | 'message', id: Address): Point {
   const shape = figure.querySelector(`[data-${kind}="${CSS.escape(String(id))}"]`)
-  const { left, top, right, bottom } = getViewportRect(shape ?? figure)
+  const { left, top, right, bottom } = getElementRectInViewport(shape ?? figure)
   return shape ? { x: right, y: bottom } : { x: (left + right) / 2, y: (top + bottom) / 2 }
 }
 

@@ -3,7 +3,7 @@ import { DropdownMenu } from 'radix-ui'
 import type { TimelineLaneProvider } from '../../scene/timeline/spaceTimeLayout.ts'
 import { openComparisonPage } from '../../store/compareSide.ts'
 import { usePlayer, useSteppingMode } from '../../store/player/player.ts'
-import { getFirstStepForPlayback, getNextStepForPlayback } from '../../store/player/stops.ts'
+import { getEarliestStepToRewindTo, getNextStepForPlayback } from '../../store/player/stops.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { useLoadedRun, useSession } from '../../store/session/session.ts'
 import { entryToUndo } from '../../store/session/undoHistory.ts'
@@ -76,7 +76,7 @@ export function Timeline({ lab, hidesDiagram = false }: { lab: TimelineLaneProvi
         <div className={styles.controls}>
           <SteppingModeSwitch opened={opened} />
           <PlaybackControls
-            atStart={opened.cursor === getFirstStepForPlayback(opened, mode)}
+            atStart={opened.cursor === getEarliestStepToRewindTo(opened, mode)}
             atLastStop={getNextStepForPlayback(opened) <= opened.cursor && !opened.isRecording}
           />
         </div>

@@ -26,7 +26,7 @@ import { ScreenReaderEventTable } from './diagram/ScreenReaderEventTable.tsx'
 import { SpaceTimeDiagram } from './diagram/SpaceTimeDiagram.tsx'
 import { useDiagramHover } from './diagram/useDiagramHover.ts'
 import { useVisibleLanes } from './diagram/useVisibleLanes.ts'
-import { getFractionalStepOfPlayhead, getPlaybackPosition } from './scrubber/playhead.ts'
+import { getFractionalStepOfPlayhead, getPlayheadStepPosition } from './scrubber/playhead.ts'
 import { countStepsInTimelineOverview, TimelineOverview } from './scrubber/TimelineOverview.tsx'
 import { TimelineSlider } from './scrubber/TimelineSlider.tsx'
 import { useOverviewDrag } from './scrubber/useTimelineSliderDrag.ts'
@@ -106,7 +106,7 @@ export function TimelinePlot({ opened, lab, hidesDiagram }: TimelinePlotProps) {
 
   const hover = useDiagramHover(box, layout, recording)
   const overviewDrag = useOverviewDrag(box, countStepsInTimelineOverview(opened), width, length)
-  const playheadX = axis.x(getFractionalStepOfPlayhead(getPlaybackPosition(opened)))
+  const playheadX = axis.x(getFractionalStepOfPlayhead(getPlayheadStepPosition(opened)))
   const tipAt = hover.target && getTooltipAnchor(hover.target, layout, width)
 
   return (

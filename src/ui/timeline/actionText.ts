@@ -1,12 +1,12 @@
 import type { Recording } from '../../engine/record/recording.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
-import type { MessageLabelerAndNarration } from '../../narration/stepSentence.ts'
+import type { NarratableProtocol } from '../../narration/stepSentence.ts'
 import { splitCamelCase } from '../../scene/fieldNames.ts'
 
 /** Describes an action in the imperative: `drop notify(50)`, `crash 58`, `join 50 through 15`. */
 export function describeUserAction(
   action: ScenarioAction,
-  names: MessageLabelerAndNarration,
+  names: NarratableProtocol,
   recording: Recording | undefined,
 ): string {
   const { do: verb, message, ms } = action
@@ -16,11 +16,11 @@ export function describeUserAction(
     const label = record === undefined ? `message ${formatValue(message)}` : names.label(record.message)
     return ms === undefined ? `${verb} ${label}` : `${verb} ${label} by ${formatValue(ms)} ms`
   }
-  return splitActionIntoWords(action).join(' ')
+  return formatActionAsPhraseParts(action).join(' ')
 }
 
 /** Splits an action into the parts of a phrase: `join`, `50`, `through 15`. */
-export function splitActionIntoWords(action: ScenarioAction): readonly string[] {
+export function formatActionAsPhraseParts(action: ScenarioAction): readonly string[] {
   const part = (before: string, value: unknown, after = '') =>
     value === undefined || value === null ? '' : `${before}${formatValue(value)}${after}`
   const parts = [

@@ -3,11 +3,11 @@ import type { Recording } from '../../engine/record/recording.ts'
 import type { MessageRecord, Step } from '../../engine/record/step.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { formatCountWithSeparators } from '../../engine/text/plural.ts'
-import { describeMessageLoss, type MessageLabelerAndNarration } from '../../narration/stepSentence.ts'
+import { describeMessageLoss, type NarratableProtocol } from '../../narration/stepSentence.ts'
 import { formatNodeName } from '../../scene/nodeName.ts'
 import { formatStepNumber } from '../../scene/stepNumber.ts'
 import type { Branch } from '../../store/session/branchTree.ts'
-import { describeUserAction, splitActionIntoWords } from './actionText.ts'
+import { describeUserAction, formatActionAsPhraseParts } from './actionText.ts'
 
 const NUMBER = new Intl.NumberFormat('en', { maximumFractionDigits: 3 })
 
@@ -38,7 +38,7 @@ export function formatInFlightCount(inFlight: number): string {
 }
 
 /** Describes the kind of event in a step and the node at which it happens. */
-export function describeStepEvent(step: Step, names: MessageLabelerAndNarration): string {
+export function describeStepEvent(step: Step, names: NarratableProtocol): string {
   const [node, from] = [formatNodeName(step.node), formatNodeName(step.from)]
   const customText = names.narration?.describeEvent?.(step)
   if (customText !== undefined) return customText
@@ -90,7 +90,7 @@ const COMMAND_PHRASES: Readonly<Record<string, string>> = {
  * command's `asked` field, so the arguments are also read from there.
  */
 function describeCommand(command: ScenarioAction): string {
-  const [verb, ...rest] = splitActionIntoWords({ ...command, ...(command.asked as ScenarioAction | undefined) })
+  const [verb, ...rest] = formatActionAsPhraseParts({ ...command, ...(command.asked as ScenarioAction | undefined) })
   return [COMMAND_PHRASES[command.do] ?? `starts ${verb}`, ...rest].join(' ')
 }
 
@@ -116,7 +116,7 @@ export function describeMessageTiming(
 /** Describes the action that created a branch and the step after which it happened. */
 export function describeBranchOrigin(
   branch: Branch,
-  names: MessageLabelerAndNarration,
+  names: NarratableProtocol,
   recording: Recording | undefined,
 ): string {
   const { origin } = branch

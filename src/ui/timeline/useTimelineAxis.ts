@@ -1,6 +1,6 @@
 import { useMemo } from 'react'
-import { isSameData } from '../../engine/record/difference.ts'
-import { createAxisOfKeySteps } from '../../scene/timeline/keyStepAxis.ts'
+import { areEqualAsJson } from '../../engine/record/difference.ts'
+import { createAxisWithEvenKeyStepSpacing } from '../../scene/timeline/keyStepAxis.ts'
 import { MAX_VISIBLE_STEPS, type StepAxis, type VisibleStepRange } from '../../scene/timeline/stepAxis.ts'
 import { useSteppingMode } from '../../store/player/player.ts'
 import { listStepsVisitedInKeyStepMode } from '../../store/player/stops.ts'
@@ -31,9 +31,9 @@ export function useTimelineAxis(opened: LoadedRun, width: number, dragging: bool
   const evenAxis = useStepAxis(opened, nearCursor, width)
   const stops = byKeySteps ? listStepsVisitedInKeyStepMode(opened) : []
   if (cursor < (stops[0] ?? 0)) stops.unshift(0)
-  const stableStops = useStableValue(stops, isSameData)
+  const stableStops = useStableValue(stops, areEqualAsJson)
   const axis = useMemo(
-    () => (stableStops.length > 1 ? createAxisOfKeySteps(stableStops, width, recording) : undefined),
+    () => (stableStops.length > 1 ? createAxisWithEvenKeyStepSpacing(stableStops, width, recording) : undefined),
     [stableStops, width, recording],
   )
   return useMemo(() => {

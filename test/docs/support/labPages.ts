@@ -2,10 +2,10 @@ import { experimentNames, loadExperiment } from '../../../src/experiments/regist
 import { parseExperimentUrlState } from '../../../src/labs/experiments/model/urlState.ts'
 import { raftFigure8UrlCodec } from '../../../src/labs/raft/pages/figure-8/urlState.ts'
 import { slowestServerUrlCodec } from '../../../src/labs/tiers/pages/slowest/urlState.ts'
-import { TOPICS } from '../../../src/labs/topics.ts'
+import { COURSE_TOPICS } from '../../../src/labs/topics.ts'
 import { directoryPageUrlCodec } from '../../../src/page-models/chord/directory/directoryState.ts'
 import { lookupSuccessUrlCodec } from '../../../src/page-models/chord/lookup-success/urlState.ts'
-import { storedFileUrlCodec } from '../../../src/page-models/mapreduce/blocks/storedFile.ts'
+import { hdfsFilePageUrlCodec } from '../../../src/page-models/mapreduce/blocks/storedFile.ts'
 import { scaleOutUrlCodec } from '../../../src/page-models/mapreduce/scale-out/jobTimes.ts'
 import { mesosDesignUrlCodec } from '../../../src/page-models/mesos/design/urlState.ts'
 import { schedulersUrlCodec } from '../../../src/page-models/mesos/schedulers/urlState.ts'
@@ -20,7 +20,7 @@ const PARSERS: Readonly<Record<string, (rest: string) => { readonly errors: read
   'chord/directory': directoryPageUrlCodec.parse,
   'chord/lookup-success': lookupSuccessUrlCodec.parse,
   'mesos/design': mesosDesignUrlCodec.parse,
-  'mapreduce/blocks': storedFileUrlCodec.parse,
+  'mapreduce/blocks': hdfsFilePageUrlCodec.parse,
   'mapreduce/scale-out': scaleOutUrlCodec.parse,
   'mesos/four': schedulersUrlCodec.parse,
   'overlays/compare': dhtComparisonUrlCodec.parse,
@@ -36,7 +36,7 @@ const PARSERS: Readonly<Record<string, (rest: string) => { readonly errors: read
 export async function checkLabPage(lab: string, page: string, rest: string): Promise<readonly string[]> {
   if (rest === '') return []
   if (page !== 'experiments') return PARSERS[`${lab}/${page}`]?.(rest).errors ?? []
-  const topics = TOPICS.filter((topic) => topic.lab === lab)
+  const topics = COURSE_TOPICS.filter((topic) => topic.lab === lab)
   const names = experimentNames.filter((name) => topics.some(({ id }) => name.startsWith(`${id}/`)))
   const experiments = await Promise.all(names.map(loadExperiment))
   const { error } = parseExperimentUrlState(

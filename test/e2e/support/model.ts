@@ -6,7 +6,7 @@ import { sentenceToText } from '../../../src/engine/record/stepNote.ts'
 import { simulate } from '../../../src/engine/run/simulation.ts'
 import type { Scenario } from '../../../src/engine/scenario/scenario.ts'
 import { type AnyProtocol, getLoadedProtocol, loadProtocol } from '../../../src/narration/registry.ts'
-import { captionBeforeFirstStep, captionForFrame } from '../../../src/scene/caption.ts'
+import { narrationBeforeFirstStep, narrationForFrame } from '../../../src/scene/caption.ts'
 import { locateKeySteps, stripHeadlineMarkup } from '../../../src/scene/keyStepClaims.ts'
 import { milestonesInStepRange } from '../../../src/scene/timeline/milestoneLayout.ts'
 import { publicScenario, read, recorded } from '../../support/scenarios.ts'
@@ -30,7 +30,11 @@ export class RunModel {
   /** Returns the narration at a step, as plain text. During prediction, the narration must not reveal the next step. */
   narrationAt(step: number, revealsFuture = true): string {
     return sentenceToText(
-      captionForFrame(this.recording.frame(step, revealsFuture), this.protocol, captionBeforeFirstStep(this.scenario)),
+      narrationForFrame(
+        this.recording.frame(step, revealsFuture),
+        this.protocol,
+        narrationBeforeFirstStep(this.scenario),
+      ),
     )
   }
 

@@ -2,7 +2,7 @@
 // invariants.
 import type { Recording } from '../../../src/engine/record/recording.ts'
 import type { SparkMessage } from '../../../src/protocols/spark/messages.ts'
-import { type SparkState, type SparkTask, sparkDriverOf } from '../../../src/protocols/spark/state.ts'
+import { type SparkNodeState, type SparkTask, sparkDriverOf } from '../../../src/protocols/spark/state.ts'
 
 export interface RepeatedWork {
   /** A cached partition or a shuffle file. */
@@ -13,7 +13,7 @@ export interface RepeatedWork {
 }
 
 /** Lists each launch of a task that computes a cached partition or shuffle file which was reported earlier. */
-export function findRepeatedWork(recording: Recording<SparkState>): RepeatedWork[] {
+export function findRepeatedWork(recording: Recording<SparkNodeState>): RepeatedWork[] {
   const repeated: RepeatedWork[] = []
   const outputsOfTask = new Map<string, string[]>()
   const holders = new Map<string, Set<string>>()

@@ -3,7 +3,7 @@ import { act, fireEvent, render, screen, waitFor } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { beforeAll, beforeEach, describe, expect, test, vi } from 'vitest'
 import { CommandPalette } from '../../../src/app/commands/CommandPalette.tsx'
-import { keyboardCommands } from '../../../src/app/commands/keyCommands.ts'
+import { commandsWithShortcuts } from '../../../src/app/commands/keyCommands.ts'
 import { CommonDialogs } from '../../../src/app/dialogs/CommonDialogs.tsx'
 import { Dialog } from '../../../src/app/dialogs/Dialog.tsx'
 import { useDialogs } from '../../../src/app/dialogs/dialogStore.ts'
@@ -29,7 +29,7 @@ beforeEach(async () => {
   await mainSession.getState().open(scenarioOf('chord-join-50'), { builtIn: 'chord-join-50' })
 })
 
-const titleOf = (id: string) => keyboardCommands.find((command) => command.id === id).title
+const titleOf = (id: string) => commandsWithShortcuts.find((command) => command.id === id).title
 
 describe('a dialog', () => {
   const page = (isOpen: boolean, onClose = vi.fn()) => (
@@ -92,7 +92,7 @@ describe('the command palette', () => {
         "Open Chord: Look up key 37",
       ]
     `)
-    expect(keyboardCommands.map(({ id }) => id)).toContain('back')
+    expect(commandsWithShortcuts.map(({ id }) => id)).toContain('back')
     expect(shell.commandIds()).not.toContain('back')
   })
 

@@ -9,7 +9,7 @@ import { formatModelCheckAnswer } from '../../../src/features/model-check/result
 import { explainCorrectAnswer } from '../../../src/features/predict/answers.ts'
 import { generateQuizQuestionForStep } from '../../../src/features/predict/selectQuestions.ts'
 import { traceCauses, traceEffects } from '../../../src/features/why/causalChain.ts'
-import { findKeyOwnerChanges, narrateNodeMove } from '../../../src/labs/chord/model/nodeMove.ts'
+import { findKeysReassignedByNodeMove, narrateNodeMove } from '../../../src/labs/chord/model/nodeMove.ts'
 import { buildRingSnapshot } from '../../../src/labs/chord/model/ringSnapshot.ts'
 import { getLoadedProtocol } from '../../../src/narration/registry.ts'
 import { narrateStepAsText } from '../../../src/narration/stepSentence.ts'
@@ -39,7 +39,7 @@ function explain(name: string, traceLinks: typeof traceCauses, step: number) {
 test('dragging node 32 previews the keys that would move', () => {
   const frame = traceOf('chord-join-50').recording.frame(16)
   const ground = buildRingSnapshot(frame, getDisplayedStepDetails(frame))
-  const [backward, forward] = [26, 41].map((place) => findKeyOwnerChanges(ground, 32, place))
+  const [backward, forward] = [26, 41].map((place) => findKeysReassignedByNodeMove(ground, 32, place))
   expect(backward).toMatchObject([28, 30].map((key) => ({ key, from: 32, to: 35 })))
   expect(forward).toContainEqual(expect.objectContaining({ key: 40, from: 44, to: 41 }))
   expect(sentenceToText(narrateNodeMove(32, 26, backward))).toMatchInlineSnapshot(

@@ -5,7 +5,7 @@ import {
   type PresentationState,
 } from '../../../src/app/lecture/speaker/presentationState.ts'
 import {
-  computeScreenProgress,
+  computeProgressInScreens,
   computeTimeAheadOfSchedule,
   estimateLectureMinutes,
   formatElapsedTime,
@@ -70,9 +70,9 @@ describe('the preview in the speaker window', () => {
 
 describe('the schedule', () => {
   test('the progress counts the default screens before the current one', () => {
-    expect(computeScreenProgress(lecture, { section: 0 })).toEqual({ done: 0, all: 8 })
-    expect(computeScreenProgress(lecture, { section: 0, stop: 1, keyStep: 1 })).toEqual({ done: 4, all: 8 })
-    expect(computeScreenProgress(lecture, { section: 1, stop: 0, keyStep: 0 })).toEqual({ done: 7, all: 8 })
+    expect(computeProgressInScreens(lecture, { section: 0 })).toEqual({ done: 0, all: 8 })
+    expect(computeProgressInScreens(lecture, { section: 0, stop: 1, keyStep: 1 })).toEqual({ done: 4, all: 8 })
+    expect(computeProgressInScreens(lecture, { section: 1, stop: 0, keyStep: 0 })).toEqual({ done: 7, all: 8 })
   })
 
   const minutes = (count: number) => count * 60_000

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
-import { getSummaryContent } from '../../../src/app/summary/summaryContent.ts'
+import { getRunSummaryTexts } from '../../../src/app/summary/summaryContent.ts'
 import { mapReduceLessons } from '../../../src/labs/mapreduce/lessons.ts'
 import type { LoadedRun } from '../../../src/store/session/openRun.ts'
 import { publicScenario } from '../../support/scenarios.ts'
 
 const contentOf = (name: string, { builtIn, basedOn, branch = 0 } = {}) =>
-  getSummaryContent(
+  getRunSummaryTexts(
     { source: { builtIn }, scenario: { ...publicScenario(name), basedOn }, branch } as LoadedRun,
     mapReduceLessons,
   )

@@ -3,7 +3,7 @@ import { buildScenarioPickerSections } from '../../../src/app/header/pickerSecti
 import { TOPIC_CARDS, TOPIC_SUBTITLES } from '../../../src/app/home/homeContent.ts'
 import { loadLabsWithContents } from '../../../src/app/shell/labLoaders.ts'
 import { LABS } from '../../../src/labs/registry.ts'
-import { findTopic, findTopicOfScenario, TOPICS } from '../../../src/labs/topics.ts'
+import { COURSE_TOPICS, findCourseTopic, findCourseTopicOfScenario } from '../../../src/labs/topics.ts'
 import { DHT_DESCRIPTIONS } from '../../../src/page-models/overlays/compare/dhtDescriptions.ts'
 
 const labs = await loadLabsWithContents(LABS)
@@ -21,12 +21,12 @@ function resolve(path: string): [lab: string, name: string] {
 }
 
 test('every lab has a topic, and an unknown lab has none', () => {
-  expect(labs.map(({ id }) => findTopic(id)?.lab)).toEqual(labs.map(({ id }) => id))
-  expect(findTopic('hdfs')).toBeUndefined()
+  expect(labs.map(({ id }) => findCourseTopic(id)?.lab)).toEqual(labs.map(({ id }) => id))
+  expect(findCourseTopic('hdfs')).toBeUndefined()
 })
 
 test('an own scenario without a job belongs to HDFS', () => {
-  const topicOf = (lab, config, name) => findTopicOfScenario({ lab, config }, name).id
+  const topicOf = (lab, config, name) => findCourseTopicOfScenario({ lab, config }, name).id
   expect(topicOf('mapreduce', {})).toBe('hdfs')
   expect(topicOf('mapreduce', { input: { text: 'a rose' } })).toBe('mapreduce')
   expect(topicOf('mapreduce', { input: { text: 'a rose' } }, 'mapreduce-hdfs-write')).toBe('hdfs')
@@ -35,16 +35,21 @@ test('an own scenario without a job belongs to HDFS', () => {
 
 test('an example protocol belongs to the topic in its name, and any other protocol to "Write a protocol"', () => {
   const names = ['custom-paxos-dueling', 'custom-two-phase-commit', 'custom-gossip', undefined]
-  expect(names.map((name) => findTopic('custom', name).id)).toEqual(['paxos', 'two-phase-commit', 'custom', 'custom'])
+  expect(names.map((name) => findCourseTopic('custom', name).id)).toEqual([
+    'paxos',
+    'two-phase-commit',
+    'custom',
+    'custom',
+  ])
 })
 
-describe.each(TOPICS)('the topic $id', (topic) => {
+describe.each(COURSE_TOPICS)('the topic $id', (topic) => {
   test('opens one of its own lessons', () => {
-    expect(findTopic(...resolve(topic.path))).toBe(topic)
+    expect(findCourseTopic(...resolve(topic.path))).toBe(topic)
   })
 
   test('has a card or a subtitle on the home page', () => {
-    if (topic.isCore) expect(findTopic(...resolve(TOPIC_CARDS[topic.id].secondLesson.path))).toBe(topic)
+    if (topic.isCore) expect(findCourseTopic(...resolve(TOPIC_CARDS[topic.id].secondLesson.path))).toBe(topic)
     else expect(TOPIC_SUBTITLES).toHaveProperty(topic.id)
   })
 
@@ -53,14 +58,14 @@ describe.each(TOPICS)('the topic $id', (topic) => {
     const names = sections.flatMap(({ entries }) => entries.map(({ name }) => name))
     // MapReduce and HDFS also list each other's lessons.
     const listed = namesIn(topic.lab).filter(
-      (name) => topic.lab === 'mapreduce' || findTopic(topic.lab, name) === topic,
+      (name) => topic.lab === 'mapreduce' || findCourseTopic(topic.lab, name) === topic,
     )
     expect(names.toSorted()).toEqual(listed.toSorted())
     expect(names[0]).toBe(resolve(topic.path)[1])
-    const isOwn = names.map((name) => findTopic(topic.lab, name) === topic)
+    const isOwn = names.map((name) => findCourseTopic(topic.lab, name) === topic)
     expect(isOwn.slice(isOwn.lastIndexOf(true) + 1)).toEqual(isOwn.filter((own) => !own))
     for (const { entries } of sections)
-      expect(new Set(entries.map(({ name }) => findTopic(topic.lab, name))).size).toBe(1)
+      expect(new Set(entries.map(({ name }) => findCourseTopic(topic.lab, name))).size).toBe(1)
   })
 })
 

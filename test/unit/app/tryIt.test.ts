@@ -8,7 +8,7 @@ import { groupDeliveryOrdersByOutcome } from '../../../src/features/what-if/outc
 import { isWhatIfAvailable } from '../../../src/features/what-if/whatIfStore.ts'
 import type { Lab } from '../../../src/labs/lab.ts'
 import { LABS } from '../../../src/labs/registry.ts'
-import { usePendingMenuRequest } from '../../../src/store/menuRequest.ts'
+import { usePendingRequestToOpenMenu } from '../../../src/store/menuRequest.ts'
 import { isPanelOpen } from '../../../src/store/panel.ts'
 import { mainSession } from '../../../src/store/session/session.ts'
 import { publicScenario } from '../../support/scenarios.ts'
@@ -30,7 +30,7 @@ async function entriesAtEnd(name: string) {
   }
 }
 
-const request = () => usePendingMenuRequest.getState().request
+const request = () => usePendingRequestToOpenMenu.getState().request
 
 test('from the end of a run, Drop goes to a step at which its message is in flight', async () => {
   const { entries } = await entriesAtEnd('chord-join-50')

@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process'
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, inject, test } from 'vitest'
-import { formatCommandForScenario, toUniqueHdfsFileNames } from '../../../src/cli/streaming/scenario/displayNames.ts'
+import { formatCommandForDisplay, toUniqueHdfsFileNames } from '../../../src/cli/streaming/scenario/displayNames.ts'
 import { findStepNumbersOfKeySteps } from '../../../src/engine/record/keySteps.ts'
 import { ScenarioRun } from '../../../src/engine/run/run.ts'
 import { narratedMapReduceProtocol } from '../../../src/narration/mapreduce/protocol.ts'
@@ -214,7 +214,7 @@ describe('--scenario', () => {
 })
 
 test('commands lose their folders, but awk patterns stay', () => {
-  const shown = (...argv: [string, ...string[]]) => formatCommandForScenario(commandOf(...argv))
+  const shown = (...argv: [string, ...string[]]) => formatCommandForDisplay(commandOf(...argv))
   expect(shown('/usr/bin/python3', '/home/ada/my jobs/map.py', '--table=/data/t.csv')).toBe(
     'python3 map.py --table=t.csv',
   )

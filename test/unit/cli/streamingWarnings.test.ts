@@ -4,9 +4,9 @@ import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
 import { describe, expect, inject, test } from 'vitest'
 import { parseStreamingJob } from '../../../src/cli/streaming/parseStreamingJob.ts'
-import { findInputWarnings, findScriptWarnings } from '../../../src/cli/streaming/run/fileWarnings.ts'
+import { findInputEncodingWarnings, findScriptWarnings } from '../../../src/cli/streaming/run/fileWarnings.ts'
 import { listStreamingInputFiles } from '../../../src/cli/streaming/run/inputPaths.ts'
-import { explainPython2Script } from '../../../src/cli/streaming/run/python2.ts'
+import { describeChangesNeededForPython3 } from '../../../src/cli/streaming/run/python2.ts'
 import { parseStreamingFlags } from '../../../src/cli/streaming/streamingFlags.ts'
 import { requirePython } from '../../support/python.ts'
 import { createJobFolder, readJobOutput } from '../../support/streamingRunner.ts'
@@ -18,7 +18,7 @@ const UTF16 = bytesOf('\ufeffto be\r\n', 'utf16le')
 describe('the check of input files', () => {
   function warningsOf(files: Record<string, string>) {
     const folder = createJobFolder(files)
-    return findInputWarnings(listStreamingInputFiles(['in'], folder, false), folder)
+    return findInputEncodingWarnings(listStreamingInputFiles(['in'], folder, false), folder)
   }
 
   test.each([
@@ -87,12 +87,12 @@ for word, count in counts.iteritems(): print word
 print >>sys.stderr, "done"
 except ValueError, error:
 top = sorted(pairs, key=lambda (word, count): count)[:xrange(3)]`
-    expect(explainPython2Script('m.py', source, 'SyntaxError: invalid syntax')).toMatchSnapshot()
+    expect(describeChangesNeededForPython3('m.py', source, 'SyntaxError: invalid syntax')).toMatchSnapshot()
   })
 
   test('is not reported for strings, comments or an unrelated error', () => {
-    expect(explainPython2Script('m.py', 'print ("a <> b")  # print x\n"""\nprint y\n"""')).toBeUndefined()
-    expect(explainPython2Script('m.py', 'print x', 'ValueError: bad')).toBeUndefined()
+    expect(describeChangesNeededForPython3('m.py', 'print ("a <> b")  # print x\n"""\nprint y\n"""')).toBeUndefined()
+    expect(describeChangesNeededForPython3('m.py', 'print x', 'ValueError: bad')).toBeUndefined()
   })
 })
 

@@ -1,7 +1,12 @@
 import { describe, expect, test } from 'vitest'
-import { eventName, eventNames, messageName, messageNames } from '../../../src/engine/run/eventNames.ts'
 import { remapUserActionsByEventName, withEventNames } from '../../../src/engine/run/realignActions.ts'
 import { runAndTraceEvents } from '../../../src/engine/run/runTrace.ts'
+import {
+  stableNameOfMessage,
+  stableNameOfStep,
+  stableNamesOfMessages,
+  stableNamesOfSteps,
+} from '../../../src/engine/run/stableNamesOfSteps.ts'
 import { getLoadedProtocol } from '../../../src/narration/registry.ts'
 import { chordScenario, publicScenario } from '../../support/scenarios.ts'
 
@@ -10,10 +15,10 @@ const chord = getLoadedProtocol('chord')
 describe('event names', () => {
   test('are unique, and are the same whether computed one at a time or all together', () => {
     const run = runAndTraceEvents(chord, publicScenario('chord-join-50'), 1000)
-    expect(eventNames(run)).toContain('notify 50>58')
-    expect(eventNames(run)).toEqual(run.steps.map((_, i) => eventName(run, i + 1)))
-    expect(messageNames(run)).toEqual(run.messages.map(({ id }) => messageName(run, id)))
-    expect(new Set(eventNames(run)).size).toBe(run.steps.length)
+    expect(stableNamesOfSteps(run)).toContain('notify 50>58')
+    expect(stableNamesOfSteps(run)).toEqual(run.steps.map((_, i) => stableNameOfStep(run, i + 1)))
+    expect(stableNamesOfMessages(run)).toEqual(run.messages.map(({ id }) => stableNameOfMessage(run, id)))
+    expect(new Set(stableNamesOfSteps(run)).size).toBe(run.steps.length)
   })
 })
 

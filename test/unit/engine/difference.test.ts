@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { diffLargeValues, isSameData } from '../../../src/engine/record/difference.ts'
+import { areEqualAsJson, diffLargeValues } from '../../../src/engine/record/difference.ts'
 
 const many = Array.from({ length: 600 }, (_, i) => `task ${i}`)
 
@@ -51,8 +51,8 @@ test('applying the diff to the first list gives the second list', () => {
 test('two values are the same data exactly if their JSON is equal', () => {
   fc.assert(
     fc.property(fc.jsonValue({ maxDepth: 2 }), fc.jsonValue({ maxDepth: 2 }), (a, b) => {
-      expect(isSameData(a, structuredClone(a))).toBe(true)
-      expect(isSameData(a, b)).toBe(JSON.stringify(a) === JSON.stringify(b))
+      expect(areEqualAsJson(a, structuredClone(a))).toBe(true)
+      expect(areEqualAsJson(a, b)).toBe(JSON.stringify(a) === JSON.stringify(b))
     }),
     { numRuns: 300, seed: 1 },
   )

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { findDelayedArrivalTimes } from '../../../src/engine/run/runTrace.ts'
+import { arrivalTimesOfDelayedMessages } from '../../../src/engine/run/runTrace.ts'
 import { simulate } from '../../../src/engine/run/simulation.ts'
 import { validateScenario } from '../../../src/engine/scenario/parse.ts'
 import { DeliveryOrderEnumerator } from '../../../src/features/what-if/deliveryOrders.ts'
@@ -28,7 +28,7 @@ test('the action "duplicate" puts the copy directly after its original, also if 
   const actions = [...sendAll('abc'), { do: 'duplicate', message: 1, at_step: 3 }]
   expect(heard(actions)).toBe('aabc')
   expect(heard([...actions, delay(1, 50, 4)])).toBe('aabc')
-  expect([...findDelayedArrivalTimes(relay, scenarioOf(actions)).keys()]).toEqual([2, 3])
+  expect([...arrivalTimesOfDelayedMessages(relay, scenarioOf(actions)).keys()]).toEqual([2, 3])
 })
 
 test('the action "deliver" cannot overtake an earlier message', () => {
@@ -60,7 +60,7 @@ test('a dropped message no longer holds up new messages', () => {
 
 test('a trace reports the arrival times after every delay', () => {
   const scenario = scenarioOf([...sendAll('ab'), delay(1, 5, 2), delay(2, 5, 3)])
-  expect([...findDelayedArrivalTimes(relay, scenario).values()]).toEqual([15_000, 20_000])
+  expect([...arrivalTimesOfDelayedMessages(relay, scenario).values()]).toEqual([15_000, 20_000])
 })
 
 test('what-if tries only the orders that FIFO allows', () => {

@@ -1,22 +1,31 @@
 import { describe, expect, test } from 'vitest'
-import { checkLinearizability, type HistoryEntry } from '../../../src/engine/linearizability/checkLinearizability.ts'
+import {
+  checkLinearizability,
+  type KeyedRegisterOperation,
+} from '../../../src/engine/linearizability/checkLinearizability.ts'
 import { LinearizationSearch } from '../../../src/engine/linearizability/registerSearch.ts'
 
-const put = (value: string, call: number, end: number | null, key = 'x'): HistoryEntry => ({
+const put = (value: string, call: number, end: number | null, key = 'x'): KeyedRegisterOperation => ({
   do: 'put',
   key,
   value,
   call,
   return: end,
 })
-const get = (value: string | null, call: number, end: number | null, key = 'x'): HistoryEntry => ({
+const get = (value: string | null, call: number, end: number | null, key = 'x'): KeyedRegisterOperation => ({
   do: 'get',
   key,
   value,
   call,
   return: end,
 })
-const cas = (expected: string | null, value: string, ok: boolean, call: number, end: number): HistoryEntry => ({
+const cas = (
+  expected: string | null,
+  value: string,
+  ok: boolean,
+  call: number,
+  end: number,
+): KeyedRegisterOperation => ({
   do: 'cas',
   key: 'x',
   expect: expected,
@@ -26,7 +35,7 @@ const cas = (expected: string | null, value: string, ok: boolean, call: number, 
   return: end,
 })
 
-const verdict = (...history: HistoryEntry[]) => checkLinearizability(history).verdict
+const verdict = (...history: KeyedRegisterOperation[]) => checkLinearizability(history).verdict
 
 describe('histories of one register', () => {
   test('an empty history is linearizable, and a get of a value that was never put is not', () => {

@@ -14,7 +14,7 @@ import {
   findPseudocodeLine,
   narrateStep,
   narrateStepAsText,
-  narrateStepDecision,
+  narrateStepWithoutSends,
 } from '../../../src/narration/stepSentence.ts'
 import { type RelayState, relay, relayScenario } from '../../support/relay.ts'
 import { recorded } from '../../support/scenarios.ts'
@@ -85,10 +85,10 @@ describe('narration of a step that a role explains', () => {
   })
 
   test('a decision can be narrated without the messages that it sends', () => {
-    expect(sentenceToText(narrateStepDecision(explained([{ says }, { sends }]), names) ?? [])).toBe(
+    expect(sentenceToText(narrateStepWithoutSends(explained([{ says }, { sends }]), names) ?? [])).toBe(
       '58 changes its predecessor',
     )
-    expect(narrateStepDecision(explained([]), names)).toBeUndefined()
+    expect(narrateStepWithoutSends(explained([]), names)).toBeUndefined()
   })
 })
 

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { parseNamedIntegers, parsePastedInteger, parsePastedIntegers } from '../../../src/engine/text/pastedList.ts'
-import { binarySizeUnits, parsePastedNumber } from '../../../src/engine/text/pastedNumber.ts'
+import { parseNamedIntegerLists, parsePastedInteger, parsePastedIntegers } from '../../../src/engine/text/pastedList.ts'
+import { createByteUnitConversionTable, parsePastedNumber } from '../../../src/engine/text/pastedNumber.ts'
 import { parsePastedTable } from '../../../src/engine/text/pastedTable.ts'
-import { drfTableColumns } from '../../../src/labs/mesos/pages/exercise/drfTableColumns.ts'
+import { getDrfTableColumns } from '../../../src/labs/mesos/pages/exercise/getDrfTableColumns.ts'
 import { parseDrfFrameworkRows } from '../../../src/page-models/mesos/drf-exercise/drfInput.ts'
 
 const RANGE = { min: 0, max: 63 }
@@ -93,7 +93,7 @@ test.each([
   '1. key1 → 12000\n2. key2 -> 40000',
   '{"key1": 12000, "key2": 40000}',
 ])('reads the names in %j', (text) => {
-  expect(parseNamedIntegers(text, LARGE).value).toEqual([
+  expect(parseNamedIntegerLists(text, LARGE).value).toEqual([
     { name: 'key1', values: [12_000] },
     { name: 'key2', values: [40_000] },
   ])
@@ -116,7 +116,7 @@ test.each([
   ['512 MB', 0.5],
   ['2TiB.', 2048],
 ])('reads the number %j', (text, value) => {
-  expect(parsePastedNumber(text, binarySizeUnits(2 ** 30))).toEqual({ ok: true, value })
+  expect(parsePastedNumber(text, createByteUnitConversionTable(2 ** 30))).toEqual({ ok: true, value })
 })
 
 test.each(['', '1 5', '1,2,3', '1.2.3', '12,34,5', '1/2', '1½', '3-5', '4 GB', '5%', '1e999', '2 x 3', 'Infinity'])(
@@ -128,7 +128,7 @@ const FIELDS = ['cpus', 'mem_gb', 'weight']
 
 /** Returns the CPUs and memory of each framework, or undefined if the table or a cell is refused. */
 function pasteFrameworks(text) {
-  const table = parsePastedTable(text, drfTableColumns(FIELDS))
+  const table = parsePastedTable(text, getDrfTableColumns(FIELDS))
   const rows = table.ok ? parseDrfFrameworkRows(table.value, FIELDS.slice(0, 2)).value : undefined
   return rows?.flatMap(({ cpus, mem_gb }) => [cpus, mem_gb])
 }
@@ -183,10 +183,10 @@ test.each([
 })
 
 test.each(['1,5', '4 GB', 'User 1', '4\r\n', '10 000'])('%j is one cell, not a table', (text) => {
-  expect(parsePastedTable(text, drfTableColumns(FIELDS), 1)).toBeUndefined()
+  expect(parsePastedTable(text, getDrfTableColumns(FIELDS), 1)).toBeUndefined()
 })
 
 test('a pasted column starts in the focused column', () => {
-  const { value } = parsePastedTable('1,5\n3\n', drfTableColumns(FIELDS), 2)
+  const { value } = parsePastedTable('1,5\n3\n', getDrfTableColumns(FIELDS), 2)
   expect(value).toEqual(['1,5', '3'].map((cell) => [undefined, undefined, cell, undefined]))
 })

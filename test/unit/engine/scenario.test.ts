@@ -1,18 +1,18 @@
 import { describe, expect, test } from 'vitest'
 import { ScenarioRun } from '../../../src/engine/run/run.ts'
 import {
+  createExpectedGotError,
+  formatErrorLines,
+  formatErrorSentences,
+  formatValueForError,
+} from '../../../src/engine/scenario/createExpectedGotError.ts'
+import {
   MAX_SCENARIO_CHARACTERS,
   parseScenario,
   serializeScenario,
   validateScenario,
 } from '../../../src/engine/scenario/parse.ts'
 import { toScenarioDocument } from '../../../src/engine/scenario/scenario.ts'
-import {
-  formatErrorLines,
-  formatErrorSentences,
-  formatValueForError,
-  validationError,
-} from '../../../src/engine/scenario/validationError.ts'
 import { narratedChordProtocol } from '../../../src/narration/chord/protocol.ts'
 import { getLoadedProtocol, scenarioFormats } from '../../../src/narration/registry.ts'
 import {
@@ -471,9 +471,9 @@ describe('serialization and error formatting', () => {
 
 test('a form shows errors as sentences without paths', () => {
   const sentences = formatErrorSentences([
-    validationError('actions[3].node', 'an identifier 0..63', 99),
-    validationError('actions[3].framework.name', 'at most 24 characters', '…'),
-    validationError('actions[3].key', 'text', undefined),
+    createExpectedGotError('actions[3].node', 'an identifier 0..63', 99),
+    createExpectedGotError('actions[3].framework.name', 'at most 24 characters', '…'),
+    createExpectedGotError('actions[3].key', 'text', undefined),
     { path: '', text: '15 is in the ring already. Choose another identifier.' },
   ])
   expect(sentences.join()).not.toContain('actions[3]')

@@ -9,7 +9,11 @@ import {
 } from '../../../src/experiments/experimentJob.ts'
 import { validateCliParameters } from '../../../src/experiments/parameterValues.ts'
 import { experimentNames, loadExperiment } from '../../../src/experiments/registry.ts'
-import { buildSweepSeries, parameterValuesOfSweep, validateEveryRunOfSweep } from '../../../src/experiments/sweeps.ts'
+import {
+  buildSweepSeries,
+  parameterValuesPerSweepRun,
+  validateEveryRunOfSweep,
+} from '../../../src/experiments/sweeps.ts'
 import { startExperimentWorker } from '../../../src/labs/startExperimentWorker.ts'
 import type { WorkerTaskMessage } from '../../../src/store/worker/serveWorkerTask.ts'
 import { COIN_VALUES, coinExperiment, coinResult } from '../../support/coin.ts'
@@ -42,7 +46,7 @@ describe('an experiment job', () => {
   test('with several points reports each result as it is ready, and the overall progress', async () => {
     const reports = await reportsOf({
       experiment: coinExperiment.name,
-      points: parameterValuesOfSweep(sweep, COIN_VALUES),
+      points: parameterValuesPerSweepRun(sweep, COIN_VALUES),
     })
     const shares = reports.flatMap((report) => (report.kind === 'progress' ? [Number(report.share.toFixed(3))] : []))
     expect(shares).toEqual([0.167, 0.333, 0.5, 0.667, 0.833, 1])
@@ -117,13 +121,13 @@ describe('the worker of a job', () => {
 
 describe('a sweep', () => {
   test("combines the user's values, its fixed values and its swept values", () => {
-    expect(parameterValuesOfSweep(sweep, { ...COIN_VALUES, fairCoin: false, seed: 9 })).toEqual(
+    expect(parameterValuesPerSweepRun(sweep, { ...COIN_VALUES, fairCoin: false, seed: 9 })).toEqual(
       [2, 4, 8].map((tosses) => ({ tosses, side: 'heads', fairCoin: true, seed: 9 })),
     )
   })
 
   test('is plotted from the results so far', () => {
-    const results = parameterValuesOfSweep(sweep, COIN_VALUES).slice(0, 2).map(coinResult)
+    const results = parameterValuesPerSweepRun(sweep, COIN_VALUES).slice(0, 2).map(coinResult)
     expect(buildSweepSeries(sweep, results)).toEqual([
       {
         name: 'heads',
@@ -169,7 +173,7 @@ describe('a result as CSV', () => {
   })
 
   test('a sweep has its finished points with their parameters, and the published points without parameters', () => {
-    const results = parameterValuesOfSweep(sweep, COIN_VALUES).slice(0, 2).map(coinResult)
+    const results = parameterValuesPerSweepRun(sweep, COIN_VALUES).slice(0, 2).map(coinResult)
     const lines = formatSweepCsv(sweep, results).split('\r\n')
     expect(lines.slice(1, 4)).toEqual([
       '"chord/coin",2,"heads",true,1,"series","heads",,2,1',

@@ -4,9 +4,9 @@ import { ExperimentCanceledError } from '../../../src/experiments/experiment.ts'
 import { buildDhtNodeStates } from '../../../src/experiments/overlays/buildTables.ts'
 import { DhtTestbed } from '../../../src/experiments/overlays/DhtTestbed.ts'
 import { COMPARED_DHT_NAMES, createDhtAdapter } from '../../../src/experiments/overlays/dhtAdapters.ts'
-import { toDhtWorkload } from '../../../src/experiments/overlays/parameters.ts'
+import { toDhtComparisonSettings } from '../../../src/experiments/overlays/parameters.ts'
 import dhtPathLengthExperiment from '../../../src/experiments/overlays/pathLength.ts'
-import { generateLookupRequests, workloadNodeIds } from '../../../src/experiments/overlays/workload.ts'
+import { generateDhtNodeIds, generateLookupRequests } from '../../../src/experiments/overlays/workload.ts'
 import { defaultParameterValues } from '../../../src/experiments/parameterValues.ts'
 import { experimentErrors, runExperiment } from '../../support/experiments.ts'
 import { forceCancellationChecks } from '../../support/forceCancellationChecks.ts'
@@ -90,9 +90,9 @@ test('the cost of a join grows with the number of nodes, but far less than linea
 test.each(COMPARED_DHT_NAMES)(
   '%s: neither a join nor a lookup among failed nodes modifies the shared routing tables',
   async (name) => {
-    const workload = toDhtWorkload({ ...defaultParameterValues(dhtPathLengthExperiment), nodes: 16, k: 2 })
+    const workload = toDhtComparisonSettings({ ...defaultParameterValues(dhtPathLengthExperiment), nodes: 16, k: 2 })
     const contender = createDhtAdapter(name, workload)
-    const tables = await buildDhtNodeStates(contender, workloadNodeIds(workload), workload, NO_OP_YIELD)
+    const tables = await buildDhtNodeStates(contender, generateDhtNodeIds(workload), workload, NO_OP_YIELD)
     const before = JSON.stringify([...tables])
     const broken = new DhtTestbed(contender, tables, 50)
     for (const lookup of generateLookupRequests(workload, broken.live, 10)) broken.lookup(lookup)

@@ -8,7 +8,7 @@ import { withRaftServerCount } from '../../../src/labs/raft/model/scenarioEdits.
 import { withMachineCount, withSubprotocolConfig } from '../../../src/labs/stack/edits.ts'
 import { getLoadedProtocol } from '../../../src/narration/registry.ts'
 import { toAgentSpecs } from '../../../src/protocols/mesos/scenario/specs.ts'
-import { captionBeforeFirstStep } from '../../../src/scene/caption.ts'
+import { narrationBeforeFirstStep } from '../../../src/scene/caption.ts'
 import {
   findEditedScenarioParameters,
   producesSameRun,
@@ -140,7 +140,7 @@ describe('the title and summary of a built-in scenario after any edit', () => {
         expect(Number(/\d+/.exec(now)?.[0]), parameter).toBe(VALUES[parameter](edited))
         checkedValues++
       }
-      const opening = captionBeforeFirstStep(described)
+      const opening = narrationBeforeFirstStep(described)
       for (const sentence of original.summary.split(/(?<=[.!?])\s+/)) expect(opening).not.toContain(sentence)
       expect(validationErrors(toScenarioDocument(described))).toEqual([])
     }

@@ -2,14 +2,14 @@ import { expect, test } from 'vitest'
 import { ScenarioRun } from '../../../src/engine/run/run.ts'
 import { LABS } from '../../../src/labs/registry.ts'
 import { getLoadedProtocol } from '../../../src/narration/registry.ts'
-import { MAX_STEPS_TO_OPEN_IN_ALL_MESSAGES } from '../../../src/store/player/keySteps.ts'
+import { KEY_STEPS_MODE_THRESHOLD_STEPS } from '../../../src/store/player/keySteps.ts'
 import { publicScenario } from '../../support/scenarios.ts'
 
 function isLong(name: string): boolean {
   const scenario = publicScenario(name)
   const run = new ScenarioRun(getLoadedProtocol(scenario.lab), scenario)
-  run.toEnd(MAX_STEPS_TO_OPEN_IN_ALL_MESSAGES + 1)
-  return run.kernel.steps > MAX_STEPS_TO_OPEN_IN_ALL_MESSAGES
+  run.toEnd(KEY_STEPS_MODE_THRESHOLD_STEPS + 1)
+  return run.kernel.steps > KEY_STEPS_MODE_THRESHOLD_STEPS
 }
 
 const contents = await Promise.all(LABS.map((lab) => lab.loadContents()))

@@ -4,7 +4,7 @@ import { resolveLink } from '../../../scripts/manual/links.ts'
 import { renderArticle } from '../../../scripts/manual/markdown.ts'
 import { parseNavigation } from '../../../scripts/manual/navigation.ts'
 import { userManualUrlForTopic } from '../../../src/app/topicManualUrl.ts'
-import { TOPICS } from '../../../src/labs/topics.ts'
+import { COURSE_TOPICS } from '../../../src/labs/topics.ts'
 
 const published = new Set([
   'docs/README.md',
@@ -111,7 +111,7 @@ describe('the built manual', () => {
 
   test('has the page that Help links to for each topic', () => {
     const urls = pages.map(({ path }) => `manual/${path}`)
-    expect(TOPICS.map(userManualUrlForTopic).filter((url) => !urls.includes(url))).toEqual([])
+    expect(COURSE_TOPICS.map(userManualUrlForTopic).filter((url) => !urls.includes(url))).toEqual([])
   })
 
   test('lists every page in the navigation', () => {

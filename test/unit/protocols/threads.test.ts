@@ -7,14 +7,14 @@ import { ScenarioRun } from '../../../src/engine/run/run.ts'
 import { simulate } from '../../../src/engine/run/simulation.ts'
 import interleavingsExperiment from '../../../src/experiments/threads/interleavings.ts'
 import { narrateStepAsText } from '../../../src/narration/stepSentence.ts'
-import { formatThreadsOutcomeCode } from '../../../src/narration/threads/outcomeText.ts'
+import { describeThreadsOutcomeFromCode } from '../../../src/narration/threads/outcomeText.ts'
 import { narratedThreadsProtocol } from '../../../src/narration/threads/protocol.ts'
 import { THREAD_PROGRAMS } from '../../../src/protocols/threads/code.ts'
 import { threadInterleavingsOf } from '../../../src/protocols/threads/interleavings.ts'
 import {
+  decodeNonNumericThreadsOutcome,
   encodeThreadsOutcome,
   THREADS_OUTCOME_CODES,
-  threadsOutcomeKindOfCode,
 } from '../../../src/protocols/threads/releasedCodes.ts'
 import { publicScenario, read, recorded, validationErrors } from '../../support/scenarios.ts'
 
@@ -295,14 +295,15 @@ test('the line that loses an update is a milestone, and the narration names the 
 })
 
 test('every outcome code can be parsed and formatted', () => {
-  for (const [kind, code] of Object.entries(THREADS_OUTCOME_CODES)) expect(threadsOutcomeKindOfCode(code)).toBe(kind)
+  for (const [kind, code] of Object.entries(THREADS_OUTCOME_CODES))
+    expect(decodeNonNumericThreadsOutcome(code)).toBe(kind)
   const counted = [
     encodeThreadsOutcome({ kind: 'counter', count: 12 }),
     encodeThreadsOutcome({ kind: 'haircuts', count: 1 }),
     encodeThreadsOutcome({ kind: 'haircuts', count: 3 }),
   ]
-  expect(counted.map(threadsOutcomeKindOfCode)).toEqual([undefined, undefined, undefined])
-  expect([THREADS_OUTCOME_CODES.deadlock, ...counted].map(formatThreadsOutcomeCode)).toMatchInlineSnapshot(`
+  expect(counted.map(decodeNonNumericThreadsOutcome)).toEqual([undefined, undefined, undefined])
+  expect([THREADS_OUTCOME_CODES.deadlock, ...counted].map(describeThreadsOutcomeFromCode)).toMatchInlineSnapshot(`
     [
       "deadlock",
       "counter is 12",

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { sentenceToText } from '../../../src/engine/record/stepNote.ts'
 import { narratedChordProtocol } from '../../../src/narration/chord/protocol.ts'
 import { narrateStep } from '../../../src/narration/stepSentence.ts'
-import { captionBeforeFirstStep, captionForFrame } from '../../../src/scene/caption.ts'
+import { narrationBeforeFirstStep, narrationForFrame } from '../../../src/scene/caption.ts'
 import { getDisplayedStepDetails } from '../../../src/scene/frameFocus.ts'
 import { publicScenario, publicScenarioNames, recordedChord } from '../../support/scenarios.ts'
 
@@ -11,24 +11,24 @@ describe('the sentence before the first step', () => {
 
   test('is as many whole sentences of the summary as fit in two lines', () => {
     const long = 'b'.repeat(100)
-    expect(captionBeforeFirstStep({ title, summary: `Short. ${long}. ${long}.` })).toBe(`Short. ${long}.`)
+    expect(narrationBeforeFirstStep({ title, summary: `Short. ${long}. ${long}.` })).toBe(`Short. ${long}.`)
   })
 
   test('is the title if the summary is missing or too long', () => {
-    expect(captionBeforeFirstStep({ title, summary: '' })).toBe(title)
-    expect(captionBeforeFirstStep({ title, summary: 'a'.repeat(200) })).toBe(title)
+    expect(narrationBeforeFirstStep({ title, summary: '' })).toBe(title)
+    expect(narrationBeforeFirstStep({ title, summary: 'a'.repeat(200) })).toBe(title)
   })
 
   test.each(publicScenarioNames)('contains the whole summary of %s', (name) => {
     const scenario = publicScenario(name)
-    expect(captionBeforeFirstStep(scenario)).toBe(scenario.summary || scenario.title)
+    expect(narrationBeforeFirstStep(scenario)).toBe(scenario.summary || scenario.title)
   })
 })
 
 describe('while the user is predicting the next step', () => {
   const recording = recordedChord(publicScenario('chord-join-50'))
   const captionAt = (cursor: number, revealsFuture: boolean) =>
-    sentenceToText(captionForFrame(recording.frame(cursor, revealsFuture), narratedChordProtocol as never, ''))
+    sentenceToText(narrationForFrame(recording.frame(cursor, revealsFuture), narratedChordProtocol as never, ''))
 
   test('the narration ends with a question about the next step', () => {
     const narration = (step: number) => sentenceToText(narrateStep(recording.step(step), narratedChordProtocol))

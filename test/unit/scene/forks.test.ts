@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
-import { type BranchWithOrigin, findForkPoints, listBranchesDepthFirst } from '../../../src/scene/timeline/forks.ts'
+import { type BranchIdAndParent, findForkPoints, listBranchesDepthFirst } from '../../../src/scene/timeline/forks.ts'
 
-const trunk: BranchWithOrigin = { id: 0, origin: undefined }
-const fork = (id: number, parent: number, at_step: number): BranchWithOrigin => ({
+const trunk: BranchIdAndParent = { id: 0, origin: undefined }
+const fork = (id: number, parent: number, at_step: number): BranchIdAndParent => ({
   id,
   origin: { parent, action: { at_step } },
 })

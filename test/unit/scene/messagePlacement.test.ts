@@ -3,7 +3,7 @@ import type { MessageRecord } from '../../../src/engine/record/step.ts'
 import { rectCenteredAt, rectsOverlap } from '../../../src/scene/graphics/geometry.ts'
 import {
   candidatePositionsAlongPaths,
-  getRectOfMessageAtRest,
+  getMessageRectBetweenSteps,
   type MessageWithCandidatePositions,
   placeMessages,
 } from '../../../src/scene/graphics/messagePlacement.ts'
@@ -36,7 +36,7 @@ describe('placeMessages', () => {
   it('draws messages beyond the label limit as dots beside the capsules', () => {
     const messages = placeMessages([route(1, 'told'), route(2, 'next')], { maxLabels: 1 })
     expect(messages.map(({ small }) => small)).toEqual([true, false])
-    const [dot, capsule] = messages.map((message) => getRectOfMessageAtRest(message, 1))
+    const [dot, capsule] = messages.map((message) => getMessageRectBetweenSteps(message, 1))
     expect(dot && capsule && rectsOverlap(dot, capsule)).toBe(false)
   })
 

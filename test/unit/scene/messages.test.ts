@@ -3,7 +3,7 @@ import type { Recording } from '../../../src/engine/record/recording.ts'
 import { sentenceToText } from '../../../src/engine/record/stepNote.ts'
 import type { AnyProtocol } from '../../../src/narration/registry.ts'
 import { getLoadedProtocol } from '../../../src/narration/registry.ts'
-import { captionForFrame } from '../../../src/scene/caption.ts'
+import { narrationForFrame } from '../../../src/scene/caption.ts'
 import { visibleMessages } from '../../../src/scene/visibleMessages.ts'
 import { publicScenario, recorded, shortScenarioNames } from '../../support/scenarios.ts'
 import { testScenarios } from '../../support/testScenarios.ts'
@@ -37,7 +37,7 @@ function checkTones(name: string) {
   let quotedMessages = 0
   for (let cursor = recording.stopAfter(0); cursor > 0; ) {
     const frame = recording.frame(cursor)
-    const sentence = captionForFrame(frame, protocol, '')
+    const sentence = narrationForFrame(frame, protocol, '')
     const quoted = new Set(sentence.flatMap((part) => part.call ?? []))
     const named = new Set(sentence.flatMap((part) => part.node ?? []))
     const isQuoted = ({ record }) => quoted.has(protocol.label(record.message))

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { type RingLayout, ringIdAtPoint, ringPointOf } from '../../../src/labs/dht/ring/ringGeometry.ts'
+import { type RingLayout, ringIdAtPoint, ringPointAtId } from '../../../src/labs/dht/ring/ringGeometry.ts'
 import {
   ringLabelPosition,
   ringLabelsOverlap,
@@ -32,7 +32,7 @@ const ids = fc
 const camera = fc
   .record({ k: fc.double({ min: 1, max: 300, noNaN: true }), id: fc.integer({ min: 0, max: size - 1 }) })
   .map(({ k, id }) => {
-    const at = ringPointOf(layout, id)
+    const at = ringPointAtId(layout, id)
     return { k, x: 400 - at.x * k, y: 300 - at.y * k }
   })
 
@@ -45,7 +45,7 @@ describe('a zoomed ring', () => {
     fc.assert(
       fc.property(camera, fc.integer({ min: 0, max: size - 1 }), (seen, id) => {
         const zoomed = zoomRingLayout(layout, seen)
-        const [home, at] = [ringPointOf(layout, id), ringPointOf(zoomed, id)]
+        const [home, at] = [ringPointAtId(layout, id), ringPointAtId(zoomed, id)]
         expect(at.x).toBeCloseTo(home.x * seen.k + seen.x, 4)
         expect(at.y).toBeCloseTo(home.y * seen.k + seen.y, 4)
         expect(zoomed.zoom).toBe(layout.zoom)
@@ -91,7 +91,7 @@ describe('a zoomed ring', () => {
         const pieces = visibleRingArcs(zoomed, box)
         for (const id of some) {
           const isIn = pieces.some(({ from, to }) => (id >= from && id <= to) || id + size <= to)
-          expect(isIn).toBe(isPointInBounds(box, ringPointOf(zoomed, id)))
+          expect(isIn).toBe(isPointInBounds(box, ringPointAtId(zoomed, id)))
         }
       }),
     )
@@ -125,9 +125,9 @@ describe('the node at a point', () => {
     fc.assert(
       fc.property(ids, camera, fc.nat({ max: size - 1 }), (sorted, seen, id) => {
         const zoomed = zoomRingLayout(layout, seen)
-        const at = ringPointOf(zoomed, id, 3)
+        const at = ringPointAtId(zoomed, id, 3)
         const away = (other: number) => {
-          const position = ringPointOf(zoomed, other)
+          const position = ringPointAtId(zoomed, other)
           return Math.hypot(position.x - at.x, position.y - at.y)
         }
         const nearest = Math.min(...sorted.map(away))
@@ -140,15 +140,15 @@ describe('the node at a point', () => {
 
   test('is found across identifier 0, and is undefined away from the ring', () => {
     const last = size - 200
-    expect(findNearestRingNode(layout, [5000, last], ringPointOf(layout, 10), 14)).toBe(last)
+    expect(findNearestRingNode(layout, [5000, last], ringPointAtId(layout, 10), 14)).toBe(last)
     expect(findNearestRingNode(layout, [0], layout.centre, 14)).toBeUndefined()
-    expect(findNearestRingNode(layout, [], ringPointOf(layout, 10), 14)).toBeUndefined()
+    expect(findNearestRingNode(layout, [], ringPointAtId(layout, 10), 14)).toBeUndefined()
   })
 
   test('converting an identifier to a point and back gives the same identifier', () => {
     fc.assert(
       fc.property(fc.nat({ max: size - 1 }), (id) => {
-        const found = ringIdAtPoint(layout, ringPointOf(layout, id))
+        const found = ringIdAtPoint(layout, ringPointAtId(layout, id))
         const away = Math.abs(found - id)
         expect(Math.min(away, size - away)).toBeLessThan(1e-3)
       }),
@@ -232,7 +232,7 @@ describe('the pointer of a node that is its own successor', () => {
   }
 
   test('is a small loop outside the ring, not a circle around the ring', () => {
-    const at = ringPointOf(low, 16)
+    const at = ringPointAtId(low, 16)
     for (const point of pointsOf(16)) {
       expect(distance(point, low.centre)).toBeGreaterThan(low.radius)
       expect(distance(point, at)).toBeLessThan(80)

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { CauseAnalyzer } from '../../../src/engine/causes/causeAnalyzer.ts'
 import { sentenceToText } from '../../../src/engine/record/stepNote.ts'
 import { describeDirectCause, findDirectCause } from '../../../src/features/why/directCause.ts'
-import { inapplicableChordProperties } from '../../../src/labs/chord/model/hiddenProperties.ts'
+import { inapplicableChordInvariantNames } from '../../../src/labs/chord/model/hiddenProperties.ts'
 import { mesosViews } from '../../../src/labs/mesos/views.ts'
 import { getLoadedProtocol } from '../../../src/narration/registry.ts'
 import { summarizeRun } from '../../../src/scene/runSummary.ts'
@@ -24,7 +24,7 @@ function runOf(name: string, extraActions: readonly { do: string }[] = [], chang
 
 const summaryOf = (
   { recording, names, scenario }: ReturnType<typeof runOf>,
-  hidden: readonly string[] = inapplicableChordProperties(publicScenario('chord-join-50').config),
+  hidden: readonly string[] = inapplicableChordInvariantNames(publicScenario('chord-join-50').config),
 ) => summarizeRun(recording, names, scenario, { hiddenProperties: () => hidden })
 
 test('a run without faults and a run that recovers from a lost message violate no invariant', () => {

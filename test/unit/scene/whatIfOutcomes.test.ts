@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { createMilestoneForMarkedAction } from '../../../src/engine/kernel/milestone.ts'
+import { createMilestoneFromActionMark } from '../../../src/engine/kernel/milestone.ts'
 import { sentenceToText } from '../../../src/engine/record/stepNote.ts'
 import {
   formatDeliveryOrderCount,
@@ -13,7 +13,7 @@ const properties = [{ name: 'Fresh', label: 'Gets are fresh' }]
 const orderResult = (milestones, broken = []) => ({
   order: [],
   finds: [],
-  milestones: milestones.map((id) => createMilestoneForMarkedAction(id)),
+  milestones: milestones.map((id) => createMilestoneFromActionMark(id)),
   broken,
 })
 const reordering = { moved: 3, others: 0, total: 6 }

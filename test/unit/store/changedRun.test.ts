@@ -3,7 +3,7 @@ import { afterAll, afterEach, beforeAll, describe, expect, test, vi } from 'vite
 import { findBuiltInScenarioByTitle } from '../../../src/app/routing/findBuiltInScenarioByTitle.ts'
 import { renameScenario } from '../../../src/app/routing/newScenario.ts'
 import { serializeScenario } from '../../../src/engine/scenario/parse.ts'
-import { TOPICS } from '../../../src/labs/topics.ts'
+import { COURSE_TOPICS } from '../../../src/labs/topics.ts'
 import { loadBuiltInScenario } from '../../../src/store/loading/builtInScenarios.ts'
 import { currentKeyStepHeadline, finalKeyStepHeadline, keyStepsOfRun } from '../../../src/store/player/keySteps.ts'
 import { setLectureKeySteps } from '../../../src/store/player/lectureKeySteps.ts'
@@ -11,7 +11,7 @@ import { editScenario } from '../../../src/store/session/editScenario.ts'
 import { scenarioOfCurrentBranch } from '../../../src/store/session/openRun.ts'
 import { mainSession } from '../../../src/store/session/session.ts'
 import { applyUserActions } from '../../../src/store/session/userEdits.ts'
-import { addMissingChangedAtStepField } from '../../../src/upgrade/addMissingChangedAtStepField.ts'
+import { backfillChangedAtStepField } from '../../../src/upgrade/backfillChangedAtStepField.ts'
 import { LECTURE_IDS, publicLecture } from '../../support/lectures.ts'
 import { publicScenario, publicScenarioNames, publicText, read } from '../../support/scenarios.ts'
 
@@ -95,10 +95,10 @@ describe('after a crash at step 9 of join(50)', () => {
   test('a file from a release without changed_at_step is recognized, unless it has its own key steps', async () => {
     await crash()
     const { changed_at_step: _, ...saved } = scenarioOfCurrentBranch(opened())
-    await open(await addMissingChangedAtStepField(saved, findBuiltInScenarioByTitle))
+    await open(await backfillChangedAtStepField(saved, findBuiltInScenarioByTitle))
     expectTextOnlyBeforeCrash()
     const reworded = { ...saved, beats: saved.beats.map((keyStep) => ({ ...keyStep, claim: 'My own words.' })) }
-    expect(await addMissingChangedAtStepField(reworded, findBuiltInScenarioByTitle)).toBe(reworded)
+    expect(await backfillChangedAtStepField(reworded, findBuiltInScenarioByTitle)).toBe(reworded)
   })
 
   test('Undo brings the text back', async () => {
@@ -181,7 +181,7 @@ function expectNoTextAfterAnyChange(written) {
 }
 
 describe('no written text follows any crash or dropped message', { tags: ['slow'] }, async () => {
-  const coreLabs = TOPICS.filter(({ isCore }) => isCore).map(({ lab }) => lab)
+  const coreLabs = COURSE_TOPICS.filter(({ isCore }) => isCore).map(({ lab }) => lab)
   const lessons = publicScenarioNames.filter((name) => {
     const { lab, beats } = JSON.parse(publicText(name))
     return coreLabs.includes(lab) && beats !== undefined

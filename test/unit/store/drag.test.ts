@@ -1,13 +1,16 @@
 import { expect, test } from 'vitest'
 import type { ScenarioAction } from '../../../src/engine/scenario/scenario.ts'
-import { createActionsToChangeNodeId, findKeyOwnerChanges } from '../../../src/labs/chord/model/nodeMove.ts'
+import { createActionsToChangeNodeId, findKeysReassignedByNodeMove } from '../../../src/labs/chord/model/nodeMove.ts'
 import { buildRingSnapshot } from '../../../src/labs/chord/model/ringSnapshot.ts'
-import { nextOrPreviousReadQuorum, readQuorumAfterDrag } from '../../../src/labs/quorum/components/moveReadQuorum.ts'
+import {
+  getNextOrPreviousReadQuorum,
+  getReadQuorumAfterDrag,
+} from '../../../src/labs/quorum/components/moveReadQuorum.ts'
 import { getDisplayedStepDetails } from '../../../src/scene/frameFocus.ts'
 import type { LoadedRun } from '../../../src/store/session/openRun.ts'
 import { mainSession } from '../../../src/store/session/session.ts'
 import { applyUserActions } from '../../../src/store/session/userEdits.ts'
-import { previewEffectOfMessageDrag } from '../../../src/ui/stage/drag/messageDropTargets.ts'
+import { createMessageDragPreview } from '../../../src/ui/stage/drag/messageDropTargets.ts'
 import { chordResult, publicScenario, recorded } from '../../support/scenarios.ts'
 
 async function openAt(name: string, cursor: number): Promise<LoadedRun> {
@@ -35,7 +38,7 @@ test('wherever a node is dropped, exactly the previewed keys move', async () => 
       if (ground.ids.includes(position)) continue
       moves++
       const expectedHolders = new Map([...before].map(([key, holder]) => [key, holder === id ? position : holder]))
-      for (const { key, to } of findKeyOwnerChanges(ground, id, position)) expectedHolders.set(key, to)
+      for (const { key, to } of findKeysReassignedByNodeMove(ground, id, position)) expectedHolders.set(key, to)
       expect(
         holders(chordResult(branchOf(opened, createActionsToChangeNodeId(ground, id, position)))),
         `${id} to ${position}`,
@@ -56,11 +59,11 @@ test.each(['quorum-cap-stock', 'quorum-stale-read'])(
       for (const { id } of inFlight.filter((item) => item !== dragged)) {
         const isFirst = (run: typeof original) =>
           Number(run.message(dragged.id)?.endStep) < Number(run.message(id)?.endStep)
-        const { description, actions } = previewEffectOfMessageDrag(opened, dragged, id)
+        const { description, actions } = createMessageDragPreview(opened, dragged, id)
         expect(isFirst(recorded(opened.protocol, branchOf(opened, actions)))).toBe(!isFirst(original))
         phrasesByOutcome[isFirst(original) ? 'later' : 'earlier'].add(changeIn(description))
         const predicting = { ...opened, frame: opened.recording.frame(1, false) }
-        const predicted = previewEffectOfMessageDrag(predicting, dragged, id)
+        const predicted = createMessageDragPreview(predicting, dragged, id)
         expect(predicted.actions).toEqual([{ do: 'deliver', message: dragged.id }])
         phrasesByOutcome.atOnce.add(changeIn(predicted.description))
       }
@@ -75,13 +78,14 @@ test('the arrow keys move through every read quorum in both directions', () => {
   const row = 'abcd'.split('')
   const sets = ['ab', 'ac', 'ad', 'bc', 'bd', 'cd']
   for (const side of [-1, 1] as const)
-    expect(sets.map((set) => nextOrPreviousReadQuorum(row, set.split(''), side).join(''))).toEqual(
+    expect(sets.map((set) => getNextOrPreviousReadQuorum(row, set.split(''), side).join(''))).toEqual(
       sets.map((set, i) => sets[i + side] ?? set),
     )
 })
 
 test('a dragged read quorum takes in the replicas that it passes, and keeps its size', () => {
   const row = 'abcde'.split('')
-  const pulled = (to: number) => readQuorumAfterDrag(row, 'ac'.split(''), (name) => row.indexOf(name), 2.5, to).join('')
+  const pulled = (to: number) =>
+    getReadQuorumAfterDrag(row, 'ac'.split(''), (name) => row.indexOf(name), 2.5, to).join('')
   expect([2.7, 3, 4, 0].map(pulled)).toEqual(['ac', 'cd', 'de', 'ab'])
 })

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { getLoadedProtocol } from '../../../src/narration/registry.ts'
 import { placeMessages } from '../../../src/scene/graphics/messagePlacement.ts'
 import { visibleMessages } from '../../../src/scene/visibleMessages.ts'
-import { applyViewTogglesOfKeyStep, getRunAtMomentMessageIsInFlight } from '../../../src/store/player/keyStepDisplay.ts'
+import { applyViewTogglesOfKeyStep, rewindRunToShowMessageInFlight } from '../../../src/store/player/keyStepDisplay.ts'
 import { createViewStore } from '../../../src/store/view.ts'
 import { publicScenario, recorded } from '../../support/scenarios.ts'
 
@@ -34,7 +34,7 @@ describe('in_flight', () => {
   function pauseAtFirstStep(matches) {
     const recording = recorded(getLoadedProtocol('chord'), publicScenario('chord-join-50'))
     const step = recording.steps.find(matches)
-    const paused = getRunAtMomentMessageIsInFlight({
+    const paused = rewindRunToShowMessageInFlight({
       recording,
       cursor: step.index,
       frame: recording.frame(step.index),

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
-import { scenarioWithShownKeySteps } from '../../../src/app/export/shownKeySteps.ts'
+import { prepareScenarioForExport } from '../../../src/app/export/shownKeySteps.ts'
 import { validateScenario } from '../../../src/engine/scenario/parse.ts'
 import { toScenarioDocument } from '../../../src/engine/scenario/scenario.ts'
 import { mesosLessons } from '../../../src/labs/mesos/lessons.ts'
@@ -7,7 +7,7 @@ import { editQuorumSizes } from '../../../src/labs/quorum/actions/editSizes.ts'
 import { scenarioFormats } from '../../../src/narration/registry.ts'
 import { locateKeySteps } from '../../../src/scene/keyStepClaims.ts'
 import { formatStepNumber } from '../../../src/scene/stepNumber.ts'
-import { createAxisOfKeySteps } from '../../../src/scene/timeline/keyStepAxis.ts'
+import { createAxisWithEvenKeyStepSpacing } from '../../../src/scene/timeline/keyStepAxis.ts'
 import { loadBuiltInScenario } from '../../../src/store/loading/builtInScenarios.ts'
 import {
   currentKeyStepHeadline,
@@ -18,8 +18,8 @@ import {
 import { usePlayer } from '../../../src/store/player/player.ts'
 import {
   showRunInDefaultSteppingMode,
-  steppingModeForLink,
-  steppingModeImpliedByLink,
+  steppingModeIfLinkOmitsIt,
+  steppingModeToWriteInLink,
 } from '../../../src/store/player/steppingMode.ts'
 import { editScenario } from '../../../src/store/session/editScenario.ts'
 import { performAction } from '../../../src/store/session/performAction.ts'
@@ -91,9 +91,9 @@ describe('opening a run', () => {
 
 test('a link includes its mode only if the step does not imply it', async () => {
   await openBuiltIn('mesos-drf')
-  expect([steppingModeImpliedByLink(opened()), steppingModeForLink(opened())]).toEqual(['keySteps', undefined])
+  expect([steppingModeIfLinkOmitsIt(opened()), steppingModeToWriteInLink(opened())]).toEqual(['keySteps', undefined])
   player().seek(1)
-  expect([steppingModeImpliedByLink(opened()), steppingModeForLink(opened())]).toEqual(['events', 'keySteps'])
+  expect([steppingModeIfLinkOmitsIt(opened()), steppingModeToWriteInLink(opened())]).toEqual(['events', 'keySteps'])
   for (const pace of ['keySteps', 'events'] as const) {
     expect(parseLink(formatLink(opened(), 'hdfs', pace)).link).toMatchObject({
       cursor: 1,
@@ -213,10 +213,7 @@ describe('an edited built-in scenario', () => {
     await openBuiltIn('mapreduce-word-count')
     editScenario('reducers', (old) => configured(old, { reducers: 1 }))
     await recorded()
-    const { beats } = validateScenario(
-      toScenarioDocument(scenarioWithShownKeySteps(opened())),
-      scenarioFormats,
-    ).scenario
+    const { beats } = validateScenario(toScenarioDocument(prepareScenarioForExport(opened())), scenarioFormats).scenario
     const placed = locateKeySteps(opened().recording, beats, true)
     expect(placed.map(({ step, definition }) => [step, definition.claim])).toEqual(
       keyStepsOfRun(opened()).map(({ step, definition }) => [step, definition.claim]),
@@ -262,7 +259,7 @@ test('the counter labels key steps, the steps between them and the end', async (
 })
 
 test('the axis of Key steps mode spaces them evenly and snaps to them', () => {
-  const axis = createAxisOfKeySteps([10, 12, 52], 200, {
+  const axis = createAxisWithEvenKeyStepSpacing([10, 12, 52], 200, {
     timelinePositionOf: (step) => step,
     stopAt: (number) => number,
   })

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
-import { isRunOfLectureStop } from '../../../src/store/player/lectureKeySteps.ts'
+import { runsSameScenarioAsLectureStop } from '../../../src/store/player/lectureKeySteps.ts'
 import { publicScenario } from '../../support/scenarios.ts'
 
 const join = publicScenario('chord-join-50')
 const withCrash = (when: object) => ({ ...join, actions: [...join.actions, { do: 'crash', node: 50, ...when }] })
 const matches = (scenario, stopScenario) =>
-  isRunOfLectureStop({ source: { builtIn: undefined }, scenario }, { scenario: stopScenario })
+  runsSameScenarioAsLectureStop({ source: { builtIn: undefined }, scenario }, { scenario: stopScenario })
 
 test('two stops with the same action at different steps have different runs', () => {
   expect(matches(withCrash({ at_step: 3 }), withCrash({ at_step: 3 }))).toBe(true)

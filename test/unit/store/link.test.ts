@@ -2,8 +2,8 @@ import { readFileSync } from 'node:fs'
 import zlib from 'node:zlib'
 import { deflateSync, zlibSync } from 'fflate'
 import { describe, expect, test } from 'vitest'
-import { eventName } from '../../../src/engine/run/eventNames.ts'
 import { runAndTraceEvents } from '../../../src/engine/run/runTrace.ts'
+import { stableNameOfStep } from '../../../src/engine/run/stableNamesOfSteps.ts'
 import { parseScenario } from '../../../src/engine/scenario/parse.ts'
 import { type Scenario, toScenarioDocument } from '../../../src/engine/scenario/scenario.ts'
 import { getLoadedProtocol, scenarioFormats } from '../../../src/narration/registry.ts'
@@ -282,7 +282,7 @@ describe('the branches of a link', () => {
       return resolveLink(result.link, { ...join50, actions }, undefined)
     }
     // The event was step 5 when the link was created, and is step 1 in the current run.
-    const event = eventName(runAndTraceEvents(getLoadedProtocol('chord'), join50, 1), 1) as string
+    const event = stableNameOfStep(runAndTraceEvents(getLoadedProtocol('chord'), join50, 1), 1) as string
     const moved = await withUserAction(5, event)
     if ('kind' in moved) throw new Error(moved.title)
     expect(moved.scenario.actions.at(-1)).toMatchObject({ do: 'crash', at_step: 1, at_event: event })
@@ -305,7 +305,7 @@ describe('the branches of a link', () => {
     if (!result.ok) throw new Error('the link was not read')
     const target = await resolveLink(result.link, own, undefined)
     if ('kind' in target) throw new Error(target.title)
-    expect(target.event).toBe(hashEventName(eventName(run, later[0] + 1) as string))
+    expect(target.event).toBe(hashEventName(stableNameOfStep(run, later[0] + 1) as string))
     expect(target.tree.origins[0]?.action).toMatchObject({ message: rose.id, at_step: rose.sentStep })
   })
 

@@ -3,10 +3,10 @@ import { checkCutConsistency } from '../../../src/engine/logical-time/consistent
 import { causalOrderOf } from '../../../src/engine/logical-time/happensBefore.ts'
 import { layOutLogicalTimeDiagram } from '../../../src/features/logical-time/diagramLayout.ts'
 import {
-  buildLogicalTimeModel,
-  formatEventAsLetters,
-  MAX_DIAGRAM_NODES,
-  MAX_DIAGRAM_STEPS,
+  buildEventHistoryWithSelection,
+  letterLabelOfEvent,
+  MAX_NODES_IN_LOGICAL_TIME_DIAGRAM,
+  MAX_STEPS_IN_LOGICAL_TIME_DIAGRAM,
 } from '../../../src/features/logical-time/diagramModel.ts'
 import {
   explainCausalOrder,
@@ -25,7 +25,7 @@ function openRun(name, changes = {}) {
   const protocol = getLoadedProtocol(scenario.lab)
   const recording = recorded(protocol, scenario)
   const modelOf = (settings = {}, cursor = 0, revealsFuture = true) =>
-    buildLogicalTimeModel({ recording, length: recording.length, cursor, frame: { revealsFuture } }, settings)
+    buildEventHistoryWithSelection({ recording, length: recording.length, cursor, frame: { revealsFuture } }, settings)
   return { scenario, protocol, recording, modelOf }
 }
 
@@ -91,7 +91,7 @@ test('Predict mode hides the events after the current step', () => {
 })
 
 test('events are named like the columns of a spreadsheet', () => {
-  expect([0, 25, 26, 701, 702].map((index) => formatEventAsLetters({ index }))).toEqual(['a', 'z', 'aa', 'zz', 'aaa'])
+  expect([0, 25, 26, 701, 702].map((index) => letterLabelOfEvent({ index }))).toEqual(['a', 'z', 'aa', 'zz', 'aaa'])
 })
 
 test('a link keeps the settings', () => {
@@ -103,7 +103,7 @@ test('a link keeps the settings', () => {
 
 test('settings that do not fit the run are dropped or clamped', () => {
   const { chosen, cut } = lesson.modelOf(parseLogicalTimeSettings('clocks-sundial-zzz-b-c-999-1'))
-  expect(chosen.map(formatEventAsLetters)).toEqual(['b'])
+  expect(chosen.map(letterLabelOfEvent)).toEqual(['b'])
   expect(cut).toEqual([4, 1, 0, 0])
 })
 
@@ -117,7 +117,7 @@ test.each(LABS)('$id: time runs from left to right in the diagram of the first r
 
 test('the diagram ends early if the run has too many nodes or steps', { tags: ['slow'] }, () => {
   const wide = openRun('mesos-200-agents').modelOf()
-  expect([wide.limit, wide.history.nodes.length]).toEqual(['nodes', MAX_DIAGRAM_NODES])
+  expect([wide.limit, wide.history.nodes.length]).toEqual(['nodes', MAX_NODES_IN_LOGICAL_TIME_DIAGRAM])
   const long = openRun('raft-election', { actions: [{ do: 'advance', seconds: 20 }] }).modelOf()
-  expect([long.limit, long.history.events.at(-1).step]).toEqual(['steps', MAX_DIAGRAM_STEPS])
+  expect([long.limit, long.history.events.at(-1).step]).toEqual(['steps', MAX_STEPS_IN_LOGICAL_TIME_DIAGRAM])
 })

@@ -22,7 +22,7 @@ import type { TextRasterizer } from './rasterizeText.ts'
 import { PDF_LINE_HEIGHT, type PdfTextStyle, splitTextRangesAtLineBreaks, wrapTextToWidth } from './wrapText.ts'
 
 /** Text or a picture that is measured but not placed yet. */
-export interface PdfBlock {
+export interface PdfLayoutBlock {
   readonly height: number
   /** Draws the block with its top left corner at `x` and `y`, in points from the top left corner of the page. */
   draw(page: PDFPage, x: number, y: number): void
@@ -61,7 +61,7 @@ export class PdfWriter {
   }
 
   /** Wraps text at `width` points. */
-  text(userText: string, style: PdfTextStyle, width: number, tag: PdfTag = 'P'): PdfBlock {
+  text(userText: string, style: PdfTextStyle, width: number, tag: PdfTag = 'P'): PdfLayoutBlock {
     const text = normalizeText(userText)
     const toIndexInText = (index: number) => normalizeText(userText.slice(0, index)).length
     const highlights = (style.highlights ?? []).map(
@@ -106,8 +106,8 @@ export class PdfWriter {
     return { height, draw: (page, x, y) => this.#structure.addElement(page, tag, () => drawLines(page, x, y)) }
   }
 
-  picture(image: PaletteImage, size: ElementSize, altText: string): PdfBlock {
-    const draw: PdfBlock['draw'] = (page, x, y) => {
+  picture(image: PaletteImage, size: ElementSize, altText: string): PdfLayoutBlock {
+    const draw: PdfLayoutBlock['draw'] = (page, x, y) => {
       const drawImage = () => this.#drawImage(page, image, { ...size, x, y })
       this.#structure.addElement(page, 'Figure', drawImage, stripControlCharacters(altText))
     }

@@ -1,7 +1,7 @@
 import type { PDFPage } from 'pdf-lib'
 import { type ExportedScreen, scaleToFit } from '../exportedScreen.ts'
 import { EXPORT_COLORS } from '../slideLayout.ts'
-import { type PdfBlock, PdfWriter } from './PdfWriter.ts'
+import { type PdfLayoutBlock, PdfWriter } from './PdfWriter.ts'
 import type { TextRasterizer } from './rasterizeText.ts'
 import type { PdfTextStyle } from './wrapText.ts'
 
@@ -26,7 +26,7 @@ const STYLES = {
 } as const satisfies Record<string, PdfTextStyle>
 
 /** Blocks that stay together on one page. */
-type HandoutEntry = readonly PdfBlock[]
+type HandoutEntry = readonly PdfLayoutBlock[]
 
 /**
  * Creates a handout for printing. Each page holds as many screens as fit, usually two. Ruled lines for handwritten

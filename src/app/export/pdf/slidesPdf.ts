@@ -2,9 +2,9 @@ import { type ExportedScreen, formatSpeakerNotes } from '../exportedScreen.ts'
 import {
   chooseSlideFontSizes,
   EXPORT_COLORS,
+  fitPictureOnSlide,
   type PageRectangle,
-  placeSlidePicture,
-  SLIDE_BOXES,
+  SLIDE_LAYOUT_RECTANGLES,
   SLIDE_SIZE,
 } from '../slideLayout.ts'
 import type { PdfTag } from './PdfStructure.ts'
@@ -40,17 +40,27 @@ function addSlidePage(writer: PdfWriter, screen: ExportedScreen, number: number)
   }
   const muted = (size: number): PdfTextStyle => ({ font: 'sans', size, color: EXPORT_COLORS.mutedText })
   const headlineStyle: PdfTextStyle = { font: 'serif', size: sizes.headline, color: EXPORT_COLORS.text, highlights }
-  write(topic, picture ? SLIDE_BOXES.topic : SLIDE_BOXES.sectionTopic, muted(sizes.topic), true)
+  write(topic, picture ? SLIDE_LAYOUT_RECTANGLES.topic : SLIDE_LAYOUT_RECTANGLES.sectionTopic, muted(sizes.topic), true)
   if (picture) {
-    write(headline, SLIDE_BOXES.headline, headlineStyle, false, 'H2')
-    const box = placeSlidePicture(picture)
+    write(headline, SLIDE_LAYOUT_RECTANGLES.headline, headlineStyle, false, 'H2')
+    const box = fitPictureOnSlide(picture)
     writer.picture(picture, box, altText).draw(page, box.x, box.y)
   } else {
-    write(headline, SLIDE_BOXES.sectionTitle, headlineStyle, true, 'H1')
-    write(summary, SLIDE_BOXES.sectionSummary, muted(sizes.summary), false)
+    write(headline, SLIDE_LAYOUT_RECTANGLES.sectionTitle, headlineStyle, true, 'H1')
+    write(summary, SLIDE_LAYOUT_RECTANGLES.sectionSummary, muted(sizes.summary), false)
   }
-  write(question, SLIDE_BOXES.question, { font: 'bold', size: sizes.question, color: EXPORT_COLORS.text }, true)
-  write(String(number), { ...SLIDE_BOXES.number, x: SLIDE_BOXES.number.x + 34 }, muted(sizes.number), true)
+  write(
+    question,
+    SLIDE_LAYOUT_RECTANGLES.question,
+    { font: 'bold', size: sizes.question, color: EXPORT_COLORS.text },
+    true,
+  )
+  write(
+    String(number),
+    { ...SLIDE_LAYOUT_RECTANGLES.number, x: SLIDE_LAYOUT_RECTANGLES.number.x + 34 },
+    muted(sizes.number),
+    true,
+  )
   const notes = formatSpeakerNotes(screen)
   if (notes !== '') writer.addNotes(page, notes)
 }

@@ -1,7 +1,7 @@
 import { type LectureStop, serializeLecture } from '../../../engine/lecture/lecture.ts'
 import { LECTURE_LIMITS } from '../../../engine/lecture/lectureSchema.ts'
+import { formatErrorLines } from '../../../engine/scenario/createExpectedGotError.ts'
 import { toScenarioDocument } from '../../../engine/scenario/scenario.ts'
-import { formatErrorLines } from '../../../engine/scenario/validationError.ts'
 import { thrownErrorMessage } from '../../../engine/text/errorMessage.ts'
 import { parseLogicalTimeSettings } from '../../../features/logical-time/settings.ts'
 import { LABS } from '../../../labs/registry.ts'
@@ -15,8 +15,8 @@ import { LOGICAL_TIME_DIAGRAM_CLOSED, mainView } from '../../../store/view.ts'
 import { TABLE_VIEW_TOGGLE } from '../../../ui/stage/ViewMenu.tsx'
 import { navigateToPath } from '../../routing/openPath.ts'
 import { loadLabsWithContents } from '../../shell/labLoaders.ts'
-import { readLectureText } from '../loadLecture.ts'
-import { analyzePageState, listTogglesOfScenario } from './analyzeLectureStop.ts'
+import { parseLectureFileText } from '../loadLecture.ts'
+import { analyzeKeyStepOfLabPage, listFigureTogglesForScenario } from './analyzeLectureStop.ts'
 import { useIsChoosingLectureStep } from './choosingStep.ts'
 import { formatTitleOrUntitled } from './draftList.ts'
 import { editDraft, useLectureEditor } from './editorStore.ts'
@@ -49,7 +49,9 @@ export async function addCurrentStepToLecture(): Promise<void> {
 
 /** Checks a stop by writing it to a lecture file and reading that file again. Throws if the file would be invalid. */
 async function validateStop(stop: LectureStop): Promise<LectureStop> {
-  const read = await readLectureText(serializeLecture({ ...EMPTY_LECTURE, sections: [{ title: '', stops: [stop] }] }))
+  const read = await parseLectureFileText(
+    serializeLecture({ ...EMPTY_LECTURE, sections: [{ title: '', stops: [stop] }] }),
+  )
   if (!read.ok) throw new Error(formatErrorLines(read.errors).join(' '))
   return read.lecture.sections[0]?.stops[0] as LectureStop
 }
@@ -67,7 +69,7 @@ async function captureRun(): Promise<LectureStop> {
   if (keyStep === undefined) throw new Error('A lecture cannot refer to this step. Choose the previous or next step.')
   // Keep the choices from the View menu, so that the lecture shows the same picture.
   const { toggles, logicalTime } = mainView.getState()
-  const switched = [...(await listTogglesOfScenario(scenario)), TABLE_VIEW_TOGGLE]
+  const switched = [...(await listFigureTogglesForScenario(scenario)), TABLE_VIEW_TOGGLE]
     .filter(({ name, on }) => (toggles[name] ?? on) !== on)
     .map(({ name, on }) => [name, !on])
   const show = { ...Object.fromEntries(switched), ...keyStep.show }
@@ -92,7 +94,7 @@ async function capturePage(labId: string, pageId: string, urlState: string): Pro
   const narration = document.querySelector('main [data-testid="narration"] + p')?.textContent
   const [lab] = await loadLabsWithContents(LABS.filter(({ id }) => id === labId))
   const title = lab?.pages.find(({ id }) => id === pageId)?.title ?? pageId
-  const { proposedChecks } = await analyzePageState(page, urlState)
+  const { proposedChecks } = await analyzeKeyStepOfLabPage(page, urlState)
   const claim = narrationToHeadline([narration || title])
   return { title, page, beats: [{ at: urlState, claim, check: proposedChecks }] }
 }

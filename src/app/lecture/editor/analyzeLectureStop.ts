@@ -14,7 +14,7 @@ import type { FigureToggle } from '../../../ui/stage/ViewMenu.tsx'
 import { loadLabViews } from '../../shell/labLoaders.ts'
 import { loadScenarioOfLectureStop } from '../loadScenarioOfLectureStop.ts'
 import { proposeKeyStepChecks } from './model/proposeKeyStepChecks.ts'
-import { computeResultAtStep, proposeChecksAtStep } from './model/runKeyStep.ts'
+import { computeRunResultAtStep, proposeChecksAtStep } from './model/runKeyStep.ts'
 
 interface KeyStepAnalysis {
   /** The values that the key step's checks are compared with. */
@@ -32,13 +32,13 @@ export interface LectureStopAnalysis {
   readonly invariantLabels: ReadonlyMap<string, string>
 }
 
-export async function listTogglesOfScenario(scenario: Scenario): Promise<readonly FigureToggle[]> {
+export async function listFigureTogglesForScenario(scenario: Scenario): Promise<readonly FigureToggle[]> {
   const lab = findLabById(scenario.lab)
   return (lab && (await loadLabViews(lab)).listToggles?.(scenario)) ?? []
 }
 
 /** Computes a page's results. The proposed checks are the results that differ from those of the default settings. */
-export async function analyzePageState(page: string, urlState: string): Promise<KeyStepAnalysis> {
+export async function analyzeKeyStepOfLabPage(page: string, urlState: string): Promise<KeyStepAnalysis> {
   const computeResult = await PAGE_RESULTS_CALCULATOR_LOADERS[page]?.()
   const result = (await computeResult?.(urlState)) ?? {}
   const defaults = urlState === '' ? undefined : await computeResult?.('')
@@ -51,12 +51,12 @@ export async function analyzeLectureStop(stop: LectureStop, signal: AbortSignal)
   if (stop.scenario === undefined) {
     for (const { at } of stop.beats) {
       signal.throwIfAborted()
-      keySteps.set(at, await analyzePageState(stop.page ?? '', at))
+      keySteps.set(at, await analyzeKeyStepOfLabPage(stop.page ?? '', at))
     }
     return { keySteps, toggles: [], invariantLabels: new Map() }
   }
   const loaded = await loadScenarioOfLectureStop(stop.scenario, { isPreview: true })
-  const toggles = await listTogglesOfScenario(loaded)
+  const toggles = await listFigureTogglesForScenario(loaded)
   signal.throwIfAborted()
   const protocol = getLoadedProtocol(loaded.lab)
   const { scenario } = remapUserActionsByEventName(protocol, loaded)
@@ -77,7 +77,7 @@ export async function analyzeLectureStop(stop: LectureStop, signal: AbortSignal)
     const event = recording.step(step)
     const hasMessage = event !== undefined && (event.messageId != null || event.sent.length > 0)
     keySteps.set(at, {
-      result: computeResultAtStep(run, step),
+      result: computeRunResultAtStep(run, step),
       proposedChecks: proposeChecksAtStep(run, step),
       hasMessage,
     })

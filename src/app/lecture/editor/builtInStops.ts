@@ -1,8 +1,8 @@
 import type { LectureStop } from '../../../engine/lecture/lecture.ts'
 import { LABS } from '../../../labs/registry.ts'
-import { findTopic } from '../../../labs/topics.ts'
+import { findCourseTopic } from '../../../labs/topics.ts'
 import { PAGE_RESULTS_CALCULATOR_LOADERS } from '../../../page-models/resultCalculators.ts'
-import { captionBeforeFirstStep } from '../../../scene/caption.ts'
+import { narrationBeforeFirstStep } from '../../../scene/caption.ts'
 import { loadLabsWithContents } from '../../shell/labLoaders.ts'
 import { LECTURE_1, LECTURE_2 } from '../lectureTitles.ts'
 import { loadBuiltInLecture } from '../loadLecture.ts'
@@ -22,7 +22,7 @@ export interface AddableLectureStop {
 export async function listAddableLectureStops(): Promise<AddableLectureStop[]> {
   return (await loadLabsWithContents(LABS)).flatMap((lab) => {
     const createChoice = (name: string, title: string, keywords: string, load: AddableLectureStop['load']) => {
-      const topic = findTopic(lab.id, name)?.title ?? lab.title
+      const topic = findCourseTopic(lab.id, name)?.title ?? lab.title
       const id = `${lab.id}/${name}`
       return { id, title, topic, searchText: `${id} ${title} ${topic} ${keywords}`.toLowerCase(), load }
     }
@@ -39,7 +39,7 @@ export async function listAddableLectureStops(): Promise<AddableLectureStop[]> {
 /** Creates a stop with the scenario's key steps. If it has none, the stop shows only the start of the run. */
 async function loadScenarioStop(name: string, title: string): Promise<LectureStop> {
   const scenario = await loadScenarioOfLectureStop(name)
-  const start = { at: 'start', claim: narrationToHeadline([captionBeforeFirstStep(scenario)]), check: [] }
+  const start = { at: 'start', claim: narrationToHeadline([narrationBeforeFirstStep(scenario)]), check: [] }
   return { title, scenario: name, beats: scenario.beats?.length ? scenario.beats : [start] }
 }
 

@@ -19,18 +19,18 @@ interface StoredLectureDraft {
   readonly longTexts?: unknown
 }
 
-export const lectureDrafts = new DraftStore<StoredLectureDraft>('draft.', Object)
+export const lectureDraftStore = new DraftStore<StoredLectureDraft>('draft.', Object)
 
 /** The stored list of drafts. The whole list is a single value, stored under the id `''`. */
-export const lectureDraftList = new DraftStore('drafts', (list) =>
+export const lectureDraftListStore = new DraftStore('drafts', (list) =>
   (list as DraftListEntry[]).filter(({ id, title }) => typeof id === 'string' && typeof title === 'string'),
 )
 
 /** Lists the drafts in this browser, most recently changed first. */
 export function listLectureDrafts(): DraftListEntry[] {
   // If the storage was full, it may hold a draft without its entry, or an entry without its draft.
-  const ids = new Set(lectureDrafts.listIds())
-  const listed = (lectureDraftList.read('') ?? []).filter(({ id }) => ids.delete(id))
+  const ids = new Set(lectureDraftStore.listIds())
+  const listed = (lectureDraftListStore.read('') ?? []).filter(({ id }) => ids.delete(id))
   return [...listed, ...[...ids].map((id) => ({ id, title: '', isEdited: true }))]
 }
 

@@ -1,5 +1,5 @@
-import { toLectureFile } from '../../../engine/lecture/lecture.ts'
-import { lectureDraftList, lectureDrafts, listLectureDrafts } from './draftList.ts'
+import { lectureToJsonValue } from '../../../engine/lecture/lecture.ts'
+import { lectureDraftListStore, lectureDraftStore, listLectureDrafts } from './draftList.ts'
 import { draftToLecture, type LectureDraft, listOriginalHeadlines } from './model/lectureDraft.ts'
 import { truncateOverlongFields } from './model/longTexts.ts'
 
@@ -18,9 +18,9 @@ export function storeDraft(id: string, draft: LectureDraft, isEdited: boolean): 
     isEdited,
   }
   const { lecture, longTexts } = truncateOverlongFields(draftToLecture(draft))
-  const content = { file: toLectureFile(lecture), originalClaims: listOriginalHeadlines(draft), longTexts }
-  const isStored = lectureDrafts.write(id, content, isEdited)
-  lectureDraftList.write('', [entry, ...otherEntries(id)], false)
+  const content = { file: lectureToJsonValue(lecture), originalClaims: listOriginalHeadlines(draft), longTexts }
+  const isStored = lectureDraftStore.write(id, content, isEdited)
+  lectureDraftListStore.write('', [entry, ...otherEntries(id)], false)
   return isStored
 }
 
@@ -28,14 +28,14 @@ export function storeDraft(id: string, draft: LectureDraft, isEdited: boolean): 
 export function readStoredDraft(
   id: string,
 ): { fileText: string; originalClaims: string[]; longTexts: Record<number, unknown> } | undefined {
-  const { file = null, originalClaims, longTexts } = lectureDrafts.read(id) ?? {}
+  const { file = null, originalClaims, longTexts } = lectureDraftStore.read(id) ?? {}
   if (!Array.isArray(originalClaims)) return undefined
   return { fileText: JSON.stringify(file), originalClaims: originalClaims.map(String), longTexts: Object(longTexts) }
 }
 
 export function deleteStoredDraft(id: string): void {
-  lectureDrafts.delete(id)
-  lectureDraftList.write('', otherEntries(id), false)
+  lectureDraftStore.delete(id)
+  lectureDraftListStore.write('', otherEntries(id), false)
 }
 
 export function rememberOpenDraft(id: string): void {

@@ -70,7 +70,7 @@ export function removeDraftItemWithUndo(id: DraftItemId): void {
 }
 
 /** Leaves the editor so that the user can choose a step. Starts at the selected stop's run or page, if there is one. */
-export async function chooseStepToAdd(stop: DraftLectureStop | undefined, urlState = ''): Promise<void> {
+export async function startChoosingLectureStep(stop: DraftLectureStop | undefined, urlState = ''): Promise<void> {
   useIsChoosingLectureStep.setState(true)
   if (stop?.scenario === undefined) return navigateToPath(`/${[stop?.page, urlState].filter(Boolean).join('/')}`)
   try {
@@ -108,7 +108,7 @@ export function presentDraft(draft: LectureDraft): void {
   })
 }
 
-export function exportDraft(draft: LectureDraft): void {
+export function openExportDialogForDraft(draft: LectureDraft): void {
   if (!confirmTextsFit(draft)) return
   if (listLectureScreens(draft).length > 0) openLectureExport(draftToLecture(draft))
   else showErrorNotice('This lecture has nothing to export', ['Include at least one stop.'], NOTICE_UNTIL_PAGE_CHANGES)

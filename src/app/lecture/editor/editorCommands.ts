@@ -28,7 +28,7 @@ export function listLectureEditorCommands(): { readonly id: string; readonly lab
     ...drafts.map((draft) => ({
       id: `draft-${draft.id}`,
       label: `Continue editing “${formatTitleOrUntitled(draft)}”`,
-      run: () => withDraftOpener(({ continueDraft }) => continueDraft(draft.id)),
+      run: () => withDraftOpener(({ reopenDraftInEditor }) => reopenDraftInEditor(draft.id)),
     })),
     { id: 'open-lecture', label: 'Open lecture file…', run: chooseLectureFile },
   ]

@@ -1,7 +1,7 @@
 import { create } from 'zustand'
 import { serializeLecture } from '../../../engine/lecture/lecture.ts'
 import { parseLectureFile } from '../../../engine/lecture/parseLectureFile.ts'
-import { formatErrorLines } from '../../../engine/scenario/validationError.ts'
+import { formatErrorLines } from '../../../engine/scenario/createExpectedGotError.ts'
 import { createDraftId } from '../../../store/drafts/DraftStore.ts'
 import { showErrorNotice } from '../../../store/notices.ts'
 import { listLectureDrafts } from './draftList.ts'

@@ -1,13 +1,13 @@
 import type { LectureDocument } from '../../../engine/lecture/lecture.ts'
 import { LECTURE_LIMITS } from '../../../engine/lecture/lectureSchema.ts'
-import { formatErrorLines } from '../../../engine/scenario/validationError.ts'
+import { formatErrorLines } from '../../../engine/scenario/createExpectedGotError.ts'
 import { thrownErrorMessage } from '../../../engine/text/errorMessage.ts'
 import { readTextFile } from '../../../store/loading/readTextFile.ts'
 import { NOTICE_UNTIL_PAGE_CHANGES, showErrorNotice, showLoadErrorNotice, useNotices } from '../../../store/notices.ts'
 import { downloadFile } from '../../../ui/dom/download.ts'
 import { navigateToPath } from '../../routing/openPath.ts'
-import { loadBuiltInLecture, readLectureText, showLectureWarnings } from '../loadLecture.ts'
-import { formatTitleOrUntitled, lectureDrafts, listLectureDrafts } from './draftList.ts'
+import { loadBuiltInLecture, parseLectureFileText, showLectureWarnings } from '../loadLecture.ts'
+import { formatTitleOrUntitled, lectureDraftStore, listLectureDrafts } from './draftList.ts'
 import { showDraftNotice } from './draftNotice.ts'
 import { deleteStoredDraft, findLastOpenDraft, readStoredDraft } from './draftStorage.ts'
 import { showDraft, startDraft, useLectureEditor } from './editorStore.ts'
@@ -24,10 +24,10 @@ async function loadStoredDraft(id: string): Promise<boolean> {
     showErrorNotice('Could not open the draft', ['The draft was deleted or damaged.'])
     return false
   }
-  const read = await readLectureText(stored.fileText)
+  const read = await parseLectureFileText(stored.fileText)
   if (read.ok) {
     const draft = createLectureDraft(restoreOverlongFields(read.lecture, stored.longTexts), stored.originalClaims)
-    showDraft(id, draft, !lectureDrafts.isUnsaved(id))
+    showDraft(id, draft, !lectureDraftStore.isUnsaved(id))
   } else {
     const run = () => downloadFile('draft.json', 'application/json', stored.fileText)
     const action = { label: 'Save the draft as a file', run }
@@ -41,7 +41,7 @@ let stopWatchingOtherTabs: (() => void) | undefined
 /** Makes sure that the editor has a draft: the last one that was open, or else an empty lecture. */
 export async function ensureOpenDraft(): Promise<void> {
   stopWatchingOtherTabs?.()
-  stopWatchingOtherTabs = lectureDrafts.watchOtherTabs((id) => {
+  stopWatchingOtherTabs = lectureDraftStore.watchOtherTabs((id) => {
     if (id === useLectureEditor.getState().draftId) void loadStoredDraft(id)
   })
   if (useLectureEditor.getState().draft !== undefined) return
@@ -49,7 +49,7 @@ export async function ensureOpenDraft(): Promise<void> {
   if (id === undefined || !(await loadStoredDraft(id))) startDraft(createLectureDraft(EMPTY_LECTURE))
 }
 
-export async function continueDraft(id: string): Promise<void> {
+export async function reopenDraftInEditor(id: string): Promise<void> {
   if (useLectureEditor.getState().draftId === id || (await loadStoredDraft(id))) navigateToPath('/editor')
 }
 
@@ -89,7 +89,7 @@ export async function editLectureFile(file: File): Promise<void> {
   const refuse = (lines: readonly string[]) =>
     showErrorNotice(`Could not open ${file.name}`, lines, NOTICE_UNTIL_PAGE_CHANGES)
   try {
-    const read = await readLectureText(await readTextFile(file, MAX_FILE_BYTES))
+    const read = await parseLectureFileText(await readTextFile(file, MAX_FILE_BYTES))
     if (!read.ok) return void refuse(formatErrorLines(read.errors))
     editLecture(read.lecture)
     showLectureWarnings(read.warnings, (page) => page?.kind === 'editor')

@@ -9,7 +9,7 @@ import {
   formatElapsedTime,
   formatTimeAheadOfSchedule,
   formatTimeOfDay,
-  type LectureScreenProgress,
+  type LectureProgressInScreens,
   MINUTE_ms,
 } from './schedule.ts'
 
@@ -21,7 +21,7 @@ const usePlannedDuration = create<{ readonly minutes: number }>()(
 const MAX_PLANNED_MINUTES = 600
 
 /** Shows the elapsed time, the time of day, and whether the lecture is on schedule. */
-export function SpeakerClock({ progress }: { progress: LectureScreenProgress | undefined }) {
+export function SpeakerClock({ progress }: { progress: LectureProgressInScreens | undefined }) {
   const now = useNow()
   const [start, setStart] = useState({ at_ms: now, done: progress?.done })
   // A lecture may resume in the middle. Screens from an earlier session do not count toward this session's time.

@@ -4,7 +4,7 @@ import { parseKeyStepHeadline } from '../../../scene/keyStepClaims.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { combineCleanups, listenToWindow } from '../../../ui/dom/listenToWindow.ts'
 import { useElementSize } from '../../../ui/hooks/useElementSize.ts'
-import { StaticNarration } from '../../../ui/narration/Narration.tsx'
+import { NarrationWithoutAriaLive } from '../../../ui/narration/Narration.tsx'
 import { KeyCaps } from '../../commands/KeyCaps.tsx'
 import { findCommandForKeyEvent, trackPointerOrKeyboardUse } from '../../commands/keyEvents.ts'
 import { QrCode } from '../../dialogs/QrCode.tsx'
@@ -19,8 +19,8 @@ import {
 } from './presentationState.ts'
 import { SpeakerClock } from './SpeakerClock.tsx'
 import styles from './SpeakerView.module.css'
-import { computeScreenProgress, type LectureScreenProgress } from './schedule.ts'
-import { type PresentationConnection, usePresentationWindow } from './usePresentationWindow.ts'
+import { computeProgressInScreens, type LectureProgressInScreens } from './schedule.ts'
+import { type PresentationConnection, usePresentationConnection } from './usePresentationConnection.ts'
 
 /** The preview of the presentation window is rendered at this width and then scaled down. */
 const PRESENTATION_WIDTH_px = 1920
@@ -60,8 +60,8 @@ function PresentationMirror({ name, link, isAhead = false, isInLecture = false }
 /** The speaker view, for a second screen. It shows the audience's view, the notes, the next key step and a timer. */
 export function SpeakerView() {
   useApplyTheme()
-  const { name, shown, lecture, run } = usePresentationWindow()
-  const progress = lecture && shown?.position && computeScreenProgress(lecture, shown.position.screen)
+  const { name, shown, lecture, run } = usePresentationConnection()
+  const progress = lecture && shown?.position && computeProgressInScreens(lecture, shown.position.screen)
   useForwardedKeys(run)
   useEffect(() => {
     document.title = 'Speaker view · Clusterscope'
@@ -133,7 +133,7 @@ function SpeakerHeader({
   progress,
 }: {
   shown: PresentationState | undefined
-  progress: LectureScreenProgress | undefined
+  progress: LectureProgressInScreens | undefined
 }) {
   const { keySteps = [], pace } = shown ?? {}
   return (
@@ -179,7 +179,7 @@ function Notes({ shown, lecture }: ShownLectureProps) {
   return (
     <section className={styles.notes} aria-label="Notes" tabIndex={-1}>
       {definition?.question && <p className={styles.ask}>Ask the class: {definition.question}</p>}
-      {shown.claim && <StaticNarration sentence={shown.claim} toneOf={plainTone} />}
+      {shown.claim && <NarrationWithoutAriaLive sentence={shown.claim} toneOf={plainTone} />}
       {summary && <p className={styles.say}>{summary}</p>}
       {definition?.notes && <p className={styles.say}>{definition.notes}</p>}
     </section>
@@ -207,7 +207,7 @@ function NextPreview({ shown, lecture, name }: ShownLectureProps & { name: strin
       <h2>{shown.position ? 'Next screen' : 'Next key step'}</h2>
       <div className={styles.coming}>
         {words !== undefined ? (
-          <StaticNarration sentence={parseKeyStepHeadline(words)} toneOf={plainTone} />
+          <NarrationWithoutAriaLive sentence={parseKeyStepHeadline(words)} toneOf={plainTone} />
         ) : (
           <p>{shown.position ? LECTURE_END_TITLE : 'There are no more key steps.'}</p>
         )}

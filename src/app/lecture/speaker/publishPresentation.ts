@@ -13,17 +13,17 @@ import { mainSession } from '../../../store/session/session.ts'
 import { formatLink } from '../../../store/url/link.ts'
 import { mainView } from '../../../store/view.ts'
 import { combineCleanups } from '../../../ui/dom/listenToWindow.ts'
-import { keyboardCommands } from '../../commands/keyCommands.ts'
+import { commandsWithShortcuts } from '../../commands/keyCommands.ts'
 import { useDialogs } from '../../dialogs/dialogStore.ts'
 import { useImageCaptureStatus } from '../../export/useImageCaptureStatus.ts'
 import { presentWithoutFullScreen, setScreenBlank, useBlankScreen } from '../../presenter/presenterMode.ts'
 import { getCurrentLink, toAbsoluteLink } from '../../routing/links.ts'
-import { findAdjacentScreen, findScreenOutsideCurrentStop, formatTopicLine } from '../lectureScreens.ts'
+import { findAdjacentScreen, findScreenOutsideCurrentStop, formatLectureBreadcrumb } from '../lectureScreens.ts'
 import { findLectureStopOfScreen, isInLecture, useLecture } from '../lectureStore.ts'
 import { BROWSER_WINDOW_ID } from './openSpeakerView.ts'
 import type { PresentationState } from './presentationState.ts'
 import type { SpeakerViewChannel, SpeakerViewRequest } from './speakerChannel.ts'
-import { MIRRORED_VIEW_FIELDS } from './speakerChannel.ts'
+import { FIELDS_SYNCED_TO_SPEAKER_VIEW } from './speakerChannel.ts'
 
 export interface PresentationPublisher {
   onRequest(request: SpeakerViewRequest): void
@@ -48,7 +48,7 @@ export function createPresentationPublisher(channel: SpeakerViewChannel): Presen
       kind: 'shown',
       from: BROWSER_WINDOW_ID,
       shown: getPresentationState(),
-      look: Object.fromEntries(MIRRORED_VIEW_FIELDS.map((field) => [field, mainView.getState()[field]])),
+      look: Object.fromEntries(FIELDS_SYNCED_TO_SPEAKER_VIEW.map((field) => [field, mainView.getState()[field]])),
     })
   }
   const onRequest = (request: SpeakerViewRequest) => {
@@ -76,10 +76,10 @@ function runForwardedCommand(id: string): void {
   // If the command would open the dialog that was just closed, do nothing more. This way, pressing R again hides the QR
   // code.
   if (id === open) return
-  const command = keyboardCommands.find((command) => command.id === id)
+  const command = commandsWithShortcuts.find((command) => command.id === id)
   // One key can have several commands. For example, the B key answers a quiz question or switches the stepping mode.
   // Only this window knows which command is enabled, so it makes the choice instead of the speaker view.
-  const sameKeyCommands = keyboardCommands.filter(
+  const sameKeyCommands = commandsWithShortcuts.filter(
     ({ group, keys }) => group === 'steps' && keys[0] === command?.keys[0],
   )
   const enabledCommand = [command, ...sameKeyCommands].find((item) => item?.enabled())
@@ -104,7 +104,7 @@ function getPresentationState(): PresentationState {
   }
   const { id, lecture, screen } = useLecture.getState()
   if (lecture === undefined || screen === undefined || !isInLecture()) return state
-  const title = formatTopicLine(lecture, screen)
+  const title = formatLectureBreadcrumb(lecture, screen)
   // A run that the lecturer has changed has its own key steps. The lecture continues after the last of them.
   if (run !== undefined && (run.branch > 0 || lectureKeyStepsOf(run) === undefined)) {
     return { ...state, title, position: { id, screen, next: findScreenOutsideCurrentStop(lecture, screen, 1) } }

@@ -10,21 +10,21 @@ import { countScreensBefore } from '../lectureScreens.ts'
 export const MINUTE_ms = 60_000
 
 /** At this pace, a lecture of 80 screens leaves 10 minutes of a 90-minute class for questions. */
-export const MINUTES_PER_SCREEN = 1
+export const MINUTES_PER_LECTURE_SCREEN = 1
 
 /** Estimates how many minutes it takes to present some sections, including their title screens. */
 export function estimateLectureMinutes(sections: readonly LectureSection[]): number {
-  return listLectureScreens({ sections }).length * MINUTES_PER_SCREEN
+  return listLectureScreens({ sections }).length * MINUTES_PER_LECTURE_SCREEN
 }
 
 /** The progress through a lecture, counted in screens. */
-export interface LectureScreenProgress {
+export interface LectureProgressInScreens {
   readonly done: number
   readonly all: number
 }
 
 /** Returns the completed and total screens of a lecture. The current screen does not count as completed. */
-export function computeScreenProgress(lecture: LectureDocument, screen: LectureScreen): LectureScreenProgress {
+export function computeProgressInScreens(lecture: LectureDocument, screen: LectureScreen): LectureProgressInScreens {
   return { done: countScreensBefore(lecture, screen), all: listLectureScreens(lecture).length }
 }
 
@@ -37,7 +37,7 @@ export function computeScreenProgress(lecture: LectureDocument, screen: LectureS
 export function computeTimeAheadOfSchedule(
   elapsed_ms: number,
   planned_ms: number,
-  { done, all }: LectureScreenProgress,
+  { done, all }: LectureProgressInScreens,
   doneAtStart: number,
 ): number {
   if (all <= doneAtStart) return 0

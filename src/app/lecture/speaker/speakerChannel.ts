@@ -3,7 +3,7 @@ import type { ViewState } from '../../../store/view.ts'
 import type { PresentationState } from './presentationState.ts'
 
 /** The fields of the view state that the speaker view's previews copy from the presentation window. */
-export const MIRRORED_VIEW_FIELDS = [
+export const FIELDS_SYNCED_TO_SPEAKER_VIEW = [
   'selected',
   'presenting',
   'revealsFuture',

@@ -20,7 +20,7 @@ export function useSpeakerViewSync(): void {
       )
     const started =
       followed === null
-        ? import('../receivePreviewScreens.ts').then((loaded) => loaded.receivePreviewScreens())
+        ? import('../listenForScreensToPreview.ts').then((loaded) => loaded.listenForScreensToPreview())
         : import('./mirrorPresentation.ts').then((loaded) =>
             loaded.mirrorPresentation(followed, searchParams.has('ahead')),
           )

@@ -11,7 +11,10 @@ import { readBytesOfSplit } from './splitReader.ts'
 import { wordsOfCommand } from './workspace.ts'
 
 /** Returns one warning for each kind of input file that is not UTF-8 text. Reads only the start of each file. */
-export async function findInputWarnings(files: readonly StreamingInputFile[], folder: string): Promise<string[]> {
+export async function findInputEncodingWarnings(
+  files: readonly StreamingInputFile[],
+  folder: string,
+): Promise<string[]> {
   const problems = new Map<string, { name: string; others: number }>()
   for (const [file, { path, size }] of files.entries()) {
     for await (const start of readBytesOfSplit({ path, file, offset: 0, length: size }, () => {})) {

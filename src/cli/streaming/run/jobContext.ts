@@ -1,5 +1,5 @@
 import type { StreamingJob } from '../streamingJob.ts'
-import type { JobReport } from './jobReport.ts'
+import type { JobCountersAndWarnings } from './jobReport.ts'
 import type { SortedRunMergeContext } from './mergeRuns.ts'
 import type { StreamingOutputFolder } from './outputFolder.ts'
 import type { TaskInputOutputRecorder } from './taskRecorder.ts'
@@ -13,7 +13,7 @@ export interface StreamingJobContext extends SortedRunMergeContext {
   readonly mapTasks: number
   readonly workspace: StreamingWorkspace
   readonly output: StreamingOutputFolder
-  readonly report: JobReport
+  readonly report: JobCountersAndWarnings
   readonly recorder: TaskInputOutputRecorder
   /** Aborted when a task fails. */
   readonly signal: AbortSignal

@@ -5,7 +5,7 @@ import type { StreamingResult } from '../streamingResult.ts'
 const MAX_USER_COUNTERS = 120
 
 /** Collects a job's counters and warnings. The result does not depend on the order in which tasks finish. */
-export class JobReport {
+export class JobCountersAndWarnings {
   readonly counters = {
     MAP_INPUT_RECORDS: 0,
     MAP_OUTPUT_RECORDS: 0,

@@ -1,5 +1,5 @@
 import { LINE_FEED } from '../../../engine/input/lineEndings.ts'
-import type { KeyValueFormat } from '../../../protocols/mapreduce/hadoop/keyValueLines.ts'
+import type { KeyValueLineFormat } from '../../../protocols/mapreduce/hadoop/keyValueLines.ts'
 import type { ByteBuffer } from './byteBuffer.ts'
 import type { LineHandler } from './lineSplitter.ts'
 
@@ -18,7 +18,7 @@ export type KeyValueBytesHandler = (
  * Divides each line into key and value. If a line has too few separators, the whole line is the key. Creates no
  * strings, because a job can have billions of lines.
  */
-export function createKeyValueLineSplitter(format: KeyValueFormat, onPair: KeyValueBytesHandler): LineHandler {
+export function createKeyValueLineSplitter(format: KeyValueLineFormat, onPair: KeyValueBytesHandler): LineHandler {
   const separator = Buffer.from(format.separator, 'latin1')
   const { length } = separator
   const firstByte = separator[0]

@@ -34,7 +34,11 @@ export function linesOfPythonCode(source: string): string[] {
  * @param errorOutput the script's standard error, or undefined if no interpreter was found. A script that failed for
  * another reason gets no explanation.
  */
-export function explainPython2Script(name: string, source: string, errorOutput?: string): string | undefined {
+export function describeChangesNeededForPython3(
+  name: string,
+  source: string,
+  errorOutput?: string,
+): string | undefined {
   if (!isPythonScript(name, source)) return undefined
   const lines = linesOfPythonCode(source)
   const found = PYTHON_2_FEATURES.map(([code, error, change]) => ({

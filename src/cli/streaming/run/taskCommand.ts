@@ -12,7 +12,7 @@ import {
 } from './findProgram.ts'
 import type { StreamingJobContext } from './jobContext.ts'
 import { type LineHandler, LineSplitter, LineTooLongError } from './lineSplitter.ts'
-import { explainPython2Script } from './python2.ts'
+import { describeChangesNeededForPython3 } from './python2.ts'
 import { createTaskEnvironment, type StreamingTask } from './taskEnvironment.ts'
 import { wordsOfCommand } from './workspace.ts'
 
@@ -137,7 +137,9 @@ function explainPython2(command: StreamingCommand, folder: string, errorOutput?:
   const modules = errorOutput?.match(/(?<=File ".*)[^/\\"]+(?=", line)/g) ?? []
   return [...modules.reverse(), ...wordsOfCommand(command)]
     .filter((name) => isRegularFile(resolve(folder, name)))
-    .map((name) => explainPython2Script(name, readStartOfFile(resolve(folder, name)).toString(), errorOutput))
+    .map((name) =>
+      describeChangesNeededForPython3(name, readStartOfFile(resolve(folder, name)).toString(), errorOutput),
+    )
     .find((explanation) => explanation !== undefined)
 }
 

@@ -122,7 +122,7 @@ export function findShippedFileByCommandPath(
  * Rewrites each command whose program was passed to `-file` or `-files`, so that it runs the copy in the task's working
  * directory instead of the original. Hadoop does the same.
  */
-export function withCommandsUsingTaskFileCopies(job: StreamingJob, folder: string): StreamingJob {
+export function rewriteCommandsToUseShippedFiles(job: StreamingJob, folder: string): StreamingJob {
   const [mapper, combiner, reducer] = [job.mapper, job.combiner, job.reducer].map((command) => {
     if (command === undefined) return undefined
     const [program, ...args] = command.argv
@@ -136,7 +136,7 @@ export function withCommandsUsingTaskFileCopies(job: StreamingJob, folder: strin
  * Returns the local files that a command names by a relative path, but that a task on a cluster would not find at that
  * path, because `-file` or `-files` does not put them there.
  */
-export function findFilesMissingFromFileOption(job: StreamingJob, folder: string): FileShippedToTasks[] {
+export function findNeededButUnshippedFiles(job: StreamingJob, folder: string): FileShippedToTasks[] {
   const searchPath = job.environment.PATH ?? process.env.PATH
   // An installed program such as `sort` must not be replaced by a local file that happens to have the same name.
   const isInstalled = (word: string) => word === basename(word) && findTaskProgram(word, sep, searchPath) !== undefined

@@ -22,15 +22,15 @@ export const truncateToLengthWithEllipsis = (length: number, text: string): stri
   text.length <= length ? text : `${text.slice(0, length - 1).toWellFormed()}…`
 
 /** Returns a command for display. Absolute paths are reduced to their file names. */
-export function formatCommandForScenario({ argv }: StreamingCommand): string {
+export function formatCommandForDisplay({ argv }: StreamingCommand): string {
   return truncateToLengthWithEllipsis(PRERECORDED_JOB_LIMITS.command, argv.map(withoutFolders).map(quoted).join(' '))
 }
 
 /** Returns the mapper, combiner and reducer commands to store in the scenario. Unused commands are omitted. */
-export function formatJobCommandsForScenario({ mapper, combiner, reducer, reducers }: StreamingJob) {
+export function formatJobCommandsForDisplay({ mapper, combiner, reducer, reducers }: StreamingJob) {
   const commands = reducers === 0 ? { mapper } : { mapper, combiner, reducer }
   return Object.fromEntries(
-    Object.entries(commands).flatMap(([name, command]) => (command ? [[name, formatCommandForScenario(command)]] : [])),
+    Object.entries(commands).flatMap(([name, command]) => (command ? [[name, formatCommandForDisplay(command)]] : [])),
   ) as { readonly mapper?: string; readonly combiner?: string; readonly reducer?: string }
 }
 

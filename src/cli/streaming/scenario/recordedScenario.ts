@@ -11,7 +11,7 @@ import {
 import type { PrerecordedJob, PrerecordedKeyValuePair } from '../../../protocols/mapreduce/recorded/schema.ts'
 import type { StreamingJob } from '../streamingJob.ts'
 import type { CapturedStreamingJobData, StreamingKeyValuePair } from '../streamingResult.ts'
-import { formatJobCommandsForScenario, toUniqueHdfsFileNames, truncateToLengthWithEllipsis } from './displayNames.ts'
+import { formatJobCommandsForDisplay, toUniqueHdfsFileNames, truncateToLengthWithEllipsis } from './displayNames.ts'
 
 /** Thrown if a finished job cannot be stored as a scenario. The message is the reason, worded to follow "because". */
 export class UnsavableJobError extends Error {}
@@ -72,7 +72,7 @@ export function createPrerecordedJobScenario(
 }
 
 function createRecordedJob(job: StreamingJob, { maps, reduces }: CapturedStreamingJobData): PrerecordedJob {
-  const commands = formatJobCommandsForScenario(job)
+  const commands = formatJobCommandsForDisplay(job)
   const linesOf = (pairs: readonly StreamingKeyValuePair[], source: string) =>
     pairs.map(([key, value]) => textOf(key + job.outputSeparator + value, source))
   return {

@@ -1,7 +1,7 @@
 import { accessSync, constants, readFileSync, statSync } from 'node:fs'
 import { dirname, resolve } from 'node:path'
+import { formatErrorLines } from '../../../engine/scenario/createExpectedGotError.ts'
 import { MAX_SCENARIO_CHARACTERS, validateScenario } from '../../../engine/scenario/parse.ts'
-import { formatErrorLines } from '../../../engine/scenario/validationError.ts'
 import { mapReduceScenarioFormat } from '../../../protocols/mapreduce/format.ts'
 import { PRERECORDED_JOB_LIMITS, prerecordedJobOf } from '../../../protocols/mapreduce/recorded/schema.ts'
 import { writeOutputFile } from '../../output.ts'

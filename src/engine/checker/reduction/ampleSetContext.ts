@@ -1,6 +1,6 @@
 import type { RunningWorld } from '../../kernel/world.ts'
 import type { ScenarioAction } from '../../scenario/scenario.ts'
-import type { EnabledTransitions } from '../enabledTransitions.ts'
+import type { EnabledTransitionFinder } from '../enabledTransitions.ts'
 import type { AmpleSetContext, FaultBounds, PendingMessage, PendingTimer } from '../modelCheckSpec.ts'
 import type { TimerHandlerInput } from '../nodeTransitions.ts'
 import type { StateSpace } from '../stateSpace.ts'
@@ -12,7 +12,7 @@ import { FIRST_ACTION_COUNT_SLOT, type StateVector } from '../stateVector.ts'
  */
 export interface AmpleSetSearchData<S, M, T, C> {
   readonly space: StateSpace<S, M, T, C>
-  readonly enabled: EnabledTransitions<S, M, T, C>
+  readonly enabled: EnabledTransitionFinder<S, M, T, C>
   readonly messages: PendingMessage<M>[]
   readonly timers: PendingTimer<T>[]
 }

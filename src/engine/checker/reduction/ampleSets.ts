@@ -1,4 +1,4 @@
-import type { EnabledTransitions, TakenTransition, TransitionList } from '../enabledTransitions.ts'
+import type { EnabledTransitionFinder, TakenTransition, TransitionList } from '../enabledTransitions.ts'
 import type { StateSpace } from '../stateSpace.ts'
 import { isSameVector, type StateVector, type TransitionKind } from '../stateVector.ts'
 import type { VerdictCache } from '../verdictCache.ts'
@@ -14,7 +14,7 @@ export class AmpleSetReducer<S, M, T, C> {
 
   constructor(
     space: StateSpace<S, M, T, C>,
-    enabled: EnabledTransitions<S, M, T, C>,
+    enabled: EnabledTransitionFinder<S, M, T, C>,
     verdicts: VerdictCache<S, M, T, C>,
   ) {
     this.#source = { space, enabled, messages: [], timers: [] }

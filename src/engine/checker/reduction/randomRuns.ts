@@ -1,5 +1,5 @@
 import { RandomStream } from '../../kernel/random.ts'
-import type { EnabledTransitions, TakenTransition } from '../enabledTransitions.ts'
+import type { EnabledTransitionFinder, TakenTransition } from '../enabledTransitions.ts'
 import type { StateSpace } from '../stateSpace.ts'
 import type { StateVector, TransitionKind } from '../stateVector.ts'
 import type { AmpleSetReducer } from './ampleSets.ts'
@@ -16,7 +16,7 @@ const MAX_CHOICES_PER_RUN = 200
  */
 export class RandomRunViolationFinder<S, M, T, C> {
   readonly #space: StateSpace<S, M, T, C>
-  readonly #enabled: EnabledTransitions<S, M, T, C>
+  readonly #enabled: EnabledTransitionFinder<S, M, T, C>
   readonly #ample: AmpleSetReducer<S, M, T, C> | undefined
   /** The seed is fixed, so that a search always gives the same result. */
   readonly #random = new RandomStream(1, 'choices')
@@ -27,7 +27,7 @@ export class RandomRunViolationFinder<S, M, T, C> {
 
   constructor(
     space: StateSpace<S, M, T, C>,
-    enabled: EnabledTransitions<S, M, T, C>,
+    enabled: EnabledTransitionFinder<S, M, T, C>,
     ample: AmpleSetReducer<S, M, T, C> | undefined,
   ) {
     this.#space = space

@@ -1,4 +1,4 @@
-import type { EnabledTransitions, TakenTransition } from '../enabledTransitions.ts'
+import type { EnabledTransitionFinder, TakenTransition } from '../enabledTransitions.ts'
 import type { StateSpace } from '../stateSpace.ts'
 import type { StateVector } from '../stateVector.ts'
 
@@ -13,7 +13,7 @@ const MAX_REPLAYED_TRANSITIONS = 10_000
 export function* shortenCounterexamplePath<S, M, T, C>(
   original: readonly TakenTransition[],
   { successors }: StateSpace<S, M, T, C>,
-  enabled: EnabledTransitions<S, M, T, C>,
+  enabled: EnabledTransitionFinder<S, M, T, C>,
   isViolation: (row: StateVector) => boolean,
 ): Generator<readonly TakenTransition[]> {
   let path = original

@@ -1,4 +1,4 @@
-import type { EnabledTransitions } from '../enabledTransitions.ts'
+import type { EnabledTransitionFinder } from '../enabledTransitions.ts'
 import type { StateSpace } from '../stateSpace.ts'
 import type { StateVector } from '../stateVector.ts'
 import { StateVectorHash } from '../storage/visitedStates.ts'
@@ -10,7 +10,7 @@ import { type AmpleSetSearchData, LazyAmpleSetContext } from './ampleSetContext.
 export class StateKeyHasher<S, M, T, C> {
   readonly #source: AmpleSetSearchData<S, M, T, C>
 
-  constructor(space: StateSpace<S, M, T, C>, enabled: EnabledTransitions<S, M, T, C>) {
+  constructor(space: StateSpace<S, M, T, C>, enabled: EnabledTransitionFinder<S, M, T, C>) {
     this.#source = { space, enabled, messages: [], timers: [] }
   }
 

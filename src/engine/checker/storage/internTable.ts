@@ -1,5 +1,5 @@
-import { ESTIMATED_HEAP_BYTES, type MemoryBudget } from '../memoryBudget.ts'
-import { hashData, isEqualData, shareUnchangedParts } from './plainData.ts'
+import { ESTIMATED_HEAP_BYTES_PER_ITEM, type MemoryBudget } from '../memoryBudget.ts'
+import { deduplicateAndCountNewBytes, hashData, isEqualData } from './plainData.ts'
 
 const NO_ID = -1
 
@@ -29,8 +29,9 @@ export class ValueInterningTable<V> {
     const newest = this.#newestByHash.get(hash) ?? NO_ID
     for (let id = newest; id !== NO_ID; id = this.#olderWithSameHash[id] as number)
       if (isEqualData(key, this.#keys[id])) return id
-    const bytes = shareUnchangedParts(value, earlier) + shareUnchangedParts(key, key === value ? key : undefined)
-    this.#memory?.allocate(ESTIMATED_HEAP_BYTES.cacheEntry + bytes)
+    const bytes =
+      deduplicateAndCountNewBytes(value, earlier) + deduplicateAndCountNewBytes(key, key === value ? key : undefined)
+    this.#memory?.allocate(ESTIMATED_HEAP_BYTES_PER_ITEM.cacheEntry + bytes)
     this.#newestByHash.set(hash, this.values.length)
     this.#olderWithSameHash.push(newest)
     this.#keys.push(key)

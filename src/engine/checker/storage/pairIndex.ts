@@ -10,7 +10,7 @@ const MAX_LOAD = 0.7
  * Assigns the indices 0, 1, 2, … to pairs of 32-bit integers, in the order in which the pairs are added. It is an
  * open-addressing hash table in one typed array, so a lookup allocates nothing and usually reads one cache line.
  */
-export class IntegerPairNumbering {
+export class IntegerPairInterningTable {
   size = 0
   #slots = new Int32Array(SLOT_LENGTH * INITIAL_SLOTS)
   #slotMask = INITIAL_SLOTS - 1

@@ -81,7 +81,7 @@ const [CONTAINER_BYTES, FIELD_BYTES] = [56, 10]
  * of `earlier`. Returns the estimated heap bytes of the parts that are not shared, or 0 if the two values are equal.
  * Here the order of fields matters, because a handler can observe it.
  */
-export function shareUnchangedParts(value: unknown, earlier: unknown): number {
+export function deduplicateAndCountNewBytes(value: unknown, earlier: unknown): number {
   if (value === earlier) return 0
   if (!isContainer(value)) return typeof value === 'string' ? 1 + value.length : 1
   if (Array.isArray(value)) return shareItems(value, Array.isArray(earlier) ? earlier : undefined)
@@ -93,7 +93,7 @@ function shareItems(items: unknown[], earlier: readonly unknown[] | undefined): 
   for (let i = 0; i < items.length; i++) {
     const earlierItem = earlier?.[i]
     if (items[i] === earlierItem) continue
-    const bytes = shareUnchangedParts(items[i], earlierItem)
+    const bytes = deduplicateAndCountNewBytes(items[i], earlierItem)
     if (bytes === 0 && !Object.isFrozen(items)) items[i] = earlierItem
     newBytes += bytes
   }
@@ -112,7 +112,7 @@ function shareFields(record: Container, earlier: Container | undefined): number 
     fields++
     const earlierField = earlier?.[name]
     if (record[name] === earlierField) continue
-    const bytes = shareUnchangedParts(record[name], earlierField)
+    const bytes = deduplicateAndCountNewBytes(record[name], earlierField)
     if (bytes === 0 && !Object.isFrozen(record)) record[name] = earlierField
     newBytes += bytes
   }

@@ -1,5 +1,5 @@
-import { ESTIMATED_HEAP_BYTES, MemoryBudget } from '../memoryBudget.ts'
-import { IntegerPairNumbering } from './pairIndex.ts'
+import { ESTIMATED_HEAP_BYTES_PER_ITEM, MemoryBudget } from '../memoryBudget.ts'
+import { IntegerPairInterningTable } from './pairIndex.ts'
 
 /**
  * A 64-bit hash of a state vector, computed as the sum of one hash per call of `add`. A sum ignores order. So numbers
@@ -29,13 +29,13 @@ export class StateVectorHash {
  * same hash count as one. Among a million states, the chance of a collision is about one in 37 million.
  */
 export class VisitedStateSet {
-  readonly #hashes: IntegerPairNumbering
+  readonly #hashes: IntegerPairInterningTable
   /** Two numbers for each state: the index of its parent, and the transition from the parent. */
   #origins = new Float64Array(1024)
   readonly #memory: MemoryBudget
 
   constructor(memory = new MemoryBudget()) {
-    this.#hashes = new IntegerPairNumbering(memory)
+    this.#hashes = new IntegerPairInterningTable(memory)
     this.#memory = memory
   }
 
@@ -55,7 +55,7 @@ export class VisitedStateSet {
     }
     this.#origins[2 * index] = parent
     this.#origins[2 * index + 1] = event
-    this.#memory.allocate(ESTIMATED_HEAP_BYTES.state)
+    this.#memory.allocate(ESTIMATED_HEAP_BYTES_PER_ITEM.state)
     return index
   }
 

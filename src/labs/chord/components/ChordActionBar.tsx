@@ -7,7 +7,11 @@ import { Button } from '../../../ui/controls/Button.tsx'
 import { useStableValue } from '../../../ui/hooks/useStableValue.ts'
 import { ActionBar } from '../../../ui/stage/ActionBar.tsx'
 import { DhtActionForms, findLatestLookup } from '../../dht/DhtActionForms.tsx'
-import { createIdentifierFormField, hashNamesAndPerformAction, parseIdentifierOrName } from '../../dht/hashedNames.ts'
+import {
+  createIdentifierFormField,
+  parseIdentifierOrName,
+  performActionWithHashedNames,
+} from '../../dht/hashedNames.ts'
 import { runMaintenanceOnAllNodes } from '../../dht/maintenance.ts'
 import { defaultContactNode, listJoinedChordNodes } from '../model/contacts.ts'
 import { isShallowEqualList } from '../model/ringSnapshot.ts'
@@ -37,7 +41,7 @@ export function ChordActionBar({ config, frame, selected }: ChordActionBarProps)
           label="Add a node"
           fields={[{ name: 'node', label: 'Identifier', ...createIdentifierFormField(config.bits), initial: '0' }]}
           onSubmit={({ node }) =>
-            hashNamesAndPerformAction({ do: 'create', node: parseIdentifierOrName(node) }, config.bits, node)
+            performActionWithHashedNames({ do: 'create', node: parseIdentifierOrName(node) }, config.bits, node)
           }
         />
       ) : (

@@ -1,5 +1,5 @@
 import { useMemo } from 'react'
-import { formatKeysForLabel } from '../../../protocols/chord/messages.ts'
+import { formatKeysForMessageLabel } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { type DisplayedStepDetails, findFieldChangeInCurrentStep } from '../../../scene/frameFocus.ts'
 import { useView } from '../../../store/view.ts'
@@ -79,7 +79,7 @@ export function ChordNodeCards({ frame, focus, size, hasTwoColumns, isFull, show
               ) : keyCount > 0 && keyCount <= MAX_LISTED_KEYS ? (
                 <small className={styles.keys}>
                   {keyCount === 1 ? 'key' : 'keys'}
-                  <StoredKeyList id={id} keys={state.keys} formatTooltip={formatKeysForLabel} focus={focus} />
+                  <StoredKeyList id={id} keys={state.keys} formatTooltip={formatKeysForMessageLabel} focus={focus} />
                 </small>
               ) : (
                 <small className={styles.owned}>

@@ -12,7 +12,7 @@ import type { RingSidePanelLayout } from '../layout/sidePanelLayout.ts'
 import { hasFullWidthNodeCards, hasNodeCardsOnBothSides } from '../layout/stageLayout.ts'
 import { buildChordStageShapes, hasNoLabelsOrPathsOutsideRing } from '../layout/stageShapes.ts'
 import { findCurrentWrongLookupResult, findVisibleSameKeyLookupPair } from '../model/lookupComparison.ts'
-import { findPointerChangesDuringRun } from '../model/pointerChanges.ts'
+import { findPointerChangesSinceCrashOrStart } from '../model/pointerChanges.ts'
 import { isRingBroken } from '../model/ringCycles.ts'
 import { listChordToggles } from '../model/ringToggles.ts'
 import { describeWrongLookup } from '../model/wrongLookupResult.ts'
@@ -38,7 +38,7 @@ import { usePanToActiveRingNode, useRingViewport } from './ring/useRingViewport.
 import { SuccessorListPanel } from './successor-lists/SuccessorListPanel.tsx'
 import { useChordStageLayout } from './useChordStageLayout.ts'
 import { useInspectedChordNode } from './useInspectedNode.ts'
-import { useLookupPathSelection } from './useLookupPathSelection.ts'
+import { useVisibleLookupPaths } from './useVisibleLookupPaths.ts'
 
 /** After every step, the stage checks whether the ring has split, unless the ring has more nodes than this. */
 const MAX_NODES_FOR_SPLIT_CHECK = 64
@@ -62,7 +62,7 @@ function Stage({ opened }: { opened: ChordRun }) {
   const stage = useStage(useMemo(() => listChordToggles(config), [config]))
   const { box, size, presenting, toggles } = stage
   const clicked = stage.chosen as DhtId | undefined
-  const [shownPaths] = useLookupPathSelection()
+  const [shownPaths] = useVisibleLookupPaths()
   const comparison = useMemo(() => findVisibleSameKeyLookupPair(frame, config), [frame, config])
   const wrongAnswer = useMemo(() => findCurrentWrongLookupResult(frame), [frame])
   const broken = useMemo(() => frame.addresses.length <= MAX_NODES_FOR_SPLIT_CHECK && isRingBroken(frame), [frame])
@@ -83,7 +83,7 @@ function Stage({ opened }: { opened: ChordRun }) {
 
   const isAtEnd = isAtEndOfRun(opened)
   const runChanges = useMemo(
-    () => (isAtEnd && !hasSidePanel ? findPointerChangesDuringRun(frame) : undefined),
+    () => (isAtEnd && !hasSidePanel ? findPointerChangesSinceCrashOrStart(frame) : undefined),
     [isAtEnd, hasSidePanel, frame],
   )
   const showsWholeRun = runChanges !== undefined

@@ -2,9 +2,9 @@ import type { ChordConfig } from '../../../protocols/chord/config.ts'
 import type { ChordState } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { DisplayedStepDetails } from '../../../scene/frameFocus.ts'
-import { renderValueChange, ValueDiff } from '../../../ui/panes/ValueDiff.tsx'
+import { renderValueOrDiff, ValueDiff } from '../../../ui/panes/ValueDiff.tsx'
 import { DataTable, TableView } from '../../../ui/stage/TableView.tsx'
-import { selectRingTableRows } from '../../dht/selectRingTableRows.ts'
+import { selectNodesForRingTable } from '../../dht/selectNodesForRingTable.ts'
 import { buildFingerRows, formatFingerStartFormula } from '../model/fingerRows.ts'
 import { formatOwnedKeyRange } from '../model/nodeText.ts'
 import { getRingNodeStatus } from '../model/ringSnapshot.ts'
@@ -26,7 +26,7 @@ interface ChordTableViewProps {
  * The table view of the ring. It shows the same data as the figure, for screen readers and for reading exact values.
  */
 export function ChordTableView({ frame, focus, ids, config, selected }: ChordTableViewProps) {
-  const shown = selectRingTableRows(ids, focus.nodes as readonly DhtId[], selected)
+  const shown = selectNodesForRingTable(ids, focus.nodes as readonly DhtId[], selected)
   const selectedState = selected === undefined ? undefined : frame.state(selected)
   const hasLists = config.successors > 1
   return (
@@ -69,7 +69,7 @@ export function ChordTableView({ frame, focus, ids, config, selected }: ChordTab
                 i + (config.firstFinger ?? 0),
                 `${formatFingerStartFormula(selected, i, config.bits)} = ${start}`,
                 `[${start}, ${end})`,
-                before === after ? (after ?? 'not set') : renderValueChange(before ?? 'none', after ?? 'none'),
+                before === after ? (after ?? 'not set') : renderValueOrDiff(before ?? 'none', after ?? 'none'),
               ],
             }),
           )}

@@ -4,7 +4,7 @@ import { type ChordLookupProgress, formatLookupProgress, type SameKeyLookupPair 
 import type { ChordFrame, ChordScenario } from '../typedRun.ts'
 import styles from './LookupPathComparisonPanel.module.css'
 import { MeanHopsPlot } from './MeanHopsPlot.tsx'
-import { type LookupPathSelection, useLookupPathSelection } from './useLookupPathSelection.ts'
+import { useVisibleLookupPaths, type VisibleLookupPaths } from './useVisibleLookupPaths.ts'
 
 /** The number of nodes shown at the start and at the end of a long path. */
 const HEAD_NODES = 5
@@ -56,9 +56,9 @@ export function LookupPathComparisonPanel({ comparison, frame, scenario, hasPlot
 }
 
 function PathSwitch({ lookups }: { lookups: readonly ChordLookupProgress[] }) {
-  const [shown, show] = useLookupPathSelection()
+  const [shown, show] = useVisibleLookupPaths()
   const differ = lookups[0]?.routing !== lookups[1]?.routing
-  const options: readonly (readonly [LookupPathSelection, string])[] = [
+  const options: readonly (readonly [VisibleLookupPaths, string])[] = [
     ['first', differ ? 'Fingers' : 'First'],
     ['second', differ ? 'Successors' : 'Second'],
     ['both', 'Both'],

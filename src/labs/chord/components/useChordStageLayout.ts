@@ -3,7 +3,7 @@ import type { ChordConfig } from '../../../protocols/chord/config.ts'
 import type { PixelBounds } from '../../../scene/graphics/camera.ts'
 import { ComparedRunLetterContext } from '../../../store/compareSide.ts'
 import { STAGE_PHONE_BREAKPOINT_px } from '../../../ui/stage/fitFigureIntoStage.ts'
-import { StackLayerNodeMenuContext } from '../../../ui/stage/stackLayerContext.ts'
+import { NodeMenusInStackLayerContext } from '../../../ui/stage/stackLayerContext.ts'
 import type { StageState } from '../../../ui/stage/useStage.ts'
 import type { RingLayout } from '../../dht/ring/ringGeometry.ts'
 import { areRingNodesDrawnAsDots } from '../../dht/ring/ringNodes.ts'
@@ -35,7 +35,7 @@ export function useChordStageLayout(
   const hasSummary =
     !areRingNodesDrawnAsDots(nodeCount) &&
     use(ComparedRunLetterContext) === undefined &&
-    use(StackLayerNodeMenuContext) === undefined &&
+    use(NodeMenusInStackLayerContext) === undefined &&
     !presenting
   return useMemo(() => {
     if (size === undefined) return undefined

@@ -13,7 +13,7 @@ import {
   buildFingerRows,
   findFormerFingerTargets,
   formatFingerArrowLabel,
-  getFingerNumberingBase,
+  getFirstFingerNumber,
   groupFingersByTarget,
 } from '../model/fingerRows.ts'
 import { candidateFingerLabelPositions, rectsAlongCurve } from './fingerLabelPositions.ts'
@@ -58,7 +58,7 @@ export function layOutFingerArrows(
 ): FingerArrow[] {
   const state = frame.state(id)
   if (state === undefined || frame.status(id) !== 'up') return []
-  const firstFinger = getFingerNumberingBase(frame)
+  const firstFinger = getFirstFingerNumber(frame)
   const unlabeledArrowTo = (to: DhtId, tone: FingerArrow['tone']): FingerArrow => {
     const curve = fingerArrowCurve(layout, id, to, radiusOf(id), radiusOf(to))
     return { from: id, to, label: '', labelAt: curve.from, curve, tone }
@@ -117,11 +117,11 @@ function placeLabel(
   return mayCoverRing ? free[0] : free.find(isClearOfBand)
 }
 
-export const hasFingerLabel = ({ label }: FingerArrow): boolean => label !== ''
+export const isFingerArrowLabeled = ({ label }: FingerArrow): boolean => label !== ''
 
 /** Returns the rectangle of a finger's label that is centered on `at`. */
 export const fingerLabelRect = (label: string, at: Point, zoom: number): PixelRect =>
   rectCenteredAt(at, fingerLabelWidth(label, zoom), FINGER_LABEL_SIZE.height * zoom)
 
 export const fingerLabelRects = (fingers: readonly FingerArrow[], zoom: number): PixelRect[] =>
-  fingers.filter(hasFingerLabel).map(({ label, labelAt }) => fingerLabelRect(label, labelAt, zoom))
+  fingers.filter(isFingerArrowLabeled).map(({ label, labelAt }) => fingerLabelRect(label, labelAt, zoom))

@@ -2,8 +2,8 @@ import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { PixelBounds } from '../../../scene/graphics/camera.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import { clamp, formatSvgPoint, type Point } from '../../../scene/graphics/geometry.ts'
-import { clockwiseAngle, type RingLayout, ringAngleOf, ringPointAtAngle } from '../../dht/ring/ringGeometry.ts'
-import type { FingerRange, FingerRow } from '../model/fingerRows.ts'
+import { clockwiseAngle, type RingLayout, ringAngleAtId, ringPointAtAngle } from '../../dht/ring/ringGeometry.ts'
+import type { FingerIndexRange, FingerRow } from '../model/fingerRows.ts'
 
 /**
  * The distance from the ring to the arcs that show the finger intervals, in pixels before zoom. If labels occupy the
@@ -35,7 +35,7 @@ export function fingerIntervalSvgPath(layout: RingLayout, start: DhtId, end: Dht
   const radius = layout.radius + offset
   const span = clockwiseAngle(layout, start, end)
   const sweep = span - Math.min(span / 2, END_GAP / radius)
-  const from = ringAngleOf(layout, start)
+  const from = ringAngleAtId(layout, start)
   const [a, b] = [ringPointAtAngle(layout, from, offset), ringPointAtAngle(layout, from + sweep, offset)]
   return `M${formatSvgPoint(a)}A${radius} ${radius} 0 ${sweep > Math.PI ? 1 : 0} 1 ${formatSvgPoint(b)}`
 }
@@ -47,7 +47,7 @@ export function fingerIntervalSvgPath(layout: RingLayout, start: DhtId, end: Dht
 export function layOutFingerIntervalLabels(
   layout: RingLayout,
   rows: readonly FingerRow[],
-  highlighted: FingerRange | undefined,
+  highlighted: FingerIndexRange | undefined,
   bounds: PixelBounds,
 ): FingerIntervalLabel[] {
   const zoom = Math.max(1, layout.zoom)
@@ -72,7 +72,7 @@ export function layOutFingerIntervalLabels(
   }
   const [first, last] = highlighted === undefined ? [] : [rows[highlighted.first], rows[highlighted.last]]
   if (first !== undefined && last !== undefined) {
-    const from = ringAngleOf(layout, first.start)
+    const from = ringAngleAtId(layout, first.start)
     placeFirstFree([`start ${first.start}`, `${first.start}`].map((text) => labelAt(text, from, true)))
     const span = clockwiseAngle(layout, first.start, last.end)
     const middle = from + span / 2
@@ -87,6 +87,6 @@ export function layOutFingerIntervalLabels(
     )
   }
   for (const { start } of rows.toReversed())
-    if (start !== first?.start) placeFirstFree([labelAt(`${start}`, ringAngleOf(layout, start), false)])
+    if (start !== first?.start) placeFirstFree([labelAt(`${start}`, ringAngleAtId(layout, start), false)])
   return labels
 }

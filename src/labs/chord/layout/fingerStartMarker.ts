@@ -2,7 +2,7 @@ import { fingerStart } from '../../../protocols/chord/node/fixFingers.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import { distance, isRectClearOfObstacles, type PixelRect, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
-import { KEY_RANGE_BAND_WIDTH, type RingLayout, ringPointOf } from '../../dht/ring/ringGeometry.ts'
+import { KEY_RANGE_BAND_WIDTH, type RingLayout, ringPointAtId } from '../../dht/ring/ringGeometry.ts'
 import { findIndexOfFingerUsedInStep } from '../model/fingerSearch.ts'
 import type { ChordFrame } from '../typedRun.ts'
 import { rectsCoveredByMessages } from './avoidMessages.ts'
@@ -31,7 +31,7 @@ export function layOutFingerStartMarker(frame: ChordFrame, layout: RingLayout, s
   const start = fingerStart(node, i, layout.size)
   const obstacles = shapes ? collectRingLabelObstacles(shapes, layout.zoom) : []
   const label = placeLabel(layout, `${node} + 2${i} = ${start}`, start, obstacles)
-  return { node, i, start, at: ringPointOf(layout, start), label }
+  return { node, i, start, at: ringPointAtId(layout, start), label }
 }
 
 /**
@@ -43,7 +43,7 @@ function placeLabel(layout: RingLayout, sum: string, start: DhtId, obstacles: re
   for (const text of [sum, `${start}`]) {
     const width = estimateTextWidth(text, FONT_SIZE * zoom)
     for (const depth of LABEL_DEPTHS) {
-      const at = ringPointOf(layout, start, -depth * zoom)
+      const at = ringPointAtId(layout, start, -depth * zoom)
       const anchor = at.x < centre.x ? ('start' as const) : ('end' as const)
       const middle = { x: at.x + (anchor === 'start' ? width : -width) / 2, y: at.y }
       const end = { x: 2 * middle.x - at.x, y: at.y }

@@ -1,7 +1,7 @@
 import { sum } from 'd3-array'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
-import type { FingerRange } from '../model/fingerRows.ts'
+import type { FingerIndexRange } from '../model/fingerRows.ts'
 import { type FingerRow, isFingerChanged } from '../model/fingerRows.ts'
 import type { FingerCheckResult } from '../model/fingerSearch.ts'
 import { type FingerTableModel, fingerRangesOverlap } from '../model/fingerTable.ts'
@@ -10,7 +10,7 @@ import { type FingerTableModel, fingerRangesOverlap } from '../model/fingerTable
  * One row of the displayed finger table. It shows one finger, or several consecutive fingers that point to the same
  * node.
  */
-export interface DisplayedFingerRow extends FingerRange, Omit<FingerRow, 'i'> {
+export interface DisplayedFingerRow extends FingerIndexRange, Omit<FingerRow, 'i'> {
   readonly isStale: boolean
   readonly result: FingerCheckResult | undefined
 }
@@ -115,7 +115,7 @@ function stripLayout(table: FingerTableModel, width: number, cellWidth: number):
  * table fits in `max` rows.
  */
 function mergeRows({ rows, stale, search, highlight }: FingerTableModel, max: number): DisplayedFingerRow[] {
-  const isHighlighted = (range: FingerRange) => highlight !== undefined && fingerRangesOverlap(range, highlight)
+  const isHighlighted = (range: FingerIndexRange) => highlight !== undefined && fingerRangesOverlap(range, highlight)
   const lines: DisplayedFingerRow[] = []
   for (const { i, ...row } of rows) {
     const line = { ...row, first: i, last: i, isStale: stale.has(i), result: search?.results.get(i) }

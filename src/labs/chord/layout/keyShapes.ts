@@ -1,9 +1,9 @@
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { DisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import { distance, type Point } from '../../../scene/graphics/geometry.ts'
-import { keyRangeBandSvgPath, type RingLayout, ringPointOf } from '../../dht/ring/ringGeometry.ts'
+import { keyRangeBandSvgPath, type RingLayout, ringPointAtId } from '../../dht/ring/ringGeometry.ts'
 import { areRingNodesDrawnAsDots, ringNodeRadius } from '../../dht/ring/ringNodes.ts'
-import { chordQueryIn } from '../model/chordQueryIn.ts'
+import { getChordQueryFromMessage } from '../model/getChordQueryFromMessage.ts'
 import { getKeyRangeStart, listStoredRingKeys, type RingSnapshot } from '../model/ringSnapshot.ts'
 import type { RingViewport } from './ringViewport.ts'
 
@@ -73,7 +73,7 @@ export interface ChordLookupTarget {
 /** Returns the target of the query in the next or last message, or undefined if that message has no query. */
 export function findChordLookupTarget({ nextArrival, lastStep }: DisplayedStepDetails): ChordLookupTarget | undefined {
   const message = [nextArrival, lastStep].find((step) => step?.messageId != null)?.input
-  const query = chordQueryIn(message)
+  const query = getChordQueryFromMessage(message)
   return query && { key: query.key, isKey: query.do !== 'finger' && query.do !== 'join' }
 }
 
@@ -89,7 +89,7 @@ export function layOutRingKeys(
   return Array.from(keys, (key) => {
     const isLookupTarget = key === target?.key
     const isIdentifierOnly = isLookupTarget && !target.isKey && !stored.includes(key)
-    const at = ringPointOf(layout, key)
+    const at = ringPointAtId(layout, key)
     return { key, at, covered: !usesCanvas && isCovered(snapshot, layout, at), isLookupTarget, isIdentifierOnly }
   })
 }
@@ -110,7 +110,7 @@ function isCovered({ ids }: RingSnapshot, layout: RingLayout, at: Point): boolea
     !areRingNodesDrawnAsDots(ids.length) &&
     ids.some((id, i) => {
       const radius = ringNodeRadius(layout, ids, i)
-      return radius > 1.5 * reach && distance(ringPointOf(layout, id), at) < radius + reach
+      return radius > 1.5 * reach && distance(ringPointAtId(layout, id), at) < radius + reach
     })
   )
 }

@@ -1,6 +1,6 @@
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import { isRectClearOfObstacles, type Point, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
-import { ringDirectionOf, ringPointOf } from '../../dht/ring/ringGeometry.ts'
+import { ringPointAtId, unitVectorTowardRingId } from '../../dht/ring/ringGeometry.ts'
 import { collectRingLabelObstacles } from './fingerStartMarker.ts'
 import type { ChordRingShapes } from './ringShapes.ts'
 
@@ -25,10 +25,10 @@ export function layOutLookupKeyLabel(
   const { layout } = shapes.scene
   const { key } = target
   const [width, height] = [estimateTextWidth(String(key), LOOKUP_KEY_FONT_SIZE), LOOKUP_KEY_FONT_SIZE]
-  const direction = ringDirectionOf(layout, key)
+  const direction = unitVectorTowardRingId(layout, key)
   const toCenter = (Math.abs(direction.x) * width + Math.abs(direction.y) * height) / 2
   const obstacles = collectRingLabelObstacles(shapes, layout.zoom)
-  const at = LABEL_GAPS.map((gap) => ringPointOf(layout, key, -(gap + toCenter) * layout.zoom)).find((point) =>
+  const at = LABEL_GAPS.map((gap) => ringPointAtId(layout, key, -(gap + toCenter) * layout.zoom)).find((point) =>
     isRectClearOfObstacles(rectCenteredAt(point, width * layout.zoom, height * layout.zoom), obstacles),
   )
   return at && { key, at }

@@ -3,14 +3,14 @@ import type { ChordConfig } from '../../../protocols/chord/config.ts'
 import type { ChordRoutingMethod } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { curveToSvgPath, type Point, pointOnCurve } from '../../../scene/graphics/geometry.ts'
-import { clockwiseAngle, type RingLayout, ringAngleOf, ringPointOf } from '../../dht/ring/ringGeometry.ts'
+import { clockwiseAngle, type RingLayout, ringAngleAtId, ringPointAtId } from '../../dht/ring/ringGeometry.ts'
 import {
   distanceFromRingToFigureEdge,
   fingerArrowCurve,
   ringMessageCurve,
   smoothPathThrough,
 } from '../../dht/ring/ringPointers.ts'
-import type { LookupPathSelection } from '../components/useLookupPathSelection.ts'
+import type { VisibleLookupPaths } from '../components/useVisibleLookupPaths.ts'
 import type { SameKeyLookupPair } from '../model/lookupComparison.ts'
 
 const SAMPLES = 24
@@ -32,12 +32,12 @@ function layOutHopArcOutsideRing(layout: RingLayout, from: number, to: number, r
   // Limit the height so that the hop's number stays inside the figure.
   const height = Math.min(
     tallest,
-    distanceFromRingToFigureEdge(layout, ringAngleOf(layout, from) + span / 2) - HOP_NUMBER_HALF_HEIGHT * zoom,
+    distanceFromRingToFigureEdge(layout, ringAngleAtId(layout, from) + span / 2) - HOP_NUMBER_HALF_HEIGHT * zoom,
   )
   const at = (t: number) => {
     const lift = Math.sin(Math.PI * t) ** 0.7
     const foot = 0.7 * (rFrom * (1 - t) + rTo * t)
-    return ringPointOf(layout, (from + steps * (first + (last - first) * t)) % size, foot + (height - foot) * lift)
+    return ringPointAtId(layout, (from + steps * (first + (last - first) * t)) % size, foot + (height - foot) * lift)
   }
   const points = range(SAMPLES + 1).map((i) => at(i / SAMPLES))
   return { path: smoothPathThrough(points), crest: at(0.5) }
@@ -69,7 +69,7 @@ export function layOutLookupPaths(
   layout: RingLayout,
   radiusOf: (id: DhtId) => number,
   mode: ChordConfig['mode'],
-  shown: LookupPathSelection,
+  shown: VisibleLookupPaths,
 ): NumberedLookupHopArrow[] {
   return lookups.flatMap(({ path, operation, routing }, index) => {
     if (lookups.length === 2 && shown !== 'both' && shown !== (['first', 'second'] as const)[index]) return []

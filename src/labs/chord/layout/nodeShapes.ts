@@ -4,7 +4,7 @@ import { sortIdsAscending } from '../../../protocols/dht/identifiers.ts'
 import type { DisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import type { BezierCurve, PixelRect } from '../../../scene/graphics/geometry.ts'
 import { clamp, type Point, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
-import { type RingLayout, ringPointOf } from '../../dht/ring/ringGeometry.ts'
+import { type RingLayout, ringPointAtId } from '../../dht/ring/ringGeometry.ts'
 import type { RingNodeLabel } from '../../dht/ring/ringLabels.ts'
 import { ringLabelPosition, ringLabelsOverlap } from '../../dht/ring/ringLabels.ts'
 import { areRingNodesDrawnAsDots, idFitsInsideNode, ringNodeRadius } from '../../dht/ring/ringNodes.ts'
@@ -75,7 +75,7 @@ export function layOutRingNodes(
     const hasLabelInside = idFitsInsideNode({ ...layout, zoom: layout.zoom / zoom }, plain / zoom, count)
     const needsLabel = isEnlarged || id === hovered || (usesCanvas && onRoute.has(id))
     const labelAt = !hasLabelInside && needsLabel ? placeLabel(layout, id, enlarged, labels) : undefined
-    const at = ringPointOf(layout, id)
+    const at = ringPointAtId(layout, id)
     const status = snapshot.statuses[index] as RingNodeStatus
     return [{ id, at, radius, status, labelAt, hasLabelInside, active, selected: id === selected }]
   })
@@ -110,7 +110,7 @@ export type JoiningNodeShape = Pick<RingNodeShape, 'id' | 'at' | 'radius'> & { r
 export function layOutJoiningNode({ snapshot, layout }: RingViewport, id: DhtId): JoiningNodeShape {
   const ids = sortIdsAscending([...snapshot.ids, id])
   const radius = ringNodeRadius(layout, ids, ids.indexOf(id))
-  const at = ringPointOf(layout, id)
+  const at = ringPointAtId(layout, id)
   const fitsInside = idFitsInsideNode(layout, radius, ids.length)
   return { id, at, radius, nameAt: fitsInside ? at : ringLabelPosition(layout, id, radius) }
 }

@@ -10,7 +10,7 @@ const NOTE_HEIGHT = 44
 const CANDIDATE_OFFSETS = [0, 0.3, -0.3] as const
 
 /** Returns a y coordinate at which a note inside the ring covers no arrow or message, or undefined if there is none. */
-export function findYPositionForNoteInRing({
+export function findFreeYPositionInsideRing({
   scene,
   pointers,
   route,

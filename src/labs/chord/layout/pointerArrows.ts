@@ -2,7 +2,7 @@ import type { ChordState } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { findFieldChangeInCurrentStep } from '../../../scene/frameFocus.ts'
 import { type BezierCurve, curveToSvgPath, distance } from '../../../scene/graphics/geometry.ts'
-import { ringPointOf } from '../../dht/ring/ringGeometry.ts'
+import { ringPointAtId } from '../../dht/ring/ringGeometry.ts'
 import { areRingNodesDrawnAsDots } from '../../dht/ring/ringNodes.ts'
 import { predecessorArrowCurve, successorPointerPath } from '../../dht/ring/ringPointers.ts'
 import type { ChordPointerName } from '../model/pointerChanges.ts'
@@ -50,7 +50,7 @@ export function layOutPointerArrows(
   const add = (kind: ChordPointerName, tone: RingPointerArrow['tone'], from: DhtId, to: unknown) => {
     const isSuccessor = kind === 'successor'
     if (typeof to !== 'number' || (to === from && !isSuccessor)) return
-    const length = distance(ringPointOf(layout, from), ringPointOf(layout, to))
+    const length = distance(ringPointAtId(layout, from), ringPointAtId(layout, to))
     if (dense && tone === 'plain' && to !== from && length < MIN_POINTER_LENGTH * layout.zoom) return
     const pathTo = (end: number) => successorPointerPath(layout, from, end, radiusOf(from), radiusOf(to))
     const curveTo = (end: number) => predecessorArrowCurve(layout, from, end, radiusOf(from), radiusOf(to))

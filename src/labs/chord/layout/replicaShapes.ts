@@ -3,11 +3,11 @@ import type { ChordState } from '../../../protocols/chord/messages.ts'
 import { type DhtId, inHalfOpenInterval } from '../../../protocols/dht/identifiers.ts'
 import { type DisplayedStepDetails, findFieldChangeInCurrentStep } from '../../../scene/frameFocus.ts'
 import type { Point } from '../../../scene/graphics/geometry.ts'
-import { type RingLayout, ringPointOf } from '../../dht/ring/ringGeometry.ts'
+import { type RingLayout, ringPointAtId } from '../../dht/ring/ringGeometry.ts'
 import { getOldAndNewStoredKeys } from '../../dht/storedKeyChange.ts'
 
 /** A stored key, drawn beside the node that stores it. */
-export interface KeyBesideNodeShape {
+export interface StoredKeyShape {
   readonly node: DhtId
   readonly key: DhtId
   readonly at: Point
@@ -46,17 +46,17 @@ export function layOutKeysBesideNodes(
   ids: readonly DhtId[],
   replicas: number,
   covered: ReadonlySet<DhtId> = new Set(),
-): KeyBesideNodeShape[] {
+): StoredKeyShape[] {
   const shapes = ids.flatMap(layOutKeysOfNode)
   return shapes.length > MAX_SHAPES ? shapes.filter(({ tone }) => tone !== 'plain').slice(0, MAX_SHAPES) : shapes
 
-  function layOutKeysOfNode(id: DhtId): KeyBesideNodeShape[] {
+  function layOutKeysOfNode(id: DhtId): StoredKeyShape[] {
     const state = world.state(id)
     if (state === undefined || world.status(id) !== 'up') return []
     const { before, after, all } = getOldAndNewStoredKeys(focus, id, state.keys)
     const moved = findFieldChangeInCurrentStep(focus, id, 'predecessor')
     const oldPredecessor = moved === undefined ? state.predecessor : (moved.before as DhtId | null)
-    const shapes = all.flatMap((text): Omit<KeyBesideNodeShape, 'at' | 'side'>[] => {
+    const shapes = all.flatMap((text): Omit<StoredKeyShape, 'at' | 'side'>[] => {
       const tone = text in before ? (text in after ? 'plain' : 'gone') : 'come'
       const key = Number(text)
       if (tone === 'plain' && replicas <= 1 && !covered.has(key)) return []
@@ -64,7 +64,7 @@ export function layOutKeysBesideNodes(
       const owns = predecessor === null || inHalfOpenInterval(key, predecessor, id)
       return [{ node: id, key, kind: owns ? 'own' : 'copy', tone }]
     })
-    const side = ringPointOf(layout, id).x < layout.centre.x ? 'left' : 'right'
+    const side = ringPointAtId(layout, id).x < layout.centre.x ? 'left' : 'right'
     const shown = shapes.slice(0, MAX_PER_NODE)
     return shown.map((shape, i) => ({ ...shape, side, at: keyPosition(layout, id, i, shown.length) }))
   }
@@ -76,8 +76,8 @@ export function layOutKeysBesideNodes(
  */
 function keyPosition(layout: RingLayout, id: DhtId, i: number, count: number): Point {
   const { centre, radius, zoom } = layout
-  const isAtSide = Math.abs(ringPointOf(layout, id).y - centre.y) < SIDE_ZONE * radius
-  if (!isAtSide) return ringPointOf(layout, id, (RING_OFFSET + SPACING * i) * zoom)
-  const { x, y } = ringPointOf(layout, id, RING_OFFSET * zoom)
+  const isAtSide = Math.abs(ringPointAtId(layout, id).y - centre.y) < SIDE_ZONE * radius
+  if (!isAtSide) return ringPointAtId(layout, id, (RING_OFFSET + SPACING * i) * zoom)
+  const { x, y } = ringPointAtId(layout, id, RING_OFFSET * zoom)
   return { x, y: y + (i - (count - 1) / 2) * SPACING * zoom }
 }

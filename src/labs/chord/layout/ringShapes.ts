@@ -5,11 +5,11 @@ import type { DisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import { clipCurve, isPointInBounds } from '../../../scene/graphics/camera.ts'
 import { type BezierCurve, distance, type Point, pointOnCurve } from '../../../scene/graphics/geometry.ts'
 import { findHopsOfCurrentRequest, listMessageEndpoints } from '../../dht/ring/requestRoute.ts'
-import { type RingLayout, ringPointOf } from '../../dht/ring/ringGeometry.ts'
+import { type RingLayout, ringPointAtId } from '../../dht/ring/ringGeometry.ts'
 import type { RingNodeLabel } from '../../dht/ring/ringLabels.ts'
 import { areRingNodesDrawnAsDots } from '../../dht/ring/ringNodes.ts'
 import { findNearestRingNode } from '../../dht/ring/ringViewport.ts'
-import type { LookupPathSelection } from '../components/useLookupPathSelection.ts'
+import type { VisibleLookupPaths } from '../components/useVisibleLookupPaths.ts'
 import type { SameKeyLookupPair } from '../model/lookupComparison.ts'
 import { buildRingSnapshot, findNextJoiningNode } from '../model/ringSnapshot.ts'
 import type { ChordToggleValues } from '../model/ringToggles.ts'
@@ -63,7 +63,7 @@ function clipFingerArrows(
   // Place the longest fingers first, because their labels are the most informative and have the most candidate
   // positions.
   return arrows.toReversed().flatMap((arrow): FingerArrow[] => {
-    const length = distance(ringPointOf(layout, arrow.from), ringPointOf(layout, arrow.to))
+    const length = distance(ringPointAtId(layout, arrow.from), ringPointAtId(layout, arrow.to))
     const curve = length < MIN_FINGER_LENGTH * zoom ? undefined : clip(arrow.curve)
     if (curve === undefined) return []
     const width = fingerLabelWidth(arrow.label, zoom)
@@ -147,7 +147,7 @@ export function withComparedLookupPaths(
   shapes: ChordRingShapes,
   comparison: SameKeyLookupPair,
   mode: ChordConfig['mode'],
-  shown: LookupPathSelection,
+  shown: VisibleLookupPaths,
 ): ChordRingShapes {
   const { layout } = shapes.scene
   const radiusOf = createRingNodeRadiusGetter(shapes.nodes, layout.zoom)

@@ -2,7 +2,7 @@ import { analyzeChordRing } from '../../../protocols/chord/checks/ringSurvey.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { DisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import { areRingNodesDrawnAsDots } from '../../dht/ring/ringNodes.ts'
-import type { LookupPathSelection } from '../components/useLookupPathSelection.ts'
+import type { VisibleLookupPaths } from '../components/useVisibleLookupPaths.ts'
 import type { SameKeyLookupPair } from '../model/lookupComparison.ts'
 import type { ChordToggleValues } from '../model/ringToggles.ts'
 import type { ChordFrame, ChordScenario } from '../typedRun.ts'
@@ -20,7 +20,7 @@ export interface ChordStageInputs {
   readonly selected: DhtId | undefined
   readonly hovered: DhtId | undefined
   readonly comparison: SameKeyLookupPair | undefined
-  readonly shownPaths: LookupPathSelection
+  readonly shownPaths: VisibleLookupPaths
   /** Whether the nodes form no ring, or more than one. */
   readonly broken: boolean
   /** Whether `focus` holds the changes of the whole run instead of one step. */

@@ -9,9 +9,9 @@ import { getCategoryStyleForIndex } from '../../../scene/graphics/categoryStyle.
 import {
   RING_MACHINE_LABEL_SPACING,
   type RingLayout,
-  ringAngleOf,
+  ringAngleAtId,
   ringPointAtAngle,
-  ringPointOf,
+  ringPointAtId,
 } from '../../dht/ring/ringGeometry.ts'
 
 /** A physical machine in a ring with virtual nodes. */
@@ -94,14 +94,14 @@ export function layOutMachineLabels(ids: readonly DhtId[], machines: ReadonlyMap
   const { radius, zoom } = layout
   const lettered = ids.filter((id) => machines.has(id))
   const angles = spreadAnglesApart(
-    lettered.map((id) => ringAngleOf(layout, id)),
+    lettered.map((id) => ringAngleAtId(layout, id)),
     (LETTER_SPACING * zoom) / (radius + RING_MACHINE_LABEL_SPACING.outside * zoom),
   )
   return lettered.map((id, i) => {
     const angle = angles[i] as number
     // The line from the node to its letter.
     const leaderLine = [
-      ringPointOf(layout, id, LEADER_LINE.from * zoom),
+      ringPointAtId(layout, id, LEADER_LINE.from * zoom),
       ringPointAtAngle(layout, angle, LEADER_LINE.to * zoom),
     ] as const
     const at = ringPointAtAngle(layout, angle, RING_MACHINE_LABEL_SPACING.outside * zoom)

@@ -8,10 +8,10 @@ import type { ChordFrame } from '../typedRun.ts'
 const MAX_CARDS = 3
 
 /** Returns the slots that a node's card may use, best first. */
-export type NodeCardSlotRanking = (id: DhtId) => readonly number[]
+export type NodeCardSlotRanker = (id: DhtId) => readonly number[]
 
 /** Places the cards in one column, which is filled from the top. */
-export const rankCardSlotsTopToBottom: NodeCardSlotRanking = () => [0, 1, 2]
+export const rankCardSlotsTopToBottom: NodeCardSlotRanker = () => [0, 1, 2]
 
 /**
  * The positions of the four card slots around the ring, as fractions of a full clockwise turn from the top: upper left,
@@ -22,7 +22,7 @@ const SLOT_TURNS = [0.875, 0.625, 0.125, 0.375] as const
 /**
  * Places the cards in four slots around a ring of `size` identifiers. Each card prefers the slot nearest to its node.
  */
-export function rankCardSlotsByDistance(size: number): NodeCardSlotRanking {
+export function rankCardSlotsByDistance(size: number): NodeCardSlotRanker {
   return (id) => {
     const distanceTo = (slot: number) => {
       const gap = Math.abs(id / size - (SLOT_TURNS[slot] as number))
@@ -37,7 +37,7 @@ export function rankCardSlotsByDistance(size: number): NodeCardSlotRanking {
  * computation starts at the latest multiple of this number, such as step 512 for step 600. The fixed starting point
  * gives a step the same slots, no matter how the user reached that step.
  */
-export const MAX_STEPS_REPLAYED_FOR_CARD_SLOTS = 256
+export const CARD_SLOT_RESET_INTERVAL_STEPS = 256
 
 /** The node in each card slot, or undefined for an empty slot. */
 export type NodeCardSlots = readonly (DhtId | undefined)[]
@@ -49,12 +49,12 @@ export type NodeCardSlots = readonly (DhtId | undefined)[]
 export function assignNodeCardSlots(
   frame: ChordFrame,
   chosen: DhtId | undefined,
-  preferredSlots: NodeCardSlotRanking,
+  preferredSlots: NodeCardSlotRanker,
   focus = getDisplayedStepDetails(frame),
 ): NodeCardSlots {
   const recording = frame.recording as Recording<ChordState>
   const number = Math.floor(recording.timelinePositionOf(frame.cursor))
-  const first = number - (number % MAX_STEPS_REPLAYED_FOR_CARD_SLOTS)
+  const first = number - (number % CARD_SLOT_RESET_INTERVAL_STEPS)
   let owners: NodeCardSlots = preferredSlots(0).map(() => undefined)
   const lastSlot = new Map<DhtId | undefined, number>()
   for (let stop = first; stop < number; stop++) {
@@ -83,7 +83,7 @@ function nodesOf(frame: ChordFrame, chosen: DhtId | undefined, focus = getDispla
 function assignSlots(
   before: NodeCardSlots,
   ids: readonly DhtId[],
-  preferredSlots: NodeCardSlotRanking,
+  preferredSlots: NodeCardSlotRanker,
   lastSlot: ReadonlyMap<DhtId | undefined, number>,
 ): NodeCardSlots {
   const owners = [...before]

@@ -41,21 +41,21 @@ export function buildFingerRows(
 }
 
 /** Consecutive fingers, by index. Both ends are included. */
-export interface FingerRange {
+export interface FingerIndexRange {
   readonly first: number
   readonly last: number
 }
 
 /** Consecutive fingers that point to the same node. */
-export interface FingerGroup extends FingerRange {
+export interface FingersWithSameTarget extends FingerIndexRange {
   readonly to: DhtId
   /** Whether the current step changed any of these fingers. */
   readonly changed: boolean
 }
 
 /** Groups consecutive fingers with the same target, and skips fingers that are not set. */
-export function groupFingersByTarget(rows: readonly FingerRow[]): FingerGroup[] {
-  const groups: FingerGroup[] = []
+export function groupFingersByTarget(rows: readonly FingerRow[]): FingersWithSameTarget[] {
+  const groups: FingersWithSameTarget[] = []
   for (const { i, before, after } of rows) {
     if (after === undefined) continue
     const changed = before !== after
@@ -74,15 +74,15 @@ export function findFormerFingerTargets(rows: readonly FingerRow[]): DhtId[] {
 }
 
 /** Formats the numbers of consecutive fingers, such as "5" or "0 to 4". */
-export const formatFingerNumberRange = ({ first, last }: FingerRange, firstFinger: number): string =>
+export const formatFingerNumberRange = ({ first, last }: FingerIndexRange, firstFinger: number): string =>
   first === last ? `${first + firstFinger}` : `${first + firstFinger} to ${last + firstFinger}`
 
 /** Formats the label of a finger arrow, such as "i = 5" or "i = 0 to 4". */
-export const formatFingerArrowLabel = (fingers: FingerRange, firstFinger: number): string =>
+export const formatFingerArrowLabel = (fingers: FingerIndexRange, firstFinger: number): string =>
   `i = ${formatFingerNumberRange(fingers, firstFinger)}`
 
 /** Returns the number that the run's scenario gives to the first finger: 0 or 1. */
-export function getFingerNumberingBase(frame: ChordFrame): number {
+export function getFirstFingerNumber(frame: ChordFrame): number {
   return (frame.recording as { readonly config?: ChordConfig }).config?.firstFinger ?? 0
 }
 

@@ -1,6 +1,6 @@
 import type { Step } from '../../../engine/record/step.ts'
 import type { ChordFact } from '../../../protocols/chord/facts.ts'
-import { formatFingerHopInterval } from '../../../protocols/chord/node/routing.ts'
+import { formatEligibleFingerInterval } from '../../../protocols/chord/node/routing.ts'
 import type { ChordHopWithTestedFingers, TestedFinger } from '../../../protocols/chord/node/traceHop.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { ChordFrame } from '../typedRun.ts'
@@ -28,7 +28,7 @@ export function getFingersTriedForNextHop(frame: ChordFrame, id: DhtId): Fingers
   const hop = hops.find(({ tested }) => tested?.some(({ result }) => result !== 'dead'))
   if (hop === undefined) return undefined
   const tries = new Map(hops.flatMap(({ tested = [] }) => tested).map(({ node, result }) => [node, result]))
-  return { interval: formatFingerHopInterval(id, hop.key, hop.fingerRule), tries }
+  return { interval: formatEligibleFingerInterval(id, hop.key, hop.fingerRule), tries }
 }
 
 /**

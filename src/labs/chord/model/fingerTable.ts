@@ -3,7 +3,7 @@ import { type DhtId, findKeyOwner } from '../../../protocols/dht/identifiers.ts'
 import type { DisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import type { ChordFrame } from '../typedRun.ts'
 import { listJoinedChordNodes } from './contacts.ts'
-import type { FingerRange } from './fingerRows.ts'
+import type { FingerIndexRange } from './fingerRows.ts'
 import { buildFingerRows, type FingerRow, isFingerChanged } from './fingerRows.ts'
 import {
   type FingerCheckResult,
@@ -13,7 +13,7 @@ import {
 } from './fingerSearch.ts'
 
 /** The fingers whose rows, intervals and arrows are highlighted together. */
-export interface FingerHighlight extends FingerRange {
+export interface FingerHighlight extends FingerIndexRange {
   /**
    * `changed`: this step sets the fingers. `used`: this step follows or looks up the finger. `selected`: the user has
    * chosen the fingers with the mouse or keyboard.
@@ -58,7 +58,8 @@ export function buildFingerTableModel(
   return { ...table, highlight: used === undefined ? undefined : { first: used, last: used, tone: 'used' } }
 }
 
-export const fingerRangesOverlap = (a: FingerRange, b: FingerRange): boolean => a.first <= b.last && b.first <= a.last
+export const fingerRangesOverlap = (a: FingerIndexRange, b: FingerIndexRange): boolean =>
+  a.first <= b.last && b.first <= a.last
 
 const MAX_STEPS_AHEAD = 5000
 

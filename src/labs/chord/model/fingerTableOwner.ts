@@ -3,7 +3,7 @@ import type { ChordCommand } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { DisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import type { ChordFrame } from '../typedRun.ts'
-import { chordQueryIn } from './chordQueryIn.ts'
+import { getChordQueryFromMessage } from './getChordQueryFromMessage.ts'
 
 /** The pseudocode lines in which a node chooses a next hop or sets a finger. */
 const FINGER_LINES = /^(closest\.|fix\.|find\.forward$|lookup\.last$|timeout\.retry$)/
@@ -37,7 +37,7 @@ export function chooseNodeWhoseFingersToShow(
  * keeps showing the table that is being filled.
  */
 function isFingerQuery({ kind, input }: Step): boolean {
-  return kind === 'message' && chordQueryIn(input)?.do === 'finger'
+  return kind === 'message' && getChordQueryFromMessage(input)?.do === 'finger'
 }
 
 const isPresent = (frame: ChordFrame, id: DhtId) => (frame.status(id) ?? 'stopped') !== 'stopped'

@@ -7,7 +7,7 @@ import type { ChordConfig } from '../../../protocols/chord/config.ts'
 const CORRECTED_ONLY_PROPERTIES: readonly string[] = ['OneLiveSuccessor', 'SufficientPrincipals']
 
 /** Returns the names of the properties that do not apply to a configuration. */
-export function inapplicableChordProperties(config: ChordConfig): readonly string[] {
+export function inapplicableChordInvariantNames(config: ChordConfig): readonly string[] {
   const { variant, routing } = (config ?? {}) as Partial<ChordConfig>
   return [
     ...(variant === 'corrected' ? [] : CORRECTED_ONLY_PROPERTIES),

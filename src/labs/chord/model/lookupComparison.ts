@@ -13,7 +13,7 @@ import {
 } from '../../../protocols/dht/lookupResults.ts'
 import { MAX_NODES_AND_KEYS_IN_SVG } from '../layout/ringViewport.ts'
 import type { ChordFrame } from '../typedRun.ts'
-import { chordQueryIn } from './chordQueryIn.ts'
+import { getChordQueryFromMessage } from './getChordQueryFromMessage.ts'
 import { findWrongLookupResult, type WrongLookupResult } from './wrongLookupResult.ts'
 
 /** The progress of a lookup at a frame. */
@@ -123,7 +123,7 @@ function findCausingOperation(frame: ChordFrame): OperationId | undefined {
 
 /** Returns the query in a message that this step delivers or loses. */
 function queryOf(step: Step | undefined): ChordQuery | undefined {
-  return step?.kind === 'message' || step?.kind === 'lost' ? chordQueryIn(step.input) : undefined
+  return step?.kind === 'message' || step?.kind === 'lost' ? getChordQueryFromMessage(step.input) : undefined
 }
 
 function getLookupProgress(
@@ -152,7 +152,7 @@ function pathSoFar(frame: ChordFrame, { id, node }: UserOperation): readonly Dht
       queries.flatMap((query) => (query?.operation === id && query.path.length > 1 ? [query.path] : [])),
       (path) => path.length,
     )
-  const inMessages = [...frame.inFlight.map(({ message }) => chordQueryIn(message)), queryOf(frame.last)]
+  const inMessages = [...frame.inFlight.map(({ message }) => getChordQueryFromMessage(message)), queryOf(frame.last)]
   return longestPath(inMessages) ?? longestPath(listWaitingQueries(frame)) ?? [node as DhtId]
 }
 

@@ -41,7 +41,7 @@ export function createActionsToChangeNodeId(
  * Returns the keys that get a new owner if the node moves. Keys that the node owns at both identifiers are not
  * included.
  */
-export function findKeyOwnerChanges(snapshot: RingSnapshot, id: DhtId, newId: DhtId): KeyMove[] {
+export function findKeysReassignedByNodeMove(snapshot: RingSnapshot, id: DhtId, newId: DhtId): KeyMove[] {
   const { ids, statuses } = snapshot
   const before = ids.filter((_, i) => isLiveRingStatus(statuses[i]))
   const after = sortIdsAscending(before.map((item) => (item === id ? newId : item)))

@@ -8,7 +8,7 @@ export const CHORD_POINTER_NAMES = ['successor', 'predecessor'] as const
 export type ChordPointerName = (typeof CHORD_POINTER_NAMES)[number]
 
 /** The pointers that are highlighted at the end of a run. */
-export interface PointerChangesDuringRun {
+export interface PointerChangesSinceCrashOrStart {
   /**
    * The point from which changes are counted: the latest crash, or the start if no node crashed. Repairs after a crash
    * can restore the initial pointers, so counting from the start could hide these repairs.
@@ -21,7 +21,7 @@ export interface PointerChangesDuringRun {
  * Finds the pointers of live nodes that have changed. Returns undefined if there are none, or if the ring has too many
  * nodes to draw them.
  */
-export function findPointerChangesDuringRun(frame: ChordFrame): PointerChangesDuringRun | undefined {
+export function findPointerChangesSinceCrashOrStart(frame: ChordFrame): PointerChangesSinceCrashOrStart | undefined {
   if (areRingNodesDrawnAsDots(frame.addresses.length)) return undefined
   const { recording } = frame
   let baseline = frame.cursor

@@ -9,7 +9,7 @@ import type { DisplayedStepDetails } from '../../../scene/frameFocus.ts'
  *
  * @param after the node's successor list after the step.
  */
-export function findSourcesOfNewSuccessorList(focus: DisplayedStepDetails, id: DhtId, after: readonly DhtId[]) {
+export function findPartsOfNewSuccessorList(focus: DisplayedStepDetails, id: DhtId, after: readonly DhtId[]) {
   const step = focus.lastStep
   if (step?.kind !== 'message' || step.node !== id) return undefined
   const message = step.input as ChordMessage

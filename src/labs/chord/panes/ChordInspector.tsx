@@ -1,7 +1,7 @@
 import { sum } from 'd3-array'
 import { useMemo } from 'react'
 import type { World } from '../../../engine/kernel/world.ts'
-import { type ChordState, formatKeysForLabel } from '../../../protocols/chord/messages.ts'
+import { type ChordState, formatKeysForMessageLabel } from '../../../protocols/chord/messages.ts'
 import { mapVirtualNodesToMachines } from '../../../protocols/chord/virtualNodes.ts'
 import { getDisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import { getSvgFillForCategory } from '../../../scene/graphics/categoryStyle.ts'
@@ -144,7 +144,7 @@ function NodePane({ frame, scenario }: ChordRun) {
         </InspectorField>
       )}
       <InspectorField title="Stored keys" name="keys">
-        <StoredKeyList id={id} keys={state.keys} formatTooltip={formatKeysForLabel} focus={focus} />
+        <StoredKeyList id={id} keys={state.keys} formatTooltip={formatKeysForMessageLabel} focus={focus} />
       </InspectorField>
     </NodeInspector>
   )

@@ -5,7 +5,7 @@ import { InspectorField } from '../../../ui/panes/NodeInspector.tsx'
 import { ValueDiff } from '../../../ui/panes/ValueDiff.tsx'
 import { OmittedItemCountLabel } from '../../dht/StoredKeyList.tsx'
 import { countItemsThatFitWidth, formatIdList } from '../layout/formatIdList.ts'
-import { findSourcesOfNewSuccessorList } from '../model/successorListSource.ts'
+import { findPartsOfNewSuccessorList } from '../model/successorListSource.ts'
 import { type ChordNodeAtDisplayedStep, getOldAndNewSuccessorList } from '../model/successorLists.ts'
 
 /** The width available for the successor list.
@@ -19,7 +19,7 @@ const OVERFLOW_WIDTH_px = 80
 /** Shows a node's successor list (nearest first) with its changes, and the parts from which stabilize() built it. */
 export function SuccessorListFields(node: ChordNodeAtDisplayedStep) {
   const { before, after, changed } = getOldAndNewSuccessorList(node)
-  const pieces = findSourcesOfNewSuccessorList(node.focus, node.id, after)
+  const pieces = findPartsOfNewSuccessorList(node.focus, node.id, after)
   const shown = countItemsThatFitWidth(after.map(chipWidth), LIST_WIDTH_px, OVERFLOW_WIDTH_px)
   return (
     <>

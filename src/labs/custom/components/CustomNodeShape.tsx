@@ -8,7 +8,7 @@ import {
   NODE_NAME_FONT_SIZE,
 } from '../layout/nodeBoxes.ts'
 import type { NodeCard } from '../model/nodeCards.ts'
-import { FieldTooltip, FieldValueText, measureFieldValueLine } from './cardParts.tsx'
+import { FieldTooltip, FieldValueText, measureFieldValueLineWidth } from './cardParts.tsx'
 import styles from './figure.module.css'
 
 /** Draws a node's circle, and the line that connects the circle to the node's card. */
@@ -51,7 +51,7 @@ export function NodeStateCaption({ card, rect }: { card: NodeCard; rect: PixelRe
     const hasName = nameWidth + Math.min(measureCardText(field.value), 40) <= rect.width
     const indent = hasName ? nameWidth : 0
     const line = fitFieldValueIntoLine(field, rect.width - indent)
-    const width = measureFieldValueLine(line) + indent
+    const width = measureFieldValueLineWidth(line) + indent
     const left = rect.x + (rect.width - width) / 2
     const y = rect.y + (index + 0.5) * NODE_CAPTION_LINE_HEIGHT
     return (

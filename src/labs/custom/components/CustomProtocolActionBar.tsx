@@ -8,7 +8,7 @@ import { Button } from '../../../ui/controls/Button.tsx'
 import { MoreActionsMenu } from '../../../ui/menus/MoreActionsMenu.tsx'
 import { ActionBar, NetworkPartitionForm } from '../../../ui/stage/ActionBar.tsx'
 import { formatCommandLabel } from '../model/commandLabel.ts'
-import type { CustomViewModel } from '../model/useCustomViewModel.ts'
+import type { CustomProtocolViewModel } from '../model/useCustomProtocolViewModel.ts'
 import styles from '../panes/panes.module.css'
 
 const MAX_BUTTONS = 3
@@ -17,7 +17,7 @@ const MAX_BUTTON_CHARACTERS = 44
 const MAX_LABEL_CHARACTERS = 28
 
 /** The protocol's commands, followed by the faults. Up to three actions are buttons, and the others are in a menu. */
-export function CustomProtocolActionBar({ model: { frame, module } }: { model: CustomViewModel }) {
+export function CustomProtocolActionBar({ model: { frame, module } }: { model: CustomProtocolViewModel }) {
   const up = module.nodes.filter((node) => frame.status(node) === 'up')
   const down = module.nodes.filter((node) => !up.includes(node))
   const createNodeForm = (label: string, nodes: readonly string[], action: { do: string; name?: string }) => ({

@@ -2,11 +2,15 @@ import { formatProtocolValue } from '../../../protocols/custom/formatValue.ts'
 import type { CustomMessage } from '../../../protocols/custom/state.ts'
 import { DataTable, TableView } from '../../../ui/stage/TableView.tsx'
 import { formatNodeCardTimers } from '../model/nodeCards.ts'
-import type { CustomViewModel } from '../model/useCustomViewModel.ts'
+import type { CustomProtocolViewModel } from '../model/useCustomProtocolViewModel.ts'
 import { UntruncatedFieldValue } from '../panes/UntruncatedFieldValue.tsx'
 
 /** The table view of the figure. It shows every value in full. */
-export function CustomProtocolTableView({ model: { cards, frame, module, formatLabel } }: { model: CustomViewModel }) {
+export function CustomProtocolTableView({
+  model: { cards, frame, module, formatLabel },
+}: {
+  model: CustomProtocolViewModel
+}) {
   const names = [...new Set(cards.flatMap(({ fields }) => fields.map(({ name }) => name)))]
   const columns = names.map((name) => ({
     field: name,

@@ -30,13 +30,13 @@ export function FieldTooltip({ field: { name, value, oldValue, isDurable, isLost
   )
 }
 
-export const measureFieldValueLine = ({ oldText, text = '' }: FieldValueLine): number =>
+export const measureFieldValueLineWidth = ({ oldText, text = '' }: FieldValueLine): number =>
   measureCardText(oldText === undefined ? text : (oldText + OLD_TO_NEW_VALUE_ARROW + text).trimEnd())
 
 /** Draws one line of a value. The line ends at `x`, and is centered on `y`. */
 export function FieldValueText({ field, line, x, y }: { field: NodeCardField; line: FieldValueLine } & Point) {
   const { oldText, text = '' } = line
-  const width = measureFieldValueLine(line)
+  const width = measureFieldValueLineWidth(line)
   const isChanged = field.oldValue !== undefined
   const tone = field.isLost
     ? styles.failed

@@ -1,7 +1,7 @@
 import type { MenuItem } from '../../../ui/menus/ContextMenu.tsx'
 import { buildNodeMenu, createActionMenuItem } from '../../../ui/stage/nodeMenu.ts'
 import { formatCommandLabel } from '../model/commandLabel.ts'
-import type { CustomViewModel } from '../model/useCustomViewModel.ts'
+import type { CustomProtocolViewModel } from '../model/useCustomProtocolViewModel.ts'
 
 const HINTS = {
   crash: 'The node loses its timers and every field that is not durable',
@@ -9,7 +9,7 @@ const HINTS = {
 }
 
 /** Returns the protocol's commands that a node offers, followed by Crash. A crashed node offers only Recover. */
-export function getCustomNodeMenu(node: string, { frame, module }: CustomViewModel): MenuItem[] {
+export function buildCustomProtocolNodeMenu(node: string, { frame, module }: CustomProtocolViewModel): MenuItem[] {
   const commands = module.commands
     .filter(({ nodes }) => nodes.includes(node))
     .map(({ name }) =>

@@ -5,13 +5,13 @@ import { Button } from '../../../ui/controls/Button.tsx'
 import { useMediaQuery } from '../../../ui/hooks/useMediaQuery.ts'
 import { userManualUrl } from '../../../ui/manualUrl.ts'
 import { ProtocolExamplesMenu, ProtocolFileMenu, RestoreProtocolDraftBanner } from './draftAndFileControls.tsx'
-import { useProtocolEditor } from './editorState.ts'
+import { useProtocolEditorState } from './editorState.ts'
 import { editProtocolText, hasRunStoppedEarly, syncEditorWithRun, watchDraftChangesInOtherTabs } from './editorStore.ts'
 import { protocolExampleNameOf, protocolSourceOf, setProtocolEditorOpen } from './editorVisibility.ts'
 import styles from './ProtocolEditor.module.css'
 import { ProtocolEditorStatus } from './ProtocolEditorStatus.tsx'
 import { ProtocolInvariantBar } from './ProtocolInvariantBar.tsx'
-import { findCodeRunInLastStep } from './runningCode.ts'
+import { findHandlerHighlightForLastStep } from './runningCode.ts'
 
 function closeEditor(): void {
   setProtocolEditorOpen(false)
@@ -27,7 +27,7 @@ export function ProtocolEditor() {
   // biome-ignore lint/correctness/useExhaustiveDependencies: the function reads these values from the session
   useLayoutEffect(syncEditorWithRun, [example, source, stoppedRecording])
   useEffect(watchDraftChangesInOtherTabs, [])
-  const { text, error, example: shownExample } = useProtocolEditor()
+  const { text, error, example: shownExample } = useProtocolEditorState()
   const [jump, setJump] = useState<{ to: unknown }>()
   const [jumpTarget, setJumpTarget] = useState<{ line: number }>()
   const errorMark = useMemo(
@@ -36,7 +36,7 @@ export function ProtocolEditor() {
   )
   // Mark the running code only if the editor shows exactly the run's code. After an edit, the line numbers may differ.
   const frame = text === source ? opened?.frame : undefined
-  const running = useMemo(() => frame && findCodeRunInLastStep(frame), [frame])
+  const running = useMemo(() => frame && findHandlerHighlightForLastStep(frame), [frame])
   const coversFigure = useMediaQuery('(max-width: 599px)')
   if (opened === undefined || shownExample === undefined) return null
   return (

@@ -2,7 +2,7 @@ import { formatCount } from '../../../engine/text/plural.ts'
 import { getCounterexampleFromReport, useModelCheckStore } from '../../../features/model-check/modelCheckStore.ts'
 import type { LoadedRun } from '../../../store/session/openRun.ts'
 import { detectNonJavaScriptLanguage } from '../../../ui/code-editor/detectNonJavaScriptLanguage.ts'
-import { useProtocolEditor } from './editorState.ts'
+import { useProtocolEditorState } from './editorState.ts'
 import styles from './ProtocolEditor.module.css'
 
 interface ProtocolEditorStatusProps {
@@ -13,7 +13,7 @@ interface ProtocolEditorStatusProps {
 
 /** The status line below the editor. It reports errors, and says whether the edited code has already run. */
 export function ProtocolEditorStatus({ opened, onShowError, onShowLine }: ProtocolEditorStatusProps) {
-  const { text, runSource, error, leftOut, isDraftSaved, draft } = useProtocolEditor()
+  const { text, runSource, error, leftOut, isDraftSaved, draft } = useProtocolEditorState()
   const skipped = leftOut?.of === opened.scenario ? leftOut.all.length - opened.scenario.actions.length : 0
   const language = error && detectNonJavaScriptLanguage(text)
   const searchError = useModelCheckStore(({ report }) => getCounterexampleFromReport(report)?.error)

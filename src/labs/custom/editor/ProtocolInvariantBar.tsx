@@ -9,7 +9,7 @@ import type { LoadedRun } from '../../../store/session/openRun.ts'
 import { useSidebar } from '../../../store/sidebar.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { InvariantStatusIcon } from '../../../ui/invariants/InvariantStatusIcon.tsx'
-import { useProtocolEditor } from './editorState.ts'
+import { useProtocolEditorState } from './editorState.ts'
 import { useHasEditThatHasNotRun } from './editorVisibility.ts'
 import styles from './ProtocolEditor.module.css'
 import { ProtocolEditorMenu } from './ProtocolEditorMenu.tsx'
@@ -34,7 +34,7 @@ export function ProtocolInvariantBar({ opened }: { opened: LoadedRun }) {
   const hasUnrunEdit = useHasEditThatHasNotRun()
   // The model checker's button is disabled only if the edited code has an error. If an edit has not run yet, the button
   // stays enabled, because the model checker restarts once the new code runs.
-  const cannotCheck = useProtocolEditor(({ error }) => error !== undefined) && hasUnrunEdit
+  const cannotCheck = useProtocolEditorState(({ error }) => error !== undefined) && hasUnrunEdit
   return (
     <div className={styles.invariants} data-shows-sidebar={isSidebarWanted || hasPanel || undefined}>
       {hasUnrunEdit ? <p>{cannotCheck && 'Fix the error to check your code.'}</p> : <RunVerdict opened={opened} />}

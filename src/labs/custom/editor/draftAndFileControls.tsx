@@ -5,7 +5,7 @@ import { NOTICE_UNTIL_PAGE_CHANGES, showErrorNotice, showInfoNotice } from '../.
 import type { LoadedRun } from '../../../store/session/openRun.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { downloadFile } from '../../../ui/dom/download.ts'
-import { useProtocolEditor } from './editorState.ts'
+import { useProtocolEditorState } from './editorState.ts'
 import { openProtocolDraft, resetProtocolToExample } from './editorStore.ts'
 import { protocolExampleNameOf, setProtocolEditorOpen, uneditedExampleCodeOf } from './editorVisibility.ts'
 import { openProtocolFile } from './openProtocolFile.ts'
@@ -52,7 +52,7 @@ async function openChosenFile(file: File): Promise<void> {
 export function ProtocolFileMenu({ opened }: { opened: LoadedRun }) {
   const input = useRef<HTMLInputElement>(null)
   const getSections = () => {
-    const { text } = useProtocolEditor.getState()
+    const { text } = useProtocolEditorState.getState()
     return {
       '': [
         { label: 'Open a .js file…', hint: 'You can also drop it on the page.', run: () => input.current?.click() },
@@ -89,7 +89,7 @@ export function ProtocolFileMenu({ opened }: { opened: LoadedRun }) {
 /** While the editor shows an unedited example, offers the user's latest draft of that example. */
 export function RestoreProtocolDraftBanner({ opened }: { opened: LoadedRun }) {
   const [, refresh] = useReducer((count: number) => count + 1, 0)
-  const isUnedited = useProtocolEditor(
+  const isUnedited = useProtocolEditorState(
     ({ text, draft }) => draft === undefined && text === uneditedExampleCodeOf(opened),
   )
   const draft = isUnedited

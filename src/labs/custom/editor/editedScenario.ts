@@ -1,10 +1,10 @@
+import { formatErrorLines } from '../../../engine/scenario/createExpectedGotError.ts'
 import { validateScenario } from '../../../engine/scenario/parse.ts'
 import { type Scenario, type ScenarioAction, toScenarioDocument } from '../../../engine/scenario/scenario.ts'
 import { UserCodeError } from '../../../engine/scenario/userCodeError.ts'
-import { formatErrorLines } from '../../../engine/scenario/validationError.ts'
 import { scenarioFormats } from '../../../narration/registry.ts'
 import { loadProtocolModule, validateProtocolInvariants } from '../../../protocols/custom/runtime/protocolSandbox.ts'
-import type { CustomScenario } from '../typedRun.ts'
+import type { CustomProtocolScenario } from '../typedRun.ts'
 
 /**
  * Returns the scenario with other code, and without the parts that no longer fit, such as an action for a removed node.
@@ -16,7 +16,7 @@ export function withReplacedProtocolCode(scenario: Scenario, source: string): Sc
   const { beats, ...rest } = toScenarioDocument(scenario)
   const edited = {
     ...rest,
-    config: { ...(scenario as CustomScenario).config, source },
+    config: { ...(scenario as CustomProtocolScenario).config, source },
     summary: '',
     expect: [],
     // The headline of a key step may be false for the new code. The player replaces these headlines only in an edited

@@ -27,7 +27,7 @@ export interface ProtocolEditorState {
   readonly leftOut?: { readonly of: Scenario; readonly all: readonly ScenarioAction[] }
 }
 
-export const useProtocolEditor = create<ProtocolEditorState>()(() => ({
+export const useProtocolEditorState = create<ProtocolEditorState>()(() => ({
   text: '',
   isDraftSaved: true,
   isFromOtherTab: false,

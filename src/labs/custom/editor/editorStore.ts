@@ -9,7 +9,7 @@ import { UNDO_LABEL_FOR_CODE_EDITS } from '../../../store/session/undoHistory.ts
 import { formatLinkToScenarioStart } from '../../../store/url/link.ts'
 import { mainView } from '../../../store/view.ts'
 import { withReplacedProtocolCode } from './editedScenario.ts'
-import { type ProtocolEditorState, useProtocolEditor } from './editorState.ts'
+import { type ProtocolEditorState, useProtocolEditorState } from './editorState.ts'
 import {
   protocolExampleNameOf,
   protocolSourceOf,
@@ -29,7 +29,7 @@ import { protocolTitleOf } from './protocolExamples.ts'
 /** The protocol runs again after the user has stopped typing for this time. */
 const RERUN_DELAY_ms = 450
 
-const { getState, setState } = useProtocolEditor
+const { getState, setState } = useProtocolEditorState
 
 let pendingRerun: AbortController | undefined
 

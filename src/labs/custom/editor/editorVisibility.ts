@@ -1,16 +1,16 @@
 import { create } from 'zustand'
 import { persist } from 'zustand/middleware'
-import { storageUnlessEmbedded } from '../../../store/embedded.ts'
+import { createStorageUnlessEmbedded } from '../../../store/embedded.ts'
 import { getCachedBuiltInScenario } from '../../../store/loading/builtInScenarios.ts'
 import { builtInScenarioNameOf, type SessionSnapshot } from '../../../store/session/openRun.ts'
 import { mainSession, useSession } from '../../../store/session/session.ts'
 import { useView } from '../../../store/view.ts'
-import { customContents } from '../contents.ts'
-import type { CustomScenario } from '../typedRun.ts'
-import { useProtocolEditor } from './editorState.ts'
+import { customProtocolLabContents } from '../contents.ts'
+import type { CustomProtocolScenario } from '../typedRun.ts'
+import { useProtocolEditorState } from './editorState.ts'
 
 export const protocolSourceOf = (scenarioOrFrame: { readonly config: unknown }): string =>
-  (scenarioOrFrame as CustomScenario).config.source
+  (scenarioOrFrame as CustomProtocolScenario).config.source
 
 /** Returns the name of the built-in scenario that a run comes from, or '' if there is none. */
 export const protocolExampleNameOf = (run: SessionSnapshot | undefined): string =>
@@ -28,7 +28,7 @@ export function uneditedExampleCodeOf(run: SessionSnapshot): string | undefined 
 const useEditorChoices = create<{ readonly isOpen: Readonly<Record<string, boolean | undefined>> }>()(
   persist(() => ({ isOpen: {} }), {
     name: 'clusterscope.protocolEditor',
-    storage: storageUnlessEmbedded(() => sessionStorage),
+    storage: createStorageUnlessEmbedded(() => sessionStorage),
   }),
 )
 
@@ -49,7 +49,7 @@ export function useIsProtocolEditorOpen(): boolean {
   )
   // Any scenario with key steps counts as a lesson, such as a practice problem or an instructor's file.
   const isOtherLesson = useSession(({ opened }) => example === '' && opened?.scenario.beats !== undefined)
-  const isOpenByDefault = (isOwnCode && !isOtherLesson) || example === customContents.blankScenario
+  const isOpenByDefault = (isOwnCode && !isOtherLesson) || example === customProtocolLabContents.blankScenario
   return useEditorChoices(({ isOpen }) => isOpen[example]) ?? isOpenByDefault
 }
 
@@ -57,7 +57,7 @@ export function useIsProtocolEditorOpen(): boolean {
 export function useHasEditThatHasNotRun(): boolean {
   const example = useProtocolExampleName()
   const source = useSession(({ opened }) => opened && protocolSourceOf(opened.scenario))
-  return useProtocolEditor(
+  return useProtocolEditorState(
     (editor) => editor.example === example && editor.runSource === source && editor.text !== source,
   )
 }

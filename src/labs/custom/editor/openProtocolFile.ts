@@ -2,7 +2,7 @@ import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { CUSTOM_PROTOCOL_LIMITS } from '../../../protocols/custom/runtime/limits.ts'
 import { loadBuiltInScenario } from '../../../store/loading/builtInScenarios.ts'
 import type { FallbackScenarioForCodeError } from '../../lab.ts'
-import { customContents } from '../contents.ts'
+import { customProtocolLabContents } from '../contents.ts'
 import { formatLinkToProtocolRun, openProtocolDraft } from './editorStore.ts'
 import { protocolSourceOf } from './editorVisibility.ts'
 import { createProtocolDraft, listProtocolDrafts } from './protocolDrafts.ts'
@@ -14,7 +14,7 @@ import { createProtocolDraft, listProtocolDrafts } from './protocolDrafts.ts'
 export async function openProtocolFile(name: string, content: string): Promise<readonly string[]> {
   const limit = CUSTOM_PROTOCOL_LIMITS.sourceCharacters
   if (content.length > limit) return [`A protocol may have at most ${limit.toLocaleString('en')} characters.`]
-  const example = customContents.blankScenario
+  const example = customProtocolLabContents.blankScenario
   const blank = await loadBuiltInScenario(example)
   if (!blank.ok) return blank.lines
   // Convert the line endings now, as the editor would at the first edit, so that the text does not change later.
@@ -33,10 +33,10 @@ const STAND_IN_HEADING = '// This example runs until the code in the editor has 
  * Handles a scenario that cannot be opened because its code has an error. The code becomes a draft for the user to fix,
  * and the blank protocol runs in the meantime.
  */
-export async function prepareDraftOfInvalidProtocol(
+export async function prepareFallbackForInvalidProtocol(
   refused: Scenario,
 ): Promise<FallbackScenarioForCodeError | undefined> {
-  const blank = await loadBuiltInScenario(customContents.blankScenario)
+  const blank = await loadBuiltInScenario(customProtocolLabContents.blankScenario)
   if (!blank.ok) return undefined
   const [source, runSource] = [protocolSourceOf(refused), STAND_IN_HEADING + protocolSourceOf(blank.scenario)]
   const title = refused.title || 'Your protocol'

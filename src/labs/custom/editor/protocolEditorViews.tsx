@@ -58,7 +58,7 @@ function OpenButton() {
   )
 }
 
-export const PROTOCOL_EDITOR_VIEWS: NonNullable<LabViews['editor']> = { Panel, OpenButton }
+export const PROTOCOL_EDITOR_COMPONENTS: NonNullable<LabViews['editor']> = { Panel, OpenButton }
 
 export const EDIT_PROTOCOL_COMMAND: LabCommand = {
   id: 'edit-protocol',

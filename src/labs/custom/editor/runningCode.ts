@@ -5,7 +5,7 @@ import type { RunningFunctionHighlight } from '../../../ui/code-editor/lineMarks
 import { protocolSourceOf } from './editorVisibility.ts'
 
 /** Returns the handler that ran in the frame's last step, and the lines in which it called a method of `ctx`. */
-export function findCodeRunInLastStep(frame: Frame): RunningFunctionHighlight | undefined {
+export function findHandlerHighlightForLastStep(frame: Frame): RunningFunctionHighlight | undefined {
   const step = frame.last
   const lines = (step?.notes ?? []).flatMap(({ line, value = '' }) =>
     line === undefined ? [] : [[customSourceLineNumber(line), value] as const],

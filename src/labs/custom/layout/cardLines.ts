@@ -41,7 +41,7 @@ const measureName = (name: string, isDurable: boolean): number =>
   measureCardText(name) + (isDurable ? NODE_CARD_SIZES.icon : 0) + NODE_CARD_SIZES.gap
 
 /** Returns the width that a field needs to fit into one line. */
-export function measureFieldRow({ name, value, oldValue, isDurable }: NodeCardField): number {
+export function measureFieldRowWidth({ name, value, oldValue, isDurable }: NodeCardField): number {
   return (
     measureName(name, isDurable) +
     measureCardText(oldValue === undefined ? value : oldValue + OLD_TO_NEW_VALUE_ARROW + value)
@@ -83,7 +83,7 @@ function layOutFieldRow(field: NodeCardField, width: number, maxLines: number): 
     const fits = estimateTextWidth(LOST_FIELD_TEXT, NODE_CARD_SIZES.font) <= beside
     return { field, name, lines: [{ text: fits ? LOST_FIELD_TEXT : 'lost' }] }
   }
-  if (maxLines === 1 || measureFieldRow(field) <= width)
+  if (maxLines === 1 || measureFieldRowWidth(field) <= width)
     return { field, name, lines: [fitFieldValueIntoLine(field, beside)] }
   const first =
     oldValue === undefined

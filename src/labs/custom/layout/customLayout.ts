@@ -2,8 +2,8 @@ import { group, least, sum } from 'd3-array'
 import { clamp, rectCenter } from '../../../scene/graphics/geometry.ts'
 import type { NodeCardContentsOverRun } from '../model/cardSamples.ts'
 import {
-  type CustomFigureLayout,
   type CustomNodeBox,
+  type CustomProtocolFigureLayout,
   fitCardHeights,
   getCardHeightForLines,
   measureCardHeight,
@@ -50,7 +50,11 @@ function countFirstSide(samples: readonly NodeCardContentsOverRun[], penalty: (c
 }
 
 /** Puts the cards in two columns, with the network between them. */
-function layOutColumns(samples: readonly NodeCardContentsOverRun[], width: number, height: number): CustomFigureLayout {
+function layOutColumns(
+  samples: readonly NodeCardContentsOverRun[],
+  width: number,
+  height: number,
+): CustomProtocolFigureLayout {
   const cardWidth = Math.min(measureCardWidth(samples), MAX_CARD_WIDTH, (width - MIN_NETWORK_WIDTH) / 2)
   const networkWidth = Math.min(MAX_NETWORK_WIDTH, width - 2 * cardWidth)
   const network = { x: (width - networkWidth) / 2, y: 0, width: networkWidth, height: height - NOTE_HEIGHT }
@@ -91,7 +95,11 @@ function layOutColumns(samples: readonly NodeCardContentsOverRun[], width: numbe
  * Puts the nodes in two rows, for a narrow or short stage. Each node's state is shown above the top row or below the
  * bottom row, where no message crosses it. The state appears on cards if they fit, and otherwise in captions.
  */
-function layOutRows(samples: readonly NodeCardContentsOverRun[], width: number, height: number): CustomFigureLayout {
+function layOutRows(
+  samples: readonly NodeCardContentsOverRun[],
+  width: number,
+  height: number,
+): CustomProtocolFigureLayout {
   const half = Math.ceil(samples.length / 2)
   const topCount = countFirstSide(samples, (count) => (Math.max(count, samples.length - count) > half ? Infinity : 0))
   const rows = [samples.slice(0, topCount), samples.slice(topCount)]
@@ -127,7 +135,11 @@ function layOutRows(samples: readonly NodeCardContentsOverRun[], width: number, 
 }
 
 /** Puts many nodes in a square grid, each with a caption. On a wide stage, the selected node also gets a card. */
-function layOutGrid(samples: readonly NodeCardContentsOverRun[], width: number, height: number): CustomFigureLayout {
+function layOutGrid(
+  samples: readonly NodeCardContentsOverRun[],
+  width: number,
+  height: number,
+): CustomProtocolFigureLayout {
   const cardWidth = width >= 640 ? Math.min(measureCardWidth(samples), width * 0.28) : 0
   const network = { x: 0, y: 0, width: width - (cardWidth && cardWidth + 16), height: height - NOTE_HEIGHT }
   // On a short stage, the grid gets fewer rows, so that the nodes do not overlap.
@@ -152,11 +164,11 @@ function layOutGrid(samples: readonly NodeCardContentsOverRun[], width: number, 
 }
 
 /** Chooses the arrangement that shows the most state in the given space. */
-export function layOutCustomFigure(
+export function layOutCustomProtocolFigure(
   samples: readonly NodeCardContentsOverRun[],
   width: number,
   height: number,
-): CustomFigureLayout {
+): CustomProtocolFigureLayout {
   if (samples.length > 2 * MAX_NODES_PER_SIDE) return layOutGrid(samples, width, height)
   const byRole = [...group(samples, getRoleKey).values()].flat()
   const columnHeight = Math.ceil(samples.length / 2) * (getCardHeightForLines(2) + NODE_CARD_GAP) - NODE_CARD_GAP

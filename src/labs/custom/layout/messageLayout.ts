@@ -9,7 +9,7 @@ import {
   interpolatePoints,
   type Point,
   padRect,
-  pointAtDistanceBeforeEnd,
+  pointBeforeEndOfLine,
   pointOnCurve,
   rectContains,
 } from '../../../scene/graphics/geometry.ts'
@@ -19,7 +19,7 @@ import {
   placeMessages,
 } from '../../../scene/graphics/messagePlacement.ts'
 import { messagesByImportance, visibleMessages } from '../../../scene/visibleMessages.ts'
-import { type CustomFigureLayout, type CustomNodeBox, getNodeBoxRect } from './nodeBoxes.ts'
+import { type CustomNodeBox, type CustomProtocolFigureLayout, getNodeBoxRect } from './nodeBoxes.ts'
 
 /**
  * How far a message's path may bend to the right, in pixels and in order of preference. The bend keeps a request and
@@ -43,11 +43,11 @@ const MAX_MESSAGES_WITH_VALUES = 24
 function findPointOnOutline(box: CustomNodeBox, target: Point, gap: number): Point {
   const stretch = box.width / 2 - box.radius
   const center = { x: box.x + (stretch * (target.x - box.x)) / (distance(box, target) || 1), y: box.y }
-  return pointAtDistanceBeforeEnd(target, center, box.radius + gap)
+  return pointBeforeEndOfLine(target, center, box.radius + gap)
 }
 
 /** Returns the path of a message that a node sends to itself: a loop toward the middle of the network. */
-function createLoop(box: CustomNodeBox, { network }: CustomFigureLayout): BezierCurve {
+function createLoop(box: CustomNodeBox, { network }: CustomProtocolFigureLayout): BezierCurve {
   const side = box.x <= network.x + network.width / 2 ? 1 : -1
   const x = box.x + side * (box.width / 2 + 95)
   const control = { x, y: box.y - 40 }
@@ -56,7 +56,7 @@ function createLoop(box: CustomNodeBox, { network }: CustomFigureLayout): Bezier
 }
 
 /** Returns the paths between two nodes that stay inside the network and pass no other node, straightest first. */
-function findPaths(sender: CustomNodeBox, receiver: CustomNodeBox, layout: CustomFigureLayout): BezierCurve[] {
+function findPaths(sender: CustomNodeBox, receiver: CustomNodeBox, layout: CustomProtocolFigureLayout): BezierCurve[] {
   if (sender === receiver) return [createLoop(sender, layout)]
   const middle = interpolatePoints(sender, receiver, 0.5)
   const length = distance(sender, receiver) || 1
@@ -98,9 +98,9 @@ const countLabels = (messages: readonly MessageDrawingModel[]): number => messag
  * Lays out the messages in flight, and returns them with the most important last. The labels of the most important
  * messages also show field values, unless the longer labels would leave no space for another message's label.
  */
-export function layOutCustomMessages(
+export function layOutCustomProtocolMessages(
   frame: Frame,
-  layout: CustomFigureLayout,
+  layout: CustomProtocolFigureLayout,
   formatLabel: (message: unknown) => string,
 ): MessageDrawingModel[] {
   const { nodes, network } = layout

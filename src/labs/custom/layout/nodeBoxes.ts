@@ -2,7 +2,7 @@ import { max } from 'd3-array'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import { clamp, type PixelRect, type Point, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
 import type { NodeCardContentsOverRun } from '../model/cardSamples.ts'
-import { countFieldLines, measureFieldRow, NODE_CARD_SIZES } from './cardLines.ts'
+import { countFieldLines, measureFieldRowWidth, NODE_CARD_SIZES } from './cardLines.ts'
 
 /** The position of a node. Its shape is a circle, which is stretched to a capsule if the name is long. */
 export interface CustomNodeBox extends Point {
@@ -15,7 +15,7 @@ export interface CustomNodeBox extends Point {
   readonly caption?: PixelRect
 }
 
-export interface CustomFigureLayout {
+export interface CustomProtocolFigureLayout {
   readonly nodes: readonly CustomNodeBox[]
   /** The area of the nodes and the messages. */
   readonly network: PixelRect
@@ -54,7 +54,7 @@ export function measureCardHeight({ fieldLists, hasTimers }: NodeCardContentsOve
 export function measureCardWidth(samples: readonly NodeCardContentsOverRun[]): number {
   const rows = samples.flatMap(({ fieldLists }) => fieldLists.flat())
   // The extra pixel keeps a rounding error from wrapping the widest row.
-  return Math.max(PREFERRED_CARD_WIDTH, (max(rows, measureFieldRow) ?? 0) + 2 * padding + 1)
+  return Math.max(PREFERRED_CARD_WIDTH, (max(rows, measureFieldRowWidth) ?? 0) + 2 * padding + 1)
 }
 
 /** Shrinks the tallest cards until the column fits. */

@@ -1,6 +1,6 @@
 import { areSeparatedByPartition, type NetworkPartition } from '../../../engine/network/partition.ts'
 import { distance, interpolatePoints, type Point } from '../../../scene/graphics/geometry.ts'
-import type { CustomFigureLayout } from './nodeBoxes.ts'
+import type { CustomProtocolFigureLayout } from './nodeBoxes.ts'
 
 type Segment = readonly [Point, Point]
 
@@ -18,9 +18,9 @@ function clipSegment(segment: Segment | undefined, excess: (point: Point) => num
  * Returns the border between the sides of a network partition. It consists of the edges of the nodes' Voronoi diagram
  * that lie between two separated nodes, so it works for any arrangement of the nodes.
  */
-export function layOutPartitionBorder(
+export function layOutNetworkPartitionBorder(
   partition: NetworkPartition | undefined,
-  { nodes, network }: CustomFigureLayout,
+  { nodes, network }: CustomProtocolFigureLayout,
 ): Segment[] {
   const pairs = nodes.flatMap((a, index) => nodes.slice(index + 1).map((b) => [a, b] as const))
   return pairs.flatMap(([a, b]) => {

@@ -45,7 +45,7 @@ function removeCommonIndent(lines: readonly PseudocodeLine[]): PseudocodeLine[] 
  * Returns the code that a step ran: its handler, followed by the other functions that called a method of `ctx`. Without
  * a handler, returns undefined.
  */
-export function extractCodeRunByStep(
+export function extractCodeExecutedInStep(
   whole: PseudocodeProcedure,
   module: ProtocolModule,
   step: Step | undefined,

@@ -1,7 +1,7 @@
 import type { Address } from '../../../engine/kernel/role.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { Step } from '../../../engine/record/step.ts'
-import type { MessageLabelerAndNarration } from '../../../narration/stepSentence.ts'
+import type { NarratableProtocol } from '../../../narration/stepSentence.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { messagesMentionedInNarration } from '../../../scene/visibleMessages.ts'
 
@@ -25,10 +25,7 @@ const MAX_HOPS = 64
  * The route is still returned while the reply is in flight and in the step where it arrives. The result is empty if the
  * request was never forwarded.
  */
-export function findHopsOfCurrentRequest(
-  frame: Frame,
-  { label: labelOf }: MessageLabelerAndNarration,
-): ForwardedRequestHop[] {
+export function findHopsOfCurrentRequest(frame: Frame, { label: labelOf }: NarratableProtocol): ForwardedRequestHop[] {
   const inFlight = messagesMentionedInNarration(frame)[0]
   const arrived = frame.last && isMessage(frame.last) ? frame.last : undefined
   const head = inFlight?.message ?? arrived?.input

@@ -32,7 +32,7 @@ export const RING_MACHINE_LABEL_SPACING = { outside: 27, space: 36 } as const
 export const KEY_RANGE_BAND_WIDTH = 15
 
 /** Returns the angle of an identifier in radians, clockwise from the top. */
-export function ringAngleOf({ size }: RingLayout, id: number): number {
+export function ringAngleAtId({ size }: RingLayout, id: number): number {
   return (id / size) * 2 * Math.PI
 }
 
@@ -43,8 +43,8 @@ export function ringPointAtAngle({ centre, radius }: RingLayout, angle: number, 
 }
 
 /** Returns the unit vector from the center of the ring toward an identifier. */
-export function ringDirectionOf(layout: RingLayout, id: number): Point {
-  return pointAroundOrigin(ringAngleOf(layout, id), 1)
+export function unitVectorTowardRingId(layout: RingLayout, id: number): Point {
+  return pointAroundOrigin(ringAngleAtId(layout, id), 1)
 }
 
 /** Returns the point that is `radius` away from (0, 0), at `angle` clockwise from the top. */
@@ -73,8 +73,8 @@ export function ringIdAtPoint({ centre, size }: RingLayout, { x, y }: Point): nu
 }
 
 /** Returns the position of an identifier, `offset` pixels outside the ring. */
-export function ringPointOf(layout: RingLayout, id: number, offset = 0): Point {
-  return ringPointAtAngle(layout, ringAngleOf(layout, id), offset)
+export function ringPointAtId(layout: RingLayout, id: number, offset = 0): Point {
+  return ringPointAtAngle(layout, ringAngleAtId(layout, id), offset)
 }
 
 /** Returns the clockwise angle from one identifier to another, in (0, 2π]. Equal identifiers give a full turn. */
@@ -90,7 +90,7 @@ const band = arc()
  */
 export function keyRangeBandSvgPath(layout: RingLayout, from: number, to: number): string {
   const half = (KEY_RANGE_BAND_WIDTH * layout.zoom) / 2
-  const startAngle = ringAngleOf(layout, from)
+  const startAngle = ringAngleAtId(layout, from)
   const endAngle = startAngle + clockwiseAngle(layout, from, to)
   return band({ innerRadius: layout.radius - half, outerRadius: layout.radius + half, startAngle, endAngle }) ?? ''
 }

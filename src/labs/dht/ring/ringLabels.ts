@@ -4,8 +4,8 @@ import {
   clockwiseAngle,
   RING_MACHINE_LABEL_SPACING,
   type RingLayout,
-  ringDirectionOf,
-  ringPointOf,
+  ringPointAtId,
+  unitVectorTowardRingId,
 } from './ringGeometry.ts'
 
 /** The sizes of a node's identifier label, in pixels before zoom. `gap` is the space between label and node. */
@@ -22,10 +22,10 @@ function ringLabelWidth(id: number, zoom: number): number {
  */
 export function ringLabelPosition(layout: RingLayout, id: number, r: number): Point {
   const { zoom, lettered } = layout
-  const { x, y } = ringDirectionOf(layout, id)
+  const { x, y } = unitVectorTowardRingId(layout, id)
   if (lettered) r = RING_MACHINE_LABEL_SPACING.space * zoom
   const reach = (Math.abs(x) * ringLabelWidth(id, zoom)) / 2 + (Math.abs(y) * LABEL.height * zoom) / 2
-  return ringPointOf(layout, id, Math.max(30 * zoom, r + LABEL.gap * zoom + reach))
+  return ringPointAtId(layout, id, Math.max(30 * zoom, r + LABEL.gap * zoom + reach))
 }
 
 /** A node's identifier, written beside the node and centered on `at`. */
@@ -74,7 +74,7 @@ export function selectNodesToLabelOnRing(layout: RingLayout, sorted: readonly nu
  */
 function labelArcLength(layout: RingLayout, id: number): number {
   const { zoom } = layout
-  const { x, y } = ringDirectionOf(layout, id)
+  const { x, y } = unitVectorTowardRingId(layout, id)
   const wide = (ringLabelWidth(id, zoom) + LABEL.gap * zoom) / Math.max(Math.abs(y), 1e-6)
   const high = ((LABEL.height + 2) * zoom) / Math.max(Math.abs(x), 1e-6)
   return Math.min(wide, high)

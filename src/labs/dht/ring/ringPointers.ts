@@ -7,10 +7,10 @@ import {
   distance,
   interpolatePoints,
   type Point,
-  pointAtDistanceBeforeEnd,
+  pointBeforeEndOfLine,
   roundToTenth,
 } from '../../../scene/graphics/geometry.ts'
-import { clockwiseAngle, type RingLayout, ringAngleOf, ringPointAtAngle, ringPointOf } from './ringGeometry.ts'
+import { clockwiseAngle, type RingLayout, ringAngleAtId, ringPointAtAngle, ringPointAtId } from './ringGeometry.ts'
 
 /** The space that a pointer's stroke needs on each side of its center line, in pixels. */
 const LINE_MARGIN = 3
@@ -50,7 +50,7 @@ export function successorArrowGeometry(layout: RingLayout, from: number, to: num
   const leave = onCircle(layout, rFrom + 1, Math.PI * 0.2)
   const meet = onCircle(layout, rTo + 3 * layout.zoom, slant)
   const leaveAngle = Math.min(leave.angle, span / 3)
-  const start = ringAngleOf(layout, from) + leaveAngle
+  const start = ringAngleAtId(layout, from) + leaveAngle
   const sweep = span - leaveAngle - Math.min(meet.angle, span / 3)
   const endsAt = (t: number) => (1 - t) * leave.offset + t * meet.offset
   // If part of the arc would leave the figure, lower the whole arc. Lowering only that part would make the arc
@@ -74,7 +74,7 @@ const LOOP = { outside: 46, beside: 34 } as const
 
 /** Returns a node's pointer to itself: a small clockwise loop outside the ring, next to the node's label. */
 function selfLoop(layout: RingLayout, id: number, r: number): BezierCurve {
-  const angle = ringAngleOf(layout, id)
+  const angle = ringAngleAtId(layout, id)
   const { zoom } = layout
   const leave = onCircle(layout, r + 1, Math.PI * 0.2)
   const meet = onCircle(layout, r + 3 * zoom, Math.PI * 0.2)
@@ -156,7 +156,7 @@ export function ringMessageCurve(
   depth: number = RING_MESSAGE_CURVATURES[0],
 ): BezierCurve {
   if (from !== to) return curveBetween(layout, from, to, rFrom + 2, rTo + 6 * layout.zoom, depth)
-  const angle = ringAngleOf(layout, from)
+  const angle = ringAngleAtId(layout, from)
   const { radius, unzoomedRadius = radius } = layout
   const half = (0.06 * unzoomedRadius) / radius
   return {
@@ -180,14 +180,14 @@ function curveBetween(
   cutTo: number,
   depth: number,
 ): BezierCurve {
-  const from = ringPointOf(layout, a)
-  const to = ringPointOf(layout, b)
+  const from = ringPointAtId(layout, a)
+  const to = ringPointAtId(layout, b)
   const { centre, radius, unzoomedRadius = radius } = layout
   const depthScale = Math.min(1, Math.max(unzoomedRadius, distance(from, to)) / radius)
   const control = interpolatePoints(interpolatePoints(from, to, 0.5), centre, depth * depthScale)
   return {
-    from: pointAtDistanceBeforeEnd(control, from, cutFrom),
+    from: pointBeforeEndOfLine(control, from, cutFrom),
     control,
-    to: pointAtDistanceBeforeEnd(control, to, cutTo),
+    to: pointBeforeEndOfLine(control, to, cutTo),
   }
 }

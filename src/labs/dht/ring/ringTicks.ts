@@ -5,9 +5,9 @@ import {
   clockwiseAngle,
   KEY_RANGE_BAND_WIDTH,
   type RingLayout,
-  ringAngleOf,
-  ringDirectionOf,
-  ringPointOf,
+  ringAngleAtId,
+  ringPointAtId,
+  unitVectorTowardRingId,
 } from './ringGeometry.ts'
 import type { RingNodeLabel } from './ringLabels.ts'
 import { successorArrowGeometry } from './ringPointers.ts'
@@ -63,17 +63,17 @@ export function layOutRingTicks(
   for (const i of drawn.map((tick) => tick % count)) {
     const id = i * step
     const long = i % labelled === 0
-    path += `M${formatSvgPoint(ringPointOf(layout, id, inner))}L${formatSvgPoint(ringPointOf(layout, id, inner + (long ? 8 : 3) * layout.zoom))}`
+    path += `M${formatSvgPoint(ringPointAtId(layout, id, inner))}L${formatSvgPoint(ringPointAtId(layout, id, inner + (long ? 8 : 3) * layout.zoom))}`
     if (!long) continue
     const near = taken.some(
       (other) =>
         other === id || Math.min(clockwiseAngle(layout, id, other), clockwiseAngle(layout, other, id)) < clearance,
     )
     const beside =
-      (Math.abs(ringDirectionOf(layout, id).x) * estimateTextWidth(String(id), TICK_FONT_SIZE)) / 2 + TICK_GAP
+      (Math.abs(unitVectorTowardRingId(layout, id).x) * estimateTextWidth(String(id), TICK_FONT_SIZE)) / 2 + TICK_GAP
     const offset = inner + Math.max(20, beside) * layout.zoom
     const under = crossed.some(([from, to]) => pointerCrossesLabel(layout, from, to, id, offset))
-    if (!near && !under) labels.push({ id, at: ringPointOf(layout, id, offset) })
+    if (!near && !under) labels.push({ id, at: ringPointAtId(layout, id, offset) })
   }
   return { path, labels }
 }
@@ -90,6 +90,6 @@ function pointerCrossesLabel(layout: RingLayout, from: number, to: number, id: n
   const { zoom } = layout
   const { start, sweep, offsetAt } = successorArrowGeometry(layout, from, to, NODE_RADIUS * zoom, NODE_RADIUS * zoom)
   const turn = 2 * Math.PI
-  const t = ((((ringAngleOf(layout, id) - start) % turn) + turn) % turn) / sweep
+  const t = ((((ringAngleAtId(layout, id) - start) % turn) + turn) % turn) / sweep
   return t <= 1 && Math.abs(offsetAt(t) - offset) < 15 * zoom
 }

@@ -2,7 +2,7 @@ import { bisectLeft, bisector, least } from 'd3-array'
 import { sortIdsAscending } from '../../../protocols/dht/identifiers.ts'
 import { type Camera, isPointInBounds, type PixelBounds } from '../../../scene/graphics/camera.ts'
 import { distance, type Point } from '../../../scene/graphics/geometry.ts'
-import { KEY_RANGE_BAND_WIDTH, type RingLayout, ringIdAtPoint, ringPointOf } from './ringGeometry.ts'
+import { KEY_RANGE_BAND_WIDTH, type RingLayout, ringIdAtPoint, ringPointAtId } from './ringGeometry.ts'
 
 /**
  * Applies the user's zoom and pan (the camera) to a ring layout. The circle grows, but nodes and labels keep their
@@ -88,11 +88,11 @@ export function visibleRingArcs(layout: RingLayout, box: PixelBounds): RingArc[]
   for (const x of [box.left - centre.x, box.right - centre.x]) for (const y of crossings(x)) cut(x, y)
   for (const y of [box.top - centre.y, box.bottom - centre.y]) for (const x of crossings(y)) cut(x, y)
   cuts.sort((a, b) => a - b)
-  if (cuts.length === 0) return isPointInBounds(box, ringPointOf(layout, 0)) ? [{ from: 0, to: size }] : []
+  if (cuts.length === 0) return isPointInBounds(box, ringPointAtId(layout, 0)) ? [{ from: 0, to: size }] : []
   const arcs: RingArc[] = []
   cuts.forEach((from, i) => {
     const to = cuts[i + 1] ?? (cuts[0] as number) + size
-    if (to <= from || !isPointInBounds(box, ringPointOf(layout, (from + to) / 2))) return
+    if (to <= from || !isPointInBounds(box, ringPointAtId(layout, (from + to) / 2))) return
     const last = arcs.at(-1)
     if (last?.to === from) arcs[arcs.length - 1] = { from: last.from, to }
     else arcs.push({ from, to })
@@ -134,5 +134,5 @@ export function findNearestRingNode(
     return Math.min(steps, layout.size - steps)
   }
   const nearest = least(near, gap) as number
-  return distance(at, ringPointOf(layout, nearest)) <= reach ? nearest : undefined
+  return distance(at, ringPointAtId(layout, nearest)) <= reach ? nearest : undefined
 }

@@ -1,7 +1,7 @@
 import { type Experiment, type ExperimentResult, seriesLabel } from '../../../experiments/experiment.ts'
 import { formatChartNumber } from '../../../ui/chart/chartModel.ts'
 import { ColumnHeaderRow } from '../../../ui/page/tableRows.tsx'
-import { findPublishedValues, formatRelativeDeviation, type PublishedValueToCompare } from '../model/publishedValues.ts'
+import { findPublishedValues, formatRelativeDeviation, type PublishedMetricValue } from '../model/publishedValues.ts'
 import { formatParameterName } from '../model/text.ts'
 import styles from './ExperimentMetricsTable.module.css'
 
@@ -58,7 +58,7 @@ function labelInSweep({ sweeps = [] }: Experiment, figure: string): string | und
 }
 
 /** Names the source of a published value, and explains why this run's value may differ. */
-function formatSource({ source, differingParameters, note }: PublishedValueToCompare): string {
+function formatSource({ source, differingParameters, note }: PublishedMetricValue): string {
   if (differingParameters.length === 0) return note === undefined ? source : `${source}; ${note}`
   return `${source}; this run differs from that source in these parameters: ${differingParameters.map(formatParameterName).join(', ')}`
 }

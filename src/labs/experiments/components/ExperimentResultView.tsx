@@ -7,7 +7,7 @@ import { showErrorNotice, showInfoNotice } from '../../../store/notices.ts'
 import { useView } from '../../../store/view.ts'
 import { ChartPanel } from '../../../ui/chart/ChartPanel.tsx'
 import type { ChartModel } from '../../../ui/chart/chartModel.ts'
-import { formatChartSources } from '../../../ui/chart/chartModel.ts'
+import { formatChartCitations } from '../../../ui/chart/chartModel.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { downloadFile } from '../../../ui/dom/download.ts'
 import { useElementSize } from '../../../ui/hooks/useElementSize.ts'
@@ -42,7 +42,7 @@ export function ExperimentResultView(props: ExperimentResultsProps) {
   const chartsBox = useRef<HTMLDivElement>(null)
   const availableHeight = useElementSize(chartsBox)?.height ?? CHART_HEIGHT_px
   const height = presenting
-    ? availableHeight - (visibleCharts.some((chart) => formatChartSources(chart).length > 0) ? SOURCES_px : 0)
+    ? availableHeight - (visibleCharts.some((chart) => formatChartCitations(chart).length > 0) ? SOURCES_px : 0)
     : tall && charts.length === 1
       ? TALL_CHART_HEIGHT_px
       : CHART_HEIGHT_px

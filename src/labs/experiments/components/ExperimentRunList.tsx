@@ -2,7 +2,7 @@ import type { Experiment } from '../../../experiments/experiment.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { formatExperimentRunTitle, MAX_COMPARED_RUNS } from '../model/charts.ts'
 import { type ExperimentRunEntry, experimentRunKey, useExperimentRuns } from '../model/experimentRunsStore.ts'
-import { describeRunParameters } from '../model/text.ts'
+import { formatDifferingRunParameters } from '../model/text.ts'
 import styles from './ExperimentRunList.module.css'
 
 export interface ExperimentResultsProps {
@@ -26,7 +26,7 @@ export function ExperimentRunList({ experiment, entries, shown, compared }: Expe
             <li key={experimentRunKey(entry)}>
               <button type="button" className={styles.entry} aria-pressed={isShown} onClick={() => show(entry)}>
                 <b>{formatExperimentRunTitle(entry)}</b> {sweepTitle(experiment, entry)}
-                {describeRunParameters(experiment, entry, entries)}
+                {formatDifferingRunParameters(experiment, entry, entries)}
               </button>
               <label className={styles.compare}>
                 <input

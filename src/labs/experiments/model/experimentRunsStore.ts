@@ -3,7 +3,7 @@ import { create } from 'zustand'
 import { toCanonicalJson } from '../../../engine/text/canonical.ts'
 import type { Experiment, ExperimentResult, ParameterSweep, ParameterValues } from '../../../experiments/experiment.ts'
 import { defaultParameterValues } from '../../../experiments/parameterValues.ts'
-import { parameterValuesOfSweep } from '../../../experiments/sweeps.ts'
+import { parameterValuesPerSweepRun } from '../../../experiments/sweeps.ts'
 import { startExperimentWorker } from '../../startExperimentWorker.ts'
 
 /** One run or sweep that was started on the page, with its results. */
@@ -79,7 +79,7 @@ export const useExperimentRuns = create<ExperimentRunsState>()((set, get) => {
       cancelWorker()
     }
     const definition = findSweepByIndex(experiment, sweep)
-    const points = definition === undefined ? [values] : parameterValuesOfSweep(definition, values)
+    const points = definition === undefined ? [values] : parameterValuesPerSweepRun(definition, values)
     const { name } = experiment
     const before = findDisplayedExperimentRun(get(), name)
     const earlier = get().entries.filter((entry) => entry.experiment === name)

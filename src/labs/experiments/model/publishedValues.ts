@@ -6,7 +6,7 @@ import {
 } from '../../../experiments/experiment.ts'
 
 /** A published or theoretical value of a metric, for the parameter values of a run. */
-export interface PublishedValueToCompare {
+export interface PublishedMetricValue {
   readonly value: number
   readonly name: string
   readonly source: string
@@ -25,7 +25,7 @@ export function findPublishedValues(
   experiment: Experiment,
   values: ParameterValues,
   figure: string,
-): readonly PublishedValueToCompare[] {
+): readonly PublishedMetricValue[] {
   const given = (experiment.published ?? [])
     .filter((item) => item.figure === figure)
     .filter(({ when }) => Object.entries(when).every(([name, value]) => values[name] === value))
@@ -44,7 +44,7 @@ export function findPublishedValues(
           : [{ value: point[1], name: seriesLabel(reference), source, differingParameters: differs }]
       })
   })
-  const isGiven = (one: PublishedValueToCompare) =>
+  const isGiven = (one: PublishedMetricValue) =>
     given.some(({ value, source }) => value === one.value && source === one.source)
   return [...given, ...swept.filter((item) => !isGiven(item))]
 }

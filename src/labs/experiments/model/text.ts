@@ -65,7 +65,7 @@ export function formatErrorWithParameterName(error: ParameterValidationError): s
 }
 
 /** Lists the values in which a run differs from the other runs or from the defaults, such as `nodes 1,024, seed 2`. */
-export function describeRunParameters(
+export function formatDifferingRunParameters(
   experiment: Experiment,
   entry: ExperimentRunEntry,
   others: readonly ExperimentRunEntry[],

@@ -13,9 +13,9 @@ import { DiskUsageDiagram } from '../diagrams/DiskUsageDiagram.tsx'
 import { HadoopClusterDiagram } from '../diagrams/HadoopClusterDiagram.tsx'
 import { ReadPathDiagram } from '../diagrams/ReadPathDiagram.tsx'
 import { layOutHdfsFigureAtStep } from '../layout/hdfsFrameLayout.ts'
-import { layOutHdfs } from '../layout/hdfsLayout.ts'
+import { layOutHdfsFigure } from '../layout/hdfsLayout.ts'
 import { buildHdfsViewModel } from '../model/hdfsViewModel.ts'
-import { assignFixedBlockPositions } from '../model/reservedSlots.ts'
+import { reserveBlockPositionsForRun } from '../model/reservedSlots.ts'
 import { HdfsFigure } from './HdfsFigure.tsx'
 import { HdfsTable } from './HdfsTable.tsx'
 
@@ -35,13 +35,13 @@ export function HdfsStage({ opened }: { opened: MapReduceRun }) {
   // In presenter mode, every block of the run gets a fixed position in advance, so that blocks do not move between
   // steps. In normal mode, only the current blocks are laid out.
   const slots = useMemo(
-    () => (presenting && !isRecording ? assignFixedBlockPositions(recording, config) : undefined),
+    () => (presenting && !isRecording ? reserveBlockPositionsForRun(recording, config) : undefined),
     [presenting, isRecording, recording, config],
   )
   const frameLayout = useMemo(() => {
     if (size === undefined) return undefined
     const block = blocks.find((id) => id === chosen) ?? viewModel.block
-    const layout = layOutHdfs(size, zoom, viewModel.racks, presenting)
+    const layout = layOutHdfsFigure(size, zoom, viewModel.racks, presenting)
     return layOutHdfsFigureAtStep(frame, viewModel, layout, toggles, block, slots)
   }, [frame, viewModel, blocks, chosen, size, zoom, presenting, toggles, slots])
   const datanodes = viewModel.datanodes.map(({ name }) => name)

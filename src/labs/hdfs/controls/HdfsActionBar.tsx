@@ -1,4 +1,4 @@
-import { MAX_FILE_BYTES_WITH_CONTENTS } from '../../../protocols/hdfs/fileData.ts'
+import { MAX_SIMULATED_FILE_CONTENT_BYTES } from '../../../protocols/hdfs/fileData.ts'
 import { LARGE_FILE_LIMITS } from '../../../protocols/hdfs/largeFileLimits.ts'
 import { allHdfsFileNames } from '../../../protocols/hdfs/namenode/writeLeases.ts'
 import { mapReducePreconditionErrors } from '../../../protocols/mapreduce/preconditions.ts'
@@ -60,7 +60,7 @@ export function HdfsActionBar({ world, selected }: HadoopActionBarProps) {
             <>
               <ActionForm
                 label="Append a record"
-                fields={[clientField, file, integerField('bytes', 'Bytes', [1, MAX_FILE_BYTES_WITH_CONTENTS], 16)]}
+                fields={[clientField, file, integerField('bytes', 'Bytes', [1, MAX_SIMULATED_FILE_CONTENT_BYTES], 16)]}
                 onSubmit={{ do: 'append' }}
               />
               <ActionForm label="Delete a file" fields={[clientField, file]} onSubmit={{ do: 'delete' }} />

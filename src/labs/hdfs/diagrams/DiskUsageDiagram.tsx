@@ -3,7 +3,7 @@ import type { PixelRect } from '../../../scene/graphics/geometry.ts'
 import { rectCenteredAt } from '../../../scene/graphics/geometry.ts'
 import { DiagramArrow, DiagramBox, DiagramText } from '../../mapreduce/diagrams/diagramParts.tsx'
 import { DIAGRAM_WIDTH, ScaledDiagram } from '../../mapreduce/diagrams/ScaledDiagram.tsx'
-import { divideEvenly } from '../../mapreduce/layout/evenDivision.ts'
+import { nthEqualPartOfRange } from '../../mapreduce/layout/evenDivision.ts'
 import { findNamenodeState } from '../../mapreduce/model/nodeStates.ts'
 import type { DatanodeViewModel } from '../model/hdfsViewModel.ts'
 import type { HdfsDiagramProps } from './diagramProps.ts'
@@ -16,7 +16,7 @@ const ARROW_Y = 24
 export function DiskUsageDiagram({ frame, hdfs: { datanodes, blockBytes }, area }: HdfsDiagramProps) {
   const move = findNamenodeState(frame)?.balancing?.moves.find(({ phase }) => phase === 'copying')
   const columnOf = (name: string) =>
-    divideEvenly(
+    nthEqualPartOfRange(
       0,
       DIAGRAM_WIDTH,
       datanodes.length,

@@ -1,6 +1,6 @@
 import { formatExactBinarySize } from '../../../engine/text/binarySize.ts'
 import { DiagramText } from '../../mapreduce/diagrams/diagramParts.tsx'
-import { divideEvenly } from '../../mapreduce/layout/evenDivision.ts'
+import { nthEqualPartOfRange } from '../../mapreduce/layout/evenDivision.ts'
 import {
   DatanodeRacks,
   MAX_DRAWN_BLOCKS_PER_FILE,
@@ -38,7 +38,7 @@ export function HdfsExerciseFigure({ write: settings, placement }: HdfsExerciseA
         The blocks of the file
       </DiagramText>
       {indexes.map((index, slot) => {
-        const { from, size, center } = divideEvenly(0, WIDTH, MAX_DRAWN_BLOCKS_PER_FILE, 16, slot)
+        const { from, size, center } = nthEqualPartOfRange(0, WIDTH, MAX_DRAWN_BLOCKS_PER_FILE, 16, slot)
         if (index === undefined) {
           return (
             <DiagramText key="omitted" x={center} y={114} anchor="middle" tone="faint">

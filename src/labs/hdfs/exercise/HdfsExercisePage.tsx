@@ -16,7 +16,7 @@ import { ExercisePage } from '../../../ui/exercise/ExercisePage.tsx'
 import { usePageState } from '../../../ui/page/usePageState.ts'
 import type { LabPageProps } from '../../lab.ts'
 import { HdfsExerciseFigure } from './HdfsExerciseFigure.tsx'
-import { HdfsBlocksSection, HdfsStorageSection } from './HdfsExerciseTables.tsx'
+import { HdfsExerciseBlocksSection, HdfsExerciseStorageSection } from './HdfsExerciseTables.tsx'
 import { formatHdfsExerciseHeadline } from './headline.ts'
 
 /** The exercise page that computes a file's blocks, the placement of their replicas, and the disk space used. */
@@ -72,8 +72,8 @@ export function HdfsExercisePage(props: LabPageProps) {
       scenario={() => createFileWriteScenario(write)}
       figure={<HdfsExerciseFigure write={write} placement={placement} />}
     >
-      <HdfsBlocksSection write={write} placement={placement} />
-      <HdfsStorageSection write={write} placement={placement} />
+      <HdfsExerciseBlocksSection write={write} placement={placement} />
+      <HdfsExerciseStorageSection write={write} placement={placement} />
     </ExercisePage>
   )
 }

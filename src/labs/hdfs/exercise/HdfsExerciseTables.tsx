@@ -3,7 +3,7 @@ import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
 import type { HdfsFilePlacement, HdfsFileWriteParameters } from '../../../page-models/hdfs/write-exercise/fileWrite.ts'
 import type { HdfsExerciseSettings } from '../../../page-models/hdfs/write-exercise/settings.ts'
 import { ExerciseSection } from '../../../ui/exercise/ExercisePage.tsx'
-import { TableColumnTitles } from '../../mapreduce/components/TableColumnTitles.tsx'
+import { TableHeaderRow } from '../../mapreduce/components/TableHeaderRow.tsx'
 import { listShownBlockIndexes } from './shownBlocks.ts'
 
 const MAX_BLOCK_ROWS = 10
@@ -34,7 +34,7 @@ function describePlacementPolicy({
   return rules.slice(0, replicasPerBlock).join(' ')
 }
 
-export function HdfsBlocksSection(props: HdfsExerciseAnswerProps) {
+export function HdfsExerciseBlocksSection(props: HdfsExerciseAnswerProps) {
   const { blockCount, blockAt, datanodes } = props.placement
   const rackNumberOf = (datanode: string) => datanodes.find(({ name }) => name === datanode)?.rack.replace(/\D/g, '')
   return (
@@ -49,7 +49,7 @@ export function HdfsBlocksSection(props: HdfsExerciseAnswerProps) {
       }
     >
       <table>
-        <TableColumnTitles titles={['Block', 'Size', 'Datanodes', 'Their racks']} />
+        <TableHeaderRow titles={['Block', 'Size', 'Datanodes', 'Their racks']} />
         <tbody>
           {listShownBlockIndexes(blockCount, MAX_BLOCK_ROWS).map((index) =>
             index === undefined ? (
@@ -74,7 +74,7 @@ export function HdfsBlocksSection(props: HdfsExerciseAnswerProps) {
   )
 }
 
-export function HdfsStorageSection({ write, placement }: HdfsExerciseAnswerProps) {
+export function HdfsExerciseStorageSection({ write, placement }: HdfsExerciseAnswerProps) {
   const { blockCount, replicasPerBlock, storedBytes, datanodes } = placement
   const total = { name: 'Total', replicaCount: blockCount * replicasPerBlock, bytes: storedBytes }
   return (
@@ -84,7 +84,7 @@ export function HdfsStorageSection({ write, placement }: HdfsExerciseAnswerProps
       explanation="A block takes only as much disk space as its data, even if it is smaller than the block size."
     >
       <table>
-        <TableColumnTitles titles={['Datanode', 'Replicas', 'Storage']} />
+        <TableHeaderRow titles={['Datanode', 'Replicas', 'Storage']} />
         <tbody>
           {[...datanodes, total].map(({ name, replicaCount, bytes }) => (
             <tr key={name}>

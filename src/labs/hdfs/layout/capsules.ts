@@ -5,10 +5,10 @@ import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
 import { countMonospaceCharsThatFit } from '../../../scene/graphics/fitText.ts'
 import type { Point } from '../../../scene/graphics/geometry.ts'
 import {
-  joinTraveledAndRemainingPath,
   MESSAGE_LABEL_DIMENSIONS,
   type MessageDrawingModel,
   placeMessages,
+  positionAtJoinOfPolylines,
 } from '../../../scene/graphics/messagePlacement.ts'
 import type { RoundedPolyline } from '../../../scene/graphics/travelPath.ts'
 import { messagesByImportance } from '../../../scene/visibleMessages.ts'
@@ -64,7 +64,7 @@ export function layOutHdfsMessages(
       *candidates() {
         for (const y of ys)
           for (const t of CANDIDATE_POSITIONS)
-            yield joinTraveledAndRemainingPath(
+            yield positionAtJoinOfPolylines(
               [...from, { x: start, y }, { x: start + (end - start) * t, y }],
               [{ x: end, y }, ...to],
             )

@@ -3,7 +3,7 @@ import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import type { PixelRect } from '../../../scene/graphics/geometry.ts'
 import type { DatanodeViewModel, DiskBlockViewModel } from '../model/hdfsViewModel.ts'
 import { shortenBlockId } from '../model/hdfsViewModel.ts'
-import type { FixedBlockPositions } from '../model/reservedSlots.ts'
+import type { ReservedBlockPositions } from '../model/reservedSlots.ts'
 import { type DatanodeCardLayout, type HdfsViewToggles, layOutDatanodeCard } from './datanodeCard.ts'
 import type { DatanodeCardPosition, HdfsLayout } from './hdfsLayout.ts'
 
@@ -50,7 +50,7 @@ export function layOutDatanodes(
   { cards, zoom }: HdfsLayout,
   datanodes: readonly DatanodeViewModel[],
   toggles: HdfsViewToggles,
-  reserved?: FixedBlockPositions,
+  reserved?: ReservedBlockPositions,
 ): DatanodeShape[] {
   const slotsOn = ({ blocks, freeBlocks }: DatanodeViewModel) =>
     blocks.length + (freeBlocks === undefined || freeBlocks > MAX_FREE_SLOTS ? 0 : freeBlocks)

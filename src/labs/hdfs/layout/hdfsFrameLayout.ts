@@ -3,12 +3,12 @@ import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
 import type { MessageDrawingModel } from '../../../scene/graphics/messagePlacement.ts'
 import type { RoundedPolyline } from '../../../scene/graphics/travelPath.ts'
 import type { HdfsViewModel } from '../model/hdfsViewModel.ts'
-import type { FixedBlockPositions } from '../model/reservedSlots.ts'
+import type { ReservedBlockPositions } from '../model/reservedSlots.ts'
 import { layOutHdfsMessages } from './capsules.ts'
 import type { HdfsViewToggles } from './datanodeCard.ts'
 import { type DatanodeShape, layOutDatanodes } from './diskBlocks.ts'
 import type { HdfsLayout } from './hdfsLayout.ts'
-import { layOutFilesAtFixedPositions, layOutNamenodeFiles, type NamenodeFilesLayout } from './namenodeFiles.ts'
+import { layOutFilesAtReservedPositions, layOutNamenodeFiles, type NamenodeFilesLayout } from './namenodeFiles.ts'
 
 /** Everything that the HDFS figure draws at one step of the run. */
 export interface HdfsFigureAtStep {
@@ -28,7 +28,7 @@ export function layOutHdfsFigureAtStep(
   layout: HdfsLayout,
   toggles: HdfsViewToggles,
   block: string | undefined,
-  slots?: FixedBlockPositions,
+  slots?: ReservedBlockPositions,
 ): HdfsFigureAtStep {
   const datanodes = layOutDatanodes(layout, viewModel.datanodes, toggles, slots)
   return {
@@ -37,7 +37,7 @@ export function layOutHdfsFigureAtStep(
     toggles,
     block,
     map:
-      (slots && layOutFilesAtFixedPositions(layout, viewModel, slots)) ??
+      (slots && layOutFilesAtReservedPositions(layout, viewModel, slots)) ??
       layOutNamenodeFiles(layout, viewModel.files, viewModel.targetReplicas),
     datanodes,
     messages: layOutHdfsMessages(frame, layout, datanodes, toggles),

@@ -1,5 +1,5 @@
 import { sum } from 'd3-array'
-import { integersBetween } from '../../../engine/text/collections.ts'
+import { inclusiveIntegerRange } from '../../../engine/text/collections.ts'
 import { clamp, type PixelRect } from '../../../scene/graphics/geometry.ts'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
 import { STAGE_PHONE_BREAKPOINT_px } from '../../../ui/stage/fitFigureIntoStage.ts'
@@ -46,7 +46,7 @@ const ACTION_BAR_HEIGHT_PX = { phone: 56, other: 68 } as const
 
 const IDEAL_CARD_SIZE = { width: 280, height: 92 } as const
 
-export function layOutHdfs(
+export function layOutHdfsFigure(
   size: ElementSize,
   zoom: number,
   racks: readonly RackViewModel[],
@@ -111,7 +111,7 @@ function placeRacks(
     return { columns, width: (free - inner) / count, height: (area.height - label - pad - (rows - 1) * gap) / rows }
   }
   const maxRows = Math.max(1, ...racks.map(({ datanodes }) => datanodes.length))
-  const best = integersBetween(1, maxRows)
+  const best = inclusiveIntegerRange(1, maxRows)
     .map(cardFor)
     .reduce((a, b) => (cardScore(b) > cardScore(a) ? b : a))
   const rackBoxes: RackBox[] = []

@@ -9,7 +9,7 @@ import type {
   HdfsViewModel,
 } from '../model/hdfsViewModel.ts'
 import { shortenBlockId } from '../model/hdfsViewModel.ts'
-import type { FixedBlockPositions } from '../model/reservedSlots.ts'
+import type { ReservedBlockPositions } from '../model/reservedSlots.ts'
 import type { HdfsLayout } from './hdfsLayout.ts'
 
 /**
@@ -84,10 +84,10 @@ export function layOutNamenodeFiles(
  * Lays out the current files at positions that stay fixed for the whole run. Returns undefined if a block has no
  * reserved position.
  */
-export function layOutFilesAtFixedPositions(
+export function layOutFilesAtReservedPositions(
   layout: HdfsLayout,
   { files, targetReplicas }: HdfsViewModel,
-  slots: FixedBlockPositions,
+  slots: ReservedBlockPositions,
 ): NamenodeFilesLayout | undefined {
   const openFile = (name: string) => files.find((file) => file.name === name && file.isOpen)
   const whole = layOutNamenodeFiles(

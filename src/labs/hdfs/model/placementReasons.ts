@@ -1,5 +1,5 @@
 import type { Address } from '../../../engine/kernel/role.ts'
-import { isSameData } from '../../../engine/record/difference.ts'
+import { areEqualAsJson } from '../../../engine/record/difference.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import { formatPlacementReason } from '../../../narration/hdfs/formatPlacementReason.ts'
 import type { HdfsMessage } from '../../../protocols/hdfs/messages.ts'
@@ -8,14 +8,19 @@ import {
   chooseReplicaTargets,
   type ReplicaPlacementRequest,
 } from '../../../protocols/hdfs/namenode/replicaPlacement.ts'
-import type { BlockId, NamenodeState, PlacementReason, UnderReplicatedBlock } from '../../../protocols/hdfs/state.ts'
+import type {
+  BlockId,
+  NamenodeState,
+  ReplicaPlacementReason,
+  UnderReplicatedBlock,
+} from '../../../protocols/hdfs/state.ts'
 import { formatBlockMoveReason } from '../../../protocols/hdfs/text/reasonTexts.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
 import { NAMENODE } from '../../../protocols/mapreduce/state.ts'
 
 /** A datanode, with the reason why it is or is not chosen for a new replica. */
-export interface PlacementCandidate {
+export interface ReplicaPlacementCandidate {
   readonly datanode: string
   readonly status: PlacementCandidateStatus
   readonly rack: string
@@ -31,7 +36,7 @@ const STATUS_TEXTS: Readonly<Record<Exclude<PlacementCandidateStatus, 'wrongRack
   full: 'disk full',
 }
 
-export const formatPlacementCandidateStatus = ({ status, rack }: PlacementCandidate): string =>
+export const formatPlacementCandidateStatus = ({ status, rack }: ReplicaPlacementCandidate): string =>
   status === 'wrongRack' ? formatRackName(rack) : STATUS_TEXTS[status]
 
 /**
@@ -41,7 +46,7 @@ export const formatPlacementCandidateStatus = ({ status, rack }: PlacementCandid
 export function evaluatePlacementCandidates(
   namenode: NamenodeState,
   { file, index, copy }: UnderReplicatedBlock,
-): PlacementCandidate[] {
+): ReplicaPlacementCandidate[] {
   const info = namenode.files[file]?.[index]
   if (copy === null || info === undefined) return []
   const names = Object.keys(namenode.datanodes)
@@ -56,7 +61,7 @@ export function evaluatePlacementCandidates(
     // must not change.
     const [place] = chooseReplicaTargets({ ...namenode }, request)
     if (place === undefined) return 'full'
-    return isSameData(place.reason, copy.reason) || copy.reason.kind === 'fallback' ? 'eligible' : 'wrongRack'
+    return areEqualAsJson(place.reason, copy.reason) || copy.reason.kind === 'fallback' ? 'eligible' : 'wrongRack'
   }
   return Object.entries(namenode.datanodes).map(([datanode, { rack }]) => ({
     datanode,
@@ -69,7 +74,7 @@ export function evaluatePlacementCandidates(
 export const formatRackName = (name: string) => (name.startsWith('rack') ? name : `rack ${name}`)
 
 /** Returns the placement rule that chose a datanode, as a sentence. */
-export function explainPlacementRule(reason: PlacementReason): string {
+export function explainPlacementRule(reason: ReplicaPlacementReason): string {
   switch (reason.kind) {
     case 'writer':
       return 'This datanode is on the machine that writes the file.'

@@ -1,6 +1,6 @@
 import { groups } from 'd3-array'
 import type { Recording } from '../../../engine/record/recording.ts'
-import { integersBetween } from '../../../engine/text/collections.ts'
+import { inclusiveIntegerRange } from '../../../engine/text/collections.ts'
 import type { BlockId } from '../../../protocols/hdfs/state.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
@@ -15,7 +15,7 @@ import {
  * Fixed drawing positions (slots) for all files and blocks that appear at any time in a run. With them, nothing in the
  * figure moves when a block appears or disappears.
  */
-export interface FixedBlockPositions {
+export interface ReservedBlockPositions {
   /**
    * Every file with all of its blocks. Each block's data comes from the step at which the block had the most replicas,
    * so that the layout reserves enough space.
@@ -32,12 +32,14 @@ export interface FixedBlockPositions {
 const MAX_NODE_STATES = 5000
 
 /** Scans a whole run and assigns a slot to every block. Returns undefined if the run is too long. */
-export function assignFixedBlockPositions(
+export function reserveBlockPositionsForRun(
   recording: Recording<MapReduceState>,
   config: MapReduceConfig,
-): FixedBlockPositions | undefined {
+): ReservedBlockPositions | undefined {
   const { length } = recording
-  const stops = integersBetween(0, Math.ceil(recording.timelinePositionOf(length))).map((i) => recording.stopAt(i))
+  const stops = inclusiveIntegerRange(0, Math.ceil(recording.timelinePositionOf(length))).map((i) =>
+    recording.stopAt(i),
+  )
   if (stops.length * recording.addressesAt(length).length > MAX_NODE_STATES) return undefined
   const viewModels = stops.map((stop) => buildHdfsViewModel(recording.frame(stop), config))
   const files = groups(

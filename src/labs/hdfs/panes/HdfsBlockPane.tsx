@@ -20,7 +20,7 @@ import {
 } from '../model/hdfsViewModel.ts'
 import { explainReplicaLocations } from '../model/placementReasons.ts'
 import styles from './HdfsBlockPane.module.css'
-import { PlacementExplanation } from './PlacementExplanation.tsx'
+import { ReplicaPlacementExplanation } from './ReplicaPlacementExplanation.tsx'
 
 /**
  * Shows the replicas of the selected block, or of the block in the current event, and explains where its next replica
@@ -121,7 +121,7 @@ function BlockDetails({
           </InspectorField>
         )}
       </dl>
-      <PlacementExplanation block={id} namenode={namenode} />
+      <ReplicaPlacementExplanation block={id} namenode={namenode} />
     </>
   )
 }

@@ -6,8 +6,8 @@ import { usePlayer } from '../../../store/player/player.ts'
 import { useSession } from '../../../store/session/session.ts'
 import { useView } from '../../../store/view.ts'
 import pathStyles from '../follow-word/ClickableWords.module.css'
-import { ClickableWords, FollowedWordContext, HeadlineKeyContext } from '../follow-word/ClickableWords.tsx'
-import { useFollowedWordEvents, useFollowedWordNarration } from '../follow-word/useFollowedWordEvents.ts'
+import { ClickableWords, FollowedWordContext, KeyQuotedInHeadlineContext } from '../follow-word/ClickableWords.tsx'
+import { useFollowedWordEvents, useNarrateFollowedWord } from '../follow-word/useFollowedWordEvents.ts'
 import type { FollowedWordEvent } from '../follow-word/wordEvents.ts'
 import { layOutFollowedWordPath } from '../follow-word/wordPath.ts'
 import type { JobColumn } from '../layout/columnWidths.ts'
@@ -76,7 +76,7 @@ function JobColumns(drawing: JobFigureAtStep) {
     [viewModel, layout, followed],
   )
   const events = useFollowedWordEvents()
-  useFollowedWordNarration(events)
+  useNarrateFollowedWord(events)
   const changedBoxes = events.filter(({ step }) => step === cursor).map(boxKeyOfEvent)
   const look = (name: string) => {
     if (wordPath === undefined) return ''
@@ -106,7 +106,7 @@ function JobColumns(drawing: JobFigureAtStep) {
   const maps = viewModel.maps.filter(({ index }) => !writing.has(index))
   return (
     <FollowedWordContext value={followed}>
-      <HeadlineKeyContext value={followed === undefined ? featured : undefined}>
+      <KeyQuotedInHeadlineContext value={followed === undefined ? featured : undefined}>
         {/* biome-ignore lint/a11y/noStaticElementInteractions: the sidebar has a button for each word, and a search field */}
         <g
           className={wordPath && styles.following}
@@ -158,7 +158,7 @@ function JobColumns(drawing: JobFigureAtStep) {
             />
           ))}
         </g>
-      </HeadlineKeyContext>
+      </KeyQuotedInHeadlineContext>
     </FollowedWordContext>
   )
 }

@@ -11,12 +11,12 @@ import { useMapReduceToggles } from '../controls/useMapReduceToggles.ts'
 import { ExecutionOverviewDiagram } from '../diagrams/ExecutionOverviewDiagram.tsx'
 import { findDiagramArea } from '../diagrams/ScaledDiagram.tsx'
 import { ShuffleDiagram } from '../diagrams/ShuffleDiagram.tsx'
-import { useFollowedWord } from '../follow-word/useFollowedWordEvents.ts'
+import { useFollowedWordStatus } from '../follow-word/useFollowedWordEvents.ts'
 import type { JobDataKind } from '../layout/columnWidths.ts'
 import { layOutJobFigureAtStep } from '../layout/jobFrameLayout.ts'
-import { JOB_COLUMN_GROUP_TITLES, type JobColumnGroup, layOutJob } from '../layout/jobLayout.ts'
+import { JOB_COLUMN_GROUP_TITLES, type JobColumnGroup, layOutJobFigure } from '../layout/jobLayout.ts'
 import { findColumnGroupOfCurrentEvent } from '../layout/visibleSection.ts'
-import { findJobOnMaster, lastStepOfDisplayedJob, positionOfDisplayedJob } from '../model/displayedJob.ts'
+import { chainPositionOfDisplayedJob, findJobOnMaster, lastStepOfDisplayedJob } from '../model/displayedJob.ts'
 import { buildJobViewModel, countJobTasks, listNonWorkerNodes, listWorkerNames } from '../model/jobViewModel.ts'
 import { formatChainedJobTitle } from '../text/chainText.ts'
 import type { MapReduceRun } from '../typedRun.ts'
@@ -56,14 +56,17 @@ export function JobStage({ opened }: { opened: MapReduceRun }) {
   const layout = useMemo(
     () =>
       size &&
-      layOutJob(size, zoom, { maps, reducers, keys, content, hasBackups, isChain }, part, { presenting, hasNodes }),
+      layOutJobFigure(size, zoom, { maps, reducers, keys, content, hasBackups, isChain }, part, {
+        presenting,
+        hasNodes,
+      }),
     [size, zoom, maps, reducers, keys, content, hasBackups, isChain, part, presenting, hasNodes],
   )
   const viewModel = useMemo(
     () => layout && buildJobViewModel(frame, config, layout.scale !== 'tiles' || layout.usesTextRows),
     [frame, config, layout],
   )
-  const word = useFollowedWord()
+  const word = useFollowedWordStatus()
   const frameLayout = useMemo(
     () => viewModel && layout && layOutJobFigureAtStep(frame, viewModel, layout, selectedByUser, word),
     [frame, viewModel, layout, selectedByUser, word],
@@ -75,7 +78,7 @@ export function JobStage({ opened }: { opened: MapReduceRun }) {
     <StageFigure
       stage={stage}
       figureClass={styles.figure}
-      label={`${isChain ? `${formatChainedJobTitle(jobs, positionOfDisplayedJob(frame))}. ` : ''}MapReduce job with ${formatCount(maps, 'map task')} and ${formatCount(reducers, 'reducer')}`}
+      label={`${isChain ? `${formatChainedJobTitle(jobs, chainPositionOfDisplayedJob(frame))}. ` : ''}MapReduce job with ${formatCount(maps, 'map task')} and ${formatCount(reducers, 'reducer')}`}
       ids={[...listNonWorkerNodes(frame), ...listWorkerNames(frame)]}
       menuTitle={String}
       menuOf={(id) => buildMapReduceNodeMenu(String(id), frame)}

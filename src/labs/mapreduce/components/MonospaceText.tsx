@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import type { KeyValuePair } from '../../../protocols/mapreduce/state.ts'
 import { formatPairValue, quotationMarkForKey } from '../../../protocols/mapreduce/text/phrases.ts'
 import type { Point } from '../../../scene/graphics/geometry.ts'
-import { computePunctuationOffsets } from '../layout/text/flowTokens.ts'
+import { svgDxToNarrowPunctuation } from '../layout/text/flowTokens.ts'
 import ink from './textStyles.module.css'
 
 interface MonospaceTextProps extends Point {
@@ -18,7 +18,7 @@ interface MonospaceTextProps extends Point {
  */
 export function MonospaceText({ text, size, children = text, ...attributes }: MonospaceTextProps) {
   return (
-    <text {...attributes} dx={computePunctuationOffsets(text, size)} fontSize={size}>
+    <text {...attributes} dx={svgDxToNarrowPunctuation(text, size)} fontSize={size}>
       {children}
     </text>
   )

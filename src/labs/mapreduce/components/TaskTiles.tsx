@@ -4,7 +4,7 @@ import type { JobFigureAtStep } from '../layout/jobFrameLayout.ts'
 import { nodeChipFontSize } from '../layout/nodeChips.ts'
 import type { TaskTileGrid } from '../layout/taskTiles.ts'
 import { countFetchedPartitions } from '../model/reduceTasks.ts'
-import { CenteredText, reducerFillStyle } from './shapes.tsx'
+import { CenteredText, svgFillForReducer } from './shapes.tsx'
 import styles from './TaskTiles.module.css'
 import ink from './textStyles.module.css'
 
@@ -30,7 +30,7 @@ export function TaskTiles({ tiles, layout, viewModel }: JobFigureAtStep) {
           const fetchedShare =
             reduce.status === 'done' ? 1 : countFetchedPartitions(reduce) / Math.max(1, viewModel.maps.length)
           const height = box.height * fetchedShare
-          return <rect key={i} fill={reducerFillStyle(i)} {...box} y={box.y + box.height - height} height={height} />
+          return <rect key={i} fill={svgFillForReducer(i)} {...box} y={box.y + box.height - height} height={height} />
         })}
         <Grid grid={reduces} className={styles.outlines} letter="r" />
       </g>

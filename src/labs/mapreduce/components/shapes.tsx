@@ -17,7 +17,7 @@ export function DocumentShape({ box, zoom, className = '' }: { box: PixelRect; z
 }
 
 /** Returns the fill color or pattern that identifies a reducer. */
-export function reducerFillStyle(reducer: number): string {
+export function svgFillForReducer(reducer: number): string {
   return getSvgFillForCategory(getCategoryStyleForIndex(reducer))
 }
 
@@ -39,7 +39,7 @@ export function ReducerColorSquare({ reducer, side, empty, ...position }: Reduce
       width={side}
       height={side}
       rx={side / 5}
-      fill={empty ? 'none' : reducerFillStyle(reducer)}
+      fill={empty ? 'none' : svgFillForReducer(reducer)}
     />
   )
 }

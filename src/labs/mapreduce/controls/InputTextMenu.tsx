@@ -14,7 +14,7 @@ import { createScenarioFromText } from '../textScenario.ts'
 import type { MapReduceScenario } from '../typedRun.ts'
 import { editMapReduceConfig, editMapReduceScenario, useMapReduceScenario } from '../typedRun.ts'
 import styles from './Menus.module.css'
-import { BuiltInTextButtons, SelectWithHint } from './menuFields.tsx'
+import { BuiltInTextPicker, SelectWithHint } from './menuFields.tsx'
 
 const WORD_MODES = {
   asTheyStand: { label: 'Keep', hint: '“It”, “it” and “it,” count as three different words.' },
@@ -92,7 +92,7 @@ export function InputTextMenu() {
           <span>Or open a text file</span>
           <input type="file" accept=".txt,text/plain" onChange={openFile} />
         </label>
-        <BuiltInTextButtons onChoose={({ title, path }) => runWhenLoaded(title, fetchTextFile(path))} />
+        <BuiltInTextPicker onChoose={({ title, path }) => runWhenLoaded(title, fetchTextFile(path))} />
       </form>
     </Popup>
   )

@@ -15,7 +15,7 @@ import { Button } from '../../../ui/controls/Button.tsx'
 import { MoreActionsMenu } from '../../../ui/menus/MoreActionsMenu.tsx'
 import { Popup } from '../../../ui/menus/Popup.tsx'
 import { ActionBar } from '../../../ui/stage/ActionBar.tsx'
-import { StackLayerNodeMenuContext } from '../../../ui/stage/stackLayerContext.ts'
+import { NodeMenusInStackLayerContext } from '../../../ui/stage/stackLayerContext.ts'
 import { PhoneViewMenu } from '../../../ui/stage/ViewMenu.tsx'
 import { WordToFollowPicker } from '../follow-word/FollowedWordPane.tsx'
 import { useNounForJobKeys } from '../follow-word/useNounForJobKeys.ts'
@@ -23,7 +23,7 @@ import { JobEditorButton } from '../functions/JobEditorButton.tsx'
 import { listWorkerNames } from '../model/jobViewModel.ts'
 import { findClientState, hdfsBlocksByFile } from '../model/nodeStates.ts'
 import { isWordCountJob, urlSegmentForJobOutput, urlSegmentForWordCountJob } from '../pages/word-counts/inputUrl.ts'
-import { PrerecordedJobCommandsMenu } from '../recorded/PrerecordedJobCommandsMenu.tsx'
+import { PrerecordedJobCommandsPopup } from '../recorded/PrerecordedJobCommandsPopup.tsx'
 import type { MapReduceScenario } from '../typedRun.ts'
 import { useMapReduceScenario } from '../typedRun.ts'
 import { InputTextMenu } from './InputTextMenu.tsx'
@@ -46,7 +46,7 @@ export function JobActionBar({ world, selected }: HadoopActionBarProps) {
   const recorded = scenario && prerecordedJobOf(scenario.config)
   const { toggles } = useMapReduceToggles()
   const canSubmit = mapReducePreconditionErrors({ do: 'submit' }, world).length === 0
-  if (use(StackLayerNodeMenuContext))
+  if (use(NodeMenusInStackLayerContext))
     return (
       <div className={styles.bar}>
         <FollowWordMenu />
@@ -74,7 +74,7 @@ export function JobActionBar({ world, selected }: HadoopActionBarProps) {
         ? faultControls
         : hasJob && (
             <>
-              {recorded ? <PrerecordedJobCommandsMenu job={recorded} /> : inputControl}
+              {recorded ? <PrerecordedJobCommandsPopup job={recorded} /> : inputControl}
               <FollowWordMenu />
             </>
           )}

@@ -1,11 +1,11 @@
-import { userJobsOf } from '../../../protocols/mapreduce/chain/jobs.ts'
+import { userDefinedJobsOf } from '../../../protocols/mapreduce/chain/jobs.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import { prerecordedJobOf } from '../../../protocols/mapreduce/recorded/schema.ts'
 import { createConfigInputPropsFactory } from '../../../store/session/editConfig.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { NumberStepper } from '../../../ui/controls/NumberStepper.tsx'
 import { Popup } from '../../../ui/menus/Popup.tsx'
-import { WHY_PRERECORDED_JOB_IS_READ_ONLY } from '../recorded/PrerecordedJobCommandsMenu.tsx'
+import { WHY_PRERECORDED_JOB_IS_READ_ONLY } from '../recorded/PrerecordedJobCommandsPopup.tsx'
 import { editMapReduceConfig } from '../typedRun.ts'
 import styles from './Menus.module.css'
 import { SelectWithHint } from './menuFields.tsx'
@@ -42,7 +42,7 @@ export function JobSettingsMenu({ config }: { config: MapReduceConfig }) {
             value={config.partitioner}
             onChange={(partitioner) => edit('partitioner', { partitioner })}
           >
-            {userJobsOf(config).some(({ partition }) => partition !== undefined) &&
+            {userDefinedJobsOf(config).some(({ partition }) => partition !== undefined) &&
               ' A job with its own partition function ignores this setting.'}
           </SelectWithHint>
         )}

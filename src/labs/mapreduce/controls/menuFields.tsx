@@ -42,7 +42,7 @@ export function SelectWithHint<Value extends string>({
   )
 }
 
-export function BuiltInTextButtons({ onChoose }: { onChoose(text: BuiltInText): void }) {
+export function BuiltInTextPicker({ onChoose }: { onChoose(text: BuiltInText): void }) {
   return (
     <div className={styles.choices} role="group" aria-label="Built-in texts">
       {BUILT_IN_TEXTS.map((text) => (

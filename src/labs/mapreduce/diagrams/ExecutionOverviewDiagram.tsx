@@ -2,7 +2,7 @@ import { useMemo } from 'react'
 import { typedObjectKeys } from '../../../engine/text/collections.ts'
 import { truncateLabel } from '../../../scene/graphics/fitText.ts'
 import { type PixelRect, padRect, rectCenter } from '../../../scene/graphics/geometry.ts'
-import { divideEvenly } from '../layout/evenDivision.ts'
+import { nthEqualPartOfRange } from '../layout/evenDivision.ts'
 import type { TaskPlacementAndRetryStatus } from '../model/attempts.ts'
 import { buildJobViewModel } from '../model/jobViewModel.ts'
 import type { DiagramPoint, JobDiagramProps } from './diagramParts.tsx'
@@ -55,7 +55,7 @@ export function ExecutionOverviewDiagram({ opened: { frame, scenario }, area }: 
         const bottom = height - 62
         const boxAt = (column: Column, row: number): PixelRect => {
           const count = column === 'reduce' || column === 'output' ? reduces.length : maps.length
-          const { center, size } = divideEvenly(TOP, bottom, count, 14, row)
+          const { center, size } = nthEqualPartOfRange(TOP, bottom, count, 14, row)
           const height = Math.min(size, 84)
           return { x: COLUMNS[column].x, y: center - height / 2, width: COLUMNS[column].width, height }
         }
@@ -82,7 +82,13 @@ export function ExecutionOverviewDiagram({ opened: { frame, scenario }, area }: 
                 <DiagramBox box={boxAt('disk', map.index)} radius={4} look={map.partitions ? 'plain' : 'planned'} />
                 {map.partitions?.map(({ records }, reducer) => {
                   const disk = boxAt('disk', map.index)
-                  const x = divideEvenly(disk.x + 12, disk.x + disk.width - 12, reduces.length, 0, reducer).center
+                  const x = nthEqualPartOfRange(
+                    disk.x + 12,
+                    disk.x + disk.width - 12,
+                    reduces.length,
+                    0,
+                    reducer,
+                  ).center
                   const tipY = positionInCenteredRow(rectCenter(boxAt('reduce', reducer)).y, map.index, maps.length, 13)
                   const tone = toneOf('remote read', reduces[reducer]?.pieces[map.index] === 'here')
                   return (

@@ -17,7 +17,7 @@ interface PageDiagramProps {
 }
 
 /** A diagram that fills the figure area of a page. */
-export function HadoopPageDiagram({ size, name, label, children }: PageDiagramProps) {
+export function PageFillingDiagram({ size, name, label, children }: PageDiagramProps) {
   const width = size.width < STAGE_PHONE_BREAKPOINT_px ? NARROW_DIAGRAM_WIDTH : DIAGRAM_WIDTH
   const area = padRect({ ...ORIGIN_POINT, ...size }, -MARGIN_PX)
   return (

@@ -1,7 +1,7 @@
 import { useMemo } from 'react'
 import { getCategoryStyleForIndex } from '../../../scene/graphics/categoryStyle.ts'
 import { truncateLabel } from '../../../scene/graphics/fitText.ts'
-import { divideEvenly } from '../layout/evenDivision.ts'
+import { nthEqualPartOfRange } from '../layout/evenDivision.ts'
 import { buildJobViewModel } from '../model/jobViewModel.ts'
 import styles from './diagram.module.css'
 import type { JobDiagramProps } from './diagramParts.tsx'
@@ -35,8 +35,8 @@ export function ShuffleDiagram({ opened: { frame, scenario, recording, length },
     <ScaledDiagram area={area} name="shuffle">
       {(height) => {
         const bottom = height - (barrier ? 48 : 0)
-        const mapperRow = (i: number) => divideEvenly(TOP, bottom, mappers.length, 24, i)
-        const reducerRow = (i: number) => divideEvenly(TOP, bottom, reducers.length, 31, i)
+        const mapperRow = (i: number) => nthEqualPartOfRange(TOP, bottom, mappers.length, 24, i)
+        const reducerRow = (i: number) => nthEqualPartOfRange(TOP, bottom, reducers.length, 31, i)
         const pairs = mappers.flatMap(({ stored }, m) =>
           stored.map((pair, i) => ({
             ...pair,
@@ -121,7 +121,7 @@ function ShuffleHeadings(model: ShuffleDiagramModel) {
 
 interface RowProps {
   readonly model: ShuffleDiagramModel
-  readonly row: ReturnType<typeof divideEvenly>
+  readonly row: ReturnType<typeof nthEqualPartOfRange>
 }
 
 function MapperBoxes({ mapper, model, row: { from, size, center } }: RowProps & { mapper: MapperInShuffleDiagram }) {

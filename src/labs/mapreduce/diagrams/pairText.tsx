@@ -2,7 +2,7 @@ import type { KeyValuePair } from '../../../protocols/mapreduce/state.ts'
 import { getCategoryStyleForIndex } from '../../../scene/graphics/categoryStyle.ts'
 import { estimateTextWidth, truncateLabel } from '../../../scene/graphics/fitText.ts'
 import type { Point } from '../../../scene/graphics/geometry.ts'
-import { reducerFillStyle } from '../components/shapes.tsx'
+import { svgFillForReducer } from '../components/shapes.tsx'
 import styles from './diagram.module.css'
 import { DiagramText } from './diagramParts.tsx'
 import type { ReducerInShuffleDiagram } from './shuffleModel.ts'
@@ -86,7 +86,7 @@ export function DiagramReducerSwatch({ reducer, x, y }: Point & { readonly reduc
       width={18}
       height={18}
       rx={4}
-      fill={reducerFillStyle(reducer)}
+      fill={svgFillForReducer(reducer)}
       stroke={`var(--cat-${getCategoryStyleForIndex(reducer)})`}
     />
   )

@@ -10,7 +10,7 @@ import styles from './ClickableWords.module.css'
 export const FollowedWordContext = createContext<string | undefined>(undefined)
 
 /** The key to highlight in the figure, because the current headline quotes it. */
-export const HeadlineKeyContext = createContext<string | undefined>(undefined)
+export const KeyQuotedInHeadlineContext = createContext<string | undefined>(undefined)
 
 interface FollowableWordsProps {
   words: readonly PositionedWordOrPair[]
@@ -47,7 +47,7 @@ interface FollowableWordClickAreaProps {
 export function WordClickTarget({ keys, highlightBox, children }: FollowableWordClickAreaProps) {
   const followed = useContext(FollowedWordContext)
   const isFollowed = followed !== undefined && keys.includes(followed)
-  const featured = useContext(HeadlineKeyContext)
+  const featured = useContext(KeyQuotedInHeadlineContext)
   const isFeatured = keys.length === 1 && keys[0] === featured
   return (
     <g

@@ -6,7 +6,7 @@ import { usePlayer } from '../../../store/player/player.ts'
 import { useView } from '../../../store/view.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import shared from '../../../ui/panes/NodeInspector.module.css'
-import { lastStepOfDisplayedJob, optionsOfDisplayedJob, positionOfDisplayedJob } from '../model/displayedJob.ts'
+import { chainPositionOfDisplayedJob, lastStepOfDisplayedJob, optionsOfDisplayedJob } from '../model/displayedJob.ts'
 import { outputPairsSortedByCount } from '../model/outputKeys.ts'
 import { useMapReduceRun } from '../typedRun.ts'
 import styles from './FollowedWordPane.module.css'
@@ -29,7 +29,7 @@ export function FollowedWordPane() {
   const world = opened.frame
   const shape = optionsOfDisplayedJob(world, opened.scenario.config)
   // The summary is about the displayed job, but the step buttons follow the word through all jobs of a chain.
-  const eventsOfJob = filterWordEventsByJob(events, positionOfDisplayedJob(world))
+  const eventsOfJob = filterWordEventsByJob(events, chainPositionOfDisplayedJob(world))
   const { cursor } = opened
   const isMissing = eventsOfJob.length === 0 && words.length > 0 && !words.some(([key]) => key === word)
   const now = events.filter(({ step }) => step === cursor)

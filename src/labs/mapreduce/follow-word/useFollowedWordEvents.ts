@@ -11,7 +11,7 @@ import { type FollowedWordEvent, filterWordEventsByJob, findEventsOfWord } from 
 /**
  * Replaces the narration of the current step with a sentence about the followed word, if the step affects that word.
  */
-export function useFollowedWordNarration(events: readonly FollowedWordEvent[]): void {
+export function useNarrateFollowedWord(events: readonly FollowedWordEvent[]): void {
   const cursor = useSession((session) => session.opened?.cursor)
   const config = useMapReduceScenario()?.config
   const word = useView((view) => view.followedWord)
@@ -45,7 +45,7 @@ export function useFollowedWordEvents(): readonly FollowedWordEvent[] {
 }
 
 /** Returns the followed word, and whether the current step affects it. */
-export function useFollowedWord(): FollowedWordStatus | undefined {
+export function useFollowedWordStatus(): FollowedWordStatus | undefined {
   const word = useView((view) => view.followedWord)
   const cursor = useSession((session) => session.opened?.cursor)
   const isNarrated = useFollowedWordEvents().some(({ step }) => step === cursor)

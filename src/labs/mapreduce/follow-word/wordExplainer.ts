@@ -11,13 +11,13 @@ import {
 import type { JobProcessingOptions } from '../../../protocols/mapreduce/data/taskExecution.ts'
 import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
 import {
+  chainPositionOfDisplayedJob,
   lastStepOfDisplayedJob,
   optionsOfDisplayedJob,
-  positionOfDisplayedJob,
   processingOptionsOfEachJob,
 } from '../model/displayedJob.ts'
 import { outputPairsSortedByCount } from '../model/outputKeys.ts'
-import { explainReducerOfPrerecordedKey } from '../recorded/recordedKeys.ts'
+import { explainPrerecordedKeyPartitioning } from '../recorded/recordedKeys.ts'
 import { describeFollowedWordEvent } from './describeWordEvent.ts'
 import { type FollowedWordEventKind, filterWordEventsByJob, findEventsOfWord } from './wordEvents.ts'
 
@@ -48,7 +48,7 @@ export const followedWordExplainer: NonNullable<LabContentForWhyPanel<MapReduceS
       const { config } = scenario
       const shape = optionsOfDisplayedJob(frame, config)
       const all = findEventsOfWord(recording, length, word, ...processingOptionsOfEachJob(config))
-      const events = filterWordEventsByJob(all, positionOfDisplayedJob(frame)).filter(({ step }) => step <= until)
+      const events = filterWordEventsByJob(all, chainPositionOfDisplayedJob(frame)).filter(({ step }) => step <= until)
       const chain = events
         .map(
           (event): CausalChainEntry => ({
@@ -77,7 +77,7 @@ function explainReducerChoice(
 ): string {
   const key = encodeUtf8(word)
   if (reducers === 1) return 'there is only one reducer'
-  if (recorded !== undefined) return explainReducerOfPrerecordedKey(recorded, word, reducer)
+  if (recorded !== undefined) return explainPrerecordedKeyPartitioning(recorded, word, reducer)
   if (own?.partition !== undefined) return `the job’s partition function returns ${reducer} for this key`
   if (partitioner === 'firstLetter') {
     return alphabetIndexOfFirstLetter(key) === undefined

@@ -11,10 +11,10 @@ import {
   describeJobFunction,
   JOB_FUNCTION_NAMES_IN_EDITOR,
   type MapInputSource,
-  NEXT_JOB_TEMPLATE,
   OPTIONAL_FUNCTION_TEMPLATES,
   OPTIONAL_JOB_FUNCTION_NAMES,
   type OptionalFunctionName,
+  PASS_THROUGH_JOB_TEMPLATE,
 } from './functionTemplates.ts'
 import { JobFunctionEditor } from './JobFunctionEditor.tsx'
 import type { JobDraftUpdater, JobEditorDraft } from './jobDraft.ts'
@@ -64,7 +64,7 @@ export function JobChainEditor({
   }
 
   const addJob = () => {
-    edit((old) => ({ ...old, jobs: [...old.jobs, NEXT_JOB_TEMPLATE] }))
+    edit((old) => ({ ...old, jobs: [...old.jobs, PASS_THROUGH_JOB_TEMPLATE] }))
     onSelect(jobs.length)
   }
   const removeJob = () => {

@@ -10,7 +10,7 @@ import { useCodeDraft } from '../../../ui/code-editor/useCodeDraft.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import type { MapReduceScenario } from '../typedRun.ts'
 import { editMapReduceConfig, editMapReduceScenario, useMapReduceScenario } from '../typedRun.ts'
-import { downloadHadoopBundle } from './downloadHadoopBundle.ts'
+import { downloadHadoopJobZip } from './downloadHadoopJobZip.ts'
 import { findExampleMatchingDraft, listJobEditorExamples } from './draftExamples.ts'
 import { findErrorInJobDraft, type JobDraftError } from './findErrorInJobDraft.ts'
 import { JobChainEditor } from './JobChainEditor.tsx'
@@ -94,7 +94,7 @@ function JobEditor({ scenario, onClose }: { scenario: MapReduceScenario; onClose
     onClose()
   }
   const download = () =>
-    isEdited ? ifDraftWorks(() => downloadHadoopBundle(applyDraft(scenario))) : downloadHadoopBundle(scenario)
+    isEdited ? ifDraftWorks(() => downloadHadoopJobZip(applyDraft(scenario))) : downloadHadoopJobZip(scenario)
   const restoreBuiltInJob = () => {
     editMapReduceConfig('functions', { job: 'wordcount' })
     onClose()

@@ -1,5 +1,5 @@
 import type { ArchivedCodeDraft } from '../../../store/drafts/CodeDraftStore.ts'
-import { ArchivedDraftSelectOptions } from '../../../ui/code-editor/ArchivedDraftSelectOptions.tsx'
+import { ArchivedDraftDropdownItems } from '../../../ui/code-editor/ArchivedDraftDropdownItems.tsx'
 import styles from '../../../ui/code-editor/EditorDialog.module.css'
 import { findExampleMatchingDraft, type JobEditorExample } from './draftExamples.ts'
 import type { JobEditorDraft } from './jobDraft.ts'
@@ -38,7 +38,7 @@ export function JobExamplePicker({ examples, earlierDrafts, draft, onChoose }: E
         <optgroup label="With their own input files">{options(true)}</optgroup>
         {earlierDrafts.length > 0 && (
           <optgroup label="Your earlier drafts">
-            <ArchivedDraftSelectOptions drafts={earlierDrafts} />
+            <ArchivedDraftDropdownItems drafts={earlierDrafts} />
           </optgroup>
         )}
       </select>

@@ -11,12 +11,12 @@ const useIsRequested = create<boolean>()(() => false)
 const close = (): void => useIsRequested.setState(false)
 
 /** Opens the job editor from outside the figure, such as from the Try it tab. */
-export function requestJobEditor(): void {
+export function openJobEditor(): void {
   usePlayer.getState().pause()
   useIsRequested.setState(true)
 }
 
-/** Shows the job editor after a call of `requestJobEditor`. */
+/** Shows the job editor after a call of `openJobEditor`. */
 export function OnDemandJobEditor() {
   const isOpen = useIsRequested()
   useEffect(() => close, [])

@@ -1,7 +1,7 @@
+import { formatErrorSentences, type ValidationError } from '../../../engine/scenario/createExpectedGotError.ts'
 import { validateScenario } from '../../../engine/scenario/parse.ts'
 import { type Scenario, toScenarioDocument, withScenarioFiles } from '../../../engine/scenario/scenario.ts'
 import { UserCodeError } from '../../../engine/scenario/userCodeError.ts'
-import { formatErrorSentences, type ValidationError } from '../../../engine/scenario/validationError.ts'
 import { thrownErrorMessage } from '../../../engine/text/errorMessage.ts'
 import { scenarioFormats } from '../../../narration/registry.ts'
 import { JOB_LIMITS } from '../../../protocols/mapreduce/jobSchema.ts'

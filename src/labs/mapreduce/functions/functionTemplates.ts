@@ -61,7 +61,7 @@ export function createWordCountJobSource(mode: MapInputMode): UserJob {
 }
 
 /** The job that "Add a job" appends. It passes the previous job's rows through. */
-export const NEXT_JOB_TEMPLATE: UserJob = {
+export const PASS_THROUGH_JOB_TEMPLATE: UserJob = {
   map: `(file, line) => {
   // Both parts are text. Convert the value with Number or JSON.parse.
   const [key, value] = line.split('\\t')

@@ -1,5 +1,5 @@
 import { decodeUtf8 } from '../../../engine/input/utf8.ts'
-import { userJobsOf } from '../../../protocols/mapreduce/chain/jobs.ts'
+import { userDefinedJobsOf } from '../../../protocols/mapreduce/chain/jobs.ts'
 import type { MapReduceConfig, Partitioner } from '../../../protocols/mapreduce/config.ts'
 import { jobInputFiles } from '../../../protocols/mapreduce/data/inputFiles.ts'
 import type { UserJob } from '../../../protocols/mapreduce/jobSchema.ts'
@@ -29,7 +29,7 @@ export const isSameJobDraft = (a: JobEditorDraft, b: JobEditorDraft): boolean =>
 
 export function createJobDraftFromConfig(config: Pick<MapReduceConfig, 'input' | 'job' | 'combiner'>): JobEditorDraft {
   const { combiner } = config
-  const userJobs = userJobsOf(config)
+  const userJobs = userDefinedJobsOf(config)
   // Leave the combine function out of the built-in job's draft. It adds up values, which could be wrong once the user
   // has rewritten map and reduce.
   if (userJobs.length === 0) return { jobs: [createWordCountJobSource(inputModeOfMapFunction(config))] }

@@ -1,7 +1,7 @@
 import type { PixelRect } from '../../../scene/graphics/geometry.ts'
 
 /** Divides a length into `count` equal parts with gaps between them, and returns the part at `index`. */
-export function divideEvenly(start: number, end: number, count: number, gap: number, index: number) {
+export function nthEqualPartOfRange(start: number, end: number, count: number, gap: number, index: number) {
   const size = (end - start - (count - 1) * gap) / count
   const from = start + index * (size + gap)
   return { from, size, center: from + size / 2 }
@@ -9,7 +9,7 @@ export function divideEvenly(start: number, end: number, count: number, gap: num
 
 /** Divides a rectangle into `count` equal columns with gaps between them, and returns the column at `index`. */
 export function columnOfRect(rect: PixelRect, count: number, gap: number, index: number): PixelRect {
-  const { from, size } = divideEvenly(rect.x, rect.x + rect.width, count, gap, index)
+  const { from, size } = nthEqualPartOfRange(rect.x, rect.x + rect.width, count, gap, index)
   return { ...rect, x: from, width: size }
 }
 
@@ -31,6 +31,6 @@ export function fitSquaresInArea(count: number, area: PixelRect, minSide: number
 
 /** Divides a rectangle into `count` equal rows with gaps between them, and returns the row at `index`. */
 export function rowOfRect(rect: PixelRect, count: number, gap: number, index: number): PixelRect {
-  const { from, size } = divideEvenly(rect.y, rect.y + rect.height, count, gap, index)
+  const { from, size } = nthEqualPartOfRange(rect.y, rect.y + rect.height, count, gap, index)
   return { ...rect, y: from, height: size }
 }

@@ -142,7 +142,7 @@ const MAX_REDUCER_BOXES = 8
 /**
  * Lays out the job figure for a stage of the given size. In presenter mode, no space is reserved for action buttons.
  */
-export function layOutJob(
+export function layOutJobFigure(
   size: ElementSize,
   zoom: number,
   shape: JobLayoutInputs,

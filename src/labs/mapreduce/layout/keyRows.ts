@@ -3,7 +3,7 @@ import type { PixelRect, Point } from '../../../scene/graphics/geometry.ts'
 import type { OutputFileViewModel } from '../model/outputFiles.ts'
 import { type ReducerKeyWithValues, type ReduceTaskViewModel, reducerRowContainsKey } from '../model/reduceTasks.ts'
 import { findJobFigureBox, type JobLayout } from './jobLayout.ts'
-import { jobBoxPadding, jobBoxTitleBaseline, measureTextLinesInBox } from './text/boxText.ts'
+import { jobBoxPadding, jobBoxTitleBaseline, lineCapacityAndHeightOfBox } from './text/boxText.ts'
 import { monospaceCharWidth } from './text/flowTokens.ts'
 import { type WrappedReducerRow, wrapReducerRows } from './text/wrappedKeyGroups.ts'
 
@@ -34,7 +34,7 @@ function placeRows<T>(
   layout: JobLayout,
   isWanted: (row: T) => boolean,
 ): KeyListLayout<T> {
-  const { maxLines, lineHeight } = measureTextLinesInBox(box, layout, all.length)
+  const { maxLines, lineHeight } = lineCapacityAndHeightOfBox(box, layout, all.length)
   const shown = takeIncludingWanted(all, all.length > maxLines ? Math.max(0, maxLines - 1) : all.length, isWanted)
   const pad = jobBoxPadding(box, layout)
   const startOf = (line: number) => ({ x: box.x + pad, y: jobBoxTitleBaseline(box, layout) + lineHeight * (line + 1) })
@@ -76,7 +76,7 @@ function placeWrappedRows(
 ): KeyListLayout<ReducerKeyWithValues> | undefined {
   const pad = jobBoxPadding(box, layout)
   const [x, width] = [box.x + pad, box.width - 2 * pad]
-  const { maxLines, lineHeight } = measureTextLinesInBox(box, layout)
+  const { maxLines, lineHeight } = lineCapacityAndHeightOfBox(box, layout)
   const wrappedRows = wrapReducerRows(rows, width / monospaceCharWidth(layout.fontSizes.mono), maxLines)
   if (wrappedRows === undefined) return undefined
   let nextY = jobBoxTitleBaseline(box, layout) + lineHeight

@@ -82,7 +82,7 @@ export function summarizeAttempts(
 }
 
 /** Returns a worker's state, or undefined if its tasks belong to an earlier job than the displayed job. */
-export function findWorkerOfDisplayedJob(
+export function findWorkerStateForDisplayedJob(
   world: World<MapReduceState>,
   worker: string,
 ): MapReduceWorkerState | undefined {

@@ -22,10 +22,11 @@ export function findJobOnMaster(world: World<MapReduceState>): MapReduceJob | nu
 }
 
 /** Returns the position of the displayed job in its chain, starting at 1. */
-export const positionOfDisplayedJob = (world: World<MapReduceState>): number => findJobOnMaster(world)?.chain?.job ?? 1
+export const chainPositionOfDisplayedJob = (world: World<MapReduceState>): number =>
+  findJobOnMaster(world)?.chain?.job ?? 1
 
 export function optionsOfDisplayedJob(world: World<MapReduceState>, config: MapReduceConfig): JobProcessingOptions {
-  return mapReduceSettingsOf(config, undefined, positionOfDisplayedJob(world)).shape
+  return mapReduceSettingsOf(config, undefined, chainPositionOfDisplayedJob(world)).shape
 }
 
 export const processingOptionsOfEachJob = (config: MapReduceConfig): JobProcessingOptions[] =>
@@ -34,7 +35,7 @@ export const processingOptionsOfEachJob = (config: MapReduceConfig): JobProcessi
 /** Returns the client's input files, or for a later job of a chain the previous job's output files in HDFS. */
 export function inputOfDisplayedJob(world: World<MapReduceState>): readonly JobInputFile[] {
   const job = findJobOnMaster(world)
-  if (job === null || positionOfDisplayedJob(world) === 1) return findClientState(world)?.input ?? []
+  if (job === null || chainPositionOfDisplayedJob(world) === 1) return findClientState(world)?.input ?? []
   const { namenode, workers } = mapReduceClusterOf(world)
   return job.files.map((name) => ({ name, data: readHdfsFileContent(namenode.files[name] ?? [], workers) ?? '' }))
 }

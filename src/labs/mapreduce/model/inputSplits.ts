@@ -9,7 +9,7 @@ import { pairValueForDisplay } from '../../../protocols/mapreduce/data/byteStrin
 import type { InputSplit, JobInputFile, MapReduceJob, MapReduceState } from '../../../protocols/mapreduce/state.ts'
 import { getOrCreate } from '../getOrCreate.ts'
 import { configuredSplitBytes } from '../jobSizes.ts'
-import { positionOfDisplayedJob } from './displayedJob.ts'
+import { chainPositionOfDisplayedJob } from './displayedJob.ts'
 
 /** The part of a file that one map task reads, and where it is currently stored. */
 export interface InputSplitViewModel extends InputSplitRange {
@@ -67,7 +67,7 @@ export function buildSplitViewModels(
       hosts: workers.filter(isUp),
       lostHosts: workers.filter((worker) => !isUp(worker)),
       lineOf: findReadingSplit(data, ranges, index),
-      text: textOf(data, byteRangeOfLinesInSplit({ offset, length }, data), positionOfDisplayedJob(world) > 1),
+      text: textOf(data, byteRangeOfLinesInSplit({ offset, length }, data), chainPositionOfDisplayedJob(world) > 1),
     }
   })
 }

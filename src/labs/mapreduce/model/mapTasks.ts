@@ -12,7 +12,7 @@ import {
   type MapTask,
 } from '../../../protocols/mapreduce/state.ts'
 import type { TaskPlacementAndRetryStatus } from './attempts.ts'
-import { findWorkerOfDisplayedJob, summarizeAttempts } from './attempts.ts'
+import { findWorkerStateForDisplayedJob, summarizeAttempts } from './attempts.ts'
 import { computeEmittedPairs, decodePairForDisplay, type EmittedPairs } from './emittedPairs.ts'
 import type { InputSplitViewModel } from './inputSplits.ts'
 
@@ -68,7 +68,7 @@ function buildMapTask(
 ): MapTaskViewModel {
   const { main, backup, ...workerStatus } = summarizeAttempts(world, task?.attempts ?? [], task?.output?.attempt)
   const attempt =
-    main && findWorkerOfDisplayedJob(world, main.worker)?.maps[formatAttemptId('map', index, main.attempt)]
+    main && findWorkerStateForDisplayedJob(world, main.worker)?.maps[formatAttemptId('map', index, main.attempt)]
   const isUp = !workerStatus.down
   const emission = functions && isUp ? computeEmittedPairs(attempt, functions) : undefined
   const hasOutput = attempt?.phase === 'done' && isUp

@@ -2,7 +2,7 @@ import { type ByteString, decodeUtf8 } from '../../../engine/input/utf8.ts'
 import type { World } from '../../../engine/kernel/world.ts'
 import { mapReduceClusterOf, readHdfsFileContent } from '../../../protocols/mapreduce/cluster.ts'
 import { findReportOfReduceTask, parseOutputFile } from '../../../protocols/mapreduce/data/outputFile.ts'
-import { splitOutputLines } from '../../../protocols/mapreduce/recorded/replay.ts'
+import { splitOutputIntoKeyValuePairs } from '../../../protocols/mapreduce/recorded/replay.ts'
 import { type KeyValuePair, type MapReduceState, nameOfOutputFile } from '../../../protocols/mapreduce/state.ts'
 import { createBoundedCache } from '../getOrCreate.ts'
 import { findJobOnMaster } from './displayedJob.ts'
@@ -47,4 +47,4 @@ const pairsOf = (content: ByteString, stringLines = ''): readonly KeyValuePair[]
 
 /** The values of a prerecorded job are text, so numbers are not rounded. */
 const recordedPairsOf = (content: ByteString): readonly KeyValuePair[] =>
-  parseCached(`${content}text`, () => splitOutputLines(decodeUtf8(content)))
+  parseCached(`${content}text`, () => splitOutputIntoKeyValuePairs(decodeUtf8(content)))

@@ -29,7 +29,7 @@ import { formatKeyValuePair, formatPairValue } from '../../../protocols/mapreduc
 import { getOrCreate } from '../getOrCreate.ts'
 import { sortKeysOfPrerecordedJob } from '../recorded/recordedKeys.ts'
 import type { TaskPlacementAndRetryStatus } from './attempts.ts'
-import { findWorkerOfDisplayedJob, summarizeAttempts } from './attempts.ts'
+import { findWorkerStateForDisplayedJob, summarizeAttempts } from './attempts.ts'
 import { decodePairForDisplay } from './emittedPairs.ts'
 import type { MapTaskViewModel } from './mapTasks.ts'
 import { findClientState } from './nodeStates.ts'
@@ -107,7 +107,7 @@ export function buildReduceTaskViewModels(
     const task = job?.reduces[index]
     const { main, backup, ...workerStatus } = summarizeAttempts(frame, task?.attempts ?? [], task?.winner?.attempt)
     const id = formatAttemptId('reduce', index, main?.attempt ?? -1)
-    const attempt = main && findWorkerOfDisplayedJob(frame, main.worker)?.reduces[id]
+    const attempt = main && findWorkerStateForDisplayedJob(frame, main.worker)?.reduces[id]
     const fresh = piecesIn(frame.last?.after, id).slice(piecesIn(frame.last?.before, id).length)
     const rows = withRows ? rowsOf(attempt, fresh, expectedKeys(maps, index), config) : []
     return {
@@ -122,7 +122,7 @@ export function buildReduceTaskViewModels(
               ? statusOfRunningAttempt(attempt)
               : 'waiting',
       backup: backup && { worker: backup.worker, id: formatAttemptId('reduce', index, backup.attempt) },
-      keys: describeReducerKeys(index, config, others),
+      keys: describeKeysAssignedToReducer(index, config, others),
       rows,
       pieces: fetchStatusesOf(attempt, maps, index),
     }
@@ -130,7 +130,7 @@ export function buildReduceTaskViewModels(
 }
 
 /** Describes briefly which keys a reducer gets. `others` says whether some keys do not start with a letter. */
-export function describeReducerKeys(
+export function describeKeysAssignedToReducer(
   reducer: number,
   { partitioner, reducers, own, recorded }: ReducerKeyRules,
   others = false,

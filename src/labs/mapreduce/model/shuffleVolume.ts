@@ -8,7 +8,7 @@ import {
   type MapReduceJob,
   type MapReduceState,
 } from '../../../protocols/mapreduce/state.ts'
-import { findWorkerOfDisplayedJob } from './attempts.ts'
+import { findWorkerStateForDisplayedJob } from './attempts.ts'
 
 /** The size of the finished map tasks' output, with and without the combiner. */
 export interface ShuffleSizeWithAndWithoutCombiner {
@@ -42,7 +42,7 @@ export function measureCombinerEffectOnShuffle(
     emitted.push({ bytes: report.pairBytes, pairs: report.outputRecords })
     if (combiner) combined.push(...report.partitions.map(({ bytes, records }) => ({ bytes, pairs: records })))
     else if (output !== null) {
-      const attempt = findWorkerOfDisplayedJob(world, output.worker)?.maps[
+      const attempt = findWorkerStateForDisplayedJob(world, output.worker)?.maps[
         formatAttemptId('map', index, output.attempt)
       ]
       combined.push(...(attempt?.output ?? []).map(estimateCombinedSize))
@@ -70,7 +70,7 @@ function fetchedBytes(world: World<MapReduceState>, job: MapReduceJob | null): n
       attempts.find(({ attempt }) => attempt === winner?.attempt) ??
       attempts.find(({ state, backup }) => state === 'running' && !backup)
     const attempt =
-      main && findWorkerOfDisplayedJob(world, main.worker)?.reduces[formatAttemptId('reduce', task, main.attempt)]
+      main && findWorkerStateForDisplayedJob(world, main.worker)?.reduces[formatAttemptId('reduce', task, main.attempt)]
     return sum(attempt?.pieces ?? [], ({ bytes }) => bytes)
   })
 }

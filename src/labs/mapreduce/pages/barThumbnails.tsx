@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react'
 import {
   HDFS_BLOCK_MB,
+  hdfsFilePageUrlCodec,
   simulateHdfsFileWrite,
-  storedFileUrlCodec,
 } from '../../../page-models/mapreduce/blocks/storedFile.ts'
 import { scaleOutUrlCodec, simulateScaleOut } from '../../../page-models/mapreduce/scale-out/jobTimes.ts'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
@@ -33,6 +33,6 @@ export function drawScaleOutThumbnail(urlState: string, size: ElementSize): Reac
 }
 
 export function drawStoredFileThumbnail(urlState: string, size: ElementSize): ReactNode {
-  const sizes = simulateHdfsFileWrite(storedFileUrlCodec.read(urlState)).blocks.map(({ size_mb }) => size_mb)
+  const sizes = simulateHdfsFileWrite(hdfsFilePageUrlCodec.read(urlState)).blocks.map(({ size_mb }) => size_mb)
   return drawBars(sizes, HDFS_BLOCK_MB, 'var(--key)', size)
 }

@@ -14,7 +14,7 @@ import { buildPhaseDetails } from '../model/phaseDetails.ts'
 import { describeMapReduceNode } from '../text/statusText.ts'
 import type { MapReduceRun } from '../typedRun.ts'
 import { useMapReduceRun } from '../typedRun.ts'
-import { ChainJobsTable } from './ChainJobsTable.tsx'
+import { ChainedJobsTable } from './ChainedJobsTable.tsx'
 import styles from './JobStatePane.module.css'
 import { ShuffleBytesChart } from './ShuffleBytesChart.tsx'
 import { TaskDetailsList } from './TaskDetailsList.tsx'
@@ -69,7 +69,7 @@ function Sections({ opened }: { opened: MapReduceRun }) {
         {section === 'task' && <TaskDetailsList {...details} />}
         {section === 'workers' && <WorkerStatusTable opened={opened} />}
         {section === 'bytes' && <ShuffleBytesChart opened={opened} />}
-        {section === 'jobs' && <ChainJobsTable jobs={chain} />}
+        {section === 'jobs' && <ChainedJobsTable jobs={chain} />}
         <div className={shared.narrow}>
           <JobActionBar world={world} selected={selected} />
         </div>

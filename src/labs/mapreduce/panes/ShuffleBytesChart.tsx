@@ -2,7 +2,7 @@ import { use } from 'react'
 import { mapReduceClusterOf } from '../../../protocols/mapreduce/cluster.ts'
 import { prerecordedJobOf } from '../../../protocols/mapreduce/recorded/schema.ts'
 import { findCombinerOutputMismatch } from '../../../protocols/mapreduce/user-functions/combinerMismatch.ts'
-import { StackLayerNodeMenuContext } from '../../../ui/stage/stackLayerContext.ts'
+import { NodeMenusInStackLayerContext } from '../../../ui/stage/stackLayerContext.ts'
 import { formatNumberWithSeparators } from '../../../ui/timeline/timelineText.ts'
 import { findJobOnMaster, optionsOfDisplayedJob } from '../model/displayedJob.ts'
 import { measureCombinerEffectOnShuffle, type ShuffleSizeWithAndWithoutCombiner } from '../model/shuffleVolume.ts'
@@ -39,7 +39,7 @@ export function ShuffleBytesChart({ opened }: { opened: MapReduceRun }) {
     <>
       <header className={styles.head}>
         <span>With and without a combiner</span>
-        {!use(StackLayerNodeMenuContext) && recorded === undefined && <CombinerSwitch on={config.combiner} />}
+        {!use(NodeMenusInStackLayerContext) && recorded === undefined && <CombinerSwitch on={config.combiner} />}
       </header>
       <div className={styles.bars}>
         <Bar name="with" bytes={bytes} />

@@ -1,5 +1,5 @@
 import { useView } from '../../../store/view.ts'
-import { TableColumnTitles } from '../components/TableColumnTitles.tsx'
+import { TableHeaderRow } from '../components/TableHeaderRow.tsx'
 import { listWorkerNames } from '../model/jobViewModel.ts'
 import { describeWorkerActivity } from '../text/statusText.ts'
 import { findRecentHeartbeats, heartbeatSvgPath } from '../timeline/heartbeats.ts'
@@ -21,7 +21,7 @@ export function WorkerStatusTable({ opened }: { opened: MapReduceRun }) {
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must be reachable by keyboard
     <div className={styles.workers} tabIndex={0} role="region" aria-label="Workers">
       <table>
-        <TableColumnTitles
+        <TableHeaderRow
           className="visually-hidden"
           titles={[
             'Worker',

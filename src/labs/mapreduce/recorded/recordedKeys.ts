@@ -28,7 +28,7 @@ export function sortKeysOfPrerecordedJob(job: PrerecordedJob, keys: readonly Byt
 }
 
 /** Explains why a key is at a reducer. The text continues the phrase "…, because". */
-export function explainReducerOfPrerecordedKey(job: PrerecordedJob, word: string, reducer: number): string {
+export function explainPrerecordedKeyPartitioning(job: PrerecordedJob, word: string, reducer: number): string {
   const [key = word] = job.reduces[reducer]?.input.find(([other]) => escapeTabsInKey(other) === word) ?? []
   if (partitionerOfPrerecordedJob(job)(encodeUtf8(key)) !== reducer)
     return 'the combiner emitted this key, and its output stays in the partition of its input'

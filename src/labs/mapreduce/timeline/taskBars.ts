@@ -109,7 +109,7 @@ export function listMapReduceTimelineLanes(recording: Recording<MapReduceState>)
   return hasJob(recording) ? workers : [MAPREDUCE_CLIENT, NAMENODE, ...workers]
 }
 
-export function formatMapReduceTimelineRow(address: Address, recording: Recording<MapReduceState>): string {
+export function formatMapReduceLaneLabel(address: Address, recording: Recording<MapReduceState>): string {
   if (address === MAPREDUCE_CLIENT || address === NAMENODE) return address
   return `${hasJob(recording) ? 'worker' : 'datanode'} ${address}`
 }

@@ -1,6 +1,6 @@
 import { flushSync } from 'react-dom'
 import {
-  formatResourceAmounts,
+  formatResourcesWithoutBrackets,
   nonzeroResourceKinds,
   type ResourceKind,
   resourceAmount,
@@ -96,7 +96,7 @@ export function DraggableWaitingTasks({
               <span className={styles.about}>
                 <b>{labelOf(name)}</b>
                 <span className="visually-hidden">{name}</span>
-                {formatResourceAmounts(task)}
+                {formatResourcesWithoutBrackets(task)}
                 <small>{describePlacement(answer, draft, name, findAgentsWithRoomForTask(task, left))}</small>
               </span>
             </button>

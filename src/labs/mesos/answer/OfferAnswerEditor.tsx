@@ -1,5 +1,5 @@
 import { type KeyboardEvent, useEffect, useMemo, useRef, useState } from 'react'
-import { isSameData } from '../../../engine/record/difference.ts'
+import { areEqualAsJson } from '../../../engine/record/difference.ts'
 import { frameworkStateOf, type MesosWorld } from '../../../protocols/mesos/world.ts'
 import { useView } from '../../../store/view.ts'
 import { useElementSize } from '../../../ui/hooks/useElementSize.ts'
@@ -9,7 +9,7 @@ import type { OfferAwaitingUser } from '../model/openOffers.ts'
 import { DraggableWaitingTasks, TaskResourceBars } from './DraggableWaitingTasks.tsx'
 import {
   closeOfferAnswerEditor,
-  deselectDraggedTask,
+  deselectWaitingTask,
   type OfferAnswerEditorPartProps,
   placeRemainingTasks,
   previewTaskPlacement,
@@ -59,14 +59,14 @@ export function OfferAnswerEditor({
 
   const focusOn = (selector: string) => sheet.current?.querySelector<HTMLElement>(selector)?.focus()
   const placeTask = (task: string, agent: string) => {
-    if (!previewTaskPlacement(answer, draft.places, task, agent).isPossible) return deselectDraggedTask()
-    deselectDraggedTask({ places: { ...draft.places, [task]: agent } })
+    if (!previewTaskPlacement(answer, draft.places, task, agent).isPossible) return deselectWaitingTask()
+    deselectWaitingTask({ places: { ...draft.places, [task]: agent } })
     // Focus the next unplaced task, which saves keyboard users many key presses.
     const next = waiting.find(([name]) => name !== task && draft.places[name] === undefined)?.[0]
     focusOn(next === undefined ? '[data-send]' : taskButtonSelector(next))
   }
   const placeRemaining = () =>
-    deselectDraggedTask({ places: placeRemainingTasks(answer, draft.places, frameworkStateOf(world, framework)) })
+    deselectWaitingTask({ places: placeRemainingTasks(answer, draft.places, frameworkStateOf(world, framework)) })
   const drag = useTaskDrag(dragImage, placeTask)
   const handleEscape = (event: KeyboardEvent) => {
     if (event.key !== 'Escape') return
@@ -75,7 +75,7 @@ export function OfferAnswerEditor({
     else {
       drag.stop()
       focusOn(taskButtonSelector(draft.held))
-      deselectDraggedTask()
+      deselectWaitingTask()
     }
   }
   const draggedTask = waiting.find(([name]) => name === drag.carried)
@@ -99,7 +99,7 @@ export function OfferAnswerEditor({
           world={world}
           zoom={zoom}
           onPlace={placeTask}
-          onScale={(found) => setScale((known) => (isSameData(known, found) ? known : found))}
+          onScale={(found) => setScale((known) => (areEqualAsJson(known, found) ? known : found))}
         />
         <DraggableWaitingTasks {...shared} {...appearance} drag={drag} onPlaceRemaining={placeRemaining} />
         {summary}

@@ -57,7 +57,7 @@ export function editUnsentOfferAnswer(change: Partial<UnsentOfferAnswer>): void 
 }
 
 /** Deselects the task that the user is dragging or has clicked, and applies `change` to the draft. */
-export function deselectDraggedTask(change: Partial<UnsentOfferAnswer> = {}): void {
+export function deselectWaitingTask(change: Partial<UnsentOfferAnswer> = {}): void {
   editUnsentOfferAnswer({ ...change, held: undefined, over: undefined })
 }
 

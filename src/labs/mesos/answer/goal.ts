@@ -1,5 +1,5 @@
 import { formatCount } from '../../../engine/text/plural.ts'
-import { formatShortList } from '../../../protocols/mesos/messages.ts'
+import { formatTruncatedNameList } from '../../../protocols/mesos/messages.ts'
 import { formatResources, resourcesFit, subtractResources } from '../../../protocols/mesos/resources.ts'
 import { type FrameworkTask, isTaskActive } from '../../../protocols/mesos/state.ts'
 import { frameworkStateOf, type MesosWorld } from '../../../protocols/mesos/world.ts'
@@ -117,6 +117,6 @@ function checkSpaceForOthers(
     : {
         ...part,
         status: statusOfProgress(tasks),
-        feedback: `${competitor.name}’s task fits on ${formatShortList(fittingAgents)}.`,
+        feedback: `${competitor.name}’s task fits on ${formatTruncatedNameList(fittingAgents)}.`,
       }
 }

@@ -1,6 +1,6 @@
 import type { Sentence } from '../../../engine/record/stepNote.ts'
 import { changedValueInSentence, nodeInSentence, say } from '../../../narration/sentence.ts'
-import { formatShortList } from '../../../protocols/mesos/messages.ts'
+import { formatTruncatedNameList } from '../../../protocols/mesos/messages.ts'
 import { formatResources, RESOURCE_LABELS } from '../../../protocols/mesos/resources.ts'
 import type { OfferAwaitingUser } from '../model/openOffers.ts'
 import {
@@ -23,9 +23,9 @@ export function narrateUnsentOfferAnswer(
   if (held === undefined) {
     const placed = Object.entries(places).map(([task, agent]) => `${labelOf(task)} on ${agent}`)
     if (placed.length > 0 && feedback !== undefined)
-      return say`You will launch ${formatShortList(placed)}. ${changedValueInSentence(feedback)}`
+      return say`You will launch ${formatTruncatedNameList(placed)}. ${changedValueInSentence(feedback)}`
     if (placed.length > 0)
-      return say`${you} You will launch ${changedValueInSentence(formatShortList(placed))} and decline the rest of the offer.`
+      return say`${you} You will launch ${changedValueInSentence(formatTruncatedNameList(placed))} and decline the rest of the offer.`
     return answer.waiting.length === 0
       ? say`${you} You have no waiting tasks, so decline the offer and let other frameworks use the resources.`
       : say`${you} Place tasks on the offered agents. Resources that you do not use return to the master.`
@@ -37,7 +37,7 @@ export function narrateUnsentOfferAnswer(
     const agents = findAgentsWithRoomForTask(task, getUnusedOfferedResources(answer, others))
     return agents.length === 0
       ? say`${you} ${name} needs ${formatResources(task)} and ${changedValueInSentence('fits on none of the offered agents')}.`
-      : say`${you} ${name} needs ${formatResources(task)} and fits on ${formatShortList(agents)}.`
+      : say`${you} ${name} needs ${formatResources(task)} and fits on ${formatTruncatedNameList(agents)}.`
   }
   const { isPossible, left, spent, stranded, others } = previewTaskPlacement(answer, places, held, over)
   if (!isPossible)
@@ -48,6 +48,6 @@ export function narrateUnsentOfferAnswer(
       : `that agent has no ${spent.map((kind) => RESOURCE_LABELS[kind]).join(' or ')} left`
   if (stranded.length === 0) return say`${you} If you place ${name} on ${over}, ${remainderText}.`
   const verb = stranded.length === 1 ? 'fits' : 'fit'
-  const loss = say`${you} If you place ${name} on ${over}, ${remainderText}, and ${changedValueInSentence(`${formatShortList(stranded.map(labelOf))} no longer ${verb} anywhere`)}.`
-  return others.length === 0 ? loss : say`${loss} You could use ${formatShortList(others)} instead.`
+  const loss = say`${you} If you place ${name} on ${over}, ${remainderText}, and ${changedValueInSentence(`${formatTruncatedNameList(stranded.map(labelOf))} no longer ${verb} anywhere`)}.`
+  return others.length === 0 ? loss : say`${loss} You could use ${formatTruncatedNameList(others)} instead.`
 }

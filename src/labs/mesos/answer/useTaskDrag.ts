@@ -1,6 +1,6 @@
 import { type PointerEvent, type RefObject, useRef, useState } from 'react'
 import type { Point } from '../../../scene/graphics/geometry.ts'
-import { deselectDraggedTask, editUnsentOfferAnswer } from './draft.ts'
+import { deselectWaitingTask, editUnsentOfferAnswer } from './draft.ts'
 
 /** The distance in pixels that the pointer must move before a press becomes a drag. */
 const DRAG_THRESHOLD = 6
@@ -49,11 +49,11 @@ export function useTaskDrag(
     onPointerUp(event: PointerEvent<HTMLElement>) {
       const agent = carried === undefined ? undefined : agentAt(event)
       if (agent !== undefined) placeTask(task, agent)
-      else if (carried !== undefined) deselectDraggedTask()
+      else if (carried !== undefined) deselectWaitingTask()
       stop()
     },
     onPointerCancel() {
-      if (carried !== undefined) deselectDraggedTask()
+      if (carried !== undefined) deselectWaitingTask()
       stop()
     },
     // Ignore the click event that ends a drag.

@@ -3,7 +3,7 @@ import { type MouseEvent, useLayoutEffect, useRef } from 'react'
 import type { MessageId } from '../../../engine/kernel/instruction.ts'
 import {
   formatResourceAmount,
-  formatResourceAmounts,
+  formatResourcesWithoutBrackets,
   RESOURCE_UNITS,
   type ResourceKind,
   type Resources,
@@ -150,7 +150,7 @@ function CardBody({ mark, zoom }: { mark: OfferCardShape; zoom: number }) {
     const ends = columnEnds(group, mark.rows)
     return group.map((kind, index) => ({ kind, line, end: ends[index] as number }))
   })
-  const characters = Math.max(0, ...mark.rows.map((row) => formatResourceAmounts(row).length))
+  const characters = Math.max(0, ...mark.rows.map((row) => formatResourcesWithoutBrackets(row).length))
   const rowText = kinds.length > 2 && !isWrapped ? Math.max(12.5, Math.min(text, (1.1 * width) / characters)) : text
   return (
     <>

@@ -1,6 +1,6 @@
 import type { Address } from '../../../engine/kernel/role.ts'
 import { leadingMasterState, mesosLeaderOf } from '../../../protocols/mesos/leader.ts'
-import { formatShortList } from '../../../protocols/mesos/messages.ts'
+import { formatTruncatedNameList } from '../../../protocols/mesos/messages.ts'
 import {
   formatResources,
   type ResourceKind,
@@ -184,5 +184,7 @@ export function getAgentInputFiles(world: MesosWorld): Map<string, string> {
       }
     }
   }
-  return new Map([...jobs].map(([agent, names]) => [agent, names.size === 0 ? 'input' : formatShortList([...names])]))
+  return new Map(
+    [...jobs].map(([agent, names]) => [agent, names.size === 0 ? 'input' : formatTruncatedNameList([...names])]),
+  )
 }

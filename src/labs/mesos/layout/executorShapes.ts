@@ -1,4 +1,4 @@
-import { formatResourceAmounts } from '../../../protocols/mesos/resources.ts'
+import { formatResourcesWithoutBrackets } from '../../../protocols/mesos/resources.ts'
 import type { AgentState } from '../../../protocols/mesos/state.ts'
 import { type FrameworkStylesByName, formatMesosTaskLabel, getFrameworkFill } from '../model/frameworkStyle.ts'
 
@@ -28,7 +28,7 @@ export function buildExecutorShapes(
        * The text in the executor's box: the labels of its tasks, such as "H1, H2". For a single task, the text may also
        * include the task's resources.
        */
-      tasks: only?.job === null ? `${labels}: ${formatResourceAmounts(only)}` : labels || 'idle',
+      tasks: only?.job === null ? `${labels}: ${formatResourcesWithoutBrackets(only)}` : labels || 'idle',
       /** Whether the last step started this executor. */
       isNew: before[framework] === undefined,
     }

@@ -1,6 +1,6 @@
 import type { MessageId } from '../../../engine/kernel/instruction.ts'
 import type { MesosMessage } from '../../../protocols/mesos/messages.ts'
-import type { AgentResources } from '../../../protocols/mesos/resources.ts'
+import type { ResourcesOnAgent } from '../../../protocols/mesos/resources.ts'
 import type { MesosNodeState } from '../../../protocols/mesos/state.ts'
 import { clamp, type PixelRect, type Point } from '../../../scene/graphics/geometry.ts'
 import { type MessageAppearance, visibleMessages } from '../../../scene/visibleMessages.ts'
@@ -17,7 +17,7 @@ export interface OfferCardShape {
   /** The ID of the message that carries the offer. Undefined once the offer has arrived. */
   readonly message: MessageId | undefined
   readonly framework: string
-  readonly rows: readonly AgentResources[]
+  readonly rows: readonly ResourcesOnAgent[]
   /** The number of offered agents that do not fit on the card. */
   readonly more: number
   readonly box: PixelRect

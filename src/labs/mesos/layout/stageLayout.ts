@@ -1,5 +1,5 @@
 import { greatest } from 'd3-array'
-import { integersBetween } from '../../../engine/text/collections.ts'
+import { inclusiveIntegerRange } from '../../../engine/text/collections.ts'
 import {
   type ResourceKind,
   type Resources,
@@ -277,7 +277,7 @@ function layOutSmallAgents(agents: Agents, area: PixelRect, zoom: number): Agent
     const rows = Math.ceil(count / columns)
     return Math.min(area.width / columns / 40, area.height / rows / 44)
   }
-  const columns = greatest(integersBetween(1, count), fits) ?? 1
+  const columns = greatest(inclusiveIntegerRange(1, count), fits) ?? 1
   const cell = { width: area.width / columns, height: Math.min(120 * zoom, area.height / Math.ceil(count / columns)) }
   if (cell.width < named.width || cell.height < named.height) return undefined
   const kinds = resourceKindsOfAgents(agents)

@@ -52,7 +52,7 @@ function hashNameToStyle(name: string): number {
  * Gives each framework name its own style index. If an earlier name already has the index derived from this name, the
  * next free index is used. Styles repeat only when all of them are taken.
  */
-export function assignFrameworkStyles(names: readonly string[]): number[] {
+export function assignFrameworkStyleIndices(names: readonly string[]): number[] {
   const taken = new Set<number>()
   return names.map((name) => {
     let look = hashNameToStyle(name)
@@ -80,7 +80,7 @@ export function getActiveFrameworkStyles(world: MesosWorld): FrameworkStylesByNa
  */
 export function getAllFrameworkStyles(world: MesosWorld): FrameworkStylesByName {
   const names = mesosNodesWithRole(world, 'framework').map(([name]) => name)
-  const looks = assignFrameworkStyles(names)
+  const looks = assignFrameworkStyleIndices(names)
   return new Map(
     names.map((name, i) => {
       const first = name.slice(0, 1).toUpperCase()

@@ -1,4 +1,4 @@
-import { type Resources, resourcesOfOffers } from '../../../protocols/mesos/resources.ts'
+import { type Resources, sumOfferedResourcesByAgent } from '../../../protocols/mesos/resources.ts'
 import type { FrameworkTask, ReceivedOffer } from '../../../protocols/mesos/state.ts'
 import { type MesosWorld, mesosNodesWithRole } from '../../../protocols/mesos/world.ts'
 
@@ -28,7 +28,7 @@ export function findOffersAwaitingUser(world: MesosWorld): OfferAwaitingUser[] {
     .map(([framework, { offers, queue, tasks, refuse_us }]) => ({
       framework,
       offers: offers.map(({ id }) => id).join(' '),
-      offered: resourcesOfOffers(offers),
+      offered: sumOfferedResourcesByAgent(offers),
       waiting: queue.map((name) => [name, tasks[name] as FrameworkTask]),
       refuse_s: refuse_us / 1e6,
     }))

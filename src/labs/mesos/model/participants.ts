@@ -11,5 +11,5 @@ export function getMesosAgentsAndFrameworks(world: MesosWorld): MesosAgentsAndFr
 }
 
 /** Returns the first framework whose offers the user answers, or undefined if there is none. */
-export const findManualFramework = (world: MesosWorld): string | undefined =>
+export const findUserControlledFramework = (world: MesosWorld): string | undefined =>
   getMesosAgentsAndFrameworks(world).frameworks.find((name) => frameworkStateOf(world, name).policy === 'manual')

@@ -1,7 +1,7 @@
 import { min } from 'd3-array'
 import { ScenarioRun } from '../../../engine/run/run.ts'
 import { narratedMesosProtocol } from '../../../narration/mesos/protocol.ts'
-import { getMesosOperationsBySubject } from '../../../protocols/mesos/result.ts'
+import { getMesosOperationsAbout } from '../../../protocols/mesos/result.ts'
 import type { MesosScenario } from '../typedRun.ts'
 
 /**
@@ -19,12 +19,12 @@ function findEarlyFrameworks(scenario: MesosScenario): { running: Set<string>; f
   const run = new ScenarioRun(narratedMesosProtocol, scenario)
   for (;;) {
     const hasEnded = run.toEnd(run.kernel.steps + STEPS_PER_CHECK) || run.kernel.steps >= MAX_STEPS
-    const tasks = getMesosOperationsBySubject(run.kernel, 'task')
+    const tasks = getMesosOperationsAbout(run.kernel, 'task')
     const firstEnd_us = min(tasks, ({ returned_us }) => returned_us) ?? Number.POSITIVE_INFINITY
     const early = tasks.filter(({ invoked_us }) => invoked_us < firstEnd_us)
     const running = new Set(early.map(({ description }) => description.framework))
     if (hasEnded || running.size > 1 || Number.isFinite(firstEnd_us))
-      return { running, firstOffered: getMesosOperationsBySubject(run.kernel, 'offer')[0]?.description.framework }
+      return { running, firstOffered: getMesosOperationsAbout(run.kernel, 'offer')[0]?.description.framework }
   }
 }
 
@@ -32,7 +32,7 @@ function findEarlyFrameworks(scenario: MesosScenario): { running: Set<string>; f
  * Returns the framework that gets the whole cluster only because it registers first, if there is one. To rule out other
  * causes, the scenario is run a second time with a master that waits until all frameworks have registered.
  */
-export function findFrameworkWithHeadStart(scenario: MesosScenario): string | undefined {
+export function findFrameworkFavoredByJoinOrder(scenario: MesosScenario): string | undefined {
   const { config } = scenario
   if (config.registration === 'together' || config.scheduler !== 'mesos' || config.frameworks.length < 2)
     return undefined

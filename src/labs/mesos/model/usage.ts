@@ -1,4 +1,4 @@
-import { isSameData } from '../../../engine/record/difference.ts'
+import { areEqualAsJson } from '../../../engine/record/difference.ts'
 import type { Recording } from '../../../engine/record/recording.ts'
 import { mapRecordValues } from '../../../protocols/collections.ts'
 import { shareOfResource } from '../../../protocols/mesos/allocator/modules.ts'
@@ -10,7 +10,7 @@ import type { MesosMasterState, MesosNodeState } from '../../../protocols/mesos/
  * One point of the usage chart: each framework's share of each resource, from 0 to 1. The shares stay the same from
  * `step` until the step of the next point.
  */
-export interface ClusterUsagePoint {
+export interface ClusterUsageSample {
   readonly step: number
   readonly shares: Readonly<Record<ResourceKind, Readonly<Record<string, number>>>>
 }
@@ -18,7 +18,7 @@ export interface ClusterUsagePoint {
 /** Caches the chart points computed so far, so that only the new steps are scanned when a run gets longer. */
 interface UsageCache {
   scanned: number
-  points: readonly ClusterUsagePoint[]
+  points: readonly ClusterUsageSample[]
 }
 
 const usageCaches = new WeakMap<Recording<MesosNodeState>, UsageCache>()
@@ -27,17 +27,17 @@ const usageCaches = new WeakMap<Recording<MesosNodeState>, UsageCache>()
 export function getClusterUsageHistory(
   recording: Recording<MesosNodeState>,
   length: number,
-): readonly ClusterUsagePoint[] {
+): readonly ClusterUsageSample[] {
   const cache = usageCaches.get(recording) ?? { scanned: 0, points: [{ step: 0, shares: sharesOf(undefined) }] }
   usageCaches.set(recording, cache)
-  const found: ClusterUsagePoint[] = []
+  const found: ClusterUsageSample[] = []
   let last = cache.points.at(-1)?.shares
   for (; cache.scanned < length; cache.scanned++) {
     const step = recording.step(cache.scanned + 1)
     const master = step?.after as MesosNodeState | undefined
     if (step === undefined || master?.role !== 'master' || !master.leading || master === step.before) continue
     const shares = sharesOf(master)
-    if (isSameData(shares, last)) continue
+    if (areEqualAsJson(shares, last)) continue
     last = shares
     found.push({ step: step.index, shares })
   }
@@ -45,7 +45,7 @@ export function getClusterUsageHistory(
   return cache.points
 }
 
-function sharesOf(master: MesosMasterState | undefined): ClusterUsagePoint['shares'] {
+function sharesOf(master: MesosMasterState | undefined): ClusterUsageSample['shares'] {
   const total = master ? totalClusterResources(master) : NO_RESOURCES
   const of = (kind: ResourceKind) =>
     mapRecordValues(master?.frameworks ?? {}, ({ allocated }) => shareOfResource(allocated, total, kind))

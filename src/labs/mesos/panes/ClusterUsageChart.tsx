@@ -6,7 +6,7 @@ import { formatResourceShare, type ResourceKind } from '../../../protocols/mesos
 import type { MesosNodeState } from '../../../protocols/mesos/state.ts'
 import { clamp } from '../../../scene/graphics/geometry.ts'
 import { type FrameworkStylesByName, getFrameworkFill } from '../model/frameworkStyle.ts'
-import type { ClusterUsagePoint } from '../model/usage.ts'
+import type { ClusterUsageSample } from '../model/usage.ts'
 import styles from './ClusterUsageChart.module.css'
 
 /** The size and margins of the chart, in SVG units. The chart is scaled to the width of the pane. */
@@ -21,7 +21,7 @@ type StepPositions = Pick<Recording<MesosNodeState>, 'timelinePositionOf'>
 interface ClusterUsageChartProps {
   title: string
   kind: ResourceKind
-  points: readonly ClusterUsagePoint[]
+  points: readonly ClusterUsageSample[]
   places: StepPositions
   length: number
   cursor: number
@@ -79,7 +79,7 @@ function xScale(places: StepPositions, length: number): (step: number) => number
 
 /** Returns one stacked area for each framework. An area keeps its height until the next change. */
 function buildAreas(
-  points: readonly ClusterUsagePoint[],
+  points: readonly ClusterUsageSample[],
   kind: ResourceKind,
   names: readonly string[],
   length: number,
@@ -87,7 +87,7 @@ function buildAreas(
 ) {
   const last = points.at(-1)
   const all = last === undefined ? [] : [...onePerPixel(points, x), { ...last, step: length }]
-  const series = stack<ClusterUsagePoint>()
+  const series = stack<ClusterUsageSample>()
     .keys([...names])
     .value(({ shares }, name) => shares[kind][name] ?? 0)(all)
   const shape = area<(typeof series)[number][number]>()
@@ -99,7 +99,7 @@ function buildAreas(
 }
 
 /** Keeps only the last point in each pixel column, because a long run has more points than pixels. */
-function onePerPixel(points: readonly ClusterUsagePoint[], x: (step: number) => number): ClusterUsagePoint[] {
+function onePerPixel(points: readonly ClusterUsageSample[], x: (step: number) => number): ClusterUsageSample[] {
   return points.filter((point, i) => {
     const next = points[i + 1]
     return next === undefined || Math.floor(x(next.step)) !== Math.floor(x(point.step))

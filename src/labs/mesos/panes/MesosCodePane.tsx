@@ -3,8 +3,8 @@ import { CodePane } from '../../../ui/panes/CodePane.tsx'
 import { findOfferAnsweredByDraft, useUnsentOfferAnswer } from '../answer/draft.ts'
 import { getActiveFrameworkStyles } from '../model/frameworkStyle.ts'
 import { useMesosRun } from '../typedRun.ts'
+import { FrameworkRankingTable } from './FrameworkRankingTable.tsx'
 import styles from './MesosCodePane.module.css'
-import { OfferRankingTable } from './OfferRankingTable.tsx'
 
 /**
  * Shows the step's pseudocode. While the user answers an offer, no code runs, so the pane explains why the master made
@@ -21,7 +21,7 @@ export function MesosCodePane() {
   return (
     <section className={styles.pane} aria-label="Why you received this offer">
       <h2>Why you received this offer</h2>
-      <OfferRankingTable decision={decision} allocator={allocator} identities={getActiveFrameworkStyles(frame)} />
+      <FrameworkRankingTable decision={decision} allocator={allocator} identities={getActiveFrameworkStyles(frame)} />
     </section>
   )
 }

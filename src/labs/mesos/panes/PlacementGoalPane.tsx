@@ -1,11 +1,11 @@
-import { kindOfHandlerInput } from '../../../engine/run/eventNames.ts'
+import { kindOfHandlerInput } from '../../../engine/run/stableNamesOfSteps.ts'
 import { usePlayer } from '../../../store/player/player.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { InvariantStatusIcon } from '../../../ui/invariants/InvariantStatusIcon.tsx'
 import { findOfferAnsweredByDraft, useUnsentOfferAnswer } from '../answer/draft.ts'
 import { checkPlacementConditions, isPlacementGoalMet } from '../answer/goal.ts'
 import { findOffersAwaitingUser } from '../model/openOffers.ts'
-import { findManualFramework } from '../model/participants.ts'
+import { findUserControlledFramework } from '../model/participants.ts'
 import { openEditorForFirstOffer } from '../suggestions.ts'
 import type { MesosRun } from '../typedRun.ts'
 import { useMesosRun } from '../typedRun.ts'
@@ -23,7 +23,7 @@ export function PlacementGoalPane() {
   if (opened === undefined) return null
   const world = opened.frame
   const answer = findOfferAnsweredByDraft(draft, world)
-  const framework = answer?.framework ?? findManualFramework(world)
+  const framework = answer?.framework ?? findUserControlledFramework(world)
   if (framework === undefined) return null
   const canPlaceTasks = findOffersAwaitingUser(world).some(
     (open) => open.framework === framework && open.waiting.length > 0,

@@ -5,17 +5,17 @@ import { type DisplayedStepDetails, findFieldChangeInCurrentStep } from '../../.
 import { truncateLabel } from '../../../scene/graphics/fitText.ts'
 import { InspectorField } from '../../../ui/panes/NodeInspector.tsx'
 import { ValueDiff } from '../../../ui/panes/ValueDiff.tsx'
-import { StackLayerNodeMenuContext } from '../../../ui/stage/stackLayerContext.ts'
+import { NodeMenusInStackLayerContext } from '../../../ui/stage/stackLayerContext.ts'
 import type { FrameworkStylesByName } from '../model/frameworkStyle.ts'
 import {
   describeAgentExecutors,
   describeRunningTasks,
   formatFrameworkTaskCounts,
-  summarizeOfferRanking,
+  summarizeFrameworkRanking,
 } from '../text.ts'
+import { FrameworkRankingTable, type FrameworkRankingTableProps } from './FrameworkRankingTable.tsx'
 import { FrameworkSettingsControls } from './FrameworkSettingsControls.tsx'
 import styles from './nodeFields.module.css'
-import { OfferRankingTable, type OfferRankingTableProps } from './OfferRankingTable.tsx'
 
 interface NodeFieldsProps<State> {
   name: Address
@@ -55,7 +55,7 @@ export function MesosFrameworkFields({ name, state, focus }: NodeFieldsProps<Fra
       <InspectorField title="policy" name="policy">
         <Text>{state.suppressed ? 'offers suppressed' : POLICIES[state.policy]}</Text>
       </InspectorField>
-      {!use(StackLayerNodeMenuContext) && <FrameworkSettingsControls name={String(name)} />}
+      {!use(NodeMenusInStackLayerContext) && <FrameworkSettingsControls name={String(name)} />}
     </>
   )
 }
@@ -73,7 +73,7 @@ export function MesosMasterFields({ state, identities }: MesosMasterFieldsProps)
   return (
     <>
       <InspectorField title="last offer" name="ledger">
-        <Text>{last === undefined ? 'none' : summarizeOfferRanking(last, state.allocator)}</Text>
+        <Text>{last === undefined ? 'none' : summarizeFrameworkRanking(last, state.allocator)}</Text>
         {last && (
           <button
             type="button"
@@ -88,7 +88,7 @@ export function MesosMasterFields({ state, identities }: MesosMasterFieldsProps)
       </InspectorField>
       {open && last && (
         <dd ref={scrollIntoView} className={styles.ledger}>
-          <OfferRankingTable decision={last} {...shared} />
+          <FrameworkRankingTable decision={last} {...shared} />
           {earlier.length > 0 && <span>Earlier offers, newest first:</span>}
           <ol className={styles.ledger} aria-label="Earlier offers, newest first">
             {earlier.map((decision) => (
@@ -105,14 +105,14 @@ export function MesosMasterFields({ state, identities }: MesosMasterFieldsProps)
 const scrollIntoView = (opened: HTMLElement | null) => opened?.scrollIntoView({ block: 'nearest' })
 
 /** A one-line summary of an earlier offer. A click shows the ranking at the time of that offer. */
-function EarlierOffer(offer: OfferRankingTableProps) {
+function EarlierOffer(offer: FrameworkRankingTableProps) {
   const [open, setOpen] = useState(false)
   return (
     <li>
       <button type="button" className={styles.earlier} aria-expanded={open} onClick={() => setOpen(!open)}>
-        {summarizeOfferRanking(offer.decision, offer.allocator)}
+        {summarizeFrameworkRanking(offer.decision, offer.allocator)}
       </button>
-      {open && <OfferRankingTable {...offer} />}
+      {open && <FrameworkRankingTable {...offer} />}
     </li>
   )
 }

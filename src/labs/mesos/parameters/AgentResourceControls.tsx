@@ -7,7 +7,7 @@ import { toAgentSpecs } from '../../../protocols/mesos/scenario/specs.ts'
 import { NOTICE_UNTIL_PAGE_CHANGES, showErrorNotice } from '../../../store/notices.ts'
 import { LabeledSelect } from '../../../ui/controls/LabeledSelect.tsx'
 import { editMesosConfig } from '../typedRun.ts'
-import { withAgentResource } from './resizeCluster.ts'
+import { withAgentCapacity } from './resizeCluster.ts'
 import styles from './settingFields.module.css'
 
 /** The value of the menu option "all agents". It cannot be mistaken for an agent, whose name starts with a letter. */
@@ -45,7 +45,7 @@ export function AgentResourceControls({ config }: { config: MesosConfig }) {
             kind={kind}
             amount={amounts.size === 1 ? [...amounts][0] : undefined}
             onChange={(amount) =>
-              editMesosConfig('the agents’ resources', (old) => withAgentResource(old, agent?.name, kind, amount))
+              editMesosConfig('the agents’ resources', (old) => withAgentCapacity(old, agent?.name, kind, amount))
             }
           />
         )

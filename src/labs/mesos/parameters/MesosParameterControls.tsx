@@ -1,6 +1,6 @@
 import { useState } from 'react'
 import { secondsToMicroseconds } from '../../../engine/kernel/time.ts'
-import { integersBetween } from '../../../engine/text/collections.ts'
+import { inclusiveIntegerRange } from '../../../engine/text/collections.ts'
 import { mapRecordValues } from '../../../protocols/collections.ts'
 import { ALLOCATION_MODULES } from '../../../protocols/mesos/allocator/modules.ts'
 import {
@@ -32,7 +32,7 @@ function QuotaParameters() {
   const quota = quotas.find(({ role }) => role === chosen) ?? quotas.find(({ kept }) => kept !== undefined) ?? quotas[0]
   if (scenario === undefined || quota === undefined) return null
   const total = sumResources(toAgentSpecs(scenario.config.agents))
-  const eighths = integersBetween(1, 8).map((count) => scaleResources(total, count / 8))
+  const eighths = inclusiveIntegerRange(1, 8).map((count) => scaleResources(total, count / 8))
   const choices = new Map([undefined, quota.kept, ...eighths].map((kept) => [optionValue(kept), kept]))
   return (
     <>

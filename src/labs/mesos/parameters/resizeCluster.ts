@@ -17,7 +17,7 @@ export function withAgentCount(config: MesosConfig, count: number): MesosConfig 
 /**
  * Returns the configuration with a new amount of one resource for an agent, or for all agents if `name` is undefined.
  */
-export function withAgentResource(
+export function withAgentCapacity(
   config: MesosConfig,
   name: string | undefined,
   kind: ResourceKind,

@@ -22,7 +22,7 @@ export function DhtFigureText({ x, y, tone = 'plain', anchor = 'start', maxWidth
 }
 
 /** Says how many nodes at the start of a path are left out of a list. Draws nothing if the list is complete. */
-export function OmittedPathNodesLabel({ count, ...at }: Point & { count: number }) {
+export function OmittedNodeCountLabel({ count, ...at }: Point & { count: number }) {
   if (count === 0) return null
   return (
     <DhtFigureText {...at} tone="faint">

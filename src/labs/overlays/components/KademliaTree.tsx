@@ -3,8 +3,8 @@ import type { IdTreeLayout } from '../layout/idTree.ts'
 import type { KademliaBucketArea } from '../layout/kademliaLayout.ts'
 import type { OverlayRequestProgress } from '../model/requestProgress.ts'
 import { DhtFigureText, pickFirstLabelThatFits } from './DhtFigureText.tsx'
+import { DhtRequestTargetMarker } from './DhtRequestTargetMarker.tsx'
 import styles from './figure.module.css'
-import { OverlayTargetMarker } from './OverlayTargetMarker.tsx'
 
 interface KademliaTreeProps {
   tree: IdTreeLayout
@@ -26,7 +26,7 @@ export function KademliaTree({ tree: { edges, key, level }, request }: KademliaT
             </DhtFigureText>
           </g>
         ))}
-      {key && request && <OverlayTargetMarker request={request} at={key.at} />}
+      {key && request && <DhtRequestTargetMarker request={request} at={key.at} />}
     </>
   )
 }

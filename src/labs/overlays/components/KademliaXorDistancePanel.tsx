@@ -1,7 +1,7 @@
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { xorDistance } from '../../../protocols/overlays/kademlia/buckets.ts'
 import { clamp } from '../../../scene/graphics/geometry.ts'
-import { compareIdDigits } from '../layout/digitBoxes.ts'
+import { compareIdDigitsWithKey } from '../layout/digitBoxes.ts'
 import type { IdTreeLayout } from '../layout/idTree.ts'
 import type { OverlayRequestPanelProps } from '../layout/overlayLayout.ts'
 import { estimateDhtTextWidth } from '../layout/overlayLayout.ts'
@@ -38,7 +38,7 @@ export function KademliaXorDistancePanel({
       <IdDigitRow
         x={box.x}
         y={y}
-        boxes={compareIdDigits(id, key, { bits, digitBits: 1 }, maxBits)}
+        boxes={compareIdDigitsWithKey(id, key, { bits, digitBits: 1 }, maxBits)}
         pitch={pitch}
         height={Math.min(22, tree.pitch - 3)}
         marks={marks}

@@ -8,14 +8,14 @@ import {
   rectCenteredAt,
 } from '../../../scene/graphics/geometry.ts'
 import { svgDiamondPath } from '../layout/curves.ts'
-import { getOverlayNodeFontSize, type OverlayNodeShape, type OverlayShapesProps } from '../layout/overlayLayout.ts'
+import { type DhtFigurePartProps, getOverlayNodeFontSize, type OverlayNodeShape } from '../layout/overlayLayout.ts'
 import { getOverlayNodeStatus } from '../model/nodeStatus.ts'
 import type { OverlayViewModel } from '../model/overlayViewModel.ts'
-import { isRequestForStoredKey } from '../model/requestProgress.ts'
+import { isRequestTargetAKey } from '../model/requestProgress.ts'
 import styles from './figure.module.css'
 
 /** Draws the nodes. If `badges` is true, a badge marks each node that stores the target key or a pointer to it. */
-export function OverlayNodes({ picture, plan, badges }: OverlayShapesProps & { badges: boolean }) {
+export function OverlayNodes({ picture, plan, badges }: DhtFigurePartProps & { badges: boolean }) {
   return [...plan.marks.values()]
     .sort((a, b) => Number(a.isNamed) - Number(b.isNamed) || a.id - b.id)
     .map((mark) => <PeerShape key={mark.id} mark={mark} picture={picture} badges={badges} />)
@@ -24,7 +24,7 @@ export function OverlayNodes({ picture, plan, badges }: OverlayShapesProps & { b
 function badgeOf({ frame, request }: OverlayViewModel, id: DhtId): 'stored' | 'pointer' | undefined {
   const { keys = {}, pointers = {} } = (frame.state(id) ?? {}) as Partial<TapestryNodeState>
   const has = (record: object) =>
-    request && isRequestForStoredKey(request) ? request.task.key in record : Object.keys(record).length > 0
+    request && isRequestTargetAKey(request) ? request.task.key in record : Object.keys(record).length > 0
   return has(keys) ? 'stored' : has(pointers) ? 'pointer' : undefined
 }
 

@@ -12,14 +12,14 @@ import { useStage } from '../../../ui/stage/useStage.ts'
 import { getBoxesCoveredByMessages, layOutOverlayHops, layOutOverlayMessages } from '../layout/messageLayout.ts'
 import { findOverlayNodeAt } from '../layout/overlayLayout.ts'
 import type { OverlayViewModel } from '../model/overlayViewModel.ts'
-import { TOGGLES_BY_DHT } from '../model/toggles.ts'
+import { FIGURE_TOGGLES_BY_DHT } from '../model/toggles.ts'
 import { useOverlayViewModel } from '../model/useOverlayViewModel.ts'
 import { FIGURE_BUILDERS_BY_DHT } from './composeFigure.tsx'
-import { getOverlayNodeActions } from './nodeMenuItems.ts'
-import { OverlayActions } from './OverlayActions.tsx'
+import { getOverlayNodeMenuItems } from './nodeMenuItems.ts'
+import { OverlayActionBar } from './OverlayActionBar.tsx'
 import { OverlayHopArrows } from './OverlayHopArrows.tsx'
 import { OverlayNodes } from './OverlayNodes.tsx'
-import { OverlayTables } from './OverlayTables.tsx'
+import { OverlayTableView } from './OverlayTableView.tsx'
 
 /** The figure of the current overlay, with its action bar and View menu. */
 export function OverlayStage() {
@@ -42,7 +42,7 @@ const TOP = 8
 function Stage({ picture }: { picture: OverlayViewModel }) {
   const { frame, ids, focusedNode } = picture
   const { overlay } = picture.rules
-  const stage = useStage(TOGGLES_BY_DHT[overlay])
+  const stage = useStage(FIGURE_TOGGLES_BY_DHT[overlay])
   const { size, toggles } = stage
   const { zoom, origin, width, height } = useSpaceAvailableToFigure(stage, SIZING)
   const drawn = useMemo(() => {
@@ -57,7 +57,7 @@ function Stage({ picture }: { picture: OverlayViewModel }) {
       stage={{ ...stage, selected: focusedNode }}
       label={`${OVERLAYS_BY_NAME[overlay].title} network with ${formatCountWithSeparators(ids.length, 'node')}`}
       ids={ids}
-      menuOf={(id) => getOverlayNodeActions(id as DhtId, frame)}
+      menuOf={(id) => getOverlayNodeMenuItems(id as DhtId, frame)}
       nodeUnder={
         drawn &&
         (({ x, y }) => {
@@ -77,8 +77,8 @@ function Stage({ picture }: { picture: OverlayViewModel }) {
       }
       messages={drawn?.messages}
       zoom={zoom}
-      tableView={<OverlayTables model={picture} />}
-      actions={<OverlayActions model={picture} />}
+      tableView={<OverlayTableView model={picture} />}
+      actions={<OverlayActionBar model={picture} />}
     />
   )
 }

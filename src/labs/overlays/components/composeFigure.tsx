@@ -11,7 +11,7 @@ import type { DhtToggleValues } from '../model/toggles.ts'
 import { CanDistanceChart } from './can/CanDistanceChart.tsx'
 import { CanKeyMarkers } from './can/CanKeyMarkers.tsx'
 import { CanFigureSideNote, CanSpaceBorder } from './can/CanSpaceBorder.tsx'
-import { CanAdditionalZoneOwnerLabels, CanZones } from './can/CanZones.tsx'
+import { CanOwnerLabelsOnExtraZones, CanZones } from './can/CanZones.tsx'
 import { DhtFigureText, pickFirstLabelThatFits } from './DhtFigureText.tsx'
 import { KademliaBucketAreas, KademliaTree } from './KademliaTree.tsx'
 import { KademliaXorDistancePanel } from './KademliaXorDistancePanel.tsx'
@@ -39,7 +39,7 @@ const composeCanFigure: FigureComposer = (picture, bounds, toggles) => {
       <>
         <CanSpaceBorder plan={plan} dimensions={rules.dimensions} />
         <CanZones picture={picture} plan={plan} neighbours={toggles.contacts} />
-        <CanAdditionalZoneOwnerLabels plan={plan} />
+        <CanOwnerLabelsOnExtraZones plan={plan} />
         <CanFigureSideNote plan={plan} box={regions.margin} />
         {request && regions.panel && toggles.route && (
           <CanDistanceChart request={request} rules={rules} box={regions.panel} />

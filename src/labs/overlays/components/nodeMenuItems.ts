@@ -11,7 +11,7 @@ const HINTS = {
 }
 
 /** Returns the actions currently available for a node. They appear in its menu and as buttons in the inspector. */
-export function getOverlayNodeActions(node: DhtId, world: World<OverlayNodeState>): MenuItem[] {
+export function getOverlayNodeMenuItems(node: DhtId, world: World<OverlayNodeState>): MenuItem[] {
   const isMember = getOverlayNodeStatus(world, node) === 'member'
   const hint = isMember ? 'Detect crashed nodes and repair this node’s routing tables' : 'This node has not joined yet'
   const repair = { ...createActionMenuItem('Repair', hint, { do: 'repair', node }), disabled: !isMember }

@@ -35,7 +35,7 @@ export function trimCurveAtNodeEdges(curve: BezierCurve, first: ElementSize, las
   return curveSection(curve, start, 1 - 0.45 * bisectUnitInterval((t) => isClear(1 - 0.45 * t, curve.to, last)))
 }
 
-export const svgBoxPath = ({ x, y, width, height }: PixelRect): string =>
+export const rectToSvgPath = ({ x, y, width, height }: PixelRect): string =>
   `M${formatSvgPoint({ x, y })}H${roundToTenth(x + width)}V${roundToTenth(y + height)}H${roundToTenth(x)}z`
 
 export const svgDiamondPath = ({ x, y }: Point, reach: number): string =>

@@ -14,7 +14,7 @@ export interface IdDigitComparedWithKey {
  * Returns the digits of an ID from left to right. If there are more than `maxBoxes` digits, the last box is an
  * ellipsis.
  */
-export function compareIdDigits(
+export function compareIdDigitsWithKey(
   id: DhtId,
   key: DhtId,
   digits: IdDigitFormat,

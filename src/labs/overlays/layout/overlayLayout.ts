@@ -38,7 +38,7 @@ export interface DhtFigureLayout {
 }
 
 /** The props of a component that draws one group of shapes in a figure. */
-export interface OverlayShapesProps<Layout = DhtFigureLayout> {
+export interface DhtFigurePartProps<Layout = DhtFigureLayout> {
   picture: OverlayViewModel
   plan: Layout
 }

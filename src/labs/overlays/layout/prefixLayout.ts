@@ -9,7 +9,7 @@ import {
 } from '../../../scene/graphics/geometry.ts'
 import { listMessageEndpoints } from '../../dht/ring/requestRoute.ts'
 import type { RingLayout } from '../../dht/ring/ringGeometry.ts'
-import { ringPointOf } from '../../dht/ring/ringGeometry.ts'
+import { ringPointAtId } from '../../dht/ring/ringGeometry.ts'
 import type { OverlayViewModel } from '../model/overlayViewModel.ts'
 import { trimCurveAtNodeEdges } from './curves.ts'
 import type { DhtFigureLayout, OverlayNodeShape } from './overlayLayout.ts'
@@ -45,7 +45,7 @@ export function layOutPrefixRoutingRing(
     ((createOverlayNodeShape(allIds.at(-1) as DhtId, ring.centre, height).width + 4) / (2 * Math.PI * radius)) * size
   const allNodesFit = gap * allIds.length <= size
   const spread = allNodesFit ? createSpreadFunction(allIds, gap, size) : (id: number) => id
-  const spotOf = (id: DhtId) => ringPointOf(ring, spread(id))
+  const spotOf = (id: DhtId) => ringPointAtId(ring, spread(id))
   const messageEndpoints = listMessageEndpoints(frame.inFlight)
   // The nodes that are labeled with their ID. On a crowded ring with long IDs, only one node is labeled, because more
   // labels would hide the last hops of a lookup, which are short.

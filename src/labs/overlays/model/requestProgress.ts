@@ -3,7 +3,7 @@ import { hasReceivedSequenceNumber } from '../../../protocols/dht/duplicateSuppr
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { KademliaCandidate, KademliaNodeState } from '../../../protocols/overlays/kademlia/buckets.ts'
 import type { OverlayCommand, OverlayMessage, OverlayMessageOf } from '../../../protocols/overlays/messages.ts'
-import type { OverlayKeyOperation, OverlayNodeState, OverlayQuery } from '../../../protocols/overlays/peer.ts'
+import type { ForwardedOverlayQuery, OverlayKeyOperation, OverlayNodeState } from '../../../protocols/overlays/peer.ts'
 import type { OverlaySettings } from '../../../protocols/overlays/settings.ts'
 import type { OverlayFrame } from '../typedRun.ts'
 
@@ -13,7 +13,7 @@ export interface VisitedOverlayNode {
   /** The node's state when it made its routing decision. */
   readonly state: OverlayNodeState
   /** The query as the node forwarded it, and its receiver. Undefined if the node did not forward the query. */
-  readonly forwarded?: { readonly query: OverlayQuery; readonly to: DhtId }
+  readonly forwarded?: { readonly query: ForwardedOverlayQuery; readonly to: DhtId }
 }
 
 /** The request that a frame shows, and its progress up to that frame. */
@@ -59,13 +59,13 @@ function getRequestStartedIn({ kind, input, node }: OverlayStep): OverlayRequest
   }
 }
 
-const queryIn = (message: unknown): OverlayQuery | undefined =>
+const queryIn = (message: unknown): ForwardedOverlayQuery | undefined =>
   (message as Partial<OverlayMessageOf<'route'>> | null)?.query
 
 function findForwardedQuery(
   { recording }: OverlayFrame,
   { sent }: OverlayStep,
-  origin?: OverlayQuery,
+  origin?: ForwardedOverlayQuery,
 ): VisitedOverlayNode['forwarded'] {
   for (const id of sent) {
     const record = recording.message(id)
@@ -92,7 +92,7 @@ function discardsDuplicate({ kind, before, input, from }: OverlayStep): boolean 
 
 function traceRoutedQuery(frame: OverlayFrame, last: OverlayStep | undefined): OverlayRequestProgress | undefined {
   const hops: VisitedOverlayNode[] = []
-  let query: OverlayQuery | undefined
+  let query: ForwardedOverlayQuery | undefined
   for (const step of causalChain(frame, last)) {
     // Skip a step in which a node discards a duplicate query. The node does not forward that query, so the figure would
     // wrongly show it as the end of the path, which is the key's owner.
@@ -139,8 +139,8 @@ function findKademliaLookup({ recording, cursor }: OverlayFrame): OverlayRequest
 }
 
 /** Whether the request looks for a key. A join or a bucket refresh looks for a node ID instead. */
-export const isRequestForStoredKey = ({ task }: OverlayRequestProgress): boolean =>
+export const isRequestTargetAKey = ({ task }: OverlayRequestProgress): boolean =>
   task.do !== 'join' && task.do !== 'refresh'
 
 export const formatRequestTarget = (request: OverlayRequestProgress): string =>
-  `${isRequestForStoredKey(request) ? 'key ' : ''}${request.task.key}`
+  `${isRequestTargetAKey(request) ? 'key ' : ''}${request.task.key}`

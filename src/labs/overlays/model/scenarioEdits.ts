@@ -1,13 +1,13 @@
 import { RandomStream } from '../../../engine/kernel/random.ts'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import {
-  appendBitsToIdentifiers,
   restoreNodeAndKeyNames,
+  widenIdentifiersToBits,
   withIdentifierBits,
 } from '../../../protocols/dht/hashedNames.ts'
 import { generateHashedMachineIds } from '../../../protocols/dht/nameHashing.ts'
 import type { OverlayConfig } from '../../../protocols/overlays/config.ts'
-import { getOverlayJoinOrder } from '../../../protocols/overlays/population.ts'
+import { initialOverlayIdsInJoinOrder } from '../../../protocols/overlays/population.ts'
 import type { OverlayScenario } from '../typedRun.ts'
 
 /** Returns the number of bits in one digit of an ID. Only Pastry and Tapestry group bits into digits. */
@@ -40,8 +40,8 @@ export function withOverlayNodeCount(scenario: OverlayScenario, count: number): 
   const { bits } = withOverlayConfig(scenario, {
     bits: 2 * count > 2 ** old.bits ? Math.ceil(Math.log2(count)) + 3 : old.bits,
   }).config
-  const listed = { ...old, nodes: getOverlayJoinOrder(old, new RandomStream(scenario.seed, 'workload')) }
-  const wide = appendBitsToIdentifiers({ ...scenario, config: listed }, bits) as Scenario<typeof listed>
+  const listed = { ...old, nodes: initialOverlayIdsInJoinOrder(old, new RandomStream(scenario.seed, 'workload')) }
+  const wide = widenIdentifiersToBits({ ...scenario, config: listed }, bits) as Scenario<typeof listed>
   const { tables: _tables, nodes: first, ...config } = wide.config
   const named = new Set(wide.actions.flatMap(({ node, via, from, groups }) => [node, via, from, groups].flat(2)))
   const nodes = new Set(first)

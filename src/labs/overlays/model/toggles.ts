@@ -12,7 +12,7 @@ const createToggles = (route: string, contacts?: string): readonly DhtToggle[] =
   { name: 'route', label: route, on: true },
 ]
 
-export const TOGGLES_BY_DHT: Readonly<Record<OverlayName, readonly DhtToggle[]>> = {
+export const FIGURE_TOGGLES_BY_DHT: Readonly<Record<OverlayName, readonly DhtToggle[]>> = {
   can: createToggles('Route', 'Neighbors'),
   pastry: createToggles('Route', 'Leaf set'),
   tapestry: createToggles('Route'),

@@ -5,11 +5,11 @@ import { NodeChip } from '../../../ui/narration/NodeChip.tsx'
 import { useNodeChipStyle } from '../../../ui/narration/useNodeChipStyle.ts'
 import pane from '../../../ui/panes/NodeInspector.module.css'
 import { InspectorField, NodeInspector } from '../../../ui/panes/NodeInspector.tsx'
-import { renderValueChange } from '../../../ui/panes/ValueDiff.tsx'
+import { renderValueOrDiff } from '../../../ui/panes/ValueDiff.tsx'
 import { HashedNameList } from '../../dht/HashedNameList.tsx'
 import { OmittedItemCountLabel, StoredKeyList } from '../../dht/StoredKeyList.tsx'
-import { getOverlayNodeActions } from '../components/nodeMenuItems.ts'
-import { OverlayActions } from '../components/OverlayActions.tsx'
+import { getOverlayNodeMenuItems } from '../components/nodeMenuItems.ts'
+import { OverlayActionBar } from '../components/OverlayActionBar.tsx'
 import { getOverlayInspectorModel } from '../model/overlayViewModel.ts'
 import type { OverlayRoutingEntry } from '../model/routingEntries.ts'
 import { describeNodeZoneOrIdDigits, listOverlayRoutingEntries } from '../model/routingEntries.ts'
@@ -47,12 +47,12 @@ export function OverlayInspector() {
       address={focusedNode}
       tone={toneOf(focusedNode)}
       title={`Node ${focusedNode}`}
-      actions={getOverlayNodeActions(focusedNode, frame)}
-      smallScreenActions={<OverlayActions model={model} />}
+      actions={getOverlayNodeMenuItems(focusedNode, frame)}
+      smallScreenActions={<OverlayActionBar model={model} />}
     >
       <HashedNameList />
       <InspectorField title={is.label} name="position">
-        <span className={styles.place}>{renderValueChange(was.text, is.text)}</span>
+        <span className={styles.place}>{renderValueOrDiff(was.text, is.text)}</span>
       </InspectorField>
       {rows.slice(0, MAX_LINES).map(([id, label]) => (
         <InspectorField key={id} title={label} name={id} wraps>

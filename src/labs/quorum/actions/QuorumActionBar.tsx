@@ -1,6 +1,6 @@
 import type { Frame } from '../../../engine/record/frame.ts'
+import { formatErrorSentences } from '../../../engine/scenario/createExpectedGotError.ts'
 import type { ScenarioAction } from '../../../engine/scenario/scenario.ts'
-import { formatErrorSentences } from '../../../engine/scenario/validationError.ts'
 import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
 import { createReplicaPlacement } from '../../../protocols/quorum/placement.ts'
 import { validateQuorumRequest } from '../../../protocols/quorum/validation/validateRequest.ts'
@@ -11,7 +11,7 @@ import { type ActionFormField, checkboxesField, choiceField, textField } from '.
 import { useActionFormOpenState } from '../../../ui/controls/openActionForm.ts'
 import { ActionBar, NetworkPartitionForm, PARTITION_FORM_LABEL } from '../../../ui/stage/ActionBar.tsx'
 import { displayedOperationsAt } from '../model/displayedOperations.ts'
-import { findWriterClients, initialDisplayedKey } from '../model/participants.ts'
+import { findWriterClients, getInitiallyDisplayedKey } from '../model/participants.ts'
 import { getLabeledPartitionSides } from '../model/partitionSides.ts'
 import { isQuorumPut, quorumClientsOf, quorumOperationsOf } from '../model/typedFrame.ts'
 import { QUORUM_TOGGLES } from '../toggles.ts'
@@ -52,7 +52,7 @@ export function QuorumActionBar() {
   const { frame, scenario } = opened
   const { config } = scenario
   const shown = displayedOperationsAt(frame)
-  const key = shown.key ?? initialDisplayedKey(config, scenario.actions) ?? 'K14'
+  const key = shown.key ?? getInitiallyDisplayedKey(config, scenario.actions) ?? 'K14'
   const clients = quorumClientsOf(frame, config.nodes)
   const writers = findWriterClients(frame, scenario.actions)
   const writer = shown.put?.client ?? clients[0] ?? 'writer'

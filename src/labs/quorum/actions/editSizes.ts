@@ -1,9 +1,9 @@
-import type { QuorumSystemSizes } from '../../../experiments/quorum/wars.ts'
+import type { ReplicaCountAndQuorumSizes } from '../../../experiments/quorum/wars.ts'
 import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
 import { getRunBeingEdited } from '../../../store/session/editScenario.ts'
 import { isAtEndOfRun } from '../../../ui/stage/SummaryCardContainer.tsx'
 import { LAST_STEP_CURSOR } from '../../showOutcome.ts'
-import { isWorstCaseQuorumRun, setQuorumSizesFromSliders } from '../sliders/sliderRun.ts'
+import { isWorstCaseQuorumRun, rerunWorstCaseWithQuorumSizes } from '../sliders/sliderRun.ts'
 import type { QuorumRun } from '../typedRun.ts'
 import { editQuorumScenario } from '../typedRun.ts'
 import { createReplicaCountEditor } from './replicaCountEditor.ts'
@@ -19,15 +19,17 @@ const withN = createReplicaCountEditor()
  * Reruns the open scenario with a different N, W or R. If the scenario demonstrates the worst case for its quorum
  * sizes, its actions are rebuilt, so that it shows the worst case for the new sizes.
  */
-export function editQuorumSizes(change: Pick<QuorumSystemSizes, 'n'> | Partial<Omit<QuorumSystemSizes, 'n'>>): void {
+export function editQuorumSizes(
+  change: Pick<ReplicaCountAndQuorumSizes, 'n'> | Partial<Omit<ReplicaCountAndQuorumSizes, 'n'>>,
+): void {
   const run = getRunBeingEdited() as QuorumRun | undefined
   if (run !== undefined && isWorstCaseQuorumRun(run))
-    setQuorumSizesFromSliders(change, isAtEndOfRun(run) ? LAST_STEP_CURSOR : undefined)
+    rerunWorstCaseWithQuorumSizes(change, isAtEndOfRun(run) ? LAST_STEP_CURSOR : undefined)
   else if ('n' in change) editQuorumScenario('N', (old) => withN(old, change.n))
-  else editQuorumSettings(formatChangedQuorumParameters(change), change)
+  else rerunWithQuorumConfig(formatChangedQuorumParameters(change), change)
 }
 
 /** Reruns the open scenario with a changed configuration. `description` names the change in the Undo label. */
-export function editQuorumSettings(description: string, change: Partial<QuorumConfig>): void {
+export function rerunWithQuorumConfig(description: string, change: Partial<QuorumConfig>): void {
   editQuorumScenario(description, (old) => withQuorumConfig(old, change))
 }

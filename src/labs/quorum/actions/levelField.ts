@@ -1,10 +1,10 @@
-import { integersBetween } from '../../../engine/text/collections.ts'
+import { inclusiveIntegerRange } from '../../../engine/text/collections.ts'
 import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
 import {
   QUORUM_LEVEL_NAMES,
   type QuorumLevel,
   resolveQuorumLevel,
-  totalVotesOf,
+  totalReplicaVotes,
 } from '../../../protocols/quorum/votes.ts'
 import { type ActionFormField, choiceField } from '../../../ui/controls/actionFields.ts'
 
@@ -13,12 +13,12 @@ const DEFAULT_LEVEL = 'default'
 /** Returns the form field for the W or R of a single request. The leader scheme has no such field. */
 export function createQuorumSizeFormFields(name: 'w' | 'r', config: QuorumConfig): ActionFormField[] {
   if (config.scheme === 'leader') return []
-  const total = totalVotesOf(config)
+  const total = totalReplicaVotes(config)
   return [
     choiceField(name, name === 'w' ? 'Write quorum' : 'Read quorum', [
       { value: DEFAULT_LEVEL, text: `Default (${config[name]})` },
       ...QUORUM_LEVEL_NAMES.map((value) => ({ value, text: `${value} (${resolveQuorumLevel(value, total)})` })),
-      ...integersBetween(1, total).map(String),
+      ...inclusiveIntegerRange(1, total).map(String),
     ]),
   ]
 }

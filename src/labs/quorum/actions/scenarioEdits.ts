@@ -2,7 +2,7 @@ import { range } from 'd3-array'
 import type { ScenarioAction } from '../../../engine/scenario/scenario.ts'
 import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
 import { createReplicaPlacement } from '../../../protocols/quorum/placement.ts'
-import { totalVotesOf } from '../../../protocols/quorum/votes.ts'
+import { totalReplicaVotes } from '../../../protocols/quorum/votes.ts'
 import { clamp } from '../../../scene/graphics/geometry.ts'
 import type { QuorumScenario } from '../typedRun.ts'
 
@@ -59,7 +59,7 @@ function withPossibleLevel(action: ScenarioAction, config: QuorumConfig): Scenar
   const { [field]: level, ...rest } = action
   if (level === undefined) return action
   if (config.scheme === 'leader') return rest as ScenarioAction
-  return typeof level === 'number' ? { ...action, [field]: Math.min(level, totalVotesOf(config)) } : action
+  return typeof level === 'number' ? { ...action, [field]: Math.min(level, totalReplicaVotes(config)) } : action
 }
 
 export function withoutTimelineLabel({ mark: _mark, mark_id: _markId, ...action }: ScenarioAction): ScenarioAction {

@@ -3,7 +3,7 @@ import { ORIGIN_POINT, rectCenteredAt } from '../../../scene/graphics/geometry.t
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
 import type { HandoffHintShape } from '../layout/hintShapes.ts'
 import type { QuorumReplicaShape } from '../layout/quorumShapes.ts'
-import { VALUE_WIDTH_TO_REPLICA_RADIUS_RATIO } from '../layout/replicaShapes.ts'
+import { MAX_VALUE_WIDTH_IN_REPLICA_RADII } from '../layout/replicaShapes.ts'
 import styles from './QuorumFigure.module.css'
 
 /** Draws a replica: a circle with its value, its name and its status label. */
@@ -17,7 +17,7 @@ export function QuorumReplica({ replica, zoom }: { replica: QuorumReplicaShape; 
     Math.min(
       22 * zoom,
       radius * 0.55,
-      (VALUE_WIDTH_TO_REPLICA_RADIUS_RATIO * radius) / estimateTextWidth(replica.value, 1),
+      (MAX_VALUE_WIDTH_IN_REPLICA_RADII * radius) / estimateTextWidth(replica.value, 1),
     ),
   )
   const labelSize = isLarge ? Math.max(14, 16 * zoom) : minFontSize

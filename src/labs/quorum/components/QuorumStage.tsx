@@ -12,7 +12,7 @@ import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
 import { useMediaQuery } from '../../../ui/hooks/useMediaQuery.ts'
 import { STAGE_PHONE_BREAKPOINT_px } from '../../../ui/stage/fitFigureIntoStage.ts'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
-import { StackLayerNodeMenuContext } from '../../../ui/stage/stackLayerContext.ts'
+import { NodeMenusInStackLayerContext } from '../../../ui/stage/stackLayerContext.ts'
 import { useStage } from '../../../ui/stage/useStage.ts'
 import { buildQuorumNodeMenu } from '../actions/nodeActions.ts'
 import { QuorumActionBar } from '../actions/QuorumActionBar.tsx'
@@ -24,7 +24,7 @@ import { merkleComparisonAt } from '../merkle/merkleComparison.ts'
 import { positionMerkleTrees } from '../merkle/treesPosition.ts'
 import { consistencyAnomalyAt } from '../model/consistencyAnomaly.ts'
 import { displayedOperationsAt } from '../model/displayedOperations.ts'
-import { initialDisplayedKey, quorumParticipantsOf } from '../model/participants.ts'
+import { getInitiallyDisplayedKey, quorumParticipantsOf } from '../model/participants.ts'
 import { QuorumCodePane } from '../panes/QuorumCodePane.tsx'
 import { QUORUM_TOGGLES } from '../toggles.ts'
 import type { QuorumRun } from '../typedRun.ts'
@@ -32,7 +32,7 @@ import { useQuorumRun } from '../typedRun.ts'
 import { PartitionDrawingOverlay } from './PartitionGesture.tsx'
 import { QuorumFigure } from './QuorumFigure.tsx'
 import styles from './QuorumStage.module.css'
-import { QuorumTable } from './QuorumTable.tsx'
+import { QuorumTableView } from './QuorumTableView.tsx'
 import { QuorumRepliesTable } from './RepliesTable.tsx'
 import { createReadQuorumDragBehavior, MOVE_READ_QUORUM_MENU_ITEM } from './readQuorumDrag.tsx'
 
@@ -55,7 +55,7 @@ function Stage({ opened }: { opened: QuorumRun }) {
 
   const shown = useMemo(() => {
     const found = displayedOperationsAt(frame)
-    return { ...found, key: found.key ?? initialDisplayedKey(config, scenario.actions) }
+    return { ...found, key: found.key ?? getInitiallyDisplayedKey(config, scenario.actions) }
   }, [frame, config, scenario])
   const participants = useMemo(
     () => quorumParticipantsOf(frame, config, scenario.actions, shown.key),
@@ -138,7 +138,7 @@ function Stage({ opened }: { opened: QuorumRun }) {
     </p>
   )
   const drag =
-    shapes && placed && config.scheme !== 'leader' && !toggles.table && !use(StackLayerNodeMenuContext)
+    shapes && placed && config.scheme !== 'leader' && !toggles.table && !use(NodeMenusInStackLayerContext)
       ? createReadQuorumDragBehavior(shown, placed, shapes.layout)
       : undefined
   const answers = (
@@ -159,7 +159,9 @@ function Stage({ opened }: { opened: QuorumRun }) {
       getDragBehavior={(thing) => ('grip' in thing ? drag : undefined)}
       staticShapes={shapes && <QuorumFigure marks={shapes} zoom={zoom} hasGrips={drag !== undefined && !isEmbedded} />}
       messages={shapes?.messages}
-      tableView={<QuorumTable frame={frame} shown={shown} config={config} placed={placed} comparison={comparison} />}
+      tableView={
+        <QuorumTableView frame={frame} shown={shown} config={config} placed={placed} comparison={comparison} />
+      }
       actions={<QuorumActionBar />}
     >
       {presenterLayout && size ? (

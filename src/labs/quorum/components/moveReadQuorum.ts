@@ -4,7 +4,7 @@ import type { QuorumNodeName } from '../../../protocols/quorum/messages.ts'
  * Returns the next or previous quorum of the same size. Repeated calls visit each quorum once, from leftmost to
  * rightmost.
  */
-export function nextOrPreviousReadQuorum(
+export function getNextOrPreviousReadQuorum(
   row: readonly QuorumNodeName[],
   set: readonly QuorumNodeName[],
   side: -1 | 1,
@@ -22,7 +22,7 @@ export function nextOrPreviousReadQuorum(
  * Returns the read quorum after its outline was dragged from x = `from` to x = `to`. Replicas that the drag passed are
  * added. The members farthest from the pointer are removed, so that the size stays the same.
  */
-export function readQuorumAfterDrag(
+export function getReadQuorumAfterDrag(
   row: readonly QuorumNodeName[],
   set: readonly QuorumNodeName[],
   xOf: (name: QuorumNodeName) => number,

@@ -16,7 +16,7 @@ import { layOutQuorumOutline } from '../layout/quorumOutline.ts'
 import type { QuorumStageLayout } from '../layout/stageLayout.ts'
 import { type DisplayedPutAndGet, readQuorumOf, writeQuorumOf } from '../model/displayedOperations.ts'
 import { ENGLISH_LIST_FORMAT } from '../text.ts'
-import { nextOrPreviousReadQuorum, readQuorumAfterDrag } from './moveReadQuorum.ts'
+import { getNextOrPreviousReadQuorum, getReadQuorumAfterDrag } from './moveReadQuorum.ts'
 
 /** More replicas than this are shown as a count instead of by name. */
 const MAX_LISTED_NAMES = 5
@@ -50,8 +50,8 @@ export function createReadQuorumDragBehavior(
     title: MOVE_READ_QUORUM_MENU_ITEM.label,
     start,
     targetAt: ({ from, to }) =>
-      readQuorumAfterDrag(row, start, (name) => at(name).x, from.x, to.x + (Math.sign(to.x - from.x) * radius) / 2),
-    adjacentTarget: (set, side) => nextOrPreviousReadQuorum(row, set, side),
+      getReadQuorumAfterDrag(row, start, (name) => at(name).x, from.x, to.x + (Math.sign(to.x - from.x) * radius) / 2),
+    adjacentTarget: (set, side) => getNextOrPreviousReadQuorum(row, set, side),
     preview(set) {
       const isMember = (i: number) => set.includes(layout.row[i] as QuorumNodeName)
       const outline = layout.dense ? undefined : layOutQuorumOutline('read', layout.row.map(at), isMember, layout)

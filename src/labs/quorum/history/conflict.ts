@@ -23,10 +23,10 @@ export type LinearizabilityConflict =
    * operation on A returned before an operation on B began, and an operation on B returned before an operation on A
    * began.
    */
-  | { readonly kind: 'crossed'; readonly one: OperationsInRealTimeOrder; readonly other: OperationsInRealTimeOrder }
+  | { readonly kind: 'crossed'; readonly one: NonOverlappingOperationPair; readonly other: NonOverlappingOperationPair }
 
 /** A pair of operations in which `done` returned before `next` began. */
-export interface OperationsInRealTimeOrder {
+export interface NonOverlappingOperationPair {
   readonly done: ConflictingOperation
   readonly next: ConflictingOperation
 }

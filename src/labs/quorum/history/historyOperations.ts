@@ -1,7 +1,7 @@
 import { group } from 'd3-array'
 import type { OperationId } from '../../../engine/kernel/role.ts'
 import type { OperationRecord, Recording } from '../../../engine/record/recording.ts'
-import { didOperationSucceed, readResultAsRegisterValue } from '../../../protocols/quorum/invariants/checkOperation.ts'
+import { didOperationSucceed, registerValueOfGetResult } from '../../../protocols/quorum/invariants/checkOperation.ts'
 import {
   formatReplicaValue,
   type QuorumGetResult,
@@ -9,7 +9,7 @@ import {
   type QuorumRequest,
 } from '../../../protocols/quorum/messages.ts'
 import { truncateLabel } from '../../../scene/graphics/fitText.ts'
-import { createIndexOfGrowingList } from '../model/growingIndex.ts'
+import { createAppendOnlyListIndexer } from '../model/growingIndex.ts'
 import type { QuorumOperation } from '../model/typedFrame.ts'
 import { formatOrdinal } from '../text.ts'
 
@@ -44,7 +44,7 @@ export interface OperationOnKey {
 /** An operation's label shows at most this many characters of its value. */
 const MAX_VALUE_LENGTH = 12
 
-const indexByKey = createIndexOfGrowingList(
+const indexByKey = createAppendOnlyListIndexer(
   ({ operation }: OperationRecord) => (operation.description as QuorumRequest).key,
 )
 
@@ -70,7 +70,7 @@ export function historyOperationsOfKey(recording: Recording, key: string): Opera
       key,
       verb: request.do,
       place: ordinals.get(operation.id),
-      value: request.do === 'put' ? request.value : readResultAsRegisterValue(copy, all),
+      value: request.do === 'put' ? request.value : registerValueOfGetResult(copy, all),
       call: invokedStep,
       end: returnedStep,
       ok,

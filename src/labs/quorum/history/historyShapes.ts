@@ -3,7 +3,7 @@ import { linearizationPoints } from '../../../engine/linearizability/linearizati
 import { type HistoryOperationStatus, type OperationOnKey, operationStatusAt } from './historyOperations.ts'
 import { layOutOperationIntervals, type OperationIntervalLayout } from './intervalLayout.ts'
 import type { KeyLinearizabilityVerdict } from './keyVerdict.ts'
-import { violatingOperationIds } from './keyVerdict.ts'
+import { getViolatingOperationIds } from './keyVerdict.ts'
 
 /** The bar and label of one operation in the history figure. */
 export type HistoryOperationShape = OperationHistoryShapes['operations'][number]
@@ -33,7 +33,7 @@ export function selectVisibleOperations<Operation extends OperationOnKey>(
   cursor: number,
   fit = MAX_OPERATIONS.drawn,
 ): readonly Operation[] {
-  const kept = violatingOperationIds(verdict)
+  const kept = getViolatingOperationIds(verdict)
   const near =
     kept.size > 0 && fit < operations.length ? Math.max(MIN_CONTEXT_OPERATIONS, fit - kept.size) : MAX_OPERATIONS.drawn
   const maxCount = Math.min(MAX_OPERATIONS.drawn, near)
@@ -75,7 +75,7 @@ export function buildOperationHistoryShapes(
 ) {
   const now = layout.x(cursor)
   const points = layOutLinearizationPoints(operations, layout, verdict)
-  const violation = violatingOperationIds(verdict)
+  const violation = getViolatingOperationIds(verdict)
   const marks = operations.flatMap((operation) => {
     const mark = layout.marks.get(operation.id)
     if (mark === undefined) return []

@@ -4,7 +4,7 @@ import { clientInSentence } from '../../../narration/quorum/phrases.ts'
 import { truncateLabel } from '../../../scene/graphics/fitText.ts'
 import { formatStepNumber } from '../../../scene/stepNumber.ts'
 import type { StepToTimelinePositionMapping } from '../../../scene/timeline/stepAxis.ts'
-import { type ConflictingOperation, findLinearizabilityConflict, type OperationsInRealTimeOrder } from './conflict.ts'
+import { type ConflictingOperation, findLinearizabilityConflict, type NonOverlappingOperationPair } from './conflict.ts'
 import type { HistoryOperationStatus, OperationOnKey } from './historyOperations.ts'
 
 /** Longer names and values are truncated in a sentence. */
@@ -76,15 +76,15 @@ export function explainConflictingOperations(operations: readonly ConflictingOpe
  * Explains this pattern: an operation on value A, then an operation on value B, and then a get that returns A again.
  */
 function explainOverwrittenValue(
-  { done: before, next: middle }: OperationsInRealTimeOrder,
-  { next: last }: OperationsInRealTimeOrder,
+  { done: before, next: middle }: NonOverlappingOperationPair,
+  { next: last }: NonOverlappingOperationPair,
 ): string {
   const get = describeOperation(last, before, middle)
   return `Value ${textOf(middle)} replaced ${textOf(last)}, because ${describeCompletion(before)} before ${describeOperation(middle, before)} began. Yet ${get} began after both operations and returned ${textOf(last)}.`
 }
 
 /** Explains which of two values must be older, and why. */
-function explainValueOrder({ done: before, next }: OperationsInRealTimeOrder): string {
+function explainValueOrder({ done: before, next }: NonOverlappingOperationPair): string {
   const later = next.verb === 'put' ? describeOperation(next) : `a read of ${textOf(next)} by ${clientText(next)}`
   return `The value ${textOf(before)} must be older than ${textOf(next)}, because ${describeCompletion(before)} before ${later} began.`
 }

@@ -21,7 +21,7 @@ export type KeyLinearizabilityVerdict =
   | { readonly linearizable: null; readonly bound: number }
 
 /** Returns the ids of the operations that violate linearizability. The set is empty for any other verdict. */
-export const violatingOperationIds = (verdict: KeyLinearizabilityVerdict): Set<OperationId> =>
+export const getViolatingOperationIds = (verdict: KeyLinearizabilityVerdict): Set<OperationId> =>
   new Set(verdict.linearizable === false ? verdict.violation : [])
 
 /** The verdicts computed for each recording, by step and key. They stay valid as the recording grows. */

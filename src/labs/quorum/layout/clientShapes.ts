@@ -9,7 +9,7 @@ import {
   type DisplayedQuorumPut,
   lastOperationOfClient,
 } from '../model/displayedOperations.ts'
-import { findWriteMissedByRead, summarizeMissedPut } from '../model/missedPut.ts'
+import { findWriteMissedByRead, formatStaleReadReason } from '../model/missedPut.ts'
 import { formatGetResult } from '../text.ts'
 import type { QuorumDrawingContext } from './replicaShapes.ts'
 import type { ClientBoxBounds } from './stageLayout.ts'
@@ -59,7 +59,7 @@ export function layOutQuorumClient(name: QuorumNodeName, box: ClientBoxBounds, s
       isDown ? ', down' : '',
       last ? `: ${formatCall(last)}` : '',
       fullOutcome && ` → ${fullOutcome}`,
-      isStale ? `: ${summarizeMissedPut(missed)}` : '',
+      isStale ? `: ${formatStaleReadReason(missed)}` : '',
     ].join(''),
     /** The latest operation, such as `put(k14, v2)`. */
     call: last ? fitCall(last, availableChars) : '',

@@ -14,9 +14,9 @@ import type { QuorumMessageRecord } from '../model/typedFrame.ts'
 import { formatShortQuorumMessageLabel, type ReadRepairPolicy } from '../text.ts'
 import { quorumMessagePath } from './messagePath.ts'
 import {
+  findLabelPositionOutsideQuorums,
   findWherePathCrossesPartition,
   isToOrFromClient,
-  positionLabelOutsideQuorums,
   undirectedLinkId,
 } from './pastMessages.ts'
 import type { QuorumStageLayout } from './stageLayout.ts'
@@ -95,7 +95,7 @@ function restingPosition(
   const isSent = layout.boxes.has(record.from)
   const part = isSent ? DEFAULT_POSITION : 1 - DEFAULT_POSITION
   // With many replicas (`dense`), the quorum outlines are not drawn, so the message does not need to avoid them.
-  const clearOfLabel = layout.dense ? part : positionLabelOutsideQuorums(curve, part, record, layout, CLEARANCE)
+  const clearOfLabel = layout.dense ? part : findLabelPositionOutsideQuorums(curve, part, record, layout, CLEARANCE)
   // `off` is the minimum distance between the label and the client's box, as a fraction of the path.
   const off = Math.min(1, (CLEARANCE * layout.zoom) / Math.max(1, Math.abs(curve.to.y - curve.from.y)))
   const rest = isSent ? Math.max(off, clearOfLabel) : Math.min(1 - off, clearOfLabel)

@@ -4,7 +4,7 @@ import {
   clamp,
   interpolatePoints,
   type Point,
-  pointAtDistanceBeforeEnd,
+  pointBeforeEndOfLine,
 } from '../../../scene/graphics/geometry.ts'
 import type { ClientBoxBounds, QuorumStageLayout } from './stageLayout.ts'
 
@@ -59,9 +59,9 @@ function arcBetween(from: Point, to: Point, { radius, spacing, clientGap, zoom }
 
 /** Returns the point at which a path meets a replica. A path from below ends under the replica's name. */
 function replicaAnchor(replica: Point, clientPoint: Point, { radius, below, zoom }: QuorumStageLayout): Point {
-  if (clientPoint.y < replica.y) return pointAtDistanceBeforeEnd(clientPoint, replica, radius + 4 * zoom)
+  if (clientPoint.y < replica.y) return pointBeforeEndOfLine(clientPoint, replica, radius + 4 * zoom)
   const under = { x: replica.x, y: replica.y + radius + below }
-  return pointAtDistanceBeforeEnd(clientPoint, under, 2 * zoom)
+  return pointBeforeEndOfLine(clientPoint, under, 2 * zoom)
 }
 
 /**

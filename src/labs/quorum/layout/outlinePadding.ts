@@ -13,7 +13,7 @@ const COMPACT_PADDING = {
 }
 
 /** How far an outline extends to the left and right of a replica's center, as a fraction of the replicas' spacing. */
-export const QUORUM_OUTLINE_HALF_WIDTH = { write: 0.46, read: 0.43 }
+export const QUORUM_OUTLINE_HALF_WIDTH_RATIOS = { write: 0.46, read: 0.43 }
 
 /** Returns the padding of both quorum outlines, in pixels before zoom. `low` means that the stage is short. */
 export const quorumOutlinePadding = (low: boolean) => (low ? COMPACT_PADDING : DEFAULT_PADDING)

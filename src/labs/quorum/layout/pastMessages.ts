@@ -84,7 +84,7 @@ export function layOutPastMessages(
     const { message, lost, endStep } = record
     const { kind } = message
     const pointNear = (fraction: number) =>
-      pointOnCurve(curve, positionLabelOutsideQuorums(curve, fraction, record, layout))
+      pointOnCurve(curve, findLabelPositionOutsideQuorums(curve, fraction, record, layout))
     const crossing = findWherePathCrossesPartition(curve, layout)
     // Hide a message that was delivered before the partition began. Its arrow would appear to cross the partition.
     if (crossing !== undefined && lost !== 'partition') return undefined
@@ -193,7 +193,7 @@ export function findWherePathCrossesPartition(
  * preferred `fraction`, moved toward the client if the label would cover a quorum outline. `half` is half the label's
  * height.
  */
-export function positionLabelOutsideQuorums(
+export function findLabelPositionOutsideQuorums(
   { from, to }: BezierCurve,
   fraction: number,
   record: QuorumMessageRecord,

@@ -1,5 +1,5 @@
 import { distance, formatSvgPoint, interpolatePoints, type Point } from '../../../scene/graphics/geometry.ts'
-import { QUORUM_OUTLINE_HALF_WIDTH, quorumOutlinePadding } from './outlinePadding.ts'
+import { QUORUM_OUTLINE_HALF_WIDTH_RATIOS, quorumOutlinePadding } from './outlinePadding.ts'
 import type { QuorumStageLayout } from './stageLayout.ts'
 
 /** The outline around a quorum of replicas in a row: its SVG path and its outer edges. */
@@ -19,11 +19,11 @@ export function layOutQuorumOutline(
   isMember: (index: number) => boolean,
   { radius, spacing, below: name, zoom, low }: Pick<QuorumStageLayout, 'radius' | 'spacing' | 'below' | 'zoom' | 'low'>,
 ) {
-  const ranges = findRangesOfAdjacentMembers(row.length, isMember)
+  const ranges = findConsecutiveIndexRanges(row.length, isMember)
   const first = row[0]
   if (first === undefined || ranges.length === 0) return undefined
   const { above, below } = quorumOutlinePadding(low)[kind]
-  const half = spacing * QUORUM_OUTLINE_HALF_WIDTH[kind]
+  const half = spacing * QUORUM_OUTLINE_HALF_WIDTH_RATIOS[kind]
   const top = first.y - radius - above * zoom
   const bottom = first.y + radius + name + below * zoom
   const spans = ranges.map(([from, to]) => ({
@@ -51,7 +51,7 @@ export function layOutQuorumOutline(
 }
 
 /** Returns the first and last index of each unbroken range of members. Members 0, 1 and 3 give [0, 1] and [3, 3]. */
-export function findRangesOfAdjacentMembers(count: number, isMember: (index: number) => boolean): [number, number][] {
+export function findConsecutiveIndexRanges(count: number, isMember: (index: number) => boolean): [number, number][] {
   const ranges: [number, number][] = []
   for (let i = 0; i < count; i++) {
     if (!isMember(i)) continue

@@ -7,8 +7,8 @@ import type { Point } from '../../../scene/graphics/geometry.ts'
 import { clamp } from '../../../scene/graphics/geometry.ts'
 import { type DisplayedPutAndGet, readQuorumOf, writeQuorumOf } from '../model/displayedOperations.ts'
 import { quorumMessagePath } from './messagePath.ts'
-import { QUORUM_OUTLINE_HALF_WIDTH } from './outlinePadding.ts'
-import { findRangesOfAdjacentMembers, layOutQuorumOutline, type QuorumOutline } from './quorumOutline.ts'
+import { QUORUM_OUTLINE_HALF_WIDTH_RATIOS } from './outlinePadding.ts'
+import { findConsecutiveIndexRanges, layOutQuorumOutline, type QuorumOutline } from './quorumOutline.ts'
 import type { QuorumStageLayout } from './stageLayout.ts'
 
 interface LabeledQuorumOutline extends QuorumOutline {
@@ -110,13 +110,11 @@ export function layOutQuorumOverlaps(
 ) {
   if (write === undefined || read === undefined) return []
   const xOf = (i: number) => (positions.get(row[i] as QuorumNodeName) as Point).x
-  const half = spacing * QUORUM_OUTLINE_HALF_WIDTH.read
-  return findRangesOfAdjacentMembers(row.length, (i) => shared.includes(row[i] as QuorumNodeName)).map(
-    ([from, to]) => ({
-      left: xOf(from) - half,
-      right: xOf(to) + half,
-      top: read.top,
-      bottom: write.bottom,
-    }),
-  )
+  const half = spacing * QUORUM_OUTLINE_HALF_WIDTH_RATIOS.read
+  return findConsecutiveIndexRanges(row.length, (i) => shared.includes(row[i] as QuorumNodeName)).map(([from, to]) => ({
+    left: xOf(from) - half,
+    right: xOf(to) + half,
+    top: read.top,
+    bottom: write.bottom,
+  }))
 }

@@ -1,6 +1,6 @@
 import { typedObjectKeys } from '../../../engine/text/collections.ts'
 import { rectCenteredAt } from '../../../scene/graphics/geometry.ts'
-import { getRectOfMessageAtRest } from '../../../scene/graphics/messagePlacement.ts'
+import { getMessageRectBetweenSteps } from '../../../scene/graphics/messagePlacement.ts'
 import { latestVersionsOfKey, readQuorumOf, writeQuorumOf } from '../model/displayedOperations.ts'
 import { findWriteMissedByRead } from '../model/missedPut.ts'
 import { buildReplicaCaptions } from '../model/schemeNotes.ts'
@@ -56,7 +56,7 @@ export function layOutQuorumShapes(scene: QuorumDrawingContext, toggles: Record<
     pastMessages: toggles.ways
       ? layOutPastMessages(frame, shown, layout, read, [
           ...taken,
-          ...messages.map((message) => getRectOfMessageAtRest(message, layout.zoom)),
+          ...messages.map((message) => getMessageRectBetweenSteps(message, layout.zoom)),
         ])
       : [],
     messages,

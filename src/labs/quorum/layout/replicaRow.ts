@@ -36,7 +36,7 @@ const PARTITION_GAP = 0.5
  * The horizontal positions of the storage nodes. A node's slot is the position of its left edge, measured in node
  * widths, so its center is at slot + 0.5.
  */
-export interface ReplicaRow {
+export interface ReplicaRowLayout {
   readonly slotOf: ReadonlyMap<QuorumNodeName, number>
   readonly slots: number
   /** The positions of the lines between the sides of a network partition, in node widths. */
@@ -44,7 +44,7 @@ export interface ReplicaRow {
 }
 
 /** Orders the nodes by partition side. Within each side, the key's replicas come first. */
-export function layOutReplicaRow({ replicas, order, sides }: QuorumParticipants): ReplicaRow {
+export function layOutReplicaRow({ replicas, order, sides }: QuorumParticipants): ReplicaRowLayout {
   const groups =
     sides.length === 0 ? [order] : sides.map(({ members }) => order.filter((name) => members.includes(name)))
   const slotOf = new Map<QuorumNodeName, number>()
@@ -76,7 +76,7 @@ export interface ClientPlacementArea {
 /** Returns one area for each side of a partition. `xOf` converts a slot to an x coordinate. */
 export function layOutClientPlacementAreas(
   sides: readonly LabeledPartitionSide[],
-  { partitionSlots, slots }: ReplicaRow,
+  { partitionSlots, slots }: ReplicaRowLayout,
   xOf: (slot: number) => number,
   spacing: number,
   width: number,

@@ -8,7 +8,7 @@ import { truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
 import type { Point } from '../../../scene/graphics/geometry.ts'
 import { type DisplayedPutAndGet, formatReplicaFreshness, replicaFreshnessOf } from '../model/displayedOperations.ts'
 import type { WriteMissedByRead } from '../model/missedPut.ts'
-import { findWhyReplicaWasNotRead, UNREAD_REPLICA_STATUS_LABELS } from '../model/replicaReadStatus.ts'
+import { findWhyReplicaWasNotRead, REPLICA_NOT_READ_REASON_LABELS } from '../model/replicaReadStatus.ts'
 import type { ReplicaCaption } from '../model/schemeNotes.ts'
 import { asQuorumReplicaState } from '../model/typedFrame.ts'
 import { layOutHandoffHint } from './hintShapes.ts'
@@ -17,7 +17,7 @@ import type { QuorumStageLayout } from './stageLayout.ts'
 
 /** The smallest font size of the value in a replica's circle. */
 const MIN_FONT_SIZE = 13
-export const VALUE_WIDTH_TO_REPLICA_RADIUS_RATIO = 1.8
+export const MAX_VALUE_WIDTH_IN_REPLICA_RADII = 1.8
 /** The maximum width of a name, as a fraction of the spacing between replicas. */
 const NAME_WIDTH = 0.86
 const NOTE_FONT_SIZE = 13
@@ -56,7 +56,7 @@ export function layOutQuorumReplica(
   const fitted = (value: string) =>
     truncateTextToWidth(
       value,
-      VALUE_WIDTH_TO_REPLICA_RADIUS_RATIO * layout.radius,
+      MAX_VALUE_WIDTH_IN_REPLICA_RADII * layout.radius,
       MIN_FONT_SIZE * Math.max(1, layout.zoom),
     )
   return {
@@ -99,7 +99,7 @@ export function layOutQuorumReplica(
           ? 'fallback'
           : 'other keys'
         : readStatus
-          ? UNREAD_REPLICA_STATUS_LABELS[readStatus]
+          ? REPLICA_NOT_READ_REASON_LABELS[readStatus]
           : note?.differs
             ? 'differs'
             : scheme === 'everyone'

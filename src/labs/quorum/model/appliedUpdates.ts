@@ -40,7 +40,7 @@ function updatesOf({ recording, cursor }: Frame): readonly Update[] {
 /**
  * Returns the values that each replica has stored for a key up to this frame, in the order in which it applied them.
  */
-export function appliedValuesByReplica(
+export function getAppliedValuesPerReplica(
   frame: Frame,
   key: string | undefined,
 ): ReadonlyMap<QuorumNodeName, readonly string[]> {

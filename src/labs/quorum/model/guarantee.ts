@@ -6,7 +6,7 @@ import { versionWrittenByPut } from '../../../protocols/quorum/invariants/checkO
 import type { QuorumReadResponse } from '../../../protocols/quorum/messages.ts'
 import { isSamePut } from '../../../protocols/quorum/versions.ts'
 import type { ReplicaVotes } from '../../../protocols/quorum/votes.ts'
-import { totalVotesOf } from '../../../protocols/quorum/votes.ts'
+import { totalReplicaVotes } from '../../../protocols/quorum/votes.ts'
 import { truncateLabel } from '../../../scene/graphics/fitText.ts'
 import { formatReplicaNames } from '../text.ts'
 import type { DisplayedPutAndGet } from './displayedOperations.ts'
@@ -26,7 +26,7 @@ export interface ReplicationGuarantee {
 }
 
 /** Returns the number of followers that must store a put before the leader replies. It is at most N - 1. */
-export const requiredFollowerAcks = ({ n, ackAfter }: Sizes): number => Math.min(ackAfter, n - 1)
+export const countRequiredFollowerAcks = ({ n, ackAfter }: Sizes): number => Math.min(ackAfter, n - 1)
 
 /**
  * Describes what N, W and R guarantee under the scenario's replication scheme. `conditions` are further requirements,
@@ -34,12 +34,12 @@ export const requiredFollowerAcks = ({ n, ackAfter }: Sizes): number => Math.min
  */
 export function replicationGuaranteeOf(sizes: Sizes, conditions: readonly string[] = []): ReplicationGuarantee {
   const { scheme, n, w, r } = sizes
-  if (scheme === 'leader') return leaderGuarantee(n, requiredFollowerAcks(sizes))
+  if (scheme === 'leader') return leaderGuarantee(n, countRequiredFollowerAcks(sizes))
   if (scheme === 'everyone') {
     const text = 'Writes have no versions, so quorums cannot guarantee the latest value.'
     return { on: 'Unordered', text, kept: false }
   }
-  const total = totalVotesOf(sizes)
+  const total = totalReplicaVotes(sizes)
   const isGuaranteed = w + r > total
   return {
     on: `${w} + ${r} ${isGuaranteed ? '>' : '≤'} ${total}`,

@@ -69,5 +69,5 @@ export function explainStaleRead(
 }
 
 /** Explains in a few words why a get is stale. */
-export const summarizeMissedPut = ({ value, isDropped }: WriteMissedByRead): string =>
+export const formatStaleReadReason = ({ value, isDropped }: WriteMissedByRead): string =>
   isDropped ? `${value} has an older timestamp` : `missed the write of ${value}`

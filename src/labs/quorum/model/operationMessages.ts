@@ -1,9 +1,9 @@
 import type { OperationId } from '../../../engine/kernel/role.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
-import { createIndexOfGrowingList } from './growingIndex.ts'
+import { createAppendOnlyListIndexer } from './growingIndex.ts'
 import type { QuorumMessageRecord } from './typedFrame.ts'
 
-const indexByOperation = createIndexOfGrowingList(({ message }: QuorumMessageRecord) => message.operation)
+const indexByOperation = createAppendOnlyListIndexer(({ message }: QuorumMessageRecord) => message.operation)
 
 /** Returns the messages that an operation has sent up to this frame, in sending order. */
 export function messagesOfQuorumOperation(frame: Frame, operation: OperationId): QuorumMessageRecord[] {

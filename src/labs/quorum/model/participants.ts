@@ -73,7 +73,7 @@ function mostRecent(frame: Frame, clients: QuorumNodeName[]): QuorumNodeName[] {
 }
 
 /** Returns the key that the figure shows before the first operation. */
-export function initialDisplayedKey(config: QuorumConfig, actions: readonly ScenarioAction[]): string | undefined {
+export function getInitiallyDisplayedKey(config: QuorumConfig, actions: readonly ScenarioAction[]): string | undefined {
   const usedKey = actions.find(({ key }) => typeof key === 'string')?.key as string | undefined
   return usedKey ?? Object.keys(config.placement)[0]
 }

@@ -6,7 +6,7 @@ import type { WriteMissedByRead } from './missedPut.ts'
 import { messagesOfQuorumOperation } from './operationMessages.ts'
 
 /** The status label of a replica, for each reason why a completed get did not return the value that it now holds. */
-export const UNREAD_REPLICA_STATUS_LABELS = {
+export const REPLICA_NOT_READ_REASON_LABELS = {
   notAsked: 'not asked',
   messageLost: 'no reply',
   answeredLate: 'too late',
@@ -23,7 +23,7 @@ export function findWhyReplicaWasNotRead(
   missed: WriteMissedByRead | undefined,
   name: QuorumNodeName,
   copy: ReplicaValue | undefined,
-): keyof typeof UNREAD_REPLICA_STATUS_LABELS | undefined {
+): keyof typeof REPLICA_NOT_READ_REASON_LABELS | undefined {
   if (get?.status !== 'ok' || copy === undefined) return undefined
   const counted = get.answers.find(({ from }) => from === name)
   if (counted !== undefined) return isNewer(copy, counted.copy) ? 'updatedSince' : undefined

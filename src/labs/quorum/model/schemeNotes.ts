@@ -4,7 +4,7 @@ import { formatCount } from '../../../engine/text/plural.ts'
 import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
 import type { QuorumNodeName } from '../../../protocols/quorum/messages.ts'
 import { countVotes, type ReplicaVotes } from '../../../protocols/quorum/votes.ts'
-import { appliedValuesByReplica, findReplicasWithDivergentOrder } from './appliedUpdates.ts'
+import { findReplicasWithDivergentOrder, getAppliedValuesPerReplica } from './appliedUpdates.ts'
 import { asQuorumReplicaState } from './typedFrame.ts'
 
 /**
@@ -44,7 +44,7 @@ export function buildReplicaCaptions(
   votes?: ReplicaVotes,
 ): ReadonlyMap<QuorumNodeName, ReplicaCaption> {
   if (scheme === 'quorum' && votes === undefined) return new Map()
-  const applied = appliedValuesByReplica(frame, key)
+  const applied = getAppliedValuesPerReplica(frame, key)
   const differing = scheme === 'everyone' ? findReplicasWithDivergentOrder(applied) : undefined
   const leader = scheme === 'leader' ? leaderOfKeyAt(frame, replicas, key) : undefined
   function captionOf(name: QuorumNodeName): ReplicaCaption {
@@ -53,7 +53,7 @@ export function buildReplicaCaptions(
     if (leader === undefined) return { text: formatNumberedUpdates(values), differs: differing?.has(name) }
     const leads = leader.name === name
     const role = leads ? `leader, term ${leader.term}` : 'follower'
-    return { text: [role, formatValueChanges(values)].filter(Boolean).join(': '), leads }
+    return { text: [role, formatReplicaValueHistory(values)].filter(Boolean).join(': '), leads }
   }
   return new Map(replicas.map((name) => [name, captionOf(name)]))
 }
@@ -65,7 +65,7 @@ const MAX_LISTED_UPDATES = 3
  * Formats a replica's successive values as "a → b". Returns an empty string for a single value, which the circle
  * already shows.
  */
-export function formatValueChanges(values: readonly string[]): string {
+export function formatReplicaValueHistory(values: readonly string[]): string {
   if (values.length < 2) return ''
   return `${values.length > MAX_LISTED_UPDATES ? '… ' : ''}${values.slice(-MAX_LISTED_UPDATES).join(' → ')}`
 }

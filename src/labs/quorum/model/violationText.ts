@@ -16,7 +16,7 @@ export function formatQuorumViolationLabel(
   frame: Frame,
   where: readonly unknown[],
 ): string | undefined {
-  if (property === 'FreshReads') return staleReadsText(positionsOfViolatingGets(property, frame))
+  if (property === 'FreshReads') return staleReadsText(getOrdinalsOfViolatingReads(property, frame))
   return {
     SetsOverlap: 'Quorums do not overlap',
     NoInventedValues: 'A read returned a value never written',
@@ -31,7 +31,7 @@ export function formatQuorumViolationLabel(
 const CHECKED_FIELDS = { FreshReads: 'fresh', SetsOverlap: 'overlaps', NoInventedValues: 'known' } as const
 
 /** Returns the positions of the gets that violate a property, counted from 1 among all gets of the run. */
-export function positionsOfViolatingGets(property: keyof typeof CHECKED_FIELDS, frame: Frame): number[] {
+export function getOrdinalsOfViolatingReads(property: keyof typeof CHECKED_FIELDS, frame: Frame): number[] {
   const gets = quorumOperationsOf(frame).filter(({ description }) => description.do === 'get')
   return gets.flatMap((get, i) => {
     const checked = verdictOnQuorumGet(get)

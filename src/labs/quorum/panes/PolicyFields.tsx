@@ -3,7 +3,7 @@ import { formatCount } from '../../../engine/text/plural.ts'
 import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
 import { createConfigInputPropsFactory } from '../../../store/session/editConfig.ts'
 import { LabeledSelect } from '../../../ui/controls/LabeledSelect.tsx'
-import { editQuorumSettings } from '../actions/editSizes.ts'
+import { rerunWithQuorumConfig } from '../actions/editSizes.ts'
 
 const READS = {
   none: 'Off',
@@ -37,7 +37,7 @@ const NON_QUORUM_POLICIES = {
 /** Form fields for the policies of a quorum scenario. A change reruns the scenario immediately. */
 export function QuorumPolicyFields({ config }: { config: QuorumConfig }) {
   const { scheme, sloppy, hintedHandoff, votes } = config
-  const bind = createConfigInputPropsFactory(config, editQuorumSettings)
+  const bind = createConfigInputPropsFactory(config, rerunWithQuorumConfig)
   return (
     <>
       <LabeledSelect
@@ -45,7 +45,7 @@ export function QuorumPolicyFields({ config }: { config: QuorumConfig }) {
         options={votes ? SCHEMES_WITH_VOTES : SCHEMES}
         value={scheme}
         onChange={(chosen) =>
-          editQuorumSettings('the replication scheme', {
+          rerunWithQuorumConfig('the replication scheme', {
             scheme: chosen,
             ...(chosen !== 'quorum' && NON_QUORUM_POLICIES),
             ...(chosen !== 'leader' && { ackAfter: 0 }),
@@ -61,7 +61,7 @@ export function QuorumPolicyFields({ config }: { config: QuorumConfig }) {
             options={votes ? QUORUMS_WITH_VOTES : QUORUMS}
             value={sloppy ? (hintedHandoff ? 'handoff' : 'sloppy') : hintedHandoff ? 'hints' : 'strict'}
             onChange={(chosen) =>
-              editQuorumSettings('the quorum type', {
+              rerunWithQuorumConfig('the quorum type', {
                 sloppy: chosen === 'sloppy' || chosen === 'handoff',
                 hintedHandoff: chosen === 'hints' || chosen === 'handoff',
               })
@@ -79,7 +79,7 @@ export function QuorumPolicyFields({ config }: { config: QuorumConfig }) {
           label="Leader replies"
           options={{ 0: 'Immediately', ...afterFollowers(config.n) }}
           value={String(config.ackAfter)}
-          onChange={(chosen) => editQuorumSettings('the number of follower acks', { ackAfter: Number(chosen) })}
+          onChange={(chosen) => rerunWithQuorumConfig('the number of follower acks', { ackAfter: Number(chosen) })}
         />
       )}
     </>

@@ -10,7 +10,7 @@ import {
   type QuorumReplicaState,
 } from '../../../protocols/quorum/messages.ts'
 import { haveSameVersions, listVersions, type ReplicaValue } from '../../../protocols/quorum/versions.ts'
-import { sendersOfReplies, takeQuorumOfReplies } from '../../../protocols/quorum/votes.ts'
+import { firstRepliesFormingQuorum, sendersOfReplies } from '../../../protocols/quorum/votes.ts'
 import { findFieldChangeInCurrentStep, getDisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import { truncateLabel } from '../../../scene/graphics/fitText.ts'
 import { useView } from '../../../store/view.ts'
@@ -24,7 +24,7 @@ import { QuorumRepliesTable } from '../components/RepliesTable.tsx'
 import { MerkleTrees } from '../merkle/MerkleTrees.tsx'
 import { merkleComparisonAt } from '../merkle/merkleComparison.ts'
 import { displayedOperationsAt } from '../model/displayedOperations.ts'
-import { findWriteMissedByRead, summarizeMissedPut } from '../model/missedPut.ts'
+import { findWriteMissedByRead, formatStaleReadReason } from '../model/missedPut.ts'
 import { formatGetResult, formatPutStatus, formatWriteVersion } from '../text.ts'
 import { useQuorumRun } from '../typedRun.ts'
 
@@ -173,7 +173,7 @@ function ClientFields({ state, frame }: { state: QuorumClientState; frame: Frame
 function OperationOutcome({ operation, frame }: { operation: QuorumOperationState; frame: Frame }) {
   const isPut = operation.do === 'put'
 
-  const senders = isPut ? operation.acks : sendersOfReplies(takeQuorumOfReplies(operation.answers, operation))
+  const senders = isPut ? operation.acks : sendersOfReplies(firstRepliesFormingQuorum(operation.answers, operation))
   const waiting = formatQuorumProgress(senders, operation, isPut ? 'ack' : 'answer')
   if (operation.status === 'pending') return <span>{waiting}</span>
   const result = findOperationById(frame.operations, operation.id)?.result as QuorumGetResult | undefined
@@ -182,5 +182,5 @@ function OperationOutcome({ operation, frame }: { operation: QuorumOperationStat
   const replies = isPut
     ? `${truncateLabel(operation.value, 10)}, ${formatCount(operation.acks.length, 'ack')}`
     : formatCount(operation.answers.length, 'response')
-  return <ValueWithDetail value={text} detail={missed ? `stale: ${summarizeMissedPut(missed)}` : replies} />
+  return <ValueWithDetail value={text} detail={missed ? `stale: ${formatStaleReadReason(missed)}` : replies} />
 }

@@ -1,5 +1,5 @@
 import { type CSSProperties, useId } from 'react'
-import type { QuorumSystemSizes } from '../../../experiments/quorum/wars.ts'
+import type { ReplicaCountAndQuorumSizes } from '../../../experiments/quorum/wars.ts'
 import { listQuorumSizesNearChosenSize } from '../actions/scenarioEdits.ts'
 import { createGridKeyHandler } from '../pages/explore/gridNavigation.ts'
 import styles from './QuorumSizesGrid.module.css'
@@ -15,11 +15,11 @@ export interface QuorumSizesGridCell {
 /** A grid with more columns than this omits "R = " from its headings and the unit from its cells, to save space. */
 export const MAX_COLUMNS_WITH_FULL_LABELS = 7
 
-export type QuorumSizesChangeHandler = (sizes: Pick<QuorumSystemSizes, 'w' | 'r'>) => void
+export type QuorumSizesChangeHandler = (sizes: Pick<ReplicaCountAndQuorumSizes, 'w' | 'r'>) => void
 
 interface QuorumSizesGridProps {
   name: string
-  sizes: QuorumSystemSizes
+  sizes: ReplicaCountAndQuorumSizes
   maxSize: number
   cellOf(w: number, r: number): QuorumSizesGridCell
   onChoose: QuorumSizesChangeHandler

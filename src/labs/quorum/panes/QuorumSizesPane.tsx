@@ -1,22 +1,22 @@
 import { ArrowLeft } from 'lucide-react'
 import { use } from 'react'
-import { totalVotesOf } from '../../../protocols/quorum/votes.ts'
+import { totalReplicaVotes } from '../../../protocols/quorum/votes.ts'
 import { ComparedRunLetterContext } from '../../../store/compareSide.ts'
 import { usePlayer } from '../../../store/player/player.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { ParameterSlider } from '../../../ui/controls/ParameterSlider.tsx'
 import { useMediaQuery } from '../../../ui/hooks/useMediaQuery.ts'
-import { editQuorumSettings, editQuorumSizes } from '../actions/editSizes.ts'
+import { editQuorumSizes, rerunWithQuorumConfig } from '../actions/editSizes.ts'
 import { MAX_REPLICAS_ON_SLIDER } from '../actions/scenarioEdits.ts'
 import { SHORT_SCREEN_MEDIA_QUERY } from '../layout/stageLayout.ts'
 import { consistencyAnomalyAt } from '../model/consistencyAnomaly.ts'
 import { displayedOperationsAt } from '../model/displayedOperations.ts'
 import {
   checkQuorumOverlap,
+  countRequiredFollowerAcks,
   describeOverriddenQuorumSizes,
   formatOverlapOutcome,
   replicationGuaranteeOf,
-  requiredFollowerAcks,
 } from '../model/guarantee.ts'
 import { listConditionsForFreshReads } from '../model/stalenessText.ts'
 import { isWorstCaseQuorumRun } from '../sliders/sliderRun.ts'
@@ -77,14 +77,14 @@ export function QuorumSizesPane() {
           letter="F"
           description="follower acks"
           min={0}
-          value={requiredFollowerAcks(config)}
+          value={countRequiredFollowerAcks(config)}
           max={config.n - 1}
-          onChange={(ackAfter) => editQuorumSettings('the number of follower acks', { ackAfter })}
+          onChange={(ackAfter) => rerunWithQuorumConfig('the number of follower acks', { ackAfter })}
         />
       ) : (
         <>
-          {slider('w', votes ? 'votes to write' : 'write quorum', totalVotesOf(config))}
-          {slider('r', votes ? 'votes to read' : 'read quorum', totalVotesOf(config))}
+          {slider('w', votes ? 'votes to write' : 'write quorum', totalReplicaVotes(config))}
+          {slider('r', votes ? 'votes to read' : 'read quorum', totalReplicaVotes(config))}
         </>
       )}
       {anomaly ? (

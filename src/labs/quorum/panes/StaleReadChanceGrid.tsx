@@ -1,4 +1,4 @@
-import type { QuorumSystemSizes } from '../../../experiments/quorum/wars.ts'
+import type { ReplicaCountAndQuorumSizes } from '../../../experiments/quorum/wars.ts'
 import { probabilityOfDisjointQuorums } from '../../../protocols/quorum/combinatorics.ts'
 import { MAX_REPLICAS_ON_SLIDER } from '../actions/scenarioEdits.ts'
 import { formatWholePercent } from '../model/stalenessText.ts'
@@ -10,7 +10,7 @@ export function StaleReadChanceGrid({
   sizes,
   onChoose,
 }: {
-  sizes: QuorumSystemSizes
+  sizes: ReplicaCountAndQuorumSizes
   onChoose: QuorumSizesChangeHandler
 }) {
   const cellOf = (w: number, r: number): QuorumSizesGridCell => {

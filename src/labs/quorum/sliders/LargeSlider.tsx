@@ -1,5 +1,5 @@
 import type { CSSProperties, KeyboardEvent } from 'react'
-import { integersBetween } from '../../../engine/text/collections.ts'
+import { inclusiveIntegerRange } from '../../../engine/text/collections.ts'
 import { MAX_REPLICAS_ON_SLIDER } from '../actions/scenarioEdits.ts'
 import styles from './LargeSlider.module.css'
 
@@ -40,7 +40,7 @@ export function LargeQuorumSlider({ letter, meaning, value, max, onChange }: Lar
           data-own-keys
         />
         <span className={styles.track} aria-hidden="true">
-          {integersBetween(1, max).map((tick) => (
+          {inclusiveIntegerRange(1, max).map((tick) => (
             <i key={tick} style={{ left: `${100 * position(tick)}%` }} data-filled={tick <= value || undefined}>
               {tick !== value && <small>{tick}</small>}
             </i>

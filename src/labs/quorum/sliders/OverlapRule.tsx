@@ -1,15 +1,15 @@
 import { range } from 'd3-array'
-import type { QuorumSystemSizes } from '../../../experiments/quorum/wars.ts'
+import type { ReplicaCountAndQuorumSizes } from '../../../experiments/quorum/wars.ts'
 import styles from './OverlapRule.module.css'
 import { QuorumInequalityWithVerdict } from './RuleVerdict.tsx'
-import { describeSizesThatFlipReadFreshness } from './sliderText.ts'
-import { findLeastOverlappingQuorums, findSizesThatFlipReadFreshness } from './worstCase.ts'
+import { describeSizesWithOppositeOverlapResult } from './sliderText.ts'
+import { findLeastOverlappingQuorums, findSizesWithOppositeOverlapResult } from './worstCase.ts'
 
 /**
  * Shows whether W + R > N holds. Below the rule, a small sketch shows similar sizes for which the rule has the opposite
  * result.
  */
-export function QuorumOverlapRule({ sizes }: { sizes: QuorumSystemSizes }) {
+export function QuorumOverlapRulePanel({ sizes }: { sizes: ReplicaCountAndQuorumSizes }) {
   const { n, w, r } = sizes
   const holds = !findLeastOverlappingQuorums(sizes).isStale
   return (
@@ -19,8 +19,8 @@ export function QuorumOverlapRule({ sizes }: { sizes: QuorumSystemSizes }) {
         <QuorumInequalityWithVerdict id="overlap" inequality={`${w} + ${r} > ${n}`} holds={holds} />
       </div>
       <div className={styles.opposite}>
-        <Sketch sizes={findSizesThatFlipReadFreshness(sizes)} />
-        <p>{describeSizesThatFlipReadFreshness(sizes)}</p>
+        <Sketch sizes={findSizesWithOppositeOverlapResult(sizes)} />
+        <p>{describeSizesWithOppositeOverlapResult(sizes)}</p>
       </div>
     </section>
   )
@@ -28,7 +28,7 @@ export function QuorumOverlapRule({ sizes }: { sizes: QuorumSystemSizes }) {
 
 const SKETCH = { maxWidth: 250, maxPitch: 32, height: 44 } as const
 
-function Sketch({ sizes }: { sizes: QuorumSystemSizes }) {
+function Sketch({ sizes }: { sizes: ReplicaCountAndQuorumSizes }) {
   const { n, w, r } = sizes
   const { overlap } = findLeastOverlappingQuorums(sizes)
   const pitch = Math.min(SKETCH.maxPitch, SKETCH.maxWidth / n)

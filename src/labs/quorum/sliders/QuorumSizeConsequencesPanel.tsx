@@ -1,4 +1,4 @@
-import type { QuorumSystemSizes } from '../../../experiments/quorum/wars.ts'
+import type { ReplicaCountAndQuorumSizes } from '../../../experiments/quorum/wars.ts'
 import { countToleratedFailures, probabilityOfDisjointQuorums } from '../../../protocols/quorum/combinatorics.ts'
 import { formatWholePercent } from '../model/stalenessText.ts'
 import { MAX_COLUMNS_WITH_FULL_LABELS } from '../panes/QuorumSizesGrid.tsx'
@@ -12,8 +12,8 @@ import {
 } from './sliderText.ts'
 
 interface QuorumSizeConsequencesProps {
-  sizes: QuorumSystemSizes
-  onChoose(change: Partial<QuorumSystemSizes>): void
+  sizes: ReplicaCountAndQuorumSizes
+  onChoose(change: Partial<ReplicaCountAndQuorumSizes>): void
 }
 
 /** Shows the consequences of the chosen sizes, and the chance of a stale read for every other W and R. */

@@ -1,6 +1,6 @@
 import { Play } from 'lucide-react'
 import type { MouseEvent, ReactNode } from 'react'
-import type { QuorumSystemSizes } from '../../../experiments/quorum/wars.ts'
+import type { ReplicaCountAndQuorumSizes } from '../../../experiments/quorum/wars.ts'
 import { currentKeyStepHeadline } from '../../../store/player/keySteps.ts'
 import { lectureKeyStepsOf } from '../../../store/player/lectureKeySteps.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
@@ -8,10 +8,10 @@ import { Narration } from '../../../ui/narration/Narration.tsx'
 import { MAX_REPLICAS_ON_SLIDER } from '../actions/scenarioEdits.ts'
 import { useQuorumRun } from '../typedRun.ts'
 import { LargeQuorumSlider } from './LargeSlider.tsx'
-import { QuorumOverlapRule } from './OverlapRule.tsx'
+import { QuorumOverlapRulePanel } from './OverlapRule.tsx'
 import { QuorumSizeConsequencesPanel } from './QuorumSizeConsequencesPanel.tsx'
 import styles from './QuorumSliderScreen.module.css'
-import { playWorstCaseQuorumRun, setQuorumSizesFromSliders } from './sliderRun.ts'
+import { playWorstCaseQuorumRun, rerunWorstCaseWithQuorumSizes } from './sliderRun.ts'
 import { formatLeastQuorumOverlapHeadline } from './sliderText.ts'
 import { WorstCaseQuorumFigure } from './WorstCaseQuorumFigure.tsx'
 
@@ -21,7 +21,7 @@ const SLIDERS = [
   ['r', 'replicas that must answer a read'],
 ] as const
 
-const choose = (change: Partial<QuorumSystemSizes>) => setQuorumSizesFromSliders(change, 0)
+const choose = (change: Partial<ReplicaCountAndQuorumSizes>) => rerunWorstCaseWithQuorumSizes(change, 0)
 
 function watch({ currentTarget }: MouseEvent<HTMLElement>): void {
   // This button is about to disappear, so move the keyboard focus to the main area.
@@ -61,7 +61,7 @@ export function QuorumSliderScreen({ topicLine }: { topicLine: ReactNode }) {
                 />
               ))}
             </div>
-            <QuorumOverlapRule sizes={sizes} />
+            <QuorumOverlapRulePanel sizes={sizes} />
             <div className={styles.watch} data-control>
               <Button weight="solid" onClick={watch}>
                 <Play size={16} fill="currentColor" aria-hidden="true" />

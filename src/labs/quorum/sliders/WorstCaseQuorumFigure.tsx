@@ -1,10 +1,10 @@
 import { range } from 'd3-array'
 import { type ReactNode, useId, useRef } from 'react'
-import type { QuorumSystemSizes } from '../../../experiments/quorum/wars.ts'
+import type { ReplicaCountAndQuorumSizes } from '../../../experiments/quorum/wars.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import { clamp, type PixelRect, rectCenter, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
 import { type ElementSize, useElementSize } from '../../../ui/hooks/useElementSize.ts'
-import { replicaNameAt } from '../pages/explore/quorumPair.ts'
+import { replicaIndexToName } from '../pages/explore/quorumPair.ts'
 import { describeLeastQuorumOverlapFigure } from './sliderText.ts'
 import styles from './WorstCaseQuorumFigure.module.css'
 import {
@@ -16,7 +16,7 @@ import {
 import { layOutWorstCaseQuorums, type WorstCaseQuorumLayout } from './worstCaseLayout.ts'
 
 /** A completed write, and the read that shares the fewest replicas with it. */
-export function WorstCaseQuorumFigure({ sizes }: { sizes: QuorumSystemSizes }) {
+export function WorstCaseQuorumFigure({ sizes }: { sizes: ReplicaCountAndQuorumSizes }) {
   const box = useRef<HTMLDivElement>(null)
   const size = useElementSize(box)
   return (
@@ -26,7 +26,7 @@ export function WorstCaseQuorumFigure({ sizes }: { sizes: QuorumSystemSizes }) {
   )
 }
 
-function Drawing({ sizes, size }: { sizes: QuorumSystemSizes; size: ElementSize }) {
+function Drawing({ sizes, size }: { sizes: ReplicaCountAndQuorumSizes; size: ElementSize }) {
   const marker = useId()
   const { write, read, isStale, result } = findLeastOverlappingQuorums(sizes)
   const layout = layOutWorstCaseQuorums(sizes, size)
@@ -136,7 +136,15 @@ function QuorumLabel({ outline, names, size }: { outline: PixelRect; names: read
   )
 }
 
-function Replica({ index, sizes, layout }: { index: number; sizes: QuorumSystemSizes; layout: WorstCaseQuorumLayout }) {
+function Replica({
+  index,
+  sizes,
+  layout,
+}: {
+  index: number
+  sizes: ReplicaCountAndQuorumSizes
+  layout: WorstCaseQuorumLayout
+}) {
   const { centers, centerY, radius, pitch } = layout
   const x = centers[index]
   const isNew = index < sizes.w
@@ -145,13 +153,13 @@ function Replica({ index, sizes, layout }: { index: number; sizes: QuorumSystemS
   const note = pitch >= 190 && isShared ? 'in both quorums' : pitch >= 130 ? `${age} value` : age
   const fontSize = Math.max(13, radius * 0.58)
   return (
-    <g className={styles.replica} data-replica={replicaNameAt(index)} data-age={age}>
+    <g className={styles.replica} data-replica={replicaIndexToName(index)} data-age={age}>
       <circle cx={x} cy={centerY} r={radius} />
       <text className={styles.value} x={x} y={centerY + fontSize * 0.35} fontSize={fontSize}>
         {isNew ? QUORUM_SLIDER_DEMO_NEW_VALUE : QUORUM_SLIDER_DEMO_OLD_VALUE}
       </text>
       <text x={x} y={centerY + radius + 23} fontSize={pitch < 50 ? 13 : 15}>
-        <tspan className={styles.name}>{pitch < 36 ? index + 1 : replicaNameAt(index)}</tspan>
+        <tspan className={styles.name}>{pitch < 36 ? index + 1 : replicaIndexToName(index)}</tspan>
         {pitch >= 90 && <tspan dx={6}>{note}</tspan>}
       </text>
     </g>

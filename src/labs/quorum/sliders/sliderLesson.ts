@@ -1,10 +1,10 @@
-import type { QuorumSystemSizes } from '../../../experiments/quorum/wars.ts'
+import type { ReplicaCountAndQuorumSizes } from '../../../experiments/quorum/wars.ts'
 import type { Lesson } from '../../lesson.ts'
-import { playWorstCaseQuorumRun, setQuorumSizesFromSliders } from './sliderRun.ts'
+import { playWorstCaseQuorumRun, rerunWorstCaseWithQuorumSizes } from './sliderRun.ts'
 import { formatChangedQuorumSizes } from './sliderText.ts'
 import {
   findLeastOverlappingQuorums,
-  findSizesThatFlipReadFreshness,
+  findSizesWithOppositeOverlapResult,
   QUORUM_SLIDER_DEMO_NEW_VALUE,
 } from './worstCase.ts'
 
@@ -12,9 +12,9 @@ import {
  * Returns the lesson for the run that the N, W and R sliders create. If the read is fresh, the lesson suggests sizes
  * that make it stale. If the read is stale, it suggests sizes that make it fresh.
  */
-export function buildQuorumSliderLesson(sizes: QuorumSystemSizes): Lesson {
+export function buildQuorumSliderLesson(sizes: ReplicaCountAndQuorumSizes): Lesson {
   const { isStale } = findLeastOverlappingQuorums(sizes)
-  const change = formatChangedQuorumSizes(sizes, findSizesThatFlipReadFreshness(sizes))
+  const change = formatChangedQuorumSizes(sizes, findSizesWithOppositeOverlapResult(sizes))
   return {
     subject: 'Choosing N, W and R',
     source: 'slide 3',
@@ -25,7 +25,7 @@ export function buildQuorumSliderLesson(sizes: QuorumSystemSizes): Lesson {
       question: `Does the read ${isStale ? '' : 'still '}return ${QUORUM_SLIDER_DEMO_NEW_VALUE} with ${change}?`,
       label: `Set ${change}`,
       run: () => {
-        setQuorumSizesFromSliders(findSizesThatFlipReadFreshness(sizes))
+        rerunWorstCaseWithQuorumSizes(findSizesWithOppositeOverlapResult(sizes))
         playWorstCaseQuorumRun()
       },
     },

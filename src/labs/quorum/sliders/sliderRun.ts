@@ -1,4 +1,4 @@
-import type { QuorumSystemSizes } from '../../../experiments/quorum/wars.ts'
+import type { ReplicaCountAndQuorumSizes } from '../../../experiments/quorum/wars.ts'
 import { usePlayer } from '../../../store/player/player.ts'
 import { whenRunIsFullyRecorded } from '../../../store/player/steppingMode.ts'
 import { producesSameRun } from '../../../store/session/editDescription.ts'
@@ -28,7 +28,7 @@ export function isWorstCaseQuorumRun(opened: QuorumRun): boolean {
  *
  * @param cursor The step to show. By default, the step number does not change.
  */
-export function setQuorumSizesFromSliders(change: Partial<QuorumSystemSizes>, cursor?: number): void {
+export function rerunWorstCaseWithQuorumSizes(change: Partial<ReplicaCountAndQuorumSizes>, cursor?: number): void {
   editQuorumScenario(
     formatChangedQuorumParameters(change),
     (old) => {

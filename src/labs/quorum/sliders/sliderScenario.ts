@@ -1,4 +1,5 @@
 import { range } from 'd3-array'
+import { formatErrorLines } from '../../../engine/scenario/createExpectedGotError.ts'
 import { validateScenario } from '../../../engine/scenario/parse.ts'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import {
@@ -6,11 +7,10 @@ import {
   type ScenarioAction,
   type ScenarioKeyStep,
 } from '../../../engine/scenario/scenario.ts'
-import { formatErrorLines } from '../../../engine/scenario/validationError.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
-import type { QuorumSystemSizes } from '../../../experiments/quorum/wars.ts'
+import type { ReplicaCountAndQuorumSizes } from '../../../experiments/quorum/wars.ts'
 import { quorumScenarioFormat } from '../../../protocols/quorum/format.ts'
-import { formatReplicaNamesByIndex, replicaNameAt } from '../pages/explore/quorumPair.ts'
+import { formatReplicaNamesByIndex, replicaIndexToName } from '../pages/explore/quorumPair.ts'
 import {
   findLeastOverlappingQuorums,
   QUORUM_SLIDER_DEMO_KEY,
@@ -30,9 +30,9 @@ export const lastStepOfInitialWrite = (n: number): number => 2 * n + 1
  * Builds the worst case: every replica has the old value, the new value reaches only the write quorum, and the read
  * quorum overlaps the write quorum as little as possible.
  */
-export function buildLeastQuorumOverlapScenario(sizes: QuorumSystemSizes): Scenario {
+export function buildLeastQuorumOverlapScenario(sizes: ReplicaCountAndQuorumSizes): Scenario {
   const { n, w, r } = sizes
-  const nodes = range(n).map(replicaNameAt)
+  const nodes = range(n).map(replicaIndexToName)
   const document = {
     schema: SCENARIO_SCHEMA_VERSION,
     lab: 'quorum',
@@ -48,7 +48,7 @@ export function buildLeastQuorumOverlapScenario(sizes: QuorumSystemSizes): Scena
   return checked.scenario
 }
 
-function actionsFor(sizes: QuorumSystemSizes): ScenarioAction[] {
+function actionsFor(sizes: ReplicaCountAndQuorumSizes): ScenarioAction[] {
   const { n, w } = sizes
   const writeStep = lastStepOfInitialWrite(n) + 1
   // The id of the second put's first message. Messages and timers share one sequence of ids, and the first put uses 2N
@@ -62,16 +62,16 @@ function actionsFor(sizes: QuorumSystemSizes): ScenarioAction[] {
       do: 'get',
       client: 'reader',
       key: QUORUM_SLIDER_DEMO_KEY,
-      from: findLeastOverlappingQuorums(sizes).read.map(replicaNameAt),
+      from: findLeastOverlappingQuorums(sizes).read.map(replicaIndexToName),
     },
   ]
 }
 
-function keyStepsFor(sizes: QuorumSystemSizes): ScenarioKeyStep[] {
+function keyStepsFor(sizes: ReplicaCountAndQuorumSizes): ScenarioKeyStep[] {
   const { n, w, r } = sizes
   const { write, read, overlap, isStale, result } = findLeastOverlappingQuorums(sizes)
   const stores = (index: number, equals: string) => ({
-    path: `replicas.${QUORUM_SLIDER_DEMO_KEY}.${replicaNameAt(index)}.value`,
+    path: `replicas.${QUORUM_SLIDER_DEMO_KEY}.${replicaIndexToName(index)}.value`,
     equals,
   })
   return [
@@ -83,7 +83,7 @@ function keyStepsFor(sizes: QuorumSystemSizes): ScenarioKeyStep[] {
       question: 'For which values of W and R can a read miss the latest write?',
     },
     {
-      at: `ack ${replicaNameAt(n - 1)}>writer`,
+      at: `ack ${replicaIndexToName(n - 1)}>writer`,
       label: 'Old value',
       claim: `Before the next write, every replica stores the *old value ${QUORUM_SLIDER_DEMO_OLD_VALUE}*.`,
       check: [stores(0, QUORUM_SLIDER_DEMO_OLD_VALUE), stores(n - 1, QUORUM_SLIDER_DEMO_OLD_VALUE)],
@@ -98,7 +98,7 @@ function keyStepsFor(sizes: QuorumSystemSizes): ScenarioKeyStep[] {
       at: `putOk(${QUORUM_SLIDER_DEMO_NEW_VALUE}, ${w})`,
       label: 'Write succeeds',
       claim: `The write succeeds, because the *write quorum* (${formatReplicaNamesByIndex(write)}) has stored ${QUORUM_SLIDER_DEMO_NEW_VALUE}.`,
-      check: [{ path: 'operations.1.acks', equals: write.map(replicaNameAt) }],
+      check: [{ path: 'operations.1.acks', equals: write.map(replicaIndexToName) }],
       notes: 'The writer cannot tell whether the replicas outside the write quorum have the new value.',
     },
     {

@@ -1,12 +1,12 @@
 import type { Sentence } from '../../../engine/record/stepNote.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
-import type { QuorumSystemSizes } from '../../../experiments/quorum/wars.ts'
+import type { ReplicaCountAndQuorumSizes } from '../../../experiments/quorum/wars.ts'
 import { changedValueInSentence, say, wrongValueInSentence } from '../../../narration/sentence.ts'
 import { binomialCoefficient } from '../../../protocols/quorum/combinatorics.ts'
 import { formatReplicaNamesByIndex } from '../pages/explore/quorumPair.ts'
-import { findLeastOverlappingQuorums, findSizesThatFlipReadFreshness } from './worstCase.ts'
+import { findLeastOverlappingQuorums, findSizesWithOppositeOverlapResult } from './worstCase.ts'
 
-export function formatLeastQuorumOverlapHeadline(sizes: QuorumSystemSizes): Sentence {
+export function formatLeastQuorumOverlapHeadline(sizes: ReplicaCountAndQuorumSizes): Sentence {
   const { n, w, r } = sizes
   const { isStale, overlap } = findLeastOverlappingQuorums(sizes)
   if (isStale) {
@@ -20,7 +20,7 @@ export function formatLeastQuorumOverlapHeadline(sizes: QuorumSystemSizes): Sent
 }
 
 /** Lists the sizes in `to` that differ from those in `from`, such as "W = 2 and R = 1". */
-export const formatChangedQuorumSizes = (from: QuorumSystemSizes, to: QuorumSystemSizes): string =>
+export const formatChangedQuorumSizes = (from: ReplicaCountAndQuorumSizes, to: ReplicaCountAndQuorumSizes): string =>
   (['n', 'w', 'r'] as const)
     .filter((name) => to[name] !== from[name])
     .map((name) => `${name.toUpperCase()} = ${to[name]}`)
@@ -30,8 +30,8 @@ export const formatChangedQuorumSizes = (from: QuorumSystemSizes, to: QuorumSyst
  * Describes a small change to the sizes that would turn a stale read into a fresh one, or a fresh read into a stale
  * one.
  */
-export function describeSizesThatFlipReadFreshness(sizes: QuorumSystemSizes): string {
-  const opposite = findSizesThatFlipReadFreshness(sizes)
+export function describeSizesWithOppositeOverlapResult(sizes: ReplicaCountAndQuorumSizes): string {
+  const opposite = findSizesWithOppositeOverlapResult(sizes)
   const changes = formatChangedQuorumSizes(sizes, opposite)
   const { isStale, overlap } = findLeastOverlappingQuorums(opposite)
   return isStale
@@ -43,7 +43,7 @@ export function describeSizesThatFlipReadFreshness(sizes: QuorumSystemSizes): st
  * Says how many of the possible read quorums miss the write. There are "N choose R" read quorums, and "N − W choose R"
  * of them miss it.
  */
-export function formatCountOfQuorumsThatMissWrite({ n, w, r }: QuorumSystemSizes): string {
+export function formatCountOfQuorumsThatMissWrite({ n, w, r }: ReplicaCountAndQuorumSizes): string {
   const [misses, all] = [binomialCoefficient(n - w, r), binomialCoefficient(n, r)]
   if (all === 1) return 'The read asks every replica, so it cannot miss the write.'
   if (misses === 0) return `Each of the ${all} possible read quorums includes a replica with the new value.`
@@ -51,15 +51,15 @@ export function formatCountOfQuorumsThatMissWrite({ n, w, r }: QuorumSystemSizes
 }
 
 /** Whether any two write quorums overlap. */
-export const isWriteQuorumMajority = ({ n, w }: QuorumSystemSizes): boolean => w > n / 2
+export const isWriteQuorumMajority = ({ n, w }: ReplicaCountAndQuorumSizes): boolean => w > n / 2
 
-export const describeWhetherWriteQuorumsOverlap = (sizes: QuorumSystemSizes): string =>
+export const describeWhetherWriteQuorumsOverlap = (sizes: ReplicaCountAndQuorumSizes): string =>
   isWriteQuorumMajority(sizes)
     ? 'Any two write quorums overlap, so only one side of a network partition can accept writes.'
     : 'Two write quorums need not overlap, so both sides of a network partition may accept writes.'
 
 /** Describes the figure for screen readers. */
-export function describeLeastQuorumOverlapFigure(sizes: QuorumSystemSizes): string {
+export function describeLeastQuorumOverlapFigure(sizes: ReplicaCountAndQuorumSizes): string {
   const { write, read, overlap, isStale, result } = findLeastOverlappingQuorums(sizes)
   const outcome = isStale ? 'They do not overlap' : `They overlap in ${formatReplicaNamesByIndex(overlap)}`
   return `${formatCount(sizes.n, 'replica')}. The write quorum is ${formatReplicaNamesByIndex(write)}. The worst-case read quorum is ${formatReplicaNamesByIndex(read)}. ${outcome}, so the read returns ${result}.`

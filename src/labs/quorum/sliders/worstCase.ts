@@ -1,4 +1,4 @@
-import type { QuorumSystemSizes } from '../../../experiments/quorum/wars.ts'
+import type { ReplicaCountAndQuorumSizes } from '../../../experiments/quorum/wars.ts'
 import { quorumPairWithLeastOverlap, replicasInBothQuorums } from '../pages/explore/quorumPair.ts'
 
 export const QUORUM_SLIDER_DEMO_KEY = 'k14'
@@ -6,7 +6,7 @@ export const QUORUM_SLIDER_DEMO_OLD_VALUE = 'v1'
 export const QUORUM_SLIDER_DEMO_NEW_VALUE = 'v2'
 
 /** Returns the write quorum and the read quorum that share the fewest replicas. Replicas are indices from 0. */
-export function findLeastOverlappingQuorums(sizes: QuorumSystemSizes) {
+export function findLeastOverlappingQuorums(sizes: ReplicaCountAndQuorumSizes) {
   const pair = quorumPairWithLeastOverlap({ ...sizes, lost: 0 })
   const overlap = replicasInBothQuorums(pair)
   const isStale = overlap.length === 0
@@ -23,7 +23,11 @@ export function findLeastOverlappingQuorums(sizes: QuorumSystemSizes) {
  * Returns similar sizes with the opposite result: they allow a stale read if the given sizes do not, and the reverse.
  * Changes R if that is enough, and otherwise W or N.
  */
-export function findSizesThatFlipReadFreshness({ n, w, r }: QuorumSystemSizes): QuorumSystemSizes {
+export function findSizesWithOppositeOverlapResult({
+  n,
+  w,
+  r,
+}: ReplicaCountAndQuorumSizes): ReplicaCountAndQuorumSizes {
   if (w + r <= n) return { n, w, r: n - w + 1 }
   if (w < n) return { n, w, r: n - w }
   if (r < n) return { n, w: n - r, r }

@@ -1,5 +1,5 @@
 import { range } from 'd3-array'
-import type { QuorumSystemSizes } from '../../../experiments/quorum/wars.ts'
+import type { ReplicaCountAndQuorumSizes } from '../../../experiments/quorum/wars.ts'
 import { clamp, type PixelRect, rectCenter } from '../../../scene/graphics/geometry.ts'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
 
@@ -22,7 +22,7 @@ const ARROWS = { min: 30, max: 72 } as const
 /** The distance by which a quorum's label extends below its outline. */
 const LABEL_OVERHANG = 12
 
-export function layOutWorstCaseQuorums({ n, w, r }: QuorumSystemSizes, { width, height }: ElementSize) {
+export function layOutWorstCaseQuorums({ n, w, r }: ReplicaCountAndQuorumSizes, { width, height }: ElementSize) {
   const pitch = Math.min(MAX_PITCH, (width - 4) / n)
   const left = (width - n * pitch) / 2
   const hasTwoLines = width < 2 * CLIENT_WIDTH + CLIENT_GAP

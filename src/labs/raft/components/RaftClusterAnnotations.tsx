@@ -1,4 +1,4 @@
-import { areRaftTimersFrozen } from '../../../protocols/raft/cluster.ts'
+import { hasLiveRaftNodeWithFrozenTimers } from '../../../protocols/raft/cluster.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import { formatSvgPoint, ORIGIN_POINT, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
 import { layOutRaftPartition } from '../layout/partitionLayout.ts'
@@ -14,7 +14,7 @@ export function RaftClusterAnnotations({ model: { frame }, layout }: RaftViewMod
   // Whether the word "partition" is written on the partition line. If the rows are short, it would touch their text, so
   // it goes below the logs instead.
   const isNamed = !isNarrow && layout.rowHeight >= 68
-  const areTimersFrozen = areRaftTimersFrozen(frame)
+  const areTimersFrozen = hasLiveRaftNodeWithFrozenTimers(frame)
   const free = width - x.logs - (areTimersFrozen ? 120 : 0)
   const isLabelBelow = lines.length > 0 && !isNamed && free >= PARTITION_LABEL_WIDTH
   const legendWidth = free - (isLabelBelow ? PARTITION_LABEL_WIDTH : 0)

@@ -15,12 +15,12 @@ import { RAFT_TOGGLES } from '../model/toggles.ts'
 import { useRaftViewModel } from '../model/useRaftViewModel.ts'
 import { useRaftRun } from '../typedRun.ts'
 import styles from './figure.module.css'
-import { getRaftNodeActions } from './menuItems.ts'
-import { RaftActions } from './RaftActions.tsx'
+import { getRaftNodeMenuItems } from './menuItems.ts'
+import { RaftActionBar } from './RaftActionBar.tsx'
 import { RaftClusterAnnotations } from './RaftClusterAnnotations.tsx'
 import { RaftLogs } from './RaftLogs.tsx'
 import { RaftNodes } from './RaftNodes.tsx'
-import { RaftTables } from './RaftTables.tsx'
+import { RaftTableView } from './RaftTableView.tsx'
 
 /** The Raft figure, which shows each server beside its log. */
 export function RaftStage() {
@@ -76,7 +76,7 @@ function Stage({ model }: { model: RaftViewModel }) {
       stage={stage}
       label={`Servers ${config.servers.join(', ')} with their logs`}
       ids={frame.addresses}
-      menuOf={(name) => getRaftNodeActions(name, model)}
+      menuOf={(name) => getRaftNodeMenuItems(name, model)}
       staticShapes={
         <g className={styles.figure} transform={space.transform} data-key-object>
           <RaftLogs model={model} layout={layout} focusedServer={selected} />
@@ -86,8 +86,8 @@ function Stage({ model }: { model: RaftViewModel }) {
       }
       messages={messages}
       zoom={space.zoom}
-      tableView={<RaftTables model={model} />}
-      actions={<RaftActions model={model} />}
+      tableView={<RaftTableView model={model} />}
+      actions={<RaftActionBar model={model} />}
     />
   )
 }

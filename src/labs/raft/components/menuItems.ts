@@ -1,5 +1,5 @@
 import type { Address } from '../../../engine/kernel/role.ts'
-import { areRaftTimersFrozen } from '../../../protocols/raft/cluster.ts'
+import { hasLiveRaftNodeWithFrozenTimers } from '../../../protocols/raft/cluster.ts'
 import type { RaftNodeState } from '../../../protocols/raft/state.ts'
 import { performAction } from '../../../store/session/performAction.ts'
 import type { MenuItem } from '../../../ui/menus/ContextMenu.tsx'
@@ -14,7 +14,7 @@ export const suggestValueToWrite = ({ frame, longestLogLength }: RaftViewModel):
  * Returns the action that starts a node again: Resume if it is paused, Recover if it has crashed, or Restart if it is
  * running.
  */
-export function getRaftRecoverAction(node: Address, { frame }: RaftViewModel): ActionMenuItem {
+export function getRaftRecoverMenuItem(node: Address, { frame }: RaftViewModel): ActionMenuItem {
   const s = frame.state(node) as RaftNodeState
   if (frame.status(node) === 'up')
     return {
@@ -29,13 +29,13 @@ export function getRaftRecoverAction(node: Address, { frame }: RaftViewModel): A
     : createActionMenuItem('Recover', 'Start again with the state saved on disk', { do: 'recover', node })
 }
 
-export const getRaftPauseAction = (node: Address): ActionMenuItem =>
+export const getRaftPauseMenuItem = (node: Address): ActionMenuItem =>
   createActionMenuItem('Pause', 'Stop the server but keep its whole state', { do: 'pause', node }, 2)
 
 /** Returns the actions currently available for a node, the most common first. */
-export function getRaftNodeActions(node: Address, model: RaftViewModel): MenuItem[] {
+export function getRaftNodeMenuItems(node: Address, model: RaftViewModel): MenuItem[] {
   const s = model.frame.state(node) as RaftNodeState
-  if (model.frame.status(node) !== 'up') return [getRaftRecoverAction(node, model)]
+  if (model.frame.status(node) !== 'up') return [getRaftRecoverMenuItem(node, model)]
   const crash = createActionMenuItem('Crash', 'Stop the node; a server loses all state that is not saved on disk', {
     do: 'crash',
     node,
@@ -53,8 +53,8 @@ export function getRaftNodeActions(node: Address, model: RaftViewModel): MenuIte
       : [createActionMenuItem('Time out', 'Start an election now', { do: 'timeout', node }), crash, put]),
     get,
     ...followers.map((to) => createActionMenuItem(`Replicate to ${to}`, '', { do: 'replicate', node, to })),
-    getRaftPauseAction(node),
-    getRaftRecoverAction(node, model),
+    getRaftPauseMenuItem(node),
+    getRaftRecoverMenuItem(node, model),
     {
       ...createActionMenuItem('Take a snapshot', 'Replace the applied log entries with a snapshot', {
         do: 'snapshot',
@@ -66,9 +66,9 @@ export function getRaftNodeActions(node: Address, model: RaftViewModel): MenuIte
 }
 
 /** Returns the actions that affect the timers of all nodes. */
-export function getRaftTimerActions({ frame, config }: RaftViewModel): MenuItem[] {
+export function getRaftTimerMenuItems({ frame, config }: RaftViewModel): MenuItem[] {
   const steps = frame.addresses.length
-  if (areRaftTimersFrozen(frame))
+  if (hasLiveRaftNodeWithFrozenTimers(frame))
     return [
       createActionMenuItem('Unfreeze timers', 'Resume heartbeats and election timeouts', { do: 'release' }, steps),
     ]

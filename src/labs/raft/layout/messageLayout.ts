@@ -8,7 +8,7 @@ import {
   distance,
   interpolatePoints,
   type Point,
-  pointAtDistanceBeforeEnd,
+  pointBeforeEndOfLine,
   pointOnCurve,
   rectCenteredAt,
 } from '../../../scene/graphics/geometry.ts'
@@ -44,9 +44,9 @@ function findMessagePath({ nodes, x: { heads } }: RaftLayout, sender: Address, r
   const paths = CURVE_OFFSETS.map((bow) => {
     const control = { x: middle.x - (bow * (b.y - a.y)) / length, y: middle.y + (bow * (b.x - a.x)) / length }
     return {
-      from: pointAtDistanceBeforeEnd(control, a, a.radius + 5),
+      from: pointBeforeEndOfLine(control, a, a.radius + 5),
       control,
-      to: pointAtDistanceBeforeEnd(control, b, b.radius + 7),
+      to: pointBeforeEndOfLine(control, b, b.radius + 7),
     }
   })
   const isFree = (at: Point) => at.x > 0 && at.x < heads && others.every((box) => distance(box, at) > box.radius + 8)

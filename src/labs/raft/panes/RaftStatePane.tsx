@@ -4,8 +4,8 @@ import { useSelectedNode } from '../../../ui/hooks/useSelectedNode.ts'
 import { useNodeChipStyle } from '../../../ui/narration/useNodeChipStyle.ts'
 import { InspectorField, NodeInspector } from '../../../ui/panes/NodeInspector.tsx'
 import { ValueDiff } from '../../../ui/panes/ValueDiff.tsx'
-import { getRaftNodeActions } from '../components/menuItems.ts'
-import { RaftActions } from '../components/RaftActions.tsx'
+import { getRaftNodeMenuItems } from '../components/menuItems.ts'
+import { RaftActionBar } from '../components/RaftActionBar.tsx'
 import {
   formatRaftMembers,
   formatRaftRole,
@@ -49,8 +49,8 @@ export function RaftStatePane() {
         address={name}
         tone={toneOf(name)}
         title={server ? `${formatRaftRole(server)}, term ${server.s.currentTerm}` : 'client'}
-        actions={getRaftNodeActions(name, model).slice(0, 2)}
-        smallScreenActions={<RaftActions model={model} />}
+        actions={getRaftNodeMenuItems(name, model).slice(0, 2)}
+        smallScreenActions={<RaftActionBar model={model} />}
       >
         {server === undefined ? (
           <>

@@ -1,10 +1,10 @@
 import { rddBlockId, shuffleFileId } from '../../../protocols/spark/state.ts'
-import { type DependencyArrow, layOutDependencyArrows, type PlacedShuffleFile } from '../layout/dependencyArrows.ts'
+import { type DependencyArrow, layOutDependencyArrows, type ShuffleFileShape } from '../layout/dependencyArrows.ts'
 import type { LineageDrawingProps } from '../layout/lineageLayout.ts'
 import { isPartitionRecomputed, type LineageModel } from '../model/lineageModel.ts'
 import { formatShuffleBlock } from '../model/recordText.ts'
 import styles from './lineage.module.css'
-import { fileIconSvgPath } from './PartitionBox.tsx'
+import { fileIconSvgPath } from './RddPartitionBox.tsx'
 
 /** The styles of arrows, in drawing order, so that the important arrows are on top. */
 const TONES = ['pale', 'used', 'computing', 'recomputed'] as const
@@ -46,7 +46,7 @@ export function DependencyArrows({ model, layout }: LineageDrawingProps) {
   )
 }
 
-function ShuffleFile({ model, placed }: { model: LineageModel; placed: PlacedShuffleFile }) {
+function ShuffleFile({ model, placed }: { model: LineageModel; placed: ShuffleFileShape }) {
   const { shuffle, partition, blocks, showsRecords } = placed
   const id = shuffleFileId(shuffle, partition)
   const file = model.shuffleFiles.get(id)

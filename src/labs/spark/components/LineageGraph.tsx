@@ -5,7 +5,7 @@ import {
   describeCacheReadsOfStage,
   describeLoopIteration,
   describeStageProgress,
-  listStageTitles,
+  listStageTitleAlternatives,
 } from '../model/stageHeaders.ts'
 import { DependencyArrows } from './DependencyArrows.tsx'
 import styles from './lineage.module.css'
@@ -53,7 +53,7 @@ export function LineageGraph(props: LineageGraphProps) {
 function StageHeaders({ outline, model, layout }: LineageGraphProps) {
   return layout.headers.map(({ stage, x, width, columns }) => {
     const fits = (text: string) => estimateTextWidth(text, 13) + 12 <= width
-    const titles = listStageTitles(stage, model.driver, outline.jobCount)
+    const titles = listStageTitleAlternatives(stage, model.driver, outline.jobCount)
     const title = titles.find((text) => fits(`${text} ${stage.status}`)) ?? titles.at(-1)
     const cacheUse = describeCacheReadsOfStage(stage, model.driver)
     const progress = describeStageProgress(stage, model.driver)

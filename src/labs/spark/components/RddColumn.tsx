@@ -3,11 +3,11 @@ import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/
 import type { LineageDrawingProps, PositionedRddColumnOrPlaceholder } from '../layout/lineageLayout.ts'
 import { choosePartitionCaption } from '../layout/partitionNotes.ts'
 import { SHUFFLE_FILE_GAP } from '../layout/shuffleFileWidths.ts'
-import { CACHED_TAG_WIDTH } from '../layout/visibleColumns.ts'
+import { RDD_CACHE_BADGE_WIDTH } from '../layout/visibleColumns.ts'
 import { formatRddTitle, type LineageColumn } from '../model/lineageColumns.ts'
 import { isPartitionRecomputed } from '../model/lineageModel.ts'
 import styles from './lineage.module.css'
-import { PartitionBox } from './PartitionBox.tsx'
+import { RddPartitionBox } from './RddPartitionBox.tsx'
 
 /**
  * Draws the name, operation and partitions of the RDD in the layout's slot `index`. Until the program defines the RDD,
@@ -18,7 +18,7 @@ export function RddColumn({ model, layout, index, chosen }: LineageDrawingProps 
   const { rdd, chain, operations } = columns[0] as LineageColumn
   const isDefined = (chain[0] ?? rdd).id < model.driver.definedRdds
   const isCached = isDefined && model.driver.rdds[rdd.id]?.isCached
-  const name = truncateTextToWidth(formatRddTitle(rdd), width - (isCached ? CACHED_TAG_WIDTH + 6 : 0), 14, 'code')
+  const name = truncateTextToWidth(formatRddTitle(rdd), width - (isCached ? RDD_CACHE_BADGE_WIDTH + 6 : 0), 14, 'code')
   const tagX = x + estimateTextWidth(name, 14, 'code') + 6
   return (
     <g data-rdd={rdd.id} data-undefined={!isDefined || undefined}>
@@ -27,8 +27,8 @@ export function RddColumn({ model, layout, index, chosen }: LineageDrawingProps 
       </text>
       {isCached && (
         <>
-          <rect className={styles.tag} x={tagX} y={layout.top - 38} width={CACHED_TAG_WIDTH} height={18} rx={4} />
-          <text className={styles.tagText} x={tagX + CACHED_TAG_WIDTH / 2} y={layout.top - 24.5}>
+          <rect className={styles.tag} x={tagX} y={layout.top - 38} width={RDD_CACHE_BADGE_WIDTH} height={18} rx={4} />
+          <text className={styles.tagText} x={tagX + RDD_CACHE_BADGE_WIDTH / 2} y={layout.top - 24.5}>
             cached
           </text>
         </>
@@ -54,7 +54,7 @@ export function RddColumn({ model, layout, index, chosen }: LineageDrawingProps 
             data-read={isRead || undefined}
             data-chosen={(partition && partition.task.executor === chosen) || undefined}
           >
-            <PartitionBox
+            <RddPartitionBox
               rect={rect}
               partition={partition}
               isFile={rdd.operation === 'textFile'}

@@ -1,13 +1,13 @@
 import type { Address } from '../../../engine/kernel/role.ts'
 import { areSeparatedByPartition } from '../../../engine/network/partition.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
-import type { SparkState } from '../../../protocols/spark/state.ts'
+import type { SparkNodeState } from '../../../protocols/spark/state.ts'
 import { truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
 import { type PixelRect, padRect, rectCenter } from '../../../scene/graphics/geometry.ts'
 import styles from './lineage.module.css'
 
 interface SparkNodeRowProps {
-  frame: Frame<SparkState>
+  frame: Frame<SparkNodeState>
   nodes: ReadonlyMap<Address, PixelRect>
   chosen: Address | undefined
 }

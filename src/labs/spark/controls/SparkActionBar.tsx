@@ -1,5 +1,5 @@
 import { sparkExecutorNames } from '../../../protocols/spark/config.ts'
-import { SPARK_DRIVER, sparkDriverOf } from '../../../protocols/spark/state.ts'
+import { SPARK_DRIVER_ADDRESS, sparkDriverOf } from '../../../protocols/spark/state.ts'
 import { performAction } from '../../../store/session/performAction.ts'
 import { useView } from '../../../store/view.ts'
 import { ActionForm } from '../../../ui/controls/ActionForm.tsx'
@@ -47,7 +47,7 @@ export function SparkActionBar({ toggles = [] }: { toggles?: readonly FigureTogg
           initialSide={executors.slice(0, 1)}
         />
         <Button
-          disabled={status === 'running' || frame.status(SPARK_DRIVER) !== 'up'}
+          disabled={status === 'running' || frame.status(SPARK_DRIVER_ADDRESS) !== 'up'}
           onClick={() => performAction({ do: 'submit' })}
         >
           {status === 'idle' ? 'Run the program' : 'Run the program again'}

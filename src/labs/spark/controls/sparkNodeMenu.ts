@@ -1,6 +1,6 @@
 import type { Address } from '../../../engine/kernel/role.ts'
 import type { World } from '../../../engine/kernel/world.ts'
-import { SPARK_DRIVER, type SparkState } from '../../../protocols/spark/state.ts'
+import { SPARK_DRIVER_ADDRESS, type SparkNodeState } from '../../../protocols/spark/state.ts'
 import type { MenuItem } from '../../../ui/menus/ContextMenu.tsx'
 import { buildNodeMenu } from '../../../ui/stage/nodeMenu.ts'
 
@@ -10,6 +10,6 @@ const EXECUTOR_HINTS = {
 }
 const DRIVER_HINTS = { crash: 'Stop the driver, which schedules all tasks', recover: 'Restart the driver' }
 
-export function buildSparkNodeMenu(world: World<SparkState>, node: Address): MenuItem[] {
-  return buildNodeMenu(world, node, node === SPARK_DRIVER ? DRIVER_HINTS : EXECUTOR_HINTS)
+export function buildSparkNodeMenu(world: World<SparkNodeState>, node: Address): MenuItem[] {
+  return buildNodeMenu(world, node, node === SPARK_DRIVER_ADDRESS ? DRIVER_HINTS : EXECUTOR_HINTS)
 }

@@ -36,14 +36,14 @@ export function ProgramEditorButton({ label }: { label: string }) {
  * A store for opening the editor from other code. Set it to the source of the current program, and the editor opens and
  * shows the error in the user's draft of that program.
  */
-export const useRequestToOpenProgramEditor = create<string | undefined>()(() => undefined)
+export const useProgramToOpenInEditor = create<string | undefined>()(() => undefined)
 
 /**
- * Opens the editor when `useRequestToOpenProgramEditor` is set. Also opens it when a scenario from a file or a link stops
+ * Opens the editor when `useProgramToOpenInEditor` is set. Also opens it when a scenario from a file or a link stops
  * because its program has an error.
  */
 export function OnDemandProgramEditor() {
-  const requested = useRequestToOpenProgramEditor()
+  const requested = useProgramToOpenInEditor()
   const scenario = useSparkScenario()
   const stoppedScenario = useSession(({ opened, undoHistory }) =>
     opened && !opened.isRecording && !opened.recording.complete && undoHistory.entries.length === 0
@@ -60,7 +60,7 @@ export function OnDemandProgramEditor() {
     // again in the background. The promise is rejected only if the program has an error.
     recordRunInBackground(stoppedScenario, trial.signal).catch(() => {
       // If the program has a draft, the user has already begun to fix it, so the editor does not open by itself.
-      if (sparkProgramDraftStore.read(program) === undefined) useRequestToOpenProgramEditor.setState(program)
+      if (sparkProgramDraftStore.read(program) === undefined) useProgramToOpenInEditor.setState(program)
     })
     return () => trial.abort()
   }, [stoppedScenario, view])
@@ -71,7 +71,7 @@ export function OnDemandProgramEditor() {
         key={requested}
         scenario={scenario}
         checksOnOpen
-        onClose={() => useRequestToOpenProgramEditor.setState(undefined)}
+        onClose={() => useProgramToOpenInEditor.setState(undefined)}
       />
     </Suspense>
   )

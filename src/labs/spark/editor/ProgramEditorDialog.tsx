@@ -1,8 +1,8 @@
 import { useEffect, useEffectEvent, useMemo, useState } from 'react'
 import { UserCodeError } from '../../../engine/scenario/userCodeError.ts'
 import { SPARK_INPUT_LIMITS } from '../../../protocols/spark/format.ts'
-import { DEFAULT_INPUT_NAME } from '../../../protocols/textInput.ts'
-import { ArchivedDraftSelectOptions } from '../../../ui/code-editor/ArchivedDraftSelectOptions.tsx'
+import { DEFAULT_INPUT_FILE_NAME } from '../../../protocols/textInput.ts'
+import { ArchivedDraftDropdownItems } from '../../../ui/code-editor/ArchivedDraftDropdownItems.tsx'
 import { CodeEditor } from '../../../ui/code-editor/CodeEditor.tsx'
 import { detectNonJavaScriptLanguage } from '../../../ui/code-editor/detectNonJavaScriptLanguage.ts'
 import { EditorStatusLine, useBackgroundCheckOfCodeDraft } from '../../../ui/code-editor/draftCheck.tsx'
@@ -27,7 +27,7 @@ function listInputFiles({ config, files }: SparkScenario): readonly InputFileDra
   const { input } = config
   if (input === undefined) return []
   if ('files' in input) return input.files
-  return [{ name: DEFAULT_INPUT_NAME, text: 'text' in input ? input.text : (files?.[input.file] ?? '') }]
+  return [{ name: DEFAULT_INPUT_FILE_NAME, text: 'text' in input ? input.text : (files?.[input.file] ?? '') }]
 }
 
 function applyDraft(scenario: SparkScenario, { program, files }: SparkProgramDraft): SparkScenario {
@@ -104,7 +104,7 @@ export function ProgramEditorDialog({ scenario, checksOnOpen, onClose }: Program
                 }
               >
                 <option value="">Your earlier drafts…</option>
-                <ArchivedDraftSelectOptions drafts={earlierDrafts} />
+                <ArchivedDraftDropdownItems drafts={earlierDrafts} />
               </select>
             )}
             {isEdited && (

@@ -1,11 +1,11 @@
+import { formatErrorSentences } from '../../../engine/scenario/createExpectedGotError.ts'
 import { validateScenario } from '../../../engine/scenario/parse.ts'
 import { toScenarioDocument, withScenarioFiles } from '../../../engine/scenario/scenario.ts'
 import { UserCodeError } from '../../../engine/scenario/userCodeError.ts'
-import { formatErrorSentences } from '../../../engine/scenario/validationError.ts'
 import { thrownErrorMessage } from '../../../engine/text/errorMessage.ts'
 import { scenarioFormats } from '../../../narration/registry.ts'
 import { getLineageAndNextAction } from '../../../protocols/spark/program/resultCache.ts'
-import { runWithinMainThreadLimit } from '../../../protocols/spark/program/workBudget.ts'
+import { runWithinMainThreadWorkBudget } from '../../../protocols/spark/program/workBudget.ts'
 import { sparkProgramOf } from '../../../protocols/spark/settings.ts'
 import { recordRunInBackground } from '../../../store/session/trialRun.ts'
 import { precomputeUserFunctionResults } from '../../../store/user-code/precompute.ts'
@@ -23,7 +23,7 @@ export async function findSparkProgramError(
   try {
     // Run the program up to its first action. Validation would find an error in this part too, but without its line
     // number.
-    runWithinMainThreadLimit(() => getLineageAndNextAction(sparkProgramOf(scenario.config, scenario.files), []))
+    runWithinMainThreadWorkBudget(() => getLineageAndNextAction(sparkProgramOf(scenario.config, scenario.files), []))
     const checked = validateScenario({ ...toScenarioDocument(scenario), actions: [{ do: 'submit' }] }, scenarioFormats)
     if (!checked.ok) return new UserCodeError(formatErrorSentences(checked.errors).join(' '))
     const trial = withScenarioFiles(checked.scenario, scenario.files)

@@ -4,7 +4,7 @@ import { SPARK_PROGRAM_LIMITS } from '../../../protocols/spark/program/limits.ts
 import { prepareScenarioInBrowser } from '../../../store/loading/scenarioFiles.ts'
 import type { FallbackScenarioForCodeError } from '../../lab.ts'
 import type { SparkScenario } from '../typedRun.ts'
-import { useRequestToOpenProgramEditor } from './ProgramEditorButton.tsx'
+import { useProgramToOpenInEditor } from './ProgramEditorButton.tsx'
 import { sparkProgramDraftStore } from './sparkProgramDraftStore.ts'
 
 const HEADING = '// This program has an error. Choose “Edit the program” to fix it.\n'
@@ -14,7 +14,7 @@ const HEADING = '// This program has an error. Choose “Edit the program” to 
  * substitute has the same input, executors and actions. Its program is the invalid program, commented out. The editor
  * stores drafts by program text, so each invalid program gets a separate draft.
  */
-export async function createScenarioForEditingBadProgram({
+export async function createFallbackForInvalidProgram({
   beats: _keySteps,
   basedOn: _lesson,
   ...refused
@@ -34,7 +34,7 @@ export async function createScenarioForEditingBadProgram({
       // no other way to reach it.
       const first = sparkProgramDraftStore.read(config.program) ?? { program: config.program }
       if (sparkProgramDraftStore.read(program) === undefined) sparkProgramDraftStore.write(program, first)
-      useRequestToOpenProgramEditor.setState(program)
+      useProgramToOpenInEditor.setState(program)
     },
   }
 }

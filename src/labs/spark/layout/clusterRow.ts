@@ -2,7 +2,7 @@ import { sum } from 'd3-array'
 import type { Address } from '../../../engine/kernel/role.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import { formatSparkMessageLabel, type SparkMessage } from '../../../protocols/spark/messages.ts'
-import type { SparkState } from '../../../protocols/spark/state.ts'
+import type { SparkNodeState } from '../../../protocols/spark/state.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import { type BezierCurve, clamp, type PixelRect, rectCenter } from '../../../scene/graphics/geometry.ts'
 import {
@@ -32,7 +32,7 @@ export function layOutSparkNodes(nodes: readonly Address[], area: PixelRect): Ma
 
 /** Places the messages on arcs above the nodes. */
 export function layOutSparkMessages(
-  frame: Frame<SparkState>,
+  frame: Frame<SparkNodeState>,
   nodes: ReadonlyMap<Address, PixelRect>,
   area: PixelRect,
 ): MessageDrawingModel[] {

@@ -20,7 +20,7 @@ export interface DependencyArrow {
  * The shuffle file beside a partition. It is drawn with one block for each partition of the child RDD, or as a single
  * block if these do not fit.
  */
-export interface PlacedShuffleFile {
+export interface ShuffleFileShape {
   readonly shuffle: number
   readonly rdd: number
   readonly partition: number
@@ -73,10 +73,10 @@ function listSlotDependencies(slots: readonly PositionedRddColumnOrPlaceholder[]
 /** Routes the arrows. An arrow between columns that are not neighbors passes below the boxes between them. */
 export function layOutDependencyArrows({ slots }: LineageLayout): {
   arrows: DependencyArrow[]
-  files: PlacedShuffleFile[]
+  files: ShuffleFileShape[]
 } {
   const arrows: DependencyArrow[] = []
-  const files = new Map<string, PlacedShuffleFile>()
+  const files = new Map<string, ShuffleFileShape>()
   for (const { from, to, child, dependency } of listSlotDependencies(slots)) {
     const [parentSlot, childSlot] = [slots[from], slots[to]] as [
       PositionedRddColumnOrPlaceholder,

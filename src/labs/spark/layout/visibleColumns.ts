@@ -4,7 +4,7 @@ import { clamp } from '../../../scene/graphics/geometry.ts'
 import { buildLineageColumns, formatRddTitle, type LineageColumn } from '../model/lineageColumns.ts'
 import { type LineageModel, type LineageOfWholeRun, listPartitionStatuses } from '../model/lineageModel.ts'
 
-export const CACHED_TAG_WIDTH = 54
+export const RDD_CACHE_BADGE_WIDTH = 54
 const FOLD_WIDTH = 40
 const MIN_COLUMN_WIDTH = 72
 const MAX_COLUMN_WIDTH = 190
@@ -21,7 +21,7 @@ export interface RddColumnOrPlaceholder {
 }
 
 function measureColumn({ rdd, operations }: LineageColumn, { recordTexts }: LineageOfWholeRun): number {
-  const name = estimateTextWidth(formatRddTitle(rdd), 14, 'code') + (rdd.isCached ? CACHED_TAG_WIDTH + 6 : 0)
+  const name = estimateTextWidth(formatRddTitle(rdd), 14, 'code') + (rdd.isCached ? RDD_CACHE_BADGE_WIDTH + 6 : 0)
   const records = (recordTexts[rdd.id] ?? []).map((text) => estimateTextWidth(text, 13, 'code') + 14)
   return clamp(Math.max(name, estimateTextWidth(operations, 13) + 2, ...records), MIN_COLUMN_WIDTH, MAX_COLUMN_WIDTH)
 }

@@ -9,12 +9,12 @@ import type { Rdd, RddAction } from '../../../protocols/spark/program/types.ts'
 import {
   rddBlockId,
   type SparkDriverState,
+  type SparkNodeState,
   type SparkStage,
-  type SparkState,
   sparkDriverOf,
   sparkExecutorOf,
 } from '../../../protocols/spark/state.ts'
-import { formatActionValue, formatRecordForFigure, formatShuffleBlock } from './recordText.ts'
+import { formatRddActionResult, formatRecordForFigure, formatShuffleBlock } from './recordText.ts'
 import { assignRddsToStages } from './stageHeaders.ts'
 
 /** The facts about a whole run that decide the order and width of the columns, so that stepping does not move them. */
@@ -42,7 +42,7 @@ export interface LineageModel extends PartitionAndShuffleFileStatuses {
 }
 
 /** Collects the facts that decide the order and width of the columns. `world` is the run's last recorded state. */
-export function buildLineageOfWholeRun(world: World<SparkState>): LineageOfWholeRun {
+export function buildLineageOfWholeRun(world: World<SparkNodeState>): LineageOfWholeRun {
   const { rdds, jobs } = sparkDriverOf(world)
   const data = partitionAndShuffleFileStatusesOf(world)
   const recordTexts = rdds.map((rdd) =>
@@ -62,7 +62,7 @@ export function buildLineageOfWholeRun(world: World<SparkState>): LineageOfWhole
   }
 }
 
-export function buildLineageModel(world: World<SparkState>): LineageModel {
+export function buildLineageModel(world: World<SparkNodeState>): LineageModel {
   const driver = sparkDriverOf(world)
   const stageOfRdd = assignRddsToStages(driver)
   const inputs = Object.keys(driver.executors).flatMap(
@@ -97,10 +97,10 @@ function listResults(driver: SparkDriverState): LineageModel['results'] {
   return results.map((value, index) => {
     const action = actions.get(index)
     // An action such as `take(0)` needs no task.
-    if (action === undefined) return { call: `action ${index + 1}`, value: formatActionValue(value, true) }
+    if (action === undefined) return { call: `action ${index + 1}`, value: formatRddActionResult(value, true) }
     const { operation, rdd, count = '' } = action
     const call = [rdds[rdd]?.name, `${operation}(${count})`].filter(Boolean).join('.')
-    return { call, value: formatActionValue(value, operation === 'collect' || operation === 'take') }
+    return { call, value: formatRddActionResult(value, operation === 'collect' || operation === 'take') }
   })
 }
 

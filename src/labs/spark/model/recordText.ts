@@ -1,7 +1,7 @@
 import { groups } from 'd3-array'
 import { formatCount } from '../../../engine/text/plural.ts'
 import type { SparkRecord } from '../../../protocols/spark/program/types.ts'
-import type { RecordSample } from '../../../protocols/spark/state.ts'
+import type { SparkRecordsSummary } from '../../../protocols/spark/state.ts'
 
 /** A list is truncated after this many items, because no box has space for more. */
 const MAX_LIST_ITEMS = 40
@@ -23,12 +23,12 @@ export function formatRecordForFigure(record: SparkRecord): string {
 }
 
 /** Formats the result of an action. `isList` is true for `collect` and `take`, which return a list of records. */
-export function formatActionValue(value: SparkRecord, isList: boolean): string {
+export function formatRddActionResult(value: SparkRecord, isList: boolean): string {
   return isList && Array.isArray(value) ? formatList(value, formatRecordForFigure) : formatRecordForFigure(value)
 }
 
 /** Writes a block of a shuffle file on one line. Equal records are counted, as in "3 × (frog, 1)". */
-export function formatShuffleBlock({ count, sample }: RecordSample): string {
+export function formatShuffleBlock({ count, sample }: SparkRecordsSummary): string {
   if (count > sample.length) return formatCount(count, 'record')
   return groups(sample, formatRecordForFigure)
     .map(([text, { length }]) => (length > 1 ? `${length} × ${text}` : text))
@@ -37,7 +37,7 @@ export function formatShuffleBlock({ count, sample }: RecordSample): string {
 
 /** Fits a partition into `maxLines` lines: its first records, and a line that counts the others. */
 export function formatRecordsAsLines(
-  { count, sample }: RecordSample,
+  { count, sample }: SparkRecordsSummary,
   maxLines: number,
 ): { records: string[]; rest?: string } {
   if (count === 0) return { records: [], rest: 'empty' }

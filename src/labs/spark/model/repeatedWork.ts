@@ -2,10 +2,10 @@ import type { World } from '../../../engine/kernel/world.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { formatCacheAndShuffleFileCounts } from '../../../narration/spark/phrases.ts'
 import { partitionAndShuffleFileStatusesOf } from '../../../protocols/spark/partitionStatus.ts'
-import type { SparkState } from '../../../protocols/spark/state.ts'
+import type { SparkNodeState } from '../../../protocols/spark/state.ts'
 
 /** Says which data a run computed more than once, and why. Returns undefined if it repeated no work. */
-export function describeRepeatedSparkWork(world: World<SparkState>): string | undefined {
+export function describeRepeatedSparkWork(world: World<SparkNodeState>): string | undefined {
   const data = partitionAndShuffleFileStatusesOf(world)
   const partitions = [...data.partitions.values()]
   const restored = formatCacheAndShuffleFileCounts(

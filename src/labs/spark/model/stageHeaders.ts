@@ -30,7 +30,7 @@ export function assignRddsToStages({ rdds, stages }: SparkDriverState): Map<numb
 }
 
 /** Returns the titles for a stage's header, longest first. They name the job only if the program has several jobs. */
-export function listStageTitles(stage: SparkStage, { jobs }: SparkDriverState, jobCount: number): string[] {
+export function listStageTitleAlternatives(stage: SparkStage, { jobs }: SparkDriverState, jobCount: number): string[] {
   const title = `Stage ${stage.id}`
   if (jobCount < 2) return [title]
   const job = `Job ${stage.job}`

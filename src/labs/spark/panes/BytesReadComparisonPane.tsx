@@ -2,18 +2,18 @@ import { useEffect, useState } from 'react'
 import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
 import { useSparkScenario } from '../typedRun.ts'
 import { findBytesReadBenchmarkForScenario } from './comparedRuns.ts'
-import type { BytesReadByAlternativePrograms } from './measureBytes.ts'
+import type { BytesReadBenchmarkResult } from './measureBytes.ts'
 import styles from './panes.module.css'
 
 /** Compares the bytes that a lesson's program reads with the bytes that its alternatives read. */
 export function BytesReadComparisonPane() {
   const scenario = useSparkScenario()
   const kind = scenario && findBytesReadBenchmarkForScenario(scenario)
-  const [measured, setMeasured] = useState<Readonly<Record<string, BytesReadByAlternativePrograms | 'failed'>>>({})
+  const [measured, setMeasured] = useState<Readonly<Record<string, BytesReadBenchmarkResult | 'failed'>>>({})
   useEffect(() => {
     if (kind === undefined) return
     void import('./measureBytes.ts')
-      .then(({ measureBytesReadByAlternatives }) => measureBytesReadByAlternatives(kind))
+      .then(({ runBytesReadBenchmark }) => runBytesReadBenchmark(kind))
       .catch(() => 'failed' as const)
       .then((result) => setMeasured((old) => ({ ...old, [kind]: result })))
   }, [kind])

@@ -5,10 +5,10 @@ import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
 import {
   formatSparkWarning,
   rddBlockId,
-  SPARK_DRIVER,
+  SPARK_DRIVER_ADDRESS,
   type SparkDriverState,
   type SparkExecutorState,
-  type SparkState,
+  type SparkNodeState,
   sparkDriverOf,
 } from '../../../protocols/spark/state.ts'
 import { useView } from '../../../store/view.ts'
@@ -34,20 +34,24 @@ const shorten = (text: string, maxLength: number): string =>
  */
 export function SparkStatePane() {
   const frame = useSparkRun()?.frame
-  const selected = useSelectedNode() ?? SPARK_DRIVER
+  const selected = useSelectedNode() ?? SPARK_DRIVER_ADDRESS
   const isChosen = useView((view) => view.selected === selected)
   if (frame === undefined) return null
   // When the driver receives a message, show the executor that sent it, because its state is more informative.
-  const node = selected === SPARK_DRIVER && !isChosen ? (frame.last?.from ?? selected) : selected
+  const node = selected === SPARK_DRIVER_ADDRESS && !isChosen ? (frame.last?.from ?? selected) : selected
   const state = frame.state(node)
   const driver = sparkDriverOf(frame)
   const task = state?.role === 'executor' ? state.running?.task : undefined
-  const activity = task ? `runs stage ${task.stage}, task ${task.partition}` : node === SPARK_DRIVER ? '' : 'idle'
+  const activity = task
+    ? `runs stage ${task.stage}, task ${task.partition}`
+    : node === SPARK_DRIVER_ADDRESS
+      ? ''
+      : 'idle'
   return (
     <div className={styles.state}>
       <NodeInspector
         address={node}
-        title={node === SPARK_DRIVER ? 'Driver' : 'Executor'}
+        title={node === SPARK_DRIVER_ADDRESS ? 'Driver' : 'Executor'}
         statusText={frame.status(node) === 'up' ? activity : 'crashed'}
         actions={isChosen ? buildSparkNodeMenu(frame, node) : []}
         smallScreenActions={<SparkActionBar />}
@@ -113,7 +117,7 @@ function ExecutorFields({
   node,
   executor,
 }: {
-  frame: Frame<SparkState>
+  frame: Frame<SparkNodeState>
   node: Address
   executor: SparkExecutorState
 }) {

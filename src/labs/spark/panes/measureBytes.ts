@@ -14,7 +14,7 @@ interface MeasuredRun {
   readonly shuffleBytes: number
 }
 
-export interface BytesReadByAlternativePrograms {
+export interface BytesReadBenchmarkResult {
   readonly title: string
   readonly runs: readonly MeasuredRun[]
   readonly conclusion: string
@@ -61,7 +61,7 @@ export function toMapReducePageRank(
   return { ...chain, config: { ...config, input: { text }, reducers, job: { ...config.job, repeat } } }
 }
 
-async function comparePageRank(): Promise<BytesReadByAlternativePrograms> {
+async function comparePageRank(): Promise<BytesReadBenchmarkResult> {
   const [chain, lesson, uncached, cached] = await Promise.all([
     loadLesson<{ readonly job: object }>('mapreduce-pagerank'),
     loadLesson('spark-pagerank'),
@@ -81,7 +81,7 @@ async function comparePageRank(): Promise<BytesReadByAlternativePrograms> {
   }
 }
 
-async function compareWordCounts(): Promise<BytesReadByAlternativePrograms> {
+async function compareWordCounts(): Promise<BytesReadBenchmarkResult> {
   const [grouped, reduced] = await Promise.all([
     measureSparkLesson('groupByKey', 'spark-group-by-key'),
     measureSparkLesson('reduceByKey', 'spark-reduce-by-key'),
@@ -94,6 +94,5 @@ async function compareWordCounts(): Promise<BytesReadByAlternativePrograms> {
 }
 
 /** Simulates the compared runs, without faults. */
-export const measureBytesReadByAlternatives = (
-  kind: BytesReadBenchmarkName,
-): Promise<BytesReadByAlternativePrograms> => (kind === 'pageRank' ? comparePageRank() : compareWordCounts())
+export const runBytesReadBenchmark = (kind: BytesReadBenchmarkName): Promise<BytesReadBenchmarkResult> =>
+  kind === 'pageRank' ? comparePageRank() : compareWordCounts()

@@ -3,7 +3,7 @@ import type { Frame } from '../../../engine/record/frame.ts'
 import type { Step } from '../../../engine/record/step.ts'
 import { sparkProgramLineId } from '../../../narration/spark/phrases.ts'
 import type { SparkConfig } from '../../../protocols/spark/config.ts'
-import { type SparkState, sparkDriverOf } from '../../../protocols/spark/state.ts'
+import { type SparkNodeState, sparkDriverOf } from '../../../protocols/spark/state.ts'
 import { useNodeChipStyle } from '../../../ui/narration/useNodeChipStyle.ts'
 import { PseudocodeListing } from '../../../ui/panes/PseudocodeListing.tsx'
 import type { SidebarPane } from '../../../ui/panes/sidebarPane.ts'
@@ -18,7 +18,7 @@ import { SparkStatePane } from './SparkStatePane.tsx'
  * Returns the program lines to highlight. For a step that runs no line, such as a fetch, these are the lines of the
  * executor's current task.
  */
-function findCurrentLines(frame: Frame<SparkState>): Pick<Step, 'node' | 'notes'> | undefined {
+function findCurrentLines(frame: Frame<SparkNodeState>): Pick<Step, 'node' | 'notes'> | undefined {
   const step = frame.last
   const task = step?.after?.role === 'executor' ? step.after.running?.task : undefined
   if (step === undefined || task === undefined || step.notes.some(({ line }) => line !== undefined)) return step

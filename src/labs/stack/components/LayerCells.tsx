@@ -2,18 +2,18 @@ import type { Address } from '../../../engine/kernel/role.ts'
 import { HADOOP_FRAMEWORK_NAME } from '../../../protocols/stack/addresses.ts'
 import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
 import { type PixelRect, rectCenter } from '../../../scene/graphics/geometry.ts'
-import type { WholeStackLayout } from '../layout/stackLayout.ts'
+import type { CombinedSystemsLayout } from '../layout/stackLayout.ts'
 import { layOutCellTiles, type MaxTasksAndBlocksPerMachine } from '../layout/tiles.ts'
-import { taskOfAttemptId } from '../model/machineContents.ts'
-import type { StackMachineViewModel, WholeStackViewModel } from '../model/stackViewModel.ts'
+import { attemptIdToTaskId } from '../model/machineContents.ts'
+import type { CombinedSystemsViewModel, StackMachineViewModel } from '../model/stackViewModel.ts'
 import { roundedSumBy } from '../model/statusText.ts'
 import styles from './figure.module.css'
 import { TaskOrBlockTile, type TaskOrBlockTileStyle } from './TaskOrBlockTile.tsx'
 
 /** The props that all parts of the stack figure share. */
 export interface StackFigureProps {
-  readonly picture: WholeStackViewModel
-  readonly plan: WholeStackLayout
+  readonly picture: CombinedSystemsViewModel
+  readonly plan: CombinedSystemsLayout
   readonly extent: MaxTasksAndBlocksPerMachine
   /** The node that the user has selected. */
   readonly chosen?: Address | undefined
@@ -25,16 +25,16 @@ export interface MachineCellProps extends StackFigureProps {
   readonly cell: PixelRect
 }
 
-export const taskTileRects = ({ cell, extent, machine }: MachineCellProps): PixelRect[] =>
+export const layOutTaskTiles = ({ cell, extent, machine }: MachineCellProps): PixelRect[] =>
   layOutCellTiles(cell, Math.max(extent.tasks, machine.tasks.length), 1.7)
-export const blockTileRects = ({ cell, extent, machine }: MachineCellProps): PixelRect[] =>
+export const layOutBlockTiles = ({ cell, extent, machine }: MachineCellProps): PixelRect[] =>
   layOutCellTiles(cell, Math.max(extent.blocks, machine.blocks.length + machine.incomingBlocks.length), 1)
 
 const isCurrentTask = ({ picture: { currentTask }, machine }: MachineCellProps, task: string) =>
   currentTask?.machine === machine.name && currentTask.task === task
 
 export function MapReduceTasksCell(props: MachineCellProps) {
-  const rects = taskTileRects(props)
+  const rects = layOutTaskTiles(props)
   return props.machine.tasks.map(({ id, task, is }, i) => (
     <TaskOrBlockTile
       key={id}
@@ -73,7 +73,7 @@ export function MesosResourcesCell(props: MachineCellProps) {
         <rect className={isUp ? styles.bar : styles.lostBar} {...bar} rx={3} />
         {isUp &&
           mesosTasks.map(({ framework, task, [kind]: amount }, k) => {
-            const hadoopTask = framework === HADOOP_FRAMEWORK_NAME && taskOfAttemptId(task)
+            const hadoopTask = framework === HADOOP_FRAMEWORK_NAME && attemptIdToTaskId(task)
             return (
               <TaskOrBlockTile
                 key={`${framework} ${task}`}
@@ -105,7 +105,7 @@ export function MesosResourcesCell(props: MachineCellProps) {
 export function HdfsBlocksCell(props: MachineCellProps) {
   const { name, isUp, blocks, incomingBlocks, before, inherited } = props.machine
   const { currentTask } = props.picture
-  const rects = blockTileRects(props)
+  const rects = layOutBlockTiles(props)
   const toneOf = (id: string): TaskOrBlockTileStyle => {
     if (!isUp) return 'lost'
     if (incomingBlocks.includes(id)) return 'due'

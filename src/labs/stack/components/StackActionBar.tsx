@@ -5,13 +5,13 @@ import { choiceField, textField } from '../../../ui/controls/actionFields.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { MoreActionsMenu } from '../../../ui/menus/MoreActionsMenu.tsx'
 import { ActionBar } from '../../../ui/stage/ActionBar.tsx'
-import type { WholeStackViewModel } from '../model/stackViewModel.ts'
+import type { CombinedSystemsViewModel } from '../model/stackViewModel.ts'
 import { canSubmitJob, crashOrRecoverMachine } from '../nodeActions.ts'
 import styles from '../panes/panes.module.css'
 import { STACK_VIEW_TOGGLES } from '../viewOptions.ts'
 
 /** The actions that the user can perform at any step: crash or recover a machine, read a count, and submit the job. */
-export function StackActionBar({ model }: { model: WholeStackViewModel }) {
+export function StackActionBar({ model }: { model: CombinedSystemsViewModel }) {
   const { machines, active, frame } = model
   const machineAction = (label: string, verb: 'crash' | 'recover') => {
     const options = machines

@@ -1,23 +1,23 @@
-import { WHOLE_STACK_LAYERS, type WholeStackLayer } from '../../../protocols/stack/layers.ts'
+import { COMBINED_SYSTEMS_LAYERS, type CombinedSystemsLayer } from '../../../protocols/stack/layers.ts'
 import { type PixelRect, padRect, rectCenter } from '../../../scene/graphics/geometry.ts'
-import { machineCellRect, type WholeStackLayout } from '../layout/stackLayout.ts'
+import { type CombinedSystemsLayout, machineCellRect } from '../layout/stackLayout.ts'
 import { nodeOfLayerOnMachine } from '../model/layerNodes.ts'
 import { ChordNodeCell, ChordSuccessorArrows } from './ChordRow.tsx'
 import styles from './figure.module.css'
 import type { StackFigureProps } from './LayerCells.tsx'
 import {
-  blockTileRects,
   HdfsBlocksCell,
+  layOutBlockTiles,
+  layOutTaskTiles,
   MapReduceTasksCell,
   MesosResourcesCell,
-  taskTileRects,
   WordCountsCell,
 } from './LayerCells.tsx'
 
 const OVERHANG = 8
 
 /** Highlights the row of the layer in which the current step happens. */
-function ActiveLayerBand({ layer, plan }: { layer: WholeStackLayer; plan: WholeStackLayout }) {
+function ActiveLayerBand({ layer, plan }: { layer: CombinedSystemsLayer; plan: CombinedSystemsLayout }) {
   const { head, y, height, street } = plan.rows[layer]
   // Messages travel at y = `street`, halfway between the bottom of the cells (`y + height`) and the bottom of the row.
   // Solving for the bottom of the row gives this formula.
@@ -67,7 +67,7 @@ export function StackMachineColumns(props: StackFigureProps) {
         )
       })}
       {plan.masterPlacement === 'above' &&
-        WHOLE_STACK_LAYERS.map((layer) => (
+        COMBINED_SYSTEMS_LAYERS.map((layer) => (
           <rect
             key={layer}
             className={styles.strip}
@@ -80,7 +80,7 @@ export function StackMachineColumns(props: StackFigureProps) {
       {active.layer && <ActiveLayerBand layer={active.layer} plan={plan} />}
       <BlockReadArrow {...props} />
       {machines.flatMap((machine) =>
-        WHOLE_STACK_LAYERS.map((layer) => {
+        COMBINED_SYSTEMS_LAYERS.map((layer) => {
           const Cell = CELLS[layer]
           const cell = machineCellRect(plan, layer, machine.name)
           const node = nodeOfLayerOnMachine(layer, machine.name)
@@ -113,13 +113,15 @@ function BlockReadArrow(props: StackFigureProps) {
   const { currentTask, machines } = props.picture
   const machine = machines.find(({ name }) => name === currentTask?.machine)
   if (!machine?.isUp || currentTask?.block === undefined || plan.masterPlacement !== 'beside') return null
-  const inRow = (layer: WholeStackLayer) => ({
+  const inRow = (layer: CombinedSystemsLayer) => ({
     ...props,
     machine,
     cell: machineCellRect(plan, layer, machine.name),
   })
-  const block = blockTileRects(inRow('hdfs'))[machine.blocks.indexOf(currentTask.block)]
-  const task = taskTileRects(inRow('mapreduce'))[machine.tasks.findLastIndex((task) => task.task === currentTask.task)]
+  const block = layOutBlockTiles(inRow('hdfs'))[machine.blocks.indexOf(currentTask.block)]
+  const task = layOutTaskTiles(inRow('mapreduce'))[
+    machine.tasks.findLastIndex((task) => task.task === currentTask.task)
+  ]
   if (block === undefined || task === undefined) return null
   const { cell } = inRow('mesos')
   const [from, through, to] = [block, cell, task].map((rect) => rectCenter(rect).x)

@@ -1,8 +1,8 @@
-import { WHOLE_STACK_LAYERS, type WholeStackLayer } from '../../../protocols/stack/layers.ts'
+import { COMBINED_SYSTEMS_LAYERS, type CombinedSystemsLayer } from '../../../protocols/stack/layers.ts'
 import { ringIdOfMachineOrWord } from '../../../protocols/stack/parts.ts'
 import { truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
 import { rectCenter } from '../../../scene/graphics/geometry.ts'
-import { GAP_BESIDE_MACHINE_COLUMNS, type WholeStackLayout } from '../layout/stackLayout.ts'
+import { type CombinedSystemsLayout, GAP_BESIDE_MACHINE_COLUMNS } from '../layout/stackLayout.ts'
 import { getCrashEffectsOnLayers } from '../model/crashEffects.ts'
 import type { KeyValueStoreRequest } from '../model/currentActivity.ts'
 import { MASTER_NODE_BY_LAYER } from '../model/layerNodes.ts'
@@ -10,7 +10,7 @@ import { formatKeyValueStoreCall, formatKeyValueStoreResult } from '../model/sta
 import styles from './figure.module.css'
 import type { StackFigureProps } from './LayerCells.tsx'
 
-const LAYER_PURPOSES: Readonly<Record<WholeStackLayer, string>> = {
+const LAYER_PURPOSES: Readonly<Record<CombinedSystemsLayer, string>> = {
   mapreduce: 'runs the job',
   mesos: 'offers resources',
   hdfs: 'stores the files',
@@ -28,7 +28,7 @@ export function StackMastersAndClients({ picture, plan, chosen }: StackFigurePro
   const isBeside = plan.masterPlacement === 'beside'
   return (
     <>
-      {WHOLE_STACK_LAYERS.map((layer, i) => {
+      {COMBINED_SYSTEMS_LAYERS.map((layer, i) => {
         const { head, height, nodeBoxes } = plan.rows[layer]
         const { isUndetected, detectionStep, when } = effects[i] ?? {}
         return (
@@ -72,7 +72,7 @@ export function StackMastersAndClients({ picture, plan, chosen }: StackFigurePro
   )
 }
 
-function RequestSummary({ request, plan }: { request: KeyValueStoreRequest; plan: WholeStackLayout }) {
+function RequestSummary({ request, plan }: { request: KeyValueStoreRequest; plan: CombinedSystemsLayout }) {
   const { masterPlacement, right, width } = plan
   const { chord, quorum } = plan.rows
   const word = truncateTextToWidth(request.word, 46, 13)

@@ -1,7 +1,7 @@
 import { ZoomIn } from 'lucide-react'
 import { use, useMemo } from 'react'
-import { WHOLE_STACK_LAYERS } from '../../../protocols/stack/layers.ts'
-import { nodesOnMachine } from '../../../protocols/stack/parts.ts'
+import { COMBINED_SYSTEMS_LAYERS } from '../../../protocols/stack/layers.ts'
+import { nodeAddressesOnMachine } from '../../../protocols/stack/parts.ts'
 import { convertMessagesToScreenPixels } from '../../../scene/graphics/messagePlacement.ts'
 import { ComparedRunLetterContext } from '../../../store/compareSide.ts'
 import { isEmbedded } from '../../../store/embedded.ts'
@@ -10,17 +10,17 @@ import { type FigureSizingRule, useSpaceAvailableToFigure } from '../../../ui/st
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
 import { DataTable, TableView } from '../../../ui/stage/TableView.tsx'
 import { useStage } from '../../../ui/stage/useStage.ts'
-import { layOutWholeStackMessages, STACK_MESSAGE_LABEL_SCALE } from '../layout/messages.ts'
-import type { WholeStackLayout } from '../layout/stackLayout.ts'
-import { layOutWholeStack } from '../layout/stackLayout.ts'
+import { layOutCombinedSystemsMessages, STACK_MESSAGE_LABEL_SCALE } from '../layout/messages.ts'
+import type { CombinedSystemsLayout } from '../layout/stackLayout.ts'
+import { layOutCombinedSystems } from '../layout/stackLayout.ts'
 import { findMaxTasksAndBlocksPerMachine } from '../layout/tiles.ts'
 import { getCrashEffectsOnLayers } from '../model/crashEffects.ts'
 import { findMachineOfNode, STACK_LAYER_TITLES } from '../model/layerNodes.ts'
-import type { WholeStackViewModel } from '../model/stackViewModel.ts'
-import { describeLayerOnMachine, describeLayerStatuses } from '../model/statusText.ts'
+import type { CombinedSystemsViewModel } from '../model/stackViewModel.ts'
+import { describeLayerOnMachine, describeStatusOfEachLayer } from '../model/statusText.ts'
 import { useStackViewModel } from '../model/useStackViewModel.ts'
 import { buildStackNodeMenu } from '../nodeActions.ts'
-import { useWholeStackRun } from '../typedRun.ts'
+import { useCombinedSystemsRun } from '../typedRun.ts'
 import { STACK_VIEW_TOGGLES } from '../viewOptions.ts'
 import { openLayerInLab } from '../zoom/openLayerInLab.ts'
 import styles from './figure.module.css'
@@ -43,7 +43,7 @@ const SIZING: FigureSizingRule = ({ presenting, isPhone, margin }) => ({
 /** Draws the machines as columns and the layers as rows. */
 export function StackStage() {
   const model = useStackViewModel()
-  const { recording, length } = useWholeStackRun() ?? {}
+  const { recording, length } = useCombinedSystemsRun() ?? {}
   const capacity = useMemo(
     () => findMaxTasksAndBlocksPerMachine(recording?.steps.slice(0, length) ?? []),
     [recording, length],
@@ -54,13 +54,15 @@ export function StackStage() {
   const { zoom, origin, width, height, transform } = space
   if (model === undefined) return null
   const { config, frame, machines } = model
-  const layout = layOutWholeStack(config, width, height)
+  const layout = layOutCombinedSystems(config, width, height)
   const figure = { picture: model, plan: layout, extent: capacity, chosen }
   return (
     <StageFigure
       label={`${machines.length} machines as columns, five layers as rows`}
       stage={stage}
-      ids={[...new Set([...machines.flatMap(({ name }) => nodesOnMachine(name).reverse()), ...frame.addresses])]}
+      ids={[
+        ...new Set([...machines.flatMap(({ name }) => nodeAddressesOnMachine(name).reverse()), ...frame.addresses]),
+      ]}
       menuTitle={(node) => findMachineOfNode(node, config) ?? String(node)}
       menuOf={(node) => buildStackNodeMenu(node, model)}
       staticShapes={
@@ -69,7 +71,11 @@ export function StackStage() {
           <StackMastersAndClients {...figure} />
         </g>
       }
-      messages={convertMessagesToScreenPixels(layOutWholeStackMessages(model, layout, toggles.upkeep), zoom, origin)}
+      messages={convertMessagesToScreenPixels(
+        layOutCombinedSystemsMessages(model, layout, toggles.upkeep),
+        zoom,
+        origin,
+      )}
       zoom={zoom * STACK_MESSAGE_LABEL_SCALE}
       tableView={<StackTables model={model} />}
       actions={<StackActionBar model={model} />}
@@ -87,11 +93,11 @@ function StackLayerTitles({
   plan: { rows, masterPlacement },
   space: { origin: corner, zoom },
 }: {
-  plan: WholeStackLayout
+  plan: CombinedSystemsLayout
   space: SpaceAvailableToFigure
 }) {
   const isClickable = use(ComparedRunLetterContext) === undefined && !isEmbedded
-  return WHOLE_STACK_LAYERS.map((layer) => {
+  return COMBINED_SYSTEMS_LAYERS.map((layer) => {
     const { head, height } = rows[layer]
     const top = head + { none: height / 2 - 12, above: -1, beside: height < 46 ? -1 : 2 }[masterPlacement]
     const style = {
@@ -124,16 +130,16 @@ function StackLayerTitles({
 }
 
 /** The table view of the stack figure. */
-function StackTables({ model }: { model: WholeStackViewModel }) {
-  const lines = describeLayerStatuses(model)
+function StackTables({ model }: { model: CombinedSystemsViewModel }) {
+  const lines = describeStatusOfEachLayer(model)
   return (
     <TableView>
       <DataTable
         caption="Machines"
-        titles={['Machine', ...WHOLE_STACK_LAYERS.map((layer) => STACK_LAYER_TITLES[layer])]}
+        titles={['Machine', ...COMBINED_SYSTEMS_LAYERS.map((layer) => STACK_LAYER_TITLES[layer])]}
         rows={model.machines.map((machine) => [
           machine.isUp ? machine.name : `${machine.name} (crashed)`,
-          ...WHOLE_STACK_LAYERS.map((layer) => describeLayerOnMachine(layer, machine)),
+          ...COMBINED_SYSTEMS_LAYERS.map((layer) => describeLayerOnMachine(layer, machine)),
         ])}
       />
       {model.failure && (
@@ -156,7 +162,7 @@ function StackTables({ model }: { model: WholeStackViewModel }) {
       <DataTable
         caption="Layers"
         titles={['Layer', 'Status']}
-        rows={WHOLE_STACK_LAYERS.map((layer) => [STACK_LAYER_TITLES[layer], lines[layer].join(', ')])}
+        rows={COMBINED_SYSTEMS_LAYERS.map((layer) => [STACK_LAYER_TITLES[layer], lines[layer].join(', ')])}
       />
     </TableView>
   )

@@ -1,23 +1,23 @@
 import type { SubprotocolEnvelope } from '../../../engine/compose/protocolPart.ts'
 import type { Address } from '../../../engine/kernel/role.ts'
 import { isRoutineStep } from '../../../engine/record/step.ts'
-import { narratedWholeStackProtocol } from '../../../narration/stack/protocol.ts'
+import { narratedCombinedSystemsProtocol } from '../../../narration/stack/protocol.ts'
 import { interpolatePoints, type Point, rectCenter, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
 import {
-  joinTraveledAndRemainingPath,
   type MessageDrawingModel,
   type MessageWithCandidatePositions,
   placeMessages,
+  positionAtJoinOfPolylines,
 } from '../../../scene/graphics/messagePlacement.ts'
 import { polylineLength, type RoundedPolyline } from '../../../scene/graphics/travelPath.ts'
 import { messagesByImportance } from '../../../scene/visibleMessages.ts'
 import { findMachineOfNode, layerOfNode, MASTER_NODE_BY_LAYER } from '../model/layerNodes.ts'
-import type { WholeStackViewModel } from '../model/stackViewModel.ts'
+import type { CombinedSystemsViewModel } from '../model/stackViewModel.ts'
 import {
+  type CombinedSystemsLayout,
   GAP_BESIDE_MACHINE_COLUMNS,
   type LayerRowLayout,
   machineCellRect,
-  type WholeStackLayout,
 } from './stackLayout.ts'
 
 /** Shrinks message labels from their normal 15 px font to the figure's 13 px, so that they fit between two rows. */
@@ -31,8 +31,8 @@ const OVERHANG = 38
  * a box above or below that line, it is shifted sideways by `offsetX`. This keeps outgoing and incoming messages apart.
  */
 function connectorPath(
-  { config }: WholeStackViewModel,
-  layout: WholeStackLayout,
+  { config }: CombinedSystemsViewModel,
+  layout: CombinedSystemsLayout,
   node: Address,
   row: LayerRowLayout,
   messageY: number,
@@ -70,9 +70,9 @@ function* coordinatesAround(middle: number, reach: number): Generator<number> {
 }
 
 /** Lays out the messages in flight, with the most important message last. */
-export function layOutWholeStackMessages(
-  model: WholeStackViewModel,
-  layout: WholeStackLayout,
+export function layOutCombinedSystemsMessages(
+  model: CombinedSystemsViewModel,
+  layout: CombinedSystemsLayout,
   showsHeartbeats: boolean,
 ): MessageDrawingModel<RoundedPolyline>[] {
   const { frame } = model
@@ -98,9 +98,9 @@ export function layOutWholeStackMessages(
         const xs = isDot
           ? [0.7, 0.5, 0.3].map((t) => interpolatePoints(start, end, t).x)
           : coordinatesAround((start.x + end.x) / 2, reach)
-        for (const x of xs) yield joinTraveledAndRemainingPath([...out, { x, y: start.y }], into)
+        for (const x of xs) yield positionAtJoinOfPolylines([...out, { x, y: start.y }], into)
       }
-      const label = narratedWholeStackProtocol.label(record.message as SubprotocolEnvelope)
+      const label = narratedCombinedSystemsProtocol.label(record.message as SubprotocolEnvelope)
       // Mark the end of the horizontal line as an obstacle, so that labels do not cover the arrowhead.
       return [{ record, look, small, label, candidates, obstacles: [rectCenteredAt(end, 18)] }]
     },

@@ -1,6 +1,6 @@
 import type { Address } from '../../../engine/kernel/role.ts'
-import type { WholeStackConfig } from '../../../protocols/stack/config.ts'
-import { WHOLE_STACK_LAYERS, type WholeStackLayer } from '../../../protocols/stack/layers.ts'
+import type { CombinedSystemsConfig } from '../../../protocols/stack/config.ts'
+import { COMBINED_SYSTEMS_LAYERS, type CombinedSystemsLayer } from '../../../protocols/stack/layers.ts'
 import { machineNamesInConfig } from '../../../protocols/stack/parts.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import { clamp, type PixelRect } from '../../../scene/graphics/geometry.ts'
@@ -11,7 +11,7 @@ interface StackNodeBox extends PixelRect {
 }
 
 export interface LayerRowLayout {
-  readonly layer: WholeStackLayer
+  readonly layer: CombinedSystemsLayer
   /** The y coordinate of the top of the row's title. */
   readonly head: number
   /** The y coordinate of the row's cells. */
@@ -22,7 +22,7 @@ export interface LayerRowLayout {
   readonly nodeBoxes: readonly StackNodeBox[]
 }
 
-export interface WholeStackLayout {
+export interface CombinedSystemsLayout {
   /**
    * The position of the masters and clients: to the left and right of their row, in a line above it, or hidden if
    * neither fits.
@@ -33,7 +33,7 @@ export interface WholeStackLayout {
   readonly left: number
   readonly right: number
   readonly columns: ReadonlyMap<string, PixelRect>
-  readonly rows: Readonly<Record<WholeStackLayer, LayerRowLayout>>
+  readonly rows: Readonly<Record<CombinedSystemsLayer, LayerRowLayout>>
 }
 
 const NODE_BOX_HEIGHT = 22
@@ -49,7 +49,11 @@ const SPACES = {
 /**
  * Lays out the machines as columns and the layers as rows. The layout does not depend on the step, so nothing moves.
  */
-export function layOutWholeStack(config: WholeStackConfig, width: number, availableHeight: number): WholeStackLayout {
+export function layOutCombinedSystems(
+  config: CombinedSystemsConfig,
+  width: number,
+  availableHeight: number,
+): CombinedSystemsLayout {
   const height = Math.min(availableHeight, 580)
   const names = machineNamesInConfig(config)
   const masterPlacement = height < 272 ? 'none' : width < 238 + 50 * names.length ? 'above' : 'beside'
@@ -58,11 +62,11 @@ export function layOutWholeStack(config: WholeStackConfig, width: number, availa
   const top = height > 420 ? 32 : 22
   const gap = (right - left) / names.length > 80 ? 8 : 3
   const pitch = (right - left + gap) / names.length
-  const defaultHeight = (height - top) / WHOLE_STACK_LAYERS.length - above - street
+  const defaultHeight = (height - top) / COMBINED_SYSTEMS_LAYERS.length - above - street
   // Move some height from the Chord row to the Mesos row, whose bars need it more.
   const spare = clamp(defaultHeight - 44, 0, 14)
   let next = top
-  const rows = WHOLE_STACK_LAYERS.map((layer): [WholeStackLayer, LayerRowLayout] => {
+  const rows = COMBINED_SYSTEMS_LAYERS.map((layer): [CombinedSystemsLayer, LayerRowLayout] => {
     const head = next
     const rowHeight = defaultHeight + (layer === 'mesos' ? spare : layer === 'chord' ? -spare : 0)
     next += above + rowHeight + street
@@ -77,7 +81,7 @@ export function layOutWholeStack(config: WholeStackConfig, width: number, availa
     left,
     right,
     columns: new Map(names.map((name, i) => [name, { x: left + i * pitch, y: 0, width: pitch - gap, height }])),
-    rows: Object.fromEntries(rows) as Record<WholeStackLayer, LayerRowLayout>,
+    rows: Object.fromEntries(rows) as Record<CombinedSystemsLayer, LayerRowLayout>,
   }
 }
 
@@ -115,8 +119,8 @@ function nodeBoxesAbove(
 }
 
 export function machineCellRect(
-  { columns, rows }: WholeStackLayout,
-  layer: WholeStackLayer,
+  { columns, rows }: CombinedSystemsLayout,
+  layer: CombinedSystemsLayer,
   machine: string,
 ): PixelRect {
   const { x, width } = columns.get(machine) as PixelRect

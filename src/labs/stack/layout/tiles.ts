@@ -1,5 +1,5 @@
 import type { Step } from '../../../engine/record/step.ts'
-import { integersBetween } from '../../../engine/text/collections.ts'
+import { inclusiveIntegerRange } from '../../../engine/text/collections.ts'
 import type { MapReduceWorkerState } from '../../../protocols/mapreduce/state.ts'
 import type { PixelRect } from '../../../scene/graphics/geometry.ts'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
@@ -27,7 +27,7 @@ const GAP = 2
  * ratio.
  */
 export function layOutCellTiles(cell: PixelRect, count: number, aspect: number): PixelRect[] {
-  const grids = integersBetween(1, count).map((across) => ({
+  const grids = inclusiveIntegerRange(1, count).map((across) => ({
     across,
     width: (cell.width + GAP) / across - GAP,
     height: Math.min(36, (cell.height + GAP) / Math.ceil(count / across) - GAP),

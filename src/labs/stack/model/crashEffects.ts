@@ -3,23 +3,23 @@ import { Frame } from '../../../engine/record/frame.ts'
 import type { Step } from '../../../engine/record/step.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { isJobRunning } from '../../../protocols/mapreduce/cluster.ts'
-import { formatShortList } from '../../../protocols/mesos/messages.ts'
+import { formatTruncatedNameList } from '../../../protocols/mesos/messages.ts'
 import {
+  COMBINED_SYSTEMS_LAYERS,
+  type CombinedSystemsLayer,
   getMapReduceClusterInStack,
   layerConsidersMachineAlive,
-  WHOLE_STACK_LAYERS,
-  type WholeStackLayer,
 } from '../../../protocols/stack/layers.ts'
 import { ringIdOfMachineOrWord } from '../../../protocols/stack/parts.ts'
-import { HEALTH_PROPERTY_NAME_BY_LAYER, wholeStackProperties } from '../../../protocols/stack/properties.ts'
+import { combinedSystemsProperties, HEALTH_PROPERTY_NAME_BY_LAYER } from '../../../protocols/stack/properties.ts'
 import { stepIfAtOrBeforeCursor } from './outages.ts'
-import { buildWholeStackViewModel, type WholeStackViewModel } from './stackViewModel.ts'
+import { buildCombinedSystemsViewModel, type CombinedSystemsViewModel } from './stackViewModel.ts'
 
-type Failure = NonNullable<WholeStackViewModel['failure']>
+type Failure = NonNullable<CombinedSystemsViewModel['failure']>
 
 /** The effect of a crash on one layer up to the current step. It uses no information from later steps. */
 export interface CrashEffectOnLayer {
-  readonly layer: WholeStackLayer
+  readonly layer: CombinedSystemsLayer
   readonly detectionStep: Step | undefined
   /** The time for which the layer has considered the crashed machine alive, in seconds. */
   readonly undetected_s: number
@@ -39,13 +39,13 @@ const secondsBetween = (died: Step, time_us: number) => (time_us - died.time_us)
 export const formatSecondsSince = (died: Step, time_us: number): string =>
   `${secondsBetween(died, time_us).toFixed(1)} s`
 
-export function getCrashEffectsOnLayers(model: WholeStackViewModel): CrashEffectOnLayer[] {
+export function getCrashEffectsOnLayers(model: CombinedSystemsViewModel): CrashEffectOnLayer[] {
   const { frame, failure } = model
   if (failure === undefined) return []
   const { crashStep, machine } = failure
   const back = stepIfAtOrBeforeCursor(failure.recoveryStep, frame.cursor)
   const [why, lost, repair] = [detectionReasons(model, failure), losses(model, failure), repairs(model, failure)]
-  return WHOLE_STACK_LAYERS.map((layer) => {
+  return COMBINED_SYSTEMS_LAYERS.map((layer) => {
     const step = stepIfAtOrBeforeCursor(failure.detectionSteps.get(layer), frame.cursor)
     const noticed = step === crashStep ? undefined : step
     const end = step ?? back
@@ -73,8 +73,8 @@ export function getCrashEffectsOnLayers(model: WholeStackViewModel): CrashEffect
  * Returns the first step, from `start` up to the cursor, at which the layer is healthy again. A layer is healthy if its
  * property in `HEALTH_PROPERTY_NAME_BY_LAYER` holds, such as "all blocks are replicated" for HDFS.
  */
-function findRecoveryStep({ recording, cursor }: Frame, layer: WholeStackLayer, start: number): Step | undefined {
-  const propertyIndex = wholeStackProperties.properties.findIndex(
+function findRecoveryStep({ recording, cursor }: Frame, layer: CombinedSystemsLayer, start: number): Step | undefined {
+  const propertyIndex = combinedSystemsProperties.properties.findIndex(
     ({ name }) => name === HEALTH_PROPERTY_NAME_BY_LAYER[layer],
   )
   const holds = (index: number) => recording.step(index)?.verdicts[propertyIndex]?.holds
@@ -83,9 +83,9 @@ function findRecoveryStep({ recording, cursor }: Frame, layer: WholeStackLayer, 
 }
 
 function detectionReasons(
-  { frame, config: { parts } }: WholeStackViewModel,
+  { frame, config: { parts } }: CombinedSystemsViewModel,
   { detectionSteps }: Failure,
-): Record<WholeStackLayer, string> {
+): Record<CombinedSystemsLayer, string> {
   const step = stepIfAtOrBeforeCursor(detectionSteps.get('mapreduce'), frame.cursor)
   const pings = `${parts.mapreduce.timeout_s} s`
   const waiting = isJobRunning(getMapReduceClusterInStack(frame))
@@ -106,9 +106,9 @@ function detectionReasons(
 }
 
 function losses(
-  { config: { machines } }: WholeStackViewModel,
+  { config: { machines } }: CombinedSystemsViewModel,
   { lost, world }: Failure,
-): Record<WholeStackLayer, string | false> {
+): Record<CombinedSystemsLayer, string | false> {
   const job = getMapReduceClusterInStack(world)
   const copies = sum(
     job.workers.filter(({ name, isUp }) => isUp || name === lost.name),
@@ -116,7 +116,8 @@ function losses(
   )
   return {
     mapreduce:
-      isJobRunning(job) && formatShortList(lost.tasks.filter(({ is }) => is === 'lost').map(({ task }) => task)),
+      isJobRunning(job) &&
+      formatTruncatedNameList(lost.tasks.filter(({ is }) => is === 'lost').map(({ task }) => task)),
     mesos: `${machines.cpus} of ${machines.count * machines.cpus} CPUs`,
     hdfs: lost.blocks.length > 0 && `${lost.blocks.length} of ${copies} replicas`,
     chord: `node ${ringIdOfMachineOrWord(lost.name)}`,
@@ -124,7 +125,10 @@ function losses(
   }
 }
 
-function repairs({ frame, config }: WholeStackViewModel, failure: Failure): Record<WholeStackLayer, string | false> {
+function repairs(
+  { frame, config }: CombinedSystemsViewModel,
+  failure: Failure,
+): Record<CombinedSystemsLayer, string | false> {
   const { machine, crashStep, detectionSteps, recoveryStep, world } = failure
   const tasksAt = (at: Frame) => {
     const { job } = getMapReduceClusterInStack(at).master
@@ -134,19 +138,23 @@ function repairs({ frame, config }: WholeStackViewModel, failure: Failure): Reco
   const restarted = tasksAt(frame).filter(({ attempts }, i) =>
     attempts.slice((then[i]?.attempts.length || 1) - 1, -1).some(({ worker }) => worker === machine),
   )
-  const hasRemovedMachine = (layer: WholeStackLayer) =>
+  const hasRemovedMachine = (layer: CombinedSystemsLayer) =>
     !stepIfAtOrBeforeCursor(recoveryStep, frame.cursor) &&
     stepIfAtOrBeforeCursor(detectionSteps.get(layer), frame.cursor) !== undefined
-  const copied = (layer: WholeStackLayer, kind: 'blocks' | 'words') => {
+  const copied = (layer: CombinedSystemsLayer, kind: 'blocks' | 'words') => {
     // Count new replicas only up to the step at which the layer recovered. Replicas that are created later repair the
     // damage of a different crash.
     const end = findRecoveryStep(frame, layer, crashStep.index + 1)
-    const { machines } = buildWholeStackViewModel(end ? new Frame(frame.recording, end.index) : frame, config, failure)
+    const { machines } = buildCombinedSystemsViewModel(
+      end ? new Frame(frame.recording, end.index) : frame,
+      config,
+      failure,
+    )
     const count = sum(machines, ({ inherited }) => inherited[kind].length)
     return count > 0 && `${count} re-replicated`
   }
   return {
-    mapreduce: restarted.length > 0 && `restarted ${formatShortList(restarted.map(({ id }) => id))}`,
+    mapreduce: restarted.length > 0 && `restarted ${formatTruncatedNameList(restarted.map(({ id }) => id))}`,
     mesos: hasRemovedMachine('mesos') && 'agent removed',
     hdfs: copied('hdfs', 'blocks'),
     chord: hasRemovedMachine('chord') && 'ring repaired',

@@ -8,7 +8,7 @@ import {
   type QuorumRequest,
 } from '../../../protocols/quorum/messages.ts'
 import { HADOOP_FRAMEWORK_NAME, STORE_CLIENT_ADDRESS } from '../../../protocols/stack/addresses.ts'
-import type { WholeStackConfig } from '../../../protocols/stack/config.ts'
+import type { CombinedSystemsConfig } from '../../../protocols/stack/config.ts'
 import {
   getMapReduceClusterInStack,
   getStoreClientState,
@@ -16,7 +16,7 @@ import {
   replicaMachinesForWord,
 } from '../../../protocols/stack/layers.ts'
 import { findMachineOfNode } from './layerNodes.ts'
-import { taskOfAttemptId } from './machineContents.ts'
+import { attemptIdToTaskId } from './machineContents.ts'
 
 /**
  * The MapReduce task that the current step is about, with the machine that runs it and the HDFS block that it reads.
@@ -28,7 +28,10 @@ export interface TaskWithMachineAndBlock {
   readonly block: string | undefined
 }
 
-export function findTaskOfCurrentStep(frame: Frame, config: WholeStackConfig): TaskWithMachineAndBlock | undefined {
+export function findTaskOfCurrentStep(
+  frame: Frame,
+  config: CombinedSystemsConfig,
+): TaskWithMachineAndBlock | undefined {
   const { last } = frame
   const body: { slot?: string; machine?: string; launch?: { framework: string; task: string } } = Object(
     Object(last?.input).body,
@@ -46,7 +49,7 @@ export function findTaskOfCurrentStep(frame: Frame, config: WholeStackConfig): T
   if (id === undefined || machine === undefined || Object(last?.input).kind === 'lost' || last?.kind === 'lost')
     return undefined
   const { master, namenode } = getMapReduceClusterInStack(frame)
-  const task = taskOfAttemptId(id)
+  const task = attemptIdToTaskId(id)
   const split = master.job?.maps.find((map) => map.id === task)?.split
   return {
     task,
@@ -72,7 +75,7 @@ export interface KeyValueStoreRequest {
 
 export function currentKeyValueStoreRequest(
   frame: Frame,
-  { parts: { quorum } }: WholeStackConfig,
+  { parts: { quorum } }: CombinedSystemsConfig,
 ): KeyValueStoreRequest | undefined {
   const { errands, lookupTimer, operations } = getStoreClientState(frame)
   const [errand] = errands

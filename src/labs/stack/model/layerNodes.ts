@@ -10,11 +10,11 @@ import {
   STORE_CLIENT_ADDRESS,
   SUBPROTOCOLS_BY_NAME,
 } from '../../../protocols/stack/addresses.ts'
-import type { WholeStackConfig } from '../../../protocols/stack/config.ts'
-import type { WholeStackLayer } from '../../../protocols/stack/layers.ts'
-import { machineNamesInConfig, nodesOnMachine, ringIdOfMachineOrWord } from '../../../protocols/stack/parts.ts'
+import type { CombinedSystemsConfig } from '../../../protocols/stack/config.ts'
+import type { CombinedSystemsLayer } from '../../../protocols/stack/layers.ts'
+import { machineNamesInConfig, nodeAddressesOnMachine, ringIdOfMachineOrWord } from '../../../protocols/stack/parts.ts'
 
-export const STACK_LAYER_TITLES: Readonly<Record<WholeStackLayer, string>> = {
+export const STACK_LAYER_TITLES: Readonly<Record<CombinedSystemsLayer, string>> = {
   mapreduce: 'MapReduce',
   mesos: 'Mesos',
   hdfs: 'HDFS',
@@ -22,13 +22,13 @@ export const STACK_LAYER_TITLES: Readonly<Record<WholeStackLayer, string>> = {
   quorum: 'Quorum',
 }
 
-export const MASTER_NODE_BY_LAYER: Readonly<Partial<Record<WholeStackLayer, Address>>> = {
+export const MASTER_NODE_BY_LAYER: Readonly<Partial<Record<CombinedSystemsLayer, Address>>> = {
   mapreduce: MAPREDUCE_SUBPROTOCOL.toGlobal(MAPREDUCE_MASTER),
   mesos: MESOS_SUBPROTOCOL.toGlobal(MAPREDUCE_MASTER),
   hdfs: NAMENODE,
 }
 
-export function clientsOfLayer(layer: WholeStackLayer, { parts }: WholeStackConfig): string[] {
+export function clientsOfLayer(layer: CombinedSystemsLayer, { parts }: CombinedSystemsConfig): string[] {
   const frameworks = [HADOOP_FRAMEWORK_NAME, ...parts.mesos.frameworks.map(({ name }) => name)]
   return {
     mapreduce: [MAPREDUCE_CLIENT],
@@ -39,12 +39,16 @@ export function clientsOfLayer(layer: WholeStackLayer, { parts }: WholeStackConf
   }[layer]
 }
 
-export const findMachineOfNode = (node: Address | null | undefined, config: WholeStackConfig): string | undefined =>
-  machineNamesInConfig(config).find((name) => nodesOnMachine(name).some((item) => item === node))
+export const findMachineOfNode = (
+  node: Address | null | undefined,
+  config: CombinedSystemsConfig,
+): string | undefined =>
+  machineNamesInConfig(config).find((name) => nodeAddressesOnMachine(name).some((item) => item === node))
 
-export const subprotocolOfLayer = (layer: WholeStackLayer): SubprotocolName => (layer === 'hdfs' ? 'mapreduce' : layer)
+export const subprotocolOfLayer = (layer: CombinedSystemsLayer): SubprotocolName =>
+  layer === 'hdfs' ? 'mapreduce' : layer
 
-export function nodeOfLayerOnMachine(layer: WholeStackLayer, machine: string): Address {
+export function nodeOfLayerOnMachine(layer: CombinedSystemsLayer, machine: string): Address {
   return layer === 'chord'
     ? ringIdOfMachineOrWord(machine)
     : SUBPROTOCOLS_BY_NAME[subprotocolOfLayer(layer)].toGlobal(machine)
@@ -76,7 +80,7 @@ const HDFS_EVENT_KINDS = new Set<(HdfsMessage | HdfsTimer)['kind']>([
  * Returns the layer that a node belongs to. Workers and the client belong to both MapReduce and HDFS. For them, the
  * layer depends on `input`, the message or timer that they are handling.
  */
-export function layerOfNode(node: Address, input?: unknown): WholeStackLayer {
+export function layerOfNode(node: Address, input?: unknown): CombinedSystemsLayer {
   if (typeof node === 'number') return 'chord'
   if (QUORUM_SUBPROTOCOL.toLocal(node) !== undefined) return 'quorum'
   if (MAPREDUCE_SUBPROTOCOL.toLocal(node) === undefined) return 'mesos'

@@ -3,7 +3,7 @@ import type { ChordState } from '../../../protocols/chord/messages.ts'
 import type { NamenodeState } from '../../../protocols/hdfs/state.ts'
 import { MAPREDUCE_MASTER, type MapReduceWorkerState, NAMENODE } from '../../../protocols/mapreduce/state.ts'
 import type { Resources } from '../../../protocols/mesos/resources.ts'
-import type { AgentState, AgentTask, MesosMasterState } from '../../../protocols/mesos/state.ts'
+import type { AgentState, MesosMasterState, TaskRunningOnAgent } from '../../../protocols/mesos/state.ts'
 import { MAPREDUCE_SUBPROTOCOL, MESOS_SUBPROTOCOL } from '../../../protocols/stack/addresses.ts'
 import { getStoreReplicaOnMachine, isMachineUp } from '../../../protocols/stack/layers.ts'
 import { ringIdOfMachineOrWord } from '../../../protocols/stack/parts.ts'
@@ -23,7 +23,7 @@ export interface LayerDataOnMachine {
   readonly name: string
   readonly isUp: boolean
   readonly tasks: readonly StackTaskAttempt[]
-  readonly mesosTasks: readonly AgentTask[]
+  readonly mesosTasks: readonly TaskRunningOnAgent[]
   readonly offered: Resources
   readonly blocks: readonly string[]
   /** The blocks that the namenode has scheduled to be copied to this machine. */
@@ -33,7 +33,7 @@ export interface LayerDataOnMachine {
 }
 
 /** Returns the task that an attempt or a Mesos task belongs to. */
-export const taskOfAttemptId = (id: string): string => id.replace(/\.\d+$/, '')
+export const attemptIdToTaskId = (id: string): string => id.replace(/\.\d+$/, '')
 
 export function collectLayerDataOnMachine(world: World, name: string): LayerDataOnMachine {
   const { maps, reduces, blocks } = world.state(MAPREDUCE_SUBPROTOCOL.toGlobal(name)) as MapReduceWorkerState
@@ -50,7 +50,7 @@ export function collectLayerDataOnMachine(world: World, name: string): LayerData
       const isLost = !isUp || phase === 'failed' || phase === 'killed'
       return {
         id,
-        task: taskOfAttemptId(id),
+        task: attemptIdToTaskId(id),
         is: isDone ? 'done' : isLost ? 'lost' : attempt > 0 ? 'again' : 'running',
       }
     }),

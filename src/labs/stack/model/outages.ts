@@ -2,9 +2,9 @@ import type { Recording } from '../../../engine/record/recording.ts'
 import type { Step } from '../../../engine/record/step.ts'
 import { isMachineName, MAPREDUCE_SUBPROTOCOL } from '../../../protocols/stack/addresses.ts'
 import {
+  COMBINED_SYSTEMS_LAYERS,
+  type CombinedSystemsLayer,
   layerConsidersMachineAlive,
-  WHOLE_STACK_LAYERS,
-  type WholeStackLayer,
 } from '../../../protocols/stack/layers.ts'
 import { createRecordingScanner } from '../../mapreduce/recordingScans.ts'
 import { layerOfNode, MASTER_NODE_BY_LAYER } from './layerNodes.ts'
@@ -19,7 +19,7 @@ export interface MachineOutage {
    * node again because of outdated information, and then detect the crash a second time. In that case, the later step
    * is stored.
    */
-  readonly detectionSteps: Map<WholeStackLayer, Step>
+  readonly detectionSteps: Map<CombinedSystemsLayer, Step>
 }
 
 const scanOutages = createRecordingScanner<unknown, MachineOutage[]>(
@@ -44,9 +44,9 @@ function updateDetection(
   recording: Recording,
 ): void {
   const { node, before, after, index } = step
-  const mayLearn = (layer: WholeStackLayer) =>
+  const mayLearn = (layer: CombinedSystemsLayer) =>
     node !== null && before !== after && (MASTER_NODE_BY_LAYER[layer] ?? node) === node && layerOfNode(node) === layer
-  for (const layer of step === crashStep ? WHOLE_STACK_LAYERS : WHOLE_STACK_LAYERS.filter(mayLearn))
+  for (const layer of step === crashStep ? COMBINED_SYSTEMS_LAYERS : COMBINED_SYSTEMS_LAYERS.filter(mayLearn))
     if (layerConsidersMachineAlive(recording.frame(index), layer, machine)) detectionSteps.delete(layer)
     else if (!detectionSteps.has(layer)) detectionSteps.set(layer, step)
 }
@@ -57,7 +57,7 @@ export const stepIfAtOrBeforeCursor = (step: Step | undefined, cursor: number): 
 
 export const isOutageUndetected = (
   { crashStep, recoveryStep, detectionSteps }: MachineOutage,
-  layer: WholeStackLayer,
+  layer: CombinedSystemsLayer,
   cursor: number,
 ): boolean =>
   crashStep.index <= cursor &&

@@ -1,6 +1,6 @@
 import { Frame } from '../../../engine/record/frame.ts'
-import type { WholeStackConfig } from '../../../protocols/stack/config.ts'
-import type { WholeStackLayer } from '../../../protocols/stack/layers.ts'
+import type { CombinedSystemsConfig } from '../../../protocols/stack/config.ts'
+import type { CombinedSystemsLayer } from '../../../protocols/stack/layers.ts'
 import { machineNamesInConfig } from '../../../protocols/stack/parts.ts'
 import {
   currentKeyValueStoreRequest,
@@ -19,12 +19,12 @@ export interface StackMachineViewModel extends LayerDataOnMachine {
   readonly inherited: { readonly blocks: readonly string[]; readonly words: readonly string[] }
 }
 
-export interface WholeStackViewModel {
+export interface CombinedSystemsViewModel {
   readonly frame: Frame
-  readonly config: WholeStackConfig
+  readonly config: CombinedSystemsConfig
   readonly machines: readonly StackMachineViewModel[]
   /** The layer and machine on which the last step happened. */
-  readonly active: { readonly layer: WholeStackLayer | undefined; readonly machine: string | undefined }
+  readonly active: { readonly layer: CombinedSystemsLayer | undefined; readonly machine: string | undefined }
   readonly currentTask: TaskWithMachineAndBlock | undefined
   readonly request: KeyValueStoreRequest | undefined
   /**
@@ -34,11 +34,11 @@ export interface WholeStackViewModel {
   readonly failure: (MachineOutage & { readonly world: Frame; readonly lost: LayerDataOnMachine }) | undefined
 }
 
-export function buildWholeStackViewModel(
+export function buildCombinedSystemsViewModel(
   frame: Frame,
-  config: WholeStackConfig,
+  config: CombinedSystemsConfig,
   outage?: MachineOutage,
-): WholeStackViewModel {
+): CombinedSystemsViewModel {
   const { recording, cursor, last } = frame
   const previous = new Frame(recording, Math.max(0, cursor - 1))
   const world = new Frame(recording, outage?.crashStep.index ?? 0)

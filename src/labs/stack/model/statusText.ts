@@ -1,15 +1,15 @@
 import { sum } from 'd3-array'
 import { formatCount } from '../../../engine/text/plural.ts'
-import { formatShortList } from '../../../protocols/mesos/messages.ts'
+import { formatTruncatedNameList } from '../../../protocols/mesos/messages.ts'
 import {
+  type CombinedSystemsLayer,
   getMapReduceClusterInStack,
-  type WholeStackLayer,
   wordCountsWrittenToStore,
 } from '../../../protocols/stack/layers.ts'
 import { ringIdOfMachineOrWord } from '../../../protocols/stack/parts.ts'
 import type { KeyValueStoreRequest } from './currentActivity.ts'
 import type { LayerDataOnMachine } from './machineContents.ts'
-import type { WholeStackViewModel } from './stackViewModel.ts'
+import type { CombinedSystemsViewModel } from './stackViewModel.ts'
 
 export const roundedSumBy = <T>(items: readonly T[], amount: (one: T) => number): number =>
   Number(sum(items, amount).toFixed(3))
@@ -20,7 +20,7 @@ export const formatKeyValueStoreResult = ({ answer, responders, need }: KeyValue
 
 /** Describes the data that one layer has on a machine. */
 export function describeLayerOnMachine(
-  layer: WholeStackLayer,
+  layer: CombinedSystemsLayer,
   { name, tasks, mesosTasks, offered, blocks, incomingBlocks, ring, words }: LayerDataOnMachine,
 ): string {
   const items = {
@@ -46,7 +46,9 @@ type Lines = readonly [first: string, second: string]
  * Returns two lines of status text for each layer. If the current step is about a task, the lines for MapReduce, Mesos
  * and HDFS describe that task.
  */
-export function describeLayerStatuses(model: WholeStackViewModel): Readonly<Record<WholeStackLayer, Lines>> {
+export function describeStatusOfEachLayer(
+  model: CombinedSystemsViewModel,
+): Readonly<Record<CombinedSystemsLayer, Lines>> {
   const { frame, config, machines, request } = model
   const { master, client } = getMapReduceClusterInStack(frame)
   const { job } = master
@@ -68,7 +70,7 @@ export function describeLayerStatuses(model: WholeStackViewModel): Readonly<Reco
         ],
     mesos: [
       `${roundedSumBy(mesosTasks, ({ cpus }) => cpus)} of ${live.length * config.machines.cpus} CPUs in use`,
-      `open offers: ${formatShortList(live.filter(({ offered }) => offered.cpus > 0).map(({ name }) => name)) || 'none'}`,
+      `open offers: ${formatTruncatedNameList(live.filter(({ offered }) => offered.cpus > 0).map(({ name }) => name)) || 'none'}`,
     ],
     hdfs: [formatCount(new Set(copies).size, 'block'), `${formatCount(copies.length, 'replica')} on live machines`],
     chord: request
@@ -89,7 +91,10 @@ export function describeLayerStatuses(model: WholeStackViewModel): Readonly<Reco
   }
 }
 
-function describeCurrentTask({ currentTask, machines }: WholeStackViewModel): Partial<Record<WholeStackLayer, Lines>> {
+function describeCurrentTask({
+  currentTask,
+  machines,
+}: CombinedSystemsViewModel): Partial<Record<CombinedSystemsLayer, Lines>> {
   if (currentTask === undefined) return {}
   const { task, machine, block } = currentTask
   const own = machines.find(({ name }) => name === machine) as LayerDataOnMachine

@@ -1,22 +1,22 @@
 import { useMemo } from 'react'
 import { useView } from '../../../store/view.ts'
-import { useWholeStackRun } from '../typedRun.ts'
+import { useCombinedSystemsRun } from '../typedRun.ts'
 import { findMachineOfNode } from './layerNodes.ts'
 import { machineOutagesOf } from './outages.ts'
-import { buildWholeStackViewModel, type WholeStackViewModel } from './stackViewModel.ts'
+import { buildCombinedSystemsViewModel, type CombinedSystemsViewModel } from './stackViewModel.ts'
 
 /**
  * Returns the view model of the current frame. If several machines have crashed, it describes the crash of the selected
  * machine, or else the latest crash.
  */
-export function useStackViewModel(): WholeStackViewModel | undefined {
-  const { frame, scenario, recording } = useWholeStackRun() ?? {}
+export function useStackViewModel(): CombinedSystemsViewModel | undefined {
+  const { frame, scenario, recording } = useCombinedSystemsRun() ?? {}
   const chosen = useView((view) => view.selected)
   return useMemo(() => {
     if (!scenario || !frame || !recording) return undefined
     const { config } = scenario
     const past = machineOutagesOf(recording).filter(({ crashStep }) => crashStep.index <= frame.cursor)
     const outage = past.findLast(({ machine }) => machine === findMachineOfNode(chosen, config)) ?? past.at(-1)
-    return buildWholeStackViewModel(frame, config, outage)
+    return buildCombinedSystemsViewModel(frame, config, outage)
   }, [frame, scenario, recording, chosen])
 }

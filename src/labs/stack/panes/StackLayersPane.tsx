@@ -1,12 +1,12 @@
-import { WHOLE_STACK_LAYERS } from '../../../protocols/stack/layers.ts'
+import { COMBINED_SYSTEMS_LAYERS } from '../../../protocols/stack/layers.ts'
 import { usePlayer } from '../../../store/player/player.ts'
 import { useView } from '../../../store/view.ts'
 import { useStepNumberFormatter } from '../../../ui/hooks/useStepNumberFormatter.ts'
 import { type CrashEffectOnLayer, formatSecondsSince, getCrashEffectsOnLayers } from '../model/crashEffects.ts'
 import { STACK_LAYER_TITLES } from '../model/layerNodes.ts'
 import { stepIfAtOrBeforeCursor } from '../model/outages.ts'
-import type { WholeStackViewModel } from '../model/stackViewModel.ts'
-import { describeLayerStatuses } from '../model/statusText.ts'
+import type { CombinedSystemsViewModel } from '../model/stackViewModel.ts'
+import { describeStatusOfEachLayer } from '../model/statusText.ts'
 import { useStackViewModel } from '../model/useStackViewModel.ts'
 import styles from './panes.module.css'
 import { StackStatePane } from './StackStatePane.tsx'
@@ -56,9 +56,9 @@ export function StackLayersPane() {
   )
 }
 
-function LayerStatusRows({ model }: { model: WholeStackViewModel }) {
-  const lines = describeLayerStatuses(model)
-  return WHOLE_STACK_LAYERS.map((layer) => (
+function LayerStatusRows({ model }: { model: CombinedSystemsViewModel }) {
+  const lines = describeStatusOfEachLayer(model)
+  return COMBINED_SYSTEMS_LAYERS.map((layer) => (
     <tr key={layer} className={styles.status} aria-current={layer === model.active.layer}>
       <th scope="row">{STACK_LAYER_TITLES[layer]}</th>
       <td>

@@ -3,14 +3,14 @@ import { LabeledSelect } from '../../../ui/controls/LabeledSelect.tsx'
 import { NumberStepper } from '../../../ui/controls/NumberStepper.tsx'
 import { SeedStepper } from '../../../ui/controls/SeedStepper.tsx'
 import { minMachineCount, withMachineCount, withSubprotocolConfig } from '../edits.ts'
-import { editWholeStackScenario, useWholeStackScenario } from '../typedRun.ts'
+import { editCombinedSystemsScenario, useCombinedSystemsScenario } from '../typedRun.ts'
 
 const setting = (label: string, part: SubprotocolName, field: string) => (value: number | string) =>
-  editWholeStackScenario(`“${label}”`, (old) => withSubprotocolConfig(old, part, { [field]: Number(value) }))
+  editCombinedSystemsScenario(`“${label}”`, (old) => withSubprotocolConfig(old, part, { [field]: Number(value) }))
 
 /** Form fields for the stack's parameters. A change reruns the scenario immediately. */
 export function StackParameters() {
-  const scenario = useWholeStackScenario()
+  const scenario = useCombinedSystemsScenario()
   if (scenario === undefined) return null
   const { machines, parts } = scenario.config
   const { count } = machines
@@ -42,7 +42,7 @@ export function StackParameters() {
         value={count}
         min={minMachineCount(scenario)}
         max={8}
-        onChange={(to) => editWholeStackScenario('machines', (old) => withMachineCount(old, to))}
+        onChange={(to) => editCombinedSystemsScenario('machines', (old) => withMachineCount(old, to))}
       />
       {sizes.map(([label, title, part, field, value, max]) => (
         <NumberStepper

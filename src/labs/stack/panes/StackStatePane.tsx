@@ -1,8 +1,8 @@
 import { MAPREDUCE_CLIENT } from '../../../protocols/mapreduce/state.ts'
 import {
+  COMBINED_SYSTEMS_LAYERS,
+  type CombinedSystemsLayer,
   layerConsidersMachineAlive,
-  WHOLE_STACK_LAYERS,
-  type WholeStackLayer,
 } from '../../../protocols/stack/layers.ts'
 import { useSelectedNode } from '../../../ui/hooks/useSelectedNode.ts'
 import { InspectorField, NodeInspector } from '../../../ui/panes/NodeInspector.tsx'
@@ -15,7 +15,7 @@ import {
   nodeOfLayerOnMachine,
   STACK_LAYER_TITLES,
 } from '../model/layerNodes.ts'
-import { describeLayerOnMachine, describeLayerStatuses } from '../model/statusText.ts'
+import { describeLayerOnMachine, describeStatusOfEachLayer } from '../model/statusText.ts'
 import { useStackViewModel } from '../model/useStackViewModel.ts'
 import { buildStackNodeMenu } from '../nodeActions.ts'
 
@@ -23,7 +23,7 @@ import { buildStackNodeMenu } from '../nodeActions.ts'
  * For each layer, the title of its row in the inspector, and the state field whose history the "Why?" button shows. The
  * second item names that field for a node on a machine, and the third item names it for the layer's master.
  */
-const FIELDS: Readonly<Record<WholeStackLayer, readonly [title: string, own: string, masters?: string]>> = {
+const FIELDS: Readonly<Record<CombinedSystemsLayer, readonly [title: string, own: string, masters?: string]>> = {
   mapreduce: ['Tasks', 'maps', 'workers'],
   mesos: ['Resources', 'tasks', 'agents'],
   hdfs: ['Blocks', 'blocks', 'datanodes'],
@@ -46,10 +46,10 @@ export function StackStatePane() {
       statusText={STACK_LAYER_TITLES[layer]}
       actions={buildStackNodeMenu(node, model).slice(0, 1)}
       smallScreenActions={<StackActionBar model={model} />}
-      below={!machine && <p>{describeLayerStatuses({ ...model, currentTask: undefined })[layer].join(', ')}.</p>}
+      below={!machine && <p>{describeStatusOfEachLayer({ ...model, currentTask: undefined })[layer].join(', ')}.</p>}
     >
       {machine &&
-        WHOLE_STACK_LAYERS.filter((layer) => nodeOfLayerOnMachine(layer, machine.name) === node).map((layer) => {
+        COMBINED_SYSTEMS_LAYERS.filter((layer) => nodeOfLayerOnMachine(layer, machine.name) === node).map((layer) => {
           const [before, after] = [
             describeLayerOnMachine(layer, machine.before),
             describeLayerOnMachine(layer, machine),

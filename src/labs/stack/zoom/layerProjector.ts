@@ -4,20 +4,20 @@ import type { Recording } from '../../../engine/record/recording.ts'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import type { AnyProtocol } from '../../../narration/registry.ts'
 import { NARRATED_PROTOCOLS_BY_LAYER } from '../../../narration/stack/layers.ts'
-import { narratedWholeStackProtocol } from '../../../narration/stack/protocol.ts'
+import { narratedCombinedSystemsProtocol } from '../../../narration/stack/protocol.ts'
 import { isEventOfOtherSubprotocol, SubprotocolProjection } from '../../../narration/stack/subprotocolProjection.ts'
 import { cacheByIdentity } from '../../../protocols/collections.ts'
 import { HDFS_PSEUDOCODE } from '../../../protocols/mapreduce/listing.ts'
 import { MAPREDUCE_CLIENT } from '../../../protocols/mapreduce/state.ts'
 import { STORE_CLIENT_ADDRESS, SUBPROTOCOLS_BY_NAME } from '../../../protocols/stack/addresses.ts'
 import { formatRequestBetweenLayers, type RequestBetweenLayers } from '../../../protocols/stack/layerRequests.ts'
-import type { WholeStackLayer } from '../../../protocols/stack/layers.ts'
+import type { CombinedSystemsLayer } from '../../../protocols/stack/layers.ts'
 import { pseudocodeForSubprotocol } from '../../../protocols/stack/listing.ts'
 import { scenarioForSubprotocol } from '../../../protocols/stack/parts.ts'
 import type { BranchTree } from '../../../store/session/branchTree.ts'
 import type { LoadedRun } from '../../../store/session/openRun.ts'
 import { layerOfNode, subprotocolOfLayer } from '../model/layerNodes.ts'
-import type { WholeStackScenario } from '../typedRun.ts'
+import type { CombinedSystemsScenario } from '../typedRun.ts'
 
 /**
  * Whether a message or timer belongs to HDFS. The MapReduce protocol simulates both layers, so the HDFS view must pick
@@ -30,24 +30,24 @@ const isHdfsInput = (input: unknown): boolean =>
  * Returns a function that extracts one layer from a run of the whole stack, so that the layer's own lab can draw it.
  * The results are cached, because the views rerender whenever they get a new object.
  */
-export function createLayerRunExtractor(layer: WholeStackLayer): (full: LoadedRun) => LoadedRun {
+export function createLayerRunExtractor(layer: CombinedSystemsLayer): (full: LoadedRun) => LoadedRun {
   const name = subprotocolOfLayer(layer)
   const lab = NARRATED_PROTOCOLS_BY_LAYER[name]
   const share = { part: SUBPROTOCOLS_BY_NAME[name], ...(layer === 'hdfs' && { has: isHdfsInput }) }
   const protocol: AnyProtocol = {
-    ...(narratedWholeStackProtocol as AnyProtocol),
+    ...(narratedCombinedSystemsProtocol as AnyProtocol),
     label: (message) => lab.label(message),
     narration: {
-      ...narratedWholeStackProtocol.narration,
+      ...narratedCombinedSystemsProtocol.narration,
       describeEvent: (event) =>
         isEventOfOtherSubprotocol(event)
           ? 'event in another layer'
           : (describeHandover(event) ?? lab.narration?.describeEvent?.(event)),
     },
-    progress: { ...narratedWholeStackProtocol.progress, stuck: () => [] },
+    progress: { ...narratedCombinedSystemsProtocol.progress, stuck: () => [] },
   }
   const projectionOf = cacheByIdentity(
-    (full: Recording) => new SubprotocolProjection(full, share, narratedWholeStackProtocol),
+    (full: Recording) => new SubprotocolProjection(full, share, narratedCombinedSystemsProtocol),
   )
   const recordingOf = (full: Recording) => projectionOf(full).recording()
   const frameOf = cacheByIdentity(({ recording, cursor, revealsFuture }: Frame) =>
@@ -86,10 +86,10 @@ function describeHandover({ kind, node, input }: StepEvent): string | undefined 
  * Returns the scenario from which the views of the layer's lab read their settings. This scenario is never run, and its
  * `lab` field stays `stack`.
  */
-function layerScenario(full: Scenario, layer: WholeStackLayer): Scenario {
+function layerScenario(full: Scenario, layer: CombinedSystemsLayer): Scenario {
   const own = { ...scenarioForSubprotocol(full, subprotocolOfLayer(layer)), lab: full.lab, summary: full.summary }
   if (layer === 'hdfs') {
-    const timeout_s = (full as WholeStackScenario).config.parts.mapreduce.datanode_timeout_s
+    const timeout_s = (full as CombinedSystemsScenario).config.parts.mapreduce.datanode_timeout_s
     return { ...own, config: { ...(own as Scenario<object>).config, input: undefined, timeout_s } }
   }
   // The quorum figure draws a client as a writer if the scenario has a put for it. Add a dummy put, so that the store's

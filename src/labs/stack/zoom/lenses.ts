@@ -1,14 +1,14 @@
 import type { Address } from '../../../engine/kernel/role.ts'
 import { SUBPROTOCOLS_BY_NAME } from '../../../protocols/stack/addresses.ts'
 import {
+  COMBINED_SYSTEMS_LAYERS,
+  type CombinedSystemsLayer,
   isMachineUp,
   machineNamesInWorld,
-  WHOLE_STACK_LAYERS,
-  type WholeStackLayer,
 } from '../../../protocols/stack/layers.ts'
-import { nodesOnMachine } from '../../../protocols/stack/parts.ts'
-import { HEALTH_PROPERTY_NAME_BY_LAYER, wholeStackProperties } from '../../../protocols/stack/properties.ts'
-import type { SingleLayerViewOfStackRun } from '../../../store/layerLens.ts'
+import { nodeAddressesOnMachine } from '../../../protocols/stack/parts.ts'
+import { combinedSystemsProperties, HEALTH_PROPERTY_NAME_BY_LAYER } from '../../../protocols/stack/properties.ts'
+import type { StackLayerView } from '../../../store/layerLens.ts'
 import type { LoadedRun } from '../../../store/session/openRun.ts'
 import { STACK_LAYER_TITLES, subprotocolOfLayer } from '../model/layerNodes.ts'
 import { createLayerRunExtractor } from './layerProjector.ts'
@@ -18,7 +18,7 @@ import { createLayerRunExtractor } from './layerProjector.ts'
  * list. The quorum lab's Sizes and Staleness panes are left out, because they work only for a standalone store.
  */
 const LENS_CONTENTS: Readonly<
-  Record<WholeStackLayer, Pick<SingleLayerViewOfStackRun, 'panes'> & { readonly alsoChecks?: string }>
+  Record<CombinedSystemsLayer, Pick<StackLayerView, 'panes'> & { readonly alsoChecks?: string }>
 > = {
   mapreduce: { panes: ['Code', 'Word', 'Master'] },
   mesos: { panes: ['Code', 'Shares', 'State'], alsoChecks: 'NoAgentOverCapacity' },
@@ -27,31 +27,29 @@ const LENS_CONTENTS: Readonly<
   quorum: { panes: ['Code', 'State', 'History'], alsoChecks: 'FreshReads' },
 }
 
-export const SINGLE_LAYER_VIEWS: readonly SingleLayerViewOfStackRun[] = WHOLE_STACK_LAYERS.map(
-  (id): SingleLayerViewOfStackRun => {
-    const { alsoChecks, ...shown } = LENS_CONTENTS[id]
-    const lab = subprotocolOfLayer(id)
-    return {
-      ...shown,
-      id,
-      title: STACK_LAYER_TITLES[id],
-      lab,
-      part: SUBPROTOCOLS_BY_NAME[lab],
-      hidden: wholeStackProperties.properties
-        .map(({ name }) => name)
-        .filter((name) => name !== HEALTH_PROPERTY_NAME_BY_LAYER[id] && name !== alsoChecks),
-      hasBars: id === 'mapreduce',
-      all: () => SINGLE_LAYER_VIEWS,
-      project: createLayerRunExtractor(id),
-      actionsAt: (node, whole) => actionsAt(SUBPROTOCOLS_BY_NAME[lab].toGlobal(node), whole),
-    }
-  },
-)
+export const SINGLE_LAYER_VIEWS: readonly StackLayerView[] = COMBINED_SYSTEMS_LAYERS.map((id): StackLayerView => {
+  const { alsoChecks, ...shown } = LENS_CONTENTS[id]
+  const lab = subprotocolOfLayer(id)
+  return {
+    ...shown,
+    id,
+    title: STACK_LAYER_TITLES[id],
+    lab,
+    part: SUBPROTOCOLS_BY_NAME[lab],
+    hidden: combinedSystemsProperties.properties
+      .map(({ name }) => name)
+      .filter((name) => name !== HEALTH_PROPERTY_NAME_BY_LAYER[id] && name !== alsoChecks),
+    hasBars: id === 'mapreduce',
+    all: () => SINGLE_LAYER_VIEWS,
+    project: createLayerRunExtractor(id),
+    actionsAt: (node, whole) => actionsAt(SUBPROTOCOLS_BY_NAME[lab].toGlobal(node), whole),
+  }
+})
 
 /** Returns the menu action for a node: crash or recover the whole machine that the node runs on. */
-function actionsAt(address: Address, { frame }: LoadedRun): ReturnType<SingleLayerViewOfStackRun['actionsAt']> {
-  const node = machineNamesInWorld(frame).find((machine) => nodesOnMachine(machine).includes(address))
+function actionsAt(address: Address, { frame }: LoadedRun): ReturnType<StackLayerView['actionsAt']> {
+  const node = machineNamesInWorld(frame).find((machine) => nodeAddressesOnMachine(machine).includes(address))
   if (node === undefined) return []
   const [label, verb] = isMachineUp(frame, node) ? ['Crash', 'crash'] : ['Recover', 'recover']
-  return [{ label: `${label} machine ${node}`, action: { do: verb, node }, steps: nodesOnMachine(node).length }]
+  return [{ label: `${label} machine ${node}`, action: { do: verb, node }, steps: nodeAddressesOnMachine(node).length }]
 }

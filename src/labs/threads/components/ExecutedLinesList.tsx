@@ -3,7 +3,7 @@ import { useElementSize } from '../../../ui/hooks/useElementSize.ts'
 import { ColumnHeaderRow } from '../../../ui/page/tableRows.tsx'
 import tiles from '../interleavings/InterleavingList.module.css'
 import type { ThreadsViewModel } from '../model/threadsViewModel.ts'
-import { findOnlySharedVariable, listExecutedThreadLines } from '../model/traceRows.ts'
+import { findSoleSharedVariableName, listExecutedThreadLines } from '../model/traceRows.ts'
 import styles from './ExecutedLinesList.module.css'
 
 /** The height of one table row, in em. It must match ExecutedLinesList.module.css. */
@@ -21,7 +21,7 @@ export function ExecutedLinesList({ picture }: { picture: ThreadsViewModel }) {
     setHeightInEm(size.height / Number.parseFloat(getComputedStyle(box.current).fontSize))
   }, [size])
   const rows = listExecutedThreadLines(picture, Math.max(1, Math.floor((heightInEm - HEAD_HEIGHT) / ROW_HEIGHT)))
-  const variable = findOnlySharedVariable(picture)
+  const variable = findSoleSharedVariableName(picture)
   const { threads } = picture.survey.code
   return (
     <section ref={box} className={styles.trace} aria-label="Lines run so far">

@@ -35,7 +35,7 @@ import styles from './ThreadsStage.module.css'
  * Returns the toggles for the side panel. The panel lists either the lines run so far or all interleavings. The list of
  * interleavings reveals the result, so its toggle is on by default only if `showsInterleavings` is true.
  */
-export const listThreadsToggles = (showsInterleavings: boolean) =>
+export const listThreadsPanelToggles = (showsInterleavings: boolean) =>
   [
     { name: 'trace', label: 'Lines run so far', on: true },
     { name: 'orders', label: 'All interleavings', on: showsInterleavings },
@@ -82,7 +82,7 @@ function Stage({ picture }: { picture: ThreadsViewModel }) {
   const isAtEnd = useSession(({ opened }) => opened !== undefined && isAtEndOfRun(opened))
   // Presenter mode has no button for the list of all interleavings, so the list appears when the run ends.
   const switches = useMemo(
-    () => listThreadsToggles(presenting && isAtEnd).filter(({ name }) => !isChallenge || name !== 'orders'),
+    () => listThreadsPanelToggles(presenting && isAtEnd).filter(({ name }) => !isChallenge || name !== 'orders'),
     [presenting, isAtEnd, isChallenge],
   )
   const stage = useStage(switches)

@@ -2,9 +2,9 @@ import { useMemo } from 'react'
 import type { InterleavingSummary, OutcomeWithInterleavings } from '../../../engine/checker/interleavings.ts'
 import type { Address } from '../../../engine/kernel/role.ts'
 import { Recorder } from '../../../engine/record/recorder.ts'
-import { formatThreadsOutcomeCode } from '../../../narration/threads/outcomeText.ts'
+import { describeThreadsOutcomeFromCode } from '../../../narration/threads/outcomeText.ts'
 import { narratedThreadsProtocol } from '../../../narration/threads/protocol.ts'
-import { ConfiguredThreadProgram, programSetupOf } from '../../../protocols/threads/code.ts'
+import { ConfiguredThreadProgram, threadProgramSetupOf } from '../../../protocols/threads/code.ts'
 import { useView } from '../../../store/view.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { threadTurnsOf } from '../model/threadsViewModel.ts'
@@ -13,7 +13,7 @@ import type { ThreadsRun, ThreadsScenario } from '../typedRun.ts'
 import { useThreadsRun } from '../typedRun.ts'
 import styles from './InterleavingList.module.css'
 import { ReachableStatesChart } from './ReachableStatesChart.tsx'
-import { MAX_THREAD_STATES_TO_EXPLORE, useInterleavingCounts } from './useInterleavingCounts.ts'
+import { MAX_THREAD_STATES_TO_EXPLORE, useInterleavingSummary } from './useInterleavingSummary.ts'
 
 const PERCENT = new Intl.NumberFormat('en', { style: 'percent', maximumSignificantDigits: 3 })
 
@@ -28,7 +28,7 @@ export function InterleavingList() {
 }
 
 function InterleavingCounts({ opened }: { opened: ThreadsRun }) {
-  const { all, states } = useInterleavingCounts(opened.scenario)
+  const { all, states } = useInterleavingSummary(opened.scenario)
   const setToggle = useView((view) => view.setToggle)
   const isTooLarge = states > MAX_THREAD_STATES_TO_EXPLORE
   return (
@@ -104,7 +104,7 @@ function ResultHeader({
   orders,
   isListed,
 }: OutcomeWithInterleavings & { isListed: boolean }) {
-  const outcome = formatThreadsOutcomeCode(code)
+  const outcome = describeThreadsOutcomeFromCode(code)
   return (
     <div className={styles.head}>
       <p className={isListed ? '' : styles.stacked}>
@@ -133,7 +133,7 @@ function ResultHeader({
 
 /** Runs an interleaving and returns one tile for each line that it executes. */
 function tilesOf(scenario: ThreadsScenario, order: readonly Address[]) {
-  const code = ConfiguredThreadProgram.of(programSetupOf(scenario))
+  const code = ConfiguredThreadProgram.of(threadProgramSetupOf(scenario))
   const recorder = new Recorder(narratedThreadsProtocol, {
     ...scenario,
     actions: order.map((node) => ({ do: 'run', node })),

@@ -48,9 +48,9 @@ export function threadTurnsOf(steps: readonly Step[]): ThreadTurn[] {
  * Running one line of code takes several simulation steps, such as a request to the shared memory and its reply. Given
  * one of these steps, returns the last of them.
  */
-export function lastStepOfCodeLine(recording: Pick<Recording, 'step'>, step: number): number {
+export function findStepThatFinishesCodeLine(recording: Pick<Recording, 'step'>, step: number): number {
   const kind = recording.step(step + 1)?.kind
-  return kind === 'message' || kind === 'lost' ? lastStepOfCodeLine(recording, step + 1) : step
+  return kind === 'message' || kind === 'lost' ? findStepThatFinishesCodeLine(recording, step + 1) : step
 }
 
 export const THREAD_PHASE_LABELS = {

@@ -1,11 +1,11 @@
 import type { Step } from '../../../engine/record/step.ts'
-import { integersBetween } from '../../../engine/text/collections.ts'
+import { inclusiveIntegerRange } from '../../../engine/text/collections.ts'
 import {
   SHARED_MEMORY_ADDRESS,
   type SharedMemoryState,
   type ThreadsNodeState,
 } from '../../../protocols/threads/state.ts'
-import { lastStepOfCodeLine, type ThreadsViewModel, threadTurnsOf } from './threadsViewModel.ts'
+import { findStepThatFinishesCodeLine, type ThreadsViewModel, threadTurnsOf } from './threadsViewModel.ts'
 
 /** A line that a thread has run. */
 export interface ExecutedThreadLine {
@@ -20,7 +20,7 @@ export interface ExecutedThreadLine {
 }
 
 /** Returns the name of the program's shared variable, if it has exactly one. */
-export function findOnlySharedVariable({ survey }: ThreadsViewModel): string | undefined {
+export function findSoleSharedVariableName({ survey }: ThreadsViewModel): string | undefined {
   const variables = Object.entries(survey.code.shared).filter(([, { kind }]) => kind === 'variable')
   return variables.length === 1 ? variables[0]?.[0] : undefined
 }
@@ -28,12 +28,12 @@ export function findOnlySharedVariable({ survey }: ThreadsViewModel): string | u
 /** Returns the last `count` lines that the threads have run up to the frame. */
 export function listExecutedThreadLines(model: ThreadsViewModel, count: number): ExecutedThreadLine[] {
   const { recording, cursor } = model.frame
-  const variable = findOnlySharedVariable(model)
-  const steps = integersBetween(1, cursor).map((index) => recording.step(index) as Step<ThreadsNodeState>)
+  const variable = findSoleSharedVariableName(model)
+  const steps = inclusiveIntegerRange(1, cursor).map((index) => recording.step(index) as Step<ThreadsNodeState>)
   const turns = threadTurnsOf(steps)
   const skipped = Math.max(0, turns.length - count)
   return turns.slice(skipped).map(({ step, name, line }, i) => {
-    const end = Math.min(cursor, lastStepOfCodeLine(recording, step))
+    const end = Math.min(cursor, findStepThatFinishesCodeLine(recording, step))
     const notes = steps.slice(step - 1, end).flatMap((step) => (step.node === name ? step.notes : []))
     const { cells } = recording.stateAt(SHARED_MEMORY_ADDRESS, end) as SharedMemoryState
     return {

@@ -1,5 +1,5 @@
 import { rollup } from 'd3-array'
-import { inapplicableThreadInvariants } from '../../../protocols/threads/properties.ts'
+import { inapplicableThreadInvariantNames } from '../../../protocols/threads/properties.ts'
 import { useView } from '../../../store/view.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { InvariantsPane } from '../../../ui/invariants/InvariantsPane.tsx'
@@ -30,7 +30,7 @@ export function ThreadsInvariantsPane() {
   }
   return (
     <InvariantsPane
-      hidden={inapplicableThreadInvariants(survey.memory.setup.program)}
+      hidden={inapplicableThreadInvariantNames(survey.memory.setup.program)}
       formatViolation={(property) => violationLabels[property]}
     />
   )

@@ -1,4 +1,4 @@
-import { ConfiguredThreadProgram, programSetupOf, THREAD_PROGRAMS } from '../../../protocols/threads/code.ts'
+import { ConfiguredThreadProgram, THREAD_PROGRAMS, threadProgramSetupOf } from '../../../protocols/threads/code.ts'
 import {
   MAX_THREAD_ROUNDS,
   THREAD_PROGRAM_NAMES,
@@ -30,7 +30,7 @@ function edit(description: string, change: (config: ThreadsConfig) => ThreadsCon
     const { scheduler } = recording.stateAt(SHARED_MEMORY_ADDRESS, recording.length) as SharedMemoryState
     const config = change({ ...before, scheduler })
     if (config.program !== before.program) return { ...old, config, actions: [], without: [] }
-    const { threads } = ConfiguredThreadProgram.of(programSetupOf({ config }))
+    const { threads } = ConfiguredThreadProgram.of(threadProgramSetupOf({ config }))
 
     // The simulator schedules a thread by firing its timer, so each timer step becomes a `run` action.
     const actions = old.actions.every(({ at_step }) => at_step === undefined)
@@ -50,7 +50,7 @@ function edit(description: string, change: (config: ThreadsConfig) => ThreadsCon
 export function ThreadsParameters() {
   const scenario = useThreadsScenario()
   if (scenario === undefined) return null
-  const setup = programSetupOf(scenario)
+  const setup = threadProgramSetupOf(scenario)
   const {
     variants,
     threads: { noun, min, max },

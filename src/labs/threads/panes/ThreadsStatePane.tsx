@@ -1,4 +1,4 @@
-import { programSetupOf } from '../../../protocols/threads/code.ts'
+import { threadProgramSetupOf } from '../../../protocols/threads/code.ts'
 import type { ThreadProgramSetup } from '../../../protocols/threads/state.ts'
 import { NodeChip } from '../../../ui/narration/NodeChip.tsx'
 import { ColumnHeaderRow } from '../../../ui/page/tableRows.tsx'
@@ -11,7 +11,7 @@ import styles from './ThreadsStatePane.module.css'
 const fitsGrid = ({ program, threads, rounds }: ThreadProgramSetup) =>
   program === 'counter' && threads === 2 && rounds === 1
 
-export const hasInterleavingPathGrid = (scenario: ThreadsScenario): boolean => fitsGrid(programSetupOf(scenario))
+export const hasInterleavingPathGrid = (scenario: ThreadsScenario): boolean => fitsGrid(threadProgramSetupOf(scenario))
 
 /**
  * Lists the locks and the next line of each thread. If two threads each increment a counter once, the pane shows their

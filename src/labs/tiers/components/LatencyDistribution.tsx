@@ -4,7 +4,7 @@ import { type MultiTierLoadTestStats, slowRequestProbability } from '../../../ex
 import { SLOW_REPLY_THRESHOLD_ms } from '../../../protocols/tiers/latencies.ts'
 import { formatChartNumber } from '../../../ui/chart/chartModel.ts'
 import type { WebTiersLayout } from '../layout/tiersLayout.ts'
-import { useLoadTestGroupId, useLoadTests } from '../load-test/loadTestStore.ts'
+import { useLoadTestGroupId, useLoadTestProgressStore } from '../load-test/loadTestStore.ts'
 import { formatPercentOneDecimal } from '../model/text.ts'
 import styles from './figure.module.css'
 import type { WebTiersFigureProps } from './WebTiersNodeShapes.tsx'
@@ -27,7 +27,7 @@ export function LoadTestLatencyDistribution({
   ...scale
 }: WebTiersFigureProps & Scale & { hasDots: boolean }) {
   const slot = useLoadTestGroupId()
-  const tallies = useLoadTests((all) => all[slot].tallies)
+  const tallies = useLoadTestProgressStore((all) => all[slot].tallies)
   const { xOf, span_ms } = scale
   const axisY = plan.height - 20
   const height = (axisY - plan.border) / Math.max(1, tallies.length)

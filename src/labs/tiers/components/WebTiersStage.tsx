@@ -9,7 +9,7 @@ import { useStage } from '../../../ui/stage/useStage.ts'
 import { layOutWebTiersMessages } from '../layout/messages.ts'
 import type { WebTiersLayout } from '../layout/tiersLayout.ts'
 import { layOutWebTiers } from '../layout/tiersLayout.ts'
-import { loadTestsForScenario } from '../load-test/loadTestConfigs.ts'
+import { createLoadTestConfigs } from '../load-test/loadTestConfigs.ts'
 import { startLoadTests, stopLoadTests, useLoadTestGroupId } from '../load-test/loadTestStore.ts'
 import { buildWebTiersViewModel } from '../model/tiersViewModel.ts'
 import { buildWebTiersNodeMenu } from '../nodeActions.ts'
@@ -62,7 +62,7 @@ function Stage({ scenario, frame, recording, length }: WebTiersRun) {
     [model, layout, origin, zoom],
   )
   const slot = useLoadTestGroupId()
-  const loadTests = JSON.stringify(loadTestsForScenario(scenario, frame))
+  const loadTests = JSON.stringify(createLoadTestConfigs(scenario, frame))
   useEffect(() => {
     startLoadTests(slot, JSON.parse(loadTests))
     return () => stopLoadTests(slot)

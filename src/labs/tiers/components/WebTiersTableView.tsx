@@ -2,7 +2,7 @@ import { SLOW_REPLY_THRESHOLD_ms } from '../../../protocols/tiers/latencies.ts'
 import type { WebTiersNodeState } from '../../../protocols/tiers/messages.ts'
 import { getWebTiersRequest } from '../../../protocols/tiers/properties.ts'
 import { DataTable, TableView } from '../../../ui/stage/TableView.tsx'
-import { useLoadTests } from '../load-test/loadTestStore.ts'
+import { useLoadTestProgressStore } from '../load-test/loadTestStore.ts'
 import {
   CACHE_RESULT_LABELS,
   formatPercentOneDecimal,
@@ -13,7 +13,7 @@ import type { WebTiersViewModel } from '../model/tiersViewModel.ts'
 
 /** The table view of the tiers figure. */
 export function WebTiersTableView({ model: { frame, config, waits, operation } }: { model: WebTiersViewModel }) {
-  const tallies = useLoadTests(({ own }) => own.tallies)
+  const tallies = useLoadTestProgressStore(({ own }) => own.tallies)
   return (
     <TableView>
       {operation && waits.length > 0 && (

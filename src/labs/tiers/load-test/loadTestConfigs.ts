@@ -10,7 +10,7 @@ const MAX_SHARD_READS = 500_000
  * Returns the load tests for the system in its current state: one without hedging, and one with hedging if the scenario
  * uses it.
  */
-export function loadTestsForScenario(
+export function createLoadTestConfigs(
   { network, seed, without = [], config }: WebTiersScenario,
   world: World,
 ): MultiTierLoadTestConfig[] {
@@ -23,7 +23,7 @@ export function loadTestsForScenario(
 }
 
 /** The two examples from Dean and Barroso 2013, "The Tail at Scale". */
-export const createLoadTestsFromTailPaper = (seed: number): MultiTierLoadTestConfig[] =>
+export const createTailAtScaleLoadTests = (seed: number): MultiTierLoadTestConfig[] =>
   [
     { fanOut: 100, slow: 0.01, requests: 10_000 },
     { fanOut: 2000, slow: 0.0001, requests: 3000 },

@@ -18,7 +18,7 @@ export const useLoadTestGroupId = (): LoadTestGroupId => use(ComparedRunLetterCo
 
 const NONE: LoadTestProgress = { state: 'stopped', tallies: [] }
 
-export const useLoadTests = create<Record<LoadTestGroupId, LoadTestProgress>>(() => ({
+export const useLoadTestProgressStore = create<Record<LoadTestGroupId, LoadTestProgress>>(() => ({
   own: NONE,
   published: NONE,
   A: NONE,
@@ -36,7 +36,7 @@ const cancelCallbacks = new Map<LoadTestGroupId, () => void>()
  */
 export function startLoadTests(slot: LoadTestGroupId, loadTests: readonly MultiTierLoadTestConfig[]): void {
   stopLoadTests(slot)
-  useLoadTests.setState({ [slot]: { state: 'playing', tallies: [] } })
+  useLoadTestProgressStore.setState({ [slot]: { state: 'playing', tallies: [] } })
   schedule(slot, DEBOUNCE_ms, () => {
     if (isEmbedded) runOnMainThread(slot, runLoadTestsIncrementally(loadTests, SLICE_ms))
     else runInWorker(slot, loadTests)
@@ -56,14 +56,14 @@ function schedule(slot: LoadTestGroupId, delay_ms: number, task: () => void): vo
 function runOnMainThread(slot: LoadTestGroupId, updates: Iterator<LoadTestProgress, undefined>): void {
   const { value } = updates.next()
   if (value === undefined) return
-  useLoadTests.setState({ [slot]: value })
+  useLoadTestProgressStore.setState({ [slot]: value })
   schedule(slot, 0, () => runOnMainThread(slot, updates))
 }
 
 function runInWorker(slot: LoadTestGroupId, loadTests: readonly MultiTierLoadTestConfig[]): void {
   const worker = new Worker(new URL('./worker.ts', import.meta.url), { type: 'module' })
   const cancel = runWorkerTask<typeof loadTestWorkerTask>(worker, loadTests, {
-    onProgress: (progress) => useLoadTests.setState({ [slot]: progress }),
+    onProgress: (progress) => useLoadTestProgressStore.setState({ [slot]: progress }),
     onError: () => stopLoadTests(slot, 'failed'),
   })
   cancelCallbacks.set(slot, cancel)
@@ -72,5 +72,7 @@ function runInWorker(slot: LoadTestGroupId, loadTests: readonly MultiTierLoadTes
 /** Stops the load tests and keeps their results so far. */
 export function stopLoadTests(slot: LoadTestGroupId, state: LoadTestProgress['state'] = 'stopped'): void {
   cancelCallbacks.get(slot)?.()
-  useLoadTests.setState((old) => (old[slot].state === 'playing' ? { [slot]: { ...old[slot], state } } : old))
+  useLoadTestProgressStore.setState((old) =>
+    old[slot].state === 'playing' ? { [slot]: { ...old[slot], state } } : old,
+  )
 }

@@ -2,7 +2,12 @@ import { sum } from 'd3-array'
 import type { MultiTierLoadTestConfig } from '../../../experiments/tiers/loadTest.ts'
 import { formatChartNumber } from '../../../ui/chart/chartModel.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
-import { type LoadTestGroupId, startLoadTests, stopLoadTests, useLoadTests } from '../load-test/loadTestStore.ts'
+import {
+  type LoadTestGroupId,
+  startLoadTests,
+  stopLoadTests,
+  useLoadTestProgressStore,
+} from '../load-test/loadTestStore.ts'
 import styles from './panes.module.css'
 
 interface LoadTestControlsProps {
@@ -13,7 +18,7 @@ interface LoadTestControlsProps {
 
 /** A button that starts or stops load tests, with their progress. */
 export function LoadTestControls({ slot, configs, label }: LoadTestControlsProps) {
-  const { state, tallies } = useLoadTests((all) => all[slot])
+  const { state, tallies } = useLoadTestProgressStore((all) => all[slot])
   const sent = sum(tallies, (tally) => tally.sent)
   const all = sum(configs, (config) => config.requests)
   return (

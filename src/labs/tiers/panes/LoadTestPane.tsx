@@ -1,7 +1,7 @@
 import type { MultiTierLoadTestStats } from '../../../experiments/tiers/loadTest.ts'
 import { formatChartNumber } from '../../../ui/chart/chartModel.ts'
-import { loadTestsForScenario } from '../load-test/loadTestConfigs.ts'
-import { useLoadTests } from '../load-test/loadTestStore.ts'
+import { createLoadTestConfigs } from '../load-test/loadTestConfigs.ts'
+import { useLoadTestProgressStore } from '../load-test/loadTestStore.ts'
 import { formatPercentOneDecimal } from '../model/text.ts'
 import { useWebTiersRun } from '../typedRun.ts'
 import { LoadTestControls } from './LoadTestControls.tsx'
@@ -13,12 +13,12 @@ const MAX_LABELED_SHARDS = 12
 /** Shows the effect of thousands of requests on the caches, the shards and the second tier. */
 export function LoadTestPane() {
   const run = useWebTiersRun()
-  const tally = useLoadTests(({ own }) => own.tallies.at(-1))
+  const tally = useLoadTestProgressStore(({ own }) => own.tallies.at(-1))
   return (
     run && (
       <section className={styles.pane} aria-label="Load test results">
         <div className={styles.load}>{tally && <LoadTestResults tally={tally} />}</div>
-        <LoadTestControls slot="own" configs={loadTestsForScenario(run.scenario, run.frame)} label="Run again" />
+        <LoadTestControls slot="own" configs={createLoadTestConfigs(run.scenario, run.frame)} label="Run again" />
       </section>
     )
   )

@@ -4,8 +4,8 @@ import { SLOW_REPLY_THRESHOLD_ms } from '../../../protocols/tiers/latencies.ts'
 import { formatProbabilityAsOneInN } from '../../../protocols/tiers/parameters.ts'
 import { formatChartNumber } from '../../../ui/chart/chartModel.ts'
 import { DataTable } from '../../../ui/stage/TableView.tsx'
-import { createLoadTestsFromTailPaper } from '../load-test/loadTestConfigs.ts'
-import { useLoadTests } from '../load-test/loadTestStore.ts'
+import { createTailAtScaleLoadTests } from '../load-test/loadTestConfigs.ts'
+import { useLoadTestProgressStore } from '../load-test/loadTestStore.ts'
 import { formatPercentOneDecimal } from '../model/text.ts'
 import { useWebTiersRun } from '../typedRun.ts'
 import { LoadTestControls } from './LoadTestControls.tsx'
@@ -14,9 +14,9 @@ import styles from './panes.module.css'
 /** Compares the predicted and measured fraction of slow requests, for this scenario and the two published examples. */
 export function TailLatencyPane() {
   const run = useWebTiersRun()
-  const { own, published } = useLoadTests()
+  const { own, published } = useLoadTestProgressStore()
   if (run === undefined) return null
-  const examples = createLoadTestsFromTailPaper(run.scenario.seed)
+  const examples = createTailAtScaleLoadTests(run.scenario.seed)
   const tallies = [own.tallies[0], ...published.tallies]
   const { hits = 1, misses = 0 } = own.tallies[0] ?? {}
   const missed = misses / (hits + misses)

@@ -1,6 +1,6 @@
 import { formatProbabilityAsOneInN } from '../../../protocols/tiers/parameters.ts'
 import { DiscreteValueSlider } from '../../../ui/controls/DiscreteValueSlider.tsx'
-import { editWebTiersSettings, minShardAndReplicaCounts } from '../edits.ts'
+import { editWebTiersSettings, minAllowedShardsAndReplicas } from '../edits.ts'
 import { useWebTiersRun } from '../typedRun.ts'
 import styles from './panes.module.css'
 
@@ -40,13 +40,13 @@ const OTHER_SETTINGS: readonly Setting[] = [
 /** The slider for the number of shards per request. It is always visible, unlike the sliders in the settings menu. */
 export const FanOutSlider = () => <Sliders settings={[FAN_OUT]} />
 
-export const WebTiersSettingSliders = () => <Sliders settings={OTHER_SETTINGS} />
+export const WebTiersSlidersExceptFanOut = () => <Sliders settings={OTHER_SETTINGS} />
 
 /** Shows one slider per setting. Moving a slider reruns both the scenario and the load test. */
 function Sliders({ settings }: { settings: readonly Setting[] }) {
   const run = useWebTiersRun()
   if (run === undefined) return null
-  const minimums = minShardAndReplicaCounts(run.scenario)
+  const minimums = minAllowedShardsAndReplicas(run.scenario)
   return (
     <div className={styles.sliders}>
       {settings.map(({ name, letter, description, stops, text = String }) => {

@@ -2,7 +2,7 @@ import { LabeledSelect } from '../../../ui/controls/LabeledSelect.tsx'
 import { SeedStepper } from '../../../ui/controls/SeedStepper.tsx'
 import { editWebTiersSettings } from '../edits.ts'
 import { useWebTiersScenario } from '../typedRun.ts'
-import { WebTiersSettingSliders } from './TiersSliders.tsx'
+import { WebTiersSlidersExceptFanOut } from './TiersSliders.tsx'
 
 /** All settings except the fan-out, whose slider is in the sidebar. */
 export function WebTiersParameters() {
@@ -10,7 +10,7 @@ export function WebTiersParameters() {
   return (
     config && (
       <>
-        <WebTiersSettingSliders />
+        <WebTiersSlidersExceptFanOut />
         <LabeledSelect
           label="Initial caches"
           options={{ warm: 'Warm (filled)', cold: 'Cold (empty)' }}

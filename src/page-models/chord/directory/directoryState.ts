@@ -4,9 +4,9 @@ import { sortIdsAscending } from '../../../protocols/dht/identifiers.ts'
 
 /** The ring of CS162 slide 10 has m = 6 and eight nodes. */
 export const DIRECTORY_PAGE_ID_SPACE_SIZE = 64
-export const LECTURE_EXAMPLE_NODE_IDS: readonly DhtId[] = [4, 8, 15, 20, 32, 35, 44, 58]
+export const DIRECTORY_PAGE_EXAMPLE_NODE_IDS: readonly DhtId[] = [4, 8, 15, 20, 32, 35, 44, 58]
 /** The example key of slide 10, which node 15 stores. */
-export const LECTURE_EXAMPLE_KEY: DhtId = 14
+export const DIRECTORY_PAGE_EXAMPLE_KEY: DhtId = 14
 
 export const DIRECTORY_KEY_COUNT_LIMITS = { min: 12, max: DIRECTORY_PAGE_ID_SPACE_SIZE, step: 4 } as const
 const DIRECTORY_NODE_LIMITS = { min: 2, max: 16 } as const
@@ -24,7 +24,7 @@ export interface RingMembershipChange {
 }
 
 /** The state of the "Placing keys" section. */
-export interface KeyPlacementState {
+export interface KeyPlacementSectionState {
   /** The number of keys. */
   readonly keys: number
   readonly seed: number
@@ -58,7 +58,7 @@ export const LOG2_NODE_COUNT_LIMITS = { min: 3, max: 12 } as const
 
 export interface DirectoryPageState {
   readonly part: 'keys' | 'queries'
-  readonly keys: KeyPlacementState
+  readonly keys: KeyPlacementSectionState
   readonly queries: LookupMethodSectionState
 }
 
@@ -68,7 +68,7 @@ export const DEFAULT_DIRECTORY_PAGE_STATE: DirectoryPageState = {
   keys: {
     keys: 32,
     seed: 1,
-    key: LECTURE_EXAMPLE_KEY,
+    key: DIRECTORY_PAGE_EXAMPLE_KEY,
     changes: [
       { do: 'add', id: 50 },
       { do: 'remove', id: 15 },
@@ -80,7 +80,7 @@ export const DEFAULT_DIRECTORY_PAGE_STATE: DirectoryPageState = {
 
 /** Returns the nodes after the first `cursor` changes, in ascending order. */
 export function nodesAfterJoinsAndLeaves(changes: readonly RingMembershipChange[], cursor: number): readonly DhtId[] {
-  return changes.slice(0, cursor).reduce(applyChange, LECTURE_EXAMPLE_NODE_IDS)
+  return changes.slice(0, cursor).reduce(applyChange, DIRECTORY_PAGE_EXAMPLE_NODE_IDS)
 }
 
 function applyChange(nodes: readonly DhtId[], { do: verb, id }: RingMembershipChange): readonly DhtId[] {
@@ -155,7 +155,7 @@ function parseChanges(script: string, errors: string[]): readonly RingMembership
     return []
   }
   const changes: RingMembershipChange[] = []
-  let nodes = LECTURE_EXAMPLE_NODE_IDS
+  let nodes = DIRECTORY_PAGE_EXAMPLE_NODE_IDS
   for (const token of tokens) {
     const change: RingMembershipChange = { do: token.startsWith('+') ? 'add' : 'remove', id: Number(token.slice(1)) }
     if (!canApplyMembershipChange(nodes, change)) {

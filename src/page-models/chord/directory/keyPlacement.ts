@@ -12,9 +12,9 @@ import { pickDistinctRandomIntegers } from '../../../protocols/dht/distinctInteg
 import { type DhtId, findKeyOwner, sortIdsAscending } from '../../../protocols/dht/identifiers.ts'
 import {
   canApplyMembershipChange,
+  DIRECTORY_PAGE_EXAMPLE_KEY,
   DIRECTORY_PAGE_ID_SPACE_SIZE,
-  type KeyPlacementState,
-  LECTURE_EXAMPLE_KEY,
+  type KeyPlacementSectionState,
   nodesAfterJoinsAndLeaves,
   type RingMembershipChange,
 } from './directoryState.ts'
@@ -27,7 +27,7 @@ export interface MovedKeys {
 }
 
 /** The state of both hashing schemes at one step: the nodes, the keys, and the keys that the step moved. */
-export interface KeyPlacement {
+export interface HashingSchemeComparison {
   /** The stored keys in ascending order. They always include key 14, the example from the lecture slides. */
   readonly keys: readonly DhtId[]
   /** The ring's nodes before and after the change, in ascending order. Modulo hashing uses the same number of nodes. */
@@ -46,10 +46,18 @@ export function generateExampleKeys(count: number, seed: number): readonly DhtId
     DIRECTORY_PAGE_ID_SPACE_SIZE - 1,
     new RandomStream(seed, 'workload'),
   )
-  return sortIdsAscending([LECTURE_EXAMPLE_KEY, ...[...others].map((id) => (id < LECTURE_EXAMPLE_KEY ? id : id + 1))])
+  return sortIdsAscending([
+    DIRECTORY_PAGE_EXAMPLE_KEY,
+    ...[...others].map((id) => (id < DIRECTORY_PAGE_EXAMPLE_KEY ? id : id + 1)),
+  ])
 }
 
-export function computeKeyPlacement({ keys: count, seed, changes, cursor }: KeyPlacementState): KeyPlacement {
+export function compareHashingSchemes({
+  keys: count,
+  seed,
+  changes,
+  cursor,
+}: KeyPlacementSectionState): HashingSchemeComparison {
   const keys = generateExampleKeys(count, seed)
   const after = nodesAfterJoinsAndLeaves(changes, cursor)
   const before = nodesAfterJoinsAndLeaves(changes, Math.max(0, cursor - 1))
@@ -73,7 +81,7 @@ export function computeKeyPlacement({ keys: count, seed, changes, cursor }: KeyP
 
 /** Picks a random node to add or remove. Returns undefined if no such change is possible. */
 export function pickRandomMembershipChange(
-  { seed, changes, cursor }: KeyPlacementState,
+  { seed, changes, cursor }: KeyPlacementSectionState,
   verb: RingMembershipChange['do'],
 ): RingMembershipChange | undefined {
   const nodes = nodesAfterJoinsAndLeaves(changes, cursor)
@@ -86,14 +94,14 @@ export function pickRandomMembershipChange(
 }
 
 /** Formats the range of identifiers that a node owns, such as "[9, 15]". */
-export function formatKeyRangeOfHashRingNode(id: DhtId, nodes: readonly DhtId[]): string {
+export function formatKeyRangeOwnedByNode(id: DhtId, nodes: readonly DhtId[]): string {
   const [first, last] = ownedKeyRange(id, nodes, DIRECTORY_PAGE_ID_SPACE_SIZE)
   return `[${first}, ${last}]`
 }
 
 /** Returns the narration of a step. */
-export function narrateKeyPlacement(
-  { keys, before, after, change: made, modulo, hashing }: KeyPlacement,
+export function narrateHashingSchemeComparison(
+  { keys, before, after, change: made, modulo, hashing }: HashingSchemeComparison,
   k: DhtId,
 ): Sentence {
   if (made === undefined) {
@@ -101,7 +109,7 @@ export function narrateKeyPlacement(
     return say`Modulo hashing puts ${keyInSentence(k)} on node ${nodeInSentence(nodeByModuloHashing(k, after.length))}. Consistent hashing puts it on node ${nodeInSentence(owner)}, the first node at or after identifier ${k}.`
   }
   // A no-break space keeps the range on one line.
-  const rangeText = formatKeyRangeOfHashRingNode(made.id, made.do === 'add' ? after : before).replace(' ', '\u00a0')
+  const rangeText = formatKeyRangeOwnedByNode(made.id, made.do === 'add' ? after : before).replace(' ', '\u00a0')
   const [byModulo, onRing] = [modulo.moved.size, hashing.moved.size]
   const moduloClause = say`Modulo hashing moves ${changedValueInSentence(`${byModulo} of ${keys.length} keys`)}`
   if (made.do === 'add') {

@@ -1,6 +1,6 @@
 import { Kernel } from '../../../engine/kernel/kernel.ts'
 import { RandomStream } from '../../../engine/kernel/random.ts'
-import type { Address, Behavior } from '../../../engine/kernel/role.ts'
+import type { Address, ProtocolBehavior } from '../../../engine/kernel/role.ts'
 import { DEFAULT_NETWORK } from '../../../engine/network/network.ts'
 import { SCENARIO_SCHEMA_VERSION, type Scenario } from '../../../engine/scenario/scenario.ts'
 import { narratedChordProtocol } from '../../../narration/chord/protocol.ts'
@@ -100,7 +100,7 @@ function countRoutingEntries(state: ChordState, design: LookupMethod): number {
 }
 
 function assemble<S, M extends { readonly kind: string }, T, C>(
-  behavior: Behavior<S, M, T, C>,
+  behavior: ProtocolBehavior<S, M, T, C>,
   population: Iterable<readonly [Address, S]>,
   ids: readonly DhtId[],
   countEntries: (states: readonly S[]) => readonly number[],
@@ -126,9 +126,9 @@ function assemble<S, M extends { readonly kind: string }, T, C>(
 
 /** Wraps a behavior so that `onQuery` is called whenever a node receives a query. */
 function withQueryObserver<S, M extends { readonly kind: string }, T, C>(
-  behavior: Behavior<S, M, T, C>,
+  behavior: ProtocolBehavior<S, M, T, C>,
   onQuery: (address: Address) => void,
-): Behavior<S, M, T, C> {
+): ProtocolBehavior<S, M, T, C> {
   const role = behavior.role(CENTRAL_DIRECTORY_ADDRESS)
   const observedRole: typeof role = {
     ...role,

@@ -1,14 +1,14 @@
 import type { RunResultSnapshot } from '../../../engine/run/resultSnapshot.ts'
 import { nodeByModuloHashing } from '../../../protocols/chord/keyAssignment.ts'
-import { NO_PROGRESS_OR_CANCEL } from '../../silentComputation.ts'
+import { NO_OP_EXPERIMENT_CALLBACKS } from '../../silentComputation.ts'
 import {
   directoryPageUrlCodec,
-  type KeyPlacementState,
+  type KeyPlacementSectionState,
   LOOKUP_METHODS,
   type LookupMethod,
   type LookupMethodSectionState,
 } from './directoryState.ts'
-import { computeKeyPlacement } from './keyPlacement.ts'
+import { compareHashingSchemes } from './keyPlacement.ts'
 import { measureLookupSystem } from './measureLookupSystem.ts'
 
 /** Computes the numbers that the directory page shows for a URL state. */
@@ -17,8 +17,8 @@ export async function computeKeyDirectoryPageResults(urlState: string): Promise<
   return part === 'keys' ? keyPlacementFacts(keys) : queryFacts(queries)
 }
 
-function keyPlacementFacts(state: KeyPlacementState) {
-  const { keys, after, modulo, hashing } = computeKeyPlacement(state)
+function keyPlacementFacts(state: KeyPlacementSectionState) {
+  const { keys, after, modulo, hashing } = compareHashingSchemes(state)
   return {
     keys: keys.length,
     nodes: after.length,
@@ -35,7 +35,7 @@ async function queryFacts({ power, design, trouble }: LookupMethodSectionState) 
   const results: Partial<Record<LookupMethod, object>> = {}
   for (const compared of LOOKUP_METHODS.slice(0, LOOKUP_METHODS.indexOf(design) + 1)) {
     const system = { design: compared, nodes: 2 ** power, trouble }
-    const { entries, steps, load, answered } = await measureLookupSystem(system, NO_PROGRESS_OR_CANCEL)
+    const { entries, steps, load, answered } = await measureLookupSystem(system, NO_OP_EXPERIMENT_CALLBACKS)
     results[compared] = { entries: entries.mean, steps: steps.mean, busiest: load.max, answered }
   }
   return results

@@ -1,8 +1,8 @@
 import { buildChordTestRing } from '../../../experiments/chord/ChordTestRing.ts'
 import { createYieldToEventLoop } from '../../../experiments/experiment.ts'
-import { NO_PROGRESS_OR_CANCEL } from '../../silentComputation.ts'
+import { NO_OP_EXPERIMENT_CALLBACKS } from '../../silentComputation.ts'
 
-export const NODES_IN_LOOKUP_SUCCESS_RING = 1024
+export const LOOKUP_SUCCESS_PAGE_NODE_COUNT = 1024
 /** The compared lengths k of the successor list. The longest is log₂ of the number of nodes (CS162 slide 30). */
 const SUCCESSOR_LIST_LENGTHS = [1, 3, 10] as const
 export const CRASHED_NODE_PERCENTAGES: readonly number[] = [0, 10, 20, 30, 40, 50, 60, 70]
@@ -29,12 +29,12 @@ export function measureLookupSuccessCurves(): Promise<readonly LookupSuccessCurv
  * affect the later ones, because lookups never repair the ring.
  */
 async function measureCurve(successors: number): Promise<LookupSuccessCurve> {
-  const pause = createYieldToEventLoop(NO_PROGRESS_OR_CANCEL)
-  const nodes = { count: NODES_IN_LOOKUP_SUCCESS_RING, placement: 'random' } as const
+  const pause = createYieldToEventLoop(NO_OP_EXPERIMENT_CALLBACKS)
+  const nodes = { count: LOOKUP_SUCCESS_PAGE_NODE_COUNT, placement: 'random' } as const
   const ring = await buildChordTestRing({ nodes, successors }, SEED, pause)
   const correctPercentages: number[] = []
   for (const crashed of CRASHED_NODE_PERCENTAGES) {
-    const survivors = Math.round(NODES_IN_LOOKUP_SUCCESS_RING * (1 - crashed / 100))
+    const survivors = Math.round(LOOKUP_SUCCESS_PAGE_NODE_COUNT * (1 - crashed / 100))
     await ring.crashRandomNodes(ring.live.length - survivors, pause)
     let correct = 0
     for (let i = 0; i < LOOKUPS_PER_CURVE_POINT; i++) {
@@ -48,6 +48,6 @@ async function measureCurve(successors: number): Promise<LookupSuccessCurve> {
 }
 
 /** Returns a curve's value, rounded down so that 100% means that every lookup was correct. */
-export function percentOfCorrectLookupsAt({ correctPercentages }: LookupSuccessCurve, crashed: number): number {
+export function getLookupSuccessPercent({ correctPercentages }: LookupSuccessCurve, crashed: number): number {
   return Math.floor(correctPercentages[CRASHED_NODE_PERCENTAGES.indexOf(crashed)] as number)
 }

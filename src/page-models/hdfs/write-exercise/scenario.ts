@@ -9,7 +9,7 @@ export const MAX_SIMULATED_HDFS_BLOCKS = 64
 const FILE = 'data.bin'
 
 /** Returns, for each part of the exercise's answer, an expression that finds the step of the run that shows it. */
-export const stepSelectorsForFileWrite = (writer: string, blockCount: number) => ({
+export const stepSelectorsByHdfsAnswerPart = (writer: string, blockCount: number) => ({
   start: `write @${writer}`,
   placement: `allocate ${writer}>namenode`,
   lastBlock: `allocated namenode>${writer}${blockCount > 1 ? ` #${blockCount}` : ''}`,
@@ -33,7 +33,7 @@ export function createFileWriteScenario(whole: HdfsFileWriteParameters) {
     racks > 1
       ? `They are in ${racks} racks, so the block survives a rack failure.`
       : 'If their rack fails, the block is unavailable.'
-  const at = stepSelectorsForFileWrite(writer, blockCount)
+  const at = stepSelectorsByHdfsAnswerPart(writer, blockCount)
   return {
     schema: SCENARIO_SCHEMA_VERSION,
     lab: 'mapreduce',

@@ -1,12 +1,12 @@
 import { BYTES_PER_MB, formatExactBinarySize } from '../../../engine/text/binarySize.ts'
-import { integersBetween } from '../../../engine/text/collections.ts'
+import { inclusiveIntegerRange } from '../../../engine/text/collections.ts'
 import {
   invalidInputResult,
   type ParsedInput,
   quoteUserInput,
   urlFieldFromParser,
 } from '../../../engine/text/parsedInput.ts'
-import { binarySizeUnits, parsePastedNumber } from '../../../engine/text/pastedNumber.ts'
+import { createByteUnitConversionTable, parsePastedNumber } from '../../../engine/text/pastedNumber.ts'
 import { createUrlCodecFromFields, type UrlField, urlChoiceField } from '../../../engine/text/urlCodec.ts'
 import { LARGE_FILE_LIMITS } from '../../../protocols/hdfs/largeFileLimits.ts'
 import type { HdfsFileWriteParameters } from './fileWrite.ts'
@@ -31,7 +31,7 @@ export function parseByteSizeInput(text: string, max: number): ParsedInput<numbe
   const entry = text.trim()
   if (entry === '') return invalidInputResult('Enter a size, such as 300 MB.')
   const quoted = quoteUserInput(entry)
-  const parsed = parsePastedNumber(entry, binarySizeUnits(BYTES_PER_MB))
+  const parsed = parsePastedNumber(entry, createByteUnitConversionTable(BYTES_PER_MB))
   if (!parsed.ok) return invalidInputResult(`${quoted} is not a size. Use a number with B, KB, MB, GB or TB.`)
   const bytes = Math.round(parsed.value * BYTES_PER_MB)
   if (bytes < 1) return invalidInputResult(`${quoted} is less than 1 byte.`)
@@ -56,7 +56,7 @@ const sizeField = (urlName: string, defaultMegabytes: number, max: number): UrlF
 })
 
 const countField = (urlName: string, defaultCount: number, max: number): UrlField<number> =>
-  urlChoiceField(integersBetween(1, max), defaultCount, { urlName })
+  urlChoiceField(inclusiveIntegerRange(1, max), defaultCount, { urlName })
 
 export const hdfsExerciseUrlCodec = createUrlCodecFromFields<HdfsExerciseSettings>({
   fileBytes: sizeField('file', 200, HDFS_EXERCISE_LIMITS.fileBytes),

@@ -6,8 +6,8 @@ import { simulateSmallHadoopRun } from '../simulateSmallRun.ts'
 export const HDFS_BLOCK_MB = 64
 /** The largest record that GFS allows: a quarter of a block. */
 export const APPENDED_RECORD_MB = 16
-export const STORED_FILE_SIZES_MB = [40, 64, 100, 170, 200] as const
-export const APPENDED_RECORD_COUNTS = [0, 1, 2, 3] as const
+export const HDFS_FILE_SIZE_CHOICES_MB = [40, 64, 100, 170, 200] as const
+export const APPENDED_RECORD_COUNT_CHOICES = [0, 1, 2, 3] as const
 
 const FILE = 'file'
 const DATANODES = createDatanodesInRacks(3, 2)
@@ -18,9 +18,9 @@ interface StoredFileSettings {
   readonly records: number
 }
 
-export const storedFileUrlCodec = createUrlCodecFromFields<StoredFileSettings>({
-  size_mb: urlChoiceField<number>(STORED_FILE_SIZES_MB, 170),
-  records: urlChoiceField<number>(APPENDED_RECORD_COUNTS, 0),
+export const hdfsFilePageUrlCodec = createUrlCodecFromFields<StoredFileSettings>({
+  size_mb: urlChoiceField<number>(HDFS_FILE_SIZE_CHOICES_MB, 170),
+  records: urlChoiceField<number>(APPENDED_RECORD_COUNT_CHOICES, 0),
 })
 
 export interface SimulatedHdfsFile {
@@ -53,7 +53,7 @@ export function simulateHdfsFileWrite({ size_mb, records }: StoredFileSettings):
 
 /** Computes the results of the page "HDFS: a file in 64 MB blocks" for a URL state. */
 export async function computeHdfsFilePageResults(urlState: string): Promise<RunResultSnapshot> {
-  const settings = storedFileUrlCodec.read(urlState)
+  const settings = hdfsFilePageUrlCodec.read(urlState)
   const { blocks, recordOffsets_mb } = simulateHdfsFileWrite(settings)
   return {
     size_mb: settings.size_mb,

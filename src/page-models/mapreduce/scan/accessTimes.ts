@@ -23,7 +23,7 @@ const seekAndTransferSeconds = (update: DatabaseUpdateWorkload) =>
 export const countUpdatedRecords = ({ records, percent }: DatabaseUpdateWorkload): number => (records * percent) / 100
 
 /** The total time if each updated record is accessed separately. */
-export const randomAccessSeconds = (update: DatabaseUpdateWorkload): number =>
+export const totalRandomAccessSeconds = (update: DatabaseUpdateWorkload): number =>
   countUpdatedRecords(update) * seekAndTransferSeconds(update)
 
 /** The total time to read and rewrite all records. */

@@ -1,5 +1,5 @@
 import type { RunResultSnapshot } from '../../../engine/run/resultSnapshot.ts'
-import { randomAccessSeconds, scanVsSeekBreakEvenPercent, sequentialScanSeconds } from './accessTimes.ts'
+import { scanVsSeekBreakEvenPercent, sequentialScanSeconds, totalRandomAccessSeconds } from './accessTimes.ts'
 import { databaseWorkloadUrlCodec } from './urlState.ts'
 
 /** Computes the results of the page "Sequential vs. random access" for a URL state. */
@@ -8,7 +8,7 @@ export async function computeSequentialAccessPageResults(urlState: string): Prom
   return {
     bytes: update.records * update.bytes,
     percent: update.percent,
-    seeking_days: randomAccessSeconds(update) / 86_400,
+    seeking_days: totalRandomAccessSeconds(update) / 86_400,
     scanning_hours: sequentialScanSeconds(update) / 3600,
     turning_percent: scanVsSeekBreakEvenPercent(update),
   }

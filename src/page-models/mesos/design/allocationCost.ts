@@ -2,7 +2,7 @@ import { createIdenticalAgents, runOneAllocationRound } from '../../../experimen
 
 /** The cluster sizes to measure. CS162 slide 53 says that Mesos must scale to tens of thousands of nodes. */
 const NODE_COUNTS = [1000, 10_000, 20_000, 30_000, 50_000]
-export const FRAMEWORKS_IN_SCALABILITY_FIGURE = 20
+export const SCALABILITY_FIGURE_FRAMEWORK_COUNT = 20
 
 export interface FrameworkComparisonsPerRound {
   readonly nodes: number
@@ -19,7 +19,7 @@ let costs: readonly FrameworkComparisonsPerRound[] | undefined
  */
 export function countFrameworkComparisonsPerRound(): readonly FrameworkComparisonsPerRound[] {
   costs ??= NODE_COUNTS.map((nodes) => {
-    const { comparisons } = runOneAllocationRound(createIdenticalAgents(nodes), FRAMEWORKS_IN_SCALABILITY_FIGURE)
+    const { comparisons } = runOneAllocationRound(createIdenticalAgents(nodes), SCALABILITY_FIGURE_FRAMEWORK_COUNT)
     return { nodes, comparisons, perNode: comparisons / nodes }
   })
   return costs

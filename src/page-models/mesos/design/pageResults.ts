@@ -5,7 +5,7 @@ import { getSchedulerRunResult } from '../schedulers/runs.ts'
 import { countFrameworkComparisonsPerRound } from './allocationCost.ts'
 import { EXAMPLE_HADOOP_JOBS, placeExampleJobs } from './frameworkModel.ts'
 import { getTwoFrameworkRun, getTwoFrameworkStatusAt } from './partitionModel.ts'
-import { INFORMATION_NEEDED_BY_MASTER, INFORMATION_NEEDED_TO_SCHEDULE } from './schedulerInputs.ts'
+import { ALL_SCHEDULING_INPUTS, MESOS_MASTER_SCHEDULING_INPUTS } from './schedulerInputs.ts'
 import { mesosDesignUrlCodec } from './urlState.ts'
 
 /** Returns the results that the chosen figure of the page “The design of Mesos” shows. */
@@ -19,7 +19,7 @@ export async function computeMesosDesignPageResults(urlState: string): Promise<R
     const { figures, tasks } = getSchedulerRunResult({ scheduler, load })
     return { ...figures, tasks: tasks.length }
   }
-  const inputs = { global: INFORMATION_NEEDED_TO_SCHEDULE.length, master: INFORMATION_NEEDED_BY_MASTER.length }
+  const inputs = { global: ALL_SCHEDULING_INPUTS.length, master: MESOS_MASTER_SCHEDULING_INPUTS.length }
   const decision_s = getSchedulerWorkloadByName(load).thinks_s
   switch (figure) {
     case 'jobs':

@@ -3,7 +3,7 @@ import { ScenarioRun } from '../../../engine/run/run.ts'
 import { createMesosExperimentScenario } from '../../../experiments/mesos/runCluster.ts'
 import { narratedMesosProtocol } from '../../../narration/mesos/protocol.ts'
 import { jobOfTask } from '../../../protocols/mesos/framework/placement.ts'
-import { getMesosOperationsBySubject } from '../../../protocols/mesos/result.ts'
+import { getMesosOperationsAbout } from '../../../protocols/mesos/result.ts'
 import { frameworkStateOf } from '../../../protocols/mesos/world.ts'
 
 const PARTITIONED_NODES = ['S1', 'S2', 'S3', 'S4']
@@ -78,7 +78,7 @@ function simulate(second: SecondFramework, scheduler: 'static' | 'mesos'): TwoFr
   // Messages take no time, so that the results show only the effects of scheduling.
   const run = new ScenarioRun(narratedMesosProtocol, { ...scenario, network: { ...scenario.network, latency_ms: 0 } })
   run.toEnd()
-  const tasks = getMesosOperationsBySubject(run.kernel, 'task').map(({ description, invoked_us, returned_us }) => {
+  const tasks = getMesosOperationsAbout(run.kernel, 'task').map(({ description, invoked_us, returned_us }) => {
     const { framework, agent: node } = description
     const job = jobOfTask(frameworkStateOf(run.kernel, framework), description.task)
     const arrived_s = jobs.find(({ task }) => task.job === job)?.at_s ?? 0

@@ -1,5 +1,5 @@
 /** The information that scheduling needs (CS162 slides 54 to 56), and the party that has it. */
-export const INFORMATION_NEEDED_TO_SCHEDULE = [
+export const ALL_SCHEDULING_INPUTS = [
   { name: 'Organization policies', example: 'fair shares, priorities', source: 'cluster' },
   { name: 'Resource availability', example: 'free CPUs and memory', source: 'cluster' },
   { name: 'Job requirements', example: 'response time, throughput', source: 'framework' },
@@ -8,4 +8,4 @@ export const INFORMATION_NEEDED_TO_SCHEDULE = [
 ] as const
 
 /** The inputs of the Mesos master. The other inputs stay in each framework's own scheduler (slide 58). */
-export const INFORMATION_NEEDED_BY_MASTER = INFORMATION_NEEDED_TO_SCHEDULE.filter(({ source }) => source === 'cluster')
+export const MESOS_MASTER_SCHEDULING_INPUTS = ALL_SCHEDULING_INPUTS.filter(({ source }) => source === 'cluster')

@@ -18,7 +18,7 @@ const MESOS_DESIGN_FIGURES = [
 export type MesosDesignFigureName = (typeof MESOS_DESIGN_FIGURES)[number]
 
 /** The latest time that the user can choose, in seconds. All runs with a time slider have ended by then. */
-export const MAX_DESIGN_PAGE_SLIDER_TIME_s = 90
+export const MESOS_DESIGN_TIME_SLIDER_MAX_s = 90
 
 export interface MesosDesignUrlState {
   readonly figure: MesosDesignFigureName
@@ -33,7 +33,7 @@ export const mesosDesignUrlCodec = createUrlCodecFromFields<MesosDesignUrlState>
   now_s: {
     default: 15,
     urlName: 'time',
-    parse: (text) => (/^\d+$/.test(text) && Number(text) <= MAX_DESIGN_PAGE_SLIDER_TIME_s ? Number(text) : undefined),
+    parse: (text) => (/^\d+$/.test(text) && Number(text) <= MESOS_DESIGN_TIME_SLIDER_MAX_s ? Number(text) : undefined),
   },
   load: urlChoiceField(SCHEDULER_WORKLOAD_NAMES, 'bursts'),
 })

@@ -4,7 +4,11 @@ import {
   quoteUserInput,
   urlFieldFromParser,
 } from '../../../engine/text/parsedInput.ts'
-import { binarySizeUnits, parsePastedNumber, type UnitConversionTable } from '../../../engine/text/pastedNumber.ts'
+import {
+  createByteUnitConversionTable,
+  parsePastedNumber,
+  type UnitConversionTable,
+} from '../../../engine/text/pastedNumber.ts'
 import { createUrlCodecFromFields, type UrlField } from '../../../engine/text/urlCodec.ts'
 import { type DrfExercise, MAX_DRF_FRAMEWORKS } from './drfRounds.ts'
 
@@ -40,7 +44,7 @@ const NUMBER_FIELDS = {
 /** The units that the user may type after a number in each field, as in "4 GB" or "2x" for a weight. */
 export const ACCEPTED_UNITS_BY_RESOURCE = {
   cpus: [[/^(?:v?cpus?|cores?)$/i, 1]],
-  mem_gb: binarySizeUnits(2 ** 30),
+  mem_gb: createByteUnitConversionTable(2 ** 30),
   gpus: [[/^gpus?$/i, 1]],
   net_mbps: [[/^(?:Mb\/s|Mbps|Mbit\/s)$/, 1]],
   weight: [[/^[x×]$/i, 1]],

@@ -1,7 +1,7 @@
 import { ALLOCATION_MODULES, dominantShare, type FrameworkShare } from '../../../protocols/mesos/allocator/modules.ts'
 import {
   AllocationSorter,
-  frameworkWithoutResources,
+  createEmptyFrameworkToRank,
   type RankingReason,
 } from '../../../protocols/mesos/allocator/sorter.ts'
 import {
@@ -59,7 +59,7 @@ export const MAX_DRF_FRAMEWORKS = 6
 
 /** Allocates one task per round, in the order that the Mesos master's own sorter gives, until no task fits. */
 export function solveDrfExercise({ capacity, frameworks }: DrfExercise): DrfSolution {
-  const claims = frameworks.map(({ name, weight }, rank) => frameworkWithoutResources(name, weight, rank))
+  const claims = frameworks.map(({ name, weight }, rank) => createEmptyFrameworkToRank(name, weight, rank))
   const sorter = new AllocationSorter(ALLOCATION_MODULES.drf, claims, () => 1, capacity)
   const indexOf = (name: string) => frameworks.findIndex((framework) => framework.name === name)
   const demandOf = (name: string) => (frameworks[indexOf(name)] as DrfFramework).demand
@@ -82,7 +82,7 @@ export function solveDrfExercise({ capacity, frameworks }: DrfExercise): DrfSolu
   }
 }
 
-export const getFrameworkShareInDrfAllocation = ({ shares }: DrfAllocation, name: string): FrameworkShare =>
+export const getDrfShareOfFramework = ({ shares }: DrfAllocation, name: string): FrameworkShare =>
   shares.find(({ framework }) => framework === name) as FrameworkShare
 
 /** Returns the dominant resource: the one of which `amounts` takes the largest share. A tie gives several resources. */

@@ -5,7 +5,7 @@ import {
   type DrfExercise,
   type DrfRound,
   type DrfSolution,
-  getFrameworkShareInDrfAllocation,
+  getDrfShareOfFramework,
   MAX_DRF_ROUNDS,
 } from './drfRounds.ts'
 import { explainChoiceInDrfRound, formatDrfTaskCounts } from './drfText.ts'
@@ -21,7 +21,7 @@ const ONE_HOUR_s = 3600
 
 /** Returns the name of the step at which the master makes the round's offer. */
 export function keyStepNameOfDrfRound({ picked, after }: DrfRound): string {
-  const { allocations } = getFrameworkShareInDrfAllocation(after, picked)
+  const { allocations } = getDrfShareOfFramework(after, picked)
   return allocations === 1 ? `offer(${picked})` : `offer(${picked}) #${allocations}`
 }
 

@@ -1,10 +1,5 @@
 import { formatCount } from '../../../engine/text/plural.ts'
-import {
-  type DrfAllocation,
-  type DrfRound,
-  getFrameworkShareInDrfAllocation,
-  hasNonDefaultDrfWeights,
-} from './drfRounds.ts'
+import { type DrfAllocation, type DrfRound, getDrfShareOfFramework, hasNonDefaultDrfWeights } from './drfRounds.ts'
 
 const LIST = new Intl.ListFormat('en-GB')
 
@@ -15,7 +10,7 @@ export const formatDrfShare = (share: number): string => `${Number((share * 100)
 export function explainChoiceInDrfRound({ before, picked, skipped, runnerUp }: DrfRound): string {
   if (runnerUp === undefined)
     return before.shares.length === 1 ? `${picked} is the only framework.` : `Only a task of ${picked} still fits.`
-  const { figure } = getFrameworkShareInDrfAllocation(before, picked)
+  const { figure } = getDrfShareOfFramework(before, picked)
   const share = formatDrfShare(figure)
   const skip = skipped.length === 0 ? '' : `No task of ${skipped.join(' or ')} fits. `
   if (runnerUp.by === 'figure') {
@@ -27,8 +22,8 @@ export function explainChoiceInDrfRound({ before, picked, skipped, runnerUp }: D
     .map(({ framework }) => framework)
   const tie = `${skip}${picked} ties with ${LIST.format(tied)} at ${share}`
   if (runnerUp.by === 'allocations') return `${tie}, but has fewer tasks.`
-  const { allocations } = getFrameworkShareInDrfAllocation(before, picked)
-  const hasFewerThanSome = tied.some((name) => getFrameworkShareInDrfAllocation(before, name).allocations > allocations)
+  const { allocations } = getDrfShareOfFramework(before, picked)
+  const hasFewerThanSome = tied.some((name) => getDrfShareOfFramework(before, name).allocations > allocations)
   return hasFewerThanSome
     ? `${tie}. Of those with the fewest tasks, ${picked} is first by name.`
     : `${tie}. Each has ${formatCount(allocations, 'task')}, and ${picked} is first by name.`

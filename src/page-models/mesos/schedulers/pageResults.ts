@@ -4,8 +4,8 @@ import { WORKLOAD_FRAMEWORK_NAMES } from '../../../experiments/mesos/schedulerWo
 import {
   type ComparedSchedulerResults,
   getSchedulerRunResult,
-  SCHEDULER_RUNS_BY_WORKLOAD,
-  TASK_GRANULARITY_RUNS,
+  SCHEDULER_RUN_SPECS_BY_WORKLOAD,
+  TASK_GRANULARITY_RUN_SPECS,
 } from './runs.ts'
 import { getClusterStatusAt } from './snapshot.ts'
 import { schedulersUrlCodec, taskGranularityUrlCodec } from './urlState.ts'
@@ -13,13 +13,13 @@ import { schedulersUrlCodec, taskGranularityUrlCodec } from './urlState.ts'
 /** Returns the results of the page “Four scheduler architectures”, by architecture. */
 export async function computeSchedulersPageResults(urlState: string): Promise<RunResultSnapshot> {
   const { load, now_us } = schedulersUrlCodec.read(urlState)
-  return factsOf(SCHEDULER_RUNS_BY_WORKLOAD[load].map(getSchedulerRunResult), now_us, ({ scheduler }) => scheduler)
+  return factsOf(SCHEDULER_RUN_SPECS_BY_WORKLOAD[load].map(getSchedulerRunResult), now_us, ({ scheduler }) => scheduler)
 }
 
 /** Returns the results of the page “Task granularity”, by granularity. */
 export async function computeGranularityPageResults(urlState: string): Promise<RunResultSnapshot> {
   const { now_us } = taskGranularityUrlCodec.read(urlState)
-  return factsOf(TASK_GRANULARITY_RUNS.map(getSchedulerRunResult), now_us, ({ load }) => load)
+  return factsOf(TASK_GRANULARITY_RUN_SPECS.map(getSchedulerRunResult), now_us, ({ load }) => load)
 }
 
 /** Returns each run's status at `now_us` and its final metrics. */

@@ -6,22 +6,22 @@ import {
 import type { SchedulerWorkloadName } from '../../../experiments/mesos/schedulerWorkloads.ts'
 
 /** The runs to compare. Each has a scheduler architecture and a workload. */
-export type SchedulerRunsToCompare = readonly Pick<SchedulerRunResult, 'scheduler' | 'load'>[]
+export type SchedulerRunSpecs = readonly Pick<SchedulerRunResult, 'scheduler' | 'load'>[]
 
 /** The results of the runs that a page compares. */
 export type ComparedSchedulerResults = readonly SchedulerRunResult[]
 
-const runsOf = (load: SchedulerWorkloadName): SchedulerRunsToCompare =>
+const runsOf = (load: SchedulerWorkloadName): SchedulerRunSpecs =>
   SCHEDULER_ARCHITECTURES.map((scheduler) => ({ scheduler, load }))
 /** For each workload, the four runs to compare: one for each scheduler architecture. */
-export const SCHEDULER_RUNS_BY_WORKLOAD = { bursts: runsOf('bursts'), even: runsOf('even'), slow: runsOf('slow') }
+export const SCHEDULER_RUN_SPECS_BY_WORKLOAD = { bursts: runsOf('bursts'), even: runsOf('even'), slow: runsOf('slow') }
 /** The same work as a few long tasks and as many short tasks. */
-export const TASK_GRANULARITY_RUNS: SchedulerRunsToCompare = [
+export const TASK_GRANULARITY_RUN_SPECS: SchedulerRunSpecs = [
   { scheduler: 'mesos', load: 'coarse' },
   { scheduler: 'mesos', load: 'fine' },
 ]
 
-type OneRun = SchedulerRunsToCompare[number]
+type OneRun = SchedulerRunSpecs[number]
 const outcomeCache = new Map<string, SchedulerRunResult>()
 const nameOf = ({ scheduler, load }: OneRun) => `${scheduler} ${load}`
 export const isSchedulerRunCached = (spec: OneRun) => outcomeCache.has(nameOf(spec))

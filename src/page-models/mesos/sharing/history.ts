@@ -1,15 +1,15 @@
 import { range, sum } from 'd3-array'
 import { ScenarioRun } from '../../../engine/run/run.ts'
-import { integersBetween } from '../../../engine/text/collections.ts'
+import { inclusiveIntegerRange } from '../../../engine/text/collections.ts'
 import { narratedMesosProtocol } from '../../../narration/mesos/protocol.ts'
-import { getMesosOperationsBySubject } from '../../../protocols/mesos/result.ts'
+import { getMesosOperationsAbout } from '../../../protocols/mesos/result.ts'
 import {
   type AppliedStarvationRemedy,
   CLUSTER_SHARING_DURATION_s,
   createClusterSharingScenario,
-  HADOOP_NAME_IN_SHARED_CLUSTER,
   HADOOP_TASK_COUNT,
   SHARED_CLUSTER_AGENT_COUNT,
+  SHARED_CLUSTER_HADOOP_FRAMEWORK_NAME,
   SPARK_NOTEBOOK_NAMES,
 } from './workload.ts'
 
@@ -50,14 +50,14 @@ export async function simulateClusterSharing(
   while (!run.toEnd(run.kernel.steps + STEPS_PER_SLICE)) if (!(await shouldContinue())) return undefined
   const rows = range(CLUSTER_SHARING_DURATION_s + 1).map((): Row => ({ tasks: new Map(), offers: new Map() }))
   const starts: number[] = []
-  for (const { description, invoked_us, returned_us } of getMesosOperationsBySubject(run.kernel, 'task')) {
+  for (const { description, invoked_us, returned_us } of getMesosOperationsAbout(run.kernel, 'task')) {
     const { agent, framework } = description
     const first_s = Math.floor(invoked_us / 1e6)
     const end_s = Math.ceil((returned_us ?? Number.POSITIVE_INFINITY) / 1e6)
     for (const row of rows.slice(first_s, end_s)) row.tasks.set(agent, framework)
-    if (framework === HADOOP_NAME_IN_SHARED_CLUSTER) starts.push(first_s)
+    if (framework === SHARED_CLUSTER_HADOOP_FRAMEWORK_NAME) starts.push(first_s)
   }
-  for (const { description, invoked_us } of getMesosOperationsBySubject(run.kernel, 'offer')) {
+  for (const { description, invoked_us } of getMesosOperationsAbout(run.kernel, 'offer')) {
     const { framework, resources } = description
     if (!SPARK_NOTEBOOK_NAMES.includes(framework)) continue
     // The master makes offers every second, but sometimes skips a second when all frameworks have declined. Count
@@ -76,7 +76,7 @@ interface Row {
   readonly offers: Map<string, string>
 }
 
-const NAMES = integersBetween(1, SHARED_CLUSTER_AGENT_COUNT).map((number) => `S${number}`)
+const NAMES = inclusiveIntegerRange(1, SHARED_CLUSTER_AGENT_COUNT).map((number) => `S${number}`)
 
 function toSnapshot({ tasks, offers }: Row, waiting: number): ClusterSharingSnapshot {
   const counts = { MPI: 0, Hadoop: 0, Spark: 0, offered: 0 }
@@ -94,7 +94,7 @@ const groupOf = (framework: string): Exclude<AgentUsageCategory, 'offered'> =>
   SPARK_NOTEBOOK_NAMES.includes(framework) ? 'Spark' : (framework as 'MPI' | 'Hadoop')
 
 /** Returns Hadoop's average number of agents in the minute after `now_s`. */
-export function meanHadoopAgentsInNextMinute(history: ClusterSharingHistory, now_s: number): number {
+export function meanHadoopAgentCountInNextMinute(history: ClusterSharingHistory, now_s: number): number {
   const minute = history.slice(now_s + 1, now_s + 61)
   return Math.round(sum(minute, ({ counts }) => counts.Hadoop) / Math.max(1, minute.length))
 }

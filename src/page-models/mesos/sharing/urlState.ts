@@ -2,7 +2,7 @@ import { createUrlCodec } from '../../../engine/text/urlCodec.ts'
 import {
   type AppliedStarvationRemedy,
   CLUSTER_SHARING_DURATION_s,
-  CLUSTER_SHARING_EVENTS,
+  SHARED_CLUSTER_FRAMEWORK_ARRIVALS,
   STARVATION_REMEDIES,
   type StarvationRemedy,
 } from './workload.ts'
@@ -19,7 +19,8 @@ export interface ClusterSharingUrlState {
 /** The page opens at a time when Hadoop is starving and no remedy has been applied. */
 const DEFAULT_SHARING_URL_STATE: ClusterSharingUrlState = { now_s: 180, tried: 'refuse', applied: [] }
 /** A remedy can be applied only after all frameworks have joined. */
-export const EARLIEST_REMEDY_TIME_s = Math.max(...CLUSTER_SHARING_EVENTS.map(({ at_s }) => at_s)) + 1
+export const EARLIEST_STARVATION_REMEDY_TIME_s =
+  Math.max(...SHARED_CLUSTER_FRAMEWORK_ARRIVALS.map(({ at_s }) => at_s)) + 1
 
 const remedyOf = (word: string) => STARVATION_REMEDIES.find((remedy) => remedy === word)
 const isTime = (text: string) => /^\d{1,3}$/.test(text) && Number(text) <= CLUSTER_SHARING_DURATION_s
@@ -33,7 +34,7 @@ function parseSharingUrl(rest: string): ClusterSharingUrlState {
     const [word = '', at = ''] = one.split('@')
     const remedy = remedyOf(word)
     const isNew = applied.every((other) => other.remedy !== remedy && other.at_s <= Number(at))
-    if (remedy && isNew && isTime(at) && Number(at) >= EARLIEST_REMEDY_TIME_s)
+    if (remedy && isNew && isTime(at) && Number(at) >= EARLIEST_STARVATION_REMEDY_TIME_s)
       applied.push({ remedy, at_s: Number(at) })
   }
   return { now_s: isTime(time) ? Number(time) : DEFAULT_SHARING_URL_STATE.now_s, tried: remedyOf(tried), applied }

@@ -6,18 +6,18 @@ import { createMesosExperimentScenario, type MesosActionInput } from '../../../e
 /** The length of the run that the page shows. */
 export const CLUSTER_SHARING_DURATION_s = 300
 export const SHARED_CLUSTER_AGENT_COUNT = 100
-export const HADOOP_NAME_IN_SHARED_CLUSTER = 'Hadoop'
+export const SHARED_CLUSTER_HADOOP_FRAMEWORK_NAME = 'Hadoop'
 /** The master treats each Spark notebook as a separate framework. */
 export const SPARK_NOTEBOOK_NAMES = ['N1', 'N2', 'N3', 'N4', 'N5', 'N6', 'N7', 'N8']
 const FIRST_NOTEBOOKS = 2
 
 /** The scripted events of the run and their times. */
-export const CLUSTER_SHARING_EVENTS = [
+export const SHARED_CLUSTER_FRAMEWORK_ARRIVALS = [
   { at_s: 30, words: 'MPI starts' },
   { at_s: 60, words: '2 notebooks open' },
   { at_s: 120, words: '6 more notebooks open' },
 ] as const
-const [MPI, FIRST, MORE] = CLUSTER_SHARING_EVENTS
+const [MPI, FIRST, MORE] = SHARED_CLUSTER_FRAMEWORK_ARRIVALS
 
 /** Enough work to keep all agents busy until the end: batches of 40 tasks that each take 12 to 28 s. */
 const HADOOP_TASKS = Array.from({ length: 38 }, (_, i) => ({ ...wholeAgentTask(12 + ((i * 7) % 17)), count: 40 }))
@@ -42,7 +42,7 @@ export interface AppliedStarvationRemedy {
 }
 
 /** With the `refuse` remedy, a notebook that declines an agent is not offered that agent again for this long. */
-export const LONG_OFFER_FILTER_DURATION_s = 60
+export const REMEDY_OFFER_REFUSAL_DURATION_s = 60
 export const HADOOP_QUOTA_IN_AGENTS = 50
 
 /**
@@ -70,7 +70,7 @@ export function createClusterSharingScenario(applied: readonly AppliedStarvation
   const scenario = createMesosExperimentScenario(
     {
       agents: { count: SHARED_CLUSTER_AGENT_COUNT, cpus: 1, mem_gb: 1 },
-      frameworks: [{ name: HADOOP_NAME_IN_SHARED_CLUSTER, role: 'hadoop', tasks: HADOOP_TASKS }],
+      frameworks: [{ name: SHARED_CLUSTER_HADOOP_FRAMEWORK_NAME, role: 'hadoop', tasks: HADOOP_TASKS }],
     },
     actions.sort((a, b) => (a.at_ms ?? 0) - (b.at_ms ?? 0)),
     1,
@@ -98,7 +98,7 @@ const REMEDY_ACTIONS: Readonly<Record<StarvationRemedy, readonly MesosActionInpu
   refuse: SPARK_NOTEBOOK_NAMES.map((framework) => ({
     do: 'configure',
     framework,
-    refuse_s: LONG_OFFER_FILTER_DURATION_s,
+    refuse_s: REMEDY_OFFER_REFUSAL_DURATION_s,
   })),
   suppress: SPARK_NOTEBOOK_NAMES.map((framework) => ({ do: 'configure', framework, suppresses: true })),
   quota: [{ do: 'setQuota', role: 'hadoop', cpus: HADOOP_QUOTA_IN_AGENTS, mem_gb: HADOOP_QUOTA_IN_AGENTS }],

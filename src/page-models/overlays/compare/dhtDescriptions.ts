@@ -1,5 +1,5 @@
 import type { ComparedDhtName } from '../../../experiments/overlays/dhtAdapters.ts'
-import type { DhtWorkload } from '../../../experiments/overlays/workload.ts'
+import type { DhtComparisonSettings } from '../../../experiments/overlays/workload.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { CanNodeState } from '../../../protocols/overlays/can/state.ts'
 import { distanceToZones, idToTorusPoint } from '../../../protocols/overlays/can/zones.ts'
@@ -14,8 +14,8 @@ interface DhtDescription {
   /** The URL of the DHT's lookup lesson (the part after `#`). */
   readonly lessonPath: string
   readonly measure: string
-  rule(workload: DhtWorkload): string
-  keyText(key: DhtId, workload: DhtWorkload): string
+  rule(workload: DhtComparisonSettings): string
+  keyText(key: DhtId, workload: DhtComparisonSettings): string
   /** Returns the distance to the key at the end of a step, in this DHT's own metric. */
   distance(run: DhtLookupRun, step: number): number
 }

@@ -3,7 +3,7 @@ import { buildDhtNodeStates, type DhtNodeStates } from '../../../experiments/ove
 import { DhtTestbed } from '../../../experiments/overlays/DhtTestbed.ts'
 import { COMPARED_DHT_NAMES, createDhtAdapter } from '../../../experiments/overlays/dhtAdapters.ts'
 import { collectLookupStats, type DhtLookupStats } from '../../../experiments/overlays/lookupStats.ts'
-import { generateLookupRequests, workloadNodeIds } from '../../../experiments/overlays/workload.ts'
+import { generateDhtNodeIds, generateLookupRequests } from '../../../experiments/overlays/workload.ts'
 import { arithmeticMean } from '../../../experiments/statistics.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { dhtParametersForNodeCount } from './networkSizes.ts'
@@ -18,7 +18,7 @@ let cachedTables:
 
 export async function buildDhtNetworks(nodes: number, fail: number, pause: YieldToEventLoop) {
   const workload = dhtParametersForNodeCount(nodes)
-  if (cachedTables?.nodes !== nodes) cachedTables = { nodes, ids: workloadNodeIds(workload), tables: [] }
+  if (cachedTables?.nodes !== nodes) cachedTables = { nodes, ids: generateDhtNodeIds(workload), tables: [] }
   const { ids, tables } = cachedTables
   const testbeds: DhtTestbed[] = []
   for (const [i, name] of COMPARED_DHT_NAMES.entries()) {

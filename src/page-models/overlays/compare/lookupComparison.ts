@@ -1,9 +1,9 @@
 import type { DhtLookupOutcome, DhtSentMessage, DhtTestbed } from '../../../experiments/overlays/DhtTestbed.ts'
 import type { ComparedDhtName } from '../../../experiments/overlays/dhtAdapters.ts'
-import type { DhtLookupRequest, DhtWorkload } from '../../../experiments/overlays/workload.ts'
+import type { DhtComparisonSettings, DhtLookupRequest } from '../../../experiments/overlays/workload.ts'
 import { type DhtId, findKeyOwner } from '../../../protocols/dht/identifiers.ts'
 import type { DhtNetworks } from './dhtNetworks.ts'
-import { type DhtComparisonUrlState, idFromNumberOrName } from './urlState.ts'
+import { type DhtComparisonUrlState, parseIdOrHashName } from './urlState.ts'
 
 /** A message that carries the lookup's query to a node. */
 export interface DhtLookupHop {
@@ -17,7 +17,7 @@ export interface DhtLookupHop {
 /** The lookup in one DHT, as simulated by the kernel. */
 export interface DhtLookupRun extends DhtLookupRequest, DhtLookupOutcome {
   readonly name: ComparedDhtName
-  readonly workload: DhtWorkload
+  readonly workload: DhtComparisonSettings
   readonly testbed: DhtTestbed
   readonly queries: readonly DhtLookupHop[]
   /** The step at which the lookup finishes. */
@@ -41,7 +41,7 @@ export function runSameLookupInAllDhts(
   const { workload, live, testbeds } = networks
   // Converts the user's text to an ID. While a larger network is being built, the page still shows the old network, and
   // the ID may be too large for it. So the ID is taken modulo the size of the ID space.
-  const idOf = (text: string) => idFromNumberOrName(text, workload.bits) % 2 ** workload.bits
+  const idOf = (text: string) => parseIdOrHashName(text, workload.bits) % 2 ** workload.bits
   const lookup = { key: idOf(input.key), from: findKeyOwner(idOf(input.from), live) as DhtId }
   const runs = testbeds.map((testbed): DhtLookupRun => {
     const outcome = testbed.lookup(lookup)

@@ -1,4 +1,4 @@
-import type { DhtWorkload } from '../../../experiments/overlays/workload.ts'
+import type { DhtComparisonSettings } from '../../../experiments/overlays/workload.ts'
 
 export const DHT_COMPARISON_NODE_COUNTS = [16, 64, 256, 1000, 4096] as const
 
@@ -17,7 +17,7 @@ export const FAILED_NODE_PERCENT_LABELS: Readonly<Record<number, string>> = {
  * Small networks get shorter successor lists, leaf sets and buckets. With the sizes from the papers, each node of a
  * 16-node network would know all the others.
  */
-export function dhtParametersForNodeCount(nodes: number): DhtWorkload {
+export function dhtParametersForNodeCount(nodes: number): DhtComparisonSettings {
   const redundancy = Math.min(8, Math.sqrt(nodes) / 2)
   return {
     nodes,

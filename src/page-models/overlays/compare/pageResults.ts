@@ -1,6 +1,6 @@
 import type { RunResultSnapshot } from '../../../engine/run/resultSnapshot.ts'
 import { createYieldToEventLoop } from '../../../experiments/experiment.ts'
-import { NO_PROGRESS_OR_CANCEL } from '../../silentComputation.ts'
+import { NO_OP_EXPERIMENT_CALLBACKS } from '../../silentComputation.ts'
 import { DHT_DESCRIPTIONS } from './dhtDescriptions.ts'
 import { buildDhtNetworks, type MeanDhtLookupCosts, measureMeanDhtLookupCosts } from './dhtNetworks.ts'
 import { type LookupComparedAcrossDhts, runSameLookupInAllDhts } from './lookupComparison.ts'
@@ -13,7 +13,7 @@ export async function loadDhtComparison(
 ): Promise<{ comparison: LookupComparedAcrossDhts; step: number }> {
   const state = dhtComparisonUrlCodec.read(urlState)
   const comparison = runSameLookupInAllDhts(
-    await buildDhtNetworks(state.nodes, state.fail, createYieldToEventLoop(NO_PROGRESS_OR_CANCEL)),
+    await buildDhtNetworks(state.nodes, state.fail, createYieldToEventLoop(NO_OP_EXPERIMENT_CALLBACKS)),
     state,
   )
   return { comparison, step: Math.min(state.step, comparison.end) }
@@ -22,7 +22,7 @@ export async function loadDhtComparison(
 /** Computes the numbers that the comparison page shows for a URL state. */
 export async function computeDhtComparisonPageResults(urlState: string): Promise<RunResultSnapshot> {
   const { comparison, step } = await loadDhtComparison(urlState)
-  const means = await measureMeanDhtLookupCosts(comparison.networks, createYieldToEventLoop(NO_PROGRESS_OR_CANCEL))
+  const means = await measureMeanDhtLookupCosts(comparison.networks, createYieldToEventLoop(NO_OP_EXPERIMENT_CALLBACKS))
   return Object.fromEntries(
     comparison.runs.map((lookup, i) => {
       const { name, key, workload, owner, isCorrect } = lookup

@@ -17,7 +17,7 @@ export interface DhtComparisonUrlState {
 
 const MAX_NODE_OR_KEY_NAME_LENGTH = 40
 
-export const idFromNumberOrName = (text: string, bits: number): DhtId =>
+export const parseIdOrHashName = (text: string, bits: number): DhtId =>
   isNumeral(text) ? Number(text) : hashNameToId(text, bits)
 
 /**

@@ -20,7 +20,7 @@ export interface PartialAndTotalLetterCounts {
   readonly total: number
 }
 
-export const isSameLetter = (character: string, letter: string): boolean => character.toLowerCase() === letter
+export const matchesLowercaseLetter = (character: string, letter: string): boolean => character.toLowerCase() === letter
 
 /** Partitions the lines evenly among the workers, counts a lowercase letter in each part, and combines the counts. */
 export function countLetterInParts(
@@ -33,7 +33,7 @@ export function countLetterInParts(
     const part = lines.slice(firstLineOf(worker), firstLineOf(worker + 1))
     return {
       lines: part,
-      count: Array.from(part.join('')).filter((character) => isSameLetter(character, letter)).length,
+      count: Array.from(part.join('')).filter((character) => matchesLowercaseLetter(character, letter)).length,
     }
   })
   return { parts, total: parts.reduce((sum, { count }) => sum + count, 0) }

@@ -1,9 +1,9 @@
-import { integersBetween } from '../../../engine/text/collections.ts'
+import { inclusiveIntegerRange } from '../../../engine/text/collections.ts'
 
 /** All growth is measured from this year, as on slide 37 of the lecture. */
-export const GROWTH_FIRST_YEAR = 2010
-export const GROWTH_LAST_YEAR = 2030
-export const GROWTH_YEARS = integersBetween(GROWTH_FIRST_YEAR, GROWTH_LAST_YEAR)
+export const DATA_GROWTH_FIRST_YEAR = 2010
+export const DATA_GROWTH_LAST_YEAR = 2030
+export const DATA_GROWTH_YEARS = inclusiveIntegerRange(DATA_GROWTH_FIRST_YEAR, DATA_GROWTH_LAST_YEAR)
 export const SECONDS_PER_DAY = 86_400
 
 /**
@@ -21,8 +21,8 @@ export interface DataGrowthParameters {
 }
 
 /** Returns the growth factor from the first year to `year`. */
-export const growthFactorUpToYear = (percent: number, year: number): number =>
-  (1 + percent / 100) ** (year - GROWTH_FIRST_YEAR)
+export const growthFactorSinceFirstYear = (percent: number, year: number): number =>
+  (1 + percent / 100) ** (year - DATA_GROWTH_FIRST_YEAR)
 
 /** Returns the annual growth in percent that multiplies a value by `times` in `years` years. */
 export const annualGrowthPercent = (times: number, years: number): number => 100 * (times ** (1 / years) - 1)
@@ -37,9 +37,9 @@ const machinesFor = (quotient: number) => Math.ceil(quotient * (1 - 1e-12))
 
 /** Returns the projected values for one year. */
 export function projectDataGrowth(growth: DataGrowthParameters, year: number) {
-  const data_bytes = growth.data_tb * 1e12 * growthFactorUpToYear(growth.data_percent, year)
-  const disk_bytes = growth.disk_tb * 1e12 * growthFactorUpToYear(growth.disk_percent, year)
-  const rate_bytes_s = growth.rate_mb_s * 1e6 * growthFactorUpToYear(growth.rate_percent, year)
+  const data_bytes = growth.data_tb * 1e12 * growthFactorSinceFirstYear(growth.data_percent, year)
+  const disk_bytes = growth.disk_tb * 1e12 * growthFactorSinceFirstYear(growth.disk_percent, year)
+  const rate_bytes_s = growth.rate_mb_s * 1e6 * growthFactorSinceFirstYear(growth.rate_percent, year)
   const alone_s = data_bytes / rate_bytes_s
   return {
     data_bytes,
@@ -63,4 +63,4 @@ export const firstYearWithTooFewMachines = (
   growth: DataGrowthParameters,
   need: 'toHold' | 'toRead',
   machines: number,
-): number | undefined => GROWTH_YEARS.find((year) => projectDataGrowth(growth, year)[need] > machines)
+): number | undefined => DATA_GROWTH_YEARS.find((year) => projectDataGrowth(growth, year)[need] > machines)

@@ -16,7 +16,7 @@ export interface AnnualGrowthRate {
 const DISK_SOURCE = 'T. White, disks of 1990 and 2010'
 
 /** Returns the rates that the selected chart uses. A rate that the user has changed loses its source. */
-export function growthRatesOfChart(settings: DataGrowthSettings): readonly AnnualGrowthRate[] {
+export function growthRatesInSelectedChart(settings: DataGrowthSettings): readonly AnnualGrowthRate[] {
   const adjustable = (field: 'data_percent' | 'disk_percent' | 'rate_percent', source: string) => ({
     percent: settings[field],
     ...(settings[field] === dataGrowthUrlCodec.defaults[field] && { source }),

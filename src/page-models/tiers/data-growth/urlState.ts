@@ -1,6 +1,6 @@
-import { integersBetween, typedObjectKeys } from '../../../engine/text/collections.ts'
+import { inclusiveIntegerRange, typedObjectKeys } from '../../../engine/text/collections.ts'
 import { createUrlCodecFromFields, urlChoiceField } from '../../../engine/text/urlCodec.ts'
-import { annualGrowthPercent, type DataGrowthParameters, GROWTH_YEARS } from './growth.ts'
+import { annualGrowthPercent, DATA_GROWTH_YEARS, type DataGrowthParameters } from './growth.ts'
 
 export const DATA_GROWTH_CHART_TITLES = {
   science: 'Data sources',
@@ -16,7 +16,7 @@ export interface DataGrowthSettings extends DataGrowthParameters {
 
 /** Returns the sequence 1, 2, 5, 10, 20, 50, …, starting at 10^from and ending at 10^to. */
 const oneTwoFive = (from: number, to: number) =>
-  integersBetween(from, to)
+  inclusiveIntegerRange(from, to)
     .flatMap((power) => [1, 2, 5].map((digit) => Number(`${digit}e${power}`)))
     .slice(0, -2)
 
@@ -24,14 +24,14 @@ export type DataGrowthSliderName = Exclude<keyof DataGrowthSettings, 'show'>
 
 /** The allowed values of each slider. */
 export const DATA_GROWTH_SLIDER_VALUES: Readonly<Record<DataGrowthSliderName, readonly number[]>> = {
-  year: GROWTH_YEARS,
+  year: DATA_GROWTH_YEARS,
   machines: oneTwoFive(0, 4),
   data_tb: oneTwoFive(-2, 5),
-  data_percent: integersBetween(0, 130),
+  data_percent: inclusiveIntegerRange(0, 130),
   disk_tb: oneTwoFive(-1, 2),
-  disk_percent: integersBetween(0, 60),
+  disk_percent: inclusiveIntegerRange(0, 60),
   rate_mb_s: oneTwoFive(1, 4),
-  rate_percent: integersBetween(0, 60),
+  rate_percent: inclusiveIntegerRange(0, 60),
 }
 
 const sliderField = (name: DataGrowthSliderName, defaultValue: number) =>

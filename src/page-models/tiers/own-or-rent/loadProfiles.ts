@@ -3,7 +3,7 @@ import { typedObjectKeys } from '../../../engine/text/collections.ts'
 /** The number of machines needed in each hour of a day, or in each month of a year. */
 export type LoadProfile = readonly number[]
 
-export const MAX_MACHINES_NEEDED = 100
+export const LOAD_CHART_MAX_MACHINES = 100
 
 /** The preset loads. They are invented examples with typical shapes. */
 export const LOAD_PRESETS = {
@@ -56,7 +56,7 @@ export interface LoadChartPoint {
 /**
  * Returns the load with a straight line drawn between two points. The line fills any slots that a fast pointer skipped.
  */
-export function drawLineOnLoadProfile(load: LoadProfile, from: LoadChartPoint, to: LoadChartPoint): LoadProfile {
+export function interpolateLoadBetweenPoints(load: LoadProfile, from: LoadChartPoint, to: LoadChartPoint): LoadProfile {
   return load.map((old, slot) => {
     const fraction = slot === to.slot ? 1 : (slot - from.slot) / (to.slot - from.slot)
     return fraction > 0 && fraction <= 1 ? Math.round(from.machines + fraction * (to.machines - from.machines)) : old

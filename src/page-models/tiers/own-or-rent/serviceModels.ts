@@ -1,4 +1,4 @@
-export const SERVICE_LAYER_LABELS = {
+export const CLOUD_SERVICE_LAYER_LABELS = {
   app: 'app',
   platform: 'platform',
   hostOs: 'operating system',
@@ -7,20 +7,20 @@ export const SERVICE_LAYER_LABELS = {
   hardware: 'hardware',
 } as const
 
-export type ServiceModelLayer = keyof typeof SERVICE_LAYER_LABELS
+export type CloudServiceLayer = keyof typeof CLOUD_SERVICE_LAYER_LABELS
 
 /** A model for running software, such as IaaS or PaaS. */
 export interface CloudServiceModel {
   readonly name: string
   readonly example: string
   /** The layers from top to bottom. */
-  readonly layers: readonly ServiceModelLayer[]
+  readonly layers: readonly CloudServiceLayer[]
   /** The number of top layers that the user manages. The provider manages the others. */
   readonly yours: number
 }
 
-const VIRTUAL: readonly ServiceModelLayer[] = ['app', 'guestOs', 'hypervisor', 'hardware']
-const PLATFORM: readonly ServiceModelLayer[] = ['app', 'platform', 'guestOs', 'hypervisor', 'hardware']
+const VIRTUAL: readonly CloudServiceLayer[] = ['app', 'guestOs', 'hypervisor', 'hardware']
+const PLATFORM: readonly CloudServiceLayer[] = ['app', 'platform', 'guestOs', 'hypervisor', 'hardware']
 
 /** The models from fully self-managed to fully managed by the provider, with the examples from the lecture slides. */
 export const CLOUD_SERVICE_MODELS: readonly CloudServiceModel[] = [
@@ -32,10 +32,11 @@ export const CLOUD_SERVICE_MODELS: readonly CloudServiceModel[] = [
 ]
 
 /** Whether one machine runs several instances of this layer side by side. */
-export const hasMultipleInstances = (layer: ServiceModelLayer): boolean => layer === 'app' || layer === 'guestOs'
+export const hasMultipleInstancesPerMachine = (layer: CloudServiceLayer): boolean =>
+  layer === 'app' || layer === 'guestOs'
 
-const formatLayers = (layers: readonly ServiceModelLayer[]): string =>
-  layers.map((layer) => SERVICE_LAYER_LABELS[layer]).join(', ') || 'nothing'
+const formatLayers = (layers: readonly CloudServiceLayer[]): string =>
+  layers.map((layer) => CLOUD_SERVICE_LAYER_LABELS[layer]).join(', ') || 'nothing'
 
 export const formatUserManagedLayers = ({ layers, yours }: CloudServiceModel): string =>
   formatLayers(layers.slice(0, yours))

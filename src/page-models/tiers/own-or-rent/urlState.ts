@@ -1,11 +1,11 @@
-import { integersBetween, typedObjectKeys } from '../../../engine/text/collections.ts'
+import { inclusiveIntegerRange, typedObjectKeys } from '../../../engine/text/collections.ts'
 import { createUrlCodecFromFields, urlChoiceField } from '../../../engine/text/urlCodec.ts'
 import type { CapacityPlan } from './costs.ts'
 import {
   findLoadPresetName,
+  LOAD_CHART_MAX_MACHINES,
   LOAD_PRESETS,
   type LoadProfile,
-  MAX_MACHINES_NEEDED,
   periodOfLoadProfile,
 } from './loadProfiles.ts'
 
@@ -29,16 +29,16 @@ function parseLoad(text: string): LoadProfile | undefined {
   if (name !== undefined) return LOAD_PRESETS[name]
   if (!/^\d{1,3}(\.\d{1,3}){11,23}$/.test(text)) return undefined
   const load = text.split('.').map(Number)
-  return load.length === periodOfLoadProfile(load).slots.length && Math.max(...load) <= MAX_MACHINES_NEEDED
+  return load.length === periodOfLoadProfile(load).slots.length && Math.max(...load) <= LOAD_CHART_MAX_MACHINES
     ? load
     : undefined
 }
 
-const PRICES_ct = integersBetween(1, MAX_HOURLY_PRICE_IN_CENTS)
+const PRICES_ct = inclusiveIntegerRange(1, MAX_HOURLY_PRICE_IN_CENTS)
 
 export const ownOrRentUrlCodec = createUrlCodecFromFields<OwnOrRentSettings>({
   load: { default: LOAD_PRESETS.sale, parse: parseLoad, format: (load) => findLoadPresetName(load) ?? load.join('.') },
-  owned: urlChoiceField<CapacityPlan['owned']>(['peak', ...integersBetween(0, MAX_MACHINES_NEEDED)], 'peak'),
+  owned: urlChoiceField<CapacityPlan['owned']>(['peak', ...inclusiveIntegerRange(0, LOAD_CHART_MAX_MACHINES)], 'peak'),
   own_ct: urlChoiceField(PRICES_ct, 4),
   rent_ct: urlChoiceField(PRICES_ct, 10),
   show: urlChoiceField(typedObjectKeys(OWN_OR_RENT_CHART_TITLES), 'load'),

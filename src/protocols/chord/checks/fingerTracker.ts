@@ -3,7 +3,7 @@ import { type DhtId, inHalfOpenInterval } from '../../dht/identifiers.ts'
 import type { ChordState } from '../messages.ts'
 import { nodesWithWrongFingers } from './fingerSweep.ts'
 import type { CircularIdSet } from './idCircle.ts'
-import { addToOrRemoveFromSet } from './idCircle.ts'
+import { updateSetMembership } from './idCircle.ts'
 
 /**
  * Checks the `FingersCorrect` property without reading every finger table after each step. If a step changes one table,
@@ -51,7 +51,7 @@ export class FingerCorrectnessTracker {
     }
     for (const id of affected ?? []) {
       const table = this.#tables.get(id)
-      addToOrRemoveFromSet(table !== undefined && !this.#isCorrect(id, table), this.#wrongNodes, id)
+      updateSetMembership(table !== undefined && !this.#isCorrect(id, table), this.#wrongNodes, id)
     }
   }
 

@@ -1,7 +1,7 @@
 import { countIdsBelow, type DhtId, findKeyOwnerIndex } from '../../dht/identifiers.ts'
 
 /** Adds `id` to the set if the condition holds, and removes it otherwise. */
-export function addToOrRemoveFromSet(condition: boolean, set: Set<DhtId>, id: DhtId): void {
+export function updateSetMembership(condition: boolean, set: Set<DhtId>, id: DhtId): void {
   if (condition) set.add(id)
   else set.delete(id)
 }

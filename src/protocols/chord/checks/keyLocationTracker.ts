@@ -1,6 +1,6 @@
 import type { DhtId } from '../../dht/identifiers.ts'
 import type { ChordKeyValueStore } from '../messages.ts'
-import { addToOrRemoveFromSet } from './idCircle.ts'
+import { updateSetMembership } from './idCircle.ts'
 import type { ChordRingTopology } from './ringTopology.ts'
 
 /**
@@ -54,6 +54,6 @@ export class KeyLocationTracker {
 
   #checkReachable(key: DhtId): void {
     const owner = this.#ring.owner(key)
-    addToOrRemoveFromSet(owner === undefined || this.#storeOf(owner)?.[key] === undefined, this.#unreachable, key)
+    updateSetMembership(owner === undefined || this.#storeOf(owner)?.[key] === undefined, this.#unreachable, key)
   }
 }

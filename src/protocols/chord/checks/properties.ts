@@ -1,11 +1,11 @@
 import {
   createPropertySuite,
+  createVerdictFromViolations,
   nothingToCheckVerdict,
   type Property,
   type PropertyVerdict,
   VERDICT_HOLDS,
   VERDICT_UNDECIDED,
-  verdictFromViolatingItems,
 } from '../../../engine/checker/property.ts'
 import { type DhtId, findKeyOwner, sortIdsAscending } from '../../dht/identifiers.ts'
 import type { ChordConfig } from '../config.ts'
@@ -17,7 +17,7 @@ import {
   analyzeChordRing,
   type ChordRingAnalysis,
   findPrincipalNodes,
-  listsNodeSkippedBySuccessor,
+  knowsNodeThatSuccessorSkips,
 } from './ringSurvey.ts'
 
 /**
@@ -85,7 +85,7 @@ function skippingLists({ ring, members, states, best, listLength }: ChordRingAna
   if (listLength > 1) {
     for (const before of members) {
       const id = best.get(before) ?? null
-      if (id !== null && listsNodeSkippedBySuccessor(before, id, states)) skipping.add(id)
+      if (id !== null && knowsNodeThatSuccessorSkips(before, id, states)) skipping.add(id)
     }
   }
   return sortIdsAscending(skipping)
@@ -134,12 +134,12 @@ function keysFound({ states, ring, moving, leftBehind }: ChordRingAnalysis): Pro
   const stored = [...states.values()].flatMap(({ keys }) => Object.keys(keys).map(Number))
   const keys = new Set([...moving, ...leftBehind, ...stored])
   const isMisplaced = (key: DhtId) => states.get(findKeyOwner(key, ring) ?? -1)?.keys[key] === undefined
-  return keys.size === 0 ? NO_KEYS : verdictFromViolatingItems(sortIdsAscending([...keys].filter(isMisplaced)))
+  return keys.size === 0 ? NO_KEYS : createVerdictFromViolations(sortIdsAscending([...keys].filter(isMisplaced)))
 }
 
 function fingersCorrect({ live, states, bits }: ChordRingAnalysis): PropertyVerdict {
   if (bits === undefined) return VERDICT_UNDECIDED
-  return verdictFromViolatingItems(nodesWithWrongFingers(live, bits, (id) => (states.get(id) as ChordState).fingers))
+  return createVerdictFromViolations(nodesWithWrongFingers(live, bits, (id) => (states.get(id) as ChordState).fingers))
 }
 
 /** Returns the live nodes with a wrong successor, predecessor or successor list. */
@@ -169,7 +169,7 @@ function checksOfLiveNodes(
   return {
     check(survey) {
       const found = survey.live.length === 0 ? NO_LIVE_NODE : check(survey)
-      return Array.isArray(found) ? verdictFromViolatingItems(found) : found
+      return Array.isArray(found) ? createVerdictFromViolations(found) : found
     },
     checkIncrementally(tracker) {
       const found = tracker.ring.live.size === 0 ? NO_LIVE_NODE : checkIncrementally(tracker)

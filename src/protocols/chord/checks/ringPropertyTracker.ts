@@ -2,12 +2,12 @@ import type { RunningWorld } from '../../../engine/kernel/world.ts'
 import { type DhtId, inOpenInterval } from '../../dht/identifiers.ts'
 import type { ChordConfig } from '../config.ts'
 import type { ChordKeyValueStore, ChordMessage, ChordState } from '../messages.ts'
-import { EMPTY_KEY_VALUE_STORE, emptyChordState, keysInMessage, successorListOf } from '../state.ts'
+import { EMPTY_KEY_VALUE_STORE, emptyChordState, keysTransferredByMessage, successorListOf } from '../state.ts'
 import { FingerCorrectnessTracker } from './fingerTracker.ts'
-import { addToOrRemoveFromSet, CircularIdSet } from './idCircle.ts'
+import { CircularIdSet, updateSetMembership } from './idCircle.ts'
 import { KeyLocationTracker } from './keyLocationTracker.ts'
 import { sampleIdsEvenly } from './lookupStatistics.ts'
-import { findPrincipalNodes, listsNodeSkippedBySuccessor } from './ringSurvey.ts'
+import { findPrincipalNodes, knowsNodeThatSuccessorSkips } from './ringSurvey.ts'
 import { ChordRingTopology } from './ringTopology.ts'
 
 /** The last observed state of a node. */
@@ -66,12 +66,12 @@ export class RingPropertyTracker {
 
   /** Records the keys that a newly sent message carries, so that keys in flight are checked too. */
   sent(message: ChordMessage): void {
-    this.keys.replace(EMPTY_KEY_VALUE_STORE, keysInMessage(message))
+    this.keys.replace(EMPTY_KEY_VALUE_STORE, keysTransferredByMessage(message))
   }
 
   /** Records that a message is no longer in flight, so that its keys no longer count as being in the network. */
   ended(message: ChordMessage): void {
-    this.keys.replace(keysInMessage(message), EMPTY_KEY_VALUE_STORE)
+    this.keys.replace(keysTransferredByMessage(message), EMPTY_KEY_VALUE_STORE)
   }
 
   /** Checks again the nodes that have taken a step since the last call. */
@@ -165,24 +165,24 @@ export class RingPropertyTracker {
     const { state, isLive } = this.#seen.get(id) as NodeSnapshot
     const index = live.indexAtOrAfter(id)
     const isAlone = live.size === 1 && state.predecessor === null
-    addToOrRemoveFromSet(isLive && state.successor !== live.at(index + 1), this.wrongSuccessors, id)
-    addToOrRemoveFromSet(isLive && !isAlone && state.predecessor !== live.at(index - 1), this.wrongPredecessors, id)
+    updateSetMembership(isLive && state.successor !== live.at(index + 1), this.wrongSuccessors, id)
+    updateSetMembership(isLive && !isAlone && state.predecessor !== live.at(index - 1), this.wrongPredecessors, id)
     const hasWrongList = isLive && successorListOf(state).some((entry, i) => entry !== live.at(index + 1 + i))
-    addToOrRemoveFromSet(hasWrongList, this.#wrongLists, id)
+    updateSetMembership(hasWrongList, this.#wrongLists, id)
   }
 
   #compareLists(changed: readonly DhtId[]): void {
     const { ring } = this
     const knowing = new Set(changed)
     for (const id of changed) for (const one of ring.listedBy(id)) knowing.add(one)
-    for (const id of knowing) addToOrRemoveFromSet(this.#knowsSkipped(id), this.#knowSkipped, id)
+    for (const id of knowing) updateSetMembership(this.#knowsSkipped(id), this.#knowSkipped, id)
     if (this.listLength <= 1) return
     if (!this.hasBase || changed.some((id) => this.#invalidatesBase(id))) this.#base = this.#findBase()
   }
 
   #knowsSkipped(id: DhtId): boolean {
     const best = this.ring.bestSuccessor(id)
-    return best !== null && listsNodeSkippedBySuccessor(id, best, this.ring.pointers)
+    return best !== null && knowsNodeThatSuccessorSkips(id, best, this.ring.pointers)
   }
 
   /**

@@ -2,7 +2,7 @@ import type { World } from '../../../engine/kernel/world.ts'
 import { countIdsBelow, type DhtId, inOpenInterval, sortIdsAscending } from '../../dht/identifiers.ts'
 import type { ChordConfig } from '../config.ts'
 import type { ChordMessage, ChordState } from '../messages.ts'
-import { keysInMessage, type SuccessorPointers, successorListOf } from '../state.ts'
+import { keysTransferredByMessage, type SuccessorPointers, successorListOf } from '../state.ts'
 
 /** A snapshot of the ring's structure: the live nodes, their pointers, and the cycles that the pointers form. */
 export interface ChordRingAnalysis {
@@ -54,7 +54,7 @@ export function analyzeChordRing(world: World<ChordState>): ChordRingAnalysis {
   }
   const cycles = findSuccessorCycles(members, best)
   const messages = world.messagesInFlight() as readonly ChordMessage[]
-  const moving = messages.flatMap((message) => Object.keys(keysInMessage(message)).map(Number))
+  const moving = messages.flatMap((message) => Object.keys(keysTransferredByMessage(message)).map(Number))
   const ring = sortIdsAscending(cycles.flat())
   const bits = (world.config as ChordConfig | undefined)?.bits
   return { bits, live, members, joined, states, best, cycles, moving, leftBehind, listLength, ring }
@@ -91,7 +91,7 @@ export function findSuccessorCycles(members: readonly DhtId[], best: ReadonlyMap
 }
 
 /** Whether node `id` has a live member in its successor list that the list of node `successor` skips. */
-export function listsNodeSkippedBySuccessor(id: DhtId, successor: DhtId, states: LiveNodes): boolean {
+export function knowsNodeThatSuccessorSkips(id: DhtId, successor: DhtId, states: LiveNodes): boolean {
   const list = extendedSuccessorList(successor, states)
   const known = successorListOf(states.get(id) as SuccessorPointers)
   return known.some((entry) => isMember(entry, states) && isSkippedBySuccessorList(entry, list))

@@ -4,7 +4,7 @@ import { liveDhtNodes } from '../../dht/liveNodes.ts'
 import type { ChordState } from '../messages.ts'
 import type { SuccessorPointers } from '../state.ts'
 import { successorListOf } from '../state.ts'
-import { addToOrRemoveFromSet, CircularIdSet } from './idCircle.ts'
+import { CircularIdSet, updateSetMembership } from './idCircle.ts'
 import { findBestSuccessor, findSuccessorCycles } from './ringSurvey.ts'
 
 /**
@@ -148,7 +148,7 @@ export class ChordRingTopology {
   }
 
   #updateIrregular(id: DhtId): void {
-    addToOrRemoveFromSet(this.#best.get(id) !== this.members.after(id), this.#irregular, id)
+    updateSetMembership(this.#best.get(id) !== this.members.after(id), this.#irregular, id)
   }
 
   #findSegments(): readonly Segment[] {

@@ -15,16 +15,16 @@ interface AwaitedContext extends ChordContext {
  * not wait for maintenance, because periodic maintenance never ends. The wrapper marks all messages and timers that
  * such an action causes as `isAwaited`.
  */
-export function withScenarioWaitingForMaintenance(role: ChordRole): ChordRole {
+export function withManualMaintenanceAwaited(role: ChordRole): ChordRole {
   return {
     ...role,
     onCommand(n, command, ctx: ChordContext) {
       const isMaintenance = CHORD_MAINTENANCE_PROCEDURES.some((verb) => verb === command.do)
-      role.onCommand(n, command, markMessagesAsAwaitedIf(isMaintenance, ctx))
+      role.onCommand(n, command, contextWithAwaitedFlag(isMaintenance, ctx))
     },
     onMessage: (n, message, from, ctx: ChordContext) =>
-      role.onMessage(n, message, from, markMessagesAsAwaitedIf(message.isAwaited, ctx)),
-    onTimer: (n, timer, ctx: ChordContext) => role.onTimer(n, timer, markMessagesAsAwaitedIf(timer.isAwaited, ctx)),
+      role.onMessage(n, message, from, contextWithAwaitedFlag(message.isAwaited, ctx)),
+    onTimer: (n, timer, ctx: ChordContext) => role.onTimer(n, timer, contextWithAwaitedFlag(timer.isAwaited, ctx)),
   }
 }
 
@@ -37,7 +37,7 @@ export function isManualMaintenanceContext(ctx: ChordContext): ctx is AwaitedCon
  * Returns a version of `ctx` that marks its messages and timers as `isAwaited`. If `isAwaited` is not true, returns the
  * original context, which marks nothing.
  */
-export function markMessagesAsAwaitedIf(isAwaited: boolean | undefined, ctx: ChordContext): ChordContext {
+export function contextWithAwaitedFlag(isAwaited: boolean | undefined, ctx: ChordContext): ChordContext {
   const original = isManualMaintenanceContext(ctx) ? ctx.original : ctx
   if (!isAwaited) return original
   const awaited: AwaitedContext = {

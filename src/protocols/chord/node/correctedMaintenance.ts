@@ -1,12 +1,17 @@
 import { type DhtId, inOpenInterval } from '../../dht/identifiers.ts'
 import { endDhtRequest } from '../../dht/pendingRequests.ts'
 import type { ChordContext } from '../facts.ts'
-import type { ChordMaintenanceProcedure, ChordState, DeferredChordRequest, PendingChordRequest } from '../messages.ts'
+import type {
+  ChordMaintenanceProcedure,
+  ChordRequestWithDeferredReply,
+  ChordState,
+  PendingChordRequest,
+} from '../messages.ts'
 import type { ChordSettings } from '../settings.ts'
 import { setSuccessorList, successorListOf } from '../state.ts'
-import { isManualMaintenanceContext, markMessagesAsAwaitedIf } from './awaitedMaintenance.ts'
+import { contextWithAwaitedFlag, isManualMaintenanceContext } from './awaitedMaintenance.ts'
 import { beginChordRequest, hasPendingChordRequest } from './requests.ts'
-import type { ChordMaintenanceRules } from './stabilization.ts'
+import type { ChordMaintenanceHandlers } from './stabilization.ts'
 import { replicateOwnedKeys } from './storage.ts'
 
 /**
@@ -26,7 +31,7 @@ export type ZaveMaintenanceRules = ReturnType<typeof createZaveMaintenanceRules>
  * list appear atomic.
  */
 export function createZaveMaintenanceRules(
-  rules: ChordMaintenanceRules,
+  rules: ChordMaintenanceHandlers,
   settings: ChordSettings,
   resumeJoin: (n: ChordState, joining: DhtId, ctx: ChordContext) => void,
 ) {
@@ -110,14 +115,14 @@ export function createZaveMaintenanceRules(
     for (const { from, about, request, isAwaited } of waiting) {
       // The reply takes `isAwaited` from the deferred request, not from the stabilize that has just ended. So the
       // scenario's next action waits for the reply only if it was waiting for the request.
-      const answering = markMessagesAsAwaitedIf(isAwaited, ctx)
+      const answering = contextWithAwaitedFlag(isAwaited, ctx)
       if (about === 'predecessor') rules.sendPredecessor(n, from, request, answering)
       else if (about === 'successors') rules.sendSuccessorList(n, from, request, answering)
       else resumeJoin(n, from, answering)
     }
   }
 
-  function defer(n: ChordState, question: DeferredChordRequest, ctx: ChordContext): void {
+  function defer(n: ChordState, question: ChordRequestWithDeferredReply, ctx: ChordContext): void {
     const { from, request } = question
     const deferred = isManualMaintenanceContext(ctx) ? { ...question, isAwaited: true } : question
     n.deferred = [...(n.deferred ?? []).map((item) => ({ ...item })), deferred]
@@ -136,8 +141,8 @@ export function createZaveMaintenanceRules(
    * `reply`.
    */
   function deferIfBusy(
-    about: DeferredChordRequest['about'],
-    reply: ChordMaintenanceRules['sendPredecessor'],
+    about: ChordRequestWithDeferredReply['about'],
+    reply: ChordMaintenanceHandlers['sendPredecessor'],
   ): typeof reply {
     return (n, from, request, ctx) =>
       isBusy(n) && from !== ctx.self ? defer(n, { from, about, request }, ctx) : reply(n, from, request, ctx)

@@ -12,7 +12,7 @@ const TIMERS = {
 } as const
 
 /** Manages the timers that repeat each maintenance procedure (the scenario's `config.maintenance`). */
-export function createMaintenanceTimers({ periods }: ChordSettings) {
+export function createMaintenanceScheduler({ periods }: ChordSettings) {
   const kinds = typedObjectKeys(TIMERS).filter((kind) => periods?.[kind] !== undefined)
 
   return {

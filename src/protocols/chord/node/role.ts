@@ -7,9 +7,9 @@ import { createZaveMaintenanceRules } from './correctedMaintenance.ts'
 import { createFixFingersHandlers } from './fixFingers.ts'
 import { createLookupHandlers } from './lookup.ts'
 import { createJoinAndLeaveHandlers } from './membership.ts'
-import { createMaintenanceTimers } from './periodicMaintenance.ts'
+import { createMaintenanceScheduler } from './periodicMaintenance.ts'
 import { clearChordRequests, hasPendingChordRequest, replaceRequestTimer, timerKindForRequest } from './requests.ts'
-import { createChordMaintenanceRules } from './stabilization.ts'
+import { createChordMaintenanceHandlers } from './stabilization.ts'
 import { deleteReplicasOfKeys, deleteTransferredKeys, receiveTransferredKeys, storeReplicasOfKeys } from './storage.ts'
 
 /**
@@ -27,7 +27,7 @@ const DEFERRED_REPLY_TIMEOUTS = 10
  * not retried until the next stabilize.
  */
 export function createChordNodeRole(settings: ChordSettings): ChordRole {
-  const standardRules = createChordMaintenanceRules(settings)
+  const standardRules = createChordMaintenanceHandlers(settings)
   const corrected =
     settings.variant === 'corrected' ? createZaveMaintenanceRules(standardRules, settings, resumeJoin) : undefined
   const rules = corrected ?? standardRules
@@ -37,7 +37,7 @@ export function createChordNodeRole(settings: ChordSettings): ChordRole {
     onFingerFound: (n, query, id, ctx) => fingers.onFingerFound(n, query, id, ctx),
   })
   const fingers = createFixFingersHandlers(settings, queries.lookup)
-  const periodic = createMaintenanceTimers(settings)
+  const periodic = createMaintenanceScheduler(settings)
 
   function resumeJoin(n: ChordState, joining: DhtId, ctx: ChordContext): void {
     queries.lookup(n, { do: 'join', key: joining, origin: joining, operation: 0, path: [] }, ctx)

@@ -22,7 +22,7 @@ export function routingSettingsForJoin({ routing, bits }: ChordRoutingSettings):
 }
 
 /** Formats the interval that `isAllowedFingerHop` tests: "(80, 42)" or "(80, 42]". */
-export function formatFingerHopInterval(
+export function formatEligibleFingerInterval(
   from: DhtId | string,
   key: DhtId | string,
   rule: ChordFingerEligibilityRule,

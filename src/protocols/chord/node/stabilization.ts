@@ -21,7 +21,7 @@ import { replicateOwnedKeys, transferKeysToPredecessor } from './storage.ts'
  * 2012 reading: stabilize replaces at most the head of the list, reconcile copies the rest, and update removes dead
  * heads.
  */
-export function createChordMaintenanceRules(settings: ChordSettings) {
+export function createChordMaintenanceHandlers(settings: ChordSettings) {
   const { variant, successors: length, waits, code } = settings
   const isPeriodic = settings.periods !== undefined
   const isCorrected = variant === 'corrected'
@@ -258,4 +258,4 @@ export function createChordMaintenanceRules(settings: ChordSettings) {
   }
 }
 
-export type ChordMaintenanceRules = ReturnType<typeof createChordMaintenanceRules>
+export type ChordMaintenanceHandlers = ReturnType<typeof createChordMaintenanceHandlers>

@@ -1,5 +1,5 @@
 import type { UserCodeError } from '../../../engine/scenario/userCodeError.ts'
-import { findPositionInStack, type SandboxFailure, toUserCodeError } from '../../../sandbox/failures.ts'
+import { findLineAndColumnInStackTrace, type SandboxFailure, toUserCodeError } from '../../../sandbox/failures.ts'
 
 /** The name of the user's module in stack traces. */
 export const PROTOCOL_FILE_NAME = 'protocol.js'
@@ -25,7 +25,7 @@ const MAX_SEARCHED_LINE_LENGTH = 500
  */
 export function addFrozenVariableNameToFailure(failure: ProtocolCallFailure, source: string): ProtocolCallFailure {
   if (!FROZEN_OBJECT_ERROR_PATTERN.test(failure.problem)) return failure
-  const { line = 0 } = findPositionInStack(failure.stack, PROTOCOL_FILE_NAME)
+  const { line = 0 } = findLineAndColumnInStackTrace(failure.stack, PROTOCOL_FILE_NAME)
   const changes = source.split('\n')[line - 1]?.slice(0, MAX_SEARCHED_LINE_LENGTH).matchAll(OBJECT_CHANGE) ?? []
   const name = [...changes].find(
     ([, variable = '']) => variable !== 'this' && failure.constants?.includes(variable),

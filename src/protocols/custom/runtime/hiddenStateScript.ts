@@ -8,7 +8,7 @@ import { FROZEN_OBJECT_ERROR_PATTERN } from './failures.ts'
  * The script sets `__watch` and `__caught` (see instrument.ts), and defines `lockWatchedVariables` and
  * `refuseChangedVariables`. Other scripts must define `refuse` and `freezeDeeply`.
  */
-export const FORBID_MODULE_STATE_CHANGES_SCRIPT = `
+export const MODULE_STATE_GUARD_SCRIPT = `
 const KEEP_IN_STATE = 'Keep everything that changes in the state of a node.'
 const watched = []
 __watch = (variables) => { watched.push(...variables) }

@@ -3,7 +3,7 @@
 // user's module with inserted calls that report them. The called functions are in hiddenStateScript.ts and
 // lostUpdateScript.ts.
 import type { AnyNode, ClassBody } from 'acorn'
-import { assignmentTargetOf, isFunctionNode, namesInPattern, type SyntaxNode } from './syntaxTree.ts'
+import { assignmentTargetOf, isFunctionNode, type SyntaxNode, variableNamesInPattern } from './syntaxTree.ts'
 
 /** The user's module with the reporting calls inserted. No line breaks are inserted, so line numbers stay the same. */
 export interface InstrumentedModule {
@@ -52,7 +52,7 @@ const formatWatchedVariable = (name: string, isAssigned: boolean): string =>
  * watched needlessly, which costs time but changes no result.
  */
 function createWatchCallFormatter(nodes: readonly SyntaxNode[]): WatchCallFormatter {
-  const assigned = new Set(nodes.flatMap(({ node }) => namesInPattern(assignmentTargetOf(node))))
+  const assigned = new Set(nodes.flatMap(({ node }) => variableNamesInPattern(assignmentTargetOf(node))))
   const users = new Map<string, Set<AnyNode>>()
   for (const { node, owner } of nodes) {
     const name = node.type === 'Identifier' ? node.name : node.type === 'ThisExpression' ? 'this' : undefined
@@ -75,11 +75,11 @@ const wrap = ({ start, end }: AnyNode, before: string, after: string): Insertion
 ]
 
 function watchVariables({ node, owner }: SyntaxNode, format: WatchCallFormatter): Insertion[] {
-  const declaredIn = (statements: readonly AnyNode[]) => statements.flatMap(namesInPattern)
+  const declaredIn = (statements: readonly AnyNode[]) => statements.flatMap(variableNamesInPattern)
   const insertBefore = (first: AnyNode | undefined, call: string) =>
     first === undefined || call === '' ? [] : [{ at: first.start, text: `${call};` }]
   if (isFunctionNode(node)) {
-    const call = format([...node.params.flatMap(namesInPattern), 'this'], node)
+    const call = format([...node.params.flatMap(variableNamesInPattern), 'this'], node)
     if (node.body.type === 'BlockStatement') return insertBefore(node.body.body[0], call)
     return call === '' ? [] : wrap(node.body, `(${call},`, ')')
   }
@@ -95,7 +95,7 @@ function watchVariables({ node, owner }: SyntaxNode, format: WatchCallFormatter)
     case 'ForInStatement':
     case 'ForOfStatement': {
       const head = node.type === 'ForStatement' ? node.init : node.left
-      const call = head?.type === 'VariableDeclaration' ? format(namesInPattern(head), owner?.node) : ''
+      const call = head?.type === 'VariableDeclaration' ? format(variableNamesInPattern(head), owner?.node) : ''
       return call === '' ? [] : wrap(node.body, `{${call};`, '}')
     }
     case 'CatchClause': {
@@ -143,11 +143,13 @@ function reportCopies({ node, owner, line }: SyntaxNode, nodes: readonly SyntaxN
     return isHelperCall ? wrap(node.expression, '__discarded(', `,${line})`) : []
   }
   if (node.type !== 'AssignmentExpression' || node.operator !== '=' || !isParameter(node.left)) return []
-  const [name] = namesInPattern(node.left)
+  const [name] = variableNamesInPattern(node.left)
   // If the function returns the reassigned parameter, its caller may still store the copy, so the update is not lost.
   const isReturned = nodes.some(
     (other) =>
-      other.owner === owner && other.node.type === 'ReturnStatement' && namesInPattern(other.node.argument)[0] === name,
+      other.owner === owner &&
+      other.node.type === 'ReturnStatement' &&
+      variableNamesInPattern(other.node.argument)[0] === name,
   )
   return isReturned || !MAY_BE_COPY.includes(node.right.type)
     ? []

@@ -1,5 +1,5 @@
 /** JavaScript source that defines `traceReads`, which calls an invariant and lists the state values that it reads. */
-export const TRACE_INVARIANT_READS_SCRIPT = `
+export const INVARIANT_READ_TRACER_SCRIPT = `
 const traceReads = (check, states) => {
   const [reads, proxies] = [new Map(), new Map()]
   const trace = (value, path) => {

@@ -1,5 +1,5 @@
-import { SANDBOX_FREEZE_SCRIPT } from '../../../sandbox/guardScripts.ts'
-import { FORBID_MODULE_STATE_CHANGES_SCRIPT } from './hiddenStateScript.ts'
+import { SANDBOX_LOCKDOWN_HELPERS_SOURCE } from '../../../sandbox/guardScripts.ts'
+import { MODULE_STATE_GUARD_SCRIPT } from './hiddenStateScript.ts'
 
 /**
  * JavaScript source that removes the nondeterministic globals and freezes all other globals. Without freezing, a change
@@ -8,7 +8,7 @@ import { FORBID_MODULE_STATE_CHANGES_SCRIPT } from './hiddenStateScript.ts'
  *
  * Other scripts must define `refuse` and `onUnknownStringField`.
  */
-export const PROTOCOL_ISOLATION_SCRIPT = `${SANDBOX_FREEZE_SCRIPT}${FORBID_MODULE_STATE_CHANGES_SCRIPT}
+export const PROTOCOL_ISOLATION_SCRIPT = `${SANDBOX_LOCKDOWN_HELPERS_SOURCE}${MODULE_STATE_GUARD_SCRIPT}
 deny(Math, ['random'], 'Use ctx.choose([…]), so that a run can be repeated and the model checker can try every choice.', 'Math.')
 deny(globalThis, ['Date', 'performance'], 'A run must be repeatable: use ctx.setTimer for time and ctx.choose for random values.')
 deny(globalThis, ['setTimeout', 'setInterval', 'queueMicrotask', 'Promise'], 'Use ctx.setTimer to do something later.')

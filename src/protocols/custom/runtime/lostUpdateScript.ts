@@ -2,7 +2,7 @@
  * JavaScript source that finds updates which a handler made to a copy of its state. It sets `__replaced` and
  * `__discarded` (see instrument.ts), defines `beginHandlerCall` and `refuseLostUpdates`, and needs `refuse` and `FILE`.
  */
-export const DETECT_UPDATES_TO_STATE_COPY_SCRIPT = `
+export const DISCARDED_UPDATE_DETECTOR_SCRIPT = `
 const CHANGE_IN_PLACE = 'Change the state in place, as in state.count++ or Object.assign(state, changes).'
 const MESSAGE_LIST_FIELD = /^(messages|sends?|out(box)?|effects)$/i
 const isRecord = (value) => typeof value === 'object' && value !== null && !isArray(value)

@@ -24,7 +24,7 @@ const WORK_PER_LOAD = 4 * CUSTOM_PROTOCOL_LIMITS.workPerCall
 const MAX_OUTLINE_CHARACTERS = 100_000
 
 /** A module with the interpreter's memory right after its evaluation. Every call starts from this snapshot. */
-export interface EvaluatedProtocol {
+export interface ProtocolModuleWithSnapshot {
   readonly module: ProtocolModule
   readonly snapshot: SandboxSnapshot
   /** Converts the positions in a failure from the instrumented code to the user's original code. */
@@ -69,7 +69,7 @@ export class ProtocolInterpreter {
     this.#withoutModule = interpreter.takeSnapshot()
   }
 
-  evaluate(source: string): EvaluatedProtocol {
+  evaluate(source: string): ProtocolModuleWithSnapshot {
     try {
       return this.#evaluate(source)
     } catch (error) {
@@ -77,7 +77,7 @@ export class ProtocolInterpreter {
     }
   }
 
-  #evaluate(source: string): EvaluatedProtocol {
+  #evaluate(source: string): ProtocolModuleWithSnapshot {
     const budget = { remaining: WORK_PER_LOAD }
     this.#interpreter.resetAndErase(CUSTOM_PROTOCOL_LIMITS.memoryBytes, this.#withoutModule)
     const syntax = runWithinSandboxLimits(this.#interpreter, budget, toProtocolCodeError, () => this.#parse(source))
@@ -107,7 +107,7 @@ export class ProtocolInterpreter {
   }
 
   /** Restores the memory first, so nothing that an earlier call did can affect this call. */
-  call({ snapshot, locate }: Omit<EvaluatedProtocol, 'module'>, call: SandboxCall): unknown {
+  call({ snapshot, locate }: Omit<ProtocolModuleWithSnapshot, 'module'>, call: SandboxCall): unknown {
     const { operation, json, budget } = call
     const toError = (failure: ProtocolCallFailure) => call.toError(locate(failure))
     this.#interpreter.reset(CUSTOM_PROTOCOL_LIMITS.memoryBytes, snapshot)

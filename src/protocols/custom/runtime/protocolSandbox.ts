@@ -3,7 +3,7 @@ import { catchUserCodeError } from '../../../sandbox/failures.ts'
 import { createLazyInterpreter } from '../../../sandbox/lazyInterpreter.ts'
 import { type ProtocolCallFailure, toProtocolCodeError } from './failures.ts'
 import { CUSTOM_PROTOCOL_LIMITS } from './limits.ts'
-import type { EvaluatedProtocol } from './protocolInterpreter.ts'
+import type { ProtocolModuleWithSnapshot } from './protocolInterpreter.ts'
 import type {
   ProtocolHandlerCall,
   ProtocolHandlerInput,
@@ -12,7 +12,7 @@ import type {
   ProtocolModule,
   ProtocolNodeState,
   SourceLineRange,
-  StateAccessByInvariant,
+  StatePathReadByInvariant,
 } from './types.ts'
 
 /** The cache is small, because each module holds a snapshot of the interpreter's memory, usually about 0.5 MB. */
@@ -22,7 +22,7 @@ const interpreter = createLazyInterpreter(async () =>
   (await import('./protocolInterpreter.ts')).ProtocolInterpreter.load(),
 )
 /** The evaluated modules, keyed by source code. Errors are cached too, because detecting an infinite loop is slow. */
-const cache = new Map<string, EvaluatedProtocol | UserCodeError>()
+const cache = new Map<string, ProtocolModuleWithSnapshot | UserCodeError>()
 
 /** Loads the interpreter. The other functions are synchronous, so this must finish first. */
 export const loadProtocolSandbox = interpreter.load
@@ -33,7 +33,7 @@ export const loadProtocolModule = (source: string): ProtocolModule => getEvaluat
 /** Runs one handler. A handler that the module does not define changes nothing. Throws a `UserCodeError`. */
 export function runProtocolHandler(module: ProtocolModule, call: ProtocolHandlerCall): ProtocolHandlerResult {
   const { node, state, input } = call
-  const lines = findHandlerLines(module, input)
+  const lines = findHandlerSourceRange(module, input)
   if (lines === undefined) return { state, effects: [], work: 0 }
   const name = input.handler === 'command' ? `the command "${input.name}"` : input.handler
   const toError = (failure: ProtocolCallFailure) =>
@@ -73,9 +73,9 @@ export function checkProtocolInvariants(
 export function findValuesReadByInvariants(
   module: ProtocolModule,
   states: readonly ProtocolNodeState[],
-): readonly (readonly StateAccessByInvariant[])[] | undefined {
+): readonly (readonly StatePathReadByInvariant[])[] | undefined {
   const outcome = catchUserCodeError(() => callInvariants('trace', module, states))
-  return outcome instanceof UserCodeError ? undefined : (outcome.reply as StateAccessByInvariant[][])
+  return outcome instanceof UserCodeError ? undefined : (outcome.reply as StatePathReadByInvariant[][])
 }
 
 /**
@@ -108,7 +108,10 @@ function callInvariants(operation: 'check' | 'trace', module: ProtocolModule, st
 }
 
 /** Returns the lines of the function that handles an input, or undefined if the module has no such handler. */
-export function findHandlerLines(module: ProtocolModule, input: ProtocolHandlerInput): SourceLineRange | undefined {
+export function findHandlerSourceRange(
+  module: ProtocolModule,
+  input: ProtocolHandlerInput,
+): SourceLineRange | undefined {
   if (input.handler !== 'command') return module.handlers[input.handler]
   const command = module.commands.find(({ name }) => name === input.name)
   if (command === undefined) throw new UserCodeError(`The protocol has no command "${input.name}".`)
@@ -127,7 +130,7 @@ function withSortedKeys<T>(value: T): T {
   return sorted
 }
 
-function getEvaluated(source: string): EvaluatedProtocol {
+function getEvaluated(source: string): ProtocolModuleWithSnapshot {
   if (source.length > CUSTOM_PROTOCOL_LIMITS.sourceCharacters)
     throw new UserCodeError(`The protocol is longer than ${CUSTOM_PROTOCOL_LIMITS.sourceCharacters} characters.`)
   let entry = cache.get(source)
@@ -140,7 +143,7 @@ function getEvaluated(source: string): EvaluatedProtocol {
   return entry
 }
 
-function evaluate(source: string): EvaluatedProtocol {
+function evaluate(source: string): ProtocolModuleWithSnapshot {
   const { module, ...rest } = interpreter.get().evaluate(source)
   return { module: { ...module, initialStates: withSortedKeys(module.initialStates) }, ...rest }
 }

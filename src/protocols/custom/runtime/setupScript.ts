@@ -1,11 +1,11 @@
-import { SANDBOX_FAILURE_SCRIPT } from '../../../sandbox/guardScripts.ts'
-import { SANDBOX_JSON_SCRIPT } from '../../../sandbox/jsonScript.ts'
+import { SANDBOX_ERROR_HELPERS_SOURCE } from '../../../sandbox/guardScripts.ts'
+import { SANDBOX_JSON_HELPERS_SOURCE } from '../../../sandbox/jsonScript.ts'
 import { PROTOCOL_CONTEXT_SCRIPT } from './contextScript.ts'
 import { PROTOCOL_FILE_NAME } from './failures.ts'
-import { TRACE_INVARIANT_READS_SCRIPT } from './invariantReadsScript.ts'
+import { INVARIANT_READ_TRACER_SCRIPT } from './invariantReadsScript.ts'
 import { PROTOCOL_ISOLATION_SCRIPT } from './isolationScript.ts'
 import { CUSTOM_PROTOCOL_LIMITS } from './limits.ts'
-import { DETECT_UPDATES_TO_STATE_COPY_SCRIPT } from './lostUpdateScript.ts'
+import { DISCARDED_UPDATE_DETECTOR_SCRIPT } from './lostUpdateScript.ts'
 
 /**
  * JavaScript source whose value is the only entry point into the sandbox: a function that takes the name of an
@@ -30,8 +30,8 @@ const onUnknownStringField = (text, key) => {
   refuse('The code reads the field ' + key + ' of "' + text + '", which is the name of the ' + subject,
     'The order of the parameters is ' + handler + '(state, ' + parameters + ', ctx).')
 }
-${SANDBOX_FAILURE_SCRIPT}${PROTOCOL_ISOLATION_SCRIPT}${SANDBOX_JSON_SCRIPT}${PROTOCOL_CONTEXT_SCRIPT}
-${DETECT_UPDATES_TO_STATE_COPY_SCRIPT}${TRACE_INVARIANT_READS_SCRIPT}
+${SANDBOX_ERROR_HELPERS_SOURCE}${PROTOCOL_ISOLATION_SCRIPT}${SANDBOX_JSON_HELPERS_SOURCE}${PROTOCOL_CONTEXT_SCRIPT}
+${DISCARDED_UPDATE_DETECTOR_SCRIPT}${INVARIANT_READ_TRACER_SCRIPT}
 const outline = (value, depth) => {
   if (typeof value === 'function') {
     const from = (value.fileName === FILE && value.lineNumber >>> 0) || 1

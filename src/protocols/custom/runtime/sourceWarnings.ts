@@ -1,5 +1,11 @@
 import type { AnyNode } from 'acorn'
-import { assignmentTargetOf, isFunctionNode, namesInPattern, propertyNameOf, type SyntaxNode } from './syntaxTree.ts'
+import {
+  assignmentTargetOf,
+  isFunctionNode,
+  propertyNameOf,
+  type SyntaxNode,
+  variableNamesInPattern,
+} from './syntaxTree.ts'
 
 const MAX_WARNINGS = 5
 /** These methods return a new array and leave the old one unchanged. */
@@ -55,7 +61,8 @@ function warnOfWrongSize({ node, line }: SyntaxNode): string | undefined {
   if (node.type !== 'MemberExpression' || name === undefined) return undefined
   const { object } = node
   const isArray = [...COPYING_METHODS, 'map'].includes(calledMethodOf(object) ?? '')
-  const isCollection = object.type === 'NewExpression' && /^(Set|Map)$/.test(namesInPattern(object.callee)[0] ?? '')
+  const isCollection =
+    object.type === 'NewExpression' && /^(Set|Map)$/.test(variableNamesInPattern(object.callee)[0] ?? '')
   const isWrong = (isArray && !(name in Array.prototype)) || (isCollection && name === 'length')
   return isWrong
     ? `Line ${line} reads the field ${name}, which is undefined. An array has a length, and a Set or a Map has a size.`
@@ -77,16 +84,19 @@ function warnOfForEachResult({ node, owner, line }: SyntaxNode): string | undefi
 
 /** Finds `let { count } = state; count++` in a module that never assigns to `state.count`. */
 function warnOfCopy({ node, owner, line }: SyntaxNode, nodes: readonly SyntaxNode[], fields: readonly string[]) {
-  const name = namesInPattern(assignmentTargetOf(node)).find((variable) => fields.includes(variable))
+  const name = variableNamesInPattern(assignmentTargetOf(node)).find((variable) => fields.includes(variable))
   const first = owner?.node.params[0]
   if (name === undefined || first === undefined) return undefined
   const isCopy =
     first.type === 'ObjectPattern'
-      ? namesInPattern(first).includes(name)
+      ? variableNamesInPattern(first).includes(name)
       : nodes.some(({ node: other, owner: otherOwner }) => {
           if (otherOwner !== owner || other.type !== 'VariableDeclarator') return false
           const origin = other.init?.type === 'MemberExpression' ? other.init.object : other.init
-          return namesInPattern(other.id).includes(name) && namesInPattern(origin)[0] === namesInPattern(first)[0]
+          return (
+            variableNamesInPattern(other.id).includes(name) &&
+            variableNamesInPattern(origin)[0] === variableNamesInPattern(first)[0]
+          )
         })
   return isCopy
     ? `Line ${line} changes the variable ${name}, which is only a copy. To change the state, assign to state.${name}.`
@@ -103,7 +113,8 @@ function warnOfReturnedMessage({ node, parent, owner, line }: SyntaxNode): strin
     : undefined
 }
 
-const keyOf = (node: AnyNode | undefined) => (node?.type === 'Property' ? namesInPattern(node.key)[0] : undefined)
+const keyOf = (node: AnyNode | undefined) =>
+  node?.type === 'Property' ? variableNamesInPattern(node.key)[0] : undefined
 
 /** Returns `x` for `{ ...x }`, `Object.assign({}, x)` and `JSON.parse(JSON.stringify(x))`. */
 function originalOf(copy: AnyNode | null | undefined): AnyNode | undefined {
@@ -117,8 +128,8 @@ function originalOf(copy: AnyNode | null | undefined): AnyNode | undefined {
 /** Finds `const next = { ...state }; next.held = true` in a function that never stores `next` or its changed field. */
 function warnOfUnstoredCopy({ node, owner, line }: SyntaxNode, nodes: readonly SyntaxNode[]): string | undefined {
   if (node.type !== 'VariableDeclarator' || node.id.type !== 'Identifier' || owner === undefined) return undefined
-  const [copy, [original]] = [node.id.name, namesInPattern(originalOf(node.init))]
-  if (original === undefined || !owner.node.params.flatMap(namesInPattern).includes(original)) return undefined
+  const [copy, [original]] = [node.id.name, variableNamesInPattern(originalOf(node.init))]
+  if (original === undefined || !owner.node.params.flatMap(variableNamesInPattern).includes(original)) return undefined
   const usesOf = (name: string) =>
     nodes.filter(
       ({ node: use }) =>
@@ -140,15 +151,16 @@ function warnOfUnstoredCopy({ node, owner, line }: SyntaxNode, nodes: readonly S
  * after its last match. In the sandbox it starts again at position 0, because the memory is reset before each call.
  */
 function warnOfSharedPattern({ node, parent, owner, line }: SyntaxNode, nodes: readonly SyntaxNode[]) {
-  const isConstructor = 'callee' in node && namesInPattern(node.callee)[0] === 'RegExp'
+  const isConstructor = 'callee' in node && variableNamesInPattern(node.callee)[0] === 'RegExp'
   const flags = isConstructor ? (node.arguments[1] as { value?: unknown })?.value : 'regex' in node && node.regex?.flags
   if (typeof flags !== 'string' || !/[gy]/.test(flags)) return undefined
-  const name = parent?.node.type === 'VariableDeclarator' ? namesInPattern(parent.node.id)[0] : keyOf(parent?.node)
+  const name =
+    parent?.node.type === 'VariableDeclarator' ? variableNamesInPattern(parent.node.id)[0] : keyOf(parent?.node)
   const uses = nodes.filter(
     ({ node: use, owner: user }) =>
       use.type === 'MemberExpression' &&
       user !== owner &&
-      (propertyNameOf(use.object) ?? namesInPattern(use.object)[0]) === name,
+      (propertyNameOf(use.object) ?? variableNamesInPattern(use.object)[0]) === name,
   )
   const members = uses.map((use) => propertyNameOf(use.node) ?? '')
   return name !== undefined && members.some((member) => /^(test|exec)$/.test(member)) && !members.includes('lastIndex')

@@ -34,27 +34,27 @@ function parseModule(source: string): AnyNode {
 }
 
 /** Returns the variables that a declaration, a parameter or the left side of an assignment names. */
-export function namesInPattern(pattern: Pattern | AnyNode | null | undefined): string[] {
+export function variableNamesInPattern(pattern: Pattern | AnyNode | null | undefined): string[] {
   switch (pattern?.type) {
     case 'Identifier':
       return [pattern.name]
     case 'VariableDeclaration':
-      return pattern.declarations.flatMap(({ id }) => namesInPattern(id))
+      return pattern.declarations.flatMap(({ id }) => variableNamesInPattern(id))
     case 'FunctionDeclaration':
     case 'ClassDeclaration':
-      return namesInPattern(pattern.id)
+      return variableNamesInPattern(pattern.id)
     case 'ExportNamedDeclaration':
-      return namesInPattern(pattern.declaration)
+      return variableNamesInPattern(pattern.declaration)
     case 'ExportDefaultDeclaration':
-      return namesInPattern(pattern.declaration as AnyNode)
+      return variableNamesInPattern(pattern.declaration as AnyNode)
     case 'ObjectPattern':
-      return pattern.properties.flatMap((item) => namesInPattern(item.type === 'Property' ? item.value : item))
+      return pattern.properties.flatMap((item) => variableNamesInPattern(item.type === 'Property' ? item.value : item))
     case 'ArrayPattern':
-      return pattern.elements.flatMap(namesInPattern)
+      return pattern.elements.flatMap(variableNamesInPattern)
     case 'AssignmentPattern':
-      return namesInPattern(pattern.left)
+      return variableNamesInPattern(pattern.left)
     case 'RestElement':
-      return namesInPattern(pattern.argument)
+      return variableNamesInPattern(pattern.argument)
     default:
       return []
   }
@@ -71,4 +71,4 @@ export function assignmentTargetOf(node: AnyNode): AnyNode | undefined {
 
 /** Returns `b` for the expression `a.b`. */
 export const propertyNameOf = (node: AnyNode | undefined): string | undefined =>
-  node?.type === 'MemberExpression' && !node.computed ? namesInPattern(node.property)[0] : undefined
+  node?.type === 'MemberExpression' && !node.computed ? variableNamesInPattern(node.property)[0] : undefined

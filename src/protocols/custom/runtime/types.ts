@@ -41,7 +41,7 @@ export interface ProtocolModule {
 }
 
 /** One value that an invariant reads from the array of node states. `path` is a node's index, then field names. */
-export interface StateAccessByInvariant {
+export interface StatePathReadByInvariant {
   readonly path: readonly string[]
   /** True if the invariant listed the keys of the object at `path`, for example with `Object.keys`. */
   readonly isKeys?: true

@@ -1,9 +1,9 @@
 import {
+  createVerdictFromViolations,
   nothingToCheckVerdict,
   type PropertyVerdict,
   undecidedVerdict,
   VERDICT_HOLDS,
-  verdictFromViolatingItems,
 } from '../../../engine/checker/property.ts'
 import { decodeUtf8 } from '../../../engine/input/utf8.ts'
 import { createOperationSummarizer, upsertInInvocationOrder } from '../../../engine/kernel/operationChanges.ts'
@@ -17,7 +17,7 @@ import { type MapReduceState, NAMENODE } from '../../mapreduce/state.ts'
 import { generateSampleFileData, generateSampleRecordText } from '../client/userOperations.ts'
 import { createSizeOnlyFileData, type FileData, hasFileContents, sliceFileData } from '../fileData.ts'
 import { findBlockById, listClosedHdfsFiles } from '../namenode/blockIndex.ts'
-import { isMaintenancePending, needsBlockMaintenance } from '../namenode/onDemandMaintenance.ts'
+import { hasRepairableFileOrBlock, shouldWaitForBlockMaintenance } from '../namenode/onDemandMaintenance.ts'
 import { isBlockMaintenanceActive } from '../namenode/reReplication.ts'
 import type { BlockInfo, NamenodeState, RecordOrPaddingInBlock } from '../state.ts'
 import { type AppendedRecord, consistsOfWholeRecords } from './appendedRecords.ts'
@@ -86,8 +86,8 @@ export function createCachedUnderReplicationFinder(): UnderReplicatedBlockFinder
 }
 
 function isRepairComing(world: World<MapReduceState>, cluster: MapReduceCluster): boolean {
-  if (isBlockMaintenanceActive(cluster.namenode)) return isMaintenancePending(world, cluster)
-  return cluster.workers.some(({ isUp }) => !isUp) && needsBlockMaintenance(world, cluster)
+  if (isBlockMaintenanceActive(cluster.namenode)) return shouldWaitForBlockMaintenance(world, cluster)
+  return cluster.workers.some(({ isUp }) => !isUp) && hasRepairableFileOrBlock(world, cluster)
 }
 
 /** Checks that every block is fully replicated. The verdict is undecided while re-replication is pending. */
@@ -101,7 +101,7 @@ export function checkBlocksReplicated(
   if (where.length > 0 && isRepairComing(world, cluster)) {
     return { ...undecidedVerdict('awaiting re-replication'), where }
   }
-  return verdictFromViolatingItems(where)
+  return createVerdictFromViolations(where)
 }
 
 /** Whether a message with file data is in flight to or from the namenode. */
@@ -228,5 +228,5 @@ export function checkAppendedAtLeastOnce(
       )
     return info.replicas.every(has) ? [] : [info.id]
   })
-  return verdictFromViolatingItems([...new Set(lost)])
+  return createVerdictFromViolations([...new Set(lost)])
 }

@@ -1,4 +1,4 @@
-import { ownEntryOf } from '../../collections.ts'
+import { getOwnPropertyValue } from '../../collections.ts'
 import { clearTimer } from '../../mapreduce/requestTimers.ts'
 import { MAX_REQUEST_TRIES, type MapReduceContext, type MapReduceSettings } from '../../mapreduce/settings.ts'
 import { NAMENODE } from '../../mapreduce/state.ts'
@@ -81,7 +81,7 @@ function onBlockLocated(
   read.block = block
   read.blockBytes = bytes
   const isStale = grows === true && !locations.includes(ctx.self as string)
-  const localReplica = ownEntryOf(disk, block)
+  const localReplica = getOwnPropertyValue(disk, block)
   if (localReplica !== undefined && !isStale) {
     const [from, to] = rangeInBlock(read, settings)
     const data = sliceFileData(localReplica.data, from, to)

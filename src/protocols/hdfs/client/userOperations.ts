@@ -3,7 +3,12 @@ import type { HdfsUserCommand, MapReduceMessage, MapReduceOperation, MapReduceTi
 import { MAX_REQUEST_TRIES, type MapReduceContext, type MapReduceSettings } from '../../mapreduce/settings.ts'
 import { NAMENODE } from '../../mapreduce/state.ts'
 import { formatHdfsFailure, type HdfsFailure } from '../failures.ts'
-import { createSizeOnlyFileData, type FileData, hasFileContents, MAX_FILE_BYTES_WITH_CONTENTS } from '../fileData.ts'
+import {
+  createSizeOnlyFileData,
+  type FileData,
+  hasFileContents,
+  MAX_SIMULATED_FILE_CONTENT_BYTES,
+} from '../fileData.ts'
 import { writerIdForUserOperation } from '../namenode/writeLeases.ts'
 import type {
   DatanodeDisk,
@@ -32,7 +37,7 @@ export function generateSampleFileText(file: string, bytes: number): string {
 
 /** Returns the data of a user's file: sample text or, for a large file, only the size. */
 export const generateSampleFileData = (file: string, bytes: number): FileData =>
-  bytes > MAX_FILE_BYTES_WITH_CONTENTS ? createSizeOnlyFileData(bytes) : generateSampleFileText(file, bytes)
+  bytes > MAX_SIMULATED_FILE_CONTENT_BYTES ? createSizeOnlyFileData(bytes) : generateSampleFileText(file, bytes)
 
 /** Generates the record that an operation appends, as lines such as "rec 3   0000016". */
 export const generateSampleRecordText = (operation: number, bytes: number) =>

@@ -15,7 +15,7 @@ interface PlacedRecord {
  * Returns a copy of the block that is `bytes` long. It contains the `added` record, and each existing record that still
  * fits and does not overlap `added`. All gaps are filled with padding.
  */
-export function rebuildBlockFromRecords(block: StoredBlock, bytes: number, added?: PlacedRecord): StoredBlock {
+export function resizeBlockAndPlaceRecord(block: StoredBlock, bytes: number, added?: PlacedRecord): StoredBlock {
   const { parts: before = [] } = block
   const end = added === undefined ? 0 : added.from + added.data.length
   const isKept = ({ from, bytes: length }: RecordOrPaddingInBlock) =>

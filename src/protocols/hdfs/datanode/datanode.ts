@@ -1,6 +1,6 @@
 import { unwrapDraftForReading } from '../../../engine/record/draft.ts'
 import { fastObjectEntries } from '../../../engine/record/sharedTable.ts'
-import { ownEntryOf, withoutUndefinedFields } from '../../collections.ts'
+import { getOwnPropertyValue, withoutUndefinedFields } from '../../collections.ts'
 import type { MapReduceContext, MapReduceSettings } from '../../mapreduce/settings.ts'
 import { type MapReduceWorkerState, NAMENODE } from '../../mapreduce/state.ts'
 import { hasFileContents, sliceFileData } from '../fileData.ts'
@@ -129,7 +129,7 @@ export function sendReplica(
   { block, to, stamp, moves }: HdfsMessageOf<'copy'>,
   ctx: MapReduceContext,
 ): void {
-  const stored = ownEntryOf(d.blocks, block)
+  const stored = getOwnPropertyValue(d.blocks, block)
   if (stored === undefined) return
   // The replica is sent with the stamp (version number) from the request, not with the stamp on disk. If a record is
   // appended after the request, this older stamp tells the namenode that the new replica is stale.
@@ -176,7 +176,7 @@ export function serveBlockRead(
   ctx: MapReduceContext,
 ): void {
   const { reader, block } = message
-  const stored = ownEntryOf(d.blocks, block)
+  const stored = getOwnPropertyValue(d.blocks, block)
   const data = stored === undefined ? null : sliceFileData(stored.data, message.from, message.to)
   ctx.send(from, { kind: 'data', reader, block, from: message.from, data })
   ctx.note?.({ kind: 'blockServed', block, data, client: from })

@@ -4,7 +4,7 @@ import type { MapReduceContext, MapReduceSettings } from '../../mapreduce/settin
 import { type MapReduceWorkerState, NAMENODE } from '../../mapreduce/state.ts'
 import type { HdfsMessageOf } from '../messages.ts'
 import type { BlockId, DatanodeAppendState, HeldPrimaryLease, PendingAppend, StoredBlock } from '../state.ts'
-import { rebuildBlockFromRecords } from './blockRecords.ts'
+import { resizeBlockAndPlaceRecord } from './blockRecords.ts'
 
 /** The part of a datanode's state that record append uses. */
 type Datanode = Pick<MapReduceWorkerState, 'blocks'> & DatanodeAppendState
@@ -144,10 +144,10 @@ function writeRecord(
   const stored = d.blocks[block] as StoredBlock
   const data = d.buffers?.[writer]
   const isAlreadyWritten = stored.parts?.some((part) => part.from === offset && part.record === record)
-  if (isFull) d.blocks[block] = rebuildBlockFromRecords(stored, blockBytes)
+  if (isFull) d.blocks[block] = resizeBlockAndPlaceRecord(stored, blockBytes)
   else if (data !== undefined) {
     const bytes = Math.max(stored.data.length, offset + data.length)
-    d.blocks[block] = rebuildBlockFromRecords(stored, bytes, { from: offset, record, data })
+    d.blocks[block] = resizeBlockAndPlaceRecord(stored, bytes, { from: offset, record, data })
   }
   delete d.buffers?.[writer]
   return isFull || data !== undefined || isAlreadyWritten === true
@@ -171,7 +171,7 @@ export function applyWriteAsSecondary(
     // A newer stamp means a new lease. `base` is the block's length when this lease began. Records after `base` come
     // from an earlier primary and were never acknowledged, so they are discarded.
     d.blocks[block] = { ...(stored as StoredBlock), stamp }
-    if (known < stamp) d.blocks[block] = rebuildBlockFromRecords(d.blocks[block], base)
+    if (known < stamp) d.blocks[block] = resizeBlockAndPlaceRecord(d.blocks[block], base)
     ok = writeRecord(d, block, message, settings)
   }
   ctx.send(from, { kind: 'applied', writer, block, ok })

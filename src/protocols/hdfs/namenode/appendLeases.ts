@@ -12,7 +12,7 @@ import { findLeasedFile } from './writeLeases.ts'
  * Returns the duration of a lease in ticks of the namenode's clock. One tick is added, because a lease can start in the
  * middle of a tick.
  */
-export const leaseDurationInTicks = ({ heartbeat_us }: MapReduceSettings, more_us = 0) =>
+export const leaseDurationInNamenodeTicks = ({ heartbeat_us }: MapReduceSettings, more_us = 0) =>
   Math.ceil((secondsToMicroseconds(PRIMARY_LEASE_DURATION_s) + more_us) / heartbeat_us) + 1
 
 /** Answers an append request with the last block of the file and its replicas, with the primary first. */
@@ -95,7 +95,7 @@ function addBlock(
   n.leases ??= {}
   n.leases[id] = {
     primary: replicas[0] as string,
-    until: n.tick + leaseDurationInTicks(settings),
+    until: n.tick + leaseDurationInNamenodeTicks(settings),
     stamp: 0,
     isFirst: true,
   }
@@ -139,7 +139,7 @@ export function grantPrimaryLease(
   n.leases ??= {}
   n.leases[block] = {
     primary: from,
-    until: n.tick + leaseDurationInTicks(settings),
+    until: n.tick + leaseDurationInNamenodeTicks(settings),
     stamp,
     ...(isFirst && { isFirst }),
   }

@@ -2,15 +2,15 @@ import type { Address } from '../../../engine/kernel/role.ts'
 import { sumOfField, sumOverItems, withoutUndefinedFields } from '../../collections.ts'
 import type { MapReduceOperation } from '../../mapreduce/messages.ts'
 import type { MapReduceContext, MapReduceSettings } from '../../mapreduce/settings.ts'
-import { MAX_FILE_BYTES_WITH_CONTENTS } from '../fileData.ts'
+import { MAX_SIMULATED_FILE_CONTENT_BYTES } from '../fileData.ts'
 import type { BalancerOutcome, BalancerRun, BlockId, BlockInfo, BlockMove, NamenodeState } from '../state.ts'
 import { formatBalancerOutcome, formatBlockMoveReason } from '../text/reasonTexts.ts'
 import { findBlockById } from './blockIndex.ts'
 import {
   blockLeaseHolder,
+  blockVersionsForDiscardMessage,
   liveDatanodesOfBlock,
   setReplicasOfBlock,
-  versionStampsForDiscardMessage,
 } from './blockMetadata.ts'
 import { datanodeCapacity, datanodeFreeBytes } from './replicaPlacement.ts'
 
@@ -214,7 +214,7 @@ export function completeBlockMove(n: NamenodeState, block: BlockId, from: Addres
     ctx.send(move.from, {
       kind: 'discard',
       blocks: [block],
-      ...versionStampsForDiscardMessage([block], () => info?.stamp),
+      ...blockVersionsForDiscardMessage([block], () => info?.stamp),
     })
     ctx.note?.({ kind: 'blockMoved', block, from: move.from, to: move.to })
   }
@@ -230,7 +230,7 @@ export function expireBlockMoves(n: NamenodeState, settings: MapReduceSettings, 
     const { phase, bytes, tick, from, to } = move
     const isDead = n.datanodes[from]?.alive !== true || n.datanodes[to]?.alive !== true
     // The balancer's transfers are throttled, so a block of a large file needs a longer timeout.
-    const throttled_us = bytes > MAX_FILE_BYTES_WITH_CONTENTS ? settings.blockMoveTime(bytes) : 0
+    const throttled_us = bytes > MAX_SIMULATED_FILE_CONTENT_BYTES ? settings.blockMoveTime(bytes) : 0
     const timeout_us = settings.replyTimeout(bytes, MAX_CONCURRENT_MOVES) + throttled_us
     const isLate = n.tick - tick > Math.ceil(timeout_us / settings.heartbeat_us)
     if ((phase === 'copying' && (isDead || isLate)) || (phase === 'waiting' && isDead)) move.phase = 'failed'

@@ -64,7 +64,7 @@ export function registerReplicasOnDatanode(n: NamenodeState, datanode: string, b
  * Returns the `stamps` field of a `discard` message: the version number of each block that has one. The datanode keeps
  * a replica whose version is newer.
  */
-export function versionStampsForDiscardMessage(
+export function blockVersionsForDiscardMessage(
   blocks: readonly BlockId[],
   stampOf: (block: BlockId) => number | undefined,
 ): { readonly stamps?: Readonly<Record<BlockId, number>> } {

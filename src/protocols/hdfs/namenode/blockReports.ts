@@ -5,10 +5,10 @@ import type { BlockId, BlockInfo, NamenodeState, ReplicaDeletionReason } from '.
 import { hasMatchingBlock, listClosedHdfsFiles } from './blockIndex.ts'
 import {
   blockLeaseHolder,
+  blockVersionsForDiscardMessage,
   liveDatanodesOfBlock,
   registerReplicasOnDatanode,
   updateBlockInfos,
-  versionStampsForDiscardMessage,
 } from './blockMetadata.ts'
 import { chooseSurplusReplicas, datanodeFreeBytes } from './replicaPlacement.ts'
 import { rememberReplicasOfOpenFiles } from './writeLeases.ts'
@@ -61,7 +61,7 @@ export function processBlockReport(
   ctx.send(from, {
     kind: 'discard',
     blocks: discarded,
-    ...versionStampsForDiscardMessage(discarded, (id) => grown[id]?.stamp),
+    ...blockVersionsForDiscardMessage(discarded, (id) => grown[id]?.stamp),
   })
   ctx.note?.({ kind: 'replicasRejected', datanode: from, garbage, stale, surplus: [...surplus] })
   return true

@@ -5,7 +5,7 @@ import type { HdfsMessageOf } from '../messages.ts'
 import type { NamenodeState } from '../state.ts'
 import {
   grantPrimaryLease,
-  leaseDurationInTicks,
+  leaseDurationInNamenodeTicks,
   onPrimaryLeaseReturned,
   onPrimaryLookupRequest,
 } from './appendLeases.ts'
@@ -91,7 +91,7 @@ function allocate(
     if (isFileCreated) open.lease = { holder: from, blocks: [] }
   }
   if (settings.keepsBlocks || open.lease !== undefined)
-    open.until = n.tick + leaseDurationInTicks(settings, settings.replyTimeout(bytes, n.replication + 1))
+    open.until = n.tick + leaseDurationInNamenodeTicks(settings, settings.replyTimeout(bytes, n.replication + 1))
   // A repeated request gets the same block, but possibly different datanodes.
   let block = open.blocks[index]
   if (block === undefined) {
@@ -200,7 +200,7 @@ function startClock(n: NamenodeState, settings: MapReduceSettings, ctx: MapReduc
   ctx.setTimer({ kind: 'datanodeTick' }, settings.heartbeat_us, 'background')
 }
 
-/** Starts re-replication and lease recovery in a scenario with a job. See `nextCommandToStartMaintenance`. */
+/** Starts re-replication and lease recovery in a scenario with a job. See `nextBlockMaintenanceStartCommand`. */
 function startMaintenance(n: NamenodeState, settings: MapReduceSettings, ctx: MapReduceContext): void {
   n.isOnDemand = true
   n.lacking = []
@@ -210,7 +210,7 @@ function startMaintenance(n: NamenodeState, settings: MapReduceSettings, ctx: Ma
   // Extend the leases, so that none expires immediately. To close a file whose lease has expired, the namenode needs
   // block reports, and these start only now.
   for (const open of Object.values(n.open)) {
-    if (open.until !== undefined) open.until = Math.max(open.until, n.tick + leaseDurationInTicks(settings))
+    if (open.until !== undefined) open.until = Math.max(open.until, n.tick + leaseDurationInNamenodeTicks(settings))
   }
   startClock(n, settings, ctx)
   ctx.note?.({ kind: 'maintenanceStarted' })

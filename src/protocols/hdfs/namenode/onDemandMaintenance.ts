@@ -39,7 +39,7 @@ function reachableDatanodes(world: World<MapReduceState>, { workers }: MapReduce
  * Whether the namenode has something that it can repair: a file that a user has not closed, or a block with too few
  * replicas.
  */
-export function needsBlockMaintenance(world: World<MapReduceState>, cluster: MapReduceCluster): boolean {
+export function hasRepairableFileOrBlock(world: World<MapReduceState>, cluster: MapReduceCluster): boolean {
   const { namenode: n } = cluster
   const reachable = reachableDatanodes(world, cluster)
   if (world.status(NAMENODE) !== 'up' || reachable.length === 0) return false
@@ -51,7 +51,7 @@ export function needsBlockMaintenance(world: World<MapReduceState>, cluster: Map
 
 function shouldStart(world: World<MapReduceState>, cluster: MapReduceCluster, scenario: Scenario): boolean {
   const { namenode: n, workers } = cluster
-  if (hasLeasedFile(n)) return needsBlockMaintenance(world, cluster)
+  if (hasLeasedFile(n)) return hasRepairableFileOrBlock(world, cluster)
   if (world.status(MAPREDUCE_MASTER) === 'up' && isJobRunning(cluster)) {
     const { heartbeat_s } = scenario.config as MapReduceConfig
     const hasStaleDatanode = Object.values(n.datanodes).some(
@@ -62,14 +62,14 @@ function shouldStart(world: World<MapReduceState>, cluster: MapReduceCluster, sc
   // If the user has disabled the pseudocode line that forwards blocks, each block has only one replica. While all
   // workers are up, do not re-replicate these blocks, so that the user sees the effect of the disabled line.
   if (!pseudocodeMutationsOf(scenario).has('store.forward') && workers.every(({ isUp }) => isUp)) return false
-  return needsBlockMaintenance(world, cluster)
+  return hasRepairableFileOrBlock(world, cluster)
 }
 
 /**
  * Returns the next command that is needed to start block reports and re-replication. The first command goes to the
  * namenode. Then one goes to each datanode that does not send block reports yet.
  */
-export function nextCommandToStartMaintenance(
+export function nextBlockMaintenanceStartCommand(
   world: World<MapReduceState>,
   scenario: Scenario,
 ): KernelInstruction<MapReduceCommand> | undefined {
@@ -87,9 +87,9 @@ export function nextCommandToStartMaintenance(
  * Whether the namenode still has work to do on blocks, so that the simulation must not stop yet. In a scenario with a
  * MapReduce job (`isOnDemand`), only repairs count as work. Deleting unused blocks does not.
  */
-export function isMaintenancePending(world: World<MapReduceState>, cluster: MapReduceCluster): boolean {
+export function shouldWaitForBlockMaintenance(world: World<MapReduceState>, cluster: MapReduceCluster): boolean {
   if (world.status(NAMENODE) !== 'up' || !hasPendingBlockWork(cluster)) return false
-  return !cluster.namenode.isOnDemand || needsBlockMaintenance(world, cluster)
+  return !cluster.namenode.isOnDemand || hasRepairableFileOrBlock(world, cluster)
 }
 
 /**

@@ -1,9 +1,9 @@
 import type { Address } from '../../../engine/kernel/role.ts'
-import type { NamenodeState, PlacementReason, ReplicaDeletionReason } from '../state.ts'
+import type { NamenodeState, ReplicaDeletionReason, ReplicaPlacementReason } from '../state.ts'
 import { getBlockListLookupTables } from './blockIndex.ts'
 
 /** A datanode chosen to receive or to delete a replica, and the rule that chose it. */
-export interface ChosenDatanodeWithReason<Reason = PlacementReason> {
+export interface ChosenDatanodeWithReason<Reason = ReplicaPlacementReason> {
   readonly datanode: string
   readonly reason: Reason
 }
@@ -77,7 +77,7 @@ function chooseNextTarget(
 ): ChosenDatanodeWithReason {
   const rack = (name: Address | undefined) => n.datanodes[name as string]?.rack
   const [first, second] = chosen
-  const pick = (reason: PlacementReason, isSuitable: (name: string) => boolean): ChosenDatanodeWithReason => {
+  const pick = (reason: ReplicaPlacementReason, isSuitable: (name: string) => boolean): ChosenDatanodeWithReason => {
     const found = free.find(isSuitable)
     return found === undefined
       ? { datanode: free[0] as string, reason: { kind: 'fallback' } }

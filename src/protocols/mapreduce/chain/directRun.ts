@@ -3,7 +3,7 @@ import { formatOutputFile } from '../data/outputFile.ts'
 import { executeMapTask, executeReduceTask, type JobProcessingOptions } from '../data/taskExecution.ts'
 import type { MapOutputPartition } from '../state.ts'
 import { type JobInputFile, type JobPositionInChain, type MapReduceClientState, nameOfOutputFile } from '../state.ts'
-import { checkMapOutputSize, checkReduceOutputSize } from '../user-functions/outputLimit.ts'
+import { enforceMapOutputSizeLimit, enforceReduceOutputSizeLimit } from '../user-functions/outputLimit.ts'
 import { catchUserFunctionError, UserFunctionError } from '../user-functions/sandbox.ts'
 import { findExceededChainLimit } from './limits.ts'
 
@@ -21,7 +21,7 @@ export function runMapOnUnsplitFiles(
   return input.map(({ name, data }) => {
     const split = { offset: 0, length: data.length, fileBytes: data.length }
     const records = readRecordsOfSplit(split, data, shape.map)
-    return checkMapOutputSize(executeMapTask(records, shape, name), split, settings).output
+    return enforceMapOutputSizeLimit(executeMapTask(records, shape, name), split, settings).output
   })
 }
 
@@ -34,7 +34,7 @@ function computeOutputFiles(
   const mapOutputs = runMapOnUnsplitFiles(input, shape)
   return Array.from({ length: shape.reducers }, (_, reducer) => {
     const pieces = mapOutputs.flatMap((output) => output[reducer] ?? [])
-    const { output } = checkReduceOutputSize(executeReduceTask(pieces, pieces.length, shape.own), { shape })
+    const { output } = enforceReduceOutputSizeLimit(executeReduceTask(pieces, pieces.length, shape.own), { shape })
     return { name: nameOfOutputFile(reducer, position), data: formatOutputFile(output) }
   })
 }

@@ -14,7 +14,10 @@ export function inputFileNames({ input, chain }: MapReduceClientState, job: numb
 }
 
 /** Returns the bytes that the finished tasks of a job in a chain have read from HDFS and written to HDFS. */
-export function hdfsBytesOfJob({ maps, reduces }: MapReduceJob): { readonly read: number; readonly written: number } {
+export function hdfsBytesReadAndWrittenByJob({ maps, reduces }: MapReduceJob): {
+  readonly read: number
+  readonly written: number
+} {
   return {
     read: sumOverItems(maps, ({ split, report }) => (report === null ? 0 : split.length)),
     written: sumOverItems(reduces, ({ winner }) => winner?.report.writtenBytes ?? 0),

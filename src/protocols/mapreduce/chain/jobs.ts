@@ -5,7 +5,7 @@ import { prerecordedJobOf } from '../recorded/schema.ts'
 import type { PlannedJob } from '../state.ts'
 
 /** Returns the jobs with user-defined functions as the scenario lists them, without expanding `repeat`. */
-export function userJobsOf({ job }: Pick<MapReduceConfig, 'job'>): readonly UserJob[] {
+export function userDefinedJobsOf({ job }: Pick<MapReduceConfig, 'job'>): readonly UserJob[] {
   if (Array.isArray(job)) return job
   return typeof job === 'object' && 'map' in job ? [job] : []
 }
@@ -19,7 +19,7 @@ export function plannedJobsOf(
 ): readonly [PlannedJob, ...PlannedJob[]] {
   const recorded = prerecordedJobOf(config)
   if (recorded !== undefined) return [{ reducers: recorded.reduces.length }]
-  const [first = { reducers: config.reducers }, ...later] = userJobsOf(config).flatMap(
+  const [first = { reducers: config.reducers }, ...later] = userDefinedJobsOf(config).flatMap(
     ({ name, reducers = config.reducers, repeat = 1, skipCombiner, ...functions }) =>
       Array.from(
         { length: repeat },

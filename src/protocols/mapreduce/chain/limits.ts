@@ -1,5 +1,5 @@
 import { countInputSplits } from '../../../engine/input/inputSplits.ts'
-import { type ValidationError, validationError } from '../../../engine/scenario/validationError.ts'
+import { createExpectedGotError, type ValidationError } from '../../../engine/scenario/createExpectedGotError.ts'
 import { sumOverItems } from '../../collections.ts'
 import { MAPREDUCE_LIMITS, type MapReduceConfig } from '../config.ts'
 import { JOB_LIMITS } from '../jobSchema.ts'
@@ -45,7 +45,9 @@ export function validateJobChainLimits(config: MapReduceConfig, inputSizes: read
   const jobCount = jobs.length
   if (jobCount === 1) return []
   if (jobCount > JOB_LIMITS.chainedJobs) {
-    return [validationError('config.job', `at most ${JOB_LIMITS.chainedJobs} jobs, counting every round`, jobCount)]
+    return [
+      createExpectedGotError('config.job', `at most ${JOB_LIMITS.chainedJobs} jobs, counting every round`, jobCount),
+    ]
   }
   const { block_bytes: blockBytes, split_bytes: splitBytes = blockBytes } = config
   for (const [i, { reducers }] of jobs.entries()) {
@@ -53,7 +55,7 @@ export function validateJobChainLimits(config: MapReduceConfig, inputSizes: read
     const exceeded = findExceededChainLimit(sizes, { jobCount, reducers, blockBytes, splitBytes })
     if (exceeded === undefined) continue
     const expected = `at most ${formatChainLimit(exceeded)} for each job in a chain of ${jobCount} jobs`
-    return [validationError('config.job', expected, exceeded.amount)]
+    return [createExpectedGotError('config.job', expected, exceeded.amount)]
   }
   return []
 }

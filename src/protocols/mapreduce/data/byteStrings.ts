@@ -6,15 +6,15 @@ import type { ValueOfPair } from '../state.ts'
  * and the string "[1]" like a list. A tab is a safe mark, because values cannot contain tabs. `VALUE_CONVERSION_SCRIPT`
  * adds and removes it.
  */
-export const STRING_TYPE_PREFIX = '\t'
+export const AMBIGUOUS_STRING_MARKER = '\t'
 
-export function withoutStringTypePrefix(value: ByteString): ByteString {
-  return value.startsWith(STRING_TYPE_PREFIX) ? value.slice(STRING_TYPE_PREFIX.length) : value
+export function withoutAmbiguousStringMarker(value: ByteString): ByteString {
+  return value.startsWith(AMBIGUOUS_STRING_MARKER) ? value.slice(AMBIGUOUS_STRING_MARKER.length) : value
 }
 
-/** Decodes a string value and removes its `STRING_TYPE_PREFIX`. Numbers are returned unchanged. */
+/** Decodes a string value and removes its `AMBIGUOUS_STRING_MARKER`. Numbers are returned unchanged. */
 export function decodePairValue(value: ValueOfPair): ValueOfPair {
-  return typeof value === 'number' ? value : decodeUtf8(withoutStringTypePrefix(value))
+  return typeof value === 'number' ? value : decodeUtf8(withoutAmbiguousStringMarker(value))
 }
 
 /** Returns a value for figures and narration. Numbers are rounded to three decimals, also inside lists. */

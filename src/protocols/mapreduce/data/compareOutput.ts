@@ -2,12 +2,12 @@ import { decodeUtf8 } from '../../../engine/input/utf8.ts'
 import type { KeyValuePair, ValueOfPair } from '../state.ts'
 
 /** How often each pair occurs in a job's output: a map from the key (decoded as text) to the count of each value. */
-export type OutputLineCounts = ReadonlyMap<string, ReadonlyMap<ValueOfPair, number>>
+export type PairOccurrenceCounts = ReadonlyMap<string, ReadonlyMap<ValueOfPair, number>>
 
 /**
  * Counts how often each pair occurs. A user's reduce function may write the same key, or the same pair, several times.
  */
-export function countOutputLines(pairs: readonly KeyValuePair[]): OutputLineCounts {
+export function countOccurrencesOfEachPair(pairs: readonly KeyValuePair[]): PairOccurrenceCounts {
   const counts = new Map<string, Map<ValueOfPair, number>>()
   for (const [bytes, value] of pairs) {
     const key = decodeUtf8(bytes)
@@ -21,7 +21,7 @@ export function countOutputLines(pairs: readonly KeyValuePair[]): OutputLineCoun
  * Returns the pairs that are not expected, or that occur more often than expected. If there are none, and the output
  * has the expected number of pairs, then it has exactly the expected pairs.
  */
-export function findUnexpectedPairs(pairs: readonly KeyValuePair[], expected: OutputLineCounts): KeyValuePair[] {
+export function findUnexpectedPairs(pairs: readonly KeyValuePair[], expected: PairOccurrenceCounts): KeyValuePair[] {
   const seen = new Map<string, number>()
   return pairs.filter(([key, value]) => {
     const line = `${key}\t${value}`

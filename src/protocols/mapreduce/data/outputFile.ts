@@ -2,7 +2,7 @@ import type { ByteString } from '../../../engine/input/utf8.ts'
 import type { World } from '../../../engine/kernel/world.ts'
 import { workerHasTasksOfJob } from '../chain/progress.ts'
 import { type KeyValuePair, MAPREDUCE_MASTER, type MapReduceState, type ReduceTaskReport } from '../state.ts'
-import { STRING_TYPE_PREFIX, withoutStringTypePrefix } from './byteStrings.ts'
+import { AMBIGUOUS_STRING_MARKER, withoutAmbiguousStringMarker } from './byteStrings.ts'
 import { withoutTuplePrefix } from './keys.ts'
 import { parsePairs, serializePairs } from './pairs.ts'
 
@@ -11,7 +11,7 @@ export function formatOutputFile(pairs: readonly KeyValuePair[]): ByteString {
   return serializePairs(
     pairs.map(([key, value]) => [
       withoutTuplePrefix(key),
-      typeof value === 'number' ? value : withoutStringTypePrefix(value),
+      typeof value === 'number' ? value : withoutAmbiguousStringMarker(value),
     ]),
   )
 }
@@ -20,9 +20,11 @@ export function formatOutputFile(pairs: readonly KeyValuePair[]): ByteString {
  * Returns the indexes of the output lines whose value is a string that looks like a number, such as "3". The output
  * file does not show this difference, so the reduce task reports it to the master.
  */
-export function linesWithNumberLikeStrings(pairs: readonly KeyValuePair[]): Pick<ReduceTaskReport, 'stringLines'> {
+export function lineIndexesOfNumericStrings(pairs: readonly KeyValuePair[]): Pick<ReduceTaskReport, 'stringLines'> {
   const lines = pairs.flatMap(([, value], line) =>
-    typeof value === 'string' && value.startsWith(STRING_TYPE_PREFIX) && Number.isFinite(Number(value)) ? [line] : [],
+    typeof value === 'string' && value.startsWith(AMBIGUOUS_STRING_MARKER) && Number.isFinite(Number(value))
+      ? [line]
+      : [],
   )
   return lines.length === 0 ? {} : { stringLines: lines.join(',') }
 }
@@ -33,7 +35,9 @@ export function linesWithNumberLikeStrings(pairs: readonly KeyValuePair[]): Pick
  */
 export function parseOutputFile(content: ByteString, stringLines: string | undefined): KeyValuePair[] {
   const lines = new Set(stringLines?.split(',').map(Number))
-  return parsePairs(content).map((pair, line) => (lines.has(line) ? [pair[0], STRING_TYPE_PREFIX + pair[1]] : pair))
+  return parsePairs(content).map((pair, line) =>
+    lines.has(line) ? [pair[0], AMBIGUOUS_STRING_MARKER + pair[1]] : pair,
+  )
 }
 
 /**

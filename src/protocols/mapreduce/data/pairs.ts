@@ -1,7 +1,7 @@
 import type { ByteString } from '../../../engine/input/utf8.ts'
 import { bytesIncludingHadoopLengthPrefix, hadoopLengthPrefixBytes } from '../../hadoopSizes.ts'
 import type { KeyValuePair, ValueOfPair } from '../state.ts'
-import { withoutStringTypePrefix } from './byteStrings.ts'
+import { withoutAmbiguousStringMarker } from './byteStrings.ts'
 import { isTupleKey } from './keys.ts'
 
 /** A key with all the values that a reducer received for it, in ascending order. */
@@ -12,7 +12,7 @@ const keyBytes = (key: ByteString): number => (isTupleKey(key) ? key.length - 1 
 /** Returns the size of a value as a Hadoop IntWritable, DoubleWritable or length-prefixed Text. */
 function valueBytes(value: ValueOfPair): number {
   if (typeof value === 'number') return Number.isInteger(value) ? 4 : 8
-  return bytesIncludingHadoopLengthPrefix(withoutStringTypePrefix(value).length)
+  return bytesIncludingHadoopLengthPrefix(withoutAmbiguousStringMarker(value).length)
 }
 
 /**
@@ -63,7 +63,7 @@ export function parsePair(line: ByteString): KeyValuePair {
   return [line.slice(0, tab), parseValue(line.slice(tab + 1))]
 }
 
-/** Parses a value. A string that looks like a number has `STRING_TYPE_PREFIX`, so it stays a string. */
+/** Parses a value. A string that looks like a number has `AMBIGUOUS_STRING_MARKER`, so it stays a string. */
 function parseValue(text: ByteString): ValueOfPair {
   const number = Number(text)
   return Number.isFinite(number) && String(number) === text ? number : text
@@ -73,7 +73,9 @@ function parseValue(text: ByteString): ValueOfPair {
 export function comparePairValues(a: ValueOfPair, b: ValueOfPair): number {
   if (typeof a === 'number') return typeof b === 'number' ? a - b : -1
   if (typeof b === 'number') return 1
-  return compareByteStrings(withoutStringTypePrefix(a), withoutStringTypePrefix(b)) || compareByteStrings(a, b)
+  return (
+    compareByteStrings(withoutAmbiguousStringMarker(a), withoutAmbiguousStringMarker(b)) || compareByteStrings(a, b)
+  )
 }
 
 export const compareByteStrings = (a: ByteString, b: ByteString): number => (a < b ? -1 : a > b ? 1 : 0)

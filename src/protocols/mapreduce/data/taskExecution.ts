@@ -90,13 +90,13 @@ export function executeMapTask(records: readonly ByteString[], shape: JobProcess
   const valuesOf = new Map<ByteString, ValueOfPair[]>()
   const counts = { inputRecords: records.length, outputRecords: 0, outputBytes: 0, pairBytes: 0 }
   const emit = (pair: KeyValuePair) => {
-    countEmittedPair(counts, pair)
+    addPairToMapCounters(counts, pair)
     addToGroup(valuesOf, pair)
   }
   // Process one record at a time, because a large text has too many pairs to keep in memory.
   if (own !== undefined) for (const emitted of applyUserMap(own, file, records, shape.map)) emitted.forEach(emit)
   else for (const record of records) wordCountMap(record, shape.map).forEach(emit)
-  return createMapTaskResult(counts, partitionAndCombine(valuesOf, shape).map(partitionFromPairs), combiner)
+  return createMapTaskResult(counts, partitionAndCombine(valuesOf, shape).map(createMapOutputPartition), combiner)
 }
 
 export interface MapTaskResult {
@@ -106,7 +106,7 @@ export interface MapTaskResult {
 
 type MapCounts = Record<'inputRecords' | 'outputRecords' | 'outputBytes' | 'pairBytes', number>
 
-export function countEmittedPair(counts: MapCounts, pair: KeyValuePair): void {
+export function addPairToMapCounters(counts: MapCounts, pair: KeyValuePair): void {
   counts.outputRecords++
   counts.outputBytes += serializedSizeOfPair(pair)
   counts.pairBytes += payloadSizeOfPair(pair)
@@ -174,7 +174,7 @@ function partitionAndCombine(
   return partitions
 }
 
-export function partitionFromPairs(pairs: readonly KeyValuePair[]): MapOutputPartition {
+export function createMapOutputPartition(pairs: readonly KeyValuePair[]): MapOutputPartition {
   return {
     records: pairs.length,
     bytes: sumOverItems(pairs, payloadSizeOfPair),

@@ -1,5 +1,5 @@
 import { withoutUndefinedFields } from '../../collections.ts'
-import { userJobsOf } from '../chain/jobs.ts'
+import { userDefinedJobsOf } from '../chain/jobs.ts'
 import type { MapReduceConfig } from '../config.ts'
 import { ASCII_WORD_PATTERN, MAX_SEGMENTER_INPUT_LENGTH, SEGMENTER_CHUNK_PATTERN } from '../data/normalizeWords.ts'
 import type { UserJob } from '../jobSchema.ts'
@@ -25,7 +25,7 @@ export interface ExportedJob {
 }
 
 export function exportedJobsOf(config: MapReduceConfig): ExportedJob[] {
-  const userJobs = userJobsOf(config)
+  const userJobs = userDefinedJobsOf(config)
   const jobs = userJobs.length > 0 ? userJobs : [wordCountJob(config)]
   const isInputPairs = inputModeOfMapFunction(config) === 'pairs'
   return jobs.map((job, i) => {

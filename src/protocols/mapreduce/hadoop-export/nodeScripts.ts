@@ -2,7 +2,7 @@ import { MAX_LAST_SPLIT_SIZE_RATIO } from '../../../engine/input/inputSplits.ts'
 import { MAPREDUCE_LIMITS, type Partitioner } from '../config.ts'
 import type { UserJobFunctions } from '../state.ts'
 import { COMPARE_VALUES_SOURCE_CODE, GROUP_BY_KEY_SOURCE_CODE } from './groupingSource.ts'
-import { PARTITIONER_SOURCE_CODE, REDUCER_PREFIX_SOURCE_CODE } from './partitionSource.ts'
+import { PARTITION_KEY_PREFIX_SOURCE_CODE, PARTITIONER_SOURCE_CODE } from './partitionSource.ts'
 import { FUNCTION_LOADER_SOURCE_CODE, indentSourceCode, LINE_IO_SOURCE_CODE } from './scriptParts.ts'
 
 const script = (description: string, main: string, ...helpers: string[]): string =>
@@ -59,7 +59,7 @@ await forEachLine(readsPairs ? '\n' : /\r\n|\r|\n/, (line) => {
     output += (reducers > 1 ? prefixOf(partition(key, reducers)) : '') + key + '\t' + value + '\n'
 })`,
     JOB_NUMBER,
-    REDUCER_PREFIX_SOURCE_CODE,
+    PARTITION_KEY_PREFIX_SOURCE_CODE,
     ...(hasPartition ? [] : [PARTITIONER_SOURCE_CODE[partitioner]]),
     ...TASK_HELPERS,
   )

@@ -22,10 +22,10 @@ function partitionOf(key, reducers) {
 }
 
 /** The length of a prefix such as `01-AB:` in a job with at most 100 reducers. */
-export const REDUCER_PREFIX_LENGTH = 6
+export const PARTITION_KEY_PREFIX_LENGTH = 6
 
 /** Source code that makes Hadoop send a pair to the reducer that JavaScript chose. */
-export const REDUCER_PREFIX_SOURCE_CODE = `// Hadoop cannot call a partitioner in JavaScript, so each key gets a prefix such as "01-AB:" for reducer 1.
+export const PARTITION_KEY_PREFIX_SOURCE_CODE = `// Hadoop cannot call a partitioner in JavaScript, so each key gets a prefix such as "01-AB:" for reducer 1.
 // KeyFieldBasedPartitioner hashes the text before the colon. The letters make that hash select the right reducer.
 function findPrefix(reducer, reducers) {
   // The hash multiplies by 31, so counting in base 31 gives consecutive hashes, and one of them must match.

@@ -2,7 +2,7 @@
 // stores each file of a job in a different folder.
 
 import { FUNCTION_CALL_SCRIPT, VALUE_CONVERSION_SCRIPT } from '../user-functions/prelude.ts'
-import { EMIT_DETECTION_SOURCE_CODE } from '../user-functions/sourceChecks.ts'
+import { GLOBAL_EMIT_DETECTOR_SOURCE_CODE } from '../user-functions/sourceChecks.ts'
 import { SANDBOX_POLYFILL_SOURCE } from './sandboxBuiltIns.ts'
 
 export const indentSourceCode = (code: string): string => code.trimEnd().replace(/^(?=.)/gm, '  ')
@@ -56,7 +56,7 @@ function load(name) {
 }
 
 // A function that calls emit() does not have to return anything.
-${EMIT_DETECTION_SOURCE_CODE}
+${GLOBAL_EMIT_DETECTOR_SOURCE_CODE}
 
 // A tuple key is written as JSON. A string key that starts with "[" gets a second "[", which no tuple has.
 const isTuple = (key) => key[0] === '[' && key[1] !== '['

@@ -1,6 +1,6 @@
 import type { MapReduceConfig } from '../config.ts'
 import { type ExportedJob, toShellSafeName } from './exportedJobs.ts'
-import { REDUCER_PREFIX_LENGTH } from './partitionSource.ts'
+import { PARTITION_KEY_PREFIX_LENGTH } from './partitionSource.ts'
 
 /** Quotes text so that the shell reads it as one literal word. */
 const quote = (text: string): string => `'${text.replaceAll("'", String.raw`'\''`)}'`
@@ -65,7 +65,7 @@ fi
 
 # A stable sort by the bytes of the key. With several reducers, the key follows a prefix that names its reducer.
 sort_by_key() {
-  if [ "$mapreduce_job_reduces" -eq 1 ]; then start=1; else start=${REDUCER_PREFIX_LENGTH + 1}; fi
+  if [ "$mapreduce_job_reduces" -eq 1 ]; then start=1; else start=${PARTITION_KEY_PREFIX_LENGTH + 1}; fi
   LC_ALL=C sort -s -t "$(printf '\t')" -k "1.$start,1"
 }
 

@@ -1,11 +1,11 @@
 import type { ByteString } from '../../../engine/input/utf8.ts'
 import { compareByteStrings } from '../data/pairs.ts'
 import {
-  endOfKeyRange,
+  endOffsetOfKeyFieldRange,
   fieldOffsetsOfKey,
   type KeyFieldOptions,
   parseKeyFieldRanges,
-  startOfKeyRange,
+  startOffsetOfKeyFieldRange,
 } from './keyFields.ts'
 
 /** The order in which a reducer receives its keys. */
@@ -33,8 +33,8 @@ export function createKeyComparator(keyFields: KeyFieldOptions | undefined): Key
   const sortKeyOf = (key: ByteString): ByteString => {
     const offsets = fieldOffsetsOfKey(key, separator)
     const parts = ranges.map((range) => {
-      const start = startOfKeyRange(key, offsets, range)
-      const end = endOfKeyRange(offsets, range, separator)
+      const start = startOffsetOfKeyFieldRange(key, offsets, range)
+      const end = endOffsetOfKeyFieldRange(offsets, range, separator)
       const encode = range.isNumeric ? encodeNumberField : encodeTextField
       const encoded = start === undefined ? MISSING_FIELD : encode(key, start, end)
       return range.isReversed ? invertBytes(encoded) : encoded

@@ -68,13 +68,21 @@ export function fieldOffsetsOfKey(key: ByteString, separator: ByteString): numbe
 }
 
 /** Returns the offset of a range's first byte, or undefined if the key ends before the range starts. */
-export function startOfKeyRange(key: ByteString, offsets: readonly number[], range: KeyFieldRange): number | undefined {
+export function startOffsetOfKeyFieldRange(
+  key: ByteString,
+  offsets: readonly number[],
+  range: KeyFieldRange,
+): number | undefined {
   const start = (offsets[range.firstField - 1] ?? key.length) + range.firstByte - 1
   return start < key.length ? start : undefined
 }
 
 /** Returns the offset after a range's last byte. As in Hadoop, a byte position may reach into the following fields. */
-export function endOfKeyRange(offsets: readonly number[], range: KeyFieldRange, separator: ByteString): number {
+export function endOffsetOfKeyFieldRange(
+  offsets: readonly number[],
+  range: KeyFieldRange,
+  separator: ByteString,
+): number {
   const fieldStart = offsets[range.lastField - 1]
   const nextFieldStart = offsets[range.lastField]
   if (fieldStart === undefined || nextFieldStart === undefined) return Number.POSITIVE_INFINITY

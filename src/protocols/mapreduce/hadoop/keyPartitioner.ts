@@ -3,11 +3,11 @@ import { decodeUtf8, encodeUtf8 } from '../../../engine/input/utf8.ts'
 import { javaStringHash } from '../../../engine/text/javaStringHash.ts'
 import { hadoopTextHash } from '../data/partitioners.ts'
 import {
-  endOfKeyRange,
+  endOffsetOfKeyFieldRange,
   fieldOffsetsOfKey,
   type KeyFieldOptions,
   parseKeyFieldRanges,
-  startOfKeyRange,
+  startOffsetOfKeyFieldRange,
 } from './keyFields.ts'
 
 /**
@@ -30,8 +30,8 @@ export function createPartitioner(
     const offsets = fieldOffsetsOfKey(key, separator)
     let hash = 0
     for (const range of ranges) {
-      const end = Math.min(key.length, endOfKeyRange(offsets, range, separator))
-      hash = hadoopTextHash(key.slice(startOfKeyRange(key, offsets, range) ?? end, end), hash)
+      const end = Math.min(key.length, endOffsetOfKeyFieldRange(offsets, range, separator))
+      hash = hadoopTextHash(key.slice(startOffsetOfKeyFieldRange(key, offsets, range) ?? end, end), hash)
     }
     return reducerOfHash(hash)
   }

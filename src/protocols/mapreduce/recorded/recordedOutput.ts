@@ -22,7 +22,7 @@ export const PRERECORDED_OUTPUT_PROPERTY: Property = {
  * Returns the names of the output invariants that do not apply to this scenario. A prerecorded job's output is compared
  * with the output of the real job. Any other job's output is compared with a sequential run.
  */
-export const inapplicableOutputProperties = (config: unknown): readonly string[] =>
+export const inapplicableOutputInvariantNames = (config: unknown): readonly string[] =>
   prerecordedJobOf(config as object) ? ['CountsAddUp', 'OutputIsDirectCount'] : [PRERECORDED_OUTPUT_PROPERTY.name]
 
 /** A complete file does not change, so each file is compared only once. */

@@ -2,14 +2,14 @@
 
 import type { ByteString } from '../../../engine/input/utf8.ts'
 import { encodeUtf8 } from '../../../engine/input/utf8.ts'
-import { STRING_TYPE_PREFIX } from '../data/byteStrings.ts'
+import { AMBIGUOUS_STRING_MARKER } from '../data/byteStrings.ts'
 import { type KeyWithValues, serializePairs } from '../data/pairs.ts'
 import type { MapTaskResult, ReduceTaskResult } from '../data/taskExecution.ts'
 import {
-  countEmittedPair,
+  addPairToMapCounters,
+  createMapOutputPartition,
   createMapTaskResult,
   createReduceTaskResult,
-  partitionFromPairs,
 } from '../data/taskExecution.ts'
 import type { KeyValuePair, MapOutputPartition, ValueOfPair } from '../state.ts'
 import type { PrerecordedJob, PrerecordedKeyValuePair, PrerecordedMapTask, PrerecordedReduceTask } from './schema.ts'
@@ -21,7 +21,7 @@ export const escapeTabsInKey = (key: string): string => key.replaceAll('\t', '\\
 /** Hadoop Streaming treats every value as text, even if it looks like a number. */
 const toTextPair = ([key, value]: PrerecordedKeyValuePair): KeyValuePair => [
   encodeUtf8(key),
-  STRING_TYPE_PREFIX + encodeUtf8(value),
+  AMBIGUOUS_STRING_MARKER + encodeUtf8(value),
 ]
 
 const toSimulatedPair = ([key, value]: PrerecordedKeyValuePair): KeyValuePair =>
@@ -36,10 +36,10 @@ export function prerecordedMapperOutput(job: PrerecordedJob, task: number): KeyV
 export function replayMapTask(job: PrerecordedJob, task: number, inputRecords: number): MapTaskResult {
   const recorded = job.maps[task] as PrerecordedMapTask
   const counts = { inputRecords, outputRecords: 0, outputBytes: 0, pairBytes: 0 }
-  for (const pair of recorded.output) countEmittedPair(counts, toTextPair(pair))
+  for (const pair of recorded.output) addPairToMapCounters(counts, toTextPair(pair))
   // Compute the sizes from the original keys. Only `data` uses the escaped keys, in which a tab is written as `\t`.
   const output = partitionPrerecordedMapOutput(job, recorded).map((pairs) => ({
-    ...partitionFromPairs(pairs.map(toTextPair)),
+    ...createMapOutputPartition(pairs.map(toTextPair)),
     data: serializePairs(pairs.map(toSimulatedPair)),
   }))
   return createMapTaskResult(counts, output, recorded.combined !== undefined)
@@ -55,7 +55,7 @@ export function prerecordedOutputFileContents(job: PrerecordedJob, task: number)
 }
 
 /** Divides each line of an output file at its first tab. A line without a tab is a key with an empty value. */
-export const splitOutputLines = (content: string): PrerecordedKeyValuePair[] =>
+export const splitOutputIntoKeyValuePairs = (content: string): PrerecordedKeyValuePair[] =>
   content.split('\n').slice(0, -1).map(splitAtFirstTab)
 
 /** Returns the result of a reduce task that has fetched `pieces`, the partitions that are not empty. */

@@ -1,8 +1,8 @@
-import type { CodeMutation } from '../../../engine/scenario/codeMutations.ts'
+import type { MutablePseudocodeLine } from '../../../engine/scenario/codeMutations.ts'
 import { prerecordedJobOf } from './schema.ts'
 
 /** Explains why a pseudocode line cannot be changed in a prerecorded job. Returns undefined for any other job. */
-export const explainWhyPrerecordedJobIsReadOnly: NonNullable<CodeMutation['whyUnavailable']> = (config) =>
+export const mutationRefusalIfJobIsPrerecorded: NonNullable<MutablePseudocodeLine['whyUnavailable']> = (config) =>
   prerecordedJobOf(Object(config))
     ? 'This change would give your commands other input, and a recorded job cannot run them again.'
     : undefined

@@ -1,7 +1,7 @@
 import { inputSplitRanges } from '../../../engine/input/inputSplits.ts'
 import { readRecordsOfSplit } from '../../../engine/input/recordReader.ts'
 import { encodeUtf8 } from '../../../engine/input/utf8.ts'
-import type { ValidationError } from '../../../engine/scenario/validationError.ts'
+import type { ValidationError } from '../../../engine/scenario/createExpectedGotError.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { sumOverItems } from '../../collections.ts'
 import { validateAtMost } from '../../formatChecks.ts'

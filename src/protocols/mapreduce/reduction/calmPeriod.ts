@@ -140,7 +140,7 @@ function areMapOutputsInPlace({ master, workers }: MapReduceCluster): boolean {
  * and the namenode have already noticed every crash. It also holds if a request timeout is pending, because the model
  * checker then uses this order: first the computations, then the timeout, and last the failure detectors' timers.
  */
-export function areFailureDetectorsIdle(
+export function willFailureDetectorsStayQuiet(
   { otherTimers, actions, faultsLeft, world }: JobAmpleSetContext,
   { master, namenode, workers }: MapReduceCluster,
   { speculative, patience }: MapReduceSettings,

@@ -12,10 +12,7 @@ import type {
   TrackedTaskAttempt,
 } from '../state.ts'
 
-export function withoutJobDataIrrelevantToChecker(
-  state: MapReduceState,
-  status?: NodeStatus | 'absent',
-): MapReduceState {
+export function pruneJobStateForModelChecking(state: MapReduceState, status?: NodeStatus | 'absent'): MapReduceState {
   if (state.role === 'master') return withoutDeadMasterData(state)
   if (state.role !== 'worker') return state
   if (status === 'crashed') return withoutVolatileData(state)

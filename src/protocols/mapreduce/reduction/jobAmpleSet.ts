@@ -11,7 +11,7 @@ import { cacheByIdentity } from '../../collections.ts'
 import { isFileDataSentViaNamenode } from '../../hdfs/checks/invariants.ts'
 import { type MapReduceCluster, mapReduceClusterOf } from '../cluster.ts'
 import type { MapReduceMessage, MapReduceTimer } from '../messages.ts'
-import { attemptIdsWithDuplicateFetch } from '../properties.ts'
+import { listAttemptIdIfFetchedTwice } from '../properties.ts'
 import type { MapReduceSettings } from '../settings.ts'
 import {
   attemptIdFromHdfsClientId,
@@ -22,7 +22,7 @@ import {
   type MapReduceWorkerState,
   type TaskAttemptId,
 } from '../state.ts'
-import { areAttemptsSafeFromFailure, areFailureDetectorsIdle, type JobAmpleSetContext } from './calmPeriod.ts'
+import { areAttemptsSafeFromFailure, type JobAmpleSetContext, willFailureDetectorsStayQuiet } from './calmPeriod.ts'
 
 type Pending = PendingMessage<MapReduceMessage>
 
@@ -73,7 +73,7 @@ function chooseReducerWork({ context, cluster, settings }: JobState): PendingTim
   const work = context.timers.find(
     ({ timer }) => timer.kind === 'worked' && timer.attempt.startsWith('r') && soleAttemptsOf(job).has(timer.attempt),
   )
-  return work !== undefined && areFailureDetectorsIdle(context, cluster, settings) ? [work] : undefined
+  return work !== undefined && willFailureDetectorsStayQuiet(context, cluster, settings) ? [work] : undefined
 }
 
 /** Whether the node can still crash. If so, the order matters: a crash before a delivery discards the message. */
@@ -83,7 +83,7 @@ function mayCrash(node: Address, { context: { faultsLeft, world, actions } }: Jo
 }
 
 const hasDuplicateFetch = cacheByIdentity(({ reduces }: MapReduceWorkerState): boolean =>
-  Object.values(reduces).some((attempt) => attemptIdsWithDuplicateFetch(attempt).length > 0),
+  Object.values(reduces).some((attempt) => listAttemptIdIfFetchedTwice(attempt).length > 0),
 )
 
 /**

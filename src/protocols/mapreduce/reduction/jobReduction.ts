@@ -3,11 +3,11 @@ import { pseudocodeMutationsOf } from '../../../engine/scenario/codeMutations.ts
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import type { MapReduceConfig } from '../config.ts'
 import type { MapReduceMessage, MapReduceTimer } from '../messages.ts'
-import { inapplicableOutputProperties } from '../recorded/recordedOutput.ts'
+import { inapplicableOutputInvariantNames } from '../recorded/recordedOutput.ts'
 import { mapReduceSettingsOf } from '../settings.ts'
 import type { MapReduceState } from '../state.ts'
 import { canUserFunctionFail } from './calmPeriod.ts'
-import { canJobMessageStillHaveEffect, withoutJobDataIrrelevantToChecker } from './deadData.ts'
+import { canJobMessageStillHaveEffect, pruneJobStateForModelChecking } from './deadData.ts'
 import { chooseJobAmpleSet } from './jobAmpleSet.ts'
 
 /** These properties can fail only after a user has performed the given action. */
@@ -27,7 +27,7 @@ export function createJobStateSpaceReduction(
   // attempts.
   let canTaskFail: boolean | undefined
   return {
-    canonicalState: withoutJobDataIrrelevantToChecker,
+    canonicalState: pruneJobStateForModelChecking,
     isMessageRelevant: (message, _sender, receiver) => canJobMessageStillHaveEffect(message, receiver),
     ampleSet(context) {
       canTaskFail ??= settings.shape.recorded !== undefined || canUserFunctionFail(scenario)
@@ -37,7 +37,7 @@ export function createJobStateSpaceReduction(
 }
 
 function hasNothingToCheck({ config, actions, may = [] }: Scenario, property: string): boolean {
-  if (inapplicableOutputProperties(config).includes(property)) return true
+  if (inapplicableOutputInvariantNames(config).includes(property)) return true
   const required = REQUIRED_ACTIONS[property]
   return required !== undefined && ![...actions, ...may].some((action) => action.do === required)
 }

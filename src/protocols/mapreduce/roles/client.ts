@@ -13,7 +13,12 @@ import {
   MAPREDUCE_MASTER,
   type MapReduceClientState,
 } from '../state.ts'
-import { addChainPositionToFailure, freezeFailure, type JobFailure, rootCauseOfFailure } from '../text/failures.ts'
+import {
+  addChainPositionToFailure,
+  frozenCopyOfJobFailure,
+  type JobFailure,
+  rootCauseOfFailure,
+} from '../text/failures.ts'
 
 /**
  * The user program: writes the input to HDFS, submits the job and waits for the result. It also performs users' HDFS
@@ -186,6 +191,6 @@ function fail(c: MapReduceClientState, cause: JobFailure, ctx: MapReduceContext)
   if (c.write !== null) endFileOperation(c.write, 'failed', ctx)
   c.write = null
   c.phase = 'failed'
-  c.why = freezeFailure(addChainPositionToFailure(cause, positionInChain(c)))
+  c.why = frozenCopyOfJobFailure(addChainPositionToFailure(cause, positionInChain(c)))
   ctx.note?.({ kind: 'jobAbortedByClient', why: c.why })
 }

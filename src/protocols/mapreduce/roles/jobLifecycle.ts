@@ -1,6 +1,6 @@
 import { inputSplitRanges } from '../../../engine/input/inputSplits.ts'
 import { sumOfField, sumOverItems } from '../../collections.ts'
-import { hdfsBytesOfJob } from '../chain/files.ts'
+import { hdfsBytesReadAndWrittenByJob } from '../chain/files.ts'
 import { findExceededChainLimit } from '../chain/limits.ts'
 import type { FileBlockLocations, JobMessageOf, MapReduceOperation } from '../messages.ts'
 import { clearTimer, startReplyTimer } from '../requestTimers.ts'
@@ -16,7 +16,7 @@ import {
   NAMENODE,
   type ReduceTask,
 } from '../state.ts'
-import { addChainPositionToFailure, freezeFailure, type JobFailure } from '../text/failures.ts'
+import { addChainPositionToFailure, frozenCopyOfJobFailure, type JobFailure } from '../text/failures.ts'
 
 /** Accepts a submitted job, and asks the namenode for the blocks of its input. */
 export function onJobSubmitted(
@@ -133,7 +133,7 @@ export function endJob(
   settings: MapReduceSettings,
   ctx: MapReduceContext,
 ): void {
-  const why = failure && freezeFailure(addChainPositionToFailure(failure, job.chain))
+  const why = failure && frozenCopyOfJobFailure(addChainPositionToFailure(failure, job.chain))
   clearTimer(job, ctx)
   job.phase = why === null ? 'done' : 'failed'
   job.why = why
@@ -165,7 +165,8 @@ export function onJobEndAcknowledged(
   const isLate = job.timer === null
   clearTimer(job, ctx)
   if (job.why !== null) return ctx.note?.({ kind: 'failedJobClosed', isLate, why: job.why })
-  if (chain !== undefined) return ctx.note?.({ kind: 'chainedJobClosed', isLate, chain, ...hdfsBytesOfJob(job) })
+  if (chain !== undefined)
+    return ctx.note?.({ kind: 'chainedJobClosed', isLate, chain, ...hdfsBytesReadAndWrittenByJob(job) })
   ctx.note?.({
     kind: 'jobClosed',
     isLate,

@@ -19,7 +19,7 @@ import {
   type MapTaskReport,
 } from '../state.ts'
 import type { JobFailure } from '../text/failures.ts'
-import { checkMapOutputSize } from '../user-functions/outputLimit.ts'
+import { enforceMapOutputSizeLimit } from '../user-functions/outputLimit.ts'
 import { catchUserFunctionError, UserFunctionError } from '../user-functions/sandbox.ts'
 import { failAttempt } from './reportAttemptFailure.ts'
 
@@ -128,7 +128,7 @@ export function finishMapAttempt(a: MapAttempt, settings: MapReduceSettings, ctx
   const done = catchUserFunctionError(() =>
     recorded
       ? replayMapTask(recorded, a.task, records.length)
-      : checkMapOutputSize(executeMapTask(records, settings.shape, a.split.file), a.split, settings),
+      : enforceMapOutputSizeLimit(executeMapTask(records, settings.shape, a.split.file), a.split, settings),
   )
   if (done instanceof UserFunctionError) return failMap(a, done.failure, ctx)
   const { output, report } = done

@@ -1,8 +1,8 @@
 import { unwrapDraftForReading } from '../../../engine/record/draft.ts'
-import { ownEntryOf, sumOfField } from '../../collections.ts'
+import { getOwnPropertyValue, sumOfField } from '../../collections.ts'
 import { endFileOperation } from '../../hdfs/client/endOperation.ts'
 import { startFileWrite } from '../../hdfs/client/writer.ts'
-import { formatOutputFile, linesWithNumberLikeStrings } from '../data/outputFile.ts'
+import { formatOutputFile, lineIndexesOfNumericStrings } from '../data/outputFile.ts'
 import { serializeKeysWithValues, serializePairs } from '../data/pairs.ts'
 import { executeReduceTask } from '../data/taskExecution.ts'
 import type { JobMessageOf } from '../messages.ts'
@@ -23,7 +23,7 @@ import {
   type ReduceTaskReport,
 } from '../state.ts'
 import type { JobFailure } from '../text/failures.ts'
-import { checkReduceOutputSize } from '../user-functions/outputLimit.ts'
+import { enforceReduceOutputSizeLimit } from '../user-functions/outputLimit.ts'
 import { catchUserFunctionError, UserFunctionError } from '../user-functions/sandbox.ts'
 import { failAttempt } from './reportAttemptFailure.ts'
 
@@ -144,7 +144,7 @@ function fetchNextPartition(
 
 function localMapOutput(w: MapReduceWorkerState, map: number, attempt: number): MapAttempt | undefined {
   const id = formatAttemptId('map', map, attempt)
-  const own = ownEntryOf(w.maps, id)
+  const own = getOwnPropertyValue(w.maps, id)
   return own?.phase === 'done' ? own : undefined
 }
 
@@ -264,7 +264,7 @@ export function sortAndReduce(
 ): void {
   a.timer = null
   if (settings.shape.recorded) return replayReducer(settings.shape.recorded, a, settings, ctx)
-  const done = catchUserFunctionError(() => checkReduceOutputSize(reducePieces(a, settings), settings))
+  const done = catchUserFunctionError(() => enforceReduceOutputSizeLimit(reducePieces(a, settings), settings))
   if (done instanceof UserFunctionError) return failReduce(a, done.failure, ctx)
   const { groups, output, outputOfGroups, report } = done
   a.phase = 'writing'
@@ -274,7 +274,7 @@ export function sortAndReduce(
     (rows, i) => rows.length <= 1 && rows.every(([key]) => key === groups[i]?.[0]),
   )
   if (!hasOneRowPerKey) a.rowsPerGroup = outputOfGroups.map((rows) => rows.length).join(',')
-  a.report = { ...report, ...linesWithNumberLikeStrings(output) }
+  a.report = { ...report, ...lineIndexesOfNumericStrings(output) }
   ctx.note?.({
     kind: 'reduceFunctionRan',
     task: a.task,
@@ -296,7 +296,7 @@ export function sortAndReduce(
  * Called after each message or timeout while the attempt writes its output file. When the write ends, the attempt
  * finishes or fails.
  */
-export function continueReduceAttempt(a: ReduceAttempt, ctx: MapReduceContext): void {
+export function endReduceAttemptIfWriteEnded(a: ReduceAttempt, ctx: MapReduceContext): void {
   if (a.phase !== 'writing' || a.write === null) return
   if (a.write.phase === 'failed') return failReduce(a, a.write.why as JobFailure, ctx)
   if (a.write.phase !== 'done') return

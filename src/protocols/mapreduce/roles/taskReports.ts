@@ -16,7 +16,7 @@ import {
   type TrackedWorker,
 } from '../state.ts'
 import type { JobFailure } from '../text/failures.ts'
-import { freezeFailure } from '../text/failures.ts'
+import { frozenCopyOfJobFailure } from '../text/failures.ts'
 import { findMapOutputLocation } from './assignTasks.ts'
 import { endJob } from './jobLifecycle.ts'
 
@@ -122,7 +122,7 @@ export function onFetchFailed(
   const record = found.attempts[attempt] as TrackedTaskAttempt
   record.state = 'failed'
   const cause = { kind: 'outputUnavailable' } as const
-  record.why = freezeFailure(cause)
+  record.why = frozenCopyOfJobFailure(cause)
   const failure = findRepeatedFailure(found, cause)
   if (failure !== undefined) return endJob(m, job, failure, settings, ctx)
   loseOutput(job, map)

@@ -1,4 +1,4 @@
-import { ownEntryOf } from '../../collections.ts'
+import { getOwnPropertyValue } from '../../collections.ts'
 import { handleFileReadEvent } from '../../hdfs/client/reader.ts'
 import { abortHdfsOperations, handleHdfsClientEvent, startHdfsOperation } from '../../hdfs/client/userOperations.ts'
 import { handleFileWriteEvent } from '../../hdfs/client/writer.ts'
@@ -46,7 +46,7 @@ import {
   startMapAttempt,
 } from './mapTask.ts'
 import {
-  continueReduceAttempt,
+  endReduceAttemptIfWriteEnded,
   killReduceAttempt,
   onFetchTimeout,
   onMapOutputUpdate,
@@ -227,8 +227,8 @@ function answerPing(
   const unknown: TaskAttemptId[] = []
   const versions: { attempt: TaskAttemptId; version: number; copied: boolean }[] = []
   for (const id of attempts) {
-    const map = ownEntryOf(w.maps, id)
-    const reduce = ownEntryOf(w.reduces, id)
+    const map = getOwnPropertyValue(w.maps, id)
+    const reduce = getOwnPropertyValue(w.reduces, id)
     const phase = map?.phase ?? reduce?.phase
     if (phase === undefined) unknown.push(id)
     if (phase === 'failed') reportAttemptFailure(id, (map?.why ?? reduce?.why) as JobFailure, ctx)
@@ -249,8 +249,8 @@ export function killAllAttempts(w: MapReduceWorkerState, ctx: MapReduceContext):
 }
 
 function kill(w: MapReduceWorkerState, id: TaskAttemptId, ctx: MapReduceContext): void {
-  const map = ownEntryOf(w.maps, id)
-  const reduce = ownEntryOf(w.reduces, id)
+  const map = getOwnPropertyValue(w.maps, id)
+  const reduce = getOwnPropertyValue(w.reduces, id)
   if (map !== undefined) killMapAttempt(map, ctx)
   if (reduce !== undefined) killReduceAttempt(reduce, ctx)
   ctx.note?.({ kind: 'attemptStopped', attempt: id })
@@ -262,11 +262,11 @@ function onWorkDone(
   settings: MapReduceSettings,
   ctx: MapReduceContext,
 ): void {
-  const map = ownEntryOf(w.maps, id)
+  const map = getOwnPropertyValue(w.maps, id)
   if (map !== undefined) return finishMapAttempt(map, settings, ctx)
   withReduceAttempt(w, id, (a) => {
     sortAndReduce(w, a, settings, ctx)
-    continueReduceAttempt(a, ctx)
+    endReduceAttemptIfWriteEnded(a, ctx)
   })
 }
 
@@ -277,7 +277,7 @@ function updateMapRead(
   settings: MapReduceSettings,
   ctx: MapReduceContext,
 ): void {
-  const a = ownEntryOf(w.maps, attemptIdFromHdfsClientId(event.reader))
+  const a = getOwnPropertyValue(w.maps, attemptIdFromHdfsClientId(event.reader))
   if (a?.read.reader !== event.reader || a.phase !== 'reading') return
   handleFileReadEvent(a.read, event, w.blocks, settings, ctx)
   continueMapAttempt(w, a, settings, ctx)
@@ -290,18 +290,18 @@ function updateOutputWrite(
   settings: MapReduceSettings,
   ctx: MapReduceContext,
 ): void {
-  const map = ownEntryOf(w.maps, event.writer)
+  const map = getOwnPropertyValue(w.maps, event.writer)
   if (map?.write !== undefined && map.phase === 'writing') {
     handleFileWriteEvent(map.write, event, settings, ctx)
     return continueWritingMapOutputFile(map, ctx)
   }
-  const reduce = ownEntryOf(w.reduces, attemptIdFromHdfsClientId(event.writer))
+  const reduce = getOwnPropertyValue(w.reduces, attemptIdFromHdfsClientId(event.writer))
   if (reduce?.write?.writer !== event.writer) return
   handleFileWriteEvent(reduce.write, event, settings, ctx)
-  continueReduceAttempt(reduce, ctx)
+  endReduceAttemptIfWriteEnded(reduce, ctx)
 }
 
 function withReduceAttempt(w: MapReduceWorkerState, id: TaskAttemptId, act: (a: ReduceAttempt) => void): void {
-  const a = ownEntryOf(w.reduces, id)
+  const a = getOwnPropertyValue(w.reduces, id)
   if (a !== undefined) act(a)
 }

@@ -85,8 +85,8 @@ function formatLocation(failure: UserFunctionFailure): string {
 }
 
 /** Returns a frozen copy of a failure, which states and messages can safely share. */
-export const freezeFailure = (failure: JobFailure): JobFailure =>
-  Object.freeze('cause' in failure ? { ...failure, cause: freezeFailure(failure.cause) } : { ...failure })
+export const frozenCopyOfJobFailure = (failure: JobFailure): JobFailure =>
+  Object.freeze('cause' in failure ? { ...failure, cause: frozenCopyOfJobFailure(failure.cause) } : { ...failure })
 
 /** If a job failed because a task failed repeatedly, returns the failure of that task's last attempt. */
 export const rootCauseOfFailure = (failure: JobFailure): JobFailure =>

@@ -2,12 +2,12 @@ import { splitTextIntoLines } from '../../../engine/input/lineEndings.ts'
 import { firstRecordOffset } from '../../../engine/input/recordReader.ts'
 import { decodeUtf8 } from '../../../engine/input/utf8.ts'
 import { withoutUndefinedFields } from '../../collections.ts'
-import { plannedJobsOf, userJobsOf } from '../chain/jobs.ts'
+import { plannedJobsOf, userDefinedJobsOf } from '../chain/jobs.ts'
 import type { MapReduceConfig } from '../config.ts'
 import { jobInputFiles } from '../data/inputFiles.ts'
 import { settingsOfEachJob } from '../settings.ts'
 import { formatFunctionFailureReason, type JobFunctionName } from '../text/failures.ts'
-import { runTasksWithoutSimulation, type TaskOutcomeWithoutSimulation } from './runTasks.ts'
+import { type DirectlyRunTaskOutcome, runTasksWithoutSimulation } from './runTasks.ts'
 import type { UserFunctionError } from './sandbox.ts'
 
 /** The input on which a function failed: a line for map, two keys for compare, and otherwise one key. */
@@ -17,7 +17,7 @@ export type InputOfFailedUserFunction =
   | { readonly kind: 'keys'; readonly keys: readonly string[] }
 
 export interface UserJobFailureReport {
-  /** The index of the job in `userJobsOf(config)`. */
+  /** The index of the job in `userDefinedJobsOf(config)`. */
   readonly job: number
   /** The round of a repeated job, starting at 1. Absent if the job runs once. */
   readonly round?: number
@@ -39,7 +39,7 @@ export function findFirstFailureOfUserJobs(
   config: MapReduceConfig,
   texts?: Readonly<Record<string, string>>,
 ): UserJobFailureReport | undefined {
-  const listIndexes = userJobsOf(config).flatMap(({ repeat = 1 }, index) => Array<number>(repeat).fill(index))
+  const listIndexes = userDefinedJobsOf(config).flatMap(({ repeat = 1 }, index) => Array<number>(repeat).fill(index))
   if (listIndexes.length === 0) return undefined
   for (const task of runTasksWithoutSimulation(settingsOfEachJob(config), jobInputFiles(config, texts))) {
     if (task.error === undefined) continue
@@ -59,7 +59,7 @@ export function findFirstFailureOfUserJobs(
 
 function findFailedRecord(
   { failure, inputs }: UserFunctionError,
-  { split, settings }: TaskOutcomeWithoutSimulation,
+  { split, settings }: DirectlyRunTaskOutcome,
 ): InputOfFailedUserFunction | undefined {
   const [first] = inputs
   if (first === undefined) return undefined

@@ -16,7 +16,7 @@ function check(name: JobFunctionName, outputBytes: number, inputBytes: number, t
 }
 
 /** Returns the result of a map task, or throws a `UserFunctionError` if user functions made it too large. */
-export function checkMapOutputSize(
+export function enforceMapOutputSizeLimit(
   result: MapTaskResult,
   { length, fileBytes }: Pick<InputSplit, 'length' | 'fileBytes'>,
   { shape, fileCount, splitBytes }: Pick<MapReduceSettings, 'shape' | 'fileCount' | 'splitBytes'>,
@@ -28,7 +28,7 @@ export function checkMapOutputSize(
 }
 
 /** Returns the result of a reduce task, or throws a `UserFunctionError` if user functions made it too large. */
-export function checkReduceOutputSize<T extends ReduceTaskResult>(
+export function enforceReduceOutputSizeLimit<T extends ReduceTaskResult>(
   result: T,
   { shape }: Pick<MapReduceSettings, 'shape'>,
 ): T {

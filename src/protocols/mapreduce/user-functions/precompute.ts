@@ -3,7 +3,7 @@ import type { UserCodeRunner } from '../../../engine/scenario/parse.ts'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { MAX_WORK_UNITS_ON_MAIN_THREAD } from '../../../sandbox/limits.ts'
 import { sumOverItems } from '../../collections.ts'
-import { plannedJobsOf, userJobsOf } from '../chain/jobs.ts'
+import { plannedJobsOf, userDefinedJobsOf } from '../chain/jobs.ts'
 import type { MapReduceConfig } from '../config.ts'
 import { MAP_PREVIEW_LINE_LIMITS } from '../constants.ts'
 import { jobInputFiles } from '../data/inputFiles.ts'
@@ -45,8 +45,8 @@ function storeDifference(key: string, difference: string | undefined): void {
 }
 
 /** Says how the setting `parseTextValues` would change the job's output, if at all. The result is cached. */
-export function describeEffectOfParsingValues(scenario: Scenario): string | undefined {
-  if (userJobsOf(configOf(scenario)).length === 0) return undefined
+export function cachedEffectOfParsingTextValues(scenario: Scenario): string | undefined {
+  if (userDefinedJobsOf(configOf(scenario)).length === 0) return undefined
   const key = keyOf(scenario)
   if (!differences.has(key)) storeDifference(key, computeEffectOfParsingTextValues(scenario))
   return differences.get(key)
@@ -70,14 +70,14 @@ function callFunctions(scenario: Scenario, input: readonly JobInputFile[]): void
   const { shape, chain } = jobs[0] as MapReduceSettings
   const planned = chain && { jobs: plannedJobsOf(config), partitioner: config.partitioner, job: 1 }
   sequentialJobResult({ input, map: shape.map, own: shape.own, chain: planned })
-  describeEffectOfParsingValues(scenario)
+  cachedEffectOfParsingTextValues(scenario)
 }
 
 /** Precomputes and caches the results of a scenario's functions. */
 export const mapReduceUserCodeRunner: UserCodeRunner = {
   codeName: 'the job’s functions',
   isReady(scenario) {
-    if (userJobsOf(configOf(scenario)).length === 0) return true
+    if (userDefinedJobsOf(configOf(scenario)).length === 0) return true
     const key = keyOf(scenario)
     if (areJobFunctionResultsCached(key)) return true
     const input = filesOf(scenario)
@@ -89,7 +89,7 @@ export const mapReduceUserCodeRunner: UserCodeRunner = {
   },
   precompute(scenario): PrecomputedJob {
     callFunctions(scenario, filesOf(scenario))
-    return { outcomes: cachedFunctionOutcomes(), textValueDifference: describeEffectOfParsingValues(scenario) }
+    return { outcomes: cachedFunctionOutcomes(), textValueDifference: cachedEffectOfParsingTextValues(scenario) }
   },
   adopt(scenario, results) {
     const job = results as PrecomputedJob | undefined

@@ -6,11 +6,11 @@ import { formatOutputFile } from '../data/outputFile.ts'
 import { executeMapTask, executeReduceTask } from '../data/taskExecution.ts'
 import type { MapReduceSettings } from '../settings.ts'
 import { type JobInputFile, type MapOutputPartition, nameOfOutputFile } from '../state.ts'
-import { checkMapOutputSize, checkReduceOutputSize } from './outputLimit.ts'
+import { enforceMapOutputSizeLimit, enforceReduceOutputSizeLimit } from './outputLimit.ts'
 import { catchUserFunctionError, UserFunctionError } from './sandbox.ts'
 
 /** A task that has run outside the simulation. */
-export interface TaskOutcomeWithoutSimulation {
+export interface DirectlyRunTaskOutcome {
   /** The index of the task's job in the chain. Each round of a repeated job counts. */
   readonly job: number
   readonly settings: MapReduceSettings
@@ -27,7 +27,7 @@ export interface TaskOutcomeWithoutSimulation {
 export function* runTasksWithoutSimulation(
   jobs: readonly MapReduceSettings[],
   input: readonly JobInputFile[],
-): Generator<TaskOutcomeWithoutSimulation, readonly JobInputFile[] | undefined> {
+): Generator<DirectlyRunTaskOutcome, readonly JobInputFile[] | undefined> {
   let files = input
   for (const [job, settings] of jobs.entries()) {
     const { shape, splitBytes, chain } = settings
@@ -40,7 +40,7 @@ export function* runTasksWithoutSimulation(
         const bounds = { offset, length, fileBytes: file.data.length }
         const records = readRecordsOfSplit(bounds, file.data.slice(offset), shape.map)
         const result = catchUserFunctionError(() =>
-          checkMapOutputSize(executeMapTask(records, shape, file.name), bounds, settings),
+          enforceMapOutputSizeLimit(executeMapTask(records, shape, file.name), bounds, settings),
         )
         if (result instanceof UserFunctionError) hasFailed = true
         else mapOutputs.push(result.output)
@@ -57,7 +57,7 @@ export function* runTasksWithoutSimulation(
     for (let reducer = 0; reducer < shape.reducers; reducer++) {
       const pieces = mapOutputs.flatMap((output) => output[reducer] ?? [])
       const result = catchUserFunctionError(() =>
-        checkReduceOutputSize(executeReduceTask(pieces, pieces.length, shape.own), settings),
+        enforceReduceOutputSizeLimit(executeReduceTask(pieces, pieces.length, shape.own), settings),
       )
       if (result instanceof UserFunctionError) hasFailed = true
       else outputFiles.push({ name: nameOfOutputFile(reducer, chain), data: formatOutputFile(result.output) })

@@ -3,11 +3,11 @@ import { createLazyInterpreter } from '../../../sandbox/lazyInterpreter.ts'
 import {
   MAX_EXCEPTION_MESSAGE_LENGTH,
   SANDBOX_MEMORY_LIMIT_BYTES,
-  SANDBOX_OUTPUT_LIMIT,
+  SANDBOX_OUTPUT_LIMIT_CHARS,
   SANDBOX_STEP_LIMIT,
   SANDBOX_STEPS_PER_INTERRUPT,
   SANDBOX_TIME_LIMIT_ms,
-  SANDBOX_WORK_LIMIT,
+  SANDBOX_WORK_UNIT_LIMIT,
   scaleSandboxLimitToInputSize,
   WORK_UNITS_PER_SANDBOX_RESET,
 } from '../../../sandbox/limits.ts'
@@ -156,11 +156,11 @@ function runTask(interpreter: SandboxInterpreter, task: Task): unknown[] {
     interpreter.addFuel(granted)
   }
   let stepsLeft: number = SANDBOX_STEP_LIMIT.base
-  let outputLeft = scaleSandboxLimitToInputSize(SANDBOX_OUTPUT_LIMIT, characters)
+  let outputLeft = scaleSandboxLimitToInputSize(SANDBOX_OUTPUT_LIMIT_CHARS, characters)
 
   if (isLate()) throw stopped('time')
   interpreter.reset(scaleSandboxLimitToInputSize(SANDBOX_MEMORY_LIMIT_BYTES, characters))
-  grantFuel(SANDBOX_WORK_LIMIT.base)
+  grantFuel(SANDBOX_WORK_UNIT_LIMIT.base)
   try {
     context.runtime.setInterruptHandler(() => {
       stepsLeft -= SANDBOX_STEPS_PER_INTERRUPT
@@ -174,7 +174,7 @@ function runTask(interpreter: SandboxInterpreter, task: Task): unknown[] {
       // The budget grows as the input is consumed, so an infinite loop on the first line of a long text is stopped
       // early.
       stepsLeft += SANDBOX_STEP_LIMIT.perCharacter * json.length
-      grantFuel(SANDBOX_WORK_LIMIT.perCharacter * json.length)
+      grantFuel(SANDBOX_WORK_UNIT_LIMIT.perCharacter * json.length)
       context.newString(json).consume((given) => context.setProp(context.global, 'given', given))
       const call = `applyEach('${name}', ${own}, given, ${usesEmit}, ${offset})`
       const output = evaluate(call, 'prelude').consume(context.getString)

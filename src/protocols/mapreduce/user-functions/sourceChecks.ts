@@ -22,7 +22,7 @@ export function callsGlobalEmit(source: string): boolean {
 }
 
 /** `callsGlobalEmit` as source code. An exported job checks its functions when it runs, because users can edit them. */
-export const EMIT_DETECTION_SOURCE_CODE = `function callsGlobalEmit(source) {
+export const GLOBAL_EMIT_DETECTOR_SOURCE_CODE = `function callsGlobalEmit(source) {
   const code = source.replace(${TOKENS}, ' ')
   return ${EMIT_CALL}.test(code) && !${EMIT_DECLARATION}.test(code)
 }`

@@ -5,19 +5,21 @@
 import { decodeUtf8 } from '../../../engine/input/utf8.ts'
 import { pseudocodeMutationsOf } from '../../../engine/scenario/codeMutations.ts'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
-import { userJobsOf } from '../chain/jobs.ts'
+import { userDefinedJobsOf } from '../chain/jobs.ts'
 import type { MapReduceConfig } from '../config.ts'
 import { jobInputFiles } from '../data/inputFiles.ts'
 import type { UserJob } from '../jobSchema.ts'
 import { settingsOfEachJob } from '../settings.ts'
-import { hasEmittedNumberOrJsonLikeString } from './functionCalls.ts'
+import { hasMapEmittedAmbiguousString } from './functionCalls.ts'
 import { runTasksWithoutSimulation } from './runTasks.ts'
 
 const MAX_SHOWN_LINE_LENGTH = 60
 
 /** Turns on `parseTextValues` in each job that does not set it. */
-export function withParsedTextValues(config: MapReduceConfig): MapReduceConfig {
-  const jobs = userJobsOf(config).map((job): UserJob => ({ ...job, parseTextValues: job.parseTextValues ?? true }))
+export function withTextValueParsingByDefault(config: MapReduceConfig): MapReduceConfig {
+  const jobs = userDefinedJobsOf(config).map(
+    (job): UserJob => ({ ...job, parseTextValues: job.parseTextValues ?? true }),
+  )
   return { ...config, job: Array.isArray(config.job) ? jobs : (jobs[0] ?? config.job) }
 }
 
@@ -27,9 +29,9 @@ export function withParsedTextValues(config: MapReduceConfig): MapReduceConfig {
  */
 export function computeEffectOfParsingTextValues(scenario: Scenario): string | undefined {
   const config = scenario.config as MapReduceConfig
-  if (!userJobsOf(config).some((job) => job.parseTextValues === undefined && hasEmittedNumberOrJsonLikeString(job)))
+  if (!userDefinedJobsOf(config).some((job) => job.parseTextValues === undefined && hasMapEmittedAmbiguousString(job)))
     return undefined
-  const parsed = computeOutputLines(scenario, withParsedTextValues(config))
+  const parsed = computeOutputLines(scenario, withTextValueParsingByDefault(config))
   if (parsed === undefined) return undefined
   const lines = computeOutputLines(scenario, config)
   const rule = 'An earlier release converted text values such as "3" to numbers, and JSON text to lists and objects.'

@@ -1,9 +1,9 @@
 import {
-  type AgentResources,
   isLargeEnoughToOffer,
   NO_RESOURCES,
   RESOURCE_KINDS,
   type Resources,
+  type ResourcesOnAgent,
   resourceAmount,
   subtractResources,
   sumResources,
@@ -35,7 +35,7 @@ export interface SkippedFramework {
  */
 export interface ResourcesGrantedInRound {
   readonly framework: string
-  readonly parts: AgentResources[]
+  readonly parts: ResourcesOnAgent[]
   /** The shares of all frameworks when this framework was first picked, in allocation order. */
   readonly standings: readonly FrameworkShare[]
   /** The frameworks that ranked higher but were skipped. */
@@ -48,12 +48,12 @@ export interface AllocationRoundInput {
   /** Orders the frameworks. The round updates it after every allocation. */
   readonly sorter: AllocationSorter
   /** The agents with free resources, in the order in which they are allocated. */
-  readonly agents: readonly AgentResources[]
+  readonly agents: readonly ResourcesOnAgent[]
   /** The free resources of the whole cluster, including agents that are not in `agents`. */
   readonly free: Resources
   readonly quotas: Readonly<Record<string, RoleQuota>>
   /** Returns why a framework must not be offered these resources, or undefined if it may be. */
-  readonly skipReason: (framework: string, part: AgentResources) => 'suppressed' | 'filtered' | undefined
+  readonly skipReason: (framework: string, part: ResourcesOnAgent) => 'suppressed' | 'filtered' | undefined
 }
 
 /** The state of an allocation round while it runs. `free` shrinks each time that a framework receives resources. */
@@ -93,7 +93,7 @@ export function runAllocationRound(input: AllocationRoundInput): ResourcesGrante
  */
 function allocateByDrf(
   round: Round,
-  agent: AgentResources,
+  agent: ResourcesOnAgent,
   usersByDominantShare: Iterable<string>,
   demandOf: typeof largestAllowedDemand,
 ): void {
@@ -115,7 +115,7 @@ function allocateByDrf(
  * Subtracts a demand from the free resources. The DRF paper adds the demand to the consumed resources instead, which is
  * equivalent.
  */
-function consume(round: Round, agent: AgentResources, demand: Resources): void {
+function consume(round: Round, agent: ResourcesOnAgent, demand: Resources): void {
   round.free = subtractResources(round.free, demand)
   Object.assign(agent, subtractResources(agent, demand))
 }
@@ -124,7 +124,7 @@ function consume(round: Round, agent: AgentResources, demand: Resources): void {
  * Whether the framework wants the resources in `demand`, and they are large enough to offer. There is no need to check
  * that they fit, because `demand` was computed from the free resources.
  */
-const mayOffer = ({ skipReason }: Round, framework: string, demand: AgentResources) =>
+const mayOffer = ({ skipReason }: Round, framework: string, demand: ResourcesOnAgent) =>
   skipReason(framework, demand) === undefined && isLargeEnoughToOffer(demand)
 
 /**
@@ -169,13 +169,13 @@ function unreservedResources({ sorter, quotas, free }: Round) {
 }
 
 /** Adds resources to the framework's offer. For the framework's first agent, also records why it was picked. */
-function recordGrant(round: Round, framework: string, part: AgentResources): void {
+function recordGrant(round: Round, framework: string, part: ResourcesOnAgent): void {
   const known = round.grants.get(framework)
   if (known === undefined) round.grants.set(framework, firstGrant(round, framework, part))
   else known.parts.push(part)
 }
 
-function firstGrant(round: Round, framework: string, part: AgentResources): ResourcesGrantedInRound {
+function firstGrant(round: Round, framework: string, part: ResourcesOnAgent): ResourcesGrantedInRound {
   const { sorter, skipReason } = round
   const standings = sorter.shares()
   const index = standings.findIndex((standing) => standing.framework === framework)

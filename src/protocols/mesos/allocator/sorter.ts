@@ -22,7 +22,7 @@ export interface FrameworkToRank {
 }
 
 /** Returns the sorter's input for a framework in the default role that has not received any resources yet. */
-export function frameworkWithoutResources(framework: string, weight: number, rank: number): FrameworkToRank {
+export function createEmptyFrameworkToRank(framework: string, weight: number, rank: number): FrameworkToRank {
   return { framework, role: '*', topRole: '*', weight, allocated: NO_RESOURCES, allocations: 0, rank }
 }
 
@@ -41,7 +41,7 @@ interface SorterNode extends RankedFrameworkOrRole {
 }
 
 /** A top-level role and the total resources of its frameworks. */
-export interface TopLevelRole {
+export interface TopLevelRoleAllocation {
   readonly name: string
   allocated: Resources
 }
@@ -67,9 +67,9 @@ export class AllocationSorter {
   readonly #root: SorterNode
   readonly #roles = new Map<string, SorterNode>()
   readonly #frameworks = new Map<string, SorterNode>()
-  readonly topLevelRoles: readonly TopLevelRole[]
+  readonly topLevelRoles: readonly TopLevelRoleAllocation[]
   /** The top-level role of each framework, by framework name. */
-  readonly #topLevelRoleOf = new Map<string, TopLevelRole>()
+  readonly #topLevelRoleOf = new Map<string, TopLevelRoleAllocation>()
   /** Number of sibling comparisons so far, as a measure of the sorting cost. */
   comparisons = 0
 
@@ -83,7 +83,7 @@ export class AllocationSorter {
     this.#total = total
     this.#root = createNode('', undefined, 1, 0)
     for (const { role } of claims) this.#role(role, weightOf)
-    const topRoles = new Map<string, TopLevelRole>()
+    const topRoles = new Map<string, TopLevelRoleAllocation>()
     for (const claim of claims) {
       const topRole = topRoles.get(claim.topRole) ?? { name: claim.topRole, allocated: NO_RESOURCES }
       topRoles.set(claim.topRole, topRole)
@@ -112,8 +112,8 @@ export class AllocationSorter {
     return [...new Set(roles)].flatMap((role) => order.filter((_, i) => roles[i] === role))
   }
 
-  topLevelRoleOf(framework: string): TopLevelRole {
-    return this.#topLevelRoleOf.get(framework) as TopLevelRole
+  topLevelRoleOf(framework: string): TopLevelRoleAllocation {
+    return this.#topLevelRoleOf.get(framework) as TopLevelRoleAllocation
   }
 
   /**

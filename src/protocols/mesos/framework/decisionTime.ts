@@ -27,7 +27,7 @@ export function decisionTimeForOffer(f: FrameworkState, parts: OfferedResourceLi
  * on later offers. This applies only to static partitioning, where no other framework can take the resources in the
  * plan.
  */
-export function markJobsAsPlanned(f: FrameworkState, parts: OfferedResourceList): void {
+export function exemptJobsFromDecisionTime(f: FrameworkState, parts: OfferedResourceList): void {
   if (f.thinking?.planned !== undefined) f.thinking.planned.push(...unplannedJobsFor(f, parts))
 }
 

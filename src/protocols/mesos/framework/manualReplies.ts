@@ -1,6 +1,6 @@
 import type { MesosHandlerContext } from '../facts.ts'
 import type { MesosCommandOf, UserRequestedTaskLaunch } from '../messages.ts'
-import { type AgentResources, resourcesNeededForLaunch } from '../resources.ts'
+import { type ResourcesOnAgent, resourcesNeededForLaunch } from '../resources.ts'
 import { createFrameworkTask } from '../scenario/specs.ts'
 import { type FrameworkState, type ReceivedOffer, shallowCopyEach } from '../state.ts'
 import { discardOffers } from './decisionTime.ts'
@@ -53,7 +53,7 @@ export function declineOffersManually(
   { agents, refuse_us }: MesosCommandOf<'decline'>,
   ctx: MesosHandlerContext,
 ): void {
-  const isDeclined = (part: AgentResources) => agents === null || agents.includes(part.agent)
+  const isDeclined = (part: ResourcesOnAgent) => agents === null || agents.includes(part.agent)
   const affected = f.offers.filter(({ parts }) => parts.some(isDeclined))
   if (affected.length === 0) return ctx.note?.({ kind: 'noOfferToAnswer' })
   const offers = affected.map(({ id }) => id)

@@ -8,7 +8,7 @@ import {
   type ReceivedOffer,
   shallowCopyEach,
 } from '../state.ts'
-import { decisionTimeForOffer, markJobsAsPlanned, startDecidingOnOldestOffer } from './decisionTime.ts'
+import { decisionTimeForOffer, exemptJobsFromDecisionTime, startDecidingOnOldestOffer } from './decisionTime.ts'
 import { updateDelaySchedulingTimers } from './delayScheduling.ts'
 import { planTaskLaunches } from './placement.ts'
 import { markTaskLaunched, shouldSuppressOffers, suppressOffers } from './queue.ts'
@@ -32,11 +32,11 @@ export function onResourceOffer(f: FrameworkState, offered: OfferPayload, ctx: M
 }
 
 /** Answers the oldest offer after its decision time has elapsed, then starts deciding on the next offer. */
-export function onOfferDecided(f: FrameworkState, offer: number, ctx: MesosHandlerContext): void {
+export function onOfferDecisionTimeElapsed(f: FrameworkState, offer: number, ctx: MesosHandlerContext): void {
   const held = f.offers.find(({ id }) => id === offer) as ReceivedOffer
   const parts = shallowCopyEach(held.parts)
   f.offers = f.offers.filter(({ id }) => id !== offer)
-  markJobsAsPlanned(f, parts)
+  exemptJobsFromDecisionTime(f, parts)
   answerOffer(f, { offer, parts, again: false }, ctx)
   startDecidingOnOldestOffer(f, ctx)
 }

@@ -14,7 +14,7 @@ import { discardOffers } from './decisionTime.ts'
 import { onLocalityWaitExpired } from './delayScheduling.ts'
 import { onMasterHeartbeat } from './heartbeat.ts'
 import { acceptOffersManually, declineOffersManually } from './manualReplies.ts'
-import { onOfferDecided, onResourceOffer } from './offers.ts'
+import { onOfferDecisionTimeElapsed, onResourceOffer } from './offers.ts'
 import {
   requeueTask,
   reviveOffers,
@@ -78,7 +78,7 @@ export const createFrameworkRole = ({ requeuesLostTasks }: MesosMutationFlags): 
   onTimer(f, timer, ctx) {
     if (timer.kind === 'register') register(f, false, ctx)
     if (timer.kind === 'patience') onLocalityWaitExpired(f, timer.job, ctx)
-    if (timer.kind === 'thought') onOfferDecided(f, timer.offer, ctx)
+    if (timer.kind === 'thought') onOfferDecisionTimeElapsed(f, timer.offer, ctx)
   },
 
   /**

@@ -1,9 +1,9 @@
 import {
   createPropertySuite,
+  createVerdictFromViolations,
   nothingToCheckVerdict,
   type Property,
   type PropertyVerdict,
-  verdictFromViolatingItems,
 } from '../../../engine/checker/property.ts'
 import type { MesosNodeState } from '../state.ts'
 import { findMesosViolations, type MesosViolations } from './violations.ts'
@@ -11,7 +11,7 @@ import { MesosViolationTracker } from './violationTracker.ts'
 
 const agentVerdict = ({ hasAgents }: MesosViolations, ...violators: ReadonlySet<string>[]): PropertyVerdict =>
   hasAgents
-    ? verdictFromViolatingItems(violators.flatMap((names) => [...names]))
+    ? createVerdictFromViolations(violators.flatMap((names) => [...names]))
     : nothingToCheckVerdict('no agents yet')
 
 /** The invariants of a Mesos cluster. */
@@ -46,7 +46,7 @@ const properties: readonly (Property & { readonly check: (found: MesosViolations
     meaning: 'Every task of a live framework has been launched, so no task is still waiting for resources.',
     kind: 'eventually',
     check: ({ hasTasks, waiting }) =>
-      hasTasks ? verdictFromViolatingItems([...waiting]) : nothingToCheckVerdict('no tasks yet'),
+      hasTasks ? createVerdictFromViolations([...waiting]) : nothingToCheckVerdict('no tasks yet'),
   },
 ]
 

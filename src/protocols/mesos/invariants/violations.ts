@@ -6,7 +6,7 @@ import {
   type Resources,
   resourcesEqual,
   resourcesFit,
-  resourcesOfOffers,
+  sumOfferedResourcesByAgent,
   sumResources,
 } from '../resources.ts'
 import type { AgentState, AgentTrackedByMaster, FrameworkTask, MesosMasterState, MesosTaskAttempt } from '../state.ts'
@@ -20,7 +20,7 @@ export type MesosViolations = ReturnType<typeof findMesosViolations>
  * so the map is empty.
  */
 export function offeredResourcesByAgent(master: MesosMasterState): Map<string, Resources> {
-  return resourcesOfOffers(doOffersLockResources(master) ? master.offers : [])
+  return sumOfferedResourcesByAgent(doOffersLockResources(master) ? master.offers : [])
 }
 
 export function isNonEmptyRecord(record: Readonly<Record<string, unknown>>): boolean {

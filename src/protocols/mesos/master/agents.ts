@@ -12,14 +12,14 @@ import {
   type TaskLaunch,
   toTaskLaunch,
 } from '../state.ts'
-import { allocateResources, onClusterChanged, rescindOffer } from './allocation.ts'
+import { allocateResources, onResourcesOrDemandChanged, rescindOffer } from './allocation.ts'
 import {
   isFrameworkActive,
   isFrameworkRemoved,
   markTaskResourcesFree,
   recordTaskAllocation,
 } from './allocationState.ts'
-import { addRecoveringFramework, sendFrameworkHeartbeats, sendStatusFromMaster } from './frameworks.ts'
+import { addRecoveringFramework, sendFrameworkHeartbeats, sendMasterGeneratedTaskStatus } from './frameworks.ts'
 import { announceNewMaster, createEmptyAgentEntry } from './leadership.ts'
 
 /**
@@ -74,7 +74,7 @@ export function registerAgent(
     isKnown: isBack,
     agentCount: Object.keys(m.agents).length,
   })
-  onClusterChanged(m, ctx)
+  onResourcesOrDemandChanged(m, ctx)
   allocateResources(m, ctx, agent)
 }
 
@@ -188,7 +188,7 @@ export function onStatusUpdateAtMaster(
     job: allocatedTask.job,
     resources: copyResources(allocatedTask),
   })
-  onClusterChanged(m, ctx)
+  onResourcesOrDemandChanged(m, ctx)
 }
 
 /** The master's periodic failure detection: marks silent agents dead and sends heartbeats to the frameworks. */
@@ -221,7 +221,7 @@ function dropAgent(m: MesosMasterState, agent: string, state: 'lost' | 'removed'
     const { framework, task } = allocatedTask
     markTaskResourcesFree(m, agent, allocatedTask)
     if (!isFrameworkActive(m, framework)) continue
-    sendStatusFromMaster({ ...allocatedTask, agent }, 'lost', ctx)
+    sendMasterGeneratedTaskStatus({ ...allocatedTask, agent }, 'lost', ctx)
     ctx.note?.({ kind: 'taskLostWithAgent', framework, task })
   }
   ctx.reply(entry.operation, { state })
@@ -231,7 +231,7 @@ function dropAgent(m: MesosMasterState, agent: string, state: 'lost' | 'removed'
   entry.offered = NO_RESOURCES
   entry.free = NO_RESOURCES
   entry.executors = []
-  onClusterChanged(m, ctx)
+  onResourcesOrDemandChanged(m, ctx)
 }
 
 /** Removes an agent permanently, at the operator's request. */

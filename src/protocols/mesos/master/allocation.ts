@@ -4,10 +4,10 @@ import { type ResourcesGrantedInRound, runAllocationRound } from '../allocator/r
 import { AllocationSorter, type FrameworkToRank } from '../allocator/sorter.ts'
 import { cancelTimerIfSet, type MesosHandlerContext } from '../facts.ts'
 import {
-  type AgentResources,
   addResources,
   copyResources,
   type OfferedResourceList,
+  type ResourcesOnAgent,
   sumResources,
 } from '../resources.ts'
 import { runNonMesosScheduler } from '../schedulers/allocate.ts'
@@ -55,7 +55,7 @@ export function allocateResources(m: MesosMasterState, ctx: MesosHandlerContext,
     skipReason: (framework, part) => reasonNotToOffer(m, framework, part),
   })
   const inOrder = new Map(all.map(({ agent }, i) => [agent, i]))
-  const indexOf = ({ agent }: AgentResources) => inOrder.get(agent) as number
+  const indexOf = ({ agent }: ResourcesOnAgent) => inOrder.get(agent) as number
   grants.forEach((grant, i) => {
     grant.parts.sort((a, b) => indexOf(a) - indexOf(b))
     makeOffer(m, grant, i === 0, ctx)
@@ -163,7 +163,7 @@ export function runPeriodicAllocation(m: MesosMasterState, ctx: MesosHandlerCont
  * Called when the free resources or the waiting tasks have changed. Offers may now succeed again, so this resets the
  * count of unsuccessful offers (`fruitless`), which tells the simulation when to stop.
  */
-export function onClusterChanged(m: MesosMasterState, ctx: MesosHandlerContext): void {
+export function onResourcesOrDemandChanged(m: MesosMasterState, ctx: MesosHandlerContext): void {
   m.fruitless = 0
   scheduleImmediateAllocation(m, ctx)
 }
@@ -190,14 +190,14 @@ export function closeOffer(
 }
 
 /** Frees an offer's resources and closes the offer, without notifying the framework. */
-export function withdrawOffer(m: MesosMasterState, offer: UnansweredOffer, ctx: MesosHandlerContext): void {
+export function rescindOfferSilently(m: MesosMasterState, offer: UnansweredOffer, ctx: MesosHandlerContext): void {
   for (const part of offer.parts) markOfferedResourcesFree(m, offer.framework, part)
   closeOffer(m, offer, 'rescinded', ctx)
 }
 
 /** Withdraws an offer that is no longer valid and notifies the framework. */
 export function rescindOffer(m: MesosMasterState, offer: UnansweredOffer, ctx: MesosHandlerContext): void {
-  withdrawOffer(m, offer, ctx)
+  rescindOfferSilently(m, offer, ctx)
   ctx.send(offer.framework, { kind: 'rescind', offer: offer.id, again: false })
   ctx.note?.({ kind: 'offerRescinded', framework: offer.framework })
 }

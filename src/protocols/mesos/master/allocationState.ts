@@ -1,8 +1,8 @@
 import {
-  type AgentResources,
   addResources,
   isLargeEnoughToOffer,
   type Resources,
+  type ResourcesOnAgent,
   subtractResources,
   sumResources,
 } from '../resources.ts'
@@ -24,7 +24,7 @@ export function activeAgents(m: MesosMasterState): [string, AgentTrackedByMaster
 }
 
 /** Returns the free resources of each active agent that has enough of them for an offer. */
-export const offerableAgentResources = (m: MesosMasterState): AgentResources[] =>
+export const offerableAgentResources = (m: MesosMasterState): ResourcesOnAgent[] =>
   activeAgents(m).flatMap(([agent, { free }]) => (isLargeEnoughToOffer(free) ? [{ agent, ...free }] : []))
 
 export const hasOfferableResources = (m: MesosMasterState): boolean =>
@@ -63,7 +63,11 @@ export function frameworksWantingOffers(m: MesosMasterState): string[] {
 export const doOffersLockResources = (m: MesosMasterState): boolean => m.scheduler?.kind !== 'sharedState'
 
 /** Moves resources from free to offered. */
-export function markResourcesOffered(m: MesosMasterState, framework: string, { agent, ...part }: AgentResources): void {
+export function markResourcesOffered(
+  m: MesosMasterState,
+  framework: string,
+  { agent, ...part }: ResourcesOnAgent,
+): void {
   if (!doOffersLockResources(m)) return
   const entry = m.agents[agent] as AgentTrackedByMaster
   const frameworkEntry = m.frameworks[framework] as FrameworkTrackedByMaster
@@ -76,7 +80,7 @@ export function markResourcesOffered(m: MesosMasterState, framework: string, { a
 export function markOfferedResourcesFree(
   m: MesosMasterState,
   framework: string,
-  { agent, ...part }: AgentResources,
+  { agent, ...part }: ResourcesOnAgent,
 ): void {
   if (!doOffersLockResources(m)) return
   const entry = m.agents[agent]

@@ -8,7 +8,7 @@ import { activeAgents, totalClusterResources } from './allocationState.ts'
  * If exactly one other framework has the same dominant share as this framework, returns the shares of both. The
  * narration uses them to point out that DRF equalizes dominant shares.
  */
-export function findEqualDominantShares(
+export function findPairTiedOnDominantShare(
   m: MesosMasterState,
   framework: string,
 ): [FrameworkShare, FrameworkShare] | undefined {

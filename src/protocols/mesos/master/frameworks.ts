@@ -10,7 +10,7 @@ import {
   type MesosTaskAttempt,
   type MesosTaskPlacement,
 } from '../state.ts'
-import { allocateResources, onClusterChanged, withdrawOffer } from './allocation.ts'
+import { allocateResources, onResourcesOrDemandChanged, rescindOfferSilently } from './allocation.ts'
 import { activeAgents, isFrameworkRemoved, openOffersTo } from './allocationState.ts'
 import { frameworksYetToRegister } from './registrationWait.ts'
 
@@ -45,7 +45,7 @@ export function registerFramework(
   const known = m.frameworks[framework]
   ctx.send(framework, { kind: 'frameworkRegistered', scheduler: m.scheduler?.kind })
   if (known?.connected && !message.failover) {
-    if (applySuppressOrRevive(known, message)) onClusterChanged(m, ctx)
+    if (applySuppressOrRevive(known, message)) onResourcesOrDemandChanged(m, ctx)
     return ctx.note?.({ kind: 'frameworkAlreadyAdmitted', framework })
   }
   withdrawOffersTo(m, framework, ctx)
@@ -66,12 +66,12 @@ export function registerFramework(
     isKnown: known !== undefined,
     awaitedFrameworks: frameworksYetToRegister(m),
   })
-  onClusterChanged(m, ctx)
+  onResourcesOrDemandChanged(m, ctx)
   allocateResources(m, ctx)
 }
 
 function withdrawOffersTo(m: MesosMasterState, framework: string, ctx: MesosHandlerContext): void {
-  for (const offer of openOffersTo(m, framework)) withdrawOffer(m, offer, ctx)
+  for (const offer of openOffersTo(m, framework)) rescindOfferSilently(m, offer, ctx)
 }
 
 const newEntry = (info: FrameworkInfo): FrameworkTrackedByMaster => ({
@@ -165,7 +165,7 @@ function disconnect(
   const hadOffers = openOffersTo(m, framework).length > 0
   withdrawOffersTo(m, framework, ctx)
   ctx.note?.({ kind: 'frameworkDisconnected', framework, hadOffers })
-  onClusterChanged(m, ctx)
+  onResourcesOrDemandChanged(m, ctx)
 }
 
 /**
@@ -184,29 +184,30 @@ export function onFrameworkHeartbeatReply(
     return ctx.note?.({ kind: 'unknownFrameworkReplied', framework })
   }
   entry.silent = 0
-  if (message.instructed) onClusterChanged(m, ctx)
+  if (message.instructed) onResourcesOrDemandChanged(m, ctx)
   const unknown = message.tasks.filter((task) => !isTaskPossiblyRunning(m, task))
   const names = unknown.map(({ task, attempt }) => `${task} ${attempt}`)
   // A task may be unknown to the master simply because a message about it is still in flight. So the task counts as
   // lost only if it is still unknown when the framework's next heartbeat reply lists it again.
   const lost = unknown.filter((_, i) => entry.doubts.includes(names[i] as string))
   entry.doubts = names
-  for (const task of lost) sendStatusFromMaster(task, 'lost', ctx)
+  for (const task of lost) sendMasterGeneratedTaskStatus(task, 'lost', ctx)
   if (lost.length > 0) ctx.note?.({ kind: 'tasksFoundMissing', framework, tasks: lost.map(({ task }) => task) })
-  for (const task of message.tasks) if (didFrameworkMissTaskStart(m, task)) sendStatusFromMaster(task, 'running', ctx)
+  for (const task of message.tasks)
+    if (didFrameworkMissTaskStart(m, task)) sendMasterGeneratedTaskStatus(task, 'running', ctx)
   const hasReconnected = !entry.connected
   entry.connected = true
   cancelFailoverTimer(entry, ctx)
   const wantsOffers = applySuppressOrRevive(entry, message)
   if (hasReconnected || wantsOffers) {
     ctx.note?.({ kind: 'frameworkAvailable', framework, hasReconnected })
-    onClusterChanged(m, ctx)
+    onResourcesOrDemandChanged(m, ctx)
     allocateResources(m, ctx)
   } else if (lost.length === 0) ctx.note?.({ kind: 'frameworkSeenAlive', framework })
 }
 
 /** Sends a framework a status update that comes from the master itself, and therefore needs no acknowledgment. */
-export function sendStatusFromMaster(
+export function sendMasterGeneratedTaskStatus(
   { framework, task, attempt, agent }: MesosTaskAttempt & MesosTaskPlacement,
   state: 'running' | 'lost',
   ctx: MesosHandlerContext,
@@ -249,5 +250,5 @@ export function removeFramework(
   const hosts = activeAgents(m).flatMap(([agent, { executors }]) => (executors.includes(framework) ? agent : []))
   for (const agent of hosts) ctx.send(agent, { kind: 'shutdownFramework', framework })
   ctx.note?.({ kind: 'frameworkRemoved', framework, hosts, cause, failover_us: entry.failover_us })
-  onClusterChanged(m, ctx)
+  onResourcesOrDemandChanged(m, ctx)
 }

@@ -112,7 +112,7 @@ export function onLeaderHeartbeatTimer(m: MesosMasterState, ctx: MesosHandlerCon
 }
 
 /** Handles a leader's heartbeat. An old leader that was presumed dead steps down when it sees a newer epoch. */
-export function onLeaderHeartbeatWithRegistry(
+export function onHeartbeatFromLeadingMaster(
   m: MesosMasterState,
   from: string,
   { epoch, registry }: MesosMessageOf<'registry'>,

@@ -1,5 +1,5 @@
 import type { MesosHandlerContext } from '../facts.ts'
-import { type AgentResources, copyResources, type OfferedResourceList, resourcesFit } from '../resources.ts'
+import { copyResources, type OfferedResourceList, type ResourcesOnAgent, resourcesFit } from '../resources.ts'
 import type { FrameworkTrackedByMaster, MesosMasterState, MesosTaskPlacement } from '../state.ts'
 import { shallowCopyEach } from '../state.ts'
 import { frameworksWantingOffers, markResourcesOffered, offerableAgentResources } from './allocationState.ts'
@@ -27,7 +27,7 @@ export function sendResourceOffer(
     m.offerTimeout_us === null
       ? null
       : ctx.setTimer({ kind: 'offerTimeout', offer: id }, m.offerTimeout_us, 'background')
-  const again = wereTooManyOffersUnused(m)
+  const again = hasTooManyUnusedOffersInARow(m)
   m.offers.push({ id, framework, operation, parts: shallowCopyEach(parts), timer, tasks, again })
   ctx.send(framework, {
     kind: 'offer',
@@ -43,7 +43,7 @@ export function sendResourceOffer(
  * Returns whether so many offers in a row have launched no task that the simulation may stop. Without this limit, it
  * would never end if the top-ranked framework declined every offer while the others had tasks waiting.
  */
-export function wereTooManyOffersUnused(m: MesosMasterState): boolean {
+export function hasTooManyUnusedOffersInARow(m: MesosMasterState): boolean {
   const frameworkCount = frameworksWantingOffers(m).length
   return frameworkCount > 0 && m.fruitless >= 3 * frameworkCount
 }
@@ -55,7 +55,7 @@ export function wereTooManyOffersUnused(m: MesosMasterState): boolean {
 export function reasonNotToOffer(
   m: MesosMasterState,
   framework: string,
-  part: AgentResources,
+  part: ResourcesOnAgent,
 ): 'suppressed' | 'filtered' | undefined {
   const entry = m.frameworks[framework]
   if (entry === undefined || entry.suppressed || !entry.connected) return 'suppressed'
@@ -66,6 +66,6 @@ export const hasOfferFilters = (m: MesosMasterState): boolean =>
   frameworksWantingOffers(m).some((name) => Object.keys(m.frameworks[name]?.filters ?? {}).length > 0)
 
 /** Returns the free resources of each agent, except those that this framework has declined. */
-export function offerableResourcesFor(m: MesosMasterState, framework: string): AgentResources[] {
+export function offerableResourcesFor(m: MesosMasterState, framework: string): ResourcesOnAgent[] {
   return offerableAgentResources(m).filter((part) => reasonNotToOffer(m, framework, part) === undefined)
 }

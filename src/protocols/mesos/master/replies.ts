@@ -2,17 +2,17 @@ import { type MesosHandlerContext, reportIgnoredMessage } from '../facts.ts'
 import type { MesosMessageOf } from '../messages.ts'
 import type { MesosMutationFlags } from '../mutations.ts'
 import {
-  type AgentResources,
   isLargeEnoughToOffer,
   NO_RESOURCES,
   type Resources,
+  type ResourcesOnAgent,
   resourcesEqual,
   resourcesFit,
-  resourcesOfOffers,
   subtractResources,
+  sumOfferedResourcesByAgent,
   toAgentResources,
 } from '../resources.ts'
-import { doesTaskStillFitOnAgent, reportSharedStateConflicts } from '../schedulers/sharedState.ts'
+import { doesTaskStillFitOnAgent, notifyFrameworkOfConflicts } from '../schedulers/sharedState.ts'
 import {
   MAX_OFFER_IDS_FOR_DEDUPLICATION,
   type MesosMasterState,
@@ -27,9 +27,9 @@ import {
   addOfferFilter,
   allocateResources,
   closeOffer,
-  onClusterChanged,
+  onResourcesOrDemandChanged,
+  rescindOfferSilently,
   scheduleImmediateAllocation,
-  withdrawOffer,
 } from './allocation.ts'
 import {
   doOffersLockResources,
@@ -38,8 +38,8 @@ import {
   openOffersTo,
   recordTaskAllocation,
 } from './allocationState.ts'
-import { exceedsFairShare, findEqualDominantShares } from './fairness.ts'
-import { applySuppressOrRevive, sendStatusFromMaster } from './frameworks.ts'
+import { exceedsFairShare, findPairTiedOnDominantShare } from './fairness.ts'
+import { applySuppressOrRevive, sendMasterGeneratedTaskStatus } from './frameworks.ts'
 
 /**
  * `master.accept(f, tasks)`: allocates resources to the tasks and treats the rest of the offer as declined (NSDI 2011,
@@ -54,7 +54,7 @@ export function onOfferAccepted(
 ): void {
   const open = openOffers(m, framework, answer.offers)
   if (open.length === 0) return rejectLateAccept(m, framework, answer, ctx)
-  const pool = resourcesOfOffers(open)
+  const pool = sumOfferedResourcesByAgent(open)
   const launched = answer.launches.filter((launch) => tryLaunch(m, pool, launch, recordsAllocations, ctx))
   const rest = toAgentResources(pool).filter((part) => !resourcesEqual(part, NO_RESOURCES))
   for (const part of rest) markOfferedResourcesFree(m, framework, part)
@@ -73,11 +73,11 @@ export function onOfferAccepted(
     hasConflicts: conflicts.length > 0,
     unused: rest,
     scheduler: m.scheduler?.kind,
-    equalShares: findEqualDominantShares(m, framework),
+    equalShares: findPairTiedOnDominantShare(m, framework),
     exceedsFairShare: exceedsFairShare(m, framework),
   })
   if (doOffersLockResources(m)) refuseLaunches(m, framework, refused, ctx)
-  else reportSharedStateConflicts(framework, answer.offers[0] as number, refused, ctx)
+  else notifyFrameworkOfConflicts(framework, answer.offers[0] as number, refused, ctx)
   scheduleImmediateAllocation(m, ctx)
 }
 
@@ -138,7 +138,7 @@ function refuseLaunches(
   launches: readonly TaskLaunch[],
   ctx: MesosHandlerContext,
 ): void {
-  for (const launch of launches) sendStatusFromMaster(launch, 'lost', ctx)
+  for (const launch of launches) sendMasterGeneratedTaskStatus(launch, 'lost', ctx)
   if (launches.length > 0 && isFrameworkActive(m, framework))
     ctx.note?.({ kind: 'launchesRefused', framework, launches })
 }
@@ -154,9 +154,9 @@ export function onOfferDeclined(
   { freesDeclined }: MesosMutationFlags,
   ctx: MesosHandlerContext,
 ): void {
-  const refused: AgentResources[] = []
+  const refused: ResourcesOnAgent[] = []
   for (const offer of openOffers(m, framework, answer.offers)) {
-    const isRefused = ({ agent }: AgentResources) => answer.agents === null || answer.agents.includes(agent)
+    const isRefused = ({ agent }: ResourcesOnAgent) => answer.agents === null || answer.agents.includes(agent)
     refused.push(...shallowCopyEach(offer.parts.filter(isRefused)))
     offer.parts = offer.parts.filter((part) => !isRefused(part))
     if (offer.parts.length === 0) closeOffer(m, offer, 'declined', ctx)
@@ -174,7 +174,7 @@ export function onOfferTimeout(m: MesosMasterState, id: number, ctx: MesosHandle
   if (offer === undefined) return
   const { framework } = offer
   const parts = shallowCopyEach(offer.parts)
-  withdrawOffer(m, offer, ctx)
+  rescindOfferSilently(m, offer, ctx)
   // Skip the unresponsive framework for one round. Otherwise it would get the same offer forever, and the other
   // frameworks would starve.
   if (isFrameworkActive(m, framework)) addOfferFilter(m, framework, parts, m.interval_us, ctx)
@@ -202,6 +202,6 @@ export function onSuppressOrRevive(
   // The message shows that the framework is reachable again, for example after a long network partition.
   entry.silent = 0
   ctx.note?.({ kind: 'offersRevived', framework })
-  onClusterChanged(m, ctx)
+  onResourcesOrDemandChanged(m, ctx)
   allocateResources(m, ctx)
 }

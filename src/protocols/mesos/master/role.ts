@@ -7,8 +7,8 @@ import { isWithinMesosRole, type MesosMasterState } from '../state.ts'
 import { detectClusterFailures, onAgentReport, onStatusUpdateAtMaster, registerAgent, removeAgent } from './agents.ts'
 import {
   allocateOrExplainNoOffer,
-  onClusterChanged,
   onOfferFilterExpired,
+  onResourcesOrDemandChanged,
   rescindOffer,
   runPeriodicAllocation,
 } from './allocation.ts'
@@ -20,8 +20,8 @@ import {
   removeFramework,
 } from './frameworks.ts'
 import {
+  onHeartbeatFromLeadingMaster,
   onLeaderHeartbeatTimer,
-  onLeaderHeartbeatWithRegistry,
   startAsInitialLeader,
   startOrRecoverMaster,
 } from './leadership.ts'
@@ -53,7 +53,7 @@ export const createMesosMasterRole = (flags: MesosMutationFlags): MesosRole<Meso
 
   onMessage(m, message, from, ctx) {
     const sender = String(from)
-    if (message.kind === 'registry') return onLeaderHeartbeatWithRegistry(m, sender, message, ctx)
+    if (message.kind === 'registry') return onHeartbeatFromLeadingMaster(m, sender, message, ctx)
     if (!m.leading) return reportIgnoredMessage(sender, 'standby', ctx)
     if (isFrameworkRemoved(m, sender)) return onMessageFromRemovedFramework(m, sender, message, ctx)
     switch (message.kind) {
@@ -121,7 +121,7 @@ export const createMesosMasterRole = (flags: MesosMutationFlags): MesosRole<Meso
 function setWeight(m: MesosMasterState, role: string, weight: number, ctx: MesosHandlerContext): void {
   m.registry.weights[role] = weight
   ctx.note?.({ kind: 'weightSet', role, weight })
-  onClusterChanged(m, ctx)
+  onResourcesOrDemandChanged(m, ctx)
 }
 
 /**
@@ -139,5 +139,5 @@ function setQuota(m: MesosMasterState, role: string, quota: RoleQuota, ctx: Meso
   for (const offer of m.offers.filter((offer) => members.some(([name]) => name === offer.framework)))
     if (exceedsLimit(sumResources(members.flatMap(([, { allocated, offered }]) => [allocated, offered]))))
       rescindOffer(m, offer, ctx)
-  onClusterChanged(m, ctx)
+  onResourcesOrDemandChanged(m, ctx)
 }

@@ -2,7 +2,7 @@ import type { PendingMessage, PendingTimer } from '../../../engine/checker/model
 import { initialLeadingMasterState } from '../leader.ts'
 import { frameworksWantingOffers } from '../master/allocationState.ts'
 import type { MesosMessage, MesosTimer } from '../messages.ts'
-import { FIRST_MESOS_MASTER, type MesosMasterState } from '../state.ts'
+import { FIRST_MESOS_MASTER_NAME, type MesosMasterState } from '../state.ts'
 import { frameworkStateOf } from '../world.ts'
 import { doAllNodesAgreeWithMaster, type MesosModelCheckContext } from './steadyCluster.ts'
 
@@ -88,7 +88,7 @@ function isOrdinaryMessage({ message }: Message, master: MesosMasterState): bool
  * so the search must try to delay its update.
  */
 function isIndependentTaskMessage({ message, to, isInitial }: Message): boolean {
-  if (message.kind === 'statusUpdate') return to !== FIRST_MESOS_MASTER || !isInitial
+  if (message.kind === 'statusUpdate') return to !== FIRST_MESOS_MASTER_NAME || !isInitial
   return message.kind === 'runTask'
 }
 

@@ -2,7 +2,7 @@ import type { UndecidedLivenessReason } from '../../../engine/checker/modelCheck
 import { leadingMasterState } from '../leader.ts'
 import { mesosHasPendingWork } from '../progress.ts'
 import { frameworkStateOf, hasLiveMesosNodeWhere, type MesosWorld } from '../world.ts'
-import { MAX_ALLOCATION_COUNT_DIFFERENCE } from './stateKeys.ts'
+import { MAX_ALLOCATION_LEAD_IN_STATE_KEY } from './stateKeys.ts'
 
 /** Returns the reason why the search cannot tell whether a liveness property stays false from this state on. */
 export function findWhyLivenessIsUndecided(
@@ -21,10 +21,10 @@ function isOfferWaitingForUser(world: MesosWorld): boolean {
   return hasLiveMesosNodeWhere(world, 'framework', ({ policy, offers }) => policy === 'manual' && offers.length > 0)
 }
 
-/** Whether two frameworks that compete for offers differ by at least `MAX_ALLOCATION_COUNT_DIFFERENCE` allocations. */
+/** Whether two frameworks that compete for offers differ by at least `MAX_ALLOCATION_LEAD_IN_STATE_KEY` allocations. */
 function hasLargeLead(world: MesosWorld): boolean {
   const counts = Object.entries(leadingMasterState(world).frameworks)
     .filter(([name, { suppressed }]) => !suppressed || frameworkStateOf(world, name).queue.length > 0)
     .map(([, { allocations }]) => allocations)
-  return Math.max(...counts) - Math.min(...counts) >= MAX_ALLOCATION_COUNT_DIFFERENCE
+  return Math.max(...counts) - Math.min(...counts) >= MAX_ALLOCATION_LEAD_IN_STATE_KEY
 }

@@ -14,13 +14,13 @@ import { doAllNodesAgreeWithMaster, type MesosModelCheckContext } from './steady
  * of the state, because they break ties between equal shares. Their difference can grow forever, so it is capped at
  * this value to keep the number of states finite.
  */
-export const MAX_ALLOCATION_COUNT_DIFFERENCE = 3
+export const MAX_ALLOCATION_LEAD_IN_STATE_KEY = 3
 
 /**
  * Returns a key that identifies a state, ignoring the counters that grow with each allocation round. Otherwise every
  * round would create a new state, and a search with unlimited rounds would never end.
  */
-export function stateKeyWithoutCounters({ world, otherTimers }: MesosModelCheckContext): string | undefined {
+export function stateKeyIgnoringRoundCounters({ world, otherTimers }: MesosModelCheckContext): string | undefined {
   // A cleared filter leaves its timer running, and the key ignores such timers. But they affect when a pending timeout
   // can fire. So two states with a pending timeout could have the same key and still behave differently.
   if (otherTimers.some(({ category }) => category === 'timeout')) return undefined
@@ -46,12 +46,12 @@ function masterWithoutCounters(master: MesosMasterState): unknown {
     {
       ...entry,
       filters: describeFilters(entry),
-      allocations: rankOfCount(entry, entries, MAX_ALLOCATION_COUNT_DIFFERENCE),
+      allocations: rankOfCount(entry, entries, MAX_ALLOCATION_LEAD_IN_STATE_KEY),
     },
   ])
   const offers = master.offers.map((offer) => ({ ...withoutHandles(offer), id: 0 }))
   // A framework that registers later starts with 0 allocations, so the lowest number of allocations matters too.
-  const lowestCount = Math.min(MAX_ALLOCATION_COUNT_DIFFERENCE, ...entries.map(({ allocations }) => allocations))
+  const lowestCount = Math.min(MAX_ALLOCATION_LEAD_IN_STATE_KEY, ...entries.map(({ allocations }) => allocations))
   return { ...master, frameworks, lowestCount, offers, nextId: 0, calls: 0 }
 }
 

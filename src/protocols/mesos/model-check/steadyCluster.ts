@@ -32,7 +32,7 @@ const FAULTLESS_ACTIONS: ReadonlySet<string> = new Set([
 /**
  * Whether the scenario has one master that makes ordinary offers, no offer timeout and no crashes or network faults.
  */
-export function isFaultlessMesosScenario({ config, actions, network }: Scenario): boolean {
+export function isOneMasterScenarioWithoutFaults({ config, actions, network }: Scenario): boolean {
   const { masters, scheduler, offer_timeout_s } = config as MesosConfig
   return (
     masters === 1 &&

@@ -33,7 +33,7 @@ export const MESOS_LIMITS = {
 const NAME_PATTERN = '[A-Za-z](?:[A-Za-z0-9 _.-]{0,22}[A-Za-z0-9_.-])?'
 
 /** Default number of seconds between two reports of an agent. */
-export const DEFAULT_REPORT_INTERVAL_s = 15
+export const DEFAULT_AGENT_REPORT_INTERVAL_s = 15
 
 /**
  * Returns the schema of a name. Names are used as object keys, so properties of `Object.prototype` are rejected: they
@@ -237,7 +237,7 @@ export const mesosConfigSchema = strictObjectSchema({
   report_interval_s: optionalField(
     'Seconds between the status reports (heartbeats) that each agent sends to the master. The master marks an agent dead after five missed reports.',
     seconds(0.1),
-    DEFAULT_REPORT_INTERVAL_s,
+    DEFAULT_AGENT_REPORT_INTERVAL_s,
   ),
   quota: optionalField(
     'Quotas: resources that are reserved for a role (a group of frameworks), even if other roles want them.',

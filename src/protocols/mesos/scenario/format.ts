@@ -1,21 +1,21 @@
-import type { ScenarioFormat } from '../../../engine/scenario/parse.ts'
-import { scenarioSchema } from '../../../engine/scenario/schema.ts'
 import {
+  createExpectedGotError,
   type DocumentPath,
   type IsValidAtPath,
   type ValidationError,
-  validationError,
-} from '../../../engine/scenario/validationError.ts'
+} from '../../../engine/scenario/createExpectedGotError.ts'
+import type { ScenarioParsingRules } from '../../../engine/scenario/parse.ts'
+import { scenarioSchema } from '../../../engine/scenario/schema.ts'
 import { validateAtMost } from '../../formatChecks.ts'
 import { mesosProperties } from '../invariants/properties.ts'
 import { mesosMutations } from '../mutations.ts'
 import { MESOS_LIMITS, mesosActionSchema, mesosConfigSchema } from './config.ts'
-import { validateReportInterval } from './reportInterval.ts'
+import { validateAgentReportInterval } from './reportInterval.ts'
 import { NodesDeclaredInScenario, type RawScenarioObject, readObjectListField } from './roster.ts'
 import { validateMesosActions } from './validateActions.ts'
 
 /** The format of Mesos scenarios: the schema and the checks that involve several fields. */
-export const mesosScenarioFormat: ScenarioFormat = {
+export const mesosScenarioFormat: ScenarioParsingRules = {
   schema: scenarioSchema('mesos', mesosConfigSchema, mesosActionSchema),
   properties: mesosProperties.properties.map((property) => property.name),
   mutations: mesosMutations,
@@ -31,7 +31,7 @@ export const mesosScenarioFormat: ScenarioFormat = {
       ...actionErrors,
       ...validatePreferredAgents(context),
       ...validateTotals(roster),
-      ...(errors.length + actionErrors.length === 0 ? validateReportInterval(document, isValidAt) : []),
+      ...(errors.length + actionErrors.length === 0 ? validateAgentReportInterval(document, isValidAt) : []),
     ]
   },
 }
@@ -78,7 +78,7 @@ function validateQuotas(document: RawScenarioObject, isValidAt: IsValidAtPath): 
   const roles = given.map(({ quota }) => quota.role)
   const repeated = given.flatMap(({ quota: { role }, path }, i) =>
     roles.indexOf(role) < i
-      ? [validationError([...path, 'role'], 'a role that does not already have a quota', role)]
+      ? [createExpectedGotError([...path, 'role'], 'a role that does not already have a quota', role)]
       : [],
   )
   return [...repeated, ...[...given, ...set].flatMap(({ quota, path }) => validateGuarantee(quota, path))]
@@ -88,7 +88,7 @@ function validateGuarantee(quota: RawScenarioObject, path: DocumentPath): Valida
   const limit = (quota.limit ?? {}) as Readonly<Record<string, number>>
   return Object.entries(limit).flatMap(([kind, max]) =>
     Number(quota[kind] ?? 0) > max
-      ? [validationError([...path, kind], `at most ${max}, the role’s limit`, quota[kind])]
+      ? [createExpectedGotError([...path, kind], `at most ${max}, the role’s limit`, quota[kind])]
       : [],
   )
 }

@@ -2,7 +2,7 @@ import type { Address } from '../../../engine/kernel/role.ts'
 import { secondsToMicroseconds } from '../../../engine/kernel/time.ts'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { createSchedulerState } from '../schedulers/initialState.ts'
-import { FIRST_MESOS_MASTER, type MesosMasterState, type MesosNodeState, mesosMasterNames } from '../state.ts'
+import { FIRST_MESOS_MASTER_NAME, type MesosMasterState, type MesosNodeState, mesosMasterNames } from '../state.ts'
 import type { MesosConfig } from './config.ts'
 import {
   createAgentState,
@@ -23,7 +23,7 @@ export function createMesosNodes(scenario: Scenario): NamedNode[] {
   const masters = mesosMasterNames(config.masters)
   const agents = toAgentSpecs(config.agents)
   return [
-    ...masters.map((name): NamedNode => [name, newMaster(scenario, masters, name === FIRST_MESOS_MASTER)]),
+    ...masters.map((name): NamedNode => [name, newMaster(scenario, masters, name === FIRST_MESOS_MASTER_NAME)]),
     ...agents.map((agent): NamedNode => [agent.name, createAgentState(agent, report_us)]),
     ...config.frameworks.map((own): NamedNode => [own.name, createFrameworkState(toFrameworkSpec(own, config))]),
   ]

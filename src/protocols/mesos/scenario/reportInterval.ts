@@ -1,6 +1,10 @@
-import { type IsValidAtPath, type ValidationError, validationError } from '../../../engine/scenario/validationError.ts'
+import {
+  createExpectedGotError,
+  type IsValidAtPath,
+  type ValidationError,
+} from '../../../engine/scenario/createExpectedGotError.ts'
 import { RESOURCE_KINDS, type Resources, resourceAmount, sumResources } from '../resources.ts'
-import { DEFAULT_REPORT_INTERVAL_s, type MesosConfig, type MesosTaskConfig } from './config.ts'
+import { DEFAULT_AGENT_REPORT_INTERVAL_s, type MesosConfig, type MesosTaskConfig } from './config.ts'
 import { type RawScenarioObject, readObjectListField } from './roster.ts'
 import { toAgentSpecs } from './specs.ts'
 
@@ -17,17 +21,17 @@ const MAX_REPORTS = 500_000
  * interval. The error names the shortest allowed interval. The check is skipped if the config, the actions or
  * `until_ms` are already invalid.
  */
-export function validateReportInterval(document: RawScenarioObject, isValidAt: IsValidAtPath): ValidationError[] {
+export function validateAgentReportInterval(document: RawScenarioObject, isValidAt: IsValidAtPath): ValidationError[] {
   if (!isValidAt(['config']) || !isValidAt(['actions']) || !isValidAt(['until_ms'])) return []
   const config = document.config as RawScenarioObject
   const agents = toAgentSpecs(config.agents as MesosConfig['agents'])
   const tasks = [...readObjectListField(config, 'frameworks').flatMap(tasksOf), ...tasksOfScript(document)]
   const seconds = scriptedSeconds(document) + estimateWorkSeconds(tasks, sumResources(agents))
   const minInterval_s = Math.ceil((seconds * agents.length * 10) / MAX_REPORTS) / 10
-  const interval_s = (config.report_interval_s as number | undefined) ?? DEFAULT_REPORT_INTERVAL_s
+  const interval_s = (config.report_interval_s as number | undefined) ?? DEFAULT_AGENT_REPORT_INTERVAL_s
   if (interval_s >= minInterval_s) return []
   return [
-    validationError(
+    createExpectedGotError(
       'config.report_interval_s',
       `at least ${minInterval_s} for this number of agents and this run length`,
       interval_s,

@@ -1,4 +1,8 @@
-import { type DocumentPath, type ValidationError, validationError } from '../../../engine/scenario/validationError.ts'
+import {
+  createExpectedGotError,
+  type DocumentPath,
+  type ValidationError,
+} from '../../../engine/scenario/createExpectedGotError.ts'
 import { mesosMasterNames } from '../state.ts'
 import { generateTaskNames } from './specs.ts'
 
@@ -31,7 +35,7 @@ export class NodesDeclaredInScenario {
   /** Adds an agent or a framework. Returns a validation error if the name is already in use. */
   addNode(name: unknown, role: AgentOrFrameworkRole, path: DocumentPath): ValidationError[] {
     if (this.#roles.has(name) || this.masters.includes(name as string)) {
-      return [validationError(path, 'a name that is not already in use', name)]
+      return [createExpectedGotError(path, 'a name that is not already in use', name)]
     }
     this.#roles.set(name, role)
     return []
@@ -83,7 +87,7 @@ export class NodesDeclaredInScenario {
     for (const name of names) known.add(name)
     return duplicate === undefined
       ? []
-      : [validationError([...path, 'name'], 'a task name that is unique within the framework', duplicate)]
+      : [createExpectedGotError([...path, 'name'], 'a task name that is unique within the framework', duplicate)]
   }
 
   /** Returns a validation error for each name that is not an agent at any time in the scenario. */
@@ -92,7 +96,7 @@ export class NodesDeclaredInScenario {
     return names.flatMap((name, i) =>
       this.#roles.get(name) === 'agent'
         ? []
-        : [validationError([...path, i], 'the name of an agent', name, this.namesOf('agent'))],
+        : [createExpectedGotError([...path, i], 'the name of an agent', name, this.namesOf('agent'))],
     )
   }
 }

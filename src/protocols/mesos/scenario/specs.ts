@@ -2,7 +2,7 @@ import { type Microseconds, secondsToMicroseconds } from '../../../engine/kernel
 import type { RoleQuota } from '../allocator/quota.ts'
 import { copyResources, copySpecifiedResourceAmounts, type Resources } from '../resources.ts'
 import type { SchedulerDecisionTime } from '../schedulers/state.ts'
-import { type AgentState, FIRST_MESOS_MASTER, type FrameworkState, type FrameworkTask } from '../state.ts'
+import { type AgentState, FIRST_MESOS_MASTER_NAME, type FrameworkState, type FrameworkTask } from '../state.ts'
 import type { FrameworkConfig, MesosAgentConfig, MesosConfig, MesosTaskConfig, QuotaConfig } from './config.ts'
 
 // Converts a scenario's config into full node descriptions, with numbered names and times in microseconds.
@@ -114,7 +114,7 @@ export function createAgentState({ rack, ...total }: AgentSpec, report_us: Micro
     total: copyResources(total),
     rack,
     report_us,
-    master: FIRST_MESOS_MASTER,
+    master: FIRST_MESOS_MASTER_NAME,
     epoch: 1,
     session: 0,
     registered: false,
@@ -132,7 +132,7 @@ export function createFrameworkState({ name: _name, tasks, thinking, ...settings
   return {
     role: 'framework',
     ...settings,
-    master: FIRST_MESOS_MASTER,
+    master: FIRST_MESOS_MASTER_NAME,
     epoch: 1,
     registered: false,
     tries: 0,

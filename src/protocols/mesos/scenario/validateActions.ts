@@ -1,9 +1,9 @@
 import {
+  createExpectedGotError,
   type DocumentPath,
   type IsValidAtPath,
   type ValidationError,
-  validationError,
-} from '../../../engine/scenario/validationError.ts'
+} from '../../../engine/scenario/createExpectedGotError.ts'
 import { DownNodeTracker } from '../../downNodes.ts'
 import { validatePartitionGroups } from '../../validatePartitionGroups.ts'
 import {
@@ -105,7 +105,9 @@ function validateNames(
   }
   const requireRole = (name: unknown, role: AgentOrFrameworkRole | 'node', where: DocumentPath): ValidationError[] => {
     const expected = typeof name === 'string' ? describeExpected(name, role) : undefined
-    return expected === undefined ? [] : [validationError([...path, ...where], expected, name, roster.namesOf(role))]
+    return expected === undefined
+      ? []
+      : [createExpectedGotError([...path, ...where], expected, name, roster.namesOf(role))]
   }
 
   const groups = Array.isArray(action.groups) ? action.groups : []

@@ -2,7 +2,7 @@ import type { MesosHandlerContext } from '../facts.ts'
 import { hasOfferableResources, openOffersTo } from '../master/allocationState.ts'
 import { hasOfferFilters } from '../master/offers.ts'
 import type { MesosMasterState } from '../state.ts'
-import { assignPlannedTasks } from './assign.ts'
+import { assignTasksFromGlobalPlan } from './assign.ts'
 import { sendFreeResourcesToFrameworks } from './sharedState.ts'
 import type { NonMesosSchedulerState } from './state.ts'
 import { offerResourcesPerStaticPartition } from './staticPartition.ts'
@@ -30,7 +30,7 @@ function allocateByArchitecture(
     case 'static':
       return offerResourcesPerStaticPartition(m, scheduler, ctx)
     case 'global':
-      return assignPlannedTasks(m, scheduler, ctx)
+      return assignTasksFromGlobalPlan(m, scheduler, ctx)
     case 'sharedState':
       return sendFreeResourcesToFrameworks(m, ctx)
   }

@@ -2,10 +2,10 @@ import type { MesosHandlerContext } from '../facts.ts'
 import { activeAgents, frameworksWantingOffers } from '../master/allocationState.ts'
 import { sendResourceOffer } from '../master/offers.ts'
 import {
-  type AgentResources,
   copyResources,
   NO_RESOURCES,
   type Resources,
+  type ResourcesOnAgent,
   resourcesFit,
   subtractResources,
   sumResourcesByAgent,
@@ -29,14 +29,14 @@ function tasksInPlanOrder({ order, waiting }: GlobalSchedulerState): TaskInGloba
 }
 
 /** Assigns the next tasks of the global scheduler's plan to free resources. The frameworks only launch them. */
-export function assignPlannedTasks(
+export function assignTasksFromGlobalPlan(
   m: MesosMasterState,
   scheduler: GlobalSchedulerState,
   ctx: MesosHandlerContext,
 ): boolean {
   const free = new Map<string, Resources>(activeAgents(m).map(([agent, entry]) => [agent, entry.free]))
   const availableFrameworks = new Set(frameworksWantingOffers(m))
-  const assigned = new Map<string, { parts: AgentResources[]; tasks: MesosTaskPlacement[] }>()
+  const assigned = new Map<string, { parts: ResourcesOnAgent[]; tasks: MesosTaskPlacement[] }>()
   const left = new Set(scheduler.waiting)
   for (const one of tasksInPlanOrder(scheduler)) {
     if (!availableFrameworks.has(one.framework)) continue

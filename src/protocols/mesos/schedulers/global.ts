@@ -1,5 +1,5 @@
 import { type MesosHandlerContext, reportIgnoredMessage } from '../facts.ts'
-import { onClusterChanged } from '../master/allocation.ts'
+import { onResourcesOrDemandChanged } from '../master/allocation.ts'
 import { isFrameworkActive, openOffersTo } from '../master/allocationState.ts'
 import type { MesosTaskSpec } from '../scenario/specs.ts'
 import type { FrameworkState, MesosMasterState } from '../state.ts'
@@ -37,7 +37,7 @@ export function onTasksSentToGlobalScheduler(
   ctx.note?.({ kind: 'tasksQueuedGlobally', framework, count: fresh.length })
   if (fresh.length === 0) return
   startNextDecision(scheduler, ctx)
-  onClusterChanged(m, ctx)
+  onResourcesOrDemandChanged(m, ctx)
 }
 
 /** Returns the tasks that the framework has been told to launch in offers that it has not answered yet. */
@@ -46,7 +46,7 @@ function assignedTo(m: MesosMasterState, framework: string): Set<string> {
 }
 
 /** Returns whether the global scheduler has received every task in the framework's queue. */
-export function globalQueueHasAllTasksOf(
+export function areAllTasksKnownToGlobalScheduler(
   m: MesosMasterState,
   { waiting }: GlobalSchedulerState,
   framework: string,
@@ -79,5 +79,5 @@ export function onGlobalSchedulerDecided(
   for (const one of scheduler.waiting) if (tasks.includes(qualifiedTaskId(one.framework, one.name))) one.decided = true
   ctx.note?.({ kind: 'jobPlanned', tasks })
   startNextDecision(scheduler, ctx)
-  onClusterChanged(m, ctx)
+  onResourcesOrDemandChanged(m, ctx)
 }

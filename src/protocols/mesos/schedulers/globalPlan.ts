@@ -7,7 +7,7 @@ import { toAgentSpecs, toMesosTaskSpecs } from '../scenario/specs.ts'
 import { qualifiedTaskId } from './assign.ts'
 
 /** A task that the global scheduler knows in advance, with its arrival time. */
-export interface PlannedTask extends Resources {
+export interface TaskKnownInAdvance extends Resources {
   readonly key: string
   readonly arrives_us: Microseconds
   readonly duration_us: Microseconds
@@ -36,9 +36,9 @@ export function planGlobalTaskOrder(scenario: Scenario): readonly string[] {
   return plan
 }
 
-function collectPlannedTasks({ config, actions }: Scenario): PlannedTask[] {
+function collectPlannedTasks({ config, actions }: Scenario): TaskKnownInAdvance[] {
   const counts = new Map<string, number>()
-  const addTasks = (framework: string, tasks: readonly MesosTaskConfig[], at_ms: number): PlannedTask[] => {
+  const addTasks = (framework: string, tasks: readonly MesosTaskConfig[], at_ms: number): TaskKnownInAdvance[] => {
     const before = counts.get(framework) ?? 0
     const specs = toMesosTaskSpecs(tasks, before)
     counts.set(framework, before + specs.length)
@@ -66,9 +66,9 @@ function collectPlannedTasks({ config, actions }: Scenario): PlannedTask[] {
  * shortest. Then it repeatedly moves a random task, and keeps the change unless the order gets worse. The result may
  * not be optimal.
  */
-export function optimizeTaskOrder(tasks: readonly PlannedTask[], agents: readonly Resources[]): string[] {
+export function optimizeTaskOrder(tasks: readonly TaskKnownInAdvance[], agents: readonly Resources[]): string[] {
   let best = [...tasks].sort((a, b) => b.duration_us - a.duration_us)
-  const keys = (order: readonly PlannedTask[]) => order.map(({ key }) => key)
+  const keys = (order: readonly TaskKnownInAdvance[]) => order.map(({ key }) => key)
   const tries = Math.min(
     MAX_SEARCH_ITERATIONS,
     Math.floor(MAX_SEARCH_WORK / Math.max(1, tasks.length ** 2 * agents.length)),
@@ -79,7 +79,7 @@ export function optimizeTaskOrder(tasks: readonly PlannedTask[], agents: readonl
   for (let i = 0; i < tries; i++) {
     const order = [...best]
     const [moved] = order.splice(stream.below(order.length), 1)
-    order.splice(stream.below(order.length + 1), 0, moved as PlannedTask)
+    order.splice(stream.below(order.length + 1), 0, moved as TaskKnownInAdvance)
     const found = simulateTaskOrder(order, agents)
     if (found.makespan_us > length.makespan_us) continue
     if (found.makespan_us === length.makespan_us && found.waits_us > length.waits_us) continue
@@ -95,9 +95,9 @@ type TaskOrderCost = Readonly<Record<'makespan_us' | 'waits_us', Microseconds>>
  * Returns the makespan and the total waiting time of an order. Tasks start in that order as soon as they have arrived
  * and fit on an agent.
  */
-export function simulateTaskOrder(order: readonly PlannedTask[], agents: readonly Resources[]): TaskOrderCost {
+export function simulateTaskOrder(order: readonly TaskKnownInAdvance[], agents: readonly Resources[]): TaskOrderCost {
   const free: Resources[] = agents.map(copyResources)
-  const running: { end_us: Microseconds; agent: number; task: PlannedTask }[] = []
+  const running: { end_us: Microseconds; agent: number; task: TaskKnownInAdvance }[] = []
   let left = order.filter((task) => agents.some((agent) => resourcesFit(task, agent)))
   let [now_us, makespan_us, waits_us] = [0, 0, 0]
   while (left.length > 0) {

@@ -1,7 +1,7 @@
 import type { MesosHandlerContext } from '../facts.ts'
 import { frameworksWantingOffers, openOffersTo } from '../master/allocationState.ts'
 import { offerableResourcesFor, sendResourceOffer } from '../master/offers.ts'
-import { type AgentResources, resourcesFit } from '../resources.ts'
+import { type ResourcesOnAgent, resourcesFit } from '../resources.ts'
 import type { MesosMasterState, TaskLaunch } from '../state.ts'
 
 // The shared-state architecture of Omega (Schwarzkopf et al., EuroSys 2013, section 3.4). A scheduler gets a copy of
@@ -14,7 +14,7 @@ import type { MesosMasterState, TaskLaunch } from '../state.ts'
  */
 export function sendFreeResourcesToFrameworks(m: MesosMasterState, ctx: MesosHandlerContext): boolean {
   const frameworks: string[] = []
-  const copies: AgentResources[][] = []
+  const copies: ResourcesOnAgent[][] = []
   for (const framework of frameworksWantingOffers(m)) {
     if (openOffersTo(m, framework).length > 0) continue
     const parts = offerableResourcesFor(m, framework)
@@ -35,7 +35,7 @@ export function doesTaskStillFitOnAgent(m: MesosMasterState, launch: TaskLaunch)
 }
 
 /** Tells a framework which of its tasks were rejected because their resources were no longer free. */
-export function reportSharedStateConflicts(
+export function notifyFrameworkOfConflicts(
   framework: string,
   offer: number,
   refused: readonly TaskLaunch[],

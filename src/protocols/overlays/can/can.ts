@@ -3,7 +3,7 @@ import { sendOverlayJoinQuery } from '../forwarding.ts'
 import type { OverlayAlgorithm } from '../overlay.ts'
 import { createEmptyOverlayNodeState, EMPTY_LIST, idsOfOverlayNodes } from '../peer.ts'
 import type { OverlaySettings } from '../settings.ts'
-import { handleZoneGrantedOnJoin, queryHandlersForCan, transferKeysToZoneOwners } from './join.ts'
+import { acceptZoneAndFinishJoin, queryHandlersForCan, transferKeysToZoneOwners } from './join.ts'
 import { pseudocodeForCan } from './listing.ts'
 import { getZoneNeighborIds, handleNeighborZoneUpdate } from './neighbors.ts'
 import {
@@ -37,7 +37,7 @@ export const overlayAlgorithmForCan: OverlayAlgorithm<CanNodeState> = {
   receive(n, message, from, ctx) {
     switch (message.kind) {
       case 'zone':
-        return handleZoneGrantedOnJoin(n, message, from, ctx)
+        return acceptZoneAndFinishJoin(n, message, from, ctx)
       case 'update':
         handleNeighborZoneUpdate(n, message, from, ctx)
         return transferKeysToZoneOwners(n, ctx, message.view.zones)

@@ -3,16 +3,16 @@ import { endDhtRequest } from '../../dht/pendingRequests.ts'
 import type { OverlayContext } from '../facts.ts'
 import { createQueryForwardingHandlers } from '../forwarding.ts'
 import type { OverlayMessageOf } from '../messages.ts'
-import type { OverlayQuery } from '../peer.ts'
+import type { ForwardedOverlayQuery } from '../peer.ts'
 import { idsOfOverlayNodes } from '../peer.ts'
 import { isOverlayCodeLineEnabled } from '../settings.ts'
 import { createZoneAdvertisement, getZoneNeighborIds, sendZoneUpdate, setOwnedZones } from './neighbors.ts'
-import { chooseAndReportGreedyHop } from './routing.ts'
+import { chooseGreedyHopAndEmitFact } from './routing.ts'
 import type { CanNodeState } from './state.ts'
 import { anyZoneContains, type CanZone, idToTorusPoint, splitZoneAroundPoint, zoneContains } from './zones.ts'
 
 export const queryHandlersForCan = createQueryForwardingHandlers({
-  chooseNextHop: chooseAndReportGreedyHop,
+  chooseNextHop: chooseGreedyHopAndEmitFact,
   acceptJoin: splitZone,
 })
 
@@ -20,7 +20,7 @@ export const queryHandlersForCan = createQueryForwardingHandlers({
  * Handles a join request at the node that owns the new node's point. This node gives the new node the half of its zone
  * that contains the point. If this node owns several zones, it gives away the whole zone that contains the point.
  */
-function splitZone(n: CanNodeState, { origin, request }: OverlayQuery, ctx: OverlayContext): void {
+function splitZone(n: CanNodeState, { origin, request }: ForwardedOverlayQuery, ctx: OverlayContext): void {
   const point = idToTorusPoint(origin, n.rules)
   const whole = n.zones.find((zone) => zoneContains(zone, point)) as CanZone
   const [zone, ...kept] =
@@ -42,7 +42,7 @@ function splitZone(n: CanNodeState, { origin, request }: OverlayQuery, ctx: Over
     sendZoneUpdate(n, idsOfOverlayNodes(otherNeighbors), 'split', ctx)
 }
 
-export function handleZoneGrantedOnJoin(
+export function acceptZoneAndFinishJoin(
   n: CanNodeState,
   { zone, neighbours, request }: OverlayMessageOf<'zone'>,
   from: DhtId,

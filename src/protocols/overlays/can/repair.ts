@@ -21,7 +21,7 @@ import {
   setOwnedZones,
 } from './neighbors.ts'
 import type { CanNodeState, ZoneOwner, ZoneRepairProgress } from './state.ts'
-import { addAndMergeZone, anyZonesOverlap, anyZonesTouch, totalVolumeOfZones } from './zones.ts'
+import { addZoneAndMergeSiblings, anyZonesOverlap, anyZonesTouch, totalVolumeOfZones } from './zones.ts'
 import { CanZoneTree } from './zoneTree.ts'
 
 /**
@@ -175,7 +175,7 @@ export function handleZoneTakeoverRequest(
   if ([n, ...live].some(({ zones }) => anyZonesOverlap(zones, [zone]))) {
     ctx.note?.({ kind: 'takeoverRefused', zone })
   } else {
-    setOwnedZones(n, addAndMergeZone(n.zones, zone))
+    setOwnedZones(n, addZoneAndMergeSiblings(n.zones, zone))
     removeNeighborsAfterZoneTakeover(n, dead, [zone])
     ctx.note?.({ kind: 'zoneTakenOver', zone })
     sendZoneUpdate(n, [...idsOfOverlayNodes(live), ...around], 'takeover', ctx, { dead })

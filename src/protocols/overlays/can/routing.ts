@@ -1,7 +1,7 @@
 import type { DhtId } from '../../dht/identifiers.ts'
 import type { DhtNextHop } from '../../dht/simulateLookup.ts'
 import type { OverlayContext } from '../facts.ts'
-import type { OverlayQuery } from '../peer.ts'
+import type { ForwardedOverlayQuery } from '../peer.ts'
 import type { CanNodeState } from './state.ts'
 import { anyZoneContains, distanceToZones, idToTorusPoint } from './zones.ts'
 
@@ -31,9 +31,9 @@ export function findNextHopTowardPoint(
   return next === undefined ? null : { next, owner: false }
 }
 
-export function chooseAndReportGreedyHop(
+export function chooseGreedyHopAndEmitFact(
   n: CanNodeState,
-  { errand, dead, path }: OverlayQuery,
+  { errand, dead, path }: ForwardedOverlayQuery,
   ctx: OverlayContext,
 ): DhtNextHop | null {
   const hop = findNextHopTowardPoint(n, ctx.self, errand.key, dead, path)

@@ -109,12 +109,12 @@ export function distanceToZones(zones: readonly CanZone[], point: CanPoint): num
 }
 
 /** Adds a zone to a list. Two halves of the same zone are merged back into that zone. */
-export function addAndMergeZone(zones: readonly CanZone[], zone: CanZone): CanZone[] {
+export function addZoneAndMergeSiblings(zones: readonly CanZone[], zone: CanZone): CanZone[] {
   const parent = zone.code.slice(0, -1)
   const sibling = zones.find(({ code }) => code.slice(0, -1) === parent)
   return sibling === undefined
     ? [...zones, zone]
-    : addAndMergeZone(
+    : addZoneAndMergeSiblings(
         zones.filter((zone) => zone !== sibling),
         zoneFromBinaryCode(parent, zone.low.length),
       )

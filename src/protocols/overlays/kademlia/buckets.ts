@@ -7,7 +7,7 @@ import { isOverlayCodeLineEnabled, type OverlaySettings } from '../settings.ts'
 export interface KademliaNodeState extends OverlayNodeState {
   /**
    * Bucket i holds the contacts at an XOR distance from 2^i up to, but excluding, 2^(i+1), least recently seen first.
-   * It holds at most k contacts, unless it is in the nearest subtree (see `nearestSubtreeHeight`).
+   * It holds at most k contacts, unless it is in the nearest subtree (see `heightOfSmallestSubtreeWithKNodes`).
    */
   buckets: readonly (readonly DhtId[])[]
   /** The replacement cache: for each bucket, the most recent contact that did not fit. */
@@ -64,7 +64,7 @@ export function getBucketRange(self: DhtId, i: number): IdRange {
  *
  * @param sizeOf Returns the number of nodes in bucket i.
  */
-export function nearestSubtreeHeight({ k, bits }: OverlaySettings, sizeOf: (i: number) => number): number {
+export function heightOfSmallestSubtreeWithKNodes({ k, bits }: OverlaySettings, sizeOf: (i: number) => number): number {
   let height = 0
   for (let nodes = 1; nodes < k && height < bits; height++) nodes += sizeOf(height)
   return height
@@ -78,7 +78,7 @@ export function nearestSubtreeHeight({ k, bits }: OverlaySettings, sizeOf: (i: n
  * beyond k instead, so the node knows the same contacts.
  */
 export function countBucketsWithoutSizeLimit({ buckets, rules }: KademliaNodeState): number {
-  return nearestSubtreeHeight(rules, (i) => (buckets[i] as readonly DhtId[]).length)
+  return heightOfSmallestSubtreeWithKNodes(rules, (i) => (buckets[i] as readonly DhtId[]).length)
 }
 
 export const selectClosestByXorDistance = (ids: readonly DhtId[], key: DhtId, count: number): DhtId[] =>

@@ -1,4 +1,4 @@
-import { integersBetween } from '../../../engine/text/collections.ts'
+import { inclusiveIntegerRange } from '../../../engine/text/collections.ts'
 import { type DhtId, sortIdsAscending } from '../../dht/identifiers.ts'
 import { countIdsInRange, type IdRange, isInIdRange, listIdsInRange, sampleIdsInRange } from '../idRanges.ts'
 import type { OverlayAlgorithm } from '../overlay.ts'
@@ -8,8 +8,8 @@ import {
   countBucketsWithoutSizeLimit,
   getBucketRange,
   getKademliaNextHop,
+  heightOfSmallestSubtreeWithKNodes,
   type KademliaNodeState,
-  nearestSubtreeHeight,
   selectClosestByXorDistance,
   xorDistance,
 } from './buckets.ts'
@@ -36,7 +36,7 @@ export const kademliaOverlayAlgorithm: OverlayAlgorithm<KademliaNodeState> = {
     return (id) => {
       const subtree = nearestSubtreeOf(id, sorted, rules)
       const bucketAt = (i: number) => subtree[i] ?? sampleIdsInRange(sorted, getBucketRange(id, i), rules.k, random)
-      return { buckets: Object.freeze(integersBetween(0, rules.bits - 1).map(bucketAt)) }
+      return { buckets: Object.freeze(inclusiveIntegerRange(0, rules.bits - 1).map(bucketAt)) }
     }
   },
   startTask(n, task, ctx) {
@@ -97,6 +97,6 @@ export function hasContactInWrongBucket(n: KademliaNodeState, self: DhtId): bool
  * belong in bucket i.
  */
 function nearestSubtreeOf(self: DhtId, sorted: readonly DhtId[], rules: OverlaySettings): DhtId[][] {
-  const height = nearestSubtreeHeight(rules, (i) => countIdsInRange(sorted, getBucketRange(self, i)))
+  const height = heightOfSmallestSubtreeWithKNodes(rules, (i) => countIdsInRange(sorted, getBucketRange(self, i)))
   return Array.from({ length: height }, (_, i) => listIdsInRange(sorted, getBucketRange(self, i)))
 }

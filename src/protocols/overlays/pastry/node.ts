@@ -4,7 +4,7 @@ import { createQueryForwardingHandlers } from '../forwarding.ts'
 import type { OverlayMessage } from '../messages.ts'
 import { sharedPrefixLength } from '../prefix/digits.ts'
 import { createRoutingTableHandlers } from '../prefix/repair.ts'
-import { withNodeInRoutingTable, withoutNodeInRoutingTable } from '../prefix/table.ts'
+import { routingTableWithNode, routingTableWithoutNode } from '../prefix/table.ts'
 import { getLeafSetRange, getPastryContacts, getPastryNextHop, type PastryNodeState, selectLeafSet } from './routing.ts'
 
 export const pastryQueryHandlers = createQueryForwardingHandlers<PastryNodeState>({
@@ -38,16 +38,16 @@ function transferKeysToCloserNodes(n: PastryNodeState, ctx: OverlayContext): voi
 export const pastryTableHandlers = createRoutingTableHandlers<PastryNodeState>({
   contacts: getPastryContacts,
   canAdd: (n, self, other) =>
-    isNewLeaf(n, self, other) || withNodeInRoutingTable(n.table, self, other, 1, n.rules) !== n.table,
+    isNewLeaf(n, self, other) || routingTableWithNode(n.table, self, other, 1, n.rules) !== n.table,
   add(n, self, other) {
     const { table, leaves } = n
     if (isNewLeaf(n, self, other)) n.leaves = selectLeafSet(self, [...leaves, other], n.rules)
-    n.table = withNodeInRoutingTable(table, self, other, 1, n.rules)
+    n.table = routingTableWithNode(table, self, other, 1, n.rules)
     return n.table !== table || n.leaves !== leaves
   },
   remove(n, other) {
     n.leaves = Object.freeze(n.leaves.filter((id) => id !== other))
-    n.table = withoutNodeInRoutingTable(n.table, other)
+    n.table = routingTableWithoutNode(n.table, other)
   },
   repairKeys: transferKeysToCloserNodes,
 })

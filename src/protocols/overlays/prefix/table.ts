@@ -34,7 +34,7 @@ export function findRoutingTablePosition(
  * Returns the table with `other` added if its entry has fewer than `capacity` nodes. Otherwise returns the same table
  * object.
  */
-export function withNodeInRoutingTable(
+export function routingTableWithNode(
   table: PrefixRoutingTable,
   self: DhtId,
   other: DhtId,
@@ -50,7 +50,7 @@ export function withNodeInRoutingTable(
   return Object.freeze(rows.map((entries, i) => (i === row ? entries.with(digit, [...entry, other]) : entries)))
 }
 
-export const withoutNodeInRoutingTable = (table: PrefixRoutingTable, removed: DhtId): PrefixRoutingTable =>
+export const routingTableWithoutNode = (table: PrefixRoutingTable, removed: DhtId): PrefixRoutingTable =>
   Object.freeze(table.map((row) => row.map((entry) => entry.filter((id) => id !== removed))))
 
 /**

@@ -6,7 +6,7 @@ import type { OverlayMessage } from '../messages.ts'
 import { getKeysStoredOnOverlayNode, type OverlayKeyOperation, storeOverlayKey } from '../peer.ts'
 import { sharedPrefixLength } from '../prefix/digits.ts'
 import { createRoutingTableHandlers } from '../prefix/repair.ts'
-import { type PrefixRoutingTable, withNodeInRoutingTable, withoutNodeInRoutingTable } from '../prefix/table.ts'
+import { type PrefixRoutingTable, routingTableWithNode, routingTableWithoutNode } from '../prefix/table.ts'
 import { handleTapestryMulticastAck, startJoinMulticast } from './multicast.ts'
 import { chooseHopAndUpdateObjectPointers, sendObjectPointers, storeObjectPointers } from './objects.ts'
 import type { TapestryNodeState } from './routing.ts'
@@ -24,7 +24,7 @@ export const tapestryQueryHandlers = createQueryForwardingHandlers<TapestryNodeS
 })
 
 const tableWith = (n: TapestryNodeState, self: DhtId, other: DhtId): PrefixRoutingTable =>
-  withNodeInRoutingTable(n.table, self, other, 1 + n.rules.backups, n.rules)
+  routingTableWithNode(n.table, self, other, 1 + n.rules.backups, n.rules)
 
 export const tapestryTableHandlers = createRoutingTableHandlers<TapestryNodeState>({
   contacts: (n) => n.table.flat(2),
@@ -35,7 +35,7 @@ export const tapestryTableHandlers = createRoutingTableHandlers<TapestryNodeStat
     return n.table !== table
   },
   remove(n, other) {
-    n.table = withoutNodeInRoutingTable(n.table, other)
+    n.table = routingTableWithoutNode(n.table, other)
   },
   repairKeys(n, ctx) {
     const keys = getKeysStoredOnOverlayNode(n)

@@ -2,7 +2,7 @@ import type { DhtId } from '../../dht/identifiers.ts'
 import type { DhtNextHop } from '../../dht/simulateLookup.ts'
 import type { OverlayContext } from '../facts.ts'
 import type { OverlayMessageOf } from '../messages.ts'
-import { EMPTY_LIST, type OverlayQuery } from '../peer.ts'
+import { EMPTY_LIST, type ForwardedOverlayQuery } from '../peer.ts'
 import { isOverlayCodeLineEnabled } from '../settings.ts'
 import { getTapestryNextHop, type TapestryNodeState } from './routing.ts'
 
@@ -12,7 +12,7 @@ import { getTapestryNextHop, type TapestryNodeState } from './routing.ts'
  */
 export function chooseHopAndUpdateObjectPointers(
   n: TapestryNodeState,
-  { errand, origin, dead, path }: OverlayQuery,
+  { errand, origin, dead, path }: ForwardedOverlayQuery,
   ctx: OverlayContext,
 ): DhtNextHop {
   const { self } = ctx

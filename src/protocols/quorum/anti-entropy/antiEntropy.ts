@@ -9,12 +9,12 @@ import {
   mergeNewestVersions,
   type ReplicaValue,
 } from '../versions.ts'
-import type { ReplicaWithAntiEntropyPartner } from './comparison.ts'
+import type { AntiEntropyHandlerContext } from './comparison.ts'
 import {
   type AntiEntropyComparisonId,
   addMessageToTrafficCounts,
   beginMerkleComparison,
-  getValuesOfSharedKeys,
+  getOwnValuesOfKeysSharedWithPeer,
   matchMessageToMerkleComparison,
   recordHashComparisonResults,
 } from './comparison.ts'
@@ -25,7 +25,7 @@ import type { AntiEntropyMessage, MerkleComparison } from './messages.ts'
  * `n.antiEntropy(m)` (Dynamo 2007, section 4.7): starts a comparison by sending the root hash over the keys that both
  * replicas store.
  */
-export function startAntiEntropy(pair: ReplicaWithAntiEntropyPartner, periodic: boolean): void {
+export function startAntiEntropy(pair: AntiEntropyHandlerContext, periodic: boolean): void {
   const { n, other, ctx } = pair
   const session = { by: ctx.self, round: ++n.rounds, periodic }
   const comparison = beginMerkleComparison(pair, session, { messages: 0, hashes: 0, copies: 0 })
@@ -35,12 +35,12 @@ export function startAntiEntropy(pair: ReplicaWithAntiEntropyPartner, periodic: 
 }
 
 /** One replica's side of a comparison, while that replica handles one event. */
-interface ComparisonStep extends ReplicaWithAntiEntropyPartner {
+interface ComparisonStep extends AntiEntropyHandlerContext {
   readonly comparison: MerkleComparison
   readonly session: AntiEntropyComparisonId
 }
 
-export function handleAntiEntropyMessage(pair: ReplicaWithAntiEntropyPartner, message: AntiEntropyMessage): void {
+export function handleAntiEntropyMessage(pair: AntiEntropyHandlerContext, message: AntiEntropyMessage): void {
   const comparison = matchMessageToMerkleComparison(pair, message)
   if (comparison === undefined) return pair.ctx.note?.({ kind: 'comparisonMessageIgnored', from: pair.other })
   const step = { ...pair, comparison, session: message }
@@ -107,7 +107,7 @@ function mergeValues(step: ComparisonStep, { leaves, copies, reply, spent }: Quo
     comparison.repaired.push(key)
     updates.push({ key, old: copyData(old), copy: next })
   }
-  comparison.keys = Math.max(comparison.keys, getValuesOfSharedKeys(step).length)
+  comparison.keys = Math.max(comparison.keys, getOwnValuesOfKeysSharedWithPeer(step).length)
   comparison.done = true
   ctx.note?.({ kind: 'valuesMerged', from: other, updates, isFinal: reply, spent, keys: comparison.keys })
   if (reply) return
@@ -119,8 +119,8 @@ function mergeValues(step: ComparisonStep, { leaves, copies, reply, spent }: Quo
   ctx.note?.({ kind: 'newerValuesReturned', to: other, count: missing.length })
 }
 
-function getValuesInLeaves(pair: ReplicaWithAntiEntropyPartner, leaves: readonly string[]): KeyWithReplicaValue[] {
-  return getValuesOfSharedKeys(pair)
+function getValuesInLeaves(pair: AntiEntropyHandlerContext, leaves: readonly string[]): KeyWithReplicaValue[] {
+  return getOwnValuesOfKeysSharedWithPeer(pair)
     .filter(([key]) => leaves.includes(getMerkleLeafPathForKey(key, pair.quorum.merkleDepth)))
     .map(([key, copy]) => ({ key, copy: cloneReplicaValue(copy) }))
 }

@@ -3,7 +3,7 @@ import type { QuorumNodeName, QuorumReplicaState } from '../messages.ts'
 import type { QuorumSettings } from '../settings.ts'
 import type { ReplicaValue } from '../versions.ts'
 import { buildMerkleTree, getMerkleLevel } from './merkle.ts'
-import type { AntiEntropyMessage, AntiEntropyTraffic, MerkleComparison } from './messages.ts'
+import type { AntiEntropyMessage, AntiEntropyTrafficCounts, MerkleComparison } from './messages.ts'
 
 /**
  * A replica restarts a comparison after this many anti-entropy rounds without a reply. Each restart doubles the number.
@@ -14,7 +14,7 @@ const INITIAL_TIMEOUT_ROUNDS = 4
 export type AntiEntropyComparisonId = Pick<MerkleComparison, 'by' | 'round'> & { readonly periodic: boolean }
 
 /** Replica `n` and its environment, while it compares its data with the replica `other`. */
-export interface ReplicaWithAntiEntropyPartner {
+export interface AntiEntropyHandlerContext {
   readonly n: QuorumReplicaState
   readonly other: QuorumNodeName
   readonly quorum: QuorumSettings
@@ -23,12 +23,12 @@ export interface ReplicaWithAntiEntropyPartner {
 
 /** Creates a replica's side of a comparison, with a Merkle tree of its current data. */
 export function beginMerkleComparison(
-  pair: ReplicaWithAntiEntropyPartner,
+  pair: AntiEntropyHandlerContext,
   { by, round }: AntiEntropyComparisonId,
-  spent: AntiEntropyTraffic,
+  spent: AntiEntropyTrafficCounts,
 ): MerkleComparison {
   const { n, other, quorum } = pair
-  const shared = getValuesOfSharedKeys(pair)
+  const shared = getOwnValuesOfKeysSharedWithPeer(pair)
   const replaced = findUnfinishedMerkleComparison(n, other, by)
   const open = n.comparisons.filter((comparison) => !comparison.done && comparison !== replaced)
   const comparison: MerkleComparison = {
@@ -67,12 +67,12 @@ export function findUnfinishedMerkleComparison(
 }
 
 /** Returns a replica's values for the keys that both replicas are responsible for. */
-export function getValuesOfSharedKeys({
+export function getOwnValuesOfKeysSharedWithPeer({
   n,
   other,
   quorum,
   ctx,
-}: ReplicaWithAntiEntropyPartner): [string, ReplicaValue][] {
+}: AntiEntropyHandlerContext): [string, ReplicaValue][] {
   return Object.entries(n.copies).filter(([key]) => {
     const replicas = quorum.replicasOf(key)
     return replicas.includes(ctx.self) && replicas.includes(other)
@@ -94,7 +94,7 @@ export function addMessageToTrafficCounts(
   comparison: MerkleComparison,
   hashes: number,
   copies: number,
-): AntiEntropyTraffic {
+): AntiEntropyTrafficCounts {
   comparison.spent = {
     messages: comparison.spent.messages + 1,
     hashes: comparison.spent.hashes + hashes,
@@ -107,7 +107,7 @@ export function addMessageToTrafficCounts(
  * Returns undefined if the comparison has finished or the message is a duplicate.
  */
 export function matchMessageToMerkleComparison(
-  pair: ReplicaWithAntiEntropyPartner,
+  pair: AntiEntropyHandlerContext,
   message: AntiEntropyMessage,
 ): MerkleComparison | undefined {
   const { n, other } = pair

@@ -1,7 +1,7 @@
 import type { KeyWithReplicaValue } from '../versions.ts'
 
 /** The amount of data that both replicas have sent in a comparison so far. */
-export interface AntiEntropyTraffic {
+export interface AntiEntropyTrafficCounts {
   messages: number
   hashes: number
   copies: number
@@ -29,7 +29,7 @@ export interface MerkleComparison {
   asked: string[]
   /** The keys whose values this replica has updated. */
   repaired: string[]
-  spent: AntiEntropyTraffic
+  spent: AntiEntropyTrafficCounts
   /**
    * The number of shared keys known to exist on at least one of the two replicas. A full transfer would send this many
    * values.
@@ -54,7 +54,7 @@ interface MessageHeader {
   readonly round: number
   /** Whether the comparison is a periodic background round rather than a user action. */
   readonly periodic: boolean
-  readonly spent: AntiEntropyTraffic
+  readonly spent: AntiEntropyTrafficCounts
 }
 
 export type AntiEntropyMessage = MessageHeader &

@@ -13,7 +13,7 @@ import {
   startQuorumPut,
 } from './putCoordinator.ts'
 import { handleReadRepairAck, handleReadRepairRefusal } from './readRepair.ts'
-import { sendHintsForMissingReplicas } from './strictQuorumHints.ts'
+import { sendHintsForUnresponsiveReplicas } from './strictQuorumHints.ts'
 
 /**
  * Returns the client role. The client coordinates its own operations and talks to the replicas directly (Dynamo 2007,
@@ -51,7 +51,7 @@ export function createQuorumClientRole(quorum: QuorumSettings): QuorumRole<Quoru
     onTimer(client, timer, ctx: QuorumContext) {
       const op = findClientOperation(client, timer.operation)
       if (timer.do === 'hint') {
-        if (op?.do === 'put') sendHintsForMissingReplicas(op, ctx)
+        if (op?.do === 'put') sendHintsForUnresponsiveReplicas(op, ctx)
         return
       }
       if (op?.status !== 'pending') return

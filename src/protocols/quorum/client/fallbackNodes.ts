@@ -32,7 +32,7 @@ export function findUnresponsiveReplicas(
 }
 
 /** Starts the timer for switching to fallback nodes, if the quorum is sloppy and unused fallback nodes remain. */
-export function startFallbackTimer(
+export function startFallbackNodeTimer(
   op: QuorumOperationState,
   { sloppy, standIn_us, fallbacksOf }: QuorumSettings,
   ctx: QuorumContext,
@@ -43,7 +43,7 @@ export function startFallbackTimer(
     : null
 }
 
-export function cancelFallbackTimer(op: QuorumOperationState, ctx: QuorumContext): void {
+export function cancelFallbackNodeTimer(op: QuorumOperationState, ctx: QuorumContext): void {
   if (op.standInTimer !== null) ctx.cancelTimer(op.standInTimer)
   op.standInTimer = null
 }

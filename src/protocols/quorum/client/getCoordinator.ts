@@ -3,8 +3,8 @@ import type { QuorumContext, QuorumFact } from '../facts.ts'
 import type { QuorumClientState, QuorumGetState, QuorumNodeName, QuorumReadResponse } from '../messages.ts'
 import { type QuorumSettings, quorumSizeForRequest } from '../settings.ts'
 import { hasNewerVersion, mergeNewestVersions, type ReplicaValue } from '../versions.ts'
-import { countVotes, formsQuorum, type ReplicaVotes, sendersOfReplies, takeQuorumOfReplies } from '../votes.ts'
-import { assignFallbackNodes, findUnresponsiveReplicas, startFallbackTimer } from './fallbackNodes.ts'
+import { countVotes, firstRepliesFormingQuorum, formsQuorum, type ReplicaVotes, sendersOfReplies } from '../votes.ts'
+import { assignFallbackNodes, findUnresponsiveReplicas, startFallbackNodeTimer } from './fallbackNodes.ts'
 import type { QuorumRequestCommand } from './operations.ts'
 import { createQuorumGetState, finishQuorumGet, startOperationTimeout } from './operations.ts'
 import { runAsyncReadRepair, startBlockingReadRepair } from './readRepair.ts'
@@ -28,7 +28,7 @@ export function startQuorumGet(
     ctx,
   )
   startOperationTimeout(op, quorum, ctx)
-  startFallbackTimer(op, quorum, ctx)
+  startFallbackNodeTimer(op, quorum, ctx)
   client.operations.push(op)
   ctx.note?.({ kind: 'getStarted', op: copyData(op), level, hasChosenReplicas: from.length > 0 })
 }
@@ -99,7 +99,7 @@ export function sendReadToFallbackNodes(op: QuorumGetState, quorum: QuorumSettin
   op.standIns.push(...fallbacks)
   const nodes = fallbacks.map(({ node }) => node)
   sendReads(op, nodes, ctx)
-  startFallbackTimer(op, quorum, ctx)
+  startFallbackNodeTimer(op, quorum, ctx)
   ctx.note?.({ kind: 'readSentToFallbacks', fallbacks })
 }
 
@@ -143,7 +143,7 @@ function compareLateResponse(
   quorum: QuorumSettings,
 ): QuorumFact {
   const hadQuorum = op.status === 'ok' && quorum.unreachable !== 'answerLocal'
-  const result = hadQuorum ? chooseResult(takeQuorumOfReplies(op.answers, op), quorum) : undefined
+  const result = hadQuorum ? chooseResult(firstRepliesFormingQuorum(op.answers, op), quorum) : undefined
   const isNewer = copy !== null && quorum.scheme === 'quorum' && hasNewerVersion(copy, result)
   return { kind: 'lateResponseReceived', op: copyData(op), from, copy, result, isNewer }
 }

@@ -14,8 +14,8 @@ import type {
 } from '../messages.ts'
 import { type QuorumSettings, quorumSizeForRequest } from '../settings.ts'
 import { listVersions, mergeVectorClocks, type ReplicaValue, type WriteVersion } from '../versions.ts'
-import { takeQuorumOfReplies } from '../votes.ts'
-import { cancelFallbackTimer } from './fallbackNodes.ts'
+import { firstRepliesFormingQuorum } from '../votes.ts'
+import { cancelFallbackNodeTimer } from './fallbackNodes.ts'
 
 /** The number of returned operations that a client keeps, to handle late replies. */
 const MAX_RETURNED_OPERATIONS = 8
@@ -137,7 +137,7 @@ export function finishClientOperation(
 ): void {
   op.status = result.status
   ctx.cancelTimer(op.timer)
-  cancelFallbackTimer(op, ctx)
+  cancelFallbackNodeTimer(op, ctx)
   ctx.reply(op.id, copyData(result))
   client.returned.push(op.id)
   if (client.returned.length <= MAX_RETURNED_OPERATIONS) return
@@ -157,7 +157,7 @@ export function finishQuorumGet(
   if (clocks.some((clock) => clock !== undefined))
     client.contexts[op.key] = mergeVectorClocks([client.contexts[op.key], ...clocks])
   // Responses that arrived during the repair do not contribute to the result.
-  finishClientOperation(client, op, { status, answers: takeQuorumOfReplies(op.answers, op), copy }, ctx)
+  finishClientOperation(client, op, { status, answers: firstRepliesFormingQuorum(op.answers, op), copy }, ctx)
 }
 
 /**

@@ -6,14 +6,14 @@ import { cloneReplicaValue } from '../versions.ts'
 import { countVotes, formsQuorum } from '../votes.ts'
 import {
   assignFallbackNodes,
-  cancelFallbackTimer,
+  cancelFallbackNodeTimer,
   findUnresponsiveReplicas,
   sendHintedWrite,
-  startFallbackTimer,
+  startFallbackNodeTimer,
 } from './fallbackNodes.ts'
 import type { QuorumRequestCommand } from './operations.ts'
 import { createQuorumPutState, finishClientOperation, startOperationTimeout } from './operations.ts'
-import { cancelHintTimerIfAllAcked, startHintedHandoffTimer } from './strictQuorumHints.ts'
+import { cancelHintCreationIfAllAcked, startHintCreationTimer } from './strictQuorumHints.ts'
 
 /**
  * `client.put(k, v)` (CS162 slides 3 and 4): sends the write to all N replicas of the key. The client then waits for W
@@ -29,8 +29,8 @@ export function startQuorumPut(
   const copy = cloneReplicaValue(op)
   for (const replica of op.replicas) ctx.send(replica, { kind: 'write', operation: op.id, key: op.key, copy })
   startOperationTimeout(op, quorum, ctx)
-  startFallbackTimer(op, quorum, ctx)
-  startHintedHandoffTimer(op, quorum, ctx)
+  startFallbackNodeTimer(op, quorum, ctx)
+  startHintCreationTimer(op, quorum, ctx)
   client.operations.push(op)
   ctx.note?.({ kind: 'putStarted', op: copyData(op), level: command.level })
 }
@@ -45,7 +45,7 @@ export function handlePutAck(
 ): void {
   if (op.acks.includes(from)) return ctx.note?.({ kind: 'duplicateReplyIgnored', from, verb: 'put' })
   op.acks.push(from)
-  cancelHintTimerIfAllAcked(op, ctx)
+  cancelHintCreationIfAllAcked(op, ctx)
   if (hasNewer) op.newerAt = [...(op.newerAt ?? []), from]
   // If the network duplicated the write, the replica may have refused one copy and stored the other. The ack wins.
   if (op.refused.includes(from)) op.refused = op.refused.filter((name) => name !== from)
@@ -126,7 +126,7 @@ function writeToFallbacks(
   op.standIns.push(...fallbacks)
   for (const fallback of fallbacks) sendHintedWrite(op, fallback, ctx)
   // Restart the timer, so that the fallback nodes get as much time as the replicas had.
-  cancelFallbackTimer(op, ctx)
-  startFallbackTimer(op, quorum, ctx)
+  cancelFallbackNodeTimer(op, ctx)
+  startFallbackNodeTimer(op, quorum, ctx)
   ctx.note?.({ kind: 'writeSentToFallbacks', fallbacks })
 }

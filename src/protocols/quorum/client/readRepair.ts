@@ -10,7 +10,7 @@ import {
   type ReplicaValue,
 } from '../versions.ts'
 import { countVotes, sendersOfReplies } from '../votes.ts'
-import { cancelFallbackTimer } from './fallbackNodes.ts'
+import { cancelFallbackNodeTimer } from './fallbackNodes.ts'
 import { finishQuorumGet, startOperationTimeout } from './operations.ts'
 
 /**
@@ -59,7 +59,7 @@ export function startBlockingReadRepair(
     if (!differ) return false
   }
   ctx.cancelTimer(op.timer)
-  cancelFallbackTimer(op, ctx)
+  cancelFallbackNodeTimer(op, ctx)
   startOperationTimeout(op, quorum, ctx)
   const acks = isWriteBack ? [] : sendersOfReplies(op.answers.filter((reply) => !hasNewerVersion(copy, reply.copy)))
   const to = op.replicas.filter((name) => !acks.includes(name))

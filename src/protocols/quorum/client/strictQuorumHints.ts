@@ -8,7 +8,7 @@ import { sendHintedWrite } from './fallbackNodes.ts'
  * responsive replica to keep a hint for each unresponsive replica. A hint does not count as an ack, and may be stored
  * after the put has returned.
  */
-export function startHintedHandoffTimer(
+export function startHintCreationTimer(
   op: QuorumPutState,
   { sloppy, standIn_us }: QuorumSettings,
   ctx: QuorumContext,
@@ -19,13 +19,13 @@ export function startHintedHandoffTimer(
 
 const getUnresponsiveReplicas = ({ replicas, acks }: QuorumPutState) => replicas.filter((name) => !acks.includes(name))
 
-export function cancelHintTimerIfAllAcked(op: QuorumPutState, ctx: QuorumContext): void {
+export function cancelHintCreationIfAllAcked(op: QuorumPutState, ctx: QuorumContext): void {
   if (op.hintTimer === undefined || getUnresponsiveReplicas(op).length > 0) return
   ctx.cancelTimer(op.hintTimer)
   delete op.hintTimer
 }
 
-export function sendHintsForMissingReplicas(op: QuorumPutState, ctx: QuorumContext): void {
+export function sendHintsForUnresponsiveReplicas(op: QuorumPutState, ctx: QuorumContext): void {
   delete op.hintTimer
   const homes = getUnresponsiveReplicas(op)
   const [holder] = op.acks

@@ -124,7 +124,7 @@ function findMissedPuts(
  * Returns a get's result as the single value of a register. Of several siblings, returns the one that was put last in
  * real time. Null means NIL.
  */
-export function readResultAsRegisterValue(
+export function registerValueOfGetResult(
   copy: ReplicaValue | null,
   operations: readonly UserOperation[],
 ): string | null {

@@ -1,6 +1,6 @@
 import {
+  createOperationChangePoller,
   createOperationSummarizer,
-  followOperationChanges,
   upsertInInvocationOrder,
 } from '../../../engine/kernel/operationChanges.ts'
 import type { UserOperation, World } from '../../../engine/kernel/world.ts'
@@ -72,7 +72,7 @@ function addToSummary(summary: OperationSummary, operation: UserOperation): void
   const { do: verb, key, replicas } = quorumRequestOf(operation)
   const isOk = didOperationSucceed(operation)
   const before = summary.keys.get(key)?.latest ?? []
-  const latest = verb === 'put' && isOk ? findPutsToCheckForWReplicas(before, operation) : before
+  const latest = verb === 'put' && isOk ? selectPutsForReplicaCountCheck(before, operation) : before
   summary.keys.set(key, { key, replicas, latest })
   summary.isAnswered ||= isOk
   const get = (operation.judgement as QuorumOperationVerdict | undefined)?.get
@@ -95,7 +95,7 @@ function reportOnKey({ key, replicas, latest }: KeySummary, world: World<QuorumN
     isOnWriteQuorum: areLatestPutsOnWriteQuorum(latest, world),
     isStored: replicas.some((name) => valueStoredOnReplica(world, name, key) !== undefined),
     hasLiveReplica: replicas.some((name) => world.status(name) === 'up'),
-    outdatedReplicas: compareLiveReplicas(key, replicas, world).outdated,
+    outdatedReplicas: summarizeLiveReplicaFreshness(key, replicas, world).outdated,
   }
 }
 
@@ -128,7 +128,7 @@ export function collectDataForQuorumInvariants(world: World<QuorumNodeState>): D
  */
 export function trackDataForQuorumInvariants(world: World<QuorumNodeState>): () => DataForQuorumInvariants {
   const summary = emptySummary()
-  const changes = followOperationChanges(world)
+  const changes = createOperationChangePoller(world)
   const findViolators = trackQuorumLinearizability(world)
   const replicas = new Map<QuorumNodeName, ReturnType<typeof readReplica>>()
   let input: DataForQuorumInvariants | undefined
@@ -163,7 +163,7 @@ export function trackDataForQuorumInvariants(world: World<QuorumNodeState>): () 
  * Returns the successful puts that `EveryPutOnWReplicas` must check. An older put needs no check if a newer put has at
  * least the same W, because every replica with the newer put counts for the older put too.
  */
-export function findPutsToCheckForWReplicas(earlier: readonly UserOperation[], put: UserOperation): UserOperation[] {
+export function selectPutsForReplicaCountCheck(earlier: readonly UserOperation[], put: UserOperation): UserOperation[] {
   const puts = [...earlier, put].sort((a, b) => a.id - b.id)
   return findPutsNotSuperseded(puts, (newer, older) => quorumRequestOf(newer).need >= quorumRequestOf(older).need)
 }
@@ -181,7 +181,11 @@ export function areLatestPutsOnWriteQuorum(puts: readonly UserOperation[], world
 }
 
 /** Returns a key's live replicas, the newest value among them, and the live replicas that lack this value. */
-export function compareLiveReplicas(key: string, replicas: readonly QuorumNodeName[], world: World<QuorumNodeState>) {
+export function summarizeLiveReplicaFreshness(
+  key: string,
+  replicas: readonly QuorumNodeName[],
+  world: World<QuorumNodeState>,
+) {
   const live = replicas.filter((name) => world.status(name) === 'up')
   const newest = mergeNewestVersions(live.map((name) => valueStoredOnReplica(world, name, key)))
   const outdated = live.filter((name) => !haveSameVersions(valueStoredOnReplica(world, name, key), newest))

@@ -1,7 +1,10 @@
 import { groupItemsBy } from '../../../engine/groupItemsBy.ts'
-import { followOperationChanges } from '../../../engine/kernel/operationChanges.ts'
+import { createOperationChangePoller } from '../../../engine/kernel/operationChanges.ts'
 import type { UserOperation, World } from '../../../engine/kernel/world.ts'
-import { checkLinearizability, type HistoryEntry } from '../../../engine/linearizability/checkLinearizability.ts'
+import {
+  checkLinearizability,
+  type KeyedRegisterOperation,
+} from '../../../engine/linearizability/checkLinearizability.ts'
 import { IncrementalLinearizabilityChecker } from '../../../engine/linearizability/growingHistory.ts'
 import { linearizationPoints } from '../../../engine/linearizability/linearizationPoints.ts'
 import type { QuorumGetResult, QuorumRequest } from '../messages.ts'
@@ -9,7 +12,7 @@ import {
   didOperationSucceed,
   type QuorumOperationVerdict,
   quorumRequestOf,
-  readResultAsRegisterValue,
+  registerValueOfGetResult,
 } from './checkOperation.ts'
 
 /** The result of the linearizability check for a whole run. Becomes the `linearizable` field of the run's result. */
@@ -36,14 +39,17 @@ interface WitnessOperation {
  * Operation ids replace timestamps, which can be equal. Operation 3 is called at time 3, and a return between the calls
  * of operations 5 and 6 has time 5.5.
  */
-function toHistoryEntry(operation: UserOperation, operations: readonly UserOperation[]): HistoryEntry | undefined {
+function toHistoryEntry(
+  operation: UserOperation,
+  operations: readonly UserOperation[],
+): KeyedRegisterOperation | undefined {
   const { id, description, result, judgement } = operation
   const request = description as QuorumRequest
   const isOk = didOperationSucceed(operation)
   const end = isOk ? (judgement as QuorumOperationVerdict).invoked + 0.5 : null
   if (request.do === 'put') return { do: 'put', key: request.key, value: request.value, call: id, return: end }
   if (end === null) return undefined
-  const value = readResultAsRegisterValue((result as QuorumGetResult).copy, operations)
+  const value = registerValueOfGetResult((result as QuorumGetResult).copy, operations)
   return { do: 'get', key: request.key, value, call: id, return: end }
 }
 
@@ -130,7 +136,7 @@ export function findClientsViolatingLinearizability(world: World): ClientsViolat
 export function trackQuorumLinearizability(world: World): () => ClientsViolatingLinearizability {
   let found = findClientsViolatingLinearizability(world)
   const known = verdicts.get(world) as Map<string, KeyVerdict>
-  const changes = followOperationChanges(world)
+  const changes = createOperationChangePoller(world)
   const histories = new Map<string, IncrementalLinearizabilityChecker>()
   return () => {
     const changedKeys = new Set<string>()

@@ -1,11 +1,11 @@
 import {
   createPropertySuite,
+  createVerdictFromViolations,
   nothingToCheckVerdict,
   type Property,
   type PropertySuite,
   type PropertyVerdict,
   VERDICT_UNDECIDED,
-  verdictFromViolatingItems,
 } from '../../../engine/checker/property.ts'
 import type { QuorumNodeState } from '../messages.ts'
 import type { QuorumOperationVerdict } from './checkOperation.ts'
@@ -22,12 +22,12 @@ function checkAllGets(
 ): PropertyVerdict {
   if (!hasSuccessfulGet) return nothingToCheckVerdict('no reads yet')
   const failed = wrongGets.filter(({ judgement }) => !(judgement as QuorumOperationVerdict).get?.[check])
-  return verdictFromViolatingItems([...new Set(failed.map(({ node }) => node))])
+  return createVerdictFromViolations([...new Set(failed.map(({ node }) => node))])
 }
 
 function putsAreStored({ keys }: DataForQuorumInvariants): PropertyVerdict {
   if (!keys.some(({ hasSuccessfulPut }) => hasSuccessfulPut)) return nothingToCheckVerdict('no completed writes yet')
-  return verdictFromViolatingItems(keys.filter(({ isOnWriteQuorum }) => !isOnWriteQuorum).map(({ key }) => key))
+  return createVerdictFromViolations(keys.filter(({ isOnWriteQuorum }) => !isOnWriteQuorum).map(({ key }) => key))
 }
 
 function replicasAgree({ keys }: DataForQuorumInvariants): PropertyVerdict {
@@ -35,7 +35,7 @@ function replicasAgree({ keys }: DataForQuorumInvariants): PropertyVerdict {
   if (stored.length === 0) return nothingToCheckVerdict('no data yet')
   if (!stored.some(({ hasLiveReplica }) => hasLiveReplica)) return nothingToCheckVerdict('all replicas are down')
 
-  return verdictFromViolatingItems([...new Set(stored.flatMap(({ outdatedReplicas }) => outdatedReplicas))])
+  return createVerdictFromViolations([...new Set(stored.flatMap(({ outdatedReplicas }) => outdatedReplicas))])
 }
 
 /** The invariants of the quorum lab. Some of them hold only in certain configurations. */
@@ -74,7 +74,7 @@ const properties: readonly (Property & { readonly check: (input: DataForQuorumIn
     isViolationPermanent: true,
     check: ({ isAnswered, violators: { clients, isUndecided } }) => {
       if (!isAnswered) return nothingToCheckVerdict('no completed operations yet')
-      return clients.length === 0 && isUndecided ? VERDICT_UNDECIDED : verdictFromViolatingItems(clients)
+      return clients.length === 0 && isUndecided ? VERDICT_UNDECIDED : createVerdictFromViolations(clients)
     },
   },
   {

@@ -155,7 +155,7 @@ function isPutSupersededForAllGets(put: UserOperation, history: readonly UserOpe
  * checked separately, and failed operations impose no order. Except for linearizability, a get is checked once, when it
  * returns, and only against puts.
  */
-export function canOperationOrderAffectCheck(
+export function canOperationOrderAffectVerdict(
   earlier: UserOperation,
   later: UserOperation,
   { checks }: QuorumScenarioTraits,

@@ -16,7 +16,7 @@ const cache = new WeakMap<readonly UserOperation[], WeakMap<QuorumGetState, bool
  * started yet need no check, because their values cannot be stale for this get.
  */
 export function isGetCertainlyFresh(client: Address, world: World<QuorumNodeState>): boolean {
-  const get = findOnlyGetOfClient(world.state(client))
+  const get = findGetIfSoleClientOperation(world.state(client))
   if (get === undefined) return false
   const known = cache.get(world.operations) ?? new WeakMap<QuorumGetState, boolean>()
   cache.set(world.operations, known)
@@ -26,7 +26,7 @@ export function isGetCertainlyFresh(client: Address, world: World<QuorumNodeStat
 }
 
 /** Returns a client's get, if the client tracks no other operation. */
-export function findOnlyGetOfClient(state: QuorumNodeState | undefined): QuorumGetState | undefined {
+export function findGetIfSoleClientOperation(state: QuorumNodeState | undefined): QuorumGetState | undefined {
   const [op, ...others] = state?.role === 'client' ? state.operations : []
   return op?.do === 'get' && others.length === 0 ? op : undefined
 }

@@ -1,7 +1,7 @@
 import type { AmpleSetContext, PendingMessage } from '../../../engine/checker/modelCheckSpec.ts'
 import { isModelCheckerOperationId } from '../../../engine/checker/nodeTransitions.ts'
 import type { QuorumMessage, QuorumNodeState, QuorumTimer } from '../messages.ts'
-import { findOnlyGetOfClient } from './freshGets.ts'
+import { findGetIfSoleClientOperation } from './freshGets.ts'
 import type { QuorumScenarioTraits } from './scenarioTraits.ts'
 import { isOnlyQuorumOverlapRelevant } from './unreadValues.ts'
 
@@ -17,7 +17,7 @@ export function findAmpleSetOfReadRequests(
   const first = context.messages.find(
     ({ message }) => message.kind === 'read' && isModelCheckerOperationId(message.operation),
   )
-  const get = first && findOnlyGetOfClient(context.world.state(first.from))
+  const get = first && findGetIfSoleClientOperation(context.world.state(first.from))
   if (get === undefined) return undefined
   const reads = context.messages.filter(({ message }) => message.kind === 'read' && message.operation === get.id)
   // Whether the get can still succeed after a read request is lost. It can if it has replicas left to ask, or if the

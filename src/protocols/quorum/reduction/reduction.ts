@@ -5,7 +5,7 @@ import { isPutRequest } from '../invariants/checkOperation.ts'
 import type { QuorumMessage, QuorumNodeState, QuorumTimer } from '../messages.ts'
 import { createQuorumAmpleSetFinder } from './ampleSet.ts'
 import {
-  canOperationOrderAffectCheck,
+  canOperationOrderAffectVerdict,
   canonicalQuorumState,
   canQuorumMessageHaveEffect,
   extractResultFieldsUsedByInvariants,
@@ -57,7 +57,7 @@ export function createQuorumModelCheckReduction(
     isMessageRelevant: (message, _sender, receiver, isDone) =>
       canQuorumMessageHaveEffect(message, receiver, isDone, traits),
     relevantResult: (operation, history) => extractResultFieldsUsedByInvariants(operation, history, traits),
-    isOrderRelevant: (earlier, later) => canOperationOrderAffectCheck(earlier, later, traits),
+    isOrderRelevant: (earlier, later) => canOperationOrderAffectVerdict(earlier, later, traits),
   }
 }
 

@@ -2,7 +2,7 @@ import { copyData } from '../../../engine/checker/storage/plainData.ts'
 import type { QuorumMessageOf, QuorumNodeName } from '../messages.ts'
 import type { QuorumSettings } from '../settings.ts'
 import { mergeNewestVersions } from '../versions.ts'
-import type { LeaderSchemeHandlerContext } from './leaderState.ts'
+import type { LeaderBasedReplicaContext } from './leaderState.ts'
 import {
   adoptLeaderTerm,
   createUnreplicatedPut,
@@ -26,7 +26,7 @@ const getFailoverQuorum = ({ n, ackAfter }: QuorumSettings): number => Math.max(
  * the other replicas for their values. Returns whether it can lead immediately.
  */
 export function startLeaderFailover(
-  step: LeaderSchemeHandlerContext,
+  step: LeaderBasedReplicaContext,
   { term, operation, put }: ClientRequestToLeader,
   from: QuorumNodeName,
 ): boolean {
@@ -53,7 +53,7 @@ export function startLeaderFailover(
  * Resends failover messages that may have been lost, for example in a partition, so that the term eventually gets a
  * leader.
  */
-function resendFailoverMessages(step: LeaderSchemeHandlerContext): void {
+function resendFailoverMessages(step: LeaderBasedReplicaContext): void {
   const { order, key, ctx } = step
   const [entry] = order.entries
   const replicas = getFollowersForKey(step).filter((name) => !(entry?.acks ?? order.heard)?.includes(name))
@@ -63,7 +63,7 @@ function resendFailoverMessages(step: LeaderSchemeHandlerContext): void {
 }
 
 /** Sends the new leader this replica's newest value, including unacknowledged puts, and adopts the new term. */
-export function sendLatestValueToNewLeader(step: LeaderSchemeHandlerContext, term: number, from: QuorumNodeName): void {
+export function sendLatestValueToNewLeader(step: LeaderBasedReplicaContext, term: number, from: QuorumNodeName): void {
   const { n, order, key, ctx } = step
   const copy = mergeNewestVersions([n.copies[key], ...order.entries.map((entry) => entry.copy)])
   adoptLeaderTerm(step, term)
@@ -73,7 +73,7 @@ export function sendLatestValueToNewLeader(step: LeaderSchemeHandlerContext, ter
 
 /** Handles another replica's value during a failover. Returns whether this replica is now ready to lead. */
 export function mergeValueDuringFailover(
-  step: LeaderSchemeHandlerContext,
+  step: LeaderBasedReplicaContext,
   { term, copy }: QuorumMessageOf<'collected'>,
   from: QuorumNodeName,
 ): boolean {
@@ -101,7 +101,7 @@ export function mergeValueDuringFailover(
  * replicas. If `ackAfter` is above 0, it must also replicate the newest value; it then starts that replication and
  * returns false.
  */
-function advanceFailover(step: LeaderSchemeHandlerContext): boolean {
+function advanceFailover(step: LeaderBasedReplicaContext): boolean {
   const { n, order, key, quorum, ctx } = step
   if (order.heard === null || order.heard.length + 1 < getFailoverQuorum(quorum) || order.entries.length > 0)
     return false

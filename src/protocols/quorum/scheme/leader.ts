@@ -1,11 +1,11 @@
 import { copyData } from '../../../engine/checker/storage/plainData.ts'
 import type { QuorumContext, QuorumRole } from '../facts.ts'
 import type { QuorumMessageOf, QuorumNodeName, QuorumReplicaState } from '../messages.ts'
-import { failWriteIfSetToRefuse, handleStorageFailureCommand, sendWriteRefusal } from '../replica.ts'
+import { handleStorageFailureCommand, refuseWriteIfFaultInjected, sendWriteRefusal } from '../replica.ts'
 import type { QuorumSettings } from '../settings.ts'
 import { cloneReplicaValue, hasNewerVersion, mergeNewestVersions } from '../versions.ts'
 import { mergeValueDuringFailover, sendLatestValueToNewLeader, startLeaderFailover } from './failover.ts'
-import type { LeaderSchemeHandlerContext } from './leaderState.ts'
+import type { LeaderBasedReplicaContext } from './leaderState.ts'
 import {
   adoptLeaderTerm,
   createUnreplicatedPut,
@@ -52,7 +52,7 @@ export function createLeaderBasedReplicaRole(quorum: QuorumSettings): QuorumRole
 }
 
 function handleMessage(
-  step: LeaderSchemeHandlerContext,
+  step: LeaderBasedReplicaContext,
   message: LeaderBasedReplicationMessage,
   from: QuorumNodeName,
 ): void {
@@ -83,7 +83,7 @@ function handleMessage(
  * the next index in the leader's order of writes.
  */
 function serveRequest(
-  step: LeaderSchemeHandlerContext,
+  step: LeaderBasedReplicaContext,
   { operation, put }: ClientRequestToLeader,
   from: QuorumNodeName,
   wasQueued = false,
@@ -100,7 +100,7 @@ function serveRequest(
   order.seen.push(name)
   order.index++
   const copy = { value: put.value, version: { ...put.version, term: order.term, index: order.index } }
-  if (failWriteIfSetToRefuse(n, key, copy, ctx)) return sendWriteRefusal(from, operation, ctx)
+  if (refuseWriteIfFaultInjected(n, key, copy, ctx)) return sendWriteRefusal(from, operation, ctx)
 
   const waitsForFollowers = quorum.ackAfter > 0
   ctx.note?.({ kind: 'putOrdered', key, copy, waitsForFollowers })
@@ -117,7 +117,7 @@ function serveRequest(
 }
 
 /** Applies a put at the leader and acknowledges it to the client. */
-function commitEntry({ n, order, key, ctx }: LeaderSchemeHandlerContext, entry: PutAwaitingReplication): void {
+function commitEntry({ n, order, key, ctx }: LeaderBasedReplicaContext, entry: PutAwaitingReplication): void {
   const isNewer = hasNewerVersion(entry.copy, n.copies[key])
   ctx.noteDetail?.(copyData({ kind: 'putCommitted', key, old: n.copies[key], copy: entry.copy, isNewer }))
   entry.answered = true
@@ -131,13 +131,13 @@ function commitEntry({ n, order, key, ctx }: LeaderSchemeHandlerContext, entry: 
 
 /** `follower.forward(k, v, t, i)`: stores a put from the leader of the current term or a later term. */
 function handleForward(
-  step: LeaderSchemeHandlerContext,
+  step: LeaderBasedReplicaContext,
   { operation, term, copy }: QuorumMessageOf<'forward'>,
   from: QuorumNodeName,
 ): void {
   const { n, key, ctx } = step
   adoptLeaderTerm(step, term)
-  if (failWriteIfSetToRefuse(n, key, copy, ctx)) return
+  if (refuseWriteIfFaultInjected(n, key, copy, ctx)) return
   const isNewer = hasNewerVersion(copy, n.copies[key])
   ctx.noteDetail?.({ kind: 'forwardedPutReceived', from, key, old: copyData(n.copies[key]), copy, isNewer })
   if (isNewer) n.copies[key] = cloneReplicaValue(copy)
@@ -147,7 +147,7 @@ function handleForward(
 
 /** Counts a follower's acknowledgment of a put, and commits the put once `ackAfter` followers have stored it. */
 function handleStored(
-  step: LeaderSchemeHandlerContext,
+  step: LeaderBasedReplicaContext,
   { term, writer, seq }: QuorumMessageOf<'stored'>,
   from: QuorumNodeName,
 ): void {
@@ -166,7 +166,7 @@ function handleStored(
 }
 
 /** Completes the failover and serves the requests that were queued during it. */
-function becomeLeader(step: LeaderSchemeHandlerContext): void {
+function becomeLeader(step: LeaderBasedReplicaContext): void {
   const { order, ctx } = step
   order.leads = true
   order.heard = null

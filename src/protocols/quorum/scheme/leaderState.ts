@@ -8,7 +8,7 @@ import { cloneReplicaValue } from '../versions.ts'
 import type { PerKeyLeaderState, PutAwaitingReplication } from './messages.ts'
 
 /** The data that a replica needs to handle one event for one key: its state (`n`), the settings and the context. */
-export interface LeaderSchemeHandlerContext {
+export interface LeaderBasedReplicaContext {
   readonly n: QuorumReplicaState
   readonly key: string
   /** The replica's leader state for the key. */
@@ -33,7 +33,7 @@ export function initialLeaderStateForKey(key: string, self: QuorumNodeName, quor
  * Moves a replica to a later term and ends its leadership. Even if it is the designated leader of the new term, it must
  * complete a failover before it serves requests.
  */
-export function adoptLeaderTerm({ order, key, quorum, ctx }: LeaderSchemeHandlerContext, term: number): void {
+export function adoptLeaderTerm({ order, key, quorum, ctx }: LeaderBasedReplicaContext, term: number): void {
   if (term <= order.term) return
   order.term = term
   order.leads = false
@@ -44,7 +44,7 @@ export function adoptLeaderTerm({ order, key, quorum, ctx }: LeaderSchemeHandler
 
 /** Rejects a message from an earlier term and reports the current term to its sender. Returns whether it did so. */
 export function rejectIfTermIsOver(
-  { order: { term }, key, ctx }: LeaderSchemeHandlerContext,
+  { order: { term }, key, ctx }: LeaderBasedReplicaContext,
   message: QuorumMessageOf<'request' | 'forward' | 'collect'>,
   from: QuorumNodeName,
 ): boolean {
@@ -55,13 +55,13 @@ export function rejectIfTermIsOver(
 }
 
 /** Returns the other replicas of the key. */
-export function getFollowersForKey({ key, quorum, ctx }: LeaderSchemeHandlerContext): QuorumNodeName[] {
+export function getFollowersForKey({ key, quorum, ctx }: LeaderBasedReplicaContext): QuorumNodeName[] {
   return quorum.replicasOf(key).filter((name) => name !== ctx.self)
 }
 
 /** Returns the leader's record of a put that no follower has stored yet. */
 export function createUnreplicatedPut(
-  { ctx }: LeaderSchemeHandlerContext,
+  { ctx }: LeaderBasedReplicaContext,
   operation: OperationId | null,
   client: QuorumNodeName,
   copy: ReplicaValue,
@@ -70,7 +70,7 @@ export function createUnreplicatedPut(
 }
 
 export function forwardToFollowers(
-  step: LeaderSchemeHandlerContext,
+  step: LeaderBasedReplicaContext,
   entry: PutAwaitingReplication,
   followers = getFollowersForKey(step),
 ): void {

@@ -1,17 +1,17 @@
-import type { ScenarioAction } from '../../../engine/scenario/scenario.ts'
 import {
+  createExpectedGotError,
   formatDocumentPath,
   type IsValidAtPath,
   type ValidationError,
-  validationError,
-} from '../../../engine/scenario/validationError.ts'
+} from '../../../engine/scenario/createExpectedGotError.ts'
+import type { ScenarioAction } from '../../../engine/scenario/scenario.ts'
 import { DownNodeTracker } from '../../downNodes.ts'
 import { validateAtMost } from '../../formatChecks.ts'
 import { validatePartitionGroups } from '../../validatePartitionGroups.ts'
 import { QUORUM_LIMITS, type QuorumConfig } from '../config.ts'
 import type { QuorumNodeName } from '../messages.ts'
 import { createReplicaPlacement } from '../placement.ts'
-import { getClientOfAction } from '../population.ts'
+import { clientNamesInAction } from '../population.ts'
 import { validateQuorumSizeOfRequest } from './validateVotes.ts'
 
 const KNOWN_NODE = 'the name of a replica, or of a client that appears in another action'
@@ -27,7 +27,7 @@ export function validateQuorumActions(
   const validActions = parsed.filter((action) => action !== undefined)
   // Include the clients that appear only in user actions (those with `at_step`), because a partition action may name
   // them too.
-  const clients = new Set(validActions.flatMap(getClientOfAction))
+  const clients = new Set(validActions.flatMap(clientNamesInAction))
   const replicas = new Set<unknown>(config.nodes)
   const replicasOf = isConfigValid ? createReplicaPlacement(config) : undefined
   const down = new DownNodeTracker(
@@ -58,14 +58,16 @@ function validateNames(
   const at = (field: string) => ['actions', index, field]
   const isKnown = (name: unknown) => replicas.has(name) || clients.has(name as QuorumNodeName)
   const checkReplica = (field: string) =>
-    replicas.has(action[field]) ? [] : [validationError(at(field), 'the name of a replica', action[field], replicas)]
+    replicas.has(action[field])
+      ? []
+      : [createExpectedGotError(at(field), 'the name of a replica', action[field], replicas)]
 
-  const [client] = getClientOfAction(action)
+  const [client] = clientNamesInAction(action)
   if (client !== undefined) {
     const field = action.do === 'clockSkew' ? 'node' : 'client'
     return [
       ...(replicas.has(client)
-        ? [validationError(at(field), 'a client name that is not the name of a replica', client)]
+        ? [createExpectedGotError(at(field), 'a client name that is not the name of a replica', client)]
         : []),
       ...(action.beside === undefined ? [] : checkReplica('beside')),
     ]
@@ -74,7 +76,7 @@ function validateNames(
   if (action.do === 'antiEntropy') {
     const errors = ['node', 'with'].flatMap(checkReplica)
     if (errors.length > 0 || action.with !== action.node) return errors
-    return [validationError(at('with'), 'a different replica from the one in the field "node"', action.with)]
+    return [createExpectedGotError(at('with'), 'a different replica from the one in the field "node"', action.with)]
   }
   if (action.do === 'partition') {
     return validatePartitionGroups(
@@ -87,7 +89,7 @@ function validateNames(
   // Accept any node name in a user action (one with `at_step`). Such an action runs at an arbitrary step, so its target
   // is not checked here.
   if (action.node === undefined || isKnown(action.node) || action.at_step !== undefined) return []
-  return [validationError(at('node'), KNOWN_NODE, action.node, [...replicas, ...clients])]
+  return [createExpectedGotError(at('node'), KNOWN_NODE, action.node, [...replicas, ...clients])]
 }
 
 function validateReadTargets(
@@ -102,9 +104,11 @@ function validateReadTargets(
     const path = ['actions', index, 'from', i]
     if (!replicas.includes(name)) {
       const expected = `a member of the replica set of ${action.key as string} (${replicas.join(', ')})`
-      return [validationError(path, expected, name, replicas)]
+      return [createExpectedGotError(path, expected, name, replicas)]
     }
-    return from.indexOf(name) < i ? [validationError(path, 'a replica that is not already in the list', name)] : []
+    return from.indexOf(name) < i
+      ? [createExpectedGotError(path, 'a replica that is not already in the list', name)]
+      : []
   })
 }
 
@@ -125,7 +129,7 @@ function validateCrashOrder(action: ScenarioAction, index: number, down: DownNod
   if (name === undefined) return []
   const path = ['actions', index, field]
   if (action.do === 'recover') return down.recover(name, path)
-  if (down.isDown(name)) return [validationError(path, 'a node that has not crashed before this action', name)]
+  if (down.isDown(name)) return [createExpectedGotError(path, 'a node that has not crashed before this action', name)]
   if (action.do === 'crash' || action.do === 'fail') down.crash(name)
   return []
 }

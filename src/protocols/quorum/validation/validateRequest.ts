@@ -1,6 +1,6 @@
 import { safeParse } from 'valibot'
+import { errorsFromSchemaIssues, type ValidationError } from '../../../engine/scenario/createExpectedGotError.ts'
 import type { ScenarioAction } from '../../../engine/scenario/scenario.ts'
-import { errorsFromSchemaIssues, type ValidationError } from '../../../engine/scenario/validationError.ts'
 import { type QuorumConfig, quorumActionSchema } from '../config.ts'
 import type { QuorumNodeName } from '../messages.ts'
 import { createReplicaPlacement } from '../placement.ts'

@@ -1,32 +1,38 @@
+import {
+  createExpectedGotError,
+  type DocumentPath,
+  type ValidationError,
+} from '../../../engine/scenario/createExpectedGotError.ts'
 import type { ScenarioAction } from '../../../engine/scenario/scenario.ts'
-import { type DocumentPath, type ValidationError, validationError } from '../../../engine/scenario/validationError.ts'
 import type { QuorumConfig } from '../config.ts'
-import { totalVotesOf } from '../votes.ts'
+import { totalReplicaVotes } from '../votes.ts'
 
 /** Checks `config.votes`, and rejects the options that have no meaning with weighted voting. */
 export function validateReplicaVotes({ votes, nodes, n, scheme, sloppy }: QuorumConfig): ValidationError[] {
   if (votes === undefined) return []
   const errors = Object.keys(votes)
     .filter((name) => !nodes.includes(name))
-    .map((name) => validationError(['config', 'votes', name], 'the name of a replica', name, nodes))
+    .map((name) => createExpectedGotError(['config', 'votes', name], 'the name of a replica', name, nodes))
   // If keys had different replica sets, each key would have a different total, and no single W or R would fit them all.
   if (n < nodes.length)
-    errors.push(validationError('config.n', `${nodes.length}, because with votes every node stores every key`, n))
+    errors.push(
+      createExpectedGotError('config.n', `${nodes.length}, because with votes every node stores every key`, n),
+    )
   if (scheme === 'leader' || scheme === 'everyone')
-    errors.push(validationError('config.scheme', '"quorum" when replicas have votes', scheme))
+    errors.push(createExpectedGotError('config.scheme', '"quorum" when replicas have votes', scheme))
   if (sloppy === true)
     errors.push(
-      validationError('config.sloppy', 'false when replicas have votes, because a fallback node has none', true),
+      createExpectedGotError('config.sloppy', 'false when replicas have votes, because a fallback node has none', true),
     )
   return errors
 }
 
 /** Checks that all replicas together can reach a quorum of this size. */
 export function validateQuorumSize(size: number, path: DocumentPath, config: QuorumConfig): ValidationError[] {
-  const total = totalVotesOf(config)
+  const total = totalReplicaVotes(config)
   if (size <= total) return []
   const limit = config.votes === undefined ? `n = ${total}` : `${total}, the total number of votes`
-  return [validationError(path, `a number from 1 to ${limit}`, size)]
+  return [createExpectedGotError(path, `a number from 1 to ${limit}`, size)]
 }
 
 /** Checks the `w` of a put or the `r` of a get. `path` is the position of the action. */
@@ -39,6 +45,6 @@ export function validateQuorumSizeOfRequest(
   const level = action[field]
   if (level === undefined) return []
   if (config.scheme === 'leader')
-    return [validationError([...path, field], 'no value with the scheme "leader", which has no quorums', level)]
+    return [createExpectedGotError([...path, field], 'no value with the scheme "leader", which has no quorums', level)]
   return typeof level === 'number' ? validateQuorumSize(level, [...path, field], config) : []
 }

@@ -2,7 +2,7 @@ import type {
   CandidateAndVoterLogComparison,
   RaftElectionCause,
   RaftServerHandlerContext,
-  RaftVoteRefusal,
+  RaftVoteRefusalReason,
 } from '../facts.ts'
 import {
   appendLogEntry,
@@ -12,10 +12,10 @@ import {
   latestClusterConfiguration,
   votersInConfiguration,
 } from '../log.ts'
-import type { RaftMessageOfKind, RaftServerState, ScriptedRaftElectionOverrides } from '../state.ts'
+import type { RaftElectionOptionsFromScenario, RaftMessageOfKind, RaftServerState } from '../state.ts'
 import { processPendingLeaderWork } from './leader.ts'
 import { broadcastAppendEntries } from './replication.ts'
-import { cancelLeaderAliveTimer, resetRaftServerTimer, updateTerm } from './termsAndTimers.ts'
+import { cancelLeaderAliveTimer, resetElectionOrHeartbeatTimer, updateTerm } from './termsAndTimers.ts'
 
 type VoteRequest = RaftMessageOfKind<'requestVote' | 'requestPreVote'>
 
@@ -23,7 +23,7 @@ type VoteRequest = RaftMessageOfKind<'requestVote' | 'requestPreVote'>
  * Starts an election (§5.2), unless the server is not a cluster member. A removed server still counts as a member until
  * the entry that removes it is committed, because the cluster may need it to commit that entry.
  */
-export function onElectionTimeout(step: RaftServerHandlerContext, campaign: ScriptedRaftElectionOverrides): void {
+export function onElectionTimeout(step: RaftServerHandlerContext, campaign: RaftElectionOptionsFromScenario): void {
   const { s, self, ctx, settings } = step
   const canBeCandidate = [lastLogIndex(s), s.commitIndex].some((index) =>
     votersInConfiguration(latestClusterConfiguration(s, settings.servers, index)).includes(self),
@@ -53,7 +53,7 @@ function requestVotes(step: RaftServerHandlerContext, kind: VoteRequest['kind'],
   const configuration = latestClusterConfiguration(s, settings.servers)
   const { reaches } = s.campaign
   s.votes = [self]
-  resetRaftServerTimer(step)
+  resetElectionOrHeartbeatTimer(step)
   if (hasMajorityInConfiguration(configuration, (name) => name === self)) return winElection(step, 'onlyMember')
   const request = { kind, term, lastLogIndex: lastLogIndex(s), lastLogTerm: lastLogTerm(s) }
   const others = votersInConfiguration(configuration).filter(
@@ -80,7 +80,7 @@ export function onRequestVote(step: RaftServerHandlerContext, request: VoteReque
   const termChange = updateTerm(step, request, candidateId)
   const votedFor = settings.code.has('vote.once') ? s.votedFor : undefined
   const logs = settings.code.has('vote.complete') ? compareLogs(s, request) : undefined
-  let refusal: RaftVoteRefusal | undefined
+  let refusal: RaftVoteRefusalReason | undefined
   // 1. Reply false if term < currentTerm.
   if (term < s.currentTerm) refusal = 'staleTerm'
   // 2. If votedFor is null or candidateId, and the candidate's log is at least as up-to-date, grant the vote.
@@ -88,7 +88,7 @@ export function onRequestVote(step: RaftServerHandlerContext, request: VoteReque
   else if (logs && logs.candidate < logs.own) refusal = 'logBehind'
   else {
     s.votedFor = candidateId
-    resetRaftServerTimer(step)
+    resetElectionOrHeartbeatTimer(step)
   }
   const reply = { kind: 'vote', term: s.currentTerm, voteGranted: refusal === undefined } as const
   ctx.send(candidateId, reply)
@@ -158,7 +158,7 @@ function winElection(step: RaftServerHandlerContext, cause: RaftElectionCause): 
     appendLogEntry(s, { command: { do: 'noop' } })
     ctx.note?.({ kind: 'noopAppended', isRule: settings.noop })
   }
-  resetRaftServerTimer(step)
+  resetElectionOrHeartbeatTimer(step)
   broadcastAppendEntries(step, 'elected')
   processPendingLeaderWork(step)
 }

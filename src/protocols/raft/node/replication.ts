@@ -1,7 +1,7 @@
 import type { RaftBroadcastCause, RaftServerHandlerContext } from '../facts.ts'
 import { latestClusterConfiguration, logEntriesBetween, logTermAt, votersInConfiguration } from '../log.ts'
 import type { RaftMessage } from '../state.ts'
-import { resetRaftServerTimer } from './termsAndTimers.ts'
+import { resetElectionOrHeartbeatTimer } from './termsAndTimers.ts'
 
 /**
  * Returns the servers that a leader replicates to: the voters, the servers whose removal is not committed yet, and the
@@ -57,6 +57,6 @@ export function broadcastAppendEntries(step: RaftServerHandlerContext, cause: Ra
 
 export function sendLeaderHeartbeats(step: RaftServerHandlerContext): void {
   for (const name of followersOf(step)) sendEntries(step, name, true)
-  resetRaftServerTimer(step)
+  resetElectionOrHeartbeatTimer(step)
   step.ctx.note?.({ kind: 'heartbeatsSent' })
 }

@@ -6,7 +6,11 @@ import { onAppendEntriesOrSnapshot } from './follower.ts'
 import { onAppendEntriesReply, onRaftClientRequest } from './leader.ts'
 import { replicateToFollower, sendLeaderHeartbeats } from './replication.ts'
 import { takeRaftSnapshot } from './stateMachine.ts'
-import { cancelLeaderAliveTimer, fieldsResetOnBecomingFollower, resetRaftServerTimer } from './termsAndTimers.ts'
+import {
+  cancelLeaderAliveTimer,
+  fieldsResetOnBecomingFollower,
+  resetElectionOrHeartbeatTimer,
+} from './termsAndTimers.ts'
 
 /**
  * A Raft server (Ongaro and Ousterhout 2014). Section numbers in the Raft code refer to the extended version of the
@@ -82,7 +86,7 @@ function onCommand(step: RaftServerHandlerContext, command: RaftCommand): void {
     default:
       if (command.do !== 'start') s.isHeld = command.do === 'hold'
       cancelLeaderAliveTimer(step)
-      resetRaftServerTimer(step)
+      resetElectionOrHeartbeatTimer(step)
       ctx.note?.({ kind: 'timerSwitched', isHeld: s.isHeld, isLeader: s.role === 'leader' })
   }
 }
@@ -100,5 +104,5 @@ function onRecover(step: RaftServerHandlerContext): void {
     ctx.note?.({ kind: 'restarted', currentTerm: s.currentTerm, votedFor: readsVote ? s.votedFor : undefined })
   }
   Object.assign(s, { timer: null, loyalty: null, isPaused: false })
-  resetRaftServerTimer(step)
+  resetElectionOrHeartbeatTimer(step)
 }

@@ -3,7 +3,7 @@ import type { RaftServerHandlerContext, RaftTermChange } from '../facts.ts'
 import type { RaftMessage, RaftServerState } from '../state.ts'
 
 /** Restarts a server's timer: the next heartbeat for a leader, and otherwise a randomized election timeout. */
-export function resetRaftServerTimer({
+export function resetElectionOrHeartbeatTimer({
   s,
   ctx,
   settings: { timeout_ms, spread_ms, heartbeat_ms = timeout_ms / 2 },
@@ -45,7 +45,7 @@ export function becomeFollower(step: RaftServerHandlerContext): void {
   const wasLeader = step.s.role === 'leader'
   Object.assign(step.s, fieldsResetOnBecomingFollower())
   if (!wasLeader) return
-  resetRaftServerTimer(step)
+  resetElectionOrHeartbeatTimer(step)
   step.ctx.note?.({ kind: 'steppedDown' })
 }
 
@@ -73,7 +73,7 @@ export function followLeader(step: RaftServerHandlerContext, leaderId: string): 
   const { s, ctx, settings } = step
   if (s.role !== 'follower') becomeFollower(step)
   s.leaderId = leaderId
-  resetRaftServerTimer(step)
+  resetElectionOrHeartbeatTimer(step)
   if (!settings.preVote || s.isHeld) return
   cancelLeaderAliveTimer(step)
   s.loyalty = ctx.setTimer({ kind: 'loyalty' }, millisecondsToMicroseconds(settings.timeout_ms), 'background')

@@ -8,11 +8,11 @@ import {
   type ExecutorAsKnownToDriver,
   type ExecutorProcessId,
   findCachedInputOfTask,
-  type LaunchedTask,
   rddBlockId,
   type SparkDriverState,
   type SparkStage,
   type SparkTask,
+  type SparkTaskWithStatus,
   shuffleFileId,
   type TaskOutcome,
 } from '../state.ts'
@@ -162,7 +162,7 @@ export function handleExecutorLost(
 function handleTaskFailure(
   state: SparkDriverState,
   task: SparkTask,
-  status: LaunchedTask['status'],
+  status: SparkTaskWithStatus['status'],
   ctx: SparkHandlerContext,
 ): void {
   endTask(state, task, status, ctx)
@@ -195,7 +195,7 @@ export function failSparkProgram(
 function endTask(
   state: SparkDriverState,
   task: SparkTask,
-  status: LaunchedTask['status'],
+  status: SparkTaskWithStatus['status'],
   ctx?: SparkHandlerContext,
 ): void {
   Object.assign(state.executors[task.executor] as ExecutorAsKnownToDriver, { task: null, timeouts: 0 })

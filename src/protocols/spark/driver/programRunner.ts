@@ -2,13 +2,13 @@ import { millisecondsToMicroseconds } from '../../../engine/kernel/time.ts'
 import type { SparkHandlerContext } from '../messages.ts'
 import { choosePartitionsForNextJob } from '../program/actions.ts'
 import { runSparkProgram } from '../program/programSandbox.ts'
-import { cacheKeyOfSparkRecords, computeWithSparkCache, getLineageAndNextAction } from '../program/resultCache.ts'
+import { getLineageAndNextAction, memoizeSparkComputation, memoKeyOfSparkRecords } from '../program/resultCache.ts'
 import type { Rdd, RddAction } from '../program/types.ts'
 import { SPARK_SIMULATION_WORK_COSTS, subtractFromSparkWorkBudget } from '../program/workBudget.ts'
-import { type SparkSettings, sparkRunBudgetOf } from '../settings.ts'
+import { type SparkSettings, workBudgetForSparkHandler } from '../settings.ts'
 import { addSparkWarnings, type SparkDriverState, type SparkStage, type SparkTask } from '../state.ts'
 import { findRunnableStages, runningSparkTasks, submitStages } from './dagScheduler.ts'
-import { countNeededStages, createJobStages, stagesOfSparkJob } from './stages.ts'
+import { countStagesLeftToRun, createJobStages, stagesOfSparkJob } from './stages.ts'
 
 /** The time between two steps of the program. It only keeps the steps apart on the timeline. */
 const PROGRAM_STEP_us = millisecondsToMicroseconds(100)
@@ -31,7 +31,7 @@ function nextJobPartitions(state: SparkDriverState): number[] {
 export function resumeSparkProgram(state: SparkDriverState, settings: SparkSettings, ctx: SparkHandlerContext): void {
   const { replayWork, action, warnings } = pausedProgramOf(state)
   addSparkWarnings(state, warnings)
-  subtractFromSparkWorkBudget(sparkRunBudgetOf(settings, ctx), replayWork, action?.line)
+  subtractFromSparkWorkBudget(workBudgetForSparkHandler(settings, ctx), replayWork, action?.line)
   scheduleNextStep(state, ctx)
 }
 
@@ -63,10 +63,10 @@ export function stepSparkProgram(state: SparkDriverState, settings: SparkSetting
   if (partitions.length === 0) return finishAction(state, settings, ctx)
   const job = createJobStages(state, pausedProgramOf(state).action as RddAction, partitions)
   const stageWork = SPARK_SIMULATION_WORK_COSTS.perStage * stagesOfSparkJob(state, job).length
-  subtractFromSparkWorkBudget(sparkRunBudgetOf(settings, ctx), stageWork, job.action.line)
+  subtractFromSparkWorkBudget(workBudgetForSparkHandler(settings, ctx), stageWork, job.action.line)
   state.jobs.push(job)
   state.activeJob = job
-  ctx.note?.({ kind: 'jobStarted', job, neededStages: countNeededStages(state, job) })
+  ctx.note?.({ kind: 'jobStarted', job, neededStages: countStagesLeftToRun(state, job) })
   submitStages(state, [job.finalStage], settings, ctx)
 }
 
@@ -102,11 +102,11 @@ export function continueSparkJob(
 function finishAction(state: SparkDriverState, settings: SparkSettings, ctx: SparkHandlerContext): void {
   const { program, results } = state
   const action = pausedProgramOf(state).action as RddAction
-  const budget = sparkRunBudgetOf(settings, ctx)
+  const budget = workBudgetForSparkHandler(settings, ctx)
   // Integer keys are listed in ascending order, so the order in which the tasks finished does not matter.
   const taskResults = Object.values(state.taskResults)
-  const key = ['merge', results.map(cacheKeyOfSparkRecords), taskResults.map(cacheKeyOfSparkRecords)]
-  const { outputs, warnings } = computeWithSparkCache(program, key, budget, () => {
+  const key = ['merge', results.map(memoKeyOfSparkRecords), taskResults.map(memoKeyOfSparkRecords)]
+  const { outputs, warnings } = memoizeSparkComputation(program, key, budget, () => {
     const paused = runSparkProgram(program, results, budget)
     return { outputs: [paused.mergeTaskResults(taskResults)] as const, warnings: paused.warnings }
   })

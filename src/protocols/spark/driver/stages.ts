@@ -1,10 +1,10 @@
-import { integersBetween } from '../../../engine/text/collections.ts'
+import { inclusiveIntegerRange } from '../../../engine/text/collections.ts'
 import type { Rdd, RddAction, RddDependency } from '../program/types.ts'
 import { rddBlockId, type SparkDriverState, type SparkJob, type SparkStage, shuffleFileId } from '../state.ts'
 
 type ShuffleDependency = Extract<RddDependency, { kind: 'shuffle' }>
 
-const partitionsOf = (rdd: Rdd): readonly number[] => integersBetween(0, rdd.partitions - 1)
+const partitionsOf = (rdd: Rdd): readonly number[] => inclusiveIntegerRange(0, rdd.partitions - 1)
 
 /** Follows narrow dependencies from an RDD to the nearest shuffles. The search skips RDDs for which `stopsAt` is true. */
 function getShuffleDependencies(rdds: readonly Rdd[], last: number, stopsAt?: (rdd: Rdd) => boolean) {
@@ -73,7 +73,7 @@ export function getMissingParentStages(state: SparkDriverState, stage: SparkStag
 }
 
 /** Counts the final stage and the stages whose missing output it needs, directly or indirectly. */
-export function countNeededStages(state: SparkDriverState, { finalStage }: SparkJob): number {
+export function countStagesLeftToRun(state: SparkDriverState, { finalStage }: SparkJob): number {
   // A set also visits the items that are added during the loop.
   const needed = new Set([state.stages[finalStage] as SparkStage])
   for (const stage of needed) for (const parent of getMissingParentStages(state, stage)) needed.add(parent)

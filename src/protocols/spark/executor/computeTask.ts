@@ -1,25 +1,25 @@
 import type { SandboxWorkBudget } from '../../../sandbox/failures.ts'
 import { PARTITION_FILE_OVERHEAD_BYTES } from '../../hadoopSizes.ts'
 import { runSparkProgram } from '../program/programSandbox.ts'
-import { cacheKeyOfSparkRecords, computeWithSparkCache } from '../program/resultCache.ts'
+import { memoizeSparkComputation, memoKeyOfSparkRecords } from '../program/resultCache.ts'
 import type { Rdd, SparkProgram, SparkRecords } from '../program/types.ts'
 import { SPARK_SIMULATION_WORK_COSTS, subtractFromSparkWorkBudget } from '../program/workBudget.ts'
 import {
-  type RecordSample,
   type RunningSparkTask,
   rddBlockId,
   type SparkExecutorState,
+  type SparkRecordsSummary,
   type SparkTask,
   shuffleFileId,
   type TaskReport,
 } from '../state.ts'
-import { sizeOfSparkRecords } from './recordBytes.ts'
+import { sparkRecordsSizeInBytes } from './recordBytes.ts'
 
 const MAX_SAMPLE_RECORDS = 20
 
-const sampleOf = (records: SparkRecords): RecordSample => ({
+const sampleOf = (records: SparkRecords): SparkRecordsSummary => ({
   count: records.length,
-  bytes: sizeOfSparkRecords(records),
+  bytes: sparkRecordsSizeInBytes(records),
   sample: records.slice(0, MAX_SAMPLE_RECORDS),
 })
 
@@ -33,11 +33,11 @@ export function computeSparkTask(
   const { results, rdd, partition, shuffle, computes, inputs } = task
   // The cache key omits the executors and the attempt number, because these do not affect the task's records.
   const key = [
-    ['task', results.map(cacheKeyOfSparkRecords), rdd, partition, shuffle],
+    ['task', results.map(memoKeyOfSparkRecords), rdd, partition, shuffle],
     computes.map((item) => [item.rdd, item.partition, item.isCached]),
-    inputs.map(({ id, block }, i) => [id, block, cacheKeyOfSparkRecords(fetched[i] as SparkRecords)]),
+    inputs.map(({ id, block }, i) => [id, block, memoKeyOfSparkRecords(fetched[i] as SparkRecords)]),
   ]
-  const { outputs, warnings, ...sizes } = computeWithSparkCache(program, key, runBudget, () =>
+  const { outputs, warnings, ...sizes } = memoizeSparkComputation(program, key, runBudget, () =>
     computeOutputs(task, fetched, program, runBudget),
   )
   const cached = computes.filter(({ isCached }) => isCached)
@@ -73,7 +73,7 @@ function computeOutputs(
     if (block === null) partitions.set(id, records)
     else {
       shuffleBlocks.set(`${id}_${block}`, records)
-      bytesShuffled += PARTITION_FILE_OVERHEAD_BYTES + sizeOfSparkRecords(records)
+      bytesShuffled += PARTITION_FILE_OVERHEAD_BYTES + sparkRecordsSizeInBytes(records)
     }
   })
 

@@ -15,7 +15,7 @@ function sizeOfValue(value: SparkRecord): number {
  * Returns the bytes that records would take in a file. A pair is stored as its key and its value, each with a length
  * field.
  */
-export function sizeOfSparkRecords(records: SparkRecords): number {
+export function sparkRecordsSizeInBytes(records: SparkRecords): number {
   let bytes = 0
   for (const record of records) {
     const fields: SparkRecords = Array.isArray(record) && record.length === 2 ? record : [record]

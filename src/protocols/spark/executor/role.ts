@@ -3,10 +3,10 @@ import type { FetchFailureCause } from '../facts.ts'
 import type { SparkHandlerContext, SparkRole } from '../messages.ts'
 import { getLineageAndNextAction } from '../program/resultCache.ts'
 import type { SparkProgram, SparkRecords } from '../program/types.ts'
-import { type SparkSettings, sparkRunBudgetOf, sparkTaskDuration } from '../settings.ts'
+import { type SparkSettings, sparkTaskDuration, workBudgetForSparkHandler } from '../settings.ts'
 import {
   type RunningSparkTask,
-  SPARK_DRIVER,
+  SPARK_DRIVER_ADDRESS,
   type SparkExecutorState,
   type SparkTask,
   type TaskInput,
@@ -35,7 +35,7 @@ export function createSparkExecutorRole(program: SparkProgram, settings: SparkSe
     }
     if (task.sequence < state.sequence) return ctx.note?.({ kind: 'executorIgnoredMessage' })
     if (task.sequence === state.sequence) {
-      ctx.send(SPARK_DRIVER, state.outcome ?? { kind: 'stillRunning', task })
+      ctx.send(SPARK_DRIVER_ADDRESS, state.outcome ?? { kind: 'stillRunning', task })
       return ctx.note?.({ kind: 'duplicateTaskAnswered', task, isRunning: state.outcome === null })
     }
     if (task.application !== state.application)
@@ -90,7 +90,7 @@ export function createSparkExecutorRole(program: SparkProgram, settings: SparkSe
     onTimer(state, timer, ctx) {
       const running = state.running as RunningSparkTask
       if (timer.kind === 'taskComputed') {
-        const report = computeSparkTask(state, running, program, sparkRunBudgetOf(settings, ctx))
+        const report = computeSparkTask(state, running, program, workBudgetForSparkHandler(settings, ctx))
         state.history[report.task.id] = report
         ctx.note?.({ kind: 'taskComputed', report, lineage: lineageOf(report.task) })
         return reportOutcome(state, { kind: 'taskFinished', report }, ctx)
@@ -151,7 +151,7 @@ function restart(state: SparkExecutorState): void {
 }
 
 function register({ incarnation }: SparkExecutorState, ctx: SparkHandlerContext): void {
-  ctx.send(SPARK_DRIVER, { kind: 'registerExecutor', incarnation })
+  ctx.send(SPARK_DRIVER_ADDRESS, { kind: 'registerExecutor', incarnation })
 }
 
 function reportFetchFailure(
@@ -168,7 +168,7 @@ function reportFetchFailure(
 
 function reportOutcome(state: SparkExecutorState, outcome: TaskOutcome, ctx: SparkHandlerContext): void {
   Object.assign(state, { running: null, outcome: Object.freeze(outcome) })
-  ctx.send(SPARK_DRIVER, outcome)
+  ctx.send(SPARK_DRIVER_ADDRESS, outcome)
 }
 
 function cancelTimers(ctx: SparkHandlerContext): void {

@@ -28,7 +28,7 @@ export function choosePartitionsForNextJob(
   return next(Math.min(estimate, scanned * TAKE_SCALE_UP_FACTOR))
 }
 
-export function applyActionToPartition(
+export function applyRddActionToPartition(
   action: RddAction,
   records: SparkRecords,
   run: SparkFunctionRunner,
@@ -38,7 +38,7 @@ export function applyActionToPartition(
   return records.slice(0, action.count)
 }
 
-export function mergeActionResults(
+export function mergeTaskResultsOfRddAction(
   action: RddAction,
   taskResults: readonly SparkRecords[],
   run: SparkFunctionRunner,
@@ -47,5 +47,5 @@ export function mergeActionResults(
   if (action.operation === 'count') return sumOverItems(records, Number)
   if (action.operation !== 'reduce') return records.slice(0, action.count)
   if (records.length === 0) throw new UserCodeError('reduce needs at least one record, but the RDD is empty.', action)
-  return applyActionToPartition(action, records, run)[0] as SparkRecord
+  return applyRddActionToPartition(action, records, run)[0] as SparkRecord
 }

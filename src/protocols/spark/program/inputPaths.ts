@@ -1,6 +1,6 @@
 import { UserCodeError } from '../../../engine/scenario/userCodeError.ts'
 import { withoutUndefinedFields } from '../../collections.ts'
-import { DEFAULT_INPUT_NAME } from '../../textInput.ts'
+import { DEFAULT_INPUT_FILE_NAME } from '../../textInput.ts'
 import { subtractFromMainThreadWorkBudget } from './workBudget.ts'
 
 export interface MatchedInputFiles {
@@ -34,7 +34,7 @@ export function matchInputFiles(path: string, names: readonly string[], line: nu
     if (found.length > 0) continue
     if (names.length > 1 || part !== path)
       throw fail(`No input file matches the path "${part}". The input files are: ${names.join(', ')}.`)
-    if (names[0] === DEFAULT_INPUT_NAME) return { files: [0] }
+    if (names[0] === DEFAULT_INPUT_FILE_NAME) return { files: [0] }
     return {
       files: [0],
       warning: `No input file matches the path "${path}", so textFile reads the only file, ${names[0]}.`,

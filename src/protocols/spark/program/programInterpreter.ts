@@ -2,7 +2,7 @@ import { UserCodeError } from '../../../engine/scenario/userCodeError.ts'
 import { findSpellingCorrections, formatSuggestions } from '../../../engine/text/similarNames.ts'
 import type { SandboxErrorFactory } from '../../../sandbox/failures.ts'
 import {
-  findPositionInStack,
+  findLineAndColumnInStackTrace,
   parseSandboxReply,
   runWithinSandboxLimits,
   type SandboxFailure,
@@ -20,10 +20,10 @@ import { explainErrorCausedByPasting } from '../../../sandbox/pastedCode.ts'
 import { SPARK_PROGRAM_LIMITS } from './limits.ts'
 import type { CapturedRddTransformationCall } from './lineage.ts'
 import { SPARK_PROGRAM_FILE_NAME, SPARK_SETUP_SCRIPT } from './setupScript.ts'
-import { checkSparkSource, type InstrumentedSparkProgram } from './source/checkedSource.ts'
+import { type InstrumentedSparkProgram, lintAndInstrumentSparkSource } from './source/checkedSource.ts'
 import { adviseOnProgramError } from './source/errorAdvice.ts'
 import type { Rdd, RddAction, SparkRecords, SparkWarning } from './types.ts'
-import { remainingMainThreadWork, subtractFromMainThreadWorkBudget } from './workBudget.ts'
+import { remainingMainThreadWorkBudget, subtractFromMainThreadWorkBudget } from './workBudget.ts'
 
 /**
  * Extra units of work that are added to the limit. The interpreter checks for an interrupt only occasionally, so after
@@ -48,7 +48,7 @@ export interface PausedSparkProgram {
 }
 
 /** 'test' returns 1 or 0 for each item. 'fold' takes lists, and reduces each list to one value. */
-export type UserFunctionApplicationMode = 'map' | 'flatMap' | 'test' | 'fold' | 'partition'
+export type SparkUserFunctionCallMode = 'map' | 'flatMap' | 'test' | 'fold' | 'partition'
 
 /** An object as the sandbox returns it, with a stack trace in place of its line and column. */
 type WithStack<T> = Omit<T, 'line' | 'column' | 'name'> & { readonly stack: string }
@@ -74,7 +74,7 @@ export class SparkInterpreter {
     // line of an infinite loop, whereas running out of fuel reports only the line of the latest function call.
     const isNearLimit = () =>
       this.#isInDriverCode &&
-      remainingMainThreadWork() === Number.POSITIVE_INFINITY &&
+      remainingMainThreadWorkBudget() === Number.POSITIVE_INFINITY &&
       interpreter.fuel() < INTERRUPT_RESERVE
     context.runtime.setInterruptHandler(() => this.#isPausing || isNearLimit())
     const requestInterrupt = context.newFunction('requestInterrupt', () => {
@@ -95,7 +95,7 @@ export class SparkInterpreter {
   runToNextAction(source: string, resultsJson: string): PausedSparkProgram {
     const { context } = this.#interpreter
     subtractFromMainThreadWorkBudget(QUICK_WORK.perReplay)
-    if (this.#checked?.source !== source) this.#checked = { ...checkSparkSource(source), source }
+    if (this.#checked?.source !== source) this.#checked = { ...lintAndInstrumentSparkSource(source), source }
     const { code, variableNames, nextLoopLine, toSourceColumn, warnings } = this.#checked
     const toError: SandboxErrorFactory = (failure) => {
       const error = toSparkCodeError(failure, source)
@@ -127,7 +127,7 @@ export class SparkInterpreter {
       warnings: WithStack<SparkWarning>[]
     }
     const calls = description.calls.map(({ stack, ...call }) => {
-      const { line = 1, column: checkedColumn = 1 } = findPositionInStack(stack, SPARK_PROGRAM_FILE_NAME)
+      const { line = 1, column: checkedColumn = 1 } = findLineAndColumnInStackTrace(stack, SPARK_PROGRAM_FILE_NAME)
       const column = toSourceColumn(line, checkedColumn)
       return { ...call, line, column, name: variableNames.get(`${line}:${column}`) ?? null }
     })
@@ -145,7 +145,7 @@ export class SparkInterpreter {
   apply(
     { snapshot, source }: PausedSparkProgram,
     owner: Rdd | RddAction,
-    mode: UserFunctionApplicationMode,
+    mode: SparkUserFunctionCallMode,
     items: SparkRecords,
   ): { output: SparkRecords; warnings: SparkWarning[]; work: number } {
     subtractFromMainThreadWorkBudget(QUICK_WORK.perCall)
@@ -166,11 +166,11 @@ export class SparkInterpreter {
   }
 
   /**
-   * Runs `work` within the budget. Inside `runWithinMainThreadLimit`, a smaller limit applies. Exceeding that limit is
+   * Runs `work` within the budget. Inside `runWithinMainThreadWorkBudget`, a smaller limit applies. Exceeding that limit is
    * not an error in the program: it only makes a Web Worker run the program with the full budget.
    */
   #runWithinLimits(budget: SandboxWorkBudget, toError: SandboxErrorFactory, work: () => string): string {
-    const allowed = remainingMainThreadWork()
+    const allowed = remainingMainThreadWorkBudget()
     if (allowed >= budget.remaining) return runWithinSandboxLimits(this.#interpreter, budget, toError, work)
     const quick = { remaining: allowed }
     const giveUp: SandboxErrorFactory = (failure) => {
@@ -190,7 +190,7 @@ interface SparkFailure extends SandboxFailure {
 }
 
 function withLine<T extends { readonly stack: string }>({ stack, ...rest }: T, fallbackLine: number) {
-  return { ...rest, line: findPositionInStack(stack, SPARK_PROGRAM_FILE_NAME).line ?? fallbackLine }
+  return { ...rest, line: findLineAndColumnInStackTrace(stack, SPARK_PROGRAM_FILE_NAME).line ?? fallbackLine }
 }
 
 function toSparkCodeError(

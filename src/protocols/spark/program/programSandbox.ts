@@ -4,14 +4,14 @@ import { UserCodeError } from '../../../engine/scenario/userCodeError.ts'
 import type { SandboxWorkBudget } from '../../../sandbox/failures.ts'
 import { catchUserCodeError } from '../../../sandbox/failures.ts'
 import { createLazyInterpreter } from '../../../sandbox/lazyInterpreter.ts'
-import { applyActionToPartition, choosePartitionsForNextJob, mergeActionResults } from './actions.ts'
+import { applyRddActionToPartition, choosePartitionsForNextJob, mergeTaskResultsOfRddAction } from './actions.ts'
 import { SPARK_PROGRAM_LIMITS } from './limits.ts'
 import { buildLineage } from './lineage.ts'
 import type { PausedSparkProgram } from './programInterpreter.ts'
 import {
-  checkRecordLimits,
   type SparkFunctionRunner,
   splitIntoShuffleBuckets,
+  throwIfPartitionOrResultTooLarge,
   transformRecords,
 } from './transformations.ts'
 import type { Rdd, RddAction, SparkProgram, SparkProgramState, SparkRecords } from './types.ts'
@@ -66,7 +66,7 @@ export function runSparkProgram(
     }
   const checkSize = <T>(owner: Rdd | RddAction, value: T): T => {
     const characters = JSON.stringify(value).length
-    checkRecordLimits(owner, Array.isArray(value) ? value.length : 1, characters)
+    throwIfPartitionOrResultTooLarge(owner, Array.isArray(value) ? value.length : 1, characters)
     subtractFromMainThreadWorkBudget(HOST_WORK.perCharacter * characters)
     charge(owner, HOST_WORK.perPartition + HOST_WORK.perCharacter * characters)
     return value
@@ -92,8 +92,9 @@ export function runSparkProgram(
     },
     nextJobPartitions: (taskResults) =>
       choosePartitionsForNextJob(pending, (rdds[pending.rdd] as Rdd).partitions, taskResults),
-    computeTaskResult: (records) => applyActionToPartition(pending, records, runnerOf(pending)),
-    mergeTaskResults: (taskResults) => checkSize(pending, mergeActionResults(pending, taskResults, runnerOf(pending))),
+    computeTaskResult: (records) => applyRddActionToPartition(pending, records, runnerOf(pending)),
+    mergeTaskResults: (taskResults) =>
+      checkSize(pending, mergeTaskResultsOfRddAction(pending, taskResults, runnerOf(pending))),
   }
 }
 

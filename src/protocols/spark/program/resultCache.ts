@@ -17,17 +17,17 @@ interface CachedValue {
   readonly outputs?: readonly SparkRecord[]
 }
 
-export type SparkCacheEntry = { readonly key: string } & (
+export type SparkMemoEntry = { readonly key: string } & (
   | { readonly value: CachedValue; readonly work: number }
   | { readonly error: Pick<UserCodeError, 'reason' | 'line' | 'column'> }
 )
 
 interface ProgramCache {
   readonly program: SparkProgram
-  readonly entries: Map<string, SparkCacheEntry>
+  readonly entries: Map<string, SparkMemoEntry>
   /** The keys of the runs for which the cache already holds every result. */
   readonly completeRuns: Set<string>
-  onEntry?: ((entry: SparkCacheEntry) => void) | undefined
+  onEntry?: ((entry: SparkMemoEntry) => void) | undefined
 }
 
 const MAX_RECENT_PROGRAMS = 3
@@ -40,7 +40,7 @@ const origins = new WeakMap<object, string>()
 
 const hashText = (text: string): string => bytesToHex(sha1(utf8ToBytes(text)))
 
-export function sparkCacheOf(program: SparkProgram): ProgramCache {
+export function memoTableOfSparkProgram(program: SparkProgram): ProgramCache {
   let cache = cachesByProgram.get(program) ?? recentCaches.find((other) => isSameSparkProgram(other.program, program))
   if (cache === undefined) {
     cache = { program, entries: new Map(), completeRuns: new Set() }
@@ -50,8 +50,8 @@ export function sparkCacheOf(program: SparkProgram): ProgramCache {
   return cache
 }
 
-export function storeSparkCacheEntry(program: SparkProgram, entry: SparkCacheEntry): void {
-  const { entries, onEntry } = sparkCacheOf(program)
+export function storeSparkMemoEntry(program: SparkProgram, entry: SparkMemoEntry): void {
+  const { entries, onEntry } = memoTableOfSparkProgram(program)
   entries.set(entry.key, entry)
   for (const [i, output] of ('value' in entry ? (entry.value.outputs ?? []) : []).entries())
     if (typeof output === 'object' && output !== null) origins.set(Object.freeze(output), `${entry.key}/${i}`)
@@ -59,20 +59,20 @@ export function storeSparkCacheEntry(program: SparkProgram, entry: SparkCacheEnt
 }
 
 /** Returns a string that stands for these records in a cache key. Equal strings mean equal records. */
-export const cacheKeyOfSparkRecords = (records: SparkRecord): string =>
+export const memoKeyOfSparkRecords = (records: SparkRecord): string =>
   origins.get(records as object) ?? JSON.stringify(records)
 
 /**
  * Returns the cached result of `compute`, which must depend only on `inputs`. A cache hit subtracts as much from
  * `budget` as the computation did, so the cache does not change where a run hits its limit.
  */
-export function computeWithSparkCache<T extends object>(
+export function memoizeSparkComputation<T extends object>(
   program: SparkProgram,
   inputs: readonly unknown[],
   budget: SandboxWorkBudget | undefined,
   compute: () => T & CachedValue,
 ): T {
-  const { entries } = sparkCacheOf(program)
+  const { entries } = memoTableOfSparkProgram(program)
   const key = hashText(JSON.stringify(inputs))
   const remaining = budget?.remaining ?? Number.MAX_SAFE_INTEGER
   // The cache key of an error includes the remaining budget, because the budget decides whether and where the code
@@ -86,12 +86,12 @@ export function computeWithSparkCache<T extends object>(
   }
   try {
     const value = compute()
-    storeSparkCacheEntry(program, { key, value, work: remaining - (budget?.remaining ?? remaining) })
+    storeSparkMemoEntry(program, { key, value, work: remaining - (budget?.remaining ?? remaining) })
     return value
   } catch (error) {
     if (error instanceof UserCodeError) {
       const { reason, line, column } = error
-      storeSparkCacheEntry(program, { key: errorKey, error: { reason, line, column } })
+      storeSparkMemoEntry(program, { key: errorKey, error: { reason, line, column } })
     }
     throw error
   }
@@ -102,7 +102,7 @@ export function getLineageAndNextAction(
   program: SparkProgram,
   results: SparkRecords,
 ): Pick<SparkProgramState, 'rdds' | 'action' | 'replayWork' | 'warnings'> {
-  return computeWithSparkCache(program, ['pause', results.map(cacheKeyOfSparkRecords)], undefined, () => {
+  return memoizeSparkComputation(program, ['pause', results.map(memoKeyOfSparkRecords)], undefined, () => {
     const { rdds, action, replayWork, warnings } = runSparkProgram(program, results)
     return { rdds, action, replayWork, warnings }
   })

@@ -1,5 +1,5 @@
-import { SANDBOX_FAILURE_SCRIPT, SANDBOX_FREEZE_SCRIPT } from '../../../sandbox/guardScripts.ts'
-import { SANDBOX_JSON_SCRIPT } from '../../../sandbox/jsonScript.ts'
+import { SANDBOX_ERROR_HELPERS_SOURCE, SANDBOX_LOCKDOWN_HELPERS_SOURCE } from '../../../sandbox/guardScripts.ts'
+import { SANDBOX_JSON_HELPERS_SOURCE } from '../../../sandbox/jsonScript.ts'
 import { SPARK_PROGRAM_LIMITS } from './limits.ts'
 import { ADVICE_ON_PRINT_CALLS } from './source/errorAdvice.ts'
 import { TYPE_COERCION_WARNINGS_SCRIPT } from './source/valueChecksScript.ts'
@@ -236,7 +236,7 @@ let warnings = new Map()
 const warn = (code, text) => warnings.has(code) || warnings.set(code, { code, text, stack: new Error().stack.slice(0, 500) })
 // The undefined value often causes an error later, and a call that fails returns no warnings.
 const warnOfUndefined = (code, text) => warn(code, (causeOfUndefined = text))
-${SANDBOX_FAILURE_SCRIPT}${SANDBOX_FREEZE_SCRIPT}${SANDBOX_JSON_SCRIPT}${TASK_SCRIPT}${DRIVER_SCRIPT}${TYPE_COERCION_WARNINGS_SCRIPT}
+${SANDBOX_ERROR_HELPERS_SOURCE}${SANDBOX_LOCKDOWN_HELPERS_SOURCE}${SANDBOX_JSON_HELPERS_SOURCE}${TASK_SCRIPT}${DRIVER_SCRIPT}${TYPE_COERCION_WARNINGS_SCRIPT}
 const REPEATABLE = 'A lost partition is recomputed, so the program must give the same records every time.'
 deny(Math, ['random'], REPEATABLE, 'Math.')
 deny(globalThis, ['Date', 'performance'], REPEATABLE)

@@ -3,11 +3,11 @@ import { toCanonicalJson } from '../../../engine/text/canonical.ts'
 import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
 import { SPARK_PROGRAM_LIMITS } from './limits.ts'
 import { hashPartitionOfKey } from './partitioner.ts'
-import type { UserFunctionApplicationMode } from './programInterpreter.ts'
+import type { SparkUserFunctionCallMode } from './programInterpreter.ts'
 import type { Rdd, RddAction, SparkRecord, SparkRecords } from './types.ts'
 
 /** Applies the function of one RDD or action to a list of items in the sandbox. */
-export type SparkFunctionRunner = (mode: UserFunctionApplicationMode, items: SparkRecords) => SparkRecords
+export type SparkFunctionRunner = (mode: SparkUserFunctionCallMode, items: SparkRecords) => SparkRecords
 
 type Pair = readonly [key: SparkRecord, value: SparkRecord]
 type Group = readonly [key: SparkRecord, values: SparkRecord[]]
@@ -73,7 +73,11 @@ export function splitIntoShuffleBuckets(
 }
 
 /** Throws if a partition or a result is too large. */
-export function checkRecordLimits({ operation, line }: Rdd | RddAction, records: number, characters: number): void {
+export function throwIfPartitionOrResultTooLarge(
+  { operation, line }: Rdd | RddAction,
+  records: number,
+  characters: number,
+): void {
   const { recordsPerPartition, charactersPerPartition } = SPARK_PROGRAM_LIMITS
   if (records <= recordsPerPartition && characters <= charactersPerPartition) return
   const limit =
@@ -136,7 +140,7 @@ function joinPairs(rdd: Rdd, left: SparkRecords, right: SparkRecords): Pair[] {
       const pair: Pair = [key, [value, other]]
       // The output of a join can be quadratic, so check the limits while it grows.
       characters += JSON.stringify(pair).length
-      checkRecordLimits(rdd, joined.push(pair), characters)
+      throwIfPartitionOrResultTooLarge(rdd, joined.push(pair), characters)
     }
   }
   return joined

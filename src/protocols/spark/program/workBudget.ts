@@ -32,13 +32,13 @@ export function subtractFromSparkWorkBudget(budget: SandboxWorkBudget, work: num
     )
 }
 
-/** Thrown to abort the task of `runWithinMainThreadLimit` when it has used too much work. */
+/** Thrown to abort the task of `runWithinMainThreadWorkBudget` when it has used too much work. */
 class QuickWorkExceeded extends Error {}
 
 let quickWork = Number.POSITIVE_INFINITY
 
-/** The work that is still allowed inside `runWithinMainThreadLimit`. Elsewhere it is infinite. */
-export const remainingMainThreadWork = (): number => quickWork
+/** The work that is still allowed inside `runWithinMainThreadWorkBudget`. Elsewhere it is infinite. */
+export const remainingMainThreadWorkBudget = (): number => quickWork
 
 export function subtractFromMainThreadWorkBudget(work: number): void {
   quickWork -= work
@@ -46,7 +46,7 @@ export function subtractFromMainThreadWorkBudget(work: number): void {
 }
 
 /** Runs `task`, but stops it and returns false before it would block the page noticeably. */
-export function runWithinMainThreadLimit(task: () => void): boolean {
+export function runWithinMainThreadWorkBudget(task: () => void): boolean {
   quickWork = MAX_WORK_UNITS_ON_MAIN_THREAD
   try {
     task()

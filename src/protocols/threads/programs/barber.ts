@@ -1,6 +1,6 @@
 import {
-  createAtomicAddAccess,
-  createConstantMemoryAccess,
+  createAtomicAddAccessGetter,
+  createMemoryAccessGetter,
   createSynchronizationCallLine,
   LOCK_MUTEX_LINE,
   numberedThreadNames,
@@ -41,19 +41,19 @@ export const sleepingBarberProgram: ThreadProgram = {
         lines: {
           look: hasBell && {
             text: 'while seated = 0',
-            access: createConstantMemoryAccess('read', 'seated'),
+            access: createMemoryAccessGetter('read', 'seated'),
             test: { holds: (_, { value }) => value === 0, otherwise: 'fetch' },
           },
           sleep: hasBell
-            ? { text: '  wait(bell)', access: createConstantMemoryAccess('wait', 'bell'), goto: 'look', isIdle: true }
-            : { text: 'down(guests)', access: createConstantMemoryAccess('down', 'guests'), isIdle: true },
+            ? { text: '  wait(bell)', access: createMemoryAccessGetter('wait', 'bell'), goto: 'look', isIdle: true }
+            : { text: 'down(guests)', access: createMemoryAccessGetter('down', 'guests'), isIdle: true },
           lock: !hasBell && LOCK_MUTEX_LINE,
-          fetch: { text: 'seated = seated − 1', access: createAtomicAddAccess('seated', -1) },
+          fetch: { text: 'seated = seated − 1', access: createAtomicAddAccessGetter('seated', -1) },
           unlock: !hasBell && UNLOCK_MUTEX_LINE,
           call: createSynchronizationCallLine('up', 'turn'),
           cut: {
             text: 'cut hair',
-            access: createAtomicAddAccess('cuts', 1),
+            access: createAtomicAddAccessGetter('cuts', 1),
             fact: (_, { value }) => ({ kind: 'hairCut', count: value }),
           },
         },
@@ -67,15 +67,15 @@ export const sleepingBarberProgram: ThreadProgram = {
           lock: !hasBell && LOCK_MUTEX_LINE,
           look: {
             text: `if seated ≥ ${CHAIRS}`,
-            access: createConstantMemoryAccess('read', 'seated'),
+            access: createMemoryAccessGetter('read', 'seated'),
             test: { holds: (_, { value }) => value >= CHAIRS, otherwise: 'sit' },
           },
           leave: hasBell
             ? { text: '  leave', fact: () => ({ kind: 'customerLeft' }), goto: 'end' }
-            : { text: '  unlock(m); leave', access: createConstantMemoryAccess('unlock', 'm'), goto: 'end' },
+            : { text: '  unlock(m); leave', access: createMemoryAccessGetter('unlock', 'm'), goto: 'end' },
           sit: {
             text: 'seated = seated + 1',
-            access: createAtomicAddAccess('seated', 1),
+            access: createAtomicAddAccessGetter('seated', 1),
             violation: (_, { value }) => value > CHAIRS && 'sharedChair',
           },
           ring: hasBell

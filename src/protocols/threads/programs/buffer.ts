@@ -1,5 +1,5 @@
 import {
-  createAtomicAddAccess,
+  createAtomicAddAccessGetter,
   createSynchronizationCallLine,
   LOCK_MUTEX_LINE,
   numberedThreadNames,
@@ -41,7 +41,7 @@ export const boundedBufferProgram: ThreadProgram = {
           ...entry('slots'),
           put: {
             text: 'add an item to buffer',
-            access: createAtomicAddAccess('buffer', 1),
+            access: createAtomicAddAccessGetter('buffer', 1),
             fact: (_, { value }) => ({ kind: 'bufferChanged', isAdded: true, count: value, capacity: SLOTS }),
             violation: (_, { value }) => value > SLOTS && 'bufferOverflow',
           },
@@ -58,7 +58,7 @@ export const boundedBufferProgram: ThreadProgram = {
           ...entry('items'),
           take: {
             text: 'take an item from buffer',
-            access: createAtomicAddAccess('buffer', -1),
+            access: createAtomicAddAccessGetter('buffer', -1),
             fact: (_, { value }) => ({ kind: 'bufferChanged', isAdded: false, count: value, capacity: SLOTS }),
             violation: (_, { value }) => value < 0 && 'bufferUnderflow',
           },

@@ -1,6 +1,6 @@
 import {
-  createAtomicAddAccess,
-  createConstantMemoryAccess,
+  createAtomicAddAccessGetter,
+  createMemoryAccessGetter,
   createSynchronizationCallLine,
   LOCK_MUTEX_LINE,
   numberedThreadNames,
@@ -34,7 +34,7 @@ export const conditionVariableProgram: ThreadProgram = {
       rounds: threads * rounds,
       lines: {
         lock: LOCK_MUTEX_LINE,
-        put: { text: 'items = items + 1', access: createAtomicAddAccess('items', 1) },
+        put: { text: 'items = items + 1', access: createAtomicAddAccessGetter('items', 1) },
         notify: createSynchronizationCallLine('notify', 'filled'),
         unlock: UNLOCK_MUTEX_LINE,
       },
@@ -48,17 +48,17 @@ export const conditionVariableProgram: ThreadProgram = {
         lock: LOCK_MUTEX_LINE,
         look: {
           text: `${variant} items ≤ 0`,
-          access: createConstantMemoryAccess('read', 'items'),
+          access: createMemoryAccessGetter('read', 'items'),
           test: { holds: (_, { value }) => value <= 0, otherwise: 'take' },
         },
         wait: {
           text: '  wait(filled, m)',
-          access: createConstantMemoryAccess('wait', 'filled'),
+          access: createMemoryAccessGetter('wait', 'filled'),
           goto: variant === 'while' ? 'look' : 'take',
         },
         take: {
           text: 'items = items − 1',
-          access: createAtomicAddAccess('items', -1),
+          access: createAtomicAddAccessGetter('items', -1),
           violation: (_, { value }) => value < 0 && 'missingItem',
         },
         unlock: UNLOCK_MUTEX_LINE,

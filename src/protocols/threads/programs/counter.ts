@@ -1,6 +1,6 @@
 import {
   alphabeticThreadNames,
-  createConstantMemoryAccess,
+  createMemoryAccessGetter,
   LOCK_MUTEX_LINE,
   type ThreadProgram,
   UNLOCK_MUTEX_LINE,
@@ -27,7 +27,7 @@ export const sharedCounterProgram: ThreadProgram = {
         lock: variant === 'lock' && LOCK_MUTEX_LINE,
         read: {
           text: 'r = counter',
-          access: createConstantMemoryAccess('read', 'counter'),
+          access: createMemoryAccessGetter('read', 'counter'),
           sets: (_, { value }) => ({ r: value }),
         },
         add: {

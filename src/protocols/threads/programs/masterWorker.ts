@@ -1,4 +1,4 @@
-import { numberedThreadNames, type ProgramLine, type ReceivedValue, type ThreadProgram } from '../program.ts'
+import { numberedThreadNames, type ProgramLine, type ThreadProgram, type ValueFromMemoryOrMessage } from '../program.ts'
 
 /**
  * Message passing: no memory is shared, but the order of messages still matters. Worker i computes the square of i + 1.
@@ -20,7 +20,8 @@ export const masterWorkerProgram: ThreadProgram = {
       send: () => ({ to, name: 'work', value: i + 1 }),
     })
     const receive = (i: number): ProgramLine => {
-      const slotOf = ({ from }: ReceivedValue) => (variant === 'arrival' ? i : workers.indexOf(from as string) + 1)
+      const slotOf = ({ from }: ValueFromMemoryOrMessage) =>
+        variant === 'arrival' ? i : workers.indexOf(from as string) + 1
       return {
         text: `r[${variant === 'arrival' ? i : 'sender'}] = receive()`,
         receives: true,

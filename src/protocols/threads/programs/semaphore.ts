@@ -1,7 +1,7 @@
 import {
   alphabeticThreadNames,
-  createAtomicAddAccess,
-  createConstantMemoryAccess,
+  createAtomicAddAccessGetter,
+  createMemoryAccessGetter,
   createSynchronizationCallLine,
   type ThreadProgram,
 } from '../program.ts'
@@ -33,24 +33,24 @@ export const semaphoreProgram: ThreadProgram = {
         lines: {
           look: isPlain && {
             text: 'if free ≤ 0: return',
-            access: createConstantMemoryAccess('read', 'free'),
+            access: createMemoryAccessGetter('read', 'free'),
             test: { holds: (_, { value }) => value <= 0, otherwise: 'take' },
             goto: 'end',
           },
-          take: isPlain && { text: 'free = free − 1', access: createAtomicAddAccess('free', -1) },
+          take: isPlain && { text: 'free = free − 1', access: createAtomicAddAccessGetter('free', -1) },
           down: !isPlain && createSynchronizationCallLine('down', 'free'),
           enter: {
             text: 'enter critical section',
-            access: createAtomicAddAccess('inside', 1),
+            access: createAtomicAddAccessGetter('inside', 1),
             fact: (_, { value }) => ({ kind: 'criticalSectionCrossed', isEntry: true, count: value }),
             violation: (_, { value }) => value > CAPACITY && 'tooManyInside',
           },
           leave: {
             text: 'leave critical section',
-            access: createAtomicAddAccess('inside', -1),
+            access: createAtomicAddAccessGetter('inside', -1),
             fact: (_, { value }) => ({ kind: 'criticalSectionCrossed', isEntry: false, count: value }),
           },
-          give: isPlain && { text: 'free = free + 1', access: createAtomicAddAccess('free', 1) },
+          give: isPlain && { text: 'free = free + 1', access: createAtomicAddAccessGetter('free', 1) },
           up: !isPlain && createSynchronizationCallLine('up', 'free'),
         },
       },

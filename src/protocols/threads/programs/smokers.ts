@@ -1,5 +1,5 @@
 import {
-  createConstantMemoryAccess,
+  createMemoryAccessGetter,
   createSynchronizationCallLine,
   LOCK_MUTEX_LINE,
   numberedThreadNames,
@@ -68,10 +68,10 @@ const BOTH: typeof ONE_BY_ONE = {
     lock: LOCK_MUTEX_LINE,
     look: {
       text: 'while table ≠ pair i',
-      access: createConstantMemoryAccess('read', 'table'),
+      access: createMemoryAccessGetter('read', 'table'),
       test: { holds: ({ i }, { value }) => value !== i, otherwise: 'take' },
     },
-    wait: { text: '  wait(laid, m)', access: createConstantMemoryAccess('wait', 'laid'), goto: 'look' },
+    wait: { text: '  wait(laid, m)', access: createMemoryAccessGetter('wait', 'laid'), goto: 'look' },
     take: {
       text: 'table = 0',
       access: () => ({ op: 'write', on: 'table', value: 0 }),

@@ -1,5 +1,5 @@
 import {
-  createConstantMemoryAccess,
+  createMemoryAccessGetter,
   LOCK_MUTEX_LINE,
   numberedThreadNames,
   type ThreadProgram,
@@ -32,7 +32,7 @@ export const workQueueProgram: ThreadProgram = {
         lock: variant === 'lock' && LOCK_MUTEX_LINE,
         read: {
           text: 'j = next',
-          access: createConstantMemoryAccess('read', 'next'),
+          access: createMemoryAccessGetter('read', 'next'),
           sets: (_, { value }) => ({ j: value }),
         },
         write: { text: 'next = j + 1', access: ({ locals: { j = 0 } }) => ({ op: 'write', on: 'next', value: j + 1 }) },

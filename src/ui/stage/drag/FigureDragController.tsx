@@ -1,6 +1,6 @@
 import { useEffect, useEffectEvent, useState } from 'react'
 import type { Address } from '../../../engine/kernel/role.ts'
-import { isSameData } from '../../../engine/record/difference.ts'
+import { areEqualAsJson } from '../../../engine/record/difference.ts'
 import type { MessageDrawingModel } from '../../../scene/graphics/messagePlacement.ts'
 import type { MessageTravelPath } from '../../../scene/graphics/travelPath.ts'
 import { getVisibleRun } from '../../../store/activeLayer.ts'
@@ -94,7 +94,7 @@ function ActiveDrag({ behavior, box }: { behavior: DragBehavior; box: HtmlElemen
   const [target, setTarget] = useState(behavior.start)
   const preview = behavior.preview(pull ? behavior.targetAt(pull) : target, pull?.to)
   const [refusal] = opened && preview.actions.length > 0 ? validateChallengeActions(opened, preview.actions) : []
-  const says = useStableValue(refusal ? [refusal.text] : preview.description, isSameData)
+  const says = useStableValue(refusal ? [refusal.text] : preview.description, areEqualAsJson)
   useEffect(() => {
     say(says)
     return () => say(undefined)

@@ -1,6 +1,6 @@
 import { least, range } from 'd3-array'
 import type { MessageId } from '../../../engine/kernel/instruction.ts'
-import { distance, type Point, pointAtDistanceBeforeEnd } from '../../../scene/graphics/geometry.ts'
+import { distance, type Point, pointBeforeEndOfLine } from '../../../scene/graphics/geometry.ts'
 import type { MessageDrawingModel } from '../../../scene/graphics/messagePlacement.ts'
 import { type MessageTravelPath, pointOnTravelPath } from '../../../scene/graphics/travelPath.ts'
 import type { DragGesture } from '../../../store/dragStore.ts'
@@ -8,9 +8,9 @@ import type { LoadedRun } from '../../../store/session/openRun.ts'
 import { DragPreviewLabel, DropTargetOutline } from './DragGhost.tsx'
 import type { DragBehavior } from './dragBehavior.ts'
 import {
+  createMessageDragPreview,
   listMessageDragDestinations,
   type MessageDragDestination,
-  previewEffectOfMessageDrag,
 } from './messageDropTargets.ts'
 
 type Drawn = MessageDrawingModel<MessageTravelPath>
@@ -70,7 +70,7 @@ export function createMessageDragBehavior(
           />
         </>
       )
-      return { ...previewEffectOfMessageDrag(opened, record, target), ghost }
+      return { ...createMessageDragPreview(opened, record, target), ghost }
     },
   }
 }
@@ -91,7 +91,7 @@ function findDropTarget(
   if (on !== undefined) return on
   if (distance(to, pointOnTravelPath(dragged.curve, 1)) <= 2 * SNAP_DISTANCE * zoom) return 'now'
   for (const back of range(0, Math.min(MAX_OVERSHOOT * zoom, length - SNAP_DISTANCE * zoom), SNAP_DISTANCE / 2)) {
-    const passed = findMessageAt(pointAtDistanceBeforeEnd(from, to, back))
+    const passed = findMessageAt(pointBeforeEndOfLine(from, to, back))
     if (passed !== undefined) return passed
   }
   const pathPoints = [from, ...range(PATH_SAMPLES + 1).map((i) => pointOnTravelPath(dragged.curve, i / PATH_SAMPLES))]

@@ -27,7 +27,7 @@ export function listMessageDragDestinations({ frame }: LoadedRun): MessageDragDe
   return ['now', ...inFlight.map(({ id }) => id), 'lost']
 }
 
-export function previewEffectOfMessageDrag(
+export function createMessageDragPreview(
   opened: LoadedRun,
   dragged: MessageRecord,
   target: MessageDragDestination,

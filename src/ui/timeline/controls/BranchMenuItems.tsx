@@ -1,5 +1,5 @@
 import { DropdownMenu } from 'radix-ui'
-import { type BranchTreeLine, layOutBranchTree } from '../../../scene/timeline/branchTreeLayout.ts'
+import { type BranchLineLayout, layOutBranchTree } from '../../../scene/timeline/branchTreeLayout.ts'
 import type { BranchId } from '../../../store/session/branchTree.ts'
 import type { LoadedRun } from '../../../store/session/openRun.ts'
 import menu from '../../menus/ContextMenu.module.css'
@@ -43,7 +43,7 @@ const CORNER_RADIUS = 10
 /** The length of the tree's vertical lines, in pixels. It exceeds the height of any row, and the row clips the rest. */
 const LINE_OVERFLOW = 200
 
-function TreeLines({ line: { id, from, forks, passing } }: { line: BranchTreeLine }) {
+function TreeLines({ line: { id, from, forks, passing } }: { line: BranchLineLayout }) {
   const down = (positions: readonly number[], top: number) =>
     positions.map((x) => `M${x * WIDTH} ${top}V${LINE_OVERFLOW}`).join('')
   const start =

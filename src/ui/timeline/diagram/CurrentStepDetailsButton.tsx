@@ -1,5 +1,5 @@
 import { type KeyboardEvent, useEffect, useState } from 'react'
-import { isSameData } from '../../../engine/record/difference.ts'
+import { areEqualAsJson } from '../../../engine/record/difference.ts'
 import type { DiagramHoverTarget } from '../../../scene/timeline/spaceTimeLayout.ts'
 import type { LoadedRun } from '../../../store/session/openRun.ts'
 import { useStableValue } from '../../hooks/useStableValue.ts'
@@ -25,7 +25,7 @@ export function CurrentStepDetailsButton({ opened, x, tipId, onTargetChange }: C
     ...(cursor > 0 ? [{ event: cursor }] : []),
     ...frame.inFlight.map(({ id }) => ({ message: id })),
   ]
-  const target = useStableValue(targets[Math.min(chosen, targets.length - 1)], isSameData)
+  const target = useStableValue(targets[Math.min(chosen, targets.length - 1)], areEqualAsJson)
   const cycle = (by: number) => setChosen((chosen + by + targets.length) % Math.max(1, targets.length))
   // Update the tooltip when the user steps with the page's shortcuts.
   useEffect(() => {

@@ -1,7 +1,7 @@
 import { type ReactNode, useId } from 'react'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import type { GanttBarShape } from '../../../scene/timeline/gantt.ts'
-import type { PlayheadPosition } from '../scrubber/playhead.ts'
+import type { PlayheadPositionOnAxis } from '../scrubber/playhead.ts'
 import styles from './GanttBars.module.css'
 import { PlayheadClipPath } from './PlayheadClipPath.tsx'
 
@@ -11,7 +11,7 @@ const FONT_SIZE = 13
 
 interface GanttBarsProps {
   bars: readonly GanttBarShape[]
-  playhead: PlayheadPosition
+  playhead: PlayheadPositionOnAxis
   /** Content that is drawn above the bars and below their labels. */
   children?: ReactNode
 }

@@ -1,9 +1,17 @@
 import { useRef } from 'react'
-import type { PlayheadPosition } from '../scrubber/playhead.ts'
+import type { PlayheadPositionOnAxis } from '../scrubber/playhead.ts'
 import { usePlayheadAnimation } from '../scrubber/playhead.ts'
 
 /** An SVG clip path that keeps only the part of the timeline to the left of the playhead. */
-export function PlayheadClipPath({ id, playhead, height }: { id: string; playhead: PlayheadPosition; height: number }) {
+export function PlayheadClipPath({
+  id,
+  playhead,
+  height,
+}: {
+  id: string
+  playhead: PlayheadPositionOnAxis
+  height: number
+}) {
   const rect = useRef<SVGRectElement>(null)
   usePlayheadAnimation(playhead, (x) => rect.current?.setAttribute('width', String(Math.max(0, x + 400))))
   return (

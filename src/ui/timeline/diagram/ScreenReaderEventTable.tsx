@@ -1,10 +1,10 @@
 import { memo } from 'react'
 import type { Recording } from '../../../engine/record/recording.ts'
-import type { MessageLabelerAndNarration } from '../../../narration/stepSentence.ts'
+import type { NarratableProtocol } from '../../../narration/stepSentence.ts'
 import { formatStepNumber } from '../../../scene/stepNumber.ts'
 import { describeStepEvent, formatSimulatedTime } from '../timelineText.ts'
 
-type DiagramTableProps = { recording: Recording; first: number; last: number; names: MessageLabelerAndNarration }
+type DiagramTableProps = { recording: Recording; first: number; last: number; names: NarratableProtocol }
 
 /** The space-time diagram as a table for screen readers, with a row for each step in the window. */
 export const ScreenReaderEventTable = memo(function ScreenReaderEventTable({

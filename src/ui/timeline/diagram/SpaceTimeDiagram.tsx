@@ -1,7 +1,7 @@
 import { memo, use, useId, useRef } from 'react'
 import type { MessageId } from '../../../engine/kernel/instruction.ts'
 import type { Address } from '../../../engine/kernel/role.ts'
-import { isSameData } from '../../../engine/record/difference.ts'
+import { areEqualAsJson } from '../../../engine/record/difference.ts'
 import { createCrossMarkSvgPath, ORIGIN_POINT } from '../../../scene/graphics/geometry.ts'
 import type { GanttBarShape } from '../../../scene/timeline/gantt.ts'
 import type { VisibleLanes } from '../../../scene/timeline/laneFolding.ts'
@@ -21,8 +21,8 @@ import { visibleMessages } from '../../../scene/visibleMessages.ts'
 import type { LoadedRun } from '../../../store/session/openRun.ts'
 import { useView } from '../../../store/view.ts'
 import { TimelineLaneProviderContext } from '../../narration/useNodeChipStyle.ts'
-import type { PlayheadPosition } from '../scrubber/playhead.ts'
-import { getPlaybackPosition, getSliderThumbPosition, usePlayheadAnimation } from '../scrubber/playhead.ts'
+import type { PlayheadPositionOnAxis } from '../scrubber/playhead.ts'
+import { getPlayheadStepPosition, getSliderThumbPosition, usePlayheadAnimation } from '../scrubber/playhead.ts'
 import { DiagramLaneNames, DiagramLanes } from './DiagramLanes.tsx'
 import { FollowedWordTimelineMarkers } from './FollowedWordTimelineMarkers.tsx'
 import { GanttBars } from './GanttBars.tsx'
@@ -37,7 +37,7 @@ type MessageProps = {
 }
 
 /** Draws a message as an arrow. It re-renders only when its tense (past, now, future) or its highlight changes. */
-export const DiagramMessage = memo(function DiagramMessage({ message, tense, highlighted }: MessageProps) {
+export const DiagramMessageArrow = memo(function DiagramMessageArrow({ message, tense, highlighted }: MessageProps) {
   return (
     <g
       className={styles.message}
@@ -104,7 +104,7 @@ export function SpaceTimeDiagram(props: SpaceTimeDiagramProps) {
 
   const inFlight = layout.messages.filter((message) => classifyMessageAsPastNowOrFuture(message, cursor) === 'now')
   const tones = new Map(visibleMessages(frame).map(({ record, look }) => [record.id, look.tone]))
-  const playhead = { axis, ...getPlaybackPosition(opened) }
+  const playhead = { axis, ...getPlayheadStepPosition(opened) }
   const { top, bottom } = rows.lanes
   return (
     <g data-diagram {...hover.handlers} className={hover.target ? styles.pointing : undefined}>
@@ -147,7 +147,7 @@ export function SpaceTimeDiagram(props: SpaceTimeDiagramProps) {
           />
         ))}
         {layout.messages.map((message) => (
-          <DiagramMessage
+          <DiagramMessageArrow
             key={message.id}
             message={message}
             tense={classifyMessageAsPastNowOrFuture(message, cursor)}
@@ -160,7 +160,7 @@ export function SpaceTimeDiagram(props: SpaceTimeDiagramProps) {
             event={event}
             scale={layout.scale}
             past={event.step <= cursor}
-            highlighted={isSameData(hover.target, { event: event.step })}
+            highlighted={areEqualAsJson(hover.target, { event: event.step })}
           />
         ))}
         <InFlightMessageLines messages={inFlight} tones={tones} playhead={playhead} />
@@ -182,7 +182,7 @@ interface InFlightMessageLinesProps {
   messages: readonly MessageArrow[]
   /** The emphasis of each message. As in the figure, the narrated message is the boldest. */
   tones: ReadonlyMap<MessageId, MessageEmphasis>
-  playhead: PlayheadPosition
+  playhead: PlayheadPositionOnAxis
 }
 
 /** Draws each message in flight as a solid line up to the playhead, with a dot at its current position. */
@@ -208,7 +208,7 @@ function InFlightDot({
   radius,
 }: {
   message: MessageArrow
-  playhead: PlayheadPosition
+  playhead: PlayheadPositionOnAxis
   radius: number
 }) {
   const dot = useRef<SVGCircleElement>(null)

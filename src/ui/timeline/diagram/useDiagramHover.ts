@@ -1,5 +1,5 @@
 import { type MouseEvent, useCallback, useEffect, useState } from 'react'
-import { isSameData } from '../../../engine/record/difference.ts'
+import { areEqualAsJson } from '../../../engine/record/difference.ts'
 import type { Recording } from '../../../engine/record/recording.ts'
 import {
   type DiagramHoverTarget,
@@ -22,7 +22,7 @@ export function useDiagramHover(origin: HtmlElementRef, layout: SpaceTimeLayout,
   const hoverMessage = useView((view) => view.hoverMessage)
   const point = useCallback(
     (next: DiagramHoverTarget | undefined) => {
-      setTarget((old) => (isSameData(old, next) ? old : next))
+      setTarget((old) => (areEqualAsJson(old, next) ? old : next))
       hoverMessage(messageOf(next, recording))
     },
     [recording, hoverMessage],

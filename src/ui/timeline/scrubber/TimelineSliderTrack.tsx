@@ -4,7 +4,7 @@ import type { PositionedTimelineMilestone } from '../../../scene/timeline/milest
 import type { StepAxis } from '../../../scene/timeline/stepAxis.ts'
 import type { StepRangeWithViolation } from '../../../scene/timeline/violationRanges.ts'
 import { StripePattern } from '../../stage/FillPattern.tsx'
-import type { PlayheadPosition } from './playhead.ts'
+import type { PlayheadPositionOnAxis } from './playhead.ts'
 import { usePlayheadAnimation } from './playhead.ts'
 import styles from './TimelineSlider.module.css'
 
@@ -16,7 +16,7 @@ export interface TimelineSliderSizes {
 }
 
 interface Props {
-  playhead: PlayheadPosition
+  playhead: PlayheadPositionOnAxis
   y: number
   sizes: TimelineSliderSizes
   milestones: readonly PositionedTimelineMilestone[]

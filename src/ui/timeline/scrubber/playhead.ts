@@ -12,14 +12,14 @@ const IN_FLIGHT_OFFSET = 0.5
 const AT_REST: StepAnimation = { phase: 'rest', progress: 1 }
 
 /** The values that determine where the playhead (the timeline's marker for "now") is drawn between animations. */
-export interface PlaybackPosition {
+export interface PlayheadStepPosition {
   readonly cursor: number
   /** The next step at which playback stops. */
   readonly next: number
   readonly messagesInFlight: boolean
 }
 
-export function getPlaybackPosition({ cursor, recording, frame }: LoadedRun): PlaybackPosition {
+export function getPlayheadStepPosition({ cursor, recording, frame }: LoadedRun): PlayheadStepPosition {
   const next = Math.max(cursor + 1, recording.stopAfter(cursor))
   return { cursor, next, messagesInFlight: frame.inFlight.length > 0 }
 }
@@ -28,8 +28,8 @@ export function getPlaybackPosition({ cursor, recording, frame }: LoadedRun): Pl
  * Returns the position of the timeline slider's thumb. Normally it is drawn past the current step while messages are in
  * flight. In Key steps mode, it stays exactly on the step's marker.
  */
-export function getSliderThumbPosition(opened: LoadedRun, axis: StepAxis): PlayheadPosition {
-  const position = { axis, ...getPlaybackPosition(opened) }
+export function getSliderThumbPosition(opened: LoadedRun, axis: StepAxis): PlayheadPositionOnAxis {
+  const position = { axis, ...getPlayheadStepPosition(opened) }
   return axis.keyStepInterval === undefined ? position : { ...position, messagesInFlight: false }
 }
 
@@ -41,7 +41,7 @@ export function getSliderThumbPosition(opened: LoadedRun, axis: StepAxis): Playh
  * from the current step to its resting position.
  */
 export function getFractionalStepOfPlayhead(
-  { cursor, next, messagesInFlight }: PlaybackPosition,
+  { cursor, next, messagesInFlight }: PlayheadStepPosition,
   motion: StepAnimation = AT_REST,
 ): number {
   const idleOffset = messagesInFlight ? IN_FLIGHT_OFFSET * (next - cursor) : 0
@@ -53,11 +53,11 @@ export function getFractionalStepOfPlayhead(
 }
 
 /** A cursor position together with the axis that maps it to pixels. */
-export interface PlayheadPosition extends PlaybackPosition {
+export interface PlayheadPositionOnAxis extends PlayheadStepPosition {
   readonly axis: StepAxis
 }
 
 /** Calls `write` with the playhead's x coordinate after every render and on every animation frame, outside React. */
-export function usePlayheadAnimation(at: PlayheadPosition, write: (x: number) => void): void {
+export function usePlayheadAnimation(at: PlayheadPositionOnAxis, write: (x: number) => void): void {
   useStepAnimation((animation) => write(at.axis.x(getFractionalStepOfPlayhead(at, animation))))
 }

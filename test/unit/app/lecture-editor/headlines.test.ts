@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { describeCheck } from '../../../../src/app/lecture/editor/model/describeCheck.ts'
+import { describeRunResultCheck } from '../../../../src/app/lecture/editor/model/describeRunResultCheck.ts'
 import {
   MAX_HEADLINE_LENGTH,
   narrationToHeadline,
@@ -7,7 +7,7 @@ import {
 } from '../../../../src/app/lecture/editor/model/headlineMarkup.ts'
 import { EMPTY_LECTURE } from '../../../../src/app/lecture/editor/model/lectureDraft.ts'
 import { proposeKeyStepChecks } from '../../../../src/app/lecture/editor/model/proposeKeyStepChecks.ts'
-import { computeResultAtStep, createKeyStepOfRun } from '../../../../src/app/lecture/editor/model/runKeyStep.ts'
+import { computeRunResultAtStep, createKeyStepOfRun } from '../../../../src/app/lecture/editor/model/runKeyStep.ts'
 import { serializeLecture } from '../../../../src/engine/lecture/lecture.ts'
 import { parseLectureFile } from '../../../../src/engine/lecture/parseLectureFile.ts'
 import { findStepNumbersOfKeySteps } from '../../../../src/engine/record/keySteps.ts'
@@ -42,7 +42,7 @@ test('the check of the step in which node 58 adopts node 50 fails one step earli
   const step = run.recording.milestones.find(({ id }) => id === 'adopt(58, 50)').step
   const keyStep = createKeyStepOfRun(run, step)
   expect(keyStep.check).toContainEqual({ path: 'nodes.58.predecessor', equals: 50 })
-  expect(doAllResultChecksPass(keyStep, computeResultAtStep(run, step - 1))).toBe(false)
+  expect(doAllResultChecksPass(keyStep, computeRunResultAtStep(run, step - 1))).toBe(false)
 })
 
 test.for(LABS.map(({ firstScenario }) => firstScenario))(
@@ -54,7 +54,7 @@ test.for(LABS.map(({ firstScenario }) => firstScenario))(
     const beats = steps.map((step) => createKeyStepOfRun(run, step))
     expect(findStepNumbersOfKeySteps(run.recording, beats, true)).toEqual(steps)
     const isChecked = (step) =>
-      beats[step].check.length > 0 && doAllResultChecksPass(beats[step], computeResultAtStep(run, step))
+      beats[step].check.length > 0 && doAllResultChecksPass(beats[step], computeRunResultAtStep(run, step))
     expect(steps.filter((step) => !isChecked(step))).toEqual([])
     const sections = [{ title: '', stops: [{ title: '', scenario: name, beats }] }]
     expect(parseLectureFile(serializeLecture({ ...EMPTY_LECTURE, sections })).ok).toBe(true)
@@ -73,7 +73,9 @@ test('checks are described in words', () => {
     'event.from': 'S5',
   }
   const labels = new Map([['Ideal', 'Ideal ring']])
-  expect(Object.entries(checks).map(([path, equals]) => describeCheck({ path, equals }, labels))).toMatchSnapshot()
+  expect(
+    Object.entries(checks).map(([path, equals]) => describeRunResultCheck({ path, equals }, labels)),
+  ).toMatchSnapshot()
 })
 
 test.each([

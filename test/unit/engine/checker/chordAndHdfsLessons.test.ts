@@ -3,9 +3,9 @@ import { expect, test } from 'vitest'
 import { createModelCheckQuery } from '../../../../src/engine/checker/createQuery.ts'
 import { ModelChecker } from '../../../../src/engine/checker/modelChecker.ts'
 import { findStepNumbersOfKeySteps } from '../../../../src/engine/record/keySteps.ts'
-import { inapplicableChordProperties } from '../../../../src/labs/chord/model/hiddenProperties.ts'
+import { inapplicableChordInvariantNames } from '../../../../src/labs/chord/model/hiddenProperties.ts'
 import { getLoadedProtocol } from '../../../../src/narration/registry.ts'
-import { inapplicableOutputProperties } from '../../../../src/protocols/mapreduce/recorded/recordedOutput.ts'
+import { inapplicableOutputInvariantNames } from '../../../../src/protocols/mapreduce/recorded/recordedOutput.ts'
 import { publicScenario, publicScenarioNames, recorded } from '../../../support/scenarios.ts'
 
 /** These invariants get no verdict, because the lesson has too many states. The test does not search them. */
@@ -26,7 +26,7 @@ test.each(lessons)('the invariants of %s have verdicts at its first key step', {
   const scenario = publicScenario(name)
   const protocol = getLoadedProtocol(scenario.lab)
   const [step = 0] = findStepNumbersOfKeySteps(recorded(protocol, scenario), scenario.beats ?? [], true)
-  const findHidden = scenario.lab === 'chord' ? inapplicableChordProperties : inapplicableOutputProperties
+  const findHidden = scenario.lab === 'chord' ? inapplicableChordInvariantNames : inapplicableOutputInvariantNames
   const skipped = [...findHidden(scenario.config), ...(WITHOUT_VERDICT[name] ?? [])]
   const byOutcome = {}
   for (const { name: property } of protocol.suite.properties) {

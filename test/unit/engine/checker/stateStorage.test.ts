@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { MemoryBudget, MemoryLimitError } from '../../../../src/engine/checker/memoryBudget.ts'
-import { IntegerPairNumbering } from '../../../../src/engine/checker/storage/pairIndex.ts'
+import { IntegerPairInterningTable } from '../../../../src/engine/checker/storage/pairIndex.ts'
 import { StateQueue } from '../../../../src/engine/checker/storage/stateQueue.ts'
 
 test('the queue returns states of any length and with any 32-bit numbers, in order', () => {
@@ -24,7 +24,7 @@ test('only the states that are still in the queue count against the memory limit
 })
 
 test('pairs keep their indices while the table grows', () => {
-  const index = new IntegerPairNumbering(new MemoryBudget())
+  const index = new IntegerPairInterningTable(new MemoryBudget())
   const numbers = [...Array(1000).keys()]
   const addAll = () => numbers.map((i) => index.add(i % 10, -Math.floor(i / 10)))
   expect([addAll(), addAll()]).toEqual([numbers, numbers])

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { computeExactStaleness } from '../../../../src/experiments/quorum/exactWars.ts'
+import { computeExactFreshnessAndLatency } from '../../../../src/experiments/quorum/exactWars.ts'
 import {
   exponentialRoundTripDistribution,
   probabilityOfAtLeastKSuccesses,
@@ -16,7 +16,7 @@ const sizes = fc
 test('a get is stale at most as often as the quorums fail to overlap, and less often as time passes', () => {
   fc.assert(
     fc.property(sizes, rates, (quorum, legs) => {
-      const { fresh, read, write } = computeExactStaleness(quorum, legs)
+      const { fresh, read, write } = computeExactFreshnessAndLatency(quorum, legs)
       const miss = probabilityOfDisjointQuorums(quorum.n, quorum.w, quorum.r)
       expect(1 - fresh(0)).toBeGreaterThanOrEqual(0)
       expect(1 - fresh(0)).toBeLessThanOrEqual(miss + 1e-9)
@@ -33,7 +33,7 @@ test('a get is stale at most as often as the quorums fail to overlap, and less o
 test('with a very slow write leg, a get is stale whenever the quorums do not overlap', () => {
   const slow = { W: 1e-3, A: 1e3, R: 1e3, S: 1e3 }
   // Acknowledgments follow writes immediately, so a replica that has not acknowledged stays unwritten for a long time.
-  expect(1 - computeExactStaleness({ n: 5, w: 2, r: 2 }, slow).fresh(0)).toBeCloseTo(
+  expect(1 - computeExactFreshnessAndLatency({ n: 5, w: 2, r: 2 }, slow).fresh(0)).toBeCloseTo(
     probabilityOfDisjointQuorums(5, 2, 2),
     4,
   )
@@ -41,7 +41,9 @@ test('with a very slow write leg, a get is stale whenever the quorums do not ove
 
 test('WARS with N = 2 and instant reads depends only on the write leg', () => {
   // With W = R = 1 and instant A, R and S legs, the get reaches the replica that was written first half of the time.
-  expect(computeExactStaleness({ n: 2, w: 1, r: 1 }, { W: 1e-3, A: 1e3, R: 1e3, S: 1e3 }).fresh(0)).toBeCloseTo(0.5, 4)
+  expect(
+    computeExactFreshnessAndLatency({ n: 2, w: 1, r: 1 }, { W: 1e-3, A: 1e3, R: 1e3, S: 1e3 }).fresh(0),
+  ).toBeCloseTo(0.5, 4)
 })
 
 test('a round trip is symmetric in its two rates, and is numerically stable when they are nearly equal', () => {

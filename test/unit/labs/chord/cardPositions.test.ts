@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import {
   assignNodeCardSlots,
-  MAX_STEPS_REPLAYED_FOR_CARD_SLOTS,
+  CARD_SLOT_RESET_INTERVAL_STEPS,
   rankCardSlotsByDistance,
   rankCardSlotsTopToBottom,
 } from '../../../../src/labs/chord/model/cardSlots.ts'
@@ -39,7 +39,7 @@ describe.each(names)('%s', (name) => {
       const after = assignNodeCardSlots(recording.frame(next), undefined, positionsFor)
       // Positions are assigned again every MAX_CARD_LOOKBACK_STEPS timeline positions.
       const staying =
-        recording.timelinePositionOf(next) % MAX_STEPS_REPLAYED_FOR_CARD_SLOTS === 0
+        recording.timelinePositionOf(next) % CARD_SLOT_RESET_INTERVAL_STEPS === 0
           ? []
           : before.filter((id) => id !== undefined && after.includes(id))
       stays += staying.length

@@ -17,16 +17,16 @@ import {
 import {
   canApplyMembershipChange,
   DEFAULT_DIRECTORY_PAGE_STATE,
+  DIRECTORY_PAGE_EXAMPLE_NODE_IDS,
   directoryPageUrlCodec,
   type InjectedLookupFault,
-  LECTURE_EXAMPLE_NODE_IDS,
   type LookupMethod,
   nodesAfterJoinsAndLeaves,
 } from '../../../../src/page-models/chord/directory/directoryState.ts'
 import {
-  computeKeyPlacement,
+  compareHashingSchemes,
   generateExampleKeys,
-  narrateKeyPlacement,
+  narrateHashingSchemeComparison,
   pickRandomMembershipChange,
 } from '../../../../src/page-models/chord/directory/keyPlacement.ts'
 import {
@@ -44,7 +44,7 @@ import { chordResult, read } from '../../../support/scenarios.ts'
 
 describe('the keys that move (CS162 slides 8 to 10)', () => {
   const nodesIn = (sentence) => sentence.flatMap((segment) => segment.node ?? [])
-  const at = (cursor: number) => computeKeyPlacement({ ...DEFAULT_DIRECTORY_PAGE_STATE.keys, keys: 64, cursor })
+  const at = (cursor: number) => compareHashingSchemes({ ...DEFAULT_DIRECTORY_PAGE_STATE.keys, keys: 64, cursor })
 
   test('when node 50 joins as the ninth node, modulo hashing moves 56 of 64 keys, and the ring moves 6 from node 58', () => {
     const { modulo, hashing } = at(1)
@@ -53,8 +53,8 @@ describe('the keys that move (CS162 slides 8 to 10)', () => {
       [45, 46, 47, 48, 49, 50],
       [1, 9],
     ])
-    expect(nodesIn(narrateKeyPlacement(at(1), 14))).toEqual([50, 58])
-    expect(sentenceToText(narrateKeyPlacement(at(1), 14)).replaceAll('\u00a0', ' ')).toMatchInlineSnapshot(
+    expect(nodesIn(narrateHashingSchemeComparison(at(1), 14))).toEqual([50, 58])
+    expect(sentenceToText(narrateHashingSchemeComparison(at(1), 14)).replaceAll('\u00a0', ' ')).toMatchInlineSnapshot(
       `"Node 50 joins. Modulo hashing moves 56 of 64 keys; consistent hashing moves 6. Node 50 takes over identifiers [45, 50] from node 58."`,
     )
   })
@@ -62,8 +62,8 @@ describe('the keys that move (CS162 slides 8 to 10)', () => {
   test('when node 15 leaves, modulo hashing again moves 56 keys, and the ring moves only the keys of node 15', () => {
     const { modulo, hashing } = at(2)
     expect([modulo.moved.size, [...hashing.moved]]).toEqual([56, [9, 10, 11, 12, 13, 14, 15]])
-    expect(nodesIn(narrateKeyPlacement(at(2), 14))).toEqual([15, 20])
-    expect(sentenceToText(narrateKeyPlacement(at(2), 14)).replaceAll('\u00a0', ' ')).toMatchInlineSnapshot(
+    expect(nodesIn(narrateHashingSchemeComparison(at(2), 14))).toEqual([15, 20])
+    expect(sentenceToText(narrateHashingSchemeComparison(at(2), 14)).replaceAll('\u00a0', ' ')).toMatchInlineSnapshot(
       `"Node 15 leaves. Modulo hashing moves 56 of 64 keys; consistent hashing moves 7. Node 20 takes over identifiers [9, 15] from node 15."`,
     )
   })
@@ -71,8 +71,8 @@ describe('the keys that move (CS162 slides 8 to 10)', () => {
   test('no key has moved at the start', () => {
     const { change, modulo, hashing } = at(0)
     expect([change, modulo.moved.size, hashing.moved.size]).toEqual([undefined, 0, 0])
-    expect(nodesIn(narrateKeyPlacement(at(0), 14))).toEqual([7, 15])
-    expect(sentenceToText(narrateKeyPlacement(at(0), 14))).toMatchInlineSnapshot(
+    expect(nodesIn(narrateHashingSchemeComparison(at(0), 14))).toEqual([7, 15])
+    expect(sentenceToText(narrateHashingSchemeComparison(at(0), 14))).toMatchInlineSnapshot(
       `"Modulo hashing puts key 14 on node 7. Consistent hashing puts it on node 15, the first node at or after identifier 14."`,
     )
   })
@@ -99,7 +99,7 @@ describe('the keys that move (CS162 slides 8 to 10)', () => {
     expect(
       pickRandomMembershipChange({ ...DEFAULT_DIRECTORY_PAGE_STATE.keys, changes: eight, cursor: 8 }, 'add'),
     ).toBeUndefined()
-    const six = LECTURE_EXAMPLE_NODE_IDS.slice(0, 6).map((id) => ({ do: 'remove' as const, id }))
+    const six = DIRECTORY_PAGE_EXAMPLE_NODE_IDS.slice(0, 6).map((id) => ({ do: 'remove' as const, id }))
     expect(
       pickRandomMembershipChange({ ...DEFAULT_DIRECTORY_PAGE_STATE.keys, changes: six, cursor: 6 }, 'remove'),
     ).toBeUndefined()
@@ -149,16 +149,17 @@ describe('the layout of the keys', () => {
     const keys = generateExampleKeys(64, 1)
     const angleOf = (nodes: readonly number[]) =>
       new Map(layOutHashRingKeys(keys, nodes).map(({ key, angle }) => [key, angle]))
-    const before = angleOf(LECTURE_EXAMPLE_NODE_IDS)
+    const before = angleOf(DIRECTORY_PAGE_EXAMPLE_NODE_IDS)
     for (const key of keys) {
       const angle = before.get(key) as number
       const own = key * (360 / 64)
-      const angleToOwner = ((((findKeyOwner(key, LECTURE_EXAMPLE_NODE_IDS) as number) - key + 64) % 64) * 360) / 64
+      const angleToOwner =
+        ((((findKeyOwner(key, DIRECTORY_PAGE_EXAMPLE_NODE_IDS) as number) - key + 64) % 64) * 360) / 64
       expect(angle).toBeGreaterThanOrEqual(own - 1e-9)
       expect(angle).toBeLessThanOrEqual(own + angleToOwner + 1e-9)
     }
-    for (const gone of LECTURE_EXAMPLE_NODE_IDS) {
-      const after = angleOf(LECTURE_EXAMPLE_NODE_IDS.filter((id) => id !== gone))
+    for (const gone of DIRECTORY_PAGE_EXAMPLE_NODE_IDS) {
+      const after = angleOf(DIRECTORY_PAGE_EXAMPLE_NODE_IDS.filter((id) => id !== gone))
       for (const key of keys) {
         expect(after.get(key)).toBeGreaterThanOrEqual((before.get(key) as number) - 1e-9)
       }

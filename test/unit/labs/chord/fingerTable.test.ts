@@ -11,7 +11,7 @@ import {
 import { layOutRingWithSidePanel } from '../../../../src/labs/chord/layout/sidePanelLayout.ts'
 import { buildFingerTableModel, findStepWhenFingerTableIsFull } from '../../../../src/labs/chord/model/fingerTable.ts'
 import { chooseNodeWhoseFingersToShow } from '../../../../src/labs/chord/model/fingerTableOwner.ts'
-import { findPointerChangesDuringRun } from '../../../../src/labs/chord/model/pointerChanges.ts'
+import { findPointerChangesSinceCrashOrStart } from '../../../../src/labs/chord/model/pointerChanges.ts'
 import { getDisplayedStepDetails } from '../../../../src/scene/frameFocus.ts'
 import { publicScenario, recordedChord } from '../../../support/scenarios.ts'
 
@@ -134,7 +134,7 @@ describe('finger intervals on the ring', () => {
 describe('the changes shown at the end of a run', () => {
   test('are the four pointers that join(50) changes', () => {
     const recording = recordedChord(publicScenario('chord-join-50'))
-    expect(findPointerChangesDuringRun(recording.frame(recording.length)).changes).toEqual([
+    expect(findPointerChangesSinceCrashOrStart(recording.frame(recording.length)).changes).toEqual([
       { node: 44, field: 'successor', before: 58, after: 50 },
       { node: 58, field: 'predecessor', before: 44, after: 50 },
       { node: 50, field: 'successor', before: null, after: 58 },
@@ -145,12 +145,12 @@ describe('the changes shown at the end of a run', () => {
   test('are not shown if the last step is a crash', () => {
     const join = publicScenario('chord-join-50')
     const recording = recordedChord({ ...join, actions: [...join.actions, { do: 'crash', node: 8 }] })
-    expect(findPointerChangesDuringRun(recording.frame(recording.length))).toBeUndefined()
+    expect(findPointerChangesSinceCrashOrStart(recording.frame(recording.length))).toBeUndefined()
   })
 
   test('are only the changes since the crash, if a node crashed', () => {
     const recording = recordedChord(publicScenario('chord-broken-two-rings'))
-    const { since, changes } = findPointerChangesDuringRun(recording.frame(recording.length))
+    const { since, changes } = findPointerChangesSinceCrashOrStart(recording.frame(recording.length))
     expect([since, changes.map(({ node, before, after }) => [node, before, after])]).toEqual([
       'crash',
       [

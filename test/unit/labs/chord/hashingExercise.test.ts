@@ -6,7 +6,7 @@ import {
   parseHashedKeys,
   parseHashRingServers,
 } from '../../../../src/labs/chord/pages/hashing-exercise/hashingInput.ts'
-import { createHashingScenario } from '../../../../src/labs/chord/pages/hashing-exercise/hashingScenario.ts'
+import { createHashingExerciseScenario } from '../../../../src/labs/chord/pages/hashing-exercise/hashingScenario.ts'
 import { solveHashingExercise } from '../../../../src/labs/chord/pages/hashing-exercise/solveHashing.ts'
 import { narratedChordProtocol } from '../../../../src/narration/chord/protocol.ts'
 import { pickDistinctRandomIntegers } from '../../../../src/protocols/dht/distinctIntegers.ts'
@@ -86,7 +86,7 @@ test('the run stores each key where the answer says, and reaches every key step'
     const exercise = { size, servers, keys: keys.map((hash) => ({ hash })), question, added: take('D'), removed: 'A' }
     expect(codec.parse(codec.format(exercise))).toEqual({ state: exercise, errors: [] })
     const answer = solveHashingExercise(exercise)
-    const scenario = read(createHashingScenario(exercise, answer))
+    const scenario = read(createHashingExerciseScenario(exercise, answer))
     const stored = chordResult(scenario)
       .nodes.filter(({ alive }) => alive)
       .flatMap(({ id, keys }) => Object.keys(keys).map((key) => [Number(key), id]))

@@ -7,7 +7,7 @@ import type { ChordRingShapes } from '../../../../src/labs/chord/layout/ringShap
 import { buildFingerRows } from '../../../../src/labs/chord/model/fingerRows.ts'
 import { getFingerCheckResults, getFingersTriedForNextHop } from '../../../../src/labs/chord/model/fingerSearch.ts'
 import { findSameKeyLookupPair, formatLookupProgress } from '../../../../src/labs/chord/model/lookupComparison.ts'
-import { ringPointOf } from '../../../../src/labs/dht/ring/ringGeometry.ts'
+import { ringPointAtId } from '../../../../src/labs/dht/ring/ringGeometry.ts'
 import type { ChordConfig } from '../../../../src/protocols/chord/config.ts'
 import type { ChordState } from '../../../../src/protocols/chord/messages.ts'
 import { getDisplayedStepDetails } from '../../../../src/scene/frameFocus.ts'
@@ -125,7 +125,7 @@ describe('C4 (CS162 slide 29): comparing a lookup by fingers with a lookup by su
     } = lookups([{ do: 'lookup', from: 80, key: 42, routing: 'finger' }], { mode: 'iterative' })
     const marks = layOutLookupPaths(at(run.length) as never, layout, () => 18, iterative.mode, 'both')
     expect(marks.map(({ side }) => side)).toEqual(['inside', 'inside', 'inside'])
-    const asker = ringPointOf(layout, 80)
+    const asker = ringPointAtId(layout, 80)
     for (const { path } of marks) {
       const [x, y] = (path.match(/[\d.]+/g) ?? []).map(Number) as [number, number]
       expect(distance({ x, y }, asker)).toBeLessThan(25)

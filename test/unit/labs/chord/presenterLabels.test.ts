@@ -6,7 +6,7 @@ import { layOutChordRing } from '../../../../src/labs/chord/layout/ringShapes.ts
 import { layOutRingWithSidePanel } from '../../../../src/labs/chord/layout/sidePanelLayout.ts'
 import { getDisplayedStepDetails } from '../../../../src/scene/frameFocus.ts'
 import { distance, isRectClearOfObstacles, rectCenteredAt } from '../../../../src/scene/graphics/geometry.ts'
-import { getRectOfMessageAtRest } from '../../../../src/scene/graphics/messagePlacement.ts'
+import { getMessageRectBetweenSteps } from '../../../../src/scene/graphics/messagePlacement.ts'
 import { publicScenario, recordedChord } from '../../../support/scenarios.ts'
 
 /** The stage in a window of 1366 x 768, and in presenter mode at 1920 x 1080. */
@@ -28,7 +28,7 @@ test.each(STAGES)('the label of a short hop leaves its arrowhead visible, at $wi
   const [message] = layOutStep('chord-lookup-54', 3, 51, stage).messages
   expect(message.to).toBe(56)
   const arrowhead = rectCenteredAt(message.curve.to, 10 * stage.zoom)
-  expect(isRectClearOfObstacles(arrowhead, [getRectOfMessageAtRest(message, stage.zoom)])).toBe(true)
+  expect(isRectClearOfObstacles(arrowhead, [getMessageRectBetweenSteps(message, stage.zoom)])).toBe(true)
 })
 
 test.each(STAGES)('C4: no finger label of node 80 covers another finger, at $width px', (stage) => {

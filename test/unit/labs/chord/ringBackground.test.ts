@@ -11,7 +11,7 @@ import {
   isSameRingSnapshot,
   listStoredRingKeys,
 } from '../../../../src/labs/chord/model/ringSnapshot.ts'
-import { ringPointOf } from '../../../../src/labs/dht/ring/ringGeometry.ts'
+import { ringPointAtId } from '../../../../src/labs/dht/ring/ringGeometry.ts'
 import { getLoadedProtocol } from '../../../../src/narration/registry.ts'
 import type { ChordState } from '../../../../src/protocols/chord/messages.ts'
 import { getDisplayedStepDetails } from '../../../../src/scene/frameFocus.ts'
@@ -72,7 +72,7 @@ describe('a ring of 4,096 nodes', () => {
 
   test('when zoomed in, nodes are labeled, and the event’s node is not labeled twice', () => {
     const selected = 524710
-    const at = ringPointOf(layout, selected)
+    const at = ringPointAtId(layout, selected)
     const k = 200
     const marks = marksAt(2, { k, x: 500 - at.x * k, y: 280 - at.y * k }, selected)
     expect(marks.names.length).toBeGreaterThan(2)
@@ -85,10 +85,10 @@ describe('a ring of 4,096 nodes', () => {
 
   test('where nodes overlap, the pointer selects the event’s node, and otherwise the nearest node', () => {
     const marks = marksAt(2, undefined, 524710)
-    const here = ringPointOf(layout, 524710)
+    const here = ringPointAtId(layout, 524710)
     expect(findRingNodeAtPoint(marks, { x: here.x + 3, y: here.y })).toBe(524710)
     const other = ground(2).ids[1000] as number
-    expect(findRingNodeAtPoint(marks, ringPointOf(layout, other))).toBe(other)
+    expect(findRingNodeAtPoint(marks, ringPointAtId(layout, other))).toBe(other)
     expect(findRingNodeAtPoint(marks, layout.centre)).toBeUndefined()
   })
 })
@@ -162,6 +162,6 @@ describe('the figure shows the subject of a claim', () => {
     )
     expect(more).toEqual([])
     expect(mark).toMatchObject({ key: 14, node: 15, kind: 'own', tone: 'plain' })
-    expect(distance(mark?.at as Point, ringPointOf(layout, 15))).toBeGreaterThan(30)
+    expect(distance(mark?.at as Point, ringPointAtId(layout, 15))).toBeGreaterThan(30)
   })
 })

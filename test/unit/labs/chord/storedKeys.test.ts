@@ -15,7 +15,7 @@ import {
   listPhysicalMachinesOnRing,
 } from '../../../../src/labs/chord/layout/virtualNodeMachines.ts'
 import { formatOwnedKeyRange } from '../../../../src/labs/chord/model/nodeText.ts'
-import { findSourcesOfNewSuccessorList } from '../../../../src/labs/chord/model/successorListSource.ts'
+import { findPartsOfNewSuccessorList } from '../../../../src/labs/chord/model/successorListSource.ts'
 import { ringLabelPosition } from '../../../../src/labs/dht/ring/ringLabels.ts'
 import { ringNodeRadius } from '../../../../src/labs/dht/ring/ringNodes.ts'
 import type { ChordState } from '../../../../src/protocols/chord/messages.ts'
@@ -71,14 +71,14 @@ describe('C5 (CS162 slide 30): building the successor list from the reply to sta
 
   test('when the reply arrives, the list is shown as the successor followed by the successor’s list', () => {
     const frame = recording.frame(17)
-    expect(findSourcesOfNewSuccessorList(getDisplayedStepDetails(frame), 8, [20, 32, 35])).toEqual({
+    expect(findPartsOfNewSuccessorList(getDisplayedStepDetails(frame), 8, [20, 32, 35])).toEqual({
       own: [20],
       from: 20,
       list: [32, 35],
     })
-    expect(findSourcesOfNewSuccessorList(getDisplayedStepDetails(frame), 20, [32, 35, 44])).toBeUndefined()
+    expect(findPartsOfNewSuccessorList(getDisplayedStepDetails(frame), 20, [32, 35, 44])).toBeUndefined()
     const other = recording.frame(18)
-    expect(findSourcesOfNewSuccessorList(getDisplayedStepDetails(other), 8, [20, 32, 35])).toBeUndefined()
+    expect(findPartsOfNewSuccessorList(getDisplayedStepDetails(other), 8, [20, 32, 35])).toBeUndefined()
   })
 })
 

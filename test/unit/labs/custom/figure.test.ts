@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import { layOutFieldRows, measureCardText } from '../../../../src/labs/custom/layout/cardLines.ts'
-import { layOutCustomFigure } from '../../../../src/labs/custom/layout/customLayout.ts'
+import { layOutCustomProtocolFigure } from '../../../../src/labs/custom/layout/customLayout.ts'
 import { getNodeBoxRect } from '../../../../src/labs/custom/layout/nodeBoxes.ts'
-import { layOutPartitionBorder } from '../../../../src/labs/custom/layout/partitionLayout.ts'
+import { layOutNetworkPartitionBorder } from '../../../../src/labs/custom/layout/partitionLayout.ts'
 import { padRect, rectsOverlap } from '../../../../src/scene/graphics/geometry.ts'
 
 const field = (name, value, oldValue?) => ({ name, value, oldValue, isDurable: false, isLost: false })
@@ -21,7 +21,7 @@ const SPACES = {
 describe.each(Object.entries(SPACES))('the figure, %s', (_name, [width, height]) => {
   test.each([1, 2, 3, 4, 5, 6, 7, 8, 9, 25, 50])('%i nodes and their state fit without overlapping', (count) => {
     for (const name of ['N', 'participant_']) {
-      const { nodes, note, selectedCard } = layOutCustomFigure(samples(count, name), width, height)
+      const { nodes, note, selectedCard } = layOutCustomProtocolFigure(samples(count, name), width, height)
       expect(nodes).toHaveLength(count)
       const rects = [note, selectedCard, ...nodes.flatMap((box) => [getNodeBoxRect(box), box.card, box.caption])]
         .filter((rect) => rect !== undefined)
@@ -35,21 +35,21 @@ describe.each(Object.entries(SPACES))('the figure, %s', (_name, [width, height])
 })
 
 test.each([2, 3, 4, 5, 6, 7])('on a desktop, %i nodes have cards on both sides of the network', (count) => {
-  const { nodes } = layOutCustomFigure(samples(count), 900, 370)
+  const { nodes } = layOutCustomProtocolFigure(samples(count), 900, 370)
   expect(new Set(nodes.map(({ card }) => card.x)).size).toBe(2)
 })
 
 test('nodes with the same fields share a column', () => {
   const [proposer, acceptor] = [[field('ballot', '1')], [field('maxBal', '0')]]
   const cluster = ['P1', 'A1', 'A2', 'A3', 'P2'].map((node) => sample(node, node[0] === 'P' ? proposer : acceptor))
-  const { nodes } = layOutCustomFigure(cluster, 900, 370)
+  const { nodes } = layOutCustomProtocolFigure(cluster, 900, 370)
   expect(nodes.filter(({ x }) => x < 450).map(({ node }) => node)).toEqual(['P1', 'P2'])
 })
 
 test('the border of a partition runs between the two sides', () => {
-  const layout = layOutCustomFigure(samples(4), 900, 370)
-  expect(layOutPartitionBorder(undefined, layout)).toEqual([])
-  const ends = layOutPartitionBorder(
+  const layout = layOutCustomProtocolFigure(samples(4), 900, 370)
+  expect(layOutNetworkPartitionBorder(undefined, layout)).toEqual([])
+  const ends = layOutNetworkPartitionBorder(
     [
       ['N0', 'N1'],
       ['N2', 'N3'],

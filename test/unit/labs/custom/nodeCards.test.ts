@@ -1,17 +1,17 @@
 import { expect, test } from 'vitest'
-import { layOutCustomFigure } from '../../../../src/labs/custom/layout/customLayout.ts'
-import { layOutCustomMessages } from '../../../../src/labs/custom/layout/messageLayout.ts'
+import { layOutCustomProtocolFigure } from '../../../../src/labs/custom/layout/customLayout.ts'
+import { layOutCustomProtocolMessages } from '../../../../src/labs/custom/layout/messageLayout.ts'
 import { getNodeBoxRect } from '../../../../src/labs/custom/layout/nodeBoxes.ts'
 import { collectNodeCardContents } from '../../../../src/labs/custom/model/cardSamples.ts'
 import { formatCommandLabel } from '../../../../src/labs/custom/model/commandLabel.ts'
-import { extractCodeRunByStep } from '../../../../src/labs/custom/model/handlerExcerpt.ts'
+import { extractCodeExecutedInStep } from '../../../../src/labs/custom/model/handlerExcerpt.ts'
 import { buildNodeCards } from '../../../../src/labs/custom/model/nodeCards.ts'
 import { getLoadedProtocol } from '../../../../src/narration/registry.ts'
 import { formatProtocolValue } from '../../../../src/protocols/custom/formatValue.ts'
 import { createCustomCodeListing } from '../../../../src/protocols/custom/listing.ts'
 import { loadProtocolModule } from '../../../../src/protocols/custom/runtime/protocolSandbox.ts'
 import { rectsOverlap } from '../../../../src/scene/graphics/geometry.ts'
-import { getRectOfMessageAtRest } from '../../../../src/scene/graphics/messagePlacement.ts'
+import { getMessageRectBetweenSteps } from '../../../../src/scene/graphics/messagePlacement.ts'
 import { publicScenario, read, recorded } from '../../../support/scenarios.ts'
 
 const SOURCE = `export default {
@@ -69,10 +69,10 @@ test('a crashed node keeps only its durable fields', () => {
 
 test('the code of a step is its handler and the functions that used ctx', () => {
   const [whole] = createCustomCodeListing(SOURCE)
-  const { lines } = extractCodeRunByStep(whole, module, recording.step(1))
+  const { lines } = extractCodeExecutedInStep(whole, module, recording.step(1))
   expect(lines.map(({ id }) => Number(id.split('.')[1]))).toEqual([6, 7, 8, 9, 10, 13, 14, 15, 16])
   expect(lines.slice(0, 2).map(({ indent }) => indent)).toEqual([0, 1])
-  expect(extractCodeRunByStep(whole, module, recording.step(2))).toBeUndefined()
+  expect(extractCodeExecutedInStep(whole, module, recording.step(2))).toBeUndefined()
 })
 
 test('values look like JavaScript literals', () => {
@@ -104,12 +104,12 @@ test.each(['custom-paxos', 'custom-snapshot', 'custom-two-phase-commit-blocking'
       [700, 230],
       [366, 380],
     ]) {
-      const layout = layOutCustomFigure(samples, width, height)
+      const layout = layOutCustomProtocolFigure(samples, width, height)
       const shapes = layout.nodes.flatMap((box) => [getNodeBoxRect(box), box.card ?? box.caption])
       const frames = run.steps.map(({ index }) =>
-        layOutCustomMessages(run.frame(index), layout, protocol.label)
+        layOutCustomProtocolMessages(run.frame(index), layout, protocol.label)
           .filter(({ small }) => !small)
-          .map((message) => getRectOfMessageAtRest(message, 1)),
+          .map((message) => getMessageRectBetweenSteps(message, 1)),
       )
       expect(frames.flat().length).toBeGreaterThan(run.length / 2)
       for (const labels of frames)
@@ -121,14 +121,14 @@ test.each(['custom-paxos', 'custom-snapshot', 'custom-two-phase-commit-blocking'
 test('of two messages in one channel, the earlier one is drawn closer to the receiver', { tags: ['slow'] }, () => {
   const scenario = publicScenario('custom-snapshot')
   const run = recorded(protocol, scenario)
-  const layout = layOutCustomFigure(
+  const layout = layOutCustomProtocolFigure(
     collectNodeCardContents(run, run.length, loadProtocolModule(scenario.config.source)),
     900,
     370,
   )
   // Node A has just sent a transfer to node B, after its marker.
   const frame = run.frame(5)
-  const drawn = layOutCustomMessages(frame, layout, protocol.label)
+  const drawn = layOutCustomProtocolMessages(frame, layout, protocol.label)
   const [marker, transfer] = frame.inFlight
     .filter(({ from, to }) => from === 'A' && to === 'B')
     .map((record) => drawn.find(({ id }) => id === record.id))

@@ -14,7 +14,7 @@ import type {
 } from '../../../../src/labs/experiments/model/experimentRunsStore.ts'
 import { findPublishedValues, formatRelativeDeviation } from '../../../../src/labs/experiments/model/publishedValues.ts'
 import {
-  describeRunParameters,
+  formatDifferingRunParameters,
   formatExperimentDuration,
   formatExperimentProgress,
   formatParameterError,
@@ -202,12 +202,12 @@ describe('formatting', () => {
 
   test('of a result names the values that distinguish it', () => {
     const more = entry(2, { values: { ...COIN_VALUES, tosses: 500 } })
-    const standard = describeRunParameters(coinExperiment, entry(1), [entry(1)])
+    const standard = formatDifferingRunParameters(coinExperiment, entry(1), [entry(1)])
     expect(standard).toMatchInlineSnapshot(`"default values"`)
-    expect(describeRunParameters(coinExperiment, entry(1), [entry(1), more])).toBe(
+    expect(formatDifferingRunParameters(coinExperiment, entry(1), [entry(1), more])).toBe(
       formatParameterWithValue('tosses', COIN_VALUES),
     )
-    expect(describeRunParameters(coinExperiment, { ...more, sweep: 0 }, [entry(1), more])).toBe(standard)
+    expect(formatDifferingRunParameters(coinExperiment, { ...more, sweep: 0 }, [entry(1), more])).toBe(standard)
   })
 
   test('of each kind of validation error', () => {

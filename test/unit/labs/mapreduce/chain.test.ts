@@ -8,7 +8,7 @@ import {
 import { buildTaskTimelineBars } from '../../../../src/labs/mapreduce/timeline/taskBars.ts'
 import { loadMapReduceSandbox } from '../../../../src/protocols/mapreduce/user-functions/sandbox.ts'
 import { job } from '../../protocols/mapreduce/support.ts'
-import { arrivalStep, jobViewModelAt, type PrerecordedJob, recordJob, stepWhere } from './support.ts'
+import { arrivalStep, jobViewModelAt, type RecordedJob, recordJob, stepWhere } from './support.ts'
 
 const SUM = '(key, values) => values.reduce((a, b) => a + b)'
 const JOBS = [
@@ -16,7 +16,7 @@ const JOBS = [
   { map: '(file, line) => [[line.split("\\t")[0], 10 * line.split("\\t")[1]]]', reduce: SUM },
 ]
 
-let run: PrerecordedJob
+let run: RecordedJob
 beforeAll(async () => {
   await loadMapReduceSandbox(() => 0)
   run = recordJob(job({ input: { text: 'a b a\n' }, job: JOBS, workers: 1 }))

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { findEventsOfWord } from '../../../../src/labs/mapreduce/follow-word/wordEvents.ts'
 import { layOutFollowedWordPath } from '../../../../src/labs/mapreduce/follow-word/wordPath.ts'
 import { job } from '../../protocols/mapreduce/support.ts'
-import { arrivalStep, jobLayoutAt, jobViewModelAt, type PrerecordedJob, recordJob } from './support.ts'
+import { arrivalStep, jobLayoutAt, jobViewModelAt, type RecordedJob, recordJob } from './support.ts'
 
 const DESCENDING = '([a, x], [b, y]) => a.localeCompare(b) || y - x'
 const BY_NAME = '([a], [b]) => a.localeCompare(b)'
@@ -22,8 +22,8 @@ const runWith = (compare: string) =>
     }),
   )
 
-const endOf = (run: PrerecordedJob) => jobViewModelAt(run, run.recording.length)
-const eventsOf = (run: PrerecordedJob, word: string) =>
+const endOf = (run: RecordedJob) => jobViewModelAt(run, run.recording.length)
+const eventsOf = (run: RecordedJob, word: string) =>
   findEventsOfWord(run.recording, run.recording.length, word, endOf(run).shape)
 
 describe('a job with tuples, partition, compare and several rows per key', { tags: ['slow'] }, () => {

@@ -5,7 +5,7 @@ import type { Frame } from '../../../../src/engine/record/frame.ts'
 import { describeHdfsNode } from '../../../../src/labs/hdfs/describeHdfsNode.ts'
 import { layOutHdfsMessages } from '../../../../src/labs/hdfs/layout/capsules.ts'
 import { type HdfsFigureAtStep, layOutHdfsFigureAtStep } from '../../../../src/labs/hdfs/layout/hdfsFrameLayout.ts'
-import { layOutHdfs } from '../../../../src/labs/hdfs/layout/hdfsLayout.ts'
+import { layOutHdfsFigure } from '../../../../src/labs/hdfs/layout/hdfsLayout.ts'
 import { buildHdfsViewModel } from '../../../../src/labs/hdfs/model/hdfsViewModel.ts'
 import {
   evaluatePlacementCandidates,
@@ -13,7 +13,7 @@ import {
   explainReplicaLocations,
   formatPlacementCandidateStatus,
 } from '../../../../src/labs/hdfs/model/placementReasons.ts'
-import { assignFixedBlockPositions } from '../../../../src/labs/hdfs/model/reservedSlots.ts'
+import { reserveBlockPositionsForRun } from '../../../../src/labs/hdfs/model/reservedSlots.ts'
 import { withRackCount } from '../../../../src/labs/hdfs/racks.ts'
 import thumbnail from '../../../../src/labs/mapreduce/JobThumbnail.tsx'
 import { formatPlacementReason } from '../../../../src/narration/hdfs/formatPlacementReason.ts'
@@ -24,7 +24,7 @@ import type { PixelRect } from '../../../../src/scene/graphics/geometry.ts'
 import { pointOnTravelPath } from '../../../../src/scene/graphics/travelPath.ts'
 import { numbersIn } from '../../../support/numbersIn.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
-import { arrivalStep, milestoneStep, type PrerecordedJob, recordJob, runOf, stepWhere } from './support.ts'
+import { arrivalStep, milestoneStep, type RecordedJob, recordJob, runOf, stepWhere } from './support.ts'
 
 const silent = runOf('mapreduce-hdfs-silent')
 /** The step in which the namenode orders re-replication of the blocks on the two dead datanodes. */
@@ -33,13 +33,13 @@ beforeAll(() => {
   ordered = milestoneStep(silent, 'markDead(w1, w3)')
 })
 
-const viewModelAt = ({ recording, config }: PrerecordedJob, cursor: number) =>
+const viewModelAt = ({ recording, config }: RecordedJob, cursor: number) =>
   buildHdfsViewModel(recording.frame(cursor) as Frame<unknown>, config)
 
-function drawingAt(recorded: PrerecordedJob, cursor: number, size = { width: 1008, height: 564 }): HdfsFigureAtStep {
+function drawingAt(recorded: RecordedJob, cursor: number, size = { width: 1008, height: 564 }): HdfsFigureAtStep {
   const picture = viewModelAt(recorded, cursor)
   const toggles = { heartbeats: true, daemons: false }
-  const layout = layOutHdfs(size, 1, picture.racks)
+  const layout = layOutHdfsFigure(size, 1, picture.racks)
   return layOutHdfsFigureAtStep(
     recorded.recording.frame(cursor) as Frame<unknown>,
     picture,
@@ -58,7 +58,7 @@ for (const name of ['silent', 'rebalance', 'append'])
   }, () => {
     const recorded = runOf(`mapreduce-hdfs-${name}`)
     const { recording, config } = recorded
-    const seating = assignFixedBlockPositions(recording, config)
+    const seating = reserveBlockPositionsForRun(recording, config)
     const positions = new Map<string, string>()
     for (let cursor = 0; cursor <= recording.length; cursor++) {
       const { viewModel, layout, toggles } = drawingAt(recorded, cursor)
@@ -254,7 +254,7 @@ describe('the layout of HDFS', () => {
   })
 
   test('free slots are shown only for a disk whose size is known', () => {
-    const freeAtEnd = (recorded: PrerecordedJob) =>
+    const freeAtEnd = (recorded: RecordedJob) =>
       drawingAt(recorded, recorded.recording.length).datanodes.map(({ free }) => free.length)
     expect(freeAtEnd(silent)).toEqual([0, 0, 0, 0, 0, 0])
     expect(freeAtEnd(runOf('mapreduce-hdfs-rebalance'))).toEqual([5, 5, 5, 5, 6])

@@ -3,8 +3,8 @@ import { beforeAll, describe, expect, test, vi } from 'vitest'
 import { listJobEditorExamples } from '../../../../src/labs/mapreduce/functions/draftExamples.ts'
 import { findErrorInJobDraft } from '../../../../src/labs/mapreduce/functions/findErrorInJobDraft.ts'
 import {
-  NEXT_JOB_TEMPLATE,
   OPTIONAL_FUNCTION_TEMPLATES,
+  PASS_THROUGH_JOB_TEMPLATE,
 } from '../../../../src/labs/mapreduce/functions/functionTemplates.ts'
 import { applyDraftToScenario, createJobDraftFromConfig } from '../../../../src/labs/mapreduce/functions/jobDraft.ts'
 import { appendFileWithValidHdfsName } from '../../../../src/ui/code-editor/inputFileDrafts.ts'
@@ -62,12 +62,14 @@ describe('checking a draft', { tags: ['slow'] }, () => {
   })
 
   test('the starting code of every function and of a new job has no error', async () => {
-    expect(await check({ jobs: [{ ...counting, ...OPTIONAL_FUNCTION_TEMPLATES }, NEXT_JOB_TEMPLATE] })).toBeUndefined()
+    expect(
+      await check({ jobs: [{ ...counting, ...OPTIONAL_FUNCTION_TEMPLATES }, PASS_THROUGH_JOB_TEMPLATE] }),
+    ).toBeUndefined()
   })
 
   test('an error names its job, function, line and key', async () => {
     const partition = '(key) => {\n  if (key === "rose") throw new Error("no")\n  return 0\n}'
-    const error = await check({ jobs: [counting, { ...NEXT_JOB_TEMPLATE, partition }] })
+    const error = await check({ jobs: [counting, { ...PASS_THROUGH_JOB_TEMPLATE, partition }] })
     expect(error).toMatchObject({ job: 1, function: 'partition', line: 2, record: { text: '"rose"' } })
   })
 

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import {
   findJobFigureBox,
   JOB_STAGE_NARROW_BREAKPOINT_PX,
-  layOutJob,
+  layOutJobFigure,
 } from '../../../../src/labs/mapreduce/layout/jobLayout.ts'
 import { layOutNodeChips } from '../../../../src/labs/mapreduce/layout/nodeChips.ts'
 import { layOutTileGrid, type TaskTileState } from '../../../../src/labs/mapreduce/layout/taskTiles.ts'
@@ -33,7 +33,7 @@ describe('the layout', () => {
     for (const shape of SHAPES) {
       test(`${shape.maps} map tasks and ${shape.reducers} reducers at ${size.width} x ${size.height}: the boxes are on the stage and do not overlap`, () => {
         for (const part of ['map', 'shuffle', 'output'] as const) {
-          const layout = layOutJob(size, 1, shape, part)
+          const layout = layOutJobFigure(size, 1, shape, part)
           const columns = ['split', 'map', 'partition', 'reduce', 'output'] as const
           const boxes = columns.flatMap((column) =>
             Array.from({ length: column === 'reduce' || column === 'output' ? shape.reducers : shape.maps }, (_, i) =>
@@ -58,7 +58,7 @@ describe('the layout', () => {
 
   test('draws words and pairs for 4 x 3 tasks, pair counts for 8 x 6, and tiles for more', () => {
     const size = SIZES[0]
-    const at = (maps: number, reducers: number) => layOutJob(size, 1, { maps, reducers }, 'map')
+    const at = (maps: number, reducers: number) => layOutJobFigure(size, 1, { maps, reducers }, 'map')
     expect(at(4, 3)).toMatchObject({ scale: 'boxes', detailed: { maps: true, reduces: true } })
     expect(at(8, 6)).toMatchObject({ scale: 'boxes', detailed: { maps: false, reduces: true } })
     expect(at(0, 3).scale).toBe('boxes')
@@ -69,7 +69,7 @@ describe('the layout', () => {
   test('no text is smaller than 13 pixels', () => {
     for (const size of SIZES) {
       for (const zoom of [0.72, 1, 1.45]) {
-        const { fontSizes } = layOutJob(size, zoom, { maps: 4, reducers: 3 }, 'map')
+        const { fontSizes } = layOutJobFigure(size, zoom, { maps: 4, reducers: 3 }, 'map')
         expect(Math.min(fontSizes.text, fontSizes.mono)).toBeGreaterThanOrEqual(13)
       }
     }
@@ -79,7 +79,7 @@ describe('the layout', () => {
     for (const zoom of [2.08, 1.387]) {
       const size = { width: 900 * zoom, height: 372 * zoom }
       const at = (maps: number, reducers: number) =>
-        layOutJob(size, zoom, { maps, reducers }, 'map', { presenting: true })
+        layOutJobFigure(size, zoom, { maps, reducers }, 'map', { presenting: true })
       expect(at(4, 3).withPairs).toBe(true)
       for (const { fontSizes } of [at(4, 3), at(5, 2), at(8, 3), at(40, 3)])
         expect(Math.min(...Object.values(fontSizes))).toBeGreaterThanOrEqual(13 * zoom)
@@ -88,7 +88,9 @@ describe('the layout', () => {
 
   test('a short stage leaves space for the actions below the columns', () => {
     for (const height of [280, 312, 340, 440]) {
-      expect(layOutJob({ width: 934, height }, 1, { maps: 4, reducers: 3 }, 'map').bottom).toBeLessThan(height - 58)
+      expect(layOutJobFigure({ width: 934, height }, 1, { maps: 4, reducers: 3 }, 'map').bottom).toBeLessThan(
+        height - 58,
+      )
     }
   })
 
@@ -99,7 +101,7 @@ describe('the layout', () => {
       output: ['reduce', 'output'],
     } as const
     for (const part of ['map', 'shuffle', 'output'] as const) {
-      const { columns, margin } = layOutJob({ width: 390, height: 425 }, 1, { maps: 4, reducers: 3 }, part)
+      const { columns, margin } = layOutJobFigure({ width: 390, height: 425 }, 1, { maps: 4, reducers: 3 }, part)
       const [first, last] = shown[part]
       expect(columns[first].x).toBeCloseTo(margin)
       expect(columns[last].x + columns[last].width).toBeCloseTo(390 - margin)
@@ -114,7 +116,7 @@ describe('the row of nodes', () => {
   for (const size of SIZES) {
     for (const count of [1, 6, 10, 40, 200]) {
       test(`${count} workers in ${size.width} pixels are on the stage and do not overlap`, () => {
-        const layout = layOutJob(size, 1, { maps: 4, reducers: 3 }, 'map')
+        const layout = layOutJobFigure(size, 1, { maps: 4, reducers: 3 }, 'map')
         const chips = layOutNodeChips(layout, services, names(count))
         expect(chips.map(({ address }) => address)).toEqual([...services, ...names(count)])
         chips.forEach((chip, i) => {
@@ -127,7 +129,7 @@ describe('the row of nodes', () => {
   }
 
   test('a small figure keeps its labels at 13 px, and its chips are wide enough for them', () => {
-    const layout = layOutJob({ width: 480, height: 240 }, 0.72, { maps: 4, reducers: 3 }, 'map', {
+    const layout = layOutJobFigure({ width: 480, height: 240 }, 0.72, { maps: 4, reducers: 3 }, 'map', {
       presenting: true,
     })
     for (const { label = '', width } of layOutNodeChips(layout, services, names(6))) {
@@ -289,7 +291,7 @@ describe('messages between the nodes and the columns', () => {
   test('presenter mode leaves a gap between the last column and the code', () => {
     const size = { width: 1229, height: 900 }
     const end = (presenting: boolean) => {
-      const { output } = layOutJob(size, 1.45, { maps: 4, reducers: 3 }, 'map', { presenting }).columns
+      const { output } = layOutJobFigure(size, 1.45, { maps: 4, reducers: 3 }, 'map', { presenting }).columns
       return output.x + output.width
     }
     expect(end(false) - end(true)).toBeCloseTo(32)

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { findStepNumbersOfKeySteps } from '../../../../src/engine/record/keySteps.ts'
 import { buildHdfsViewModel } from '../../../../src/labs/hdfs/model/hdfsViewModel.ts'
-import { layOutJob } from '../../../../src/labs/mapreduce/layout/jobLayout.ts'
+import { layOutJobFigure } from '../../../../src/labs/mapreduce/layout/jobLayout.ts'
 import { layOutReducerRows } from '../../../../src/labs/mapreduce/layout/keyRows.ts'
 import { layOutPartitionPairs, layOutPartitionRows } from '../../../../src/labs/mapreduce/layout/partitionRows.ts'
 import { layOutEmittedPairs } from '../../../../src/labs/mapreduce/layout/text/boxText.ts'
@@ -11,11 +11,10 @@ import { currentJobPhase } from '../../../../src/labs/mapreduce/model/jobPhase.t
 import { buildPhaseDetails } from '../../../../src/labs/mapreduce/model/phaseDetails.ts'
 import { valuesInReduceOrder } from '../../../../src/labs/mapreduce/model/reduceTasks.ts'
 import { buildTaskTimelineBars, listMapReduceTimelineLanes } from '../../../../src/labs/mapreduce/timeline/taskBars.ts'
-import { jobViewModelAt, type PrerecordedJob, runOf } from './support.ts'
+import { jobViewModelAt, type RecordedJob, runOf } from './support.ts'
 
 const wordCount = runOf('mapreduce-word-count')
-const keyStepsOf = ({ recording, scenario }: PrerecordedJob) =>
-  findStepNumbersOfKeySteps(recording, scenario.beats, true)
+const keyStepsOf = ({ recording, scenario }: RecordedJob) => findStepNumbersOfKeySteps(recording, scenario.beats, true)
 const GROUP_BY_KEY = 5
 
 describe('word count in key steps', () => {
@@ -33,7 +32,7 @@ describe('word count in key steps', () => {
   ])('on %s, every pair and every key → [values] is shown whole', (_, size, zoom, presenting) => {
     const { maps, reduces } = jobViewModelAt(wordCount, keyStepsOf(wordCount)[GROUP_BY_KEY])
     const shape = { maps: 4, reducers: 3, keys: [6, 5, 2], hasBackups: false }
-    const layout = layOutJob(size, zoom, shape, 'map', { presenting, hasNodes: false })
+    const layout = layOutJobFigure(size, zoom, shape, 'map', { presenting, hasNodes: false })
     const combined = maps.flatMap((map) =>
       layOutPartitionRows(map, layout).flatMap((row) => layOutPartitionPairs(row, layout)),
     )
@@ -93,7 +92,7 @@ test('a long key and a long list are truncated to the width of the box', () => {
 })
 
 describe('HDFS', () => {
-  const atEnd = ({ recording, config }: PrerecordedJob) => buildHdfsViewModel(recording.frame(recording.length), config)
+  const atEnd = ({ recording, config }: RecordedJob) => buildHdfsViewModel(recording.frame(recording.length), config)
 
   test('its timeline shows messages, with lanes for the client and the namenode', () => {
     const { recording } = runOf('mapreduce-hdfs-write')

@@ -2,15 +2,15 @@ import { expect, test } from 'vitest'
 import { buildAccessTimeChart } from '../../../../src/labs/mapreduce/pages/sequential-access/chart.ts'
 import { describeAccessTimes } from '../../../../src/labs/mapreduce/pages/sequential-access/comparisonText.ts'
 import {
-  randomAccessSeconds,
   scanVsSeekBreakEvenPercent,
   sequentialScanSeconds,
+  totalRandomAccessSeconds,
 } from '../../../../src/page-models/mapreduce/scan/accessTimes.ts'
 import { databaseWorkloadUrlCodec } from '../../../../src/page-models/mapreduce/scan/urlState.ts'
 import { numbersIn } from '../../../support/numbersIn.ts'
 
 test('R7, Doug Cutting’s terabyte (stuartsierra.com, 17 April 2008): updating 1% by random access takes 35 days, and a scan takes 5.6 hours', () => {
-  expect(randomAccessSeconds(databaseWorkloadUrlCodec.defaults) / 86_400).toBeCloseTo(34.7, 1)
+  expect(totalRandomAccessSeconds(databaseWorkloadUrlCodec.defaults) / 86_400).toBeCloseTo(34.7, 1)
   expect(sequentialScanSeconds(databaseWorkloadUrlCodec.defaults) / 3600).toBeCloseTo(5.56, 2)
   const text = describeAccessTimes(databaseWorkloadUrlCodec.defaults).join(' ')
   expect(numbersIn(text)).toEqual(expect.arrayContaining([1, 35, 5.6, 150, 0.0067]))
@@ -20,9 +20,9 @@ test('R7, Doug Cutting’s terabyte (stuartsierra.com, 17 April 2008): updating 
 })
 
 test('0.0001% of the records take 5 minutes, and all records take 35 days on a solid-state disk', () => {
-  expect(randomAccessSeconds({ ...databaseWorkloadUrlCodec.defaults, percent: 0.0001 }) / 60).toBeCloseTo(5, 1)
+  expect(totalRandomAccessSeconds({ ...databaseWorkloadUrlCodec.defaults, percent: 0.0001 }) / 60).toBeCloseTo(5, 1)
   expect(
-    randomAccessSeconds({ ...databaseWorkloadUrlCodec.defaults, percent: 100, seek_ms: 0.1 }) / 86_400,
+    totalRandomAccessSeconds({ ...databaseWorkloadUrlCodec.defaults, percent: 100, seek_ms: 0.1 }) / 86_400,
   ).toBeCloseTo(35, 0)
 })
 
@@ -33,7 +33,7 @@ test('at the break-even point, both methods take the same time for any number of
     { ...databaseWorkloadUrlCodec.defaults, seek_ms: 0.1 },
   ]) {
     const at = { ...update, percent: scanVsSeekBreakEvenPercent(update) }
-    expect(randomAccessSeconds(at) / sequentialScanSeconds(at)).toBeCloseTo(1, 9)
+    expect(totalRandomAccessSeconds(at) / sequentialScanSeconds(at)).toBeCloseTo(1, 9)
   }
   expect(scanVsSeekBreakEvenPercent({ ...databaseWorkloadUrlCodec.defaults, records: 7 })).toBe(
     scanVsSeekBreakEvenPercent(databaseWorkloadUrlCodec.defaults),

@@ -13,7 +13,7 @@ import {
   minWorkerCountForActions,
   withWorkerCount,
 } from '../../../../src/labs/mapreduce/jobSizes.ts'
-import { joinValuesUpToLength } from '../../../../src/labs/mapreduce/layout/text/keyGroups.ts'
+import { joinValuesWithinCharacterLimit } from '../../../../src/labs/mapreduce/layout/text/keyGroups.ts'
 import { planInputSplits } from '../../../../src/labs/mapreduce/model/inputSplits.ts'
 import {
   createScenarioFromDroppedText,
@@ -206,8 +206,8 @@ describe('text in the figure', () => {
   })
 
   test('shows each value in full or not at all', () => {
-    expect(joinValuesUpToLength([2, 3, 6, 8], 10)).toBe('2, 3, 6, 8')
-    expect(joinValuesUpToLength([2, 3, 6, 8], 8)).toBe('2, 3 …')
-    expect(joinValuesUpToLength([12, 3], 3)).toBe('…')
+    expect(joinValuesWithinCharacterLimit([2, 3, 6, 8], 10)).toBe('2, 3, 6, 8')
+    expect(joinValuesWithinCharacterLimit([2, 3, 6, 8], 8)).toBe('2, 3 …')
+    expect(joinValuesWithinCharacterLimit([12, 3], 3)).toBe('…')
   })
 })

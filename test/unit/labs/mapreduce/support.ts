@@ -4,7 +4,7 @@ import type { Recording } from '../../../../src/engine/record/recording.ts'
 import type { Step } from '../../../../src/engine/record/step.ts'
 import type { Scenario } from '../../../../src/engine/scenario/scenario.ts'
 import { type JobFigureAtStep, layOutJobFigureAtStep } from '../../../../src/labs/mapreduce/layout/jobFrameLayout.ts'
-import { type JobColumnGroup, layOutJob } from '../../../../src/labs/mapreduce/layout/jobLayout.ts'
+import { type JobColumnGroup, layOutJobFigure } from '../../../../src/labs/mapreduce/layout/jobLayout.ts'
 import {
   buildJobViewModel,
   countJobTasks,
@@ -63,7 +63,7 @@ export function jobLayoutAt(
   part: JobColumnGroup = 'map',
 ): JobFigureAtStep {
   const frame = recording.frame(cursor) as Frame<unknown>
-  const layout = layOutJob(size, 1, countJobTasks(recording.frame(cursor), config), part)
+  const layout = layOutJobFigure(size, 1, countJobTasks(recording.frame(cursor), config), part)
   const picture = buildJobViewModel(frame, config, layout.scale === 'boxes')
   return layOutJobFigureAtStep(frame, { ...picture, shape: { ...picture.shape, combiner: false } }, layout, undefined)
 }

@@ -3,9 +3,9 @@ import type { Recording } from '../../../../src/engine/record/recording.ts'
 import { findRecentHeartbeats, heartbeatSvgPath } from '../../../../src/labs/mapreduce/timeline/heartbeats.ts'
 import { buildTaskTimelineBars, listMapReduceTimelineLanes } from '../../../../src/labs/mapreduce/timeline/taskBars.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
-import { arrivalStep, milestoneStep, type PrerecordedJob, recordJob, runOf, stepWhere } from './support.ts'
+import { arrivalStep, milestoneStep, type RecordedJob, recordJob, runOf, stepWhere } from './support.ts'
 
-const all = ({ recording }: PrerecordedJob) => buildTaskTimelineBars(recording as Recording<unknown>, recording.length)
+const all = ({ recording }: RecordedJob) => buildTaskTimelineBars(recording as Recording<unknown>, recording.length)
 
 describe('the bars of the timeline', () => {
   const wordCount = runOf('mapreduce-word-count')
@@ -102,7 +102,7 @@ describe('the bars of the timeline', () => {
 
 describe('heartbeats', () => {
   const { config } = runOf('mapreduce-worker-fails')
-  let recording: PrerecordedJob['recording']
+  let recording: RecordedJob['recording']
   beforeAll(() => {
     recording = runOf('mapreduce-worker-fails').recording
   })

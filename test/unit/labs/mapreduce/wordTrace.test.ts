@@ -5,7 +5,7 @@ import { summarizeWordByPhase } from '../../../../src/labs/mapreduce/follow-word
 import { findEventsOfWord } from '../../../../src/labs/mapreduce/follow-word/wordEvents.ts'
 import { layOutFollowedWordPath } from '../../../../src/labs/mapreduce/follow-word/wordPath.ts'
 import { layOutJobFigureAtStep } from '../../../../src/labs/mapreduce/layout/jobFrameLayout.ts'
-import { layOutJob } from '../../../../src/labs/mapreduce/layout/jobLayout.ts'
+import { layOutJobFigure } from '../../../../src/labs/mapreduce/layout/jobLayout.ts'
 import {
   layOutEmittedPairs,
   layOutInputSplitText,
@@ -16,13 +16,13 @@ import type { MapReduceConfig } from '../../../../src/protocols/mapreduce/config
 import { mapReduceSettingsOf } from '../../../../src/protocols/mapreduce/settings.ts'
 import { numbersIn } from '../../../support/numbersIn.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
-import { arrivalStep, jobViewModelAt, type PrerecordedJob, recordJob, runOf } from './support.ts'
+import { arrivalStep, jobViewModelAt, type RecordedJob, recordJob, runOf } from './support.ts'
 
 const wordCount = runOf('mapreduce-word-count')
-const shapeIn = ({ config }: PrerecordedJob) => mapReduceSettingsOf(config).shape
-const trailIn = (recorded: PrerecordedJob, word: string) =>
+const shapeIn = ({ config }: RecordedJob) => mapReduceSettingsOf(config).shape
+const trailIn = (recorded: RecordedJob, word: string) =>
   findEventsOfWord(recorded.recording, recorded.recording.length, word, shapeIn(recorded))
-const journeyIn = (recorded: PrerecordedJob, word: string) =>
+const journeyIn = (recorded: RecordedJob, word: string) =>
   summarizeWordByPhase(word, trailIn(recorded, word), shapeIn(recorded))
 const countsOf = (journey) => Object.fromEntries(journey.map(({ kind, count }) => [kind, count]))
 const textsOf = (journey) => journey.map(({ count, label, detail }) => `${count} ${label}: ${detail}`)
@@ -154,7 +154,7 @@ describe('the counts along a word’s path', () => {
 })
 
 describe('a word’s path in the figure', () => {
-  const layout = layOutJob({ width: 1008, height: 564 }, 1, { maps: 4, reducers: 3 }, 'map')
+  const layout = layOutJobFigure({ width: 1008, height: 564 }, 1, { maps: 4, reducers: 3 }, 'map')
   const wordPathAt = (cursor: number, word: string) =>
     layOutFollowedWordPath(jobViewModelAt(wordCount, cursor), layout, word)
 
@@ -188,7 +188,7 @@ describe('a word’s path in the figure', () => {
 test('a message with many pairs includes the followed word', () => {
   const many = withConfig({ input: { text: 'a b c d e\n'.repeat(3) }, reducers: 1, block_bytes: 10 })
   const frame = many.recording.frame(arrivalStep(many, 'piece') - 1)
-  const layout = layOutJob({ width: 1008, height: 564 }, 1, { maps: 3, reducers: 1 }, 'map')
+  const layout = layOutJobFigure({ width: 1008, height: 564 }, 1, { maps: 3, reducers: 1 }, 'map')
   const picture = jobViewModelAt(many, frame.cursor)
   const followed = { word: 'e', isNarrated: false }
   const { messages } = layOutJobFigureAtStep(frame, picture, layout, undefined, followed)
@@ -200,7 +200,7 @@ test.each([
   ['map', 295, 'a 3, is 2, rose 3'],
   ['output', 295, 'a 4, any 1, be 4, by 1, is 2, it 2'],
 ] as const)('a phone shows the words of the current phase in one line: %s at step %i', (part, cursor, text) => {
-  const layout = layOutJob({ width: 360, height: 265 }, 1, { maps: 4, reducers: 3 }, part)
+  const layout = layOutJobFigure({ width: 360, height: 265 }, 1, { maps: 4, reducers: 3 }, part)
   const box = { x: 12, y: 116, width: 336, height: 27 }
   const words = layOutTaskTextRow(jobViewModelAt(wordCount, cursor), 0, box, layout)
   expect(layout.usesTextRows).toBe(true)
@@ -208,7 +208,7 @@ test.each([
 })
 
 test('presenter mode shows the emitted pairs in text of at least 27 px', () => {
-  const layout = layOutJob({ width: 1846, height: 781 }, 1.45, { maps: 4, reducers: 3 }, 'map', {
+  const layout = layOutJobFigure({ width: 1846, height: 781 }, 1.45, { maps: 4, reducers: 3 }, 'map', {
     presenting: true,
     hasNodes: false,
   })

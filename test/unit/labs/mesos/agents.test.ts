@@ -9,7 +9,7 @@ import {
 } from '../../../../src/labs/mesos/components/agent-map/grid.ts'
 import {
   describeAgentCell,
-  getAgentCellCategory,
+  getAgentActivityCategory,
   summarizeAgentUsage,
 } from '../../../../src/labs/mesos/components/agent-map/summary.ts'
 import { describeAgentExecutors } from '../../../../src/labs/mesos/text.ts'
@@ -64,7 +64,7 @@ describe('many agents drawn as squares', () => {
       { held: [{ framework: 'Hadoop', share: 0.5 }], offeredTo: ['MPI'] },
       { held: [], offeredTo: ['MPI'] },
     ])
-    expect(cells.map(getAgentCellCategory)).toEqual(['allocated', 'offered'])
+    expect(cells.map(getAgentActivityCategory)).toEqual(['allocated', 'offered'])
     expect(cells.map(describeAgentCell)).toMatchInlineSnapshot(`
       [
         "S1: 50% used by Hadoop, offered to MPI",

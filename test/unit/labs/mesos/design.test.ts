@@ -7,12 +7,12 @@ import { placeExampleJobs } from '../../../../src/page-models/mesos/design/frame
 import { computeMesosDesignPageResults } from '../../../../src/page-models/mesos/design/pageResults.ts'
 import { getTwoFrameworkRun, getTwoFrameworkStatusAt } from '../../../../src/page-models/mesos/design/partitionModel.ts'
 import {
-  MAX_DESIGN_PAGE_SLIDER_TIME_s,
+  MESOS_DESIGN_TIME_SLIDER_MAX_s,
   mesosDesignUrlCodec,
 } from '../../../../src/page-models/mesos/design/urlState.ts'
 
 const statusesOf = (run) =>
-  Array.from({ length: MAX_DESIGN_PAGE_SLIDER_TIME_s }, (_, i) => getTwoFrameworkStatusAt(run, i + 0.5))
+  Array.from({ length: MESOS_DESIGN_TIME_SLIDER_MAX_s }, (_, i) => getTwoFrameworkStatusAt(run, i + 0.5))
 
 test('M1 (slide 50): a partition limits a framework to 50%, and sharing lifts the limit', { tags: ['slow'] }, () => {
   const [partitioned, shared] = [getTwoFrameworkRun('Pregel', 'static'), getTwoFrameworkRun('Pregel', 'mesos')]
@@ -24,7 +24,7 @@ test('M1 (slide 50): a partition limits a framework to 50%, and sharing lifts th
   // The four jobs need 2 × (36 × 10 s + 4 × 30 s) of CPU time.
   expect(partitioned.utilization).toBeCloseTo(960 / (16 * 85))
   expect(shared.utilization).toBeGreaterThan(partitioned.utilization)
-  expect(partitioned.makespan_s).toBeLessThanOrEqual(MAX_DESIGN_PAGE_SLIDER_TIME_s)
+  expect(partitioned.makespan_s).toBeLessThanOrEqual(MESOS_DESIGN_TIME_SLIDER_MAX_s)
 })
 
 test('M2 (slide 51): only with Mesos does a node run tasks of both frameworks', { tags: ['slow'] }, () => {

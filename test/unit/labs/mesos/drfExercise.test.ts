@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { findStepNumbersOfKeySteps } from '../../../../src/engine/record/keySteps.ts'
-import { withAgentResource } from '../../../../src/labs/mesos/parameters/resizeCluster.ts'
+import { withAgentCapacity } from '../../../../src/labs/mesos/parameters/resizeCluster.ts'
 import { narratedMesosProtocol } from '../../../../src/narration/mesos/protocol.ts'
 import {
   drfExerciseUrlCodec,
@@ -131,10 +131,10 @@ describe('the fields of the DRF exercise', () => {
   })
 })
 
-it('withAgentResource changes one agent or all agents', () => {
+it('withAgentCapacity changes one agent or all agents', () => {
   const { config } = mesosScenario({ agents: { count: 2, cpus: 4, mem_gb: 8 } })
-  expect(withAgentResource(config, undefined, 'cpus', 6).agents).toEqual({ count: 2, cpus: 6, mem_gb: 8 })
-  expect(withAgentResource(config, 'S2', 'mem_gb', 1).agents).toEqual([
+  expect(withAgentCapacity(config, undefined, 'cpus', 6).agents).toEqual({ count: 2, cpus: 6, mem_gb: 8 })
+  expect(withAgentCapacity(config, 'S2', 'mem_gb', 1).agents).toEqual([
     { name: 'S1', cpus: 4, mem_gb: 8 },
     { name: 'S2', cpus: 4, mem_gb: 1 },
   ])

@@ -3,7 +3,7 @@ import { narrateClusterSharing } from '../../../../src/labs/mesos/pages/sharing/
 import {
   AGENT_USAGE_CATEGORIES,
   type ClusterSharingHistory,
-  meanHadoopAgentsInNextMinute,
+  meanHadoopAgentCountInNextMinute,
   simulateClusterSharing,
 } from '../../../../src/page-models/mesos/sharing/history.ts'
 import { clusterSharingUrlCodec } from '../../../../src/page-models/mesos/sharing/urlState.ts'
@@ -28,8 +28,8 @@ describe('100 agents shared over time (CS162 slide 62)', () => {
   })
 
   test('Hadoop starves while eight notebooks keep declining the resources that it needs', () => {
-    expect(meanHadoopAgentsInNextMinute(plain, 60)).toBeGreaterThan(50)
-    expect(meanHadoopAgentsInNextMinute(plain, 180)).toBeLessThan(15)
+    expect(meanHadoopAgentCountInNextMinute(plain, 60)).toBeGreaterThan(50)
+    expect(meanHadoopAgentCountInNextMinute(plain, 180)).toBeLessThan(15)
     expect(plain[180]?.waiting).toBeGreaterThan(500)
     expect(plain[180]?.counts.offered).toBeGreaterThan(40)
   })
@@ -41,8 +41,8 @@ describe('100 agents shared over time (CS162 slide 62)', () => {
         [{ remedy, at_s: 180 }],
         alwaysContinue,
       )) as ClusterSharingHistory
-      expect(meanHadoopAgentsInNextMinute(withRemedy, 180)).toBeGreaterThan(40)
-      expect(meanHadoopAgentsInNextMinute(withRemedy, 180)).toBeLessThan(100)
+      expect(meanHadoopAgentCountInNextMinute(withRemedy, 180)).toBeGreaterThan(40)
+      expect(meanHadoopAgentCountInNextMinute(withRemedy, 180)).toBeLessThan(100)
       expect(withRemedy.slice(0, 180)).toEqual(plain.slice(0, 180))
     })
   }

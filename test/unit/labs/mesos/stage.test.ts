@@ -4,14 +4,14 @@ import type { World } from '../../../../src/engine/kernel/world.ts'
 import { ScenarioRun } from '../../../../src/engine/run/run.ts'
 import { getAgentCellBox } from '../../../../src/labs/mesos/components/agent-map/grid.ts'
 import { layOutMesosStage } from '../../../../src/labs/mesos/layout/stageLayout.ts'
-import { buildOfferRankingRows } from '../../../../src/labs/mesos/model/decisionRows.ts'
+import { buildFrameworkRankingRows } from '../../../../src/labs/mesos/model/decisionRows.ts'
 import { findOffersAwaitingUser } from '../../../../src/labs/mesos/model/openOffers.ts'
 import { getMesosAgentsAndFrameworks } from '../../../../src/labs/mesos/model/participants.ts'
-import { explainWhyFrameworkWasPicked, summarizeOfferRanking } from '../../../../src/labs/mesos/text.ts'
+import { explainWhyFrameworkWasPicked, summarizeFrameworkRanking } from '../../../../src/labs/mesos/text.ts'
 import { narratedMesosProtocol } from '../../../../src/narration/mesos/protocol.ts'
 import { formatResourceShare } from '../../../../src/protocols/mesos/resources.ts'
 import {
-  FIRST_MESOS_MASTER,
+  FIRST_MESOS_MASTER_NAME,
   type FrameworkState,
   type MesosMasterState,
   type MesosNodeState,
@@ -201,13 +201,13 @@ const sharesIn = (ledger) =>
 
 test('the ledger shows that a framework was skipped because it had suppressed offers', () => {
   const run = publicRun('mesos-blue-file')
-  const { ledger, allocator } = run.frame(run.length).state(FIRST_MESOS_MASTER) as MesosMasterState
+  const { ledger, allocator } = run.frame(run.length).state(FIRST_MESOS_MASTER_NAME) as MesosMasterState
   expect(sharesIn(ledger)).toEqual([
     ['MPI', { MPI: 0 }],
     ['Hadoop', { Hadoop: 0, MPI: 67 }],
     ['Hadoop', { Hadoop: 0, MPI: 0 }],
   ])
-  expect(ledger.map((decision) => summarizeOfferRanking(decision, allocator))).toMatchInlineSnapshot(`
+  expect(ledger.map((decision) => summarizeFrameworkRanking(decision, allocator))).toMatchInlineSnapshot(`
     [
       "to MPI (0%)",
       "to Hadoop (0%); MPI 67%",
@@ -218,7 +218,7 @@ test('the ledger shows that a framework was skipped because it had suppressed of
 
 test('DRF (NSDI 2011, section 4.1): the ledger gives the shares that decided each offer', () => {
   const run = publicRun('mesos-drf')
-  const { ledger, allocator } = run.frame(run.length).state(FIRST_MESOS_MASTER) as MesosMasterState
+  const { ledger, allocator } = run.frame(run.length).state(FIRST_MESOS_MASTER_NAME) as MesosMasterState
   expect(sharesIn(ledger)).toEqual([
     ['A', { A: 0 }],
     ['B', { A: 22, B: 0 }],
@@ -226,7 +226,7 @@ test('DRF (NSDI 2011, section 4.1): the ledger gives the shares that decided eac
     ['B', { A: 44, B: 33 }],
     ['A', { A: 44, B: 67 }],
   ])
-  expect(ledger.map((decision) => summarizeOfferRanking(decision, allocator))).toMatchInlineSnapshot(`
+  expect(ledger.map((decision) => summarizeFrameworkRanking(decision, allocator))).toMatchInlineSnapshot(`
     [
       "to A (0%)",
       "to B (0%); A 22%",
@@ -251,7 +251,7 @@ test('the ledger compares roles before their frameworks, and applies their weigh
   })
   const frameworks = [framework('A', 'lab', 1), framework('B', 'lab', 1), framework('C', 'shop', 3)]
   const run = recordedMesos(mesosScenario({ agents: [{ name: 'S1', cpus: 20, mem_gb: 20 }], frameworks }))
-  const { ledger, allocator } = run.frame(run.length).state(FIRST_MESOS_MASTER) as MesosMasterState
+  const { ledger, allocator } = run.frame(run.length).state(FIRST_MESOS_MASTER_NAME) as MesosMasterState
   const decision = ledger.find(({ reason }) => reason?.second.name === 'lab' && reason.by === 'figure')
   if (decision === undefined) throw new Error('No offer was decided between the roles')
   expect(decision.reason).toMatchObject({
@@ -261,7 +261,7 @@ test('the ledger compares roles before their frameworks, and applies their weigh
   expect(explainWhyFrameworkWasPicked(decision, allocator)).toMatchInlineSnapshot(
     `"The master chose role shop, which has the lowest dominant share per unit of weight (0% vs. role lab’s 10%)."`,
   )
-  const rows = buildOfferRankingRows(decision.standings)
+  const rows = buildFrameworkRankingRows(decision.standings)
   expect(rows.map(({ name, weight }) => `${name} ${weight}`).toSorted()).toEqual([
     'A 1',
     'B 1',

@@ -10,7 +10,7 @@ import {
 import { listConditionsForFreshReads } from '../../../../src/labs/quorum/model/stalenessText.ts'
 import {
   formatQuorumViolationLabel,
-  positionsOfViolatingGets,
+  getOrdinalsOfViolatingReads,
 } from '../../../../src/labs/quorum/model/violationText.ts'
 import { probabilityOfDisjointQuorums } from '../../../../src/protocols/quorum/combinatorics.ts'
 import { versionWrittenByPut } from '../../../../src/protocols/quorum/invariants/checkOperation.ts'
@@ -103,7 +103,7 @@ function compare(scenario, frame) {
     ['SetsOverlap', judgement.overlaps],
     ['FreshReads', judgement.fresh],
   ]) {
-    expect(positionsOfViolatingGets(name, frame).includes(position)).toBe(!isRight)
+    expect(getOrdinalsOfViolatingReads(name, frame).includes(position)).toBe(!isRight)
   }
 }
 
@@ -141,7 +141,7 @@ describe('the figure, verdicts and narration agree with the engine for any slide
 test('the stale gets of a run are named by their positions', () => {
   const recording = recordedQuorum(publicScenario('quorum-stale-read'))
   const frame = recording.frame(recording.length)
-  expect(positionsOfViolatingGets('FreshReads', frame)).toEqual([1, 2])
+  expect(getOrdinalsOfViolatingReads('FreshReads', frame)).toEqual([1, 2])
   expect(
     ['FreshReads', 'SetsOverlap'].map((property) => formatQuorumViolationLabel(property, frame, [])),
   ).toMatchInlineSnapshot(`

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { runQuorumRequests } from '../../../../src/experiments/quorum/requestRun.ts'
+import { runQuorumScript } from '../../../../src/experiments/quorum/requestRun.ts'
 import {
-  countReplicaSetsByVotes,
+  countReplicaSetsByVotesAndSize,
   countToleratedReplicaFailures,
   findViolatedQuorumCondition,
   listLegalQuorumSizes,
@@ -9,8 +9,8 @@ import {
 } from '../../../../src/experiments/quorum/voting.ts'
 import { withQuorumConfig, withReplicaCount } from '../../../../src/labs/quorum/actions/scenarioEdits.ts'
 import {
-  runUntilQuorumsAreLost,
-  runWriteAndReadWithLeastOverlap,
+  simulateCrashesUntilNoQuorum,
+  simulateWorstCaseQuorumOverlap,
 } from '../../../../src/labs/quorum/pages/exercise/exerciseRuns.ts'
 import {
   parseFailureProbability,
@@ -35,7 +35,7 @@ test('N = 8 has 36 pairs with R + W > N, and 26 that also have W > N/2', () => {
 test.each([1, 4, 5])('with N = %i, a pair is illegal exactly if its run shows a conflict', { tags: ['slow'] }, (n) => {
   for (let w = 1; w <= n; w++)
     for (let r = 1; r <= n; r++) {
-      const { scenario } = runWriteAndReadWithLeastOverlap(systemOf(`n=${n}&w=${w}&r=${r}`), 'both')
+      const { scenario } = simulateWorstCaseQuorumOverlap(systemOf(`n=${n}&w=${w}&r=${r}`), 'both')
       const [, , get, secondPut] = quorumResult(read(scenario)).operations
       const conflict = get.outcome === 'stale' ? 'readWrite' : secondPut.status === 'ok' ? 'writeWrite' : undefined
       expect(findViolatedQuorumCondition(n, w, r, 'both')).toBe(conflict)
@@ -43,7 +43,7 @@ test.each([1, 4, 5])('with N = %i, a pair is illegal exactly if its run shows a 
 })
 
 test('the worst case with votes finds quorums that do not overlap', () => {
-  const { outcomes } = runWriteAndReadWithLeastOverlap(systemOf('n=3&votes=3+2+2&w=4&r=3'), 'readWrite')
+  const { outcomes } = simulateWorstCaseQuorumOverlap(systemOf('n=3&votes=3+2+2&w=4&r=3'), 'readWrite')
   expect(outcomes.at(-1)).toMatchObject({ isStale: true, repliedBy: ['N1'] })
 })
 
@@ -54,7 +54,7 @@ test('the probability of blocking equals the sum over all sets of crashed replic
   const blocked = [0, 0]
   for (let bits = 0; bits < 16; bits++) {
     const nodes = system.nodes.filter((_, i) => bits & (1 << i))
-    const { outcomes } = runQuorumRequests('a test', system, [
+    const { outcomes } = runQuorumScript('a test', system, [
       { do: 'crash', nodes },
       { do: 'get' },
       { do: 'put', value: '1' },
@@ -70,7 +70,7 @@ test.each(['n=5&w=4&r=2', 'n=4&votes=3+1+1+1&w=4&r=3', 'n=1', 'n=3&votes=1+0+0']
   'the run for %s loses each quorum after the tolerated failures',
   (query) => {
     const system = systemOf(query)
-    const { outcomes } = runUntilQuorumsAreLost(system)
+    const { outcomes } = simulateCrashesUntilNoQuorum(system)
     for (const [verb, need] of [
       ['put', system.w],
       ['get', system.r],
@@ -91,7 +91,7 @@ test('a list of requests is read in the forms that problem sheets use', () => {
     '1. Crash N3\nwrite(1) at ALL; put 2 W = 2\n\ncrash 2\nget quorum\nread R=1 from n1',
     system,
   )
-  const { outcomes } = runQuorumRequests('a test', system, value)
+  const { outcomes } = runQuorumScript('a test', system, value)
   expect(outcomes.map(({ isOk, value }) => isOk && value)).toEqual([false, '2', false, '2'])
 })
 
@@ -128,7 +128,7 @@ test('editing a scenario keeps the levels of its requests possible', () => {
 })
 
 test('the formula of a number of live votes has a term for each number of live replicas', () => {
-  const formulas = countReplicaSetsByVotes([3, 1, 1, 1]).map((counts) =>
+  const formulas = countReplicaSetsByVotesAndSize([3, 1, 1, 1]).map((counts) =>
     formatLiveSetsProbabilityFormula(counts, 0.02).replace(/\s/g, ''),
   )
   expect(formulas.slice(0, 4)).toEqual(['0.02⁴', '3×0.98×0.02³', '3×0.98²×0.02²', '0.98×0.02³+0.98³×0.02'])

@@ -10,7 +10,7 @@ import {
 } from '../../../../src/labs/quorum/panes/plots/curves.ts'
 import {
   createStalenessExperimentLink,
-  meanOfLatency,
+  getMeanLatency_ms,
   quorumMessageLatenciesOf,
 } from '../../../../src/labs/quorum/panes/plots/delays.ts'
 import { layOutChart } from '../../../../src/ui/chart/layOutChart.ts'
@@ -35,15 +35,15 @@ describe('the delays of the plots', () => {
   })
 
   test('have the correct mean for each distribution', () => {
-    expect(meanOfLatency(7)).toBe(7)
-    expect(meanOfLatency({ kind: 'uniform', min: 2, max: 6 })).toBe(4)
-    expect(meanOfLatency({ kind: 'pareto', xm: 3, alpha: 1.5 })).toBeCloseTo(9, 12)
-    expect(meanOfLatency({ kind: 'pareto', xm: 3, alpha: 1 })).toBe(Number.POSITIVE_INFINITY)
+    expect(getMeanLatency_ms(7)).toBe(7)
+    expect(getMeanLatency_ms({ kind: 'uniform', min: 2, max: 6 })).toBe(4)
+    expect(getMeanLatency_ms({ kind: 'pareto', xm: 3, alpha: 1.5 })).toBeCloseTo(9, 12)
+    expect(getMeanLatency_ms({ kind: 'pareto', xm: 3, alpha: 1 })).toBe(Number.POSITIVE_INFINITY)
     const parts = [
       { weight: 3, kind: 'exponential', mean: 4 },
       { weight: 1, kind: 'uniform', min: 0, max: 8 },
     ] as const
-    expect(meanOfLatency({ kind: 'mixture', parts })).toBe(4)
+    expect(getMeanLatency_ms({ kind: 'mixture', parts })).toBe(4)
   })
 
   test.each([

@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest'
 import { splitNodesByLine } from '../../../../src/labs/quorum/layout/splitByLine.ts'
 import {
-  appliedValuesByReplica,
   findReplicasWithDivergentOrder,
+  getAppliedValuesPerReplica,
 } from '../../../../src/labs/quorum/model/appliedUpdates.ts'
 import { getLabeledPartitionSides } from '../../../../src/labs/quorum/model/partitionSides.ts'
 import {
   formatNumberedUpdates,
-  formatValueChanges,
+  formatReplicaValueHistory,
   leaderOfKeyAt,
 } from '../../../../src/labs/quorum/model/schemeNotes.ts'
 import { layOutQuorumFrame, recordQuorumRun } from './support.ts'
@@ -177,7 +177,7 @@ describe('the ordering of puts (CS162: replication brings its own problems)', ()
     expect(
       replicas.map(({ name, note }) => [
         name,
-        appliedValuesByReplica(recording.frame(recording.length), 'x').get(name),
+        getAppliedValuesPerReplica(recording.frame(recording.length), 'x').get(name),
         note.differs,
       ]),
     ).toEqual([
@@ -201,7 +201,7 @@ describe('the ordering of puts (CS162: replication brings its own problems)', ()
         ],
       ]
     `)
-    expect(appliedValuesByReplica(recording.frame(0), 'x').size).toBe(0)
+    expect(getAppliedValuesPerReplica(recording.frame(0), 'x').size).toBe(0)
   })
 
   test('without a majority order all replicas differ, but a list with missing updates does not', () => {
@@ -244,7 +244,7 @@ describe('the ordering of puts (CS162: replication brings its own problems)', ()
   test('long lists show only their last entries', () => {
     expect(formatNumberedUpdates(['a', 'b'])).toBe('1 a, 2 b')
     expect(formatNumberedUpdates(['a', 'b', 'c', 'd', 'e'])).toBe('… 3 c, 4 d, 5 e')
-    expect([[], ['1'], ['1', '2'], ['1', '2', '3', '4']].map(formatValueChanges)).toEqual([
+    expect([[], ['1'], ['1', '2'], ['1', '2', '3', '4']].map(formatReplicaValueHistory)).toEqual([
       '',
       '',
       '1 → 2',

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { findRangesOfAdjacentMembers, layOutQuorumOutline } from '../../../../src/labs/quorum/layout/quorumOutline.ts'
+import { findConsecutiveIndexRanges, layOutQuorumOutline } from '../../../../src/labs/quorum/layout/quorumOutline.ts'
 import { layOutQuorumStage } from '../../../../src/labs/quorum/layout/stageLayout.ts'
 
 const names = ['a', 'b', 'c', 'd', 'e']
@@ -55,7 +55,7 @@ describe('the outline of a quorum', () => {
   })
 
   test('adjacent members are grouped into ranges', () => {
-    expect(findRangesOfAdjacentMembers(6, (i) => [0, 1, 3, 5].includes(i))).toEqual([
+    expect(findConsecutiveIndexRanges(6, (i) => [0, 1, 3, 5].includes(i))).toEqual([
       [0, 1],
       [3, 3],
       [5, 5],

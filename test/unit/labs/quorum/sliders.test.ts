@@ -2,13 +2,13 @@ import { describe, expect, test } from 'vitest'
 import { sentenceToText } from '../../../../src/engine/record/stepNote.ts'
 import { doAllResultChecksPass, resultSnapshotOfFrame } from '../../../../src/engine/run/resultSnapshot.ts'
 import { MAX_REPLICAS_ON_SLIDER } from '../../../../src/labs/quorum/actions/scenarioEdits.ts'
-import { replicaNameAt } from '../../../../src/labs/quorum/pages/explore/quorumPair.ts'
+import { replicaIndexToName } from '../../../../src/labs/quorum/pages/explore/quorumPair.ts'
 import {
   buildLeastQuorumOverlapScenario,
   lastStepOfInitialWrite,
 } from '../../../../src/labs/quorum/sliders/sliderScenario.ts'
 import {
-  describeSizesThatFlipReadFreshness,
+  describeSizesWithOppositeOverlapResult,
   describeWhetherWriteQuorumsOverlap,
   formatCountOfQuorumsThatMissWrite,
   formatLeastQuorumOverlapHeadline,
@@ -16,7 +16,7 @@ import {
 } from '../../../../src/labs/quorum/sliders/sliderText.ts'
 import {
   findLeastOverlappingQuorums,
-  findSizesThatFlipReadFreshness,
+  findSizesWithOppositeOverlapResult,
 } from '../../../../src/labs/quorum/sliders/worstCase.ts'
 import { layOutWorstCaseQuorums } from '../../../../src/labs/quorum/sliders/worstCaseLayout.ts'
 import { getLoadedProtocol } from '../../../../src/narration/registry.ts'
@@ -49,8 +49,8 @@ function expectDrawnCases(n: number) {
       sizes,
       before: upTo(n).map(() => 'v1'),
       after: upTo(n).map((_, i) => (write.includes(i) ? 'v2' : 'v1')),
-      put: ['ok', write.map(replicaNameAt)],
-      get: [isStale ? 'stale' : 'fresh', result, read.map(replicaNameAt)],
+      put: ['ok', write.map(replicaIndexToName)],
+      get: [isStale ? 'stale' : 'fresh', result, read.map(replicaIndexToName)],
       trueKeySteps: scenario.beats.length,
     })
     expect(isStale).toBe(sizes.w + sizes.r <= n)
@@ -74,7 +74,7 @@ test('W > N/2 holds exactly when any two write quorums overlap', () => {
 
 test('the suggested sizes are valid and have the opposite outcome', () => {
   const wrong = ALL_SIZES.filter((sizes) => {
-    const { n, w, r } = findSizesThatFlipReadFreshness(sizes)
+    const { n, w, r } = findSizesWithOppositeOverlapResult(sizes)
     const isValid = Math.min(w, r) >= 1 && Math.max(w, r) <= n
     return !isValid || findLeastOverlappingQuorums({ n, w, r }).isStale === findLeastOverlappingQuorums(sizes).isStale
   })
@@ -109,7 +109,7 @@ test('the texts follow the sizes', () => {
     const sizes = { n, w, r }
     return [
       sentenceToText(formatLeastQuorumOverlapHeadline(sizes)),
-      describeSizesThatFlipReadFreshness(sizes),
+      describeSizesWithOppositeOverlapResult(sizes),
       formatCountOfQuorumsThatMissWrite(sizes),
       describeWhetherWriteQuorumsOverlap(sizes),
     ]

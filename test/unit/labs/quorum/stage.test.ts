@@ -11,7 +11,7 @@ import {
   replicaFreshnessOf,
   writeQuorumOf,
 } from '../../../../src/labs/quorum/model/displayedOperations.ts'
-import { initialDisplayedKey, quorumParticipantsOf } from '../../../../src/labs/quorum/model/participants.ts'
+import { getInitiallyDisplayedKey, quorumParticipantsOf } from '../../../../src/labs/quorum/model/participants.ts'
 import type { QuorumConfig } from '../../../../src/protocols/quorum/config.ts'
 import { getDisplayedStepDetails } from '../../../../src/scene/frameFocus.ts'
 import { pointOnCurve } from '../../../../src/scene/graphics/geometry.ts'
@@ -27,7 +27,7 @@ const TOGGLES = { sets: true, ways: true }
 function layOutFrame(scenario: Scenario, frame: Frame<unknown>, width = 1008, height = 390) {
   const config = scenario.config as QuorumConfig
   const found = displayedOperationsAt(frame)
-  const shown = { ...found, key: found.key ?? initialDisplayedKey(config, scenario.actions) }
+  const shown = { ...found, key: found.key ?? getInitiallyDisplayedKey(config, scenario.actions) }
   const cast = quorumParticipantsOf(frame, config, scenario.actions, shown.key)
   const layout = layOutQuorumStage(cast, width, height, 1)
   return {

@@ -7,7 +7,7 @@ import { displayedOperationsAt } from '../../../../src/labs/quorum/model/display
 import {
   explainStaleRead,
   findWriteMissedByRead,
-  summarizeMissedPut,
+  formatStaleReadReason,
 } from '../../../../src/labs/quorum/model/missedPut.ts'
 import { quorumParticipantsOf } from '../../../../src/labs/quorum/model/participants.ts'
 import type { QuorumConfig } from '../../../../src/protocols/quorum/config.ts'
@@ -44,7 +44,7 @@ describe('a stale get', () => {
       { name: 'N2', readStatus: 'answeredLate' },
     ])
     expect([
-      summarizeMissedPut(missed),
+      formatStaleReadReason(missed),
       explainStaleRead(get, missed, recording),
       reader.outcome,
     ]).toMatchInlineSnapshot(`

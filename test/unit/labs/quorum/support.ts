@@ -3,7 +3,7 @@ import type { Scenario } from '../../../../src/engine/scenario/scenario.ts'
 import { layOutQuorumShapes } from '../../../../src/labs/quorum/layout/quorumShapes.ts'
 import { layOutQuorumStage } from '../../../../src/labs/quorum/layout/stageLayout.ts'
 import { displayedOperationsAt } from '../../../../src/labs/quorum/model/displayedOperations.ts'
-import { initialDisplayedKey, quorumParticipantsOf } from '../../../../src/labs/quorum/model/participants.ts'
+import { getInitiallyDisplayedKey, quorumParticipantsOf } from '../../../../src/labs/quorum/model/participants.ts'
 import type { QuorumConfig } from '../../../../src/protocols/quorum/config.ts'
 import { getDisplayedStepDetails } from '../../../../src/scene/frameFocus.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
@@ -13,7 +13,7 @@ import { recordedQuorum } from '../../protocols/quorum/support.ts'
 export function layOutQuorumFrame(scenario: Scenario, frame: Frame<unknown>, width = 1008, height = 390) {
   const config = scenario.config as QuorumConfig
   const found = displayedOperationsAt(frame)
-  const shown = { ...found, key: found.key ?? initialDisplayedKey(config, scenario.actions) }
+  const shown = { ...found, key: found.key ?? getInitiallyDisplayedKey(config, scenario.actions) }
   const cast = quorumParticipantsOf(frame, config, scenario.actions, shown.key)
   const layout = layOutQuorumStage(cast, width, height, 1)
   const { read, scheme } = config

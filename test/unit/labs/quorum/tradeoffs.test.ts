@@ -18,10 +18,10 @@ import {
   describeOverlapGuarantee,
   describeQuorumPair,
   formatReplicaNamesByIndex,
+  getIntactReplicasInOverlap,
   quorumPairFromBitmasks,
   quorumPairWithLeastOverlap,
   replicasInBothQuorums,
-  replicasInBothQuorumsWithValue,
 } from '../../../../src/labs/quorum/pages/explore/quorumPair.ts'
 import { computeQuorumOverlapMatrix } from '../../../../src/protocols/quorum/combinatorics.ts'
 import { parseLink } from '../../../../src/store/url/link.ts'
@@ -163,7 +163,7 @@ describe('a pair of quorums', () => {
       quorumPairFromBitmasks(0b011, 0b011, 2),
     ]
     expect(pairs.map(replicasInBothQuorums)).toEqual([[1], [1], [], [0, 1], [0, 1]])
-    expect(pairs.map(replicasInBothQuorumsWithValue)).toEqual([[1], [], [], [0], []])
+    expect(pairs.map(getIntactReplicasInOverlap)).toEqual([[1], [], [], [0], []])
     expect(pairs.map(describeQuorumPair)).toMatchInlineSnapshot(`
       [
         "The quorums overlap in N2, so the read sees the write.",
@@ -219,7 +219,7 @@ describe('a pair of quorums', () => {
                   const [, put, get] = operations
                   expect(put).toMatchObject({ status: 'ok', acks: pair.write.map((i) => `N${i + 1}`) })
                   expect(get?.answers.map(({ from }) => from).sort()).toEqual(pair.read.map((i) => `N${i + 1}`))
-                  const isStale = replicasInBothQuorumsWithValue(pair).length === 0
+                  const isStale = getIntactReplicasInOverlap(pair).length === 0
                   // A replica that has lost its disk does not have v1 either.
                   const old = pair.read.every((i) => pair.lost.includes(i)) ? null : 'v1'
                   expect(get?.value).toBe(isStale ? old : 'v2')

@@ -1,13 +1,13 @@
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import { simulate } from '../../../../src/engine/run/simulation.ts'
 import { findBytesReadBenchmarkForScenario } from '../../../../src/labs/spark/panes/comparedRuns.ts'
-import { measureBytesReadByAlternatives, toMapReducePageRank } from '../../../../src/labs/spark/panes/measureBytes.ts'
-import { prepareScenario } from '../../../../src/loading/prepareScenario.ts'
+import { runBytesReadBenchmark, toMapReducePageRank } from '../../../../src/labs/spark/panes/measureBytes.ts'
+import { loadScenarioDependencies } from '../../../../src/loading/loadScenarioDependencies.ts'
 import { getLoadedProtocol } from '../../../../src/narration/registry.ts'
 import { loadBuiltInScenario } from '../../../../src/store/loading/builtInScenarios.ts'
 import { publicScenario, publicText } from '../../../support/scenarios.ts'
 
-const run = async (scenario) => simulate(getLoadedProtocol(scenario.lab), await prepareScenario(scenario))
+const run = async (scenario) => simulate(getLoadedProtocol(scenario.lab), await loadScenarioDependencies(scenario))
 
 beforeAll(async () => {
   vi.stubGlobal('document', { baseURI: 'http://localhost/' })
@@ -28,7 +28,7 @@ test('the compared MapReduce chain computes the same ranks as Spark', { tags: ['
 test('only MapReduce reads its input in every iteration, and cache() saves shuffle reads', {
   tags: ['slow'],
 }, async () => {
-  const [mapReduce, uncached, cached] = (await measureBytesReadByAlternatives('pageRank')).runs
+  const [mapReduce, uncached, cached] = (await runBytesReadBenchmark('pageRank')).runs
   const inputBytes = publicScenario('spark-pagerank').config.input.files[0].text.length
   expect([uncached.inputBytes, cached.inputBytes]).toEqual([inputBytes, inputBytes])
   expect(mapReduce.inputBytes).toBeGreaterThan(10 * inputBytes)
@@ -36,7 +36,7 @@ test('only MapReduce reads its input in every iteration, and cache() saves shuff
 })
 
 test('reduceByKey shuffles fewer bytes than groupByKey for the same input', { tags: ['slow'] }, async () => {
-  const [grouped, reduced] = (await measureBytesReadByAlternatives('wordCount')).runs
+  const [grouped, reduced] = (await runBytesReadBenchmark('wordCount')).runs
   expect(publicScenario('spark-group-by-key').config.input).toEqual(publicScenario('spark-reduce-by-key').config.input)
   expect(reduced.shuffleBytes).toBeLessThan(grouped.shuffleBytes)
 })

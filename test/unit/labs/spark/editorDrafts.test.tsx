@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto'
 import { act, renderHook } from '@testing-library/react'
 import { beforeEach, expect, test } from 'vitest'
-import { createScenarioForEditingBadProgram } from '../../../../src/labs/spark/editor/refusedProgram.ts'
+import { createFallbackForInvalidProgram } from '../../../../src/labs/spark/editor/refusedProgram.ts'
 import { sparkProgramDraftStore } from '../../../../src/labs/spark/editor/sparkProgramDraftStore.ts'
 import { mainSession } from '../../../../src/store/session/session.ts'
 import { useCodeDraft } from '../../../../src/ui/code-editor/useCodeDraft.ts'
@@ -35,7 +35,7 @@ test('a draft is deleted once a link holds its run', () => {
 })
 
 test('opening a refused program again keeps the unfinished fix', { tags: ['slow'] }, async () => {
-  const standIn = await createScenarioForEditingBadProgram({
+  const standIn = await createFallbackForInvalidProgram({
     ...blank,
     config: { ...blank.config, program: 'count(=' },
   })

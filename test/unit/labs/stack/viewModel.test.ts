@@ -1,13 +1,13 @@
 import { beforeAll, expect, test } from 'vitest'
 import { isRoutineStep } from '../../../../src/engine/record/step.ts'
 import { withMachineCount, withSubprotocolConfig } from '../../../../src/labs/stack/edits.ts'
-import { layOutWholeStackMessages } from '../../../../src/labs/stack/layout/messages.ts'
-import { layOutWholeStack } from '../../../../src/labs/stack/layout/stackLayout.ts'
+import { layOutCombinedSystemsMessages } from '../../../../src/labs/stack/layout/messages.ts'
+import { layOutCombinedSystems } from '../../../../src/labs/stack/layout/stackLayout.ts'
 import { getCrashEffectsOnLayers } from '../../../../src/labs/stack/model/crashEffects.ts'
 import { machineOutagesOf } from '../../../../src/labs/stack/model/outages.ts'
-import { buildWholeStackViewModel } from '../../../../src/labs/stack/model/stackViewModel.ts'
-import { describeLayerStatuses } from '../../../../src/labs/stack/model/statusText.ts'
-import { narratedWholeStackProtocol } from '../../../../src/narration/stack/protocol.ts'
+import { buildCombinedSystemsViewModel } from '../../../../src/labs/stack/model/stackViewModel.ts'
+import { describeStatusOfEachLayer } from '../../../../src/labs/stack/model/statusText.ts'
+import { narratedCombinedSystemsProtocol } from '../../../../src/narration/stack/protocol.ts'
 import { layerConsidersMachineAlive } from '../../../../src/protocols/stack/layers.ts'
 import { pointOnTravelPath } from '../../../../src/scene/graphics/travelPath.ts'
 import { numbersIn } from '../../../support/numbersIn.ts'
@@ -17,13 +17,17 @@ const scenario = publicScenario('stack-machine-dies')
 let recording: ReturnType<typeof recorded>
 let outage: ReturnType<typeof machineOutagesOf>[number]
 beforeAll(() => {
-  recording = recorded(narratedWholeStackProtocol, scenario)
+  recording = recorded(narratedCombinedSystemsProtocol, scenario)
   outage = machineOutagesOf(recording)[0]
 }, 300_000)
 
 const tasksIn = (text: string) => text.match(/\b[mr]\d+/g)
 const at = (step: number) =>
-  buildWholeStackViewModel(recording.frame(step), scenario.config, step < outage.crashStep.index ? undefined : outage)
+  buildCombinedSystemsViewModel(
+    recording.frame(step),
+    scenario.config,
+    step < outage.crashStep.index ? undefined : outage,
+  )
 const marked = (mark: string) => at(recording.milestones.find(({ id }) => id === mark).step)
 
 test('each layer detects the crash in the step in which it stops relying on the machine, with Chord first and HDFS last', () => {
@@ -81,7 +85,7 @@ test('the table reveals no event in advance, and later work does not change the 
 })
 
 test('HDFS never detects a crash if the machine recovers quickly', () => {
-  const brief = recorded(narratedWholeStackProtocol, {
+  const brief = recorded(narratedCombinedSystemsProtocol, {
     ...scenario,
     actions: [
       { do: 'crash', node: 'w3', at_ms: 500 },
@@ -89,7 +93,7 @@ test('HDFS never detects a crash if the machine recovers quickly', () => {
     ],
   })
   const [, , hdfs] = getCrashEffectsOnLayers(
-    buildWholeStackViewModel(brief.frame(brief.length), scenario.config, machineOutagesOf(brief)[0]),
+    buildCombinedSystemsViewModel(brief.frame(brief.length), scenario.config, machineOutagesOf(brief)[0]),
   )
   expect(hdfs).toMatchObject({ detectionStep: undefined, isUndetected: false, undetected_s: 0.4 })
   expect([hdfs.when, hdfs.why]).toMatchInlineSnapshot(`
@@ -101,7 +105,7 @@ test('HDFS never detects a crash if the machine recovers quickly', () => {
 })
 
 test('the repairs after one crash are not attributed to another crash', { tags: ['slow'] }, () => {
-  const twice = recorded(narratedWholeStackProtocol, {
+  const twice = recorded(narratedCombinedSystemsProtocol, {
     ...scenario,
     actions: [
       { do: 'submit' },
@@ -111,7 +115,7 @@ test('the repairs after one crash are not attributed to another crash', { tags: 
     ],
   })
   const [first, second] = machineOutagesOf(twice).map((item) =>
-    getCrashEffectsOnLayers(buildWholeStackViewModel(twice.frame(twice.length), scenario.config, item)).map(
+    getCrashEffectsOnLayers(buildCombinedSystemsViewModel(twice.frame(twice.length), scenario.config, item)).map(
       ({ repair }) => repair,
     ),
   )
@@ -121,7 +125,7 @@ test('the repairs after one crash are not attributed to another crash', { tags: 
 
 test('a task is traced down to its block, and a get to its result', () => {
   expect(marked('rerunTask(m0)').currentTask).toEqual({ task: 'm0', machine: 'w1', block: 'blk_1' })
-  const [answer] = describeLayerStatuses(marked('getOk(4)')).quorum
+  const [answer] = describeStatusOfEachLayer(marked('getOk(4)')).quorum
   expect(answer).toMatch(/rose\D+4/)
   expect(answer).toMatchInlineSnapshot(`"get("rose") → 4"`)
 })
@@ -129,9 +133,9 @@ test('a task is traced down to its block, and a get to its result', () => {
 test('at every stop, the messages are inside the figure and the narrated message has a label', {
   tags: ['slow'],
 }, () => {
-  const plan = layOutWholeStack(scenario.config, 860, 350)
+  const plan = layOutCombinedSystems(scenario.config, 860, 350)
   const faulty = recording.steps.filter((step) => {
-    const messages = isRoutineStep(step) ? [] : layOutWholeStackMessages(at(step.index), plan, true)
+    const messages = isRoutineStep(step) ? [] : layOutCombinedSystemsMessages(at(step.index), plan, true)
     const isInside = messages
       .map(({ curve, rest }) => pointOnTravelPath(curve, rest))
       .every(({ x, y }) => x > 0 && x < 860 && y > 0 && y < 350)

@@ -7,10 +7,10 @@ import { sentenceToText } from '../../../../src/engine/record/stepNote.ts'
 import { layOutChordRing } from '../../../../src/labs/chord/layout/ringShapes.ts'
 import { layOutRingWithCards } from '../../../../src/labs/chord/layout/stageLayout.ts'
 import { layOutHdfsFigureAtStep } from '../../../../src/labs/hdfs/layout/hdfsFrameLayout.ts'
-import { layOutHdfs } from '../../../../src/labs/hdfs/layout/hdfsLayout.ts'
+import { layOutHdfsFigure } from '../../../../src/labs/hdfs/layout/hdfsLayout.ts'
 import { buildHdfsViewModel } from '../../../../src/labs/hdfs/model/hdfsViewModel.ts'
 import { layOutJobFigureAtStep } from '../../../../src/labs/mapreduce/layout/jobFrameLayout.ts'
-import { layOutJob } from '../../../../src/labs/mapreduce/layout/jobLayout.ts'
+import { layOutJobFigure } from '../../../../src/labs/mapreduce/layout/jobLayout.ts'
 import { buildJobViewModel, countJobTasks } from '../../../../src/labs/mapreduce/model/jobViewModel.ts'
 import { buildMesosShapes } from '../../../../src/labs/mesos/layout/shapes.ts'
 import { layOutMesosStage } from '../../../../src/labs/mesos/layout/stageLayout.ts'
@@ -25,8 +25,8 @@ import { getLoadedProtocol } from '../../../../src/narration/registry.ts'
 import { findPseudocodeLine } from '../../../../src/narration/stepSentence.ts'
 import type { MapReduceConfig } from '../../../../src/protocols/mapreduce/config.ts'
 import type { QuorumConfig } from '../../../../src/protocols/quorum/config.ts'
-import type { WholeStackLayer } from '../../../../src/protocols/stack/layers.ts'
-import { captionForFrame } from '../../../../src/scene/caption.ts'
+import type { CombinedSystemsLayer } from '../../../../src/protocols/stack/layers.ts'
+import { narrationForFrame } from '../../../../src/scene/caption.ts'
 import { getDisplayedStepDetails } from '../../../../src/scene/frameFocus.ts'
 import { BranchTree } from '../../../../src/store/session/branchTree.ts'
 import type { LoadedRun } from '../../../../src/store/session/openRun.ts'
@@ -70,11 +70,11 @@ const SIZE = { width: 1008, height: 520 }
 const ALL_ON = new Proxy({}, { get: () => true }) as never
 
 const DRAW: Readonly<
-  Record<WholeStackLayer, (run: LoadedRun) => { readonly messages: readonly { readonly id: number }[] }>
+  Record<CombinedSystemsLayer, (run: LoadedRun) => { readonly messages: readonly { readonly id: number }[] }>
 > = {
   mapreduce({ frame, scenario }) {
     const config = scenario.config as MapReduceConfig
-    const layout = layOutJob(SIZE, 1, countJobTasks(frame as World<never>, config), 'map', false)
+    const layout = layOutJobFigure(SIZE, 1, countJobTasks(frame as World<never>, config), 'map', false)
     return layOutJobFigureAtStep(frame, buildJobViewModel(frame, config), layout, undefined)
   },
   mesos: ({ frame }) =>
@@ -90,7 +90,7 @@ const DRAW: Readonly<
     return layOutHdfsFigureAtStep(
       frame,
       picture,
-      layOutHdfs(SIZE, 1, picture.racks, false),
+      layOutHdfsFigure(SIZE, 1, picture.racks, false),
       ALL_ON,
       picture.block,
       undefined,
@@ -135,9 +135,9 @@ describe.each(SINGLE_LAYER_VIEWS)('inside $id', (lens) => {
       )
       for (const step of distinct.values()) {
         const shown = at(run, step.index)
-        DRAW[lens.id as WholeStackLayer](shown)
+        DRAW[lens.id as CombinedSystemsLayer](shown)
         const [caption, line] = [
-          sentenceToText(captionForFrame(shown.frame, run.protocol, '')),
+          sentenceToText(narrationForFrame(shown.frame, run.protocol, '')),
           lastPseudocodeLineId(step),
         ]
         if (/undefined|NaN|\[object/.test(caption + describeStepEvent(step, run.protocol))) errors.push(caption)
@@ -159,7 +159,7 @@ describe.each(SINGLE_LAYER_VIEWS)('inside $id', (lens) => {
     }
     const [followed, atOnce] = [
       lens.project(run).recording,
-      createLayerRunExtractor(lens.id as WholeStackLayer)(run).recording,
+      createLayerRunExtractor(lens.id as CombinedSystemsLayer)(run).recording,
     ]
     for (const list of ['messages', 'timers', 'operationRecords'] as const) expect(followed[list]).toEqual(atOnce[list])
   })
@@ -180,7 +180,7 @@ test('a node that receives a word is shown among the replicas of that word', { t
   for (const { index, node } of handed) {
     const { frame } = at(run, index)
     const { key } = displayedOperationsAt(frame)
-    expect(sentenceToText(captionForFrame(frame, run.protocol, ''))).toContain(key)
+    expect(sentenceToText(narrationForFrame(frame, run.protocol, ''))).toContain(key)
     expect(quorumParticipantsOf(frame, run.scenario.config as QuorumConfig, [], key).replicas).toContain(node)
   }
 })

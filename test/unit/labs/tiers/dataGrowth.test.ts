@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { buildDataGrowthChart } from '../../../../src/labs/tiers/pages/data-growth/chart.ts'
 import { formatDataGrowthHeadline } from '../../../../src/labs/tiers/pages/data-growth/headline.ts'
 import { firstYearWithTooFewMachines, projectDataGrowth } from '../../../../src/page-models/tiers/data-growth/growth.ts'
-import { growthRatesOfChart } from '../../../../src/page-models/tiers/data-growth/growthRates.ts'
+import { growthRatesInSelectedChart } from '../../../../src/page-models/tiers/data-growth/growthRates.ts'
 import {
   DATA_GROWTH_SLIDER_VALUES,
   dataGrowthUrlCodec,
@@ -25,7 +25,7 @@ test('S1, slide 37: from 2010 to 2015, every data curve rises above Moore’s la
 
 test('S1: a rate is assumed unless it is published, and a changed rate loses its source', () => {
   const assumed = (url) =>
-    growthRatesOfChart(dataGrowthUrlCodec.read(url)).flatMap(({ id, source }) => (source ? [] : [id]))
+    growthRatesInSelectedChart(dataGrowthUrlCodec.read(url)).flatMap(({ id, source }) => (source ? [] : [id]))
   expect(assumed('show=science')).toEqual(['sequencers', 'accelerators'])
   expect(assumed('show=pass')).toEqual([])
   expect(assumed('show=pass&rate_percent=30')).toEqual(['speed'])

@@ -1,13 +1,16 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { placeIdleCapacityLabel } from '../../../../src/labs/tiers/pages/own-or-rent/idleCardPosition.ts'
+import { findIdleCapacityLabelCenter } from '../../../../src/labs/tiers/pages/own-or-rent/idleCardPosition.ts'
 import {
   describeBreakEven,
   describeLoadProfile,
   formatCapacityPercent,
 } from '../../../../src/labs/tiers/pages/own-or-rent/text.ts'
 import { computeCapacityCosts, totalCostInCents } from '../../../../src/page-models/tiers/own-or-rent/costs.ts'
-import { drawLineOnLoadProfile, LOAD_PRESETS } from '../../../../src/page-models/tiers/own-or-rent/loadProfiles.ts'
+import {
+  interpolateLoadBetweenPoints,
+  LOAD_PRESETS,
+} from '../../../../src/page-models/tiers/own-or-rent/loadProfiles.ts'
 import {
   CLOUD_SERVICE_MODELS,
   formatProviderManagedLayers,
@@ -83,15 +86,15 @@ test('zero load, zero owned machines and very small fractions are described corr
 })
 
 test('a fast drag fills exactly the time slots that it crosses', () => {
-  expect(drawLineOnLoadProfile([1, 1, 1, 1, 40, 1], { slot: 4, machines: 40 }, { slot: 1, machines: 10 })).toEqual([
-    1, 10, 20, 30, 40, 1,
-  ])
-  expect(drawLineOnLoadProfile([1, 1, 1], { slot: 1, machines: 5 }, { slot: 1, machines: 9 })).toEqual([1, 9, 1])
+  expect(
+    interpolateLoadBetweenPoints([1, 1, 1, 1, 40, 1], { slot: 4, machines: 40 }, { slot: 1, machines: 10 }),
+  ).toEqual([1, 10, 20, 30, 40, 1])
+  expect(interpolateLoadBetweenPoints([1, 1, 1], { slot: 1, machines: 5 }, { slot: 1, machines: 9 })).toEqual([1, 9, 1])
 })
 
 test('the label for the idle share covers no bar', () => {
   const place = (load: number[]) =>
-    placeIdleCapacityLabel(load, 100, 0, { width: 400, height: 100 }, { width: 200, height: 50 })
+    findIdleCapacityLabelCenter(load, 100, 0, { width: 400, height: 100 }, { width: 200, height: 50 })
   expect(place([0, 90, 20, 0])).toEqual({ x: 300, y: 40 })
   expect(place([0, 90, 0, 90])).toBeUndefined()
 })

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { findComponentGridArea } from '../../../../src/labs/tiers/pages/software-stacks/componentGrid.ts'
+import { findSoftwareComponentGridArea } from '../../../../src/labs/tiers/pages/software-stacks/componentGrid.ts'
 import { formatSoftwareStacksHeadline } from '../../../../src/labs/tiers/pages/software-stacks/text.ts'
 import {
   componentsBrokenByRemoval,
@@ -33,7 +33,7 @@ test('S2, slides 43 and 44: every part is in its layer, and third-party parts ar
 
 test('every part has a box, depends only on parts of its own stack, and links to an existing run', () => {
   for (const part of BIG_DATA_COMPONENTS) {
-    expect(findComponentGridArea(part).wide, part.id).toBeGreaterThan(0)
+    expect(findSoftwareComponentGridArea(part).wide, part.id).toBeGreaterThan(0)
     for (const id of part.needs?.flat() ?? []) expect(findBigDataComponent(id)?.stack, id).toBe(part.stack)
     if (part.labLink) expect(existsSync(`public/scenarios/${part.labLink.path.split('/')[1]}.json`), part.id).toBe(true)
   }

@@ -2,12 +2,12 @@ import { describe, expect, test } from 'vitest'
 import { outcomeOfVerdict } from '../../../../src/engine/checker/property.ts'
 import { findStepNumbersOfKeySteps } from '../../../../src/engine/record/keySteps.ts'
 import { StepStream } from '../../../../src/engine/record/stepStream.ts'
-import { inapplicableChordProperties } from '../../../../src/labs/chord/model/hiddenProperties.ts'
+import { inapplicableChordInvariantNames } from '../../../../src/labs/chord/model/hiddenProperties.ts'
 import {
   chordMilestones,
   JOIN_COMPLETE_MILESTONE,
   JOINED_WITH_STALE_FINGERS_MILESTONE,
-  REPAIRED_EXCEPT_FINGERS_MILESTONE,
+  REPAIRED_WITH_STALE_FINGERS_MILESTONE,
   RING_STABILIZED_MILESTONE,
 } from '../../../../src/narration/chord/milestones.ts'
 import { narratedChordProtocol } from '../../../../src/narration/chord/protocol.ts'
@@ -95,8 +95,8 @@ describe('FingersCorrect', () => {
   })
 
   test('is listed on the page only if lookups use fingers', () => {
-    expect(inapplicableChordProperties({ routing: 'finger' })).not.toContain('FingersCorrect')
-    expect(inapplicableChordProperties({ routing: 'successor' })).toContain('FingersCorrect')
+    expect(inapplicableChordInvariantNames({ routing: 'finger' })).not.toContain('FingersCorrect')
+    expect(inapplicableChordInvariantNames({ routing: 'successor' })).toContain('FingersCorrect')
   })
 
   test('is the only property for which the model checker runs fix_fingers', () => {
@@ -143,7 +143,7 @@ describe('the milestones of a repair', () => {
 
   test('after a departure, an ideal ring can still have stale fingers', () => {
     const later = [{ do: 'leave', node: 8 }]
-    expect(lastMilestone(afterJoin(3, {}, later))).toMatchObject(REPAIRED_EXCEPT_FINGERS_MILESTONE)
+    expect(lastMilestone(afterJoin(3, {}, later))).toMatchObject(REPAIRED_WITH_STALE_FINGERS_MILESTONE)
   })
 
   test('stale fingers do not matter if lookups follow successors', () => {

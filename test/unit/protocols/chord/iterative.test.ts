@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { simulate } from '../../../../src/engine/run/simulation.ts'
-import { ChordTestRing, createPopulatedChordKernel } from '../../../../src/experiments/chord/ChordTestRing.ts'
+import { ChordTestRing, createKernelWithChordNodes } from '../../../../src/experiments/chord/ChordTestRing.ts'
 import { narratedChordProtocol } from '../../../../src/narration/chord/protocol.ts'
 import { chordResult, chordRun, chordScenario, type Document, recordedChord } from '../../../support/scenarios.ts'
 
@@ -59,7 +59,7 @@ describe('an iterative lookup in which one node suggests several dead nodes (Sto
       for (let seed = 1; seed <= 12; seed++) {
         const nodes = { count: 64, placement: 'random' } as const
         const config = { nodes, successors: 6, mode: 'iterative', routing: routing as 'finger' } as const
-        const kernel = await createPopulatedChordKernel(config, seed)
+        const kernel = await createKernelWithChordNodes(config, seed)
         const ring = new ChordTestRing(kernel, seed)
         await ring.crashRandomNodes(32, async () => {})
         for (let i = 0; i < 8; i++) {

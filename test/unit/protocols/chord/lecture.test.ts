@@ -3,7 +3,7 @@ import { sentenceToText } from '../../../../src/engine/record/stepNote.ts'
 import { narratedChordProtocol } from '../../../../src/narration/chord/protocol.ts'
 import { type ChordMessage, formatChordMessageLabel } from '../../../../src/protocols/chord/messages.ts'
 import { findKeyOwner } from '../../../../src/protocols/dht/identifiers.ts'
-import { captionForFrame } from '../../../../src/scene/caption.ts'
+import { narrationForFrame } from '../../../../src/scene/caption.ts'
 import {
   chordResult,
   chordScenario,
@@ -217,7 +217,7 @@ describe('C3 (CS162 slides 15-28): join(50)', () => {
   })
 
   test('the narration at slide 19 explains why node 50 sends notify(50)', () => {
-    expect(sentenceToText(captionForFrame(recording.frame(10), narratedChordProtocol, ''))).toMatchInlineSnapshot(
+    expect(sentenceToText(narrationForFrame(recording.frame(10), narratedChordProtocol, ''))).toMatchInlineSnapshot(
       `"Node 50 keeps node 58 as its successor, because node 44 does not lie between them. It sends notify(50) to announce itself to node 58."`,
     )
   })

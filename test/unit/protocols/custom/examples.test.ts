@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { describe, expect, inject, test } from 'vitest'
 import { EXAMPLE_SOURCES, readExampleSource } from '../../../../scripts/example-protocols/sources.ts'
-import { eventNames } from '../../../../src/engine/run/eventNames.ts'
+import { stableNamesOfSteps } from '../../../../src/engine/run/stableNamesOfSteps.ts'
 import { getLoadedProtocol } from '../../../../src/narration/registry.ts'
 import { publicScenario, publicScenarioNames, publicText, read, recorded } from '../../../support/scenarios.ts'
 
@@ -54,7 +54,7 @@ describe('the command line', { tags: ['slow'], timeout: 120_000 }, () => {
     const edited = { ...JSON.parse(publicText(name)), config, network }
     const { counterexample, ...report } = cli('check', JSON.stringify(edited), options)
     expect(report).toMatchObject({ status: 1, outcome: 'violated', property })
-    expect(eventNames(recorded(getLoadedProtocol('custom'), read(counterexample)))).toMatchSnapshot()
+    expect(stableNamesOfSteps(recorded(getLoadedProtocol('custom'), read(counterexample)))).toMatchSnapshot()
     expect(cli('run', JSON.stringify(counterexample)).properties[property]).toBe('violated')
   })
 

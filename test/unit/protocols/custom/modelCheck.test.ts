@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
-import { checkScenario } from '../../../../src/cli/portable/checkScenario.ts'
+import { modelCheckScenario } from '../../../../src/cli/portable/modelCheckScenario.ts'
 import { propertySuiteOf } from '../../../../src/engine/run/protocol.ts'
 import { ScenarioRun } from '../../../../src/engine/run/run.ts'
 import { CounterexampleSearch } from '../../../../src/features/model-check/counterexampleSearch.ts'
@@ -24,7 +24,7 @@ const scenarioOf = (members, more = {}) =>
   )
 
 const check = (scenario, limits = {}, { plain = false, settle = false } = {}) =>
-  checkScenario(scenario, { property: undefined, limits, settle, plain, limitPrefix: '--' })
+  modelCheckScenario(scenario, { property: undefined, limits, settle, plain, limitPrefix: '--' })
 
 function isViolatedAfter(scenario, steps = Number.POSITIVE_INFINITY) {
   const run = new ScenarioRun(protocol, scenario)

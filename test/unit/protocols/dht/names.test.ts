@@ -4,7 +4,7 @@ import { scenarioJsonSchema } from '../../../../src/cli/jsonSchema.ts'
 import { simulate } from '../../../../src/engine/run/simulation.ts'
 import { serializeScenario } from '../../../../src/engine/scenario/parse.ts'
 import { getLoadedProtocol } from '../../../../src/narration/registry.ts'
-import { appendBitsToIdentifiers, withIdentifierBits } from '../../../../src/protocols/dht/hashedNames.ts'
+import { widenIdentifiersToBits, withIdentifierBits } from '../../../../src/protocols/dht/hashedNames.ts'
 import { accepts } from '../../../support/jsonSchema.ts'
 import { chordDocument, read, validationErrors } from '../../../support/scenarios.ts'
 import { validationErrorPaths } from '../../../support/validationErrorPaths.ts'
@@ -48,7 +48,7 @@ describe.each([
 
   test('names are hashed again when the number of bits changes', () => {
     expect(read(withIdentifierBits(read(namedDocument()), 12))).toEqual(read(namedDocument(undefined, 12)))
-    expect(read(appendBitsToIdentifiers(read(namedDocument()), 12)).config.nodes).toEqual([
+    expect(read(widenIdentifiersToBits(read(namedDocument()), 12)).config.nodes).toEqual([
       sha1('ada', 12),
       sha1('10.0.0.2', 12),
       7 * 16,

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { scenarioJsonSchema } from '../../../../src/cli/jsonSchema.ts'
 import { run } from '../../../../src/index.ts'
-import { idFromNumberOrName, validateIdOrName } from '../../../../src/page-models/overlays/compare/urlState.ts'
+import { parseIdOrHashName, validateIdOrName } from '../../../../src/page-models/overlays/compare/urlState.ts'
 import { withIdentifierBits } from '../../../../src/protocols/dht/hashedNames.ts'
 import { hashNameToId } from '../../../../src/protocols/dht/nameHashing.ts'
 import { accepts } from '../../../support/jsonSchema.ts'
@@ -71,7 +71,7 @@ test('an exported file in which "0x2c" was hashed keeps its identifier', () => {
 })
 
 test('the comparison page reads prefixed numbers', () => {
-  expect([idFromNumberOrName('0x1f', 8), idFromNumberOrName('0b101', 8), validateIdOrName('0x1f', 16)]).toEqual([
+  expect([parseIdOrHashName('0x1f', 8), parseIdOrHashName('0b101', 8), validateIdOrName('0x1f', 16)]).toEqual([
     31,
     5,
     undefined,

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { formatJobFailure, freezeFailure } from '../../../../src/protocols/mapreduce/text/failures.ts'
+import { formatJobFailure, frozenCopyOfJobFailure } from '../../../../src/protocols/mapreduce/text/failures.ts'
 
 const file = 'a b.txt'
 const stopped = (line, limit) => ({ kind: 'functionStopped', name: 'map', line, limit })
@@ -28,13 +28,13 @@ test.each([
   ],
 ])('a failure reads %j, both alone and as the cause of a failed task', (text, failure) => {
   expect(formatJobFailure(failure)).toBe(text)
-  const taskFailed = freezeFailure({ kind: 'taskFailed', task: 'm10', times: 4, cause: failure })
+  const taskFailed = frozenCopyOfJobFailure({ kind: 'taskFailed', task: 'm10', times: 4, cause: failure })
   expect(formatJobFailure(taskFailed)).toBe(`map task 10 failed 4 times: ${text}`)
 })
 
 test('a frozen failure is an equal copy whose cause is also frozen', () => {
   const failure = { kind: 'inChain', job: 2, jobCount: 3, cause: { kind: 'noWorkers' } }
-  const frozen = freezeFailure(failure)
+  const frozen = frozenCopyOfJobFailure(failure)
   expect(frozen).toEqual(failure)
   expect([frozen, frozen.cause, failure, failure.cause].map(Object.isFrozen)).toEqual([true, true, false, false])
 })

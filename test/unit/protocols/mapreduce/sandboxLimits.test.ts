@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { mapReduceSettingsOf } from '../../../../src/protocols/mapreduce/settings.ts'
 import { formatJobFailure } from '../../../../src/protocols/mapreduce/text/failures.ts'
-import { checkMapOutputSize } from '../../../../src/protocols/mapreduce/user-functions/outputLimit.ts'
+import { enforceMapOutputSizeLimit } from '../../../../src/protocols/mapreduce/user-functions/outputLimit.ts'
 import {
   catchUserFunctionError,
   runFunctionInSandbox,
@@ -147,7 +147,7 @@ describe('the limits of the sandbox', () => {
     const settings = mapReduceSettingsOf(job(config).config)
     const data = 'x'.repeat(1e6)
     const ofMap = (fileBytes: number) =>
-      failureIn(() => checkMapOutputSize({ output: [{ data }] }, { length: 10, fileBytes }, settings))
+      failureIn(() => enforceMapOutputSizeLimit({ output: [{ data }] }, { length: 10, fileBytes }, settings))
     expect([ofMap(10), ofMap(1000)]).toEqual([undefined, stopped('output', null)])
     const reduce = `() => 'x'.repeat(1e6)`
     expect(failureOf(job({ ...config, job: { map: WORDS, reduce } })).cause).toMatchObject({

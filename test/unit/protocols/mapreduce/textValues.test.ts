@@ -3,7 +3,7 @@ import { beforeAll, describe, expect, inject, test } from 'vitest'
 import { COURSE_ASSIGNMENT_JOBS } from '../../../../src/protocols/mapreduce/user-functions/courseJobs.ts'
 import { EXAMPLE_JOBS, exampleJobFunctions } from '../../../../src/protocols/mapreduce/user-functions/exampleJobs.ts'
 import {
-  describeEffectOfParsingValues,
+  cachedEffectOfParsingTextValues,
   mapReduceUserCodeRunner,
 } from '../../../../src/protocols/mapreduce/user-functions/precompute.ts'
 import { loadMapReduceSandbox } from '../../../../src/protocols/mapreduce/user-functions/sandbox.ts'
@@ -89,7 +89,7 @@ test('the page uses the comparison of the worker', () => {
   const results = structuredClone(mapReduceUserCodeRunner.precompute(scenario))
   expect(results.textValueDifference).toContain('a 19')
   mapReduceUserCodeRunner.adopt(scenario, { ...results, textValueDifference: 'from the worker' })
-  expect(describeEffectOfParsingValues(scenario)).toBe('from the worker')
+  expect(cachedEffectOfParsingTextValues(scenario)).toBe('from the worker')
 })
 
 test.each(['run', 'trace'])('%s prints the warning and names the field', { tags: ['slow'] }, (verb) => {

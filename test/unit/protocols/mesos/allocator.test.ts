@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { ScenarioRun } from '../../../../src/engine/run/run.ts'
 import { narratedMesosProtocol } from '../../../../src/narration/mesos/protocol.ts'
 import { rankFrameworks } from '../../../../src/protocols/mesos/master/allocation.ts'
-import { FIRST_MESOS_MASTER } from '../../../../src/protocols/mesos/state.ts'
+import { FIRST_MESOS_MASTER_NAME } from '../../../../src/protocols/mesos/state.ts'
 import { findStep, mesosScenario, run } from './support.ts'
 
 // These are the test cases of the Apache Mesos allocator (sorter_tests.cpp, hierarchical_allocator_tests.cpp), run
@@ -43,7 +43,7 @@ describe('the order of frameworks (sorter_tests.cpp)', () => {
   function orderOf(frameworks, actions = []) {
     const world = new ScenarioRun(narratedMesosProtocol, mesosScenario({ agents: HUNDRED, frameworks }, actions))
     world.toEnd()
-    return rankFrameworks(world.kernel.state(FIRST_MESOS_MASTER)).map(({ framework }) => framework)
+    return rankFrameworks(world.kernel.state(FIRST_MESOS_MASTER_NAME)).map(({ framework }) => framework)
   }
   const [a, b, c, d] = [holding('a', [5, 5]), holding('b', [6, 6]), holding('c', [1, 1]), holding('d', [3, 1])]
 

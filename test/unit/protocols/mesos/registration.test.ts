@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { runModelCheck } from '../../../../src/engine/checker/runModelCheck.ts'
 import { ScenarioRun } from '../../../../src/engine/run/run.ts'
-import { findFrameworkWithHeadStart } from '../../../../src/labs/mesos/model/registrationOrder.ts'
+import { findFrameworkFavoredByJoinOrder } from '../../../../src/labs/mesos/model/registrationOrder.ts'
 import { narratedMesosProtocol } from '../../../../src/narration/mesos/protocol.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
 import { mesosScenario, run } from './support.ts'
@@ -65,10 +65,10 @@ describe('config.registration', () => {
   })
 })
 
-describe('findFrameworkWithHeadStart', () => {
+describe('findFrameworkFavoredByJoinOrder', () => {
   it('names the framework that got everything because it registered first', () => {
-    expect(findFrameworkWithHeadStart(twoEqualFrameworks())).toBe('A')
-    expect(findFrameworkWithHeadStart(twoEqualFrameworks({ frameworks: frameworks.toReversed() }))).toBe('B')
+    expect(findFrameworkFavoredByJoinOrder(twoEqualFrameworks())).toBe('A')
+    expect(findFrameworkFavoredByJoinOrder(twoEqualFrameworks({ frameworks: frameworks.toReversed() }))).toBe('B')
   })
 
   it('names no framework if the cluster is shared, or if registering together would not help', () => {
@@ -78,6 +78,6 @@ describe('findFrameworkWithHeadStart', () => {
       twoEqualFrameworks({ allocator: 'priority' }),
       twoEqualFrameworks({ agents: { count: 1, cpus: 10, mem_gb: 10 } }),
     ]
-    for (const scenario of scenarios) expect(findFrameworkWithHeadStart(scenario)).toBeUndefined()
+    for (const scenario of scenarios) expect(findFrameworkFavoredByJoinOrder(scenario)).toBeUndefined()
   })
 })

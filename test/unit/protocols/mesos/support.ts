@@ -4,7 +4,7 @@ import type { Scenario } from '../../../../src/engine/scenario/scenario.ts'
 import { narratedMesosProtocol } from '../../../../src/narration/mesos/protocol.ts'
 import { narrateStepAsText } from '../../../../src/narration/stepSentence.ts'
 import type { Resources } from '../../../../src/protocols/mesos/resources.ts'
-import { FIRST_MESOS_MASTER, type MesosMasterState } from '../../../../src/protocols/mesos/state.ts'
+import { FIRST_MESOS_MASTER_NAME, type MesosMasterState } from '../../../../src/protocols/mesos/state.ts'
 import { type Document, read, recorded } from '../../../support/scenarios.ts'
 
 /** The agents of CS162 slides 58 and 60. */
@@ -98,7 +98,7 @@ export function findStep(scenario: Scenario, matches: (step) => boolean) {
   const recording = recorded(narratedMesosProtocol, scenario)
   const step = recording.steps.find(matches)
   if (step === undefined) throw new Error(`No step satisfies ${String(matches)}`)
-  const master = recording.frame(step.index).state(FIRST_MESOS_MASTER) as MesosMasterState
+  const master = recording.frame(step.index).state(FIRST_MESOS_MASTER_NAME) as MesosMasterState
   return { step, narration: narrationOf(step), master }
 }
 

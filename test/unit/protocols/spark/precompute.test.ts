@@ -3,7 +3,7 @@ import { Recorder } from '../../../../src/engine/record/recorder.ts'
 import { getLoadedProtocol } from '../../../../src/narration/registry.ts'
 import { narrateStepAsText } from '../../../../src/narration/stepSentence.ts'
 import { SparkInterpreter } from '../../../../src/protocols/spark/program/programInterpreter.ts'
-import { sparkCacheOf } from '../../../../src/protocols/spark/program/resultCache.ts'
+import { memoTableOfSparkProgram } from '../../../../src/protocols/spark/program/resultCache.ts'
 import { sparkProgramOf } from '../../../../src/protocols/spark/settings.ts'
 import { appendFileKeepingItsName } from '../../../../src/ui/code-editor/inputFileDrafts.ts'
 import { publicScenario, publicScenarioNames } from '../../../support/scenarios.ts'
@@ -17,7 +17,7 @@ afterEach(() => vi.restoreAllMocks())
 
 /** Fills the cache only with what a worker would post, and then forbids the interpreter. */
 function receiveFromWorker(scenario) {
-  const { entries } = sparkCacheOf(sparkProgramOf(scenario.config))
+  const { entries } = memoTableOfSparkProgram(sparkProgramOf(scenario.config))
   entries.clear()
   const reports = []
   const rest = userCode.precompute(scenario, (progress) => reports.push(structuredClone(progress)))

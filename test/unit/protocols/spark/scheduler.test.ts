@@ -8,7 +8,7 @@ import { UserCodeError } from '../../../../src/engine/scenario/userCodeError.ts'
 import { getLoadedProtocol } from '../../../../src/narration/registry.ts'
 import { narrateStepAsText } from '../../../../src/narration/stepSentence.ts'
 import { sizeOfPairInPartitionFile } from '../../../../src/protocols/mapreduce/data/pairs.ts'
-import { sizeOfSparkRecords } from '../../../../src/protocols/spark/executor/recordBytes.ts'
+import { sparkRecordsSizeInBytes } from '../../../../src/protocols/spark/executor/recordBytes.ts'
 import { partitionAndShuffleFileStatusesOf } from '../../../../src/protocols/spark/partitionStatus.ts'
 import { read, validationErrors } from '../../../support/scenarios.ts'
 import { sparkScenarioWithWrongResult } from '../../../support/sparkScenarios.ts'
@@ -126,7 +126,7 @@ describe('without failures', () => {
   test.each([[['a', 1]], [['word', 0.5]], [['x'.repeat(200), 'text']]])(
     '%j has the same size as in MapReduce',
     (pair) => {
-      expect(sizeOfSparkRecords([pair])).toBe(sizeOfPairInPartitionFile(pair))
+      expect(sparkRecordsSizeInBytes([pair])).toBe(sizeOfPairInPartitionFile(pair))
     },
   )
 })

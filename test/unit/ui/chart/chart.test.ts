@@ -7,8 +7,8 @@ import {
   type ChartModel,
   type ChartPoint,
   describeChart,
+  formatChartCitations,
   formatChartNumber,
-  formatChartSources,
   formatTickLabel,
   isVerticalLine,
 } from '../../../../src/ui/chart/chartModel.ts'
@@ -17,10 +17,10 @@ import { layOutChart } from '../../../../src/ui/chart/layOutChart.ts'
 import type { ChartLayoutOptions } from '../../../../src/ui/chart/layoutTypes.ts'
 import { LIGHT_THEME_COLORS } from '../../../../src/ui/chart/palette.ts'
 import {
-  chartIndexAfterKeyPress,
   findIndexOfNearestX,
   formatChartValuesAtX,
   getChartValuesByX,
+  pointIndexAfterKeyPress,
 } from '../../../../src/ui/chart/readings.ts'
 import { createAxisScale } from '../../../../src/ui/chart/scales.ts'
 
@@ -315,7 +315,7 @@ describe('reading values from a chart', () => {
   })
 
   test('the keys move between readings and stop at the ends', () => {
-    const to = (key: string, from: number) => chartIndexAfterKeyPress(key, from, 40)
+    const to = (key: string, from: number) => pointIndexAfterKeyPress(key, from, 40)
     expect([to('ArrowRight', 3), to('ArrowLeft', 0), to('PageUp', 3), to('End', 3), to('Home', 3)]).toEqual([
       4, 0, 7, 39, 0,
     ])
@@ -330,7 +330,7 @@ describe('reading values from a chart', () => {
 
   test('the sources of dashed lines are listed per curve if they differ', () => {
     const of = (...sources: string[]) =>
-      formatChartSources(chartModel(sources.map((source, i) => curve(`c${i}`, [], { source }))))
+      formatChartCitations(chartModel(sources.map((source, i) => curve(`c${i}`, [], { source }))))
     expect(of('table II', 'table II')).toHaveLength(1)
     expect(of('table II', 'table II')).toMatchInlineSnapshot(`
       [

@@ -7,7 +7,7 @@ import { formatTitleOrUntitled, listLectureDrafts } from '../draftList.ts'
 import { deleteStoredDraft } from '../draftStorage.ts'
 import { chooseLectureFile } from '../editorCommands.ts'
 import { useLectureEditor } from '../editorStore.ts'
-import { continueDraft, editBuiltInLecture, editEmptyLecture } from '../openDraft.ts'
+import { editBuiltInLecture, editEmptyLecture, reopenDraftInEditor } from '../openDraft.ts'
 import styles from './EditorDialogs.module.css'
 
 /** The buttons that start a new draft from an existing lecture. */
@@ -40,7 +40,7 @@ export function DraftsDialog({ onClose }: { onClose(): void }) {
   const list = useRef<HTMLUListElement>(null)
   const open = (id: string) => {
     onClose()
-    continueDraft(id).catch(() => showLoadErrorNotice('the draft'))
+    reopenDraftInEditor(id).catch(() => showLoadErrorNotice('the draft'))
   }
   const remove = (id: string) => {
     if (id !== idToDelete) return setIdToDelete(id)

@@ -113,7 +113,11 @@ function scrollNearEdge(list: Element | null, y: number): void {
 }
 
 /** Returns the props of the button that selects a row. The up and down arrow keys select its neighbors in `ids`. */
-export function selectableRowProps(ids: readonly DraftItemId[], id: DraftItemId, selected: DraftItemId | undefined) {
+export function getSelectRowButtonProps(
+  ids: readonly DraftItemId[],
+  id: DraftItemId,
+  selected: DraftItemId | undefined,
+) {
   return {
     'data-select': id,
     'aria-current': id === selected,

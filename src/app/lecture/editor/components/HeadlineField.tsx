@@ -1,6 +1,6 @@
 import { Highlighter } from 'lucide-react'
 import { useId, useRef } from 'react'
-import { HEADLINE_HIGHLIGHT_PATTERN } from '../../../../scene/keyStepClaims.ts'
+import { HEADLINE_HIGHLIGHT_MARKUP_REGEX } from '../../../../scene/keyStepClaims.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
 import { TextTooLongWarning } from '../../../../ui/controls/TextTooLongWarning.tsx'
 import { editDraft } from '../editorStore.ts'
@@ -30,7 +30,7 @@ export function HeadlineField({ keyStep }: { keyStep: DraftKeyStep }) {
       <div className={styles.headline}>
         <p aria-hidden="true">
           {claim
-            .split(HEADLINE_HIGHLIGHT_PATTERN)
+            .split(HEADLINE_HIGHLIGHT_MARKUP_REGEX)
             .map((part, i) => (i % 2 === 1 ? <mark key={i}>{part}</mark> : part))}{' '}
         </p>
         <textarea

@@ -9,8 +9,8 @@ import type { DraftKeyStep, DraftLectureStop } from '../model/lectureDraft.ts'
 import type { LectureStopAnalysisState } from '../useLectureStopAnalysis.ts'
 import styles from './EditorForm.module.css'
 import { LectureEditorSwitch, LectureEditorTextField, MoveAndRemoveButtons } from './FormControls.tsx'
-import { HeadlineChecks } from './HeadlineChecks.tsx'
 import { HeadlineField } from './HeadlineField.tsx'
+import { KeyStepAssertionList } from './KeyStepAssertionList.tsx'
 
 const PSEUDOCODE_SWITCH: FigureToggle = { name: 'pseudocode', label: 'Pseudocode', on: false }
 
@@ -54,7 +54,7 @@ export function KeyStepForm({ stop, keyStep, analysis, error }: Props) {
         maxLength={SCENARIO_LIMITS.text}
         apply={(draft, text) => updateDraftKeyStep(draft, id, { notes: text || undefined })}
       />
-      <HeadlineChecks key={id} keyStep={keyStep} analysis={analysis} error={error} />
+      <KeyStepAssertionList key={id} keyStep={keyStep} analysis={analysis} error={error} />
       {switches.length > 0 && (
         <fieldset className={styles.group}>
           <legend>Show on this screen</legend>

@@ -3,7 +3,7 @@ import { doAllResultChecksPass } from '../../../../engine/run/resultSnapshot.ts'
 import { stripHeadlineMarkup } from '../../../../scene/keyStepClaims.ts'
 import type { LectureStopAnalysis } from '../analyzeLectureStop.ts'
 import type { DraftItemId, DraftKeyStep, DraftLectureStop } from '../model/lectureDraft.ts'
-import { DragHandle, selectableRowProps } from './DragHandle.tsx'
+import { DragHandle, getSelectRowButtonProps } from './DragHandle.tsx'
 import { MoveAndRemoveButtons } from './FormControls.tsx'
 import styles from './KeyStepListOfLectureStop.module.css'
 
@@ -24,7 +24,7 @@ export function KeyStepListOfLectureStop({ stop, selected, analysis }: Props) {
       <ol aria-label="Key steps of this stop">
         {stop.beats.map((keyStep, i) => {
           const { id } = keyStep
-          const button = selectableRowProps(ids, id, selected)
+          const button = getSelectRowButtonProps(ids, id, selected)
           const problem = analysis && describeProblem(keyStep, analysis)
           return (
             <li key={id} className={styles.row} data-item={id} data-key-step-row>

@@ -6,7 +6,7 @@ import { formatCount } from '../../../../engine/text/plural.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
 import { AppMenu, AppMenuItem } from '../../../shell/AppMenu.tsx'
 import { LectureStopThumbnail } from '../../StopThumbnail.tsx'
-import { estimateLectureMinutes, MINUTES_PER_SCREEN } from '../../speaker/schedule.ts'
+import { estimateLectureMinutes, MINUTES_PER_LECTURE_SCREEN } from '../../speaker/schedule.ts'
 import { formatTitleOrUntitled } from '../draftList.ts'
 import { editDraft } from '../editorStore.ts'
 import { NEW_LECTURE_SECTION } from '../model/addStop.ts'
@@ -21,7 +21,7 @@ import {
 } from '../model/lectureDraft.ts'
 import { LECTURE_TEXT_LIMITS } from '../model/longTexts.ts'
 import { AddLectureStopDialog } from './AddLectureStopDialog.tsx'
-import { DragHandle, selectableRowProps } from './DragHandle.tsx'
+import { DragHandle, getSelectRowButtonProps } from './DragHandle.tsx'
 import { LectureEditorTextField } from './FormControls.tsx'
 import styles from './LectureEditorOutline.module.css'
 
@@ -36,7 +36,7 @@ export function LectureEditorOutline({ draft, selected }: { draft: LectureDraft;
   }, [selected])
   const selectButtonProps = (id: DraftItemId) => ({
     className: styles.select,
-    ...selectableRowProps(ids, id, selected),
+    ...getSelectRowButtonProps(ids, id, selected),
   })
   return (
     <section className={styles.outline} aria-label="Sections and stops">
@@ -86,7 +86,8 @@ export function LectureEditorOutline({ draft, selected }: { draft: LectureDraft;
           {formatCount(listLectureScreens(draft).length, 'screen')}
         </span>
         <small>
-          Each key step and each section title is one screen of about {formatCount(MINUTES_PER_SCREEN, 'minute')}.
+          Each key step and each section title is one screen of about{' '}
+          {formatCount(MINUTES_PER_LECTURE_SCREEN, 'minute')}.
         </small>
       </div>
     </section>
@@ -146,7 +147,7 @@ function StopRow({
           <small>
             {stop.optional
               ? 'Not included'
-              : `${formatCount(stop.beats.length, 'screen')} · ${stop.beats.length * MINUTES_PER_SCREEN} min`}
+              : `${formatCount(stop.beats.length, 'screen')} · ${stop.beats.length * MINUTES_PER_LECTURE_SCREEN} min`}
           </small>
         </span>
       </button>

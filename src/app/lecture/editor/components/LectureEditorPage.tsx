@@ -5,7 +5,7 @@ import { Button } from '../../../../ui/controls/Button.tsx'
 import { combineCleanups, listenToWindow } from '../../../../ui/dom/listenToWindow.ts'
 import { LectureScreenPreview } from '../../LectureScreenPreview.tsx'
 import { useIsChoosingLectureStep } from '../choosingStep.ts'
-import { chooseStepToAdd } from '../editorActions.ts'
+import { startChoosingLectureStep } from '../editorActions.ts'
 import { redoDraftEdit, undoDraftEdit, useLectureEditor } from '../editorStore.ts'
 import { draftToLecture, type LectureDraft, listDraftStops, locateDraftItem } from '../model/lectureDraft.ts'
 import { truncateOverlongFields } from '../model/longTexts.ts'
@@ -102,7 +102,7 @@ function EditorColumns({ draft }: { draft: LectureDraft }) {
           )}
         </div>
         <div className={styles.add}>
-          <Button onClick={() => void chooseStepToAdd(stop, keyStep?.at)}>
+          <Button onClick={() => void startChoosingLectureStep(stop, keyStep?.at)}>
             <Plus size={18} />
             Add the current step of any run
           </Button>

@@ -4,7 +4,7 @@ import { LECTURE_LIMITS } from '../../../../engine/lecture/lectureSchema.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
 import { TextTooLongWarning } from '../../../../ui/controls/TextTooLongWarning.tsx'
 import { useMediaQuery } from '../../../../ui/hooks/useMediaQuery.ts'
-import { copyLinkToDraft, exportDraft, presentDraft, saveDraftAsFile } from '../editorActions.ts'
+import { copyLinkToDraft, openExportDialogForDraft, presentDraft, saveDraftAsFile } from '../editorActions.ts'
 import { editDraft, redoDraftEdit, undoDraftEdit, useLectureEditor } from '../editorStore.ts'
 import styles from './LectureEditorToolbar.module.css'
 
@@ -27,7 +27,7 @@ export function LectureEditorToolbar({ placement }: { placement: 'header' | 'pag
       <TextTooLongWarning text={draft.title} maxLength={LECTURE_LIMITS.title} />
       <Tool Icon={Undo2} label="Undo" weight="quiet" aria-disabled={undoStack.length === 0} onClick={undoDraftEdit} />
       <Tool Icon={Redo2} label="Redo" weight="quiet" aria-disabled={redoStack.length === 0} onClick={redoDraftEdit} />
-      <Tool Icon={Presentation} label="Export slides" onClick={() => exportDraft(draft)} />
+      <Tool Icon={Presentation} label="Export slides" onClick={() => openExportDialogForDraft(draft)} />
       <Tool Icon={Download} label="Save file" onClick={() => saveDraftAsFile(draft)} />
       <Tool Icon={Link} label="Share link" onClick={() => copyLinkToDraft(draft)} />
       <Tool Icon={Monitor} label="Present" weight="solid" onClick={() => presentDraft(draft)} />

@@ -1,5 +1,5 @@
 import { type Sentence, sentenceToText } from '../../../../engine/record/stepNote.ts'
-import { HEADLINE_HIGHLIGHT_PATTERN, WORD_CHARACTER_PATTERN } from '../../../../scene/keyStepClaims.ts'
+import { HEADLINE_HIGHLIGHT_MARKUP_REGEX, LETTER_OR_DIGIT_REGEX } from '../../../../scene/keyStepClaims.ts'
 
 /** The limit of the lecture format for a headline and for a question. */
 export const MAX_HEADLINE_LENGTH = 200
@@ -19,7 +19,7 @@ export function narrationToHeadline(narration: Sentence): string {
  * highlight instead.
  */
 export function toggleHeadlineHighlight(headline: string, selectionStart: number, selectionEnd: number): string {
-  for (const { 0: marked, index } of headline.matchAll(HEADLINE_HIGHLIGHT_PATTERN)) {
+  for (const { 0: marked, index } of headline.matchAll(HEADLINE_HIGHLIGHT_MARKUP_REGEX)) {
     const end = index + marked.length
     if (selectionStart <= end && selectionEnd >= index) {
       return headline.slice(0, index) + marked.slice(1, -1) + headline.slice(end)
@@ -28,7 +28,7 @@ export function toggleHeadlineHighlight(headline: string, selectionStart: number
   let [start, end] = [selectionStart, selectionEnd]
   // A highlight cannot start or end inside a word.
   const isEmpty = start === end
-  const word = isEmpty ? /[\p{L}\p{N}_]/u : WORD_CHARACTER_PATTERN
+  const word = isEmpty ? /[\p{L}\p{N}_]/u : LETTER_OR_DIGIT_REGEX
   const isWordAt = (i: number) => word.test(headline.charAt(i))
   if (isEmpty || isWordAt(start)) while (isWordAt(start - 1)) start--
   if (isEmpty || isWordAt(end - 1)) while (isWordAt(end)) end++

@@ -23,12 +23,10 @@ function isCheckableValue(value: unknown): boolean {
   return (Array.isArray(value) ? value : [value]).every(isScalar) && JSON.stringify(value).length <= MAX_TEXT_LENGTH
 }
 
-export const readResultValueAtCheckPath = (
-  { path }: Pick<RunResultCheck, 'path'>,
-  result: RunResultSnapshot,
-): unknown => valueAtResultPath(result, path.split('.')) ?? null
+export const readActualValueForCheck = ({ path }: Pick<RunResultCheck, 'path'>, result: RunResultSnapshot): unknown =>
+  valueAtResultPath(result, path.split('.')) ?? null
 
-export const doesCheckPass = (check: RunResultCheck, result: RunResultSnapshot): boolean =>
+export const doesRunResultPassCheck = (check: RunResultCheck, result: RunResultSnapshot): boolean =>
   doAllResultChecksPass({ check: [check] }, result)
 
 /**
@@ -45,7 +43,7 @@ export function proposeKeyStepChecks(
   const firstPassing = (checks: Iterable<RunResultCheck>, max: number) => {
     const found: RunResultCheck[] = []
     for (const check of checks) {
-      if (check.path.length <= MAX_TEXT_LENGTH && doesCheckPass(check, result)) found.push(check)
+      if (check.path.length <= MAX_TEXT_LENGTH && doesRunResultPassCheck(check, result)) found.push(check)
       if (found.length === max) break
     }
     return found

@@ -1,11 +1,11 @@
 import { findStepNumbersOfKeySteps } from '../../../../engine/record/keySteps.ts'
 import { addNumbersToRepeatedMilestones } from '../../../../engine/record/milestoneNames.ts'
 import type { Recording } from '../../../../engine/record/recording.ts'
-import { eventName } from '../../../../engine/run/eventNames.ts'
 import { type RunResultSnapshot, resultSnapshotOfFrame } from '../../../../engine/run/resultSnapshot.ts'
+import { stableNameOfStep } from '../../../../engine/run/stableNamesOfSteps.ts'
 import type { RunResultCheck, Scenario, ScenarioKeyStep } from '../../../../engine/scenario/scenario.ts'
 import type { AnyProtocol } from '../../../../narration/registry.ts'
-import { captionBeforeFirstStep, captionForFrame } from '../../../../scene/caption.ts'
+import { narrationBeforeFirstStep, narrationForFrame } from '../../../../scene/caption.ts'
 import { narrationToHeadline } from './headlineMarkup.ts'
 import { proposeKeyStepChecks } from './proposeKeyStepChecks.ts'
 
@@ -15,11 +15,14 @@ interface RecordedScenarioRun {
   readonly recording: Recording
 }
 
-export const computeResultAtStep = ({ protocol, recording }: RecordedScenarioRun, step: number): RunResultSnapshot =>
+export const computeRunResultAtStep = ({ protocol, recording }: RecordedScenarioRun, step: number): RunResultSnapshot =>
   resultSnapshotOfFrame(protocol, recording.frame(step))
 
 export const proposeChecksAtStep = (run: RecordedScenarioRun, step: number): RunResultCheck[] =>
-  proposeKeyStepChecks(computeResultAtStep(run, step), step === 0 ? undefined : computeResultAtStep(run, step - 1))
+  proposeKeyStepChecks(
+    computeRunResultAtStep(run, step),
+    step === 0 ? undefined : computeRunResultAtStep(run, step - 1),
+  )
 
 /**
  * Creates a key step whose headline is the step's narration. Returns undefined if the step has no name that the key
@@ -27,9 +30,11 @@ export const proposeChecksAtStep = (run: RecordedScenarioRun, step: number): Run
  */
 export function createKeyStepOfRun(run: RecordedScenarioRun, step: number): ScenarioKeyStep | undefined {
   const { scenario, protocol, recording } = run
-  const claim = narrationToHeadline(captionForFrame(recording.frame(step), protocol, captionBeforeFirstStep(scenario)))
+  const claim = narrationToHeadline(
+    narrationForFrame(recording.frame(step), protocol, narrationBeforeFirstStep(scenario)),
+  )
   const milestone = addNumbersToRepeatedMilestones(recording.milestones).find((found) => found.step === step)
-  const names = ['start', milestone?.id, eventName(recording, step), 'end'].filter((name) => name !== undefined)
+  const names = ['start', milestone?.id, stableNameOfStep(recording, step), 'end'].filter((name) => name !== undefined)
   const check = proposeChecksAtStep(run, step)
   const candidates = names.map((at) => ({ at, claim, check }))
   return candidates[findStepNumbersOfKeySteps(recording, candidates, true).indexOf(step)]

@@ -1,7 +1,7 @@
 import type { PointerEvent } from 'react'
 import type { PixelBounds } from '../../../../scene/graphics/camera.ts'
 import { curveToSvgPath } from '../../../../scene/graphics/geometry.ts'
-import { ringPointOf } from '../../../dht/ring/ringGeometry.ts'
+import { ringPointAtId } from '../../../dht/ring/ringGeometry.ts'
 import { CircleAtPoint, TextAtPoint } from '../../../dht/svgAtPoint.tsx'
 import {
   FINGER_ARC_DISTANCE_FROM_RING,
@@ -9,7 +9,7 @@ import {
   layOutFingerIntervalLabels,
 } from '../../layout/fingerIntervalLayout.ts'
 import type { ChordRingShapes } from '../../layout/ringShapes.ts'
-import type { FingerRange } from '../../model/fingerRows.ts'
+import type { FingerIndexRange } from '../../model/fingerRows.ts'
 import { groupFingersByTarget } from '../../model/fingerRows.ts'
 import styles from './FingerIntervalsOnRing.module.css'
 import tones from './fingerHighlight.module.css'
@@ -41,7 +41,7 @@ export function FingerIntervalsOnRing({
   const arrows = marks.fingers.filter(({ tone }) => tone !== 'old')
   const highlightedArrows = arrows.filter(({ to }) => highlightedRows.some(({ after }) => after === to))
   const groups = groupFingersByTarget(rows)
-  const hoverProps = (range: FingerRange | undefined) => ({
+  const hoverProps = (range: FingerIndexRange | undefined) => ({
     className: styles.target,
     strokeWidth: 14 * zoom,
     onPointerEnter: () => select(range),
@@ -55,7 +55,7 @@ export function FingerIntervalsOnRing({
           return (
             <g key={i} data-finger-interval={i}>
               <path className={styles.interval} d={d} />
-              <CircleAtPoint className={styles.start} at={ringPointOf(layout, start, offset)} r={3.4 * zoom} />
+              <CircleAtPoint className={styles.start} at={ringPointAtId(layout, start, offset)} r={3.4 * zoom} />
               <path d={d} {...hoverProps({ first: i, last: i })} />
             </g>
           )
@@ -67,7 +67,7 @@ export function FingerIntervalsOnRing({
             <CircleAtPoint
               key={i}
               className={styles.litStart}
-              at={ringPointOf(layout, start, offset)}
+              at={ringPointAtId(layout, start, offset)}
               r={(highlightedRows.length === 1 ? 6 : 4) * zoom}
             />
           ))}

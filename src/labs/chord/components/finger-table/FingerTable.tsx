@@ -5,7 +5,7 @@ import type { DisplayedFingerRow, FingerTableColumnName, FingerTableLayout } fro
 import {
   formatFingerNumberRange,
   formatFingerStartFormula,
-  getFingerNumberingBase,
+  getFirstFingerNumber,
   isFingerChanged,
 } from '../../model/fingerRows.ts'
 import { FINGER_CHECK_RESULT_LABELS } from '../../model/fingerSearch.ts'
@@ -30,7 +30,7 @@ export function FingerTable({
 }) {
   const { owner, rows, search } = table
   const bits = rows.length
-  const firstFinger = getFingerNumberingBase(frame)
+  const firstFinger = getFirstFingerNumber(frame)
   const isHighlighted = (line: DisplayedFingerRow) => highlight !== undefined && fingerRangesOverlap(line, highlight)
   const selectByKey = (event: KeyboardEvent) => {
     if (event.key !== 'ArrowDown' && event.key !== 'ArrowUp') return

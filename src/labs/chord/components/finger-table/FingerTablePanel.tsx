@@ -3,7 +3,7 @@ import { ComparedRunLetterContext } from '../../../../store/compareSide.ts'
 import { usePlayer } from '../../../../store/player/player.ts'
 import { useView } from '../../../../store/view.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
-import { StackLayerNodeMenuContext } from '../../../../ui/stage/stackLayerContext.ts'
+import { NodeMenusInStackLayerContext } from '../../../../ui/stage/stackLayerContext.ts'
 import {
   FINGER_TABLE_HEADING_HEIGHT,
   layOutFingerTable,
@@ -41,7 +41,7 @@ export function FingerTablePanel({
 }) {
   const { owner, rows, stale, search } = view.table
   const presenting = useView((state) => state.presenting)
-  const isOwnPage = use(ComparedRunLetterContext) === undefined && use(StackLayerNodeMenuContext) === undefined
+  const isOwnPage = use(ComparedRunLetterContext) === undefined && use(NodeMenusInStackLayerContext) === undefined
   const completion =
     isOwnPage && !presenting && frame.revealsFuture ? findStepWhenFingerTableIsFull(frame, view.table) : undefined
   const space = { width: width / scale, height: height / scale }

@@ -1,7 +1,7 @@
 import { useMemo, useState } from 'react'
 import type { DhtId } from '../../../../protocols/dht/identifiers.ts'
 import { getDisplayedStepDetails } from '../../../../scene/frameFocus.ts'
-import type { FingerRange } from '../../model/fingerRows.ts'
+import type { FingerIndexRange } from '../../model/fingerRows.ts'
 import { buildFingerTableModel, type FingerHighlight, type FingerTableModel } from '../../model/fingerTable.ts'
 import { chooseNodeWhoseFingersToShow } from '../../model/fingerTableOwner.ts'
 import type { ChordFrame } from '../../typedRun.ts'
@@ -13,7 +13,7 @@ export interface FingerTableWithHighlight {
   readonly table: FingerTableModel
   /** The fingers to highlight: those under the mouse pointer, or else those that the current step uses or changes. */
   readonly highlight: FingerHighlight | undefined
-  readonly select: (range: FingerRange | undefined) => void
+  readonly select: (range: FingerIndexRange | undefined) => void
 }
 
 /**
@@ -30,7 +30,7 @@ export function useFingerTable(
     const owner = chooseNodeWhoseFingersToShow(frame, focus, clicked)
     return owner === undefined ? undefined : buildFingerTableModel(frame, focus, owner, bits)
   }, [frame, clicked, bits])
-  const [selection, setSelection] = useState<{ table: FingerTableModel; range: FingerRange }>()
+  const [selection, setSelection] = useState<{ table: FingerTableModel; range: FingerIndexRange }>()
   if (table === undefined) return undefined
   const range = selection?.table === table ? selection.range : undefined
   const isSameAsStep = range?.first === table.highlight?.first && range?.last === table.highlight?.last

@@ -4,7 +4,7 @@ import { CircleAtPoint, TextAtPoint } from '../../../dht/svgAtPoint.tsx'
 import { layOutFingerStartMarker } from '../../layout/fingerStartMarker.ts'
 import { LOOKUP_KEY_FONT_SIZE, layOutLookupKeyLabel } from '../../layout/lookupKeyLabel.ts'
 import type { NumberedLookupHopArrow } from '../../layout/lookupPathShapes.ts'
-import { type KeyBesideNodeShape, layOutKeysBesideNodes } from '../../layout/replicaShapes.ts'
+import { layOutKeysBesideNodes, type StoredKeyShape } from '../../layout/replicaShapes.ts'
 import type { ChordRingShapes } from '../../layout/ringShapes.ts'
 import type { ChordFrame } from '../../typedRun.ts'
 import styles from './RingAnnotations.module.css'
@@ -112,7 +112,7 @@ function LookupKeyLabel({ marks }: { marks: ChordRingShapes }) {
   )
 }
 
-function Replicas({ copies, zoom }: { copies: readonly KeyBesideNodeShape[]; zoom: number }) {
+function Replicas({ copies, zoom }: { copies: readonly StoredKeyShape[]; zoom: number }) {
   const half = 5.5 * zoom
   return (
     <g>

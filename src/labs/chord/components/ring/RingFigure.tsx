@@ -7,10 +7,10 @@ import {
   ORIGIN_POINT,
   type Point,
 } from '../../../../scene/graphics/geometry.ts'
-import { KEY_RANGE_BAND_WIDTH, type RingLayout, ringIdAtPoint, ringPointOf } from '../../../dht/ring/ringGeometry.ts'
+import { KEY_RANGE_BAND_WIDTH, type RingLayout, ringIdAtPoint, ringPointAtId } from '../../../dht/ring/ringGeometry.ts'
 import { layOutRingTicks } from '../../../dht/ring/ringTicks.ts'
 import { CircleAtPoint, TextAtPoint } from '../../../dht/svgAtPoint.tsx'
-import { fingerLabelRect, hasFingerLabel } from '../../layout/fingerArrows.ts'
+import { fingerLabelRect, isFingerArrowLabeled } from '../../layout/fingerArrows.ts'
 import type { KeyRangeArc, RingKeyShape } from '../../layout/keyShapes.ts'
 import { keyDiamondRadius } from '../../layout/keyShapes.ts'
 import type { JoiningNodeShape, RingNodeShape } from '../../layout/nodeShapes.ts'
@@ -18,7 +18,7 @@ import type { RingPointerArrow } from '../../layout/pointerArrows.ts'
 import type { ChordRingShapes } from '../../layout/ringShapes.ts'
 import type { RingViewport } from '../../layout/ringViewport.ts'
 import styles from './RingFigure.module.css'
-import { AnimatedKeyTransfer, AnimatedPointerPath } from './ringAnimations.tsx'
+import { AnimatedKeyTransfer, AnimatedRingPointerArrow } from './ringAnimations.tsx'
 
 /**
  * Draws the ring without messages: tick marks, key ranges, keys, pointers and nodes. For a very large ring, a canvas
@@ -109,7 +109,7 @@ const Dial = memo(function Dial({
   const { path, labels } = layOutRingTicks(layout, taken, crossed, pieces)
   const { centre, radius, zoom } = layout
   const shown = isInner
-    ? labels.filter(({ id }) => id === 0).map(({ id }) => ({ id, at: ringPointOf(layout, id, -22 * zoom) }))
+    ? labels.filter(({ id }) => id === 0).map(({ id }) => ({ id, at: ringPointAtId(layout, id, -22 * zoom) }))
     : labels
   return (
     <g>
@@ -181,7 +181,7 @@ const Pointers = memo(function Pointers({ pointers, zoom }: ShapeListProps<'poin
   return (
     <g strokeWidth={2 * zoom}>
       {pointers.map((pointer) => (
-        <AnimatedPointerPath
+        <AnimatedRingPointerArrow
           key={pointer.name}
           swing={pointer.swing}
           data-pointer={`${pointer.kind} ${pointer.from} ${pointer.to}`}
@@ -224,7 +224,7 @@ const Fingers = memo(function Fingers({ fingers, zoom }: ShapeListProps<'fingers
 const FingerLabels = memo(function FingerLabels({ fingers, zoom }: ShapeListProps<'fingers'>) {
   return (
     <g fontSize={14 * zoom}>
-      {fingers.filter(hasFingerLabel).map(({ label, labelAt }) => (
+      {fingers.filter(isFingerArrowLabeled).map(({ label, labelAt }) => (
         <g key={label} transform={`translate(${labelAt.x} ${labelAt.y})`} className={styles.fingerLabel}>
           <rect {...fingerLabelRect(label, ORIGIN_POINT, zoom)} />
           <text dy="0.36em">{label}</text>

@@ -5,9 +5,9 @@ import { startDrag } from '../../../../store/dragStore.ts'
 import type { MenuItem } from '../../../../ui/menus/ContextMenu.tsx'
 import { DragPreviewLabel, DropTargetOutline } from '../../../../ui/stage/drag/DragGhost.tsx'
 import type { DragBehavior } from '../../../../ui/stage/drag/dragBehavior.ts'
-import { ringIdAtPoint, ringPointOf } from '../../../dht/ring/ringGeometry.ts'
+import { ringIdAtPoint, ringPointAtId } from '../../../dht/ring/ringGeometry.ts'
 import type { ChordRingShapes } from '../../layout/ringShapes.ts'
-import { createActionsToChangeNodeId, findKeyOwnerChanges, narrateNodeMove } from '../../model/nodeMove.ts'
+import { createActionsToChangeNodeId, findKeysReassignedByNodeMove, narrateNodeMove } from '../../model/nodeMove.ts'
 import { findRingNodeIndex } from '../../model/ringSnapshot.ts'
 
 /** A node that is dragged further than this from the ring snaps back. In pixels before zoom. */
@@ -39,7 +39,7 @@ export function createRingNodeDragBehavior(
         : Math.round(ringIdAtPoint(layout, to)) % size,
     adjacentTarget: (newId, direction) => (newId + direction * step + size) % size,
     preview(newId) {
-      const tag = <DragPreviewLabel at={ringPointOf(layout, newId)} text={String(newId)} height={38} zoom={zoom} />
+      const tag = <DragPreviewLabel at={ringPointAtId(layout, newId)} text={String(newId)} height={38} zoom={zoom} />
       if (findRingNodeIndex(snapshot, newId) !== undefined) {
         const says =
           newId === id
@@ -47,7 +47,7 @@ export function createRingNodeDragBehavior(
             : say`Identifier ${newId} is already taken by node ${nodeInSentence(newId)}. Two nodes cannot share an identifier.`
         return { description: says, actions: [], ghost: tag }
       }
-      const moves = findKeyOwnerChanges(snapshot, id, newId)
+      const moves = findKeysReassignedByNodeMove(snapshot, id, newId)
       return {
         description: narrateNodeMove(id, newId, moves),
         actions: createActionsToChangeNodeId(snapshot, id, newId),
@@ -56,7 +56,7 @@ export function createRingNodeDragBehavior(
             {moves.slice(0, MAX_MARKED_KEYS).map(({ key }) => (
               <DropTargetOutline
                 key={key}
-                at={keys.find((shape) => shape.key === key)?.at ?? ringPointOf(layout, key)}
+                at={keys.find((shape) => shape.key === key)?.at ?? ringPointAtId(layout, key)}
                 width={24 * zoom}
                 zoom={zoom}
               />

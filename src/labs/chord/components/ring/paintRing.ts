@@ -3,8 +3,8 @@ import {
   clockwiseAngle,
   KEY_RANGE_BAND_WIDTH,
   type RingLayout,
-  ringAngleOf,
-  ringPointOf,
+  ringAngleAtId,
+  ringPointAtId,
 } from '../../../dht/ring/ringGeometry.ts'
 import { meanNodeSpacing, ringNodeRadius } from '../../../dht/ring/ringNodes.ts'
 import { successorPointerPath } from '../../../dht/ring/ringPointers.ts'
@@ -77,7 +77,7 @@ function paintTrack({ context, colors, layout: { centre, radius, zoom } }: RingP
 }
 
 /** Returns the canvas angle of an identifier, measured clockwise from three o'clock. */
-const canvasAngle = (layout: RingLayout, id: number): number => ringAngleOf(layout, id) - Math.PI / 2
+const canvasAngle = (layout: RingLayout, id: number): number => ringAngleAtId(layout, id) - Math.PI / 2
 
 function paintArcs({ context, colors, snapshot, layout, visible }: RingPainter) {
   const shown = new Set(visible)
@@ -90,7 +90,7 @@ function paintArcs({ context, colors, snapshot, layout, visible }: RingPainter) 
     if (!shown.has(index)) return
     const start = canvasAngle(layout, from)
     const end = canvasAngle(layout, id)
-    const { x, y } = ringPointOf(layout, from)
+    const { x, y } = ringPointAtId(layout, from)
     path.moveTo(x, y)
     path.arc(layout.centre.x, layout.centre.y, layout.radius, start, end <= start ? end + 2 * Math.PI : end)
   })
@@ -106,7 +106,7 @@ function paintKeys({ context, colors, snapshot, layout, box }: RingPainter) {
   const half = keyDiamondRadius(all.length, layout)
   const path = new Path2D()
   for (const key of all) {
-    const { x, y } = ringPointOf(layout, key)
+    const { x, y } = ringPointAtId(layout, key)
     if (box !== undefined && !isPointInBounds(box, { x, y })) continue
     path.moveTo(x, y - half)
     path.lineTo(x + half, y)
@@ -167,8 +167,8 @@ function paintNodeStrokes({ context, colors, snapshot, layout, visible }: RingPa
     const [from, to] = STROKE_SPANS[status]
     for (const index of indices) {
       const id = snapshot.ids[index] as number
-      const near = ringPointOf(layout, id, from * layout.zoom)
-      const far = ringPointOf(layout, id, to * layout.zoom)
+      const near = ringPointAtId(layout, id, from * layout.zoom)
+      const far = ringPointAtId(layout, id, to * layout.zoom)
       path.moveTo(near.x, near.y)
       path.lineTo(far.x, far.y)
     }
@@ -188,7 +188,7 @@ function paintNodeDots({ context, colors, snapshot, layout, visible }: RingPaint
     const crosses = new Path2D()
     for (const index of visible) {
       if (snapshot.statuses[index] !== status) continue
-      const { x, y } = ringPointOf(layout, snapshot.ids[index] as number)
+      const { x, y } = ringPointAtId(layout, snapshot.ids[index] as number)
       const r = ringNodeRadius(layout, snapshot.ids, index)
       discs.moveTo(x + r, y)
       discs.arc(x, y, r, 0, 2 * Math.PI)

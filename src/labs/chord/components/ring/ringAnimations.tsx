@@ -1,12 +1,12 @@
 import { type SVGProps, useRef } from 'react'
 import { clamp } from '../../../../scene/graphics/geometry.ts'
 import { useStateChangeAnimation } from '../../../../ui/stage/useStateChangeAnimation.ts'
-import { type RingLayout, ringPointOf } from '../../../dht/ring/ringGeometry.ts'
+import { type RingLayout, ringPointAtId } from '../../../dht/ring/ringGeometry.ts'
 import { interpolateOnRing, type RingKeyTransfer } from '../../layout/changeAnimation.ts'
 import styles from './RingFigure.module.css'
 
 /** A pointer that animates to its new target during the step that changes it. */
-export function AnimatedPointerPath({
+export function AnimatedRingPointerArrow({
   swing,
   ...path
 }: SVGProps<SVGPathElement> & { swing: ((t: number) => string) | undefined }) {
@@ -33,7 +33,7 @@ export function AnimatedKeyTransfer({ handover: { to, keys }, layout }: Animated
   useStateChangeAnimation((t) => {
     const diamonds = keys.map((key, i) => {
       const progress = clamp((t - (STAGGER * i) / keys.length) / (1 - STAGGER), 0, 1)
-      const { x, y } = ringPointOf(layout, interpolateOnRing(layout, to, Number(key), progress))
+      const { x, y } = ringPointAtId(layout, interpolateOnRing(layout, to, Number(key), progress))
       return `M${x} ${y - half}l${half} ${half}l${-half} ${half}l${-half} ${-half}z`
     })
     element.current?.setAttribute('d', t < 1 ? diamonds.join('') : '')

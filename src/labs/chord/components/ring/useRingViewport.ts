@@ -9,7 +9,7 @@ import { useView } from '../../../../store/view.ts'
 import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
 import { useStableValue } from '../../../../ui/hooks/useStableValue.ts'
 import { type FigureLayoutWithViewportSize, useStageCamera } from '../../../../ui/stage/zoom/useStageCamera.ts'
-import { centerOfFigure, type RingLayout, ringPointOf } from '../../../dht/ring/ringGeometry.ts'
+import { centerOfFigure, type RingLayout, ringPointAtId } from '../../../dht/ring/ringGeometry.ts'
 import { areRingNodesDrawnAsDots } from '../../../dht/ring/ringNodes.ts'
 import { adjustCameraToResizedRing, keepRingVisible, maxRingZoom } from '../../../dht/ring/ringViewport.ts'
 import { computeRingViewport, MAX_NODES_AND_KEYS_IN_SVG } from '../../layout/ringViewport.ts'
@@ -53,7 +53,7 @@ export function useRingViewport(
     mapToLayout: carryCameraOver,
     constrain: keepRingVisible,
     anchor: () =>
-      layout && selected !== undefined ? { point: ringPointOf(layout, selected), place: layout.centre } : undefined,
+      layout && selected !== undefined ? { point: ringPointAtId(layout, selected), place: layout.centre } : undefined,
     handlesDoubleClick: useCallback((event) => (event.target as Element).closest('[data-node]') !== null, []),
   })
   const scene = useMemo(
@@ -88,9 +88,10 @@ export function usePanToActiveRingNode(activeNode: DhtId | undefined, layout: Ri
   // biome-ignore lint/correctness/useExhaustiveDependencies: run at every step, even if the user has moved the camera
   useLayoutEffect(() => {
     if (following && activeNode !== undefined && layout !== undefined)
-      controls?.reveal(ringPointOf(layout, activeNode), layout.centre)
+      controls?.reveal(ringPointAtId(layout, activeNode), layout.centre)
   }, [controls, following, activeNode, layout, frame])
   useLayoutEffect(() => {
-    if (typeof chosen === 'number' && layout !== undefined) controls?.reveal(ringPointOf(layout, chosen), layout.centre)
+    if (typeof chosen === 'number' && layout !== undefined)
+      controls?.reveal(ringPointAtId(layout, chosen), layout.centre)
   }, [controls, chosen, layout])
 }

@@ -6,7 +6,7 @@ import { clamp } from '../../../../scene/graphics/geometry.ts'
 import { NodeChip } from '../../../../ui/narration/NodeChip.tsx'
 import { chipStyleForRingNodeStatus } from '../../model/nodeText.ts'
 import { getRingNodeStatus } from '../../model/ringSnapshot.ts'
-import { findSourcesOfNewSuccessorList } from '../../model/successorListSource.ts'
+import { findPartsOfNewSuccessorList } from '../../model/successorListSource.ts'
 import { getOldAndNewSuccessorList } from '../../model/successorLists.ts'
 import type { ChordFrame } from '../../typedRun.ts'
 import styles from './SuccessorListPanel.module.css'
@@ -32,8 +32,7 @@ export function SuccessorListPanel({ frame, focus, ids }: SuccessorListPanelProp
       <NodeChip key={i} address={id} tone={chipStyleForRingNodeStatus(getRingNodeStatus(frame, id))} />
     ))
   const current = ids.find((id) => id === focus.nodes[0])
-  const inputs =
-    current === undefined ? undefined : findSourcesOfNewSuccessorList(focus, current, listOf(current).after)
+  const inputs = current === undefined ? undefined : findPartsOfNewSuccessorList(focus, current, listOf(current).after)
 
   if (current !== undefined && inputs !== undefined) {
     const { before, after, changed } = listOf(current)

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import type { Sentence } from '../../../../engine/record/stepNote.ts'
 import type { DirectoryPageState } from '../../../../page-models/chord/directory/directoryState.ts'
-import { PageNarration } from '../../../../ui/narration/Narration.tsx'
+import { NarrationOrLectureHeadline } from '../../../../ui/narration/Narration.tsx'
 import styles from './DirectoryPageLayout.module.css'
 
 type DirectorySection = DirectoryPageState['part']
@@ -12,7 +12,7 @@ const SECTIONS = [
 ] as const
 
 /** The props of a section of the page. `onPart` switches to another section. */
-export interface DirectorySectionProps<State> {
+export interface KeyDirectoryPageSectionProps<State> {
   state: State
   onState(state: State): void
   onPart(part: DirectorySection): void
@@ -37,7 +37,7 @@ export function DirectoryPageLayout({ part, onPart, sentence, children, steps, b
       <h1 className="visually-hidden">Which node has the key?</h1>
       <header className={styles.top}>
         <div className={styles.narration}>
-          <PageNarration sentence={sentence} />
+          <NarrationOrLectureHeadline sentence={sentence} />
         </div>
         <nav data-aside className={styles.parts} aria-label="Sections of this page">
           {SECTIONS.map(([id, label], i) => (

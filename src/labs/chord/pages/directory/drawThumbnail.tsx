@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { directoryPageUrlCodec } from '../../../../page-models/chord/directory/directoryState.ts'
-import { computeKeyPlacement } from '../../../../page-models/chord/directory/keyPlacement.ts'
+import { compareHashingSchemes } from '../../../../page-models/chord/directory/keyPlacement.ts'
 import { ORIGIN_POINT, rectCenteredAt } from '../../../../scene/graphics/geometry.ts'
 import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
 
@@ -11,7 +11,7 @@ const COLUMNS = 8
  * (right).
  */
 export function drawDirectoryPageThumbnail(rest: string, { width, height }: ElementSize): ReactNode {
-  const { keys, modulo, hashing } = computeKeyPlacement(directoryPageUrlCodec.read(rest).keys)
+  const { keys, modulo, hashing } = compareHashingSchemes(directoryPageUrlCodec.read(rest).keys)
   const cell = width / 2 / (COLUMNS + 1)
   const top = (height - (keys.length / COLUMNS) * cell) / 2
   return [modulo.moved, hashing.moved].map((moved, side) => (

@@ -1,5 +1,5 @@
 import { Fragment, type ReactNode } from 'react'
-import { formatFingerHopInterval } from '../../../../protocols/chord/node/routing.ts'
+import { formatEligibleFingerInterval } from '../../../../protocols/chord/node/routing.ts'
 import { ExerciseSection } from '../../../../ui/exercise/ExercisePage.tsx'
 import { NodeChip } from '../../../../ui/narration/NodeChip.tsx'
 import { ColumnHeaderRow } from '../../../../ui/page/tableRows.tsx'
@@ -8,8 +8,8 @@ import { chipStyleOfExerciseNode } from './exerciseRingLayout.ts'
 import type {
   ChordExerciseSolution,
   ChordLookupAnswer,
+  ChordSolutionNodeRow,
   ExerciseFingerTableEntry,
-  ExerciseNodeFingersAndKeys,
 } from './solveExercise.ts'
 
 /** The finger tables of all nodes, one node to a row, with the keys that each node owns. */
@@ -100,7 +100,7 @@ function FingerEntry({ finger: { node, old }, isFollowed }: { finger: ExerciseFi
   )
 }
 
-function OwnedKeys({ row: { keys }, movedKeys }: { row: ExerciseNodeFingersAndKeys; movedKeys: readonly number[] }) {
+function OwnedKeys({ row: { keys }, movedKeys }: { row: ChordSolutionNodeRow; movedKeys: readonly number[] }) {
   if (keys.length === 0) return <span className={styles.start}>none</span>
   return (
     <span className={styles.keys}>
@@ -156,7 +156,7 @@ export function LookupHopTable({ answer, firstFinger }: { answer: ChordLookupAns
               <td>
                 {isSuccessorOwner
                   ? `Key ${key} lies in (${from}, ${to}], so the successor, node ${to}, owns the key.`
-                  : `Finger ${fingerIndex + firstFinger} is the last finger of node ${from} that lies in ${formatFingerHopInterval(from, key, fingerRule)}.`}
+                  : `Finger ${fingerIndex + firstFinger} is the last finger of node ${from} that lies in ${formatEligibleFingerInterval(from, key, fingerRule)}.`}
               </td>
             </tr>
           ))}

@@ -1,4 +1,4 @@
-import { integersBetween } from '../../../../engine/text/collections.ts'
+import { inclusiveIntegerRange } from '../../../../engine/text/collections.ts'
 import { type ParsedInput, urlListFieldFromParser } from '../../../../engine/text/parsedInput.ts'
 import { parsePastedInteger, parsePastedIntegers } from '../../../../engine/text/pastedList.ts'
 import { createUrlCodecFromFields, type UrlField, urlChoiceField } from '../../../../engine/text/urlCodec.ts'
@@ -45,7 +45,7 @@ const optionalUrlField = <Value>(parse: (text: string) => ParsedInput<Value>): U
   )
 
 export const chordExerciseUrlCodec = createUrlCodecFromFields<ChordExerciseInput>({
-  m: urlChoiceField(integersBetween(CHORD_EXERCISE_ID_BITS_RANGE.min, CHORD_EXERCISE_ID_BITS_RANGE.max), 5),
+  m: urlChoiceField(inclusiveIntegerRange(CHORD_EXERCISE_ID_BITS_RANGE.min, CHORD_EXERCISE_ID_BITS_RANGE.max), 5),
   nodes: optionalUrlField(parseExerciseNodes),
   keys: optionalUrlField(parseExerciseKeys),
   firstFinger: urlChoiceField<number>([0, 1], 0),

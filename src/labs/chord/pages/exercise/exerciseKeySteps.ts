@@ -1,5 +1,5 @@
 import type { Recording } from '../../../../engine/record/recording.ts'
-import { eventNames } from '../../../../engine/run/eventNames.ts'
+import { stableNamesOfSteps } from '../../../../engine/run/stableNamesOfSteps.ts'
 import type { ScenarioKeyStep } from '../../../../engine/scenario/scenario.ts'
 import type { ChordState } from '../../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../../protocols/dht/identifiers.ts'
@@ -10,7 +10,7 @@ import {
   type ChordExerciseSolution,
   type ChordJoinOrFailureAnswer,
   type ChordLookupAnswer,
-  type ExerciseNodeFingersAndKeys,
+  type ChordSolutionNodeRow,
   listChangedFingerIndexes,
 } from './solveExercise.ts'
 
@@ -33,7 +33,7 @@ export function createChordExerciseKeySteps(
           ...(answer.kind === 'join' ? joinKeySteps(solution, answer, recording) : failureKeySteps(answer, recording)),
           ...fingerKeySteps(solution, answer, recording),
         ]
-  const names = eventNames(recording)
+  const names = stableNamesOfSteps(recording)
   return keySteps
     .filter(({ step }, i) => keySteps.findLastIndex((other) => other.step === step) === i)
     .sort((a, b) => a.step - b.step)
@@ -51,7 +51,7 @@ function whenFieldEquals(
   return { step: index + 1, check: [{ path: `nodes.${id}.${field}`, equals: value }] }
 }
 
-const whenTableIsCorrect = (recording: ChordRecording, { id, fingers }: ExerciseNodeFingersAndKeys) =>
+const whenTableIsCorrect = (recording: ChordRecording, { id, fingers }: ChordSolutionNodeRow) =>
   whenFieldEquals(
     recording,
     id,

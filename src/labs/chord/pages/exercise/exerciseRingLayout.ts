@@ -10,7 +10,7 @@ import {
   ORIGIN_POINT,
   type PixelRect,
   type Point,
-  pointAtDistanceBeforeEnd,
+  pointBeforeEndOfLine,
   pointOnCurve,
   rectCenteredAt,
 } from '../../../../scene/graphics/geometry.ts'
@@ -112,9 +112,9 @@ function curveInsideRing(from: Point, to: Point, radius: number, nodeRadius: num
   const depth = (0.55 * distance(middle, ORIGIN_POINT)) / radius
   const control = interpolatePoints(middle, ORIGIN_POINT, depth)
   return {
-    from: pointAtDistanceBeforeEnd(control, from, nodeRadius + 4),
+    from: pointBeforeEndOfLine(control, from, nodeRadius + 4),
     control,
-    to: pointAtDistanceBeforeEnd(control, to, nodeRadius + 6),
+    to: pointBeforeEndOfLine(control, to, nodeRadius + 6),
   }
 }
 

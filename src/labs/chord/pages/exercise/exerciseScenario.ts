@@ -1,7 +1,7 @@
 import { Recorder } from '../../../../engine/record/recorder.ts'
+import { formatErrorSentences } from '../../../../engine/scenario/createExpectedGotError.ts'
 import { validateScenario } from '../../../../engine/scenario/parse.ts'
 import type { Scenario, ScenarioAction } from '../../../../engine/scenario/scenario.ts'
-import { formatErrorSentences } from '../../../../engine/scenario/validationError.ts'
 import { narratedChordProtocol } from '../../../../narration/chord/protocol.ts'
 import { chordConfigOfExercise } from './chordExercise.ts'
 import { createChordExerciseKeySteps } from './exerciseKeySteps.ts'

@@ -20,7 +20,7 @@ export interface ExerciseFingerTableEntry {
 }
 
 /** One node's row in the answer. It describes the stable ring after the join or failure, if the question has one. */
-export interface ExerciseNodeFingersAndKeys {
+export interface ChordSolutionNodeRow {
   readonly id: DhtId
   readonly fingers: readonly ExerciseFingerTableEntry[]
   /** The keys that the node owns. */
@@ -50,12 +50,12 @@ export interface ChordJoinOrFailureAnswer extends ChordJoinOrFailureQuestion {
   readonly newOwner: DhtId
   readonly movedKeys: readonly DhtId[]
   /** The nodes in whose finger table an entry changes. The new table of a joining node does not count. */
-  readonly changedRows: readonly ExerciseNodeFingersAndKeys[]
+  readonly changedRows: readonly ChordSolutionNodeRow[]
 }
 
 export interface ChordExerciseSolution {
   readonly exercise: ChordExercise
-  readonly rows: readonly ExerciseNodeFingersAndKeys[]
+  readonly rows: readonly ChordSolutionNodeRow[]
   readonly answer: ChordLookupAnswer | ChordJoinOrFailureAnswer
 }
 
@@ -70,7 +70,7 @@ export function solveChordExercise(exercise: ChordExercise): ChordExerciseSoluti
   const nodesAfter = listNodesAfterEvent(exercise)
   const [before, after] = [buildStableRing(exercise), buildStableRing({ ...exercise, nodes: nodesAfter })]
   const rows = [...after].map(
-    ([id, { fingers }]): ExerciseNodeFingersAndKeys => ({
+    ([id, { fingers }]): ChordSolutionNodeRow => ({
       id,
       fingers: fingers.map((node, i) => {
         const old = before.get(id)?.fingers[i] ?? node
@@ -94,7 +94,7 @@ export function solveChordExercise(exercise: ChordExercise): ChordExerciseSoluti
   return { exercise, rows, answer }
 }
 
-export function listChangedFingerIndexes({ fingers }: ExerciseNodeFingersAndKeys): number[] {
+export function listChangedFingerIndexes({ fingers }: ChordSolutionNodeRow): number[] {
   return fingers.flatMap(({ old }, i) => (old === undefined ? [] : [i]))
 }
 

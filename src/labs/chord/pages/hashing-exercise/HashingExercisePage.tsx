@@ -21,8 +21,8 @@ import {
   parseHashRingSize,
   parseRemovedServer,
 } from './hashingInput.ts'
-import { createHashingScenario } from './hashingScenario.ts'
-import { describeAddedOrRemovedServer, describeHashingAnswer } from './hashingText.ts'
+import { createHashingExerciseScenario } from './hashingScenario.ts'
+import { describeAddedOrRemovedServer, describeHashingExerciseAnswer } from './hashingText.ts'
 import { solveHashingExercise } from './solveHashing.ts'
 
 const QUESTIONS = { owners: 'Owners', add: 'Add a server', remove: 'Remove a server' } as const
@@ -40,8 +40,8 @@ export function HashingExercisePage(props: LabPageProps) {
     <ExercisePage
       topic="Consistent hashing"
       question={describeAddedOrRemovedServer(answer)}
-      headline={describeHashingAnswer(answer)}
-      scenario={() => createHashingScenario(exercise, answer)}
+      headline={describeHashingExerciseAnswer(answer)}
+      scenario={() => createHashingExerciseScenario(exercise, answer)}
       figure={<HashingExerciseRing size={size} answer={answer} />}
       fields={
         <>

@@ -1,7 +1,7 @@
 import { formatCount } from '../../../../engine/text/plural.ts'
 import { ExerciseSection } from '../../../../ui/exercise/ExercisePage.tsx'
 import { ColumnHeaderRow } from '../../../../ui/page/tableRows.tsx'
-import { renderValueChange } from '../../../../ui/panes/ValueDiff.tsx'
+import { renderValueOrDiff } from '../../../../ui/panes/ValueDiff.tsx'
 import styles from './HashingExercise.module.css'
 import type { HashRingServer } from './hashingInput.ts'
 import type { HashingExerciseAnswer, RingOrModuloServerFieldName } from './solveHashing.ts'
@@ -17,7 +17,7 @@ export function HashingExerciseTables({ answer }: { answer: HashingExerciseAnswe
   const movedSuffix = (moved: readonly number[]) => change && `: ${formatCount(moved.length, 'key moves', 'keys move')}`
   const load = (name: string, scheme: RingOrModuloServerFieldName) => {
     const count = (when: 'before' | 'after') => rows.filter((row) => row[when][scheme] === name).length
-    return renderValueChange(count('before'), count('after'))
+    return renderValueOrDiff(count('before'), count('after'))
   }
   return (
     <>
@@ -61,9 +61,9 @@ export function HashingExerciseTables({ answer }: { answer: HashingExerciseAnswe
               <tr key={key} data-hashed-key={key}>
                 <th scope="row">{name === undefined ? key : `${name} (${key})`}</th>
                 <td className={styles.scheme}>{formatChange(before.position, after.position)}</td>
-                <td data-field="ring">{renderValueChange(before.ringServer, after.ringServer)}</td>
+                <td data-field="ring">{renderValueOrDiff(before.ringServer, after.ringServer)}</td>
                 <td className={styles.scheme}>{formatChange(before.remainder, after.remainder)}</td>
-                <td data-field="modulo">{renderValueChange(before.moduloServer, after.moduloServer)}</td>
+                <td data-field="modulo">{renderValueOrDiff(before.moduloServer, after.moduloServer)}</td>
               </tr>
             ))}
           </tbody>

@@ -6,7 +6,7 @@ import {
   urlFieldFromParser,
   urlListFieldFromParser,
 } from '../../../../engine/text/parsedInput.ts'
-import { parseNamedIntegers, parsePastedInteger } from '../../../../engine/text/pastedList.ts'
+import { parseNamedIntegerLists, parsePastedInteger } from '../../../../engine/text/pastedList.ts'
 import { createUrlCodecFromFields, urlChoiceField } from '../../../../engine/text/urlCodec.ts'
 import { formatMachineLabel } from '../../layout/virtualNodeMachines.ts'
 
@@ -53,7 +53,7 @@ export function parseHashRingServers(
   takenNames: readonly string[] = [],
 ): ParsedInput<HashRingServer[]> {
   const rules = { min: 0, max: size - 1, maxCount: HASHING_EXERCISE_LIMITS.positions, isDistinct: true }
-  const parsed = parseNamedIntegers(text, rules, ALWAYS_SERVER_NAME)
+  const parsed = parseNamedIntegerLists(text, rules, ALWAYS_SERVER_NAME)
   if (!parsed.ok) return parsed
   const positionsByName = new Map<string, number[]>()
   const unnamed: number[] = []
@@ -114,7 +114,7 @@ export function parseRemovedServer(text: string, servers: readonly HashRingServe
 /** Parses keys such as "5, 18" or "ann: 12, bob: 40". */
 export function parseHashedKeys(text: string, size: number): ParsedInput<HashedKey[]> {
   const rules = { min: 0, max: size - 1, minCount: 1, maxCount: HASHING_EXERCISE_LIMITS.keys, isDistinct: true }
-  const parsed = parseNamedIntegers(text, rules)
+  const parsed = parseNamedIntegerLists(text, rules)
   if (!parsed.ok) return parsed
   const keys: HashedKey[] = []
   for (const { name, values } of parsed.value) {

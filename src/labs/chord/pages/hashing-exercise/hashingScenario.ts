@@ -83,7 +83,7 @@ function changePositions(
 }
 
 /** Returns a Chord scenario in which each server position is a node. */
-export function createHashingScenario({ size, keys }: HashingExercise, answer: HashingExerciseAnswer) {
+export function createHashingExerciseScenario({ size, keys }: HashingExercise, answer: HashingExerciseAnswer) {
   const { change, serversBefore, movedOnRing, movedByModulo } = answer
   const bits = Math.max(MIN_BITS, Math.ceil(Math.log2(size)))
   const parts = change ? changePositions(answer, change) : readKeys(answer)

@@ -15,7 +15,7 @@ export function describeAddedOrRemovedServer({ change }: HashingExerciseAnswer):
   return change && `Server ${change.server.name} is ${change.kind === 'add' ? 'added' : 'removed'}`
 }
 
-export function describeHashingAnswer({
+export function describeHashingExerciseAnswer({
   change,
   rows,
   serversAfter,

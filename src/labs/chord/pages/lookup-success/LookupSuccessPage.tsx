@@ -2,11 +2,11 @@ import type { ComponentType } from 'react'
 import { formatCount } from '../../../../engine/text/plural.ts'
 import {
   CRASHED_NODE_PERCENTAGES,
+  getLookupSuccessPercent,
+  LOOKUP_SUCCESS_PAGE_NODE_COUNT,
   LOOKUPS_PER_CURVE_POINT,
   type LookupSuccessCurve,
   measureLookupSuccessCurves,
-  NODES_IN_LOOKUP_SUCCESS_RING,
-  percentOfCorrectLookupsAt,
 } from '../../../../page-models/chord/lookup-success/successCurves.ts'
 import { lookupSuccessUrlCodec } from '../../../../page-models/chord/lookup-success/urlState.ts'
 import { ChartTable } from '../../../../ui/chart/ChartTable.tsx'
@@ -31,7 +31,7 @@ function LookupSuccessPage({ curves, ...props }: LabPageProps & { curves: readon
   const chart = buildLookupSuccessChart(curves)
   const markedChart = { ...chart, curves: [...chart.curves, createVerticalLine(`${crashed}% crashed`, crashed)] }
   const [shortest, longest] = [curves[0], curves.at(-1)] as [LookupSuccessCurve, LookupSuccessCurve]
-  const formatResult = (curve: LookupSuccessCurve) => `${percentOfCorrectLookupsAt(curve, crashed)}%`
+  const formatResult = (curve: LookupSuccessCurve) => `${getLookupSuccessPercent(curve, crashed)}%`
   return (
     <CalculatorPage
       title="Successor lists and crashes"
@@ -62,7 +62,7 @@ function LookupSuccessPage({ curves, ...props }: LabPageProps & { curves: readon
           </CalculatorSection>
           <CalculatorSection title="How this is measured">
             <p>
-              Each curve comes from a simulated ring of {NODES_IN_LOOKUP_SUCCESS_RING.toLocaleString('en')} nodes with
+              Each curve comes from a simulated ring of {LOOKUP_SUCCESS_PAGE_NODE_COUNT.toLocaleString('en')} nodes with
               finger tables. Random nodes crash, and no stabilization runs. Each point is the result of{' '}
               {LOOKUPS_PER_CURVE_POINT} lookups of random keys. A lookup is correct if it finds the first live node at
               or after the key. <a href="#/chord/experiments/failures">Measure other rings</a>

@@ -1,7 +1,7 @@
 import {
   CRASHED_NODE_PERCENTAGES,
+  LOOKUP_SUCCESS_PAGE_NODE_COUNT,
   type LookupSuccessCurve,
-  NODES_IN_LOOKUP_SUCCESS_RING,
 } from '../../../../page-models/chord/lookup-success/successCurves.ts'
 import { type ChartCurve, type ChartModel, CURVE_COLORS } from '../../../../ui/chart/chartModel.ts'
 
@@ -9,7 +9,7 @@ const formatPercent = (value: number): string => `${Math.floor(value)}%`
 
 /** Returns the chart of correct lookups against crashed nodes. The longest successor list gets the accent color. */
 export function buildLookupSuccessChart(curves: readonly LookupSuccessCurve[]): ChartModel {
-  const crashedLabel = `Crashed nodes (of ${NODES_IN_LOOKUP_SUCCESS_RING.toLocaleString('en')})`
+  const crashedLabel = `Crashed nodes (of ${LOOKUP_SUCCESS_PAGE_NODE_COUNT.toLocaleString('en')})`
   return {
     title: 'Correct lookups before any repair',
     x: {

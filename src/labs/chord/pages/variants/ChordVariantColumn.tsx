@@ -2,10 +2,10 @@ import { ArrowUpRight } from 'lucide-react'
 import { useMemo } from 'react'
 import type { Address } from '../../../../engine/kernel/role.ts'
 import type { DhtId } from '../../../../protocols/dht/identifiers.ts'
-import { captionForFrame } from '../../../../scene/caption.ts'
+import { narrationForFrame } from '../../../../scene/caption.ts'
 import { formatStepNumber } from '../../../../scene/stepNumber.ts'
 import type { ScenarioSource } from '../../../../store/session/openRun.ts'
-import { StaticNarration } from '../../../../ui/narration/Narration.tsx'
+import { NarrationWithoutAriaLive } from '../../../../ui/narration/Narration.tsx'
 import { describeFirstLiveSuccessors } from '../../layout/bestSuccessors.ts'
 import { chipStyleForRingNodeStatus } from '../../model/nodeText.ts'
 import { formatRingCount, formatRingMembers } from '../../model/ringCycles.ts'
@@ -85,7 +85,7 @@ export function ChordVariantColumn({ comparison, index, position, source, chosen
         )}
       </header>
       <div className={styles.narration}>
-        <StaticNarration sentence={captionForFrame(frame, protocol, opening)} toneOf={toneOf} />
+        <NarrationWithoutAriaLive sentence={narrationForFrame(frame, protocol, opening)} toneOf={toneOf} />
       </div>
       <ChordVariantRing
         frame={frame}

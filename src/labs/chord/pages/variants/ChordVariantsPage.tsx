@@ -10,11 +10,11 @@ import { ChordVariantsScenarioMenu } from './ChordVariantsScenarioMenu.tsx'
 import { ChordVariantsTableView } from './ChordVariantsTableView.tsx'
 import { ChordVariantsTimeline } from './ChordVariantsTimeline.tsx'
 import { recordChordVariantRuns } from './recordVariants.ts'
-import { summarizeVariantsAtPosition } from './summarizeVariants.ts'
+import { summarizeVariantsAtTimelinePosition } from './summarizeVariants.ts'
 import { useVariantsPageState } from './useVariantsPageState.ts'
-import { alignChordVariantRuns, type ChordVariantComparison, findEventTimelinePosition } from './variantComparison.ts'
+import { alignChordVariantRuns, type ChordVariantComparison, findTimelinePositionOfEvent } from './variantComparison.ts'
 import { CHORD_VARIANTS } from './variants.ts'
-import { describeVariantSummaries, type VariantSummary } from './variantText.ts'
+import { type ChordVariantStatusSummary, describeChordVariantStatuses } from './variantText.ts'
 
 /** With more nodes than this, three rings side by side are unreadable. */
 const MAX_NODES = 512
@@ -69,10 +69,10 @@ export function ChordVariantsPage(props: LabPageProps) {
   // position is past the end, go to the end.
   useEffect(() => {
     if (comparison === undefined || last === undefined) return
-    if (pageState.event !== undefined) go(findEventTimelinePosition(comparison, pageState.event, pageState.position))
+    if (pageState.event !== undefined) go(findTimelinePositionOfEvent(comparison, pageState.event, pageState.position))
     else if (pageState.position > last) go(last)
   }, [comparison, last, pageState.position, pageState.event, go])
-  const summaries = comparison ? summarizeVariantsAtPosition(comparison, position) : []
+  const summaries = comparison ? summarizeVariantsAtTimelinePosition(comparison, position) : []
   return (
     <div
       className={styles.page}
@@ -84,7 +84,7 @@ export function ChordVariantsPage(props: LabPageProps) {
       <h1 className="visually-hidden">Three versions of Chord compared</h1>
       {comparison && (
         <p className="visually-hidden" aria-live="polite" data-testid="summary">
-          {describeVariantSummaries(summaries)}
+          {describeChordVariantStatuses(summaries)}
         </p>
       )}
       <div className={styles.top} data-aside={comparison && true}>
@@ -138,7 +138,7 @@ export function ChordVariantsPage(props: LabPageProps) {
 }
 
 /** Shows the differences between the variants at a position in one line. */
-function VariantSummaryLine({ summaries }: { summaries: readonly VariantSummary[] }) {
+function VariantSummaryLine({ summaries }: { summaries: readonly ChordVariantStatusSummary[] }) {
   return (
     <p className={styles.summary} aria-hidden="true">
       {summaries.map(({ variant, rings, ringsBroken, broken }) => (

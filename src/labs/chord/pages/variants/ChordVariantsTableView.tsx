@@ -4,7 +4,7 @@ import type { StepToTimelinePositionMapping } from '../../../../scene/timeline/s
 import { DataTable } from '../../../../ui/stage/TableView.tsx'
 import { formatRingCount, formatRingMembers } from '../../model/ringCycles.ts'
 import styles from './ChordVariantsPage.module.css'
-import { getVariantFramesAtPosition } from './summarizeVariants.ts'
+import { getVariantFramesAtTimelinePosition } from './summarizeVariants.ts'
 import type { ChordVariantComparison, VariantInvariantStatus } from './variantComparison.ts'
 import { CHORD_VARIANTS } from './variants.ts'
 import { VARIANT_INVARIANT_STATUS_LABELS } from './variantText.ts'
@@ -20,7 +20,7 @@ export function ChordVariantsTableView({
   comparison: ChordVariantComparison
   position: number
 }) {
-  const columns = getVariantFramesAtPosition(comparison, position).map(({ recording, frame, statuses }) => {
+  const columns = getVariantFramesAtTimelinePosition(comparison, position).map(({ recording, frame, statuses }) => {
     return {
       step: `${formatStepNumber(recording, frame.cursor)} of ${formatStepNumber(recording, recording.length)}`,
       rings: [formatRingCount(frame), formatRingMembers(frame)].filter(Boolean).join(': '),

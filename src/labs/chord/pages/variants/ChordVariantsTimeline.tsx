@@ -9,8 +9,8 @@ import { createPageNavigationHandlers } from '../../../../ui/page/timelineMoves.
 import { useTimelineKeyboardShortcuts } from '../../../../ui/page/useTimelineKeyboardShortcuts.ts'
 import { formatNumberWithSeparators } from '../../../../ui/timeline/timelineText.ts'
 import styles from './ChordVariantsTimeline.module.css'
-import { bottomYOfVariantLanes, VariantTimelineLanes } from './VariantTimelineLanes.tsx'
-import { type ChordVariantComparison, findActionTimelinePositions } from './variantComparison.ts'
+import { VariantTimelineLanes, yBelowLastVariantLane } from './VariantTimelineLanes.tsx'
+import { type ChordVariantComparison, findTimelinePositionsOfActions } from './variantComparison.ts'
 import { describeActionAtTimelinePosition } from './variantText.ts'
 
 /**
@@ -29,7 +29,12 @@ interface VariantsTimelineProps {
 /** One timeline for the three runs, with the current position in the script and the step controls. */
 export function ChordVariantsTimeline({ comparison, position, onGo }: VariantsTimelineProps) {
   const { alignment, columns } = comparison
-  const moves = createPageNavigationHandlers(alignment.length, findActionTimelinePositions(comparison), position, onGo)
+  const moves = createPageNavigationHandlers(
+    alignment.length,
+    findTimelinePositionsOfActions(comparison),
+    position,
+    onGo,
+  )
   useTimelineKeyboardShortcuts(moves)
   const box = useRef<HTMLDivElement>(null)
   const width = useElementSize(box)?.width ?? 0
@@ -48,7 +53,7 @@ export function ChordVariantsTimeline({ comparison, position, onGo }: VariantsTi
     [comparison, axis, fonts],
   )
   const positionText = describeActionAtTimelinePosition(comparison, position)
-  const bottom = bottomYOfVariantLanes(columns.length)
+  const bottom = yBelowLastVariantLane(columns.length)
   return (
     <section className={styles.timeline} aria-label="Timeline">
       <div className={styles.left}>

@@ -2,7 +2,7 @@ import type { SharedTimelineOfRuns } from '../../../../scene/timeline/runAlignme
 import type { StepAxis } from '../../../../scene/timeline/stepAxis.ts'
 import styles from './ChordVariantsTimeline.module.css'
 import type { ChordVariantComparison, VariantRunWithViolations } from './variantComparison.ts'
-import { findActionTimelinePositions } from './variantComparison.ts'
+import { findTimelinePositionsOfActions } from './variantComparison.ts'
 
 const TOP_MARGIN = 8
 const LANE_HEIGHT = 17
@@ -12,7 +12,7 @@ const BAR_THICKNESS = 7
 const MIN_TICK_GAP = 4
 
 /** Returns the y coordinate below the last lane. */
-export const bottomYOfVariantLanes = (count: number) => TOP_MARGIN + count * LANE_HEIGHT
+export const yBelowLastVariantLane = (count: number) => TOP_MARGIN + count * LANE_HEIGHT
 
 /**
  * Draws one timeline row for each variant. The row is a thick bar while the variant works on an action, and a dotted
@@ -20,14 +20,14 @@ export const bottomYOfVariantLanes = (count: number) => TOP_MARGIN + count * LAN
  */
 export function VariantTimelineLanes({ comparison, axis }: { comparison: ChordVariantComparison; axis: StepAxis }) {
   const { alignment, columns } = comparison
-  const begins = findActionTimelinePositions(comparison).map((position) => position - 1)
+  const begins = findTimelinePositionsOfActions(comparison).map((position) => position - 1)
   return (
     <>
       {dropCloseTicks(begins, axis).map((start) => (
         <path
           key={start}
           className={styles.tick}
-          d={`M${axis.x(start).toFixed(1)} 2V${bottomYOfVariantLanes(columns.length) + 2}`}
+          d={`M${axis.x(start).toFixed(1)} 2V${yBelowLastVariantLane(columns.length) + 2}`}
         />
       ))}
       {columns.map((column, index) => (

@@ -11,7 +11,7 @@ import { groupStepsByScenarioAction } from '../../../../scene/timeline/runAlignm
 import { recordRunIncrementally } from '../../../../store/session/recordInSlices.ts'
 import { describeUserAction } from '../../../../ui/timeline/actionText.ts'
 import type { ChordScenario } from '../../typedRun.ts'
-import { mapUserActionToOtherRun, type RunSplitByAction } from './translateAction.ts'
+import { type ChordRunWithStepGroups, mapUserActionToOtherRun } from './translateAction.ts'
 import { adaptScenarioToVariant, CHORD_VARIANTS } from './variants.ts'
 
 /** The step limit for each run. It is low because three runs are kept in memory at once. */
@@ -24,14 +24,14 @@ const MAX_VARIANT_STEPS = 10_000
 const MAX_REPLAYED_ACTIONS = 20
 
 /** The run of a scenario under one protocol variant. */
-export interface ChordVariantRun extends RunSplitByAction {
+export interface ChordVariantRun extends ChordRunWithStepGroups {
   readonly variant: ChordVariant
   /** Notes that tell the user which settings had to change for this variant, such as a longer successor list. */
   readonly notes: readonly string[]
 }
 
 /** Receives the progress and result of recording the three runs. */
-export interface VariantRecordingListener {
+export interface VariantRecordingCallbacks {
   /** Reports how many steps of a variant's run are recorded. */
   progress(variant: ChordVariant, steps: number): void
   /** Receives the runs in the order of `CHORD_VARIANTS`. */
@@ -50,14 +50,17 @@ export interface VariantRecordingListener {
 export function recordChordVariantRuns(
   protocol: AnyProtocol,
   scenario: ChordScenario,
-  listener: VariantRecordingListener,
+  listener: VariantRecordingCallbacks,
   maxSteps = MAX_VARIANT_STEPS,
 ): () => void {
   let stop = () => {}
   let stopped = false
 
   /** Records a run. If `earlier` is given, the run shares its first steps with that recording. */
-  async function record(scenario: ChordScenario, earlier?: RecordingBranchPoint<unknown>): Promise<RunSplitByAction> {
+  async function record(
+    scenario: ChordScenario,
+    earlier?: RecordingBranchPoint<unknown>,
+  ): Promise<ChordRunWithStepGroups> {
     const recorder = new Recorder(protocol, scenario, earlier)
     const recording = recorder.recording as Recording<ChordState>
     await new Promise<void>((resolve, reject) => {

@@ -4,10 +4,10 @@ import {
   getVariantInvariantStatuses,
   variantStepAtTimelinePosition,
 } from './variantComparison.ts'
-import { describeVariantViolations, type VariantSummary, violatesRingCountInvariant } from './variantText.ts'
+import { type ChordVariantStatusSummary, describeVariantViolations, violatesRingCountInvariant } from './variantText.ts'
 
 /** Returns each variant with its frame and the status of its invariants, at a position of the shared timeline. */
-export function getVariantFramesAtPosition(comparison: ChordVariantComparison, position: number) {
+export function getVariantFramesAtTimelinePosition(comparison: ChordVariantComparison, position: number) {
   return comparison.columns.map((column, index) => {
     const frame = column.recording.frame(variantStepAtTimelinePosition(comparison, index, position))
     return { ...column, frame, statuses: getVariantInvariantStatuses(comparison, column, frame) }
@@ -15,8 +15,11 @@ export function getVariantFramesAtPosition(comparison: ChordVariantComparison, p
 }
 
 /** Returns the number of rings and the violated invariants of each variant at a position. */
-export function summarizeVariantsAtPosition(comparison: ChordVariantComparison, position: number): VariantSummary[] {
-  return getVariantFramesAtPosition(comparison, position).map(({ variant, frame, statuses }) => ({
+export function summarizeVariantsAtTimelinePosition(
+  comparison: ChordVariantComparison,
+  position: number,
+): ChordVariantStatusSummary[] {
+  return getVariantFramesAtTimelinePosition(comparison, position).map(({ variant, frame, statuses }) => ({
     variant,
     rings: formatRingCount(frame),
     ringsBroken: violatesRingCountInvariant(statuses),

@@ -10,7 +10,7 @@ import { chordMessageComparisonKey } from './messageSignature.ts'
  * A run whose steps are grouped by the scenario's scripted actions. Each group is called a part. It contains the steps
  * from one action up to the next.
  */
-export interface RunSplitByAction {
+export interface ChordRunWithStepGroups {
   readonly scenario: ChordScenario
   readonly recording: Recording<ChordState>
   readonly parts: StepsGroupedByAction
@@ -32,8 +32,8 @@ export interface RunSplitByAction {
  */
 export function mapUserActionToOtherRun(
   action: ScenarioAction,
-  from: RunSplitByAction,
-  to: RunSplitByAction,
+  from: ChordRunWithStepGroups,
+  to: ChordRunWithStepGroups,
   earliest: number,
 ): ScenarioAction | undefined {
   const fork = action.at_step ?? 0
@@ -58,7 +58,7 @@ export function mapUserActionToOtherRun(
 function findSimilarMessages(
   original: MessageRecord,
   part: number,
-  { recording, parts }: RunSplitByAction,
+  { recording, parts }: ChordRunWithStepGroups,
 ): MessageRecord[] {
   const signature = chordMessageComparisonKey(original.message as ChordMessage)
   const begin = part === 0 ? 0 : (parts[part]?.[0] ?? Number.POSITIVE_INFINITY)
@@ -73,7 +73,7 @@ function findSimilarMessages(
   )
 }
 
-function findCorrespondingStep(step: number, from: RunSplitByAction, to: RunSplitByAction): number {
+function findCorrespondingStep(step: number, from: ChordRunWithStepGroups, to: ChordRunWithStepGroups): number {
   const part = partOfStep(step, from.parts)
   const stops = to.parts[part] ?? []
   const done = isActionFinished(step, part, from)
@@ -86,7 +86,7 @@ function findCorrespondingStep(step: number, from: RunSplitByAction, to: RunSpli
  * Returns whether a scripted action has finished by this step. It has finished if no message is in flight and the
  * action causes no further steps.
  */
-function isActionFinished(step: number, part: number, { recording, parts, scenario }: RunSplitByAction): boolean {
+function isActionFinished(step: number, part: number, { recording, parts, scenario }: ChordRunWithStepGroups): boolean {
   if (recording.inFlightAt(step).length > 0) return false
   const later = (parts[part] ?? []).filter((stop) => stop > step)
   return !later.some((stop) => {

@@ -10,8 +10,8 @@ import {
 } from './variantsUrl.ts'
 
 /**
- * Stores the URL state twice. `text` changes whenever the page updates the URL. `request` changes only when the user
- * opens a URL, and only such a change loads the scenario again.
+ * Runs only when the user opens a URL, and then creates a new `request`, which loads the scenario again. The page's own
+ * updates of the URL replace only `text`, so they load nothing.
  */
 const parseUrl = (text: string) => ({ request: { text }, text })
 const formatUrl = ({ text }: { text: string }) => text

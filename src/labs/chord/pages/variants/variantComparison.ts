@@ -7,7 +7,7 @@ import { findPropertyStatusChanges, type PropertyStatusChange } from '../../../.
 import { alignRunsOnSharedTimeline, type SharedTimelineOfRuns } from '../../../../scene/timeline/runAlignment.ts'
 import { findViolationRanges, type StepRangeWithViolation } from '../../../../scene/timeline/violationRanges.ts'
 import { findStepByEventHash } from '../../../../store/url/eventHash.ts'
-import { inapplicableChordProperties } from '../../model/hiddenProperties.ts'
+import { inapplicableChordInvariantNames } from '../../model/hiddenProperties.ts'
 import type { ChordFrame, ChordScenario } from '../../typedRun.ts'
 import type { ChordVariantRun } from './recordVariants.ts'
 
@@ -44,7 +44,7 @@ export function alignChordVariantRuns(
     const { recording } = run
     const { config } = run.scenario
     const whole = { first: 0, last: recording.length }
-    const ranges = findViolationRanges(recording, properties, whole, config, inapplicableChordProperties(config))
+    const ranges = findViolationRanges(recording, properties, whole, config, inapplicableChordInvariantNames(config))
     const positionOf = (step: number) => alignment.positionOf(index, step)
     return {
       ...run,
@@ -77,7 +77,7 @@ export function variantStepAtTimelinePosition(
  * Returns the timeline position of the event whose hash is `mark`. Searches the run of the variant that the scenario
  * specifies. Returns `expected` if that run has no such event.
  */
-export function findEventTimelinePosition(
+export function findTimelinePositionOfEvent(
   { alignment, columns, scenario }: ChordVariantComparison,
   mark: string,
   expected: number,
@@ -103,7 +103,7 @@ export function getVariantInvariantStatuses(
   { turns, scenario }: VariantRunWithViolations,
   frame: ChordFrame,
 ): readonly VariantInvariantStatus[] {
-  const hidden = inapplicableChordProperties(scenario.config)
+  const hidden = inapplicableChordInvariantNames(scenario.config)
   return propertySuiteOf(protocol, scenario).properties.flatMap((property, i): VariantInvariantStatus[] => {
     if (hidden.includes(property.name)) return []
     const verdict = frame.verdicts[i]
@@ -116,6 +116,6 @@ export function getVariantInvariantStatuses(
 }
 
 /** Returns the timeline positions at which a scripted action starts. */
-export function findActionTimelinePositions({ alignment }: ChordVariantComparison): readonly number[] {
+export function findTimelinePositionsOfActions({ alignment }: ChordVariantComparison): readonly number[] {
   return alignment.starts.flatMap((start, part) => (part > 0 && alignment.widthOf(part) > 0 ? [start + 1] : []))
 }

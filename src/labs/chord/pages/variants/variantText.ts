@@ -11,7 +11,7 @@ export function describeVariantViolations(statuses: readonly VariantInvariantSta
 }
 
 /** The summary of one variant at a position. */
-export interface VariantSummary {
+export interface ChordVariantStatusSummary {
   readonly variant: string
   readonly rings: string
   /** Whether the number of rings violates an invariant. */
@@ -28,8 +28,8 @@ export function violatesRingCountInvariant(statuses: readonly VariantInvariantSt
 }
 
 /** Describes the differences between the variants for screen readers. */
-export function describeVariantSummaries(summaries: readonly VariantSummary[]): string {
-  const describe = ({ rings, broken }: VariantSummary) => (broken ? `${rings}, ${broken}` : rings)
+export function describeChordVariantStatuses(summaries: readonly ChordVariantStatusSummary[]): string {
+  const describe = ({ rings, broken }: ChordVariantStatusSummary) => (broken ? `${rings}, ${broken}` : rings)
   const [first = '', ...others] = summaries.map(describe)
   if (others.every((text) => text === first)) return `All three versions: ${first}.`
   return `${summaries.map((summary) => `${summary.variant}: ${describe(summary)}`).join('; ')}.`

@@ -5,7 +5,7 @@ import { loadBuiltInScenario } from '../../../../store/loading/builtInScenarios.
 import type { ScenarioSource } from '../../../../store/session/openRun.ts'
 import { hashEventName } from '../../../../store/url/eventHash.ts'
 import { formatLink, parseLink } from '../../../../store/url/link.ts'
-import { findEventNameInOldChordVariantsLink } from '../../../../upgrade/upgradeLink.ts'
+import { eventNameForOldChordComparisonLink } from '../../../../upgrade/upgradeLink.ts'
 import type { ChordScenario } from '../../typedRun.ts'
 import { CHORD_VARIANTS_PAGE_SCENARIOS } from './presets.ts'
 
@@ -51,7 +51,7 @@ export async function loadVariantScenarioFromUrl(rest: string): Promise<VariantS
   const name = scenario.kind === 'builtIn' ? scenario.name : CHORD_VARIANTS_PAGE_SCENARIOS[0].name
   const opened = await loadVariantComparisonScenario(name, cursor)
   if (!opened.ok || !usesV1Numbering || cursor === 0) return opened
-  const event = await findEventNameInOldChordVariantsLink(name, cursor)
+  const event = await eventNameForOldChordComparisonLink(name, cursor)
   return { ...opened, event: event && hashEventName(event) }
 }
 

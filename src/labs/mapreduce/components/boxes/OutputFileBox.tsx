@@ -12,7 +12,7 @@ import { MonospaceText } from '../MonospaceText.tsx'
 import { DocumentShape } from '../shapes.tsx'
 import ink from '../textStyles.module.css'
 import styles from './boxes.module.css'
-import { type JobBoxProps, MoreKeysLabel, WrappedBoxText } from './boxParts.tsx'
+import { type JobBoxProps, OmittedKeyCountLabel, WrappedBoxText } from './boxParts.tsx'
 
 const STATUS_LABELS = { none: 'empty', writing: 'writing', gone: 'no live replica' } as const
 
@@ -68,7 +68,7 @@ function Pairs({ output, layout }: { output: OutputFileViewModel; layout: JobLay
           </WordClickTarget>
         )
       })}
-      <MoreKeysLabel rows={placed} layout={layout} />
+      <OmittedKeyCountLabel rows={placed} layout={layout} />
     </>
   )
 }

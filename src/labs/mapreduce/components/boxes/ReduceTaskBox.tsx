@@ -4,7 +4,7 @@ import { estimateTextWidth } from '../../../../scene/graphics/fitText.ts'
 import { rectCenter } from '../../../../scene/graphics/geometry.ts'
 import {
   FollowedWordContext,
-  HeadlineKeyContext,
+  KeyQuotedInHeadlineContext,
   rowHighlightBox,
   WordClickTarget,
 } from '../../follow-word/ClickableWords.tsx'
@@ -19,7 +19,7 @@ import { MonospaceText } from '../MonospaceText.tsx'
 import { ArrowBetweenJobColumns, ReducerColorSquare } from '../shapes.tsx'
 import ink from '../textStyles.module.css'
 import styles from './boxes.module.css'
-import { type JobBoxProps, MoreKeysLabel, WrappedBoxText } from './boxParts.tsx'
+import { type JobBoxProps, OmittedKeyCountLabel, WrappedBoxText } from './boxParts.tsx'
 
 /**
  * If the label of a reducer's key range does not fit, it is squeezed to at least this fraction of its width. If that is
@@ -113,7 +113,7 @@ function summaryOf(reduce: ReduceTaskViewModel): string {
 /** The input of a reducer as key → [values], followed by the result once reduce has run. */
 function ReducerKeyRows({ reduce, layout }: { reduce: ReduceTaskViewModel; layout: JobLayout }) {
   const followed = useContext(FollowedWordContext)
-  const featured = useContext(HeadlineKeyContext)
+  const featured = useContext(KeyQuotedInHeadlineContext)
   const placed = layOutReducerRows(reduce, layout, followed ?? featured)
   if (placed === undefined) return null
   const { mono } = layout.fontSizes
@@ -162,7 +162,7 @@ function ReducerKeyRows({ reduce, layout }: { reduce: ReduceTaskViewModel; layou
           </WordClickTarget>
         )
       })}
-      <MoreKeysLabel rows={placed} layout={layout} />
+      <OmittedKeyCountLabel rows={placed} layout={layout} />
     </>
   )
 }

@@ -28,7 +28,13 @@ export function WrappedBoxText({ text, box, layout }: { text: string; box: Pixel
 }
 
 /** Draws "… N more" as the last line of a box that cannot show all its keys. */
-export function MoreKeysLabel({ rows: { more, moreAt }, layout }: { rows: KeyListLayout<unknown>; layout: JobLayout }) {
+export function OmittedKeyCountLabel({
+  rows: { more, moreAt },
+  layout,
+}: {
+  rows: KeyListLayout<unknown>
+  layout: JobLayout
+}) {
   if (more === 0) return null
   return (
     <text className={ink.faint} {...moreAt} fontSize={layout.fontSizes.text}>

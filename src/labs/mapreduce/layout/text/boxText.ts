@@ -34,7 +34,7 @@ export function jobBoxTitleBaseline(box: PixelRect, { fontSizes }: JobLayout): n
 export const jobBoxPadding = (box: PixelRect, { zoom }: JobLayout) => Math.min(10 * zoom, Math.max(6, box.width * 0.04))
 
 /** Returns how many lines fit under the title of a box, and the line height to use if `wanted` lines are needed. */
-export function measureTextLinesInBox(box: PixelRect, layout: JobLayout, wanted = Number.POSITIVE_INFINITY) {
+export function lineCapacityAndHeightOfBox(box: PixelRect, layout: JobLayout, wanted = Number.POSITIVE_INFINITY) {
   const { mono } = layout.fontSizes
   const space = box.y + box.height - jobBoxTitleBaseline(box, layout) - mono * 0.42
   const maxLines = Math.max(0, Math.floor(space / (mono * JOB_LINE_HEIGHT_RANGE.low) + 0.05))
@@ -66,7 +66,7 @@ export function layOutInputSplitText(
 ): PositionedWordOrPair[] {
   const box = findJobFigureBox(layout, 'split', split.index)
   if (box === undefined) return []
-  const { lineHeight } = measureTextLinesInBox(box, layout)
+  const { lineHeight } = lineCapacityAndHeightOfBox(box, layout)
   const aboveFoot = Math.floor((lastTextBaselineInSplit(box, layout) - jobBoxTitleBaseline(box, layout)) / lineHeight)
   const keepsFoot = shouldShowInputSplitLocation(split, layout) && aboveFoot >= MIN_LINES_ABOVE_FOOT
   return layOutInBox(tokensOf(split.text, mapFunction), box, layout, keepsFoot ? aboveFoot : undefined)
@@ -140,7 +140,7 @@ function layOutInBox(
   const { mono } = layout.fontSizes
   const pad = jobBoxPadding(box, layout)
   // Use the same line height in every box, so that the emitted pairs line up with the input text that they come from.
-  const { maxLines: most, lineHeight } = measureTextLinesInBox(box, layout)
+  const { maxLines: most, lineHeight } = lineCapacityAndHeightOfBox(box, layout)
   if (most < 1) return []
   const maxColumns = (box.width - 2 * pad) / monospaceCharWidth(mono)
   const flowed = wrapTextTokensIntoLines(lines, maxColumns, maxLines ?? most)

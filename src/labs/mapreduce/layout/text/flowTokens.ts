@@ -39,7 +39,7 @@ const squeezeOf = (character = '') => (NARROW_CHARACTERS.test(character) ? SQUEE
  * Returns the SVG `dx` attribute that narrows the punctuation, so that the drawn text has the width that
  * `textWidthInCharacters` computes.
  */
-export function computePunctuationOffsets(text: string, size: number): string | undefined {
+export function svgDxToNarrowPunctuation(text: string, size: number): string | undefined {
   if (!NARROW_CHARACTERS.test(text)) return undefined
   const half = monospaceCharWidth(size) / 2
   // SVG's `dx` has one entry for each code point.

@@ -47,11 +47,13 @@ function formatValues(row: ReducerKeyWithValues, maxColumns: number): string {
   const list = `→ [${values.join(', ')}]`
   const candidates = row.sum === undefined ? [list] : [`${list} → ${row.sum}`, list]
   const fitting = candidates.find((text) => textWidthInCharacters(text) <= maxColumns + 0.01)
-  return fitting ?? `→ [${joinValuesUpToLength(values, Math.floor(maxColumns - textWidthInCharacters('→ []')))}]`
+  return (
+    fitting ?? `→ [${joinValuesWithinCharacterLimit(values, Math.floor(maxColumns - textWidthInCharacters('→ []')))}]`
+  )
 }
 
 /** Joins as many whole values with commas as fit into `limit` characters. An ellipsis replaces the rest. */
-export function joinValuesUpToLength(values: readonly ValueOfPair[], limit: number): string {
+export function joinValuesWithinCharacterLimit(values: readonly ValueOfPair[], limit: number): string {
   const all = values.join(', ')
   if (all.length <= limit) return all
   let shown = ''

@@ -6,7 +6,7 @@ import {
 import type { PixelRect } from '../../../../scene/graphics/geometry.ts'
 import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
 import { DiagramBox, DiagramText } from '../../diagrams/diagramParts.tsx'
-import { divideEvenly } from '../../layout/evenDivision.ts'
+import { nthEqualPartOfRange } from '../../layout/evenDivision.ts'
 import { DatanodeRacks, MAX_DRAWN_BLOCKS_PER_FILE, PartlyFilledBlock, StoredReplicaTiles } from './storedFileParts.tsx'
 
 const FILE_ROW = { y: 96, height: 100 } as const
@@ -28,7 +28,7 @@ export function StoredFileFigure({ file, written_mb, size: { width, height } }: 
         The file
       </DiagramText>
       {file.blocks.map(({ size_mb }, index) => {
-        const { from, size } = divideEvenly(0, width, MAX_DRAWN_BLOCKS_PER_FILE, 16, index)
+        const { from, size } = nthEqualPartOfRange(0, width, MAX_DRAWN_BLOCKS_PER_FILE, 16, index)
         const boxOf = (start_mb: number, length_mb: number): PixelRect => ({
           ...FILE_ROW,
           x: from + (start_mb * size) / HDFS_BLOCK_MB,

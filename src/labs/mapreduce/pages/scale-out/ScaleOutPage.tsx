@@ -14,8 +14,8 @@ import { usePageState } from '../../../../ui/page/usePageState.ts'
 import { DataTable } from '../../../../ui/stage/TableView.tsx'
 import type { LabPageProps } from '../../../lab.ts'
 import { DiagramBox, DiagramText } from '../../diagrams/diagramParts.tsx'
-import { HadoopPageDiagram } from '../../diagrams/PageDiagram.tsx'
-import { divideEvenly } from '../../layout/evenDivision.ts'
+import { PageFillingDiagram } from '../../diagrams/PageDiagram.tsx'
+import { nthEqualPartOfRange } from '../../layout/evenDivision.ts'
 
 const MACHINES_PER_ROW = 8
 const TIME_LABEL_WIDTH = 150
@@ -31,9 +31,9 @@ export function ScaleOutPage(props: LabPageProps) {
       sentence={`A job with ${formatCount(tasks, 'map task')} takes ${smallest.minutes} minutes on one machine, and *${largest.minutes} minutes on ${largest.workers} machines*.`}
       tools={null}
       figure={(size) => (
-        <HadoopPageDiagram size={size} name="scale-out" label="Job time for each number of machines">
+        <PageFillingDiagram size={size} name="scale-out" label="Job time for each number of machines">
           {(diagramSize) => <JobTimeBars times={times} tasks={tasks} size={diagramSize} />}
-        </HadoopPageDiagram>
+        </PageFillingDiagram>
       )}
       table={
         <DataTable
@@ -89,7 +89,7 @@ function JobTimeBars({
           : `Job time for ${formatCount(tasks, 'parallel task')} and 1 final task, of 1 minute each`}
       </DiagramText>
       {times.map(({ workers, minutes }, row) => {
-        const { center } = divideEvenly(60, height, times.length, 0, row)
+        const { center } = nthEqualPartOfRange(60, height, times.length, 0, row)
         const iconsTop = center - 22 * Math.ceil(workers / MACHINES_PER_ROW)
         return (
           <g key={workers} data-workers={workers}>

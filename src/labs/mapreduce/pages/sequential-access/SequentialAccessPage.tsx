@@ -4,20 +4,20 @@ import {
   countUpdatedRecords,
   type DatabaseUpdateWorkload,
   DISK_SEEKS_PER_UPDATE,
-  randomAccessSeconds,
   sequentialScanSeconds,
+  totalRandomAccessSeconds,
 } from '../../../../page-models/mapreduce/scan/accessTimes.ts'
 import { DATABASE_WORKLOAD_FIELDS, databaseWorkloadUrlCodec } from '../../../../page-models/mapreduce/scan/urlState.ts'
 import { useView } from '../../../../store/view.ts'
 import { ChartPanel } from '../../../../ui/chart/ChartPanel.tsx'
 import { formatChartNumber } from '../../../../ui/chart/chartModel.ts'
-import { PageNarration } from '../../../../ui/narration/Narration.tsx'
+import { NarrationOrLectureHeadline } from '../../../../ui/narration/Narration.tsx'
 import { formatByteSize, formatLargeNumber, formatReadableDuration } from '../../../../ui/page/formatQuantities.ts'
 import { usePageState } from '../../../../ui/page/usePageState.ts'
 import type { LabPageProps } from '../../../lab.ts'
-import { AccessTimeBars } from './AccessTimeBars.tsx'
 import { buildAccessTimeChart } from './chart.ts'
 import { describeAccessTimes } from './comparisonText.ts'
+import { RandomVsSequentialTimeBars } from './RandomVsSequentialTimeBars.tsx'
 import styles from './SequentialAccessPage.module.css'
 
 /**
@@ -55,9 +55,9 @@ export function SequentialAccessPage(props: LabPageProps) {
         </label>
       </form>
       <div className={styles.result} data-percent={percent}>
-        <PageNarration sentence={[describeAccessTimes(update).join(' ')]} />
+        <NarrationOrLectureHeadline sentence={[describeAccessTimes(update).join(' ')]} />
         {update.show === 'bars' ? (
-          <AccessTimeBars update={update} />
+          <RandomVsSequentialTimeBars update={update} />
         ) : (
           <ChartPanel
             chart={chart}
@@ -74,7 +74,7 @@ export function SequentialAccessPage(props: LabPageProps) {
                 {formatLargeNumber(countUpdatedRecords(update))} updates × ({DISK_SEEKS_PER_UPDATE} seeks ×{' '}
                 {formatChartNumber(seek_ms)} ms + time to read and write one record)
               </td>
-              <td>{formatReadableDuration(randomAccessSeconds(update))}</td>
+              <td>{formatReadableDuration(totalRandomAccessSeconds(update))}</td>
             </tr>
             <tr data-way="scan">
               <th scope="row">Sequential scan</th>

@@ -1,9 +1,9 @@
 import { sort } from 'd3-array'
 import {
   type DatabaseUpdateWorkload,
-  randomAccessSeconds,
   scanVsSeekBreakEvenPercent,
   sequentialScanSeconds,
+  totalRandomAccessSeconds,
 } from '../../../../page-models/mapreduce/scan/accessTimes.ts'
 import { MIN_UPDATED_PERCENT } from '../../../../page-models/mapreduce/scan/urlState.ts'
 import type { ChartModel, ChartPoint } from '../../../../ui/chart/chartModel.ts'
@@ -29,7 +29,7 @@ export function buildAccessTimeChart(update: DatabaseUpdateWorkload): ChartModel
     x: { label: 'Records updated (%)', scale: 'log10', from: MIN_UPDATED_PERCENT, to: 100 },
     y: { label: 'Time (hours)', scale: 'log10' },
     curves: [
-      { name: 'Random access', points: hours(randomAccessSeconds), shape: 'line', tone: 'now', mark: 0 },
+      { name: 'Random access', points: hours(totalRandomAccessSeconds), shape: 'line', tone: 'now', mark: 0 },
       { name: 'Sequential scan', points: hours(sequentialScanSeconds), shape: 'line', tone: 'cat-2', mark: 1 },
       createVerticalLine('Your setting', update.percent),
       ...(breakEven > MIN_UPDATED_PERCENT ? [createVerticalLine('Break-even', breakEven, 1)] : []),

@@ -1,15 +1,15 @@
 import {
   type DatabaseUpdateWorkload,
-  randomAccessSeconds,
   scanVsSeekBreakEvenPercent,
   sequentialScanSeconds,
+  totalRandomAccessSeconds,
 } from '../../../../page-models/mapreduce/scan/accessTimes.ts'
 import { formatChartNumber } from '../../../../ui/chart/chartModel.ts'
 import { formatReadableDuration, formatTwoSignificantDigits } from '../../../../ui/page/formatQuantities.ts'
 
 /** Returns a few sentences that compare random access with a sequential scan. */
 export function describeAccessTimes(update: DatabaseUpdateWorkload): readonly string[] {
-  const [seeking, scanning] = [randomAccessSeconds(update), sequentialScanSeconds(update)]
+  const [seeking, scanning] = [totalRandomAccessSeconds(update), sequentialScanSeconds(update)]
   const factor = formatTwoSignificantDigits(Math.max(seeking / scanning, scanning / seeking))
   const wins = factor === '1' ? 'about the same time' : `${factor} times as ${seeking > scanning ? 'fast' : 'slow'}`
   return [

@@ -2,7 +2,7 @@ import { range } from 'd3-array'
 import type { ReactNode } from 'react'
 import { formatReducerLetterRange } from '../../../../protocols/mapreduce/data/partitioners.ts'
 import { ExerciseSection } from '../../../../ui/exercise/ExercisePage.tsx'
-import { TableColumnTitles } from '../../components/TableColumnTitles.tsx'
+import { TableHeaderRow } from '../../components/TableHeaderRow.tsx'
 import styles from './WordCountPhaseTables.module.css'
 import type { WordCountAnswer, WordCountExercise, WordCountPair } from './wordCountExercise.ts'
 
@@ -54,7 +54,7 @@ export function WordCountPhaseTables({ exercise, answer }: { exercise: WordCount
         }
       >
         <table className={styles.table}>
-          <TableColumnTitles titles={['Map task and split', 'Map output', ...range(reducers).map(partitionTitle)]} />
+          <TableHeaderRow titles={['Map task and split', 'Map output', ...range(reducers).map(partitionTitle)]} />
           <tbody>
             {answer.maps.map(({ split, emitted, partitions }, task) => (
               <tr key={task}>
@@ -77,7 +77,7 @@ export function WordCountPhaseTables({ exercise, answer }: { exercise: WordCount
       </ExerciseSection>
       <ExerciseSection title="Shuffle and reduce" subtitle="each reducer fetches its partition from every map task">
         <table className={styles.table}>
-          <TableColumnTitles titles={['Reducer', 'Values grouped by key', 'Output']} />
+          <TableHeaderRow titles={['Reducer', 'Values grouped by key', 'Output']} />
           <tbody>
             {answer.reduces.map(({ groups, output }, reducer) => (
               <tr key={reducer}>

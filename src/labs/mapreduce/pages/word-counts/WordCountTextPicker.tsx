@@ -2,7 +2,7 @@ import { useState } from 'react'
 import { Button } from '../../../../ui/controls/Button.tsx'
 import { Popup } from '../../../../ui/menus/Popup.tsx'
 import menus from '../../controls/Menus.module.css'
-import { BuiltInTextButtons } from '../../controls/menuFields.tsx'
+import { BuiltInTextPicker } from '../../controls/menuFields.tsx'
 
 interface WordCountTextPickerProps {
   onFile(file: File): void
@@ -34,7 +34,7 @@ export function WordCountTextPicker({ onFile, onBuiltIn }: WordCountTextPickerPr
             }}
           />
         </label>
-        <BuiltInTextButtons
+        <BuiltInTextPicker
           onChoose={({ path }) => {
             setOpen(false)
             onBuiltIn(path.replace(/^texts\/|\.txt$/g, ''))

@@ -6,8 +6,8 @@ import type { LabPageProps } from '../../../lab.ts'
 import type { WordMatchingMode } from './counting/wordTables.ts'
 import {
   parseWordCountInput,
+  urlSegmentForCurrentWordCountJob,
   urlSegmentForFile,
-  urlSegmentForOpenWordCountJob,
   type WordCountInput,
 } from './inputUrl.ts'
 import { JobOutputTable } from './JobOutputTable.tsx'
@@ -44,7 +44,7 @@ function formatUrlState({ text, mode, word }: UrlState): string {
 /** The page that counts the words of a whole text and shows where each word occurs. */
 export function WordCountsPage({ lab, urlState, saveUrlState }: LabPageProps) {
   // If the URL names no text, use the text of the open scenario and write it into the URL.
-  const [open] = useState(urlSegmentForOpenWordCountJob)
+  const [open] = useState(urlSegmentForCurrentWordCountJob)
   const segment = urlState || open
   useEffect(() => {
     if (segment !== urlState) saveUrlState(segment)

@@ -5,7 +5,7 @@ import { clamp } from '../../../../scene/graphics/geometry.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
 import { useElementSize } from '../../../../ui/hooks/useElementSize.ts'
 import type { TextPreparedForCounting, WordCountInputSplit } from './counting/openText.ts'
-import { textBytesPerOccurrenceMark } from './counting/wordSearch.ts'
+import { textBytesPerTickMark } from './counting/wordSearch.ts'
 import type { SelectedWordOccurrence } from './WordDetailsPane.tsx'
 import styles from './WordOccurrencesBySplitChart.module.css'
 
@@ -35,7 +35,7 @@ export function WordOccurrencesBySplitChart({ selection, reducer, text: { splits
   // Converts a byte offset in the text into an x coordinate within its split.
   const xInSplit = ({ offset: begin, length }: WordCountInputSplit, place: number) =>
     clamp(((place - begin) / Math.max(1, length)) * width, 2, width - 2)
-  const step = textBytesPerOccurrenceMark(source.size)
+  const step = textBytesPerTickMark(source.size)
   return (
     <>
       <div className={styles.about} data-aside>

@@ -1,5 +1,5 @@
 import { useRef } from 'react'
-import { integersBetween } from '../../../../engine/text/collections.ts'
+import { inclusiveIntegerRange } from '../../../../engine/text/collections.ts'
 import { clamp } from '../../../../scene/graphics/geometry.ts'
 import { useElementSize } from '../../../../ui/hooks/useElementSize.ts'
 import type { RankedWord } from './counting/wordTables.ts'
@@ -26,7 +26,7 @@ export function WordRankMinimap({ words, from, to, chosen, onGo }: WordRankMinim
   const yOfRank = (rank: number) => (Math.log(Math.max(1, rank)) / Math.log(total)) * (height - 4) + 2
   const rankAt = (y: number) => Math.round(total ** clamp((y - 2) / (height - 4), 0, 1))
   const maxLogCount = Math.log(1 + (words[0]?.count ?? 1))
-  const outline = integersBetween(0, OUTLINE_POINTS).map((i) => {
+  const outline = inclusiveIntegerRange(0, OUTLINE_POINTS).map((i) => {
     const rank = Math.min(words.length, Math.round(total ** (i / OUTLINE_POINTS)))
     const { count = 1 } = words[rank - 1] ?? {}
     return `${(Math.log(1 + count) / maxLogCount) * (WIDTH - 4)},${yOfRank(rank)}`

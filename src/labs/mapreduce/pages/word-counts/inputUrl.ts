@@ -84,7 +84,7 @@ function tryPack(content: object): string {
 }
 
 /** Returns the URL segment for the open word count scenario, or an empty string if none is open. */
-export function urlSegmentForOpenWordCountJob(): string {
+export function urlSegmentForCurrentWordCountJob(): string {
   const scenario = mainSession.getState().opened?.scenario as MapReduceScenario | undefined
   const isCounted = scenario?.lab === 'mapreduce' && isWordCountJob(scenario.config)
   return isCounted ? urlSegmentForWordCountJob(scenario) : ''

@@ -1,13 +1,13 @@
 import { padRect } from '../../../../scene/graphics/geometry.ts'
 import styles from './agents.module.css'
-import type { AgentCellUsage } from './cells.ts'
+import type { AgentCellViewModel } from './cells.ts'
 import { type AgentGridGeometry, getAgentCellBox } from './grid.ts'
 import { describeAgentCell } from './summary.ts'
 
 interface AgentCellOutlineProps {
   grid: AgentGridGeometry
   index: number
-  cell: AgentCellUsage
+  cell: AgentCellViewModel
   kind: 'selected' | 'active'
 }
 

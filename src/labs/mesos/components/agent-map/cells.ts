@@ -12,7 +12,7 @@ import type { MesosWorld } from '../../../../protocols/mesos/world.ts'
 import type { MesosNodeStatus } from '../../layout/agentShapes.ts'
 
 /** The view model of one agent in the map. Shares are fractions (0 to 1) of the agent's most heavily used resource. */
-export interface AgentCellUsage {
+export interface AgentCellViewModel {
   readonly name: string
   readonly status: MesosNodeStatus
   /** The share that each framework's tasks use, largest first. */
@@ -24,7 +24,7 @@ export interface AgentCellUsage {
 }
 
 /** Returns the usage of each agent in `names`, in that order. The data comes from the master's allocation state. */
-export function buildAgentMapCells(world: MesosWorld, names: readonly string[]): AgentCellUsage[] {
+export function buildAgentMapCells(world: MesosWorld, names: readonly string[]): AgentCellViewModel[] {
   const master = leadingMasterState(world)
   const offeredTo = rollup(
     master.offers.flatMap(({ framework, parts }) => parts.map(({ agent }) => ({ agent, framework }))),
@@ -57,7 +57,7 @@ function findScarcestResource({ free, total }: AgentTrackedByMaster): ResourceKi
   return least(nonzeroResourceKinds(total), (kind) => shareOfResource(free, total, kind)) as ResourceKind
 }
 
-function getFrameworkShares({ tasks, total }: AgentTrackedByMaster, kind: ResourceKind): AgentCellUsage['held'] {
+function getFrameworkShares({ tasks, total }: AgentTrackedByMaster, kind: ResourceKind): AgentCellViewModel['held'] {
   const shares = new Map<string, number>()
   for (const task of tasks) {
     const share = shareOfResource(task, total, kind)

@@ -1,6 +1,6 @@
 import { clamp } from '../../../../scene/graphics/geometry.ts'
 import { type FrameworkStyle, type FrameworkStylesByName, getColorAndPattern } from '../../model/frameworkStyle.ts'
-import type { AgentCellUsage } from './cells.ts'
+import type { AgentCellViewModel } from './cells.ts'
 import { type AgentGridGeometry, getAgentCellBox } from './grid.ts'
 
 /** The CSS color tokens that the map uses. */
@@ -30,7 +30,7 @@ type Colors = Readonly<Record<(typeof AGENT_MAP_COLOR_TOKENS)[number], string>>
 
 /** The agents to paint, the positions of their squares, and the styles of the frameworks that use them. */
 export interface AgentMapContent {
-  cells: readonly AgentCellUsage[]
+  cells: readonly AgentCellViewModel[]
   grid: AgentGridGeometry
   identities: FrameworkStylesByName
 }

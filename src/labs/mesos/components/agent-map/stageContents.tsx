@@ -21,7 +21,7 @@ interface AgentMapToggleProps {
 }
 
 /** Draws the agents' squares on a canvas behind the figure's other shapes. */
-export function AgentMapBackground({ world, squares, size }: AgentMapToggleProps & { size: ElementSize }) {
+export function AgentMapCanvasLayer({ world, squares, size }: AgentMapToggleProps & { size: ElementSize }) {
   const { grid, names } = squares
   const cells = useMemo(() => buildAgentMapCells(world, names), [world, names])
   const identities = useMemo(() => getAllFrameworkStyles(world), [world])

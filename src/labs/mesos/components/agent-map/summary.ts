@@ -1,14 +1,19 @@
 import { rollup } from 'd3-array'
-import { formatShortList } from '../../../../protocols/mesos/messages.ts'
+import { formatTruncatedNameList } from '../../../../protocols/mesos/messages.ts'
 import { formatResourceShare } from '../../../../protocols/mesos/resources.ts'
-import type { AgentCellUsage } from './cells.ts'
+import type { AgentCellViewModel } from './cells.ts'
 
 /** The categories in which agents are counted. Each agent is in exactly one. */
 const AGENT_CELL_STATES = ['allocated', 'offered', 'declined', 'idle', 'joining', 'down'] as const
 export type AgentActivityCategory = (typeof AGENT_CELL_STATES)[number]
 
 /** A registered agent with tasks always counts as allocated. An agent without tasks is offered, declined or idle. */
-export function getAgentCellCategory({ status, held, offered, declinedBy }: AgentCellUsage): AgentActivityCategory {
+export function getAgentActivityCategory({
+  status,
+  held,
+  offered,
+  declinedBy,
+}: AgentCellViewModel): AgentActivityCategory {
   if (status !== 'member') return status
   if (held.length > 0) return 'allocated'
   if (offered > 0) return 'offered'
@@ -16,20 +21,20 @@ export function getAgentCellCategory({ status, held, offered, declinedBy }: Agen
 }
 
 /** Describes an agent in one line: "S17: 50% used by Hadoop, 25% used by MPI, offered to Spark". */
-export function describeAgentCell(cell: AgentCellUsage): string {
+export function describeAgentCell(cell: AgentCellViewModel): string {
   const { name, status, held, offeredTo, declinedBy } = cell
   if (status !== 'member') return `${name}: ${status === 'down' ? 'down' : 'not registered'}`
   const parts = [
     ...held.map(({ framework, share }) => `${formatResourceShare(share)} used by ${framework}`),
-    ...(offeredTo.length > 0 ? [`offered to ${formatShortList(offeredTo)}`] : []),
-    ...(declinedBy.length > 0 ? [`declined by ${formatShortList(declinedBy)}`] : []),
+    ...(offeredTo.length > 0 ? [`offered to ${formatTruncatedNameList(offeredTo)}`] : []),
+    ...(declinedBy.length > 0 ? [`declined by ${formatTruncatedNameList(declinedBy)}`] : []),
   ]
   return `${name}: ${parts.length === 0 ? 'idle' : parts.join(', ')}`
 }
 
 /** Summarizes all agents in one line: "100 agents: 52 allocated, 40 offered, 8 idle". */
-export function summarizeAgentUsage(cells: readonly AgentCellUsage[]): string {
-  const counts = rollup(cells, ({ length }) => length.toLocaleString('en'), getAgentCellCategory)
+export function summarizeAgentUsage(cells: readonly AgentCellViewModel[]): string {
+  const counts = rollup(cells, ({ length }) => length.toLocaleString('en'), getAgentActivityCategory)
   const parts = AGENT_CELL_STATES.filter((state) => counts.has(state)).map((state) => `${counts.get(state)} ${state}`)
   return `${cells.length.toLocaleString('en')} agents: ${parts.join(', ')}`
 }

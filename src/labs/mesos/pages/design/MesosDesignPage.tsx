@@ -1,5 +1,5 @@
 import { useMemo } from 'react'
-import { MAX_DESIGN_PAGE_SLIDER_TIME_s, mesosDesignUrlCodec } from '../../../../page-models/mesos/design/urlState.ts'
+import { MESOS_DESIGN_TIME_SLIDER_MAX_s, mesosDesignUrlCodec } from '../../../../page-models/mesos/design/urlState.ts'
 import { mapRecordValues } from '../../../../protocols/collections.ts'
 import { LabeledSelect } from '../../../../ui/controls/LabeledSelect.tsx'
 import { ParameterSlider } from '../../../../ui/controls/ParameterSlider.tsx'
@@ -66,7 +66,7 @@ export function MesosDesignPage(props: LabPageProps) {
                 letter="t"
                 description="time in seconds"
                 min={0}
-                max={MAX_DESIGN_PAGE_SLIDER_TIME_s}
+                max={MESOS_DESIGN_TIME_SLIDER_MAX_s}
                 value={state.now_s}
                 onChange={(now_s) => set({ now_s })}
               />

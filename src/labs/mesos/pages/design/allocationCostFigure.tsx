@@ -1,8 +1,8 @@
 import { max, ticks } from 'd3-array'
 import {
   countFrameworkComparisonsPerRound,
-  FRAMEWORKS_IN_SCALABILITY_FIGURE,
   type FrameworkComparisonsPerRound,
+  SCALABILITY_FIGURE_FRAMEWORK_COUNT,
 } from '../../../../page-models/mesos/design/allocationCost.ts'
 import styles from './MesosDesignPage.module.css'
 import { type MesosDesignFigure, PanelAxis, PanelGridLine, PanelHeading, PanelText } from './panel.tsx'
@@ -46,7 +46,7 @@ function CostPanel({ title, costs, field, left }: CostPanelProps) {
   const yOf = (cost: number) => BOTTOM - (cost / maxCost) * (BOTTOM - TOP)
   return (
     <>
-      <PanelHeading title={title} subtitle={`Comparisons among ${FRAMEWORKS_IN_SCALABILITY_FIGURE} frameworks`} />
+      <PanelHeading title={title} subtitle={`Comparisons among ${SCALABILITY_FIGURE_FRAMEWORK_COUNT} frameworks`} />
       {ticks(0, maxCost, 5).map((tick) => (
         <PanelGridLine key={tick} from={left} to={RIGHT} y={yOf(tick)} label={formatNumber(tick)} />
       ))}

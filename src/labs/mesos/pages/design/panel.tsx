@@ -16,7 +16,7 @@ export interface MesosDesignFigure {
 }
 
 /** Tells `PanelText` whether to draw its text. A thumbnail sets this to false, because the text would be too small. */
-export const ShowPanelTextContext = createContext(true)
+export const IsPanelTextVisibleContext = createContext(true)
 
 interface PanelTextProps extends Point {
   variant?: 'title' | 'strong' | 'plain' | 'muted'
@@ -26,7 +26,7 @@ interface PanelTextProps extends Point {
 
 /** A line of text whose vertical center is at `y`. */
 export function PanelText({ x, y, variant = 'plain', anchor = 'start', children }: PanelTextProps) {
-  if (!useContext(ShowPanelTextContext)) return null
+  if (!useContext(IsPanelTextVisibleContext)) return null
   return (
     <text className={styles[variant]} x={x} y={y} dy="0.35em" textAnchor={anchor}>
       {children}

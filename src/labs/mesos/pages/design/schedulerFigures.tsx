@@ -5,17 +5,17 @@ import {
   WORKLOAD_FRAMEWORK_NAMES,
 } from '../../../../experiments/mesos/schedulerWorkloads.ts'
 import {
-  INFORMATION_NEEDED_BY_MASTER,
-  INFORMATION_NEEDED_TO_SCHEDULE,
+  ALL_SCHEDULING_INPUTS,
+  MESOS_MASTER_SCHEDULING_INPUTS,
 } from '../../../../page-models/mesos/design/schedulerInputs.ts'
 import { getSchedulerRunResult } from '../../../../page-models/mesos/schedulers/runs.ts'
 import { formatResourceShare } from '../../../../protocols/mesos/resources.ts'
-import { describeDecisionTimes, SCHEDULER_RUN_LABELS } from '../schedulers/labels.ts'
+import { describeTimePerSchedulingDecision, SCHEDULER_RUN_LABELS } from '../schedulers/labels.ts'
 import styles from './MesosDesignPage.module.css'
 import { type MesosDesignFigure, PanelArrow, PanelHeading, PanelLegendItem, PanelText } from './panel.tsx'
 import { ScheduleGanttPanel } from './ScheduleGanttPanel.tsx'
 
-const FRAMEWORK_INPUTS = INFORMATION_NEEDED_TO_SCHEDULE.filter(({ source }) => source === 'framework')
+const FRAMEWORK_INPUTS = ALL_SCHEDULING_INPUTS.filter(({ source }) => source === 'framework')
 
 /** Returns the second panel of a figure about one scheduler: the schedule that the scheduler computes. */
 function drawOutputPanel(run: SchedulerRunResult) {
@@ -41,12 +41,12 @@ export function buildGlobalSchedulerFigure(
   const run = getSchedulerRunResult({ scheduler: 'global', load })
   return {
     sentence: marksFrameworkInputs
-      ? `Every framework must supply *${FRAMEWORK_INPUTS.length} of the ${INFORMATION_NEEDED_TO_SCHEDULE.length} inputs*. This makes a global scheduler complex and hard to extend.`
+      ? `Every framework must supply *${FRAMEWORK_INPUTS.length} of the ${ALL_SCHEDULING_INPUTS.length} inputs*. This makes a global scheduler complex and hard to extend.`
       : `A *global scheduler* knows all jobs and nodes, so it can search for the best schedule. This schedule takes ${run.figures.makespan_s} s.`,
     panels: [<GlobalInputsPanel key="inputs" marksFrameworkInputs={marksFrameworkInputs} />, drawOutputPanel(run)],
     table: {
       titles: ['Input', 'Examples', 'Supplied by'],
-      rows: INFORMATION_NEEDED_TO_SCHEDULE.map(({ name, example, source }) => [name, example, `the ${source}`]),
+      rows: ALL_SCHEDULING_INPUTS.map(({ name, example, source }) => [name, example, `the ${source}`]),
     },
   }
 }
@@ -55,7 +55,7 @@ function GlobalInputsPanel({ marksFrameworkInputs }: { marksFrameworkInputs: boo
   return (
     <>
       <PanelHeading title="Inputs" />
-      {INFORMATION_NEEDED_TO_SCHEDULE.map(({ name, example, source }, i) => (
+      {ALL_SCHEDULING_INPUTS.map(({ name, example, source }, i) => (
         <g key={name} transform={`translate(2 ${46 + i * 81})`}>
           <rect
             className={marksFrameworkInputs && source === 'framework' ? styles.marked : styles.inner}
@@ -87,11 +87,11 @@ function GlobalInputsPanel({ marksFrameworkInputs }: { marksFrameworkInputs: boo
 /** Shows how Mesos divides the same inputs between the master and the frameworks (CS162 slide 58). */
 export function buildTwoLevelSchedulingFigure(load: SchedulerWorkloadName): MesosDesignFigure {
   return {
-    sentence: `Mesos schedules on *two levels*. The master needs only ${INFORMATION_NEEDED_BY_MASTER.length} inputs, because each framework places its own tasks.`,
+    sentence: `Mesos schedules on *two levels*. The master needs only ${MESOS_MASTER_SCHEDULING_INPUTS.length} inputs, because each framework places its own tasks.`,
     panels: [<TwoLevelPanel key="levels" />, drawOutputPanel(getSchedulerRunResult({ scheduler: 'mesos', load }))],
     table: {
       titles: ['Input', 'Used by'],
-      rows: INFORMATION_NEEDED_TO_SCHEDULE.map(({ name, source }) => [
+      rows: ALL_SCHEDULING_INPUTS.map(({ name, source }) => [
         name,
         source === 'cluster' ? 'Mesos master' : 'Framework scheduler',
       ]),
@@ -103,7 +103,7 @@ function TwoLevelPanel() {
   return (
     <>
       <PanelHeading title="Two levels of scheduling" />
-      {INFORMATION_NEEDED_BY_MASTER.map(({ name }, i) => (
+      {MESOS_MASTER_SCHEDULING_INPUTS.map(({ name }, i) => (
         <g key={name} transform={`translate(${2 + i * 280} 46)`}>
           <rect className={styles.inner} width={268} height={48} rx={10} />
           <PanelText x={134} y={24} variant="strong" anchor="middle">
@@ -146,7 +146,7 @@ export function buildScheduleComparisonFigure(
     getSchedulerRunResult({ scheduler: 'mesos', load }),
   ]
   const end_s = Math.max(left.figures.makespan_s, right.figures.makespan_s)
-  const decisionTimes = describeDecisionTimes(getSchedulerWorkloadByName(load).thinks_s)
+  const decisionTimes = describeTimePerSchedulingDecision(getSchedulerWorkloadByName(load).thinks_s)
   const { name, description } = SCHEDULER_RUN_LABELS[other]
   return {
     sentence: `The same ${right.tasks.length} tasks take *${right.figures.makespan_s} s with Mesos* and ${left.figures.makespan_s} s with ${other === 'global' ? 'a global scheduler' : 'static partitioning'}.`,

@@ -6,7 +6,7 @@ import {
   getTwoFrameworkStatusAt,
   type TwoFrameworkRun,
 } from '../../../../page-models/mesos/design/partitionModel.ts'
-import { MAX_DESIGN_PAGE_SLIDER_TIME_s } from '../../../../page-models/mesos/design/urlState.ts'
+import { MESOS_DESIGN_TIME_SLIDER_MAX_s } from '../../../../page-models/mesos/design/urlState.ts'
 import { formatResourceShare } from '../../../../protocols/mesos/resources.ts'
 import { getFillOfExampleFramework } from '../../model/frameworkStyle.ts'
 import styles from './MesosDesignPage.module.css'
@@ -22,7 +22,7 @@ import {
 
 const [LEFT, RIGHT, BOTTOM] = [66, 576, 410]
 const TIME_TICKS_s = [0, 30, 60, 90]
-const xOf = (time_s: number) => LEFT + (time_s / MAX_DESIGN_PAGE_SLIDER_TIME_s) * (RIGHT - LEFT)
+const xOf = (time_s: number) => LEFT + (time_s / MESOS_DESIGN_TIME_SLIDER_MAX_s) * (RIGHT - LEFT)
 
 /**
  * The chart height that stands for all CPUs of the cluster. Both panels use it, so that their areas can be compared.
@@ -68,7 +68,7 @@ const describeRun = ({ utilization, makespan_s }: TwoFrameworkRun) =>
 
 /** Returns the SVG path of an area chart of the number of CPUs that the given frameworks use over time. */
 function getUsagePath(run: TwoFrameworkRun, frameworks: readonly string[], bottom: number): string {
-  const heights = range(MAX_DESIGN_PAGE_SLIDER_TIME_s).map((second) => {
+  const heights = range(MESOS_DESIGN_TIME_SLIDER_MAX_s).map((second) => {
     const { running } = getTwoFrameworkStatusAt(run, second + 0.5)
     return (sum(frameworks, (name) => running[name]) / CPUS_IN_EXAMPLE_CLUSTER) * CLUSTER_HEIGHT
   })

@@ -3,12 +3,12 @@ import { type DrfAllocation, dominantResourcesOf } from '../../../../page-models
 import { formatDrfShare } from '../../../../page-models/mesos/drf-exercise/drfText.ts'
 import {
   formatResourceAmount,
-  formatResourceAmounts,
+  formatResourcesWithoutBrackets,
   type Resources,
   resourceAmount,
   resourceKindsOf,
 } from '../../../../protocols/mesos/resources.ts'
-import { assignFrameworkStyles, getColorAndPattern } from '../../model/frameworkStyle.ts'
+import { assignFrameworkStyleIndices, getColorAndPattern } from '../../model/frameworkStyle.ts'
 import styles from './DrfExercise.module.css'
 
 const SIZE = { width: 420, height: 330 }
@@ -28,9 +28,11 @@ function shortenName(name: string, barWidth: number): string {
 export function DrfAllocationBars({ capacity, allocation }: { capacity: Resources; allocation: DrfAllocation }) {
   const { shares } = allocation
   const kinds = resourceKindsOf(capacity)
-  const looks = assignFrameworkStyles(shares.map(({ framework }) => framework))
+  const looks = assignFrameworkStyleIndices(shares.map(({ framework }) => framework))
   const width = (SIZE.width - 2 - BAR.gap * (kinds.length - 1)) / kinds.length
-  const holdings = shares.map(({ framework, allocated }) => `${framework} holds ${formatResourceAmounts(allocated)}.`)
+  const holdings = shares.map(
+    ({ framework, allocated }) => `${framework} holds ${formatResourcesWithoutBrackets(allocated)}.`,
+  )
   return (
     <>
       <p className={styles.caption}>Dominant shares are in bold.</p>
@@ -38,7 +40,7 @@ export function DrfAllocationBars({ capacity, allocation }: { capacity: Resource
         className={styles.bars}
         viewBox={`0 0 ${SIZE.width} ${SIZE.height}`}
         role="img"
-        aria-label={`The cluster has ${formatResourceAmounts(capacity)}. ${holdings.join(' ')}`}
+        aria-label={`The cluster has ${formatResourcesWithoutBrackets(capacity)}. ${holdings.join(' ')}`}
       >
         {kinds.map((kind, column) => {
           const total = resourceAmount(capacity, kind)

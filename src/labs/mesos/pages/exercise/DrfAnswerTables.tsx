@@ -3,11 +3,15 @@ import {
   type DrfExercise,
   type DrfSolution,
   dominantResourcesOf,
-  getFrameworkShareInDrfAllocation,
+  getDrfShareOfFramework,
   hasNonDefaultDrfWeights,
 } from '../../../../page-models/mesos/drf-exercise/drfRounds.ts'
 import { explainChoiceInDrfRound, formatDrfShare } from '../../../../page-models/mesos/drf-exercise/drfText.ts'
-import { formatResourceAmounts, RESOURCE_LABELS, resourceAmount } from '../../../../protocols/mesos/resources.ts'
+import {
+  formatResourcesWithoutBrackets,
+  RESOURCE_LABELS,
+  resourceAmount,
+} from '../../../../protocols/mesos/resources.ts'
 import { ExerciseSection } from '../../../../ui/exercise/ExercisePage.tsx'
 import { TableWithColumnTitles } from '../../components/TableWithColumnTitles.tsx'
 import styles from './DrfExercise.module.css'
@@ -19,7 +23,7 @@ export function DrfFinalAllocationTable({ exercise, solution }: { exercise: DrfE
   return (
     <ExerciseSection
       title={isComplete ? 'Final allocation' : `Allocation after ${rounds.length} rounds`}
-      subtitle={`${formatResourceAmounts(final.free)} left${isComplete ? ', which is too little for any task' : ''}`}
+      subtitle={`${formatResourcesWithoutBrackets(final.free)} left${isComplete ? ', which is too little for any task' : ''}`}
       explanation={
         <>
           A framework’s <b>dominant share</b> is the largest fraction that it holds of any resource.
@@ -39,7 +43,7 @@ export function DrfFinalAllocationTable({ exercise, solution }: { exercise: DrfE
         ]}
       >
         {frameworks.map(({ name, demand }) => {
-          const { allocations, allocated, dominant, figure } = getFrameworkShareInDrfAllocation(final, name)
+          const { allocations, allocated, dominant, figure } = getDrfShareOfFramework(final, name)
           // Compute the dominant resource from one task's demand, because the framework may have no allocation at all.
           const resources = dominantResourcesOf(demand, capacity)
           const [resource = 'cpus'] = resources
@@ -49,7 +53,7 @@ export function DrfFinalAllocationTable({ exercise, solution }: { exercise: DrfE
               <td data-field="tasks">
                 <b>{allocations}</b>
               </td>
-              <td>{formatResourceAmounts(allocated)}</td>
+              <td>{formatResourcesWithoutBrackets(allocated)}</td>
               <td>{resources.map((kind) => RESOURCE_LABELS[kind]).join(' and ')}</td>
               <td>
                 {resourceAmount(allocated, resource)}/{resourceAmount(capacity, resource)} = {formatDrfShare(dominant)}
@@ -108,7 +112,7 @@ export function DrfRoundsTable({ solution: { rounds, final } }: { solution: DrfS
                   </span>
                 </td>
               ))}
-              <td className={styles.wideOnly}>{formatResourceAmounts(round.after.free)}</td>
+              <td className={styles.wideOnly}>{formatResourcesWithoutBrackets(round.after.free)}</td>
               <td className={styles.reason}>{explainChoiceInDrfRound(round)}</td>
             </tr>
           ))}

@@ -8,7 +8,7 @@ import {
 import { MAX_DRF_FRAMEWORKS } from '../../../../page-models/mesos/drf-exercise/drfRounds.ts'
 import { ExerciseTextField } from '../../../../ui/exercise/ExerciseFields.tsx'
 import { ExerciseTableField } from '../../../../ui/exercise/ExerciseTableField.tsx'
-import { drfTableColumns } from './drfTableColumns.ts'
+import { getDrfTableColumns } from './getDrfTableColumns.ts'
 
 const CAPACITY_FIELDS = [
   { field: 'cpus', label: 'Total CPUs', width: 84 },
@@ -39,7 +39,7 @@ export function DrfExerciseFields({ input, onChange }: DrfExerciseFieldsProps) {
       ))}
       <ExerciseTableField
         label={`Frameworks (at most ${MAX_DRF_FRAMEWORKS})`}
-        columns={drfTableColumns(fields)}
+        columns={getDrfTableColumns(fields)}
         rowNoun="framework"
         maxRows={MAX_DRF_FRAMEWORKS}
         createRow={(rows) => [

@@ -1,5 +1,5 @@
 import { SCHEDULER_WORKLOAD_NAMES } from '../../../../experiments/mesos/schedulerWorkloads.ts'
-import { SCHEDULER_RUNS_BY_WORKLOAD } from '../../../../page-models/mesos/schedulers/runs.ts'
+import { SCHEDULER_RUN_SPECS_BY_WORKLOAD } from '../../../../page-models/mesos/schedulers/runs.ts'
 import { schedulersUrlCodec } from '../../../../page-models/mesos/schedulers/urlState.ts'
 import { LabeledSelect } from '../../../../ui/controls/LabeledSelect.tsx'
 import { usePageState } from '../../../../ui/page/usePageState.ts'
@@ -15,7 +15,7 @@ const INVALID_URL_NOTICE = {
 /** Compares four scheduler architectures on one workload (CS162 slides 48 to 57). */
 export function SchedulerArchitecturesPage(props: LabPageProps) {
   const [{ load, now_us }, set] = usePageState(props, schedulersUrlCodec, INVALID_URL_NOTICE)
-  const outcomes = useSchedulerRunResults(SCHEDULER_RUNS_BY_WORKLOAD[load])
+  const outcomes = useSchedulerRunResults(SCHEDULER_RUN_SPECS_BY_WORKLOAD[load])
   return (
     <SchedulerComparison
       title="Four scheduler architectures"

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { WORKLOAD_FRAMEWORK_NAMES } from '../../../../experiments/mesos/schedulerWorkloads.ts'
 import type { ComparedSchedulerResults } from '../../../../page-models/mesos/schedulers/runs.ts'
-import { PageNarration } from '../../../../ui/narration/Narration.tsx'
+import { NarrationOrLectureHeadline } from '../../../../ui/narration/Narration.tsx'
 import { getFillOfExampleFramework } from '../../model/frameworkStyle.ts'
 import { explainSchedulerWorkload, narrateSchedulerRuns } from './narration.ts'
 import styles from './SchedulerComparison.module.css'
@@ -38,7 +38,9 @@ export function SchedulerComparison({ title, outcomes, wanted_us, isReady, onGo,
       <header className={styles.top}>
         <h1 className="visually-hidden">{title}</h1>
         <div className={styles.narration}>
-          <PageNarration sentence={[outcomes ? narrateSchedulerRuns(outcomes, now_us) : 'Computing the runs…']} />
+          <NarrationOrLectureHeadline
+            sentence={[outcomes ? narrateSchedulerRuns(outcomes, now_us) : 'Computing the runs…']}
+          />
         </div>
         {children && <div data-aside>{children}</div>}
         <p className={styles.why} data-aside>

@@ -71,7 +71,7 @@ export const SCHEDULER_WORKLOAD_LABELS: Readonly<Record<SchedulerWorkloadName, s
 }
 
 /** States how long each framework's scheduler needs for one decision. */
-export function describeDecisionTimes(seconds: Readonly<Record<string, number>>): string {
+export function describeTimePerSchedulingDecision(seconds: Readonly<Record<string, number>>): string {
   const times = Object.entries(seconds).map(([framework, time_s]) => `${framework} ${time_s} s`)
   return `Time per decision: ${times.join(', ')}`
 }

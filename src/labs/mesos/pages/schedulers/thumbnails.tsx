@@ -2,8 +2,8 @@ import type { ReactNode } from 'react'
 import {
   type ComparedSchedulerResults,
   getSchedulerRunResult,
-  SCHEDULER_RUNS_BY_WORKLOAD,
-  TASK_GRANULARITY_RUNS,
+  SCHEDULER_RUN_SPECS_BY_WORKLOAD,
+  TASK_GRANULARITY_RUN_SPECS,
 } from '../../../../page-models/mesos/schedulers/runs.ts'
 import { schedulersUrlCodec, taskGranularityUrlCodec } from '../../../../page-models/mesos/schedulers/urlState.ts'
 import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
@@ -18,14 +18,18 @@ const MARGIN = 14
 export function drawSchedulersThumbnail(rest: string, size: ElementSize): ReactNode {
   const { load, now_us } = schedulersUrlCodec.read(rest)
   const other = load === 'slow' ? 'mesos' : 'global'
-  const shown = SCHEDULER_RUNS_BY_WORKLOAD[load].filter(
+  const shown = SCHEDULER_RUN_SPECS_BY_WORKLOAD[load].filter(
     ({ scheduler }) => scheduler === 'static' || scheduler === other,
   )
   return drawRows(shown.map(getSchedulerRunResult), now_us, size)
 }
 
 export function drawGranularityThumbnail(rest: string, size: ElementSize): ReactNode {
-  return drawRows(TASK_GRANULARITY_RUNS.map(getSchedulerRunResult), taskGranularityUrlCodec.read(rest).now_us, size)
+  return drawRows(
+    TASK_GRANULARITY_RUN_SPECS.map(getSchedulerRunResult),
+    taskGranularityUrlCodec.read(rest).now_us,
+    size,
+  )
 }
 
 function drawRows(outcomes: ComparedSchedulerResults, now_us: number, { width, height }: ElementSize): ReactNode {

@@ -3,12 +3,12 @@ import {
   type ComparedSchedulerResults,
   getSchedulerRunResult,
   isSchedulerRunCached,
-  type SchedulerRunsToCompare,
+  type SchedulerRunSpecs,
 } from '../../../../page-models/mesos/schedulers/runs.ts'
 import { runCancelable } from '../../../runCancelable.ts'
 
 /** Returns the results of the runs. After `runs` changes, returns the old results until the new ones are ready. */
-export function useSchedulerRunResults(runs: SchedulerRunsToCompare): ComparedSchedulerResults | undefined {
+export function useSchedulerRunResults(runs: SchedulerRunSpecs): ComparedSchedulerResults | undefined {
   const [outcomes, setOutcomes] = useState(() =>
     runs.every(isSchedulerRunCached) ? runs.map(getSchedulerRunResult) : undefined,
   )

@@ -1,18 +1,21 @@
 import { useMemo, useRef, useState } from 'react'
 import type { AgentUsageInOneSecond, ClusterSharingSnapshot } from '../../../../page-models/mesos/sharing/history.ts'
 import { AGENT_USAGE_CATEGORIES } from '../../../../page-models/mesos/sharing/history.ts'
-import { clusterSharingUrlCodec, EARLIEST_REMEDY_TIME_s } from '../../../../page-models/mesos/sharing/urlState.ts'
+import {
+  clusterSharingUrlCodec,
+  EARLIEST_STARVATION_REMEDY_TIME_s,
+} from '../../../../page-models/mesos/sharing/urlState.ts'
 import {
   CLUSTER_SHARING_DURATION_s,
   SHARED_CLUSTER_AGENT_COUNT,
 } from '../../../../page-models/mesos/sharing/workload.ts'
 import { useElementSize } from '../../../../ui/hooks/useElementSize.ts'
-import { PageNarration } from '../../../../ui/narration/Narration.tsx'
+import { NarrationOrLectureHeadline } from '../../../../ui/narration/Narration.tsx'
 import { useAutoplay } from '../../../../ui/page/useAutoplay.ts'
 import { usePageState } from '../../../../ui/page/usePageState.ts'
 import type { LabPageProps } from '../../../lab.ts'
 import { AgentUsageGrid } from '../../components/agent-map/AgentUsageGrid.tsx'
-import type { AgentCellUsage } from '../../components/agent-map/cells.ts'
+import type { AgentCellViewModel } from '../../components/agent-map/cells.ts'
 import { describeAgentCell } from '../../components/agent-map/summary.ts'
 import chartStyles from './ClusterSharingChart.module.css'
 import { ClusterSharingChart } from './ClusterSharingChart.tsx'
@@ -39,7 +42,7 @@ export function ClusterSharingPage(props: LabPageProps) {
     return now_s + 1 < CLUSTER_SHARING_DURATION_s
   })
   // The user cannot apply a new remedy at a time before the last remedy that was applied.
-  const earliest_s = Math.max(EARLIEST_REMEDY_TIME_s, applied.at(-1)?.at_s ?? 0)
+  const earliest_s = Math.max(EARLIEST_STARVATION_REMEDY_TIME_s, applied.at(-1)?.at_s ?? 0)
   const canTry = !playing && now_s >= earliest_s && now_s < CLUSTER_SHARING_DURATION_s
   const forecasts = useStarvationRemedyForecasts(applied, now_s, tried, canTry && history !== undefined)
   const go = (to_s: number) => {
@@ -60,7 +63,7 @@ export function ClusterSharingPage(props: LabPageProps) {
     >
       <h1 className="visually-hidden">Sharing 100 nodes</h1>
       <div className={styles.narration}>
-        <PageNarration
+        <NarrationOrLectureHeadline
           sentence={[snapshot ? narrateClusterSharing(snapshot, applied, now_s) : 'Computing the run…']}
           isLive={!playing}
         />
@@ -143,7 +146,7 @@ function SharingAgentMap({ snapshot, now_s }: { snapshot: ClusterSharingSnapshot
   )
 }
 
-function toAgentMapCell({ name, framework, offeredNotebook }: AgentUsageInOneSecond): AgentCellUsage {
+function toAgentMapCell({ name, framework, offeredNotebook }: AgentUsageInOneSecond): AgentCellViewModel {
   return {
     name,
     status: 'member',

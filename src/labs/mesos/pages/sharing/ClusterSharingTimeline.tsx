@@ -1,4 +1,7 @@
-import { CLUSTER_SHARING_DURATION_s, CLUSTER_SHARING_EVENTS } from '../../../../page-models/mesos/sharing/workload.ts'
+import {
+  CLUSTER_SHARING_DURATION_s,
+  SHARED_CLUSTER_FRAMEWORK_ARRIVALS,
+} from '../../../../page-models/mesos/sharing/workload.ts'
 import { PlayButton } from '../../../../ui/controls/PlayButton.tsx'
 import { TimelineNavigationButtons } from '../../../../ui/controls/TimelineNavigationButtons.tsx'
 import { createPageNavigationHandlers } from '../../../../ui/page/timelineMoves.ts'
@@ -20,7 +23,7 @@ interface ClusterSharingTimelineProps {
 
 /** Controls the playhead with buttons, keys, a slider and autoplay. */
 export function ClusterSharingTimeline({ now_s, playing, applied_s, onGo, onPlay }: ClusterSharingTimelineProps) {
-  const milestones = [...CLUSTER_SHARING_EVENTS.map(({ at_s }) => at_s), ...applied_s]
+  const milestones = [...SHARED_CLUSTER_FRAMEWORK_ARRIVALS.map(({ at_s }) => at_s), ...applied_s]
   const neighbors = [Math.max(0, now_s - STEP_s), Math.min(CLUSTER_SHARING_DURATION_s, now_s + STEP_s)] as const
   const moves = createPageNavigationHandlers(CLUSTER_SHARING_DURATION_s, milestones, now_s, onGo, neighbors)
   useTimelineKeyboardShortcuts({ ...moves, play: onPlay })
@@ -29,7 +32,7 @@ export function ClusterSharingTimeline({ now_s, playing, applied_s, onGo, onPlay
       <div className={styles.track}>
         <SecondsSlider now_s={now_s} last_s={CLUSTER_SHARING_DURATION_s} onGo={onGo} />
         <ul className={styles.events}>
-          {CLUSTER_SHARING_EVENTS.map(({ at_s, words }) => (
+          {SHARED_CLUSTER_FRAMEWORK_ARRIVALS.map(({ at_s, words }) => (
             <li key={at_s} style={{ left: `${(at_s / CLUSTER_SHARING_DURATION_s) * 100}%` }}>
               {words}
             </li>

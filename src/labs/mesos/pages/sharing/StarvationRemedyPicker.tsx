@@ -1,7 +1,7 @@
 import { Check } from 'lucide-react'
 import {
   type ClusterSharingHistory,
-  meanHadoopAgentsInNextMinute,
+  meanHadoopAgentCountInNextMinute,
 } from '../../../../page-models/mesos/sharing/history.ts'
 import type { ClusterSharingUrlState } from '../../../../page-models/mesos/sharing/urlState.ts'
 import {
@@ -51,7 +51,7 @@ export function StarvationRemedyPicker(props: StarvationRemedyPickerProps) {
               </li>
             )
           const forecast = remedy === undefined ? history : forecasts[remedy]
-          const agents = forecast && meanHadoopAgentsInNextMinute(forecast, now_s)
+          const agents = forecast && meanHadoopAgentCountInNextMinute(forecast, now_s)
           return (
             <li key={remedy ?? 'nothing'} data-remedy={remedy ?? 'nothing'}>
               <label>

@@ -2,7 +2,7 @@ import type { AgentUsageCategory, ClusterSharingSnapshot } from '../../../../pag
 import {
   type AppliedStarvationRemedy,
   HADOOP_QUOTA_IN_AGENTS,
-  LONG_OFFER_FILTER_DURATION_s,
+  REMEDY_OFFER_REFUSAL_DURATION_s,
   SPARK_NOTEBOOK_NAMES,
   type StarvationRemedy,
 } from '../../../../page-models/mesos/sharing/workload.ts'
@@ -15,7 +15,7 @@ export const AGENT_USAGE_LABELS: Readonly<Record<AgentUsageCategory, string>> = 
 }
 
 export const STARVATION_REMEDY_LABELS: Readonly<Record<StarvationRemedy, string>> = {
-  refuse: `Notebooks block offers for ${LONG_OFFER_FILTER_DURATION_s} s`,
+  refuse: `Notebooks block offers for ${REMEDY_OFFER_REFUSAL_DURATION_s} s`,
   suppress: 'Idle notebooks suppress offers',
   quota: `Hadoop has a quota of ${HADOOP_QUOTA_IN_AGENTS} agents`,
 }
@@ -24,7 +24,7 @@ export const STARVATION_REMEDY_LABELS: Readonly<Record<StarvationRemedy, string>
 export const STARVATION_REMEDY_EXPLANATIONS: Readonly<Record<StarvationRemedy | 'nothing', string>> = {
   nothing:
     'Free agents go to the framework with the lowest share, usually an idle notebook. The notebook declines them, but after just 5 s it is offered them again.',
-  refuse: `A notebook that declines an agent is not offered it again for ${LONG_OFFER_FILTER_DURATION_s} s. Once all notebooks have declined, the offers go to Hadoop.`,
+  refuse: `A notebook that declines an agent is not offered it again for ${REMEDY_OFFER_REFUSAL_DURATION_s} s. Once all notebooks have declined, the offers go to Hadoop.`,
   suppress: 'An idle Spark notebook receives no offers until it has tasks to run.',
   quota: `Hadoop gets offers first until it has ${HADOOP_QUOTA_IN_AGENTS} agents. The notebooks keep declining the other agents.`,
 }

@@ -7,7 +7,7 @@ import {
 } from '../../layout/overlayLayout.ts'
 import { formatCanDistance, getCanDistanceToTarget } from '../../model/progressTable.ts'
 import { formatRequestTarget } from '../../model/requestProgress.ts'
-import { DhtFigureText, OmittedPathNodesLabel, pickFirstLabelThatFits } from '../DhtFigureText.tsx'
+import { DhtFigureText, OmittedNodeCountLabel, pickFirstLabelThatFits } from '../DhtFigureText.tsx'
 import styles from '../figure.module.css'
 
 const ROW_HEIGHT = 28
@@ -38,7 +38,7 @@ export function CanDistanceChart({ request, rules, box: { x, y, width, height } 
           Distance to key
         </DhtFigureText>
       )}
-      <OmittedPathNodesLabel x={x} y={top} count={earlier} />
+      <OmittedNodeCountLabel x={x} y={top} count={earlier} />
       {shown.map((hop, i) => {
         const remaining = getCanDistanceToTarget(hop, task)
         const line = top + (i + Math.sign(earlier)) * ROW_HEIGHT

@@ -1,13 +1,13 @@
 import { layOutCanKeyLabels } from '../../layout/canKeys.ts'
 import type { CanLayout } from '../../layout/canLayout.ts'
 import { svgDiamondPath } from '../../layout/curves.ts'
-import type { CenteredRect, OverlayShapesProps } from '../../layout/overlayLayout.ts'
-import { isRequestForStoredKey } from '../../model/requestProgress.ts'
+import type { CenteredRect, DhtFigurePartProps } from '../../layout/overlayLayout.ts'
+import { isRequestTargetAKey } from '../../model/requestProgress.ts'
 import { DhtFigureText } from '../DhtFigureText.tsx'
+import { DhtRequestTargetMarker } from '../DhtRequestTargetMarker.tsx'
 import styles from '../figure.module.css'
-import { OverlayTargetMarker } from '../OverlayTargetMarker.tsx'
 
-interface CanKeyMarkersProps extends OverlayShapesProps<CanLayout> {
+interface CanKeyMarkersProps extends DhtFigurePartProps<CanLayout> {
   stored: boolean
   covered: readonly CenteredRect[]
 }
@@ -15,11 +15,11 @@ interface CanKeyMarkersProps extends OverlayShapesProps<CanLayout> {
 /** Draws the request's target point. If `stored` is true, also draws the points of all stored keys. */
 export function CanKeyMarkers({ picture: { request }, plan, stored, covered }: CanKeyMarkersProps) {
   const target = plan.spots.find(({ key }) => key === request?.task.key)
-  const keys = plan.spots.filter((spot) => (request && spot === target ? isRequestForStoredKey(request) : stored))
+  const keys = plan.spots.filter((spot) => (request && spot === target ? isRequestTargetAKey(request) : stored))
   return (
     <>
       <path className={styles.stored} d={keys.map(({ at }) => svgDiamondPath(at, keys.length > 80 ? 3 : 6)).join('')} />
-      {request && target && <OverlayTargetMarker request={request} at={target.at} />}
+      {request && target && <DhtRequestTargetMarker request={request} at={target.at} />}
       {layOutCanKeyLabels(
         keys,
         plan.tiles.map(({ box }) => box),

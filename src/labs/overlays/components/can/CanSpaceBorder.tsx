@@ -2,7 +2,7 @@ import { COORDINATE_AXIS_NAMES, COORDINATE_SPACE_WIDTH } from '../../../../proto
 import { type PixelRect, rectCenter } from '../../../../scene/graphics/geometry.ts'
 import type { CanLayout } from '../../layout/canLayout.ts'
 import { CAN_BORDER_WIDTH } from '../../layout/canLayout.ts'
-import { svgBoxPath } from '../../layout/curves.ts'
+import { rectToSvgPath } from '../../layout/curves.ts'
 import { DHT_FIGURE_LINE_HEIGHT, estimateDhtTextWidth } from '../../layout/overlayLayout.ts'
 import { DhtFigureText } from '../DhtFigureText.tsx'
 import styles from '../figure.module.css'
@@ -30,7 +30,7 @@ export function CanSpaceBorder({ plan: { square, tiles, slice }, dimensions }: C
   )
   return (
     <>
-      <path className={styles.rim} d={beyond.map(({ cell }) => svgBoxPath(cell)).join('')} />
+      <path className={styles.rim} d={beyond.map(({ cell }) => rectToSvgPath(cell)).join('')} />
       {beyond.map(
         ({ id, cell }, i) =>
           estimateDhtTextWidth(id) + 3 < cell.width &&

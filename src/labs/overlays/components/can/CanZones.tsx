@@ -4,20 +4,20 @@ import { type CanZone, subtractZone } from '../../../../protocols/overlays/can/z
 import type { OverlayMessage } from '../../../../protocols/overlays/messages.ts'
 import { rectContains } from '../../../../scene/graphics/geometry.ts'
 import { type CanLayout, type CanZoneRectangle, getCanZones, isZoneInDrawnPlane } from '../../layout/canLayout.ts'
-import { svgBoxPath } from '../../layout/curves.ts'
-import type { OverlayShapesProps } from '../../layout/overlayLayout.ts'
+import { rectToSvgPath } from '../../layout/curves.ts'
+import type { DhtFigurePartProps } from '../../layout/overlayLayout.ts'
 import { estimateDhtTextWidth } from '../../layout/overlayLayout.ts'
 import { canZoneToPixelRect } from '../../layout/torus.ts'
 import { DhtFigureText } from '../DhtFigureText.tsx'
 import styles from '../figure.module.css'
 
-const outlines = (tiles: readonly CanZoneRectangle[]): string => tiles.map(({ box }) => svgBoxPath(box)).join('')
+const outlines = (tiles: readonly CanZoneRectangle[]): string => tiles.map(({ box }) => rectToSvgPath(box)).join('')
 
 /**
  * Draws CAN's zones. Highlights the zones of the focused node and its neighbors, zones without a live owner, and zones
  * that are changing owner.
  */
-export function CanZones({ picture, plan, neighbours }: OverlayShapesProps<CanLayout> & { neighbours: boolean }) {
+export function CanZones({ picture, plan, neighbours }: DhtFigurePartProps<CanLayout> & { neighbours: boolean }) {
   const { square, slice, tiles } = plan
   const { frame, focusedNode, before, after } = picture
   const live = tiles.filter(({ isDead }) => !isDead)
@@ -25,7 +25,7 @@ export function CanZones({ picture, plan, neighbours }: OverlayShapesProps<CanLa
   const drawn = (zones: readonly CanZone[]) =>
     zones
       .filter((zone) => isZoneInDrawnPlane(zone, slice))
-      .map((zone) => svgBoxPath(canZoneToPixelRect(square, zone)))
+      .map((zone) => rectToSvgPath(canZoneToPixelRect(square, zone)))
       .join('')
   const zonesInFlight = (frame.messagesInFlight() as OverlayMessage[]).flatMap((item) =>
     item.kind === 'zone' ? item.zone : [],
@@ -50,7 +50,7 @@ const subtractZones = (zones: readonly CanZone[], others: readonly CanZone[]): r
   others.reduce((left, other) => left.flatMap((zone) => subtractZone(zone, other)), zones)
 
 /** A node that owns several zones is drawn in only one of them. This component labels its other zones in a corner. */
-export function CanAdditionalZoneOwnerLabels({ plan: { tiles, marks } }: { plan: CanLayout }) {
+export function CanOwnerLabelsOnExtraZones({ plan: { tiles, marks } }: { plan: CanLayout }) {
   return tiles.map(({ id, zone, box, isDead }) => {
     const mark = marks.get(id)
     if (

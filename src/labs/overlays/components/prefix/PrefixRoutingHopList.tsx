@@ -1,7 +1,7 @@
 import type { DhtId } from '../../../../protocols/dht/identifiers.ts'
 import { getIdDigitCount, getRadixOfIdDigits } from '../../../../protocols/overlays/prefix/digits.ts'
 import { clamp } from '../../../../scene/graphics/geometry.ts'
-import { compareIdDigits } from '../../layout/digitBoxes.ts'
+import { compareIdDigitsWithKey } from '../../layout/digitBoxes.ts'
 import {
   estimateDhtTextWidth,
   type OverlayRequestPanelProps,
@@ -9,7 +9,7 @@ import {
 } from '../../layout/overlayLayout.ts'
 import { formatRequestTarget } from '../../model/requestProgress.ts'
 import { getPrefixNextHopReason } from '../../model/routingReason.ts'
-import { DhtFigureText, OmittedPathNodesLabel, pickFirstLabelThatFits } from '../DhtFigureText.tsx'
+import { DhtFigureText, OmittedNodeCountLabel, pickFirstLabelThatFits } from '../DhtFigureText.tsx'
 import styles from '../figure.module.css'
 import { IdDigitRow } from '../IdDigitRow.tsx'
 
@@ -28,7 +28,7 @@ export function PrefixRoutingHopList({ request, rules, box: { x, y, width, heigh
     <IdDigitRow
       x={x + names}
       y={yOf(row)}
-      boxes={compareIdDigits(id, task.key, rules, maxDigits)}
+      boxes={compareIdDigitsWithKey(id, task.key, rules, maxDigits)}
       pitch={pitch}
       height={line - 7}
       marks="prefix"
@@ -42,7 +42,7 @@ export function PrefixRoutingHopList({ request, rules, box: { x, y, width, heigh
       {digits(task.key, 0)}
       <DhtFigureText x={reasons} y={yOf(0)} tone="faint">{`in base ${getRadixOfIdDigits(rules)}`}</DhtFigureText>
       <path className={styles.rule} d={`M${x} ${y + line}h${width}`} />
-      <OmittedPathNodesLabel x={x} y={yOf(1)} count={earlier} />
+      <OmittedNodeCountLabel x={x} y={yOf(1)} count={earlier} />
       {shown.map((hop, i) => {
         const row = i + 1 + Math.sign(earlier)
         const { label } = getPrefixNextHopReason(hop, task)

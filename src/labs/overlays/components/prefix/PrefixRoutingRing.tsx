@@ -2,12 +2,12 @@ import { range } from 'd3-array'
 import { getLeafSetRange, type PastryNodeState } from '../../../../protocols/overlays/pastry/routing.ts'
 import { formatIdDigits, getRadixOfIdDigits } from '../../../../protocols/overlays/prefix/digits.ts'
 import { distance, formatSvgPoint } from '../../../../scene/graphics/geometry.ts'
-import { keyRangeBandSvgPath, ringPointOf } from '../../../dht/ring/ringGeometry.ts'
-import type { OverlayShapesProps } from '../../layout/overlayLayout.ts'
+import { keyRangeBandSvgPath, ringPointAtId } from '../../../dht/ring/ringGeometry.ts'
+import type { DhtFigurePartProps } from '../../layout/overlayLayout.ts'
 import type { PrefixRoutingRingLayout } from '../../layout/prefixLayout.ts'
 import { DhtFigureText } from '../DhtFigureText.tsx'
+import { DhtRequestTargetMarker } from '../DhtRequestTargetMarker.tsx'
 import styles from '../figure.module.css'
-import { OverlayTargetMarker } from '../OverlayTargetMarker.tsx'
 
 /**
  * Draws the ID ring, divided by first digit, with the range of the focused node's leaf set and the request's target.
@@ -16,10 +16,10 @@ export function PrefixRoutingRing({
   picture,
   plan,
   leaves,
-}: OverlayShapesProps<PrefixRoutingRingLayout> & { leaves: boolean }) {
+}: DhtFigurePartProps<PrefixRoutingRingLayout> & { leaves: boolean }) {
   const { rules, request, after, frame } = picture
   const { ring, spread, crowd, marks } = plan
-  const spotOf = (id: number, offset: number) => ringPointOf(ring, spread(id), offset)
+  const spotOf = (id: number, offset: number) => ringPointAtId(ring, spread(id), offset)
   const part = ring.size / getRadixOfIdDigits(rules)
   const firsts = range(getRadixOfIdDigits(rules)).map((digit) => digit * part)
   const leafRange = leaves && rules.overlay === 'pastry' ? getLeafSetRange(after as PastryNodeState) : undefined
@@ -61,7 +61,7 @@ export function PrefixRoutingRing({
           </DhtFigureText>
         )
       })}
-      {request && target && <OverlayTargetMarker request={request} at={target} />}
+      {request && target && <DhtRequestTargetMarker request={request} at={target} />}
     </>
   )
 }

@@ -21,7 +21,7 @@ import {
 } from '../../../../page-models/overlays/compare/urlState.ts'
 import { useView } from '../../../../store/view.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
-import { PageNarration } from '../../../../ui/narration/Narration.tsx'
+import { NarrationOrLectureHeadline } from '../../../../ui/narration/Narration.tsx'
 import { usePageState } from '../../../../ui/page/usePageState.ts'
 import { DataTable } from '../../../../ui/stage/TableView.tsx'
 import type { LabPageProps } from '../../../lab.ts'
@@ -88,7 +88,7 @@ export function DhtComparisonPage(props: LabPageProps) {
       </h1>
       {!isBuilt && <progress value={share} aria-label="Building the routing tables" />}
       <div className={styles.narration}>
-        <PageNarration
+        <NarrationOrLectureHeadline
           sentence={comparison ? narrateDhtComparison(comparison, step) : ['The routing tables are being computed.']}
         />
       </div>

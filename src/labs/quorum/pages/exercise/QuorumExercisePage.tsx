@@ -8,7 +8,7 @@ import {
 import { ExercisePage } from '../../../../ui/exercise/ExercisePage.tsx'
 import { type PageStateUpdater, usePageState } from '../../../../ui/page/usePageState.ts'
 import type { LabPageProps } from '../../../lab.ts'
-import { buildQuorumAvailabilityAnswer } from './availabilityAnswer.tsx'
+import { buildAnswerForQuorumAvailability } from './availabilityAnswer.tsx'
 import {
   parseFailureProbability,
   parseVoteList,
@@ -18,9 +18,9 @@ import {
   quorumExerciseUrlCodec,
   quorumSystemOfExercise,
 } from './exerciseState.ts'
-import { buildLegalQuorumPairsAnswer } from './pairsAnswer.tsx'
+import { buildAnswerForLegalQuorumSizes } from './pairsAnswer.tsx'
 import { MAX_QUORUM_REQUEST_LINES, parseQuorumRequestList } from './requestList.ts'
-import { buildQuorumRequestsAnswer } from './requestsAnswer.tsx'
+import { buildAnswerForQuorumRequests } from './requestsAnswer.tsx'
 
 const QUESTIONS = { pairs: 'Legal pairs', availability: 'Availability', requests: 'Requests' } as const
 
@@ -29,10 +29,10 @@ export function QuorumExercisePage(props: LabPageProps) {
   const [state, change] = usePageState(props, quorumExerciseUrlCodec)
   const system = useMemo(() => quorumSystemOfExercise(state), [state])
   const answer = useMemo(() => {
-    if (state.question === 'pairs') return buildLegalQuorumPairsAnswer(system, state.rule, change)
+    if (state.question === 'pairs') return buildAnswerForLegalQuorumSizes(system, state.rule, change)
     return state.question === 'availability'
-      ? buildQuorumAvailabilityAnswer(system, state.p)
-      : buildQuorumRequestsAnswer(system, state.requests)
+      ? buildAnswerForQuorumAvailability(system, state.p)
+      : buildAnswerForQuorumRequests(system, state.requests)
   }, [state, system, change])
   return <ExercisePage topic="Quorums" fields={<Fields state={state} system={system} change={change} />} {...answer} />
 }

@@ -1,6 +1,6 @@
 import { formatCount } from '../../../../engine/text/plural.ts'
 import {
-  countReplicaSetsByVotes,
+  countReplicaSetsByVotesAndSize,
   countToleratedReplicaFailures,
   distributionOfLiveVotes,
   probabilityOfNoQuorum,
@@ -8,7 +8,7 @@ import {
 import { ExerciseSection } from '../../../../ui/exercise/ExercisePage.tsx'
 import { ColumnHeaderRow, RowWithHeader } from '../../../../ui/page/tableRows.tsx'
 import type { QuorumExerciseAnswerProps } from './answer.ts'
-import { runUntilQuorumsAreLost } from './exerciseRuns.ts'
+import { simulateCrashesUntilNoQuorum } from './exerciseRuns.ts'
 import type { QuorumExerciseSystem } from './exerciseState.ts'
 import {
   formatAvailabilityPercent,
@@ -17,7 +17,7 @@ import {
 } from './probabilityText.ts'
 
 /** Shows how likely reads and writes are to find a quorum if each replica is down with probability `p`. */
-export function buildQuorumAvailabilityAnswer(system: QuorumExerciseSystem, p: number): QuorumExerciseAnswerProps {
+export function buildAnswerForQuorumAvailability(system: QuorumExerciseSystem, p: number): QuorumExerciseAnswerProps {
   const { voteCounts, votes, totalVotes, w, r } = system
   const noun = votes ? 'vote' : 'replica'
   const readBlocked = probabilityOfNoQuorum(voteCounts, r, p)
@@ -26,7 +26,7 @@ export function buildQuorumAvailabilityAnswer(system: QuorumExerciseSystem, p: n
     { name: 'Read', need: r, blocked: readBlocked },
     { name: 'Write', need: w, blocked: writeBlocked },
   ]
-  const setCounts = countReplicaSetsByVotes(voteCounts)
+  const setCounts = countReplicaSetsByVotesAndSize(voteCounts)
   const cases = distributionOfLiveVotes(voteCounts, p)
     .map((probability, live) => ({ probability, live }))
     .filter(({ probability }) => probability > 0)
@@ -36,7 +36,7 @@ export function buildQuorumAvailabilityAnswer(system: QuorumExerciseSystem, p: n
     headline: `If each replica is down ${formatProbabilityAsPercent(p)} of the time, *${formatProbabilityAsPercent(readBlocked)}* of reads and *${formatProbabilityAsPercent(writeBlocked)}* of writes block. Reads are ${formatAvailabilityPercent(readBlocked)} available, and writes ${formatAvailabilityPercent(writeBlocked)}.`,
     note:
       w + r <= totalVotes && `R + W is not greater than ${totalVotes}, so an overlap of the quorums is not guaranteed.`,
-    scenario: () => runUntilQuorumsAreLost(system).scenario,
+    scenario: () => simulateCrashesUntilNoQuorum(system).scenario,
     children: (
       <>
         <ExerciseSection title="Availability" subtitle="if replicas fail independently">

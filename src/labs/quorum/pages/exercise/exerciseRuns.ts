@@ -1,9 +1,9 @@
 import {
-  createStepsForPutToSomeReplicas,
-  type QuorumRequestRun,
+  createPartialWriteScript,
+  type QuorumScriptResult,
   type QuorumScriptStep,
   replaceQuorumKeyStepHeadlines,
-  runQuorumRequests,
+  runQuorumScript,
 } from '../../../../experiments/quorum/requestRun.ts'
 import {
   countToleratedReplicaFailures,
@@ -17,19 +17,19 @@ import type { QuorumExerciseSystem } from './exerciseState.ts'
  * Tries the worst case for the chosen W and R: a write reaches only a write quorum, and a read prefers the other
  * replicas. If the rule also requires W > N/2, a second write then tries to succeed on those other replicas alone.
  */
-export function runWriteAndReadWithLeastOverlap(
+export function simulateWorstCaseQuorumOverlap(
   system: QuorumExerciseSystem,
   rule: RequiredQuorumOverlaps,
-): QuorumRequestRun {
+): QuorumScriptResult {
   const { nodes, voteCounts, w, r } = system
   const writeQuorum = findQuorumWithFewestVotes(voteCounts, w).map((i) => nodes[i] as string)
   const others = nodes.filter((name) => !writeQuorum.includes(name))
   const candidates = [...others, ...writeQuorum.toReversed()]
-  const run = runQuorumRequests(`The worst case for W = ${w} and R = ${r}`, system, [
+  const run = runQuorumScript(`The worst case for W = ${w} and R = ${r}`, system, [
     { do: 'put', value: 'v1', level: 'ALL' },
-    ...createStepsForPutToSomeReplicas(writeQuorum, nodes, 'v2'),
+    ...createPartialWriteScript(writeQuorum, nodes, 'v2'),
     { do: 'get', from: system.votes ? candidates : candidates.slice(0, r) },
-    ...(rule === 'both' ? createStepsForPutToSomeReplicas(others, nodes, 'v3') : []),
+    ...(rule === 'both' ? createPartialWriteScript(others, nodes, 'v3') : []),
   ])
   const secondWrite = run.outcomes[3]
   if (secondWrite === undefined) return run
@@ -43,7 +43,7 @@ export function runWriteAndReadWithLeastOverlap(
  * Crashes one replica after another. Tries a write just before and just after the write quorum is lost, and does the
  * same for reads.
  */
-export function runUntilQuorumsAreLost(system: QuorumExerciseSystem): QuorumRequestRun {
+export function simulateCrashesUntilNoQuorum(system: QuorumExerciseSystem): QuorumScriptResult {
   const { nodes, voteCounts, w, r } = system
   const order = worstCaseReplicaFailureOrder(voteCounts).map((i) => nodes[i] as string)
   const writeLimit = countToleratedReplicaFailures(voteCounts, w)
@@ -55,5 +55,5 @@ export function runUntilQuorumsAreLost(system: QuorumExerciseSystem): QuorumRequ
     if (down > 0 && (down === writeLimit || down === writeLimit + 1))
       entries.push({ do: 'put', value: `v${entries.filter((entry) => entry.do === 'put').length + 1}` })
   }
-  return runQuorumRequests(`Failures with W = ${w} and R = ${r}`, system, entries)
+  return runQuorumScript(`Failures with W = ${w} and R = ${r}`, system, entries)
 }

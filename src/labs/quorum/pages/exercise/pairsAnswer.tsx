@@ -11,7 +11,7 @@ import { ColumnHeaderRow, RowWithHeader } from '../../../../ui/page/tableRows.ts
 import type { QuorumSizesChangeHandler } from '../../panes/QuorumSizesGrid.tsx'
 import { QuorumSizesGrid, type QuorumSizesGridCell } from '../../panes/QuorumSizesGrid.tsx'
 import type { QuorumExerciseAnswerProps } from './answer.ts'
-import { runWriteAndReadWithLeastOverlap } from './exerciseRuns.ts'
+import { simulateWorstCaseQuorumOverlap } from './exerciseRuns.ts'
 import type { QuorumExerciseSystem } from './exerciseState.ts'
 import styles from './QuorumExercisePage.module.css'
 
@@ -19,7 +19,7 @@ import styles from './QuorumExercisePage.module.css'
 const MAX_GRID_SIZE = 16
 
 /** Shows all legal pairs of R and W as a grid and as a table. */
-export function buildLegalQuorumPairsAnswer(
+export function buildAnswerForLegalQuorumSizes(
   system: QuorumExerciseSystem,
   rule: RequiredQuorumOverlaps,
   onChoose: QuorumSizesChangeHandler,
@@ -44,7 +44,7 @@ export function buildLegalQuorumPairsAnswer(
     question: 'Legal pairs',
     headline: `With ${subject}, *${formatCount(count, 'pair')}* (R, W) ${count === 1 ? 'satisfies' : 'satisfy'} ${condition}.`,
     note: `The selected pair, R = ${r} and W = ${w}, is ${describePair(w, r)}. Select a cell to step through the worst case of another pair.`,
-    scenario: () => runWriteAndReadWithLeastOverlap(system, rule).scenario,
+    scenario: () => simulateWorstCaseQuorumOverlap(system, rule).scenario,
     figure: (
       <div className={styles.grid} style={{ '--max-row-height': '40px' } as CSSProperties}>
         <QuorumSizesGrid

@@ -1,5 +1,5 @@
 import { formatCount } from '../../../../engine/text/plural.ts'
-import { type QuorumRequestOutcome, runQuorumRequests } from '../../../../experiments/quorum/requestRun.ts'
+import { type QuorumRequestOutcome, runQuorumScript } from '../../../../experiments/quorum/requestRun.ts'
 import { formatQuorumSize } from '../../../../narration/quorum/phrases.ts'
 import { countVotes } from '../../../../protocols/quorum/votes.ts'
 import { ExerciseSection } from '../../../../ui/exercise/ExercisePage.tsx'
@@ -13,7 +13,7 @@ const SYNTAX =
   'Write one line for each step: “put v1 QUORUM”, “get ONE”, “get R=2 from N1, N2”, “crash N3” or “recover N3”.'
 
 /** Runs the user's requests, and shows each result with the values on the replicas. */
-export function buildQuorumRequestsAnswer(system: QuorumExerciseSystem, text: string): QuorumExerciseAnswerProps {
+export function buildAnswerForQuorumRequests(system: QuorumExerciseSystem, text: string): QuorumExerciseAnswerProps {
   const entries = parseQuorumRequestList(text, system)
   // A valid list becomes invalid if the user removes a replica that it names.
   if (!entries.ok)
@@ -29,7 +29,7 @@ export function buildQuorumRequestsAnswer(system: QuorumExerciseSystem, text: st
       {name} {system.votes && <small>{formatCount(countVotes([name], system.votes), 'vote')}</small>}
     </>
   )
-  const { outcomes, scenario } = runQuorumRequests('Your requests', system, entries.value)
+  const { outcomes, scenario } = runQuorumScript('Your requests', system, entries.value)
   return {
     question: 'Requests',
     headline: summarizeOutcomes(outcomes),

@@ -1,5 +1,5 @@
 import { useId } from 'react'
-import { integersBetween } from '../../../../engine/text/collections.ts'
+import { inclusiveIntegerRange } from '../../../../engine/text/collections.ts'
 import { DiscreteValueSlider } from '../../../../ui/controls/DiscreteValueSlider.tsx'
 import { ParameterSlider } from '../../../../ui/controls/ParameterSlider.tsx'
 import box from '../../panes/Verdict.module.css'
@@ -8,7 +8,7 @@ import { QUORUM_CALCULATOR_N_LIMITS, type QuorumCalculatorSettings, withQuorumPa
 import { QUORUM_METRICS, type QuorumSystemParameters } from './metrics.ts'
 
 /** The slider's values for N: every small N, and then a selection up to the maximum. */
-const N_VALUES = [...integersBetween(1, 10), 12, 15, 20, 25, 30, 40, 50, 60, 80, QUORUM_CALCULATOR_N_LIMITS.most]
+const N_VALUES = [...inclusiveIntegerRange(1, 10), 12, 15, 20, 25, 30, 40, 50, 60, 80, QUORUM_CALCULATOR_N_LIMITS.most]
 const FAILURE_PROBABILITIES = [0, 0.0001, 0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.2, 0.3, 0.4, 0.5] as const
 
 interface QuorumCalculatorControlsProps {

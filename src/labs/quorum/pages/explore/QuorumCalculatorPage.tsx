@@ -3,6 +3,7 @@ import type { QuorumOverlapMatrix } from '../../../../protocols/quorum/combinato
 import { computeQuorumOverlapMatrix } from '../../../../protocols/quorum/combinatorics.ts'
 import { usePageState } from '../../../../ui/page/usePageState.ts'
 import type { LabPageProps } from '../../../lab.ts'
+import { DiskLossAndPartitionExplanations } from './DiskLossAndPartitionExplanations.tsx'
 import { QuorumCalculatorControls } from './ExploreControls.tsx'
 import {
   QUORUM_CALCULATOR_N_LIMITS,
@@ -15,7 +16,6 @@ import { QuorumMetricTable } from './MetricTable.tsx'
 import { formatPreciseProbability, type QuorumSystemParameters, quorumMetricById } from './metrics.ts'
 import { scenarioUrlForQuorumPair } from './pairScenario.ts'
 import styles from './QuorumCalculatorPage.module.css'
-import { QuorumExplanations } from './QuorumExplanations.tsx'
 import { QuorumPairFigure } from './QuorumPairFigure.tsx'
 import matrixStyles from './QuorumPairMatrix.module.css'
 import { QuorumPairMatrix } from './QuorumPairMatrix.tsx'
@@ -82,7 +82,7 @@ export function QuorumCalculatorPage(props: LabPageProps) {
             <QuorumPairs key={`${n} ${w} ${r}`} settings={settings} sets={sets} />
           </div>
         </div>
-        <QuorumExplanations onTry={set} />
+        <DiskLossAndPartitionExplanations onTry={set} />
       </div>
     </div>
   )

@@ -2,15 +2,15 @@ import { range } from 'd3-array'
 import { useRef } from 'react'
 import { estimateTextWidth } from '../../../../scene/graphics/fitText.ts'
 import { useElementSize } from '../../../../ui/hooks/useElementSize.ts'
-import { QUORUM_OUTLINE_HALF_WIDTH } from '../../layout/outlinePadding.ts'
-import { findRangesOfAdjacentMembers, layOutQuorumOutline, type QuorumOutline } from '../../layout/quorumOutline.ts'
+import { QUORUM_OUTLINE_HALF_WIDTH_RATIOS } from '../../layout/outlinePadding.ts'
+import { findConsecutiveIndexRanges, layOutQuorumOutline, type QuorumOutline } from '../../layout/quorumOutline.ts'
 import styles from './QuorumPairFigure.module.css'
 import {
   describeQuorumPair,
   formatReplicaNamesByIndex,
-  replicaNameAt,
+  getIntactReplicasInOverlap,
+  replicaIndexToName,
   replicasInBothQuorums,
-  replicasInBothQuorumsWithValue,
   type WriteAndReadQuorumPair,
 } from './quorumPair.ts'
 
@@ -57,15 +57,15 @@ function FewReplicas({ n, pair, width }: ReplicaRowProps) {
     layOutQuorumOutline(kind, row, (i) => pair[kind].includes(i), layout) as QuorumOutline
   const [write, read] = [outlineOf('write'), outlineOf('read')]
   const both = replicasInBothQuorums(pair)
-  const held = replicasInBothQuorumsWithValue(pair)
+  const held = getIntactReplicasInOverlap(pair)
   return (
     <>
-      {findRangesOfAdjacentMembers(n, (i) => both.includes(i)).map(([from, to]) => (
+      {findConsecutiveIndexRanges(n, (i) => both.includes(i)).map(([from, to]) => (
         <rect
           key={from}
           className={styles.overlap}
-          x={xOf(from) - spacing * QUORUM_OUTLINE_HALF_WIDTH.read}
-          width={(to - from + 2 * QUORUM_OUTLINE_HALF_WIDTH.read) * spacing}
+          x={xOf(from) - spacing * QUORUM_OUTLINE_HALF_WIDTH_RATIOS.read}
+          width={(to - from + 2 * QUORUM_OUTLINE_HALF_WIDTH_RATIOS.read) * spacing}
           y={read.top}
           height={write.bottom - read.top}
         />
@@ -76,7 +76,7 @@ function FewReplicas({ n, pair, width }: ReplicaRowProps) {
         <g key={i} transform={`translate(${x} ${y})`}>
           <ReplicaCircle radius={radius} state={stateOf(i, pair)} isMet={held.includes(i)} />
           <text className={styles.name} y={radius + 17}>
-            {replicaNameAt(i)}
+            {replicaIndexToName(i)}
           </text>
         </g>
       ))}
@@ -140,7 +140,7 @@ function ManyReplicas({ n, pair, width }: ReplicaRowProps) {
   const y = HEIGHT_px / 2
   const x = (i: number) => left + spacing * (i + 0.5)
   const spans = (members: readonly number[]) =>
-    findRangesOfAdjacentMembers(n, (i) => members.includes(i)).map(([from, to]) => ({
+    findConsecutiveIndexRanges(n, (i) => members.includes(i)).map(([from, to]) => ({
       from: x(from) - spacing / 2,
       to: x(to) + spacing / 2,
     }))

@@ -1,11 +1,11 @@
 import { meanTimeOfKthReply } from '../../../../experiments/quorum/orderStatistics.ts'
 import { probabilityOfAtLeastKSuccesses } from '../../../../experiments/quorum/probability.ts'
-import type { QuorumSystemSizes } from '../../../../experiments/quorum/wars.ts'
+import type { ReplicaCountAndQuorumSizes } from '../../../../experiments/quorum/wars.ts'
 import { countToleratedFailures, worstCaseStaleReadProbability } from '../../../../protocols/quorum/combinatorics.ts'
 import { formatChartNumber } from '../../../../ui/chart/chartModel.ts'
 
 /** The parameters of the quorum system on the Explore page. */
-export interface QuorumSystemParameters extends QuorumSystemSizes {
+export interface QuorumSystemParameters extends ReplicaCountAndQuorumSizes {
   /** The number of replicas that have lost the last write. At most W. */
   readonly lost: number
   /** The probability that a replica is down. */

@@ -5,7 +5,7 @@ import { QUORUM_LIMITS } from '../../../../protocols/quorum/config.ts'
 import { formatLinkToScenarioStart } from '../../../../store/url/link.ts'
 import {
   formatReplicaNamesByIndex,
-  replicaNameAt,
+  replicaIndexToName,
   replicasInBothQuorums,
   type WriteAndReadQuorumPair,
 } from './quorumPair.ts'
@@ -18,7 +18,7 @@ const KEY = 'x'
  */
 export function scenarioForQuorumPair(n: number, pair: WriteAndReadQuorumPair): Scenario {
   const { write, read, lost } = pair
-  const nodes = range(n).map(replicaNameAt)
+  const nodes = range(n).map(replicaIndexToName)
   const [w, r] = [write.length, read.length]
   const both = replicasInBothQuorums(pair)
   const overlap =
@@ -39,12 +39,12 @@ export function scenarioForQuorumPair(n: number, pair: WriteAndReadQuorumPair): 
       { do: 'put', client: 'writer', key: KEY, value: 'v1', mark: 'Write v1 to all' },
       ...nodes.filter((_, i) => !write.includes(i)).map((node) => ({ do: 'refuse', node, count: 1 })),
       { do: 'put', client: 'writer', key: KEY, value: 'v2', mark: `Write v2 to ${formatReplicaNamesByIndex(write)}` },
-      ...lost.map((i) => ({ do: 'wipe', node: replicaNameAt(i) })),
+      ...lost.map((i) => ({ do: 'wipe', node: replicaIndexToName(i) })),
       {
         do: 'get',
         client: 'reader',
         key: KEY,
-        from: read.map(replicaNameAt),
+        from: read.map(replicaIndexToName),
         mark: `Read from ${formatReplicaNamesByIndex(read)}`,
       },
     ],

@@ -33,18 +33,19 @@ export const replicasInBothQuorums = ({ write, read }: WriteAndReadQuorumPair): 
   write.filter((i) => read.includes(i))
 
 /** Returns the replicas that are in both quorums and still have the value. */
-export const replicasInBothQuorumsWithValue = (pair: WriteAndReadQuorumPair): number[] =>
+export const getIntactReplicasInOverlap = (pair: WriteAndReadQuorumPair): number[] =>
   replicasInBothQuorums(pair).filter((i) => !pair.lost.includes(i))
 
-export const replicaNameAt = (index: number): string => `N${index + 1}`
+export const replicaIndexToName = (index: number): string => `N${index + 1}`
 
 /** Formats zero-based indices as a list of replica names, such as "N1 and N3". */
-export const formatReplicaNamesByIndex = (indices: readonly number[]) => formatReplicaNames(indices.map(replicaNameAt))
+export const formatReplicaNamesByIndex = (indices: readonly number[]) =>
+  formatReplicaNames(indices.map(replicaIndexToName))
 
 /** Explains whether a read with this pair of quorums sees the write, and why. */
 export function describeQuorumPair(pair: WriteAndReadQuorumPair): string {
   const both = replicasInBothQuorums(pair)
-  const surviving = replicasInBothQuorumsWithValue(pair)
+  const surviving = getIntactReplicasInOverlap(pair)
 
   if (both.length === 0) return 'The quorums do not overlap, so the read is stale.'
   if (surviving.length === 0) {

@@ -5,7 +5,7 @@ import { Button } from '../../../../ui/controls/Button.tsx'
 import { OperationHistoryFigure, useHistoryFigureWidths } from '../../history/HistoryFigure.tsx'
 import { layOutOperationHistory, selectVisibleOperations } from '../../history/historyShapes.ts'
 import { countOperationBarsThatFit } from '../../history/intervalLayout.ts'
-import { violatingOperationIds } from '../../history/keyVerdict.ts'
+import { getViolatingOperationIds } from '../../history/keyVerdict.ts'
 import { LinearizabilityHeading } from '../../history/LinearizabilityHeading.tsx'
 import type { LinearizabilityCheckResult } from './checkUserHistory.ts'
 import styles from './LinearizabilityCheckPage.module.css'
@@ -13,9 +13,9 @@ import { useLinearizabilityCheck } from './useLinearizabilityCheck.ts'
 import type { UserSuppliedOperationHistory } from './userHistoryUrl.ts'
 import {
   buildUserHistoryShapes,
-  type CheckedKeyHistory,
   describeUserOperation,
   explainWhyKeyNotLinearizable,
+  type KeyHistoryWithVerdict,
 } from './userOperations.ts'
 
 /** Checks a user's history, and shows the verdict and a figure for the selected key. */
@@ -82,7 +82,7 @@ export function UserHistoryVerdictPanel({ own }: { own: UserSuppliedOperationHis
 
 function VerdictSummary({ name, count, histories }: LinearizabilityCheckResult & { kind: 'judged'; name: string }) {
   // The keys are sorted by verdict, the worst first.
-  const { verdict: worst } = histories[0] as CheckedKeyHistory
+  const { verdict: worst } = histories[0] as KeyHistoryWithVerdict
   const broken = histories.filter(({ verdict }) => verdict.linearizable === false).length
   const keys = histories.length === 1 ? '' : ` on ${histories.length.toLocaleString('en')} keys`
   return (
@@ -100,7 +100,7 @@ function VerdictSummary({ name, count, histories }: LinearizabilityCheckResult &
 /** The number of operations that the Earlier and Later buttons move by. */
 const PAGE_SIZE = 40
 
-function KeyHistoryView({ history }: { history: CheckedKeyHistory }) {
+function KeyHistoryView({ history }: { history: KeyHistoryWithVerdict }) {
   const { key, operations, verdict } = history
   const broken = verdict.linearizable === false ? operations.findLastIndex(({ call }) => call <= verdict.since) : 0
   const [at, goTo] = useState(broken)
@@ -116,7 +116,7 @@ function KeyHistoryView({ history }: { history: CheckedKeyHistory }) {
     const layout = layOutOperationHistory(drawn, available, widthOf)
     return buildUserHistoryShapes(drawn, layout, verdict)
   }, [operations, verdict, at, available, widthOf])
-  const listed = violatingOperationIds(verdict)
+  const listed = getViolatingOperationIds(verdict)
   if (selected !== undefined) listed.add(selected)
   return (
     <section aria-label={`History of ${key}`}>

@@ -1,7 +1,7 @@
 import { parseHistoryValue } from '../../../../engine/linearizability/historyOperation.ts'
 import { parseOperationHistory } from '../../../../engine/linearizability/readHistory.ts'
-import { formatErrorLines } from '../../../../engine/scenario/validationError.ts'
-import { type CheckedKeyHistory, checkHistoriesByKey } from './userOperations.ts'
+import { formatErrorLines } from '../../../../engine/scenario/createExpectedGotError.ts'
+import { checkHistoriesByKey, type KeyHistoryWithVerdict } from './userOperations.ts'
 
 /** The text of a history and the initial value of each key, as the user typed them. An empty `initial` means NIL. */
 export interface LinearizabilityCheckInput {
@@ -11,7 +11,7 @@ export interface LinearizabilityCheckInput {
 
 /** The result of checking a user's history. */
 export type LinearizabilityCheckResult =
-  | { readonly kind: 'judged'; readonly count: number; readonly histories: readonly CheckedKeyHistory[] }
+  | { readonly kind: 'judged'; readonly count: number; readonly histories: readonly KeyHistoryWithVerdict[] }
   /** The history is invalid. `lines` holds the first validation errors, and `more` counts the others. */
   | { readonly kind: 'refused'; readonly lines: readonly string[]; readonly more: number }
 

@@ -18,7 +18,7 @@ const MAX_LENGTH = { characters: 1_000_000, address: 30_000 } as const
 const inMemoryHistories = new Map<string, UserSuppliedOperationHistory>()
 
 /** Returns the URL state for a text, or undefined if the text does not look like a history. */
-export async function historyUrlStateForText(name: string, text: string): Promise<string | undefined> {
+export async function encodeUrlStateIfTextIsHistory(name: string, text: string): Promise<string | undefined> {
   return looksLikeHistory(text) ? encodeHistoryUrlState({ name, text, initial: '' }) : undefined
 }
 

@@ -19,7 +19,7 @@ export interface UserHistoryOperation extends OperationOnKey {
 }
 
 /** The operations on one key, with their verdict. */
-export interface CheckedKeyHistory {
+export interface KeyHistoryWithVerdict {
   readonly key: string
   readonly operations: readonly UserHistoryOperation[]
   readonly verdict: KeyLinearizabilityVerdict
@@ -40,11 +40,11 @@ export function checkHistoriesByKey(
   operations: readonly ParsedHistoryOperation[],
   initial: HistoryPrimitiveValue | null,
   progress?: (share: number) => void,
-): CheckedKeyHistory[] {
+): KeyHistoryWithVerdict[] {
   const all = operations.map((source, i) => toUserOperation(source, i + 1, initial))
   const byKey = group(all, ({ source }) => serializeHistoryValue(source.given.key))
   let checkedCount = 0
-  const histories = [...byKey.values()].map((keyOperations): CheckedKeyHistory => {
+  const histories = [...byKey.values()].map((keyOperations): KeyHistoryWithVerdict => {
     const sorted = keyOperations.sort((a, b) => a.call - b.call)
     progress?.(checkedCount / operations.length)
     checkedCount += keyOperations.length
@@ -116,7 +116,7 @@ function formatValue(value: HistoryPrimitiveValue | null): string {
 }
 
 /** Explains why the history of a key is not linearizable. */
-export function explainWhyKeyNotLinearizable({ operations, verdict }: CheckedKeyHistory): string {
+export function explainWhyKeyNotLinearizable({ operations, verdict }: KeyHistoryWithVerdict): string {
   if (verdict.linearizable !== false) return ''
   const reason = explainHistoryViolation(verdict.violation, operations)
   const ids = new Set(verdict.violation)

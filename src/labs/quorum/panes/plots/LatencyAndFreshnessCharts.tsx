@@ -1,4 +1,4 @@
-import type { QuorumSystemSizes } from '../../../../experiments/quorum/wars.ts'
+import type { ReplicaCountAndQuorumSizes } from '../../../../experiments/quorum/wars.ts'
 import { InteractiveChart } from '../../../../ui/chart/InteractiveChart.tsx'
 import type { QuorumScenario } from '../../typedRun.ts'
 import { buildReadFreshnessChart, buildReadLatencyChart } from './charts.ts'
@@ -39,4 +39,4 @@ export function LatencyAndFreshnessCharts({ config, network }: QuorumScenario) {
 }
 
 /** Identifies the plotted sizes in a data attribute, for automated tools. */
-const sizesOf = ({ n, w, r }: QuorumSystemSizes) => `${n} ${w} ${r}`
+const sizesOf = ({ n, w, r }: ReplicaCountAndQuorumSizes) => `${n} ${w} ${r}`

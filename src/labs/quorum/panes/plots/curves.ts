@@ -1,10 +1,10 @@
 import type { EmpiricalDistribution } from '../../../../experiments/EmpiricalDistribution.ts'
 import type { QuorumMessageLatencies } from '../../../../experiments/quorum/latencyFits.ts'
-import { type QuorumSystemSizes, simulateQuorumStaleness } from '../../../../experiments/quorum/wars.ts'
+import { type ReplicaCountAndQuorumSizes, simulateQuorumStaleness } from '../../../../experiments/quorum/wars.ts'
 import type { ChartPoint } from '../../../../ui/chart/chartModel.ts'
 
 /** The quorum sizes and delays to simulate. */
-export interface StalenessSimulationInput extends QuorumSystemSizes {
+export interface StalenessSimulationInput extends ReplicaCountAndQuorumSizes {
   readonly legs: QuorumMessageLatencies
 }
 
@@ -36,7 +36,7 @@ const VISIBLE_PERCENTILES = { answered: 0.97, fresh: 0.98 } as const
  * acknowledgment, read request and read response (the WARS model, Bailis et al. 2012, section 4).
  */
 export async function simulateLatencyAndFreshness({ n, w, r, legs }: StalenessSimulationInput, trials: number) {
-  const sampled = (sizes: QuorumSystemSizes) =>
+  const sampled = (sizes: ReplicaCountAndQuorumSizes) =>
     simulateQuorumStaleness({ ...sizes, legs, remote_ms: 0 }, trials, SEED, async () => {})
   const chosen = await sampled({ n, w, r })
   const least = await sampled({ n, w: 1, r: 1 })

@@ -2,9 +2,9 @@ import { sum } from 'd3-array'
 import type { LatencyDistribution } from '../../../../engine/network/latency.ts'
 import type { NetworkConfig } from '../../../../engine/network/network.ts'
 import { toCanonicalJson } from '../../../../engine/text/canonical.ts'
-import type { LatencyPreset, QuorumMessageLatencies } from '../../../../experiments/quorum/latencyFits.ts'
-import { LATENCY_PRESETS, quorumDelayModelForPreset } from '../../../../experiments/quorum/latencyFits.ts'
-import type { QuorumSystemSizes } from '../../../../experiments/quorum/wars.ts'
+import type { LatencyPresetName, QuorumMessageLatencies } from '../../../../experiments/quorum/latencyFits.ts'
+import { LATENCY_PRESET_NAMES, quorumDelayModelForPreset } from '../../../../experiments/quorum/latencyFits.ts'
+import type { ReplicaCountAndQuorumSizes } from '../../../../experiments/quorum/wars.ts'
 import type { QuorumConfig } from '../../../../protocols/quorum/config.ts'
 import { clamp } from '../../../../scene/graphics/geometry.ts'
 
@@ -20,7 +20,7 @@ export function quorumMessageLatenciesOf(
 }
 
 /** Returns the mean of a delay in milliseconds. It is infinite for a Pareto distribution with alpha ≤ 1. */
-export function meanOfLatency(latency: LatencyDistribution): number {
+export function getMeanLatency_ms(latency: LatencyDistribution): number {
   if (typeof latency === 'number') return latency
   switch (latency.kind) {
     case 'uniform':
@@ -31,7 +31,7 @@ export function meanOfLatency(latency: LatencyDistribution): number {
       return latency.alpha > 1 ? (latency.xm * latency.alpha) / (latency.alpha - 1) : Infinity
     case 'mixture': {
       const total = sum(latency.parts, ({ weight }) => weight)
-      return sum(latency.parts, (part) => (part.weight / total) * meanOfLatency(part))
+      return sum(latency.parts, (part) => (part.weight / total) * getMeanLatency_ms(part))
     }
   }
 }
@@ -43,15 +43,15 @@ const RATES = { least: 0.001, most: 1000 } as const
  * Returns a link to the experiment that measures the same curves with more trials. `exact` is whether the experiment
  * uses the scenario's exact delays. Otherwise it uses exponential delays with the closest allowed means.
  */
-export function createStalenessExperimentLink({ n, w, r }: QuorumSystemSizes, legs: QuorumMessageLatencies) {
+export function createStalenessExperimentLink({ n, w, r }: ReplicaCountAndQuorumSizes, legs: QuorumMessageLatencies) {
   const names = ['W', 'A', 'R', 'S'] as const
-  const fit = LATENCY_PRESETS.find(
+  const fit = LATENCY_PRESET_NAMES.find(
     (name) => name !== 'exponential' && name !== 'WAN' && matchesPublishedFit(name, legs),
   )
   const link = `#/quorum/experiments/pbs/n=${n}&w=${w}&r=${r}&fit=${fit ?? 'exponential'}`
   if (fit !== undefined) return { href: link, exact: true }
   const rateOf = (latency: LatencyDistribution) =>
-    clamp(Number((1 / meanOfLatency(latency)).toPrecision(6)), RATES.least, RATES.most)
+    clamp(Number((1 / getMeanLatency_ms(latency)).toPrecision(6)), RATES.least, RATES.most)
   const isExact = (latency: LatencyDistribution) =>
     typeof latency !== 'number' && latency.kind === 'exponential' && Math.abs(rateOf(latency) * latency.mean - 1) < 1e-4
   const rates = names.map((leg) => `rate${leg}=${rateOf(legs[leg])}`)
@@ -62,7 +62,7 @@ export function createStalenessExperimentLink({ n, w, r }: QuorumSystemSizes, le
  * Whether the delays equal the preset `fit`. A preset is a delay distribution that was measured in a real system and
  * published.
  */
-function matchesPublishedFit(fit: LatencyPreset, legs: QuorumMessageLatencies): boolean {
+function matchesPublishedFit(fit: LatencyPresetName, legs: QuorumMessageLatencies): boolean {
   const fitted = quorumDelayModelForPreset(fit, { W: 1, A: 1, R: 1, S: 1 }).legs
   return toRoundedJson(fitted) === toRoundedJson(legs)
 }

@@ -6,7 +6,7 @@ import { ColumnHeaderRow } from '../../../../ui/page/tableRows.tsx'
 import { findLastElection } from './panelModel.ts'
 import styles from './RaftFigure8Sidebar.module.css'
 import {
-  CURRENT_TERM_RULE_LINE_ID,
+  CURRENT_TERM_CHECK_CODE_LINE_ID,
   findStepOfLastCommitCheck,
   getFrameOfRaftFigure8Panel,
   RAFT_FIGURE8_ENDINGS,
@@ -15,7 +15,7 @@ import {
 } from './runs.ts'
 import type { RaftFigure8PanelLetter } from './urlState.ts'
 
-const COMMIT_RULE_LINES = ['commit.majority', CURRENT_TERM_RULE_LINE_ID, 'commit.apply']
+const COMMIT_RULE_LINES = ['commit.majority', CURRENT_TERM_CHECK_CODE_LINE_ID, 'commit.apply']
 
 export function RaftFigure8Sidebar({ runs, part }: { runs: RaftFigure8RunsByEnding; part: RaftFigure8PanelLetter }) {
   const { verdicts } = getFrameOfRaftFigure8Panel(runs, part)
@@ -49,7 +49,7 @@ function CommitCheck({ run, part }: { run: RaftFigure8Run; part: RaftFigure8Pane
         const isDisabled = run.scenario.without?.includes(id)
         const found = note?.value ? `${note.value}? ${note.outcome ? 'yes' : 'no'}` : note ? 'runs' : 'skipped'
         return (
-          <div key={id} className={styles.line} data-out={isDisabled} data-own={id === CURRENT_TERM_RULE_LINE_ID}>
+          <div key={id} className={styles.line} data-out={isDisabled} data-own={id === CURRENT_TERM_CHECK_CODE_LINE_ID}>
             <code>
               {' '.repeat(indent - (lines[0]?.indent ?? 0))}
               {text}

@@ -12,7 +12,7 @@ import {
   type RaftFigure8PanelLetter,
 } from './urlState.ts'
 
-export const CURRENT_TERM_RULE_LINE_ID = 'commit.ownTerm'
+export const CURRENT_TERM_CHECK_CODE_LINE_ID = 'commit.ownTerm'
 export const RAFT_FIGURE8_ENDINGS = ['d', 'e'] as const
 export type RaftFigure8Ending = (typeof RAFT_FIGURE8_ENDINGS)[number]
 
@@ -47,7 +47,11 @@ export function recordRaftFigure8Runs(scenarios: readonly RaftScenario[]): RaftF
     in: { d, e },
     out: {
       d: lost,
-      e: recordRun({ ...e.scenario, basedOn: RAFT_FIGURE8_SCENARIO_NAMES[2], without: [CURRENT_TERM_RULE_LINE_ID] }),
+      e: recordRun({
+        ...e.scenario,
+        basedOn: RAFT_FIGURE8_SCENARIO_NAMES[2],
+        without: [CURRENT_TERM_CHECK_CODE_LINE_ID],
+      }),
     },
   }
 }

@@ -1,6 +1,6 @@
 import { useId } from 'react'
 import {
-  isSameLetter,
+  matchesLowercaseLetter,
   type PartialAndTotalLetterCounts,
   SAMPLE_TEXT_FOR_LETTER_COUNT,
 } from '../../../../page-models/threads/divide-and-conquer/letterCount.ts'
@@ -69,7 +69,7 @@ function TextLine({ line, markedLetter }: { line: string; markedLetter: string |
   return (
     <span className={styles.line}>
       {Array.from(line, (character, i) =>
-        markedLetter && isSameLetter(character, markedLetter) ? <mark key={i}>{character}</mark> : character,
+        markedLetter && matchesLowercaseLetter(character, markedLetter) ? <mark key={i}>{character}</mark> : character,
       )}{' '}
     </span>
   )

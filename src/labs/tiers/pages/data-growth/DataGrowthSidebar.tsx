@@ -1,5 +1,5 @@
-import { GROWTH_FIRST_YEAR, projectDataGrowth } from '../../../../page-models/tiers/data-growth/growth.ts'
-import { growthRatesOfChart } from '../../../../page-models/tiers/data-growth/growthRates.ts'
+import { DATA_GROWTH_FIRST_YEAR, projectDataGrowth } from '../../../../page-models/tiers/data-growth/growth.ts'
+import { growthRatesInSelectedChart } from '../../../../page-models/tiers/data-growth/growthRates.ts'
 import {
   DATA_GROWTH_SLIDER_VALUES,
   type DataGrowthSettings,
@@ -50,13 +50,13 @@ export function DataGrowthSidebar({ settings, onChange }: DataGrowthSidebarProps
         {slider('machines', 'n', 'Machines', formatChartNumber)}
       </CalculatorSection>
       <CalculatorSection title="Yearly growth and its source" showInPresenterMode>
-        <GrowthRateList rates={growthRatesOfChart(settings)} />
+        <GrowthRateList rates={growthRatesInSelectedChart(settings)} />
       </CalculatorSection>
       {presenting && (show === 'size' || show === 'pass') && (
         <CalculatorSection title={show === 'pass' ? `Scan time in ${year}` : `Size in ${year}`} showInPresenterMode>
           <LabeledValueList rows={show === 'pass' ? scanTimes : sizes} />
           <p>
-            Assumed: {terabytes(settings.data_tb)} of data in {GROWTH_FIRST_YEAR}.
+            Assumed: {terabytes(settings.data_tb)} of data in {DATA_GROWTH_FIRST_YEAR}.
           </p>
         </CalculatorSection>
       )}
@@ -77,7 +77,7 @@ export function DataGrowthSidebar({ settings, onChange }: DataGrowthSidebarProps
           ]}
         />
       </CalculatorSection>
-      <CalculatorSection title={`Starting values in ${GROWTH_FIRST_YEAR}`}>
+      <CalculatorSection title={`Starting values in ${DATA_GROWTH_FIRST_YEAR}`}>
         {slider('data_tb', 'D', 'Data size', terabytes)}
         {slider('disk_tb', 'C', 'Disk capacity', terabytes)}
         {slider('rate_mb_s', 'r', 'Read speed', (mb) => `${formatByteSize(mb * 1e6)}/s`)}

@@ -1,15 +1,15 @@
 import {
-  GROWTH_FIRST_YEAR,
-  GROWTH_LAST_YEAR,
-  GROWTH_YEARS,
-  growthFactorUpToYear,
+  DATA_GROWTH_FIRST_YEAR,
+  DATA_GROWTH_LAST_YEAR,
+  DATA_GROWTH_YEARS,
+  growthFactorSinceFirstYear,
   MOORES_LAW_ANNUAL_GROWTH_percent,
   projectDataGrowth,
   SECONDS_PER_DAY,
 } from '../../../../page-models/tiers/data-growth/growth.ts'
 import {
   DATA_SOURCES_CHART_LAST_YEAR,
-  growthRatesOfChart,
+  growthRatesInSelectedChart,
 } from '../../../../page-models/tiers/data-growth/growthRates.ts'
 import type { DataGrowthSettings } from '../../../../page-models/tiers/data-growth/urlState.ts'
 import type { ChartAxis, ChartCurve, ChartModel, CurveColor } from '../../../../ui/chart/chartModel.ts'
@@ -20,8 +20,8 @@ import { formatMachineCount } from '../../formatMachineCount.ts'
 const YEAR_AXIS: ChartAxis = {
   label: 'Year (projected, not measured)',
   scale: 'linear',
-  from: GROWTH_FIRST_YEAR,
-  to: GROWTH_LAST_YEAR,
+  from: DATA_GROWTH_FIRST_YEAR,
+  to: DATA_GROWTH_LAST_YEAR,
   text: String,
 }
 
@@ -30,7 +30,7 @@ const line = (
   tone: CurveColor,
   mark: number,
   of: (year: number) => number,
-  years = GROWTH_YEARS,
+  years = DATA_GROWTH_YEARS,
 ): ChartCurve => ({
   name,
   tone,
@@ -43,13 +43,13 @@ const SOURCE_CURVE_COLORS: readonly CurveColor[] = ['cat-2', 'cat-3', 'now', 'ca
 
 /** Returns the chart of slide 37: the growth of several sources of data and of Moore's law, on a linear axis. */
 function dataSourcesChart(settings: DataGrowthSettings): ChartModel {
-  const years = GROWTH_YEARS.filter((year) => year <= DATA_SOURCES_CHART_LAST_YEAR)
+  const years = DATA_GROWTH_YEARS.filter((year) => year <= DATA_SOURCES_CHART_LAST_YEAR)
   return {
     title: 'Data sources',
     x: { ...YEAR_AXIS, to: DATA_SOURCES_CHART_LAST_YEAR },
-    y: { label: `Growth factor since ${GROWTH_FIRST_YEAR}`, scale: 'linear', from: 0 },
-    curves: growthRatesOfChart(settings).map(({ name, percent }, i) =>
-      line(name, SOURCE_CURVE_COLORS[i] ?? 'plain', i, (year) => growthFactorUpToYear(percent, year), years),
+    y: { label: `Growth factor since ${DATA_GROWTH_FIRST_YEAR}`, scale: 'linear', from: 0 },
+    curves: growthRatesInSelectedChart(settings).map(({ name, percent }, i) =>
+      line(name, SOURCE_CURVE_COLORS[i] ?? 'plain', i, (year) => growthFactorSinceFirstYear(percent, year), years),
     ),
   }
 }
@@ -70,11 +70,11 @@ function selectedCurves(settings: DataGrowthSettings): Omit<ChartModel, 'x'> {
   if (show === 'growth')
     return {
       title: 'Growth',
-      y: { label: `Growth factor since ${GROWTH_FIRST_YEAR} (log scale)`, scale: 'log10' },
+      y: { label: `Growth factor since ${DATA_GROWTH_FIRST_YEAR} (log scale)`, scale: 'log10' },
       curves: [
-        line('data', 'now', 0, (year) => growthFactorUpToYear(settings.data_percent, year)),
-        line('Moore’s law', 'cat-5', 3, (year) => growthFactorUpToYear(MOORES_LAW_ANNUAL_GROWTH_percent, year)),
-        line('disk read speed', 'cat-2', 1, (year) => growthFactorUpToYear(settings.rate_percent, year)),
+        line('data', 'now', 0, (year) => growthFactorSinceFirstYear(settings.data_percent, year)),
+        line('Moore’s law', 'cat-5', 3, (year) => growthFactorSinceFirstYear(MOORES_LAW_ANNUAL_GROWTH_percent, year)),
+        line('disk read speed', 'cat-2', 1, (year) => growthFactorSinceFirstYear(settings.rate_percent, year)),
       ],
     }
   if (show === 'size')
@@ -93,7 +93,7 @@ function selectedCurves(settings: DataGrowthSettings): Omit<ChartModel, 'x'> {
     curves: [
       line('1 machine', 'cat-2', 1, (year) => at(year).alone_s / 3600),
       ...cluster((year) => at(year).together_s / 3600),
-      line('one day', 'reference', 0, () => SECONDS_PER_DAY / 3600, [GROWTH_FIRST_YEAR, GROWTH_LAST_YEAR]),
+      line('one day', 'reference', 0, () => SECONDS_PER_DAY / 3600, [DATA_GROWTH_FIRST_YEAR, DATA_GROWTH_LAST_YEAR]),
     ],
   }
 }

@@ -2,16 +2,16 @@ import { Pencil } from 'lucide-react'
 import { type PointerEvent, useState } from 'react'
 import type { CapacityPlanCosts } from '../../../../page-models/tiers/own-or-rent/costs.ts'
 import {
+  LOAD_CHART_MAX_MACHINES,
   type LoadChartPoint,
   type LoadProfile,
-  MAX_MACHINES_NEEDED,
   periodOfLoadProfile,
 } from '../../../../page-models/tiers/own-or-rent/loadProfiles.ts'
 import { formatChartNumber } from '../../../../ui/chart/chartModel.ts'
 import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
 import { formatMachineCount } from '../../formatMachineCount.ts'
 import styles from './EditableLoadChart.module.css'
-import { placeIdleCapacityLabel } from './idleCardPosition.ts'
+import { findIdleCapacityLabelCenter } from './idleCardPosition.ts'
 import { MachineDemandBars } from './LoadBars.tsx'
 import { LoadProfileDrawingArea, machineCountAtPointer } from './LoadProfileDrawingArea.tsx'
 import { formatCapacityPercent } from './text.ts'
@@ -41,9 +41,15 @@ export function EditableLoadChart({ load, costs, size, onStroke, onOwn }: Editab
     height: Math.max(1, size.height - MARGIN.top - MARGIN.bottom),
   }
   const isWide = plot.width > 480
-  const unit = plot.height / MAX_MACHINES_NEEDED
+  const unit = plot.height / LOAD_CHART_MAX_MACHINES
   const y = (machines: number) => plot.height - machines * unit
-  const card = placeIdleCapacityLabel(load, owned, cheapest.owned + LABEL_px / unit, plot, isWide ? CARD : NARROW_CARD)
+  const card = findIdleCapacityLabelCenter(
+    load,
+    owned,
+    cheapest.owned + LABEL_px / unit,
+    plot,
+    isWide ? CARD : NARROW_CARD,
+  )
   const markedSlot = pointed ?? load.indexOf(peak)
   const isNear = Math.abs(owned - cheapest.owned) * unit < LABEL_px
   const drag = (event: PointerEvent<HTMLElement>) => {
@@ -109,7 +115,7 @@ function Axes({ load, plot: { width, height } }: { load: LoadProfile; plot: Elem
     <g fill="var(--ink-3)" fontSize="13">
       {[0, 0.25, 0.5, 0.75, 1].map((fraction) => (
         <text key={fraction} x="-10" y={height * (1 - fraction)} dy="0.35em" textAnchor="end">
-          {fraction * MAX_MACHINES_NEEDED}
+          {fraction * LOAD_CHART_MAX_MACHINES}
         </text>
       ))}
       {slots.map(

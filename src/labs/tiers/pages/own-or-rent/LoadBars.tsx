@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { computeCapacityCosts } from '../../../../page-models/tiers/own-or-rent/costs.ts'
-import { type LoadProfile, MAX_MACHINES_NEEDED } from '../../../../page-models/tiers/own-or-rent/loadProfiles.ts'
+import { LOAD_CHART_MAX_MACHINES, type LoadProfile } from '../../../../page-models/tiers/own-or-rent/loadProfiles.ts'
 import { ownOrRentUrlCodec } from '../../../../page-models/tiers/own-or-rent/urlState.ts'
 import { patternTileAttributes } from '../../../../ui/dom/patternTile.ts'
 import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
@@ -18,7 +18,7 @@ interface MachineDemandBarsProps {
  */
 export function MachineDemandBars({ load, owned, marked, size: { width, height } }: MachineDemandBarsProps) {
   const band = width / load.length
-  const y = (machines: number) => height * (1 - machines / MAX_MACHINES_NEEDED)
+  const y = (machines: number) => height * (1 - machines / LOAD_CHART_MAX_MACHINES)
   return (
     <g>
       <pattern id="hatch-idle" {...patternTileAttributes(9)} patternTransform="rotate(45)">

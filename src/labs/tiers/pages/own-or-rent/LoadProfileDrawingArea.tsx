@@ -1,12 +1,12 @@
 import { type KeyboardEvent, type PointerEvent, useRef } from 'react'
 import {
+  LOAD_CHART_MAX_MACHINES,
   type LoadChartPoint,
   type LoadProfile,
-  MAX_MACHINES_NEEDED,
   periodOfLoadProfile,
 } from '../../../../page-models/tiers/own-or-rent/loadProfiles.ts'
 import { clamp } from '../../../../scene/graphics/geometry.ts'
-import { chartIndexAfterKeyPress } from '../../../../ui/chart/readings.ts'
+import { pointIndexAfterKeyPress } from '../../../../ui/chart/readings.ts'
 import { getPointerPosition } from '../../../../ui/dom/pointerPosition.ts'
 import { formatMachineCount } from '../../formatMachineCount.ts'
 import styles from './EditableLoadChart.module.css'
@@ -14,7 +14,7 @@ import styles from './EditableLoadChart.module.css'
 /** Converts the pointer's height to a number of machines. The element must have the same height as the plot. */
 export function machineCountAtPointer(event: PointerEvent<HTMLElement>): number {
   const fraction = 1 - getPointerPosition(event).y / event.currentTarget.offsetHeight
-  return clamp(Math.round(MAX_MACHINES_NEEDED * fraction), 0, MAX_MACHINES_NEEDED)
+  return clamp(Math.round(LOAD_CHART_MAX_MACHINES * fraction), 0, LOAD_CHART_MAX_MACHINES)
 }
 
 interface LoadProfileDrawingAreaProps {
@@ -49,8 +49,8 @@ export function LoadProfileDrawingArea({ load, slot, onPoint, onStroke }: LoadPr
   const press = (event: KeyboardEvent) => {
     const isHorizontal = event.key === 'ArrowLeft' || event.key === 'ArrowRight'
     const to = isHorizontal
-      ? chartIndexAfterKeyPress(event.key, slot, load.length)
-      : chartIndexAfterKeyPress(event.key, machines, MAX_MACHINES_NEEDED + 1)
+      ? pointIndexAfterKeyPress(event.key, slot, load.length)
+      : pointIndexAfterKeyPress(event.key, machines, LOAD_CHART_MAX_MACHINES + 1)
     if (to === undefined || event.ctrlKey || event.altKey || event.metaKey) return
     event.preventDefault()
     const pen = isHorizontal ? { slot: to, machines } : { slot, machines: to }
@@ -65,7 +65,7 @@ export function LoadProfileDrawingArea({ load, slot, onPoint, onStroke }: LoadPr
       aria-label={`Load in machines. Use the left and right arrow keys to select the ${span.slot}, and the up and down arrow keys to change its load.`}
       aria-orientation="vertical"
       aria-valuemin={0}
-      aria-valuemax={MAX_MACHINES_NEEDED}
+      aria-valuemax={LOAD_CHART_MAX_MACHINES}
       aria-valuenow={machines}
       aria-valuetext={`${span.slots[slot]}: ${formatMachineCount(machines)}`}
       onPointerDown={point}

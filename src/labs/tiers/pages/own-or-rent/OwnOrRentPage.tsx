@@ -1,18 +1,18 @@
 import { computeCapacityCosts } from '../../../../page-models/tiers/own-or-rent/costs.ts'
 import {
-  drawLineOnLoadProfile,
   findLoadPresetName,
+  interpolateLoadBetweenPoints,
   LOAD_PRESETS,
   type LoadPresetName,
   type LoadProfile,
   periodOfLoadProfile,
 } from '../../../../page-models/tiers/own-or-rent/loadProfiles.ts'
 import {
+  CLOUD_SERVICE_LAYER_LABELS,
   CLOUD_SERVICE_MODELS,
   formatProviderManagedLayers,
   formatUserManagedLayers,
-  hasMultipleInstances,
-  SERVICE_LAYER_LABELS,
+  hasMultipleInstancesPerMachine,
 } from '../../../../page-models/tiers/own-or-rent/serviceModels.ts'
 import { OWN_OR_RENT_CHART_TITLES, ownOrRentUrlCodec } from '../../../../page-models/tiers/own-or-rent/urlState.ts'
 import { useView } from '../../../../store/view.ts'
@@ -66,7 +66,7 @@ export function OwnOrRentPage(props: LabPageProps) {
         load={load}
         costs={costs}
         size={size}
-        onStroke={(from, to) => set((old) => ({ load: drawLineOnLoadProfile(old.load, from, to) }))}
+        onStroke={(from, to) => set((old) => ({ load: interpolateLoadBetweenPoints(old.load, from, to) }))}
         onOwn={(owned) => set({ owned })}
       />
     )
@@ -161,8 +161,8 @@ function CloudServiceModelsFigure() {
           >
             {service.layers.map((layer, depth) => (
               <div key={layer} className={styles.layer} data-yours={depth < service.yours} data-layer={layer}>
-                {Array.from({ length: hasMultipleInstances(layer) ? 3 : 1 }, (_, i) => (
-                  <span key={i}>{SERVICE_LAYER_LABELS[layer]}</span>
+                {Array.from({ length: hasMultipleInstancesPerMachine(layer) ? 3 : 1 }, (_, i) => (
+                  <span key={i}>{CLOUD_SERVICE_LAYER_LABELS[layer]}</span>
                 ))}
               </div>
             ))}

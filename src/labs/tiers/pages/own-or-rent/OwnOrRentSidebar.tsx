@@ -1,6 +1,6 @@
 import type { CapacityPlan, CapacityPlanCosts } from '../../../../page-models/tiers/own-or-rent/costs.ts'
 import { totalCostInCents } from '../../../../page-models/tiers/own-or-rent/costs.ts'
-import { MAX_MACHINES_NEEDED, periodOfLoadProfile } from '../../../../page-models/tiers/own-or-rent/loadProfiles.ts'
+import { LOAD_CHART_MAX_MACHINES, periodOfLoadProfile } from '../../../../page-models/tiers/own-or-rent/loadProfiles.ts'
 import { MAX_HOURLY_PRICE_IN_CENTS } from '../../../../page-models/tiers/own-or-rent/urlState.ts'
 import { InteractiveChart } from '../../../../ui/chart/InteractiveChart.tsx'
 import { ParameterSlider } from '../../../../ui/controls/ParameterSlider.tsx'
@@ -34,7 +34,7 @@ export function OwnOrRentSidebar({ plan, costs, onChange }: OwnOrRentSidebarProp
           letter="n"
           description="Owned"
           min={0}
-          max={MAX_MACHINES_NEEDED}
+          max={LOAD_CHART_MAX_MACHINES}
           value={owned}
           onChange={(to) => onChange({ owned: to })}
         />

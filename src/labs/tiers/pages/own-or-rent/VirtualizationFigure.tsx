@@ -1,16 +1,16 @@
 import {
+  CLOUD_SERVICE_LAYER_LABELS,
   CLOUD_SERVICE_MODELS,
-  hasMultipleInstances,
-  SERVICE_LAYER_LABELS,
-  type ServiceModelLayer,
+  type CloudServiceLayer,
+  hasMultipleInstancesPerMachine,
 } from '../../../../page-models/tiers/own-or-rent/serviceModels.ts'
 import styles from './VirtualizationFigure.module.css'
 
 const APP_NUMBERS = [1, 2, 3]
 
-const drawLayer = (layer: ServiceModelLayer, key: string | number = layer) => (
+const drawLayer = (layer: CloudServiceLayer, key: string | number = layer) => (
   <div key={key} className={styles.layer} data-layer={layer}>
-    {SERVICE_LAYER_LABELS[layer]}
+    {CLOUD_SERVICE_LAYER_LABELS[layer]}
   </div>
 )
 
@@ -27,14 +27,14 @@ export function VirtualizationFigure() {
               layers.includes('hypervisor') ? (
                 <div key={number} className={styles.virtualMachine}>
                   <small>virtual machine</small>
-                  {layers.filter(hasMultipleInstances).map((layer) => drawLayer(layer))}
+                  {layers.filter(hasMultipleInstancesPerMachine).map((layer) => drawLayer(layer))}
                 </div>
               ) : (
                 drawLayer('app', number)
               ),
             )}
           </div>
-          {layers.filter((layer) => !hasMultipleInstances(layer)).map((layer) => drawLayer(layer))}
+          {layers.filter((layer) => !hasMultipleInstancesPerMachine(layer)).map((layer) => drawLayer(layer))}
         </section>
       ))}
     </div>

@@ -1,5 +1,5 @@
 import { least } from 'd3-array'
-import { type LoadProfile, MAX_MACHINES_NEEDED } from '../../../../page-models/tiers/own-or-rent/loadProfiles.ts'
+import { LOAD_CHART_MAX_MACHINES, type LoadProfile } from '../../../../page-models/tiers/own-or-rent/loadProfiles.ts'
 import type { Point } from '../../../../scene/graphics/geometry.ts'
 import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
 
@@ -9,7 +9,7 @@ import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
  *
  * @param floor the label must stay above this value on the y axis, so that it does not cover other labels.
  */
-export function placeIdleCapacityLabel(
+export function findIdleCapacityLabelCenter(
   load: LoadProfile,
   owned: number,
   floor: number,
@@ -17,7 +17,7 @@ export function placeIdleCapacityLabel(
   card: ElementSize,
 ): Point | undefined {
   const band = plot.width / load.length
-  const unit = plot.height / MAX_MACHINES_NEEDED
+  const unit = plot.height / LOAD_CHART_MAX_MACHINES
   const covered = Math.ceil(card.width / band)
   const candidates = load.flatMap((_, first): Point[] => {
     const low = Math.max(floor, ...load.slice(first, first + covered))

@@ -11,7 +11,7 @@ import {
   BIG_DATA_STACK_NAMES,
   type BigDataComponent,
 } from '../../../../page-models/tiers/software-stacks/stackComponents.ts'
-import { findComponentGridArea } from './componentGrid.ts'
+import { findSoftwareComponentGridArea } from './componentGrid.ts'
 import styles from './SoftwareStacks.module.css'
 import { COMPONENT_RELATION_LABELS } from './text.ts'
 
@@ -49,7 +49,7 @@ interface ComponentBoxProps {
 }
 
 function ComponentBox({ part, selection, onChoose }: ComponentBoxProps) {
-  const { row, column, high, wide, columns } = findComponentGridArea(part)
+  const { row, column, high, wide, columns } = findSoftwareComponentGridArea(part)
   const relation = getRelationToSelectedComponent(part, selection)
   const labelParts = [part.name, part.isThirdParty && 'third party', relation && COMPONENT_RELATION_LABELS[relation]]
   return (

@@ -27,9 +27,11 @@ const GRID_AREAS: Readonly<Record<BigDataStack, Readonly<Record<BigDataLayer, re
 }
 
 /** The grid cells that a component covers, and the size of its layer's grid. */
-export type ComponentGridArea = Readonly<Record<'row' | 'column' | 'high' | 'wide' | 'rows' | 'columns', number>>
+export type SoftwareComponentGridArea = Readonly<
+  Record<'row' | 'column' | 'high' | 'wide' | 'rows' | 'columns', number>
+>
 
-export function findComponentGridArea({ id, stack, layer }: BigDataComponent): ComponentGridArea {
+export function findSoftwareComponentGridArea({ id, stack, layer }: BigDataComponent): SoftwareComponentGridArea {
   const rows = GRID_AREAS[stack][layer].map((line) => line.split(' '))
   const own = rows.filter((line) => line.includes(id))
   const first = own[0] ?? []

@@ -3,7 +3,7 @@ import { getRelationToSelectedComponent } from '../../../../page-models/tiers/so
 import { BIG_DATA_COMPONENTS } from '../../../../page-models/tiers/software-stacks/stackComponents.ts'
 import { softwareStacksUrlCodec } from '../../../../page-models/tiers/software-stacks/urlState.ts'
 import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
-import { findComponentGridArea } from './componentGrid.ts'
+import { findSoftwareComponentGridArea } from './componentGrid.ts'
 
 /** The start and size of each stack (x) and each layer (y), as fractions of the thumbnail's width and height. */
 const STACK_X_RANGES = { generic: [0.05, 0.1], hadoop: [0.19, 0.3], bdas: [0.53, 0.43] } as const
@@ -13,7 +13,7 @@ const FILLS = { chosen: 'ink', base: 'cat-1', counterpart: 'chg', stopped: 'fail
 export function drawSoftwareStacksThumbnail(rest: string, { width, height }: ElementSize): ReactNode {
   const selection = softwareStacksUrlCodec.read(rest)
   return BIG_DATA_COMPONENTS.map((part) => {
-    const { row, column, high, wide, rows, columns } = findComponentGridArea(part)
+    const { row, column, high, wide, rows, columns } = findSoftwareComponentGridArea(part)
     const [left, across] = STACK_X_RANGES[part.stack]
     const [top, down] = LAYER_Y_RANGES[part.layer]
     return (

@@ -35,7 +35,7 @@ interface Edit {
  * Looks for common mistakes in a program, and inserts checks that run with it. Throws a `UserCodeError` for a fatal
  * mistake. Syntax errors are left for the interpreter to report.
  */
-export function checkSparkSource(source: string): InstrumentedSparkProgram {
+export function lintAndInstrumentSparkSource(source: string): InstrumentedSparkProgram {
   const tokens: Token[] = []
   const paths = parseProgram(source, tokens)
   const tokenAfter = (offset: number) => tokens.find(({ start }) => start >= offset) as Token

@@ -3,14 +3,14 @@ import { describeFirstLiveSuccessors } from '../../../../../src/labs/chord/layou
 import { formatRingCount, formatRingMembers } from '../../../../../src/labs/chord/model/ringCycles.ts'
 import {
   type ChordVariantComparison,
-  findActionTimelinePositions,
+  findTimelinePositionsOfActions,
   getVariantInvariantStatuses,
   type VariantRunWithViolations,
   variantStepAtTimelinePosition,
 } from '../../../../../src/labs/chord/pages/variants/variantComparison.ts'
 import {
   describeActionAtTimelinePosition,
-  describeVariantSummaries,
+  describeChordVariantStatuses,
   describeVariantViolations,
   violatesRingCountInvariant,
 } from '../../../../../src/labs/chord/pages/variants/variantText.ts'
@@ -50,7 +50,7 @@ describe('Zave 2012, figure "AtMostOneRing", under the three variants', () => {
       ['corrected', '25 → 60 → 25'],
     ])
     expect(end.map(({ violated }) => violated)).toEqual([[], ['AtMostOneRing', 'ValidSuccessorList'], []])
-    expect(describeVariantSummaries(end)).toMatchInlineSnapshot(
+    expect(describeChordVariantStatuses(end)).toMatchInlineSnapshot(
       `"lecture: one ring; paper: two rings, violates “At most one ring exists”, “Successor lists skip no live node”; corrected: one ring."`,
     )
   })
@@ -126,8 +126,8 @@ test('Zave 2012, figure "AtLeastOneRing": at the end, the paper variant has no r
 test('a result that all variants share is stated once', async () => {
   const comparison = await comparisonOf(publicScenario('chord-join-50'))
   const [{ rings }] = at(comparison, 0)
-  expect(describeVariantSummaries(at(comparison, 0)).split(rings)).toHaveLength(2)
-  expect(describeVariantSummaries(at(comparison, 0))).toMatchInlineSnapshot(`"All three versions: one ring."`)
+  expect(describeChordVariantStatuses(at(comparison, 0)).split(rings)).toHaveLength(2)
+  expect(describeChordVariantStatuses(at(comparison, 0))).toMatchInlineSnapshot(`"All three versions: one ring."`)
   expect(describeActionAtTimelinePosition(comparison, 0)).toMatchInlineSnapshot(`"Start"`)
 })
 
@@ -141,7 +141,7 @@ test('at the last position every run is at its end, including background events'
 
 test('stepping by action goes to the first step of each action', async () => {
   const comparison = await comparisonOf(publicScenario('chord-broken-two-rings'))
-  const starts = findActionTimelinePositions(comparison)
+  const starts = findTimelinePositionsOfActions(comparison)
   expect(starts.map((start) => comparison.alignment.partAt(start))).toEqual(Array.from({ length: 10 }, (_, i) => i + 1))
   for (const start of starts) {
     const steps = comparison.columns.map(({ recording }, index) =>

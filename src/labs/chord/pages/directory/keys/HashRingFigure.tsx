@@ -6,8 +6,8 @@ import {
   type RingMembershipChange,
 } from '../../../../../page-models/chord/directory/directoryState.ts'
 import {
-  formatKeyRangeOfHashRingNode,
-  type KeyPlacement,
+  formatKeyRangeOwnedByNode,
+  type HashingSchemeComparison,
 } from '../../../../../page-models/chord/directory/keyPlacement.ts'
 import { type DhtId, findKeyOwner } from '../../../../../protocols/dht/identifiers.ts'
 import { clamp, distance } from '../../../../../scene/graphics/geometry.ts'
@@ -32,7 +32,7 @@ import {
 } from './hashRingLayout.ts'
 
 interface HashRingFigureProps {
-  placement: KeyPlacement
+  placement: HashingSchemeComparison
   selected: DhtId
   inMotion: boolean
   onChange(change: RingMembershipChange): void
@@ -56,7 +56,7 @@ export function HashRingFigure({ placement, selected, inMotion, onChange }: Hash
     const sorted = sort(ringKeys, ({ key }) => key !== selected)
     return layout && placeHashRingKeyLabels(sorted, layout, ({ key }) => key === selected || hashing.moved.has(key))
   }, [ringKeys, layout, selected, hashing])
-  const range = formatKeyRangeOfHashRingNode(owner, after)
+  const range = formatKeyRangeOwnedByNode(owner, after)
   const click = (event: MouseEvent<HTMLDivElement>) => {
     const target = event.target as Element
     if (target.closest('[data-key]') || layout === undefined) return
@@ -106,7 +106,7 @@ export function HashRingFigure({ placement, selected, inMotion, onChange }: Hash
           items={[
             {
               label: `Remove node ${menu.id}`,
-              hint: `It is responsible for keys ${formatKeyRangeOfHashRingNode(menu.id, after)}`,
+              hint: `It is responsible for keys ${formatKeyRangeOwnedByNode(menu.id, after)}`,
               disabled: !canApplyMembershipChange(after, { do: 'remove', id: menu.id }),
               run: () => onChange({ do: 'remove', id: menu.id }),
             },

@@ -1,20 +1,20 @@
 import { useMemo, useState } from 'react'
 import {
   canApplyMembershipChange,
-  type KeyPlacementState,
-  LECTURE_EXAMPLE_KEY,
+  DIRECTORY_PAGE_EXAMPLE_KEY,
+  type KeyPlacementSectionState,
   MAX_MEMBERSHIP_CHANGES,
   nodesAfterJoinsAndLeaves,
   type RingMembershipChange,
 } from '../../../../../page-models/chord/directory/directoryState.ts'
 import {
-  computeKeyPlacement,
+  compareHashingSchemes,
   generateExampleKeys,
-  narrateKeyPlacement,
+  narrateHashingSchemeComparison,
 } from '../../../../../page-models/chord/directory/keyPlacement.ts'
 import { nodeByModuloHashing } from '../../../../../protocols/chord/keyAssignment.ts'
 import { type DhtId, findKeyOwner } from '../../../../../protocols/dht/identifiers.ts'
-import type { DirectorySectionProps } from '../DirectoryPageLayout.tsx'
+import type { KeyDirectoryPageSectionProps } from '../DirectoryPageLayout.tsx'
 import { DirectoryPageLayout } from '../DirectoryPageLayout.tsx'
 import { DirectoryPageStepBar } from '../DirectoryPageStepBar.tsx'
 import { HashRingFigure } from './HashRingFigure.tsx'
@@ -22,19 +22,23 @@ import styles from './KeyPlacementSection.module.css'
 import { KeyPlacementTables } from './KeyPlacementTables.tsx'
 import { getMembershipChangeLabels, KeyPlacementToolbar } from './KeyPlacementToolbar.tsx'
 import { ModuloHashingFigure } from './ModuloHashingFigure.tsx'
-import { MovedKeyCountWithBar } from './MovedKeyCountWithBar.tsx'
+import { MovedKeyCountMeter } from './MovedKeyCountMeter.tsx'
 
 /**
  * Compares modulo hashing with consistent hashing (CS162 slides 8 to 10) by showing which keys move when a node joins
  * or leaves.
  */
-export function KeyPlacementSection({ state: given, onState, onPart }: DirectorySectionProps<KeyPlacementState>) {
+export function KeyPlacementSection({
+  state: given,
+  onState,
+  onPart,
+}: KeyDirectoryPageSectionProps<KeyPlacementSectionState>) {
   // Whether keys slide to their new positions. They do so only on a step forward. All other changes appear instantly.
   const [inMotion, setInMotion] = useState(false)
   const [asTable, setAsTable] = useState(false)
   const state = useMemo(() => withStoredKey(given), [given])
   const { key, changes, cursor } = state
-  const placement = useMemo(() => computeKeyPlacement(state), [state])
+  const placement = useMemo(() => compareHashingSchemes(state), [state])
   const { keys, after } = placement
   const counts = useMemo(
     () => [0, ...changes].map((_, cursor) => nodesAfterJoinsAndLeaves(changes, cursor).length),
@@ -50,7 +54,7 @@ export function KeyPlacementSection({ state: given, onState, onPart }: Directory
     setInMotion(true)
     onState({ ...state, changes: [...changes.slice(0, cursor), membershipChange], cursor: cursor + 1 })
   }
-  const edit = (fields: Partial<KeyPlacementState>) => {
+  const edit = (fields: Partial<KeyPlacementSectionState>) => {
     setInMotion(false)
     onState({ ...state, ...fields })
   }
@@ -76,7 +80,7 @@ export function KeyPlacementSection({ state: given, onState, onPart }: Directory
     <DirectoryPageLayout
       part="keys"
       onPart={onPart}
-      sentence={narrateKeyPlacement(placement, key)}
+      sentence={narrateHashingSchemeComparison(placement, key)}
       steps={
         <DirectoryPageStepBar
           label="Changes"
@@ -105,7 +109,7 @@ export function KeyPlacementSection({ state: given, onState, onPart }: Directory
                 <code>{rule}</code>
                 <code className={styles.worked}>{example}</code>
               </p>
-              <MovedKeyCountWithBar moves={placement.change && placement[id]} keys={keys.length} rule={id} />
+              <MovedKeyCountMeter moves={placement.change && placement[id]} keys={keys.length} rule={id} />
             </header>
             {!asTable && (
               <div className={styles.figure}>
@@ -132,10 +136,10 @@ export function KeyPlacementSection({ state: given, onState, onPart }: Directory
  * Changing the seed or the number of keys can remove the selected key. In that case, select the example key from the
  * slides, which always exists.
  */
-function withStoredKey(state: KeyPlacementState): KeyPlacementState {
+function withStoredKey(state: KeyPlacementSectionState): KeyPlacementSectionState {
   return generateExampleKeys(state.keys, state.seed).includes(state.key)
     ? state
-    : { ...state, key: LECTURE_EXAMPLE_KEY }
+    : { ...state, key: DIRECTORY_PAGE_EXAMPLE_KEY }
 }
 
 function selectClickedKey(target: Element, edit: (fields: { key: DhtId }) => void): void {

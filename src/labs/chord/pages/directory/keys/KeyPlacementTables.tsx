@@ -1,15 +1,15 @@
 import {
-  formatKeyRangeOfHashRingNode,
-  type KeyPlacement,
+  formatKeyRangeOwnedByNode,
+  type HashingSchemeComparison,
 } from '../../../../../page-models/chord/directory/keyPlacement.ts'
 import { nodeByModuloHashing } from '../../../../../protocols/chord/keyAssignment.ts'
 import { type DhtId, findKeyOwner } from '../../../../../protocols/dht/identifiers.ts'
-import { renderValueChange } from '../../../../../ui/panes/ValueDiff.tsx'
+import { renderValueOrDiff } from '../../../../../ui/panes/ValueDiff.tsx'
 import { DataTable } from '../../../../../ui/stage/TableView.tsx'
 import styles from './KeyPlacementTables.module.css'
 
 /** The table view of both figures: the old and new node of each key, and the key range of each node in the ring. */
-export function KeyPlacementTables({ placement }: { placement: KeyPlacement }) {
+export function KeyPlacementTables({ placement }: { placement: HashingSchemeComparison }) {
   const { keys, before, after } = placement
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: keyboard users must be able to scroll this region
@@ -21,8 +21,8 @@ export function KeyPlacementTables({ placement }: { placement: KeyPlacement }) {
           'data-row': key,
           cells: [
             key,
-            renderValueChange(nodeByModuloHashing(key, before.length), nodeByModuloHashing(key, after.length)),
-            renderValueChange(findKeyOwner(key, before) as DhtId, findKeyOwner(key, after) as DhtId),
+            renderValueOrDiff(nodeByModuloHashing(key, before.length), nodeByModuloHashing(key, after.length)),
+            renderValueOrDiff(findKeyOwner(key, before) as DhtId, findKeyOwner(key, after) as DhtId),
           ],
         }))}
       />
@@ -33,7 +33,7 @@ export function KeyPlacementTables({ placement }: { placement: KeyPlacement }) {
           'data-range': id,
           cells: [
             id,
-            formatKeyRangeOfHashRingNode(id, after),
+            formatKeyRangeOwnedByNode(id, after),
             keys.filter((key) => findKeyOwner(key, after) === id).join(', ') || 'none',
           ],
         }))}

@@ -5,7 +5,7 @@ import {
   canApplyMembershipChange,
   DIRECTORY_KEY_COUNT_LIMITS,
   DIRECTORY_PAGE_ID_SPACE_SIZE,
-  type KeyPlacementState,
+  type KeyPlacementSectionState,
   MAX_KEY_PLACEMENT_RANDOM_SEED,
   nodesAfterJoinsAndLeaves,
   type RingMembershipChange,
@@ -17,11 +17,11 @@ import { NumberStepper } from '../../../../../ui/controls/NumberStepper.tsx'
 import styles from '../Toolbar.module.css'
 
 interface KeyPlacementToolbarProps {
-  state: KeyPlacementState
+  state: KeyPlacementSectionState
   keys: readonly DhtId[]
   asTable: boolean
   onChange(change: RingMembershipChange): void
-  onEdit(fields: Partial<KeyPlacementState>): void
+  onEdit(fields: Partial<KeyPlacementSectionState>): void
   onTable(on: boolean): void
 }
 

@@ -1,5 +1,5 @@
 import { useMemo, useRef } from 'react'
-import type { KeyPlacement } from '../../../../../page-models/chord/directory/keyPlacement.ts'
+import type { HashingSchemeComparison } from '../../../../../page-models/chord/directory/keyPlacement.ts'
 import type { DhtId } from '../../../../../protocols/dht/identifiers.ts'
 import type { Point } from '../../../../../scene/graphics/geometry.ts'
 import { padRect } from '../../../../../scene/graphics/geometry.ts'
@@ -10,7 +10,7 @@ import styles from './ModuloHashingFigure.module.css'
 import { layOutModuloHashingBoxes } from './moduloLayout.ts'
 
 interface ModuloHashingFigureProps {
-  placement: KeyPlacement
+  placement: HashingSchemeComparison
   /** The number of nodes after each join or leave. The grid reserves space for the largest number. */
   counts: readonly number[]
   selected: DhtId

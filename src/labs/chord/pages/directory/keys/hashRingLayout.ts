@@ -1,6 +1,6 @@
 import { groups, sort } from 'd3-array'
 import { DIRECTORY_PAGE_ID_SPACE_SIZE } from '../../../../../page-models/chord/directory/directoryState.ts'
-import type { KeyPlacement } from '../../../../../page-models/chord/directory/keyPlacement.ts'
+import type { HashingSchemeComparison } from '../../../../../page-models/chord/directory/keyPlacement.ts'
 import { type DhtId, findKeyOwner, sortIdsAscending } from '../../../../../protocols/dht/identifiers.ts'
 import type { Point } from '../../../../../scene/graphics/geometry.ts'
 import { clamp } from '../../../../../scene/graphics/geometry.ts'
@@ -10,7 +10,7 @@ import {
   keyRangeBandSvgPath,
   pointAroundOrigin,
   type RingLayout,
-  ringPointOf,
+  ringPointAtId,
 } from '../../../../dht/ring/ringGeometry.ts'
 import { idFitsInsideNode, ringNodeRadius } from '../../../../dht/ring/ringNodes.ts'
 import type { KeyRangeArc } from '../../../layout/keyShapes.ts'
@@ -124,7 +124,7 @@ function clockwiseDistance(key: DhtId, owner: DhtId): number {
  * Builds the shapes of the ring without its keys: the nodes, their key ranges, and the range that changes its owner.
  */
 export function buildHashRingShapes(
-  { after, before, change }: KeyPlacement,
+  { after, before, change }: HashingSchemeComparison,
   layout: RingLayout,
   owner: DhtId,
 ): ChordRingShapes {
@@ -135,7 +135,7 @@ export function buildHashRingShapes(
     const radius = ringNodeRadius(layout, drawn, i)
     return {
       id,
-      at: ringPointOf(layout, id),
+      at: ringPointAtId(layout, id),
       radius,
       status: isChanged ? (change.do === 'add' ? 'joining' : 'left') : 'member',
       labelAt: undefined,

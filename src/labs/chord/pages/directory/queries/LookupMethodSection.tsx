@@ -7,7 +7,7 @@ import {
   type LookupMethodSectionState,
 } from '../../../../../page-models/chord/directory/directoryState.ts'
 import { Button } from '../../../../../ui/controls/Button.tsx'
-import type { DirectorySectionProps } from '../DirectoryPageLayout.tsx'
+import type { KeyDirectoryPageSectionProps } from '../DirectoryPageLayout.tsx'
 import { DirectoryPageLayout } from '../DirectoryPageLayout.tsx'
 import { DirectoryPageStepBar } from '../DirectoryPageStepBar.tsx'
 import bar from '../Toolbar.module.css'
@@ -26,7 +26,11 @@ const FAULT_BUTTONS = [
  * Compares a central directory with two distributed lookup designs (CS162 slides 11 and 12) by measuring them in the
  * simulator.
  */
-export function LookupMethodSection({ state, onState, onPart }: DirectorySectionProps<LookupMethodSectionState>) {
+export function LookupMethodSection({
+  state,
+  onState,
+  onPart,
+}: KeyDirectoryPageSectionProps<LookupMethodSectionState>) {
   const { power, design, trouble } = state
   const { pairs, progress, isCurrent } = useLookupMeasurements(state)
   const pair = isCurrent(design) ? pairs[design] : undefined

@@ -6,7 +6,7 @@ import {
 import { ValueDiff } from '../../../../../ui/panes/ValueDiff.tsx'
 import { formatHopOrEntryCount, formatQueryPercentage } from './designSteps.ts'
 import styles from './LookupMethodTable.module.css'
-import type { MeasurementsByLookupMethod, MeasurementsWithAndWithoutFault } from './useLookupMeasurements.ts'
+import type { LookupMeasurementWithBaseline, MeasurementsByLookupMethod } from './useLookupMeasurements.ts'
 
 export const LOOKUP_METHOD_TITLES = {
   directory: 'Central directory',
@@ -109,7 +109,7 @@ export function LookupMethodTable({ pairs, selected }: LookupMethodTableProps) {
   )
 }
 
-function Cell({ row, pair: { now, base } }: { row: Row; pair: MeasurementsWithAndWithoutFault }) {
+function Cell({ row, pair: { now, base } }: { row: Row; pair: LookupMeasurementWithBaseline }) {
   const text = row.text(now)
   const note = row.note?.(now)
   return (

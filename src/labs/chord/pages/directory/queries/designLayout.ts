@@ -12,7 +12,7 @@ import {
   type Point,
 } from '../../../../../scene/graphics/geometry.ts'
 import type { ElementSize } from '../../../../../ui/hooks/useElementSize.ts'
-import { centerOfFigure, clockwiseAngle, type RingLayout, ringPointOf } from '../../../../dht/ring/ringGeometry.ts'
+import { centerOfFigure, clockwiseAngle, type RingLayout, ringPointAtId } from '../../../../dht/ring/ringGeometry.ts'
 import { ringMessageCurve } from '../../../../dht/ring/ringPointers.ts'
 
 /** With more nodes than this, each bar shows the mean load of several nodes. */
@@ -36,7 +36,7 @@ export function layOutLookupMethodFigure(measured: LookupMeasurement, size: Elem
     zoom: 1,
   }
   const positionOf = (address: Address): Point =>
-    address === CENTRAL_DIRECTORY_ADDRESS ? layout.centre : ringPointOf(layout, address as DhtId)
+    address === CENTRAL_DIRECTORY_ADDRESS ? layout.centre : ringPointAtId(layout, address as DhtId)
   const { example, crashed, nodes } = measured
   const [first, last] = [example[0], example.at(-1)] as [DhtId, DhtId]
   const isLong = example.length > MAX_DRAWN_HOPS
@@ -70,7 +70,7 @@ function layOutLoadBars({ nodes }: LookupMeasurement, layout: RingLayout, fullBa
     const load = sum(part, (node) => node.load) / part.length
     const id = (part[Math.floor(part.length / 2)] as { id: DhtId }).id
     if (load * fullBarLength < 1) continue
-    path += `M${formatSvgPoint(ringPointOf(layout, id, 6))}L${formatSvgPoint(ringPointOf(layout, id, 6 + load * fullBarLength))}`
+    path += `M${formatSvgPoint(ringPointAtId(layout, id, 6))}L${formatSvgPoint(ringPointAtId(layout, id, 6 + load * fullBarLength))}`
   }
   return { bars: path, barWidth: clamp((3 * layout.radius) / bars, 1.5, 5) }
 }
@@ -86,7 +86,7 @@ function hopCurves(example: readonly Address[], layout: RingLayout): BezierCurve
 
 /** Returns a straight line to or from the directory's box in the center. */
 function directoryHop(from: Address, to: Address, layout: RingLayout): BezierCurve {
-  const outside = ringPointOf(layout, (from === CENTRAL_DIRECTORY_ADDRESS ? to : from) as DhtId, -6)
+  const outside = ringPointAtId(layout, (from === CENTRAL_DIRECTORY_ADDRESS ? to : from) as DhtId, -6)
   const [dx, dy] = [outside.x - layout.centre.x, outside.y - layout.centre.y]
   const { width, height } = CENTRAL_DIRECTORY_BOX_SIZE
   const toEdge = Math.min((width / 2 + 5) / Math.abs(dx), (height / 2 + 5) / Math.abs(dy))
@@ -101,5 +101,5 @@ function directoryHop(from: Address, to: Address, layout: RingLayout): BezierCur
 function arcInsideRing(layout: RingLayout, from: DhtId, to: DhtId): string {
   const r = layout.radius - 9
   const large = clockwiseAngle(layout, from, to) > Math.PI ? 1 : 0
-  return `M${formatSvgPoint(ringPointOf(layout, from, -9))}A${r} ${r} 0 ${large} 1 ${formatSvgPoint(ringPointOf(layout, to, -9))}`
+  return `M${formatSvgPoint(ringPointAtId(layout, from, -9))}A${r} ${r} 0 ${large} 1 ${formatSvgPoint(ringPointAtId(layout, to, -9))}`
 }

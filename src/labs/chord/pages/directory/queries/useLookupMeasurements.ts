@@ -14,12 +14,12 @@ import {
 import { runCancelable } from '../../../../runCancelable.ts'
 
 /** The measurements of a design with the fault (`now`) and without it (`base`). */
-export interface MeasurementsWithAndWithoutFault {
+export interface LookupMeasurementWithBaseline {
   readonly now: LookupMeasurement
   readonly base: LookupMeasurement
 }
 
-export type MeasurementsByLookupMethod = Partial<Record<LookupMethod, MeasurementsWithAndWithoutFault>>
+export type MeasurementsByLookupMethod = Partial<Record<LookupMethod, LookupMeasurementWithBaseline>>
 
 /** The ring with successors only comes last, because its long lookups would delay the other results. */
 const MEASUREMENT_ORDER: readonly LookupMethod[] = ['directory', 'fingers', 'successors']

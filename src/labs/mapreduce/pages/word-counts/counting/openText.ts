@@ -1,6 +1,6 @@
 import { inputSplitRanges } from '../../../../../engine/input/inputSplits.ts'
 import type { ByteString } from '../../../../../engine/input/utf8.ts'
-import { decodeToUtf8, FILE_TYPE_SAMPLE_BYTES, findUtf8TextOffset } from '../../../../../engine/text/decode.ts'
+import { decodeToUtf8, FILE_TYPE_SAMPLE_BYTES, findStartOfUtf8Text } from '../../../../../engine/text/decode.ts'
 import { jobInputFiles } from '../../../../../protocols/mapreduce/data/inputFiles.ts'
 import type { TextSource } from '../../../../../protocols/mapreduce/data/parallelWordCount.ts'
 import { fetchTextFile } from '../../../../../store/loading/scenarioFiles.ts'
@@ -60,7 +60,7 @@ async function openFile(file: File, asWhole: boolean): Promise<TextPreparedForCo
   if (file.size > MAX_FILE_BYTES) throw new RangeError(`${name} is too large. The limit is ${MAX_FILE_BYTES / 1e9} GB.`)
   try {
     const head = new Uint8Array(await file.slice(0, FILE_TYPE_SAMPLE_BYTES).arrayBuffer())
-    const start = asWhole || file.size <= FILE_TYPE_SAMPLE_BYTES ? undefined : findUtf8TextOffset(head)
+    const start = asWhole || file.size <= FILE_TYPE_SAMPLE_BYTES ? undefined : findStartOfUtf8Text(head)
     if (start !== undefined) return await withSplits(file.slice(start), false, 'UTF-8')
     if (file.size > MAX_IN_MEMORY_BYTES) {
       throw new RangeError(

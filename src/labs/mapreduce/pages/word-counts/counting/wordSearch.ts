@@ -43,7 +43,7 @@ interface SplitOccurrences {
   readonly hits: WordOccurrence[]
   /**
    * The tick marks to draw for the occurrences, in ascending order. Each is a byte offset in the text divided by
-   * `textBytesPerOccurrenceMark`.
+   * `textBytesPerTickMark`.
    */
   readonly places: number[]
 }
@@ -74,7 +74,7 @@ const MAX_LISTED_OCCURRENCES = 100
 const CONTEXT_CHARS = 160
 
 /** Returns how many bytes one tick mark covers. The figure can distinguish about a thousand positions. */
-export const textBytesPerOccurrenceMark = (size: number): number => Math.max(1, size / 1200)
+export const textBytesPerTickMark = (size: number): number => Math.max(1, size / 1200)
 
 /** Returns a function that searches one chunk of a text for the word. */
 export function createChunkSearcher({
@@ -85,7 +85,7 @@ export function createChunkSearcher({
   countsAll,
 }: WordSearchQuery): (piece: TextChunk) => ChunkSearchResult {
   const decoder = new TextDecoder('utf-8', { ignoreBOM: true })
-  const step = textBytesPerOccurrenceMark(size)
+  const step = textBytesPerTickMark(size)
   /** Caches, for each whitespace-separated token, how many words it contains and how many of them match. */
   const known = new Map<string, readonly [words: number, hits: number]>()
   const countInToken = (text: string) => {

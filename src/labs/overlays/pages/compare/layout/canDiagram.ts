@@ -2,7 +2,7 @@ import type { DhtId } from '../../../../../protocols/dht/identifiers.ts'
 import type { CanNodeState } from '../../../../../protocols/overlays/can/state.ts'
 import { type CanZone, idToTorusPoint } from '../../../../../protocols/overlays/can/zones.ts'
 import { curveSection, rectCenter } from '../../../../../scene/graphics/geometry.ts'
-import { createBentCurveBetween, svgBoxPath, svgDiamondPath, trimCurveAtNodeEdges } from '../../../layout/curves.ts'
+import { createBentCurveBetween, rectToSvgPath, svgDiamondPath, trimCurveAtNodeEdges } from '../../../layout/curves.ts'
 import { canPointToPixels, canZoneToPixelRect, shortestCurveOnTorus } from '../../../layout/torus.ts'
 import type { DhtDiagramLayoutFunction } from './diagramLayout.ts'
 import { getReachedOrContactedDhtNodes, labelDhtNodes } from './nodeShapes.ts'
@@ -22,7 +22,7 @@ export const layOutCanDiagram: DhtDiagramLayoutFunction = (run, step, { width, h
   // one.
   const boxOf = (id: DhtId) => canZoneToPixelRect(square, (testbed.tables.get(id) as CanNodeState).zones[0] as CanZone)
   const middle = (id: DhtId) => rectCenter(boxOf(id))
-  const outline = (ids: Iterable<DhtId>) => Array.from(ids, (id) => svgBoxPath(boxOf(id))).join('')
+  const outline = (ids: Iterable<DhtId>) => Array.from(ids, (id) => rectToSvgPath(boxOf(id))).join('')
   const visited = getReachedOrContactedDhtNodes(run, step)
   const named = isNamed ? [...testbed.tables.keys()] : []
   const extent = (id: DhtId) => (visited.includes(id) ? { width: 20, height: 20 } : { width: 14, height: 12 })

@@ -4,9 +4,9 @@ import {
   distance,
   formatSvgPoint,
   interpolatePoints,
-  pointAtDistanceBeforeEnd,
+  pointBeforeEndOfLine,
 } from '../../../../../scene/graphics/geometry.ts'
-import { type RingLayout, ringPointOf } from '../../../../dht/ring/ringGeometry.ts'
+import { type RingLayout, ringPointAtId } from '../../../../dht/ring/ringGeometry.ts'
 import { svgDiamondPath, trimCurveAtNodeEdges } from '../../../layout/curves.ts'
 import type { DhtDiagramLayoutFunction } from './diagramLayout.ts'
 import { getReachedOrContactedDhtNodes, labelDhtNodes, svgCirclePath } from './nodeShapes.ts'
@@ -25,10 +25,10 @@ export const layOutChordDiagram: DhtDiagramLayoutFunction = (run, step, { width,
   const centre = { x: width / 2, y: height / 2 }
   const margin = isNamed ? LABEL_OFFSET + 7 : 8
   const ring: RingLayout = { centre, radius: Math.min(width / 2 - margin, height / 2 - margin - 4), size, zoom: 1 }
-  const on = (id: DhtId) => ringPointOf(ring, id)
+  const on = (id: DhtId) => ringPointAtId(ring, id)
   const named = isNamed ? sortIdsAscending(testbed.tables.keys()) : []
   const positions = spread(named, (LABEL_GAP * size) / (2 * Math.PI * (ring.radius + LABEL_OFFSET)))
-  const beside = (id: DhtId) => ringPointOf(ring, positions[named.indexOf(id)] as number, LABEL_OFFSET)
+  const beside = (id: DhtId) => ringPointAtId(ring, positions[named.indexOf(id)] as number, LABEL_OFFSET)
   const ids = workload.nodes <= MAX_NODE_DOTS ? [...testbed.tables.keys()] : [run.from, ...queries.map(({ to }) => to)]
 
   return {
@@ -37,7 +37,7 @@ export const layOutChordDiagram: DhtDiagramLayoutFunction = (run, step, { width,
       {
         kind: 'line',
         path: named
-          .map((id) => `M${formatSvgPoint(on(id))}L${formatSvgPoint(pointAtDistanceBeforeEnd(on(id), beside(id), 10))}`)
+          .map((id) => `M${formatSvgPoint(on(id))}L${formatSvgPoint(pointBeforeEndOfLine(on(id), beside(id), 10))}`)
           .join(''),
       },
       { kind: 'chosen', path: svgCirclePath(on(run.from), 6) },
@@ -50,7 +50,7 @@ export const layOutChordDiagram: DhtDiagramLayoutFunction = (run, step, { width,
     ],
     arrows: queries.map((leg) => {
       const [from, to] = [on(leg.from), on(leg.to)]
-      const control = pointAtDistanceBeforeEnd(
+      const control = pointBeforeEndOfLine(
         centre,
         interpolatePoints(from, to, 0.5),
         Math.min(44, 12 + distance(from, to)),

@@ -11,8 +11,8 @@ import {
   type Point,
   rectCenter,
 } from '../../../../../scene/graphics/geometry.ts'
-import { svgBoxPath, svgDiamondPath } from '../../../layout/curves.ts'
-import { compareIdDigits } from '../../../layout/digitBoxes.ts'
+import { rectToSvgPath, svgDiamondPath } from '../../../layout/curves.ts'
+import { compareIdDigitsWithKey } from '../../../layout/digitBoxes.ts'
 import { estimateDhtTextWidth } from '../../../layout/overlayLayout.ts'
 import { getPrefixNextHopCandidates } from '../model/routingChoice.ts'
 import type { DhtDiagramLabel, DhtDiagramLayout, DhtDiagramLayoutFunction, DhtDiagramShape } from './diagramLayout.ts'
@@ -72,10 +72,10 @@ function layOutDigits(
   y: number,
   width: number,
 ): Pick<DhtDiagramLayout, 'shapes' | 'words'> {
-  const boxes = compareIdDigits(id, key, workload, workload.bits)
+  const boxes = compareIdDigitsWithKey(id, key, workload, workload.bits)
   const each = width / boxes.length
   const around = (count: number) =>
-    count === 0 ? '' : svgBoxPath({ x: 1, y: y - CELL_HEIGHT / 2, width: count * each, height: CELL_HEIGHT })
+    count === 0 ? '' : rectToSvgPath({ x: 1, y: y - CELL_HEIGHT / 2, width: count * each, height: CELL_HEIGHT })
   return {
     shapes: [
       { kind: 'line', path: around(boxes.length) },
@@ -101,8 +101,8 @@ function layOutTableRow(
   const boxAt = (i: number): PixelRect => ({ ...row, x: row.x + i * width, width })
   const chosen = boxAt(cells.indexOf(hop.to))
   const shapes: DhtDiagramShape[] = [
-    { kind: 'cell', path: svgBoxPath(row) },
-    { kind: hop.isUnanswered ? 'cross' : 'chosen', path: svgBoxPath(chosen) },
+    { kind: 'cell', path: rectToSvgPath(row) },
+    { kind: hop.isUnanswered ? 'cross' : 'chosen', path: rectToSvgPath(chosen) },
   ]
   const words: DhtDiagramLabel[] = [
     { kind: 'plain', text: title, at: { x: row.x + row.width, y: row.y - 8 }, anchor: 'end' },

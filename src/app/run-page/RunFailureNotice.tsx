@@ -1,0 +1,105 @@
+import { useMemo } from 'react'
+import { sentenceToText } from '../../engine/record/stepNote.ts'
+import { propertySuiteOf } from '../../engine/run/protocol.ts'
+import type { LabViews } from '../../labs/lab.ts'
+import { findFirstInvariantViolations } from '../../scene/firstViolations.ts'
+import { formatStepNumber } from '../../scene/stepNumber.ts'
+import { getHeadlineForUserCodeError } from '../../store/player/keySteps.ts'
+import { usePlayer } from '../../store/player/player.ts'
+import type { LoadedRun } from '../../store/session/openRun.ts'
+import { performAction } from '../../store/session/performAction.ts'
+import { Button } from '../../ui/controls/Button.tsx'
+import styles from './RunFailureNotice.module.css'
+
+interface StuckRunNoticeProps {
+  opened: LoadedRun
+  views: LabViews
+  presenting: boolean
+}
+
+/**
+ * At the end of a run, reports any violated invariant or unfinished work, with the reason and a suggested fix. Shows
+ * nothing if there is no such problem. If code written by the user failed, shows that error at every step.
+ */
+export function RunFailureNotice(props: StuckRunNoticeProps) {
+  // Only some labs have the hook `useHidesVerdicts`. The key remounts the component when the hook changes, because
+  // React requires the same hooks in every render.
+  return <NoticeOfLab key={props.views.useHidesVerdicts?.name} {...props} />
+}
+
+function NoticeOfLab({ opened, views, presenting }: StuckRunNoticeProps) {
+  const { useHidesVerdicts = () => false } = views
+  const hidesVerdicts = useHidesVerdicts()
+  const { frame, recording, protocol, tree, branch, cursor } = opened
+  const isAtEnd = recording.complete && recording.stopAfter(cursor) <= cursor
+  const { scenario } = tree.branch(branch)
+  const { complete, length } = recording
+  const userError = useMemo(
+    () => (complete ? protocol.progress?.userCodeFailure?.(recording.frame(length)) : undefined),
+    [complete, protocol, recording, length],
+  )
+  const atEnd = useMemo(
+    () => (isAtEnd ? (protocol.progress?.stuck?.(frame, scenario) ?? []) : []),
+    [isAtEnd, protocol, frame, scenario],
+  )
+  const [first, ...others] = hidesVerdicts ? [] : userError === undefined ? atEnd : [userError]
+  const violation = useViolationMessage(opened, isAtEnd, hidesVerdicts ? undefined : views.describeViolation)
+  const isKeyStepMode = usePlayer((player) => player.steppingMode === 'keySteps')
+  const repeatsHeadline = isKeyStepMode && violation === undefined && getHeadlineForUserCodeError(opened) !== undefined
+  const labRemedy = first && views.remedy?.(opened)
+  const remedy = labRemedy ?? first?.remedy
+  const applyRemedy = () => {
+    if (labRemedy) return labRemedy.run()
+    // Start playback, because the user wants to see the effect of the fix.
+    if (first?.remedy && performAction(first.remedy.actions)) usePlayer.getState().play()
+  }
+  return (
+    // Always mounted, because screen readers announce only additions to an existing live region.
+    <div className={styles.stuck} role="status" data-stuck={(first || violation) && 'true'}>
+      {(first || violation) && (
+        <p className={repeatsHeadline ? 'visually-hidden' : undefined}>
+          {violation && <span className={violation.isBroken ? styles.broken : undefined}>{violation.says} </span>}
+          {first && sentenceToText(first.says).replace(/[.]?$/, '.')}
+          {others.length > 0 &&
+            ` There ${others.length === 1 ? 'is 1 more problem' : `are ${others.length} more problems`}.`}
+          {presenting && remedy && ` ${remedy.label}.`}
+        </p>
+      )}
+      {!presenting && remedy && (
+        <Button className={styles.remedy} onClick={applyRemedy}>
+          {remedy.label}
+        </Button>
+      )}
+    </div>
+  )
+}
+
+/** Returns a sentence about a violated invariant, at the step of the violation and again at the end of the run. */
+function useViolationMessage(
+  { recording, protocol, cursor, tree, branch }: LoadedRun,
+  isAtEnd: boolean,
+  describeViolation: LabViews['describeViolation'],
+): { says: string; isBroken: boolean } | undefined {
+  const canCheck = recording.complete && describeViolation !== undefined
+  const violations = useMemo(
+    () => (canCheck ? findFirstInvariantViolations(recording, propertySuiteOf(protocol, recording).properties) : []),
+    [canCheck, recording, protocol],
+  )
+  if (!canCheck) return undefined
+  const violation = violations.find(({ step }) => step === cursor) ?? (isAtEnd ? violations[0] : undefined)
+  if (violation === undefined)
+    return isAtEnd && tree.branch(branch).scenario.without?.length
+      ? {
+          says: 'With your code change, no invariant was violated in this run. Another run might still violate one.',
+          isBroken: false,
+        }
+      : undefined
+  const { property, step } = violation
+  const more =
+    step !== cursor && violations.length > 1 ? ` In total, ${violations.length} invariants were violated.` : ''
+  const reason = describeViolation(property.name, recording.frame(step))
+  return {
+    isBroken: true,
+    says: `“${property.label}” ${step === cursor ? 'is violated at this step' : `was violated at step ${formatStepNumber(recording, step)}`}${reason ? `: ${reason}` : ''}.${more}`,
+  }
+}

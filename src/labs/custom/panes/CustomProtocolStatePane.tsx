@@ -1,0 +1,48 @@
+import { useView } from '../../../store/view.ts'
+import { useMediaQuery } from '../../../ui/hooks/useMediaQuery.ts'
+import { useSelectedNode } from '../../../ui/hooks/useSelectedNode.ts'
+import { EmptyInspector, InspectorField, NodeInspector } from '../../../ui/panes/NodeInspector.tsx'
+import { CustomProtocolActionBar } from '../components/CustomProtocolActionBar.tsx'
+import { buildCustomProtocolNodeMenu } from '../components/nodeMenu.ts'
+import { formatNodeCardTimers } from '../model/nodeCards.ts'
+import { useCustomProtocolViewModel } from '../model/useCustomProtocolViewModel.ts'
+import styles from './panes.module.css'
+import { UntruncatedFieldValue } from './UntruncatedFieldValue.tsx'
+
+/** The whole state of the selected node, including the values that its card shortens. */
+export function CustomProtocolStatePane() {
+  const model = useCustomProtocolViewModel()
+  const selected = useSelectedNode()
+  const isChosen = useView((view) => view.selected !== undefined)
+  // On a wide screen, the fields would repeat the node's card and take space from the code, so they appear only after
+  // the user selects a node.
+  const showsFields = useMediaQuery('(max-width: 919px)') || isChosen
+  if (model === undefined) return null
+  const card = model.cards.find(({ node }) => node === selected)
+  const actions = <CustomProtocolActionBar model={model} />
+  if (card === undefined) return <EmptyInspector hint="Select a node to see its state." smallScreenActions={actions} />
+  return (
+    <div className={styles.state}>
+      <NodeInspector
+        address={card.node}
+        statusText={card.status}
+        actions={buildCustomProtocolNodeMenu(card.node, model).slice(-1)}
+        smallScreenActions={actions}
+      >
+        {showsFields &&
+          card.fields.map((field) => (
+            <InspectorField key={field.name} title={field.name} name={field.name} wraps>
+              <UntruncatedFieldValue field={field} />
+              {field.isDurable && <small>durable</small>}
+            </InspectorField>
+          ))}
+        {showsFields && card.timers.length > 0 && (
+          <>
+            <dt>Timers</dt>
+            <dd>{formatNodeCardTimers(card.timers)}</dd>
+          </>
+        )}
+      </NodeInspector>
+    </div>
+  )
+}

@@ -1,0 +1,46 @@
+import { Fragment } from 'react'
+import type { PrerecordedJob } from '../../../protocols/mapreduce/recorded/schema.ts'
+import { Button } from '../../../ui/controls/Button.tsx'
+import { Popup } from '../../../ui/menus/Popup.tsx'
+import styles from './PrerecordedJobCommandsPopup.module.css'
+
+/** Why the input and the settings of a prerecorded job cannot be changed. */
+export const WHY_PRERECORDED_JOB_IS_READ_ONLY =
+  'A recorded job cannot run its commands again, so its input, mappers, reducers, partitioner and combiner are fixed.'
+
+/**
+ * A popup that shows the commands of a prerecorded job as text. It replaces the text and job editors, because a
+ * prerecorded job cannot be edited.
+ */
+export function PrerecordedJobCommandsPopup({ job }: { job: PrerecordedJob }) {
+  const { mapper, combiner, reducer, partitioner, comparator, reduces } = job
+  const rows: readonly (readonly [name: string, code: string | undefined, fallback: string])[] = [
+    ['Mapper', mapper, 'None: the input lines are the pairs'],
+    ...(reduces.length === 0
+      ? ([['Reducer', undefined, 'None: each map task writes an output file']] as const)
+      : ([
+          ['Combiner', combiner, 'None'],
+          ['Partition by', partitioner?.options || undefined, 'Hash of the whole key'],
+          ['Sort by', comparator?.options || undefined, 'Bytes of the whole key'],
+          ['Reducer', reducer, 'None: the sorted pairs are the output'],
+        ] as const)),
+  ]
+  return (
+    <Popup trigger={<Button>Show the commands</Button>} aria-label="Commands of the recorded job">
+      <div className={styles.commands}>
+        <dl>
+          {rows.map(([name, code, fallback]) => (
+            <Fragment key={name}>
+              <dt>{name}</dt>
+              <dd>{code === undefined ? fallback : <code>{code}</code>}</dd>
+            </Fragment>
+          ))}
+        </dl>
+        <p>This page replays the recorded output of these commands. It never runs them.</p>
+        <p>
+          To change the input or the job, run <code>clusterscope streaming</code> again.
+        </p>
+      </div>
+    </Popup>
+  )
+}

@@ -1,0 +1,77 @@
+import { findRaftLeader } from '../../../protocols/raft/cluster.ts'
+import { performAction } from '../../../store/session/performAction.ts'
+import { ActionForm } from '../../../ui/controls/ActionForm.tsx'
+import { checkboxesField, choiceField, textField } from '../../../ui/controls/actionFields.ts'
+import { Button } from '../../../ui/controls/Button.tsx'
+import { MoreActionsMenu } from '../../../ui/menus/MoreActionsMenu.tsx'
+import { ActionBar, NetworkPartitionForm } from '../../../ui/stage/ActionBar.tsx'
+import type { RaftServerViewModel, RaftViewModel } from '../model/raftViewModel.ts'
+import { RAFT_TOGGLES } from '../model/toggles.ts'
+import styles from '../panes/panes.module.css'
+import {
+  getRaftPauseMenuItem,
+  getRaftRecoverMenuItem,
+  getRaftTimerMenuItems,
+  suggestValueToWrite,
+} from './menuItems.ts'
+
+const MEMBERS_HINT =
+  'Select the servers that will be voting members. The other servers keep running, but do not vote. To add servers, use the “Servers” setting.'
+
+/**
+ * The action bar: client requests and faults that the user can trigger at any step. Each server's menu has more
+ * actions.
+ */
+export function RaftActionBar({ model }: { model: RaftViewModel }) {
+  const { frame, config, servers } = model
+  const leader =
+    servers.find(({ name }) => name === findRaftLeader(frame)?.[0]) ??
+    servers.find(({ isUp }) => isUp) ??
+    (servers[0] as RaftServerViewModel)
+  const down = servers.find(({ isUp }) => !isUp) ?? leader
+  const follower = servers.find(({ s, isUp }) => isUp && s.role !== 'leader')
+  const requestFields = [choiceField('client', 'Client', config.clients), textField('key', 'Key', 'x')]
+  const serverFields = (preferred: string | undefined) => [choiceField('node', 'Server', config.servers, preferred)]
+  const { members } = leader.configuration
+  const membersLabel = `Voting members (currently ${members.length} of ${servers.length} servers)`
+  const minority = [config.clients[0], ...config.servers.slice(0, Math.floor(servers.length / 2))]
+  return (
+    <ActionBar className={styles.actions} toggles={RAFT_TOGGLES}>
+      <ActionForm
+        label="Write a value"
+        fields={[...requestFields, textField('value', 'Value', suggestValueToWrite(model))]}
+        onSubmit={{ do: 'put' }}
+      />
+      <ActionForm label="Crash a server" fields={serverFields(leader.name)} onSubmit={{ do: 'crash' }} />
+      <NetworkPartitionForm world={frame} prompt="Nodes on one side of the partition" initialSide={minority} />
+      <MoreActionsMenu>
+        <ActionForm label="Read a value" fields={requestFields} onSubmit={{ do: 'get' }} />
+        <ActionForm label="Start an election" fields={serverFields(follower?.name)} onSubmit={{ do: 'timeout' }} />
+        <ActionForm
+          label="Pause a server"
+          fields={serverFields(leader.name)}
+          onSubmit={({ node = '' }) => getRaftPauseMenuItem(node).run()}
+        />
+        <ActionForm
+          label={`${getRaftRecoverMenuItem(down.name, model).label} a server`}
+          fields={serverFields(down.name)}
+          onSubmit={({ node = '' }) => getRaftRecoverMenuItem(node, model).run()}
+          submitLabel={({ node = '' }) => `${getRaftRecoverMenuItem(node, model).label} ${node}`}
+        />
+        <ActionForm
+          label="Change the members"
+          fields={[
+            { ...checkboxesField('members', membersLabel, config.servers, members.join(',')), hint: MEMBERS_HINT },
+          ]}
+          onSubmit={({ members }) => performAction({ do: 'change', members: members ? members.split(',') : [] })}
+          submitLabel={() => 'Request membership change'}
+        />
+        {getRaftTimerMenuItems(model).map((item) => (
+          <Button key={item.label} title={item.hint} onClick={() => item.run()}>
+            {item.label}
+          </Button>
+        ))}
+      </MoreActionsMenu>
+    </ActionBar>
+  )
+}

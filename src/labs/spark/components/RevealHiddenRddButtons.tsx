@@ -1,0 +1,57 @@
+import { ChevronsLeft, ChevronsRight } from 'lucide-react'
+import { formatCount } from '../../../engine/text/plural.ts'
+import type { SpaceAvailableToFigure } from '../../../ui/stage/fitFigureIntoStage.ts'
+import type { LineageLayout } from '../layout/lineageLayout.ts'
+import styles from './lineage.module.css'
+
+interface FoldButtonsProps {
+  layout: LineageLayout
+  space: SpaceAvailableToFigure
+  focusRdd: number
+  onFocus(rdd: number): void
+}
+
+/**
+ * Draws a button for each fold, which is a group of hidden columns. The button brings the nearest hidden RDD into view.
+ */
+export function RevealHiddenRddButtons({
+  layout: { slots, top, bottom },
+  space: { origin, zoom },
+  focusRdd,
+  onFocus,
+}: FoldButtonsProps) {
+  const focusIndex = slots.findIndex(({ columns }) =>
+    columns.some(({ chain }) => chain.some(({ id }) => id === focusRdd)),
+  )
+  return slots.map(({ isFold, columns, x, width }, index) => {
+    const isEarlier = index < focusIndex
+    const nearest = columns.at(isEarlier ? -1 : 0)
+    if (!isFold || nearest === undefined) return null
+    const count = columns.flatMap(({ chain }) => chain).length
+    const Icon = isEarlier ? ChevronsLeft : ChevronsRight
+    const label = `Show ${formatCount(count, isEarlier ? 'earlier RDD' : 'later RDD')}`
+    return (
+      <button
+        // The first and the last button keep their React keys when other columns come into view, so they keep the
+        // keyboard focus.
+        key={index === slots.length - 1 ? 'last' : index}
+        type="button"
+        className={styles.fold}
+        style={{
+          left: origin.x + x * zoom,
+          top: origin.y + top * zoom,
+          width: width * zoom,
+          height: (bottom - top) * zoom,
+          fontSize: 13 * zoom,
+        }}
+        title={label}
+        aria-label={label}
+        data-fold={isEarlier ? 'earlier' : 'later'}
+        onClick={() => onFocus(nearest.rdd.id)}
+      >
+        <Icon size={16 * zoom} aria-hidden="true" />
+        <span>{formatCount(count, 'RDD')}</span>
+      </button>
+    )
+  })
+}

@@ -1,0 +1,60 @@
+import type { Fact } from '../engine/kernel/fact.ts'
+import type { Milestone } from '../engine/kernel/milestone.ts'
+import type { Address } from '../engine/kernel/role.ts'
+import type { StepExplanation, StepTimelineAnnotation } from '../engine/record/stepNote.ts'
+import type { FactNarrator, LabProtocol, ProtocolNarration } from '../engine/run/protocol.ts'
+
+type FactTable<F extends Fact, Result, Self> = {
+  readonly [Kind in F['kind']]: (fact: Extract<F, { kind: Kind }>, self: Self) => Result
+}
+
+/**
+ * For each kind of fact (something that a node reports during a step), the function that describes it in a sentence. A
+ * missing kind is a compile error. `self` is the node that reported the fact.
+ */
+export type SentencesByFactKind<F extends Fact, Self = Address> = FactTable<
+  F,
+  StepExplanation | readonly StepExplanation[],
+  Self
+>
+
+/**
+ * Gives some kinds of fact a milestone on the timeline, or marks their step as routine so that the step controls skip
+ * it. These functions run for every recorded step, so they must be fast.
+ */
+export type TimelineMarksByFactKind<F extends Fact, Self = Address> = Partial<
+  FactTable<F, Milestone | 'routine' | undefined, Self>
+>
+
+const ROUTINE: StepTimelineAnnotation = { routine: true }
+
+export function createFactNarration<F extends Fact, Self extends Address = Address>(
+  sentences: SentencesByFactKind<F, Self>,
+  marks: TimelineMarksByFactKind<F, Self> = {},
+): FactNarrator {
+  // The compiler cannot see that `table[fact.kind]` accepts `fact`.
+  const lookUp = <Result>(table: Partial<FactTable<F, Result, Self>>, { kind }: Fact) =>
+    table[kind as F['kind']] as ((fact: Fact, self: Address) => Result) | undefined
+  return {
+    describe: (fact, self) => [lookUp(sentences, fact)?.(fact, self) ?? []].flat(),
+    mark(fact, self) {
+      const mark = lookUp(marks, fact)?.(fact, self)
+      return mark === 'routine' ? ROUTINE : mark && { milestone: mark }
+    },
+  }
+}
+
+/** The text that a lab adds to its protocol. `stuck` and `userCodeFailure` replace those of `Protocol.progress`. */
+type LabNarration<S, M, T, C> = ProtocolNarration<S, M> &
+  Pick<NonNullable<LabProtocol<S, M, T, C>['progress']>, 'stuck' | 'userCodeFailure'>
+
+export function withNarration<S, M, T, C>(
+  protocol: LabProtocol<S, M, T, C>,
+  { stuck, userCodeFailure, ...narration }: NoInfer<LabNarration<S, M, T, C>>,
+): LabProtocol<S, M, T, C> {
+  return {
+    ...protocol,
+    narration,
+    progress: { ...protocol.progress, ...(stuck && { stuck }), ...(userCodeFailure && { userCodeFailure }) },
+  }
+}
