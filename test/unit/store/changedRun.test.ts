@@ -199,7 +199,7 @@ describe('no written text follows any crash or dropped message', { tags: ['slow'
 
   test.each(stops)('in the lecture’s stop $title', async (stop) => {
     await (typeof stop.scenario === 'string' ? openBuiltIn(stop.scenario) : open(stop.scenario))
-    setLectureKeySteps({ stop, current: stop.keySteps[0], onSelect() {} })
+    setLectureKeySteps({ stop, current: stop.beats[0], onSelect() {} })
     expect(stepsWithWrittenText(opened(), stop.beats)).not.toEqual([])
     expectNoTextAfterAnyChange(stop.beats)
   })
