@@ -128,7 +128,7 @@ test('a page that is not a run is exported as an image and as one slide', async 
   await open(page, '#/tiers/rent')
   const headline = await page.locator('[data-testid="narration"] + p').textContent()
   const label = await page.locator('main svg text').first().textContent()
-  const chartDescription = await page.locator('main figure svg[role="img"]').getAttribute('aria-label')
+  const chartDescription = await page.locator('main svg[role="img"]').getAttribute('aria-label')
   const url = page.url()
   await common.moreMenu(page).click()
   await exporting.openItem(page).click()
