@@ -111,7 +111,7 @@ export interface LabContents {
 
 /** The short form of `LabContents` that a lab's `contents.ts` exports. */
 export interface LabContentsDefinition extends Omit<LabContents, 'scenarios'> {
-  /** The scenario names under each heading of the scenario picker, in order. `''` stands for the default heading. */
+  /** The scenario names under each heading of the scenario picker, in order. `''` means the default heading. */
   readonly scenarioGroups: Readonly<Record<string, readonly string[]>>
   /** The description of the lab's Experiments page in the scenario picker. Omit it if the lab has no experiments. */
   readonly experimentsHint?: string

@@ -76,7 +76,7 @@ function followCursor(): void {
   const keySteps = opened && lectureKeyStepsOf(opened)
   if (opened === undefined || keySteps === undefined || screen?.stop === undefined) return
   const { targetKeyStep = opened.cursor } = usePlayer.getState()
-  // Ignore the steps that an animation passes through on its way to a key step.
+  // Ignore the steps that an animation passes through before it reaches a key step.
   if (isLoading || opened.branch > 0 || targetKeyStep !== opened.cursor) return
   const { beats } = keySteps.stop
   const located = keyStepsOfRun(opened)

@@ -24,7 +24,7 @@ const MAX_INDEXED_PARTS = 32
 /** A field name that no state has. Looking up its writes finds the steps that replaced the parent value as a whole. */
 const ABSENT_FIELD = '\0'
 /**
- * A made-up field name that stands for an object's list of keys, which a handler reads when it loops over the object.
+ * A made-up field name that represents an object's list of keys, which a handler reads when it loops over the object.
  */
 const KEY_LIST = '\0keys'
 

@@ -24,7 +24,7 @@ export const MAX_SCENARIO_CHARACTERS = 32_000_000
 
 /** Runs the functions that a scenario defines. They may be slow, so the page runs them in a worker first. */
 export interface UserCodeRunner {
-  /** What to call the user's code in the progress message "Running …". */
+  /** The name of the user's code in the progress message "Running …". */
   readonly codeName: string
   /**
    * Whether the scenario can run now without a worker. This is true if the results of its functions are cached, or if

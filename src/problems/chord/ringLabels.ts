@@ -18,7 +18,7 @@ export interface RingFigureLabel {
 }
 
 const LABEL_HEIGHT = 20
-/** The smallest distance between a label and the ring's circle. It leaves room for the tick marks and the nodes. */
+/** The smallest distance between a label and the ring's circle. It leaves space for the tick marks and the nodes. */
 const CLEARANCE = 22
 
 /** The positions that a label tries, best first: moved along the ring, farther out, or inside the ring. */

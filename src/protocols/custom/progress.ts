@@ -13,7 +13,10 @@ import type { CustomCommand, CustomNodeState } from './state.ts'
  * A protocol with a periodic timer never runs out of events, so a run continues only this long after the last action.
  */
 export const MAX_RUN_TIME_AFTER_LAST_ACTION_s = 5
-/** A run may exceed `MAX_RUN_TIME_AFTER_LAST_ACTION_s` until it has this many steps, so that slow timers still get to fire. */
+/**
+ * A run may exceed `MAX_RUN_TIME_AFTER_LAST_ACTION_s` until it has this many steps, so that slow timers still get to
+ * fire.
+ */
 const MIN_STEPS_BEFORE_STOPPING = 200
 /** Ends a run in which little or no simulated time passes, such as that of a node that keeps messaging itself. */
 export const MAX_CUSTOM_RUN_STEPS = 10_000
@@ -43,7 +46,7 @@ export function createProtocolComputeLimiter(module: ProtocolModule) {
       if (statesJson !== checkedJson) invariantWork += work
       checkedJson = statesJson
       const isWorkUsedUp = Math.max(handlerWork, invariantWork) > CUSTOM_PROTOCOL_LIMITS.workPerRun
-      // Leave room for twice as many events as one handler can create, because the network may duplicate each message.
+      // Allow twice as many events as one handler can create, because the network may duplicate each message.
       const isQueueFull =
         pendingEvents + 2 * CUSTOM_PROTOCOL_LIMITS.effectsPerCall > maxPendingEvents(module.nodes.length)
       if (isQueueFull || (isWorkUsedUp && pendingEvents > MAX_CUSTOM_RUN_STEPS))

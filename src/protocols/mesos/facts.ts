@@ -10,7 +10,7 @@ import type { FrameworkState, MesosTaskPlacement, OfferAllocationDecision, TaskL
 
 type Names = readonly string[]
 
-/** The scheduler architecture of the run. Undefined stands for the default architecture, Mesos with resource offers. */
+/** The scheduler architecture of the run. Undefined means the default architecture, Mesos with resource offers. */
 type Architecture = FrameworkState['scheduler']
 
 /** The events that the master reports to the narration about offers and the frameworks' replies. */

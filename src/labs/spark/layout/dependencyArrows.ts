@@ -52,7 +52,7 @@ function placeBlocks(box: PixelRect, count: number, width = COLLAPSED_SHUFFLE_FI
 }
 
 /**
- * Lists the dependencies between the figure's columns. A fold (a placeholder for hidden columns) stands for many RDDs,
+ * Lists the dependencies between the figure's columns. A fold (a placeholder for hidden columns) represents many RDDs,
  * so its dependencies of the same kind are merged into one.
  */
 function listSlotDependencies(slots: readonly PositionedRddColumnOrPlaceholder[]) {

@@ -58,7 +58,7 @@ export function storeSparkMemoEntry(program: SparkProgram, entry: SparkMemoEntry
   onEntry?.(entry)
 }
 
-/** Returns a string that stands for these records in a cache key. Equal strings mean equal records. */
+/** Returns a string that identifies these records in a cache key. Equal strings mean equal records. */
 export const memoKeyOfSparkRecords = (records: SparkRecord): string =>
   origins.get(records as object) ?? JSON.stringify(records)
 

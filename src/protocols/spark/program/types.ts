@@ -11,7 +11,7 @@ export type SparkRecords = readonly SparkRecord[]
 
 export interface SparkProgram {
   readonly source: string
-  /** The input files. In `data`, each character stands for one byte of UTF-8. */
+  /** The input files. In `data`, each character represents one byte of UTF-8. */
   readonly files: readonly { readonly name: string; readonly data: string }[]
   /** The default number of partitions of `sc.parallelize`. In Spark, it is the number of cores of all executors. */
   readonly defaultParallelism: number

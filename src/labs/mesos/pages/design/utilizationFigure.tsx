@@ -25,7 +25,7 @@ const TIME_TICKS_s = [0, 30, 60, 90]
 const xOf = (time_s: number) => LEFT + (time_s / MESOS_DESIGN_TIME_SLIDER_MAX_s) * (RIGHT - LEFT)
 
 /**
- * The chart height that stands for all CPUs of the cluster. Both panels use it, so that their areas can be compared.
+ * The chart height that represents all CPUs of the cluster. Both panels use it, so that their areas can be compared.
  */
 const CLUSTER_HEIGHT = 264
 

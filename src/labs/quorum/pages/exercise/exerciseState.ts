@@ -22,7 +22,7 @@ export interface QuorumExerciseState {
   /** The votes of the first replicas. Any further replica has one vote. */
   readonly votes: readonly number[]
   readonly rule: RequiredQuorumOverlaps
-  /** W and R are 0 until the user chooses them. The value 0 stands for a majority of the votes. */
+  /** W and R are 0 until the user chooses them. The value 0 means a majority of the votes. */
   readonly w: number
   readonly r: number
   /** The probability that a replica is down. */
