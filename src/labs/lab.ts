@@ -153,7 +153,7 @@ export interface LabViews<State = unknown, Config = unknown>
   readonly Stage: ComponentType
   /** Lists the toggles of the figure that a key step's `show` can switch on or off. */
   listToggles?(scenario: Scenario<Config>): readonly FigureToggle[]
-  /** The content of the header's Settings menu. On a narrow screen it is a pane. */
+  /** The content of the header's Settings menu. */
   readonly Parameters: ComponentType
   /** Settings for the side-by-side comparison, where a run has half the space and no sidebar. */
   readonly compareView?: {
@@ -162,7 +162,7 @@ export interface LabViews<State = unknown, Config = unknown>
     /** Controls for the parameters that the user would otherwise set in the sidebar. */
     readonly Sliders?: ComponentType
   }
-  /** The one or two parameters that the lesson invites users to change. They appear above the sidebar's tabs. */
+  /** The one or two parameters that the lesson invites users to change. They appear first in the Settings menu. */
   readonly QuickSettings?: ComponentType
   readonly lessons?: LabLessons<LoadedRun<State, Config>>
   /**
@@ -209,7 +209,7 @@ export interface LabViews<State = unknown, Config = unknown>
    * report violations, because they belong to the old code.
    */
   readonly useHidesVerdicts?: () => boolean
-  /** The sidebar's panes from top to bottom. On a narrow screen they become tabs. */
+  /** The panes of the side panel. All except Code and Invariants are tabs of the State panel. */
   readonly panes: readonly SidebarPane<Config>[]
   /**
    * Creates a scenario that uses the user's text as its input.

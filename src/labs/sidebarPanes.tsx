@@ -6,20 +6,20 @@ import type { SidebarPane } from '../ui/panes/sidebarPane.ts'
 
 type PaneOptions<Config> = Partial<Omit<SidebarPane<Config>, 'id' | 'Content'>>
 
-/** Creates a sidebar pane whose height is determined by its content. The label defaults to the id. */
+/** Creates a sidebar pane. The label defaults to the id. */
 export function createSidebarPane<Config>(
   id: SidebarPane['id'],
   Content: ComponentType,
   options?: PaneOptions<Config>,
 ): SidebarPane<Config> {
-  return { id, label: id, kind: 'state', Content, ...options }
+  return { id, label: id, Content, ...options }
 }
 
 export function createCodePane<Config>(
   Content: ComponentType = CodePane,
   options?: PaneOptions<Config>,
 ): SidebarPane<Config> {
-  return createSidebarPane('Code', Content, { kind: 'code', ...options })
+  return createSidebarPane('Code', Content, { showsInPresenterMode: true, ...options })
 }
 
 export function createInvariantsPane<Config>(

@@ -2,7 +2,7 @@ import { cancelDrag } from './dragStore.ts'
 import { sendRequestToOpenMenu } from './menuRequest.ts'
 import { abortPlayback, usePlayer } from './player/player.ts'
 import { anyKeyStepShowsLogicalTime, mainSession, type SessionState } from './session/session.ts'
-import { resetSidebarForNewScenario } from './sidebar.ts'
+import { resetSidebarForNewScenario, revealPane } from './sidebar.ts'
 import { LOGICAL_TIME_DIAGRAM_CLOSED, mainView, type ViewState } from './view.ts'
 
 /**
@@ -17,6 +17,11 @@ export function connectStores(): void {
 function onSessionChange(session: SessionState, { opened: before }: SessionState): void {
   const { opened } = session
   resetSidebarForNewScenario(opened, before)
+  // The Goal pane reports the result of each move in a challenge.
+  if (opened?.scenario.goal !== undefined && opened.tree !== before?.tree) {
+    revealPane('Goal')
+    mainView.setState({ pane: 'Goal' })
+  }
   if (opened?.frame === before?.frame) return
   // Another step is now shown. Cancel any drag and any request to open a menu, because both applied to the previous
   // step.
@@ -35,6 +40,7 @@ function onSessionChange(session: SessionState, { opened: before }: SessionState
 
 function onViewChange(view: ViewState, before: ViewState): void {
   if (view.revealsFuture !== before.revealsFuture) mainSession.getState().refreshFrame()
+  if (view.followedWord !== undefined && before.followedWord === undefined) revealPane('Word')
   // The user switched to another layer (one system of a combined run). Abort the animation, because its target step was
   // chosen for the previous layer.
   if (view.lens !== before.lens) abortPlayback()

@@ -13,6 +13,10 @@ interface Preferences {
   readonly letterKeys: boolean
   /** Whether the introduction for first-time visitors still has to be shown. */
   readonly isNewcomer: boolean
+  /** The toggle of the side panel that the user left open. It is untrusted, because it comes from storage. */
+  readonly sidePanel?: string
+  /** Whether the user left the Messages drawer open. */
+  readonly showsMessages: boolean
   setTheme: (theme: Theme) => void
   setLetterKeys: (on: boolean) => void
 }
@@ -24,6 +28,7 @@ export const usePreferences = create<Preferences>()(
       theme: initialTheme,
       letterKeys: true,
       isNewcomer: true,
+      showsMessages: false,
       setTheme: (theme) => set({ theme }),
       setLetterKeys: (letterKeys) => set({ letterKeys }),
     }),

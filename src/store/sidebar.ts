@@ -1,38 +1,30 @@
 import { create } from 'zustand'
 import type { PaneId } from './paneId.ts'
+import { usePreferences } from './preferences.ts'
 import type { LoadedRun } from './session/openRun.ts'
 
-export type SidebarTab = 'step' | 'invariants' | 'try'
+/** The three buttons that share the side panel. State stands for all of a lab's other panes. */
+export type SidePanelToggle = 'Code' | 'State' | 'Checks'
 
-/** Returns the sidebar tab that contains a pane when the screen is wide. */
-export const sidebarTabOf = (pane: PaneId): SidebarTab =>
-  pane === 'Checks' ? 'invariants' : pane === 'TryIt' ? 'try' : 'step'
-
-interface Sidebar {
-  readonly tab: SidebarTab
-  /** The pane that was chosen last. A narrow screen shows only one pane at a time. */
-  readonly pane: PaneId | undefined
-  showTab: (tab: SidebarTab) => void
-  /** Opens the tab that contains a pane, on wide and narrow screens. */
-  reveal: (pane: PaneId) => void
-}
-
-const INITIAL = { tab: 'step', pane: undefined } as const
-
-/** The open tab of the sidebar. */
-export const useSidebar = create<Sidebar>()((set) => ({
-  ...INITIAL,
-  showTab: (tab) => set({ tab }),
-  reveal: (pane) => set({ pane, tab: sidebarTabOf(pane) }),
-}))
+export const toggleOfPane = (pane: PaneId): SidePanelToggle => (pane === 'Code' || pane === 'Checks' ? pane : 'State')
 
 /**
- * Returns the sidebar to its first tab when another lab opens. Also leaves the "Try it" tab when another built-in
- * scenario opens.
+ * The pane that was opened in this lesson, or `closed`. While it is undefined, the lesson and the user's preferences
+ * decide.
  */
+export const useSidebar = create<{ readonly pane: PaneId | 'closed' | undefined }>()(() => ({ pane: undefined }))
+
+/** Opens a pane for a feature that needs it. The next lesson does not remember this. */
+export const revealPane = (pane: PaneId): void => useSidebar.setState({ pane })
+
+/** Opens a pane, or closes the side panel, and remembers this as the user's choice. */
+export function chooseSidePane(pane: PaneId | 'closed'): void {
+  useSidebar.setState({ pane })
+  usePreferences.setState({ sidePanel: pane === 'closed' ? undefined : toggleOfPane(pane) })
+}
+
 export function resetSidebarForNewScenario(opened: LoadedRun | undefined, before: LoadedRun | undefined): void {
   const name = opened?.source.builtIn
   const isOtherLesson = name !== undefined && name !== before?.source.builtIn
-  if (opened?.scenario.lab !== before?.scenario.lab || (isOtherLesson && useSidebar.getState().tab === 'try'))
-    useSidebar.setState(INITIAL)
+  if (isOtherLesson || opened?.scenario.lab !== before?.scenario.lab) useSidebar.setState({ pane: undefined })
 }

@@ -54,7 +54,7 @@ export interface ViewState {
    * is shown.
    */
   readonly lens: StackLayerView | undefined
-  /** The pane that the user chose among the panes that share one area. */
+  /** The pane beside the figure in presenter mode. A key step can set it to `Code`, which also opens that panel outside presenter mode. */
   readonly pane: PaneId | undefined
   /** Replaces the narration while the user prepares an action that is not part of the run yet. */
   readonly narrationOverride: Sentence | undefined

@@ -20,9 +20,7 @@ export interface FeaturePropsBySlotName {
    * `sidebarClass`.
    */
   PageOverlay: { opened: LoadedRun; figure: HtmlElementRef; sidebarClass: string | undefined }
-  /** Appears above the narration, beside the scenario's title. */
-  NarrationAction: object
-  /** Appears below the panes of the sidebar's Step tab. */
+  /** Appears at the bottom of the State panel. */
   SidebarFooter: object
   /** The last row of the figure's View menu. */
   ViewMenuItem: object
@@ -54,7 +52,7 @@ export interface RunPageFeature extends SlotComponents {
   readonly panel?: SidebarPane
   /** Appears in the sidebar of every lab, before the lab's own panes. */
   readonly pane?: SidebarPane
-  /** Entries of the sidebar's Try it tab. */
+  /** Entries of Try it in the More menu. */
   readonly tryIt?: readonly TryItEntryDefinition[]
   /** Replaces the plain list in the Invariants pane. */
   readonly InvariantList?: ComponentType<InvariantListProps>

@@ -1,11 +1,8 @@
 import type { LabCommand } from '../../labs/lab.ts'
 import { getVisibleRun } from '../../store/activeLayer.ts'
-import { useSidebar } from '../../store/sidebar.ts'
+import { revealPane } from '../../store/sidebar.ts'
 import { mainView } from '../../store/view.ts'
 import type { SidebarPane } from '../../ui/panes/sidebarPane.ts'
-
-/** In a narrower window, every pane has its own visible tab, so no commands are needed to open the panes. */
-const MIN_WIDTH_px = 900
 
 const view = () => mainView.getState()
 
@@ -14,19 +11,17 @@ export function createPaneCommands(panes: readonly SidebarPane[]): readonly LabC
   const canShow = ({ appliesTo }: SidebarPane) => {
     const opened = getVisibleRun()
     const isApplicable = opened !== undefined && (appliesTo?.(opened.scenario) ?? true)
-    return isApplicable && view().page === undefined && window.innerWidth >= MIN_WIDTH_px
+    return isApplicable && view().page === undefined
   }
   const show = (pane: SidebarPane): LabCommand => ({
     id: `pane-${pane.id}`,
     title: `Show ${pane.label}`,
     group: 'view',
     run() {
-      view().showPane(pane.id)
-      useSidebar.getState().reveal(pane.id)
+      view().showPane(pane.showsInPresenterMode && (view().presenting || pane.id !== 'Code') ? pane.id : undefined)
+      revealPane(pane.id)
     },
-    enabled: () =>
-      canShow(pane) &&
-      (view().presenting ? pane.showsInPresenterMode === true : pane.tabbed === true || pane.id === 'Checks'),
+    enabled: () => canShow(pane) && (!view().presenting || pane.showsInPresenterMode === true),
   })
-  return panes.filter(({ tabbed, showsInPresenterMode }) => tabbed || showsInPresenterMode).map(show)
+  return panes.map(show)
 }

@@ -103,7 +103,7 @@ function PredictButton() {
   )
 }
 
-/** The parameters of the scenario. On a narrow screen they are a pane of the sidebar instead. */
+/** The parameters of the scenario. */
 function SettingsMenu({ views }: { views: LabViews }) {
   const fields = useInertWhileNavigating<HTMLDivElement>()
   return (
@@ -111,13 +111,17 @@ function SettingsMenu({ views }: { views: LabViews }) {
       trigger={
         <Button weight="quiet" className={styles.settings} title="Change the parameters of this scenario">
           <Settings2 size={18} />
-          Settings
+          <span className={styles.label}>Settings</span>
         </Button>
       }
-      side="bottom"
       aria-label="Settings"
     >
       <div ref={fields} className={parameterMenu.parameters}>
+        {views.QuickSettings && (
+          <div data-quick-settings>
+            <views.QuickSettings />
+          </div>
+        )}
         <views.Parameters />
       </div>
     </Popup>

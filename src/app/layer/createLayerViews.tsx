@@ -44,7 +44,6 @@ export function createProtocolLayerViews(lens: StackLayerView, layerLabViews: La
       {
         id: 'Checks',
         label: 'Invariants',
-        kind: 'state',
         showsInPresenterMode: true,
         Content: () => (
           <Whole>

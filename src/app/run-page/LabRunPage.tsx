@@ -1,4 +1,4 @@
-import { type ComponentType, type CSSProperties, Fragment, type ReactNode, useMemo, useRef } from 'react'
+import { type ComponentType, type CSSProperties, Fragment, type ReactNode, useMemo, useRef, useState } from 'react'
 import { createPortal } from 'react-dom'
 import { LogicalTimeDiagramOrChildren } from '../../features/logical-time/logicalTimeFeature.tsx'
 import { useHeadlineIfSelectionChanged, useLogicalTimeSettings } from '../../features/logical-time/settings.ts'
@@ -6,12 +6,16 @@ import type { Lab, LabViews, LabWithContents } from '../../labs/lab.ts'
 import { useCurrentPanel } from '../../store/panel.ts'
 import { usePlayer } from '../../store/player/player.ts'
 import { usePresenterZoom } from '../../store/presenterZoom.ts'
+import type { LoadedRun } from '../../store/session/openRun.ts'
 import { useLoadedRun } from '../../store/session/session.ts'
 import { useIsPresenting, useView } from '../../store/view.ts'
 import { HoverHighlight } from '../../ui/highlight/HoverHighlight.tsx'
+import { InvariantPortalTargetsContext } from '../../ui/invariants/InvariantSummary.tsx'
+import { MoreActionsMenu } from '../../ui/menus/MoreActionsMenu.tsx'
 import { StepNarration } from '../../ui/narration/StepNarration.tsx'
 import { TimelineLaneProviderContext } from '../../ui/narration/useNodeChipStyle.ts'
 import { FeatureSlot, RunPageFeaturesContext } from '../../ui/slots.tsx'
+import { RunPageActionsContext } from '../../ui/stage/runPageActions.ts'
 import { SharedSvgDefs } from '../../ui/stage/SharedSvgDefs.tsx'
 import { FigureZoomContext } from '../../ui/stage/zoom/figureZoom.ts'
 import { formatStepPosition } from '../../ui/timeline/controls/stepCounterText.ts'
@@ -19,11 +23,13 @@ import { Timeline } from '../../ui/timeline/Timeline.tsx'
 import { RUN_PAGE_FEATURES } from '../features.ts'
 import { KeyStepTogglesProvider, SessionBeforeDeliveryProvider } from '../presenter/KeyStepScope.tsx'
 import { useInertWhileNavigating } from '../routing/pendingNavigation.ts'
+import { PanelToggles } from '../sidebar/PanelToggles.tsx'
 import sidebar from '../sidebar/Sidebar.module.css'
 import { Sidebar } from '../sidebar/Sidebar.tsx'
-import { selectSidebarPanes, withLogicalTimeEventsPane } from '../sidebar/selectPanes.ts'
+import { useSidePanes } from '../sidebar/useSidePanes.ts'
 import { SummaryCard } from '../summary/SummaryCard.tsx'
-import { SUMMARY_PANE, useSummaryCardContainer } from '../summary/useSummaryCardContainer.ts'
+import { useSummaryCardContainer } from '../summary/useSummaryCardContainer.ts'
+import { TryItList } from '../try-it/TryItList.tsx'
 import { BackToExerciseLink } from './BackToExerciseLink.tsx'
 import styles from './LabRunPage.module.css'
 import { LabContext } from './labContext.ts'
@@ -55,17 +61,18 @@ interface Props {
   readonly children?: ReactNode
 }
 
-/** The page for a run of any lab: narration and figure, with the sidebar beside them and the timeline below. */
+/** The page for a run of any lab: narration, figure and step controls. The panels open on demand. */
 export function LabRunPage(props: Props) {
+  const opened = useLoadedRun()
+  if (opened === undefined) return <main className={styles.page} />
   return (
     <KeyStepTogglesProvider>
-      <RunPageLayout {...props} />
+      <RunPageLayout {...props} opened={opened} />
     </KeyStepTogglesProvider>
   )
 }
 
-function RunPageLayout({ lab, views, WholeRunScope = Fragment, children }: Props) {
-  const opened = useLoadedRun()
+function RunPageLayout({ lab, views, WholeRunScope = Fragment, children, opened }: Props & { opened: LoadedRun }) {
   const presenting = useIsPresenting()
   const said = useView((view) => view.narrationOverride)
   const pane = useView((view) => view.pane)
@@ -83,19 +90,24 @@ function RunPageLayout({ lab, views, WholeRunScope = Fragment, children }: Props
   useUnreachedKeyStepWarning(isLayer ? undefined : opened)
   const summaryTarget = useSummaryCardContainer(isLayer ? undefined : opened)
   const currentLab = useMemo(() => ({ views, scenarios: lab.scenarios ?? [] }), [views, lab.scenarios])
-  if (opened === undefined) return <main className={styles.page} />
   const { scenario } = opened
-  const labPanes = selectSidebarPanes(views, scenario, presenting, pane, isLayer)
-  // In presenter mode, the last step keeps the full width. The summary appears after one more key press.
-  const hasSummary = summaryTarget === 'sidebar' && (!presenting || pane === 'Summary')
-  const runPanes = hasSummary ? [SUMMARY_PANE, ...labPanes] : labPanes
-  const hasChosenEvents = !presenting && Boolean(logicalTime?.events?.length)
-  const panes = panel ? [panel] : hasChosenEvents ? withLogicalTimeEventsPane(runPanes) : runPanes
+  const { panes, open } = useSidePanes(views, scenario)
+  const [target, setTarget] = useState<HTMLElement | null>(null)
+  const actions = useMemo(() => ({ target, TryIt: isLayer ? undefined : TryItList }), [target, isLayer])
+  const [badge, setBadge] = useState<HTMLElement | null>(null)
+  const [alert, setAlert] = useState<HTMLElement | null>(null)
+  const invariantTargets = useMemo(() => ({ badge, alert }), [badge, alert])
   const { revealsFuture } = opened.frame
-  // Hide the sidebar while the user predicts the next step, because the lab's panes would reveal the answer.
-  const showsSidebar = revealsFuture || presenting || panel !== undefined
+  // In presenter mode, the last step keeps the full width. The summary appears after one more key press.
+  const hasSummary = summaryTarget === 'sidebar' && !panel && (!presenting || pane === 'Summary')
+  // The lab's panes would reveal the answer to a Predict question.
+  const shownPane = panel ?? (revealsFuture || presenting ? open : undefined)
+  // The Invariants pane also counts the violations for its toggle, so it is rendered even while it is closed.
+  const closedInvariants =
+    revealsFuture && !presenting && panes.find((item) => item.id === 'Checks' && item !== shownPane)
   const SidebarWrapper = panel ? WholeRunScope : Fragment
-  const isFullWidth = panes.length === 0
+  const hasSidebar = hasSummary || shownPane !== undefined
+  const isFullWidth = presenting && !hasSidebar
   const zoom = pageZoom * (isFullWidth ? FULL_WIDTH_ZOOM : presenting && panel ? ZOOM_BESIDE_PANEL : 1)
   const hasIntro = opened.cursor === 0 && revealsFuture && !panel && !logicalTime && views.intro?.isFor(opened)
   const Intro = hasIntro ? views.intro?.Screen : undefined
@@ -133,45 +145,66 @@ function RunPageLayout({ lab, views, WholeRunScope = Fragment, children }: Props
               <Intro topicLine={topicLine} />
             ) : (
               <section className={styles.stage} aria-label="Figure" data-stage>
-                <div className={styles.narration}>
-                  <div className={styles.topic}>
-                    {topicLine}
-                    {editor && <editor.OpenButton />}
-                    {!presenting && <FeatureSlot name="NarrationAction" />}
+                <RunPageActionsContext value={actions}>
+                  <div className={styles.story}>
+                    <div className={styles.narration}>
+                      <div className={styles.topic}>
+                        {topicLine}
+                        {editor && <editor.OpenButton />}
+                      </div>
+                      <div className={styles.sentence}>
+                        <StepNarration headline={diagramHeadline} opened={opened} />
+                      </div>
+                      {said === undefined && !(presenting && isKeyStepMode) && (
+                        <RunFailureNotice opened={opened} views={views} presenting={presenting} />
+                      )}
+                    </div>
+                    {!presenting && (
+                      <div ref={setTarget} className={styles.actions} data-control>
+                        {logicalTime && <MoreActionsMenu />}
+                      </div>
+                    )}
                   </div>
-                  <div className={styles.sentence}>
-                    <StepNarration headline={diagramHeadline} opened={opened} />
+                  <div
+                    className={styles.figure}
+                    ref={figure}
+                    data-figure={isFullWidth ? 'alone' : ''}
+                    style={{ '--zoom': zoom } as CSSProperties}
+                  >
+                    <FigureZoomContext value={zoom}>
+                      <SessionBeforeDeliveryProvider>
+                        <LogicalTimeDiagramOrChildren>
+                          <views.Stage />
+                        </LogicalTimeDiagramOrChildren>
+                      </SessionBeforeDeliveryProvider>
+                    </FigureZoomContext>
                   </div>
-                  {said === undefined && !(presenting && isKeyStepMode) && (
-                    <RunFailureNotice opened={opened} views={views} presenting={presenting} />
-                  )}
-                </div>
-                <div
-                  className={styles.figure}
-                  ref={figure}
-                  data-figure={isFullWidth ? 'alone' : ''}
-                  style={{ '--zoom': zoom } as CSSProperties}
-                >
-                  <FigureZoomContext value={zoom}>
-                    <SessionBeforeDeliveryProvider>
-                      <LogicalTimeDiagramOrChildren>
-                        <views.Stage />
-                      </LogicalTimeDiagramOrChildren>
-                    </SessionBeforeDeliveryProvider>
-                  </FigureZoomContext>
-                </div>
+                </RunPageActionsContext>
               </section>
             )}
             {summaryTarget instanceof HTMLElement && createPortal(<SummaryCard />, summaryTarget)}
             <FeatureSlot name="PageOverlay" opened={opened} figure={figure} sidebarClass={sidebar.sidebar} />
-            {!Intro && !isFullWidth && showsSidebar && (
-              <SidebarWrapper>
-                <Sidebar panes={panes} presenting={presenting} QuickSettings={views.QuickSettings} />
-              </SidebarWrapper>
-            )}
+            <InvariantPortalTargetsContext value={invariantTargets}>
+              {!Intro && hasSidebar && (
+                <SidebarWrapper>
+                  <Sidebar panes={panes} open={shownPane} alertRef={setAlert} summary={hasSummary && <SummaryCard />} />
+                </SidebarWrapper>
+              )}
+              {closedInvariants && (
+                <div hidden>
+                  <closedInvariants.Content />
+                </div>
+              )}
+            </InvariantPortalTargetsContext>
             {(presenting || !Intro) && (
               <div className={styles.timeline} data-part="timeline">
-                {presenting ? <PresenterBar /> : <Timeline lab={views} hidesDiagram={logicalTime !== undefined} />}
+                {presenting ? (
+                  <PresenterBar />
+                ) : (
+                  <Timeline lab={views} hidesDiagram={logicalTime !== undefined}>
+                    <PanelToggles panes={panes} open={panel ? undefined : shownPane} badgeRef={setBadge} />
+                  </Timeline>
+                )}
               </div>
             )}
             <HoverHighlight opened={opened} />

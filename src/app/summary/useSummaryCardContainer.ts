@@ -2,12 +2,8 @@ import { useEffect } from 'react'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { useRunSummaryAvailability } from '../../store/summary.ts'
 import { mainView, useView } from '../../store/view.ts'
-import type { SidebarPane } from '../../ui/panes/sidebarPane.ts'
 import { isAtEndOfRun, useSummaryContainerStore } from '../../ui/stage/SummaryCardContainer.tsx'
 import { useImageCaptureStatus } from '../export/useImageCaptureStatus.ts'
-import { SummaryCard } from './SummaryCard.tsx'
-
-export const SUMMARY_PANE: SidebarPane = { id: 'Summary', label: 'Summary', Content: SummaryCard, kind: 'state' }
 
 /**
  * Returns where to render the summary card: an element that the figure reserves for it, or else the sidebar. Returns

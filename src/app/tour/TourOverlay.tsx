@@ -8,8 +8,6 @@ import type { IntroTourItem } from './tourParts.ts'
 import { INTRO_TOUR_ITEMS } from './tourParts.ts'
 import { endTour, syncTourWithSession, useTour } from './tourStore.ts'
 
-/** The media query for screens that show the sidebar's panes as tabs. tour.css uses the same query. */
-const TABBED_LAYOUT = '(max-width: 899px) and (min-height: 600px)'
 const EDGES = ['top', 'right', 'bottom', 'left'] as const
 
 /**
@@ -18,8 +16,7 @@ const EDGES = ['top', 'right', 'bottom', 'left'] as const
  */
 function TourNote({ part }: { part: IntroTourItem }) {
   const note = useRef<HTMLParagraphElement>(null)
-  const isTabbed = useMediaQuery(TABBED_LAYOUT)
-  const selector = (isTabbed && part.tabAnchor) || part.anchor
+  const selector = part.anchor
   useLayoutEffect(() => {
     const measure = () => {
       const rect = [...document.querySelectorAll(selector)]
@@ -28,9 +25,9 @@ function TourNote({ part }: { part: IntroTourItem }) {
       for (const edge of EDGES) note.current?.style.setProperty(`--anchor-${edge}`, `${rect?.[edge] ?? 0}px`)
     }
     measure()
-    // An anchor also moves when the window or a pane above it changes size.
+    // An anchor also moves when the window changes size.
     const observer = new ResizeObserver(measure)
-    for (const element of document.querySelectorAll(`body, [data-pane], ${selector}`)) observer.observe(element)
+    for (const element of document.querySelectorAll(`body, ${selector}`)) observer.observe(element)
     return () => observer.disconnect()
   }, [selector])
   return (

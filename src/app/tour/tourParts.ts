@@ -1,5 +1,3 @@
-import type { PaneId } from '../../store/paneId.ts'
-
 /** The built-in scenario that the introductory tour uses. */
 export const TOUR_SCENARIO = 'chord-join-50'
 
@@ -15,29 +13,13 @@ export interface IntroTourItem {
    * used.
    */
   readonly anchor: string
-  /** Replaces `anchor` when the panes are shown as tabs. */
-  readonly tabAnchor?: string
 }
 
-const paneAnchors = (id: PaneId) => ({ anchor: `[data-pane="${id}"]`, tabAnchor: `[data-tab="${id}"]` })
-
 export const INTRO_TOUR_ITEMS: readonly IntroTourItem[] = [
-  { name: 'code', at: 1, words: 'The code that is running', ...paneAnchors('Code') },
-  { name: 'timeline', at: 3, words: 'Drag to move through the run', anchor: '[data-part="timeline"]' },
-  { name: 'state', at: 7, words: 'The state of this node', ...paneAnchors('State') },
-  {
-    name: 'checks',
-    at: 11,
-    words: 'Invariants of the ring',
-    ...paneAnchors('Checks'),
-    anchor: '[data-sidebar-tab="invariants"]',
-  },
-  {
-    name: 'actions',
-    at: 16,
-    words: 'Now try crashing a node',
-    anchor: '[data-control], [data-inspected] header button:last-child',
-    tabAnchor: '[data-tab="State"]',
-  },
+  { name: 'timeline', at: 1, words: 'Drag to move through the run', anchor: '[data-scrubber]' },
+  { name: 'code', at: 3, words: 'Open the code that is running', anchor: '[data-toggle="Code"]' },
+  { name: 'state', at: 7, words: 'Open the state of a node', anchor: '[data-toggle="State"]' },
+  { name: 'checks', at: 11, words: 'Open the invariants of the ring', anchor: '[data-toggle="Checks"]' },
+  { name: 'actions', at: 16, words: 'Now try your own change', anchor: '[data-more]' },
   { name: 'header', at: 16, words: 'More scenarios are here', anchor: '[data-scenario-picker]' },
 ]

@@ -1,11 +1,10 @@
-import { useEffect } from 'react'
 import { create } from 'zustand'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { jumpToStep, usePlayer } from '../../store/player/player.ts'
 import { describeAllowedChallengeActions } from '../../store/session/allowedMoves.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { mainSession, useLoadedRun, useSession } from '../../store/session/session.ts'
-import { useIsPresenting, useView } from '../../store/view.ts'
+import { useIsPresenting } from '../../store/view.ts'
 import { Button } from '../../ui/controls/Button.tsx'
 import { InvariantStatusIcon } from '../../ui/invariants/InvariantStatusIcon.tsx'
 import { InFlightMessageList } from '../../ui/panes/InFlightMessageList.tsx'
@@ -31,13 +30,7 @@ const MESSAGE_ACTIONS: Readonly<Record<string, string>> = {
 export function ChallengePane() {
   const opened = useLoadedRun()
   const presenting = useIsPresenting()
-  const showPane = useView((view) => view.showPane)
   const goal = opened?.scenario.goal
-  const tree = opened?.tree
-  useEffect(() => {
-    // Show this pane after each move, because it reports the move's result.
-    if (goal !== undefined && tree !== undefined) showPane('Goal')
-  }, [goal, tree, showPane])
   if (opened === undefined || goal === undefined) return null
   const attempt = evaluateChallengeAttempt(opened, opened.branch) as ChallengeAttempt
   const attempts = listChallengeAttempts(opened)

@@ -7,9 +7,8 @@ export const challengeFeature: RunPageFeature = {
     id: 'Goal',
     label: 'Goal',
     Content: ChallengePane,
-    kind: 'state',
     appliesTo: ({ goal }) => goal !== undefined,
-    tabbed: true,
+    opensByDefault: true,
     showsInPresenterMode: true,
   },
 }

@@ -30,7 +30,6 @@ export const logicalTimeFeature: RunPageFeature = {
 export const LOGICAL_TIME_EVENTS_PANE: SidebarPane = {
   id: 'Events',
   label: 'Events',
-  kind: 'state',
   Content: () => (
     <Suspense>
       <LazyPane />

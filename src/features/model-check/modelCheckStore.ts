@@ -5,7 +5,7 @@ import { jumpToStep, usePlayer } from '../../store/player/player.ts'
 import type { BranchId } from '../../store/session/branchTree.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { mainSession } from '../../store/session/session.ts'
-import { useSidebar } from '../../store/sidebar.ts'
+import { revealPane } from '../../store/sidebar.ts'
 import { mainView } from '../../store/view.ts'
 import { listenToWorker } from '../../store/worker/runWorkerTask.ts'
 import { combineCleanups } from '../../ui/dom/listenToWindow.ts'
@@ -100,7 +100,7 @@ export const useModelCheckStore = create<ModelCheckState>()((set, get) => {
       if (get().target === undefined) {
         stopWatching = watchOpenCheck()
         // The result appears in the Invariants pane, wherever the user started the search.
-        useSidebar.getState().reveal('Checks')
+        revealPane('Checks')
       }
       // Keep the fault limits that the user chose earlier, unless this lab has different default limits.
       const { defaultBounds } = opened.protocol.checking ?? {}

@@ -3,8 +3,7 @@ import { propertySuiteOf } from '../../engine/run/protocol.ts'
 import { searchFramesFromCursor, suggestLineToDisable, suggestStepToInjectFault } from '../../scene/startingPoints.ts'
 import { sendRequestToOpenMenu } from '../../store/menuRequest.ts'
 import { jumpToStep } from '../../store/player/player.ts'
-import { useSidebar } from '../../store/sidebar.ts'
-import { mainView } from '../../store/view.ts'
+import { revealPane } from '../../store/sidebar.ts'
 import type { TryItActionOrUnavailableReason, TryItEntryDefinition, TryItTabInputs } from '../../ui/tryIt.ts'
 import { useModelCheckStore } from './modelCheckStore.ts'
 
@@ -18,7 +17,7 @@ export const TRY_IT_ENTRIES_FOR_MODEL_CHECKER: readonly TryItEntryDefinition[] =
   },
   {
     id: 'break',
-    title: 'Can this break?',
+    title: 'Run the model checker',
     description: 'Search for a run that violates an invariant.',
     Icon: Search,
     plan: planModelCheck,
@@ -37,8 +36,7 @@ function planDisableLine({
   return {
     start() {
       jumpToStep(point.step)
-      mainView.getState().showPane('Code')
-      useSidebar.getState().reveal('Code')
+      revealPane('Code')
       sendRequestToOpenMenu({
         line: point.found,
         instruction:
@@ -64,7 +62,7 @@ function planModelCheck({
     start() {
       jumpToStep(step)
       useModelCheckStore.getState().startCheck(property.name)
-      useSidebar.getState().reveal('Checks')
+      revealPane('Checks')
     },
   }
 }

@@ -10,7 +10,7 @@ import { isWhatIfAvailable, openWhatIfPanel, usePreviewedDeliveryOrder } from '.
 
 /** "What if?": simulates every order in which the messages in flight can arrive. */
 export const whatIfFeature: RunPageFeature = {
-  panel: { id: 'Futures', label: 'What if?', Content: WhatIfPanel, kind: 'state' },
+  panel: { id: 'Futures', label: 'What if?', Content: WhatIfPanel },
   tryIt: [
     {
       id: 'orders',

@@ -41,7 +41,7 @@ function Cause({ opened }: { opened: LoadedRun }) {
   return <NarrationWithoutAriaLive sentence={sentence} />
 }
 
-export function OpenWhyPanelButton({ label }: { label: string }) {
+function OpenWhyPanelButton({ label }: { label: string }) {
   const isOpen = useCurrentPanel(({ id }) => id === 'Why')
   return (
     <button

@@ -4,13 +4,12 @@ import type { FeaturePropsBySlotName, RunPageFeature } from '../../ui/slots.tsx'
 import { showCausesOfMentionedItem, showCausesOfNodeField } from './askWhyAbout.ts'
 import { CausalChainTimelineOverlay } from './CausalChainTimelineOverlay.tsx'
 import { WhyPanel } from './WhyPanel.tsx'
-import { OpenWhyPanelButton, WhyThisStepSection } from './WhyThisStepSection.tsx'
+import { WhyThisStepSection } from './WhyThisStepSection.tsx'
 import { openQuestionInWhyPanel } from './whyStore.ts'
 
 /** "Why?": shows the causes and effects of a step, a message or a value. */
 export const whyPanelFeature: RunPageFeature = {
-  panel: { id: 'Why', label: 'Why?', Content: WhyPanel, kind: 'state' },
-  NarrationAction: () => <OpenWhyPanelButton label="Why this step?" />,
+  panel: { id: 'Why', label: 'Why?', Content: WhyPanel },
   SidebarFooter: WhyThisStepSection,
   TimelineOverlay: CausalChainTimelineOverlay,
   HoverActions: WhyHoverActions,

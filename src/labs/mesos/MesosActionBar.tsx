@@ -19,10 +19,8 @@ import { Button } from '../../ui/controls/Button.tsx'
 import { MoreActionsMenu } from '../../ui/menus/MoreActionsMenu.tsx'
 import { ActionBar } from '../../ui/stage/ActionBar.tsx'
 import { openOfferAnswerEditor } from './answer/draft.ts'
-import styles from './MesosActionBar.module.css'
 import { findOffersAwaitingUser } from './model/openOffers.ts'
 import { getMesosAgentsAndFrameworks } from './model/participants.ts'
-import { MESOS_TOGGLES } from './toggles.ts'
 import { useMesosRun } from './typedRun.ts'
 
 /** The suggested names for frameworks that the user adds. */
@@ -114,7 +112,7 @@ export function MesosActionBar({ children }: { children?: ReactNode }) {
     </>
   )
   return (
-    <ActionBar className={styles.bar} toggles={MESOS_TOGGLES}>
+    <ActionBar>
       {children}
       {live.length > 0 && (
         <ActionForm

@@ -31,13 +31,13 @@ export const mesosViews = defineLabViews<MesosNodeState, MesosConfig>({
     createCodePane(MesosCodePane),
     createSidebarPane('Answer', PlacementGoalPane, {
       label: 'Goal',
-      tabbed: true,
+      opensByDefault: true,
       // Show this pane only if the user answers offers and the scenario has no `goal`. A scenario with a `goal` is a
       // challenge, which shows that goal instead.
       appliesTo: (scenario) => scenario.goal === undefined && hasUserControlledFramework(scenario),
     }),
-    createSidebarPane('Shares', FrameworkSharesPane, { tabbed: true }),
-    createSidebarPane('State', MesosInspector, { tabbed: true }),
+    createSidebarPane('Shares', FrameworkSharesPane),
+    createSidebarPane('State', MesosInspector),
     createInvariantsPane(),
   ],
   glossary: mesosGlossary,

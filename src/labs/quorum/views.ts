@@ -28,14 +28,12 @@ export const quorumViews = defineLabViews<QuorumNodeState, QuorumConfig>({
   loadQuestions: () => import('./questions.ts'),
   panes: [
     createSidebarPane('Sizes', QuorumSizesPane),
-    createCodePane(QuorumCodePane, { onlyNarrow: true }),
-    createSidebarPane('State', QuorumInspector, { tabbed: true }),
+    createCodePane(QuorumCodePane),
+    createSidebarPane('State', QuorumInspector),
     createSidebarPane('History', QuorumHistoryPane, {
-      collapsedLabel: 'Show history and staleness',
-      tabbed: true,
       showsInPresenterMode: true,
     }),
-    createSidebarPane('Odds', StalenessPane, { label: 'Staleness', tabbed: true, showsInPresenterMode: true }),
+    createSidebarPane('Odds', StalenessPane, { label: 'Staleness', showsInPresenterMode: true }),
     createInvariantsPane(QuorumInvariantsPane),
   ],
   glossary: quorumGlossary,

@@ -3,7 +3,6 @@ import { COMBINED_SYSTEMS_LAYERS } from '../../protocols/stack/layers.ts'
 import { defaultTimelineLaneProvider } from '../../scene/timeline/defaultLanes.ts'
 import type { TimelineLaneProvider } from '../../scene/timeline/spaceTimeLayout.ts'
 import { InvariantsPane } from '../../ui/invariants/InvariantsPane.tsx'
-import { CodePane } from '../../ui/panes/CodePane.tsx'
 import { defineLabViews } from '../lab.ts'
 import { createCodePane, createInvariantsPane, createSidebarPane } from '../sidebarPanes.tsx'
 import { StackStage } from './components/StackStage.tsx'
@@ -15,7 +14,6 @@ import { isOutageUndetected, machineOutagesOf } from './model/outages.ts'
 import { StackLayersPane } from './panes/StackLayersPane.tsx'
 import { StackParameters } from './panes/StackParameters.tsx'
 import { StackStatePane } from './panes/StackStatePane.tsx'
-import type { CombinedSystemsScenario } from './typedRun.ts'
 import { STACK_VIEW_TOGGLES } from './viewOptions.ts'
 
 /** The names of the timeline lanes. “MapReduce” is too long, so that lane is called “Job”. */
@@ -39,22 +37,15 @@ const stackTimelineLanes: TimelineLaneProvider = {
 
 const LAYERS_PANE = createSidebarPane('Layers', StackLayersPane, { showsInPresenterMode: true })
 
-const hasCrash = ({ actions }: CombinedSystemsScenario) => actions.some((action) => action.do === 'crash')
-const hasNoCrash = (scenario: CombinedSystemsScenario) => !hasCrash(scenario)
-
 export const combinedSystemsViews = defineLabViews<unknown, CombinedSystemsConfig>({
   Stage: StackStage,
   listToggles: () => STACK_VIEW_TOGGLES,
   Parameters: StackParameters,
   panes: [
-    createCodePane(CodePane, { appliesTo: hasNoCrash }),
-    { ...LAYERS_PANE, appliesTo: hasNoCrash },
-    // In a scenario with a crash, the Layers pane shows a tall table. That pane and the code then become tabs, so that
-    // each gets the sidebar's full height.
-    { ...LAYERS_PANE, tabbed: true, appliesTo: hasCrash },
-    createCodePane(CodePane, { tabbed: true, appliesTo: hasCrash }),
-    createSidebarPane('State', StackStatePane, { onlyNarrow: true }),
-    createInvariantsPane(InvariantsPane, { tabbed: true }),
+    createCodePane(),
+    LAYERS_PANE,
+    createSidebarPane('State', StackStatePane),
+    createInvariantsPane(InvariantsPane),
   ],
   lessons: stackLessons,
   hasOpenEndedOperations: true,

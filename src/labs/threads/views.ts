@@ -12,7 +12,7 @@ import { threadsLegend } from './legend.tsx'
 import { threadsLessons } from './lessons.ts'
 import { InterleavingsPane, ThreadsCodePane, ThreadsInvariantsPane } from './panes/ThreadsPanes.tsx'
 import { ThreadsParameters } from './panes/ThreadsParameters.tsx'
-import { hasInterleavingPathGrid, ThreadsStatePane } from './panes/ThreadsStatePane.tsx'
+import { ThreadsStatePane } from './panes/ThreadsStatePane.tsx'
 
 const threadsGlossary: Glossary = { ...commonGlossaryTerms, ...concurrencyGlossaryTerms }
 
@@ -23,17 +23,10 @@ export const threadsViews = defineLabViews<ThreadsNodeState, ThreadsConfig>({
   compareView: { toggles: { orders: false, trace: false } },
   loadQuestions: () => import('./questions.ts'),
   panes: [
-    createCodePane(ThreadsCodePane),
-    createSidebarPane('State', ThreadsStatePane, { appliesTo: hasInterleavingPathGrid }),
-    // This pane is only for narrow screens. On a wide screen, the figure and the code already show the threads' state,
-    // and the code needs the space.
-    createSidebarPane('State', ThreadsStatePane, {
-      onlyNarrow: true,
-      appliesTo: (scenario) => !hasInterleavingPathGrid(scenario),
-    }),
+    createCodePane(ThreadsCodePane, { opensByDefault: true }),
+    createSidebarPane('State', ThreadsStatePane),
     createSidebarPane('Orders', InterleavingsPane, {
       label: 'Interleavings',
-      onlyNarrow: true,
       appliesTo: ({ goal }) => goal === undefined,
     }),
     createInvariantsPane(ThreadsInvariantsPane),

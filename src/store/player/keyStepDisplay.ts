@@ -31,8 +31,7 @@ export function applyViewTogglesOfKeyStep(
   if (show === undefined) return view
   const switches = Object.entries(show).filter(([name]) => !view.switchesChangedAtStep.includes(name))
   const { pseudocode, ...toggles } = Object.fromEntries(switches)
-  // A key step opens or closes the pseudocode pane only in presenter mode. Otherwise the sidebar shows the pane anyway.
-  const keepsPane = pseudocode === undefined || !view.presenting || (!pseudocode && view.pane !== 'Code')
+  const keepsPane = pseudocode === undefined || (!pseudocode && view.pane !== 'Code')
   return {
     ...view,
     toggles: { ...view.toggles, ...toggles },

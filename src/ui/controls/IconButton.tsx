@@ -5,6 +5,6 @@ export function IconButton({
   label,
   shortcut,
   ...rest
-}: ComponentProps<'button'> & { label: string; shortcut: string }) {
-  return <button type="button" aria-label={label} title={`${label} (${shortcut})`} {...rest} />
+}: ComponentProps<'button'> & { label: string; shortcut?: string }) {
+  return <button type="button" aria-label={label} title={shortcut ? `${label} (${shortcut})` : label} {...rest} />
 }

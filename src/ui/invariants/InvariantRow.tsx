@@ -5,7 +5,7 @@ import { nextPropertyStatusChange, type PropertyStatusChange } from '../../scene
 import type { PaneId } from '../../store/paneId.ts'
 import { jumpToStep } from '../../store/player/player.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
-import { useSidebar } from '../../store/sidebar.ts'
+import { revealPane } from '../../store/sidebar.ts'
 import { useView } from '../../store/view.ts'
 import { useStepNumberFormatter } from '../hooks/useStepNumberFormatter.ts'
 import { InvariantStatusIcon } from './InvariantStatusIcon.tsx'
@@ -67,7 +67,7 @@ export function InvariantRow({
           jumpToStep(target.step)
           if (pane === undefined || target.holds) return
           showPane(pane)
-          useSidebar.getState().showTab('step')
+          revealPane(pane)
         }}
         data-property={property.name}
         data-holds={verdict.holds}

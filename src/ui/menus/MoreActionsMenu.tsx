@@ -1,33 +1,47 @@
 import { ChevronDown } from 'lucide-react'
-import { createContext, type MouseEvent, type ReactNode, useState } from 'react'
+import { createContext, type MouseEvent, type ReactNode, use, useState } from 'react'
 import { Button } from '../controls/Button.tsx'
+import { FigureViewOptionsContext, RunPageActionsContext } from '../stage/runPageActions.ts'
 import styles from './MoreActionsMenu.module.css'
 import { Popup } from './Popup.tsx'
 
-/** The "More actions" menu. It holds the buttons and forms for which a lab's action bar has no space. */
-export function MoreActionsMenu({ children }: { children: ReactNode }) {
+/** The More menu: the actions for which the action bar has no space, the View options, and things to try. */
+export function MoreActionsMenu({ children }: { children?: ReactNode }) {
+  const { TryIt } = use(RunPageActionsContext)
+  const viewOptions = use(FigureViewOptionsContext)
   const [isOpen, setOpen] = useState(false)
   // Close the menu after a click on one of its buttons. The exception is a button that opens a form, because the form
   // is positioned next to that button.
   const closeAfterAction = ({ target, currentTarget }: MouseEvent<HTMLElement>) => {
     const button = (target as Element).closest('button')
-    if (button?.parentElement === currentTarget && !button.hasAttribute('aria-haspopup')) setOpen(false)
+    if (
+      button &&
+      currentTarget.contains(button) &&
+      !button.ariaDisabled?.includes('true') &&
+      !button.hasAttribute('aria-haspopup')
+    )
+      setOpen(false)
   }
   return (
     <Popup
       trigger={
-        <Button weight="quiet">
-          More actions
+        <Button weight="quiet" aria-label="More actions" data-more>
+          More
           <ChevronDown size={15} />
         </Button>
       }
+      align="end"
       open={isOpen}
       onOpenChange={setOpen}
       className={styles.menu}
       aria-label="More actions"
       onClick={closeAfterAction}
     >
-      <CloseMoreActionsMenuContext value={() => setOpen(false)}>{children}</CloseMoreActionsMenuContext>
+      <div className={styles.actions}>
+        <CloseMoreActionsMenuContext value={() => setOpen(false)}>{children}</CloseMoreActionsMenuContext>
+        {viewOptions}
+      </div>
+      {TryIt && <TryIt />}
     </Popup>
   )
 }

@@ -2,12 +2,12 @@ import { Popover } from 'radix-ui'
 import type { ComponentProps, ReactNode } from 'react'
 import styles from './Popup.module.css'
 
-/** A popover that a button opens. It appears above the button unless `side` is set. */
+/** A popover that a button opens. It appears below the button unless `side` is set. */
 export function Popup({
   trigger,
   open,
   onOpenChange,
-  side = 'top',
+  side = 'bottom',
   align = 'start',
   className = '',
   children,

@@ -19,7 +19,6 @@ export function NodeInspector({
   title,
   statusText,
   actions: ownActions,
-  smallScreenActions,
   below,
   children,
 }: {
@@ -32,11 +31,6 @@ export function NodeInspector({
   statusText?: string
   /** The most common items of the node's menu, shown as buttons. */
   actions: readonly MenuItem[]
-  /**
-   * The lab's action buttons, which move here when the screen has no space for them beside the figure. They appear
-   * below the node's fields, so that the fields stay visible.
-   */
-  smallScreenActions?: ReactNode
   /** Additional content below the fields. */
   below?: ReactNode
   /** The node's `InspectorField` elements. */
@@ -66,7 +60,6 @@ export function NodeInspector({
         </InspectorField>
       </dl>
       {below}
-      {smallScreenActions && <div className={styles.narrow}>{smallScreenActions}</div>}
     </section>
   )
 }
@@ -76,7 +69,6 @@ const HEIGHT = { head: 34, field: 28 } as const
 
 interface EmptyInspectorProps {
   hint: string
-  smallScreenActions?: ReactNode
   fields?: number
 }
 
@@ -84,7 +76,7 @@ interface EmptyInspectorProps {
  * The inspector when no node is selected. It reserves the height of `fields` rows, so that selecting a node does not
  * shift the panes below.
  */
-export function EmptyInspector({ hint, smallScreenActions, fields = 0 }: EmptyInspectorProps) {
+export function EmptyInspector({ hint, fields = 0 }: EmptyInspectorProps) {
   return (
     <section
       className={`${styles.pane} ${styles.node}`}
@@ -92,7 +84,6 @@ export function EmptyInspector({ hint, smallScreenActions, fields = 0 }: EmptyIn
       style={{ minHeight: HEIGHT.head + fields * HEIGHT.field }}
     >
       <p className={styles.hint}>{hint}</p>
-      {smallScreenActions && <div className={styles.narrow}>{smallScreenActions}</div>}
     </section>
   )
 }

@@ -9,20 +9,8 @@ export interface SidebarPane<Config = unknown> {
   readonly Content: ComponentType
   /** Returns whether the pane is relevant to a scenario. By default, it is shown for every scenario. */
   appliesTo?(scenario: Scenario<Config>): boolean
-  /**
-   * Decides how the pane is sized. A `code` pane fills the remaining height, and a `state` pane keeps its own height.
-   * Presenter mode shows the code only on request.
-   */
-  readonly kind: 'code' | 'state'
-  /** If set, the pane appears only on narrow screens. On wide screens, the figure already shows the same content. */
-  readonly onlyNarrow?: true
-  /** On a wide screen, all tabbed panes share one area of the sidebar, which shows one of them at a time. */
-  readonly tabbed?: true
-  /**
-   * If set, the row of tabs starts out hidden. A single button with this label is shown instead, until the user chooses
-   * a pane.
-   */
-  readonly collapsedLabel?: string
+  /** Whether the pane is open until the user closes it or opens another pane. */
+  readonly opensByDefault?: true
   /** Whether presenter mode shows the pane beside the figure when the user has selected it. */
   readonly showsInPresenterMode?: true
 }

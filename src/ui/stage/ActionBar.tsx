@@ -7,26 +7,21 @@ import { ActionForm, type ActionFormProps } from '../controls/ActionForm.tsx'
 import { checkboxesField } from '../controls/actionFields.ts'
 import { Button } from '../controls/Button.tsx'
 import { ExpandedActionFormContext } from '../controls/openActionForm.ts'
+import { MoreActionsMenu } from '../menus/MoreActionsMenu.tsx'
+import styles from './ActionBar.module.css'
 import { NodeMenusInStackLayerContext } from './stackLayerContext.ts'
-import { type FigureToggle, PhoneViewMenu } from './ViewMenu.tsx'
-
-interface ActionBarProps {
-  toggles: readonly FigureToggle[]
-  className: string | undefined
-  children: ReactNode
-}
 
 /**
- * A lab's action buttons and forms. On a phone, the View menu follows them. If the figure shows one system of a run
- * that combines several systems, the lab's actions do not apply, and only the View menu is shown.
+ * A lab's action buttons and forms, which end with a `MoreActionsMenu`. If the figure shows one system of a run that
+ * combines several systems, the lab's actions do not apply, and only `layerActions` and that menu are shown.
  */
-export function ActionBar({ toggles, className, children }: ActionBarProps) {
+export function ActionBar({ children, layerActions }: { children: ReactNode; layerActions?: ReactNode }) {
   const openForm = useState<string>()
-  if (use(NodeMenusInStackLayerContext)) return <PhoneViewMenu toggles={toggles} />
+  const isLayer = use(NodeMenusInStackLayerContext)
   return (
-    <div className={className}>
-      <ExpandedActionFormContext value={openForm}>{children}</ExpandedActionFormContext>
-      <PhoneViewMenu toggles={toggles} />
+    <div className={styles.bar}>
+      <ExpandedActionFormContext value={openForm}>{isLayer ? layerActions : children}</ExpandedActionFormContext>
+      {isLayer && <MoreActionsMenu />}
     </div>
   )
 }

@@ -8,6 +8,7 @@ import {
   useRef,
   useState,
 } from 'react'
+import { createPortal } from 'react-dom'
 import type { MessageId } from '../../engine/kernel/instruction.ts'
 import type { Address } from '../../engine/kernel/role.ts'
 import type { Point } from '../../scene/graphics/geometry.ts'
@@ -23,10 +24,11 @@ import { AnimatedMessages } from './AnimatedMessages.tsx'
 import type { DragBehaviorFactory } from './drag/dragBehavior.ts'
 import { FigureDragController } from './drag/FigureDragController.tsx'
 import { MessageMenu } from './MessageMenu.tsx'
+import { FigureViewOptionsContext, RunPageActionsContext } from './runPageActions.ts'
 import styles from './StageFigure.module.css'
 import { NodeMenusInStackLayerContext } from './stackLayerContext.ts'
 import type { StageState } from './useStage.ts'
-import { ViewMenu } from './ViewMenu.tsx'
+import { ViewOptions } from './ViewMenu.tsx'
 
 const LONG_PRESS_ms = 500
 
@@ -43,7 +45,7 @@ type OpenMenu = { readonly at: Point; readonly instruction?: string } & (
 /**
  * The stage of every lab. It draws the static figure and the moving messages as two SVG elements, or else shows the
  * table view.
- * It also provides the View menu and the node and message menus.
+ * It also provides the node and message menus.
  *
  * An element with `data-node` is a node. A click selects the node, and a click on the background clears the selection.
  * A second click, a right click or a long press opens the node's menu. The figure is a single tab stop: the up and down
@@ -61,7 +63,6 @@ export function StageFigure({
   tableView,
   emptyText,
   actions,
-  showActionsOnPhone = false,
   figureClass = '',
   background,
   nodeUnder,
@@ -87,10 +88,8 @@ export function StageFigure({
   tableView: ReactNode
   /** The text to show when there is nothing to draw. */
   emptyText?: string
-  /** The action buttons below the figure. */
+  /** An `ActionBar`, which the run page shows beside the narration. */
   actions: ReactNode
-  /** Keeps the action buttons on the stage on a phone, in a scrollable row. The figure must leave space for them. */
-  showActionsOnPhone?: boolean
   /** An extra CSS class for the container element. */
   figureClass?: string
   /** HTML content that is rendered behind the figure. */
@@ -107,6 +106,7 @@ export function StageFigure({
   const select = useView((view) => view.select)
   const { box, size, chosen, selected, presenting, toggles } = stage
   const layer = use(NodeMenusInStackLayerContext)
+  const { target } = use(RunPageActionsContext)
   const [menu, setMenu] = useState<OpenMenu>()
   // A click also focuses the figure, but only keyboard users need to see the focus ring.
   const [clicked, setClicked] = useState(false)
@@ -200,14 +200,13 @@ export function StageFigure({
           onDragStart={closeMenu}
         />
       )}
-      {!presenting && (
-        <>
-          <div className={`${styles.actions} ${showActionsOnPhone ? styles.stay : ''}`} data-control>
+      {target &&
+        createPortal(
+          <FigureViewOptionsContext value={<ViewOptions toggles={stage.toggleOptions} />}>
             {actions}
-          </div>
-          <ViewMenu toggles={stage.toggleOptions} />
-        </>
-      )}
+          </FigureViewOptionsContext>,
+          target,
+        )}
       {menu && 'node' in menu && (
         <ContextMenu
           at={menu.at}

@@ -4,8 +4,7 @@ import type { ElementSize } from '../hooks/useElementSize.ts'
 import type { StageState } from './useStage.ts'
 
 /**
- * If the stage (the area that holds the figure) is narrower than this, it uses the phone layout. The action buttons
- * then move to the node inspector.
+ * If the stage (the area that holds the figure) is narrower than this, it uses the phone layout.
  */
 export const STAGE_PHONE_BREAKPOINT_px = 560
 /** If the stage is narrower than this, the figure gets smaller margins. */
@@ -39,7 +38,7 @@ export type FigureSizingRule = (stage: StageConditions) => {
   /** The right margin. By default, it equals the left margin. */
   readonly right?: number
   readonly top?: number
-  /** The bottom margin. By default, it leaves space for the action bar. */
+  /** The bottom margin. */
   readonly bottom?: number
   readonly minWidth?: number
   readonly minHeight: number
@@ -54,7 +53,7 @@ export interface SpaceAvailableToFigure extends ElementSize {
   readonly transform: string
 }
 
-/** Returns a figure's zoom, and the space that remains after the margins and the action bar. */
+/** Returns a figure's zoom, and the space that remains after the margins. */
 export function fitFigureIntoStage(
   size: ElementSize,
   presenting: boolean,
@@ -64,7 +63,7 @@ export function fitFigureIntoStage(
   const isPhone = size.width < STAGE_PHONE_BREAKPOINT_px
   const margin = isPhone ? 12 : size.width < STAGE_WIDE_BREAKPOINT_px ? 20 : 32
   const rules = sizing({ ...size, presenting, pageZoom, isPhone, margin })
-  const { left = margin, right = left, top = 0, bottom = presenting || isPhone ? 6 : 72, minWidth = 0 } = rules
+  const { left = margin, right = left, top = 0, bottom = presenting || isPhone ? 6 : 16, minWidth = 0 } = rules
   const limits = presenting ? rules.presenter : rules.normal
   const zoom = Math.max(1, Math.min(limits.maxZoom, size.width / limits.width, size.height / limits.height))
   return {

@@ -1,16 +1,20 @@
-import { GitBranch, Undo2 } from 'lucide-react'
+import { GitBranch, SkipBack, Undo2 } from 'lucide-react'
 import { DropdownMenu } from 'radix-ui'
+import type { ReactNode } from 'react'
 import type { TimelineLaneProvider } from '../../scene/timeline/spaceTimeLayout.ts'
 import { openComparisonPage } from '../../store/compareSide.ts'
 import { usePlayer, useSteppingMode } from '../../store/player/player.ts'
 import { getEarliestStepToRewindTo, getNextStepForPlayback } from '../../store/player/stops.ts'
+import { usePreferences } from '../../store/preferences.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { useLoadedRun, useSession } from '../../store/session/session.ts'
 import { entryToUndo } from '../../store/session/undoHistory.ts'
+import { IconButton } from '../controls/IconButton.tsx'
 import menu from '../menus/ContextMenu.module.css'
 import { MenuContent } from '../menus/ContextMenu.tsx'
 import { BranchMenuItems, describeBranch } from './controls/BranchMenuItems.tsx'
 import { PlaybackControls } from './controls/PlaybackControls.tsx'
+import { PlaybackSpeedMenu } from './controls/PlaybackSpeedMenu.tsx'
 import picker from './controls/pickers.module.css'
 import { SteppingModeSwitch } from './controls/SteppingModeSwitch.tsx'
 import { formatStepPosition, getStepCounterText } from './controls/stepCounterText.ts'
@@ -20,43 +24,42 @@ import styles from './Timeline.module.css'
 import { TimelinePlot } from './TimelinePlot.tsx'
 import { formatInFlightCount, formatShortSimulatedTime } from './timelineText.ts'
 
-/** If the step counter's text has more characters than this, it gets a smaller font. */
-const MAX_CHARACTERS = 17
-
-/** Shows the position in the run, such as "Key step 6 of 8" or "Step 8 of 16", and the simulated time. */
+/** Shows the position in the run, such as "Key step 6 of 8" or "Step 8 of 16". */
 function StepCounter({ opened }: { opened: LoadedRun }) {
   const { cursor, frame } = opened
   const mode = useSteppingMode()
   const targetKeyStep = usePlayer((player) => player.targetKeyStep)
   const { position, total = '' } = getStepCounterText(opened, mode, targetKeyStep ?? cursor)
   return (
-    <>
-      <p
-        className={styles.steps}
-        title={`${formatStepPosition(opened)} in All messages. ${formatInFlightCount(frame.inFlight.length)}.`}
-        data-counter
-        data-long={position.length + total.length > MAX_CHARACTERS || undefined}
-      >
-        <b>{position}</b> {total}
-      </p>
-      <p className={styles.time} title="Simulated time">
-        t = {formatShortSimulatedTime(frame.now_us)}
-      </p>
-    </>
+    <p
+      className={styles.steps}
+      title={`${formatStepPosition(opened)} in All messages. ${formatInFlightCount(frame.inFlight.length)}.`}
+      data-counter
+    >
+      <b>{position}</b> {total}
+    </p>
   )
 }
 
+interface TimelineProps {
+  /** Provides the lanes of the space-time diagram. */
+  readonly lab: TimelineLaneProvider
+  /** Set while the stage shows a space-time diagram of its own. */
+  readonly hidesDiagram: boolean
+  /** The buttons that open the panels. */
+  readonly children: ReactNode
+}
+
 /**
- * The bar at the bottom of the page. The step counter and the playback controls are on the left. The space-time diagram
- * and the scrubber are on the right and share one axis.
- *
- * @param lab Provides the lanes. Every `Lab` is a `TimelineLaneProvider`.
- * @param hidesDiagram Set while the stage shows a space-time diagram of its own.
+ * The bar at the bottom of the page: the playback controls, the step counter and the scrubber. The Messages drawer adds
+ * a space-time diagram on the scrubber's axis.
  */
-export function Timeline({ lab, hidesDiagram = false }: { lab: TimelineLaneProvider; hidesDiagram?: boolean }) {
+export function Timeline({ lab, hidesDiagram, children }: TimelineProps) {
   const opened = useLoadedRun()
   const mode = useSteppingMode()
+  const showsMessages = usePreferences((preferences) => preferences.showsMessages)
   if (opened === undefined) return <section className={styles.timeline} aria-label="Timeline" />
+  const atStart = opened.cursor === getEarliestStepToRewindTo(opened, mode)
   return (
     <section
       className={styles.timeline}
@@ -65,24 +68,41 @@ export function Timeline({ lab, hidesDiagram = false }: { lab: TimelineLaneProvi
       data-steps={opened.length}
       data-pace={mode}
       data-branch={opened.branch}
-      data-no-diagram={hidesDiagram || undefined}
+      data-drawer={showsMessages ? (hidesDiagram ? 'controls' : 'diagram') : undefined}
     >
-      <div className={styles.left}>
-        <div className={styles.count}>
-          <StepCounter opened={opened} />
-          <BranchPicker opened={opened} />
-          <UndoButton />
-        </div>
-        <div className={styles.controls}>
-          <SteppingModeSwitch opened={opened} />
-          <PlaybackControls
-            atStart={opened.cursor === getEarliestStepToRewindTo(opened, mode)}
-            atLastStop={getNextStepForPlayback(opened) <= opened.cursor && !opened.isRecording}
-          />
-        </div>
+      <PlaybackControls
+        atStart={atStart}
+        atLastStop={getNextStepForPlayback(opened) <= opened.cursor && !opened.isRecording}
+      />
+      <div className={styles.count}>
+        <StepCounter opened={opened} />
+        <BranchPicker opened={opened} />
+        <UndoButton />
       </div>
       <RecordingProgress opened={opened} />
-      <TimelinePlot opened={opened} lab={lab} hidesDiagram={hidesDiagram} />
+      <TimelinePlot opened={opened} lab={lab} hidesDiagram={hidesDiagram || !showsMessages} />
+      {children}
+      {showsMessages && (
+        <div className={styles.drawer}>
+          <h2>
+            Messages
+            <span className={styles.time} title="Simulated time">
+              t = {formatShortSimulatedTime(opened.frame.now_us)}
+            </span>
+          </h2>
+          <SteppingModeSwitch opened={opened} />
+          <PlaybackSpeedMenu />
+          <IconButton
+            className={picker.quiet}
+            label="Go to start"
+            shortcut="Home"
+            disabled={atStart}
+            onClick={usePlayer.getState().toStart}
+          >
+            <SkipBack size={14} />
+          </IconButton>
+        </div>
+      )}
     </section>
   )
 }

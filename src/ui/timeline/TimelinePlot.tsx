@@ -33,8 +33,8 @@ import { useOverviewDrag } from './scrubber/useTimelineSliderDrag.ts'
 import styles from './TimelinePlot.module.css'
 import { useTimelineAxis } from './useTimelineAxis.ts'
 
-const DESKTOP_TRACK_SIZES = { height: 5, dot: 5.5, thumb: 9 }
-const PHONE_TRACK_SIZES = { height: 5, dot: 5, thumb: 10 }
+const DESKTOP_TRACK_SIZES = { height: 3, dot: 4, thumb: 9 }
+const PHONE_TRACK_SIZES = { height: 3, dot: 4, thumb: 10 }
 /** Dots that are closer than this many pixels would overlap. */
 const MIN_DOT_GAP = 13
 
@@ -53,7 +53,7 @@ export function TimelinePlot({ opened, lab, hidesDiagram }: TimelinePlotProps) {
   const width = size?.width || DEFAULT_TIMELINE_PLOT_SIZE.width
   const height = size?.height || DEFAULT_TIMELINE_PLOT_SIZE.height
   const phone = useMediaQuery(PHONE_MEDIA_QUERY)
-  const hasDiagram = !phone && !hidesDiagram
+  const hasDiagram = !hidesDiagram
   const isCompact = useMediaQuery(COMPACT_MEDIA_QUERY)
   const touch = useMediaQuery(TOUCH_MEDIA_QUERY)
   const fontsLoaded = useFontsLoaded()
@@ -69,8 +69,8 @@ export function TimelinePlot({ opened, lab, hidesDiagram }: TimelinePlotProps) {
   const shown = useVisibleLanes(opened, window, lab, height, isCompact, isPartial)
   const hint = shown.folded > 0 && !isCompact
   const rows = useMemo(
-    () => layOutTimelineRows({ height, overview: isPartial, hint, scrubberOnly: phone, touch }),
-    [height, isPartial, hint, phone, touch],
+    () => layOutTimelineRows({ height, overview: isPartial, hint, scrubberOnly: !hasDiagram, touch }),
+    [height, isPartial, hint, hasDiagram, touch],
   )
   const bars = useMemo(() => lab.bars?.(recording, lastRevealedStep), [lab, recording, lastRevealedStep])
   const isGantt = bars !== undefined

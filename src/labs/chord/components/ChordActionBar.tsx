@@ -5,6 +5,7 @@ import { ActionForm } from '../../../ui/controls/ActionForm.tsx'
 import { choiceField } from '../../../ui/controls/actionFields.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { useStableValue } from '../../../ui/hooks/useStableValue.ts'
+import { MoreActionsMenu } from '../../../ui/menus/MoreActionsMenu.tsx'
 import { ActionBar } from '../../../ui/stage/ActionBar.tsx'
 import { DhtActionForms, findLatestLookup } from '../../dht/DhtActionForms.tsx'
 import {
@@ -15,9 +16,7 @@ import {
 import { runMaintenanceOnAllNodes } from '../../dht/maintenance.ts'
 import { defaultContactNode, listJoinedChordNodes } from '../model/contacts.ts'
 import { isShallowEqualList } from '../model/ringSnapshot.ts'
-import { listChordToggles } from '../model/ringToggles.ts'
 import type { ChordFrame } from '../typedRun.ts'
-import styles from './ChordActionBar.module.css'
 
 const ROUTING_OPTIONS = [
   { value: 'finger', text: 'Finger tables' },
@@ -35,15 +34,19 @@ export function ChordActionBar({ config, frame, selected }: ChordActionBarProps)
   const live = useStableValue(listJoinedChordNodes(frame), isShallowEqualList)
   const routing = (findLatestLookup(frame) as ChordOperation | undefined)?.routing ?? config.routing
   return (
-    <ActionBar className={styles.bar} toggles={listChordToggles(config)}>
+    <ActionBar>
       {live.length === 0 ? (
-        <ActionForm
-          label="Add a node"
-          fields={[{ name: 'node', label: 'Identifier', ...createIdentifierFormField(config.bits), initial: '0' }]}
-          onSubmit={({ node }) =>
-            performActionWithHashedNames({ do: 'create', node: parseIdentifierOrName(node) }, config.bits, node)
-          }
-        />
+        <>
+          {' '}
+          <ActionForm
+            label="Add a node"
+            fields={[{ name: 'node', label: 'Identifier', ...createIdentifierFormField(config.bits), initial: '0' }]}
+            onSubmit={({ node }) =>
+              performActionWithHashedNames({ do: 'create', node: parseIdentifierOrName(node) }, config.bits, node)
+            }
+          />
+          <MoreActionsMenu />
+        </>
       ) : (
         <DhtActionForms
           bits={config.bits}

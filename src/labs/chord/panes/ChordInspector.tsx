@@ -11,7 +11,6 @@ import pane from '../../../ui/panes/NodeInspector.module.css'
 import { EmptyInspector, InspectorField, NodeInspector } from '../../../ui/panes/NodeInspector.tsx'
 import { HashedNameList } from '../../dht/HashedNameList.tsx'
 import { StoredKeyList } from '../../dht/StoredKeyList.tsx'
-import { ChordActionBar } from '../components/ChordActionBar.tsx'
 import { LookupSuccessRateNotice } from '../components/LookupSuccessRateNotice.tsx'
 import { MeanHopsPlot } from '../components/MeanHopsPlot.tsx'
 import { getChordInspectorActions } from '../components/nodeMenuItems.ts'
@@ -102,12 +101,10 @@ function NodePane({ frame, scenario }: ChordRun) {
   // The node cards normally show the key range, but with finger routing the finger table replaces the cards. The
   // inspector then shows the key range, unless it needs the space for a successor list.
   const hasKeyRange = config.routing === 'finger' && config.successors === 1
-  const actionBar = <ChordActionBar config={config} frame={frame} selected={state && id} />
   if (id === undefined || state === undefined) {
     return (
       <EmptyInspector
         hint="Click a node to see its state."
-        smallScreenActions={actionBar}
         fields={(config.successors > 1 ? 6 : 4) + Number(hasKeyRange)}
       />
     )
@@ -120,7 +117,6 @@ function NodePane({ frame, scenario }: ChordRun) {
       tone={chipStyleForRingNodeStatus(getRingNodeStatus(frame, id))}
       title={`Node ${id}`}
       actions={getChordInspectorActions(id, frame)}
-      smallScreenActions={actionBar}
       below={
         onPhone && (
           <>

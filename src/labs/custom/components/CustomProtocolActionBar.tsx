@@ -9,7 +9,6 @@ import { MoreActionsMenu } from '../../../ui/menus/MoreActionsMenu.tsx'
 import { ActionBar, NetworkPartitionForm } from '../../../ui/stage/ActionBar.tsx'
 import { formatCommandLabel } from '../model/commandLabel.ts'
 import type { CustomProtocolViewModel } from '../model/useCustomProtocolViewModel.ts'
-import styles from '../panes/panes.module.css'
 
 const MAX_BUTTONS = 3
 /** The labels of all buttons may have this many characters in total. A longer row would overlap the View menu. */
@@ -69,7 +68,7 @@ export function CustomProtocolActionBar({ model: { frame, module } }: { model: C
   const buttonCount = [MAX_BUTTONS, 2].find(fits) ?? 1
   const elements = actions.map(({ element }) => element)
   return (
-    <ActionBar className={styles.actions} toggles={[]}>
+    <ActionBar>
       {elements.slice(0, buttonCount)}
       <MoreActionsMenu>{elements.slice(buttonCount)}</MoreActionsMenu>
     </ActionBar>

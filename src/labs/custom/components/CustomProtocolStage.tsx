@@ -15,11 +15,10 @@ import { buildCustomProtocolNodeMenu } from './nodeMenu.ts'
 
 const NO_TOGGLES = [] as const
 
-const SIZING: FigureSizingRule = ({ presenting, isPhone }) => ({
+const SIZING: FigureSizingRule = () => ({
   normal: { maxZoom: 1.4, width: 880, height: 440 },
   presenter: { maxZoom: 2.2, width: 820, height: 340 },
   top: 6,
-  bottom: presenting || isPhone ? 6 : 70,
   minHeight: 150,
 })
 

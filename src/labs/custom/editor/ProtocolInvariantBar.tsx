@@ -1,12 +1,11 @@
-import { useEffect, useMemo, useState } from 'react'
+import { useMemo } from 'react'
 import { propertySuiteOf } from '../../../engine/run/protocol.ts'
 import { useModelCheckStore } from '../../../features/model-check/modelCheckStore.ts'
 import { findFirstInvariantViolations } from '../../../scene/firstViolations.ts'
 import { formatStepNumber } from '../../../scene/stepNumber.ts'
-import { useCurrentPanel } from '../../../store/panel.ts'
 import { usePlayer } from '../../../store/player/player.ts'
 import type { LoadedRun } from '../../../store/session/openRun.ts'
-import { useSidebar } from '../../../store/sidebar.ts'
+import { revealPane } from '../../../store/sidebar.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { InvariantStatusIcon } from '../../../ui/invariants/InvariantStatusIcon.tsx'
 import { useProtocolEditorState } from './editorState.ts'
@@ -16,18 +15,14 @@ import { ProtocolEditorMenu } from './ProtocolEditorMenu.tsx'
 
 const CHECK_LABEL = 'Run the model checker'
 
-/** The verdict on the run, the button for the model checker, and the button that shows the sidebar below the editor. */
+/** The verdict on the run and the button for the model checker. */
 export function ProtocolInvariantBar({ opened }: { opened: LoadedRun }) {
   const { properties } = propertySuiteOf(opened.protocol, opened.scenario)
-  const [isSidebarWanted, setSidebarWanted] = useState(() => useModelCheckStore.getState().target !== undefined)
-  // The panels "Why?", "What if?" and "Predict" use the sidebar's area, so that area must be visible while one is open.
-  const hasPanel = useCurrentPanel(({ id }) => id !== undefined) || !opened.frame.revealsFuture
-  useEffect(() => useSidebar.subscribe(({ pane }) => pane !== undefined && setSidebarWanted(true)), [])
   const items = properties.map(({ name, label }) => ({
     label,
     run() {
       useModelCheckStore.getState().startCheck(name, 'start')
-      useSidebar.getState().reveal('Checks')
+      revealPane('Checks')
     },
   }))
   const [first, second] = items
@@ -36,7 +31,7 @@ export function ProtocolInvariantBar({ opened }: { opened: LoadedRun }) {
   // stays enabled, because the model checker restarts once the new code runs.
   const cannotCheck = useProtocolEditorState(({ error }) => error !== undefined) && hasUnrunEdit
   return (
-    <div className={styles.invariants} data-shows-sidebar={isSidebarWanted || hasPanel || undefined}>
+    <div className={styles.invariants}>
       {hasUnrunEdit ? <p>{cannotCheck && 'Fix the error to check your code.'}</p> : <RunVerdict opened={opened} />}
       {cannotCheck ? (
         <Button disabled>{CHECK_LABEL}</Button>
@@ -48,11 +43,6 @@ export function ProtocolInvariantBar({ opened }: { opened: LoadedRun }) {
             {CHECK_LABEL}
           </Button>
         )
-      )}
-      {!hasPanel && (
-        <Button weight="quiet" className={styles.sidebarSwitch} onClick={() => setSidebarWanted(!isSidebarWanted)}>
-          {isSidebarWanted ? 'Hide details' : 'Show details'}
-        </Button>
       )}
     </div>
   )

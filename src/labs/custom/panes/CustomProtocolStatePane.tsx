@@ -2,7 +2,6 @@ import { useView } from '../../../store/view.ts'
 import { useMediaQuery } from '../../../ui/hooks/useMediaQuery.ts'
 import { useSelectedNode } from '../../../ui/hooks/useSelectedNode.ts'
 import { EmptyInspector, InspectorField, NodeInspector } from '../../../ui/panes/NodeInspector.tsx'
-import { CustomProtocolActionBar } from '../components/CustomProtocolActionBar.tsx'
 import { buildCustomProtocolNodeMenu } from '../components/nodeMenu.ts'
 import { formatNodeCardTimers } from '../model/nodeCards.ts'
 import { useCustomProtocolViewModel } from '../model/useCustomProtocolViewModel.ts'
@@ -19,15 +18,13 @@ export function CustomProtocolStatePane() {
   const showsFields = useMediaQuery('(max-width: 919px)') || isChosen
   if (model === undefined) return null
   const card = model.cards.find(({ node }) => node === selected)
-  const actions = <CustomProtocolActionBar model={model} />
-  if (card === undefined) return <EmptyInspector hint="Select a node to see its state." smallScreenActions={actions} />
+  if (card === undefined) return <EmptyInspector hint="Select a node to see its state." />
   return (
     <div className={styles.state}>
       <NodeInspector
         address={card.node}
         statusText={card.status}
         actions={buildCustomProtocolNodeMenu(card.node, model).slice(-1)}
-        smallScreenActions={actions}
       >
         {showsFields &&
           card.fields.map((field) => (

@@ -63,7 +63,6 @@ export function HdfsStage({ opened }: { opened: MapReduceRun }) {
       staticShapes={diagram ?? (frameLayout && <HdfsFigure drawing={frameLayout} selected={chosen} />)}
       messages={diagram ? undefined : frameLayout?.messages}
       tableView={<HdfsTable model={viewModel} />}
-      showActionsOnPhone={!hasJob}
       actions={<Actions world={frame} selected={chosen} />}
     />
   )

@@ -9,15 +9,12 @@ import { choiceField, integerField, textField } from '../../../ui/controls/actio
 import { Button } from '../../../ui/controls/Button.tsx'
 import { MoreActionsMenu } from '../../../ui/menus/MoreActionsMenu.tsx'
 import { ActionBar } from '../../../ui/stage/ActionBar.tsx'
-import styles from '../../mapreduce/controls/JobActionBar.module.css'
 import type { HadoopActionBarProps } from '../../mapreduce/controls/JobActionBar.tsx'
-import { useMapReduceToggles } from '../../mapreduce/controls/useMapReduceToggles.ts'
 import { listWorkerNames } from '../../mapreduce/model/jobViewModel.ts'
 import { findNamenodeState } from '../../mapreduce/model/nodeStates.ts'
 
 /** The buttons under the HDFS figure, for file operations and for crashing or recovering datanodes. */
 export function HdfsActionBar({ world, selected }: HadoopActionBarProps) {
-  const { toggles } = useMapReduceToggles()
   const datanodes = listWorkerNames(world)
   const isUp = (name: string) => world.status(name) === 'up'
   const down = datanodes.filter((name) => !isUp(name))
@@ -31,7 +28,7 @@ export function HdfsActionBar({ world, selected }: HadoopActionBarProps) {
   const file = choiceField('file', 'File', files)
   const canRebalance = mapReducePreconditionErrors({ do: 'rebalance' }, world).length === 0
   return (
-    <ActionBar className={styles.row} toggles={toggles}>
+    <ActionBar>
       <ActionForm
         label="Write a file"
         fields={[
@@ -54,22 +51,20 @@ export function HdfsActionBar({ world, selected }: HadoopActionBarProps) {
         />
       )}
       {renderDatanodeForm('Crash a datanode', 'crash', datanodes.filter(isUp))}
-      {(files.length > 0 || down.length > 0) && (
-        <MoreActionsMenu>
-          {files.length > 0 && (
-            <>
-              <ActionForm
-                label="Append a record"
-                fields={[clientField, file, integerField('bytes', 'Bytes', [1, MAX_SIMULATED_FILE_CONTENT_BYTES], 16)]}
-                onSubmit={{ do: 'append' }}
-              />
-              <ActionForm label="Delete a file" fields={[clientField, file]} onSubmit={{ do: 'delete' }} />
-              {canRebalance && <Button onClick={() => performAction({ do: 'rebalance' })}>Rebalance</Button>}
-            </>
-          )}
-          {renderDatanodeForm('Recover a datanode', 'recover', down)}
-        </MoreActionsMenu>
-      )}
+      <MoreActionsMenu>
+        {files.length > 0 && (
+          <>
+            <ActionForm
+              label="Append a record"
+              fields={[clientField, file, integerField('bytes', 'Bytes', [1, MAX_SIMULATED_FILE_CONTENT_BYTES], 16)]}
+              onSubmit={{ do: 'append' }}
+            />
+            <ActionForm label="Delete a file" fields={[clientField, file]} onSubmit={{ do: 'delete' }} />
+            {canRebalance && <Button onClick={() => performAction({ do: 'rebalance' })}>Rebalance</Button>}
+          </>
+        )}
+        {renderDatanodeForm('Recover a datanode', 'recover', down)}
+      </MoreActionsMenu>
     </ActionBar>
   )
 }

@@ -41,9 +41,6 @@ export interface HdfsLayout {
   readonly cards: readonly DatanodeCardPosition[]
 }
 
-/** The height reserved for the action buttons below the figure. It is smaller on a phone. */
-const ACTION_BAR_HEIGHT_PX = { phone: 56, other: 68 } as const
-
 const IDEAL_CARD_SIZE = { width: 280, height: 92 } as const
 
 export function layOutHdfsFigure(
@@ -55,10 +52,7 @@ export function layOutHdfsFigure(
   const isPhone = size.width < STAGE_PHONE_BREAKPOINT_px
   const margin = isPhone ? 12 : size.width < 700 ? 20 : 32
   const top = 6
-  const height = Math.max(
-    160,
-    size.height - top - (presenting ? 8 : isPhone ? ACTION_BAR_HEIGHT_PX.phone : ACTION_BAR_HEIGHT_PX.other),
-  )
+  const height = Math.max(160, size.height - top - 8)
   const width = size.width - 2 * margin - (presenting && !isPhone ? GAP_BEFORE_CODE_PANE_PX : 0)
   const isShort = height < 330 * zoom
   const headHeight = Math.min((isPhone ? 0.4 : 0.36) * height, 152 * zoom)

@@ -1,5 +1,5 @@
 import { ChartBarDecreasing, Play } from 'lucide-react'
-import { use, useState } from 'react'
+import { useState } from 'react'
 import type { Address } from '../../../engine/kernel/role.ts'
 import type { World } from '../../../engine/kernel/world.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
@@ -15,8 +15,6 @@ import { Button } from '../../../ui/controls/Button.tsx'
 import { MoreActionsMenu } from '../../../ui/menus/MoreActionsMenu.tsx'
 import { Popup } from '../../../ui/menus/Popup.tsx'
 import { ActionBar } from '../../../ui/stage/ActionBar.tsx'
-import { NodeMenusInStackLayerContext } from '../../../ui/stage/stackLayerContext.ts'
-import { PhoneViewMenu } from '../../../ui/stage/ViewMenu.tsx'
 import { WordToFollowPicker } from '../follow-word/FollowedWordPane.tsx'
 import { useNounForJobKeys } from '../follow-word/useNounForJobKeys.ts'
 import { JobEditorButton } from '../functions/JobEditorButton.tsx'
@@ -27,9 +25,7 @@ import { PrerecordedJobCommandsPopup } from '../recorded/PrerecordedJobCommandsP
 import type { MapReduceScenario } from '../typedRun.ts'
 import { useMapReduceScenario } from '../typedRun.ts'
 import { InputTextMenu } from './InputTextMenu.tsx'
-import styles from './JobActionBar.module.css'
 import { DEFAULT_SLOWDOWN_FACTOR } from './nodeActions.ts'
-import { useMapReduceToggles } from './useMapReduceToggles.ts'
 
 export interface HadoopActionBarProps {
   world: World<MapReduceState>
@@ -44,15 +40,7 @@ export function JobActionBar({ world, selected }: HadoopActionBarProps) {
   const hasJob = client !== undefined && client.input.length > 0
   const scenario = useMapReduceScenario()
   const recorded = scenario && prerecordedJobOf(scenario.config)
-  const { toggles } = useMapReduceToggles()
   const canSubmit = mapReducePreconditionErrors({ do: 'submit' }, world).length === 0
-  if (use(NodeMenusInStackLayerContext))
-    return (
-      <div className={styles.bar}>
-        <FollowWordMenu />
-        <PhoneViewMenu toggles={toggles} />
-      </div>
-    )
   const workerField = choiceField('node', 'Worker', live, selected)
   const faultControls = live.length > 0 && (
     <>
@@ -69,7 +57,7 @@ export function JobActionBar({ world, selected }: HadoopActionBarProps) {
   const isChallenge = scenario?.goal !== undefined
   const inputControl = scenario && needsNamedFiles(scenario.config) ? <JobEditorButton /> : <InputTextMenu />
   return (
-    <ActionBar className={styles.bar} toggles={toggles}>
+    <ActionBar layerActions={<FollowWordMenu />}>
       {isChallenge
         ? faultControls
         : hasJob && (

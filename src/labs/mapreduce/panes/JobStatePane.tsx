@@ -6,7 +6,6 @@ import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
 import { useView } from '../../../store/view.ts'
 import shared from '../../../ui/panes/NodeInspector.module.css'
 import { NodeInspector } from '../../../ui/panes/NodeInspector.tsx'
-import { JobActionBar } from '../controls/JobActionBar.tsx'
 import { buildMapReduceNodeMenu } from '../controls/nodeActions.ts'
 import { currentJobPhase, type JobDisplayPhase } from '../model/jobPhase.ts'
 import { buildJobViewModel, countJobTasks, type JobViewModel } from '../model/jobViewModel.ts'
@@ -70,9 +69,6 @@ function Sections({ opened }: { opened: MapReduceRun }) {
         {section === 'workers' && <WorkerStatusTable opened={opened} />}
         {section === 'bytes' && <ShuffleBytesChart opened={opened} />}
         {section === 'jobs' && <ChainedJobsTable jobs={chain} />}
-        <div className={shared.narrow}>
-          <JobActionBar world={world} selected={selected} />
-        </div>
       </section>
       {selected !== undefined && world.state(selected) !== undefined && (
         <NodeInspector

@@ -1,7 +1,6 @@
 import { getDisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import { useSelectedNode } from '../../../ui/hooks/useSelectedNode.ts'
 import { EmptyInspector, NodeInspector } from '../../../ui/panes/NodeInspector.tsx'
-import { MesosActionBar } from '../MesosActionBar.tsx'
 import { getActiveFrameworkStyles } from '../model/frameworkStyle.ts'
 import { getMesosNodeButtons } from '../nodeActions.ts'
 import { useMesosRun } from '../typedRun.ts'
@@ -14,20 +13,11 @@ export function MesosInspector() {
   if (world === undefined) return null
   const state = name === undefined ? undefined : world.state(name)
   if (name === undefined || state === undefined) {
-    return (
-      <EmptyInspector
-        hint="Click the master, a framework or an agent to see its state."
-        smallScreenActions={<MesosActionBar />}
-      />
-    )
+    return <EmptyInspector hint="Click the master, a framework or an agent to see its state." />
   }
   const focus = getDisplayedStepDetails(world)
   return (
-    <NodeInspector
-      address={name}
-      actions={getMesosNodeButtons(String(name), world)}
-      smallScreenActions={<MesosActionBar />}
-    >
+    <NodeInspector address={name} actions={getMesosNodeButtons(String(name), world)}>
       {state.role === 'agent' && (
         <MesosAgentFields name={name} state={state} focus={focus} isUp={world.status(name) === 'up'} />
       )}

@@ -5,15 +5,13 @@ import { runMaintenanceOnAllNodes } from '../../dht/maintenance.ts'
 import { getOverlayNodeStatus } from '../model/nodeStatus.ts'
 import type { OverlayViewModel } from '../model/overlayViewModel.ts'
 import { isRequestTargetAKey } from '../model/requestProgress.ts'
-import { FIGURE_TOGGLES_BY_DHT } from '../model/toggles.ts'
-import styles from './OverlayActionBar.module.css'
 
 /** The action bar: forms for the requests that the user can send to the overlay at any step. */
 export function OverlayActionBar({ model: { frame, ids, rules, focusedNode, request } }: { model: OverlayViewModel }) {
   const live = ids.filter((id) => getOverlayNodeStatus(frame, id) === 'member')
   const key = request && isRequestTargetAKey(request) ? request.task.key : Math.floor((5 / 16) * 2 ** rules.bits)
   return (
-    <ActionBar className={styles.bar} toggles={FIGURE_TOGGLES_BY_DHT[rules.overlay]}>
+    <ActionBar>
       {live.length > 0 && (
         <DhtActionForms
           bits={rules.bits}

@@ -9,7 +9,6 @@ import { renderValueOrDiff } from '../../../ui/panes/ValueDiff.tsx'
 import { HashedNameList } from '../../dht/HashedNameList.tsx'
 import { OmittedItemCountLabel, StoredKeyList } from '../../dht/StoredKeyList.tsx'
 import { getOverlayNodeMenuItems } from '../components/nodeMenuItems.ts'
-import { OverlayActionBar } from '../components/OverlayActionBar.tsx'
 import { getOverlayInspectorModel } from '../model/overlayViewModel.ts'
 import type { OverlayRoutingEntry } from '../model/routingEntries.ts'
 import { describeNodeZoneOrIdDigits, listOverlayRoutingEntries } from '../model/routingEntries.ts'
@@ -48,7 +47,6 @@ export function OverlayInspector() {
       tone={toneOf(focusedNode)}
       title={`Node ${focusedNode}`}
       actions={getOverlayNodeMenuItems(focusedNode, frame)}
-      smallScreenActions={<OverlayActionBar model={model} />}
     >
       <HashedNameList />
       <InspectorField title={is.label} name="position">

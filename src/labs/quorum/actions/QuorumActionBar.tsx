@@ -9,16 +9,15 @@ import { performAction } from '../../../store/session/performAction.ts'
 import { ActionForm } from '../../../ui/controls/ActionForm.tsx'
 import { type ActionFormField, checkboxesField, choiceField, textField } from '../../../ui/controls/actionFields.ts'
 import { useActionFormOpenState } from '../../../ui/controls/openActionForm.ts'
+import { MoreActionsMenu } from '../../../ui/menus/MoreActionsMenu.tsx'
 import { ActionBar, NetworkPartitionForm, PARTITION_FORM_LABEL } from '../../../ui/stage/ActionBar.tsx'
 import { displayedOperationsAt } from '../model/displayedOperations.ts'
 import { findWriterClients, getInitiallyDisplayedKey } from '../model/participants.ts'
 import { getLabeledPartitionSides } from '../model/partitionSides.ts'
 import { isQuorumPut, quorumClientsOf, quorumOperationsOf } from '../model/typedFrame.ts'
-import { QUORUM_TOGGLES } from '../toggles.ts'
 import type { QuorumRun } from '../typedRun.ts'
 import { useQuorumRun } from '../typedRun.ts'
 import { createQuorumSizeFormFields, parseQuorumSizeFormField } from './levelField.ts'
-import styles from './QuorumActionBar.module.css'
 import { useIsDrawingPartition } from './useIsDrawingPartition.ts'
 
 /** The label of a partition's side lists this many replicas by name, and only counts the rest. */
@@ -68,7 +67,7 @@ export function QuorumActionBar() {
   }
   const puts = quorumOperationsOf(frame).filter(isQuorumPut).length
   return (
-    <ActionBar className={styles.bar} toggles={QUORUM_TOGGLES}>
+    <ActionBar>
       <ActionForm
         label="Write a value"
         submitLabel={() => 'Write'}
@@ -101,6 +100,7 @@ export function QuorumActionBar() {
         }}
       />
       <PartitionAction {...opened} />
+      <MoreActionsMenu />
     </ActionBar>
   )
 }

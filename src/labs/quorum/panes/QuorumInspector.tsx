@@ -19,7 +19,6 @@ import pane from '../../../ui/panes/NodeInspector.module.css'
 import { EmptyInspector, InspectorField, NodeInspector } from '../../../ui/panes/NodeInspector.tsx'
 import { ValueDiff } from '../../../ui/panes/ValueDiff.tsx'
 import { buildQuorumNodeMenu } from '../actions/nodeActions.ts'
-import { QuorumActionBar } from '../actions/QuorumActionBar.tsx'
 import { QuorumRepliesTable } from '../components/RepliesTable.tsx'
 import { MerkleTrees } from '../merkle/MerkleTrees.tsx'
 import { merkleComparisonAt } from '../merkle/merkleComparison.ts'
@@ -40,9 +39,7 @@ export function QuorumInspector() {
   const { config } = opened.scenario
   const state = name === undefined ? undefined : frame.state(name)
   if (name === undefined || state === undefined) {
-    return (
-      <EmptyInspector hint="Click a replica or a client to see its state." smallScreenActions={<QuorumActionBar />} />
-    )
+    return <EmptyInspector hint="Click a replica or a client to see its state." />
   }
   const comparison = merkleComparisonAt(frame, name, config)
   return (
@@ -50,9 +47,8 @@ export function QuorumInspector() {
       address={name}
       title={state.role === 'replica' ? 'Replica' : 'Client'}
       actions={isChosen ? buildQuorumNodeMenu(name, frame, config).slice(0, MAX_BUTTONS) : []}
-      smallScreenActions={
+      below={
         <>
-          <QuorumActionBar />
           <QuorumRepliesTable frame={frame} shown={displayedOperationsAt(frame)} />
           {comparison && <MerkleTrees shown={comparison} zoom={1} width={330} height={150} />}
         </>

@@ -6,8 +6,6 @@ import { Button } from '../../../ui/controls/Button.tsx'
 import { MoreActionsMenu } from '../../../ui/menus/MoreActionsMenu.tsx'
 import { ActionBar, NetworkPartitionForm } from '../../../ui/stage/ActionBar.tsx'
 import type { RaftServerViewModel, RaftViewModel } from '../model/raftViewModel.ts'
-import { RAFT_TOGGLES } from '../model/toggles.ts'
-import styles from '../panes/panes.module.css'
 import {
   getRaftPauseMenuItem,
   getRaftRecoverMenuItem,
@@ -36,7 +34,7 @@ export function RaftActionBar({ model }: { model: RaftViewModel }) {
   const membersLabel = `Voting members (currently ${members.length} of ${servers.length} servers)`
   const minority = [config.clients[0], ...config.servers.slice(0, Math.floor(servers.length / 2))]
   return (
-    <ActionBar className={styles.actions} toggles={RAFT_TOGGLES}>
+    <ActionBar>
       <ActionForm
         label="Write a value"
         fields={[...requestFields, textField('value', 'Value', suggestValueToWrite(model))]}

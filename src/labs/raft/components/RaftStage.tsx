@@ -49,13 +49,11 @@ function useRunExtent(): MaxLogLengthAndTerm {
 /**
  * The rules for scaling the figure to the stage. Presenter mode zooms up to 2.1, which makes the smallest text 27 px.
  */
-const SIZING: FigureSizingRule = ({ width, presenting, pageZoom, isPhone, margin }) => ({
+const SIZING: FigureSizingRule = ({ pageZoom, isPhone, margin }) => ({
   normal: { maxZoom: 1.4, width: 900, height: 500 },
   presenter: { maxZoom: Math.min(2.1, 1.45 * pageZoom), width: 400, height: 260 },
   left: isPhone ? 10 : margin,
   top: 6,
-  // On a narrow stage, the action bar takes two rows.
-  bottom: presenting || isPhone ? 4 : width < 640 ? 110 : 74,
   minHeight: 160,
 })
 

@@ -5,7 +5,6 @@ import { useNodeChipStyle } from '../../../ui/narration/useNodeChipStyle.ts'
 import { InspectorField, NodeInspector } from '../../../ui/panes/NodeInspector.tsx'
 import { ValueDiff } from '../../../ui/panes/ValueDiff.tsx'
 import { getRaftNodeMenuItems } from '../components/menuItems.ts'
-import { RaftActionBar } from '../components/RaftActionBar.tsx'
 import {
   formatRaftMembers,
   formatRaftRole,
@@ -50,7 +49,6 @@ export function RaftStatePane() {
         tone={toneOf(name)}
         title={server ? `${formatRaftRole(server)}, term ${server.s.currentTerm}` : 'client'}
         actions={getRaftNodeMenuItems(name, model).slice(0, 2)}
-        smallScreenActions={<RaftActionBar model={model} />}
       >
         {server === undefined ? (
           <>

@@ -21,10 +21,9 @@ import { RevealHiddenRddButtons } from './RevealHiddenRddButtons.tsx'
 import { SparkNodeRow } from './SparkNodeRow.tsx'
 import { useProgramWarningNotice } from './useProgramWarningNotice.ts'
 
-const SIZING: FigureSizingRule = ({ presenting, isPhone }) => ({
+const SIZING: FigureSizingRule = () => ({
   normal: { maxZoom: 1.4, width: 1000, height: 500 },
   presenter: { maxZoom: 2.1, width: 900, height: 320 },
-  bottom: presenting || isPhone ? 4 : 68,
   minHeight: 150,
 })
 
@@ -83,7 +82,7 @@ function Stage({ run: { frame, recording, length } }: { run: SparkRun }) {
       emptyText={
         isEmpty && !stage.toggles.table ? 'The lineage graph appears when the program creates an RDD.' : undefined
       }
-      actions={<SparkActionBar toggles={LINEAGE_TOGGLES} />}
+      actions={<SparkActionBar />}
     >
       {stage.size && !stage.toggles.table && (
         <RevealHiddenRddButtons

@@ -7,14 +7,12 @@ import { choiceField } from '../../../ui/controls/actionFields.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { MoreActionsMenu } from '../../../ui/menus/MoreActionsMenu.tsx'
 import { ActionBar, NetworkPartitionForm } from '../../../ui/stage/ActionBar.tsx'
-import type { FigureToggle } from '../../../ui/stage/ViewMenu.tsx'
 import { ProgramEditorButton } from '../editor/ProgramEditorButton.tsx'
-import styles from '../panes/panes.module.css'
 import { useSparkRun } from '../typedRun.ts'
 import { createCacheToggleAction } from './cacheSwitch.ts'
 
-/** The buttons under the figure. They inject a fault at the current step, or change the program. */
-export function SparkActionBar({ toggles = [] }: { toggles?: readonly FigureToggle[] }) {
+/** The buttons beside the narration. They inject a fault at the current step, or change the program. */
+export function SparkActionBar() {
   const run = useSparkRun()
   const selected = useView((view) => view.selected)
   if (run === undefined) return null
@@ -31,13 +29,9 @@ export function SparkActionBar({ toggles = [] }: { toggles?: readonly FigureTogg
   const cacheSwitch = isEditable ? createCacheToggleAction(run) : undefined
   const { status } = sparkDriverOf(frame)
   return (
-    <ActionBar className={styles.actions} toggles={toggles}>
+    <ActionBar>
       {renderExecutorForm('Crash an executor', 'crash', 'up')}
-      {isEditable && (
-        <span className={styles.editAction}>
-          <ProgramEditorButton label="Edit the program" />
-        </span>
-      )}
+      {isEditable && <ProgramEditorButton label="Edit the program" />}
       {cacheSwitch && <Button onClick={() => cacheSwitch.run()}>{cacheSwitch.label}</Button>}
       <MoreActionsMenu>
         {renderExecutorForm('Recover an executor', 'recover', 'crashed')}

@@ -14,7 +14,6 @@ import {
 import { useView } from '../../../store/view.ts'
 import { useSelectedNode } from '../../../ui/hooks/useSelectedNode.ts'
 import { InspectorField, NodeInspector } from '../../../ui/panes/NodeInspector.tsx'
-import { SparkActionBar } from '../controls/SparkActionBar.tsx'
 import { buildSparkNodeMenu } from '../controls/sparkNodeMenu.ts'
 import { findRddActionsWithLaunchedTasks } from '../model/lineageModel.ts'
 import { formatRecordForFigure } from '../model/recordText.ts'
@@ -54,7 +53,6 @@ export function SparkStatePane() {
         title={node === SPARK_DRIVER_ADDRESS ? 'Driver' : 'Executor'}
         statusText={frame.status(node) === 'up' ? activity : 'crashed'}
         actions={isChosen ? buildSparkNodeMenu(frame, node) : []}
-        smallScreenActions={<SparkActionBar />}
       >
         {state?.role === 'executor' ? (
           <ExecutorFields frame={frame} node={node} executor={state} />

@@ -7,8 +7,6 @@ import { MoreActionsMenu } from '../../../ui/menus/MoreActionsMenu.tsx'
 import { ActionBar } from '../../../ui/stage/ActionBar.tsx'
 import type { CombinedSystemsViewModel } from '../model/stackViewModel.ts'
 import { canSubmitJob, crashOrRecoverMachine } from '../nodeActions.ts'
-import styles from '../panes/panes.module.css'
-import { STACK_VIEW_TOGGLES } from '../viewOptions.ts'
 
 /** The actions that the user can perform at any step: crash or recover a machine, read a count, and submit the job. */
 export function StackActionBar({ model }: { model: CombinedSystemsViewModel }) {
@@ -29,7 +27,7 @@ export function StackActionBar({ model }: { model: CombinedSystemsViewModel }) {
   }
   const [word = ''] = wordCountsWrittenToStore(frame).keys()
   return (
-    <ActionBar className={styles.actions} toggles={STACK_VIEW_TOGGLES}>
+    <ActionBar>
       {machineAction('Crash a machine', 'crash')}
       <MoreActionsMenu>
         <ActionForm label="Read a word count" fields={[textField('key', 'Word', word)]} onSubmit={{ do: 'get' }} />

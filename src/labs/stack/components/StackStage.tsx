@@ -35,7 +35,6 @@ const SIZING: FigureSizingRule = ({ presenting, isPhone, margin }) => ({
   left: isPhone ? 10 : margin,
   right: presenting && !isPhone ? 2 * margin : undefined,
   top: 2,
-  bottom: presenting || isPhone ? 4 : 66,
   minWidth: 280,
   minHeight: 132,
 })

@@ -7,7 +7,6 @@ import {
 import { useSelectedNode } from '../../../ui/hooks/useSelectedNode.ts'
 import { InspectorField, NodeInspector } from '../../../ui/panes/NodeInspector.tsx'
 import { ValueDiff } from '../../../ui/panes/ValueDiff.tsx'
-import { StackActionBar } from '../components/StackActionBar.tsx'
 import {
   findMachineOfNode,
   layerOfNode,
@@ -45,7 +44,6 @@ export function StackStatePane() {
       tone={machine?.isUp === false ? 'down' : 'plain'}
       statusText={STACK_LAYER_TITLES[layer]}
       actions={buildStackNodeMenu(node, model).slice(0, 1)}
-      smallScreenActions={<StackActionBar model={model} />}
       below={!machine && <p>{describeStatusOfEachLayer({ ...model, currentTask: undefined })[layer].join(', ')}.</p>}
     >
       {machine &&

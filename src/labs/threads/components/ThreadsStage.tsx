@@ -11,6 +11,8 @@ import { visibleMessages } from '../../../scene/visibleMessages.ts'
 import { useSession } from '../../../store/session/session.ts'
 import { useView } from '../../../store/view.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
+import { MoreActionsMenu } from '../../../ui/menus/MoreActionsMenu.tsx'
+import { ActionBar } from '../../../ui/stage/ActionBar.tsx'
 import {
   type FigureSizingRule,
   type SpaceAvailableToFigure,
@@ -20,7 +22,6 @@ import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
 import { isAtEndOfRun } from '../../../ui/stage/SummaryCardContainer.tsx'
 import { DataTable, TableView } from '../../../ui/stage/TableView.tsx'
 import { useStage } from '../../../ui/stage/useStage.ts'
-import { PhoneViewMenu } from '../../../ui/stage/ViewMenu.tsx'
 import { InterleavingList } from '../interleavings/InterleavingList.tsx'
 import { type CenteredBox, curveBetweenShapes, layOutThreads, type ThreadsLayout } from '../layout/threadsLayout.ts'
 import type { ThreadsViewModel } from '../model/threadsViewModel.ts'
@@ -47,12 +48,12 @@ export function ThreadsStage() {
   return model && <Stage picture={model} />
 }
 
-/** The figure's size and margins. The bottom margin leaves space for the action buttons, even on a phone. */
-const SIZING: FigureSizingRule = ({ presenting, pageZoom, isPhone, margin }) => ({
+/** The figure's size and margins. */
+const SIZING: FigureSizingRule = ({ pageZoom, isPhone, margin }) => ({
   normal: { maxZoom: 1.25, width: 1000, height: 540 },
   presenter: { maxZoom: pageZoom, width: 400, height: 320 },
   left: isPhone ? 8 : margin,
-  bottom: presenting ? 12 : isPhone ? 58 : 70,
+  bottom: 12,
   minHeight: 160,
 })
 
@@ -113,9 +114,8 @@ function Stage({ picture }: { picture: ThreadsViewModel }) {
       messages={drawn?.messages}
       zoom={space.zoom}
       tableView={<ThreadsTables survey={survey} />}
-      showActionsOnPhone
       actions={
-        <div className={styles.bar} role="group" aria-label="Choose the next thread">
+        <ActionBar>
           <span>Run next:</span>
           {code.threads.map((name) => (
             // Uses aria-disabled, so that the button keeps the focus when its thread blocks.
@@ -128,22 +128,23 @@ function Stage({ picture }: { picture: ThreadsViewModel }) {
               {name}
             </Button>
           ))}
-          {!isChallenge && (
-            <Button
-              title="Let the scheduler pick threads at random from now on"
-              disabled={ready.length === 0}
-              onClick={scheduleThreadsRandomly}
-            >
-              Run at random
-            </Button>
-          )}
-          {drawn?.side && !isChallenge && (
-            <Button onClick={() => setToggle('orders', !showsInterleavings)}>
-              {showsInterleavings ? 'Show this interleaving' : 'Show all interleavings'}
-            </Button>
-          )}
-          <PhoneViewMenu toggles={switches} />
-        </div>
+          <MoreActionsMenu>
+            {!isChallenge && (
+              <Button
+                title="Let the scheduler pick threads at random from now on"
+                disabled={ready.length === 0}
+                onClick={scheduleThreadsRandomly}
+              >
+                Run at random
+              </Button>
+            )}
+            {drawn?.side && !isChallenge && (
+              <Button onClick={() => setToggle('orders', !showsInterleavings)}>
+                {showsInterleavings ? 'Show this interleaving' : 'Show all interleavings'}
+              </Button>
+            )}
+          </MoreActionsMenu>
+        </ActionBar>
       }
     >
       {drawn?.side && (

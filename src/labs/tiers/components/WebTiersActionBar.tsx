@@ -4,8 +4,6 @@ import { ActionForm } from '../../../ui/controls/ActionForm.tsx'
 import { choiceField, integerField } from '../../../ui/controls/actionFields.ts'
 import { MoreActionsMenu } from '../../../ui/menus/MoreActionsMenu.tsx'
 import { ActionBar } from '../../../ui/stage/ActionBar.tsx'
-import styles from '../panes/panes.module.css'
-import { WEB_TIERS_TOGGLES } from '../toggles.ts'
 
 /** The actions that the user can perform at any step: request or update a page, and stall, clear or crash a replica. */
 export function WebTiersActionBar({ config }: { config: WebTiersConfig }) {
@@ -15,7 +13,7 @@ export function WebTiersActionBar({ config }: { config: WebTiersConfig }) {
   ]
   const replicaFields = [choiceField('node', 'Replica', getAllCacheReplicas(config), '1a')]
   return (
-    <ActionBar className={styles.actions} toggles={WEB_TIERS_TOGGLES}>
+    <ActionBar>
       <ActionForm label="Request a page" fields={requestFields} onSubmit={{ do: 'request' }} />
       <ActionForm label="Slow down a replica" fields={replicaFields} onSubmit={{ do: 'stall' }} />
       <MoreActionsMenu>

@@ -1,7 +1,6 @@
 import { useSelectedNode } from '../../../ui/hooks/useSelectedNode.ts'
 import { useNodeChipStyle } from '../../../ui/narration/useNodeChipStyle.ts'
 import { EmptyInspector, InspectorField, NodeInspector } from '../../../ui/panes/NodeInspector.tsx'
-import { WebTiersActionBar } from '../components/WebTiersActionBar.tsx'
 import { getWebTiersInspectorFields, WEB_TIERS_ROLE_TITLES } from '../model/text.ts'
 import { buildWebTiersNodeMenu } from '../nodeActions.ts'
 import { useWebTiersRun } from '../typedRun.ts'
@@ -12,15 +11,13 @@ export function WebTiersInspector() {
   const toneOf = useNodeChipStyle()
   if (run === undefined) return null
   const state = run.frame.state(name)
-  const narrow = <WebTiersActionBar config={run.scenario.config} />
-  if (state === undefined) return <EmptyInspector hint="Select a node to see its state." smallScreenActions={narrow} />
+  if (state === undefined) return <EmptyInspector hint="Select a node to see its state." />
   return (
     <NodeInspector
       address={name}
       tone={toneOf(name)}
       title={WEB_TIERS_ROLE_TITLES[state.role]}
       actions={buildWebTiersNodeMenu(name, run.frame)}
-      smallScreenActions={narrow}
     >
       {getWebTiersInspectorFields(state, run.scenario.config).map(({ id, label, value }) => (
         <InspectorField key={id} title={label} name={id} wraps>

@@ -1,11 +1,10 @@
-import { ChevronLeft, ChevronRight, Pause, Play, SkipBack } from 'lucide-react'
+import { ChevronLeft, ChevronRight, Pause, Play } from 'lucide-react'
 import { memo } from 'react'
 import { usePlayer } from '../../../store/player/player.ts'
 import { IconButton } from '../../controls/IconButton.tsx'
 import styles from './PlaybackControls.module.css'
-import { PlaybackSpeedMenu } from './PlaybackSpeedMenu.tsx'
 
-/** The buttons for go to start, step back, play and step forward, and the speed menu. */
+/** The buttons for step back, play and Next. */
 export const PlaybackControls = memo(function PlaybackControls({
   atStart,
   atLastStop,
@@ -15,39 +14,37 @@ export const PlaybackControls = memo(function PlaybackControls({
   atLastStop: boolean
 }) {
   const playing = usePlayer((player) => player.playing)
-  const { back, forward, toStart, toggle } = usePlayer.getState()
+  const { back, forward, toggle } = usePlayer.getState()
   return (
     <div className={styles.transport} role="group" aria-label="Playback">
-      <IconButton
-        className={`${styles.button} ${styles.jump}`}
-        label="Go to start"
-        shortcut="Home"
-        disabled={atStart}
-        onClick={toStart}
-      >
-        <SkipBack size={15} fill="currentColor" />
-      </IconButton>
       <IconButton className={styles.button} label="Step back" shortcut="←" disabled={atStart} onClick={back}>
-        <ChevronLeft size={22} strokeWidth={2.4} />
+        <ChevronLeft size={18} strokeWidth={2.2} />
       </IconButton>
       <button
         type="button"
-        className={`${styles.button} ${styles.play}`}
+        className={styles.button}
         aria-label={playing ? 'Pause' : 'Play'}
         title={playing ? 'Pause (Space)' : atLastStop ? 'Play from the start (Space)' : 'Play (Space)'}
         disabled={atStart && atLastStop}
         onClick={toggle}
       >
         {playing ? (
-          <Pause size={20} fill="currentColor" strokeWidth={1.4} />
+          <Pause size={14} fill="currentColor" strokeWidth={1.4} />
         ) : (
-          <Play size={20} fill="currentColor" className={styles.triangle} />
+          <Play size={14} fill="currentColor" className={styles.triangle} />
         )}
       </button>
-      <IconButton className={styles.button} label="Step forward" shortcut="→" disabled={atLastStop} onClick={forward}>
-        <ChevronRight size={22} strokeWidth={2.4} />
-      </IconButton>
-      <PlaybackSpeedMenu />
+      <button
+        type="button"
+        className={`${styles.button} ${styles.next}`}
+        aria-label="Next step"
+        title="Next step (→)"
+        disabled={atLastStop}
+        onClick={forward}
+      >
+        Next
+        <ChevronRight size={18} strokeWidth={2.2} />
+      </button>
     </div>
   )
 })

@@ -3,7 +3,6 @@ import { DropdownMenu } from 'radix-ui'
 import { PLAYBACK_SPEEDS, usePlayer } from '../../../store/player/player.ts'
 import menu from '../../menus/ContextMenu.module.css'
 import { MenuContent } from '../../menus/ContextMenu.tsx'
-import styles from './PlaybackControls.module.css'
 import picker from './pickers.module.css'
 
 export function PlaybackSpeedMenu() {
@@ -11,13 +10,9 @@ export function PlaybackSpeedMenu() {
   const setSpeed = usePlayer((player) => player.setSpeed)
   return (
     <DropdownMenu.Root modal={false}>
-      <DropdownMenu.Trigger
-        className={`${styles.button} ${styles.bare} ${styles.speed}`}
-        aria-label={`Speed ${speed}×`}
-        title="Playback speed"
-      >
-        {speed}×
-        <ChevronDown size={15} className={styles.chevron} />
+      <DropdownMenu.Trigger className={picker.quiet} title="Playback speed">
+        Speed {speed}×
+        <ChevronDown size={15} />
       </DropdownMenu.Trigger>
       {/* Keys pressed in the open menu must not also trigger the page's step shortcuts. */}
       <MenuContent
