@@ -6,7 +6,7 @@ import { setViewOption } from './support/stageMenus.ts'
 import { frameOf, pressTo } from './support/stepping.ts'
 
 // Without motion, a step shows its final state at once.
-test.use({ contextOptions: { reducedMotion: 'reduce' } })
+test.use({ preferences: { sidePanel: 'State', showsMessages: true }, contextOptions: { reducedMotion: 'reduce' } })
 
 test('C4 (CS162 slide 29): node 80 builds its finger table entry by entry', async ({ page }) => {
   const model = await modelOf('chord-fingers-80')
@@ -91,7 +91,7 @@ test('successor lists, the menu of a node, the protocol settings and the finger 
     await expect(page.locator('[data-finger]')).toHaveCount(0)
     await open(page, '#/chord/chord-lookup-37')
     await dht.node(page, 8).click()
-    await page.locator('[data-view-menu]:visible').click()
+    await common.moreActions(page).click()
     await expect(common.tableViewToggle(page)).toBeVisible()
     await expect(chord.fingerToggle(page)).toHaveCount(0)
     await page.keyboard.press('Escape')

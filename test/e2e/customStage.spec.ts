@@ -4,7 +4,7 @@ import { customStage } from './locators/customStage.ts'
 import { expect, open, test } from './support/fixtures.ts'
 import { clickMoreAction, setViewOption } from './support/stageMenus.ts'
 
-test.use({ contextOptions: { reducedMotion: 'reduce' } })
+test.use({ preferences: { sidePanel: 'State', showsMessages: true }, contextOptions: { reducedMotion: 'reduce' } })
 
 const NOTE = `<img src=x> ${'long '.repeat(60)}end`
 const SOURCE = `export default {

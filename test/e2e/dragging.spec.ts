@@ -13,7 +13,7 @@ import { expectNarration, modelOf, plainNarration } from './support/model.ts'
 import { expectStep, pointersOf, setTableView } from './support/stepping.ts'
 import { branchActionKinds } from './support/url.ts'
 
-test.use({ contextOptions: { reducedMotion: 'reduce' } })
+test.use({ preferences: { sidePanel: 'State', showsMessages: true }, contextOptions: { reducedMotion: 'reduce' } })
 
 const narration = (page: Page) => common.narration(page)
 const branch = (page: Page) => common.branchMenu(page, 2, 2)

@@ -3,7 +3,7 @@ import type { Page } from '@playwright/test'
 import { common } from './locators/common.ts'
 import { messageMenu } from './locators/manualActions.ts'
 import { scenarios } from './locators/scenarios.ts'
-import { enterPresenterMode, expect, open, showState, test, waitUntilReady } from './support/fixtures.ts'
+import { enterPresenterMode, expect, open, showPanel, showState, test, waitUntilReady } from './support/fixtures.ts'
 import { chooseByKeyboard } from './support/keyboard.ts'
 import { labContents, samplesByLab } from './support/labContents.ts'
 import { expectStep, frameOf, lastStep } from './support/stepping.ts'
@@ -158,23 +158,19 @@ for (const [lab, { scenario, node }] of runs) {
         await expect(page.locator(`section[data-steps="${steps}"]`)).toHaveAttribute('data-branch', '2')
       })
 
-    await test.step('on a phone, the step button and the tabs work, and nothing overflows the page', async () => {
+    await test.step('on a phone, the step button and the panels work, and nothing overflows the page', async () => {
       await open(page, start)
       await page.setViewportSize({ width: 390, height: 844 })
       await common.stepForward(page).click()
       await expect(page.locator('main')).not.toHaveAttribute('data-step', '0')
-      const tabs = common.phoneTabs(page).getByRole('button')
-      expect(await tabs.count()).toBeGreaterThanOrEqual(4)
-      const panes = common.sidebar(page).locator('> div:not([data-quick-settings]):visible')
       const seen = new Set<string>()
-      for (const tab of await tabs.all()) {
-        await tab.click()
-        await expect(tab).toHaveAttribute('aria-pressed', 'true')
-        // The row of tabs and the selected pane.
-        await expect(panes).toHaveCount(2)
-        seen.add(await panes.last().innerText())
+      for (const panel of ['Code', 'State', 'Checks'] as const) {
+        await showPanel(page, panel)
+        const pane = common.sidebar(page).locator('[data-pane]')
+        await expect(pane).toHaveCount(1)
+        seen.add(await pane.innerText())
       }
-      expect(seen.size).toBe(await tabs.count())
+      expect(seen.size).toBe(3)
       expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(390)
     })
   })

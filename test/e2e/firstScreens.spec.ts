@@ -39,7 +39,7 @@ async function resize(page: Page, size: typeof PHONE) {
 async function isKeyObjectOneTapAway(page: Page): Promise<boolean> {
   const isShown = async () => (await page.evaluate(keyObjectVisibility)).some((share) => share >= 0.5)
   if (await isShown()) return true
-  for (const tab of await page.locator('[data-tab]:visible, [data-close-editor]:visible').all()) {
+  for (const tab of await page.locator('[data-toggle]:visible, [data-close-editor]:visible').all()) {
     await tab.click()
     await waitUntilReady(page)
     if (await isShown()) return true

@@ -10,7 +10,7 @@ import { clickMoreAction } from './support/stageMenus.ts'
 import { lastStep } from './support/stepping.ts'
 
 // Without motion, each step is drawn in its final state at once.
-test.use({ contextOptions: { reducedMotion: 'reduce' } })
+test.use({ preferences: { sidePanel: 'State', showsMessages: true }, contextOptions: { reducedMotion: 'reduce' } })
 
 test('a file is written and read back', async ({ page }) => {
   await open(page, '#/mapreduce/mapreduce-hdfs-write/0')

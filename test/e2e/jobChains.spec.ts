@@ -5,6 +5,8 @@ import { expect, open, test } from './support/fixtures.ts'
 import { seek } from './support/mapreduce.ts'
 import { modelOf } from './support/model.ts'
 
+test.use({ preferences: { sidePanel: 'State', showsMessages: true } })
+
 test('the figure follows a chain from job to job, and the sidebar lists the HDFS bytes of each job', async ({
   page,
 }) => {

@@ -6,6 +6,8 @@ import { enterPresenterMode, expect, open, openAsUser, test, waitUntilReady } fr
 import { expectNarration, modelOf, plainNarration } from './support/model.ts'
 import { expectStep, lastStep } from './support/stepping.ts'
 
+test.use({ preferences: { showsMessages: true } })
+
 test('a lecturer moves through join(50) by key steps, by a single event, and backward', async ({ page }) => {
   const model = await modelOf('chord-join-50')
   const narration = plainNarration(page)

@@ -4,13 +4,13 @@ import { common } from './locators/common.ts'
 import { SPOILERS } from './locators/exercises.ts'
 import { actions, forms } from './locators/manualActions.ts'
 import { parameters } from './locators/scenarios.ts'
-import { enterPresenterMode, expect, open, showInvariants, test } from './support/fixtures.ts'
+import { enterPresenterMode, expect, open, showInvariants, showPanel, test } from './support/fixtures.ts'
 import { expectNarration, modelOf, plainNarration } from './support/model.ts'
 import { questionBefore } from './support/questions.ts'
 import { clickMoreAction } from './support/stageMenus.ts'
 import { expectStep, pressTo } from './support/stepping.ts'
 
-test.use({ contextOptions: { reducedMotion: 'reduce' } })
+test.use({ preferences: { sidePanel: 'State', showsMessages: true }, contextOptions: { reducedMotion: 'reduce' } })
 
 test('the keyboard steps, jumps between milestones, and goes to the start and the end', async ({ page }) => {
   await open(page, '#/chord/chord-join-50')
@@ -160,9 +160,9 @@ test.describe('on a phone', () => {
     await open(page, '#/chord/chord-join-50/10')
     await common.stepForward(page).tap()
     await expectStep(page, 11)
-    await common.phoneTab(page, 'Checks').tap()
+    await showPanel(page, 'Checks')
     await expect(page.locator('[data-property="Ideal"]')).toBeVisible()
-    await common.phoneTab(page, 'State').tap()
+    await showPanel(page, 'State', 'State')
     await expect(actions.join(page)).toBeVisible()
     const wide = await page.evaluate(() => document.documentElement.scrollWidth)
     expect(wide).toBeLessThanOrEqual(390)

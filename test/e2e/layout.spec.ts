@@ -5,7 +5,7 @@ import { common } from './locators/common.ts'
 import { FAILED_RING_NOTES, labPages } from './locators/labPages.ts'
 import { actions } from './locators/manualActions.ts'
 import { showStaleness } from './locators/quorum.ts'
-import { enterPresenterMode, expect, open, setHash, test, waitUntilReady } from './support/fixtures.ts'
+import { enterPresenterMode, expect, open, setHash, showPanel, test, waitUntilReady } from './support/fixtures.ts'
 import { labContents, samplesByLab, unlistedPages } from './support/labContents.ts'
 import { findLayoutProblems } from './support/layoutProblems.ts'
 import { longTextScenarios } from './support/longTextScenarios.ts'
@@ -188,6 +188,7 @@ test('only a node that the user selected has a halo, and a click does not outlin
 
 test('the notes about failed nodes do not overlap the actions on any screen', async ({ page }) => {
   await open(page, '#/chord/chord-join-50/16')
+  await showPanel(page, 'State')
   for (const node of ['4', '8', '15', '20', '32']) {
     await page.locator(`svg [data-node="${node}"]`).click()
     await actions.crash(common.nodePanel(page, node)).click()
@@ -205,34 +206,23 @@ test('the notes about failed nodes do not overlap the actions on any screen', as
   expect(size).toBeGreaterThan(15)
 })
 
-test('charts in the sidebar scroll fully into view, and the sidebar fades out when more content is below', async ({
-  page,
-}) => {
+test('charts in the side panel scroll fully into view', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 800 })
   await open(page, '#/quorum/quorum-put-at-3-get-at-3/24')
+  await showPanel(page, 'State')
   await showStaleness(page)
   const curves = page.locator('[data-pane="Odds"] figure').first()
-  await expect(curves).not.toBeInViewport()
   await curves.scrollIntoViewIfNeeded()
   await expect(curves).toBeInViewport({ ratio: 0.95 })
-  const fade = () =>
-    common.sidebar(page).evaluate((sidebar) => getComputedStyle(sidebar.lastElementChild, '::before').backgroundImage)
-  // The summary pushes the other panes below the edge.
-  await open(page, '#/mapreduce/mapreduce-word-count/295')
-  await expect.poll(fade).toContain('gradient')
-  await open(page, '#/chord/chord-join-50/8')
-  await expect.poll(fade).toBe('none')
 })
 
 test.describe('by touch', () => {
   test.use({ hasTouch: true, isMobile: true, viewport: { width: 390, height: 844 } })
 
-  test('touch targets are large and do not overlap, and a node’s values appear before the actions', async ({
-    page,
-  }) => {
+  test('touch targets are large and do not overlap, and the State panel shows a node’s values', async ({ page }) => {
     await open(page, '#/chord/chord-join-50/8')
     await page.locator('svg [data-node="4"]').tap()
-    await common.phoneTab(page, 'State').tap()
+    await showPanel(page, 'State', 'State')
     await expect(page.locator('dd[data-field="successor"]')).toBeInViewport({ ratio: 0.9 })
     await actions.crash(page).tap()
     await expect(page.locator('[data-fork]')).toBeVisible()

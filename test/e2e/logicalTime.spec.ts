@@ -1,3 +1,4 @@
+import { common } from './locators/common.ts'
 import { logicalTime } from './locators/logicalTime.ts'
 import { expectNoViolations } from './support/accessibility.ts'
 import { expect, open, setHash, test, waitUntilReady } from './support/fixtures.ts'
@@ -33,7 +34,7 @@ test('each key step of the lesson sets up the diagram, also after the user has c
 
 test('the View menu opens the diagram in another lab, and a reload restores it', async ({ page }) => {
   await open(page, '#/chord/chord-join-50/8')
-  await page.locator('[data-view-menu]:visible').click()
+  await common.moreActions(page).click()
   await logicalTime.open(page).click()
   await expect(page.locator('[data-diagram]')).toHaveCount(0)
   await event(page, 'c').click()
@@ -89,7 +90,7 @@ test('the keyboard chooses events and moves the cut without stepping', async ({ 
 
 test('"Crash a node" in the Try it tab returns to the nodes and opens a menu', async ({ page }) => {
   await open(page, `${LESSON}/4/key-steps`)
-  await page.locator('[data-sidebar-tab="try"]').click()
+  await common.moreActions(page).click()
   await page.locator('[data-try="crash"]').click()
   await expect(page.getByRole('menu')).toBeVisible()
 })

@@ -10,7 +10,7 @@ import { mapReduceSettingsOf } from '../../src/protocols/mapreduce/settings.ts'
 import { EXAMPLE_JOBS, exampleJobFunctions } from '../../src/protocols/mapreduce/user-functions/exampleJobs.ts'
 import { common } from './locators/common.ts'
 import { job, jobActions, result } from './locators/mapreduce.ts'
-import { expect, open, openAsUser, test, waitUntilReady } from './support/fixtures.ts'
+import { expect, open, openAsUser, showPanel, test, waitUntilReady } from './support/fixtures.ts'
 import { changeSettings } from './support/header.ts'
 import { expectOutput, openFunctions, seek, stepOnLine } from './support/mapreduce.ts'
 import { expectNarration, modelOf, type RunModel } from './support/model.ts'
@@ -18,7 +18,7 @@ import { setViewOption } from './support/stageMenus.ts'
 import { expectStep, frameOf, pressTo } from './support/stepping.ts'
 
 // Without motion, each step is drawn in its final state at once.
-test.use({ contextOptions: { reducedMotion: 'reduce' } })
+test.use({ preferences: { sidePanel: 'State', showsMessages: true }, contextOptions: { reducedMotion: 'reduce' } })
 
 const WORD_COUNT = '#/mapreduce/mapreduce-word-count'
 const FIRST_OUTPUT = 'a4any1be4by1is2it2'
@@ -350,11 +350,11 @@ test.describe('on a phone', () => {
     expect(sideways, 'the page does not scroll sideways').toBeLessThanOrEqual(0)
 
     await page.setViewportSize({ width: 360, height: 740 })
-    await common.settings(common.phoneTabs(page)).click()
+    await common.settings(page).click()
     await job.jobMenu(page).click()
     await expect(job.moreReplicas(page)).toBeInViewport({ ratio: 1 })
     await page.keyboard.press('Escape')
-    await common.phoneTab(page, 'Master').click()
+    await showPanel(page, 'State', 'Master')
     await openFunctions(page)
     await expect(job.runFunctions(page)).toBeInViewport()
     await page.keyboard.press('Escape')

@@ -20,7 +20,7 @@ import { clickMoreAction } from './support/stageMenus.ts'
 import { expectStep, frameOf, lastStep, pressTo, setTableView } from './support/stepping.ts'
 
 // Without motion, a step shows its final state at once.
-test.use({ contextOptions: { reducedMotion: 'reduce' } })
+test.use({ preferences: { sidePanel: 'State', showsMessages: true }, contextOptions: { reducedMotion: 'reduce' } })
 
 const LECTURE = 'mesos-two-frameworks'
 

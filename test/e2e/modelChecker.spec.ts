@@ -8,12 +8,12 @@ import { read } from '../support/scenarios.ts'
 import { modelChecker } from './locators/analysis.ts'
 import { common } from './locators/common.ts'
 import { expectNoViolations } from './support/accessibility.ts'
-import { delayRequests, expect, open, showInvariants, test, waitUntilReady } from './support/fixtures.ts'
+import { delayRequests, expect, open, showInvariants, showPanel, test, waitUntilReady } from './support/fixtures.ts'
 import { findLayoutProblems } from './support/layoutProblems.ts'
 import { expectNarration, labelOf, modelOf, RunModel } from './support/model.ts'
 import { expectStep, pressTo } from './support/stepping.ts'
 
-test.use({ contextOptions: { reducedMotion: 'reduce' } })
+test.use({ preferences: { sidePanel: 'Code' }, contextOptions: { reducedMotion: 'reduce' } })
 
 /** Returns the shortest trace from a step to a violation, and the branch that replays it. */
 function counterexample({ protocol, scenario }: RunModel, property: string, step: number, bounds = {}) {
@@ -47,7 +47,7 @@ test('join(50) without succ.notify(n): the violated invariant, its counterexampl
     await expect(page.locator('[data-property="OrderedRing"] [data-end]')).toHaveCount(0)
     await expectNoViolations(page, 'a line left out')
     await page.setViewportSize({ width: 390, height: 844 })
-    await page.locator('[data-tab="Checks"]').click()
+    await showPanel(page, 'Checks')
     const problems = await page.evaluate(findLayoutProblems)
     expect(problems.filter((problem) => / on (?:text|control)/.test(problem))).toEqual([])
     await page.setViewportSize({ width: 1440, height: 900 })
@@ -81,7 +81,7 @@ test('join(50) without succ.notify(n): the violated invariant, its counterexampl
 
   await test.step('with the line restored, there is no counterexample', async () => {
     await modelChecker.check(page, labelOf(model, 'Ideal')).click()
-    await page.locator('[data-sidebar-tab="step"]').click()
+    await showPanel(page, 'Code')
     await modelChecker.restoreLine(page, code).click()
     await showInvariants(page)
     await expect(line.locator('s')).toHaveCount(0)

@@ -2,6 +2,8 @@ import { dht } from './locators/chord.ts'
 import { common } from './locators/common.ts'
 import { expect, open, test } from './support/fixtures.ts'
 
+test.use({ preferences: { sidePanel: 'State', showsMessages: true } })
+
 // SHA-1 of "rose" begins with 0x7b: its leading six bits are 30.
 for (const place of ['chord/chord-lookup-37', 'overlays/overlays-pastry-lookup']) {
   test(`${place}: a key is typed as a name, hashed, and kept in the link`, async ({ page }) => {

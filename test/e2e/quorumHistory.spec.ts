@@ -8,7 +8,7 @@ import { expectNarration, modelOf } from './support/model.ts'
 import { expectStep } from './support/stepping.ts'
 
 // Without motion, a step shows its final state at once.
-test.use({ contextOptions: { reducedMotion: 'reduce' } })
+test.use({ preferences: { sidePanel: 'State', showsMessages: true }, contextOptions: { reducedMotion: 'reduce' } })
 
 const { region, verdict, operation } = historyPane
 const historyTab = (page: Page) => quorum.historyTab(common.sidebarTabs(page))

@@ -9,7 +9,7 @@ import { expectNarration, modelOf, type RunModel } from './support/model.ts'
 import { expectStep, frameOf, pressTo, setTableView } from './support/stepping.ts'
 
 // Without motion, a step shows its final state at once.
-test.use({ contextOptions: { reducedMotion: 'reduce' } })
+test.use({ preferences: { sidePanel: 'State', showsMessages: true }, contextOptions: { reducedMotion: 'reduce' } })
 
 const { node } = quorum
 const goToEnd = (page: Page) => common.stepSlider(page).press('End')

@@ -1,11 +1,11 @@
 import { common } from './locators/common.ts'
 import { raft } from './locators/raft.ts'
 import { expectNoViolations } from './support/accessibility.ts'
-import { expect, open, test } from './support/fixtures.ts'
+import { expect, open, showPanel, test } from './support/fixtures.ts'
 import { expectNarration, modelOf } from './support/model.ts'
 import { clickMoreAction } from './support/stageMenus.ts'
 
-test.use({ contextOptions: { reducedMotion: 'reduce' } })
+test.use({ preferences: { sidePanel: 'State', showsMessages: true }, contextOptions: { reducedMotion: 'reduce' } })
 
 test('Raft, §5.2: a candidate with a majority of the votes becomes the leader', async ({ page }) => {
   const model = await modelOf('raft-election')
@@ -70,7 +70,7 @@ test('manual actions on servers, timers, rules and partitions', async ({ page })
     await expect(page.locator('[data-log=S1] [data-entry=open]')).toContainText('x=7')
     await expect(page.locator('[data-log=S1] [data-count]')).toContainText(/^2\D+5/)
     await expect(page.locator('[data-log=S5] [data-entry=committed]').last()).toContainText('x=9')
-    await page.locator('[data-sidebar-tab="invariants"]').click()
+    await showPanel(page, 'Checks')
     await raft.ownTermRule(page).click()
     await expect(raft.ownTermRule(page)).not.toBeChecked()
     await expect(page.locator('[data-cut]')).toHaveCount(1)
@@ -87,7 +87,7 @@ test('Raft, §5.2: without one vote per term, the counterexample violates electi
     .find(({ id }) => id === 'vote.once')
   const property = protocol.suite.properties.find(({ name }) => name === 'ElectionSafety')
   await open(page, '#/raft/raft-request/0')
-  await page.locator('[data-sidebar-tab="invariants"]').click()
+  await showPanel(page, 'Checks')
   await raft.ownTermRule(page).click()
   await raft.checkWithoutOneVote(page).click()
   await expect(raft.ownTermRule(page)).toBeChecked()

@@ -1,6 +1,9 @@
 import { expect, open, test } from './support/fixtures.ts'
 
-test.use({ contextOptions: { reducedMotion: 'no-preference' } })
+test.use({
+  preferences: { sidePanel: 'State', showsMessages: true },
+  contextOptions: { reducedMotion: 'no-preference' },
+})
 
 test('animated stepping never displays the routine steps that it skips', async ({ page }) => {
   await open(page, '#/mesos/mesos-blue-file/16')

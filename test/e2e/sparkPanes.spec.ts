@@ -3,7 +3,7 @@ import { common } from './locators/common.ts'
 import { jobEditor } from './locators/mapreduce.ts'
 import { programEditor, sparkPanes } from './locators/sparkPanes.ts'
 import { expectNoViolations } from './support/accessibility.ts'
-import { expect, open, test, waitUntilReady } from './support/fixtures.ts'
+import { expect, open, showPanel, test, waitUntilReady } from './support/fixtures.ts'
 import { changeSettings, openSettings } from './support/header.ts'
 import { modelOf } from './support/model.ts'
 
@@ -12,7 +12,7 @@ const UNFINISHED = 'sc.parallelize([1,'
 const LAZY_RESULTS = ['3', '["network","memory","disk"]']
 const DOUBLE = 'const numbers = sc.parallelize([1, 2, 3], 2)\nnumbers.map((n) => n * 2).collect()'
 
-test.use({ contextOptions: { reducedMotion: 'reduce' } })
+test.use({ preferences: { sidePanel: 'State', showsMessages: true }, contextOptions: { reducedMotion: 'reduce' } })
 
 async function runProgram(page: Page, program: string) {
   await programEditor.openButton(page).click()
@@ -154,7 +154,7 @@ test('Settings changes the executors and the input', async ({ page }) => {
 test('on a phone, the State tab opens the editor and shows the result', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 })
   await open(page, LAZY)
-  await common.phoneTab(page, 'State').click()
+  await showPanel(page, 'State', 'State')
   await runProgram(page, DOUBLE)
   await expectFinalResults(page, ['[2,4,6]'])
 })

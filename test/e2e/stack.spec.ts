@@ -10,7 +10,7 @@ import { findLayoutProblems } from './support/layoutProblems.ts'
 import { expectNarration, modelOf, type RunModel } from './support/model.ts'
 import { expectSameHash } from './support/sameHash.ts'
 
-test.use({ contextOptions: { reducedMotion: 'reduce' } })
+test.use({ preferences: { sidePanel: 'State', showsMessages: true }, contextOptions: { reducedMotion: 'reduce' } })
 
 const recorded = (page: Page) => page.locator('main[data-recording=false]').waitFor()
 

@@ -11,7 +11,11 @@ import { job, jobActions, recordedJob } from './locators/mapreduce.ts'
 import { expect, open, showInvariants, test, waitUntilReady } from './support/fixtures.ts'
 import { changeSettings } from './support/header.ts'
 
-test.use({ contextOptions: { reducedMotion: 'reduce' }, viewport: { width: 1920, height: 1080 } })
+test.use({
+  preferences: { sidePanel: 'State', showsMessages: true },
+  contextOptions: { reducedMotion: 'reduce' },
+  viewport: { width: 1920, height: 1080 },
+})
 
 const STREAMING = ['--import', import.meta.resolve('tsx'), resolve('src/cli/main.ts'), 'streaming']
 

@@ -6,7 +6,7 @@ import { expect, open, test } from './support/fixtures.ts'
 import { changeSettings } from './support/header.ts'
 import { setViewOption } from './support/stageMenus.ts'
 
-test.use({ contextOptions: { reducedMotion: 'reduce' } })
+test.use({ preferences: { sidePanel: 'State', showsMessages: true }, contextOptions: { reducedMotion: 'reduce' } })
 
 test('K4, Extreme Computing: a page waits for its slowest service, and hedging reduces the tail latency', async ({
   page,

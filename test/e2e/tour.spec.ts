@@ -2,7 +2,6 @@ import type { Browser, Locator, Page } from '@playwright/test'
 import { INTRO_TOUR_ITEMS } from '../../src/app/tour/tourParts.ts'
 import { common } from './locators/common.ts'
 import { home } from './locators/home.ts'
-import { actions } from './locators/manualActions.ts'
 import { TOUR_COMMAND, tour } from './locators/tour.ts'
 import { expectNoViolations } from './support/accessibility.ts'
 import { expect, open, test, waitUntilReady } from './support/fixtures.ts'
@@ -14,11 +13,11 @@ const START = '#/chord/chord-join-50/0'
 /** Returns the locators of the parts that the tour reveals, in the order in which they appear. */
 const parts = (page: Page) =>
   [
-    { name: 'code', at: 1, part: common.pseudocode(page) },
-    { name: 'timeline', at: 3, part: common.timeline(page) },
-    { name: 'state', at: 7, part: page.getByRole('region').and(page.locator('[data-inspected]')) },
-    { name: 'checks', at: 11, part: page.locator('[data-sidebar-tab="invariants"]:visible') },
-    { name: 'actions', at: 16, part: actions.crash(page) },
+    { name: 'timeline', at: 1, part: common.timeline(page) },
+    { name: 'code', at: 3, part: common.panelToggle(page, 'Code').filter({ visible: true }) },
+    { name: 'state', at: 7, part: common.panelToggle(page, 'State').filter({ visible: true }) },
+    { name: 'checks', at: 11, part: common.panelToggle(page, 'Checks').filter({ visible: true }) },
+    { name: 'actions', at: 16, part: common.moreActions(page) },
     { name: 'header', at: 16, part: page.getByRole('banner') },
   ].map((entry) => ({ ...entry, says: INTRO_TOUR_ITEMS.find(({ name }) => name === entry.name).words }))
 
@@ -68,30 +67,28 @@ test('the tour starts with only the ring, reveals each part when it becomes usef
   await page.keyboard.press('Enter')
   await expect(page.getByRole('banner')).toHaveCount(0)
   await page.keyboard.press('Escape')
-  for (const { part } of parts(page).filter(({ at }) => at !== 7 && at !== 16)) await expect(part).toBeVisible()
+  for (const { part } of parts(page)) await expect(part).toBeVisible()
   await context.close()
 })
 
-test('on a phone, the tour reveals the tabs one by one, and Skip shows everything', async ({ browser }) => {
+test('on a phone, the tour reveals the toggles one by one, and Skip shows everything', async ({ browser }) => {
   const phone = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true }
   const { context, page, start } = await openAsNewVisitor(browser, phone)
   await start.tap()
   const tap = tour.tapPrompt(page)
-  for (let step = 1; step <= 3; step++) {
-    await tap.tap()
-    await expectStep(page, step)
-  }
+  await tap.tap()
+  await expectStep(page, 1)
   await expect(tap).toHaveCount(0)
-  for (let step = 4; step <= 7; step++) await common.stepForward(page).tap()
+  for (let step = 2; step <= 7; step++) await common.stepForward(page).tap()
   await expectStep(page, 7)
-  const panes = common.phoneTabs(page).getByRole('button')
-  const paneIds = () => panes.evaluateAll((tabs) => tabs.map((tab) => tab.dataset.tab))
-  await expect.poll(paneIds).toEqual(['Code', 'State'])
+  const panes = common.panelToggles(page).getByRole('button')
+  const paneIds = () => panes.evaluateAll((tabs) => tabs.map((tab) => tab.dataset.toggle))
+  await expect.poll(paneIds).toEqual(['Code', 'State', 'Messages'])
   // Ignore the small text: key numbers are always small on a phone.
   const problems = await page.evaluate(findLayoutProblems)
   expect(problems.filter((problem) => !problem.startsWith('words of'))).toEqual([])
   await tour.skip(page).tap()
-  await expect.poll(paneIds).toEqual(['Code', 'State', 'Checks', 'TryIt', 'Settings'])
+  await expect.poll(paneIds).toEqual(['Code', 'State', 'Messages', 'Checks'])
   await context.close()
 })
 

@@ -9,7 +9,7 @@ test('Try it opens the menu of a message, a node or a line, and switches to anot
   page,
 }) => {
   const start = async (feature: string) => {
-    await page.locator('[data-sidebar-tab="try"]').click()
+    await common.moreActions(page).click()
     await page.locator(`[data-try="${feature}"]`).click()
   }
   await open(page, '#/chord/chord-join-50/16')

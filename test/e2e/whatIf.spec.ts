@@ -4,7 +4,7 @@ import { expectNoViolations } from './support/accessibility.ts'
 import { enterPresenterMode, expect, open, showState, test, waitUntilReady } from './support/fixtures.ts'
 import { expectNarration, labelOf, modelOf, plainNarration } from './support/model.ts'
 
-test.use({ contextOptions: { reducedMotion: 'reduce' } })
+test.use({ preferences: { sidePanel: 'State', showsMessages: true }, contextOptions: { reducedMotion: 'reduce' } })
 
 const RUN = '#/quorum/quorum-new-then-old/12'
 

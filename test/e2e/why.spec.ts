@@ -8,7 +8,7 @@ import { expectNoViolations } from './support/accessibility.ts'
 import { expect, open, test } from './support/fixtures.ts'
 import { modelOf, type RunModel } from './support/model.ts'
 
-test.use({ contextOptions: { reducedMotion: 'reduce' } })
+test.use({ preferences: { sidePanel: 'State', showsMessages: true }, contextOptions: { reducedMotion: 'reduce' } })
 
 /** Returns the causes or the effects of a step, as the pane lists them. */
 function explain({ protocol, scenario, recording }: RunModel, story: typeof traceCauses, step: number) {

@@ -2,7 +2,7 @@
 import { button, byLabel, byText, type Scope } from './common.ts'
 
 export const labPages = {
-  historyTab: button(/^(History|Show history and staleness)$/),
+  historyTab: button('History'),
   runExperiment: button('Run'),
   runSweep: button(/^Run sweep/),
   experimentDone: byText('Done in'),

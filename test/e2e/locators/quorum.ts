@@ -31,7 +31,7 @@ export const quorum = {
   originalBranch: byRole('menuitemradio', /original scenario/),
 
   oddsTab: (scope: Scope) => button('Staleness')(common.sidebarTabs(scope)),
-  historyTab: button(/^(History|Show history and staleness)$/),
+  historyTab: button('History'),
   codeTab: button('Code'),
 
   put: button('Write a value'),
@@ -51,9 +51,8 @@ export const quorum = {
   compareItem: (scope: Scope, peer: string) => menuItem(new RegExp(`^Compare with ${peer}`))(scope),
 }
 
-/** Opens the row of tabs if it is still collapsed, then the Staleness tab. */
+/** Opens the Staleness tab of the open State panel. */
 export async function showStaleness(scope: Scope) {
-  await quorum.historyTab(common.sidebarTabs(scope)).click()
   await quorum.oddsTab(scope).click()
 }
 

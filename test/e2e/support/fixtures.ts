@@ -1,15 +1,22 @@
 import { test as base, type ConsoleMessage, expect, type Page, type Request, type WebError } from '@playwright/test'
+import type { PaneId } from '../../../src/store/paneId.ts'
+import type { SidePanelToggle } from '../../../src/store/sidebar.ts'
 import { common } from '../locators/common.ts'
 import { getReusedPage, newReturningVisitorContext, RETURNING_VISITOR_STORAGE, type ReusedPages } from './reusedPage.ts'
 
 /** The preferences in local storage that tests can set. */
 export interface Preferences {
   theme?: 'light' | 'dark' | 'system'
+  sidePanel?: SidePanelToggle
+  showsMessages?: boolean
 }
 
 interface TestFixtures {
   /** Whether the test gets its own browser context. A test needs one if it changes more than its page. */
   fresh: boolean
+  /** The preferences that the visitor has stored, such as the panels that were left open. */
+  preferences: Preferences | undefined
+  storePreferences: undefined
   watch: undefined
 }
 
@@ -31,6 +38,15 @@ export const test = base.extend<TestFixtures, { kept: ReusedPages }>({
     await provide(await getReusedPage(kept, hasTouch ? 'touch' : 'mouse', { baseURL, viewport, reducedMotion }))
   },
   context: async ({ page }, provide) => provide(page.context()),
+  preferences: [undefined, { option: true }],
+  storePreferences: [
+    async ({ page, preferences }, provide) => {
+      const script = preferences && (await setPreferences(page, preferences))
+      await provide(undefined)
+      if (!page.isClosed()) await script?.dispose()
+    },
+    { auto: true },
+  ],
   watch: [
     async ({ context, baseURL }, provide) => {
       const errors: string[] = []
@@ -61,10 +77,11 @@ export const test = base.extend<TestFixtures, { kept: ReusedPages }>({
 export { expect }
 
 /** Sets preferences before the page first loads. Preferences that the page stores later are not overwritten. */
-export async function setPreferences(page: Page, preferences: Preferences) {
-  await page.addInitScript(
+export function setPreferences(page: Page, preferences: Preferences) {
+  return page.addInitScript(
     ([preferred, known]) => {
       const key = 'clusterscope.preferences'
+      if (location.protocol !== 'http:' || /[?&]embed/.test(location.search)) return
       if ([null, known].includes(localStorage.getItem(key))) localStorage.setItem(key, preferred)
     },
     [JSON.stringify({ state: preferences }), RETURNING_VISITOR_STORAGE] as const,
@@ -141,14 +158,15 @@ export async function enterPresenterMode(page: Page) {
   await waitUntilReady(page)
 }
 
-/** Shows the pane with the state and the messages in flight, in labs where it shares its space with other panes. */
-export async function showState(page: Page) {
-  const tab = common.stateTab(common.sidebarTabs(page))
-  if ((await tab.count()) > 0) await tab.press('Enter')
-  // The stack shows the state once a node is selected.
-  else if ((await page.locator('main[data-lab=stack]').count()) > 0)
-    await page.locator('[data-stage] [role=group][tabindex="0"]').first().press('ArrowDown')
+/** Opens a panel, unless it is open. `tab` selects one of the State panel's tabs, if the lab has several. */
+export async function showPanel(page: Page, panel: SidePanelToggle | 'Messages', tab?: PaneId) {
+  const toggle = common.panelToggle(page, panel)
+  if ((await toggle.getAttribute('aria-pressed')) === 'false') await toggle.click()
+  if (tab !== undefined && (await common.paneTab(page, tab).count()) > 0) await common.paneTab(page, tab).click()
+  await waitUntilReady(page)
 }
 
-export const showInvariants = (page: Page) =>
-  page.locator('[data-sidebar-tab="invariants"]:visible, [data-tab="Checks"]:visible').click()
+/** Shows the pane with the state and the messages in flight. */
+export const showState = (page: Page) => showPanel(page, 'State', 'State')
+
+export const showInvariants = (page: Page) => showPanel(page, 'Checks')

@@ -1,9 +1,9 @@
 import type { Locator, Page } from '@playwright/test'
 import { common } from '../locators/common.ts'
 
-/** Sets a checkbox of the figure's View menu, and closes the menu again. */
+/** Sets a checkbox under View in the More menu, and closes the menu again. */
 export async function setViewOption(page: Page, checkbox: Locator, on = true) {
-  const menu = page.locator('[data-view-menu]:visible').first()
+  const menu = common.moreActions(page).first()
   await menu.click()
   await checkbox.setChecked(on)
   await menu.click()

@@ -16,8 +16,8 @@ describe('fitFigureIntoStage', () => {
   })
 
   test.each([
-    ['a phone keeps zoom 1 and has no action bar', 400, 300, false, { zoom: 1, width: 376, height: 294 }],
-    ['a large stage stops at the maximum zoom', 1564, 972, false, { zoom: 1.5, width: 1000, height: 600 }],
+    ['a phone keeps zoom 1', 400, 300, false, { zoom: 1, width: 376, height: 294 }],
+    ['a large stage stops at the maximum zoom', 1564, 916, false, { zoom: 1.5, width: 1000, height: 600 }],
     ['a low stage keeps the minimum height', 700, 90, false, { zoom: 1, width: 660, height: 100 }],
     ['presenter mode has its own limits', 1064, 606, true, { zoom: 2, width: 500, height: 300 }],
   ])('%s', (_title, width, height, presenting, expected) => {
@@ -68,7 +68,7 @@ describe('action forms', () => {
 
   test('an action bar keeps at most one form open', () => {
     render(
-      <ActionBar toggles={[]} className={undefined}>
+      <ActionBar>
         <ActionForm label="First" fields={[]} onSubmit={() => true} />
         <ActionForm label="Second" fields={[]} onSubmit={() => true} />
       </ActionBar>,

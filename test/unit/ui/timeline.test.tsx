@@ -8,6 +8,7 @@ import { parseScenario } from '../../../src/engine/scenario/parse.ts'
 import { scenarioFormats } from '../../../src/narration/registry.ts'
 import type { TimelineLaneProvider } from '../../../src/scene/timeline/spaceTimeLayout.ts'
 import { usePlayer } from '../../../src/store/player/player.ts'
+import { usePreferences } from '../../../src/store/preferences.ts'
 import { mainSession } from '../../../src/store/session/session.ts'
 import { mainView } from '../../../src/store/view.ts'
 import { Timeline } from '../../../src/ui/timeline/Timeline.tsx'
@@ -37,6 +38,7 @@ beforeEach(async () => {
   if (!parsed.ok) throw new Error(`${name} is refused`)
   await mainSession.getState().open(parsed.scenario, { builtIn: name }, { cursor: 8 })
   mainView.setState({ hoveredMessage: undefined })
+  usePreferences.setState({ showsMessages: true })
 })
 
 describe('the step counter', () => {

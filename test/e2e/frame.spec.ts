@@ -1,0 +1,87 @@
+import type { Page } from '@playwright/test'
+import { COURSE_TOPICS } from '../../src/labs/topics.ts'
+import { common } from './locators/common.ts'
+import { home } from './locators/home.ts'
+import { expectNoViolations } from './support/accessibility.ts'
+import { expect, open, openAsUser, showPanel, test, waitUntilReady } from './support/fixtures.ts'
+
+const LAPTOP = { width: 1366, height: 768 }
+test.use({ viewport: LAPTOP, contextOptions: { reducedMotion: 'reduce' } })
+
+const figureBox = (page: Page) => page.locator('[data-figure]').boundingBox()
+
+async function figureShare(page: Page) {
+  const { width, height } = await figureBox(page)
+  return (width * height) / (LAPTOP.width * LAPTOP.height)
+}
+
+const openPanels = (page: Page) =>
+  page
+    .locator('[data-toggle][aria-pressed="true"]')
+    .evaluateAll((toggles) => toggles.map(({ dataset }) => dataset.toggle))
+
+test('the figure of each topic’s first run has 65% of the window, or 50% beside a panel', async ({ page }) => {
+  const measured = []
+  for (const { id } of COURSE_TOPICS) {
+    await openAsUser(page, '')
+    await home.topic(page, id).click()
+    await page.locator('main[data-recording=false], main [data-computed]').waitFor()
+    await waitUntilReady(page)
+    // Some topics begin with a page or an editor, which have no panels.
+    if ((await page.locator('main:not(:has([data-close-editor])) [data-figure]').count()) === 0) continue
+    measured.push(id)
+    const hasPanel = (await openPanels(page)).length > 0
+    expect.soft(await figureShare(page), id).toBeGreaterThanOrEqual(hasPanel ? 0.5 : 0.65)
+    await showPanel(page, 'Checks')
+    expect.soft(await figureShare(page), `${id} with a panel`).toBeGreaterThanOrEqual(0.5)
+    await common.closePanel(page).click()
+  }
+  expect(measured.length).toBeGreaterThan(COURSE_TOPICS.length / 2)
+})
+
+test('the panels start closed, share one place, and are remembered in other lessons', async ({ page }) => {
+  await open(page, '#/chord/chord-join-50/11')
+  await expect(common.sidebar(page)).toHaveCount(0)
+  await showPanel(page, 'Code')
+  await expect(common.pseudocode(page)).toBeVisible()
+  await showPanel(page, 'State')
+  await showPanel(page, 'Messages')
+  await expect(common.nodePanel(page, 58)).toBeVisible()
+  await expect(common.pseudocode(page)).toHaveCount(0)
+  await expectNoViolations(page, 'State and Messages')
+
+  await open(page, '#/raft/raft-election/3')
+  await page.reload()
+  await waitUntilReady(page)
+  expect(await openPanels(page)).toEqual(['State', 'Messages'])
+  await common.closePanel(page).click()
+  await expect(common.panelToggle(page, 'State')).toBeFocused()
+  await page.reload()
+  await waitUntilReady(page)
+  expect(await openPanels(page)).toEqual(['Messages'])
+})
+
+test('the figure keeps its box from step to step', async ({ page }) => {
+  await open(page, '#/chord/chord-join-50')
+  const box = await figureBox(page)
+  for (let step = 1; step <= 16; step++) {
+    await common.stepForward(page).click()
+    await expect(page.locator('main')).toHaveAttribute('data-step', String(step))
+    expect(await figureBox(page)).toEqual(box)
+  }
+})
+
+test('a closed Invariants panel counts the violations on its toggle', async ({ page }) => {
+  await open(page, '#/quorum/quorum-stale-read/1')
+  await expect(common.panelToggle(page, 'Checks')).not.toContainText(/\d/)
+  await page.keyboard.press('End')
+  await expect(common.panelToggle(page, 'Checks')).toContainText(/\d/)
+})
+
+test('on a phone, the figure comes first, and Next stays in view below an open panel', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 })
+  await open(page, '#/chord/chord-join-50/6')
+  expect((await figureBox(page)).y).toBeLessThan((await common.narration(page).boundingBox()).y)
+  await showPanel(page, 'State')
+  await expect(common.stepForward(page)).toBeInViewport({ ratio: 1 })
+})
