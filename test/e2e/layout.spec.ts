@@ -206,14 +206,21 @@ test('the notes about failed nodes do not overlap the actions on any screen', as
   expect(size).toBeGreaterThan(15)
 })
 
-test('charts in the side panel scroll fully into view', async ({ page }) => {
-  await page.setViewportSize({ width: 1280, height: 800 })
+test('charts in the side panel scroll fully into view, and the panel fades out when more content is below', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1280, height: 620 })
   await open(page, '#/quorum/quorum-put-at-3-get-at-3/24')
   await showPanel(page, 'State')
   await showStaleness(page)
   const curves = page.locator('[data-pane="Odds"] figure').first()
+  const fade = () =>
+    common.sidebar(page).evaluate((sidebar) => getComputedStyle(sidebar.lastElementChild, '::before').backgroundImage)
+  await expect.poll(fade).toContain('gradient')
   await curves.scrollIntoViewIfNeeded()
   await expect(curves).toBeInViewport({ ratio: 0.95 })
+  await open(page, '#/chord/chord-join-50/8')
+  await expect.poll(fade).toBe('none')
 })
 
 test.describe('by touch', () => {
