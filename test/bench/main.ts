@@ -7,7 +7,7 @@
  * this machine at this moment.
  *
  * Parts: simulation, recorder, growth, memory, seek, fingers, pbs, allocator, explorer, spin, problems, spark,
- * wordcount, streaming, trace, page. By default, all parts run. `page` needs the page built by `npm run build`.
+ * wordcount, streaming, trace, page, phone. By default, all parts run. The last two need `npm run build`.
  */
 import { writeFileSync } from 'node:fs'
 import { parseArgs } from 'node:util'
@@ -29,7 +29,7 @@ import { compareWithBaseline, heapUsed, median, type Ratio } from './measure.ts'
 import { benchmarkTimeToVerdict } from './modelChecker.ts'
 import { benchProtocol, benchScenario, createSimulationLoop, type Model } from './models.ts'
 import { operationGrowth } from './operationGrowth.ts'
-import { measurePage } from './page.ts'
+import { measurePage, measurePhone } from './page.ts'
 import { comparePbs } from './pbs.ts'
 import { BASELINE_EVENTS_PER_PROBLEM, measureProblemGeneration } from './problems.ts'
 import { benchmarkSparkPageRank } from './spark.ts'
@@ -326,6 +326,20 @@ async function page(): Promise<void> {
   })
 }
 
+/** Targets: a key press reaches the screen within 100 ms, and a lesson plays at 55 frames per second. */
+async function phone(): Promise<void> {
+  console.log('\nThe core lessons on a phone, with the CPU slowed four times')
+  await measurePhone((figures) => {
+    const { lesson, keyPress_ms, framesPerSecond, idleFramesPerSecond } = figures
+    const row = [
+      lesson.padEnd(24),
+      `a key press takes up to ${keyPress_ms.toFixed(0)} ms`.padEnd(32),
+      `${framesPerSecond.toFixed(0)} frames per second, ${(framesPerSecond / idleFramesPerSecond).toFixed(2)} × the idle rate`,
+    ]
+    note({ part: 'phone', ...figures }, row.join('  '))
+  })
+}
+
 const parts: Readonly<Record<string, () => void | Promise<void>>> = {
   simulation,
   recorder: recording,
@@ -344,6 +358,7 @@ const parts: Readonly<Record<string, () => void | Promise<void>>> = {
   streaming,
   trace,
   page,
+  phone,
 }
 const { values, positionals } = parseArgs({ options: { json: { type: 'string' } }, allowPositionals: true })
 for (const name of positionals.length > 0 ? positionals : Object.keys(parts)) {

@@ -2,7 +2,7 @@ import { once } from 'node:events'
 import { existsSync } from 'node:fs'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
-import { chromium, type Page } from '@playwright/test'
+import { type Browser, chromium, type Page } from '@playwright/test'
 import { findChromium } from '../../scripts/ensure-chromium.mjs'
 import { builtWebAppFolder } from '../../src/cli/installation.ts'
 import { createStaticFileHandler } from '../../src/cli/page.ts'
@@ -85,10 +85,9 @@ export interface PageFigures {
   readonly framesPlaying: number
 }
 
-/** Measures the built page in Chromium, with each lab in three sizes. */
-export async function measurePage(report: (figures: PageFigures) => void): Promise<void> {
+/** Serves the built page and starts Chromium for the duration of `measure`. */
+async function withBuiltPage(measure: (browser: Browser, url: string) => Promise<void>): Promise<void> {
   if (!existsSync(builtWebAppFolder)) throw new Error('The app is not built. Run npm run build first.')
-  await loadAllProtocols()
   const handleRequest = createStaticFileHandler(builtWebAppFolder)
   const server = createServer((request, response) => void handleRequest(request, response)).listen(0, '127.0.0.1')
   await once(server, 'listening')
@@ -98,6 +97,17 @@ export async function measurePage(report: (figures: PageFigures) => void): Promi
     args: ['--no-sandbox', '--disable-gpu', '--disable-background-networking'],
   })
   try {
+    await measure(browser, url)
+  } finally {
+    await browser.close()
+    server.close()
+  }
+}
+
+/** Measures the built page in Chromium, with each lab in three sizes. */
+export async function measurePage(report: (figures: PageFigures) => void): Promise<void> {
+  await loadAllProtocols()
+  await withBuiltPage(async (browser, url) => {
     for (const [lab, unit, sizes, document] of LABS) {
       for (const size of sizes) {
         const text = JSON.stringify({ schema: 'clusterscope/1', lab, title: 'bench', ...document(size) })
@@ -109,10 +119,56 @@ export async function measurePage(report: (figures: PageFigures) => void): Promi
         await page.close()
       }
     }
-  } finally {
-    await browser.close()
-    server.close()
-  }
+  })
+}
+
+const CORE_LESSONS = [
+  'chord-join-50',
+  'chord-lookup-42',
+  'quorum-put-k14',
+  'mesos-two-frameworks',
+  'mapreduce-word-count',
+  'mapreduce-hdfs-write',
+]
+const PHONE_CPU_SLOWDOWN = 4
+
+export interface PhoneFigures {
+  readonly lesson: string
+  /** The longest time from a key press until the next step is painted. */
+  readonly keyPress_ms: number
+  readonly framesPerSecond: number
+  /** The frame rate of the same page while nothing moves, which is the baseline. */
+  readonly idleFramesPerSecond: number
+}
+
+/** Measures the core lessons on a phone's screen, with the CPU slowed down. */
+export function measurePhone(report: (figures: PhoneFigures) => void): Promise<void> {
+  return withBuiltPage(async (browser, url) => {
+    for (const lesson of CORE_LESSONS) {
+      const page = await browser.newPage({
+        viewport: { width: 390, height: 844 },
+        serviceWorkers: 'block',
+        reducedMotion: 'reduce',
+      })
+      await page.addInitScript('globalThis.__name = (named) => named')
+      await page.goto(`${url}#/${lesson.split('-')[0]}/${lesson}/1/x`)
+      await page.locator('main[data-ready="true"][data-recording="false"]').focus()
+      const devTools = await page.context().newCDPSession(page)
+      await devTools.send('Emulation.setCPUThrottlingRate', { rate: PHONE_CPU_SLOWDOWN })
+      const idleFramesPerSecond = await measureFrameRate(page)
+      const waits: number[] = []
+      for (let i = 0; i < 4; i++) waits.push(await page.evaluate(pressAndPaint))
+      await page.emulateMedia({ reducedMotion: 'no-preference' })
+      await page.keyboard.press(' ')
+      report({
+        lesson,
+        keyPress_ms: Math.max(...waits),
+        framesPerSecond: await measureFrameRate(page),
+        idleFramesPerSecond,
+      })
+      await page.close()
+    }
+  })
 }
 
 async function measureScenario(
