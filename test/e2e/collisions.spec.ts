@@ -1,0 +1,93 @@
+import type { Page } from '@playwright/test'
+import { listLectureScreens } from '../../src/engine/lecture/lecture.ts'
+import { LECTURE_IDS, publicLecture } from '../support/lectures.ts'
+import { publicText } from '../support/scenarios.ts'
+import { lecture } from './locators/presenting.ts'
+import { enterPresenterMode, expect, open, openAsUser, test, waitUntilReady } from './support/fixtures.ts'
+import { labContents } from './support/labContents.ts'
+import { findLayoutProblems } from './support/layoutProblems.ts'
+import { withoutPainting } from './support/painting.ts'
+import { lastStep } from './support/stepping.ts'
+
+// Opens every key step, and fails on text that overlaps, is cut off or is too small, and on a message over a node.
+test.use({ viewport: { width: 1366, height: 768 }, contextOptions: { reducedMotion: 'reduce' } })
+
+const PHONE = { width: 390, height: 844 }
+
+/** Runs in the page. Each node is measured by its label, because its group also holds marks that lie far from it. */
+function findMessagesOverNodes(): string[] {
+  const TOLERANCE_PX = 2
+  const visible = (selector: string) =>
+    [...document.querySelectorAll(`main [data-stage] ${selector}`)].filter((item) => item.checkVisibility())
+  return visible('[data-message]:has(text) > :nth-child(2)').flatMap((capsule) => {
+    const a = capsule.getBoundingClientRect()
+    return visible('[data-node] > text')
+      .filter((label) => {
+        const b = label.getBoundingClientRect()
+        const [width, height] = [
+          Math.min(a.right, b.right) - Math.max(a.left, b.left),
+          Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top),
+        ]
+        return width > TOLERANCE_PX && height > TOLERANCE_PX
+      })
+      .map((label) => `the message “${capsule.parentElement.textContent}” covers “${label.textContent}”`)
+  })
+}
+
+async function findCollisions(page: Page, where: string): Promise<string[]> {
+  const problems = [...(await page.evaluate(findLayoutProblems)), ...(await page.evaluate(findMessagesOverNodes))]
+  // layout.spec.ts checks the size of touch targets.
+  return problems.filter((problem) => !problem.startsWith('target of')).map((problem) => `${where}: ${problem}`)
+}
+
+async function walkKeySteps(page: Page, mode: string): Promise<string[]> {
+  const found: string[] = []
+  const [last, main] = [await lastStep(page), page.locator('main')]
+  await page.keyboard.press('Home')
+  for (let previous = -1; ; await page.keyboard.press('ArrowRight')) {
+    await waitUntilReady(page)
+    const step = Number(await main.getAttribute('data-step'))
+    if (step === previous) return found
+    found.push(...(await findCollisions(page, `${mode}, step ${step}`)))
+    if (step === last) return found
+    previous = step
+  }
+}
+
+const routes = labContents
+  .flatMap(({ places }) => places)
+  .filter((route) => JSON.parse(publicText(route.split('/')[1])).beats)
+
+for (const route of routes) {
+  test(`nothing collides in the key steps of ${route}`, async ({ page }) => {
+    await openAsUser(page, `#/${route}/0/x/key-steps`)
+    const found = await withoutPainting(page, async () => {
+      const onLaptop = await walkKeySteps(page, 'laptop')
+      await enterPresenterMode(page)
+      const presented = await walkKeySteps(page, 'presenter')
+      await page.keyboard.press('Escape')
+      await page.setViewportSize(PHONE)
+      return [...onLaptop, ...presented, ...(await walkKeySteps(page, 'phone'))]
+    })
+    expect(found).toEqual([])
+  })
+}
+
+for (const id of LECTURE_IDS) {
+  test(`nothing collides in the screens of ${id}`, async ({ page }) => {
+    test.slow()
+    const screens = listLectureScreens(await publicLecture(id))
+    await open(page, `#/${id}`)
+    await lecture.start(page).click()
+    const found: string[] = []
+    await withoutPainting(page, async () => {
+      for (const number of screens.keys()) {
+        await expect(page.locator('main[inert], [aria-busy=true]')).toHaveCount(0)
+        await waitUntilReady(page)
+        found.push(...(await findCollisions(page, `screen ${number + 1}`)))
+        await page.keyboard.press('ArrowRight')
+      }
+    })
+    expect(found).toEqual([])
+  })
+}
