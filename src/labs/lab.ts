@@ -149,7 +149,7 @@ export interface LabViews<State = unknown, Config = unknown>
   extends LabContentForWhyPanel<State, Config>,
     LabQuizQuestionLoader<Config>,
     TimelineLaneProvider<State, Config> {
-  /** The figure with its actions and View menu, shown below the narration. */
+  /** The figure. It also provides the actions beside the narration, and the View options. */
   readonly Stage: ComponentType
   /** Lists the toggles of the figure that a key step's `show` can switch on or off. */
   listToggles?(scenario: Scenario<Config>): readonly FigureToggle[]
@@ -157,9 +157,9 @@ export interface LabViews<State = unknown, Config = unknown>
   readonly Parameters: ComponentType
   /** Settings for the side-by-side comparison, where a run has half the space and no sidebar. */
   readonly compareView?: {
-    /** The toggles of the View menu that differ from their defaults, by name. */
+    /** The View options that differ from their defaults, by name. */
     readonly toggles?: Readonly<Record<string, boolean>>
-    /** Controls for the parameters that the user would otherwise set in the sidebar. */
+    /** Controls for the parameters that the user would otherwise set in the side panel. */
     readonly Sliders?: ComponentType
   }
   /** The one or two parameters that the lesson invites users to change. They appear first in the Settings menu. */

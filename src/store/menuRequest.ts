@@ -3,7 +3,7 @@ import type { MessageId } from '../engine/kernel/instruction.ts'
 import type { Address } from '../engine/kernel/role.ts'
 
 /**
- * A request from the "Try it" pane to open the menu of a message, a node or a line of code. With `nodes`, the menu
+ * A request from the "Try it" list to open the menu of a message, a node or a line of code. With `nodes`, the menu
  * opens on the first of these nodes that is visible in the figure.
  */
 export type RequestToOpenMenu = {

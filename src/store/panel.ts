@@ -2,7 +2,7 @@ import { create } from 'zustand'
 import type { PaneId } from './paneId.ts'
 import { mainSession } from './session/session.ts'
 
-/** The panel that replaces the whole sidebar, such as "Why?". At most one panel is open. */
+/** A feature's panel, such as "Why?", which replaces the lab's pane beside the figure. At most one panel is open. */
 export const useCurrentPanel = create<{ readonly id: PaneId | undefined }>()(() => ({ id: undefined }))
 
 let unsubscribe: (() => void) | undefined

@@ -54,7 +54,7 @@ export interface ViewState {
    * is shown.
    */
   readonly lens: StackLayerView | undefined
-  /** The pane beside the figure in presenter mode. A key step can set it to `Code`, which also opens that panel outside presenter mode. */
+  /** The pane beside the figure in presenter mode. `Code`, which a key step can set, also opens outside that mode. */
   readonly pane: PaneId | undefined
   /** Replaces the narration while the user prepares an action that is not part of the run yet. */
   readonly narrationOverride: Sentence | undefined
@@ -65,7 +65,7 @@ export interface ViewState {
   readonly narrationPrompt: Sentence | undefined
   /** The word that the user selected to highlight throughout the run, such as a key in a word count job. */
   readonly followedWord: string | undefined
-  /** The toggles of the View menu that the user has turned on or off, by name. */
+  /** The View options that the user has turned on or off, by name. */
   readonly toggles: Readonly<Record<string, boolean>>
   /**
    * The names of the toggles (and `pseudocode`) that the user has changed at this step. A key step cannot override

@@ -22,7 +22,7 @@ export interface FeaturePropsBySlotName {
   PageOverlay: { opened: LoadedRun; figure: HtmlElementRef; sidebarClass: string | undefined }
   /** Appears at the bottom of the State panel. */
   SidebarFooter: object
-  /** The last row of the figure's View menu. */
+  /** The last row of the View options in the More menu. */
   ViewMenuItem: object
   /** SVG on top of the timeline. `trackY` is the y coordinate for a node that has no lane. */
   TimelineOverlay: { axis: StepAxis; layout: SpaceTimeLayout; trackY: number }
@@ -48,9 +48,9 @@ type SlotComponents = { readonly [Name in keyof FeaturePropsBySlotName]?: Compon
  * placeholders (slots), and `app/features.ts` lists the features that fill them.
  */
 export interface RunPageFeature extends SlotComponents {
-  /** Replaces the whole sidebar after `openPanel` is called with its id. */
+  /** Fills the side panel after `openPanel` is called with its id. */
   readonly panel?: SidebarPane
-  /** Appears in the sidebar of every lab, before the lab's own panes. */
+  /** A tab of the State panel in every lab, before the lab's own tabs. */
   readonly pane?: SidebarPane
   /** Entries of Try it in the More menu. */
   readonly tryIt?: readonly TryItEntryDefinition[]

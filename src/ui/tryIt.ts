@@ -1,25 +1,25 @@
 import type { LucideIcon } from 'lucide-react'
 import type { TimelineLaneProvider } from '../scene/timeline/spaceTimeLayout.ts'
 import type { LoadedRun } from '../store/session/openRun.ts'
-/** Adapts the Try it tab to a lab. */
+/** Adapts the Try it list to a lab. */
 export interface TryItTabOptions<Run = LoadedRun> {
   /** The menu item that crashes a node, if it is not called "Crash". */
   readonly crashLabel?: string
   /**
-   * Set if the lab uses messages only internally, as the threads lab does. The tab then does not offer to drop or
+   * Set if the lab uses messages only internally, as the threads lab does. The list then does not offer to drop or
    * reorder messages.
    */
   readonly hasNoNetwork?: true
   /**
-   * For each entry of the Try it tab, the built-in scenario to open if the entry's feature does not work in the current
-   * run.
+   * For each entry of the Try it list, the built-in scenario to open if the entry's feature does not work in the
+   * current run.
    */
   readonly examples?: Readonly<Partial<Record<'disable', string>>>
-  /** Returns how the Try it tab opens the lab's job editor in this run, or why it cannot. */
+  /** Returns how the Try it list opens the lab's job editor in this run, or why it cannot. */
   planJobEditor?(opened: Run): TryItActionOrUnavailableReason
 }
 
-/** The current run and the parts of its lab that the entries of the Try it tab read. */
+/** The current run and the parts of its lab that the entries of the Try it list read. */
 export interface TryItTabInputs {
   readonly opened: LoadedRun
   readonly views: TimelineLaneProvider & { readonly tryIt?: TryItTabOptions }
@@ -32,7 +32,7 @@ export interface TryItTabInputs {
  */
 export type TryItActionOrUnavailableReason = { start(): void } | { readonly obstacle: string } | undefined
 
-/** A built-in scenario that an entry of the Try it tab opens if it cannot be tried in the current run. */
+/** A built-in scenario that an entry of the Try it list opens if it cannot be tried in the current run. */
 export interface TryItExampleScenario {
   readonly lab: string
   readonly name: string
@@ -41,7 +41,7 @@ export interface TryItExampleScenario {
   readonly notice: string
 }
 
-/** An entry of the Try it tab. */
+/** An entry of the Try it list. */
 export interface TryItEntryDefinition {
   readonly id: string
   readonly title: string

@@ -3,7 +3,7 @@ import type { TryItEntryDefinition, TryItExampleScenario, TryItTabInputs } from 
 import { navigateToPath } from '../routing/openPath.ts'
 
 /**
- * An entry of the "Try it" tab for the current run. `start` is absent if the feature cannot be used in this run, and
+ * An entry of the "Try it" list for the current run. `start` is absent if the feature cannot be used in this run, and
  * `description` then explains why.
  */
 export interface TryItEntry {
@@ -12,7 +12,7 @@ export interface TryItEntry {
 }
 
 /**
- * Builds the entry for one feature in the "Try it" tab. If the feature cannot be used in this run, the entry opens an
+ * Builds the entry for one feature in the "Try it" list. If the feature cannot be used in this run, the entry opens an
  * example scenario, when there is one. Returns undefined if the lab does not have the feature.
  */
 export function buildTryItEntry(feature: TryItEntryDefinition, context: TryItTabInputs): TryItEntry | undefined {

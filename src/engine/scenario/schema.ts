@@ -237,7 +237,7 @@ export const keyStepSchema = strictObjectSchema({
   question: optionalField('A question that the lecturer can ask the class at this key step.', textSchema(200)),
   notes: optionalField('Speaker notes, which the audience does not see.', textSchema(SCENARIO_LIMITS.text)),
   show: optionalField(
-    'The parts of the screen to switch on (true) or off (false) in presenter mode: "pseudocode", "table", or the name of a layer of the figure.',
+    'The parts of the screen to switch on (true) or off (false): "pseudocode", "table", or the name of a layer of the figure.',
     v.pipe(v.record(textSchema(40), v.boolean()), v.maxEntries(20, 'at most 20 parts')),
   ),
   in_flight: optionalField('If true, the key step stops while its message is still in flight.', v.boolean()),

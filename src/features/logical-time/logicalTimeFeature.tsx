@@ -26,7 +26,7 @@ export const logicalTimeFeature: RunPageFeature = {
   ),
 }
 
-/** Replaces the panes of the Step tab while the user has chosen events in the diagram. */
+/** Fills the side panel while the user has chosen events in the diagram. */
 export const LOGICAL_TIME_EVENTS_PANE: SidebarPane = {
   id: 'Events',
   label: 'Events',

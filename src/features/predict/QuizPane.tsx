@@ -56,7 +56,7 @@ function QuizResults({ quiz: { answers, steps, context }, title }: { quiz: QuizS
   )
 }
 
-/** Shows the quiz in place of the sidebar, because the usual panes would reveal later steps of the run. */
+/** Shows the quiz in the side panel, because the usual panes would reveal later steps of the run. */
 export function QuizPane({ quiz, title }: { quiz: QuizState; title: string }) {
   const { question, guess, choices, isNarrowed, isOpen, isPosed, answers, goToNextQuestion, context } = quiz
 

@@ -1,7 +1,7 @@
 import type { ComponentType } from 'react'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import type { PaneId } from '../../store/paneId.ts'
-/** One section of the sidebar. */
+/** The content of the side panel: Code, Invariants, a tab of State, or a feature's panel. */
 export interface SidebarPane<Config = unknown> {
   readonly id: PaneId
   /** The tab's label, which should be one short word. */

@@ -11,7 +11,7 @@ export interface FigureToggle<Name extends string = string> {
   readonly on: boolean
 }
 
-/** Every View menu ends with this entry, which replaces the figure with tables. */
+/** Every lab's View options end with this entry, which replaces the figure with tables. */
 export const TABLE_VIEW_TOGGLE: FigureToggle = { name: 'table', label: 'Table view', on: false }
 
 /** The checkboxes under the heading View in the More menu. They show or hide parts of a figure. */

@@ -19,9 +19,9 @@ export interface StageState<ToggleName extends string = never> {
   readonly chosen: Address | undefined
   /** The node in the inspector: the user's selection, or else the first node of the current event. */
   readonly selected: Address | undefined
-  /** The lab's entries in the View menu. */
+  /** The lab's View options in the More menu. */
   readonly toggleOptions: readonly FigureToggle[]
-  /** Whether each toggle of the View menu is on: the user's setting, or else the toggle's default. */
+  /** Whether each View option is on: the user's setting, or else the option's default. */
   readonly toggles: Readonly<Record<ToggleName | 'table', boolean>>
 }
 

@@ -97,14 +97,13 @@ export const GUIDE_PICTURES: readonly Picture[] = [
       {
         target: common.sidebar,
         side: 'left',
-        legend:
-          'The **sidebar** shows the pseudocode that runs in this step and the state of one node. Its other tabs list the invariants and things to try.',
+        legend: 'The **side panel** opens when you click **Code**, **State** or **Invariants** in the footer.',
       },
       {
         target: inMain('[data-part="timeline"]'),
         side: 'above',
         legend:
-          'The **timeline** shows the whole run, with one line for each node and one arrow for each message. Use its buttons to step forward and back.',
+          'The **footer** has the **Next** button and the timeline of the run. **Messages** adds a space-time diagram, with one line for each node and one arrow for each message.',
       },
     ],
   },

@@ -67,7 +67,7 @@ async function captureRun(): Promise<LectureStop> {
   const written = showsHeadline ? keyStepsOfRun(opened).find(({ step }) => step === cursor)?.definition : undefined
   const keyStep = written ?? createKeyStepOfRun({ ...opened, scenario }, cursor)
   if (keyStep === undefined) throw new Error('A lecture cannot refer to this step. Choose the previous or next step.')
-  // Keep the choices from the View menu, so that the lecture shows the same picture.
+  // Keep the user's View options, so that the lecture shows the same picture.
   const { toggles, logicalTime } = mainView.getState()
   const switched = [...(await listFigureTogglesForScenario(scenario)), TABLE_VIEW_TOGGLE]
     .filter(({ name, on }) => (toggles[name] ?? on) !== on)

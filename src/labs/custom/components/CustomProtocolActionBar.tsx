@@ -11,7 +11,7 @@ import { formatCommandLabel } from '../model/commandLabel.ts'
 import type { CustomProtocolViewModel } from '../model/useCustomProtocolViewModel.ts'
 
 const MAX_BUTTONS = 3
-/** The labels of all buttons may have this many characters in total. A longer row would overlap the View menu. */
+/** The labels of all buttons may have this many characters in total. A longer row would crowd the narration. */
 const MAX_BUTTON_CHARACTERS = 44
 const MAX_LABEL_CHARACTERS = 28
 

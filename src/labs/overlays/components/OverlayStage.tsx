@@ -21,7 +21,7 @@ import { OverlayHopArrows } from './OverlayHopArrows.tsx'
 import { OverlayNodes } from './OverlayNodes.tsx'
 import { OverlayTableView } from './OverlayTableView.tsx'
 
-/** The figure of the current overlay, with its action bar and View menu. */
+/** The figure of the current overlay, with its action bar and View options. */
 export function OverlayStage() {
   const picture = useOverlayViewModel()
   return picture && <Stage picture={picture} />

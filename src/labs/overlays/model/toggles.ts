@@ -1,7 +1,7 @@
 import type { OverlayName } from '../../../protocols/overlays/config.ts'
 import type { FigureToggle } from '../../../ui/stage/ViewMenu.tsx'
 
-/** Says which toggles of the View menu are on. `contacts` shows the nodes that the focused node knows. */
+/** Says which View options are on. `contacts` shows the nodes that the focused node knows. */
 export type DhtToggleValues = Readonly<Record<'contacts' | 'keys' | 'route', boolean>>
 
 type DhtToggle = FigureToggle<keyof DhtToggleValues>

@@ -4,7 +4,7 @@ import { editWebTiersSettings } from '../edits.ts'
 import { useWebTiersScenario } from '../typedRun.ts'
 import { WebTiersSlidersExceptFanOut } from './TiersSliders.tsx'
 
-/** All settings except the fan-out, whose slider is in the sidebar. */
+/** All settings except the fan-out, whose slider comes first in the Settings menu. */
 export function WebTiersParameters() {
   const config = useWebTiersScenario()?.config
   return (
