@@ -22,14 +22,16 @@ export const chordLegend: readonly LegendEntry[] = [
     drawing: (
       <>
         <path d="M4 26Q30 6 56 14" fill="none" stroke="var(--ink-2)" strokeWidth="1.75" markerEnd="url(#head-finger)" />
-        <text x="28" y="10" fontSize="12" textAnchor="middle" fill="var(--ink-2)">
-          i = 5
-        </text>
       </>
     ),
     name: 'Lines across the ring',
     meaning:
-      'The fingers of the node whose finger table is shown, labeled with their index i. The arcs around the ring are their intervals.',
+      'Thin lines are the fingers of the node whose finger table is shown. Bold blue lines are the hops of a lookup.',
+  },
+  {
+    drawing: <path d="M6 28L44 2A46 46 0 0 1 52 28z" fill="var(--msg-tint)" stroke="var(--msg)" />,
+    name: 'Shaded sector',
+    meaning: 'The interval that a node tests in this step. A dashed edge is not part of the interval.',
   },
   {
     drawing: (
@@ -53,6 +55,7 @@ export const chordLegend: readonly LegendEntry[] = [
       </>
     ),
     name: 'Diamonds',
-    meaning: 'Keys. A filled diamond is a key on its owner, and a hollow diamond is a replica.',
+    meaning:
+      'Keys. A filled diamond is a key on its owner, and a hollow diamond is a replica or a key in flight. A red key is stored only on crashed nodes.',
   },
 ]

@@ -1,7 +1,7 @@
 import { analyzeChordRing } from '../../../protocols/chord/checks/ringSurvey.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { areRingNodesDrawnAsDots } from '../../dht/ring/ringNodes.ts'
-import { successorPointerPath } from '../../dht/ring/ringPointers.ts'
+import { smoothPathThrough, successorPointerPoints } from '../../dht/ring/ringPointers.ts'
 import type { ChordFrame } from '../typedRun.ts'
 import { createRingNodeRadiusGetter } from './nodeShapes.ts'
 import type { RingPointerArrow } from './pointerArrows.ts'
@@ -43,7 +43,7 @@ export function describeFirstLiveSuccessors(frame: ChordFrame): string {
 export function createSuccessorArrowBuilder({ nodes, scene: { layout } }: ChordRingShapes) {
   const radiusOf = createRingNodeRadiusGetter(nodes, layout.zoom)
   return (name: string, tone: RingPointerArrow['tone'], from: DhtId, to: DhtId): RingPointerArrow => {
-    const path = successorPointerPath(layout, from, to, radiusOf(from), radiusOf(to))
-    return { name, kind: 'successor', tone, from, to, path, curve: undefined }
+    const points = successorPointerPoints(layout, from, to, radiusOf(from), radiusOf(to))
+    return { name, kind: 'successor', tone, from, to, points, path: smoothPathThrough(points) }
   }
 }

@@ -1,8 +1,7 @@
 import { sum } from 'd3-array'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
-import type { FingerIndexRange } from '../model/fingerRows.ts'
-import { type FingerRow, isFingerChanged } from '../model/fingerRows.ts'
+import { type FingerIndexRange, type FingerRow, isFingerChanged } from '../model/fingerRows.ts'
 import type { FingerCheckResult } from '../model/fingerSearch.ts'
 import { type FingerTableModel, fingerRangesOverlap } from '../model/fingerTable.ts'
 
@@ -29,15 +28,15 @@ export interface FingerTableLayout {
 }
 
 /** The height of the title and the column headings. */
-export const FINGER_TABLE_HEADING_HEIGHT = 68
-const ROW_HEIGHT = { min: 17, unmerged: 20, merged: 23, max: 35 } as const
+export const FINGER_TABLE_HEADING_HEIGHT = 60
+const ROW_HEIGHT = { min: 17, unmerged: 20, merged: 23, max: 39 } as const
 const DIGIT_WIDTH = estimateTextWidth('0', 15, 'code')
-const MIN_RESULT_WIDTH = 93
+const RESULT_WIDTH = 166
 const STRIP_HEADING_WIDTH = 42
 
 /**
  * Lays out a finger table. If the panel is too narrow, the table omits the calculations of the starts, and then the
- * intervals. If the panel is too short, consecutive fingers with the same target share one row.
+ * intervals or the search results. If the panel is too short, consecutive fingers with the same target share one row.
  */
 export function layOutFingerTable(table: FingerTableModel, { width, height }: ElementSize): FingerTableLayout {
   const bits = table.rows.length
@@ -49,55 +48,21 @@ export function layOutFingerTable(table: FingerTableModel, { width, height }: El
   // A changed entry shows "old → new" and needs a wider column. If identifiers are short, reserve that width even
   // without a change, so that the columns do not move between steps.
   const hasChange = table.rows.some(isFingerChanged) || (digits <= 4 && table.search === undefined)
-  const fitting = fitColumns(width, idWidth, lines.length < bits, {
-    node: hasChange ? 2 * idWidth + 52 : idWidth + 30,
-    result: table.search && 104,
-  })
-  if (fitting !== undefined && rowHeight >= ROW_HEIGHT.min) return { shape: 'rows', lines, rowHeight, ...fitting }
-  return stripLayout(table, width, idWidth + 10)
-}
-
-/**
- * Lays out the table for presenter mode, where columns and rows must not move between steps. The layout always keeps
- * extra width free. That width holds the result column while a node searches its table, and "old → new" when a finger
- * changes.
- */
-export function layOutPresenterFingerTable(table: FingerTableModel, size: ElementSize): FingerTableLayout {
-  const bits = table.rows.length
-  const idWidth = String(2 ** bits - 1).length * DIGIT_WIDTH
-  const space = size.height - FINGER_TABLE_HEADING_HEIGHT
-  const capacity = Math.floor(space / ROW_HEIGHT.min)
-  const lines = mergeRows(table, capacity)
-  const entry = Math.max(42, idWidth + 12)
-  const result = Math.max(MIN_RESULT_WIDTH, idWidth + 50)
-  const fitting = fitColumns(size.width, idWidth, capacity < bits, {
-    node: table.search ? entry : entry + result,
-    result: table.search && result,
-  })
-  if (fitting === undefined || lines.length > capacity) return layOutFingerTable(table, size)
-  const rowHeight = Math.min(ROW_HEIGHT.max, Math.floor(space / lines.length))
-  return { shape: 'rows', lines, rowHeight, ...fitting }
-}
-
-/**
- * Returns the most detailed set of columns that fits in `width`, or undefined if none fits.
- *
- * @param last the widths of the last two columns. The result column appears only while a node searches its table.
- */
-function fitColumns(width: number, idWidth: number, isMerged: boolean, last: { node: number; result?: number }) {
-  const choice = (hasSums: boolean, hasIntervals: boolean) => {
+  const choice = (hasSums: boolean, hasDetails: boolean) => {
     const columns: FingerTableLayout['columns'][number][] = [
-      { name: 'index', width: isMerged ? 70 : 30 },
-      { name: 'start', width: hasSums ? 2 * idWidth + 96 : Math.max(56, idWidth + 12) },
+      { name: 'index', width: 72 },
+      { name: 'start', width: hasSums ? 2 * idWidth + 136 : Math.max(52, idWidth + 12) },
     ]
-    if (hasIntervals) columns.push({ name: 'interval', width: 2 * idWidth + (hasSums ? 62 : 36) })
-    columns.push({ name: 'node', width: last.node })
-    if (last.result) columns.push({ name: 'result', width: last.result })
+    if (hasDetails && !table.search) columns.push({ name: 'interval', width: 2 * idWidth + 36 })
+    columns.push({ name: 'node', width: hasChange ? 2 * idWidth + 52 : idWidth + 26 })
+    if (hasDetails && table.search) columns.push({ name: 'result', width: RESULT_WIDTH })
     return { hasSums, columns }
   }
-  return [choice(true, true), choice(false, true), choice(false, false)].find(
+  const fitting = [choice(true, true), choice(false, true), choice(false, false)].find(
     ({ columns }) => sum(columns, (column) => column.width) <= width,
   )
+  if (fitting !== undefined && rowHeight >= ROW_HEIGHT.min) return { shape: 'rows', lines, rowHeight, ...fitting }
+  return stripLayout(table, width, idWidth + 10)
 }
 
 function stripLayout(table: FingerTableModel, width: number, cellWidth: number): FingerTableLayout {

@@ -1,10 +1,13 @@
-import type { DhtId } from '../../../protocols/dht/identifiers.ts'
+import type { ChordKeyValueStore, ChordMessage, ChordState } from '../../../protocols/chord/messages.ts'
+import { keysTransferredByMessage } from '../../../protocols/chord/state.ts'
+import { type DhtId, inHalfOpenInterval } from '../../../protocols/dht/identifiers.ts'
 import type { DisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import { distance, type Point } from '../../../scene/graphics/geometry.ts'
 import { keyRangeBandSvgPath, type RingLayout, ringPointAtId } from '../../dht/ring/ringGeometry.ts'
-import { areRingNodesDrawnAsDots, ringNodeRadius } from '../../dht/ring/ringNodes.ts'
 import { getChordQueryFromMessage } from '../model/getChordQueryFromMessage.ts'
-import { getKeyRangeStart, listStoredRingKeys, type RingSnapshot } from '../model/ringSnapshot.ts'
+import { getKeyRangeStart, listStoredRingKeys } from '../model/ringSnapshot.ts'
+import type { ShadedInterval } from '../model/stepInterval.ts'
+import type { RingWithPositionedNodes } from './nodeShapes.ts'
 import type { RingViewport } from './ringViewport.ts'
 
 /** The arc of the ring that a node owns. */
@@ -18,16 +21,16 @@ export interface KeyRangeArc {
   readonly tone: 'a' | 'b' | 'selected' | 'moving'
 }
 
-/** A key, drawn at its position on the ring. */
+/** A key, drawn at its position on the ring, or just outside the node that would hide it. */
 export interface RingKeyShape {
   readonly key: DhtId
   readonly at: Point
-  /** Whether a node's circle hides the key. */
-  readonly covered: boolean
-  /** Whether the current lookup searches for this key. */
-  readonly isLookupTarget: boolean
-  /** True if this is only the identifier that a join or finger lookup searches for, with no key stored there. */
-  readonly isIdentifierOnly: boolean
+  /**
+   * `target`: the current lookup searches for this key. `identifier`: a join or finger lookup searches for this
+   * identifier, and no key is stored there. `inFlight`: a message carries the key to a new owner. `unavailable`: only
+   * crashed nodes store the key. `faint`: the step is not about this key.
+   */
+  readonly tone: 'plain' | 'faint' | 'target' | 'identifier' | 'inFlight' | 'unavailable'
 }
 
 /**
@@ -64,7 +67,7 @@ export function layOutKeyRangeArcs(
 }
 
 /** The identifier that a lookup searches for. */
-export interface ChordLookupTarget {
+interface ChordLookupTarget {
   readonly key: DhtId
   /** True for a user's key. False for an identifier that a join or finger lookup searches for. */
   readonly isKey: boolean
@@ -77,40 +80,41 @@ export function findChordLookupTarget({ nextArrival, lastStep }: DisplayedStepDe
   return query && { key: query.key, isKey: query.do !== 'finger' && query.do !== 'join' }
 }
 
+/** A ring with at most this many keys highlights all of them, unless a lookup is running. */
+const FEW_KEYS = 3
+
 /** Lays out the keys on the ring. If a canvas draws the ring, returns only the lookup target. */
 export function layOutRingKeys(
-  { snapshot, layout, usesCanvas }: RingViewport,
-  target: ChordLookupTarget | undefined,
+  { frame, focus, snapshot, layout, usesCanvas, nodes }: RingWithPositionedNodes,
+  interval: ShadedInterval | undefined,
 ): RingKeyShape[] {
-  // A large ring (`usesCanvas`) has so many keys that listing them is slow, and the canvas draws them anyway. So list
-  // them only if a join or finger lookup is running, to check whether a stored key equals its target identifier.
-  const stored = usesCanvas && target?.isKey !== false ? [] : listStoredRingKeys(snapshot)
-  const keys = new Set([...(target ? [target.key] : []), ...(usesCanvas ? [] : stored)])
-  return Array.from(keys, (key) => {
-    const isLookupTarget = key === target?.key
-    const isIdentifierOnly = isLookupTarget && !target.isKey && !stored.includes(key)
-    const at = ringPointAtId(layout, key)
-    return { key, at, covered: !usesCanvas && isCovered(snapshot, layout, at), isLookupTarget, isIdentifierOnly }
+  const target = findChordLookupTarget(focus)
+  const tones = new Map<DhtId, RingKeyShape['tone']>()
+  if (!usesCanvas) {
+    const mark = (store: ChordKeyValueStore, tone: RingKeyShape['tone']) => {
+      for (const key in store) tones.set(Number(key), tone)
+    }
+    for (const [i, store] of snapshot.stores.entries()) if (snapshot.statuses[i] === 'down') mark(store, 'unavailable')
+    const stored = listStoredRingKeys(snapshot)
+    const ownKeys = (focus.lastStep?.after as ChordState | undefined)?.keys ?? {}
+    const isInStep = (key: DhtId) =>
+      interval ? inHalfOpenInterval(key, interval.from, interval.to) : key in ownKeys || stored.length <= FEW_KEYS
+    for (const key of stored) tones.set(key, !target?.isKey && isInStep(key) ? 'plain' : 'faint')
+    for (const { message } of frame.inFlight) mark(keysTransferredByMessage(message as ChordMessage), 'inFlight')
+  }
+  if (target?.isKey) tones.set(target.key, 'target')
+  else if (target && !tones.has(target.key) && frame.status(target.key) === undefined)
+    tones.set(target.key, 'identifier')
+  const circles = nodes.filter(({ hasLabelInside }) => hasLabelInside)
+  return Array.from(tones, ([key, tone]) => {
+    const onRing = ringPointAtId(layout, key)
+    const cover = circles.find(({ at, radius }) => distance(at, onRing) < radius + 2 * layout.zoom)
+    return { key, tone, at: cover ? ringPointAtId(layout, key, cover.radius + 6 * layout.zoom) : onRing }
   })
 }
 
-/** Half the width of a key's diamond, in pixels before zoom. */
-const HALF_DIAMOND = 6.4
-
 /** Returns half the width of a key's diamond in pixels. The diamonds are smaller on a ring with many keys. */
-export const keyDiamondRadius = (keyCount: number, { zoom }: RingLayout): number =>
-  (keyCount > 80 ? 3 : HALF_DIAMOND) * zoom
+export const keyDiamondRadius = (keyCount: number, { zoom }: RingLayout): number => (keyCount > 80 ? 3 : 6) * zoom
 
-/**
- * Returns whether a node's circle covers all or part of a key's diamond. Nodes drawn as dots are too small to cover it.
- */
-function isCovered({ ids }: RingSnapshot, layout: RingLayout, at: Point): boolean {
-  const reach = HALF_DIAMOND * layout.zoom
-  return (
-    !areRingNodesDrawnAsDots(ids.length) &&
-    ids.some((id, i) => {
-      const radius = ringNodeRadius(layout, ids, i)
-      return radius > 1.5 * reach && distance(ringPointAtId(layout, id), at) < radius + reach
-    })
-  )
-}
+export const createDiamondSvgPath = ({ x, y }: Point, radius: number): string =>
+  `M${x} ${y - radius}l${radius} ${radius}l${-radius} ${radius}l${-radius} ${-radius}z`

@@ -6,12 +6,13 @@ import { curveToSvgPath, type Point, pointOnCurve } from '../../../scene/graphic
 import { clockwiseAngle, type RingLayout, ringAngleAtId, ringPointAtId } from '../../dht/ring/ringGeometry.ts'
 import {
   distanceFromRingToFigureEdge,
-  fingerArrowCurve,
+  lookupHopCurve,
   ringMessageCurve,
   smoothPathThrough,
 } from '../../dht/ring/ringPointers.ts'
 import type { VisibleLookupPaths } from '../components/useVisibleLookupPaths.ts'
 import type { SameKeyLookupPair } from '../model/lookupComparison.ts'
+import { samplePointsOnCurve } from './captionPlacement.ts'
 
 const SAMPLES = 24
 
@@ -40,7 +41,7 @@ function layOutHopArcOutsideRing(layout: RingLayout, from: number, to: number, r
     return ringPointAtId(layout, (from + steps * (first + (last - first) * t)) % size, foot + (height - foot) * lift)
   }
   const points = range(SAMPLES + 1).map((i) => at(i / SAMPLES))
-  return { path: smoothPathThrough(points), crest: at(0.5) }
+  return { points, crest: at(0.5) }
 }
 
 /** A numbered hop of a lookup. */
@@ -48,6 +49,8 @@ export interface NumberedLookupHopArrow {
   readonly name: string
   readonly number: number
   readonly path: string
+  /** Points along the path, for collision tests. */
+  readonly points: readonly Point[]
   readonly numberAt: Point
   readonly side: 'inside' | 'outside'
   /** The routing method. Each method has its own line style, which the list and the plot beside the ring also use. */
@@ -81,16 +84,16 @@ export function layOutLookupPaths(
       const common = { name: `${operation} ${i + 1}`, number: i + 1, routing }
       const [rFrom, rTo] = [radiusOf(start), radiusOf(to)]
       if (!isFingerStyle && mode !== 'iterative') {
-        const { path: arc, crest } = layOutHopArcOutsideRing(layout, start, to, rFrom, rTo)
-        return { ...common, side: 'outside', path: arc, numberAt: crest }
+        const { points, crest } = layOutHopArcOutsideRing(layout, start, to, rFrom, rTo)
+        return { ...common, side: 'outside', points, path: smoothPathThrough(points), numberAt: crest }
       }
       const curve = isFingerStyle
-        ? fingerArrowCurve(layout, start, to, rFrom, rTo)
+        ? lookupHopCurve(layout, start, to, rFrom, rTo)
         : ringMessageCurve(layout, start, to, rFrom, rTo, SECOND_LOOKUP_DEPTH)
       const span = clockwiseAngle(layout, start, to)
       const isShort = Math.min(span, 2 * Math.PI - span) < Math.PI / 3
       const numberAt = pointOnCurve(curve, isShort ? 0.5 : NUMBER_POSITION)
-      return { ...common, side: 'inside', path: curveToSvgPath(curve), numberAt }
+      return { ...common, side: 'inside', points: samplePointsOnCurve(curve), path: curveToSvgPath(curve), numberAt }
     })
   })
 }

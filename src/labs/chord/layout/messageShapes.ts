@@ -8,7 +8,9 @@ import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { countMonospaceCharsThatFit } from '../../../scene/graphics/fitText.ts'
 import {
   type BezierCurve,
+  distance,
   type PixelRect,
+  type Point,
   pointOnCurve,
   rectCenteredAt,
   rectsOverlap,
@@ -24,42 +26,36 @@ import {
 } from '../../../scene/graphics/messagePlacement.ts'
 import { messagesByImportance } from '../../../scene/visibleMessages.ts'
 import type { ForwardedRequestHop } from '../../dht/ring/requestRoute.ts'
-import { clockwiseAngle, KEY_RANGE_BAND_WIDTH } from '../../dht/ring/ringGeometry.ts'
-import { RING_MESSAGE_CURVATURES, ringMessageCurve } from '../../dht/ring/ringPointers.ts'
-import { FINGER_LABEL_SIZE, type FingerArrow, fingerLabelRects } from './fingerArrows.ts'
-import type { RingWithPositionedNodes } from './nodeShapes.ts'
-import { squareAroundRingNode } from './nodeShapes.ts'
+import { KEY_RANGE_BAND_WIDTH } from '../../dht/ring/ringGeometry.ts'
+import { lookupHopCurve, RING_MESSAGE_CURVATURES, ringMessageCurve } from '../../dht/ring/ringPointers.ts'
+import { getChordQueryFromMessage } from '../model/getChordQueryFromMessage.ts'
+import { type RingWithPositionedNodes, squareAroundRingNode } from './nodeShapes.ts'
 
 /** A message that is in flight or was just lost. */
 export interface ChordMessageShape extends MessageDrawingModel {
   readonly from: DhtId
   readonly to: DhtId
+  /** The number of this hop, if the message is a user's request that the step has just sent on. */
+  readonly hop?: number | undefined
 }
 
 /** A hop that a lookup or join has already taken. */
 export interface CompletedHopArrow {
   readonly name: string
   readonly curve: BezierCurve
+  /** The number of the hop, counted from 1. Only the hops of a user's request have a number. */
+  readonly hop: number | undefined
 }
 
-/**
- * How far the arrows of a lookup's completed hops curve toward the ring's center (0: straight, 1: to the center). They
- * curve deeper than the predecessor pointers and less deep than the messages, to keep the three apart.
- */
-const ROUTE_DEPTH = 0.4
-
-/** Lays out the hops of a route. A longer hop curves deeper into the ring. */
 export function layOutCompletedHopArrows(
   { layout, radiusOf, clip }: RingWithPositionedNodes,
   hops: readonly ForwardedRequestHop[],
+  isNumbered: boolean,
 ): CompletedHopArrow[] {
-  const fullDepthLength = (layout.unzoomedRadius ?? layout.radius) * (Math.PI / 8)
   return hops.flatMap((hop, i) => {
     const [from, to] = [hop.from as DhtId, hop.to as DhtId]
-    // Draw a short hop as a shallow curve. A deep, narrow curve would look like a spike.
-    const depth = ROUTE_DEPTH * Math.min(1, (clockwiseAngle(layout, from, to) * layout.radius) / fullDepthLength)
-    const curve = clip(ringMessageCurve(layout, from, to, radiusOf(from), radiusOf(to), depth))
-    return curve === undefined ? [] : [{ name: `${i} ${from} ${to}`, curve }]
+    const curve = clip(lookupHopCurve(layout, from, to, radiusOf(from), radiusOf(to)))
+    return curve === undefined ? [] : [{ name: `${i} ${from} ${to}`, curve, hop: isNumbered ? i + 1 : undefined }]
   })
 }
 
@@ -90,10 +86,13 @@ function withVisibleArrowhead(
   return visible.length > 0 ? visible : positions
 }
 
+/** The penalty for covering an arrow. It is tiny, so it only decides between positions that cover nothing else. */
+const ARROW_WEIGHT = 0.0001
+
 /** Lays out the messages in flight, and places their labels where they cover nothing. */
 export function layOutChordMessages(
   { frame, layout, area, nodes, radiusOf, clip }: RingWithPositionedNodes,
-  fingers: readonly FingerArrow[],
+  arrows: readonly (readonly Point[])[],
 ): ChordMessageShape[] {
   const { zoom, centre } = layout
   const maxWidth = MAX_CAPSULE_WIDTH[nodes.some((node) => node.hasLabelInside) ? 'betweenCircles' : 'betweenDots']
@@ -105,6 +104,10 @@ export function layOutChordMessages(
       const curve = ringMessageCurve(layout, from, to, radiusOf(from), radiusOf(to), depth)
       return clip(curve) ?? curve
     }
+    // A request that crosses the ring travels along the curve that will then show its hop, so that the line holds
+    // still.
+    const hopCurve = lookupHopCurve(layout, from, to, radiusOf(from), radiusOf(to))
+    const isLongHop = message.kind === 'query' && !area && distance(hopCurve.from, hopCurve.to) > layout.radius
     const fullLabel = formatChordMessageLabel(message)
     const label = fullLabel.length <= maxLabelLength ? fullLabel : formatShortChordMessageLabel(message)
     return {
@@ -113,9 +116,8 @@ export function layOutChordMessages(
       label,
       mayOverlap: rank === 0,
       candidates(isDot) {
-        const positions = [
-          ...candidatePositionsAlongPaths(RING_MESSAGE_CURVATURES.slice(0, isDot ? 1 : undefined).map(curveAt)),
-        ]
+        const curves = [...(isLongHop ? [hopCurve] : []), ...RING_MESSAGE_CURVATURES.map(curveAt)]
+        const positions = [...candidatePositionsAlongPaths(isDot ? curves.slice(0, 1) : curves)]
         // A very wide label is allowed to hide its arrowhead. It fits in so few positions that keeping the arrowhead
         // visible could force the label onto a node.
         return isDot || label.length > maxLabelLength ? positions : withVisibleArrowhead(positions, label, zoom)
@@ -132,17 +134,16 @@ export function layOutChordMessages(
     zoom,
     obstacles: [
       ...nodes.map(squareAroundRingNode),
-      ...fingers.map(({ labelAt }) => rectCenteredAt(labelAt, FINGER_LABEL_SIZE.height * zoom)),
-      // `weight` is the penalty for covering an obstacle. It is high for finger labels, which become unreadable when
-      // covered. A message without a free position then covers the edge of a node instead.
-      ...fingerLabelRects(fingers, zoom).map((rect) => ({ ...rect, weight: 5 })),
+      ...arrows.flat().map((point) => ({ ...rectCenteredAt(point, 2), weight: ARROW_WEIGHT })),
     ],
     area,
     // A zoomed ring is only partly visible, so labels need not stay inside it.
     isPreferred: (box) => area !== undefined || isInsideRing(box),
     maxLabelLength,
   }).map((message) => {
-    const { from, to } = frame.recording.message(message.id) as MessageRecord
-    return { ...message, from: from as DhtId, to: to as DhtId }
+    const { from, to, message: content } = frame.recording.message(message.id) as MessageRecord
+    const query = (content as ChordMessage).kind === 'query' ? getChordQueryFromMessage(content) : undefined
+    const hop = message.tone === 'told' && query?.operation ? query.path.length + (query.skipped ?? 0) : undefined
+    return { ...message, from: from as DhtId, to: to as DhtId, hop }
   })
 }

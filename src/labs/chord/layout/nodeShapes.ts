@@ -1,12 +1,15 @@
 import { sort } from 'd3-array'
-import type { DhtId } from '../../../protocols/dht/identifiers.ts'
-import { sortIdsAscending } from '../../../protocols/dht/identifiers.ts'
+import { type DhtId, sortIdsAscending } from '../../../protocols/dht/identifiers.ts'
 import type { DisplayedStepDetails } from '../../../scene/frameFocus.ts'
-import type { BezierCurve, PixelRect } from '../../../scene/graphics/geometry.ts'
-import { clamp, type Point, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
+import {
+  type BezierCurve,
+  clamp,
+  type PixelRect,
+  type Point,
+  rectCenteredAt,
+} from '../../../scene/graphics/geometry.ts'
 import { type RingLayout, ringPointAtId } from '../../dht/ring/ringGeometry.ts'
-import type { RingNodeLabel } from '../../dht/ring/ringLabels.ts'
-import { ringLabelPosition, ringLabelsOverlap } from '../../dht/ring/ringLabels.ts'
+import { type RingNodeLabel, ringLabelPosition, ringLabelsOverlap } from '../../dht/ring/ringLabels.ts'
 import { areRingNodesDrawnAsDots, idFitsInsideNode, ringNodeRadius } from '../../dht/ring/ringNodes.ts'
 import { findRingNodeIndex, type RingNodeStatus } from '../model/ringSnapshot.ts'
 import type { ChordFrame } from '../typedRun.ts'
@@ -42,7 +45,8 @@ export interface RingWithPositionedNodes extends RingViewport {
   clip(curve: BezierCurve): BezierCurve | undefined
 }
 
-export const squareAroundRingNode = ({ at, radius }: RingNodeShape): PixelRect => rectCenteredAt(at, 2 * radius)
+export const squareAroundRingNode = ({ at, radius }: Pick<RingNodeShape, 'at' | 'radius'>): PixelRect =>
+  rectCenteredAt(at, 2 * radius)
 
 /**
  * Lays out all visible nodes. If a canvas draws the ring, only a few nodes need their own shape: the nodes of the

@@ -1,13 +1,13 @@
 import type { ChordState } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { findFieldChangeInCurrentStep } from '../../../scene/frameFocus.ts'
-import { type BezierCurve, curveToSvgPath, distance } from '../../../scene/graphics/geometry.ts'
+import { distance, type Point } from '../../../scene/graphics/geometry.ts'
 import { ringPointAtId } from '../../dht/ring/ringGeometry.ts'
 import { areRingNodesDrawnAsDots } from '../../dht/ring/ringNodes.ts'
-import { predecessorArrowCurve, successorPointerPath } from '../../dht/ring/ringPointers.ts'
-import type { ChordPointerName } from '../model/pointerChanges.ts'
-import { CHORD_POINTER_NAMES } from '../model/pointerChanges.ts'
+import { predecessorArrowCurve, smoothPathThrough, successorPointerPoints } from '../../dht/ring/ringPointers.ts'
+import { CHORD_POINTER_NAMES, type ChordPointerName } from '../model/pointerChanges.ts'
 import type { ChordToggleValues } from '../model/ringToggles.ts'
+import { samplePointsOnCurve } from './captionPlacement.ts'
 import { interpolatePointerTarget } from './changeAnimation.ts'
 import type { RingWithPositionedNodes } from './nodeShapes.ts'
 
@@ -16,14 +16,15 @@ export interface RingPointerArrow {
   readonly name: string
   readonly kind: ChordPointerName
   /**
-   * `old` and `new` are the pointer before and after a change. `wrong` is an incorrect pointer that results from the
-   * user's change to the pseudocode.
+   * `old` and `new` are the pointer before and after a change. `wrong` leads to a crashed node, or results from the
+   * user's change to the pseudocode. `background` is not used in this step.
    */
   readonly tone: 'plain' | 'new' | 'old' | 'background' | 'wrong'
   readonly from: DhtId
   readonly to: DhtId
-  readonly path: string | undefined
-  readonly curve: BezierCurve | undefined
+  readonly path: string
+  /** Points along the path, for collision tests. */
+  readonly points: readonly Point[]
   /** For a pointer that the last step changed, returns its SVG path at time `t` (0 to 1) of the animation. */
   readonly swing?: (t: number) => string
 }
@@ -35,8 +36,9 @@ export interface RingPointerArrow {
 const MIN_POINTER_LENGTH = 12
 
 /**
- * Lays out the pointers of the active and selected nodes. If the "All successors" toggle is on, adds the successor
- * pointers of the other nodes.
+ * Lays out the pointers that the step changes, or else both pointers of the node that runs it. Adds the pointers of the
+ * selected node, and the successor pointers between active nodes. If the "All successors" toggle is on, adds the
+ * successor pointers of the other nodes.
  *
  * A node that is its own successor always shows its loop. Without the loop, the node would seem to belong to the same
  * ring as the other nodes.
@@ -51,32 +53,44 @@ export function layOutPointerArrows(
     const isSuccessor = kind === 'successor'
     if (typeof to !== 'number' || (to === from && !isSuccessor)) return
     const length = distance(ringPointAtId(layout, from), ringPointAtId(layout, to))
-    if (dense && tone === 'plain' && to !== from && length < MIN_POINTER_LENGTH * layout.zoom) return
-    const pathTo = (end: number) => successorPointerPath(layout, from, end, radiusOf(from), radiusOf(to))
-    const curveTo = (end: number) => predecessorArrowCurve(layout, from, end, radiusOf(from), radiusOf(to))
-    const curve = isSuccessor ? undefined : clip(curveTo(to))
-    if (!isSuccessor && curve === undefined) return
+    if (dense && tone !== 'new' && to !== from && length < MIN_POINTER_LENGTH * layout.zoom) return
+    const pointsTo = (end: number): readonly Point[] => {
+      if (isSuccessor) return successorPointerPoints(layout, from, end, radiusOf(from), radiusOf(to))
+      const curve = clip(predecessorArrowCurve(layout, from, end, radiusOf(from), radiusOf(to)))
+      return curve ? samplePointsOnCurve(curve) : []
+    }
+    const points = pointsTo(to)
+    if (points.length === 0) return
     const swing = (t: number) => {
       const old = findFieldChangeInCurrentStep(focus, from, kind)?.before as DhtId | null
-      const end = interpolatePointerTarget(layout, from, old ?? undefined, to, isSuccessor, t)
-      return isSuccessor ? pathTo(end) : curveToSvgPath(curveTo(end))
+      return smoothPathThrough(pointsTo(interpolatePointerTarget(layout, from, old ?? undefined, to, isSuccessor, t)))
     }
     const name = `${kind} ${from} ${tone === 'old' ? 'old' : ''}`
-    const path = isSuccessor ? pathTo(to) : undefined
-    pointers.push({ name, kind, tone, from, to, path, curve, ...(tone === 'new' && { swing }) })
+    pointers.push({
+      name,
+      kind,
+      tone,
+      from,
+      to,
+      points,
+      path: smoothPathThrough(points),
+      ...(tone === 'new' && { swing }),
+    })
   }
-  for (const { id, active, selected, status } of nodes) {
-    const shown = active || selected
+  for (const { id, selected, status } of nodes) {
     if (status === 'down' || status === 'left') continue
     const state = frame.state(id) as ChordState
-    if (!(shown || (!usesCanvas && (toggles.pointers || state.successor === id)))) continue
-    for (const kind of CHORD_POINTER_NAMES) {
-      const change = findFieldChangeInCurrentStep(focus, id, kind)
+    const changes = CHORD_POINTER_NAMES.map((kind) => findFieldChangeInCurrentStep(focus, id, kind))
+    const isMain = (selected || id === frame.last?.node) && changes.every((change) => change === undefined)
+    for (const [i, kind] of CHORD_POINTER_NAMES.entries()) {
+      const [change, to] = [changes[i], state[kind]]
+      const isBroken = kind === 'successor' && to !== null && frame.status(to) === 'crashed'
+      const isContext = (toggles.pointers && !usesCanvas) || [id, to].every((end) => focus.nodes.includes(end as DhtId))
       if (change !== undefined) {
         add(kind, 'old', id, change.before)
         add(kind, 'new', id, change.after)
-      } else if (shown) add(kind, 'plain', id, state[kind])
-      else if (kind === 'successor') add(kind, state[kind] === id ? 'plain' : 'background', id, state[kind])
+      } else if (isMain || to === id) add(kind, isBroken ? 'wrong' : 'plain', id, to)
+      else if (kind === 'successor' && isContext) add(kind, isBroken ? 'wrong' : 'background', id, to)
     }
   }
   return pointers

@@ -35,17 +35,12 @@ const RING_OFFSET = 37
  */
 const SIDE_ZONE = 0.68
 
-/**
- * Lays out keys beside the nodes that store them. With replication, shows all keys. Without replication, shows only the
- * keys that this step moves, and the keys whose position on the ring is covered by a node.
- */
+/** Lays out the keys of a ring with replication beside the nodes that store them. */
 export function layOutKeysBesideNodes(
   world: World<ChordState>,
   focus: DisplayedStepDetails,
   layout: RingLayout,
   ids: readonly DhtId[],
-  replicas: number,
-  covered: ReadonlySet<DhtId> = new Set(),
 ): StoredKeyShape[] {
   const shapes = ids.flatMap(layOutKeysOfNode)
   return shapes.length > MAX_SHAPES ? shapes.filter(({ tone }) => tone !== 'plain').slice(0, MAX_SHAPES) : shapes
@@ -59,7 +54,7 @@ export function layOutKeysBesideNodes(
     const shapes = all.flatMap((text): Omit<StoredKeyShape, 'at' | 'side'>[] => {
       const tone = text in before ? (text in after ? 'plain' : 'gone') : 'come'
       const key = Number(text)
-      if (tone === 'plain' && replicas <= 1 && !covered.has(key)) return []
+
       const predecessor = tone === 'gone' ? oldPredecessor : state.predecessor
       const owns = predecessor === null || inHalfOpenInterval(key, predecessor, id)
       return [{ node: id, key, kind: owns ? 'own' : 'copy', tone }]

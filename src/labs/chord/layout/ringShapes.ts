@@ -1,22 +1,23 @@
 import type { ChordConfig } from '../../../protocols/chord/config.ts'
+import type { ChordFact } from '../../../protocols/chord/facts.ts'
 import { type ChordMessage, formatChordMessageLabel } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { DisplayedStepDetails } from '../../../scene/frameFocus.ts'
-import { clipCurve, isPointInBounds } from '../../../scene/graphics/camera.ts'
-import { type BezierCurve, distance, type Point, pointOnCurve } from '../../../scene/graphics/geometry.ts'
+import { clipCurve } from '../../../scene/graphics/camera.ts'
+import { type BezierCurve, distance, type Point } from '../../../scene/graphics/geometry.ts'
 import { findHopsOfCurrentRequest, listMessageEndpoints } from '../../dht/ring/requestRoute.ts'
-import { type RingLayout, ringPointAtId } from '../../dht/ring/ringGeometry.ts'
+import type { RingLayout } from '../../dht/ring/ringGeometry.ts'
 import type { RingNodeLabel } from '../../dht/ring/ringLabels.ts'
-import { areRingNodesDrawnAsDots } from '../../dht/ring/ringNodes.ts'
 import { findNearestRingNode } from '../../dht/ring/ringViewport.ts'
 import type { VisibleLookupPaths } from '../components/useVisibleLookupPaths.ts'
 import type { SameKeyLookupPair } from '../model/lookupComparison.ts'
 import { buildRingSnapshot, findNextJoiningNode } from '../model/ringSnapshot.ts'
 import type { ChordToggleValues } from '../model/ringToggles.ts'
+import type { ShadedInterval } from '../model/stepInterval.ts'
 import type { ChordFrame } from '../typedRun.ts'
-import { moveFingerLabelsOffMessages } from './avoidMessages.ts'
+import { type RingCaption, samplePointsOnCurve } from './captionPlacement.ts'
 import { findKeyTransfer, type RingKeyTransfer } from './changeAnimation.ts'
-import { FINGER_LABEL_SIZE, type FingerArrow, fingerLabelWidth, layOutFingerArrows } from './fingerArrows.ts'
+import { type FingerArrow, layOutFingerArrows } from './fingerArrows.ts'
 import {
   findChordLookupTarget,
   type KeyRangeArc,
@@ -31,7 +32,6 @@ import {
   layOutChordMessages,
   layOutCompletedHopArrows,
 } from './messageShapes.ts'
-import type { RingWithPositionedNodes } from './nodeShapes.ts'
 import {
   createRingNodeRadiusGetter,
   type JoiningNodeShape,
@@ -41,39 +41,9 @@ import {
   type RingNodeShape,
 } from './nodeShapes.ts'
 import { layOutPointerArrows, type RingPointerArrow } from './pointerArrows.ts'
+import type { StoredKeyShape } from './replicaShapes.ts'
+import type { RingMeasurements } from './ringMeasurements.ts'
 import { computeRingViewport, type RingViewport } from './ringViewport.ts'
-
-/** On a ring with many nodes, a finger arrow shorter than this is not drawn. In pixels before zoom. */
-const MIN_FINGER_LENGTH = 26
-
-/** On a ring with many nodes, clips the finger arrows to the viewport and keeps only the labels that fit. */
-function clipFingerArrows(
-  { layout, snapshot, area, clip }: RingWithPositionedNodes,
-  arrows: FingerArrow[],
-): FingerArrow[] {
-  if (!areRingNodesDrawnAsDots(snapshot.ids.length)) return arrows
-  const { zoom } = layout
-  const taken: { at: Point; width: number }[] = []
-  const isFree = (at: Point, width: number) =>
-    (area === undefined || isPointInBounds(area, at)) &&
-    taken.every(
-      (o) =>
-        Math.abs(o.at.x - at.x) > (o.width + width) / 2 || Math.abs(o.at.y - at.y) > FINGER_LABEL_SIZE.height * zoom,
-    )
-  // Place the longest fingers first, because their labels are the most informative and have the most candidate
-  // positions.
-  return arrows.toReversed().flatMap((arrow): FingerArrow[] => {
-    const length = distance(ringPointAtId(layout, arrow.from), ringPointAtId(layout, arrow.to))
-    const curve = length < MIN_FINGER_LENGTH * zoom ? undefined : clip(arrow.curve)
-    if (curve === undefined) return []
-    const width = fingerLabelWidth(arrow.label, zoom)
-    const candidates = [0.5, 0.6, 0.4, 0.7, 0.8, 0.3].map((t) => pointOnCurve(curve, t))
-    const at = candidates.find((candidate) => isFree(candidate, width))
-    if (at === undefined) return [{ ...arrow, curve, label: '' }]
-    taken.push({ at, width })
-    return [{ ...arrow, curve, labelAt: at }]
-  })
-}
 
 /** All shapes of the ring figure at one frame. */
 export interface ChordRingShapes {
@@ -95,12 +65,17 @@ export interface ChordRingShapes {
   readonly messages: readonly ChordMessageShape[]
   /** The paths of the compared lookups. */
   readonly paths?: readonly NumberedLookupHopArrow[]
+  readonly interval?: ShadedInterval | undefined
+  readonly measurements?: RingMeasurements
+  readonly replicas?: readonly StoredKeyShape[]
+  readonly captions?: readonly RingCaption[]
 }
 
 /**
  * Lays out all shapes on the ring at one frame.
  * @param scene the visible part of the ring, if it is zoomed in.
  * @param hovered the node under the pointer.
+ * @param interval the interval to shade. The keys inside it are highlighted.
  */
 export function layOutChordRing(
   frame: ChordFrame,
@@ -110,12 +85,19 @@ export function layOutChordRing(
   toggles: ChordToggleValues,
   scene: RingViewport = computeRingViewport(buildRingSnapshot(frame, focus), baseLayout),
   hovered?: DhtId,
+  interval?: ShadedInterval,
 ): ChordRingShapes {
   const fingerOwner = toggles.fingers ? selected : undefined
-  const route = toggles.route
-    ? findHopsOfCurrentRequest(frame, { label: (message) => formatChordMessageLabel(message as ChordMessage) })
-    : []
-  const inFocus = new Set(focus.nodes as readonly DhtId[])
+  const isUserRequest = findChordLookupTarget(focus)?.isKey === true
+  // The route of a join or a finger lookup explains nothing once the request has found its answer.
+  const isForwarding = (frame.last?.facts as readonly ChordFact[] | undefined)?.some(
+    (fact) => 'hop' in fact && !fact.hop.owner,
+  )
+  const route =
+    toggles.route && (isUserRequest || isForwarding)
+      ? findHopsOfCurrentRequest(frame, { label: (message) => formatChordMessageLabel(message as ChordMessage) })
+      : []
+  const inFocus = new Set([...(focus.nodes as readonly DhtId[]), ...(isUserRequest ? listMessageEndpoints(route) : [])])
   const table = fingerOwner === undefined ? [] : (frame.state(fingerOwner)?.fingers ?? [])
   const onRoute = new Set(listMessageEndpoints([...route, ...frame.inFlight, ...frame.lostNow]))
   const nodes = layOutRingNodes(scene, selected, inFocus, onRoute, table, hovered)
@@ -123,18 +105,26 @@ export function layOutChordRing(
   const ring = { ...scene, frame, focus, nodes, radiusOf: createRingNodeRadiusGetter(nodes), clip }
   const fingers = fingerOwner === undefined ? [] : layOutFingerArrows(ring, fingerOwner)
   const newcomer = findNextJoiningNode(frame)
-  const messages = layOutChordMessages(ring, fingers)
+  const hops = layOutCompletedHopArrows(ring, route, isUserRequest)
+  const pointers = layOutPointerArrows(ring, toggles)
+  // A message replaces the arrow of the finger that it follows, so it need not avoid that arrow.
+  const otherFingers = fingers.filter(({ to }) => !frame.inFlight.some((message) => message.to === to))
+  const messages = layOutChordMessages(ring, [
+    ...[...otherFingers, ...hops].map(({ curve }) => samplePointsOnCurve(curve)),
+    ...pointers.filter(({ tone }) => tone === 'new').map(({ points }) => points),
+  ])
   return {
     scene,
     nodes,
     names: layOutRingNodeLabels(scene, nodes),
     newcomer: newcomer === undefined ? undefined : layOutJoiningNode(scene, newcomer),
     arcs: toggles.ownership ? layOutKeyRangeArcs(scene, focus, selected) : [],
-    keys: toggles.keys ? layOutRingKeys(scene, findChordLookupTarget(focus)) : [],
+    keys: toggles.keys ? layOutRingKeys(ring, interval) : [],
     keyTransfer: toggles.keys ? findKeyTransfer(frame) : undefined,
-    route: layOutCompletedHopArrows(ring, route),
-    pointers: layOutPointerArrows(ring, toggles),
-    fingers: moveFingerLabelsOffMessages(clipFingerArrows(ring, fingers), messages, nodes, scene.layout.zoom),
+    route: hops,
+    pointers,
+    fingers,
+    interval,
     messages,
   }
 }
@@ -151,7 +141,8 @@ export function withComparedLookupPaths(
 ): ChordRingShapes {
   const { layout } = shapes.scene
   const radiusOf = createRingNodeRadiusGetter(shapes.nodes, layout.zoom)
-  return { ...shapes, pointers: [], paths: layOutLookupPaths(comparison, layout, radiusOf, mode, shown) }
+  const messages = shapes.messages.map((message) => ({ ...message, hop: undefined }))
+  return { ...shapes, pointers: [], messages, paths: layOutLookupPaths(comparison, layout, radiusOf, mode, shown) }
 }
 
 /** A click selects a node if it is at most this many pixels from the node's center. */

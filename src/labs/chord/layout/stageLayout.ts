@@ -1,85 +1,107 @@
-import { clamp } from '../../../scene/graphics/geometry.ts'
+import type { ChordConfig } from '../../../protocols/chord/config.ts'
+import { viewportBounds } from '../../../scene/graphics/camera.ts'
+import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
+import { clamp, type PixelRect } from '../../../scene/graphics/geometry.ts'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
-import { STAGE_PHONE_BREAKPOINT_px, STAGE_WIDE_BREAKPOINT_px } from '../../../ui/stage/fitFigureIntoStage.ts'
+import { STAGE_PHONE_BREAKPOINT_px } from '../../../ui/stage/fitFigureIntoStage.ts'
 import type { RingLayout } from '../../dht/ring/ringGeometry.ts'
-import { spaceNeededForTickLabels } from '../../dht/ring/ringTicks.ts'
 
-const FULL_CARDS_PRESENTER_px = 780
-/**
- * Returns whether the cards beside the ring get their full width. Presenter mode needs less width, because it has no
- * action bar.
- */
-export const hasFullWidthNodeCards = (width: number, presenting: boolean) =>
-  width >= (presenting ? FULL_CARDS_PRESENTER_px : STAGE_WIDE_BREAKPOINT_px)
-/** The width of a card column including its gap to the ring, in pixels before zoom. */
-const CARD_COLUMN_WIDTH = 212
-/** The page's margins around a wide stage, in pixels. */
-const MARGIN = { left: 32, right: 64 } as const
-/** The height of two stacked cards and the text above them, in pixels before zoom. */
-const TWO_CARDS_HEIGHT = 300
-/** The space for pointers and labels around a ring between two card columns, in pixels before zoom. */
-const RING_MARGIN = 48
-/** Returns whether cards appear on both sides of the ring, which happens in presenter mode on a wide, short stage. */
-export function hasNodeCardsOnBothSides({ width, height }: ElementSize, zoom: number, presenting: boolean): boolean {
-  const between = width - MARGIN.left - MARGIN.right - 2 * CARD_COLUMN_WIDTH * zoom
-  return presenting && between >= height && height >= TWO_CARDS_HEIGHT * zoom
-}
-/** The height of the action bar with its margins, in pixels. */
-export const RING_ACTION_BAR_HEIGHT = 62
-/** The x coordinate of the right edge of the node cards, for each card size, in pixels before zoom. */
-const CARDS_RIGHT = { full: 236, long: 256, small: 180 } as const
-/** The space for pointer arrows on either side of the ring, in pixels before zoom. */
-const BESIDE_RING = { left: 72, right: 54 } as const
-/** A ring with more identifiers than this needs wider node cards, because its identifiers have more digits. */
-export const MAX_ID_SPACE_FOR_NARROW_CARDS = 10_000
-const SUMMARY = { minWidth: 264, maxWidth: 340, share: 0.3, margin: 24, minHeight: 410, minRadius: 130 } as const
-
-const cardsRight = (size: number) => (size > MAX_ID_SPACE_FOR_NARROW_CARDS ? CARDS_RIGHT.long : CARDS_RIGHT.full)
-
-/** Returns the width of the summary card on the right of the ring, or undefined if the ring would become too small. */
-export function summaryCardWidthBesideRing(stage: ElementSize, size: number): number | undefined {
-  if (stage.width < STAGE_WIDE_BREAKPOINT_px || stage.height < SUMMARY.minHeight) return undefined
-  const width = clamp(Math.round(SUMMARY.share * stage.width), SUMMARY.minWidth, SUMMARY.maxWidth)
-  return layOutRingWithCards(stage, size, 1, false, width).radius >= SUMMARY.minRadius ? width : undefined
+/** The area for the node cards, the finger table, the successor lists or the compared lookups, in pixels. */
+export interface RingAsideLayout extends PixelRect {
+  /** The scale factor of the text. */
+  readonly scale: number
+  readonly isBelowRing: boolean
+  /** A `short` card has no row for keys. A `compact` card also abbreviates its labels. */
+  readonly cardSize: 'full' | 'short' | 'compact'
 }
 
-/**
- * Returns the largest ring that fits on the stage with the node cards. The cards are on both sides of the ring, on its
- * left, or below it on a narrow stage.
- *
- * @param summary the width of the summary card. This space is kept free during the whole run, so that the ring does not
- * move when the card appears.
- */
-export function layOutRingWithCards(
-  stage: ElementSize,
-  size: number,
-  zoom: number,
-  presenting: boolean,
-  summary?: number,
-): RingLayout {
-  const { width, height } = stage
-  if (hasNodeCardsOnBothSides(stage, zoom, presenting)) {
-    const x = (MARGIN.left + width - MARGIN.right) / 2
-    return { centre: { x, y: height / 2 }, radius: height / 2 - RING_MARGIN * zoom, size, zoom, height }
+export interface ChordStageLayout {
+  readonly ring: RingLayout
+  /** Undefined if the stage shows only the ring. */
+  readonly aside: RingAsideLayout | undefined
+  /** The width of the summary card, if it fits on the right of the ring. */
+  readonly summaryWidth: number | undefined
+}
+
+/** The parts of a run that affect the layout. None of them depends on the messages of a step. */
+export interface ChordStageContent {
+  readonly config: Pick<ChordConfig, 'bits' | 'virtualNodes' | 'replicas'>
+  readonly hasDots: boolean
+  /** Cards stand on the left of the ring, and a panel on its right. */
+  readonly aside: 'cards' | 'panel' | 'none'
+}
+
+// All lengths below are in pixels at a text scale of 1.
+
+/** A larger box enlarges the text, up to `MAX_ENLARGEMENT`. */
+const NORMAL_BOX = { width: 1366, height: 552 } as const
+const MAX_ENLARGEMENT = 1.3
+/** The text scale is limited so that the box is at least this large after scaling. */
+const MIN_SCALED_BOX = { width: 600, height: 340 } as const
+const MARGIN = { wide: 32, narrow: 12 } as const
+const CARD_WIDTH = { full: 212, short: 212, compact: 132 } as const
+/** The smallest boxes in which three cards of each size fit beside a ring. */
+const MIN_BOX_FOR_CARDS = { width: 760, full: 490, short: 350, compact: 250 } as const
+const PANEL_WIDTH = { min: 280, max: 488, share: 0.42 } as const
+/** With long identifiers, the finger table below the ring wraps onto three lines. */
+const HEIGHT_BELOW_RING = { oneLine: 88, wrapped: 140, maxBitsInOneLine: 10 } as const
+/** The space around the ring: for pointers only, for arcs or node labels, and for replicas or machine letters. */
+const OUTSIDE_RING = { pointers: 34, labels: 48, stacks: 62, beside: 76, besideOnPhone: 60 } as const
+/** A ring in a smaller area gets smaller nodes. At this zoom, a message's label is still 13 px high. */
+const SMALL_RING = { area: 400, zoom: 0.88 } as const
+const SUMMARY_WIDTH = { min: 264, max: 340 } as const
+
+/** Returns the largest ring that fits in a box together with its cards or its panel. */
+export function layOutChordStage(box: ElementSize, textScale: number, content: ChordStageContent): ChordStageLayout {
+  const { bits, virtualNodes, replicas } = content.config
+  const timesAsLarge = ({ width, height }: ElementSize) => Math.min(box.width / width, box.height / height)
+  const wanted = Math.max(textScale, Math.min(timesAsLarge(NORMAL_BOX), MAX_ENLARGEMENT))
+  const scale = clamp(wanted, 1, timesAsLarge(MIN_SCALED_BOX))
+  const aside = layOutAside(box, scale, content)
+
+  const bounds = { ...viewportBounds(box) }
+  if (aside?.isBelowRing) bounds.bottom = aside.y
+  else if (aside && content.aside === 'panel') bounds.right = aside.x
+  else if (aside) bounds.left = aside.x + aside.width
+  const [width, height] = [bounds.right - bounds.left, bounds.bottom]
+
+  const zoom = scale === 1 && Math.min(width, height) < SMALL_RING.area ? SMALL_RING.zoom : scale
+  const lettered = virtualNodes > 1
+  const hasLabels = content.hasDots || content.aside === 'panel'
+  const above = OUTSIDE_RING[lettered || replicas > 1 ? 'stacks' : hasLabels ? 'labels' : 'pointers'] * zoom
+  const nodeLabel = (lettered ? 48 : 20) + estimateTextWidth(String(2 ** bits), 15)
+  const isNarrow = width < STAGE_PHONE_BREAKPOINT_px * scale
+  const beside = Math.max(OUTSIDE_RING[isNarrow ? 'besideOnPhone' : 'beside'], nodeLabel) * zoom
+  const radius = Math.max(44, Math.min(width / 2 - beside, height / 2 - above))
+  // On a wide stage the ring stands in the middle of the page, instead of in the middle of the space beside the cards.
+  const x = Math.min(bounds.left + width / 2, Math.max(box.width / 2, bounds.left + 1.6 * beside + radius))
+  const ring = { centre: { x, y: height / 2 }, radius, size: 2 ** bits, zoom, bounds, lettered }
+
+  const spare = bounds.right - MARGIN.wide - (x + radius + beside)
+  const hasSummary = aside?.cardSize === 'full' && !hasLabels && spare >= SUMMARY_WIDTH.min
+  return { ring, aside, summaryWidth: hasSummary ? Math.min(spare, SUMMARY_WIDTH.max) : undefined }
+}
+
+function layOutAside(
+  box: ElementSize,
+  scale: number,
+  { aside, config }: ChordStageContent,
+): RingAsideLayout | undefined {
+  const [width, height] = [box.width / scale, box.height / scale]
+  const isPhone = width < STAGE_PHONE_BREAKPOINT_px
+  if (aside === 'none' || (aside === 'cards' && height < MIN_BOX_FOR_CARDS.compact)) return undefined
+  const margin = width < MIN_BOX_FOR_CARDS.width ? MARGIN.narrow : MARGIN.wide
+  if (isPhone && width < 1.7 * height) {
+    const wraps = aside === 'panel' && config.bits > HEIGHT_BELOW_RING.maxBitsInOneLine
+    const below = HEIGHT_BELOW_RING[wraps ? 'wrapped' : 'oneLine']
+    const rect = { x: margin, y: height - below, width: width - 2 * margin, height: below }
+    return { ...rect, scale, isBelowRing: true, cardSize: 'compact' }
   }
-  const narrow = width < STAGE_PHONE_BREAKPOINT_px
-  const ticks = spaceNeededForTickLabels(size) * zoom
-  const cards = narrow ? 0 : (hasFullWidthNodeCards(width, presenting) ? cardsRight(size) : CARDS_RIGHT.small) * zoom
-  const margin = narrow ? 0 : summary === undefined ? 24 : summary + SUMMARY.margin
-  const left = cards + Math.max(ticks, narrow ? 56 : (width >= STAGE_WIDE_BREAKPOINT_px ? BESIDE_RING.left : 60) * zoom)
-  const right = width - margin - Math.max(ticks, narrow ? 56 : BESIDE_RING.right * zoom)
-  // Space for the pointers outside the ring, and for the labels of a large ring's nodes.
-  const above = narrow ? 44 : (presenting ? 58 : 44) * zoom
-  const actions = narrow || presenting ? 0 : RING_ACTION_BAR_HEIGHT
-  const labelSpace = size > 4096 ? 14 : 0
-  const below = actions + (narrow ? 38 + labelSpace : presenting ? 52 * zoom : 36)
-  const radius = Math.max(44, Math.min(height - above - below, right - left) / 2)
-  const slack = Math.max(0, height - above - below - 2 * radius)
-  const centre = { x: (left + right) / 2, y: above + radius + slack / 2 }
-  return { centre, radius, size, zoom, height: height - actions }
-}
-
-/** Shrinks a ring, so that the machine letters around it fit in the same area. */
-export function withSpaceForMachineLabels(layout: RingLayout): RingLayout {
-  return { ...layout, radius: layout.radius - 16 * layout.zoom, lettered: true }
+  const isCompact = width < MIN_BOX_FOR_CARDS.width || height < MIN_BOX_FOR_CARDS.short
+  const cardSize = isCompact ? 'compact' : height < MIN_BOX_FOR_CARDS.full ? 'short' : 'full'
+  const panelWidth = clamp(PANEL_WIDTH.share * width, PANEL_WIDTH.min, PANEL_WIDTH.max)
+  const asideWidth = scale * (aside === 'panel' ? panelWidth : CARD_WIDTH[cardSize])
+  const x = aside === 'panel' ? box.width - margin - asideWidth : margin
+  const y = scale * (cardSize === 'full' ? 32 : 6)
+  return { x, y, width: asideWidth, height: box.height - y - 6, scale, isBelowRing: false, cardSize }
 }

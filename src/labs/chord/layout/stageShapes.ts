@@ -2,12 +2,21 @@ import { analyzeChordRing } from '../../../protocols/chord/checks/ringSurvey.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { DisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import { areRingNodesDrawnAsDots } from '../../dht/ring/ringNodes.ts'
+import type { FingerTableWithHighlight } from '../components/finger-table/useFingerTable.ts'
 import type { VisibleLookupPaths } from '../components/useVisibleLookupPaths.ts'
+import { type FingerHighlight, fingerRangesOverlap } from '../model/fingerTable.ts'
 import type { SameKeyLookupPair } from '../model/lookupComparison.ts'
-import type { ChordToggleValues } from '../model/ringToggles.ts'
+import { findLookupDistances } from '../model/lookupDistances.ts'
+import type { PointerChangesSinceCrashOrStart } from '../model/pointerChanges.ts'
+import type { ChordStageToggleValues } from '../model/ringToggles.ts'
+import { findIntervalTestedInStep, getKeyRangeInterval, type ShadedInterval } from '../model/stepInterval.ts'
 import type { ChordFrame, ChordScenario } from '../typedRun.ts'
 import { createSuccessorArrowBuilder, withFirstLiveSuccessorArrows } from './bestSuccessors.ts'
+import type { FingerArrow } from './fingerArrows.ts'
 import type { RingPointerArrow } from './pointerArrows.ts'
+import { layOutKeysBesideNodes } from './replicaShapes.ts'
+import { createChangedPointersCaption, layOutRingCaptions } from './ringCaptions.ts'
+import { FINGER_HIGHLIGHT_TONES, layOutDistanceArcs, layOutFingerStarts } from './ringMeasurements.ts'
 import { type ChordRingShapes, layOutChordRing, withComparedLookupPaths } from './ringShapes.ts'
 import type { RingViewport } from './ringViewport.ts'
 
@@ -16,49 +25,121 @@ export interface ChordStageInputs {
   readonly frame: ChordFrame
   readonly scenario: ChordScenario
   readonly focus: DisplayedStepDetails
-  readonly toggles: ChordToggleValues
+  readonly toggles: ChordStageToggleValues
   readonly selected: DhtId | undefined
   readonly hovered: DhtId | undefined
   readonly comparison: SameKeyLookupPair | undefined
   readonly shownPaths: VisibleLookupPaths
   /** Whether the nodes form no ring, or more than one. */
   readonly broken: boolean
-  /** Whether `focus` holds the changes of the whole run instead of one step. */
-  readonly showsWholeRun: boolean
-  readonly hasFingerTable: boolean
+  /** At the end of a run, its changes. `focus` then holds these changes instead of the changes of one step. */
+  readonly runChanges: PointerChangesSinceCrashOrStart | undefined
+  /** The finger table beside the ring, if there is one. */
+  readonly fingers: Pick<FingerTableWithHighlight, 'table' | 'highlight'> | undefined
+  /** The node that the user has clicked. */
+  readonly clicked: DhtId | undefined
 }
 
-export function buildChordStageShapes(scene: RingViewport, content: ChordStageInputs): ChordRingShapes {
-  const { frame, scenario, focus, toggles, selected, hovered, comparison, broken, showsWholeRun, hasFingerTable } =
-    content
+const LIT_FINGER_TONES: readonly FingerArrow['tone'][] = ['new', 'test', 'selected']
+
+/** Chooses the marks that explain the current step, lays them out and labels them. */
+export function buildChordStageShapes(scene: RingViewport, inputs: ChordStageInputs): ChordRingShapes {
+  const { frame, scenario, focus, toggles, comparison, broken, runChanges, fingers, clicked } = inputs
+  const { layout } = scene
+  const { mode, replicas } = scenario.config
+  const isPointingAtRow = fingers?.highlight?.tone === 'selected'
+  const distances = findLookupDistances(frame.last, layout.size)
+  const interval = toggles.interval ? chooseShadedInterval(inputs) : undefined
+  const isAboutFingers = Boolean(fingers?.table.search ?? fingers?.highlight ?? !(interval ?? distances))
   const shown = {
     ...toggles,
     // Compared lookups have their own numbered paths, so hide the plain arrows of the "Lookup path" toggle.
     route: toggles.route && comparison === undefined,
     pointers: toggles.pointers || broken,
-    fingers: hasFingerTable,
+    fingers: fingers !== undefined && (isAboutFingers || clicked !== undefined),
   }
-  const all = layOutChordRing(frame, focus, scene.layout, selected, shown, scene, hovered)
-  if (comparison) return withComparedLookupPaths(all, comparison, scenario.config.mode, content.shownPaths)
-  // While the finger table is shown, hide the pointers that this step does not change. They would cross the finger
-  // arrows and intervals.
-  const hidesUnchanged = hasFingerTable && !shown.pointers && hasNoLabelsOrPathsOutsideRing(all)
-  const pointers = all.pointers.filter(
-    ({ tone }) => !(tone === 'old' && showsWholeRun) && !(tone === 'plain' && hidesUnchanged),
-  )
-  // A hatched key range means that its keys are moving in this step. That would be misleading when the figure shows the
-  // changes of the whole run, so hide the hatching then.
-  const arcs = all.arcs.filter(({ tone }) => !(tone === 'moving' && showsWholeRun))
-  const filtered = { ...all, pointers, arcs }
-  const shapes = broken ? withFirstLiveSuccessorArrows(filtered, frame) : filtered
+  let shapes = layOutChordRing(frame, focus, layout, inputs.selected, shown, scene, inputs.hovered, interval)
+
+  const isLookup = distances !== undefined || shapes.route.length > 0
+  // Unchanged pointers would cross the finger arrows and the arcs around the ring.
+  const hidesUnchanged = fingers !== undefined && !shown.pointers && (isAboutFingers || distances !== undefined)
+  const isPointerShown = ({ kind, tone }: RingPointerArrow) => {
+    if (tone === 'new' || tone === 'old') return tone === 'new' || runChanges === undefined
+    return !hidesUnchanged && (kind === 'successor' || !isLookup)
+  }
+  shapes = {
+    ...shapes,
+    pointers: toggles.neighbors || shown.pointers ? shapes.pointers.filter(isPointerShown) : [],
+    // A hatched key range means that its keys are moving in this step, which is not true for the whole run.
+    arcs: shapes.arcs.filter(({ tone }) => !(tone === 'moving' && runChanges)),
+    fingers: fingers ? highlightFingers(shapes, fingers.highlight, isLookup) : [],
+    messages: toggles.messages ? shapes.messages : [],
+    replicas:
+      toggles.keys && replicas > 1
+        ? layOutKeysBesideNodes(
+            frame,
+            focus,
+            layout,
+            shapes.nodes.map(({ id }) => id),
+          )
+        : [],
+  }
+  const isFingerTarget = (id: DhtId) =>
+    shapes.fingers.some(({ to, tone }) => to === id && LIT_FINGER_TONES.includes(tone))
+  shapes = {
+    ...shapes,
+    nodes: shapes.nodes.map((node) => (isFingerTarget(node.id) ? { ...node, active: true } : node)),
+  }
+  if (comparison) shapes = withComparedLookupPaths(shapes, comparison, mode, inputs.shownPaths)
+  else if (broken) shapes = withFirstLiveSuccessorArrows(shapes, frame)
   const isMutated = scenario.without !== undefined || scenario.instead !== undefined
-  return isMutated && frame.next === undefined ? withWrongSuccessorArrows(shapes, frame) : shapes
+  if (isMutated && !comparison && frame.next === undefined) shapes = withWrongSuccessorArrows(shapes, frame)
+
+  if (fingers && isSpaceAroundRingFree(shapes)) {
+    if (distances && !isPointingAtRow) {
+      if (toggles.distances) shapes = { ...shapes, measurements: layOutDistanceArcs(distances, layout) }
+    } else if (toggles.starts && isAboutFingers)
+      shapes = { ...shapes, measurements: layOutFingerStarts(fingers.table, fingers.highlight, layout) }
+  }
+  const note = runChanges && createChangedPointersCaption(runChanges, layout)
+  return { ...shapes, captions: layOutRingCaptions(shapes, note) }
 }
 
-/** Returns whether the space around the ring is free of node labels and lookup paths. */
-export function hasNoLabelsOrPathsOutsideRing({ scene: { snapshot, layout }, paths = [] }: ChordRingShapes): boolean {
+/** Returns the interval of the row that the user points at, the tested interval, or the clicked node's key range. */
+function chooseShadedInterval({ frame, fingers, clicked, runChanges }: ChordStageInputs): ShadedInterval | undefined {
+  if (fingers?.highlight?.tone === 'selected') {
+    const { table, highlight } = fingers
+    const [from, to] = [table.rows[highlight.first]?.start, table.rows[highlight.last]?.end] as [DhtId, DhtId]
+    return { from, to, notation: `[${from}, ${to})`, heading: 'finger interval', tone: 'selected' }
+  }
+  const tested = runChanges ? undefined : findIntervalTestedInStep(frame.last)
+  if (tested || fingers || clicked === undefined || frame.status(clicked) !== 'up') return tested
+  return getKeyRangeInterval(clicked, frame.state(clicked)?.predecessor)
+}
+
+/** Gives the finger of the highlighted row its color. During a lookup, dims the other fingers. */
+function highlightFingers(
+  { fingers, messages }: ChordRingShapes,
+  highlight: FingerHighlight | undefined,
+  isLookup: boolean,
+): FingerArrow[] {
+  return fingers.flatMap((finger): FingerArrow[] => {
+    if (!(highlight && finger.range && fingerRangesOverlap(finger.range, highlight)))
+      return [isLookup && finger.tone === 'plain' ? { ...finger, tone: 'faint' } : finger]
+    if (highlight.tone === 'changed') return [finger]
+    // The message that follows a finger is the finger's arrow, so a second arrow would only hide it.
+    const isFollowed = messages.some(({ from, to }) => from === finger.from && to === finger.to)
+    return highlight.tone === 'used' && isFollowed ? [] : [{ ...finger, tone: FINGER_HIGHLIGHT_TONES[highlight.tone] }]
+  })
+}
+
+function isSpaceAroundRingFree({ scene, pointers, paths = [], replicas = [] }: ChordRingShapes): boolean {
   return (
-    !areRingNodesDrawnAsDots(snapshot.ids.length) && !layout.lettered && paths.every(({ side }) => side === 'inside')
+    !areRingNodesDrawnAsDots(scene.snapshot.ids.length) &&
+    !scene.layout.lettered &&
+    replicas.length === 0 &&
+    pointers.every(({ kind }) => kind !== 'successor') &&
+    paths.every(({ side }) => side === 'inside')
   )
 }
 

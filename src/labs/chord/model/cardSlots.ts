@@ -1,36 +1,12 @@
-import { sort } from 'd3-array'
 import type { Recording } from '../../../engine/record/recording.ts'
-import type { ChordState } from '../../../protocols/chord/messages.ts'
-import type { DhtId } from '../../../protocols/dht/identifiers.ts'
+import type { ChordCommand, ChordMessage, ChordState } from '../../../protocols/chord/messages.ts'
+import { countIdsBelow, type DhtId } from '../../../protocols/dht/identifiers.ts'
+import { liveDhtNodes } from '../../../protocols/dht/liveNodes.ts'
 import { getDisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import type { ChordFrame } from '../typedRun.ts'
+import { findNextJoiningNode } from './ringSnapshot.ts'
 
-const MAX_CARDS = 3
-
-/** Returns the slots that a node's card may use, best first. */
-export type NodeCardSlotRanker = (id: DhtId) => readonly number[]
-
-/** Places the cards in one column, which is filled from the top. */
-export const rankCardSlotsTopToBottom: NodeCardSlotRanker = () => [0, 1, 2]
-
-/**
- * The positions of the four card slots around the ring, as fractions of a full clockwise turn from the top: upper left,
- * lower left, upper right, lower right.
- */
-const SLOT_TURNS = [0.875, 0.625, 0.125, 0.375] as const
-
-/**
- * Places the cards in four slots around a ring of `size` identifiers. Each card prefers the slot nearest to its node.
- */
-export function rankCardSlotsByDistance(size: number): NodeCardSlotRanker {
-  return (id) => {
-    const distanceTo = (slot: number) => {
-      const gap = Math.abs(id / size - (SLOT_TURNS[slot] as number))
-      return Math.min(gap, 1 - gap)
-    }
-    return sort([0, 1, 2, 3], distanceTo)
-  }
-}
+const SLOTS = [0, 1, 2] as const
 
 /**
  * A card's slot depends on the slots in earlier steps, so the slots are recomputed step by step. To keep this fast, the
@@ -43,35 +19,59 @@ export const CARD_SLOT_RESET_INTERVAL_STEPS = 256
 export type NodeCardSlots = readonly (DhtId | undefined)[]
 
 /**
- * Assigns a card slot to the selected node and to each node in the current step. A node keeps its slot over consecutive
- * steps. If its card disappears and later returns, it gets the same slot again if that slot is free.
+ * Assigns a card slot to the selected node and to each node in the current step. During a join, the joining node and
+ * its two neighbors keep their cards in every step. A node keeps its slot over consecutive steps. If its card
+ * disappears and later returns, it gets the same slot again if that slot is free.
  */
 export function assignNodeCardSlots(
   frame: ChordFrame,
   chosen: DhtId | undefined,
-  preferredSlots: NodeCardSlotRanker,
   focus = getDisplayedStepDetails(frame),
 ): NodeCardSlots {
   const recording = frame.recording as Recording<ChordState>
   const number = Math.floor(recording.timelinePositionOf(frame.cursor))
-  const first = number - (number % CARD_SLOT_RESET_INTERVAL_STEPS)
-  let owners: NodeCardSlots = preferredSlots(0).map(() => undefined)
+  let owners: NodeCardSlots = SLOTS.map(() => undefined)
+  let joinNodes: readonly DhtId[] = []
+  let ids: readonly DhtId[] = []
   const lastSlot = new Map<DhtId | undefined, number>()
-  for (let stop = first; stop < number; stop++) {
-    const earlier = recording.frame(recording.stopAt(stop), frame.revealsFuture)
-    owners = assignSlots(owners, nodesOf(earlier, chosen), preferredSlots, lastSlot)
+  for (let stop = number - (number % CARD_SLOT_RESET_INTERVAL_STEPS); stop <= number; stop++) {
+    const current = stop === number ? frame : recording.frame(recording.stopAt(stop), frame.revealsFuture)
+    joinNodes = updateNodesAroundJoin(joinNodes, current)
+    ids = listNodesWithCards(current, chosen, joinNodes, stop === number ? focus : undefined)
+    // The nodes of a join choose first, so that their cards are in the same order as they are on the ring.
+    const inOrder = [...joinNodes.filter((id) => ids.includes(id)), ...ids]
+    owners = assignSlots(owners, inOrder, lastSlot)
     for (const [slot, id] of owners.entries()) lastSlot.set(id, slot)
   }
-  const ids = nodesOf(frame, chosen, focus)
-  return assignSlots(owners, ids, preferredSlots, lastSlot).map((id) =>
-    id !== undefined && ids.includes(id) ? id : undefined,
-  )
+  return owners.map((id) => (id !== undefined && ids.includes(id) ? id : undefined))
 }
 
-function nodesOf(frame: ChordFrame, chosen: DhtId | undefined, focus = getDisplayedStepDetails(frame)): DhtId[] {
-  const inEvent = focus.nodes as readonly DhtId[]
+/** Returns the joining node between its future neighbors. The list is empty once the run turns to something else. */
+function updateNodesAroundJoin(before: readonly DhtId[], frame: ChordFrame): readonly DhtId[] {
+  const { last } = frame
+  const command = last?.kind === 'command' ? (last.input as ChordCommand) : undefined
+  const joiner = command?.do === 'join' ? (last?.node as DhtId) : last ? undefined : findNextJoiningNode(frame)
+  if (joiner === undefined) {
+    const isOver = last?.kind === 'crash' ? !before.includes(last.node as DhtId) : command && 'key' in command
+    return isOver ? [] : before
+  }
+  const others = liveDhtNodes(frame).filter((id) => id !== joiner)
+  const index = countIdsBelow(joiner, others)
+  return [others[index] ?? others[0], joiner, others.at(index - 1)].filter((id) => id !== undefined)
+}
+
+function listNodesWithCards(
+  frame: ChordFrame,
+  chosen: DhtId | undefined,
+  joinNodes: readonly DhtId[],
+  { nodes, changes, lastStep } = getDisplayedStepDetails(frame),
+): DhtId[] {
+  // A node that only passes the join request on would replace a card for a single step.
+  const isPassingOn = lastStep?.kind === 'message' && ['join', 'query'].includes((lastStep.input as ChordMessage).kind)
+  const inJoin = [...(isPassingOn ? [] : nodes.slice(0, 1)), ...changes.map(({ node }) => node), ...joinNodes]
+  const shown = (joinNodes.length > 0 ? inJoin : nodes) as readonly DhtId[]
   const hasChosen = chosen !== undefined && frame.status(chosen) !== undefined
-  return [...new Set(hasChosen ? [chosen, ...inEvent] : inEvent)].slice(0, MAX_CARDS)
+  return [...new Set(hasChosen ? [chosen, ...shown] : shown)].slice(0, SLOTS.length)
 }
 
 /**
@@ -83,13 +83,12 @@ function nodesOf(frame: ChordFrame, chosen: DhtId | undefined, focus = getDispla
 function assignSlots(
   before: NodeCardSlots,
   ids: readonly DhtId[],
-  preferredSlots: NodeCardSlotRanker,
   lastSlot: ReadonlyMap<DhtId | undefined, number>,
 ): NodeCardSlots {
   const owners = [...before]
   for (const id of ids) {
     if (owners.includes(id)) continue
-    const free = preferredSlots(id).filter((slot) => !ids.includes(owners[slot] as DhtId))
+    const free = SLOTS.filter((slot) => !ids.includes(owners[slot] as DhtId))
     const slot =
       free.find((item) => item === lastSlot.get(id)) ?? free.find((item) => owners[item] === undefined) ?? free[0]
     if (slot !== undefined) owners[slot] = id

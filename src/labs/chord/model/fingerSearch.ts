@@ -1,8 +1,7 @@
 import type { Step } from '../../../engine/record/step.ts'
 import type { ChordFact } from '../../../protocols/chord/facts.ts'
-import { formatEligibleFingerInterval } from '../../../protocols/chord/node/routing.ts'
 import type { ChordHopWithTestedFingers, TestedFinger } from '../../../protocols/chord/node/traceHop.ts'
-import type { DhtId } from '../../../protocols/dht/identifiers.ts'
+import { type DhtId, inOpenInterval } from '../../../protocols/dht/identifiers.ts'
 import type { ChordFrame } from '../typedRun.ts'
 import type { FingerRow } from './fingerRows.ts'
 
@@ -11,8 +10,7 @@ export type FingerCheckResult = TestedFinger['result'] | 'untried'
 
 /** The fingers that a node checked in the last step to choose a lookup's next hop. */
 export interface FingersTriedForNextHop {
-  /** The interval in which a finger must lie, such as "(80, 42)". */
-  readonly interval: string
+  readonly key: DhtId
   /** The result for each distinct node that was checked, starting with the furthest finger. */
   readonly tries: ReadonlyMap<DhtId, TestedFinger['result']>
 }
@@ -28,7 +26,7 @@ export function getFingersTriedForNextHop(frame: ChordFrame, id: DhtId): Fingers
   const hop = hops.find(({ tested }) => tested?.some(({ result }) => result !== 'dead'))
   if (hop === undefined) return undefined
   const tries = new Map(hops.flatMap(({ tested = [] }) => tested).map(({ node, result }) => [node, result]))
-  return { interval: formatEligibleFingerInterval(id, hop.key, hop.fingerRule), tries }
+  return { key: hop.key, tries }
 }
 
 /**
@@ -44,11 +42,6 @@ const listChosenHops = ({ facts }: Step): ChordHopWithTestedFingers[] =>
  */
 export const findIndexOfFingerBeingRefreshed = ({ facts }: Step): number | undefined =>
   (facts as readonly ChordFact[]).findLast((fact) => fact.kind === 'fingerLookupStarted')?.index
-
-/** Returns the index of the finger that fix_fingers looks up, or else of the finger that a lookup selects. */
-export const findIndexOfFingerUsedInStep = (step: Step): number | undefined =>
-  findIndexOfFingerBeingRefreshed(step) ??
-  listChosenHops(step).findLast((hop) => hop.passedIndex !== undefined)?.passedIndex
 
 /** Returns the result for each finger. The search starts at the last finger and stops at the first match. */
 export function getFingerCheckResults(
@@ -66,9 +59,16 @@ export function getFingerCheckResults(
   return found
 }
 
-export const FINGER_CHECK_RESULT_LABELS: Readonly<Record<FingerCheckResult, string>> = {
-  yes: 'yes, chosen',
-  no: 'no',
-  dead: 'no reply',
-  untried: 'not checked',
+/** Says where a finger of node `owner` lies relative to the key, which explains why the search took or skipped it. */
+export function describeFingerPosition(
+  finger: DhtId | undefined,
+  result: FingerCheckResult | undefined,
+  owner: DhtId,
+  key: DhtId,
+): string {
+  if (finger === undefined) return ''
+  if (result === 'dead') return 'no reply'
+  if (finger === key) return 'at the key'
+  if (result === 'yes') return 'closest before the key'
+  return inOpenInterval(finger, owner, key) ? 'before the key' : 'past the key'
 }

@@ -3,8 +3,7 @@ import { type DhtId, findKeyOwner } from '../../../protocols/dht/identifiers.ts'
 import type { DisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import type { ChordFrame } from '../typedRun.ts'
 import { listJoinedChordNodes } from './contacts.ts'
-import type { FingerIndexRange } from './fingerRows.ts'
-import { buildFingerRows, type FingerRow, isFingerChanged } from './fingerRows.ts'
+import { buildFingerRows, type FingerIndexRange, type FingerRow, isFingerChanged } from './fingerRows.ts'
 import {
   type FingerCheckResult,
   findIndexOfFingerBeingRefreshed,
@@ -27,8 +26,8 @@ export interface FingerTableModel {
   readonly rows: readonly FingerRow[]
   /** The fingers that point to a live node, but no longer to the first node at or after their start. */
   readonly stale: ReadonlySet<number>
-  /** Present if the node searches the table at this step: the interval, and the result for each finger. */
-  readonly search: { readonly interval: string; readonly results: ReadonlyMap<number, FingerCheckResult> } | undefined
+  /** Present if the node searches the table at this step: the key, and the result for each finger. */
+  readonly search: { readonly key: DhtId; readonly results: ReadonlyMap<number, FingerCheckResult> } | undefined
   /** The fingers that this step changes or uses. */
   readonly highlight: FingerHighlight | undefined
 }
@@ -44,7 +43,7 @@ export function buildFingerTableModel(
   // A step can both set a finger and search the table for the next finger's lookup. In such a step, show only the
   // changed fingers and not the search.
   const decision = rows.some(isFingerChanged) ? undefined : getFingersTriedForNextHop(frame, owner)
-  const search = decision && { interval: decision.interval, results: getFingerCheckResults(rows, decision) }
+  const search = decision && { key: decision.key, results: getFingerCheckResults(rows, decision) }
   const joined = listJoinedChordNodes(frame)
   const isStale = ({ start, after }: FingerRow) =>
     after !== undefined && frame.status(after) === 'up' && after !== findKeyOwner(start, joined)

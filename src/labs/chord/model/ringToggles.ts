@@ -13,6 +13,10 @@ export interface ChordToggleValues {
   readonly fingers?: boolean
 }
 
+/** The toggles of the lab's own stage, which draws more kinds of marks than a thumbnail or a comparison page. */
+export type ChordStageToggleValues = ChordToggleValues &
+  Readonly<Record<'neighbors' | 'interval' | 'distances' | 'starts' | 'messages', boolean>>
+
 const toggle = <Name extends string>(name: Name, label: string, on: boolean): FigureToggle<Name> => ({
   name,
   label,
@@ -26,8 +30,13 @@ const toggle = <Name extends string>(name: Name, label: string, on: boolean): Fi
 export function listChordToggles({ routing, successors }: Pick<ChordConfig, 'routing' | 'successors'>) {
   return [
     toggle('keys', 'Keys', true),
-    ...(routing === 'finger' ? [toggle('fingers', 'Finger table', true)] : []),
-    toggle('ownership', 'Key ranges', true),
+    toggle('neighbors', 'Successor and predecessor', true),
+    toggle('interval', 'Shaded interval', true),
+    toggle('messages', 'Messages in flight', true),
+    toggle('cards', 'Node cards', true),
+    ...(routing === 'finger' ? [toggle('fingers', 'Finger table', true), toggle('starts', 'Finger starts', true)] : []),
+    toggle('distances', 'Distance to the key', true),
+    toggle('ownership', 'Key ranges', false),
     toggle('route', 'Lookup path', true),
     toggle('pointers', 'All successors', false),
     ...(successors > 1 ? [toggle('lists', 'Successor lists', false)] : []),

@@ -24,8 +24,7 @@ import {
 import { findVisibleSameKeyLookupPair } from '../model/lookupComparison.ts'
 import { chipStyleForRingNodeStatus, formatOwnedKeyRange } from '../model/nodeText.ts'
 import { getRingNodeStatus } from '../model/ringSnapshot.ts'
-import type { ChordRun, ChordScenario } from '../typedRun.ts'
-import { useChordRun } from '../typedRun.ts'
+import { type ChordRun, type ChordScenario, useChordRun } from '../typedRun.ts'
 import styles from './KeysPerMachineChart.module.css'
 import { SuccessorListFields } from './SuccessorListFields.tsx'
 
@@ -98,16 +97,8 @@ function NodePane({ frame, scenario }: ChordRun) {
   const onPhone = useMediaQuery(PHONE_MEDIA_QUERY)
   const id = useInspectedChordNode()
   const state = id === undefined ? undefined : frame.state(id)
-  // The node cards normally show the key range, but with finger routing the finger table replaces the cards. The
-  // inspector then shows the key range, unless it needs the space for a successor list.
-  const hasKeyRange = config.routing === 'finger' && config.successors === 1
   if (id === undefined || state === undefined) {
-    return (
-      <EmptyInspector
-        hint="Click a node to see its state."
-        fields={(config.successors > 1 ? 6 : 4) + Number(hasKeyRange)}
-      />
-    )
+    return <EmptyInspector hint="Click a node to see its state." fields={config.successors > 1 ? 7 : 5} />
   }
   const focus = getDisplayedStepDetails(frame)
   const node = { id, state, focus }
@@ -134,11 +125,9 @@ function NodePane({ frame, scenario }: ChordRun) {
         {renderSuccessorOrPredecessor(node, 'successor', renderPointerAsChip)}
       </InspectorField>
       {config.successors > 1 && <SuccessorListFields {...node} />}
-      {hasKeyRange && (
-        <InspectorField title="Key range" name="owns">
-          {formatOwnedKeyRange(id, state, 2 ** config.bits)}
-        </InspectorField>
-      )}
+      <InspectorField title="Key range" name="owns">
+        {formatOwnedKeyRange(id, state, 2 ** config.bits)}
+      </InspectorField>
       <InspectorField title="Stored keys" name="keys">
         <StoredKeyList id={id} keys={state.keys} formatTooltip={formatKeysForMessageLabel} focus={focus} />
       </InspectorField>

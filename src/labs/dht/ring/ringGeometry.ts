@@ -1,6 +1,6 @@
 import { arc } from 'd3-shape'
-import type { Point } from '../../../scene/graphics/geometry.ts'
-import { formatSvgPoint } from '../../../scene/graphics/geometry.ts'
+import type { PixelBounds } from '../../../scene/graphics/camera.ts'
+import { formatSvgPoint, type Point } from '../../../scene/graphics/geometry.ts'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
 
 /** The geometry of an identifier ring. Identifier 0 is at the top, and identifiers increase clockwise. */
@@ -13,8 +13,12 @@ export interface RingLayout {
   readonly zoom: number
   /** The radius when the whole ring is visible. Defaults to `radius`. */
   readonly unzoomedRadius?: number
-  /** The height of the figure, which pointers outside the ring must stay within. Undefined means no limit. */
-  readonly height?: number
+
+  /**
+   * The part of the figure that belongs to the ring, which pointers and captions must stay within. Undefined means no
+   * limit.
+   */
+  readonly bounds?: PixelBounds
   /**
    * Whether each virtual node is labeled with the letter of its physical machine. The letter is between the node and
    * its identifier, and the node is drawn as a dot.
@@ -29,7 +33,7 @@ export interface RingLayout {
 export const RING_MACHINE_LABEL_SPACING = { outside: 27, space: 36 } as const
 
 /** The width of the band that shows which node owns which keys, in pixels before zoom. */
-export const KEY_RANGE_BAND_WIDTH = 15
+export const KEY_RANGE_BAND_WIDTH = 12
 
 /** Returns the angle of an identifier in radians, clockwise from the top. */
 export function ringAngleAtId({ size }: RingLayout, id: number): number {

@@ -3,14 +3,21 @@ import { curveBasis, line } from 'd3-shape'
 import {
   type BezierCurve,
   clamp,
-  curveToSvgPath,
   distance,
   interpolatePoints,
   type Point,
   pointBeforeEndOfLine,
+  pointOnCurve,
   roundToTenth,
 } from '../../../scene/graphics/geometry.ts'
-import { clockwiseAngle, type RingLayout, ringAngleAtId, ringPointAtAngle, ringPointAtId } from './ringGeometry.ts'
+import {
+  clockwiseAngle,
+  pointAroundOrigin,
+  type RingLayout,
+  ringAngleAtId,
+  ringPointAtAngle,
+  ringPointAtId,
+} from './ringGeometry.ts'
 
 /** The space that a pointer's stroke needs on each side of its center line, in pixels. */
 const LINE_MARGIN = 3
@@ -24,31 +31,36 @@ const smoothLine = line<Point>(
 export const smoothPathThrough = (points: readonly Point[]): string => smoothLine(points) ?? ''
 
 /**
- * Returns the SVG path of a successor pointer: a clockwise arc outside the ring, higher for longer distances. A node's
+ * Returns the points along a successor pointer: a clockwise arc outside the ring, higher for longer distances. A node's
  * pointer to itself is a small loop.
  */
-export function successorPointerPath(layout: RingLayout, from: number, to: number, rFrom: number, rTo: number): string {
-  if (from === to) return curveToSvgPath(selfLoop(layout, from, rFrom))
+export function successorPointerPoints(
+  layout: RingLayout,
+  from: number,
+  to: number,
+  rFrom: number,
+  rTo: number,
+): Point[] {
+  if (from === to) return SAMPLE_POSITIONS.map((t) => pointOnCurve(selfLoop(layout, from, rFrom), t))
   const { start, sweep, offsetAt } = successorArrowGeometry(layout, from, to, rFrom, rTo)
-  const points = SAMPLE_POSITIONS.map((t) => ringPointAtAngle(layout, start + sweep * t, offsetAt(t)))
-  return smoothPathThrough(points)
+  return SAMPLE_POSITIONS.map((t) => ringPointAtAngle(layout, start + sweep * t, offsetAt(t)))
 }
 
 /** A successor arrow is drawn as a smooth line through these positions along its arc, from 0 (start) to 1 (end). */
-const SAMPLE_POSITIONS = range(25).map((i) => i / 24)
+const SAMPLE_POSITIONS = range(41).map((i) => i / 40)
 
 /**
  * Returns the arc of a successor pointer to another node: its start angle, its clockwise sweep, and its distance from
  * the ring at each position in 0..1.
  */
-export function successorArrowGeometry(layout: RingLayout, from: number, to: number, rFrom: number, rTo: number) {
+function successorArrowGeometry(layout: RingLayout, from: number, to: number, rFrom: number, rTo: number) {
   const span = clockwiseAngle(layout, from, to)
   // The pointer's length in eighths of the ring, up to 2.
   const reach = Math.min(span / (Math.PI / 4), 2)
   // A long pointer arrives at a steeper angle than a short pointer, so that their ends do not coincide.
   const slant = Math.PI * (0.46 - 0.18 * reach)
   const leave = onCircle(layout, rFrom + 1, Math.PI * 0.2)
-  const meet = onCircle(layout, rTo + 3 * layout.zoom, slant)
+  const meet = onCircle(layout, rTo + 6 * layout.zoom, slant)
   const leaveAngle = Math.min(leave.angle, span / 3)
   const start = ringAngleAtId(layout, from) + leaveAngle
   const sweep = span - leaveAngle - Math.min(meet.angle, span / 3)
@@ -61,7 +73,7 @@ export function successorArrowGeometry(layout: RingLayout, from: number, to: num
       const space = Math.max(0, distanceFromRingToFigureEdge(layout, start + sweep * t) - endsAt(t))
       return shape < 0.5 ? min : Math.min(min, endsAt(t) + space / shape)
     },
-    Math.max(rFrom, rTo) + (10 + 20 * reach) * layout.zoom,
+    Math.max(rFrom, rTo) + (6 + 30 * reach) * layout.zoom,
   )
   return { start, sweep, offsetAt: (t: number) => endsAt(t) + (height - endsAt(t)) * arcShape(t) }
 }
@@ -92,11 +104,17 @@ function selfLoop(layout: RingLayout, id: number, r: number): BezierCurve {
   }
 }
 
-/** Returns the distance from the ring to the top or bottom edge of the figure at `angle` (clockwise from the top). */
-export function distanceFromRingToFigureEdge({ centre, radius, height }: RingLayout, angle: number): number {
-  const down = -Math.cos(angle)
-  if (height === undefined || Math.abs(down) < 1e-6) return Number.POSITIVE_INFINITY
-  return ((down > 0 ? height - centre.y : centre.y) - LINE_MARGIN) / Math.abs(down) - radius
+/** Returns the distance from the ring to the edge of its bounds at `angle` (clockwise from the top). */
+export function distanceFromRingToFigureEdge(
+  { centre, radius, bounds, unzoomedRadius }: RingLayout,
+  angle: number,
+): number {
+  // A ring that the user has zoomed into extends beyond its bounds anyway.
+  if (bounds === undefined || unzoomedRadius !== undefined) return Number.POSITIVE_INFINITY
+  const { x, y } = pointAroundOrigin(angle, 1)
+  const toSide = (x > 0 ? bounds.right - centre.x : centre.x - bounds.left) - LINE_MARGIN
+  const toTopOrBottom = (y > 0 ? bounds.bottom - centre.y : centre.y - bounds.top) - LINE_MARGIN
+  return Math.min(toSide / Math.abs(x), toTopOrBottom / Math.abs(y)) - radius
 }
 
 /** Returns a pointer's height at position `t`, as a fraction of its height in the middle. */
@@ -124,8 +142,7 @@ export function predecessorArrowCurve(
 }
 
 /**
- * Returns the curve of a finger, which runs deeper inside the ring than predecessor pointers but not as deep as
- * messages.
+ * Returns the curve of a finger. The fingers of a node bend to the same side, so that they fan out without crossing.
  */
 export function fingerArrowCurve(
   layout: RingLayout,
@@ -134,14 +151,37 @@ export function fingerArrowCurve(
   rFrom: number,
   rTo: number,
 ): BezierCurve {
-  return curveBetween(layout, from, to, rFrom + 2, rTo + 4 * layout.zoom, 0.34)
+  // A finger that goes almost all the way around would leave the ring on that side.
+  const bend = clockwiseAngle(layout, from, to) < 1.4 * Math.PI ? 0.24 : -0.24
+  return bentCurve(layout, from, to, rFrom, rTo, bend)
+}
+
+/**
+ * Returns the curve of a lookup's hop. A short hop bends toward the center. A long hop bends the other way, so that it
+ * arrives behind its receiver and leaves space for the next hop.
+ */
+export function lookupHopCurve(layout: RingLayout, from: number, to: number, rFrom: number, rTo: number): BezierCurve {
+  const turns = clockwiseAngle(layout, from, to) / (2 * Math.PI)
+  return bentCurve(layout, from, to, rFrom, rTo, Math.max(-0.2, 0.6 - 1.5 * turns))
+}
+
+/** `bend` moves the control point to the right of the direction of travel, as a fraction of the curve's length. */
+function bentCurve(layout: RingLayout, a: number, b: number, rFrom: number, rTo: number, bend: number): BezierCurve {
+  const [from, to] = [ringPointAtId(layout, a), ringPointAtId(layout, b)]
+  const middle = interpolatePoints(from, to, 0.5)
+  const control = { x: middle.x - bend * (to.y - from.y), y: middle.y + bend * (to.x - from.x) }
+  return {
+    from: pointBeforeEndOfLine(control, from, rFrom + 2),
+    control,
+    to: pointBeforeEndOfLine(control, to, rTo + 6 * layout.zoom),
+  }
 }
 
 /**
  * How far a message's path may curve toward the center of the ring, in order of preference. The next value is tried if
  * the message's label would overlap another shape.
  */
-export const RING_MESSAGE_CURVATURES = [0.72, 0.9, 1.1, 1.3] as const
+export const RING_MESSAGE_CURVATURES = [0.6, 0.72, 0.9, 1.1, 1.3] as const
 
 /**
  * Returns the path of a message, which runs deeper inside the ring than any pointer. A node's message to itself loops
@@ -153,7 +193,7 @@ export function ringMessageCurve(
   to: number,
   rFrom: number,
   rTo: number,
-  depth: number = RING_MESSAGE_CURVATURES[0],
+  depth: number = RING_MESSAGE_CURVATURES[1],
 ): BezierCurve {
   if (from !== to) return curveBetween(layout, from, to, rFrom + 2, rTo + 6 * layout.zoom, depth)
   const angle = ringAngleAtId(layout, from)

@@ -12,7 +12,7 @@ export function zoomRingLayout(layout: RingLayout, { k, x, y }: Camera): RingLay
   if (k === 1 && x === 0 && y === 0) return layout
   const { centre, radius } = layout
   const moved = { x: centre.x * k + x, y: centre.y * k + y }
-  return { ...layout, centre: moved, radius: radius * k, unzoomedRadius: radius, height: undefined }
+  return { ...layout, centre: moved, radius: radius * k, unzoomedRadius: radius }
 }
 
 interface RingInViewport {

@@ -8,11 +8,10 @@ import {
   getFirstFingerNumber,
   isFingerChanged,
 } from '../../model/fingerRows.ts'
-import { FINGER_CHECK_RESULT_LABELS } from '../../model/fingerSearch.ts'
+import { describeFingerPosition } from '../../model/fingerSearch.ts'
 import { fingerRangesOverlap } from '../../model/fingerTable.ts'
 import type { ChordFrame } from '../../typedRun.ts'
 import styles from './FingerTable.module.css'
-import tones from './fingerHighlight.module.css'
 import type { FingerTableWithHighlight } from './useFingerTable.ts'
 
 /** A row that is shorter than this many pixels shows a node as a plain number, because a node chip would not fit. */
@@ -41,46 +40,31 @@ export function FingerTable({
         : Math.max(0, lines.findIndex(isHighlighted)) - 1
     select(lines.at(next % lines.length))
   }
-  const power = (
-    <>
-      2<sup>{firstFinger === 0 ? 'i' : 'i−1'}</sup>
-    </>
-  )
   const headings: Record<FingerTableColumnName, ReactNode> = {
-    index: 'i',
-    start: (
+    index: shape === 'rows' ? 'Finger i' : 'i',
+    start: hasSums ? (
       <>
-        Start
-        <small>
-          {hasSums ? (
-            <>
-              ({owner} + {power}) mod {2 ** bits}
-            </>
-          ) : (
-            <>n + {power}</>
-          )}
-        </small>
+        Start: ({owner} + 2<sup>{firstFinger === 0 ? 'i' : 'i−1'}</sup>) mod {2 ** bits}
       </>
+    ) : (
+      'Start'
     ),
-    interval: <>Interval{hasSums && <small>to the next start</small>}</>,
-    node: <>Node{hasSums && !search && <small>successor(start)</small>}</>,
-    result: `In ${search?.interval}?`,
+    interval: 'Interval',
+    node: 'Node',
+    result: 'Position',
   }
   const cell = (name: FingerTableColumnName, line: DisplayedFingerRow): ReactNode => {
     if (name === 'interval') return `[${line.start}, ${line.end})`
-    if (name === 'result') return FINGER_CHECK_RESULT_LABELS[line.result ?? 'untried']
-    if (name === 'node') return <Entry line={line} frame={frame} isChip={rowHeight >= MIN_CHIP_ROW_HEIGHT} />
-    return (
-      <>
-        {hasSums && <span className={styles.sum}>{formatFingerStartFormula(owner, line.first, bits)} = </span>}
-        <b>{line.start}</b>
-      </>
-    )
+    if (name === 'result') return search && describeFingerPosition(line.after, line.result, owner, search.key)
+    if (name === 'node')
+      return <Entry line={line} frame={frame} isChip={rowHeight >= MIN_CHIP_ROW_HEIGHT} isLit={isHighlighted(line)} />
+    // A search compares only the nodes, so the calculation of the starts would distract from it.
+    return hasSums && !search ? `${formatFingerStartFormula(owner, line.first, bits)} = ${line.start}` : line.start
   }
   const totalWidth = sum(columns, ({ width }) => width)
   return (
     <table
-      className={`${styles.table} ${styles[shape]} ${highlight ? tones[highlight.tone] : ''}`}
+      className={`${styles.table} ${styles[shape]} ${highlight ? styles[highlight.tone] : ''}`}
       style={{ '--row-height': rowHeight } as CSSProperties}
       aria-label={`Finger table of node ${owner}. Use the up and down arrow keys to highlight a finger on the ring.`}
       // biome-ignore lint/a11y/noNoninteractiveTabindex: the table is one tab stop, in which the arrow keys select a row
@@ -110,7 +94,6 @@ export function FingerTable({
           <tr
             key={line.first}
             aria-current={isHighlighted(line) || undefined}
-            data-last-highlighted={line === lines.findLast(isHighlighted) || undefined}
             onPointerMove={() => (highlight?.first !== line.first || highlight.last !== line.last) && select(line)}
             onPointerDown={() => select(line)}
             data-finger-row={line.first}
@@ -135,7 +118,14 @@ export function FingerTable({
   )
 }
 
-function Entry({ line, frame, isChip }: { line: DisplayedFingerRow; frame: ChordFrame; isChip: boolean }) {
+interface EntryProps {
+  line: DisplayedFingerRow
+  frame: ChordFrame
+  isChip: boolean
+  isLit: boolean
+}
+
+function Entry({ line, frame, isChip, isLit }: EntryProps) {
   const { before, after } = line
   const isDown = after !== undefined && frame.status(after) !== 'up'
   return (
@@ -152,10 +142,13 @@ function Entry({ line, frame, isChip }: { line: DisplayedFingerRow; frame: Chord
         </span>
       )}
       {after === undefined ? (
-        <span className={styles.nil}>nil</span>
+        'nil'
       ) : (
-        <b className={isDown ? styles.down : undefined} title={isDown ? `Node ${after} is down` : undefined}>
-          {isChip ? <NodeChip address={after} tone={isDown ? 'down' : 'plain'} /> : after}
+        <b
+          className={isChip ? styles.chip : isDown ? styles.down : undefined}
+          title={isDown ? `Node ${after} is down` : undefined}
+        >
+          {isChip ? <NodeChip address={after} tone={isDown ? 'down' : isLit ? 'plain' : 'faint'} /> : after}
         </b>
       )}
     </>

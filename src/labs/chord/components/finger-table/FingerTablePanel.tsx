@@ -1,84 +1,98 @@
 import { type ReactNode, use } from 'react'
+import { clamp } from '../../../../scene/graphics/geometry.ts'
 import { ComparedRunLetterContext } from '../../../../store/compareSide.ts'
 import { usePlayer } from '../../../../store/player/player.ts'
-import { useView } from '../../../../store/view.ts'
+import { useIsPresenting } from '../../../../store/view.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
 import { NodeMenusInStackLayerContext } from '../../../../ui/stage/stackLayerContext.ts'
-import {
-  FINGER_TABLE_HEADING_HEIGHT,
-  layOutFingerTable,
-  layOutPresenterFingerTable,
-} from '../../layout/fingerTableLayout.ts'
-import type { RingSidePanelLayout } from '../../layout/sidePanelLayout.ts'
+import { FINGER_TABLE_HEADING_HEIGHT, layOutFingerTable } from '../../layout/fingerTableLayout.ts'
+import type { RingAsideLayout } from '../../layout/stageLayout.ts'
 import { findStepWhenFingerTableIsFull } from '../../model/fingerTable.ts'
+import { getDistanceOpacity, type LookupDistances } from '../../model/lookupDistances.ts'
 import type { ChordFrame } from '../../typedRun.ts'
 import { FingerTable } from './FingerTable.tsx'
 import styles from './FingerTablePanel.module.css'
 import type { FingerTableWithHighlight } from './useFingerTable.ts'
 
-/** The height of the area below the table, in pixels before scaling. */
-const FOOTER_HEIGHT = 48
-/**
- * The explanation below the table appears only if there is enough space: the table's rows must still be `rowHeight`
- * high, and the panel must be `width` wide, so that the text fits on two lines.
- */
-const MIN_SIZE_FOR_EXPLANATION = { rowHeight: 24, width: 400 } as const
+/** The height of the area below the table, in pixels before scaling. It shrinks before the rows get shorter. */
+const FOOTER_HEIGHT = { min: 48, max: 156 } as const
+const COMFORTABLE_ROW_HEIGHT = 28
+/** The heights of the distance chart's title and of one bar, in pixels before scaling. */
+const DISTANCE_CHART = { title: 44, row: 28 } as const
+/** The explanation needs a footer of this height, because it has up to three lines. */
+const MIN_HEIGHT_FOR_EXPLANATION = 76
 
-/** The finger table with its title. The footer shows a notice, a "Skip to the full table" button, or an explanation. */
-export function FingerTablePanel({
-  view,
-  frame,
-  panel: { width, height, scale, isBelowRing },
-  notice,
-  expectsNotice,
-}: {
+interface FingerTablePanelProps {
   view: FingerTableWithHighlight
   frame: ChordFrame
-  panel: RingSidePanelLayout
+  panel: RingAsideLayout
   notice: ReactNode
-  /** Whether a later step will show a notice. Presenter mode then reserves space for the notice from the start. */
-  expectsNotice: boolean
-}) {
-  const { owner, rows, stale, search } = view.table
-  const presenting = useView((state) => state.presenting)
+  distances: LookupDistances | undefined
+}
+
+/**
+ * The finger table with its title. The footer shows a notice, the distances of the current lookup, a "Skip to the full
+ * table" button, or an explanation. The footer's height is the same in every step, so that the rows hold still.
+ */
+export function FingerTablePanel({ view, frame, panel, notice, distances }: FingerTablePanelProps) {
+  const { owner, rows, stale } = view.table
+  const presenting = useIsPresenting()
   const isOwnPage = use(ComparedRunLetterContext) === undefined && use(NodeMenusInStackLayerContext) === undefined
   const completion =
     isOwnPage && !presenting && frame.revealsFuture ? findStepWhenFingerTableIsFull(frame, view.table) : undefined
-  const space = { width: width / scale, height: height / scale }
-  const isExplained =
-    !presenting &&
-    space.width >= MIN_SIZE_FOR_EXPLANATION.width &&
-    FINGER_TABLE_HEADING_HEIGHT + rows.length * MIN_SIZE_FOR_EXPLANATION.rowHeight + FOOTER_HEIGHT <= space.height
-  const explainsStale = stale.size > 0 && !presenting && !isBelowRing && !notice && completion === undefined
-  const isSteady = presenting && !isBelowRing
-  const hasFooter = (isSteady && expectsNotice) || explainsStale || notice || completion !== undefined || isExplained
-  const footerHeight = hasFooter ? FOOTER_HEIGHT : 0
-  const layOutTable = isSteady ? layOutPresenterFingerTable : layOutFingerTable
-  const layout = layOutTable(view.table, { ...space, height: space.height - footerHeight })
-  const steadyHeight = FINGER_TABLE_HEADING_HEIGHT + layout.lines.length * layout.rowHeight + footerHeight
-  const explanation = search
-    ? `Node ${owner} checks its fingers from the last row upward. It uses the first finger that lies in ${search.interval}.`
-    : 'Each interval is twice as long as the previous one, so a lookup can skip far ahead. Click a node to see its table.'
+  const [width, height] = [panel.width / panel.scale, panel.height / panel.scale]
+  const spare = height - FINGER_TABLE_HEADING_HEIGHT - rows.length * COMFORTABLE_ROW_HEIGHT
+  const footerHeight = panel.isBelowRing ? 0 : clamp(spare, FOOTER_HEIGHT.min, FOOTER_HEIGHT.max)
+  const layout = layOutFingerTable(view.table, { width, height: height - footerHeight })
+  const maxBars = Math.floor((footerHeight - DISTANCE_CHART.title) / DISTANCE_CHART.row)
+  const isExplained = footerHeight >= MIN_HEIGHT_FOR_EXPLANATION && !distances
   return (
-    <section className={styles.panel} style={isSteady ? { height: steadyHeight * scale } : undefined}>
+    <section className={styles.panel}>
       <h2>
         Finger table of node {owner}
-        {stale.size > 0 && !explainsStale && ' (* stale)'}
+        {stale.size > 0 && ' (* stale)'}
       </h2>
       <FingerTable view={view} layout={layout} frame={frame} />
       {notice ? (
         <div className={styles.footer}>{notice}</div>
+      ) : distances && maxBars >= 2 ? (
+        <DistanceChart distances={distances} maxBars={maxBars} />
       ) : completion !== undefined ? (
         <Button className={styles.skip} onClick={() => usePlayer.getState().seek(completion)}>
           Skip to the full table
         </Button>
-      ) : explainsStale ? (
-        <p className={styles.footer}>
-          * Stale: a closer node has joined. Node {owner} corrects this when it runs fix_fingers().
-        </p>
       ) : (
-        isExplained && <p className={styles.footer}>{explanation}</p>
+        isExplained && (
+          <p className={styles.footer}>
+            {stale.size > 0
+              ? `* Stale: a closer node has joined. Node ${owner} corrects this when it runs fix_fingers().`
+              : 'Each interval is twice as long as the previous one, so a lookup can skip far ahead. Click a node to see its table.'}
+          </p>
+        )
       )}
     </section>
+  )
+}
+
+/** Shows the latest distances to the key as bars, on the scale of the lookup's first distance. */
+function DistanceChart({ distances: { key, nodes }, maxBars }: { distances: LookupDistances; maxBars: number }) {
+  const longest = nodes[0]?.distance || 1
+  return (
+    <>
+      <h2 className={styles.chartTitle}>Clockwise distance to key {key}</h2>
+      <dl className={styles.distances}>
+        {nodes.slice(-maxBars).map(({ id, distance }, i, shown) => (
+          <div key={id} data-distance={distance}>
+            <dt>From node {id}</dt>
+            <dd>
+              <i
+                style={{ width: `${(80 * distance) / longest}%`, opacity: getDistanceOpacity(shown.length - 1 - i) }}
+              />
+              {distance}
+            </dd>
+          </div>
+        ))}
+      </dl>
+    </>
   )
 }

@@ -31,9 +31,11 @@ export function useFingerTable(
     return owner === undefined ? undefined : buildFingerTableModel(frame, focus, owner, bits)
   }, [frame, clicked, bits])
   const [selection, setSelection] = useState<{ table: FingerTableModel; range: FingerIndexRange }>()
-  if (table === undefined) return undefined
-  const range = selection?.table === table ? selection.range : undefined
-  const isSameAsStep = range?.first === table.highlight?.first && range?.last === table.highlight?.last
-  const highlight = range === undefined || isSameAsStep ? table.highlight : { ...range, tone: 'selected' as const }
-  return { table, highlight, select: (selected) => setSelection(selected && { table, range: selected }) }
+  // The result keeps its identity between renders, because the ring is laid out again when it changes.
+  return useMemo(() => {
+    if (table === undefined) return undefined
+    const range = selection?.table === table ? selection.range : undefined
+    const highlight = range === undefined ? table.highlight : { ...range, tone: 'selected' as const }
+    return { table, highlight, select: (selected) => setSelection(selected && { table, range: selected }) }
+  }, [table, selection])
 }

@@ -1,141 +1,207 @@
-import type { ChordConfig } from '../../../../protocols/chord/config.ts'
-import type { DisplayedStepDetails } from '../../../../scene/frameFocus.ts'
+import { memo } from 'react'
+import type { DhtId } from '../../../../protocols/dht/identifiers.ts'
+import {
+  type BezierCurve,
+  curveToSvgPath,
+  formatSvgPoint,
+  ORIGIN_POINT,
+  pointBeforeEndOfLine,
+  rectCenter,
+} from '../../../../scene/graphics/geometry.ts'
+import type { StepAnimationPhase } from '../../../../store/player/stepAnimation.ts'
+import {
+  arcPathAroundOrigin,
+  clockwiseAngle,
+  KEY_RANGE_BAND_WIDTH,
+  pointAroundOrigin,
+  type RingLayout,
+  ringAngleAtId,
+} from '../../../dht/ring/ringGeometry.ts'
 import { CircleAtPoint, TextAtPoint } from '../../../dht/svgAtPoint.tsx'
-import { layOutFingerStartMarker } from '../../layout/fingerStartMarker.ts'
-import { LOOKUP_KEY_FONT_SIZE, layOutLookupKeyLabel } from '../../layout/lookupKeyLabel.ts'
+import { CAPTION_FONT_SIZE, type RingCaption } from '../../layout/captionPlacement.ts'
+import { createDiamondSvgPath } from '../../layout/keyShapes.ts'
 import type { NumberedLookupHopArrow } from '../../layout/lookupPathShapes.ts'
-import { layOutKeysBesideNodes, type StoredKeyShape } from '../../layout/replicaShapes.ts'
-import type { ChordRingShapes } from '../../layout/ringShapes.ts'
-import type { ChordFrame } from '../../typedRun.ts'
+import type { StoredKeyShape } from '../../layout/replicaShapes.ts'
+import type { RingMeasurements } from '../../layout/ringMeasurements.ts'
+import type { ShadedInterval } from '../../model/stepInterval.ts'
 import styles from './RingAnnotations.module.css'
+import { AnimatedRingPath } from './ringAnimations.tsx'
 
-interface RingOverlayProps {
-  frame: ChordFrame
-  focus: DisplayedStepDetails
-  marks: ChordRingShapes
-  config: ChordConfig
-  /** Whether the "Keys" toggle is on. */
-  keys: boolean
-  /**
-   * Whether to mark the start, n + 2^i, of the finger in use. False if the finger intervals around the ring already
-   * show the start.
-   */
-  hasFingerStart: boolean
+/** Returns the SVG path of the first fraction `t` of a clockwise arc, relative to the ring's center. */
+function arcPath(layout: RingLayout, from: number, to: number, offset = 0, t = 1): string {
+  const start = ringAngleAtId(layout, from)
+  // An arc without any length would be drawn as a full circle.
+  const end = start + clockwiseAngle(layout, from, to) * Math.max(t, 0.001)
+  return arcPathAroundOrigin(start, end, layout.radius + offset)
 }
+
+const translateToCenter = ({ centre }: RingLayout) => `translate(${centre.x} ${centre.y})`
 
 /**
- * Draws annotations on the ring: the compared lookups, the start of a finger, and the stored keys beside their nodes.
+ * Shades an interval as a sector that sweeps open clockwise. An excluded end is dashed, and an included end is solid.
  */
-export function RingAnnotations({ frame, focus, marks, config, keys, hasFingerStart }: RingOverlayProps) {
-  const { nodes, paths = [], scene } = marks
-  const { layout } = scene
-  const ids = nodes.map(({ id }) => id)
-  const covered = new Set(marks.keys.filter((key) => key.covered).map(({ key }) => key))
-  const copies = keys ? layOutKeysBesideNodes(frame, focus, layout, ids, config.replicas, covered) : []
+export function RingSector({
+  interval,
+  layout,
+  phase,
+}: {
+  interval: ShadedInterval
+  layout: RingLayout
+  phase: StepAnimationPhase
+}) {
+  const { from, to, notation, tone } = interval
+  const { zoom, radius } = layout
+  const arc = (t: number) => arcPath(layout, from, to, 0, t)
+  const sector = (t: number) => `${arc(t)}L0 0z`
+  const edge = (id: DhtId, isIncluded: boolean) => (
+    <path
+      d={`M0 0L${formatSvgPoint(pointAroundOrigin(ringAngleAtId(layout, id), radius))}`}
+      strokeDasharray={isIncluded ? undefined : `${3 * zoom} ${5 * zoom}`}
+    />
+  )
+  return (
+    <g className={styles[tone]} transform={translateToCenter(layout)} pointerEvents="none" data-interval={notation}>
+      <AnimatedRingPath className={styles.sector} d={sector(1)} draw={sector} phase={phase} />
+      <AnimatedRingPath
+        className={styles.line}
+        d={arc(1)}
+        draw={arc}
+        phase={phase}
+        opacity={0.26}
+        strokeWidth={KEY_RANGE_BAND_WIDTH * zoom}
+      />
+      <g className={styles.line} opacity={0.4} strokeWidth={1.25 * zoom}>
+        {edge(from, notation.startsWith('['))}
+        {edge(to, notation.endsWith(']'))}
+      </g>
+    </g>
+  )
+}
+
+/** Draws the arcs and markers around the ring. The latest distance shrinks while the message leaves. */
+export function RingMeasurementArcs({ measurements, layout }: { measurements: RingMeasurements; layout: RingLayout }) {
+  const { zoom, radius, size } = layout
+  const pointAt = (id: DhtId, offset: number) => pointAroundOrigin(ringAngleAtId(layout, id), radius + offset)
+  return (
+    <g transform={translateToCenter(layout)} pointerEvents="none">
+      {measurements.arcs.map(({ from, to, offset, tone, opacity, text, previousFrom = from }) => (
+        <g key={text} className={styles[tone]} opacity={opacity}>
+          <AnimatedRingPath
+            className={styles.line}
+            d={arcPath(layout, from, to, offset)}
+            draw={(t) => arcPath(layout, previousFrom + t * ((from - previousFrom + size) % size), to, offset)}
+            phase="settingOut"
+            strokeWidth={4 * zoom}
+          />
+          {tone === 'key' && <CircleAtPoint className={styles.solid} at={pointAt(from, offset)} r={4.5 * zoom} />}
+        </g>
+      ))}
+      {measurements.markers.map(({ id, offset, tone, isPinned }) => (
+        <g key={id} className={styles[tone]} data-marked-id={id}>
+          {isPinned && (
+            <path
+              className={styles.line}
+              d={`M${formatSvgPoint(pointAt(id, 0))}L${formatSvgPoint(pointAt(id, offset + 3 * zoom))}`}
+              strokeWidth={1.5 * zoom}
+            />
+          )}
+          {tone !== 'key' && (
+            <CircleAtPoint className={styles.solid} at={pointAt(id, offset)} r={(isPinned ? 5.5 : 3.5) * zoom} />
+          )}
+        </g>
+      ))}
+    </g>
+  )
+}
+
+/** A blue arrow for a hop. It draws its own head, because the shared arrowheads are too small for a bold line. */
+export function HopArrow({ curve, width }: { curve: BezierCurve; width: number }) {
+  const { control, to } = curve
+  const base = pointBeforeEndOfLine(control, to, 5 + 2.2 * width)
+  const wing = (side: number) =>
+    formatSvgPoint({ x: base.x + side * (to.y - base.y), y: base.y - side * (to.x - base.x) })
+  return (
+    <g className={styles.test}>
+      <path className={styles.line} d={curveToSvgPath({ ...curve, to: base })} strokeWidth={width} />
+      <path className={styles.solid} d={`M${wing(0.48)}L${formatSvgPoint(to)}L${wing(-0.48)}z`} />
+    </g>
+  )
+}
+
+export function ComparedLookupPaths({ paths, zoom }: { paths: readonly NumberedLookupHopArrow[]; zoom: number }) {
+  const scale = Math.max(1, zoom)
   return (
     <g pointerEvents="none">
-      <LookupPaths paths={paths} zoom={layout.zoom} />
-      {hasFingerStart && <FingerStart frame={frame} marks={marks} />}
-      {config.replicas === 1 && <LookupKeyLabel marks={marks} />}
-      <Replicas copies={copies} zoom={layout.zoom} />
-    </g>
-  )
-}
-
-function LookupPaths({ paths, zoom }: { paths: readonly NumberedLookupHopArrow[]; zoom: number }) {
-  return (
-    <g>
       {paths.map(({ name, side, routing, path }) => (
-        <path
-          key={name}
-          className={`${styles.path} ${styles[routing]}`}
-          strokeWidth={1.75 * zoom}
-          d={path}
-          markerEnd={`url(#${routing === 'finger' ? 'head-message' : 'head-finger'})`}
-          data-path={name}
-          data-side={side}
-        />
+        <g key={name} className={styles[routing]}>
+          <path
+            className={styles.line}
+            strokeWidth={(routing === 'finger' ? 3 : 1.75) * zoom}
+            d={path}
+            markerEnd={`url(#${routing === 'finger' ? 'head-message' : 'head-finger'})`}
+            data-path={name}
+            data-side={side}
+          />
+        </g>
       ))}
       {paths.map(({ name, number, numberAt, routing }) => (
-        <g
-          key={name}
-          className={`${styles.number} ${styles[routing]}`}
-          transform={`translate(${numberAt.x} ${numberAt.y})`}
-        >
-          <circle r={10 * zoom} strokeWidth={1.6 * zoom} />
-          <text dy="0.36em" fontSize={13 * zoom}>
+        <g key={name} className={`${styles.caption} ${styles[routing]}`}>
+          <CircleAtPoint className={styles.number} at={numberAt} r={10 * scale} strokeWidth={1.6 * zoom} />
+          <TextAtPoint at={numberAt} fontSize={13 * scale}>
             {number}
-          </text>
+          </TextAtPoint>
         </g>
       ))}
     </g>
   )
 }
 
-function FingerStart({ frame, marks }: { frame: ChordFrame; marks: ChordRingShapes }) {
-  const { layout } = marks.scene
-  const { zoom } = layout
-  const marker = layOutFingerStartMarker(frame, layout, marks)
-  if (marker === undefined) return null
-  const { node, i, start, at, label } = marker
-  return (
-    <g className={styles.start} data-finger-start={start}>
-      <CircleAtPoint at={at} r={5 * zoom} strokeWidth={2.5 * zoom} />
-      {label && (
-        <TextAtPoint at={label.at} textAnchor={label.anchor} fontSize={15 * zoom}>
-          {label.hasSum ? (
-            <>
-              {node} + 2
-              <tspan dy="-0.45em" fontSize={13 * zoom}>
-                {i}
-              </tspan>
-              <tspan dy="0.34em"> = {start}</tspan>
-            </>
-          ) : (
-            start
-          )}
+export function RingReplicas({ replicas, zoom }: { replicas: readonly StoredKeyShape[]; zoom: number }) {
+  const radius = 5.5 * zoom
+  return replicas.map(({ node, key, at, side, kind, tone }) => (
+    <g
+      key={`${node} ${key}`}
+      className={`${styles.copy} ${kind === 'own' ? styles.own : styles.replica} ${styles[tone] ?? ''}`}
+      transform={`translate(${at.x} ${at.y})`}
+      data-copy={`${key} ${node}`}
+      data-kind={kind}
+      data-tone={tone}
+    >
+      <path d={createDiamondSvgPath(ORIGIN_POINT, radius)} strokeWidth={1.6 * zoom} />
+      <text
+        x={(radius + 3 * zoom) * (side === 'left' ? -1 : 1)}
+        dy="0.36em"
+        fontSize={13 * Math.max(1, zoom)}
+        textAnchor={side === 'left' ? 'end' : 'start'}
+      >
+        {key}
+      </text>
+    </g>
+  ))
+}
+
+export const RingCaptions = memo(function RingCaptions({
+  captions,
+  zoom,
+}: {
+  captions: readonly RingCaption[]
+  zoom: number
+}) {
+  const headingSize = CAPTION_FONT_SIZE * Math.max(1, zoom)
+  return captions.map(({ text, heading, tone, size, rect, isOnLine }) => {
+    const { x, y } = rectCenter(rect)
+    return (
+      <g key={`${text} ${tone} ${x}`} className={`${styles.caption} ${styles[tone]}`} data-caption={text}>
+        {isOnLine && <rect {...rect} rx={6} />}
+        {heading && (
+          <TextAtPoint className={styles.heading} at={{ x, y: y - 0.625 * size }} fontSize={headingSize}>
+            {heading}
+          </TextAtPoint>
+        )}
+        <TextAtPoint at={{ x, y: heading ? y + 0.625 * headingSize : y }} fontSize={size}>
+          {text}
         </TextAtPoint>
-      )}
-    </g>
-  )
-}
-
-function LookupKeyLabel({ marks }: { marks: ChordRingShapes }) {
-  const label = layOutLookupKeyLabel(marks)
-  if (label === undefined) return null
-  return (
-    <g className={styles.copy} data-lookup-key={label.key}>
-      <TextAtPoint at={label.at} textAnchor="middle" fontSize={LOOKUP_KEY_FONT_SIZE * marks.scene.layout.zoom}>
-        {label.key}
-      </TextAtPoint>
-    </g>
-  )
-}
-
-function Replicas({ copies, zoom }: { copies: readonly StoredKeyShape[]; zoom: number }) {
-  const half = 5.5 * zoom
-  return (
-    <g>
-      {copies.map(({ node, key, at, side, kind, tone }) => (
-        <g
-          key={`${node} ${key}`}
-          className={`${styles.copy} ${kind === 'own' ? styles.own : styles.replica} ${styles[tone] ?? ''}`}
-          transform={`translate(${at.x} ${at.y})`}
-          data-copy={`${key} ${node}`}
-          data-kind={kind}
-          data-tone={tone}
-        >
-          <path d={`M0 ${-half}l${half} ${half}l${-half} ${half}l${-half} ${-half}z`} strokeWidth={1.6 * zoom} />
-          <text
-            x={(half + 3 * zoom) * (side === 'left' ? -1 : 1)}
-            dy="0.36em"
-            fontSize={13 * zoom}
-            textAnchor={side === 'left' ? 'end' : 'start'}
-          >
-            {key}
-          </text>
-        </g>
-      ))}
-    </g>
-  )
-}
+      </g>
+    )
+  })
+})

@@ -1,80 +1,81 @@
 import { memo, type ReactNode } from 'react'
 import type { DhtId } from '../../../../protocols/dht/identifiers.ts'
 import {
-  clamp,
   createCrossMarkSvgPath,
+  curveSection,
   curveToSvgPath,
   ORIGIN_POINT,
   type Point,
 } from '../../../../scene/graphics/geometry.ts'
-import { KEY_RANGE_BAND_WIDTH, type RingLayout, ringIdAtPoint, ringPointAtId } from '../../../dht/ring/ringGeometry.ts'
+import { KEY_RANGE_BAND_WIDTH, type RingLayout } from '../../../dht/ring/ringGeometry.ts'
 import { layOutRingTicks } from '../../../dht/ring/ringTicks.ts'
 import { CircleAtPoint, TextAtPoint } from '../../../dht/svgAtPoint.tsx'
-import { fingerLabelRect, isFingerArrowLabeled } from '../../layout/fingerArrows.ts'
-import type { KeyRangeArc, RingKeyShape } from '../../layout/keyShapes.ts'
-import { keyDiamondRadius } from '../../layout/keyShapes.ts'
+import { createDiamondSvgPath, type KeyRangeArc, keyDiamondRadius, type RingKeyShape } from '../../layout/keyShapes.ts'
 import type { JoiningNodeShape, RingNodeShape } from '../../layout/nodeShapes.ts'
-import type { RingPointerArrow } from '../../layout/pointerArrows.ts'
 import type { ChordRingShapes } from '../../layout/ringShapes.ts'
 import type { RingViewport } from '../../layout/ringViewport.ts'
+import type { FingerIndexRange } from '../../model/fingerRows.ts'
+import {
+  ComparedLookupPaths,
+  HopArrow,
+  RingCaptions,
+  RingMeasurementArcs,
+  RingReplicas,
+  RingSector,
+} from './RingAnnotations.tsx'
 import styles from './RingFigure.module.css'
-import { AnimatedKeyTransfer, AnimatedRingPointerArrow } from './ringAnimations.tsx'
+import { AnimatedKeyTransfer, AnimatedRingPath } from './ringAnimations.tsx'
+
+interface RingFigureProps {
+  marks: ChordRingShapes
+  /** The node that the user has selected. It gets a thick second circle. */
+  chosen?: DhtId | undefined
+  /** The node that runs the current step. It gets a thin second circle. */
+  running?: DhtId | undefined
+  /** Content drawn on top of the key ranges, but below the keys, pointers and nodes. */
+  beneath?: ReactNode
+  /** Called with the fingers of the arrow under the pointer, or undefined when the pointer leaves the arrow. */
+  onPointAtFingers?: ((range: FingerIndexRange | undefined) => void) | undefined
+}
 
 /**
- * Draws the ring without messages: tick marks, key ranges, keys, pointers and nodes. For a very large ring, a canvas
- * draws the static parts, and this component adds only the shapes of the current step.
+ * Draws the ring without messages: its band, keys, pointers, nodes and captions. For a very large ring, a canvas draws
+ * the static parts, and this component adds only the shapes of the current step.
  */
 export const RingFigure = memo(function RingFigure({
   marks,
   chosen,
-  hasInnerDial = false,
+  running,
   beneath,
-  above,
-}: {
-  marks: ChordRingShapes
-  /** The node that the user has selected. Only this node gets a double circle. */
-  chosen?: DhtId | undefined
-  /** Moves the tick labels inside the ring, because the finger intervals need the space outside. */
-  hasInnerDial?: boolean
-  /** Content drawn on top of the key ranges, but below the keys, pointers and nodes. */
-  beneath?: ReactNode
-  /** Content drawn above the pointers and below the nodes. */
-  above?: ReactNode
-}) {
-  const { scene, nodes, names, newcomer, paths = [], pointers, fingers, keyTransfer } = marks
+  onPointAtFingers,
+}: RingFigureProps) {
+  const { scene, nodes, names, newcomer, pointers, fingers, keyTransfer, interval, measurements } = marks
   const { layout } = scene
   const { zoom } = layout
-  const labeledNodes = [...nodes.filter((node) => layout.lettered || hasLabel(node)), ...names]
+  // A step that changes no state has no phase for changes, so its sector opens while the message leaves.
+  const sectorPhase = pointers.some(({ tone }) => tone === 'new') ? 'changing' : 'settingOut'
   return (
     <>
-      <Dial
-        scene={scene}
-        isInner={hasInnerDial}
-        named={[
-          ...labeledNodes.map(({ id }) => id),
-          ...(newcomer ? [newcomer.id] : []),
-          ...paths
-            .filter(({ side }) => side === 'outside')
-            .map(({ numberAt }) => Math.round(ringIdAtPoint(layout, numberAt))),
-        ].join(' ')}
-        pointers={pointers.filter(isOutside).map(spanText).join(' ')}
-      />
+      <Dial scene={scene} />
       <Arcs arcs={marks.arcs} layout={layout} />
+      {interval && <RingSector interval={interval} layout={layout} phase={sectorPhase} />}
       {beneath}
-      <Keys keys={marks.keys} layout={layout} />
-      <Fingers fingers={fingers} zoom={zoom} />
-      <Route route={marks.route} zoom={zoom} />
+      {measurements && <RingMeasurementArcs measurements={measurements} layout={layout} />}
+      <Fingers fingers={fingers} zoom={zoom} onPoint={onPointAtFingers} />
       <Pointers pointers={pointers} zoom={zoom} />
-      {above}
+      <Route route={marks.route} zoom={zoom} />
+      <ComparedLookupPaths paths={marks.paths ?? []} zoom={zoom} />
+      <Keys keys={marks.keys} layout={layout} />
+      <RingReplicas replicas={marks.replicas ?? []} zoom={zoom} />
       {keyTransfer && <AnimatedKeyTransfer handover={keyTransfer} layout={layout} />}
-      <FingerLabels fingers={fingers} zoom={zoom} />
       <Names names={names} zoom={zoom} />
       {newcomer && <Newcomer mark={newcomer} zoom={zoom} />}
       <g>
         {nodes.map((node) => (
-          <Node key={node.id} node={node} isChosen={node.id === chosen} zoom={zoom} />
+          <Node key={node.id} node={node} isChosen={node.id === chosen} isRunning={node.id === running} zoom={zoom} />
         ))}
       </g>
+      <RingCaptions captions={marks.captions ?? []} zoom={zoom} />
     </>
   )
 })
@@ -82,46 +83,14 @@ export const RingFigure = memo(function RingFigure({
 /** The props of a component that draws one list of the ring's shapes. */
 type ShapeListProps<List extends keyof ChordRingShapes> = Pick<ChordRingShapes, List> & { zoom: number }
 
-const hasLabel = ({ hasLabelInside, labelAt }: RingNodeShape) => hasLabelInside || labelAt !== undefined
-const isOutside = ({ kind, tone }: RingPointerArrow) => kind === 'successor' && tone !== 'background'
-const spanText = ({ from, to }: RingPointerArrow) => `${from}-${to}`
-
-/**
- * Draws the ring's tick marks and their labels. A label must avoid the nodes in `named` and the arrows in `pointers`.
- * Both props are space-separated strings instead of arrays, so that `memo` can compare them by value.
- */
-const Dial = memo(function Dial({
-  scene: { layout, pieces, usesCanvas },
-  isInner,
-  named,
-  pointers,
-}: {
-  scene: RingViewport
-  isInner: boolean
-  named: string
-  pointers: string
-}) {
-  const taken = named.split(' ').filter(Boolean).map(Number)
-  const crossed = pointers
-    .split(' ')
-    .filter(Boolean)
-    .map((span) => span.split('-').map(Number) as [number, number])
-  const { path, labels } = layOutRingTicks(layout, taken, crossed, pieces)
+const Dial = memo(function Dial({ scene: { layout, pieces, usesCanvas } }: { scene: RingViewport }) {
   const { centre, radius, zoom } = layout
-  const shown = isInner
-    ? labels.filter(({ id }) => id === 0).map(({ id }) => ({ id, at: ringPointAtId(layout, id, -22 * zoom) }))
-    : labels
   return (
     <g>
       {!usesCanvas && (
         <CircleAtPoint className={styles.track} at={centre} r={radius} strokeWidth={KEY_RANGE_BAND_WIDTH * zoom} />
       )}
-      <path className={styles.ticks} d={path} />
-      {shown.map(({ id, at }) => (
-        <text key={id} className={styles.tickLabel} {...at}>
-          {id}
-        </text>
-      ))}
+      <path className={styles.ticks} d={layOutRingTicks(layout, pieces).path} strokeWidth={1.25 * zoom} />
     </g>
   )
 })
@@ -138,117 +107,110 @@ const Arcs = memo(function Arcs({ arcs, layout }: { arcs: readonly KeyRangeArc[]
   )
 })
 
+/** The size of a key's diamond, relative to a key that the step is not about. */
+const KEY_SCALE = { faint: 1, plain: 1.35, inFlight: 1.1, unavailable: 1.1, target: 1.9 } as const
+
 const Keys = memo(function Keys({ keys, layout }: { keys: readonly RingKeyShape[]; layout: RingLayout }) {
-  const half = keyDiamondRadius(keys.length, layout)
+  const radius = keyDiamondRadius(keys.length, layout)
   return (
     <g className={styles.keys}>
-      {keys.map(({ key, at, isLookupTarget, isIdentifierOnly }) => {
-        const reach = isLookupTarget ? half * 1.5 : half
-        if (isIdentifierOnly) return <IdentifierCross key={key} id={key} at={at} reach={reach / 2} />
-        return (
-          <path
-            key={key}
-            data-key={key}
-            className={isLookupTarget ? styles.sought : ''}
-            d={`M${at.x} ${at.y - reach}l${reach} ${reach}l${-reach} ${reach}l${-reach} ${-reach}z`}
-          >
+      {keys.map(({ key, at, tone }) =>
+        tone === 'identifier' ? (
+          <CircleAtPoint key={key} className={styles.bare} at={at} r={0.8 * radius} data-bare={key}>
+            <title>{`Identifier ${key} is the target of the lookup. No key is stored there.`}</title>
+          </CircleAtPoint>
+        ) : (
+          <path key={key} data-key={key} data-emphasis={tone} d={createDiamondSvgPath(at, radius * KEY_SCALE[tone])}>
             <title>{`Key ${key}`}</title>
           </path>
-        )
-      })}
+        ),
+      )}
     </g>
   )
 })
 
-/** Draws a cross at the identifier that a lookup searches for, if no stored key has that identifier. */
-function IdentifierCross({ id, at, reach }: { id: DhtId; at: Point; reach: number }) {
-  return (
-    <path className={styles.bare} d={createCrossMarkSvgPath(at, reach)} data-bare={id}>
-      <title>{`Identifier ${id} is the target of the lookup. No key is stored there.`}</title>
-    </path>
-  )
+/** The stroke width of a pointer or a finger, in pixels before zoom. */
+const ARROW_WIDTH = {
+  plain: 1.75,
+  new: 2.5,
+  wrong: 2.5,
+  test: 2.5,
+  selected: 2.5,
+  old: 1.5,
+  background: 1.5,
+  faint: 1.25,
 }
 
-const POINTER_TONE = {
-  plain: '',
-  new: styles.pointerNew,
-  old: styles.pointerOld,
-  background: styles.background,
-  wrong: styles.pointerWrong,
+const ARROWHEADS = {
+  plain: 'finger',
+  new: 'changed',
+  wrong: 'wrong',
+  test: 'message',
+  selected: 'successor',
+  old: 'old',
+  background: 'route',
+  faint: 'pale',
 } as const
 
 const Pointers = memo(function Pointers({ pointers, zoom }: ShapeListProps<'pointers'>) {
-  return (
-    <g strokeWidth={2 * zoom}>
-      {pointers.map((pointer) => (
-        <AnimatedRingPointerArrow
-          key={pointer.name}
-          swing={pointer.swing}
-          data-pointer={`${pointer.kind} ${pointer.from} ${pointer.to}`}
-          data-tone={pointer.tone}
-          className={`${styles.pointer} ${styles[pointer.kind]} ${POINTER_TONE[pointer.tone]}`}
-          d={pointer.path ?? (pointer.curve && curveToSvgPath(pointer.curve))}
-          markerEnd={`url(#${arrowheadOf(pointer)})`}
+  return pointers.map(({ name, kind, tone, from, to, path, swing }) => {
+    const head = tone === 'plain' ? kind : tone === 'new' && kind === 'predecessor' ? 'new' : ARROWHEADS[tone]
+    return (
+      <g key={name}>
+        {tone === 'new' && <AnimatedRingPath className={styles.glow} d={path} draw={swing} strokeWidth={10 * zoom} />}
+        <AnimatedRingPath
+          className={`${styles.arrow} ${styles[kind]}`}
+          d={path}
+          draw={swing}
+          strokeWidth={ARROW_WIDTH[tone] * zoom}
+          markerEnd={`url(#head-${head})`}
+          data-pointer={`${kind} ${from} ${to}`}
+          data-tone={tone}
         />
-      ))}
-    </g>
-  )
+      </g>
+    )
+  })
 })
 
-function arrowheadOf({ kind, tone }: RingPointerArrow): string {
-  if (tone === 'new') return kind === 'successor' ? 'head-changed' : 'head-new'
-  if (tone === 'background') return 'head-pale'
-  return `head-${tone === 'plain' ? kind : tone}`
-}
-
-const FINGER_HEAD = { plain: 'head-finger', new: 'head-changed', old: 'head-old' } as const
-
-const Fingers = memo(function Fingers({ fingers, zoom }: ShapeListProps<'fingers'>) {
-  return (
-    <g strokeWidth={1.75 * zoom}>
-      {fingers.map(({ from, to, label, curve, tone }) => (
-        <path
-          key={`${tone === 'old' ? 'old' : ''} ${to} ${label}`}
-          className={`${styles.finger} ${POINTER_TONE[tone]}`}
-          d={curveToSvgPath(curve)}
-          markerEnd={`url(#${FINGER_HEAD[tone]})`}
+function Fingers({
+  fingers,
+  zoom,
+  onPoint,
+}: ShapeListProps<'fingers'> & { onPoint: RingFigureProps['onPointAtFingers'] }) {
+  return fingers.map(({ from, to, label, range, curve, tone }) => {
+    const d = curveToSvgPath(curve)
+    const grow = tone === 'new' ? (t: number) => curveToSvgPath(curveSection(curve, 0, t)) : undefined
+    return (
+      <g key={`${to} ${label}`}>
+        {grow && <AnimatedRingPath className={styles.glow} d={d} draw={grow} strokeWidth={10 * zoom} />}
+        <AnimatedRingPath
+          className={styles.arrow}
+          d={d}
+          draw={grow}
+          strokeWidth={ARROW_WIDTH[tone] * zoom}
+          markerEnd={`url(#head-${ARROWHEADS[tone]})`}
           data-finger={`${from} ${to}`}
           data-tone={tone}
         />
-      ))}
-    </g>
-  )
-})
-
-/** Draws the labels of the finger arrows. They come after all pointers, so that no line crosses a label. */
-const FingerLabels = memo(function FingerLabels({ fingers, zoom }: ShapeListProps<'fingers'>) {
-  return (
-    <g fontSize={14 * zoom}>
-      {fingers.filter(isFingerArrowLabeled).map(({ label, labelAt }) => (
-        <g key={label} transform={`translate(${labelAt.x} ${labelAt.y})`} className={styles.fingerLabel}>
-          <rect {...fingerLabelRect(label, ORIGIN_POINT, zoom)} />
-          <text dy="0.36em">{label}</text>
-        </g>
-      ))}
-    </g>
-  )
-})
-
-const Route = memo(function Route({ route, zoom }: ShapeListProps<'route'>) {
-  return (
-    <g>
-      {route.map(({ name, curve }) => (
         <path
-          key={name}
-          className={styles.route}
-          strokeWidth={1.5 * zoom}
-          d={curveToSvgPath(curve)}
-          markerEnd="url(#head-route)"
-          data-hop={name}
+          className={styles.lineTarget}
+          d={d}
+          strokeWidth={14 * zoom}
+          onPointerEnter={() => onPoint?.(range)}
+          onPointerLeave={({ pointerType }) => pointerType !== 'touch' && onPoint?.(undefined)}
         />
-      ))}
+      </g>
+    )
+  })
+}
+
+/** The hops of a user's request are the boldest lines. The hops of a join or a finger lookup have no number. */
+const Route = memo(function Route({ route, zoom }: ShapeListProps<'route'>) {
+  return route.map(({ name, curve, hop }) => (
+    <g key={name} opacity={hop === undefined ? 0.4 : 1} data-hop={name}>
+      <HopArrow curve={curve} width={(hop === undefined ? 1.75 : 4.5) * zoom} />
     </g>
-  )
+  ))
 })
 
 /** Labels the nodes whose circles are too small to hold an identifier. A highlighted node draws its own label. */
@@ -266,7 +228,7 @@ const Names = memo(function Names({ names, zoom }: ShapeListProps<'names'>) {
 
 /** Returns the font size of an identifier inside its node's circle. */
 function labelFontSize(radius: number, zoom: number): number {
-  return clamp(radius * 0.94, 13 * Math.max(1, zoom), 17 * zoom)
+  return Math.max(radius * 0.81, 13 * Math.max(1, zoom))
 }
 
 /** A node that is about to join. It has no `data-node` attribute, because it cannot be selected yet. */
@@ -290,41 +252,57 @@ const isSameNodeShape = (a: RingNodeShape, b: RingNodeShape) =>
   isSamePoint(a.labelAt, b.labelAt) &&
   (['radius', 'hasLabelInside', 'status', 'active', 'selected'] as const).every((field) => a[field] === b[field])
 
-const Node = memo(
-  function Node({ node, isChosen, zoom }: { node: RingNodeShape; isChosen: boolean; zoom: number }) {
-    const { id, at, radius, labelAt, status, active, selected } = node
+interface NodeProps {
+  node: RingNodeShape
+  isChosen: boolean
+  isRunning: boolean
+  zoom: number
+}
 
-    const size = labelAt ? 15 * zoom : labelFontSize(radius, zoom)
+const Node = memo(
+  function Node({ node, isChosen, isRunning, zoom }: NodeProps) {
+    const { id, at, radius, labelAt, hasLabelInside, status } = node
+    const isActive = node.active || node.selected
+    const badge = hasLabelInside ? { x: 0.78 * radius, y: -0.78 * radius } : ORIGIN_POINT
+    const badgeRadius = hasLabelInside ? 0.45 * radius : radius
     return (
       <g
-        className={`${styles.node} ${styles[status]} ${active ? styles.active : ''} ${selected ? styles.selected : ''}`}
+        className={`${styles.node} ${styles[status]} ${isActive ? styles.active : hasLabelInside ? styles.idle : ''}`}
         transform={`translate(${at.x} ${at.y})`}
         data-node={id}
         data-standing={status}
       >
         <circle className={styles.target} r={Math.max(radius + 4, 13)} />
-        <circle className={styles.disc} r={radius} strokeWidth={(active || selected ? 2.5 : 1.75) * zoom} />
-        {isChosen && <circle className={styles.halo} r={radius + 5 * zoom} strokeWidth={2.5 * zoom} />}
-        {status === 'down' && (
-          <path
-            className={styles.cross}
-            strokeWidth={2.5 * zoom}
-            d={`M${-radius} ${-radius}L${radius} ${radius}M${radius} ${-radius}L${-radius} ${radius}`}
+        {(isChosen || isRunning) && (
+          <circle
+            className={isChosen ? styles.halo : styles.running}
+            r={radius + 4.5 * zoom}
+            strokeWidth={(isChosen ? 2.5 : 1.25) * zoom}
           />
         )}
-        {hasLabel(node) && (
-          <text
+        <circle
+          className={styles.disc}
+          r={radius}
+          strokeWidth={(isActive || status !== 'member' ? 2.25 : 1.25) * zoom}
+        />
+        {status === 'down' && (
+          <g className={styles.crashBadge} strokeWidth={1.6 * zoom}>
+            <CircleAtPoint at={badge} r={badgeRadius} />
+            <path d={createCrossMarkSvgPath(badge, 0.36 * badgeRadius)} />
+          </g>
+        )}
+        {(hasLabelInside || labelAt) && (
+          <TextAtPoint
             className={`${styles.nodeLabel} ${labelAt ? styles.beside : ''}`}
-            x={labelAt ? labelAt.x - at.x : 0}
-            y={labelAt ? labelAt.y - at.y : 0}
-            fontSize={size}
-            dy="0.36em"
+            at={labelAt ? { x: labelAt.x - at.x, y: labelAt.y - at.y } : ORIGIN_POINT}
+            fontSize={labelAt ? 15 * zoom : labelFontSize(radius, zoom)}
           >
             {id}
-          </text>
+          </TextAtPoint>
         )}
       </g>
     )
   },
-  (a, b) => a.zoom === b.zoom && a.isChosen === b.isChosen && isSameNodeShape(a.node, b.node),
+  (a, b) =>
+    a.zoom === b.zoom && a.isChosen === b.isChosen && a.isRunning === b.isRunning && isSameNodeShape(a.node, b.node),
 )

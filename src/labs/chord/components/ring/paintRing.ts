@@ -7,8 +7,8 @@ import {
   ringPointAtId,
 } from '../../../dht/ring/ringGeometry.ts'
 import { meanNodeSpacing, ringNodeRadius } from '../../../dht/ring/ringNodes.ts'
-import { successorPointerPath } from '../../../dht/ring/ringPointers.ts'
-import { keyDiamondRadius } from '../../layout/keyShapes.ts'
+import { smoothPathThrough, successorPointerPoints } from '../../../dht/ring/ringPointers.ts'
+import { createDiamondSvgPath, keyDiamondRadius } from '../../layout/keyShapes.ts'
 import type { RingViewport } from '../../layout/ringViewport.ts'
 import { getKeyRangeStart, listStoredRingKeys, type RingNodeStatus } from '../../model/ringSnapshot.ts'
 import type { ChordToggleValues } from '../../model/ringToggles.ts'
@@ -108,11 +108,7 @@ function paintKeys({ context, colors, snapshot, layout, box }: RingPainter) {
   for (const key of all) {
     const { x, y } = ringPointAtId(layout, key)
     if (box !== undefined && !isPointInBounds(box, { x, y })) continue
-    path.moveTo(x, y - half)
-    path.lineTo(x + half, y)
-    path.lineTo(x, y + half)
-    path.lineTo(x - half, y)
-    path.closePath()
+    path.addPath(new Path2D(createDiamondSvgPath({ x, y }, half)))
   }
   context.fillStyle = colors['--key']
   context.strokeStyle = colors['--paper']
@@ -130,7 +126,7 @@ function paintPointers({ context, colors, snapshot, layout, visible }: RingPaint
     if (to == null || getKeyRangeStart(snapshot, index) === undefined) continue
     if (clockwiseAngle(layout, from, to) * layout.radius < MIN_POINTER_LENGTH) continue
     const r = ringNodeRadius(layout, ids, index)
-    context.stroke(new Path2D(successorPointerPath(layout, from, to, r, r)))
+    context.stroke(new Path2D(smoothPathThrough(successorPointerPoints(layout, from, to, r, r))))
   }
 }
 

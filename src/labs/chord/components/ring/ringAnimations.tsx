@@ -1,18 +1,27 @@
 import { type SVGProps, useRef } from 'react'
-import { clamp } from '../../../../scene/graphics/geometry.ts'
+import { clamp, easeInOut } from '../../../../scene/graphics/geometry.ts'
+import type { StepAnimationPhase } from '../../../../store/player/stepAnimation.ts'
+import { useStepAnimation } from '../../../../ui/hooks/useStepAnimation.ts'
 import { useStateChangeAnimation } from '../../../../ui/stage/useStateChangeAnimation.ts'
 import { type RingLayout, ringPointAtId } from '../../../dht/ring/ringGeometry.ts'
 import { interpolateOnRing, type RingKeyTransfer } from '../../layout/changeAnimation.ts'
+import { createDiamondSvgPath } from '../../layout/keyShapes.ts'
 import styles from './RingFigure.module.css'
 
-/** A pointer that animates to its new target during the step that changes it. */
-export function AnimatedRingPointerArrow({
-  swing,
-  ...path
-}: SVGProps<SVGPathElement> & { swing: ((t: number) => string) | undefined }) {
+interface AnimatedRingPathProps extends SVGProps<SVGPathElement> {
+  /** Returns the path at time `t` (0 to 1) of the animation. Without it, the path does not move. */
+  draw: ((t: number) => string) | undefined
+  /** The part of the step in which the path moves. By default, it moves while the node's state changes. */
+  phase?: StepAnimationPhase
+}
+
+/** A path that moves into its final shape `d` during a step. */
+export function AnimatedRingPath({ draw, phase = 'changing', ...path }: AnimatedRingPathProps) {
   const element = useRef<SVGPathElement>(null)
-  useStateChangeAnimation((t) => {
-    const d = swing && t < 1 ? swing(t) : path.d
+  useStepAnimation((animation) => {
+    const isWaiting = phase === 'settingOut' && animation.phase === 'changing'
+    const t = animation.phase === phase ? easeInOut(animation.progress) : isWaiting ? 0 : 1
+    const d = draw && t < 1 ? draw(t) : path.d
     if (d !== undefined && element.current?.getAttribute('d') !== d) element.current?.setAttribute('d', d)
   })
   return <path ref={element} {...path} />
@@ -33,14 +42,13 @@ export function AnimatedKeyTransfer({ handover: { to, keys }, layout }: Animated
   useStateChangeAnimation((t) => {
     const diamonds = keys.map((key, i) => {
       const progress = clamp((t - (STAGGER * i) / keys.length) / (1 - STAGGER), 0, 1)
-      const { x, y } = ringPointAtId(layout, interpolateOnRing(layout, to, Number(key), progress))
-      return `M${x} ${y - half}l${half} ${half}l${-half} ${half}l${-half} ${-half}z`
+      return createDiamondSvgPath(ringPointAtId(layout, interpolateOnRing(layout, to, Number(key), progress)), half)
     })
     element.current?.setAttribute('d', t < 1 ? diamonds.join('') : '')
   })
   return (
     <g className={styles.keys}>
-      <path ref={element} className={styles.sought} data-sliding={keys.join(' ')} />
+      <path ref={element} data-sliding={keys.join(' ')} />
     </g>
   )
 }

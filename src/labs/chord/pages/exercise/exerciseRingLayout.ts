@@ -16,7 +16,7 @@ import {
 } from '../../../../scene/graphics/geometry.ts'
 import type { NodeChipStyle } from '../../../../ui/narration/NodeChip.tsx'
 import { arcPathAroundOrigin, pointAroundOrigin } from '../../../dht/ring/ringGeometry.ts'
-import { rectsAlongCurve } from '../../layout/fingerLabelPositions.ts'
+import { rectsAlongCurve } from '../../layout/captionPlacement.ts'
 import { formatFingerArrowLabel } from '../../model/fingerRows.ts'
 import { type ChordExerciseSolution, listChangedFingerIndexes } from './solveExercise.ts'
 import { spreadIdsToAvoidOverlap } from './spreadIdsToAvoidOverlap.ts'

@@ -2,8 +2,7 @@ import { groups, sort } from 'd3-array'
 import { DIRECTORY_PAGE_ID_SPACE_SIZE } from '../../../../../page-models/chord/directory/directoryState.ts'
 import type { HashingSchemeComparison } from '../../../../../page-models/chord/directory/keyPlacement.ts'
 import { type DhtId, findKeyOwner, sortIdsAscending } from '../../../../../protocols/dht/identifiers.ts'
-import type { Point } from '../../../../../scene/graphics/geometry.ts'
-import { clamp } from '../../../../../scene/graphics/geometry.ts'
+import { clamp, type Point } from '../../../../../scene/graphics/geometry.ts'
 import type { ElementSize } from '../../../../../ui/hooks/useElementSize.ts'
 import {
   centerOfFigure,
@@ -13,8 +12,10 @@ import {
   ringPointAtId,
 } from '../../../../dht/ring/ringGeometry.ts'
 import { idFitsInsideNode, ringNodeRadius } from '../../../../dht/ring/ringNodes.ts'
+import { placeRingCaptions } from '../../../layout/captionPlacement.ts'
 import type { KeyRangeArc } from '../../../layout/keyShapes.ts'
-import type { RingNodeShape } from '../../../layout/nodeShapes.ts'
+import { type RingNodeShape, squareAroundRingNode } from '../../../layout/nodeShapes.ts'
+import { createTickCaptions } from '../../../layout/ringCaptions.ts'
 import type { ChordRingShapes } from '../../../layout/ringShapes.ts'
 import { computeRingViewport } from '../../../layout/ringViewport.ts'
 
@@ -155,5 +156,7 @@ export function buildHashRingShapes(
   const stores = drawn.map(() => ({}))
   const snapshot = { ids: drawn, statuses, successors: noPointers, predecessors: noPointers, stores }
   const scene = computeRingViewport(snapshot, layout)
-  return { scene, nodes, names: [], arcs, keys: [], pointers: [], route: [], fingers: [], messages: [] }
+  const obstacles = { rects: nodes.map(squareAroundRingNode), lines: [] }
+  const captions = placeRingCaptions(layout, createTickCaptions(scene, 1), obstacles)
+  return { scene, nodes, captions, names: [], arcs, keys: [], pointers: [], route: [], fingers: [], messages: [] }
 }

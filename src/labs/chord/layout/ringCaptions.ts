@@ -1,0 +1,184 @@
+import { least, range, sort } from 'd3-array'
+import { formatCount } from '../../../engine/text/plural.ts'
+import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
+import { interpolatePoints, type Point, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
+import { getMessageRectBetweenSteps } from '../../../scene/graphics/messagePlacement.ts'
+import {
+  clockwiseAngle,
+  type RingLayout,
+  ringAngleAtId,
+  ringPointAtAngle,
+  ringPointAtId,
+  unitVectorTowardRingId,
+} from '../../dht/ring/ringGeometry.ts'
+import { areRingNodesDrawnAsDots } from '../../dht/ring/ringNodes.ts'
+import { layOutRingTicks } from '../../dht/ring/ringTicks.ts'
+import { CHORD_POINTER_NAMES, type PointerChangesSinceCrashOrStart } from '../model/pointerChanges.ts'
+import type { ShadedInterval } from '../model/stepInterval.ts'
+import { type CaptionRequest, placeRingCaptions, type RingCaption, samplePointsOnCurve } from './captionPlacement.ts'
+import { squareAroundRingNode } from './nodeShapes.ts'
+import type { ChordRingShapes } from './ringShapes.ts'
+import type { RingViewport } from './ringViewport.ts'
+
+/** The places for a caption along a line, as fractions of its length, best first. */
+const LINE_FRACTIONS = [0.55, 0.65, 0.45, 0.75, 0.35, 0.25, 0.85] as const
+/** With more hops or highlighted keys than this, their captions would clutter the figure. */
+const MAX_CAPTIONS_OF_A_KIND = 8
+/** The distance between the points that stand for an arc in collision tests, in pixels. */
+const ARC_SAMPLE_DISTANCE = 10
+
+const anchorsAlong = (line: readonly Point[]): Point[] =>
+  LINE_FRACTIONS.map((fraction) => line[Math.round(fraction * (line.length - 1))] as Point)
+
+const sampleSegment = (from: Point, to: Point): Point[] =>
+  samplePointsOnCurve({ from, control: interpolatePoints(from, to, 0.5), to })
+
+/**
+ * Labels the marks on the ring, the most important first.
+ *
+ * @param note a text for the middle of the ring.
+ */
+export function layOutRingCaptions(shapes: ChordRingShapes, note?: CaptionRequest): RingCaption[] {
+  const { scene, nodes, names, newcomer, keys, messages, interval, measurements, paths = [], replicas = [] } = shapes
+  const { layout } = scene
+  const { zoom, centre } = layout
+  const lines: (readonly Point[])[] = []
+  const addLine = (line: readonly Point[]) => {
+    lines.push(line)
+    return line
+  }
+  const captionOnLine = (text: string, tone: CaptionRequest['tone'], line: readonly Point[]): CaptionRequest => {
+    const beside = { text, tone, anchors: anchorsAlong(line), gap: 5, isInward: true }
+    return { text, tone, anchors: beside.anchors, line, fallback: beside }
+  }
+
+  const markers = (measurements?.markers ?? []).map(({ id, offset, tone, text, isPinned }): CaptionRequest => {
+    const at = ringPointAtId(layout, id, offset)
+    if (!isPinned) return { text, tone, size: 13, anchors: [at], gap: 7 }
+    const anchors = [at, ringPointAtId(layout, id)]
+    addLine(sampleSegment(at, ringPointAtId(layout, id)))
+    return { text, tone, size: 17, anchors: [at], gap: 9, fallback: { text, tone, anchors, gap: 16 } }
+  })
+
+  const arcs = (measurements?.arcs ?? []).toReversed().map(({ from, to, offset, tone, text }): CaptionRequest => {
+    const angle = clockwiseAngle(layout, from, to)
+    const count = Math.ceil((angle * (layout.radius + offset)) / ARC_SAMPLE_DISTANCE)
+    const start = ringAngleAtId(layout, from)
+    const line = addLine(range(count + 1).map((i) => ringPointAtAngle(layout, start + (angle * i) / count, offset)))
+    return { text, tone, anchors: [...(tone === 'key' ? line.slice(0, 1) : []), ...anchorsAlong(line)], gap: 9 }
+  })
+
+  const hops = [...shapes.route, ...messages].map(({ curve, hop }): CaptionRequest => {
+    const anchors = anchorsAlong(addLine(samplePointsOnCurve(curve)))
+    const text = hop === undefined || shapes.route.length > MAX_CAPTIONS_OF_A_KIND ? '' : `hop ${hop}`
+    return { text, tone: 'test', size: 15, anchors, gap: 8, isInward: true }
+  })
+
+  const fingers = shapes.fingers.toReversed().map(({ label, curve, tone }) => {
+    const captionTone = tone === 'new' ? 'changed' : tone === 'selected' || tone === 'test' ? tone : 'muted'
+    return captionOnLine(label, captionTone, addLine(samplePointsOnCurve(curve)))
+  })
+
+  for (const { points } of [...shapes.pointers, ...paths]) addLine(points)
+  // Each kind of pointer is labeled once, on the arrow that matters most.
+  const pointers = CHORD_POINTER_NAMES.flatMap((name) => {
+    const arrows = shapes.pointers.filter(({ kind, tone }) => kind === name && tone !== 'old')
+    const arrow = least(arrows, ({ tone }) => (tone === 'new' ? 0 : tone === 'background' ? 2 : 1))
+    if (arrow === undefined) return []
+    const isStrong = name === 'successor' && arrow.tone === 'plain'
+    const caption = captionOnLine(
+      name,
+      arrow.tone === 'new' ? 'changed' : isStrong ? 'selected' : 'muted',
+      arrow.points,
+    )
+    // A predecessor's arrow is short and often crosses the shaded interval, so its label stands beside it.
+    return name === 'successor' ? caption : (caption.fallback ?? [])
+  })
+
+  const edges = interval ? [interval.from, interval.to] : []
+  for (const id of edges) addLine(sampleSegment(centre, ringPointAtId(layout, id)))
+
+  const pinnedKey = measurements?.markers.find(({ tone }) => tone === 'key')?.id
+  const [targets, otherKeys] = [true, false].map((isTarget) => {
+    const named = keys.filter(
+      ({ key, tone }) =>
+        tone !== 'faint' && tone !== 'identifier' && key !== pinnedKey && (tone === 'target') === isTarget,
+    )
+    if (named.length > MAX_CAPTIONS_OF_A_KIND) return []
+    return sort(named, ({ at }) => at.y).map(({ key, at }, i): CaptionRequest => {
+      const short = { text: `${key}`, tone: 'key', size: 13, anchors: [at], gap: 11 } as const
+      if (isTarget) return { ...short, text: `key ${key}`, size: 17, gap: 14, fallback: { ...short, gap: 24 } }
+      return i === 0 ? { ...short, text: `key ${key}`, fallback: short } : short
+    })
+  }) as [CaptionRequest[], CaptionRequest[]]
+
+  const hasDots = areRingNodesDrawnAsDots(scene.snapshot.ids.length)
+  const requests = [
+    ...markers.filter(({ fallback }) => fallback),
+    ...targets,
+    ...(interval ? [createIntervalCaption(interval, layout)] : []),
+    ...arcs,
+    ...hops.toReversed(),
+    ...fingers,
+    ...pointers,
+    ...otherKeys,
+    ...(note ? [note] : []),
+    ...markers.filter(({ fallback }) => !fallback),
+    // The nodes of a small ring show their identifiers, so only the origin needs a label.
+    ...createTickCaptions(scene, -1).filter(({ text }) => hasDots || text === '0'),
+  ].filter(({ text }) => text !== '')
+
+  const nodeLabels = [...names, ...nodes.flatMap(({ id, labelAt }) => (labelAt ? { id, at: labelAt } : []))]
+  const rects = [
+    ...[...nodes, ...(newcomer ? [newcomer] : [])].map(squareAroundRingNode),
+    ...nodeLabels.map(({ id, at }) => rectCenteredAt(at, estimateTextWidth(`${id}`, 15 * zoom), 18 * zoom)),
+    ...messages.map((message) => getMessageRectBetweenSteps(message, zoom)),
+    ...keys.map(({ at }) => rectCenteredAt(at, 10 * zoom)),
+    ...paths.map(({ numberAt }) => rectCenteredAt(numberAt, 22 * zoom)),
+    ...replicas.map(({ at, key }) => rectCenteredAt(at, 2 * estimateTextWidth(`${key}0`, 14 * zoom), 16 * zoom)),
+  ]
+  // The letters of machines fill the space outside the ring.
+  const fitting = layout.lettered ? requests.map((request) => ({ ...request, isInward: true })) : requests
+  return placeRingCaptions(layout, fitting, { rects, lines })
+}
+
+/** Labels a shaded interval inside its sector, or else as near to the sector's tip as possible. */
+function createIntervalCaption(
+  { from, to, notation, heading, tone }: ShadedInterval,
+  layout: RingLayout,
+): CaptionRequest {
+  const [start, span] = [ringAngleAtId(layout, from), clockwiseAngle(layout, from, to)]
+  const anchors = [0.62, 0.52, 0.7, 0.42].flatMap((share) =>
+    [0.5, 0.6, 0.4, 0.7, 0.3, 0.8, 0.2].map((t) =>
+      ringPointAtAngle(layout, start + t * span, (share - 1) * layout.radius),
+    ),
+  )
+  const caption = { text: notation, heading, tone, size: layout.radius > 180 * layout.zoom ? 24 : 18 }
+  const nearTip = [0.02, 0.15, 0.3].map((share) =>
+    ringPointAtAngle(layout, start + span / 2, -(1 + share) * layout.radius),
+  )
+  const short = { text: notation, tone, size: 16, anchors }
+  return { ...caption, anchors, fallback: { ...caption, anchors: nearTip, gap: 6, fallback: short } }
+}
+
+/** Labels every eighth tick of the ring, outside it (`side` is 1) or inside it (-1). */
+export function createTickCaptions({ layout, pieces }: RingViewport, side: 1 | -1): CaptionRequest[] {
+  return layOutRingTicks(layout, pieces).labeledIds.map((id) => {
+    const halfWidth = (Math.abs(unitVectorTowardRingId(layout, id).x) * estimateTextWidth(`${id}`, 13)) / 2
+    const anchor = ringPointAtId(layout, id, side * (19 + halfWidth) * Math.max(1, layout.zoom))
+    return { text: `${id}`, tone: 'muted', size: 13, anchors: [anchor] }
+  })
+}
+
+/** Returns a note such as "4 pointers changed during this run", which explains why those pointers are highlighted. */
+export function createChangedPointersCaption(
+  { changes, since }: PointerChangesSinceCrashOrStart,
+  { centre, radius }: RingLayout,
+): CaptionRequest {
+  return {
+    heading: `${formatCount(changes.length, 'pointer')} changed`,
+    text: since === 'start' ? 'during this run' : 'since the crash',
+    tone: 'changed',
+    anchors: [0, 0.3, -0.3].map((share) => ({ x: centre.x, y: centre.y + share * radius })),
+  }
+}

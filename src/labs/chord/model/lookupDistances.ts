@@ -1,0 +1,29 @@
+import type { Step } from '../../../engine/record/step.ts'
+import type { ChordFact } from '../../../protocols/chord/facts.ts'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
+import { getChordQueryFromMessage } from './getChordQueryFromMessage.ts'
+
+/** The progress of a user's lookup, read or write toward its key. */
+export interface LookupDistances {
+  readonly key: DhtId
+  /** The nodes on the path with their clockwise distance to the key, the farthest first. */
+  readonly nodes: readonly { readonly id: DhtId; readonly distance: number }[]
+}
+
+/** Returns the distances of the request that a step handles, including the hop that the step has just chosen. */
+export function findLookupDistances(step: Step | undefined, idSpaceSize: number): LookupDistances | undefined {
+  const facts = (step?.facts ?? []) as readonly ChordFact[]
+  const choice = facts.findLast((fact) => fact.kind === 'hopChosen' || fact.kind === 'hopSuggested')
+  const query = choice?.query ?? getChordQueryFromMessage(step?.input)
+  if (query === undefined || query.do === 'finger' || query.do === 'join') return undefined
+  const nodes: LookupDistances['nodes'][number][] = []
+  for (const id of choice ? [...query.path, choice.hop.next] : query.path) {
+    const distance = (query.key - id + idSpaceSize) % idSpaceSize
+    // The owner lies past the key, so its clockwise distance is almost a full turn and says nothing about progress.
+    if (distance < (nodes.at(-1)?.distance ?? idSpaceSize)) nodes.push({ id, distance })
+  }
+  return { key: query.key, nodes }
+}
+
+/** Returns the opacity of a distance's arc and bar. The latest is solid, and earlier distances fade. */
+export const getDistanceOpacity = (hopsAgo: number): number => [1, 0.5][hopsAgo] ?? 0.22

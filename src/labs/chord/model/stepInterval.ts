@@ -1,0 +1,73 @@
+import type { Step } from '../../../engine/record/step.ts'
+import type { ChordFact } from '../../../protocols/chord/facts.ts'
+import { type DhtId, inHalfOpenInterval, inOpenInterval } from '../../../protocols/dht/identifiers.ts'
+
+/** An interval of identifiers that the figure shades, because the step's sentence is about it. */
+export interface ShadedInterval {
+  readonly from: DhtId
+  readonly to: DhtId
+  /** The interval in mathematical notation, such as "(44, 58]". The brackets say which ends are included. */
+  readonly notation: string
+  /** The words that introduce the notation, such as "key 37 is in". */
+  readonly heading: string
+  readonly tone: 'test' | 'key' | 'selected'
+}
+
+function describeTest(subject: string, isInside: boolean, from: DhtId, to: DhtId, bracket: ')' | ']'): ShadedInterval {
+  const heading = `${subject} is ${isInside ? 'in' : 'not in'}`
+  return { from, to, notation: `(${from}, ${to}${bracket}`, heading, tone: 'test' }
+}
+
+/** Returns a node's key range, or undefined if the node has no predecessor. */
+export function getKeyRangeInterval(node: DhtId, predecessor: DhtId | null | undefined): ShadedInterval | undefined {
+  if (predecessor == null) return undefined
+  return {
+    from: predecessor,
+    to: node,
+    notation: `(${predecessor}, ${node}]`,
+    heading: `node ${node} owns`,
+    tone: 'key',
+  }
+}
+
+/** Returns the interval that decided a step, or undefined if the step tested none. */
+export function findIntervalTestedInStep(step: Step | undefined): ShadedInterval | undefined {
+  const facts = (step?.facts ?? []) as readonly ChordFact[]
+  // If the node went on to search its fingers, then the finger table explains the step.
+  if (facts.some((fact) => 'hop' in fact && fact.hop.tested !== undefined)) return undefined
+  return facts.flatMap((fact) => getIntervalOfFact(fact, step?.node as DhtId) ?? []).at(-1)
+}
+
+function getIntervalOfFact(fact: ChordFact, self: DhtId): ShadedInterval | undefined {
+  const describeNeighborTest = (node: DhtId | null, from: DhtId | null, to: DhtId) =>
+    node === null || from === null
+      ? undefined
+      : describeTest(`node ${node}`, inOpenInterval(node, from, to), from, to, ')')
+  switch (fact.kind) {
+    case 'joinRangeTested':
+      return describeTest(`identifier ${fact.joining}`, fact.isInside, self, fact.successor, ']')
+    case 'hopChosen':
+    case 'hopSuggested': {
+      const { key, next } = fact.hop
+      if (fact.query.do === 'finger' || next === self) return undefined
+      const subject = `${fact.query.do === 'join' ? 'identifier' : 'key'} ${key}`
+      return describeTest(subject, inHalfOpenInterval(key, self, next), self, next, ']')
+    }
+    case 'stabilized':
+    case 'closerSuccessorTested':
+      // In a stable ring the successor names this node as its predecessor, and there is nothing to decide.
+      return fact.x === self ? undefined : describeNeighborTest(fact.x, self, fact.successor)
+    case 'notified':
+    case 'candidateTested':
+      return fact.candidate === fact.predecessor
+        ? undefined
+        : describeNeighborTest(fact.candidate, fact.predecessor, self)
+    case 'queryServed': {
+      const { predecessor, answer } = fact
+      const isOwner = predecessor !== null && inHalfOpenInterval(answer.query.key, predecessor, self)
+      return isOwner ? getKeyRangeInterval(self, predecessor) : undefined
+    }
+    default:
+      return undefined
+  }
+}
