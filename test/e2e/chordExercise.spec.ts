@@ -42,7 +42,7 @@ test('"Step through it" keeps the finger rule and the numbering', async ({ page 
   await exercise.stepThrough(page).click()
   await expect(page.locator('[data-finger-row] th')).toHaveText(['1', '2', '3', '4', '5'])
   await page.keyboard.press('ArrowRight')
-  await expect(page.locator('[data-lit-finger]')).toHaveAttribute('data-lit-finger', '7 25')
+  await expect(page.locator('[data-fingers="7"] [aria-current] [data-field="node"]')).toHaveText('25')
   await page.goBack()
   await expect(exercise.hops(page)).toHaveCount(1)
 })

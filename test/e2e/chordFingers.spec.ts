@@ -28,8 +28,8 @@ test('C4 (CS162 slide 29): node 80 builds its finger table entry by entry', asyn
   await expect(page.locator('[data-finger]')).toHaveCount(3)
   await chord.fingerRow(page, 5).hover()
   await expect(chord.fingerRow(page, 5)).toHaveAttribute('aria-current', 'true')
-  await expect(page.locator('[data-lit-interval]')).toHaveAttribute('data-lit-interval', '112 16')
-  await expect(page.locator('[data-lit-finger]')).toHaveAttribute('data-lit-finger', '80 112')
+  await expect(page.locator('[data-interval]')).toHaveAttribute('data-interval', '[112, 16)')
+  await expect(page.locator('[data-finger="80 112"]')).toHaveAttribute('data-tone', 'selected')
 })
 
 test('the full finger table of node 80 is two clicks from the home page, and a custom ring gets its own tables', async ({

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test'
 import { formatMachineKeyCount, listPhysicalMachinesOnRing } from '../../src/labs/chord/layout/virtualNodeMachines.ts'
-import { FINGER_CHECK_RESULT_LABELS } from '../../src/labs/chord/model/fingerSearch.ts'
+import { describeFingerPosition } from '../../src/labs/chord/model/fingerSearch.ts'
 import { findSameKeyLookupPair, formatLookupProgress } from '../../src/labs/chord/model/lookupComparison.ts'
 import { describeWrongLookup } from '../../src/labs/chord/model/wrongLookupResult.ts'
 import { LABS } from '../../src/labs/registry.ts'
@@ -33,10 +33,10 @@ test('C4 (CS162 slide 29): a lookup with fingers is compared hop by hop with a l
   await page.keyboard.press('ArrowRight')
   await expect(page.locator('[data-inspected="80"]')).toBeVisible()
   expect(await fingerResults(page).allInnerTexts()).toEqual([
-    ...Array.from({ length: 6 }, () => FINGER_CHECK_RESULT_LABELS.untried),
-    FINGER_CHECK_RESULT_LABELS.yes,
+    ...Array.from({ length: 6 }, () => describeFingerPosition(96, 'untried', 80, 42)),
+    describeFingerPosition(20, 'yes', 80, 42),
   ])
-  await expect(page.locator('[data-lit-interval="16 80"]')).toBeVisible()
+  await expect(page.locator('[data-distance]')).toHaveCount(2)
   await open(page, '#/chord/chord-lookup-42/4')
   await expectLookup(page, 'finger', 'pending', 3)
   await page.keyboard.press('End')

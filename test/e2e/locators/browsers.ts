@@ -16,5 +16,5 @@ export const selectors = {
   figure: '[data-stage] [data-figure]',
   computedPage: '[data-projected][data-computed]',
   term: '[data-testid="narration"] [data-term]',
-  predecessorArrow: '[data-card] svg:has([marker-end*="head-predecessor"])',
+  predecessorArrow: '[data-pointer][marker-end*="head-predecessor"]',
 } as const

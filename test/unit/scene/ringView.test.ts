@@ -6,7 +6,7 @@ import {
   ringLabelsOverlap,
   selectNodesToLabelOnRing,
 } from '../../../src/labs/dht/ring/ringLabels.ts'
-import { successorPointerPath } from '../../../src/labs/dht/ring/ringPointers.ts'
+import { successorPointerPoints } from '../../../src/labs/dht/ring/ringPointers.ts'
 import { layOutRingTicks } from '../../../src/labs/dht/ring/ringTicks.ts'
 import {
   adjustCameraToResizedRing,
@@ -19,7 +19,7 @@ import {
 } from '../../../src/labs/dht/ring/ringViewport.ts'
 import { isPointInBounds, viewportBounds } from '../../../src/scene/graphics/camera.ts'
 import { DEFAULT_CAMERA } from '../../../src/scene/graphics/defaultCamera.ts'
-import { distance, type Point, pointOnCurve } from '../../../src/scene/graphics/geometry.ts'
+import { distance } from '../../../src/scene/graphics/geometry.ts'
 
 const size = 2 ** 20
 const layout: RingLayout = { centre: { x: 400, y: 300 }, radius: 240, size, zoom: 1 }
@@ -192,44 +192,36 @@ describe('the dial', () => {
   const ticks = (path: string) => path.split('M').length - 1
 
   test('has one tick per identifier, up to 64 ticks', () => {
-    expect(ticks(layOutRingTicks({ ...layout, size: 32 }, []).path)).toBe(32)
-    expect(ticks(layOutRingTicks({ ...layout, size: 64 }, []).path)).toBe(64)
-    expect(ticks(layOutRingTicks(layout, []).path)).toBe(64)
+    expect(ticks(layOutRingTicks({ ...layout, size: 32 }).path)).toBe(32)
+    expect(ticks(layOutRingTicks({ ...layout, size: 64 }).path)).toBe(64)
+    expect(ticks(layOutRingTicks(layout).path)).toBe(64)
   })
 
   test('has finer ticks when zoomed in, and draws only the visible ticks', () => {
     const zoomed = zoomRingLayout(layout, { k: 64, x: 400 - 400 * 64, y: 300 - 60 * 64 })
     const pieces = visibleRingArcs(zoomed, viewportBounds(stage))
-    const { path, labels } = layOutRingTicks(zoomed, [], [], pieces)
+    const { path, labeledIds } = layOutRingTicks(zoomed, pieces)
     expect(ticks(path)).toBeGreaterThan(10)
     expect(ticks(path)).toBeLessThan(64)
-    expect(labels.map(({ id }) => id)).toContain(0)
-    for (const { id } of labels) expect(id % (size / 4096)).toBe(0)
+    expect(labeledIds).toContain(0)
+    for (const id of labeledIds) expect(id % (size / 4096)).toBe(0)
   })
 
   test('never has more ticks than identifiers', () => {
     const small = zoomRingLayout({ ...layout, size: 128 }, { k: 8, x: 0, y: 0 })
-    expect(ticks(layOutRingTicks(small, []).path)).toBe(128)
+    expect(ticks(layOutRingTicks(small).path)).toBe(128)
   })
 })
 
-test('no dial label overlaps a long pointer that the edge of the stage has flattened', () => {
-  const low: RingLayout = { centre: { x: 400, y: 200 }, radius: 140, size: 64, zoom: 1, height: 384 }
-  const [from, to] = [0, 50] as const
-  const line = successorPointerPath(low, from, to, 18, 18).match(/-?[\d.]+/g) ?? []
-  const points = line.flatMap((x, i) => (i % 2 === 0 ? [{ x: Number(x), y: Number(line[i + 1]) }] : []))
-  const { labels } = layOutRingTicks(low, [from, to], [[from, to]])
-  expect(labels.map(({ id }) => id)).toContain(56)
-  for (const { id, at } of labels)
-    expect(Math.min(...points.map(({ x, y }) => Math.hypot(x - at.x, y - at.y))), `${id}`).toBeGreaterThan(12)
-})
-
 describe('the pointer of a node that is its own successor', () => {
-  const low: RingLayout = { centre: { x: 400, y: 200 }, radius: 140, size: 64, zoom: 1, height: 384 }
-  const pointsOf = (id: number) => {
-    const numbers = (successorPointerPath(low, id, id, 18, 18).match(/-?[\d.]+/g) ?? []).map(Number)
-    return numbers.flatMap((x, i) => (i % 2 === 0 ? [{ x, y: numbers[i + 1] as number }] : []))
+  const low: RingLayout = {
+    centre: { x: 400, y: 200 },
+    radius: 140,
+    size: 64,
+    zoom: 1,
+    bounds: viewportBounds({ width: 800, height: 384 }),
   }
+  const pointsOf = (id: number) => successorPointerPoints(low, id, id, 18, 18)
 
   test('is a small loop outside the ring, not a circle around the ring', () => {
     const at = ringPointAtId(low, 16)
@@ -237,13 +229,11 @@ describe('the pointer of a node that is its own successor', () => {
       expect(distance(point, low.centre)).toBeGreaterThan(low.radius)
       expect(distance(point, at)).toBeLessThan(80)
     }
-    const [from, , , to] = pointsOf(16)
-    expect((from as Point).y).toBeLessThan((to as Point).y)
+    expect(pointsOf(16)[0].y).toBeLessThan(pointsOf(16).at(-1).y)
   })
 
   test('stays inside the figure when space is tight', () => {
-    const [from, one, other, to] = pointsOf(32) as [Point, Point, Point, Point]
-    const middle = pointOnCurve({ from, control: one, control2: other, to }, 0.5)
+    const middle = pointsOf(32)[20]
     expect(middle.y).toBeLessThanOrEqual(384)
     expect(middle.y).toBeGreaterThan(200 + 140 + 18)
   })

@@ -54,7 +54,7 @@ export function layOutFingerTable(table: FingerTableModel, { width, height }: El
       { name: 'start', width: hasSums ? 2 * idWidth + 136 : Math.max(52, idWidth + 12) },
     ]
     if (hasDetails && !table.search) columns.push({ name: 'interval', width: 2 * idWidth + 36 })
-    columns.push({ name: 'node', width: hasChange ? 2 * idWidth + 52 : idWidth + 26 })
+    columns.push({ name: 'node', width: hasChange ? 2 * idWidth + 52 : Math.max(46, idWidth + 14) })
     if (hasDetails && table.search) columns.push({ name: 'result', width: RESULT_WIDTH })
     return { hasSums, columns }
   }

@@ -63,7 +63,7 @@ export function layOutCompletedHopArrows(
  * The maximum width of a message's label, as a multiple of the ring's radius. A wider label would cover
  * the nodes on both sides.
  */
-const MAX_CAPSULE_WIDTH = { betweenCircles: 1.1, betweenDots: 1.5 } as const
+const MAX_CAPSULE_WIDTH = { betweenCircles: 1.2, betweenDots: 1.5 } as const
 
 /** The size of a message's arrowhead, in pixels before zoom. */
 const ARROWHEAD_SIZE = 10

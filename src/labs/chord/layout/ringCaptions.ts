@@ -1,7 +1,7 @@
 import { least, range, sort } from 'd3-array'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
-import { interpolatePoints, type Point, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
+import { interpolatePoints, type PixelRect, type Point, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
 import { getMessageRectBetweenSteps } from '../../../scene/graphics/messagePlacement.ts'
 import {
   clockwiseAngle,
@@ -39,7 +39,7 @@ const sampleSegment = (from: Point, to: Point): Point[] =>
  * @param note a text for the middle of the ring.
  */
 export function layOutRingCaptions(shapes: ChordRingShapes, note?: CaptionRequest): RingCaption[] {
-  const { scene, nodes, names, newcomer, keys, messages, interval, measurements, paths = [], replicas = [] } = shapes
+  const { scene, keys, messages, interval, measurements, paths = [], replicas = [] } = shapes
   const { layout } = scene
   const { zoom, centre } = layout
   const lines: (readonly Point[])[] = []
@@ -65,7 +65,13 @@ export function layOutRingCaptions(shapes: ChordRingShapes, note?: CaptionReques
     const count = Math.ceil((angle * (layout.radius + offset)) / ARC_SAMPLE_DISTANCE)
     const start = ringAngleAtId(layout, from)
     const line = addLine(range(count + 1).map((i) => ringPointAtAngle(layout, start + (angle * i) / count, offset)))
-    return { text, tone, anchors: [...(tone === 'key' ? line.slice(0, 1) : []), ...anchorsAlong(line)], gap: 9 }
+    const caption = {
+      text,
+      tone,
+      anchors: [...(tone === 'key' ? line.slice(0, 1) : []), ...anchorsAlong(line)],
+      gap: 9,
+    }
+    return tone === 'key' ? { ...caption, fallback: { ...caption, text: text.replace(/\D+/, '') } } : caption
   })
 
   const hops = [...shapes.route, ...messages].map(({ curve, hop }): CaptionRequest => {
@@ -76,7 +82,11 @@ export function layOutRingCaptions(shapes: ChordRingShapes, note?: CaptionReques
 
   const fingers = shapes.fingers.toReversed().map(({ label, curve, tone }) => {
     const captionTone = tone === 'new' ? 'changed' : tone === 'selected' || tone === 'test' ? tone : 'muted'
-    return captionOnLine(label, captionTone, addLine(samplePointsOnCurve(curve)))
+    const line = addLine(samplePointsOnCurve(curve))
+    const caption = captionOnLine(label, captionTone, line)
+    // A short arrow has space only for the numbers of several fingers. A single number could be mistaken for a node.
+    const numbers = captionOnLine(label.replace('fingers ', ''), captionTone, line)
+    return { ...caption, fallback: label.startsWith('fingers') ? numbers : caption.fallback }
   })
 
   for (const { points } of [...shapes.pointers, ...paths]) addLine(points)
@@ -128,10 +138,8 @@ export function layOutRingCaptions(shapes: ChordRingShapes, note?: CaptionReques
     ...createTickCaptions(scene, -1).filter(({ text }) => hasDots || text === '0'),
   ].filter(({ text }) => text !== '')
 
-  const nodeLabels = [...names, ...nodes.flatMap(({ id, labelAt }) => (labelAt ? { id, at: labelAt } : []))]
   const rects = [
-    ...[...nodes, ...(newcomer ? [newcomer] : [])].map(squareAroundRingNode),
-    ...nodeLabels.map(({ id, at }) => rectCenteredAt(at, estimateTextWidth(`${id}`, 15 * zoom), 18 * zoom)),
+    ...listNodeObstacles(shapes, zoom),
     ...messages.map((message) => getMessageRectBetweenSteps(message, zoom)),
     ...keys.map(({ at }) => rectCenteredAt(at, 10 * zoom)),
     ...paths.map(({ numberAt }) => rectCenteredAt(numberAt, 22 * zoom)),
@@ -140,6 +148,18 @@ export function layOutRingCaptions(shapes: ChordRingShapes, note?: CaptionReques
   // The letters of machines fill the space outside the ring.
   const fitting = layout.lettered ? requests.map((request) => ({ ...request, isInward: true })) : requests
   return placeRingCaptions(layout, fitting, { rects, lines })
+}
+
+/** Returns the areas that the nodes and their labels cover. */
+export function listNodeObstacles(
+  { nodes, names, newcomer }: Pick<ChordRingShapes, 'nodes' | 'names' | 'newcomer'>,
+  zoom: number,
+): PixelRect[] {
+  const labels = [...names, ...nodes.flatMap(({ id, labelAt }) => (labelAt ? { id, at: labelAt } : []))]
+  return [
+    ...[...nodes, ...(newcomer ? [newcomer] : [])].map(squareAroundRingNode),
+    ...labels.map(({ id, at }) => rectCenteredAt(at, estimateTextWidth(`${id}`, 15 * zoom), 18 * zoom)),
+  ]
 }
 
 /** Labels a shaded interval inside its sector, or else as near to the sector's tip as possible. */

@@ -4,7 +4,6 @@ import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
 import type { RingLayout } from '../../dht/ring/ringGeometry.ts'
 import { selectNodesToLabelOnRing } from '../../dht/ring/ringLabels.ts'
 import {
-  areRingNodesDrawnAsDots,
   idFitsInsideNode,
   MIN_NODE_SPACING_FOR_LABELS,
   meanNodeSpacing,
@@ -67,8 +66,7 @@ export function computeRingViewport(
 }
 
 function findLabeledNodes(layout: RingLayout, ids: readonly number[], visible: readonly number[]): number[] {
-  const isDotted = layout.lettered || areRingNodesDrawnAsDots(ids.length)
-  if (!isDotted || meanNodeSpacing(layout, ids.length) < MIN_NODE_SPACING_FOR_LABELS * layout.zoom) return []
+  if (meanNodeSpacing(layout, ids.length) < MIN_NODE_SPACING_FOR_LABELS * layout.zoom) return []
   const hasLabelSpace = selectNodesToLabelOnRing(layout, ids)
   const fitsInside = (i: number) => idFitsInsideNode(layout, ringNodeRadius(layout, ids, i), ids.length)
   return visible.filter((i) => hasLabelSpace(i) && !fitsInside(i))

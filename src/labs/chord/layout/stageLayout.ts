@@ -47,6 +47,10 @@ const PANEL_WIDTH = { min: 280, max: 488, share: 0.42 } as const
 const HEIGHT_BELOW_RING = { oneLine: 88, wrapped: 140, maxBitsInOneLine: 10 } as const
 /** The space around the ring: for pointers only, for arcs or node labels, and for replicas or machine letters. */
 const OUTSIDE_RING = { pointers: 34, labels: 48, stacks: 62, beside: 76, besideOnPhone: 60 } as const
+/** In a very short box, the ring matters more than the marks around it. */
+const MAX_MARGIN_SHARE = 0.18
+/** A narrow box has space for something below the ring or beside it only if it is at least this high or this wide. */
+const MIN_NARROW_BOX = { height: 300, width: 500 } as const
 /** A ring in a smaller area gets smaller nodes. At this zoom, a message's label is still 13 px high. */
 const SMALL_RING = { area: 400, zoom: 0.88 } as const
 const SUMMARY_WIDTH = { min: 264, max: 340 } as const
@@ -68,13 +72,14 @@ export function layOutChordStage(box: ElementSize, textScale: number, content: C
   const zoom = scale === 1 && Math.min(width, height) < SMALL_RING.area ? SMALL_RING.zoom : scale
   const lettered = virtualNodes > 1
   const hasLabels = content.hasDots || content.aside === 'panel'
-  const above = OUTSIDE_RING[lettered || replicas > 1 ? 'stacks' : hasLabels ? 'labels' : 'pointers'] * zoom
+  const needed = OUTSIDE_RING[lettered || replicas > 1 ? 'stacks' : hasLabels ? 'labels' : 'pointers'] * zoom
+  const above = Math.min(needed, MAX_MARGIN_SHARE * height)
   const nodeLabel = (lettered ? 48 : 20) + estimateTextWidth(String(2 ** bits), 15)
   const isNarrow = width < STAGE_PHONE_BREAKPOINT_px * scale
   const beside = Math.max(OUTSIDE_RING[isNarrow ? 'besideOnPhone' : 'beside'], nodeLabel) * zoom
   const radius = Math.max(44, Math.min(width / 2 - beside, height / 2 - above))
   // On a wide stage the ring stands in the middle of the page, instead of in the middle of the space beside the cards.
-  const x = Math.min(bounds.left + width / 2, Math.max(box.width / 2, bounds.left + 1.6 * beside + radius))
+  const x = Math.min(bounds.left + width / 2, Math.max(box.width / 2, bounds.left + 2.4 * beside + radius))
   const ring = { centre: { x, y: height / 2 }, radius, size: 2 ** bits, zoom, bounds, lettered }
 
   const spare = bounds.right - MARGIN.wide - (x + radius + beside)
@@ -91,12 +96,13 @@ function layOutAside(
   const isPhone = width < STAGE_PHONE_BREAKPOINT_px
   if (aside === 'none' || (aside === 'cards' && height < MIN_BOX_FOR_CARDS.compact)) return undefined
   const margin = width < MIN_BOX_FOR_CARDS.width ? MARGIN.narrow : MARGIN.wide
-  if (isPhone && width < 1.7 * height) {
+  if (isPhone && height >= MIN_NARROW_BOX.height) {
     const wraps = aside === 'panel' && config.bits > HEIGHT_BELOW_RING.maxBitsInOneLine
     const below = HEIGHT_BELOW_RING[wraps ? 'wrapped' : 'oneLine']
     const rect = { x: margin, y: height - below, width: width - 2 * margin, height: below }
     return { ...rect, scale, isBelowRing: true, cardSize: 'compact' }
   }
+  if (width < MIN_NARROW_BOX.width) return undefined
   const isCompact = width < MIN_BOX_FOR_CARDS.width || height < MIN_BOX_FOR_CARDS.short
   const cardSize = isCompact ? 'compact' : height < MIN_BOX_FOR_CARDS.full ? 'short' : 'full'
   const panelWidth = clamp(PANEL_WIDTH.share * width, PANEL_WIDTH.min, PANEL_WIDTH.max)

@@ -40,6 +40,8 @@ export interface ChordStageInputs {
   readonly clicked: DhtId | undefined
 }
 
+/** Around a smaller ring, there is no space for arcs. In pixels. */
+const MIN_RADIUS_FOR_MEASUREMENTS = 100
 const LIT_FINGER_TONES: readonly FingerArrow['tone'][] = ['new', 'test', 'selected']
 
 /** Chooses the marks that explain the current step, lays them out and labels them. */
@@ -63,9 +65,11 @@ export function buildChordStageShapes(scene: RingViewport, inputs: ChordStageInp
   const isLookup = distances !== undefined || shapes.route.length > 0
   // Unchanged pointers would cross the finger arrows and the arcs around the ring.
   const hidesUnchanged = fingers !== undefined && !shown.pointers && (isAboutFingers || distances !== undefined)
-  const isPointerShown = ({ kind, tone }: RingPointerArrow) => {
+  const isPointerShown = ({ kind, tone, from, to }: RingPointerArrow) => {
     if (tone === 'new' || tone === 'old') return tone === 'new' || runChanges === undefined
-    return !hidesUnchanged && (kind === 'successor' || !isLookup)
+    if (hidesUnchanged) return false
+    if (kind === 'predecessor') return !isLookup
+    return shown.pointers || tone === 'wrong' || from === clicked || from === to || focus.nodes.includes(to)
   }
   shapes = {
     ...shapes,
@@ -133,10 +137,11 @@ function highlightFingers(
   })
 }
 
-function isSpaceAroundRingFree({ scene, pointers, paths = [], replicas = [] }: ChordRingShapes): boolean {
+function isSpaceAroundRingFree({ scene, nodes, pointers, paths = [], replicas = [] }: ChordRingShapes): boolean {
   return (
+    scene.layout.radius >= MIN_RADIUS_FOR_MEASUREMENTS &&
     !areRingNodesDrawnAsDots(scene.snapshot.ids.length) &&
-    !scene.layout.lettered &&
+    nodes.every(({ hasLabelInside }) => hasLabelInside) &&
     replicas.length === 0 &&
     pointers.every(({ kind }) => kind !== 'successor') &&
     paths.every(({ side }) => side === 'inside')

@@ -23,8 +23,9 @@ export const MIN_NODE_SPACING_FOR_LABELS = 32
 /** The maximum radius of a node that is too small to contain its identifier, in pixels before zoom. */
 const MAX_DOT_RADIUS = 8
 
-/**
- * The minimum and maximum radius of a virtual node that is labeled with its machine's letter, in pixels before zoom.
+/** With less space than this, in pixels, the identifiers of two neighbors would overlap, so both become dots. */
+const MIN_RADIUS_FOR_SEPARATE_IDS = 6.5
+/** The minimum and maximum radius of a virtual node that is labeled with its machine's letter, in pixels before zoom.
  */
 const LETTERED_RADIUS = { min: 4, max: 6 }
 
@@ -44,7 +45,7 @@ export function ringNodeRadius(layout: RingLayout, sorted: readonly number[], i:
   const maxRadius = 18 * zoom
   const fits = Math.min(maxRadius, gap / 2 - 2)
   if (layout.lettered) return clamp(fits, LETTERED_RADIUS.min * zoom, LETTERED_RADIUS.max * zoom)
-  if (!areRingNodesDrawnAsDots(count)) return Math.max(9, fits)
+  if (!areRingNodesDrawnAsDots(count)) return fits < MIN_RADIUS_FOR_SEPARATE_IDS ? Math.max(4, fits) : Math.max(9, fits)
   const minRadius = minRadiusForId(layout) * zoom
   const spacing = meanNodeSpacing(layout, count)
   const dot = clamp(spacing / Math.PI, 3, 6) * zoom

@@ -75,7 +75,10 @@ function successorArrowGeometry(layout: RingLayout, from: number, to: number, rF
     },
     Math.max(rFrom, rTo) + (6 + 30 * reach) * layout.zoom,
   )
-  return { start, sweep, offsetAt: (t: number) => endsAt(t) + (height - endsAt(t)) * arcShape(t) }
+  // The steep ends of the arc did not limit its height, so they may still reach the edge.
+  const offsetAt = (t: number) =>
+    Math.min(endsAt(t) + (height - endsAt(t)) * arcShape(t), distanceFromRingToFigureEdge(layout, start + sweep * t))
+  return { start, sweep, offsetAt }
 }
 
 /**

@@ -1,12 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import {
-  assignNodeCardSlots,
-  CARD_SLOT_RESET_INTERVAL_STEPS,
-  rankCardSlotsByDistance,
-  rankCardSlotsTopToBottom,
-} from '../../../../src/labs/chord/model/cardSlots.ts'
+import { assignNodeCardSlots, CARD_SLOT_RESET_INTERVAL_STEPS } from '../../../../src/labs/chord/model/cardSlots.ts'
 import { getRingNodeStatus } from '../../../../src/labs/chord/model/ringSnapshot.ts'
-import type { ChordConfig } from '../../../../src/protocols/chord/config.ts'
 import { publicScenario, publicScenarioNames, recordedChord } from '../../../support/scenarios.ts'
 
 // The ring of 4,096 nodes and the ring in which half of the nodes fail have too many steps to check each one.
@@ -27,16 +21,13 @@ describe.each(names)('%s', (name) => {
     expect(new Set(shownAsJoining)).toEqual(new Set(joiners))
   })
 
-  test.each([
-    ['in a column', rankCardSlotsTopToBottom],
-    ['around the ring', rankCardSlotsByDistance(2 ** (scenario.config as ChordConfig).bits)],
-  ])('a node’s card does not move while the node is involved in consecutive events, %s', (_, positionsFor) => {
+  test('a node’s card does not move while the node is involved in consecutive events', () => {
     const moved = []
     let stays = 0
     for (let cursor = recording.stopAfter(0); recording.stopAfter(cursor) > cursor; ) {
       const next = recording.stopAfter(cursor)
-      const before = assignNodeCardSlots(recording.frame(cursor), undefined, positionsFor)
-      const after = assignNodeCardSlots(recording.frame(next), undefined, positionsFor)
+      const before = assignNodeCardSlots(recording.frame(cursor), undefined)
+      const after = assignNodeCardSlots(recording.frame(next), undefined)
       // Positions are assigned again every MAX_CARD_LOOKBACK_STEPS timeline positions.
       const staying =
         recording.timelinePositionOf(next) % CARD_SLOT_RESET_INTERVAL_STEPS === 0
@@ -54,31 +45,19 @@ describe.each(names)('%s', (name) => {
 
 test('a card keeps its position while other nodes are shown briefly', () => {
   const recording = recordedChord(publicScenario('chord-replicas-15'))
-  const positions = [17, 25].map((step) =>
-    assignNodeCardSlots(recording.frame(step), undefined, rankCardSlotsByDistance(64)).indexOf(8),
-  )
-  expect(positions).toEqual([3, 3])
+  const positions = [17, 25].map((step) => assignNodeCardSlots(recording.frame(step), undefined).indexOf(8))
+  expect(positions[0]).toBeGreaterThanOrEqual(0)
+  expect(positions[1]).toBe(positions[0])
 })
 
-test('around the ring, each card is placed near its node', () => {
-  expect([60, 40, 8, 24].map((id) => rankCardSlotsByDistance(64)(id)[0])).toEqual([0, 1, 2, 3])
+test('the joining node and its neighbors keep their cards in every step of join(50)', () => {
+  const recording = recordedChord(publicScenario('chord-join-50'))
+  for (let step = 0; step <= recording.length; step++)
+    expect(assignNodeCardSlots(recording.frame(step), undefined), `step ${step}`).toEqual([58, 50, 44])
 })
 
-test.each([
-  ['chord-join-50', { 44: [1], 50: [0], 58: [2] }],
-  ['chord-broken-two-rings', {}],
-  ['chord-broken-no-ring-corrected', {}],
-])('throughout %s, a node’s card returns to the same position', (name, expected) => {
-  const scenario = publicScenario(name)
-  const recording = recordedChord(scenario)
-  const positionsFor = rankCardSlotsByDistance(2 ** (scenario.config as ChordConfig).bits)
-  const positions = new Map<number, Set<number>>()
-  for (const { index } of recording.steps)
-    for (const [position, id] of assignNodeCardSlots(recording.frame(index), undefined, positionsFor).entries())
-      if (id !== undefined) positions.set(id, (positions.get(id) ?? new Set()).add(position))
-  const found = Object.fromEntries([...positions].map(([id, some]) => [id, [...some]]))
-  expect(found).toMatchObject(expected)
-  expect(Object.values(found).filter((some) => some.length > 1)).toEqual([])
+test('a clicked node gets a card during a join', () => {
+  expect(assignNodeCardSlots(recordedChord(publicScenario('chord-join-50')).frame(11), 8)).toContain(8)
 })
 
 test('a member that finds its predecessor dead is not shown as joining', () => {

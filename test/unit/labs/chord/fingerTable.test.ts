@@ -1,19 +1,14 @@
 import { describe, expect, test } from 'vitest'
-import {
-  fingerIntervalSvgPath,
-  layOutFingerIntervalLabels,
-} from '../../../../src/labs/chord/layout/fingerIntervalLayout.ts'
-import {
-  FINGER_TABLE_HEADING_HEIGHT,
-  layOutFingerTable,
-  layOutPresenterFingerTable,
-} from '../../../../src/labs/chord/layout/fingerTableLayout.ts'
-import { layOutRingWithSidePanel } from '../../../../src/labs/chord/layout/sidePanelLayout.ts'
+import { FINGER_TABLE_HEADING_HEIGHT, layOutFingerTable } from '../../../../src/labs/chord/layout/fingerTableLayout.ts'
+import { layOutRingCaptions } from '../../../../src/labs/chord/layout/ringCaptions.ts'
+import { layOutFingerStarts } from '../../../../src/labs/chord/layout/ringMeasurements.ts'
+import { layOutChordStage } from '../../../../src/labs/chord/layout/stageLayout.ts'
 import { buildFingerTableModel, findStepWhenFingerTableIsFull } from '../../../../src/labs/chord/model/fingerTable.ts'
 import { chooseNodeWhoseFingersToShow } from '../../../../src/labs/chord/model/fingerTableOwner.ts'
 import { findPointerChangesSinceCrashOrStart } from '../../../../src/labs/chord/model/pointerChanges.ts'
 import { getDisplayedStepDetails } from '../../../../src/scene/frameFocus.ts'
 import { publicScenario, recordedChord } from '../../../support/scenarios.ts'
+import { openChordStage } from './stage.ts'
 
 const fingers80 = recordedChord(publicScenario('chord-fingers-80'))
 
@@ -68,19 +63,19 @@ describe('the layout of a finger table', () => {
     { width: 390, height: 330 },
   ]
   const spaceOn = (stage, bits: number) => {
-    const { width, height, scale } = layOutRingWithSidePanel(stage, 2 ** bits, 1, false).panel
+    const config = { bits, virtualNodes: 1, replicas: 1 }
+    const { width, height, scale } = layOutChordStage(stage, 1, { config, hasDots: false, aside: 'panel' }).aside
     return { width: width / scale, height: height / scale }
   }
 
-  test('keeps its columns in place in presenter mode when a search begins', () => {
+  test('keeps its rows in place when a search begins, and shows the positions instead of the intervals', () => {
     const lookup = recordedChord(publicScenario('chord-lookup-42'))
     const [searching, idle] = [1, 0].map((step) =>
-      layOutPresenterFingerTable(tableAt(lookup, step, 7), { width: 432, height: 370 }).columns.map(
-        ({ width }) => width,
-      ),
+      layOutFingerTable(tableAt(lookup, step, 7), { width: 488, height: 370 }),
     )
-    expect(searching).toHaveLength(5)
-    expect([...searching.slice(0, 3), searching[3] + searching[4]]).toEqual(idle)
+    expect(searching.columns.map(({ name }) => name)).toEqual(['index', 'start', 'node', 'result'])
+    expect(idle.columns.map(({ name }) => name)).toEqual(['index', 'start', 'interval', 'node'])
+    expect(searching.rowHeight).toBe(idle.rowHeight)
   })
 
   test.each(STAGES)('shows all 7 fingers of node 80 with their starts on a stage $width px wide', (stage) => {
@@ -108,27 +103,12 @@ describe('the layout of a finger table', () => {
   })
 })
 
-describe('finger intervals on the ring', () => {
-  const { ring, bounds } = layOutRingWithSidePanel({ width: 966, height: 456 }, 128, 1, false)
-
-  test('the interval [112, 16) runs clockwise through identifier 0', () => {
-    const [x1, y1, , , , isLargeArc, isClockwise, x2, y2] = fingerIntervalSvgPath(ring, 112, 16, 32)
-      .match(/-?[\d.]+/g)
-      .map(Number)
-    expect([isLargeArc, isClockwise]).toEqual([0, 1])
-    expect([x1 < ring.centre.x, x2 > ring.centre.x, Math.max(y1, y2) < ring.centre.y]).toEqual([true, true, true])
-  })
-
-  test.each([0, 1, 2, 3, 4, 5, 6])('the start of finger %i is labeled within the ring’s area', (i) => {
-    const { rows } = tableAt(fingers80, 17, 7)
-    const labels = layOutFingerIntervalLabels(ring, rows, { first: i, last: i }, bounds)
-    expect(labels[0].text).toContain(String(rows[i].start))
-    expect(labels.filter(({ at, width }) => at.x - width / 2 < bounds.left || at.x + width / 2 > bounds.right)).toEqual(
-      [],
-    )
-    const halfHeight = 8
-    expect(labels.filter(({ at }) => at.y - halfHeight < bounds.top || at.y + halfHeight > bounds.bottom)).toEqual([])
-  })
+test.each([0, 1, 2, 3, 4, 5, 6])('the start of finger %i is labeled when its row is highlighted', (i) => {
+  const table = tableAt(fingers80, 17, 7)
+  const { ring, shapesAt } = openChordStage('chord-fingers-80')
+  const measurements = layOutFingerStarts(table, { first: i, last: i, tone: 'selected' }, ring)
+  const captions = layOutRingCaptions({ ...shapesAt(17), measurements })
+  expect(captions[0].text).toBe(`start ${table.rows[i].start}`)
 })
 
 describe('the changes shown at the end of a run', () => {

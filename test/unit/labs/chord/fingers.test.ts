@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest'
 import type { Frame } from '../../../../src/engine/record/frame.ts'
-import { FINGER_LABEL_SIZE, fingerLabelWidth } from '../../../../src/labs/chord/layout/fingerArrows.ts'
 import { layOutChordRing } from '../../../../src/labs/chord/layout/ringShapes.ts'
 import {
   buildFingerRows,
@@ -10,7 +9,6 @@ import {
 import type { ChordConfig } from '../../../../src/protocols/chord/config.ts'
 import type { ChordState } from '../../../../src/protocols/chord/messages.ts'
 import { getDisplayedStepDetails } from '../../../../src/scene/frameFocus.ts'
-import { pointOnCurve } from '../../../../src/scene/graphics/geometry.ts'
 import { publicScenario, recordedChord } from '../../../support/scenarios.ts'
 
 const TOGGLES = { keys: true, ownership: true, pointers: false, route: true, fingers: true } as const
@@ -46,28 +44,6 @@ describe('finger tables on the page', () => {
     expect(rows.filter(({ before, after }) => before !== after).map(({ i }) => i)).toEqual([6])
   })
 
-  test('no finger label is under a message’s path, even if the message travels along the finger', () => {
-    for (const [name, at, of] of [
-      ['chord-lookup-42', 1, 80],
-      ['chord-4096-nodes', 2, 297],
-    ] as const) {
-      const { recording, marksOf } = opened(name)
-      const { fingers, messages } = marksOf(recording.frame(at), of)
-      expect(messages).not.toEqual([])
-      const labeled = fingers.filter((finger) => finger.label !== '')
-      expect(labeled).not.toEqual([])
-      for (const { label, labelAt } of labeled) {
-        const half = { x: fingerLabelWidth(label, 1) / 2, y: FINGER_LABEL_SIZE.height / 2 }
-        for (const { curve } of messages)
-          for (let t = 0; t <= 1; t += 1 / 64) {
-            const point = pointOnCurve(curve, t)
-            const isUnder = Math.abs(point.x - labelAt.x) < half.x && Math.abs(point.y - labelAt.y) < half.y
-            expect([name, label, isUnder]).toEqual([name, label, false])
-          }
-      }
-    }
-  })
-
   test('entries that point to the same node share one line, and the changed entry is highlighted', () => {
     const { recording, marksOf, rowsOf } = opened('chord-fingers-80')
     const { fingers } = marksOf(recording.frame(recording.length), 80)
@@ -81,7 +57,7 @@ describe('finger tables on the page', () => {
       [112, 'plain'],
       [20, 'new'],
     ])
-    expect(fingers.map(({ label }) => label).join('; ')).toMatchInlineSnapshot(`"i = 0 to 4; i = 5; i = 6"`)
+    expect(fingers.map(({ label }) => label).join('; ')).toMatchInlineSnapshot(`"fingers 0 to 4; finger 5; finger 6"`)
   })
 
   test('fingers that have not been set yet are not drawn', () => {
@@ -101,15 +77,9 @@ describe('finger tables on the page', () => {
       [4, 4],
       [5, 5],
     ])
-    // No fingers are drawn without a selected node. With a selected node, no label covers a node or another label.
+    // No fingers are drawn without a selected node.
     expect(marksOf(frame, undefined).fingers).toEqual([])
-    const { fingers, nodes } = marksOf(frame, 8)
-    for (const [i, { labelAt }] of fingers.entries()) {
-      for (const node of nodes)
-        expect(Math.hypot(node.at.x - labelAt.x, node.at.y - labelAt.y)).toBeGreaterThan(node.radius)
-      for (const other of fingers.slice(i + 1))
-        expect(Math.hypot(other.labelAt.x - labelAt.x, other.labelAt.y - labelAt.y)).toBeGreaterThan(15)
-    }
+    expect(marksOf(frame, 8).fingers.map(({ to }) => to)).toEqual([14, 21, 32, 42])
   })
 
   test('a crashed node has no fingers in the figure', () => {

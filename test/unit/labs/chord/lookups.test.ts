@@ -1,11 +1,13 @@
 import { describe, expect, test } from 'vitest'
 import type { Recording } from '../../../../src/engine/record/recording.ts'
 import type { Scenario } from '../../../../src/engine/scenario/scenario.ts'
-import { layOutFingerStartMarker } from '../../../../src/labs/chord/layout/fingerStartMarker.ts'
 import { layOutLookupPaths } from '../../../../src/labs/chord/layout/lookupPathShapes.ts'
-import type { ChordRingShapes } from '../../../../src/labs/chord/layout/ringShapes.ts'
 import { buildFingerRows } from '../../../../src/labs/chord/model/fingerRows.ts'
-import { getFingerCheckResults, getFingersTriedForNextHop } from '../../../../src/labs/chord/model/fingerSearch.ts'
+import {
+  describeFingerPosition,
+  getFingerCheckResults,
+  getFingersTriedForNextHop,
+} from '../../../../src/labs/chord/model/fingerSearch.ts'
 import { findSameKeyLookupPair, formatLookupProgress } from '../../../../src/labs/chord/model/lookupComparison.ts'
 import { ringPointAtId } from '../../../../src/labs/dht/ring/ringGeometry.ts'
 import type { ChordConfig } from '../../../../src/protocols/chord/config.ts'
@@ -89,7 +91,7 @@ describe('C4 (CS162 slide 29): comparing a lookup by fingers with a lookup by su
   })
 
   test('the number of a hop below the ring stays inside the figure', () => {
-    const low = { ...layout, height: layout.centre.y + layout.radius + 44 }
+    const low = { ...layout, bounds: { left: 0, top: 0, right: 800, bottom: layout.centre.y + layout.radius + 44 } }
     const {
       comparison: at,
       config: plain,
@@ -97,7 +99,7 @@ describe('C4 (CS162 slide 29): comparing a lookup by fingers with a lookup by su
     } = lookups([{ do: 'lookup', from: 45, key: 90, routing: 'successor' }])
     const marks = layOutLookupPaths(at(run.length) as never, low, () => 18, plain.mode, 'both')
     expect(marks.map(({ side }) => side)).toEqual(['outside', 'outside'])
-    for (const { numberAt } of marks) expect(numberAt.y + 10).toBeLessThan(low.height)
+    for (const { numberAt } of marks) expect(numberAt.y + 10).toBeLessThan(low.bounds.bottom)
   })
 
   test('each route keeps its style, whichever lookup the step belongs to', () => {
@@ -185,16 +187,16 @@ describe('the explanation of the chosen finger', () => {
     const frame = recording.frame(step)
     const decision = getFingersTriedForNextHop(frame, id)
     const rows = buildFingerRows(id, frame.state(id) as ChordState, getDisplayedStepDetails(frame), 7)
-    return decision && [decision.interval, ...[...getFingerCheckResults(rows, decision)].map(String)]
+    return decision && [decision.key, ...[...getFingerCheckResults(rows, decision)].map(String)]
   }
 
   test('C4: node 80 picks finger 6 and does not try the others', () => {
     const others = [5, 4, 3, 2, 1, 0].map((i) => `${i},untried`)
-    expect(tried(1, 80)).toEqual(['(80, 42)', '6,yes', ...others])
+    expect(tried(1, 80)).toEqual([42, '6,yes', ...others])
   })
 
   test('node 20 rejects fingers 6, 5 and 4, and picks the highest finger that points to node 32', () => {
-    expect(tried(2, 20)).toEqual(['(20, 42)', '6,no', '5,no', '4,no', '3,yes', '2,untried', '1,untried', '0,untried'])
+    expect(tried(2, 20)).toEqual([42, '6,no', '5,no', '4,no', '3,yes', '2,untried', '1,untried', '0,untried'])
   })
 
   test('a node that chooses no finger in this step has no decision column', () => {
@@ -202,36 +204,22 @@ describe('the explanation of the chosen finger', () => {
     expect(tried(3, 32)).toBeUndefined()
   })
 
-  test('the start of the finger is marked: 80 + 2^6 = 16', () => {
-    expect(layOutFingerStartMarker(recording.frame(1), layout)).toMatchObject({ node: 80, i: 6, start: 16 })
-    expect(layOutFingerStartMarker(recording.frame(6), layout)).toBeUndefined()
-    const capsule = {
-      curve: { from: { x: 420, y: 175 }, control: { x: 420, y: 175 }, to: { x: 420, y: 175 } },
-      rest: 0.5,
-    }
-    const beside = (width: number) => {
-      const messages = [{ ...capsule, width }] as unknown as ChordRingShapes['messages']
-      return layOutFingerStartMarker(recording.frame(1), layout, { nodes: [], fingers: [], messages })?.label
-    }
-    // The label avoids messages: it first moves inward, then drops the sum, and finally disappears.
-    const plain = beside(1)
-    expect(plain).toMatchObject({ anchor: 'end', hasSum: true })
-    expect(beside(200)).toMatchObject({ hasSum: true })
-    expect(beside(200)?.at).not.toEqual(plain?.at)
-    // The label also avoids a message's path, wherever the capsule is.
-    const x = (plain?.at.x as number) - 20
-    const curve = { from: { x, y: 0 }, control: { x, y: 200 }, to: { x, y: 400 } }
-    const messages = [{ curve, rest: 0, width: 1 }] as unknown as ChordRingShapes['messages']
-    const crossed = layOutFingerStartMarker(recording.frame(1), layout, { nodes: [], fingers: [], messages })?.label
-    expect(crossed).not.toEqual(plain)
-    const everywhere = { at: layout.centre, radius: 400 } as ChordRingShapes['nodes'][number]
-    expect(
-      layOutFingerStartMarker(recording.frame(1), layout, { nodes: [everywhere], fingers: [], messages: [] }),
-    ).toMatchObject({
-      start: 16,
-      label: undefined,
-    })
-    const fixing = recordedChord(publicScenario('chord-fingers-80'))
-    expect(layOutFingerStartMarker(fixing.frame(13), layout)).toMatchObject({ node: 80, i: 5, start: 112 })
+  test('each finger of node 20 is described by its position relative to key 42', () => {
+    const described = [
+      [32, 'untried'],
+      [32, 'yes'],
+      [32, 'dead'],
+      [42, 'no'],
+      [45, 'no'],
+      [undefined, 'untried'],
+    ] as const
+    expect(described.map(([finger, result]) => describeFingerPosition(finger, result, 20, 42))).toEqual([
+      'before the key',
+      'closest before the key',
+      'no reply',
+      'at the key',
+      'past the key',
+      '',
+    ])
   })
 })

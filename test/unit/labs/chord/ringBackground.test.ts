@@ -1,7 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import type { World } from '../../../../src/engine/kernel/world.ts'
 import { Recorder } from '../../../../src/engine/record/recorder.ts'
-import { layOutKeysBesideNodes } from '../../../../src/labs/chord/layout/replicaShapes.ts'
 import { findRingNodeAtPoint, layOutChordRing } from '../../../../src/labs/chord/layout/ringShapes.ts'
 import { computeRingViewport } from '../../../../src/labs/chord/layout/ringViewport.ts'
 import {
@@ -13,9 +11,8 @@ import {
 } from '../../../../src/labs/chord/model/ringSnapshot.ts'
 import { ringPointAtId } from '../../../../src/labs/dht/ring/ringGeometry.ts'
 import { getLoadedProtocol } from '../../../../src/narration/registry.ts'
-import type { ChordState } from '../../../../src/protocols/chord/messages.ts'
 import { getDisplayedStepDetails } from '../../../../src/scene/frameFocus.ts'
-import { distance, type Point } from '../../../../src/scene/graphics/geometry.ts'
+import { distance } from '../../../../src/scene/graphics/geometry.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
 
 const TOGGLES = { keys: true, ownership: true, pointers: false, route: true, fingers: true, table: false }
@@ -117,12 +114,12 @@ test('the start of a finger is drawn differently from a key', () => {
     const scene = computeRingViewport(ground(step), layout, { k: 1, x: 0, y: 0 }, stage, false)
     return layOutChordRing(frame, getDisplayedStepDetails(frame), layout, undefined, TOGGLES, scene).keys
   }
-  expect(keysAt(15)).toMatchObject([{ key: 16, isLookupTarget: true, isIdentifierOnly: true }])
+  expect(keysAt(15)).toMatchObject([{ key: 16, tone: 'identifier' }])
   const lookup = recordingOf('chord-lookup-42')
   const frame = lookup.recording.frame(1)
   const scene = computeRingViewport(lookup.ground(1), lookup.layout, { k: 1, x: 0, y: 0 }, stage, false)
   const { keys } = layOutChordRing(frame, getDisplayedStepDetails(frame), lookup.layout, undefined, TOGGLES, scene)
-  expect(keys).toMatchObject([{ key: 42, isLookupTarget: true, isIdentifierOnly: false }])
+  expect(keys).toMatchObject([{ key: 42, tone: 'target' }])
 })
 
 describe('the figure shows the subject of a claim', () => {
@@ -146,22 +143,9 @@ describe('the figure shows the subject of a claim', () => {
     }
   })
 
-  test('a key that a node’s circle would hide is drawn beside the node that stores it', () => {
-    const { recording, layout } = recordingOf('chord-key-mapping')
-    const frame = recording.frame(0)
-    const { keys, nodes } = marksOf('chord-key-mapping', 0)
-    const covered = new Set(keys.filter((key) => key.covered).map(({ key }) => key))
-    const ids = nodes.map(({ id }) => id)
-    const [mark, ...more] = layOutKeysBesideNodes(
-      frame as World<ChordState>,
-      getDisplayedStepDetails(frame),
-      layout,
-      ids,
-      1,
-      covered,
-    )
-    expect(more).toEqual([])
-    expect(mark).toMatchObject({ key: 14, node: 15, kind: 'own', tone: 'plain' })
-    expect(distance(mark?.at as Point, ringPointAtId(layout, 15))).toBeGreaterThan(30)
+  test('a key that a node’s circle would hide is drawn just outside that node', () => {
+    const { keys, nodes } = marksOf('chord-lookup-54', 0)
+    const node = nodes.find(({ id }) => id === 38)
+    expect(distance(keys.find(({ key }) => key === 38).at, node.at)).toBeCloseTo(node.radius + 6)
   })
 })

@@ -7,7 +7,6 @@ import {
 } from '../../../../src/labs/chord/components/LookupSuccessRateNotice.tsx'
 import { layOutKeysBesideNodes } from '../../../../src/labs/chord/layout/replicaShapes.ts'
 import { layOutChordRing } from '../../../../src/labs/chord/layout/ringShapes.ts'
-import { withSpaceForMachineLabels } from '../../../../src/labs/chord/layout/stageLayout.ts'
 import {
   formatMachineKeyCount,
   formatMachineLabel,
@@ -26,9 +25,9 @@ import { distance } from '../../../../src/scene/graphics/geometry.ts'
 import { chordScenario, LECTURE_NODES, publicScenario, recordedChord } from '../../../support/scenarios.ts'
 
 const layout = { centre: { x: 400, y: 300 }, radius: 220, size: 64, zoom: 1 }
-const stores = (recording: Recording<ChordState>, step: number, replicas: number) => {
+const stores = (recording: Recording<ChordState>, step: number) => {
   const frame = recording.frame(step)
-  return layOutKeysBesideNodes(frame, getDisplayedStepDetails(frame), layout, [...LECTURE_NODES, 50], replicas).map(
+  return layOutKeysBesideNodes(frame, getDisplayedStepDetails(frame), layout, [...LECTURE_NODES, 50]).map(
     ({ node, key, kind, tone }) => `${key} on ${node}: ${kind} ${tone}`,
   )
 }
@@ -36,21 +35,21 @@ const stores = (recording: Recording<ChordState>, step: number, replicas: number
 describe('keys beside the nodes that store them', () => {
   test('C6 and C7 (CS162 slides 31 and 32): key 14 is on nodes 15, 20 and 32, and is replicated to node 35 after node 15 fails', () => {
     const recording = recordedChord(publicScenario('chord-replicas-15'))
-    expect(stores(recording, 0, 3)).toEqual(['14 on 15: own plain', '14 on 20: copy plain', '14 on 32: copy plain'])
-    expect(stores(recording, 1, 3)).toEqual(['14 on 20: copy plain', '14 on 32: copy plain'])
-    expect(stores(recording, 20, 3)).toEqual(['14 on 20: own plain', '14 on 32: copy plain', '14 on 35: copy come'])
+    expect(stores(recording, 0)).toEqual(['14 on 15: own plain', '14 on 20: copy plain', '14 on 32: copy plain'])
+    expect(stores(recording, 1)).toEqual(['14 on 20: copy plain', '14 on 32: copy plain'])
+    expect(stores(recording, 20)).toEqual(['14 on 20: own plain', '14 on 32: copy plain', '14 on 35: copy come'])
   })
 
   test('D2, C3: during a join, the transferred keys are marked at their old and their new owner', () => {
     const recording = recordedChord(publicScenario('chord-join-50'))
-    const moving = recording.steps.map((_, i) => stores(recording, i + 1, 1)).filter((marks) => marks.length > 0)
+    const moving = recording.steps.map((_, i) => stores(recording, i + 1).filter((mark) => !mark.endsWith('plain')))
     expect(moving).toContainEqual(['46 on 58: own gone', '48 on 58: own gone'])
     expect(moving).toContainEqual(['46 on 50: own come', '48 on 50: own come'])
   })
 
   test('at the side of the ring, the keys are stacked vertically', () => {
     const frame = recordedChord(publicScenario('chord-join-50')).frame(12)
-    const marks = layOutKeysBesideNodes(frame, getDisplayedStepDetails(frame), layout, [...LECTURE_NODES, 50], 1)
+    const marks = layOutKeysBesideNodes(frame, getDisplayedStepDetails(frame), layout, [50])
     const [one, other] = marks.map(({ at }) => at)
     expect(marks.map(({ key, side }) => `${key} ${side}`)).toEqual(['46 left', '48 left'])
     expect(other?.x).toBe(one?.x)
@@ -61,7 +60,7 @@ describe('keys beside the nodes that store them', () => {
     const recording = recordedChord(
       chordScenario([{ do: 'leave', node: 15 }], { config: { keys: { 10: 'A', 14: 'B' } } }),
     )
-    const moving = recording.steps.flatMap((_, i) => stores(recording, i + 1, 1))
+    const moving = recording.steps.flatMap((_, i) => stores(recording, i + 1))
     expect(moving).toContain('10 on 20: own come')
   })
 })
@@ -133,7 +132,7 @@ describe('machines of a ring with virtual nodes', () => {
   test('machine letters continue after Z and do not overlap', () => {
     expect([0, 25, 26, 51, 52].map(formatMachineLabel)).toEqual(['A', 'Z', 'AA', 'AZ', 'BA'])
     const ids = [...of.keys()].sort((x, y) => x - y)
-    const ring = withSpaceForMachineLabels({ ...layout, size: 1024 })
+    const ring = { ...layout, radius: 204, size: 1024, lettered: true }
     const positions = layOutMachineLabels(ids, of, ring).map(({ at }) => at)
     const gaps = positions.flatMap((at, i) => positions.slice(i + 1).map((other) => distance(at, other)))
     expect(Math.min(...gaps)).toBeGreaterThan(12)

@@ -5,7 +5,7 @@ import type { World } from '../../../../src/engine/kernel/world.ts'
 import { lastPseudocodeLineId } from '../../../../src/engine/record/step.ts'
 import { sentenceToText } from '../../../../src/engine/record/stepNote.ts'
 import { layOutChordRing } from '../../../../src/labs/chord/layout/ringShapes.ts'
-import { layOutRingWithCards } from '../../../../src/labs/chord/layout/stageLayout.ts'
+import { layOutChordStage } from '../../../../src/labs/chord/layout/stageLayout.ts'
 import { layOutHdfsFigureAtStep } from '../../../../src/labs/hdfs/layout/hdfsFrameLayout.ts'
 import { layOutHdfsFigure } from '../../../../src/labs/hdfs/layout/hdfsLayout.ts'
 import { buildHdfsViewModel } from '../../../../src/labs/hdfs/model/hdfsViewModel.ts'
@@ -96,8 +96,11 @@ const DRAW: Readonly<
       undefined,
     )
   },
-  chord: ({ frame }) =>
-    layOutChordRing(frame, getDisplayedStepDetails(frame), layOutRingWithCards(SIZE, 256, 1, false), undefined, ALL_ON),
+  chord({ frame }) {
+    const config = { bits: 8, virtualNodes: 1, replicas: 1 }
+    const { ring } = layOutChordStage(SIZE, 1, { config, hasDots: false, aside: 'cards' })
+    return layOutChordRing(frame, getDisplayedStepDetails(frame), ring, undefined, ALL_ON)
+  },
   quorum({ frame, scenario }) {
     const [config, shown] = [scenario.config as QuorumConfig, displayedOperationsAt(frame)]
     const cast = quorumParticipantsOf(frame, config, scenario.actions, shown.key)

@@ -14,8 +14,8 @@ import {
 import { idFitsInsideNode, ringNodeRadius } from '../../../../dht/ring/ringNodes.ts'
 import { placeRingCaptions } from '../../../layout/captionPlacement.ts'
 import type { KeyRangeArc } from '../../../layout/keyShapes.ts'
-import { type RingNodeShape, squareAroundRingNode } from '../../../layout/nodeShapes.ts'
-import { createTickCaptions } from '../../../layout/ringCaptions.ts'
+import { layOutRingNodeLabels, type RingNodeShape } from '../../../layout/nodeShapes.ts'
+import { createTickCaptions, listNodeObstacles } from '../../../layout/ringCaptions.ts'
 import type { ChordRingShapes } from '../../../layout/ringShapes.ts'
 import { computeRingViewport } from '../../../layout/ringViewport.ts'
 
@@ -156,7 +156,8 @@ export function buildHashRingShapes(
   const stores = drawn.map(() => ({}))
   const snapshot = { ids: drawn, statuses, successors: noPointers, predecessors: noPointers, stores }
   const scene = computeRingViewport(snapshot, layout)
-  const obstacles = { rects: nodes.map(squareAroundRingNode), lines: [] }
+  const names = layOutRingNodeLabels(scene, nodes)
+  const obstacles = { rects: listNodeObstacles({ nodes, names }, layout.zoom), lines: [] }
   const captions = placeRingCaptions(layout, createTickCaptions(scene, 1), obstacles)
-  return { scene, nodes, captions, names: [], arcs, keys: [], pointers: [], route: [], fingers: [], messages: [] }
+  return { scene, nodes, captions, names, arcs, keys: [], pointers: [], route: [], fingers: [], messages: [] }
 }

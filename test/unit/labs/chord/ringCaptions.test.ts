@@ -1,0 +1,110 @@
+import { describe, expect, test } from 'vitest'
+import type { ChordRingShapes } from '../../../../src/labs/chord/layout/ringShapes.ts'
+import {
+  distance,
+  isRectClearOfObstacles,
+  rectCenter,
+  rectCenteredAt,
+} from '../../../../src/scene/graphics/geometry.ts'
+import { getMessageRectBetweenSteps } from '../../../../src/scene/graphics/messagePlacement.ts'
+import { BOXES, openChordStage } from './stage.ts'
+
+const textsOf = ({ captions }: ChordRingShapes) =>
+  captions.map(({ heading, text }) => (heading ? `${heading} ${text}` : text))
+
+describe('C3: the figure of join(50)', () => {
+  const { ring, shapesAt } = openChordStage('chord-join-50')
+
+  test('has a ring that is at least 480 px wide in a window of 1366 x 768, also beside a panel', () => {
+    expect(2 * ring.radius).toBeGreaterThanOrEqual(480)
+    expect(2 * openChordStage('chord-join-50', BOXES.sidePanel).ring.radius).toBeGreaterThanOrEqual(480)
+  })
+
+  test('shades the interval that each step tests, and says whether the test succeeds', () => {
+    const tests = [2, 6, 7, 10, 11, 15].map((step) => {
+      const { interval } = shapesAt(step)
+      return interval && `${interval.heading} ${interval.notation}`
+    })
+    expect(tests).toEqual([
+      'identifier 50 is not in (15, 20]',
+      'identifier 50 is in (44, 58]',
+      undefined,
+      'node 44 is not in (50, 58)',
+      'node 50 is in (44, 58)',
+      'node 50 is in (44, 58)',
+    ])
+  })
+
+  test('draws only the pointers of the node that runs the step, and labels each kind of mark once', () => {
+    const shapes = shapesAt(6)
+    expect(shapes.pointers.map(({ kind, from, to }) => `${kind} ${from} ${to}`)).toEqual([
+      'successor 44 58',
+      'predecessor 44 35',
+    ])
+    expect(textsOf(shapes).sort()).toEqual(
+      ['identifier 50 is in (44, 58]', 'successor', 'predecessor', 'key 55', '53', '48', '46', '0'].sort(),
+    )
+  })
+
+  test('marks the transferred keys while they are in flight, and animates their arrival', () => {
+    expect(shapesAt(11).keys.flatMap(({ key, tone }) => (tone === 'inFlight' ? key : []))).toEqual([46, 48])
+    expect(shapesAt(12).keyTransfer).toEqual({ to: 50, keys: ['46', '48'] })
+  })
+})
+
+describe('the figure of lookup(54)', () => {
+  const { shapesAt } = openChordStage('chord-lookup-54')
+
+  test('shows the shrinking distance, numbers the hops, and dims the unused fingers', () => {
+    const shapes = shapesAt(2)
+    expect(textsOf(shapes)).toEqual(
+      expect.arrayContaining(['key 54', 'distance 46', 'distance 12', 'distance 3', 'hop 1', 'hop 2', 'finger 4']),
+    )
+    expect(shapes.fingers.map(({ to, tone }) => `${to} ${tone}`)).toEqual(['48 faint', '1 faint', '14 faint'])
+  })
+
+  test('has no distance for the owner, which lies past the key', () => {
+    expect(shapesAt(4).measurements.arcs.map(({ from }) => from)).toEqual([8, 42, 51])
+  })
+})
+
+test('C4: the start of the changed finger is marked with its calculation', () => {
+  const { shapesAt } = openChordStage('chord-fingers-80')
+  expect(textsOf(shapesAt(17))).toEqual(expect.arrayContaining(['start 16', '80 + 64', 'finger 6', 'fingers 0 to 4']))
+})
+
+test.each([
+  ['interval', 'chord-join-50', 6, 'interval'],
+  ['neighbors', 'chord-join-50', 6, 'pointers'],
+  ['keys', 'chord-join-50', 6, 'keys'],
+  ['messages', 'chord-join-50', 6, 'messages'],
+  ['route', 'chord-lookup-54', 2, 'route'],
+  ['distances', 'chord-lookup-54', 2, 'measurements'],
+  ['starts', 'chord-fingers-80', 17, 'measurements'],
+])('the show key "%s" hides its marks', (key, name, step, marks) => {
+  const count = (isOn: boolean) =>
+    [openChordStage(name, BOXES.desktop, { [key]: isOn }).shapesAt(step)[marks] ?? []].flat().length
+  expect(count(true)).toBeGreaterThan(0)
+  expect(count(false)).toBe(0)
+})
+
+describe.each(Object.entries(BOXES))('in the %s box', (_, box) => {
+  test('the label of a short hop leaves its arrowhead visible', () => {
+    const { ring, shapesAt } = openChordStage('chord-lookup-54', box)
+    const [message] = shapesAt(3).messages
+    expect(message.to).toBe(56)
+    const arrowhead = rectCenteredAt(message.curve.to, 10 * ring.zoom)
+    expect(isRectClearOfObstacles(arrowhead, [getMessageRectBetweenSteps(message, ring.zoom)])).toBe(true)
+  })
+
+  test('C1: the key of a lookup has its number beside it', () => {
+    const { ring, shapesAt } = openChordStage('chord-lookup-37', box)
+    const { captions, keys } = shapesAt(1)
+    const { rect } = captions.find(({ text }) => text.endsWith('37'))
+    expect(distance(rectCenter(rect), keys.find(({ key }) => key === 37).at)).toBeLessThan(60 * ring.zoom)
+  })
+
+  test('the tested interval of join(50) has a caption', () => {
+    expect(textsOf(openChordStage('chord-join-50', box).shapesAt(6)).join()).toContain('(44, 58]')
+  })
+})
