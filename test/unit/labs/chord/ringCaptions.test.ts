@@ -70,7 +70,7 @@ describe('the figure of lookup(54)', () => {
 
 test('C4: the start of the changed finger is marked with its calculation', () => {
   const { shapesAt } = openChordStage('chord-fingers-80')
-  expect(textsOf(shapesAt(17))).toEqual(expect.arrayContaining(['start 16', '80 + 64', 'finger 6', 'fingers 0 to 4']))
+  expect(textsOf(shapesAt(17))).toEqual(expect.arrayContaining(['start 16', '80 + 64', 'finger 6', '0 to 4']))
 })
 
 test.each([
