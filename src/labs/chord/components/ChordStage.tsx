@@ -233,6 +233,7 @@ function Stage({ opened }: { opened: ChordRun }) {
           {asideChildren}
         </div>
       )}
+      {!aside && wrongAnswer && <div className={styles.notice}>{notice}</div>}
       {summaryWidth !== undefined && isOwnPage && !presenting && !toggles.table && (
         <div className={styles.summary} style={{ width: summaryWidth }}>
           <SummaryCardContainer className={styles.slot} />

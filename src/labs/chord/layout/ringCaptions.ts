@@ -86,7 +86,7 @@ export function layOutRingCaptions(shapes: ChordRingShapes, note?: CaptionReques
     const caption = captionOnLine(label, captionTone, line)
     // A short arrow has space only for the numbers of several fingers. A single number could be mistaken for a node.
     const numbers = captionOnLine(label.replace('fingers ', ''), captionTone, line)
-    return { ...caption, fallback: label.startsWith('fingers') ? numbers : caption.fallback }
+    return { ...caption, fallback: label.startsWith('fingers') && tone !== 'faint' ? numbers : caption.fallback }
   })
 
   for (const { points } of [...shapes.pointers, ...paths]) addLine(points)

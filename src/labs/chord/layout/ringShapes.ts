@@ -108,7 +108,9 @@ export function layOutChordRing(
   const hops = layOutCompletedHopArrows(ring, route, isUserRequest)
   const pointers = layOutPointerArrows(ring, toggles)
   // A message replaces the arrow of the finger that it follows, so it need not avoid that arrow.
-  const otherFingers = fingers.filter(({ to }) => !frame.inFlight.some((message) => message.to === to))
+  const otherFingers = fingers.filter(
+    ({ to, tone }) => tone === 'new' || !frame.inFlight.some((message) => message.to === to),
+  )
   const messages = layOutChordMessages(ring, [
     ...[...otherFingers, ...hops].map(({ curve }) => samplePointsOnCurve(curve)),
     ...pointers.filter(({ tone }) => tone === 'new').map(({ points }) => points),

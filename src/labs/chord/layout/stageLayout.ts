@@ -50,7 +50,7 @@ const OUTSIDE_RING = { pointers: 34, labels: 48, stacks: 62, beside: 76, besideO
 /** In a very short box, the ring matters more than the marks around it. */
 const MAX_MARGIN_SHARE = 0.18
 /** A narrow box has space for something below the ring or beside it only if it is at least this high or this wide. */
-const MIN_NARROW_BOX = { height: 300, width: 500 } as const
+const MIN_NARROW_BOX = { height: { cards: 300, panel: 250 }, width: 500 } as const
 /** A ring in a smaller area gets smaller nodes. At this zoom, a message's label is still 13 px high. */
 const SMALL_RING = { area: 400, zoom: 0.88 } as const
 const SUMMARY_WIDTH = { min: 264, max: 340 } as const
@@ -96,7 +96,7 @@ function layOutAside(
   const isPhone = width < STAGE_PHONE_BREAKPOINT_px
   if (aside === 'none' || (aside === 'cards' && height < MIN_BOX_FOR_CARDS.compact)) return undefined
   const margin = width < MIN_BOX_FOR_CARDS.width ? MARGIN.narrow : MARGIN.wide
-  if (isPhone && height >= MIN_NARROW_BOX.height) {
+  if (isPhone && height >= MIN_NARROW_BOX.height[aside]) {
     const wraps = aside === 'panel' && config.bits > HEIGHT_BELOW_RING.maxBitsInOneLine
     const below = HEIGHT_BELOW_RING[wraps ? 'wrapped' : 'oneLine']
     const rect = { x: margin, y: height - below, width: width - 2 * margin, height: below }

@@ -1,6 +1,7 @@
 import { analyzeChordRing } from '../../../protocols/chord/checks/ringSurvey.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { DisplayedStepDetails } from '../../../scene/frameFocus.ts'
+import { distance } from '../../../scene/graphics/geometry.ts'
 import { areRingNodesDrawnAsDots } from '../../dht/ring/ringNodes.ts'
 import type { FingerTableWithHighlight } from '../components/finger-table/useFingerTable.ts'
 import type { VisibleLookupPaths } from '../components/useVisibleLookupPaths.ts'
@@ -68,6 +69,8 @@ export function buildChordStageShapes(scene: RingViewport, inputs: ChordStageInp
   const isPointerShown = ({ kind, tone, from, to }: RingPointerArrow) => {
     if (tone === 'new' || tone === 'old') return tone === 'new' || runChanges === undefined
     if (hidesUnchanged) return false
+    // Before the first step, only the successor of the node that acts first says what will happen.
+    if (frame.last === undefined && from !== clicked) return kind === 'successor'
     if (kind === 'predecessor') return !isLookup
     return shown.pointers || tone === 'wrong' || from === clicked || from === to || focus.nodes.includes(to)
   }
@@ -77,6 +80,8 @@ export function buildChordStageShapes(scene: RingViewport, inputs: ChordStageInp
     // A hatched key range means that its keys are moving in this step, which is not true for the whole run.
     arcs: shapes.arcs.filter(({ tone }) => !(tone === 'moving' && runChanges)),
     fingers: fingers ? highlightFingers(shapes, fingers.highlight, isLookup) : [],
+    // A key that was moved off the ring to clear a node would collide with that node's replicas.
+    keys: shapes.keys.filter(({ at }) => replicas === 1 || distance(at, layout.centre) < layout.radius + 1),
     messages: toggles.messages ? shapes.messages : [],
     replicas:
       toggles.keys && replicas > 1

@@ -46,6 +46,9 @@ export function successorPointerPoints(
   return SAMPLE_POSITIONS.map((t) => ringPointAtAngle(layout, start + sweep * t, offsetAt(t)))
 }
 
+/** On a ring with a smaller radius, in pixels before zoom, the successor arrows are lower in proportion. */
+const RADIUS_FOR_FULL_HEIGHT = 220
+
 /** A successor arrow is drawn as a smooth line through these positions along its arc, from 0 (start) to 1 (end). */
 const SAMPLE_POSITIONS = range(41).map((i) => i / 40)
 
@@ -73,7 +76,7 @@ function successorArrowGeometry(layout: RingLayout, from: number, to: number, rF
       const space = Math.max(0, distanceFromRingToFigureEdge(layout, start + sweep * t) - endsAt(t))
       return shape < 0.5 ? min : Math.min(min, endsAt(t) + space / shape)
     },
-    Math.max(rFrom, rTo) + (6 + 30 * reach) * layout.zoom,
+    Math.max(rFrom, rTo) + (6 + 30 * reach) * Math.min(layout.zoom, layout.radius / RADIUS_FOR_FULL_HEIGHT),
   )
   // The steep ends of the arc did not limit its height, so they may still reach the edge.
   const offsetAt = (t: number) =>
