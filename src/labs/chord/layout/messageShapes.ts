@@ -63,7 +63,10 @@ export function layOutCompletedHopArrows(
  * The maximum width of a message's label, as a multiple of the ring's radius. A wider label would cover
  * the nodes on both sides.
  */
-const MAX_CAPSULE_WIDTH = { betweenCircles: 1.2, betweenDots: 1.5 } as const
+const MAX_CAPSULE_WIDTH = { betweenCircles: 1.1, betweenDots: 1.5 } as const
+
+/** On a ring with at least this radius, in pixels, a label always has space for the longest name of a request. */
+const MIN_RADIUS_FOR_NAMES = 100
 
 /** The size of a message's arrowhead, in pixels before zoom. */
 const ARROWHEAD_SIZE = 10
@@ -97,7 +100,10 @@ export function layOutChordMessages(
   const { zoom, centre } = layout
   const maxWidth = MAX_CAPSULE_WIDTH[nodes.some((node) => node.hasLabelInside) ? 'betweenCircles' : 'betweenDots']
   const labelWidth = (maxWidth * (layout.unzoomedRadius ?? layout.radius)) / zoom - MESSAGE_LABEL_DIMENSIONS.padding
-  const maxLabelLength = Math.max(4, countMonospaceCharsThatFit(labelWidth, MESSAGE_LABEL_DIMENSIONS.fontSize))
+  const maxLabelLength = Math.max(
+    layout.radius < MIN_RADIUS_FOR_NAMES ? 4 : 'find_successor'.length,
+    countMonospaceCharsThatFit(labelWidth, MESSAGE_LABEL_DIMENSIONS.fontSize),
+  )
   const routes = messagesByImportance(frame).map(({ record, look }, rank): MessageWithCandidatePositions => {
     const [from, to, message] = [record.from as DhtId, record.to as DhtId, record.message as ChordMessage]
     const curveAt = (depth: number) => {

@@ -72,7 +72,8 @@ export function buildChordStageShapes(scene: RingViewport, inputs: ChordStageInp
     // Before the first step, only the successor of the node that acts first says what will happen.
     if (frame.last === undefined && from !== clicked) return kind === 'successor'
     if (kind === 'predecessor') return !isLookup
-    return shown.pointers || tone === 'wrong' || from === clicked || from === to || focus.nodes.includes(to)
+    const isAboutTarget = from === to || to === interval?.to || focus.nodes.includes(to)
+    return shown.pointers || tone === 'wrong' || from === clicked || isAboutTarget
   }
   shapes = {
     ...shapes,

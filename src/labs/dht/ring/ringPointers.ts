@@ -148,7 +148,7 @@ export function predecessorArrowCurve(
 }
 
 /**
- * Returns the curve of a finger. The fingers of a node bend to the same side, so that they fan out without crossing.
+ * Returns the curve of a finger. The fingers of a node curve to the same side, so that they fan out without crossing.
  */
 export function fingerArrowCurve(
   layout: RingLayout,
@@ -158,24 +158,31 @@ export function fingerArrowCurve(
   rTo: number,
 ): BezierCurve {
   // A finger that goes almost all the way around would leave the ring on that side.
-  const bend = clockwiseAngle(layout, from, to) < 1.4 * Math.PI ? 0.24 : -0.24
-  return bentCurve(layout, from, to, rFrom, rTo, bend)
+  const bulge = clockwiseAngle(layout, from, to) < 1.4 * Math.PI ? 0.24 : -0.24
+  return curveWithBulge(layout, from, to, rFrom, rTo, bulge)
 }
 
 /**
- * Returns the curve of a lookup's hop. A short hop bends toward the center. A long hop bends the other way, so that it
+ * Returns the curve of a lookup's hop. A short hop curves toward the center. A long hop curves the other way, so that it
  * arrives behind its receiver and leaves space for the next hop.
  */
 export function lookupHopCurve(layout: RingLayout, from: number, to: number, rFrom: number, rTo: number): BezierCurve {
   const turns = clockwiseAngle(layout, from, to) / (2 * Math.PI)
-  return bentCurve(layout, from, to, rFrom, rTo, Math.max(-0.2, 0.6 - 1.5 * turns))
+  return curveWithBulge(layout, from, to, rFrom, rTo, Math.max(-0.2, 0.6 - 1.5 * turns))
 }
 
-/** `bend` moves the control point to the right of the direction of travel, as a fraction of the curve's length. */
-function bentCurve(layout: RingLayout, a: number, b: number, rFrom: number, rTo: number, bend: number): BezierCurve {
+/** `bulge` moves the control point to the right of the direction of travel, as a fraction of the curve's length. */
+function curveWithBulge(
+  layout: RingLayout,
+  a: number,
+  b: number,
+  rFrom: number,
+  rTo: number,
+  bulge: number,
+): BezierCurve {
   const [from, to] = [ringPointAtId(layout, a), ringPointAtId(layout, b)]
   const middle = interpolatePoints(from, to, 0.5)
-  const control = { x: middle.x - bend * (to.y - from.y), y: middle.y + bend * (to.x - from.x) }
+  const control = { x: middle.x - bulge * (to.y - from.y), y: middle.y + bulge * (to.x - from.x) }
   return {
     from: pointBeforeEndOfLine(control, from, rFrom + 2),
     control,
