@@ -5,7 +5,7 @@ import {
   formatShortChordMessageLabel,
 } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
-import { countMonospaceCharsThatFit } from '../../../scene/graphics/fitText.ts'
+import { countMonospaceCharsThatFit, truncateLabel } from '../../../scene/graphics/fitText.ts'
 import {
   type BezierCurve,
   distance,
@@ -65,7 +65,7 @@ export function layOutCompletedHopArrows(
  */
 const MAX_CAPSULE_WIDTH = { betweenCircles: 1.1, betweenDots: 1.5 } as const
 
-/** On a ring with at least this radius, in pixels, a label always has space for the longest name of a request. */
+/** On a ring with at least this radius, in pixels, the name of a request is never truncated. */
 const MIN_RADIUS_FOR_NAMES = 100
 
 /** The size of a message's arrowhead, in pixels before zoom. */
@@ -100,10 +100,7 @@ export function layOutChordMessages(
   const { zoom, centre } = layout
   const maxWidth = MAX_CAPSULE_WIDTH[nodes.some((node) => node.hasLabelInside) ? 'betweenCircles' : 'betweenDots']
   const labelWidth = (maxWidth * (layout.unzoomedRadius ?? layout.radius)) / zoom - MESSAGE_LABEL_DIMENSIONS.padding
-  const maxLabelLength = Math.max(
-    layout.radius < MIN_RADIUS_FOR_NAMES ? 4 : 'find_successor'.length,
-    countMonospaceCharsThatFit(labelWidth, MESSAGE_LABEL_DIMENSIONS.fontSize),
-  )
+  const maxLabelLength = Math.max(4, countMonospaceCharsThatFit(labelWidth, MESSAGE_LABEL_DIMENSIONS.fontSize))
   const routes = messagesByImportance(frame).map(({ record, look }, rank): MessageWithCandidatePositions => {
     const [from, to, message] = [record.from as DhtId, record.to as DhtId, record.message as ChordMessage]
     const curveAt = (depth: number) => {
@@ -116,10 +113,11 @@ export function layOutChordMessages(
     const isLongHop = message.kind === 'query' && !area && distance(hopCurve.from, hopCurve.to) > layout.radius
     const fullLabel = formatChordMessageLabel(message)
     const label = fullLabel.length <= maxLabelLength ? fullLabel : formatShortChordMessageLabel(message)
+    const keepsName = message.kind === 'query' && layout.radius >= MIN_RADIUS_FOR_NAMES
     return {
       record,
       look,
-      label,
+      label: keepsName ? label : truncateLabel(label, maxLabelLength),
       mayOverlap: rank === 0,
       candidates(isDot) {
         const curves = [...(isLongHop ? [hopCurve] : []), ...RING_MESSAGE_CURVATURES.map(curveAt)]
@@ -145,7 +143,6 @@ export function layOutChordMessages(
     area,
     // A zoomed ring is only partly visible, so labels need not stay inside it.
     isPreferred: (box) => area !== undefined || isInsideRing(box),
-    maxLabelLength,
   }).map((message) => {
     const { from, to, message: content } = frame.recording.message(message.id) as MessageRecord
     const query = (content as ChordMessage).kind === 'query' ? getChordQueryFromMessage(content) : undefined
