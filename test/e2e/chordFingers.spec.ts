@@ -1,6 +1,6 @@
 import { chord, dht } from './locators/chord.ts'
 import { common } from './locators/common.ts'
-import { expect, open, test } from './support/fixtures.ts'
+import { expect, open, openAsUser, test } from './support/fixtures.ts'
 import { expectNarration, modelOf } from './support/model.ts'
 import { setViewOption } from './support/stageMenus.ts'
 import { frameOf, pressTo } from './support/stepping.ts'
@@ -139,7 +139,7 @@ test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true })
 
   test('the protocol options are in Settings, and the finger table is below the ring', async ({ page }) => {
-    await open(page, '#/chord/chord-lookup-54/2')
+    await openAsUser(page, '#/chord/chord-lookup-54/2')
     await expect(page.locator('[data-fingers]')).toBeInViewport({ ratio: 1 })
     await common.settings(page).click()
     await chord.routingField(page).selectOption({ value: 'successor' })

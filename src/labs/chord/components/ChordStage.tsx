@@ -35,7 +35,6 @@ import { RingCanvas } from './ring/RingCanvas.tsx'
 import { RingFigure } from './ring/RingFigure.tsx'
 import { usePanToActiveRingNode, useRingViewport } from './ring/useRingViewport.ts'
 import { SuccessorListPanel } from './successor-lists/SuccessorListPanel.tsx'
-import { useInspectedChordNode } from './useInspectedNode.ts'
 import { useVisibleLookupPaths } from './useVisibleLookupPaths.ts'
 
 /** After every step, the stage checks whether the ring has split, unless the ring has more nodes than this. */
@@ -51,10 +50,11 @@ function Stage({ opened }: { opened: ChordRun }) {
   const { frame } = opened
   const scenario = scenarioOfCurrentBranch(opened)
   const { config } = opened.scenario
-  const inspected = useInspectedChordNode()
+
   const stage = useStage(useMemo(() => listChordToggles(config), [config]))
   const { box, size, presenting, toggles } = stage
   const clicked = stage.chosen as DhtId | undefined
+  const inspected = stage.selected as DhtId | undefined
   const [shownPaths] = useVisibleLookupPaths()
   const comparison = useMemo(() => findVisibleSameKeyLookupPair(frame, config), [frame, config])
   const wrongAnswer = useMemo(() => findCurrentWrongLookupResult(frame), [frame])
@@ -82,7 +82,8 @@ function Stage({ opened }: { opened: ChordRun }) {
     () => size && layOutChordStage(size, stage.zoom, { config, hasDots, aside: asideContent }),
     [size, stage.zoom, config, hasDots, asideContent],
   ) ?? {}
-  const isOwnPage = use(ComparedRunLetterContext) === undefined && use(NodeMenusInStackLayerContext) === undefined
+  const hasPageControls =
+    !presenting && use(ComparedRunLetterContext) === undefined && use(NodeMenusInStackLayerContext) === undefined
 
   const isAtEnd = isAtEndOfRun(opened)
   const stepFocus = useMemo(() => getDisplayedStepDetails(frame), [frame])
@@ -147,6 +148,7 @@ function Stage({ opened }: { opened: ChordRun }) {
         view={fingers}
         frame={frame}
         panel={aside}
+        canSkip={hasPageControls}
         notice={notice}
         distances={toggles.distances ? findLookupDistances(frame.last, 2 ** config.bits) : undefined}
       />
@@ -155,12 +157,7 @@ function Stage({ opened }: { opened: ChordRun }) {
         {hasLists ? (
           <SuccessorListPanel frame={frame} focus={stepFocus} ids={ids} />
         ) : comparison ? (
-          <LookupPathComparisonPanel
-            comparison={comparison}
-            frame={frame}
-            scenario={opened.scenario}
-            hasPlot={!isBelowRing}
-          />
+          <LookupPathComparisonPanel comparison={comparison} frame={frame} scenario={opened.scenario} />
         ) : (
           aside && <ChordNodeCards slots={slots} frame={frame} focus={focus} bits={config.bits} size={aside.cardSize} />
         )}
@@ -234,7 +231,7 @@ function Stage({ opened }: { opened: ChordRun }) {
         </div>
       )}
       {!aside && wrongAnswer && <div className={styles.notice}>{notice}</div>}
-      {summaryWidth !== undefined && isOwnPage && !presenting && !toggles.table && (
+      {summaryWidth !== undefined && hasPageControls && !toggles.table && (
         <div className={styles.summary} style={{ width: summaryWidth }}>
           <SummaryCardContainer className={styles.slot} />
         </div>

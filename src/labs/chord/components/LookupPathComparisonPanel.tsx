@@ -14,15 +14,13 @@ interface LookupComparisonPanelProps {
   comparison: SameKeyLookupPair
   frame: ChordFrame
   scenario: ChordScenario
-  /** Whether to show the plot of mean hops. */
-  hasPlot: boolean
 }
 
 /**
  * Compares lookups of one key from one node: their paths, their hop counts, and the mean hop count for a ring of this
  * size.
  */
-export function LookupPathComparisonPanel({ comparison, frame, scenario, hasPlot }: LookupComparisonPanelProps) {
+export function LookupPathComparisonPanel({ comparison, frame, scenario }: LookupComparisonPanelProps) {
   const { lookups, from, key } = comparison
   const { mode } = scenario.config
   return (
@@ -50,7 +48,7 @@ export function LookupPathComparisonPanel({ comparison, frame, scenario, hasPlot
           Iterative lookup: node {from} itself contacts each node on the path.
         </p>
       )}
-      {hasPlot && <MeanHopsPlot frame={frame} scenario={scenario} />}
+      <MeanHopsPlot frame={frame} scenario={scenario} />
     </section>
   )
 }

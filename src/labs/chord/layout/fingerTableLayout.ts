@@ -51,10 +51,10 @@ export function layOutFingerTable(table: FingerTableModel, { width, height }: El
   const choice = (hasSums: boolean, hasDetails: boolean) => {
     const columns: FingerTableLayout['columns'][number][] = [
       { name: 'index', width: 72 },
-      { name: 'start', width: hasSums ? 2 * idWidth + 136 : Math.max(52, idWidth + 12) },
+      { name: 'start', width: hasSums ? 2 * idWidth + 110 : Math.max(52, idWidth + 12) },
     ]
-    if (hasDetails && !table.search) columns.push({ name: 'interval', width: 2 * idWidth + 36 })
-    columns.push({ name: 'node', width: hasChange ? 2 * idWidth + 52 : Math.max(46, idWidth + 14) })
+    if (hasDetails && !table.search) columns.push({ name: 'interval', width: 2 * idWidth + 22 })
+    columns.push({ name: 'node', width: hasChange ? 2 * idWidth + 36 : Math.max(46, idWidth + 14) })
     if (hasDetails && table.search) columns.push({ name: 'result', width: RESULT_WIDTH })
     return { hasSums, columns }
   }

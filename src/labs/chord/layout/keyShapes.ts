@@ -33,36 +33,24 @@ export interface RingKeyShape {
   readonly tone: 'plain' | 'faint' | 'target' | 'identifier' | 'inFlight' | 'unavailable'
 }
 
-/**
- * Lays out the key ranges of all visible nodes. If a canvas draws the ring, returns only the selected node's range and
- * the moving range.
- */
+/** Lays out the key ranges of all visible nodes. */
 export function layOutKeyRangeArcs(
-  { snapshot, layout, visible, usesCanvas }: RingViewport,
-  focus: DisplayedStepDetails,
+  { snapshot, layout, visible }: RingViewport,
   selected: DhtId | undefined,
 ): KeyRangeArc[] {
   const arcs: KeyRangeArc[] = []
-  const add = (owner: DhtId, from: DhtId, to: DhtId, tone: KeyRangeArc['tone']) =>
-    arcs.push({ owner, path: keyRangeBandSvgPath(layout, from, to), tone })
-  if (usesCanvas) {
-    const start = getKeyRangeStart(snapshot, snapshot.ids.indexOf(selected as DhtId))
-    if (selected !== undefined && start !== undefined) add(selected, start, selected, 'selected')
-  } else {
-    // Alternate the grays over all nodes that own a range, including hidden nodes, so that the colors do not depend on
-    // the viewport.
-    let dark = false
-    const shown = new Set(visible)
-    snapshot.ids.forEach((id, index) => {
-      const start = getKeyRangeStart(snapshot, index)
-      if (start === undefined) return
-      dark = !dark
-      if (shown.has(index)) add(id, start, id, id === selected ? 'selected' : dark ? 'b' : 'a')
-    })
-  }
-  const change = focus.changes.find((candidate) => candidate.field === 'predecessor')
-  if (typeof change?.before === 'number' && typeof change.after === 'number')
-    add(change.node as DhtId, change.before, change.after, 'moving')
+  // Alternate the grays over all nodes that own a range, including hidden nodes, so that the colors do not depend on
+  // the
+  // viewport.
+  let dark = false
+  const shown = new Set(visible)
+  snapshot.ids.forEach((owner, index) => {
+    const start = getKeyRangeStart(snapshot, index)
+    if (start === undefined) return
+    dark = !dark
+    const tone = owner === selected ? 'selected' : dark ? 'b' : 'a'
+    if (shown.has(index)) arcs.push({ owner, path: keyRangeBandSvgPath(layout, start, owner), tone })
+  })
   return arcs
 }
 

@@ -51,13 +51,13 @@ export function layOutKeysBesideNodes(
     const { before, after, all } = getOldAndNewStoredKeys(focus, id, state.keys)
     const moved = findFieldChangeInCurrentStep(focus, id, 'predecessor')
     const oldPredecessor = moved === undefined ? state.predecessor : (moved.before as DhtId | null)
-    const shapes = all.flatMap((text): Omit<StoredKeyShape, 'at' | 'side'>[] => {
+    const shapes = all.map((text): Omit<StoredKeyShape, 'at' | 'side'> => {
       const tone = text in before ? (text in after ? 'plain' : 'gone') : 'come'
       const key = Number(text)
 
       const predecessor = tone === 'gone' ? oldPredecessor : state.predecessor
       const owns = predecessor === null || inHalfOpenInterval(key, predecessor, id)
-      return [{ node: id, key, kind: owns ? 'own' : 'copy', tone }]
+      return { node: id, key, kind: owns ? 'own' : 'copy', tone }
     })
     const side = ringPointAtId(layout, id).x < layout.centre.x ? 'left' : 'right'
     const shown = shapes.slice(0, MAX_PER_NODE)

@@ -120,7 +120,7 @@ export function layOutChordRing(
     nodes,
     names: layOutRingNodeLabels(scene, nodes),
     newcomer: newcomer === undefined ? undefined : layOutJoiningNode(scene, newcomer),
-    arcs: toggles.ownership ? layOutKeyRangeArcs(scene, focus, selected) : [],
+    arcs: toggles.ownership && !scene.usesCanvas ? layOutKeyRangeArcs(scene, selected) : [],
     keys: toggles.keys ? layOutRingKeys(ring, interval) : [],
     keyTransfer: toggles.keys ? findKeyTransfer(frame) : undefined,
     route: hops,

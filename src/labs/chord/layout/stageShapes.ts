@@ -78,8 +78,7 @@ export function buildChordStageShapes(scene: RingViewport, inputs: ChordStageInp
   shapes = {
     ...shapes,
     pointers: toggles.neighbors || shown.pointers ? shapes.pointers.filter(isPointerShown) : [],
-    // A hatched key range means that its keys are moving in this step, which is not true for the whole run.
-    arcs: shapes.arcs.filter(({ tone }) => !(tone === 'moving' && runChanges)),
+
     fingers: fingers ? highlightFingers(shapes, fingers.highlight, isLookup) : [],
     // A key that was moved off the ring to clear a node would collide with that node's replicas.
     keys: shapes.keys.filter(({ at }) => replicas === 1 || distance(at, layout.centre) < layout.radius + 1),

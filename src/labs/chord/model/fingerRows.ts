@@ -77,10 +77,6 @@ export function findFormerFingerTargets(rows: readonly FingerRow[]): DhtId[] {
 export const formatFingerNumberRange = ({ first, last }: FingerIndexRange, firstFinger: number): string =>
   first === last ? `${first + firstFinger}` : `${first + firstFinger} to ${last + firstFinger}`
 
-/** Formats the label of a finger arrow, such as "i = 5" or "i = 0 to 4". */
-export const formatFingerArrowLabel = (fingers: FingerIndexRange, firstFinger: number): string =>
-  `i = ${formatFingerNumberRange(fingers, firstFinger)}`
-
 /** Returns the number that the run's scenario gives to the first finger: 0 or 1. */
 export function getFirstFingerNumber(frame: ChordFrame): number {
   return (frame.recording as { readonly config?: ChordConfig }).config?.firstFinger ?? 0

@@ -3,9 +3,11 @@ import { useMemo } from 'react'
 import type { World } from '../../../engine/kernel/world.ts'
 import { type ChordState, formatKeysForMessageLabel } from '../../../protocols/chord/messages.ts'
 import { mapVirtualNodesToMachines } from '../../../protocols/chord/virtualNodes.ts'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { getDisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import { getSvgFillForCategory } from '../../../scene/graphics/categoryStyle.ts'
 import { useMediaQuery } from '../../../ui/hooks/useMediaQuery.ts'
+import { useSelectedNode } from '../../../ui/hooks/useSelectedNode.ts'
 import { NodeChip } from '../../../ui/narration/NodeChip.tsx'
 import pane from '../../../ui/panes/NodeInspector.module.css'
 import { EmptyInspector, InspectorField, NodeInspector } from '../../../ui/panes/NodeInspector.tsx'
@@ -15,7 +17,6 @@ import { LookupSuccessRateNotice } from '../components/LookupSuccessRateNotice.t
 import { MeanHopsPlot } from '../components/MeanHopsPlot.tsx'
 import { getChordInspectorActions } from '../components/nodeMenuItems.ts'
 import { renderSuccessorOrPredecessor } from '../components/renderPointer.tsx'
-import { useInspectedChordNode } from '../components/useInspectedNode.ts'
 import {
   formatMachineKeyCount,
   listPhysicalMachinesOnRing,
@@ -95,7 +96,7 @@ const PHONE_MEDIA_QUERY = '(max-width: 559px)'
 function NodePane({ frame, scenario }: ChordRun) {
   const { config } = scenario
   const onPhone = useMediaQuery(PHONE_MEDIA_QUERY)
-  const id = useInspectedChordNode()
+  const id = useSelectedNode() as DhtId | undefined
   const state = id === undefined ? undefined : frame.state(id)
   if (id === undefined || state === undefined) {
     return <EmptyInspector hint="Click a node to see its state." fields={config.successors > 1 ? 7 : 5} />

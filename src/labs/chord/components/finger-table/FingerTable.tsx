@@ -2,6 +2,7 @@ import { sum } from 'd3-array'
 import type { CSSProperties, KeyboardEvent, ReactNode } from 'react'
 import { NodeChip } from '../../../../ui/narration/NodeChip.tsx'
 import type { DisplayedFingerRow, FingerTableColumnName, FingerTableLayout } from '../../layout/fingerTableLayout.ts'
+import { FINGER_HIGHLIGHT_TONES } from '../../layout/ringMeasurements.ts'
 import {
   formatFingerNumberRange,
   formatFingerStartFormula,
@@ -11,6 +12,7 @@ import {
 import { describeFingerPosition } from '../../model/fingerSearch.ts'
 import { fingerRangesOverlap } from '../../model/fingerTable.ts'
 import type { ChordFrame } from '../../typedRun.ts'
+import tones from '../ring/RingAnnotations.module.css'
 import styles from './FingerTable.module.css'
 import type { FingerTableWithHighlight } from './useFingerTable.ts'
 
@@ -64,7 +66,7 @@ export function FingerTable({
   const totalWidth = sum(columns, ({ width }) => width)
   return (
     <table
-      className={`${styles.table} ${styles[shape]} ${highlight ? styles[highlight.tone] : ''}`}
+      className={`${styles.table} ${styles[shape]} ${highlight ? tones[FINGER_HIGHLIGHT_TONES[highlight.tone]] : ''}`}
       style={{ '--row-height': rowHeight } as CSSProperties}
       aria-label={`Finger table of node ${owner}. Use the up and down arrow keys to highlight a finger on the ring.`}
       // biome-ignore lint/a11y/noNoninteractiveTabindex: the table is one tab stop, in which the arrow keys select a row

@@ -1,10 +1,7 @@
-import { type ReactNode, use } from 'react'
+import type { ReactNode } from 'react'
 import { clamp } from '../../../../scene/graphics/geometry.ts'
-import { ComparedRunLetterContext } from '../../../../store/compareSide.ts'
 import { usePlayer } from '../../../../store/player/player.ts'
-import { useIsPresenting } from '../../../../store/view.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
-import { NodeMenusInStackLayerContext } from '../../../../ui/stage/stackLayerContext.ts'
 import { FINGER_TABLE_HEADING_HEIGHT, layOutFingerTable } from '../../layout/fingerTableLayout.ts'
 import type { RingAsideLayout } from '../../layout/stageLayout.ts'
 import { findStepWhenFingerTableIsFull } from '../../model/fingerTable.ts'
@@ -27,6 +24,8 @@ interface FingerTablePanelProps {
   frame: ChordFrame
   panel: RingAsideLayout
   notice: ReactNode
+  /** Whether to offer a button that skips to the step at which the table is full. */
+  canSkip: boolean
   distances: LookupDistances | undefined
 }
 
@@ -34,12 +33,9 @@ interface FingerTablePanelProps {
  * The finger table with its title. The footer shows a notice, the distances of the current lookup, a "Skip to the full
  * table" button, or an explanation. The footer's height is the same in every step, so that the rows hold still.
  */
-export function FingerTablePanel({ view, frame, panel, notice, distances }: FingerTablePanelProps) {
+export function FingerTablePanel({ view, frame, panel, notice, distances, canSkip }: FingerTablePanelProps) {
   const { owner, rows, stale } = view.table
-  const presenting = useIsPresenting()
-  const isOwnPage = use(ComparedRunLetterContext) === undefined && use(NodeMenusInStackLayerContext) === undefined
-  const completion =
-    isOwnPage && !presenting && frame.revealsFuture ? findStepWhenFingerTableIsFull(frame, view.table) : undefined
+  const completion = canSkip && frame.revealsFuture ? findStepWhenFingerTableIsFull(frame, view.table) : undefined
   const [width, height] = [panel.width / panel.scale, panel.height / panel.scale]
   const spare = height - FINGER_TABLE_HEADING_HEIGHT - rows.length * COMFORTABLE_ROW_HEIGHT
   const footerHeight = panel.isBelowRing ? 0 : clamp(spare, FOOTER_HEIGHT.min, FOOTER_HEIGHT.max)

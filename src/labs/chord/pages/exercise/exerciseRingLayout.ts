@@ -17,7 +17,7 @@ import {
 import type { NodeChipStyle } from '../../../../ui/narration/NodeChip.tsx'
 import { arcPathAroundOrigin, pointAroundOrigin } from '../../../dht/ring/ringGeometry.ts'
 import { rectsAlongCurve } from '../../layout/captionPlacement.ts'
-import { formatFingerArrowLabel } from '../../model/fingerRows.ts'
+import { formatFingerNumberRange } from '../../model/fingerRows.ts'
 import { type ChordExerciseSolution, listChangedFingerIndexes } from './solveExercise.ts'
 import { spreadIdsToAvoidOverlap } from './spreadIdsToAvoidOverlap.ts'
 
@@ -97,7 +97,7 @@ function listArrows({ exercise: { firstFinger }, answer }: ChordExerciseSolution
   return changedRows
     .flatMap((row): Arrow[] => {
       const indexes = listChangedFingerIndexes(row)
-      const text = formatFingerArrowLabel({ first: Math.min(...indexes), last: Math.max(...indexes) }, firstFinger)
+      const text = `i = ${formatFingerNumberRange({ first: Math.min(...indexes), last: Math.max(...indexes) }, firstFinger)}`
       const arrow: Arrow = { from: row.id, to: newOwner, tone: 'changed', text }
       // The predecessor gets no arrow to its old target, because its old and new arrows are short and would overlap.
       const showsOld = changedRows.length <= MAX_TABLES_WITH_OLD_ARROWS && row.id !== predecessor
