@@ -1,6 +1,6 @@
 import { chord, dht } from './locators/chord.ts'
 import { common } from './locators/common.ts'
-import { expect, open, openAsUser, test } from './support/fixtures.ts'
+import { expect, open, test } from './support/fixtures.ts'
 import { expectNarration, modelOf } from './support/model.ts'
 import { setViewOption } from './support/stageMenus.ts'
 import { frameOf, pressTo } from './support/stepping.ts'
@@ -136,10 +136,10 @@ test('frames with fingers and with compared lookups are identical when stepping 
 })
 
 test.describe('on a phone', () => {
-  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true })
+  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, preferences: {} })
 
   test('the protocol options are in Settings, and the finger table is below the ring', async ({ page }) => {
-    await openAsUser(page, '#/chord/chord-lookup-54/2')
+    await open(page, '#/chord/chord-lookup-54/2')
     await expect(page.locator('[data-fingers]')).toBeInViewport({ ratio: 1 })
     await common.settings(page).click()
     await chord.routingField(page).selectOption({ value: 'successor' })

@@ -114,7 +114,7 @@ function listCentersAround(
   })
 }
 
-function isOffRingAndInBounds({ centre, radius, zoom, bounds }: RingLayout, rect: PixelRect): boolean {
+function isOffRingAndInBounds({ centre, radius, zoom, bounds, lettered }: RingLayout, rect: PixelRect): boolean {
   const { x, y, width, height } = rect
   if (bounds && !(isPointInBounds(bounds, rect) && isPointInBounds(bounds, { x: x + width, y: y + height })))
     return false
@@ -124,7 +124,8 @@ function isOffRingAndInBounds({ centre, radius, zoom, bounds }: RingLayout, rect
     Math.max(centre.y - y, y + height - centre.y),
   )
   const halfBand = (KEY_RANGE_BAND_WIDTH / 2 + 1) * zoom
-  return nearest > radius + halfBand || farthest < radius - halfBand
+  // The letters of machines fill the space outside the ring.
+  return (!lettered && nearest > radius + halfBand) || farthest < radius - halfBand
 }
 
 /** The number of segments into which a curve is divided for collision tests. */

@@ -145,9 +145,7 @@ export function layOutRingCaptions(shapes: ChordRingShapes, note?: CaptionReques
     ...paths.map(({ numberAt }) => rectCenteredAt(numberAt, 22 * zoom)),
     ...replicas.map(({ at, key }) => rectCenteredAt(at, 2 * estimateTextWidth(`${key}0`, 14 * zoom), 16 * zoom)),
   ]
-  // The letters of machines fill the space outside the ring.
-  const fitting = layout.lettered ? requests.map((request) => ({ ...request, isInward: true })) : requests
-  return placeRingCaptions(layout, fitting, { rects, lines })
+  return placeRingCaptions(layout, requests, { rects, lines })
 }
 
 /** Returns the areas that the nodes and their labels cover. */

@@ -47,7 +47,7 @@ const PANEL_WIDTH = { min: 280, max: 488, share: 0.42 } as const
 const HEIGHT_BELOW_RING = { oneLine: 88, wrapped: 140, maxBitsInOneLine: 10 } as const
 /** The space around the ring: for pointers only, for arcs or node labels, and for replicas or machine letters. */
 const OUTSIDE_RING = { pointers: 34, labels: 48, stacks: 62, beside: 76, besideOnPhone: 60 } as const
-/** In a very short box, the ring matters more than the marks around it. */
+/** In a very short box, the ring matters more than the arrows around it. Node labels always keep their space. */
 const MAX_MARGIN_SHARE = 0.18
 /** A narrow box has space for something below the ring or beside it only if it is at least this high or this wide. */
 const MIN_NARROW_BOX = { height: { cards: 300, panel: 250 }, width: 500 } as const
@@ -73,7 +73,7 @@ export function layOutChordStage(box: ElementSize, textScale: number, content: C
   const lettered = virtualNodes > 1
   const hasLabels = content.hasDots || content.aside === 'panel'
   const needed = OUTSIDE_RING[lettered || replicas > 1 ? 'stacks' : hasLabels ? 'labels' : 'pointers'] * zoom
-  const above = Math.min(needed, MAX_MARGIN_SHARE * height)
+  const above = content.hasDots || lettered ? needed : Math.min(needed, MAX_MARGIN_SHARE * height)
   const nodeLabel = (lettered ? 48 : 20) + estimateTextWidth(String(2 ** bits), 15)
   const isNarrow = width < STAGE_PHONE_BREAKPOINT_px * scale
   const beside = Math.max(OUTSIDE_RING[isNarrow ? 'besideOnPhone' : 'beside'], nodeLabel) * zoom

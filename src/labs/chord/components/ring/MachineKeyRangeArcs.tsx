@@ -55,7 +55,7 @@ export function MachineKeyRangeArcs({ world, scene: { layout, snapshot }, scenar
           className={styles.letter}
           fill={`var(--cat-${getCategoryStyleForIndex(machine)}-ink)`}
           at={at}
-          fontSize={14 * zoom}
+          fontSize={15 * zoom}
         >
           {formatMachineLabel(machine)}
         </TextAtPoint>
