@@ -1,5 +1,5 @@
 import type { QuorumConfig } from '../../protocols/quorum/config.ts'
-import { getDisplayedStepDetails } from '../../scene/frameFocus.ts'
+import { convertMessagesToScreenPixels } from '../../scene/graphics/messagePlacement.ts'
 import { SvgGroupWithHiddenText, ThumbnailMessages } from '../../ui/stage/ThumbnailParts.tsx'
 import type { LabThumbnail, LabThumbnailProps } from '../lab.ts'
 import { QuorumFigure } from './components/QuorumFigure.tsx'
@@ -7,25 +7,23 @@ import { layOutQuorumShapes } from './layout/quorumShapes.ts'
 import { layOutQuorumStage } from './layout/stageLayout.ts'
 import { displayedOperationsAt } from './model/displayedOperations.ts'
 import { quorumParticipantsOf } from './model/participants.ts'
+import { DEFAULT_QUORUM_TOGGLES } from './toggles.ts'
 
-const TOGGLES = { sets: true, ways: false } as const
-const ZOOM = 0.42
+const TOGGLES = { ...DEFAULT_QUORUM_TOGGLES, ways: false }
+const ZOOM = 0.4
 
 /** A small drawing of the replicas and the two quorums, without text. */
 function QuorumThumbnail({ frame, config, width, height }: LabThumbnailProps<unknown, QuorumConfig>) {
   const shown = displayedOperationsAt(frame)
-  // Nodes that do not store the key are omitted.
-  const allParticipants = quorumParticipantsOf(frame, config, [], shown.key)
-  const participants = { ...allParticipants, others: [], order: allParticipants.replicas }
-  const layout = layOutQuorumStage(participants, width, height, ZOOM)
-  const focus = getDisplayedStepDetails(frame)
-  const shapes = layOutQuorumShapes({ frame, focus, shown, cast: participants, layout }, TOGGLES)
+  const participants = quorumParticipantsOf(frame, config, [], shown.key)
+  const layout = layOutQuorumStage(participants, { width: width / ZOOM, height: height / ZOOM })
+  const shapes = layOutQuorumShapes({ ...config, frame, shown, participants, layout, toggles: TOGGLES })
   return (
     <>
       <SvgGroupWithHiddenText>
-        <QuorumFigure marks={shapes} zoom={ZOOM} />
+        <QuorumFigure shapes={shapes} zoom={ZOOM} />
       </SvgGroupWithHiddenText>
-      <ThumbnailMessages messages={shapes.messages} />
+      <ThumbnailMessages messages={convertMessagesToScreenPixels(shapes.messages, ZOOM)} />
     </>
   )
 }

@@ -5,24 +5,14 @@ export const quorumLegend: readonly LegendEntry[] = [
   {
     drawing: (
       <>
-        <rect x="24" y="7" width="16" height="18" fill="var(--key-tint)" />
-        <rect x="2" y="4" width="38" height="22" rx="7" fill="none" stroke="var(--ink)" strokeWidth="2" />
-        <rect
-          x="24"
-          y="7"
-          width="38"
-          height="22"
-          rx="7"
-          fill="none"
-          stroke="var(--ink)"
-          strokeWidth="2"
-          strokeDasharray="5 3.5"
-        />
+        <rect x="2" y="1" width="40" height="23" rx="7" fill="var(--key-tint)" />
+        <rect x="22" y="8" width="40" height="23" rx="7" fill="var(--msg-tint)" />
+        <rect x="22" y="8" width="20" height="16" rx="6" fill="var(--overlap-tint)" stroke="var(--key)" />
       </>
     ),
-    name: 'Quorum outlines',
+    name: 'Quorums',
     meaning:
-      'the solid outline is the write quorum, the dashed outline is the read quorum, and their overlap is shaded',
+      'the write quorum extends down from the writer, the read quorum extends up from the reader, and their overlap has an outline',
   },
   {
     drawing: <circle cx="32" cy="16" r="12" fill="none" stroke="var(--ink-3)" strokeWidth="2" strokeDasharray="2 3" />,
@@ -42,13 +32,7 @@ export const quorumLegend: readonly LegendEntry[] = [
   },
   {
     drawing: (
-      <path
-        d="M8 6h48v7a3 3 0 0 0 0 6v7H8v-7a3 3 0 0 0 0-6z"
-        fill="var(--join-tint)"
-        stroke="var(--join)"
-        strokeWidth="1.75"
-        strokeDasharray="5 3"
-      />
+      <path d="M8 6h48v20H8z" fill="var(--join-tint)" stroke="var(--join)" strokeWidth="1.75" strokeDasharray="5 3" />
     ),
     name: 'Dashed label',
     meaning: 'a hint: a write that a node stores for an unreachable replica',

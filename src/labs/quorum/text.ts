@@ -2,6 +2,7 @@ import type { QuorumConfig } from '../../protocols/quorum/config.ts'
 import {
   formatQuorumMessage,
   formatReplicaValue,
+  type HandoffHint,
   type QuorumMessage,
   type QuorumOperationStatus,
 } from '../../protocols/quorum/messages.ts'
@@ -53,3 +54,6 @@ export function formatReplicaNames(all: readonly string[]): string {
       : all
   return ENGLISH_LIST_FORMAT.format(names)
 }
+
+/** Formats a write that a node stores for an unreachable replica, such as "v2 for N3". */
+export const formatHandoffHint = ({ home, copy }: HandoffHint): string => `${formatReplicaValue(copy)} for ${home}`

@@ -1,5 +1,18 @@
 /** The toggles of the View menu, each of which shows or hides a part of the figure. */
 export const QUORUM_TOGGLES = [
   { name: 'sets', label: 'Quorums', on: true },
+  { name: 'overlap', label: 'Overlap of the quorums', on: true },
+  { name: 'messages', label: 'Messages in flight', on: true },
   { name: 'ways', label: 'Past messages', on: true },
+  { name: 'status', label: 'Status of replicas', on: true },
+  { name: 'results', label: 'Results of operations', on: true },
+  { name: 'captions', label: 'Captions', on: true },
+  { name: 'trees', label: 'Merkle trees', on: true },
+  { name: 'others', label: 'Nodes without this key', on: false },
 ] as const
+
+export type QuorumToggles = Readonly<Record<(typeof QUORUM_TOGGLES)[number]['name'], boolean>>
+
+export const DEFAULT_QUORUM_TOGGLES = Object.fromEntries(
+  QUORUM_TOGGLES.map(({ name, on }) => [name, on]),
+) as QuorumToggles

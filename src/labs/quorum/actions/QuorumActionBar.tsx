@@ -12,7 +12,7 @@ import { useActionFormOpenState } from '../../../ui/controls/openActionForm.ts'
 import { MoreActionsMenu } from '../../../ui/menus/MoreActionsMenu.tsx'
 import { ActionBar, NetworkPartitionForm, PARTITION_FORM_LABEL } from '../../../ui/stage/ActionBar.tsx'
 import { displayedOperationsAt } from '../model/displayedOperations.ts'
-import { findWriterClients, getInitiallyDisplayedKey } from '../model/participants.ts'
+import { findClientsThatRun, getInitiallyDisplayedKey } from '../model/participants.ts'
 import { getLabeledPartitionSides } from '../model/partitionSides.ts'
 import { isQuorumPut, quorumClientsOf, quorumOperationsOf } from '../model/typedFrame.ts'
 import type { QuorumRun } from '../typedRun.ts'
@@ -53,9 +53,9 @@ export function QuorumActionBar() {
   const shown = displayedOperationsAt(frame)
   const key = shown.key ?? getInitiallyDisplayedKey(config, scenario.actions) ?? 'K14'
   const clients = quorumClientsOf(frame, config.nodes)
-  const writers = findWriterClients(frame, scenario.actions)
+  const writers = findClientsThatRun('put', frame, scenario.actions)
   const writer = shown.put?.client ?? clients[0] ?? 'writer'
-  // If every client is a writer, default to a new reader, which gets its own box below the replicas.
+  // If every client is a writer, default to a new reader, which gets its own card below the replicas.
   const reader = shown.get?.client ?? clients.findLast((name) => !writers.has(name)) ?? 'reader'
   const replicas = createReplicaPlacement(config)(key)
   const sides = partitionSideFields(frame, config)

@@ -5,31 +5,38 @@ import { performAction } from '../../../store/session/performAction.ts'
 import { useIsDrawingPartition } from '../actions/useIsDrawingPartition.ts'
 import { splitNodesByLine } from '../layout/splitByLine.ts'
 import type { QuorumStageLayout } from '../layout/stageLayout.ts'
-import { quorumClientsOf } from '../model/typedFrame.ts'
+
 import styles from './PartitionGesture.module.css'
 
 /**
  * An overlay on which the user draws a line to partition the network. It is active while the partition form is open.
  */
-export function PartitionDrawingOverlay({ layout, frame }: { layout: QuorumStageLayout; frame: Frame }) {
+export function PartitionDrawingOverlay({
+  layout,
+  zoom,
+  frame,
+}: {
+  layout: QuorumStageLayout
+  zoom: number
+  frame: Frame
+}) {
   const armed = useIsDrawingPartition()
   const [line, setLine] = useState<{ from: Point; to: Point }>()
   if (!armed && line === undefined) return null
   const pointOf = ({ currentTarget, clientX, clientY }: PointerEvent): Point => {
     const { left, top } = currentTarget.getBoundingClientRect()
-    return { x: clientX - left, y: clientY - top }
+    return { x: (clientX - left) / zoom, y: (clientY - top) / zoom }
   }
   const finish = (to: Point) => {
     setLine(undefined)
     if (line === undefined) return
-    const groups = splitNodesByLine(line.from, to, layout, quorumClientsOf(frame, layout.row))
+    const groups = splitNodesByLine(line.from, to, layout, frame.addresses.map(String))
     if (groups !== undefined) performAction({ do: 'partition', groups })
     useIsDrawingPartition.setState(false)
   }
   return (
     <div
       className={styles.pad}
-      style={{ height: layout.height }}
       data-cut-pad="true"
       onPointerDown={(event) => {
         event.currentTarget.setPointerCapture(event.pointerId)
@@ -45,7 +52,7 @@ export function PartitionDrawingOverlay({ layout, frame }: { layout: QuorumStage
     >
       {line && (
         <svg className={styles.line} aria-hidden="true">
-          <path d={`M${formatSvgPoint(line.from)}L${formatSvgPoint(line.to)}`} />
+          <path transform={`scale(${zoom})`} d={`M${formatSvgPoint(line.from)}L${formatSvgPoint(line.to)}`} />
         </svg>
       )}
     </div>

@@ -1,180 +1,173 @@
-import { memo } from 'react'
-import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
+import { memo, useRef } from 'react'
 import {
   createCrossMarkSvgPath,
-  curveToSvgPath,
-  formatSvgPoint,
   ORIGIN_POINT,
   padRect,
+  rectCenter,
   rectCenteredAt,
 } from '../../../scene/graphics/geometry.ts'
 import { useView } from '../../../store/view.ts'
+import { useStateChangeAnimation } from '../../../ui/stage/useStateChangeAnimation.ts'
 import type { QuorumClientShape } from '../layout/clientShapes.ts'
 import type { PastMessageArrowShape } from '../layout/pastMessages.ts'
+import type { QuorumRegionShape } from '../layout/quorumRegions.ts'
 import type { QuorumShapes } from '../layout/quorumShapes.ts'
-import { OUTCOME_BADGE_SYMBOLS, type OutcomeBadgeKind } from '../model/outcomeBadge.ts'
-import { QuorumPartitionLine } from './PartitionLine.tsx'
-import styles from './QuorumFigure.module.css'
-import { QuorumReplica } from './QuorumReplica.tsx'
-import { ReadQuorumDragHandles } from './ReadQuorumDragHandles.tsx'
+import type { QuorumReplicaShape } from '../layout/replicaShapes.ts'
 
-/** Draws the static parts of the figure: clients, replicas, quorum outlines and past messages. */
+import styles from './QuorumFigure.module.css'
+import { ChangeHighlight, QuorumReplica } from './QuorumReplica.tsx'
+
+interface QuorumFigureShapes
+  extends Pick<QuorumShapes, 'layout' | 'overlaps' | 'cards' | 'pastMessages'>,
+    Partial<Pick<QuorumShapes, 'partitionLines' | 'rowCaption'>> {
+  readonly regions: readonly QuorumRegionShape[]
+  readonly replicas: readonly QuorumReplicaShape[]
+}
+
+/** Draws everything except the messages in flight: the quorums, the replicas, the clients and past messages. */
 export const QuorumFigure = memo(function QuorumFigure({
-  marks,
+  shapes,
   zoom,
-  hasGrips = false,
+  isReadQuorumDraggable = false,
 }: {
-  marks: QuorumShapes
+  shapes: QuorumFigureShapes
   zoom: number
-  /** Whether the read quorum can be dragged. */
-  hasGrips?: boolean
+  isReadQuorumDraggable?: boolean
 }) {
-  const small = Math.max(13, 14.5 * zoom)
+  const { layout, regions, overlaps, partitionLines, pastMessages, replicas, cards, rowCaption } = shapes
+  const draggable = isReadQuorumDraggable ? regions.find(({ kind }) => kind === 'read') : undefined
   return (
-    <>
-      <g>
-        {marks.overlaps.map(({ left, right, top, bottom }) => (
-          <rect
-            key={left}
-            className={styles.overlap}
-            x={left}
-            y={top}
-            width={right - left}
-            height={bottom - top}
-            rx={14 * zoom}
-          />
-        ))}
-        {marks.sets.map((set) => (
-          <path key={set.kind} className={styles[set.kind]} d={set.path} strokeWidth={2.25 * zoom} />
-        ))}
-      </g>
-      <g>
-        {marks.partitionLines.map((line) => (
-          <QuorumPartitionLine key={line.labelAt.x} cut={line} size={small} zoom={zoom} />
-        ))}
-      </g>
-      <g>
-        {marks.pastMessages.map((arrow) => (
-          <PastMessageArrow key={arrow.name} way={arrow} zoom={zoom} />
-        ))}
-      </g>
-      {marks.sets.map(({ kind, label, labelAt: { x, y } }) => (
-        <text key={kind} className={styles.setLabel} x={x} y={y} fontSize={small} strokeWidth={10 * zoom} dy="0.34em">
-          {label}
-        </text>
+    <g className={styles.figure} transform={`scale(${zoom})`} fontSize={layout.captionSize}>
+      {regions.map((region) => (
+        <QuorumRegion key={region.kind} region={region} fontSize={layout.titleSize} />
       ))}
-      {hasGrips && <ReadQuorumDragHandles marks={marks} />}
-      <g>
-        {marks.replicas.map((replica) => (
-          <QuorumReplica key={replica.name} replica={replica} zoom={zoom} />
-        ))}
-      </g>
-      <g>
-        {marks.boxes.map((box) => (
-          <ClientBox key={box.name} box={box} zoom={zoom} />
-        ))}
-      </g>
-      <g>
-        {marks.pastMessages.map(
-          (arrow) =>
-            arrow.label && (
-              <text
-                key={arrow.name}
-                className={`${styles.arrowLabel} ${styles[arrow.reply ?? arrow.tone]} ${arrow.tone === 'lost' ? styles.afterCross : ''}`}
-                x={arrow.labelAt.x + (arrow.tone === 'lost' ? 13 * zoom : 0)}
-                y={arrow.labelAt.y}
-                fontSize={small}
-                dy="0.34em"
-              >
-                {arrow.label}
-              </text>
-            ),
-        )}
-      </g>
-    </>
+      {overlaps.map((overlap) => (
+        <QuorumOverlap key={overlap.names[0]} {...overlap} />
+      ))}
+      {draggable && <ReadQuorumDragHandles region={draggable} />}
+      {partitionLines?.map(({ x, path, labels }) => (
+        <g key={x} className={styles.partition} data-cut={labels.map(({ text }) => text).join(', ')}>
+          <path d={path} />
+          {labels.map(({ text, bounds }) => (
+            <text key={text} {...rectCenter(bounds)}>
+              {text}
+            </text>
+          ))}
+        </g>
+      ))}
+      {pastMessages.map((arrow) => (
+        <PastMessageArrow key={arrow.name} arrow={arrow} />
+      ))}
+      {replicas.map((replica) => (
+        <QuorumReplica key={replica.name} replica={replica} layout={layout} />
+      ))}
+      {cards.map((card) => (
+        <ClientCard key={`${card.kind} ${card.name}`} card={card} />
+      ))}
+      {rowCaption && (
+        <g className={styles.rowCaption} transform={`translate(${rowCaption.at.x} ${rowCaption.at.y})`}>
+          <text y={-11}>{rowCaption.title}</text>
+          <text y={11}>{rowCaption.size}</text>
+        </g>
+      )}
+    </g>
   )
 })
 
-function PastMessageArrow({ way, zoom }: { way: PastMessageArrowShape; zoom: number }) {
-  const marked = useView((view) => view.markedMessages.has(way.message)) || undefined
-  if (way.tone === 'plain') {
-    return (
-      <path
-        className={styles.arrow}
-        d={curveToSvgPath(way.curve)}
-        strokeWidth={1.5 * zoom}
-        markerEnd="url(#head-route)"
-        data-way={way.name}
-        data-marked={marked}
-      />
-    )
-  }
-  const { labelAt, curve } = way
+function QuorumRegion({ region, fontSize }: { region: QuorumRegionShape; fontSize: number }) {
+  const { kind, members, earlierPath, pathAt, label, title, labelBounds } = region
+  const growing = useRef<SVGPathElement>(null)
+  useStateChangeAnimation((progress) => growing.current?.setAttribute('d', pathAt(progress)))
   return (
-    <g className={styles.lostArrow} strokeWidth={1.75 * zoom} data-way={way.name} data-lost="true" data-marked={marked}>
-      <path className={styles.lostLine} d={`M${formatSvgPoint(curve.from)}L${formatSvgPoint(labelAt)}`} />
-      <path className={styles.cross} strokeWidth={2.5 * zoom} d={createCrossMarkSvgPath(labelAt, 5.5 * zoom)} />
-    </g>
-  )
-}
-
-function ClientBox({ box, zoom }: { box: QuorumClientShape; zoom: number }) {
-  const { at, width, height, name, call, outcome, tone, changed, active, selected } = box
-  const bounds = rectCenteredAt(ORIGIN_POINT, width, height)
-  const size = Math.max(13, 15 * zoom)
-  const outcomeTone = `${changed ? styles.changed : ''} ${tone === 'failed' ? styles.failedText : ''}`
-  return (
-    <g
-      className={`${styles.box} ${styles[tone]}`}
-      transform={`translate(${at.x} ${at.y})`}
-      data-node={name}
-      data-outcome={outcome}
-      data-label={box.label}
-    >
-      <title>{box.title}</title>
-      {selected && (
-        <rect className={styles.halo} {...padRect(bounds, 4.5 * zoom)} rx={11 * zoom} strokeWidth={2.5 * zoom} />
-      )}
-      <rect
-        className={styles.frame}
-        {...bounds}
-        rx={8 * zoom}
-        strokeWidth={(active || selected ? 2.25 : 1.75) * zoom}
-      />
-      <text className={styles.client} x={-width / 2 + box.inset} fontSize={size} dy="0.34em">
-        <tspan className={styles.bold}>{box.shortName}</tspan>
-        {call && (
-          <tspan className={styles.call} dx="0.5em">
-            {call}
-          </tspan>
-        )}
-        {outcome && (
-          <tspan className={`${styles.outcome} ${outcomeTone}`} dx="0.45em">
-            {/* The arrow is a separate element, so that it stays between the call and the outcome even if the outcome is in a right-to-left script. */}
-            <tspan>→</tspan> <tspan>{outcome}</tspan>
-          </tspan>
-        )}
+    <g className={styles[kind]} data-quorum={kind} data-members={members.join(' ')}>
+      <path d={earlierPath} />
+      <path ref={growing} d={pathAt(1)} />
+      <text {...rectCenter(labelBounds)} fontSize={fontSize}>
+        <tspan className={styles.bold}>{title}</tspan>
+        {label.slice(title.length)}
       </text>
-      {box.label && <OutcomeBadge label={box.label} box={box} zoom={zoom} />}
     </g>
   )
 }
 
-/** Draws the outcome of a client's request at the outer edge of its box. */
-function OutcomeBadge({ label, box, zoom }: { label: OutcomeBadgeKind; box: QuorumClientShape; zoom: number }) {
-  const size = Math.max(13, 13 * zoom)
-  const text = `${OUTCOME_BADGE_SYMBOLS[label]} ${label}`
-  const width = estimateTextWidth(text, size) + 14 * zoom
-  const height = size * 1.5
-  const y = (box.outside === 'above' ? -1 : 1) * (box.height / 2 + 4 * zoom)
+function QuorumOverlap({ path, isNew }: QuorumShapes['overlaps'][number]) {
+  const outline = useRef<SVGPathElement>(null)
+  // A new overlap appears only when the growing region has nearly covered it.
+  useStateChangeAnimation((progress) => outline.current?.setAttribute('opacity', String(isNew ? progress ** 4 : 1)))
+  return <path ref={outline} className={styles.overlap} d={path} />
+}
+
+/** Makes the whole read quorum draggable. Arrows on both sides of its label show that it can move. */
+function ReadQuorumDragHandles({ region: { pathAt, labelBounds } }: { region: QuorumRegionShape }) {
+  const { x, y, width } = labelBounds
+  const top = y + labelBounds.height / 2 - 4
+  return (
+    <g className={styles.handles} data-grip="read">
+      <title>Drag the read quorum to other replicas</title>
+      <path className={styles.target} d={pathAt(1)} />
+      <rect className={styles.target} {...labelBounds} />
+      <path d={`M${x - 6} ${top}l-4 4 4 4M${x + width + 6} ${top}l4 4-4 4`} />
+    </g>
+  )
+}
+
+function PastMessageArrow({ arrow: { name, messages, path, tone, crossAt, label } }: { arrow: PastMessageArrowShape }) {
+  const isMarked = useView((view) => messages?.some((id) => view.markedMessages.has(id)))
   return (
     <g
-      className={`${styles.label} ${styles[label]}`}
-      transform={`translate(${box.width / 2 - width / 2 - 10 * zoom} ${y})`}
+      className={`${styles.arrow} ${styles[crossAt ? 'failedArrow' : tone] ?? ''}`}
+      data-way={name}
+      data-lost={tone === 'lost' || undefined}
+      data-marked={isMarked || undefined}
     >
-      <rect {...rectCenteredAt(ORIGIN_POINT, width, height)} rx={height / 2} strokeWidth={1.5 * zoom} />
-      <text fontSize={size} dy="0.35em">
-        {text}
+      <path d={path} markerEnd={crossAt ? undefined : 'url(#head-waiting)'} />
+      {crossAt && <path className={styles.cross} d={createCrossMarkSvgPath(crossAt, 6)} />}
+      {label && <text {...rectCenter(label.bounds)}>{label.text}</text>}
+    </g>
+  )
+}
+
+function ClientCard({ card }: { card: QuorumClientShape }) {
+  const { at, width, height, padding, fontSize, status, statusWidth } = card
+  const bounds = rectCenteredAt(ORIGIN_POINT, width, height)
+  const [left, right] = [padding - width / 2, width / 2 - padding]
+  const lineY = card.hasTwoLines ? 8.5 : 0
+  return (
+    <g
+      className={`${styles.card} ${styles[card.tone] ?? ''}`}
+      transform={`translate(${at.x} ${at.y})`}
+      fontSize={fontSize}
+      data-node={card.name}
+      data-active={card.active || undefined}
+      data-secondary={card.isSecondary || undefined}
+      data-outcome={card.outcome}
+      data-label={card.verdict}
+    >
+      {card.title && <title>{card.title}</title>}
+      {card.selected && <rect className={styles.halo} {...padRect(bounds, 4)} rx={13} />}
+      <rect className={styles.frame} {...bounds} rx={height / 4.8} />
+      <text
+        className={card.call || status ? styles.name : styles.idleName}
+        x={left}
+        y={-lineY}
+        fontSize={card.nameSize}
+      >
+        {card.shortName}
+      </text>
+      <text className={styles.call} x={left + card.callOffset} y={lineY}>
+        {card.call}
+      </text>
+      {card.changed && status && (
+        <ChangeHighlight
+          {...rectCenteredAt(
+            { x: right - statusWidth / 2, y: -lineY },
+            statusWidth + 8,
+            fontSize * (lineY ? 1.2 : 1.6),
+          )}
+        />
+      )}
+      <text className={styles.result} x={right} y={-lineY} data-value-is={card.changed ? 'new' : undefined}>
+        {status}
       </text>
     </g>
   )

@@ -3,7 +3,7 @@ import { formatQuorumSize } from '../../../narration/quorum/phrases.ts'
 import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
 import { formatReplicaValue, type QuorumNodeName } from '../../../protocols/quorum/messages.ts'
 import { DataTable, TableView } from '../../../ui/stage/TableView.tsx'
-import { formatHandoffHint } from '../layout/hintShapes.ts'
+
 import { MerkleComparisonTable } from '../merkle/MerkleComparisonTable.tsx'
 import type { MerkleComparisonViewModel } from '../merkle/merkleComparison.ts'
 import {
@@ -18,8 +18,7 @@ import { findWriteMissedByRead, formatStaleReadReason } from '../model/missedPut
 import { findPartitionSide, getLabeledPartitionSides } from '../model/partitionSides.ts'
 import { buildReplicaCaptions } from '../model/schemeNotes.ts'
 import { asQuorumReplicaState } from '../model/typedFrame.ts'
-import { formatGetResult, formatPutStatus } from '../text.ts'
-import styles from './QuorumTableView.module.css'
+import { formatGetResult, formatHandoffHint, formatPutStatus } from '../text.ts'
 
 interface QuorumTableProps {
   frame: Frame
@@ -54,7 +53,7 @@ export function QuorumTableView({ frame, shown, config, placed, comparison }: Qu
     `${formatGetResult(get.status, get.copy)}${missed ? ` (stale: ${formatStaleReadReason(missed)})` : ''}`,
   ]
   return (
-    <TableView className={styles.above}>
+    <TableView>
       <DataTable
         caption={key === undefined ? 'Replicas' : `Replicas of key ${key}`}
         titles={[

@@ -19,7 +19,7 @@ export function getNextOrPreviousReadQuorum(
 }
 
 /**
- * Returns the read quorum after its outline was dragged from x = `from` to x = `to`. Replicas that the drag passed are
+ * Returns the read quorum after its region was dragged from x = `from` to x = `to`. Replicas that the drag passed are
  * added. The members farthest from the pointer are removed, so that the size stays the same.
  */
 export function getReadQuorumAfterDrag(

@@ -12,8 +12,8 @@ import { startDrag } from '../../../store/dragStore.ts'
 import type { MenuItem } from '../../../ui/menus/ContextMenu.tsx'
 import { DragPreviewLine, DropTargetOutline } from '../../../ui/stage/drag/DragGhost.tsx'
 import type { DragBehavior } from '../../../ui/stage/drag/dragBehavior.ts'
-import { layOutQuorumOutline } from '../layout/quorumOutline.ts'
-import type { QuorumStageLayout } from '../layout/stageLayout.ts'
+import { quorumRegionPath } from '../layout/quorumRegions.ts'
+import { findClientCard, type QuorumStageLayout } from '../layout/stageLayout.ts'
 import { type DisplayedPutAndGet, readQuorumOf, writeQuorumOf } from '../model/displayedOperations.ts'
 import { ENGLISH_LIST_FORMAT } from '../text.ts'
 import { getNextOrPreviousReadQuorum, getReadQuorumAfterDrag } from './moveReadQuorum.ts'
@@ -27,7 +27,7 @@ const formatNames = (names: readonly QuorumNodeName[]) =>
 /** The item in the reader's menu that starts moving the read quorum. */
 export const MOVE_READ_QUORUM_MENU_ITEM: MenuItem = {
   label: 'Move the read quorum',
-  hint: 'Repeat the read on other replicas. You can also drag the dashed outline',
+  hint: 'Repeat the read on other replicas. You can also drag the blue area',
   run: () => startDrag({ grip: 'read' }),
 }
 
@@ -39,29 +39,35 @@ export function createReadQuorumDragBehavior(
   { get, put }: DisplayedPutAndGet,
   replicas: readonly QuorumNodeName[],
   layout: QuorumStageLayout,
+  zoom: number,
 ): DragBehavior<readonly QuorumNodeName[]> | undefined {
   const row = layout.row.filter((name) => replicas.includes(name))
   const start = row.filter((name) => readQuorumOf(get).includes(name))
   // Dragging is not offered with weighted voting, because another set of the same size may have too few votes.
   if (get === undefined || get.votes || start.length < get.need || start.length === row.length) return undefined
-  const { zoom, radius } = layout
+  const { radius } = layout
+  const card = findClientCard(layout, get.client, 'read')
   const at = (name: QuorumNodeName) => layout.positions.get(name) as Point
   return {
     title: MOVE_READ_QUORUM_MENU_ITEM.label,
     start,
     targetAt: ({ from, to }) =>
-      getReadQuorumAfterDrag(row, start, (name) => at(name).x, from.x, to.x + (Math.sign(to.x - from.x) * radius) / 2),
+      getReadQuorumAfterDrag(
+        row,
+        start,
+        (name) => at(name).x * zoom,
+        from.x,
+        to.x + (Math.sign(to.x - from.x) * radius) / 2,
+      ),
     adjacentTarget: (set, side) => getNextOrPreviousReadQuorum(row, set, side),
     preview(set) {
-      const isMember = (i: number) => set.includes(layout.row[i] as QuorumNodeName)
-      const outline = layout.dense ? undefined : layOutQuorumOutline('read', layout.row.map(at), isMember, layout)
       const ghost = (
-        <>
-          {outline && <DragPreviewLine path={outline.path} zoom={zoom} />}
+        <g transform={`scale(${zoom})`}>
+          {card && <DragPreviewLine path={quorumRegionPath(card, set, layout)} zoom={1} />}
           {set.map((name) => (
-            <DropTargetOutline key={name} at={at(name)} width={2 * radius + 8 * zoom} zoom={zoom} />
+            <DropTargetOutline key={name} at={at(name)} width={2 * radius + 8} zoom={1} />
           ))}
-        </>
+        </g>
       )
       if (set.every((name) => start.includes(name)))
         return {

@@ -1,116 +1,160 @@
 import type { OperationId } from '../../../engine/kernel/role.ts'
 import { findOperationById } from '../../../engine/kernel/world.ts'
 import type { Step } from '../../../engine/record/step.ts'
-import type { QuorumClientState, QuorumNodeName } from '../../../protocols/quorum/messages.ts'
+import { formatQuorumProgress } from '../../../narration/quorum/phrases.ts'
+import type { QuorumClientState } from '../../../protocols/quorum/messages.ts'
 import { classifyQuorumOperationResult } from '../../../protocols/quorum/result.ts'
-import { truncateLabel } from '../../../scene/graphics/fitText.ts'
+import { countVotes, sendersOfReplies } from '../../../protocols/quorum/votes.ts'
+import { estimateTextWidth, truncateLabel, truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
 import {
   type DisplayedQuorumGet,
   type DisplayedQuorumPut,
   lastOperationOfClient,
 } from '../model/displayedOperations.ts'
 import { findWriteMissedByRead, formatStaleReadReason } from '../model/missedPut.ts'
+import { quorumOperationsOnKey } from '../model/typedFrame.ts'
 import { formatGetResult } from '../text.ts'
 import type { QuorumDrawingContext } from './replicaShapes.ts'
-import type { ClientBoxBounds } from './stageLayout.ts'
+import { type ClientCardBounds, TWO_LINE_CARD } from './stageLayout.ts'
 
-/** A client's box, showing its latest operation. */
-export type QuorumClientShape = ReturnType<typeof layOutQuorumClient>
-
-export function layOutQuorumClient(name: QuorumNodeName, box: ClientBoxBounds, scene: QuorumDrawingContext) {
-  const { frame, shown, focus, selected, cast, labelled = false } = scene
-  const isDown = frame.status(name) === 'crashed'
-  const lastOperation = lastOperationOfClient(frame, name, shown.key)
-  // A get that returned before the displayed put began is normally hidden. In a run with a network partition
-  // (`labelled`), the get stays visible, because it is the latest result on that client's side of the partition.
-  const last = lastOperation && precedesShownPut(lastOperation, scene) && !labelled ? undefined : lastOperation
-  const missed = last?.do === 'get' ? findWriteMissedByRead(frame, last) : undefined
-  const isStale = missed !== undefined
-  const operation = last && findOperationById(frame.operations, last.id)
-  const label = (labelled && operation && classifyQuorumOperationResult(operation)) || undefined
-  const scale = Math.max(1, box.height / BOX_HEIGHT)
-  const { padding, charWidth } = TEXT_METRICS[box.width < MIN_NORMAL_WIDTH * scale ? 'narrow' : 'normal']
-  const maxChars = Math.floor((box.width - padding) / (charWidth * scale))
-  const shortName = truncateLabel(
-    name,
-    last ? Math.min(maxChars, Math.max(MIN_NAME_CHARS, Math.floor(maxChars / 2))) : maxChars,
-  )
-  const result =
-    last === undefined || last.status === 'pending'
-      ? ''
-      : last.do === 'put'
-        ? last.status
-        : formatGetResult(last.status, last.copy)
-  const fullOutcome = isStale && label === undefined ? `stale ${truncateLabel(result, 8)}` : truncateLabel(result, 14)
-  const outcomeChars = maxChars - shortName.length - ARROW_CHARS
-  const outcome = outcomeChars < MIN_TEXT_CHARS ? '' : truncateLabel(fullOutcome, outcomeChars)
-  const availableChars = maxChars - shortName.length - (outcome === '' ? 0 : outcome.length + ARROW_CHARS)
-  return {
-    ...box,
-    name,
-    /** The name, truncated to fit. */
-    shortName,
-    /**
-     * The distance from the box's left edge to the name. It is fixed, so the name stays in place when the call changes.
-     */
-    inset: padding / 2,
-    title: [
-      name,
-      isDown ? ', down' : '',
-      last ? `: ${formatCall(last)}` : '',
-      fullOutcome && ` → ${fullOutcome}`,
-      isStale ? `: ${formatStaleReadReason(missed)}` : '',
-    ].join(''),
-    /** The latest operation, such as `put(k14, v2)`. */
-    call: last ? fitCall(last, availableChars) : '',
-    outcome,
-    /** The outcome badge, shown in runs that have a network partition. */
-    label,
-    /** The side of the box that faces away from the replicas. */
-    outside: cast.top.includes(name) ? 'above' : 'below',
-    tone: isDown ? 'down' : isStale || last?.status === 'failed' || last?.status === 'unavailable' ? 'failed' : 'plain',
-    /** Whether the last step produced the outcome. */
-    changed: last !== undefined && frame.last?.node === name && completesOperation(frame.last, last.id),
-    active: focus.nodes.includes(name),
-    selected: name === selected,
-  } as const
-}
-
-/** Whether a get returned before the displayed put started, which makes the get irrelevant to that put. */
-function precedesShownPut(lastOperation: ShownOperation, { frame, shown }: QuorumDrawingContext): boolean {
-  if (lastOperation.do === 'put' || lastOperation.id === shown.get?.id || shown.put === undefined) return false
-  const returned_us = findOperationById(frame.operations, lastOperation.id)?.returned_us
-  const begun_us = findOperationById(frame.operations, shown.put.id)?.invoked_us ?? 0
-  return returned_us !== undefined && returned_us <= begun_us
-}
-
-/** The height of a client's box, in pixels before zoom. */
-const BOX_HEIGHT = 42
-/** A box that is narrower than this uses less padding. */
-const MIN_NORMAL_WIDTH = 160
-/** The total horizontal padding of a box, and the width of one character, in pixels. */
-const TEXT_METRICS = { normal: { padding: 34, charWidth: 9.2 }, narrow: { padding: 18, charWidth: 9 } }
-/** The width of the arrow before the outcome, in characters. */
-const ARROW_CHARS = 3
-/** The outcome of an operation is left out if the box has space for fewer characters than this. */
-const MIN_TEXT_CHARS = 2
-/** Names up to this length are not truncated to make space for the operation. */
-const MIN_NAME_CHARS = 10
+/** A client's card, showing its latest put or get. */
+export type QuorumClientShape = ReturnType<typeof fitClientCard>
 
 type ShownOperation = DisplayedQuorumPut | DisplayedQuorumGet
+
+interface ClientCardContent {
+  /** Forms of the call, such as `put(k14, v2)`, from the longest to the shortest. */
+  readonly calls: readonly string[]
+  /** Forms of the result or the progress, such as "→ ok" or "1 of 2 acks", from the longest to the shortest. */
+  readonly statuses: readonly string[]
+  readonly tone: 'plain' | 'failed' | 'down'
+  readonly title?: string
+  /** The result of the operation. It is undefined while the operation is pending. */
+  readonly outcome?: string
+  /** The protocol's classification of the result, such as "fresh" or "refused". */
+  readonly verdict?: string
+  /** Whether the last step produced the result. */
+  readonly changed?: boolean
+  readonly active?: boolean
+  readonly selected?: boolean
+  /** Whether the client's other card shows its latest operation. */
+  readonly isSecondary?: boolean
+}
+
+/** The minimum gap between the texts on a card. */
+const TEXT_GAP = 10
+/** A name up to this width is not truncated to make space for the operation. */
+const MIN_NAME_WIDTH = 52
+
+/** Chooses the longest texts that fit on a card. The status has priority over the arguments of the call. */
+export function fitClientCard(card: ClientCardBounds, { calls, statuses, ...content }: ClientCardContent) {
+  const hasTwoLines = card.width < TWO_LINE_CARD.width && card.height >= TWO_LINE_CARD.height && calls.length > 0
+  const isSmall = card.width < TWO_LINE_CARD.width || card.height < 32
+  const [nameSize, fontSize, padding] = isSmall ? [13, 13, 8] : card.height < 44 ? [15, 14, 12] : [17, 15, 16]
+  const inner = card.width - 2 * padding
+  const maxNameWidth = calls.length === 0 ? inner : Math.min(inner, Math.max(MIN_NAME_WIDTH, inner * 0.4))
+  const shortName = truncateTextToWidth(card.name, maxNameWidth, nameSize)
+  const nameWidth = estimateTextWidth(shortName, nameSize) + TEXT_GAP
+  const free = inner - nameWidth
+  const callWidth = (text = '') => estimateTextWidth(text, fontSize, 'code')
+  const statusWidth = (text: string) => estimateTextWidth(text, fontSize)
+  const besideCall = hasTwoLines ? free : free - callWidth(calls[0]) - TEXT_GAP
+  const status =
+    statuses.find((text) => statusWidth(text) <= besideCall) ??
+    (free < 2.5 * fontSize ? '' : truncateTextToWidth(statuses.at(-1) ?? '', free, fontSize))
+  const maxCallWidth = hasTwoLines ? inner : free - statusWidth(status) - TEXT_GAP
+  return {
+    ...card,
+    ...content,
+    shortName,
+    status,
+    statusWidth: statusWidth(status),
+    call: calls.find((text) => callWidth(text) <= maxCallWidth) ?? '',
+    /** The distance from the beginning of the name to the beginning of the call. */
+    callOffset: hasTwoLines ? 0 : nameWidth,
+    hasTwoLines,
+    nameSize,
+    fontSize,
+    padding,
+  }
+}
+
+export function layOutQuorumClient(card: ClientCardBounds, scene: QuorumDrawingContext): QuorumClientShape {
+  const { frame, shown, selected, toggles, layout } = scene
+  const { name } = card
+  const isDown = frame.status(name) === 'crashed'
+  const operation = operationOnCard(card, scene)
+  const missed = operation?.do === 'get' ? findWriteMissedByRead(frame, operation) : undefined
+  const recorded = operation && findOperationById(frame.operations, operation.id)
+  const verdict = (recorded && classifyQuorumOperationResult(recorded)) ?? undefined
+  const outcomes = operation && verdict ? formatOutcomes(operation, missed ? 'stale' : verdict, scene) : []
+  const statuses = operation && !verdict ? formatProgress(operation, scene) : outcomes.map((text) => `→ ${text}`)
+  const latest = quorumOperationsOnKey(frame, shown.key).findLast(({ node }) => node === name)
+  return fitClientCard(card, {
+    calls: operation ? listFormsOfCall(operation) : [],
+    statuses: isDown ? ['crashed'] : toggles.results ? statuses : [],
+    tone: isDown ? 'down' : missed || verdict === 'refused' || verdict === 'unknown' ? 'failed' : 'plain',
+    title: [
+      isDown ? `${name}, down` : name,
+      operation && `${formatCall(operation)} ${statuses[0]}`,
+      missed && formatStaleReadReason(missed),
+    ]
+      .filter(Boolean)
+      .join(': '),
+    outcome: outcomes[0],
+    verdict,
+    changed: operation !== undefined && frame.last?.node === name && completesOperation(frame.last, operation.id),
+    active: operation !== undefined && operation.id === shown[shown.current ?? 'put']?.id,
+    selected: name === selected,
+    isSecondary:
+      layout.cards.some((other) => other !== card && other.name === name) &&
+      (latest?.description.do === 'get') === (card.kind === 'write'),
+  })
+}
+
+/**
+ * Returns the put or get to show on a card. A get that returned before the displayed put began is normally hidden. In a
+ * run with a network partition it stays visible, because it is the latest result on that client's side.
+ */
+function operationOnCard({ name, kind }: ClientCardBounds, scene: QuorumDrawingContext): ShownOperation | undefined {
+  const { frame, shown, participants } = scene
+  const verb = kind === 'write' ? 'put' : 'get'
+  if (shown[verb]?.client === name) return shown[verb]
+  const last = lastOperationOfClient(frame, name, shown.key, verb)
+  if (last?.do !== 'get' || shown.put === undefined || participants.sides.length > 0) return last
+  const returned_us = findOperationById(frame.operations, last.id)?.returned_us ?? Infinity
+  return returned_us <= (findOperationById(frame.operations, shown.put.id)?.invoked_us ?? 0) ? undefined : last
+}
+
+/** A run with a network partition names every verdict, because the run is about the guarantees on each side. */
+function formatOutcomes(operation: ShownOperation, verdict: string, { participants }: QuorumDrawingContext): string[] {
+  const hasPartition = participants.sides.length > 0
+  if (operation.do === 'put' || operation.status !== 'ok') return [hasPartition ? verdict : operation.status]
+  const value = truncateLabel(formatGetResult(operation.status, operation.copy), 14)
+  return verdict === 'stale' || (hasPartition && verdict === 'fresh') ? [`${value} (${verdict})`, value] : [value]
+}
+
+function formatProgress(operation: ShownOperation, { scheme }: QuorumDrawingContext): string[] {
+  if (scheme === 'leader') return ['waiting']
+  const countOf = (senders: readonly string[], need: number) => `${countVotes(senders, operation.votes)} of ${need}`
+  if (operation.do === 'get' && operation.repair?.need) {
+    const count = countOf(operation.repair.acks, operation.repair.need)
+    return [`stored on ${count}`, count]
+  }
+  const senders = operation.do === 'put' ? operation.acks : sendersOfReplies(operation.answers)
+  const noun = operation.do === 'put' ? 'ack' : 'response'
+  return [formatQuorumProgress(senders, operation, noun), countOf(senders, operation.need)]
+}
+
+/** Returns ever shorter forms of a call. The value outlasts the key, because all cards show the same key. */
+function listFormsOfCall(operation: ShownOperation): string[] {
+  const withKey = [Infinity, 8, 5].map((length) => formatCall(operation, length))
+  return [...withKey, formatCall({ ...operation, key: '…' }, 5), operation.do]
+}
 
 function formatCall(operation: ShownOperation, longest = Infinity): string {
   const key = truncateLabel(operation.key, longest)
   return operation.do === 'put' ? `put(${key}, ${truncateLabel(operation.value, longest)})` : `get(${key})`
-}
-
-/**
- * Returns the longest text for a call that fits: the whole call, such as `put(k14, v2)`, a shortened call, only the
- * verb, or an empty string.
- */
-function fitCall(operation: ShownOperation, availableChars: number): string {
-  const forms = [formatCall(operation), formatCall(operation, 8), formatCall(operation, 5), operation.do]
-  return forms.find((text) => text.length <= availableChars) ?? ''
 }
 
 /** Whether the client's operation returned in this step. */

@@ -1,76 +1,98 @@
+import { findOperationById } from '../../../engine/kernel/world.ts'
+import type { Frame } from '../../../engine/record/frame.ts'
 import type { QuorumNodeName } from '../../../protocols/quorum/messages.ts'
-import {
-  type BezierCurve,
-  clamp,
-  interpolatePoints,
-  type Point,
-  pointBeforeEndOfLine,
-} from '../../../scene/graphics/geometry.ts'
-import type { ClientBoxBounds, QuorumStageLayout } from './stageLayout.ts'
+import { clamp, interpolatePoints, type Point } from '../../../scene/graphics/geometry.ts'
+import { type MessagePositionOnPath, positionAtJoinOfPolylines } from '../../../scene/graphics/messagePlacement.ts'
+import type { RoundedPolyline } from '../../../scene/graphics/travelPath.ts'
+import type { QuorumMessageRecord, QuorumOperation } from '../model/typedFrame.ts'
+import { type ClientCardBounds, findClientCard, type QuorumStageLayout } from './stageLayout.ts'
 
-/**
- * Returns the path of a message from its sender to its receiver: between a client and a replica, or between two
- * replicas.
- */
-export function quorumMessagePath(
-  from: QuorumNodeName,
-  to: QuorumNodeName,
+/** The path of a message, and the position at which the message rests between steps. */
+export type QuorumMessageRoute = MessagePositionOnPath<RoundedPolyline>
+
+/** The gap between an arrowhead and the card or circle that it points to. */
+const END_GAP = 4
+/** A path meets the long edge of a card at least this far from the corner. */
+const CORNER_INSET = 18
+/** The shortest horizontal segment that has space for a rounded corner and an arrowhead. */
+const MIN_TURN_WIDTH = 30
+/** Two neighboring replicas exchange messages on a straight line if the gap between their circles is this wide. */
+const MIN_GAP_FOR_STRAIGHT_PATH = 130
+
+/** Returns the route of a message, or undefined if its sender or receiver is not drawn. */
+export function routeQuorumMessage(
+  frame: Frame,
+  { from, to, message }: QuorumMessageRecord,
   layout: QuorumStageLayout,
-): BezierCurve | undefined {
-  const { positions, boxes } = layout
-  const [start, end] = [positions.get(from), positions.get(to)]
-  if (start !== undefined && end !== undefined) return arcBetween(start, end, layout)
-  const fromClient = boxes.has(from)
-  const box = boxes.get(fromClient ? from : to)
-  const replica = start ?? end
-  if (box === undefined || replica === undefined) return undefined
-  const clientPoint = clientAnchor(box, replica)
-  const replicaPoint = replicaAnchor(replica, clientPoint, layout)
-  const [first, last] = fromClient ? [clientPoint, replicaPoint] : [replicaPoint, clientPoint]
-  return { from: first, control: interpolatePoints(first, last, 0.5), to: last }
+): QuorumMessageRoute | undefined {
+  const [start, end] = [layout.positions.get(from), layout.positions.get(to)]
+  if (start && end) return routeBetweenReplicas(start, end, layout)
+  if (message.operation === undefined) return undefined
+  const operation = findOperationById(frame.operations, message.operation) as QuorumOperation | undefined
+  const card = findClientCard(layout, start ? to : from, operation?.description.do === 'put' ? 'write' : 'read')
+  return card && (start ?? end) && routeBetweenCardAndReplica(card, start ? from : to, end ? 'replica' : 'card', layout)
 }
 
-/**
- * `least` is the height of an arc between neighboring replicas. `each` is added for every replica that an arc skips.
- */
-const RISE = { least: 46, each: 22 } as const
+/** A message runs along the band of its client, and then along its replica's column. */
+export function routeBetweenCardAndReplica(
+  card: ClientCardBounds,
+  replica: QuorumNodeName,
+  destination: 'card' | 'replica',
+  { positions, lanes, radius, cell }: QuorumStageLayout,
+): QuorumMessageRoute {
+  const { at, kind, width, pathOffset, bypassY } = card
+  const { cardEdgeY, messageY } = lanes[kind]
+  const center = positions.get(replica) as Point
+  const x = center.x + pathOffset
+  const reach = width / 2 - CORNER_INSET
+  const exit = { x: clamp(x, at.x - reach, at.x + reach), y: cardEdgeY + (kind === 'write' ? END_GAP : -END_GAP) }
+  const nearCard =
+    Math.abs(x - at.x) < width / 2 + MIN_TURN_WIDTH
+      ? [exit]
+      : bypassY === undefined
+        ? [
+            { x: at.x + Math.sign(x - at.x) * (width / 2 + END_GAP), y: at.y },
+            { x, y: at.y },
+          ]
+        : [exit, { x: exit.x, y: bypassY }, { x, y: bypassY }]
+  // A path from below ends under the replica's captions, so that it crosses no text.
+  const endY = kind === 'write' ? -Math.sqrt(radius ** 2 - pathOffset ** 2) - END_GAP : cell.y + cell.height + 2
+  const [rest, end] = [
+    { x, y: messageY },
+    { x, y: center.y + endY },
+  ]
+  return destination === 'replica'
+    ? positionAtJoinOfPolylines([...nearCard, rest], [end])
+    : positionAtJoinOfPolylines([end, rest], nearCard.toReversed())
+}
 
-/** Half the height of a message's label, including its margin. */
-const CAPSULE = 17
+/** Neighbors are connected directly if a label fits between them. Any other path passes above the row. */
+function routeBetweenReplicas(from: Point, to: Point, { radius, spacing, lanes }: QuorumStageLayout) {
+  const direction = to.x >= from.x ? 1 : -1
+  const distanceX = Math.abs(to.x - from.x)
+  const isStraight = distanceX < 1.6 * spacing && distanceX - 2 * radius >= MIN_GAP_FOR_STRAIGHT_PATH
+  // Straight paths to the right lie above those to the left, so that a request and its reply stay apart.
+  const angle = isStraight ? 0.45 * direction : 0.8
+  const [dx, dy] = [direction * Math.cos(angle) * (radius + END_GAP), Math.sin(angle) * (radius + END_GAP)]
+  const [start, end] = [
+    { x: from.x + dx, y: from.y - dy },
+    { x: to.x - dx, y: to.y - dy },
+  ]
+  const y = isStraight ? start.y : lanes.write.messageY
+  return positionAtJoinOfPolylines([start, { x: start.x, y }, { x: (start.x + end.x) / 2, y }], [{ x: end.x, y }, end])
+}
 
-/**
- * Returns the path of a message between two replicas: an arc above the row. An arc from right to left is flatter, so
- * that arcs in both directions stay visible.
- */
-function arcBetween(from: Point, to: Point, { radius, spacing, clientGap, zoom }: QuorumStageLayout): BezierCurve {
-  const [right, distanceX] = [to.x >= from.x, Math.abs(to.x - from.x)]
-  const lean = 0.6 * radius * (right ? 1 : -1)
-  const top = 0.86 * radius
-  const between = Math.max(0, distanceX / spacing - 1)
-  // Keep the arc and the message's label below the client boxes.
-  const maxRise = Math.max(4, 2 * (clientGap - CAPSULE * zoom))
-  const rise = Math.min(maxRise, (RISE.least + RISE.each * between + (right ? 24 : 0)) * zoom)
-  return {
-    from: { x: from.x + lean, y: from.y - top },
-    control: { x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 - radius - rise },
-    to: { x: to.x - lean, y: to.y - top },
+/** Returns the same route with the message resting on the line of the current partition, if the route crosses it. */
+export function stopRouteAtPartition(
+  { curve: { corners } }: QuorumMessageRoute,
+  { partitionXs }: QuorumStageLayout,
+): QuorumMessageRoute | undefined {
+  for (const [i, to] of corners.slice(1).entries()) {
+    const from = corners[i] as Point
+    const x = (from.x < to.x ? partitionXs : partitionXs.toReversed()).find((at) => (at - from.x) * (at - to.x) < 0)
+    if (x === undefined) continue
+    const crossing = interpolatePoints(from, to, (x - from.x) / (to.x - from.x))
+    return positionAtJoinOfPolylines([...corners.slice(0, i + 1), crossing], corners.slice(i + 1))
   }
-}
-
-/** Returns the point at which a path meets a replica. A path from below ends under the replica's name. */
-function replicaAnchor(replica: Point, clientPoint: Point, { radius, below, zoom }: QuorumStageLayout): Point {
-  if (clientPoint.y < replica.y) return pointBeforeEndOfLine(clientPoint, replica, radius + 4 * zoom)
-  const under = { x: replica.x, y: replica.y + radius + below }
-  return pointBeforeEndOfLine(clientPoint, under, 2 * zoom)
-}
-
-/**
- * Returns the point at which a path leaves a client's box: on the edge that faces the replicas, shifted toward the
- * target.
- */
-function clientAnchor({ at, width, height }: ClientBoxBounds, towards: Point): Point {
-  const side = Math.sign(towards.y - at.y) || 1
-  const maxOffset = width / 2 - 18
-  const x = at.x + clamp((towards.x - at.x) * 0.42, -maxOffset, maxOffset)
-  return { x, y: at.y + (side * height) / 2 }
+  return undefined
 }

@@ -1,41 +1,32 @@
 import { range } from 'd3-array'
-import { formatSvgPoint } from '../../../scene/graphics/geometry.ts'
+import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
+import { formatSvgPoint, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
 import type { LabeledPartitionSide } from '../model/partitionSides.ts'
 import type { QuorumStageLayout } from './stageLayout.ts'
 
-/** The line that marks a network partition on the stage. */
-export type PartitionLineShape = ReturnType<typeof layOutPartitionLines>[number]
-
-/** The size of one tooth of the zigzag line, before zoom. */
+/** The size of one tooth of the zigzag line. */
 const TOOTH = { height: 11, width: 4 } as const
-/** The gap between the labels of the two sides and the lower row of client boxes. */
-const LABEL_GAP = 16
+/** The gap between the line and the label of a side. */
+const LABEL_GAP = 11
 
-/** Returns one line between each pair of neighboring sides of the partition. */
-export function layOutPartitionLines(
-  sides: readonly LabeledPartitionSide[],
-  { partitionXs, height, boxes, row, positions, zoom }: QuorumStageLayout,
-) {
-  const middle = positions.get(row[0] ?? '')?.y ?? height / 2
-  const tops = [...boxes.values()].flatMap(({ at, height: box }) => (at.y > middle ? [at.y - box / 2] : []))
-  const y = Math.min(height - 2 * zoom, ...tops) - LABEL_GAP * zoom
+/** Returns one line between each pair of neighboring sides of the partition, with the labels of both sides. */
+export function layOutPartitionLines(sides: readonly LabeledPartitionSide[], layout: QuorumStageLayout) {
+  const { partitionXs, lanes, positions, row, spacing, radius, captionSize } = layout
+  const y = positions.get(row[0] ?? '')?.y ?? 0
+  // The labels lie between the circles of two sides, where no card and no message rests.
+  const hasSpaceForWord = 0.75 * spacing - radius > 70
   return partitionXs.map((x, i) => ({
-    path: zigzagPath(x, height, zoom),
-    /** The label of the side to the left of the line. `right` is the label of the other side. */
-    left: nameOf(sides[i]),
-    right: nameOf(sides[i + 1]),
-    /** The point between the two labels. */
-    labelAt: { x, y },
+    x,
+    path: zigzagPath(x, lanes.write.outerY, lanes.read.outerY),
+    labels: sides.slice(i, i + 2).map(({ letter }, side) => {
+      const text = hasSpaceForWord ? `Side ${letter}` : letter
+      const width = estimateTextWidth(text, captionSize)
+      return { text, bounds: rectCenteredAt({ x: x + (2 * side - 1) * (LABEL_GAP + width / 2), y }, width, 16) }
+    }),
   }))
 }
 
-const nameOf = (side: LabeledPartitionSide | undefined): string => (side === undefined ? '' : `Side ${side.letter}`)
-
-function zigzagPath(x: number, height: number, zoom: number): string {
-  const teeth = Math.max(2, Math.round(height / (TOOTH.height * zoom)))
-  const points = range(teeth + 1).map((i) => ({
-    x: x + (i % 2 === 0 ? -1 : 1) * TOOTH.width * zoom,
-    y: (i / teeth) * height,
-  }))
+function zigzagPath(x: number, top: number, bottom: number): string {
+  const points = range(top, bottom, TOOTH.height).map((y, i) => ({ x: x + (i % 2 === 0 ? -1 : 1) * TOOTH.width, y }))
   return `M${points.map(formatSvgPoint).join('L')}`
 }

@@ -1,66 +1,115 @@
-import { typedObjectKeys } from '../../../engine/text/collections.ts'
-import { rectCenteredAt } from '../../../scene/graphics/geometry.ts'
+import { Frame } from '../../../engine/record/frame.ts'
+import { formatCount } from '../../../engine/text/plural.ts'
+import type { QuorumNodeName } from '../../../protocols/quorum/messages.ts'
+import { countVotes } from '../../../protocols/quorum/votes.ts'
+import { estimateTextWidth, truncateLabel } from '../../../scene/graphics/fitText.ts'
+import { type PixelRect, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
 import { getMessageRectBetweenSteps } from '../../../scene/graphics/messagePlacement.ts'
-import { latestVersionsOfKey, readQuorumOf, writeQuorumOf } from '../model/displayedOperations.ts'
+import {
+  type DisplayedPutAndGet,
+  displayedOperationsAt,
+  readQuorumOf,
+  writeQuorumOf,
+} from '../model/displayedOperations.ts'
 import { findWriteMissedByRead } from '../model/missedPut.ts'
-import { buildReplicaCaptions } from '../model/schemeNotes.ts'
+import { findWhyReplicaWasNotRead } from '../model/replicaReadStatus.ts'
+import { asQuorumReplicaState } from '../model/typedFrame.ts'
 import { layOutQuorumClient } from './clientShapes.ts'
 import { layOutQuorumMessages } from './messageCapsules.ts'
 import { layOutPartitionLines } from './partitionLines.ts'
 import { layOutPastMessages } from './pastMessages.ts'
-import { layOutQuorumOverlaps, layOutWriteAndReadQuorums } from './quorumSetShapes.ts'
-import { layOutQuorumReplica, type QuorumDrawingContext } from './replicaShapes.ts'
+import { layOutQuorumOverlaps, layOutQuorumRegion } from './quorumRegions.ts'
+import { layOutQuorumReplicas, type QuorumDrawingContext } from './replicaShapes.ts'
+import { findClientCard, type QuorumKind, type QuorumStageLayout } from './stageLayout.ts'
 
 export type QuorumShapes = ReturnType<typeof layOutQuorumShapes>
 
-export type QuorumReplicaShape = QuorumShapes['replicas'][number]
-
-/** Messages may overlap the border of a client's box by this amount. */
-const BORDER = 4
-
-/** Returns all shapes on the stage for one frame. */
-export function layOutQuorumShapes(scene: QuorumDrawingContext, toggles: Record<'sets' | 'ways', boolean>) {
-  const { frame, shown, cast, layout, read, scheme = 'quorum' } = scene
-  const quorums = { write: writeQuorumOf(shown.put), read: readQuorumOf(shown.get) }
-  const sets = toggles.sets && !layout.dense ? layOutWriteAndReadQuorums(shown, layout) : []
-  // Messages and their labels must avoid the quorum labels and the client boxes.
-  const taken = [
-    ...sets.map(({ labelAt }) => rectCenteredAt(labelAt, labelAt.width, labelAt.height)),
-    ...[...layout.boxes.values()].map(({ at, width, height }) => rectCenteredAt(at, width, height - BORDER)),
+/** Returns all shapes of the figure for one frame. */
+export function layOutQuorumShapes(scene: QuorumDrawingContext) {
+  const { frame, shown, participants, layout, read, toggles } = scene
+  const earlier = displayedOperationsAt(new Frame(frame.recording, Math.max(0, frame.cursor - 1)))
+  const regions = toggles.sets ? (['write', 'read'] as const).flatMap((kind) => layOutRegion(kind, earlier, scene)) : []
+  const shared = regions.length === 2 && toggles.overlap ? findSharedReplicas(frame, shown) : []
+  const partitionLines = layOutPartitionLines(participants.sides, layout)
+  const obstacles = [
+    ...regions.map(({ labelBounds }) => labelBounds),
+    ...partitionLines.flatMap(({ labels }) => labels.map(({ bounds }) => bounds)),
+    ...layout.cards.map(({ at, width, height }) => rectCenteredAt(at, width, height)),
+    ...replicaBoundsOf(layout),
   ]
-  const messages = layOutQuorumMessages(frame, layout, taken, read)
-  const latest = latestVersionsOfKey(frame, shown.key)
-  const missed = findWriteMissedByRead(frame, shown.get)
-  const notes = buildReplicaCaptions(frame, scheme, cast.replicas, shown.key, scene.votes)
-  const ringKinds = toggles.sets && layout.dense ? typedObjectKeys(quorums) : []
-  const replicas = [...cast.replicas, ...cast.others].map((name) => ({
-    ...layOutQuorumReplica(name, scene, latest, missed, notes.get(name)),
-    /**
-     * The rings that mark the replica as a member of the write or read quorum. They replace the quorum outlines when
-     * there are too many replicas for one row.
-     */
-    rings: ringKinds.filter((kind) => quorums[kind].includes(name)),
-  }))
-  // A replica that responded before it stored the put may be in both quorums. It is not shaded as overlap, because the
-  // get did not see the new value there.
-  const shared = quorums.write.filter(
-    (name) =>
-      quorums.read.includes(name) &&
-      replicas.some((replica) => replica.name === name && replica.readStatus !== 'updatedSince'),
-  )
+  const messages = toggles.messages ? layOutQuorumMessages(frame, layout, obstacles, read) : []
+  const messageBounds = messages.map((message) => getMessageRectBetweenSteps(message, 1))
   return {
-    replicas,
-    boxes: [...layout.boxes].map(([name, place]) => layOutQuorumClient(name, place, scene)),
-    sets,
-    overlaps: layOutQuorumOverlaps(sets, shared, layout),
-    pastMessages: toggles.ways
-      ? layOutPastMessages(frame, shown, layout, read, [
-          ...taken,
-          ...messages.map((message) => getMessageRectBetweenSteps(message, layout.zoom)),
-        ])
-      : [],
-    messages,
-    partitionLines: layOutPartitionLines(cast.sides, layout),
     layout,
+    regions,
+    overlaps: layOutQuorumOverlaps(shared, layout, findSharedReplicas(frame, earlier)),
+    replicas: layOutQuorumReplicas(scene, shared),
+    cards: layout.cards.map((card) => layOutQuorumClient(card, scene)),
+    pastMessages: toggles.ways ? layOutPastMessages(frame, shown, layout, read, [...obstacles, ...messageBounds]) : [],
+    messages,
+    partitionLines,
+    rowCaption: toggles.captions ? layOutRowCaption(scene) : undefined,
   }
+}
+
+const QUORUM_LABELS = {
+  write: { title: 'Write quorum', letter: 'W', withLeader: 'Stored before the reply' },
+  read: { title: 'Read quorum', letter: 'R', withLeader: 'Read from the leader' },
+} as const
+
+/** @param earlier The operations that were displayed before the last step. */
+function layOutRegion(kind: QuorumKind, earlier: DisplayedPutAndGet, { shown, layout, scheme }: QuorumDrawingContext) {
+  const verb = kind === 'write' ? 'put' : 'get'
+  const operation = shown[verb]
+  const card = operation && findClientCard(layout, operation.client, kind)
+  if (operation === undefined || card === undefined) return []
+  const membersOf = ({ put, get }: DisplayedPutAndGet) => (kind === 'write' ? writeQuorumOf(put) : readQuorumOf(get))
+  const members = membersOf(shown)
+  const { need, votes, status } = operation
+  const { title, letter, withLeader } = QUORUM_LABELS[kind]
+  const hasTooFew = status !== 'pending' && countVotes(members, votes) < need
+  const label =
+    scheme === 'leader'
+      ? { title: withLeader, size: '' }
+      : {
+          title: hasTooFew ? `No ${kind} quorum` : title,
+          size: `${letter} = ${votes ? formatCount(need, 'vote') : need}`,
+        }
+  const before = earlier[verb]?.id === operation.id ? membersOf(earlier) : []
+  const content = { ...label, members, earlier: members.filter((name) => before.includes(name)) }
+  return [{ ...layOutQuorumRegion(card, content, layout), need }]
+}
+
+/**
+ * Returns the replicas that are in both quorums. A replica that responded before it stored the put does not count,
+ * because the get did not see the new value there.
+ */
+function findSharedReplicas(frame: Frame, { key = '', put, get }: DisplayedPutAndGet): QuorumNodeName[] {
+  const missed = findWriteMissedByRead(frame, get)
+  return writeQuorumOf(put).filter((name) => {
+    const copy = asQuorumReplicaState(frame.state(name))?.copies[key]
+    return (
+      readQuorumOf(get).includes(name) && findWhyReplicaWasNotRead(frame, get, missed, name, copy) !== 'updatedSince'
+    )
+  })
+}
+
+/** Returns the areas of each replica's circle and of the text below it. */
+function replicaBoundsOf({ positions, radius, cell }: QuorumStageLayout): PixelRect[] {
+  return [...positions.values()].flatMap((at) => [
+    rectCenteredAt(at, 2 * radius),
+    { x: at.x + cell.x, y: at.y + radius, width: cell.width, height: cell.y + cell.height - radius },
+  ])
+}
+
+const ROW_CAPTION = { left: 32, gap: 12, maxKeyLength: 8 } as const
+
+/** Names the key and N in the left margin, if the margin is wide enough. The cards also show the key. */
+function layOutRowCaption({ shown: { key }, participants, layout }: QuorumDrawingContext) {
+  const [first] = layout.positions.values()
+  if (key === undefined || first === undefined) return undefined
+  const title = `Replicas of ${truncateLabel(key, ROW_CAPTION.maxKeyLength)}`
+  const right = ROW_CAPTION.left + estimateTextWidth(title, layout.captionSize) + ROW_CAPTION.gap
+  if (right > first.x + layout.cell.x) return undefined
+  return { title, size: `N = ${participants.replicas.length}`, at: { x: ROW_CAPTION.left, y: first.y } }
 }

@@ -5,18 +5,16 @@ import { findPartitionSide, type LabeledPartitionSide } from '../model/partition
 export interface QuorumParticipants {
   /** The replicas of the key, in placement order. */
   readonly replicas: readonly QuorumNodeName[]
-  /** Nodes that do not store the key. */
-  readonly others: readonly QuorumNodeName[]
   /**
-   * All storage nodes from left to right. If the scenario lists the replicas of the key, those come first. Otherwise
-   * the nodes are in the scenario's order.
+   * The drawn storage nodes from left to right. If the scenario lists the replicas of the key, those come first.
+   * Otherwise the nodes are in the scenario's order.
    */
   readonly order: readonly QuorumNodeName[]
-  /** The clients above the replicas: the writers. */
-  readonly top: readonly QuorumNodeName[]
-  /** The clients below the replicas: those that only read. */
-  readonly bottom: readonly QuorumNodeName[]
-  /** Whether the replicas have captions below them, for their votes or the order of their updates. */
+  /** The clients that have a card above the replicas. */
+  readonly writers: readonly QuorumNodeName[]
+  /** The clients that have a card below the replicas. A client that writes and reads has both cards. */
+  readonly readers: readonly QuorumNodeName[]
+  /** Whether the replicas need a line for notes: their votes, the order of their updates, or their hints. */
   readonly hasNotes: boolean
   /**
    * The sides of the network partition, from left to right. While the network is not partitioned, these are the sides
@@ -28,7 +26,7 @@ export interface QuorumParticipants {
 }
 
 /** The extra gap between the key's replicas and the other nodes, as a fraction of the distance between two nodes. */
-const GAP = 0.45
+const GAP = 0.2
 /** The extra gap between two sides of a network partition, as a fraction of the distance between two nodes. */
 const PARTITION_GAP = 0.5
 
@@ -78,11 +76,10 @@ export function layOutClientPlacementAreas(
   sides: readonly LabeledPartitionSide[],
   { partitionSlots, slots }: ReplicaRowLayout,
   xOf: (slot: number) => number,
-  spacing: number,
   width: number,
 ): ClientPlacementArea[] {
-  const margin = PARTITION_GAP * spacing
-  const edges = [Math.max(0, xOf(0) - margin), ...partitionSlots.map(xOf), Math.min(width, xOf(slots) + margin)]
+  const margin = PARTITION_GAP / 2
+  const edges = [Math.max(0, xOf(-margin)), ...partitionSlots.map(xOf), Math.min(width, xOf(slots + margin))]
   return sides.map((side, i) => ({
     left: edges[i] as number,
     right: edges[i + 1] as number,

@@ -1,197 +1,232 @@
+import { scaleLinear } from 'd3-scale'
 import type { QuorumNodeName } from '../../../protocols/quorum/messages.ts'
-import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
-import { clamp, type Point } from '../../../scene/graphics/geometry.ts'
-import { maxQuorumOutlinePadding } from './outlinePadding.ts'
-import {
-  type ClientPlacementArea,
-  layOutClientPlacementAreas,
-  layOutReplicaRow,
-  type QuorumParticipants,
-} from './replicaRow.ts'
+import { clamp, type PixelRect, type Point } from '../../../scene/graphics/geometry.ts'
+import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
+import { layOutClientPlacementAreas, layOutReplicaRow, type QuorumParticipants } from './replicaRow.ts'
 
-/** Matches screens so short that the explanation of a wrong result moves from the stage to the sidebar. */
-export const SHORT_SCREEN_MEDIA_QUERY = 'screen and (max-height: 599px)'
+/** Writes are drawn above the replicas, and reads below them. */
+export type QuorumKind = 'write' | 'read'
 
-/** The center and size of a client's box. */
-export interface ClientBoxBounds {
+/** The place of a client's card. A client that writes and reads has one card of each kind. */
+export interface ClientCardBounds extends ElementSize {
+  readonly name: QuorumNodeName
+  readonly kind: QuorumKind
   readonly at: Point
-  readonly width: number
-  readonly height: number
+  /** The horizontal distance of this client's messages from a replica's center. It keeps the clients' paths apart. */
+  readonly pathOffset: number
+  /** The height at which this client's messages pass the neighboring cards. Undefined if the card has no neighbors. */
+  readonly bypassY: number | undefined
 }
 
-/** The positions of everything on the stage, in pixels. */
-export interface QuorumStageLayout {
-  readonly zoom: number
+/** The y coordinates of the space between one row of cards and the replicas, from the outside to the inside. */
+interface ClientLane {
+  /** The outer edge of the quorum's region. */
+  readonly outerY: number
+  readonly labelY: number
+  readonly cardY: number
+  /** The edge of the cards that faces the replicas. */
+  readonly cardEdgeY: number
+  /** The inner edge of the band that connects the members of the quorum. */
+  readonly innerY: number
+  /** Messages in flight rest at this height. */
+  readonly messageY: number
+}
+
+/** The positions of everything in the figure, in pixels before zoom. */
+export interface QuorumStageLayout extends ElementSize {
   readonly radius: number
   /** The distance between neighboring replicas in a row. */
   readonly spacing: number
-  /** Whether the replicas are drawn small and in several rows. Quorums are then shown as rings instead of outlines. */
+  /** The area of one replica and its captions, relative to the center of its circle. */
+  readonly cell: PixelRect
+  /** Whether the replicas are drawn small and in several rows. */
   readonly dense: boolean
-  /** The position of a replica's status label relative to its name. */
-  readonly statusPosition: 'beside' | 'under' | 'none'
-  /** The distance from the upper client boxes to the replica circles. */
-  readonly clientGap: number
-  /** The height of a replica's name and status label below its circle. */
-  readonly below: number
-  readonly height: number
-  /** Whether there is little vertical space between the replicas and the client boxes. */
-  readonly low: boolean
-  /** All storage nodes, from left to right. */
+  /** The font size of names and quorum labels. */
+  readonly titleSize: number
+  readonly captionSize: number
+  /** The distance from a replica's center to each line of text below it. A line without space is undefined. */
+  readonly captionYs: Readonly<Record<'name' | 'status' | 'note', number | undefined>>
+  readonly lanes: Readonly<Record<QuorumKind, ClientLane>>
+  /** The storage nodes, from left to right. */
   readonly row: readonly QuorumNodeName[]
   /** The x coordinates of the lines between the sides of the current partition, from left to right. */
   readonly partitionXs: readonly number[]
   readonly positions: ReadonlyMap<QuorumNodeName, Point>
-  readonly boxes: ReadonlyMap<QuorumNodeName, ClientBoxBounds>
+  readonly cards: readonly ClientCardBounds[]
 }
 
-/** If the replicas would be closer together than this, they are split into several rows. */
-const MIN_SPACING = 48
-const MAX_SPACING = 166
-const MAX_RADIUS = 43
-const MIN_SPACING_FOR_INLINE_STATUS = 104
-/** The font size of a replica's name. */
-const NAME_FONT_SIZE = 16
-/** The width of the status label beside a replica's name. */
-const STATUS_WIDTH = 66
-const LABEL = { one: 29, two: 44, note: 18, small: 21 } as const
-/** The height reserved for a replica's name includes this much empty space below the text. */
-const SLACK = 5
-/**
- * The limits of a replica's radius when many replicas are drawn in several rows. The font of a name grows with the
- * radius, so above `most` the name would not fit.
- */
-const DENSE_RADIUS = { most: 24, least: 5 } as const
-/** In a dense layout, rings mark the members of a quorum. They extend this far beyond a replica's circle. */
-const RINGS = 7
-/** How far the ring around a selected client extends beyond its box. */
-const HALO = 7
-const BADGE_CLEARANCE = 14
-const MIN_RADIUS = 9
-const READABLE_RADIUS = 22
-const BOX = { height: 42, lowest: 34, width: 268, gap: 24 } as const
-/** With less height than this between the client rows, the quorum outlines are drawn closer to their replicas. */
-const COMPACT_HEIGHT = 250
-/** On a stage shorter than this, the bottom row of clients gets no space while it is empty. */
-const MIN_HEIGHT_FOR_EMPTY_ROW = 310
+/** Returns a size that grows gradually from a phone in landscape, through a slide, to a laptop's full figure. */
+const sizeByHeight = (...sizes: [number, number, number]) => scaleLinear([240, 376, 552], sizes).clamp(true)
 
-/**
- * Lays out the replicas of a key with the clients above and below them. `height` excludes the stage's footer.
- *
- * @param isPresenting Whether presenter mode is on. Each replica's status then gets its own line, so that the name
- * stays centered below the circle.
- */
-export function layOutQuorumStage(
-  participants: QuorumParticipants,
-  width: number,
-  height: number,
-  zoom: number,
-  isPresenting = false,
-): QuorumStageLayout {
-  const margin = (width < 560 ? 10 : 28) * zoom
-  const usable = width - 2 * margin
+const SIZES = {
+  margin: sizeByHeight(2, 4, 14),
+  label: sizeByHeight(21, 26, 36),
+  card: sizeByHeight(28, 36, 48),
+  radius: sizeByHeight(17, 32, 48),
+  /** The space in a replica's cell above the circle. */
+  padding: sizeByHeight(5, 11, 24),
+  title: sizeByHeight(13, 15, 17),
+  caption: sizeByHeight(13, 13, 14),
+  line: sizeByHeight(17, 18, 21),
+}
+
+/** A taller box does not stretch the figure any further. */
+const MAX_HEIGHT = 580
+/** In a shorter box, the replicas have no status line, so that messages still fit beside the cards. */
+const MIN_HEIGHT_FOR_STATUS = 270
+/** If the replicas would be closer together than this, they are split into several rows. */
+const MIN_SPACING = 38
+const MAX_SPACING_IN_RADII = 7.7
+const MAX_CELL_WIDTH = 208
+/** The part of the free height that lies above the replicas. The rest is below, where replies carry values. */
+const WRITE_LANE_FRACTION = 0.45
+/** The height that a message's label needs between a card and the replicas. */
+const MIN_LANE_HEIGHT = 36
+/** The circles shrink, down to `MIN_READABLE_RADIUS`, to leave this height for the messages above and below them. */
+const MIN_LANES_HEIGHT = 88
+const MIN_READABLE_RADIUS = 15
+const CARD = { width: 330, gap: 28 } as const
+/** A narrower card has two lines of text if it is at least `height` high. */
+export const TWO_LINE_CARD = { width: 250, height: 36 } as const
+
+/** Returns the left and right margin. A wide box with few replicas also has space for the caption of the row. */
+const sideMargin = (width: number, slots: number): number => (width < 560 ? 8 : width >= 1100 && slots <= 6 ? 170 : 32)
+
+/** Lays out the replicas of a key, with the writers above them and the readers below them. */
+export function layOutQuorumStage(participants: QuorumParticipants, { width, height }: ElementSize): QuorumStageLayout {
   const row = layOutReplicaRow(participants)
   const names = [...row.slotOf.keys()]
-  const { slots } = row
-  const boxHeight = clamp(height * 0.13, BOX.lowest * zoom, BOX.height * zoom)
-  const edge = 8 * zoom
-  const below = participants.bottom.length === 0 && height < MIN_HEIGHT_FOR_EMPTY_ROW * zoom ? 0 : boxHeight
-  // In presenter mode, leave space for the badge above an upper client's box, so that it does not touch the headline.
-  // This space is only available if there are no clients below the replicas.
-  const top = edge + (isPresenting && participants.bottom.length === 0 ? BADGE_CLEARANCE * zoom : 0)
-  const availableHeight = height - top - edge - boxHeight - below
-  const singleRowSpacing = Math.min(MAX_SPACING * zoom, usable / Math.max(slots, 1))
-  const dense = singleRowSpacing < MIN_SPACING * zoom
-  const low = !dense && availableHeight < COMPACT_HEIGHT * zoom
-  const label = LABEL.small * zoom
+  const usableWidth = width - 2 * sideMargin(width, row.slots)
+  const isCrowded =
+    usableWidth / Math.max(participants.writers.length, participants.readers.length) < TWO_LINE_CARD.width + CARD.gap
+  const cardHeight = Math.max(SIZES.card(height), isCrowded && height >= 300 ? TWO_LINE_CARD.height : 0)
+  const margin = SIZES.margin(height) + Math.max(0, height - MAX_HEIGHT) / 2
+  const cardEdge = margin + SIZES.label(height) + cardHeight
+  const innerHeight = height - 2 * cardEdge
+  const dense = usableWidth / row.slots < MIN_SPACING
   const grid = dense
-    ? gridOf(names.length, usable, availableHeight - 2 * HALO * zoom, MIN_SPACING * zoom)
-    : { columns: names.length, rows: 1, spacing: singleRowSpacing, pitch: availableHeight }
-  const maxRadius = Math.min((dense ? DENSE_RADIUS.most : MAX_RADIUS) * zoom, grid.spacing * 0.36)
-  // On a short stage, the circles shrink to leave space for messages, as long as their values stay readable.
-  const lowRadius = Math.max(READABLE_RADIUS * zoom, availableHeight * 0.13)
-  const radius = dense
-    ? clamp((grid.pitch - label - RINGS) / 2, DENSE_RADIUS.least, maxRadius)
-    : clamp(Math.min(availableHeight * 0.16, low ? lowRadius : Infinity), MIN_RADIUS, maxRadius)
-  const statusPosition = dense
-    ? 'none'
-    : !isPresenting && singleRowSpacing >= minSpacingForInlineStatus(names) * zoom
-      ? 'beside'
-      : 'under'
-  const name = ((statusPosition === 'under' ? LABEL.two : LABEL.one) + (participants.hasNotes ? LABEL.note : 0)) * zoom
-  // Shift the circles up, because the names below them need more height than the rings above them.
-  const { above, below: under } = maxQuorumOutlinePadding(low)
-  const lift = dense ? (label - RINGS) / 2 : low ? (name + (under - above - SLACK) * zoom) / 2 : 8 * zoom
-  const middle = { x: width / 2, y: top + boxHeight + availableHeight / 2 - lift }
-  const xOfSlot = (slot: number) => middle.x + (slot - slots / 2) * singleRowSpacing
+    ? layOutGrid(names.length, usableWidth, innerHeight - 2 * Math.min(MIN_LANE_HEIGHT, innerHeight / 6))
+    : layOutSingleRow(participants, usableWidth / row.slots, height, innerHeight - MIN_LANES_HEIGHT)
+  const { spacing, cell, columns } = grid
+  const rowsHeight = Math.ceil(names.length / columns) * cell.height
+  const rowsTop = cardEdge + (innerHeight - rowsHeight) * WRITE_LANE_FRACTION
+  const xOfSlot = (slot: number) => width / 2 + (slot - (dense ? columns : row.slots) / 2) * spacing
   const areas =
     dense || participants.sides.length === 0
       ? [{ left: 0, right: width, holds: () => true }]
-      : layOutClientPlacementAreas(participants.sides, row, xOfSlot, singleRowSpacing, width)
-  const positionOf = (slot: number, index: number): Point =>
-    dense
-      ? {
-          x: middle.x + ((index % grid.columns) - (grid.columns - 1) / 2) * grid.spacing,
-          y: middle.y + (Math.floor(index / grid.columns) - (grid.rows - 1) / 2) * grid.pitch,
+      : layOutClientPlacementAreas(participants.sides, row, xOfSlot, width)
+
+  function layOutClients(kind: QuorumKind, clients: readonly QuorumNodeName[]) {
+    const yAt = (depth: number) => (kind === 'write' ? depth : height - depth)
+    const free = kind === 'write' ? rowsTop - cardEdge : height - cardEdge - rowsTop - rowsHeight
+    const hasNeighbors = clients.length > 1
+    const band = free * (hasNeighbors ? 0.55 : 0.2)
+    const lane: ClientLane = {
+      outerY: yAt(margin),
+      labelY: yAt(margin + SIZES.label(height) / 2 + 0.5),
+      cardY: yAt(cardEdge - cardHeight / 2),
+      cardEdgeY: yAt(cardEdge),
+      innerY: yAt(cardEdge + band),
+      messageY: yAt(cardEdge + Math.min((band + free) / 2, free - MIN_LANE_HEIGHT / 2)),
+    }
+    const cards = areas.flatMap(({ left, right, holds }) =>
+      clients.filter(holds).map((name, i, { length }): ClientCardBounds => {
+        const gap = Math.min(CARD.gap, width / 30)
+        // The cards spread over the width of the row, so that their paths cross as little as possible.
+        const pitch = Math.min(Math.max(CARD.width + gap, (columns * spacing) / length), (right - left - gap) / length)
+        const rank = hasNeighbors ? clients.indexOf(name) / (clients.length - 1) - 0.5 : 0
+        return {
+          name,
+          kind,
+          at: { x: (left + right) / 2 + (i - (length - 1) / 2) * pitch, y: lane.cardY },
+          width: Math.min(CARD.width, pitch - gap),
+          height: cardHeight,
+          pathOffset: rank * clamp(MIN_LANE_HEIGHT, grid.radius, 1.7 * grid.radius),
+          bypassY: hasNeighbors ? yAt(cardEdge + band * (0.6 + 0.3 * rank)) : undefined,
         }
-      : { x: xOfSlot(slot + 0.5), y: middle.y }
-  const clientRow = (clients: readonly QuorumNodeName[], y: number) =>
-    areas.flatMap((area) => boxRow(clients.filter(area.holds), area, y, boxHeight, zoom))
+      }),
+    )
+    return { lane, cards }
+  }
+
+  const [write, read] = [layOutClients('write', participants.writers), layOutClients('read', participants.readers)]
   return {
-    zoom,
-    radius,
-    spacing: grid.spacing,
-    dense,
-    statusPosition,
-    clientGap: availableHeight / 2 - radius - (dense ? 0 : lift),
-    below: dense ? label : name,
+    ...grid,
+    width,
     height,
-    low,
+    dense,
+    captionSize: SIZES.caption(height),
+    lanes: { write: write.lane, read: read.lane },
+    cards: [...write.cards, ...read.cards],
     row: names,
     partitionXs: dense || !participants.isPartitioned ? [] : row.partitionSlots.map(xOfSlot),
-    positions: new Map(Array.from(row.slotOf, ([name, slot], index) => [name, positionOf(slot, index)])),
-    boxes: new Map([
-      ...clientRow(participants.top, top + boxHeight / 2),
-      ...clientRow(participants.bottom, height - edge - boxHeight / 2),
-    ]),
+    positions: new Map(
+      Array.from(row.slotOf, ([name, slot], i) => [
+        name,
+        {
+          x: xOfSlot((dense ? i % columns : slot) + 0.5),
+          y: rowsTop - cell.y + Math.floor(i / columns) * cell.height,
+        },
+      ]),
+    ),
   }
 }
 
-/** Returns the spacing at which a status label fits beside the longest name. */
-function minSpacingForInlineStatus(names: readonly QuorumNodeName[]): number {
-  return Math.max(
-    MIN_SPACING_FOR_INLINE_STATUS,
-    ...names.map((name) => estimateTextWidth(name, NAME_FONT_SIZE) + STATUS_WIDTH),
-  )
-}
-
-interface Grid {
+type ReplicaGrid = Pick<QuorumStageLayout, 'radius' | 'spacing' | 'cell' | 'titleSize' | 'captionYs'> & {
   readonly columns: number
-  readonly rows: number
-  readonly spacing: number
-  /** The distance between rows. */
-  readonly pitch: number
 }
 
-function gridOf(count: number, usable: number, availableHeight: number, closest: number): Grid {
-  const maxColumns = Math.max(1, Math.floor(usable / closest))
-  const rows = Math.ceil(count / maxColumns)
-  const columns = Math.ceil(count / rows)
-  const spacing = Math.min(usable / columns, (availableHeight / rows) * 1.6)
-  return { columns, rows, spacing, pitch: Math.min(availableHeight / rows, spacing * 1.25) }
-}
-
-function boxRow(
-  names: readonly QuorumNodeName[],
-  { left, right }: ClientPlacementArea,
-  y: number,
+function layOutSingleRow(
+  { order, hasNotes }: QuorumParticipants,
+  maxSpacing: number,
   height: number,
-  zoom: number,
-): [QuorumNodeName, ClientBoxBounds][] {
-  const gap = BOX.gap * zoom
-  const each = Math.min(BOX.width * zoom, (right - left - 16) / names.length - gap)
-  const totalWidth = names.length * each + (names.length - 1) * gap
-  return names.map((name, i) => [
-    name,
-    { at: { x: (left + right - totalWidth) / 2 + each / 2 + i * (each + gap), y }, width: each, height },
-  ])
+  maxRowHeight: number,
+): ReplicaGrid {
+  const spacing = Math.min(maxSpacing, Math.max(240, MAX_SPACING_IN_RADII * SIZES.radius(height)))
+  const [line, padding] = [SIZES.line(height), SIZES.padding(height)]
+  const hasStatus = height >= MIN_HEIGHT_FOR_STATUS
+  const captionsHeight = line + (hasStatus ? line : 0) + (hasNotes ? line + 2 : 0) + padding * 0.76
+  const fittingRadius = Math.max(MIN_READABLE_RADIUS, (maxRowHeight - captionsHeight - padding) / 2)
+  const radius = Math.min(SIZES.radius(height), spacing * 0.36, fittingRadius)
+  const cellWidth = Math.min(spacing * 0.9, hasNotes ? MAX_CELL_WIDTH : Math.max(156, MAX_CELL_WIDTH * (radius / 48)))
+  const name = radius + line / 2 + padding * 0.44
+  const status = hasStatus ? name + line : undefined
+  const note = hasNotes ? (status ?? name) + line + 2 : undefined
+  return {
+    columns: Math.max(1, order.length),
+    spacing,
+    radius,
+    cell: { x: -cellWidth / 2, y: -radius - padding, width: cellWidth, height: padding + 2 * radius + captionsHeight },
+    titleSize: clamp(spacing / 3.6, 13, SIZES.title(height)),
+    captionYs: { name, status, note },
+  }
 }
+
+/** The height of a replica's name in a grid. Rows that are less than twice as high show no names. */
+const GRID_NAME_HEIGHT = 16
+
+function layOutGrid(count: number, width: number, height: number): ReplicaGrid {
+  const rows = Math.ceil(count / Math.max(1, Math.floor(width / (MIN_SPACING - 4))))
+  const columns = Math.ceil(count / rows)
+  const spacing = width / columns
+  const rowHeight = Math.min(height / rows, spacing + GRID_NAME_HEIGHT)
+  const nameHeight = rowHeight >= 2 * GRID_NAME_HEIGHT ? GRID_NAME_HEIGHT : 0
+  const radius = Math.max(2, Math.min(spacing * 0.38, (rowHeight - nameHeight) / 2 - 3))
+  return {
+    columns,
+    spacing,
+    radius,
+    cell: { x: -spacing / 2, y: (nameHeight - rowHeight) / 2, width: spacing, height: rowHeight },
+    titleSize: 13,
+    captionYs: { name: nameHeight ? radius + 1 + nameHeight / 2 : undefined, status: undefined, note: undefined },
+  }
+}
+
+/** Returns the area of a replica and its captions. */
+export function replicaCellOf(name: QuorumNodeName, { positions, cell }: QuorumStageLayout): PixelRect {
+  const { x, y } = positions.get(name) as Point
+  return { ...cell, x: x + cell.x, y: y + cell.y }
+}
+
+export const findClientCard = ({ cards }: QuorumStageLayout, name: QuorumNodeName, kind: QuorumKind) =>
+  cards.find((card) => card.name === name && card.kind === kind)

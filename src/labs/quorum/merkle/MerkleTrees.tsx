@@ -7,18 +7,15 @@ import { layOutMerkleTrees, type MerkleNodeShape } from './treeShapes.ts'
 
 interface MerkleTreesProps {
   shown: MerkleComparisonViewModel
-  /** The zoom of the stage. A zoom below 1 does not shrink the text. */
-  zoom: number
+
   width: number
   /** The height of the trees, excluding the caption. */
   height: number
 }
 
 /** Draws the Merkle trees of two replicas facing each other, with the cost of their comparison so far. */
-export function MerkleTrees({ shown, zoom, width, height }: MerkleTreesProps) {
-  const scale = Math.max(1, zoom)
-  const [viewWidth, viewHeight] = [width / scale, height / scale]
-  const { trees, keys, radius } = layOutMerkleTrees(shown, viewWidth, viewHeight)
+export function MerkleTrees({ shown, width, height }: MerkleTreesProps) {
+  const { trees, keys, radius } = layOutMerkleTrees(shown, width, height)
   return (
     <figure className={styles.trees} data-comparison={`${shown.by} ${shown.other}`}>
       <figcaption className={styles.head}>
@@ -28,7 +25,7 @@ export function MerkleTrees({ shown, zoom, width, height }: MerkleTreesProps) {
         </span>
         <NodeChip address={shown.other} tone="plain" />
       </figcaption>
-      <svg width={width} height={height} viewBox={`0 0 ${viewWidth} ${viewHeight}`} aria-hidden="true">
+      <svg width={width} height={height} aria-hidden="true">
         {trees.map(({ nodes, edges }, side) => (
           <g key={side}>
             {edges.map(({ from, to, seen }) => (

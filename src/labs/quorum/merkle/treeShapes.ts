@@ -15,8 +15,8 @@ const FONT_SIZE = 13
 const MIDDLE = { part: 0.36, least: 90 } as const
 /** The distance from each root to the nearest side of the drawing, in pixels. */
 const EDGE = 14
-/** If the rows are closer together than this, the keys are not shown. */
-const MIN_PITCH_FOR_LABELS = 12
+/** If the rows are closer together than this, only the keys that differ are shown, or none at all. */
+const MIN_PITCH = { allKeys: 16, differingKeys: 12 } as const
 
 /**
  * Lays out two mirrored trees in a box of the given size, with the roots on the outside, the leaves on the inside and
@@ -25,7 +25,7 @@ const MIN_PITCH_FOR_LABELS = 12
 export function layOutMerkleTrees(shown: MerkleComparisonViewModel, width: number, height: number) {
   const rows = rowsOf(shown)
   const pitch = height / Math.max(1, rows.length)
-  const radius = clamp(pitch * 0.38, 3, 8)
+  const radius = clamp(pitch * 0.38, 3, 12)
   const middle = Math.max(MIDDLE.least, width * MIDDLE.part)
   const deepest = Math.max(1, ...rows.map(getMerkleLevel))
   const step = ((width - middle) / 2 - EDGE - radius) / deepest
@@ -56,7 +56,10 @@ export function layOutMerkleTrees(shown: MerkleComparisonViewModel, width: numbe
       }
     }),
     keys: rows.flatMap((path) => {
-      const keys = pitch < MIN_PITCH_FOR_LABELS ? [] : shown.keysOf(path)
+      const keys =
+        pitch < MIN_PITCH.differingKeys
+          ? []
+          : shown.keysOf(path).filter(({ differs }) => differs || pitch >= MIN_PITCH.allKeys)
       if (keys.length === 0 || getMerkleLevel(path) < shown.depth) return []
       const text = truncateTextToWidth(keys.map(({ key }) => key).join(', '), keysWidth, FONT_SIZE)
       return { path, text, at: { x: width / 2, y: yOf.get(path) as number }, differs: keys.some((key) => key.differs) }

@@ -170,12 +170,15 @@ export function latestVersionsOfKey(frame: Frame, key: string | undefined): Writ
   return findPutsNotSuperseded(quorumOperationsOnKey(frame, key).filter(isQuorumPut)).map(versionWrittenByPut)
 }
 
-/** Returns the view model of a client's latest operation on a key. */
+/** Returns the view model of a client's latest put or get of a key. */
 export function lastOperationOfClient(
   frame: Frame,
   client: QuorumNodeName,
   key: string | undefined,
+  verb: 'put' | 'get',
 ): DisplayedQuorumPut | DisplayedQuorumGet | undefined {
-  const last = quorumOperationsOnKey(frame, key).findLast(({ node }) => node === client)
+  const last = quorumOperationsOnKey(frame, key).findLast(
+    ({ node, description }) => node === client && description.do === verb,
+  )
   return last && (isQuorumPut(last) ? toDisplayedPut(frame, last) : toDisplayedGet(frame, last))
 }

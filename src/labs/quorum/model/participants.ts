@@ -1,45 +1,70 @@
+import type { Address } from '../../../engine/kernel/role.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { ScenarioAction } from '../../../engine/scenario/scenario.ts'
 import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
 import type { QuorumNodeName, QuorumReplicaState } from '../../../protocols/quorum/messages.ts'
 import { createReplicaPlacement } from '../../../protocols/quorum/placement.ts'
-import { getClientsNamedInScenarioActions } from '../../../protocols/quorum/population.ts'
+
 import type { QuorumParticipants } from '../layout/replicaRow.ts'
 import { getLabeledPartitionSides } from './partitionSides.ts'
-import { isQuorumPut, quorumClientsOf, quorumOperationsOf, quorumOperationsOnKey } from './typedFrame.ts'
+import { quorumClientsOf, quorumOperationsOf, quorumOperationsOnKey } from './typedFrame.ts'
 
 const MAX_CLIENTS_PER_ROW = 4
 
 /**
  * Returns the nodes to show for a key, and their order. The result is the same at every step, unless the user
  * partitions the network.
+ *
+ * @param required Nodes that must be drawn even if they do not store the key, such as the selected node.
  */
 export function quorumParticipantsOf(
   frame: Frame,
   config: QuorumConfig,
   actions: readonly ScenarioAction[],
   key: string | undefined,
+  required: readonly (Address | undefined)[] = [],
 ): QuorumParticipants {
   const replicas = key === undefined ? config.nodes : replicasAt(frame, config, key)
   const clients = quorumClientsOf(frame, config.nodes)
-  const writers = findWriterClients(frame, actions)
+  const [writers, readers] = [findClientsThatRun('put', frame, actions), findClientsThatRun('get', frame, actions)]
   const writing = clients.filter((name) => writers.has(name))
-  const reading = clients.filter((name) => !writers.has(name))
+  const reading = clients.filter((name) => readers.has(name) || !writers.has(name))
   const others = config.nodes.filter((name) => !replicas.includes(name))
+  const showsOthers =
+    others.some((name) => required.includes(name)) || involvesOtherNodes(frame, config, actions, others)
   const isNamed = key !== undefined && config.placement[key] !== undefined
+  const order = isNamed ? [...replicas, ...others] : config.nodes
   return {
     replicas,
-    others,
-    order: isNamed ? [...replicas, ...others] : config.nodes,
-    top: mostRecent(frame, writing),
-    bottom: mostRecent(frame, reading),
-    hasNotes: config.scheme !== 'quorum' || config.votes !== undefined,
+    order: showsOthers ? order : order.filter((name) => replicas.includes(name)),
+    writers: mostRecent(frame, writing),
+    readers: mostRecent(frame, reading),
+    hasNotes: config.scheme !== 'quorum' || config.votes !== undefined || config.hintedHandoff,
     sides: getLabeledPartitionSides({
       networkPartition: frame.networkPartition ?? plannedPartition(actions),
       addresses: frame.addresses,
     }),
     isPartitioned: frame.networkPartition !== undefined,
   }
+}
+
+/** Whether the nodes that do not store the displayed key (`others`) can take part in the run. */
+function involvesOtherNodes(
+  frame: Frame,
+  config: QuorumConfig,
+  actions: readonly ScenarioAction[],
+  others: readonly unknown[],
+): boolean {
+  const requests = [...actions, ...quorumOperationsOf(frame).map(({ description }) => description)]
+  return (
+    config.sloppy ||
+    config.antiEntropy_s !== undefined ||
+    new Set(requests.flatMap(({ key }) => key ?? [])).size > 1 ||
+    actions.some(
+      (action) => action.do === 'partition' || others.includes(action.node) || others.includes(action.with),
+    ) ||
+    others.some((name) => frame.status(name as QuorumNodeName) === 'crashed')
+  )
 }
 
 /**
@@ -56,12 +81,16 @@ function replicasAt(frame: Frame, config: QuorumConfig, key: string): readonly Q
 const plannedPartition = (actions: readonly ScenarioAction[]) =>
   actions.find((action) => action.do === 'partition')?.groups as QuorumNodeName[][] | undefined
 
-/** Returns the clients that write, either in the scenario or in user actions so far. */
-export function findWriterClients(frame: Frame, actions: readonly ScenarioAction[]): ReadonlySet<QuorumNodeName> {
-  const actualWriters = quorumOperationsOf(frame)
-    .filter(isQuorumPut)
-    .map(({ node }) => node)
-  return new Set([...getClientsNamedInScenarioActions(actions).writers, ...actualWriters])
+/** Returns the clients that run a put or a get, either in the scenario or in user actions so far. */
+export function findClientsThatRun(
+  verb: 'put' | 'get',
+  frame: Frame,
+  actions: readonly ScenarioAction[],
+): ReadonlySet<QuorumNodeName> {
+  return new Set([
+    ...actions.flatMap((action) => (action.do === verb ? (action.client as QuorumNodeName) : [])),
+    ...quorumOperationsOf(frame).flatMap(({ node, description }) => (description.do === verb ? node : [])),
+  ])
 }
 
 /** Returns the most recently active clients that fit in a row, in their original order. */

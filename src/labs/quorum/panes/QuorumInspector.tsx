@@ -19,10 +19,8 @@ import pane from '../../../ui/panes/NodeInspector.module.css'
 import { EmptyInspector, InspectorField, NodeInspector } from '../../../ui/panes/NodeInspector.tsx'
 import { ValueDiff } from '../../../ui/panes/ValueDiff.tsx'
 import { buildQuorumNodeMenu } from '../actions/nodeActions.ts'
-import { QuorumRepliesTable } from '../components/RepliesTable.tsx'
 import { MerkleTrees } from '../merkle/MerkleTrees.tsx'
 import { merkleComparisonAt } from '../merkle/merkleComparison.ts'
-import { displayedOperationsAt } from '../model/displayedOperations.ts'
 import { findWriteMissedByRead, formatStaleReadReason } from '../model/missedPut.ts'
 import { formatGetResult, formatPutStatus, formatWriteVersion } from '../text.ts'
 import { useQuorumRun } from '../typedRun.ts'
@@ -47,12 +45,7 @@ export function QuorumInspector() {
       address={name}
       title={state.role === 'replica' ? 'Replica' : 'Client'}
       actions={isChosen ? buildQuorumNodeMenu(name, frame, config).slice(0, MAX_BUTTONS) : []}
-      below={
-        <>
-          <QuorumRepliesTable frame={frame} shown={displayedOperationsAt(frame)} />
-          {comparison && <MerkleTrees shown={comparison} zoom={1} width={330} height={150} />}
-        </>
-      }
+      below={comparison && <MerkleTrees shown={comparison} width={330} height={150} />}
     >
       {state.role === 'replica' ? (
         <ReplicaFields

@@ -5,11 +5,10 @@ import { ComparedRunLetterContext } from '../../../store/compareSide.ts'
 import { usePlayer } from '../../../store/player/player.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { ParameterSlider } from '../../../ui/controls/ParameterSlider.tsx'
-import { useMediaQuery } from '../../../ui/hooks/useMediaQuery.ts'
+
 import { editQuorumSizes, rerunWithQuorumConfig } from '../actions/editSizes.ts'
 import { MAX_REPLICAS_ON_SLIDER } from '../actions/scenarioEdits.ts'
-import { SHORT_SCREEN_MEDIA_QUERY } from '../layout/stageLayout.ts'
-import { consistencyAnomalyAt } from '../model/consistencyAnomaly.ts'
+
 import { displayedOperationsAt } from '../model/displayedOperations.ts'
 import {
   checkQuorumOverlap,
@@ -30,7 +29,7 @@ import box from './Verdict.module.css'
  */
 export function QuorumSizesPane() {
   const opened = useQuorumRun()
-  const isLow = useMediaQuery(SHORT_SCREEN_MEDIA_QUERY)
+
   const isCompared = use(ComparedRunLetterContext) !== undefined
   if (opened === undefined) return null
   const { scenario, frame } = opened
@@ -38,7 +37,7 @@ export function QuorumSizesPane() {
   const { config } = scenario
   const { scheme, votes } = config
   const shown = displayedOperationsAt(frame)
-  const anomaly = isLow && consistencyAnomalyAt(opened, shown)
+
   // A put or get can override the scenario's W or R. Evaluate the guarantee for the sizes that the displayed requests
   // use.
   const sizes = {
@@ -87,25 +86,18 @@ export function QuorumSizesPane() {
           {slider('r', votes ? 'votes to read' : 'read quorum', totalReplicaVotes(config))}
         </>
       )}
-      {anomaly ? (
-        <p className={`${box.verdict} ${box.apart} ${styles.reason}`} data-trouble={anomaly.kind}>
-          <span>
-            <b>{anomaly.label}:</b> {anomaly.why}
-          </span>
-        </p>
-      ) : (
-        <p
-          className={`${box.verdict} ${kept ? '' : box.apart}`}
-          data-scheme={scheme}
-          data-overlaps={scheme === 'quorum' ? kept : undefined}
-        >
-          <b>{on}</b>
-          <span>
-            {describeOverriddenQuorumSizes(shown)}
-            {overlap ? formatOverlapOutcome(overlap, votes && 'total votes') : text}
-          </span>
-        </p>
-      )}
+
+      <p
+        className={`${box.verdict} ${kept ? '' : box.apart}`}
+        data-scheme={scheme}
+        data-overlaps={scheme === 'quorum' ? kept : undefined}
+      >
+        <b>{on}</b>
+        <span>
+          {describeOverriddenQuorumSizes(shown)}
+          {overlap ? formatOverlapOutcome(overlap, votes && 'total votes') : text}
+        </span>
+      </p>
     </section>
   )
 }

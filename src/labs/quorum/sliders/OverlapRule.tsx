@@ -35,9 +35,9 @@ function Sketch({ sizes }: { sizes: ReplicaCountAndQuorumSizes }) {
   const span = (first: number, count: number) => ({ x: first * pitch + 2, width: count * pitch - 3, rx: 7 })
   return (
     <svg width={n * pitch + 2} height={SKETCH.height} aria-hidden="true">
-      {overlap.length > 0 && <rect className={styles.overlap} {...span(n - r, overlap.length)} y={7} height={30} />}
-      <rect {...span(0, w)} y={1} height={36} />
-      <rect {...span(n - r, r)} y={7} height={36} strokeDasharray="4 3" />
+      <rect className={styles.write} {...span(0, w)} y={0} height={36} />
+      <rect className={styles.read} {...span(n - r, r)} y={8} height={36} />
+      {overlap.length > 0 && <rect className={styles.overlap} {...span(n - r, overlap.length)} y={8} height={28} />}
       {range(n).map((i) => (
         <circle key={i} cx={(i + 0.5) * pitch + 0.5} cy={22} r={pitch * 0.28} data-old={i >= w || undefined} />
       ))}

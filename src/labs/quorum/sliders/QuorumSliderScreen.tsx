@@ -6,14 +6,15 @@ import { lectureKeyStepsOf } from '../../../store/player/lectureKeySteps.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { Narration } from '../../../ui/narration/Narration.tsx'
 import { MAX_REPLICAS_ON_SLIDER } from '../actions/scenarioEdits.ts'
+import { QuorumPairFigure } from '../components/QuorumPairFigure.tsx'
 import { useQuorumRun } from '../typedRun.ts'
 import { LargeQuorumSlider } from './LargeSlider.tsx'
 import { QuorumOverlapRulePanel } from './OverlapRule.tsx'
 import { QuorumSizeConsequencesPanel } from './QuorumSizeConsequencesPanel.tsx'
 import styles from './QuorumSliderScreen.module.css'
 import { playWorstCaseQuorumRun, rerunWorstCaseWithQuorumSizes } from './sliderRun.ts'
-import { formatLeastQuorumOverlapHeadline } from './sliderText.ts'
-import { WorstCaseQuorumFigure } from './WorstCaseQuorumFigure.tsx'
+import { describeLeastQuorumOverlapFigure, formatLeastQuorumOverlapHeadline } from './sliderText.ts'
+import { findLeastOverlappingQuorums } from './worstCase.ts'
 
 const SLIDERS = [
   ['n', 'replicas of each key'],
@@ -47,7 +48,14 @@ export function QuorumSliderScreen({ topicLine }: { topicLine: ReactNode }) {
           <div className={styles.headline}>
             <Narration sentence={lectureHeadline ?? formatLeastQuorumOverlapHeadline(sizes)} />
           </div>
-          <WorstCaseQuorumFigure sizes={sizes} />
+          <QuorumPairFigure
+            className={styles.figure}
+            data-figure=""
+            n={sizes.n}
+            pair={findLeastOverlappingQuorums(sizes)}
+            description={describeLeastQuorumOverlapFigure(sizes)}
+            readTitle="Worst-case read quorum"
+          />
           <div className={styles.controls}>
             <div className={styles.sliders} role="group" aria-label="Quorum sizes" data-key-object data-control>
               {SLIDERS.map(([name, meaning]) => (

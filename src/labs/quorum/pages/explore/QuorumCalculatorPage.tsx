@@ -3,6 +3,7 @@ import type { QuorumOverlapMatrix } from '../../../../protocols/quorum/combinato
 import { computeQuorumOverlapMatrix } from '../../../../protocols/quorum/combinatorics.ts'
 import { usePageState } from '../../../../ui/page/usePageState.ts'
 import type { LabPageProps } from '../../../lab.ts'
+import { QuorumPairFigure } from '../../components/QuorumPairFigure.tsx'
 import { DiskLossAndPartitionExplanations } from './DiskLossAndPartitionExplanations.tsx'
 import { QuorumCalculatorControls } from './ExploreControls.tsx'
 import {
@@ -16,14 +17,15 @@ import { QuorumMetricTable } from './MetricTable.tsx'
 import { formatPreciseProbability, type QuorumSystemParameters, quorumMetricById } from './metrics.ts'
 import { scenarioUrlForQuorumPair } from './pairScenario.ts'
 import styles from './QuorumCalculatorPage.module.css'
-import { QuorumPairFigure } from './QuorumPairFigure.tsx'
 import matrixStyles from './QuorumPairMatrix.module.css'
 import { QuorumPairMatrix } from './QuorumPairMatrix.tsx'
 import {
   describeOverlapGuarantee,
   describeQuorumPair,
+  formatReplicaNamesByIndex,
   quorumPairFromBitmasks,
   quorumPairWithLeastOverlap,
+  type WriteAndReadQuorumPair,
 } from './quorumPair.ts'
 import { StaleReadChanceEstimates } from './StaleReadChanceEstimates.tsx'
 
@@ -59,7 +61,7 @@ export function QuorumCalculatorPage(props: LabPageProps) {
             </h2>
             <span>Worst case</span>
           </header>
-          <QuorumPairFigure
+          <DescribedPairFigure
             n={n}
             pair={quorumPairWithLeastOverlap(settings)}
             label="The quorums with the smallest overlap"
@@ -118,7 +120,7 @@ function QuorumPairs({ settings, sets }: QuorumPairsProps) {
       </header>
       {sets ? (
         <>
-          <QuorumPairFigure n={n} pair={pair} label="The selected pair" />
+          <DescribedPairFigure n={n} pair={pair} label="The selected pair" />
           <p className={styles.pair} data-pair>
             {describeQuorumPair(pair)}
           </p>
@@ -142,4 +144,9 @@ function QuorumPairs({ settings, sets }: QuorumPairsProps) {
       )}
     </section>
   )
+}
+
+function DescribedPairFigure({ n, pair, label }: { n: number; pair: WriteAndReadQuorumPair; label: string }) {
+  const description = `${label}: write quorum ${formatReplicaNamesByIndex(pair.write)}; read quorum ${formatReplicaNamesByIndex(pair.read)}. ${describeQuorumPair(pair)}`
+  return <QuorumPairFigure n={n} pair={pair} description={description} />
 }

@@ -1,0 +1,77 @@
+import { range } from 'd3-array'
+import { travelPathToSvg } from '../../../scene/graphics/travelPath.ts'
+import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
+import {
+  getIntactReplicasInOverlap,
+  replicaIndexToName,
+  replicasInBothQuorums,
+  type WriteAndReadQuorumPair,
+} from '../pages/explore/quorumPair.ts'
+import {
+  QUORUM_SLIDER_DEMO_KEY as KEY,
+  QUORUM_SLIDER_DEMO_NEW_VALUE as NEW_VALUE,
+  QUORUM_SLIDER_DEMO_OLD_VALUE as OLD_VALUE,
+} from '../sliders/worstCase.ts'
+import { fitClientCard } from './clientShapes.ts'
+import { routeBetweenCardAndReplica } from './messagePath.ts'
+import type { PastMessageArrowShape } from './pastMessages.ts'
+import { layOutQuorumOverlaps, layOutQuorumRegion } from './quorumRegions.ts'
+import { fitReplica, SHARED_REPLICA_STATUSES } from './replicaShapes.ts'
+import { type ClientCardBounds, layOutQuorumStage } from './stageLayout.ts'
+
+/** Returns the shapes of a completed write and a later read with the given quorums. No run is needed. */
+export function layOutQuorumPair(n: number, pair: WriteAndReadQuorumPair, readTitle: string, size: ElementSize) {
+  const order = range(n).map(replicaIndexToName)
+  const clients = { writers: ['1. Writer'], readers: ['2. Reader'] }
+  const layout = layOutQuorumStage(
+    { ...clients, replicas: order, order, hasNotes: false, sides: [], isPartitioned: false },
+    size,
+  )
+  const [writer, reader] = layout.cards as [ClientCardBounds, ClientCardBounds]
+  const membersOf = ({ kind }: ClientCardBounds) => pair[kind].map(replicaIndexToName)
+  const intact = getIntactReplicasInOverlap(pair)
+  const hasOnlyLostReplicas = pair.read.every((i) => pair.lost.includes(i))
+  const result = intact.length > 0 ? `${NEW_VALUE} (fresh)` : `${hasOnlyLostReplicas ? 'NIL' : OLD_VALUE} (stale)`
+
+  function describeReplica(i: number): Parameters<typeof fitReplica>[1] {
+    if (pair.lost.includes(i))
+      return { look: 'nil', values: [], statuses: ['lost its disk', 'lost'], statusTone: 'failed' }
+    if (intact.includes(i))
+      return { look: 'value', values: [NEW_VALUE], statuses: SHARED_REPLICA_STATUSES, statusTone: 'shared' }
+    if (pair.write.includes(i)) return { look: 'value', values: [NEW_VALUE], statuses: ['new value', 'new'] }
+    return { look: 'value', values: [OLD_VALUE], statuses: ['old value', 'old'], isOutdated: true }
+  }
+
+  return {
+    layout,
+    regions: [
+      layOutQuorumRegion(
+        writer,
+        { members: membersOf(writer), title: 'Write quorum', size: `W = ${pair.write.length}` },
+        layout,
+      ),
+      layOutQuorumRegion(
+        reader,
+        { members: membersOf(reader), title: readTitle, size: `R = ${pair.read.length}` },
+        layout,
+      ),
+    ],
+    overlaps: layOutQuorumOverlaps(replicasInBothQuorums(pair).map(replicaIndexToName), layout),
+    replicas: order.map((name, i) => fitReplica(name, describeReplica(i), layout)),
+    cards: [
+      fitClientCard(writer, { calls: [`put(${KEY}, ${NEW_VALUE})`], statuses: ['→ ok'], tone: 'plain' }),
+      fitClientCard(reader, {
+        calls: [`get(${KEY})`],
+        statuses: [`→ ${result}`],
+        tone: intact.length > 0 ? 'plain' : 'failed',
+        active: true,
+      }),
+    ],
+    pastMessages: (layout.dense ? [] : layout.cards).flatMap((card) =>
+      membersOf(card).map((name): PastMessageArrowShape => {
+        const { curve } = routeBetweenCardAndReplica(card, name, card === writer ? 'replica' : 'card', layout)
+        return { name: `${card.kind} ${name}`, path: travelPathToSvg(curve), tone: 'plain' }
+      }),
+    ),
+  }
+}

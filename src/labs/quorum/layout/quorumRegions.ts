@@ -1,0 +1,161 @@
+import type { QuorumNodeName } from '../../../protocols/quorum/messages.ts'
+import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
+import {
+  clamp,
+  distance,
+  formatSvgPoint,
+  type PixelRect,
+  type Point,
+  pointBeforeEndOfLine,
+  rectCenteredAt,
+} from '../../../scene/graphics/geometry.ts'
+import { type ClientCardBounds, type QuorumStageLayout, replicaCellOf } from './stageLayout.ts'
+
+/** The tinted area of a quorum: a band behind the client's card, with one lobe for each run of adjacent members. */
+export type QuorumRegionShape = ReturnType<typeof layOutQuorumRegion>
+
+interface QuorumRegionContent {
+  readonly members: readonly QuorumNodeName[]
+  /** The members before the last step. The region grows from these replicas to all members. */
+  readonly earlier?: readonly QuorumNodeName[]
+  /** The label's bold part, such as "Write quorum". It is omitted if only `size` fits. */
+  readonly title: string
+  /** Such as "W = 2". */
+  readonly size: string
+}
+
+/** The space between a card and the sides of the band behind it. */
+const CARD_PADDING = 24
+
+export function layOutQuorumRegion(card: ClientCardBounds, content: QuorumRegionContent, layout: QuorumStageLayout) {
+  const { members, earlier = members, title, size } = content
+  const fontSize = layout.titleSize
+  const widthOf = (text: string) => estimateTextWidth(text, fontSize)
+  const fullLabel = [title, size].filter(Boolean).join(', ')
+  const isShort = widthOf(fullLabel) + CARD_PADDING / 2 > card.width
+  const label = isShort ? size : fullLabel
+  return {
+    kind: card.kind,
+    members,
+    /** The part of the region that does not move during the step. */
+    earlierPath: quorumRegionPath(card, earlier, layout),
+    /** Returns the region while the new members join it, for `progress` from 0 to 1. */
+    pathAt: (progress: number) => quorumRegionPath(card, members, layout, progress, earlier),
+    label,
+    /** The bold beginning of the label. */
+    title: isShort ? '' : title,
+    labelBounds: rectCenteredAt({ x: card.at.x, y: layout.lanes[card.kind].labelY }, widthOf(label), fontSize + 2),
+  }
+}
+
+/**
+ * Returns the SVG path of a region. If `progress` is below 1, the members that are not in `earlier` are still joining.
+ */
+export function quorumRegionPath(
+  card: ClientCardBounds,
+  members: readonly QuorumNodeName[],
+  layout: QuorumStageLayout,
+  progress = 1,
+  earlier = members,
+): string {
+  const { outerY, cardEdgeY, innerY } = layout.lanes[card.kind]
+  const runs = findRunsOfAdjacentReplicas(members, layout)
+  // In a grid, a lobe would cover the rows in between, so the members are tinted separately.
+  const lobes = layout.dense ? [] : runs
+  const padding = Math.min(card.bypassY === undefined ? CARD_PADDING : CARD_PADDING / 2, layout.width / 60)
+  const [tabLeft, tabRight] = [card.at.x - card.width / 2 - padding, card.at.x + card.width / 2 + padding]
+  const extentOf = (rects: readonly PixelRect[]) => ({
+    left: Math.min(tabLeft, ...rects.map(({ x }) => x)),
+    right: Math.max(tabRight, ...rects.map(({ x, width }) => x + width)),
+  })
+  const [from, to] = [extentOf(layout.dense ? [] : findRunsOfAdjacentReplicas(earlier, layout)), extentOf(lobes)]
+  // The band reaches a new member's column before the lobe covers the member.
+  const reach = Math.min(1, 2 * progress)
+  const [left, right] = [from.left + (to.left - from.left) * reach, from.right + (to.right - from.right) * reach]
+  // The band stays clear of the neighboring cards, which belong to other operations.
+  const shoulderY = card.bypassY === undefined ? outerY : cardEdgeY + (innerY - cardEdgeY) * 0.18
+  const lobeCorners = lobes.flatMap(({ x, y, width, height }): Corner[] => {
+    const tipY = innerY + ((card.kind === 'write' ? y + height : y) - innerY) * progress
+    const [start, end] = [clamp(x, left, right), clamp(x + width, left, right)]
+    return [
+      [start, innerY],
+      [start, tipY],
+      [end, tipY],
+      [end, innerY],
+    ]
+  })
+  const outline = roundedPolygonPath(
+    [
+      [tabLeft, outerY],
+      [tabLeft, shoulderY],
+      [left, shoulderY],
+      [left, innerY],
+      ...lobeCorners,
+      [right, innerY],
+      [right, shoulderY],
+      [tabRight, shoulderY],
+      [tabRight, outerY],
+    ],
+    layout,
+  )
+  return layout.dense ? outline + runs.map((run) => roundedRectPath(run, layout)).join('') : outline
+}
+
+/** Returns the areas in which the quorums overlap. `isNew` marks an area that the last step created or extended. */
+export function layOutQuorumOverlaps(
+  shared: readonly QuorumNodeName[],
+  layout: QuorumStageLayout,
+  earlier: readonly QuorumNodeName[] = shared,
+) {
+  return findRunsOfAdjacentReplicas(shared, layout).map((run) => ({
+    ...run,
+    path: roundedRectPath(run, layout),
+    isNew: !run.names.some((name) => earlier.includes(name)),
+  }))
+}
+
+/** Returns one rectangle around each run of members that are next to each other in a row. */
+function findRunsOfAdjacentReplicas(members: readonly QuorumNodeName[], layout: QuorumStageLayout) {
+  const runs: (PixelRect & { readonly names: readonly QuorumNodeName[] })[] = []
+  for (const [i, name] of layout.row.entries()) {
+    if (!members.includes(name)) continue
+    const [cell, last] = [replicaCellOf(name, layout), runs.at(-1)]
+    if (last?.y === cell.y && last.names.at(-1) === layout.row[i - 1])
+      runs[runs.length - 1] = { ...last, width: cell.x + cell.width - last.x, names: [...last.names, name] }
+    else runs.push({ ...cell, names: [name] })
+  }
+  return runs
+}
+
+type Corner = readonly [x: number, y: number]
+
+const roundedRectPath = ({ x, y, width, height }: PixelRect, layout: QuorumStageLayout): string =>
+  roundedPolygonPath(
+    [
+      [x, y],
+      [x + width, y],
+      [x + width, y + height],
+      [x, y + height],
+    ],
+    layout,
+  )
+
+/** Returns a closed SVG path of horizontal and vertical edges, with corners rounded as far as space allows. */
+function roundedPolygonPath(corners: readonly Corner[], { radius }: QuorumStageLayout): string {
+  const neighborsOf = (i: number, all: readonly Point[]) => [all.at(i - 1), all[(i + 1) % all.length]] as [Point, Point]
+  return `${corners
+    .map(([x, y]) => ({ x, y }))
+    .filter((point, i, all) => distance(point, neighborsOf(i, all)[0]) > 0)
+    // A point in the middle of an edge would limit the radius of the corners beside it.
+    .filter((_, i, all) => {
+      const [before, after] = neighborsOf(i, all)
+      return before.x !== after.x && before.y !== after.y
+    })
+    .map((point, i, all) => {
+      const [start, end] = neighborsOf(i, all).map((neighbor) =>
+        formatSvgPoint(pointBeforeEndOfLine(neighbor, point, Math.min(radius * 0.62, distance(point, neighbor) / 2))),
+      )
+      return `${i === 0 ? 'M' : 'L'}${start}Q${formatSvgPoint(point)} ${end}`
+    })
+    .join('')}Z`
+}

@@ -1,0 +1,48 @@
+import type { PixelRect } from '../../../scene/graphics/geometry.ts'
+import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
+
+/** The stage's content besides the figure: two Merkle trees, or the explanation of a wrong result. */
+export type QuorumStageAside = 'trees' | 'explanation'
+
+/** The division of the stage, in pixels before zoom. The figure starts in the upper left corner. */
+export interface QuorumStageAreas {
+  readonly figure: ElementSize
+  readonly aside?: PixelRect
+  /** The font size of the aside. */
+  readonly fontSize: number
+}
+
+/** A narrower stage has no space beside the figure. */
+export const MIN_WIDTH_FOR_ASIDE = 640
+/** The figure needs this height if anything is placed below it. */
+const MIN_FIGURE_HEIGHT = 236
+const TREES = { widthFraction: 0.46, maxHeight: 400, heightBelow: 164 } as const
+/** `length` is the width of a long explanation in a single line, in ems. `width` is the width of its column. */
+const EXPLANATION = { length: 88, lineHeight: 1.35, width: 230 } as const
+
+/** Divides the stage between the figure and an aside. Trees that fit nowhere get no area. */
+export function divideQuorumStage(size: ElementSize, content: QuorumStageAside | undefined): QuorumStageAreas {
+  const { width, height } = size
+  const isWide = width >= MIN_WIDTH_FOR_ASIDE
+  const margin = isWide ? 32 : 10
+  const fontSize = width >= 1100 ? 14.5 : 13
+  const beside = (asideWidth: number, asideHeight: number): QuorumStageAreas => ({
+    fontSize,
+    figure: { width: width - asideWidth, height },
+    aside: { x: width - asideWidth, y: (height - asideHeight) / 2, width: asideWidth - margin, height: asideHeight },
+  })
+  const below = (asideHeight: number): QuorumStageAreas => ({
+    fontSize,
+    figure: { width, height: height - asideHeight },
+    aside: { x: margin, y: height - asideHeight, width: width - 2 * margin, height: asideHeight },
+  })
+  if (content === 'explanation') {
+    const lineCount = Math.ceil((EXPLANATION.length * fontSize) / (width - 2 * margin))
+    const textHeight = lineCount * EXPLANATION.lineHeight * fontSize + 8
+    return isWide && height - textHeight < MIN_FIGURE_HEIGHT ? beside(EXPLANATION.width, height) : below(textHeight)
+  }
+  if (content === 'trees' && isWide) return beside(width * TREES.widthFraction, Math.min(TREES.maxHeight, height - 16))
+  return content && height - TREES.heightBelow >= MIN_FIGURE_HEIGHT
+    ? below(TREES.heightBelow)
+    : { figure: size, fontSize }
+}
