@@ -16,13 +16,13 @@ export const TOPIC_PICTURES: readonly Picture[] = [
         target: inFigure('[data-node="writer"]'),
         side: 'left',
         legend:
-          'The write of v2 reached only replicas N1, N2 and N3. It succeeded, because these three replicas form a write quorum (the solid outline).',
+          'The write of v2 reached only replicas N1, N2 and N3. It succeeded, because these three replicas form a write quorum (the upper, purple area).',
       },
       {
         target: inFigure('[data-grip="read"]'),
         side: 'below',
         legend:
-          'The read quorum (the dashed outline) is N3, N4 and N5. Replica N4 has the old value v1, and replica N5 has no value.',
+          'The read quorum (the lower, blue area) is N3, N4 and N5. Replica N4 has the old value v1, and replica N5 has no value.',
       },
       {
         target: inFigure('[data-node="N3"]'),

@@ -49,7 +49,7 @@ export const QuorumFigure = memo(function QuorumFigure({
         <g key={x} className={styles.partition} data-cut={labels.map(({ text }) => text).join(', ')}>
           <path d={path} />
           {labels.map(({ text, bounds }) => (
-            <text key={text} {...rectCenter(bounds)}>
+            <text dy="0.35em" key={text} {...rectCenter(bounds)}>
               {text}
             </text>
           ))}
@@ -66,8 +66,8 @@ export const QuorumFigure = memo(function QuorumFigure({
       ))}
       {rowCaption && (
         <g className={styles.rowCaption} transform={`translate(${rowCaption.at.x} ${rowCaption.at.y})`}>
-          <text y={-11}>{rowCaption.title}</text>
-          <text y={11}>{rowCaption.size}</text>
+          <text dy="0.35em" y={-11}>{rowCaption.title}</text>
+          <text dy="0.35em" y={11}>{rowCaption.size}</text>
         </g>
       )}
     </g>
@@ -82,7 +82,7 @@ function QuorumRegion({ region, fontSize }: { region: QuorumRegionShape; fontSiz
     <g className={styles[kind]} data-quorum={kind} data-members={members.join(' ')}>
       <path d={earlierPath} />
       <path ref={growing} d={pathAt(1)} />
-      <text {...rectCenter(labelBounds)} fontSize={fontSize}>
+      <text dy="0.35em" {...rectCenter(labelBounds)} fontSize={fontSize}>
         <tspan className={styles.bold}>{title}</tspan>
         {label.slice(title.length)}
       </text>
@@ -106,7 +106,7 @@ function ReadQuorumDragHandles({ region: { pathAt, labelBounds } }: { region: Qu
       <title>Drag the read quorum to other replicas</title>
       <path className={styles.target} d={pathAt(1)} />
       <rect className={styles.target} {...labelBounds} />
-      <path d={`M${x - 6} ${top}l-4 4 4 4M${x + width + 6} ${top}l4 4-4 4`} />
+      <path d={`M${x - 9} ${top}l-6 4 6 4zM${x + width + 9} ${top}l6 4-6 4z`} />
     </g>
   )
 }
@@ -122,7 +122,7 @@ function PastMessageArrow({ arrow: { name, messages, path, tone, crossAt, label 
     >
       <path d={path} markerEnd={crossAt ? undefined : 'url(#head-waiting)'} />
       {crossAt && <path className={styles.cross} d={createCrossMarkSvgPath(crossAt, 6)} />}
-      {label && <text {...rectCenter(label.bounds)}>{label.text}</text>}
+      {label && <text dy="0.35em" {...rectCenter(label.bounds)}>{label.text}</text>}
     </g>
   )
 }
@@ -146,7 +146,7 @@ function ClientCard({ card }: { card: QuorumClientShape }) {
       {card.title && <title>{card.title}</title>}
       {card.selected && <rect className={styles.halo} {...padRect(bounds, 4)} rx={13} />}
       <rect className={styles.frame} {...bounds} rx={height / 4.8} />
-      <text
+      <text dy="0.35em"
         className={card.call || status ? styles.name : styles.idleName}
         x={left}
         y={-lineY}
@@ -154,7 +154,7 @@ function ClientCard({ card }: { card: QuorumClientShape }) {
       >
         {card.shortName}
       </text>
-      <text className={styles.call} x={left + card.callOffset} y={lineY}>
+      <text dy="0.35em" className={styles.call} x={left + card.callOffset} y={lineY}>
         {card.call}
       </text>
       {card.changed && status && (
@@ -166,7 +166,7 @@ function ClientCard({ card }: { card: QuorumClientShape }) {
           )}
         />
       )}
-      <text className={styles.result} x={right} y={-lineY} data-value-is={card.changed ? 'new' : undefined}>
+      <text dy="0.35em" className={styles.result} x={right} y={-lineY} data-value-is={card.changed ? 'new' : undefined}>
         {status}
       </text>
     </g>

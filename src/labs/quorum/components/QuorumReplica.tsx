@@ -40,24 +40,24 @@ export function QuorumReplica({ replica, layout }: { replica: QuorumReplicaShape
         look === 'value' && <circle className={styles.storedValue} r={radius * 0.55} />
       )}
       {captionYs.name && (
-        <text className={styles.name} y={captionYs.name} fontSize={titleSize}>
+        <text dy="0.35em" className={styles.name} y={captionYs.name} fontSize={titleSize}>
           {replica.label}
         </text>
       )}
       {status && (
-        <text className={statusTone && styles[`${statusTone}Status`]} y={captionYs.status}>
+        <text dy="0.35em" className={statusTone && styles[`${statusTone}Status`]} y={captionYs.status}>
           {status}
         </text>
       )}
       {note && captionYs.note && (
-        <text className={note.differs ? styles.failedStatus : note.leads ? styles.name : undefined} y={captionYs.note}>
+        <text dy="0.35em" className={note.differs ? styles.failedStatus : note.leads ? styles.name : undefined} y={captionYs.note}>
           {note.text}
         </text>
       )}
       {hint && (
         <g className={styles.hint} transform={`translate(0 ${captionYs.note ?? -radius})`}>
           <rect {...rectCenteredAt(ORIGIN_POINT, captionYs.note ? hint.width : 10, captionYs.note ? 20 : 10)} rx={4} />
-          {captionYs.note && <text>{hint.text}</text>}
+          {captionYs.note && <text dy="0.35em">{hint.text}</text>}
         </g>
       )}
     </g>
@@ -74,13 +74,13 @@ function StoredValue({ replica, radius }: { replica: QuorumReplicaShape; radius:
     <>
       {changed && <ChangeHighlight {...rectCenteredAt({ x: 0, y }, width + 8, lines.length * lineHeight)} />}
       {before && (
-        <text className={styles.before} data-value-is="old" y={-radius * 0.46} fontSize={Math.max(13, valueSize * 0.6)}>
+        <text dy="0.35em" className={styles.before} data-value-is="old" y={-radius * 0.46} fontSize={Math.max(13, valueSize * 0.6)}>
           {before}
         </text>
       )}
       {lines.length > 1 && <path className={styles.separator} d={`M${-radius / 2} 0h${radius}`} />}
       {lines.map((line, i) => (
-        <text
+        <text dy="0.35em"
           key={i}
           className={styles.storedValue}
           data-value-is={changed ? 'new' : undefined}

@@ -53,7 +53,7 @@ function compareReplicas(frame, { put, get }, { replicas, overlaps }, judgement)
     const now = copyAt(frame.cursor)
     if (answer !== undefined && look === 'value' && lines.length === 1 && age === 'current' && !readStatus)
       expect(hasVersionOrNewer(answer.copy, now.version), `${name} is new`).toBe(true)
-    const isTinted = overlaps.some(({ left, right }) => left < at.x && at.x < right)
+    const isTinted = overlaps.some(({ x, width }) => x < at.x && at.x < x + width)
     if (isTinted && now !== undefined)
       expect(hasVersionOrNewer(answer.copy, put.version), `${name} is tinted`).toBe(true)
   }
@@ -72,7 +72,8 @@ function compare(scenario, frame) {
   const { n, w, r } = scenario.config
   const { put, get } = displayedOperationsAt(frame)
   const marks = layOutQuorumFrame(scenario, frame)
-  for (const { kind, members, needed } of marks.sets) {
+    for (const { kind, members: names, need: needed } of marks.regions) {
+    const members = names.length
     const [operation, size] = kind === 'write' ? [put, w] : [get, r]
     expect(needed).toBe(size)
     const result = frame.operations[operation.id - 1].result
@@ -94,7 +95,7 @@ function compare(scenario, frame) {
   if (judgement === undefined) return
   const isDrawn =
     put && judgement.newest && isSamePut(versionWrittenByPut(frame.operations[put.id - 1]), judgement.newest)
-  if (isDrawn && marks.sets.length === 2) expect(marks.overlaps.length > 0).toBe(judgement.overlaps)
+  if (isDrawn && marks.regions.length === 2) expect(marks.overlaps.length > 0).toBe(judgement.overlaps)
   const gets = frame.operations.filter(({ description }) => description.do === 'get')
   const position = gets.findIndex(({ id }) => id === get.id) + 1
   const met = checkQuorumOverlap(frame, { put, get }, kept)

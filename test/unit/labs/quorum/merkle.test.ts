@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { formatAntiEntropyCost, formatCostOfSendingAllValues } from '../../../../src/labs/quorum/merkle/costText.ts'
 import { merkleComparisonAt } from '../../../../src/labs/quorum/merkle/merkleComparison.ts'
 import { layOutMerkleTrees } from '../../../../src/labs/quorum/merkle/treeShapes.ts'
-import { positionMerkleTrees } from '../../../../src/labs/quorum/merkle/treesPosition.ts'
+
 import type { QuorumConfig } from '../../../../src/protocols/quorum/config.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
 import { recordedQuorum } from '../../protocols/quorum/support.ts'
@@ -79,20 +79,7 @@ describe('comparing two Merkle trees (Dynamo 2007, section 4.7)', () => {
     expect(keys.some(({ text, differs }) => differs && text.includes('ham'))).toBe(true)
   })
 
-  test.each([
-    [1008, 564, false, true],
-    [848, 424, false, true],
-    [390, 420, false, false],
-    [1200, 800, true, true],
-  ])('on a stage of %i x %i, the trees are inside the stage or omitted', (width, height, presenting, fits) => {
-    const position = positionMerkleTrees({ width, height }, 120, {
-      zoom: 1,
-      presenting,
-      asTabs: false,
-    })
-    expect(position !== undefined).toBe(fits)
-    if (position === undefined) return
-    expect(position.left + position.width).toBeLessThanOrEqual(width)
-    expect(height - 120 - position.over).toBeGreaterThan(150)
+    test('if the rows are too close together for all keys, only the keys that differ are shown', () => {
+    expect(layOutMerkleTrees(first(), 370, 118).keys.map(({ differs }) => differs)).toEqual([true])
   })
 })

@@ -18,7 +18,8 @@ import {
   findLeastOverlappingQuorums,
   findSizesWithOppositeOverlapResult,
 } from '../../../../src/labs/quorum/sliders/worstCase.ts'
-import { layOutWorstCaseQuorums } from '../../../../src/labs/quorum/sliders/worstCaseLayout.ts'
+import { layOutQuorumPair } from '../../../../src/labs/quorum/layout/pairShapes.ts'
+import { isInsideRegion } from './support.ts'
 import { getLoadedProtocol } from '../../../../src/narration/registry.ts'
 import { countQuorumPairs } from '../../../../src/protocols/quorum/combinatorics.ts'
 import { locateKeySteps } from '../../../../src/scene/keyStepClaims.ts'
@@ -84,16 +85,17 @@ test('the suggested sizes are valid and have the opposite outcome', () => {
 test.each([
   { width: 902, height: 280 },
   { width: 358, height: 226 },
-])('in $width x $height px, each outline holds its replicas and stays inside the figure', (size) => {
+])('in $width x $height px, each region holds its replicas and stays inside the figure', (size) => {
   for (const sizes of ALL_SIZES) {
-    const { writer, reader, writeQuorum, readQuorum, centers } = layOutWorstCaseQuorums(sizes, size)
-    const inside = ({ x, width }) => centers.flatMap((center, i) => (center > x && center < x + width ? [i] : []))
-    const { write, read } = findLeastOverlappingQuorums(sizes)
-    const overflowing = [writer, reader, writeQuorum, readQuorum].filter(
-      ({ x, y, width, height }) => x < 0 || x + width > size.width || y + height > size.height,
+    const pair = findLeastOverlappingQuorums(sizes)
+    const { regions, replicas, cards } = layOutQuorumPair(sizes.n, pair, 'Read quorum', size)
+    const paths = regions.map(({ pathAt }) => pathAt(1))
+    const inside = (path: string) => replicas.flatMap(({ at }, i) => (isInsideRegion(at, path) ? [i] : []))
+    const overflowing = [...paths.join().matchAll(/Q([\d.-]+) ([\d.-]+)/g)].filter(
+      ([, x, y]) => Math.min(Number(x), Number(y), size.width - Number(x), size.height - Number(y)) < 0,
     )
-    expect([inside(writeQuorum), inside(readQuorum), overflowing]).toEqual([write, read, []])
-    expect(writer.x + writer.width).toBeLessThan(reader.x)
+    expect([...paths.map(inside), overflowing]).toEqual([pair.write, pair.read, []])
+    expect(cards[1].tone === 'failed').toBe(pair.isStale)
   }
 })
 

@@ -1,44 +1,28 @@
 /** @module-tag slow */
 import { describe, expect, test } from 'vitest'
-import type { Frame } from '../../../../src/engine/record/frame.ts'
-import type { Scenario } from '../../../../src/engine/scenario/scenario.ts'
-import { layOutQuorumShapes } from '../../../../src/labs/quorum/layout/quorumShapes.ts'
-import { layOutQuorumStage } from '../../../../src/labs/quorum/layout/stageLayout.ts'
+import type { QuorumShapes } from '../../../../src/labs/quorum/layout/quorumShapes.ts'
+import { divideQuorumStage } from '../../../../src/labs/quorum/layout/stageAreas.ts'
+import { layOutQuorumStage, replicaCellOf } from '../../../../src/labs/quorum/layout/stageLayout.ts'
 import {
   displayedOperationsAt,
   latestVersionsOfKey,
-  readQuorumOf,
   replicaFreshnessOf,
-  writeQuorumOf,
 } from '../../../../src/labs/quorum/model/displayedOperations.ts'
-import { getInitiallyDisplayedKey, quorumParticipantsOf } from '../../../../src/labs/quorum/model/participants.ts'
-import type { QuorumConfig } from '../../../../src/protocols/quorum/config.ts'
-import { getDisplayedStepDetails } from '../../../../src/scene/frameFocus.ts'
-import { pointOnCurve } from '../../../../src/scene/graphics/geometry.ts'
+import { estimateTextWidth } from '../../../../src/scene/graphics/fitText.ts'
+import { ORIGIN_POINT, overlapArea, type PixelRect, rectCenteredAt } from '../../../../src/scene/graphics/geometry.ts'
+import { messageRect } from '../../../../src/scene/graphics/messagePlacement.ts'
+import { pointOnTravelPath } from '../../../../src/scene/graphics/travelPath.ts'
 import { publicScenario, publicScenarioNames } from '../../../support/scenarios.ts'
 import { get, put, quorumScenario, recordedQuorum } from '../../protocols/quorum/support.ts'
-import { slowUnless } from './support.ts'
+import {
+  isInsideRegion,
+  layOutQuorumFrame,
+  participantsNamed,
+  QUORUM_FIGURE_SIZES,
+  recordQuorumRun,
+} from './support.ts'
 
 const quorumNames = publicScenarioNames.filter((name) => name.startsWith('quorum-'))
-
-const TOGGLES = { sets: true, ways: true }
-
-/** Returns the layout and shapes of a frame on a stage of the given size. */
-function layOutFrame(scenario: Scenario, frame: Frame<unknown>, width = 1008, height = 390) {
-  const config = scenario.config as QuorumConfig
-  const found = displayedOperationsAt(frame)
-  const shown = { ...found, key: found.key ?? getInitiallyDisplayedKey(config, scenario.actions) }
-  const cast = quorumParticipantsOf(frame, config, scenario.actions, shown.key)
-  const layout = layOutQuorumStage(cast, width, height, 1)
-  return {
-    marks: layOutQuorumShapes(
-      { frame, focus: getDisplayedStepDetails(frame), shown, cast, layout, selected: undefined },
-      TOGGLES,
-    ),
-    layout,
-    shown,
-  }
-}
 
 const at = (name: string, cursor: number) => {
   const scenario = publicScenario(name)
@@ -47,94 +31,88 @@ const at = (name: string, cursor: number) => {
 
 describe('the put and the get in the figure', () => {
   test('with W = R = 3, after the second reply, the figure shows the quorums, replica ages and arrows', () => {
-    const { scenario, frame } = at('quorum-put-at-3-get-at-3', 28)
-    const { marks, shown } = layOutFrame(scenario, frame)
-    expect([writeQuorumOf(shown.put), readQuorumOf(shown.get)]).toEqual([
-      ['N1', 'N2', 'N3'],
-      ['N5', 'N4', 'N3'],
+    const shapes = recordQuorumRun('quorum-put-at-3-get-at-3').draw(28)
+    expect(shapes.regions).toMatchObject([
+      { kind: 'write', members: ['N1', 'N2', 'N3'], label: 'Write quorum, W = 3' },
+      { kind: 'read', members: ['N5', 'N4', 'N3'], label: 'Read quorum, R = 3' },
     ])
-    expect(marks.replicas.map(({ name, value, look, age }) => [name, value, look, age])).toEqual([
-      ['N1', 'v2', 'value', 'current'],
-      ['N2', 'v2', 'down', 'current'],
-      ['N3', 'v2', 'value', 'current'],
-      ['N4', 'v1', 'value', 'old'],
-      ['N5', 'NIL', 'nil', 'missing'],
+    expect(shapes.overlaps).toMatchObject([{ names: ['N3'] }])
+    expect(shapes.replicas.map(({ name, lines, look, age, status }) => [name, ...lines, look, age, status])).toEqual([
+      ['N1', 'v2', 'value', 'current', 'new value'],
+      ['N2', 'v2', 'down', 'current', 'crashed'],
+      ['N3', 'v2', 'value', 'current', 'in both quorums'],
+      ['N4', 'v1', 'value', 'old', 'old value'],
+      ['N5', 'NIL', 'nil', 'missing', 'no value'],
     ])
-    expect(marks.sets).toMatchObject([
-      { kind: 'write', members: 3, needed: 3 },
-      { kind: 'read', members: 3, needed: 3 },
+    expect(shapes.pastMessages.map(({ name, tone, label }) => [name, tone, label?.text])).toEqual([
+      ['write N1', 'plain', undefined],
+      ['write N2', 'plain', undefined],
+      ['write N3', 'plain', undefined],
+      ['write N4', 'lost', 'write lost'],
+      ['write N5', 'lost', undefined],
+      ['read N4', 'response', 'v1'],
+      ['read N5', 'response', 'NIL'],
     ])
-    expect(marks.overlaps).toHaveLength(1)
-    const lost = marks.pastMessages.filter(({ tone }) => tone === 'lost')
-    const acked = marks.pastMessages.filter(({ reply, label }) => reply === 'acked' && label.length > 1)
-    expect([lost.length, acked.length]).toEqual([2, 3])
-    expect(marks.messages.map(({ label, tone }) => [label, tone])).toEqual([['v2', 'next']])
-    expect(marks.boxes.map(({ name, outcome }) => [name, outcome !== ''])).toEqual([
-      ['writer', true],
-      ['reader', false],
+    expect(shapes.messages.map(({ label, tone }) => [label, tone])).toEqual([['v2', 'next']])
+    expect(shapes.cards.map(({ name, call, status, active }) => [name, call, status, active])).toEqual([
+      ['writer', 'put(k14, v2)', '→ ok', false],
+      ['reader', 'get(k14)', '2 of 3 responses', true],
     ])
-    expect({
-      replicas: marks.replicas.map(({ word }) => word),
-      labels: [...marks.sets, ...lost, ...acked].map(({ label }) => label),
-      clients: marks.boxes.flatMap(({ call, outcome }) => [call, outcome]),
-    }).toMatchInlineSnapshot(`
-      {
-        "clients": [
-          "put(k14, v2)",
-          "ok",
-          "get(k14)",
-          "",
-        ],
-        "labels": [
-          "Write quorum, W = 3",
-          "Read quorum, R = 3",
-          "v2 lost",
-          "v2 lost",
-          "✓ acked",
-          "✓ acked",
-          "✓ acked",
-        ],
-        "replicas": [
-          "new",
-          "down",
-          "new",
-          "old",
-          "no value",
-        ],
-      }
-    `)
   })
 
   test('the step that changes a replica shows the old and the new value', () => {
-    const { scenario, frame } = at('quorum-put-k14', 3)
-    const changed = layOutFrame(scenario, frame).marks.replicas.filter(({ before }) => before !== undefined)
-    expect(changed.map(({ name, before, value }) => [name, before, value])).toEqual([['N1', 'NIL', 'V14']])
+    const changed = recordQuorumRun('quorum-put-k14').draw(3).replicas.filter(({ changed }) => changed)
+    expect(changed.map(({ name, before, lines }) => [name, before, ...lines])).toEqual([['N1', 'NIL', 'V14']])
   })
 
   test('a refusal is shown first at the replica and later on its arrow', () => {
-    const first = at('quorum-put-k14', 1)
-    const marks = layOutFrame(first.scenario, first.frame).marks
-    expect(marks.replicas.filter(({ refuses }) => refuses).map(({ name }) => name)).toEqual(['N3'])
-    const last = at('quorum-put-k14', 8)
-    const { pastMessages } = layOutFrame(last.scenario, last.frame).marks
-    expect(pastMessages.map(({ reply }) => reply)).toEqual(['acked', 'refused', 'acked'])
-    expect(pastMessages.map(({ label }) => label)).toMatchInlineSnapshot(`
-      [
-        "✓ acked",
-        "✕ refused",
-        "✓ acked",
-      ]
-    `)
+    const { draw } = recordQuorumRun('quorum-put-k14')
+    expect(draw(1).replicas.filter(({ statusTone }) => statusTone === 'failed')).toMatchObject([{ name: 'N3' }])
+    expect(draw(8).pastMessages.map(({ tone, label }) => [tone, label?.text])).toEqual([
+      ['plain', undefined],
+      ['refused', 'write failed'],
+      ['plain', undefined],
+    ])
   })
 
-  test('if a client puts and then gets, its arrows are labeled for the get', () => {
+  test('the write quorum grows by one replica for each acknowledgment', () => {
+    const { draw } = recordQuorumRun('quorum-put-k14')
+    const members = [2, 3, 4, 5, 6, 7, 8].map((cursor) => draw(cursor).regions[0].members.join())
+    expect([...new Set(members)]).toEqual(['', 'N1', 'N1,N4'])
+    const { regions, layout } = draw(8)
+    expect(layout.row.filter((name) => isInsideRegion(layout.positions.get(name), regions[0].earlierPath))).toEqual(['N1'])
+  })
+
+  test('a node that does not store the key is drawn only on request, or if it takes part in the run', () => {
+    const { scenario, frame } = at('quorum-put-k14', 8)
+    expect(layOutQuorumFrame(scenario, frame).layout.row).toEqual(['N1', 'N3', 'N4'])
+    expect(layOutQuorumFrame(scenario, frame, undefined, { others: true }).layout.row).toContain('N2')
+    expect(recordQuorumRun('quorum-sloppy').draw(0).layout.row).toContain('d')
+  })
+
+  test('a client that puts and gets has one card for each operation', () => {
     const own = quorumScenario([put('V14'), get(undefined, { client: 'writer', at_ms: 100 })])
     const recording = recordedQuorum(own)
-    const before = recording.steps.findIndex(({ time_us }) => time_us >= 100_000)
-    const labeled = (cursor: number) =>
-      layOutFrame(own, recording.frame(cursor)).marks.pastMessages.filter(({ label }) => label !== '')
-    expect(labeled(before).map(({ reply }) => reply)).toContain('acked')
-    expect(new Set(labeled(recording.length).map(({ label }) => label))).toEqual(new Set(['V14']))
+    const { cards, regions } = layOutQuorumFrame(own, recording.frame(recording.length))
+    expect(cards).toMatchObject([
+      { name: 'writer', kind: 'write', outcome: 'ok', isSecondary: true },
+      { name: 'writer', kind: 'read', outcome: 'V14', isSecondary: false },
+    ])
+    expect(regions).toHaveLength(2)
+  })
+
+  test.each([
+    ['sets', ({ regions, overlaps }) => regions.length + overlaps.length],
+    ['overlap', ({ overlaps }) => overlaps.length],
+    ['messages', ({ messages }) => messages.length],
+    ['ways', ({ pastMessages }) => pastMessages.length],
+    ['status', ({ replicas }) => replicas.filter(({ status }) => status).length],
+    ['results', ({ cards }) => cards.filter(({ status }) => status).length],
+    ['captions', ({ rowCaption }) => (rowCaption ? 1 : 0)],
+  ] as [string, (shapes: QuorumShapes) => number][])('the toggle %s hides its marks', (name, count) => {
+    const { scenario, frame } = at('quorum-put-at-3-get-at-3', 28)
+    const isDrawn = (on: boolean) => count(layOutQuorumFrame(scenario, frame, undefined, { [name]: on })) > 0
+    expect([isDrawn(true), isDrawn(false)]).toEqual([true, false])
   })
 
   test('a get from before the put is not shown beside the put', () => {
@@ -164,171 +142,113 @@ describe('the put and the get in the figure', () => {
   })
 })
 
+/** Returns everything that must not overlap anything else: the cards, the circles, the labels and the captions. */
+function listOccupiedAreas({ layout, regions, pastMessages, partitionLines, messages, cards, replicas }: QuorumShapes) {
+  const { radius, cell } = layout
+  return [
+    ...cards.map(({ name, at, width, height }) => [name, rectCenteredAt(at, width, height)]),
+    ...replicas.flatMap(({ name, at }) => [
+      [name, rectCenteredAt(at, 2 * radius)],
+      [`text of ${name}`, { ...replicaCellOf(name, layout), y: at.y + radius, height: cell.y + cell.height - radius }],
+    ]),
+    ...regions.map(({ label, labelBounds }) => [label, labelBounds]),
+    ...[...pastMessages.flatMap(({ label }) => label ?? []), ...partitionLines.flatMap(({ labels }) => labels)].map(
+      ({ text, bounds }) => [text, bounds],
+    ),
+    ...messages
+      .filter(({ small }) => !small)
+      .map((message) => [message.label, messageRect(message, 1, 0, pointOnTravelPath(message.curve, message.rest))]),
+  ] as [string, PixelRect][]
+}
+
+function listLayoutProblems(shapes: QuorumShapes): string[] {
+  const areas = listOccupiedAreas(shapes)
+  const box = { ...ORIGIN_POINT, width: shapes.layout.width, height: shapes.layout.height }
+  const overfull = shapes.cards.filter(({ width, padding, callOffset, call, fontSize, statusWidth, hasTwoLines }) => {
+    return callOffset + estimateTextWidth(call, fontSize, 'code') + (hasTwoLines ? 0 : statusWidth) > width - padding
+  })
+  return [
+    ...overfull.map(({ name }) => `the text of ${name} is too wide`),
+    ...areas.flatMap(([name, rect], i) => [
+      ...(overlapArea(rect, box) < rect.width * rect.height - 0.01 ? [`${name} is cut off`] : []),
+      ...areas.slice(i + 1).flatMap(([other, next]) => (overlapArea(rect, next) > 0.01 ? `${name} on ${other}` : [])),
+    ]),
+  ]
+}
+
 describe('layout', () => {
-  const sizes = [
-    [1008, 390],
-    [664, 300],
-    [390, 470],
-    [844, 250],
-  ] as const
-
-  test('on a phone, a call that does not fit in its box shows only its name', () => {
+  test('on a phone, a narrow card shows its call on a second line', () => {
     const { scenario, frame } = at('quorum-cap-stock', 22)
-    const { marks } = layOutFrame(scenario, frame, 390, 400)
-    const bob = marks.boxes.find(({ name }) => name === 'bob')
-    expect(bob?.width).toBeLessThan(140)
-    expect(bob?.call).toBe('get')
+    const bob = layOutQuorumFrame(scenario, frame, { width: 390, height: 400 }).cards.at(-1)
+    expect(bob.width).toBeLessThan(140)
+    expect(bob).toMatchObject({ name: 'bob', call: 'get(stock)', hasTwoLines: true })
   })
 
-  test('messages with crossing paths are placed apart, and each keeps its label', () => {
+  test.each(QUORUM_FIGURE_SIZES.slice(0, 5))('at $width x $height, six crossing messages keep their labels', (size) => {
     const { scenario, frame } = at('quorum-order-lost', 3)
-    for (const [width, height] of sizes.slice(0, 2)) {
-      const { messages } = layOutFrame(scenario, frame, width, height).marks
-      expect(messages.map(({ small }) => small)).toEqual(Array(6).fill(false))
-      const places = messages.map(({ curve, rest }) => pointOnCurve(curve, rest))
-      for (const [i, a] of places.entries())
-        for (const b of places.slice(i + 1)) expect(Math.hypot(a.x - b.x, a.y - b.y)).toBeGreaterThan(28)
-    }
+    expect(layOutQuorumFrame(scenario, frame, size).messages.map(({ small }) => small)).toEqual(Array(6).fill(false))
   })
 
-  for (const name of quorumNames)
-    test(
-      `${name}: at every size and step, circles and boxes are on the stage and do not overlap`,
-      slowUnless(name, 'quorum-put-k14'),
-      () => {
-        const scenario = publicScenario(name)
-        const recording = recordedQuorum(scenario)
-        for (const [width, height] of sizes) {
-          for (let cursor = 0; cursor <= recording.length; cursor++) {
-            const { marks, layout } = layOutFrame(scenario, recording.frame(cursor), width, height)
-            const circles = marks.replicas.map(({ at: { x, y }, radius }) => ({ x, y, radius }))
-            circles.forEach((a, i) => {
-              expect(a.x - a.radius).toBeGreaterThanOrEqual(0)
-              expect(a.x + a.radius).toBeLessThanOrEqual(width)
-              for (const b of circles.slice(i + 1))
-                expect(Math.hypot(a.x - b.x, a.y - b.y)).toBeGreaterThan(a.radius + b.radius)
-              for (const box of marks.boxes) expect(Math.abs(a.y - box.at.y)).toBeGreaterThan(a.radius + box.height / 2)
-            })
-            for (const message of marks.messages) {
-              const position = pointOnCurve(message.curve, message.rest)
-              expect(position.y).toBeGreaterThan(0)
-              expect(position.y).toBeLessThan(height)
-            }
-            expect(layout.positions.size).toBe(marks.replicas.length)
-          }
-        }
-      },
+  test.each(quorumNames)('%s: at every size and step, nothing overlaps or is cut off', (name) => {
+    const { scenario, recording } = recordQuorumRun(name)
+    const problems = QUORUM_FIGURE_SIZES.flatMap((size) =>
+      Array.from({ length: recording.length + 1 }, (_, cursor) =>
+        listLayoutProblems(layOutQuorumFrame(scenario, recording.frame(cursor), size)).map(
+          (problem) => `${size.width} x ${size.height}, step ${cursor}: ${problem}`,
+        ),
+      ).flat(),
     )
-
-  test('on short stages, messages cover neither the client boxes nor the quorum outlines', () => {
-    const scenario = publicScenario('quorum-put-at-3-get-at-3')
-    const recording = recordedQuorum(scenario)
-    const CAPSULE = 28
-    // The stages for windows of 960 x 700, 1024 x 768 and 900 x 700, and for a phone in landscape.
-    for (const [width, height] of [
-      [600, 268],
-      [664, 336],
-      [540, 268],
-      [506, 286],
-    ] as const) {
-      for (let cursor = 0; cursor <= recording.length; cursor++) {
-        const { marks } = layOutFrame(scenario, recording.frame(cursor), width, height)
-        for (const message of marks.messages.filter(({ small }) => !small)) {
-          const { x, y } = pointOnCurve(message.curve, message.rest)
-          const lines = [
-            ...marks.boxes.map(({ at, height: high }) => at.y + (at.y < y ? high : -high) / 2),
-            ...marks.sets.flatMap(({ left, right, top, bottom }) => (x > left && x < right ? [top, bottom] : [])),
-          ]
-          for (const line of lines)
-            expect(Math.abs(line - y), `${message.label}, step ${cursor}, ${width} x ${height}`).toBeGreaterThanOrEqual(
-              CAPSULE / 2,
-            )
-        }
-      }
-    }
+    expect(problems.slice(0, 5)).toEqual([])
   })
 
-  for (const name of quorumNames)
-    test(`${name}: no message or arrow label covers the label of a quorum`, slowUnless(name, 'quorum-put-k14'), () => {
-      const scenario = publicScenario(name)
-      const recording = recordedQuorum(scenario)
-      let labels = 0
-      // Windows of 960 x 700, 1280 x 720 and 1366 x 625 give the shortest stages.
-      for (const [width, height] of [...sizes, [600, 246], [850, 270], [950, 217]] as const) {
-        for (let cursor = 0; cursor <= recording.length; cursor++) {
-          const { marks } = layOutFrame(scenario, recording.frame(cursor), width, height)
-          for (const { label, labelAt, needed } of marks.sets) {
-            labels++
-            const half = (label.length * 7.4) / 2
-            const [left, right] = [-half, half]
-            expect(label).toContain(String(needed))
-            for (const message of marks.messages) {
-              const { x, y } = pointOnCurve(message.curve, message.rest)
-              const [wide, high] = message.small ? [10, 10] : [message.width, 28]
-              const isClear = Math.abs(x - labelAt.x) >= half + wide / 2 || Math.abs(y - labelAt.y) >= 6 + high / 2
-              expect(isClear, `${message.label} on ${label}, step ${cursor}, ${width} x ${height}`).toBe(true)
-            }
-            for (const arrow of marks.pastMessages.filter((message) => message.label.length > 1)) {
-              const wide = arrow.label.length * 8.2
-              const start = arrow.labelAt.x + (arrow.tone === 'lost' ? 13 : -wide / 2)
-              const isBeside = start > labelAt.x + right || start + wide < labelAt.x + left
-              const isClear = isBeside || Math.abs(arrow.labelAt.y - labelAt.y) >= 14
-              expect(isClear, `${arrow.label} on ${label}, step ${cursor}, ${width} x ${height}`).toBe(true)
-            }
-          }
-        }
-      }
-      expect(labels > 0).toBe(recording.operationRecords.length > 0)
-    })
+  test.each(quorumNames)('%s: on a laptop, every message in flight is drawn, and the next one has a label', (name) => {
+    const { recording, draw } = recordQuorumRun(name)
+    for (let cursor = 0; cursor <= recording.length; cursor++) {
+      const { inFlight, lostNow } = recording.frame(cursor)
+      const { messages } = draw(cursor)
+      expect(messages).toHaveLength(inFlight.length + lostNow.length)
+      expect(messages.filter(({ arrives, small }) => arrives && small), `step ${cursor}`).toEqual([])
+    }
+  })
 
   test.each(quorumNames)('%s: no node moves between steps, even during a network partition', (name) => {
-    const scenario = publicScenario(name)
-    const recording = recordedQuorum(scenario)
+    const { recording, draw } = recordQuorumRun(name)
     const places = Array.from({ length: recording.length + 1 }, (_, cursor) => {
-      const { positions, boxes, radius } = layOutFrame(scenario, recording.frame(cursor)).layout
-      return JSON.stringify([...positions, ...boxes, radius])
+      const { positions, cards, radius } = draw(cursor).layout
+      return JSON.stringify([...positions, ...cards, radius])
     })
     expect(new Set(places).size).toBe(1)
   })
 
-  test('fifty replicas are laid out in rows, and quorum members are marked with rings', () => {
-    const nodes = Array.from({ length: 50 }, (_, i) => `N${i + 1}`)
-    const scenario = quorumScenario([put('V14')], { config: { nodes, n: 50, w: 20, r: 20, placement: {} } })
+  test.each([7, 12, 25, 50])('with %i replicas, nothing overlaps, and the region covers exactly its members', (n) => {
+    const nodes = Array.from({ length: n }, (_, i) => `N${i + 1}`)
+    const w = Math.ceil(0.4 * n)
+    const scenario = quorumScenario([put('V14'), get()], { config: { nodes, n, w, r: w, placement: {} } })
     const recording = recordedQuorum(scenario)
-    const { marks, layout } = layOutFrame(scenario, recording.frame(recording.length))
-    expect(layout.dense).toBe(true)
-    expect(new Set(marks.replicas.map(({ at: { y } }) => Math.round(y))).size).toBeGreaterThan(1)
-    expect(marks.replicas.filter(({ rings }) => rings.includes('write'))).toHaveLength(20)
-    expect(marks.sets).toEqual([])
+    for (const size of QUORUM_FIGURE_SIZES) {
+      for (const cursor of [1, n, recording.length])
+        expect(listLayoutProblems(layOutQuorumFrame(scenario, recording.frame(cursor), size))).toEqual([])
+      const { replicas, regions } = layOutQuorumFrame(scenario, recording.frame(recording.length), size)
+      const covered = replicas.filter(({ at }) => isInsideRegion(at, regions[0].pathAt(1))).map(({ name }) => name)
+      expect(covered.sort()).toEqual(regions[0].members.toSorted())
+      expect(covered).toHaveLength(w)
+    }
   })
 
-  test.each([...sizes, [824, 360], [888, 330]] as const)(
-    'with fifty replicas at %i x %i, names stay above the next row and the reader',
-    (width, height) => {
-      const names = Array.from({ length: 50 }, (_, i) => `N${i + 1}`)
-      const cast = {
-        replicas: names,
-        order: names,
-        others: [],
-        top: ['writer'],
-        bottom: ['reader'],
-        hasNotes: false,
-        sides: [],
-        isPartitioned: false,
-      }
-      const { positions, boxes, radius, below } = layOutQuorumStage(cast, width, height, 1)
-      const rows = [...new Set([...positions.values()].map(({ y }) => y))]
-      const edges = (name: string) => {
-        const { at, height: high } = boxes.get(name) as { at: { y: number }; height: number }
-        return { top: at.y - high / 2, bottom: at.y + high / 2 }
-      }
-      expect(rows.length).toBeGreaterThan(1)
-      // Also leave space for the halo of a selected client and for the quorum rings.
-      expect((rows[0] as number) - radius - 7).toBeGreaterThanOrEqual(edges('writer').bottom + 7)
-      expect((rows.at(-1) as number) + radius + below).toBeLessThanOrEqual(edges('reader').top - 7)
-      rows.slice(1).forEach((y, i) => {
-        expect(y - radius).toBeGreaterThan((rows[i] as number) + radius + below)
-      })
-    },
-  )
+  test.each(QUORUM_FIGURE_SIZES)('at $width x $height, fifty replicas are laid out in several rows', (size) => {
+    const { positions } = layOutQuorumStage(participantsNamed(Array.from({ length: 50 }, (_, i) => `N${i + 1}`)), size)
+    expect(new Set(Array.from(positions.values(), ({ y }) => y)).size).toBeGreaterThan(1)
+  })
+
+  test.each(QUORUM_FIGURE_SIZES)('at $width x $height, trees and explanations stay beside or below the figure', (size) => {
+    for (const content of ['trees', 'explanation'] as const) {
+      const { figure, aside } = divideQuorumStage(size, content)
+      expect(figure.height).toBeGreaterThanOrEqual(236)
+      // Only the trees are omitted, and only on a short phone screen.
+      expect(aside === undefined).toBe(content === 'trees' && size.width === 390 && size.height < 400)
+      if (aside === undefined) continue
+      expect(overlapArea(aside, { ...ORIGIN_POINT, ...figure })).toBe(0)
+      expect(overlapArea(aside, { ...ORIGIN_POINT, ...size })).toBeCloseTo(aside.width * aside.height)
+    }
+  })
 })

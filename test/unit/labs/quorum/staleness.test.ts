@@ -1,32 +1,29 @@
 import { describe, expect, test } from 'vitest'
 import { outcomeOfVerdict } from '../../../../src/engine/checker/property.ts'
 import type { Scenario } from '../../../../src/engine/scenario/scenario.ts'
-import { layOutQuorumShapes } from '../../../../src/labs/quorum/layout/quorumShapes.ts'
-import { layOutQuorumStage } from '../../../../src/labs/quorum/layout/stageLayout.ts'
+
 import { displayedOperationsAt } from '../../../../src/labs/quorum/model/displayedOperations.ts'
 import {
   explainStaleRead,
   findWriteMissedByRead,
   formatStaleReadReason,
 } from '../../../../src/labs/quorum/model/missedPut.ts'
-import { quorumParticipantsOf } from '../../../../src/labs/quorum/model/participants.ts'
-import type { QuorumConfig } from '../../../../src/protocols/quorum/config.ts'
+
 import { quorumProperties } from '../../../../src/protocols/quorum/invariants/properties.ts'
-import { getDisplayedStepDetails } from '../../../../src/scene/frameFocus.ts'
+
 import { publicScenario, publicScenarioNames } from '../../../support/scenarios.ts'
 import { findSteps, recordedQuorum } from '../../protocols/quorum/support.ts'
+import { layOutQuorumFrame } from './support.ts'
 
 function at(scenario: Scenario, cursor: number) {
   const frame = recordedQuorum(scenario).frame(cursor)
   const shown = displayedOperationsAt(frame)
-  const cast = quorumParticipantsOf(frame, scenario.config as QuorumConfig, scenario.actions, shown.key)
-  const layout = layOutQuorumStage(cast, 1008, 390, 1)
-  const scene = { frame, focus: getDisplayedStepDetails(frame), shown, cast, layout, selected: undefined }
+  
   return {
     ...shown,
     recording: frame.recording,
     missed: findWriteMissedByRead(frame, shown.get),
-    marks: layOutQuorumShapes(scene, { sets: true, ways: true }),
+    marks: layOutQuorumFrame(scenario, frame),
   }
 }
 
@@ -38,7 +35,7 @@ describe('a stale get', () => {
     const { get, missed, marks, recording } = at(scenario, 19)
     expect(missed).toMatchObject({ value: 'v2', acks: ['N2'], returnedStep: 14, isDropped: false })
     expect(get.answers).toMatchObject([{ from: 'N3', copy: { value: 'v1' } }])
-    const reader = marks.boxes.find(({ name }) => name === 'reader')
+    const reader = marks.cards.find(({ name }) => name === 'reader')
     expect(reader.tone).toBe('failed')
     expect(marks.replicas.filter((replica) => replica.missed)).toMatchObject([
       { name: 'N2', readStatus: 'answeredLate' },
@@ -51,7 +48,7 @@ describe('a stale get', () => {
       [
         "missed the write of v2",
         "The write of v2 completed on N2 at step 14. This later read used only N3, which did not have the value.",
-        "stale v1",
+        "v1 (stale)",
       ]
     `)
   })
@@ -62,7 +59,7 @@ describe('a stale get', () => {
   ])('%s: the get that returns NIL has missed the put of %s', (name, value) => {
     const nilScenario = publicScenario(name)
     const { get, missed, marks, recording } = at(nilScenario, findSteps(nilScenario, { milestone: 'getOk()' })[0].index)
-    const reader = marks.boxes.find((box) => box.name === 'reader')
+    const reader = marks.cards.find((box) => box.name === 'reader')
     expect([missed.value, reader.tone]).toEqual([value, 'failed'])
     expect([explainStaleRead(get, missed, recording), reader.outcome]).toMatchSnapshot()
   })
@@ -76,13 +73,13 @@ describe('a stale get', () => {
       ['N4', 'updatedSince', false],
       ['N5', 'old', false],
     ])
-    expect(marks.replicas.map(({ word }) => word)).toMatchInlineSnapshot(`
+    expect(marks.replicas.map(({ status }) => status)).toMatchInlineSnapshot(`
       [
-        "old",
+        "old value",
         "too late",
         "updated",
         "updated",
-        "old",
+        "old value",
       ]
     `)
   })

@@ -103,21 +103,9 @@ const DRAW: Readonly<
   },
   quorum({ frame, scenario }) {
     const [config, shown] = [scenario.config as QuorumConfig, displayedOperationsAt(frame)]
-    const cast = quorumParticipantsOf(frame, config, scenario.actions, shown.key)
-    const layout = layOutQuorumStage(cast, SIZE.width, SIZE.height, 1, false)
-    return layOutQuorumShapes(
-      {
-        ...config,
-        frame,
-        focus: getDisplayedStepDetails(frame),
-        shown,
-        cast,
-        layout,
-        selected: undefined,
-        labelled: false,
-      },
-      ALL_ON,
-    )
+        const participants = quorumParticipantsOf(frame, config, scenario.actions, shown.key)
+    const layout = layOutQuorumStage(participants, SIZE)
+    return layOutQuorumShapes({ ...config, frame, shown, participants, layout, toggles: ALL_ON })
   },
 }
 
