@@ -8,7 +8,16 @@ import { formatLeastQuorumOverlapHeadline } from '../../src/labs/quorum/sliders/
 import { validateQuorumRequest } from '../../src/protocols/quorum/validation/validateRequest.ts'
 import { common } from './locators/common.ts'
 import { historyPane, quorum, showStaleness, sliderScreen } from './locators/quorum.ts'
-import { enterPresenterMode, expect, open, openAsUser, showState, test, waitUntilReady } from './support/fixtures.ts'
+import {
+  enterPresenterMode,
+  expect,
+  open,
+  openAsUser,
+  showPanel,
+  showState,
+  test,
+  waitUntilReady,
+} from './support/fixtures.ts'
 import { expectNarration, modelOf } from './support/model.ts'
 import { expectStep, frameOf, pressTo, setTableView } from './support/stepping.ts'
 
@@ -56,15 +65,16 @@ test('CS162 slides 4 and 5: a put succeeds although N3 refuses, and a get return
   await expect(quorum.node(page, 'N1')).toHaveAttribute('data-value', 'V14')
   await expect(quorum.node(page, 'N3')).toHaveAttribute('data-look', 'nil')
   await expect(quorum.node(page, 'N4')).toHaveAttribute('data-value', 'V14')
-  await expect(quorum.node(page, 'N2')).toHaveAttribute('data-look', 'other')
-  await expect(quorum.refusedReply(page)).toBeVisible()
+  await expect(quorum.node(page, 'N2')).toHaveCount(0)
+  await expect(quorum.refusedWrite(page)).toBeVisible()
+  await expect(quorum.region(page, 'write')).toHaveAttribute('data-members', 'N1 N4')
+  await showPanel(page, 'Code')
   await expect(quorum.listingLine(page, 'put.ok')).toHaveAttribute('aria-current', 'step')
 
   const getReturns = model.stepOf('getOk(V14) #2')
   await common.stepSlider(page).fill(String(getReturns))
   await expectNarration(page, model, getReturns)
-  const columns = await quorum.replies(page).locator('thead th').allInnerTexts()
-  expect(columns.slice(1, -1).join('')).toBe('N3N4')
+  await expect(quorum.region(page, 'read')).toHaveAttribute('data-members', 'N3 N4')
 })
 
 test('the W and R sliders decide whether a read is stale', { tag: '@quick' }, async ({ page }) => {
@@ -94,7 +104,7 @@ test('a stale get, the table of sizes, and the N slider', async ({ page }) => {
     await expect(page.locator('[data-trouble="stale"]')).toContainText(
       explainStaleRead(get, findWriteMissedByRead(frame, get), frame.recording),
     )
-    await expect(quorum.staleReply(page)).toBeVisible()
+    await expect(quorum.staleResult(page)).toBeVisible()
     await expect(quorum.invariant(page, 'FreshReads')).toHaveAttribute('data-holds', 'false')
     await expect(quorum.guarantee(page)).toHaveAttribute('data-overlaps', 'false')
   })
@@ -149,10 +159,10 @@ test('manual actions: an invalid get, a crash, a refusal, and a new scenario', a
   const { scenario } = await modelOf('quorum-put-k14')
   await open(page, '#/quorum/quorum-put-k14/8')
 
-  await test.step('presenter mode shows the figure, the code and the replies', async () => {
+  await test.step('presenter mode shows the figure, the write quorum and the code', async () => {
     await enterPresenterMode(page)
     await expect(quorum.node(page, 'N4')).toBeVisible()
-    await expect(quorum.replies(page)).toBeVisible()
+    await expect(quorum.region(page, 'write')).toBeVisible()
     await page.keyboard.press('c')
     await expect(quorum.listingLine(page, 'put.ok')).toHaveCount(1)
     await page.keyboard.press('Escape')

@@ -81,7 +81,7 @@ test('missed writes: hints, siblings, read repair, anti-entropy, and a lost disk
       model.withActions({ do: 'antiEntropy', node: 'N3', with: 'N4', at_step: step }),
       step + 1,
     )
-    await expect(page.locator('[data-comparison="N3 N4"]').filter({ visible: true })).toBeVisible()
+    await expect(quorum.trees(page, 'N3 N4')).toBeVisible()
     await goToEnd(page)
     await expect(node(page, 'N3')).toHaveAttribute('data-value', 'V14')
     await node(page, 'N1').click({ button: 'right' })
@@ -92,7 +92,7 @@ test('missed writes: hints, siblings, read repair, anti-entropy, and a lost disk
   await test.step('Merkle trees show the outcome of each comparison, also as a table', async () => {
     const { model, step } = await openAt(page, 'quorum-merkle', (run) => firstSync(run) + 5)
     const comparison = merkleComparisonAt(model.recording.frame(step), undefined, model.scenario.config)
-    const trees = page.locator('[data-comparison="N1 N2"]').filter({ visible: true })
+    const trees = quorum.trees(page, 'N1 N2')
     await expect(trees).toContainText(formatAntiEntropyCost(comparison))
     await expect(trees).toContainText(formatCostOfSendingAllValues(comparison))
     const drawn = await trees
@@ -200,7 +200,7 @@ test('frames with a partition, siblings, trees and hints are the same forward an
   }
 })
 
-test('in presenter mode, nodes and replies keep their positions, and all text is large enough', async ({ page }) => {
+test('in presenter mode, nodes keep their positions, and all text is large enough', async ({ page }) => {
   await page.setViewportSize({ width: 1920, height: 1080 })
   for (const [name, findEvent] of [
     ['quorum-leader-lost', (model) => firstOfKind(model, 'crash')],
@@ -213,10 +213,9 @@ test('in presenter mode, nodes and replies keep their positions, and all text is
     for (let i = 0; i < 6; i++) {
       await page.keyboard.press('ArrowRight')
       const { where, smallest } = await page.locator('[data-figure]').evaluate((figure) => ({
-        where: [...figure.querySelectorAll('svg g[data-node], [data-notes] table')].map((item) =>
-          item.matches('table')
-            ? `answers ${item.getBoundingClientRect().y}`
-            : `${item.getAttribute('data-node')} ${item.getAttribute('transform')}`,
+        where: [...figure.querySelectorAll('svg g[data-node]')].map(
+          // A client can have two cards, so the position in the document is part of the name.
+          (item, index) => `${item.getAttribute('data-node')}/${index} ${item.getAttribute('transform')}`,
         ),
         smallest: Math.min(
           ...[...figure.querySelectorAll<SVGTextElement>('svg text')].map(
@@ -228,7 +227,7 @@ test('in presenter mode, nodes and replies keep their positions, and all text is
       expect(smallest, `${name}, ${i} steps on`).toBeGreaterThanOrEqual(26.9)
     }
     const names = [...positions].map((item) => item.split(' ')[0])
-    expect(names).toContain('N1')
+    expect(names).toContain('N1/0')
     expect(
       [...positions].filter((_, i) => names.indexOf(names[i]) !== i),
       name,

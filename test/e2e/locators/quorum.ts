@@ -4,13 +4,15 @@ import { button, byRole, common, menuItem, type Scope } from './common.ts'
 const text = (phrase: string | RegExp) => (scope: Scope) => scope.getByText(phrase)
 
 export const quorum = {
-  node: (scope: Scope, name: string) => scope.locator(`svg [data-node="${name}"]`),
+  /** A client that writes and reads has two cards. This is the card of its latest operation. */
+  node: (scope: Scope, name: string) => scope.locator(`svg [data-node="${name}"]:not([data-secondary])`),
+  region: (scope: Scope, kind: 'write' | 'read') => scope.locator(`svg [data-quorum="${kind}"]`),
+  trees: (scope: Scope, pair: string) => scope.locator(`[data-figure] [data-comparison="${pair}"]`),
   invariant: (scope: Scope, name: string) => scope.locator(`[data-property="${name}"]`),
   listingLine: (scope: Scope, id: string) => scope.locator(`[data-line="${id}"]`).filter({ visible: true }),
   guarantee: (scope: Scope) => scope.locator('[data-overlaps]'),
-  replies: byRole('table', 'Replies'),
-  refusedReply: (scope: Scope) => quorum.replies(scope).getByText('refused'),
-  staleReply: (scope: Scope) => quorum.replies(scope).getByText('NIL, stale'),
+  refusedWrite: (scope: Scope) => scope.locator('svg [data-way]').getByText('write failed'),
+  staleResult: (scope: Scope) => quorum.node(scope, 'reader').locator('text').getByText('NIL (stale)'),
   downStatus: text('down'),
   differsNote: text('differs'),
   differentHashes: text('≠ different'),

@@ -66,8 +66,12 @@ export const QuorumFigure = memo(function QuorumFigure({
       ))}
       {rowCaption && (
         <g className={styles.rowCaption} transform={`translate(${rowCaption.at.x} ${rowCaption.at.y})`}>
-          <text dy="0.35em" y={-11}>{rowCaption.title}</text>
-          <text dy="0.35em" y={11}>{rowCaption.size}</text>
+          <text dy="0.35em" y={-11}>
+            {rowCaption.title}
+          </text>
+          <text dy="0.35em" y={11}>
+            {rowCaption.size}
+          </text>
         </g>
       )}
     </g>
@@ -122,7 +126,11 @@ function PastMessageArrow({ arrow: { name, messages, path, tone, crossAt, label 
     >
       <path d={path} markerEnd={crossAt ? undefined : 'url(#head-waiting)'} />
       {crossAt && <path className={styles.cross} d={createCrossMarkSvgPath(crossAt, 6)} />}
-      {label && <text dy="0.35em" {...rectCenter(label.bounds)}>{label.text}</text>}
+      {label && (
+        <text dy="0.35em" {...rectCenter(label.bounds)}>
+          {label.text}
+        </text>
+      )}
     </g>
   )
 }
@@ -146,7 +154,8 @@ function ClientCard({ card }: { card: QuorumClientShape }) {
       {card.title && <title>{card.title}</title>}
       {card.selected && <rect className={styles.halo} {...padRect(bounds, 4)} rx={13} />}
       <rect className={styles.frame} {...bounds} rx={height / 4.8} />
-      <text dy="0.35em"
+      <text
+        dy="0.35em"
         className={card.call || status ? styles.name : styles.idleName}
         x={left}
         y={-lineY}

@@ -50,7 +50,11 @@ export function QuorumReplica({ replica, layout }: { replica: QuorumReplicaShape
         </text>
       )}
       {note && captionYs.note && (
-        <text dy="0.35em" className={note.differs ? styles.failedStatus : note.leads ? styles.name : undefined} y={captionYs.note}>
+        <text
+          dy="0.35em"
+          className={note.differs ? styles.failedStatus : note.leads ? styles.name : undefined}
+          y={captionYs.note}
+        >
           {note.text}
         </text>
       )}
@@ -74,13 +78,20 @@ function StoredValue({ replica, radius }: { replica: QuorumReplicaShape; radius:
     <>
       {changed && <ChangeHighlight {...rectCenteredAt({ x: 0, y }, width + 8, lines.length * lineHeight)} />}
       {before && (
-        <text dy="0.35em" className={styles.before} data-value-is="old" y={-radius * 0.46} fontSize={Math.max(13, valueSize * 0.6)}>
+        <text
+          dy="0.35em"
+          className={styles.before}
+          data-value-is="old"
+          y={-radius * 0.46}
+          fontSize={Math.max(13, valueSize * 0.6)}
+        >
           {before}
         </text>
       )}
       {lines.length > 1 && <path className={styles.separator} d={`M${-radius / 2} 0h${radius}`} />}
       {lines.map((line, i) => (
-        <text dy="0.35em"
+        <text
+          dy="0.35em"
           key={i}
           className={styles.storedValue}
           data-value-is={changed ? 'new' : undefined}

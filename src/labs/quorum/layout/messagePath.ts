@@ -55,11 +55,12 @@ export function routeBetweenCardAndReplica(
             { x, y: at.y },
           ]
         : [exit, { x: exit.x, y: bypassY }, { x, y: bypassY }]
+  const endOffset = clamp(pathOffset, -radius / 2, radius / 2)
   // A path from below ends under the replica's captions, so that it crosses no text.
-  const endY = kind === 'write' ? -Math.sqrt(radius ** 2 - pathOffset ** 2) - END_GAP : cell.y + cell.height + 2
+  const endY = kind === 'write' ? -Math.sqrt(radius ** 2 - endOffset ** 2) - END_GAP : cell.y + cell.height + 2
   const [rest, end] = [
     { x, y: messageY },
-    { x, y: center.y + endY },
+    { x: kind === 'write' ? center.x + endOffset : x, y: center.y + endY },
   ]
   return destination === 'replica'
     ? positionAtJoinOfPolylines([...nearCard, rest], [end])

@@ -85,6 +85,8 @@ const MIN_LANE_HEIGHT = 36
 /** The circles shrink, down to `MIN_READABLE_RADIUS`, to leave this height for the messages above and below them. */
 const MIN_LANES_HEIGHT = 88
 const MIN_READABLE_RADIUS = 15
+/** The distance between the paths of the first and the last client, so that two short labels fit side by side. */
+const PATH_SPREAD = 40
 const CARD = { width: 330, gap: 28 } as const
 /** A narrower card has two lines of text if it is at least `height` high. */
 export const TWO_LINE_CARD = { width: 250, height: 36 } as const
@@ -141,7 +143,7 @@ export function layOutQuorumStage(participants: QuorumParticipants, { width, hei
           at: { x: (left + right) / 2 + (i - (length - 1) / 2) * pitch, y: lane.cardY },
           width: Math.min(CARD.width, pitch - gap),
           height: cardHeight,
-          pathOffset: rank * clamp(MIN_LANE_HEIGHT, grid.radius, 1.7 * grid.radius),
+          pathOffset: rank * clamp(spacing / 2, grid.radius, PATH_SPREAD),
           bypassY: hasNeighbors ? yAt(cardEdge + band * (0.6 + 0.3 * rank)) : undefined,
         }
       }),

@@ -72,7 +72,7 @@ function compare(scenario, frame) {
   const { n, w, r } = scenario.config
   const { put, get } = displayedOperationsAt(frame)
   const marks = layOutQuorumFrame(scenario, frame)
-    for (const { kind, members: names, need: needed } of marks.regions) {
+  for (const { kind, members: names, need: needed } of marks.regions) {
     const members = names.length
     const [operation, size] = kind === 'write' ? [put, w] : [get, r]
     expect(needed).toBe(size)

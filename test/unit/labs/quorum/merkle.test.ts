@@ -79,7 +79,7 @@ describe('comparing two Merkle trees (Dynamo 2007, section 4.7)', () => {
     expect(keys.some(({ text, differs }) => differs && text.includes('ham'))).toBe(true)
   })
 
-    test('if the rows are too close together for all keys, only the keys that differ are shown', () => {
+  test('if the rows are too close together for all keys, only the keys that differ are shown', () => {
     expect(layOutMerkleTrees(first(), 370, 118).keys.map(({ differs }) => differs)).toEqual([true])
   })
 })

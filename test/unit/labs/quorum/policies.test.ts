@@ -24,7 +24,9 @@ describe('versions and repair', () => {
     const both = recording.steps.findLastIndex(({ after }) => JSON.stringify(after ?? '').includes('"siblings"'))
     const frames = Array.from({ length: both + 1 }, (_, cursor) => draw(cursor).replicas)
     const marks = frames.flat()
-    const complete = marks.find(({ lines, age, statusTone }) => lines.join() === 'pen,book' && age === 'current' && !statusTone)
+    const complete = marks.find(
+      ({ lines, age, statusTone }) => lines.join() === 'pen,book' && age === 'current' && !statusTone,
+    )
     const partial = marks.find(({ lines, age }) => lines.join() === 'book' && age === 'partial')
     const last = draw(recording.length).replicas
     expect(last.map(({ lines, age }) => [lines, age])).toEqual(Array(3).fill([['book+pen'], 'current']))
@@ -50,8 +52,6 @@ describe('versions and repair', () => {
       expect([capsule.label, arrow.label.text]).toMatchSnapshot()
     },
   )
-
-  
 })
 
 describe('fallback nodes (Dynamo 2007, section 4.6)', () => {
@@ -73,7 +73,7 @@ describe('fallback nodes (Dynamo 2007, section 4.6)', () => {
     const cursor = tickets.findLastIndex((text) => text !== undefined)
     expect(recording.frame(cursor).state('d').hints).toMatchObject([{ home: 'a', copy: { value: '1' } }])
     const marks = draw(cursor)
-        expect(marks.regions[0].members).toContain('d')
+    expect(marks.regions[0].members).toContain('d')
     expect(byName(marks.replicas, 'd').status).toMatchInlineSnapshot(`"fallback"`)
   })
 
@@ -83,7 +83,7 @@ describe('fallback nodes (Dynamo 2007, section 4.6)', () => {
     const message = marks.messages.find(({ id }) => id === handoff.id)
     expect(message.label).toMatchInlineSnapshot(`"hint 1"`)
     const [d, a] = ['d', 'a'].map((name) => byName(marks?.replicas ?? [], name).at)
-        const { corners } = message.curve
+    const { corners } = message.curve
     expect(corners[0].x).toBeLessThan(d.x)
     expect(corners.at(-1).x).toBeGreaterThan(a.x)
     expect(corners[1].y).toBeLessThan(a.y - marks.layout.radius)
@@ -104,7 +104,7 @@ describe('a network partition (CS162 and CAP)', () => {
         "Side B",
       ]
     `)
-        const left = [...replicas, ...cards].filter(({ at }) => at.x < partitionLines[0].x).map(({ name }) => name)
+    const left = [...replicas, ...cards].filter(({ at }) => at.x < partitionLines[0].x).map(({ name }) => name)
     expect(left.sort()).toEqual(['N1', 'N2', 'N3', 'alice', 'alice'])
     expect(draw(partitionStep - 1).partitionLines).toEqual([])
     expect(draw(healed).partitionLines).toEqual([])
@@ -114,7 +114,14 @@ describe('a network partition (CS162 and CAP)', () => {
     const labels = (name: string) => {
       const other = recordQuorumRun(name)
       const end = 1 + other.recording.steps.findIndex(({ kind }) => kind === 'heal')
-      return Array.from({ length: end }, (_, cursor) => byName(other.draw(cursor).cards.filter(({ isSecondary }) => !isSecondary), 'bob').verdict)
+      return Array.from(
+        { length: end },
+        (_, cursor) =>
+          byName(
+            other.draw(cursor).cards.filter(({ isSecondary }) => !isSecondary),
+            'bob',
+          ).verdict,
+      )
     }
     expect(new Set(labels('quorum-cap-stock').slice(partitionStep))).toEqual(new Set([undefined, 'refused']))
     expect(labels('quorum-cap-views')).toContain('stale')

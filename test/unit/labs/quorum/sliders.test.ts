@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { sentenceToText } from '../../../../src/engine/record/stepNote.ts'
 import { doAllResultChecksPass, resultSnapshotOfFrame } from '../../../../src/engine/run/resultSnapshot.ts'
 import { MAX_REPLICAS_ON_SLIDER } from '../../../../src/labs/quorum/actions/scenarioEdits.ts'
+import { layOutQuorumPair } from '../../../../src/labs/quorum/layout/pairShapes.ts'
 import { replicaIndexToName } from '../../../../src/labs/quorum/pages/explore/quorumPair.ts'
 import {
   buildLeastQuorumOverlapScenario,
@@ -18,12 +19,11 @@ import {
   findLeastOverlappingQuorums,
   findSizesWithOppositeOverlapResult,
 } from '../../../../src/labs/quorum/sliders/worstCase.ts'
-import { layOutQuorumPair } from '../../../../src/labs/quorum/layout/pairShapes.ts'
-import { isInsideRegion } from './support.ts'
 import { getLoadedProtocol } from '../../../../src/narration/registry.ts'
 import { countQuorumPairs } from '../../../../src/protocols/quorum/combinatorics.ts'
 import { locateKeySteps } from '../../../../src/scene/keyStepClaims.ts'
 import { publicScenario, recorded } from '../../../support/scenarios.ts'
+import { isInsideRegion } from './support.ts'
 
 const upTo = (count: number) => Array.from({ length: count }, (_, i) => i + 1)
 const sizesFor = (n: number) => upTo(n).flatMap((w) => upTo(n).map((r) => ({ n, w, r })))

@@ -61,7 +61,9 @@ describe('the put and the get in the figure', () => {
   })
 
   test('the step that changes a replica shows the old and the new value', () => {
-    const changed = recordQuorumRun('quorum-put-k14').draw(3).replicas.filter(({ changed }) => changed)
+    const changed = recordQuorumRun('quorum-put-k14')
+      .draw(3)
+      .replicas.filter(({ changed }) => changed)
     expect(changed.map(({ name, before, lines }) => [name, before, ...lines])).toEqual([['N1', 'NIL', 'V14']])
   })
 
@@ -80,7 +82,9 @@ describe('the put and the get in the figure', () => {
     const members = [2, 3, 4, 5, 6, 7, 8].map((cursor) => draw(cursor).regions[0].members.join())
     expect([...new Set(members)]).toEqual(['', 'N1', 'N1,N4'])
     const { regions, layout } = draw(8)
-    expect(layout.row.filter((name) => isInsideRegion(layout.positions.get(name), regions[0].earlierPath))).toEqual(['N1'])
+    expect(layout.row.filter((name) => isInsideRegion(layout.positions.get(name), regions[0].earlierPath))).toEqual([
+      'N1',
+    ])
   })
 
   test('a node that does not store the key is drawn only on request, or if it takes part in the run', () => {
@@ -207,7 +211,10 @@ describe('layout', () => {
       const { inFlight, lostNow } = recording.frame(cursor)
       const { messages } = draw(cursor)
       expect(messages).toHaveLength(inFlight.length + lostNow.length)
-      expect(messages.filter(({ arrives, small }) => arrives && small), `step ${cursor}`).toEqual([])
+      expect(
+        messages.filter(({ arrives, small }) => arrives && small),
+        `step ${cursor}`,
+      ).toEqual([])
     }
   })
 
@@ -240,15 +247,18 @@ describe('layout', () => {
     expect(new Set(Array.from(positions.values(), ({ y }) => y)).size).toBeGreaterThan(1)
   })
 
-  test.each(QUORUM_FIGURE_SIZES)('at $width x $height, trees and explanations stay beside or below the figure', (size) => {
-    for (const content of ['trees', 'explanation'] as const) {
-      const { figure, aside } = divideQuorumStage(size, content)
-      expect(figure.height).toBeGreaterThanOrEqual(236)
-      // Only the trees are omitted, and only on a short phone screen.
-      expect(aside === undefined).toBe(content === 'trees' && size.width === 390 && size.height < 400)
-      if (aside === undefined) continue
-      expect(overlapArea(aside, { ...ORIGIN_POINT, ...figure })).toBe(0)
-      expect(overlapArea(aside, { ...ORIGIN_POINT, ...size })).toBeCloseTo(aside.width * aside.height)
-    }
-  })
+  test.each(QUORUM_FIGURE_SIZES)(
+    'at $width x $height, trees and explanations stay beside or below the figure',
+    (size) => {
+      for (const content of ['trees', 'explanation'] as const) {
+        const { figure, aside } = divideQuorumStage(size, content)
+        expect(figure.height).toBeGreaterThanOrEqual(236)
+        // Only the trees are omitted, and only on a short phone screen.
+        expect(aside === undefined).toBe(content === 'trees' && size.width === 390 && size.height < 400)
+        if (aside === undefined) continue
+        expect(overlapArea(aside, { ...ORIGIN_POINT, ...figure })).toBe(0)
+        expect(overlapArea(aside, { ...ORIGIN_POINT, ...size })).toBeCloseTo(aside.width * aside.height)
+      }
+    },
+  )
 })

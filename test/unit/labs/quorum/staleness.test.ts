@@ -18,7 +18,7 @@ import { layOutQuorumFrame } from './support.ts'
 function at(scenario: Scenario, cursor: number) {
   const frame = recordedQuorum(scenario).frame(cursor)
   const shown = displayedOperationsAt(frame)
-  
+
   return {
     ...shown,
     recording: frame.recording,

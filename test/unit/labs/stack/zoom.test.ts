@@ -103,7 +103,7 @@ const DRAW: Readonly<
   },
   quorum({ frame, scenario }) {
     const [config, shown] = [scenario.config as QuorumConfig, displayedOperationsAt(frame)]
-        const participants = quorumParticipantsOf(frame, config, scenario.actions, shown.key)
+    const participants = quorumParticipantsOf(frame, config, scenario.actions, shown.key)
     const layout = layOutQuorumStage(participants, SIZE)
     return layOutQuorumShapes({ ...config, frame, shown, participants, layout, toggles: ALL_ON })
   },
