@@ -4,7 +4,8 @@ import type { QuorumNodeName } from '../../../protocols/quorum/messages.ts'
 import { convertMessagesToScreenPixels } from '../../../scene/graphics/messagePlacement.ts'
 import { findViolationRanges } from '../../../scene/timeline/violationRanges.ts'
 import { isEmbedded } from '../../../store/embedded.ts'
-import { currentKeyStepHeadline } from '../../../store/player/keySteps.ts'
+
+import { keyStepsOfRun } from '../../../store/player/keySteps.ts'
 import { usePlayer } from '../../../store/player/player.ts'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
 import { NodeMenusInStackLayerContext } from '../../../ui/stage/stackLayerContext.ts'
@@ -51,7 +52,9 @@ function Stage({ opened }: { opened: QuorumRun }) {
   const { width = 0, height = 0 } = size ?? {}
   const zoom = Math.max(1, stage.zoom, Math.min(FULL_SIZE.maxZoom, width / FULL_SIZE.width, height / FULL_SIZE.height))
   const isKeyStepMode = usePlayer((player) => player.steppingMode === 'keySteps')
-  const hasViolation = useHasViolation(opened)
+  // In presenter mode, written headlines already explain a wrong result, so the figure does not repeat it.
+  const hasHeadlines = stage.presenting && isKeyStepMode && keyStepsOfRun(opened).every(({ isDerived }) => !isDerived)
+  const hasExplanations = useHasViolation(opened) && toggles.captions && !hasHeadlines
   // The current branch's scenario includes the user's actions.
   const { actions } = opened.tree.branch(opened.branch).scenario
 
@@ -73,7 +76,7 @@ function Stage({ opened }: { opened: QuorumRun }) {
     config.nodes.length <= MAX_NODES_BESIDE_TREES &&
     width / zoom >= MIN_WIDTH_FOR_ASIDE
   const hasTrees = toggles.trees && (reservesTrees || comparison !== undefined)
-  const asideContent = hasTrees ? 'trees' : hasViolation && toggles.captions ? 'explanation' : undefined
+  const asideContent = hasTrees ? 'trees' : hasExplanations ? 'explanation' : undefined
   const { figure, aside, fontSize } = useMemo(
     () => divideQuorumStage({ width: width / zoom, height: height / zoom }, asideContent),
     [width, height, zoom, asideContent],
@@ -89,9 +92,7 @@ function Stage({ opened }: { opened: QuorumRun }) {
   const messages = useMemo(() => shapes && convertMessagesToScreenPixels(shapes.messages, zoom), [shapes, zoom])
 
   const ids = frame.addresses
-  // In presenter mode, a key step's headline already explains the wrong result, so the figure does not repeat it.
-  const isExplainedByHeadline = stage.presenting && isKeyStepMode && currentKeyStepHeadline(opened) !== undefined
-  const anomaly = hasViolation && toggles.captions && !isExplainedByHeadline && consistencyAnomalyAt(opened, shown)
+  const anomaly = hasExplanations && consistencyAnomalyAt(opened, shown)
   const placed = shown.key === undefined ? undefined : participants.replicas
   const drag =
     shapes && placed && config.scheme !== 'leader' && !toggles.table && !use(NodeMenusInStackLayerContext)
@@ -137,9 +138,7 @@ function Stage({ opened }: { opened: QuorumRun }) {
               <b>{anomaly.label}:</b> {anomaly.why}
             </p>
           ) : (
-            hasTrees && (
-              <p className={styles.placeholder}>Merkle trees appear here while two replicas compare their data.</p>
-            )
+            hasTrees && <p className={styles.placeholder}>Merkle trees appear here during anti-entropy.</p>
           )}
         </div>
       )}

@@ -78,12 +78,17 @@ const MIN_HEIGHT_FOR_STATUS = 270
 const MIN_SPACING = 38
 const MAX_SPACING_IN_RADII = 7.7
 const MAX_CELL_WIDTH = 208
-/** The part of the free height that lies above the replicas. The rest is below, where replies carry values. */
-const WRITE_LANE_FRACTION = 0.45
+/**
+ * The shares of the spare height that go above and below the replicas. Responses carry values, so they get more. A row
+ * with several clients gets the most, because their paths must pass each other.
+ */
+const LANE_WEIGHTS = { write: 2, read: 3, severalClients: 8 } as const
 /** The height that a message's label needs between a card and the replicas. */
 const MIN_LANE_HEIGHT = 36
-/** The circles shrink, down to `MIN_READABLE_RADIUS`, to leave this height for the messages above and below them. */
-const MIN_LANES_HEIGHT = 88
+/**
+ * The circles shrink, down to `MIN_READABLE_RADIUS`, to leave this height for messages, and more for several clients.
+ */
+const MIN_LANES_HEIGHT = { base: 88, severalClients: 16 } as const
 const MIN_READABLE_RADIUS = 15
 /** The distance between the paths of the first and the last client, so that two short labels fit side by side. */
 const PATH_SPREAD = 40
@@ -106,12 +111,18 @@ export function layOutQuorumStage(participants: QuorumParticipants, { width, hei
   const cardEdge = margin + SIZES.label(height) + cardHeight
   const innerHeight = height - 2 * cardEdge
   const dense = usableWidth / row.slots < MIN_SPACING
+  const [hasSeveralWriters, hasSeveralReaders] = [participants.writers.length > 1, participants.readers.length > 1]
+  const lanesHeight =
+    MIN_LANES_HEIGHT.base + (Number(hasSeveralWriters) + Number(hasSeveralReaders)) * MIN_LANES_HEIGHT.severalClients
   const grid = dense
     ? layOutGrid(names.length, usableWidth, innerHeight - 2 * Math.min(MIN_LANE_HEIGHT, innerHeight / 6))
-    : layOutSingleRow(participants, usableWidth / row.slots, height, innerHeight - MIN_LANES_HEIGHT)
+    : layOutSingleRow(participants, usableWidth / row.slots, height, innerHeight - lanesHeight)
   const { spacing, cell, columns } = grid
   const rowsHeight = Math.ceil(names.length / columns) * cell.height
-  const rowsTop = cardEdge + (innerHeight - rowsHeight) * WRITE_LANE_FRACTION
+  const spareHeight = Math.max(0, innerHeight - rowsHeight - 2 * MIN_LANE_HEIGHT)
+  const above = LANE_WEIGHTS[hasSeveralWriters ? 'severalClients' : 'write']
+  const below = LANE_WEIGHTS[hasSeveralReaders ? 'severalClients' : 'read']
+  const rowsTop = (height - rowsHeight) / 2 + spareHeight * (above / (above + below) - 0.5)
   const xOfSlot = (slot: number) => width / 2 + (slot - (dense ? columns : row.slots) / 2) * spacing
   const areas =
     dense || participants.sides.length === 0
