@@ -73,7 +73,7 @@ const SIZES = {
 /** A taller box does not stretch the figure any further. */
 const MAX_HEIGHT = 580
 /** In a shorter box, the replicas have no status line, so that messages still fit beside the cards. */
-const MIN_HEIGHT_FOR_STATUS = 270
+const MIN_HEIGHT_FOR_STATUS = { withoutNotes: 270, withNotes: 340 } as const
 /** If the replicas would be closer together than this, they are split into several rows. */
 const MIN_SPACING = 38
 const MAX_SPACING_IN_RADII = 7.7
@@ -197,7 +197,7 @@ function layOutSingleRow(
 ): ReplicaGrid {
   const spacing = Math.min(maxSpacing, Math.max(240, MAX_SPACING_IN_RADII * SIZES.radius(height)))
   const [line, padding] = [SIZES.line(height), SIZES.padding(height)]
-  const hasStatus = height >= MIN_HEIGHT_FOR_STATUS
+  const hasStatus = height >= MIN_HEIGHT_FOR_STATUS[hasNotes ? 'withNotes' : 'withoutNotes']
   const captionsHeight = line + (hasStatus ? line : 0) + (hasNotes ? line + 2 : 0) + padding * 0.76
   const fittingRadius = Math.max(MIN_READABLE_RADIUS, (maxRowHeight - captionsHeight - padding) / 2)
   const radius = Math.min(SIZES.radius(height), spacing * 0.36, fittingRadius)
