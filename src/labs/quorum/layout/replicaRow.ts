@@ -65,7 +65,7 @@ export function layOutReplicaRow({ replicas, order, sides }: QuorumParticipants)
 }
 
 /** A horizontal range of the stage, and the clients that belong in it. */
-export interface ClientPlacementArea {
+interface ClientPlacementArea {
   readonly left: number
   readonly right: number
   holds(name: QuorumNodeName): boolean

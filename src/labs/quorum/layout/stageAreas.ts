@@ -2,10 +2,10 @@ import type { PixelRect } from '../../../scene/graphics/geometry.ts'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
 
 /** The stage's content besides the figure: two Merkle trees, or the explanation of a wrong result. */
-export type QuorumStageAside = 'trees' | 'explanation'
+type QuorumStageAside = 'trees' | 'explanation'
 
 /** The division of the stage, in pixels before zoom. The figure starts in the upper left corner. */
-export interface QuorumStageAreas {
+interface QuorumStageAreas {
   readonly figure: ElementSize
   readonly aside?: PixelRect
   /** The font size of the aside. */
