@@ -1,5 +1,6 @@
 import { useMemo, useState } from 'react'
 import type { MessageId } from '../../engine/kernel/instruction.ts'
+import { formatCountWithSeparators } from '../../engine/text/plural.ts'
 import { mesosLeaderOf } from '../../protocols/mesos/leader.ts'
 import { namesOf } from '../../protocols/mesos/scenario/specs.ts'
 import { getDisplayedStepDetails } from '../../scene/frameFocus.ts'
@@ -11,13 +12,9 @@ import { SummaryCardContainer } from '../../ui/stage/SummaryCardContainer.tsx'
 import { useStage } from '../../ui/stage/useStage.ts'
 import { findOfferAnsweredByDraft, openOfferAnswerEditor, useUnsentOfferAnswer } from './answer/draft.ts'
 import { OfferAnswerEditor } from './answer/OfferAnswerEditor.tsx'
-import { AnimatedOfferCards } from './components/AnimatedOfferCards.tsx'
-import {
-  AgentMapCanvasLayer,
-  AgentMapOutlines,
-  AgentMapSummary,
-  findMesosNodeAt,
-} from './components/agent-map/stageContents.tsx'
+import { buildAgentMapCells } from './components/agent-map/cells.ts'
+import { AgentMapCanvasLayer, AgentMapOutlines, findMesosNodeAt } from './components/agent-map/stageContents.tsx'
+import { summarizeAgentUsage } from './components/agent-map/summary.ts'
 import { MesosFigure } from './components/MesosFigure.tsx'
 import { MesosTableView } from './components/MesosTableView.tsx'
 import { buildMesosShapes } from './layout/shapes.ts'
@@ -25,13 +22,15 @@ import { layOutMesosStage } from './layout/stageLayout.ts'
 import bar from './MesosActionBar.module.css'
 import { MesosActionBar, OfferAnswerButtons } from './MesosActionBar.tsx'
 import { findOffersAwaitingUser } from './model/openOffers.ts'
-import { findUserControlledFramework, getMesosAgentsAndFrameworks } from './model/participants.ts'
+import {
+  findUserControlledFramework,
+  getMesosAgentsAndFrameworks,
+  getMesosTogglesOfWorld,
+} from './model/participants.ts'
 import { getMesosNodeMenuItems } from './nodeActions.ts'
-import { MESOS_TOGGLES } from './toggles.ts'
+
 import { type MesosFrame, useMesosRun } from './typedRun.ts'
 
-/** The height reserved for the actions below the figure, in pixels. */
-const ACTION_BAR_HEIGHT = 68
 /** The height reserved on a phone, where only the answer buttons are below the figure. */
 const ANSWER_BAR_HEIGHT = 60
 
@@ -58,23 +57,20 @@ export function MesosStage() {
   )
 }
 
-/**
- * Draws the frameworks at the top, the master in the middle, the agents at the bottom, and the messages between them.
- */
+/** Draws the agents, the master, the frameworks, and the messages between them. */
 function ClusterStage({ frame }: { frame: MesosFrame }) {
-  const stage = useStage(MESOS_TOGGLES)
-  const { size, zoom, presenting, chosen, toggles } = stage
+  const stage = useStage(getMesosTogglesOfWorld(frame))
+  const { size, zoom, chosen, toggles } = stage
   const [menu, setMenu] = useState<{ message: MessageId; at: Point }>()
+  // If the user answers a framework's offers, always reserve space for the buttons, so that the figure does not move.
+  const hasAnswerBar =
+    size !== undefined && size.width < STAGE_PHONE_BREAKPOINT_px && findUserControlledFramework(frame) !== undefined
   const focus = useMemo(() => getDisplayedStepDetails(frame), [frame])
   const layout = useMemo(() => {
     if (size === undefined) return undefined
-    const narrow = size.width < STAGE_PHONE_BREAKPOINT_px
-
-    // If the user answers a framework's offers, always reserve space for the buttons, so that the figure does not move.
-    const hasManualFrameworks = findUserControlledFramework(frame) !== undefined
-    const bottomSpace = narrow ? (hasManualFrameworks ? ANSWER_BAR_HEIGHT : 8) : presenting ? 12 : ACTION_BAR_HEIGHT
-    return layOutMesosStage(getMesosAgentsAndFrameworks(frame), size, narrow ? Math.min(0.9, zoom) : zoom, bottomSpace)
-  }, [frame, size, zoom, presenting])
+    const height = size.height - (hasAnswerBar ? ANSWER_BAR_HEIGHT : 0)
+    return layOutMesosStage(getMesosAgentsAndFrameworks(frame), { ...size, height }, zoom)
+  }, [frame, size, zoom, hasAnswerBar])
   const shapes = useMemo(
     () => layout && buildMesosShapes(frame, focus, layout, chosen, toggles),
     [frame, focus, layout, chosen, toggles],
@@ -83,7 +79,12 @@ function ClusterStage({ frame }: { frame: MesosFrame }) {
   const { frameworks, agents } = getMesosAgentsAndFrameworks(frame)
   const leader = mesosLeaderOf(frame)
   const ids = [...frameworks, leader, ...namesOf(agents)]
-  const squares = layout?.map
+  const squares = shapes?.diagram ? undefined : layout?.map
+  const usage = layout?.hasRows === false && summarizeAgentUsage(buildAgentMapCells(frame, namesOf(agents)))
+  const undrawn = shapes?.undrawnMessages
+    ? ` · ${formatCountWithSeparators(shapes.undrawnMessages, 'message')} in flight`
+    : ''
+  const awaited = shapes?.awaitedAnswer
   return (
     <StageFigure
       stage={stage}
@@ -92,25 +93,21 @@ function ClusterStage({ frame }: { frame: MesosFrame }) {
       menuTitle={String}
       menuOf={(id) => getMesosNodeMenuItems(String(id), frame)}
       background={squares && size && <AgentMapCanvasLayer world={frame} squares={squares} size={size} />}
-      nodeUnder={squares && ((at) => findMesosNodeAt(layout, squares, leader, at))}
+      nodeUnder={layout && squares && ((at) => findMesosNodeAt(layout, squares, leader, at))}
       staticShapes={
         shapes &&
         layout && (
           <g data-key-object="">
-            <MesosFigure shapes={shapes} layout={layout} />
-            {squares && (
-              <AgentMapSummary world={frame} squares={squares} zoom={layout.zoom} undrawn={shapes.undrawnMessages} />
-            )}
+            <g transform={`scale(${layout.zoom})`}>
+              <MesosFigure
+                shapes={shapes}
+                layout={layout}
+                agentSummary={usage ? [usage + undrawn, usage] : undefined}
+                onAnswer={awaited && (() => openOfferAnswerEditor(awaited))}
+                onOpenMessage={(message, at) => setMenu({ message, at })}
+              />
+            </g>
             {squares && <AgentMapOutlines world={frame} squares={squares} active={focus.nodes} selected={chosen} />}
-            <AnimatedOfferCards
-              tickets={shapes.tickets}
-              zoom={layout.zoom}
-              onOpen={(message, at) => setMenu({ message, at })}
-              onAnswer={(framework) => {
-                const open = findOffersAwaitingUser(frame).find((item) => item.framework === framework)
-                if (open) openOfferAnswerEditor(open)
-              }}
-            />
           </g>
         )
       }
@@ -124,7 +121,7 @@ function ClusterStage({ frame }: { frame: MesosFrame }) {
         </MesosActionBar>
       }
     >
-      {layout?.narrow && (
+      {hasAnswerBar && (
         <div className={`${bar.bar} ${bar.answers}`}>
           <OfferAnswerButtons world={frame} />
         </div>

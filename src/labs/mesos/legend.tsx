@@ -5,28 +5,21 @@ export const mesosLegend: readonly LegendEntry[] = [
   {
     drawing: (
       <>
-        <rect x="20" y="2" width="24" height="28" rx="2" fill="var(--paper)" stroke="var(--ink-2)" />
-        <rect
-          x="22.5"
-          y="4.5"
-          width="19"
-          height="10"
-          fill="var(--msg-tint)"
-          stroke="var(--msg)"
-          strokeDasharray="3 2"
-        />
-        <rect x="21" y="18" width="22" height="11" fill="var(--cat-1)" />
+        <rect x="1" y="9" width="13" height="13" rx="3" fill="var(--cat-1)" />
+        <rect x="17" y="9" width="13" height="13" rx="3" fill="none" stroke="var(--cat-1)" strokeDasharray="3 2" />
+        <rect x="33" y="9" width="13" height="13" rx="3" fill="var(--msg-tint)" stroke="var(--msg)" />
+        <rect x="49" y="9" width="13" height="13" rx="3" fill="var(--sunken)" />
       </>
     ),
-    name: 'Bars',
+    name: 'Cells',
     meaning:
-      'The two bars show an agent’s CPUs and memory. Tasks fill a bar from the bottom. A dashed part is offered to a framework, and an empty part is free.',
+      'One cell is 1 CPU or 1 GB. A filled cell runs a task, and a dashed cell waits for a task. A blue cell is offered, and a gray cell is free.',
   },
   {
     drawing: (
       <>
-        <rect x="6" y="6" width="52" height="20" rx="4" fill="var(--paper)" stroke="var(--ink-3)" />
-        <rect x="7" y="7" width="6" height="18" rx="3" fill="var(--cat-1)" />
+        <rect x="6" y="6" width="52" height="20" rx="6" fill="var(--cat-1-tint)" />
+        <rect x="36" y="9" width="19" height="14" rx="5" fill="var(--cat-1-ink)" />
       </>
     ),
     name: 'Executor',

@@ -1,92 +1,61 @@
 import { group } from 'd3-array'
-import { formatCount } from '../../engine/text/plural.ts'
 import { NEXT_OFFER_CRITERION_TEXTS } from '../../narration/mesos/phrases.ts'
 import { ALLOCATION_MODULES } from '../../protocols/mesos/allocator/modules.ts'
 import { formatTruncatedNameList, type MesosMessage } from '../../protocols/mesos/messages.ts'
-import { formatResources, resourceKindsOf } from '../../protocols/mesos/resources.ts'
-import type { AllocationModuleName } from '../../protocols/mesos/scenario/config.ts'
 import {
-  type AgentState,
-  type FrameworkState,
-  isTaskActive,
-  type OfferAllocationDecision,
-} from '../../protocols/mesos/state.ts'
-import { type FrameworkStyle, formatMesosTaskLabel } from './model/frameworkStyle.ts'
+  formatResourceAmount,
+  type ResourceKind,
+  type Resources,
+  resourceAmount,
+  resourceKindsOf,
+} from '../../protocols/mesos/resources.ts'
+import type { AllocationModuleName } from '../../protocols/mesos/scenario/config.ts'
+import type { AgentState, FrameworkState, OfferAllocationDecision, TaskLaunch } from '../../protocols/mesos/state.ts'
+import { type FrameworkStylesByName, formatMesosTaskLabel } from './model/frameworkStyle.ts'
 
-/** Summarizes a framework's status in one line, such as "2 tasks: H1 on S1, H2 on S2". */
-export function describeFrameworkStatus(
-  { tasks, queue, policy }: FrameworkState,
-  offers: readonly unknown[],
-  style: FrameworkStyle,
-  isAgentDown: (agent: string) => boolean,
-): string {
-  if (offers.length > 0) return policy === 'manual' ? 'waiting for your answer' : 'deciding on an offer'
-  const active = Object.entries(tasks).filter(([, task]) => isTaskActive(task))
-  const hosts = active.flatMap(([, { agent }]) => agent ?? [])
-  // Show the tasks on a crashed agent as lost immediately. The framework itself still believes that they are running,
-  // until the master marks the agent dead.
-  const lost = hosts.filter(isAgentDown)
-  if (lost.length > 0) {
-    const agents = new Set(lost).size
-    return `${formatCount(lost.length, 'task')} lost: ${agents === 1 ? `${lost[0]} is` : `${agents} agents are`} down`
-  }
-  const placed = active.map(([name, { agent }]) => `${formatMesosTaskLabel(style, name)} on ${agent}`)
-  const [first] = queue
-  const next = first === undefined ? undefined : tasks[first]
-  if (placed.length > 3) {
-    const rest = queue.length === 0 ? '' : `, ${queue.length} waiting`
-    const jobs = formatJobCounts(tasks)
-    if (jobs !== undefined) return `${jobs}${rest}`
-    return `${placed.length} tasks on ${formatTruncatedNameList([...new Set(hosts)])}${rest}`
-  }
-  if (placed.length > 0 && queue.length === 0)
-    return `${formatCount(placed.length, 'task')}: ${formatTruncatedNameList(placed)}`
-  if (placed.length > 0) return `${placed.length} launched, ${queue.length} waiting`
-  if (next !== undefined) {
-    // If the task needs more kinds of resources than CPU and memory, the list would not fit in the framework's box.
-    // Show only the number of tasks.
-    if (resourceKindsOf(next).length > 2) return `${formatCount(queue.length, 'task')} waiting`
-    return queue.length === 1
-      ? `${first} waiting: ${formatResources(next)}`
-      : `${queue.length} waiting, next: ${formatResources(next)}`
-  }
-  const done = Object.values(tasks).filter(({ state }) => state === 'finished').length
-  return done === 0 ? 'no tasks' : `${formatCount(done, 'task')} finished`
+export const RESOURCE_TITLES: Readonly<Record<ResourceKind, string>> = {
+  cpus: 'CPU',
+  mem_gb: 'Memory',
+  gpus: 'GPU',
+  net_mbps: 'Network',
 }
 
-/**
- * Formats the number of placed tasks per job: "job 1: 4 tasks, job 2: 3 tasks". Returns undefined if a placed task has
- * no job.
- */
-function formatJobCounts(tasks: FrameworkState['tasks']): string | undefined {
-  const byJob = group(Object.values(tasks).filter(isTaskActive), ({ job }) => job)
-  if (byJob.has(null)) return undefined
-  return formatTruncatedNameList([...byJob].map(([job, { length }]) => `${job}: ${formatCount(length, 'task')}`))
-}
+/** Formats an amount as "1 CPU", "8 CPUs" or "8 GB". */
+export const formatAmountInWords = (kind: ResourceKind, amount: number): string =>
+  formatResourceAmount(kind, amount) + ((kind === 'cpus' || kind === 'gpus') && amount !== 1 ? 's' : '')
 
-/** Returns the short label that is drawn on a message in the figure. */
-export function formatShortMesosMessage(message: MesosMessage): string {
+/** Formats resources as "8 CPUs, 16 GB". */
+export const formatResourcesInWords = (resources: Resources): string =>
+  resourceKindsOf(resources)
+    .map((kind) => formatAmountInWords(kind, resourceAmount(resources, kind)))
+    .join(', ')
+
+/** Returns "Master 2" for the node "master 2". */
+export const formatMesosMasterTitle = (name: string): string => `M${name.slice(1)}`
+
+/** Returns the labels that can be drawn on a message in the figure, from the longest version to the shortest. */
+export function listShortMesosMessageLabels(message: MesosMessage, identities: FrameworkStylesByName): string[] {
+  const labelOf = ({ framework, task, job }: TaskLaunch) => formatMesosTaskLabel(identities.get(framework), task, job)
   switch (message.kind) {
     case 'registerAgent':
     case 'registerFramework':
-      return 'register'
-
+      return ['register']
     case 'accept':
-      return `accept ${message.launches.length === 1 ? message.launches[0]?.task : `${message.launches.length} tasks`}`
+      return [`accept ${message.launches.map(labelOf).join(', ')}`, 'accept']
     case 'runTask':
-      return `run ${message.launch.task}`
+      return [`run ${labelOf(message.launch)}`, 'run']
     case 'statusUpdate':
-      return `${message.update.task} ${message.update.state}`
+      return [`${message.update.task} ${message.update.state}`, message.update.state]
     case 'acknowledge':
-      return 'ack'
+      return ['ack']
     case 'shutdownFramework':
     case 'shutdownAgent':
-      return 'shutdown'
+      return ['shutdown']
     case 'agentRegistered':
     case 'frameworkRegistered':
-      return 'registered'
+      return ['registered']
     default:
-      return message.kind
+      return [message.kind]
   }
 }
 

@@ -1,2 +1,30 @@
-/** The toggles of the View menu, which show or hide optional parts of the figure. */
-export const MESOS_TOGGLES = [{ name: 'files', label: 'Input files', on: true }] as const
+import type { FigureToggle } from '../../ui/stage/ViewMenu.tsx'
+
+type MesosToggleName = 'drf' | 'offers' | 'tasks' | 'executors' | 'shares' | 'files' | 'messages'
+
+export type MesosToggles = Readonly<Record<MesosToggleName, boolean>>
+
+const togglesWithDrf = (isDrfOn: boolean): readonly FigureToggle<MesosToggleName>[] => [
+  { name: 'drf', label: 'Dominant share diagram', on: isDrfOn },
+  { name: 'offers', label: 'Offers', on: true },
+  { name: 'tasks', label: 'Task lists', on: true },
+  { name: 'executors', label: 'Executors', on: true },
+  { name: 'shares', label: 'Shares', on: true },
+  { name: 'files', label: 'Input files', on: true },
+  { name: 'messages', label: 'Messages', on: true },
+]
+
+const CLUSTER_TOGGLES = togglesWithDrf(false)
+const DRF_TOGGLES = togglesWithDrf(true)
+
+/**
+ * Returns the toggles of the View menu. The dominant share diagram is the default in the setting of the DRF paper:
+ * several frameworks share one pool of resources, and launch one task at a time.
+ */
+export function listMesosToggles(
+  agentCount: number,
+  frameworks: readonly { readonly tasksPerOffer?: number | null }[],
+): readonly FigureToggle<MesosToggleName>[] {
+  const takeTurns = frameworks.length > 1 && frameworks.every(({ tasksPerOffer }) => tasksPerOffer === 1)
+  return agentCount === 1 && takeTurns ? DRF_TOGGLES : CLUSTER_TOGGLES
+}

@@ -2,6 +2,7 @@ import type { Address } from '../../engine/kernel/role.ts'
 import type { Recording } from '../../engine/record/recording.ts'
 import { leadingMasterState } from '../../protocols/mesos/leader.ts'
 import type { MesosConfig } from '../../protocols/mesos/scenario/config.ts'
+import { toAgentSpecs } from '../../protocols/mesos/scenario/specs.ts'
 import type { MesosNodeState } from '../../protocols/mesos/state.ts'
 import { mesosNodesWithRole } from '../../protocols/mesos/world.ts'
 import { nodeWhereStepHappens } from '../../scene/timeline/laneFolding.ts'
@@ -17,12 +18,12 @@ import { MesosInspector } from './panes/MesosInspector.tsx'
 import { PlacementGoalPane } from './panes/PlacementGoalPane.tsx'
 import { hasUserControlledFramework } from './parameters/frameworkSettings.ts'
 import { MesosParameterControls } from './parameters/MesosParameterControls.tsx'
-import { MESOS_TOGGLES } from './toggles.ts'
+import { listMesosToggles } from './toggles.ts'
 
 /** The components and settings of the Mesos lab's page. */
 export const mesosViews = defineLabViews<MesosNodeState, MesosConfig>({
   Stage: MesosStage,
-  listToggles: () => MESOS_TOGGLES,
+  listToggles: ({ config }) => listMesosToggles(toAgentSpecs(config.agents).length, config.frameworks),
   Parameters: MesosParameterControls,
   lessons: mesosLessons,
   hasOpenEndedOperations: true,

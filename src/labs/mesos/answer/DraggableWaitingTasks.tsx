@@ -1,15 +1,10 @@
 import { flushSync } from 'react-dom'
-import {
-  formatResourcesWithoutBrackets,
-  nonzeroResourceKinds,
-  type ResourceKind,
-  resourceAmount,
-} from '../../../protocols/mesos/resources.ts'
+import { formatResourcesWithoutBrackets } from '../../../protocols/mesos/resources.ts'
 import type { FrameworkTask } from '../../../protocols/mesos/state.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
-import { ResourceBarSegmentView } from '../components/AgentResourceBars.tsx'
-import type { ResourceBarSegment } from '../layout/agentShapes.ts'
-import { type FrameworkStyle, formatMesosTaskLabel, getFrameworkFill } from '../model/frameworkStyle.ts'
+import { ResourceCells } from '../components/ResourceCells.tsx'
+import { type ResourceCellScale, widthOfResourceCells } from '../layout/resourceCells.ts'
+import type { FrameworkStyle } from '../model/frameworkStyle.ts'
 import type { OfferAwaitingUser } from '../model/openOffers.ts'
 import {
   editUnsentOfferAnswer,
@@ -21,18 +16,19 @@ import {
   type UnsentOfferAnswer,
 } from './draft.ts'
 import styles from './OfferAnswerEditor.module.css'
-import type { ResourceBarScale } from './previewShapes.ts'
+
 import type { useTaskDrag } from './useTaskDrag.ts'
 
 /** The maximum number of unplaced tasks to show. More appear as these are placed. */
 const MAX_TASKS = 24
-/** The dimensions of a task's resource bars in pixels. `most` is the maximum height of a bar. */
-const BAR = { width: 30, most: 66, gap: 6 } as const
+/** The maximum height of a task's cells, in pixels before zoom. */
+const MAX_CELLS_HEIGHT = 56
 
-/** The settings with which a task's bars are drawn. */
+/** The settings with which a task's cells are drawn. */
 interface TaskAppearance {
   identity: FrameworkStyle
-  scale: ResourceBarScale
+  /** Undefined until the agents have been laid out. */
+  scale: ResourceCellScale | undefined
   zoom: number
 }
 
@@ -73,9 +69,9 @@ export function DraggableWaitingTasks({
             <button
               type="button"
               className={styles.task}
-              // Use a fixed height to avoid a circular dependency: the bars are scaled like the agents above, and the
+              // Use a fixed height to avoid a circular dependency: the cells are scaled like the agents above, and the
               // agents' scale depends on the height of this row.
-              style={{ height: BAR.most * appearance.zoom + 14 }}
+              style={{ height: MAX_CELLS_HEIGHT * appearance.zoom + 14 }}
               data-task={name}
               data-placed={places[name]}
               aria-pressed={held === name}
@@ -91,7 +87,7 @@ export function DraggableWaitingTasks({
               }}
             >
               <span className={styles.place}>
-                <TaskResourceBars name={name} task={task} {...appearance} />
+                <WaitingTaskCells task={task} {...appearance} />
               </span>
               <span className={styles.about}>
                 <b>{labelOf(name)}</b>
@@ -128,34 +124,19 @@ function describePlacement(
   return prefers.length > 0 ? `input on ${prefers.join(', ')}` : ''
 }
 
-/** Draws a task on its own, with one bar per resource at the same scale as the agents' bars. */
-export function TaskResourceBars({
-  name,
-  task,
-  identity,
-  scale,
-  zoom,
-}: TaskAppearance & { name: string; task: FrameworkTask }) {
-  const kinds = nonzeroResourceKinds(task)
-  const width = BAR.width * zoom
-  const heightOf = (kind: ResourceKind) =>
-    Math.max(4, Math.min(BAR.most * zoom, resourceAmount(task, kind) * (scale[kind] ?? 0)))
-  const fullHeight = Math.max(18, ...kinds.map(heightOf))
+/** Draws a task on its own, with cells as wide as the agents' cells. */
+export function WaitingTaskCells({ task, identity, scale, zoom }: TaskAppearance & { task: FrameworkTask }) {
+  if (scale === undefined) return null
+  const pitch = Math.min(scale.pitch, MAX_CELLS_HEIGHT / scale.rows.length)
+  const [width, height] = [widthOfResourceCells(scale, task), pitch * scale.rows.length]
   return (
-    <svg width={kinds.length * (width + BAR.gap) - BAR.gap} height={fullHeight} aria-hidden="true">
-      {kinds.map((kind, i) => {
-        const height = heightOf(kind)
-        const segment: ResourceBarSegment = {
-          id: `${name} ${kind}`,
-          kind: 'task',
-          box: { x: i * (width + BAR.gap), y: fullHeight - height, width, height },
-          fill: getFrameworkFill(identity),
-          label: height >= 17 ? formatMesosTaskLabel(identity, name, task.job) : '',
-          staging: false,
-          fresh: false,
-        }
-        return <ResourceBarSegmentView key={segment.id} segment={segment} zoom={zoom} large />
-      })}
+    <svg width={width * zoom} height={height * zoom} viewBox={`0 0 ${width} ${height}`} aria-hidden="true">
+      <ResourceCells
+        x={1.5}
+        y={0}
+        groups={[{ id: 'task', use: 'task', amount: task, identity }]}
+        scale={{ ...scale, pitch }}
+      />
     </svg>
   )
 }

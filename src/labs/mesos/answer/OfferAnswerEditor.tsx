@@ -4,9 +4,10 @@ import { frameworkStateOf, type MesosWorld } from '../../../protocols/mesos/worl
 import { useView } from '../../../store/view.ts'
 import { useElementSize } from '../../../ui/hooks/useElementSize.ts'
 import { useFigureZoom } from '../../../ui/stage/zoom/figureZoom.ts'
+import type { ResourceCellScale } from '../layout/resourceCells.ts'
 import { type FrameworkStyle, formatMesosTaskLabel, getActiveFrameworkStyles } from '../model/frameworkStyle.ts'
 import type { OfferAwaitingUser } from '../model/openOffers.ts'
-import { DraggableWaitingTasks, TaskResourceBars } from './DraggableWaitingTasks.tsx'
+import { DraggableWaitingTasks, WaitingTaskCells } from './DraggableWaitingTasks.tsx'
 import {
   closeOfferAnswerEditor,
   deselectWaitingTask,
@@ -19,7 +20,6 @@ import { narrateUnsentOfferAnswer } from './narration.ts'
 import styles from './OfferAnswerEditor.module.css'
 import { OfferAnswerSummary } from './OfferAnswerSummary.tsx'
 import { OfferedAgentDropTargets } from './OfferedAgentDropTargets.tsx'
-import type { ResourceBarScale } from './previewShapes.ts'
 import { TaskPlacementList } from './TaskPlacementList.tsx'
 import { useTaskDrag } from './useTaskDrag.ts'
 
@@ -41,7 +41,7 @@ export function OfferAnswerEditor({
   const sheet = useRef<HTMLElement>(null)
   const size = useElementSize(sheet)
   const dragImage = useRef<HTMLDivElement>(null)
-  const [scale, setScale] = useState<ResourceBarScale>({})
+  const [scale, setScale] = useState<ResourceCellScale>()
   const feedback = formatPlacementFeedback(checkPlacementConditions(world, framework, draft.places))
   const say = useView((view) => view.overrideNarration)
   // While the editor is open, the narration describes the user's unsent answer instead of the current step.
@@ -105,7 +105,7 @@ export function OfferAnswerEditor({
         {summary}
       </div>
       <div ref={dragImage} className={styles.hand} aria-hidden="true">
-        {draggedTask && <TaskResourceBars name={draggedTask[0]} task={draggedTask[1]} {...appearance} />}
+        {draggedTask && <WaitingTaskCells task={draggedTask[1]} {...appearance} />}
       </div>
     </section>
   )

@@ -2,54 +2,69 @@ import { useLayoutEffect, useRef } from 'react'
 import { leadingMasterState } from '../../../protocols/mesos/leader.ts'
 import { formatResources, NO_RESOURCES, sumResources } from '../../../protocols/mesos/resources.ts'
 import type { MesosWorld } from '../../../protocols/mesos/world.ts'
+import { padRect } from '../../../scene/graphics/geometry.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { useElementSize } from '../../../ui/hooks/useElementSize.ts'
-import { AgentResourceBars } from '../components/AgentResourceBars.tsx'
-import { layOutAgentsWithLargeBars } from '../layout/stageLayout.ts'
+import { MesosAgentCard } from '../components/MesosAgentCard.tsx'
+import { buildAgentContents, getAgentInputFiles } from '../layout/agentShapes.ts'
+import type { ResourceCellScale } from '../layout/resourceCells.ts'
+import { layOutAgentCards } from '../layout/stageLayout.ts'
+import { getAllFrameworkStyles } from '../model/frameworkStyle.ts'
 import {
   closeOfferAnswerEditor,
   editUnsentOfferAnswer,
   getUnusedOfferedResources,
+  getWaitingTask,
   type OfferAnswerEditorPartProps,
+  previewPlacementOfDraggedTask,
   previewTaskPlacement,
 } from './draft.ts'
 import styles from './OfferAnswerEditor.module.css'
-import { buildOfferedAgentShapes, getResourceBarScale, type ResourceBarScale } from './previewShapes.ts'
 
-/** The minimum width per agent, in pixels. If the agents do not fit, the row scrolls. */
-const MIN_COLUMN_WIDTH = 78
-/** The space between an agent's bars and its frame, in pixels. */
-const AGENT_PADDING = 8
-/** In a drawing taller than this many pixels, the labels "CPU" and "GB" below the bars get more space. */
-const MIN_HEIGHT_FOR_WIDE_CAPTIONS = 190
+/** The minimum size of an agent's card, in pixels before zoom. If the cards do not fit, they scroll sideways. */
+const MIN_CARD_SIZE = { width: 250, height: 84 } as const
+/** The space between an agent's card and the outline of its drop target. */
+const AGENT_PADDING = 5
 
 interface OfferedAgentsProps extends OfferAnswerEditorPartProps {
   world: MesosWorld
   zoom: number
   onPlace(task: string, agent: string): void
-  /** Reports the scale of the bars, so that tasks can be drawn to the same scale. */
-  onScale(scale: ResourceBarScale): void
+  /** Reports the size of the cells, so that tasks can be drawn with the same cells. */
+  onScale(scale: ResourceCellScale | undefined): void
 }
 
-/** Draws the offered agents as bars. Each agent is a drop target for tasks. */
+/** Draws the offered agents as they would look if the answer were sent now. Each agent is a drop target for tasks. */
 export function OfferedAgentDropTargets({ world, answer, draft, zoom, onPlace, onScale }: OfferedAgentsProps) {
   const box = useRef<HTMLDivElement>(null)
   const size = useElementSize(box)
   const { offered, framework } = answer
   const names = [...offered.keys()]
   const total = (agent: string) => leadingMasterState(world).agents[agent]?.total ?? NO_RESOURCES
-  const width = Math.max(size?.width ?? 0, names.length * MIN_COLUMN_WIDTH * zoom)
-  const height = size?.height ?? 0
-  const positions = layOutAgentsWithLargeBars(
+  const height = (size?.height ?? 0) / zoom
+  const columns = Math.ceil(names.length / Math.max(1, Math.floor(height / MIN_CARD_SIZE.height)))
+  const width = Math.max((size?.width ?? 0) / zoom, columns * MIN_CARD_SIZE.width)
+  const places = layOutAgentCards(
     names.map((name) => ({ name, total: total(name) })),
-    { x: 2 * AGENT_PADDING, y: 10 * zoom, width: width - 2 * AGENT_PADDING, height: height - 14 * zoom },
-    zoom,
-    height > MIN_HEIGHT_FOR_WIDE_CAPTIONS * zoom ? 'wide' : 'narrow',
+    padRect({ x: 0, y: 0, width, height }, -AGENT_PADDING),
+    columns,
   )
-  useLayoutEffect(() => onScale(getResourceBarScale(positions, total)))
+  useLayoutEffect(() => onScale(size && places[0]?.scale))
+  const { held, over } = draft
+  const isPreviewing = held && over && previewPlacementOfDraggedTask(answer, draft)?.isPossible
+  const previewed = isPreviewing ? { ...draft.places, [held]: over } : draft.places
   const left = getUnusedOfferedResources(answer, draft.places)
-  const { held } = draft
-  const column = (width - 2 * AGENT_PADDING) / names.length
+  const unused = getUnusedOfferedResources(answer, previewed)
+  const [identities, files] = [getAllFrameworkStyles(world), getAgentInputFiles(world)]
+  const cards = places.map((place) => {
+    const { name } = place
+    const tasks = Object.keys(previewed)
+      .filter((task) => previewed[task] === name)
+      .map((task) => ({ ...getWaitingTask(answer, task), framework, task, attempt: 0 }))
+    const contents = buildAgentContents(world, name, identities, tasks, unused.get(name) ?? NO_RESOURCES)
+    const agent = { ...contents, name, place, status: 'member', active: name === over, file: files.get(name) } as const
+    return <MesosAgentCard key={name} agent={agent} />
+  })
   return (
     <div className={styles.offer}>
       <div className={styles.trayHead}>
@@ -63,12 +78,11 @@ export function OfferedAgentDropTargets({ world, answer, draft, zoom, onPlace, o
       <div ref={box} className={styles.agents}>
         {size && (
           <>
-            <svg width={width} height={height} aria-hidden="true">
-              {buildOfferedAgentShapes(world, answer, draft, positions, zoom).map((shape) => (
-                <AgentResourceBars key={shape.name} mark={shape} layout={{ large: true, zoom }} />
-              ))}
+            <svg width={width * zoom} height={size.height} aria-hidden="true">
+              <g transform={`scale(${zoom})`}>{cards}</g>
             </svg>
-            {names.map((name, i) => {
+            {places.map(({ name, box: card }, i) => {
+              const target = padRect(card, AGENT_PADDING - 1)
               const isPossible = held !== undefined && previewTaskPlacement(answer, draft.places, held, name).isPossible
               const handleEnter = () => held !== undefined && editUnsentOfferAnswer({ over: name })
               const handleLeave = () => editUnsentOfferAnswer({ over: undefined })
@@ -77,7 +91,12 @@ export function OfferedAgentDropTargets({ world, answer, draft, zoom, onPlace, o
                   key={name}
                   type="button"
                   className={styles.agent}
-                  style={{ left: AGENT_PADDING + i * column, width: column - AGENT_PADDING }}
+                  style={{
+                    left: target.x * zoom,
+                    top: target.y * zoom,
+                    width: target.width * zoom,
+                    height: target.height * zoom,
+                  }}
                   data-agent={name}
                   data-fits={held === undefined ? undefined : isPossible}
                   // The Tab key always reaches the first agent, so that keyboard users can scroll to the other agents.

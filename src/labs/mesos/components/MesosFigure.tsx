@@ -1,100 +1,240 @@
-import { memo } from 'react'
+import { type MouseEvent, memo } from 'react'
+import type { MessageId } from '../../../engine/kernel/instruction.ts'
 import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
+import { type PixelRect, type Point, rectCenter } from '../../../scene/graphics/geometry.ts'
+import { heightOfResourceCells } from '../layout/resourceCells.ts'
 import type { FrameworkShape } from '../layout/shapes.ts'
 import type { MesosStageLayout } from '../layout/stageLayout.ts'
-import { getFrameworkFill } from '../model/frameworkStyle.ts'
-import { AgentResourceBars } from './AgentResourceBars.tsx'
-import { DominantShareChart } from './DominantShareChart.tsx'
+import { TASK_CARD_PADDING, type TaskCardShape } from '../layout/taskCards.ts'
+import { getFrameworkColors, getFrameworkFill } from '../model/frameworkStyle.ts'
+import { formatMesosMasterTitle, formatResourcesInWords } from '../text.ts'
+import { DominantShareDiagram } from './DominantShareDiagram.tsx'
+import {
+  MesosHighlight,
+  MesosLabel,
+  MesosMovingShapes,
+  MesosNodeCard,
+  MesosTaskChip,
+  MesosTitle,
+  pickTextThatFits,
+  widthOfMesosTaskChip,
+} from './figureParts.tsx'
+import { MesosAgentCard } from './MesosAgentCard.tsx'
 import styles from './MesosFigure.module.css'
-import { type MesosFigureProps, MesosMasterBox } from './MesosMasterBox.tsx'
-import { MesosNodeFrame } from './MesosNodeFrame.tsx'
+import { type MesosFigureProps, MesosMasterCard } from './MesosMasterCard.tsx'
+import { ResourceCells } from './ResourceCells.tsx'
 
-/**
- * Draws the frameworks, the master, the agents and the lines between them. Messages and offers are animated, and are
- * drawn separately.
- */
-export const MesosFigure = memo(function MesosFigure({ shapes, layout }: MesosFigureProps) {
+interface ClusterFigureProps extends MesosFigureProps {
+  /** Replaces the note beside the heading of the agents, from the longest version to the shortest. */
+  agentSummary?: readonly string[] | undefined
+  onOpenMessage?: ((message: MessageId, at: Point) => void) | undefined
+}
+
+/** Draws the agents, the master and the frameworks, in figure units. Messages are drawn separately. */
+export const MesosFigure = memo(function MesosFigure({ agentSummary, onOpenMessage, ...props }: ClusterFigureProps) {
+  const { shapes, layout } = props
+  const { master, agentArea } = layout
+  if (shapes.diagram) return <DominantShareDiagram diagram={shapes.diagram} shapes={shapes} />
+  const [firstFramework] = layout.frameworks.values()
   return (
     <>
-      <AgentConnections layout={layout} />
-      {shapes.frameworks.map((framework) => (
-        <FrameworkBox key={framework.name} mark={framework} layout={layout} />
-      ))}
-      <MesosMasterBox shapes={shapes} layout={layout} />
-      {shapes.agents.map((agent) => (
-        <AgentResourceBars key={agent.name} mark={agent} layout={layout} />
-      ))}
-      {layout.shareTable && shapes.shareTable && (
-        <DominantShareChart table={shapes.shareTable} box={layout.shareTable} zoom={layout.zoom} />
+      {layout.isWide && (
+        <>
+          <Heading box={agentArea} title="Agents" notes={agentSummary ?? ['run the tasks']} />
+          <Heading
+            box={{ ...master, width: master.width + 100 }}
+            title={formatMesosMasterTitle(shapes.master.name)}
+            notes={['offers the free resources']}
+          />
+          {firstFramework && <Heading box={firstFramework} title="Frameworks" notes={['place tasks']} />}
+        </>
       )}
+      {shapes.rows.map(({ name, isOffered }, i) => {
+        const hasTask = shapes.taskCards.some(({ place }) => place.name === name)
+        return isOffered && <OfferBand key={name} layout={layout} row={i} hasLabel={!hasTask} />
+      })}
+      {shapes.agents.map((agent) => (
+        <MesosAgentCard key={agent.name} agent={agent} />
+      ))}
+      {shapes.frameworks.map((framework) => (
+        <FrameworkCard key={framework.name} framework={framework} layout={layout} />
+      ))}
+      <MesosMasterCard {...props} />
+      {shapes.taskCards.map((card) => (
+        <TaskCard key={card.place.name} card={card} layout={layout} onOpen={onOpenMessage} />
+      ))}
     </>
   )
 })
 
-/** Draws the master's connections to its agents as one trunk with a branch to each agent. */
-function AgentConnections({ layout: { master, ticket, agents, large, zoom } }: { layout: MesosStageLayout }) {
-  const top = Math.min(...agents.map(({ port }) => port.y))
-  if (!large || agents.length === 0) return null
-  const from = { x: master.x + master.width / 2, y: master.y + master.height }
-  // The lines must branch below both the master's box and the offer card, which may be taller than that box.
-  const low = Math.max(from.y, ticket.y + ticket.height)
-  const junctionY = low + Math.min(14 * zoom, (top - low) / 2)
-  const branches = agents.map(({ port }) => `M${port.x} ${junctionY}V${port.y}`).join('')
-  const xs = [from.x, ...agents.map(({ port }) => port.x)]
+function Heading({ box, title, notes }: { box: PixelRect; title: string; notes: readonly string[] }) {
+  const [y, indent] = [box.y - 29, estimateTextWidth(title, 14) + 8]
   return (
-    <g className={styles.trunk}>
-      <path d={`M${from.x} ${from.y}V${junctionY}M${Math.min(...xs)} ${junctionY}H${Math.max(...xs)}${branches}`} />
-      {agents.map(({ name, port }) => (
-        <circle key={name} cx={port.x} cy={port.y} r={4 * zoom} />
-      ))}
-    </g>
+    <>
+      <MesosTitle x={box.x} y={y} text={title} size={14} />
+      <MesosLabel x={box.x + indent} y={y} text={notes} width={box.width - indent} fill="var(--ink-3)" />
+    </>
   )
 }
 
-/** The status text next to a framework's name is omitted if less than this width is available. */
-const MIN_STATUS_WIDTH = 90
-
-const FrameworkBox = memo(function Framework({ mark, layout }: { mark: FrameworkShape; layout: MesosStageLayout }) {
-  const { box, identity, name, status } = mark
-  const { zoom, wordy } = layout
-  const pad = (wordy ? 18 : 10) * zoom
-  const swatch = (wordy ? 18 : 14) * zoom
-  const line = box.y + (wordy ? 25 * zoom : box.height / 2)
-  const size = (wordy ? 18 : 14.5) * zoom
-  const first = box.x + pad + swatch + 8 * zoom
-  const last = box.x + box.width - pad
-  const title = truncateTextToWidth(name, last - first, size)
-  // The width that remains next to the title.
-  const remainingWidth = last - first - estimateTextWidth(title, size) - 16 * zoom
-  const showsKind = wordy && box.width > 270 * zoom && remainingWidth > 60 * zoom
-  const showsStatus = !wordy && remainingWidth > MIN_STATUS_WIDTH * zoom
-  const kind = status === 'down' ? 'down' : 'framework'
+/** The band that carries an agent's free cells into its part of the offer. */
+function OfferBand({ layout, row, hasLabel }: { layout: MesosStageLayout; row: number; hasLabel: boolean }) {
+  const place = layout.hasRows ? layout.agents[row] : undefined
+  const from = place?.box ?? layout.agentArea
+  const [x, y] = [from.x + from.width, place?.middle ?? rectCenter(from).y]
+  const [width, height] = [layout.master.x - x, place ? heightOfResourceCells(place.scale) + 8 : 80]
   return (
-    <g className={styles.box} data-node={name} data-standing={status}>
-      <title>{name}</title>
-      <MesosNodeFrame {...mark} zoom={zoom} />
-      <rect
-        className={styles.swatch}
-        x={box.x + pad}
-        y={line - swatch / 2}
-        width={swatch}
-        height={swatch}
-        rx={3}
-        fill={getFrameworkFill(identity)}
-      />
-      <text className={styles.title} x={first} y={line} dy="0.34em" fontSize={size}>
-        {title}
-      </text>
-      {(showsKind || showsStatus) && (
-        <text className={styles.kind} x={last} y={line} dy="0.34em" fontSize={13.5 * zoom}>
-          {showsKind ? kind : truncateTextToWidth(mark.words, remainingWidth, 13.5 * zoom)}
-        </text>
+    <>
+      <rect x={x} y={y - height / 2} width={width} height={height} fill="var(--msg-tint)" />
+      {hasLabel && (
+        <MesosLabel
+          x={x + width / 2}
+          y={y}
+          text={['free →', '→']}
+          width={width - 6}
+          size={15}
+          weight={500}
+          fill="var(--msg-ink)"
+          anchor="middle"
+        />
       )}
-      {wordy && (
-        <text className={styles.text} x={box.x + pad} y={box.y + 56 * zoom} dy="0.34em" fontSize={14.5 * zoom}>
-          {truncateTextToWidth(mark.words, box.width - 2 * pad, 14.5 * zoom)}
-        </text>
-      )}
-    </g>
+    </>
   )
-})
+}
+
+function FrameworkCard({ framework, layout }: { framework: FrameworkShape; layout: MesosStageLayout }) {
+  const { name, identity, box, lineHeight, lines, status } = framework
+  const padding = box.width > 180 ? 15 : 9
+  const [x, right] = [box.x + padding, box.x + box.width - padding]
+  const size = lineHeight > 24 ? 17 : 14
+  const y = box.y + Math.min(box.height / 2, lineHeight * 0.75)
+  const title = truncateTextToWidth(name, right - x - size - 7, size)
+  const isDown = status === 'down'
+  const noteWidth = right - x - size - estimateTextWidth(title, size) - 12
+  const note = pickTextThatFits(isDown ? ['Crashed'] : framework.share, noteWidth, 13)
+  const highlightWidth = estimateTextWidth(note, 13) + 6
+  const [arrowX, arrowY] = [layout.master.x + layout.master.width + 8, rectCenter(box).y + 34]
+  return (
+    <>
+      {framework.holdsOffer && layout.isWide && box.height > 90 && (
+        <>
+          <path
+            d={`M${arrowX} ${arrowY}H${box.x - 7}`}
+            stroke="var(--ink-3)"
+            strokeWidth={1.5}
+            markerEnd="url(#head-route)"
+          />
+          <MesosLabel x={(arrowX + box.x) / 2} y={arrowY + 14} text="offer" fill="var(--ink-3)" anchor="middle" />
+        </>
+      )}
+      <MesosNodeCard node={framework} box={box}>
+        <rect
+          x={x}
+          y={y - size / 2}
+          width={size}
+          height={size}
+          rx={4}
+          fill={getFrameworkFill(identity)}
+          stroke={getFrameworkColors(identity).base}
+        />
+        <MesosTitle x={x + size + 7} y={y} text={title} size={size} />
+        {framework.hasShareChanged && note && (
+          <MesosHighlight x={right - highlightWidth + 3} y={y - 10} width={highlightWidth} height={21} />
+        )}
+        <MesosLabel
+          x={right}
+          y={y}
+          text={note}
+          size={13}
+          fill={isDown ? 'var(--fail-ink)' : 'var(--ink-3)'}
+          anchor="end"
+        />
+        {lines.map(({ task, texts, isActive }, i) => {
+          const lineY = y + (i + 1) * lineHeight
+          const chip = { x, y: lineY - 10, width: task ? widthOfMesosTaskChip(task) : -7, height: 20 }
+          return (
+            <g key={lineY}>
+              {task && <MesosTaskChip box={chip} label={task} identity={identity} isSolid={isActive} />}
+              <MesosLabel x={x + chip.width + 7} y={lineY} text={texts} width={right - x - chip.width} size={13.5} />
+            </g>
+          )
+        })}
+      </MesosNodeCard>
+    </>
+  )
+}
+
+interface TaskCardProps {
+  card: TaskCardShape
+  layout: MesosStageLayout
+  onOpen: ClusterFigureProps['onOpenMessage']
+}
+
+/** Draws tasks that are on their way to an agent. The card is dashed until the master has forwarded them. */
+function TaskCard({ card, layout, onOpen }: TaskCardProps) {
+  const { place, launches, identity, titles, amount, box, scale } = card
+  const [{ record, look, isForwarded }] = launches
+  const { ink, tint } = getFrameworkColors(identity)
+  const [x, width] = [box.x + TASK_CARD_PADDING, box.width - 2 * TASK_CARD_PADDING + 6]
+  const cellsBottom = place.cellsAt.y + heightOfResourceCells(scale)
+  const source = layout.frameworks.get(identity.name) ?? layout.master
+  const isLanding = isForwarded && look.arrives && launches.length === 1
+  const open = (event: MouseEvent) => {
+    event.preventDefault()
+    onOpen?.(record.id, { x: event.clientX, y: event.clientY })
+  }
+  return (
+    <>
+      <g className={styles.ahead} data-sent-now={look.sentNow}>
+        {!isForwarded && <path d={`M${layout.master.x - 4} ${place.middle}H${box.x + box.width}`} />}
+        <path d={`M${box.x} ${place.middle}H${place.box.x + place.box.width + 4}`} markerEnd="url(#head-message)" />
+      </g>
+      <MesosMovingShapes
+        during={isLanding ? 'landing' : !isForwarded && look.sentNow && 'settingOut'}
+        offset={isLanding ? { x: card.destinationX - x, y: 0 } : { x: source.x - box.x, y: source.y - box.y }}
+      >
+        {/* biome-ignore lint/a11y/noStaticElementInteractions: keyboard users reach messages through the list of messages */}
+        <g
+          className={styles.clickable}
+          data-task-card={place.name}
+          data-message={record.id}
+          onClick={open}
+          onContextMenu={open}
+        >
+          <rect
+            {...box}
+            rx={13}
+            fill={tint}
+            stroke={ink}
+            strokeWidth={isForwarded ? 2.5 : 1.75}
+            strokeDasharray={isForwarded ? undefined : '6 4'}
+          />
+          <MesosTitle
+            x={x}
+            y={(box.y + place.cellsAt.y) / 2 + 1}
+            text={titles}
+            width={width}
+            size={box.height > 110 ? 17 : 14}
+          />
+          <ResourceCells
+            x={x}
+            y={place.cellsAt.y}
+            groups={[{ id: 'task', use: 'task', amount, identity }]}
+            scale={scale}
+          />
+          {box.y + box.height - cellsBottom > 22 && (
+            <MesosLabel
+              x={x}
+              y={cellsBottom + 13}
+              text={[formatResourcesInWords(amount)]}
+              width={width}
+              size={13.5}
+              weight={550}
+              fill={ink}
+            />
+          )}
+        </g>
+      </MesosMovingShapes>
+    </>
+  )
+}

@@ -1,40 +1,38 @@
+import { group } from 'd3-array'
 import type { Address } from '../../../engine/kernel/role.ts'
 import { ALLOCATION_MODULES } from '../../../protocols/mesos/allocator/modules.ts'
-import { mesosLeaderOf } from '../../../protocols/mesos/leader.ts'
-import type { MesosMasterState } from '../../../protocols/mesos/state.ts'
-import { frameworkStateOf } from '../../../protocols/mesos/world.ts'
+import { leadingMasterState, mesosLeaderOf } from '../../../protocols/mesos/leader.ts'
+import { NO_RESOURCES, subtractResources, sumResources } from '../../../protocols/mesos/resources.ts'
+import type { AgentState } from '../../../protocols/mesos/state.ts'
 import type { DisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import type { PixelRect } from '../../../scene/graphics/geometry.ts'
-import { type FrameworkStyle, type FrameworkStylesByName, getActiveFrameworkStyles } from '../model/frameworkStyle.ts'
-import { getUnansweredOffers } from '../model/openOffers.ts'
+import { type FrameworkStyle, getAllFrameworkStyles } from '../model/frameworkStyle.ts'
+import { getOfferedPartsByAgent, listLaunchesInFlight } from '../model/offersAndLaunches.ts'
+import { findOffersAwaitingUser, getUnansweredOffers } from '../model/openOffers.ts'
+import { getMesosAgentsAndFrameworks } from '../model/participants.ts'
 import { getSharesBeforeAndAfterStep } from '../model/sharesAroundStep.ts'
+import { type FrameworkTaskLine, listFrameworkTaskLines } from '../model/taskLines.ts'
 import { SCHEDULER_RUN_LABELS } from '../pages/schedulers/labels.ts'
-import { describeFrameworkStatus } from '../text.ts'
+import type { MesosToggles } from '../toggles.ts'
 import type { MesosFrame } from '../typedRun.ts'
-import { buildAgentShapes, type MesosNodeAppearance } from './agentShapes.ts'
+import { type AgentShape, buildAgentContents, getAgentInputFiles, type MesosNodeAppearance } from './agentShapes.ts'
 import { countHiddenAgentMessages, layOutMesosMessages } from './capsules.ts'
-import { buildOfferCardShapes } from './offerCards.ts'
-import { buildDominantShareTable } from './shareTable.ts'
+import { layOutDominantShareDiagram } from './dominantShareDiagram.ts'
 import type { MesosStageLayout } from './stageLayout.ts'
+import { buildTaskCard } from './taskCards.ts'
+import { buildOfferTicketRows } from './ticketRows.ts'
 
 export interface FrameworkShape extends MesosNodeAppearance {
-  readonly name: string
   readonly identity: FrameworkStyle
   readonly box: PixelRect
-  /** The status text in the framework's box, such as "2 tasks waiting". */
-  readonly words: string
-}
-
-/** A framework's row in the master's box. */
-export interface FrameworkShareRow {
-  readonly identity: FrameworkStyle
-  /** The filled fraction of the bar, from 0 to 1. */
-  readonly share: number
-  /** The share as text, such as "20%". */
-  readonly words: string
-  /** The share as text before the last step. Undefined if the step did not change the share. */
-  readonly before: string | undefined
-  readonly picked: boolean
+  /** The height of the title and of each line below it. */
+  readonly lineHeight: number
+  readonly lines: readonly FrameworkTaskLine[]
+  /** The value by which the master ranks the framework, from the longest version to the shortest. */
+  readonly share: readonly string[]
+  readonly hasShareChanged: boolean
+  /** Whether an offer has arrived that the master still counts as open. */
+  readonly holdsOffer: boolean
 }
 
 export type MesosShapes = ReturnType<typeof buildMesosShapes>
@@ -45,81 +43,90 @@ export function buildMesosShapes(
   focus: DisplayedStepDetails,
   layout: MesosStageLayout,
   selected: Address | undefined,
-  toggles: { readonly files: boolean },
+  toggles: MesosToggles,
 ) {
-  const leader = mesosLeaderOf(frame)
-  const master = frame.state(leader) as MesosMasterState
-  const identities = getActiveFrameworkStyles(frame)
-  const inFocus = new Set<Address>(focus.nodes)
-  const appearanceOf = (name: string, isRegistered: boolean): MesosNodeAppearance & { name: string } => ({
-    name,
-    status: frame.status(name) !== 'up' ? 'down' : isRegistered ? 'member' : 'joining',
-    active: inFocus.has(name),
-    selected: name === selected,
+  const master = leadingMasterState(frame)
+  const capacities = (layout.hasRows ? layout.agents : getMesosAgentsAndFrameworks(frame).agents).map(
+    ({ total }) => total,
+  )
+  const identities = getAllFrameworkStyles(frame)
+  const appearanceOf = (name: string): MesosNodeAppearance => {
+    const isRegistered =
+      master.masters.includes(name) || (master.agents[name] ?? master.frameworks[name])?.state === 'active'
+    return {
+      name,
+      status: frame.status(name) !== 'up' ? 'down' : isRegistered ? 'member' : 'joining',
+      active: focus.nodes.includes(name),
+      selected: name === selected,
+    }
+  }
+  const offered = new Map(toggles.offers ? getOfferedPartsByAgent(frame) : [])
+  const launches = listLaunchesInFlight(frame)
+  const launchesByAgent = group(launches, ({ agent }) => agent)
+  const files = toggles.files ? getAgentInputFiles(frame) : undefined
+  const shares = getSharesBeforeAndAfterStep(master, focus)
+  const module = ALLOCATION_MODULES[master.allocator]
+
+  const agents = layout.agents.map((place): AgentShape => {
+    const { name } = place
+    const arriving = launchesByAgent.get(name) ?? []
+    const part = offered.get(name)
+    const accepted = sumResources(arriving.filter(({ isForwarded }) => !isForwarded))
+    const unused = part?.isOpen ? subtractResources(part, accepted) : NO_RESOURCES
+    const before = frame.last?.node === name ? (frame.last.before as AgentState | undefined) : undefined
+    const { cells, executors } = buildAgentContents(frame, name, identities, arriving, unused, before)
+    const file = files?.get(name)
+    return { ...appearanceOf(name), place, cells, executors: toggles.executors ? executors : undefined, file }
   })
-  const tickets = buildOfferCardShapes(frame, layout)
-  const rows = buildShareRows(master, focus, identities)
-  const shortScheduling =
-    master.scheduler === undefined
-      ? ALLOCATION_MODULES[master.allocator].title
-      : SCHEDULER_RUN_LABELS[master.scheduler.kind].nameInSentence
+
+  const frameworks = [...layout.frameworks].map(([name, box]): FrameworkShape => {
+    const identity = identities.get(name) as FrameworkStyle
+    const lineHeight = Math.min(box.height, box.height < 110 ? 24 : 32)
+    const [now, before] = [shares.now, shares.before].map((rankings) => {
+      const figure = rankings.get(name)?.figure
+      return figure === undefined ? undefined : module.formatSortKey(figure)
+    })
+    const noun = master.allocator === 'priority' ? '' : 'share '
+    return {
+      ...appearanceOf(name),
+      identity,
+      box,
+      lineHeight,
+      lines: toggles.tasks
+        ? listFrameworkTaskLines(frame, identity, Math.floor((box.height - 6) / lineHeight) - 1)
+        : [],
+      share: now === undefined || !toggles.shares ? [] : [noun + now, now],
+      hasShareChanged: before !== undefined && before !== now,
+      holdsOffer:
+        getUnansweredOffers(frame, name).length > 0 ||
+        [...offered.values()].some(({ framework, isOpen, reply }) => framework === name && isOpen && reply),
+    }
+  })
+
+  const diagram = toggles.drf
+    ? layOutDominantShareDiagram(frame, layout.area, frameworks, launches, toggles)
+    : undefined
+  const taskCards = agents.flatMap((agent) =>
+    buildTaskCard(agent, (toggles.messages && launchesByAgent.get(agent.name)) || [], identities, layout),
+  )
+  const receivers = [...new Set([...offered.values()].map(({ framework }) => framework))]
   return {
-    frameworks: [...layout.frameworks].map(([name, box]): FrameworkShape => {
-      const identity = identities.get(name) as FrameworkStyle
-      const offers = getUnansweredOffers(frame, name)
-      const isAgentDown = (agent: string) => frame.status(agent) !== 'up'
-      const words = describeFrameworkStatus(frameworkStateOf(frame, name), offers, identity, isAgentDown)
-      return { ...appearanceOf(name, master.frameworks[name] !== undefined), identity, box, words }
-    }),
-    agents: buildAgentShapes(frame, focus, layout, identities, selected, toggles.files),
-    rows: limitRows(rows, layout.rows),
-    /** The number of frameworks that do not fit in the master's box. */
-    moreRows: Math.max(0, rows.length - layout.rows),
-    shareTable: layout.shareTable && buildDominantShareTable(master, identities),
-    /** The caption that names the allocation module or the scheduler architecture. */
-    scheduling: master.scheduler === undefined ? `Allocation module: ${shortScheduling}` : shortScheduling,
-    /** The `scheduling` caption without "Allocation module:", for a narrow box. */
-    shortScheduling,
-    /** Whether the master allocates by dominant resource fairness (DRF). */
-    isFairSharing: master.scheduler === undefined && master.allocator === 'drf',
-    master: appearanceOf(leader, true),
-    tickets,
-    messages: layOutMesosMessages(frame, layout, new Set(tickets.map(({ message }) => message))),
+    /** Replaces the other shapes, except the appearances of the nodes. */
+    diagram,
+    agents,
+    frameworks,
+    taskCards,
+    master: appearanceOf(mesosLeaderOf(frame)),
+    rows: buildOfferTicketRows(master, offered, identities, layout),
+    rowCapacities: layout.hasRows ? capacities : [sumResources(capacities)],
+    /** The frameworks to which the ticket is addressed. If there are none, the master is drawn as a plain card. */
+    receivers,
+    /** The offer that the user must answer, if any. */
+    awaitedAnswer: findOffersAwaitingUser(frame)[0],
+    /** The name of the allocation module or of the scheduler architecture. */
+    scheduling: master.scheduler ? SCHEDULER_RUN_LABELS[master.scheduler.kind].nameInSentence : module.title,
+    messages: diagram || !toggles.messages ? [] : layOutMesosMessages(frame, layout, taskCards, identities),
     /** The number of messages to and from agents, if there are too many to draw; otherwise 0. */
     undrawnMessages: countHiddenAgentMessages(frame, layout),
   }
-}
-
-/**
- * Returns the first `maxRows` rows. If the framework with the open offer is not among them, its row replaces the last
- * one.
- */
-function limitRows(rows: readonly FrameworkShareRow[], maxRows: number): readonly FrameworkShareRow[] {
-  const picked = rows.findIndex((row) => row.picked)
-  return picked < maxRows ? rows.slice(0, maxRows) : [...rows.slice(0, maxRows - 1), rows[picked] as FrameworkShareRow]
-}
-
-/**
- * Returns each framework's current share according to the allocation module. The framework with the latest open offer
- * is marked as picked.
- */
-function buildShareRows(
-  master: MesosMasterState,
-  focus: DisplayedStepDetails,
-  identities: FrameworkStylesByName,
-): FrameworkShareRow[] {
-  const module = ALLOCATION_MODULES[master.allocator]
-  const picked = master.offers.at(-1)?.framework
-  const { now: rankings, before: previousRankings } = getSharesBeforeAndAfterStep(master, focus)
-  // Use registration order, so that rows keep their positions when shares change.
-  return Object.keys(master.frameworks).flatMap((name) => {
-    const ranking = rankings.get(name)
-    const identity = identities.get(name)
-    if (ranking === undefined || identity === undefined) return []
-    const share = master.allocator === 'priority' ? ranking.dominant : Math.min(1, ranking.figure)
-    const previous = previousRankings.get(name)
-    const before = previous === undefined ? undefined : module.formatSortKey(previous.figure)
-    const now = module.formatSortKey(ranking.figure)
-    return [{ identity, share, words: now, before: before === now ? undefined : before, picked: name === picked }]
-  })
 }

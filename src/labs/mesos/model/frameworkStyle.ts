@@ -35,6 +35,12 @@ export function getFrameworkFill(style: Pick<FrameworkStyle, 'look'> | undefined
   return pattern === 'solid' ? `var(--cat-${colour})` : `url(#${pattern}-cat-${colour})`
 }
 
+/** Returns a framework's color for shapes (`base`), for backgrounds of text (`tint`) and for text (`ink`). */
+export function getFrameworkColors(style: FrameworkStyle | undefined): Record<'base' | 'tint' | 'ink', string> {
+  const token = `--cat-${getColorAndPattern(style?.look ?? 0).colour}`
+  return { base: `var(${token})`, tint: `var(${token}-tint)`, ink: `var(${token}-ink)` }
+}
+
 /**
  * Derives a style index from a name, so that a framework looks the same in every scenario. Names in a series, such as
  * A, B or F1, F2, get consecutive indices. The constants are chosen so that Hadoop and A get the first style, and MPI

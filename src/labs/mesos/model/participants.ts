@@ -1,5 +1,6 @@
 import { frameworkStateOf, type MesosWorld, mesosNodesWithRole } from '../../../protocols/mesos/world.ts'
 import type { MesosAgentsAndFrameworks } from '../layout/stageLayout.ts'
+import { listMesosToggles } from '../toggles.ts'
 import { getActiveFrameworkStyles } from './frameworkStyle.ts'
 
 /** Returns the frameworks and agents of a frame, which are the input of the layout. */
@@ -13,3 +14,11 @@ export function getMesosAgentsAndFrameworks(world: MesosWorld): MesosAgentsAndFr
 /** Returns the first framework whose offers the user answers, or undefined if there is none. */
 export const findUserControlledFramework = (world: MesosWorld): string | undefined =>
   getMesosAgentsAndFrameworks(world).frameworks.find((name) => frameworkStateOf(world, name).policy === 'manual')
+
+export function getMesosTogglesOfWorld(world: MesosWorld): ReturnType<typeof listMesosToggles> {
+  const { agents, frameworks } = getMesosAgentsAndFrameworks(world)
+  return listMesosToggles(
+    agents.length,
+    frameworks.map((name) => frameworkStateOf(world, name)),
+  )
+}

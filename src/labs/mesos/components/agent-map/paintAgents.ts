@@ -110,7 +110,7 @@ function paintLetters(
   { cells, grid, identities }: AgentMapContent,
   colors: Colors,
 ): void {
-  const size = clamp(grid.pitch * 0.42, 11, 15)
+  const size = clamp(grid.pitch * 0.42, 13, 15)
   context.font = `650 ${size}px Inter, system-ui, sans-serif`
   context.textAlign = 'center'
   context.textBaseline = 'middle'

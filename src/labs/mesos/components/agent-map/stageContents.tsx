@@ -7,10 +7,9 @@ import type { AgentMapLayout, MesosStageLayout } from '../../layout/stageLayout.
 import { getAllFrameworkStyles } from '../../model/frameworkStyle.ts'
 import { AgentCanvas } from './AgentCanvas.tsx'
 import { AgentCellOutline } from './AgentCellOutline.tsx'
-import styles from './agents.module.css'
+
 import { buildAgentMapCells } from './cells.ts'
 import { findAgentCellAt } from './grid.ts'
-import { summarizeAgentUsage } from './summary.ts'
 
 // In the lab's main figure, a large cluster is drawn as a map with one square for each agent. The figure handles clicks
 // and keys itself, so the parts of the map in this file only draw.
@@ -28,24 +27,6 @@ export function AgentMapCanvasLayer({ world, squares, size }: AgentMapToggleProp
   return <AgentCanvas cells={cells} grid={grid} identities={identities} size={size} />
 }
 
-interface AgentMapSummaryProps extends AgentMapToggleProps {
-  zoom: number
-  /** The number of messages that are not drawn. */
-  undrawn: number
-}
-
-/** Shows the number of agents in each state above the squares. Hidden on a phone, where it does not fit. */
-export function AgentMapSummary({ world, squares: { grid, names }, zoom, undrawn }: AgentMapSummaryProps) {
-  const { x, y, width } = grid.area
-  if (width < 600 * zoom) return null
-  return (
-    <text className={styles.count} x={x + width} y={y - 9 * zoom} fontSize={13 * zoom} textAnchor="end">
-      {summarizeAgentUsage(buildAgentMapCells(world, names))}
-      {undrawn > 0 && ` · ${undrawn.toLocaleString('en')} messages in flight`}
-    </text>
-  )
-}
-
 /**
  * If a step involves more agents than this, they are not outlined. The outlines would hide the colors of the squares.
  */
@@ -57,14 +38,14 @@ interface AgentMapOutlinesProps extends AgentMapToggleProps {
 }
 
 /** Outlines the agents involved in the current step and the selected agent. */
-export function AgentMapOutlines({ world, squares: { grid, indexOf }, active, selected }: AgentMapOutlinesProps) {
+export function AgentMapOutlines({ world, squares: { grid, names }, active, selected }: AgentMapOutlinesProps) {
   const outlines = [
     ...(active.length > MAX_OUTLINES ? [] : active).map((name) => ({ name, kind: 'active' as const })),
     ...(selected === undefined ? [] : [{ name: selected, kind: 'selected' as const }]),
   ]
   return outlines.flatMap(({ name, kind }) => {
-    const index = indexOf.get(String(name))
-    if (index === undefined) return []
+    const index = names.indexOf(String(name))
+    if (index < 0) return []
     return buildAgentMapCells(world, [String(name)]).map((cell) => (
       <AgentCellOutline key={`${kind} ${name}`} grid={grid} index={index} cell={cell} kind={kind} />
     ))
@@ -73,13 +54,14 @@ export function AgentMapOutlines({ world, squares: { grid, indexOf }, active, se
 
 /** Returns the framework, master or agent at a point in the figure of a large cluster, where agents are squares. */
 export function findMesosNodeAt(
-  { frameworks, master }: MesosStageLayout,
+  { frameworks, master, zoom }: MesosStageLayout,
   { grid, names }: AgentMapLayout,
   leader: string,
   at: Point,
 ): string | undefined {
-  if (rectContains(master, at)) return leader
-  const framework = [...frameworks].find(([, box]) => rectContains(box, at))
+  const inFigure = { x: at.x / zoom, y: at.y / zoom }
+  if (rectContains(master, inFigure)) return leader
+  const framework = [...frameworks].find(([, box]) => rectContains(box, inFigure))
   const index = findAgentCellAt(grid, at)
   return framework?.[0] ?? (index === undefined ? undefined : names[index])
 }

@@ -1,0 +1,142 @@
+import type { Resources } from '../../../protocols/mesos/resources.ts'
+import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
+import { type PixelRect, rectCenter, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
+import { fitResourceCells, heightOfResourceCells } from '../layout/resourceCells.ts'
+import type { MesosShapes } from '../layout/shapes.ts'
+import type { MesosStageLayout } from '../layout/stageLayout.ts'
+import type { OfferTicketRow } from '../layout/ticketRows.ts'
+import { getFrameworkColors } from '../model/frameworkStyle.ts'
+import { formatMesosMasterTitle } from '../text.ts'
+import { MesosLabel, MesosMovingShapes, MesosNodeCard, MesosTitle, pickTextThatFits } from './figureParts.tsx'
+import styles from './MesosFigure.module.css'
+import { ResourceCells } from './ResourceCells.tsx'
+
+export interface MesosFigureProps {
+  shapes: MesosShapes
+  layout: MesosStageLayout
+  /** Called when the user clicks the offer that is waiting for an answer. */
+  onAnswer?: (() => void) | undefined
+}
+
+const NOTCH_RADIUS = 8
+
+/**
+ * Draws the master with its record of each agent's free resources. While the master offers these resources, it looks
+ * like a ticket with one perforated part for each agent.
+ */
+export function MesosMasterCard({ shapes, layout, onAnswer }: MesosFigureProps) {
+  const { master, rows, receivers, awaitedAnswer, scheduling } = shapes
+  const box = layout.master
+  const isTicket = receivers.length > 0
+  const cuts = rows.slice(1).map((row) => row.box.y)
+  const title = formatMesosMasterTitle(master.name)
+  const offerTitles = [`Offer${receivers.length > 1 ? 's' : ''} to ${receivers.join(', ')}`, `${title}’s offer`]
+  const idleTitles = master.status === 'down' ? [`${title} crashed`, 'Crashed'] : [`${title}: ${scheduling}`, title]
+  const titles =
+    awaitedAnswer && isTicket
+      ? [`Answer for ${awaitedAnswer.framework}`, 'Answer']
+      : isTicket
+        ? offerTitles
+        : idleTitles
+  const size = box.width > 200 ? 15 : 13
+  const text = pickTextThatFits(titles, box.width - 18, size)
+  const tab = rectCenteredAt({ x: rectCenter(box).x, y: box.y - 2 }, estimateTextWidth(text, size) + size + 4, 27)
+  return (
+    <>
+      <MesosNodeCard node={master} box={box} ticketPath={isTicket ? getTicketOutline(box, cuts) : undefined}>
+        <path
+          d={cuts.map((y) => `M${box.x + 16} ${y}h${box.width - 32}`).join('')}
+          stroke={isTicket ? 'var(--msg)' : 'var(--line)'}
+          strokeWidth={1.25}
+          strokeDasharray={isTicket ? '1 6' : undefined}
+          strokeLinecap="round"
+        />
+        {master.status !== 'down' &&
+          rows.map((row, i) => (
+            <TicketRow
+              key={row.name}
+              row={row}
+              capacities={shapes.rowCapacities}
+              agentX={layout.agents[i]?.cellsAt.x}
+            />
+          ))}
+      </MesosNodeCard>
+      {/* biome-ignore lint/a11y/noStaticElementInteractions: keyboard users have the Answer button */}
+      <g className={awaitedAnswer && styles.clickable} data-ticket={receivers[0]} onClick={onAnswer}>
+        <rect
+          className={isTicket ? styles.offered : `${styles.frame} ${styles[master.status] ?? ''}`}
+          {...tab}
+          rx={13.5}
+        />
+        <MesosLabel
+          {...rectCenter(tab)}
+          text={text}
+          size={size}
+          weight={isTicket ? 620 : 500}
+          fill={isTicket ? 'var(--msg-ink)' : 'var(--ink-2)'}
+          anchor="middle"
+        />
+      </g>
+    </>
+  )
+}
+
+interface TicketRowProps {
+  row: OfferTicketRow
+  /** The capacities of all rows, which determine the size of the cells. */
+  capacities: readonly Resources[]
+  /** Where the agent's own cells start. The cells of a new offer slide in from there. */
+  agentX: number | undefined
+}
+
+function TicketRow({ row, capacities, agentX }: TicketRowProps) {
+  const { name, box, amounts, cells, notes, acceptedBy, isOffered, isNewOffer } = row
+  const padding = box.width > 200 ? 20 : 11
+  const [x, width] = [box.x + padding, box.width - 2 * padding]
+  const size = box.width > 200 ? 15 : 13
+  const nameWidth = Math.min(width, estimateTextWidth(name, size) + 8)
+  // The amount moves to a line of its own if it does not fit beside the name. The cells are the first part to go.
+  const isWrapped = pickTextThatFits(amounts, width - nameWidth, size) === ''
+  const line = size + (box.height > 120 ? 10 : 3)
+  const textHeight = (isWrapped ? 3 : 2) * line
+  const scale = fitResourceCells(capacities, width + 3, 9, box.height > 120 ? 18 : 12)
+  const cellsHeight =
+    textHeight + heightOfResourceCells(scale) + 22 <= box.height ? heightOfResourceCells(scale) + 4 : 0
+  const top = box.y + (box.height - textHeight - cellsHeight) / 2 + 5
+  const cellsY = top + textHeight - line
+  return (
+    <g data-offered={isOffered ? name : undefined}>
+      <MesosTitle x={x} y={top + line / 2} text={name} width={width} size={size} />
+      <MesosLabel
+        x={isWrapped ? x : x + nameWidth}
+        y={cellsY - line / 2}
+        text={isWrapped ? pickTextThatFits(amounts, width, size) || (amounts.at(-1) as string) : amounts}
+        width={isWrapped ? width : width - nameWidth}
+        size={size}
+        fill={isOffered ? 'var(--ink-2)' : 'var(--ink-3)'}
+      />
+      {cellsHeight > 0 && (
+        <MesosMovingShapes during={isNewOffer && 'changing'} offset={{ x: (agentX ?? box.x - 100) - x, y: 0 }}>
+          <ResourceCells x={x} y={cellsY + 2} groups={cells} scale={scale} />
+        </MesosMovingShapes>
+      )}
+      <MesosLabel
+        x={x}
+        y={cellsY + cellsHeight + line / 2}
+        text={notes}
+        width={width + padding / 2}
+        size={13.5}
+        weight={acceptedBy ? 620 : 450}
+        fill={acceptedBy ? getFrameworkColors(acceptedBy).ink : 'var(--ink-3)'}
+      />
+    </g>
+  )
+}
+
+/** Returns the SVG path of a rounded rectangle with a round notch on both sides at each of the heights `cuts`. */
+function getTicketOutline({ x, y, width, height }: PixelRect, cuts: readonly number[]): string {
+  const notches = (heights: readonly number[], radius: number) =>
+    heights.map((at) => `V${at - radius}a${NOTCH_RADIUS} ${NOTCH_RADIUS} 0 0 0 0 ${2 * radius}`).join('')
+  const rightSide = `H${x + width - 12}q12 0 12 12${notches(cuts, NOTCH_RADIUS)}V${y + height - 12}q0 12-12 12`
+  return `M${x + 12} ${y}${rightSide}H${x + 12}q-12 0-12-12${notches(cuts.toReversed(), -NOTCH_RADIUS)}V${y + 12}q0-12 12-12z`
+}

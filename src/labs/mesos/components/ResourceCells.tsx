@@ -1,0 +1,51 @@
+import type { SVGProps } from 'react'
+import { type Resources, resourceAmount } from '../../../protocols/mesos/resources.ts'
+import { clamp, type Point, roundToTenth } from '../../../scene/graphics/geometry.ts'
+import { type ResourceCellGroup, type ResourceCellScale, splitIntoResourceCells } from '../layout/resourceCells.ts'
+import { getFrameworkColors, getFrameworkFill } from '../model/frameworkStyle.ts'
+import styles from './MesosFigure.module.css'
+
+interface ResourceCellsProps extends Point {
+  groups: readonly ResourceCellGroup[]
+  scale: ResourceCellScale
+  /** The rows end at these amounts, even if the groups are longer. */
+  capacity?: Resources
+}
+
+/** Draws resources as rows of cells, in which the groups follow each other from the left. */
+export function ResourceCells({ x, y, groups, scale: { rows, pitch }, capacity }: ResourceCellsProps) {
+  const gap = pitch > 20 ? 4 : pitch > 10 ? 3 : 2
+  return rows.map(({ kind, unit }, row) => {
+    const limit = capacity ? resourceAmount(capacity, kind) : Infinity
+    let end = 0
+    return (
+      <g key={kind} data-bar={kind} transform={`translate(${x} ${y + row * pitch + gap / 2})`}>
+        {groups.map((group) => {
+          const start = end
+          end = clamp(start + resourceAmount(group.amount, kind), start, limit)
+          return (
+            <g key={group.id} data-segment={group.id} data-use={group.use} {...paintOf(group)}>
+              {splitIntoResourceCells(start, end, unit).map(([from, to]) => (
+                <rect
+                  key={from}
+                  x={roundToTenth(from * unit)}
+                  width={roundToTenth(Math.max(1, (to - from) * unit - gap))}
+                  height={roundToTenth(pitch - gap)}
+                  rx={pitch > 20 ? 4 : 2}
+                />
+              ))}
+            </g>
+          )
+        })}
+      </g>
+    )
+  })
+}
+
+function paintOf({ use, identity }: ResourceCellGroup): SVGProps<SVGGElement> {
+  if (use === 'offered' || use === 'free') return { className: styles[use] }
+  const { base, tint } = getFrameworkColors(identity)
+  return use === 'task'
+    ? { fill: getFrameworkFill(identity), stroke: base, strokeWidth: 1.25 }
+    : { fill: tint, stroke: base, strokeWidth: 1.75, strokeDasharray: '4 3' }
+}

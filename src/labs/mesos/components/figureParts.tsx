@@ -1,0 +1,141 @@
+import { type ReactNode, useRef } from 'react'
+import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
+import { easeInOut, type PixelRect, type Point, padRect, rectCenter } from '../../../scene/graphics/geometry.ts'
+import type { StepAnimationPhase } from '../../../store/player/stepAnimation.ts'
+import { useStepAnimation } from '../../../ui/hooks/useStepAnimation.ts'
+import type { MesosNodeAppearance } from '../layout/agentShapes.ts'
+import { type FrameworkStyle, getFrameworkColors } from '../model/frameworkStyle.ts'
+import styles from './MesosFigure.module.css'
+
+/** Returns the first version of a text that fits into `width`, or an empty text. */
+export const pickTextThatFits = (versions: readonly string[], width: number, size: number): string =>
+  versions.find((text) => estimateTextWidth(text, size) <= width) ?? ''
+
+interface MesosLabelProps extends Point {
+  /** A single text is truncated to `width`. Of several versions, the first that fits is drawn. */
+  text: string | readonly string[]
+  width?: number
+  size?: number
+  weight?: number
+  fill?: string
+  anchor?: 'start' | 'middle' | 'end'
+}
+
+/** A line of text. `y` is its vertical center. */
+export function MesosLabel({
+  x,
+  y,
+  text,
+  width = Infinity,
+  size = 14,
+  weight = 450,
+  fill = 'var(--ink-2)',
+  anchor,
+}: MesosLabelProps) {
+  const shown = typeof text === 'string' ? truncateTextToWidth(text, width, size) : pickTextThatFits(text, width, size)
+  if (shown === '') return null
+  return (
+    <text
+      className={styles.label}
+      x={x}
+      y={y + 0.355 * size}
+      fontSize={size}
+      fontWeight={weight}
+      fill={fill}
+      textAnchor={anchor}
+    >
+      {shown}
+    </text>
+  )
+}
+
+/** The name of a node or of a task. */
+export const MesosTitle = (props: MesosLabelProps) => <MesosLabel size={17} weight={650} fill="var(--ink)" {...props} />
+
+export const widthOfMesosTaskChip = (label: string): number => Math.max(34, estimateTextWidth(label, 13) + 14)
+
+interface MesosTaskChipProps {
+  box: PixelRect
+  label: string
+  identity: FrameworkStyle
+  isSolid: boolean | undefined
+}
+
+export function MesosTaskChip({ box, label, identity, isSolid }: MesosTaskChipProps) {
+  const { ink, tint } = getFrameworkColors(identity)
+  return (
+    <>
+      <rect {...box} rx={box.height * 0.36} fill={isSolid ? ink : tint} />
+      <MesosTitle
+        {...rectCenter(box)}
+        text={label}
+        size={box.height > 30 ? 15 : 13}
+        fill={isSolid ? 'var(--on-ink)' : ink}
+        anchor="middle"
+      />
+    </>
+  )
+}
+
+/** The amber background of a value that the sentence talks about. */
+export function MesosHighlight({ x, y, width, height }: PixelRect) {
+  return (
+    <>
+      <rect x={x} y={y} width={width} height={height} rx={3} fill="var(--chg-tint)" />
+      <rect x={x} y={y + height - 2} width={width} height={2} fill="var(--chg-line)" />
+    </>
+  )
+}
+
+interface MesosNodeCardProps {
+  node: MesosNodeAppearance
+  box: PixelRect
+  /** The outline of the master while it is drawn as a ticket. */
+  ticketPath?: string | undefined
+  children: ReactNode
+}
+
+/** A selectable card, whose border shows the node's status. */
+export function MesosNodeCard({ node, box, ticketPath, children }: MesosNodeCardProps) {
+  const { name, status, active, selected } = node
+  const rx = Math.min(12, box.height / 4)
+  return (
+    <g className={styles.clickable} data-node={name} data-standing={status}>
+      <title>{name}</title>
+      {ticketPath ? (
+        <path className={`${styles.frame} ${styles.ticket}`} d={ticketPath} />
+      ) : (
+        <rect className={`${styles.frame} ${styles[status] ?? ''} ${active ? styles.active : ''}`} {...box} rx={rx} />
+      )}
+      {selected && <rect className={styles.halo} {...padRect(box, 4)} rx={rx + 4} />}
+      {children}
+    </g>
+  )
+}
+
+interface MovingShapesProps {
+  /** The phase in which the shapes move, or false if they hold still. */
+  during: Exclude<StepAnimationPhase, 'rest'> | false
+  /** The other end of the move: the destination in the phase `landing`, and otherwise the origin. */
+  offset?: Point
+  /** The factor by which the shapes are stretched along the x axis at the other end of the move. */
+  stretch?: number
+  children: ReactNode
+}
+
+/** Moves shapes as a function of the step's progress. Between steps, they are where they were drawn. */
+export function MesosMovingShapes({ during, offset = { x: 0, y: 0 }, stretch = 1, children }: MovingShapesProps) {
+  const group = useRef<SVGGElement>(null)
+  useStepAnimation(({ phase, progress }) => {
+    const eased = easeInOut(progress)
+    const away = phase !== during ? 0 : phase === 'landing' ? eased : 1 - eased
+    const transform = `translate(${offset.x * away} ${offset.y * away}) scale(${1 + (stretch - 1) * away} 1)`
+    group.current?.setAttribute('transform', transform)
+  })
+  // The shared styles hide a sent message until it sets out.
+  return (
+    <g ref={group} data-sent-now={during === 'settingOut'}>
+      {children}
+    </g>
+  )
+}

@@ -1,0 +1,220 @@
+import { sort } from 'd3-array'
+import { dominantShare, shareOfResource } from '../../../protocols/mesos/allocator/modules.ts'
+import { leadingMasterState, mesosLeaderOf } from '../../../protocols/mesos/leader.ts'
+import { activeAgents, totalClusterResources } from '../../../protocols/mesos/master/allocationState.ts'
+import {
+  NO_RESOURCES,
+  nonzeroResourceKinds,
+  type ResourceKind,
+  type Resources,
+  resourceAmount,
+  resourcesEqual,
+  resourcesFit,
+  sumResources,
+} from '../../../protocols/mesos/resources.ts'
+import type { FrameworkTask, MesosMasterState } from '../../../protocols/mesos/state.ts'
+import { frameworkStateOf } from '../../../protocols/mesos/world.ts'
+import type { PixelRect } from '../../../scene/graphics/geometry.ts'
+import { formatMesosTaskLabel } from '../model/frameworkStyle.ts'
+import type { LaunchInFlight } from '../model/offersAndLaunches.ts'
+import { getMesosAgentsAndFrameworks } from '../model/participants.ts'
+import type { MesosToggles } from '../toggles.ts'
+import type { MesosFrame } from '../typedRun.ts'
+import type { FrameworkShape } from './shapes.ts'
+
+/** A task of a framework. `next` is the task that the framework is about to launch, which does not count yet. */
+interface SharedTask {
+  readonly label: string
+  readonly amount: Resources
+  readonly state: 'next' | 'new' | 'allocated'
+}
+
+/** A framework, with the resources that it holds according to the master. */
+export interface FrameworkInShareDiagram extends FrameworkShape {
+  readonly tasks: readonly SharedTask[]
+  /** The labels of the tasks that the master has not allocated yet. */
+  readonly waiting: readonly string[]
+  /** The resources that each task needs, if all tasks need the same. */
+  readonly demand: Resources | undefined
+  /** The resource by which the master ranks the framework. */
+  readonly kind: ResourceKind
+  readonly held: number
+  readonly fraction: number
+  readonly fractionBefore: number
+  readonly weight: number
+  /** The reason why the framework gets the next offer, from the longest version to the shortest. */
+  readonly verdict: readonly string[]
+}
+
+export interface ShareDiagramBar {
+  readonly kind: ResourceKind
+  readonly capacity: number
+  readonly box: PixelRect
+  readonly slots: readonly (SharedTask & { readonly framework: FrameworkInShareDiagram; readonly box: PixelRect })[]
+  /** The free part of the bar, as amounts from its left edge. */
+  readonly free: readonly [from: number, to: number]
+}
+
+/** A framework's queue or bracket. `side` is 1 if the row lies below the bar that it belongs to, and -1 if above. */
+export interface ShareDiagramRow {
+  readonly framework: FrameworkInShareDiagram
+  readonly box: PixelRect
+  readonly side: 1 | -1
+}
+
+export interface DominantShareDiagramLayout {
+  readonly area: PixelRect
+  /** The name of the value that the brackets measure. */
+  readonly measure: string
+  readonly bars: readonly ShareDiagramBar[]
+  readonly queues: readonly ShareDiagramRow[]
+  readonly brackets: readonly ShareDiagramRow[]
+  /** Whether all frameworks have the same nonzero share. */
+  readonly isEqual: boolean
+}
+
+/** The minimum and maximum height of each kind of row. */
+const ROW_HEIGHTS = { queue: [26, 90], bar: [28, 82], bracket: [34, 86] } as const
+
+/**
+ * Lays out one bar for each resource of the cluster, and one bracket for each framework. All bars have the same width,
+ * and all brackets start at the same edge, so shares of different resources can be compared by their length. Returns
+ * undefined if the rows do not fit into the area.
+ */
+export function layOutDominantShareDiagram(
+  frame: MesosFrame,
+  area: PixelRect,
+  shapes: readonly FrameworkShape[],
+  launches: readonly LaunchInFlight[],
+  toggles: MesosToggles,
+): DominantShareDiagramLayout | undefined {
+  const master = leadingMasterState(frame)
+  const registered = totalClusterResources(master)
+  const total =
+    registered.cpus > 0 ? registered : sumResources(getMesosAgentsAndFrameworks(frame).agents.map(({ total }) => total))
+  const kinds = nonzeroResourceKinds(total)
+  const frameworks = sort(
+    shapes.map((shape) => describeFramework(frame, shape, total, launches, toggles)),
+    ({ kind }) => kinds.indexOf(kind),
+  )
+  const { queue, bar, bracket } = ROW_HEIGHTS
+  const heightAt = (end: 0 | 1) => kinds.length * bar[end] + frameworks.length * (queue[end] + bracket[end])
+  if (heightAt(0) > area.height || kinds.length === 0 || frameworks.length < 2) return undefined
+  const growth = Math.min(1, (area.height - heightAt(0)) / (heightAt(1) - heightAt(0)))
+  const gutter = area.width < 600 ? 68 : 114
+  let y = area.y + Math.max(0, area.height - heightAt(1)) / 2
+  const nextBox = ([min, max]: readonly [number, number]): PixelRect => {
+    const height = min + growth * (max - min)
+    y += height
+    return { x: area.x + gutter, y: y - height, width: area.width - gutter, height }
+  }
+  const rowsFor = (list: typeof frameworks, heights: readonly [number, number], side: 1 | -1) =>
+    list.map((framework) => ({ framework, box: nextBox(heights), side }))
+
+  // The queues stand above and below the bars. The brackets stand between the bars, where they are close to each other.
+  const half = Math.floor(frameworks.length / 2)
+  const queues = rowsFor(frameworks.slice(0, half), queue, -1)
+  const brackets: ShareDiagramRow[] = []
+  const bars = kinds.map((kind) => {
+    const own = frameworks.filter((framework) => framework.kind === kind)
+    const isLast = kind === kinds.at(-1)
+    if (isLast) brackets.push(...rowsFor(own.toReversed(), bracket, -1))
+    const box = nextBox(bar)
+    if (!isLast) brackets.push(...rowsFor(own, bracket, 1))
+    return fillBar(kind, resourceAmount(total, kind), { ...box, y: box.y + 2, height: box.height - 4 }, frameworks)
+  })
+  queues.push(...rowsFor(frameworks.slice(half), queue, 1))
+  return {
+    area,
+    measure: master.allocator === 'fair' ? 'CPU share' : 'dominant share',
+    bars,
+    queues,
+    brackets: toggles.shares ? brackets : [],
+    isEqual: frameworks.every(
+      ({ fraction }) => fraction > 0 && Math.abs(fraction - (frameworks[0]?.fraction ?? 0)) < 1e-9,
+    ),
+  }
+}
+
+/** Fills a bar from the left with the frameworks whose dominant resource it is, and from the right with the others. */
+function fillBar(
+  kind: ResourceKind,
+  capacity: number,
+  box: PixelRect,
+  frameworks: readonly FrameworkInShareDiagram[],
+): ShareDiagramBar {
+  const unit = box.width / capacity
+  let [left, right] = [0, capacity]
+  const slots = frameworks.flatMap((framework) =>
+    framework.tasks.flatMap((task) => {
+      const amount = resourceAmount(task.amount, kind)
+      const start = framework.kind === kind ? left : right - amount
+      if (framework.kind === kind) left += amount
+      else right -= amount
+      return amount > 0 ? { ...task, framework, box: { ...box, x: box.x + start * unit, width: amount * unit } } : []
+    }),
+  )
+  return { kind, capacity, box, slots, free: [left, right] }
+}
+
+function describeFramework(
+  frame: MesosFrame,
+  shape: FrameworkShape,
+  total: Resources,
+  launches: readonly LaunchInFlight[],
+  toggles: MesosToggles,
+): FrameworkInShareDiagram {
+  const { name, identity } = shape
+  const master = leadingMasterState(frame)
+  const before = (frame.last?.node === mesosLeaderOf(frame) && (frame.last.before as MesosMasterState)) || master
+  const { tasks, queue, weight } = frameworkStateOf(frame, name)
+  const labelOf = (task: string) => formatMesosTaskLabel(identity, task, tasks[task]?.job)
+  const allocatedIn = (state: MesosMasterState) =>
+    activeAgents(state).flatMap(([, agent]) => agent.tasks.filter(({ framework }) => framework === name))
+  const [allocated, earlier] = [allocatedIn(master), allocatedIn(before)]
+
+  const accepted = launches.filter((one) => one.framework === name && !one.isForwarded).map(({ task }) => task)
+  const waiting = [...new Set([...accepted, ...queue])]
+  const offer = toggles.offers ? master.offers.find(({ framework }) => framework === name) : undefined
+  const fitsOffer = (task: string) => offer?.parts.some((part) => resourcesFit(tasks[task] as FrameworkTask, part))
+  const next = waiting.slice(0, Math.max(1, accepted.length)).filter(fitsOffer)
+
+  // A framework that holds nothing stands at the resource that will be its dominant resource.
+  const all = Object.values(tasks)
+  const [first = NO_RESOURCES] = all
+  const kind =
+    master.allocator === 'fair'
+      ? 'cpus'
+      : dominantShare(sumResources(allocated.length > 0 ? allocated : all), total).resource
+  return {
+    ...shape,
+    tasks: [
+      ...allocated.map((amount): SharedTask => {
+        const isNew = !earlier.some(({ task }) => task === amount.task)
+        return { label: labelOf(amount.task), amount, state: isNew ? 'new' : 'allocated' }
+      }),
+      ...next.map(
+        (task): SharedTask => ({ label: labelOf(task), amount: tasks[task] as FrameworkTask, state: 'next' }),
+      ),
+    ],
+    waiting: toggles.tasks ? waiting.map(labelOf) : [],
+    demand: all.length > 0 && all.every((task) => resourcesEqual(task, first)) ? first : undefined,
+    kind,
+    held: resourceAmount(sumResources(allocated), kind),
+    fraction: shareOfResource(sumResources(allocated), total, kind),
+    fractionBefore: shareOfResource(sumResources(earlier), total, kind),
+    weight,
+    verdict: offer ? [explainOffer(master, name), `${name} is next`] : [],
+  }
+}
+
+/** Continues the framework's percentage with the reason why the master picked the framework. */
+function explainOffer({ ledger, allocator }: MesosMasterState, name: string): string {
+  const { reason, passed, standings } = ledger.findLast(({ picked }) => picked === name) ?? {}
+  if (passed?.length) return `${name} is next, because ${passed[0]?.framework} is skipped`
+  if (reason?.first.name !== name) return `${name} is next`
+  if (allocator === 'priority') return `${name} has priority, so ${name} is next`
+  if (reason.by !== 'figure') return `is tied, and ${name} is next`
+  const perWeight = standings?.some(({ weight }) => weight !== reason.first.weight) ? ' per unit of weight' : ''
+  return `is ${standings?.length === 2 ? 'smaller' : 'smallest'}${perWeight}, so ${name} is next`
+}

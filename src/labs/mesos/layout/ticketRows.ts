@@ -1,0 +1,76 @@
+import { formatCount } from '../../../engine/text/plural.ts'
+import { subtractResources, sumResources } from '../../../protocols/mesos/resources.ts'
+import type { AgentTrackedByMaster, MesosMasterState } from '../../../protocols/mesos/state.ts'
+import type { PixelRect } from '../../../scene/graphics/geometry.ts'
+import type { FrameworkStyle, FrameworkStylesByName } from '../model/frameworkStyle.ts'
+import type { OfferedPart } from '../model/offersAndLaunches.ts'
+import { formatResourcesInWords } from '../text.ts'
+import type { ResourceCellGroup } from './resourceCells.ts'
+import type { MesosStageLayout } from './stageLayout.ts'
+
+/** The master's record of the free resources of one agent, or of all agents in a large cluster. */
+export interface OfferTicketRow {
+  readonly name: string
+  readonly box: PixelRect
+  /** The text after the name, from the longest version to the shortest. */
+  readonly amounts: readonly string[]
+  readonly cells: readonly ResourceCellGroup[]
+  /** The framework's answer, from the longest version to the shortest. */
+  readonly notes: readonly string[]
+  /** The framework that launches tasks on these resources. */
+  readonly acceptedBy: FrameworkStyle | undefined
+  readonly isOffered: boolean
+  readonly isNewOffer: boolean
+}
+
+const INACTIVE_AGENT_LABELS: Partial<Record<AgentTrackedByMaster['state'], string>> = {
+  recovering: 'unknown',
+  lost: 'marked dead',
+  removed: 'removed',
+}
+
+export function buildOfferTicketRows(
+  master: MesosMasterState,
+  offered: ReadonlyMap<string, OfferedPart>,
+
+  identities: FrameworkStylesByName,
+  layout: MesosStageLayout,
+): OfferTicketRow[] {
+  const names = layout.map?.names ?? layout.agents.map(({ name }) => name)
+  const groups = layout.hasRows ? names.map((name) => [name]) : [names]
+  const height = layout.master.height / groups.length
+  const hasOneReceiver = new Set([...offered.values()].map(({ framework }) => framework)).size === 1
+  return groups.map((group, i) => {
+    const parts = group.flatMap((name) => offered.get(name) ?? [])
+    const entries = group.flatMap((name) => master.agents[name] ?? [])
+    const active = entries.filter(({ state }) => state === 'active')
+    const amount = sumResources(parts.length > 0 ? parts : active.flatMap(({ free, offered }) => [free, offered]))
+    const part = parts.find(({ reply }) => reply) ?? parts[0]
+    const launches = part?.reply?.kind === 'accept' ? part.reply.launches : []
+    const own = launches.filter(({ agent }) => group.includes(agent))
+    const accepted = sumResources(own)
+    const identity = identities.get(part?.framework ?? '')
+    const isOffered = parts.some(({ isOpen }) => isOpen)
+    const words = formatResourcesInWords(amount)
+    const verb = own.length > 0 ? 'accepts' : 'declines'
+    const answer = `${part?.framework} ${verb}`
+    const notes = own.length > 0 ? [`${answer} ${formatResourcesInWords(accepted)}`, answer, verb] : [answer, verb]
+    const offerNotes = part && layout.hasRows && !hasOneReceiver ? [`Offered to ${part.framework}`, part.framework] : []
+    return {
+      name: layout.hasRows ? group.join() : formatCount((parts.length > 0 ? parts : active).length, 'agent'),
+      box: { ...layout.master, y: layout.master.y + i * height, height },
+      amounts:
+        active.length > 0
+          ? [`${words} free`, words]
+          : [INACTIVE_AGENT_LABELS[entries[0]?.state ?? 'active'] ?? 'not registered'],
+      cells: [
+        { id: 'accepted', use: 'task', amount: accepted, identity },
+        { id: 'rest', use: isOffered ? 'offered' : 'free', amount: subtractResources(amount, accepted) },
+      ],
+      notes: part?.reply ? notes : offerNotes,
+      acceptedBy: own.length > 0 ? identity : undefined,
+      isOffered,
+      isNewOffer: parts.some(({ isNew }) => isNew),
+    }
+  })
+}

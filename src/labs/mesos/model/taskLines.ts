@@ -1,0 +1,50 @@
+import { groups } from 'd3-array'
+import type { FrameworkTask } from '../../../protocols/mesos/state.ts'
+import { frameworkStateOf, type MesosWorld } from '../../../protocols/mesos/world.ts'
+import { formatFrameworkTaskCounts, formatResourcesInWords } from '../text.ts'
+import { type FrameworkStyle, formatMesosTaskLabel } from './frameworkStyle.ts'
+
+/** A line in a framework's card. It describes one task, or counts several tasks. */
+export interface FrameworkTaskLine {
+  /** The label of the single task. */
+  readonly task?: string
+  /** From the longest version to the shortest. */
+  readonly texts: readonly string[]
+  readonly isActive?: boolean
+}
+
+/**
+ * Describes a framework's tasks in at most `maxLines` lines: one line for each task, or else for each job and state, or
+ * else one line for all tasks.
+ */
+export function listFrameworkTaskLines(
+  world: MesosWorld,
+  identity: FrameworkStyle,
+  maxLines: number,
+): FrameworkTaskLine[] {
+  const { tasks } = frameworkStateOf(world, identity.name)
+  const entries = Object.entries(tasks)
+  if (maxLines < 1) return []
+  if (entries.length <= maxLines)
+    return entries.map(([name, task]) => {
+      const status = statusOf(world, task)
+      const isActive = status === 'launching' || status === 'running'
+      const detail = status === 'waiting' ? `needs ${formatResourcesInWords(task)}` : `${status} on ${task.agent}`
+      return { task: formatMesosTaskLabel(identity, name, task.job), texts: [detail, status], isActive }
+    })
+  const lines = groups(
+    Object.values(tasks),
+    ({ job }) => job,
+    (task) => statusOf(world, task),
+  ).flatMap(([job, statuses]) =>
+    statuses.map(([status, { length }]) => ({ texts: [`${job === null ? '' : `${job}: `}${length} ${status}`] })),
+  )
+  return lines.length <= maxLines ? lines : [{ texts: [formatFrameworkTaskCounts(tasks), `${entries.length} tasks`] }]
+}
+
+function statusOf(world: MesosWorld, { state, agent }: FrameworkTask): string {
+  if (state !== 'staging' && state !== 'running') return state
+  // The framework believes that a task on a crashed agent is running, until the master marks the agent dead.
+  if (world.status(agent ?? '') !== 'up') return 'lost'
+  return state === 'staging' ? 'launching' : state
+}
