@@ -4,13 +4,14 @@ import { narrateUnsentOfferAnswer } from '../../src/labs/mesos/answer/narration.
 import { summarizeAgentUsage } from '../../src/labs/mesos/components/agent-map/summary.ts'
 import { getActiveFrameworkStyles } from '../../src/labs/mesos/model/frameworkStyle.ts'
 import { findOffersAwaitingUser } from '../../src/labs/mesos/model/openOffers.ts'
+import { listFrameworkTaskLines } from '../../src/labs/mesos/model/taskLines.ts'
 import {
-  describeFrameworkStatus,
   explainWhyFrameworkWasPicked,
+  formatResourcesInWords,
   summarizeFrameworkRanking,
 } from '../../src/labs/mesos/text.ts'
 import { ALLOCATION_MODULES } from '../../src/protocols/mesos/allocator/modules.ts'
-import { formatResourceAmount, formatResourceShare, formatResources } from '../../src/protocols/mesos/resources.ts'
+import { formatResourceShare, formatResources } from '../../src/protocols/mesos/resources.ts'
 import { publicText } from '../support/scenarios.ts'
 import { common } from './locators/common.ts'
 import { mesos as ui } from './locators/mesos.ts'
@@ -52,10 +53,10 @@ const acceptFrom =
 async function expectOffer(page: Page, framework: string, rows: [agent: string, cpus: number, mem_gb: number][]) {
   await expect(ui.ticket(page)).toHaveAttribute('data-ticket', framework)
   await expect(ui.ticket(page)).toContainText(framework)
-  const texts = rows.map(
-    ([agent, cpus, mem_gb]) => agent + formatResourceAmount('cpus', cpus) + formatResourceAmount('mem_gb', mem_gb),
-  )
-  await expect(ui.ticket(page)).toContainText(texts.join(''))
+  for (const [agent, cpus, mem_gb] of rows) {
+    await expect(ui.offeredPart(page, agent)).toContainText(formatResourcesInWords({ cpus, mem_gb }))
+    await expect(ui.cells(ui.bar(page, agent, 'cpus'), 'offered')).toHaveCount(cpus)
+  }
 }
 
 test('M7 (CS162 slide 60): Hadoop is offered all resources, and MPI is offered the rest', { tag: '@quick' }, async ({
@@ -72,8 +73,8 @@ test('M7 (CS162 slide 60): Hadoop is offered all resources, and MPI is offered t
 
   await goToStep(page, model.findStep(acceptFrom('Hadoop')))
   await expect(ui.bar(page, 'S1', 'cpus').locator('[data-segment="Hadoop task 1"]')).toHaveAttribute(
-    'data-fresh',
-    'true',
+    'data-use',
+    'planned',
   )
   await expect(ui.shares(page, 'Hadoop')).toContainText(
     `6/32 = ${formatResourceShare(6 / 32)}8/40 = ${formatResourceShare(8 / 40)}${formatResourceShare(0)}`,
@@ -85,12 +86,11 @@ test('M7 (CS162 slide 60): Hadoop is offered all resources, and MPI is offered t
     ['S2', 4, 12],
     ['S3', 16, 16],
   ])
-  await expect(page.locator('svg [data-share="MPI"]')).toHaveAttribute('data-picked', 'true')
 
   await goToStep(page, model.findStep(acceptFrom('MPI')))
-  await expect(ui.bar(page, 'S1', 'cpus')).toContainText('M1')
-  await expect(ui.bar(page, 'S1', 'cpus').locator('> text')).toHaveText('2')
-  await expect(ui.bar(page, 'S1', 'mem_gb').locator('> text')).toHaveText('2')
+  await expect(page.locator('svg [data-task-card="S1"]')).toContainText('M1')
+  await expect(ui.cells(ui.bar(page, 'S1', 'cpus'), 'free')).toHaveCount(2)
+  await expect(ui.cells(ui.bar(page, 'S1', 'mem_gb'), 'free')).toHaveCount(2)
   await page.keyboard.press('End')
   await expect(page.locator('[data-property="EveryTaskRuns"]')).toHaveAttribute('data-holds', 'true')
 })
@@ -128,10 +128,9 @@ test('M8 and M3 (CS162 slides 61 and 49): the figure shows input files and jobs,
   const step = jobs.findStep(({ node, input }) => node === 'S1' && input?.kind === 'runTask')
   const frame = jobs.recording.frame(step)
   await open(page, `#/mesos/mesos-jobs-and-tasks/${step}`)
-  await expect(ui.bar(page, 'S1', 'cpus')).toContainText('J1·2')
-  await expect(ui.node(page, 'Hadoop')).toContainText(
-    describeFrameworkStatus(frame.state('Hadoop'), [], getActiveFrameworkStyles(frame).get('Hadoop'), () => false),
-  )
+  await expect(ui.node(page, 'S1')).toContainText('J1·1')
+  for (const { texts } of listFrameworkTaskLines(frame, getActiveFrameworkStyles(frame).get('Hadoop'), 2))
+    await expect(ui.node(page, 'Hadoop')).toContainText(texts[0])
   await setTableView(page)
   await expect(ui.jobColumn(page)).toBeVisible()
   await expect(ui.cell(page, 'Hadoop task 6', 'job')).toHaveText('job 2')
@@ -296,10 +295,11 @@ test('dropping an offer creates a branch, and the link restores it', async ({ pa
   const model = await modelOf(LECTURE)
   const { id, sentStep } = model.recording.messages.find(({ message }) => message.kind === 'offer')
   await open(page, `#/mesos/${LECTURE}/${sentStep}`)
-  await ui.ticket(page).click()
+  const offer = common.figure(page).locator(`[data-message="${id}"]`)
+  await offer.click()
   await common.dropItem(page).click()
   await expectNarration(page, model.withActions({ do: 'drop', message: id, at_step: sentStep }), sentStep + 1)
-  await expect(ui.ticket(page)).toHaveAttribute('data-tone', 'lost')
+  await expect(offer).toHaveAttribute('data-tone', 'lost')
   await page.waitForFunction(() => location.hash.split('/')[3] === document.querySelector('main')?.dataset.step)
   const here = await frameOf(page)
   await page.reload()
@@ -353,7 +353,9 @@ test('the table view matches the figure, and changing a parameter reruns the sce
   await ui.increaseFrameworks(page).click()
   await expect(ui.node(page, 'F3')).toBeVisible()
   await ui.allocator(page).selectOption('priority')
-  await expect(ui.node(page, 'master')).toContainText(ALLOCATION_MODULES.priority.title)
+  await page.keyboard.press('Escape')
+  await goToEnd(page)
+  await expect(common.figure(page)).toContainText(ALLOCATION_MODULES.priority.title)
 })
 
 test('a user builds a new cluster on the page by adding an agent, a framework and tasks', async ({ page }) => {

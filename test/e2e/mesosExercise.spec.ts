@@ -57,7 +57,7 @@ test('the summary offers to register together if the first framework got everyth
   await waitUntilReady(page)
   await page.keyboard.press('End')
   await mesos.registerTogether(page).click()
-  await expect(mesos.node(page, 'master')).toContainText(/50%.*50%/)
+  for (const { name } of frameworks) await expect(mesos.node(page, name)).toContainText('50%')
   await common.settings(page).click()
   await expect(mesos.registration(page)).toHaveValue('together')
 })

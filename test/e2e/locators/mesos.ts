@@ -12,6 +12,8 @@ export const mesos = {
   ticket: (scope: Scope) => scope.locator('svg [data-ticket]'),
   bar: (scope: Scope, agent: string, kind: 'cpus' | 'mem_gb') =>
     scope.locator(`svg [data-node="${agent}"] [data-bar="${kind}"]`),
+  offeredPart: (scope: Scope, agent: string) => scope.locator(`svg [data-offered="${agent}"]`),
+  cells: (bar: Scope, use: 'task' | 'planned' | 'offered' | 'free') => bar.locator(`[data-use="${use}"] rect`),
   shares: (scope: Scope, framework: string) => scope.locator(`[data-shares="${framework}"]`),
   sharesTab: button('Shares'),
   showCharts: button('Show usage charts'),

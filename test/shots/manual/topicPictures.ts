@@ -78,13 +78,13 @@ export const TOPIC_PICTURES: readonly Picture[] = [
     callouts: [
       {
         target: inFigure('[data-node="Hadoop"]'),
-        side: 'right',
+        side: 'left',
         legend:
           'Two frameworks, Hadoop and MPI, share the cluster. Hadoop already runs two tasks, and MPI has one task waiting.',
       },
       {
-        target: inFigure('[data-node="master"]'),
-        side: 'above',
+        target: inFigure('[data-node="MPI"]'),
+        side: 'below',
         legend:
           'The master compares the dominant shares: Hadoop has 20% and MPI has 0%. The framework with the lowest share gets the next offer.',
       },

@@ -25,11 +25,12 @@ interface DiagramProps {
 
 /** Explains DRF: the shares start on one line, and the framework with the shortest share launches the next task. */
 export function DominantShareDiagram({ diagram, shapes: { agents, master } }: DiagramProps & { shapes: MesosShapes }) {
-  const { area, bars, queues, brackets, isEqual } = diagram
+  const { bars, queues, brackets, isEqual } = diagram
   const [agent] = agents.length === 1 ? agents : []
-  // The agent and the master stand in the corners to the left of the first and the last queue.
+  // The agent and the master are in the corners to the right of the first and the last queue.
   const corner = (node: MesosNodeAppearance, titles: string[], row: ShareDiagramRow) => {
-    const box = { ...getQueueLine(row), x: area.x, width: row.box.x - area.x - 14 }
+    const line = getQueueLine(row)
+    const box = { ...line, x: line.x + line.width + 8, width: row.box.width - line.width - 10 }
     return (
       <MesosNodeCard node={{ ...node, active: false }} box={box}>
         <MesosLabel {...rectCenter(box)} text={titles} width={box.width - 4} size={13.5} anchor="middle" />
@@ -57,14 +58,15 @@ export function DominantShareDiagram({ diagram, shapes: { agents, master } }: Di
 function getQueueLine({ box, side }: ShareDiagramRow): PixelRect {
   const height = clamp(box.height - 12, 22, 36)
   const margin = Math.min(10, (box.height - height) / 2)
-  return { ...box, y: side < 0 ? box.y + margin : box.y + box.height - height - margin, height }
+  const y = side < 0 ? box.y + margin : box.y + box.height - height - margin
+  return { x: box.x, y, width: box.width - (box.width > 600 ? 100 : 62), height }
 }
 
 /** Returns the box of the first waiting task. */
 function getQueueHead(row: ShareDiagramRow): PixelRect {
   const line = getQueueLine(row)
   const widest = Math.max(34, ...row.framework.waiting.map(widthOfMesosTaskChip))
-  return { ...line, x: line.x + line.width * 0.52, width: widest + (line.height > 30 && line.width > 600 ? 22 : 0) }
+  return { ...line, x: line.x + line.width * 0.56, width: widest + (line.height > 30 && line.width > 600 ? 22 : 0) }
 }
 
 function Queue({ row, diagram: { bars } }: DiagramProps & { row: ShareDiagramRow }) {
@@ -78,7 +80,7 @@ function Queue({ row, diagram: { bars } }: DiagramProps & { row: ShareDiagramRow
   const titleWidth = estimateTextWidth(title, size) + 14
   const needs = demand ? formatResourcesInWords(demand) : ''
   const pitch = head.width + (isWide ? 8 : 4)
-  const places = Math.floor((line.x + line.width - head.x + 4) / pitch)
+  const places = Math.max(1, Math.floor((line.x + line.width - head.x + 4) / pitch))
   const chips = waiting.length > places ? [...waiting.slice(0, places - 1), `+${waiting.length - places + 1}`] : waiting
   const isNext = framework.tasks.some(({ state }) => state === 'next')
   // The arrow is drawn only from a queue that is next to a bar, because it would otherwise cross other queues.
@@ -96,7 +98,13 @@ function Queue({ row, diagram: { bars } }: DiagramProps & { row: ShareDiagramRow
       <MesosLabel
         x={box.x + titleWidth}
         y={y}
-        text={status === 'down' ? ['Crashed'] : needs ? [`Each task needs ${needs}.`, `${needs} per task`, needs] : []}
+        text={
+          status === 'down'
+            ? ['Crashed']
+            : needs
+              ? [`Each task needs ${needs.replace(/,(?!.*,)/, ' and')}.`, `${needs} per task`, needs]
+              : []
+        }
         width={head.x - box.x - titleWidth - (isWide ? 76 : 4)}
         size={isWide ? 15 : 13}
         fill={status === 'down' ? 'var(--fail-ink)' : 'var(--ink-3)'}
@@ -232,14 +240,14 @@ function Bracket({ row, diagram }: DiagramProps & { row: ShareDiagramRow }) {
   const capacity = diagram.bars.find((bar) => bar.kind === kind)?.capacity ?? 0
   const amount = `${held} of ${formatAmountInWords(kind, capacity)}${weight === 1 ? '' : `, weight ${weight}`}`
   const labelSize = box.height > 60 && length > 300 ? 17 : box.height > 50 && box.width > 600 ? 15 : 13
-  const labels = [`${name}’s ${diagram.measure}: ${amount}`, `${name}: ${amount}`, amount]
-  const label = pickTextThatFits(labels, Math.max(length - 70, box.width * 0.42), labelSize)
-  const labelWidth = estimateTextWidth(label, labelSize)
+  const measure = `${name}’s ${diagram.measure}`
+  const labels = [`${measure}: ${amount}`, `${name}’s share: ${amount}`, `${name}: ${amount}`, amount]
+  const label = pickTextThatFits(labels, length - (fraction > 0.8 ? 70 : 6), labelSize)
 
   const percent = formatResourceShare(fraction)
   const size = clamp(Math.min(box.height / 2, box.width / 12), 16, 44)
   const percentWidth = estimateTextWidth(percent, size)
-  const percentX = Math.max(length, labelWidth + 10) + 14
+  const percentX = length + 16
   const isInside = percentX + percentWidth > box.width
   const verdictX = percentX + percentWidth + 14
   const verdictSize = clamp(size / 2, 14, 20)
@@ -275,7 +283,8 @@ function Bracket({ row, diagram }: DiagramProps & { row: ShareDiagramRow }) {
         />
       </MesosMovingShapes>
       <MesosLabel
-        x={isInside ? 10 : Math.max(10, (length - labelWidth) / 2)}
+        x={(length - (isInside ? 56 : 0)) / 2}
+        anchor="middle"
         y={(-side * (depth + 2)) / 2}
         text={label}
         size={labelSize}
@@ -293,6 +302,16 @@ function Bracket({ row, diagram }: DiagramProps & { row: ShareDiagramRow }) {
         />
       ) : (
         <MesosTitle x={percentX} y={0} text={percent} size={size} fill={ink} />
+      )}
+      {!label && !verdict && (
+        <MesosLabel
+          x={verdictX}
+          y={0}
+          text={[`is ${measure}`, name]}
+          width={box.width - verdictX}
+          size={labelSize}
+          fill={ink}
+        />
       )}
       {verdict && (
         <g data-picked={!isEqualityShown}>

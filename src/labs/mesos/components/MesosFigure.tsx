@@ -4,7 +4,7 @@ import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/
 import { type PixelRect, type Point, rectCenter } from '../../../scene/graphics/geometry.ts'
 import { heightOfResourceCells } from '../layout/resourceCells.ts'
 import type { FrameworkShape } from '../layout/shapes.ts'
-import type { MesosStageLayout } from '../layout/stageLayout.ts'
+import type { AgentLayout, MesosStageLayout } from '../layout/stageLayout.ts'
 import { TASK_CARD_PADDING, type TaskCardShape } from '../layout/taskCards.ts'
 import { getFrameworkColors, getFrameworkFill } from '../model/frameworkStyle.ts'
 import { formatMesosMasterTitle, formatResourcesInWords } from '../text.ts'
@@ -25,7 +25,7 @@ import { type MesosFigureProps, MesosMasterCard } from './MesosMasterCard.tsx'
 import { ResourceCells } from './ResourceCells.tsx'
 
 interface ClusterFigureProps extends MesosFigureProps {
-  /** Replaces the note beside the heading of the agents, from the longest version to the shortest. */
+  /** Replaces the heading of the agents, from the longest version to the shortest. */
   agentSummary?: readonly string[] | undefined
   onOpenMessage?: ((message: MessageId, at: Point) => void) | undefined
 }
@@ -40,7 +40,7 @@ export const MesosFigure = memo(function MesosFigure({ agentSummary, onOpenMessa
     <>
       {layout.isWide && (
         <>
-          <Heading box={agentArea} title="Agents" notes={agentSummary ?? ['run the tasks']} />
+          <Heading box={agentArea} title={agentSummary ? '' : 'Agents'} notes={agentSummary ?? ['run the tasks']} />
           <Heading
             box={{ ...master, width: master.width + 100 }}
             title={formatMesosMasterTitle(shapes.master.name)}
@@ -49,9 +49,14 @@ export const MesosFigure = memo(function MesosFigure({ agentSummary, onOpenMessa
           {firstFramework && <Heading box={firstFramework} title="Frameworks" notes={['place tasks']} />}
         </>
       )}
-      {shapes.rows.map(({ name, isOffered }, i) => {
+      {shapes.rows.map(({ name, box, isOffered }, i) => {
         const hasTask = shapes.taskCards.some(({ place }) => place.name === name)
-        return isOffered && <OfferBand key={name} layout={layout} row={i} hasLabel={!hasTask} />
+        const place = layout.hasRows ? layout.agents[i] : undefined
+        return (
+          isOffered && (
+            <OfferBand key={box.y} from={place?.box ?? agentArea} to={box} place={place} hasLabel={!hasTask} />
+          )
+        )
       })}
       {shapes.agents.map((agent) => (
         <MesosAgentCard key={agent.name} agent={agent} />
@@ -77,12 +82,18 @@ function Heading({ box, title, notes }: { box: PixelRect; title: string; notes: 
   )
 }
 
+interface OfferBandProps {
+  from: PixelRect
+  to: PixelRect
+  /** Undefined if the band comes from a grid of agents. */
+  place: AgentLayout | undefined
+  hasLabel: boolean
+}
+
 /** The band that carries an agent's free cells into its part of the offer. */
-function OfferBand({ layout, row, hasLabel }: { layout: MesosStageLayout; row: number; hasLabel: boolean }) {
-  const place = layout.hasRows ? layout.agents[row] : undefined
-  const from = place?.box ?? layout.agentArea
-  const [x, y] = [from.x + from.width, place?.middle ?? rectCenter(from).y]
-  const [width, height] = [layout.master.x - x, place ? heightOfResourceCells(place.scale) + 8 : 80]
+function OfferBand({ from, to, place, hasLabel }: OfferBandProps) {
+  const [x, y] = [from.x + from.width, place?.middle ?? rectCenter(to).y]
+  const [width, height] = [to.x - x, place ? heightOfResourceCells(place.scale) + 8 : 56]
   return (
     <>
       <rect x={x} y={y - height / 2} width={width} height={height} fill="var(--msg-tint)" />
@@ -113,7 +124,7 @@ function FrameworkCard({ framework, layout }: { framework: FrameworkShape; layou
   const noteWidth = right - x - size - estimateTextWidth(title, size) - 12
   const note = pickTextThatFits(isDown ? ['Crashed'] : framework.share, noteWidth, 13)
   const highlightWidth = estimateTextWidth(note, 13) + 6
-  const [arrowX, arrowY] = [layout.master.x + layout.master.width + 8, rectCenter(box).y + 34]
+  const [arrowX, arrowY] = [layout.master.x + layout.master.width + 8, rectCenter(box).y]
   return (
     <>
       {framework.holdsOffer && layout.isWide && box.height > 90 && (
@@ -176,7 +187,7 @@ function TaskCard({ card, layout, onOpen }: TaskCardProps) {
   const [{ record, look, isForwarded }] = launches
   const { ink, tint } = getFrameworkColors(identity)
   const [x, width] = [box.x + TASK_CARD_PADDING, box.width - 2 * TASK_CARD_PADDING + 6]
-  const cellsBottom = place.cellsAt.y + heightOfResourceCells(scale)
+  const cellsBottom = place.cellsAt.y + heightOfResourceCells(place.scale)
   const source = layout.frameworks.get(identity.name) ?? layout.master
   const isLanding = isForwarded && look.arrives && launches.length === 1
   const open = (event: MouseEvent) => {
@@ -218,7 +229,7 @@ function TaskCard({ card, layout, onOpen }: TaskCardProps) {
           />
           <ResourceCells
             x={x}
-            y={place.cellsAt.y}
+            y={place.middle - heightOfResourceCells(scale) / 2}
             groups={[{ id: 'task', use: 'task', amount, identity }]}
             scale={scale}
           />

@@ -31,7 +31,12 @@ export function MesosMasterCard({ shapes, layout, onAnswer }: MesosFigureProps) 
   const cuts = rows.slice(1).map((row) => row.box.y)
   const title = formatMesosMasterTitle(master.name)
   const offerTitles = [`Offer${receivers.length > 1 ? 's' : ''} to ${receivers.join(', ')}`, `${title}’s offer`]
-  const idleTitles = master.status === 'down' ? [`${title} crashed`, 'Crashed'] : [`${title}: ${scheduling}`, title]
+  const idleTitles =
+    master.status === 'down'
+      ? [`${title} crashed`, 'Crashed']
+      : layout.isWide
+        ? [`Allocation: ${scheduling}`, scheduling]
+        : [title]
   const titles =
     awaitedAnswer && isTicket
       ? [`Answer for ${awaitedAnswer.framework}`, 'Answer']
@@ -54,7 +59,7 @@ export function MesosMasterCard({ shapes, layout, onAnswer }: MesosFigureProps) 
         {master.status !== 'down' &&
           rows.map((row, i) => (
             <TicketRow
-              key={row.name}
+              key={row.box.y}
               row={row}
               capacities={shapes.rowCapacities}
               agentX={layout.agents[i]?.cellsAt.x}
@@ -110,7 +115,7 @@ function TicketRow({ row, capacities, agentX }: TicketRowProps) {
       <MesosLabel
         x={isWrapped ? x : x + nameWidth}
         y={cellsY - line / 2}
-        text={isWrapped ? pickTextThatFits(amounts, width, size) || (amounts.at(-1) as string) : amounts}
+        text={[...amounts, String(amounts[0]).replace(/,.*/, '')]}
         width={isWrapped ? width : width - nameWidth}
         size={size}
         fill={isOffered ? 'var(--ink-2)' : 'var(--ink-3)'}

@@ -24,7 +24,7 @@ export function ResourceCells({ x, y, groups, scale: { rows, pitch }, capacity }
           const start = end
           end = clamp(start + resourceAmount(group.amount, kind), start, limit)
           return (
-            <g key={group.id} data-segment={group.id} data-use={group.use} {...paintOf(group)}>
+            <g key={group.id} data-segment={group.id} data-use={group.use} {...paintOf(group, pitch)}>
               {splitIntoResourceCells(start, end, unit).map(([from, to]) => (
                 <rect
                   key={from}
@@ -42,10 +42,10 @@ export function ResourceCells({ x, y, groups, scale: { rows, pitch }, capacity }
   })
 }
 
-function paintOf({ use, identity }: ResourceCellGroup): SVGProps<SVGGElement> {
+function paintOf({ use, identity }: ResourceCellGroup, pitch: number): SVGProps<SVGGElement> {
   if (use === 'offered' || use === 'free') return { className: styles[use] }
-  const { base, tint } = getFrameworkColors(identity)
-  return use === 'task'
-    ? { fill: getFrameworkFill(identity), stroke: base, strokeWidth: 1.25 }
-    : { fill: tint, stroke: base, strokeWidth: 1.75, strokeDasharray: '4 3' }
+  const { base, ink } = getFrameworkColors(identity)
+  if (use === 'planned') return { fill: base, fillOpacity: 0.4, stroke: ink, strokeWidth: 1.5, strokeDasharray: '4 3' }
+  // A pattern cannot be recognized in a small cell.
+  return { fill: pitch < 16 ? base : getFrameworkFill(identity), stroke: base, strokeWidth: 1.25 }
 }

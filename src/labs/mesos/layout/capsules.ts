@@ -1,5 +1,7 @@
+import { mean } from 'd3-array'
 import type { MessageRecord } from '../../../engine/record/step.ts'
 import type { MesosMessage } from '../../../protocols/mesos/messages.ts'
+import type { TaskLaunch } from '../../../protocols/mesos/state.ts'
 import { type BezierCurve, clamp, type Point, rectCenter } from '../../../scene/graphics/geometry.ts'
 import {
   candidatePositionsAlongPaths,
@@ -59,7 +61,10 @@ export function layOutMesosMessages(
 ): MessageDrawingModel<MessageTravelPath>[] {
   const { master, frameworks, agents, area } = layout
   const hidesAgentMessages = countHiddenAgentMessages(frame, layout) > 0
-  const routes = visibleMessages(frame).flatMap(({ record, look }): MessageWithCandidatePositions[] => {
+  const visible = visibleMessages(frame)
+  // The message that arrives next gets a label only if the sentence mentions no other message.
+  const labeledTone = visible.some(({ look }) => look.tone === 'told') ? 'told' : 'next'
+  const routes = visible.flatMap(({ record, look }): MessageWithCandidatePositions[] => {
     if (hidesAgentMessages && involvesAgent(record, frame)) return []
     const paths = PATH_OFFSETS.flatMap((offset) => getMessagePath(frame, record, layout, offset) ?? [])
     const [path] = paths
@@ -75,7 +80,7 @@ export function layOutMesosMessages(
       const candidates = () => candidatePositionsAlongPaths([toCard], [1, 0.5, 0])
       return [{ ...content, look: { ...look, isFeatured: undefined }, small: true, candidates }]
     }
-    const small = look.tone === 'waiting' || (look.tone !== 'lost' && isRoutine(message))
+    const small = look.tone !== 'lost' && (look.tone !== labeledTone || isRoutine(message))
     return [{ ...content, small, candidates: () => candidatePositionsAlongPaths(paths, REST_POSITIONS) }]
   })
   const obstacles = [master, ...frameworks.values(), ...[...agents, ...taskCards].map(({ box }) => box)]
@@ -99,7 +104,7 @@ function curveBetweenColumns(from: Point, to: Point): BezierCurve {
 /** Returns the path between the master and a framework or an agent, shifted sideways by `offset`. */
 function getMessagePath(
   frame: MesosFrame,
-  { from, to }: MessageRecord,
+  { from, to, message }: MessageRecord,
   { frameworks, agents, agentArea, master, isWide, hasRows }: MesosStageLayout,
   offset: number,
 ): BezierCurve | undefined {
@@ -110,7 +115,11 @@ function getMessagePath(
   const box = frameworks.get(node)
   if (box && isWide) {
     const y = clamp(rectCenter(box).y - offset, box.y + 8, box.y + box.height - 8)
-    return curveBetweenColumns(...connect({ x: master.x + master.width + 2, y }, { x: box.x - 2, y }))
+    // A reply that launches tasks points to the rows of their agents.
+    const { launches = [] } = message as { launches?: readonly TaskLaunch[] }
+    const rows = agents.filter(({ name }) => hasRows && launches.some(({ agent }) => agent === name))
+    const atMaster = { x: master.x + master.width + 2, y: mean(rows, ({ middle }) => middle) ?? y }
+    return curveBetweenColumns(...connect(atMaster, { x: box.x - 2, y }))
   }
   if (box) {
     const x = rectCenter(box).x

@@ -3,7 +3,6 @@ import { dominantShare, shareOfResource } from '../../../protocols/mesos/allocat
 import { leadingMasterState, mesosLeaderOf } from '../../../protocols/mesos/leader.ts'
 import { activeAgents, totalClusterResources } from '../../../protocols/mesos/master/allocationState.ts'
 import {
-  NO_RESOURCES,
   nonzeroResourceKinds,
   type ResourceKind,
   type Resources,
@@ -111,7 +110,7 @@ export function layOutDominantShareDiagram(
   const rowsFor = (list: typeof frameworks, heights: readonly [number, number], side: 1 | -1) =>
     list.map((framework) => ({ framework, box: nextBox(heights), side }))
 
-  // The queues stand above and below the bars. The brackets stand between the bars, where they are close to each other.
+  // The queues are above and below the bars. The brackets are between the bars, where they are close to each other.
   const half = Math.floor(frameworks.length / 2)
   const queues = rowsFor(frameworks.slice(0, half), queue, -1)
   const brackets: ShareDiagramRow[] = []
@@ -179,9 +178,9 @@ function describeFramework(
   const fitsOffer = (task: string) => offer?.parts.some((part) => resourcesFit(tasks[task] as FrameworkTask, part))
   const next = waiting.slice(0, Math.max(1, accepted.length)).filter(fitsOffer)
 
-  // A framework that holds nothing stands at the resource that will be its dominant resource.
+  // A framework that holds nothing is drawn at the resource that will be its dominant resource.
   const all = Object.values(tasks)
-  const [first = NO_RESOURCES] = all
+  const [first] = all
   const kind =
     master.allocator === 'fair'
       ? 'cpus'
@@ -198,7 +197,7 @@ function describeFramework(
       ),
     ],
     waiting: toggles.tasks ? waiting.map(labelOf) : [],
-    demand: all.length > 0 && all.every((task) => resourcesEqual(task, first)) ? first : undefined,
+    demand: first && all.every((task) => resourcesEqual(task, first)) ? first : undefined,
     kind,
     held: resourceAmount(sumResources(allocated), kind),
     fraction: shareOfResource(sumResources(allocated), total, kind),

@@ -31,7 +31,7 @@ export interface FrameworkShape extends MesosNodeAppearance {
   /** The value by which the master ranks the framework, from the longest version to the shortest. */
   readonly share: readonly string[]
   readonly hasShareChanged: boolean
-  /** Whether an offer has arrived that the master still counts as open. */
+  /** Whether the framework has received an offer and has not answered it yet. */
   readonly holdsOffer: boolean
 }
 
@@ -97,9 +97,7 @@ export function buildMesosShapes(
         : [],
       share: now === undefined || !toggles.shares ? [] : [noun + now, now],
       hasShareChanged: before !== undefined && before !== now,
-      holdsOffer:
-        getUnansweredOffers(frame, name).length > 0 ||
-        [...offered.values()].some(({ framework, isOpen, reply }) => framework === name && isOpen && reply),
+      holdsOffer: toggles.offers && getUnansweredOffers(frame, name).length > 0,
     }
   })
 
@@ -111,7 +109,7 @@ export function buildMesosShapes(
   )
   const receivers = [...new Set([...offered.values()].map(({ framework }) => framework))]
   return {
-    /** Replaces the other shapes, except the appearances of the nodes. */
+    /** If defined, this diagram is drawn instead of the cluster. */
     diagram,
     agents,
     frameworks,

@@ -24,7 +24,7 @@ export interface AgentLayout {
   readonly box: PixelRect
   readonly padding: number
   readonly titleY: number
-  /** The top left corner of the cells. The names of the resources stand to its left, if there is space. */
+  /** The top left corner of the cells. The names of the resources are to its left, if there is space. */
   readonly cellsAt: Point
   readonly scale: ResourceCellScale
   /** The vertical center of the cells. */
@@ -44,7 +44,7 @@ export interface MesosStageLayout {
   readonly zoom: number
   /** The whole figure, without its margins. */
   readonly area: PixelRect
-  /** Whether the frameworks stand to the right of the master. In a narrow figure, they stand above the master. */
+  /** Whether the frameworks are to the right of the master. In a narrow figure, they are above the master. */
   readonly isWide: boolean
   readonly frameworks: ReadonlyMap<string, PixelRect>
   readonly master: PixelRect
@@ -84,9 +84,9 @@ export function layOutMesosStage(
 
   const perRow = clamp(Math.floor(width / MIN_FRAMEWORK_SIZE.width), 1, frameworks.length)
   const frameworkRows = Math.ceil(frameworks.length / perRow)
-  const frameworkPitch = frameworkRows > 1 ? MIN_FRAMEWORK_SIZE.height : clamp(area.height - 310, 34, 84)
-  const top = isWide ? HEADING_HEIGHT : frameworkRows * frameworkPitch + 44
-  const height = Math.min(area.height - top, Math.max(1.6, agents.length, frameworks.length) * MAX_ROW_HEIGHT)
+  const frameworkPitch = frameworkRows > 1 ? MIN_FRAMEWORK_SIZE.height : clamp(area.height - 324, 30, 84)
+  const top = isWide ? HEADING_HEIGHT : frameworkRows * frameworkPitch + 52
+  const height = Math.min(area.height - top, Math.max(1.5, agents.length, 0.8 * frameworks.length) * MAX_ROW_HEIGHT)
   const y = area.y + top + (isWide ? (area.height - top - height) / 2 : 0)
 
   const frameworkWidth = clamp(0.16 * width, 150, 220)
@@ -104,7 +104,12 @@ export function layOutMesosStage(
 
   const frameworkBoxes = isWide
     ? divideIntoGrid(
-        { x: x + width - frameworkWidth, y, width: frameworkWidth, height: Math.min(height, frameworks.length * 250) },
+        {
+          x: x + width - frameworkWidth,
+          y,
+          width: frameworkWidth,
+          height: Math.min(height, frameworks.length * 166 - 14),
+        },
         frameworks.length,
         1,
       )
@@ -126,7 +131,7 @@ export function layOutMesosStage(
 /** Returns equal boxes that fill an area row by row. Small boxes get small gaps. */
 function divideIntoGrid(area: PixelRect, count: number, columns: number): PixelRect[] {
   const rows = Math.ceil(count / columns)
-  const gap = clamp(area.height / rows / 11, 3, 14)
+  const gap = clamp((area.height / rows - 56) / 8, 4, 14)
   const [across, down] = [(area.width + gap) / columns, (area.height + gap) / rows]
   return Array.from({ length: count }, (_, i) => ({
     x: area.x + (i % columns) * across,
@@ -146,11 +151,11 @@ export function layOutAgentCards(agents: Agents, area: PixelRect, columns: numbe
   const height = Math.min(slotHeight, MAX_ROW_HEIGHT)
   const spare = height - title - kindCount * labeledRow
   const hasLabels = width >= 150 && spare >= 0
-  const footer = hasLabels && spare >= executors + 6 ? executors : 0
+  const footer = hasLabels && spare >= executors + 4 ? executors : 0
   const padding = width >= 300 ? 16 : 8
   const indent = padding + (hasLabels ? (width >= 300 ? 70 : 36) : 0)
   const minPitch = hasLabels ? labeledRow : unlabeledRow
-  const maxPitch = clamp((0.62 * (height - title - footer)) / kindCount, minPitch, 40)
+  const maxPitch = clamp((0.62 * (height - title - footer)) / kindCount, minPitch, 32)
   const scale = fitResourceCells(totals, width - indent - padding + 3, minPitch, maxPitch)
   const cellsHeight = heightOfResourceCells(scale)
   const gap = (height - title - cellsHeight - footer) / (footer > 0 ? 4 : 3)
@@ -158,7 +163,7 @@ export function layOutAgentCards(agents: Agents, area: PixelRect, columns: numbe
     const slot = slots[i] as PixelRect
     const y = slot.y + (slotHeight - height) / 2
     const cellsY = y + title + 2 * gap
-    const ownWidth = Math.min(width, Math.max(420, indent + widthOfResourceCells(scale, total) + padding))
+    const ownWidth = Math.min(width, Math.max(330, 0.8 * width, indent + widthOfResourceCells(scale, total) + padding))
     return {
       name,
       total,

@@ -59,7 +59,10 @@ export function buildTaskCard(
         launches.length > 1 ? [`Tasks ${labels}`, labels, `${launches.length} tasks`] : [`Task ${labels}`, labels],
       amount,
       box: { x: master.x - width - clamp((gap - width) / 2 - 6, 14, 110), y, width, height: bottom - y },
-      scale: { ...scale, rows: scale.rows.map(({ kind, unit }) => ({ kind, unit: unit * shrink })) },
+      scale: {
+        pitch: Math.max(12, scale.pitch * shrink),
+        rows: scale.rows.map(({ kind, unit }) => ({ kind, unit: unit * shrink })),
+      },
     },
   ]
 }

@@ -1,3 +1,4 @@
+import { group as groupBy } from 'd3-array'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { subtractResources, sumResources } from '../../../protocols/mesos/resources.ts'
 import type { AgentTrackedByMaster, MesosMasterState } from '../../../protocols/mesos/state.ts'
@@ -23,6 +24,8 @@ export interface OfferTicketRow {
   readonly isNewOffer: boolean
 }
 
+const MIN_OFFER_ROW_HEIGHT = 70
+
 const INACTIVE_AGENT_LABELS: Partial<Record<AgentTrackedByMaster['state'], string>> = {
   recovering: 'unknown',
   lost: 'marked dead',
@@ -37,9 +40,13 @@ export function buildOfferTicketRows(
   layout: MesosStageLayout,
 ): OfferTicketRow[] {
   const names = layout.map?.names ?? layout.agents.map(({ name }) => name)
-  const groups = layout.hasRows ? names.map((name) => [name]) : [names]
+  // A large cluster has one row for each framework's offer, if these rows fit.
+  const byReceiver = groupBy([...offered.values()], ({ framework }) => framework)
+  const hasOfferRows = byReceiver.size > 1 && byReceiver.size * MIN_OFFER_ROW_HEIGHT <= layout.master.height
+  const offerGroups = hasOfferRows ? [...byReceiver.values()].map((parts) => parts.map(({ agent }) => agent)) : [names]
+  const groups = layout.hasRows ? names.map((name) => [name]) : offerGroups
   const height = layout.master.height / groups.length
-  const hasOneReceiver = new Set([...offered.values()].map(({ framework }) => framework)).size === 1
+
   return groups.map((group, i) => {
     const parts = group.flatMap((name) => offered.get(name) ?? [])
     const entries = group.flatMap((name) => master.agents[name] ?? [])
@@ -55,7 +62,8 @@ export function buildOfferTicketRows(
     const verb = own.length > 0 ? 'accepts' : 'declines'
     const answer = `${part?.framework} ${verb}`
     const notes = own.length > 0 ? [`${answer} ${formatResourcesInWords(accepted)}`, answer, verb] : [answer, verb]
-    const offerNotes = part && layout.hasRows && !hasOneReceiver ? [`Offered to ${part.framework}`, part.framework] : []
+    const offerNotes =
+      part && groups.length > 1 && byReceiver.size > 1 ? [`Offered to ${part.framework}`, part.framework] : []
     return {
       name: layout.hasRows ? group.join() : formatCount((parts.length > 0 ? parts : active).length, 'agent'),
       box: { ...layout.master, y: layout.master.y + i * height, height },

@@ -29,8 +29,12 @@ export function listFrameworkTaskLines(
     return entries.map(([name, task]) => {
       const status = statusOf(world, task)
       const isActive = status === 'launching' || status === 'running'
-      const detail = status === 'waiting' ? `needs ${formatResourcesInWords(task)}` : `${status} on ${task.agent}`
-      return { task: formatMesosTaskLabel(identity, name, task.job), texts: [detail, status], isActive }
+      const needs = formatResourcesInWords(task)
+      const texts =
+        status === 'waiting'
+          ? [`needs ${needs}`, needs]
+          : [`${status} on ${task.agent}`, isActive ? `on ${task.agent}` : status]
+      return { task: formatMesosTaskLabel(identity, name, task.job), texts: [...texts, status], isActive }
     })
   const lines = groups(
     Object.values(tasks),

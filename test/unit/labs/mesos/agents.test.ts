@@ -51,7 +51,7 @@ describe('many agents drawn as squares', () => {
     run = recordedMesos(scenario)
   })
 
-  test('squares replace the bars if the agents’ names do not fit', () => {
+  test('squares replace the cards if the agents’ names do not fit', () => {
     const { layout, marks } = layOutMesosFrame(run, run.length)
     expect(layout.map?.names).toHaveLength(300)
     expect(marks.agents).toEqual([])

@@ -9,9 +9,9 @@ import {
 } from '../../../../src/labs/mesos/answer/draft.ts'
 import { narrateUnsentOfferAnswer } from '../../../../src/labs/mesos/answer/narration.ts'
 import { findOffersAwaitingUser } from '../../../../src/labs/mesos/model/openOffers.ts'
-import { describeFrameworkStatus } from '../../../../src/labs/mesos/text.ts'
+
 import { mesosScenario } from '../../protocols/mesos/support.ts'
-import { layOutMesosFrame, publicRun, recordedMesos } from './support.ts'
+import { layOutMesosFrame, publicRun, recordedMesos, taskLinesOf } from './support.ts'
 
 const answersAtEnd = (run) => findOffersAwaitingUser(run.frame(run.length))
 const mine = (tasks) => recordedMesos(mesosScenario({ frameworks: [{ name: 'Mine', policy: 'manual', tasks }] }))
@@ -103,17 +103,16 @@ test('a framework is not said to have a task on a crashed agent', () => {
   const frameworks = [{ name: 'MPI', tasks: [{ cpus: 1, mem_gb: 1, duration_s: 10, prefers: ['S1'] }] }]
   const run = recordedMesos(mesosScenario({ frameworks }, [{ do: 'crash', node: 'S1', at_ms: 2000 }]))
   const crash = run.steps.findIndex(({ kind }) => kind === 'crash') + 1
-  expect(
-    [crash - 1, crash].map((step) => layOutMesosFrame(run, step).marks.frameworks[0].words),
-  ).toMatchInlineSnapshot(`
+  const lines = [crash - 1, crash].flatMap((step) => taskLinesOf(layOutMesosFrame(run, step).marks.frameworks[0]))
+  expect(lines).toMatchInlineSnapshot(`
     [
-      "1 task: M1 on S1",
-      "1 task lost: S1 is down",
+      "M1 running on S1",
+      "M1 lost on S1",
     ]
   `)
 })
 
-test('a crashed framework shows no offer and does not ask for an answer', () => {
+test('a crashed framework holds no offer and does not ask for an answer', () => {
   const run = recordedMesos(
     mesosScenario({ frameworks: [{ name: 'Mine', policy: 'manual', tasks: [{ cpus: 1, mem_gb: 1 }] }] }, [
       { do: 'crash', node: 'Mine', at_ms: 2000 },
@@ -121,10 +120,11 @@ test('a crashed framework shows no offer and does not ask for an answer', () => 
   )
   const { marks } = layOutMesosFrame(run, run.length)
   expect(run.frame(run.length).state('Mine').offers).toHaveLength(1)
-  expect(marks.tickets).toEqual([])
-  expect(marks.frameworks.map(({ status }) => status)).toEqual(['down'])
-  expect(marks.frameworks[0].words).toBe(
-    describeFrameworkStatus(run.frame(run.length).state('Mine'), [], marks.frameworks[0].identity, () => false),
-  )
-  expect(marks.frameworks[0].words).toMatchInlineSnapshot(`"task 1 waiting: <1 CPU, 1 GB>"`)
+  expect(marks.awaitedAnswer).toBeUndefined()
+  expect(marks.frameworks).toMatchObject([{ status: 'down', holdsOffer: false }])
+  expect(taskLinesOf(marks.frameworks[0])).toMatchInlineSnapshot(`
+    [
+      "M1 needs 1 CPU, 1 GB",
+    ]
+  `)
 })

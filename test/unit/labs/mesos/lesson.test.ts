@@ -39,11 +39,13 @@ describe('contended DRF (Ghodsi et al., NSDI 2011, section 4.1)', () => {
   test('the stage shows equal dominant shares from the sixth key step to the end', () => {
     const recording = publicRun(name)
     const tables = [...keyStepsOf(name, recording), recording.length].map(
-      (step) => layOutMesosFrame(recording, step, LAPTOP).marks.shareTable,
+      (step) => layOutMesosFrame(recording, step, LAPTOP).marks.diagram,
     )
     expect(tables.map(({ isEqual }) => isEqual)).toEqual([false, false, false, false, false, true, true, true])
-    const dominantResources = tables.at(-1).rows.map(({ shares }) => shares.filter((share) => share.isDominant))
-    expect(dominantResources).toMatchObject([[{ kind: 'mem_gb', held: 12 }], [{ kind: 'cpus', held: 6 }]])
+    expect(tables.at(-1).brackets.map(({ framework }) => framework)).toMatchObject([
+      { name: 'B', kind: 'cpus', held: 6 },
+      { name: 'A', kind: 'mem_gb', held: 12 },
+    ])
   })
 })
 
@@ -55,11 +57,14 @@ test('an executor is drawn from the step in which its agent starts it until the 
     actions: [{ do: 'crash', node: 'S3', at_step: step }],
   })
   const executorsAt = (cursor: number) =>
-    layOutMesosFrame(recording, cursor).marks.agents[2].executors.map(({ framework, isNew }) => [framework, isNew])
-  expect(executorsAt(step - 1)).toEqual([['Hadoop', false]])
+    layOutMesosFrame(recording, cursor).marks.agents[2].executors.map(({ identity, state }) => [identity.name, state])
+  expect(executorsAt(step - 1)).toEqual([
+    ['Hadoop', 'running'],
+    ['MPI', 'planned'],
+  ])
   expect(executorsAt(step)).toEqual([
-    ['Hadoop', false],
-    ['MPI', true],
+    ['Hadoop', 'running'],
+    ['MPI', 'new'],
   ])
   expect(executorsAt(step + 1)).toEqual([])
 })

@@ -1,14 +1,9 @@
 /** @module-tag slow */
 import { describe, expect, test } from 'vitest'
 import type { World } from '../../../../src/engine/kernel/world.ts'
-import { ScenarioRun } from '../../../../src/engine/run/run.ts'
-import { getAgentCellBox } from '../../../../src/labs/mesos/components/agent-map/grid.ts'
-import { layOutMesosStage } from '../../../../src/labs/mesos/layout/stageLayout.ts'
 import { buildFrameworkRankingRows } from '../../../../src/labs/mesos/model/decisionRows.ts'
 import { findOffersAwaitingUser } from '../../../../src/labs/mesos/model/openOffers.ts'
-import { getMesosAgentsAndFrameworks } from '../../../../src/labs/mesos/model/participants.ts'
 import { explainWhyFrameworkWasPicked, summarizeFrameworkRanking } from '../../../../src/labs/mesos/text.ts'
-import { narratedMesosProtocol } from '../../../../src/narration/mesos/protocol.ts'
 import { formatResourceShare } from '../../../../src/protocols/mesos/resources.ts'
 import {
   FIRST_MESOS_MASTER_NAME,
@@ -16,128 +11,129 @@ import {
   type MesosMasterState,
   type MesosNodeState,
 } from '../../../../src/protocols/mesos/state.ts'
-import { pointOnCurve } from '../../../../src/scene/graphics/geometry.ts'
-import { publicScenario, shortScenarioNames } from '../../../support/scenarios.ts'
 import { mesosScenario } from '../../protocols/mesos/support.ts'
-import { layOutMesosFrame, overlap, publicRun, recordedMesos, WIDE_STAGE } from './support.ts'
+import { layOutMesosFrame, publicRun, recordedMesos, taskLinesOf } from './support.ts'
 
 const lecture = publicRun('mesos-two-frameworks')
 const at = (wanted: string) => lecture.milestones.find(({ id }) => id === wanted)?.step ?? -1
 const messageOf = ({ id }) => lecture.message(id).message
 
+/** Returns the number of CPUs and of GB in each group of cells that is not free. */
+const cellsOf = ({ cells }) =>
+  cells
+    .filter(({ use, amount }) => use !== 'free' && amount.cpus > 0)
+    .map(({ use, amount }) => [use, amount.cpus, amount.mem_gb])
+const acceptArrives = (framework: string) =>
+  lecture.steps.find(({ from, input }) => from === framework && input?.kind === 'accept').index
+
 describe('M7 (CS162 slide 60) on the stage', () => {
-  test('the first offer lists all resources, and offered resources are dashed in the bars', () => {
+  test('the first offer consists of all cells of all agents', () => {
     const { marks } = layOutMesosFrame(lecture, at('offer(Hadoop)'))
-    expect(marks.tickets.map(({ framework, rows, more, tone }) => ({ framework, rows, more, tone }))).toEqual([
-      {
-        framework: 'Hadoop',
-        rows: [
-          { agent: 'S1', cpus: 8, mem_gb: 8 },
-          { agent: 'S2', cpus: 8, mem_gb: 16 },
-          { agent: 'S3', cpus: 16, mem_gb: 16 },
-        ],
-        more: 0,
-        tone: 'told',
-      },
-    ])
-    expect(marks.rows.map(({ identity, words, picked }) => [identity.name, words, picked])).toEqual([
-      ['Hadoop', formatResourceShare(0), true],
-    ])
-    expect(marks.agents.map(({ bars }) => bars.map(({ segments }) => segments.map(({ label }) => label)))).toEqual([
-      [['8'], ['8']],
-      [['8'], ['16']],
-      [['16'], ['16']],
-    ])
+    const offered = [[['offered', 8, 8]], [['offered', 8, 16]], [['offered', 16, 16]]]
+    expect(marks.receivers).toEqual(['Hadoop'])
+    expect(marks.rows.map(cellsOf)).toEqual(offered)
+    expect(marks.agents.map(cellsOf)).toEqual(offered)
     // The registrations and their confirmations are drawn as dots.
-    expect(marks.messages.map(({ small }) => small)).toEqual(Array(5).fill(true))
+    expect(marks.messages.filter(({ small }) => !small).map(messageOf)).toMatchObject([{ kind: 'offer' }])
+    expect(marks.messages).toHaveLength(6)
   })
 
   test('MPI is offered the resources that Hadoop’s tasks leave: <6, 4>, <4, 12> and <16, 16>', () => {
     const { marks } = layOutMesosFrame(lecture, at('offer(MPI)'))
-    expect(marks.tickets[0]?.rows.map(({ agent, cpus, mem_gb }) => [agent, cpus, mem_gb])).toEqual([
-      ['S1', 6, 4],
-      ['S2', 4, 12],
-      ['S3', 16, 16],
+    expect(marks.rows.map(cellsOf)).toEqual([[['offered', 6, 4]], [['offered', 4, 12]], [['offered', 16, 16]]])
+    expect(cellsOf(marks.agents[0])).toEqual([
+      ['task', 2, 4],
+      ['offered', 6, 4],
     ])
-    const [s1, s2, s3] = marks.agents
-    expect(s1?.bars.map(({ segments }) => segments.map(({ kind, label }) => [kind, label]))).toEqual([
+    expect(marks.agents.map(({ executors }) => executors.flatMap(({ tasks }) => tasks))).toEqual([['H1'], ['H2'], []])
+    expect(marks.frameworks.flatMap(taskLinesOf)).toMatchInlineSnapshot(`
       [
-        ['task', 'H1'],
-        ['offered', '6'],
-      ],
-      [
-        ['task', 'H1'],
-        ['offered', '4'],
-      ],
-    ])
-    expect(
-      [s1, s2, s3].map(({ lines, executors }) => [...lines, ...executors.map(({ tasks }) => tasks)]),
-    ).toMatchInlineSnapshot(`
-      [
-        [
-          "<8 CPU, 8 GB>",
-          "H1: 2 CPU, 4 GB",
-        ],
-        [
-          "<8 CPU, 16 GB>",
-          "H2: 4 CPU, 4 GB",
-        ],
-        [
-          "<16 CPU, 16 GB>",
-          "no tasks running",
-        ],
-      ]
-    `)
-    expect(marks.frameworks.map(({ words }) => words)).toMatchInlineSnapshot(`
-      [
-        "2 tasks: H1 on S1, H2 on S2",
-        "task 1 waiting: <4 CPU, 2 GB>",
+        "H1 running on S1",
+        "H2 running on S2",
+        "M1 needs 4 CPUs, 2 GB",
       ]
     `)
   })
 
-  test('the bars are to scale for both CPU and memory', () => {
-    const { marks } = layOutMesosFrame(lecture, at('offer(MPI)'))
-    const [cpus, memory] = marks.agents[0]?.bars ?? []
-    expect((cpus?.segments[0]?.box.height ?? 0) / (cpus?.box.height ?? 1)).toBeCloseTo(2 / 8)
-    expect((memory?.segments[0]?.box.height ?? 0) / (memory?.box.height ?? 1)).toBeCloseTo(4 / 8)
-    const bar = (agent: number) => marks.agents[agent]?.bars[0]?.box.height ?? 0
-    expect(bar(2) / bar(0)).toBeCloseTo(2)
-  })
-
-  test('the step that allocates tasks highlights the new segments and the changed share', () => {
-    const allocationStep = lecture.steps.find(
-      ({ node, messageId }) =>
-        node === 'master' && (lecture.message(messageId ?? -1)?.message as { kind?: string })?.kind === 'accept',
-    )
-    const { marks } = layOutMesosFrame(lecture, allocationStep?.index ?? -1)
-    expect(marks.rows.map(({ before, words }) => [before, words])).toEqual([
-      [formatResourceShare(0), formatResourceShare(0.2)],
-      [undefined, formatResourceShare(0)],
+  test('while MPI’s reply is in flight, its task has dashed cells of the same size on S1', () => {
+    const { marks } = layOutMesosFrame(lecture, at('accept(MPI)'))
+    expect(cellsOf(marks.agents[0])).toEqual([
+      ['task', 2, 4],
+      ['planned', 4, 2],
+      ['offered', 2, 2],
     ])
-    const fresh = marks.agents.flatMap(({ bars }) => bars[0]?.segments.filter(({ fresh }) => fresh) ?? [])
-    expect(fresh.map(({ label, staging }) => [label, staging])).toEqual([
-      ['H1', true],
-      ['H2', true],
-    ])
-    const capsules = marks.messages.filter(({ small }) => !small)
-    expect(capsules.map(messageOf)).toMatchObject([
-      { kind: 'runTask', launch: { task: 'task 2' } },
-      { kind: 'runTask', launch: { task: 'task 1' } },
-    ])
-    expect(capsules.map(({ label }) => label)).toMatchInlineSnapshot(`
+    expect(marks.taskCards).toMatchObject([{ amount: { cpus: 4, mem_gb: 2 }, scale: marks.agents[0].place.scale }])
+    expect(marks.rows.map(({ notes }) => notes[0])).toMatchInlineSnapshot(`
       [
-        "run task 2",
-        "run task 1",
+        "MPI accepts 4 CPUs, 2 GB",
+        "MPI declines",
+        "MPI declines",
       ]
     `)
+  })
+
+  test('all agents have the same cell size for CPU and memory', () => {
+    const { agents } = layOutMesosFrame(lecture, 0).layout
+    expect(new Set(agents.flatMap(({ scale }) => scale.rows.map(({ unit }) => unit))).size).toBe(1)
+  })
+
+  test('the step that allocates tasks ends the offer, sends the tasks and highlights the changed share', () => {
+    const { marks } = layOutMesosFrame(lecture, acceptArrives('Hadoop'))
+    expect(marks.frameworks.map(({ share, hasShareChanged }) => [share.at(-1), hasShareChanged])).toEqual([
+      [formatResourceShare(0.2), true],
+      [formatResourceShare(0), false],
+    ])
+    expect(marks.agents.map(cellsOf)).toEqual([[['planned', 2, 4]], [['planned', 4, 4]], []])
+    expect(marks.taskCards.flatMap(({ launches }) => launches)).toMatchObject([
+      { task: 'task 1', agent: 'S1', isForwarded: true },
+      { task: 'task 2', agent: 'S2', isForwarded: true },
+    ])
+    expect(layOutMesosFrame(lecture, acceptArrives('Hadoop') + 1).marks.receivers).toEqual([])
   })
 
   test('before registration, agents and frameworks are shown as joining and nothing is offered', () => {
     const { marks } = layOutMesosFrame(lecture, 6)
     const standings = [...marks.agents, ...marks.frameworks].map(({ status }) => status)
     expect(new Set(standings)).toEqual(new Set(['joining']))
-    expect(marks.rows).toEqual([])
+    expect(marks.receivers).toEqual([])
+  })
+
+  test('each kind of mark can be hidden', () => {
+    const hidden = { offers: false, tasks: false, executors: false, shares: false, files: false, messages: false }
+    const { marks } = layOutMesosFrame(lecture, at('accept(MPI)'), undefined, hidden)
+    expect(marks).toMatchObject({ receivers: [], messages: [], taskCards: [] })
+    expect(marks.agents[0]).toMatchObject({ executors: undefined, file: undefined })
+    expect(marks.frameworks[0]).toMatchObject({ lines: [], share: [] })
+  })
+})
+
+describe('the dominant share diagram', () => {
+  const run = publicRun('mesos-drf-contended')
+  const secondOfferToB = run.milestones.filter(({ id }) => id === 'offer(B)')[1].step
+
+  test('fills a bar from the left with its dominant framework, and does not count the next task', () => {
+    const { bars, brackets } = layOutMesosFrame(run, secondOfferToB).marks.diagram
+    const fromLeft = ({ slots }) => slots.toSorted((a, b) => a.box.x - b.box.x).map(({ label }) => label)
+    expect(bars.map(fromLeft)).toEqual([
+      ['B1', 'B2', 'A2', 'A1'],
+      ['A1', 'A2', 'B2', 'B1'],
+    ])
+    expect(bars[0].slots.filter(({ state }) => state === 'next')).toMatchObject([{ label: 'B2' }])
+    expect(brackets.map(({ framework }) => framework.fraction)).toEqual([3 / 9, 8 / 18])
+    expect(new Set([...bars, ...brackets].map(({ box }) => `${box.x} ${box.width}`)).size).toBe(1)
+    expect(brackets.map(({ framework }) => framework.verdict[0])).toMatchInlineSnapshot(`
+      [
+        "is smaller, so B is next",
+        undefined,
+      ]
+    `)
+  })
+
+  test('is the default only if frameworks take turns on one agent, and can be turned on or off', () => {
+    expect(layOutMesosFrame(publicRun('mesos-remainder'), 10).marks.diagram).toBeUndefined()
+    expect(layOutMesosFrame(run, secondOfferToB, undefined, { drf: false }).marks.diagram).toBeUndefined()
+    const { bars } = layOutMesosFrame(lecture, at('offer(MPI)'), undefined, { drf: true }).marks.diagram
+    expect(bars.map(({ capacity }) => capacity)).toEqual([32, 40])
   })
 })
 
@@ -167,28 +163,21 @@ describe('M3 (CS162 slide 49): jobs on the stage', () => {
   const run = publicRun('mesos-jobs-and-tasks')
   const launched = run.milestones.find(({ id }) => id === 'accept(Hadoop)')?.step ?? -1
 
-  test('a task is labeled with its job in and beside the bar, and the framework counts the tasks per job', () => {
-    const { marks } = layOutMesosFrame(run, launched + 2)
-    const [s1] = marks.agents
-    expect(s1?.bars[0]?.segments.map(({ label }) => label)).toEqual(['J1·1', 'J1·2'])
-    expect(
-      layOutMesosFrame(run, launched + 12).marks.agents[0].executors.map(({ tasks }) => tasks),
-    ).toMatchInlineSnapshot(`
+  test('a task is labeled with its job in its executor, and the framework counts the tasks per job', () => {
+    expect(layOutMesosFrame(run, launched + 12).marks.agents[0].executors[0].tasks).toEqual(['J1·1', 'J1·2'])
+    expect(taskLinesOf(layOutMesosFrame(run, launched + 2).marks.frameworks[0])).toMatchInlineSnapshot(`
       [
-        "J1·1, J1·2",
+        "job 1: 4 launching",
+        "job 2: 3 launching",
       ]
     `)
-    expect(marks.frameworks[0]?.words).toMatchInlineSnapshot(`"job 1: 4 tasks, job 2: 3 tasks"`)
   })
 
-  test('a job name without a number is omitted from the bar, because it is too long', () => {
+  test('a job name without a number is omitted from the label, because it is too long', () => {
     const blue = publicRun('mesos-blue-file')
-    const labels = Array.from({ length: blue.length }, (_, i) => layOutMesosFrame(blue, i + 1).marks.agents).flatMap(
-      (agents) => agents.flatMap(({ bars }) => bars.flatMap(({ segments }) => segments)),
-    )
-    expect(new Set(labels.filter(({ kind }) => kind === 'task').map(({ label }) => label))).toEqual(
-      new Set(['M1', 'M2', 'H1', 'H2']),
-    )
+    const agents = Array.from({ length: blue.length }, (_, i) => layOutMesosFrame(blue, i + 1).marks.agents).flat()
+    const labels = agents.flatMap(({ executors }) => executors.flatMap(({ tasks }) => tasks))
+    expect(new Set(labels)).toEqual(new Set(['M1', 'M2', 'H1', 'H2']))
   })
 })
 
@@ -279,10 +268,8 @@ describe('an offer that waits for the user', () => {
   test('stays visible as a ticket, although it is no longer a message', () => {
     const run = publicRun('mesos-answer-yourself')
     const { marks } = layOutMesosFrame(run, run.length)
-    expect(marks.tickets.map(({ framework, tone, message }) => [framework, tone, message])).toEqual([
-      ['Hadoop', 'open', undefined],
-    ])
-    expect(marks.frameworks[0]?.words).toMatchInlineSnapshot(`"waiting for your answer"`)
+    expect(marks).toMatchObject({ receivers: ['Hadoop'], awaitedAnswer: { framework: 'Hadoop' } })
+    expect(marks.frameworks[0].holdsOffer).toBe(true)
   })
 
   test('does not ask for the user’s answer while the framework makes its own decision', () => {
@@ -290,14 +277,13 @@ describe('an offer that waits for the user', () => {
     const run = recordedMesos(mesosScenario({ frameworks, scheduler: 'sharedState' }))
     const thinks = run.steps.findIndex(({ node }, i) => node === 'MPI' && heldAt(run, i + 1))
     const { marks } = layOutMesosFrame(run, thinks + 1)
-    expect(marks.tickets.map(({ tone, thinks }) => [tone, thinks])).toEqual([['open', true]])
-    expect(marks.frameworks[0]?.words).toMatchInlineSnapshot(`"deciding on an offer"`)
+    expect(marks).toMatchObject({ receivers: ['MPI'], awaitedAnswer: undefined, frameworks: [{ holdsOffer: true }] })
     expect(findOffersAwaitingUser(run.frame(thinks + 1) as World<MesosNodeState>)).toEqual([])
     expect(marks.scheduling).toMatchInlineSnapshot(`"shared state"`)
   })
 })
 
-test('a crashed agent’s tasks are drawn until the master marks the agent dead', () => {
+test('a crashed agent runs nothing, but the master’s record changes only when it marks the agent dead', () => {
   const scenario = mesosScenario(
     {
       frameworks: [{ name: 'Hadoop', tasks: [{ cpus: 2, mem_gb: 2, duration_s: 60, prefers: ['S1'] }] }],
@@ -308,96 +294,26 @@ test('a crashed agent’s tasks are drawn until the master marks the agent dead'
   const run = recordedMesos(scenario)
   const crashed = run.steps.find(({ after, node }) => node === 'S1' && after === undefined)
   const crashStep = crashed?.index ?? run.steps.find(({ kind }) => kind === 'crash')?.index ?? -1
-  const [s1] = layOutMesosFrame(run, crashStep).marks.agents
-  expect(s1?.status).toBe('down')
-  expect(s1?.bars[0]?.segments.map(({ label }) => label)).toEqual(['H1'])
-  expect(layOutMesosFrame(run, run.length).marks.agents[0]?.bars[0]?.segments).toEqual([])
+  const { agents, rows } = layOutMesosFrame(run, crashStep).marks
+  expect(agents[0]).toMatchObject({ status: 'down', cells: [], executors: [] })
+  expect(
+    [rows[0], layOutMesosFrame(run, run.length).marks.rows[0]].map(({ amounts }) => amounts[0]),
+  ).toMatchInlineSnapshot(`
+    [
+      "6 CPUs, 6 GB free",
+      "marked dead",
+    ]
+  `)
 })
 
-describe('no shapes overlap', () => {
-  const sizes = [WIDE_STAGE, { width: 848, height: 384 }, { width: 390, height: 420 }, { width: 1230, height: 720 }]
-  const crowd = {
-    agents: { count: 200, cpus: 8, mem_gb: 16 },
-    frameworks: Array.from({ length: 20 }, (_, i) => ({ name: `F${i}` })),
-  }
-  const withAgents = (count: number) =>
-    mesosScenario({ agents: { count, cpus: 4, mem_gb: 8 }, frameworks: [{ name: 'A' }] })
-  const casts = [
-    ['the lecture', publicScenario('mesos-two-frameworks')],
-    ['six agents', withAgents(6)],
-    ['seven agents', withAgents(7)],
-    ['200 agents, 20 frameworks', mesosScenario(crowd)],
-  ] as const
-
-  for (const [name, scenario] of casts) {
-    for (const size of sizes) {
-      test(`${name} at ${size.width} by ${size.height}: boxes and bars are on the stage and do not overlap`, () => {
-        const cast = getMesosAgentsAndFrameworks(new ScenarioRun(narratedMesosProtocol, scenario).kernel)
-        const layout = layOutMesosStage(cast, size, 1, 76)
-        const boxes = [
-          ...layout.frameworks.values(),
-          layout.master,
-          layout.ticket,
-          ...layout.agents.flatMap(({ bars }) => bars.map(({ box }) => box)),
-          ...(layout.map?.names.map((_, i) => getAgentCellBox(layout.map.grid, i)) ?? []),
-        ]
-        expect(layout.map?.names ?? layout.agents).toHaveLength(cast.agents.length)
-        for (const [i, box] of boxes.entries()) {
-          expect(box.x).toBeGreaterThanOrEqual(0)
-          expect(box.x + box.width).toBeLessThanOrEqual(size.width)
-          expect(box.y + box.height).toBeLessThanOrEqual(size.height)
-          expect(boxes.slice(i + 1).filter((other) => overlap(box, other))).toEqual([])
-        }
-      })
-    }
-  }
-
-  test('on a laptop, each of four agents has space for its capacity and tasks within its column', () => {
-    const four = recordedMesos(mesosScenario({ agents: { count: 4, cpus: 4, mem_gb: 8 }, frameworks: [{ name: 'A' }] }))
-    const { layout } = layOutMesosFrame(four, 0)
-    const starts = layout.agents.map(({ textArea }) => textArea?.x ?? Number.NaN)
-    const textWidths = layout.agents.slice(1).map(({ frame }, i) => frame.x - (starts[i] as number))
-    expect(Math.min(...textWidths)).toBeGreaterThan(105)
-  })
-
-  for (const size of [WIDE_STAGE, { width: 848, height: 478 }]) {
-    for (const name of shortScenarioNames.filter((name) => name.startsWith('mesos-'))) {
-      test(`${name} at ${size.width} by ${size.height}: no dot covers the label of a capsule`, () => {
-        const run = publicRun(name)
-        const covered = []
-        let pairs = 0
-        for (let cursor = 0; cursor <= run.length; cursor++) {
-          const placed = layOutMesosFrame(run, cursor, size).marks.messages.map(({ curve, rest, width, small }) => {
-            const { x, y } = pointOnCurve(curve, rest)
-            const [w, h] = small ? [11, 11] : [width, 28]
-            return { small, box: { x: x - w / 2, y: y - h / 2, width: w, height: h } }
-          })
-          const capsules = placed.filter(({ small }) => !small)
-          for (const { box } of placed.filter(({ small }) => small)) {
-            pairs += capsules.length
-            if (capsules.some((capsule) => overlap(box, capsule.box))) covered.push(cursor)
-          }
-        }
-        expect(covered).toEqual([])
-        expect(pairs).toBeGreaterThan(0)
-      })
-    }
-  }
-
-  for (const name of shortScenarioNames.filter((name) => name.startsWith('mesos-'))) {
-    test(`${name}: no capsule covers another one`, () => {
-      const run = publicRun(name)
-      for (let cursor = 0; cursor <= run.length; cursor++) {
-        const boxes = layOutMesosFrame(run, cursor)
-          .marks.messages.filter(({ small }) => !small)
-          .map(({ curve, rest, width }) => {
-            const { x, y } = pointOnCurve(curve, rest)
-            return { x: x - width / 2, y: y - 14, width, height: 28 }
-          })
-        boxes.forEach((box, i) => {
-          for (const other of boxes.slice(i + 1)) expect(overlap(box, other), `step ${cursor}`).toBe(false)
-        })
-      }
-    })
-  }
+test('agents keep their tasks while a new master does not know about them', () => {
+  const run = publicRun('mesos-three-masters')
+  const { step } = run.milestones.find(({ id }) => id === 'becomeLeader(master 2)')
+  const { agents, rows } = layOutMesosFrame(run, step).marks
+  expect(cellsOf(agents[0]).map(([use]) => use)).toEqual(['task', 'task'])
+  expect(rows[0].amounts).toMatchInlineSnapshot(`
+    [
+      "unknown",
+    ]
+  `)
 })

@@ -81,7 +81,7 @@ const DRAW: Readonly<
     buildMesosShapes(
       frame,
       getDisplayedStepDetails(frame),
-      layOutMesosStage(getMesosAgentsAndFrameworks(frame as World<never>), SIZE, 1, 68),
+      layOutMesosStage(getMesosAgentsAndFrameworks(frame as World<never>), SIZE, 1),
       undefined,
       ALL_ON,
     ),

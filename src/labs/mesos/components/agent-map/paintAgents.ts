@@ -37,8 +37,7 @@ export interface AgentMapContent {
 
 /** An agent's square shows a framework's letters only if the square is at least this many pixels wide. */
 const MIN_LETTERED_PITCH = 22
-/** Offered resources get a dashed outline only if the agent's square is at least this many pixels wide. */
-const MIN_DASHED_PITCH = 12
+
 /** A square shows a framework's letters only if that framework uses at least this fraction of the agent. */
 const MIN_LETTERED_SHARE = 0.75
 
@@ -76,7 +75,7 @@ export function paintAgentMap(
     if (offered > 0) {
       floor -= offered * height
       addRect('offered', x, floor, width, offered * height)
-      outlines.offered.rect(x + 1, floor + 1, width - 2, Math.max(1, offered * height - 2))
+      outlines.offered.rect(x + 0.5, floor + 0.5, width - 1, Math.max(1, offered * height - 1))
     }
     if (declinedBy.length > 0 && held.length === 0) addRect('declined', x, y, width, floor - y)
   })
@@ -89,10 +88,8 @@ export function paintAgentMap(
   stroke(context, outlines.down, colors['--fail'])
   context.setLineDash([3, 2])
   stroke(context, outlines.joining, colors['--join'])
-  if (grid.pitch < MIN_DASHED_PITCH) context.setLineDash([])
-  context.lineWidth = grid.pitch < MIN_DASHED_PITCH ? 1 : 1.5
-  stroke(context, outlines.offered, colors['--msg'])
   context.setLineDash([])
+  stroke(context, outlines.offered, colors['--msg'])
   // When zoomed for a projector, require larger squares, because small letters are unreadable in a lecture hall.
   if (grid.pitch >= MIN_LETTERED_PITCH * Math.max(1, zoom ** 2)) paintLetters(context, content, colors)
 }
