@@ -430,7 +430,7 @@ test.describe('on a phone', () => {
     expect(overflow).toBe(false)
   })
 
-  test('an offer that waits for the user has a button on the stage', async ({ page }) => {
+  test('an offer that waits for the user has a button to answer it', async ({ page }) => {
     const model = await modelOf('mesos-answer-yourself')
     const launches = [{ task: 'task 1', agent: 'S2' }]
     const answered = model.withActions({

@@ -1,4 +1,4 @@
-import { Fragment, type ReactNode } from 'react'
+import { Fragment } from 'react'
 import { isMesosLeaderUp } from '../../protocols/mesos/leader.ts'
 import { MESOS_LIMITS } from '../../protocols/mesos/scenario/config.ts'
 import { namesOf } from '../../protocols/mesos/scenario/specs.ts'
@@ -56,7 +56,7 @@ const MAX_LISTED_AGENTS = 8
 type Values = Readonly<Record<string, string>>
 
 /** An Answer and a Decline button for each manual framework that has an open offer. */
-export function OfferAnswerButtons({ world }: { world: MesosWorld }) {
+function OfferAnswerButtons({ world }: { world: MesosWorld }) {
   return findOffersAwaitingUser(world).map((answer) => (
     <Fragment key={answer.framework}>
       <Button weight="solid" onClick={() => openOfferAnswerEditor(answer)}>
@@ -72,11 +72,8 @@ export function OfferAnswerButtons({ world }: { world: MesosWorld }) {
   ))
 }
 
-/**
- * The actions that the user can perform on the cluster at any step. `children`, the buttons that answer an offer, come
- * first.
- */
-export function MesosActionBar({ children }: { children?: ReactNode }) {
+/** The actions that the user can perform on the cluster at any step. The buttons that answer an offer come first. */
+export function MesosActionBar() {
   const opened = useMesosRun()
   if (opened === undefined) return null
   const world = opened.frame
@@ -85,7 +82,7 @@ export function MesosActionBar({ children }: { children?: ReactNode }) {
   const names = namesOf(agents)
   // Whether an offer is waiting for the user's answer. The Answer and Decline buttons then need the space, so the agent
   // actions move into the overflow menu.
-  const isAnswering = children !== undefined && findOffersAwaitingUser(world).length > 0
+  const isAnswering = findOffersAwaitingUser(world).length > 0
   const agentActions = (
     <>
       <ActionForm
@@ -113,7 +110,7 @@ export function MesosActionBar({ children }: { children?: ReactNode }) {
   )
   return (
     <ActionBar>
-      {children}
+      <OfferAnswerButtons world={world} />
       {live.length > 0 && (
         <ActionForm
           label="Submit tasks"

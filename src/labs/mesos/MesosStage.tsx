@@ -5,7 +5,7 @@ import { mesosLeaderOf } from '../../protocols/mesos/leader.ts'
 import { namesOf } from '../../protocols/mesos/scenario/specs.ts'
 import { getDisplayedStepDetails } from '../../scene/frameFocus.ts'
 import type { Point } from '../../scene/graphics/geometry.ts'
-import { STAGE_PHONE_BREAKPOINT_px } from '../../ui/stage/fitFigureIntoStage.ts'
+
 import { MessageMenu } from '../../ui/stage/MessageMenu.tsx'
 import { StageFigure } from '../../ui/stage/StageFigure.tsx'
 import { SummaryCardContainer } from '../../ui/stage/SummaryCardContainer.tsx'
@@ -19,20 +19,13 @@ import { MesosFigure } from './components/MesosFigure.tsx'
 import { MesosTableView } from './components/MesosTableView.tsx'
 import { buildMesosShapes } from './layout/shapes.ts'
 import { layOutMesosStage } from './layout/stageLayout.ts'
-import bar from './MesosActionBar.module.css'
-import { MesosActionBar, OfferAnswerButtons } from './MesosActionBar.tsx'
+
+import { MesosActionBar } from './MesosActionBar.tsx'
 import { findOffersAwaitingUser } from './model/openOffers.ts'
-import {
-  findUserControlledFramework,
-  getMesosAgentsAndFrameworks,
-  getMesosTogglesOfWorld,
-} from './model/participants.ts'
+import { getMesosAgentsAndFrameworks, getMesosTogglesOfWorld } from './model/participants.ts'
 import { getMesosNodeMenuItems } from './nodeActions.ts'
 
 import { type MesosFrame, useMesosRun } from './typedRun.ts'
-
-/** The height reserved on a phone, where only the answer buttons are below the figure. */
-const ANSWER_BAR_HEIGHT = 60
 
 /** Shows the cluster. While the user answers an offer, shows the editor for that answer instead. */
 export function MesosStage() {
@@ -62,15 +55,11 @@ function ClusterStage({ frame }: { frame: MesosFrame }) {
   const stage = useStage(getMesosTogglesOfWorld(frame))
   const { size, zoom, chosen, toggles } = stage
   const [menu, setMenu] = useState<{ message: MessageId; at: Point }>()
-  // If the user answers a framework's offers, always reserve space for the buttons, so that the figure does not move.
-  const hasAnswerBar =
-    size !== undefined && size.width < STAGE_PHONE_BREAKPOINT_px && findUserControlledFramework(frame) !== undefined
   const focus = useMemo(() => getDisplayedStepDetails(frame), [frame])
-  const layout = useMemo(() => {
-    if (size === undefined) return undefined
-    const height = size.height - (hasAnswerBar ? ANSWER_BAR_HEIGHT : 0)
-    return layOutMesosStage(getMesosAgentsAndFrameworks(frame), { ...size, height }, zoom)
-  }, [frame, size, zoom, hasAnswerBar])
+  const layout = useMemo(
+    () => size && layOutMesosStage(getMesosAgentsAndFrameworks(frame), size, zoom),
+    [frame, size, zoom],
+  )
   const shapes = useMemo(
     () => layout && buildMesosShapes(frame, focus, layout, chosen, toggles),
     [frame, focus, layout, chosen, toggles],
@@ -115,17 +104,8 @@ function ClusterStage({ frame }: { frame: MesosFrame }) {
       zoom={layout?.zoom}
       tableView={<MesosTableView world={frame} />}
       emptyText={agents.length === 0 ? 'The cluster has no agents. Add an agent to begin.' : undefined}
-      actions={
-        <MesosActionBar>
-          <OfferAnswerButtons world={frame} />
-        </MesosActionBar>
-      }
+      actions={<MesosActionBar />}
     >
-      {hasAnswerBar && (
-        <div className={`${bar.bar} ${bar.answers}`}>
-          <OfferAnswerButtons world={frame} />
-        </div>
-      )}
       {menu && <MessageMenu {...menu} onClose={() => setMenu(undefined)} />}
     </StageFigure>
   )

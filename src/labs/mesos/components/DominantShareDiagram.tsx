@@ -143,7 +143,7 @@ function Bar({ bar, diagram: { area, queues } }: DiagramProps & { bar: ShareDiag
   const { kind, capacity, box, slots, free } = bar
   const unit = box.width / capacity
   const { y } = rectCenter(box)
-  const hasTwoLines = box.height >= 42
+
   const size = clamp(box.height / 4, 14, box.width > 600 ? 19 : 14)
   const inset = (x: number, width: number) => {
     const gap = Math.min(4, width / 5)
@@ -152,31 +152,17 @@ function Bar({ bar, diagram: { area, queues } }: DiagramProps & { bar: ShareDiag
   const freeCells = splitIntoResourceCells(...free, unit / 2).map(([from, to]) =>
     inset(box.x + from * unit, (to - from) * unit),
   )
-  /** A name, and an amount below it if the bar is high enough. */
-  const caption = (x: number, name: string, amount: number, width: number, fill: string, anchor?: 'middle') => (
-    <>
-      <MesosTitle
-        x={x}
-        y={hasTwoLines ? y - size * 0.55 : y}
-        text={[name]}
-        width={width}
-        size={size}
-        fill={fill}
-        anchor={anchor}
-      />
-      {hasTwoLines && (
-        <MesosLabel
-          x={x}
-          y={y + size * 0.68}
-          text={[formatAmountInWords(kind, amount)]}
-          width={width}
-          size={13.5}
-          fill={fill}
-          anchor={anchor}
-        />
-      )}
-    </>
-  )
+  /** A name, and an amount below it if the amount fits. */
+  const caption = (x: number, name: string, amount: number, width: number, fill: string, anchor?: 'middle') => {
+    const note = box.height >= 42 ? pickTextThatFits([formatAmountInWords(kind, amount)], width, 13.5) : ''
+    const shared = { x, fill, anchor }
+    return (
+      <>
+        <MesosTitle {...shared} y={note ? y - size * 0.55 : y} text={[name]} width={width} size={size} />
+        <MesosLabel {...shared} y={y + size * 0.68} text={note} size={13.5} />
+      </>
+    )
+  }
   return (
     <g data-bar={kind}>
       {caption(area.x, RESOURCE_TITLES[kind], capacity, box.x - area.x, 'var(--ink)')}

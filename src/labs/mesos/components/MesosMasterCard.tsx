@@ -67,7 +67,7 @@ export function MesosMasterCard({ shapes, layout, onAnswer }: MesosFigureProps) 
           ))}
       </MesosNodeCard>
       {/* biome-ignore lint/a11y/noStaticElementInteractions: keyboard users have the Answer button */}
-      <g className={awaitedAnswer && styles.clickable} data-ticket={receivers[0]} onClick={onAnswer}>
+      <g className={onAnswer ? styles.clickable : styles.label} data-ticket={receivers[0]} onClick={onAnswer}>
         <rect
           className={isTicket ? styles.offered : `${styles.frame} ${styles[master.status] ?? ''}`}
           {...tab}

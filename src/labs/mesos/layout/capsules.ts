@@ -2,10 +2,17 @@ import { mean } from 'd3-array'
 import type { MessageRecord } from '../../../engine/record/step.ts'
 import type { MesosMessage } from '../../../protocols/mesos/messages.ts'
 import type { TaskLaunch } from '../../../protocols/mesos/state.ts'
-import { type BezierCurve, clamp, type Point, rectCenter } from '../../../scene/graphics/geometry.ts'
+import {
+  type BezierCurve,
+  clamp,
+  isRectClearOfObstacles,
+  type Point,
+  rectCenter,
+} from '../../../scene/graphics/geometry.ts'
 import {
   candidatePositionsAlongPaths,
   convertMessagesToScreenPixels,
+  getMessageRectBetweenSteps,
   type MessageDrawingModel,
   type MessageWithCandidatePositions,
   messageLabelWidth,
@@ -88,7 +95,12 @@ export function layOutMesosMessages(
     obstacles: layout.hasRows ? obstacles : [...obstacles, layout.agentArea],
     area: { left: 0, right: 2 * area.x + area.width },
   })
-  return convertMessagesToScreenPixels(placed, layout.zoom)
+  // In a crowded gap, a dot may find no free place. It is then left out, so that every label stays readable.
+  const labelBoxes = placed.filter(({ small }) => !small).map((message) => getMessageRectBetweenSteps(message, 1))
+  const drawn = placed.filter(
+    (message) => !message.small || isRectClearOfObstacles(getMessageRectBetweenSteps(message, 1), labelBoxes),
+  )
+  return convertMessagesToScreenPixels(drawn, layout.zoom)
 }
 
 function isRoutine(message: MesosMessage): boolean {
@@ -124,8 +136,8 @@ function getMessagePath(
   if (box) {
     const x = rectCenter(box).x
     const [start, end] = connect(
-      { x: rectCenter(master).x + offset / 2, y: master.y - 17 },
-      { x: x + offset / 2, y: box.y + box.height + 2 },
+      { x: rectCenter(master).x + offset * 0.9, y: master.y - 17 },
+      { x: clamp(x + offset, box.x, box.x + box.width), y: box.y + box.height + 2 },
     )
     const y = (start.y + end.y) / 2
     return { from: start, control: { x: start.x, y }, control2: { x: end.x, y }, to: end }
