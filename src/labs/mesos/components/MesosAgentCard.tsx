@@ -1,4 +1,5 @@
 import { sum } from 'd3-array'
+import { formatCount } from '../../../engine/text/plural.ts'
 import { RESOURCE_UNITS } from '../../../protocols/mesos/resources.ts'
 import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
 import type { Point } from '../../../scene/graphics/geometry.ts'
@@ -95,7 +96,15 @@ function Executors({ x, y, width, executors }: Point & { width: number; executor
     (version) => sum(version, (executor) => executor.width + EXECUTOR_GAP) <= width + EXECUTOR_GAP,
   )
   if (!shown?.length)
-    return <MesosLabel x={x} y={y} text={`${executors.length || 'No'} executors`} size={13} fill="var(--ink-3)" />
+    return (
+      <MesosLabel
+        x={x}
+        y={y}
+        text={executors.length > 0 ? formatCount(executors.length, 'executor') : 'No executors'}
+        size={13}
+        fill="var(--ink-3)"
+      />
+    )
   return shown.map(({ identity, state, title, titleWidth, chips, width }, i) => {
     const { base, tint, ink } = getFrameworkColors(identity)
     const left = x + sum(shown.slice(0, i), (executor) => executor.width + EXECUTOR_GAP)

@@ -181,7 +181,7 @@ interface TaskCardProps {
   onOpen: ClusterFigureProps['onOpenMessage']
 }
 
-/** Draws tasks that are on their way to an agent. The card is dashed until the master has forwarded them. */
+/** Draws tasks that are in flight to an agent. The card is dashed until the master has forwarded them. */
 function TaskCard({ card, layout, onOpen }: TaskCardProps) {
   const { place, launches, identity, titles, amount, box, scale } = card
   const [{ record, look, isForwarded }] = launches

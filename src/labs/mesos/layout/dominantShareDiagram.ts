@@ -29,7 +29,7 @@ interface SharedTask {
 }
 
 /** A framework, with the resources that it holds according to the master. */
-export interface FrameworkInShareDiagram extends FrameworkShape {
+interface FrameworkInShareDiagram extends FrameworkShape {
   readonly tasks: readonly SharedTask[]
   /** The labels of the tasks that the master has not allocated yet. */
   readonly waiting: readonly string[]

@@ -5,7 +5,7 @@ import type { MesosMasterState, OfferReply, TaskLaunch } from '../../../protocol
 import { type VisibleMessage, visibleMessages } from '../../../scene/visibleMessages.ts'
 import type { MesosFrame } from '../typedRun.ts'
 
-/** A task on its way to an agent, and the message that carries it. */
+/** A task in flight to an agent, and the message that carries it. */
 export interface LaunchInFlight extends TaskLaunch, VisibleMessage {
   /** Whether the master has forwarded the task. Until then, the task is only part of the framework's reply. */
   readonly isForwarded: boolean

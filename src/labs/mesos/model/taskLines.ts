@@ -47,8 +47,7 @@ export function listFrameworkTaskLines(
 }
 
 function statusOf(world: MesosWorld, { state, agent }: FrameworkTask): string {
-  if (state !== 'staging' && state !== 'running') return state
+  if (state === 'staging') return 'launching'
   // The framework believes that a task on a crashed agent is running, until the master marks the agent dead.
-  if (world.status(agent ?? '') !== 'up') return 'lost'
-  return state === 'staging' ? 'launching' : state
+  return state === 'running' && world.status(agent ?? '') !== 'up' ? 'lost' : state
 }

@@ -103,7 +103,7 @@ function findCollisions(run, cursor: number, size): string[] {
 describe.each(RUNS)('%s', (_name, record) => {
   test('no text, card or message label overlaps another or leaves the stage', () => {
     const run = record()
-    // The steps at a milestone and two steps later show an offer, its answer, and the tasks on their way.
+    // The steps at a milestone and two steps later show an offer, its answer, and the tasks in flight.
     const cursors = new Set(run.milestones.slice(0, 5).flatMap(({ step }) => [step, Math.min(run.length, step + 2)]))
     const found = new Map()
     for (const size of SIZES)
