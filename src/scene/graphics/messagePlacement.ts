@@ -57,6 +57,11 @@ interface MessageContent {
    * its path is thicker.
    */
   readonly isData?: boolean
+  /**
+   * Space-separated words that a lab's CSS can select with `[data-variant~=…]`. A lab that draws one message as several
+   * capsules gives each capsule a different variant.
+   */
+  readonly variant?: string
 }
 
 /** The view model of a message in flight, shared by all labs. */

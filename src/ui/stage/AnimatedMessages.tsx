@@ -32,14 +32,16 @@ export function AnimatedMessages({ messages, zoom, onOpen }: AnimatedMessagesPro
       {messages.map((message) => (
         // The key changes when the message is lost, so React creates a new path without the remaining route and the
         // arrowhead.
-        <MessagePath key={`${message.id} ${message.tone === 'lost'}`} message={message} zoom={zoom} />
+        <MessagePath key={`${keyOf(message)} ${message.tone === 'lost'}`} message={message} zoom={zoom} />
       ))}
       {messages.map((message) => (
-        <MessageCapsule key={message.id} message={message} zoom={zoom} onOpen={onOpen} />
+        <MessageCapsule key={keyOf(message)} message={message} zoom={zoom} onOpen={onOpen} />
       ))}
     </g>
   )
 }
+
+const keyOf = ({ id, variant }: MessageDrawingModel<MessageTravelPath>) => `${id} ${variant}`
 
 /**
  * The stroke width of a message's path, in pixels before zoom. `told` is the message that the narration describes, and
@@ -65,7 +67,11 @@ function MessagePath({ message, zoom }: { message: MessageDrawingModel<MessageTr
   const width = PATH_WIDTH[tone] * zoom * (isData ? DATA_WIDTH_FACTOR : 1)
   const head = tone === 'waiting' ? 'head-waiting' : 'head-message'
   return (
-    <g className={`${styles[tone]} ${small ? styles.small : ''}`} data-sent-now={message.sentNow}>
+    <g
+      className={`${styles[tone]} ${small ? styles.small : ''}`}
+      data-sent-now={message.sentNow}
+      data-variant={message.variant}
+    >
       <path ref={tail} className={styles.tail} strokeWidth={width} />
       <path
         ref={ahead}
@@ -112,6 +118,7 @@ function MessageCapsule({ message, zoom, onOpen }: MessageCapsuleProps) {
       className={`${styles.message} ${styles[tone]} ${small ? styles.small : ''} ${hovered ? styles.hovered : ''}`}
       data-message={message.id}
       data-tone={tone}
+      data-variant={message.variant}
       data-sent-now={message.sentNow}
       onClick={open}
       onContextMenu={open}

@@ -38,7 +38,7 @@ export function createMessageDragBehavior(
 ): DragBehavior<MessageDragDestination> | undefined {
   const record = opened.frame.inFlight.find((item) => item.id === id)
   if (record === undefined) return undefined
-  const drawn = messages.find((message) => message.id === id)
+  const drawn = messages.findLast((message) => message.id === id)
   const others = messages.filter((message) => message.id !== id && message.tone !== 'lost')
   return {
     title: `Move ${opened.protocol.label(record.message)}`,
