@@ -124,11 +124,7 @@ test.describe('from the home page', () => {
 
   test('key → [values] at every reducer takes at most 8 actions', async ({ page }) => {
     // One word of each reducer.
-    const isGrouped = async (word: string) =>
-      (await page
-        .locator(`[data-word="${word}"]`)
-        .filter({ hasText: /→\s*\[\d/ })
-        .count()) > 0
+    const isGrouped = async (word: string) => (await page.locator(`[data-word="${word}"] [data-pill] text`).count()) > 0
     const isReached = async () => (await Promise.all(['a', 'rose', 'to'].map(isGrouped))).every(Boolean)
     expect(await countActions(page, home.topic(page, 'mapreduce'), isReached)).toBeLessThanOrEqual(8)
   })

@@ -1,20 +1,20 @@
-import { diagramToggles } from './locators/mapreduce.ts'
+import { diagramToggles, job } from './locators/mapreduce.ts'
 import { expect, open, test } from './support/fixtures.ts'
 import { setViewOption } from './support/stageMenus.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
-test('the View menu replaces the columns with the shuffle diagram, which follows the run', async ({ page }) => {
+test('the View menu keeps the shuffle large in every phase', async ({ page }) => {
   await open(page, '#/mapreduce/mapreduce-pairs/0')
-  await setViewOption(page, diagramToggles.shuffle(page))
-  const diagram = page.locator('[data-diagram="shuffle"]')
-  await expect(diagram).toBeVisible()
-  await expect(diagram.locator('[data-group]')).toHaveCount(0)
-  await page.locator('[data-diagram="shuffle"] rect').first().click()
+  const laneWidth = async () => (await page.locator('[data-piece]').first().boundingBox()).width
   await page.keyboard.press('End')
-  await expect(diagram.locator('[data-group]')).toHaveText(['a → [1, 5]', 'b → [2, 7]', 'c → [2, 3, 6, 8]'])
+  await expect(job.reducerRow(page, 'c')).toHaveText(['c', '2', '3', '6', '8', '19'])
+  const folded = await laneWidth()
+  await setViewOption(page, diagramToggles.shuffle(page))
+  await expect.poll(laneWidth).toBeGreaterThan(1.5 * folded)
+  await expect(job.reducerRow(page, 'c')).toHaveText(['c', '2', '3', '6', '8', '19'])
   await setViewOption(page, diagramToggles.shuffle(page), false)
-  await expect(diagram).toHaveCount(0)
+  await expect.poll(laneWidth).toBeCloseTo(folded)
 })
 
 test('the sliders of the blocks page append records and change the file', async ({ page }) => {

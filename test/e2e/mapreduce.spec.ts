@@ -46,12 +46,12 @@ test('R6: the word count goes from the stored input to its result', { tag: '@qui
   await expect(page.locator('[data-partition="1 1"]')).toHaveCount(0)
   await page.locator('main').press('ArrowRight')
   await expectNarration(page, model, written)
-  await expect(page.locator('[data-partition="1 1"]')).toHaveText('("not", 1)("or", 1)')
+  await expect(page.locator('[data-partition="1 1"]')).toHaveText('not, 1or, 1')
   await seek(
     page,
     model.findStep(({ input }) => input?.kind === 'piece' && input.map === 3 && input.reducer === 'r2.0'),
   )
-  await expect(job.task(page, 'r2').locator('[data-word="rose"][data-fresh]')).toHaveText('"rose"→ [1, 3]')
+  await expect(job.task(page, 'r2').locator('[data-word="rose"][data-fresh] text')).toHaveText(['rose', '1', '3'])
   await seek(page, model.lastStep)
   await expectOutput(page, 0, FIRST_OUTPUT)
   await expectOutput(page, 1, SECOND_OUTPUT)
@@ -67,7 +67,7 @@ test('five key presses show key → [values] at every reducer, also in presenter
   await expect(job.split(page, 3)).toHaveAttribute('data-stored', 'true')
   for (let i = 0; i < 5; i++) await page.keyboard.press('ArrowRight')
   const groups = page.locator('[data-task^="r"] [data-word]')
-  const thirteenGroups = Array(13).fill(/^"\w+"→ \[\d(, \d)?\]$/)
+  const thirteenGroups = Array(13).fill(/^[a-z]+\d{1,2}$/)
   await expect(groups).toHaveText(thirteenGroups)
   await page.keyboard.press('p')
   await expect(job.textMenu(page)).toBeHidden()
@@ -77,7 +77,7 @@ test('five key presses show key → [values] at every reducer, also in presenter
     await page.keyboard.press('p')
     await page.keyboard.press('End')
     await job.turnOffCombiner(page).click()
-    await expect(page.locator('[data-word="rose"]')).toContainText('[1, 1, 1, 1]')
+    await expect(job.reducerRow(page, 'rose')).toHaveText(['rose', '1', '1', '1', '1', '4'])
   })
 })
 
@@ -119,12 +119,6 @@ test('a student follows "rose" from the text to the output', async ({ page }) =>
   await expect(job.split(page, 3).locator('[data-lit]')).toHaveText('rose')
   await expectStage('rose', 'combine')
 
-  await test.step('the replicas of its block are highlighted while they are written', async () => {
-    const replica = (split: number) => page.locator(`[data-replica^="${split} "] path[d*="l"]`).first()
-    await expect(replica(0)).toHaveCSS('stroke-width', '2px')
-    await expect(replica(1)).toHaveCSS('stroke-width', '1.5px')
-  })
-
   const trail = trailOfWord('rose')
   await job.nextStepWithWord(pane).click()
   await expectStep(page, trail[0].step)
@@ -135,8 +129,8 @@ test('a student follows "rose" from the text to the output', async ({ page }) =>
   )
   await expect(job.nextStepWithWord(pane)).toBeDisabled()
   await expect(stage('output')).toHaveAttribute('data-now', 'true')
-  await expect(page.locator('[data-thread="output"]')).toHaveCount(1)
-  await expect(job.task(page, 'r2').locator('[data-word="rose"]')).toHaveText('"rose"→ [1, 3] → 4')
+  await expect(job.output(page, 2).locator('[data-lit]')).toHaveText('rose')
+  await expect(job.reducerRow(page, 'rose')).toHaveText(['rose', '1', '3', '4'])
 
   await test.step('another word is chosen by its button, by keyboard, or in the table, and Escape closes the pane', async () => {
     await pane.getByRole('button', { name: 'be 4' }).click()
@@ -219,7 +213,7 @@ test('a finished job shows its bytes, counters and table, and the combiner can b
   await test.step('R1: a reducer shows the values of a key and their sum', async () => {
     await open(page, '#/mapreduce/mapreduce-pairs/0')
     await page.keyboard.press('End')
-    await expect(page.locator('[data-word="c"]')).toHaveText('"c"→ [2, 3, 6, 8] → 19')
+    await expect(job.reducerRow(page, 'c')).toHaveText(['c', '2', '3', '6', '8', '19'])
   })
 })
 
@@ -238,7 +232,7 @@ test('manual actions: a crash, a dropped message, and the action forms', async (
 
   await test.step('a shuffle message that is dropped through its menu is requested again', async () => {
     await open(page, `${WORD_COUNT}/126`)
-    const piece = page.locator('[data-message]').filter({ hasText: '("be", 2)' })
+    const piece = page.locator('[data-message]').filter({ hasText: 'be, 2' })
     const message = Number(await piece.getAttribute('data-message'))
     await piece.locator('rect').last().click()
     await common.dropItem(page).click()

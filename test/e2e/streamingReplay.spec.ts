@@ -44,7 +44,7 @@ async function expectOutputFiles(page: Page, files: string[][]) {
   await page.keyboard.press('End')
   for (const [i, lines] of files.entries()) {
     await expect(job.output(page, i)).toHaveAttribute('data-standing', 'stored')
-    await expect(job.output(page, i).locator('[data-key]')).toHaveText(lines.map((line) => line.replace('\t', '')))
+    await expect(job.output(page, i).locator('[data-line]')).toHaveText(lines.map((line) => line.replace('\t', '')))
   }
 }
 

@@ -42,6 +42,8 @@ export const job = {
   splitTitle: (index: number) => `Split ${index}`,
   split: (scope: Scope, index: number) => scope.locator(`[data-split="${index}"]`),
   output: (scope: Scope, index: number) => scope.locator(`[data-output="${index}"]`),
+  /** The key of a reducer's row, followed by its values and its result. */
+  reducerRow: (scope: Scope, key: string) => scope.locator(`[data-task^="r"] [data-word="${key}"] text`),
   scenarioPicker: (scope: Scope) => scope.getByTitle('Scenarios'),
   scenarioItem: (scope: Scope, title: string) => scope.getByRole('menuitemradio', { name: title }),
   submit: button('Run the job'),
@@ -122,7 +124,7 @@ export const scan = {
   seekError: (scope: Scope) => scope.getByText('Enter a number from 0.001 to 1,000.'),
 }
 
-export const diagramToggles = { shuffle: byRole('checkbox', 'Shuffle diagram') }
+export const diagramToggles = { shuffle: byRole('checkbox', 'Always enlarge the shuffle') }
 
 export const hdfsExercise = {
   menuItem: (scope: Scope) => scope.getByRole('menuitemradio', { name: /^Enter your own exercise/ }).first(),

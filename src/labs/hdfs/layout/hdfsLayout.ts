@@ -3,7 +3,7 @@ import { inclusiveIntegerRange } from '../../../engine/text/collections.ts'
 import { clamp, type PixelRect } from '../../../scene/graphics/geometry.ts'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
 import { STAGE_PHONE_BREAKPOINT_px } from '../../../ui/stage/fitFigureIntoStage.ts'
-import { GAP_BEFORE_CODE_PANE_PX } from '../../mapreduce/layout/jobLayout.ts'
+import { GAP_BEFORE_CODE_PANE_PX } from '../../mapreduce/layout/evenDivision.ts'
 import type { RackViewModel } from '../model/hdfsViewModel.ts'
 
 /**

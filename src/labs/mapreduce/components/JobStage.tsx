@@ -1,8 +1,7 @@
-import { useMemo, useState } from 'react'
+import { useCallback, useMemo, useState } from 'react'
 import { typedObjectKeys } from '../../../engine/text/collections.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { plannedJobsOf } from '../../../protocols/mapreduce/chain/jobs.ts'
-import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
 import { useStage } from '../../../ui/stage/useStage.ts'
 import { JobActionBar } from '../controls/JobActionBar.tsx'
@@ -10,13 +9,12 @@ import { buildMapReduceNodeMenu } from '../controls/nodeActions.ts'
 import { useMapReduceToggles } from '../controls/useMapReduceToggles.ts'
 import { ExecutionOverviewDiagram } from '../diagrams/ExecutionOverviewDiagram.tsx'
 import { findDiagramArea } from '../diagrams/ScaledDiagram.tsx'
-import { ShuffleDiagram } from '../diagrams/ShuffleDiagram.tsx'
-import { useFollowedWordStatus } from '../follow-word/useFollowedWordEvents.ts'
-import type { JobDataKind } from '../layout/columnWidths.ts'
+import { useMarkedJobKey } from '../follow-word/useFollowedWordEvents.ts'
+import { jobDataKindOf } from '../layout/columnWidths.ts'
 import { layOutJobFigureAtStep } from '../layout/jobFrameLayout.ts'
-import { JOB_COLUMN_GROUP_TITLES, type JobColumnGroup, layOutJobFigure } from '../layout/jobLayout.ts'
-import { findColumnGroupOfCurrentEvent } from '../layout/visibleSection.ts'
+import { hasTooManyTasksForBoxes, layOutJobFigure } from '../layout/jobLayout.ts'
 import { chainPositionOfDisplayedJob, findJobOnMaster, lastStepOfDisplayedJob } from '../model/displayedJob.ts'
+import { currentJobFocus, type JobFocus } from '../model/jobPhase.ts'
 import { buildJobViewModel, countJobTasks, listNonWorkerNodes, listWorkerNames } from '../model/jobViewModel.ts'
 import { formatChainedJobTitle } from '../text/chainText.ts'
 import type { MapReduceRun } from '../typedRun.ts'
@@ -24,10 +22,8 @@ import { JobFigure } from './JobFigure.tsx'
 import styles from './JobStage.module.css'
 import { JobTable } from './JobTable.tsx'
 
-function contentKindOf({ job, input }: MapReduceConfig): JobDataKind {
-  if (job !== 'wordcount') return 'custom'
-  return input !== undefined && 'pairs' in input ? 'pairs' : 'words'
-}
+/** A narrow stage shows only the open columns, so it has a button for each of these. */
+const FOCUS_BUTTON_LABELS = { map: 'Map', shuffle: 'Shuffle', output: 'Output' } as const
 
 /** Shows a job as columns, from the input splits to the output files. */
 export function JobStage({ opened }: { opened: MapReduceRun }) {
@@ -36,44 +32,35 @@ export function JobStage({ opened }: { opened: MapReduceRun }) {
   const { size, zoom, presenting, selected, chosen: selectedByUser, toggles } = stage
   const hasNodes = toggles.nodes
   const { config } = scenario
-  // A narrow stage shows only one group of columns. The user's choice of group lasts until the step changes.
-  const [chosen, setChosen] = useState<{ cursor: number; part: JobColumnGroup }>()
-
-  const followed = useMemo(() => findColumnGroupOfCurrentEvent(frame), [frame])
+  const { cursor } = frame
   const { maps, reducers } = useMemo(() => countJobTasks(frame, config), [frame, config])
-  const part = reducers === 0 ? 'map' : chosen?.cursor === frame.cursor ? chosen.part : followed
+  const isDetailed = !hasTooManyTasksForBoxes({ maps, reducers })
+  const viewModel = useMemo(() => buildJobViewModel(frame, config, isDetailed), [frame, config, isDetailed])
+  // The user's choice of the open columns lasts until the step changes.
+  const [chosen, setChosen] = useState<{ cursor: number; focus: JobFocus }>()
+  const chooseFocus = useCallback((focus: JobFocus) => setChosen({ cursor, focus }), [cursor])
+  const focus = chosen?.cursor === cursor ? chosen.focus : toggles.shuffle ? 'shuffle' : currentJobFocus(viewModel)
   const jobs = useMemo(() => plannedJobsOf(config), [config])
   const isChain = jobs.length > 1
   const lastStep = lastStepOfDisplayedJob(recording, length, frame.cursor)
-  // Each reducer's box is sized for the number of keys that it will have at the end of the job, so the boxes do not
-  // move between steps.
-  const keys = useMemo(() => {
-    const job = findJobOnMaster(recording.frame(lastStep))
-    return job?.reduces.map(({ winner }) => winner?.report.inputGroups ?? 0)
-  }, [recording, lastStep])
-  const content = contentKindOf(config)
-  const hasBackups = config.speculative
-  const layout = useMemo(
-    () =>
-      size &&
-      layOutJobFigure(size, zoom, { maps, reducers, keys, content, hasBackups, isChain }, part, {
-        presenting,
-        hasNodes,
-      }),
-    [size, zoom, maps, reducers, keys, content, hasBackups, isChain, part, presenting, hasNodes],
-  )
-  const viewModel = useMemo(
-    () => layout && buildJobViewModel(frame, config, layout.scale !== 'tiles' || layout.usesTextRows),
-    [frame, config, layout],
-  )
-  const word = useFollowedWordStatus()
+  const finalJob = useMemo(() => findJobOnMaster(recording.frame(lastStep)), [recording, lastStep])
+  const content = jobDataKindOf(config)
+  const hasCombiner = viewModel.shape.combiner
+  const layout = useMemo(() => {
+    // Each reducer's box is sized for the keys that it will have at the end, so the boxes do not move between steps.
+    const keys = finalJob?.reduces.map(({ winner }) => winner?.report.inputGroups ?? 0)
+    return size && layOutJobFigure(size, zoom, { maps, reducers, keys, content, hasCombiner, isChain, hasNodes }, focus)
+  }, [size, zoom, maps, reducers, finalJob, content, hasCombiner, isChain, hasNodes, focus])
+  const markedKey = useMarkedJobKey()
   const frameLayout = useMemo(
-    () => viewModel && layout && layOutJobFigureAtStep(frame, viewModel, layout, selectedByUser, word),
-    [frame, viewModel, layout, selectedByUser, word],
+    () => layout && layOutJobFigureAtStep(frame, viewModel, layout, selectedByUser, markedKey),
+    [frame, viewModel, layout, selectedByUser, markedKey],
   )
+  // The location of a split explains where a task runs again.
+  const showsHosts = hasNodes || (finalJob?.maps.some(({ attempts }) => attempts.length > 1) ?? false)
   const area = findDiagramArea(size, presenting)
-  const Diagram = toggles.shuffle ? ShuffleDiagram : toggles.overview ? ExecutionOverviewDiagram : undefined
-  const diagram = area && Diagram && <Diagram opened={opened} area={area} />
+  const diagram =
+    area && toggles.overview && !toggles.shuffle ? <ExecutionOverviewDiagram opened={opened} area={area} /> : undefined
   return (
     <StageFigure
       stage={stage}
@@ -82,21 +69,27 @@ export function JobStage({ opened }: { opened: MapReduceRun }) {
       ids={[...listNonWorkerNodes(frame), ...listWorkerNames(frame)]}
       menuTitle={String}
       menuOf={(id) => buildMapReduceNodeMenu(String(id), frame)}
-      staticShapes={diagram ?? (frameLayout && <JobFigure drawing={frameLayout} />)}
+      staticShapes={
+        diagram ??
+        (frameLayout && (
+          <JobFigure drawing={frameLayout} toggles={toggles} showsHosts={showsHosts} onFocus={chooseFocus} />
+        ))
+      }
+      zoom={layout?.zoom}
       messages={diagram ? undefined : frameLayout?.messages}
-      tableView={viewModel && <JobTable model={viewModel} />}
+      tableView={<JobTable model={viewModel} />}
       actions={<JobActionBar world={frame} selected={selected} />}
     >
-      {layout?.part && reducers > 0 && !toggles.table && !diagram && (
+      {layout?.scale === 'boxes' && reducers > 0 && !toggles.table && !diagram && (
         <div className={styles.parts} role="group" aria-label="Phase to show">
-          {typedObjectKeys(JOB_COLUMN_GROUP_TITLES).map((name) => (
+          {typedObjectKeys(FOCUS_BUTTON_LABELS).map((name) => (
             <button
               key={name}
               type="button"
-              aria-pressed={part === name}
-              onClick={() => setChosen({ cursor: frame.cursor, part: name })}
+              aria-pressed={name === (focus === 'input' ? 'map' : focus)}
+              onClick={() => chooseFocus(name)}
             >
-              {JOB_COLUMN_GROUP_TITLES[name]}
+              {FOCUS_BUTTON_LABELS[name]}
             </button>
           ))}
         </div>

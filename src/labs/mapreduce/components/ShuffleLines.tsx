@@ -1,26 +1,27 @@
-import { getCategoryStyleForIndex } from '../../../scene/graphics/categoryStyle.ts'
 import { curveToSvgPath } from '../../../scene/graphics/geometry.ts'
-import type { ShuffleLineShape } from '../layout/shuffleLines.ts'
+import type { JobFigureAtStep } from '../layout/jobFrameLayout.ts'
 import styles from './ShuffleLines.module.css'
+import { colorVariantOfReducer } from './shapes.tsx'
 
-/** Draws the lines from the partitions to their reducers. The line of a fetched partition has its reducer's color. */
-export function ShuffleLines({ marks, zoom }: { marks: readonly ShuffleLineShape[]; zoom: number }) {
-  return (
-    <g className={styles.shuffle}>
-      {marks.map(({ map, reducer, status, curve, dot, width }) => (
-        <g
-          key={`${map} ${reducer}`}
-          className={`${styles[status]} ${styles[`identity${getCategoryStyleForIndex(reducer)}`]}`}
-          data-piece={`${map} ${reducer}`}
-          data-standing={status}
-        >
-          <path
-            d={curveToSvgPath({ ...curve, to: dot })}
-            strokeWidth={status === 'here' ? width : 1.5 * Math.min(1, zoom)}
-          />
-          <circle cx={dot.x} cy={dot.y} r={3.5 * zoom} />
-        </g>
-      ))}
-    </g>
-  )
+/**
+ * Draws the lanes from the partitions to their reducers. A partition in flight draws its own path, so its lane only adds
+ * the arrowhead.
+ */
+export function ShuffleLines({ shuffle, layout: { zoom } }: JobFigureAtStep) {
+  return shuffle.map(({ map, reducer, status, curve, hasMarkedKey }) => (
+    <path
+      key={`${map} ${reducer}`}
+      className={styles.lane}
+      data-piece={`${map} ${reducer}`}
+      data-standing={status}
+      data-variant={colorVariantOfReducer(reducer)}
+      data-marked={hasMarkedKey}
+      strokeWidth={(hasMarkedKey ? 2.5 : 1.75) * zoom}
+      d={
+        status === 'moving'
+          ? `M${curve.to.x - 2} ${curve.to.y}l${-12 * zoom} ${-6 * zoom}v${12 * zoom}z`
+          : curveToSvgPath(curve)
+      }
+    />
+  ))
 }

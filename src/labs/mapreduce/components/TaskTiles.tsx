@@ -1,4 +1,5 @@
 import { range, sum } from 'd3-array'
+import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import type { PixelRect } from '../../../scene/graphics/geometry.ts'
 import type { JobFigureAtStep } from '../layout/jobFrameLayout.ts'
 import { nodeChipFontSize } from '../layout/nodeChips.ts'
@@ -18,10 +19,10 @@ export function TaskTiles({ tiles, layout, viewModel }: JobFigureAtStep) {
   return (
     <g fontSize={nodeChipFontSize(layout.zoom)}>
       <text className={ink.plain} x={maps.area.x} y={y}>
-        {formatProgress(maps)}
+        {formatProgress(maps, layout.zoom)}
       </text>
       <text className={ink.plain} x={reduces.area.x} y={y}>
-        {!layout.isMapOnly && formatProgress(reduces)}
+        {!layout.isMapOnly && formatProgress(reduces, layout.zoom)}
       </text>
       <Grid grid={maps} className={styles.tiles} letter="m" />
       <g data-tiles="reduce">
@@ -67,11 +68,12 @@ function Grid({ grid, className, letter }: { grid: TaskTileGrid; className: stri
   )
 }
 
-/** Returns a text such as "412 of 2,000 done, 12 running, 3 rerunning". */
-function formatProgress({ counts, total }: TaskTileGrid): string {
+/** Returns a text such as "412 of 2,000 done, 12 running, 3 rerunning", without the parts that do not fit. */
+function formatProgress({ counts, total, area }: TaskTileGrid, zoom: number): string {
   const number = (count: number) => count.toLocaleString('en')
   const parts = [`${number(counts.done)} of ${number(total)} done`]
   if (counts.running > 0) parts.push(`${number(counts.running)} running`)
   if (counts.again > 0) parts.push(`${number(counts.again)} rerunning`)
+  while (parts.length > 1 && estimateTextWidth(parts.join(', '), nodeChipFontSize(zoom)) > area.width) parts.pop()
   return parts.join(', ')
 }

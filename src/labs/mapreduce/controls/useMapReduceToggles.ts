@@ -7,7 +7,16 @@ import { type DiagramToggleName, listDiagramToggles } from '../diagrams/diagramT
 import type { MapReduceScenario } from '../typedRun.ts'
 import { useMapReduceScenario } from '../typedRun.ts'
 
-type StageToggle = FigureToggle<'nodes' | 'machines' | 'heartbeats' | 'daemons' | DiagramToggleName>
+const JOB_FIGURE_TOGGLES = [
+  { name: 'phases', label: 'Phase headings', on: true },
+  { name: 'pairs', label: 'Keys and values', on: true },
+  { name: 'lanes', label: 'Shuffle lines', on: true },
+  { name: 'shuffle', label: 'Always enlarge the shuffle', on: false },
+] as const
+
+type StageToggle = FigureToggle<
+  (typeof JOB_FIGURE_TOGGLES)[number]['name'] | 'nodes' | 'machines' | 'heartbeats' | 'daemons' | DiagramToggleName
+>
 
 interface ShownToggles {
   readonly toggles: readonly StageToggle[]
@@ -65,7 +74,12 @@ function selectToggles(
   // shown if any headline mentions the master.
   const on = !isInKeySteps || (scenario?.beats ?? []).some(({ claim }) => claim.includes('[master]'))
   return {
-    toggles: [{ name: 'nodes', label: 'Nodes and control messages', on }, machines, ...diagrams(false)],
+    toggles: [
+      { name: 'nodes', label: 'Nodes and control messages', on },
+      ...JOB_FIGURE_TOGGLES,
+      machines,
+      ...diagrams(false),
+    ],
     showsMachines: false,
   }
 }

@@ -6,14 +6,20 @@ import { nthEqualPartOfRange } from '../layout/evenDivision.ts'
 import type { TaskPlacementAndRetryStatus } from '../model/attempts.ts'
 import { buildJobViewModel } from '../model/jobViewModel.ts'
 import type { DiagramPoint, JobDiagramProps } from './diagramParts.tsx'
-import { DiagramArrow, type DiagramArrowTone, DiagramBox, DiagramText, positionInCenteredRow } from './diagramParts.tsx'
+import {
+  DiagramArrow,
+  type DiagramArrowTone,
+  DiagramBox,
+  DiagramReducerSwatch,
+  DiagramText,
+  positionInCenteredRow,
+} from './diagramParts.tsx'
 import {
   findLatestExecutionStep,
   hasReadInputSplit,
   JOB_EXECUTION_STEPS,
   type JobExecutionStep,
 } from './executionSteps.ts'
-import { DiagramReducerSwatch } from './pairText.tsx'
 import { ScaledDiagram } from './ScaledDiagram.tsx'
 
 const COLUMNS = {

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { clamp, type PixelRect } from '../../../scene/graphics/geometry.ts'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
 import { STAGE_PHONE_BREAKPOINT_px } from '../../../ui/stage/fitFigureIntoStage.ts'
-import { GAP_BEFORE_CODE_PANE_PX } from '../layout/jobLayout.ts'
+import { GAP_BEFORE_CODE_PANE_PX } from '../layout/evenDivision.ts'
 import styles from './diagram.module.css'
 
 /**

@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react'
+import { getCategoryStyleForIndex } from '../../../scene/graphics/categoryStyle.ts'
 import { formatSvgPoint, type PixelRect, type Point } from '../../../scene/graphics/geometry.ts'
-import { CenteredText } from '../components/shapes.tsx'
+import { CenteredText, svgFillForReducer } from '../components/shapes.tsx'
 import type { MapReduceRun } from '../typedRun.ts'
 import styles from './diagram.module.css'
 
@@ -41,7 +42,7 @@ export function DiagramBox({ box, look = 'plain', radius = 16, label, fontSize =
 interface DiagramTextProps extends Point {
   readonly anchor?: 'start' | 'middle' | 'end'
   readonly size?: number
-  readonly tone?: 'label' | 'strong' | 'faint' | 'current' | 'failed' | 'code'
+  readonly tone?: 'label' | 'strong' | 'faint' | 'current' | 'failed'
   readonly children: ReactNode
 }
 
@@ -50,10 +51,8 @@ export function DiagramText({ anchor = 'start', size = 30, tone = 'label', ...re
   return <text className={styles.text} data-tone={tone} dy="0.35em" textAnchor={anchor} fontSize={size} {...rest} />
 }
 
-/**
- * The color of an arrow: `planned` for a future event, `done` for a past event, and `current` for the latest event. A
- * number from 1 to 5 selects a category color.
- */
+/** The color of an arrow: `planned` for a future event, `done` for a past event, and `current` for the latest event. A
+ * number from 1 to 5 selects a category color. */
 export type DiagramArrowTone = 'planned' | 'done' | 'current' | number
 
 export type DiagramPoint = readonly [x: number, y: number]
@@ -63,30 +62,39 @@ interface DiagramArrowProps {
   readonly points: readonly DiagramPoint[]
   readonly tone: DiagramArrowTone
   readonly width?: number
-  /** Draws an S-shaped curve from the first point to the last, which starts and ends horizontally. */
-  readonly isCurved?: boolean
 }
 
-export function DiagramArrow({ points, tone, width = tone === 'planned' ? 2.5 : 5, isCurved }: DiagramArrowProps) {
+export function DiagramArrow({ points, tone, width = tone === 'planned' ? 2.5 : 5 }: DiagramArrowProps) {
   const corners = points.map(([x, y]) => ({ x, y }))
-  const [tail, tip] = [corners[0], corners.at(-1)] as [Point, Point]
-  const previous = isCurved ? { x: tail.x, y: tip.y } : (corners.at(-2) as Point)
+  const [previous, tip] = corners.slice(-2) as [Point, Point]
   const angle = Math.atan2(tip.y - previous.y, tip.x - previous.x)
   const head = 10 + 2 * width
   const neck = { x: tip.x - head * Math.cos(angle), y: tip.y - head * Math.sin(angle) }
-  const middle = (tail.x + neck.x) / 2
-  const path = isCurved
-    ? `M${formatSvgPoint(tail)}C${middle} ${tail.y} ${middle} ${tip.y} ${formatSvgPoint(neck)}`
-    : `M${[...corners.slice(0, -1), neck].map(formatSvgPoint).join('L')}`
+  const path = `M${[...corners.slice(0, -1), neck].map(formatSvgPoint).join('L')}`
   return (
     <g className={styles.arrow} data-tone={tone}>
-      {/* A gap around the line shows which of two crossing arrows is on top. */}
-      {isCurved && tone !== 'planned' && <path className={styles.gap} d={path} strokeWidth={width + 8} />}
       <path className={styles.line} d={path} strokeWidth={width} />
       <path
         d={`M0 0l${-head} ${-0.55 * head}v${1.1 * head}z`}
         transform={`translate(${tip.x} ${tip.y}) rotate(${(angle * 180) / Math.PI})`}
       />
     </g>
+  )
+}
+
+/**
+ * Draws a square in a reducer's color and pattern, centered on a point. It is enlarged with a transform, so that the
+ * fill pattern grows too.
+ */
+export function DiagramReducerSwatch({ reducer, x, y }: Point & { readonly reducer: number }) {
+  return (
+    <rect
+      transform={`translate(${x} ${y}) scale(1.85) translate(-9 -9)`}
+      width={18}
+      height={18}
+      rx={4}
+      fill={svgFillForReducer(reducer)}
+      stroke={`var(--cat-${getCategoryStyleForIndex(reducer)})`}
+    />
   )
 }

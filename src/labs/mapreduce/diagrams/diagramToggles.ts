@@ -3,11 +3,9 @@ import { workerConfigsOf } from '../../../protocols/mapreduce/config.ts'
 import type { FigureToggle } from '../../../ui/stage/ViewMenu.tsx'
 import type { MapReduceScenario } from '../typedRun.ts'
 import { canDrawExecutionOverview } from './executionSteps.ts'
-import { canDrawShuffleDiagram } from './shuffleModel.ts'
 
 /** The diagrams that can replace the figure. A key step selects a diagram by naming it in its `show` field. */
 const DIAGRAM_LABELS = {
-  shuffle: 'Shuffle diagram',
   overview: 'Execution overview diagram',
   cluster: 'Cluster diagram',
   readPath: 'Read path diagram',
@@ -29,7 +27,6 @@ export function listDiagramToggles(
   const hasJob = config.input !== undefined
   const hasFewMachines = workers.length <= MAX_MACHINES
   const isOffered: Record<DiagramToggleName, boolean> = {
-    shuffle: !showsMachines && canDrawShuffleDiagram(config),
     overview: !showsMachines && canDrawExecutionOverview(config),
     cluster: showsMachines && hasJob && hasFewMachines,
     readPath: !hasJob && scenario.actions.some((action) => action.do === 'read'),

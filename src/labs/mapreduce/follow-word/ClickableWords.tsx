@@ -1,73 +1,65 @@
 import { createContext, useContext } from 'react'
-import type { PixelRect } from '../../../scene/graphics/geometry.ts'
-import { KeyValuePairSpans, MonospaceText } from '../components/MonospaceText.tsx'
-import ink from '../components/textStyles.module.css'
+import { type PixelRect, type Point, rectCenter } from '../../../scene/graphics/geometry.ts'
+import { fitSquaresInArea } from '../layout/evenDivision.ts'
 import type { PositionedWordOrPair } from '../layout/text/boxText.ts'
-import type { WordOrPairToken } from '../layout/text/flowTokens.ts'
+import { monospaceCharWidth, PILL_PADDING, svgDxToNarrowPunctuation } from '../layout/text/flowTokens.ts'
 import styles from './ClickableWords.module.css'
 
-/** The word that the user has chosen to follow (highlight) through the job. */
-export const FollowedWordContext = createContext<string | undefined>(undefined)
+/** The key that the figure marks in every phase. */
+export const MarkedKeyContext = createContext<string | undefined>(undefined)
 
-/** The key to highlight in the figure, because the current headline quotes it. */
-export const KeyQuotedInHeadlineContext = createContext<string | undefined>(undefined)
-
-interface FollowableWordsProps {
-  words: readonly PositionedWordOrPair[]
-  /** The CSS class of the text. */
-  tone?: string
-  size: number
+/** Draws words, pairs and values. The user can click a word or a pair to follow its key. */
+export function ClickableWords({ words }: { words: readonly PositionedWordOrPair[] }) {
+  const markedKey = useContext(MarkedKeyContext)
+  return words.map(({ text, keys, value = '', pill, fontSize, x, y, width, height }, i) => {
+    const cell = monospaceCharWidth(fontSize)
+    return (
+      <g
+        key={i}
+        className={styles.token}
+        data-pill={pill}
+        data-key={keys[0]}
+        data-lit={(markedKey !== undefined && keys.includes(markedKey)) || undefined}
+      >
+        {pill && <rect x={x - cell / 4} y={y} width={width + cell / 2} height={height} rx={height / 2} />}
+        {pill !== 'slot' && (
+          <text
+            x={x + (pill ? (PILL_PADDING * cell) / 2 : 0)}
+            y={y + height / 2 + fontSize * 0.355}
+            dx={svgDxToNarrowPunctuation(text, fontSize)}
+            fontSize={fontSize}
+          >
+            {text.slice(0, text.length - value.length)}
+            {value && <tspan>{value}</tspan>}
+          </text>
+        )}
+      </g>
+    )
+  })
 }
 
-/** Draws words that the user can click to follow. The followed word is highlighted. */
-export function ClickableWords({ words, tone = ink.data, size }: FollowableWordsProps) {
-  return words.map(({ text, keys, pair, x, y, width }, i) => (
-    <WordClickTarget
-      key={i}
-      keys={keys}
-      highlightBox={{ x: x - 2, y: y - size * 0.9, width: width + 4, height: size * 1.16 }}
-    >
-      <MonospaceText text={text} className={pair ? ink.faintMono : tone} x={x} y={y} size={size}>
-        {pair && <KeyValuePairSpans pair={pair} />}
-      </MonospaceText>
-    </WordClickTarget>
-  ))
-}
-
-interface FollowableWordClickAreaProps {
-  keys: WordOrPairToken['keys']
-  /** The rectangle of the highlight behind the content. */
-  highlightBox: PixelRect
-  children: React.ReactNode
-}
-
-/**
- * Wraps content that represents a word. Clicking it follows the word, and it is highlighted while the word is followed.
- */
-export function WordClickTarget({ keys, highlightBox, children }: FollowableWordClickAreaProps) {
-  const followed = useContext(FollowedWordContext)
-  const isFollowed = followed !== undefined && keys.includes(followed)
-  const featured = useContext(KeyQuotedInHeadlineContext)
-  const isFeatured = keys.length === 1 && keys[0] === featured
+/** The diamond that marks a key. */
+export function MarkedKeyDiamond({ x, y, radius }: Point & { radius: number }) {
   return (
-    <g
-      className={isFollowed ? styles.lit : keys.length > 0 ? styles.word : ''}
-      data-key={keys[0]}
-      data-lit={isFollowed || undefined}
-    >
-      {(isFollowed || isFeatured) && (
-        <rect
-          className={isFollowed ? ink.lit : ink.featured}
-          {...highlightBox}
-          rx={Math.min(5, highlightBox.height / 4)}
-        />
-      )}
-      {children}
-    </g>
+    <path
+      className={styles.diamond}
+      d={`M${x} ${y - radius}l${radius} ${radius}l${-radius} ${radius}l${-radius} ${-radius}z`}
+    />
   )
 }
 
-/** Returns the highlight rectangle for a whole row of a box. */
-export function rowHighlightBox({ x, y, width }: Omit<PixelRect, 'height'>, size: number): PixelRect {
-  return { x: x - 3, y: y - size * 0.92, width: width + 6, height: size * 1.2 }
+/** Draws one dot for each pair of a folded phase, as far as they fit. The pairs of the marked key are diamonds. */
+export function PairDots({ keys, area, zoom }: { keys: readonly string[]; area: PixelRect; zoom: number }) {
+  const markedKey = useContext(MarkedKeyContext)
+  const { side, boxAt } = fitSquaresInArea(keys.length, area, 8 * zoom, 17 * zoom)
+  return keys.map((key, i) => {
+    const box = boxAt(i)
+    const { x, y } = rectCenter(box)
+    if (box.y + side > area.y + area.height) return null
+    return key === markedKey ? (
+      <MarkedKeyDiamond key={i} x={x} y={y} radius={side * 0.45} />
+    ) : (
+      <circle key={i} className={styles.dot} data-key={key} cx={x} cy={y} r={side * 0.27} />
+    )
+  })
 }

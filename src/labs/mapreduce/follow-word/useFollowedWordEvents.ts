@@ -1,8 +1,11 @@
 import { useEffect, useMemo } from 'react'
+import { sentenceToText } from '../../../engine/record/stepNote.ts'
+import { currentKeyStepHeadline } from '../../../store/player/keySteps.ts'
+import { usePlayer } from '../../../store/player/player.ts'
 import { scenarioOfCurrentBranch } from '../../../store/session/openRun.ts'
 import { useSession } from '../../../store/session/session.ts'
 import { useView } from '../../../store/view.ts'
-import type { FollowedWordStatus } from '../layout/capsules.ts'
+import type { MarkedJobKey } from '../layout/capsules.ts'
 import { processingOptionsOfEachJob } from '../model/displayedJob.ts'
 import { useMapReduceRun, useMapReduceScenario } from '../typedRun.ts'
 import { describeFollowedWordEvent } from './describeWordEvent.ts'
@@ -44,10 +47,21 @@ export function useFollowedWordEvents(): readonly FollowedWordEvent[] {
   }, [recording, length, word, config, end])
 }
 
-/** Returns the followed word, and whether the current step affects it. */
-export function useFollowedWordStatus(): FollowedWordStatus | undefined {
-  const word = useView((view) => view.followedWord)
+/** Returns the followed word or, if the user follows no word, the key that the current headline quotes. */
+export function useMarkedJobKey(): MarkedJobKey | undefined {
+  const quoted = useKeyQuotedInHeadline()
+  const word = useView((view) => view.followedWord) ?? quoted
   const cursor = useSession((session) => session.opened?.cursor)
   const isNarrated = useFollowedWordEvents().some(({ step }) => step === cursor)
   return useMemo(() => (word === undefined ? undefined : { word, isNarrated }), [word, isNarrated])
+}
+
+/** Returns the first quoted word or tuple, such as [1,2], in the headline. Only Key steps mode shows headlines. */
+function useKeyQuotedInHeadline(): string | undefined {
+  const opened = useMapReduceRun()
+  const isInKeySteps = usePlayer((player) => player.steppingMode === 'keySteps')
+  return useMemo(() => {
+    const claim = opened && isInKeySteps ? currentKeyStepHeadline(opened) : undefined
+    return claim && /(?<=")[^"]+(?=")|\[\d+(,\d+)+\]/.exec(sentenceToText(claim))?.[0]
+  }, [opened, isInKeySteps])
 }

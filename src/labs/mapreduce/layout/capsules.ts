@@ -1,3 +1,4 @@
+import { range, sum } from 'd3-array'
 import { encodeUtf8 } from '../../../engine/input/utf8.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
@@ -5,74 +6,100 @@ import { pairValueForDisplay } from '../../../protocols/mapreduce/data/byteStrin
 import { parsePairs } from '../../../protocols/mapreduce/data/pairs.ts'
 import type { MapReduceMessage } from '../../../protocols/mapreduce/messages.ts'
 import type { KeyValuePair, MapOutputPartition, MapReduceState } from '../../../protocols/mapreduce/state.ts'
-import { formatKeyValuePair } from '../../../protocols/mapreduce/text/phrases.ts'
-import type { PixelRect } from '../../../scene/graphics/geometry.ts'
+import { getCategoryStyleForIndex } from '../../../scene/graphics/categoryStyle.ts'
+import { padRect } from '../../../scene/graphics/geometry.ts'
 import {
   candidatePositionsAlongPaths,
-  DEFAULT_LABEL_POSITIONS_ON_PATH,
   type MessageDrawingModel,
   type MessageWithCandidatePositions,
+  messageLabelWidth,
   placeMessages,
 } from '../../../scene/graphics/messagePlacement.ts'
+import type { MessageTravelPath } from '../../../scene/graphics/travelPath.ts'
 import { messagesByImportance } from '../../../scene/visibleMessages.ts'
 import { findValuesForKey } from '../follow-word/wordEvents.ts'
 import { decodePairForDisplay } from '../model/emittedPairs.ts'
-import type { JobViewModel } from '../model/jobViewModel.ts'
-import type { JobColumn } from './columnWidths.ts'
-import { findJobFigureBox, type JobLayout } from './jobLayout.ts'
-import type { JobFigureShapes } from './messageCurves.ts'
-import { curveOfJobMessage } from './messageCurves.ts'
+import { JOB_COLUMNS } from './columnWidths.ts'
+import { findJobFigureBox } from './jobLayout.ts'
+import { type JobFigureShapes, pathOfJobMessage } from './messageCurves.ts'
 import { findJobMessageSourceAndTarget, shortJobMessageLabel } from './messageEndpoints.ts'
-import { layOutPartitionPairs, layOutPartitionRows } from './partitionRows.ts'
+import { createTokenForPair } from './text/flowTokens.ts'
 
 const MAX_LISTED_PAIRS = 3
-/** The maximum number of characters in a message's label. A longer label does not fit between the columns. */
-const MAX_LABEL_LENGTH = 16
+const MAX_LABEL_LENGTH = 24
 /** If more messages than this are in flight, only the current message and the next message keep their labels. */
 const MAX_LABELED_MESSAGES = 10
+/**
+ * The positions to try for a label, as fractions of the path. They are dense, because only short stretches are free.
+ */
+const CONTROL_POSITIONS = range(0.02, 1, 0.02).sort((a, b) => Math.abs(a - 0.5) - Math.abs(b - 0.5))
+/** The first pair of a partition rests past the middle of its lane, and the other pairs line up behind it. */
+const PAIR_POSITIONS = [...range(0.66, 0.05, -0.06), ...range(0.72, 0.95, 0.06)]
+
+/** The key that the figure marks in every phase, because the user follows it or the headline quotes it. */
+export interface MarkedJobKey {
+  readonly word: string
+  /** Whether the narration is about this key. Other messages are then dimmed. */
+  readonly isNarrated: boolean
+}
 
 /**
- * Lays out the messages in flight. If possible, each message's label is placed so that it covers no other label and no
- * node.
+ * Lays out the messages in flight. A small shuffled partition has one capsule for each pair. A message whose label
+ * would
+ * cover a box, a heading or another label becomes a dot.
  */
 export function layOutJobMessages(
   frame: Frame<MapReduceState>,
   shapes: JobFigureShapes,
-  followed?: FollowedWordStatus,
-): MessageDrawingModel[] {
-  const { viewModel, layout, chips, titles } = shapes
+  marked?: MarkedJobKey,
+): MessageDrawingModel<MessageTravelPath>[] {
+  const { viewModel, layout, chips, titles, replicas } = shapes
   const shown = messagesByImportance(frame).filter(
     ({ record }) => layout.hasNodes || (record.message as MapReduceMessage).kind === 'piece',
   )
   const crowded =
     shown.filter(({ record }) => !isHeartbeat(record.message as MapReduceMessage)).length > MAX_LABELED_MESSAGES
-  const routes = shown.map(({ record, look: defaultLook }, i): MessageWithCandidatePositions => {
-    const message = record.message as MapReduceMessage
-    const partition = message.kind === 'piece' ? message.piece : null
-    const own = followed && partition ? labelForFollowedWord(partition, followed.word) : undefined
-    const look = followed?.isNarrated && own === undefined ? { ...defaultLook, tone: 'waiting' as const } : defaultLook
-    const keepsLabel = look.tone !== 'waiting' && (i === 0 || look.tone === 'next')
-    const curve = curveOfJobMessage(findJobMessageSourceAndTarget({ ...record, message }, viewModel), shapes)
-    return {
-      record,
-      look,
-      label: own ?? (partition ? formatPartitionLabel(partition) : shortJobMessageLabel(message)),
-      words: [
-        ...new Set([...(followed && own ? [followed.word] : []), ...listedPairsOf(partition).map(([key]) => key)]),
-      ],
-      small: !keepsLabel && (crowded || layout.scale === 'tiles' || isHeartbeat(message)),
-      mayOverlap: true,
-      candidates: () => candidatePositionsAlongPaths([curve], CANDIDATE_POSITIONS),
-    }
-  })
-  const weighted = (weight: number, boxes: readonly PixelRect[]) => boxes.map((box) => ({ ...box, weight }))
+  const routes = shown.flatMap(
+    ({ record, look: defaultLook }, i): MessageWithCandidatePositions<MessageTravelPath>[] => {
+      const message = record.message as MapReduceMessage
+      const ends = findJobMessageSourceAndTarget({ ...record, message }, viewModel)
+      const partition = message.kind === 'piece' ? message.piece : null
+      const capsules = partition
+        ? capsulesOfPartition(partition, layout.columns.lanes.width / layout.zoom, marked?.word)
+        : [{ label: shortJobMessageLabel(message), key: undefined }]
+      const isMarked = (key: string | undefined) => key !== undefined && key === marked?.word
+      const isDimmed = marked?.isNarrated && !isMarked(capsules[0]?.key)
+      const look = isDimmed ? { ...defaultLook, tone: 'waiting' as const } : defaultLook
+      const keepsLabel = look.tone !== 'waiting' && (i === 0 || look.tone === 'next')
+      const path = pathOfJobMessage(ends, shapes)
+      const style = partition && ends.from.at === 'partition' && getCategoryStyleForIndex(ends.from.reducer)
+      const words = [...new Set(capsules.flatMap(({ key }) => key ?? []))]
+      return capsules.map(({ label, key }, position) => ({
+        record,
+        look,
+        label,
+        words,
+        ...(style && { variant: `pair reducer${style} position${position} ${isMarked(key) ? 'marked' : ''}` }),
+        small: !keepsLabel && (crowded || layout.scale === 'tiles' || isHeartbeat(message)),
+        candidates: () => candidatePositionsAlongPaths([path], partition ? PAIR_POSITIONS : CONTROL_POSITIONS),
+      }))
+    },
+  )
+  // The replicas take the place of the map tasks.
+  const columns = JOB_COLUMNS.filter((column) => column !== 'lanes' && (column !== 'map' || replicas.length === 0))
+  const boxes = columns.flatMap((column) =>
+    range(Math.max(layout.rows.length, layout.reduceRows.length)).flatMap(
+      (i) => findJobFigureBox(layout, column, i) ?? [],
+    ),
+  )
   return placeMessages(routes, {
     zoom: layout.zoom,
     obstacles: [
-      ...chips,
-      ...weighted(5, titles),
-      ...weighted(4, textBesideShuffle(viewModel, layout)),
-      ...weighted(0.3, boxesWithText(viewModel, layout)),
+      // A slow node has a label under its chip.
+      ...chips.map((chip) => (chip.slow === 1 ? chip : padRect(chip, 16 * layout.zoom))),
+      ...titles.flatMap((title) => [title, title.bar]),
+      ...replicas,
+      ...boxes,
     ],
     area: { left: 2, right: layout.size.width - 2 },
     maxLabelLength: MAX_LABEL_LENGTH,
@@ -83,68 +110,24 @@ function isHeartbeat({ kind }: MapReduceMessage): boolean {
   return kind === 'ping' || kind === 'pong' || kind === 'heartbeat'
 }
 
-/** Returns the pairs of a shuffled partition, or no pairs if it has too many to list in a label. */
-function listedPairsOf(partition: MapOutputPartition | null): KeyValuePair[] {
-  return partition === null || partition.records > MAX_LISTED_PAIRS
-    ? []
-    : parsePairs(partition.data).map(decodePairForDisplay)
-}
-
-/** Returns the followed word with its values in a shuffled partition, or undefined if the partition lacks the word. */
-function labelForFollowedWord({ data }: MapOutputPartition, word: string): string | undefined {
-  const values = findValuesForKey(data, encodeUtf8(word))
-  return values.length === 0 ? undefined : `${word} ${values.map(pairValueForDisplay).join(', ')}`
-}
-
-/** Lists the pairs of a shuffled partition if they fit into a label, and otherwise gives their number. */
-function formatPartitionLabel(partition: MapOutputPartition): string {
-  const list = listedPairsOf(partition)
-    .map((pair) => formatKeyValuePair(...pair))
-    .join(', ')
-  const fits = partition.records <= MAX_LISTED_PAIRS && list.length <= MAX_LABEL_LENGTH
-  return fits ? list : formatCountWithSeparators(partition.records, 'pair')
-}
-
-/** Returns the boxes that contain text. Message labels should avoid covering them. */
-function boxesWithText({ splits, maps, reduces }: JobViewModel, layout: JobLayout): PixelRect[] {
-  const finished = maps.filter(({ partitions }) => partitions !== undefined)
-  return Object.entries({ split: splits, map: maps, partition: finished, reduce: reduces }).flatMap(([column, items]) =>
-    items.flatMap(({ index }) => findJobFigureBox(layout, column as JobColumn, index) ?? []),
-  )
-}
-
 /**
- * Returns the text areas on both sides of the gap between the partitions and the reducers. A message label is wider
- * than this gap, so it must be placed where it does not cover this text.
+ * Returns a label for each pair of a partition, starting with the marked key. If the pairs do not fit on the lane, one
+ * label stands for all of them.
  */
-function textBesideShuffle({ maps, reduces }: JobViewModel, layout: JobLayout): PixelRect[] {
-  const height = layout.fontSizes.mono
-  const pairs = maps.flatMap((map) =>
-    layOutPartitionRows(map, layout).flatMap((row) => layOutPartitionPairs(row, layout)),
-  )
-  return [
-    ...pairs.map(({ x, y, width }) => ({ x, y: y - height, width, height })),
-    ...reduces.flatMap(({ index }) => findJobFigureBox(layout, 'reduce', index) ?? []),
-  ]
+function capsulesOfPartition(
+  { data, records }: MapOutputPartition,
+  laneWidth: number,
+  markedKey: string | undefined,
+): { label: string; key: string | undefined }[] {
+  const capsuleOf = (pair: KeyValuePair) => ({ label: createTokenForPair(pair, 'solid').text, key: pair[0] })
+  const pairs = records > MAX_LISTED_PAIRS ? [] : parsePairs(data).map(decodePairForDisplay)
+  const each = pairs.map(capsuleOf).sort((a, b) => Number(b.key === markedKey) - Number(a.key === markedKey))
+  const fits = (labels: typeof each) => sum(labels, ({ label }) => messageLabelWidth(label) + 8) <= laneWidth
+  if (each.length > 0 && fits(each)) return each
+  const count = formatCountWithSeparators(records, 'pair')
+  const [value] = markedKey === undefined ? [] : findValuesForKey(data, encodeUtf8(markedKey))
+  if (markedKey === undefined || value === undefined) return [{ label: count, key: undefined }]
+  const first = capsuleOf([markedKey, pairValueForDisplay(value)])
+  const summary = [{ ...first, label: `${first.label} +${records - 1}` }]
+  return fits(summary) ? summary : [{ label: count, key: markedKey }]
 }
-
-/** The word that the user follows. While the narration is about this word, other messages are dimmed. */
-export interface FollowedWordStatus {
-  readonly word: string
-  readonly isNarrated: boolean
-}
-
-/** The positions to try for a message's label, as fractions of the message's path, best first. */
-const CANDIDATE_POSITIONS = [
-  ...DEFAULT_LABEL_POSITIONS_ON_PATH,
-  0.22,
-  0.78,
-  0.14,
-  0.86,
-  0.3,
-  0.7,
-  0.38,
-  0.62,
-  0.46,
-  0.54,
-]

@@ -1,52 +1,38 @@
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
-import { clamp, type PixelRect } from '../../../scene/graphics/geometry.ts'
+import type { PixelRect } from '../../../scene/graphics/geometry.ts'
 import type { PastNowOrFuture } from '../../../scene/timeline/spaceTimeLayout.ts'
-import { JOB_DISPLAY_PHASES, type JobDisplayPhase } from '../model/jobPhase.ts'
-import type { HorizontalExtent, JobLayout } from './jobLayout.ts'
-import { JOB_COLUMN_GROUP_TITLES } from './jobLayout.ts'
+import { JOB_DISPLAY_PHASES, type JobDisplayPhase, type JobFocus } from '../model/jobPhase.ts'
+import type { JobColumn } from './columnWidths.ts'
+import type { JobLayout } from './jobLayout.ts'
 
-/** The heading of a column. The box encloses its text. */
+/** The heading of a phase. The box encloses its text. */
 export interface JobColumnHeading extends PixelRect {
   readonly name: string
-  /** The extent of the arrow-shaped band behind the text. */
-  readonly band: HorizontalExtent
+  /** The line under the text, which spans the phase's columns. */
+  readonly bar: PixelRect
   readonly tense: PastNowOrFuture
+  /** The focus that opens the phase's columns. */
+  readonly focus: JobFocus
 }
 
-export function columnHeadingFontSize({ zoom, fontSizes }: JobLayout): number {
-  return clamp(fontSizes.text * 1.05, 13, 15 * zoom)
-}
+type Heading = readonly [name: string, phase: JobDisplayPhase, focus: JobFocus, columns: readonly JobColumn[]]
 
-/** A column heading: its text, the first job phase during which it is highlighted, and its left edge. */
-type Heading = readonly [name: string, phase: JobDisplayPhase, x: number]
-
-function headingsOf(layout: JobLayout, combiner: boolean, isWriting: boolean): readonly Heading[] {
-  const { columns, margin, scale, part, usesTextRows, zoom } = layout
-  if (usesTextRows) return [[JOB_COLUMN_GROUP_TITLES[part ?? 'map'], 'input', margin]]
-  const reduce = columns.reduce.x
-  const allMaps: Heading = ['Map', 'input', columns.split.x]
-  if (scale === 'tiles') return layout.isMapOnly ? [allMaps] : [allMaps, ['Reduce', 'shuffle', reduce]]
-  const input: Heading = ['Input', 'input', columns.split.x]
-  const output: Heading = ['Output', 'output', columns.output.x]
-  const map: Heading = [isWriting ? 'Replicas' : 'Map', 'map', columns.map.x]
-  if (layout.isMapOnly) return [input, map, output]
-  if (isWriting) return [input, map, ['Reduce', 'reduce', reduce], output]
-  // The shuffle has only a narrow gap between two columns. To fit the word "Shuffle", its heading extends this far into
-  // both columns.
-  const overlap = 10 * zoom
+function headingsOf({ focus, scale }: JobLayout, combiner: boolean, isWriting: boolean): readonly Heading[] {
+  // While the shuffle is open, it includes the boxes at both ends of its lanes.
+  const isShuffleOpen = focus === 'shuffle' && scale === 'boxes'
   return [
-    input,
-    map,
-    [combiner ? 'Combine' : 'Partition', 'combine', columns.partition.x],
-    ['Shuffle', 'shuffle', columns.partition.x + columns.partition.width - overlap],
-    ['Reduce', 'reduce', reduce + overlap],
-    output,
+    ['Input', 'input', 'input', ['split']],
+    [isWriting ? 'Replicas' : 'Map', 'map', 'map', ['map']],
+    [combiner ? 'Combine' : 'Partition', 'combine', 'map', [isShuffleOpen ? 'combined' : 'partition']],
+    ['Shuffle', 'shuffle', 'shuffle', isShuffleOpen ? ['partition', 'lanes', 'reduce'] : ['lanes']],
+    ['Reduce', 'reduce', 'output', isShuffleOpen ? ['result'] : ['reduce', 'result']],
+    ['Output', 'output', 'output', ['output']],
   ]
 }
 
 /**
- * Lays out the column headings. While the input is being written to HDFS, the figure shows block replicas in place of
- * the map tasks, so the heading there is "Replicas".
+ * Lays out the headings of the visible columns. While the input is being written to HDFS, the figure shows block
+ * replicas in place of the map tasks, so the heading there is "Replicas".
  */
 export function layOutColumnHeadings(
   layout: JobLayout,
@@ -54,24 +40,28 @@ export function layOutColumnHeadings(
   isWriting: boolean,
   now: JobDisplayPhase,
 ): JobColumnHeading[] {
-  const { columns, titleY, zoom, right, usesTextRows } = layout
-  const fontSize = columnHeadingFontSize(layout)
-  const headings = headingsOf(layout, combiner, isWriting)
-  const current = headings.findLastIndex(
-    ([, phase]) => JOB_DISPLAY_PHASES.indexOf(phase) <= JOB_DISPLAY_PHASES.indexOf(now),
+  const { headings, zoom } = layout
+  const visible = headingsOf(layout, combiner, isWriting).flatMap(([name, phase, focus, columns]) => {
+    const extents = columns.map((column) => layout.columns[column]).filter(({ width }) => width > 0)
+    const [first, last] = [extents[0], extents.at(-1)]
+    return first && last ? { name, phase, focus, x: first.x, width: last.x + last.width - first.x } : []
+  })
+  const current = visible.findLastIndex(
+    ({ phase }) => JOB_DISPLAY_PHASES.indexOf(phase) <= JOB_DISPLAY_PHASES.indexOf(now),
   )
-  const end = usesTextRows ? right : columns.output.x + columns.output.width
-  return headings.map(([name, , x], i) => {
-    const next = headings[i + 1]?.[2]
-    const band = { x, width: (next === undefined ? end : next + 3 * zoom) - x }
-    const width = estimateTextWidth(name, fontSize)
+  return visible.map(({ name, focus, x, width }, i) => {
+    const isLarge = i === current && width >= 120 * zoom
+    const fontSize = (isLarge ? 17 : 14) * zoom
+    const textWidth = estimateTextWidth(name, fontSize)
+    const barY = headings.y + headings.height - 2 * zoom
     return {
       name,
-      band,
+      focus,
       tense: i < current ? 'past' : i === current ? 'now' : 'future',
-      x: x + (band.width - width) / 2,
-      y: titleY - fontSize * 0.75,
-      width,
+      bar: { x, y: barY, width, height: (i === current ? 4 : 3) * zoom },
+      x: isLarge ? x + (width - textWidth) / 2 : x,
+      y: barY - Math.min(17 * zoom, headings.height / 2) - fontSize / 2,
+      width: textWidth,
       height: fontSize,
     }
   })

@@ -1,48 +1,115 @@
-/** The columns that hold boxes. The shuffle lies between the partitions and the reducers. */
-export const JOB_COLUMNS = ['split', 'map', 'partition', 'reduce', 'output'] as const
+import { sum } from 'd3-array'
+import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
+import type { JobFocus } from '../model/jobPhase.ts'
+
+/**
+ * The columns from left to right. `combined` summarizes the combiner while `partition` is part of the shuffle, `lanes`
+ * is the space that the shuffled pairs cross, and `result` holds the results of reduce.
+ */
+export const JOB_COLUMNS = ['split', 'map', 'combined', 'partition', 'lanes', 'reduce', 'result', 'output'] as const
 
 export type JobColumn = (typeof JOB_COLUMNS)[number]
-
-/** The relative width of each column, and of the gap after it. */
-export type JobColumnWidths = Readonly<Record<JobColumn, { readonly width: number; readonly gap: number }>>
 
 /** The kind of data in a job: words and counts, a list of pairs, or the results of custom functions. */
 export type JobDataKind = 'words' | 'pairs' | 'custom'
 
-/**
- * The column widths are designed for a figure of this width, at which 13 px text fits. A wider figure scales its
- * columns and text proportionally.
- */
-export const NOMINAL_JOB_FIGURE_WIDTH_PX = 784
+export function jobDataKindOf({ job, input }: MapReduceConfig): JobDataKind {
+  if (job !== 'wordcount') return 'custom'
+  return input !== undefined && 'pairs' in input ? 'pairs' : 'words'
+}
 
-function widths(
-  [split, map, partition, reduce, output]: readonly [number, number, number, number, number],
-  shuffle: number,
-  gap = 10,
-): JobColumnWidths {
-  return {
-    split: { width: split, gap },
-    map: { width: map, gap },
-    partition: { width: partition, gap: shuffle },
-    reduce: { width: reduce, gap },
-    output: { width: output, gap: 0 },
+export interface JobColumnExtent {
+  readonly x: number
+  /** The width is 0 if the column is hidden. */
+  readonly width: number
+  /** Whether the column shows its keys and values. A folded column shows only a summary. */
+  readonly isOpen: boolean
+}
+
+interface ColumnPlan {
+  /** Each open column has a width that it needs, and a share of the space that is left. */
+  readonly open: Partial<Record<JobColumn, readonly [needed: number, share: number]>>
+  /** The folded columns, in the order in which they are hidden when space is short. */
+  readonly folded: readonly JobColumn[]
+}
+
+const PLANS: Readonly<Record<JobFocus | 'mapOnly' | 'tiles', ColumnPlan>> = {
+  input: {
+    open: { split: [200, 0.35], map: [200, 0.35] },
+    folded: ['result', 'output', 'reduce', 'lanes', 'partition'],
+  },
+  map: {
+    open: { split: [105, 0.2], map: [190, 0.45], partition: [180, 0.35] },
+    folded: ['result', 'output', 'reduce', 'lanes'],
+  },
+  shuffle: {
+    open: { partition: [180, 0.12], lanes: [220, 0.76], reduce: [160, 0.12] },
+    folded: ['combined', 'split', 'result', 'output', 'map'],
+  },
+  output: {
+    open: { reduce: [180, 0.35], result: [110, 0.35], output: [120, 0.3] },
+    folded: ['split', 'map', 'partition', 'lanes'],
+  },
+  mapOnly: { open: { split: [100, 0.3], map: [140, 0.4], output: [110, 0.3] }, folded: [] },
+  tiles: { open: { map: [170, 0.55], lanes: [90, 0.1], reduce: [100, 0.35] }, folded: [] },
+}
+
+const FOLDED_WIDTHS: Readonly<Record<JobColumn, number>> = {
+  split: 104,
+  map: 80,
+  combined: 80,
+  partition: 80,
+  lanes: 70,
+  reduce: 122,
+  result: 62,
+  output: 70,
+}
+
+/** The lanes also get some of the spare width in the other phases, because they show the shape of the whole job. */
+const FOLDED_LANES_SHARE = 0.45
+
+/** Custom functions emit longer keys and values than word count, and a list of pairs has shorter ones. */
+const CONTENT_WIDTH_FACTORS: Readonly<Record<JobDataKind, number>> = { words: 1, pairs: 0.8, custom: 1.4 }
+
+interface ColumnOptions {
+  readonly plan: keyof typeof PLANS
+  readonly content: JobDataKind
+  readonly hasCombiner: boolean
+  readonly gap: number
+  readonly zoom: number
+}
+
+/** Divides a width among the columns. The open columns get all the space that the folded columns leave. */
+export function layOutJobColumns(
+  left: number,
+  width: number,
+  { plan, content, hasCombiner, gap, zoom }: ColumnOptions,
+): Record<JobColumn, JobColumnExtent> {
+  const { open } = PLANS[plan]
+  const neededBy = (column: JobColumn) => {
+    const needed = (open[column]?.[0] ?? 0) * zoom
+    return column === 'lanes' ? Math.min(needed, width * 0.26) : needed * CONTENT_WIDTH_FACTORS[content]
   }
+  const needed = sum(JOB_COLUMNS, neededBy)
+  const folded = PLANS[plan].folded.filter((column) => column !== 'combined' || (hasCombiner && content !== 'pairs'))
+  const spaceForOpen = () =>
+    width - gap * (Object.keys(open).length - 1) - sum(folded, (column) => FOLDED_WIDTHS[column] * zoom + gap)
+  while (folded.length > 0 && spaceForOpen() < needed) folded.shift()
+  const spare = spaceForOpen() - needed
+  const shareOf = (column: JobColumn) => {
+    if (spare < 0) return neededBy(column)
+    const share = open[column]?.[1] ?? (column === 'lanes' && folded.includes(column) ? FOLDED_LANES_SHARE : 0)
+    // The long values of a custom job need the spare width more than the lanes do.
+    return column === 'lanes' && content === 'custom' ? share / 4 : share
+  }
+  const columns = {} as Record<JobColumn, JobColumnExtent>
+  let x = left
+  for (const column of JOB_COLUMNS) {
+    const base = folded.includes(column) ? FOLDED_WIDTHS[column] * zoom : neededBy(column)
+    const own = base + (spare * shareOf(column)) / sum(JOB_COLUMNS, shareOf)
+    // A list of pairs is so short that it fits into a folded column.
+    columns[column] = { x, width: own, isOpen: column in open || content === 'pairs' }
+    if (own > 0) x += own + gap
+  }
+  return columns
 }
-
-/** The widths for a stage that is too small to show the pairs that map emits. */
-export const COMPACT_JOB_COLUMN_WIDTHS = widths([130, 124, 200, 220, 120], 116, 20)
-
-/** The widths for a job without reducers, in which each map task writes an output file. */
-export const MAP_ONLY_COLUMN_WIDTHS = widths([220, 300, 0, 0, 240], 0)
-
-const WIDTHS: Readonly<Record<JobDataKind, JobColumnWidths>> = {
-  words: widths([84, 194, 182, 156, 78], 60),
-  pairs: widths([64, 186, 162, 184, 74], 84),
-  custom: widths([100, 155, 159, 164, 120], 56),
-}
-
-/** The split column is wider when each split lists the workers that store it. */
-const WORDS_WITH_NODES = widths([106, 190, 164, 156, 78], 60)
-
-export const chooseJobColumnWidths = (content: JobDataKind, hasNodes: boolean): JobColumnWidths =>
-  content === 'words' && hasNodes ? WORDS_WITH_NODES : WIDTHS[content]

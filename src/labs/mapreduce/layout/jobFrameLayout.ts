@@ -5,25 +5,29 @@ import type { MapReduceMessage } from '../../../protocols/mapreduce/messages.ts'
 import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
 import { getDisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import type { MessageDrawingModel } from '../../../scene/graphics/messagePlacement.ts'
+import type { MessageTravelPath } from '../../../scene/graphics/travelPath.ts'
 import { tryParseAttemptId } from '../model/attempts.ts'
 import { currentJobPhase } from '../model/jobPhase.ts'
 import { type JobViewModel, listNonWorkerNodes, listWorkerNames } from '../model/jobViewModel.ts'
-import { type FollowedWordStatus, layOutJobMessages } from './capsules.ts'
+import { layOutJobMessages, type MarkedJobKey } from './capsules.ts'
 import { layOutColumnHeadings } from './columnHeadings.ts'
 import { findJobFigureBox, type JobLayout } from './jobLayout.ts'
 import type { InputReplicaShape, JobFigureShapes } from './messageCurves.ts'
 import { findJobMessageSourceAndTarget, type JobMessageEndpoint } from './messageEndpoints.ts'
 import type { MapReduceNodeChip } from './nodeChips.ts'
 import { layOutNodeChips } from './nodeChips.ts'
-import { layOutShuffleLines, type ShuffleLineShape } from './shuffleLines.ts'
+import { layOutPartitionRows, type PartitionRow } from './partitionRows.ts'
+import { layOutShuffleLines } from './shuffleLines.ts'
 import { layOutMapAndReduceTiles } from './taskTiles.ts'
 
 /** Everything that the job figure draws at one step of the run. */
 export interface JobFigureAtStep extends JobFigureShapes {
-  readonly shuffle: readonly ShuffleLineShape[]
-  /** The names of the elements that the current event involves, such as `map 0` or `partition 0 2`. */
+  /** The rows of each map task's output box. */
+  readonly partitionRows: readonly (readonly PartitionRow[])[]
+  readonly markedKey: string | undefined
+  /** The names of the elements that the current event involves, such as `map 0` or `partition 0`. */
   readonly active: ReadonlySet<string>
-  readonly messages: readonly MessageDrawingModel[]
+  readonly messages: readonly MessageDrawingModel<MessageTravelPath>[]
 }
 
 /** Positions the nodes, boxes and messages of one step within the job's columns. */
@@ -32,7 +36,7 @@ export function layOutJobFigureAtStep(
   viewModel: JobViewModel,
   layout: JobLayout,
   selected: Address | undefined,
-  followed?: FollowedWordStatus,
+  marked?: MarkedJobKey,
 ): JobFigureAtStep {
   const chipPositions = layout.hasNodes
     ? layOutNodeChips(layout, listNonWorkerNodes(frame), listWorkerNames(frame))
@@ -48,7 +52,7 @@ export function layOutJobFigureAtStep(
       selected: place.address === selected,
     }
   })
-  const replicas = layOutReplicas(viewModel, layout)
+  const replicas = layout.focus === 'input' ? layOutReplicas(viewModel, layout) : []
   const tiles = layout.scale === 'tiles' ? layOutMapAndReduceTiles(viewModel, layout) : undefined
   const titles = layOutColumnHeadings(
     layout,
@@ -56,12 +60,21 @@ export function layOutJobFigureAtStep(
     replicas.length > 0,
     currentJobPhase(viewModel, frame.last),
   )
-  const shapes = { viewModel, layout, chips, titles, replicas, tiles }
+  const markedKey = marked?.word
+  const partitionRows = tiles ? [] : viewModel.maps.map((map) => layOutPartitionRows(map, layout, markedKey))
+  const isMoving = (map: number, reducer: number) =>
+    frame.inFlight.some((record) => {
+      const message = record.message as MapReduceMessage
+      return message.kind === 'piece' && message.map === map && tryParseAttemptId(message.reducer)?.task === reducer
+    })
+  const shuffle = layOutShuffleLines(viewModel, layout, partitionRows, isMoving, markedKey)
+  const shapes = { viewModel, layout, chips, titles, replicas, tiles, shuffle }
   return {
     ...shapes,
-    shuffle: layOutShuffleLines(viewModel, layout),
+    partitionRows,
+    markedKey,
     active: new Set(activeEndpoints(frame.last, viewModel).map(nameOfEndpoint)),
-    messages: layOutJobMessages(frame, shapes, followed),
+    messages: layOutJobMessages(frame, shapes, marked),
   }
 }
 
@@ -70,14 +83,13 @@ export function layOutJobFigureAtStep(
  * message labels.
  */
 function layOutReplicas({ pipelines }: JobViewModel, layout: JobLayout): InputReplicaShape[] {
-  const { columns, zoom, fontSizes } = layout
-  const end = Math.min(columns.reduce.x - 24 * zoom, layout.size.width - layout.margin)
+  const { zoom, fontSizes } = layout
   return pipelines.flatMap(({ split, replicas }) => {
     const row = findJobFigureBox(layout, 'map', split)
     if (row === undefined) return []
     const longest = Math.max(...replicas.map(({ worker }) => worker.length))
     const width = Math.max(40 * zoom, (longest * 0.6 + 1.6) * fontSizes.text)
-    const pitch = Math.min(150 * zoom, (end - row.x - width) / Math.max(1, replicas.length - 1))
+    const pitch = Math.min(150 * zoom, (row.width - width) / Math.max(1, replicas.length - 1))
     const height = Math.min(row.height, 34 * zoom)
     return replicas.map(({ worker, stored }, i) => ({
       split,
@@ -91,8 +103,8 @@ function layOutReplicas({ pipelines }: JobViewModel, layout: JobLayout): InputRe
   })
 }
 
-/** Joins the fields of an endpoint into a name such as `partition 0 2`. */
-const nameOfEndpoint = (endpoint: JobMessageEndpoint): string => Object.values(endpoint).join(' ')
+/** Joins the first two fields of an endpoint into the name of its box, such as `partition 0`. */
+const nameOfEndpoint = (endpoint: JobMessageEndpoint): string => Object.values(endpoint).slice(0, 2).join(' ')
 
 /** Returns the elements to highlight: the endpoints of the delivered message, or the task whose timer fired. */
 function activeEndpoints(step: Step | undefined, viewModel: JobViewModel): JobMessageEndpoint[] {

@@ -1,100 +1,156 @@
-import type { KeyValuePair } from '../../../protocols/mapreduce/state.ts'
-import type { PixelRect, Point } from '../../../scene/graphics/geometry.ts'
-import type { OutputFileViewModel } from '../model/outputFiles.ts'
-import { type ReducerKeyWithValues, type ReduceTaskViewModel, reducerRowContainsKey } from '../model/reduceTasks.ts'
-import { findJobFigureBox, type JobLayout } from './jobLayout.ts'
-import { jobBoxPadding, jobBoxTitleBaseline, lineCapacityAndHeightOfBox } from './text/boxText.ts'
-import { monospaceCharWidth } from './text/flowTokens.ts'
-import { type WrappedReducerRow, wrapReducerRows } from './text/wrappedKeyGroups.ts'
+import { max } from 'd3-array'
+import type { KeyValuePair, ValueOfPair } from '../../../protocols/mapreduce/state.ts'
+import { formatPairValue } from '../../../protocols/mapreduce/text/phrases.ts'
+import { truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
+import { clamp, type PixelRect } from '../../../scene/graphics/geometry.ts'
+import {
+  keysInReducerRow,
+  type ReducerKeyWithValues,
+  reducerRowContainsKey,
+  valuesInReduceOrder,
+} from '../model/reduceTasks.ts'
+import type { JobLayout } from './jobLayout.ts'
+import {
+  bodyOfJobBox,
+  divideBodyIntoRows,
+  type JobBoxBody,
+  layOutTokensInBody,
+  type PositionedWordOrPair,
+} from './text/boxText.ts'
+import {
+  monospaceCharWidth,
+  PILL_PADDING,
+  textWidthInCharacters,
+  tokenWidthInCharacters,
+  type WordOrPairToken,
+  wrapTextTokensIntoLines,
+} from './text/flowTokens.ts'
 
-/** One row of a box. `y` is the baseline of its text. */
-interface PlacedKeyRow<T> extends Point {
+/** A key with its values, in a reducer or an output file. */
+interface KeyRow<T> extends PixelRect {
   readonly row: T
-  readonly width: number
-  /** Set if the rows of a reducer are wrapped onto several lines. */
-  readonly wrapped?: WrappedReducerRow & { readonly lineHeight: number }
+  /** The key comes first. */
+  readonly tokens: readonly PositionedWordOrPair[]
 }
 
-/** The visible rows of a box, and the number of rows that do not fit. */
-export interface KeyListLayout<T> {
-  readonly rows: readonly PlacedKeyRow<T>[]
-  readonly more: number
-  /** The position of the "… N more" line. */
-  readonly moreAt: Point
+/** The visible rows of a box, and a note about the rows that do not fit. */
+interface KeyListLayout<T> {
+  readonly rows: readonly KeyRow<T>[]
+  readonly note: readonly PositionedWordOrPair[]
 }
+
+/** No row has space for more values than this. */
+const MAX_SHOWN_VALUES = 40
+/** If both keys and values are long, the keys get this share of the line. */
+const KEY_SHARE = 0.45
+
+/** Short keys get this many characters, so that the values of neighboring boxes line up. */
+const ALIGNED_KEY_COLUMNS = 5
+
+/** Shortens a text to a number of monospaced characters. */
+const fitTextToColumns = (text: string, columns: number): string =>
+  textWidthInCharacters(text) <= columns + 0.01
+    ? text
+    : truncateTextToWidth(text, columns * monospaceCharWidth(1), 1, 'code')
 
 /**
- * Places rows under the title of a box.
+ * Places the keys in one column and their values in another. A long list of values wraps if there are spare lines.
  *
- * @param isWanted selects a row that must be shown. If necessary, it replaces the last visible row.
+ * @param wanted the index of a row that must be shown. If necessary, it replaces the last visible row.
  */
 function placeRows<T>(
   all: readonly T[],
-  box: PixelRect,
-  layout: JobLayout,
-  isWanted: (row: T) => boolean,
+  body: JobBoxBody,
+  wanted: number,
+  tokensOf: (row: T) => readonly [key: WordOrPairToken, values: WordOrPairToken[]],
 ): KeyListLayout<T> {
-  const { maxLines, lineHeight } = lineCapacityAndHeightOfBox(box, layout, all.length)
-  const shown = takeIncludingWanted(all, all.length > maxLines ? Math.max(0, maxLines - 1) : all.length, isWanted)
-  const pad = jobBoxPadding(box, layout)
-  const startOf = (line: number) => ({ x: box.x + pad, y: jobBoxTitleBaseline(box, layout) + lineHeight * (line + 1) })
-  return {
-    rows: shown.map((row, i) => ({ row, ...startOf(i), width: box.width - 2 * pad })),
-    more: all.length - shown.length,
-    moreAt: startOf(shown.length),
-  }
-}
-
-/** Returns the first `count` rows. If the wanted row comes later, it replaces the last of them. */
-function takeIncludingWanted<T>(rows: readonly T[], count: number, isWanted: (row: T) => boolean): readonly T[] {
-  const wanted = rows.findIndex(isWanted)
-  if (wanted < count || count === 0) return rows.slice(0, count)
-  return [...rows.slice(0, count - 1), rows[wanted] as T]
+  if (body.maxLines === 0) return { rows: [], note: [] }
+  const count = all.length > body.maxLines ? body.maxLines - 1 : all.length
+  const shown = all.slice(0, count).map((row, i) => (i === count - 1 && wanted > i ? (all[wanted] as T) : row))
+  const cells = shown.map(tokensOf)
+  const alignedColumns = Math.min(ALIGNED_KEY_COLUMNS, Math.floor(body.maxColumns * 0.35))
+  const widestKey = Math.max(alignedColumns, ...cells.map(([key]) => tokenWidthInCharacters(key)))
+  const widestValue = max(cells, ([, values]) => max(values, tokenWidthInCharacters)) ?? 0
+  const keyColumns = Math.min(widestKey, Math.max(body.maxColumns * KEY_SHARE, body.maxColumns - widestValue - 1.5))
+  const valuesAt = keyColumns + 1.4
+  const maxColumns = body.maxColumns - valuesAt
+  const wantedLines = cells.map(([, values]) => wrapTextTokensIntoLines([values], maxColumns, body.maxLines).length)
+  const areas = divideBodyIntoRows(body, count < all.length ? [...wantedLines, 1] : wantedLines)
+  const rows = cells.map(([key, values], i) => {
+    const area = areas[i] as JobBoxBody
+    const firstLine = { ...area, height: area.height / area.maxLines, maxLines: 1 }
+    const valuesArea = { ...area, x: area.x + valuesAt * monospaceCharWidth(body.fontSize), maxColumns }
+    const tokens = [
+      ...layOutTokensInBody([[{ ...key, text: fitTextToColumns(key.text, keyColumns) }]], firstLine),
+      ...layOutTokensInBody([values], valuesArea),
+    ]
+    return { ...area, row: shown[i] as T, tokens }
+  })
+  const noteArea = areas[count]
+  const text = `${(all.length - count).toLocaleString('en')} ${count > 0 ? 'more' : 'keys'}`
+  return { rows, note: noteArea ? layOutTokensInBody([[{ text, keys: [] }]], noteArea) : [] }
 }
 
 /**
- * Lays out a reducer's keys. If not all keys fit, one key is kept visible: the word that the user follows or, if there
- * is none, a key that has just arrived.
+ * Lays out a reducer's keys. Each value is a pill, and each pair in `expected` has an empty slot. If not all keys fit,
+ * one key is kept visible: `markedKey` or, if there is none, a key that has just arrived.
  */
 export function layOutReducerRows(
-  { index, rows }: ReduceTaskViewModel,
-  layout: JobLayout,
-  followed: string | undefined,
-): KeyListLayout<ReducerKeyWithValues> | undefined {
-  const box = findJobFigureBox(layout, 'reduce', index)
-  if (box === undefined || !layout.detailed.reduces) return undefined
-  const isWanted = (row: ReducerKeyWithValues) =>
-    followed === undefined ? row.fresh.length > 0 : reducerRowContainsKey(row, followed)
-  return placeWrappedRows(rows, box, layout) ?? placeRows(rows, box, layout, isWanted)
-}
-
-/** Returns undefined if the rows need no wrapping, or if the box is too small for the wrapped rows. */
-function placeWrappedRows(
   rows: readonly ReducerKeyWithValues[],
   box: PixelRect,
   layout: JobLayout,
-): KeyListLayout<ReducerKeyWithValues> | undefined {
-  const pad = jobBoxPadding(box, layout)
-  const [x, width] = [box.x + pad, box.width - 2 * pad]
-  const { maxLines, lineHeight } = lineCapacityAndHeightOfBox(box, layout)
-  const wrappedRows = wrapReducerRows(rows, width / monospaceCharWidth(layout.fontSizes.mono), maxLines)
-  if (wrappedRows === undefined) return undefined
-  let nextY = jobBoxTitleBaseline(box, layout) + lineHeight
-  const placed = wrappedRows.map((wrapped, i) => {
-    const y = nextY
-    nextY += wrapped.lines.length * lineHeight
-    return { row: rows[i] as ReducerKeyWithValues, x, y, width, wrapped: { ...wrapped, lineHeight } }
+  markedKey?: string,
+  expected: readonly KeyValuePair[] = [],
+): KeyListLayout<ReducerKeyWithValues> {
+  // In a wide box, the keys line up with the title, which leaves space for the diamond of the marked key.
+  const indent = clamp(box.width - 160 * layout.zoom, 0, 23 * layout.zoom)
+  const body = bodyOfJobBox({ ...box, x: box.x + indent, width: box.width - indent }, layout)
+  const wanted = rows.findIndex((row) =>
+    markedKey === undefined ? row.fresh.length > 0 : reducerRowContainsKey(row, markedKey),
+  )
+  return placeRows(rows, body, wanted, (row) => {
+    const fresh = [...row.fresh]
+    const pillOf = (value: ValueOfPair, pill: WordOrPairToken['pill']): WordOrPairToken => {
+      const text = formatPairValue(value)
+      return { text, value: text, keys: [], pill }
+    }
+    const arrived = valuesInReduceOrder(row)
+      .slice(0, MAX_SHOWN_VALUES)
+      .map((value) => {
+        const isFresh = fresh.includes(value)
+        if (isFresh) fresh.splice(fresh.indexOf(value), 1)
+        const isEmphasized = markedKey === undefined ? isFresh : reducerRowContainsKey(row, markedKey)
+        return pillOf(value, isEmphasized ? 'solid' : 'colored')
+      })
+    const slots = expected.filter(([key]) => key === row.word).map(([, value]) => pillOf(value, 'slot'))
+    return [{ text: row.word, keys: keysInReducerRow(row) }, [...arrived, ...slots]]
   })
-  return { rows: placed, more: 0, moreAt: { x, y: nextY } }
+}
+
+/** Places the result of reduce in the box `resultBox`, on the same line as the row's key. */
+export function layOutReduceResult(
+  { row, tokens: [key] }: KeyRow<ReducerKeyWithValues>,
+  resultBox: PixelRect,
+  layout: JobLayout,
+): PositionedWordOrPair[] {
+  if (row.sum === undefined || key === undefined) return []
+  const body = bodyOfJobBox(resultBox, layout)
+  const text = fitTextToColumns(formatPairValue(row.sum), body.maxColumns - PILL_PADDING)
+  const token: WordOrPairToken = { text, value: text, keys: [], pill: 'solid' }
+  const width = tokenWidthInCharacters(token) * monospaceCharWidth(key.fontSize)
+  return [{ ...key, ...token, x: resultBox.x + (resultBox.width - width) / 2, width }]
 }
 
 /** Lays out the lines of an output file. */
 export function layOutOutputRows(
-  { index, pairs }: OutputFileViewModel,
+  pairs: readonly KeyValuePair[],
+  box: PixelRect,
   layout: JobLayout,
-  followed: string | undefined,
-): KeyListLayout<KeyValuePair> | undefined {
-  const box = findJobFigureBox(layout, 'output', index)
-  if (box === undefined || !layout.detailed.reduces) return undefined
-  return placeRows(pairs, box, layout, ([word]) => word === followed)
+  markedKey?: string,
+): KeyListLayout<KeyValuePair> {
+  const wanted = pairs.findIndex(([key]) => key === markedKey)
+  return placeRows(pairs, bodyOfJobBox(box, layout), wanted, ([key, value]) => [
+    { text: key, keys: [key] },
+    [{ text: String(value), value: String(value), keys: [] }],
+  ])
 }

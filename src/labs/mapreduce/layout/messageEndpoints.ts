@@ -3,7 +3,7 @@ import { formatDataSizeLabel, hasFileContents } from '../../../protocols/hdfs/fi
 import { formatBlockPositionInFile } from '../../../protocols/hdfs/text/blockOrdinal.ts'
 import type { MapReduceMessage } from '../../../protocols/mapreduce/messages.ts'
 import { mapReduceMessageLabel } from '../../../protocols/mapreduce/messages.ts'
-import { attemptIdFromHdfsClientId, MAPREDUCE_MASTER, NAMENODE } from '../../../protocols/mapreduce/state.ts'
+import { MAPREDUCE_MASTER, NAMENODE } from '../../../protocols/mapreduce/state.ts'
 import { tryParseAttemptId } from '../model/attempts.ts'
 import type { InputWritePipeline } from '../model/inputPipelines.ts'
 import { fileBlockKey } from '../model/inputSplits.ts'
@@ -12,7 +12,7 @@ import type { JobViewModel } from '../model/jobViewModel.ts'
 /** An element of the job figure at which a message can start or end. */
 export type JobMessageEndpoint =
   | { readonly at: 'node'; readonly address: Address }
-  | { readonly at: 'split' | 'map' | 'reduce' | 'backup' | 'output'; readonly index: number }
+  | { readonly at: 'split' | 'map' | 'reduce' | 'output'; readonly index: number }
   /** A replica of a split's block, drawn while the input is being written. */
   | { readonly at: 'replica'; readonly split: number; readonly worker: string }
   | { readonly at: 'partition'; readonly map: number; readonly reducer: number }
@@ -44,10 +44,10 @@ export function findJobMessageSourceAndTarget(
   const [master, namenode] = [atNode(MAPREDUCE_MASTER), atNode(NAMENODE)]
   const toAttempt = (sender: JobMessageEndpoint, id: string) => ({
     from: sender,
-    to: attemptEndpoint(id, to, viewModel),
+    to: attemptEndpoint(id, to),
   })
   const fromAttempt = (id: string, receiver: JobMessageEndpoint) => ({
-    from: attemptEndpoint(id, from, viewModel),
+    from: attemptEndpoint(id, from),
     to: receiver,
   })
   switch (message.kind) {
@@ -104,11 +104,9 @@ export function findJobMessageSourceAndTarget(
  * Returns the figure's box for the task attempt `id`, such as `m2.1`. If `id` is not an attempt, as for a client's own
  * read or write, returns the node.
  */
-function attemptEndpoint(id: string, node: Address, viewModel: JobViewModel): JobMessageEndpoint {
+function attemptEndpoint(id: string, node: Address): JobMessageEndpoint {
   const name = tryParseAttemptId(id)
-  if (name === undefined) return atNode(node)
-  const isBackup = viewModel.reduces[name.task]?.backup?.id === attemptIdFromHdfsClientId(id)
-  return { at: isBackup ? 'backup' : name.kind, index: name.task }
+  return name === undefined ? atNode(node) : { at: name.kind, index: name.task }
 }
 
 /** Whether a delayed message concerns a task of an earlier job in the chain, which the columns no longer show. */
@@ -133,7 +131,7 @@ function pipelineEndpoints(writer: string, isBlock: (block: InputWritePipeline) 
   const attempt = tryParseAttemptId(writer)
   const input = attempt === undefined ? viewModel.pipelines.find(isBlock) : undefined
   return (at: number, node: Address): JobMessageEndpoint => {
-    if (at === 0) return attemptEndpoint(writer, node, viewModel)
+    if (at === 0) return attemptEndpoint(writer, node)
     if (input !== undefined) return { at: 'replica', split: input.split, worker: String(node) }
     return attempt !== undefined && at === 1 ? { at: 'output', index: attempt.task } : atNode(node)
   }

@@ -1,47 +1,57 @@
-import type { BezierCurve, Point } from '../../../scene/graphics/geometry.ts'
+import { encodeUtf8 } from '../../../engine/input/utf8.ts'
+import { type BezierCurve, type PixelRect, rectCenter } from '../../../scene/graphics/geometry.ts'
+import { findValuesForKey } from '../follow-word/wordEvents.ts'
 import type { JobViewModel } from '../model/jobViewModel.ts'
 import type { PartitionFetchStatus } from '../model/reduceTasks.ts'
-import { rowOfRect } from './evenDivision.ts'
 import { findJobFigureBox, type JobLayout } from './jobLayout.ts'
-import { curveFromPartitionToReducer, shuffleLineEndAtReducer } from './messageCurves.ts'
-import { findPartitionRowBox } from './partitionRows.ts'
+import type { PartitionRow } from './partitionRows.ts'
 
 /** The line from one partition of a map task's output to its reducer. */
 export interface ShuffleLineShape {
   readonly map: number
   readonly reducer: number
-  readonly status: Exclude<PartitionFetchStatus, 'none'>
+  /** `moving` means that a message is carrying the partition. */
+  readonly status: PartitionFetchStatus | 'moving'
   readonly curve: BezierCurve
-  /** The dot at which the line ends, just left of the reducer's box. */
-  readonly dot: Point
-  /** The stroke width in pixels. It grows with the number of pairs. */
-  readonly width: number
+  /** Whether the partition contains the key that the figure marks. */
+  readonly hasMarkedKey: boolean
 }
 
-/** Returns one line for each partition that is not empty. Returns no lines if tasks are drawn as tiles. */
-export function layOutShuffleLines({ maps, reduces }: JobViewModel, layout: JobLayout): ShuffleLineShape[] {
-  return reduces.flatMap((reduce) => {
-    const box = findJobFigureBox(layout, 'reduce', reduce.index)
-    if (box === undefined) return []
-    return reduce.pieces.flatMap((status, map): ShuffleLineShape[] => {
-      const row = findPartitionRowBox(maps[map], reduce.index, layout)
-      if (status === 'none' || row === undefined) return []
-      const entryPoint = shuffleLineEndAtReducer(box, map, maps.length, layout.zoom)
-      const records = maps[map]?.partitions?.[reduce.index]?.records ?? 1
-      // A small box has a single row for all partitions, so the lines start at evenly spaced heights on its edge.
-      const start = layout.detailed.maps ? row : rowOfRect(row, reduces.length, 0, reduce.index)
-      const curve = curveFromPartitionToReducer(start, entryPoint, layout.zoom)
-      const width = (1.1 + 1.2 * Math.min(2.2, Math.log2(records + 1))) * Math.min(1, layout.zoom)
-      return [
-        {
-          map,
-          reducer: reduce.index,
-          status,
-          curve,
-          dot: { x: entryPoint.x - 4 * layout.zoom, y: entryPoint.y },
-          width,
-        },
-      ]
-    })
-  })
+/**
+ * Returns one line for each row in `partitionRows`, which has a list for each map task.
+ *
+ * @param isMoving tells whether a partition is in flight.
+ */
+export function layOutShuffleLines(
+  { maps, reduces }: JobViewModel,
+  layout: JobLayout,
+  partitionRows: readonly (readonly PartitionRow[])[],
+  isMoving: (map: number, reducer: number) => boolean,
+  markedKey: string | undefined,
+): ShuffleLineShape[] {
+  return partitionRows.flatMap((rows, map) =>
+    rows.flatMap(({ reducer, ...row }) => {
+      const box = findJobFigureBox(layout, 'reduce', reducer)
+      if (box === undefined) return []
+      const data = maps[map]?.partitions?.[reducer]?.data ?? ''
+      return {
+        map,
+        reducer,
+        status: isMoving(map, reducer) ? 'moving' : (reduces[reducer]?.pieces[map] ?? 'none'),
+        curve: curveFromPartitionToReducer(row, box, (map + 0.5) / maps.length),
+        hasMarkedKey: markedKey !== undefined && findValuesForKey(data, encodeUtf8(markedKey)).length > 0,
+      }
+    }),
+  )
+}
+
+/**
+ * Returns a curve that is horizontal at both ends. The curves of one reducer end in a bundle around its middle, and
+ * `position` (0 to 1) is the place of this curve in the bundle.
+ */
+export function curveFromPartitionToReducer(partition: PixelRect, reducer: PixelRect, position: number): BezierCurve {
+  const from = { x: partition.x + partition.width, y: rectCenter(partition).y }
+  const to = { x: reducer.x, y: rectCenter(reducer).y + (position - 0.5) * reducer.height * 0.45 }
+  const middle = (from.x + to.x) / 2
+  return { from, control: { x: middle, y: from.y }, control2: { x: middle, y: to.y }, to }
 }

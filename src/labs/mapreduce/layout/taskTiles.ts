@@ -1,6 +1,6 @@
 import type { PixelRect } from '../../../scene/graphics/geometry.ts'
 import type { JobViewModel } from '../model/jobViewModel.ts'
-import { fitSquaresInArea, rowOfRect } from './evenDivision.ts'
+import { fitSquaresInArea } from './evenDivision.ts'
 import type { JobLayout } from './jobLayout.ts'
 
 /** The state of a task, which decides the style of its tile. */
@@ -26,48 +26,25 @@ export interface MapAndReduceTiles {
 }
 
 const MAX_TILE_PX = 52
-/**
- * When a narrow stage draws the reducers as rows of text, this width stays free to their left for the shuffle messages.
- */
-const MESSAGE_AREA_PX = 128
 
 export function layOutMapAndReduceTiles(viewModel: JobViewModel, layout: JobLayout): MapAndReduceTiles {
-  const { maps, reduces } = layOutGrids(viewModel, layout)
-  if (!layout.usesTextRows) return { maps, reduces }
-  const { top, bottom, margin, right, part } = layout
-  // During the shuffle, leave space for messages in flight to the left of the reducers.
-  const x = part === 'shuffle' ? margin + MESSAGE_AREA_PX : margin
-  const area = { x, y: top, width: right - x, height: bottom - top }
-  const asRows = (grid: TaskTileGrid): TaskTileGrid => ({
-    ...grid,
-    boxOf: (index) => (index < grid.total ? rowOfRect(area, grid.total, 0, index) : undefined),
-  })
-  return part === 'map' ? { maps: asRows(maps), reduces } : { maps, reduces: asRows(reduces) }
-}
-
-function layOutGrids(viewModel: JobViewModel, layout: JobLayout): MapAndReduceTiles {
   const { columns, bottom, zoom } = layout
   // Leave space above the tiles for the task counts.
   const top = layout.top + 30 * zoom
   const height = Math.max(20, bottom - top)
-  const area = (from: 'split' | 'reduce', to: 'partition' | 'output'): PixelRect => ({
-    x: columns[from].x,
-    y: top,
-    width: columns[to].x + columns[to].width - columns[from].x,
-    height,
-  })
+  const area = (column: 'map' | 'reduce'): PixelRect => ({ ...columns[column], y: top, height })
   return {
     maps: layOutTileGrid(
       viewModel.maps.map(({ status, again, backup }) =>
         status === 'running' && (again || backup !== undefined) ? 'again' : toTileState(status),
       ),
-      area('split', 'partition'),
+      area('map'),
     ),
     reduces: layOutTileGrid(
       viewModel.reduces.map(({ status, again, backup }) =>
         status !== 'done' && (again || backup !== undefined) ? 'again' : toTileState(status),
       ),
-      area('reduce', 'output'),
+      area('reduce'),
     ),
   }
 }

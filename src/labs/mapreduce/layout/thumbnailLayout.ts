@@ -5,9 +5,9 @@ import type { BezierCurve, PixelRect } from '../../../scene/graphics/geometry.ts
 import { tryParseAttemptId } from '../model/attempts.ts'
 import type { JobViewModel } from '../model/jobViewModel.ts'
 import type { PartitionFetchStatus } from '../model/reduceTasks.ts'
-import type { JobColumn } from './columnWidths.ts'
+
 import { rowOfRect } from './evenDivision.ts'
-import { curveFromPartitionToReducer, shuffleLineEndAtReducer } from './messageCurves.ts'
+import { curveFromPartitionToReducer } from './shuffleLines.ts'
 
 /** The line from a partition to its reducer in the thumbnail. */
 export interface ThumbnailShuffleLine {
@@ -33,7 +33,7 @@ export function layOutJobThumbnail(
 ) {
   const unit = width / UNITS
   const { maps, reduces } = viewModel
-  const boxAt = (column: JobColumn, index: number): PixelRect => {
+  const boxAt = (column: keyof typeof COLUMNS, index: number): PixelRect => {
     const [x, columnWidth] = COLUMNS[column]
     const pitch = (height - 4) / (column === 'reduce' || column === 'output' ? reduces : maps).length
     return {
@@ -51,11 +51,7 @@ export function layOutJobThumbnail(
       pieces.flatMap((status, map): ThumbnailShuffleLine[] => {
         if (status === 'none') return []
         const start = rowOfRect(boxAt('partition', map), reduces.length, 0, index)
-        const curve = curveFromPartitionToReducer(
-          start,
-          shuffleLineEndAtReducer(boxAt('reduce', index), map, maps.length, unit),
-          0,
-        )
+        const curve = curveFromPartitionToReducer(start, boxAt('reduce', index), (map + 0.5) / maps.length)
         return [{ reducer: index, status, isNext: flying?.map === map && flying.to === index, curve }]
       }),
     ),

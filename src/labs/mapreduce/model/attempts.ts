@@ -43,6 +43,8 @@ export interface TaskPlacementAndRetryStatus {
   readonly worker: string | undefined
   /** Whether that worker has crashed, even if the master has not noticed yet. */
   readonly down: boolean
+  /** That worker's slowdown factor. 1 means normal speed. */
+  readonly slow: number
   /** The workers on which an attempt or its output was lost, in order. */
   readonly lost: readonly string[]
   /** Whether the main attempt is a retry after a failure. */
@@ -70,8 +72,10 @@ export function summarizeAttempts(
     running.find((attempt) => !attempt.backup) ??
     running[0]
   const lost = attempts.filter(({ state }) => state === 'lost' || state === 'failed').map(({ worker }) => worker)
+  const state = main && world.state(main.worker)
   return {
     main,
+    slow: state?.role === 'worker' ? state.slow : 1,
     backup: running.find((attempt) => attempt.backup && attempt !== main),
     worker: main?.worker,
     down: main !== undefined && world.status(main.worker) !== 'up',

@@ -1,5 +1,6 @@
 import type { Step } from '../../../engine/record/step.ts'
 import type { JobViewModel } from './jobViewModel.ts'
+import type { ReduceTaskViewModel } from './reduceTasks.ts'
 
 /** The phases of a job, in order. */
 export const JOB_DISPLAY_PHASES = ['input', 'map', 'combine', 'shuffle', 'reduce', 'output'] as const
@@ -17,7 +18,18 @@ export function currentJobPhase({ maps, reduces }: JobViewModel, last: Step | un
   if (reduces.some(({ status }) => status === 'writing' || status === 'done')) return 'reduce'
   const hasRun = (line: string) => last?.notes.some((note) => note.line === line) ?? false
   if (hasRun('map.write')) return 'combine'
-  const isFetching = reduces.some(({ pieces }) => pieces.includes('here') || pieces.includes('asked'))
-  if (isFetching && (areMapsDone || hasRun('reduce.fetch'))) return 'shuffle'
+  if (reduces.some(hasStartedFetching) && (areMapsDone || hasRun('reduce.fetch'))) return 'shuffle'
   return areMapsDone ? 'combine' : 'map'
 }
+
+/** The part of a job that gets most of the figure's width. */
+export type JobFocus = 'input' | 'map' | 'shuffle' | 'output'
+
+/** The focus depends only on the job's progress, so the columns hold still while the events alternate between tasks. */
+export function currentJobFocus({ maps, reduces }: JobViewModel): JobFocus {
+  if (maps.every(({ status }) => status === 'planned')) return 'input'
+  if (reduces.some(({ status }) => status === 'writing' || status === 'done')) return 'output'
+  return reduces.some(hasStartedFetching) ? 'shuffle' : 'map'
+}
+
+const hasStartedFetching = ({ pieces }: ReduceTaskViewModel) => pieces.includes('here') || pieces.includes('asked')

@@ -16,7 +16,7 @@ export const mapReduceLegend: readonly LegendEntry[] = [
       />
     )),
     name: 'Solid, stripes, dots',
-    meaning: 'Each reducer has its own pattern. The same pattern marks the map output that goes to this reducer',
+    meaning: 'Each reducer has its own pattern and color. A pair has the color of the reducer that receives it',
   },
   {
     drawing: (
@@ -26,7 +26,7 @@ export const mapReduceLegend: readonly LegendEntry[] = [
         width="36"
         height="24"
         rx="7"
-        fill="var(--join-tint)"
+        fill="var(--paper)"
         stroke="var(--join)"
         strokeWidth="2"
         strokeDasharray="5 3"
@@ -44,6 +44,17 @@ export const mapReduceLegend: readonly LegendEntry[] = [
     ),
     name: 'Curves',
     meaning: 'Data moving in the shuffle. A curve is dashed until the reducer has fetched the data',
+  },
+  {
+    drawing: (
+      <>
+        <circle cx="14" cy="16" r="4.5" fill="var(--line-2)" />
+        <circle cx="32" cy="16" r="4.5" fill="var(--line-2)" />
+        <path d="M50 8l8 8-8 8-8-8z" fill="var(--key)" />
+      </>
+    ),
+    name: 'Dots and diamonds',
+    meaning: 'A finished phase shows one dot for each pair. A diamond is a pair with the highlighted key',
   },
   {
     drawing: (

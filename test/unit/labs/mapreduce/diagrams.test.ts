@@ -3,36 +3,41 @@ import { traceLatestBlockRead } from '../../../../src/labs/hdfs/diagrams/readPat
 import { listWorkerMachines } from '../../../../src/labs/hdfs/diagrams/workerMachines.ts'
 import { listMapReduceToggles } from '../../../../src/labs/mapreduce/controls/useMapReduceToggles.ts'
 import { findLatestExecutionStep, JOB_EXECUTION_STEPS } from '../../../../src/labs/mapreduce/diagrams/executionSteps.ts'
-import { buildShuffleDiagramModel } from '../../../../src/labs/mapreduce/diagrams/shuffleModel.ts'
+import { listKeysReceivedByReducer } from '../../../../src/labs/mapreduce/model/reduceTasks.ts'
 import { simulateHdfsFileWrite } from '../../../../src/page-models/mapreduce/blocks/storedFile.ts'
 import { simulateScaleOut } from '../../../../src/page-models/mapreduce/scale-out/jobTimes.ts'
-import { arrivalStep, jobViewModelAt, milestoneStep, recordJob, runOf } from './support.ts'
+import { arrivalStep, jobLayoutAt, jobViewModelAt, milestoneStep, recordJob, runOf } from './support.ts'
 
 const lastStepOf = (run) => run.recording.steps.at(-1).index
-const shuffleAt = (run, step) =>
-  buildShuffleDiagramModel(jobViewModelAt(run, step), jobViewModelAt(run, lastStepOf(run)), run.config)
-const listsOf = ({ reducers }) =>
-  reducers.map(({ groups }) => groups.map(([key, values]) => `${key}:${values}`).join(' '))
+const listsAt = (run, step) =>
+  jobViewModelAt(run, step).reduces.map(({ rows }) =>
+    listKeysReceivedByReducer(rows)
+      .map(([key, values]) => `${key}:${values}`)
+      .join(' '),
+  )
 
-describe('the shuffle diagram', { tags: ['slow'] }, () => {
-  test('R1: groups the values by key, with one arrow for each pair, before any output exists', () => {
+describe('the job figure for a list of pairs', { tags: ['slow'] }, () => {
+  test('R1: groups the values by key, with a lane for every pair, before any output exists', () => {
     const run = runOf('mapreduce-pairs')
-    const model = shuffleAt(run, milestoneStep(run, 'shuffleDone()'))
-    expect(listsOf(model)).toEqual(['a:1,5', 'b:2,7', 'c:2,3,6,8'])
-    expect(model.mappers.flatMap(({ stored }) => stored).filter(({ isFetched }) => isFetched)).toHaveLength(8)
-    expect(model.reducers.map(({ output }) => output)).toEqual([undefined, undefined, undefined])
-    expect(listsOf(shuffleAt(run, milestoneStep(run, 'mapsDone()')))).toEqual(['', '', ''])
+    const step = milestoneStep(run, 'shuffleDone()')
+    const { viewModel, layout, shuffle, partitionRows } = jobLayoutAt(run, step)
+    expect(listsAt(run, step)).toEqual(['c:2,3,6,8', 'a:1,5', 'b:2,7'])
+    expect(layout.focus).toBe('shuffle')
+    expect(partitionRows.flat().flatMap(({ tokens }) => tokens)).toHaveLength(8)
+    expect(shuffle.map(({ status }) => status)).toEqual(Array(7).fill('here'))
+    expect(viewModel.outputs.map(({ status }) => status)).toEqual(['none', 'none', 'none'])
+    expect(listsAt(run, milestoneStep(run, 'mapsDone()'))).toEqual(['', '', ''])
   })
 
   test('R2: shows the pairs before and after the combiner', () => {
     const run = runOf('mapreduce-pairs-combined')
-    const model = shuffleAt(run, lastStepOf(run))
-    expect(model.mappers[1].emitted.join(' ')).toBe('c,3 c,6')
-    expect(model.mappers[1].stored.map(({ pair }) => pair)).toEqual([['c', 9]])
-    expect(listsOf(model)).toEqual(['a:1,5', 'b:2,7', 'c:2,8,9'])
+    const { viewModel, partitionRows } = jobLayoutAt(run, milestoneStep(run, 'mapsDone()'))
+    expect(viewModel.maps[1].emission.lines.flat().join(' ')).toBe('c,3 c,6')
+    expect(partitionRows[1].flatMap(({ tokens }) => tokens.map(({ text }) => text))).toEqual(['c, 9'])
+    expect(listsAt(run, lastStepOf(run))).toEqual(['c:2,8,9', 'a:1,5', 'b:2,7'])
   })
 
-  test('R5: keeps the barrier closed during early fetching, and sorts the keys within each reducer', () => {
+  test('R5: opens the shuffle while a map task still runs, and sorts the keys within each reducer', () => {
     const { scenario, config } = runOf('mapreduce-pairs')
     const pairs = ['da', 'cb', 'ba', 'dc'].map((keys, i) => Array.from(keys, (key) => [key, i]))
     const run = recordJob({
@@ -40,10 +45,9 @@ describe('the shuffle diagram', { tags: ['slow'] }, () => {
       config: { ...config, reducers: 2, slowstart: 0.5, input: { pairs } },
       actions: [{ do: 'slow', node: 'w4', factor: 3 }, ...scenario.actions],
     })
-    const early = shuffleAt(run, arrivalStep(run, 'piece'))
-    expect([early.barrier, early.phase]).toEqual(['closed', 'shuffle'])
-    const end = shuffleAt(run, lastStepOf(run))
-    expect([end.barrier, ...listsOf(end)]).toEqual(['open', 'a:0,2 c:1,3', 'b:1,2 d:0,3'])
+    const early = jobLayoutAt(run, arrivalStep(run, 'piece'))
+    expect([early.layout.focus, early.viewModel.maps[3].status]).toEqual(['shuffle', 'running'])
+    expect(listsAt(run, lastStepOf(run)).sort()).toEqual(['a:0,2 c:1,3', 'b:1,2 d:0,3'])
   })
 })
 
@@ -85,7 +89,6 @@ test('H4: each map task runs on a machine that stores its block', () => {
 })
 
 test.each([
-  ['mapreduce-pairs', 'shuffle', 'mapreduce-word-count'],
   ['mapreduce-overview', 'overview', 'mapreduce-text-file'],
   ['mapreduce-hdfs-cluster', 'cluster', 'mapreduce-hdfs-read'],
   ['mapreduce-hdfs-read', 'readPath', 'mapreduce-hdfs-silent'],

@@ -1,7 +1,6 @@
 /** @module-tag slow */
 import { describe, expect, test } from 'vitest'
 import { findEventsOfWord } from '../../../../src/labs/mapreduce/follow-word/wordEvents.ts'
-import { layOutFollowedWordPath } from '../../../../src/labs/mapreduce/follow-word/wordPath.ts'
 import { job } from '../../protocols/mapreduce/support.ts'
 import { arrivalStep, jobLayoutAt, jobViewModelAt, type RecordedJob, recordJob } from './support.ts'
 
@@ -42,9 +41,8 @@ describe('a job with tuples, partition, compare and several rows per key', { tag
       ['x', 'p'],
       ['x', 's'],
     ])
-    const path = layOutFollowedWordPath(endOf(run), jobLayoutAt(run, run.recording.length).layout, '["x",9]')
-    expect(path.reducer).toBe(1)
-    expect(path.segments.find(({ name }) => name === 'output').line.match(/M/g)).toHaveLength(2)
+    const { shuffle } = jobLayoutAt(run, run.recording.length, undefined, { markedKey: '["x",9]' })
+    expect(shuffle.filter(({ hasMarkedKey }) => hasMarkedKey).map(({ reducer }) => reducer)).toEqual([1])
   })
 
   test('a key for which reduce emits nothing does not reach the output', () => {

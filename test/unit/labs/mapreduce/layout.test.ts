@@ -1,17 +1,24 @@
 import { describe, expect, test } from 'vitest'
+import { findStepNumbersOfKeySteps } from '../../../../src/engine/record/keySteps.ts'
+import { JOB_COLUMNS } from '../../../../src/labs/mapreduce/layout/columnWidths.ts'
+import { findJobFigureBox, layOutJobFigure } from '../../../../src/labs/mapreduce/layout/jobLayout.ts'
 import {
-  findJobFigureBox,
-  JOB_STAGE_NARROW_BREAKPOINT_PX,
-  layOutJobFigure,
-} from '../../../../src/labs/mapreduce/layout/jobLayout.ts'
+  layOutOutputRows,
+  layOutReduceResult,
+  layOutReducerRows,
+} from '../../../../src/labs/mapreduce/layout/keyRows.ts'
 import { layOutNodeChips } from '../../../../src/labs/mapreduce/layout/nodeChips.ts'
 import { layOutTileGrid, type TaskTileState } from '../../../../src/labs/mapreduce/layout/taskTiles.ts'
-import { findColumnGroupOfCurrentEvent } from '../../../../src/labs/mapreduce/layout/visibleSection.ts'
-import { type PixelRect, pointOnCurve } from '../../../../src/scene/graphics/geometry.ts'
+import { currentJobFocus } from '../../../../src/labs/mapreduce/model/jobPhase.ts'
+import type { PixelRect } from '../../../../src/scene/graphics/geometry.ts'
+import { messageRect } from '../../../../src/scene/graphics/messagePlacement.ts'
+import { pointOnTravelPath } from '../../../../src/scene/graphics/travelPath.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
-import { arrivalStep, jobLayoutAt, milestoneStep, recordJob, runOf } from './support.ts'
+import { arrivalStep, jobLayoutAt, jobViewModelAt, recordJob, runOf } from './support.ts'
 
 const SIZES = [
+  { width: 1366, height: 552 },
+  { width: 998, height: 384 },
   { width: 1008, height: 564 },
   { width: 848, height: 440 },
   { width: 664, height: 440 },
@@ -28,85 +35,97 @@ const SHAPES = [
 const overlaps = (a: PixelRect, b: PixelRect) =>
   a.x < b.x + b.width - 0.01 && b.x < a.x + a.width - 0.01 && a.y < b.y + b.height - 0.01 && b.y < a.y + a.height - 0.01
 
+const FOCUSES = ['input', 'map', 'shuffle', 'output'] as const
+
+const boxesOf = (layout) =>
+  JOB_COLUMNS.filter((column) => column !== 'lanes').flatMap((column) =>
+    Array.from({ length: 12 }, (_, i) => findJobFigureBox(layout, column, i) ?? []).flat(),
+  )
+
+function expectInsideAndApart(rects: readonly PixelRect[], area: PixelRect, where = '') {
+  const isOutside = ({ x, y, width, height }: PixelRect) =>
+    x < area.x - 0.01 ||
+    y < area.y - 0.01 ||
+    x + width > area.x + area.width + 0.01 ||
+    y + height > area.y + area.height + 0.01
+  expect(rects.filter(isOutside), where).toEqual([])
+  expect(
+    rects.filter((rect, i) => rects.slice(i + 1).some((other) => overlaps(rect, other))),
+    where,
+  ).toEqual([])
+}
+
 describe('the layout', () => {
   for (const size of SIZES) {
     for (const shape of SHAPES) {
       test(`${shape.maps} map tasks and ${shape.reducers} reducers at ${size.width} x ${size.height}: the boxes are on the stage and do not overlap`, () => {
-        for (const part of ['map', 'shuffle', 'output'] as const) {
-          const layout = layOutJobFigure(size, 1, shape, part)
-          const columns = ['split', 'map', 'partition', 'reduce', 'output'] as const
-          const boxes = columns.flatMap((column) =>
-            Array.from({ length: column === 'reduce' || column === 'output' ? shape.reducers : shape.maps }, (_, i) =>
-              findJobFigureBox(layout, column, i),
-            ).filter((box) => box !== undefined),
-          )
-          if (layout.scale === 'tiles') expect(boxes).toEqual([])
-          boxes.forEach((box, i) => {
-            expect(box.y).toBeGreaterThanOrEqual(layout.titleY)
-            expect(box.y + box.height).toBeLessThanOrEqual(size.height)
-            for (const other of boxes.slice(i + 1)) expect(overlaps(box, other)).toBe(false)
-          })
-          if (size.width >= JOB_STAGE_NARROW_BREAKPOINT_PX) {
-            expect(Math.max(...columns.map((c) => layout.columns[c].x + layout.columns[c].width))).toBeLessThanOrEqual(
-              size.width,
-            )
-          }
+        for (const focus of FOCUSES) {
+          const layout = layOutJobFigure(size, 1, { ...shape, hasCombiner: true }, focus)
+          const { margin, right, top } = layout
+          if (layout.scale === 'tiles') expect(boxesOf(layout)).toEqual([])
+          expectInsideAndApart(boxesOf(layout), { x: margin, y: top, width: right - margin, height: size.height - top })
         }
       })
     }
   }
 
-  test('draws words and pairs for 4 x 3 tasks, pair counts for 8 x 6, and tiles for more', () => {
-    const size = SIZES[0]
-    const at = (maps: number, reducers: number) => layOutJobFigure(size, 1, { maps, reducers }, 'map')
-    expect(at(4, 3)).toMatchObject({ scale: 'boxes', detailed: { maps: true, reduces: true } })
-    expect(at(8, 6)).toMatchObject({ scale: 'boxes', detailed: { maps: false, reduces: true } })
-    expect(at(0, 3).scale).toBe('boxes')
-    expect(at(40, 3).scale).toBe('tiles')
-    expect(at(4, 40).scale).toBe('tiles')
+  test('draws boxes for up to 8 x 6 tasks, and tiles for many more', () => {
+    const scaleOf = (maps: number, reducers: number) => layOutJobFigure(SIZES[0], 1, { maps, reducers }, 'map').scale
+    expect([scaleOf(0, 3), scaleOf(4, 3), scaleOf(8, 6)]).toEqual(['boxes', 'boxes', 'boxes'])
+    expect([scaleOf(40, 3), scaleOf(4, 40)]).toEqual(['tiles', 'tiles'])
   })
 
-  test('no text is smaller than 13 pixels', () => {
-    for (const size of SIZES) {
-      for (const zoom of [0.72, 1, 1.45]) {
-        const { fontSizes } = layOutJobFigure(size, zoom, { maps: 4, reducers: 3 }, 'map')
-        expect(Math.min(fontSizes.text, fontSizes.mono)).toBeGreaterThanOrEqual(13)
-      }
-    }
+  test('no text is smaller than 13 pixels times the text scale', () => {
+    for (const size of SIZES)
+      for (const zoom of [0.72, 1, 1.45, 2.08])
+        for (const shape of [...SHAPES, { maps: 0, reducers: 0 }, { maps: 40, reducers: 3 }]) {
+          const { fontSizes } = layOutJobFigure(size, zoom, shape, 'output')
+          expect(Math.min(...Object.values(fontSizes))).toBeGreaterThanOrEqual(13 * Math.max(1, zoom))
+        }
   })
 
-  test('in presenter mode, no text is smaller than 1/40 of the screen height, and map tasks show their pairs', () => {
-    for (const zoom of [2.08, 1.387]) {
-      const size = { width: 900 * zoom, height: 372 * zoom }
-      const at = (maps: number, reducers: number) =>
-        layOutJobFigure(size, zoom, { maps, reducers }, 'map', { presenting: true })
-      expect(at(4, 3).withPairs).toBe(true)
-      for (const { fontSizes } of [at(4, 3), at(5, 2), at(8, 3), at(40, 3)])
-        expect(Math.min(...Object.values(fontSizes))).toBeGreaterThanOrEqual(13 * zoom)
-    }
+  test.each([
+    ['map', ['split', 'map', 'partition']],
+    ['shuffle', ['partition', 'lanes', 'reduce']],
+    ['output', ['reduce', 'result', 'output']],
+  ] as const)('a narrow stage shows only the open columns of %s, at full width', (focus, shown) => {
+    const { columns, margin } = layOutJobFigure({ width: 390, height: 425 }, 1, { maps: 4, reducers: 3 }, focus)
+    expect(JOB_COLUMNS.filter((column) => columns[column].width > 0)).toEqual(shown)
+    expect(columns[shown[0]].x).toBeCloseTo(margin)
+    expect(columns[shown[2]].x + columns[shown[2]].width).toBeCloseTo(390 - margin)
   })
 
-  test('a short stage leaves space for the actions below the columns', () => {
-    for (const height of [280, 312, 340, 440]) {
-      expect(layOutJobFigure({ width: 934, height }, 1, { maps: 4, reducers: 3 }, 'map').bottom).toBeLessThan(
-        height - 58,
-      )
-    }
-  })
-
-  test('a narrow stage shows the columns of one phase at full width', () => {
-    const shown = {
-      map: ['split', 'partition'],
-      shuffle: ['partition', 'reduce'],
-      output: ['reduce', 'output'],
-    } as const
-    for (const part of ['map', 'shuffle', 'output'] as const) {
-      const { columns, margin } = layOutJobFigure({ width: 390, height: 425 }, 1, { maps: 4, reducers: 3 }, part)
-      const [first, last] = shown[part]
-      expect(columns[first].x).toBeCloseTo(margin)
-      expect(columns[last].x + columns[last].width).toBeCloseTo(390 - margin)
-    }
-  })
+  test.each(['word-count', 'worker-crash', 'pairs', 'text-file', 'grep', 'matrix', 'secondary-sort'])(
+    'at each key step of %s, keys and values stay in their boxes, and no label covers a box',
+    { tags: ['slow'] },
+    (name) => {
+      const run = runOf(`mapreduce-${name}`)
+      for (const step of findStepNumbersOfKeySteps(run.recording, run.scenario.beats, true))
+        for (const size of SIZES) {
+          const { layout, viewModel, partitionRows, messages, chips } = jobLayoutAt(run, step, size)
+          const where = `step ${step} on ${size.width} x ${size.height}`
+          const check = (column, index, tokensIn) => {
+            const box = findJobFigureBox(layout, column, index)
+            if (box) expectInsideAndApart(tokensIn(box), box, `${column} ${index} at ${where}`)
+          }
+          const tokensOf = ({ rows, note = [] }) => [...rows.flatMap(({ tokens }) => tokens), ...note]
+          for (const [i, rows] of partitionRows.entries()) check('partition', i, () => tokensOf({ rows }))
+          if (layout.focus === 'shuffle' || layout.focus === 'output')
+            for (const { index, rows } of viewModel.reduces)
+              check('reduce', index, (box) => {
+                const list = layOutReducerRows(rows, box, layout)
+                check('result', index, (result) => list.rows.flatMap((row) => layOutReduceResult(row, result, layout)))
+                return tokensOf(list)
+              })
+          for (const { index, pairs } of viewModel.outputs)
+            check('output', index, (box) => tokensOf(layOutOutputRows(pairs, box, layout)))
+          const labels = messages
+            .filter(({ small }) => !small)
+            .map((message) => messageRect(message, 1, 0, pointOnTravelPath(message.curve, message.rest)))
+          expectInsideAndApart([...labels, ...chips, ...boxesOf(layout)], { x: 0, y: 0, ...size }, where)
+        }
+    },
+  )
 })
 
 describe('the row of nodes', () => {
@@ -129,9 +148,7 @@ describe('the row of nodes', () => {
   }
 
   test('a small figure keeps its labels at 13 px, and its chips are wide enough for them', () => {
-    const layout = layOutJobFigure({ width: 480, height: 240 }, 0.72, { maps: 4, reducers: 3 }, 'map', {
-      presenting: true,
-    })
+    const layout = layOutJobFigure({ width: 480, height: 240 }, 0.72, { maps: 4, reducers: 3 }, 'map')
     for (const { label = '', width } of layOutNodeChips(layout, services, names(6))) {
       expect(width).toBeGreaterThan(label.length * 7.4)
     }
@@ -152,11 +169,11 @@ describe('messages on the figure', () => {
       for (let cursor = 0; cursor <= recorded.recording.length; cursor += 3) {
         const frame = recorded.recording.frame(cursor)
         const { messages, layout } = jobLayoutAt(recorded, cursor)
-        expect(messages.map(({ id }) => id).sort((a, b) => a - b)).toEqual(
+        expect([...new Set(messages.map(({ id }) => id))].sort((a, b) => a - b)).toEqual(
           [...frame.inFlight, ...frame.lostNow].map(({ id }) => id).sort((a, b) => a - b),
         )
         for (const { curve, rest, label } of messages) {
-          const at = pointOnCurve(curve, rest)
+          const at = pointOnTravelPath(curve, rest)
           const where = `${label} at step ${cursor}`
           expect(at.x, where).toBeGreaterThan(0)
           expect(at.x, where).toBeLessThan(layout.size.width)
@@ -174,7 +191,7 @@ describe('messages on the figure', () => {
       const { messages, layout, tiles } = jobLayoutAt(many, cursor)
       expect(tiles).toBeDefined()
       for (const { curve, rest, label } of messages) {
-        const at = pointOnCurve(curve, rest)
+        const at = pointOnTravelPath(curve, rest)
         const within = at.x > 0 && at.x < layout.size.width && at.y > 0 && at.y < layout.size.height
         expect(within, `${label} at step ${cursor}`).toBe(true)
       }
@@ -186,7 +203,7 @@ describe('messages on the figure', () => {
     const cursor = arrivalStep(recorded, 'piece') - 1
     const { messages } = jobLayoutAt(recorded, cursor)
     expect(messages.at(-1)).toMatchObject({ tone: 'told', small: false })
-    expect(messages.filter(({ tone }) => tone === 'next')).toMatchObject([{ label: '("be", 2)', small: false }])
+    expect(messages.filter(({ tone }) => tone === 'next')).toMatchObject([{ label: 'be, 2', small: false }])
   })
 
   test('heartbeats are drawn as dots', () => {
@@ -201,13 +218,24 @@ describe('messages on the figure', () => {
     const cursor = arrivalStep(recorded, 'blocks')
     const { messages } = jobLayoutAt(recorded, cursor)
     const boxes = messages.map(({ curve, rest, width }): PixelRect => {
-      const at = pointOnCurve(curve, rest)
+      const at = pointOnTravelPath(curve, rest)
       return { x: at.x - width / 2, y: at.y - 14, width, height: 28 }
     })
     expect(boxes).toHaveLength(4)
     boxes.forEach((box, i) => {
       for (const other of boxes.slice(i + 1)) expect(overlaps(box, other)).toBe(false)
     })
+  })
+
+  test('a small partition has one capsule for each pair, with the marked key in front', () => {
+    const recorded = runOf('mapreduce-word-count')
+    const cursor = arrivalStep(recorded, 'piece', ({ map, reducer }) => map === 2 && reducer === 'r0.0') - 1
+    const { messages } = jobLayoutAt(recorded, cursor, SIZES[0], { hasNodes: false, markedKey: 'it' })
+    const capsules = messages.filter(({ arrives }) => arrives).sort((a, b) => b.rest - a.rest)
+    expect(capsules).toMatchObject([
+      { label: 'it, 2', small: false },
+      { label: 'be, 2', small: false },
+    ])
   })
 
   test('shuffled data travels along the line from its map task’s row to the reducer', () => {
@@ -221,21 +249,12 @@ describe('messages on the figure', () => {
   })
 })
 
-describe('the phase that a narrow stage shows', () => {
-  const recorded = runOf('mapreduce-word-count')
-  const partAt = (cursor: number) => {
-    const frame = recorded.recording.frame(cursor)
-    return findColumnGroupOfCurrentEvent(frame)
+test('the open columns change only three times in a run without failures', { tags: ['slow'] }, () => {
+  for (const name of ['mapreduce-word-count', 'mapreduce-text-file']) {
+    const run = runOf(name)
+    const focuses = run.recording.steps.map(({ index }) => currentJobFocus(jobViewModelAt(run, index)))
+    expect(focuses.filter((focus, i) => focus !== focuses[i - 1])).toEqual(FOCUSES)
   }
-
-  test('follows the event, and does not change for heartbeats', () => {
-    expect(partAt(0)).toBe('map')
-    expect(partAt(arrivalStep(recorded, 'write'))).toBe('map')
-    expect(partAt(arrivalStep(recorded, 'ping'))).toBe('map')
-    expect(partAt(arrivalStep(recorded, 'piece'))).toBe('shuffle')
-    expect(partAt(milestoneStep(recorded, 'shuffleDone()'))).toBe('shuffle')
-    expect(partAt(recorded.recording.length)).toBe('output')
-  })
 })
 
 describe('tiles', () => {
@@ -263,12 +282,10 @@ describe('messages between the nodes and the columns', () => {
     ]) {
       for (let cursor = 0; cursor <= wordCount.recording.length; cursor++) {
         const { messages, titles } = jobLayoutAt(wordCount, cursor, size)
-        for (const { curve, rest, width, small, label } of messages) {
-          const { x, y } = pointOnCurve(curve, rest)
-          const height = small ? 11 : 28
-          const box = { x: x - width / 2, y: y - height / 2, width, height }
+        for (const message of messages) {
+          const box = messageRect(message, 1, 0, pointOnTravelPath(message.curve, message.rest))
           const covered = titles.filter((title) => overlaps(box, title)).map(({ name }) => name)
-          expect(covered, `${label} at step ${cursor} on ${size.width} x ${size.height}`).toEqual([])
+          expect(covered, `${message.label} at step ${cursor} on ${size.width} x ${size.height}`).toEqual([])
         }
       }
     }
@@ -276,24 +293,14 @@ describe('messages between the nodes and the columns', () => {
 
   test('while the input is written, its replicas have their own column title instead of a job phase', () => {
     const [writing, done] = [30, wordCount.recording.length].map((cursor) => jobLayoutAt(wordCount, cursor))
-    const { split, map, reduce, output } = writing.layout.columns
-    expect(writing.titles.map(({ band }) => band.x)).toEqual([split.x, map.x, reduce.x, output.x])
+    expect(writing.titles[1].bar.x).toBe(writing.replicas[0].x)
     expect(done.titles).toHaveLength(6)
     expect(done.titles[1].name).not.toBe(writing.titles[1].name)
     expect([writing, done].map(({ titles }) => titles.map(({ name }) => name).join(' | '))).toMatchInlineSnapshot(`
       [
-        "Input | Replicas | Reduce | Output",
-        "Input | Map | Partition | Shuffle | Reduce | Output",
+        "Input | Replicas | Combine | Shuffle | Reduce | Output",
+        "Input | Map | Combine | Shuffle | Reduce | Output",
       ]
     `)
-  })
-
-  test('presenter mode leaves a gap between the last column and the code', () => {
-    const size = { width: 1229, height: 900 }
-    const end = (presenting: boolean) => {
-      const { output } = layOutJobFigure(size, 1.45, { maps: 4, reducers: 3 }, 'map', { presenting }).columns
-      return output.x + output.width
-    }
-    expect(end(false) - end(true)).toBeCloseTo(32)
   })
 })

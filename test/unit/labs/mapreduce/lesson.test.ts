@@ -1,17 +1,18 @@
 import { describe, expect, test } from 'vitest'
 import { findStepNumbersOfKeySteps } from '../../../../src/engine/record/keySteps.ts'
 import { buildHdfsViewModel } from '../../../../src/labs/hdfs/model/hdfsViewModel.ts'
-import { layOutJobFigure } from '../../../../src/labs/mapreduce/layout/jobLayout.ts'
+import { findJobFigureBox } from '../../../../src/labs/mapreduce/layout/jobLayout.ts'
 import { layOutReducerRows } from '../../../../src/labs/mapreduce/layout/keyRows.ts'
-import { layOutPartitionPairs, layOutPartitionRows } from '../../../../src/labs/mapreduce/layout/partitionRows.ts'
-import { layOutEmittedPairs } from '../../../../src/labs/mapreduce/layout/text/boxText.ts'
-import { textWidthInCharacters } from '../../../../src/labs/mapreduce/layout/text/flowTokens.ts'
-import { formatReducerRows } from '../../../../src/labs/mapreduce/layout/text/keyGroups.ts'
+import {
+  bodyOfJobBox,
+  layOutTokensInBody,
+  tokensOfEmittedPairs,
+} from '../../../../src/labs/mapreduce/layout/text/boxText.ts'
 import { currentJobPhase } from '../../../../src/labs/mapreduce/model/jobPhase.ts'
 import { buildPhaseDetails } from '../../../../src/labs/mapreduce/model/phaseDetails.ts'
 import { valuesInReduceOrder } from '../../../../src/labs/mapreduce/model/reduceTasks.ts'
 import { buildTaskTimelineBars, listMapReduceTimelineLanes } from '../../../../src/labs/mapreduce/timeline/taskBars.ts'
-import { jobViewModelAt, type RecordedJob, runOf } from './support.ts'
+import { jobLayoutAt, jobViewModelAt, type RecordedJob, runOf } from './support.ts'
 
 const wordCount = runOf('mapreduce-word-count')
 const keyStepsOf = ({ recording, scenario }: RecordedJob) => findStepNumbersOfKeySteps(recording, scenario.beats, true)
@@ -25,31 +26,48 @@ describe('word count in key steps', () => {
     expect(phases).toEqual(['input', 'map', 'combine', 'combine', 'shuffle', 'shuffle', 'reduce', 'output'])
   })
 
-  test.each([
-    ['1280 x 720', { width: 880, height: 392 }, 1, false],
-    ['1366 x 768', { width: 966, height: 444 }, 1, false],
-    ['a projector', { width: 1872, height: 740 }, 2.08, true],
-  ])('on %s, every pair and every key → [values] is shown whole', (_, size, zoom, presenting) => {
-    const { maps, reduces } = jobViewModelAt(wordCount, keyStepsOf(wordCount)[GROUP_BY_KEY])
-    const shape = { maps: 4, reducers: 3, keys: [6, 5, 2], hasBackups: false }
-    const layout = layOutJobFigure(size, zoom, shape, 'map', { presenting, hasNodes: false })
-    const combined = maps.flatMap((map) =>
-      layOutPartitionRows(map, layout).flatMap((row) => layOutPartitionPairs(row, layout)),
+  test('the open columns follow the phases, and the current phase gets about two thirds of the width', () => {
+    const figures = keyStepsOf(wordCount).map((step) =>
+      jobLayoutAt(wordCount, step, { width: 1366, height: 552 }, { hasNodes: false }),
     )
-    expect(maps.flatMap((map) => layOutEmittedPairs(map, layout)).filter(({ pair }) => pair)).toHaveLength(26)
-    expect(combined.filter(({ pair }) => pair)).toHaveLength(16)
-    const groups = reduces.map((reduce) => {
-      const { rows } = layOutReducerRows(reduce, layout, undefined)
-      const wide = rows[0].width / (layout.fontSizes.mono * 0.6)
-      return formatReducerRows(
-        rows.map(({ row }) => row),
-        wide,
-      ).texts.map(({ key, values }) => `${key} ${values}`)
+    expect(figures.map(({ layout }) => layout.focus)).toEqual([
+      'input',
+      'map',
+      'map',
+      'map',
+      'shuffle',
+      'shuffle',
+      'output',
+      'output',
+    ])
+    const { bar } = figures[GROUP_BY_KEY].titles.find(({ tense }) => tense === 'now')
+    expect(bar.width / 1302).toBeCloseTo(2 / 3, 1)
+  })
+
+  test.each([
+    ['1366 x 768', { width: 1366, height: 552 }, 1],
+    ['1366 x 768 with a side panel', { width: 998, height: 552 }, 1],
+    ['1366 x 768 with the Messages drawer', { width: 998, height: 384 }, 1],
+    ['a projector', { width: 1872, height: 740 }, 2.08],
+  ])('on %s, every pair and every key with its values is shown whole', (_, size, zoom) => {
+    const at = (keyStep: number) =>
+      jobLayoutAt(wordCount, keyStepsOf(wordCount)[keyStep], size, { zoom, hasNodes: false })
+    const countPairs = (rows) => rows.flatMap(({ tokens }) => tokens).filter(({ pill }) => pill).length
+    const [mapped, grouped] = [at(3), at(GROUP_BY_KEY)]
+    const emitted = mapped.viewModel.maps.map((map) => {
+      const body = bodyOfJobBox(findJobFigureBox(mapped.layout, 'map', map.index), mapped.layout)
+      return { tokens: layOutTokensInBody(tokensOfEmittedPairs(map), body) }
     })
+    expect([emitted, mapped.partitionRows.flat(), grouped.partitionRows.flat()].map(countPairs)).toEqual([26, 16, 16])
+    const groups = grouped.viewModel.reduces.map(({ rows, index }) =>
+      layOutReducerRows(rows, findJobFigureBox(grouped.layout, 'reduce', index), grouped.layout).rows.map(
+        ({ tokens }) => tokens.map(({ text }) => text).join(' '),
+      ),
+    )
     expect(groups).toEqual([
-      ['"a" → [1, 3]', '"any" → [1]', '"be" → [2, 2]', '"by" → [1]', '"is" → [2]', '"it" → [2]'],
-      ['"let" → [2]', '"name" → [1]', '"not" → [1]', '"or" → [1]', '"other" → [1]'],
-      ['"rose" → [1, 3]', '"to" → [2]'],
+      ['a 1 3', 'any 1', 'be 2 2', 'by 1', 'is 2', 'it 2'],
+      ['let 2', 'name 1', 'not 1', 'or 1', 'other 1'],
+      ['rose 1 3', 'to 2'],
     ])
   })
 
@@ -83,13 +101,6 @@ test.each(['word-count', 'pairs', 'pairs-combined', 'hello-world', 'block-bounda
     }
   },
 )
-
-test('a long key and a long list are truncated to the width of the box', () => {
-  const row = { word: 'a rose by any other name', values: Array(20).fill(12), fresh: [], sum: 240 }
-  const { texts, valuesAt } = formatReducerRows([row], 20)
-  expect(texts).toEqual([{ key: '"a ros…"', values: '→ [12, 12 …]' }])
-  expect(valuesAt + textWidthInCharacters(texts[0].values)).toBeLessThanOrEqual(20)
-})
 
 describe('HDFS', () => {
   const atEnd = ({ recording, config }: RecordedJob) => buildHdfsViewModel(recording.frame(recording.length), config)

@@ -1,20 +1,45 @@
 import { expect, test } from 'vitest'
-import { wrapReducerRows } from '../../../../src/labs/mapreduce/layout/text/wrappedKeyGroups.ts'
+import { layOutJobFigure } from '../../../../src/labs/mapreduce/layout/jobLayout.ts'
+import { layOutReducerRows } from '../../../../src/labs/mapreduce/layout/keyRows.ts'
 import { pairValueForDisplay } from '../../../../src/protocols/mapreduce/data/byteStrings.ts'
 
-const rowOf = (values, sum?: number) => ({ word: 'u2', values, fresh: [], sum })
-const LONG_ROW = rowOf(['["order","ink"]', '["user","Bob"]'], 123456)
-const linesOf = (maxLines) => wrapReducerRows([LONG_ROW], 20, maxLines)?.[0].lines.map(({ text }) => text)
+const layout = layOutJobFigure({ width: 1366, height: 552 }, 1, { maps: 4, reducers: 3 }, 'shuffle')
+const rowOf = (word, values) => ({ word, values, fresh: [], sum: undefined })
+const place = (rows, height, ...rest) => layOutReducerRows(rows, { x: 0, y: 0, width: 240, height }, layout, ...rest)
+const textsOf = (tokens) => tokens.map(({ text }) => text)
 
-test('a reducer wraps long values, and omits the result before it omits a value', () => {
-  expect(linesOf(3)).toEqual(['→ [["order","ink"],', '["user","Bob"]]', '→ 123456'])
-  expect(linesOf(2)).toEqual(['→ [["order","ink"],', '["user","Bob"]]'])
-  expect(linesOf(1)).toBeUndefined()
+test('a reducer wraps long values if it has spare lines, and otherwise omits whole values', () => {
+  const rows = [rowOf('u2', ['["order","ink"]', '["user","Bob"]'])]
+  const [key, first, second] = place(rows, 120).rows[0].tokens
+  expect(textsOf([first, second])).toEqual(rows[0].values)
+  expect([first.y, second.x]).toEqual([key.y, first.x])
+  expect(second.y).toBeGreaterThan(first.y + first.height)
+  expect(textsOf(place(rows, 60).rows[0].tokens)).toEqual(['u2', '["order","ink"]', '…'])
 })
 
-test('a reducer does not wrap rows that fit, or a value that is wider than the box', () => {
-  expect(wrapReducerRows([rowOf([1, 3], 4)], 20, 5)).toBeUndefined()
-  expect(wrapReducerRows([rowOf(['x'.repeat(30)])], 20, 5)).toBeUndefined()
+test('a long key and a long list are truncated to the width of the box', () => {
+  const { tokens } = place([rowOf('a rose by any other name', Array(20).fill(12))], 60).rows[0]
+  expect(tokens[0].text).toMatch(/^a rose.*…$/)
+  expect(textsOf(tokens.slice(1)).join(' ')).toMatch(/^(12 )+…$/)
+  for (const { x, width } of tokens) expect(x + width).toBeLessThanOrEqual(240)
+})
+
+test('a reducer with too many keys keeps the marked key visible, and counts the hidden keys', () => {
+  const { rows, note } = place(
+    Array.from('abcdefgh', (word) => rowOf(word, [1])),
+    100,
+    'g',
+  )
+  expect(rows.map(({ row }) => row.word)).toEqual(['a', 'b', 'g'])
+  expect(textsOf(note)).toEqual(['5 more'])
+})
+
+test('a value in flight has an empty slot after the values that have arrived', () => {
+  const { tokens } = place([rowOf('be', [2])], 100, undefined, [
+    ['be', 2],
+    ['it', 2],
+  ]).rows[0]
+  expect(tokens.map(({ pill }) => pill)).toEqual([undefined, 'colored', 'slot'])
 })
 
 test.each([

@@ -13,7 +13,6 @@ import {
   minWorkerCountForActions,
   withWorkerCount,
 } from '../../../../src/labs/mapreduce/jobSizes.ts'
-import { joinValuesWithinCharacterLimit } from '../../../../src/labs/mapreduce/layout/text/keyGroups.ts'
 import { planInputSplits } from '../../../../src/labs/mapreduce/model/inputSplits.ts'
 import {
   createScenarioFromDroppedText,
@@ -203,11 +202,5 @@ describe('text in the figure', () => {
     expect(truncateLabel('part 0', 6)).toBe('part 0')
     expect(truncateLabel('part 10', 6)).toBe('part …')
     expect(truncateLabel('👍👍👍', 2)).toBe('👍…')
-  })
-
-  test('shows each value in full or not at all', () => {
-    expect(joinValuesWithinCharacterLimit([2, 3, 6, 8], 10)).toBe('2, 3, 6, 8')
-    expect(joinValuesWithinCharacterLimit([2, 3, 6, 8], 8)).toBe('2, 3 …')
-    expect(joinValuesWithinCharacterLimit([12, 3], 3)).toBe('…')
   })
 })

@@ -3,8 +3,10 @@ import { Recorder } from '../../../../src/engine/record/recorder.ts'
 import type { Recording } from '../../../../src/engine/record/recording.ts'
 import type { Step } from '../../../../src/engine/record/step.ts'
 import type { Scenario } from '../../../../src/engine/scenario/scenario.ts'
+import { jobDataKindOf } from '../../../../src/labs/mapreduce/layout/columnWidths.ts'
 import { type JobFigureAtStep, layOutJobFigureAtStep } from '../../../../src/labs/mapreduce/layout/jobFrameLayout.ts'
-import { type JobColumnGroup, layOutJobFigure } from '../../../../src/labs/mapreduce/layout/jobLayout.ts'
+import { layOutJobFigure } from '../../../../src/labs/mapreduce/layout/jobLayout.ts'
+import { currentJobFocus } from '../../../../src/labs/mapreduce/model/jobPhase.ts'
 import {
   buildJobViewModel,
   countJobTasks,
@@ -55,17 +57,26 @@ export function jobViewModelAt({ recording, config }: RecordedJob, cursor: numbe
   return buildJobViewModel(frame, config)
 }
 
-/** Returns the layout of a frame on a stage of the given size, with the headings of a job without a combiner. */
+/** Returns the layout of a frame on a stage of the given size, as the page computes it. */
 export function jobLayoutAt(
-  { recording, config }: RecordedJob,
+  recorded: RecordedJob,
   cursor: number,
   size = { width: 1008, height: 564 },
-  part: JobColumnGroup = 'map',
+  { zoom = 1, hasNodes = true, markedKey = undefined as string | undefined } = {},
 ): JobFigureAtStep {
-  const frame = recording.frame(cursor) as Frame<unknown>
-  const layout = layOutJobFigure(size, 1, countJobTasks(recording.frame(cursor), config), part)
-  const picture = buildJobViewModel(frame, config, layout.scale === 'boxes')
-  return layOutJobFigureAtStep(frame, { ...picture, shape: { ...picture.shape, combiner: false } }, layout, undefined)
+  const { recording, config } = recorded
+  const frame = recording.frame(cursor)
+  const viewModel = jobViewModelAt(recorded, cursor)
+  const job = {
+    ...countJobTasks(frame, config),
+    keys: jobViewModelAt(recorded, recording.length).reduces.map(({ rows }) => rows.length),
+    content: jobDataKindOf(config),
+    hasCombiner: viewModel.shape.combiner,
+    hasNodes,
+  }
+  const layout = layOutJobFigure(size, zoom, job, currentJobFocus(viewModel))
+  const marked = markedKey === undefined ? undefined : { word: markedKey, isNarrated: false }
+  return layOutJobFigureAtStep(frame, viewModel, layout, undefined, marked)
 }
 
 /** Returns the first step that matches. Throws if there is none. */

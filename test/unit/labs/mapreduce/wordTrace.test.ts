@@ -3,20 +3,12 @@ import { sentenceToText } from '../../../../src/engine/record/stepNote.ts'
 import { describeFollowedWordEvent } from '../../../../src/labs/mapreduce/follow-word/describeWordEvent.ts'
 import { summarizeWordByPhase } from '../../../../src/labs/mapreduce/follow-word/phaseSummaries.ts'
 import { findEventsOfWord } from '../../../../src/labs/mapreduce/follow-word/wordEvents.ts'
-import { layOutFollowedWordPath } from '../../../../src/labs/mapreduce/follow-word/wordPath.ts'
-import { layOutJobFigureAtStep } from '../../../../src/labs/mapreduce/layout/jobFrameLayout.ts'
-import { layOutJobFigure } from '../../../../src/labs/mapreduce/layout/jobLayout.ts'
-import {
-  layOutEmittedPairs,
-  layOutInputSplitText,
-  layOutTaskTextRow,
-} from '../../../../src/labs/mapreduce/layout/text/boxText.ts'
 import { wrapTextTokensIntoLines } from '../../../../src/labs/mapreduce/layout/text/flowTokens.ts'
 import type { MapReduceConfig } from '../../../../src/protocols/mapreduce/config.ts'
 import { mapReduceSettingsOf } from '../../../../src/protocols/mapreduce/settings.ts'
 import { numbersIn } from '../../../support/numbersIn.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
-import { arrivalStep, jobViewModelAt, type RecordedJob, recordJob, runOf } from './support.ts'
+import { arrivalStep, jobLayoutAt, milestoneStep, type RecordedJob, recordJob, runOf } from './support.ts'
 
 const wordCount = runOf('mapreduce-word-count')
 const shapeIn = ({ config }: RecordedJob) => mapReduceSettingsOf(config).shape
@@ -153,68 +145,26 @@ describe('the counts along a word’s path', () => {
   })
 })
 
-describe('a word’s path in the figure', () => {
-  const layout = layOutJobFigure({ width: 1008, height: 564 }, 1, { maps: 4, reducers: 3 }, 'map')
-  const wordPathAt = (cursor: number, word: string) =>
-    layOutFollowedWordPath(jobViewModelAt(wordCount, cursor), layout, word)
-
-  test('goes from both map tasks to the reducer and its file, with line widths proportional to the counts', () => {
-    const { segments, boxKeys } = wordPathAt(wordCount.recording.length, 'rose')
-    const widthOf = (wanted: string) => segments.find(({ name }) => name === wanted)?.width ?? 0
-    expect(segments.map(({ name }) => name)).toEqual(['map 0', 'map 3', 'shuffle 0', 'shuffle 3', 'output'])
-    expect(widthOf('shuffle 0')).toBeCloseTo(3 * widthOf('shuffle 3'))
-    expect(widthOf('output')).toBeCloseTo(4 * widthOf('shuffle 3'))
-    expect([...boxKeys].sort()).toEqual(
-      ['map 0', 'map 3', 'output 2', 'partition 0', 'partition 3', 'reduce 2', 'split 0', 'split 3'].sort(),
-    )
+describe('the marked word in the figure', () => {
+  test('marks the lanes from both of its map tasks to its reducer', () => {
+    const { shuffle } = jobLayoutAt(wordCount, wordCount.recording.length, undefined, { markedKey: 'rose' })
+    expect(shuffle.filter(({ hasMarkedKey }) => hasMarkedKey)).toMatchObject([
+      { map: 0, reducer: 2 },
+      { map: 3, reducer: 2 },
+    ])
   })
 
-  test('highlights the word’s splits and its reducer before anything runs', () => {
-    const { segments, boxKeys } = wordPathAt(0, 'rose')
-    expect(segments).toEqual([])
-    expect(boxKeys).toContain('split 3')
-    expect(boxKeys).toContain('reduce 2')
+  test('comes first in a partition that is too long to show whole', () => {
+    const many = withConfig({ input: { text: 'a b c d e f g h i j k l m n o p\n' }, reducers: 1 })
+    const { partitionRows } = jobLayoutAt(many, milestoneStep(many, 'mapsDone()'), undefined, { markedKey: 'p' })
+    expect(partitionRows[0][0].tokens[0].text).toBe('p, 1')
   })
 
-  test('the pairs of a map task are aligned with their input lines', () => {
-    const { splits, maps } = jobViewModelAt(wordCount, wordCount.recording.length)
-    const lines = (words: readonly { y: number }[]) => [...new Set(words.map(({ y }) => y))]
-    const pairs = layOutEmittedPairs(maps[0], layout)
-    expect(pairs.map(({ text }) => text).slice(0, 4)).toEqual(['("a", 1)', '("rose", 1)', '("is", 1)', '("a", 1)'])
-    expect(lines(pairs)).toEqual(lines(layOutInputSplitText(splits[0], 'words', layout)))
+  test('is named by a message with many pairs', () => {
+    const many = withConfig({ input: { text: 'a b c d e\n'.repeat(3) }, reducers: 1, block_bytes: 10 })
+    const { messages } = jobLayoutAt(many, arrivalStep(many, 'piece') - 1, undefined, { markedKey: 'e' })
+    expect(messages.flatMap(({ words }) => words ?? [])).toContain('e')
   })
-})
-
-test('a message with many pairs includes the followed word', () => {
-  const many = withConfig({ input: { text: 'a b c d e\n'.repeat(3) }, reducers: 1, block_bytes: 10 })
-  const frame = many.recording.frame(arrivalStep(many, 'piece') - 1)
-  const layout = layOutJobFigure({ width: 1008, height: 564 }, 1, { maps: 3, reducers: 1 }, 'map')
-  const picture = jobViewModelAt(many, frame.cursor)
-  const followed = { word: 'e', isNarrated: false }
-  const { messages } = layOutJobFigureAtStep(frame, picture, layout, undefined, followed)
-  expect(messages.flatMap(({ words }) => words ?? [])).toContain('e')
-})
-
-test.each([
-  ['map', 60, 'a rose is a rose is a rose'],
-  ['map', 295, 'a 3, is 2, rose 3'],
-  ['output', 295, 'a 4, any 1, be 4, by 1, is 2, it 2'],
-] as const)('a phone shows the words of the current phase in one line: %s at step %i', (part, cursor, text) => {
-  const layout = layOutJobFigure({ width: 360, height: 265 }, 1, { maps: 4, reducers: 3 }, part)
-  const box = { x: 12, y: 116, width: 336, height: 27 }
-  const words = layOutTaskTextRow(jobViewModelAt(wordCount, cursor), 0, box, layout)
-  expect(layout.usesTextRows).toBe(true)
-  expect(words.map((word) => word.text).join(' ')).toBe(text)
-})
-
-test('presenter mode shows the emitted pairs in text of at least 27 px', () => {
-  const layout = layOutJobFigure({ width: 1846, height: 781 }, 1.45, { maps: 4, reducers: 3 }, 'map', {
-    presenting: true,
-    hasNodes: false,
-  })
-  const { maps } = jobViewModelAt(wordCount, wordCount.recording.length)
-  expect(layout.fontSizes.mono).toBeGreaterThanOrEqual(27)
-  expect(layOutEmittedPairs(maps[0], layout).map(({ text }) => text)).toHaveLength(8)
 })
 
 test('words that do not fit are replaced by an ellipsis that keeps their keys', () => {

@@ -74,7 +74,7 @@ const DRAW: Readonly<
 > = {
   mapreduce({ frame, scenario }) {
     const config = scenario.config as MapReduceConfig
-    const layout = layOutJobFigure(SIZE, 1, countJobTasks(frame as World<never>, config), 'map', false)
+    const layout = layOutJobFigure(SIZE, 1, countJobTasks(frame as World<never>, config), 'map')
     return layOutJobFigureAtStep(frame, buildJobViewModel(frame, config), layout, undefined)
   },
   mesos: ({ frame }) =>

@@ -1,67 +1,42 @@
-import type { MapInputMode } from '../../../../protocols/mapreduce/state.ts'
-import { estimateTextWidth, truncateTextToWidth } from '../../../../scene/graphics/fitText.ts'
-import { rectCenter } from '../../../../scene/graphics/geometry.ts'
+import { truncateTextToWidth } from '../../../../scene/graphics/fitText.ts'
 import { ClickableWords } from '../../follow-word/ClickableWords.tsx'
-import {
-  inputSplitFooterBaseline,
-  jobBoxPadding,
-  jobBoxTitleBaseline,
-  lastTextBaselineInSplit,
-  layOutInputSplitText,
-  shouldShowInputSplitLocation,
-} from '../../layout/text/boxText.ts'
+import { bodyOfJobBox, layOutTokensInBody, tokensOfInputText } from '../../layout/text/boxText.ts'
 import { formatSplitLocation, type InputSplitViewModel } from '../../model/inputSplits.ts'
-import { ArrowBetweenJobColumns, DocumentShape } from '../shapes.tsx'
-import ink from '../textStyles.module.css'
-import styles from './boxes.module.css'
-import type { JobBoxProps } from './boxParts.tsx'
+import { JobBox, type JobBoxNote, type JobBoxProps, JobBoxTitle } from './boxParts.tsx'
 
-/** Draws an input split with the datanodes that store it. With `showsFile`, the title also names the split's file. */
+/** Draws an input split. With `showsHosts`, the title also names the datanodes that store it. */
 export function InputSplitBox({
   split,
-  map,
-  showsFile,
-  box,
-  layout,
-  active,
-}: JobBoxProps & { split: InputSplitViewModel; map: MapInputMode; showsFile: boolean }) {
-  const { fontSizes, zoom, columns } = layout
-  const { index, hosts } = split
-  const stored = hosts.length > 0
-  const pad = jobBoxPadding(box, layout)
-  const head = jobBoxTitleBaseline(box, layout)
-  const words = layOutInputSplitText(split, map, layout)
-  const foot = inputSplitFooterBaseline(box, layout)
-  const hasLocation = shouldShowInputSplitLocation(split, layout)
-  const hasFoot =
-    hasLocation && (words.at(-1)?.y ?? head) <= lastTextBaselineInSplit(box, layout) && box.height >= 7 * fontSizes.text
-  const isInTitle = hasLocation && !hasFoot
-  const numberWidth = isInTitle ? estimateTextWidth(String(index), fontSizes.text) + 12 * zoom : 0
-  const location = truncateTextToWidth(formatSplitLocation(split), box.width - pad - numberWidth, fontSizes.text)
-  const titleWidth = estimateTextWidth(`Split ${index} ${split.file}`, fontSizes.text)
-  const hasFileName = showsFile && !isInTitle && titleWidth <= box.width - pad - 12 * zoom
+  showsHosts,
+  ...props
+}: JobBoxProps & { split: InputSplitViewModel; showsHosts: boolean }) {
+  const { box, drawing } = props
+  const { layout, viewModel } = drawing
+  const { index, hosts, lostHosts, file } = split
+  const { isOpen } = layout.columns.split
+  const isStored = hosts.length > 0
+  const body = bodyOfJobBox(box, layout, isOpen ? layout.fontSizes.mono : layout.fontSizes.text)
+  // A custom map function may treat each input file differently, so the splits name their files if there are several.
+  const showsFile = viewModel.shape.own !== undefined && viewModel.splits.some((other) => other.file !== file)
+  const location = truncateTextToWidth(formatSplitLocation(split), body.width * 0.7, layout.fontSizes.text)
+  const notes: JobBoxNote[] = showsHosts || !isStored ? [{ text: location, tone: 'faint' }] : []
+  const missingLook = lostHosts.length > 0 ? 'lost' : 'future'
   return (
-    <g data-split={index} data-stored={stored}>
-      <DocumentShape
-        box={box}
-        zoom={zoom}
-        className={`${stored ? '' : styles.pale} ${active ? styles.activeBox : ''}`}
+    <JobBox
+      {...props}
+      isFile
+      look={!isStored ? missingLook : isOpen ? 'open' : 'folded'}
+      data-split={index}
+      data-stored={isStored}
+    >
+      <JobBoxTitle
+        box={{ ...box, width: box.width - 4 * layout.zoom }}
+        layout={layout}
+        names={[...(showsFile ? [`Split ${index}: ${file}`] : []), `Split ${index}`]}
+        notes={notes}
+        isQuiet={!isOpen}
       />
-      <text x={box.x + pad} y={head} fontSize={fontSizes.text}>
-        <tspan className={stored ? ink.strong : ink.faint}>{isInTitle ? index : `Split ${index}`}</tspan>
-        {hasFileName && (
-          <tspan className={ink.plain} dx={5}>
-            {split.file}
-          </tspan>
-        )}
-        {hasLocation && (
-          <tspan className={stored ? ink.plain : ink.faint} {...(hasFoot ? { x: box.x + pad, y: foot } : { dx: 5 })}>
-            {location}
-          </tspan>
-        )}
-      </text>
-      <ClickableWords words={words} tone={stored ? ink.data : ink.faintMono} size={fontSizes.mono} />
-      <ArrowBetweenJobColumns from={box.x + box.width} to={columns.map.x - 2} y={rectCenter(box).y} pale={!stored} />
-    </g>
+      <ClickableWords words={layOutTokensInBody(tokensOfInputText(split.text, viewModel.shape.map), body)} />
+    </JobBox>
   )
 }

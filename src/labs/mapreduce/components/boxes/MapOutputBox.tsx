@@ -1,101 +1,73 @@
-import { useContext } from 'react'
-import { estimateTextWidth } from '../../../../scene/graphics/fitText.ts'
-import type { PixelRect } from '../../../../scene/graphics/geometry.ts'
-import { ClickableWords, FollowedWordContext } from '../../follow-word/ClickableWords.tsx'
-import type { JobLayout } from '../../layout/jobLayout.ts'
-import { layOutPartitionPairs, layOutPartitionRows, partitionRowIndent } from '../../layout/partitionRows.ts'
-import type { MapTaskViewModel } from '../../model/mapTasks.ts'
-import { ReducerColorSquare } from '../shapes.tsx'
-import ink from '../textStyles.module.css'
-import styles from './boxes.module.css'
-
-interface MapOutputBoxProps {
-  map: MapTaskViewModel
-  box: PixelRect
-  layout: JobLayout
-  active: ReadonlySet<string>
-}
+import { sum } from 'd3-array'
+import { ClickableWords, PairDots } from '../../follow-word/ClickableWords.tsx'
+import { bodyOfJobBox } from '../../layout/text/boxText.ts'
+import { colorVariantOfReducer } from '../shapes.tsx'
+import { JobBox, lookOfTask, WrappedBoxText } from './boxParts.tsx'
+import { type MapTaskBoxProps, MapTaskTitle, PairCountTitle } from './MapTaskBox.tsx'
 
 /** Draws the output that a map task writes to its worker's disk, with one row of pairs for each reducer. */
-export function MapOutputBox(props: MapOutputBoxProps) {
-  const {
-    map,
-    box,
-    layout: { zoom, detailed },
-  } = props
+export function MapOutputBox({ map, ...props }: MapTaskBoxProps) {
+  const { box, drawing } = props
+  const { layout, partitionRows, shuffle } = drawing
   const { partitions, index } = map
+  if (!layout.columns.partition.isOpen) return <FoldedMapOutputBox map={map} {...props} />
+  const isLost = map.down && map.status === 'done'
+  const isInShuffle = layout.focus === 'shuffle'
+  const isSent = (reducer: number) =>
+    shuffle.some(
+      (line) => line.map === index && line.reducer === reducer && (line.status === 'moving' || line.status === 'here'),
+    )
+  const filledLook = isInShuffle ? lookOfTask(map) : layout.focus === 'output' ? 'folded' : 'open'
   return (
-    <g
-      className={`${styles.partitions} ${partitions === undefined ? styles.pale : ''}`}
+    <JobBox
+      {...props}
+      look={isLost ? 'lost' : partitions ? filledLook : 'future'}
       data-partitions={index}
-      data-node={partitions === undefined ? undefined : map.worker}
+      data-node={partitions && map.worker}
     >
-      <rect className={styles.frame} {...box} rx={Math.min(8 * zoom, box.height / 4)} />
-      {detailed.maps ? <PartitionRows {...props} /> : <PartitionCounts {...props} />}
-    </g>
+      {isInShuffle ? (
+        <MapTaskTitle map={map} box={box} layout={layout} />
+      ) : (
+        partitions && <PairCountTitle count={sum(partitions, ({ records }) => records)} box={box} layout={layout} />
+      )}
+      {partitions &&
+        partitionRows[index]?.map(({ reducer, tokens }) => (
+          <g
+            key={reducer}
+            data-partition={`${index} ${reducer}`}
+            data-variant={colorVariantOfReducer(reducer)}
+            data-sent={isSent(reducer)}
+          >
+            <ClickableWords words={tokens} />
+          </g>
+        ))}
+      {!partitions && (
+        <WrappedBoxText
+          text={isLost ? 'The output is lost.' : isInShuffle ? 'No output yet' : ''}
+          box={box}
+          layout={layout}
+        />
+      )}
+    </JobBox>
   )
 }
 
-function PartitionRows({ map, layout, active }: MapOutputBoxProps) {
-  const followed = useContext(FollowedWordContext)
-  const { mono } = layout.fontSizes
-  const side = mono * 0.9
-  return layOutPartitionRows(map, layout).map((row) => {
-    const { reducer, lines, x, y, width, height } = row
-    return (
-      <g key={reducer} data-partition={`${map.index} ${reducer}`}>
-        {active.has(`partition ${map.index} ${reducer}`) && (
-          <rect className={styles.activeRow} x={x + 3} y={y} width={width - 6} height={height} rx={4} />
-        )}
-        <ReducerColorSquare
-          reducer={reducer}
-          x={x + (partitionRowIndent(layout) - side) / 2}
-          y={y + (height / lines - side) / 2}
-          side={side}
-        />
-        <ClickableWords words={layOutPartitionPairs(row, layout, followed)} size={mono} />
-      </g>
-    )
-  })
-}
-
-/**
- * The compact form of a map task's output, for a small box: one colored square per reducer, with the number of pairs if
- * it fits.
- */
-function PartitionCounts({ map: { partitions = [] }, box, layout }: MapOutputBoxProps) {
-  const { zoom, fontSizes } = layout
-  const cell = (box.width - 12 * zoom) / partitions.length
-  const beside = cell >= 40 * zoom
-  const under = !beside && box.height >= 36 * zoom
-  const side = Math.min(12 * zoom, box.height * 0.45, cell - 4)
-  const middle = box.y + box.height / 2
-  return partitions.map(({ records }, reducer) => {
-    const x = box.x + 6 * zoom + reducer * cell
-    const text = records > 9999 ? `${Math.round(records / 1000)}k` : String(records)
-    const fits = estimateTextWidth(text, fontSizes.text) <= (beside ? cell - side - 6 : cell)
-    return (
-      <g key={reducer}>
-        <ReducerColorSquare
-          reducer={reducer}
-          x={beside ? x : x + (cell - side) / 2}
-          y={under ? middle - side - 1 : middle - side / 2}
-          side={side}
-          empty={records === 0}
-        />
-        {(beside || under) && fits && (
-          <text
-            className={ink.plain}
-            x={beside ? x + side + 5 * zoom : x + cell / 2}
-            y={under ? middle + fontSizes.text * 0.95 : middle}
-            dy={under ? 0 : '0.35em'}
-            textAnchor={beside ? 'start' : 'middle'}
-            fontSize={13 * Math.max(1, zoom)}
-          >
-            {text}
-          </text>
-        )}
-      </g>
-    )
-  })
+/** Draws a map task's output as one dot for each pair. */
+export function FoldedMapOutputBox({ map: { partitions, worker }, ...props }: MapTaskBoxProps) {
+  const { box } = props
+  const { layout } = props.drawing
+  return (
+    <JobBox {...props} look={partitions ? 'folded' : 'future'} data-node={partitions && worker}>
+      {partitions && (
+        <>
+          <PairCountTitle count={sum(partitions, ({ records }) => records)} box={box} layout={layout} />
+          <PairDots
+            keys={partitions.flatMap(({ pairs }) => pairs.map(([key]) => key))}
+            area={bodyOfJobBox(box, layout)}
+            zoom={layout.zoom}
+          />
+        </>
+      )}
+    </JobBox>
+  )
 }

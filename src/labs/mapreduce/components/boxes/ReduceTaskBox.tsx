@@ -1,168 +1,145 @@
-import { useContext } from 'react'
-import { formatCountWithSeparators } from '../../../../engine/text/plural.ts'
-import { estimateTextWidth } from '../../../../scene/graphics/fitText.ts'
-import { rectCenter } from '../../../../scene/graphics/geometry.ts'
-import {
-  FollowedWordContext,
-  KeyQuotedInHeadlineContext,
-  rowHighlightBox,
-  WordClickTarget,
-} from '../../follow-word/ClickableWords.tsx'
-import type { JobLayout } from '../../layout/jobLayout.ts'
-import { layOutReducerRows } from '../../layout/keyRows.ts'
-import { jobBoxPadding, jobBoxTitleBaseline } from '../../layout/text/boxText.ts'
-import { monospaceCharWidth } from '../../layout/text/flowTokens.ts'
-import { formatReducerRows } from '../../layout/text/keyGroups.ts'
-import { isTaskPending } from '../../model/attempts.ts'
-import { countFetchedPartitions, keysInReducerRow, type ReduceTaskViewModel } from '../../model/reduceTasks.ts'
-import { MonospaceText } from '../MonospaceText.tsx'
-import { ArrowBetweenJobColumns, ReducerColorSquare } from '../shapes.tsx'
+import { type PixelRect, rectCenter, rectCenteredAt } from '../../../../scene/graphics/geometry.ts'
+import { ClickableWords, MarkedKeyDiamond } from '../../follow-word/ClickableWords.tsx'
+import { findJobFigureBox } from '../../layout/jobLayout.ts'
+import { layOutReduceResult, layOutReducerRows } from '../../layout/keyRows.ts'
+import { jobBoxPadding } from '../../layout/text/boxText.ts'
+import { type ReduceTaskViewModel, reducerRowContainsKey } from '../../model/reduceTasks.ts'
+import { CenteredText, colorVariantOfReducer, svgFillForReducer } from '../shapes.tsx'
 import ink from '../textStyles.module.css'
 import styles from './boxes.module.css'
-import { type JobBoxProps, OmittedKeyCountLabel, WrappedBoxText } from './boxParts.tsx'
+import {
+  JobBox,
+  type JobBoxProps,
+  JobBoxTitle,
+  jobBoxTitleCenterY,
+  lookOfTask,
+  notesAboutWorkers,
+  WrappedBoxText,
+} from './boxParts.tsx'
 
-/**
- * If the label of a reducer's key range does not fit, it is squeezed to at least this fraction of its width. If that is
- * not enough, the label is hidden.
- */
-const MIN_KEY_RANGE_SCALE = 0.9
+type ReduceTaskBoxProps = JobBoxProps & { reduce: ReduceTaskViewModel }
 
-/** Draws a reduce task with its key range, and each key with its values and result. */
-export function ReduceTaskBox({ reduce, box, layout, active }: JobBoxProps & { reduce: ReduceTaskViewModel }) {
-  const { fontSizes, zoom, columns, detailed } = layout
-  const { status: standing, again, byBackup, lost, worker, down } = reduce
-  const redone = again || byBackup || (lost.length > 0 && standing === 'waiting')
-  const pale = isTaskPending(reduce)
-  const look = pale ? styles.pale : redone ? styles.again : ''
-  const pad = jobBoxPadding(box, layout)
-  const side = Math.min(fontSizes.text, box.height * 0.4)
-  const head = jobBoxTitleBaseline(box, layout)
+/** Draws a reduce task with its key range, and each key with its values and its result. */
+export function ReduceTaskBox({ reduce, ...props }: ReduceTaskBoxProps) {
+  const { box, drawing } = props
+  const { layout } = drawing
+  const { zoom, focus, hasNodes } = layout
+  const { index, status, worker } = reduce
   // A finished reducer's output is in HDFS, so it survives a crash of the worker.
-  const isLost = down && standing !== 'done'
-  const titleX = box.x + pad + side + 5 * zoom
-  const right = box.x + box.width - pad
-  const title = `Reducer ${reduce.index}`
-  const workerLabel = isLost ? `${worker} ✕` : formatWorkerLabel(reduce, layout.hasNodes)
-  const spare = right - titleX - estimateTextWidth(`${title} ${workerLabel}`.trim(), fontSizes.text)
-  const keysWidth = estimateTextWidth(reduce.keys, fontSizes.text)
+  const task = status === 'done' ? { ...reduce, down: false, backup: undefined } : reduce
+  const workerNotes = notesAboutWorkers(task, task.backup?.worker).filter(({ tone }) => hasNodes || tone !== 'faint')
+  const isOpen = focus === 'shuffle' || focus === 'output'
+  const swatch = rectCenteredAt(
+    { x: box.x + jobBoxPadding(box, layout) + 7 * zoom, y: jobBoxTitleCenterY(box, layout) },
+    14 * zoom,
+  )
+  const resultBox = findJobFigureBox(layout, 'result', index)
   return (
-    <g
-      className={`${styles.task} ${look} ${active ? styles.activeBox : ''}`}
-      data-task={`r${reduce.index}`}
-      data-standing={standing}
-      data-node={worker}
-    >
-      <rect className={styles.frame} {...box} rx={Math.min(10 * zoom, box.height / 4)} />
-      <ReducerColorSquare reducer={reduce.index} x={box.x + pad} y={head - side * 0.86} side={side} empty={pale} />
-      <text x={titleX} y={head} fontSize={fontSizes.text}>
-        <tspan className={pale ? ink.faint : ink.strong}>{title}</tspan>
-        <tspan className={isLost ? ink.struck : redone ? ink.greenInk : ink.plain} dx={5}>
-          {workerLabel}
-        </tspan>
-      </text>
-      {keysWidth * MIN_KEY_RANGE_SCALE <= spare && (
-        <text
-          className={ink.faint}
-          x={right}
-          y={head}
-          textAnchor="end"
-          fontSize={fontSizes.text}
-          textLength={keysWidth > spare ? spare - 2 : undefined}
-          lengthAdjust="spacingAndGlyphs"
-        >
-          {reduce.keys}
-        </text>
-      )}
-      {detailed.reduces ? (
-        <ReducerKeyRows reduce={reduce} layout={layout} />
-      ) : (
-        <WrappedBoxText text={summaryOf(reduce)} box={box} layout={layout} />
-      )}
-      <ArrowBetweenJobColumns
-        from={box.x + box.width}
-        to={columns.output.x - 2}
-        y={rectCenter(box).y}
-        pale={standing !== 'done' && standing !== 'writing'}
-      />
+    <g data-variant={colorVariantOfReducer(index)}>
+      {resultBox && <ReduceFunctionBox {...props} reduce={reduce} box={resultBox} active={false} />}
+      <JobBox {...props} look={lookOfTask(task)} data-task={`r${index}`} data-standing={status} data-node={worker}>
+        <rect {...swatch} rx={4 * zoom} fill={svgFillForReducer(index)} />
+        <JobBoxTitle
+          box={box}
+          layout={layout}
+          names={[`Reducer ${index}`, `r${index}`]}
+          notes={isOpen ? [...workerNotes, { text: reduce.keys, tone: 'faint' }] : []}
+          indent={22 * zoom}
+          isQuiet={!isOpen}
+        />
+        {isOpen ? (
+          <ReducerKeyRows {...props} reduce={reduce} resultBox={resultBox} />
+        ) : (
+          <WrappedBoxText
+            text={[reduce.keys, ...workerNotes.map(({ text }) => text)].join('\n')}
+            box={box}
+            layout={layout}
+          />
+        )}
+      </JobBox>
     </g>
   )
 }
 
-/**
- * Returns the label for the reducer's worker. If the row of nodes is hidden, the worker is named only after a failure
- * or a backup.
- */
-function formatWorkerLabel({ worker, lost, byBackup }: ReduceTaskViewModel, hasNodes: boolean): string {
-  if (worker === undefined) return lost.length > 0 ? `${lost.at(-1)} ✕` : ''
-  if (lost.length > 0 || byBackup) return `now ${worker}`
-  return hasNodes ? worker : ''
-}
-
-/** Returns the text for a small box: the fetch progress at first, and later the words with their counts. */
-function summaryOf(reduce: ReduceTaskViewModel): string {
-  const { status, pieces, rows } = reduce
-  if (isTaskPending(reduce)) return ''
-  if (status === 'copying')
-    return `fetched ${countFetchedPartitions(reduce)} of ${pieces.filter((piece) => piece !== 'none').length}`
-  const sums = rows.filter(({ sum }) => sum !== undefined)
-  const hasOtherKeys = rows.some(({ emittedWords, outputLines }) => emittedWords !== undefined || outputLines !== 1)
-  if (sums.length === 0 || sums.length > 12 || hasOtherKeys) return formatCountWithSeparators(rows.length, 'key')
-  return sums.map(({ word, sum }) => `${word}\u00a0${sum}`).join(', ')
-}
-
-/** The input of a reducer as key → [values], followed by the result once reduce has run. */
-function ReducerKeyRows({ reduce, layout }: { reduce: ReduceTaskViewModel; layout: JobLayout }) {
-  const followed = useContext(FollowedWordContext)
-  const featured = useContext(KeyQuotedInHeadlineContext)
-  const placed = layOutReducerRows(reduce, layout, followed ?? featured)
-  if (placed === undefined) return null
-  const { mono } = layout.fontSizes
-  const cell = monospaceCharWidth(mono)
-  const groups = formatReducerRows(
-    placed.rows.map(({ row }) => row),
-    (placed.rows[0]?.width ?? 0) / cell,
+/** Draws the reduce function. Its box is small until it holds the results. */
+function ReduceFunctionBox({ reduce: { rows, status }, box: cell, ...props }: ReduceTaskBoxProps) {
+  const { layout, viewModel } = props.drawing
+  const { own, recorded } = viewModel.shape
+  const name = own === undefined && recorded === undefined ? 'sum' : 'reduce'
+  const hasResults = rows.some(({ sum }) => sum !== undefined) && layout.focus !== 'map' && layout.focus !== 'input'
+  const small = rectCenteredAt(
+    rectCenter(cell),
+    Math.min(cell.width, 80 * layout.zoom),
+    Math.min(cell.height, 40 * layout.zoom),
   )
+  const box = hasResults ? cell : small
+  return (
+    <JobBox {...props} box={box} look={status === 'writing' || status === 'done' ? 'folded' : 'future'}>
+      <CenteredText
+        box={hasResults ? { ...box, height: Math.min(box.height, layout.titleHeight * 1.16) } : box}
+        className={ink.faintMono}
+        textAnchor="middle"
+        fontSize={layout.fontSizes.text}
+      >
+        {name}
+      </CenteredText>
+    </JobBox>
+  )
+}
+
+function ReducerKeyRows({
+  reduce,
+  box,
+  resultBox,
+  drawing,
+}: ReduceTaskBoxProps & { resultBox: PixelRect | undefined }) {
+  const { layout, viewModel, shuffle, markedKey } = drawing
+  const { zoom } = layout
+  const expected = shuffle
+    .filter(({ reducer, status }) => reducer === reduce.index && (status === 'moving' || status === 'asked'))
+    .flatMap(({ map }) => viewModel.maps[map]?.partitions?.[reduce.index]?.pairs ?? [])
+  const { rows, note } = layOutReducerRows(reduce.rows, box, layout, markedKey, expected)
   return (
     <>
-      {placed.rows.map((place, i) => {
-        const { row, x, y, wrapped } = place
-        const { key = '', values = '' } = groups.texts[i] ?? {}
-        const { lines, lineHeight } = wrapped ?? { lines: [{ text: values, at: groups.valuesAt }], lineHeight: 0 }
-        const isFresh = row.fresh.length > 0
-        const isHighlighted = values !== '' && (featured === undefined ? isFresh : row.word === featured)
-        const firstLine = rowHighlightBox(place, mono)
-        const area = { ...firstLine, height: firstLine.height + (lines.length - 1) * lineHeight }
+      {rows.map((placed, i) => {
+        const { row, tokens, x, y, height } = placed
+        const isMarked = markedKey !== undefined && reducerRowContainsKey(row, markedKey)
+        const result = resultBox ? layOutReduceResult(placed, resultBox, layout) : []
+        const last = result.length > 0 && resultBox ? resultBox : box
+        const [key] = tokens
         return (
-          <WordClickTarget key={i} keys={keysInReducerRow(row)} highlightBox={area}>
-            <g data-word={row.word} data-fresh={isFresh || undefined}>
-              {isHighlighted && followed === undefined && (
-                <>
-                  <rect className={ink.highlight} {...area} rx={3} />
-                  <path className={ink.highlightLine} d={`M${area.x} ${area.y + area.height}h${area.width}`} />
-                </>
-              )}
-              <MonospaceText
-                text={wrapped?.key ?? key}
-                className={values === '' ? ink.faintMono : ink.data}
-                x={x}
+          <g
+            key={i}
+            className={tokens.length > 1 ? undefined : styles.faintWords}
+            data-word={row.word}
+            data-fresh={row.fresh.length > 0 || undefined}
+          >
+            {isMarked && (
+              <rect
+                className={styles.markedRow}
+                x={box.x + 5}
                 y={y}
-                size={mono}
+                width={last.x + last.width - box.x - 10}
+                height={height}
+                rx={7}
               />
-              {lines.map(({ text, at }, line) => (
-                <MonospaceText
-                  key={line}
-                  text={text}
-                  className={ink.count}
-                  x={x + at * cell}
-                  y={y + line * lineHeight}
-                  size={mono}
-                />
-              ))}
-            </g>
-          </WordClickTarget>
+            )}
+            {isMarked && key && x - box.x >= 28 * zoom && (
+              <MarkedKeyDiamond x={x - 15 * zoom} y={rectCenter(key).y} radius={6.5 * zoom} />
+            )}
+            {result[0] && (
+              <path
+                className={styles.leader}
+                d={`M${Math.max(...tokens.map((token) => token.x + token.width)) + 10 * zoom} ${rectCenter(result[0]).y}H${result[0].x - 8 * zoom}`}
+              />
+            )}
+            <ClickableWords words={[...tokens, ...result]} />
+          </g>
         )
       })}
-      <OmittedKeyCountLabel rows={placed} layout={layout} />
+      <g className={styles.faintWords}>
+        <ClickableWords words={note} />
+      </g>
     </>
   )
 }

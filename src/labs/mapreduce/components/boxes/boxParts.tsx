@@ -1,44 +1,126 @@
-import { wrapText } from '../../../../scene/graphics/fitText.ts'
+import { sum } from 'd3-array'
+import type { ComponentProps } from 'react'
+import { estimateTextWidth, wrapText } from '../../../../scene/graphics/fitText.ts'
 import type { PixelRect } from '../../../../scene/graphics/geometry.ts'
+import type { JobFigureAtStep } from '../../layout/jobFrameLayout.ts'
 import type { JobLayout } from '../../layout/jobLayout.ts'
-import type { KeyListLayout } from '../../layout/keyRows.ts'
-import { jobBoxPadding, jobBoxTitleBaseline } from '../../layout/text/boxText.ts'
+import { bodyOfJobBox, jobBoxPadding } from '../../layout/text/boxText.ts'
+import { isTaskPending, type TaskPlacementAndRetryStatus } from '../../model/attempts.ts'
+import { documentOutlinePath } from '../shapes.tsx'
 import ink from '../textStyles.module.css'
+import styles from './boxes.module.css'
 
 /** The props that the boxes in all columns share. */
 export interface JobBoxProps {
   box: PixelRect
-  layout: JobLayout
+  drawing: JobFigureAtStep
   /** Whether the current event involves this box. */
   active: boolean
 }
 
+/** `folded` is a finished phase, `future` has not started, and `again` is a re-executed task or a backup task. */
+type JobBoxLook = 'open' | 'folded' | 'future' | 'again' | 'lost'
+
+interface JobBoxFrameProps extends JobBoxProps, ComponentProps<'g'> {
+  look: JobBoxLook
+  isFile?: boolean
+}
+
+/** Draws the outline of a box around its content. */
+export function JobBox({ box, drawing: { layout }, active, look, isFile, children, ...attributes }: JobBoxFrameProps) {
+  return (
+    <g className={styles.box} data-look={look} data-active={active} {...attributes}>
+      {isFile ? (
+        <path className={styles.frame} d={documentOutlinePath(box, layout.zoom)} />
+      ) : (
+        <rect className={styles.frame} {...box} rx={Math.min(10 * layout.zoom, box.height / 4)} />
+      )}
+      {/* The key replaces the content when the columns change their widths, so that it fades in afterward. */}
+      <g key={layout.focus} className={styles.content}>
+        {children}
+      </g>
+    </g>
+  )
+}
+
+/** A short text at the right end of a box's title. */
+export interface JobBoxNote {
+  readonly text: string
+  readonly tone: 'faint' | 'struck' | 'greenInk'
+}
+
+interface JobBoxTitleProps {
+  box: PixelRect
+  layout: JobLayout
+  /** The first of these names that fits is drawn. */
+  names: readonly string[]
+  /** The notes are drawn as far as they fit. */
+  notes?: readonly JobBoxNote[]
+  isQuiet?: boolean
+  indent?: number
+}
+
+export const jobBoxTitleCenterY = (box: PixelRect, { titleHeight }: JobLayout): number =>
+  box.y + Math.min(titleHeight * 0.58, box.height / 2)
+
+export function JobBoxTitle({ box, layout, names, notes = [], isQuiet, indent = 0 }: JobBoxTitleProps) {
+  const { fontSizes, zoom } = layout
+  const padding = jobBoxPadding(box, layout)
+  const fontSize = isQuiet ? fontSizes.text : fontSizes.title
+  const fits = (name: string, shown: readonly JobBoxNote[]) =>
+    indent +
+      estimateTextWidth(name, fontSize) +
+      sum(shown, ({ text }) => estimateTextWidth(text, fontSizes.text) + 6 * zoom) <=
+    box.width - 1.5 * padding
+  // A note about a failure or a backup matters more than the full name.
+  const urgent = notes.filter(({ tone }) => tone !== 'faint')
+  const name = names.find((text) => fits(text, urgent)) ?? names.find((text) => fits(text, [])) ?? ''
+  const shown = notes.filter((_, i) => fits(name, notes.slice(0, i + 1)))
+  const y = jobBoxTitleCenterY(box, layout) + fontSize * 0.355
+  return (
+    <>
+      <text className={isQuiet ? ink.quiet : ink.strong} x={box.x + padding + indent} y={y} fontSize={fontSize}>
+        {name}
+      </text>
+      <text x={box.x + box.width - padding} y={y} textAnchor="end" fontSize={fontSizes.text}>
+        {shown.map(({ text, tone }, i) => (
+          <tspan key={i} className={ink[tone]} dx={i > 0 ? 6 * zoom : 0}>
+            {text}
+          </tspan>
+        ))}
+      </text>
+    </>
+  )
+}
+
+/** Returns the notes about a task's workers: a crashed worker, the worker that took over, or a backup. */
+export function notesAboutWorkers(
+  { worker, down, lost, byBackup, slow }: TaskPlacementAndRetryStatus,
+  backupWorker: string | undefined,
+): JobBoxNote[] {
+  if (down) return [{ text: `${worker} ✕`, tone: 'struck' }]
+  const notes = lost.slice(-1).map((failed): JobBoxNote => ({ text: `${failed} ✕`, tone: 'struck' }))
+  if (worker === undefined) return notes
+  if (byBackup) return [...notes, { text: `backup on ${worker}`, tone: 'greenInk' }]
+  notes.push(lost.length > 0 ? { text: `now ${worker}`, tone: 'greenInk' } : { text: `on ${worker}`, tone: 'faint' })
+  if (backupWorker !== undefined) notes.push({ text: `backup on ${backupWorker}`, tone: 'greenInk' })
+  else if (slow > 1) notes.push({ text: `${slow}× slower`, tone: 'struck' })
+  return notes
+}
+
+export function lookOfTask(task: TaskPlacementAndRetryStatus & { status: string; backup: unknown }): JobBoxLook {
+  if (task.down) return 'lost'
+  if (isTaskPending(task)) return 'future'
+  return task.again || task.byBackup || task.backup !== undefined ? 'again' : 'open'
+}
+
 /** Draws a text wrapped into as many lines as fit under the title of a box. */
 export function WrappedBoxText({ text, box, layout }: { text: string; box: PixelRect; layout: JobLayout }) {
-  const { fontSizes } = layout
-  const [pad, from] = [jobBoxPadding(box, layout), jobBoxTitleBaseline(box, layout)]
-  const lineHeight = fontSizes.text * 1.3
-  const maxLines = Math.floor((box.y + box.height - from - 4) / lineHeight)
+  const { x, y, width, fontSize, maxLines } = bodyOfJobBox(box, layout, layout.fontSizes.text)
   if (text === '' || maxLines < 1) return null
-  return wrapText(text, box.width - 2 * pad, fontSizes.text, maxLines).map((line, i) => (
-    <text key={i} className={ink.plain} x={box.x + pad} y={from + lineHeight * (i + 1) + 1} fontSize={fontSizes.text}>
+  return wrapText(text, width + 4, fontSize, maxLines).map((line, i) => (
+    <text key={i} className={ink.faint} x={x} y={y + fontSize * (1.25 * i + 1)} fontSize={fontSize}>
       {line}
     </text>
   ))
-}
-
-/** Draws "… N more" as the last line of a box that cannot show all its keys. */
-export function OmittedKeyCountLabel({
-  rows: { more, moreAt },
-  layout,
-}: {
-  rows: KeyListLayout<unknown>
-  layout: JobLayout
-}) {
-  if (more === 0) return null
-  return (
-    <text className={ink.faint} {...moreAt} fontSize={layout.fontSizes.text}>
-      … {more.toLocaleString('en')} more
-    </text>
-  )
 }

@@ -1,161 +1,109 @@
+import { range, sum } from 'd3-array'
 import { decodeUtf8, encodeUtf8 } from '../../../../engine/input/utf8.ts'
 import { wordCountMap } from '../../../../protocols/mapreduce/data/taskExecution.ts'
-import type { KeyValuePair, MapInputMode } from '../../../../protocols/mapreduce/state.ts'
-import { countMonospaceCharsThatFit, estimateTextWidth } from '../../../../scene/graphics/fitText.ts'
-import type { PixelRect, Point } from '../../../../scene/graphics/geometry.ts'
-import { clamp } from '../../../../scene/graphics/geometry.ts'
+import type { MapInputMode } from '../../../../protocols/mapreduce/state.ts'
+import type { PixelRect } from '../../../../scene/graphics/geometry.ts'
 import { createBoundedCache } from '../../getOrCreate.ts'
-import type { InputSplitViewModel } from '../../model/inputSplits.ts'
-import type { JobViewModel } from '../../model/jobViewModel.ts'
 import type { MapTaskViewModel } from '../../model/mapTasks.ts'
-import { listKeysReceivedByReducer } from '../../model/reduceTasks.ts'
-import { findJobFigureBox, JOB_LINE_HEIGHT_RANGE, type JobLayout } from '../jobLayout.ts'
+import type { JobLayout } from '../jobLayout.ts'
 import {
   createTokenForPair,
   ELLIPSIS_TOKEN,
   monospaceCharWidth,
   type TokenInWrappedLine,
-  textWidthInCharacters,
+  tokenWidthInCharacters,
   type WordOrPairToken,
   wrapTextTokensIntoLines,
 } from './flowTokens.ts'
 
-/** A word or pair with its pixel position in the figure. `y` is the baseline of the text. */
-export interface PositionedWordOrPair extends WordOrPairToken, Point {
-  readonly width: number
+/** A word or pair with its rectangle in the figure. */
+export interface PositionedWordOrPair extends WordOrPairToken, PixelRect {
+  readonly fontSize: number
 }
 
-/** Returns the baseline of a box's title. */
-export function jobBoxTitleBaseline(box: PixelRect, { fontSizes }: JobLayout): number {
-  const isLow = box.height < 6 * fontSizes.text
-  return box.y + Math.min(fontSizes.text * (isLow ? 1.2 : 1.45), box.height * 0.5 + fontSizes.text * 0.35)
+/** The area of a box under its title, and the amount of monospaced text that fits into it. */
+export interface JobBoxBody extends PixelRect {
+  readonly fontSize: number
+  readonly maxLines: number
+  readonly maxColumns: number
 }
 
-export const jobBoxPadding = (box: PixelRect, { zoom }: JobLayout) => Math.min(10 * zoom, Math.max(6, box.width * 0.04))
+/** The smallest and the largest line height, as multiples of the font size. */
+const LINE_HEIGHTS = { min: 1.25, max: 1.86 } as const
 
-/** Returns how many lines fit under the title of a box, and the line height to use if `wanted` lines are needed. */
-export function lineCapacityAndHeightOfBox(box: PixelRect, layout: JobLayout, wanted = Number.POSITIVE_INFINITY) {
-  const { mono } = layout.fontSizes
-  const space = box.y + box.height - jobBoxTitleBaseline(box, layout) - mono * 0.42
-  const maxLines = Math.max(0, Math.floor(space / (mono * JOB_LINE_HEIGHT_RANGE.low) + 0.05))
-  return { maxLines, lineHeight: Math.min(mono * JOB_LINE_HEIGHT_RANGE.high, space / clamp(wanted, 1, maxLines)) }
+export const jobBoxPadding = (box: PixelRect, { zoom }: JobLayout): number => (box.width < 200 * zoom ? 9 : 13) * zoom
+
+export function bodyOfJobBox(box: PixelRect, layout: JobLayout, fontSize = layout.fontSizes.mono): JobBoxBody {
+  const padding = jobBoxPadding(box, layout)
+  const [width, height] = [box.width - 2 * padding, box.height - layout.titleHeight * 1.12]
+  return {
+    x: box.x + padding,
+    y: box.y + layout.titleHeight,
+    width,
+    height,
+    fontSize,
+    maxLines: Math.max(0, Math.floor(height / (fontSize * LINE_HEIGHTS.min))),
+    maxColumns: width / monospaceCharWidth(fontSize),
+  }
 }
 
-/** Returns the baseline of a split's footer, which says where the split is stored. */
-export const inputSplitFooterBaseline = (box: PixelRect, { fontSizes }: JobLayout) =>
-  box.y + box.height - fontSizes.text * 0.6
+/** Boxes with up to this many lines use the same line height, so that neighboring boxes line up. */
+const ALIGNED_LINES = 3
 
-/** Returns the lowest baseline for a split's text that leaves space for the footer. */
-export const lastTextBaselineInSplit = (box: PixelRect, layout: JobLayout) =>
-  inputSplitFooterBaseline(box, layout) - layout.fontSizes.text * 1.2
-
-export const shouldShowInputSplitLocation = ({ hosts }: InputSplitViewModel, { hasNodes }: JobLayout) =>
-  hasNodes || hosts.length === 0
+const lineHeightInBody = ({ height, fontSize, maxLines }: JobBoxBody, lines: number): number =>
+  Math.min(fontSize * LINE_HEIGHTS.max, height / Math.max(lines, Math.min(maxLines, ALIGNED_LINES)))
 
 /**
- * A split's box has a footer with the split's location only if this many lines of text still fit above the footer.
- * Otherwise the location may be shown in the title.
+ * Divides a body into rows. Every row gets one line of text, and the rows that want more lines share the lines that are
+ * left.
  */
-const MIN_LINES_ABOVE_FOOT = 5
-
-/** Positions the words of a split's text inside its box. */
-export function layOutInputSplitText(
-  split: InputSplitViewModel,
-  mapFunction: MapInputMode,
-  layout: JobLayout,
-): PositionedWordOrPair[] {
-  const box = findJobFigureBox(layout, 'split', split.index)
-  if (box === undefined) return []
-  const { lineHeight } = lineCapacityAndHeightOfBox(box, layout)
-  const aboveFoot = Math.floor((lastTextBaselineInSplit(box, layout) - jobBoxTitleBaseline(box, layout)) / lineHeight)
-  const keepsFoot = shouldShowInputSplitLocation(split, layout) && aboveFoot >= MIN_LINES_ABOVE_FOOT
-  return layOutInBox(tokensOf(split.text, mapFunction), box, layout, keepsFoot ? aboveFoot : undefined)
+export function divideBodyIntoRows(body: JobBoxBody, wantedLines: readonly number[]): JobBoxBody[] {
+  const linesUpTo = (limit: number) => wantedLines.map((wanted) => Math.min(limit, Math.max(1, wanted)))
+  const limit = range(body.maxLines, 1, -1).find((candidate) => sum(linesUpTo(candidate)) <= body.maxLines) ?? 1
+  let spare = body.maxLines - sum(linesUpTo(limit))
+  const counts = linesUpTo(limit + 1).map((lines) => (lines > limit && spare-- <= 0 ? limit : lines))
+  const lineHeight = lineHeightInBody(body, sum(counts))
+  return counts.map((maxLines, i) => ({
+    ...body,
+    y: body.y + sum(counts.slice(0, i)) * lineHeight,
+    height: maxLines * lineHeight,
+    maxLines,
+  }))
 }
 
-/** Positions the pairs that map emits. Each input line starts a new line of pairs. */
-export function layOutEmittedPairs({ index, emission }: MapTaskViewModel, layout: JobLayout): PositionedWordOrPair[] {
-  const box = findJobFigureBox(layout, 'map', index)
-  if (box === undefined || emission === undefined || !layout.withPairs) return []
-  const lines = emission.lines.filter((line) => line.length > 0).map((line) => line.map(createTokenForPair))
-  return layOutInBox(emission.count === undefined ? [...lines, [ELLIPSIS_TOKEN]] : lines, box, layout)
+/** Wraps paragraphs of tokens into a body, and gives each token its rectangle. */
+export function layOutTokensInBody(
+  paragraphs: readonly (readonly WordOrPairToken[])[],
+  body: JobBoxBody,
+): PositionedWordOrPair[] {
+  const { fontSize } = body
+  const lines = wrapTextTokensIntoLines(paragraphs, body.maxColumns, body.maxLines)
+  const lineHeight = lineHeightInBody(body, lines.length)
+  const height = Math.min(fontSize * 1.55, lineHeight - 1.5)
+  const place = ({ at, ...token }: TokenInWrappedLine, line: number) => ({
+    ...token,
+    x: body.x + monospaceCharWidth(fontSize) * at,
+    y: body.y + lineHeight * (line + 0.5) - height / 2,
+    width: monospaceCharWidth(fontSize) * tokenWidthInCharacters(token),
+    height,
+    fontSize,
+  })
+  return lines.flatMap((line, i) => line.map((token) => place(token, i)))
 }
 
-/** Positions a task's current data (text, pairs or output) as a row of text across a narrow stage. */
-export function layOutTaskTextRow(
-  { splits, maps, reduces, outputs, shape }: JobViewModel,
-  index: number,
-  box: PixelRect,
-  { part, fontSizes }: JobLayout,
-): PositionedWordOrPair[] {
-  const pairs = (all: readonly KeyValuePair[]) =>
-    all.map(([key, value], i): WordOrPairToken => {
-      const text = `${key} ${value}`.trim()
-      return { text: i < all.length - 1 ? `${text},` : text, keys: [key] }
-    })
-  const ofMap = () => {
-    const { partitions, emission } = maps[index] ?? {}
-    if (partitions !== undefined) return pairs(partitions.flatMap((partition) => partition.pairs))
-    return emission?.lines.flat().map(createTokenForPair) ?? tokensOf(splits[index]?.text ?? '', shape.map).flat()
-  }
-  const ofReduce = () => {
-    const written = outputs[index]?.pairs ?? []
-    if (part === 'output' && written.length > 0) return pairs(written)
-    return listKeysReceivedByReducer(reduces[index]?.rows ?? []).map(([word, values]) => ({
-      text: `${word}→[${values.join(', ')}]`,
-      keys: [word],
-    }))
-  }
-  const x = box.x + estimateTextWidth('m00 ', fontSizes.mono, 'code')
-  const lineHeight = fontSizes.mono * JOB_LINE_HEIGHT_RANGE.low
-  const maxColumns = countMonospaceCharsThatFit(box.x + box.width - x, fontSizes.mono)
-  const most = Math.max(1, Math.floor(box.height / lineHeight))
-  const lines = wrapTextTokensIntoLines([part === 'map' ? ofMap() : ofReduce()], maxColumns, most)
-  return layOutLinesOfTokens(lines, { x, y: box.y + lineHeight }, lineHeight, fontSizes.mono)
-}
-
-/** Gives pixel positions to lines of tokens, whose first baseline starts at `start`. */
-export function layOutLinesOfTokens(
-  lines: readonly (readonly TokenInWrappedLine[])[],
-  start: Point,
-  lineHeight: number,
-  size: number,
-): PositionedWordOrPair[] {
-  const cell = monospaceCharWidth(size)
-  return lines.flatMap((line, i) =>
-    line.map(({ at, ...token }) => ({
-      ...token,
-      x: start.x + cell * at,
-      y: start.y + lineHeight * i,
-      width: cell * textWidthInCharacters(token.text),
-    })),
-  )
-}
-
-function layOutInBox(
-  lines: readonly (readonly WordOrPairToken[])[],
-  box: PixelRect,
-  layout: JobLayout,
-  maxLines?: number,
-): PositionedWordOrPair[] {
-  const { mono } = layout.fontSizes
-  const pad = jobBoxPadding(box, layout)
-  // Use the same line height in every box, so that the emitted pairs line up with the input text that they come from.
-  const { maxLines: most, lineHeight } = lineCapacityAndHeightOfBox(box, layout)
-  if (most < 1) return []
-  const maxColumns = (box.width - 2 * pad) / monospaceCharWidth(mono)
-  const flowed = wrapTextTokensIntoLines(lines, maxColumns, maxLines ?? most)
-  return layOutLinesOfTokens(
-    flowed,
-    { x: box.x + pad, y: jobBoxTitleBaseline(box, layout) + lineHeight },
-    lineHeight,
-    mono,
-  )
+/** Returns the pairs that map emits. Each input line starts a new line of pairs. */
+export function tokensOfEmittedPairs({ emission }: MapTaskViewModel): WordOrPairToken[][] {
+  if (emission === undefined) return []
+  const lines = emission.lines
+    .filter((line) => line.length > 0)
+    .map((line) => line.map((pair) => createTokenForPair(pair, 'plain')))
+  return emission.count === undefined ? [...lines, [ELLIPSIS_TOKEN]] : lines
 }
 
 const cacheTokens = createBoundedCache<WordOrPairToken[][]>(256)
 
 /** Splits each line of a text into tokens, each with the keys that map emits for it. */
-function tokensOf(text: string, mapFunction: MapInputMode): readonly (readonly WordOrPairToken[])[] {
+export function tokensOfInputText(text: string, mapFunction: MapInputMode): readonly (readonly WordOrPairToken[])[] {
   const tokenOfWord = (word: string) => ({
     text: word,
     keys: wordCountMap(encodeUtf8(word), mapFunction).map(([key]) => decodeUtf8(key)),

@@ -1,20 +1,30 @@
 import type { KeyValuePair } from '../../../../protocols/mapreduce/state.ts'
-import { formatKeyValuePair } from '../../../../protocols/mapreduce/text/phrases.ts'
+import { formatPairValue } from '../../../../protocols/mapreduce/text/phrases.ts'
 import { estimateTextWidth } from '../../../../scene/graphics/fitText.ts'
 
 /** A word or pair in the figure, which is wrapped as one unit. `keys` are the MapReduce keys that it represents. */
 export interface WordOrPairToken {
   readonly text: string
   readonly keys: readonly string[]
-  /** Set if the text is one whole pair. */
-  readonly pair?: KeyValuePair
+  /** The end of the text, if it is a value. Values are bold. */
+  readonly value?: string
+  /**
+   * The rounded shape around a pair or a value. `colored` and `solid` have the reducer's color, and `slot` is the empty
+   * place for a value in flight.
+   */
+  readonly pill?: 'plain' | 'colored' | 'solid' | 'slot' | undefined
 }
 
-export const createTokenForPair = (pair: KeyValuePair): WordOrPairToken => ({
-  text: formatKeyValuePair(...pair),
-  keys: [pair[0]],
-  pair,
-})
+export function createTokenForPair([key, rawValue]: KeyValuePair, pill: WordOrPairToken['pill']): WordOrPairToken {
+  const value = formatPairValue(rawValue)
+  return { text: `${key}, ${value}`, keys: [key], value, pill }
+}
+
+/** The space that a pill adds to its text, in characters. */
+export const PILL_PADDING = 1.5
+
+export const tokenWidthInCharacters = ({ text, pill }: WordOrPairToken): number =>
+  textWidthInCharacters(text) + (pill ? PILL_PADDING : 0)
 
 export const monospaceCharWidth = (fontSize: number): number => estimateTextWidth('0', fontSize, 'code')
 
@@ -31,7 +41,7 @@ const WIDE_CHARACTERS =
 
 /** Punctuation is drawn narrower than a letter by this fraction, so that more pairs fit on a line. */
 const SQUEEZE = 0.4
-const NARROW_CHARACTERS = /[()[\]", ]/
+const NARROW_CHARACTERS = /[()[\]",]/
 
 const squeezeOf = (character = '') => (NARROW_CHARACTERS.test(character) ? SQUEEZE : 0)
 
@@ -68,7 +78,7 @@ export function wrapTextTokensIntoLines(
   for (const paragraph of paragraphs) {
     let end = Number.POSITIVE_INFINITY
     for (const token of paragraph.flatMap((whole) => breakLongToken(whole, maxColumns))) {
-      const width = textWidthInCharacters(token.text)
+      const width = tokenWidthInCharacters(token)
       if (end + 1 + width > maxColumns + 0.01) {
         lines.push([])
         end = -1
@@ -95,12 +105,14 @@ export function wrapTextTokensIntoLines(
 
 const endOf = (line: readonly TokenInWrappedLine[]) => {
   const last = line.at(-1)
-  return last === undefined ? -1 : last.at + textWidthInCharacters(last.text)
+  return last === undefined ? -1 : last.at + tokenWidthInCharacters(last)
 }
 
-/** Breaks a token that is longer than a line into fragments. */
+/** Breaks a token that is longer than a line into fragments, at its spaces if it has any. */
 function breakLongToken(token: WordOrPairToken, maxColumns: number): readonly WordOrPairToken[] {
-  if (textWidthInCharacters(token.text) <= maxColumns) return [token]
+  if (tokenWidthInCharacters(token) <= maxColumns + 0.01) return [token]
+  if (token.text.includes(' '))
+    return token.text.split(' ').flatMap((text) => breakLongToken({ keys: token.keys, text }, maxColumns))
   const pieces = ['']
   for (const character of token.text) {
     const longer = `${pieces.at(-1)}${character}`
