@@ -50,8 +50,8 @@ export function bodyOfJobBox(box: PixelRect, layout: JobLayout, fontSize = layou
 /** Boxes with up to this many lines use the same line height, so that neighboring boxes line up. */
 const ALIGNED_LINES = 3
 
-const lineHeightInBody = ({ height, fontSize, maxLines }: JobBoxBody, lines: number): number =>
-  Math.min(fontSize * LINE_HEIGHTS.max, height / Math.max(lines, Math.min(maxLines, ALIGNED_LINES)))
+const lineHeightInBody = ({ height, fontSize }: JobBoxBody, lines: number): number =>
+  Math.min(fontSize * LINE_HEIGHTS.max, height / lines)
 
 /**
  * Divides a body into rows. Every row gets one line of text, and the rows that want more lines share the lines that are
@@ -78,8 +78,8 @@ export function layOutTokensInBody(
 ): PositionedWordOrPair[] {
   const { fontSize } = body
   const lines = wrapTextTokensIntoLines(paragraphs, body.maxColumns, body.maxLines)
-  const lineHeight = lineHeightInBody(body, lines.length)
-  const height = Math.min(fontSize * 1.55, lineHeight - 1.5)
+  const lineHeight = lineHeightInBody(body, Math.max(lines.length, Math.min(body.maxLines, ALIGNED_LINES)))
+  const height = Math.min(fontSize * 1.55, lineHeight * 0.87)
   const place = ({ at, ...token }: TokenInWrappedLine, line: number) => ({
     ...token,
     x: body.x + monospaceCharWidth(fontSize) * at,
