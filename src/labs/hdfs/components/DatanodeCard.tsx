@@ -1,6 +1,6 @@
 import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
 import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
-import { createCrossMarkSvgPath, rectCenter } from '../../../scene/graphics/geometry.ts'
+import { createCrossMarkSvgPath } from '../../../scene/graphics/geometry.ts'
 import { CenteredText } from '../../mapreduce/components/shapes.tsx'
 import type { DatanodeShape } from '../layout/diskBlocks.ts'
 import type { HdfsFigureAtStep } from '../layout/hdfsFrameLayout.ts'
@@ -55,22 +55,14 @@ function DatanodeHeartbeats({ mark, layout: { zoom, fontSizes } }: CardPartProps
 export function DatanodeCard({ mark, drawing }: { mark: DatanodeShape; drawing: HdfsFigureAtStep }) {
   const { viewModel, x, y, width, height, id, blockShapes, free, count, disk } = mark
   const { layout, block } = drawing
+
+  const hasCurrentBlock = viewModel.blocks.some((other) => other.id === block)
   const { zoom, fontSizes } = layout
   return (
-    <g {...nodeCardAttributes(drawing.viewModel, viewModel.name)}>
+    <g {...nodeCardAttributes(drawing.viewModel, viewModel.name)} data-has-current-block={hasCurrentBlock}>
       <rect className={styles.frame} x={x} y={y} width={width} height={height} rx={9 * zoom} />
-      {!mark.isTiny && <rect className={styles.id} {...id} rx={mark.hasRole ? 8 * zoom : id.height / 2} />}
-      {mark.hasRole && (
-        <text className={styles.fill} x={rectCenter(id).x} y={id.y + id.height * 0.4} fontSize={fontSizes.small}>
-          datanode
-        </text>
-      )}
-      <CenteredText
-        box={id}
-        className={styles.name}
-        y={id.y + id.height * (mark.hasRole ? 0.71 : 0.5)}
-        fontSize={mark.fontSize}
-      >
+      {!mark.isTiny && <rect className={styles.id} {...id} rx={id.height / 2} />}
+      <CenteredText box={id} className={styles.name} fontSize={mark.fontSize}>
         {truncateTextToWidth(viewModel.name, id.width, mark.fontSize)}
       </CenteredText>
       {mark.fill && viewModel.disk !== undefined && (

@@ -1,6 +1,7 @@
 import { memo } from 'react'
 import type { Address } from '../../../engine/kernel/role.ts'
 import { MAPREDUCE_CLIENT, NAMENODE } from '../../../protocols/mapreduce/state.ts'
+import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import { padRect, rectCenter } from '../../../scene/graphics/geometry.ts'
 import { layOutClientCard } from '../layout/clientCard.ts'
 import type { HdfsFigureAtStep } from '../layout/hdfsFrameLayout.ts'
@@ -23,7 +24,11 @@ export const HdfsFigure = memo(function HdfsFigure({
 }) {
   const { layout, datanodes } = drawing
   const { fontSizes, zoom } = layout
-  const hasRoles = datanodes.every(({ hasRole, daemons }) => hasRole || daemons !== undefined)
+  // The racks name the datanodes' role once. With the daemons, a card is a whole machine and names its own parts.
+  const labelOfRack = (name: string, width: number) => {
+    const label = `Datanodes in ${formatRackName(name)}`
+    return drawing.toggles.daemons || estimateTextWidth(label, fontSizes.text) > width ? formatRackName(name) : label
+  }
   // The selected node gets an extra outline, as in every lab.
   const haloGap = 4 * zoom
   const chosen =
@@ -45,7 +50,7 @@ export const HdfsFigure = memo(function HdfsFigure({
             y={box.y + box.height - 7 * zoom}
             fontSize={fontSizes.text}
           >
-            {hasRoles ? formatRackName(name) : `${name} datanodes`}
+            {labelOfRack(name, box.width)}
           </text>
         </g>
       ))}

@@ -41,9 +41,9 @@ export function HdfsStage({ opened }: { opened: MapReduceRun }) {
   const frameLayout = useMemo(() => {
     if (size === undefined) return undefined
     const block = blocks.find((id) => id === chosen) ?? viewModel.block
-    const layout = layOutHdfsFigure(size, zoom, viewModel.racks, presenting)
+    const layout = layOutHdfsFigure(size, zoom, viewModel.racks)
     return layOutHdfsFigureAtStep(frame, viewModel, layout, toggles, block, slots)
-  }, [frame, viewModel, blocks, chosen, size, zoom, presenting, toggles, slots])
+  }, [frame, viewModel, blocks, chosen, size, zoom, toggles, slots])
   const datanodes = viewModel.datanodes.map(({ name }) => name)
   const drawDiagram = (area: PixelRect) => {
     const props = { frame, hdfs: viewModel, area }
@@ -51,7 +51,7 @@ export function HdfsStage({ opened }: { opened: MapReduceRun }) {
     if (toggles.disks) return <DiskUsageDiagram {...props} />
     return toggles.cluster ? <HadoopClusterDiagram {...props} /> : undefined
   }
-  const area = findDiagramArea(size, presenting)
+  const area = findDiagramArea(size)
   const diagram = area && drawDiagram(area)
   return (
     <StageFigure
@@ -61,6 +61,7 @@ export function HdfsStage({ opened }: { opened: MapReduceRun }) {
       menuTitle={String}
       menuOf={(id) => buildHdfsNodeOrBlockMenu(String(id), frame, viewModel)}
       staticShapes={diagram ?? (frameLayout && <HdfsFigure drawing={frameLayout} selected={chosen} />)}
+      zoom={frameLayout?.layout.zoom}
       messages={diagram ? undefined : frameLayout?.messages}
       tableView={<HdfsTable model={viewModel} />}
       actions={<Actions world={frame} selected={chosen} />}

@@ -13,12 +13,12 @@ import { ReReplicationQueue } from './ReReplicationQueue.tsx'
 /** Draws the namenode's metadata: the location of every replica, and the re-replication queue. */
 export function NamenodeBox({ drawing }: { drawing: HdfsFigureAtStep }) {
   const { layout, map, viewModel } = drawing
-  const { namenode, queue, fontSizes, zoom } = layout
+  const { namenode, fontSizes, zoom } = layout
   const attributes = nodeCardAttributes(viewModel, NAMENODE)
   return (
     <g {...attributes} className={`${attributes.className} ${styles.namenode}`}>
       <rect className={styles.frame} {...namenode} rx={12 * zoom} />
-      <path className={styles.hairline} d={`M${queue.x} ${queue.y + 1}v${queue.height - 2}`} />
+
       <text x={namenode.x + namenodePadding(layout)} y={namenode.y + fontSizes.title + (layout.isShort ? 4 : 8) * zoom}>
         <tspan className={styles.strong} fontSize={fontSizes.title}>
           namenode

@@ -3,11 +3,12 @@ import type { HdfsFigureAtStep } from '../layout/hdfsFrameLayout.ts'
 import styles from './figure.module.css'
 import { HdfsBlockIcon } from './HdfsBlockIcon.tsx'
 
-/** Draws the under-replicated blocks in the order in which they will be copied. */
+/** Draws the under-replicated blocks in the order in which they will be copied. An empty queue is not drawn. */
 export function ReReplicationQueue({ drawing }: { drawing: HdfsFigureAtStep }) {
   const { layout, block, viewModel } = drawing
   const { fontSizes, zoom, isShort, queue: box } = layout
   const count = viewModel.lacking.length
+  if (count === 0) return <g data-queue={count} />
   const rowHeight = isShort ? fontSizes.text + 6 * zoom : 31 * zoom
   const top = box.y + fontSizes.text + (isShort ? 9 : 22) * zoom
   const maxRows = Math.max(1, Math.floor((box.y + box.height - top - (isShort ? 0 : 4 * zoom)) / rowHeight))
@@ -21,16 +22,12 @@ export function ReReplicationQueue({ drawing }: { drawing: HdfsFigureAtStep }) {
   const left = x + sheetWidth + 9 * zoom
   return (
     <g data-queue={count}>
+      <path className={styles.hairline} d={`M${box.x} ${box.y + 1}v${box.height - 2}`} />
       <text x={x} y={box.y + fontSizes.text + (isShort ? 4 : 10) * zoom} fontSize={fontSizes.text}>
         <tspan className={styles.strong}>
           {box.width > 220 * zoom ? 'Re-replication queue' : 'Re-replication'}
           {count > maxRows && ` (${count})`}
         </tspan>
-        {count === 0 && (
-          <tspan className={styles.plain} x={x} dy="1.3em">
-            empty
-          </tspan>
-        )}
       </text>
       {rows.map((lack, row) => {
         const y = top + row * rowHeight

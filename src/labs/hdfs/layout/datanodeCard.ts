@@ -21,8 +21,7 @@ interface DaemonBoxesLayout {
 export interface DatanodeCardLayout {
   /** The box for the datanode's name. It is on the left, or at the top of a narrow card. */
   readonly id: PixelRect
-  /** Whether the word "datanode" fits above the name. */
-  readonly hasRole: boolean
+
   /** The font size of the name. */
   readonly fontSize: number
   /** Whether the card is so small that only the name and a block count fit. */
@@ -57,16 +56,10 @@ export function layOutDatanodeCard(
   const hasHeartbeats = toggles.heartbeats && card.height >= (toggles.daemons ? 130 : 62) * zoom
   const inset = 6 * zoom
   const margin = (isTiny ? 2 : isSmall ? 5 : 9) * zoom
-  const hasRole = !toggles.daemons && card.width >= 200 * zoom && card.height >= 44 * zoom
-  const height = hasRole
-    ? 35 * Math.max(1, zoom)
-    : 2 * Math.min(19 * zoom, card.height * 0.3, Math.max(13, card.width * 0.14))
+  const height = 2 * Math.min(19 * zoom, card.height * 0.3, Math.max(13, card.width * 0.14))
   const letter = clamp(height * 0.45, 13, 16 * zoom)
   const width = Math.min(
-    Math.max(
-      hasRole ? ROLE_WIDTH * Math.max(1, zoom) : height,
-      estimateTextWidth(longest, letter) + (isTiny ? 2 : 10) * zoom,
-    ),
+    Math.max(height, estimateTextWidth(longest, letter) + (isTiny ? 2 : 10) * zoom),
     0.6 * card.width,
   )
   const head = isNarrow ? height + 8 * zoom : 0
@@ -82,7 +75,6 @@ export function layOutDatanodeCard(
   const hasFill = !isNarrow && area.height >= height + 16 * zoom
   return {
     id,
-    hasRole,
     fontSize: letter,
     isTiny,
     fill: hasFill ? { x: id.x + width / 2, y: id.y + height + 6 * zoom } : undefined,

@@ -3,7 +3,7 @@ import { inclusiveIntegerRange } from '../../../engine/text/collections.ts'
 import { clamp, type PixelRect } from '../../../scene/graphics/geometry.ts'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
 import { STAGE_PHONE_BREAKPOINT_px } from '../../../ui/stage/fitFigureIntoStage.ts'
-import { GAP_BEFORE_CODE_PANE_PX } from '../../mapreduce/layout/evenDivision.ts'
+
 import type { RackViewModel } from '../model/hdfsViewModel.ts'
 
 /**
@@ -43,17 +43,16 @@ export interface HdfsLayout {
 
 const IDEAL_CARD_SIZE = { width: 280, height: 92 } as const
 
-export function layOutHdfsFigure(
-  size: ElementSize,
-  zoom: number,
-  racks: readonly RackViewModel[],
-  presenting = false,
-): HdfsLayout {
+/** On a stage that is larger than this, the text and the blocks grow in proportion. */
+const NOMINAL_SIZE = { width: 1100, height: 470 } as const
+
+export function layOutHdfsFigure(size: ElementSize, textScale: number, racks: readonly RackViewModel[]): HdfsLayout {
+  const zoom = Math.max(textScale, Math.min(size.width / NOMINAL_SIZE.width, size.height / NOMINAL_SIZE.height))
   const isPhone = size.width < STAGE_PHONE_BREAKPOINT_px
   const margin = isPhone ? 12 : size.width < 700 ? 20 : 32
   const top = 6
   const height = Math.max(160, size.height - top - 8)
-  const width = size.width - 2 * margin - (presenting && !isPhone ? GAP_BEFORE_CODE_PANE_PX : 0)
+  const width = size.width - 2 * margin
   const isShort = height < 330 * zoom
   const headHeight = Math.min((isPhone ? 0.4 : 0.36) * height, 152 * zoom)
   const corridor = clamp(0.18 * height, 38 * zoom, 100 * zoom)

@@ -4,6 +4,7 @@ import type { Frame } from '../../../engine/record/frame.ts'
 import type { BlockId, NamenodeState, UnderReplicatedBlock } from '../../../protocols/hdfs/state.ts'
 import { type MapReduceCluster, mapReduceClusterOf } from '../../../protocols/mapreduce/cluster.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
+import type { MapReduceMessage } from '../../../protocols/mapreduce/messages.ts'
 import type { MapAttempt, MapReduceState, ReduceAttempt } from '../../../protocols/mapreduce/state.ts'
 import { getDisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import { hasAttemptEnded } from '../../mapreduce/model/attempts.ts'
@@ -104,6 +105,11 @@ export function buildHdfsViewModel(frame: Frame<MapReduceState>, config: MapRedu
   const cluster = mapReduceClusterOf(frame)
   const { namenode } = cluster
   const incoming = findIncomingReplicas(cluster)
+  // The namenode chooses a pipeline before the writer knows it, and the figure shows that choice at once.
+  for (const record of frame.inFlight) {
+    const message = record.message as MapReduceMessage
+    if (message.kind === 'allocated' && message.block !== null) incoming.set(message.block, message.pipeline)
+  }
   const datanodes = cluster.workers.map((worker) => datanodeOf(worker, namenode, incoming, config))
   const racks = groups(datanodes, ({ rack }) => rack).map(([name, members]) => ({ name, datanodes: members }))
   const files = filesOf(cluster, incoming)
@@ -128,7 +134,7 @@ type IncomingReplicas = ReadonlyMap<BlockId, readonly string[]>
  * Returns the datanodes that each block is being transferred to, for re-replication, for rebalancing or in a write
  * pipeline.
  */
-function findIncomingReplicas({ namenode, client, workers }: MapReduceCluster): IncomingReplicas {
+function findIncomingReplicas({ namenode, client, workers }: MapReduceCluster): Map<BlockId, readonly string[]> {
   const incoming = new Map<BlockId, readonly string[]>()
   for (const { block, copy } of namenode.lacking ?? []) if (copy !== null) incoming.set(block, [copy.to])
   for (const { block, phase, to } of namenode.balancing?.moves ?? []) if (phase === 'copying') incoming.set(block, [to])

@@ -29,7 +29,7 @@ const FOCUS_BUTTON_LABELS = { map: 'Map', shuffle: 'Shuffle', output: 'Output' }
 export function JobStage({ opened }: { opened: MapReduceRun }) {
   const { frame, scenario, recording, length } = opened
   const stage = useStage(useMapReduceToggles().toggles)
-  const { size, zoom, presenting, selected, chosen: selectedByUser, toggles } = stage
+  const { size, zoom, selected, chosen: selectedByUser, toggles } = stage
   const hasNodes = toggles.nodes
   const { config } = scenario
   const { cursor } = frame
@@ -58,7 +58,7 @@ export function JobStage({ opened }: { opened: MapReduceRun }) {
   )
   // The location of a split explains where a task runs again.
   const showsHosts = hasNodes || (finalJob?.maps.some(({ attempts }) => attempts.length > 1) ?? false)
-  const area = findDiagramArea(size, presenting)
+  const area = findDiagramArea(size)
   const diagram =
     area && toggles.overview && !toggles.shuffle ? <ExecutionOverviewDiagram opened={opened} area={area} /> : undefined
   return (

@@ -1,5 +1,7 @@
 import { useMemo } from 'react'
+import type { ScenarioAction } from '../../../engine/scenario/scenario.ts'
 import { usePlayer } from '../../../store/player/player.ts'
+import { scenarioOfCurrentBranch } from '../../../store/session/openRun.ts'
 import { useSession } from '../../../store/session/session.ts'
 import { useView } from '../../../store/view.ts'
 import type { FigureToggle } from '../../../ui/stage/ViewMenu.tsx'
@@ -26,15 +28,21 @@ interface ShownToggles {
 /** The built-in job that teaches the structure of the cluster. It opens with the machines view. */
 const CLUSTER_SCENARIO = 'mapreduce-hdfs-cluster'
 
+/** Heartbeats explain something only in a run in which they stop, so only a fault turns them on by default. */
+const isFault = (action: ScenarioAction) => action.do === 'crash' || action.do === 'partition'
+
 /** The entries of the View menu. They depend on the figure that is shown: a job's columns, or the machines. */
 export function useMapReduceToggles(): ShownToggles {
   const scenario = useMapReduceScenario()
   const builtIn = useSession((session) => session.opened?.source.builtIn)
   const isInKeySteps = usePlayer((player) => player.steppingMode === 'keySteps')
   const chosen = useView((view) => view.toggles.machines)
+  const hasFault = useSession(
+    ({ opened }) => opened !== undefined && scenarioOfCurrentBranch(opened).actions.some(isFault),
+  )
   return useMemo(
-    () => selectToggles(scenario, builtIn, isInKeySteps, chosen),
-    [scenario, builtIn, isInKeySteps, chosen],
+    () => selectToggles(scenario, builtIn, isInKeySteps, chosen, hasFault),
+    [scenario, builtIn, isInKeySteps, chosen, hasFault],
   )
 }
 
@@ -53,6 +61,7 @@ function selectToggles(
   builtIn: string | undefined,
   isInKeySteps: boolean,
   chosen: boolean | undefined,
+  hasFault = scenario?.actions.some(isFault) ?? false,
 ): ShownToggles {
   const hasJob = scenario?.config?.input !== undefined
   const diagrams = (showsMachines: boolean) => (scenario ? listDiagramToggles(scenario, showsMachines) : [])
@@ -64,7 +73,7 @@ function selectToggles(
   if (!hasJob || (chosen ?? machines.on)) {
     const toggles: StageToggle[] = [
       ...(hasJob ? [machines] : []),
-      { name: 'heartbeats', label: 'Heartbeats', on: !hasJob },
+      { name: 'heartbeats', label: 'Heartbeats', on: !hasJob && hasFault },
       { name: 'daemons', label: 'Daemons', on: hasJob },
       ...diagrams(true),
     ]

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { clamp, type PixelRect } from '../../../scene/graphics/geometry.ts'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
 import { STAGE_PHONE_BREAKPOINT_px } from '../../../ui/stage/fitFigureIntoStage.ts'
-import { GAP_BEFORE_CODE_PANE_PX } from '../layout/evenDivision.ts'
+
 import styles from './diagram.module.css'
 
 /**
@@ -13,16 +13,15 @@ export const DIAGRAM_WIDTH = 1776
 const MIN_HEIGHT = 640
 const MAX_HEIGHT = 900
 
-const ACTION_BAR_HEIGHT_PX = 68
 const SIDE_MARGIN_PX = 32
 const VERTICAL_MARGIN_FRACTION = 0.012
 
 /** Returns the part of a stage that a diagram fills, or undefined if its text would be too small to read. */
-export function findDiagramArea(size: ElementSize | undefined, isPresenting: boolean): PixelRect | undefined {
+export function findDiagramArea(size: ElementSize | undefined): PixelRect | undefined {
   if (size === undefined || size.width < STAGE_PHONE_BREAKPOINT_px) return undefined
   const [x, y] = [SIDE_MARGIN_PX, size.width * VERTICAL_MARGIN_FRACTION]
-  const height = size.height - 2 * y - (isPresenting ? 0 : ACTION_BAR_HEIGHT_PX)
-  const width = size.width - 2 * x - (isPresenting ? GAP_BEFORE_CODE_PANE_PX : 0)
+  const height = size.height - 2 * y
+  const width = size.width - 2 * x
   return { x, y, width, height: Math.max(1, height) }
 }
 

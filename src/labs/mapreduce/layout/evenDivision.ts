@@ -34,6 +34,3 @@ export function rowOfRect(rect: PixelRect, count: number, gap: number, index: nu
   const { from, size } = nthEqualPartOfRange(rect.y, rect.y + rect.height, count, gap, index)
   return { ...rect, y: from, height: size }
 }
-
-/** The gap after a diagram in presenter mode, where the code pane may be directly to the right. */
-export const GAP_BEFORE_CODE_PANE_PX = 32

@@ -70,6 +70,7 @@ export const mapReduceLegend: readonly LegendEntry[] = [
       </>
     ),
     name: 'Document icons',
-    meaning: 'Replicas of an HDFS block. A replica is green and dashed while it is being written',
+    meaning:
+      'Replicas of an HDFS block. The current block is purple. A replica is green and dashed while it is being written',
   },
 ]

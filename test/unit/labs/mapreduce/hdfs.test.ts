@@ -302,3 +302,10 @@ describe('the layout of HDFS', () => {
     expect(svg).not.toMatch(/<text| style=/)
   })
 })
+
+test('the datanodes of a pipeline have a slot for the block as soon as the namenode has chosen them', () => {
+  const write = runOf('mapreduce-hdfs-write')
+  const { datanodes } = viewModelAt(write, arrivalStep(write, 'allocated') - 1)
+  const waiting = datanodes.filter(({ blocks }) => blocks.some(({ status }) => status === 'coming'))
+  expect(waiting.map(({ name }) => name)).toEqual(['w1', 'w3', 'w4'])
+})

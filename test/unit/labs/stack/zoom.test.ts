@@ -90,7 +90,7 @@ const DRAW: Readonly<
     return layOutHdfsFigureAtStep(
       frame,
       picture,
-      layOutHdfsFigure(SIZE, 1, picture.racks, false),
+      layOutHdfsFigure(SIZE, 1, picture.racks),
       ALL_ON,
       picture.block,
       undefined,
