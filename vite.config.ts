@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import react from '@vitejs/plugin-react'
 import { defineConfig, type Plugin } from 'vite'
 import { VitePWA } from 'vite-plugin-pwa'
+import { breakpointsPlugin } from './scripts/breakpointsPlugin.ts'
 import { lectureOutlinesPlugin } from './scripts/lectureOutlinesPlugin.ts'
 import { manual } from './scripts/manual/plugin.ts'
 import { omitModalMenusPlugin } from './scripts/omitModalMenusPlugin.ts'
@@ -68,6 +69,7 @@ export default defineConfig({
   base: './',
   plugins: [
     react(),
+    breakpointsPlugin(),
     strictContentSecurityPolicy(),
     scenarioTextsPlugin(),
     thumbnailsPlugin(),

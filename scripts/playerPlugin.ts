@@ -1,4 +1,5 @@
 import { build, type Plugin, type Rolldown } from 'vite'
+import { breakpointsPlugin } from './breakpointsPlugin.ts'
 import { scenarioTextsPlugin } from './scenarioTextsPlugin.ts'
 
 /** The self-contained player page. `createStandaloneHtml` inserts a run into it. */
@@ -57,7 +58,7 @@ async function buildPlayerHtml(notices: readonly string[]): Promise<string> {
     configFile: false,
     publicDir: false,
     logLevel: 'error',
-    plugins: [excludeOtherLazyModules, avoidDuplicateWasm, scenarioTextsPlugin()],
+    plugins: [excludeOtherLazyModules, avoidDuplicateWasm, scenarioTextsPlugin(), breakpointsPlugin()],
     // Inline the fonts too. The main app serves them as files from the public folder.
     resolve: { alias: { '/fonts': `${process.cwd()}/public/fonts` } },
     // An inline script has no URL of its own.

@@ -1,4 +1,5 @@
 import { createServer, type Plugin, type ViteDevServer } from 'vite'
+import { breakpointsPlugin } from './breakpointsPlugin.ts'
 import { scenarioTextsPlugin } from './scenarioTextsPlugin.ts'
 
 /** Maps each virtual module to its key in the result of `renderModules`. */
@@ -31,7 +32,7 @@ async function renderModules(): Promise<Record<'drawPictures' | 'drawStops', str
   // This server only transforms modules. It opens no port and does not read the site's configuration.
   const server = await createServer({
     configFile: false,
-    plugins: [scenarioTextsPlugin()],
+    plugins: [scenarioTextsPlugin(), breakpointsPlugin()],
     appType: 'custom',
     logLevel: 'error',
     server: { middlewareMode: true, hmr: false, ws: false, watch: null },
