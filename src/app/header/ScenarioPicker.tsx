@@ -43,7 +43,7 @@ export function ScenarioPicker({ lab, page }: { lab: LabWithContents; page: Page
   return (
     <DropdownMenu.Root modal={false} open={isOpen} onOpenChange={onOpenChange}>
       <DropdownMenu.Trigger asChild>
-        <Button className={styles.picker} title="Scenarios" data-scenario-picker>
+        <Button weight="quiet" className={styles.picker} title="Scenarios" data-scenario-picker>
           <span className={styles.title}>{title ?? 'Scenarios'}</span>
           {isEdited && <small>edited</small>}
           <ChevronDown size={16} />

@@ -148,10 +148,7 @@ function RunPageLayout({ lab, views, WholeRunScope = Fragment, children, opened 
                 <RunPageActionsContext value={actions}>
                   <div className={styles.story}>
                     <div className={styles.narration}>
-                      <div className={styles.topic}>
-                        {topicLine}
-                        {editor && <editor.OpenButton />}
-                      </div>
+                      <div className={styles.topic}>{topicLine}</div>
                       <div className={styles.sentence}>
                         <StepNarration headline={diagramHeadline} opened={opened} />
                       </div>
@@ -161,6 +158,7 @@ function RunPageLayout({ lab, views, WholeRunScope = Fragment, children, opened 
                     </div>
                     {!presenting && (
                       <div ref={setTarget} className={styles.actions} data-control>
+                        {editor && <editor.OpenButton />}
                         {logicalTime && <MoreActionsMenu />}
                       </div>
                     )}

@@ -1,5 +1,6 @@
 import { addNumbersToRepeatedMilestones } from '../../engine/record/milestoneNames.ts'
 import type { RecordedMilestone } from '../../engine/record/recording.ts'
+import { clamp } from '../graphics/geometry.ts'
 import { type StepAxis, sliceSortedListByKeyRange, type VisibleStepRange } from './stepAxis.ts'
 
 /** A milestone with its position on the timeline track. */
@@ -66,6 +67,23 @@ export function placeMilestones(
     labelX: labelled.has(step) ? start : undefined,
     labelWidth: width,
   }))
+}
+
+/** Gives the milestone at `step` its label if it was left out, and leaves out the labels in its way instead. */
+export function withLabelAtStep(
+  placed: readonly PositionedTimelineMilestone[],
+  step: number,
+  { left, right, gap }: Pick<MilestoneLabelConstraints, 'left' | 'right' | 'gap'>,
+): readonly PositionedTimelineMilestone[] {
+  const current = placed.find((milestone) => milestone.step === step)
+  if (current === undefined || current.labelX !== undefined || current.labelWidth > right - left) return placed
+  const start = clamp(current.x - current.labelWidth / 2, left, right - current.labelWidth)
+  return placed.map((milestone) => {
+    if (milestone === current) return { ...milestone, labelX: start }
+    const { labelX = Infinity, labelWidth } = milestone
+    const isInTheWay = labelX < start + current.labelWidth + gap && labelX + labelWidth + gap > start
+    return isInTheWay ? { ...milestone, labelX: undefined } : milestone
+  })
 }
 
 interface Candidate {

@@ -1,4 +1,5 @@
 import { useCallback, useSyncExternalStore } from 'react'
+import { BREAKPOINTS } from '../breakpoints.ts'
 
 /** Returns whether a media query matches, and re-renders when that changes. */
 export function useMediaQuery(query: string): boolean {
@@ -14,11 +15,11 @@ export function useMediaQuery(query: string): boolean {
 }
 
 /** Matches a phone, where the timeline shows only the scrubber and no diagram. */
-export const PHONE_MEDIA_QUERY = '(max-width: 599px), (max-height: 479px)'
+export const PHONE_MEDIA_QUERY = `${BREAKPOINTS.phone}, ${BREAKPOINTS.short}`
 /**
  * Matches a short window, or a window so narrow that the sidebar is below the stage. The timeline is then shorter and
  * has fewer lanes.
  */
-export const COMPACT_MEDIA_QUERY = '(max-height: 799px), (max-width: 899px)'
+export const COMPACT_MEDIA_QUERY = `${BREAKPOINTS.low}, ${BREAKPOINTS.narrow}`
 /** Matches a touch screen, where controls are larger. */
 export const TOUCH_MEDIA_QUERY = '(pointer: coarse)'

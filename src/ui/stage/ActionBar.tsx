@@ -26,7 +26,7 @@ export function ActionBar({ children, layerActions }: { children: ReactNode; lay
   )
 }
 
-export const PARTITION_FORM_LABEL = 'Partition the network'
+export const PARTITION_FORM_LABEL = 'Partition'
 
 /** A form that splits the network in two. During a partition, a button that heals the network replaces it. */
 export function NetworkPartitionForm({

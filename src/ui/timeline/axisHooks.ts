@@ -6,6 +6,7 @@ import {
   milestonesInStepRange,
   type PositionedTimelineMilestone,
   placeMilestones,
+  withLabelAtStep,
 } from '../../scene/timeline/milestoneLayout.ts'
 import {
   createStepAxis,
@@ -64,7 +65,7 @@ function labelOf({ recording, protocol }: RecordedRun, { step, definition }: Key
  * The font used to measure the timeline's labels. It is the bold font of the current step's label, which needs the most
  * space. It must match TimelineSlider.module.css.
  */
-const LABEL_FONT = '650 13.5px Inter, system-ui, sans-serif'
+const LABEL_FONT = '600 13px Inter, system-ui, sans-serif'
 /** The assumed size of the plot in pixels, until it has been measured. */
 export const DEFAULT_TIMELINE_PLOT_SIZE = { width: 1064, height: 176 }
 
@@ -85,16 +86,13 @@ export function useStepAxis(opened: LoadedRun, { first, last }: VisibleStepRange
   )
 }
 
-/**
- * If the labels of the key steps do not all fit, they are shortened, but not below this width in pixels. If that is not
- * enough, some labels are left out instead.
- */
-const MIN_LABEL_WIDTH = 70
-const LABEL_GAP = 10
+/** Labels may extend a little beyond both ends of the track. */
+const labelSpaceOf = (axis: StepAxis) => ({ left: -44, right: axis.width + 34, gap: 10 })
 
 /**
  * Returns the markers on the timeline's track, with their positions. If the whole run is visible and labeled, only its
- * key steps are marked. Otherwise its milestones (notable events, such as "Job done") are marked too.
+ * key steps are marked. Otherwise its milestones (notable events, such as "Job done") are marked too. Labels that do
+ * not fit are left out, except the label of the current step.
  */
 export function useTimelineMarkers(
   opened: LoadedRun,
@@ -105,7 +103,7 @@ export function useTimelineMarkers(
   const recorded = Math.min(length, axis.last)
   const keySteps = keyStepsOfRun(opened)
   const summaryAt = getStepShowingSummary(opened)
-  return useMemo(() => {
+  const placed = useMemo(() => {
     const isWhole = axis.first === 0 && axis.last >= length
     const keyStepsOnly = axis.keyStepInterval !== undefined || (labels && isWhole && keySteps.length > 0)
     const milestones = keyStepsOnly
@@ -117,17 +115,11 @@ export function useTimelineMarkers(
     const visibleMarkers = sliceSortedListByKeyRange(keyStepMarkers, axis.first, recorded, ({ step }) => step)
     const markers = [...new Map([...milestones, ...visibleMarkers].map((mark) => [mark.step, mark])).values()]
     markers.sort((a, b) => a.step - b.step)
-    const place = (maxWidth: number) =>
-      placeMilestones(markers, axis, {
-        left: -44,
-        right: axis.width + 34,
-        gap: LABEL_GAP,
-        dotGap,
-        width: (text) => (labels ? Math.min(maxWidth, measureTextWidth(text, LABEL_FONT, fonts) + 2) : Infinity),
-      })
-    const placed = place(Infinity)
-    const maxWidth = (axis.keyStepInterval ?? 0) - LABEL_GAP
-    const allFit = placed.every(({ labelX }) => labelX !== undefined)
-    return allFit || maxWidth < MIN_LABEL_WIDTH ? placed : place(maxWidth)
+    return placeMilestones(markers, axis, {
+      ...labelSpaceOf(axis),
+      dotGap,
+      width: (text) => (labels ? measureTextWidth(text, LABEL_FONT, fonts) + 2 : Infinity),
+    })
   }, [recording, protocol, summaryAt, keySteps, length, recorded, axis, labels, dotGap, fonts])
+  return withLabelAtStep(placed, opened.cursor, labelSpaceOf(axis))
 }

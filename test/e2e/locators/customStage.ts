@@ -8,7 +8,7 @@ export const customStage = {
   commandButton: (scope: Scope, label: string) => button(label)(scope),
   commandItem: (scope: Scope, label: string) => menuItem(new RegExp(`^${label}`))(scope),
   crashButton: button('Crash a node'),
-  partitionButton: button('Partition the network'),
+  partitionButton: button('Partition'),
   recoverItem: menuItem(/^Recover/),
   submit: (scope: Scope) => scope.locator('form button[type=submit]'),
   fifo: byRole('combobox', 'FIFO channels'),

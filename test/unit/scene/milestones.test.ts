@@ -4,6 +4,7 @@ import {
   type MilestoneLabelConstraints,
   milestonesInStepRange,
   placeMilestones,
+  withLabelAtStep,
 } from '../../../src/scene/timeline/milestoneLayout.ts'
 import { createStepAxis } from '../../../src/scene/timeline/stepAxis.ts'
 
@@ -118,4 +119,20 @@ test('a repeated milestone is numbered, even while the recording grows', () => {
   expect(labels()).toEqual(['get sent', 'get returns 1', 'get sent (2)'])
   all.push({ step: 3, label: 'get sent' })
   expect(labels().at(-1)).toBe('get sent (3)')
+})
+
+test('the current milestone always has its label, and no label overlaps another', () => {
+  fc.assert(
+    fc.property(randomMilestones, fc.integer({ min: 300, max: 1400 }), (milestones, width) => {
+      const space = labelSpace(width)
+      const placed = placeMilestones(milestones, createStepAxis({ first: 0, last: 100 }, width), space)
+      for (const { step } of placed) {
+        const labeled = withLabelAtStep(placed, step, space).filter(({ labelX }) => labelX !== undefined)
+        expect(labeled.map((milestone) => milestone.step)).toContain(step)
+        const byPosition = labeled.toSorted((a, b) => a.labelX - b.labelX)
+        const overlapping = byPosition.filter((a, i) => a.labelX + a.labelWidth > byPosition[i + 1]?.labelX)
+        expect(overlapping).toEqual([])
+      }
+    }),
+  )
 })

@@ -6,13 +6,13 @@ import { ActionForm } from '../../../ui/controls/ActionForm.tsx'
 import { choiceField } from '../../../ui/controls/actionFields.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { MoreActionsMenu } from '../../../ui/menus/MoreActionsMenu.tsx'
-import { ActionBar, NetworkPartitionForm } from '../../../ui/stage/ActionBar.tsx'
+import { ActionBar, NetworkPartitionForm, PARTITION_FORM_LABEL } from '../../../ui/stage/ActionBar.tsx'
 import { formatCommandLabel } from '../model/commandLabel.ts'
 import type { CustomProtocolViewModel } from '../model/useCustomProtocolViewModel.ts'
 
-const MAX_BUTTONS = 3
+const MAX_BUTTONS = 2
 /** The labels of all buttons may have this many characters in total. A longer row would crowd the narration. */
-const MAX_BUTTON_CHARACTERS = 44
+const MAX_BUTTON_CHARACTERS = 26
 const MAX_LABEL_CHARACTERS = 28
 
 /** The protocol's commands, followed by the faults. Up to three actions are buttons, and the others are in a menu. */
@@ -62,10 +62,10 @@ export function CustomProtocolActionBar({ model: { frame, module } }: { model: C
     ...module.commands.map(createCommand),
     createNodeForm('Crash a node', up, { do: 'crash' }),
     createNodeForm('Recover a node', down, { do: 'recover' }),
-    { label: 'Partition the network', element: partition },
+    { label: PARTITION_FORM_LABEL, element: partition },
   ]
-  const fits = (count: number) => sum(actions.slice(0, count), ({ label }) => label.length) <= MAX_BUTTON_CHARACTERS
-  const buttonCount = [MAX_BUTTONS, 2].find(fits) ?? 1
+  const buttonCount =
+    sum(actions.slice(0, MAX_BUTTONS), ({ label }) => label.length) <= MAX_BUTTON_CHARACTERS ? MAX_BUTTONS : 1
   const elements = actions.map(({ element }) => element)
   return (
     <ActionBar>

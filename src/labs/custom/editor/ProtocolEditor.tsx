@@ -1,5 +1,6 @@
 import { useEffect, useLayoutEffect, useMemo, useState } from 'react'
 import { useSession } from '../../../store/session/session.ts'
+import { BREAKPOINTS } from '../../../ui/breakpoints.ts'
 import { CodeEditor } from '../../../ui/code-editor/CodeEditor.tsx'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { useMediaQuery } from '../../../ui/hooks/useMediaQuery.ts'
@@ -37,7 +38,7 @@ export function ProtocolEditor() {
   // Mark the running code only if the editor shows exactly the run's code. After an edit, the line numbers may differ.
   const frame = text === source ? opened?.frame : undefined
   const running = useMemo(() => frame && findHandlerHighlightForLastStep(frame), [frame])
-  const coversFigure = useMediaQuery('(max-width: 599px)')
+  const coversFigure = useMediaQuery(BREAKPOINTS.phone)
   if (opened === undefined || shownExample === undefined) return null
   return (
     <>

@@ -1,4 +1,3 @@
-import { Code } from 'lucide-react'
 import { lazy, Suspense, useEffect } from 'react'
 import { mainSession } from '../../../store/session/session.ts'
 import { mainView } from '../../../store/view.ts'
@@ -47,14 +46,9 @@ function openAndFocusEditor(): void {
 function OpenButton() {
   if (useIsProtocolEditorOpen()) return null
   return (
-    <div className={styles.opener} data-control>
-      <Button onClick={openAndFocusEditor} aria-label="Edit the code" data-open-editor>
-        <Code size={15} aria-hidden="true" />
-        <span>
-          Edit<span className={styles.wideOnly}> the code</span>
-        </span>
-      </Button>
-    </div>
+    <Button className={styles.opener} onClick={openAndFocusEditor} data-open-editor>
+      Edit the code
+    </Button>
   )
 }
 

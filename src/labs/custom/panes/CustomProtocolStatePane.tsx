@@ -1,4 +1,5 @@
 import { useView } from '../../../store/view.ts'
+import { BREAKPOINTS } from '../../../ui/breakpoints.ts'
 import { useMediaQuery } from '../../../ui/hooks/useMediaQuery.ts'
 import { useSelectedNode } from '../../../ui/hooks/useSelectedNode.ts'
 import { EmptyInspector, InspectorField, NodeInspector } from '../../../ui/panes/NodeInspector.tsx'
@@ -15,7 +16,7 @@ export function CustomProtocolStatePane() {
   const isChosen = useView((view) => view.selected !== undefined)
   // On a wide screen, the fields would repeat the node's card and take space from the code, so they appear only after
   // the user selects a node.
-  const showsFields = useMediaQuery('(max-width: 919px)') || isChosen
+  const showsFields = useMediaQuery(BREAKPOINTS.narrow) || isChosen
   if (model === undefined) return null
   const card = model.cards.find(({ node }) => node === selected)
   if (card === undefined) return <EmptyInspector hint="Select a node to see its state." />
