@@ -1,5 +1,5 @@
 import { X } from 'lucide-react'
-import { type ReactNode, type Ref, useEffect } from 'react'
+import { type ReactNode, type Ref, useEffect, useRef } from 'react'
 import { chooseSidePane, revealPane, toggleOfPane, useSidebar } from '../../store/sidebar.ts'
 import { useIsPresenting, useView } from '../../store/view.ts'
 import { IconButton } from '../../ui/controls/IconButton.tsx'
@@ -46,9 +46,17 @@ function SidebarHeader({ tabs, open }: { tabs: readonly SidebarPane[]; open: Sid
   useEffect(() => {
     // The user has selected a node, so its state replaces any other tab.
     if (selected !== undefined && hasStateTab && useSidebar.getState().pane !== 'State') revealPane('State')
-  }, [selected, hasStateTab])
+    }, [selected, hasStateTab])
+  const header = useRef<HTMLElement>(null)
+  // At the end of a run, the summary comes first and could hide the pane that the user has just opened.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: scrolls whenever another pane opens
+  useEffect(() => {
+    const panel = header.current?.parentElement
+    const summary = header.current?.previousElementSibling
+    if (panel && summary && useSidebar.getState().pane !== undefined) panel.scrollTop = summary.clientHeight
+  }, [open?.id])
   return (
-    <header className={styles.head}>
+        <header className={styles.head} ref={header}>
       {tabs.length === 1 ? (
         <h2>{open?.label}</h2>
       ) : (
