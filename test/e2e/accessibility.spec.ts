@@ -5,7 +5,7 @@ import { common } from './locators/common.ts'
 import { labPages } from './locators/labPages.ts'
 import { lecture } from './locators/presenting.ts'
 import { expectNoViolations } from './support/accessibility.ts'
-import { enterPresenterMode, expect, open, setHash, test } from './support/fixtures.ts'
+import { enterPresenterMode, expect, open, setHash, showPanel, test } from './support/fixtures.ts'
 import { samplesByLab, unlistedPages } from './support/labContents.ts'
 import { firstStopOnPage } from './support/lectures.ts'
 import { plainNarration } from './support/model.ts'
@@ -69,6 +69,7 @@ test('the history of a run has no accessibility violation', async ({ page }) => 
   for (const route of ['quorum-new-then-old/20', 'quorum-write-back/24']) {
     await setHash(page, `#/quorum/${route}`)
     await expect(page.locator('main')).toHaveAttribute('data-step', route.split('/')[1])
+        await showPanel(page, 'State')
     await labPages.historyTab(page).click()
     await page.locator('[data-operation]').first().click()
     await expect(page.locator('[data-listed]').first()).toBeVisible()

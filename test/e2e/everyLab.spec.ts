@@ -48,8 +48,9 @@ async function press(page: Page, key: string) {
   await expect(page.locator('main')).not.toHaveAttribute('data-step', String(before))
 }
 
-/** Steps forward until messages are in flight. */
+/** Steps forward until the State panel lists a message in flight. */
 async function toMessages(page: Page) {
+  await showState(page)
   // MapReduce lists messages in flight only in the state of a selected node.
   if ((await page.locator('main[data-lab=mapreduce]').count()) > 0) await common.stage(page).press('ArrowDown')
   // In a user's protocol, an action waits until all four nodes have run onStart.
@@ -121,8 +122,7 @@ for (const [lab, { scenario, node }] of runs) {
       await test.step('a message is dropped by keyboard, and the branch menu returns to the original run', async () => {
         await open(page, start)
         await toMessages(page)
-        const here = await step(page)
-        await showState(page)
+                const here = await step(page)
         await page.locator('[data-flying]').first().focus()
         await page.keyboard.press('Enter')
         await chooseByKeyboard(page, common.dropItem(page))
@@ -178,8 +178,7 @@ for (const [lab, { scenario, node }] of runs) {
   test(`${lab}: a reload and the exported file give the same frame`, async ({ page }) => {
     await open(page, start)
     if (hasFaults) {
-      await toMessages(page)
-      await showState(page)
+            await toMessages(page)
       await page.locator('[data-flying]').first().focus()
       await page.keyboard.press('Enter')
       await chooseByKeyboard(page, messageMenu.anyDelay(page).first())

@@ -6,7 +6,7 @@ import { compressForUrl } from '../../src/store/url/urlCompression.ts'
 import { validationErrors } from '../support/scenarios.ts'
 import { common } from './locators/common.ts'
 import { parameters, scenarios } from './locators/scenarios.ts'
-import { expect, open, setHash, test } from './support/fixtures.ts'
+import { expect, open, setHash, showState, test } from './support/fixtures.ts'
 import { changeSettings } from './support/header.ts'
 import { expectStep, frameOf } from './support/stepping.ts'
 
@@ -91,6 +91,7 @@ test('invalid files are rejected with an explanation, and the open run is kept',
 
 test('exporting and importing a run preserves its manual actions', async ({ page, browser, baseURL }) => {
   await open(page, '#/chord/chord-join-50/10')
+  await showState(page)
   await page.locator('[data-flying]').click()
   await common.dropItem(page).click()
   await expectStep(page, 11)
@@ -115,6 +116,7 @@ test('exporting and importing a run preserves its manual actions', async ({ page
 /** Returns the URL fragment of a run with a branch, which contains compressed parts. */
 async function linkWithBranch(page: Page): Promise<string> {
   await open(page, '#/chord/chord-join-50/10')
+  await showState(page)
   await page.locator('[data-flying]').click()
   await common.dropItem(page).click()
   await expectStep(page, 11)

@@ -12,7 +12,7 @@ import { TUTORIAL_PICTURES } from './manual/tutorialPictures.ts'
 // `npm run shots` writes the pictures of the README and the manual, and the legends under the annotated pictures.
 test.use({
   contextOptions: { reducedMotion: 'reduce' },
-  viewport: { width: 1280, height: 760 },
+  viewport: { width: 1366, height: 768 },
   actionTimeout: 15_000,
   fresh: true,
 })
@@ -41,7 +41,7 @@ for (const { name, show, callouts, crop, hasPlainCopy } of [
 }
 
 test('join-50.webp', async ({ page, context }) => {
-  const size = { width: 1024, height: 640 }
+  const size = { width: 1200, height: 720 }
   const lastStep = 16
   await page.setViewportSize(size)
   const encoder = await context.newPage()

@@ -5,7 +5,7 @@ import { common } from '../../e2e/locators/common.ts'
 import { predict } from '../../e2e/locators/exercises.ts'
 import { exporting } from '../../e2e/locators/exporting.ts'
 import { speakerView } from '../../e2e/locators/presenting.ts'
-import { enterPresenterMode, expect, open, openAsUser, showInvariants } from '../../e2e/support/fixtures.ts'
+import { enterPresenterMode, expect, open, openAsUser, showInvariants, showPanel } from '../../e2e/support/fixtures.ts'
 import { labelOf, modelOf } from '../../e2e/support/model.ts'
 import { openKeyStep } from './navigation.ts'
 import { inFigure, inMain, type Picture } from './picture.ts'
@@ -75,7 +75,10 @@ async function showEmbeddedRun(page: Page) {
 export const GUIDE_PICTURES: readonly Picture[] = [
   {
     name: 'user-guide',
-    show: (page) => open(page, `${RUN}/11`),
+        show: async (page) => {
+      await open(page, `${RUN}/11`)
+      await showPanel(page, 'Code')
+    },
     callouts: [
       {
         target: common.settings,

@@ -1,14 +1,12 @@
 import type { Page } from '@playwright/test'
-import { keySteps } from '../../e2e/locators/presenting.ts'
+
 import { expect, openAsUser, waitUntilReady } from '../../e2e/support/fixtures.ts'
 import { lastStep } from '../../e2e/support/stepping.ts'
 
 /** Opens a run at one of its key steps, counted from 1. */
 export async function openKeyStep(page: Page, url: string, number: number) {
-  await openAsUser(page, url)
+    await openAsUser(page, `${url}/0/x/key-steps`)
   await lastStep(page)
-  await keySteps.switchOn(page).click()
-  await keySteps.switchOn(page).blur()
   await page.keyboard.press('Home')
   for (let current = 1; current < number; current++) await page.keyboard.press('ArrowRight')
   await expect(page.locator('[data-counter]')).toContainText(new RegExp(`^\\D+${number}\\b`))

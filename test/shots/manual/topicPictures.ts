@@ -1,5 +1,5 @@
 // One annotated picture for each topic, taken from the topic's first lesson.
-import { open, openAsUser, waitUntilReady } from '../../e2e/support/fixtures.ts'
+import { open, openAsUser, showPanel, waitUntilReady } from '../../e2e/support/fixtures.ts'
 import { goToEnd, openKeyStep } from './navigation.ts'
 import { inFigure, inMain, type Picture } from './picture.ts'
 
@@ -40,7 +40,10 @@ export const TOPIC_PICTURES: readonly Picture[] = [
   {
     name: 'chord',
     hasPlainCopy: true,
-    show: (page) => open(page, '#/chord/chord-join-50/11'),
+        show: async (page) => {
+      await open(page, '#/chord/chord-join-50/11')
+      await showPanel(page, 'Code')
+    },
     callouts: [
       {
         target: inFigure('[data-node="15"]'),
