@@ -96,7 +96,7 @@ test('missed writes: hints, siblings, read repair, anti-entropy, and a lost disk
     await expect(trees).toContainText(formatAntiEntropyCost(comparison))
     await expect(trees).toContainText(formatCostOfSendingAllValues(comparison))
     const drawn = await trees
-      .locator('g:first-child > [data-tree-node]')
+      .locator('[data-tree="0"] > [data-tree-node]')
       .evaluateAll((nodes) => nodes.map(({ dataset }) => [dataset.treeNode, dataset.outcome]))
     expect(drawn).toContainEqual(['r', 'different'])
     expect(drawn).toEqual(drawn.map(([path]) => [path, comparison.outcome(path)]))

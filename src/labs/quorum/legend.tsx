@@ -32,9 +32,17 @@ export const quorumLegend: readonly LegendEntry[] = [
   },
   {
     drawing: (
-      <path d="M8 6h48v20H8z" fill="var(--join-tint)" stroke="var(--join)" strokeWidth="1.75" strokeDasharray="5 3" />
+      <circle
+        cx="32"
+        cy="16"
+        r="13"
+        fill="var(--join-tint)"
+        stroke="var(--join)"
+        strokeWidth="1.75"
+        strokeDasharray="5 3"
+      />
     ),
-    name: 'Dashed label',
+    name: 'Dashed circle',
     meaning: 'a hint: a write that a node stores for an unreachable replica',
   },
   {

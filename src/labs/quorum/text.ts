@@ -40,6 +40,10 @@ export function formatWriteVersion({ clock, timestamp_us, writer }: WriteVersion
   return clock === undefined ? `written at ${timestamp_us / 1000} ms by ${writer}` : formatVectorClock(clock)
 }
 
+/** Formats a version for the figure: "[alice 1]" or "timestamp 20 ms". */
+export const formatShortWriteVersion = ({ clock, timestamp_us }: WriteVersion): string =>
+  clock ? formatVectorClock(clock) : `timestamp ${Math.round(timestamp_us / 1000)} ms`.replace('-', '−')
+
 /** The British format has no comma before "and": "N1, N2 and N3". */
 export const ENGLISH_LIST_FORMAT = new Intl.ListFormat('en-GB')
 

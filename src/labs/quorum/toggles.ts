@@ -5,6 +5,7 @@ export const QUORUM_TOGGLES = [
   { name: 'messages', label: 'Messages in flight', on: true },
   { name: 'ways', label: 'Past messages', on: true },
   { name: 'status', label: 'Status of replicas', on: true },
+  { name: 'versions', label: 'Timestamps and vector clocks', on: true },
   { name: 'results', label: 'Results of operations', on: true },
   { name: 'captions', label: 'Captions', on: true },
   { name: 'trees', label: 'Merkle trees', on: true },

@@ -139,7 +139,7 @@ function ClientCard({ card }: { card: QuorumClientShape }) {
   const { at, width, height, padding, fontSize, status, statusWidth } = card
   const bounds = rectCenteredAt(ORIGIN_POINT, width, height)
   const [left, right] = [padding - width / 2, width / 2 - padding]
-  const lineY = card.hasTwoLines ? 8.5 : 0
+  const lineY = card.hasTwoLines || card.detail ? Math.max(8.5, height / 5) : 0
   return (
     <g
       className={`${styles.card} ${styles[card.tone] ?? ''}`}
@@ -154,17 +154,14 @@ function ClientCard({ card }: { card: QuorumClientShape }) {
       {card.title && <title>{card.title}</title>}
       {card.selected && <rect className={styles.halo} {...padRect(bounds, 4)} rx={13} />}
       <rect className={styles.frame} {...bounds} rx={height / 4.8} />
-      <text
-        dy="0.35em"
-        className={card.call || status ? styles.name : styles.idleName}
-        x={left}
-        y={-lineY}
-        fontSize={card.nameSize}
-      >
+      <text dy="0.35em" className={styles.name} x={left} y={-lineY} fontSize={card.nameSize}>
         {card.shortName}
       </text>
-      <text dy="0.35em" className={styles.call} x={left + card.callOffset} y={lineY}>
+      <text dy="0.35em" className={styles.call} x={left + card.callOffset} y={card.detail ? -lineY : lineY}>
         {card.call}
+      </text>
+      <text dy="0.35em" x={left} y={lineY + 1} fontSize={13}>
+        {card.detail}
       </text>
       {card.changed && status && (
         <ChangeHighlight

@@ -21,7 +21,7 @@ export function QuorumReplica({ replica, layout }: { replica: QuorumReplicaShape
       data-look={look}
       data-active={replica.active || undefined}
       data-value={lines.join(' | ')}
-      data-hint={hint?.text}
+      data-hint={hint}
       data-note={note?.text}
     >
       {replica.title && <title>{replica.title}</title>}
@@ -37,7 +37,7 @@ export function QuorumReplica({ replica, layout }: { replica: QuorumReplicaShape
       {replica.showsValue ? (
         <StoredValue replica={replica} radius={radius} />
       ) : (
-        look === 'value' && <circle className={styles.storedValue} r={radius * 0.55} />
+        (look === 'value' || hint) && <circle className={styles.storedValue} r={radius * 0.55} />
       )}
       {captionYs.name && (
         <text dy="0.35em" className={styles.name} y={captionYs.name} fontSize={titleSize}>
@@ -57,12 +57,6 @@ export function QuorumReplica({ replica, layout }: { replica: QuorumReplicaShape
         >
           {note.text}
         </text>
-      )}
-      {hint && (
-        <g className={styles.hint} transform={`translate(0 ${captionYs.note ?? -radius})`}>
-          <rect {...rectCenteredAt(ORIGIN_POINT, captionYs.note ? hint.width : 10, captionYs.note ? 20 : 10)} rx={4} />
-          {captionYs.note && <text dy="0.35em">{hint.text}</text>}
-        </g>
       )}
     </g>
   )

@@ -16,7 +16,7 @@ import { layOutQuorumShapes } from '../layout/quorumShapes.ts'
 import { divideQuorumStage, MIN_WIDTH_FOR_ASIDE } from '../layout/stageAreas.ts'
 import { layOutQuorumStage } from '../layout/stageLayout.ts'
 import { MerkleTrees } from '../merkle/MerkleTrees.tsx'
-import { merkleComparisonAt } from '../merkle/merkleComparison.ts'
+import { merkleComparisonAt, plannedMerkleComparisonAt } from '../merkle/merkleComparison.ts'
 import { consistencyAnomalyAt } from '../model/consistencyAnomaly.ts'
 import { displayedOperationsAt } from '../model/displayedOperations.ts'
 import { getInitiallyDisplayedKey, quorumParticipantsOf } from '../model/participants.ts'
@@ -39,7 +39,7 @@ export function QuorumStage() {
 const FULL_SIZE = { width: 1200, height: 580, maxZoom: 1.5 } as const
 /** With more nodes, the figure needs the whole width except while two Merkle trees are being compared. */
 const MAX_NODES_BESIDE_TREES = 4
-/** The height of the caption above the Merkle trees. */
+/** The height of the captions above and below the Merkle trees. */
 const TREES_CAPTION_HEIGHT = 46
 
 function Stage({ opened }: { opened: QuorumRun }) {
@@ -85,14 +85,19 @@ function Stage({ opened }: { opened: QuorumRun }) {
   const shapes = useMemo(() => {
     if (figure.width === 0) return undefined
     const layout = layOutQuorumStage(participants, figure)
-    // The quorums of the last operation play no part in anti-entropy.
-    const visible = isComparing ? { ...toggles, sets: false, ways: false } : toggles
+    // The quorums of the last operation play no part in anti-entropy or in hinted handoff.
+    const visible = {
+      ...toggles,
+      sets: toggles.sets && !isComparing && !shown.handoff,
+      ways: toggles.ways && !isComparing,
+    }
     return layOutQuorumShapes({ ...config, frame, shown, participants, layout, toggles: visible, selected: chosen })
   }, [frame, shown, participants, figure, chosen, toggles, isComparing, config])
   const messages = useMemo(() => shapes && convertMessagesToScreenPixels(shapes.messages, zoom), [shapes, zoom])
 
   const ids = frame.addresses
-  const anomaly = hasExplanations && consistencyAnomalyAt(opened, shown)
+  const anomaly = hasExplanations && !shown.handoff && consistencyAnomalyAt(opened, shown)
+  const trees = hasTrees && (comparison ?? (!anomaly && plannedMerkleComparisonAt(frame, actions, config)))
   const placed = shown.key === undefined ? undefined : participants.replicas
   const drag =
     shapes && placed && config.scheme !== 'leader' && !toggles.table && !use(NodeMenusInStackLayerContext)
@@ -131,14 +136,14 @@ function Stage({ opened }: { opened: QuorumRun }) {
             fontSize,
           }}
         >
-          {isComparing ? (
-            <MerkleTrees shown={comparison} width={aside.width} height={aside.height - TREES_CAPTION_HEIGHT} />
-          ) : anomaly ? (
-            <p data-trouble={anomaly.kind}>
-              <b>{anomaly.label}:</b> {anomaly.why}
-            </p>
+          {trees ? (
+            <MerkleTrees shown={trees} width={aside.width} height={aside.height - TREES_CAPTION_HEIGHT} />
           ) : (
-            hasTrees && <p className={styles.placeholder}>Merkle trees appear here during anti-entropy.</p>
+            anomaly && (
+              <p data-trouble={anomaly.kind}>
+                <b>{anomaly.label}:</b> {anomaly.why}
+              </p>
+            )
           )}
         </div>
       )}

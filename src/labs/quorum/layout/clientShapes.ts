@@ -1,6 +1,7 @@
 import type { OperationId } from '../../../engine/kernel/role.ts'
 import { findOperationById } from '../../../engine/kernel/world.ts'
 import type { Step } from '../../../engine/record/step.ts'
+import { formatCount } from '../../../engine/text/plural.ts'
 import { formatQuorumProgress } from '../../../narration/quorum/phrases.ts'
 import type { QuorumClientState } from '../../../protocols/quorum/messages.ts'
 import { classifyQuorumOperationResult } from '../../../protocols/quorum/result.ts'
@@ -13,7 +14,7 @@ import {
 } from '../model/displayedOperations.ts'
 import { findWriteMissedByRead, formatStaleReadReason } from '../model/missedPut.ts'
 import { quorumOperationsOnKey } from '../model/typedFrame.ts'
-import { formatGetResult } from '../text.ts'
+import { formatGetResult, formatShortWriteVersion } from '../text.ts'
 import type { QuorumDrawingContext } from './replicaShapes.ts'
 import { type ClientCardBounds, TWO_LINE_CARD } from './stageLayout.ts'
 
@@ -27,7 +28,9 @@ interface ClientCardContent {
   readonly calls: readonly string[]
   /** Forms of the result or the progress, such as "→ ok" or "1 of 2 acks", from the longest to the shortest. */
   readonly statuses: readonly string[]
-  readonly tone: 'plain' | 'failed' | 'down'
+  /** A second line, such as the version of a put. It is omitted if the card has no space for it. */
+  readonly detail?: string
+  readonly tone: 'plain' | 'idle' | 'failed' | 'down'
   readonly title?: string
   /** The result of the operation. It is undefined while the operation is pending. */
   readonly outcome?: string
@@ -47,7 +50,7 @@ const TEXT_GAP = 10
 const MIN_NAME_WIDTH = 52
 
 /** Chooses the longest texts that fit on a card. The status has priority over the arguments of the call. */
-export function fitClientCard(card: ClientCardBounds, { calls, statuses, ...content }: ClientCardContent) {
+export function fitClientCard(card: ClientCardBounds, { calls, statuses, detail = '', ...content }: ClientCardContent) {
   const hasTwoLines = card.width < TWO_LINE_CARD.width && card.height >= TWO_LINE_CARD.height && calls.length > 0
   const isSmall = card.width < TWO_LINE_CARD.width || card.height < 32
   const [nameSize, fontSize, padding] = isSmall ? [13, 13, 8] : card.height < 44 ? [15, 14, 12] : [17, 15, 16]
@@ -63,9 +66,14 @@ export function fitClientCard(card: ClientCardBounds, { calls, statuses, ...cont
     statuses.find((text) => statusWidth(text) <= besideCall) ??
     (free < 2.5 * fontSize ? '' : truncateTextToWidth(statuses.at(-1) ?? '', free, fontSize))
   const maxCallWidth = hasTwoLines ? inner : free - statusWidth(status) - TEXT_GAP
+  const showsDetail = !hasTwoLines && card.height >= TWO_LINE_CARD.height && estimateTextWidth(detail, 13) <= inner
+  const isOnlyName = calls.length === 0 && status === '' && !(showsDetail && detail)
   return {
     ...card,
     ...content,
+    // A full card with nothing but a name would be a large empty box.
+    width: isOnlyName ? nameWidth - TEXT_GAP + 2 * padding : card.width,
+    detail: showsDetail ? detail : '',
     shortName,
     status,
     statusWidth: statusWidth(status),
@@ -80,8 +88,8 @@ export function fitClientCard(card: ClientCardBounds, { calls, statuses, ...cont
 }
 
 export function layOutQuorumClient(card: ClientCardBounds, scene: QuorumDrawingContext): QuorumClientShape {
-  const { frame, shown, selected, toggles, layout } = scene
-  const { name } = card
+  const { frame, shown, selected, toggles, layout, participants } = scene
+  const { name, kind } = card
   const isDown = frame.status(name) === 'crashed'
   const operation = operationOnCard(card, scene)
   const missed = operation?.do === 'get' ? findWriteMissedByRead(frame, operation) : undefined
@@ -90,10 +98,17 @@ export function layOutQuorumClient(card: ClientCardBounds, scene: QuorumDrawingC
   const outcomes = operation && verdict ? formatOutcomes(operation, missed ? 'stale' : verdict, scene) : []
   const statuses = operation && !verdict ? formatProgress(operation, scene) : outcomes.map((text) => `→ ${text}`)
   const latest = quorumOperationsOnKey(frame, shown.key).findLast(({ node }) => node === name)
+  const hasFailed = missed || verdict === 'refused' || verdict === 'unknown'
+  // The only client in a row tells what its operation will need. Several clients would all repeat the same text.
+  const [call, needs] =
+    kind === 'write' ? ['put()', formatCount(scene.w, 'ack')] : ['get()', formatCount(scene.r, 'response')]
+  const showsNeeds = !operation && card.bypassY === undefined && scene.scheme === 'quorum' && !scene.votes
   return fitClientCard(card, {
-    calls: operation ? listFormsOfCall(operation) : [],
-    statuses: isDown ? ['crashed'] : toggles.results ? statuses : [],
-    tone: isDown ? 'down' : missed || verdict === 'refused' || verdict === 'unknown' ? 'failed' : 'plain',
+    calls: operation ? listFormsOfCall(operation) : showsNeeds ? [call] : [],
+    statuses: isDown ? ['crashed'] : !toggles.results ? [] : showsNeeds ? [`needs ${needs}`, ''] : statuses,
+    detail:
+      participants.hasVersions && toggles.versions && kind === 'write' ? describeClock(name, operation, scene) : '',
+    tone: isDown ? 'down' : hasFailed ? 'failed' : operation ? 'plain' : 'idle',
     title: [
       isDown ? `${name}, down` : name,
       operation && `${formatCall(operation)} ${statuses[0]}`,
@@ -108,8 +123,19 @@ export function layOutQuorumClient(card: ClientCardBounds, scene: QuorumDrawingC
     selected: name === selected,
     isSecondary:
       layout.cards.some((other) => other !== card && other.name === name) &&
-      (latest?.description.do === 'get') === (card.kind === 'write'),
+      (latest?.description.do === 'get') === (kind === 'write'),
   })
+}
+
+/** Returns the version of a client's put and the skew of its clock, which together explain why a write wins. */
+function describeClock(name: string, put: ShownOperation | undefined, { frame }: QuorumDrawingContext): string {
+  const { skew_us } = frame.state(name) as QuorumClientState
+  return [
+    put?.do === 'put' && formatShortWriteVersion(put.version),
+    skew_us && `clock is ${Math.abs(skew_us) / 1000} ms ${skew_us < 0 ? 'behind' : 'ahead'}`,
+  ]
+    .filter(Boolean)
+    .join(', ')
 }
 
 /**

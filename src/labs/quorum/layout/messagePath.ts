@@ -1,3 +1,4 @@
+import { least } from 'd3-array'
 import { findOperationById } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { QuorumNodeName } from '../../../protocols/quorum/messages.ts'
@@ -45,16 +46,24 @@ export function routeBetweenCardAndReplica(
   const center = positions.get(replica) as Point
   const x = center.x + pathOffset
   const reach = width / 2 - CORNER_INSET
-  const exit = { x: clamp(x, at.x - reach, at.x + reach), y: cardEdgeY + (kind === 'write' ? END_GAP : -END_GAP) }
+  const exitY = cardEdgeY + (kind === 'write' ? END_GAP : -END_GAP)
+  // The paths of a card with neighbors branch from one trunk, which continues to a replica's column if it can.
+  const columns = Array.from(positions.values(), (position) => position.x + pathOffset)
+  const columnsAtCard = columns.filter((column) => Math.abs(column - at.x) <= reach)
+  const trunkX = least(columnsAtCard, (column) => Math.abs(column - x)) ?? at.x
   const nearCard =
-    Math.abs(x - at.x) < width / 2 + MIN_TURN_WIDTH
-      ? [exit]
-      : bypassY === undefined
-        ? [
+    bypassY !== undefined
+      ? [
+          { x: trunkX, y: exitY },
+          { x: trunkX, y: bypassY },
+          { x, y: bypassY },
+        ]
+      : Math.abs(x - at.x) < width / 2 + MIN_TURN_WIDTH
+        ? [{ x: clamp(x, at.x - reach, at.x + reach), y: exitY }]
+        : [
             { x: at.x + Math.sign(x - at.x) * (width / 2 + END_GAP), y: at.y },
             { x, y: at.y },
           ]
-        : [exit, { x: exit.x, y: bypassY }, { x, y: bypassY }]
   const endOffset = clamp(pathOffset, -radius / 2, radius / 2)
   // A path from below ends under the replica's captions, so that it crosses no text.
   const endY = kind === 'write' ? -Math.sqrt(radius ** 2 - endOffset ** 2) - END_GAP : cell.y + cell.height + 2

@@ -4,11 +4,11 @@ import type { Frame } from '../../../engine/record/frame.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import { isRectClearOfObstacles, type PixelRect, type Point, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
 import { pointOnTravelPath, travelPathToSvg } from '../../../scene/graphics/travelPath.ts'
-import type { DisplayedPutAndGet } from '../model/displayedOperations.ts'
+import { type DisplayedPutAndGet, readQuorumOf } from '../model/displayedOperations.ts'
 import { messagesOfQuorumOperation } from '../model/operationMessages.ts'
 import type { QuorumMessageRecord } from '../model/typedFrame.ts'
 import { formatShortQuorumMessageLabel, type ReadRepairPolicy } from '../text.ts'
-import { routeBetweenCardAndReplica, stopRouteAtPartition } from './messagePath.ts'
+import { routeBetweenCardAndReplica, routeQuorumMessage, stopRouteAtPartition } from './messagePath.ts'
 import { findClientCard, type QuorumKind, type QuorumStageLayout } from './stageLayout.ts'
 
 /** An arrow that sums up the finished messages between a client and one replica. */
@@ -17,8 +17,11 @@ export interface PastMessageArrowShape {
   /** The messages that the arrow stands for. */
   readonly messages?: readonly MessageId[]
   readonly path: string
-  /** A `response` has carried a value to the reader. A `lost` or `refused` arrow ends in a cross. */
-  readonly tone: 'plain' | 'response' | 'lost' | 'refused'
+  /**
+   * A `response` has carried a value to the reader, and a `surplus` response is not part of the read quorum. A `lost`
+   * or `refused` arrow ends in a cross.
+   */
+  readonly tone: 'plain' | 'response' | 'surplus' | 'handoff' | 'lost' | 'refused'
   readonly crossAt?: Point
   readonly label?: { readonly text: string; readonly bounds: PixelRect }
 }
@@ -32,7 +35,7 @@ interface ExchangeSummary {
 /** Returns the arrows of the displayed put and get. Their labels avoid the rectangles in `obstacles`. */
 export function layOutPastMessages(
   frame: Frame,
-  { put, get }: DisplayedPutAndGet,
+  { put, get, handoff }: DisplayedPutAndGet,
   layout: QuorumStageLayout,
   read: ReadRepairPolicy | undefined,
   obstacles: readonly PixelRect[],
@@ -54,6 +57,12 @@ export function layOutPastMessages(
     return { text, bounds }
   }
 
+  const handoffRoute = handoff && routeQuorumMessage(frame, { ...handoff, from: handoff.to, to: handoff.from }, layout)
+  if (handoffRoute) {
+    const { x, y } = pointOnTravelPath(handoffRoute.curve, handoffRoute.rest)
+    const label = { text: 'hint delivered', bounds: rectCenteredAt({ x, y: y - 10 }, 96, 14) }
+    return [{ name: 'handoff', path: travelPathToSvg(handoffRoute.curve), tone: 'handoff', label }]
+  }
   return [put, get].flatMap((operation) => {
     const kind = operation?.do === 'put' ? 'write' : 'read'
     const card = operation && findClientCard(layout, operation.client, kind)
@@ -81,7 +90,7 @@ export function layOutPastMessages(
           name: `${kind} ${replica}`,
           messages: records.map(({ id }) => id),
           path: travelPathToSvg(curve, 0, hasFailed ? rest : 1),
-          tone,
+          tone: tone === 'response' && !readQuorumOf(get).includes(replica) ? 'surplus' : tone,
           crossAt: hasFailed ? at : undefined,
           // The partition's line already explains why a message ends there.
           label: stopped ? undefined : placeLabel(summary, at),

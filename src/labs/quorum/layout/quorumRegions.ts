@@ -73,7 +73,7 @@ export function quorumRegionPath(
   const reach = Math.min(1, 2 * progress)
   const [left, right] = [from.left + (to.left - from.left) * reach, from.right + (to.right - from.right) * reach]
   // The band stays clear of the neighboring cards, which belong to other operations.
-  const shoulderY = card.bypassY === undefined ? outerY : cardEdgeY + (innerY - cardEdgeY) * 0.18
+  const shoulderY = card.bypassY === undefined ? outerY : cardEdgeY + (innerY - cardEdgeY) * 0.26
   const lobeCorners = lobes.flatMap(({ x, y, width, height }): Corner[] => {
     const tipY = innerY + ((card.kind === 'write' ? y + height : y) - innerY) * progress
     const [start, end] = [clamp(x, left, right), clamp(x + width, left, right)]

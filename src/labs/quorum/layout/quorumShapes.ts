@@ -44,7 +44,10 @@ export function layOutQuorumShapes(scene: QuorumDrawingContext) {
     regions,
     overlaps: layOutQuorumOverlaps(shared, layout, findSharedReplicas(frame, earlier)),
     replicas: layOutQuorumReplicas(scene, shared),
-    cards: layout.cards.map((card) => layOutQuorumClient(card, scene)),
+    cards: layout.cards
+      .map((card) => layOutQuorumClient(card, scene))
+      // A client needs its second card only when that card has an operation to show.
+      .filter(({ tone, isSecondary }) => tone !== 'idle' || !isSecondary),
     pastMessages: toggles.ways ? layOutPastMessages(frame, shown, layout, read, [...obstacles, ...messageBounds]) : [],
     messages,
     partitionLines,

@@ -14,8 +14,12 @@ export interface QuorumParticipants {
   readonly writers: readonly QuorumNodeName[]
   /** The clients that have a card below the replicas. A client that writes and reads has both cards. */
   readonly readers: readonly QuorumNodeName[]
-  /** Whether the replicas need a line for notes: their votes, the order of their updates, or their hints. */
+  /** Whether the replicas need a line for notes: their votes, the order of their updates, their versions or hints. */
   readonly hasNotes: boolean
+  /** Whether the run is about versions, because it has vector clocks or clock skew. */
+  readonly hasVersions?: boolean
+  /** Whether operations start at set times and so may overlap. Each client then needs its own paths. */
+  readonly isConcurrent?: boolean
   /**
    * The sides of the network partition, from left to right. While the network is not partitioned, these are the sides
    * of an earlier or later partition in the run, so that no node moves when a partition starts. Empty if the run never

@@ -13,16 +13,17 @@ import {
   replicaFreshnessOf,
 } from '../model/displayedOperations.ts'
 import { findWriteMissedByRead } from '../model/missedPut.ts'
+import { messagesOfQuorumOperation } from '../model/operationMessages.ts'
 import { findWhyReplicaWasNotRead, REPLICA_NOT_READ_REASON_LABELS } from '../model/replicaReadStatus.ts'
 import { buildReplicaCaptions, type ReplicaCaption } from '../model/schemeNotes.ts'
-import { asQuorumReplicaState } from '../model/typedFrame.ts'
-import { formatHandoffHint } from '../text.ts'
+import { asQuorumReplicaState, isQuorumPut, quorumOperationsOnKey } from '../model/typedFrame.ts'
+import { formatHandoffHint, formatShortWriteVersion } from '../text.ts'
 import type { QuorumToggles } from '../toggles.ts'
 import type { QuorumParticipants } from './replicaRow.ts'
 import type { QuorumStageLayout } from './stageLayout.ts'
 
 /** The input for laying out the figure: the system at one step (`frame`), and data derived from that frame. */
-export interface QuorumDrawingContext extends Pick<QuorumConfig, 'read' | 'scheme' | 'votes'> {
+export interface QuorumDrawingContext extends Pick<QuorumConfig, 'read' | 'scheme' | 'votes' | 'w' | 'r' | 'sloppy'> {
   readonly frame: Frame
   readonly shown: DisplayedPutAndGet
   readonly participants: QuorumParticipants
@@ -34,8 +35,10 @@ export interface QuorumDrawingContext extends Pick<QuorumConfig, 'read' | 'schem
 export type QuorumReplicaShape = ReturnType<typeof fitReplica>
 
 interface ReplicaContent {
-  /** `other` is a node that does not store the key. */
-  readonly look: 'value' | 'nil' | 'down' | 'other'
+  /**
+   * `other` is a node that does not store the key, and `hinted` is such a node while it stores a hint for the key.
+   */
+  readonly look: 'value' | 'nil' | 'down' | 'other' | 'hinted'
   /** The stored value, or its siblings. */
   readonly values: readonly string[]
   /** Forms of the status line, from the longest to the shortest. */
@@ -46,10 +49,10 @@ interface ReplicaContent {
   readonly title?: string
   /** The value before the last step, if that step changed it. */
   readonly before?: string
-  /** The replica's votes, or its role and the updates that it has applied. */
+  /** The replica's hints, votes or versions, or its role and the updates that it has applied. */
   readonly note?: ReplicaCaption
-  /** The writes that the node stores for unreachable replicas. They take the place of the note. */
-  readonly hints?: readonly string[]
+  /** The writes that the node stores for unreachable replicas. */
+  readonly hint?: string
   readonly active?: boolean
   readonly selected?: boolean
 }
@@ -61,12 +64,10 @@ const MIN_FONT_SIZE = 13
 const MAX_VALUE_WIDTH_IN_RADII = 1.75
 /** The smallest circles that have space for a value, for two siblings, and for the old value above the new value. */
 const MIN_RADIUS = { value: 12, siblings: 22, before: 29 } as const
-/** The horizontal padding of the label that lists a node's hints. */
-const HINT_PADDING = 20
 
 /** Chooses the texts and font sizes that fit in a replica's circle and below it. */
 export function fitReplica(name: QuorumNodeName, content: ReplicaContent, layout: QuorumStageLayout) {
-  const { values, statuses, before, note, hints = [], ...rest } = content
+  const { values, statuses, before, note, ...rest } = content
   const { radius, cell, titleSize, captionSize, captionYs } = layout
   const valueWidth = MAX_VALUE_WIDTH_IN_RADII * radius
   const fitValue = (value: string) => truncateTextToWidth(value, valueWidth, MIN_FONT_SIZE)
@@ -78,9 +79,7 @@ export function fitReplica(name: QuorumNodeName, content: ReplicaContent, layout
   const captionWidth = cell.width - 2
   // The status of a shared replica keeps its distance from the outline of the overlap.
   const statusWidth = captionWidth - (rest.statusTone === 'shared' ? 10 : 0)
-  const moreHints = hints.length > 1 ? ` +${hints.length - 1}` : ''
-  const hintWidth = captionWidth - HINT_PADDING - estimateTextWidth(moreHints, MIN_FONT_SIZE)
-  const hint = hints[0] && truncateTextToWidth(hints[0], hintWidth, MIN_FONT_SIZE) + moreHints
+
   return {
     ...rest,
     name,
@@ -89,14 +88,13 @@ export function fitReplica(name: QuorumNodeName, content: ReplicaContent, layout
     label: truncateTextToWidth(name, captionWidth, titleSize),
     /** The text in the circle: the value, or one line per sibling. */
     lines,
-    showsValue: radius >= MIN_RADIUS.value && (rest.look === 'value' || rest.look === 'nil'),
+    showsValue: radius >= MIN_RADIUS.value && rest.look !== 'down' && rest.look !== 'other',
     valueSize: Math.max(MIN_FONT_SIZE, Math.min(radius * (lines.length > 1 ? 0.4 : 0.58), ...fittingSizes)),
     /** Whether the last step changed the replica's data. */
     changed: before !== undefined,
     before: before && lines.length === 1 && radius >= MIN_RADIUS.before ? fitValue(before) : undefined,
     status: (captionYs.status && statuses.find((text) => estimateTextWidth(text, captionSize) <= statusWidth)) || '',
-    note: note && !hint ? { ...note, text: truncateTextToWidth(note.text, captionWidth, captionSize) } : undefined,
-    hint: hint ? { text: hint, width: estimateTextWidth(hint, MIN_FONT_SIZE) + HINT_PADDING } : undefined,
+    note: note && { ...note, text: truncateTextToWidth(note.text, captionWidth, captionSize) },
   }
 }
 
@@ -113,16 +111,34 @@ export function layOutQuorumReplicas(scene: QuorumDrawingContext, shared: readon
   const missedWrite = findWriteMissedByRead(frame, shown.get)
   const notes = buildReplicaCaptions(frame, scheme, participants.replicas, key, votes)
   const copyIn = (copies: unknown) => (key === undefined ? undefined : (copies as Record<string, ReplicaValue>)?.[key])
+  const { put } = shown
+  const isLatestPut = put && put.id === quorumOperationsOnKey(frame, key).findLast(isQuorumPut)?.id
+  const messagesOfPut = isLatestPut ? messagesOfQuorumOperation(frame, put.id) : []
+  const freshnessOf = (name: QuorumNodeName) =>
+    replicaFreshnessOf(copyIn(asQuorumReplicaState(frame.state(name))?.copies), latest)
+  const doAllAgree = participants.replicas.every((name) => freshnessOf(name)?.kind === 'current')
   return layout.row.map((name) => {
     const state = asQuorumReplicaState(frame.state(name))
     const isOther = !participants.replicas.includes(name)
     const isDown = frame.status(name) === 'crashed'
     const copy = copyIn(state?.copies)
-    const note = notes.get(name)
-    const hints = state?.hints.map(formatHandoffHint) ?? []
-    const freshness = replicaFreshnessOf(copy, latest)
+    const hint = state?.hints.map(formatHandoffHint).join(', ') || undefined
+    const hinted = isOther ? state?.hints.find((item) => item.key === key)?.copy : undefined
+    const versions = listVersions(hinted ?? copy)
+    const clocks = participants.hasVersions && toggles.versions ? versions : []
+    const note: ReplicaCaption | undefined = hint
+      ? { text: `hint: ${hint}`, leads: true }
+      : (notes.get(name) ??
+        (clocks[0] && { text: clocks.map(({ version }) => formatShortWriteVersion(version)).join(' | ') }))
+    const freshness = freshnessOf(name)
+    const hasDiscardedPut =
+      clocks.length > 0 &&
+      !clocks.some(({ value }) => value === put?.value) &&
+      messagesOfPut.some(({ from, message }) => from === name && message.kind === 'ack')
     const readStatus =
-      isDown || isOther ? undefined : findWhyReplicaWasNotRead(frame, shown.get, missedWrite, name, copy)
+      isDown || isOther || shown.handoff
+        ? undefined
+        : findWhyReplicaWasNotRead(frame, shown.get, missedWrite, name, copy)
     /** Whether the replica had the value that the get should have returned, but did not respond in time. */
     const missed = readStatus !== undefined && readStatus !== 'updatedSince'
     const change = isOther ? undefined : findFieldChangeInCurrentStep(focus, name, 'copies')
@@ -131,35 +147,36 @@ export function layOutQuorumReplicas(scene: QuorumDrawingContext, shared: readon
     function describeStatus(): Pick<ReplicaContent, 'statuses' | 'statusTone'> {
       if (isDown) return { statuses: ['crashed', 'down'], statusTone: 'failed' }
       if (state?.refusing) return { statuses: ['refuses the next write', 'refuses'], statusTone: 'failed' }
-      if (isOther) return { statuses: [hints.length > 0 ? 'fallback' : 'other keys'] }
+      if (isOther) return { statuses: [hint || scene.sloppy ? 'fallback' : 'other keys'] }
+      if (hasDiscardedPut) return { statuses: ['discarded the write', 'discarded'], statusTone: 'failed' }
       if (readStatus)
         return { statuses: [REPLICA_NOT_READ_REASON_LABELS[readStatus]], statusTone: missed ? 'failed' : undefined }
       if (note?.differs) return { statuses: ['differs'], statusTone: 'failed' }
       if (scheme === 'everyone') return { statuses: [] }
       if (shared.includes(name) && freshness?.kind === 'current' && scheme === 'quorum')
         return { statuses: SHARED_REPLICA_STATUSES, statusTone: 'shared' }
+      if (doAllAgree && !copy?.siblings) return { statuses: ['up to date', 'latest'] }
       const word = formatReplicaFreshness(freshness)
       const isAdjective = freshness?.kind === 'old' || freshness?.kind === 'current'
       return { statuses: isAdjective ? [`${word} value${copy?.siblings ? 's' : ''}`, word] : [word] }
     }
 
     const content: ReplicaContent = {
-      look: isDown ? 'down' : isOther ? 'other' : copy === undefined ? 'nil' : 'value',
-      values: listVersions(copy).map(({ value }) => value),
+      look: isDown ? 'down' : hinted ? 'hinted' : isOther ? 'other' : copy === undefined ? 'nil' : 'value',
+      values: versions.map(({ value }) => value),
       ...(toggles.status ? describeStatus() : { statuses: [] }),
       isOutdated: freshness?.kind === 'old' && scheme !== 'everyone',
       title: [
         `${name}: ${isDown ? 'down, ' : ''}${isOther ? 'not in the replica set of this key' : formatReplicaValue(copy)}`,
         missed && 'not in the read quorum',
         note?.text,
-        hints.length > 0 && `stores hints: ${hints.join(', ')}`,
       ]
         .filter(Boolean)
         .join(', '),
       before: change && formatReplicaValue(copyIn(change.before)),
-      note: toggles.status && (!isDown || votes !== undefined) ? note : undefined,
-      hints,
-      active: focus.nodes[0] === name,
+      note: toggles.status && (!isDown || votes || hint) ? note : undefined,
+      hint,
+      active: frame.cursor > 0 && focus.nodes[0] === name,
       selected: name === selected,
     }
     return { ...fitReplica(name, content, layout), age: freshness?.kind, readStatus, missed }

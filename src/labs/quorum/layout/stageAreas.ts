@@ -16,7 +16,7 @@ interface QuorumStageAreas {
 export const MIN_WIDTH_FOR_ASIDE = 640
 /** The figure needs this height if anything is placed below it. */
 const MIN_FIGURE_HEIGHT = 236
-const TREES = { widthFraction: 0.46, maxHeight: 400, heightBelow: 164 } as const
+const TREES = { widthFraction: 0.58, maxHeight: 520, heightBelow: 164 } as const
 /** `length` is the width of a long explanation in a single line, in ems. `width` is the width of its column. */
 const EXPLANATION = { length: 88, lineHeight: 1.35, width: 230 } as const
 

@@ -68,6 +68,8 @@ const SIZES = {
   title: sizeByHeight(13, 15, 17),
   caption: sizeByHeight(13, 13, 14),
   line: sizeByHeight(17, 18, 21),
+  /** The extra height for the messages of a row with several clients. */
+  severalClients: sizeByHeight(16, 16, 38),
 }
 
 /** A taller box does not stretch the figure any further. */
@@ -85,10 +87,8 @@ const MAX_CELL_WIDTH = 208
 const LANE_WEIGHTS = { write: 2, read: 3, severalClients: 8 } as const
 /** The height that a message's label needs between a card and the replicas. */
 const MIN_LANE_HEIGHT = 36
-/**
- * The circles shrink, down to `MIN_READABLE_RADIUS`, to leave this height for messages, and more for several clients.
- */
-const MIN_LANES_HEIGHT = { base: 88, severalClients: 16 } as const
+/** The circles shrink, down to `MIN_READABLE_RADIUS`, to leave this height for messages. */
+const MIN_LANES_HEIGHT = 88
 const MIN_READABLE_RADIUS = 15
 /** The distance between the paths of the first and the last client, so that two short labels fit side by side. */
 const PATH_SPREAD = 40
@@ -113,7 +113,7 @@ export function layOutQuorumStage(participants: QuorumParticipants, { width, hei
   const dense = usableWidth / row.slots < MIN_SPACING
   const [hasSeveralWriters, hasSeveralReaders] = [participants.writers.length > 1, participants.readers.length > 1]
   const lanesHeight =
-    MIN_LANES_HEIGHT.base + (Number(hasSeveralWriters) + Number(hasSeveralReaders)) * MIN_LANES_HEIGHT.severalClients
+    MIN_LANES_HEIGHT + (Number(hasSeveralWriters) + Number(hasSeveralReaders)) * SIZES.severalClients(height)
   const grid = dense
     ? layOutGrid(names.length, usableWidth, innerHeight - 2 * Math.min(MIN_LANE_HEIGHT, innerHeight / 6))
     : layOutSingleRow(participants, usableWidth / row.slots, height, innerHeight - lanesHeight)
@@ -147,7 +147,7 @@ export function layOutQuorumStage(participants: QuorumParticipants, { width, hei
         const gap = Math.min(CARD.gap, width / 30)
         // The cards spread over the width of the row, so that their paths cross as little as possible.
         const pitch = Math.min(Math.max(CARD.width + gap, (columns * spacing) / length), (right - left - gap) / length)
-        const rank = hasNeighbors ? clients.indexOf(name) / (clients.length - 1) - 0.5 : 0
+        const rank = hasNeighbors && participants.isConcurrent ? clients.indexOf(name) / (clients.length - 1) - 0.5 : 0
         return {
           name,
           kind,

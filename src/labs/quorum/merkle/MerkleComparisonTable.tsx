@@ -9,9 +9,9 @@ const OUTCOMES = { same: '✓ equal', different: '≠ different', asked: 'in fli
 
 /** The table view of two Merkle trees. It lists each tree node with both hashes. */
 export function MerkleComparisonTable({ shown }: { shown: MerkleComparisonViewModel }) {
-  const nodes = layOutMerkleTrees(shown, 0, 0).trees[0]?.nodes ?? []
+  const { trees } = layOutMerkleTrees(shown, 0, 0)
   const ordered = sort(
-    nodes,
+    trees[0]?.nodes ?? [],
     ({ path }) => getMerkleLevel(path),
     ({ path }) => path,
   )
@@ -21,11 +21,11 @@ export function MerkleComparisonTable({ shown }: { shown: MerkleComparisonViewMo
       titles={['Tree node', shown.by, shown.other, 'Result', 'Keys']}
       rows={ordered.map(({ path, outcome }) => [
         path,
-        ...[shown.by, shown.other].map((replica) => (outcome === 'unseen' ? '' : shown.hash(path, replica))),
+        ...trees.map(({ hashes }) => (outcome === 'unseen' ? '' : hashes[path])),
         OUTCOMES[outcome],
         shown
           .keysOf(path)
-          .map(({ key }) => key)
+
           .join(', '),
       ])}
     />

@@ -1,75 +1,79 @@
-import { formatSvgPoint } from '../../../scene/graphics/geometry.ts'
-import { NodeChip } from '../../../ui/narration/NodeChip.tsx'
+import { formatSvgPoint, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
 import { formatAntiEntropyCost, formatCostOfSendingAllValues } from './costText.ts'
 import styles from './MerkleTrees.module.css'
 import type { MerkleComparisonViewModel } from './merkleComparison.ts'
-import { layOutMerkleTrees, type MerkleNodeShape } from './treeShapes.ts'
+import { layOutMerkleTrees } from './treeShapes.ts'
 
 interface MerkleTreesProps {
   shown: MerkleComparisonViewModel
-
   width: number
-  /** The height of the trees, excluding the caption. */
+  /** The height of the trees, excluding the captions. */
   height: number
 }
 
+const OUTCOME_SYMBOLS = { same: '✓', different: '≠', asked: '', unseen: '' } as const
+/** A smaller tree node shows its outcome only by its outline and fill. */
+const MIN_HEIGHT_FOR_SYMBOL = 15
+
 /** Draws the Merkle trees of two replicas facing each other, with the cost of their comparison so far. */
 export function MerkleTrees({ shown, width, height }: MerkleTreesProps) {
-  const { trees, keys, radius } = layOutMerkleTrees(shown, width, height)
+  const { trees, bands, nodeSize, fontSize } = layOutMerkleTrees(shown, width, height)
   return (
     <figure className={styles.trees} data-comparison={`${shown.by} ${shown.other}`}>
-      <figcaption className={styles.head}>
-        <NodeChip address={shown.by} tone="plain" />
-        <span className={styles.cost}>
-          <b>{formatAntiEntropyCost(shown)}</b>, {formatCostOfSendingAllValues(shown)}
-        </span>
-        <NodeChip address={shown.other} tone="plain" />
-      </figcaption>
-      <svg width={width} height={height} aria-hidden="true">
-        {trees.map(({ nodes, edges }, side) => (
-          <g key={side}>
-            {edges.map(({ from, to, seen }) => (
+      <div className={styles.head}>
+        <b>Merkle tree of {shown.by}</b>
+        <b>Merkle tree of {shown.other}</b>
+      </div>
+      <svg width={width} height={height} fontSize={fontSize} aria-hidden="true">
+        {bands.map((band) => (
+          <rect key={band.y} className={styles.band} {...band} rx={4} />
+        ))}
+        {trees.map(({ nodes, keys, hashes }, side) => (
+          <g key={side} data-tree={side}>
+            {nodes.map(({ path, at, parentAt, outcome }) => (
               <path
-                key={formatSvgPoint(to)}
-                className={seen ? styles.seen : styles.edge}
-                d={`M${formatSvgPoint(from)}L${formatSvgPoint(to)}`}
+                key={path}
+                className={outcome === 'unseen' ? styles.edge : styles.seen}
+                d={`M${formatSvgPoint(parentAt)}V${at.y}H${at.x}`}
               />
             ))}
-            {nodes.map((node) => (
-              <MerkleTreeNode key={node.path} node={node} radius={radius} />
+            {nodes.map(({ path, at, outcome, label }) => (
+              <g
+                key={path}
+                className={`${styles.node} ${styles[outcome] ?? ''}`}
+                data-tree-node={path}
+                data-outcome={outcome}
+              >
+                <title>{`Hash of tree node ${path}: ${hashes[path]}`}</title>
+                <rect {...rectCenteredAt(at, nodeSize.width, nodeSize.height)} rx={nodeSize.height / 2} />
+                {nodeSize.height >= MIN_HEIGHT_FOR_SYMBOL && (
+                  <text {...at} dy="0.35em">{`${OUTCOME_SYMBOLS[outcome]} ${label}`}</text>
+                )}
+              </g>
+            ))}
+            {keys.map(({ path, at, text, differs }) => (
+              <text
+                key={path}
+                className={differs ? styles.differs : undefined}
+                {...at}
+                dy="0.35em"
+                textAnchor={side === 0 ? 'start' : 'end'}
+              >
+                {text}
+              </text>
             ))}
           </g>
         ))}
-        {keys.map(({ path, at, text, differs }) => (
-          <text key={path} className={`${styles.key} ${differs ? styles.differs : ''}`} {...at} dy="0.34em">
-            {text}
-          </text>
-        ))}
       </svg>
+      <figcaption className={styles.cost}>
+        {shown.messages > 0 ? (
+          <>
+            <b>{formatAntiEntropyCost(shown)}</b>, {formatCostOfSendingAllValues(shown)}
+          </>
+        ) : (
+          'A leaf hashes its keys. A parent hashes its two children.'
+        )}
+      </figcaption>
     </figure>
-  )
-}
-
-function MerkleTreeNode({ node: { path, at, outcome, hash }, radius }: { node: MerkleNodeShape; radius: number }) {
-  const arm = radius * 0.5
-  return (
-    <g
-      className={styles[outcome]}
-      transform={`translate(${at.x} ${at.y})`}
-      data-tree-node={path}
-      data-outcome={outcome}
-    >
-      <title>{`Hash of tree node ${path}: ${hash ?? 'not known yet'}`}</title>
-      <circle className={styles.disc} r={outcome === 'unseen' ? radius * 0.7 : radius} />
-      {outcome === 'same' && (
-        <path className={styles.icon} d={`M${-arm} 0l${arm * 0.7} ${arm * 0.75}L${arm} ${-arm * 0.8}`} />
-      )}
-      {outcome === 'different' && (
-        <path
-          className={styles.icon}
-          d={`M${-arm} ${-arm * 0.4}h${2 * arm}M${-arm} ${arm * 0.4}h${2 * arm}M${arm * 0.5} ${-arm}L${-arm * 0.5} ${arm}`}
-        />
-      )}
-    </g>
   )
 }

@@ -1,6 +1,11 @@
 import { group } from 'd3-array'
 import type { Frame } from '../../../engine/record/frame.ts'
-import { getMerkleLeafPathForKey } from '../../../protocols/quorum/anti-entropy/merkle.ts'
+import type { ScenarioAction } from '../../../engine/scenario/scenario.ts'
+import {
+  buildMerkleTree,
+  getMerkleLeafPathForKey,
+  MERKLE_ROOT_PATH,
+} from '../../../protocols/quorum/anti-entropy/merkle.ts'
 import type { MerkleComparison } from '../../../protocols/quorum/anti-entropy/messages.ts'
 import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
 import type { QuorumNodeName, QuorumReplicaState } from '../../../protocols/quorum/messages.ts'
@@ -31,11 +36,26 @@ export function merkleComparisonAt(
   return name === undefined || mine === undefined ? undefined : buildComparisonView(frame, name, mine, config)
 }
 
+/** Returns the trees of the two replicas that will be compared first, before their comparison begins. */
+export function plannedMerkleComparisonAt(frame: Frame, actions: readonly ScenarioAction[], config: QuorumConfig) {
+  const action = actions.find((item) => item.do === 'antiEntropy')
+  const [by, other] = (action ? [action.node, action.with] : config.nodes) as QuorumNodeName[]
+  if (by === undefined || other === undefined) return undefined
+  const spent = { messages: 0, hashes: 0, copies: 0 }
+  const nothingCompared = { round: -1, tree: {}, compared: {}, asked: [], repaired: [], spent, keys: 0, done: false }
+  return buildComparisonView(frame, by, { ...nothingCompared, by, with: other, depth: config.merkleDepth }, config)
+}
+
 function comparisonsOf(state: unknown): readonly MerkleComparison[] {
   return asQuorumReplicaState(state)?.comparisons ?? []
 }
 
-function buildComparisonView(frame: Frame, name: QuorumNodeName, mine: MerkleComparison, config: QuorumConfig) {
+function buildComparisonView(
+  frame: Frame,
+  name: QuorumNodeName,
+  mine: Omit<MerkleComparison, 'waited' | 'patience'>,
+  config: QuorumConfig,
+) {
   const theirs = comparisonsOf(frame.state(mine.with)).find(
     (item) => item.by === mine.by && item.round === mine.round && item.with === name,
   )
@@ -44,7 +64,8 @@ function buildComparisonView(frame: Frame, name: QuorumNodeName, mine: MerkleCom
   const { by, depth } = mine
   const other = by === name ? mine.with : name
   const replicasOf = createReplicaPlacement(config)
-  const storedKeys = [by, other].flatMap((node) => Object.keys((frame.state(node) as QuorumReplicaState).copies))
+  const copiesOf = (node: QuorumNodeName) => (frame.state(node) as QuorumReplicaState).copies
+  const storedKeys = [by, other].flatMap((node) => Object.keys(copiesOf(node)))
   // Anti-entropy compares only the keys that belong on both replicas.
   const keys = [...new Set(storedKeys)].filter((key) => [by, other].every((node) => replicasOf(key).includes(node)))
   const done = sides.every((side) => side.done)
@@ -68,10 +89,16 @@ function buildComparisonView(frame: Frame, name: QuorumNodeName, mine: MerkleCom
         (sides.some(({ asked }) => asked.includes(path)) ? 'asked' : 'unseen')
       )
     },
-    /** Returns a replica's hash for a tree node, or undefined if the replica has not joined the comparison yet. */
-    hash: (path: string, of: QuorumNodeName) => (of === name ? mine : theirs)?.tree[path],
-    /** Returns the keys in a leaf, and whether the two replicas had different values for each key. */
-    keysOf: (leaf: string) =>
-      (leaves.get(leaf) ?? []).map((key) => ({ key, differs: sides.some(({ repaired }) => repaired.includes(key)) })),
+    /**
+     * Returns a replica's hashes: those that it compares, or its current hashes if it has not joined the
+     * comparison.
+     */
+    treeOf(node: QuorumNodeName): Readonly<Record<string, string>> {
+      const tree = (node === name ? mine : theirs)?.tree
+      const shared = Object.entries(copiesOf(node)).filter(([key]) => keys.includes(key))
+      return tree?.[MERKLE_ROOT_PATH] ? tree : buildMerkleTree(shared, depth)
+    },
+    stores: (node: QuorumNodeName, key: string) => Object.hasOwn(copiesOf(node), key),
+    keysOf: (leaf: string) => leaves.get(leaf) ?? [],
   }
 }

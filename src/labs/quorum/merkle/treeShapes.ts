@@ -1,68 +1,70 @@
 import { group, mean } from 'd3-array'
 import { getMerkleChildren, getMerkleLevel, MERKLE_ROOT_PATH } from '../../../protocols/quorum/anti-entropy/merkle.ts'
 import { truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
-import { clamp, type Point } from '../../../scene/graphics/geometry.ts'
+import { clamp, type Point, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
 import type { MerkleComparisonViewModel } from './merkleComparison.ts'
-
-export type MerkleNodeShape = ReturnType<typeof layOutMerkleTrees>['trees'][number]['nodes'][number]
 
 /** A tree up to this depth is drawn in full. Of a deeper tree, only the compared parts are drawn. */
 const MAX_FULLY_DRAWN_DEPTH = 3
 const MAX_ROWS = 16
-/** The font size of the keys that are listed between the two trees. */
-const FONT_SIZE = 13
 /** The space for the keys between the two trees is the fraction `part` of the width, but at least `least` pixels. */
-const MIDDLE = { part: 0.36, least: 90 } as const
-/** The distance from each root to the nearest side of the drawing, in pixels. */
-const EDGE = 14
+const MIDDLE = { part: 0.36, least: 190 } as const
+/** The size of a tree node that shows the first digits of its hash. */
+const HASH_LABEL = { width: 62, height: 24, digits: 4 } as const
 /** If the rows are closer together than this, only the keys that differ are shown, or none at all. */
 const MIN_PITCH = { allKeys: 16, differingKeys: 12 } as const
 
 /**
  * Lays out two mirrored trees in a box of the given size, with the roots on the outside, the leaves on the inside and
- * the keys in the middle.
+ * each replica's keys beside its leaves. If space is short, a tree node shrinks to a circle without its hash.
  */
 export function layOutMerkleTrees(shown: MerkleComparisonViewModel, width: number, height: number) {
   const rows = rowsOf(shown)
   const pitch = height / Math.max(1, rows.length)
-  const radius = clamp(pitch * 0.38, 3, 12)
   const middle = Math.max(MIDDLE.least, width * MIDDLE.part)
+  const treeWidth = (width - middle) / 2
   const deepest = Math.max(1, ...rows.map(getMerkleLevel))
-  const step = ((width - middle) / 2 - EDGE - radius) / deepest
-  const yOf = new Map(rows.map((path, i) => [path, (i + 0.5) * pitch]))
-  const ys = nodeYPositions(yOf, deepest)
-  const placed = [...ys.keys()]
-  const xOf = (path: string) => EDGE + getMerkleLevel(path) * step
-  const keysWidth = middle - 2 * radius - 12
+  const showsHashes = pitch >= 2 * HASH_LABEL.height && treeWidth >= HASH_LABEL.width * (1 + 0.56 * deepest)
+  const diameter = clamp(pitch * 0.76, 6, HASH_LABEL.height)
+  const nodeSize = { width: showsHashes ? HASH_LABEL.width : diameter, height: diameter }
+  const ys = nodeYPositions(new Map(rows.map((path, i) => [path, (i + 0.5) * pitch])), deepest)
+  const fontSize = middle > 250 ? 15 : 13
+  const leaves = rows.filter((path) => getMerkleLevel(path) === shown.depth)
+  const isDifferent = (leaf: string) =>
+    shown.outcome(leaf) === 'different' ||
+    shown.keysOf(leaf).some((key) => shown.stores(shown.by, key) !== shown.stores(shown.other, key))
   return {
-    radius,
+    nodeSize,
+    fontSize,
+    /** The highlights behind the leaves whose keys differ. */
+    bands: leaves
+      .filter(isDifferent)
+      .map((leaf) => rectCenteredAt({ x: width / 2, y: ys.get(leaf) as number }, middle - 4, diameter + 4)),
     trees: [shown.by, shown.other].map((name, side) => {
-      const at = (path: string): Point => ({ x: side === 0 ? xOf(path) : width - xOf(path), y: ys.get(path) as number })
+      const hashes = shown.treeOf(name)
+      const mirrored = (x: number, path: string): Point => ({
+        x: side === 0 ? x : width - x,
+        y: ys.get(path) as number,
+      })
+      const at = (path: string) =>
+        mirrored(nodeSize.width / 2 + (getMerkleLevel(path) / deepest) * (treeWidth - nodeSize.width), path)
       return {
-        nodes: placed.map((path) => ({
+        hashes,
+        nodes: Array.from(ys.keys(), (path) => ({
           path,
           at: at(path),
+          parentAt: at(path.slice(0, -1) || path),
           outcome: shown.outcome(path),
-          hash: shown.hash(path, name),
+          label: showsHashes ? hashes[path]?.slice(0, HASH_LABEL.digits) : '',
         })),
-        edges: placed
-          .filter((path) => path !== MERKLE_ROOT_PATH)
-          .map((path) => ({
-            from: at(path.slice(0, -1)),
-            to: at(path),
-            /** Whether the edge leads to a node that was compared. */
-            seen: shown.outcome(path) !== 'unseen',
-          })),
+        keys: leaves
+          .filter((leaf) => pitch >= (isDifferent(leaf) ? MIN_PITCH.differingKeys : MIN_PITCH.allKeys))
+          .map((path) => {
+            const keys = shown.keysOf(path).map((key) => (shown.stores(name, key) ? key : `no ${key}`))
+            const text = truncateTextToWidth(keys.join(', '), middle / 2 - 12, fontSize)
+            return { path, text, at: mirrored(treeWidth + 8, path), differs: isDifferent(path) }
+          }),
       }
-    }),
-    keys: rows.flatMap((path) => {
-      const keys =
-        pitch < MIN_PITCH.differingKeys
-          ? []
-          : shown.keysOf(path).filter(({ differs }) => differs || pitch >= MIN_PITCH.allKeys)
-      if (keys.length === 0 || getMerkleLevel(path) < shown.depth) return []
-      const text = truncateTextToWidth(keys.map(({ key }) => key).join(', '), keysWidth, FONT_SIZE)
-      return { path, text, at: { x: width / 2, y: yOf.get(path) as number }, differs: keys.some((key) => key.differs) }
     }),
   }
 }

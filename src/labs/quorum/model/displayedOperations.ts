@@ -21,7 +21,7 @@ import {
   type WriteVersion,
 } from '../../../protocols/quorum/versions.ts'
 import { countVotes } from '../../../protocols/quorum/votes.ts'
-import type { QuorumOperation, QuorumPutOperation } from './typedFrame.ts'
+import type { QuorumMessageRecord, QuorumOperation, QuorumPutOperation } from './typedFrame.ts'
 import { asQuorumReplicaState, isQuorumPut, quorumOperationsOf, quorumOperationsOnKey } from './typedFrame.ts'
 
 /** The data that the figure shows about one put: its value, its status and the replies so far. */
@@ -40,6 +40,8 @@ export interface DisplayedPutAndGet {
    * of the two started later.
    */
   readonly current?: 'put' | 'get'
+  /** The acknowledgment of a delivered hint, if it arrived in the last step. */
+  readonly handoff?: QuorumMessageRecord
 }
 
 export function displayedOperationsAt(frame: Frame): DisplayedPutAndGet {
@@ -51,8 +53,10 @@ export function displayedOperationsAt(frame: Frame): DisplayedPutAndGet {
   const get = verb === 'get' ? current : onKey.findLast(({ description }) => description.do === 'get')
   // A get that finished before the put started is irrelevant to that put.
   const isObsolete = verb === 'put' && get?.returned_us !== undefined && get.id < current.id
+  const arrived = frame.recording.message(frame.last?.messageId ?? -1) as QuorumMessageRecord | undefined
   return {
     key,
+    handoff: arrived?.message.kind === 'handedOff' && !arrived.lost ? arrived : undefined,
     put: put && toDisplayedPut(frame, put),
     get: get && !isObsolete ? toDisplayedGet(frame, get) : undefined,
     current: verb,

@@ -34,12 +34,15 @@ export function quorumParticipantsOf(
     others.some((name) => required.includes(name)) || involvesOtherNodes(frame, config, actions, others)
   const isNamed = key !== undefined && config.placement[key] !== undefined
   const order = isNamed ? [...replicas, ...others] : config.nodes
+  const hasVersions = config.versions === 'vectorClock' || actions.some((action) => action.do === 'clockSkew')
   return {
     replicas,
+    hasVersions,
+    isConcurrent: actions.some((action) => action.client !== undefined && action.at_ms !== undefined),
     order: showsOthers ? order : order.filter((name) => replicas.includes(name)),
     writers: mostRecent(frame, writing),
     readers: mostRecent(frame, reading),
-    hasNotes: config.scheme !== 'quorum' || config.votes !== undefined || config.hintedHandoff,
+    hasNotes: config.scheme !== 'quorum' || config.votes !== undefined || config.hintedHandoff || hasVersions,
     sides: getLabeledPartitionSides({
       networkPartition: frame.networkPartition ?? plannedPartition(actions),
       addresses: frame.addresses,

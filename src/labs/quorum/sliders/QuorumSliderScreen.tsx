@@ -71,11 +71,10 @@ export function QuorumSliderScreen({ topicLine }: { topicLine: ReactNode }) {
             </div>
             <QuorumOverlapRulePanel sizes={sizes} />
             <div className={styles.watch} data-control>
-              <Button weight="solid" onClick={watch}>
+              <Button weight="solid" title="Play this write and this read, one message at a time" onClick={watch}>
                 <Play size={16} fill="currentColor" aria-hidden="true" />
                 Watch it happen
               </Button>
-              <span>Plays this write and this read, one message at a time.</span>
             </div>
           </div>
         </section>
