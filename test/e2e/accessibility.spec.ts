@@ -69,7 +69,7 @@ test('the history of a run has no accessibility violation', async ({ page }) => 
   for (const route of ['quorum-new-then-old/20', 'quorum-write-back/24']) {
     await setHash(page, `#/quorum/${route}`)
     await expect(page.locator('main')).toHaveAttribute('data-step', route.split('/')[1])
-        await showPanel(page, 'State')
+    await showPanel(page, 'State')
     await labPages.historyTab(page).click()
     await page.locator('[data-operation]').first().click()
     await expect(page.locator('[data-listed]').first()).toBeVisible()

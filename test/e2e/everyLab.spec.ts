@@ -122,7 +122,7 @@ for (const [lab, { scenario, node }] of runs) {
       await test.step('a message is dropped by keyboard, and the branch menu returns to the original run', async () => {
         await open(page, start)
         await toMessages(page)
-                const here = await step(page)
+        const here = await step(page)
         await page.locator('[data-flying]').first().focus()
         await page.keyboard.press('Enter')
         await chooseByKeyboard(page, common.dropItem(page))
@@ -178,7 +178,7 @@ for (const [lab, { scenario, node }] of runs) {
   test(`${lab}: a reload and the exported file give the same frame`, async ({ page }) => {
     await open(page, start)
     if (hasFaults) {
-            await toMessages(page)
+      await toMessages(page)
       await page.locator('[data-flying]').first().focus()
       await page.keyboard.press('Enter')
       await chooseByKeyboard(page, messageMenu.anyDelay(page).first())

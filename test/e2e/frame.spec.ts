@@ -32,6 +32,8 @@ test('the figure of each topic’s first run has 65% of the window, or 50% besid
     measured.push(id)
     const hasPanel = (await openPanels(page)).length > 0
     expect.soft(await figureShare(page), id).toBeGreaterThanOrEqual(hasPanel ? 0.5 : 0.65)
+    // The quorum sliders have a panel of their own, in which the figure shares its column with the sliders.
+    if ((await common.panelToggles(page).count()) === 0) continue
     await showPanel(page, 'Checks')
     expect.soft(await figureShare(page), `${id} with a panel`).toBeGreaterThanOrEqual(0.5)
     await common.closePanel(page).click()

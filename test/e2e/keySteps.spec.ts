@@ -2,7 +2,8 @@ import { common } from './locators/common.ts'
 import { actions } from './locators/manualActions.ts'
 import { keySteps } from './locators/presenting.ts'
 import { parameters } from './locators/scenarios.ts'
-import { enterPresenterMode, expect, open, openAsUser, test, waitUntilReady } from './support/fixtures.ts'
+import { enterPresenterMode, expect, open, openAsUser, showState, test, waitUntilReady } from './support/fixtures.ts'
+import { changeSettings } from './support/header.ts'
 import { expectNarration, modelOf, plainNarration } from './support/model.ts'
 import { expectStep, lastStep } from './support/stepping.ts'
 
@@ -51,6 +52,7 @@ test('a lecturer moves through join(50) by key steps, by a single event, and bac
 test('a key step whose claim is false in an edited run is replaced by the event narration', async ({ page }) => {
   await open(page, '#/chord/chord-join-50/10')
   await page.keyboard.press('b')
+  await showState(page)
   await actions.crash(page).first().click()
   await page.keyboard.press('End')
   await expectStep(page, await lastStep(page))
@@ -60,7 +62,7 @@ test('a key step whose claim is false in an edited run is replaced by the event 
 
 test('an edited run keeps its key steps, and its link is short enough for a QR code', async ({ page }) => {
   await open(page, '#/chord/chord-join-50')
-  await parameters.increaseBits(page).click()
+  await changeSettings(page, () => parameters.increaseBits(page).click())
   await expect(page).toHaveURL(/#\/chord\/~/)
   expect(page.url().length).toBeLessThan(1000)
   await page.reload()

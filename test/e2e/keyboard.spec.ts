@@ -69,6 +69,7 @@ test('shortcuts start playback and prediction, but not while the user types in a
 
 test('after a click on a parameter slider, the arrow keys still step the run', async ({ page }) => {
   await open(page, '#/quorum/quorum-put-at-3-get-at-3/5')
+  await showPanel(page, 'State', 'Sizes')
   const slider = parameters.readQuorum(page)
   const box = await slider.boundingBox()
   if (box === null) throw new Error('There is no slider')
@@ -116,6 +117,7 @@ test('navigation through the ring, messages, pseudocode lines, invariants and th
 
   await test.step('a pseudocode line jumps to the next step that runs it, and an invariant jumps to where its verdict changes', async () => {
     await open(page, '#/chord/chord-join-50/10')
+    await showPanel(page, 'Code')
     await page.locator('[data-line="stabilize.ask"]').click()
     await expectStep(page, 13)
     await page.keyboard.press('Home')
@@ -162,7 +164,7 @@ test.describe('on a phone', () => {
     await expectStep(page, 11)
     await showPanel(page, 'Checks')
     await expect(page.locator('[data-property="Ideal"]')).toBeVisible()
-    await showPanel(page, 'State', 'State')
+    await common.closePanel(page).click()
     await expect(actions.join(page)).toBeVisible()
     const wide = await page.evaluate(() => document.documentElement.scrollWidth)
     expect(wide).toBeLessThanOrEqual(390)

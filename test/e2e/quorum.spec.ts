@@ -37,6 +37,7 @@ test('from the home page, three actions lead to a stale read and its reason', as
   await expect(common.narration(page)).toHaveText(
     sentenceToText(formatLeastQuorumOverlapHeadline({ n: 3, w: 2, r: 1 })),
   )
+  await sliderScreen.details(page).click()
   await expect(sliderScreen.chance(page)).toHaveText('33%')
   await expect(sliderScreen.rule(page, 'overlap')).toHaveAttribute('data-holds', 'false')
   await expect(sliderScreen.rule(page, 'majority')).toHaveAttribute('data-holds', 'true')

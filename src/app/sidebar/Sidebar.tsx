@@ -46,7 +46,7 @@ function SidebarHeader({ tabs, open }: { tabs: readonly SidebarPane[]; open: Sid
   useEffect(() => {
     // The user has selected a node, so its state replaces any other tab.
     if (selected !== undefined && hasStateTab && useSidebar.getState().pane !== 'State') revealPane('State')
-    }, [selected, hasStateTab])
+  }, [selected, hasStateTab])
   const header = useRef<HTMLElement>(null)
   // At the end of a run, the summary comes first and could hide the pane that the user has just opened.
   // biome-ignore lint/correctness/useExhaustiveDependencies: scrolls whenever another pane opens
@@ -56,7 +56,7 @@ function SidebarHeader({ tabs, open }: { tabs: readonly SidebarPane[]; open: Sid
     if (panel && summary && useSidebar.getState().pane !== undefined) panel.scrollTop = summary.clientHeight
   }, [open?.id])
   return (
-        <header className={styles.head} ref={header}>
+    <header className={styles.head} ref={header}>
       {tabs.length === 1 ? (
         <h2>{open?.label}</h2>
       ) : (

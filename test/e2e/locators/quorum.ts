@@ -79,6 +79,7 @@ export const sliderScreen = {
   figure: (scope: Scope) => scope.locator('[data-worst-case]'),
   rule: (scope: Scope, id: 'overlap' | 'majority') => scope.locator(`[data-rule="${id}"]`),
   chance: (scope: Scope) => scope.locator('[data-stale-chance] b'),
+  details: button('Show details'),
   watch: button('Watch it happen'),
   back: button('Back to the overview'),
 }

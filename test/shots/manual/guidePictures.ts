@@ -75,7 +75,7 @@ async function showEmbeddedRun(page: Page) {
 export const GUIDE_PICTURES: readonly Picture[] = [
   {
     name: 'user-guide',
-        show: async (page) => {
+    show: async (page) => {
       await open(page, `${RUN}/11`)
       await showPanel(page, 'Code')
     },

@@ -5,7 +5,7 @@ import { lastStep } from '../../e2e/support/stepping.ts'
 
 /** Opens a run at one of its key steps, counted from 1. */
 export async function openKeyStep(page: Page, url: string, number: number) {
-    await openAsUser(page, `${url}/0/x/key-steps`)
+  await openAsUser(page, `${url}/0/x/key-steps`)
   await lastStep(page)
   await page.keyboard.press('Home')
   for (let current = 1; current < number; current++) await page.keyboard.press('ArrowRight')

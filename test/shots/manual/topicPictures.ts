@@ -40,7 +40,7 @@ export const TOPIC_PICTURES: readonly Picture[] = [
   {
     name: 'chord',
     hasPlainCopy: true,
-        show: async (page) => {
+    show: async (page) => {
       await open(page, '#/chord/chord-join-50/11')
       await showPanel(page, 'Code')
     },

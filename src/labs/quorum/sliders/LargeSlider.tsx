@@ -1,6 +1,6 @@
 import type { CSSProperties, KeyboardEvent } from 'react'
 import { inclusiveIntegerRange } from '../../../engine/text/collections.ts'
-import { MAX_REPLICAS_ON_SLIDER } from '../actions/scenarioEdits.ts'
+
 import styles from './LargeSlider.module.css'
 
 const OWN_KEYS = /^(Arrow|Home$|End$)/
@@ -21,14 +21,14 @@ interface LargeQuorumSliderProps {
   onChange(value: number): void
 }
 
-/** A slider from 1 to `max`. All large sliders share one scale, so that W and R line up with N. */
+/** A slider from 1 to `max`.  */
 export function LargeQuorumSlider({ letter, meaning, value, max, onChange }: LargeQuorumSliderProps) {
-  const position = (at: number) => (at - 1) / (MAX_REPLICAS_ON_SLIDER - 1)
+  const position = (at: number) => (at - 1) / Math.max(1, max - 1)
   return (
     <label className={styles.slider}>
       <b>{letter}</b>
       <span className={styles.meaning}>{meaning}</span>
-      <span className={styles.scale} style={{ '--max': position(max), '--value': position(value) } as CSSProperties}>
+      <span className={styles.scale} style={{ '--value': position(value) } as CSSProperties}>
         <input
           type="range"
           min={1}
@@ -41,9 +41,7 @@ export function LargeQuorumSlider({ letter, meaning, value, max, onChange }: Lar
         />
         <span className={styles.track} aria-hidden="true">
           {inclusiveIntegerRange(1, max).map((tick) => (
-            <i key={tick} style={{ left: `${100 * position(tick)}%` }} data-filled={tick <= value || undefined}>
-              {tick !== value && <small>{tick}</small>}
-            </i>
+            <i key={tick} style={{ left: `${100 * position(tick)}%` }} data-filled={tick <= value || undefined} />
           ))}
           <span className={styles.thumb}>{value}</span>
         </span>

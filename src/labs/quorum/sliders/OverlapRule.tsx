@@ -10,10 +10,8 @@ export function QuorumOverlapRulePanel({ sizes }: { sizes: ReplicaCountAndQuorum
   const holds = !findLeastOverlappingQuorums(sizes).isStale
   return (
     <section className={styles.rule}>
-      <div className={styles.box} data-holds={holds}>
-        <h2>First rule: W + R &gt; N</h2>
-        <QuorumInequalityWithVerdict id="overlap" inequality={`${w} + ${r} > ${n}`} holds={holds} />
-      </div>
+      <h2>Overlap rule: W + R &gt; N</h2>
+      <QuorumInequalityWithVerdict id="overlap" inequality={`${w} + ${r} > ${n}`} holds={holds} />
       <p className={styles.opposite}>{describeSizesWithOppositeOverlapResult(sizes)}</p>
     </section>
   )

@@ -43,7 +43,7 @@ export function QuorumSizeConsequencesPanel({ sizes, onChoose }: QuorumSizeConse
         </p>
       </section>
       <section>
-        <h2>Second rule: W &gt; N/2</h2>
+        <h2>Majority rule: W &gt; N/2</h2>
         <QuorumInequalityWithVerdict
           id="majority"
           inequality={`${w} > ${n / 2}`}

@@ -1,8 +1,9 @@
 import { Play } from 'lucide-react'
-import type { MouseEvent, ReactNode } from 'react'
+import { type MouseEvent, type ReactNode, useState } from 'react'
 import type { ReplicaCountAndQuorumSizes } from '../../../experiments/quorum/wars.ts'
 import { currentKeyStepHeadline } from '../../../store/player/keySteps.ts'
 import { lectureKeyStepsOf } from '../../../store/player/lectureKeySteps.ts'
+import { useIsPresenting } from '../../../store/view.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { Narration } from '../../../ui/narration/Narration.tsx'
 import { MAX_REPLICAS_ON_SLIDER } from '../actions/scenarioEdits.ts'
@@ -32,10 +33,12 @@ function watch({ currentTarget }: MouseEvent<HTMLElement>): void {
 
 /**
  * The first screen of the lab: sliders for N, W and R, a figure of the write and read quorums that overlap least, and a
- * button that plays this worst case.
+ * button that plays this worst case. The other consequences of the sizes open on demand.
  */
 export function QuorumSliderScreen({ topicLine }: { topicLine: ReactNode }) {
   const opened = useQuorumRun()
+  const presenting = useIsPresenting()
+  const [showsDetails, setShowsDetails] = useState(false)
   if (opened === undefined) return null
   const sizes = opened.scenario.config
   // In a lecture, show the key step's headline. Once a slider has moved, the generated headline replaces it.
@@ -44,9 +47,12 @@ export function QuorumSliderScreen({ topicLine }: { topicLine: ReactNode }) {
     <div className={styles.screen}>
       <div className={styles.columns}>
         <section className={styles.stage} aria-label="Figure" data-stage>
-          {topicLine}
-          <div className={styles.headline}>
-            <Narration sentence={lectureHeadline ?? formatLeastQuorumOverlapHeadline(sizes)} />
+          <div className={styles.story}>
+            <div>
+              {topicLine}
+              <Narration sentence={lectureHeadline ?? formatLeastQuorumOverlapHeadline(sizes)} />
+            </div>
+            <QuorumOverlapRulePanel sizes={sizes} />
           </div>
           <QuorumPairFigure
             className={styles.figure}
@@ -69,16 +75,23 @@ export function QuorumSliderScreen({ topicLine }: { topicLine: ReactNode }) {
                 />
               ))}
             </div>
-            <QuorumOverlapRulePanel sizes={sizes} />
-            <div className={styles.watch} data-control>
-              <Button weight="solid" title="Play this write and this read, one message at a time" onClick={watch}>
+            <div className={styles.buttons} data-control>
+              <Button
+                weight="solid"
+                className={styles.watch}
+                title="Play this write and this read, one message at a time"
+                onClick={watch}
+              >
                 <Play size={16} fill="currentColor" aria-hidden="true" />
                 Watch it happen
+              </Button>
+              <Button weight="quiet" aria-expanded={showsDetails} onClick={() => setShowsDetails(!showsDetails)}>
+                {showsDetails ? 'Hide details' : 'Show details'}
               </Button>
             </div>
           </div>
         </section>
-        <QuorumSizeConsequencesPanel sizes={sizes} onChoose={choose} />
+        {(showsDetails || presenting) && <QuorumSizeConsequencesPanel sizes={sizes} onChoose={choose} />}
       </div>
     </div>
   )

@@ -27,7 +27,7 @@ export function LoadTestLatencyDistribution({
   ...scale
 }: WebTiersFigureProps & Scale & { hasDots: boolean }) {
   const slot = useLoadTestGroupId()
-    const { state, tallies } = useLoadTestProgressStore((all) => all[slot])
+  const { state, tallies } = useLoadTestProgressStore((all) => all[slot])
   const { xOf, span_ms } = scale
   const axisY = plan.height - 20
   const height = (axisY - plan.border) / Math.max(1, tallies.length)
@@ -45,7 +45,12 @@ export function LoadTestLatencyDistribution({
           const name = tallies.length === 1 ? '' : i > 0 ? 'Hedged: ' : 'Not hedged: '
           const lines = summaryLines(tally, name, note, plan).slice(0, Math.max(1, Math.floor(height / 26)))
           return (
-            <g key={i} transform={`translate(0 ${plan.border + (i + 1) * height})`} data-tail={i} aria-busy={state === 'playing'}>
+            <g
+              key={i}
+              transform={`translate(0 ${plan.border + (i + 1) * height})`}
+              data-tail={i}
+              aria-busy={state === 'playing'}
+            >
               <Dots tally={tally} height={height} below={16 * lines.length + 4} isHedged={i > 0} {...scale} />
               <path className={styles.rule} d={`M${xOf(0)} 0H${xOf(span_ms)}`} />
               {lines.map((line, row) => (
