@@ -6,7 +6,7 @@ import { formatStepNumber } from '../../src/scene/stepNumber.ts'
 import { common } from './locators/common.ts'
 import { predict, SPOILERS } from './locators/exercises.ts'
 import { expectNoViolations } from './support/accessibility.ts'
-import { enterPresenterMode, expect, open, test } from './support/fixtures.ts'
+import { enterPresenterMode, expect, open, showPanel, test } from './support/fixtures.ts'
 import { modelOf, plainNarration } from './support/model.ts'
 import { questionBefore } from './support/questions.ts'
 import { expectStep, pressTo } from './support/stepping.ts'
@@ -68,6 +68,7 @@ for (const [name, step] of [
     const model = await modelOf(name)
     const { right } = await questionBefore(model, model.recording.stopAfter(step))
     await open(page, `#/${model.scenario.lab}/${name}/${step}`)
+        await showPanel(page, 'Messages')
     await page.keyboard.press('q')
     const answer = predict.answers(page).filter({ has: page.getByText(right.label, { exact: true }) })
     await expect(answer).toBeVisible()
