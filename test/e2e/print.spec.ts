@@ -1,7 +1,7 @@
 import { formatStepNumber } from '../../src/scene/stepNumber.ts'
 import { common } from './locators/common.ts'
 import { home } from './locators/home.ts'
-import { expect, open, test } from './support/fixtures.ts'
+import { expect, open, showPanel, test } from './support/fixtures.ts'
 import { modelOf } from './support/model.ts'
 
 const runs = [
@@ -31,9 +31,11 @@ test('a step prints on one page, in portrait and landscape, on a white backgroun
   await expect(common.invariants(page)).toBeVisible()
   await expect(page.getByRole('banner')).toBeHidden()
   await open(page, runs[1] as string)
-  const codes = common.pseudocodeEvenIfHidden(page)
-  await expect(codes.first()).toBeAttached()
-  for (const code of await codes.all()) await expect(code).toBeHidden()
+    await page.emulateMedia({ media: 'screen' })
+  await showPanel(page, 'Code')
+  await expect(common.pseudocode(page)).toBeVisible()
+  await page.emulateMedia({ media: 'print' })
+  await expect(common.pseudocode(page)).toBeHidden()
   await expect(common.playback(page)).toBeHidden()
 })
 

@@ -102,7 +102,8 @@ function RunPageLayout({ lab, views, WholeRunScope = Fragment, children, opened 
   const hasSummary = summaryTarget === 'sidebar' && !panel && (!presenting || pane === 'Summary')
   // The lab's panes would reveal the answer to a Predict question.
   const shownPane = panel ?? (revealsFuture || presenting ? open : undefined)
-  // The Invariants pane also counts the violations for its toggle, so it is rendered even while it is closed.
+  // The Invariants pane also counts the violations for its toggle, and is printed, so it is rendered even while it is
+  // closed.
   const closedInvariants =
     revealsFuture && !presenting && panes.find((item) => item.id === 'Checks' && item !== shownPane)
   const SidebarWrapper = panel ? WholeRunScope : Fragment
@@ -189,7 +190,7 @@ function RunPageLayout({ lab, views, WholeRunScope = Fragment, children, opened 
                 </SidebarWrapper>
               )}
               {closedInvariants && (
-                <div hidden>
+                <div className={styles.printedInvariants}>
                   <closedInvariants.Content />
                 </div>
               )}
