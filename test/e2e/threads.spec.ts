@@ -2,9 +2,10 @@ import { narrateStepAsText } from '../../src/narration/stepSentence.ts'
 import { formatThreadsOutcome } from '../../src/narration/threads/outcomeText.ts'
 import { common } from './locators/common.ts'
 import { threads as ui } from './locators/threads.ts'
-import { expect, open, showPanel, test } from './support/fixtures.ts'
+import { expect, open, test } from './support/fixtures.ts'
 import { changeSettings } from './support/header.ts'
 import { modelOf, modelOfDocument, plainNarration } from './support/model.ts'
+import { clickMoreAction } from './support/stageMenus.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
@@ -29,8 +30,7 @@ test('K8: a student schedules two threads manually, opens a listed interleaving,
   page,
 }) => {
   await open(page, '#/threads/threads-counter')
-    await showPanel(page, 'State', 'Orders')
-  await ui.showAllInterleavings(page).click()
+      await clickMoreAction(page, ui.showAllInterleavings(page))
   const headings = ui.results(page).locator('p')
   await expect(headings).toHaveText([heading('✓', 2, 2), heading('✕', 1, 18)])
   await runThreads(page, 'BBBAAA')

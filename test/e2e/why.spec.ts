@@ -5,7 +5,7 @@ import { quorumGlossary } from '../../src/labs/quorum/glossary.ts'
 import { why, whyAnswers } from './locators/analysis.ts'
 import { common } from './locators/common.ts'
 import { expectNoViolations } from './support/accessibility.ts'
-import { expect, open, test } from './support/fixtures.ts'
+import { expect, open, showPanel, test } from './support/fixtures.ts'
 import { modelOf, type RunModel } from './support/model.ts'
 
 test.use({ preferences: { sidePanel: 'State', showsMessages: true }, contextOptions: { reducedMotion: 'reduce' } })
@@ -21,6 +21,7 @@ test('hovering over a node in the sentence highlights it in the figure, code and
   page,
 }) => {
   await open(page, '#/chord/chord-join-50/15')
+    await showPanel(page, 'Code')
   const sentence = common.narration(page)
   await sentence.getByText('50', { exact: true }).first().hover()
   await expect(page.locator('[data-node="8"]')).toHaveCSS('opacity', '0.25')

@@ -26,7 +26,6 @@ export const common = {
   figure: byRole('region', 'Figure'),
   timeline: byRole('region', 'Timeline'),
   pseudocode: byRole('region', 'Pseudocode'),
-  pseudocodeEvenIfHidden: byLabel('Pseudocode'),
   invariants: byRole('region', 'Invariants'),
   tableViewToggle: byRole('checkbox', 'Table view'),
   stepForward: button(/^(Next step|Step forward)$/),
