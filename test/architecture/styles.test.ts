@@ -1,6 +1,6 @@
 // The compiler cannot check class names: a missing class only leaves an element without its style.
 import { readdirSync, readFileSync } from 'node:fs'
-import { dirname, join } from 'node:path'
+import { basename, dirname, join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 
 const read = (file: string) => readFileSync(file, 'utf8')
@@ -45,6 +45,15 @@ describe('CSS classes', () => {
 test('no selector ends in * after :has()', () => {
   const offenders = listSources(/\.css$/).filter((file) =>
     /:has\([^{}]*\)[^{},]* \*\s*[,{]/.test(readWithoutComments(file)),
+  )
+  expect(offenders).toEqual([])
+})
+
+test('media queries use the names in src/ui/breakpoints.ts instead of sizes', () => {
+  // In a script, a query is a string that may be declared far from its `useMediaQuery` call.
+  const sizeInQuery = /@media[^{]*\d(?:px|r?em)|['"`][^'"`\n]*\((?:min|max)-(?:width|height):/
+  const offenders = listSources(/\.(?:css|tsx?)$/).filter(
+    (file) => basename(file) !== 'breakpoints.ts' && sizeInQuery.test(readWithoutComments(file)),
   )
   expect(offenders).toEqual([])
 })

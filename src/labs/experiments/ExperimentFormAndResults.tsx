@@ -2,6 +2,7 @@ import { useEffect, useMemo, useRef, useState } from 'react'
 import type { Experiment, ParameterValues } from '../../experiments/experiment.ts'
 import { defaultParameterValues, validateParameters } from '../../experiments/parameterValues.ts'
 import { NOTICE_UNTIL_PAGE_CHANGES, showErrorNotice, useNotices } from '../../store/notices.ts'
+import { BREAKPOINTS } from '../../ui/breakpoints.ts'
 import { useMediaQuery } from '../../ui/hooks/useMediaQuery.ts'
 import type { LabPageProps } from '../lab.ts'
 import { ExperimentParameterForm } from './components/ExperimentParameterForm.tsx'
@@ -19,9 +20,6 @@ import {
 
 /** The URL is updated this long after the last edit, because browsers limit how often a page may change its URL. */
 const URL_DEBOUNCE_ms = 300
-
-/** The breakpoint from SetupPage.module.css, below which the result appears under the form. */
-const NARROW_QUERY = '(max-width: 899px)'
 
 /**
  * The selected experiment and its parameter values. `drafts` holds the values as they were typed, so they may be
@@ -52,7 +50,7 @@ export function ExperimentFormAndResults({
   useEffect(() => {
     if (isUnchanged) autoStart(experiment)
   }, [experiment, isUnchanged])
-  const narrow = useMediaQuery(NARROW_QUERY)
+  const narrow = useMediaQuery(BREAKPOINTS.narrow)
   const result = useRef<HTMLDivElement>(null)
   const run = (sweep?: number) => {
     const checked = validateParameters(experiment, drafts)

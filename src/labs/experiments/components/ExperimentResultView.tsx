@@ -5,6 +5,7 @@ import { formatExperimentCsv, formatSweepCsv } from '../../../experiments/csv.ts
 import type { Experiment } from '../../../experiments/experiment.ts'
 import { showErrorNotice, showInfoNotice } from '../../../store/notices.ts'
 import { useView } from '../../../store/view.ts'
+import { BREAKPOINTS } from '../../../ui/breakpoints.ts'
 import { ChartPanel } from '../../../ui/chart/ChartPanel.tsx'
 import type { ChartModel } from '../../../ui/chart/chartModel.ts'
 import { formatChartCitations } from '../../../ui/chart/chartModel.ts'
@@ -25,14 +26,13 @@ import { ExperimentRunList } from './ExperimentRunList.tsx'
 const CHART_HEIGHT_px = 380
 /** A taller chart for a large screen, such as a projector that must be readable from the back row. */
 const TALL_CHART_HEIGHT_px = 560
-const LARGE_SCREEN_QUERY = '(min-width: 1680px) and (min-height: 1000px)'
 /** The height of the caption under a chart that names the sources of its dashed curves. */
 const SOURCES_px = 32
 
 /** Shows the result of a run or sweep: its charts, its metrics, a CSV download and the command that reproduces it. */
 export function ExperimentResultView(props: ExperimentResultsProps) {
   const { experiment, shown, compared } = props
-  const tall = useMediaQuery(LARGE_SCREEN_QUERY)
+  const tall = useMediaQuery(BREAKPOINTS.wide)
   const presenting = useView((view) => view.presenting)
   const charts = useMemo(() => buildExperimentCharts(experiment, shown, compared), [experiment, shown, compared])
   // Presenter mode shows one chart at a time.

@@ -59,7 +59,7 @@ export function StackLayersPane() {
 function LayerStatusRows({ model }: { model: CombinedSystemsViewModel }) {
   const lines = describeStatusOfEachLayer(model)
   return COMBINED_SYSTEMS_LAYERS.map((layer) => (
-    <tr key={layer} className={styles.status} aria-current={layer === model.active.layer}>
+    <tr key={layer} aria-current={layer === model.active.layer}>
       <th scope="row">{STACK_LAYER_TITLES[layer]}</th>
       <td>
         <strong>{lines[layer][0]}</strong>

@@ -1,6 +1,7 @@
 import { Download, Link, type LucideIcon, Monitor, Pencil, Presentation, Redo2, Undo2 } from 'lucide-react'
 import type { ComponentProps } from 'react'
 import { LECTURE_LIMITS } from '../../../../engine/lecture/lectureSchema.ts'
+import { BREAKPOINTS } from '../../../../ui/breakpoints.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
 import { TextTooLongWarning } from '../../../../ui/controls/TextTooLongWarning.tsx'
 import { useMediaQuery } from '../../../../ui/hooks/useMediaQuery.ts'
@@ -10,7 +11,7 @@ import styles from './LectureEditorToolbar.module.css'
 
 /** The lecture's title and the commands for the whole lecture. They move to the page if the header is too narrow. */
 export function LectureEditorToolbar({ placement }: { placement: 'header' | 'page' }) {
-  const fitsInHeader = useMediaQuery('(min-width: 1200px)')
+  const fitsInHeader = useMediaQuery(BREAKPOINTS['not-medium'])
   const { draft, undoStack, redoStack } = useLectureEditor()
   if (draft === undefined || fitsInHeader !== (placement === 'header')) return null
   return (
@@ -36,10 +37,11 @@ export function LectureEditorToolbar({ placement }: { placement: 'header' | 'pag
 }
 
 function Tool({ Icon, label, ...button }: ComponentProps<typeof Button> & { Icon: LucideIcon; label: string }) {
+  const isQuiet = button.weight === 'quiet'
   return (
-    <Button title={label} data-is-quiet={button.weight === 'quiet'} {...button}>
+    <Button title={label} aria-label={label} data-is-quiet={isQuiet} {...button}>
       <Icon size={18} />
-      <span>{label}</span>
+      {!isQuiet && <span>{label}</span>}
     </Button>
   )
 }

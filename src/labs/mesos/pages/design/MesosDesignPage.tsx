@@ -1,12 +1,12 @@
 import { useMemo } from 'react'
 import { MESOS_DESIGN_TIME_SLIDER_MAX_s, mesosDesignUrlCodec } from '../../../../page-models/mesos/design/urlState.ts'
 import { mapRecordValues } from '../../../../protocols/collections.ts'
+import { BREAKPOINTS } from '../../../../ui/breakpoints.ts'
 import { LabeledSelect } from '../../../../ui/controls/LabeledSelect.tsx'
 import { ParameterSlider } from '../../../../ui/controls/ParameterSlider.tsx'
 import { useMediaQuery } from '../../../../ui/hooks/useMediaQuery.ts'
 import { CalculatorPage } from '../../../../ui/page/CalculatorPage.tsx'
 import { usePageState } from '../../../../ui/page/usePageState.ts'
-import { STAGE_PHONE_BREAKPOINT_px } from '../../../../ui/stage/fitFigureIntoStage.ts'
 import { DataTable } from '../../../../ui/stage/TableView.tsx'
 import type { LabPageProps } from '../../../lab.ts'
 import { SCHEDULER_WORKLOAD_LABELS } from '../schedulers/labels.ts'
@@ -21,7 +21,7 @@ const VIEW_BOX = `0 0 ${DESIGN_PANEL_SIZE.width} ${DESIGN_PANEL_SIZE.height}`
 /** Shows the arguments for sharing a cluster through resource offers, one figure at a time (CS162 slides 49 to 58). */
 export function MesosDesignPage(props: LabPageProps) {
   const [state, set] = usePageState(props, mesosDesignUrlCodec)
-  const isPhone = useMediaQuery(`(max-width: ${STAGE_PHONE_BREAKPOINT_px}px)`)
+  const isPhone = useMediaQuery(BREAKPOINTS.phone)
   const { title, setting, build } = MESOS_DESIGN_FIGURES_BY_NAME[state.figure]
   const { sentence, panels, table } = useMemo(() => build(state), [build, state])
   return (
