@@ -1,6 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import type { Page } from '@playwright/test'
 import { GERMAN, GERMAN_FILES } from '../support/germanText.ts'
+import { common } from './locators/common.ts'
 import { job, result } from './locators/mapreduce.ts'
 import { keySteps } from './locators/presenting.ts'
 import { expect, open, test, waitUntilReady } from './support/fixtures.ts'
@@ -38,7 +39,7 @@ async function expectGermanWords(page: Page) {
   await expect(result.summary(page)).toContainText(/\b23\b/)
   await result.word(page, 'große').click()
   await expect(result.word(page, 'große')).toHaveAccessibleName(/ 2$/)
-  await expect(result.heading(page).locator('mark')).toHaveText('große')
+  await expect(common.narration(page).locator('mark')).toHaveText('große')
   await expect(page.locator('[data-holds="true"]')).toHaveCount(2)
   const cutOff = await page.locator('aside ol span').evaluateAll((texts) =>
     texts.filter((text) => {
@@ -87,7 +88,7 @@ test('the result page shows the reducer output of a custom job, and defaults to 
   await expect(job.textMenu(page)).toHaveCount(0)
   await page.locator('main').press('End')
   await job.showResult(page).click()
-  await expect(result.heading(page)).toBeVisible()
+  await expect(common.narration(page)).toBeVisible()
   await expect(result.pairs(page)).toBeVisible()
   await page.getByRole('searchbox').fill('rose')
   await expect(result.pairs(page).getByRole('listitem')).toHaveCount(1)
@@ -121,12 +122,12 @@ test('a text too long to step through is counted on the result page, where its w
   await expect(page.locator('[data-split="0"]')).toContainText('=1+1')
   await page.goBack()
   await result.countAll(page).click()
-  await expect(result.heading(page)).toContainText(/again\D+340,000/, {
+  await expect(common.narration(page)).toContainText(/again\D+340,000/, {
     timeout: 60_000,
   })
   await page.getByRole('searchbox').fill(word(3000))
   await result.word(page, word(3000)).click()
-  await expect(result.heading(page)).toContainText(new RegExp(`${word(3000)}\\D+10\\b`))
+  await expect(common.narration(page)).toContainText(new RegExp(`${word(3000)}\\D+10\\b`))
   await expect(page.locator('[data-holds="true"]')).toHaveCount(2, { timeout: 60_000 })
   await page.getByRole('searchbox').fill('')
   await result.wordsVerbatim(page).click()

@@ -31,6 +31,8 @@ test('the slider for k changes the headline and the figure, and the drawn reques
   await ui.serversPerRequest(page).fill(String(FAN_OUT_SLIDER_VALUES.indexOf(10)))
   await expect(common.narration(page)).toContainText('10%')
   await expect(slowRequests).toHaveCount(2)
+  await ui.details(page).check()
+  await expect(page.locator('[data-value="chance"]')).toHaveText('10%')
   await ui.watchRequest(page).click()
   await page.locator('main[data-recording=false]').waitFor()
   await page.keyboard.press('End')

@@ -9,6 +9,7 @@ import { showLoadErrorNotice } from '../../store/notices.ts'
 import { useCurrentLectureStopStore } from '../../store/presentedStop.ts'
 import { type PageRoute, useIsPresenting } from '../../store/view.ts'
 import { LectureHeadlineContext } from '../../ui/narration/lectureClaimContext.ts'
+import { LabPageTopicContext } from '../../ui/page/LabPageFrame.tsx'
 import { SharedSvgDefs } from '../../ui/stage/SharedSvgDefs.tsx'
 import { TopicLine } from '../presenter/TopicLine.tsx'
 import { savePageStateInUrl } from '../routing/links.ts'
@@ -38,6 +39,7 @@ export function LabPageHost({ lab, page }: { lab: LabWithContents; page: LabPage
   const claim = useKeyStepHeadline(page)
   const isKeyStep = useCurrentLectureStopStore((stop) => stop.page !== undefined)
   const presenting = useIsPresenting()
+  const topic = findCourseTopic(lab.id, page.id)?.title ?? lab.title
   return (
     <main
       className={styles.page}
@@ -47,18 +49,18 @@ export function LabPageHost({ lab, page }: { lab: LabWithContents; page: LabPage
       data-ready={Content ? 'true' : undefined}
     >
       <SharedSvgDefs />
-      {presenting && (
-        <TopicLine topic={`${findCourseTopic(lab.id, page.id)?.title ?? lab.title} · ${entry?.title ?? ''}`} />
-      )}
+      {presenting && <TopicLine topic={`${topic} · ${entry?.title ?? ''}`} />}
       {Content && (
         <LectureHeadlineContext value={claim}>
-          <Content
-            key={lab.id}
-            runs={entry?.runs}
-            lab={lab.id}
-            urlState={page.rest}
-            saveUrlState={(rest) => savePageStateInUrl(page.lab, page.id, rest)}
-          />
+          <LabPageTopicContext value={topic}>
+            <Content
+              key={lab.id}
+              runs={entry?.runs}
+              lab={lab.id}
+              urlState={page.rest}
+              saveUrlState={(rest) => savePageStateInUrl(page.lab, page.id, rest)}
+            />
+          </LabPageTopicContext>
         </LectureHeadlineContext>
       )}
     </main>

@@ -2,8 +2,10 @@ import { useEffect, useMemo, useRef, useState } from 'react'
 import type { Experiment, ParameterValues } from '../../experiments/experiment.ts'
 import { defaultParameterValues, validateParameters } from '../../experiments/parameterValues.ts'
 import { NOTICE_UNTIL_PAGE_CHANGES, showErrorNotice, useNotices } from '../../store/notices.ts'
+import { useIsPresenting } from '../../store/view.ts'
 import { BREAKPOINTS } from '../../ui/breakpoints.ts'
 import { useMediaQuery } from '../../ui/hooks/useMediaQuery.ts'
+import { LabPageFrame } from '../../ui/page/LabPageFrame.tsx'
 import type { LabPageProps } from '../lab.ts'
 import { ExperimentParameterForm } from './components/ExperimentParameterForm.tsx'
 import { ExperimentProgressBar } from './components/ExperimentProgressBar.tsx'
@@ -51,6 +53,7 @@ export function ExperimentFormAndResults({
     if (isUnchanged) autoStart(experiment)
   }, [experiment, isUnchanged])
   const narrow = useMediaQuery(BREAKPOINTS.narrow)
+  const isPresenting = useIsPresenting()
   const result = useRef<HTMLDivElement>(null)
   const run = (sweep?: number) => {
     const checked = validateParameters(experiment, drafts)
@@ -60,42 +63,44 @@ export function ExperimentFormAndResults({
     if (narrow) result.current?.scrollIntoView({ block: 'start' })
   }
   return (
-    <div className={styles.workbench} data-projected>
-      <div className={styles.setup}>
-        <nav aria-label="Experiments" data-aside>
-          <ul className={styles.list}>
-            {experiments.map((item) => (
-              <li key={item.name}>
-                <button
-                  type="button"
-                  aria-current={item === experiment ? 'true' : undefined}
-                  title={item.summary}
-                  onClick={() => item !== experiment && change(item, defaultParameterValues(item))}
-                >
-                  {item.title}
-                </button>
-              </li>
-            ))}
-          </ul>
-        </nav>
-        <ExperimentParameterForm
-          key={experiment.name}
-          experiment={experiment}
-          drafts={drafts}
-          busy={busy}
-          onChange={(next) => change(experiment, next)}
-          onRun={run}
-        />
-      </div>
+    <LabPageFrame
+      title={experiment.title}
+      narration={<p>{experiment.summary}</p>}
+      tools={isPresenting && <ExperimentProgressBar />}
+      settings={
+        <>
+          <nav aria-label="Experiments" data-aside>
+            <ul className={styles.list}>
+              {experiments.map((item) => (
+                <li key={item.name}>
+                  <button
+                    type="button"
+                    aria-current={item === experiment ? 'true' : undefined}
+                    title={item.summary}
+                    onClick={() => item !== experiment && change(item, defaultParameterValues(item))}
+                  >
+                    {item.title}
+                  </button>
+                </li>
+              ))}
+            </ul>
+          </nav>
+          <ExperimentParameterForm
+            key={experiment.name}
+            experiment={experiment}
+            drafts={drafts}
+            busy={busy}
+            onChange={(next) => change(experiment, next)}
+            onRun={run}
+          />
+        </>
+      }
+    >
       <div ref={result} className={styles.result} data-experiment={experimentSlug(experiment)}>
-        <header>
-          <h1 data-aside>{experiment.title}</h1>
-          <p>{experiment.summary}</p>
-        </header>
-        <ExperimentProgressBar />
+        {!isPresenting && <ExperimentProgressBar />}
         <Results experiment={experiment} />
       </div>
-    </div>
+    </LabPageFrame>
   )
 }
 

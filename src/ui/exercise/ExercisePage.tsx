@@ -7,13 +7,12 @@ import { Button } from '../controls/Button.tsx'
 import { NarrationOrLectureHeadline } from '../narration/Narration.tsx'
 import type { NodeChipStyleGetter } from '../narration/NodeChip.tsx'
 import { getPlainNodeChipStyle } from '../narration/NodeChip.tsx'
+import { LabPageFrame } from '../page/LabPageFrame.tsx'
 import { flushUrlState } from '../page/useUrlState.ts'
 import styles from './ExercisePage.module.css'
 
 interface ExercisePageProps {
-  /** The topic's name, such as "Chord". */
-  topic: string
-  /** The last part of the small heading above the answer, such as "Node 10 joins". */
+  /** The last part of the topic line, such as "Node 10 joins". */
   question?: string
   /** The input fields in which the user enters the exercise. */
   fields: ReactNode
@@ -23,7 +22,7 @@ interface ExercisePageProps {
   toneOf?: NodeChipStyleGetter
   /** Creates the scenario that "Step through it" opens. Without it, the button is disabled. */
   scenario: (() => UnvalidatedExerciseScenario) | undefined
-  /** A sentence below the headline, such as the reason why there is no run. */
+  /** A sentence above the answer, such as the reason why there is no run. */
   note?: ReactNode
   /** A drawing beside the answer. An `svg` with a `viewBox` is scaled to the column. */
   figure?: ReactNode
@@ -31,29 +30,24 @@ interface ExercisePageProps {
   children: ReactNode
 }
 
-/** The layout of every "Enter your own exercise" page: a strip of fields, a headline, and the whole answer. */
+/** The layout of every "Enter your own exercise" page: a headline, a strip of fields, and the whole answer. */
 export function ExercisePage(props: ExercisePageProps) {
-  const { topic, question, fields, headline, toneOf = getPlainNodeChipStyle, scenario, note, figure, children } = props
+  const { question, fields, headline, toneOf = getPlainNodeChipStyle, scenario, note, figure, children } = props
   return (
-    <div className={styles.page} data-projected>
-      <h1 className="visually-hidden">{topic}: Enter your own exercise</h1>
-      <form className={styles.fields} aria-label="Exercise" data-aside onSubmit={(event) => event.preventDefault()}>
-        {fields}
-      </form>
-      <div className={styles.heading}>
-        <p className={styles.topic} data-aside>
-          {[topic, 'Your own exercise', question].filter(Boolean).join(' · ')}
-        </p>
-        <div className={styles.headline}>
-          <NarrationOrLectureHeadline
-            sentence={typeof headline === 'string' ? parseKeyStepHeadline(headline, []) : headline}
-            toneOf={toneOf}
-          />
-          {note && <div className={styles.note}>{note}</div>}
-        </div>
+    <LabPageFrame
+      title="Your own exercise"
+      subtitle={question}
+      narration={
+        <NarrationOrLectureHeadline
+          sentence={typeof headline === 'string' ? parseKeyStepHeadline(headline, []) : headline}
+          toneOf={toneOf}
+        />
+      }
+      actions={
         <Button
           weight={scenario ? 'solid' : 'plain'}
           className={styles.stepThrough}
+          data-shown-to-audience
           disabled={scenario === undefined}
           onClick={() => {
             flushUrlState()
@@ -63,12 +57,19 @@ export function ExercisePage(props: ExercisePageProps) {
           Step through it
           <ArrowRight size={18} />
         </Button>
+      }
+    >
+      <div>
+        <form className={styles.fields} aria-label="Exercise" data-aside onSubmit={(event) => event.preventDefault()}>
+          {fields}
+        </form>
+        {note && <div className={styles.note}>{note}</div>}
+        <div className={styles.answer} data-testid="exercise-answer">
+          {figure && <div className={styles.figure}>{figure}</div>}
+          <div className={styles.sections}>{children}</div>
+        </div>
       </div>
-      <div className={styles.answer} data-testid="exercise-answer">
-        {figure && <div className={styles.figure}>{figure}</div>}
-        <div className={styles.sections}>{children}</div>
-      </div>
-    </div>
+    </LabPageFrame>
   )
 }
 

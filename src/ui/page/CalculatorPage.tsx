@@ -1,10 +1,12 @@
 import { type ReactNode, useRef, useState } from 'react'
 import { parseKeyStepHeadline } from '../../scene/keyStepClaims.ts'
+import { useIsPresenting } from '../../store/view.ts'
 import { LabeledCheckbox } from '../controls/LabeledCheckbox.tsx'
 import { type ElementSize, useElementSize } from '../hooks/useElementSize.ts'
 import { InvariantStatusIcon } from '../invariants/InvariantStatusIcon.tsx'
 import { NarrationOrLectureHeadline } from '../narration/Narration.tsx'
 import styles from './CalculatorPage.module.css'
+import { LabPageFooter, LabPageFrame } from './LabPageFrame.tsx'
 
 /**
  * The layout of a page that shows computed results: a sentence above a figure or its table view, a sidebar, and a
@@ -14,10 +16,12 @@ export function CalculatorPage({
   title,
   sentence,
   nodes = [],
+  actions,
   tools,
   figure,
   table,
   sidebar,
+  isSidebarOptional = false,
   footer,
 }: {
   title: string
@@ -25,21 +29,45 @@ export function CalculatorPage({
   sentence: string
   /** The nodes that the sentence mentions in brackets. */
   nodes?: readonly string[]
+  actions?: ReactNode
   tools: ReactNode
   figure(availableSize: ElementSize): ReactNode
   table: ReactNode
   sidebar?: ReactNode
+  /** Whether the sidebar stays closed until the user selects Details. Use it if the sidebar has no controls. */
+  isSidebarOptional?: boolean
   footer?: ReactNode
 }) {
   const box = useRef<HTMLDivElement>(null)
   const availableSize = useElementSize(box)
   const [asTable, setAsTable] = useState(false)
+  const [showsDetails, setShowsDetails] = useState(false)
+  const isPresenting = useIsPresenting()
   return (
-    <div className={styles.sheet} data-projected>
-      <h1 className="visually-hidden">{title}</h1>
-      <div className={styles.narration}>
-        <NarrationOrLectureHeadline sentence={parseKeyStepHeadline(sentence, nodes)} />
-      </div>
+    <LabPageFrame
+      title={title}
+      narration={<NarrationOrLectureHeadline sentence={parseKeyStepHeadline(sentence, nodes)} />}
+      actions={actions}
+      tools={
+        <>
+          {tools}
+          <div className={styles.toggles} data-aside={asTable ? undefined : true}>
+            {isSidebarOptional && (
+              <LabeledCheckbox label="Details" checked={showsDetails} onChange={setShowsDetails} data-aside />
+            )}
+            <LabeledCheckbox label="Table view" checked={asTable} onChange={setAsTable} />
+          </div>
+        </>
+      }
+      sidebar={(!isSidebarOptional || showsDetails || isPresenting) && sidebar}
+      footer={
+        footer && (
+          <LabPageFooter className={styles.footer} data-aside>
+            {footer}
+          </LabPageFooter>
+        )
+      }
+    >
       <div ref={box} className={styles.figure}>
         {asTable ? (
           // biome-ignore lint/a11y/noNoninteractiveTabindex: keyboard users must be able to scroll this region
@@ -50,23 +78,7 @@ export function CalculatorPage({
           availableSize && figure(availableSize)
         )}
       </div>
-      <div className={styles.tools}>
-        {tools}
-        <LabeledCheckbox
-          className={styles.asTable}
-          data-aside={asTable ? undefined : true}
-          label="Table view"
-          checked={asTable}
-          onChange={setAsTable}
-        />
-      </div>
-      {sidebar && <div className={styles.sidebar}>{sidebar}</div>}
-      {footer && (
-        <div className={styles.foot} data-aside>
-          {footer}
-        </div>
-      )}
-    </div>
+    </LabPageFrame>
   )
 }
 

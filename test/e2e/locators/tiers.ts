@@ -13,6 +13,7 @@ export const tiers = {
   clearCacheItem: menuItem(/^Clear/),
   serversPerRequest: byRole('slider', /servers per request/),
   watchRequest: byRole('link', /^Watch request/),
+  details: byRole('checkbox', 'Details'),
   latencyTab: button('Latency'),
   loadTab: button('Load'),
 }

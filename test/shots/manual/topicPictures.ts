@@ -337,8 +337,8 @@ export const TOPIC_PICTURES: readonly Picture[] = [
         legend: 'The slider sets k, the number of servers that each request needs.',
       },
       {
-        target: inMain('[data-value="chance"]'),
-        side: 'left',
+        target: inMain('[data-testid="narration"] mark'),
+        side: 'right',
         legend: 'Only 1% of the replies are slow. With 100 servers per request, 63% of the requests are slow.',
       },
     ],

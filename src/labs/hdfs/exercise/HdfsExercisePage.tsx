@@ -51,7 +51,6 @@ export function HdfsExercisePage(props: LabPageProps) {
   )
   return (
     <ExercisePage
-      topic="HDFS"
       fields={
         <>
           {sizeField('File size', 'fileBytes')}

@@ -1,4 +1,4 @@
-import styles from './playbackPage.module.css'
+import styles from './playback.module.css'
 
 interface SecondsSliderProps {
   now_s: number

@@ -2,6 +2,7 @@ import type { ReactNode } from 'react'
 import type { Sentence } from '../../../../engine/record/stepNote.ts'
 import type { DirectoryPageState } from '../../../../page-models/chord/directory/directoryState.ts'
 import { NarrationOrLectureHeadline } from '../../../../ui/narration/Narration.tsx'
+import { LabPageFooter, LabPageFrame } from '../../../../ui/page/LabPageFrame.tsx'
 import styles from './DirectoryPageLayout.module.css'
 
 type DirectorySection = DirectoryPageState['part']
@@ -33,13 +34,12 @@ interface DirectoryPageLayoutProps {
 /** Lays out a section of the page like a lab: narration on top, then the figure, then the controls. */
 export function DirectoryPageLayout({ part, onPart, sentence, children, steps, bar }: DirectoryPageLayoutProps) {
   return (
-    <div className={styles.frame} data-projected>
-      <h1 className="visually-hidden">Which node has the key?</h1>
-      <header className={styles.top}>
-        <div className={styles.narration}>
-          <NarrationOrLectureHeadline sentence={sentence} />
-        </div>
-        <nav data-aside className={styles.parts} aria-label="Sections of this page">
+    <LabPageFrame
+      className={styles.page}
+      title="Which node has the key?"
+      narration={<NarrationOrLectureHeadline sentence={sentence} />}
+      actions={
+        <nav className={styles.parts} aria-label="Sections of this page">
           {SECTIONS.map(([id, label], i) => (
             <button key={id} type="button" aria-current={id === part ? 'page' : undefined} onClick={() => onPart(id)}>
               <span aria-hidden="true">{i + 1}</span> {label}
@@ -48,12 +48,15 @@ export function DirectoryPageLayout({ part, onPart, sentence, children, steps, b
           <a href="#/chord/chord-lookup-37">Step through a lookup</a>
           <a href="#/chord/experiments/keys-moved">Measure larger rings</a>
         </nav>
-      </header>
+      }
+      footer={
+        <LabPageFooter className={styles.bottom} data-aside>
+          <div className={styles.steps}>{steps}</div>
+          <div className={styles.bar}>{bar}</div>
+        </LabPageFooter>
+      }
+    >
       <div className={styles.figure}>{children}</div>
-      <div className={styles.bottom} data-aside>
-        <div className={styles.steps}>{steps}</div>
-        <div className={styles.bar}>{bar}</div>
-      </div>
-    </div>
+    </LabPageFrame>
   )
 }

@@ -26,19 +26,13 @@ export function ChordExercisePage(props: LabPageProps) {
   const fields = <ChordExerciseFields form={form} update={update} />
   if (solution === undefined)
     return (
-      <ExercisePage
-        topic="Chord"
-        fields={fields}
-        headline="Correct the marked field to see the answer."
-        scenario={undefined}
-      >
+      <ExercisePage fields={fields} headline="Correct the marked field to see the answer." scenario={undefined}>
         {null}
       </ExercisePage>
     )
   const { exercise, answer } = solution
   return (
     <ExercisePage
-      topic="Chord"
       question={formatChordQuestion(exercise)}
       fields={fields}
       headline={describeChordExerciseAnswer(solution)}

@@ -38,8 +38,7 @@ export function HashingExercisePage(props: LabPageProps) {
   const answer = solveHashingExercise(exercise)
   return (
     <ExercisePage
-      topic="Consistent hashing"
-      question={describeAddedOrRemovedServer(answer)}
+      question={['Consistent hashing', describeAddedOrRemovedServer(answer)].filter(Boolean).join(' · ')}
       headline={describeHashingExerciseAnswer(answer)}
       scenario={() => createHashingExerciseScenario(exercise, answer)}
       figure={<HashingExerciseRing size={size} answer={answer} />}

@@ -1,6 +1,7 @@
 import { useEffect, useState } from 'react'
 import { thrownErrorMessage } from '../../../../engine/text/errorMessage.ts'
 import { getLoadedProtocol } from '../../../../narration/registry.ts'
+import { LabPageFrame } from '../../../../ui/page/LabPageFrame.tsx'
 import { formatNumberWithSeparators } from '../../../../ui/timeline/timelineText.ts'
 import type { LabPageProps } from '../../../lab.ts'
 import type { ChordScenario } from '../../typedRun.ts'
@@ -74,33 +75,37 @@ export function ChordVariantsPage(props: LabPageProps) {
   }, [comparison, last, pageState.position, pageState.event, go])
   const summaries = comparison ? summarizeVariantsAtTimelinePosition(comparison, position) : []
   return (
-    <div
+    <LabPageFrame
       className={styles.page}
-      data-projected
+      title="Three versions of Chord compared"
+      narration={
+        comparison ? (
+          <VariantSummaryLine summaries={summaries} />
+        ) : (
+          <p role="status">{recorded.state !== 'ready' && recorded.message}</p>
+        )
+      }
+      actions={
+        <>
+          <ChordVariantsScenarioMenu chosen={chosen} onChoose={(loading) => void pageState.choose(loading)} />
+          <label className={styles.switch}>
+            <input type="checkbox" checked={asTable} onChange={() => setAsTable(!asTable)} />
+            Table view
+          </label>
+        </>
+      }
+      footer={comparison && <ChordVariantsTimeline comparison={comparison} position={position} onGo={go} />}
       data-recorded={comparison ? 'true' : undefined}
       data-position={position}
       data-positions={last}
     >
-      <h1 className="visually-hidden">Three versions of Chord compared</h1>
       {comparison && (
         <p className="visually-hidden" aria-live="polite" data-testid="summary">
           {describeChordVariantStatuses(summaries)}
         </p>
       )}
-      <div className={styles.top} data-aside={comparison && true}>
-        <ChordVariantsScenarioMenu chosen={chosen} onChoose={(loading) => void pageState.choose(loading)} />
-        {comparison ? (
-          <VariantSummaryLine summaries={summaries} />
-        ) : (
-          <p className={styles.progress} role="status">
-            {recorded.state !== 'ready' && recorded.message}
-          </p>
-        )}
-        <label className={styles.switch}>
-          <input type="checkbox" checked={asTable} onChange={() => setAsTable(!asTable)} />
-          Table view
-        </label>
-        <div className={styles.tabs} role="group" aria-label="Protocol version">
+      <div className={styles.figure}>
+        <div className={styles.tabs} role="group" aria-label="Protocol version" data-aside>
           {CHORD_VARIANTS.map(({ id }, index) => (
             <button
               key={id}
@@ -115,32 +120,31 @@ export function ChordVariantsPage(props: LabPageProps) {
             </button>
           ))}
         </div>
+        {comparison && asTable && <ChordVariantsTableView comparison={comparison} position={position} />}
+        {comparison && chosen && !asTable && (
+          <div className={styles.columns}>
+            {CHORD_VARIANTS.map(({ id }, index) => (
+              <ChordVariantColumn
+                key={id}
+                comparison={comparison}
+                index={index}
+                position={position}
+                source={chosen.source}
+                chosen={visibleColumn === index}
+                onGo={go}
+              />
+            ))}
+          </div>
+        )}
       </div>
-      {comparison && asTable && <ChordVariantsTableView comparison={comparison} position={position} />}
-      {comparison && chosen && !asTable && (
-        <div className={styles.columns}>
-          {CHORD_VARIANTS.map(({ id }, index) => (
-            <ChordVariantColumn
-              key={id}
-              comparison={comparison}
-              index={index}
-              position={position}
-              source={chosen.source}
-              chosen={visibleColumn === index}
-              onGo={go}
-            />
-          ))}
-        </div>
-      )}
-      {comparison && <ChordVariantsTimeline comparison={comparison} position={position} onGo={go} />}
-    </div>
+    </LabPageFrame>
   )
 }
 
 /** Shows the differences between the variants at a position in one line. */
 function VariantSummaryLine({ summaries }: { summaries: readonly ChordVariantStatusSummary[] }) {
   return (
-    <p className={styles.summary} aria-hidden="true">
+    <p className={styles.summary} aria-hidden="true" data-aside>
       {summaries.map(({ variant, rings, ringsBroken, broken }) => (
         <span key={variant}>
           {variant}: <b data-broken={ringsBroken || undefined}>{rings}</b>

@@ -5,6 +5,7 @@ import { TimelineNavigationButtons } from '../../../../ui/controls/TimelineNavig
 import { measureTextWidth } from '../../../../ui/dom/measureText.ts'
 import { useElementSize } from '../../../../ui/hooks/useElementSize.ts'
 import { useFontsLoaded } from '../../../../ui/hooks/useFontsLoaded.ts'
+import { LabPageTimeline } from '../../../../ui/page/LabPageFrame.tsx'
 import { createPageNavigationHandlers } from '../../../../ui/page/timelineMoves.ts'
 import { useTimelineKeyboardShortcuts } from '../../../../ui/page/useTimelineKeyboardShortcuts.ts'
 import { formatNumberWithSeparators } from '../../../../ui/timeline/timelineText.ts'
@@ -55,7 +56,7 @@ export function ChordVariantsTimeline({ comparison, position, onGo }: VariantsTi
   const positionText = describeActionAtTimelinePosition(comparison, position)
   const bottom = yBelowLastVariantLane(columns.length)
   return (
-    <section className={styles.timeline} aria-label="Timeline">
+    <LabPageTimeline className={styles.timeline}>
       <div className={styles.left}>
         <p className={styles.position}>
           {/* This is the position on the shared timeline. Each run has its own step numbers. */}
@@ -110,7 +111,7 @@ export function ChordVariantsTimeline({ comparison, position, onGo }: VariantsTi
           onChange={(event) => onGo(event.currentTarget.valueAsNumber)}
         />
       </div>
-    </section>
+    </LabPageTimeline>
   )
 }
 

@@ -11,8 +11,10 @@ import { DATABASE_WORKLOAD_FIELDS, databaseWorkloadUrlCodec } from '../../../../
 import { useView } from '../../../../store/view.ts'
 import { ChartPanel } from '../../../../ui/chart/ChartPanel.tsx'
 import { formatChartNumber } from '../../../../ui/chart/chartModel.ts'
+import fieldStyles from '../../../../ui/controls/Field.module.css'
 import { NarrationOrLectureHeadline } from '../../../../ui/narration/Narration.tsx'
 import { formatByteSize, formatLargeNumber, formatReadableDuration } from '../../../../ui/page/formatQuantities.ts'
+import { LabPageFrame } from '../../../../ui/page/LabPageFrame.tsx'
 import { usePageState } from '../../../../ui/page/usePageState.ts'
 import type { LabPageProps } from '../../../lab.ts'
 import { buildAccessTimeChart } from './chart.ts'
@@ -31,66 +33,74 @@ export function SequentialAccessPage(props: LabPageProps) {
   const { records, bytes, seek_ms, rate_mb_s, percent } = update
   const all = formatByteSize(records * bytes)
   return (
-    <div className={styles.page} data-projected>
-      <form data-aside className={styles.setup} aria-label="Parameters" noValidate onSubmit={(e) => e.preventDefault()}>
-        <h1>Sequential vs. random access</h1>
-        {typedObjectKeys(DATABASE_WORKLOAD_FIELDS).map((name) => (
-          <NumberField
-            key={name}
-            field={DATABASE_WORKLOAD_FIELDS[name]}
-            value={update[name]}
-            onChange={(to) => set({ [name]: to })}
-          />
-        ))}
-        <p className={styles.note}>
-          {formatLargeNumber(records)} records, {all} in total, on one disk.
-        </p>
-        <label className={styles.showBars}>
-          <input
-            type="checkbox"
-            checked={update.show === 'bars'}
-            onChange={({ target }) => set({ show: target.checked ? 'bars' : undefined })}
-          />
-          Compare the two times as bars
-        </label>
-      </form>
-      <div className={styles.result} data-percent={percent}>
-        <NarrationOrLectureHeadline sentence={[describeAccessTimes(update).join(' ')]} />
-        {update.show === 'bars' ? (
-          <RandomVsSequentialTimeBars update={update} />
-        ) : (
-          <ChartPanel
-            chart={chart}
-            height={isPresenting ? 250 : 380}
-            fileName="seek-against-scan"
-            choice={{ x: percent, choose: (to) => set({ percent: to }) }}
-          />
-        )}
-        <table className={styles.methods} data-aside>
-          <tbody>
-            <tr data-way="seek">
-              <th scope="row">Random access</th>
-              <td>
-                {formatLargeNumber(countUpdatedRecords(update))} updates × ({DISK_SEEKS_PER_UPDATE} seeks ×{' '}
-                {formatChartNumber(seek_ms)} ms + time to read and write one record)
-              </td>
-              <td>{formatReadableDuration(totalRandomAccessSeconds(update))}</td>
-            </tr>
-            <tr data-way="scan">
-              <th scope="row">Sequential scan</th>
-              <td>
-                2 × {all} / {formatChartNumber(rate_mb_s)} MB/s (read everything, then write everything)
-              </td>
-              <td>{formatReadableDuration(sequentialScanSeconds(update))}</td>
-            </tr>
-          </tbody>
-        </table>
-        <p className={styles.note} data-aside>
-          Disk seeks are slow, but sequential transfer is fast. MapReduce therefore reads and writes whole blocks
-          sequentially.
-        </p>
-      </div>
-    </div>
+    <LabPageFrame
+      title="Sequential vs. random access"
+      narration={<NarrationOrLectureHeadline sentence={[describeAccessTimes(update).join(' ')]} />}
+      data-percent={percent}
+      settings={
+        <form
+          data-aside
+          className={styles.setup}
+          aria-label="Parameters"
+          noValidate
+          onSubmit={(e) => e.preventDefault()}
+        >
+          {typedObjectKeys(DATABASE_WORKLOAD_FIELDS).map((name) => (
+            <NumberField
+              key={name}
+              field={DATABASE_WORKLOAD_FIELDS[name]}
+              value={update[name]}
+              onChange={(to) => set({ [name]: to })}
+            />
+          ))}
+          <p className={styles.note}>
+            {formatLargeNumber(records)} records, {all} in total, on one disk.
+          </p>
+          <label className={styles.showBars}>
+            <input
+              type="checkbox"
+              checked={update.show === 'bars'}
+              onChange={({ target }) => set({ show: target.checked ? 'bars' : undefined })}
+            />
+            Compare the two times as bars
+          </label>
+        </form>
+      }
+    >
+      {update.show === 'bars' ? (
+        <RandomVsSequentialTimeBars update={update} />
+      ) : (
+        <ChartPanel
+          chart={chart}
+          height={isPresenting ? 250 : 380}
+          fileName="seek-against-scan"
+          choice={{ x: percent, choose: (to) => set({ percent: to }) }}
+        />
+      )}
+      <table className={styles.methods} data-aside>
+        <tbody>
+          <tr data-way="seek">
+            <th scope="row">Random access</th>
+            <td>
+              {formatLargeNumber(countUpdatedRecords(update))} updates × ({DISK_SEEKS_PER_UPDATE} seeks ×{' '}
+              {formatChartNumber(seek_ms)} ms + time to read and write one record)
+            </td>
+            <td>{formatReadableDuration(totalRandomAccessSeconds(update))}</td>
+          </tr>
+          <tr data-way="scan">
+            <th scope="row">Sequential scan</th>
+            <td>
+              2 × {all} / {formatChartNumber(rate_mb_s)} MB/s (read everything, then write everything)
+            </td>
+            <td>{formatReadableDuration(sequentialScanSeconds(update))}</td>
+          </tr>
+        </tbody>
+      </table>
+      <p className={styles.note} data-aside>
+        Disk seeks are slow, but sequential transfer is fast. MapReduce therefore reads and writes whole blocks
+        sequentially.
+      </p>
+    </LabPageFrame>
   )
 }
 
@@ -109,7 +119,7 @@ function NumberField({ field, value, onChange }: NumberFieldProps) {
   const [typed, setTyped] = useState<string>()
   const isBad = typed !== undefined && field.parse(typed) === undefined
   return (
-    <div className={styles.field}>
+    <div className={`${fieldStyles.field} ${styles.field}`}>
       <label htmlFor={id}>{field.title}</label>
       <input
         id={id}
@@ -127,7 +137,7 @@ function NumberField({ field, value, onChange }: NumberFieldProps) {
         onBlur={() => setTyped(undefined)}
       />
       {isBad && (
-        <p id={`${id}-error`} className={styles.error}>
+        <p id={`${id}-error`} className={fieldStyles.error}>
           Enter a number from {formatChartNumber(field.min)} to {formatChartNumber(field.max)}.
         </p>
       )}

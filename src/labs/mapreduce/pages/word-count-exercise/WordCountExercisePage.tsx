@@ -19,7 +19,6 @@ export function WordCountExercisePage(props: LabPageProps) {
   const answer = useMemo(() => solveWordCountExercise(exercise), [exercise])
   return (
     <ExercisePage
-      topic="MapReduce"
       question="Word count"
       headline={formatWordCountHeadline(exercise, answer)}
       scenario={() => createWordCountScenario(exercise, answer)}

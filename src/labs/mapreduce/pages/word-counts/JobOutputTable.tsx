@@ -4,6 +4,7 @@ import { formatCountWithSeparators } from '../../../../engine/text/plural.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
 import { downloadFile } from '../../../../ui/dom/download.ts'
 import { useElementSize } from '../../../../ui/hooks/useElementSize.ts'
+import { LabPageFrame } from '../../../../ui/page/LabPageFrame.tsx'
 import { filterOutputPairs, formatSpreadsheetCsv, sortOutputPairs } from './counting/wordTables.ts'
 import type { ReducerOutputPair } from './inputUrl.ts'
 import own from './JobOutputTable.module.css'
@@ -20,26 +21,27 @@ export function JobOutputTable({ name, pairs }: { name: string; pairs: readonly 
   const ordered = useMemo(() => sortOutputPairs(pairs, order), [pairs, order])
   const rows = useMemo(() => filterOutputPairs(ordered, search), [ordered, search])
   return (
-    <section className={`${styles.main} ${own.main}`}>
-      <h1>The reducers wrote {count}.</h1>
-      <div className={styles.about}>
-        <p>
-          <b>{name}</b>
-        </p>
-      </div>
-      <div className={styles.tools}>
-        {controls}
-        <Button
-          onClick={() =>
-            downloadFile(`${name}-result.csv`, 'text/csv', formatSpreadsheetCsv(['reducer', 'key', 'value'], rows))
-          }
-        >
-          <Download size={16} aria-hidden="true" />
-          CSV
-        </Button>
-      </div>
-      <Rows pairs={rows} />
-    </section>
+    <LabPageFrame title="Job output" narration={<p data-testid="narration">The reducers wrote {count}.</p>}>
+      <section className={styles.main}>
+        <div className={styles.about}>
+          <p>
+            <b>{name}</b>
+          </p>
+        </div>
+        <div className={styles.tools}>
+          {controls}
+          <Button
+            onClick={() =>
+              downloadFile(`${name}-result.csv`, 'text/csv', formatSpreadsheetCsv(['reducer', 'key', 'value'], rows))
+            }
+          >
+            <Download size={16} aria-hidden="true" />
+            CSV
+          </Button>
+        </div>
+        <Rows pairs={rows} />
+      </section>
+    </LabPageFrame>
   )
 }
 

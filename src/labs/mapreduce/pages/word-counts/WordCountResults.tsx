@@ -6,6 +6,7 @@ import { reducerForKey } from '../../../../protocols/mapreduce/data/partitioners
 import { Button } from '../../../../ui/controls/Button.tsx'
 import { SegmentedControl } from '../../../../ui/controls/SegmentedControl.tsx'
 import { downloadFile } from '../../../../ui/dom/download.ts'
+import { LabPageFooter, LabPageFrame } from '../../../../ui/page/LabPageFrame.tsx'
 import {
   filterRankedWords,
   formatSpreadsheetCsv,
@@ -75,9 +76,11 @@ export function WordCountResults({ counted, mode, word, picker, onShow }: WordCo
     )
   }
   return (
-    <div className={styles.page} data-counted={words.length} data-projected>
-      <section className={styles.main}>
-        <h1>
+    <LabPageFrame
+      title="Word counts"
+      data-counted={words.length}
+      narration={
+        <p className={styles.sentence} data-testid="narration">
           {chosen === undefined ? (
             `${text.name} has no words.`
           ) : (
@@ -91,7 +94,25 @@ export function WordCountResults({ counted, mode, word, picker, onShow }: WordCo
               )}
             </>
           )}
-        </h1>
+        </p>
+      }
+      sidebar={
+        chosen &&
+        occurrence && (
+          <aside className={styles.sidebar} aria-label={`Details of “${chosen.word}”`} data-aside>
+            <WordDetailsPane selection={occurrence} mode={mode} words={counted.words} total={total} share={share} />
+          </aside>
+        )
+      }
+      footer={
+        occurrence && (
+          <LabPageFooter className={styles.strip} aria-label="Input splits">
+            <WordOccurrencesBySplitChart selection={occurrence} reducer={reducer} text={text} />
+          </LabPageFooter>
+        )
+      }
+    >
+      <section className={styles.main}>
         <div className={styles.about} data-aside>
           <p>
             <b>{text.name}</b>, {total.toLocaleString('en')} words, {formatSize(text.source.size)}, read as{' '}
@@ -118,17 +139,7 @@ export function WordCountResults({ counted, mode, word, picker, onShow }: WordCo
         </div>
         <WordCountList words={rows} all={words} chosen={chosen} onChoose={(to) => onShow({ mode, word: to })} />
       </section>
-      {chosen && occurrence && (
-        <>
-          <aside className={styles.sidebar} aria-label={`Details of “${chosen.word}”`} data-aside>
-            <WordDetailsPane selection={occurrence} mode={mode} words={counted.words} total={total} share={share} />
-          </aside>
-          <section className={styles.strip} aria-label="Input splits">
-            <WordOccurrencesBySplitChart selection={occurrence} reducer={reducer} text={text} />
-          </section>
-        </>
-      )}
-    </div>
+    </LabPageFrame>
   )
 }
 

@@ -30,7 +30,6 @@ export function DrfExercisePage(props: LabPageProps) {
   const hasRounds = solution.rounds.length > 0
   return (
     <ExercisePage
-      topic="Mesos"
       question="Dominant resource fairness (DRF)"
       fields={<DrfExerciseFields input={input} onChange={set} />}
       headline={parseKeyStepHeadline(describeResult(solution), names)}

@@ -2,7 +2,9 @@ import type { ReactNode } from 'react'
 import { WORKLOAD_FRAMEWORK_NAMES } from '../../../../experiments/mesos/schedulerWorkloads.ts'
 import type { ComparedSchedulerResults } from '../../../../page-models/mesos/schedulers/runs.ts'
 import { NarrationOrLectureHeadline } from '../../../../ui/narration/Narration.tsx'
+import { LabPageFrame } from '../../../../ui/page/LabPageFrame.tsx'
 import { getFillOfExampleFramework } from '../../model/frameworkStyle.ts'
+import playbackStyles from '../playback.module.css'
 import { explainSchedulerWorkload, narrateSchedulerRuns } from './narration.ts'
 import styles from './SchedulerComparison.module.css'
 import { SchedulerComparisonRow } from './SchedulerComparisonRow.tsx'
@@ -28,38 +30,39 @@ export function SchedulerComparison({ title, outcomes, wanted_us, isReady, onGo,
   const last_us = outcomes ? getLongestMakespan_us(outcomes) : 0
   const now_us = Math.min(wanted_us, last_us)
   return (
-    <div
-      className={styles.page}
-      data-projected
+    <LabPageFrame
+      className={`${playbackStyles.page} ${styles.page}`}
+      title={title}
+      narration={
+        <NarrationOrLectureHeadline
+          sentence={[outcomes ? narrateSchedulerRuns(outcomes, now_us) : 'Computing the runs…']}
+        />
+      }
+      actions={children}
+      footer={
+        outcomes && <SchedulerComparisonTimeline outcomes={outcomes} now_us={now_us} last_us={last_us} onGo={onGo} />
+      }
       data-computed={isReady || undefined}
       aria-busy={!isReady}
       data-seconds={now_us / 1e6}
     >
-      <header className={styles.top}>
-        <h1 className="visually-hidden">{title}</h1>
-        <div className={styles.narration}>
-          <NarrationOrLectureHeadline
-            sentence={[outcomes ? narrateSchedulerRuns(outcomes, now_us) : 'Computing the runs…']}
-          />
-        </div>
-        {children && <div data-aside>{children}</div>}
+      <div className={styles.figure}>
         <p className={styles.why} data-aside>
           {outcomes && explainSchedulerWorkload(outcomes)}
         </p>
         {outcomes && <SchedulerGanttLegend outcomes={outcomes} />}
-      </header>
-      <div className={styles.rows}>
-        {outcomes?.map((outcome) => (
-          <SchedulerComparisonRow
-            key={`${outcome.scheduler} ${outcome.load}`}
-            outcome={outcome}
-            outcomes={outcomes}
-            now_us={now_us}
-          />
-        ))}
+        <div className={styles.rows}>
+          {outcomes?.map((outcome) => (
+            <SchedulerComparisonRow
+              key={`${outcome.scheduler} ${outcome.load}`}
+              outcome={outcome}
+              outcomes={outcomes}
+              now_us={now_us}
+            />
+          ))}
+        </div>
       </div>
-      {outcomes && <SchedulerComparisonTimeline outcomes={outcomes} now_us={now_us} last_us={last_us} onGo={onGo} />}
-    </div>
+    </LabPageFrame>
   )
 }
 
@@ -68,7 +71,7 @@ function SchedulerGanttLegend({ outcomes }: { outcomes: ComparedSchedulerResults
   const hasLocked = outcomes.some(({ locked }) => locked.length > 0)
   const hasConflicts = outcomes.some(({ conflicts }) => conflicts.length > 0)
   return (
-    <ul className={styles.legend}>
+    <ul className={playbackStyles.legend}>
       {WORKLOAD_FRAMEWORK_NAMES.map((name) => (
         <LegendItem key={name} label={name} fill={getFillOfExampleFramework(name)} />
       ))}

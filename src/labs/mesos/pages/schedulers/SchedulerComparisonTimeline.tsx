@@ -6,6 +6,7 @@ import type { ComparedSchedulerResults } from '../../../../page-models/mesos/sch
 import { getSchedulerEventTimes } from '../../../../page-models/mesos/schedulers/snapshot.ts'
 import { PlayButton } from '../../../../ui/controls/PlayButton.tsx'
 import { TimelineNavigationButtons } from '../../../../ui/controls/TimelineNavigationButtons.tsx'
+import { LabPageTimeline } from '../../../../ui/page/LabPageFrame.tsx'
 import { usePagePlayback } from '../../../../ui/page/usePagePlayback.ts'
 import { SecondsSlider } from '../SecondsSlider.tsx'
 import styles from './SchedulerComparisonTimeline.module.css'
@@ -38,7 +39,7 @@ export function SchedulerComparisonTimeline({ outcomes, now_us, last_us, onGo }:
     [...new Set(outcomes.map((outcome) => outcome.tasks.filter(predicate).length))].join(separator)
   const work_s = sum(tasks, ({ from_us, to_us }) => to_us - from_us) / 1e6
   return (
-    <section className={styles.bar} aria-label="Timeline" data-aside>
+    <LabPageTimeline className={styles.bar} data-aside>
       <div className={styles.moves}>
         <p>
           <b>{now_us / 1e6} s</b> of {last_us / 1e6} s
@@ -69,6 +70,6 @@ export function SchedulerComparisonTimeline({ outcomes, now_us, last_us, onGo }:
         <br />
         Utilization = {work_s} / ({outcomes[0]?.machines.length} × total time)
       </p>
-    </section>
+    </LabPageTimeline>
   )
 }

@@ -11,12 +11,14 @@ import {
 } from '../../../../page-models/mesos/sharing/workload.ts'
 import { useElementSize } from '../../../../ui/hooks/useElementSize.ts'
 import { NarrationOrLectureHeadline } from '../../../../ui/narration/Narration.tsx'
+import { LabPageFrame } from '../../../../ui/page/LabPageFrame.tsx'
 import { useAutoplay } from '../../../../ui/page/useAutoplay.ts'
 import { usePageState } from '../../../../ui/page/usePageState.ts'
 import type { LabPageProps } from '../../../lab.ts'
 import { AgentUsageGrid } from '../../components/agent-map/AgentUsageGrid.tsx'
 import type { AgentCellViewModel } from '../../components/agent-map/cells.ts'
 import { describeAgentCell } from '../../components/agent-map/summary.ts'
+import playbackStyles from '../playback.module.css'
 import chartStyles from './ClusterSharingChart.module.css'
 import { ClusterSharingChart } from './ClusterSharingChart.tsx'
 import styles from './ClusterSharingPage.module.css'
@@ -54,22 +56,35 @@ export function ClusterSharingPage(props: LabPageProps) {
 
   const done = tried === undefined || forecasts[tried] !== undefined || !canTry
   return (
-    <div
-      className={styles.page}
-      data-projected
-      data-computed={(history && done) || undefined}
-      aria-busy={!(history && done)}
-      data-seconds={now_s}
-    >
-      <h1 className="visually-hidden">Sharing 100 nodes</h1>
-      <div className={styles.narration}>
+    <LabPageFrame
+      className={`${playbackStyles.page} ${styles.page}`}
+      title="Sharing 100 nodes"
+      narration={
         <NarrationOrLectureHeadline
           sentence={[snapshot ? narrateClusterSharing(snapshot, applied, now_s) : 'Computing the run…']}
           isLive={!playing}
         />
-      </div>
+      }
+      footer={
+        snapshot && (
+          <ClusterSharingTimeline
+            now_s={now_s}
+            playing={playing}
+            applied_s={applied.map(({ at_s }) => at_s)}
+            onGo={go}
+            onPlay={() => {
+              if (now_s === CLUSTER_SHARING_DURATION_s) set({ now_s: 0 })
+              play(!playing)
+            }}
+          />
+        )
+      }
+      data-computed={(history && done) || undefined}
+      aria-busy={!(history && done)}
+      data-seconds={now_s}
+    >
       {history && snapshot && (
-        <>
+        <div className={styles.figure}>
           <div className={styles.upper} data-aside>
             <StarvationRemedyPicker
               {...state}
@@ -81,7 +96,7 @@ export function ClusterSharingPage(props: LabPageProps) {
             <SharingAgentMap snapshot={snapshot} now_s={now_s} />
           </div>
           <div className={styles.lower}>
-            <ul className={styles.legend}>
+            <ul className={`${playbackStyles.legend} ${styles.legend}`}>
               <li>Nodes at {now_s} s:</li>
               {AGENT_USAGE_CATEGORIES.map((use) => (
                 <li key={use} data-count={use}>
@@ -102,19 +117,9 @@ export function ClusterSharingPage(props: LabPageProps) {
             </ul>
             <ClusterSharingChart history={history} forecast={tried && forecasts[tried]} now_s={now_s} onGo={go} />
           </div>
-          <ClusterSharingTimeline
-            now_s={now_s}
-            playing={playing}
-            applied_s={applied.map(({ at_s }) => at_s)}
-            onGo={go}
-            onPlay={() => {
-              if (now_s === CLUSTER_SHARING_DURATION_s) set({ now_s: 0 })
-              play(!playing)
-            }}
-          />
-        </>
+        </div>
       )}
-    </div>
+    </LabPageFrame>
   )
 }
 

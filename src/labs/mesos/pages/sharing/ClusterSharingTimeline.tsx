@@ -4,6 +4,7 @@ import {
 } from '../../../../page-models/mesos/sharing/workload.ts'
 import { PlayButton } from '../../../../ui/controls/PlayButton.tsx'
 import { TimelineNavigationButtons } from '../../../../ui/controls/TimelineNavigationButtons.tsx'
+import { LabPageTimeline } from '../../../../ui/page/LabPageFrame.tsx'
 import { createPageNavigationHandlers } from '../../../../ui/page/timelineMoves.ts'
 import { useTimelineKeyboardShortcuts } from '../../../../ui/page/useTimelineKeyboardShortcuts.ts'
 import { SecondsSlider } from '../SecondsSlider.tsx'
@@ -28,7 +29,7 @@ export function ClusterSharingTimeline({ now_s, playing, applied_s, onGo, onPlay
   const moves = createPageNavigationHandlers(CLUSTER_SHARING_DURATION_s, milestones, now_s, onGo, neighbors)
   useTimelineKeyboardShortcuts({ ...moves, play: onPlay })
   return (
-    <section className={styles.bar} aria-label="Timeline">
+    <LabPageTimeline className={styles.bar}>
       <div className={styles.track}>
         <SecondsSlider now_s={now_s} last_s={CLUSTER_SHARING_DURATION_s} onGo={onGo} />
         <ul className={styles.events}>
@@ -47,6 +48,6 @@ export function ClusterSharingTimeline({ now_s, playing, applied_s, onGo, onPlay
           <b>{now_s} s</b> of {CLUSTER_SHARING_DURATION_s} s
         </p>
       </div>
-    </section>
+    </LabPageTimeline>
   )
 }

@@ -1,4 +1,4 @@
-import { type ReactNode, useId, useState } from 'react'
+import { useId, useState } from 'react'
 import { getDhtDisplayName } from '../../../../experiments/overlays/dhtAdapters.ts'
 import { DHT_DESCRIPTIONS } from '../../../../page-models/overlays/compare/dhtDescriptions.ts'
 import { SAMPLE_LOOKUP_COUNT } from '../../../../page-models/overlays/compare/dhtNetworks.ts'
@@ -61,11 +61,10 @@ interface DhtComparisonControlsProps {
   state: DhtComparisonUrlState
   comparison: LookupComparedAcrossDhts | undefined
   onChange(changes: Partial<DhtComparisonUrlState>): void
-  children: ReactNode
 }
 
 /** The controls for the start node, the key, the network size and the percentage of crashed nodes. */
-export function DhtComparisonControls({ state, comparison, onChange, children }: DhtComparisonControlsProps) {
+export function DhtComparisonControls({ state, comparison, onChange }: DhtComparisonControlsProps) {
   const { nodes } = state
   const bindName = (field: 'from' | 'key') => ({
     text: state[field],
@@ -75,20 +74,23 @@ export function DhtComparisonControls({ state, comparison, onChange, children }:
   })
   const nextKey = `key ${Number(/^key (\d{1,9})$/.exec(state.key)?.[1] ?? 0) + 1}`
   return (
-    <div className={styles.settings} data-aside>
+    <>
+      <div className={styles.settings}>
+        <LabeledSelect
+          label="Nodes"
+          options={SIZE_LABELS}
+          value={String(nodes)}
+          onChange={(chosen) => onChange(withDhtComparisonNodeCount(state, Number(chosen)))}
+        />
+        <LabeledSelect
+          label="Crashed nodes"
+          options={FAILED_NODE_PERCENT_LABELS as Record<string, string>}
+          value={String(state.fail)}
+          onChange={(percent) => onChange({ fail: Number(percent) })}
+        />
+      </div>
       <Button onClick={() => onChange({ key: nextKey })}>Look up another key</Button>
-      <LabeledSelect
-        label="Nodes"
-        options={SIZE_LABELS}
-        value={String(nodes)}
-        onChange={(chosen) => onChange(withDhtComparisonNodeCount(state, Number(chosen)))}
-      />
-      <LabeledSelect
-        label="Crashed nodes"
-        options={FAILED_NODE_PERCENT_LABELS as Record<string, string>}
-        value={String(state.fail)}
-        onChange={(percent) => onChange({ fail: Number(percent) })}
-      />
+      <DhtMetricDefinitions lookups={comparison?.runs ?? []} />
       <MoreActionsMenu>
         <NameField label="From" {...bindName('from')} />
         <NameField label="Key" {...bindName('key')} />
@@ -104,9 +106,7 @@ export function DhtComparisonControls({ state, comparison, onChange, children }:
           </Button>
         ))}
       </MoreActionsMenu>
-      <DhtMetricDefinitions lookups={comparison?.runs ?? []} />
-      {children}
-    </div>
+    </>
   )
 }
 

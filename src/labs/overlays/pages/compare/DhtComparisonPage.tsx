@@ -19,9 +19,10 @@ import {
   dhtComparisonUrlCodec,
   withDhtComparisonNodeCount,
 } from '../../../../page-models/overlays/compare/urlState.ts'
-import { useView } from '../../../../store/view.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
+import { LabeledCheckbox } from '../../../../ui/controls/LabeledCheckbox.tsx'
 import { NarrationOrLectureHeadline } from '../../../../ui/narration/Narration.tsx'
+import { LabPageFrame } from '../../../../ui/page/LabPageFrame.tsx'
 import { usePageState } from '../../../../ui/page/usePageState.ts'
 import { DataTable } from '../../../../ui/stage/TableView.tsx'
 import type { LabPageProps } from '../../../lab.ts'
@@ -60,7 +61,6 @@ function DhtCompareSuggestion({ state, onChange }: DhtCompareSuggestionProps) {
 
 /** Steps through the same lookup in Chord, CAN, Pastry, Tapestry and Kademlia side by side (CS162 slide 12). */
 export function DhtComparisonPage(props: LabPageProps) {
-  const presenting = useView((view) => view.presenting)
   const [state, set] = usePageState(props, dhtComparisonUrlCodec)
   const { nodes, fail, key, from } = state
   const { networks, means, share } = useDhtNetworks(nodes, fail)
@@ -75,23 +75,29 @@ export function DhtComparisonPage(props: LabPageProps) {
     set({ step: to })
   }
   return (
-    <div
+    <LabPageFrame
       className={styles.page}
-      data-projected
+      title="Comparison with Chord"
+      subtitle="slide 12"
+      narration={
+        <NarrationOrLectureHeadline
+          sentence={comparison ? narrateDhtComparison(comparison, step) : ['The routing tables are being computed.']}
+        />
+      }
+      actions={<DhtComparisonControls state={state} comparison={comparison} onChange={set} />}
+      footer={
+        comparison && (
+          <DhtComparisonTimeline comparison={comparison} step={step} onGo={go}>
+            {step === comparison.end && <DhtCompareSuggestion state={state} onChange={set} />}
+            <LabeledCheckbox className={styles.asTable} label="Table view" checked={asTable} onChange={setAsTable} />
+          </DhtComparisonTimeline>
+        )
+      }
       data-computed={(isBuilt && means !== undefined) || undefined}
       aria-busy={!isBuilt || means === undefined}
       data-stepped={hasStepped || undefined}
     >
-      {/* Presenter mode has its own topic line. */}
-      <h1 className={presenting ? 'visually-hidden' : styles.topic}>
-        <b>Other DHTs</b> · Comparison with Chord · slide 12
-      </h1>
-      {!isBuilt && <progress value={share} aria-label="Building the routing tables" />}
-      <div className={styles.narration}>
-        <NarrationOrLectureHeadline
-          sentence={comparison ? narrateDhtComparison(comparison, step) : ['The routing tables are being computed.']}
-        />
-      </div>
+      {!isBuilt && <progress className={styles.progress} value={share} aria-label="Building the routing tables" />}
       {asTable && comparison ? (
         // biome-ignore lint/a11y/noNoninteractiveTabindex: keyboard users must be able to scroll this region
         <section className={styles.tables} aria-label="Table view of the lookups" tabIndex={0}>
@@ -110,18 +116,7 @@ export function DhtComparisonPage(props: LabPageProps) {
           ))}
         </div>
       )}
-      <DhtComparisonControls state={state} comparison={comparison} onChange={set}>
-        <label>
-          <input type="checkbox" checked={asTable} onChange={() => setAsTable(!asTable)} />
-          Table view
-        </label>
-      </DhtComparisonControls>
-      {comparison && (
-        <DhtComparisonTimeline comparison={comparison} step={step} onGo={go}>
-          {step === comparison.end && <DhtCompareSuggestion state={state} onChange={set} />}
-        </DhtComparisonTimeline>
-      )}
-    </div>
+    </LabPageFrame>
   )
 }
 

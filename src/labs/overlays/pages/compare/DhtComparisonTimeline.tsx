@@ -8,6 +8,7 @@ import { estimateTextWidth } from '../../../../scene/graphics/fitText.ts'
 import { PlayButton } from '../../../../ui/controls/PlayButton.tsx'
 import { TimelineNavigationButtons } from '../../../../ui/controls/TimelineNavigationButtons.tsx'
 import { useElementSize } from '../../../../ui/hooks/useElementSize.ts'
+import { LabPageTimeline } from '../../../../ui/page/LabPageFrame.tsx'
 import { usePagePlayback } from '../../../../ui/page/usePagePlayback.ts'
 import styles from './DhtComparisonTimeline.module.css'
 import { formatDhtStepLabel } from './model/narration.ts'
@@ -71,7 +72,7 @@ export function DhtComparisonTimeline({ comparison, step, onGo, children }: DhtC
     onGo,
   )
   return (
-    <section className={styles.bar} aria-label="Timeline" data-aside>
+    <LabPageTimeline className={styles.bar} data-aside>
       <div className={styles.moves}>
         <p>
           <b>Step {step}</b> of {comparison.end}
@@ -92,6 +93,6 @@ export function DhtComparisonTimeline({ comparison, step, onGo, children }: DhtC
         />
       </div>
       {children}
-    </section>
+    </LabPageTimeline>
   )
 }

@@ -34,7 +34,7 @@ export function QuorumExercisePage(props: LabPageProps) {
       ? buildAnswerForQuorumAvailability(system, state.p)
       : buildAnswerForQuorumRequests(system, state.requests)
   }, [state, system, change])
-  return <ExercisePage topic="Quorums" fields={<Fields state={state} system={system} change={change} />} {...answer} />
+  return <ExercisePage fields={<Fields state={state} system={system} change={change} />} {...answer} />
 }
 
 interface FieldsProps {

@@ -1,6 +1,7 @@
 import { useMemo, useState } from 'react'
 import type { QuorumOverlapMatrix } from '../../../../protocols/quorum/combinatorics.ts'
 import { computeQuorumOverlapMatrix } from '../../../../protocols/quorum/combinatorics.ts'
+import { LabPageFrame } from '../../../../ui/page/LabPageFrame.tsx'
 import { usePageState } from '../../../../ui/page/usePageState.ts'
 import type { LabPageProps } from '../../../lab.ts'
 import { QuorumPairFigure } from '../../components/QuorumPairFigure.tsx'
@@ -44,49 +45,49 @@ export function QuorumCalculatorPage(props: LabPageProps) {
     [n, w, r, lost],
   )
   return (
-    <div className={styles.page} data-projected>
-      <div className={styles.setup} data-aside>
-        <h1>Explore N, W and R</h1>
-        <QuorumCalculatorControls settings={settings} onChange={change} />
-      </div>
-      <div className={styles.result} data-choice={quorumCalculatorUrlCodec.format(settings)}>
-        <p className={styles.narration} aria-live="polite">
-          {describeOverlapGuarantee(settings, staleChance)}
-        </p>
-        <section aria-label="Overlap">
-          <header className={styles.head}>
-            <h2>
-              Minimum overlap: W + R − N = {formatSigned(overlap)}
-              {lost > 0 && `; after data loss: W + R − N − k = ${formatSigned(overlap - lost)}`}
-            </h2>
-            <span>Worst case</span>
-          </header>
-          <DescribedPairFigure
-            n={n}
-            pair={quorumPairWithLeastOverlap(settings)}
-            label="The quorums with the smallest overlap"
-          />
-        </section>
-        <div className={styles.columns}>
-          <div className={styles.column}>
-            <section aria-label="W and R">
-              <header className={styles.head}>
-                <h2>{table.name} for each W and R</h2>
-              </header>
-              <QuorumMetricTable settings={settings} onChoose={set} />
-              <p className={styles.note} data-aside>
-                {table.meaning}
-              </p>
-            </section>
-            <StaleReadChanceEstimates system={settings} sets={sets} />
-          </div>
-          <div className={styles.column} data-aside>
-            <QuorumPairs key={`${n} ${w} ${r}`} settings={settings} sets={sets} />
-          </div>
+    <LabPageFrame
+      title="Explore N, W and R"
+      narration={<p aria-live="polite">{describeOverlapGuarantee(settings, staleChance)}</p>}
+      settings={
+        <div data-aside>
+          <QuorumCalculatorControls settings={settings} onChange={change} />
         </div>
-        <DiskLossAndPartitionExplanations onTry={set} />
+      }
+      data-choice={quorumCalculatorUrlCodec.format(settings)}
+    >
+      <section aria-label="Overlap">
+        <header className={styles.head}>
+          <h2>
+            Minimum overlap: W + R − N = {formatSigned(overlap)}
+            {lost > 0 && `; after data loss: W + R − N − k = ${formatSigned(overlap - lost)}`}
+          </h2>
+          <span>Worst case</span>
+        </header>
+        <DescribedPairFigure
+          n={n}
+          pair={quorumPairWithLeastOverlap(settings)}
+          label="The quorums with the smallest overlap"
+        />
+      </section>
+      <div className={styles.columns}>
+        <div className={styles.column}>
+          <section aria-label="W and R">
+            <header className={styles.head}>
+              <h2>{table.name} for each W and R</h2>
+            </header>
+            <QuorumMetricTable settings={settings} onChoose={set} />
+            <p className={styles.note} data-aside>
+              {table.meaning}
+            </p>
+          </section>
+          <StaleReadChanceEstimates system={settings} sets={sets} />
+        </div>
+        <div className={styles.column} data-aside>
+          <QuorumPairs key={`${n} ${w} ${r}`} settings={settings} sets={sets} />
+        </div>
       </div>
-    </div>
+      <DiskLossAndPartitionExplanations onTry={set} />
+    </LabPageFrame>
   )
 }
 

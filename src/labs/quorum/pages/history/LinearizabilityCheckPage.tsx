@@ -4,6 +4,7 @@ import { thrownErrorMessage } from '../../../../engine/text/errorMessage.ts'
 import { readTextFile } from '../../../../store/loading/readTextFile.ts'
 import { showErrorNotice } from '../../../../store/notices.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
+import { LabPageFrame } from '../../../../ui/page/LabPageFrame.tsx'
 import type { LabPageProps } from '../../../lab.ts'
 import styles from './LinearizabilityCheckPage.module.css'
 import { UserHistoryVerdictPanel } from './UserHistoryVerdictPanel.tsx'
@@ -40,8 +41,17 @@ export function LinearizabilityCheckPage({ lab, urlState }: LabPageProps) {
     location.hash = `/${lab}/history/${encodeHistoryUrlState(history)}`
   }
   return (
-    <div className={styles.page} data-projected>
-      <HistoryForm key={urlState} own={own} onShow={show} />
+    <LabPageFrame
+      title="Check your own history"
+      narration={
+        <p data-aside={own && ''}>
+          {own
+            ? 'A history is linearizable if each operation could have taken effect at one instant between its call and its return.'
+            : 'Paste a history to check whether it is linearizable: could each operation have taken effect at one instant between its call and its return?'}
+        </p>
+      }
+      settings={<HistoryForm key={urlState} own={own} onShow={show} />}
+    >
       <div className={styles.result}>
         {typeof found === 'string' && (
           <section role="alert">
@@ -49,15 +59,9 @@ export function LinearizabilityCheckPage({ lab, urlState }: LabPageProps) {
             <p>{found}</p>
           </section>
         )}
-        {found === undefined && (
-          <p className={styles.narration}>
-            Paste a history to check whether it is linearizable: could each operation have taken effect at one instant
-            between its call and its return?
-          </p>
-        )}
         {own && <UserHistoryVerdictPanel key={urlState} own={own} />}
       </div>
-    </div>
+    </LabPageFrame>
   )
 }
 
@@ -90,7 +94,6 @@ function HistoryForm({
   }
   return (
     <form className={styles.setup} onSubmit={handleSubmit} data-aside={own && ''}>
-      <h1>Check your own history</h1>
       <label>
         <span>Operations (put, get or compare-and-set), as JSON lines or in Jepsen format</span>
         <textarea

@@ -69,16 +69,18 @@ export function SlowestServerPage(props: LabPageProps) {
         />
       }
       tools={
+        <div className={styles.slider} data-key-object>
+          <DiscreteValueSlider
+            letter="k"
+            description="servers per request"
+            stops={FAN_OUT_SLIDER_VALUES}
+            value={chosenFanOut}
+            onChange={(fanOut) => set({ fanOut })}
+          />
+        </div>
+      }
+      actions={
         <>
-          <div className={styles.slider} data-key-object>
-            <DiscreteValueSlider
-              letter="k"
-              description="servers per request"
-              stops={FAN_OUT_SLIDER_VALUES}
-              value={chosenFanOut}
-              onChange={(fanOut) => set({ fanOut })}
-            />
-          </div>
           <a
             className={`${buttons.button} ${buttons.solid} ${styles.link}`}
             href={`#${formatLinkToScenarioStart(example.scenario, undefined, 'keySteps')}`}
@@ -93,6 +95,7 @@ export function SlowestServerPage(props: LabPageProps) {
           </a>
         </>
       }
+      isSidebarOptional
       sidebar={<SlowestServerSidebar fanOut={fanOut} requests={requests} />}
     />
   )

@@ -1,0 +1,69 @@
+import { type ComponentProps, createContext, type ReactNode, useContext } from 'react'
+import { useIsPresenting } from '../../store/view.ts'
+import styles from './LabPageFrame.module.css'
+
+/** The title of the course topic that the open lab page belongs to. */
+export const LabPageTopicContext = createContext<string | undefined>(undefined)
+
+interface LabPageFrameProps extends ComponentProps<'div'> {
+  /** The page's heading. It follows the topic in the topic line. */
+  title: string
+  /** The end of the topic line, such as "slide 12". */
+  subtitle?: string | undefined
+  /** The sentence, usually a `NarrationOrLectureHeadline`. */
+  narration: ReactNode
+  /** A few controls beside the sentence. Presenter mode hides them, unless one has `data-shown-to-audience`. */
+  actions?: ReactNode
+  /** A form to the left of the figure. The figure may then be long, and scrolls separately. */
+  settings?: ReactNode
+  /** The figure. */
+  children: ReactNode
+  /** A row of controls below the figure. */
+  tools?: ReactNode
+  /** The details to the right of the figure. */
+  sidebar?: ReactNode
+  /** A `LabPageTimeline` or a `LabPageFooter`. */
+  footer?: ReactNode
+}
+
+/**
+ * The frame of every lab page that is not a run. It has the margins, the topic line and the sentence of a run.
+ * Presenter mode hides every element that has the attribute `data-aside`.
+ */
+export function LabPageFrame(props: LabPageFrameProps) {
+  const { title, subtitle, narration, actions, settings, children, tools, sidebar, footer, className, ...rest } = props
+  const topic = useContext(LabPageTopicContext)
+  // Presenter mode has its own topic line.
+  const isPresenting = useIsPresenting()
+  return (
+    <div className={`${styles.frame} ${className ?? ''}`} data-projected {...rest}>
+      <div className={styles.story}>
+        <div className={styles.narration}>
+          <div className={isPresenting ? 'visually-hidden' : styles.topic}>
+            <b>{topic}</b> · <h1>{title}</h1>
+            {subtitle && ` · ${subtitle}`}
+          </div>
+          <div className={styles.sentence}>{narration}</div>
+        </div>
+        {actions && <div className={styles.actions}>{actions}</div>}
+      </div>
+      {settings && <div className={styles.settings}>{settings}</div>}
+      <div className={styles.figure} data-page-figure>
+        {children}
+      </div>
+      {tools && <div className={styles.tools}>{tools}</div>}
+      {sidebar && <div className={styles.sidebar}>{sidebar}</div>}
+      {footer}
+    </div>
+  )
+}
+
+/** A footer across the whole page. */
+export function LabPageFooter({ className = '', ...attributes }: ComponentProps<'section'>) {
+  return <section className={`${styles.footer} ${className}`} {...attributes} />
+}
+
+/** A footer with step controls. It stays visible while the page scrolls. */
+export function LabPageTimeline({ className = '', ...attributes }: ComponentProps<'section'>) {
+  return <LabPageFooter className={`${styles.timeline} ${className}`} aria-label="Timeline" {...attributes} />
+}
