@@ -29,7 +29,7 @@ export function QuorumPairFigure({
   const result = getIntactReplicasInOverlap(pair).length > 0 ? 'fresh' : 'stale'
   return (
     <div ref={box} className={`${styles.box} ${className}`} {...attributes}>
-      {size && (
+      {size && size.width > 0 && (
         <svg {...size} role="img" aria-label={description} data-worst-case={result}>
           <QuorumFigure shapes={layOutQuorumPair(n, pair, readTitle, size)} zoom={1} />
         </svg>
