@@ -55,35 +55,37 @@ export function QuorumCalculatorPage(props: LabPageProps) {
       }
       data-choice={quorumCalculatorUrlCodec.format(settings)}
     >
-      <section aria-label="Overlap">
-        <header className={styles.head}>
-          <h2>
-            Minimum overlap: W + R − N = {formatSigned(overlap)}
-            {lost > 0 && `; after data loss: W + R − N − k = ${formatSigned(overlap - lost)}`}
-          </h2>
-          <span>Worst case</span>
-        </header>
-        <DescribedPairFigure
-          n={n}
-          pair={quorumPairWithLeastOverlap(settings)}
-          label="The quorums with the smallest overlap"
-        />
-      </section>
-      <div className={styles.columns}>
-        <div className={styles.column}>
-          <section aria-label="W and R">
-            <header className={styles.head}>
-              <h2>{table.name} for each W and R</h2>
-            </header>
-            <QuorumMetricTable settings={settings} onChoose={set} />
-            <p className={styles.note} data-aside>
-              {table.meaning}
-            </p>
-          </section>
-          <StaleReadChanceEstimates system={settings} sets={sets} />
-        </div>
-        <div className={styles.column} data-aside>
-          <QuorumPairs key={`${n} ${w} ${r}`} settings={settings} sets={sets} />
+      <div className={styles.result}>
+        <section aria-label="Overlap">
+          <header className={styles.head}>
+            <h2>
+              Minimum overlap: W + R − N = {formatSigned(overlap)}
+              {lost > 0 && `; after data loss: W + R − N − k = ${formatSigned(overlap - lost)}`}
+            </h2>
+            <span>Worst case</span>
+          </header>
+          <DescribedPairFigure
+            n={n}
+            pair={quorumPairWithLeastOverlap(settings)}
+            label="The quorums with the smallest overlap"
+          />
+        </section>
+        <div className={styles.columns}>
+          <div className={styles.column}>
+            <section aria-label="W and R">
+              <header className={styles.head}>
+                <h2>{table.name} for each W and R</h2>
+              </header>
+              <QuorumMetricTable settings={settings} onChoose={set} />
+              <p className={styles.note} data-aside>
+                {table.meaning}
+              </p>
+            </section>
+            <StaleReadChanceEstimates system={settings} sets={sets} />
+          </div>
+          <div className={styles.column} data-aside>
+            <QuorumPairs key={`${n} ${w} ${r}`} settings={settings} sets={sets} />
+          </div>
         </div>
       </div>
       <DiskLossAndPartitionExplanations onTry={set} />
