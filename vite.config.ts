@@ -13,6 +13,12 @@ import { thumbnailsPlugin } from './scripts/thumbnailsPlugin.ts'
 
 const LICENSES_FILE = 'licenses.txt'
 
+/** The modules that may join the chunk `page`. The others belong to one lab or to a page that is loaded on demand. */
+const SHARED_SOURCE =
+  /src\/(?!(?:labs|protocols|narration|upgrade)\/\w+\/|sandbox\/(?!lazy)|experiments|page-models|problems|cli|app\/(?!run-page\/LabRunPage))/
+/** Only exports and the user's own code need these packages, so a lesson must not load them. */
+const LARGE_PACKAGES = /pdf-lib|pako|acorn|quickjs/
+
 const contentSecurityPolicy = [
   "default-src 'none'",
   // The interpreter for user functions is WebAssembly, which browsers compile only with 'wasm-unsafe-eval'. The module
@@ -132,10 +138,14 @@ export default defineConfig({
             { name: 'start', tags: ['$initial'], priority: 3 },
             // The home page needs the styles of every lab for its thumbnails, but must not load the code of any lab.
             { name: 'figures', test: /src\/labs\/.*\.module\.css/, priority: 3 },
-            // Code shared by several labs.
+            // The home page shares these modules with the run page. This group keeps them out of the large `page`.
+            { name: 'common', test: /\/(?:SharedSvgDefs|exercisePages|useTimelineKeyboardShortcuts)\./, priority: 3 },
+            { name: 'menus', test: /\/menuLibrary\.ts$/, priority: 3 },
+            // Code shared by several labs. Any shared module that this group omits would join the chunk of one lab, and
+            // the other labs would then load that lab too.
             {
               name: 'page',
-              test: /src\/(?!labs\/|(?:protocols|narration|upgrade)\/\w+\/|sandbox|experiments|page-models|problems|cli|app\/(?!run-page\/LabRunPage))|node_modules/,
+              test: (id) => SHARED_SOURCE.test(id) || (id.includes('node_modules') && !LARGE_PACKAGES.test(id)),
               minShareCount: 2,
               priority: 2,
             },

@@ -7,7 +7,7 @@ import { ensureChromium } from './ensure-chromium.mjs'
 import { measureInitialLoad } from './initial-load.mjs'
 import { root } from './install.mjs'
 
-const MAX_INITIAL_LOAD_KB = 180
+const MAX_INITIAL_LOAD_KB = 160
 // Stops a stage that hangs. A busy machine may take several times as long as an idle one.
 const STAGE_TIMEOUT_MS = 45 * 60 * 1000
 

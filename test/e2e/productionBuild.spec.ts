@@ -1,4 +1,6 @@
-import { expect, test } from './support/fixtures.ts'
+import { gzipSync } from 'node:zlib'
+import { common } from './locators/common.ts'
+import { delayRequests, expect, test } from './support/fixtures.ts'
 
 test('the built page has a Content Security Policy that forbids eval, and has no inline scripts or styles', async ({
   page,
@@ -49,4 +51,42 @@ test('the license file lists every Workbox module in the service worker', async 
   expect(parts).toContain('precaching')
   const licenses = await read('licenses.txt')
   for (const part of parts) expect(licenses).toContain(`## workbox-${part} - `)
+})
+
+test.describe('on a first visit', () => {
+  test.use({ fresh: true })
+
+  // One misplaced module can make a page load a whole chunk, such as another lab or the PDF library.
+  for (const [route, limit_kB] of [
+    ['#/', 230],
+    ['#/quorum/quorum-put-k14', 450],
+  ] as const) {
+    test(`${route} loads at most ${limit_kB} kB of gzipped JavaScript in all`, async ({ page }) => {
+      const scripts: Promise<Buffer>[] = []
+      page.on('response', (response) => void (response.url().endsWith('.js') && scripts.push(response.body())))
+      await page.goto(`./${route}`)
+      await page.locator('main[data-ready="true"]').waitFor()
+      const bytes = (await Promise.all(scripts)).reduce((sum, script) => sum + gzipSync(script).length, 0)
+      expect(bytes / 1000).toBeLessThan(limit_kB)
+    })
+  }
+
+  test('a menu that is clicked before its code has loaded opens afterward', async ({ page }) => {
+    const release = await delayRequests(page, /\/menus-[\w-]+\.js$/)
+    await page.goto('./')
+    await common.topicsMenu(page).click()
+    release()
+    await expect(page.getByRole('menu')).toBeFocused()
+    await page.keyboard.press('Escape')
+    await expect(common.topicsMenu(page)).toBeFocused()
+  })
+
+  test('the button of a menu keeps the focus when the code of the menu arrives', async ({ page }) => {
+    const release = await delayRequests(page, /\/menus-[\w-]+\.js$/)
+    await page.goto('./')
+    await common.topicsMenu(page).focus()
+    release()
+    await expect(common.topicsMenu(page)).toHaveAttribute('data-state', 'closed')
+    await expect(common.topicsMenu(page)).toBeFocused()
+  })
 })

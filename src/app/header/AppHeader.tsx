@@ -6,7 +6,7 @@ import { useSession } from '../../store/session/session.ts'
 import type { PageRoute } from '../../store/view.ts'
 import { Button } from '../../ui/controls/Button.tsx'
 import parameterMenu from '../../ui/menus/ParameterMenu.module.css'
-import { Popup } from '../../ui/menus/Popup.tsx'
+import { useMenuLibrary } from '../../ui/menus/useMenuLibrary.ts'
 import { createDialogOpener } from '../dialogs/dialogStore.ts'
 import { enterPresenterMode } from '../presenter/presenterMode.ts'
 import { openPracticePage } from '../routing/links.ts'
@@ -106,6 +106,8 @@ function PredictButton() {
 /** The parameters of the scenario. */
 function SettingsMenu({ views }: { views: LabViews }) {
   const fields = useInertWhileNavigating<HTMLDivElement>()
+  const Popup = useMenuLibrary()?.Popup
+  if (Popup === undefined) return null
   return (
     <Popup
       trigger={

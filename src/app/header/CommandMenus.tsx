@@ -1,12 +1,10 @@
 import { Menu, Share } from 'lucide-react'
-import { DropdownMenu } from 'radix-ui'
 import { setPredictMode, useIsInPredictMode } from '../../features/predict/quizControls.ts'
 import type { Lab } from '../../labs/lab.ts'
 import { openComparisonPage } from '../../store/compareSide.ts'
 import type { PageRoute } from '../../store/view.ts'
 import { Button } from '../../ui/controls/Button.tsx'
 import { userManualUrl } from '../../ui/manualUrl.ts'
-import menu from '../../ui/menus/ContextMenu.module.css'
 import type { MenuItem } from '../../ui/menus/ContextMenu.tsx'
 import { createDialogOpener, type DialogName } from '../dialogs/dialogStore.ts'
 import { ADD_TO_LECTURE_COMMAND } from '../lecture/editor/editorCommands.ts'
@@ -14,7 +12,7 @@ import { openSpeakerView } from '../lecture/speaker/openSpeakerView.ts'
 import { enterPresenterMode } from '../presenter/presenterMode.ts'
 import { copyEmbedCode, copyLinkToCurrentStep, copyPageLink } from '../routing/links.ts'
 import { downloadScenario, openFilePicker } from '../routing/scenarioFiles.ts'
-import { AppMenu, AppMenuItem } from '../shell/AppMenu.tsx'
+import { AppMenu, AppMenuItem, AppMenuSeparator } from '../shell/AppMenu.tsx'
 import { toggleTheme } from '../shell/useTheme.ts'
 import styles from './AppHeader.module.css'
 
@@ -61,7 +59,7 @@ const renderItems = (items: readonly MenuItem[]) =>
 
 const renderSection = (items: readonly MenuItem[]) => (
   <>
-    <DropdownMenu.Separator className={menu.separator} />
+    <AppMenuSeparator />
     {renderItems(items)}
   </>
 )

@@ -1,5 +1,4 @@
 import { ChevronDown } from 'lucide-react'
-import { DropdownMenu } from 'radix-ui'
 import { COURSE_TOPICS } from '../../labs/topics.ts'
 import type { PageRoute } from '../../store/view.ts'
 import { Button } from '../../ui/controls/Button.tsx'
@@ -7,7 +6,7 @@ import menu from '../../ui/menus/ContextMenu.module.css'
 import { listLectureEditorCommands } from '../lecture/editor/editorCommands.ts'
 import { useLecture } from '../lecture/lectureStore.ts'
 import { LECTURE_1, LECTURE_2 } from '../lecture/lectureTitles.ts'
-import { AppMenu } from '../shell/AppMenu.tsx'
+import { AppMenu, AppMenuItem, AppMenuSeparator } from '../shell/AppMenu.tsx'
 import styles from './AppHeader.module.css'
 import { useCurrentTopic } from './useCurrentTopic.ts'
 
@@ -42,20 +41,18 @@ export function NavigationMenus({ page }: { page: PageRoute | undefined }) {
     <nav className={styles.navigation} aria-label="Lectures and topics">
       <AppMenu trigger={menuButton('Lectures', styles.onlyWide)}>
         {lectureLinks()}
-        <DropdownMenu.Separator className={menu.separator} />
+        <AppMenuSeparator />
         <EditorMenuItems />
       </AppMenu>
       <AppMenu trigger={menuButton('Topics')}>
         {lectureLinks(styles.onlyNarrow)}
-        <DropdownMenu.Label className={menu.title}>Core topics</DropdownMenu.Label>
+        <div className={menu.title}>Core topics</div>
         {topicLinks(true)}
-        <DropdownMenu.Label className={menu.title}>More topics</DropdownMenu.Label>
+        <div className={menu.title}>More topics</div>
         {topicLinks(false)}
-        <DropdownMenu.Separator className={menu.separator} />
+        <AppMenuSeparator />
         <MenuLink path="/practice" title="Practice" isCurrent={page?.kind === 'practice'} />
-        <DropdownMenu.Label className={`${menu.title} ${styles.link} ${styles.onlyNarrow}`}>
-          Your lectures
-        </DropdownMenu.Label>
+        <div className={`${menu.title} ${styles.link} ${styles.onlyNarrow}`}>Your lectures</div>
         <EditorMenuItems className={styles.onlyNarrow} />
       </AppMenu>
     </nav>
@@ -65,9 +62,9 @@ export function NavigationMenus({ page }: { page: PageRoute | undefined }) {
 /** A separate component, so that the drafts are listed again each time the menu opens. */
 function EditorMenuItems({ className = '' }: { className?: string }) {
   return listLectureEditorCommands().map(({ id, label, run }) => (
-    <DropdownMenu.Item key={id} className={`${menu.item} ${styles.link} ${className}`} onSelect={run}>
+    <AppMenuItem key={id} className={`${menu.item} ${styles.link} ${className}`} onSelect={run}>
       {label}
-    </DropdownMenu.Item>
+    </AppMenuItem>
   ))
 }
 
@@ -81,11 +78,11 @@ interface LinkProps {
 
 function MenuLink({ path, title, hint, isCurrent, className = '' }: LinkProps) {
   return (
-    <DropdownMenu.Item className={`${menu.item} ${styles.link} ${className}`} asChild>
+    <AppMenuItem className={`${menu.item} ${styles.link} ${className}`} asChild>
       <a href={`#${path}`} aria-current={isCurrent ? 'page' : undefined}>
         {title}
         {hint && <span className={menu.hint}>{hint}</span>}
       </a>
-    </DropdownMenu.Item>
+    </AppMenuItem>
   )
 }

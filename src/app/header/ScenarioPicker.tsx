@@ -1,5 +1,4 @@
 import { ChevronDown } from 'lucide-react'
-import { DropdownMenu } from 'radix-ui'
 import { type ComponentType, useState } from 'react'
 import type { LabWithContents } from '../../labs/lab.ts'
 import { findCourseTopic, findCourseTopicOfScenario } from '../../labs/topics.ts'
@@ -7,6 +6,7 @@ import { showLoadErrorNotice } from '../../store/notices.ts'
 import { useSession } from '../../store/session/session.ts'
 import type { PageRoute } from '../../store/view.ts'
 import { Button } from '../../ui/controls/Button.tsx'
+import { AppMenuRoot } from '../shell/AppMenu.tsx'
 import type { ScenarioMenuProps } from './ScenarioMenu.tsx'
 import styles from './ScenarioPicker.module.css'
 
@@ -41,15 +41,18 @@ export function ScenarioPicker({ lab, page }: { lab: LabWithContents; page: Page
     )
   }
   return (
-    <DropdownMenu.Root modal={false} open={isOpen} onOpenChange={onOpenChange}>
-      <DropdownMenu.Trigger asChild>
+    <AppMenuRoot
+      open={isOpen}
+      onOpenChange={onOpenChange}
+      trigger={
         <Button weight="quiet" className={styles.picker} title="Scenarios" data-scenario-picker>
           <span className={styles.title}>{title ?? 'Scenarios'}</span>
           {isEdited && <small>edited</small>}
           <ChevronDown size={16} />
         </Button>
-      </DropdownMenu.Trigger>
+      }
+    >
       {isOpen && Menu && <Menu lab={lab} topic={topic} current={source} isRun={entry === undefined} />}
-    </DropdownMenu.Root>
+    </AppMenuRoot>
   )
 }

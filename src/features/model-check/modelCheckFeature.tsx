@@ -1,15 +1,20 @@
+import { createOnDemandPanel } from '../../ui/hooks/loadOnDemand.tsx'
 import { InvariantRow } from '../../ui/invariants/InvariantRow.tsx'
 import { InvariantStatusIcon } from '../../ui/invariants/InvariantStatusIcon.tsx'
 import { InvariantSummary } from '../../ui/invariants/InvariantSummary.tsx'
 import type { InvariantListProps, RunPageFeature } from '../../ui/slots.tsx'
 import styles from './FinalVerdictIcons.module.css'
 import { ModelCheckButton } from './ModelCheckButton.tsx'
-import { ModelCheckPanel } from './ModelCheckPanel.tsx'
 import { useModelCheckStore } from './modelCheckStore.ts'
 import { PseudocodeMutationMenu } from './PseudocodeMutationMenu.tsx'
 import { TRY_IT_ENTRIES_FOR_MODEL_CHECKER } from './tryItEntries.ts'
 import type { VerdictChangedByCodeEdit } from './useVerdictsChangedByMutation.ts'
 import { useVerdictsChangedByMutation } from './useVerdictsChangedByMutation.ts'
+
+const ModelCheckPanel = createOnDemandPanel(
+  'the model checker',
+  async () => (await import('./ModelCheckPanel.tsx')).ModelCheckPanel,
+)
 
 /**
  * Adds two tools to the run page. "Can this break?" searches for a violation of an invariant. A menu disables or

@@ -1,11 +1,13 @@
 import { findNarrationHighlightTargets } from '../../scene/mention.ts'
 import { Button } from '../../ui/controls/Button.tsx'
+import { createOnDemandPanel } from '../../ui/hooks/loadOnDemand.tsx'
 import type { FeaturePropsBySlotName, RunPageFeature } from '../../ui/slots.tsx'
 import { showCausesOfMentionedItem, showCausesOfNodeField } from './askWhyAbout.ts'
 import { CausalChainTimelineOverlay } from './CausalChainTimelineOverlay.tsx'
-import { WhyPanel } from './WhyPanel.tsx'
 import { WhyThisStepSection } from './WhyThisStepSection.tsx'
 import { openQuestionInWhyPanel } from './whyStore.ts'
+
+const WhyPanel = createOnDemandPanel('the Why? panel', async () => (await import('./WhyPanel.tsx')).WhyPanel)
 
 /** "Why?": shows the causes and effects of a step, a message or a value. */
 export const whyPanelFeature: RunPageFeature = {
