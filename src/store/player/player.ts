@@ -28,10 +28,10 @@ const KEY_STEP_READING_ms = 4000
 export const PLAYBACK_SPEEDS = [0.5, 1, 2, 4] as const
 /**
  * The animation from one key step to the next takes this long in total. It shows at most `MAX_MOVES_BETWEEN_KEY_STEPS`
- * steps.
+ * steps, so each step lasts at least 300 ms. The eye cannot follow a faster step, and a phone cannot draw it.
  */
 const BETWEEN_KEY_STEPS_ms = 1500
-const MAX_MOVES_BETWEEN_KEY_STEPS = 12
+const MAX_MOVES_BETWEEN_KEY_STEPS = 5
 
 interface Player {
   readonly playing: boolean
