@@ -7,6 +7,7 @@ import type { StepToTimelinePositionMapping } from './timeline/stepAxis.ts'
 export function formatStepNumber(positions: StepToTimelinePositionMapping, step: number): string {
   const position = positions.timelinePositionOf(step)
   const whole = Math.floor(position)
-  const number = whole.toLocaleString('en')
+  // Each step formats many numbers, and `toLocaleString` is slow.
+  const number = whole < 1000 ? String(whole) : whole.toLocaleString('en')
   return position === whole ? number : `${number}.${step - positions.stopAt(whole)}`
 }

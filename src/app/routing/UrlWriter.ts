@@ -1,5 +1,6 @@
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { showLoadErrorNotice } from '../../store/notices.ts'
+import { usePlayer } from '../../store/player/player.ts'
 import { steppingModeToWriteInLink } from '../../store/player/steppingMode.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { mainSession } from '../../store/session/session.ts'
@@ -37,7 +38,12 @@ export class UrlWriter {
   #lastUndoEntry: UndoEntry | undefined
 
   writeSoon(): void {
-    this.#writeTimer ??= setTimeout(() => this.flush(), URL_WRITE_INTERVAL_ms)
+    this.#writeTimer ??= setTimeout(() => {
+      if (usePlayer.getState().targetKeyStep === undefined) return this.flush()
+      // A URL update would cost the animation a frame, and would name a step that the animation only passes.
+      this.cancelScheduledWrite()
+      this.writeSoon()
+    }, URL_WRITE_INTERVAL_ms)
   }
 
   cancelScheduledWrite(): void {

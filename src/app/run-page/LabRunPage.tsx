@@ -15,6 +15,7 @@ import { MoreActionsMenu } from '../../ui/menus/MoreActionsMenu.tsx'
 import { StepNarration } from '../../ui/narration/StepNarration.tsx'
 import { TimelineLaneProviderContext } from '../../ui/narration/useNodeChipStyle.ts'
 import { FeatureSlot, RunPageFeaturesContext } from '../../ui/slots.tsx'
+import { HoldStillDuringAnimation } from '../../ui/stage/HoldStillDuringAnimation.tsx'
 import { RunPageActionsContext } from '../../ui/stage/runPageActions.ts'
 import { SharedSvgDefs } from '../../ui/stage/SharedSvgDefs.tsx'
 import { FigureZoomContext } from '../../ui/stage/zoom/figureZoom.ts'
@@ -191,7 +192,9 @@ function RunPageLayout({ lab, views, WholeRunScope = Fragment, children, opened 
               )}
               {closedInvariants && (
                 <div className={styles.printedInvariants}>
-                  <closedInvariants.Content />
+                  <HoldStillDuringAnimation>
+                    <closedInvariants.Content />
+                  </HoldStillDuringAnimation>
                 </div>
               )}
             </InvariantPortalTargetsContext>

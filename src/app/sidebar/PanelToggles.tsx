@@ -1,5 +1,5 @@
 import { CircleCheck, Code, type LucideIcon, Table2, Waypoints } from 'lucide-react'
-import type { Ref } from 'react'
+import { memo, type Ref } from 'react'
 import { closePanel } from '../../store/panel.ts'
 import { usePreferences } from '../../store/preferences.ts'
 import { chooseSidePane, type SidePanelToggle, toggleOfPane } from '../../store/sidebar.ts'
@@ -22,7 +22,7 @@ interface Props {
 }
 
 /** The buttons that open and close the side panel and the Messages drawer. */
-export function PanelToggles({ panes, open, badgeRef }: Props) {
+export const PanelToggles = memo(function PanelToggles({ panes, open, badgeRef }: Props) {
   const showsMessages = usePreferences((preferences) => preferences.showsMessages)
   // The panes would reveal the answer to a Predict question.
   const isPredicting = useView((view) => !view.revealsFuture)
@@ -56,4 +56,4 @@ export function PanelToggles({ panes, open, badgeRef }: Props) {
       })}
     </div>
   )
-}
+})

@@ -1,3 +1,4 @@
+import { useMemo } from 'react'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { LOGICAL_TIME_EVENTS_PANE } from '../../features/logical-time/logicalTimeFeature.tsx'
 import { useLogicalTimeSettings } from '../../features/logical-time/settings.ts'
@@ -26,7 +27,7 @@ export function useSidePanes(views: LabViews, scenario: Scenario): SidePanes {
   const chosen = useSidebar(({ pane }) => pane)
   const remembered = usePreferences(({ sidePanel }) => sidePanel)
   const hasChosenEvents = Boolean(useLogicalTimeSettings()?.events?.length)
-  const panes = views.panes.filter(({ appliesTo }) => appliesTo?.(scenario) ?? true)
+  const panes = useMemo(() => views.panes.filter(({ appliesTo }) => appliesTo?.(scenario) ?? true), [views, scenario])
   const find = (wanted: string | undefined) =>
     panes.find(({ id }) => id === wanted) ?? panes.find(({ id }) => toggleOfPane(id) === wanted)
   if (presenting) return { panes, open: panes.find((pane) => pane.id === paneOfKeyStep && pane.showsInPresenterMode) }

@@ -6,6 +6,27 @@ export type Glossary = Readonly<Record<string, string>>
 
 export const glossaryTermName = (term: string): string => term.split('|')[0] as string
 
+interface GlossaryIndex {
+  /** The glossary key of each spelling, in lower case. */
+  readonly terms: ReadonlyMap<string, string>
+  readonly pattern: RegExp
+}
+
+// A cache, because every piece of every sentence is searched for terms.
+const indexes = new WeakMap<Glossary, GlossaryIndex>()
+
+function indexOf(glossary: Glossary): GlossaryIndex {
+  const known = indexes.get(glossary)
+  if (known !== undefined) return known
+  const terms = new Map(
+    Object.keys(glossary).flatMap((term) => term.split('|').map((form) => [form.toLowerCase(), term] as const)),
+  )
+  const forms = [...terms.keys()].sort((a, b) => b.length - a.length)
+  const index = { terms, pattern: new RegExp(`\\b((?:${forms.join('|')})s?)\\b`, 'i') }
+  indexes.set(glossary, index)
+  return index
+}
+
 /**
  * Splits a text into pieces. A piece that is a glossary term has its glossary key in `term`. The longest match wins.
  */
@@ -13,12 +34,9 @@ export function splitAtGlossaryTerms(
   text: string,
   glossary: Glossary,
 ): { readonly text: string; readonly term?: string | undefined }[] {
-  const terms = new Map(
-    Object.keys(glossary).flatMap((term) => term.split('|').map((form) => [form.toLowerCase(), term] as const)),
-  )
+  const { terms, pattern } = indexOf(glossary)
   if (terms.size === 0) return [{ text }]
-  const forms = [...terms.keys()].sort((a, b) => b.length - a.length)
-  return text.split(new RegExp(`\\b((?:${forms.join('|')})s?)\\b`, 'i')).map((piece, i) => {
+  return text.split(pattern).map((piece, i) => {
     const form = piece.toLowerCase()
     return { text: piece, term: i % 2 === 0 ? undefined : (terms.get(form) ?? terms.get(form.slice(0, -1))) }
   })

@@ -34,6 +34,12 @@ function publish(next: StepAnimation): void {
   for (const listener of listeners) listener(next)
 }
 
+/** A variable on the root element would be simpler, but each change would recompute the style of the whole page. */
+function setDurationOfValueChanges(duration: number): void {
+  for (const value of document.querySelectorAll<HTMLElement | SVGElement>('[data-value-is]'))
+    value.style.animationDuration = `${duration}ms`
+}
+
 let frameRequest = 0
 
 /** Animates one phase for `duration` milliseconds, then calls `after`. */
@@ -42,12 +48,15 @@ export function runAnimationPhase(
   duration: number,
   after: () => void,
 ): void {
-  if (phase === 'changing') document.documentElement.style.setProperty('--t-changing', `${duration}ms`)
   const start = performance.now()
   publish({ phase, progress: 0 })
+  let needsDuration = phase === 'changing'
   const tick = (now: number) => {
     const progress = Math.min(1, Math.max(0, (now - start) / duration))
     if (progress >= 1) return after()
+    // React has rendered the step by the first frame, so the changed values now exist.
+    if (needsDuration) setDurationOfValueChanges(duration)
+    needsDuration = false
     publish({ phase, progress })
     frameRequest = requestAnimationFrame(tick)
   }

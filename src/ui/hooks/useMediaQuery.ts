@@ -1,17 +1,18 @@
-import { useCallback, useSyncExternalStore } from 'react'
+import { useCallback, useMemo, useSyncExternalStore } from 'react'
 import { BREAKPOINTS } from '../breakpoints.ts'
 
 /** Returns whether a media query matches, and re-renders when that changes. */
 export function useMediaQuery(query: string): boolean {
+  // Creating a list parses the query, which is too slow for every render.
+  const list = useMemo(() => matchMedia(query), [query])
   const subscribe = useCallback(
     (changed: () => void) => {
-      const list = matchMedia(query)
       list.addEventListener('change', changed)
       return () => list.removeEventListener('change', changed)
     },
-    [query],
+    [list],
   )
-  return useSyncExternalStore(subscribe, () => matchMedia(query).matches)
+  return useSyncExternalStore(subscribe, () => list.matches)
 }
 
 /** Matches a phone, where the timeline shows only the scrubber and no diagram. */

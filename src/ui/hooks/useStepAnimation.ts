@@ -11,3 +11,19 @@ export function useStepAnimation(draw: (animation: StepAnimation) => void): void
     return onStepAnimation(draw)
   })
 }
+
+/**
+ * Like `useStepAnimation`, but skips the frames in which `select` returns the same number as before. Writing an
+ * unchanged SVG attribute would still make the browser lay out and paint the shape again.
+ */
+export function useAnimatedNumber(select: (animation: StepAnimation) => number, draw: (value: number) => void): void {
+  useLayoutEffect(() => {
+    let drawn = select(currentStepAnimation())
+    draw(drawn)
+    return onStepAnimation((animation) => {
+      const value = select(animation)
+      if (value !== drawn) draw(value)
+      drawn = value
+    })
+  })
+}

@@ -1,4 +1,4 @@
-import { type MouseEvent, useRef } from 'react'
+import { type MouseEvent, useEffect, useRef } from 'react'
 import type { MessageId } from '../../engine/kernel/instruction.ts'
 import { createCrossMarkSvgPath, easeInOut, ORIGIN_POINT, type Point } from '../../scene/graphics/geometry.ts'
 import {
@@ -10,7 +10,7 @@ import {
 import { type MessageTravelPath, pointOnTravelPath, travelPathToSvg } from '../../scene/graphics/travelPath.ts'
 import type { StepAnimation } from '../../store/player/stepAnimation.ts'
 import { useView } from '../../store/view.ts'
-import { useStepAnimation } from '../hooks/useStepAnimation.ts'
+import { useAnimatedNumber } from '../hooks/useStepAnimation.ts'
 import { FeatureSlot } from '../slots.tsx'
 import styles from './AnimatedMessages.module.css'
 
@@ -26,6 +26,10 @@ interface AnimatedMessagesProps {
  * animation's progress and written directly to the DOM, without a React render.
  */
 export function AnimatedMessages({ messages, zoom, onOpen }: AnimatedMessagesProps) {
+  useEffect(() => {
+    // Otherwise the first label would load its font during an animation, and the whole page would be laid out again.
+    document.fonts?.load('600 1em "JetBrains Mono"').catch(() => undefined)
+  }, [])
   return (
     <g>
       {/* Draw all paths first, so that no path crosses the label of another message. */}
@@ -59,8 +63,7 @@ function MessagePath({ message, zoom }: { message: MessageDrawingModel<MessageTr
   const tail = useRef<SVGPathElement>(null)
   const ahead = useRef<SVGPathElement>(null)
   const { curve, tone, small, isData, lostAtReceiver } = message
-  useStepAnimation((animation) => {
-    const t = positionOf(message, animation)
+  useMessagePosition(message, (t) => {
     tail.current?.setAttribute('d', travelPathToSvg(curve, 0, lostAtReceiver ? 1 : t))
     ahead.current?.setAttribute('d', travelPathToSvg(curve, t, 1))
   })
@@ -100,8 +103,8 @@ function MessageCapsule({ message, zoom, onOpen }: MessageCapsuleProps) {
   const hoverMessage = useView((view) => view.hoverMessage)
   const { curve, tone, small } = message
   const label = showsLostIconBeforeLabel(message) ? `✕ ${message.label}` : message.label
-  useStepAnimation((animation) => {
-    const center = pointOnTravelPath(curve, positionOf(message, animation))
+  useMessagePosition(message, (t) => {
+    const center = pointOnTravelPath(curve, t)
     capsule.current?.setAttribute('transform', `translate(${center.x} ${center.y})`)
   })
   const box = messageRect(message, zoom, 0, ORIGIN_POINT)
@@ -157,6 +160,10 @@ function MessageCapsule({ message, zoom, onOpen }: MessageCapsuleProps) {
 function sheetPath(width: number, height: number): string {
   const cut = height / 3
   return `M${-width / 2} ${-height / 2}h${width - cut}l${cut} ${cut}v${height - cut}h${-width}z`
+}
+
+function useMessagePosition(message: MessageDrawingModel<MessageTravelPath>, draw: (t: number) => void): void {
+  useAnimatedNumber((animation) => positionOf(message, animation), draw)
 }
 
 function positionOf(

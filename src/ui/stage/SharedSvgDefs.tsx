@@ -1,8 +1,8 @@
-import { Fragment } from 'react'
+import { Fragment, memo } from 'react'
 import { FillPattern, StripePattern } from './FillPattern.tsx'
 
 /** The arrowheads and fill patterns of all figures. The page renders them once, and figures refer to them by id. */
-export function SharedSvgDefs() {
+export const SharedSvgDefs = memo(function SharedSvgDefs() {
   return (
     <svg width="0" height="0" aria-hidden="true" style={{ position: 'absolute' }}>
       <defs>
@@ -39,7 +39,7 @@ export function SharedSvgDefs() {
       </defs>
     </svg>
   )
-}
+})
 
 const SOLID_HEAD = 'M1 1 9 5 1 9z'
 /**

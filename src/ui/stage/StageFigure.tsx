@@ -23,6 +23,7 @@ import { useHandleRequestToOpenMenu } from '../menus/useHandleRequestToOpenMenu.
 import { AnimatedMessages } from './AnimatedMessages.tsx'
 import type { DragBehaviorFactory } from './drag/dragBehavior.ts'
 import { FigureDragController } from './drag/FigureDragController.tsx'
+import { HoldStillDuringAnimation } from './HoldStillDuringAnimation.tsx'
 import { MessageMenu } from './MessageMenu.tsx'
 import { FigureViewOptionsContext, RunPageActionsContext } from './runPageActions.ts'
 import styles from './StageFigure.module.css'
@@ -202,9 +203,11 @@ export function StageFigure({
       )}
       {target &&
         createPortal(
-          <FigureViewOptionsContext value={<ViewOptions toggles={stage.toggleOptions} />}>
-            {actions}
-          </FigureViewOptionsContext>,
+          <HoldStillDuringAnimation>
+            <FigureViewOptionsContext value={<ViewOptions toggles={stage.toggleOptions} />}>
+              {actions}
+            </FigureViewOptionsContext>
+          </HoldStillDuringAnimation>,
           target,
         )}
       {menu && 'node' in menu && (

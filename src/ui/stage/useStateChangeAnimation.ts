@@ -1,10 +1,10 @@
 import { easeInOut } from '../../scene/graphics/geometry.ts'
-import { useStepAnimation } from '../hooks/useStepAnimation.ts'
+import { useAnimatedNumber } from '../hooks/useStepAnimation.ts'
 
 /**
  * Calls `write` on every animation frame, outside React, with the progress (0 to 1) of the step's state change. Passes
  * 1 when no change is being animated.
  */
 export function useStateChangeAnimation(write: (t: number) => void): void {
-  useStepAnimation(({ phase, progress }) => write(phase === 'changing' ? easeInOut(progress) : 1))
+  useAnimatedNumber(({ phase, progress }) => (phase === 'changing' ? easeInOut(progress) : 1), write)
 }

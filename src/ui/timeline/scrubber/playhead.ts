@@ -2,7 +2,7 @@ import { easeInOut } from '../../../scene/graphics/geometry.ts'
 import type { StepAxis } from '../../../scene/timeline/stepAxis.ts'
 import type { StepAnimation } from '../../../store/player/stepAnimation.ts'
 import type { LoadedRun } from '../../../store/session/openRun.ts'
-import { useStepAnimation } from '../../hooks/useStepAnimation.ts'
+import { useAnimatedNumber } from '../../hooks/useStepAnimation.ts'
 
 /**
  * While messages are in flight, the playhead is drawn between the current step and the next one, at this fraction of
@@ -59,5 +59,5 @@ export interface PlayheadPositionOnAxis extends PlayheadStepPosition {
 
 /** Calls `write` with the playhead's x coordinate after every render and on every animation frame, outside React. */
 export function usePlayheadAnimation(at: PlayheadPositionOnAxis, write: (x: number) => void): void {
-  useStepAnimation((animation) => write(at.axis.x(getFractionalStepOfPlayhead(at, animation))))
+  useAnimatedNumber((animation) => at.axis.x(getFractionalStepOfPlayhead(at, animation)), write)
 }
