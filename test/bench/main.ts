@@ -330,10 +330,12 @@ async function page(): Promise<void> {
 async function phone(): Promise<void> {
   console.log('\nThe core lessons on a phone, with the CPU slowed four times')
   await measurePhone((figures) => {
-    const { lesson, keyPress_ms, framesPerSecond, idleFramesPerSecond } = figures
+    const { lesson, keyPresses_ms, framesPerSecond, idleFramesPerSecond } = figures
     const row = [
       lesson.padEnd(24),
-      `a key press takes up to ${keyPress_ms.toFixed(0)} ms`.padEnd(32),
+      `key press: median ${median(keyPresses_ms).toFixed(0)} ms, slowest ${Math.max(...keyPresses_ms).toFixed(0)} ms`.padEnd(
+        44,
+      ),
       `${framesPerSecond.toFixed(0)} frames per second, ${(framesPerSecond / idleFramesPerSecond).toFixed(2)} × the idle rate`,
     ]
     note({ part: 'phone', ...figures }, row.join('  '))

@@ -132,38 +132,45 @@ const CORE_LESSONS = [
 ]
 const PHONE_CPU_SLOWDOWN = 4
 
+/** The player's animation to a key step takes 1.5 seconds, and longer on a slow device. */
+const KEY_STEP_ANIMATION_ms = 1800
+
 export interface PhoneFigures {
   readonly lesson: string
-  /** The longest time from a key press until the next step is painted. */
-  readonly keyPress_ms: number
+  /** For each press of → and then of ←, the time until the page has painted its response. */
+  readonly keyPresses_ms: readonly number[]
+  /** The frame rate while something moves. */
   readonly framesPerSecond: number
   /** The frame rate of the same page while nothing moves, which is the baseline. */
   readonly idleFramesPerSecond: number
 }
 
-/** Measures the core lessons on a phone's screen, with the CPU slowed down. */
+/** Steps through the core lessons and back on a phone's screen, with the CPU slowed down. */
 export function measurePhone(report: (figures: PhoneFigures) => void): Promise<void> {
   return withBuiltPage(async (browser, url) => {
     for (const lesson of CORE_LESSONS) {
-      const page = await browser.newPage({
-        viewport: { width: 390, height: 844 },
-        serviceWorkers: 'block',
-        reducedMotion: 'reduce',
-      })
+      const page = await browser.newPage({ viewport: { width: 390, height: 844 }, serviceWorkers: 'block' })
       await page.addInitScript('globalThis.__name = (named) => named')
-      await page.goto(`${url}#/${lesson.split('-')[0]}/${lesson}/1/x`)
+      // A visitor with stored preferences does not get the tour.
+      await page.addInitScript(() => localStorage.setItem('clusterscope.preferences', '{"state":{}}'))
+      await page.goto(`${url}#/${lesson.split('-')[0]}/${lesson}`)
       await page.locator('main[data-ready="true"][data-recording="false"]').focus()
       const devTools = await page.context().newCDPSession(page)
       await devTools.send('Emulation.setCPUThrottlingRate', { rate: PHONE_CPU_SLOWDOWN })
       const idleFramesPerSecond = await measureFrameRate(page)
-      const waits: number[] = []
-      for (let i = 0; i < 4; i++) waits.push(await page.evaluate(pressAndPaint))
-      await page.emulateMedia({ reducedMotion: 'no-preference' })
-      await page.keyboard.press(' ')
+      const presses: KeyResponse[] = []
+      for (const [key, watch_ms] of [
+        ['ArrowRight', KEY_STEP_ANIMATION_ms],
+        ['ArrowLeft', 400],
+      ] as const) {
+        const press = () => page.evaluate(pressAndWatch, { key, watch_ms })
+        for (let response = await press(); response.hasMoved; response = await press()) presses.push(response)
+      }
+      const frames_ms = presses.flatMap((press) => press.frames_ms)
       report({
         lesson,
-        keyPress_ms: Math.max(...waits),
-        framesPerSecond: await measureFrameRate(page),
+        keyPresses_ms: presses.map(({ paint_ms }) => paint_ms),
+        framesPerSecond: (1000 * frames_ms.length) / frames_ms.reduce((sum, frame_ms) => sum + frame_ms, 0),
         idleFramesPerSecond,
       })
       await page.close()
@@ -281,4 +288,32 @@ async function pressAndPaint(): Promise<number> {
   // The next frame begins only after this frame has been painted.
   await frame()
   return performance.now() - start
+}
+
+interface KeyResponse {
+  /** The time from the key press until the first frame after it has been painted. */
+  readonly paint_ms: number
+  /** The duration of each later frame in which something moved. */
+  readonly frames_ms: readonly number[]
+  readonly hasMoved: boolean
+}
+
+/** Presses a key, and times the frames for at least `watch_ms` and until the step's animation has ended. */
+async function pressAndWatch({ key, watch_ms }: { key: string; watch_ms: number }): Promise<KeyResponse> {
+  const frame = () => new Promise<number>((begun) => requestAnimationFrame(() => begun(performance.now())))
+  const step = () => document.querySelector('main')?.getAttribute('data-step')
+  const isAnimating = () => (document.documentElement.dataset.motion ?? 'rest') !== 'rest'
+  const start = await frame()
+  const before = step()
+  document.activeElement?.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true }))
+  // The next frame begins only after this frame has been painted.
+  let now = await frame()
+  const paint_ms = now - start
+  const frames_ms: number[] = []
+  while (now - start < watch_ms || isAnimating()) {
+    const previous = { now, step: step(), wasAnimating: isAnimating() }
+    now = await frame()
+    if (previous.wasAnimating || isAnimating() || step() !== previous.step) frames_ms.push(now - previous.now)
+  }
+  return { paint_ms, frames_ms, hasMoved: step() !== before }
 }
