@@ -139,7 +139,12 @@ export default defineConfig({
             // The home page needs the styles of every lab for its thumbnails, but must not load the code of any lab.
             { name: 'figures', test: /src\/labs\/.*\.module\.css/, priority: 3 },
             // The home page shares these modules with the run page. This group keeps them out of the large `page`.
-            { name: 'common', test: /\/(?:SharedSvgDefs|exercisePages|useTimelineKeyboardShortcuts)\./, priority: 3 },
+            {
+              name: 'common',
+              test: /\/(?:SharedSvgDefs|exercisePages|useTimelineKeyboardShortcuts)\.|lucide-react/,
+              minShareCount: 2,
+              priority: 3,
+            },
             { name: 'menus', test: /\/menuLibrary\.ts$/, priority: 3 },
             // Code shared by several labs. Any shared module that this group omits would join the chunk of one lab, and
             // the other labs would then load that lab too.
