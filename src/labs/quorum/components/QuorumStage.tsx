@@ -77,26 +77,29 @@ function Stage({ opened }: { opened: QuorumRun }) {
     width / zoom >= MIN_WIDTH_FOR_ASIDE
   const hasTrees = toggles.trees && (reservesTrees || comparison !== undefined)
   const asideContent = hasTrees ? 'trees' : hasExplanations ? 'explanation' : undefined
+  const anomaly = hasExplanations && !shown.handoff ? consistencyAnomalyAt(opened, shown) : undefined
+  const textLength = anomaly && anomaly.label.length + anomaly.why.length
   const { figure, aside, fontSize } = useMemo(
-    () => divideQuorumStage({ width: width / zoom, height: height / zoom }, asideContent),
-    [width, height, zoom, asideContent],
+    () => divideQuorumStage({ width: width / zoom, height: height / zoom }, asideContent, textLength),
+    [width, height, zoom, asideContent, textLength],
   )
   const isComparing = hasTrees && comparison !== undefined
   const shapes = useMemo(() => {
     if (figure.width === 0) return undefined
     const layout = layOutQuorumStage(participants, figure)
-    // The quorums of the last operation play no part in anti-entropy or in hinted handoff.
+    // The last operation plays no part in anti-entropy, in hinted handoff, or in the start of a partition.
+    const isOtherTopic = isComparing || frame.last?.kind === 'partition'
     const visible = {
       ...toggles,
-      sets: toggles.sets && !isComparing && !shown.handoff,
-      ways: toggles.ways && !isComparing,
+      ways: toggles.ways && !isOtherTopic,
+      sets: toggles.sets && !isOtherTopic && !shown.handoff,
     }
     return layOutQuorumShapes({ ...config, frame, shown, participants, layout, toggles: visible, selected: chosen })
   }, [frame, shown, participants, figure, chosen, toggles, isComparing, config])
   const messages = useMemo(() => shapes && convertMessagesToScreenPixels(shapes.messages, zoom), [shapes, zoom])
 
   const ids = frame.addresses
-  const anomaly = hasExplanations && !shown.handoff && consistencyAnomalyAt(opened, shown)
+
   const trees = hasTrees && (comparison ?? (!anomaly && plannedMerkleComparisonAt(frame, actions, config)))
   const placed = shown.key === undefined ? undefined : participants.replicas
   const drag =

@@ -67,12 +67,12 @@ export function fitClientCard(card: ClientCardBounds, { calls, statuses, detail 
     (free < 2.5 * fontSize ? '' : truncateTextToWidth(statuses.at(-1) ?? '', free, fontSize))
   const maxCallWidth = hasTwoLines ? inner : free - statusWidth(status) - TEXT_GAP
   const showsDetail = !hasTwoLines && card.height >= TWO_LINE_CARD.height && estimateTextWidth(detail, 13) <= inner
-  const isOnlyName = calls.length === 0 && status === '' && !(showsDetail && detail)
+  const textWidth = Math.max(nameWidth - TEXT_GAP, showsDetail ? estimateTextWidth(detail, 13) : 0)
   return {
     ...card,
     ...content,
-    // A full card with nothing but a name would be a large empty box.
-    width: isOnlyName ? nameWidth - TEXT_GAP + 2 * padding : card.width,
+    // Without an operation, a full card would be a large empty box.
+    width: calls.length === 0 && status === '' ? textWidth + 2 * padding : card.width,
     detail: showsDetail ? detail : '',
     shortName,
     status,
@@ -131,7 +131,7 @@ export function layOutQuorumClient(card: ClientCardBounds, scene: QuorumDrawingC
 function describeClock(name: string, put: ShownOperation | undefined, { frame }: QuorumDrawingContext): string {
   const { skew_us } = frame.state(name) as QuorumClientState
   return [
-    put?.do === 'put' && formatShortWriteVersion(put.version),
+    put?.do === 'put' && `${put.version.clock ? 'vector clock ' : ''}${formatShortWriteVersion(put.version)}`,
     skew_us && `clock is ${Math.abs(skew_us) / 1000} ms ${skew_us < 0 ? 'behind' : 'ahead'}`,
   ]
     .filter(Boolean)

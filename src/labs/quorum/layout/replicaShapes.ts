@@ -35,9 +35,7 @@ export interface QuorumDrawingContext extends Pick<QuorumConfig, 'read' | 'schem
 export type QuorumReplicaShape = ReturnType<typeof fitReplica>
 
 interface ReplicaContent {
-  /**
-   * `other` is a node that does not store the key, and `hinted` is such a node while it stores a hint for the key.
-   */
+  /** `other` is a node that does not store the key, and `hinted` is such a node while it stores a hint for the key. */
   readonly look: 'value' | 'nil' | 'down' | 'other' | 'hinted'
   /** The stored value, or its siblings. */
   readonly values: readonly string[]
@@ -126,10 +124,12 @@ export function layOutQuorumReplicas(scene: QuorumDrawingContext, shared: readon
     const hinted = isOther ? state?.hints.find((item) => item.key === key)?.copy : undefined
     const versions = listVersions(hinted ?? copy)
     const clocks = participants.hasVersions && toggles.versions ? versions : []
+    const clockText = clocks.map(({ version }) => formatShortWriteVersion(version)).join(' | ')
+    // A truncated version would be misleading, so it is shown whole or not at all.
+    const showsClocks = clockText !== '' && estimateTextWidth(clockText, layout.captionSize) <= layout.cell.width - 2
     const note: ReplicaCaption | undefined = hint
       ? { text: `hint: ${hint}`, leads: true }
-      : (notes.get(name) ??
-        (clocks[0] && { text: clocks.map(({ version }) => formatShortWriteVersion(version)).join(' | ') }))
+      : (notes.get(name) ?? (showsClocks ? { text: clockText } : undefined))
     const freshness = freshnessOf(name)
     const hasDiscardedPut =
       clocks.length > 0 &&

@@ -16,12 +16,20 @@ interface QuorumStageAreas {
 export const MIN_WIDTH_FOR_ASIDE = 640
 /** The figure needs this height if anything is placed below it. */
 const MIN_FIGURE_HEIGHT = 236
-const TREES = { widthFraction: 0.58, maxHeight: 520, heightBelow: 164 } as const
-/** `length` is the width of a long explanation in a single line, in ems. `width` is the width of its column. */
-const EXPLANATION = { length: 88, lineHeight: 1.35, width: 230 } as const
+const TREES = { widthFraction: 0.6, maxHeight: 520, heightBelow: 164 } as const
+/** `minLength` is the width, in ems, of the single line that is always reserved. `width` is the width of its column. */
+const EXPLANATION = { minLength: 88, emsPerCharacter: 0.53, lineHeight: 1.35, width: 230 } as const
 
-/** Divides the stage between the figure and an aside. Trees that fit nowhere get no area. */
-export function divideQuorumStage(size: ElementSize, content: QuorumStageAside | undefined): QuorumStageAreas {
+/**
+ * Divides the stage between the figure and an aside. Trees that fit nowhere get no area.
+ *
+ * @param textLength The number of characters in the explanation. Only an unusually long text shrinks the figure.
+ */
+export function divideQuorumStage(
+  size: ElementSize,
+  content: QuorumStageAside | undefined,
+  textLength = 0,
+): QuorumStageAreas {
   const { width, height } = size
   const isWide = width >= MIN_WIDTH_FOR_ASIDE
   const margin = isWide ? 32 : 10
@@ -37,7 +45,8 @@ export function divideQuorumStage(size: ElementSize, content: QuorumStageAside |
     aside: { x: margin, y: height - asideHeight, width: width - 2 * margin, height: asideHeight },
   })
   if (content === 'explanation') {
-    const lineCount = Math.ceil((EXPLANATION.length * fontSize) / (width - 2 * margin))
+    const length = Math.max(EXPLANATION.minLength, textLength * EXPLANATION.emsPerCharacter)
+    const lineCount = Math.ceil((length * fontSize) / (width - 2 * margin))
     const textHeight = lineCount * EXPLANATION.lineHeight * fontSize + 8
     return isWide && height - textHeight < MIN_FIGURE_HEIGHT ? beside(EXPLANATION.width, height) : below(textHeight)
   }

@@ -8,7 +8,7 @@ import type { MerkleComparisonViewModel } from './merkleComparison.ts'
 const MAX_FULLY_DRAWN_DEPTH = 3
 const MAX_ROWS = 16
 /** The space for the keys between the two trees is the fraction `part` of the width, but at least `least` pixels. */
-const MIDDLE = { part: 0.36, least: 190 } as const
+const MIDDLE = { part: 0.36, least: 224 } as const
 /** The size of a tree node that shows the first digits of its hash. */
 const HASH_LABEL = { width: 62, height: 24, digits: 4 } as const
 /** If the rows are closer together than this, only the keys that differ are shown, or none at all. */

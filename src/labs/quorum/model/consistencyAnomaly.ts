@@ -10,7 +10,8 @@ export function consistencyAnomalyAt({ frame, recording, cursor }: QuorumRun, { 
   const missed = findWriteMissedByRead(frame, get)
   if (missed !== undefined && get !== undefined)
     return { kind: 'stale', label: 'Stale read', why: explainStaleRead(get, missed, recording) }
-  if (key === undefined) return undefined
+  // A history stays non-linearizable forever, but later writes have nothing to do with the violation.
+  if (key === undefined || get === undefined) return undefined
   const verdict = linearizabilityVerdictAt(recording, key, cursor)
   if (verdict.linearizable !== false) return undefined
   const why = explainHistoryViolation(verdict.violation, historyOperationsOfKey(recording, key))

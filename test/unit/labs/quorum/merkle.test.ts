@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { formatAntiEntropyCost, formatCostOfSendingAllValues } from '../../../../src/labs/quorum/merkle/costText.ts'
-import { merkleComparisonAt } from '../../../../src/labs/quorum/merkle/merkleComparison.ts'
+import { merkleComparisonAt, plannedMerkleComparisonAt } from '../../../../src/labs/quorum/merkle/merkleComparison.ts'
 import { layOutMerkleTrees } from '../../../../src/labs/quorum/merkle/treeShapes.ts'
 
 import type { QuorumConfig } from '../../../../src/protocols/quorum/config.ts'
@@ -39,10 +39,11 @@ describe('comparing two Merkle trees (Dynamo 2007, section 4.7)', () => {
 
   test('the trees mirror each other, with the keys of each leaf between them', () => {
     const shown = first()
-    const { trees, keys } = layOutMerkleTrees(shown as NonNullable<typeof shown>, 500, 160)
+    const { trees } = layOutMerkleTrees(shown as NonNullable<typeof shown>, 800, 160)
+    const { keys } = trees[0]
     const [left, right] = trees.map(({ nodes }) => new Map(nodes.map(({ path, at }) => [path, at])))
     for (const [path, at] of left ?? []) {
-      expect(right?.get(path)).toEqual({ x: 500 - at.x, y: at.y })
+      expect(right?.get(path)).toEqual({ x: 800 - at.x, y: at.y })
     }
     expect(
       keys
@@ -52,6 +53,17 @@ describe('comparing two Merkle trees (Dynamo 2007, section 4.7)', () => {
         .sort(),
     ).toEqual(['apple', 'beet', 'corn', 'dill', 'egg', 'fig', 'grape', 'ham'])
     expect(keys.filter(({ differs }) => differs).map(({ text }) => text)).toEqual(['corn, ham'])
+  })
+
+  test('before the comparison, the hashes differ exactly on the path to the missing key', () => {
+    const scenario = publicScenario('quorum-merkle')
+    const frame = recordedQuorum(scenario).frame(comparisons().findIndex(Boolean) - 1)
+    const planned = plannedMerkleComparisonAt(frame, scenario.actions, scenario.config as QuorumConfig)
+    const [left, right] = layOutMerkleTrees(planned, 800, 480).trees
+    const differing = left.nodes.filter(({ label }, i) => label !== right.nodes[i].label)
+    expect(differing.map(({ path }) => path).sort()).toEqual(['r', 'r0', 'r01', 'r011'])
+    expect(right.keys.filter(({ differs }) => differs).map(({ text }) => text)).toEqual(['corn, no ham'])
+    expect(left.hashes).toEqual(first().treeOf('N1'))
   })
 
   test('the cost is shown beside the cost of a full exchange', () => {
@@ -72,7 +84,8 @@ describe('comparing two Merkle trees (Dynamo 2007, section 4.7)', () => {
 
   test('a deep tree shows only the visited part, in a few rows', () => {
     const shown = first(8) as NonNullable<ReturnType<typeof first>>
-    const { trees, keys } = layOutMerkleTrees(shown, 500, 160)
+    const { trees } = layOutMerkleTrees(shown, 500, 160)
+    const { keys } = trees[0]
     const paths = trees[0]?.nodes.map(({ path }) => path) ?? []
     expect(Math.max(...paths.map((path) => path.length))).toBe(9)
     expect(paths.length).toBeLessThan(40)
@@ -80,6 +93,6 @@ describe('comparing two Merkle trees (Dynamo 2007, section 4.7)', () => {
   })
 
   test('if the rows are too close together for all keys, only the keys that differ are shown', () => {
-    expect(layOutMerkleTrees(first(), 370, 118).keys.map(({ differs }) => differs)).toEqual([true])
+    expect(layOutMerkleTrees(first(), 370, 118).trees[0].keys.map(({ differs }) => differs)).toEqual([true])
   })
 })

@@ -119,6 +119,37 @@ describe('the put and the get in the figure', () => {
     expect([isDrawn(true), isDrawn(false)]).toEqual([true, false])
   })
 
+  test('an idle client tells what it needs if it is alone in its row, and otherwise shows only its name', () => {
+    expect(recordQuorumRun('quorum-put-k14').draw(0).cards).toMatchObject([
+      { call: 'put()', status: 'needs 2 acks' },
+      { call: 'get()', status: 'needs 2 responses' },
+    ])
+    const { cards } = recordQuorumRun('quorum-siblings').draw(0)
+    expect(cards.map(({ name }) => name)).toEqual(['alice', 'bob', 'carol'])
+    expect(cards.filter(({ width }) => width > 100)).toEqual([])
+  })
+
+  test('with clock skew, the timestamps show why the replicas discard a write', () => {
+    const { scenario, recording, draw } = recordQuorumRun('quorum-lost-update')
+    const { cards, replicas } = draw(recording.length)
+    expect(cards.map(({ detail }) => detail)).toEqual([
+      'timestamp −480 ms, clock is 500 ms behind',
+      'timestamp 0 ms',
+      '',
+    ])
+    expect(replicas[0]).toMatchObject({ status: 'discarded the write', note: { text: 'timestamp 0 ms' } })
+    const hidden = layOutQuorumFrame(scenario, recording.frame(recording.length), undefined, { versions: false })
+    expect([hidden.cards[0].detail, hidden.replicas[0].note]).toEqual(['', undefined])
+  })
+
+  test('a fallback node shows its hint, and later the path on which it delivered the hint', () => {
+    const { recording, draw } = recordQuorumRun('quorum-sloppy')
+    const handedOff = recording.messages.find(({ message }) => message.kind === 'handedOff').endStep
+    expect(draw(handedOff - 1).replicas.at(-1)).toMatchObject({ look: 'hinted', lines: ['1'], hint: '1 for a' })
+    expect(draw(handedOff).replicas.at(-1).look).toBe('other')
+    expect(draw(handedOff).pastMessages).toMatchObject([{ tone: 'handoff' }])
+  })
+
   test('a get from before the put is not shown beside the put', () => {
     const scenario = quorumScenario([get(), put('V14')])
     const recording = recordedQuorum(scenario)
