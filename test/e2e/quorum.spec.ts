@@ -7,12 +7,13 @@ import { explainStaleReadChance } from '../../src/labs/quorum/model/stalenessTex
 import { formatLeastQuorumOverlapHeadline } from '../../src/labs/quorum/sliders/sliderText.ts'
 import { validateQuorumRequest } from '../../src/protocols/quorum/validation/validateRequest.ts'
 import { common } from './locators/common.ts'
-import { historyPane, quorum, showStaleness, sliderScreen } from './locators/quorum.ts'
+import { historyPane, quorum, showSizes, showStaleness, sliderScreen } from './locators/quorum.ts'
 import {
   enterPresenterMode,
   expect,
   open,
   openAsUser,
+  showInvariants,
   showPanel,
   showState,
   test,
@@ -46,6 +47,7 @@ test('from the home page, three actions lead to a stale read and its reason', as
   await expect(quorum.node(page, 'N3')).toHaveAttribute('data-value', 'v1')
 
   await test.step('after returning to the sliders, the keyboard moves a clicked slider and the table selection', async () => {
+    await showSizes(page)
     await sliderScreen.back(page).click()
     await sliderScreen.slider(page, 'N').click()
     await page.keyboard.press('End')
@@ -82,9 +84,12 @@ test('the W and R sliders decide whether a read is stale', { tag: '@quick' }, as
   const expectFresh = async (isFresh: boolean) => {
     await expect(quorum.guarantee(page)).toHaveAttribute('data-overlaps', String(isFresh))
     await goToEnd(page)
+    await showInvariants(page)
     await expect(quorum.invariant(page, 'FreshReads')).toHaveAttribute('data-holds', String(isFresh))
+    await showSizes(page)
   }
   await open(page, '#/quorum/quorum-stale-read')
+  await showSizes(page)
   await quorum.rSlider(page).fill('4')
   await quorum.rSlider(page).press('ArrowRight')
   await expect(quorum.guarantee(page)).toContainText('1 + 5 > 5')
@@ -106,7 +111,9 @@ test('a stale get, the table of sizes, and the N slider', async ({ page }) => {
       explainStaleRead(get, findWriteMissedByRead(frame, get), frame.recording),
     )
     await expect(quorum.staleResult(page)).toBeVisible()
+    await showInvariants(page)
     await expect(quorum.invariant(page, 'FreshReads')).toHaveAttribute('data-holds', 'false')
+    await showSizes(page)
     await expect(quorum.guarantee(page)).toHaveAttribute('data-overlaps', 'false')
   })
 
@@ -115,8 +122,9 @@ test('a stale get, the table of sizes, and the N slider', async ({ page }) => {
     await showStaleness(page)
     await expect(quorum.sizesCell(page, 2, 3)).toHaveAccessibleName(/10%/)
     await quorum.sizesCell(page, 2, 3).click()
-    await expect(quorum.guarantee(page)).toContainText('2 + 3 ≤ 5')
     await expect(page.getByText(explainStaleReadChance(5, 2, 3))).toBeVisible()
+    await showSizes(page)
+    await expect(quorum.guarantee(page)).toContainText('2 + 3 ≤ 5')
     await quorum.nSlider(page).fill('2')
     await expect(quorum.rSlider(page)).toHaveValue('2')
     await expect(quorum.guarantee(page)).toContainText('2 + 2 > 2')
@@ -124,6 +132,7 @@ test('a stale get, the table of sizes, and the N slider', async ({ page }) => {
 
   await test.step('after N is restored, the gets read from the same replicas as before', async () => {
     await open(page, '#/quorum/quorum-put-k14/23')
+    await showSizes(page)
     const before = await frameOf(page)
     for (const n of ['1', '7', '3']) await quorum.nSlider(page).fill(n)
     await expect(quorum.wSlider(page)).toHaveValue('2')
@@ -190,6 +199,7 @@ test('manual actions: an invalid get, a crash, a refusal, and a new scenario', a
     await expect(quorum.node(page, 'N1')).toHaveAttribute('data-value', 'V14')
     await quorum.node(page, 'N4').click()
     await quorum.refuseWrite(page).click()
+    await showPanel(page, 'Code')
     await expect(quorum.listingLine(page, 'write.refuse')).toHaveAttribute('aria-current', 'step')
     await expect(common.narration(page)).toContainText('N4')
   })
@@ -240,19 +250,21 @@ test('dropping a write creates a branch, and the link restores it', async ({ pag
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true })
 
-  test('the figure is above the tabs for sizes, code, state and history', async ({ page }) => {
+  test('the figure stays visible with the sheets for sizes, code, state and history', async ({ page }) => {
     await open(page, '#/quorum/quorum-put-k14/8')
+    await showSizes(page)
     await expect(quorum.node(page, 'N4')).toBeVisible()
     await expect(quorum.wSlider(page)).toBeVisible()
-    await quorum.codeTab(page).click()
+    await showPanel(page, 'Code')
     await expect(quorum.listingLine(page, 'put.ok')).toHaveCount(1)
-    await common.stateTab(page).click()
-    await expect(quorum.put(page)).toBeVisible()
+    await showState(page)
     const pageWidth = () => page.evaluate(() => document.documentElement.scrollWidth)
     expect(await pageWidth()).toBeLessThanOrEqual(390)
+    await common.closePanel(page).click()
+    await expect(quorum.put(page)).toBeVisible()
 
     await open(page, '#/quorum/quorum-new-then-old/20')
-    await quorum.historyTab(page).click()
+    await showPanel(page, 'State', 'History')
     await expect(historyPane.verdict(page)).toHaveAttribute('data-linearizable', 'false')
     await historyPane.operation(page, 2).click()
     await expect(historyPane.region(page).locator('[data-listed]')).toHaveCount(4)

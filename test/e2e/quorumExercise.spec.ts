@@ -1,6 +1,6 @@
 import { common } from './locators/common.ts'
 import { home } from './locators/home.ts'
-import { quorumExercise as exercise, quorum } from './locators/quorum.ts'
+import { quorumExercise as exercise, quorum, showSizes } from './locators/quorum.ts'
 import { expect, open, test } from './support/fixtures.ts'
 import { modelOf } from './support/model.ts'
 
@@ -34,6 +34,7 @@ test('weighted votes give the availability, and the run counts votes', async ({ 
   await expect(exercise.answer(page)).toContainText('2.00078%')
   await exercise.stepThrough(page).click()
   await expect(quorum.node(page, 'N1')).toHaveAttribute('data-note', /^3 /)
+  await showSizes(page)
   await exercise.writeVotesSlider(page).fill('6')
   await expect(quorum.guarantee(page)).toContainText('6 + 3 > 6')
 })
@@ -53,5 +54,6 @@ test('the write form sets the level of one request', async ({ page }) => {
   await quorum.put(page).click()
   await exercise.writeLevel(page).selectOption('ONE')
   await quorum.submit(quorum.putForm(page)).click()
+  await showSizes(page)
   await expect(quorum.guarantee(page)).toHaveAttribute('data-overlaps', 'false')
 })

@@ -2,7 +2,7 @@ import type { Page } from '@playwright/test'
 import { historyOperationsOfKey } from '../../src/labs/quorum/history/historyOperations.ts'
 import { describeOperationInHistory, explainHistoryViolation } from '../../src/labs/quorum/history/historyText.ts'
 import { common } from './locators/common.ts'
-import { historyPane, quorum } from './locators/quorum.ts'
+import { historyPane, quorum, showSizes } from './locators/quorum.ts'
 import { expect, open, showInvariants, test } from './support/fixtures.ts'
 import { expectNarration, modelOf } from './support/model.ts'
 import { expectStep } from './support/stepping.ts'
@@ -31,7 +31,9 @@ test('a violated invariant opens the history at the step that is not linearizabl
   await expect(verdict(page)).toContainText(explainHistoryViolation([WRITER, ALICE, BOB], operations))
   await expect(region(page).locator('[data-violates]')).toHaveCount(3)
   await expect(operation(page, BOB)).toHaveAccessibleName(historyPane.violatingName)
+  await showSizes(page)
   await expect(quorum.guarantee(page)).toContainText('2 + 2 > 3')
+  await historyTab(page).click()
 
   await page.keyboard.press('ArrowLeft')
   await expect(verdict(page)).toHaveAttribute('data-linearizable', 'true')

@@ -3,8 +3,8 @@ import { formatAntiEntropyCost, formatCostOfSendingAllValues } from '../../src/l
 import { merkleComparisonAt } from '../../src/labs/quorum/merkle/merkleComparison.ts'
 import { buildReplicaCaptions } from '../../src/labs/quorum/model/schemeNotes.ts'
 import { common } from './locators/common.ts'
-import { quorum } from './locators/quorum.ts'
-import { enterPresenterMode, expect, open, showState, test } from './support/fixtures.ts'
+import { quorum, showSizes } from './locators/quorum.ts'
+import { enterPresenterMode, expect, open, showInvariants, showState, test } from './support/fixtures.ts'
 import { expectNarration, modelOf, type RunModel } from './support/model.ts'
 import { expectStep, frameOf, pressTo, setTableView } from './support/stepping.ts'
 
@@ -38,6 +38,7 @@ test('missed writes: hints, siblings, read repair, anti-entropy, and a lost disk
     const { model } = await openAt(page, 'quorum-sloppy', (run) => run.stepOf('getOk()'))
     await expect(node(page, 'd')).toHaveAttribute('data-hint', /\b1\b/)
     await expect(node(page, 'reader')).toHaveAttribute('data-outcome', /NIL/)
+    await showSizes(page)
     await expect(quorum.guarantee(page)).toContainText('2 + 2 > 3')
     await node(page, 'd').click()
     await showState(page)
@@ -69,6 +70,7 @@ test('missed writes: hints, siblings, read repair, anti-entropy, and a lost disk
     await page.keyboard.press('Escape')
     await goToEnd(page)
     await expect(node(page, 'N3')).toHaveAttribute('data-value', 'NIL')
+    await showInvariants(page)
     await expect(quorum.invariant(page, 'ReplicasAgree')).toHaveAttribute('data-holds', 'false')
   })
 
@@ -171,6 +173,7 @@ test('network partitions and other replication schemes', async ({ page }) => {
       buildReplicaCaptions(model.recording.frame(step), 'leader', ['N1', 'N2', 'N3'], 'x').get(name).text
     await expect(node(page, 'N1').locator('title')).toContainText(noteOf('N1', 0))
     await expect(node(page, 'N1')).toHaveAttribute('data-note', /1/)
+    await showSizes(page)
     await expect(quorum.wSlider(page)).toHaveCount(0)
     await expect(page.locator('[data-scheme]')).toContainText('F = 0')
     await goToEnd(page)

@@ -1,5 +1,7 @@
 // The controls of the quorum lab, its Explore page and its history page.
-import { button, byRole, common, menuItem, type Scope } from './common.ts'
+import type { Page } from '@playwright/test'
+import { showPanel } from '../support/fixtures.ts'
+import { button, byRole, menuItem, type Scope } from './common.ts'
 
 const text = (phrase: string | RegExp) => (scope: Scope) => scope.getByText(phrase)
 
@@ -32,9 +34,7 @@ export const quorum = {
   scenarioMenu: (scope: Scope, title: string) => scope.getByRole('button', { name: title }).first(),
   originalBranch: byRole('menuitemradio', /original scenario/),
 
-  oddsTab: (scope: Scope) => button('Staleness')(common.sidebarTabs(scope)),
   historyTab: button('History'),
-  codeTab: button('Code'),
 
   put: button('Write a value'),
   putForm: byRole('form', 'Write a value'),
@@ -53,10 +53,9 @@ export const quorum = {
   compareItem: (scope: Scope, peer: string) => menuItem(new RegExp(`^Compare with ${peer}`))(scope),
 }
 
-/** Opens the Staleness tab of the open State panel. */
-export async function showStaleness(scope: Scope) {
-  await quorum.oddsTab(scope).click()
-}
+export const showSizes = (page: Page) => showPanel(page, 'State', 'Sizes')
+
+export const showStaleness = (page: Page) => showPanel(page, 'State', 'Odds')
 
 export const quorumExercise = {
   menuItem: byRole('menuitemradio', /^Enter your own exercise/),
