@@ -79,7 +79,7 @@ export function fitClientCard(card: ClientCardBounds, { calls, statuses, detail 
     statusWidth: statusWidth(status),
     call: calls.find((text) => callWidth(text) <= maxCallWidth) ?? '',
     /** The distance from the beginning of the name to the beginning of the call. */
-    callOffset: hasTwoLines ? 0 : nameWidth,
+    callOffset: hasTwoLines || calls.length === 0 ? 0 : nameWidth,
     hasTwoLines,
     nameSize,
     fontSize,

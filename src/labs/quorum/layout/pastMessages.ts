@@ -60,7 +60,8 @@ export function layOutPastMessages(
   const handoffRoute = handoff && routeQuorumMessage(frame, { ...handoff, from: handoff.to, to: handoff.from }, layout)
   if (handoffRoute) {
     const { x, y } = pointOnTravelPath(handoffRoute.curve, handoffRoute.rest)
-    const label = { text: 'hint delivered', bounds: rectCenteredAt({ x, y: y - 10 }, 96, 14) }
+    const bounds = rectCenteredAt({ x, y: y - 10 }, 96, 14)
+    const label = isRectClearOfObstacles(bounds, taken) ? { text: 'hint delivered', bounds } : undefined
     return [{ name: 'handoff', path: travelPathToSvg(handoffRoute.curve), tone: 'handoff', label }]
   }
   return [put, get].flatMap((operation) => {

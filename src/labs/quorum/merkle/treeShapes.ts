@@ -58,6 +58,7 @@ export function layOutMerkleTrees(shown: MerkleComparisonViewModel, width: numbe
           label: showsHashes ? hashes[path]?.slice(0, HASH_LABEL.digits) : '',
         })),
         keys: leaves
+          .filter((leaf) => shown.keysOf(leaf).length > 0)
           .filter((leaf) => pitch >= (isDifferent(leaf) ? MIN_PITCH.differingKeys : MIN_PITCH.allKeys))
           .map((path) => {
             const keys = shown.keysOf(path).map((key) => (shown.stores(name, key) ? key : `no ${key}`))

@@ -34,7 +34,7 @@ describe('versions and repair', () => {
       [
         "both values",
         "conflict",
-        "new value",
+        "up to date",
       ]
     `)
   })
@@ -58,10 +58,7 @@ describe('fallback nodes (Dynamo 2007, section 4.6)', () => {
   const { recording, draw } = recordQuorumRun('quorum-sloppy')
 
   test('node d shows a hint for node a until the handoff, and is in the write quorum', () => {
-    const tickets = Array.from(
-      { length: recording.length + 1 },
-      (_, cursor) => byName(draw(cursor).replicas, 'd').hint?.text,
-    )
+    const tickets = Array.from({ length: recording.length + 1 }, (_, cursor) => byName(draw(cursor).replicas, 'd').hint)
     const texts = new Set(tickets.filter((text) => text !== undefined))
     expect(texts.size).toBe(1)
     expect([...texts]).toMatchInlineSnapshot(`
@@ -105,7 +102,7 @@ describe('a network partition (CS162 and CAP)', () => {
       ]
     `)
     const left = [...replicas, ...cards].filter(({ at }) => at.x < partitionLines[0].x).map(({ name }) => name)
-    expect(left.sort()).toEqual(['N1', 'N2', 'N3', 'alice', 'alice'])
+    expect(left.sort()).toEqual(['N1', 'N2', 'N3', 'alice'])
     expect(draw(partitionStep - 1).partitionLines).toEqual([])
     expect(draw(healed).partitionLines).toEqual([])
   })
