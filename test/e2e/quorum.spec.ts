@@ -49,6 +49,7 @@ test('from the home page, three actions lead to a stale read and its reason', as
   await test.step('after returning to the sliders, the keyboard moves a clicked slider and the table selection', async () => {
     await showSizes(page)
     await sliderScreen.back(page).click()
+    await sliderScreen.details(page).click()
     await sliderScreen.slider(page, 'N').click()
     await page.keyboard.press('End')
     await expect(quorum.sizesCell(page, 12, 12)).toBeInViewport({ ratio: 1 })
@@ -91,6 +92,8 @@ test('the W and R sliders decide whether a read is stale', { tag: '@quick' }, as
   await open(page, '#/quorum/quorum-stale-read')
   await showSizes(page)
   await quorum.rSlider(page).fill('4')
+  // After a click, the arrow keys step through the run. They move a slider that was reached with the Tab key.
+  await quorum.wSlider(page).press('Tab')
   await quorum.rSlider(page).press('ArrowRight')
   await expect(quorum.guarantee(page)).toContainText('1 + 5 > 5')
   await expectFresh(true)

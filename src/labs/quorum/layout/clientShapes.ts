@@ -48,6 +48,7 @@ interface ClientCardContent {
 const TEXT_GAP = 10
 /** A name up to this width is not truncated to make space for the operation. */
 const MIN_NAME_WIDTH = 52
+const MIN_HEIGHT_FOR_DETAIL = 34
 
 /** Chooses the longest texts that fit on a card. The status has priority over the arguments of the call. */
 export function fitClientCard(card: ClientCardBounds, { calls, statuses, detail = '', ...content }: ClientCardContent) {
@@ -66,7 +67,7 @@ export function fitClientCard(card: ClientCardBounds, { calls, statuses, detail 
     statuses.find((text) => statusWidth(text) <= besideCall) ??
     (free < 2.5 * fontSize ? '' : truncateTextToWidth(statuses.at(-1) ?? '', free, fontSize))
   const maxCallWidth = hasTwoLines ? inner : free - statusWidth(status) - TEXT_GAP
-  const showsDetail = !hasTwoLines && card.height >= TWO_LINE_CARD.height && estimateTextWidth(detail, 13) <= inner
+  const showsDetail = !hasTwoLines && card.height >= MIN_HEIGHT_FOR_DETAIL && estimateTextWidth(detail, 13) <= inner
   const textWidth = Math.max(nameWidth - TEXT_GAP, showsDetail ? estimateTextWidth(detail, 13) : 0)
   return {
     ...card,

@@ -14,7 +14,7 @@ export interface QuorumParticipants {
   readonly writers: readonly QuorumNodeName[]
   /** The clients that have a card below the replicas. A client that writes and reads has both cards. */
   readonly readers: readonly QuorumNodeName[]
-  /** Whether the replicas need a line for notes: their votes, the order of their updates, their versions or hints. */
+  /** Whether the replicas need a line for notes: their votes, the order of their updates, or their hints. */
   readonly hasNotes: boolean
   /** Whether the run is about versions, because it has vector clocks or clock skew. */
   readonly hasVersions?: boolean

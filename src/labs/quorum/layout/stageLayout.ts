@@ -76,6 +76,8 @@ const SIZES = {
 const MAX_HEIGHT = 580
 /** In a shorter box, the replicas have no status line, so that messages still fit beside the cards. */
 const MIN_HEIGHT_FOR_STATUS = { withoutNotes: 270, withNotes: 340 } as const
+/** In a shorter box with several readers, a line for versions would make the circles too small for siblings. */
+const MIN_HEIGHT_FOR_VERSIONS = 400
 /** If the replicas would be closer together than this, they are split into several rows. */
 const MIN_SPACING = 38
 const MAX_SPACING_IN_RADII = 7.7
@@ -190,11 +192,13 @@ type ReplicaGrid = Pick<QuorumStageLayout, 'radius' | 'spacing' | 'cell' | 'titl
 }
 
 function layOutSingleRow(
-  { order, hasNotes }: QuorumParticipants,
+  participants: QuorumParticipants,
   maxSpacing: number,
   height: number,
   maxRowHeight: number,
 ): ReplicaGrid {
+  const { order, hasVersions, readers } = participants
+  const hasNotes = participants.hasNotes || (hasVersions && (height >= MIN_HEIGHT_FOR_VERSIONS || readers.length < 2))
   const spacing = Math.min(maxSpacing, Math.max(240, MAX_SPACING_IN_RADII * SIZES.radius(height)))
   const [line, padding] = [SIZES.line(height), SIZES.padding(height)]
   const hasStatus = height >= MIN_HEIGHT_FOR_STATUS[hasNotes ? 'withNotes' : 'withoutNotes']

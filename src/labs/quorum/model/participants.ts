@@ -42,7 +42,7 @@ export function quorumParticipantsOf(
     order: showsOthers ? order : order.filter((name) => replicas.includes(name)),
     writers: mostRecent(frame, writing),
     readers: mostRecent(frame, reading),
-    hasNotes: config.scheme !== 'quorum' || config.votes !== undefined || config.hintedHandoff || hasVersions,
+    hasNotes: config.scheme !== 'quorum' || config.votes !== undefined || config.hintedHandoff,
     sides: getLabeledPartitionSides({
       networkPartition: frame.networkPartition ?? plannedPartition(actions),
       addresses: frame.addresses,
