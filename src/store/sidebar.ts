@@ -23,8 +23,12 @@ export function chooseSidePane(pane: PaneId | 'closed'): void {
   usePreferences.setState({ sidePanel: pane === 'closed' ? undefined : toggleOfPane(pane) })
 }
 
+/** Undoing an edit makes a scenario built-in again. That is the same lesson, so its pane must stay open. */
+let lastBuiltInName: string | undefined
+
 export function resetSidebarForNewScenario(opened: LoadedRun | undefined, before: LoadedRun | undefined): void {
   const name = opened?.source.builtIn
-  const isOtherLesson = name !== undefined && name !== before?.source.builtIn
+  const isOtherLesson = name !== undefined && name !== (before?.source.builtIn ?? lastBuiltInName)
+  lastBuiltInName = name ?? lastBuiltInName
   if (isOtherLesson || opened?.scenario.lab !== before?.scenario.lab) useSidebar.setState({ pane: undefined })
 }
