@@ -198,6 +198,7 @@ test('manual actions: an invalid get, a crash, a refusal, and a new scenario', a
     await quorum.node(page, 'N1').click({ button: 'right' })
     await common.crashItem(page).click()
     await expect(quorum.node(page, 'N1')).toHaveAttribute('data-look', 'down')
+    await showState(page)
     await quorum.recover(page).click()
     await expect(quorum.node(page, 'N1')).toHaveAttribute('data-value', 'V14')
     await quorum.node(page, 'N4').click()
