@@ -116,8 +116,8 @@ test('operations: their messages, their order, their keys, and scrolling', async
       buffer: Buffer.from(JSON.stringify(document)),
     })
     await expect(quorum.scenarioMenu(page, document.title)).toBeVisible()
-    await page.keyboard.press('End')
     await historyTab(page).click()
+    await page.keyboard.press('End')
     await expect(operation(page, clients.length)).toBeInViewport()
   })
 })
