@@ -3,7 +3,7 @@ import { historyOperationsOfKey } from '../../src/labs/quorum/history/historyOpe
 import { describeOperationInHistory, explainHistoryViolation } from '../../src/labs/quorum/history/historyText.ts'
 import { common } from './locators/common.ts'
 import { historyPane, quorum, showSizes } from './locators/quorum.ts'
-import { expect, open, showInvariants, test } from './support/fixtures.ts'
+import { enterPresenterMode, expect, open, showInvariants, test } from './support/fixtures.ts'
 import { expectNarration, modelOf } from './support/model.ts'
 import { expectStep } from './support/stepping.ts'
 
@@ -125,8 +125,10 @@ test('operations: their messages, their order, their keys, and scrolling', async
 test('the history has enough space in presenter mode and on a small screen', async ({ page }) => {
   await test.step('presenter mode shows the history, the pseudocode or the staleness pane beside the figure', async () => {
     await open(page, '#/quorum/quorum-stale-read/55')
-    await historyTab(page).click()
-    await page.keyboard.press('p')
+    await enterPresenterMode(page)
+    await page.keyboard.press('/')
+    await page.getByRole('combobox').fill(quorum.showHistoryCommand)
+    await page.keyboard.press('Enter')
     // The box of the label is one pixel higher than the drawn text.
     await expect(operation(page, 1)).toBeInViewport({ ratio: 0.95 })
     await expect(common.pseudocode(page)).toBeHidden()

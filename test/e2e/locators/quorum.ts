@@ -27,6 +27,7 @@ export const quorum = {
   sizesGrid: byRole('grid', /for each W and R/),
   odds: byRole('region', 'Chance of a stale read'),
   showOddsCommand: 'Show Staleness',
+  showHistoryCommand: 'Show History',
   experimentLink: byRole('link', 'Open in Experiments'),
   writeRateField: byRole('textbox', /rate W/),
   policies: button('Settings'),
