@@ -1,4 +1,5 @@
-import { expect, open, test } from './support/fixtures.ts'
+import { expect, open, openAsUser, test } from './support/fixtures.ts'
+import { modelOf, plainNarration } from './support/model.ts'
 
 // The test installs a fake clock, which cannot be removed, so it needs its own browser context.
 test.use({ fresh: true })
@@ -52,4 +53,22 @@ test('C3: a step animates the arrival, the state change and the next message in 
   const withoutMotion = await recordAnimation(page, 10)
   expect(withoutMotion('phase')).toEqual(['rest'])
   expect(withoutMotion('pointer')).toEqual(adopts('pointer', 'rest'))
+})
+
+test('between key steps, the sentence changes only when the figure reaches the key step', async ({ page }) => {
+  const [from, to] = (await modelOf('mesos-two-frameworks')).keySteps
+  await page.clock.install()
+  await openAsUser(page, '#/mesos/mesos-two-frameworks')
+  await expect(plainNarration(page)).toHaveText(from.claim)
+  await page.clock.pauseAt(await page.evaluate(() => Date.now() + 3_600_000))
+  await page.keyboard.press('ArrowRight')
+  const steps = new Set()
+  for (let time_ms = 0; time_ms < 2000; time_ms += 100) {
+    await page.clock.runFor(100)
+    const step = Number(await page.locator('main').getAttribute('data-step'))
+    steps.add(step)
+    await expect(plainNarration(page)).toHaveText(step === to.step ? to.claim : from.claim)
+  }
+  expect(steps.size).toBeGreaterThan(2)
+  expect([...steps].at(-1)).toBe(to.step)
 })

@@ -39,6 +39,8 @@ interface Player {
   readonly steppingMode: SteppingMode
   /** The key step that the current animation is moving to. */
   readonly targetKeyStep: number | undefined
+    /** The step at which that animation started. */
+  readonly startOfAnimation: number
   play: () => void
   pause: () => void
   toggle: () => void
@@ -152,7 +154,7 @@ export const usePlayer = create<Player>()((set, get) => {
     const each_ms = BETWEEN_KEY_STEPS_ms / stops.length
     const isInFlight = keyStepsOfRun(opened).find(({ step }) => step === keyStep)?.definition.in_flight
     const stopsBeforeArrival = isInFlight && findMessageDeliveredOrLostAtStep(opened, keyStep) !== undefined
-    set({ targetKeyStep: keyStep })
+    set({ targetKeyStep: keyStep, startOfAnimation: opened.cursor })
     const go = () => {
       const now = getVisibleRun()
       const next = stops.shift()
@@ -245,7 +247,8 @@ export const usePlayer = create<Player>()((set, get) => {
     playing: false,
     speed: 1,
     steppingMode: 'events',
-    targetKeyStep: undefined,
+        targetKeyStep: undefined,
+    startOfAnimation: 0,
     play() {
       finishAnimation()
       if (atEnd()) commit(start())

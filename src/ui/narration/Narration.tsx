@@ -10,7 +10,9 @@ import { useNodeChipStyle } from './useNodeChipStyle.ts'
 
 interface NarrationProps {
   sentence: Sentence
-  isLive?: boolean
+    isLive?: boolean
+  /** Whether the figure has moved on, and the next sentence is about to appear. */
+  isOutdated?: boolean
   /** The style of each node's chip. By default, it shows the node's status in the open run. */
   toneOf?: NodeChipStyleGetter
 }
@@ -19,7 +21,7 @@ interface NarrationProps {
  * Shows the sentences that describe the current step. The first mention of each node is drawn as a chip. An ARIA live
  * region gives screen readers the same text.
  */
-export function Narration({ sentence, isLive = true, toneOf }: NarrationProps) {
+export function Narration({ sentence, isLive = true, isOutdated, toneOf }: NarrationProps) {
   const toneInRun = useNodeChipStyle()
 
   return (
@@ -27,6 +29,7 @@ export function Narration({ sentence, isLive = true, toneOf }: NarrationProps) {
       <NarrationWithoutAriaLive
         sentence={sentence}
         toneOf={toneOf ?? toneInRun}
+                data-outdated={isOutdated || undefined}
         data-testid="narration"
         aria-hidden="true"
       />
@@ -50,7 +53,7 @@ export function NarrationWithoutAriaLive({
   sentence,
   toneOf = getPlainNodeChipStyle,
   ...attributes
-}: Omit<NarrationProps, 'isLive'>) {
+}: Omit<NarrationProps, 'isLive' | 'isOutdated'>) {
   const isLong = sentenceToText(sentence).length > MAX_SENTENCE_LENGTH
   return (
     <p className={`${styles.narration} ${isLong ? styles.long : ''}`} {...attributes}>

@@ -23,9 +23,11 @@ export function StepNarration({ opened, headline }: StepNarrationProps) {
   const said = useView((view) => view.narrationOverride)
   const asked = useView((view) => view.narrationPrompt)
   const isKeyStepMode = useSteppingMode() === 'keySteps'
-  const heading = usePlayer((player) => player.targetKeyStep)
-  // While the player advances to a key step, the sentences of the steps in between would change too fast to read.
-  const shown = heading === undefined || heading > opened.recording.length ? opened : atStep(opened, heading)
+    // The earlier sentence stays until the figure reaches the key step, so that no result is announced before it shows.
+  const heldStep = usePlayer(({ targetKeyStep = opened.cursor, startOfAnimation }) =>
+    targetKeyStep > opened.cursor && startOfAnimation <= opened.cursor ? startOfAnimation : undefined,
+  )
+  const shown = heldStep === undefined ? opened : atStep(opened, heldStep)
   const claim = isKeyStepMode
     ? (getHeadlineForUserCodeError(shown) ??
       (headline ? [headline] : undefined) ??
@@ -33,7 +35,8 @@ export function StepNarration({ opened, headline }: StepNarrationProps) {
       finalKeyStepHeadline(shown))
     : undefined
   return (
-    <Narration
+        <Narration
+      isOutdated={heldStep !== undefined}
       sentence={
         said ??
         asked ??
