@@ -17,7 +17,7 @@ function formatDiskSpace(used: number, disk: number | undefined): string {
 export function describeHdfsNode(node: string, world: World<MapReduceState>, { datanodes }: HdfsViewModel): string {
   const datanode = datanodes.find(({ name }) => name === node)
   if (datanode === undefined) return describeMapReduceNode(world, node)
-  const { blocks, used, disk, missed, silent_s } = datanode
+  const { blocks, used, disk, silent_s } = datanode
   const stored = formatCountWithSeparators(blocks.filter(({ status }) => status !== 'coming').length, 'block')
-  return `${stored}${formatDiskSpace(used, disk)}${missed > 0 ? `; no heartbeat for ${silent_s} s` : ''}`
+  return `${stored}${formatDiskSpace(used, disk)}${silent_s > 0 ? `; no heartbeat for ${silent_s} s` : ''}`
 }

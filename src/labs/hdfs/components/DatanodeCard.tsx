@@ -1,126 +1,130 @@
 import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
-import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
-import { createCrossMarkSvgPath } from '../../../scene/graphics/geometry.ts'
+import { estimateTextWidth, truncateTextToWidth, wrapText } from '../../../scene/graphics/fitText.ts'
+import { type PixelRect, rectCenter } from '../../../scene/graphics/geometry.ts'
 import { CenteredText } from '../../mapreduce/components/shapes.tsx'
+import { DAEMON_LABEL_HEIGHT } from '../layout/datanodeCard.ts'
 import type { DatanodeShape } from '../layout/diskBlocks.ts'
 import type { HdfsFigureAtStep } from '../layout/hdfsFrameLayout.ts'
-import type { HdfsLayout } from '../layout/hdfsLayout.ts'
+import { NOTE_LINE_HEIGHT } from '../layout/hdfsLayout.ts'
+import { describeDatanodeFailure } from '../model/datanodeNotes.ts'
 import styles from './figure.module.css'
-import { HdfsBlockIcon, iconStyleOfDiskBlock } from './HdfsBlockIcon.tsx'
+import { firstTextThatFits, HdfsBlockIcon, iconStyleOfDiskBlock } from './HdfsBlockIcon.tsx'
 import { nodeCardAttributes } from './nodeCardAttributes.ts'
 
-const SHOWN_HEARTBEATS = 5
+/** A title needs this width to name the datanode's role and its disk usage. */
+const WIDE_TITLE_WIDTH = 100
 
-interface CardPartProps {
-  mark: DatanodeShape
-  layout: HdfsLayout
-}
-
-/** Draws a pulse for each recent heartbeat of a datanode. If the heartbeats have stopped, a label says for how long. */
-function DatanodeHeartbeats({ mark, layout: { zoom, fontSizes } }: CardPartProps) {
-  const y = mark.heartbeatY
-  if (y === undefined) return null
-  const fontSize = fontSizes.small
-  const { missed, silent_s, isUp } = mark.viewModel
-  const start = mark.x + 12 * zoom
-  const end = mark.x + mark.width - 12 * zoom
-  const pitch = (end - start) / SHOWN_HEARTBEATS
-  const received = Math.max(0, SHOWN_HEARTBEATS - missed)
-  const label = `silent for ${silent_s} s`
-  const labelWidth = estimateTextWidth(label, fontSize) + 8 * zoom
-  const cross = 5 * zoom
-  const right = missed > 0 ? end - 2 * cross - 6 * zoom : end
-  const hasLabel = missed > 0 && labelWidth < end - start - 3 * cross
-  const left = right - labelWidth
-  let path = `M${start} ${y}`
-  for (let i = 0; i < received; i++) {
-    const at = start + (i + 0.5) * pitch - 6 * zoom
-    if (hasLabel && at + 14 * zoom > left) break
-    path += `H${at}l${3 * zoom} ${-6 * zoom} ${4 * zoom} ${11 * zoom} ${3 * zoom} ${-8 * zoom} ${2 * zoom} ${3 * zoom}`
-  }
-  return (
-    <g className={`${styles.heartbeats} ${missed > 0 || !isUp ? styles.silent : ''}`}>
-      <path d={`${path}H${hasLabel ? left : right}`} />
-      {hasLabel && (
-        <text x={right} y={y} dy="0.35em" fontSize={fontSize}>
-          {label}
-        </text>
-      )}
-      {missed > 0 && <path d={createCrossMarkSvgPath({ x: end - cross, y }, cross)} />}
-    </g>
-  )
-}
-
-/** A datanode with the blocks on its disk. */
+/** A datanode with the blocks on its disk, above a few words about its part in the current event. */
 export function DatanodeCard({ mark, drawing }: { mark: DatanodeShape; drawing: HdfsFigureAtStep }) {
-  const { viewModel, x, y, width, height, id, blockShapes, free, count, disk } = mark
-  const { layout, block } = drawing
-
-  const hasCurrentBlock = viewModel.blocks.some((other) => other.id === block)
-  const { zoom, fontSizes } = layout
+  const { viewModel, name, x, y, width, height, title, disk, daemons, blockShapes, free } = mark
+  const { shadedBlocks, toggles, roles } = drawing
+  const { blocks, used } = viewModel
+  const isWide = title.width >= WIDE_TITLE_WIDTH
+  const fontSize = isWide && title.height > 30 ? 15 : 13
+  const percent = toggles.disks && viewModel.disk !== undefined && `${Math.round((100 * used) / viewModel.disk)}%`
+  const failure = describeDatanodeFailure(viewModel)
+  const titleWidth = isWide ? title.width - (percent ? 42 : 0) : width - 2
+  const names = [`${toggles.daemons ? 'Worker' : 'Datanode'} ${name}`, name]
+  const isInvolved = shadedBlocks.size === 0 || blocks.some(({ id }) => shadedBlocks.has(id))
   return (
-    <g {...nodeCardAttributes(drawing.viewModel, viewModel.name)} data-has-current-block={hasCurrentBlock}>
-      <rect className={styles.frame} x={x} y={y} width={width} height={height} rx={9 * zoom} />
-      {!mark.isTiny && <rect className={styles.id} {...id} rx={id.height / 2} />}
-      <CenteredText box={id} className={styles.name} fontSize={mark.fontSize}>
-        {truncateTextToWidth(viewModel.name, id.width, mark.fontSize)}
-      </CenteredText>
-      {mark.fill && viewModel.disk !== undefined && (
-        <text className={styles.fill} {...mark.fill} dy="0.7em" fontSize={fontSizes.small}>
-          {Math.round((100 * viewModel.used) / viewModel.disk)}%
-        </text>
+    <g {...nodeCardAttributes(drawing.viewModel, name)} data-involved={isInvolved}>
+      <title>{[name, failure].filter(Boolean).join(', ')}</title>
+      <rect className={styles.frame} x={x} y={y} width={width} height={height} rx={Math.min(10, width / 8)} />
+      {title.height >= 14 && width >= 24 && (
+        <CenteredText
+          box={title}
+          className={styles.name}
+          {...(isWide ? { x: title.x } : { textAnchor: 'middle' })}
+          fontSize={fontSize}
+        >
+          {firstTextThatFits(names, titleWidth, fontSize) ?? truncateTextToWidth(name, titleWidth, fontSize)}
+        </CenteredText>
       )}
-      <HadoopDaemonBoxes mark={mark} layout={layout} />
+      {isWide && percent && (
+        <CenteredText
+          box={title}
+          x={title.x + title.width}
+          textAnchor="end"
+          className={styles.blockId}
+          fontSize={fontSize}
+        >
+          {percent}
+        </CenteredText>
+      )}
+      {daemons && <HadoopDaemonBoxes {...daemons} tasks={viewModel.tasks} />}
       {free.map((box, i) => (
-        <HdfsBlockIcon key={i} box={box} look="free" />
+        <rect key={i} className={styles.free} {...box} rx={3} />
       ))}
-      {blockShapes.map((sheet) => (
-        <g key={sheet.id} data-node={sheet.id} data-block={`${sheet.id} ${viewModel.name}`} data-look={sheet.status}>
+      {blockShapes?.map((block) => (
+        <g key={block.id} data-node={block.id} data-block={`${block.id} ${name}`} data-look={block.status}>
           <HdfsBlockIcon
-            box={sheet}
-            look={iconStyleOfDiskBlock(sheet, block)}
-            label={sheet.label}
-            size={Math.max(13, (sheet.height > 70 * zoom ? 20 : sheet.height > 40 * zoom ? 15 : 14) * zoom)}
+            box={block}
+            look={iconStyleOfDiskBlock(block, shadedBlocks.has(block.id))}
+            id={block.id}
+            parts={block.parts}
+            blockBytes={drawing.viewModel.blockBytes}
           />
         </g>
       ))}
-      {count !== undefined && (
-        <CenteredText box={disk} className={styles.plain} x={disk.x} fontSize={fontSizes.text}>
-          {mark.isTiny || disk.width < 70 * zoom ? count : formatCountWithSeparators(count, 'block')}
+      {blockShapes === undefined && disk.height >= 14 && (
+        <CenteredText box={disk} className={styles.subtitle} textAnchor="middle" fontSize={13}>
+          {firstTextThatFits([formatCountWithSeparators(blocks.length, 'block'), `${blocks.length}`], disk.width, 13)}
         </CenteredText>
       )}
-      <DatanodeHeartbeats mark={mark} layout={layout} />
+      <DatanodeNote
+        box={mark.note}
+        className={failure ? styles.failure : styles.blockId}
+        texts={failure ? [failure] : [roles.get(name), !isWide && percent && `${percent} full`]}
+      />
     </g>
   )
 }
 
-/** Draws the daemons of a worker machine above its local file system. */
-function HadoopDaemonBoxes({ mark: { daemons, viewModel }, layout: { zoom, fontSizes } }: CardPartProps) {
-  if (daemons === undefined) return null
-  const { tasks } = viewModel
-  const size = fontSizes.small
-  const { tasktracker, datanode, files, isNamed, label } = daemons
-  const tracker = isNamed ? 'tasktracker' : 'TT'
-  const isBusy = tasks.length > 0
+interface DatanodeNoteProps {
+  box: PixelRect
+  className: string | undefined
+  texts: readonly (string | false | undefined)[]
+}
+
+/** Draws the first of the texts that fits into the box without a broken word or an ellipsis. */
+function DatanodeNote({ box, className, texts }: DatanodeNoteProps) {
+  const fontSize = box.width > 170 ? 15 : 13
+  const lines = texts
+    .filter((text) => typeof text === 'string')
+    .filter((text) => text.split(' ').every((word) => estimateTextWidth(word, fontSize) <= box.width))
+    .map((text) => wrapText(text, box.width, fontSize, Infinity))
+    .find(({ length }) => length * NOTE_LINE_HEIGHT <= box.height)
+  return lines?.map((line, i) => (
+    <text
+      key={i}
+      className={className}
+      x={rectCenter(box).x}
+      y={box.y + fontSize + i * NOTE_LINE_HEIGHT - 1}
+      textAnchor="middle"
+      fontSize={fontSize}
+    >
+      {line}
+    </text>
+  ))
+}
+
+type DaemonBoxesProps = NonNullable<DatanodeShape['daemons']> & { tasks: readonly string[] }
+
+/** Draws the two daemons of a worker machine: the tasktracker with its tasks, and the datanode around the disk. */
+function HadoopDaemonBoxes({ tasktracker, datanode, tasks }: DaemonBoxesProps) {
+  const running = tasks.length > 0 ? [`tasktracker: ${tasks.join(', ')}`, tasks.join(', ')] : []
   return (
     <g className={styles.daemons}>
-      {[
-        { box: tasktracker, name: isBusy ? `${tracker}: ${tasks.join(', ')}` : tracker },
-        { box: datanode, name: isNamed ? 'datanode' : 'DN' },
-      ].map(({ box, name }) => (
-        <g key={name} className={isBusy && box === tasktracker ? styles.busy : undefined}>
-          <rect {...box} rx={5 * zoom} />
-          <CenteredText box={box} fontSize={size}>
-            {truncateTextToWidth(name, box.width * 1.1, size)}
-          </CenteredText>
-        </g>
-      ))}
-      <rect {...files} rx={5 * zoom} />
-      {label && (
-        <text className={styles.end} {...label} dy="0.35em" fontSize={size}>
-          Linux file system
-        </text>
-      )}
+      <g className={tasks.length > 0 ? styles.busy : undefined}>
+        <rect {...tasktracker} rx={5} />
+        <CenteredText box={tasktracker} fontSize={13}>
+          {firstTextThatFits([...running, 'tasktracker', 'TT'], tasktracker.width, 13)}
+        </CenteredText>
+      </g>
+      <rect {...datanode} rx={5} />
+      <CenteredText box={{ ...datanode, height: DAEMON_LABEL_HEIGHT }} fontSize={13}>
+        {firstTextThatFits(['datanode, on Linux files', 'datanode', 'DN'], datanode.width, 13)}
+      </CenteredText>
     </g>
   )
 }

@@ -1,35 +1,71 @@
+import type { RecordOrPaddingInBlock } from '../../../protocols/hdfs/state.ts'
+import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import type { PixelRect } from '../../../scene/graphics/geometry.ts'
-import { rectCenter } from '../../../scene/graphics/geometry.ts'
-import type { DiskBlockViewModel } from '../model/hdfsViewModel.ts'
+import { CenteredText } from '../../mapreduce/components/shapes.tsx'
+import { type DiskBlockViewModel, shortenBlockId } from '../model/hdfsViewModel.ts'
 import styles from './figure.module.css'
 
-type BlockIconStyle = 'plain' | 'chosen' | 'coming' | 'garbage' | 'lost' | 'free' | 'missing'
+type BlockIconStyle = 'plain' | 'chosen' | 'coming' | 'garbage' | 'lost'
 
-export function iconStyleOfDiskBlock({ id, status }: DiskBlockViewModel, chosen: string | undefined): BlockIconStyle {
-  return status === 'stored' ? (id === chosen ? 'chosen' : 'plain') : status
+export function iconStyleOfDiskBlock({ status }: DiskBlockViewModel, isShaded: boolean): BlockIconStyle {
+  return status === 'stored' ? (isShaded ? 'chosen' : 'plain') : status
 }
+
+/** Returns the first of the texts that fits into a width. */
+export const firstTextThatFits = (texts: readonly string[], width: number, fontSize: number): string | undefined =>
+  texts.find((text) => estimateTextWidth(text, fontSize) <= width)
 
 interface HdfsBlockIconProps {
   box: PixelRect
   look: BlockIconStyle
-  label?: string | undefined
-  size?: number
+  /** The block's ID. It is shortened or left out if it does not fit. */
+  id?: string | undefined
+  /** A second line, such as the block's size. */
+  detail?: string
+  /** The appended records, which are drawn to scale below the ID, in place of `detail`. */
+  parts?: readonly RecordOrPaddingInBlock[] | undefined
+  blockBytes?: number
 }
 
 /** Draws a block as a document icon with a cut corner. */
-export function HdfsBlockIcon({ box, look, label, size }: HdfsBlockIconProps) {
+export function HdfsBlockIcon({ box, look, id = '', detail = '', parts, blockBytes = 1 }: HdfsBlockIconProps) {
   const { x, y, width, height } = box
-  const cut = Math.min(width * 0.2, height * 0.28)
-
+  const cut = Math.min(12, width * 0.2, height * 0.28)
+  const fontSize = height > 30 && width > 64 ? 16 : 13
+  const label = height >= 15 && firstTextThatFits([id, shortenBlockId(id)], width - 3, fontSize)
+  const hasDetail = height >= 40 && (parts !== undefined || firstTextThatFits([detail], width - 4, 13))
+  const upper = hasDetail ? { ...box, y: y + 2, height: height - 23 } : box
+  const lower = { ...box, y: y + height - 23, height: 19 }
+  const xAt = (offset: number) => x + 3 + ((width - 6) * offset) / blockBytes
   return (
     <g className={`${styles.sheet} ${styles[look]}`}>
       <path d={`M${x} ${y}h${width - cut}l${cut} ${cut}v${height - cut}h${-width}z`} />
-
-      {label !== undefined && (
-        <text {...rectCenter(box)} dy={height > 40 ? '0.45em' : '0.36em'} fontSize={size}>
+      {label && (
+        <CenteredText box={upper} fontSize={fontSize}>
           {label}
-        </text>
+        </CenteredText>
       )}
+      {hasDetail && parts === undefined && (
+        <CenteredText box={lower} className={styles.detail} fontSize={13}>
+          {detail}
+        </CenteredText>
+      )}
+      {hasDetail &&
+        parts?.map(({ from, bytes, record }) => {
+          const part = { ...lower, x: xAt(from), width: Math.max(1, xAt(from + bytes) - xAt(from) - 1) }
+          return (
+            <g key={from} className={record === null ? styles.padding : styles.record}>
+              <rect {...part} rx={3} />
+              <CenteredText box={part} fontSize={13}>
+                {firstTextThatFits(
+                  record === null ? ['padding', 'pad'] : [`rec ${record}`, `${record}`],
+                  part.width,
+                  13,
+                )}
+              </CenteredText>
+            </g>
+          )
+        })}
     </g>
   )
 }

@@ -1,6 +1,6 @@
 import { useMemo } from 'react'
 import { MAPREDUCE_CLIENT, NAMENODE } from '../../../protocols/mapreduce/state.ts'
-import type { PixelRect } from '../../../scene/graphics/geometry.ts'
+
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
 import { useStage } from '../../../ui/stage/useStage.ts'
 import { JobActionBar } from '../../mapreduce/controls/JobActionBar.tsx'
@@ -9,9 +9,9 @@ import { findDiagramArea } from '../../mapreduce/diagrams/ScaledDiagram.tsx'
 import type { MapReduceRun } from '../../mapreduce/typedRun.ts'
 import { HdfsActionBar } from '../controls/HdfsActionBar.tsx'
 import { buildHdfsNodeOrBlockMenu } from '../controls/menuItems.ts'
-import { DiskUsageDiagram } from '../diagrams/DiskUsageDiagram.tsx'
+
 import { HadoopClusterDiagram } from '../diagrams/HadoopClusterDiagram.tsx'
-import { ReadPathDiagram } from '../diagrams/ReadPathDiagram.tsx'
+
 import { layOutHdfsFigureAtStep } from '../layout/hdfsFrameLayout.ts'
 import { layOutHdfsFigure } from '../layout/hdfsLayout.ts'
 import { buildHdfsViewModel } from '../model/hdfsViewModel.ts'
@@ -24,7 +24,7 @@ export function HdfsStage({ opened }: { opened: MapReduceRun }) {
   const { frame, scenario, recording, isRecording } = opened
   const { config } = scenario
   const stage = useStage(useMapReduceToggles().toggles)
-  const { size, zoom, presenting, chosen, toggles } = stage
+  const { size, zoom, chosen, toggles } = stage
   const hasJob = config.input !== undefined
   const Actions = hasJob ? JobActionBar : HdfsActionBar
   const viewModel = useMemo(() => buildHdfsViewModel(frame, config), [frame, config])
@@ -32,27 +32,21 @@ export function HdfsStage({ opened }: { opened: MapReduceRun }) {
     () => [...new Set(viewModel.datanodes.flatMap((datanode) => datanode.blocks.map(({ id }) => id)))],
     [viewModel],
   )
-  // In presenter mode, every block of the run gets a fixed position in advance, so that blocks do not move between
-  // steps. In normal mode, only the current blocks are laid out.
+  // Every block of the run gets a fixed position in advance, so that blocks do not move between steps.
   const slots = useMemo(
-    () => (presenting && !isRecording ? reserveBlockPositionsForRun(recording, config) : undefined),
-    [presenting, isRecording, recording, config],
+    () => (isRecording ? undefined : reserveBlockPositionsForRun(recording, config)),
+    [isRecording, recording, config],
   )
   const frameLayout = useMemo(() => {
     if (size === undefined) return undefined
-    const block = blocks.find((id) => id === chosen) ?? viewModel.block
+    const block = blocks.find((id) => id === chosen)
     const layout = layOutHdfsFigure(size, zoom, viewModel.racks)
     return layOutHdfsFigureAtStep(frame, viewModel, layout, toggles, block, slots)
   }, [frame, viewModel, blocks, chosen, size, zoom, toggles, slots])
   const datanodes = viewModel.datanodes.map(({ name }) => name)
-  const drawDiagram = (area: PixelRect) => {
-    const props = { frame, hdfs: viewModel, area }
-    if (toggles.readPath) return <ReadPathDiagram {...props} />
-    if (toggles.disks) return <DiskUsageDiagram {...props} />
-    return toggles.cluster ? <HadoopClusterDiagram {...props} /> : undefined
-  }
   const area = findDiagramArea(size)
-  const diagram = area && drawDiagram(area)
+  const diagram =
+    area && toggles.cluster ? <HadoopClusterDiagram frame={frame} hdfs={viewModel} area={area} /> : undefined
   return (
     <StageFigure
       stage={{ ...stage, selected: chosen }}

@@ -39,10 +39,10 @@ export function HdfsTable({ model }: { model: HdfsViewModel }) {
       <DataTable
         caption="Datanodes"
         titles={['Datanode', 'Rack', 'Status', 'Blocks', 'Blocks to delete']}
-        rows={datanodes.map(({ name, rack, isUp, missed, silent_s, blocks: onDisk }) => {
+        rows={datanodes.map(({ name, rack, isUp, silent_s, blocks: onDisk }) => {
           const formatBlocks = (...wanted: string[]) =>
             onDisk.flatMap(({ id, status }) => (wanted.includes(status) ? id : [])).join(', ')
-          const status = missed > 0 ? `no heartbeat for ${silent_s} s` : isUp ? 'up' : 'down'
+          const status = silent_s > 0 ? `no heartbeat for ${silent_s} s` : isUp ? 'up' : 'down'
           return {
             'data-row': name,
             cells: [name, rack, status, formatBlocks('stored', 'lost'), formatBlocks('garbage')],

@@ -72,7 +72,7 @@ export function HdfsThumbnail({ frame, config, width, height }: LabThumbnailProp
               width: step - BLOCK.gap,
               height: side,
             }}
-            look={iconStyleOfDiskBlock(block, viewModel.block)}
+            look={iconStyleOfDiskBlock(block, viewModel.currentBlocks.includes(block.id))}
           />
         ))
       })}

@@ -1,105 +1,117 @@
-import { formatBinarySize } from '../../../engine/text/binarySize.ts'
-import { formatCount } from '../../../engine/text/plural.ts'
+import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
 import { NAMENODE } from '../../../protocols/mapreduce/state.ts'
+import { truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
+import type { PixelRect } from '../../../scene/graphics/geometry.ts'
 import { CenteredText } from '../../mapreduce/components/shapes.tsx'
 import type { HdfsFigureAtStep } from '../layout/hdfsFrameLayout.ts'
-import { type NamenodeBlockShape, type NamenodeFileShape, namenodePadding } from '../layout/namenodeFiles.ts'
-import { countLiveReplicas } from '../model/hdfsViewModel.ts'
+import type { MetadataColumn } from '../layout/metadataTable.ts'
+import { countLiveReplicas, type HdfsBlockViewModel } from '../model/hdfsViewModel.ts'
 import styles from './figure.module.css'
-import { HdfsBlockIcon } from './HdfsBlockIcon.tsx'
+import { firstTextThatFits } from './HdfsBlockIcon.tsx'
+import { HdfsCardFrame } from './HdfsCardFrame.tsx'
 import { nodeCardAttributes } from './nodeCardAttributes.ts'
-import { ReReplicationQueue } from './ReReplicationQueue.tsx'
 
-/** Draws the namenode's metadata: the location of every replica, and the re-replication queue. */
+const HEADINGS: Readonly<Record<MetadataColumn, readonly string[]>> = {
+  file: ['File'],
+  block: ['Block'],
+  locations: ['Datanodes'],
+  count: ['Replicas'],
+  queue: ['Re-replication', 'Queue'],
+}
+
+/** Draws the namenode's metadata as a table. It has no block icons, because the namenode stores no file data. */
 export function NamenodeBox({ drawing }: { drawing: HdfsFigureAtStep }) {
-  const { layout, map, viewModel } = drawing
-  const { namenode, fontSizes, zoom } = layout
-  const attributes = nodeCardAttributes(viewModel, NAMENODE)
+  const { layout, table, viewModel, toggles } = drawing
   return (
-    <g {...attributes} className={`${attributes.className} ${styles.namenode}`}>
-      <rect className={styles.frame} {...namenode} rx={12 * zoom} />
-
-      <text x={namenode.x + namenodePadding(layout)} y={namenode.y + fontSizes.title + (layout.isShort ? 4 : 8) * zoom}>
-        <tspan className={styles.strong} fontSize={fontSizes.title}>
-          namenode
-        </tspan>
-        {layout.map.width > 300 * zoom && (
-          <tspan className={styles.plain} dx={10 * zoom} fontSize={fontSizes.text}>
-            {subtitleOf(drawing)}
-          </tspan>
-        )}
-      </text>
-      {map.files.map((file) => (
-        <FileRow key={file.file.name} mark={file} drawing={drawing} />
-      ))}
-      {map.files.length + map.more === 0 && (
-        <text className={styles.faint} x={map.moreAt.x} y={map.moreAt.y + fontSizes.text} fontSize={fontSizes.text}>
-          No files yet
-        </text>
-      )}
-      {map.more > 0 && (
-        <text className={styles.plain} {...map.moreAt} fontSize={fontSizes.text}>
-          {map.files.length === 0 ? `${map.more} files` : `and ${formatCount(map.more, 'more file')}`}
-        </text>
-      )}
-      <ReReplicationQueue drawing={drawing} />
-    </g>
-  )
-}
-
-/**
- * The smallest block size that counts as realistic. If a scenario uses smaller blocks, the subtitle explains that they
- * stand for 64 MB blocks.
- */
-const MIN_REALISTIC_BLOCK_BYTES = 2 ** 20
-
-function subtitleOf({ toggles, viewModel }: HdfsFigureAtStep): string {
-  if (toggles.daemons) return 'and jobtracker (master), on one machine'
-  if (viewModel.blockBytes >= MIN_REALISTIC_BLOCK_BYTES) return `Blocks of ${formatBinarySize(viewModel.blockBytes)}`
-  return `Here ${viewModel.blockBytes} bytes stand in for 64 MB`
-}
-
-function FileRow({ mark, drawing }: { mark: NamenodeFileShape; drawing: HdfsFigureAtStep }) {
-  const { file, name, caption, captionX, x, y, blocks } = mark
-  return (
-    <g data-file={file.name}>
-      <text y={y} fontSize={drawing.layout.fontSizes.text}>
-        <tspan className={styles.strong} x={x}>
-          {name}
-        </tspan>
-        <tspan className={styles.plain} x={captionX}>
-          {caption}
-        </tspan>
-      </text>
-      {blocks.map((block) => (
-        <Block key={block.block.id} mark={block} drawing={drawing} isOpen={file.isOpen} />
-      ))}
-    </g>
-  )
-}
-
-function Block({ mark, drawing, isOpen }: { mark: NamenodeBlockShape; drawing: HdfsFigureAtStep; isOpen: boolean }) {
-  const {
-    layout: { fontSizes },
-    block: chosen,
-  } = drawing
-  const { block, label, replicas } = mark
-  const live = countLiveReplicas(block)
-  // If the replica locations are not drawn, the block's own style shows that it is under-replicated.
-  const isMissing = replicas.length === 0 && !isOpen && live < drawing.viewModel.targetReplicas
-  const look = block.id === chosen ? 'chosen' : isOpen && live === 0 ? 'coming' : isMissing ? 'missing' : 'plain'
-  return (
-    <g data-node={block.id} data-live={live}>
-      <title>{`${block.id}, ${formatCount(live, 'live replica')}`}</title>
-      <HdfsBlockIcon box={mark} look={look} label={label} size={fontSizes.text} />
-      {replicas.map(({ datanode, status, ...box }) => (
-        <g key={datanode} className={`${styles.copy} ${styles[status]}`}>
-          <rect {...box} rx={box.height / 2} />
-          <CenteredText box={box} fontSize={fontSizes.small}>
-            {datanode}
-          </CenteredText>
+    <g {...nodeCardAttributes(viewModel, NAMENODE)}>
+      <HdfsCardFrame box={layout.namenode} layout={layout} title="Namenode" subtitles={listSubtitles(drawing)} />
+      {toggles.metadata && (
+        <g>
+          {table.headings.map((box) =>
+            [...table.columns].map(([name, { offset, width }]) => (
+              <CenteredText
+                key={`${box.x} ${name}`}
+                box={box}
+                x={box.x + offset}
+                className={styles.faint}
+                fontSize={13}
+              >
+                {(name !== 'queue' || viewModel.lacking.length > 0) && firstTextThatFits(HEADINGS[name], width, 13)}
+              </CenteredText>
+            )),
+          )}
+          {table.rows.map(({ block, ...box }, i) => (
+            <g key={i}>
+              <path className={styles.hairline} d={`M${box.x} ${box.y}h${box.width}`} />
+              {block && <MetadataRow block={block} box={box} drawing={drawing} />}
+            </g>
+          ))}
         </g>
-      ))}
+      )}
+    </g>
+  )
+}
+
+function listSubtitles({ toggles, viewModel: { up, files, blocks }, table }: HdfsFigureAtStep): string[] {
+  if (!up.has(NAMENODE)) return ['has crashed, so no block can be found', 'has crashed']
+  if (table.hiddenCount > 0) {
+    const total = formatCountWithSeparators(blocks.length, 'block')
+    return [`stores only metadata; ${blocks.length - table.hiddenCount} of ${total} shown`, total]
+  }
+  if (toggles.daemons) return ['and jobtracker (master), on one machine', 'and jobtracker']
+  const general = ['stores only metadata', 'only metadata']
+  const leased = files.find(({ leaseHolder }) => leaseHolder !== undefined)
+  if (leased) return [`stores only metadata; ${leased.name} is leased to ${leased.leaseHolder}`, ...general]
+  return files.length === 0 ? ['stores only metadata, and has no files yet', ...general] : general
+}
+
+interface MetadataRowProps {
+  block: HdfsBlockViewModel
+  box: PixelRect
+  drawing: HdfsFigureAtStep
+}
+
+function MetadataRow({ block, box, drawing: { table, viewModel, shadedBlocks } }: MetadataRowProps) {
+  const { columns, locationWidth, fontSize } = table
+  const { lacking, targetReplicas } = viewModel
+  const live = countLiveReplicas(block)
+  const isClosed = block.bytes !== undefined
+  const countLook = !isClosed || live === targetReplicas ? 'subtitle' : live < targetReplicas ? 'failure' : 'surplus'
+  const position = lacking.findIndex((lack) => lack.block === block.id)
+  const copy = lacking[position]?.copy
+  const isShaded = shadedBlocks.has(block.id)
+  const cell = (name: MetadataColumn, look: string, text: string) => {
+    const column = columns.get(name)
+    return (
+      column && (
+        <CenteredText box={box} x={box.x + column.offset} className={styles[look]} fontSize={fontSize}>
+          {truncateTextToWidth(text, column.width, fontSize)}
+        </CenteredText>
+      )
+    )
+  }
+  const locations = columns.get('locations')
+  const chipHeight = Math.min(26, box.height - 3)
+  return (
+    <g data-node={block.id} data-file={block.file} data-lacking={position < 0 ? undefined : block.id}>
+      <rect className={isShaded ? styles.row : styles.target} {...box} x={box.x - 5} width={box.width + 10} rx={6} />
+      {cell('file', 'subtitle', block.file)}
+      {cell('block', isShaded ? 'blockId' : 'strong', block.id)}
+      {locations &&
+        block.locations.map(({ datanode, status }, i) => {
+          const x = box.x + locations.offset + i * locationWidth
+          const chip = { x, y: box.y + (box.height - chipHeight) / 2, width: locationWidth - 3, height: chipHeight }
+          return (
+            <g key={datanode} className={`${styles.location} ${styles[status]}`}>
+              <rect {...chip} rx={chipHeight / 2} />
+              <CenteredText box={chip} fontSize={fontSize}>
+                {datanode}
+              </CenteredText>
+            </g>
+          )
+        })}
+      {cell('count', countLook, `${live} of ${targetReplicas}`)}
+      {position >= 0 && cell('queue', 'order', `${position + 1}. ${copy ? `${copy.from} → ${copy.to}` : 'waiting'}`)}
     </g>
   )
 }

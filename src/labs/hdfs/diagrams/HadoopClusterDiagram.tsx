@@ -1,3 +1,5 @@
+import type { Frame } from '../../../engine/record/frame.ts'
+import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
 import { truncateLabel } from '../../../scene/graphics/fitText.ts'
 import type { PixelRect } from '../../../scene/graphics/geometry.ts'
 import { rectCenter } from '../../../scene/graphics/geometry.ts'
@@ -5,8 +7,8 @@ import type { DiagramPoint } from '../../mapreduce/diagrams/diagramParts.tsx'
 import { DiagramArrow, DiagramBox, DiagramText } from '../../mapreduce/diagrams/diagramParts.tsx'
 import { DIAGRAM_WIDTH, ScaledDiagram } from '../../mapreduce/diagrams/ScaledDiagram.tsx'
 import { columnOfRect } from '../../mapreduce/layout/evenDivision.ts'
+import type { HdfsViewModel } from '../model/hdfsViewModel.ts'
 import { DiagramBlockTiles } from './BlockTiles.tsx'
-import type { HdfsDiagramProps } from './diagramProps.ts'
 import type { WorkerMachine } from './workerMachines.ts'
 import { listWorkerMachines } from './workerMachines.ts'
 
@@ -18,8 +20,14 @@ const TOP = 206
 const TASKTRACKER = { y: TOP + 20, height: 108 } as const
 const DATANODE = { y: TOP + 138, height: 58 } as const
 
+interface HadoopClusterDiagramProps {
+  readonly frame: Frame<MapReduceState>
+  readonly hdfs: HdfsViewModel
+  readonly area: PixelRect
+}
+
 /** Draws the daemons of a Hadoop cluster on their machines, with the tasks that run and the blocks that are stored. */
-export function HadoopClusterDiagram({ frame, hdfs, area }: HdfsDiagramProps) {
+export function HadoopClusterDiagram({ frame, hdfs, area }: HadoopClusterDiagramProps) {
   const machines = listWorkerMachines(frame, hdfs.blockBytes)
   return (
     <ScaledDiagram area={area} name="cluster">

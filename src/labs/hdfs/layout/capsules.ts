@@ -1,89 +1,85 @@
-import { range } from 'd3-array'
+import type { Address } from '../../../engine/kernel/role.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import { type MapReduceMessage, mapReduceMessageLabel } from '../../../protocols/mapreduce/messages.ts'
-import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
+import { MAPREDUCE_CLIENT, type MapReduceState } from '../../../protocols/mapreduce/state.ts'
 import { countMonospaceCharsThatFit } from '../../../scene/graphics/fitText.ts'
-import type { Point } from '../../../scene/graphics/geometry.ts'
+import { clamp, interpolatePoints, type Point, rectCenter } from '../../../scene/graphics/geometry.ts'
 import {
   MESSAGE_LABEL_DIMENSIONS,
   type MessageDrawingModel,
+  type MessagePositionOnPath,
+  messageLabelWidth,
   placeMessages,
   positionAtJoinOfPolylines,
 } from '../../../scene/graphics/messagePlacement.ts'
 import type { RoundedPolyline } from '../../../scene/graphics/travelPath.ts'
 import { messagesByImportance } from '../../../scene/visibleMessages.ts'
-import type { DatanodeShape } from './diskBlocks.ts'
+import { findDrawnEndsOfMessage } from '../model/blockTransfers.ts'
 import type { HdfsLayout } from './hdfsLayout.ts'
-import { findHdfsMessageWaypoints } from './messageRoutes.ts'
+import { type CorridorRoute, type HopShape, routeThroughCorridor } from './messageRoutes.ts'
+
+/** The positions to try for a label, best first. Each is a fraction of the horizontal segment of a path. */
+export const POSITIONS_IN_LANE = [0.5, 0.35, 0.65, 0.2, 0.8, 0, 1]
+
+/** Yields the positions of a label in a route's lane. Near an edge of the stage, the label moves inward. */
+function* positionsOnRoute(
+  { out, into }: CorridorRoute,
+  labelWidth: number,
+  { size, lanes }: HdfsLayout,
+): Generator<MessagePositionOnPath<RoundedPolyline>> {
+  const [start, end] = [out.at(-1), into[0]] as [Point, Point]
+  const isVertical = start.x === end.x
+  const points = isVertical
+    ? [(start.y + (lanes.at(-1) as number)) / 2, ...lanes].map((y) => ({ x: start.x, y }))
+    : POSITIONS_IN_LANE.map((t) => interpolatePoints(start, end, t))
+  const [behind, ahead] = isVertical ? [out.slice(0, -1), into.slice(1)] : [out, into]
+  for (const point of points) {
+    const x = clamp(point.x, labelWidth / 2 + 6, size.width - labelWidth / 2 - 6)
+    yield positionAtJoinOfPolylines([...behind, point, { ...point, x }], [point, ...ahead])
+  }
+}
 
 /**
- * Messages travel in the corridor, the horizontal gap between the namenode and the racks. It is divided into lanes of
- * at least this height, in pixels before zoom.
- */
-const LANE_HEIGHT = 33
-
-/**
- * The positions to try for a message's label, best first. Each is a fraction of the horizontal segment of the message's
- * path.
- */
-const CANDIDATE_POSITIONS = [0.5, 0.4, 0.6, 0.25, 0.75, 0.1, 0.9, 0, 1]
-
-/**
- * Lays out the messages in flight. Every message passes through the corridor, the horizontal gap between the namenode
- * and the racks. Its label is placed in the corridor, where it touches no other label. If no position is free, the
- * message is drawn as a dot.
+ * Lays out the messages in flight. Data follows its hop, and the messages between the client and the namenode cross the
+ * gap between them. All others take a free lane of the corridor. If no position is free, a message is drawn as a dot.
  */
 export function layOutHdfsMessages(
   frame: Frame<MapReduceState>,
   layout: HdfsLayout,
-  datanodes: readonly DatanodeShape[],
-  toggles: { readonly heartbeats: boolean },
+  hops: readonly HopShape[],
+  clientHost: Address | undefined,
+  showsHeartbeats: boolean,
 ): MessageDrawingModel<RoundedPolyline>[] {
-  const { corridor, zoom, size } = layout
-  const usedGaps: number[] = []
-  const inFlight = messagesByImportance(frame).map(({ record, look }) => {
-    const message = record.message as MapReduceMessage
-    const { from, to } = findHdfsMessageWaypoints(record, layout, datanodes, usedGaps)
-    const route = {
-      record,
-      look,
-      label: mapReduceMessageLabel(message),
-      isData: 'data' in message && message.data !== null,
-      small: ['heartbeat', 'ping', 'pong'].includes(message.kind) && look.tone !== 'told',
-    }
-    return { route, from, to, xs: [(from.at(-1) as Point).x, (to[0] as Point).x] as const }
-  })
+  const { size, client, namenode, lanes, cards } = layout
+  const visible = messagesByImportance(frame)
   // While the narration describes a message in flight, hide the heartbeats so that this message stands out.
-  const hasNarrated = inFlight.some(({ route }) => route.look.tone === 'told')
-  const shown = inFlight.filter(({ route }) => !route.small || (toggles.heartbeats && !hasNarrated))
-  const height = corridor.bottom - corridor.top
-  const placeInLanes = (lanes: number) => {
-    const ys = range(lanes).map((i) => corridor.top + ((i + 0.5) * height) / lanes)
-    const routes = shown.map(({ route, from, to, xs: [start, end] }) => ({
-      ...route,
-      *candidates() {
-        for (const y of ys)
-          for (const t of CANDIDATE_POSITIONS)
-            yield positionAtJoinOfPolylines(
-              [...from, { x: start, y }, { x: start + (end - start) * t, y }],
-              [{ x: end, y }, ...to],
-            )
-      },
-      // A message's label should not cover the vertical segments of other messages' paths.
-      obstacles: route.small
-        ? []
-        : shown
-            .flatMap((other) => (other.route === route ? [] : other.xs))
-            .map((x) => ({ x, y: corridor.top, width: 1, height, weight: 1 })),
-    }))
-    const maxLabelLength = countMonospaceCharsThatFit(size.width / zoom - 60, MESSAGE_LABEL_DIMENSIONS.fontSize)
-    return placeMessages(routes, { zoom, area: { left: 2, right: size.width - 2 }, maxLabelLength })
-  }
-  // Pick the arrangement that shows the most labels. On a tie, fewer lanes look less cluttered.
-  const countLabels = (messages: readonly MessageDrawingModel<RoundedPolyline>[]) =>
-    messages.filter(({ small }) => !small).length
-  return [1, 2, 3]
-    .filter((lanes) => lanes === 1 || height / lanes >= LANE_HEIGHT * zoom)
-    .map(placeInLanes)
-    .reduce((a, b) => (countLabels(b) > countLabels(a) ? b : a))
+  const hasHeartbeats = showsHeartbeats && visible.every(({ look }) => look.tone !== 'told')
+  const maxLabelLength = countMonospaceCharsThatFit(size.width - 60, MESSAGE_LABEL_DIMENSIONS.fontSize)
+  const routes = visible.flatMap(({ record, look }) => {
+    const message = record.message as MapReduceMessage
+    const small = ['heartbeat', 'ping', 'pong'].includes(message.kind) && look.tone !== 'told'
+    if (small && !hasHeartbeats) return []
+    const [from, to] = findDrawnEndsOfMessage(record, clientHost)
+    const label = mapReduceMessageLabel(message)
+    const isData = 'data' in message && message.data !== null
+    const onHop = isData
+      ? hops.find((hop) => hop.from === from && hop.to === to)?.route
+      : hops.find((hop) => hop.from === to && hop.to === from)?.back
+    const isAmongTopCards = from !== to && !cards.some(({ name }) => name === from || name === to)
+    function* candidates(isDot: boolean) {
+      const width = isDot ? 0 : Math.min(messageLabelWidth(label), size.width - 12)
+      if (isAmongTopCards && [from, to].includes(MAPREDUCE_CLIENT)) {
+        for (const dy of [0, 36, -36]) {
+          const corners = [client.x + client.width, namenode.x].map((x) => ({ x, y: rectCenter(client).y + dy }))
+          yield { curve: { corners: from === MAPREDUCE_CLIENT ? corners : corners.reverse() }, rest: 0.5 }
+        }
+      }
+      if (onHop) yield* positionsOnRoute(onHop, width, layout)
+      // Data takes the lower lanes, so the other messages start with the top lane.
+      for (let lane = lanes.length - 1; lane >= 0; lane--)
+        yield* positionsOnRoute(routeThroughCorridor(layout, from, to, lane), width, layout)
+    }
+    return { record, look, label, isData, small, candidates }
+  })
+  return placeMessages(routes, { obstacles: [client, namenode], maxLabelLength })
 }

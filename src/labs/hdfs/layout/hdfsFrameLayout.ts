@@ -1,45 +1,96 @@
+import type { Address } from '../../../engine/kernel/role.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
-import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
-import type { MessageDrawingModel } from '../../../scene/graphics/messagePlacement.ts'
-import type { RoundedPolyline } from '../../../scene/graphics/travelPath.ts'
+import type { BlockId } from '../../../protocols/hdfs/state.ts'
+import { MAPREDUCE_CLIENT, type MapReduceState } from '../../../protocols/mapreduce/state.ts'
+import {
+  convertMessagesToScreenPixels,
+  getMessageRectBetweenSteps,
+  type MessageDrawingModel,
+} from '../../../scene/graphics/messagePlacement.ts'
+import type { MessageTravelPath } from '../../../scene/graphics/travelPath.ts'
+import { findBlockTransfers } from '../model/blockTransfers.ts'
+import { explainDatanodeRoles } from '../model/datanodeNotes.ts'
 import type { HdfsViewModel } from '../model/hdfsViewModel.ts'
-import type { ReservedBlockPositions } from '../model/reservedSlots.ts'
+import { type ReservedBlockPositions, reserveBlockPositions } from '../model/reservedSlots.ts'
 import { layOutHdfsMessages } from './capsules.ts'
-import type { HdfsViewToggles } from './datanodeCard.ts'
+import { type ClientCardLayout, layOutClientCard } from './clientFiles.ts'
+import { type LineCaption, layOutNamenodeLinks, type NamenodeLink, placeLineCaptions } from './corridorMarks.ts'
 import { type DatanodeShape, layOutDatanodes } from './diskBlocks.ts'
 import type { HdfsLayout } from './hdfsLayout.ts'
-import { layOutFilesAtReservedPositions, layOutNamenodeFiles, type NamenodeFilesLayout } from './namenodeFiles.ts'
+import { type HopShape, layOutTransferHops } from './messageRoutes.ts'
+import { layOutMetadataTable, type MetadataTableLayout } from './metadataTable.ts'
 
-/** Everything that the HDFS figure draws at one step of the run. */
+export type HdfsViewToggles = Readonly<
+  Record<'files' | 'metadata' | 'pipeline' | 'readPath' | 'reasons' | 'disks' | 'heartbeats' | 'daemons', boolean>
+>
+
+/** Everything that the HDFS figure draws at one step of the run. Only the messages are in screen pixels. */
 export interface HdfsFigureAtStep {
   readonly viewModel: HdfsViewModel
   readonly layout: HdfsLayout
   readonly toggles: HdfsViewToggles
-  /** The highlighted block: the block that the user selected, or else the block in the current event. */
-  readonly block: string | undefined
-  readonly map: NamenodeFilesLayout
+  /** The block that the user selected, or else the blocks of the current event. */
+  readonly shadedBlocks: ReadonlySet<BlockId>
+  /** The worker on which the user of the latest request runs, if the client's card stands for that user. */
+  readonly clientHost: Address | undefined
+  readonly client: ClientCardLayout
+  readonly table: MetadataTableLayout
   readonly datanodes: readonly DatanodeShape[]
-  readonly messages: readonly MessageDrawingModel<RoundedPolyline>[]
+  readonly roles: ReadonlyMap<Address, string>
+  readonly hops: readonly HopShape[]
+  readonly links: readonly NamenodeLink[]
+  readonly captions: readonly LineCaption[]
+  readonly messages: readonly MessageDrawingModel<MessageTravelPath>[]
 }
+
+/** More lines between the namenode and the datanodes than this would hide each other. */
+const MAX_LINKS = 24
 
 export function layOutHdfsFigureAtStep(
   frame: Frame<MapReduceState>,
   viewModel: HdfsViewModel,
   layout: HdfsLayout,
   toggles: HdfsViewToggles,
-  block: string | undefined,
-  slots?: ReservedBlockPositions,
+  selectedBlock: BlockId | undefined,
+  reserved: ReservedBlockPositions = reserveBlockPositions([viewModel]),
 ): HdfsFigureAtStep {
-  const datanodes = layOutDatanodes(layout, viewModel.datanodes, toggles, slots)
+  const { lastRequest, blocks, up, datanodes } = viewModel
+  const shadedBlocks = new Set(selectedBlock === undefined ? viewModel.currentBlocks : [selectedBlock])
+  const [block] = shadedBlocks
+  const user = lastRequest?.user
+  const clientHost = user !== MAPREDUCE_CLIENT && up.has(MAPREDUCE_CLIENT) ? user : undefined
+  const transfers = findBlockTransfers(frame, block, clientHost)
+  const hops = layOutTransferHops(
+    layout,
+    transfers.filter(({ kind }) => (kind === 'read' ? toggles.readPath : toggles.pipeline)),
+  )
+  const messages = layOutHdfsMessages(frame, layout, hops, clientHost, toggles.heartbeats)
+  const messageBoxes = messages.map((message) => getMessageRectBetweenSteps(message, 1))
+
+  // While nothing else crosses the corridor, it shows the heartbeats, or where the namenode's entries point.
+  const corridorTop = layout.namenode.y + layout.namenode.height
+  const isIdle = hops.length === 0 && messages.every(({ small }, i) => small || (messageBoxes[i]?.y ?? 0) < corridorTop)
+  const holders = blocks.flatMap(({ id, locations }) => (shadedBlocks.has(id) ? locations : []))
+  const linked = toggles.heartbeats
+    ? datanodes
+    : datanodes.filter(({ name }) => toggles.metadata && holders.some(({ datanode }) => datanode === name))
+  const links = layOutNamenodeLinks(layout, isIdle && linked.length <= MAX_LINKS ? linked : [])
+  const linkName = toggles.heartbeats ? 'heartbeats' : `locations of ${shadedBlocks.size > 1 ? 'the blocks' : block}`
+
+  const currentFile = blocks.find(({ id }) => id === block)?.file ?? lastRequest?.file
   return {
     viewModel,
     layout,
     toggles,
-    block,
-    map:
-      (slots && layOutFilesAtReservedPositions(layout, viewModel, slots)) ??
-      layOutNamenodeFiles(layout, viewModel.files, viewModel.targetReplicas),
-    datanodes,
-    messages: layOutHdfsMessages(frame, layout, datanodes, toggles),
+    shadedBlocks,
+    clientHost,
+    client: layOutClientCard(layout, viewModel, reserved, currentFile || undefined),
+    table: layOutMetadataTable(layout, viewModel, reserved, block),
+    datanodes: layOutDatanodes(layout, viewModel, toggles, reserved),
+    roles: toggles.reasons ? explainDatanodeRoles(frame, viewModel, block, transfers) : new Map(),
+    hops,
+    links,
+    captions: placeLineCaptions(layout, hops, links, linkName, messageBoxes),
+    messages: convertMessagesToScreenPixels(messages, layout.zoom),
   }
 }

@@ -1,134 +1,110 @@
-import { sum } from 'd3-array'
+import { range, sum } from 'd3-array'
 import { inclusiveIntegerRange } from '../../../engine/text/collections.ts'
 import { clamp, type PixelRect } from '../../../scene/graphics/geometry.ts'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
-import { STAGE_PHONE_BREAKPOINT_px } from '../../../ui/stage/fitFigureIntoStage.ts'
-
+import { STAGE_PHONE_BREAKPOINT_px, STAGE_WIDE_BREAKPOINT_px } from '../../../ui/stage/fitFigureIntoStage.ts'
 import type { RackViewModel } from '../model/hdfsViewModel.ts'
 
-/**
- * The position of a datanode's card in its rack. Messages reach the lower cards through the vertical gaps beside them.
- * `left` and `right` are the x coordinates of these gaps.
- */
+/** The position of a datanode's card in its rack. */
 export interface DatanodeCardPosition extends PixelRect {
   readonly name: string
-  readonly isOnTop: boolean
-  readonly left: number
-  readonly right: number
-}
-
-interface RackBox extends PixelRect {
-  readonly name: string
+  /** The x coordinate of the gap through which messages reach the card. Undefined for a card in the top row. */
+  readonly aisle: number | undefined
+  /** The space below the card for a few words about the datanode. */
+  readonly note: PixelRect
 }
 
 /**
- * The positions on the HDFS stage: the client beside the namenode, the racks below, and a corridor for messages between
- * them.
+ * The positions on the HDFS stage, before zoom: the client beside the namenode, the racks below, and a corridor for
+ * messages between them.
  */
 export interface HdfsLayout {
   readonly size: ElementSize
   readonly zoom: number
-  /** Whether the stage is short and needs tighter spacing. */
-  readonly isShort: boolean
-  readonly fontSizes: { readonly title: number; readonly text: number; readonly small: number }
   readonly client: PixelRect
   readonly namenode: PixelRect
-  /** The two areas of the namenode's box: the block locations and the re-replication queue. */
-  readonly map: PixelRect
-  readonly queue: PixelRect
-  readonly corridor: { readonly top: number; readonly bottom: number }
-  readonly racks: readonly RackBox[]
+  /** The padding and the title's height in the cards of the client and the namenode. */
+  readonly inset: number
+  readonly titleHeight: number
+  /** The y coordinates at which messages and data cross the corridor, starting next to the racks. */
+  readonly lanes: readonly number[]
+  readonly racks: readonly (PixelRect & { readonly name: string })[]
   readonly cards: readonly DatanodeCardPosition[]
 }
 
-const IDEAL_CARD_SIZE = { width: 280, height: 92 } as const
+/** On a stage that is larger than this, the whole figure grows in proportion. */
+const NOMINAL_SIZE = { width: 1366, height: 552 } as const
+const LANE_HEIGHT = 33
+export const NOTE_LINE_HEIGHT = 15
+export const RACK_LABEL_HEIGHT = 24
 
-/** On a stage that is larger than this, the text and the blocks grow in proportion. */
-const NOMINAL_SIZE = { width: 1100, height: 470 } as const
-
-export function layOutHdfsFigure(size: ElementSize, textScale: number, racks: readonly RackViewModel[]): HdfsLayout {
-  const zoom = Math.max(textScale, Math.min(size.width / NOMINAL_SIZE.width, size.height / NOMINAL_SIZE.height))
-  const isPhone = size.width < STAGE_PHONE_BREAKPOINT_px
-  const margin = isPhone ? 12 : size.width < 700 ? 20 : 32
-  const top = 6
-  const height = Math.max(160, size.height - top - 8)
-  const width = size.width - 2 * margin
-  const isShort = height < 330 * zoom
-  const headHeight = Math.min((isPhone ? 0.4 : 0.36) * height, 152 * zoom)
-  const corridor = clamp(0.18 * height, 38 * zoom, 100 * zoom)
-  // On a phone, the client is a single line above the namenode. Otherwise it is beside the namenode.
-  const head = { x: margin, y: top, width, height: headHeight }
-  const client = isPhone ? { ...head, height: 24 } : { ...head, width: Math.min(180 * zoom, 0.2 * width) }
-  const [dx, dy] = isPhone ? [0, client.height + 5] : [client.width + 16 * zoom, 0]
-  const namenode = { x: margin + dx, y: top + dy, width: width - dx, height: headHeight - dy }
-  const queueWidth = Math.min(0.54 * namenode.width, clamp(0.37 * namenode.width, 230 * zoom, 300 * zoom))
-  const map = { ...namenode, width: namenode.width - queueWidth }
-  const bottom = top + headHeight + corridor
-  const area = { x: margin, y: bottom, width, height: top + height - bottom }
-  const text = Math.max(13, (isShort ? 13.5 : 14.5) * zoom)
+export function layOutHdfsFigure(stage: ElementSize, textScale: number, racks: readonly RackViewModel[]): HdfsLayout {
+  const zoom = Math.max(textScale, Math.min(stage.width / NOMINAL_SIZE.width, stage.height / NOMINAL_SIZE.height))
+  const size = { width: stage.width / zoom, height: stage.height / zoom }
+  const isNarrow = size.width < STAGE_PHONE_BREAKPOINT_px
+  const isWide = size.width >= STAGE_WIDE_BREAKPOINT_px
+  const x = isNarrow ? 8 : 32 / zoom
+  const [y, width, height] = [10, size.width - 2 * x, Math.max(190, size.height - 22)]
+  const head = { y, height: clamp(0.33 * height, 84, 176) }
+  const corridor = clamp(0.23 * height, 40, 122)
+  // On a wide stage, the messages between the client and the namenode have their own gap.
+  const gap = isWide ? clamp(0.24 * width, 244, 310) : 8
+  const client = { ...head, x, width: (isNarrow ? 0.38 : 0.43) * (width - gap) }
+  const top = y + head.height + corridor
+  const laneCount = clamp(Math.floor(corridor / LANE_HEIGHT - 0.5), 1, 3)
   return {
     size,
     zoom,
-    isShort,
-    fontSizes: { title: isShort ? text : 17 * zoom, text, small: Math.max(13, 13 * zoom) },
     client,
-    namenode,
-    map,
-    queue: { ...namenode, x: map.x + map.width, width: queueWidth },
-    corridor: { top: top + headHeight, bottom },
-    ...placeRacks(area, racks, zoom, isPhone),
+    namenode: { ...head, x: x + client.width + gap, width: width - client.width - gap },
+    inset: isNarrow ? 7 : 16,
+    titleHeight: head.height > 150 && !isNarrow ? 38 : 26,
+    lanes: range(laneCount).map((i) => top - ((i + 0.85) * corridor) / (laneCount + 0.5)),
+    ...placeRacks({ x, y: top, width, height: y + height - top }, racks),
   }
 }
 
-const cardScore = ({ width, height }: ElementSize) =>
-  Math.min(width / IDEAL_CARD_SIZE.width, height / IDEAL_CARD_SIZE.height)
+/** The datanodes stay in one row while their cards are at least this wide. */
+const MIN_CARD_WIDTH = 50
+const MAX_CARD_WIDTH = 200
 
 /** Places the racks side by side. Each rack is as wide as its columns of datanodes. */
-function placeRacks(
-  area: PixelRect,
-  racks: readonly RackViewModel[],
-  zoom: number,
-  isPhone: boolean,
-): Pick<HdfsLayout, 'racks' | 'cards'> {
-  const pad = (isPhone ? 5 : 10) * zoom
-  const between = (isPhone ? 8 : 22) * zoom
-  const label = 24 * zoom
-  // Messages to the lower datanodes pass between the racks.
-  const beside = pad + 0.45 * between
-  const gap = (isPhone ? 5 : 8) * zoom
-  const cardFor = (rows: number) => {
-    const columns = racks.map(({ datanodes }) => Math.ceil(datanodes.length / rows))
-    const count = sum(columns)
-    const free = area.width - (racks.length - 1) * between - racks.length * 2 * pad
-    const inner = (count - racks.length) * 2 * gap
-    return { columns, width: (free - inner) / count, height: (area.height - label - pad - (rows - 1) * gap) / rows }
-  }
-  const maxRows = Math.max(1, ...racks.map(({ datanodes }) => datanodes.length))
-  const best = inclusiveIntegerRange(1, maxRows)
-    .map(cardFor)
-    .reduce((a, b) => (cardScore(b) > cardScore(a) ? b : a))
-  const rackBoxes: RackBox[] = []
+function placeRacks(area: PixelRect, racks: readonly RackViewModel[]): Pick<HdfsLayout, 'racks' | 'cards'> {
+  const counts = racks.map(({ datanodes }) => datanodes.length)
+  const columnsFor = (rows: number) => counts.map((count) => Math.ceil(count / rows))
+  const rowCounts = inclusiveIntegerRange(1, Math.max(1, ...counts))
+  const isRoomy = (rows: number) =>
+    area.width / sum(columnsFor(rows)) >= Math.min(MIN_CARD_WIDTH + 6, (2.2 * area.height) / rows)
+  const rows = rowCounts.find(isRoomy) ?? rowCounts.length
+  const columns = columnsFor(rows)
+  const pitch = area.width / sum(columns)
+  // The gap between two cards, which is also a rack's padding. Racks are two gaps apart.
+  const gap = pitch > 100 ? Math.min(14, 0.07 * pitch) : Math.min(pitch / 12, rows > 1 ? 5 : 2.5)
+  const gapCount = sum(columns) + 3 * racks.length - 2
+  const width = Math.min(MAX_CARD_WIDTH, (area.width - gapCount * gap) / sum(columns))
+  const noteLines = rows > 1 || area.height < 110 ? 0 : width > 120 ? 1 : area.height < 150 ? 2 : 3
+  const noteHeight = noteLines * NOTE_LINE_HEIGHT + (noteLines > 0 ? 6 : 0)
+  const top = Math.min(10, 2 * gap)
+  const rowPitch = (area.height - top - noteHeight - RACK_LABEL_HEIGHT) / rows
+  const height = rowPitch - (rows > 1 ? Math.min(gap, rowPitch / 5) : 0)
   const cards: DatanodeCardPosition[] = []
-  let x = area.x
-  racks.forEach(({ name, datanodes }, i) => {
-    const columns = best.columns[i] as number
-    const width = columns * best.width + (columns - 1) * 2 * gap + 2 * pad
-    rackBoxes.push({ name, x, y: area.y, width, height: area.height })
-    datanodes.forEach((datanode, k) => {
-      const [row, column] = [Math.floor(k / columns), k % columns]
-      const left = x + pad + column * (best.width + 2 * gap)
-      cards.push({
-        name: datanode.name,
-        x: left,
-        y: area.y + pad + row * (best.height + gap),
-        width: best.width,
-        height: best.height,
-        isOnTop: row === 0,
-        left: left - (column === 0 ? beside : gap),
-        right: left + best.width + (column === columns - 1 ? beside : gap),
-      })
-    })
-    x += width + between
+  let next = area.x + (area.width - gapCount * gap - width * sum(columns)) / 2
+  const boxes = racks.map(({ name, datanodes }, i) => {
+    const count = columns[i] as number
+    const box = { ...area, name, x: next, width: count * (width + gap) + gap }
+    next += box.width + 2 * gap
+    for (const [k, datanode] of datanodes.entries()) {
+      const x = box.x + gap + (k % count) * (width + gap)
+      const y = area.y + top + Math.floor(k / count) * rowPitch
+      const note = { x: x - gap / 2, y: y + height + 5, width: width + gap, height: noteLines * NOTE_LINE_HEIGHT }
+      cards.push({ name: datanode.name, x, y, width, height, aisle: k < count ? undefined : x - gap / 2, note })
+    }
+    return box
   })
-  return { racks: rackBoxes, cards }
+  return { racks: boxes, cards }
+}
+
+/** Returns the area below the title in the card of the client or the namenode. */
+export function bodyOfHdfsCard({ x, y, width, height }: PixelRect, { inset, titleHeight }: HdfsLayout): PixelRect {
+  return { x: x + inset, y: y + titleHeight, width: width - 2 * inset, height: height - titleHeight - inset / 2 }
 }

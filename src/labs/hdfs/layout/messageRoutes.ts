@@ -1,100 +1,77 @@
 import type { Address } from '../../../engine/kernel/role.ts'
-import type { MessageRecord } from '../../../engine/record/step.ts'
-import { MAPREDUCE_MASTER, NAMENODE } from '../../../protocols/mapreduce/state.ts'
+import { MAPREDUCE_CLIENT } from '../../../protocols/mapreduce/state.ts'
 import { clamp, type Point, rectCenter } from '../../../scene/graphics/geometry.ts'
-import { blockIdOfMessage } from '../model/currentBlock.ts'
-import type { DatanodeShape } from './diskBlocks.ts'
+import type { BlockTransfer, TransferHop } from '../model/blockTransfers.ts'
 import type { HdfsLayout } from './hdfsLayout.ts'
 
 /**
- * The two ends of a message's path. Every message passes through the corridor, the horizontal gap between the namenode
- * and the racks. `from` leads from the sender to the corridor, and `to` from the corridor to the receiver.
+ * A path through the corridor, the horizontal gap between the namenode and the racks. `out` leads from the sender to a
+ * lane of the corridor, and `into` leads from that lane to the receiver.
  */
-interface HdfsMessageWaypoints {
-  readonly from: readonly Point[]
-  readonly to: readonly Point[]
+export interface CorridorRoute {
+  readonly out: readonly Point[]
+  readonly into: readonly Point[]
 }
 
-/** A range of x coordinates. */
-type Span = readonly [left: number, right: number]
+/** A hop with its path. Acknowledgments and read requests take the path `back`, which runs beside the data. */
+export interface HopShape extends TransferHop {
+  readonly transfer: BlockTransfer
+  readonly route: CorridorRoute
+  readonly back: CorridorRoute
+}
 
-/**
- * In a gap between cards, incoming paths shift left and outgoing paths shift right by this much, so that they do not
- * overlap.
- */
-const DIRECTION_OFFSET_PX = 5
-/**
- * Two vertical paths that are closer than this run through the same gap between cards. Paths in different gaps are
- * always farther apart than this.
- */
-const SAME_GAP_TOLERANCE_PX = 12
-/** A message may take a path this much longer, if that avoids a gap between cards that another message already uses. */
-const MAX_DETOUR_PX = 100
+export const cornersOfRoute = ({ out, into }: CorridorRoute): Point[] => [...out, ...into]
 
-/**
- * Returns how a message gets from its sender to the corridor between the namenode and the racks, and from there to its
- * receiver.
- * @param usedGaps the x coordinates of the vertical gaps between cards that other messages already use. This function
- *   appends the gaps that this message uses.
- */
-export function findHdfsMessageWaypoints(
-  record: MessageRecord,
-  layout: HdfsLayout,
-  datanodes: readonly DatanodeShape[],
-  usedGaps: number[],
-): HdfsMessageWaypoints {
-  // The jobtracker shares the namenode's box.
-  const boxOf = (address: Address) => (address === MAPREDUCE_MASTER ? NAMENODE : address)
-  const [from, to] = [boxOf(record.from), boxOf(record.to)]
-  const block = blockIdOfMessage(record.message)
-  const datanodeAt = (address: Address) => datanodes.find(({ name }) => name === address)
-  const { namenode, client, zoom } = layout
-  const edge = 28 * zoom
-  const over: Span = [namenode.x + edge, namenode.x + namenode.width - edge]
-  const spanOf = (address: Address): Span => {
-    if (address === NAMENODE) return over
-    const { x } = rectCenter(datanodeAt(address) ?? client)
-    return [x, x]
+/** A path in a lower lane starts farther from a card's middle, so that nested paths do not cross. */
+const PORT_OFFSETS = [0.27, 0.12, 0.02]
+
+export function routeThroughCorridor(layout: HdfsLayout, from: Address, to: Address, lane: number): CorridorRoute {
+  const { cards, lanes, client, namenode } = layout
+  // With too few lanes, the further paths run just above the last lane.
+  const y = lanes[lane] ?? (lanes.at(-1) as number) - Math.min(2, lane - lanes.length + 1) * 7
+  const cardOf = (node: Address) => cards.find(({ name }) => name === node)
+  // The jobtracker shares the namenode's card.
+  const boxOf = (node: Address) => cardOf(node) ?? (node === MAPREDUCE_CLIENT ? client : namenode)
+  /** Returns the point on the lower edge of the client or the namenode that is closest to `x`. */
+  const below = (node: Address, x: number): Point => {
+    const box = boxOf(node)
+    const margin = Math.max(12, box.width * (0.16 - 0.05 * lane))
+    return { x: clamp(x, box.x + margin, box.x + box.width - margin), y: box.y + box.height }
   }
-  // Returns the points from the edge of a node's card toward the corridor. For a card in a lower row of a rack, the
-  // path starts at the card's left or right edge, whichever is nearer to the other end of the message.
-  const exitOf = (address: Address, isReceiver: boolean): Point[] => {
-    const datanode = datanodeAt(address)
-    const card = datanode ?? client
-    const x = card.x + card.width * (isReceiver ? 0.4 : 0.6)
-    const { y } = rectCenter(card)
-    if (datanode === undefined) {
-      // If the client is above the namenode, the path goes around the namenode.
-      return client.y < namenode.y
-        ? [
-            { x: client.x, y },
-            { x: client.x - 6, y },
-          ]
-        : [{ x, y: client.y + client.height }]
+  const leaveDatanode = (node: Address, other: Address, isSender: boolean): Point[] | undefined => {
+    const card = cardOf(node)
+    if (card === undefined) return undefined
+    const center = rectCenter(card)
+    if (card.aisle !== undefined) return [card.x, card.aisle].map((x) => ({ x, y: center.y }))
+    const otherX = cardOf(other) ? rectCenter(boxOf(other)).x : below(other, center.x).x
+    const side = node === other ? (isSender ? 1 : -1) : otherX > center.x + card.width / 2 ? 1 : -1
+    return [{ x: center.x + side * card.width * (PORT_OFFSETS[lane] ?? 0), y: card.y }]
+  }
+  const [start, end] = [leaveDatanode(from, to, true), leaveDatanode(to, from, false)]
+  const toLane = (node: Address, own: Point[] | undefined, other: Point[] | undefined, otherNode: Address) => {
+    const points = own ?? [below(node, (other?.at(-1) ?? rectCenter(boxOf(otherNode))).x)]
+    return [...points, { x: (points.at(-1) as Point).x, y }]
+  }
+  return { out: toLane(from, start, end, to), into: toLane(to, end, start, from).reverse() }
+}
+
+/** Gives each hop the lowest lane in which it overlaps no other hop. The paths back take the lanes above them. */
+export function layOutTransferHops(layout: HdfsLayout, transfers: readonly BlockTransfer[]): HopShape[] {
+  const taken: { lane: number; left: number; right: number }[] = []
+  const routeInFreeLane = (from: Address, to: Address): CorridorRoute => {
+    for (let lane = 0; ; lane++) {
+      const route = routeThroughCorridor(layout, from, to, lane)
+      const xs = cornersOfRoute(route).map(({ x }) => x)
+      const [left, right] = [Math.min(...xs) - 1, Math.max(...xs) + 1]
+      if (taken.some((other) => other.lane === lane && other.left < right && left < other.right)) continue
+      taken.push({ lane, left, right })
+      return route
     }
-    const { isOnTop, left, right, blockShapes } = datanode
-    if (isOnTop) {
-      const icon = blockShapes.find(({ id, label }) => id === block && label !== undefined)
-      return [icon ? { x: rectCenter(icon).x, y: icon.y } : { x, y: card.y }]
-    }
-    const otherEnd = spanOf(isReceiver ? from : to)
-    const isUsed = (gap: number) => usedGaps.some((used) => Math.abs(used - gap) < SAME_GAP_TOLERANCE_PX * zoom)
-    const cost = (gap: number) => Math.abs(gap - clamp(gap, ...otherEnd)) + (isUsed(gap) ? MAX_DETOUR_PX * zoom : 0)
-    const isLeft = cost(left) === cost(right) ? !isReceiver : cost(left) < cost(right)
-    const gap = isLeft ? left : right
-    usedGaps.push(gap)
-    return [
-      { x: isLeft ? card.x : card.x + card.width, y },
-      { x: gap + (isReceiver ? -1 : 1) * DIRECTION_OFFSET_PX * zoom, y },
-    ]
   }
-  // Returns the point on the namenode's bottom edge that is closest to `x`. The namenode is wide, so a message can
-  // usually leave or enter it vertically.
-  const above = (x: number): readonly Point[] => [{ x: clamp(x, ...over), y: namenode.y + namenode.height }]
-  const start = from === NAMENODE ? undefined : exitOf(from, false)
-  const end = to === NAMENODE ? undefined : exitOf(to, true).reverse()
-  return {
-    from: start ?? above(end?.[0]?.x ?? namenode.x + namenode.width * 0.2),
-    to: end ?? above(start?.at(-1)?.x ?? namenode.x + namenode.width * 0.5),
-  }
+  const hops = transfers.flatMap((transfer) =>
+    transfer.hops.flatMap((hop) =>
+      hop.from === hop.to ? [] : { ...hop, transfer, route: routeInFreeLane(hop.from, hop.to) },
+    ),
+  )
+  return hops.map((hop) => ({ ...hop, back: routeInFreeLane(hop.to, hop.from) }))
 }

@@ -1,25 +1,63 @@
+import { least } from 'd3-array'
 import type { Frame } from '../../../engine/record/frame.ts'
-import type { HdfsMessage } from '../../../protocols/hdfs/messages.ts'
+import { isRoutineStep, type Step } from '../../../engine/record/step.ts'
+import type { HdfsFact } from '../../../protocols/hdfs/facts.ts'
 import type { BlockId } from '../../../protocols/hdfs/state.ts'
 import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
 import { messagesMentionedInNarration } from '../../../scene/visibleMessages.ts'
 import { findInRecentSteps } from '../../mapreduce/recordingScans.ts'
+import type { HdfsBlockViewModel, HdfsStorageViewModel } from './hdfsViewModel.ts'
 
-/** Returns the block that a message concerns, if any. */
-export function blockIdOfMessage(message: unknown): BlockId | undefined {
-  const { block, blocks } = message as { block?: BlockId | null; blocks?: readonly BlockId[] }
-  if (typeof block === 'string') return block
-  return (message as HdfsMessage).kind === 'discard' ? blocks?.[0] : undefined
+function blockIdsOfMessage(message: unknown): readonly BlockId[] | undefined {
+  const { kind, block, blocks } = message as { kind: string; block?: BlockId | null; blocks?: readonly BlockId[] }
+  if (typeof block === 'string') return [block]
+  return kind === 'discard' ? blocks : undefined
+}
+
+/** Returns the blocks that a step concerns, if that step is about a file or a datanode and not about one message. */
+function findBlocksOfStep(step: Step, storage: HdfsStorageViewModel): readonly HdfsBlockViewModel[] | undefined {
+  const { blocks, up, lastRequest, blockBytes } = storage
+  const storedOn = (node: unknown) => blocks.filter(({ locations }) => locations.some((at) => at.datanode === node))
+  if (step.kind === 'crash' && lastRequest?.isOver !== false) {
+    const mostAtRisk = least(storedOn(step.node), (block) => block.locations.filter((at) => up.has(at.datanode)).length)
+    return mostAtRisk ? [mostAtRisk] : []
+  }
+  for (const fact of step.facts as readonly HdfsFact[]) {
+    switch (fact.kind) {
+      case 'fileWritten':
+        return blocks.filter(({ file }) => file === fact.file)
+      case 'blockRequested':
+      case 'locationsRequested':
+        return blocks.filter(({ file, index }) => file === fact.file && index === fact.index)
+      case 'fileRead': {
+        const [from, to] = lastRequest?.range ?? [0, 0]
+        const isRead = (index: number) => index * blockBytes < to && (index + 1) * blockBytes > from
+        return blocks.filter(({ file, index }) => file === fact.file && isRead(index))
+      }
+      case 'datanodeMarkedAlive':
+        return storedOn(fact.datanode)
+      case 'fullyReplicated':
+        return blocks.filter(({ id, locations }) => id === fact.block || locations.some((at) => at.status === 'dead'))
+    }
+  }
+  return undefined
 }
 
 /**
- * Returns the block of the current event. That is the first block found in the messages that the narration mentions, in
- * the message just delivered, or in the messages of earlier steps.
+ * Returns the blocks of the current event. They come from the latest step that is not routine, from the messages that
+ * the narration mentions, or else from the messages of earlier steps.
  */
-export function findBlockOfCurrentEvent(frame: Frame<MapReduceState>): BlockId | undefined {
-  const narrated = messagesMentionedInNarration(frame).map(({ message }) => blockIdOfMessage(message))
+export function findBlocksOfCurrentEvent(
+  frame: Frame<MapReduceState>,
+  storage: HdfsStorageViewModel,
+): readonly BlockId[] {
+  const event = findInRecentSteps(frame, (step) => (isRoutineStep(step) ? undefined : step))
   return (
-    narrated.find((block) => block !== undefined) ??
-    findInRecentSteps(frame, ({ kind, input }) => (kind === 'message' ? blockIdOfMessage(input) : undefined))
+    (event && findBlocksOfStep(event, storage))?.map(({ id }) => id) ??
+    messagesMentionedInNarration(frame)
+      .map(({ message }) => blockIdsOfMessage(message))
+      .find(Boolean) ??
+    findInRecentSteps(frame, ({ kind, input }) => (kind === 'message' ? blockIdsOfMessage(input) : undefined)) ??
+    []
   )
 }

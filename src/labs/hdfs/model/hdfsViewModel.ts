@@ -1,14 +1,19 @@
-import { groups, sum } from 'd3-array'
+import { greatest, groups, sum } from 'd3-array'
 import type { Address } from '../../../engine/kernel/role.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
-import type { BlockId, NamenodeState, UnderReplicatedBlock } from '../../../protocols/hdfs/state.ts'
+import type {
+  BlockId,
+  NamenodeState,
+  RecordOrPaddingInBlock,
+  UnderReplicatedBlock,
+} from '../../../protocols/hdfs/state.ts'
 import { type MapReduceCluster, mapReduceClusterOf } from '../../../protocols/mapreduce/cluster.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import type { MapReduceMessage } from '../../../protocols/mapreduce/messages.ts'
 import type { MapAttempt, MapReduceState, ReduceAttempt } from '../../../protocols/mapreduce/state.ts'
 import { getDisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import { hasAttemptEnded } from '../../mapreduce/model/attempts.ts'
-import { findBlockOfCurrentEvent } from './currentBlock.ts'
+import { findBlocksOfCurrentEvent } from './currentBlock.ts'
 import { findLastHdfsRequest, type HdfsRequestSummary } from './lastRequest.ts'
 
 /**
@@ -27,6 +32,8 @@ export interface HdfsBlockViewModel {
   /** The size of the block. Undefined while its file is being written. */
   readonly bytes: number | undefined
   readonly locations: readonly BlockReplicaLocation[]
+  /** The appended records of the longest replica. */
+  readonly parts?: readonly RecordOrPaddingInBlock[] | undefined
 }
 
 /** Returns "12" for the block ID "blk_12". */
@@ -54,21 +61,21 @@ export interface HdfsFileViewModel {
 export interface DiskBlockViewModel {
   readonly id: BlockId
   readonly status: 'stored' | 'coming' | 'garbage' | 'lost'
+  readonly parts?: readonly RecordOrPaddingInBlock[] | undefined
 }
 
 export interface DatanodeViewModel {
   readonly name: string
   readonly rack: string
   readonly isUp: boolean
-  /** The number of heartbeats that the namenode has missed. */
-  readonly missed: number
+  readonly isMarkedDead: boolean
+  /** The whole seconds since the namenode received the last heartbeat, or 0 if no heartbeat is overdue. */
   readonly silent_s: number
   readonly blocks: readonly DiskBlockViewModel[]
   /** The bytes in use, and the capacity of the disk in bytes if it is limited. */
   readonly used: number
   readonly disk: number | undefined
-  /** The number of additional blocks that fit on the disk. Undefined if the capacity is unlimited. */
-  readonly freeBlocks: number | undefined
+
   /** The tasks that the machine's tasktracker is running, such as "map 0". */
   readonly tasks: readonly string[]
 }
@@ -79,7 +86,7 @@ export interface RackViewModel {
 }
 
 /** The state of HDFS at one step of the run: the namenode's metadata and the contents of the disks. */
-export interface HdfsViewModel {
+export interface HdfsStorageViewModel {
   /** The replication factor, limited to the number of datanodes. */
   readonly targetReplicas: number
   readonly blockBytes: number
@@ -95,13 +102,25 @@ export interface HdfsViewModel {
   readonly up: ReadonlySet<Address>
   /** The current or most recent file system request. */
   readonly lastRequest: HdfsRequestSummary | undefined
-  /** The block that the current event concerns. */
-  readonly block: BlockId | undefined
+}
+
+export interface HdfsViewModel extends HdfsStorageViewModel {
+  /** The blocks that the current event concerns. */
+  readonly currentBlocks: readonly BlockId[]
   /** The nodes that take part in the current event. */
   readonly active: ReadonlySet<Address>
 }
 
 export function buildHdfsViewModel(frame: Frame<MapReduceState>, config: MapReduceConfig): HdfsViewModel {
+  const storage = buildHdfsStorageViewModel(frame, config)
+  return {
+    ...storage,
+    currentBlocks: findBlocksOfCurrentEvent(frame, storage),
+    active: new Set(getDisplayedStepDetails(frame).nodes),
+  }
+}
+
+export function buildHdfsStorageViewModel(frame: Frame<MapReduceState>, config: MapReduceConfig): HdfsStorageViewModel {
   const cluster = mapReduceClusterOf(frame)
   const { namenode } = cluster
   const incoming = findIncomingReplicas(cluster)
@@ -109,8 +128,11 @@ export function buildHdfsViewModel(frame: Frame<MapReduceState>, config: MapRedu
   for (const record of frame.inFlight) {
     const message = record.message as MapReduceMessage
     if (message.kind === 'allocated' && message.block !== null) incoming.set(message.block, message.pipeline)
+    if (message.kind === 'write') incoming.set(message.block, message.route.slice(1).map(String))
   }
-  const datanodes = cluster.workers.map((worker) => datanodeOf(worker, namenode, incoming, config))
+  const datanodes = cluster.workers.map((worker) =>
+    datanodeOf(worker, namenode, incoming, measureSilence(frame, worker, namenode, config)),
+  )
   const racks = groups(datanodes, ({ rack }) => rack).map(([name, members]) => ({ name, datanodes: members }))
   const files = filesOf(cluster, incoming)
   return {
@@ -123,9 +145,28 @@ export function buildHdfsViewModel(frame: Frame<MapReduceState>, config: MapRedu
     datanodes: racks.flatMap((rack) => rack.datanodes),
     up: new Set(frame.addresses.filter((address) => frame.status(address) === 'up')),
     lastRequest: findLastHdfsRequest(cluster, frame.operations),
-    block: findBlockOfCurrentEvent(frame),
-    active: new Set(getDisplayedStepDetails(frame).nodes),
   }
+}
+
+/**
+ * Returns the whole seconds since the namenode last heard from a datanode, or 0 if no heartbeat is overdue. The
+ * namenode's own clock counts only heartbeat intervals, so the time comes from the recorded steps.
+ */
+function measureSilence(
+  { recording, cursor, now_us }: Frame<MapReduceState>,
+  { name, isUp }: MapReduceCluster['workers'][number],
+  { tick, datanodes }: NamenodeState,
+  { heartbeat_s }: MapReduceConfig,
+): number {
+  if (isUp && tick - (datanodes[name]?.heard ?? 0) <= 1) return 0
+  let heardAt_us: number | undefined
+  for (let index = cursor; index > 0 && heardAt_us === undefined; index--) {
+    const step = recording.step(index)
+    if (step?.kind === 'message' && step.from === name && (step.input as MapReduceMessage).kind === 'heartbeat')
+      heardAt_us = step.time_us
+  }
+  const elapsed_s = (now_us - (heardAt_us ?? 0)) / 1e6
+  return elapsed_s > heartbeat_s ? Math.floor(elapsed_s) : 0
 }
 
 type IncomingReplicas = ReadonlyMap<BlockId, readonly string[]>
@@ -163,6 +204,10 @@ function filesOf({ namenode, workers }: MapReduceCluster, incoming: IncomingRepl
         index,
         // An append makes a block longer without notifying the namenode, so check the disks too.
         bytes: Math.max(bytes, ...replicas.map((name) => disks.get(name)?.[id]?.data.length ?? 0)),
+        parts: greatest(
+          replicas.flatMap((name) => disks.get(name)?.[id] ?? []),
+          ({ data }) => data.length,
+        )?.parts,
         locations: [
           ...replicas.map(storedOn),
           ...(incoming.get(id) ?? []).filter((datanode) => !replicas.includes(datanode)).map(comingTo),
@@ -198,7 +243,7 @@ function datanodeOf(
   { name, isUp, state }: MapReduceCluster['workers'][number],
   namenode: NamenodeState,
   incoming: IncomingReplicas,
-  { heartbeat_s, block_bytes }: MapReduceConfig,
+  silent_s: number,
 ): DatanodeViewModel {
   const tracked = namenode.datanodes[name]
   const counted = new Set([
@@ -208,26 +253,26 @@ function datanodeOf(
       .flatMap(({ id, replicas }) => (replicas.includes(name) ? id : [])),
   ])
   const isCounted = (id: BlockId) => counted.has(id) || incoming.get(id)?.includes(name)
-  const stored = Object.keys(state.blocks).map(
-    (id): DiskBlockViewModel => ({ id, status: !isUp ? 'lost' : isCounted(id) ? 'stored' : 'garbage' }),
+  const stored = Object.entries(state.blocks).map(
+    ([id, { parts }]): DiskBlockViewModel => ({
+      id,
+      parts,
+      status: !isUp ? 'lost' : isCounted(id) ? 'stored' : 'garbage',
+    }),
   )
   const arriving = [...incoming].flatMap(([id, to]): DiskBlockViewModel[] =>
     to.includes(name) && state.blocks[id] === undefined ? [{ id, status: 'coming' }] : [],
   )
-  // A datanode that is late by less than one heartbeat interval does not count as silent yet.
-  const missed = Math.max(0, namenode.tick - (tracked?.heard ?? 0) - 1)
-  const used = sum(Object.values(state.blocks), ({ data }) => data.length)
-  const disk = tracked?.disk
+
   return {
     name,
     rack: state.rack,
     isUp,
-    missed,
-    silent_s: missed * heartbeat_s,
+    isMarkedDead: tracked?.alive === false,
+    silent_s,
     blocks: [...stored, ...arriving],
-    used,
-    disk,
-    freeBlocks: disk === undefined ? undefined : Math.floor((disk - used) / block_bytes) - arriving.length,
+    used: sum(Object.values(state.blocks), ({ data }) => data.length),
+    disk: tracked?.disk,
     tasks: isUp ? [...runningTaskNames('map', state.maps), ...runningTaskNames('reduce', state.reduces)] : [],
   }
 }

@@ -28,7 +28,13 @@ export interface HdfsRequestSummary {
   readonly file: string
   readonly isOver: boolean
   /** The data that a read has returned so far. */
-  readonly text: string | undefined
+  readonly text?: string
+  /** The offsets at which a read starts and ends. */
+  readonly range?: readonly [from: number, to: number]
+  /** The size of the file, while a write is in progress. */
+  readonly bytesToWrite?: number
+  /** The reason why the request failed. */
+  readonly failure?: string
 }
 
 /**
@@ -45,7 +51,7 @@ export function findLastHdfsRequest(
   const deletions = operations.flatMap(finishedDeletion)
   if (requests.length + deletions.length === 0 && client.input.length > 0 && client.phase !== 'writing') {
     const words = CLIENT_PHASE_LABELS[client.phase]
-    return { user: MAPREDUCE_CLIENT, words, detail: '', file: '', isOver: false, text: undefined }
+    return { user: MAPREDUCE_CLIENT, words, detail: '', file: '', isOver: false }
   }
   // The client writes a job's input without starting a user operation, so the code below would not find this request.
   if (requests.length === 0 && client.write)
@@ -63,7 +69,9 @@ function finishedDeletion({ id, node, description, result, returned_us }: UserOp
   if (action !== 'delete' || returned_us === undefined) return []
   const { why } = result as { why?: string | null }
   const words = `${why ? 'cannot delete' : 'has deleted'} ${file}`
-  return [{ number: id, use: { user: node, words, detail: why ?? '', file, isOver: true, text: undefined } }]
+  return [
+    { number: id, use: { user: node, words, detail: why ?? '', file, isOver: true, ...(why && { failure: why }) } },
+  ]
 }
 
 function requestsOf(
@@ -76,13 +84,14 @@ function requestsOf(
     { file, phase, why }: { file: string; phase?: string; why?: HdfsFailure | null },
     [doing, done, failed]: readonly string[],
     detail: string,
-    text?: string,
+    extent?: Pick<HdfsRequestSummary, 'text' | 'range' | 'bytesToWrite'>,
   ) => ({
     number: Number(operation.split(' ')[1]),
     use: {
       user,
       file,
-      text,
+      ...extent,
+      ...(why && { failure: formatHdfsFailure(why) }),
       isOver: phase === 'done',
       words: `${phase === 'done' ? done : phase === 'failed' ? failed : doing} ${file}`,
       detail: why ? formatHdfsFailure(why) : detail,
@@ -93,14 +102,12 @@ function requestsOf(
       .filter(({ reader }) => reader.startsWith('read '))
       .map((read) => {
         const { reader, from, to, phase, data } = read
-        const detail = `${formatFileSize(phase === 'done' ? data.length : to - from)} at offset ${from}`
-        return summarize(
-          reader,
-          read,
-          ['reads', 'has read', 'cannot read'],
-          detail,
-          decodeUtf8(contentsOfFileData(data)),
-        )
+        const bytes = phase === 'done' ? data.length : to - from
+        const detail = `${formatFileSize(bytes)} at offset ${from}`
+        return summarize(reader, read, ['reads', 'has read', 'cannot read'], detail, {
+          text: decodeUtf8(contentsOfFileData(data)),
+          range: [from, from + bytes],
+        })
       }),
     // Omit a write that was refused because another writer held the file's lease, if that writer has since completed
     // the file. The write's error message would be out of date.
@@ -109,8 +116,9 @@ function requestsOf(
       .map((write) => {
         const { writer, file, phase, data } = write
         const revoked = phase === 'done' ? undefined : revokedLeases?.[writer]
+        const extent = phase === 'done' || phase === 'failed' ? {} : { bytesToWrite: data.length }
         if (revoked?.cause !== 'expired')
-          return summarize(writer, write, ['writes', 'has written', 'cannot write'], formatDataSize(data))
+          return summarize(writer, write, ['writes', 'has written', 'cannot write'], formatDataSize(data), extent)
         const detail = `closed after ${hasFileContents(data) ? revoked.bytes : formatFileSize(revoked.bytes)} of ${formatDataSize(data)}`
         return summarize(writer, { file, phase: 'done' }, ['writes', 'lost its lease on'], detail)
       }),

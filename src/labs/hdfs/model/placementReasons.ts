@@ -99,7 +99,7 @@ export function explainPlacementRule(reason: ReplicaPlacementReason): string {
 export function explainReplicaLocations(
   { recording, cursor }: Frame<MapReduceState>,
   block: BlockId,
-  { block_bytes }: MapReduceConfig,
+  { block_bytes }: Pick<MapReduceConfig, 'block_bytes'>,
 ): ReadonlyMap<string, string> {
   const found = new Map<string, string>()
   for (const { message, sentStep } of recording.messages) {

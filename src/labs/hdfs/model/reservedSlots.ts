@@ -1,26 +1,23 @@
-import { groups } from 'd3-array'
+import { groups, max } from 'd3-array'
 import type { Recording } from '../../../engine/record/recording.ts'
 import { inclusiveIntegerRange } from '../../../engine/text/collections.ts'
 import type { BlockId } from '../../../protocols/hdfs/state.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
-import {
-  buildHdfsViewModel,
-  type DatanodeViewModel,
-  type HdfsBlockViewModel,
-  type HdfsFileViewModel,
-} from './hdfsViewModel.ts'
+import { listFileStrips } from './fileStrips.ts'
+import { buildHdfsStorageViewModel, type DatanodeViewModel, type HdfsStorageViewModel } from './hdfsViewModel.ts'
 
 /**
  * Fixed drawing positions (slots) for all files and blocks that appear at any time in a run. With them, nothing in the
  * figure moves when a block appears or disappears.
  */
 export interface ReservedBlockPositions {
-  /**
-   * Every file with all of its blocks. Each block's data comes from the step at which the block had the most replicas,
-   * so that the layout reserves enough space.
-   */
-  readonly files: readonly HdfsFileViewModel[]
+  readonly files: readonly string[]
+  /** The blocks of all files, file by file. */
+  readonly blocks: readonly BlockId[]
+  readonly maxBlocksPerFile: number
+  readonly maxLocationsPerBlock: number
+  readonly hasQueue: boolean
   /** The slot number of each block on each disk, by datanode. */
   readonly disks: ReadonlyMap<string, ReadonlyMap<BlockId, number>>
 }
@@ -30,6 +27,9 @@ export interface ReservedBlockPositions {
  * freeze the page, so the run gets no fixed positions.
  */
 const MAX_NODE_STATES = 5000
+
+/** With at most this many blocks, a block has the same slot on every disk, so that its replicas form a row. */
+const MAX_ALIGNED_BLOCKS = 3
 
 /** Scans a whole run and assigns a slot to every block. Returns undefined if the run is too long. */
 export function reserveBlockPositionsForRun(
@@ -41,26 +41,24 @@ export function reserveBlockPositionsForRun(
     recording.stopAt(i),
   )
   if (stops.length * recording.addressesAt(length).length > MAX_NODE_STATES) return undefined
-  const viewModels = stops.map((stop) => buildHdfsViewModel(recording.frame(stop), config))
-  const files = groups(
-    viewModels.flatMap((viewModel) => viewModel.files),
-    ({ name }) => name,
-  )
-  const datanodes = groups(
-    viewModels.flatMap((viewModel) => viewModel.datanodes),
-    ({ name }) => name,
-  )
-  return {
-    files: files.map(([name, snapshots]) => ({ name, isOpen: false, blocks: blocksAtPeakReplication(snapshots) })),
-    disks: new Map(datanodes.map(([name, snapshots]) => [name, assignDiskSlots(snapshots)])),
-  }
+  return reserveBlockPositions(stops.map((stop) => buildHdfsStorageViewModel(recording.frame(stop), config)))
 }
 
-function blocksAtPeakReplication(snapshots: readonly HdfsFileViewModel[]): HdfsBlockViewModel[] {
-  const found = new Map<BlockId, HdfsBlockViewModel>()
-  for (const block of snapshots.flatMap(({ blocks }) => blocks))
-    if (block.locations.length >= (found.get(block.id)?.locations.length ?? 0)) found.set(block.id, block)
-  return [...found.values()]
+/** Assigns a slot to every block that appears in one of the snapshots. */
+export function reserveBlockPositions(snapshots: readonly HdfsStorageViewModel[]): ReservedBlockPositions {
+  const strips = snapshots.flatMap(listFileStrips)
+  const blocks = snapshots.flatMap((snapshot) => snapshot.blocks)
+  const datanodes = snapshots.flatMap((snapshot) => snapshot.datanodes)
+  const onDisks = [...new Set(datanodes.flatMap((datanode) => datanode.blocks.map(({ id }) => id)))]
+  const aligned = onDisks.length <= MAX_ALIGNED_BLOCKS ? new Map(onDisks.map((id, slot) => [id, slot])) : undefined
+  return {
+    files: [...new Set(strips.map(({ name }) => name))],
+    blocks: [...new Set(groups(blocks, ({ file }) => file).flatMap(([, ofFile]) => ofFile.map(({ id }) => id)))],
+    maxBlocksPerFile: max(strips, ({ pieces }) => pieces.length) ?? 0,
+    maxLocationsPerBlock: max(blocks, ({ locations }) => locations.length) ?? 0,
+    hasQueue: snapshots.some(({ lacking }) => lacking.length > 0),
+    disks: new Map(groups(datanodes, ({ name }) => name).map(([name, all]) => [name, aligned ?? assignDiskSlots(all)])),
+  }
 }
 
 /**
@@ -69,6 +67,7 @@ function blocksAtPeakReplication(snapshots: readonly HdfsFileViewModel[]): HdfsB
  */
 function assignDiskSlots(snapshots: readonly DatanodeViewModel[]): Map<BlockId, number> {
   const disks = snapshots.map(({ blocks }) => blocks.map(({ id }) => id))
+  if (disks.length === 1) return new Map(disks[0]?.map((id, slot) => [id, slot]))
   const slots = new Map<BlockId, number>()
   for (const id of new Set(disks.flat())) {
     const taken = new Set(disks.flatMap((ids) => (ids.includes(id) ? ids.map((item) => slots.get(item)) : [])))

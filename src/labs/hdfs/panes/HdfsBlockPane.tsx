@@ -36,7 +36,7 @@ export function HdfsBlockPane() {
   const { blocks, datanodes } = viewModel
   const datanodesStoring = (id: unknown) =>
     datanodes.filter((datanode) => datanode.blocks.some((block) => block.id === id)).map(({ name }) => name)
-  const id = [chosen, viewModel.block, viewModel.lacking[0]?.block].find(
+  const id = [chosen, viewModel.currentBlocks[0], viewModel.lacking[0]?.block].find(
     (item) => blocks.some((block) => block.id === item) || datanodesStoring(item).length > 0,
   )
   const block = blocks.find((block) => block.id === id)

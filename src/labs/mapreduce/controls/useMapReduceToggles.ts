@@ -16,8 +16,23 @@ const JOB_FIGURE_TOGGLES = [
   { name: 'shuffle', label: 'Always enlarge the shuffle', on: false },
 ] as const
 
+const HDFS_FIGURE_TOGGLES = [
+  { name: 'files', label: 'Files and their blocks', on: true },
+  { name: 'metadata', label: 'Namenode metadata', on: true },
+  { name: 'pipeline', label: 'Pipelines and copies', on: true },
+  { name: 'readPath', label: 'Read path', on: true },
+  { name: 'reasons', label: 'Placement reasons', on: true },
+  { name: 'disks', label: 'Disk usage', on: true },
+] as const
+
 type StageToggle = FigureToggle<
-  (typeof JOB_FIGURE_TOGGLES)[number]['name'] | 'nodes' | 'machines' | 'heartbeats' | 'daemons' | DiagramToggleName
+  | (typeof HDFS_FIGURE_TOGGLES)[number]['name']
+  | (typeof JOB_FIGURE_TOGGLES)[number]['name']
+  | 'nodes'
+  | 'machines'
+  | 'heartbeats'
+  | 'daemons'
+  | DiagramToggleName
 >
 
 interface ShownToggles {
@@ -73,6 +88,7 @@ function selectToggles(
   if (!hasJob || (chosen ?? machines.on)) {
     const toggles: StageToggle[] = [
       ...(hasJob ? [machines] : []),
+      ...HDFS_FIGURE_TOGGLES,
       { name: 'heartbeats', label: 'Heartbeats', on: !hasJob && hasFault },
       { name: 'daemons', label: 'Daemons', on: hasJob },
       ...diagrams(true),

@@ -8,8 +8,6 @@ import { canDrawExecutionOverview } from './executionSteps.ts'
 const DIAGRAM_LABELS = {
   overview: 'Execution overview diagram',
   cluster: 'Cluster diagram',
-  readPath: 'Read path diagram',
-  disks: 'Disk usage diagram',
 } as const
 export type DiagramToggleName = keyof typeof DIAGRAM_LABELS
 
@@ -29,8 +27,6 @@ export function listDiagramToggles(
   const isOffered: Record<DiagramToggleName, boolean> = {
     overview: !showsMachines && canDrawExecutionOverview(config),
     cluster: showsMachines && hasJob && hasFewMachines,
-    readPath: !hasJob && scenario.actions.some((action) => action.do === 'read'),
-    disks: !hasJob && hasFewMachines && workers.every(({ disk_mb }) => disk_mb !== undefined),
   }
   return typedObjectKeys(DIAGRAM_LABELS)
     .filter((name) => isOffered[name])

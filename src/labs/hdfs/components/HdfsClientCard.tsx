@@ -1,0 +1,112 @@
+import { formatBinarySize } from '../../../engine/text/binarySize.ts'
+import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
+import { BLOCK_PADDING_BYTE } from '../../../protocols/hdfs/datanode/blockRecords.ts'
+import { formatFileSize } from '../../../protocols/hdfs/fileData.ts'
+import { MAPREDUCE_CLIENT } from '../../../protocols/mapreduce/state.ts'
+import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
+import { CenteredText } from '../../mapreduce/components/shapes.tsx'
+import type { FileStripShape } from '../layout/clientFiles.ts'
+import type { HdfsFigureAtStep } from '../layout/hdfsFrameLayout.ts'
+import { NOTE_LINE_HEIGHT } from '../layout/hdfsLayout.ts'
+import styles from './figure.module.css'
+import { firstTextThatFits, HdfsBlockIcon } from './HdfsBlockIcon.tsx'
+import { HdfsCardFrame } from './HdfsCardFrame.tsx'
+import { nodeCardAttributes } from './nodeCardAttributes.ts'
+
+/** If a scenario uses smaller blocks than this, the card explains that they stand for 64 MB blocks. */
+const MIN_REALISTIC_BLOCK_BYTES = 2 ** 20
+/** A file with narrower blocks than this is drawn as one bar. */
+const MIN_BLOCK_WIDTH = 4
+/** A short block is drawn to scale, but stays wide enough for its ID. */
+const LABELED_BLOCK_WIDTH = 64
+
+/** Draws the client with its latest request, the files cut into blocks, and the data that a read returned. */
+export function HdfsClientCard({ drawing }: { drawing: HdfsFigureAtStep }) {
+  const { layout, viewModel, client, clientHost, toggles } = drawing
+  const { lastRequest, blockBytes } = viewModel
+  const { requestLines, footer } = client
+  const data = lastRequest?.text?.replaceAll(BLOCK_PADDING_BYTE, '').replaceAll('\n', ' ')
+  const blockSize =
+    blockBytes < MIN_REALISTIC_BLOCK_BYTES
+      ? [`A block has ${blockBytes} bytes here, and 64 MB in real HDFS`, `Blocks of ${blockBytes} bytes`]
+      : [`Blocks of ${formatBinarySize(blockBytes)}`]
+  const footnote = data || lastRequest?.failure || firstTextThatFits(blockSize, footer.width, 13) || ''
+  return (
+    <g {...nodeCardAttributes(viewModel, MAPREDUCE_CLIENT, clientHost)}>
+      <title>{[lastRequest?.words, lastRequest?.detail].filter(Boolean).join(': ')}</title>
+      <HdfsCardFrame
+        box={layout.client}
+        layout={layout}
+        title={clientHost === undefined ? 'Client' : `Client on ${clientHost}`}
+        subtitles={requestLines ? [] : [lastRequest?.words ?? 'has no request yet']}
+      />
+      {requestLines?.map((line, i) => (
+        <text
+          key={i}
+          className={styles.subtitle}
+          x={footer.x}
+          y={layout.client.y + layout.titleHeight + 11 + i * NOTE_LINE_HEIGHT}
+          fontSize={13}
+        >
+          {line}
+        </text>
+      ))}
+      {toggles.files && client.files.map((shape) => <FileBlocks key={shape.file.name} {...shape} drawing={drawing} />)}
+      {footer.height > 0 && (
+        <CenteredText
+          box={footer}
+          x={footer.x}
+          className={data ? styles.data : lastRequest?.failure ? styles.failure : styles.faint}
+          fontSize={13}
+        >
+          {truncateTextToWidth(footnote, footer.width, 13, data ? 'code' : 'ui')}
+        </CenteredText>
+      )}
+    </g>
+  )
+}
+
+function FileBlocks({ file, caption, strip, blockWidth, drawing }: FileStripShape & { drawing: HdfsFigureAtStep }) {
+  const { blockBytes, lastRequest } = drawing.viewModel
+  const name = truncateTextToWidth(file.name, caption.width, 14)
+  const offset = estimateTextWidth(name, 14) + 8
+  const range = lastRequest?.file === file.name ? lastRequest.range : undefined
+  const size = file.bytes === undefined ? 'being written' : formatFileSize(file.bytes)
+  const blockCount = formatCountWithSeparators(file.pieces.length, 'block')
+  const sizes = range ? [lastRequest?.detail ?? ''] : [`${size} in ${blockCount}`, size]
+  const gap = Math.min(5, blockWidth / 8)
+  const xAt = (byte: number) => strip.x + Math.min(strip.width, (byte / blockBytes) * blockWidth)
+  return (
+    <g>
+      <CenteredText box={caption} x={caption.x} className={styles.strong} fontSize={14}>
+        {name}
+      </CenteredText>
+      <CenteredText box={caption} x={caption.x + offset} className={range ? styles.order : styles.faint} fontSize={13}>
+        {firstTextThatFits(sizes, caption.width - offset, 13)}
+      </CenteredText>
+      {blockWidth < MIN_BLOCK_WIDTH ? (
+        <HdfsBlockIcon box={strip} look="plain" id={blockCount} />
+      ) : (
+        file.pieces.map(({ block, bytes }, i) => {
+          const toScale = block?.parts ? blockWidth : (blockWidth * bytes) / blockBytes
+          const width = Math.max(toScale, Math.min(blockWidth, LABELED_BLOCK_WIDTH)) - gap
+          return (
+            <g key={i} data-node={block?.id}>
+              <HdfsBlockIcon
+                box={{ ...strip, x: strip.x + i * blockWidth, width }}
+                look={block && drawing.shadedBlocks.has(block.id) ? 'chosen' : 'plain'}
+                id={block?.id ?? firstTextThatFits([`block ${i + 1}`, `${i + 1}`], width - 3, 16)}
+                detail={file.bytes === undefined ? '' : formatFileSize(bytes)}
+                parts={block?.parts}
+                blockBytes={blockBytes}
+              />
+            </g>
+          )
+        })
+      )}
+      {range && (
+        <path className={styles.range} d={`M${xAt(range[0])} ${strip.y + strip.height + 4}H${xAt(range[1])}`} />
+      )}
+    </g>
+  )
+}

@@ -1,0 +1,77 @@
+import {
+  clamp,
+  createCrossMarkSvgPath,
+  type Point,
+  pointBeforeEndOfLine,
+  rectCenter,
+} from '../../../scene/graphics/geometry.ts'
+import { travelPathToSvg } from '../../../scene/graphics/travelPath.ts'
+import { CenteredText } from '../../mapreduce/components/shapes.tsx'
+import { LINE_CAPTION_FONT_SIZE } from '../layout/corridorMarks.ts'
+import type { HdfsFigureAtStep } from '../layout/hdfsFrameLayout.ts'
+import { type CorridorRoute, cornersOfRoute } from '../layout/messageRoutes.ts'
+import styles from './figure.module.css'
+
+const pathOf = (route: CorridorRoute) => travelPathToSvg({ corners: cornersOfRoute(route) })
+
+/** Returns a cross on the first segment of a path, near its start. */
+const crossNear = ([start, next]: readonly Point[]) =>
+  createCrossMarkSvgPath(pointBeforeEndOfLine(next as Point, start as Point, 20), 6)
+
+/** Draws the lines between the cards: thin lines for metadata, and wide bands for the data of a block. */
+export function HdfsCorridor({ drawing: { layout, hops, links, captions } }: { drawing: HdfsFigureAtStep }) {
+  const { client, namenode, cards } = layout
+  const bandWidth = clamp(0.14 * (cards[0]?.width ?? 0), 9, 22)
+  return (
+    <g className={styles.corridor}>
+      <marker
+        id="head-block-data"
+        viewBox="0 0 10 10"
+        refX="8"
+        refY="5"
+        markerWidth={bandWidth * 0.5 + 7}
+        markerHeight={bandWidth * 0.5 + 7}
+        markerUnits="userSpaceOnUse"
+        orient="auto"
+      >
+        <path d="M0 0 10 5 0 10z" fill="var(--key)" />
+      </marker>
+      <path className={styles.link} d={`M${client.x + client.width} ${rectCenter(client).y}H${namenode.x}`} />
+      {links.map(({ datanode, route, isBroken }) => (
+        <g key={datanode}>
+          <path className={styles.link} d={pathOf(route)} />
+          {isBroken && <path className={styles.cross} d={crossNear(route.out)} />}
+        </g>
+      ))}
+      {hops.map(({ route }, i) => (
+        <path key={i} className={styles.band} d={pathOf(route)} strokeWidth={bandWidth} />
+      ))}
+      {hops.map(({ route, back, status, transfer, from, to }, i) => (
+        <g key={i} data-hop={`${from} ${to}`} data-status={status}>
+          <path
+            className={styles.flow}
+            d={pathOf(route)}
+            markerEnd={status === 'failed' ? undefined : 'url(#head-block-data)'}
+          />
+          {status === 'failed' && (
+            <path
+              className={styles.cross}
+              d={crossNear(transfer.kind === 'read' ? route.out : route.into.toReversed())}
+            />
+          )}
+          {transfer.isAcknowledging && status === 'done' && (
+            <path className={styles.acknowledgment} d={pathOf(back)} markerEnd="url(#head-route)" />
+          )}
+        </g>
+      ))}
+      {captions.map(({ text, look, ...box }) => (
+        <g key={text} data-look={look}>
+          <rect className={styles.captionBox} {...box} />
+          <CenteredText box={box} className={styles.captionText} fontSize={LINE_CAPTION_FONT_SIZE}>
+            {text}
+          </CenteredText>
+        </g>
+      ))}
+    </g>
+  )
+}

@@ -1,0 +1,67 @@
+import { wrapText } from '../../../scene/graphics/fitText.ts'
+import { clamp, type PixelRect } from '../../../scene/graphics/geometry.ts'
+import { columnOfRect, rowOfRect } from '../../mapreduce/layout/evenDivision.ts'
+import { type FileStrip, listFileStrips } from '../model/fileStrips.ts'
+import type { HdfsViewModel } from '../model/hdfsViewModel.ts'
+import type { ReservedBlockPositions } from '../model/reservedSlots.ts'
+import { bodyOfHdfsCard, type HdfsLayout, NOTE_LINE_HEIGHT } from './hdfsLayout.ts'
+
+/** A file on the client's card: a caption above a strip of blocks. */
+export interface FileStripShape {
+  readonly file: FileStrip
+  readonly caption: PixelRect
+  readonly strip: PixelRect
+  /** The width of a full block, including the gap after it. */
+  readonly blockWidth: number
+}
+
+export interface ClientCardLayout {
+  /** The lines that describe the latest request, if the card is too narrow to have them beside its title. */
+  readonly requestLines: readonly string[] | undefined
+  readonly files: readonly FileStripShape[]
+  /** The last line, for the data that a read returned. Its height is 0 if it does not fit. */
+  readonly footer: PixelRect
+}
+
+const CAPTION_HEIGHT = 20
+const STRIP_HEIGHT = { min: 20, max: 62 } as const
+const MIN_WIDTH_FOR_SUBTITLE = 280
+const MAX_BLOCK_WIDTH = 190
+
+/** Lays out the files in a grid. If they do not all fit, shows the page of files that contains `currentFile`. */
+export function layOutClientCard(
+  layout: HdfsLayout,
+  viewModel: HdfsViewModel,
+  { files: names, maxBlocksPerFile }: ReservedBlockPositions,
+  currentFile: string | undefined,
+): ClientCardLayout {
+  const body = bodyOfHdfsCard(layout.client, layout)
+  const isNarrow = body.width < MIN_WIDTH_FOR_SUBTITLE
+  const top = isNarrow ? 2 * NOTE_LINE_HEIGHT + 2 : 0
+  const minRowHeight = CAPTION_HEIGHT + STRIP_HEIGHT.min + 4
+  const footerHeight = body.height - top >= minRowHeight + 20 ? 20 : 0
+  const area = { ...body, y: body.y + top, height: body.height - top - footerHeight }
+  const rows = clamp(Math.floor((area.height + 4) / minRowHeight), 0, Math.max(1, names.length))
+  const maxColumns = Math.floor(area.width / Math.max(110, 56 * maxBlocksPerFile))
+  const columns = clamp(maxColumns, 1, Math.ceil(names.length / Math.max(1, rows)))
+  const page = (name = '') => Math.floor(Math.max(0, names.indexOf(name)) / (rows * columns))
+  const strips = listFileStrips(viewModel)
+  const shownPage = page(currentFile ?? strips[0]?.name)
+  const files = strips.flatMap((file) => {
+    if (rows === 0 || page(file.name) !== shownPage) return []
+    const i = names.indexOf(file.name) % (rows * columns)
+    const cell = rowOfRect(columnOfRect(area, columns, 10, i % columns), rows, 4, Math.floor(i / columns))
+    const height = Math.min(STRIP_HEIGHT.max, cell.height - CAPTION_HEIGHT - (rows === 1 ? 6 : 3))
+    return {
+      file,
+      caption: { ...cell, height: CAPTION_HEIGHT },
+      strip: { ...cell, y: cell.y + CAPTION_HEIGHT, height },
+      blockWidth: Math.min(MAX_BLOCK_WIDTH, cell.width / Math.max(1, maxBlocksPerFile)),
+    }
+  })
+  return {
+    requestLines: isNarrow ? wrapText(viewModel.lastRequest?.words ?? '', body.width, 13, 2) : undefined,
+    files,
+    footer: { ...body, y: area.y + area.height, height: footerHeight },
+  }
+}

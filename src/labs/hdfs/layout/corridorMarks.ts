@@ -1,0 +1,87 @@
+import { NAMENODE } from '../../../protocols/mapreduce/state.ts'
+import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
+import {
+  interpolatePoints,
+  isRectClearOfObstacles,
+  type PixelRect,
+  type Point,
+  rectCenter,
+  rectCenteredAt,
+} from '../../../scene/graphics/geometry.ts'
+import type { BlockTransfer } from '../model/blockTransfers.ts'
+import type { DatanodeViewModel } from '../model/hdfsViewModel.ts'
+import { POSITIONS_IN_LANE } from './capsules.ts'
+import type { HdfsLayout } from './hdfsLayout.ts'
+import { type CorridorRoute, type HopShape, routeThroughCorridor } from './messageRoutes.ts'
+
+/** A thin line between the namenode and a datanode. It is broken if the datanode has failed. */
+export interface NamenodeLink {
+  readonly datanode: string
+  readonly route: CorridorRoute
+  readonly isBroken: boolean
+}
+
+/** The name of a kind of line, written on one line of that kind. */
+export interface LineCaption extends PixelRect {
+  readonly text: string
+  readonly look: 'data' | 'control'
+}
+
+export const LINE_CAPTION_FONT_SIZE = 14
+
+const TRANSFER_NAMES: Readonly<Record<BlockTransfer['kind'], string>> = {
+  write: 'data pipeline',
+  push: 'data pipeline',
+  read: 'data',
+  copy: 'data',
+}
+
+/** Connects datanodes to the middle of the namenode. The lines share one lane, so they look like a tree. */
+export function layOutNamenodeLinks(layout: HdfsLayout, datanodes: readonly DatanodeViewModel[]): NamenodeLink[] {
+  const { namenode, lanes, cards } = layout
+  const y = ((lanes[0] as number) + (lanes.at(-1) as number)) / 2
+  const { x } = rectCenter(namenode)
+  const into = [y, namenode.y + namenode.height].map((cornerY) => ({ x, y: cornerY }))
+  return datanodes.map(({ name, isUp, silent_s }) => {
+    const card = cards.find((other) => other.name === name && other.aisle === undefined)
+    const start = card
+      ? [{ x: rectCenter(card).x, y: card.y }]
+      : routeThroughCorridor(layout, name, NAMENODE, 0).out.slice(0, -1)
+    const out = [...start, { x: (start.at(-1) as Point).x, y }]
+    return { datanode: name, route: { out, into }, isBroken: !isUp || silent_s > 0 }
+  })
+}
+
+/** Names each kind of line once, in the first place that is long enough and not covered by a message. */
+export function placeLineCaptions(
+  { client, namenode }: HdfsLayout,
+  hops: readonly HopShape[],
+  links: readonly NamenodeLink[],
+  linkName: string,
+  messages: readonly PixelRect[],
+): LineCaption[] {
+  const captions: LineCaption[] = []
+  const place = (text: string, look: LineCaption['look'], routes: readonly CorridorRoute[]) => {
+    const width = estimateTextWidth(text, LINE_CAPTION_FONT_SIZE) + 10
+    const box = routes
+      .map(({ out, into }) => [out.at(-1), into[0]] as [Point, Point])
+      .toSorted(([a, b], [c, d]) => Math.abs(c.x - d.x) - Math.abs(a.x - b.x))
+      .flatMap(([a, b]) =>
+        POSITIONS_IN_LANE.filter((t) => Math.min(t, 1 - t) * Math.abs(a.x - b.x) >= width / 2 + 8).map((t) =>
+          rectCenteredAt(interpolatePoints(a, b, t), width, 18),
+        ),
+      )
+      .find((candidate) => isRectClearOfObstacles(candidate, [...messages, ...captions]))
+    if (box) captions.push({ ...box, text, look })
+  }
+  const { y } = rectCenter(client)
+  place('metadata only', 'control', [{ out: [{ x: client.x + client.width, y }], into: [{ x: namenode.x, y }] }])
+  const [first] = hops
+  const pipes = hops.map(({ route }) => route)
+  if (first) place(TRANSFER_NAMES[first.transfer.kind], 'data', pipes)
+  const acknowledgments = hops.flatMap(({ transfer, back }) => (transfer.isAcknowledging ? back : []))
+  place('acknowledgments', 'control', acknowledgments)
+  const linkRoutes = links.map(({ route }) => route)
+  place(linkName, 'control', linkRoutes)
+  return captions
+}

@@ -1,0 +1,89 @@
+import { max, range, sum } from 'd3-array'
+import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
+import { clamp, type PixelRect } from '../../../scene/graphics/geometry.ts'
+import { columnOfRect } from '../../mapreduce/layout/evenDivision.ts'
+import type { HdfsBlockViewModel, HdfsViewModel } from '../model/hdfsViewModel.ts'
+import type { ReservedBlockPositions } from '../model/reservedSlots.ts'
+import { bodyOfHdfsCard, type HdfsLayout } from './hdfsLayout.ts'
+
+export type MetadataColumn = 'file' | 'block' | 'locations' | 'count' | 'queue'
+
+/** The namenode's table, with one row for each block. */
+export interface MetadataTableLayout {
+  /** The offset and the width of each column that fits. */
+  readonly columns: ReadonlyMap<MetadataColumn, { readonly offset: number; readonly width: number }>
+  /** The width of one datanode's name in the column of locations. */
+  readonly locationWidth: number
+  readonly fontSize: number
+  /** The row of headings above each part of the table. Empty if the headings do not fit. */
+  readonly headings: readonly PixelRect[]
+  /** A row is blank while its block does not exist. */
+  readonly rows: readonly (PixelRect & { readonly block: HdfsBlockViewModel | undefined })[]
+  /** The number of blocks that do not fit. */
+  readonly hiddenCount: number
+}
+
+const ROW_HEIGHT = { min: 19, max: 37 } as const
+const HEADING_HEIGHT = 20
+const MIN_ROWS = 3
+/** If the table is too narrow, it leaves out its columns in this order. */
+const OPTIONAL_COLUMNS = ['queue', 'file', 'count', 'locations'] as const
+
+/**
+ * Lays out the table. With many blocks, it continues in a second part on the right. With even more, it shows only the
+ * page of rows that contains `current`.
+ */
+export function layOutMetadataTable(
+  layout: HdfsLayout,
+  { blocks, datanodes, targetReplicas }: HdfsViewModel,
+  reserved: ReservedBlockPositions,
+  current: string | undefined,
+): MetadataTableLayout {
+  const area = bodyOfHdfsCard(layout.namenode, layout)
+  const rowCount = Math.max(MIN_ROWS, reserved.blocks.length)
+  const maxRows = Math.max(1, Math.floor(area.height / ROW_HEIGHT.min))
+  const isLarge = area.width > 480 && area.height >= HEADING_HEIGHT + 28 * rowCount
+  const [fontSize, gap] = isLarge ? [15, 10] : [13, 4]
+  const widest = (texts: readonly string[]) => gap + (max(texts, (text) => estimateTextWidth(text, fontSize)) ?? 0)
+  const locationWidth = widest(datanodes.map(({ name }) => name)) + 5
+  const widths = new Map<MetadataColumn, number>([
+    ['file', clamp(widest(reserved.files), 40, 120) + 4],
+    ['block', widest(['blk_1', reserved.blocks.at(-1) ?? '']) + 12],
+    ['locations', Math.max(targetReplicas, reserved.maxLocationsPerBlock) * locationWidth + 4],
+    ['count', widest(['3 of 3']) + (isLarge ? 12 : 0)],
+    ['queue', 2 * locationWidth + 2 * fontSize],
+  ])
+  if (!reserved.hasQueue) widths.delete('queue')
+  const widthWithout = (...omitted: MetadataColumn[]) => sum(widths, ([name, px]) => (omitted.includes(name) ? 0 : px))
+  const parts = rowCount > maxRows && 2 * widthWithout('queue', 'count') + 12 <= area.width ? 2 : 1
+  const partAt = (i: number) => columnOfRect(area, parts, 12, i)
+  for (const name of parts === 2 ? (['queue', 'count'] as const) : OPTIONAL_COLUMNS)
+    if (widthWithout() > partAt(0).width) widths.delete(name)
+  const spare = Math.max(0, partAt(0).width - widthWithout()) / widths.size
+  const columns = new Map(
+    [...widths].map(([name, width], i, all) => [
+      name,
+      { offset: sum(all.slice(0, i), ([, px]) => px + spare), width: width + spare },
+    ]),
+  )
+  const rowsPerPart = Math.min(maxRows, Math.ceil(rowCount / parts))
+  const top = area.height >= HEADING_HEIGHT + rowsPerPart * (ROW_HEIGHT.min + 3) ? HEADING_HEIGHT : 0
+  const height = Math.min(ROW_HEIGHT.max, (area.height - top) / rowsPerPart)
+  const pageSize = rowsPerPart * parts
+  const position = Math.max(0, reserved.blocks.indexOf(current ?? blocks[0]?.id ?? ''))
+  const first = position - (position % pageSize)
+  const rows = range(pageSize).map((i) => ({
+    ...partAt(Math.floor(i / rowsPerPart)),
+    y: area.y + top + (i % rowsPerPart) * height,
+    height,
+    block: blocks.find(({ id }) => id === reserved.blocks[first + i]),
+  }))
+  return {
+    columns,
+    locationWidth,
+    fontSize,
+    headings: top === 0 ? [] : range(parts).map((i) => ({ ...partAt(i), height: top })),
+    rows,
+    hiddenCount: blocks.length - rows.filter(({ block }) => block).length,
+  }
+}
