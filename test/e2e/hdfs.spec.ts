@@ -36,7 +36,7 @@ test('the picker opens HDFS scenarios; lost replicas are queued, and each target
   const model = await modelOf('mapreduce-hdfs-silent')
   await open(page, `#/mapreduce/mapreduce-hdfs-silent/${model.stepOf('markDead(w1, w3)')}`)
   await expect(page.locator('[data-lacking]').first()).toContainText(/blk_1.*w4.*w5/)
-  await expect(job.node(page, 'w1')).toContainText('9 s')
+  await expect(job.node(page, 'w1')).toContainText('12 s')
   const block = hdfs.blockPane(page)
   await expect(block.locator('[data-target="w5"]')).toContainText(explainPlacementRule({ kind: 'otherRack' }))
   await expect(block.locator('[data-reason="w4 hasReplica"]')).toBeVisible()

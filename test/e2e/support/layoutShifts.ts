@@ -41,8 +41,7 @@ export async function findLayoutShifts({ steps, smallest }: { steps: number; sma
     const add = (name: string, element: Element) =>
       found.set(name, found.has(name) ? undefined : element.getBoundingClientRect())
     for (const element of main.querySelectorAll<HTMLElement>(NAMED_ATTRIBUTES.map((key) => `[data-${key}]`).join())) {
-      // Entries in the re-replication queue move up on purpose.
-      if (!isVisible(element) || element.matches('[data-lacking]')) continue
+      if (!isVisible(element)) continue
       const { dataset } = element
       const name = NAMED_ATTRIBUTES.flatMap((key) =>
         dataset[key] === undefined ? [] : [`${key} ${dataset[key]}`],

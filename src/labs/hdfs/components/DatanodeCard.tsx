@@ -23,7 +23,7 @@ export function DatanodeCard({ mark, drawing }: { mark: DatanodeShape; drawing: 
   const fontSize = isWide && title.height > 30 ? 15 : 13
   const percent = toggles.disks && viewModel.disk !== undefined && `${Math.round((100 * used) / viewModel.disk)}%`
   const failure = describeDatanodeFailure(viewModel)
-  const titleWidth = isWide ? title.width - (percent ? 42 : 0) : width - 2
+  const titleWidth = isWide ? title.width - (percent ? (title.width > 170 ? 72 : 42) : 0) : width - 2
   const names = [`${toggles.daemons ? 'Worker' : 'Datanode'} ${name}`, name]
   const isInvolved = shadedBlocks.size === 0 || blocks.some(({ id }) => shadedBlocks.has(id))
   return (
@@ -48,7 +48,7 @@ export function DatanodeCard({ mark, drawing }: { mark: DatanodeShape; drawing: 
           className={styles.blockId}
           fontSize={fontSize}
         >
-          {percent}
+          {title.width > 170 ? `${percent} full` : percent}
         </CenteredText>
       )}
       {daemons && <HadoopDaemonBoxes {...daemons} tasks={viewModel.tasks} />}
@@ -123,7 +123,7 @@ function HadoopDaemonBoxes({ tasktracker, datanode, tasks }: DaemonBoxesProps) {
       </g>
       <rect {...datanode} rx={5} />
       <CenteredText box={{ ...datanode, height: DAEMON_LABEL_HEIGHT }} fontSize={13}>
-        {firstTextThatFits(['datanode, on Linux files', 'datanode', 'DN'], datanode.width, 13)}
+        {firstTextThatFits(['datanode (Linux files)', 'datanode', 'DN'], datanode.width, 13)}
       </CenteredText>
     </g>
   )

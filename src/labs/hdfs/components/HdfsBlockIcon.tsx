@@ -53,8 +53,9 @@ export function HdfsBlockIcon({ box, look, id = '', detail = '', parts, blockByt
       {hasDetail &&
         parts?.map(({ from, bytes, record }) => {
           const part = { ...lower, x: xAt(from), width: Math.max(1, xAt(from + bytes) - xAt(from) - 1) }
+          const isDuplicate = parts.some((other) => other.record === record && other.from !== from)
           return (
-            <g key={from} className={record === null ? styles.padding : styles.record}>
+            <g key={from} className={record === null ? styles.padding : isDuplicate ? styles.duplicate : styles.record}>
               <rect {...part} rx={3} />
               <CenteredText box={part} fontSize={13}>
                 {firstTextThatFits(

@@ -30,7 +30,9 @@ export function HdfsClientCard({ drawing }: { drawing: HdfsFigureAtStep }) {
     blockBytes < MIN_REALISTIC_BLOCK_BYTES
       ? [`A block has ${blockBytes} bytes here, and 64 MB in real HDFS`, `Blocks of ${blockBytes} bytes`]
       : [`Blocks of ${formatBinarySize(blockBytes)}`]
-  const footnote = data || lastRequest?.failure || firstTextThatFits(blockSize, footer.width, 13) || ''
+  const hasPadding = viewModel.blocks.some(({ parts }) => parts?.some(({ record }) => record === null))
+  const hints = hasPadding ? ['The gray part of a block is padding', 'Gray: padding'] : blockSize
+  const footnote = data || lastRequest?.failure || firstTextThatFits(hints, footer.width, 13) || ''
   return (
     <g {...nodeCardAttributes(viewModel, MAPREDUCE_CLIENT, clientHost)}>
       <title>{[lastRequest?.words, lastRequest?.detail].filter(Boolean).join(': ')}</title>

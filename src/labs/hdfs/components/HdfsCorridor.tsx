@@ -10,6 +10,7 @@ import { CenteredText } from '../../mapreduce/components/shapes.tsx'
 import { LINE_CAPTION_FONT_SIZE } from '../layout/corridorMarks.ts'
 import type { HdfsFigureAtStep } from '../layout/hdfsFrameLayout.ts'
 import { type CorridorRoute, cornersOfRoute } from '../layout/messageRoutes.ts'
+import type { BlockTransfer } from '../model/blockTransfers.ts'
 import styles from './figure.module.css'
 
 const pathOf = (route: CorridorRoute) => travelPathToSvg({ corners: cornersOfRoute(route) })
@@ -19,8 +20,13 @@ const crossNear = ([start, next]: readonly Point[]) =>
   createCrossMarkSvgPath(pointBeforeEndOfLine(next as Point, start as Point, 20), 6)
 
 /** Draws the lines between the cards: thin lines for metadata, and wide bands for the data of a block. */
-export function HdfsCorridor({ drawing: { layout, hops, links, captions } }: { drawing: HdfsFigureAtStep }) {
+export function HdfsCorridor({
+  drawing: { layout, hops, links, captions, shadedBlocks },
+}: {
+  drawing: HdfsFigureAtStep
+}) {
   const { client, namenode, cards } = layout
+  const opacityOf = ({ block }: BlockTransfer) => (block === undefined || shadedBlocks.has(block) ? 1 : 0.35)
   const bandWidth = clamp(0.14 * (cards[0]?.width ?? 0), 9, 22)
   return (
     <g className={styles.corridor}>
@@ -43,11 +49,11 @@ export function HdfsCorridor({ drawing: { layout, hops, links, captions } }: { d
           {isBroken && <path className={styles.cross} d={crossNear(route.out)} />}
         </g>
       ))}
-      {hops.map(({ route }, i) => (
-        <path key={i} className={styles.band} d={pathOf(route)} strokeWidth={bandWidth} />
+      {hops.map(({ route, transfer }, i) => (
+        <path key={i} opacity={opacityOf(transfer)} className={styles.band} d={pathOf(route)} strokeWidth={bandWidth} />
       ))}
       {hops.map(({ route, back, status, transfer, from, to }, i) => (
-        <g key={i} data-hop={`${from} ${to}`} data-status={status}>
+        <g key={i} data-hop={`${from} ${to}`} data-status={status} opacity={opacityOf(transfer)}>
           <path
             className={styles.flow}
             d={pathOf(route)}

@@ -100,7 +100,7 @@ function MetadataRow({ block, box, drawing: { table, viewModel, shadedBlocks } }
       {locations &&
         block.locations.map(({ datanode, status }, i) => {
           const x = box.x + locations.offset + i * locationWidth
-          const chip = { x, y: box.y + (box.height - chipHeight) / 2, width: locationWidth - 3, height: chipHeight }
+          const chip = { x, y: box.y + (box.height - chipHeight) / 2, width: locationWidth - 2, height: chipHeight }
           return (
             <g key={datanode} className={`${styles.location} ${styles[status]}`}>
               <rect {...chip} rx={chipHeight / 2} />

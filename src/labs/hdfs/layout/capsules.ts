@@ -16,7 +16,7 @@ import type { RoundedPolyline } from '../../../scene/graphics/travelPath.ts'
 import { messagesByImportance } from '../../../scene/visibleMessages.ts'
 import { findDrawnEndsOfMessage } from '../model/blockTransfers.ts'
 import type { HdfsLayout } from './hdfsLayout.ts'
-import { type CorridorRoute, type HopShape, routeThroughCorridor } from './messageRoutes.ts'
+import { type CorridorRoute, type HopShape, routeThroughCorridor, routeToNamenode } from './messageRoutes.ts'
 
 /** The positions to try for a label, best first. Each is a fraction of the horizontal segment of a path. */
 export const POSITIONS_IN_LANE = [0.5, 0.35, 0.65, 0.2, 0.8, 0, 1]
@@ -55,6 +55,8 @@ export function layOutHdfsMessages(
   // While the narration describes a message in flight, hide the heartbeats so that this message stands out.
   const hasHeartbeats = showsHeartbeats && visible.every(({ look }) => look.tone !== 'told')
   const maxLabelLength = countMonospaceCharsThatFit(size.width - 60, MESSAGE_LABEL_DIMENSIONS.fontSize)
+  // Data takes the lower lanes, so the other messages start with the top lane. Without data, they start in the middle.
+  const laneOrder = (hops.length > 0 ? [2, 1, 0] : [1, 2, 0]).filter((lane) => lane < lanes.length)
   const routes = visible.flatMap(({ record, look }) => {
     const message = record.message as MapReduceMessage
     const small = ['heartbeat', 'ping', 'pong'].includes(message.kind) && look.tone !== 'told'
@@ -74,12 +76,13 @@ export function layOutHdfsMessages(
           yield { curve: { corners: from === MAPREDUCE_CLIENT ? corners : corners.reverse() }, rest: 0.5 }
         }
       }
+      if (message.kind === 'heartbeat') yield* positionsOnRoute(routeToNamenode(layout, from), width, layout)
       if (onHop) yield* positionsOnRoute(onHop, width, layout)
-      // Data takes the lower lanes, so the other messages start with the top lane.
-      for (let lane = lanes.length - 1; lane >= 0; lane--)
-        yield* positionsOnRoute(routeThroughCorridor(layout, from, to, lane), width, layout)
+      for (const lane of laneOrder) yield* positionsOnRoute(routeThroughCorridor(layout, from, to, lane), width, layout)
     }
-    return { record, look, label, isData, small, candidates }
+    // The arrival of an acknowledgment is a routine step, but its journey is part of the pipeline's story.
+    const isNewAck = message.kind === 'stored' && look.sentNow && look.tone !== 'lost'
+    return { record, look: isNewAck ? { ...look, tone: 'told' as const } : look, label, isData, small, candidates }
   })
   return placeMessages(routes, { obstacles: [client, namenode], maxLabelLength })
 }

@@ -23,9 +23,9 @@ export interface ClientCardLayout {
   readonly footer: PixelRect
 }
 
-const CAPTION_HEIGHT = 20
-const STRIP_HEIGHT = { min: 20, max: 62 } as const
-const MIN_WIDTH_FOR_SUBTITLE = 280
+const CAPTION_HEIGHT = 21
+const STRIP_HEIGHT = { min: 20, max: 68 } as const
+const MIN_WIDTH_FOR_SUBTITLE = 250
 const MAX_BLOCK_WIDTH = 190
 
 /** Lays out the files in a grid. If they do not all fit, shows the page of files that contains `currentFile`. */
@@ -51,10 +51,10 @@ export function layOutClientCard(
     if (rows === 0 || page(file.name) !== shownPage) return []
     const i = names.indexOf(file.name) % (rows * columns)
     const cell = rowOfRect(columnOfRect(area, columns, 10, i % columns), rows, 4, Math.floor(i / columns))
-    const height = Math.min(STRIP_HEIGHT.max, cell.height - CAPTION_HEIGHT - (rows === 1 ? 6 : 3))
+    const height = Math.min(STRIP_HEIGHT.max, cell.height - CAPTION_HEIGHT - (rows === 1 ? 8 : 3))
     return {
       file,
-      caption: { ...cell, height: CAPTION_HEIGHT },
+      caption: { ...cell, height: CAPTION_HEIGHT - 3 },
       strip: { ...cell, y: cell.y + CAPTION_HEIGHT, height },
       blockWidth: Math.min(MAX_BLOCK_WIDTH, cell.width / Math.max(1, maxBlocksPerFile)),
     }

@@ -1,4 +1,3 @@
-import { NAMENODE } from '../../../protocols/mapreduce/state.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import {
   interpolatePoints,
@@ -9,10 +8,10 @@ import {
   rectCenteredAt,
 } from '../../../scene/graphics/geometry.ts'
 import type { BlockTransfer } from '../model/blockTransfers.ts'
-import type { DatanodeViewModel } from '../model/hdfsViewModel.ts'
+
 import { POSITIONS_IN_LANE } from './capsules.ts'
 import type { HdfsLayout } from './hdfsLayout.ts'
-import { type CorridorRoute, type HopShape, routeThroughCorridor } from './messageRoutes.ts'
+import type { CorridorRoute, HopShape } from './messageRoutes.ts'
 
 /** A thin line between the namenode and a datanode. It is broken if the datanode has failed. */
 export interface NamenodeLink {
@@ -33,23 +32,7 @@ const TRANSFER_NAMES: Readonly<Record<BlockTransfer['kind'], string>> = {
   write: 'data pipeline',
   push: 'data pipeline',
   read: 'data',
-  copy: 'data',
-}
-
-/** Connects datanodes to the middle of the namenode. The lines share one lane, so they look like a tree. */
-export function layOutNamenodeLinks(layout: HdfsLayout, datanodes: readonly DatanodeViewModel[]): NamenodeLink[] {
-  const { namenode, lanes, cards } = layout
-  const y = ((lanes[0] as number) + (lanes.at(-1) as number)) / 2
-  const { x } = rectCenter(namenode)
-  const into = [y, namenode.y + namenode.height].map((cornerY) => ({ x, y: cornerY }))
-  return datanodes.map(({ name, isUp, silent_s }) => {
-    const card = cards.find((other) => other.name === name && other.aisle === undefined)
-    const start = card
-      ? [{ x: rectCenter(card).x, y: card.y }]
-      : routeThroughCorridor(layout, name, NAMENODE, 0).out.slice(0, -1)
-    const out = [...start, { x: (start.at(-1) as Point).x, y }]
-    return { datanode: name, route: { out, into }, isBroken: !isUp || silent_s > 0 }
-  })
+  copy: 'new replica',
 }
 
 /** Names each kind of line once, in the first place that is long enough and not covered by a message. */
@@ -61,6 +44,8 @@ export function placeLineCaptions(
   messages: readonly PixelRect[],
 ): LineCaption[] {
   const captions: LineCaption[] = []
+  const linkRoutes = links.map(({ route }) => route)
+  const branches = linkRoutes.map(({ out }) => rectCenteredAt(out.at(-1) as Point, 24))
   const place = (text: string, look: LineCaption['look'], routes: readonly CorridorRoute[]) => {
     const width = estimateTextWidth(text, LINE_CAPTION_FONT_SIZE) + 10
     const box = routes
@@ -71,17 +56,16 @@ export function placeLineCaptions(
           rectCenteredAt(interpolatePoints(a, b, t), width, 18),
         ),
       )
-      .find((candidate) => isRectClearOfObstacles(candidate, [...messages, ...captions]))
+      .find((candidate) => isRectClearOfObstacles(candidate, [...messages, ...branches, ...captions]))
     if (box) captions.push({ ...box, text, look })
   }
   const { y } = rectCenter(client)
   place('metadata only', 'control', [{ out: [{ x: client.x + client.width, y }], into: [{ x: namenode.x, y }] }])
   const [first] = hops
-  const pipes = hops.map(({ route }) => route)
+  const pipes = hops.flatMap(({ transfer, route }) => (transfer === first?.transfer ? route : []))
   if (first) place(TRANSFER_NAMES[first.transfer.kind], 'data', pipes)
   const acknowledgments = hops.flatMap(({ transfer, back }) => (transfer.isAcknowledging ? back : []))
   place('acknowledgments', 'control', acknowledgments)
-  const linkRoutes = links.map(({ route }) => route)
   place(linkName, 'control', linkRoutes)
   return captions
 }

@@ -14,10 +14,10 @@ import type { HdfsViewModel } from '../model/hdfsViewModel.ts'
 import { type ReservedBlockPositions, reserveBlockPositions } from '../model/reservedSlots.ts'
 import { layOutHdfsMessages } from './capsules.ts'
 import { type ClientCardLayout, layOutClientCard } from './clientFiles.ts'
-import { type LineCaption, layOutNamenodeLinks, type NamenodeLink, placeLineCaptions } from './corridorMarks.ts'
+import { type LineCaption, type NamenodeLink, placeLineCaptions } from './corridorMarks.ts'
 import { type DatanodeShape, layOutDatanodes } from './diskBlocks.ts'
 import type { HdfsLayout } from './hdfsLayout.ts'
-import { type HopShape, layOutTransferHops } from './messageRoutes.ts'
+import { type HopShape, layOutTransferHops, routeToNamenode } from './messageRoutes.ts'
 import { layOutMetadataTable, type MetadataTableLayout } from './metadataTable.ts'
 
 export type HdfsViewToggles = Readonly<
@@ -74,7 +74,11 @@ export function layOutHdfsFigureAtStep(
   const linked = toggles.heartbeats
     ? datanodes
     : datanodes.filter(({ name }) => toggles.metadata && holders.some(({ datanode }) => datanode === name))
-  const links = layOutNamenodeLinks(layout, isIdle && linked.length <= MAX_LINKS ? linked : [])
+  const links = (isIdle && linked.length <= MAX_LINKS ? linked : []).map(({ name, isUp, silent_s }) => ({
+    datanode: name,
+    route: routeToNamenode(layout, name),
+    isBroken: !isUp || silent_s > 0,
+  }))
   const linkName = toggles.heartbeats ? 'heartbeats' : `locations of ${shadedBlocks.size > 1 ? 'the blocks' : block}`
 
   const currentFile = blocks.find(({ id }) => id === block)?.file ?? lastRequest?.file
@@ -87,7 +91,7 @@ export function layOutHdfsFigureAtStep(
     client: layOutClientCard(layout, viewModel, reserved, currentFile || undefined),
     table: layOutMetadataTable(layout, viewModel, reserved, block),
     datanodes: layOutDatanodes(layout, viewModel, toggles, reserved),
-    roles: toggles.reasons ? explainDatanodeRoles(frame, viewModel, block, transfers) : new Map(),
+    roles: toggles.reasons ? explainDatanodeRoles(frame, viewModel, block, transfers[0]) : new Map(),
     hops,
     links,
     captions: placeLineCaptions(layout, hops, links, linkName, messageBoxes),

@@ -66,7 +66,7 @@ export function layOutHdfsFigure(stage: ElementSize, textScale: number, racks: r
 
 /** The datanodes stay in one row while their cards are at least this wide. */
 const MIN_CARD_WIDTH = 50
-const MAX_CARD_WIDTH = 200
+const MAX_CARD_WIDTH = 240
 
 /** Places the racks side by side. Each rack is as wide as its columns of datanodes. */
 function placeRacks(area: PixelRect, racks: readonly RackViewModel[]): Pick<HdfsLayout, 'racks' | 'cards'> {

@@ -2,7 +2,7 @@ import type { Address } from '../../../engine/kernel/role.ts'
 import { MAPREDUCE_CLIENT } from '../../../protocols/mapreduce/state.ts'
 import { clamp, type Point, rectCenter } from '../../../scene/graphics/geometry.ts'
 import type { BlockTransfer, TransferHop } from '../model/blockTransfers.ts'
-import type { HdfsLayout } from './hdfsLayout.ts'
+import type { DatanodeCardPosition, HdfsLayout } from './hdfsLayout.ts'
 
 /**
  * A path through the corridor, the horizontal gap between the namenode and the racks. `out` leads from the sender to a
@@ -35,7 +35,8 @@ export function routeThroughCorridor(layout: HdfsLayout, from: Address, to: Addr
   /** Returns the point on the lower edge of the client or the namenode that is closest to `x`. */
   const below = (node: Address, x: number): Point => {
     const box = boxOf(node)
-    const margin = Math.max(12, box.width * (0.16 - 0.05 * lane))
+    const isUnderBox = x > box.x + 4 && x < box.x + box.width - 10
+    const margin = isUnderBox ? 0 : Math.max(12, box.width * (0.16 - 0.05 * lane))
     return { x: clamp(x, box.x + margin, box.x + box.width - margin), y: box.y + box.height }
   }
   const leaveDatanode = (node: Address, other: Address, isSender: boolean): Point[] | undefined => {
@@ -53,6 +54,19 @@ export function routeThroughCorridor(layout: HdfsLayout, from: Address, to: Addr
     return [...points, { x: (points.at(-1) as Point).x, y }]
   }
   return { out: toLane(from, start, end, to), into: toLane(to, end, start, from).reverse() }
+}
+
+/** Connects a datanode to the middle of the namenode. All such lines share one lane, so they look like a tree. */
+export function routeToNamenode({ namenode, lanes, cards }: HdfsLayout, datanode: Address): CorridorRoute {
+  const y = ((lanes[0] as number) + (lanes.at(-1) as number)) / 2
+  const card = cards.find(({ name }) => name === datanode) as DatanodeCardPosition
+  const center = rectCenter(card)
+  const x = card.aisle ?? center.x
+  const start = card.aisle === undefined ? [{ x, y: card.y }] : [card.x, x].map((at) => ({ x: at, y: center.y }))
+  return {
+    out: [...start, { x, y }],
+    into: [y, namenode.y + namenode.height].map((at) => ({ x: rectCenter(namenode).x, y: at })),
+  }
 }
 
 /** Gives each hop the lowest lane in which it overlaps no other hop. The paths back take the lanes above them. */

@@ -45,10 +45,11 @@ export function layOutMetadataTable(
   const isLarge = area.width > 480 && area.height >= HEADING_HEIGHT + 28 * rowCount
   const [fontSize, gap] = isLarge ? [15, 10] : [13, 4]
   const widest = (texts: readonly string[]) => gap + (max(texts, (text) => estimateTextWidth(text, fontSize)) ?? 0)
-  const locationWidth = widest(datanodes.map(({ name }) => name)) + 5
+  const padding = area.width < 260 ? 1 : 5
+  const locationWidth = widest(datanodes.map(({ name }) => name)) + padding
   const widths = new Map<MetadataColumn, number>([
     ['file', clamp(widest(reserved.files), 40, 120) + 4],
-    ['block', widest(['blk_1', reserved.blocks.at(-1) ?? '']) + 12],
+    ['block', widest(['blk_1', reserved.blocks.at(-1) ?? '']) + 2 * padding],
     ['locations', Math.max(targetReplicas, reserved.maxLocationsPerBlock) * locationWidth + 4],
     ['count', widest(['3 of 3']) + (isLarge ? 12 : 0)],
     ['queue', 2 * locationWidth + 2 * fontSize],

@@ -11,7 +11,8 @@ import type { HdfsBlockViewModel, HdfsStorageViewModel } from './hdfsViewModel.t
 function blockIdsOfMessage(message: unknown): readonly BlockId[] | undefined {
   const { kind, block, blocks } = message as { kind: string; block?: BlockId | null; blocks?: readonly BlockId[] }
   if (typeof block === 'string') return [block]
-  return kind === 'discard' ? blocks : undefined
+  // A fetch belongs to a job's shuffle, which uses no blocks.
+  return kind === 'discard' ? blocks : kind === 'fetch' ? [] : undefined
 }
 
 /** Returns the blocks that a step concerns, if that step is about a file or a datanode and not about one message. */
@@ -22,6 +23,7 @@ function findBlocksOfStep(step: Step, storage: HdfsStorageViewModel): readonly H
     const mostAtRisk = least(storedOn(step.node), (block) => block.locations.filter((at) => up.has(at.datanode)).length)
     return mostAtRisk ? [mostAtRisk] : []
   }
+  if (step.milestone?.kind === 'inputWritten') return blocks
   for (const fact of step.facts as readonly HdfsFact[]) {
     switch (fact.kind) {
       case 'fileWritten':

@@ -21,13 +21,11 @@ export function explainDatanodeRoles(
   frame: Frame<MapReduceState>,
   { blockBytes }: HdfsViewModel,
   block: BlockId | undefined,
-  transfers: readonly BlockTransfer[],
+  transfer: BlockTransfer | undefined,
 ): ReadonlyMap<Address, string> {
   const namenode = frame.state(NAMENODE) as NamenodeState
   const roles = new Map<Address, string>()
-  // The first transfer is the most important one, so its words are set last.
-  for (const transfer of transfers.toReversed()) {
-    if (transfer.block === undefined) continue
+  if (transfer?.block !== undefined) {
     const reasons = explainReplicaLocations(frame, transfer.block, { block_bytes: blockBytes })
     for (const { from, to } of transfer.hops) {
       const reason = reasons.get(String(to))

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { traceLatestBlockRead } from '../../../../src/labs/hdfs/diagrams/readPath.ts'
+
 import { listWorkerMachines } from '../../../../src/labs/hdfs/diagrams/workerMachines.ts'
 import { listMapReduceToggles } from '../../../../src/labs/mapreduce/controls/useMapReduceToggles.ts'
 import { findLatestExecutionStep, JOB_EXECUTION_STEPS } from '../../../../src/labs/mapreduce/diagrams/executionSteps.ts'
@@ -72,15 +72,6 @@ test('H1: a file has 64 MB blocks with three replicas, and a record never spans 
   expect(file.blocks.map(({ replicas }) => new Set(replicas).size)).toEqual([3, 3, 3, 3])
 })
 
-test('H2: the read path gains one message at a time, and follows a retry to another datanode', () => {
-  const run = runOf('mapreduce-hdfs-read')
-  const pathAt = (step) => traceLatestBlockRead(run.recording.frame(step))
-  const inFlight = ['locate', 'located', 'read', 'data'].map((kind) => pathAt(arrivalStep(run, kind) - 1))
-  expect(inFlight.map(({ contents }) => contents.length)).toEqual([1, 2, 3, 4])
-  expect(inFlight[3]).toMatchObject({ reader: 'client', datanode: 'w1', block: 'blk_1' })
-  expect(pathAt(lastStepOf(run))).toMatchObject({ datanode: 'w3', contents: { length: 4 } })
-})
-
 test('H4: each map task runs on a machine that stores its block', () => {
   const run = runOf('mapreduce-hdfs-cluster')
   const machines = listWorkerMachines(run.recording.frame(arrivalStep(run, 'located')), run.config.block_bytes)
@@ -91,8 +82,6 @@ test('H4: each map task runs on a machine that stores its block', () => {
 test.each([
   ['mapreduce-overview', 'overview', 'mapreduce-text-file'],
   ['mapreduce-hdfs-cluster', 'cluster', 'mapreduce-hdfs-read'],
-  ['mapreduce-hdfs-read', 'readPath', 'mapreduce-hdfs-silent'],
-  ['mapreduce-hdfs-rebalance', 'disks', 'mapreduce-hdfs-read'],
 ])('%s offers the diagram %s, but %s does not', (suitable, diagram, unsuitable) => {
   const togglesOf = (name) => listMapReduceToggles(runOf(name).scenario).map((toggle) => toggle.name)
   expect(togglesOf(suitable)).toContain(diagram)

@@ -2,8 +2,8 @@ import { createElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { beforeAll, describe, expect, test } from 'vitest'
 import type { Frame } from '../../../../src/engine/record/frame.ts'
+import { HdfsFigure } from '../../../../src/labs/hdfs/components/HdfsFigure.tsx'
 import { describeHdfsNode } from '../../../../src/labs/hdfs/describeHdfsNode.ts'
-import { layOutHdfsMessages } from '../../../../src/labs/hdfs/layout/capsules.ts'
 import { type HdfsFigureAtStep, layOutHdfsFigureAtStep } from '../../../../src/labs/hdfs/layout/hdfsFrameLayout.ts'
 import { layOutHdfsFigure } from '../../../../src/labs/hdfs/layout/hdfsLayout.ts'
 import { buildHdfsViewModel } from '../../../../src/labs/hdfs/model/hdfsViewModel.ts'
@@ -17,6 +17,7 @@ import { reserveBlockPositionsForRun } from '../../../../src/labs/hdfs/model/res
 import { withRackCount } from '../../../../src/labs/hdfs/racks.ts'
 import thumbnail from '../../../../src/labs/mapreduce/JobThumbnail.tsx'
 import { formatPlacementReason } from '../../../../src/narration/hdfs/formatPlacementReason.ts'
+import type { HdfsMessage } from '../../../../src/protocols/hdfs/messages.ts'
 import type { NamenodeState } from '../../../../src/protocols/hdfs/state.ts'
 import { workerConfigsOf } from '../../../../src/protocols/mapreduce/config.ts'
 import { NAMENODE } from '../../../../src/protocols/mapreduce/state.ts'
@@ -36,18 +37,24 @@ beforeAll(() => {
 const viewModelAt = ({ recording, config }: RecordedJob, cursor: number) =>
   buildHdfsViewModel(recording.frame(cursor) as Frame<unknown>, config)
 
+const TOGGLES = {
+  files: true,
+  metadata: true,
+  pipeline: true,
+  readPath: true,
+  reasons: true,
+  disks: true,
+  heartbeats: true,
+  daemons: false,
+}
+
 function drawingAt(recorded: RecordedJob, cursor: number, size = { width: 1008, height: 564 }): HdfsFigureAtStep {
   const picture = viewModelAt(recorded, cursor)
-  const toggles = { heartbeats: true, daemons: false }
   const layout = layOutHdfsFigure(size, 1, picture.racks)
-  return layOutHdfsFigureAtStep(
-    recorded.recording.frame(cursor) as Frame<unknown>,
-    picture,
-    layout,
-    toggles,
-    picture.block,
-  )
+  return layOutHdfsFigureAtStep(recorded.recording.frame(cursor), picture, layout, TOGGLES, undefined)
 }
+
+const hopsOf = ({ hops }: HdfsFigureAtStep) => hops.map(({ from, to, status }) => `${from} ${to} ${status}`)
 
 const overlaps = (a: PixelRect, b: PixelRect) =>
   a.x < b.x + b.width - 0.01 && b.x < a.x + a.width - 0.01 && a.y < b.y + b.height - 0.01 && b.y < a.y + a.height - 0.01
@@ -62,7 +69,7 @@ for (const name of ['silent', 'rebalance', 'append'])
     const positions = new Map<string, string>()
     for (let cursor = 0; cursor <= recording.length; cursor++) {
       const { viewModel, layout, toggles } = drawingAt(recorded, cursor)
-      const { map, datanodes } = layOutHdfsFigureAtStep(
+      const { table, datanodes } = layOutHdfsFigureAtStep(
         recording.frame(cursor),
         viewModel,
         layout,
@@ -71,7 +78,7 @@ for (const name of ['silent', 'rebalance', 'append'])
         seating,
       )
       const marks = [
-        ...map.files.flatMap(({ blocks }) => blocks.map(({ block, x, y }) => [block.id, `${x} ${y}`])),
+        ...table.rows.flatMap(({ block, x, y }) => (block ? [[block.id, `${x} ${y}`]] : [])),
         ...datanodes.flatMap((datanode) =>
           datanode.blockShapes.map(({ id, x, y }) => [`${id} ${datanode.viewModel.name}`, `${x} ${y}`]),
         ),
@@ -91,7 +98,7 @@ describe('the view model of HDFS', () => {
       ?.blocks.map(({ id, status }) => `${id} ${status}`)
 
   test('a block lists its live replicas, its replicas on dead datanodes, and the replica being copied', () => {
-    const { files, lacking, block } = viewModelAt(silent, ordered)
+    const { files, lacking, currentBlocks } = viewModelAt(silent, ordered)
     expect(files[0]?.blocks[0]?.locations.map(({ datanode, status }) => `${datanode} ${status}`)).toEqual([
       'w1 dead',
       'w3 dead',
@@ -99,7 +106,7 @@ describe('the view model of HDFS', () => {
       'w5 coming',
     ])
     expect(lacking.map((lack) => lack.block)).toEqual(['blk_1', 'blk_2', 'blk_3'])
-    expect(block).toBe('blk_1')
+    expect(currentBlocks).toEqual(['blk_1'])
     expect(lacking[0].copy).toMatchObject({ from: 'w4', to: 'w5', reason: { kind: 'otherRack' } })
     expect(explainPlacementRule(lacking[0].copy.reason)).toMatchInlineSnapshot(
       `"This datanode is in a different rack, so the block survives a rack failure."`,
@@ -114,16 +121,20 @@ describe('the view model of HDFS', () => {
     expect(blockStatuses(silent.recording.length, 'w5')).not.toContain('blk_3 garbage')
   })
 
-  test('a datanode is shown as silent from its first missed heartbeat', () => {
+  test('a datanode is shown as silent for the simulated time since its last heartbeat', () => {
     const silence = (cursor: number) =>
       viewModelAt(silent, cursor).racks.flatMap(({ datanodes }) => datanodes.map(({ silent_s }) => silent_s))
     const fallen = milestoneStep(silent, 'w1 and w3 fall silent')
     expect(silence(fallen)).toEqual([0, 0, 0, 0, 0, 0])
     const standing = viewModelAt(silent, fallen).racks.flatMap(({ datanodes }) => datanodes)
     expect(standing.flatMap(({ name, isUp }) => (isUp ? [] : [name]))).toEqual(['w1', 'w3'])
-    expect(silence(ordered)).toEqual([9, 0, 9, 0, 0, 0])
+    const { steps } = silent.recording
+    const heard = steps.findLast(({ from, input }) => from === 'w1' && (input as HdfsMessage).kind === 'heartbeat')
+    for (const { index, time_us } of steps.slice(ordered))
+      expect(silence(index)[0]).toBe(Math.floor((time_us - heard.time_us) / 1e6))
+    expect(silence(ordered)).toEqual([12, 0, 12, 0, 0, 0])
     expect(describeHdfsNode('w1', silent.recording.frame(ordered), viewModelAt(silent, ordered))).toMatchInlineSnapshot(
-      `"2 blocks; no heartbeat for 9 s"`,
+      `"2 blocks; no heartbeat for 12 s"`,
     )
   })
 
@@ -140,7 +151,7 @@ describe('the view model of HDFS', () => {
       appended,
       stepWhere(appended, ({ milestone }) => milestone?.kind === 'recordAppended'),
     )
-    expect(lastRequest).toMatchObject({ isOver: true, text: undefined })
+    expect(lastRequest).toMatchObject({ isOver: true })
     expect(lastRequest.words).toMatchInlineSnapshot(`"has appended to log.txt"`)
   })
 
@@ -207,6 +218,7 @@ describe('the layout of HDFS', () => {
     [6, 3],
     [20, 5],
     [20, 1],
+    [90, 9],
   ] as const) {
     test(`with ${datanodes} datanodes in ${racks} racks, no cards overlap at any stage size`, () => {
       const spread = withRackCount({ ...config, workers: datanodes }, racks)
@@ -248,17 +260,50 @@ describe('the layout of HDFS', () => {
     }
   })
 
-  test('on a phone, the names of two files fit above the actions', () => {
-    const { map } = drawingAt(silent, ordered, { width: 360, height: 305 })
-    expect(map.files.map(({ name }) => name)).toEqual(['book.txt', 'log.txt'])
+  test('on a phone, the namenode still counts the replicas of each block', () => {
+    const { table } = drawingAt(silent, ordered, { width: 390, height: 400 })
+    expect([...table.columns.keys()]).toEqual(['block', 'locations', 'count'])
+    expect(table.hiddenCount).toBe(0)
   })
 
-  test('free slots are shown only for a disk whose size is known', () => {
-    const freeAtEnd = (recorded: RecordedJob) =>
-      drawingAt(recorded, recorded.recording.length).datanodes.map(({ free }) => free.length)
-    expect(freeAtEnd(silent)).toEqual([0, 0, 0, 0, 0, 0])
-    expect(freeAtEnd(runOf('mapreduce-hdfs-rebalance'))).toEqual([5, 5, 5, 5, 6])
+  test('the empty slots of a disk of known size are its free space', () => {
+    const rebalanced = runOf('mapreduce-hdfs-rebalance')
+    const { datanodes } = drawingAt(rebalanced, rebalanced.recording.length)
+    expect(datanodes.map(({ free }) => free.length)).toEqual([5, 5, 5, 5, 6])
   })
+
+  test('a pipeline fills hop by hop, gives the reason for each datanode, and is then acknowledged', () => {
+    const write = runOf('mapreduce-hdfs-write')
+    const planned = drawingAt(write, arrivalStep(write, 'allocated') - 1)
+    expect(hopsOf(planned)).toEqual(['client w1 planned', 'w1 w3 planned', 'w3 w4 planned'])
+    expect([...planned.roles.keys()]).toEqual(['w1', 'w3', 'w4'])
+    const forwarded = drawingAt(write, arrivalStep(write, 'write'))
+    expect(hopsOf(forwarded)).toEqual(['client w1 done', 'w1 w3 moving', 'w3 w4 planned'])
+    const { hops } = drawingAt(write, arrivalStep(write, 'stored'))
+    expect(hops.every(({ status, transfer }) => status === 'done' && transfer.isAcknowledging)).toBe(true)
+  })
+
+  test('a read that times out moves to the next replica', () => {
+    const read = runOf('mapreduce-hdfs-read')
+    const lost = stepWhere(read, ({ kind, node }) => kind === 'lost' && node === 'w1')
+    expect(hopsOf(drawingAt(read, lost))).toEqual(['w1 client failed'])
+    const retried = stepWhere(read, ({ kind, node }) => kind === 'timer' && node === 'client')
+    expect(hopsOf(drawingAt(read, retried))).toEqual(['w3 client planned'])
+  })
+
+  test.each(['w4', 'w1', NAMENODE])(
+    'every step is drawn after %s crashes during a write',
+    { tags: ['slow'] },
+    (node) => {
+      const { scenario } = runOf('mapreduce-hdfs-write')
+      const recorded = recordJob({ ...scenario, actions: [...scenario.actions, { do: 'crash', node, at_step: 17 }] })
+      for (let cursor = 17; cursor <= Math.min(120, recorded.recording.length); cursor++) {
+        const drawing = drawingAt(recorded, cursor)
+        const svg = renderToStaticMarkup(createElement(HdfsFigure, { drawing, selected: undefined }))
+        expect(svg).not.toMatch(/NaN|Infinity|="-\d/)
+      }
+    },
+  )
 
   test('data is distinguished from control messages, and heartbeats can be hidden', () => {
     const sent = drawingAt(silent, arrivalStep(silent, 'copy'))
@@ -266,27 +311,23 @@ describe('the layout of HDFS', () => {
       expect.stringContaining('blk_1'),
     ])
     expect(sent.messages.find(({ isData }) => isData).label).toMatchInlineSnapshot(`"replica of blk_1"`)
-    const frame = silent.recording.frame(1) as Frame<unknown>
-    const { layout, datanodes } = drawingAt(silent, 1)
-    expect(layOutHdfsMessages(frame, layout, datanodes, { heartbeats: false })).toEqual([])
+    const { viewModel, layout, messages } = drawingAt(silent, 1)
+    const toggles = { ...TOGGLES, heartbeats: false }
+    expect(messages).toHaveLength(1)
+    expect(layOutHdfsFigureAtStep(silent.recording.frame(1), viewModel, layout, toggles, undefined).messages).toEqual(
+      [],
+    )
   })
 
-  test('as a file grows, the namenode shows replica locations, then block numbers, then small squares, then a count', {
+  test('with many blocks, the namenode shows the page of its table that has the current block', {
     tags: ['slow'],
   }, () => {
-    const blocksOf = (bytes: number) => {
-      const actions = [{ do: 'write', client: 'client', file: 'a.txt', bytes }]
-      const recorded = recordJob({ ...publicScenario('mapreduce-hdfs-silent'), actions })
-      return drawingAt(recorded, recorded.recording.length).map.files[0]
-    }
-    expect(blocksOf(128)?.blocks[0]).toMatchObject({ label: 'blk_1', replicas: [{}, {}, {}] })
-    expect(blocksOf(64 * 12)?.blocks).toHaveLength(12)
-    expect(blocksOf(64 * 12)?.blocks[0]).toMatchObject({ label: '1', replicas: [] })
-    expect(blocksOf(64 * 60)?.blocks).toHaveLength(60)
-    expect(blocksOf(64 * 60)?.blocks[0]?.label).toBeUndefined()
-    const { caption, blocks } = blocksOf(64 * 300)
-    expect([numbersIn(caption), blocks]).toEqual([[300], []])
-    expect(caption).toMatchInlineSnapshot(`"300 blocks"`)
+    const actions = [{ do: 'write', client: 'client', file: 'a.txt', bytes: 64 * 60 }]
+    const recorded = recordJob({ ...publicScenario('mapreduce-hdfs-silent'), actions })
+    const { table, datanodes } = drawingAt(recorded, arrivalStep(recorded, 'complete') - 1)
+    expect(table.rows.map(({ block }) => block?.id)).toContain('blk_60')
+    expect(table.hiddenCount).toBeGreaterThan(40)
+    expect(datanodes.flatMap(({ blockShapes }) => blockShapes)).toHaveLength(180)
   })
 
   test('the thumbnail of a run without a job has the datanodes and their blocks, but no text', () => {

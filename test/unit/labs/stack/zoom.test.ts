@@ -87,14 +87,7 @@ const DRAW: Readonly<
     ),
   hdfs({ frame, scenario }) {
     const picture = buildHdfsViewModel(frame, scenario.config as MapReduceConfig)
-    return layOutHdfsFigureAtStep(
-      frame,
-      picture,
-      layOutHdfsFigure(SIZE, 1, picture.racks),
-      ALL_ON,
-      picture.block,
-      undefined,
-    )
+    return layOutHdfsFigureAtStep(frame, picture, layOutHdfsFigure(SIZE, 1, picture.racks), ALL_ON, undefined)
   },
   chord({ frame }) {
     const config = { bits: 8, virtualNodes: 1, replicas: 1 }
