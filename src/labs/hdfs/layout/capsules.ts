@@ -52,8 +52,9 @@ export function layOutHdfsMessages(
 ): MessageDrawingModel<RoundedPolyline>[] {
   const { size, client, namenode, lanes, cards } = layout
   const visible = messagesByImportance(frame)
-  // While the narration describes a message in flight, hide the heartbeats so that this message stands out.
-  const hasHeartbeats = showsHeartbeats && visible.every(({ look }) => look.tone !== 'told')
+  // The heartbeats are hidden while they would distract from a transfer or from the message that the narration
+  // describes.
+  const hasHeartbeats = showsHeartbeats && hops.length === 0 && visible.every(({ look }) => look.tone !== 'told')
   const maxLabelLength = countMonospaceCharsThatFit(size.width - 60, MESSAGE_LABEL_DIMENSIONS.fontSize)
   // Data takes the lower lanes, so the other messages start with the top lane. Without data, they start in the middle.
   const laneOrder = (hops.length > 0 ? [2, 1, 0] : [1, 2, 0]).filter((lane) => lane < lanes.length)
