@@ -25,9 +25,13 @@ export function DatanodeCard({ mark, drawing }: { mark: DatanodeShape; drawing: 
   const failure = describeDatanodeFailure(viewModel)
   const titleWidth = isWide ? title.width - (percent ? (title.width > 170 ? 72 : 42) : 0) : width - 2
   const names = [`${toggles.daemons ? 'Worker' : 'Datanode'} ${name}`, name]
-  const isInvolved = shadedBlocks.size === 0 || blocks.some(({ id }) => shadedBlocks.has(id))
+  const hasShadedBlock = blocks.some(({ id }) => shadedBlocks.has(id))
   return (
-    <g {...nodeCardAttributes(drawing.viewModel, name)} data-involved={isInvolved}>
+    <g
+      {...nodeCardAttributes(drawing.viewModel, name)}
+      data-involved={hasShadedBlock || shadedBlocks.size === 0}
+      data-shaded={hasShadedBlock && !blockShapes}
+    >
       <title>{[name, failure].filter(Boolean).join(', ')}</title>
       <rect className={styles.frame} x={x} y={y} width={width} height={height} rx={Math.min(10, width / 8)} />
       {title.height >= 14 && width >= 24 && (

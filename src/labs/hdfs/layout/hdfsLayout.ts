@@ -74,7 +74,7 @@ function placeRacks(area: PixelRect, racks: readonly RackViewModel[]): Pick<Hdfs
   const columnsFor = (rows: number) => counts.map((count) => Math.ceil(count / rows))
   const rowCounts = inclusiveIntegerRange(1, Math.max(1, ...counts))
   const isRoomy = (rows: number) =>
-    area.width / sum(columnsFor(rows)) >= Math.min(MIN_CARD_WIDTH + 6, (2.2 * area.height) / rows)
+    area.width / sum(columnsFor(rows)) >= Math.min(MIN_CARD_WIDTH + 6, (1.2 * area.height) / rows)
   const rows = rowCounts.find(isRoomy) ?? rowCounts.length
   const columns = columnsFor(rows)
   const pitch = area.width / sum(columns)
