@@ -17,7 +17,7 @@ test('a file is written and read back', async ({ page }) => {
   await page.keyboard.press('End')
   await actions.write.perform(page, { file: 'mine.txt' })
   await page.keyboard.press('End')
-  await expect(page.locator('[data-file="mine.txt"]')).toBeVisible()
+  await expect(page.locator('[data-file="mine.txt"]')).toHaveCount(2)
   await actions.read.perform(page, { file: 'mine.txt', offset: '16' })
   await page.keyboard.press('End')
   await expect(job.node(page, 'client')).toContainText('mine.tx 0000016')
