@@ -84,7 +84,8 @@ for (const viewport of [
   { width: 360, height: 740 },
 ]) {
   test.describe(`at a width of ${viewport.width} px`, () => {
-    test.use({ viewport })
+    // The actions need no panel, and open panels leave no room for them on a phone.
+    test.use({ viewport, preferences: {} })
     test('append, rebalance, crash, recover and delete', ({ page }) => expectEveryAction(page))
   })
 }
