@@ -2,7 +2,7 @@ import { cancelDrag } from './dragStore.ts'
 import { sendRequestToOpenMenu } from './menuRequest.ts'
 import { abortPlayback, usePlayer } from './player/player.ts'
 import { anyKeyStepShowsLogicalTime, mainSession, type SessionState } from './session/session.ts'
-import { resetSidebarForNewScenario, revealPane } from './sidebar.ts'
+import { resetSidebarForNewScenario, revealPane, useSidebar } from './sidebar.ts'
 import { LOGICAL_TIME_DIAGRAM_CLOSED, mainView, type ViewState } from './view.ts'
 
 /**
@@ -42,6 +42,9 @@ function onSessionChange(session: SessionState, { opened: before }: SessionState
 function onViewChange(view: ViewState, before: ViewState): void {
   if (view.revealsFuture !== before.revealsFuture) mainSession.getState().refreshFrame()
   if (view.followedWord !== undefined && before.followedWord === undefined) revealPane('Word')
+  // The pane of a followed word was opened for that word, so the side panel returns to the user's own choice.
+  if (view.followedWord === undefined && before.followedWord !== undefined && useSidebar.getState().pane === 'Word')
+    useSidebar.setState({ pane: undefined })
   // The user switched to another layer (one system of a combined run). Abort the animation, because its target step was
   // chosen for the previous layer.
   if (view.lens !== before.lens) abortPlayback()
