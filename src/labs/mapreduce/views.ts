@@ -72,8 +72,8 @@ export const mapReduceViews = defineLabViews<MapReduceState, MapReduceConfig>({
   loadQuestions: () => import('./questions.ts'),
   panes: [
     createCodePane(JobCodePane),
-    createSidebarPane('Word', FollowedWordPane, { appliesTo: hasJob }),
     createSidebarPane('Master', JobStatePane, { label: 'Job', appliesTo: hasJob }),
+    createSidebarPane('Word', FollowedWordPane, { appliesTo: hasJob }),
     createSidebarPane('Block', HdfsBlockPane, { appliesTo: hasNoJob }),
     createInvariantsPane(JobInvariantsPane, { appliesTo: hasJob }),
     createInvariantsPane(

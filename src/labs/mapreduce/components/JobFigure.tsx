@@ -22,9 +22,7 @@ import { TaskTiles } from './TaskTiles.tsx'
 
 interface JobFigureProps {
   drawing: JobFigureAtStep
-  toggles: Readonly<Record<'phases' | 'pairs' | 'lanes', boolean>>
-  /** Whether each split names the workers that store it. */
-  showsHosts: boolean
+  toggles: Readonly<Record<'phases' | 'pairs' | 'lanes' | 'progress', boolean>>
   onFocus(focus: JobFocus): void
 }
 
@@ -32,10 +30,10 @@ interface JobFigureProps {
  * Draws the static part of a job: the nodes, and the columns from the splits to the output. Messages are drawn
  * separately.
  */
-export const JobFigure = memo(function JobFigure({ drawing, toggles, showsHosts, onFocus }: JobFigureProps) {
+export const JobFigure = memo(function JobFigure({ drawing, toggles, onFocus }: JobFigureProps) {
   const { margin, right, bottom, headings, scale } = drawing.layout
   return (
-    <g className={toggles.pairs ? undefined : styles.withoutPairs}>
+    <g className={`${toggles.pairs ? '' : styles.withoutPairs} ${toggles.progress ? '' : styles.withoutProgress}`}>
       <rect
         data-key-object
         fill="none"
@@ -48,12 +46,12 @@ export const JobFigure = memo(function JobFigure({ drawing, toggles, showsHosts,
       <MapReduceNodeRow {...drawing} />
       {toggles.phases && <JobPhaseHeadings drawing={drawing} onFocus={onFocus} />}
       {toggles.lanes && <ShuffleLines {...drawing} />}
-      {scale === 'tiles' ? <TaskTiles {...drawing} /> : <JobColumns drawing={drawing} showsHosts={showsHosts} />}
+      {scale === 'tiles' ? <TaskTiles {...drawing} /> : <JobColumns drawing={drawing} />}
     </g>
   )
 })
 
-function JobColumns({ drawing, showsHosts }: Pick<JobFigureProps, 'drawing' | 'showsHosts'>) {
+function JobColumns({ drawing }: Pick<JobFigureProps, 'drawing'>) {
   const { layout, viewModel, active, replicas, markedKey } = drawing
   const followed = useView((view) => view.followedWord)
   const follow = useView((view) => view.followWord)
@@ -81,9 +79,9 @@ function JobColumns({ drawing, showsHosts }: Pick<JobFigureProps, 'drawing' | 's
   return (
     <MarkedKeyContext value={markedKey}>
       {/* biome-ignore lint/a11y/noStaticElementInteractions: the sidebar has a button for each word, and a search field */}
-      <g onClick={followClickedWord}>
+      <g onClick={followClickedWord} data-has-subject={Boolean(drawing.subjects?.boxes.size)}>
         {drawColumn('split', viewModel.splits, (split, props) => (
-          <InputSplitBox {...props} split={split} showsHosts={showsHosts} />
+          <InputSplitBox {...props} split={split} />
         ))}
         {drawColumn('map', maps, (map, props) => (
           <MapTaskBox {...props} map={map} />

@@ -2,6 +2,9 @@ import { useCallback, useMemo, useState } from 'react'
 import { typedObjectKeys } from '../../../engine/text/collections.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { plannedJobsOf } from '../../../protocols/mapreduce/chain/jobs.ts'
+import { stripHeadlineMarkup } from '../../../scene/keyStepClaims.ts'
+import { findDisplayedKeyStep } from '../../../store/player/keyStepDisplay.ts'
+import { usePlayer, useSteppingMode } from '../../../store/player/player.ts'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
 import { useStage } from '../../../ui/stage/useStage.ts'
 import { JobActionBar } from '../controls/JobActionBar.tsx'
@@ -10,70 +13,75 @@ import { useMapReduceToggles } from '../controls/useMapReduceToggles.ts'
 import { ExecutionOverviewDiagram } from '../diagrams/ExecutionOverviewDiagram.tsx'
 import { findDiagramArea } from '../diagrams/ScaledDiagram.tsx'
 import { useMarkedJobKey } from '../follow-word/useFollowedWordEvents.ts'
-import { jobDataKindOf } from '../layout/columnWidths.ts'
+
 import { layOutJobFigureAtStep } from '../layout/jobFrameLayout.ts'
-import { hasTooManyTasksForBoxes, layOutJobFigure } from '../layout/jobLayout.ts'
-import { chainPositionOfDisplayedJob, findJobOnMaster, lastStepOfDisplayedJob } from '../model/displayedJob.ts'
-import { currentJobFocus, type JobFocus } from '../model/jobPhase.ts'
+import { hasTooManyTasksForBoxes } from '../layout/jobLayout.ts'
+import { chainPositionOfDisplayedJob } from '../model/displayedJob.ts'
+import { findSubjectsOfHeadline } from '../model/headlineSubjects.ts'
+import { currentJobFocus, currentJobPhase, type JobFocus } from '../model/jobPhase.ts'
 import { buildJobViewModel, countJobTasks, listNonWorkerNodes, listWorkerNames } from '../model/jobViewModel.ts'
 import { formatChainedJobTitle } from '../text/chainText.ts'
 import type { MapReduceRun } from '../typedRun.ts'
 import { JobFigure } from './JobFigure.tsx'
 import styles from './JobStage.module.css'
 import { JobTable } from './JobTable.tsx'
+import { useJobLayout } from './useJobLayout.ts'
 
 /** A narrow stage shows only the open columns, so it has a button for each of these. */
 const FOCUS_BUTTON_LABELS = { map: 'Map', shuffle: 'Shuffle', output: 'Output' } as const
 
 /** Shows a job as columns, from the input splits to the output files. */
 export function JobStage({ opened }: { opened: MapReduceRun }) {
-  const { frame, scenario, recording, length } = opened
+  const { frame, scenario, recording } = opened
   const stage = useStage(useMapReduceToggles().toggles)
   const { size, zoom, selected, chosen: selectedByUser, toggles } = stage
-  const hasNodes = toggles.nodes
+
   const { config } = scenario
   const { cursor } = frame
   const { maps, reducers } = useMemo(() => countJobTasks(frame, config), [frame, config])
   const isDetailed = !hasTooManyTasksForBoxes({ maps, reducers })
   const viewModel = useMemo(() => buildJobViewModel(frame, config, isDetailed), [frame, config, isDetailed])
+  // On the way to a key step, the columns and highlights already match its headline, so that only the data moves.
+  const targetKeyStep = usePlayer((player) => player.targetKeyStep)
+  const keyStep = findDisplayedKeyStep(opened, { steppingMode: useSteppingMode(), targetKeyStep })
+  const destination = targetKeyStep === undefined ? undefined : keyStep?.step
+  const target = useMemo(() => {
+    const end = destination === undefined ? undefined : recording.frame(destination)
+    return end && { last: end.last, viewModel: buildJobViewModel(end, config, false) }
+  }, [recording, destination, config])
+  const phase = target ? currentJobPhase(target.viewModel, target.last) : currentJobPhase(viewModel, frame.last)
+  const headline = keyStep?.isDerived ? undefined : keyStep?.definition.claim
+  const subjects = useMemo(
+    () => (headline ? findSubjectsOfHeadline(stripHeadlineMarkup(headline)) : undefined),
+    [headline],
+  )
+  const marked = useMarkedJobKey(subjects?.key)
   // The user's choice of the open columns lasts until the step changes.
   const [chosen, setChosen] = useState<{ cursor: number; focus: JobFocus }>()
   const chooseFocus = useCallback((focus: JobFocus) => setChosen({ cursor, focus }), [cursor])
-  const focus = chosen?.cursor === cursor ? chosen.focus : toggles.shuffle ? 'shuffle' : currentJobFocus(viewModel)
+  const defaultFocus = toggles.shuffle ? 'shuffle' : currentJobFocus(target?.viewModel ?? viewModel)
+  const focus = chosen?.cursor === cursor ? chosen.focus : defaultFocus
   const jobs = useMemo(() => plannedJobsOf(config), [config])
   const isChain = jobs.length > 1
-  const lastStep = lastStepOfDisplayedJob(recording, length, frame.cursor)
-  const finalJob = useMemo(() => findJobOnMaster(recording.frame(lastStep)), [recording, lastStep])
-  const content = jobDataKindOf(config)
-  const hasCombiner = viewModel.shape.combiner
-  const layout = useMemo(() => {
-    // Each reducer's box is sized for the keys that it will have at the end, so the boxes do not move between steps.
-    const keys = finalJob?.reduces.map(({ winner }) => winner?.report.inputGroups ?? 0)
-    return size && layOutJobFigure(size, zoom, { maps, reducers, keys, content, hasCombiner, isChain, hasNodes }, focus)
-  }, [size, zoom, maps, reducers, finalJob, content, hasCombiner, isChain, hasNodes, focus])
-  const markedKey = useMarkedJobKey()
-  const frameLayout = useMemo(
-    () => layout && layOutJobFigureAtStep(frame, viewModel, layout, selectedByUser, markedKey),
-    [frame, viewModel, layout, selectedByUser, markedKey],
-  )
-  // The location of a split explains where a task runs again.
-  const showsHosts = hasNodes || (finalJob?.maps.some(({ attempts }) => attempts.length > 1) ?? false)
+  const layout = useJobLayout(opened, viewModel, { size, zoom, hasNodes: toggles.nodes }, focus)
+  const frameLayout = useMemo(() => {
+    // The sentence about a followed word replaces the headline.
+    const emphasis = { marked, phase, subjects: marked?.isNarrated ? undefined : subjects }
+    return layout && layOutJobFigureAtStep(frame, viewModel, layout, selectedByUser, emphasis)
+  }, [frame, viewModel, layout, selectedByUser, marked, phase, subjects])
   const area = findDiagramArea(size)
   const diagram =
     area && toggles.overview && !toggles.shuffle ? <ExecutionOverviewDiagram opened={opened} area={area} /> : undefined
   return (
     <StageFigure
       stage={stage}
-      figureClass={styles.figure}
+      figureClass={`${styles.figure} ${target ? styles.moving : ''}`}
       label={`${isChain ? `${formatChainedJobTitle(jobs, chainPositionOfDisplayedJob(frame))}. ` : ''}MapReduce job with ${formatCount(maps, 'map task')} and ${formatCount(reducers, 'reducer')}`}
       ids={[...listNonWorkerNodes(frame), ...listWorkerNames(frame)]}
       menuTitle={String}
       menuOf={(id) => buildMapReduceNodeMenu(String(id), frame)}
       staticShapes={
-        diagram ??
-        (frameLayout && (
-          <JobFigure drawing={frameLayout} toggles={toggles} showsHosts={showsHosts} onFocus={chooseFocus} />
-        ))
+        diagram ?? (frameLayout && <JobFigure drawing={frameLayout} toggles={toggles} onFocus={chooseFocus} />)
       }
       zoom={layout?.zoom}
       messages={diagram ? undefined : frameLayout?.messages}

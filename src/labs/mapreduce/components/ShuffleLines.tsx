@@ -1,14 +1,18 @@
 import { curveToSvgPath } from '../../../scene/graphics/geometry.ts'
 import type { JobFigureAtStep } from '../layout/jobFrameLayout.ts'
+import type { JobLayout } from '../layout/jobLayout.ts'
+import type { JobViewModel } from '../model/jobViewModel.ts'
 import styles from './ShuffleLines.module.css'
 import { colorVariantOfReducer } from './shapes.tsx'
 
 /**
- * Draws the lanes from the partitions to their reducers. A partition in flight draws its own path, so its lane only adds
+ * Draws the lanes from the partitions to their reducers. A partition in flight draws its own path, so its lane only
+ * adds
  * the arrowhead.
  */
-export function ShuffleLines({ shuffle, layout: { zoom } }: JobFigureAtStep) {
-  return shuffle.map(({ map, reducer, status, curve, hasMarkedKey }) => (
+export function ShuffleLines({ shuffle, layout, viewModel, replicas }: JobFigureAtStep) {
+  const { zoom } = layout
+  const lanes = shuffle.map(({ map, reducer, status, curve, hasMarkedKey }) => (
     <path
       key={`${map} ${reducer}`}
       className={styles.lane}
@@ -24,4 +28,32 @@ export function ShuffleLines({ shuffle, layout: { zoom } }: JobFigureAtStep) {
       }
     />
   ))
+  return (
+    <>
+      {replicas.length === 0 && (
+        <path key={layout.focus} className={styles.rows} d={pathThroughPlaceholders(layout, viewModel)} />
+      )}
+      {lanes}
+    </>
+  )
+}
+
+/** Connects the placeholders of the phases that a task has not reached yet. The boxes cover the rest of each line. */
+function pathThroughPlaceholders(
+  { columns, rows, reduceRows, isMapOnly }: JobLayout,
+  { maps, outputs }: JobViewModel,
+): string {
+  const { split, partition, reduce, output } = columns
+  const line = (row: JobLayout['rows'][number], from: number, to: number) => `M${from} ${row.y + row.height / 2}H${to}`
+  const beforeShuffle = rows.map((row, i) =>
+    partition.width > 0 && maps[i]?.partitions === undefined
+      ? line(row, split.x + 2, partition.x + partition.width)
+      : '',
+  )
+  const afterShuffle = reduceRows.map((row, i) =>
+    output.width > 0 && outputs[i]?.status !== 'stored'
+      ? line(row, (isMapOnly ? split : reduce).x + 2, output.x + output.width / 2)
+      : '',
+  )
+  return [...beforeShuffle, ...afterShuffle].join('')
 }

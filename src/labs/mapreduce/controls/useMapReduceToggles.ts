@@ -13,6 +13,7 @@ const JOB_FIGURE_TOGGLES = [
   { name: 'phases', label: 'Phase headings', on: true },
   { name: 'pairs', label: 'Keys and values', on: true },
   { name: 'lanes', label: 'Shuffle lines', on: true },
+  { name: 'progress', label: 'Progress bars and barrier', on: true },
   { name: 'shuffle', label: 'Always enlarge the shuffle', on: false },
 ] as const
 

@@ -43,11 +43,7 @@ export function FollowedWordPane() {
     </Button>
   )
   return (
-    <section
-      className={`${shared.pane} ${styles.pane}`}
-      data-following={word !== undefined}
-      aria-label={`Follow a ${noun}`}
-    >
+    <section className={`${shared.pane} ${styles.pane}`} aria-label={`Follow a ${noun}`}>
       <header className={styles.head}>
         <WordSearchField key={word} />
         {word !== undefined && (

@@ -1,7 +1,5 @@
 import { useEffect, useMemo } from 'react'
-import { sentenceToText } from '../../../engine/record/stepNote.ts'
-import { currentKeyStepHeadline } from '../../../store/player/keySteps.ts'
-import { usePlayer } from '../../../store/player/player.ts'
+
 import { scenarioOfCurrentBranch } from '../../../store/session/openRun.ts'
 import { useSession } from '../../../store/session/session.ts'
 import { useView } from '../../../store/view.ts'
@@ -48,20 +46,9 @@ export function useFollowedWordEvents(): readonly FollowedWordEvent[] {
 }
 
 /** Returns the followed word or, if the user follows no word, the key that the current headline quotes. */
-export function useMarkedJobKey(): MarkedJobKey | undefined {
-  const quoted = useKeyQuotedInHeadline()
+export function useMarkedJobKey(quoted: string | undefined): MarkedJobKey | undefined {
   const word = useView((view) => view.followedWord) ?? quoted
   const cursor = useSession((session) => session.opened?.cursor)
   const isNarrated = useFollowedWordEvents().some(({ step }) => step === cursor)
   return useMemo(() => (word === undefined ? undefined : { word, isNarrated }), [word, isNarrated])
-}
-
-/** Returns the first quoted word or tuple, such as [1,2], in the headline. Only Key steps mode shows headlines. */
-function useKeyQuotedInHeadline(): string | undefined {
-  const opened = useMapReduceRun()
-  const isInKeySteps = usePlayer((player) => player.steppingMode === 'keySteps')
-  return useMemo(() => {
-    const claim = opened && isInKeySteps ? currentKeyStepHeadline(opened) : undefined
-    return claim && /(?<=")[^"]+(?=")|\[\d+(,\d+)+\]/.exec(sentenceToText(claim))?.[0]
-  }, [opened, isInKeySteps])
 }

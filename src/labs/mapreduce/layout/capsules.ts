@@ -7,7 +7,7 @@ import { parsePairs } from '../../../protocols/mapreduce/data/pairs.ts'
 import type { MapReduceMessage } from '../../../protocols/mapreduce/messages.ts'
 import type { KeyValuePair, MapOutputPartition, MapReduceState } from '../../../protocols/mapreduce/state.ts'
 import { getCategoryStyleForIndex } from '../../../scene/graphics/categoryStyle.ts'
-import { padRect } from '../../../scene/graphics/geometry.ts'
+import { type PixelRect, padRect, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
 import {
   candidatePositionsAlongPaths,
   type MessageDrawingModel,
@@ -15,7 +15,7 @@ import {
   messageLabelWidth,
   placeMessages,
 } from '../../../scene/graphics/messagePlacement.ts'
-import type { MessageTravelPath } from '../../../scene/graphics/travelPath.ts'
+import { type MessageTravelPath, pointOnTravelPath } from '../../../scene/graphics/travelPath.ts'
 import { messagesByImportance } from '../../../scene/visibleMessages.ts'
 import { findValuesForKey } from '../follow-word/wordEvents.ts'
 import { decodePairForDisplay } from '../model/emittedPairs.ts'
@@ -34,7 +34,10 @@ const MAX_LABELED_MESSAGES = 10
  */
 const CONTROL_POSITIONS = range(0.02, 1, 0.02).sort((a, b) => Math.abs(a - 0.5) - Math.abs(b - 0.5))
 /** The first pair of a partition rests past the middle of its lane, and the other pairs line up behind it. */
-const PAIR_POSITIONS = [...range(0.66, 0.05, -0.06), ...range(0.72, 0.95, 0.06)]
+const FIRST_PAIR_POSITION = 0.64
+const PAIR_POSITIONS = [...range(FIRST_PAIR_POSITION, 0.05, -0.06), ...range(0.7, 0.95, 0.06)]
+/** The style sheet enlarges a pair with the marked key to about this size, if the lanes are long enough. */
+const LARGE_PAIR = { widthFactor: 1.7, height: 64, minLaneWidth: 400 } as const
 
 /** The key that the figure marks in every phase, because the user follows it or the headline quotes it. */
 export interface MarkedJobKey {
@@ -45,13 +48,15 @@ export interface MarkedJobKey {
 
 /**
  * Lays out the messages in flight. A small shuffled partition has one capsule for each pair. A message whose label
- * would
- * cover a box, a heading or another label becomes a dot.
+ * would cover a box, a heading or another label becomes a dot.
+ *
+ * @param hasHeadline whether a key step's headline is shown. Control messages of other events are then dots.
  */
 export function layOutJobMessages(
   frame: Frame<MapReduceState>,
   shapes: JobFigureShapes,
-  marked?: MarkedJobKey,
+  marked: MarkedJobKey | undefined,
+  hasHeadline: boolean,
 ): MessageDrawingModel<MessageTravelPath>[] {
   const { viewModel, layout, chips, titles, replicas } = shapes
   const shown = messagesByImportance(frame).filter(
@@ -59,6 +64,8 @@ export function layOutJobMessages(
   )
   const crowded =
     shown.filter(({ record }) => !isHeartbeat(record.message as MapReduceMessage)).length > MAX_LABELED_MESSAGES
+  // Other labels keep clear of the one enlarged pair.
+  const largePair: PixelRect[] = []
   const routes = shown.flatMap(
     ({ record, look: defaultLook }, i): MessageWithCandidatePositions<MessageTravelPath>[] => {
       const message = record.message as MapReduceMessage
@@ -74,13 +81,29 @@ export function layOutJobMessages(
       const path = pathOfJobMessage(ends, shapes)
       const style = partition && ends.from.at === 'partition' && getCategoryStyleForIndex(ends.from.reducer)
       const words = [...new Set(capsules.flatMap(({ key }) => key ?? []))]
+      const [first] = capsules
+      const isLarge =
+        first !== undefined &&
+        isMarked(first.key) &&
+        largePair.length === 0 &&
+        layout.columns.lanes.width >= LARGE_PAIR.minLaneWidth * layout.zoom
+      if (isLarge) {
+        const width = messageLabelWidth(first.label) * LARGE_PAIR.widthFactor * layout.zoom
+        largePair.push(
+          rectCenteredAt(pointOnTravelPath(path, FIRST_PAIR_POSITION), width, LARGE_PAIR.height * layout.zoom),
+        )
+      }
+      const emphasisOf = (key: string | undefined, position: number) =>
+        isLarge && position === 0 ? 'marked large' : isMarked(key) ? 'marked' : ''
+      const isAside = hasHeadline && !partition && look.tone !== 'told' && look.tone !== 'lost'
       return capsules.map(({ label, key }, position) => ({
         record,
         look,
         label,
         words,
-        ...(style && { variant: `pair reducer${style} position${position} ${isMarked(key) ? 'marked' : ''}` }),
-        small: !keepsLabel && (crowded || layout.scale === 'tiles' || isHeartbeat(message)),
+        ...(style && { variant: `pair reducer${style} position${position} ${emphasisOf(key, position)}` }),
+        obstacles: isLarge && position === 0 ? [] : largePair,
+        small: isAside || (!keepsLabel && (crowded || layout.scale === 'tiles' || isHeartbeat(message))),
         candidates: () => candidatePositionsAlongPaths([path], partition ? PAIR_POSITIONS : CONTROL_POSITIONS),
       }))
     },

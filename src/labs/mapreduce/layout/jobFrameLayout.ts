@@ -7,7 +7,8 @@ import { getDisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import type { MessageDrawingModel } from '../../../scene/graphics/messagePlacement.ts'
 import type { MessageTravelPath } from '../../../scene/graphics/travelPath.ts'
 import { tryParseAttemptId } from '../model/attempts.ts'
-import { currentJobPhase } from '../model/jobPhase.ts'
+import type { JobHeadlineSubjects } from '../model/headlineSubjects.ts'
+import { currentJobPhase, type JobDisplayPhase } from '../model/jobPhase.ts'
 import { type JobViewModel, listNonWorkerNodes, listWorkerNames } from '../model/jobViewModel.ts'
 import { layOutJobMessages, type MarkedJobKey } from './capsules.ts'
 import { layOutColumnHeadings } from './columnHeadings.ts'
@@ -25,9 +26,18 @@ export interface JobFigureAtStep extends JobFigureShapes {
   /** The rows of each map task's output box. */
   readonly partitionRows: readonly (readonly PartitionRow[])[]
   readonly markedKey: string | undefined
-  /** The names of the elements that the current event involves, such as `map 0` or `partition 0`. */
+  /** Undefined if the sentence describes the current event and is not a key step's headline. */
+  readonly subjects: JobHeadlineSubjects | undefined
+  /** The names of the elements that the sentence talks about, such as `map 0` or `partition 0`. */
   readonly active: ReadonlySet<string>
   readonly messages: readonly MessageDrawingModel<MessageTravelPath>[]
+}
+
+/** The parts of the job that the figure highlights. By default, they follow from the current event. */
+interface JobFigureEmphasis {
+  readonly marked?: MarkedJobKey | undefined
+  readonly subjects?: JobHeadlineSubjects | undefined
+  readonly phase?: JobDisplayPhase
 }
 
 /** Positions the nodes, boxes and messages of one step within the job's columns. */
@@ -36,7 +46,7 @@ export function layOutJobFigureAtStep(
   viewModel: JobViewModel,
   layout: JobLayout,
   selected: Address | undefined,
-  marked?: MarkedJobKey,
+  { marked, subjects, phase = currentJobPhase(viewModel, frame.last) }: JobFigureEmphasis = {},
 ): JobFigureAtStep {
   const chipPositions = layout.hasNodes
     ? layOutNodeChips(layout, listNonWorkerNodes(frame), listWorkerNames(frame))
@@ -54,12 +64,7 @@ export function layOutJobFigureAtStep(
   })
   const replicas = layout.focus === 'input' ? layOutReplicas(viewModel, layout) : []
   const tiles = layout.scale === 'tiles' ? layOutMapAndReduceTiles(viewModel, layout) : undefined
-  const titles = layOutColumnHeadings(
-    layout,
-    viewModel.shape.combiner,
-    replicas.length > 0,
-    currentJobPhase(viewModel, frame.last),
-  )
+  const titles = layOutColumnHeadings(layout, viewModel.shape.combiner, replicas.length > 0, phase)
   const markedKey = marked?.word
   const partitionRows = tiles ? [] : viewModel.maps.map((map) => layOutPartitionRows(map, layout, markedKey))
   const isMoving = (map: number, reducer: number) =>
@@ -73,8 +78,9 @@ export function layOutJobFigureAtStep(
     ...shapes,
     partitionRows,
     markedKey,
-    active: new Set(activeEndpoints(frame.last, viewModel).map(nameOfEndpoint)),
-    messages: layOutJobMessages(frame, shapes, marked),
+    subjects,
+    active: subjects?.boxes ?? new Set(activeEndpoints(frame.last, viewModel).map(nameOfEndpoint)),
+    messages: layOutJobMessages(frame, shapes, marked, subjects !== undefined),
   }
 }
 

@@ -4,6 +4,7 @@ import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
 import { STAGE_PHONE_BREAKPOINT_px } from '../../../ui/stage/fitFigureIntoStage.ts'
 import type { JobFocus } from '../model/jobPhase.ts'
 import { type JobColumn, type JobColumnExtent, type JobDataKind, layOutJobColumns } from './columnWidths.ts'
+import type { JobContentLines } from './contentLines.ts'
 
 interface VerticalExtent {
   readonly y: number
@@ -25,6 +26,8 @@ export interface JobLayout {
   readonly gap: number
   /** Whether the row of nodes is drawn, with the messages that start or end there. */
   readonly hasNodes: boolean
+  /** Whether the boxes name the disks that hold their data. This explains where a task runs, or runs again. */
+  readonly showsHosts: boolean
   /** The row above the nodes that shows the job's position in a chain. Undefined for a single job. */
   readonly chainRow: VerticalExtent | undefined
   /** The row of nodes at the top. It wraps to two lines on a narrow stage. */
@@ -54,6 +57,10 @@ interface JobLayoutInputs {
   readonly reducers: number
   /** The number of keys that each reducer has at the end of the run, if known. */
   readonly keys?: readonly number[] | undefined
+  /** The lines that the boxes of a small job need. */
+  readonly lines?: JobContentLines | undefined
+  /** Whether a map task runs more than once. */
+  readonly hasRepeatedMap?: boolean
   readonly content?: JobDataKind
   readonly hasCombiner?: boolean
   readonly isChain?: boolean
@@ -71,6 +78,13 @@ const MONO_FONT_SIZES: Readonly<Record<JobDataKind, Readonly<Record<JobFocus, nu
 const MAX_MONO_FONT_SIZE = 20
 /** The font grows only while each line of pairs keeps this height, as a multiple of the font size. */
 const ROOMY_LINE_HEIGHT = 1.5
+/** If all lines of a small job fit at this line height, its text grows by `SPARSE_TEXT_FACTOR`. */
+const SPARSE_LINE_HEIGHT_PX = 35
+const SPARSE_TEXT_FACTOR = 1.2
+/** On a narrower stage, the text wraps into more lines than `JobContentLines` estimates. */
+const MIN_WIDTH_FOR_ESTIMATE_PX = 860
+/** The height of a reducer's box before the shuffle, when it has no keys to show. */
+const FOLDED_REDUCER_HEIGHT_PX = 70
 /** A reducer's box grows with its number of keys, up to this many keys. */
 const MAX_WEIGHTED_KEYS = 10
 
@@ -95,10 +109,13 @@ export function layOutJobFigure(
   const isShort = size.height < SHORT_STAGE_PX * zoom
   const margin = isNarrow ? 12 : 32
   const lines = isNarrow && size.height >= MIN_TWO_LINE_HEIGHT_PX ? 2 : 1
-  const chainRow = job.isChain ? { y: 2, height: (isShort ? 20 : 26) * zoom } : undefined
-  const nodeRow = { y: (chainRow?.height ?? 0) + 4, height: (isShort ? 24 : 26) * zoom, lines } as const
+  const topMargin = isShort ? 4 : 12
+  const chainRow = job.isChain ? { y: topMargin - 4, height: (isShort ? 20 : 26) * zoom } : undefined
+  const nodeRow = { y: (chainRow?.height ?? 0) + topMargin, height: (isShort ? 24 : 26) * zoom, lines } as const
   const nodesEnd = nodeRow.y + lines * nodeRow.height + (lines - 1) * 5
-  const headings = { y: hasNodes ? nodesEnd + 35 * zoom : nodeRow.y, height: (isShort ? 24 : 39) * zoom }
+  const corridorY = nodesEnd + (isShort ? 18 : 23) * zoom
+  const headingsY = hasNodes ? corridorY + (isShort ? 17 : 12) * zoom : (chainRow?.height ?? 0) + 4
+  const headings = { y: headingsY, height: (isShort ? 24 : 39) * zoom }
   const top = headings.y + headings.height + (isShort ? 6 : 15) * zoom
   const bottom = size.height - (isShort ? 6 : 14)
   const rowGap = (isShort || maps > 6 ? 5 : 10) * zoom
@@ -120,9 +137,18 @@ export function layOutJobFigure(
   })
 
   const isMapOnly = reducers === 0 && maps > 0
+  const needed = size.width >= MIN_WIDTH_FOR_ESTIMATE_PX * zoom && !isMapOnly ? job.lines : undefined
+  const heightOfLines = (count = Number.POSITIVE_INFINITY) =>
+    titleHeight + (Math.max(2, count) * SPARSE_LINE_HEIGHT_PX + 8) * zoom
+  const isSparse =
+    rows.every(({ height }, i) => heightOfLines(needed?.maps[i]) <= height) &&
+    reduceRows.every(({ height }, i) => heightOfLines(needed?.reducers[i]) <= height)
+  const isBeforeShuffle = focus === 'input' || focus === 'map'
+  const heightOfReducer = (i: number) =>
+    isBeforeShuffle ? FOLDED_REDUCER_HEIGHT_PX * zoom : heightOfLines(needed?.reducers[i])
   const mono = Math.min(
     MAX_MONO_FONT_SIZE * zoom,
-    (MONO_FONT_SIZES[content][focus] * size.width) / NOMINAL_SIZE.width,
+    (MONO_FONT_SIZES[content][focus] * (isSparse ? SPARSE_TEXT_FACTOR : 1) * size.width) / NOMINAL_SIZE.width,
     (focus === 'output' ? heightPerKey : (row - titleHeight) / (content === 'pairs' ? 2 : 3)) / ROOMY_LINE_HEIGHT || 0,
   )
   // Control messages travel down the gaps between the columns.
@@ -138,18 +164,25 @@ export function layOutJobFigure(
     right: size.width - margin,
     gap,
     hasNodes,
+    showsHosts: hasNodes || job.hasRepeatedMap === true,
     chainRow,
     nodeRow,
-    corridorY: nodesEnd + 18 * zoom,
+    corridorY,
     headings,
     columns: layOutJobColumns(margin, size.width - 2 * margin, { plan, content, hasCombiner, gap, zoom }),
-    rows,
-    reduceRows: hasTiles || isMapOnly ? rows : reduceRows,
+    rows: rows.map((extent, i) => limitHeight(extent, heightOfLines(needed?.maps[i]))),
+    reduceRows: hasTiles || isMapOnly ? rows : reduceRows.map((extent, i) => limitHeight(extent, heightOfReducer(i))),
     top,
     bottom,
     titleHeight,
     fontSizes: { text: 13 * zoom, title: 14 * zoom, mono: Math.max(13 * zoom, mono) },
   }
+}
+
+/** Shrinks a row around its middle. */
+function limitHeight({ y, height }: VerticalExtent, maxHeight: number): VerticalExtent {
+  const limited = Math.min(height, maxHeight)
+  return { y: y + (height - limited) / 2, height: limited }
 }
 
 /** Returns the box at the given column and row, or undefined if the figure does not show it. */

@@ -132,11 +132,12 @@ export function layOutReduceResult(
   { row, tokens: [key] }: KeyRow<ReducerKeyWithValues>,
   resultBox: PixelRect,
   layout: JobLayout,
+  isEmphasized = true,
 ): PositionedWordOrPair[] {
   if (row.sum === undefined || key === undefined) return []
   const body = bodyOfJobBox(resultBox, layout)
   const text = fitTextToColumns(formatPairValue(row.sum), body.maxColumns - PILL_PADDING)
-  const token: WordOrPairToken = { text, value: text, keys: [], pill: 'solid' }
+  const token: WordOrPairToken = { text, value: text, keys: [], pill: isEmphasized ? 'solid' : 'colored' }
   const width = tokenWidthInCharacters(token) * monospaceCharWidth(key.fontSize)
   return [{ ...key, ...token, x: resultBox.x + (resultBox.width - width) / 2, width }]
 }

@@ -37,7 +37,7 @@ export function layOutPartitionRows(
     reducer,
     tokens: [],
   })
-  if (partitions === undefined) return layout.reduceRows.map((_, reducer) => spreadRow(reducer))
+  if (partitions === undefined) return layout.reduceRows.map((_, reducer) => ({ ...box, reducer, tokens: [] }))
   const body = bodyOfJobBox(box, layout)
   const filled = partitions.flatMap((partition, reducer) => (partition.records > 0 ? { ...partition, reducer } : []))
   const { isOpen } = layout.columns.partition

@@ -47,6 +47,8 @@ export interface TaskPlacementAndRetryStatus {
   readonly slow: number
   /** The workers on which an attempt or its output was lost, in order. */
   readonly lost: readonly string[]
+  /** The worker whose attempt the master killed, because another attempt finished first. */
+  readonly killed: string | undefined
   /** Whether the main attempt is a retry after a failure. */
   readonly again: boolean
   /** Whether the main attempt is a backup attempt. */
@@ -81,6 +83,7 @@ export function summarizeAttempts(
     down: main !== undefined && world.status(main.worker) !== 'up',
     byBackup: main?.backup === true,
     lost,
+    killed: attempts.findLast(({ state }) => state === 'killed')?.worker,
     again: main !== undefined && lost.length > 0 && !main.backup,
   }
 }

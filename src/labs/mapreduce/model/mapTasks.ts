@@ -1,5 +1,5 @@
 import type { ByteString } from '../../../engine/input/utf8.ts'
-import type { World } from '../../../engine/kernel/world.ts'
+import type { Frame } from '../../../engine/record/frame.ts'
 import { cacheByIdentity } from '../../../protocols/collections.ts'
 import { parsePair } from '../../../protocols/mapreduce/data/pairs.ts'
 import type { JobProcessingOptions } from '../../../protocols/mapreduce/data/taskExecution.ts'
@@ -10,6 +10,7 @@ import {
   type MapReduceJob,
   type MapReduceState,
   type MapTask,
+  type TaskAttemptId,
 } from '../../../protocols/mapreduce/state.ts'
 import type { TaskPlacementAndRetryStatus } from './attempts.ts'
 import { findWorkerStateForDisplayedJob, summarizeAttempts } from './attempts.ts'
@@ -33,6 +34,10 @@ export interface MapTaskViewModel extends TaskPlacementAndRetryStatus {
   /** The worker that runs a backup attempt. */
   readonly backup: string | undefined
   readonly activity: 'starting' | 'reading' | 'mapping' | 'writing' | undefined
+  /** How far the main attempt and then its backup have got with map, from 0 to 1. Empty if pairs are not drawn. */
+  readonly progress: readonly { readonly worker: string; readonly fraction: number }[]
+  /** The first pairs of an output that was on the disk of a crashed worker. */
+  readonly lostPairs: readonly KeyValuePair[]
   /** The pairs that map emitted. Undefined if it has not emitted yet, or if pairs are not drawn. */
   readonly emission: EmittedPairs | undefined
   /** The number of pairs that map emitted, before the combiner. */
@@ -51,7 +56,7 @@ const MAX_SHOWN_PAIRS = 12
 
 /** Returns the job's map tasks. Before the job starts, returns one planned task per split. */
 export function buildMapTaskViewModels(
-  world: World<MapReduceState>,
+  world: Frame<MapReduceState>,
   job: MapReduceJob | null,
   splits: readonly InputSplitViewModel[],
   /** The job's functions. Pass undefined to skip computing the pairs. */
@@ -61,7 +66,7 @@ export function buildMapTaskViewModels(
 }
 
 function buildMapTask(
-  world: World<MapReduceState>,
+  world: Frame<MapReduceState>,
   task: MapTask | undefined,
   { index, lineOf }: InputSplitViewModel,
   functions: JobProcessingOptions | undefined,
@@ -74,6 +79,7 @@ function buildMapTask(
   const hasOutput = attempt?.phase === 'done' && isUp
   const startedStatus = hasOutput || task?.output !== null ? 'done' : 'running'
   const status = task === undefined ? 'planned' : main === undefined ? 'waiting' : startedStatus
+  const running = functions && status === 'running' && isUp ? [main, backup].filter((one) => one !== undefined) : []
   const pairs = hasOutput ? attempt.report?.outputRecords : emission?.count
   return {
     ...workerStatus,
@@ -81,6 +87,11 @@ function buildMapTask(
     status,
     backup: backup?.worker,
     activity: status !== 'running' ? undefined : activityOf(attempt?.phase),
+    progress: running.map(({ worker, attempt }) => ({
+      worker,
+      fraction: progressOfAttempt(world, worker, formatAttemptId('map', index, attempt)),
+    })),
+    lostPairs: functions && !isUp && attempt?.phase === 'done' ? attempt.output.flatMap(firstPairsOf) : [],
     emission,
     pairs,
     lineOf: pairs === 0 ? lineOf : undefined,
@@ -93,6 +104,15 @@ function buildMapTask(
           }))
         : undefined,
   }
+}
+
+/** Running map takes the time of one timer, so the progress is the part of that time that has passed. */
+function progressOfAttempt(frame: Frame<MapReduceState>, worker: string, id: TaskAttemptId): number {
+  const work = frame.timers.find(
+    ({ node, timer }) => node === worker && Object(timer).kind === 'worked' && Object(timer).attempt === id,
+  )
+  const start_us = work && frame.recording.step(work.setStep)?.time_us
+  return work && start_us !== undefined ? (frame.now_us - start_us) / Math.max(1, work.dueAt_us - start_us) : 0
 }
 
 function activityOf(phase: string | undefined): MapTaskViewModel['activity'] {

@@ -38,7 +38,7 @@ export function JobStatePane() {
 
 function Sections({ opened }: { opened: MapReduceRun }) {
   const selected = useView((view) => view.selected)
-  const isFollowing = useView((view) => view.followedWord !== undefined)
+
   const [chosen, setChosen] = useState<Section>()
   const world = opened.frame
   const { config } = opened.scenario
@@ -56,7 +56,7 @@ function Sections({ opened }: { opened: MapReduceRun }) {
   const titles = { task: details.title, workers: 'Workers', bytes: 'Bytes shuffled', jobs: 'Jobs' }
   const sections = typedObjectKeys(titles).filter((id) => id !== 'jobs' || chain.length > 0)
   return (
-    <div className={styles.whole} data-behind={isFollowing || undefined}>
+    <div>
       <section className={`${shared.pane} ${styles.pane}`} aria-label="Job">
         <div className={styles.sections} role="group" aria-label="Details to show">
           {sections.map((id) => (

@@ -8,6 +8,7 @@ import {
   layOutTokensInBody,
   tokensOfEmittedPairs,
 } from '../../../../src/labs/mapreduce/layout/text/boxText.ts'
+import { findSubjectsOfHeadline } from '../../../../src/labs/mapreduce/model/headlineSubjects.ts'
 import { currentJobPhase } from '../../../../src/labs/mapreduce/model/jobPhase.ts'
 import { buildPhaseDetails } from '../../../../src/labs/mapreduce/model/phaseDetails.ts'
 import { valuesInReduceOrder } from '../../../../src/labs/mapreduce/model/reduceTasks.ts'
@@ -101,6 +102,31 @@ test.each(['word-count', 'pairs', 'pairs-combined', 'hello-world', 'block-bounda
     }
   },
 )
+
+test('a headline highlights the key that it quotes and the tasks that it names', () => {
+  expect(findSubjectsOfHeadline('Reducer 0 waits at the barrier for "be" from map tasks 6 and 7.')).toEqual({
+    key: 'be',
+    boxes: new Set(['reduce 0', 'output 0', 'map 6', 'partition 6', 'map 7', 'partition 7']),
+    hasBarrier: true,
+  })
+})
+
+test('a backup task starts behind the straggler and overtakes it', () => {
+  const slow = runOf('mapreduce-slow-worker')
+  const [, , , started, won] = keyStepsOf(slow)
+  const [first, last] = [started, won - 3].map((step) => jobViewModelAt(slow, step).maps[3].progress)
+  expect(first.map(({ worker }) => worker)).toEqual(['w4', 'w5'])
+  expect(first[1].fraction).toBeLessThan(first[0].fraction)
+  expect(last[1].fraction).toBeGreaterThan(last[0].fraction)
+  expect(jobViewModelAt(slow, won).maps[3]).toMatchObject({ worker: 'w5', killed: 'w4', progress: [] })
+})
+
+test('a crashed worker’s map task shows the pairs that are lost', () => {
+  const crash = runOf('mapreduce-worker-crash')
+  const { lostPairs, partitions } = jobViewModelAt(crash, keyStepsOf(crash)[2]).maps[2]
+  expect(lostPairs.map(([key]) => key)).toEqual(['be', 'it', 'let'])
+  expect(partitions).toBeUndefined()
+})
 
 describe('HDFS', () => {
   const atEnd = ({ recording, config }: RecordedJob) => buildHdfsViewModel(recording.frame(recording.length), config)

@@ -76,7 +76,7 @@ export function jobLayoutAt(
   }
   const layout = layOutJobFigure(size, zoom, job, currentJobFocus(viewModel))
   const marked = markedKey === undefined ? undefined : { word: markedKey, isNarrated: false }
-  return layOutJobFigureAtStep(frame, viewModel, layout, undefined, marked)
+  return layOutJobFigureAtStep(frame, viewModel, layout, undefined, { marked })
 }
 
 /** Returns the first step that matches. Throws if there is none. */

@@ -4,12 +4,8 @@ import { bodyOfJobBox, layOutTokensInBody, tokensOfInputText } from '../../layou
 import { formatSplitLocation, type InputSplitViewModel } from '../../model/inputSplits.ts'
 import { JobBox, type JobBoxNote, type JobBoxProps, JobBoxTitle } from './boxParts.tsx'
 
-/** Draws an input split. With `showsHosts`, the title also names the datanodes that store it. */
-export function InputSplitBox({
-  split,
-  showsHosts,
-  ...props
-}: JobBoxProps & { split: InputSplitViewModel; showsHosts: boolean }) {
+/** Draws an input split with its text. */
+export function InputSplitBox({ split, ...props }: JobBoxProps & { split: InputSplitViewModel }) {
   const { box, drawing } = props
   const { layout, viewModel } = drawing
   const { index, hosts, lostHosts, file } = split
@@ -19,7 +15,7 @@ export function InputSplitBox({
   // A custom map function may treat each input file differently, so the splits name their files if there are several.
   const showsFile = viewModel.shape.own !== undefined && viewModel.splits.some((other) => other.file !== file)
   const location = truncateTextToWidth(formatSplitLocation(split), body.width * 0.7, layout.fontSizes.text)
-  const notes: JobBoxNote[] = showsHosts || !isStored ? [{ text: location, tone: 'faint' }] : []
+  const notes: JobBoxNote[] = (layout.showsHosts && isOpen) || !isStored ? [{ text: location, tone: 'faint' }] : []
   const missingLook = lostHosts.length > 0 ? 'lost' : 'future'
   return (
     <JobBox

@@ -1,8 +1,11 @@
 import { sum } from 'd3-array'
 import { ClickableWords, PairDots } from '../../follow-word/ClickableWords.tsx'
-import { bodyOfJobBox } from '../../layout/text/boxText.ts'
+import { bodyOfJobBox, layOutTokensInBody } from '../../layout/text/boxText.ts'
+import { createTokenForPair } from '../../layout/text/flowTokens.ts'
 import { colorVariantOfReducer } from '../shapes.tsx'
-import { JobBox, lookOfTask, WrappedBoxText } from './boxParts.tsx'
+import styles from './boxes.module.css'
+import { JobBox, JobBoxTitle, lookOfTask, PlaceholderLabel, placeholderInCell } from './boxParts.tsx'
+import { MapTaskActivity } from './MapTaskActivity.tsx'
 import { type MapTaskBoxProps, MapTaskTitle, PairCountTitle } from './MapTaskBox.tsx'
 
 /** Draws the output that a map task writes to its worker's disk, with one row of pairs for each reducer. */
@@ -10,25 +13,31 @@ export function MapOutputBox({ map, ...props }: MapTaskBoxProps) {
   const { box, drawing } = props
   const { layout, partitionRows, shuffle } = drawing
   const { partitions, index } = map
-  if (!layout.columns.partition.isOpen) return <FoldedMapOutputBox map={map} {...props} />
+
   const isLost = map.down && map.status === 'done'
   const isInShuffle = layout.focus === 'shuffle'
+  // A function call keeps the same elements when the box opens, so that its outline can move.
+  if (!layout.columns.partition.isOpen || !(partitions || isLost || isInShuffle))
+    return FoldedMapOutputBox({ map, ...props })
+  const lostPairs = map.lostPairs.map((pair) => createTokenForPair(pair, 'plain'))
   const isSent = (reducer: number) =>
     shuffle.some(
       (line) => line.map === index && line.reducer === reducer && (line.status === 'moving' || line.status === 'here'),
     )
   const filledLook = isInShuffle ? lookOfTask(map) : layout.focus === 'output' ? 'folded' : 'open'
   return (
-    <JobBox
-      {...props}
-      look={isLost ? 'lost' : partitions ? filledLook : 'future'}
-      data-partitions={index}
-      data-node={partitions && map.worker}
-    >
+    <JobBox {...props} look={isLost ? 'lost' : filledLook} data-partitions={index} data-node={partitions && map.worker}>
       {isInShuffle ? (
         <MapTaskTitle map={map} box={box} layout={layout} />
+      ) : partitions ? (
+        <PairCountTitle
+          count={sum(partitions, ({ records }) => records)}
+          box={box}
+          layout={layout}
+          note={layout.showsHosts ? `on the disk of ${map.worker}` : undefined}
+        />
       ) : (
-        partitions && <PairCountTitle count={sum(partitions, ({ records }) => records)} box={box} layout={layout} />
+        <JobBoxTitle box={box} layout={layout} names={['The output is lost', 'Lost']} />
       )}
       {partitions &&
         partitionRows[index]?.map(({ reducer, tokens }) => (
@@ -41,23 +50,25 @@ export function MapOutputBox({ map, ...props }: MapTaskBoxProps) {
             <ClickableWords words={tokens} />
           </g>
         ))}
-      {!partitions && (
-        <WrappedBoxText
-          text={isLost ? 'The output is lost.' : isInShuffle ? 'No output yet' : ''}
-          box={box}
-          layout={layout}
-        />
+      {isLost && (
+        <g className={styles.lostWords}>
+          <ClickableWords words={layOutTokensInBody([lostPairs], bodyOfJobBox(box, layout))} />
+        </g>
       )}
+      {!partitions && !isLost && <MapTaskActivity map={map} box={box} drawing={drawing} />}
     </JobBox>
   )
 }
 
-/** Draws a map task's output as one dot for each pair. */
+/** Draws a map task's output as one dot for each pair, or a placeholder while there is no output. */
 export function FoldedMapOutputBox({ map: { partitions, worker }, ...props }: MapTaskBoxProps) {
-  const { box } = props
-  const { layout } = props.drawing
+  const { layout, viewModel } = props.drawing
+  const box = partitions ? props.box : placeholderInCell(props.box, layout)
   return (
-    <JobBox {...props} look={partitions ? 'folded' : 'future'} data-node={partitions && worker}>
+    <JobBox {...props} box={box} look={partitions ? 'folded' : 'future'} data-node={partitions && worker}>
+      {!partitions && (
+        <PlaceholderLabel box={box} layout={layout} text={viewModel.shape.combiner ? 'combine' : 'partition'} />
+      )}
       {partitions && (
         <>
           <PairCountTitle count={sum(partitions, ({ records }) => records)} box={box} layout={layout} />

@@ -4,7 +4,16 @@ import { ClickableWords, PairDots } from '../../follow-word/ClickableWords.tsx'
 import type { JobLayout } from '../../layout/jobLayout.ts'
 import { bodyOfJobBox, layOutTokensInBody, tokensOfEmittedPairs } from '../../layout/text/boxText.ts'
 import type { MapTaskViewModel } from '../../model/mapTasks.ts'
-import { JobBox, type JobBoxProps, JobBoxTitle, lookOfTask, notesAboutWorkers, WrappedBoxText } from './boxParts.tsx'
+import {
+  JobBox,
+  type JobBoxProps,
+  JobBoxTitle,
+  lookOfTask,
+  notesAboutWorkers,
+  PlaceholderLabel,
+  placeholderInCell,
+} from './boxParts.tsx'
+import { MapTaskActivity } from './MapTaskActivity.tsx'
 
 export type MapTaskBoxProps = JobBoxProps & { map: MapTaskViewModel }
 
@@ -12,14 +21,20 @@ export type MapTaskBoxProps = JobBoxProps & { map: MapTaskViewModel }
 export function MapTaskBox({ map, ...props }: MapTaskBoxProps) {
   const { box } = props
   const { layout } = props.drawing
-  const { index, status, worker, pairs, lineOf, emission } = map
+  const { index, status, worker, pairs, emission } = map
   const { isOpen } = layout.columns.map
   const look = lookOfTask(map)
   // After the map phase, the task is only the source of its pairs.
   const isSummary =
     pairs !== undefined && !layout.isMapOnly && (layout.focus === 'shuffle' || layout.focus === 'output')
-  const activity =
-    status === 'waiting' ? 'Waiting for a worker' : map.down ? '' : ACTIVITY_LABELS[map.activity ?? 'none']
+  if (status === 'planned') {
+    const small = placeholderInCell(box, layout)
+    return (
+      <JobBox {...props} box={small} look="future" data-task={`m${index}`} data-standing={status}>
+        <PlaceholderLabel box={small} layout={layout} text={`Map task ${index}`} />
+      </JobBox>
+    )
+  }
   return (
     <JobBox
       {...props}
@@ -43,23 +58,11 @@ export function MapTaskBox({ map, ...props }: MapTaskBoxProps) {
         />
       )}
       {isOpen && !isSummary && !pairs && !emission?.lines.flat().length && (
-        <WrappedBoxText
-          text={lineOf !== undefined ? `Map task ${lineOf} reads this text.` : pairs === 0 ? 'No pairs' : activity}
-          box={box}
-          layout={layout}
-        />
+        <MapTaskActivity map={map} box={box} drawing={props.drawing} />
       )}
     </JobBox>
   )
 }
-
-const ACTIVITY_LABELS = {
-  none: '',
-  starting: 'Starting',
-  reading: 'Reading its split',
-  mapping: 'Running map',
-  writing: '',
-} as const
 
 export function MapTaskTitle({ map, box, layout }: { map: MapTaskViewModel; box: PixelRect; layout: JobLayout }) {
   return (
@@ -73,7 +76,16 @@ export function MapTaskTitle({ map, box, layout }: { map: MapTaskViewModel; box:
   )
 }
 
-export function PairCountTitle({ count, box, layout }: { count: number; box: PixelRect; layout: JobLayout }) {
+interface PairCountTitleProps {
+  count: number
+  box: PixelRect
+  layout: JobLayout
+  note?: string | undefined
+}
+
+export function PairCountTitle({ count, box, layout, note }: PairCountTitleProps) {
   const names = [formatCountWithSeparators(count, 'pair'), count.toLocaleString('en')]
-  return <JobBoxTitle box={box} layout={layout} names={names} isQuiet />
+  return (
+    <JobBoxTitle box={box} layout={layout} names={names} notes={note ? [{ text: note, tone: 'faint' }] : []} isQuiet />
+  )
 }

@@ -1,10 +1,17 @@
 import { formatCountWithSeparators } from '../../../../engine/text/plural.ts'
-import { rectCenter, rectCenteredAt } from '../../../../scene/graphics/geometry.ts'
+
 import { ClickableWords } from '../../follow-word/ClickableWords.tsx'
 import { layOutOutputRows } from '../../layout/keyRows.ts'
 import type { OutputFileViewModel } from '../../model/outputFiles.ts'
 import styles from './boxes.module.css'
-import { JobBox, type JobBoxProps, JobBoxTitle, WrappedBoxText } from './boxParts.tsx'
+import {
+  JobBox,
+  type JobBoxProps,
+  JobBoxTitle,
+  PlaceholderLabel,
+  placeholderInCell,
+  WrappedBoxText,
+} from './boxParts.tsx'
 
 const STATUS_LABELS = { none: '', writing: 'Writing', gone: 'No live replica' } as const
 
@@ -14,10 +21,7 @@ export function OutputFileBox({ output, box: cell, ...props }: JobBoxProps & { o
   const { status, index, pairs } = output
   const isStored = status === 'stored'
   const showsPairs = isStored && layout.columns.output.isOpen
-  const isFullHeight = showsPairs || layout.focus === 'output' || layout.isMapOnly
-  const box = isFullHeight
-    ? cell
-    : rectCenteredAt(rectCenter(cell), cell.width, Math.min(cell.height, 64 * layout.zoom))
+  const box = showsPairs ? cell : placeholderInCell(cell, layout, status === 'gone' ? 130 : 80, 64)
   const list = showsPairs ? layOutOutputRows(pairs, box, layout, markedKey) : undefined
   return (
     <JobBox
@@ -28,12 +32,11 @@ export function OutputFileBox({ output, box: cell, ...props }: JobBoxProps & { o
       data-output={index}
       data-standing={status}
     >
-      <JobBoxTitle
-        box={isFullHeight || status !== 'none' ? box : rectCenteredAt(rectCenter(box), box.width, layout.titleHeight)}
-        layout={layout}
-        names={[`File ${index}`]}
-        isQuiet={!isStored}
-      />
+      {status === 'none' ? (
+        <PlaceholderLabel box={box} layout={layout} text={`File ${index}`} />
+      ) : (
+        <JobBoxTitle box={box} layout={layout} names={[`File ${index}`]} isQuiet={!isStored} />
+      )}
       {list?.rows.map(({ row: [key], tokens, y, height }, i) => (
         <g key={i} data-line={key}>
           {key === markedKey && (

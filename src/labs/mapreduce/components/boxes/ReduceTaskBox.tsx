@@ -14,6 +14,7 @@ import {
   jobBoxTitleCenterY,
   lookOfTask,
   notesAboutWorkers,
+  placeholderInCell,
   WrappedBoxText,
 } from './boxParts.tsx'
 
@@ -67,17 +68,12 @@ function ReduceFunctionBox({ reduce: { rows, status }, box: cell, ...props }: Re
   const { own, recorded } = viewModel.shape
   const name = own === undefined && recorded === undefined ? 'sum' : 'reduce'
   const hasResults = rows.some(({ sum }) => sum !== undefined) && layout.focus !== 'map' && layout.focus !== 'input'
-  const small = rectCenteredAt(
-    rectCenter(cell),
-    Math.min(cell.width, 80 * layout.zoom),
-    Math.min(cell.height, 40 * layout.zoom),
-  )
-  const box = hasResults ? cell : small
+  const box = hasResults ? cell : placeholderInCell(cell, layout, 80)
   return (
     <JobBox {...props} box={box} look={status === 'writing' || status === 'done' ? 'folded' : 'future'}>
       <CenteredText
         box={hasResults ? { ...box, height: Math.min(box.height, layout.titleHeight * 1.16) } : box}
-        className={ink.faintMono}
+        className={ink.quiet}
         textAnchor="middle"
         fontSize={layout.fontSizes.text}
       >
@@ -104,7 +100,9 @@ function ReducerKeyRows({
       {rows.map((placed, i) => {
         const { row, tokens, x, y, height } = placed
         const isMarked = markedKey !== undefined && reducerRowContainsKey(row, markedKey)
-        const result = resultBox ? layOutReduceResult(placed, resultBox, layout) : []
+        const result = resultBox
+          ? layOutReduceResult(placed, resultBox, layout, markedKey === undefined || isMarked)
+          : []
         const last = result.length > 0 && resultBox ? resultBox : box
         const [key] = tokens
         return (

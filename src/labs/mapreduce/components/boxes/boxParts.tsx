@@ -1,12 +1,12 @@
 import { sum } from 'd3-array'
 import type { ComponentProps } from 'react'
 import { estimateTextWidth, wrapText } from '../../../../scene/graphics/fitText.ts'
-import type { PixelRect } from '../../../../scene/graphics/geometry.ts'
+import { type PixelRect, rectCenter, rectCenteredAt } from '../../../../scene/graphics/geometry.ts'
 import type { JobFigureAtStep } from '../../layout/jobFrameLayout.ts'
 import type { JobLayout } from '../../layout/jobLayout.ts'
 import { bodyOfJobBox, jobBoxPadding } from '../../layout/text/boxText.ts'
 import { isTaskPending, type TaskPlacementAndRetryStatus } from '../../model/attempts.ts'
-import { documentOutlinePath } from '../shapes.tsx'
+import { CenteredText, documentOutlinePath } from '../shapes.tsx'
 import ink from '../textStyles.module.css'
 import styles from './boxes.module.css'
 
@@ -43,6 +43,20 @@ export function JobBox({ box, drawing: { layout }, active, look, isFile, childre
   )
 }
 
+/** Returns the small box that stands in the middle of a cell until its phase has data. */
+export function placeholderInCell(cell: PixelRect, { zoom }: JobLayout, width = 104, height = 40): PixelRect {
+  return rectCenteredAt(rectCenter(cell), Math.min(cell.width, width * zoom), Math.min(cell.height, height * zoom))
+}
+
+export function PlaceholderLabel({ box, layout, text }: { box: PixelRect; layout: JobLayout; text: string }) {
+  const fontSize = layout.fontSizes.text
+  return (
+    <CenteredText box={box} className={ink.quiet} textAnchor="middle" fontSize={fontSize}>
+      {estimateTextWidth(text, fontSize) <= box.width && text}
+    </CenteredText>
+  )
+}
+
 /** A short text at the right end of a box's title. */
 export interface JobBoxNote {
   readonly text: string
@@ -70,7 +84,7 @@ export function JobBoxTitle({ box, layout, names, notes = [], isQuiet, indent = 
   const fits = (name: string, shown: readonly JobBoxNote[]) =>
     indent +
       estimateTextWidth(name, fontSize) +
-      sum(shown, ({ text }) => estimateTextWidth(text, fontSizes.text) + 6 * zoom) <=
+      sum(shown, ({ text }) => estimateTextWidth(text, fontSizes.text) + 10 * zoom) <=
     box.width - 1.5 * padding
   // A note about a failure or a backup matters more than the full name.
   const urgent = notes.filter(({ tone }) => tone !== 'faint')
@@ -95,13 +109,16 @@ export function JobBoxTitle({ box, layout, names, notes = [], isQuiet, indent = 
 
 /** Returns the notes about a task's workers: a crashed worker, the worker that took over, or a backup. */
 export function notesAboutWorkers(
-  { worker, down, lost, byBackup, slow }: TaskPlacementAndRetryStatus,
+  { worker, down, lost, killed, byBackup, slow }: TaskPlacementAndRetryStatus,
   backupWorker: string | undefined,
 ): JobBoxNote[] {
   if (down) return [{ text: `${worker} ✕`, tone: 'struck' }]
   const notes = lost.slice(-1).map((failed): JobBoxNote => ({ text: `${failed} ✕`, tone: 'struck' }))
   if (worker === undefined) return notes
-  if (byBackup) return [...notes, { text: `backup on ${worker}`, tone: 'greenInk' }]
+  if (byBackup) {
+    notes.push({ text: `backup on ${worker}`, tone: 'greenInk' })
+    return killed === undefined ? notes : [...notes, { text: `killed on ${killed}`, tone: 'faint' }]
+  }
   notes.push(lost.length > 0 ? { text: `now ${worker}`, tone: 'greenInk' } : { text: `on ${worker}`, tone: 'faint' })
   if (backupWorker !== undefined) notes.push({ text: `backup on ${backupWorker}`, tone: 'greenInk' })
   else if (slow > 1) notes.push({ text: `${slow}× slower`, tone: 'struck' })

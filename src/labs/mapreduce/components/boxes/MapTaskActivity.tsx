@@ -1,0 +1,52 @@
+import type { PixelRect } from '../../../../scene/graphics/geometry.ts'
+import type { JobFigureAtStep } from '../../layout/jobFrameLayout.ts'
+import { bodyOfJobBox } from '../../layout/text/boxText.ts'
+import type { InputSplitViewModel } from '../../model/inputSplits.ts'
+import type { MapTaskViewModel } from '../../model/mapTasks.ts'
+import ink from '../textStyles.module.css'
+import styles from './boxes.module.css'
+import { WrappedBoxText } from './boxParts.tsx'
+
+interface MapTaskActivityProps {
+  map: MapTaskViewModel
+  box: PixelRect
+  drawing: JobFigureAtStep
+}
+
+/** The smallest and the largest height of a label with its progress bar. */
+const ROW_HEIGHTS = { min: 26, max: 36 } as const
+
+/** Shows what a map task does while it has no pairs. An attempt that runs map has a progress bar. */
+export function MapTaskActivity({ map, box, drawing: { layout, viewModel } }: MapTaskActivityProps) {
+  const { zoom, fontSizes } = layout
+  const { x, y, width, height } = bodyOfJobBox(box, layout)
+  const rowHeight = Math.min(ROW_HEIGHTS.max * zoom, height / map.progress.length)
+  const hasBackup = map.progress.length > 1
+  const isMapping = map.progress.length > 0 && (hasBackup || map.activity === 'mapping')
+  if (!isMapping || rowHeight < ROW_HEIGHTS.min * zoom)
+    return <WrappedBoxText text={describeActivity(map, viewModel.splits[map.index])} box={box} layout={layout} />
+  return map.progress.map(({ worker, fraction }, i) => {
+    const bar = { x, y: y + i * rowHeight + 19 * zoom, height: 6 * zoom, rx: 3 * zoom }
+    return (
+      <g key={worker} className={styles.progress} data-backup={i > 0}>
+        <text className={ink.faint} x={x} y={bar.y - 6 * zoom} fontSize={fontSizes.text}>
+          {hasBackup ? `${i > 0 ? 'Backup' : 'Original'} on ${worker}` : 'Running map'}
+        </text>
+        <rect {...bar} width={width} />
+        <rect {...bar} width={Math.max(bar.height, width * fraction)} />
+      </g>
+    )
+  })
+}
+
+function describeActivity(map: MapTaskViewModel, split: InputSplitViewModel | undefined): string {
+  const { index, worker = '', activity } = map
+  if (map.down) return `Worker ${worker} has crashed.`
+  if (map.status === 'waiting') return 'Waiting for a worker'
+  if (map.lineOf !== undefined) return `Map task ${map.lineOf} reads this text.`
+  if (map.pairs === 0) return 'No pairs'
+  const isLocal = split?.hosts.includes(worker)
+  if (activity === 'starting') return isLocal ? `Starting on ${worker}, which stores split ${index}` : 'Starting'
+  if (activity === 'reading') return `Reading split ${index} ${isLocal ? 'from the local disk' : 'over the network'}`
+  return activity === 'mapping' ? 'Running map' : ''
+}

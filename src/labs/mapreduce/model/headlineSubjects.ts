@@ -1,0 +1,27 @@
+/** The parts of a job that a key step's headline talks about. */
+export interface JobHeadlineSubjects {
+  /** The first quoted word or tuple, such as [1,2]. */
+  readonly key: string | undefined
+  /** The names of the boxes, such as `map 0` or `reduce 2`. */
+  readonly boxes: ReadonlySet<string>
+  readonly hasBarrier: boolean
+}
+
+const COLUMNS_BY_NOUN: Readonly<Record<string, readonly string[]>> = {
+  split: ['split'],
+  'map task': ['map', 'partition'],
+  reducer: ['reduce', 'output'],
+}
+
+/** Finds the key and the numbered tasks in a headline, such as "Map tasks 6 and 7". */
+export function findSubjectsOfHeadline(headline: string): JobHeadlineSubjects {
+  const mentions = [...headline.toLowerCase().matchAll(/(split|map task|reducer)s? (\d+(?: and \d+)?)/g)]
+  const boxes = mentions.flatMap(([, noun = '', numbers = '']) =>
+    numbers.split(' and ').flatMap((index) => (COLUMNS_BY_NOUN[noun] ?? []).map((column) => `${column} ${index}`)),
+  )
+  return {
+    key: /(?<=")[^"]+(?=")|\[\d+(,\d+)+\]/.exec(headline)?.[0],
+    boxes: new Set(boxes),
+    hasBarrier: /barrier/i.test(headline),
+  }
+}
