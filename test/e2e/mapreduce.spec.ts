@@ -10,7 +10,7 @@ import { mapReduceSettingsOf } from '../../src/protocols/mapreduce/settings.ts'
 import { EXAMPLE_JOBS, exampleJobFunctions } from '../../src/protocols/mapreduce/user-functions/exampleJobs.ts'
 import { common } from './locators/common.ts'
 import { job, jobActions, result } from './locators/mapreduce.ts'
-import { expect, open, openAsUser, showPanel, test, waitUntilReady } from './support/fixtures.ts'
+import { expect, open, openAsUser, showInvariants, showPanel, test, waitUntilReady } from './support/fixtures.ts'
 import { changeSettings } from './support/header.ts'
 import { expectOutput, openFunctions, seek, stepOnLine } from './support/mapreduce.ts'
 import { expectNarration, modelOf, type RunModel } from './support/model.ts'
@@ -24,8 +24,10 @@ const WORD_COUNT = '#/mapreduce/mapreduce-word-count'
 const FIRST_OUTPUT = 'a4any1be4by1is2it2'
 const SECOND_OUTPUT = 'let2name1not1or1other1'
 
-const expectHolds = (page: Page, name: string) =>
-  expect(page.locator(`[data-property="${name}"]`)).toHaveAttribute('data-holds', 'true')
+async function expectHolds(page: Page, name: string) {
+  await showInvariants(page)
+  await expect(page.locator(`[data-property="${name}"]`)).toHaveAttribute('data-holds', 'true')
+}
 
 const expectWorkerStatus = (page: Page, model: RunModel, step: number, worker: string) =>
   expect(page.locator(`[data-worker="${worker}"]`)).toContainText(

@@ -36,7 +36,7 @@ function Chip({ chip, zoom }: { chip: MapReduceNodeChip; zoom: number }) {
         </CenteredText>
       )}
       {slow !== 1 && label !== undefined && (
-        <text className={styles.slow} x={width / 2} y={height + 12 * zoom} fontSize={13 * Math.max(1, zoom)}>
+        <text className={styles.slow} x={width / 2} y={height + 15 * zoom} fontSize={13 * Math.max(1, zoom)}>
           {slow}× slower
         </text>
       )}

@@ -29,7 +29,7 @@ export interface JobBoxBody extends PixelRect {
 }
 
 /** The smallest and the largest line height, as multiples of the font size. */
-const LINE_HEIGHTS = { min: 1.25, max: 1.86 } as const
+const LINE_HEIGHTS = { min: 1.2, max: 1.86 } as const
 
 export const jobBoxPadding = (box: PixelRect, { zoom }: JobLayout): number => (box.width < 200 * zoom ? 9 : 13) * zoom
 
