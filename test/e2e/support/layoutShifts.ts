@@ -38,8 +38,12 @@ export async function findLayoutShifts({ steps, smallest }: { steps: number; sma
   /** Returns the box of each tracked element, by name. Elements with a duplicate name are not tracked. */
   const measureBoxes = () => {
     const found = new Map<string, DOMRect | undefined>()
-    const add = (name: string, element: Element) =>
+    const add = (baseName: string, element: Element) => {
+      // A figure that folds its phases on purpose names each arrangement. Nothing may move within one arrangement.
+      const arrangement = element.closest<SVGElement>('[data-arrangement]')?.dataset.arrangement
+      const name = arrangement === undefined ? baseName : `${baseName} in ${arrangement}`
       found.set(name, found.has(name) ? undefined : element.getBoundingClientRect())
+    }
     for (const element of main.querySelectorAll<HTMLElement>(NAMED_ATTRIBUTES.map((key) => `[data-${key}]`).join())) {
       if (!isVisible(element)) continue
       const { dataset } = element
