@@ -31,9 +31,12 @@ interface JobFigureProps {
  * separately.
  */
 export const JobFigure = memo(function JobFigure({ drawing, toggles, onFocus }: JobFigureProps) {
-  const { margin, right, bottom, headings, scale } = drawing.layout
+  const { margin, right, bottom, headings, scale, focus } = drawing.layout
   return (
-    <g className={`${toggles.pairs ? '' : styles.withoutPairs} ${toggles.progress ? '' : styles.withoutProgress}`}>
+    <g
+      className={`${toggles.pairs ? '' : styles.withoutPairs} ${toggles.progress ? '' : styles.withoutProgress}`}
+      data-arrangement={`${focus} of job ${drawing.viewModel.job?.chain?.job ?? 1}`}
+    >
       <rect
         data-key-object
         fill="none"

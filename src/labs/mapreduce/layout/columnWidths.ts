@@ -88,7 +88,9 @@ export function layOutJobColumns(
   const { open } = PLANS[plan]
   const neededBy = (column: JobColumn) => {
     const needed = (open[column]?.[0] ?? 0) * zoom
-    return column === 'lanes' ? Math.min(needed, width * 0.26) : needed * CONTENT_WIDTH_FACTORS[content]
+    if (column === 'lanes') return Math.min(needed, width * 0.26)
+    // A list of pairs has a large font, so a reducer needs more width for the values of one key.
+    return needed * CONTENT_WIDTH_FACTORS[content === 'pairs' && column === 'reduce' ? 'custom' : content]
   }
   const needed = sum(JOB_COLUMNS, neededBy)
   const folded = PLANS[plan].folded.filter((column) => column !== 'combined' || (hasCombiner && content !== 'pairs'))

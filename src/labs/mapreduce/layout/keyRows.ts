@@ -68,9 +68,14 @@ function placeRows<T>(
   const count = all.length > body.maxLines ? body.maxLines - 1 : all.length
   const shown = all.slice(0, count).map((row, i) => (i === count - 1 && wanted > i ? (all[wanted] as T) : row))
   const cells = shown.map(tokensOf)
-  const alignedColumns = Math.min(ALIGNED_KEY_COLUMNS, Math.floor(body.maxColumns * 0.35))
-  const widestKey = Math.max(alignedColumns, ...cells.map(([key]) => tokenWidthInCharacters(key)))
-  const widestValue = max(cells, ([, values]) => max(values, tokenWidthInCharacters)) ?? 0
+  const longestKey = max(cells, ([key]) => tokenWidthInCharacters(key)) ?? 0
+  const widestKey = Math.max(
+    longestKey,
+    Math.min(ALIGNED_KEY_COLUMNS, longestKey + 2, Math.floor(body.maxColumns * 0.35)),
+  )
+  // A long key leaves space for a second short value, so that a list does not become a column.
+  const widestValue =
+    max(cells, ([, values]) => (max(values, tokenWidthInCharacters) ?? 0) + (values.length > 1 ? 3.5 : 0)) ?? 0
   const keyColumns = Math.min(widestKey, Math.max(body.maxColumns * KEY_SHARE, body.maxColumns - widestValue - 1.5))
   const valuesAt = keyColumns + 1.4
   const maxColumns = body.maxColumns - valuesAt
