@@ -5,7 +5,8 @@ import { expect, open, test } from './support/fixtures.ts'
 import { seek } from './support/mapreduce.ts'
 import { modelOf } from './support/model.ts'
 
-test.use({ preferences: { sidePanel: 'State', showsMessages: true } })
+// Beside a panel, only a large window has space for the output files during the map phase.
+test.use({ preferences: { sidePanel: 'State', showsMessages: true }, viewport: { width: 1920, height: 1080 } })
 
 test('the figure follows a chain from job to job, and the sidebar lists the HDFS bytes of each job', async ({
   page,

@@ -47,7 +47,7 @@ const PLANS: Readonly<Record<JobFocus | 'mapOnly' | 'tiles', ColumnPlan>> = {
     folded: ['combined', 'split', 'result', 'output', 'map'],
   },
   output: {
-    open: { reduce: [180, 0.35], result: [110, 0.35], output: [120, 0.3] },
+    open: { reduce: [210, 0.35], result: [100, 0.35], output: [120, 0.3] },
     folded: ['split', 'map', 'partition', 'lanes'],
   },
   mapOnly: { open: { split: [100, 0.3], map: [140, 0.4], output: [110, 0.3] }, folded: [] },
