@@ -10,7 +10,7 @@ import { mapReduceSettingsOf } from '../../src/protocols/mapreduce/settings.ts'
 import { EXAMPLE_JOBS, exampleJobFunctions } from '../../src/protocols/mapreduce/user-functions/exampleJobs.ts'
 import { common } from './locators/common.ts'
 import { job, jobActions, result } from './locators/mapreduce.ts'
-import { expect, open, openAsUser, showInvariants, showPanel, test, waitUntilReady } from './support/fixtures.ts'
+import { expect, open, openAsUser, showInvariants, test, waitUntilReady } from './support/fixtures.ts'
 import { changeSettings } from './support/header.ts'
 import { expectOutput, openFunctions, seek, stepOnLine } from './support/mapreduce.ts'
 import { expectNarration, modelOf, type RunModel } from './support/model.ts'
@@ -329,7 +329,7 @@ test('a user’s functions run in the sandbox', async ({ page }) => {
 })
 
 test.describe('on a phone', () => {
-  test.use({ viewport: { width: 390, height: 844 } })
+  test.use({ viewport: { width: 390, height: 844 }, preferences: {} })
 
   test('the visible columns follow the event and can be switched, and the settings change the job', async ({
     page,
@@ -350,7 +350,6 @@ test.describe('on a phone', () => {
     await job.jobMenu(page).click()
     await expect(job.moreReplicas(page)).toBeInViewport({ ratio: 1 })
     await page.keyboard.press('Escape')
-    await showPanel(page, 'State', 'Master')
     await openFunctions(page)
     await expect(job.runFunctions(page)).toBeInViewport()
     await page.keyboard.press('Escape')
