@@ -28,6 +28,7 @@ export const messageInSentence = (text: string): SentenceSegment => ({ call: tex
 export const keyInSentence = (address: Address): SentenceSegment => ({ key: address })
 export const changedValueInSentence = (text: string): SentenceSegment => ({ change: text })
 export const wrongValueInSentence = (text: string): SentenceSegment => ({ wrong: text })
+export const conditionInSentence = (text: string): SentenceSegment => ({ condition: text })
 
 /** Joins items as "a, b and c". */
 export const joinSentences = (items: readonly Sentence[]): Sentence =>

@@ -89,6 +89,8 @@ export function sentenceSegmentToMentionedItem(segment: Exclude<SentenceSegment,
 
 /** Returns the nodes, calls, keys and changed values that a sentence mentions, without duplicates. */
 export function listItemsMentionedInSentence(sentence: Sentence): ItemMentionedInNarration[] {
-  const all = sentence.filter((segment) => typeof segment === 'object').map(sentenceSegmentToMentionedItem)
+  const all = sentence.flatMap((segment) =>
+    typeof segment === 'string' || 'condition' in segment ? [] : sentenceSegmentToMentionedItem(segment),
+  )
   return [...new Map(all.map((item) => [`${item.kind} ${item.text}`, item])).values()]
 }

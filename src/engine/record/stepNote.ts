@@ -3,7 +3,8 @@ import type { Address } from '../kernel/role.ts'
 
 /**
  * A piece of a narration sentence. The page draws `node`, `call` (a message) and `key` with the same shapes as in the
- * figure. It highlights `change` and shows `wrong` in red. The command line prints all of them as plain text.
+ * figure. It highlights `change`, shows `wrong` in red, and gives `condition` the blue of the test that the figure
+ * shades. The command line prints all of them as plain text.
  */
 export type SentenceSegment =
   | string
@@ -13,6 +14,7 @@ export type SentenceSegment =
   | { readonly key: Address }
   | { readonly change: string }
   | { readonly wrong: string }
+  | { readonly condition: string }
 
 export type Sentence = readonly SentenceSegment[]
 
@@ -59,5 +61,6 @@ function segmentToText(segment: SentenceSegment, before: string): string {
   if ('node' in segment) return segment.label ?? String(segment.node)
   if ('call' in segment) return segment.call
   if ('key' in segment) return ENDS_WITH_KEY_NOUN.test(before) ? String(segment.key) : `key ${segment.key}`
+  if ('condition' in segment) return segment.condition
   return 'change' in segment ? segment.change : segment.wrong
 }

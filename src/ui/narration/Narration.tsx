@@ -98,8 +98,10 @@ const isNode = (segment: SentenceSegment | undefined) => typeof segment === 'obj
  */
 const MAX_LINE_LENGTH = 36
 
-/** A word such as "(multiprogramming)" or "producer-consumer", with any punctuation around it. */
-const ORDINARY_WORD = /^\p{P}*\p{L}\p{Ll}{0,23}([-’'/]\p{L}{1,15}){0,3}\p{P}*$/u
+/**
+ * A word such as "(multiprogramming)", "producer-consumer" or "check_predecessor()", with any punctuation around it.
+ */
+const ORDINARY_WORD = /^\p{P}*\p{L}\p{Ll}{0,23}(([-’'/]\p{L}{1,15}){0,3}|_\p{Ll}{1,15}\(\))\p{P}*$/u
 
 /** Truncates long words such as URLs, which do not fit in a sentence. The screen reader text keeps them in full. */
 const truncateLongWords = (text: string) =>
@@ -114,6 +116,7 @@ interface PieceProps {
 }
 
 function Piece({ segment, first, toneOf }: PieceProps) {
+  if ('condition' in segment) return <mark className={`${styles.condition} ${styles.wraps}`}>{segment.condition}</mark>
   const { kind, text } = sentenceSegmentToMentionedItem(segment)
   const mention = { 'data-mention': kind, 'data-text': text }
   if ('node' in segment)
