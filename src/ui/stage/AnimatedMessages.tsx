@@ -13,6 +13,7 @@ import { useView } from '../../store/view.ts'
 import { useAnimatedNumber } from '../hooks/useStepAnimation.ts'
 import { FeatureSlot } from '../slots.tsx'
 import styles from './AnimatedMessages.module.css'
+import { EnlargedArrowHeads, getArrowHeadUrl } from './SharedSvgDefs.tsx'
 
 interface AnimatedMessagesProps {
   messages: readonly MessageDrawingModel<MessageTravelPath>[]
@@ -32,6 +33,7 @@ export function AnimatedMessages({ messages, zoom, onOpen }: AnimatedMessagesPro
   }, [])
   return (
     <g>
+      <EnlargedArrowHeads zoom={zoom} />
       {/* Draw all paths first, so that no path crosses the label of another message. */}
       {messages.map((message) => (
         // The key changes when the message is lost, so React creates a new path without the remaining route and the
@@ -68,7 +70,7 @@ function MessagePath({ message, zoom }: { message: MessageDrawingModel<MessageTr
     ahead.current?.setAttribute('d', travelPathToSvg(curve, t, 1))
   })
   const width = PATH_WIDTH[tone] * zoom * (isData ? DATA_WIDTH_FACTOR : 1)
-  const head = tone === 'waiting' ? 'head-waiting' : 'head-message'
+  const head = getArrowHeadUrl(tone === 'waiting' ? 'waiting' : 'message', zoom)
   return (
     <g
       className={`${styles[tone]} ${small ? styles.small : ''}`}
@@ -80,7 +82,7 @@ function MessagePath({ message, zoom }: { message: MessageDrawingModel<MessageTr
         ref={ahead}
         className={styles.ahead}
         strokeWidth={width}
-        markerEnd={tone === 'lost' || small ? undefined : `url(#${head})`}
+        markerEnd={tone === 'lost' || small ? undefined : head}
       />
       {lostAtReceiver && (
         <path

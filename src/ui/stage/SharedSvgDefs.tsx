@@ -6,18 +6,7 @@ export const SharedSvgDefs = memo(function SharedSvgDefs() {
   return (
     <svg width="0" height="0" aria-hidden="true" style={{ position: 'absolute' }}>
       <defs>
-        <ArrowHead id="head-successor" color="var(--ink)" />
-        <ArrowHead id="head-pale" color="var(--line-2)" size={8} />
-        <ArrowHead id="head-message" color="var(--msg)" />
-        <ArrowHead id="head-route" color="var(--ink-3)" size={9} />
-        <ArrowHead id="head-finger" color="var(--ink-2)" size={10} />
-        <ArrowHead id="head-waiting" color="var(--ink-3)" />
-        <ArrowHead id="head-predecessor" color="var(--ink-2)" isOpen />
-        <ArrowHead id="head-old" color="var(--ink-3)" isOpen />
-        <ArrowHead id="head-wrong" color="var(--fail)" />
-        <ArrowHead id="head-recomputed" color="var(--join)" size={10} />
-        <ArrowHead id="head-changed" color="var(--chg-line)" size={14} />
-        <ArrowHead id="head-new" color="var(--chg-line)" isOpen />
+        {drawArrowHeads(1)}
         {['cat-1', 'cat-2', 'cat-3', 'cat-4', 'cat-5'].map((color) => (
           <Fragment key={color}>
             <StripePattern id={`stripes-${color}`} color={color} stripeWidth={3} />
@@ -41,6 +30,38 @@ export const SharedSvgDefs = memo(function SharedSvgDefs() {
   )
 })
 
+const ARROW_HEADS = {
+  successor: { color: 'ink' },
+  pale: { color: 'line-2', size: 8 },
+  message: { color: 'msg' },
+  route: { color: 'ink-3', size: 9 },
+  finger: { color: 'ink-2', size: 10 },
+  waiting: { color: 'ink-3' },
+  predecessor: { color: 'ink-2', isOpen: true },
+  old: { color: 'ink-3', isOpen: true },
+  wrong: { color: 'fail' },
+  recomputed: { color: 'join', size: 10 },
+  changed: { color: 'chg-line', size: 14 },
+  new: { color: 'chg-line', isOpen: true },
+} as const
+
+const getArrowHeadId = (name: string, zoom: number) => `head-${name}${zoom > 1 ? `-${Math.round(100 * zoom)}` : ''}`
+
+/** Returns the `markerEnd` of a line that is drawn at this zoom. The figure must render `EnlargedArrowHeads`. */
+export const getArrowHeadUrl = (name: keyof typeof ARROW_HEADS, zoom: number): string =>
+  `url(#${getArrowHeadId(name, zoom)})`
+
+/** A marker has a fixed size, so a figure with thicker lines needs its own arrowheads. */
+export function EnlargedArrowHeads({ zoom }: { zoom: number }) {
+  return zoom > 1 && <defs>{drawArrowHeads(zoom)}</defs>
+}
+
+function drawArrowHeads(zoom: number) {
+  return Object.entries(ARROW_HEADS).map(([name, head]) => (
+    <ArrowHead key={name} id={getArrowHeadId(name, zoom)} zoom={zoom} {...head} />
+  ))
+}
+
 const SOLID_HEAD = 'M1 1 9 5 1 9z'
 /**
  * The open arrowhead is a filled shape, not a stroked line. In WebKit, a stroked arrowhead would inherit the dashes of
@@ -51,23 +72,24 @@ const OPEN_HEAD = 'M1.4 .2 11 5 1.4 9.8 .6 8.2 7 5 .6 1.8z'
 interface ArrowHeadProps {
   id: string
   color: string
+  zoom: number
   isOpen?: boolean
   size?: number
 }
 
-function ArrowHead({ id, color, isOpen = false, size = isOpen ? 11 : 12 }: ArrowHeadProps) {
+function ArrowHead({ id, color, zoom, isOpen = false, size = isOpen ? 11 : 12 }: ArrowHeadProps) {
   return (
     <marker
       id={id}
       viewBox="0 0 10 10"
       refX="8.2"
       refY="5"
-      markerWidth={size}
-      markerHeight={size}
+      markerWidth={size * zoom}
+      markerHeight={size * zoom}
       markerUnits="userSpaceOnUse"
       orient="auto-start-reverse"
     >
-      <path d={isOpen ? OPEN_HEAD : SOLID_HEAD} fill={color} stroke="none" />
+      <path d={isOpen ? OPEN_HEAD : SOLID_HEAD} fill={`var(--${color})`} stroke="none" />
     </marker>
   )
 }
