@@ -16,7 +16,7 @@ import {
   dhtNodeInSentence as node,
   dhtNodeAtSentenceStart as subject,
 } from '../dht/sentences.ts'
-import { changedValueInSentence, keyInSentence, messageInSentence, say } from '../sentence.ts'
+import { changedValueInSentence, conditionInSentence, keyInSentence, messageInSentence, say } from '../sentence.ts'
 import { describeChordNextHop, formatKeysForSentence } from './phrases.ts'
 
 export const chordLookupSentences: SentencesByFactKind<ChordLookupFact, DhtId> = {
@@ -131,7 +131,7 @@ export const chordLookupSentences: SentencesByFactKind<ChordLookupFact, DhtId> =
 /** Says why a node chose this next hop. `sought` names the key or identifier that the query looks for. */
 function describeHopChoice(sought: SentenceSegment, hop: ChordHopWithTestedFingers): Sentence {
   if (hop.tested === undefined)
-    return say`${sought} lies ${hop.owner ? 'between itself and' : 'beyond'} its successor, ${node(hop.next)}`
+    return say`${sought} ${conditionInSentence(`lies ${hop.owner ? 'between itself and' : 'beyond'} its successor`)}, ${node(hop.next)}`
   return hop.fingerRule === 'atMostKey'
     ? say`the closest node that it knows at or before ${sought} is ${describeChordNextHop(hop)}`
     : say`its closest preceding node for ${sought} is ${describeChordNextHop(hop)}`

@@ -1,4 +1,4 @@
-import type { StepExplanation } from '../../engine/record/stepNote.ts'
+import type { Sentence, StepExplanation } from '../../engine/record/stepNote.ts'
 import type { ChordMaintenanceFact } from '../../protocols/chord/facts.ts'
 import { formatNodeIds } from '../../protocols/chord/messages.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
@@ -8,7 +8,7 @@ import {
   dhtNodeInSentence as node,
   dhtNodeAtSentenceStart as subject,
 } from '../dht/sentences.ts'
-import { changedValueInSentence, messageInSentence, say } from '../sentence.ts'
+import { changedValueInSentence, conditionInSentence, messageInSentence, say } from '../sentence.ts'
 import { formatSuccessorList } from './phrases.ts'
 
 const TIMEOUT_OUTCOMES = {
@@ -80,7 +80,7 @@ export const chordMaintenanceSentences: SentencesByFactKind<ChordMaintenanceFact
         ? `the notify message came from node ${candidate} itself`
         : adoptsOnlyIfNil
           ? 'the edited code never replaces an existing predecessor'
-          : `node ${candidate} does not lie between them`
+          : conditionInSentence(`node ${candidate} does not lie between them`)
     return [
       test,
       { says: say`${subject(self)} keeps ${node(predecessor as DhtId)} as its predecessor, because ${reason}` },
@@ -147,16 +147,17 @@ export const chordMaintenanceSentences: SentencesByFactKind<ChordMaintenanceFact
 }
 
 /**
- * Returns the reason for a pointer change, such as ", because 50 lies between 44 and 58". Returns an empty string in a
+ * Returns the reason for a pointer change, such as ", because 50 lies between 44 and 58". Returns nothing in a
  * ring of one node, where the interval is the whole ring.
  */
-function explainIdBetween(id: DhtId, from: DhtId, to: DhtId): string {
-  return from === to || id === from ? '' : `, because ${id} lies between ${from} and ${to}`
+function explainIdBetween(id: DhtId, from: DhtId, to: DhtId): Sentence {
+  return from === to || id === from ? [] : say`, because ${conditionInSentence(`${id} lies between ${from} and ${to}`)}`
 }
 
 /** Says why stabilize() keeps the successor, whose predecessor is `x`. */
-function explainUnchangedSuccessor(x: DhtId | null, self: DhtId, isBetween: boolean): string {
-  if (x === null) return ', because that node has no predecessor'
-  if (x === self) return `, because that node’s predecessor is already node ${self}`
-  return isBetween ? `, although node ${x} lies between them` : `, because node ${x} does not lie between them`
+function explainUnchangedSuccessor(x: DhtId | null, self: DhtId, isBetween: boolean): Sentence {
+  if (x === null) return say`, because that node has no predecessor`
+  if (x === self) return say`, because that node’s predecessor is already node ${self}`
+  const condition = conditionInSentence(`node ${x} ${isBetween ? 'lies' : 'does not lie'} between them`)
+  return say`, ${isBetween ? 'although' : 'because'} ${condition}`
 }

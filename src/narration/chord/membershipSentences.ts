@@ -3,7 +3,7 @@ import { formatChordMessageLabel, formatNodeIds } from '../../protocols/chord/me
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import type { SentencesByFactKind } from '../createFactNarration.ts'
 import { dhtNodeInSentence as node, dhtNodeAtSentenceStart as subject } from '../dht/sentences.ts'
-import { changedValueInSentence, messageInSentence, say } from '../sentence.ts'
+import { changedValueInSentence, conditionInSentence, messageInSentence, say } from '../sentence.ts'
 import { describeChordNextHop, formatSuccessorList } from './phrases.ts'
 
 export const chordMembershipSentences: SentencesByFactKind<ChordMembershipFact, DhtId> = {
@@ -29,7 +29,7 @@ export const chordMembershipSentences: SentencesByFactKind<ChordMembershipFact, 
       value: `${next}.find_successor(${key})`,
       says:
         next === successor
-          ? say`${subject(self)} runs find_successor(${key}), but identifier ${key} lies beyond its successor, ${node(next)}`
+          ? say`${subject(self)} finds that ${conditionInSentence(`identifier ${key} is not in (${self}, ${next}]`)}, between itself and its successor`
           : say`${subject(self)} finds that its closest preceding node for identifier ${key} is ${describeChordNextHop(hop)}`,
       sends: say`forwards ${messageInSentence(`join(${key})`)} to ${node(next)}`,
     }
@@ -37,7 +37,7 @@ export const chordMembershipSentences: SentencesByFactKind<ChordMembershipFact, 
   joinAnswered: ({ joining, successor, includesList }, self) => ({
     line: 'find.return',
     value: `${successor}`,
-    says: say`${subject(self)} finds that identifier ${joining} lies between itself and its successor, ${node(successor)}`,
+    says: say`${subject(self)} finds that ${conditionInSentence(`identifier ${joining} is in (${self}, ${successor}]`)}, between itself and its successor`,
     sends: say`replies to ${node(joining)} with ${messageInSentence(`succ = ${successor}`)}${includesList ? ' and its successor list' : ''}`,
   }),
   repeatedJoinReplyIgnored: (_, self) => ({
@@ -48,7 +48,7 @@ export const chordMembershipSentences: SentencesByFactKind<ChordMembershipFact, 
     if (!needsList)
       return {
         ...reply,
-        says: say`${subject(self)} receives the reply to its join request and ${changedValueInSentence(`changes its successor from nil to node ${successor}`)}`,
+        says: say`${subject(self)} receives the reply to its join request and changes its successor ${changedValueInSentence(`from nil to node ${successor}`)}`,
       }
     return [
       reply,

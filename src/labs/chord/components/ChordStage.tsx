@@ -18,6 +18,7 @@ import { findLookupDistances } from '../model/lookupDistances.ts'
 import { findPointerChangesSinceCrashOrStart } from '../model/pointerChanges.ts'
 import { isRingBroken } from '../model/ringCycles.ts'
 import { listChordToggles } from '../model/ringToggles.ts'
+import { chooseNodeWhoseSuccessorsToShow } from '../model/successorLists.ts'
 import { describeWrongLookup } from '../model/wrongLookupResult.ts'
 import { type ChordFrame, type ChordRun, useChordRun } from '../typedRun.ts'
 import { ChordActionBar } from './ChordActionBar.tsx'
@@ -93,7 +94,8 @@ function Stage({ opened }: { opened: ChordRun }) {
   )
   const { focus = stepFocus, runChanges, slots = [] } = cards ?? {}
 
-  const selected = fingers?.table.owner ?? inspected
+  const listOwner = hasLists ? chooseNodeWhoseSuccessorsToShow(frame, clicked) : undefined
+  const selected = listOwner ?? fingers?.table.owner ?? inspected
   const ring = useRingViewport(box, { frame, focus, selected, layout, size, toggles })
   const { scene, hovered, movable } = ring
   const shapes = useMemo(() => {
@@ -150,12 +152,12 @@ function Stage({ opened }: { opened: ChordRun }) {
         panel={aside}
         canSkip={hasPageControls}
         notice={notice}
-        distances={toggles.distances ? findLookupDistances(frame.last, 2 ** config.bits) : undefined}
+        distances={toggles.distances ? findLookupDistances(frame, 2 ** config.bits) : undefined}
       />
     ) : (
       <>
         {hasLists ? (
-          <SuccessorListPanel frame={frame} focus={stepFocus} ids={ids} />
+          <SuccessorListPanel frame={frame} focus={stepFocus} ids={ids} owner={listOwner} />
         ) : comparison ? (
           <LookupPathComparisonPanel comparison={comparison} frame={frame} scenario={opened.scenario} />
         ) : (
@@ -226,6 +228,7 @@ function Stage({ opened }: { opened: ChordRun }) {
             } as CSSProperties
           }
           data-below-ring={isBelowRing || undefined}
+          data-short-aside={aside.cardSize !== 'full' || undefined}
         >
           {asideChildren}
         </div>
@@ -247,8 +250,7 @@ function Stage({ opened }: { opened: ChordRun }) {
 
 /**
  * Chooses the nodes that get a card. The returned `focus` includes them, so that they also stand out on the ring. At
- * the
- * end of a run, it holds the changes of the whole run.
+ * the end of a run, it holds the changes of the whole run.
  */
 function chooseNodeCards(frame: ChordFrame, step: DisplayedStepDetails, clicked: DhtId | undefined, isAtEnd: boolean) {
   const runChanges = isAtEnd ? findPointerChangesSinceCrashOrStart(frame) : undefined

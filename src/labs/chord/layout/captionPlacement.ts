@@ -28,7 +28,7 @@ interface CaptionContent {
   readonly heading?: string
   /** The font size before zoom. The default is `CAPTION_FONT_SIZE`. */
   readonly size?: number
-  readonly tone: 'muted' | 'selected' | 'test' | 'key' | 'changed'
+  readonly tone: 'muted' | 'selected' | 'test' | 'key' | 'changed' | 'wrong'
 }
 
 /** A caption with its possible positions. */
@@ -42,7 +42,7 @@ export interface CaptionRequest extends CaptionContent {
   /** The line that the caption interrupts. The caption avoids every other line. */
   readonly line?: readonly Point[]
   /** A shorter caption to try if this caption fits nowhere. */
-  readonly fallback?: CaptionRequest
+  readonly fallback?: CaptionRequest | undefined
 }
 
 export interface RingCaption extends CaptionContent {
@@ -86,7 +86,9 @@ export function placeRingCaptions(
     for (const anchor of anchors)
       for (const center of listCentersAround(layout, anchor, request, width, height)) {
         const rect = rectCenteredAt(center, width, height)
-        if (!isOffRingAndInBounds(layout, rect) || !isRectClearOfObstacles(rect, taken)) continue
+        // A caption on a line has a background, which must not seem to touch a key or a node.
+        const reserved = padRect(rect, line ? 6 * scale : 0)
+        if (!isOffRingAndInBounds(layout, reserved) || !isRectClearOfObstacles(reserved, taken)) continue
         if (crossesLine(padRect(rect, 2 * scale))) continue
         taken.push(padRect(rect, scale))
         return [{ text, heading, tone, size, rect, isOnLine: line !== undefined }]

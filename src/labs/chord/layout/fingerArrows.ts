@@ -2,7 +2,7 @@ import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { type BezierCurve, distance } from '../../../scene/graphics/geometry.ts'
 import { ringPointAtId } from '../../dht/ring/ringGeometry.ts'
 import { areRingNodesDrawnAsDots } from '../../dht/ring/ringNodes.ts'
-import { fingerArrowCurve } from '../../dht/ring/ringPointers.ts'
+import { curveAcrossRing } from '../../dht/ring/ringPointers.ts'
 import {
   buildFingerRows,
   type FingerIndexRange,
@@ -11,22 +11,28 @@ import {
   getFirstFingerNumber,
   groupFingersByTarget,
 } from '../model/fingerRows.ts'
+import { getOldAndNewSuccessorList } from '../model/successorLists.ts'
 import type { RingWithPositionedNodes } from './nodeShapes.ts'
 
-/** An arrow across the ring from a node to the target of one or more of its fingers. */
+/**
+ * An arrow across the ring from a node to the target of one or more of its fingers, or to an entry of its successor
+ * list.
+ */
 export interface FingerArrow {
   readonly from: DhtId
   readonly to: DhtId
-  /** The fingers that share the arrow. Undefined for an old arrow. */
+  /** The fingers that share the arrow. Undefined for an old arrow and for a successor. */
   readonly range: FingerIndexRange | undefined
   /** The finger numbers, such as "fingers 0 to 4". Empty for an old arrow. */
   readonly label: string
   readonly curve: BezierCurve
   /**
-   * `old` marks an arrow that is disappearing: after this step, no finger points to its target. `faint` is a finger that
-   * the current lookup does not use. `test` and `selected` match the highlighted row of the table.
+   * `old` marks an arrow that is disappearing: after this step, no finger points to its target. `faint` is a finger
+   * that
+   * the current lookup does not use. `test` and `selected` match the highlighted row of the table. `wrong` leads to a
+   * crashed successor.
    */
-  readonly tone: 'plain' | 'new' | 'old' | 'faint' | 'test' | 'selected'
+  readonly tone: 'plain' | 'new' | 'old' | 'faint' | 'test' | 'selected' | 'wrong'
 }
 
 /** On a ring with many nodes, a finger arrow shorter than this is not drawn. In pixels before zoom. */
@@ -44,7 +50,7 @@ export function layOutFingerArrows(
   if (state === undefined || frame.status(id) !== 'up') return []
   const minLength = areRingNodesDrawnAsDots(snapshot.ids.length) ? MIN_FINGER_LENGTH * layout.zoom : 0
   const arrowTo = (to: DhtId, tone: FingerArrow['tone'], range?: FingerIndexRange): FingerArrow[] => {
-    const curve = clip(fingerArrowCurve(layout, id, to, radiusOf(id), radiusOf(to)))
+    const curve = clip(curveAcrossRing(layout, id, to, radiusOf(id), radiusOf(to)))
     if (curve === undefined || distance(ringPointAtId(layout, id), ringPointAtId(layout, to)) <= minLength) return []
     const noun = range?.first === range?.last ? 'finger' : 'fingers'
     const label = range ? `${noun} ${formatFingerNumberRange(range, getFirstFingerNumber(frame))}` : ''
@@ -55,4 +61,28 @@ export function layOutFingerArrows(
     ...findFormerFingerTargets(rows).flatMap((to) => arrowTo(to, 'old')),
     ...groupFingersByTarget(rows).flatMap((group) => arrowTo(group.to, group.changed ? 'new' : 'plain', group)),
   ]
+}
+
+/** Lays out one numbered arrow to each entry of a node's successor list, and an old arrow to each removed entry. */
+export function layOutSuccessorListArrows(
+  { frame, focus, layout, radiusOf }: RingWithPositionedNodes,
+  id: DhtId,
+): FingerArrow[] {
+  const state = frame.state(id)
+  if (state === undefined) return []
+  const { before, after } = getOldAndNewSuccessorList({ id, state, focus })
+  return [...new Set([...after, ...before])]
+    .filter((to) => to !== id)
+    .map((to) => {
+      const number = after.indexOf(to) + 1
+      const liveTone = before.includes(to) ? 'plain' : 'new'
+      return {
+        from: id,
+        to,
+        range: undefined,
+        label: number === 0 ? '' : `successor ${number}`,
+        curve: curveAcrossRing(layout, id, to, radiusOf(id), radiusOf(to)),
+        tone: number === 0 ? 'old' : frame.status(to) === 'crashed' ? 'wrong' : liveTone,
+      }
+    })
 }

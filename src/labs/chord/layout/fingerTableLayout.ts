@@ -47,15 +47,16 @@ export function layOutFingerTable(table: FingerTableModel, { width, height }: El
   const idWidth = digits * DIGIT_WIDTH
   // A changed entry shows "old → new" and needs a wider column. If identifiers are short, reserve that width even
   // without a change, so that the columns do not move between steps.
-  const hasChange = table.rows.some(isFingerChanged) || (digits <= 4 && table.search === undefined)
+  const hasKey = table.soughtKey !== undefined
+  const hasChange = table.rows.some(isFingerChanged) || (digits <= 4 && !hasKey)
   const choice = (hasSums: boolean, hasDetails: boolean) => {
     const columns: FingerTableLayout['columns'][number][] = [
       { name: 'index', width: 72 },
       { name: 'start', width: hasSums ? 2 * idWidth + 110 : Math.max(52, idWidth + 12) },
     ]
-    if (hasDetails && !table.search) columns.push({ name: 'interval', width: 2 * idWidth + 22 })
+    if (hasDetails && !hasKey) columns.push({ name: 'interval', width: 2 * idWidth + 22 })
     columns.push({ name: 'node', width: hasChange ? 2 * idWidth + 36 : Math.max(46, idWidth + 14) })
-    if (hasDetails && table.search) columns.push({ name: 'result', width: RESULT_WIDTH })
+    if (hasDetails && hasKey) columns.push({ name: 'result', width: RESULT_WIDTH })
     return { hasSums, columns }
   }
   const fitting = [choice(true, true), choice(false, true), choice(false, false)].find(

@@ -5,6 +5,7 @@ import type { DisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import { distance, type Point } from '../../../scene/graphics/geometry.ts'
 import { keyRangeBandSvgPath, type RingLayout, ringPointAtId } from '../../dht/ring/ringGeometry.ts'
 import { getChordQueryFromMessage } from '../model/getChordQueryFromMessage.ts'
+import { findOpeningRequest } from '../model/lookupDistances.ts'
 import { getKeyRangeStart, listStoredRingKeys } from '../model/ringSnapshot.ts'
 import type { ShadedInterval } from '../model/stepInterval.ts'
 import type { RingWithPositionedNodes } from './nodeShapes.ts'
@@ -40,8 +41,7 @@ export function layOutKeyRangeArcs(
 ): KeyRangeArc[] {
   const arcs: KeyRangeArc[] = []
   // Alternate the grays over all nodes that own a range, including hidden nodes, so that the colors do not depend on
-  // the
-  // viewport.
+  // the viewport.
   let dark = false
   const shown = new Set(visible)
   snapshot.ids.forEach((owner, index) => {
@@ -76,7 +76,8 @@ export function layOutRingKeys(
   { frame, focus, snapshot, layout, usesCanvas, nodes }: RingWithPositionedNodes,
   interval: ShadedInterval | undefined,
 ): RingKeyShape[] {
-  const target = findChordLookupTarget(focus)
+  const opening = findOpeningRequest(frame)
+  const target = opening ? { key: opening.key, isKey: true } : findChordLookupTarget(focus)
   const tones = new Map<DhtId, RingKeyShape['tone']>()
   if (!usesCanvas) {
     const mark = (store: ChordKeyValueStore, tone: RingKeyShape['tone']) => {
@@ -96,7 +97,7 @@ export function layOutRingKeys(
   const circles = nodes.filter(({ hasLabelInside }) => hasLabelInside)
   return Array.from(tones, ([key, tone]) => {
     const onRing = ringPointAtId(layout, key)
-    const cover = circles.find(({ at, radius }) => distance(at, onRing) < radius + 2 * layout.zoom)
+    const cover = circles.find(({ at, radius }) => distance(at, onRing) < radius)
     return { key, tone, at: cover ? ringPointAtId(layout, key, cover.radius + 6 * layout.zoom) : onRing }
   })
 }

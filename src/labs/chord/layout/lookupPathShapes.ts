@@ -5,8 +5,8 @@ import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { curveToSvgPath, type Point, pointOnCurve } from '../../../scene/graphics/geometry.ts'
 import { clockwiseAngle, type RingLayout, ringAngleAtId, ringPointAtId } from '../../dht/ring/ringGeometry.ts'
 import {
+  curveAcrossRing,
   distanceFromRingToFigureEdge,
-  lookupHopCurve,
   ringMessageCurve,
   smoothPathThrough,
 } from '../../dht/ring/ringPointers.ts'
@@ -88,7 +88,7 @@ export function layOutLookupPaths(
         return { ...common, side: 'outside', points, path: smoothPathThrough(points), numberAt: crest }
       }
       const curve = isFingerStyle
-        ? lookupHopCurve(layout, start, to, rFrom, rTo)
+        ? curveAcrossRing(layout, start, to, rFrom, rTo)
         : ringMessageCurve(layout, start, to, rFrom, rTo, SECOND_LOOKUP_DEPTH)
       const span = clockwiseAngle(layout, start, to)
       const isShort = Math.min(span, 2 * Math.PI - span) < Math.PI / 3

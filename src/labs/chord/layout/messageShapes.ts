@@ -9,6 +9,7 @@ import { countMonospaceCharsThatFit, truncateLabel } from '../../../scene/graphi
 import {
   type BezierCurve,
   distance,
+  interpolatePoints,
   type PixelRect,
   type Point,
   pointOnCurve,
@@ -26,8 +27,9 @@ import {
 } from '../../../scene/graphics/messagePlacement.ts'
 import { messagesByImportance } from '../../../scene/visibleMessages.ts'
 import type { ForwardedRequestHop } from '../../dht/ring/requestRoute.ts'
-import { KEY_RANGE_BAND_WIDTH } from '../../dht/ring/ringGeometry.ts'
-import { lookupHopCurve, RING_MESSAGE_CURVATURES, ringMessageCurve } from '../../dht/ring/ringPointers.ts'
+import { clockwiseAngle, KEY_RANGE_BAND_WIDTH, ringAngleAtId, ringPointAtAngle } from '../../dht/ring/ringGeometry.ts'
+import { areRingNodesDrawnAsDots } from '../../dht/ring/ringNodes.ts'
+import { curveAcrossRing, RING_MESSAGE_CURVATURES, ringMessageCurve } from '../../dht/ring/ringPointers.ts'
 import { getChordQueryFromMessage } from '../model/getChordQueryFromMessage.ts'
 import { type RingWithPositionedNodes, squareAroundRingNode } from './nodeShapes.ts'
 
@@ -45,17 +47,34 @@ export interface CompletedHopArrow {
   readonly curve: BezierCurve
   /** The number of the hop, counted from 1. Only the hops of a user's request have a number. */
   readonly hop: number | undefined
+  /** A short hop between two dots has no space for an arrowhead, so such hops join into one line along the ring. */
+  readonly isAlongRing: boolean
 }
 
+/** The shortest hop between two dots that gets an arrow, in pixels before zoom. */
+const MIN_ARROW_LENGTH = 64
+
 export function layOutCompletedHopArrows(
-  { layout, radiusOf, clip }: RingWithPositionedNodes,
+  { layout, snapshot, radiusOf, clip }: RingWithPositionedNodes,
   hops: readonly ForwardedRequestHop[],
   isNumbered: boolean,
 ): CompletedHopArrow[] {
   return hops.flatMap((hop, i) => {
     const [from, to] = [hop.from as DhtId, hop.to as DhtId]
-    const curve = clip(lookupHopCurve(layout, from, to, radiusOf(from), radiusOf(to)))
-    return curve === undefined ? [] : [{ name: `${i} ${from} ${to}`, curve, hop: isNumbered ? i + 1 : undefined }]
+    const [start, span] = [ringAngleAtId(layout, from), clockwiseAngle(layout, from, to)]
+    const isAlongRing =
+      areRingNodesDrawnAsDots(snapshot.ids.length) && span * layout.radius < MIN_ARROW_LENGTH * layout.zoom
+    const inside = (t: number) => ringPointAtAngle(layout, start + t * span, -15 * layout.zoom)
+    const curve = clip(
+      isAlongRing
+        ? {
+            from: inside(0),
+            control: interpolatePoints(interpolatePoints(inside(0), inside(1), 0.5), inside(0.5), 2),
+            to: inside(1),
+          }
+        : curveAcrossRing(layout, from, to, radiusOf(from), radiusOf(to)),
+    )
+    return curve ? [{ name: `${i} ${from} ${to}`, curve, hop: isNumbered ? i + 1 : undefined, isAlongRing }] : []
   })
 }
 
@@ -101,6 +120,7 @@ export function layOutChordMessages(
   const maxWidth = MAX_CAPSULE_WIDTH[nodes.some((node) => node.hasLabelInside) ? 'betweenCircles' : 'betweenDots']
   const labelWidth = (maxWidth * (layout.unzoomedRadius ?? layout.radius)) / zoom - MESSAGE_LABEL_DIMENSIONS.padding
   const maxLabelLength = Math.max(4, countMonospaceCharsThatFit(labelWidth, MESSAGE_LABEL_DIMENSIONS.fontSize))
+  const arrowObstacles = arrows.flat().map((point) => ({ ...rectCenteredAt(point, 2), weight: ARROW_WEIGHT }))
   const routes = messagesByImportance(frame).map(({ record, look }, rank): MessageWithCandidatePositions => {
     const [from, to, message] = [record.from as DhtId, record.to as DhtId, record.message as ChordMessage]
     const curveAt = (depth: number) => {
@@ -108,8 +128,8 @@ export function layOutChordMessages(
       return clip(curve) ?? curve
     }
     // A request that crosses the ring travels along the curve that will then show its hop, so that the line holds
-    // still.
-    const hopCurve = lookupHopCurve(layout, from, to, radiusOf(from), radiusOf(to))
+    // still. That matters more than keeping a user's request off the unused fingers.
+    const hopCurve = curveAcrossRing(layout, from, to, radiusOf(from), radiusOf(to))
     const isLongHop = message.kind === 'query' && !area && distance(hopCurve.from, hopCurve.to) > layout.radius
     const fullLabel = formatChordMessageLabel(message)
     const label = fullLabel.length <= maxLabelLength ? fullLabel : formatShortChordMessageLabel(message)
@@ -119,6 +139,7 @@ export function layOutChordMessages(
       look,
       label: keepsName ? label : truncateLabel(label, maxLabelLength),
       mayOverlap: rank === 0,
+      obstacles: isLongHop && message.query.operation ? [] : arrowObstacles,
       candidates(isDot) {
         const curves = [...(isLongHop ? [hopCurve] : []), ...RING_MESSAGE_CURVATURES.map(curveAt)]
         const positions = [...candidatePositionsAlongPaths(isDot ? curves.slice(0, 1) : curves)]
@@ -138,7 +159,10 @@ export function layOutChordMessages(
     zoom,
     obstacles: [
       ...nodes.map(squareAroundRingNode),
-      ...arrows.flat().map((point) => ({ ...rectCenteredAt(point, 2), weight: ARROW_WEIGHT })),
+      // The node that runs the step has a second circle.
+      ...nodes
+        .filter(({ id }) => id === frame.last?.node)
+        .map(({ at, radius }) => ({ ...rectCenteredAt(at, 2 * radius + 12 * zoom), weight: ARROW_WEIGHT })),
     ],
     area,
     // A zoomed ring is only partly visible, so labels need not stay inside it.

@@ -1,12 +1,20 @@
-import { least, range, sort } from 'd3-array'
+import { range, sort } from 'd3-array'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
-import { interpolatePoints, type PixelRect, type Point, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
+import {
+  distance,
+  interpolatePoints,
+  type PixelRect,
+  type Point,
+  pointOnCurve,
+  rectCenteredAt,
+} from '../../../scene/graphics/geometry.ts'
 import { getMessageRectBetweenSteps } from '../../../scene/graphics/messagePlacement.ts'
 import {
   clockwiseAngle,
   type RingLayout,
   ringAngleAtId,
+  ringIdAtPoint,
   ringPointAtAngle,
   ringPointAtId,
   unitVectorTowardRingId,
@@ -24,8 +32,30 @@ import type { RingViewport } from './ringViewport.ts'
 const LINE_FRACTIONS = [0.55, 0.65, 0.45, 0.75, 0.35, 0.25, 0.85] as const
 /** With more hops or highlighted keys than this, their captions would clutter the figure. */
 const MAX_CAPTIONS_OF_A_KIND = 8
+/** In a smaller ring, the labels of the ticks would fill the whole inside. In pixels. */
+const MIN_RADIUS_FOR_SCALE = 105
 /** The distance between the points that stand for an arc in collision tests, in pixels. */
 const ARC_SAMPLE_DISTANCE = 10
+
+/** A caption would hide most of a shorter arrow, so it stands beside that arrow. In pixels before zoom. */
+const MIN_INTERRUPTED_LENGTH = 130
+
+const FINGER_CAPTION_TONES = {
+  plain: 'muted',
+  old: 'muted',
+  faint: 'muted',
+  new: 'changed',
+  test: 'test',
+  selected: 'selected',
+  wrong: 'wrong',
+} as const
+
+/** The order in which the arrows of one kind are offered its caption. */
+const POINTER_TONES_BY_IMPORTANCE = ['new', 'wrong', 'plain', 'background']
+
+/** Returns a request that tries each of the given requests in turn. */
+const firstThatFits = (requests: readonly CaptionRequest[]): CaptionRequest[] =>
+  requests.reduceRight<CaptionRequest[]>(([fallback], request) => [{ ...request, fallback }], [])
 
 const anchorsAlong = (line: readonly Point[]): Point[] =>
   LINE_FRACTIONS.map((fraction) => line[Math.round(fraction * (line.length - 1))] as Point)
@@ -47,9 +77,12 @@ export function layOutRingCaptions(shapes: ChordRingShapes, note?: CaptionReques
     lines.push(line)
     return line
   }
-  const captionOnLine = (text: string, tone: CaptionRequest['tone'], line: readonly Point[]): CaptionRequest => {
-    const beside = { text, tone, anchors: anchorsAlong(line), gap: 5, isInward: true }
-    return { text, tone, anchors: beside.anchors, line, fallback: beside }
+  const captionsOfLine = (text: string, tone: CaptionRequest['tone'], line: readonly Point[], isInward = true) => {
+    const anchors = anchorsAlong(line)
+    const beside = { text, tone, anchors, gap: tone === 'changed' ? 10 : 6, isInward }
+    const isLong = distance(line[0] as Point, line.at(-1) as Point) >= MIN_INTERRUPTED_LENGTH * zoom
+    const onLine = { text, tone, anchors, line }
+    return isLong && tone !== 'changed' ? [onLine, beside] : [beside, onLine]
   }
 
   const markers = (measurements?.markers ?? []).map(({ id, offset, tone, text, isPinned }): CaptionRequest => {
@@ -80,29 +113,34 @@ export function layOutRingCaptions(shapes: ChordRingShapes, note?: CaptionReques
     return { text, tone: 'test', size: 15, anchors, gap: 8, isInward: true }
   })
 
-  const fingers = shapes.fingers.toReversed().map(({ label, curve, tone }) => {
-    const captionTone = tone === 'new' ? 'changed' : tone === 'selected' || tone === 'test' ? tone : 'muted'
+  const fingers = shapes.fingers.toReversed().flatMap(({ label, curve, tone }) => {
     const line = addLine(samplePointsOnCurve(curve))
-    const caption = captionOnLine(label, captionTone, line)
     // A short arrow has space only for the numbers of several fingers. A single number could be mistaken for a node.
-    const numbers = captionOnLine(label.replace('fingers ', ''), captionTone, line)
-    return { ...caption, fallback: label.startsWith('fingers') && tone !== 'faint' ? numbers : caption.fallback }
+    const texts = label.startsWith('fingers') && tone !== 'faint' ? [label, label.replace('fingers ', '')] : [label]
+    const captionTone = FINGER_CAPTION_TONES[tone]
+    const captions: CaptionRequest[] = texts.flatMap((text) => captionsOfLine(text, captionTone, line))
+    if (label.startsWith('successor')) {
+      // The arrows to the other successors leave no space beside the first, but the outside of the ring is free.
+      const onRing = ringPointAtId(layout, ringIdAtPoint(layout, pointOnCurve(curve, 0.5)))
+      captions.push({ text: label, tone: captionTone, anchors: [onRing], gap: 14 })
+    }
+    return firstThatFits(captions)
   })
 
   for (const { points } of [...shapes.pointers, ...paths]) addLine(points)
   // Each kind of pointer is labeled once, on the arrow that matters most.
   const pointers = CHORD_POINTER_NAMES.flatMap((name) => {
     const arrows = shapes.pointers.filter(({ kind, tone }) => kind === name && tone !== 'old')
-    const arrow = least(arrows, ({ tone }) => (tone === 'new' ? 0 : tone === 'background' ? 2 : 1))
-    if (arrow === undefined) return []
-    const isStrong = name === 'successor' && arrow.tone === 'plain'
-    const caption = captionOnLine(
-      name,
-      arrow.tone === 'new' ? 'changed' : isStrong ? 'selected' : 'muted',
-      arrow.points,
-    )
-    // A predecessor's arrow is short and often crosses the shaded interval, so its label stands beside it.
-    return name === 'successor' ? caption : (caption.fallback ?? [])
+    const candidates = sort(arrows, ({ tone }) => POINTER_TONES_BY_IMPORTANCE.indexOf(tone))
+      .slice(0, MAX_CAPTIONS_OF_A_KIND)
+      .flatMap(({ tone, points }) => {
+        const plainTone = name === 'successor' && tone === 'plain' ? 'selected' : 'muted'
+        const captionTone = tone === 'new' ? 'changed' : tone === 'wrong' ? tone : plainTone
+        const captions = captionsOfLine(name, captionTone, points, name === 'predecessor')
+        // A predecessor's arrow often crosses the shaded interval, where a caption's background would be a hole.
+        return captions.filter((caption) => name === 'successor' || !('line' in caption))
+      })
+    return firstThatFits(candidates)
   })
 
   const edges = interval ? [interval.from, interval.to] : []
@@ -116,17 +154,20 @@ export function layOutRingCaptions(shapes: ChordRingShapes, note?: CaptionReques
     )
     if (named.length > MAX_CAPTIONS_OF_A_KIND) return []
     return sort(named, ({ at }) => at.y).map(({ key, at }, i): CaptionRequest => {
-      const short = { text: `${key}`, tone: 'key', size: 13, anchors: [at], gap: 11 } as const
+      // Beside a node, the caption needs to move a little along the ring.
+      const { x, y } = unitVectorTowardRingId(layout, key)
+      const anchors = [0, 12, -12].map((shift) => ({ x: at.x - shift * y * zoom, y: at.y + shift * x * zoom }))
+      const short = { text: `${key}`, tone: 'key', size: 13, anchors, gap: 11 } as const
       if (isTarget) return { ...short, text: `key ${key}`, size: 17, gap: 14, fallback: { ...short, gap: 24 } }
       return i === 0 ? { ...short, text: `key ${key}`, fallback: short } : short
     })
   }) as [CaptionRequest[], CaptionRequest[]]
 
-  const hasDots = areRingNodesDrawnAsDots(scene.snapshot.ids.length)
+  const hasScale = areRingNodesDrawnAsDots(scene.snapshot.ids.length) && layout.radius >= MIN_RADIUS_FOR_SCALE
   const requests = [
     ...markers.filter(({ fallback }) => fallback),
     ...targets,
-    ...(interval ? [createIntervalCaption(interval, layout)] : []),
+    ...(interval ? createIntervalCaption(interval, layout) : []),
     ...arcs,
     ...hops.toReversed(),
     ...fingers,
@@ -135,7 +176,7 @@ export function layOutRingCaptions(shapes: ChordRingShapes, note?: CaptionReques
     ...(note ? [note] : []),
     ...markers.filter(({ fallback }) => !fallback),
     // The nodes of a small ring show their identifiers, so only the origin needs a label.
-    ...createTickCaptions(scene, -1).filter(({ text }) => hasDots || text === '0'),
+    ...createTickCaptions(scene, -1).filter(({ text }) => hasScale || text === '0'),
   ].filter(({ text }) => text !== '')
 
   const rects = [
@@ -160,11 +201,11 @@ export function listNodeObstacles(
   ]
 }
 
-/** Labels a shaded interval inside its sector, or else as near to the sector's tip as possible. */
+/** Labels a shaded interval inside its sector, or else beside one of the sector's edges. */
 function createIntervalCaption(
   { from, to, notation, heading, tone }: ShadedInterval,
   layout: RingLayout,
-): CaptionRequest {
+): CaptionRequest[] {
   const [start, span] = [ringAngleAtId(layout, from), clockwiseAngle(layout, from, to)]
   const anchors = [0.62, 0.52, 0.7, 0.42].flatMap((share) =>
     [0.5, 0.6, 0.4, 0.7, 0.3, 0.8, 0.2].map((t) =>
@@ -172,11 +213,16 @@ function createIntervalCaption(
     ),
   )
   const caption = { text: notation, heading, tone, size: layout.radius > 180 * layout.zoom ? 24 : 18 }
-  const nearTip = [0.02, 0.15, 0.3].map((share) =>
-    ringPointAtAngle(layout, start + span / 2, -(1 + share) * layout.radius),
+  const onEdges = [0.4, 0.25, 0.55, 0.1, 0].flatMap((share) =>
+    [to, from].map((id) => ringPointAtId(layout, id, (share - 1) * layout.radius)),
   )
-  const short = { text: notation, tone, size: 16, anchors }
-  return { ...caption, anchors, fallback: { ...caption, anchors: nearTip, gap: 6, fallback: short } }
+  const short = { text: notation, tone, size: 16 }
+  return firstThatFits([
+    { ...caption, anchors },
+    { ...caption, anchors: onEdges, gap: 9 },
+    { ...short, anchors },
+    { ...short, anchors: onEdges, gap: 7 },
+  ])
 }
 
 /** Labels every eighth tick of the ring, outside it (`side` is 1) or inside it (-1). */

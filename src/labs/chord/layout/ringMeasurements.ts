@@ -64,7 +64,7 @@ export function layOutFingerStarts(
   highlight: FingerHighlight | undefined,
   { zoom }: RingLayout,
 ): RingMeasurements {
-  const offset = ARC_OFFSETS[1] * zoom
+  const offset = (ARC_OFFSETS[0] + 3) * zoom
   const arcTo = (i: number) => ({ from: owner, to: (rows[i] as FingerRow).start, offset })
   const arcs: MeasuringArc[] = [{ ...arcTo(rows.length - 1), tone: 'muted', opacity: 0.22, text: '' }]
   const tone = highlight ? FINGER_HIGHLIGHT_TONES[highlight.tone] : 'muted'

@@ -17,7 +17,7 @@ import type { ShadedInterval } from '../model/stepInterval.ts'
 import type { ChordFrame } from '../typedRun.ts'
 import { type RingCaption, samplePointsOnCurve } from './captionPlacement.ts'
 import { findKeyTransfer, type RingKeyTransfer } from './changeAnimation.ts'
-import { type FingerArrow, layOutFingerArrows } from './fingerArrows.ts'
+import { type FingerArrow, layOutFingerArrows, layOutSuccessorListArrows } from './fingerArrows.ts'
 import {
   findChordLookupTarget,
   type KeyRangeArc,
@@ -71,6 +71,9 @@ export interface ChordRingShapes {
   readonly captions?: readonly RingCaption[]
 }
 
+/** On a longer route, only the first node and the latest hops stand out, because more labels would crowd the ring. */
+const MAX_HIGHLIGHTED_HOPS = 8
+
 /**
  * Lays out all shapes on the ring at one frame.
  * @param scene the visible part of the ring, if it is zoomed in.
@@ -97,13 +100,19 @@ export function layOutChordRing(
     toggles.route && (isUserRequest || isForwarding)
       ? findHopsOfCurrentRequest(frame, { label: (message) => formatChordMessageLabel(message as ChordMessage) })
       : []
-  const inFocus = new Set([...(focus.nodes as readonly DhtId[]), ...(isUserRequest ? listMessageEndpoints(route) : [])])
+  const visited = isUserRequest ? listMessageEndpoints(route) : []
+  const highlighted = route.length > MAX_HIGHLIGHTED_HOPS ? [...visited.slice(0, 1), ...visited.slice(-2)] : visited
+  const listOwner = toggles.lists ? selected : undefined
+  const inFocus = new Set([...(focus.nodes as readonly DhtId[]), ...highlighted])
   const table = fingerOwner === undefined ? [] : (frame.state(fingerOwner)?.fingers ?? [])
   const onRoute = new Set(listMessageEndpoints([...route, ...frame.inFlight, ...frame.lostNow]))
   const nodes = layOutRingNodes(scene, selected, inFocus, onRoute, table, hovered)
   const clip = (curve: BezierCurve) => (scene.box === undefined ? curve : clipCurve(curve, scene.box))
   const ring = { ...scene, frame, focus, nodes, radiusOf: createRingNodeRadiusGetter(nodes), clip }
-  const fingers = fingerOwner === undefined ? [] : layOutFingerArrows(ring, fingerOwner)
+  const fingers = [
+    ...(fingerOwner === undefined ? [] : layOutFingerArrows(ring, fingerOwner)),
+    ...(listOwner === undefined ? [] : layOutSuccessorListArrows(ring, listOwner)),
+  ]
   const newcomer = findNextJoiningNode(frame)
   const hops = layOutCompletedHopArrows(ring, route, isUserRequest)
   const pointers = layOutPointerArrows(ring, toggles)

@@ -46,11 +46,11 @@ const PANEL_WIDTH = { min: 280, max: 488, share: 0.42 } as const
 /** With long identifiers, the finger table below the ring wraps onto three lines. */
 const HEIGHT_BELOW_RING = { oneLine: 88, wrapped: 140, maxBitsInOneLine: 10 } as const
 /** The space around the ring: for pointers only, for arcs or node labels, and for replicas or machine letters. */
-const OUTSIDE_RING = { pointers: 34, labels: 48, stacks: 62, beside: 76, besideOnPhone: 60 } as const
+const OUTSIDE_RING = { pointers: 34, labels: 54, stacks: 62, beside: 76, besideOnPhone: 60 } as const
 /** In a very short box, the ring matters more than the arrows around it. Node labels always keep their space. */
 const MAX_MARGIN_SHARE = 0.18
 /** A narrow box has space for something below the ring or beside it only if it is at least this high or this wide. */
-const MIN_NARROW_BOX = { height: { cards: 300, panel: 250 }, width: 500 } as const
+const MIN_NARROW_BOX = { height: { cards: 300, panel: 250, wrapped: 340 }, width: 500 } as const
 /** A ring in a smaller area gets smaller nodes. At this zoom, a message's label is still 13 px high. */
 const SMALL_RING = { area: 400, zoom: 0.88 } as const
 const SUMMARY_WIDTH = { min: 264, max: 340 } as const
@@ -65,7 +65,7 @@ export function layOutChordStage(box: ElementSize, textScale: number, content: C
 
   const bounds = { ...viewportBounds(box) }
   if (aside?.isBelowRing) bounds.bottom = aside.y
-  else if (aside && content.aside === 'panel') bounds.right = aside.x
+  else if (aside && content.aside === 'panel') Object.assign(bounds, { left: MARGIN.narrow, right: aside.x })
   else if (aside) bounds.left = aside.x + aside.width
   const [width, height] = [bounds.right - bounds.left, bounds.bottom]
 
@@ -75,7 +75,7 @@ export function layOutChordStage(box: ElementSize, textScale: number, content: C
   const needed = OUTSIDE_RING[lettered || replicas > 1 ? 'stacks' : hasLabels ? 'labels' : 'pointers'] * zoom
   const above = content.hasDots || lettered ? needed : Math.min(needed, MAX_MARGIN_SHARE * height)
   const nodeLabel = (lettered ? 48 : 20) + estimateTextWidth(String(2 ** bits), 15)
-  const isNarrow = width < STAGE_PHONE_BREAKPOINT_px * scale
+  const isNarrow = box.width < STAGE_PHONE_BREAKPOINT_px * scale
   const beside = Math.max(OUTSIDE_RING[isNarrow ? 'besideOnPhone' : 'beside'], nodeLabel) * zoom
   const radius = Math.max(44, Math.min(width / 2 - beside, height / 2 - above))
   // On a wide stage the ring stands in the middle of the page, instead of in the middle of the space beside the cards.
@@ -96,8 +96,8 @@ function layOutAside(
   const isPhone = width < STAGE_PHONE_BREAKPOINT_px
   if (aside === 'none' || (aside === 'cards' && height < MIN_BOX_FOR_CARDS.compact)) return undefined
   const margin = width < MIN_BOX_FOR_CARDS.width ? MARGIN.narrow : MARGIN.wide
-  if (isPhone && height >= MIN_NARROW_BOX.height[aside]) {
-    const wraps = aside === 'panel' && config.bits > HEIGHT_BELOW_RING.maxBitsInOneLine
+  const wraps = aside === 'panel' && config.bits > HEIGHT_BELOW_RING.maxBitsInOneLine
+  if (isPhone && height >= MIN_NARROW_BOX.height[wraps ? 'wrapped' : aside]) {
     const below = HEIGHT_BELOW_RING[wraps ? 'wrapped' : 'oneLine']
     const rect = { x: margin, y: height - below, width: width - 2 * margin, height: below }
     return { ...rect, scale, isBelowRing: true, cardSize: 'compact' }

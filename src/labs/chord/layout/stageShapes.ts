@@ -1,5 +1,6 @@
 import { analyzeChordRing } from '../../../protocols/chord/checks/ringSurvey.ts'
-import type { DhtId } from '../../../protocols/dht/identifiers.ts'
+import { type DhtId, findKeyOwner } from '../../../protocols/dht/identifiers.ts'
+import { liveDhtNodes } from '../../../protocols/dht/liveNodes.ts'
 import type { DisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import { distance } from '../../../scene/graphics/geometry.ts'
 import { areRingNodesDrawnAsDots } from '../../dht/ring/ringNodes.ts'
@@ -7,7 +8,7 @@ import type { FingerTableWithHighlight } from '../components/finger-table/useFin
 import type { VisibleLookupPaths } from '../components/useVisibleLookupPaths.ts'
 import { type FingerHighlight, fingerRangesOverlap } from '../model/fingerTable.ts'
 import type { SameKeyLookupPair } from '../model/lookupComparison.ts'
-import { findLookupDistances } from '../model/lookupDistances.ts'
+import { findLookupDistances, findOpeningRequest } from '../model/lookupDistances.ts'
 import type { PointerChangesSinceCrashOrStart } from '../model/pointerChanges.ts'
 import type { ChordStageToggleValues } from '../model/ringToggles.ts'
 import { findIntervalTestedInStep, getKeyRangeInterval, type ShadedInterval } from '../model/stepInterval.ts'
@@ -51,26 +52,30 @@ export function buildChordStageShapes(scene: RingViewport, inputs: ChordStageInp
   const { layout } = scene
   const { mode, replicas } = scenario.config
   const isPointingAtRow = fingers?.highlight?.tone === 'selected'
-  const distances = findLookupDistances(frame.last, layout.size)
+  const distances = findLookupDistances(frame, layout.size)
   const interval = toggles.interval ? chooseShadedInterval(inputs) : undefined
-  const isAboutFingers = Boolean(fingers?.table.search ?? fingers?.highlight ?? !(interval ?? distances))
+  const isAtStart = frame.last === undefined
+  const isAboutFingers = Boolean(fingers?.table.search ?? fingers?.highlight ?? (isAtStart || !(interval ?? distances)))
   const shown = {
     ...toggles,
     // Compared lookups have their own numbered paths, so hide the plain arrows of the "Lookup path" toggle.
     route: toggles.route && comparison === undefined,
     pointers: toggles.pointers || broken,
     fingers: fingers !== undefined && (isAboutFingers || clicked !== undefined),
+    lists: toggles.lists === true && !(interval ?? distances) && !areRingNodesDrawnAsDots(scene.snapshot.ids.length),
   }
   let shapes = layOutChordRing(frame, focus, layout, inputs.selected, shown, scene, inputs.hovered, interval)
 
-  const isLookup = distances !== undefined || shapes.route.length > 0
+  const isLookup = (distances !== undefined && !isAtStart) || shapes.route.length > 0
   // Unchanged pointers would cross the finger arrows and the arcs around the ring.
   const hidesUnchanged = fingers !== undefined && !shown.pointers && (isAboutFingers || distances !== undefined)
   const isPointerShown = ({ kind, tone, from, to }: RingPointerArrow) => {
+    // The arrows of a successor list include the successor.
+    if (shown.lists && !shown.pointers) return kind === 'predecessor' && tone === 'new' && runChanges === undefined
     if (tone === 'new' || tone === 'old') return tone === 'new' || runChanges === undefined
     if (hidesUnchanged) return false
     // Before the first step, only the successor of the node that acts first says what will happen.
-    if (frame.last === undefined && from !== clicked) return kind === 'successor'
+    if (isAtStart && from !== clicked) return kind === 'successor' && (shown.pointers || !interval)
     if (kind === 'predecessor') return !isLookup
     const isAboutTarget = from === to || to === interval?.to || focus.nodes.includes(to)
     return shown.pointers || tone === 'wrong' || from === clicked || isAboutTarget
@@ -79,9 +84,12 @@ export function buildChordStageShapes(scene: RingViewport, inputs: ChordStageInp
     ...shapes,
     pointers: toggles.neighbors || shown.pointers ? shapes.pointers.filter(isPointerShown) : [],
 
-    fingers: fingers ? highlightFingers(shapes, fingers.highlight, isLookup) : [],
-    // A key that was moved off the ring to clear a node would collide with that node's replicas.
-    keys: shapes.keys.filter(({ at }) => replicas === 1 || distance(at, layout.centre) < layout.radius + 1),
+    fingers: fingers ? highlightFingers(shapes, fingers.highlight, isLookup) : shapes.fingers,
+    keys: shapes.keys.filter(({ at, tone }) => {
+      if (tone === 'identifier' && !toggles.messages) return false
+      // A key that was moved off the ring to clear a node would collide with that node's replicas, or with the arcs.
+      return distance(at, layout.centre) < layout.radius + 1 || (replicas === 1 && !(fingers && tone === 'faint'))
+    }),
     messages: toggles.messages ? shapes.messages : [],
     replicas:
       toggles.keys && replicas > 1
@@ -93,11 +101,12 @@ export function buildChordStageShapes(scene: RingViewport, inputs: ChordStageInp
           )
         : [],
   }
-  const isFingerTarget = (id: DhtId) =>
-    shapes.fingers.some(({ to, tone }) => to === id && LIT_FINGER_TONES.includes(tone))
+  const isNamedByMark = (id: DhtId) =>
+    id === interval?.to ||
+    shapes.fingers.some(({ to, tone }) => to === id && (shown.lists || LIT_FINGER_TONES.includes(tone)))
   shapes = {
     ...shapes,
-    nodes: shapes.nodes.map((node) => (isFingerTarget(node.id) ? { ...node, active: true } : node)),
+    nodes: shapes.nodes.map((node) => (isNamedByMark(node.id) ? { ...node, active: true } : node)),
   }
   if (comparison) shapes = withComparedLookupPaths(shapes, comparison, mode, inputs.shownPaths)
   else if (broken) shapes = withFirstLiveSuccessorArrows(shapes, frame)
@@ -114,16 +123,28 @@ export function buildChordStageShapes(scene: RingViewport, inputs: ChordStageInp
   return { ...shapes, captions: layOutRingCaptions(shapes, note) }
 }
 
-/** Returns the interval of the row that the user points at, the tested interval, or the clicked node's key range. */
-function chooseShadedInterval({ frame, fingers, clicked, runChanges }: ChordStageInputs): ShadedInterval | undefined {
+/**
+ * Returns the interval of the row that the user points at, the tested interval, or a key range: that of the clicked
+ * node, or that of the node whose key the run will read first.
+ */
+function chooseShadedInterval({
+  frame,
+  toggles,
+  fingers,
+  clicked,
+  runChanges,
+}: ChordStageInputs): ShadedInterval | undefined {
   if (fingers?.highlight?.tone === 'selected') {
     const { table, highlight } = fingers
     const [from, to] = [table.rows[highlight.first]?.start, table.rows[highlight.last]?.end] as [DhtId, DhtId]
     return { from, to, notation: `[${from}, ${to})`, heading: 'finger interval', tone: 'selected' }
   }
   const tested = runChanges ? undefined : findIntervalTestedInStep(frame.last)
-  if (tested || fingers || clicked === undefined || frame.status(clicked) !== 'up') return tested
-  return getKeyRangeInterval(clicked, frame.state(clicked)?.predecessor)
+  if (tested || fingers || toggles.lists) return tested
+  const opening = findOpeningRequest(frame)
+  const owner = clicked ?? (opening?.do === 'get' ? findKeyOwner(opening.key, liveDhtNodes(frame)) : undefined)
+  if (owner === undefined || frame.status(owner) !== 'up') return undefined
+  return getKeyRangeInterval(owner, frame.state(owner)?.predecessor)
 }
 
 /** Gives the finger of the highlighted row its color. During a lookup, dims the other fingers. */

@@ -10,6 +10,7 @@ import {
   getFingerCheckResults,
   getFingersTriedForNextHop,
 } from './fingerSearch.ts'
+import { findLookupDistances } from './lookupDistances.ts'
 
 /** The fingers whose rows, intervals and arrows are highlighted together. */
 export interface FingerHighlight extends FingerIndexRange {
@@ -28,6 +29,8 @@ export interface FingerTableModel {
   readonly stale: ReadonlySet<number>
   /** Present if the node searches the table at this step: the key, and the result for each finger. */
   readonly search: { readonly key: DhtId; readonly results: ReadonlyMap<number, FingerCheckResult> } | undefined
+  /** The key that the fingers are compared with. It stays for a whole lookup, so that the columns hold still. */
+  readonly soughtKey: DhtId | undefined
   /** The fingers that this step changes or uses. */
   readonly highlight: FingerHighlight | undefined
 }
@@ -52,7 +55,8 @@ export function buildFingerTableModel(
     (frame.last?.node === owner ? findIndexOfFingerBeingRefreshed(frame.last) : undefined) ??
     rows.find(({ i }) => search?.results.get(i) === 'yes')?.i
   const [first, last] = [rows.findIndex(isFingerChanged), rows.findLastIndex(isFingerChanged)]
-  const table = { owner, rows, stale, search }
+  const lookup = frame.last && first < 0 ? findLookupDistances(frame, 2 ** bits) : undefined
+  const table = { owner, rows, stale, search, soughtKey: search?.key ?? lookup?.key }
   if (first >= 0) return { ...table, highlight: { first, last, tone: 'changed' } }
   return { ...table, highlight: used === undefined ? undefined : { first: used, last: used, tone: 'used' } }
 }

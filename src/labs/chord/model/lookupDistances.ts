@@ -1,6 +1,7 @@
-import type { Step } from '../../../engine/record/step.ts'
 import type { ChordFact } from '../../../protocols/chord/facts.ts'
+import type { ChordCommand } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
+import type { ChordFrame } from '../typedRun.ts'
 import { getChordQueryFromMessage } from './getChordQueryFromMessage.ts'
 
 /** The progress of a user's lookup, read or write toward its key. */
@@ -10,11 +11,21 @@ export interface LookupDistances {
   readonly nodes: readonly { readonly id: DhtId; readonly distance: number }[]
 }
 
-/** Returns the distances of the request that a step handles, including the hop that the step has just chosen. */
-export function findLookupDistances(step: Step | undefined, idSpaceSize: number): LookupDistances | undefined {
+/** Before the first step of a run, returns the lookup, read or write that the run begins with. */
+export function findOpeningRequest({ last, next, revealsFuture }: ChordFrame) {
+  const command = !last && revealsFuture && next?.kind === 'command' ? (next.input as ChordCommand) : undefined
+  return command && 'key' in command ? { do: command.do, key: command.key, from: next?.node as DhtId } : undefined
+}
+
+/** Returns the distances of the request that the last step handled, including the hop that the step has just chosen. */
+export function findLookupDistances(frame: ChordFrame, idSpaceSize: number): LookupDistances | undefined {
+  const step = frame.last
   const facts = (step?.facts ?? []) as readonly ChordFact[]
   const choice = facts.findLast((fact) => fact.kind === 'hopChosen' || fact.kind === 'hopSuggested')
-  const query = choice?.query ?? getChordQueryFromMessage(step?.input)
+  const opening = findOpeningRequest(frame)
+  const query = opening
+    ? { ...opening, path: [opening.from] }
+    : (choice?.query ?? getChordQueryFromMessage(step?.input))
   if (query === undefined || query.do === 'finger' || query.do === 'join') return undefined
   const nodes: LookupDistances['nodes'][number][] = []
   for (const id of choice ? [...query.path, choice.hop.next] : query.path) {

@@ -11,6 +11,8 @@ export interface ChordToggleValues {
   readonly route: boolean
   /** Show the fingers of the selected node, if the ring uses fingers. */
   readonly fingers?: boolean
+  /** Show the successor list of the selected node, if the nodes keep several successors. */
+  readonly lists?: boolean
 }
 
 /** The toggles of the lab's own stage, which draws more kinds of marks than a thumbnail or a comparison page. */

@@ -1,7 +1,9 @@
 import type { ChordState } from '../../../protocols/chord/messages.ts'
 import { successorListOf } from '../../../protocols/chord/state.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
+import { liveDhtNodes } from '../../../protocols/dht/liveNodes.ts'
 import { type DisplayedStepDetails, findFieldChangeInCurrentStep } from '../../../scene/frameFocus.ts'
+import type { ChordFrame } from '../typedRun.ts'
 import { isShallowEqualList } from './ringSnapshot.ts'
 
 /** A node with its state, and the step whose changes are highlighted. */
@@ -26,4 +28,18 @@ export function getOldAndNewSuccessorList({ id, state, focus }: ChordNodeAtDispl
     })
   const [before, after] = [at('before'), at('after')]
   return { before, after, changed: !isShallowEqualList(before, after) }
+}
+
+/**
+ * Returns the node whose successor list the ring shows: the clicked node, or else the node that runs the step. For a
+ * crash, returns the last live node before the crashed node, because its list must bridge the gap.
+ */
+export function chooseNodeWhoseSuccessorsToShow(frame: ChordFrame, clicked: DhtId | undefined): DhtId | undefined {
+  if (clicked !== undefined && frame.status(clicked) === 'up') return clicked
+  const step = frame.last ?? (frame.revealsFuture ? frame.next : undefined)
+  const id = step?.node as DhtId | null | undefined
+  if (id == null) return undefined
+  if (step?.kind !== 'crash' && frame.status(id) === 'up') return id
+  const live = liveDhtNodes(frame)
+  return live.findLast((other) => other < id) ?? live.at(-1)
 }

@@ -19,8 +19,8 @@ import {
   ringPointAtId,
 } from './ringGeometry.ts'
 
-/** The space that a pointer's stroke needs on each side of its center line, in pixels. */
-const LINE_MARGIN = 3
+/** The distance that a pointer keeps from the edge of the figure, in pixels. */
+const LINE_MARGIN = 8
 
 const smoothLine = line<Point>(
   (p) => roundToTenth(p.x),
@@ -148,38 +148,12 @@ export function predecessorArrowCurve(
 }
 
 /**
- * Returns the curve of a finger. The fingers of a node curve to the same side, so that they fan out without crossing.
+ * Returns the curve of a finger or of a lookup's hop. A shorter curve bends more toward the center, so the curves that
+ * meet at one node fan out without crossing.
  */
-export function fingerArrowCurve(
-  layout: RingLayout,
-  from: number,
-  to: number,
-  rFrom: number,
-  rTo: number,
-): BezierCurve {
-  // A finger that goes almost all the way around would leave the ring on that side.
-  const bulge = clockwiseAngle(layout, from, to) < 1.4 * Math.PI ? 0.24 : -0.24
-  return curveWithBulge(layout, from, to, rFrom, rTo, bulge)
-}
-
-/**
- * Returns the curve of a lookup's hop. A short hop curves toward the center. A long hop curves the other way, so that it
- * arrives behind its receiver and leaves space for the next hop.
- */
-export function lookupHopCurve(layout: RingLayout, from: number, to: number, rFrom: number, rTo: number): BezierCurve {
-  const turns = clockwiseAngle(layout, from, to) / (2 * Math.PI)
-  return curveWithBulge(layout, from, to, rFrom, rTo, Math.max(-0.2, 0.6 - 1.5 * turns))
-}
-
-/** `bulge` moves the control point to the right of the direction of travel, as a fraction of the curve's length. */
-function curveWithBulge(
-  layout: RingLayout,
-  a: number,
-  b: number,
-  rFrom: number,
-  rTo: number,
-  bulge: number,
-): BezierCurve {
+export function curveAcrossRing(layout: RingLayout, a: number, b: number, rFrom: number, rTo: number): BezierCurve {
+  // The offset of the control point to the right of the direction of travel, as a fraction of the curve's length.
+  const bulge = 0.9 * (0.5 - clockwiseAngle(layout, a, b) / (2 * Math.PI))
   const [from, to] = [ringPointAtId(layout, a), ringPointAtId(layout, b)]
   const middle = interpolatePoints(from, to, 0.5)
   const control = { x: middle.x - bulge * (to.y - from.y), y: middle.y + bulge * (to.x - from.x) }

@@ -46,6 +46,10 @@ describe('C3: the figure of join(50)', () => {
     )
   })
 
+  test('labels a successor pointer in every step that shows one', () => {
+    for (let step = 0; step <= 16; step++) expect(textsOf(shapesAt(step)), `step ${step}`).toContain('successor')
+  })
+
   test('marks the transferred keys while they are in flight, and animates their arrival', () => {
     expect(shapesAt(11).keys.flatMap(({ key, tone }) => (tone === 'inFlight' ? key : []))).toEqual([46, 48])
     expect(shapesAt(12).keyTransfer).toEqual({ to: 50, keys: ['46', '48'] })
@@ -63,9 +67,31 @@ describe('the figure of lookup(54)', () => {
     expect(shapes.fingers.map(({ to, tone }) => `${to} ${tone}`)).toEqual(['48 faint', '1 faint', '14 faint'])
   })
 
+  test('shows the key and its distance before the first step', () => {
+    expect(textsOf(shapesAt(0))).toEqual(expect.arrayContaining(['key 54', 'distance 46', 'finger 5']))
+  })
+
+  test('moves a long hop along the curve that then shows it', () => {
+    expect(shapesAt(1).messages[0].curve).toEqual(shapesAt(2).route[0].curve)
+  })
+
   test('has no distance for the owner, which lies past the key', () => {
     expect(shapesAt(4).measurements.arcs.map(({ from }) => from)).toEqual([8, 42, 51])
   })
+})
+
+test('D3: before the first read, the figure shows the key in the range of its owner', () => {
+  const shapes = openChordStage('chord-key-mapping').shapesAt(0)
+  expect(textsOf(shapes)).toEqual(expect.arrayContaining(['key 14', 'node 15 owns (8, 15]']))
+})
+
+test('C5: after a crash, the figure shows the successor list that bridges the gap', () => {
+  const { fingers } = openChordStage('chord-successor-lists', BOXES.desktop, { lists: true }).shapesAt(1)
+  expect(fingers.map(({ from, to, tone }) => `${from} ${to} ${tone}`)).toEqual([
+    '15 20 wrong',
+    '15 32 plain',
+    '15 35 plain',
+  ])
 })
 
 test('C4: the start of the changed finger is marked with its calculation', () => {

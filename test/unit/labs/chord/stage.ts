@@ -7,6 +7,7 @@ import { findVisibleSameKeyLookupPair } from '../../../../src/labs/chord/model/l
 import { isRingBroken } from '../../../../src/labs/chord/model/ringCycles.ts'
 import { buildRingSnapshot } from '../../../../src/labs/chord/model/ringSnapshot.ts'
 import { type ChordStageToggleValues, listChordToggles } from '../../../../src/labs/chord/model/ringToggles.ts'
+import { chooseNodeWhoseSuccessorsToShow } from '../../../../src/labs/chord/model/successorLists.ts'
 import type { ChordScenario } from '../../../../src/labs/chord/typedRun.ts'
 import { areRingNodesDrawnAsDots } from '../../../../src/labs/dht/ring/ringNodes.ts'
 import { getDisplayedStepDetails } from '../../../../src/scene/frameFocus.ts'
@@ -40,7 +41,7 @@ export function openChordStage(name: string, box = BOXES.desktop, overrides = {}
       scenario,
       focus,
       toggles: toggles as ChordStageToggleValues,
-      selected: owner,
+      selected: toggles.lists ? chooseNodeWhoseSuccessorsToShow(frame, undefined) : owner,
       clicked: undefined,
       hovered: undefined,
       comparison: findVisibleSameKeyLookupPair(frame, config),

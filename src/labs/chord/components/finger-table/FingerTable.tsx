@@ -29,7 +29,7 @@ export function FingerTable({
   layout: FingerTableLayout
   frame: ChordFrame
 }) {
-  const { owner, rows, search } = table
+  const { owner, rows, soughtKey } = table
   const bits = rows.length
   const firstFinger = getFirstFingerNumber(frame)
   const isHighlighted = (line: DisplayedFingerRow) => highlight !== undefined && fingerRangesOverlap(line, highlight)
@@ -57,11 +57,14 @@ export function FingerTable({
   }
   const cell = (name: FingerTableColumnName, line: DisplayedFingerRow): ReactNode => {
     if (name === 'interval') return `[${line.start}, ${line.end})`
-    if (name === 'result') return search && describeFingerPosition(line.after, line.result, owner, search.key)
+    if (name === 'result')
+      return soughtKey !== undefined && describeFingerPosition(line.after, line.result, owner, soughtKey)
     if (name === 'node')
       return <Entry line={line} frame={frame} isChip={rowHeight >= MIN_CHIP_ROW_HEIGHT} isLit={isHighlighted(line)} />
     // A search compares only the nodes, so the calculation of the starts would distract from it.
-    return hasSums && !search ? `${formatFingerStartFormula(owner, line.first, bits)} = ${line.start}` : line.start
+    return hasSums && soughtKey === undefined
+      ? `${formatFingerStartFormula(owner, line.first, bits)} = ${line.start}`
+      : line.start
   }
   const totalWidth = sum(columns, ({ width }) => width)
   return (

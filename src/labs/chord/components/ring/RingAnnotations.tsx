@@ -9,6 +9,7 @@ import {
   rectCenter,
 } from '../../../../scene/graphics/geometry.ts'
 import type { StepAnimationPhase } from '../../../../store/player/stepAnimation.ts'
+import { getArrowHeadUrl } from '../../../../ui/stage/SharedSvgDefs.tsx'
 import {
   arcPathAroundOrigin,
   clockwiseAngle,
@@ -115,15 +116,15 @@ export function RingMeasurementArcs({ measurements, layout }: { measurements: Ri
 }
 
 /** A blue arrow for a hop. It draws its own head, because the shared arrowheads are too small for a bold line. */
-export function HopArrow({ curve, width }: { curve: BezierCurve; width: number }) {
+export function HopArrow({ curve, width, hasHead }: { curve: BezierCurve; width: number; hasHead: boolean }) {
   const { control, to } = curve
-  const base = pointBeforeEndOfLine(control, to, 5 + 2.2 * width)
+  const base = hasHead ? pointBeforeEndOfLine(control, to, 5 + 2.2 * width) : to
   const wing = (side: number) =>
     formatSvgPoint({ x: base.x + side * (to.y - base.y), y: base.y - side * (to.x - base.x) })
   return (
     <g className={styles.test}>
       <path className={styles.line} d={curveToSvgPath({ ...curve, to: base })} strokeWidth={width} />
-      <path className={styles.solid} d={`M${wing(0.48)}L${formatSvgPoint(to)}L${wing(-0.48)}z`} />
+      {hasHead && <path className={styles.solid} d={`M${wing(0.48)}L${formatSvgPoint(to)}L${wing(-0.48)}z`} />}
     </g>
   )
 }
@@ -138,7 +139,7 @@ export function ComparedLookupPaths({ paths, zoom }: { paths: readonly NumberedL
             className={styles.line}
             strokeWidth={(routing === 'finger' ? 3 : 1.75) * zoom}
             d={path}
-            markerEnd={`url(#${routing === 'finger' ? 'head-message' : 'head-finger'})`}
+            markerEnd={getArrowHeadUrl(routing === 'finger' ? 'message' : 'finger', zoom)}
             data-path={name}
             data-side={side}
           />

@@ -7,6 +7,7 @@ import {
   ORIGIN_POINT,
   type Point,
 } from '../../../../scene/graphics/geometry.ts'
+import { EnlargedArrowHeads, getArrowHeadUrl } from '../../../../ui/stage/SharedSvgDefs.tsx'
 import { KEY_RANGE_BAND_WIDTH, type RingLayout } from '../../../dht/ring/ringGeometry.ts'
 import { layOutRingTicks } from '../../../dht/ring/ringTicks.ts'
 import { CircleAtPoint, TextAtPoint } from '../../../dht/svgAtPoint.tsx'
@@ -54,8 +55,12 @@ export const RingFigure = memo(function RingFigure({
   const { zoom } = layout
   // A step that changes no state has no phase for changes, so its sector opens while the message leaves.
   const sectorPhase = pointers.some(({ tone }) => tone === 'new') ? 'changing' : 'settingOut'
+  // A large node would hide a key beside it, and a key would hide a node that is only a dot.
+  const areKeysOnTop = nodes.every(({ hasLabelInside }) => hasLabelInside)
+  const keys = <Keys keys={marks.keys} layout={layout} />
   return (
     <>
+      <EnlargedArrowHeads zoom={zoom} />
       <Dial scene={scene} />
       <Arcs arcs={marks.arcs} layout={layout} />
       {interval && <RingSector interval={interval} layout={layout} phase={sectorPhase} />}
@@ -65,7 +70,7 @@ export const RingFigure = memo(function RingFigure({
       <Pointers pointers={pointers} zoom={zoom} />
       <Route route={marks.route} zoom={zoom} />
       <ComparedLookupPaths paths={marks.paths ?? []} zoom={zoom} />
-      <Keys keys={marks.keys} layout={layout} />
+      {!areKeysOnTop && keys}
       <RingReplicas replicas={marks.replicas ?? []} zoom={zoom} />
       {keyTransfer && <AnimatedKeyTransfer handover={keyTransfer} layout={layout} />}
       <Names names={names} zoom={zoom} />
@@ -75,6 +80,7 @@ export const RingFigure = memo(function RingFigure({
           <Node key={node.id} node={node} isChosen={node.id === chosen} isRunning={node.id === running} zoom={zoom} />
         ))}
       </g>
+      {areKeysOnTop && keys}
       <RingCaptions captions={marks.captions ?? []} zoom={zoom} />
     </>
   )
@@ -163,7 +169,7 @@ const Pointers = memo(function Pointers({ pointers, zoom }: ShapeListProps<'poin
           d={path}
           draw={swing}
           strokeWidth={ARROW_WIDTH[tone] * zoom}
-          markerEnd={`url(#head-${head})`}
+          markerEnd={getArrowHeadUrl(head, zoom)}
           data-pointer={`${kind} ${from} ${to}`}
           data-tone={tone}
         />
@@ -188,7 +194,7 @@ function Fingers({
           d={d}
           draw={grow}
           strokeWidth={ARROW_WIDTH[tone] * zoom}
-          markerEnd={`url(#head-${ARROWHEADS[tone]})`}
+          markerEnd={getArrowHeadUrl(ARROWHEADS[tone], zoom)}
           data-finger={`${from} ${to}`}
           data-tone={tone}
         />
@@ -206,9 +212,9 @@ function Fingers({
 
 /** The hops of a user's request are the boldest lines. The hops of a join or a finger lookup have no number. */
 const Route = memo(function Route({ route, zoom }: ShapeListProps<'route'>) {
-  return route.map(({ name, curve, hop }) => (
+  return route.map(({ name, curve, hop, isAlongRing }) => (
     <g key={name} opacity={hop === undefined ? 0.4 : 1} data-hop={name}>
-      <HopArrow curve={curve} width={(hop === undefined ? 1.75 : 4.5) * zoom} />
+      <HopArrow curve={curve} width={(hop === undefined ? 1.75 : 4.5) * zoom} hasHead={!isAlongRing} />
     </g>
   ))
 })

@@ -18,19 +18,22 @@ interface SuccessorListPanelProps {
   focus: DisplayedStepDetails
   /** All nodes of the ring in ascending order. */
   ids: readonly DhtId[]
+  /** The node whose list the ring shows as arrows. */
+  owner: DhtId | undefined
 }
 
 /**
  * Shows the successor lists beside the ring. In a step where a node receives its successor's list, the panel shows only
  * how that node builds its new list from the received list (CS162 slide 30).
  */
-export function SuccessorListPanel({ frame, focus, ids }: SuccessorListPanelProps) {
+export function SuccessorListPanel({ frame, focus, ids, owner }: SuccessorListPanelProps) {
   const listOf = (id: DhtId) => getOldAndNewSuccessorList({ id, state: frame.state(id) as ChordState, focus })
-  const chips = (list: readonly DhtId[]) =>
-    // A small ring can have the same node twice in a list, so the React key is the index.
-    list.map((id, i) => (
-      <NodeChip key={i} address={id} tone={chipStyleForRingNodeStatus(getRingNodeStatus(frame, id))} />
-    ))
+  const chips = (list: readonly DhtId[], isFaint = false) =>
+    list.map((id, i) => {
+      const tone = chipStyleForRingNodeStatus(getRingNodeStatus(frame, id))
+      // A small ring can have the same node twice in a list, so the React key is the index.
+      return <NodeChip key={i} address={id} tone={isFaint && tone === 'plain' ? 'faint' : tone} />
+    })
   const current = ids.find((id) => id === focus.nodes[0])
   const inputs = current === undefined ? undefined : findPartsOfNewSuccessorList(focus, current, listOf(current).after)
 
@@ -60,8 +63,8 @@ export function SuccessorListPanel({ frame, focus, ids }: SuccessorListPanelProp
   return (
     <Panel title="Successor lists">
       {ids.slice(first, first + MAX_ROWS).map((id) => (
-        <Row key={id} label={`Node ${id}`} isChanged={listOf(id).changed}>
-          {frame.status(id) === 'up' ? chips(listOf(id).after) : 'down'}
+        <Row key={id} label={`Node ${id}`} isChanged={listOf(id).changed} isCurrent={id === owner}>
+          {frame.status(id) === 'up' ? chips(listOf(id).after, id !== owner) : 'down'}
         </Row>
       ))}
     </Panel>
@@ -78,9 +81,16 @@ function Panel({ title, children }: { title: string; children: ReactNode }) {
   )
 }
 
-function Row({ label, isChanged, children }: { label: string; isChanged?: boolean; children: ReactNode }) {
+interface RowProps {
+  label: string
+  isChanged?: boolean
+  isCurrent?: boolean
+  children: ReactNode
+}
+
+function Row({ label, isChanged, isCurrent, children }: RowProps) {
   return (
-    <div className={isChanged ? styles.changed : undefined}>
+    <div className={isChanged ? styles.changed : isCurrent ? styles.current : undefined}>
       <dt>{label}</dt>
       <dd>{children}</dd>
     </div>
