@@ -7,7 +7,7 @@ import { LABS } from '../../src/labs/registry.ts'
 import { mapVirtualNodesToMachines } from '../../src/protocols/chord/virtualNodes.ts'
 import { chord, dht } from './locators/chord.ts'
 import { common } from './locators/common.ts'
-import { enterPresenterMode, expect, open, showInvariants, test } from './support/fixtures.ts'
+import { enterPresenterMode, expect, open, showInvariants, showPanel, showState, test } from './support/fixtures.ts'
 import { expectNarration, modelOf } from './support/model.ts'
 import { setTableView } from './support/ringTable.ts'
 import { clickMoreAction } from './support/stageMenus.ts'
@@ -64,6 +64,7 @@ test('a lookup is started from a menu, from a form, and in iterative mode', asyn
     await dht.node(page, 8).click({ button: 'right' })
     await chord.lookupBySuccessorsItem(page, 54).click()
     await expectStep(page, 6)
+    await showPanel(page, 'Code')
     await expect(page.locator('[data-line="lookup.successor"]')).toContainText('14')
     await page.keyboard.press('End')
     await expectLookup(page, 'finger', 'found', 3)
@@ -170,6 +171,7 @@ test('the pseudocode beside a finger table, virtual nodes, invariants per varian
 }) => {
   await test.step('the pseudocode stays visible beside a finger table', async () => {
     await open(page, '#/chord/chord-lookup-42/1')
+    await showPanel(page, 'Code')
     const box = await common.pseudocode(page).boundingBox()
     expect(box?.height).toBeGreaterThanOrEqual(160)
     await expect(page.locator('[data-line="lookup.forward"]')).toBeInViewport()
@@ -178,6 +180,7 @@ test('the pseudocode beside a finger table, virtual nodes, invariants per varian
 
   await test.step('virtual nodes: the ring and the bars show which identifiers belong to one machine', async () => {
     await open(page, '#/chord/chord-virtual-nodes')
+    await showState(page)
     await expect(page.locator('[data-machine]')).toHaveCount(5)
     const { recording, scenario } = await modelOf('chord-virtual-nodes')
     const [first] = listPhysicalMachinesOnRing(recording.frame(0), mapVirtualNodesToMachines(scenario))

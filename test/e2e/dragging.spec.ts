@@ -142,21 +142,24 @@ async function openOffer(page: Page) {
 test.describe('by touch', () => {
   test.use({ hasTouch: true })
 
-  test('on a phone, a challenge rejects moving a node but allows dragging a message away to drop it', async ({
-    page,
-  }) => {
-    await page.setViewportSize({ width: 390, height: 844 })
-    await open(page, '#/chord/chord-challenge-unheard/6')
-    const putBack = await drag(page, node(page, 32), await between(page, 20, 32), 'finger')
-    await expect(narration(page)).toContainText(
-      describeAllowedChallengeActions((await modelOf('chord-challenge-unheard')).scenario.allowed),
-    )
-    await press(page, 'Escape')
-    await putBack()
-    const release = await drag(page, messages(page), await between(page, 8, 20), 'finger')
-    await expect(narration(page)).toContainText(dragPreview.lost)
-    await release()
-    await expect(messages(page)).toHaveAttribute('data-tone', 'lost')
+  test.describe('without panels', () => {
+    test.use({ preferences: {} })
+    test('on a phone, a challenge rejects moving a node but allows dragging a message away to drop it', async ({
+      page,
+    }) => {
+      await page.setViewportSize({ width: 390, height: 844 })
+      await open(page, '#/chord/chord-challenge-unheard/6')
+      const putBack = await drag(page, node(page, 32), await between(page, 20, 32), 'finger')
+      await expect(narration(page)).toContainText(
+        describeAllowedChallengeActions((await modelOf('chord-challenge-unheard')).scenario.allowed),
+      )
+      await press(page, 'Escape')
+      await putBack()
+      const release = await drag(page, messages(page), await between(page, 8, 20), 'finger')
+      await expect(narration(page)).toContainText(dragPreview.lost)
+      await release()
+      await expect(messages(page)).toHaveAttribute('data-tone', 'lost')
+    })
   })
 
   test('the read quorum is dragged to another replica, then moved by button and by keyboard', async ({ page }) => {
