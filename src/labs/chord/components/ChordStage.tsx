@@ -2,6 +2,8 @@ import { type CSSProperties, use, useMemo } from 'react'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { type DisplayedStepDetails, getDisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import { ComparedRunLetterContext } from '../../../store/compareSide.ts'
+import { keyStepsOfRun } from '../../../store/player/keySteps.ts'
+import { useSteppingMode } from '../../../store/player/player.ts'
 import { scenarioOfCurrentBranch } from '../../../store/session/openRun.ts'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
 import { isAtEndOfRun, SummaryCardContainer } from '../../../ui/stage/SummaryCardContainer.tsx'
@@ -98,8 +100,11 @@ function Stage({ opened }: { opened: ChordRun }) {
   const selected = listOwner ?? fingers?.table.owner ?? inspected
   const ring = useRingViewport(box, { frame, focus, selected, layout, size, toggles })
   const { scene, hovered, movable } = ring
+  const hasHeadline =
+    useSteppingMode() === 'keySteps' &&
+    keyStepsOfRun(opened).some(({ step, isDerived }) => step === opened.cursor && !isDerived)
   const shapes = useMemo(() => {
-    const view = { toggles, selected, clicked, hovered, shownPaths }
+    const view = { toggles, selected, clicked, hovered, shownPaths, hasHeadline }
     return (
       scene &&
       buildChordStageShapes(scene, { ...view, frame, scenario, focus, comparison, broken, runChanges, fingers })
@@ -115,6 +120,7 @@ function Stage({ opened }: { opened: ChordRun }) {
     hovered,
     comparison,
     shownPaths,
+    hasHeadline,
     broken,
     runChanges,
     fingers,

@@ -38,6 +38,8 @@ export interface ChordStageInputs {
   readonly runChanges: PointerChangesSinceCrashOrStart | undefined
   /** The finger table beside the ring, if there is one. */
   readonly fingers: Pick<FingerTableWithHighlight, 'table' | 'highlight'> | undefined
+  /** Whether the sentence is a key step's headline, which does not describe every message that the step sends. */
+  readonly hasHeadline: boolean
   /** The node that the user has clicked. */
   readonly clicked: DhtId | undefined
 }
@@ -66,6 +68,11 @@ export function buildChordStageShapes(scene: RingViewport, inputs: ChordStageInp
   }
   let shapes = layOutChordRing(frame, focus, layout, inputs.selected, shown, scene, inputs.hovered, interval)
 
+  // A headline about a new finger or successor says nothing about the next request, which would cover the new arrow.
+  const hidesNextRequest = inputs.hasHeadline && shapes.fingers.some(({ tone }) => tone === 'new')
+  const messages = shapes.messages.filter(
+    ({ sentNow, isFeatured }) => toggles.messages && (isFeatured || !(sentNow && hidesNextRequest)),
+  )
   const isLookup = (distances !== undefined && !isAtStart) || shapes.route.length > 0
   // Unchanged pointers would cross the finger arrows and the arcs around the ring.
   const hidesUnchanged = fingers !== undefined && !shown.pointers && (isAboutFingers || distances !== undefined)
@@ -86,11 +93,11 @@ export function buildChordStageShapes(scene: RingViewport, inputs: ChordStageInp
 
     fingers: fingers ? highlightFingers(shapes, fingers.highlight, isLookup) : shapes.fingers,
     keys: shapes.keys.filter(({ at, tone }) => {
-      if (tone === 'identifier' && !toggles.messages) return false
+      if (tone === 'identifier' && (hidesNextRequest || !toggles.messages)) return false
       // A key that was moved off the ring to clear a node would collide with that node's replicas, or with the arcs.
       return distance(at, layout.centre) < layout.radius + 1 || (replicas === 1 && !(fingers && tone === 'faint'))
     }),
-    messages: toggles.messages ? shapes.messages : [],
+    messages,
     replicas:
       toggles.keys && replicas > 1
         ? layOutKeysBesideNodes(

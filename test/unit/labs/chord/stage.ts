@@ -44,6 +44,7 @@ export function openChordStage(name: string, box = BOXES.desktop, overrides = {}
       selected: toggles.lists ? chooseNodeWhoseSuccessorsToShow(frame, undefined) : owner,
       clicked: undefined,
       hovered: undefined,
+      hasHeadline: false,
       comparison: findVisibleSameKeyLookupPair(frame, config),
       shownPaths: 'both',
       broken: isRingBroken(frame),
