@@ -50,7 +50,7 @@ const OUTSIDE_RING = { pointers: 34, labels: 54, stacks: 62, beside: 76, besideO
 /** In a very short box, the ring matters more than the arrows around it. Node labels always keep their space. */
 const MAX_MARGIN_SHARE = 0.18
 /** A narrow box has space for something below the ring or beside it only if it is at least this high or this wide. */
-const MIN_NARROW_BOX = { height: { cards: 300, panel: 250, wrapped: 340 }, width: 500 } as const
+const MIN_NARROW_BOX = { height: { cards: 300, panel: 250, wrapped: 320 }, width: 500 } as const
 /** A ring in a smaller area gets smaller nodes. At this zoom, a message's label is still 13 px high. */
 const SMALL_RING = { area: 400, zoom: 0.88 } as const
 const SUMMARY_WIDTH = { min: 264, max: 340 } as const

@@ -47,7 +47,11 @@ describe('C3: the figure of join(50)', () => {
   })
 
   test('labels a successor pointer in every step that shows one', () => {
-    for (let step = 0; step <= 16; step++) expect(textsOf(shapesAt(step)), `step ${step}`).toContain('successor')
+        for (let step = 0; step <= 16; step++) {
+      const shapes = shapesAt(step)
+      const hasSuccessor = shapes.pointers.some(({ kind }) => kind === 'successor')
+      expect(textsOf(shapes).includes('successor'), `step ${step}`).toBe(hasSuccessor)
+    }
   })
 
   test('marks the transferred keys while they are in flight, and animates their arrival', () => {
