@@ -46,12 +46,10 @@ describe('C3: the figure of join(50)', () => {
     )
   })
 
-  test('labels a successor pointer in every step that shows one', () => {
-        for (let step = 0; step <= 16; step++) {
-      const shapes = shapesAt(step)
-      const hasSuccessor = shapes.pointers.some(({ kind }) => kind === 'successor')
-      expect(textsOf(shapes).includes('successor'), `step ${step}`).toBe(hasSuccessor)
-    }
+    test('labels a short successor arrow beside it, and a changed one in its color', () => {
+    const captionAt = (step: number) => shapesAt(step).captions.find(({ text }) => text === 'successor')
+    expect(captionAt(2)).toMatchObject({ isOnLine: false })
+    expect(captionAt(7)).toMatchObject({ tone: 'changed' })
   })
 
   test('marks the transferred keys while they are in flight, and animates their arrival', () => {
