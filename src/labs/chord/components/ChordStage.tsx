@@ -76,19 +76,19 @@ function Stage({ opened }: { opened: ChordRun }) {
   const fingers = hasTable ? candidate : undefined
   const hasSidePanel = hasLists || fingers !== undefined || (comparison !== undefined && !toggles.table)
   const asideContent = hasSidePanel ? 'panel' : toggles.cards ? 'cards' : 'none'
+  const isAtEnd = isAtEndOfRun(opened)
   const hasDots = areRingNodesDrawnAsDots(frame.addresses.length)
   const {
     ring: layout,
     aside,
     summaryWidth,
   } = useMemo(
-    () => size && layOutChordStage(size, stage.zoom, { config, hasDots, aside: asideContent }),
-    [size, stage.zoom, config, hasDots, asideContent],
+    () => size && layOutChordStage(size, stage.zoom, { config, hasDots, aside: asideContent, isAtEnd }),
+    [size, stage.zoom, config, hasDots, asideContent, isAtEnd],
   ) ?? {}
   const hasPageControls =
     !presenting && use(ComparedRunLetterContext) === undefined && use(NodeMenusInStackLayerContext) === undefined
 
-  const isAtEnd = isAtEndOfRun(opened)
   const stepFocus = useMemo(() => getDisplayedStepDetails(frame), [frame])
   const cards = useMemo(
     () => (hasSidePanel ? undefined : chooseNodeCards(frame, stepFocus, clicked, isAtEnd)),

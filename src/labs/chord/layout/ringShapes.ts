@@ -4,7 +4,14 @@ import { type ChordMessage, formatChordMessageLabel } from '../../../protocols/c
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { DisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import { clipCurve } from '../../../scene/graphics/camera.ts'
-import { type BezierCurve, distance, type Point } from '../../../scene/graphics/geometry.ts'
+import {
+  type BezierCurve,
+  distance,
+  isRectClearOfObstacles,
+  type Point,
+  rectCenteredAt,
+} from '../../../scene/graphics/geometry.ts'
+import { getMessageRectBetweenSteps } from '../../../scene/graphics/messagePlacement.ts'
 import { findHopsOfCurrentRequest, listMessageEndpoints } from '../../dht/ring/requestRoute.ts'
 import type { RingLayout } from '../../dht/ring/ringGeometry.ts'
 import type { RingNodeLabel } from '../../dht/ring/ringLabels.ts'
@@ -153,7 +160,12 @@ export function withComparedLookupPaths(
   const { layout } = shapes.scene
   const radiusOf = createRingNodeRadiusGetter(shapes.nodes, layout.zoom)
   const messages = shapes.messages.map((message) => ({ ...message, hop: undefined }))
-  return { ...shapes, pointers: [], messages, paths: layOutLookupPaths(comparison, layout, radiusOf, mode, shown) }
+  const labels = messages.map((message) => getMessageRectBetweenSteps(message, layout.zoom))
+  const paths = layOutLookupPaths(comparison, layout, radiusOf, mode, shown).map((path) => ({
+    ...path,
+    isNumberCovered: !isRectClearOfObstacles(rectCenteredAt(path.numberAt, 14 * layout.zoom), labels),
+  }))
+  return { ...shapes, pointers: [], messages, paths }
 }
 
 /** A click selects a node if it is at most this many pixels from the node's center. */

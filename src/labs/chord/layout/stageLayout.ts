@@ -29,6 +29,8 @@ export interface ChordStageContent {
   readonly hasDots: boolean
   /** Cards stand on the left of the ring, and a panel on its right. */
   readonly aside: 'cards' | 'panel' | 'none'
+  /** At the end of a run, captions must stay clear of the summary card. */
+  readonly isAtEnd?: boolean
 }
 
 // All lengths below are in pixels at a text scale of 1.
@@ -84,7 +86,9 @@ export function layOutChordStage(box: ElementSize, textScale: number, content: C
 
   const spare = bounds.right - MARGIN.wide - (x + radius + beside)
   const hasSummary = aside?.cardSize === 'full' && !hasLabels && spare >= SUMMARY_WIDTH.min
-  return { ring, aside, summaryWidth: hasSummary ? Math.min(spare, SUMMARY_WIDTH.max) : undefined }
+  const summaryWidth = hasSummary ? Math.min(spare, SUMMARY_WIDTH.max) : undefined
+  if (summaryWidth && content.isAtEnd) bounds.right -= MARGIN.wide + summaryWidth
+  return { ring, aside, summaryWidth }
 }
 
 function layOutAside(

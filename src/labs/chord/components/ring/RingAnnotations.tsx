@@ -145,14 +145,16 @@ export function ComparedLookupPaths({ paths, zoom }: { paths: readonly NumberedL
           />
         </g>
       ))}
-      {paths.map(({ name, number, numberAt, routing }) => (
-        <g key={name} className={`${styles.caption} ${styles[routing]}`}>
-          <CircleAtPoint className={styles.number} at={numberAt} r={10 * scale} strokeWidth={1.6 * zoom} />
-          <TextAtPoint at={numberAt} fontSize={13 * scale}>
-            {number}
-          </TextAtPoint>
-        </g>
-      ))}
+      {paths
+        .filter(({ isNumberCovered }) => !isNumberCovered)
+        .map(({ name, number, numberAt, routing }) => (
+          <g key={name} className={`${styles.caption} ${styles[routing]}`}>
+            <CircleAtPoint className={styles.number} at={numberAt} r={10 * scale} strokeWidth={1.6 * zoom} />
+            <TextAtPoint at={numberAt} fontSize={13 * scale}>
+              {number}
+            </TextAtPoint>
+          </g>
+        ))}
     </g>
   )
 }
