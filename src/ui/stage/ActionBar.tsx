@@ -34,6 +34,7 @@ export function NetworkPartitionForm({
   prompt,
   initialSide,
   healHint,
+  hasShortLabels = false,
   ...form
 }: {
   world: World
@@ -41,15 +42,17 @@ export function NetworkPartitionForm({
   prompt: string
   initialSide: readonly (Address | undefined)[]
   healHint?: string
+  /** Set this beside the narration, where long labels would wrap. */
+  hasShortLabels?: boolean
 } & Pick<ActionFormProps, 'open' | 'onOpenChange' | 'submitLabel'>) {
   return world.networkPartition ? (
     <Button title={healHint} onClick={() => performAction({ do: 'heal' })}>
-      Heal the network
+      {hasShortLabels ? 'Heal' : 'Heal the network'}
     </Button>
   ) : (
     <ActionForm
       {...form}
-      label={PARTITION_FORM_LABEL}
+      label={hasShortLabels ? 'Partition' : PARTITION_FORM_LABEL}
       fields={[checkboxesField('side', prompt, world.addresses.map(String), initialSide.join(','))]}
       onSubmit={({ side }) => performNetworkPartition(world.addresses, side)}
     />
