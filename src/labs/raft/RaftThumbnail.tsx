@@ -3,12 +3,14 @@ import type { RaftNodeState } from '../../protocols/raft/state.ts'
 import { SvgGroupWithHiddenText, ThumbnailMessages } from '../../ui/stage/ThumbnailParts.tsx'
 import type { LabThumbnail } from '../lab.ts'
 import { RaftLogs } from './components/RaftLogs.tsx'
+import { RaftMajorities } from './components/RaftMajorities.tsx'
 import { RaftNodes } from './components/RaftNodes.tsx'
 import { layOutRaftMessages } from './layout/messageLayout.ts'
 import { layOutRaftStage } from './layout/raftLayout.ts'
+import { listRaftMajorities } from './model/majorities.ts'
 import { buildRaftViewModel } from './model/raftViewModel.ts'
 
-const HEIGHT = 230
+const HEIGHT = 290
 
 export default {
   lab: 'raft',
@@ -16,17 +18,16 @@ export default {
     const model = buildRaftViewModel(frame, config)
     const zoom = height / HEIGHT
 
-    // A thumbnail has no text, so the logs also use the 70 px that their row headers would need.
-    const layout = layOutRaftStage(config, { entries: model.longestLogLength, term: 1 }, width / zoom + 70, HEIGHT)
+    const layout = layOutRaftStage(config, { entries: model.longestLogLength, term: 1 }, width / zoom - 12, HEIGHT)
+    const shared = { model, layout, majorities: listRaftMajorities(model), toggles: { logs: true, timers: true } }
     return (
       <g transform={`scale(${zoom})`}>
         <SvgGroupWithHiddenText>
-          <g transform="translate(-70 0)">
-            <RaftLogs model={model} layout={layout} />
-          </g>
-          <RaftNodes model={{ ...model, config: { ...config, clients: [] } }} layout={layout} />
+          <RaftMajorities {...shared} />
+          <RaftLogs {...shared} />
+          <RaftNodes {...shared} />
         </SvgGroupWithHiddenText>
-        <ThumbnailMessages messages={layOutRaftMessages(model, layout, false)} />
+        <ThumbnailMessages messages={layOutRaftMessages(model, layout, shared.toggles)} />
       </g>
     )
   },

@@ -19,11 +19,14 @@ export const raftLegend: readonly LegendEntry[] = [
       'The arc shows the time left until the timeout. The leader has no election timeout, so it has a bold ring instead.',
   },
   {
-    drawing: [12, 22, 32, 42, 52].map((x) => (
-      <circle key={x} className={x < 30 ? styles.vote : styles.noVote} cx={x} cy={16} r={3.5} />
-    )),
-    name: 'Votes',
-    meaning: 'Each dot is one cluster member. A filled dot means that the member voted for this candidate.',
+    drawing: (
+      <g className={styles.majority} data-kind="votes">
+        <rect x={4} y={4} width={56} height={24} rx={8} />
+      </g>
+    ),
+    name: 'Majority',
+    meaning:
+      'The shaded servers have voted for a candidate, or have confirmed to the leader that they store its log entry.',
   },
   {
     drawing: drawCell('open'),

@@ -21,7 +21,7 @@ export const raft = {
   holdItem: button(/^Freeze/),
   releaseItem: button(/^Unfreeze/),
   timersHeldNote: (scope: Scope) => scope.locator('svg').getByText('timers frozen'),
-  heal: button('Heal the network'),
+  heal: button('Heal'),
   ownTermRule: byRole('checkbox', /current-term/),
   oneVoteRule: byRole('checkbox', 'Vote at most once per term'),
   checkWithoutOneVote: button('Can this break? Check without the rule “Vote at most once per term”'),

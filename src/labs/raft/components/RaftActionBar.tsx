@@ -41,7 +41,12 @@ export function RaftActionBar({ model }: { model: RaftViewModel }) {
         onSubmit={{ do: 'put' }}
       />
       <ActionForm label="Crash a server" fields={serverFields(leader.name)} onSubmit={{ do: 'crash' }} />
-      <NetworkPartitionForm world={frame} prompt="Nodes on one side of the partition" initialSide={minority} />
+      <NetworkPartitionForm
+        world={frame}
+        prompt="Nodes on one side of the partition"
+        initialSide={minority}
+        hasShortLabels
+      />
       <MoreActionsMenu>
         <ActionForm label="Read a value" fields={requestFields} onSubmit={{ do: 'get' }} />
         <ActionForm label="Start an election" fields={serverFields(follower?.name)} onSubmit={{ do: 'timeout' }} />

@@ -1,3 +1,4 @@
+import type { ReactNode } from 'react'
 import { hasLiveRaftNodeWithFrozenTimers } from '../../../protocols/raft/cluster.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import { formatSvgPoint, ORIGIN_POINT, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
@@ -5,33 +6,33 @@ import { layOutRaftPartition } from '../layout/partitionLayout.ts'
 import type { RaftViewModelAndLayoutProps } from '../layout/raftLayout.ts'
 import styles from './figure.module.css'
 
-const PARTITION_LABEL_WIDTH = 112
+const SAMPLE_WIDTH = 28
 
-/** Draws the annotations for the whole cluster: the network partition, the "timers frozen" label and the log legend. */
-export function RaftClusterAnnotations({ model: { frame }, layout }: RaftViewModelAndLayoutProps) {
+/** Draws the annotations for the whole cluster: the network partition, and the captions below the rows. */
+export function RaftClusterAnnotations({
+  model: { frame },
+  layout,
+  majorities: [majority],
+  toggles: { logs },
+}: RaftViewModelAndLayoutProps) {
   const { lines, sides } = layOutRaftPartition(frame.networkPartition, layout)
-  const { width, height, x, isNarrow } = layout
-  // Whether the word "partition" is written on the partition line. If the rows are short, it would touch their text, so
-  // it goes below the logs instead.
-  const isNamed = !isNarrow && layout.rowHeight >= 68
-  const areTimersFrozen = hasLiveRaftNodeWithFrozenTimers(frame)
-  const free = width - x.logs - (areTimersFrozen ? 120 : 0)
-  const isLabelBelow = lines.length > 0 && !isNamed && free >= PARTITION_LABEL_WIDTH
-  const legendWidth = free - (isLabelBelow ? PARTITION_LABEL_WIDTH : 0)
-  const uncommittedLabel = ['not known to be committed', 'uncommitted'].find(
-    (text) => 144 + estimateTextWidth(text, 13) < legendWidth,
-  )
+  const { height, x } = layout
+  // The captions are in order of importance, because the last ones may not fit.
+  const captions: [text: string | false | undefined, sample?: ReactNode][] = [
+    [!x.counts && majority && `${majority.collector}: ${majority.count} ${majority.noun}`],
+    [lines.length > 0 && 'partition', <path key="sample" className={styles.partition} d="M0 0h22" />],
+    [hasLiveRaftNodeWithFrozenTimers(frame) && 'timers frozen'],
+    [logs && 'committed', <path key="sample" className={styles.committed} d="M0 0h22" />],
+    [
+      logs && 'not known to be committed',
+      <rect key="sample" className={styles.open} y={-8} width={22} height={16} rx={4} />,
+    ],
+  ]
+  let end = x.cards
   return (
     <>
       {lines.map((y) => (
-        <g key={y} data-cut>
-          <path className={styles.partition} d={`M0 ${y}${isNamed ? `H${x.heads - 6}m106 0` : ''}H${width}`} />
-          {isNamed && (
-            <text className={styles.failed} x={x.heads} y={y + 4.5}>
-              ✕ partition
-            </text>
-          )}
-        </g>
+        <path key={y} className={styles.partition} d={`M${x.left} ${y}H${x.right}`} data-cut />
       ))}
       {sides.map((box) => (
         <g key={formatSvgPoint(box)} transform={`translate(${box.x - box.width / 2 - 2} ${box.y - box.radius * 0.7})`}>
@@ -45,37 +46,21 @@ export function RaftClusterAnnotations({ model: { frame }, layout }: RaftViewMod
           </text>
         </g>
       ))}
-      <g transform={`translate(${x.logs} ${height - 14})`}>
-        {legendWidth > 100 && (
-          <>
-            <path className={styles.committed} d="M0 0h22" />
-            <text x={28} y={4.5}>
-              committed
-            </text>
-          </>
-        )}
-        {uncommittedLabel && (
-          <>
-            <rect className={styles.open} x={116} y={-8} width={22} height={16} rx={4} />
-            <text x={144} y={4.5}>
-              {uncommittedLabel}
-            </text>
-          </>
-        )}
-        {isLabelBelow && (
-          <g transform={`translate(${free} 0)`}>
-            <path className={styles.partition} d="M-102 0h19" />
-            <text className={styles.failed} y={4.5} textAnchor="end">
-              partition
+      {captions.map(([text, sample]) => {
+        if (!text) return null
+        const [start, indent] = [end, sample ? SAMPLE_WIDTH : 0]
+        const right = start + indent + estimateTextWidth(text, 13)
+        if (right > layout.width) return null
+        end = right + 20
+        return (
+          <g key={text} transform={`translate(${start} ${height - 14})`}>
+            {sample}
+            <text className={sample ? undefined : styles.strong} x={indent} y={4.5}>
+              {text}
             </text>
           </g>
-        )}
-        {areTimersFrozen && (
-          <text className={styles.strong} x={width - x.logs} y={4.5} textAnchor="end">
-            timers frozen
-          </text>
-        )}
-      </g>
+        )
+      })}
     </>
   )
 }

@@ -1,10 +1,10 @@
 import type { Address } from '../../../engine/kernel/role.ts'
-import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
+import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import { clamp } from '../../../scene/graphics/geometry.ts'
 import type { RaftViewModelAndLayoutProps } from '../layout/raftLayout.ts'
 import { getVisibleLogIndices, type RaftLayout } from '../layout/raftLayout.ts'
 import type { RaftServerViewModel } from '../model/raftViewModel.ts'
-import { describeProgressToMajority, formatRaftServerStatus, formatRaftStateMachine } from '../model/text.ts'
+import { formatRaftStateMachine } from '../model/text.ts'
 import styles from './figure.module.css'
 import { RaftLogEntryCell } from './RaftLogEntryCell.tsx'
 
@@ -12,18 +12,20 @@ interface RowProps {
   readonly server: RaftServerViewModel
   readonly layout: RaftLayout
   readonly indices: readonly number[]
+  /** The index of the entry that counts toward a leader's majority. */
+  readonly countedIndex: number | undefined
 }
 
 interface RaftLogsProps extends RaftViewModelAndLayoutProps {
   focusedServer?: Address | undefined
 }
 
-/**
- * Draws the logs in rows, aligned by index. If they are too long, the end of the log of `focusedServer` stays visible.
+/** Draws each server's card with its log, aligned by index. If the logs are too long, the end of the log of
+ * `focusedServer` stays visible.
  */
-export function RaftLogs({ model, layout, focusedServer }: RaftLogsProps) {
+export function RaftLogs({ model, layout, focusedServer, majorities: [majority], toggles: { logs } }: RaftLogsProps) {
   const { servers } = model
-  const { x, cell, top, rowHeight } = layout
+  const { x, cell, top, rowHeight, cardHeight } = layout
   const indices = getVisibleLogIndices(
     layout,
     servers.find(({ name }) => name === focusedServer)?.log.length ?? model.longestLogLength,
@@ -33,54 +35,48 @@ export function RaftLogs({ model, layout, focusedServer }: RaftLogsProps) {
     <>
       {indices.map(
         (index, i) =>
+          logs &&
           i % every === 0 && (
-            <text key={index} x={x.logs + (i + 0.5) * cell.width - 1} y={top - 7} textAnchor="middle">
-              {i === 0 && cell.width > 60 ? `index ${index}` : index}
+            <text
+              key={index}
+              className={index === majority?.index ? styles.asked : undefined}
+              x={x.logs + (i + 0.5) * cell.width - 1}
+              y={top - 7}
+              textAnchor="middle"
+            >
+              {i === 0 && cell.width > 76 ? `Log index ${index}` : index}
             </text>
           ),
       )}
-      {servers.map((server, row) => {
-        const counted = x.counts === undefined ? undefined : describeProgressToMajority(server, model)
-        return (
-          <g key={server.name} transform={`translate(0 ${top + (row + 0.5) * rowHeight})`} data-log={server.name}>
-            <RowHeader server={server} layout={layout} />
-            <Entries server={server} layout={layout} indices={indices} />
-            {counted && (
-              <g transform={`translate(${x.counts} 0)`} data-count>
-                <text className={styles.strong} y={-2} fontSize={server.configuration.old || rowHeight < 40 ? 13 : 22}>
-                  {counted.count}
-                </text>
-                <text y={15}>{counted.of}</text>
-              </g>
-            )}
-          </g>
-        )
-      })}
-    </>
-  )
-}
-
-function RowHeader({ server, layout: { x, rowHeight, isNarrow } }: Omit<RowProps, 'indices'>) {
-  const headerWidth = x.logs - x.heads - 2
-  const term = `${isNarrow && server.s.currentTerm > 9 ? 't' : 'term '}${server.s.currentTerm}`
-  const hasRole = rowHeight >= 30
-  return (
-    <g transform={`translate(${x.heads} 0)`}>
-      <text y={hasRole ? -3 : 4.5}>
-        <tspan className={styles.strong}>
-          {truncateTextToWidth(server.name, headerWidth - estimateTextWidth(term, 13), 13)}
-        </tspan>{' '}
-        {term}
-      </text>
-      {hasRole && (
-        <text
-          y={12}
-          className={server.isUp ? (server.s.role === 'follower' ? styles.quiet : styles.strong) : styles.failed}
+      {servers.map((server, row) => (
+        <g
+          key={server.name}
+          transform={`translate(0 ${top + (row + 0.5) * rowHeight})`}
+          data-log={server.name}
+          data-active={server.name === model.frame.last?.node || undefined}
+          data-down={!server.isUp || undefined}
         >
-          {truncateTextToWidth(formatRaftServerStatus(server), headerWidth, 13)}
-        </text>
-      )}
-    </g>
+          <rect
+            className={styles.card}
+            x={x.cards}
+            y={-cardHeight / 2}
+            width={x.cardsEnd - x.cards}
+            height={cardHeight}
+            rx={9}
+          />
+          {logs && (
+            <g className={styles.log} transform={`translate(0 ${cell.y})`}>
+              <Entries
+                server={server}
+                layout={layout}
+                indices={indices}
+                countedIndex={majority?.counted.includes(server.name) ? majority.index : undefined}
+              />
+            </g>
+          )}
+        </g>
+      ))}
+    </>
   )
 }
 
@@ -88,16 +84,17 @@ function Entries({
   server: { s, log, unchangedCount, deleted, committedBefore },
   layout: { x, cell },
   indices,
+  countedIndex,
 }: RowProps) {
   const hidden = (indices[0] as number) - 1
   const endOf = (index: number) => x.logs + clamp(index - hidden, 0, indices.length) * cell.width
   const gap = cell.width < 24 ? 2 : 4
-  const y = -cell.height / 2 - 1
+  const y = -cell.height / 2
   const saved = s.snapshot.lastIncludedIndex
   const savedWidth = endOf(saved) - x.logs - gap
   const bar = (after: number, className: string | undefined) =>
     endOf(s.commitIndex) > endOf(after) && (
-      <path className={className} d={`M${endOf(after)} ${cell.height * 0.58}H${endOf(s.commitIndex) - gap}`} />
+      <path className={className} d={`M${endOf(after)} ${cell.height / 2 + 3.5}H${endOf(s.commitIndex) - gap}`} />
     )
   return (
     <>
@@ -124,17 +121,17 @@ function Entries({
           }
           return (
             <g key={index}>
-              {!entry && !deletedEntry && <rect className={styles.emptySlot} {...box} rx={gap} />}
               {deletedEntry && (
-                <RaftLogEntryCell {...box} y={entry ? -1 - box.height : y} entry={deletedEntry} is="deleted" />
+                <RaftLogEntryCell {...box} y={entry ? -box.height : y} entry={deletedEntry} is="deleted" />
               )}
               {entry && (
                 <RaftLogEntryCell
                   {...box}
-                  y={deletedEntry ? -1 : y}
+                  y={deletedEntry ? 0 : y}
                   entry={entry}
                   is={index <= s.commitIndex ? 'committed' : 'open'}
                   isNew={index > unchangedCount}
+                  isCounted={index === countedIndex}
                 />
               )}
             </g>

@@ -1,64 +1,81 @@
+import { least } from 'd3-array'
 import type { Address } from '../../../engine/kernel/role.ts'
-import { votersInConfiguration } from '../../../protocols/raft/log.ts'
+
 import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
 import { formatSvgPoint } from '../../../scene/graphics/geometry.ts'
-import type { RaftNodePositionAndSize, RaftViewModelAndLayoutProps } from '../layout/raftLayout.ts'
+import type { RaftLayout, RaftNodePositionAndSize, RaftViewModelAndLayoutProps } from '../layout/raftLayout.ts'
 import { getRaftDisplayedRole, type RaftServerViewModel } from '../model/raftViewModel.ts'
-import { isRaftServerRequestingVotes, listRaftClientRequests } from '../model/text.ts'
+import { formatRaftRole, listRaftClientRequests } from '../model/text.ts'
 import styles from './figure.module.css'
 
 interface RaftNodesProps extends RaftViewModelAndLayoutProps {
   chosen?: Address | undefined
 }
 
-/** Draws the servers with their election timers, and the clients with their latest request. */
-export function RaftNodes({ model: { servers, config, frame }, layout, chosen }: RaftNodesProps) {
+/** Draws the servers with their roles and election timers, and the clients with their latest request. */
+export function RaftNodes({
+  model: { servers, config, frame },
+  layout,
+  chosen,
+  toggles: { timers, clients },
+}: RaftNodesProps) {
   const requests = listRaftClientRequests(frame)
+  const nextToTimeOut = least(servers, ({ timeLeft }) => timeLeft?.ms)
   return (
     <>
       {servers.map((server) => (
         <ServerShape
           key={server.name}
-          server={server}
-          box={layout.nodes.get(server.name) as RaftNodePositionAndSize}
+          server={timers ? server : { ...server, timeLeft: undefined }}
+          layout={layout}
           isChosen={server.name === chosen}
+          timesOutNext={server === nextToTimeOut}
         />
       ))}
-      {config.clients.map((name) => {
-        const { x, y, width, radius } = layout.nodes.get(name) as RaftNodePositionAndSize
-        const last = requests.findLast(({ client }) => client === name)
-        const isUp = frame.status(name) === 'up'
-        const availableWidth = width - 18 - estimateTextWidth(name, 13)
-        const alternatives = isUp ? (last ? [`${last.asked} ${last.answer}`, last.answer] : ['client']) : ['crashed']
-        return (
-          <g
-            key={name}
-            className={styles.node}
-            transform={`translate(${x - width / 2} ${y})`}
-            data-node={name}
-            data-role={isUp ? 'client' : 'crashed'}
-          >
-            {name === chosen && (
-              <rect className={styles.halo} x={-3} y={-radius - 3} width={width + 6} height={2 * radius + 6} rx={10} />
-            )}
-            <rect className={styles.body} y={-radius} width={width} height={2 * radius} rx={7} />
-            <text className={styles.strong} x={8} y={4.5}>
-              {name}
-            </text>
-            <text className={last && styles.asked} x={width - 8} y={4.5} textAnchor="end">
-              {alternatives.find((text) => estimateTextWidth(text, 13) <= availableWidth) ??
-                truncateTextToWidth(alternatives.at(-1) as string, availableWidth, 13)}
-            </text>
-          </g>
-        )
-      })}
+      {clients &&
+        config.clients.map((name) => {
+          const { x, y, width, radius } = layout.nodes.get(name) as RaftNodePositionAndSize
+          const last = requests.findLast(({ client }) => client === name)
+          const isUp = frame.status(name) === 'up'
+          const availableWidth = width - 18 - estimateTextWidth(name, 13)
+          const alternatives = isUp ? (last ? [`${last.asked} ${last.answer}`, last.answer] : ['client']) : ['crashed']
+          return (
+            <g
+              key={name}
+              className={styles.node}
+              transform={`translate(${x - width / 2} ${y})`}
+              data-node={name}
+              data-role={isUp ? 'client' : 'crashed'}
+              data-idle={(isUp && frame.last?.node !== name && last?.answer !== 'pending') || undefined}
+            >
+              {name === chosen && (
+                <rect
+                  className={styles.halo}
+                  x={-3}
+                  y={-radius - 3}
+                  width={width + 6}
+                  height={2 * radius + 6}
+                  rx={10}
+                />
+              )}
+              <rect className={styles.body} y={-radius} width={width} height={2 * radius} rx={7} />
+              <text className={styles.strong} x={8} y={4.5}>
+                {name}
+              </text>
+              <text className={last && styles.asked} x={width - 8} y={4.5} textAnchor="end">
+                {alternatives.find((text) => estimateTextWidth(text, 13) <= availableWidth) ??
+                  truncateTextToWidth(alternatives.at(-1) as string, availableWidth, 13)}
+              </text>
+            </g>
+          )
+        })}
     </>
   )
 }
 
 export function ElectionTimerArc({ radius, part }: { radius: number; part: number }) {
   return (
-    <g fill="none" strokeWidth={radius > 22 ? 4.5 : 3}>
+    <g fill="none" strokeWidth={3}>
       <circle className={styles.track} r={radius} />
       <circle
         className={styles.timer}
@@ -71,54 +88,67 @@ export function ElectionTimerArc({ radius, part }: { radius: number; part: numbe
   )
 }
 
-function ServerShape({
-  server,
-  box,
-  isChosen,
-}: {
+interface ServerShapeProps {
   server: RaftServerViewModel
-  box: RaftNodePositionAndSize
+  layout: RaftLayout
   isChosen: boolean
-}) {
+  /** Only the timer that fires next is labeled. */
+  timesOutNext: boolean
+}
+
+function ServerShape({ server, layout, isChosen, timesOutNext }: ServerShapeProps) {
   const { name, s, isUp, timeLeft } = server
+  const { x, cardHeight, isStacked } = layout
+  const box = layout.nodes.get(name) as RaftNodePositionAndSize
   const { radius } = box
   const role = getRaftDisplayedRole(server)
-  // A large circle always reserves a second line, so that the name does not move when that line appears or disappears.
-  const hasTwoLines = radius >= 28
-  const below = hasTwoLines && (role === 'leader' ? 'leads' : timeLeft && `${timeLeft.ms} ms`)
-  const size = radius > 20 && name.length < 4 ? 17 : 13
+  const size = radius >= 18 && name.length < 4 ? 16 : 13
   const corner = radius * 0.74
+  const textWidth = (isStacked ? x.cardsEnd : x.logs) - x.roles - 6
+  const lineCount = isStacked || cardHeight < 34 ? 1 : cardHeight < 62 ? 2 : 3
+  const term = `term ${s.currentTerm}`
+  // A vote matters only until the server knows the leader.
+  const hasVoted = role === 'follower' && s.leaderId === null && s.votedFor !== null
+  const lines = [
+    lineCount === 1 ? `${formatRaftRole(server)}, ${term}` : formatRaftRole(server),
+    hasVoted ? `${term}, voted for ${s.votedFor}` : term,
+    ...(timesOutNext && timeLeft ? [`timeout in ${timeLeft.ms} ms`] : []),
+  ].slice(0, lineCount)
+  const textTop = isStacked ? 2 - cardHeight / 2 : -8.5 * lines.length
   return (
-    <g
-      className={styles.node}
-      transform={`translate(${formatSvgPoint(box)})`}
-      textAnchor="middle"
-      data-node={name}
-      data-role={role}
-    >
+    <g className={styles.node} transform={`translate(${formatSvgPoint(box)})`} data-node={name} data-role={role}>
+      <rect
+        fill={server.hasNewStatus ? 'var(--chg-tint)' : 'transparent'}
+        x={x.roles - box.x - 4}
+        y={textTop}
+        width={textWidth + 6}
+        height={17 * lines.length + 1}
+        rx={4}
+      />
+      {lines.map((line, i) => (
+        <text
+          key={i}
+          className={i === 0 ? styles.role : undefined}
+          x={x.roles - box.x}
+          y={textTop + 17 * i + 13}
+          fontSize={i === 0 && lineCount > 1 ? 15 : 13}
+        >
+          {truncateTextToWidth(line, textWidth, 13)}
+        </text>
+      ))}
       {isChosen && <circle className={styles.halo} r={radius + 7} />}
       {timeLeft && <ElectionTimerArc radius={radius + 2} part={timeLeft.part} />}
       <circle className={styles.body} r={radius - 2} />
-      <text className={styles.strong} fontSize={size} y={hasTwoLines ? -3 : size * 0.35}>
+      <text className={styles.strong} fontSize={size} y={size * 0.35} textAnchor="middle">
         {truncateTextToWidth(name, 2 * radius, size)}
       </text>
-      {below && <text y={13}>{below}</text>}
+
       {!isUp && (
         <path
           className={styles.cross}
           d={`M${corner} ${-corner}${s.isPaused ? 'm0 -8v11m6 0v-11' : 'm-3 -7l10 10m0 -10l-10 10'}`}
         />
       )}
-      {isRaftServerRequestingVotes(server) &&
-        votersInConfiguration(server.configuration).map((voter, i, { length }) => (
-          <circle
-            key={voter}
-            className={s.votes.includes(voter) ? styles.vote : styles.noVote}
-            cx={10 * i - Math.min(5 * (length - 1), box.x)}
-            cy={radius + 12}
-            r={3.5}
-          />
-        ))}
     </g>
   )
 }

@@ -10,6 +10,7 @@ import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
 import { useStage } from '../../../ui/stage/useStage.ts'
 import { layOutRaftMessages } from '../layout/messageLayout.ts'
 import { layOutRaftStage, type MaxLogLengthAndTerm } from '../layout/raftLayout.ts'
+import { listRaftMajorities } from '../model/majorities.ts'
 import type { RaftViewModel } from '../model/raftViewModel.ts'
 import { RAFT_TOGGLES } from '../model/toggles.ts'
 import { useRaftViewModel } from '../model/useRaftViewModel.ts'
@@ -19,6 +20,7 @@ import { getRaftNodeMenuItems } from './menuItems.ts'
 import { RaftActionBar } from './RaftActionBar.tsx'
 import { RaftClusterAnnotations } from './RaftClusterAnnotations.tsx'
 import { RaftLogs } from './RaftLogs.tsx'
+import { RaftMajorities } from './RaftMajorities.tsx'
 import { RaftNodes } from './RaftNodes.tsx'
 import { RaftTableView } from './RaftTableView.tsx'
 
@@ -53,7 +55,8 @@ const SIZING: FigureSizingRule = ({ pageZoom, isPhone, margin }) => ({
   normal: { maxZoom: 1.4, width: 900, height: 500 },
   presenter: { maxZoom: Math.min(2.1, 1.45 * pageZoom), width: 400, height: 260 },
   left: isPhone ? 10 : margin,
-  top: 6,
+  top: 8,
+  bottom: 8,
   minHeight: 160,
 })
 
@@ -66,9 +69,13 @@ function Stage({ model }: { model: RaftViewModel }) {
   const layout = useMemo(() => layOutRaftStage(config, extent, space.width, space.height), [config, extent, space])
   const messages = useMemo(
     () =>
-      convertMessagesToScreenPixels(layOutRaftMessages(model, layout, toggles.heartbeats), space.zoom, space.origin),
+      toggles.messages
+        ? convertMessagesToScreenPixels(layOutRaftMessages(model, layout, toggles), space.zoom, space.origin)
+        : [],
     [model, layout, toggles, space],
   )
+  const majorities = useMemo(() => (toggles.majority ? listRaftMajorities(model) : []), [model, toggles])
+  const shared = { model, layout, majorities, toggles }
   return (
     <StageFigure
       stage={stage}
@@ -77,9 +84,10 @@ function Stage({ model }: { model: RaftViewModel }) {
       menuOf={(name) => getRaftNodeMenuItems(name, model)}
       staticShapes={
         <g className={styles.figure} transform={space.transform} data-key-object>
-          <RaftLogs model={model} layout={layout} focusedServer={selected} />
-          <RaftNodes model={model} layout={layout} chosen={chosen} />
-          <RaftClusterAnnotations model={model} layout={layout} />
+          <RaftMajorities {...shared} />
+          <RaftLogs {...shared} focusedServer={selected} />
+          <RaftNodes {...shared} chosen={chosen} />
+          <RaftClusterAnnotations {...shared} />
         </g>
       }
       messages={messages}

@@ -1,62 +1,67 @@
-import type { Address } from '../../../engine/kernel/role.ts'
 import { areSeparatedByPartition } from '../../../engine/network/partition.ts'
+import type { MessageRecord } from '../../../engine/record/step.ts'
 import { formatRaftMessageLabel } from '../../../protocols/raft/labels.ts'
 import type { RaftMessage } from '../../../protocols/raft/state.ts'
-import {
-  type BezierCurve,
-  curveSection,
-  distance,
-  interpolatePoints,
-  type Point,
-  pointBeforeEndOfLine,
-  pointOnCurve,
-  rectCenteredAt,
-} from '../../../scene/graphics/geometry.ts'
+import { clamp, type Point, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
 import {
   candidatePositionsAlongPaths,
   type MessageDrawingModel,
+  type MessagePositionOnPath,
   type MessageWithCandidatePositions,
   placeMessages,
+  positionAtJoinOfPolylines,
   showsLostIconBeforeLabel,
 } from '../../../scene/graphics/messagePlacement.ts'
+import type { RoundedPolyline } from '../../../scene/graphics/travelPath.ts'
 import { visibleMessages } from '../../../scene/visibleMessages.ts'
 import type { RaftViewModel } from '../model/raftViewModel.ts'
+import type { RaftToggles } from '../model/toggles.ts'
 import { layOutRaftPartition } from './partitionLayout.ts'
 import type { RaftLayout, RaftNodePositionAndSize } from './raftLayout.ts'
 
-/**
- * The bends to try for a message's path, in order of preference. Each is a distance in pixels: positive bends to the
- * right, and negative to the left. Paths are bent so that a request and its reply do not overlap.
- */
-const CURVE_OFFSETS = [14, 44, -44, 80, -80, 120, -120]
-const PROBES = [0.15, 0.3, 0.4, 0.5, 0.6, 0.7, 0.85]
-const MAX_LABELED_MESSAGES = 4
+const REPLY_KINDS: readonly RaftMessage['kind'][] = ['vote', 'preVote', 'appended', 'reply', 'redirect']
 
-function findMessagePath({ nodes, x: { heads } }: RaftLayout, sender: Address, receiver: Address): BezierCurve {
-  const ends = [nodes.get(sender), nodes.get(receiver)] as [RaftNodePositionAndSize, RaftNodePositionAndSize]
-  // A client's box is wide. Its messages start and end at the left end of the box, to keep them away from the logs.
-  const [a, b] = ends.map((box) => ({ ...box, x: box.x - box.width / 2 + box.radius })) as [
+/**
+ * Routes a message through the lane beside the cards. The requests of one node share a vertical line, and each request
+ * or reply rests in the row of the server that was asked. So the labels of a broadcast never compete for a place.
+ *
+ * @param barriers the y coordinates of the partition lines that stop the message
+ */
+function listPositions(
+  { nodes, x, rowHeight, isNarrow }: RaftLayout,
+  { from, to, message }: MessageRecord,
+  barriers: readonly number[],
+): MessagePositionOnPath<RoundedPolyline>[] {
+  const isReply = REPLY_KINDS.includes((message as RaftMessage).kind)
+  const [asker, asked] = (isReply ? [to, from] : [from, to]).map((name) => nodes.get(name)) as [
     RaftNodePositionAndSize,
     RaftNodePositionAndSize,
   ]
-  const others = [...nodes.values()].filter((box) => !ends.includes(box))
-  const [middle, length] = [interpolatePoints(a, b, 0.5), distance(a, b) || 1]
-  const paths = CURVE_OFFSETS.map((bow) => {
-    const control = { x: middle.x - (bow * (b.y - a.y)) / length, y: middle.y + (bow * (b.x - a.x)) / length }
-    return {
-      from: pointBeforeEndOfLine(control, a, a.radius + 5),
-      control,
-      to: pointBeforeEndOfLine(control, b, b.radius + 7),
-    }
-  })
-  const isFree = (at: Point) => at.x > 0 && at.x < heads && others.every((box) => distance(box, at) > box.radius + 8)
-  return paths.find((path) => PROBES.every((t) => isFree(pointOnCurve(path, t)))) ?? (paths[0] as BezierCurve)
-}
-
-/** Truncates a path at the last of the given horizontal lines that it crosses. */
-function truncateAtLines(lines: readonly number[], path: BezierCurve): BezierCurve {
-  const parts = lines.map((y) => (y - path.from.y) / (path.to.y - path.from.y)).filter((t) => t > 0 && t < 1)
-  return parts.length > 0 ? curveSection(path, 0, Math.max(...parts)) : path
+  const isClient = asker.x < x.cards
+  const spacing = isNarrow ? 2 : 5
+  const trunk =
+    (isClient ? asker.x - asker.width / 2 + 8 : x.left + spacing * (6 + asker.row)) + (isReply ? 2.5 * spacing : 0)
+  // The offset separates a reply from its request, but must leave space for the labels of the neighboring rows.
+  const offset = clamp(rowHeight / 2 - 16.5, 3, 16.5) * (isReply ? 1 : -1)
+  const branchAt = (y: number): Point[] => [
+    { x: x.cards - 2, y: y + offset },
+    { x: trunk, y: y + offset },
+  ]
+  const askerEnd = isClient
+    ? [{ x: trunk, y: asker.y + Math.sign(asked.y - asker.y) * asker.radius }]
+    : branchAt(asker.y)
+  const [port, corner] = branchAt(asked.y) as [Point, Point]
+  const middle = (x.left + x.cards) / 2 + (isNarrow ? -6 : 10)
+  const barrier = barriers.find((y) => y > asker.y !== y > asked.y)
+  if (barrier !== undefined) {
+    const start = isReply ? port : (askerEnd[0] as Point)
+    return [positionAtJoinOfPolylines([start, { x: middle, y: start.y }, { x: middle, y: barrier }], [])]
+  }
+  const rest = { x: Math.max(middle, trunk), y: port.y }
+  const best = isReply
+    ? positionAtJoinOfPolylines([port, rest], [corner, ...askerEnd.toReversed()])
+    : positionAtJoinOfPolylines([...askerEnd, corner, rest], [port])
+  return [best, ...candidatePositionsAlongPaths([best.curve])]
 }
 
 /**
@@ -66,30 +71,32 @@ function truncateAtLines(lines: readonly number[], path: BezierCurve): BezierCur
 export function layOutRaftMessages(
   { frame }: RaftViewModel,
   layout: RaftLayout,
-  showsHeartbeats: boolean,
-): MessageDrawingModel[] {
+  { heartbeats, clients }: RaftToggles,
+): MessageDrawingModel<RoundedPolyline>[] {
   const { lines } = layOutRaftPartition(frame.networkPartition, layout)
-  const routes = visibleMessages(frame).flatMap(({ record, look }): MessageWithCandidatePositions[] => {
-    const { from, to } = record
-    const message = record.message as RaftMessage
-    const small = 'isBeat' in message && message.isBeat && look.tone !== 'told' && !look.arrives
-    if (small && !showsHeartbeats) return []
-    const isPartitioned = showsLostIconBeforeLabel(look) && areSeparatedByPartition(frame.networkPartition, from, to)
-    const path = truncateAtLines(isPartitioned ? lines : [], findMessagePath(layout, from, to))
-    return [
-      {
-        record,
-        look,
-        small,
-        label: formatRaftMessageLabel(message),
-        candidates: () => candidatePositionsAlongPaths([path]),
-      },
-    ]
-  })
+  const routes = visibleMessages(frame).flatMap(
+    ({ record, look }): MessageWithCandidatePositions<RoundedPolyline>[] => {
+      const { from, to } = record
+      const message = record.message as RaftMessage
+      const small = 'isBeat' in message && message.isBeat && look.tone !== 'told' && !look.arrives
+      if ((small && !heartbeats) || (!clients && 'seq' in message)) return []
+      const isPartitioned = showsLostIconBeforeLabel(look) && areSeparatedByPartition(frame.networkPartition, from, to)
+
+      return [
+        {
+          record,
+          look,
+          small,
+          label: formatRaftMessageLabel(message),
+          candidates: () => listPositions(layout, record, isPartitioned ? lines : []),
+        },
+      ]
+    },
+  )
   return placeMessages(routes, {
-    obstacles: [...layout.nodes.values()].map((node) => rectCenteredAt(node, 1.6 * node.radius)),
-    area: { left: -10, right: layout.x.heads + 2 },
-    maxLabels: layout.isNarrow ? 1 : MAX_LABELED_MESSAGES,
+    obstacles: [...layout.nodes.values()].map((node) => rectCenteredAt(node, node.width, 2 * node.radius)),
+    area: { left: -10, right: layout.x.cards + 2 },
+
     maxLabelLength: 24,
   })
 }

@@ -4,7 +4,9 @@ import { areSeparatedByPartition, type NetworkPartition } from '../../../engine/
 import type { RaftConfig } from '../../../protocols/raft/config.ts'
 import type { Point } from '../../../scene/graphics/geometry.ts'
 import { clamp } from '../../../scene/graphics/geometry.ts'
+import type { RaftMajorityProgress } from '../model/majorities.ts'
 import type { RaftViewModel } from '../model/raftViewModel.ts'
+import type { RaftToggles } from '../model/toggles.ts'
 
 /**
  * The longest log and the highest term in a run. The layout reserves space for them from the start, so that nothing
@@ -33,13 +35,16 @@ export type RaftLayout = ReturnType<typeof layOutRaftStage>
 export interface RaftViewModelAndLayoutProps {
   model: RaftViewModel
   layout: RaftLayout
+  majorities: readonly RaftMajorityProgress[]
+  toggles: RaftToggles
 }
 
-const TALLY_WIDTH = 112
+const COUNT_WIDTH = 150
+const MAX_CELL_WIDTH = 132
 
 /**
- * Places the servers around an oval, each at the same y coordinate as the row that shows its log. One horizontal line
- * can then mark a network partition for both the servers and the logs.
+ * Gives each server one row: a lane for its messages, a card with its role and its log, and the count toward its
+ * majority. One horizontal line can then mark a network partition. The clients are above and below the lane.
  */
 export function layOutRaftStage(
   config: RaftConfig,
@@ -48,31 +53,41 @@ export function layOutRaftStage(
   availableHeight: number,
 ) {
   const { servers, clients } = config
-  const isNarrow = width < 520
-  const top = availableHeight / (servers.length + 2) > 56 ? 40 : 32
-  const rowHeight = Math.min(110, (availableHeight - 2 * top) / servers.length)
+  const isNarrow = width < 560
+  const top = availableHeight / (servers.length + 2) > 56 ? 38 : 32
+  const rowHeight = Math.min(130, (availableHeight - 2 * top) / servers.length)
   const height = 2 * top + rowHeight * servers.length
-  const entries = Math.max(isNarrow ? 2 : 4, extent.entries)
-  const heads = Math.min(400, width * (entries > 8 ? 0.3 : 0.41))
-  const logs = heads + (isNarrow ? 76 : 100)
-  const counts = (width - logs - TALLY_WIDTH) / entries >= 40 ? TALLY_WIDTH : 0
-  const free = width - logs - counts
+  /** Whether the role is above the log instead of beside it. */
+  const isStacked = isNarrow && rowHeight >= 40
+  const entries = Math.max(2, extent.entries)
+  const laneWidth = isNarrow
+    ? width * (isStacked ? (entries > 8 ? 0.4 : 0.47) : 0.25)
+    : clamp(width * (entries > 8 ? 0.22 : 0.3), 190, 360)
+  const cardHeight = Math.min(84, rowHeight - (rowHeight > 56 ? 12 : 4))
+  const radius = isNarrow ? 12 : clamp(cardHeight / 2 - 10, 10, 22)
+  const nodeWidth = 2 * radius + (isNarrow ? 12 : 26)
+  const roleWidth = isStacked ? 0 : isNarrow ? 90 : 146
+  const spaceForLogs = width - laneWidth - nodeWidth - roleWidth - 6
+  const countWidth = !isNarrow && (spaceForLogs - COUNT_WIDTH) / entries >= 40 ? COUNT_WIDTH : 0
+  const free = spaceForLogs - countWidth
   const columns = clamp(Math.floor(free / (5 + 9 * String(extent.term).length)), 1, entries)
-  const cell = { width: Math.min(104, free / columns), height: Math.min(46, rowHeight * 0.72) }
-  const radius = Math.max(12, Math.min(33, rowHeight / 2 - 6, heads / 8.5))
-  const middle = (heads - 10) / 2
-  const nodes = new Map<Address, RaftNodePositionAndSize>()
-  servers.forEach((name, row) => {
-    const level = servers.length < 3 ? 0.6 : 0.93 * ((2 * row) / (servers.length - 1) - 1)
-    const out = (middle - radius - 7) * (servers.length === 3 ? 0.85 : Math.sqrt(1 - level ** 2))
-    nodes.set(name, {
-      x: middle + (row % 2 ? out : -out),
-      y: top + (row + 0.5) * rowHeight,
-      radius,
-      width: 2 * radius,
-      row,
-    })
-  })
+  const cell = {
+    width: Math.min(MAX_CELL_WIDTH, free / columns),
+    height: Math.min(42, isStacked ? cardHeight - 26 : Math.max(15, cardHeight - 14)),
+    /** The offset of the cells from the middle of their row. */
+    y: isStacked ? 7 : -2,
+  }
+  const left = (free - columns * cell.width) / 2
+  const cards = left + laneWidth
+  const roles = cards + nodeWidth
+  const logs = roles + roleWidth
+  const cardsEnd = logs + columns * cell.width + 6
+  const nodes = new Map<Address, RaftNodePositionAndSize>(
+    servers.map((name, row) => [
+      name,
+      { x: cards + nodeWidth / 2, y: top + (row + 0.5) * rowHeight, radius, width: 2 * radius, row },
+    ]),
+  )
   const isBelow = (name: string, i: number) => {
     const [first, last] = [0, -1].map((end) => areSeparatedByPartition(extent.cut, name, servers.at(end) as string))
     return clients.length > 2 || first === last ? i % 2 === 1 : first
@@ -81,10 +96,9 @@ export function layOutRaftStage(
     clients
       .filter((name, i) => isBelow(name, i) === below)
       .forEach((name, i, { length }) => {
-        const end = isNarrow || length > 1 ? logs - 10 : heads + 40
-        const wide = Math.min(156, end / length - 8)
+        const wide = Math.min(170, laneWidth / length - 6)
         nodes.set(name, {
-          x: end - (length - i - 0.5) * (wide + 8),
+          x: left + i * (wide + 6) + wide / 2,
           y: below ? height - 14 : 14,
           radius: 13,
           width: wide,
@@ -98,10 +112,20 @@ export function layOutRaftStage(
     /** The y coordinate of the top of the first row. */
     top,
     rowHeight,
+    cardHeight,
     isNarrow,
+    isStacked,
     cell,
     columns,
-    x: { heads, logs, counts: counts > 0 ? logs + columns * cell.width + 12 : undefined },
+    x: {
+      left,
+      cards,
+      roles,
+      logs,
+      cardsEnd,
+      counts: countWidth > 0 ? cardsEnd + 14 : undefined,
+      right: cardsEnd + countWidth,
+    },
   }
 }
 

@@ -42,6 +42,8 @@ export function buildRaftViewModel(frame: Frame<RaftNodeState>, config: RaftConf
       unchangedCount,
       deleted: old.slice(unchangedCount),
       committedBefore: before.commitIndex,
+      /** Whether the last step changed the server's role, term or vote. */
+      hasNewStatus: before.role !== s.role || before.currentTerm !== s.currentTerm || before.votedFor !== s.votedFor,
       configuration,
       isMember: votersInConfiguration(configuration).includes(name),
       /**
