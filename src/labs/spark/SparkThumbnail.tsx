@@ -20,7 +20,7 @@ export default {
     return (
       <svg x={MARGIN} width={width - 2 * MARGIN} height={height} viewBox={viewBox} aria-hidden="true">
         <SvgGroupWithHiddenText>
-          <LineageGraph outline={outline} model={model} layout={{ ...layout, headers: [] }} />
+          <LineageGraph outline={outline} model={model} layout={layout} toggles={{ dependencies: true, tasks: true }} />
         </SvgGroupWithHiddenText>
       </svg>
     )

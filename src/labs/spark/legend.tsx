@@ -20,7 +20,11 @@ const arrowEntry = (paths: readonly string[], name: string, meaning: string): Le
 
 export const sparkLegend: readonly LegendEntry[] = [
   partitionEntry('pending', 'Pending partition', 'No task has computed this partition of the RDD yet.'),
-  partitionEntry('computing', 'Running task', 'A task is fetching the inputs of this partition or computing it.'),
+  partitionEntry(
+    'computing',
+    'Running task',
+    'A task is fetching the inputs of this partition or computing it. A blue band marks the tasks of the current step.',
+  ),
   partitionEntry(
     'computed',
     'Computed partition',
@@ -37,6 +41,7 @@ export const sparkLegend: readonly LegendEntry[] = [
     'Recomputed partition',
     'A task computed the partition again, because it was lost or not cached.',
   ),
+
   arrowEntry(
     ['M8 16H56'],
     'Narrow dependency',

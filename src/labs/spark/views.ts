@@ -1,12 +1,12 @@
 import type { SparkConfig } from '../../protocols/spark/config.ts'
 import type { SparkNodeState } from '../../protocols/spark/state.ts'
 import { defineLabViews } from '../lab.ts'
-import { LINEAGE_TOGGLES } from './components/lineageToggles.ts'
 import { SparkLabStage } from './components/SparkLabStage.tsx'
 import { SparkParameterControls } from './controls/SparkParameterControls.tsx'
 import { sparkGlossary } from './glossary.ts'
 import { sparkLegend } from './legend.tsx'
 import { sparkLessons } from './lessons.ts'
+import { LINEAGE_TOGGLES } from './model/lineageToggles.ts'
 import { sparkPanes } from './panes/sparkPanes.tsx'
 import { sparkTimelineLanes } from './timelineLanes.ts'
 

@@ -9,9 +9,9 @@ export const sparkPanes = {
   warnings: (scope: Scope) => scope.locator('[data-program-warnings] p'),
   comparison: (scope: Scope) => scope.locator('[data-byte-comparison]'),
   comparedTotals: (scope: Scope) => scope.locator('[data-compared-run] b'),
-  crashButton: button('Crash an executor'),
-  removeCache: button('Run without cache()'),
-  restoreCache: button('Run with cache()'),
+  crashButton: button('Crash'),
+  removeCache: button('Remove cache()'),
+  restoreCache: button('Add cache()'),
   moreExecutors: button('increase Executors'),
 }
 

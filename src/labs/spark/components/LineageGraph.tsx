@@ -1,3 +1,4 @@
+import { rddBlockId } from '../../../protocols/spark/state.ts'
 import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
 import type { LineageDrawingProps } from '../layout/lineageLayout.ts'
 import type { LineageOfWholeRun } from '../model/lineageModel.ts'
@@ -15,9 +16,9 @@ type LineageGraphProps = LineageDrawingProps & { outline: LineageOfWholeRun }
 
 /** The lineage graph: RDDs as columns, partitions as rows, and a header above each stage. */
 export function LineageGraph(props: LineageGraphProps) {
-  const { model, layout } = props
-  const { slots, rows, gutter, top, bottom } = layout
-  const hasRowTitles = gutter > 40
+  const { model, layout, toggles } = props
+  const { stages, dependencies, tasks } = toggles
+  const { slots, rows, gutter, bottom } = layout
   const definedColumns = slots.flatMap(({ columns }) => columns).filter(({ rdd }) => rdd.id < model.driver.definedRdds)
   const shuffledRdds = new Set(
     definedColumns.flatMap(({ dependencies }) =>
@@ -25,29 +26,47 @@ export function LineageGraph(props: LineageGraphProps) {
     ),
   )
   const stageStarts = slots.filter((_, index) => shuffledRdds.has(slots[index - 1]?.columns.at(-1)?.rdd.id ?? -1))
-  const boundaries = stageStarts.map(({ x, gap }) => x - gap / 2 + 6)
+  const boundaries = stages ? stageStarts.map(({ x, gap }) => x - gap / 2 + 6) : []
   return (
     <>
-      {hasRowTitles && (
-        <>
-          <text y={top - 24}>RDD</text>
-          <text y={top - 8}>Operation</text>
-        </>
-      )}
+      {tasks && <TaskBands {...props} />}
+
       {rows.map(({ partition, y, height }) => (
         <text key={partition} y={y + height / 2 + 4.5}>
-          {hasRowTitles ? `Partition ${partition}` : partition}
+          {gutter > 40 ? `Partition ${partition}` : partition}
         </text>
       ))}
-      <StageHeaders {...props} />
+      {stages && <StageHeaders {...props} />}
       <path className={styles.boundary} d={boundaries.map((x) => `M${x} 2V${bottom}`).join('')} />
-      <DependencyArrows {...props} />
-      {slots.map(
-        ({ isFold, columns }, index) => !isFold && <RddColumn key={columns[0]?.rdd.id} {...props} index={index} />,
-      )}
+      {dependencies && <DependencyArrows {...props} />}
+      {slots.map(({ isFold, rddId }, index) => !isFold && <RddColumn key={rddId} {...props} index={index} />)}
       <Footer {...props} boundaries={boundaries} />
     </>
   )
+}
+
+/** Shades the partitions that the tasks of this step compute or read. Neighbors in one task share a band. */
+function TaskBands({ model, layout: { slots, rows, hasNotes } }: LineageDrawingProps) {
+  const above = hasNotes ? 18 : 2
+  return rows.flatMap(({ partition, y, height }) => {
+    const tasks = slots.map(({ rddId }) => model.tasksOfStep.get(rddBlockId(rddId, partition)))
+    return slots.map((slot, index) => {
+      const last = (tasks[index + 1] === tasks[index] && slots[index + 1]) || slot
+      return (
+        tasks[index] && (
+          <rect
+            key={`${partition} ${index}`}
+            className={styles.task}
+            x={slot.x - 5}
+            y={y - above}
+            width={last.x + last.width - slot.x + 10}
+            height={height + above + 3}
+            rx={9}
+          />
+        )
+      )
+    })
+  })
 }
 
 function StageHeaders({ outline, model, layout }: LineageGraphProps) {
@@ -74,7 +93,7 @@ function StageHeaders({ outline, model, layout }: LineageGraphProps) {
   })
 }
 
-/** Shows the results of the latest actions. Before any action has returned, it labels the wide dependencies instead. */
+/** Shows the results of the latest actions. Before any action has returned, it labels a wide dependency instead. */
 function Footer({ model, layout, boundaries }: LineageDrawingProps & { boundaries: readonly number[] }) {
   const { rows, rowCount, width } = layout
   const y = layout.bottom + 13
@@ -86,12 +105,7 @@ function Footer({ model, layout, boundaries }: LineageDrawingProps & { boundarie
   const firstShown = results.findIndex(
     (_, index) => estimateTextWidth(results.slice(index).join('   '), 13, 'code') <= resultWidth,
   )
-  const caption = ['Wide dependency: a shuffle ends the stage', 'Wide dependency', 'Shuffle'].find((text) => {
-    const half = estimateTextWidth(text, 13) / 2 + 6
-    return boundaries.every(
-      (x, i) => x - half >= (i === 0 ? left : (boundaries[i - 1] as number) + half) && x + half <= width,
-    )
-  })
+  const boundary = boundaries.find((x) => x > left + 60 && x < width - 60)
   return (
     <>
       {range && <text y={y}>{range}</text>}
@@ -103,11 +117,11 @@ function Footer({ model, layout, boundaries }: LineageDrawingProps & { boundarie
           </tspan>
         </text>
       ) : (
-        boundaries.map((x) => (
-          <text key={x} x={x} y={y} textAnchor="middle">
-            {caption}
+        boundary && (
+          <text x={boundary} y={y} textAnchor="middle">
+            Wide dependency
           </text>
-        ))
+        )
       )}
     </>
   )

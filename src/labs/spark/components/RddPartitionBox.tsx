@@ -9,7 +9,7 @@ import styles from './lineage.module.css'
 const MIN_LINE_HEIGHT = 13
 const MAX_LINE_HEIGHT = 15
 
-const STATUS_WORDS = { pending: 'pending', computing: 'running', lost: '✕ lost' } as const
+const STATUS_WORDS = { computing: 'computing', lost: '✕ lost' } as const
 
 /** Returns the outline of data on disk: a sheet of paper with one corner removed. */
 export function fileIconSvgPath({ x, y, width, height }: PixelRect): string {
@@ -22,14 +22,17 @@ interface PartitionBoxProps {
   /** Undefined if no task has started the partition. */
   partition: RddPartitionStatus | undefined
   isFile: boolean
+  /** For example "lines[0]". The box shows it until a task starts. */
+  name: string
+  showsRecords: boolean | undefined
   /** Set if there is no space above the box to name the executor. */
-  namesExecutor: boolean
+  namesExecutor: boolean | undefined
 }
 
-export function RddPartitionBox({ rect, partition, isFile, namesExecutor }: PartitionBoxProps) {
+export function RddPartitionBox({ rect, partition, isFile, name, showsRecords, namesExecutor }: PartitionBoxProps) {
   const status = partition?.status ?? 'pending'
   const sample = partition?.records ?? { count: 0, bytes: 0, sample: [] }
-  const maxLines = Math.max(1, Math.floor((rect.height - 3) / MIN_LINE_HEIGHT))
+  const maxLines = showsRecords ? Math.max(1, Math.floor((rect.height - 3) / MIN_LINE_HEIGHT)) : 0
   // Hide the records that a crashed executor computed, because they would look as if they had survived the crash. The
   // input file does survive, so its records stay.
   const hidesRecords = status === 'computed' && partition?.isExecutorLost && !isFile
@@ -37,7 +40,7 @@ export function RddPartitionBox({ rect, partition, isFile, namesExecutor }: Part
     ? { records: [], rest: 'not stored' }
     : status === 'cached' || status === 'computed'
       ? formatRecordsAsLines(sample, maxLines)
-      : { records: [], rest: STATUS_WORDS[status] }
+      : { records: [], rest: status === 'pending' ? name : STATUS_WORDS[status] }
   const center = rectCenter(rect)
   const lines = records.map((text) => truncateTextToWidth(text, rect.width - 10, 13, 'code'))
   const left = center.x - Math.max(...lines.map((line) => estimateTextWidth(line, 13, 'code'))) / 2

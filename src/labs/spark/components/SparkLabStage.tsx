@@ -11,20 +11,22 @@ import { OnDemandProgramEditor } from '../editor/ProgramEditorButton.tsx'
 import { layOutSparkMessages, layOutSparkNodes } from '../layout/clusterRow.ts'
 import { layOutLineage } from '../layout/lineageLayout.ts'
 import { buildLineageModel, buildLineageOfWholeRun } from '../model/lineageModel.ts'
+import { LINEAGE_TOGGLES } from '../model/lineageToggles.ts'
 import type { SparkRun } from '../typedRun.ts'
 import { useSparkRun } from '../typedRun.ts'
 import { LineageGraph } from './LineageGraph.tsx'
 import { LineageTableView } from './LineageTableView.tsx'
 import styles from './lineage.module.css'
-import { LINEAGE_TOGGLES } from './lineageToggles.ts'
 import { RevealHiddenRddButtons } from './RevealHiddenRddButtons.tsx'
 import { SparkNodeRow } from './SparkNodeRow.tsx'
 import { useProgramWarningNotice } from './useProgramWarningNotice.ts'
 
 const SIZING: FigureSizingRule = () => ({
   normal: { maxZoom: 1.4, width: 1000, height: 500 },
-  presenter: { maxZoom: 2.1, width: 900, height: 320 },
-  minHeight: 150,
+  presenter: { maxZoom: 2.1, width: 900, height: 385 },
+  top: 12,
+  bottom: 8,
+  minHeight: 190,
 })
 
 /** The figure of the Spark lab: the lineage graph above the driver and the executors. */
@@ -72,11 +74,19 @@ function Stage({ run: { frame, recording, length } }: { run: SparkRun }) {
       menuOf={(node) => buildSparkNodeMenu(frame, node)}
       staticShapes={
         <g className={styles.figure} transform={space.transform} data-key-object>
-          {!isEmpty && <LineageGraph outline={outline} model={model} layout={layout} chosen={stage.chosen} />}
+          {!isEmpty && (
+            <LineageGraph
+              outline={outline}
+              model={model}
+              layout={layout}
+              chosen={stage.chosen}
+              toggles={stage.toggles}
+            />
+          )}
           <SparkNodeRow frame={frame} nodes={nodes} chosen={stage.chosen} />
         </g>
       }
-      messages={messages}
+      messages={stage.toggles.messages ? messages : []}
       zoom={space.zoom}
       tableView={<LineageTableView model={model} />}
       emptyText={

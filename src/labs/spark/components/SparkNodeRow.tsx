@@ -2,12 +2,16 @@ import type { Address } from '../../../engine/kernel/role.ts'
 import { areSeparatedByPartition } from '../../../engine/network/partition.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { SparkNodeState } from '../../../protocols/spark/state.ts'
+
 import { truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
-import { type PixelRect, padRect, rectCenter } from '../../../scene/graphics/geometry.ts'
+import { type PixelRect, padRect } from '../../../scene/graphics/geometry.ts'
+
+import { describeSparkNodeActivity, listCachedPartitions } from '../model/nodeText.ts'
 import styles from './lineage.module.css'
 
 interface SparkNodeRowProps {
   frame: Frame<SparkNodeState>
+
   nodes: ReadonlyMap<Address, PixelRect>
   chosen: Address | undefined
 }
@@ -15,30 +19,43 @@ interface SparkNodeRowProps {
 /** Draws the driver and the executors, with a dashed line between neighbors that a network partition separates. */
 export function SparkNodeRow({ frame, nodes, chosen }: SparkNodeRowProps) {
   return [...nodes].map(([node, rect], index, all) => {
-    const { x, y } = rectCenter(rect)
+    const { x, y, width, height } = rect
     const next = all[index + 1]
-    const isDown = frame.status(node) !== 'up'
+    const state = frame.state(node)
+    const activity = describeSparkNodeActivity(frame, node)
+    const cached = state?.role === 'executor' ? listCachedPartitions(frame, state).map(({ text }) => text) : []
+
     return (
       <g key={node}>
         {next && areSeparatedByPartition(frame.networkPartition, node, next[0]) && (
           <path
             className={styles.networkPartition}
-            d={`M${(rect.x + rect.width + next[1].x) / 2} ${y - 22}v38`}
+            d={`M${(x + width + next[1].x) / 2} ${y + height}v${-height - 40}`}
             data-cut
           />
         )}
         <g
           className={styles.node}
           data-node={node}
-          data-down={isDown || undefined}
+          data-down={frame.status(node) !== 'up' || undefined}
           data-active={frame.last?.node === node || undefined}
         >
-          <title>{isDown ? `${node} (crashed)` : node}</title>
-          {node === chosen && <rect className={styles.halo} {...padRect(rect, 3.5)} rx={rect.height / 2 + 3.5} />}
-          <rect className={styles.nodeBody} {...rect} rx={rect.height / 2} />
-          <text className={styles.nodeName} x={x} y={y + 4.5}>
-            {truncateTextToWidth(String(node), rect.width - 2, 13)}
+          <title>{`${node}: ${activity}`}</title>
+          {node === chosen && <rect className={styles.halo} {...padRect(rect, 3.5)} rx={11} />}
+          <rect className={styles.nodeBody} {...rect} rx={8} />
+          <text className={styles.nodeName} x={x + 10} y={y + 18}>
+            {truncateTextToWidth(width > 280 && index > 0 ? `Executor ${node}` : String(node), width - 10, 13)}
           </text>
+          {width > 190 && (
+            <text x={x + width - 10} y={y + 18} textAnchor="end">
+              {activity}
+            </text>
+          )}
+          {height > 40 && cached.length > 0 && (
+            <text className={styles.record} x={x + 10} y={y + 37}>
+              {truncateTextToWidth(`cache: ${cached.join(', ')}`, width - 20, 13, 'code')}
+            </text>
+          )}
         </g>
       </g>
     )

@@ -30,7 +30,7 @@ export function SparkActionBar() {
   const { status } = sparkDriverOf(frame)
   return (
     <ActionBar>
-      {renderExecutorForm('Crash an executor', 'crash', 'up')}
+      {renderExecutorForm('Crash', 'crash', 'up')}
       {isEditable && <ProgramEditorButton label="Edit the program" />}
       {cacheSwitch && <Button onClick={() => cacheSwitch.run()}>{cacheSwitch.label}</Button>}
       <MoreActionsMenu>

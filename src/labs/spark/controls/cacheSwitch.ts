@@ -20,7 +20,7 @@ export function createCacheToggleAction(opened: SparkRun): { readonly label: str
   const { lab, config } = opened.scenario
   const { program } = config
   const uncached = withoutCacheCalls(program)
-  const label = uncached === program ? 'Run with cache()' : 'Run without cache()'
+  const label = uncached === program ? 'Add cache()' : 'Remove cache()'
   const counterpart = COUNTERPARTS[opened.source.builtIn ?? '']
   if (counterpart !== undefined) return { label, run: () => location.assign(`#/${lab}/${counterpart}`) }
   const lesson = getCachedBuiltInScenario<SparkConfig>(builtInScenarioNameOf(opened))

@@ -1,63 +1,57 @@
-import { sum } from 'd3-array'
 import type { Address } from '../../../engine/kernel/role.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import { formatSparkMessageLabel, type SparkMessage } from '../../../protocols/spark/messages.ts'
-import type { SparkNodeState } from '../../../protocols/spark/state.ts'
-import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
-import { type BezierCurve, clamp, type PixelRect, rectCenter } from '../../../scene/graphics/geometry.ts'
+import { SPARK_DRIVER_ADDRESS, type SparkNodeState } from '../../../protocols/spark/state.ts'
+import type { PixelRect } from '../../../scene/graphics/geometry.ts'
 import {
-  candidatePositionsAlongPaths,
   type MessageDrawingModel,
   placeMessages,
+  positionAtJoinOfPolylines,
 } from '../../../scene/graphics/messagePlacement.ts'
+import type { RoundedPolyline } from '../../../scene/graphics/travelPath.ts'
 import { visibleMessages } from '../../../scene/visibleMessages.ts'
 
-const NODE_HEIGHT = 26
-const MAX_LABELS = 3
-
-/** Spreads the driver and the executors along the bottom of `area`. */
+/** Places the cards of the driver and the executors along the bottom of `area`. The messages use the space above. */
 export function layOutSparkNodes(nodes: readonly Address[], area: PixelRect): Map<Address, PixelRect> {
-  const maxWidth = area.width / nodes.length - 4
-  const widths = nodes.map((node) => clamp(estimateTextWidth(String(node), 13) + 18, NODE_HEIGHT, maxWidth))
-  const gap = (area.width - 8 - sum(widths)) / Math.max(1, nodes.length - 1)
-  let x = area.x + 4 - gap
-  return new Map(
-    nodes.map((node, index) => {
-      const width = widths[index] as number
-      x += gap + width
-      return [node, { x: x - width, y: area.y + area.height - NODE_HEIGHT - 3, width, height: NODE_HEIGHT }]
-    }),
-  )
+  const gap = area.width / nodes.length > 160 ? 16 : 4
+  const width = (area.width + gap) / nodes.length - gap
+  const height = area.height > 100 ? 46 : 26
+  const y = area.y + area.height - height
+  return new Map(nodes.map((node, index) => [node, { x: area.x + index * (width + gap), y, width, height }]))
 }
 
-/** Places the messages on arcs above the nodes. */
+/**
+ * Routes the messages up from the sender, along a horizontal line, and down to the receiver. A message rests above the
+ * executor that runs the task or stores the fetched data, so the labels of different tasks do not compete for a place.
+ */
 export function layOutSparkMessages(
   frame: Frame<SparkNodeState>,
   nodes: ReadonlyMap<Address, PixelRect>,
   area: PixelRect,
-): MessageDrawingModel[] {
+): MessageDrawingModel<RoundedPolyline>[] {
   const routes = visibleMessages(frame).map(({ record, look }) => {
-    const [sender, receiver] = [nodes.get(record.from), nodes.get(record.to)] as [PixelRect, PixelRect]
-    const side = Math.sign(receiver.x - sender.x)
-    const from = { x: rectCenter(sender).x + (side * sender.width) / 2, y: sender.y + 6 }
-    const to = { x: rectCenter(receiver).x - (side * receiver.width) / 2, y: receiver.y + 6 }
-    // A long arc must clear the nodes that it passes.
-    const isLong = Math.abs(frame.addresses.indexOf(record.from) - frame.addresses.indexOf(record.to)) > 1
-    const y = isLong ? area.y + 7 : from.y + 6
-    const reach = Math.min(40, Math.abs(to.x - from.x) / 3) * side
-    const curve: BezierCurve = { from, control: { x: from.x + reach, y }, control2: { x: to.x - reach, y }, to }
     const message = record.message as SparkMessage
+    const isFetch = message.kind === 'fetchBlocks' || message.kind === 'blocks'
+    const restsAtSender = message.kind === 'blocks' || record.to === SPARK_DRIVER_ADDRESS
+    const portOf = (node: Address) => {
+      const { x, y, width } = nodes.get(node) as PixelRect
+      return { x: x + width * (isFetch ? 0.8 : 0.4), y: y - 1 }
+    }
+    const [from, to] = [portOf(record.from), portOf(record.to)]
+    const y = area.y + (isFetch ? 18 : 12)
+    const corners = [from, { ...from, y }, { ...to, y }, to]
+    const rest = { x: (restsAtSender ? from : to).x, y: Math.max(y, to.y - 28) }
+    const split = restsAtSender ? 1 : 3
+    const best = positionAtJoinOfPolylines([...corners.slice(0, split), rest], corners.slice(split))
     return {
       record,
       look,
       label: formatSparkMessageLabel(message),
       isData: message.kind === 'blocks',
-      candidates: () => candidatePositionsAlongPaths([curve]),
+      candidates: () => [best],
     }
   })
   return placeMessages(routes, {
-    obstacles: [...nodes.values()],
-    area: { left: 0, right: area.width },
-    maxLabels: MAX_LABELS,
+    area: { left: -10, right: area.width + 10 },
   })
 }

@@ -111,7 +111,7 @@ export function layOutDependencyArrows({ slots }: LineageLayout): {
         } else {
           const origin = blocks.at(-1) ?? box
           const start = { x: origin.x + origin.width - (hasFile ? 5 : 10), y: origin.y + origin.height }
-          const turn = { x: childSlot.x - childSlot.gap, y: box.y + box.height + 4.5 }
+          const turn = { x: childSlot.x - childSlot.gap, y: box.rowBottom + 4.5 }
           const lowEnd = dependency.kind === 'narrow' ? { ...end, y: target.y + target.height - 6 } : end
           path = `M${formatSvgPoint(start)}V${turn.y - 3}q0 3 3 3H${turn.x}${curveTo(turn, lowEnd)}`
         }

@@ -1,10 +1,11 @@
 import { range, sum } from 'd3-array'
 import type { Address } from '../../../engine/kernel/role.ts'
-import type { SparkStage } from '../../../protocols/spark/state.ts'
+import { rddBlockId, type SparkStage } from '../../../protocols/spark/state.ts'
 import { clamp, type PixelRect } from '../../../scene/graphics/geometry.ts'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
 import type { LineageColumn } from '../model/lineageColumns.ts'
 import type { LineageModel, LineageOfWholeRun } from '../model/lineageModel.ts'
+import type { LineageToggles } from '../model/lineageToggles.ts'
 import { extraWidthOfShuffleFile, widthsOfExpandedShuffleFiles } from './shuffleFileWidths.ts'
 import {
   chooseVisibleLineageColumns,
@@ -17,26 +18,30 @@ const HEADER_HEIGHT = 62
 /** The height of the line below the partitions, for captions and results. */
 const FOOTER_HEIGHT = 20
 /** The height of the row with the driver, the executors and their messages. */
-const CLUSTER_HEIGHT = 44
+const CLUSTER_HEIGHT = { full: 116, compact: 68 }
+/** A partition without records is drawn at most this high, so that it does not look like a large empty box. */
+const EMPTY_BOX_HEIGHT = 32
 /** The height of the line above a partition's box that names its executor. */
 const NOTE_HEIGHT = 16
 /** The space below a box for arrows that pass it. */
 const BYPASS_HEIGHT = 7
 const MIN_BOX_HEIGHT = 19
 const MAX_BOX_HEIGHT = 96
-/** To fill the width, the gaps and then the columns grow by at most these factors. */
+/** To fill the width, the gaps and then the columns grow by at most these factors. The gaps then take the rest. */
 const MAX_GAP_STRETCH = 3
-const MAX_COLUMN_STRETCH = 1.5
+const MAX_COLUMN_STRETCH = 1.8
 
 export interface PositionedRddColumnOrPlaceholder extends RddColumnOrPlaceholder {
   readonly x: number
+  /** The RDD whose partitions the boxes show, or -1 for a fold. */
+  readonly rddId: number
   /** The width of the column's shuffle files, if there is space to show their records. */
   readonly fileWidth: number | undefined
   /**
    * The boxes of the visible partitions. A fold (a placeholder for hidden columns) has one invisible box in each row,
    * where arrows end.
    */
-  readonly boxes: readonly (PixelRect & { readonly partition: number })[]
+  readonly boxes: readonly (PixelRect & { readonly partition: number; readonly rowBottom: number })[]
 }
 
 export interface LineageLayout {
@@ -64,6 +69,7 @@ export interface LineageDrawingProps {
   readonly layout: LineageLayout
   /** The executor that the user has selected. */
   readonly chosen?: Address | undefined
+  readonly toggles: LineageToggles
 }
 
 interface LineageLayoutOptions extends ElementSize {
@@ -78,16 +84,14 @@ export function layOutLineage(
   options: LineageLayoutOptions,
 ): LineageLayout {
   const { width, height, showsEveryRdd = false, focusRdd = model.focus.rdd } = options
-  const choose = (gutter: number) =>
-    chooseVisibleLineageColumns(outline, model, { width: width - gutter, focusRdd, showsEveryRdd })
-  // The row labels shrink from "Partition 0" to "0" if all columns then fit.
-  const hasFold = (gutter: number) => choose(gutter).some(({ isFold }) => isFold)
-  const gutter = width < 640 || (hasFold(74) && !hasFold(20)) ? 20 : 74
-  const chosen = choose(gutter)
+  // If space is short, the row labels shrink from "Partition 0" to "0".
+  const gutter = width < 1000 ? 20 : 76
+  const chosen = chooseVisibleLineageColumns(outline, model, { width: width - gutter, focusRdd, showsEveryRdd })
 
   const partitionsOf = ({ columns }: RddColumnOrPlaceholder) => Math.max(...columns.map(({ rdd }) => rdd.partitions))
   const rowCount = Math.max(1, ...chosen.filter(({ isFold }) => !isFold).map(partitionsOf))
-  const available = height - HEADER_HEIGHT - FOOTER_HEIGHT - CLUSTER_HEIGHT
+  const clusterHeight = height >= 440 && width >= 560 ? CLUSTER_HEIGHT.full : CLUSTER_HEIGHT.compact
+  const available = height - HEADER_HEIGHT - FOOTER_HEIGHT - clusterHeight
   const hasNotes = available / rowCount >= NOTE_HEIGHT + MIN_BOX_HEIGHT + BYPASS_HEIGHT
   const rowsPerPage = clamp(Math.floor(available / (MIN_BOX_HEIGHT + BYPASS_HEIGHT)), 1, rowCount)
   const focusedRow = focusRdd === model.focus.rdd ? model.focus.partition : 0
@@ -106,29 +110,37 @@ export function layOutLineage(
   })
   const widthForSlots = width - gutter - sum(fileWidths, extraWidthOfShuffleFile)
   const gaps = sum(chosen, ({ gap }) => gap)
-  const stretch = Math.min(
-    MAX_GAP_STRETCH,
-    1 + (widthForSlots - totalWidthOfLineageColumns(chosen)) / Math.max(1, gaps),
-  )
-  const columnStretch = Math.min(
+  const columnsWidth = totalWidthOfLineageColumns(chosen) - gaps
+
+  const columnStretch = clamp(
+    (widthForSlots - gaps * MAX_GAP_STRETCH) / columnsWidth,
+    Math.min(1, widthForSlots / columnsWidth),
     MAX_COLUMN_STRETCH,
-    (widthForSlots - gaps * stretch) / (totalWidthOfLineageColumns(chosen) - gaps),
   )
+  const stretch = (widthForSlots - columnsWidth * columnStretch) / Math.max(1, gaps)
   let right = gutter
   const slots = chosen.map((slot, index) => {
     const fileWidth = fileWidths[index]
     const gap = slot.gap * stretch
     const x = right + gap
-    const slotWidth = slot.width * (slot.isFold ? 1 : columnStretch)
+    const slotWidth = slot.width * columnStretch
     right = x + slotWidth + extraWidthOfShuffleFile(fileWidth)
-    const boxes = rows.filter(({ partition }) => partition < partitionsOf(slot))
+    const rddId = slot.isFold ? -1 : (slot.columns[0] as LineageColumn).rdd.id
+    const boxes = rows
+      .filter(({ partition }) => partition < partitionsOf(slot))
+      .map(({ partition, y, height }) => {
+        const hasRecords = model.partitions.get(rddBlockId(rddId, partition))?.records
+        const inset = hasRecords ? 0 : Math.max(0, height - EMPTY_BOX_HEIGHT) / 2
+        return { partition, x, y: y + inset, width: slotWidth, height: height - 2 * inset, rowBottom: y + height }
+      })
     return {
       ...slot,
       gap,
       x,
+      rddId,
       fileWidth,
       width: slotWidth,
-      boxes: boxes.map((row) => ({ ...row, x, width: slotWidth })),
+      boxes,
     }
   })
   return {
@@ -141,7 +153,7 @@ export function layOutLineage(
     headers: placeHeaders(slots, model, width),
     top: HEADER_HEIGHT,
     bottom: HEADER_HEIGHT + rowsPerPage * pitch,
-    cluster: { x: 0, y: height - CLUSTER_HEIGHT, width, height: CLUSTER_HEIGHT },
+    cluster: { x: 0, y: height - clusterHeight, width, height: clusterHeight },
   }
 }
 
@@ -150,9 +162,7 @@ function placeHeaders(
   model: LineageModel,
   width: number,
 ): LineageLayout['headers'] {
-  const stages = slots.map(({ isFold, columns }) =>
-    isFold ? undefined : model.stageOfRdd.get(columns[0]?.rdd.id ?? -1),
-  )
+  const stages = slots.map(({ rddId }) => model.stageOfRdd.get(rddId))
   return slots.flatMap(({ x }, start) => {
     const stage = stages[start]
     if (stage === undefined || stage === stages[start - 1]) return []

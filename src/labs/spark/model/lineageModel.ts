@@ -1,5 +1,7 @@
 import { range, rollup } from 'd3-array'
 import type { World } from '../../../engine/kernel/world.ts'
+import type { Frame } from '../../../engine/record/frame.ts'
+import type { SparkFact } from '../../../protocols/spark/facts.ts'
 import {
   type PartitionAndShuffleFileStatuses,
   partitionAndShuffleFileStatusesOf,
@@ -11,8 +13,8 @@ import {
   type SparkDriverState,
   type SparkNodeState,
   type SparkStage,
+  type SparkTask,
   sparkDriverOf,
-  sparkExecutorOf,
 } from '../../../protocols/spark/state.ts'
 import { formatRddActionResult, formatRecordForFigure, formatShuffleBlock } from './recordText.ts'
 import { assignRddsToStages } from './stageHeaders.ts'
@@ -33,8 +35,9 @@ export interface LineageModel extends PartitionAndShuffleFileStatuses {
   readonly driver: SparkDriverState
   /** The stage whose header appears above each RDD, by RDD id. */
   readonly stageOfRdd: ReadonlyMap<number, SparkStage>
-  /** The cached partitions that a running task reads, by `rddBlockId`. */
-  readonly cacheReads: ReadonlySet<string>
+
+  /** The tasks that the last step launched, ran or finished, by the `rddBlockId` of each partition that they touch. */
+  readonly tasksOfStep: ReadonlyMap<string, SparkTask>
   /** The partition that the figure keeps in view. */
   readonly focus: { readonly rdd: number; readonly partition: number }
   /** The finished actions, such as `counts.collect()`, with their values. */
@@ -62,18 +65,31 @@ export function buildLineageOfWholeRun(world: World<SparkNodeState>): LineageOfW
   }
 }
 
-export function buildLineageModel(world: World<SparkNodeState>): LineageModel {
+function findTasksOfStep({ last }: Frame<SparkNodeState>): LineageModel['tasksOfStep'] {
+  const facts = (last?.facts ?? []) as readonly SparkFact[]
+  // If the driver launches new tasks, they matter more than the task that has just finished.
+  const tasks =
+    facts.find((fact) => fact.kind === 'tasksLaunched')?.tasks ??
+    facts.flatMap((fact) => ('report' in fact ? fact.report.task : 'task' in fact ? fact.task : []))
+  return new Map(
+    tasks.flatMap((task) =>
+      [...task.computes, ...task.inputs.filter(({ block }) => block === null)].map(
+        ({ rdd, partition }) => [rddBlockId(rdd, partition), task] as const,
+      ),
+    ),
+  )
+}
+
+export function buildLineageModel(world: Frame<SparkNodeState>): LineageModel {
   const driver = sparkDriverOf(world)
   const stageOfRdd = assignRddsToStages(driver)
-  const inputs = Object.keys(driver.executors).flatMap(
-    (name) => sparkExecutorOf(world, name).running?.task.inputs ?? [],
-  )
-  const cacheReads = new Set(inputs.filter(({ block }) => block === null).map(({ id }) => id))
+
   return {
     ...partitionAndShuffleFileStatusesOf(world),
     driver,
     stageOfRdd,
-    cacheReads,
+
+    tasksOfStep: findTasksOfStep(world),
     focus: findFocus(driver),
     results: listResults(driver),
   }

@@ -1,10 +1,10 @@
-import { range } from 'd3-array'
+
 import type { Address } from '../../../engine/kernel/role.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
 import {
   formatSparkWarning,
-  rddBlockId,
+  
   SPARK_DRIVER_ADDRESS,
   type SparkDriverState,
   type SparkExecutorState,
@@ -16,6 +16,7 @@ import { useSelectedNode } from '../../../ui/hooks/useSelectedNode.ts'
 import { InspectorField, NodeInspector } from '../../../ui/panes/NodeInspector.tsx'
 import { buildSparkNodeMenu } from '../controls/sparkNodeMenu.ts'
 import { findRddActionsWithLaunchedTasks } from '../model/lineageModel.ts'
+import { describeSparkNodeActivity, listCachedPartitions } from '../model/nodeText.ts'
 import { formatRecordForFigure } from '../model/recordText.ts'
 import { useSparkRun } from '../typedRun.ts'
 import styles from './panes.module.css'
@@ -40,18 +41,13 @@ export function SparkStatePane() {
   const node = selected === SPARK_DRIVER_ADDRESS && !isChosen ? (frame.last?.from ?? selected) : selected
   const state = frame.state(node)
   const driver = sparkDriverOf(frame)
-  const task = state?.role === 'executor' ? state.running?.task : undefined
-  const activity = task
-    ? `runs stage ${task.stage}, task ${task.partition}`
-    : node === SPARK_DRIVER_ADDRESS
-      ? ''
-      : 'idle'
+  
   return (
     <div className={styles.state}>
       <NodeInspector
         address={node}
         title={node === SPARK_DRIVER_ADDRESS ? 'Driver' : 'Executor'}
-        statusText={frame.status(node) === 'up' ? activity : 'crashed'}
+        statusText={describeSparkNodeActivity(frame, node)}
         actions={isChosen ? buildSparkNodeMenu(frame, node) : []}
       >
         {state?.role === 'executor' ? (
@@ -129,12 +125,7 @@ function ExecutorFields({
     running?.task.inputs.flatMap((input, i) =>
       input.block === null && input.executor === node ? [] : (running.fetched[i] ?? []),
     ) ?? []
-  const cached = sparkDriverOf(frame)
-    .rdds.filter(({ isCached }) => isCached)
-    .flatMap(({ id, name, operation, partitions }) =>
-      range(partitions).map((i) => ({ id: rddBlockId(id, i), text: `${name ?? operation}[${i}]` })),
-    )
-    .filter(({ id }) => id in executor.cache)
+  const cached = listCachedPartitions(frame, executor)
     .map(({ id, text }) => ({ text, isNew: before?.role === 'executor' && !(id in before.cache) }))
   const records = fetched
     .slice(0, MAX_LISTED_ITEMS)
