@@ -12,6 +12,7 @@ function listNoteTexts(model: LineageModel, id: string): string[] {
   const shortest = `on ${executor}`
   if (partition === undefined) return [`task ${task.partition} will run on ${executor}`, shortest]
   const { status, wasStored, recomputed } = partition
+  if (status === 'computing' && !recomputed) return [`task ${task.partition} runs on ${executor}`, shortest]
   if (status === 'computed' && !wasStored && recomputed === null)
     return [`passed through ${executor}, not stored`, `via ${executor}`]
   return [describePartitionLocation(partition), `${recomputed ? 'again' : status} on ${executor}`, shortest]
