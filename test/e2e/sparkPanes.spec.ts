@@ -27,24 +27,30 @@ async function expectFinalResults(page: Page, results: string[]) {
   }).toPass({ timeout: 30_000 })
 }
 
-test('the Step tab shows the line, the records and the cache of the acting executor', async ({ page }) => {
+test('the panels show the line, the records and the cache of the acting executor', async ({ page }) => {
   const model = await modelOf('spark-pagerank')
   const step = model.findStep(({ after }) => Object.values(after?.cache ?? {}).some((records) => records.length > 0))
   const [[block, [[key, [link]]]]] = Object.entries(model.recording.step(step).after.cache)
   await open(page, `#/spark/spark-pagerank/${step}`)
   await expect(sparkPanes.cachedPartitions(page)).toHaveText(`+ links[${block.at(-1)}]`)
   await expect(sparkPanes.fetchedRecords(page)).toContainText(new RegExp(`${key}\\W+${link}`))
+  await showPanel(page, 'Code')
   await expect(sparkPanes.currentLine(page)).toBeInViewport()
 })
 
 test('the comparison follows the cache switch, and disappears with another program', async ({ page }) => {
   await open(page, '#/spark/spark-pagerank')
+  await showPanel(page, 'State', 'Load')
   await expect(sparkPanes.comparedTotals(page)).toHaveCount(3)
   await expectNoViolations(page, 'the comparison')
   await sparkPanes.removeCache(page).click()
   await expect(page).toHaveURL(/spark-pagerank-no-cache/)
+  await waitUntilReady(page)
+  await showPanel(page, 'State', 'Load')
   await expect(sparkPanes.comparedTotals(page)).toHaveCount(3)
   await runProgram(page, DOUBLE)
+  await expect(programEditor.dialog(page)).toBeHidden()
+  await showPanel(page, 'State', 'State')
   await expectFinalResults(page, ['[2,4,6]'])
   await expect(sparkPanes.comparison(page)).toBeHidden()
 })
@@ -52,6 +58,7 @@ test('the comparison follows the cache switch, and disappears with another progr
 test('cache() can be removed from a lesson and put back', async ({ page }) => {
   await open(page, LAZY)
   await sparkPanes.removeCache(page).click()
+  await showPanel(page, 'Code')
   await expect(page.locator('[data-listing]')).not.toContainText('cache()')
   await sparkPanes.restoreCache(page).click()
   await expect(page).toHaveURL(/spark-lazy/)

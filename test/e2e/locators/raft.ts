@@ -26,7 +26,7 @@ export const raft = {
   oneVoteRule: byRole('checkbox', 'Vote at most once per term'),
   checkWithoutOneVote: button('Can this break? Check without the rule “Vote at most once per term”'),
   openCounterexample: button(/^Show counterexample/),
-  nextCounterexampleStep: button(/^Next step/),
+  nextCounterexampleStep: (scope: Scope) => button(/^Next step/)(scope.locator('[data-pane]')),
   counterexample: byRole('list', 'Steps of the counterexample'),
 }
 
