@@ -64,7 +64,7 @@ export function RaftNodes({
               </text>
               <text className={last && styles.asked} x={width - 8} y={4.5} textAnchor="end">
                 {alternatives.find((text) => estimateTextWidth(text, 13) <= availableWidth) ??
-                  truncateTextToWidth(alternatives.at(-1) as string, availableWidth, 13)}
+                  (availableWidth > 24 && truncateTextToWidth(alternatives.at(-1) as string, availableWidth, 13))}
               </text>
             </g>
           )
