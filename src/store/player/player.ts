@@ -7,6 +7,7 @@ import type { LoadedRun } from '../session/openRun.ts'
 import { mainSession } from '../session/session.ts'
 import { findMessageDeliveredOrLostAtStep } from './keyStepDisplay.ts'
 import { hasKeySteps, keyStepsOfRun } from './keySteps.ts'
+import { playMainMoves, selectMainMoves } from './mainMoves.ts'
 import { currentStepAnimation, endStepAnimation, runAnimationPhase } from './stepAnimation.ts'
 import {
   getEarliestStepToRewindTo,
@@ -155,6 +156,13 @@ export const usePlayer = create<Player>()((set, get) => {
     const isInFlight = keyStepsOfRun(opened).find(({ step }) => step === keyStep)?.definition.in_flight
     const stopsBeforeArrival = isInFlight && findMessageDeliveredOrLostAtStep(opened, keyStep) !== undefined
     set({ targetKeyStep: keyStep, startOfAnimation: opened.cursor })
+    const mainMoves = selectMainMoves(opened.recording, opened.cursor, stopsBeforeArrival ? keyStep - 1 : keyStep)
+    if (mainMoves?.length)
+      return playMainMoves(mainMoves, get().speed, commit, () => {
+        commit(keyStep)
+        stopMotion()
+        afterStep()
+      })
     const go = () => {
       const now = getVisibleRun()
       const next = stops.shift()
