@@ -1,63 +1,73 @@
+import { range } from 'd3-array'
 import type { Frame } from '../../../engine/record/frame.ts'
-import { getActiveFrameworkStyles, getFrameworkFill } from '../../../labs/mesos/model/frameworkStyle.ts'
+import { getActiveFrameworkStyles, getFrameworkColors } from '../../../labs/mesos/model/frameworkStyle.ts'
 import type { AgentState, MesosNodeState } from '../../../protocols/mesos/state.ts'
 import { ThumbnailLabel } from './coverShapes.tsx'
 import type { TopicThumbnail } from './topicCover.ts'
 
 const RESOURCES = ['cpus', 'mem_gb'] as const
-const BOTTOM = 107
-const TALLEST_BAR = 99
-const BAR_WIDTH = 24
+/** The distance between two cells. One cell is 1 CPU or 1 GB. */
+const PITCH = 15
+/** The number of cells that fit in a row. The first agent that fits is drawn. */
+const MAX_CELLS = 8
 
-/** Each agent's CPU and memory as two bars, filled by the tasks that run there. */
+/** An agent's cells, filled by the tasks of two frameworks, above the offer that consists of its free cells. */
 function Drawing({ frame }: { frame: Frame }) {
   const world = frame as Frame<MesosNodeState>
   const identities = getActiveFrameworkStyles(world)
-  const agents = world.addresses.flatMap((name): [string, AgentState][] => {
-    const state = world.state(name)
-    return state?.role === 'agent' ? [[String(name), state]] : []
-  })
-  const scale = TALLEST_BAR / Math.max(...agents.flatMap(([, { total }]) => [total.cpus, total.mem_gb]))
+  const name = world.addresses.find((address) => {
+    const state = world.state(address)
+    return state?.role === 'agent' && RESOURCES.every((kind) => state.total[kind] <= MAX_CELLS)
+  }) as string
+  const { total, tasks } = world.state(name) as AgentState
+  const fills = RESOURCES.map((kind) =>
+    tasks.flatMap((task) => range(task[kind]).map(() => getFrameworkColors(identities.get(task.framework)).base)),
+  )
+  const cell = (x: number, y: number, fill = 'var(--msg-tint)') => (
+    <rect
+      key={`${x} ${y}`}
+      x={x}
+      y={y}
+      width={PITCH - 3}
+      height={PITCH - 3}
+      rx={2.5}
+      fill={fill}
+      stroke={fill === 'var(--msg-tint)' ? 'var(--msg)' : fill}
+    />
+  )
+  const freeX = 76 + PITCH * Math.min(...fills.map(({ length }) => length))
   return (
     <>
-      {agents.map(([name, { total, tasks }], i) => (
-        <g key={name} transform={`translate(${10 + 68 * i} 0)`}>
-          {RESOURCES.map((resource, column) => {
-            const bar = (from: number, amount: number) => ({
-              x: 28 * column,
-              y: BOTTOM - scale * (from + amount),
-              width: BAR_WIDTH,
-              height: scale * amount,
-            })
-            const usedBefore = (index: number) => tasks.slice(0, index).reduce((sum, task) => sum + task[resource], 0)
-            return (
-              <g key={resource}>
-                {tasks.map((task, index) => (
-                  <rect
-                    key={`${task.framework} ${task.task}`}
-                    {...bar(usedBefore(index), task[resource])}
-                    fill={getFrameworkFill(identities.get(task.framework) ?? { look: 0 })}
-                  />
-                ))}
-                <rect {...bar(0, total[resource])} rx={3} fill="none" stroke="var(--ink-2)" strokeWidth={1.5} />
-              </g>
-            )
-          })}
-          <ThumbnailLabel at={{ x: 26, y: 119 }} fontWeight={600}>
-            {name}
-          </ThumbnailLabel>
-        </g>
+      <rect x={5} y={6} width={200} height={62} rx={9} fill="var(--paper)" stroke="var(--ink-2)" strokeWidth={1.5} />
+      <rect x={freeX - 3} y={11} width={200 - freeX - 1} height={76} rx={3} fill="var(--msg-tint)" />
+      <ThumbnailLabel at={{ x: 39, y: 28 }} fontWeight={650} fill="var(--ink)">
+        Agent {name}
+      </ThumbnailLabel>
+      {tasks.map(({ framework }, i) => (
+        <ThumbnailLabel
+          key={framework}
+          at={{ x: 98 + 47 * i, y: 56 }}
+          fontWeight={600}
+          fill={getFrameworkColors(identities.get(framework)).ink}
+        >
+          {framework}
+        </ThumbnailLabel>
       ))}
       <path
-        d="M12 9h62v9a4 4 0 0 0 0 8v9h-62v-9a4 4 0 0 0 0-8z"
-        fill="var(--msg-tint)"
+        d="M104 82h95q6 0 6 6v9a5 5 0 0 0 0 10v9q0 6-6 6h-95q-6 0-6-6v-9a5 5 0 0 0 0-10v-9q0-6 6-6z"
+        fill="var(--paper)"
         stroke="var(--msg)"
-        strokeWidth={1.75}
-        strokeLinejoin="round"
+        strokeWidth={1.5}
       />
-      <ThumbnailLabel at={{ x: 43, y: 22 }} fontFamily="var(--font-code)" fontWeight={700} fill="var(--msg-ink)">
-        offer
+      <ThumbnailLabel at={{ x: 133, y: 102 }} fontWeight={650} fill="var(--msg-ink)">
+        Offer
       </ThumbnailLabel>
+      {RESOURCES.flatMap((kind, row) =>
+        range(total[kind]).flatMap((i) => {
+          const [x, fill] = [76 + i * PITCH, fills[row]?.[i]]
+          return [cell(x, 15 + row * PITCH, fill), fill === undefined && cell(x, 88.5 + row * PITCH)]
+        }),
+      )}
     </>
   )
 }
