@@ -1,11 +1,13 @@
-import { useMemo, useState } from 'react'
+import { useEffect, useMemo, useState } from 'react'
 import type { MessageId } from '../../engine/kernel/instruction.ts'
 import { formatCountWithSeparators } from '../../engine/text/plural.ts'
 import { mesosLeaderOf } from '../../protocols/mesos/leader.ts'
 import { namesOf } from '../../protocols/mesos/scenario/specs.ts'
-import { getDisplayedStepDetails } from '../../scene/frameFocus.ts'
 import type { Point } from '../../scene/graphics/geometry.ts'
-
+import { findDisplayedKeyStep } from '../../store/player/keyStepDisplay.ts'
+import { registerMainMoveSelector } from '../../store/player/mainMoves.ts'
+import { usePlayer, useSteppingMode } from '../../store/player/player.ts'
+import { useLoadedRun } from '../../store/session/session.ts'
 import { MessageMenu } from '../../ui/stage/MessageMenu.tsx'
 import { StageFigure } from '../../ui/stage/StageFigure.tsx'
 import { SummaryCardContainer } from '../../ui/stage/SummaryCardContainer.tsx'
@@ -21,8 +23,10 @@ import { buildMesosShapes } from './layout/shapes.ts'
 import { layOutMesosStage } from './layout/stageLayout.ts'
 
 import { MesosActionBar } from './MesosActionBar.tsx'
+import { selectMovesOfCluster, selectMovesOfShareDiagram } from './model/mainMoves.ts'
 import { findOffersAwaitingUser } from './model/openOffers.ts'
 import { getMesosAgentsAndFrameworks, getMesosTogglesOfWorld } from './model/participants.ts'
+import { getMesosStepFocus } from './model/stepFocus.ts'
 import { getMesosNodeMenuItems } from './nodeActions.ts'
 
 import { type MesosFrame, useMesosRun } from './typedRun.ts'
@@ -55,7 +59,13 @@ function ClusterStage({ frame }: { frame: MesosFrame }) {
   const stage = useStage(getMesosTogglesOfWorld(frame))
   const { size, zoom, chosen, toggles } = stage
   const [menu, setMenu] = useState<{ message: MessageId; at: Point }>()
-  const focus = useMemo(() => getDisplayedStepDetails(frame), [frame])
+  const opened = useLoadedRun()
+  const steppingMode = useSteppingMode()
+  // A key step with `in_flight` may show the frame before its own step.
+  const isRewound = frame.featuredMessages?.some((id) => id === frame.next?.messageId && !frame.last?.sent.includes(id))
+  const targetKeyStep = usePlayer((player) => player.targetKeyStep) ?? (isRewound ? frame.cursor + 1 : undefined)
+  const keyStep = opened && findDisplayedKeyStep(opened, { steppingMode, targetKeyStep })
+  const focus = useMemo(() => getMesosStepFocus(frame, keyStep), [frame, keyStep])
   const layout = useMemo(
     () => size && layOutMesosStage(getMesosAgentsAndFrameworks(frame), size, zoom),
     [frame, size, zoom],
@@ -63,6 +73,12 @@ function ClusterStage({ frame }: { frame: MesosFrame }) {
   const shapes = useMemo(
     () => layout && buildMesosShapes(frame, focus, layout, chosen, toggles),
     [frame, focus, layout, chosen, toggles],
+  )
+
+  const [hasDiagram, hasRows] = [shapes?.diagram !== undefined, layout?.hasRows ?? true]
+  useEffect(
+    () => registerMainMoveSelector(hasDiagram ? selectMovesOfShareDiagram : selectMovesOfCluster(hasRows)),
+    [hasDiagram, hasRows],
   )
 
   const { frameworks, agents } = getMesosAgentsAndFrameworks(frame)

@@ -1,11 +1,11 @@
 import type { MesosNodeState } from '../../protocols/mesos/state.ts'
-import { getDisplayedStepDetails } from '../../scene/frameFocus.ts'
 import { SvgGroupWithHiddenText } from '../../ui/stage/ThumbnailParts.tsx'
 import type { LabThumbnail, LabThumbnailProps } from '../lab.ts'
 import { MesosFigure } from './components/MesosFigure.tsx'
 import { buildMesosShapes } from './layout/shapes.ts'
 import { layOutMesosStage } from './layout/stageLayout.ts'
 import { getMesosAgentsAndFrameworks, getMesosTogglesOfWorld } from './model/participants.ts'
+import { getMesosStepFocus } from './model/stepFocus.ts'
 import type { MesosToggles } from './toggles.ts'
 
 /** The number of agents that fit in a thumbnail. */
@@ -19,7 +19,7 @@ function MesosThumbnail({ frame, width, height }: LabThumbnailProps<MesosNodeSta
   const size = { width: width * REDUCTION, height: height * REDUCTION }
   const layout = layOutMesosStage({ agents: agents.slice(0, MAX_AGENTS), frameworks }, size, 1)
   const toggles = Object.fromEntries(getMesosTogglesOfWorld(frame).map(({ name, on }) => [name, on])) as MesosToggles
-  const shapes = buildMesosShapes(frame, getDisplayedStepDetails(frame), layout, undefined, toggles)
+  const shapes = buildMesosShapes(frame, getMesosStepFocus(frame), layout, undefined, toggles)
   return (
     <SvgGroupWithHiddenText>
       <g transform={`scale(${1 / REDUCTION})`}>

@@ -1,6 +1,7 @@
+import { groups, sum } from 'd3-array'
 import { formatResourceShare, resourceAmount } from '../../../protocols/mesos/resources.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
-import { clamp, type PixelRect, rectCenter } from '../../../scene/graphics/geometry.ts'
+import { clamp, type PixelRect, padRect, rectCenter } from '../../../scene/graphics/geometry.ts'
 import type { MesosNodeAppearance } from '../layout/agentShapes.ts'
 import type { DominantShareDiagramLayout, ShareDiagramBar, ShareDiagramRow } from '../layout/dominantShareDiagram.ts'
 import { splitIntoResourceCells } from '../layout/resourceCells.ts'
@@ -139,7 +140,7 @@ function Queue({ row, diagram: { bars } }: DiagramProps & { row: ShareDiagramRow
   )
 }
 
-function Bar({ bar, diagram: { area, queues } }: DiagramProps & { bar: ShareDiagramBar }) {
+function Bar({ bar, diagram: { area, queues, brackets } }: DiagramProps & { bar: ShareDiagramBar }) {
   const { kind, capacity, box, slots, free } = bar
   const unit = box.width / capacity
   const { y } = rectCenter(box)
@@ -163,8 +164,38 @@ function Bar({ bar, diagram: { area, queues } }: DiagramProps & { bar: ShareDiag
       </>
     )
   }
+  const isFull = free[1] - free[0] < 1e-6 && slots.every(({ state }) => state !== 'next')
+  // The shares of the other frameworks fit beside the bracket that touches this bar.
+  const neighbor = brackets.find(({ framework, box: row }) => framework.kind === kind && row.height >= 60)
+  const lesserShares = groups(
+    slots.filter(({ framework, state }) => framework.kind !== kind && state !== 'next'),
+    ({ framework }) => framework,
+  )
   return (
     <g data-bar={kind}>
+      {isFull && box.height >= 60 && box.x - area.x > 100 && (
+        <g data-sent-now={slots.some(({ state }) => state === 'new')}>
+          <MesosHighlight x={area.x} y={y + 26} width={74} height={23} />
+          <MesosTitle x={area.x + 37} y={y + 37} text="all in use" size={13.5} anchor="middle" />
+        </g>
+      )}
+      {neighbor &&
+        lesserShares.map(([{ name, identity }, own]) => {
+          const width = sum(own, (slot) => slot.box.width)
+          const percent = formatResourceShare(width / box.width)
+          return (
+            <g key={name} data-sent-now={own.some(({ state }) => state === 'new')}>
+              <MesosLabel
+                x={Math.min(...own.map((slot) => slot.box.x)) + width / 2}
+                y={y + neighbor.side * (box.height / 2 + 14)}
+                text={[`${name}: ${percent}`, percent]}
+                width={width}
+                fill={getFrameworkColors(identity).ink}
+                anchor="middle"
+              />
+            </g>
+          )
+        })}
       {caption(area.x, RESOURCE_TITLES[kind], capacity, box.x - area.x, 'var(--ink)')}
       {freeCells.map((cell) => (
         <rect key={cell.x} {...cell} fill="var(--sunken)" opacity={0.75} />
@@ -184,32 +215,34 @@ function Bar({ bar, diagram: { area, queues } }: DiagramProps & { bar: ShareDiag
         const [center, origin] = [rectCenter(slot), rectCenter(head)]
         const shape = inset(slot.x, slot.width)
         return (
-          <MesosMovingShapes
-            key={slot.x}
-            during={state === 'new' && 'changing'}
-            offset={{ x: origin.x - center.x, y: origin.y - center.y }}
-          >
-            {state === 'next' ? (
+          <g key={slot.x}>
+            {/* A new task covers its dashed slot when it has arrived. */}
+            {state !== 'allocated' && (
               <rect
-                {...shape}
-                data-next-task={label}
+                {...padRect(shape, -Math.min(1.5, shape.width / 4))}
+                rx={shape.rx}
+                data-next-task={state === 'next' ? label : undefined}
                 fill="var(--paper)"
                 stroke={base}
                 strokeWidth={2}
                 strokeDasharray="6 5"
               />
-            ) : (
-              <rect {...shape} fill={`color-mix(in oklab, ${base} 55%, var(--paper))`} />
             )}
-            {caption(
-              center.x,
-              label,
-              resourceAmount(amount, kind),
-              shape.width - 2,
-              state === 'next' ? ink : 'var(--ink)',
-              'middle',
-            )}
-          </MesosMovingShapes>
+            <MesosMovingShapes
+              during={state === 'new' && 'changing'}
+              offset={{ x: origin.x - center.x, y: origin.y - center.y }}
+            >
+              {state !== 'next' && <rect {...shape} fill={`color-mix(in oklab, ${base} 55%, var(--paper))`} />}
+              {caption(
+                center.x,
+                label,
+                resourceAmount(amount, kind),
+                shape.width - 2,
+                state === 'next' ? ink : 'var(--ink)',
+                'middle',
+              )}
+            </MesosMovingShapes>
+          </g>
         )
       })}
     </g>
@@ -241,7 +274,9 @@ function Bracket({ row, diagram }: DiagramProps & { row: ShareDiagramRow }) {
     diagram.isEqual &&
     row === diagram.brackets[0] &&
     diagram.brackets.every((one) => one.framework.verdict.length === 0)
-  const verdicts = isEqualityShown ? [`The ${diagram.measure}s are equal`, 'equal shares', 'equal'] : framework.verdict
+  const verdicts = isEqualityShown
+    ? [`The ${diagram.measure}s are equal`, 'The shares are equal', 'equal']
+    : framework.verdict
   const verdict = pickTextThatFits(verdicts, box.width - verdictX - 16, verdictSize)
   const during = fraction > 0 && fraction !== fractionBefore && 'changing'
   const tick = Math.min(8, box.height / 9)
@@ -268,39 +303,47 @@ function Bracket({ row, diagram }: DiagramProps & { row: ShareDiagramRow }) {
           vectorEffect="non-scaling-stroke"
         />
       </MesosMovingShapes>
-      <MesosLabel
-        x={(length - (isInside ? 56 : 0)) / 2}
-        anchor="middle"
-        y={(-side * (depth + 2)) / 2}
-        text={label}
-        size={labelSize}
-        weight={560}
-        fill={ink}
-      />
-      {isInside ? (
-        <MesosTitle
-          x={length - 10}
-          y={(-side * (depth + 2)) / 2}
-          text={percent}
-          size={Math.min(size, 20)}
-          fill={ink}
-          anchor="end"
-        />
-      ) : (
-        <MesosTitle x={percentX} y={0} text={percent} size={size} fill={ink} />
-      )}
-      {!label && !verdict && (
+      {/* The shared styles hide the new values until the bracket has grown. */}
+      <g data-sent-now={during !== false}>
         <MesosLabel
-          x={verdictX}
-          y={0}
-          text={[`is ${measure}`, name]}
-          width={box.width - verdictX}
+          x={(length - (isInside ? 56 : 0)) / 2}
+          anchor="middle"
+          y={(-side * (depth + 2)) / 2}
+          text={label}
           size={labelSize}
+          weight={560}
           fill={ink}
         />
-      )}
+        {isInside ? (
+          <MesosTitle
+            x={length - 10}
+            y={(-side * (depth + 2)) / 2}
+            text={percent}
+            size={Math.min(size, 20)}
+            fill={ink}
+            anchor="end"
+          />
+        ) : (
+          <MesosTitle x={percentX} y={0} text={percent} size={size} fill={ink} />
+        )}
+        {!label && !verdict && (
+          <MesosLabel
+            x={verdictX}
+            y={0}
+            text={[`is ${measure}`, name]}
+            width={box.width - verdictX}
+            size={labelSize}
+            fill={ink}
+          />
+        )}
+      </g>
       {verdict && (
-        <g data-picked={!isEqualityShown}>
+        <g
+          data-picked={!isEqualityShown}
+          data-sent-now={
+            isEqualityShown && diagram.brackets.some(({ framework: one }) => one.fraction !== one.fractionBefore)
+          }
+        >
           <MesosHighlight
             x={verdictX}
             y={-verdictSize * 0.85}

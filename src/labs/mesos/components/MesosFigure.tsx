@@ -44,7 +44,15 @@ export const MesosFigure = memo(function MesosFigure({ agentSummary, onOpenMessa
           <Heading
             box={{ ...master, width: master.width + 100 }}
             title={formatMesosMasterTitle(shapes.master.name)}
-            notes={['offers the free resources']}
+            notes={
+              shapes.master.status === 'down'
+                ? []
+                : [
+                    shapes.standbyCount > 0
+                      ? `leads, with ${shapes.standbyCount} on standby`
+                      : 'offers the free resources',
+                  ]
+            }
           />
           {firstFramework && <Heading box={firstFramework} title="Frameworks" notes={['place tasks']} />}
         </>
@@ -73,7 +81,7 @@ export const MesosFigure = memo(function MesosFigure({ agentSummary, onOpenMessa
 })
 
 function Heading({ box, title, notes }: { box: PixelRect; title: string; notes: readonly string[] }) {
-  const [y, indent] = [box.y - 29, estimateTextWidth(title, 14) + 8]
+  const [y, indent] = [box.y - 30, title ? estimateTextWidth(title, 14) + 8 : 0]
   return (
     <>
       <MesosTitle x={box.x} y={y} text={title} size={14} />
@@ -166,7 +174,13 @@ function FrameworkCard({ framework, layout }: { framework: FrameworkShape; layou
           return (
             <g key={lineY}>
               {task && <MesosTaskChip box={chip} label={task} identity={identity} isSolid={isActive} />}
-              <MesosLabel x={x + chip.width + 7} y={lineY} text={texts} width={right - x - chip.width} size={13.5} />
+              <MesosLabel
+                x={x + chip.width + 7}
+                y={lineY}
+                text={texts}
+                width={right - x - chip.width - 3}
+                size={13.5}
+              />
             </g>
           )
         })}

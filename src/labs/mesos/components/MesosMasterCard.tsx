@@ -28,21 +28,17 @@ export function MesosMasterCard({ shapes, layout, onAnswer }: MesosFigureProps) 
   const { master, rows, receivers, awaitedAnswer, scheduling } = shapes
   const box = layout.master
   const isTicket = receivers.length > 0
-  const cuts = rows.slice(1).map((row) => row.box.y)
+  const cuts = (master.status === 'down' ? [] : rows.slice(1)).map((row) => row.box.y)
   const title = formatMesosMasterTitle(master.name)
   const offerTitles = [`Offer${receivers.length > 1 ? 's' : ''} to ${receivers.join(', ')}`, `${title}’s offer`]
   const idleTitles =
     master.status === 'down'
       ? [`${title} crashed`, 'Crashed']
       : layout.isWide
-        ? [`Allocation: ${scheduling}`, scheduling]
+        ? [...(scheduling ? [`Allocation: ${scheduling}`, scheduling] : []), 'No open offer']
         : [title]
-  const titles =
-    awaitedAnswer && isTicket
-      ? [`Answer for ${awaitedAnswer.framework}`, 'Answer']
-      : isTicket
-        ? offerTitles
-        : idleTitles
+  const isAwaited = awaitedAnswer !== undefined && isTicket
+  const titles = isAwaited ? [`Answer for ${awaitedAnswer.framework}`, 'Answer'] : isTicket ? offerTitles : idleTitles
   const size = box.width > 200 ? 15 : 13
   const text = pickTextThatFits(titles, box.width - 18, size)
   const tab = rectCenteredAt({ x: rectCenter(box).x, y: box.y - 2 }, estimateTextWidth(text, size) + size + 4, 27)
@@ -56,6 +52,20 @@ export function MesosMasterCard({ shapes, layout, onAnswer }: MesosFigureProps) 
           strokeDasharray={isTicket ? '1 6' : undefined}
           strokeLinecap="round"
         />
+        {master.status === 'down' && (
+          <>
+            <rect className={styles.crashed} {...box} rx={12} opacity={0.3} />
+            <rect {...rectCenteredAt(rectCenter(box), box.width - 4, 36)} fill="var(--fail-tint)" />
+            <MesosTitle
+              {...rectCenter(box)}
+              text={['Its allocation state is lost', 'State lost']}
+              width={box.width - 12}
+              size={size}
+              fill="var(--fail-ink)"
+              anchor="middle"
+            />
+          </>
+        )}
         {master.status !== 'down' &&
           rows.map((row, i) => (
             <TicketRow
@@ -69,7 +79,9 @@ export function MesosMasterCard({ shapes, layout, onAnswer }: MesosFigureProps) 
       {/* biome-ignore lint/a11y/noStaticElementInteractions: keyboard users have the Answer button */}
       <g className={onAnswer ? styles.clickable : styles.label} data-ticket={receivers[0]} onClick={onAnswer}>
         <rect
-          className={isTicket ? styles.offered : `${styles.frame} ${styles[master.status] ?? ''}`}
+          className={
+            isAwaited ? styles.answer : isTicket ? styles.offered : `${styles.frame} ${styles[master.status] ?? ''}`
+          }
           {...tab}
           rx={13.5}
         />
@@ -78,7 +90,7 @@ export function MesosMasterCard({ shapes, layout, onAnswer }: MesosFigureProps) 
           text={text}
           size={size}
           weight={isTicket ? 620 : 500}
-          fill={isTicket ? 'var(--msg-ink)' : 'var(--ink-2)'}
+          fill={isAwaited ? 'var(--on-msg)' : isTicket ? 'var(--msg-ink)' : 'var(--ink-2)'}
           anchor="middle"
         />
       </g>

@@ -22,7 +22,7 @@ export interface MesosNodeAppearance {
 export interface ExecutorShape {
   readonly identity: FrameworkStyle
   readonly tasks: readonly string[]
-  /** `planned`: the executor starts when its first task arrives. `new`: the last step started the executor. */
+  /** `planned`: the executor starts when its first task arrives. `new`: its tasks have only just started. */
   readonly state: 'planned' | 'new' | 'running'
 }
 
@@ -74,7 +74,10 @@ export function buildAgentContents(
     executors: [...frameworks].map((framework) => {
       const identity = identities.get(framework) as FrameworkStyle
       const own = tasks.filter((task) => task.framework === framework)
-      const isNew = before !== undefined && !(framework in before.executors)
+      const scheduler = world.state(framework)
+      const isUnreported = ({ task }: Task) =>
+        scheduler?.role === 'framework' && scheduler.tasks[task]?.state === 'staging'
+      const isNew = (before && !(framework in before.executors)) || (own.length > 0 && own.every(isUnreported))
       return {
         identity,
         tasks: own.map(({ task, job }) => formatMesosTaskLabel(identity, task, job)),

@@ -19,8 +19,9 @@ import {
   placeMessages,
 } from '../../../scene/graphics/messagePlacement.ts'
 import type { MessageTravelPath } from '../../../scene/graphics/travelPath.ts'
-import { visibleMessages } from '../../../scene/visibleMessages.ts'
+import type { VisibleMessage } from '../../../scene/visibleMessages.ts'
 import type { FrameworkStylesByName } from '../model/frameworkStyle.ts'
+import { isRoutineMesosMessage } from '../model/mainMoves.ts'
 import { listShortMesosMessageLabels } from '../text.ts'
 import type { MesosFrame } from '../typedRun.ts'
 import type { MesosStageLayout } from './stageLayout.ts'
@@ -31,18 +32,6 @@ const REST_POSITIONS = [0.5, 0.75, 0.25]
 /** If a path is occupied, a message takes a parallel path at one of these distances. */
 const PATH_OFFSETS = [0, 34, -34, 17, -17, 68, -68]
 
-/** Messages that only keep the cluster running, such as heartbeats. They are drawn as dots without a label. */
-const ROUTINE_MESSAGES = new Set<MesosMessage['kind']>([
-  'report',
-  'agentRegistered',
-  'frameworkRegistered',
-  'acknowledge',
-  'suppress',
-  'heartbeat',
-  'alive',
-  'registry',
-])
-
 /** In a large cluster, messages to and from agents are counted instead of drawn if there are more than this. */
 const MAX_AGENT_MESSAGES = 12
 
@@ -51,8 +40,12 @@ function involvesAgent({ from, to }: MessageRecord, frame: MesosFrame): boolean 
 }
 
 /** Returns the number of messages in flight to and from agents if there are too many to draw, and 0 otherwise. */
-export function countHiddenAgentMessages(frame: MesosFrame, layout: MesosStageLayout): number {
-  const count = layout.hasRows ? 0 : frame.inFlight.filter((record) => involvesAgent(record, frame)).length
+export function countHiddenAgentMessages(
+  frame: MesosFrame,
+  visible: readonly VisibleMessage[],
+  layout: MesosStageLayout,
+): number {
+  const count = layout.hasRows ? 0 : visible.filter(({ record }) => involvesAgent(record, frame)).length
   return count > MAX_AGENT_MESSAGES ? count : 0
 }
 
@@ -62,13 +55,13 @@ export function countHiddenAgentMessages(frame: MesosFrame, layout: MesosStageLa
  */
 export function layOutMesosMessages(
   frame: MesosFrame,
+  visible: readonly VisibleMessage[],
   layout: MesosStageLayout,
   taskCards: readonly TaskCardShape[],
   identities: FrameworkStylesByName,
 ): MessageDrawingModel<MessageTravelPath>[] {
   const { master, frameworks, agents, area } = layout
-  const hidesAgentMessages = countHiddenAgentMessages(frame, layout) > 0
-  const visible = visibleMessages(frame)
+  const hidesAgentMessages = countHiddenAgentMessages(frame, visible, layout) > 0
   // The message that arrives next gets a label only if the sentence mentions no other message.
   const labeledTone = visible.some(({ look }) => look.tone === 'told') ? 'told' : 'next'
   const routes = visible.flatMap(({ record, look }): MessageWithCandidatePositions[] => {
@@ -87,7 +80,7 @@ export function layOutMesosMessages(
       const candidates = () => candidatePositionsAlongPaths([toCard], [1, 0.5, 0])
       return [{ ...content, look: { ...look, isFeatured: undefined }, small: true, candidates }]
     }
-    const small = look.tone !== 'lost' && (look.tone !== labeledTone || isRoutine(message))
+    const small = look.tone !== 'lost' && (look.tone !== labeledTone || isRoutineMesosMessage(message))
     return [{ ...content, small, candidates: () => candidatePositionsAlongPaths(paths, REST_POSITIONS) }]
   })
   const obstacles = [master, ...frameworks.values(), ...[...agents, ...taskCards].map(({ box }) => box)]
@@ -101,10 +94,6 @@ export function layOutMesosMessages(
     (message) => !message.small || isRectClearOfObstacles(getMessageRectBetweenSteps(message, 1), labelBoxes),
   )
   return convertMessagesToScreenPixels(drawn, layout.zoom)
-}
-
-function isRoutine(message: MesosMessage): boolean {
-  return ROUTINE_MESSAGES.has(message.kind) || (message.kind === 'statusUpdate' && message.update.state === 'running')
 }
 
 /** Returns a curve that leaves `from` and reaches `to` horizontally. */
@@ -147,5 +136,6 @@ function getMessagePath(
   // In a grid, a path ends at the edge of the grid, because it would otherwise cross other agents.
   const target = hasRows && agent ? agent.box : agentArea
   const y = clamp((agent?.titleY ?? master.y + 24) + offset, target.y + 8, target.y + target.height - 8)
-  return curveBetweenColumns(...connect({ x: master.x - 2, y }, { x: target.x + target.width + 2, y }))
+  const masterY = clamp(y, master.y + 8, master.y + master.height - 8)
+  return curveBetweenColumns(...connect({ x: master.x - 2, y: masterY }, { x: target.x + target.width + 2, y }))
 }

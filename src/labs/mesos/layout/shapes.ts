@@ -4,13 +4,13 @@ import { ALLOCATION_MODULES } from '../../../protocols/mesos/allocator/modules.t
 import { leadingMasterState, mesosLeaderOf } from '../../../protocols/mesos/leader.ts'
 import { NO_RESOURCES, subtractResources, sumResources } from '../../../protocols/mesos/resources.ts'
 import type { AgentState } from '../../../protocols/mesos/state.ts'
-import type { DisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import type { PixelRect } from '../../../scene/graphics/geometry.ts'
 import { type FrameworkStyle, getAllFrameworkStyles } from '../model/frameworkStyle.ts'
 import { getOfferedPartsByAgent, listLaunchesInFlight } from '../model/offersAndLaunches.ts'
 import { findOffersAwaitingUser, getUnansweredOffers } from '../model/openOffers.ts'
 import { getMesosAgentsAndFrameworks } from '../model/participants.ts'
 import { getSharesBeforeAndAfterStep } from '../model/sharesAroundStep.ts'
+import type { MesosStepFocus } from '../model/stepFocus.ts'
 import { type FrameworkTaskLine, listFrameworkTaskLines } from '../model/taskLines.ts'
 import { SCHEDULER_RUN_LABELS } from '../pages/schedulers/labels.ts'
 import type { MesosToggles } from '../toggles.ts'
@@ -40,7 +40,7 @@ export type MesosShapes = ReturnType<typeof buildMesosShapes>
 /** Returns everything that the stage draws for a frame. */
 export function buildMesosShapes(
   frame: MesosFrame,
-  focus: DisplayedStepDetails,
+  focus: MesosStepFocus,
   layout: MesosStageLayout,
   selected: Address | undefined,
   toggles: MesosToggles,
@@ -121,10 +121,14 @@ export function buildMesosShapes(
     receivers,
     /** The offer that the user must answer, if any. */
     awaitedAnswer: findOffersAwaitingUser(frame)[0],
-    /** The name of the allocation module or of the scheduler architecture. */
-    scheduling: master.scheduler ? SCHEDULER_RUN_LABELS[master.scheduler.kind].nameInSentence : module.title,
-    messages: diagram || !toggles.messages ? [] : layOutMesosMessages(frame, layout, taskCards, identities),
+    /** The name of the scheduler architecture, or of the allocation module if its shares are shown. */
+    scheduling: master.scheduler
+      ? SCHEDULER_RUN_LABELS[master.scheduler.kind].nameInSentence
+      : toggles.shares && module.title,
+    standbyCount: master.masters.filter((name) => name !== mesosLeaderOf(frame) && frame.status(name) === 'up').length,
+    messages:
+      diagram || !toggles.messages ? [] : layOutMesosMessages(frame, focus.messages, layout, taskCards, identities),
     /** The number of messages to and from agents, if there are too many to draw; otherwise 0. */
-    undrawnMessages: countHiddenAgentMessages(frame, layout),
+    undrawnMessages: countHiddenAgentMessages(frame, focus.messages, layout),
   }
 }

@@ -59,7 +59,9 @@ export interface MesosStageLayout {
 /** The size of the stage on a laptop. On a larger stage, the figure is enlarged. */
 const REFERENCE_SIZE = { width: 1366, height: 552 } as const
 const MIN_WIDE_WIDTH = 800
-const HEADING_HEIGHT = 40
+const HEADING_HEIGHT = 48
+/** The height that a framework's card gets beside a grid of agents, including the gap to the next card. */
+const FRAMEWORK_PITCH_BESIDE_GRID = 100
 const MAX_ROW_HEIGHT = 190
 const MIN_FRAMEWORK_SIZE = { width: 88, height: 26 } as const
 const MIN_GRID_CARD_WIDTH = 72
@@ -77,7 +79,12 @@ export function layOutMesosStage(
 ): MesosStageLayout {
   const zoom = Math.max(1, textScale, Math.min(size.width / REFERENCE_SIZE.width, size.height / REFERENCE_SIZE.height))
   const margin = (size.width < 560 ? 12 : 32) / zoom
-  const area = { x: margin, y: 8, width: size.width / zoom - 2 * margin, height: size.height / zoom - 20 }
+  const area = {
+    x: margin,
+    y: 8,
+    width: size.width / zoom - 2 * margin,
+    height: size.height / zoom - (size.height < 380 || size.width < 560 ? 18 : 24),
+  }
   const { x, width } = area
   const isWide =
     width >= MIN_WIDE_WIDTH && frameworks.length * MIN_FRAMEWORK_SIZE.height <= area.height - HEADING_HEIGHT
@@ -89,30 +96,28 @@ export function layOutMesosStage(
   const height = Math.min(area.height - top, Math.max(1.5, agents.length, 0.8 * frameworks.length) * MAX_ROW_HEIGHT)
   const y = area.y + top + (isWide ? (area.height - top - height) / 2 : 0)
 
-  const frameworkWidth = clamp(0.16 * width, 150, 220)
+  const frameworkWidth = clamp(0.16 * width, 164, 220)
   const right = x + width - (isWide ? frameworkWidth + clamp(0.125 * width, 116, 180) : 0)
   const masterWidth = isWide ? clamp(0.195 * width, 168, 284) : clamp(0.3 * width, 132, 254)
-  const master = { x: right - masterWidth, y, width: masterWidth, height }
+
   const taskLane = width < 560 ? 26 : clamp(0.135 * width, 120, 190)
 
   const kindCount = nonzeroResourceKinds(sumResources(agents.map(({ total }) => total))).length
   const hasRows = height / agents.length >= CARD_HEIGHTS.title + kindCount * CARD_HEIGHTS.labeledRow + 10
+  // Beside a grid, the master and the frameworks have few lines, so their cards would be mostly empty at full height.
+  const cardsHeight =
+    hasRows || !isWide ? height : Math.min(height, Math.max(3, frameworks.length) * FRAMEWORK_PITCH_BESIDE_GRID)
+  const master = { x: right - masterWidth, y: y + (height - cardsHeight) / 2, width: masterWidth, height: cardsHeight }
   const agentArea = { x, y, width: master.x - x - (hasRows ? taskLane : Math.min(taskLane, 64)), height }
   const maxGridRows = Math.floor(height / (CARD_HEIGHTS.title + kindCount * CARD_HEIGHTS.unlabeledRow + 14))
   const columns = hasRows ? 1 : Math.max(2, Math.ceil(agents.length / maxGridRows))
   const hasCards = hasRows || agentArea.width / columns >= MIN_GRID_CARD_WIDTH
 
+  // A framework's card lines up with an agent's row, if the rows are high enough for a list of tasks.
+  const frameworkSlots = Math.max(frameworks.length, hasRows ? Math.min(3, agents.length) : 1)
+  const frameworkColumn = { ...master, x: x + width - frameworkWidth, width: frameworkWidth }
   const frameworkBoxes = isWide
-    ? divideIntoGrid(
-        {
-          x: x + width - frameworkWidth,
-          y,
-          width: frameworkWidth,
-          height: Math.min(height, frameworks.length * 166 - 14),
-        },
-        frameworks.length,
-        1,
-      )
+    ? divideIntoGrid(frameworkColumn, frameworkSlots, 1).map((box) => ({ ...box, height: Math.min(box.height, 176) }))
     : divideIntoGrid({ ...area, height: frameworkRows * frameworkPitch }, frameworks.length, perRow)
   const mapArea = { x: x * zoom, y: y * zoom, width: agentArea.width * zoom, height: height * zoom }
   return {
@@ -167,7 +172,7 @@ export function layOutAgentCards(agents: Agents, area: PixelRect, columns: numbe
     return {
       name,
       total,
-      box: { x: slot.x, y, width: ownWidth, height },
+      box: { x: slot.x, y, width: ownWidth > 0.9 * width ? width : ownWidth, height },
       padding,
       titleY: y + gap + title / 2,
       cellsAt: { x: slot.x + indent, y: cellsY },

@@ -65,7 +65,7 @@ export function buildOfferTicketRows(
     const offerNotes =
       part && groups.length > 1 && byReceiver.size > 1 ? [`Offered to ${part.framework}`, part.framework] : []
     return {
-      name: layout.hasRows ? group.join() : formatCount((parts.length > 0 ? parts : active).length, 'agent'),
+      name: layout.hasRows ? group.join() : formatCount(parts.length || active.length || group.length, 'agent'),
       box: { ...layout.master, y: layout.master.y + i * height, height },
       amounts:
         active.length > 0

@@ -2,7 +2,9 @@
 import { describe, expect, test } from 'vitest'
 import type { World } from '../../../../src/engine/kernel/world.ts'
 import { buildFrameworkRankingRows } from '../../../../src/labs/mesos/model/decisionRows.ts'
+import { selectMovesOfCluster } from '../../../../src/labs/mesos/model/mainMoves.ts'
 import { findOffersAwaitingUser } from '../../../../src/labs/mesos/model/openOffers.ts'
+import { getMesosStepFocus } from '../../../../src/labs/mesos/model/stepFocus.ts'
 import { explainWhyFrameworkWasPicked, summarizeFrameworkRanking } from '../../../../src/labs/mesos/text.ts'
 import { formatResourceShare } from '../../../../src/protocols/mesos/resources.ts'
 import {
@@ -96,6 +98,27 @@ describe('M7 (CS162 slide 60) on the stage', () => {
     const standings = [...marks.agents, ...marks.frameworks].map(({ status }) => status)
     expect(new Set(standings)).toEqual(new Set(['joining']))
     expect(marks.receivers).toEqual([])
+  })
+
+  test('a key step leaves out routine messages, and outlines the nodes of its sentence and its message', () => {
+    const step = at('offer(Hadoop)')
+    const definition = { at: 'offer(Hadoop)', claim: 'The offer includes [S2].', check: [] }
+    const { messages, nodes } = getMesosStepFocus(lecture.frame(step), { step, definition })
+    expect(messages.map(({ record }) => record.message.kind).toSorted()).toEqual(['offer', 'registerFramework'])
+    expect(nodes).toEqual(['S2', 'master', 'Hadoop'])
+  })
+
+  test('between key steps, only the offer, the reply and the task move', () => {
+    const steps = lecture.steps.slice(at('offer(MPI)') - 4, acceptArrives('MPI') + 4)
+    const moves = selectMovesOfCluster(true)(steps, lecture)
+    expect(moves.map(({ step, phase }) => `${lecture.step(step).node} ${phase}`)).toEqual([
+      'master changing',
+      'master settingOut',
+      'MPI landing',
+      'MPI settingOut',
+      'master landing',
+      'S1 landing',
+    ])
   })
 
   test('each kind of mark can be hidden', () => {

@@ -4,9 +4,9 @@ import type { Scenario } from '../../../../src/engine/scenario/scenario.ts'
 import { buildMesosShapes } from '../../../../src/labs/mesos/layout/shapes.ts'
 import { layOutMesosStage } from '../../../../src/labs/mesos/layout/stageLayout.ts'
 import { getMesosAgentsAndFrameworks, getMesosTogglesOfWorld } from '../../../../src/labs/mesos/model/participants.ts'
+import { getMesosStepFocus } from '../../../../src/labs/mesos/model/stepFocus.ts'
 import { narratedMesosProtocol } from '../../../../src/narration/mesos/protocol.ts'
 import type { MesosNodeState } from '../../../../src/protocols/mesos/state.ts'
-import { getDisplayedStepDetails } from '../../../../src/scene/frameFocus.ts'
 
 import { publicScenario, recorded } from '../../../support/scenarios.ts'
 
@@ -27,7 +27,7 @@ export function layOutMesosFrame(recording: Recording<unknown>, cursor: number, 
   return {
     frame,
     layout,
-    marks: buildMesosShapes(frame, getDisplayedStepDetails(frame), layout, undefined, { ...defaults, ...show }),
+    marks: buildMesosShapes(frame, getMesosStepFocus(frame), layout, undefined, { ...defaults, ...show }),
   }
 }
 

@@ -89,7 +89,10 @@ export function paintAgentMap(
   context.setLineDash([3, 2])
   stroke(context, outlines.joining, colors['--join'])
   context.setLineDash([])
+  // At full strength, hundreds of outlines would hide the tasks.
+  context.globalAlpha = 0.45
   stroke(context, outlines.offered, colors['--msg'])
+  context.globalAlpha = 1
   // When zoomed for a projector, require larger squares, because small letters are unreadable in a lecture hall.
   if (grid.pitch >= MIN_LETTERED_PITCH * Math.max(1, zoom ** 2)) paintLetters(context, content, colors)
 }

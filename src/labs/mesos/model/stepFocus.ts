@@ -1,0 +1,32 @@
+import type { MesosMessage } from '../../../protocols/mesos/messages.ts'
+import { type DisplayedStepDetails, getDisplayedStepDetails } from '../../../scene/frameFocus.ts'
+import { type KeyStepWithStepNumber, parseKeyStepHeadline } from '../../../scene/keyStepClaims.ts'
+import { type VisibleMessage, visibleMessages } from '../../../scene/visibleMessages.ts'
+import type { MesosFrame } from '../typedRun.ts'
+import { isRoutineMesosMessage } from './mainMoves.ts'
+
+/** The nodes that the figure outlines, and the messages that it draws. */
+export interface MesosStepFocus extends DisplayedStepDetails {
+  readonly messages: readonly VisibleMessage[]
+}
+
+/**
+ * A key step explains one idea, so it leaves out routine messages that its sentence does not mention. If an author wrote
+ * the sentence, the outlined nodes are those that it names and those that exchange the remaining messages.
+ */
+export function getMesosStepFocus(frame: MesosFrame, keyStep?: KeyStepWithStepNumber): MesosStepFocus {
+  const details = getDisplayedStepDetails(frame)
+  const messages = visibleMessages(frame).filter(
+    ({ record, look }) =>
+      keyStep === undefined ||
+      look.tone === 'lost' ||
+      (look.tone === 'told' && (keyStep.isDerived || look.isFeatured)) ||
+      !isRoutineMesosMessage(record.message as MesosMessage),
+  )
+  if (keyStep === undefined || keyStep.isDerived) return { ...details, messages }
+  const named = parseKeyStepHeadline(keyStep.definition.claim).flatMap((part) =>
+    typeof part === 'object' && 'node' in part ? part.node : [],
+  )
+  const ends = messages.flatMap(({ record, look }) => (look.tone === 'told' ? [record.from, record.to] : []))
+  return { ...details, nodes: [...new Set([...named, ...ends])], messages }
+}
