@@ -130,7 +130,7 @@ function FrameworkCard({ framework, layout }: { framework: FrameworkShape; layou
   const title = truncateTextToWidth(name, right - x - size - 7, size)
   const isDown = status === 'down'
   const noteWidth = right - x - size - estimateTextWidth(title, size) - 12
-  const note = pickTextThatFits(isDown ? ['Crashed'] : framework.share, noteWidth, 13)
+  const note = pickTextThatFits({ down: ['Crashed'], joining: ['not registered'], member: framework.share }[status], noteWidth, 13)
   const highlightWidth = estimateTextWidth(note, 13) + 6
   const [arrowX, arrowY] = [layout.master.x + layout.master.width + 8, rectCenter(box).y]
   return (

@@ -11,18 +11,20 @@ export interface MesosStepFocus extends DisplayedStepDetails {
 }
 
 /**
- * A key step explains one idea, so it leaves out routine messages that its sentence does not mention. If an author wrote
- * the sentence, the outlined nodes are those that it names and those that exchange the remaining messages.
+ * A key step explains one idea, so it leaves out unrelated messages. If an author wrote its sentence, the outlined
+ * nodes
+ * are those that the sentence names and those that exchange its messages.
  */
 export function getMesosStepFocus(frame: MesosFrame, keyStep?: KeyStepWithStepNumber): MesosStepFocus {
   const details = getDisplayedStepDetails(frame)
-  const messages = visibleMessages(frame).filter(
-    ({ record, look }) =>
-      keyStep === undefined ||
-      look.tone === 'lost' ||
-      (look.tone === 'told' && (keyStep.isDerived || look.isFeatured)) ||
-      !isRoutineMesosMessage(record.message as MesosMessage),
-  )
+  const messages = visibleMessages(frame).filter(({ record, look }) => {
+    const message = record.message as MesosMessage
+    if (keyStep === undefined || look.tone === 'lost' || look.isFeatured) return true
+    if (look.tone === 'told') return keyStep.isDerived || !isRoutineMesosMessage(message)
+    // A registration is drawn only while the figure moves toward the key step.
+    const isRegistration = message.kind === 'registerAgent' || message.kind === 'registerFramework'
+    return !isRoutineMesosMessage(message) && !(isRegistration && keyStep.step === frame.cursor)
+  })
   if (keyStep === undefined || keyStep.isDerived) return { ...details, messages }
   const named = parseKeyStepHeadline(keyStep.definition.claim).flatMap((part) =>
     typeof part === 'object' && 'node' in part ? part.node : [],

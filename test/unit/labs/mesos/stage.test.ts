@@ -104,7 +104,7 @@ describe('M7 (CS162 slide 60) on the stage', () => {
     const step = at('offer(Hadoop)')
     const definition = { at: 'offer(Hadoop)', claim: 'The offer includes [S2].', check: [] }
     const { messages, nodes } = getMesosStepFocus(lecture.frame(step), { step, definition })
-    expect(messages.map(({ record }) => record.message.kind).toSorted()).toEqual(['offer', 'registerFramework'])
+    expect(messages.map(({ record }) => record.message.kind)).toEqual(['offer'])
     expect(nodes).toEqual(['S2', 'master', 'Hadoop'])
   })
 
