@@ -40,7 +40,11 @@ export const MesosFigure = memo(function MesosFigure({ agentSummary, onOpenMessa
     <>
       {layout.isWide && (
         <>
-          <Heading box={agentArea} title={agentSummary ? '' : 'Agents'} notes={agentSummary ?? ['run the tasks']} />
+          <Heading
+            box={{ ...agentArea, y: layout.agents[0]?.box.y ?? agentArea.y }}
+            title={agentSummary ? '' : 'Agents'}
+            notes={agentSummary ?? ['run the tasks']}
+          />
           <Heading
             box={{ ...master, width: master.width + 100 }}
             title={formatMesosMasterTitle(shapes.master.name)}
@@ -130,7 +134,11 @@ function FrameworkCard({ framework, layout }: { framework: FrameworkShape; layou
   const title = truncateTextToWidth(name, right - x - size - 7, size)
   const isDown = status === 'down'
   const noteWidth = right - x - size - estimateTextWidth(title, size) - 12
-  const note = pickTextThatFits({ down: ['Crashed'], joining: ['not registered'], member: framework.share }[status], noteWidth, 13)
+  const note = pickTextThatFits(
+    { down: ['Crashed'], joining: ['not registered'], member: framework.share }[status],
+    noteWidth,
+    13,
+  )
   const highlightWidth = estimateTextWidth(note, 13) + 6
   const [arrowX, arrowY] = [layout.master.x + layout.master.width + 8, rectCenter(box).y]
   return (

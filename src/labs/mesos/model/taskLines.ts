@@ -25,6 +25,7 @@ export function listFrameworkTaskLines(
   const { tasks } = frameworkStateOf(world, identity.name)
   const entries = Object.entries(tasks)
   if (maxLines < 1) return []
+  if (entries.length === 0) return [{ texts: ['No tasks yet'] }]
   if (entries.length <= maxLines)
     return entries.map(([name, task]) => {
       const status = statusOf(world, task)
