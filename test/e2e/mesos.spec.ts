@@ -15,7 +15,17 @@ import { formatResourceShare, formatResources } from '../../src/protocols/mesos/
 import { publicText } from '../support/scenarios.ts'
 import { common } from './locators/common.ts'
 import { mesos as ui } from './locators/mesos.ts'
-import { enterPresenterMode, expect, open, openAsUser, test, waitUntilReady } from './support/fixtures.ts'
+import {
+  enterPresenterMode,
+  expect,
+  open,
+  openAsUser,
+  showInvariants,
+  showPanel,
+  showState,
+  test,
+  waitUntilReady,
+} from './support/fixtures.ts'
 import { expectNarration, modelOf, plainNarration } from './support/model.ts'
 import { clickMoreAction } from './support/stageMenus.ts'
 import { expectStep, frameOf, lastStep, pressTo, setTableView } from './support/stepping.ts'
@@ -71,6 +81,7 @@ test('M7 (CS162 slide 60): Hadoop is offered all resources, and MPI is offered t
     ['S3', 16, 16],
   ])
 
+  await showPanel(page, 'State', 'Shares')
   await goToStep(page, model.findStep(acceptFrom('Hadoop')))
   await expect(ui.bar(page, 'S1', 'cpus').locator('[data-segment="Hadoop task 1"]')).toHaveAttribute(
     'data-use',
@@ -91,7 +102,8 @@ test('M7 (CS162 slide 60): Hadoop is offered all resources, and MPI is offered t
   await expect(page.locator('svg [data-task-card="S1"]')).toContainText('M1')
   await expect(ui.cells(ui.bar(page, 'S1', 'cpus'), 'free')).toHaveCount(2)
   await expect(ui.cells(ui.bar(page, 'S1', 'mem_gb'), 'free')).toHaveCount(2)
-  await page.keyboard.press('End')
+  await goToEnd(page)
+  await showInvariants(page)
   await expect(page.locator('[data-property="EveryTaskRuns"]')).toHaveAttribute('data-holds', 'true')
 })
 
@@ -179,6 +191,7 @@ test('DRF reaches equal dominant shares in five key presses, and strict priority
   await expect(ui.dominantShares(page)).toHaveAttribute('data-equal', 'false')
   for (let i = 0; i < 5; i++) await page.keyboard.press('ArrowRight')
   await expect(ui.dominantShares(page)).toHaveAttribute('data-equal', 'true')
+  await showPanel(page, 'State', 'Shares')
   await ui.showCharts(page).click()
   await expect(ui.usageCharts(page)).toHaveCount(2)
   await page.keyboard.press('End')
@@ -282,6 +295,7 @@ test('a user switches a framework to manual mode and back, and declines an offer
   await expect(ui.answerButton(page, 'Hadoop')).toBeVisible()
   await ui.makeAutomatic(page).click()
   await page.keyboard.press('End')
+  await showInvariants(page)
   await expect(page.locator('[data-property="EveryTaskRuns"]')).toHaveAttribute('data-holds', 'true')
 
   const manual = await modelOf('mesos-answer-yourself')
@@ -415,14 +429,15 @@ test('presenter mode shows the figure with the offer ticket and the pseudocode',
 })
 
 test.describe('on a phone', () => {
-  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true })
+  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, preferences: {} })
 
-  test('the figure is above the tabs for shares, state and settings, and nothing overflows', async ({ page }) => {
+  test('shares, state and settings open on demand, and nothing overflows', async ({ page }) => {
     await open(page, `#/mesos/${LECTURE}/26`)
     await expect(ui.ticket(page)).toBeVisible()
-    await ui.sharesTab(page).click()
+    await showPanel(page, 'State', 'Shares')
     await expect(ui.shares(page, 'Hadoop')).toBeVisible()
-    await common.stateTab(page).click()
+    await showState(page)
+    await common.panelToggle(page, 'State').click()
     await expect(ui.submitTasks.open(page)).toBeVisible()
     await common.settings(page).click()
     await expect(ui.allocator(page)).toBeVisible()

@@ -4,7 +4,7 @@ import { machineOutagesOf } from '../../src/labs/stack/model/outages.ts'
 import { buildCombinedSystemsViewModel } from '../../src/labs/stack/model/stackViewModel.ts'
 import { common } from './locators/common.ts'
 import { stack } from './locators/stack.ts'
-import { expect, open, test } from './support/fixtures.ts'
+import { expect, open, showPanel, test } from './support/fixtures.ts'
 import { changeSettings } from './support/header.ts'
 import { findLayoutProblems } from './support/layoutProblems.ts'
 import { expectNarration, modelOf, type RunModel } from './support/model.ts'
@@ -52,6 +52,7 @@ test('the stack runs to get("rose") → 4 with the same hash as in Node.js, and 
   const calm = await modelOf('stack-word-count')
   const crashed = calm.withActions({ do: 'crash', node: 'w5', at_step: calm.lastStep })
   const costOf = (layer: string) => costAt(crashed, crashed.lastStep, layer)
+  await showPanel(page, 'State', 'Layers')
   await expect(page.locator('[data-cost=mapreduce]')).toContainText(costOf('mapreduce').why)
   await page.locator('[data-cost=mesos]').getByRole('button').click()
   const noticed = costOf('mesos').detectionStep.index

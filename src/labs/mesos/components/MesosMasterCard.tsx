@@ -19,6 +19,8 @@ export interface MesosFigureProps {
 }
 
 const NOTCH_RADIUS = 8
+/** How far the card's title reaches into the first row. */
+const TAB_OVERHANG = 11
 
 /**
  * Draws the master with its record of each agent's free resources. While the master offers these resources, it looks
@@ -71,6 +73,7 @@ export function MesosMasterCard({ shapes, layout, onAnswer }: MesosFigureProps) 
             <TicketRow
               key={row.box.y}
               row={row}
+              isFirst={i === 0}
               capacities={shapes.rowCapacities}
               agentX={layout.agents[i]?.cellsAt.x}
             />
@@ -100,13 +103,14 @@ export function MesosMasterCard({ shapes, layout, onAnswer }: MesosFigureProps) 
 
 interface TicketRowProps {
   row: OfferTicketRow
+  isFirst: boolean
   /** The capacities of all rows, which determine the size of the cells. */
   capacities: readonly Resources[]
   /** Where the agent's own cells start. The cells of a new offer slide in from there. */
   agentX: number | undefined
 }
 
-function TicketRow({ row, capacities, agentX }: TicketRowProps) {
+function TicketRow({ row, isFirst, capacities, agentX }: TicketRowProps) {
   const { name, box, amounts, cells, notes, acceptedBy, isOffered, isNewOffer } = row
   const padding = box.width > 200 ? 20 : 11
   const [x, width] = [box.x + padding, box.width - 2 * padding]
@@ -119,7 +123,7 @@ function TicketRow({ row, capacities, agentX }: TicketRowProps) {
   const scale = fitResourceCells(capacities, width + 3, 9, box.height > 120 ? 18 : 12)
   const cellsHeight =
     textHeight + heightOfResourceCells(scale) + 22 <= box.height ? heightOfResourceCells(scale) + 4 : 0
-  const top = box.y + (box.height - textHeight - cellsHeight) / 2 + 5
+  const top = box.y + Math.max(isFirst ? TAB_OVERHANG : 0, (box.height - textHeight - cellsHeight) / 2 + 5)
   const cellsY = top + textHeight - line
   return (
     <g data-offered={isOffered ? name : undefined}>

@@ -11,13 +11,14 @@ import { shortScenarioNames } from '../../../support/scenarios.ts'
 import { mesosScenario } from '../../protocols/mesos/support.ts'
 import { layOutMesosFrame, publicRun, recordedMesos } from './support.ts'
 
-/** The stage on a laptop, beside a panel, above the drawer, on a projector, in a comparison, and on a phone. */
+/** The stage on a laptop, beside a panel, above the drawer, on a projector, in a narrow column, and on a phone. */
 const SIZES = [
   [1366, 552],
   [998, 552],
   [998, 384],
   [923, 365],
   [683, 420],
+  [610, 350],
   [390, 400],
 ].map(([width, height]) => ({ width, height }))
 
