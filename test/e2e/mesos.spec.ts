@@ -31,7 +31,7 @@ import { clickMoreAction } from './support/stageMenus.ts'
 import { expectStep, frameOf, lastStep, pressTo, setTableView } from './support/stepping.ts'
 
 // Without motion, a step shows its final state at once.
-test.use({ preferences: { sidePanel: 'State', showsMessages: true }, contextOptions: { reducedMotion: 'reduce' } })
+test.use({ preferences: { sidePanel: 'State' }, contextOptions: { reducedMotion: 'reduce' } })
 
 const LECTURE = 'mesos-two-frameworks'
 
@@ -246,6 +246,7 @@ test('a user answers the offer by mouse and by keyboard', async ({ page }) => {
   const [answer] = findOffersAwaitingUser(end)
   const preview = (draft) => sentenceToText(narrateUnsentOfferAnswer(answer, draft, (task) => `H${task.at(-1)}`))
   await open(page, `#/mesos/mesos-answer-yourself/${model.lastStep}`)
+  await showPanel(page, 'Code')
   await ui.ticket(page).click()
   const sheet = ui.answerSheet(page, 'Hadoop')
   await expect(ui.task(sheet, 'task 1')).toBeFocused()

@@ -93,32 +93,34 @@ function Queue({ row, diagram: { bars } }: DiagramProps & { row: ShareDiagramRow
     : fromX
   const length = Math.abs(toY - fromY)
   return (
-    <g className={styles.clickable} data-node={name} data-standing={status}>
-      <rect {...line} rx={8} fill="transparent" className={framework.selected ? styles.halo : undefined} />
-      <MesosTitle x={box.x + 2} y={y} text={title} size={size} fill={getFrameworkColors(identity).ink} />
-      <MesosLabel
-        x={box.x + titleWidth}
-        y={y}
-        text={
-          status === 'down'
-            ? ['Crashed']
-            : needs
-              ? [`Each task needs ${needs.replace(/,(?!.*,)/, ' and')}.`, `${needs} per task`, needs]
-              : []
-        }
-        width={head.x - box.x - titleWidth - (isWide ? 76 : 4)}
-        size={isWide ? 15 : 13}
-        fill={status === 'down' ? 'var(--fail-ink)' : 'var(--ink-3)'}
-      />
-      {isWide && chips.length > 0 && (
-        <MesosLabel x={head.x - 14} y={y} text="Waiting" size={15} fill="var(--ink-3)" anchor="end" />
-      )}
-      {chips.map((label, i) => {
-        const x = head.x + i * pitch
-        return (
-          <MesosTaskChip key={x} box={{ ...head, x }} label={label} identity={identity} isSolid={isNext && i === 0} />
-        )
-      })}
+    <>
+      <g className={styles.clickable} data-node={name} data-standing={status}>
+        <rect {...line} rx={8} fill="transparent" className={framework.selected ? styles.halo : undefined} />
+        <MesosTitle x={box.x + 2} y={y} text={title} size={size} fill={getFrameworkColors(identity).ink} />
+        <MesosLabel
+          x={box.x + titleWidth}
+          y={y}
+          text={
+            status === 'down'
+              ? ['Crashed']
+              : needs
+                ? [`Each task needs ${needs.replace(/,(?!.*,)/, ' and')}.`, `${needs} per task`, needs]
+                : []
+          }
+          width={head.x - box.x - titleWidth - (isWide ? 76 : 4)}
+          size={isWide ? 15 : 13}
+          fill={status === 'down' ? 'var(--fail-ink)' : 'var(--ink-3)'}
+        />
+        {isWide && chips.length > 0 && (
+          <MesosLabel x={head.x - 14} y={y} text="Waiting" size={15} fill="var(--ink-3)" anchor="end" />
+        )}
+        {chips.map((label, i) => {
+          const x = head.x + i * pitch
+          return (
+            <MesosTaskChip key={x} box={{ ...head, x }} label={label} identity={identity} isSolid={isNext && i === 0} />
+          )
+        })}
+      </g>
       {chips.length > 0 && length > 22 && length < box.height && (
         <>
           <path
@@ -136,7 +138,7 @@ function Queue({ row, diagram: { bars } }: DiagramProps & { row: ShareDiagramRow
           />
         </>
       )}
-    </g>
+    </>
   )
 }
 
