@@ -6,6 +6,7 @@ import type { LabViews } from '../../labs/lab.ts'
 import { usePreferences } from '../../store/preferences.ts'
 import { toggleOfPane, useSidebar } from '../../store/sidebar.ts'
 import { useIsPresenting, useView } from '../../store/view.ts'
+import { BREAKPOINTS } from '../../ui/breakpoints.ts'
 import { useMediaQuery } from '../../ui/hooks/useMediaQuery.ts'
 import type { SidebarPane } from '../../ui/panes/sidebarPane.ts'
 
@@ -23,6 +24,7 @@ interface SidePanes {
 export function useSidePanes(views: LabViews, scenario: Scenario): SidePanes {
   const presenting = useIsPresenting()
   const isPrinting = useMediaQuery('print')
+  const isNarrow = useMediaQuery(BREAKPOINTS.narrow)
   const paneOfKeyStep = useView((view) => view.pane)
   const chosen = useSidebar(({ pane }) => pane)
   const remembered = usePreferences(({ sidePanel }) => sidePanel)
@@ -34,6 +36,11 @@ export function useSidePanes(views: LabViews, scenario: Scenario): SidePanes {
   if (isPrinting) return { panes, open: find('State') }
   if (hasChosenEvents && chosen !== 'Checks') return { panes, open: LOGICAL_TIME_EVENTS_PANE }
   if (chosen !== undefined) return { panes, open: find(chosen) }
-  const ofLesson = panes.find(({ id, opensByDefault }) => opensByDefault || (id === 'Code' && paneOfKeyStep === id))
+  const ofLesson = panes.find(
+    ({ id, opensByDefault }) =>
+      opensByDefault === true ||
+      (opensByDefault === 'besideFigure' && !isNarrow) ||
+      (id === 'Code' && paneOfKeyStep === id),
+  )
   return { panes, open: ofLesson ?? find(remembered) }
 }

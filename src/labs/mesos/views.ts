@@ -32,7 +32,7 @@ export const mesosViews = defineLabViews<MesosNodeState, MesosConfig>({
     createCodePane(MesosCodePane),
     createSidebarPane('Answer', PlacementGoalPane, {
       label: 'Goal',
-      opensByDefault: true,
+      opensByDefault: 'besideFigure',
       // Show this pane only if the user answers offers and the scenario has no `goal`. A scenario with a `goal` is a
       // challenge, which shows that goal instead.
       appliesTo: (scenario) => scenario.goal === undefined && hasUserControlledFramework(scenario),

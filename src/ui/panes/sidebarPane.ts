@@ -9,8 +9,11 @@ export interface SidebarPane<Config = unknown> {
   readonly Content: ComponentType
   /** Returns whether the pane is relevant to a scenario. By default, it is shown for every scenario. */
   appliesTo?(scenario: Scenario<Config>): boolean
-  /** Whether the pane is open until the user closes it or opens another pane. */
-  readonly opensByDefault?: true
+  /**
+   * Whether the pane is open until the user closes it or opens another pane. With `besideFigure`, it stays closed on a
+   * narrow screen, where it would cover the sentence.
+   */
+  readonly opensByDefault?: true | 'besideFigure'
   /** Whether presenter mode shows the pane beside the figure when the user has selected it. */
   readonly showsInPresenterMode?: true
 }
