@@ -20,7 +20,7 @@ function onSessionChange(session: SessionState, { opened: before }: SessionState
   // The Goal pane reports the result of each move in a challenge.
   if (opened?.scenario.goal !== undefined && opened.tree !== before?.tree) {
     revealPane('Goal')
-        // A presenter decides when the audience sees the goal.
+    // A presenter decides when the audience sees the goal.
     if (!mainView.getState().presenting) mainView.setState({ pane: 'Goal' })
   }
   if (opened?.frame === before?.frame) return

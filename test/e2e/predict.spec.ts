@@ -68,7 +68,7 @@ for (const [name, step] of [
     const model = await modelOf(name)
     const { right } = await questionBefore(model, model.recording.stopAfter(step))
     await open(page, `#/${model.scenario.lab}/${name}/${step}`)
-        await showPanel(page, 'Messages')
+    await showPanel(page, 'Messages')
     await page.keyboard.press('q')
     const answer = predict.answers(page).filter({ has: page.getByText(right.label, { exact: true }) })
     await expect(answer).toBeVisible()

@@ -31,7 +31,7 @@ test('a step prints on one page, in portrait and landscape, on a white backgroun
   await expect(common.invariants(page)).toBeVisible()
   await expect(page.getByRole('banner')).toBeHidden()
   await open(page, runs[1] as string)
-    await page.emulateMedia({ media: 'screen' })
+  await page.emulateMedia({ media: 'screen' })
   await showPanel(page, 'Code')
   await expect(common.pseudocode(page)).toBeVisible()
   await page.emulateMedia({ media: 'print' })

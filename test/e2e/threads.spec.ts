@@ -30,7 +30,7 @@ test('K8: a student schedules two threads manually, opens a listed interleaving,
   page,
 }) => {
   await open(page, '#/threads/threads-counter')
-      await clickMoreAction(page, ui.showAllInterleavings(page))
+  await clickMoreAction(page, ui.showAllInterleavings(page))
   const headings = ui.results(page).locator('p')
   await expect(headings).toHaveText([heading('✓', 2, 2), heading('✕', 1, 18)])
   await runThreads(page, 'BBBAAA')

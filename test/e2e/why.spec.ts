@@ -21,7 +21,7 @@ test('hovering over a node in the sentence highlights it in the figure, code and
   page,
 }) => {
   await open(page, '#/chord/chord-join-50/15')
-    await showPanel(page, 'Code')
+  await showPanel(page, 'Code')
   const sentence = common.narration(page)
   await sentence.getByText('50', { exact: true }).first().hover()
   await expect(page.locator('[data-node="8"]')).toHaveCSS('opacity', '0.25')

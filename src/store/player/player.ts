@@ -40,7 +40,7 @@ interface Player {
   readonly steppingMode: SteppingMode
   /** The key step that the current animation is moving to. */
   readonly targetKeyStep: number | undefined
-    /** The step at which that animation started. */
+  /** The step at which that animation started. */
   readonly startOfAnimation: number
   play: () => void
   pause: () => void
@@ -255,7 +255,7 @@ export const usePlayer = create<Player>()((set, get) => {
     playing: false,
     speed: 1,
     steppingMode: 'events',
-        targetKeyStep: undefined,
+    targetKeyStep: undefined,
     startOfAnimation: 0,
     play() {
       finishAnimation()

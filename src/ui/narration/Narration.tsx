@@ -10,7 +10,7 @@ import { useNodeChipStyle } from './useNodeChipStyle.ts'
 
 interface NarrationProps {
   sentence: Sentence
-    isLive?: boolean
+  isLive?: boolean
   /** Whether the figure has moved on, and the next sentence is about to appear. */
   isOutdated?: boolean
   /** The style of each node's chip. By default, it shows the node's status in the open run. */
@@ -29,7 +29,7 @@ export function Narration({ sentence, isLive = true, isOutdated, toneOf }: Narra
       <NarrationWithoutAriaLive
         sentence={sentence}
         toneOf={toneOf ?? toneInRun}
-                data-outdated={isOutdated || undefined}
+        data-outdated={isOutdated || undefined}
         data-testid="narration"
         aria-hidden="true"
       />

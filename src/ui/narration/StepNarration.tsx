@@ -23,7 +23,7 @@ export function StepNarration({ opened, headline }: StepNarrationProps) {
   const said = useView((view) => view.narrationOverride)
   const asked = useView((view) => view.narrationPrompt)
   const isKeyStepMode = useSteppingMode() === 'keySteps'
-    // The earlier sentence stays until the figure reaches the key step, so that no result is announced before it shows.
+  // The earlier sentence stays until the figure reaches the key step, so that no result is announced before it shows.
   const heldStep = usePlayer(({ targetKeyStep = opened.cursor, startOfAnimation }) =>
     targetKeyStep > opened.cursor && startOfAnimation <= opened.cursor ? startOfAnimation : undefined,
   )
@@ -35,7 +35,7 @@ export function StepNarration({ opened, headline }: StepNarrationProps) {
       finalKeyStepHeadline(shown))
     : undefined
   return (
-        <Narration
+    <Narration
       isOutdated={heldStep !== undefined}
       sentence={
         said ??

@@ -1,10 +1,8 @@
-
 import type { Address } from '../../../engine/kernel/role.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
 import {
   formatSparkWarning,
-  
   SPARK_DRIVER_ADDRESS,
   type SparkDriverState,
   type SparkExecutorState,
@@ -41,7 +39,7 @@ export function SparkStatePane() {
   const node = selected === SPARK_DRIVER_ADDRESS && !isChosen ? (frame.last?.from ?? selected) : selected
   const state = frame.state(node)
   const driver = sparkDriverOf(frame)
-  
+
   return (
     <div className={styles.state}>
       <NodeInspector
@@ -125,8 +123,10 @@ function ExecutorFields({
     running?.task.inputs.flatMap((input, i) =>
       input.block === null && input.executor === node ? [] : (running.fetched[i] ?? []),
     ) ?? []
-  const cached = listCachedPartitions(frame, executor)
-    .map(({ id, text }) => ({ text, isNew: before?.role === 'executor' && !(id in before.cache) }))
+  const cached = listCachedPartitions(frame, executor).map(({ id, text }) => ({
+    text,
+    isNew: before?.role === 'executor' && !(id in before.cache),
+  }))
   const records = fetched
     .slice(0, MAX_LISTED_ITEMS)
     .map((record) => ({ text: shorten(formatRecordForFigure(record), MAX_RECORD_CHARACTERS) }))
