@@ -2,6 +2,8 @@ import { type FormEvent, Fragment, use, useId, useRef, useState } from 'react'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { useNotices } from '../../store/notices.ts'
 import { performAction } from '../../store/session/performAction.ts'
+import { BREAKPOINTS } from '../breakpoints.ts'
+import { useMediaQuery } from '../hooks/useMediaQuery.ts'
 import { CloseMoreActionsMenuContext } from '../menus/MoreActionsMenu.tsx'
 import { Popup } from '../menus/Popup.tsx'
 import styles from './ActionForm.module.css'
@@ -38,6 +40,7 @@ export function ActionForm({ label, fields, submitLabel = () => label, onSubmit,
   const { open, onOpenChange } = { ...useActionFormOpenState(label), ...controlled }
   const id = useId()
   const closeMenu = use(CloseMoreActionsMenuContext)
+  const isNarrow = useMediaQuery(BREAKPOINTS.narrow)
   const initial = submitLabel(Object.fromEntries(fields.map((field) => [field.name, field.initial])))
   const [submitText, setSubmitText] = useState(initial)
   const [refusal, setRefusal] = useState<readonly string[]>([])
@@ -103,8 +106,7 @@ export function ActionForm({ label, fields, submitLabel = () => label, onSubmit,
   return (
     <Popup
       trigger={<Button>{label}</Button>}
-      side={closeMenu ? 'right' : 'top'}
-      align={closeMenu ? 'end' : 'start'}
+      side={closeMenu && !isNarrow ? 'left' : 'bottom'}
       open={open}
       onOpenChange={setOpen}
       onCloseAutoFocus={(event) => {

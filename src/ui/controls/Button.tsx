@@ -8,5 +8,5 @@ export function Button({
   ...rest
 }: ComponentProps<'button'> & { weight?: 'plain' | 'solid' | 'quiet' }) {
   const tone = weight === 'plain' ? '' : styles[weight]
-  return <button type="button" {...rest} className={`${styles.button} ${tone} ${className}`} />
+  return <button type="button" data-weight={weight} {...rest} className={`${styles.button} ${tone} ${className}`} />
 }

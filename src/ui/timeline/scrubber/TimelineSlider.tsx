@@ -99,7 +99,7 @@ export function TimelineSlider(props: TimelineSliderProps) {
           type="button"
           key={step}
           className={styles.fork}
-          style={{ left: axis.x(step), top: trackY + 6 }}
+          style={{ left: axis.x(step), top: trackY - 27 }}
           data-fork={step}
           aria-label={`Go to step ${numberOf(step)}: ${describeFork(branches)}`}
           title={`Step ${numberOf(step)}: ${describeFork(branches)}`}
