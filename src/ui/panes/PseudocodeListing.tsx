@@ -1,4 +1,5 @@
-import { memo, useEffect, useRef } from 'react'
+import { ChevronDown } from 'lucide-react'
+import { memo, useEffect, useRef, useState } from 'react'
 import type { Address } from '../../engine/kernel/role.ts'
 import { lastPseudocodeLineId, type Step } from '../../engine/record/step.ts'
 import type { StepNote } from '../../engine/record/stepNote.ts'
@@ -54,6 +55,7 @@ export function PseudocodeListing({
   const shown = listing
     .filter((procedure) => nodesAtLine !== undefined || names.includes(procedure.name))
     .map((procedure) => ({ procedure, step: procedure === running ? lastStep : undefined }))
+  const others = listing.filter((other) => !shown.some(({ procedure }) => procedure === other))
   const box = useRef<HTMLElement>(null)
   const height = useElementSize(box)?.height
   // Scroll the running line into view if the pane is too short for the whole listing.
@@ -87,7 +89,29 @@ export function PseudocodeListing({
           ))}
         </div>
       ))}
+      {others.length > 0 && (
+        <div className={styles.others}>
+          {others.map((procedure) => (
+            <FoldedProcedure key={procedure.name} procedure={procedure} />
+          ))}
+        </div>
+      )}
     </section>
+  )
+}
+
+/** A procedure that does not run in this step. Its lines open on demand. */
+function FoldedProcedure({ procedure }: { procedure: PseudocodeProcedure }) {
+  const [isOpen, setOpen] = useState(false)
+  return (
+    <div>
+      <button type="button" className={styles.folded} aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
+        {procedure.signature}
+        <ChevronDown size={14} />
+      </button>
+      {isOpen &&
+        procedure.lines.map((line) => <Line key={line.id} line={line} step={undefined} nodesHere={undefined} />)}
+    </div>
   )
 }
 

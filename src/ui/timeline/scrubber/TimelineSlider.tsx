@@ -50,7 +50,7 @@ export function TimelineSlider(props: TimelineSliderProps) {
   const { trackY, lineTop } = rows
   const thumb = useRef<SVGGElement>(null)
   const numberOf = (step: number) => formatStepNumber(opened.recording, step)
-  const playhead = getSliderThumbPosition(opened, axis)
+  const playhead = getSliderThumbPosition(opened, axis, lineTop !== undefined)
   usePlayheadAnimation(playhead, (x) => thumb.current?.setAttribute('transform', `translate(${x.toFixed(1)} 0)`))
   const thumbX = axis.x(getFractionalStepOfPlayhead(playhead, currentStepAnimation()))
   const drag = useTimelineSliderDrag(origin, axis, cursor, thumbX, onDragging)
