@@ -66,6 +66,8 @@ for (const [name, editor] of Object.entries({ Spark: SPARK, job: JOB })) {
       await expect(editor.run(page)).toBeHidden()
       await expect(page).toHaveURL(/#\/[a-z]+$/)
       await expect(common.infoNotices(page)).toBeVisible()
+      // In the second round, the URL and the notice are still those of the first round, so they prove nothing.
+      await page.waitForFunction((text) => JSON.stringify(sessionStorage).includes(text), `${version}) =>`)
       await reload(page)
       await (editor === JOB ? jobEditor.openButton(page).first().click() : editor.openEditor(page))
       await expect(editor.code(page)).toHaveText(editor.version(version))
