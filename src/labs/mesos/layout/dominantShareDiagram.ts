@@ -19,7 +19,7 @@ import type { LaunchInFlight } from '../model/offersAndLaunches.ts'
 import { getMesosAgentsAndFrameworks } from '../model/participants.ts'
 import type { MesosToggles } from '../toggles.ts'
 import type { MesosFrame } from '../typedRun.ts'
-import type { FrameworkShape } from './shapes.ts'
+import type { FrameworkShape } from './frameworkShape.ts'
 
 /** A task of a framework. `next` is the task that the framework is about to launch, which does not count yet. */
 interface SharedTask {

@@ -4,36 +4,23 @@ import { ALLOCATION_MODULES } from '../../../protocols/mesos/allocator/modules.t
 import { leadingMasterState, mesosLeaderOf } from '../../../protocols/mesos/leader.ts'
 import { NO_RESOURCES, subtractResources, sumResources } from '../../../protocols/mesos/resources.ts'
 import type { AgentState } from '../../../protocols/mesos/state.ts'
-import type { PixelRect } from '../../../scene/graphics/geometry.ts'
 import { type FrameworkStyle, getAllFrameworkStyles } from '../model/frameworkStyle.ts'
 import { getOfferedPartsByAgent, listLaunchesInFlight } from '../model/offersAndLaunches.ts'
 import { findOffersAwaitingUser, getUnansweredOffers } from '../model/openOffers.ts'
 import { getMesosAgentsAndFrameworks } from '../model/participants.ts'
 import { getSharesBeforeAndAfterStep } from '../model/sharesAroundStep.ts'
 import type { MesosStepFocus } from '../model/stepFocus.ts'
-import { type FrameworkTaskLine, listFrameworkTaskLines } from '../model/taskLines.ts'
+import { listFrameworkTaskLines } from '../model/taskLines.ts'
 import { SCHEDULER_RUN_LABELS } from '../pages/schedulers/labels.ts'
 import type { MesosToggles } from '../toggles.ts'
 import type { MesosFrame } from '../typedRun.ts'
 import { type AgentShape, buildAgentContents, getAgentInputFiles, type MesosNodeAppearance } from './agentShapes.ts'
 import { countHiddenAgentMessages, layOutMesosMessages } from './capsules.ts'
 import { layOutDominantShareDiagram } from './dominantShareDiagram.ts'
+import type { FrameworkShape } from './frameworkShape.ts'
 import type { MesosStageLayout } from './stageLayout.ts'
 import { buildTaskCard } from './taskCards.ts'
 import { buildOfferTicketRows } from './ticketRows.ts'
-
-export interface FrameworkShape extends MesosNodeAppearance {
-  readonly identity: FrameworkStyle
-  readonly box: PixelRect
-  /** The height of the title and of each line below it. */
-  readonly lineHeight: number
-  readonly lines: readonly FrameworkTaskLine[]
-  /** The value by which the master ranks the framework, from the longest version to the shortest. */
-  readonly share: readonly string[]
-  readonly hasShareChanged: boolean
-  /** Whether the framework has received an offer and has not answered it yet. */
-  readonly holdsOffer: boolean
-}
 
 export type MesosShapes = ReturnType<typeof buildMesosShapes>
 
