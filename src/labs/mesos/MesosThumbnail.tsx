@@ -15,9 +15,9 @@ const REDUCTION = 3
 
 /** The lab's figure at a small size, without text. */
 function MesosThumbnail({ frame, width, height }: LabThumbnailProps<MesosNodeState>) {
-  const { agents, frameworks } = getMesosAgentsAndFrameworks(frame)
+  const nodes = getMesosAgentsAndFrameworks(frame)
   const size = { width: width * REDUCTION, height: height * REDUCTION }
-  const layout = layOutMesosStage({ agents: agents.slice(0, MAX_AGENTS), frameworks }, size, 1)
+  const layout = layOutMesosStage({ ...nodes, agents: nodes.agents.slice(0, MAX_AGENTS) }, size, 1)
   const toggles = Object.fromEntries(getMesosTogglesOfWorld(frame).map(({ name, on }) => [name, on])) as MesosToggles
   const shapes = buildMesosShapes(frame, getMesosStepFocus(frame), layout, undefined, toggles)
   return (

@@ -1,18 +1,19 @@
 import { groups, sum } from 'd3-array'
+import { memo } from 'react'
+import { areEqualAsJson } from '../../../engine/record/difference.ts'
 import { formatResourceShare, resourceAmount } from '../../../protocols/mesos/resources.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import { clamp, type PixelRect, padRect, rectCenter } from '../../../scene/graphics/geometry.ts'
 import type { MesosNodeAppearance } from '../layout/agentShapes.ts'
 import type { DominantShareDiagramLayout, ShareDiagramBar, ShareDiagramRow } from '../layout/dominantShareDiagram.ts'
 import { splitIntoResourceCells } from '../layout/resourceCells.ts'
-import type { MesosShapes } from '../layout/shapes.ts'
+
 import { getFrameworkColors } from '../model/frameworkStyle.ts'
 import { formatAmountInWords, formatMesosMasterTitle, formatResourcesInWords, RESOURCE_TITLES } from '../text.ts'
 import {
   MesosHighlight,
   MesosLabel,
   MesosMovingShapes,
-  MesosNodeCard,
   MesosTaskChip,
   MesosTitle,
   pickTextThatFits,
@@ -24,24 +25,29 @@ interface DiagramProps {
   diagram: DominantShareDiagramLayout
 }
 
+interface DominantShareDiagramProps extends DiagramProps {
+  /** Undefined if the bars add up several agents. */
+  agent: MesosNodeAppearance | undefined
+  master: MesosNodeAppearance
+}
+
 /** Explains DRF: the shares start on one line, and the framework with the shortest share launches the next task. */
-export function DominantShareDiagram({ diagram, shapes: { agents, master } }: DiagramProps & { shapes: MesosShapes }) {
-  const { bars, queues, brackets, isEqual } = diagram
-  const [agent] = agents.length === 1 ? agents : []
-  // The agent and the master are in the corners to the right of the first and the last queue.
-  const corner = (node: MesosNodeAppearance, titles: string[], row: ShareDiagramRow) => {
-    const line = getQueueLine(row)
-    const box = { ...line, x: line.x + line.width + 8, width: row.box.width - line.width - 10 }
-    return (
-      <MesosNodeCard node={{ ...node, active: false }} box={box}>
-        <MesosLabel {...rectCenter(box)} text={titles} width={box.width - 4} size={13.5} anchor="middle" />
-      </MesosNodeCard>
-    )
-  }
+export const DominantShareDiagram = memo(function DominantShareDiagram({
+  diagram,
+  agent,
+  master,
+}: DominantShareDiagramProps) {
+  const { bars, queues, brackets, captions, isEqual } = diagram
+  const names = queues.map(({ framework }) => framework.name).toSorted()
   return (
     <g data-dominant-shares="" data-equal={isEqual}>
-      {agent && corner(agent, [`Agent ${agent.name}`, agent.name, 'Agent'], queues[0] as ShareDiagramRow)}
-      {corner(master, [formatMesosMasterTitle(master.name), 'Master'], queues.at(-1) as ShareDiagramRow)}
+      {agent && <NodeCaption node={agent} box={captions.agent} titles={[`Agent ${agent.name}`, agent.name, 'Agent']} />}
+      <NodeCaption
+        node={master}
+        box={captions.master}
+        titles={[formatMesosMasterTitle(master.name), 'Master']}
+        notes={master.status === 'down' ? ['crashed'] : [`ranks ${names.join(' and ')}`, 'allocates']}
+      />
       {brackets.map((row) => (
         <Bracket key={row.framework.name} row={row} diagram={diagram} />
       ))}
@@ -53,6 +59,30 @@ export function DominantShareDiagram({ diagram, shapes: { agents, master } }: Di
       ))}
     </g>
   )
+}, areEqualAsJson)
+
+interface NodeCaptionProps {
+  node: MesosNodeAppearance
+  box: PixelRect
+  titles: readonly string[]
+  notes?: readonly string[]
+}
+
+/** A selectable node without a card, because the diagram is about the frameworks. */
+function NodeCaption({ node: { name, status, selected }, box, titles, notes = [] }: NodeCaptionProps) {
+  const isDown = status === 'down'
+  const shared = { x: box.x + 4, width: box.width - 4, size: 13.5, fill: isDown ? 'var(--fail-ink)' : 'var(--ink-3)' }
+  return (
+    <g className={styles.clickable} data-node={name} data-standing={status}>
+      <title>{name}</title>
+      <rect {...box} rx={6} fill={isDown ? 'var(--fail-tint)' : 'transparent'} />
+      {selected && <rect {...box} rx={6} className={styles.halo} />}
+      <g className={styles.caption}>
+        <MesosTitle {...shared} y={box.y + 9} text={titles} weight={600} />
+      </g>
+      <MesosLabel {...shared} y={box.y + 25} text={notes} />
+    </g>
+  )
 }
 
 /** Returns the line that holds a queue's text. It lies at the far side of its row, to leave space for the arrow. */
@@ -60,14 +90,14 @@ function getQueueLine({ box, side }: ShareDiagramRow): PixelRect {
   const height = clamp(box.height - 12, 22, 36)
   const margin = Math.min(10, (box.height - height) / 2)
   const y = side < 0 ? box.y + margin : box.y + box.height - height - margin
-  return { x: box.x, y, width: box.width - (box.width > 600 ? 100 : 62), height }
+  return { x: box.x, y, width: box.width, height }
 }
 
 /** Returns the box of the first waiting task. */
 function getQueueHead(row: ShareDiagramRow): PixelRect {
   const line = getQueueLine(row)
   const widest = Math.max(34, ...row.framework.waiting.map(widthOfMesosTaskChip))
-  return { ...line, x: line.x + line.width * 0.56, width: widest + (line.height > 30 && line.width > 600 ? 22 : 0) }
+  return { ...line, x: line.x + line.width * 0.4, width: widest + (line.height > 30 && line.width > 600 ? 22 : 0) }
 }
 
 function Queue({ row, diagram: { bars } }: DiagramProps & { row: ShareDiagramRow }) {
@@ -88,9 +118,8 @@ function Queue({ row, diagram: { bars } }: DiagramProps & { row: ShareDiagramRow
   const slot = bars.at(side < 0 ? 0 : -1)?.slots.find((one) => one.framework === framework && one.state === 'next')?.box
   const [fromX, fromY] = [rectCenter(head).x, y - side * (head.height / 2 + 5)]
   const toY = slot ? rectCenter(slot).y + side * (slot.height / 2 + 4) : fromY
-  const toX = slot
-    ? clamp(fromX, slot.x + Math.min(30, slot.width / 2), slot.x + slot.width - Math.min(30, slot.width / 2))
-    : fromX
+  const margin = Math.min(12, (slot?.width ?? 0) / 2)
+  const toX = slot ? clamp(fromX, slot.x + margin, slot.x + slot.width - margin) : fromX
   const length = Math.abs(toY - fromY)
   return (
     <>
@@ -123,11 +152,7 @@ function Queue({ row, diagram: { bars } }: DiagramProps & { row: ShareDiagramRow
       </g>
       {chips.length > 0 && length > 22 && length < box.height && (
         <>
-          <path
-            className={styles.ahead}
-            d={`M${fromX} ${fromY}C${fromX} ${toY + side * 14} ${toX} ${fromY} ${toX} ${toY + side * 8}V${toY}`}
-            markerEnd="url(#head-message)"
-          />
+          <path className={styles.ahead} d={`M${fromX} ${fromY}L${toX} ${toY}`} markerEnd="url(#head-message)" />
           <MesosTitle
             x={fromX + (toX > fromX ? -16 : 16)}
             y={(fromY + toY) / 2}

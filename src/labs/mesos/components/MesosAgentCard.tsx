@@ -1,4 +1,6 @@
 import { sum } from 'd3-array'
+import { memo } from 'react'
+import { areEqualAsJson } from '../../../engine/record/difference.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { RESOURCE_UNITS } from '../../../protocols/mesos/resources.ts'
 import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
@@ -11,8 +13,13 @@ import { MesosLabel, MesosNodeCard, MesosTaskChip, MesosTitle, widthOfMesosTaskC
 import styles from './MesosFigure.module.css'
 import { ResourceCells } from './ResourceCells.tsx'
 
+interface MesosAgentCardProps {
+  agent: AgentShape
+  isDimmed?: boolean
+}
+
 /** Draws an agent with its name, a row of cells for each resource, and its executors. */
-export function MesosAgentCard({ agent }: { agent: AgentShape }) {
+export const MesosAgentCard = memo(function MesosAgentCard({ agent, isDimmed }: MesosAgentCardProps) {
   const { name, place, status, cells, executors, file } = agent
   const { box, padding, titleY, cellsAt, scale, total, executorsY } = place
   const [x, width] = [box.x + padding, box.width - 2 * padding]
@@ -59,20 +66,22 @@ export function MesosAgentCard({ agent }: { agent: AgentShape }) {
           rx={4}
         />
       )}
-      <ResourceCells {...cellsAt} groups={cells} scale={scale} capacity={total} />
+      <g className={isDimmed ? styles.dimmed : undefined}>
+        <ResourceCells {...cellsAt} groups={cells} scale={scale} capacity={total} />
+      </g>
       {executors && executorsY !== undefined && <Executors x={x} y={executorsY} width={width} executors={executors} />}
     </MesosNodeCard>
   )
-}
+}, areEqualAsJson)
 
 const EXECUTOR_GAP = 6
 
 /** Returns the versions of a row of executors, from the widest to the narrowest. */
 function listExecutorVersions(executors: readonly ExecutorShape[]) {
-  const version = (hasNoun: boolean, nameField: 'name' | 'letters', hasTasks: boolean) =>
+  const version = (suffix: string, nameField: 'name' | 'letters', hasTasks: boolean, verb = '') =>
     executors.map((executor) => {
-      const title = `${executor.identity[nameField]}${hasNoun ? ' executor' : ''}`
       const chips = hasTasks ? executor.tasks : []
+      const title = executor.identity[nameField] + suffix + (chips.length > 0 ? verb : '')
       const titleWidth = estimateTextWidth(title, 13) + 16
       return {
         ...executor,
@@ -83,11 +92,13 @@ function listExecutorVersions(executors: readonly ExecutorShape[]) {
       }
     })
   return [
-    version(true, 'name', true),
-    version(true, 'name', false),
-    version(false, 'name', true),
-    version(false, 'name', false),
-    version(false, 'letters', false),
+    version('’s executor', 'name', true, ' process runs'),
+    version(' executor', 'name', true, ' runs'),
+    version(' executor', 'name', true),
+    version(' executor', 'name', false),
+    version('', 'name', true),
+    version('', 'name', false),
+    version('', 'letters', false),
   ]
 }
 
@@ -100,7 +111,7 @@ function Executors({ x, y, width, executors }: Point & { width: number; executor
       <MesosLabel
         x={x}
         y={y}
-        text={executors.length > 0 ? formatCount(executors.length, 'executor') : 'No executors'}
+        text={executors.length > 0 ? formatCount(executors.length, 'executor') : 'No tasks'}
         size={13}
         fill="var(--ink-3)"
       />

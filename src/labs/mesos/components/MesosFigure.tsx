@@ -1,9 +1,10 @@
 import { type MouseEvent, memo } from 'react'
 import type { MessageId } from '../../../engine/kernel/instruction.ts'
+import { areEqualAsJson } from '../../../engine/record/difference.ts'
 import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
 import { type PixelRect, type Point, rectCenter } from '../../../scene/graphics/geometry.ts'
-import { heightOfResourceCells } from '../layout/resourceCells.ts'
 import type { FrameworkShape } from '../layout/frameworkShape.ts'
+import { heightOfResourceCells } from '../layout/resourceCells.ts'
 import type { AgentLayout, MesosStageLayout } from '../layout/stageLayout.ts'
 import { TASK_CARD_PADDING, type TaskCardShape } from '../layout/taskCards.ts'
 import { getFrameworkColors, getFrameworkFill } from '../model/frameworkStyle.ts'
@@ -34,7 +35,10 @@ interface ClusterFigureProps extends MesosFigureProps {
 export const MesosFigure = memo(function MesosFigure({ agentSummary, onOpenMessage, ...props }: ClusterFigureProps) {
   const { shapes, layout } = props
   const { master, agentArea } = layout
-  if (shapes.diagram) return <DominantShareDiagram diagram={shapes.diagram} shapes={shapes} />
+  if (shapes.diagram) {
+    const agent = shapes.agents.length === 1 ? shapes.agents[0] : undefined
+    return <DominantShareDiagram diagram={shapes.diagram} agent={agent} master={shapes.master} />
+  }
   const [firstFramework] = layout.frameworks.values()
   return (
     <>
@@ -61,20 +65,27 @@ export const MesosFigure = memo(function MesosFigure({ agentSummary, onOpenMessa
           {firstFramework && <Heading box={firstFramework} title="Frameworks" notes={['place tasks']} />}
         </>
       )}
-      {shapes.rows.map(({ name, box, isOffered }, i) => {
+      {shapes.rows.map(({ name, box, isOffered, isHighlighted }, i) => {
         const hasTask = shapes.taskCards.some(({ place }) => place.name === name)
         const place = layout.hasRows ? layout.agents[i] : undefined
         return (
           isOffered && (
-            <OfferBand key={box.y} from={place?.box ?? agentArea} to={box} place={place} hasLabel={!hasTask} />
+            <OfferBand
+              key={box.y}
+              from={place?.box ?? agentArea}
+              to={box}
+              place={place}
+              hasLabel={!hasTask}
+              tone={isHighlighted ? 'highlighted' : shapes.dimmedRows.includes(name) ? 'dimmed' : 'normal'}
+            />
           )
         )
       })}
       {shapes.agents.map((agent) => (
-        <MesosAgentCard key={agent.name} agent={agent} />
+        <MesosAgentCard key={agent.name} agent={agent} isDimmed={shapes.dimmedRows.includes(agent.name)} />
       ))}
       {shapes.frameworks.map((framework) => (
-        <FrameworkCard key={framework.name} framework={framework} layout={layout} />
+        <FrameworkCard key={framework.name} framework={framework} master={layout.isWide ? master : undefined} />
       ))}
       <MesosMasterCard {...props} />
       {shapes.taskCards.map((card) => (
@@ -100,15 +111,23 @@ interface OfferBandProps {
   /** Undefined if the band comes from a grid of agents. */
   place: AgentLayout | undefined
   hasLabel: boolean
+  tone: keyof typeof BAND_COLORS
 }
 
+const BAND_COLORS = {
+  normal: { tint: 'var(--msg-tint)', ink: 'var(--msg-ink)' },
+  highlighted: { tint: 'var(--chg-tint)', ink: 'var(--ink)' },
+  dimmed: { tint: 'color-mix(in oklab, var(--msg-tint) 45%, var(--paper))', ink: 'var(--ink-3)' },
+} as const
+
 /** The band that carries an agent's free cells into its part of the offer. */
-function OfferBand({ from, to, place, hasLabel }: OfferBandProps) {
+function OfferBand({ from, to, place, hasLabel, tone }: OfferBandProps) {
+  const { tint, ink } = BAND_COLORS[tone]
   const [x, y] = [from.x + from.width, place?.middle ?? rectCenter(to).y]
   const [width, height] = [to.x - x, place ? heightOfResourceCells(place.scale) + 8 : 56]
   return (
     <>
-      <rect x={x} y={y - height / 2} width={width} height={height} fill="var(--msg-tint)" />
+      <rect x={x} y={y - height / 2} width={width} height={height} fill={tint} />
       {hasLabel && (
         <MesosLabel
           x={x + width / 2}
@@ -117,7 +136,7 @@ function OfferBand({ from, to, place, hasLabel }: OfferBandProps) {
           width={width - 6}
           size={15}
           weight={500}
-          fill="var(--msg-ink)"
+          fill={ink}
           anchor="middle"
         />
       )}
@@ -125,7 +144,13 @@ function OfferBand({ from, to, place, hasLabel }: OfferBandProps) {
   )
 }
 
-function FrameworkCard({ framework, layout }: { framework: FrameworkShape; layout: MesosStageLayout }) {
+interface FrameworkCardProps {
+  framework: FrameworkShape
+  /** The master's card, if it is to the left of the frameworks. */
+  master: PixelRect | undefined
+}
+
+const FrameworkCard = memo(function FrameworkCard({ framework, master }: FrameworkCardProps) {
   const { name, identity, box, lineHeight, lines, status } = framework
   const padding = box.width > 180 ? 15 : 9
   const [x, right] = [box.x + padding, box.x + box.width - padding]
@@ -140,10 +165,10 @@ function FrameworkCard({ framework, layout }: { framework: FrameworkShape; layou
     13,
   )
   const highlightWidth = estimateTextWidth(note, 13) + 6
-  const [arrowX, arrowY] = [layout.master.x + layout.master.width + 8, rectCenter(box).y]
+  const [arrowX, arrowY] = [master ? master.x + master.width + 8 : 0, rectCenter(box).y]
   return (
     <>
-      {framework.holdsOffer && layout.isWide && box.height > 90 && (
+      {framework.holdsOffer && master && box.height >= 80 && (
         <>
           <path
             d={`M${arrowX} ${arrowY}H${box.x - 7}`}
@@ -195,7 +220,7 @@ function FrameworkCard({ framework, layout }: { framework: FrameworkShape; layou
       </MesosNodeCard>
     </>
   )
-}
+}, areEqualAsJson)
 
 interface TaskCardProps {
   card: TaskCardShape

@@ -1,3 +1,5 @@
+import { memo } from 'react'
+import { areEqualAsJson } from '../../../engine/record/difference.ts'
 import type { Resources } from '../../../protocols/mesos/resources.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import { type PixelRect, rectCenter, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
@@ -7,7 +9,14 @@ import type { MesosStageLayout } from '../layout/stageLayout.ts'
 import type { OfferTicketRow } from '../layout/ticketRows.ts'
 import { getFrameworkColors } from '../model/frameworkStyle.ts'
 import { formatMesosMasterTitle } from '../text.ts'
-import { MesosLabel, MesosMovingShapes, MesosNodeCard, MesosTitle, pickTextThatFits } from './figureParts.tsx'
+import {
+  MesosHighlight,
+  MesosLabel,
+  MesosMovingShapes,
+  MesosNodeCard,
+  MesosTitle,
+  pickTextThatFits,
+} from './figureParts.tsx'
 import styles from './MesosFigure.module.css'
 import { ResourceCells } from './ResourceCells.tsx'
 
@@ -74,6 +83,7 @@ export function MesosMasterCard({ shapes, layout, onAnswer }: MesosFigureProps) 
               key={row.box.y}
               row={row}
               isFirst={i === 0}
+              isDimmed={shapes.dimmedRows.includes(row.name)}
               capacities={shapes.rowCapacities}
               agentX={layout.agents[i]?.cellsAt.x}
             />
@@ -104,14 +114,15 @@ export function MesosMasterCard({ shapes, layout, onAnswer }: MesosFigureProps) 
 interface TicketRowProps {
   row: OfferTicketRow
   isFirst: boolean
+  isDimmed: boolean
   /** The capacities of all rows, which determine the size of the cells. */
   capacities: readonly Resources[]
   /** Where the agent's own cells start. The cells of a new offer slide in from there. */
   agentX: number | undefined
 }
 
-function TicketRow({ row, isFirst, capacities, agentX }: TicketRowProps) {
-  const { name, box, amounts, cells, notes, acceptedBy, isOffered, isNewOffer } = row
+const TicketRow = memo(function TicketRow({ row, isFirst, isDimmed, capacities, agentX }: TicketRowProps) {
+  const { name, box, amounts, cells, notes, acceptedBy, isOffered, isNewOffer, isHighlighted } = row
   const padding = box.width > 200 ? 20 : 11
   const [x, width] = [box.x + padding, box.width - 2 * padding]
   const size = box.width > 200 ? 15 : 13
@@ -125,26 +136,46 @@ function TicketRow({ row, isFirst, capacities, agentX }: TicketRowProps) {
     textHeight + heightOfResourceCells(scale) + 22 <= box.height ? heightOfResourceCells(scale) + 4 : 0
   const top = box.y + Math.max(isFirst ? TAB_OVERHANG : 0, (box.height - textHeight - cellsHeight) / 2 + 5)
   const cellsY = top + textHeight - line
+  // On a phone with an open panel, the card can be too low for any text.
+  if (cellsY > box.y + box.height + 4) return null
   return (
     <g data-offered={isOffered ? name : undefined}>
-      <MesosTitle x={x} y={top + line / 2} text={name} width={width} size={size} />
+      {isHighlighted && (
+        <MesosHighlight
+          x={x - padding / 2}
+          y={top - (cellsHeight > 0 ? 3 : 0)}
+          width={width + padding}
+          height={cellsY - top + (cellsHeight > 0 ? cellsHeight + 6 : 2)}
+        />
+      )}
+      <MesosTitle
+        x={x}
+        y={top + line / 2}
+        text={name}
+        width={width}
+        size={size}
+        fill={isDimmed ? 'var(--ink-3)' : 'var(--ink)'}
+      />
       <MesosLabel
         x={isWrapped ? x : x + nameWidth}
         y={cellsY - line / 2}
         text={[...amounts, String(amounts[0]).replace(/,.*/, '')]}
         width={isWrapped ? width : width - nameWidth}
         size={size}
-        fill={isOffered ? 'var(--ink-2)' : 'var(--ink-3)'}
+        weight={isHighlighted ? 600 : 450}
+        fill={isHighlighted ? 'var(--ink)' : isOffered && !isDimmed ? 'var(--ink-2)' : 'var(--ink-3)'}
       />
       {cellsHeight > 0 && (
         <MesosMovingShapes during={isNewOffer && 'changing'} offset={{ x: (agentX ?? box.x - 100) - x, y: 0 }}>
-          <ResourceCells x={x} y={cellsY + 2} groups={cells} scale={scale} />
+          <g className={isDimmed ? styles.dimmed : undefined}>
+            <ResourceCells x={x} y={cellsY + 2} groups={cells} scale={scale} />
+          </g>
         </MesosMovingShapes>
       )}
       <MesosLabel
         x={x}
         y={cellsY + cellsHeight + line / 2}
-        text={notes}
+        text={top + textHeight <= box.y + box.height + 8 ? notes : []}
         width={width + padding / 2}
         size={13.5}
         weight={acceptedBy ? 620 : 450}
@@ -152,7 +183,7 @@ function TicketRow({ row, isFirst, capacities, agentX }: TicketRowProps) {
       />
     </g>
   )
-}
+}, areEqualAsJson)
 
 /** Returns the SVG path of a rounded rectangle with a round notch on both sides at each of the heights `cuts`. */
 function getTicketOutline({ x, y, width, height }: PixelRect, cuts: readonly number[]): string {

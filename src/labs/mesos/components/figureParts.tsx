@@ -2,7 +2,7 @@ import { type ReactNode, useRef } from 'react'
 import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
 import { easeInOut, type PixelRect, type Point, padRect, rectCenter } from '../../../scene/graphics/geometry.ts'
 import type { StepAnimationPhase } from '../../../store/player/stepAnimation.ts'
-import { useStepAnimation } from '../../../ui/hooks/useStepAnimation.ts'
+import { useAnimatedNumber } from '../../../ui/hooks/useStepAnimation.ts'
 import type { MesosNodeAppearance } from '../layout/agentShapes.ts'
 import { type FrameworkStyle, getFrameworkColors } from '../model/frameworkStyle.ts'
 import styles from './MesosFigure.module.css'
@@ -126,12 +126,14 @@ interface MovingShapesProps {
 /** Moves shapes as a function of the step's progress. Between steps, they are where they were drawn. */
 export function MesosMovingShapes({ during, offset = { x: 0, y: 0 }, stretch = 1, children }: MovingShapesProps) {
   const group = useRef<SVGGElement>(null)
-  useStepAnimation(({ phase, progress }) => {
-    const eased = easeInOut(progress)
-    const away = phase !== during ? 0 : phase === 'landing' ? eased : 1 - eased
-    const transform = `translate(${offset.x * away} ${offset.y * away}) scale(${1 + (stretch - 1) * away} 1)`
-    group.current?.setAttribute('transform', transform)
-  })
+  useAnimatedNumber(
+    ({ phase, progress }) =>
+      phase !== during ? 0 : phase === 'landing' ? easeInOut(progress) : 1 - easeInOut(progress),
+    (away) => {
+      const transform = `translate(${offset.x * away} ${offset.y * away}) scale(${1 + (stretch - 1) * away} 1)`
+      group.current?.setAttribute('transform', transform)
+    },
+  )
   // The shared styles hide a sent message until it sets out.
   return (
     <g ref={group} data-sent-now={during === 'settingOut'}>

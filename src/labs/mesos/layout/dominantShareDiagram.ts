@@ -68,6 +68,8 @@ export interface DominantShareDiagramLayout {
   readonly bars: readonly ShareDiagramBar[]
   readonly queues: readonly ShareDiagramRow[]
   readonly brackets: readonly ShareDiagramRow[]
+  /** The places for the names of the agent and of the master, to the left of the bars and of the brackets. */
+  readonly captions: Readonly<Record<'agent' | 'master', PixelRect>>
   /** Whether all frameworks have the same nonzero share. */
   readonly isEqual: boolean
 }
@@ -123,8 +125,15 @@ export function layOutDominantShareDiagram(
     return fillBar(kind, resourceAmount(total, kind), { ...box, y: box.y + 2, height: box.height - 4 }, frameworks)
   })
   queues.push(...rowsFor(frameworks.slice(half), queue, 1))
+  const bracketsTop = (brackets[0] as ShareDiagramRow).box.y
+  const bracketsBottom = bars.find(({ box }) => box.y > bracketsTop)?.box.y ?? bracketsTop
+  const column = { x: area.x - 4, width: gutter + 2 }
   return {
     area,
+    captions: {
+      agent: { ...column, y: Math.min(bracketsTop, (bars[0] as ShareDiagramBar).box.y) - 24, height: 24 },
+      master: { ...column, y: (bracketsTop + bracketsBottom) / 2 - 17, height: 34 },
+    },
     measure: master.allocator === 'fair' ? 'CPU share' : 'dominant share',
     bars,
     queues,
@@ -215,5 +224,5 @@ function explainOffer({ ledger, allocator }: MesosMasterState, name: string): st
   if (allocator === 'priority') return `${name} has priority, so ${name} is next`
   if (reason.by !== 'figure') return `is tied, and ${name} is next`
   const perWeight = standings?.some(({ weight }) => weight !== reason.first.weight) ? ' per unit of weight' : ''
-  return `is ${standings?.length === 2 ? 'smaller' : 'smallest'}${perWeight}, so ${name} is next`
+  return `is ${standings?.length === 2 ? 'smaller' : 'smallest'}${perWeight}, so the master picks ${name}`
 }

@@ -68,7 +68,7 @@ export function buildMesosShapes(
 
   const frameworks = [...layout.frameworks].map(([name, box]): FrameworkShape => {
     const identity = identities.get(name) as FrameworkStyle
-    const lineHeight = Math.min(box.height, box.height < 110 ? 24 : 32)
+    const lineHeight = layout.frameworkLineHeight
     const [now, before] = [shares.now, shares.before].map((rankings) => {
       const figure = rankings.get(name)?.figure
       return figure === undefined ? undefined : module.formatSortKey(figure)
@@ -94,6 +94,8 @@ export function buildMesosShapes(
   const taskCards = agents.flatMap((agent) =>
     buildTaskCard(agent, (toggles.messages && launchesByAgent.get(agent.name)) || [], identities, layout),
   )
+  const rows = buildOfferTicketRows(master, offered, identities, layout, focus.highlightedText)
+  const hasHighlight = rows.some(({ isHighlighted }) => isHighlighted)
   const receivers = [...new Set([...offered.values()].map(({ framework }) => framework))]
   return {
     /** If defined, this diagram is drawn instead of the cluster. */
@@ -102,7 +104,9 @@ export function buildMesosShapes(
     frameworks,
     taskCards,
     master: appearanceOf(mesosLeaderOf(frame)),
-    rows: buildOfferTicketRows(master, offered, identities, layout),
+    rows,
+    /** The names of the rows that fade, because the sentence highlights another row. */
+    dimmedRows: rows.flatMap(({ name, isHighlighted }) => (hasHighlight && !isHighlighted ? name : [])),
     rowCapacities: layout.hasRows ? capacities : [sumResources(capacities)],
     /** The frameworks to which the ticket is addressed. If there are none, the master is drawn as a plain card. */
     receivers,

@@ -14,6 +14,8 @@ type Agents = readonly { readonly name: string; readonly total: Resources }[]
 
 export interface MesosAgentsAndFrameworks {
   readonly frameworks: readonly string[]
+  /** The number of tasks of each framework, which limits the height of its card. */
+  readonly taskCounts: readonly number[]
   readonly agents: Agents
 }
 
@@ -47,6 +49,8 @@ export interface MesosStageLayout {
   /** Whether the frameworks are to the right of the master. In a narrow figure, they are above the master. */
   readonly isWide: boolean
   readonly frameworks: ReadonlyMap<string, PixelRect>
+  /** The height of the title and of each line in a framework's card. */
+  readonly frameworkLineHeight: number
   readonly master: PixelRect
   readonly agentArea: PixelRect
   /** Whether each agent has its own row, beside its part of the offer. Otherwise the agents form a grid. */
@@ -73,7 +77,7 @@ const CARD_HEIGHTS = { title: 22, executors: 26, labeledRow: 16, unlabeledRow: 8
  * of the master, and offers in the gap to its right.
  */
 export function layOutMesosStage(
-  { agents, frameworks }: MesosAgentsAndFrameworks,
+  { agents, frameworks, taskCounts }: MesosAgentsAndFrameworks,
   size: ElementSize,
   textScale: number,
 ): MesosStageLayout {
@@ -119,12 +123,17 @@ export function layOutMesosStage(
   const frameworkBoxes = isWide
     ? divideIntoGrid(frameworkColumn, frameworkSlots, 1).map((box) => ({ ...box, height: Math.min(box.height, 176) }))
     : divideIntoGrid({ ...area, height: frameworkRows * frameworkPitch }, frameworks.length, perRow)
+  const slotHeight = frameworkBoxes[0]?.height ?? 0
+  const frameworkLineHeight = Math.min(slotHeight, slotHeight < 110 ? 24 : 32)
+  const fitToTasks = (box: PixelRect, taskCount = 0): PixelRect =>
+    isWide ? { ...box, height: Math.min(box.height, (Math.max(1, taskCount) + 1.5) * frameworkLineHeight) } : box
   const mapArea = { x: x * zoom, y: y * zoom, width: agentArea.width * zoom, height: height * zoom }
   return {
     zoom,
     area,
     isWide,
-    frameworks: new Map(frameworks.map((name, i) => [name, frameworkBoxes[i] as PixelRect])),
+    frameworks: new Map(frameworks.map((name, i) => [name, fitToTasks(frameworkBoxes[i] as PixelRect, taskCounts[i])])),
+    frameworkLineHeight,
     master,
     agentArea,
     hasRows,

@@ -1,6 +1,6 @@
 import { group as groupBy } from 'd3-array'
 import { formatCount } from '../../../engine/text/plural.ts'
-import { subtractResources, sumResources } from '../../../protocols/mesos/resources.ts'
+import { formatResources, subtractResources, sumResources } from '../../../protocols/mesos/resources.ts'
 import type { AgentTrackedByMaster, MesosMasterState } from '../../../protocols/mesos/state.ts'
 import type { PixelRect } from '../../../scene/graphics/geometry.ts'
 import type { FrameworkStyle, FrameworkStylesByName } from '../model/frameworkStyle.ts'
@@ -22,6 +22,8 @@ export interface OfferTicketRow {
   readonly acceptedBy: FrameworkStyle | undefined
   readonly isOffered: boolean
   readonly isNewOffer: boolean
+  /** Whether the sentence highlights the amount of this row. */
+  readonly isHighlighted: boolean
 }
 
 const MIN_OFFER_ROW_HEIGHT = 70
@@ -35,9 +37,9 @@ const INACTIVE_AGENT_LABELS: Partial<Record<AgentTrackedByMaster['state'], strin
 export function buildOfferTicketRows(
   master: MesosMasterState,
   offered: ReadonlyMap<string, OfferedPart>,
-
   identities: FrameworkStylesByName,
   layout: MesosStageLayout,
+  highlightedText = '',
 ): OfferTicketRow[] {
   const names = layout.map?.names ?? layout.agents.map(({ name }) => name)
   // A large cluster has one row for each framework's offer, if these rows fit.
@@ -79,6 +81,7 @@ export function buildOfferTicketRows(
       acceptedBy: own.length > 0 ? identity : undefined,
       isOffered,
       isNewOffer: parts.some(({ isNew }) => isNew),
+      isHighlighted: active.length > 0 && highlightedText.includes(formatResources(amount)),
     }
   })
 }

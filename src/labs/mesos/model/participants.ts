@@ -8,7 +8,9 @@ export function getMesosAgentsAndFrameworks(world: MesosWorld): MesosAgentsAndFr
   const agents = mesosNodesWithRole(world, 'agent')
     .filter(([name]) => world.status(name) !== 'stopped')
     .map(([name, { total }]) => ({ name, total }))
-  return { frameworks: [...getActiveFrameworkStyles(world).keys()], agents }
+  const frameworks = [...getActiveFrameworkStyles(world).keys()]
+  const taskCounts = frameworks.map((name) => Object.keys(frameworkStateOf(world, name).tasks).length)
+  return { frameworks, taskCounts, agents }
 }
 
 /** Returns the first framework whose offers the user answers, or undefined if there is none. */

@@ -8,12 +8,13 @@ import { isRoutineMesosMessage } from './mainMoves.ts'
 /** The nodes that the figure outlines, and the messages that it draws. */
 export interface MesosStepFocus extends DisplayedStepDetails {
   readonly messages: readonly VisibleMessage[]
+  /** The highlighted words of an author's sentence. */
+  readonly highlightedText?: string
 }
 
 /**
  * A key step explains one idea, so it leaves out unrelated messages. If an author wrote its sentence, the outlined
- * nodes
- * are those that the sentence names and those that exchange its messages.
+ * nodes are those that the sentence names and those that exchange its messages.
  */
 export function getMesosStepFocus(frame: MesosFrame, keyStep?: KeyStepWithStepNumber): MesosStepFocus {
   const details = getDisplayedStepDetails(frame)
@@ -26,9 +27,9 @@ export function getMesosStepFocus(frame: MesosFrame, keyStep?: KeyStepWithStepNu
     return !isRoutineMesosMessage(message) && !(isRegistration && keyStep.step === frame.cursor)
   })
   if (keyStep === undefined || keyStep.isDerived) return { ...details, messages }
-  const named = parseKeyStepHeadline(keyStep.definition.claim).flatMap((part) =>
-    typeof part === 'object' && 'node' in part ? part.node : [],
-  )
+  const marked = parseKeyStepHeadline(keyStep.definition.claim).filter((part) => typeof part === 'object')
+  const named = marked.flatMap((part) => ('node' in part ? part.node : []))
+  const highlightedText = marked.flatMap((part) => ('change' in part ? part.change : [])).join(' ')
   const ends = messages.flatMap(({ record, look }) => (look.tone === 'told' ? [record.from, record.to] : []))
-  return { ...details, nodes: [...new Set([...named, ...ends])], messages }
+  return { ...details, nodes: [...new Set([...named, ...ends])], messages, highlightedText }
 }

@@ -1,6 +1,7 @@
 /** @module-tag slow */
 import { describe, expect, test } from 'vitest'
 import type { World } from '../../../../src/engine/kernel/world.ts'
+import { buildMesosShapes } from '../../../../src/labs/mesos/layout/shapes.ts'
 import { buildFrameworkRankingRows } from '../../../../src/labs/mesos/model/decisionRows.ts'
 import { selectMovesOfCluster } from '../../../../src/labs/mesos/model/mainMoves.ts'
 import { findOffersAwaitingUser } from '../../../../src/labs/mesos/model/openOffers.ts'
@@ -108,6 +109,17 @@ describe('M7 (CS162 slide 60) on the stage', () => {
     expect(nodes).toEqual(['S2', 'master', 'Hadoop'])
   })
 
+  test('the row with the amount that the sentence highlights stands out, and the other rows fade', () => {
+    const step = at('offer(MPI)')
+    const { frame, layout, marks } = layOutMesosFrame(lecture, step)
+    const definition = { at: 'offer(MPI)', claim: 'The offer includes *<4 CPU, 12 GB>*.', check: [] }
+    const focus = getMesosStepFocus(frame, { step, definition })
+    const { rows, dimmedRows } = buildMesosShapes(frame, focus, layout, undefined, { offers: true })
+    expect(rows.map(({ isHighlighted }) => isHighlighted)).toEqual([false, true, false])
+    expect(dimmedRows).toEqual(['S1', 'S3'])
+    expect(marks.dimmedRows).toEqual([])
+  })
+
   test('between key steps, only the offer, the reply and the task move', () => {
     const steps = lecture.steps.slice(at('offer(MPI)') - 4, acceptArrives('MPI') + 4)
     const moves = selectMovesOfCluster(true)(steps, lecture)
@@ -146,7 +158,7 @@ describe('the dominant share diagram', () => {
     expect(new Set([...bars, ...brackets].map(({ box }) => `${box.x} ${box.width}`)).size).toBe(1)
     expect(brackets.map(({ framework }) => framework.verdict[0])).toMatchInlineSnapshot(`
       [
-        "is smaller, so B is next",
+        "is smaller, so the master picks B",
         undefined,
       ]
     `)
