@@ -87,7 +87,7 @@ export function useStepAxis(opened: LoadedRun, { first, last }: VisibleStepRange
 }
 
 /** Labels may extend a little beyond both ends of the track. */
-const labelSpaceOf = (axis: StepAxis) => ({ left: -34, right: axis.width + 34, gap: 10 })
+const labelSpaceOf = (axis: StepAxis) => ({ left: -34, right: axis.width + 40, gap: 10 })
 
 /**
  * Returns the markers on the timeline's track, with their positions. If the whole run is visible and labeled, only its
