@@ -12,7 +12,8 @@ export const messageMenu = {
 export const actions = {
   crash: button('Crash'),
   recover: button('Recover'),
-  stabilize: button('Stabilize'),
+  // A key step in the footer may have the same name.
+  stabilize: (scope: Scope) => button('Stabilize')(scope).and(scope.locator(':not([data-milestone])')),
   maintain: button('Stabilize all nodes'),
   leave: button('Leave'),
   join: button('Add a node'),
