@@ -42,6 +42,8 @@ import { useVisibleLookupPaths } from './useVisibleLookupPaths.ts'
 
 /** After every step, the stage checks whether the ring has split, unless the ring has more nodes than this. */
 const MAX_NODES_FOR_SPLIT_CHECK = 64
+/** Three cards and a notice below them need this height, in pixels before scaling. */
+const MIN_HEIGHT_FOR_NOTICE = 290
 
 /** The Chord stage: the ring with its finger table or node cards, the action bar and the View menu. */
 export function ChordStage() {
@@ -136,10 +138,12 @@ function Stage({ opened }: { opened: ChordRun }) {
   const newcomer = shapes?.newcomer?.id
   const zoom = layout?.zoom ?? 1
   const isBelowRing = aside?.isBelowRing === true
+  const isAsideFull =
+    isBelowRing || (aside !== undefined && !hasSidePanel && aside.height < MIN_HEIGHT_FOR_NOTICE * aside.scale)
 
   // On a phone, the notice about crashed nodes and the lookup success rate appears in the State pane instead.
   const showsSuccessRate =
-    !toggles.table && !hasLists && !isBelowRing && frame.addresses.some((id) => frame.status(id) === 'crashed')
+    !toggles.table && !hasLists && !isAsideFull && frame.addresses.some((id) => frame.status(id) === 'crashed')
   const notice = wrongAnswer ? (
     <p className={styles.wrong} role="status" data-wrong-answer={wrongAnswer.key}>
       {describeWrongLookup(wrongAnswer)}
@@ -148,8 +152,8 @@ function Stage({ opened }: { opened: ChordRun }) {
     showsSuccessRate && <LookupSuccessRateNotice frame={frame} scenario={opened.scenario} broken={broken} />
   )
   const asideChildren =
-    // Below the ring there is space for only one thing, and a wrong result matters most.
-    isBelowRing && notice ? (
+    // If there is space for only one thing, a wrong result matters most.
+    isAsideFull && notice ? (
       notice
     ) : aside && fingers ? (
       <FingerTablePanel

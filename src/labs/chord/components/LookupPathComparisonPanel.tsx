@@ -25,29 +25,31 @@ export function LookupPathComparisonPanel({ comparison, frame, scenario }: Looku
   const { mode } = scenario.config
   return (
     <section className={styles.panel} aria-label={`Lookups of key ${key} from node ${from}`}>
-      {lookups.length === 2 && <PathSwitch lookups={lookups} />}
-      {lookups.map((lookup) => (
-        <div
-          key={lookup.operation}
-          className={styles.lookup}
-          data-lookup={lookup.routing}
-          data-hops={lookup.hops}
-          data-state={lookup.state}
-        >
-          <p className={lookup.wrong ? styles.wrong : styles[lookup.routing]}>
-            <svg className={styles.line} viewBox="0 0 22 8" aria-hidden="true">
-              <path className={styles[lookup.routing]} d="M0 4H22" />
-            </svg>
-            {formatLookupProgress(lookup)}
+      <div className={styles.paths}>
+        {lookups.length === 2 && <PathSwitch lookups={lookups} />}
+        {lookups.map((lookup) => (
+          <div
+            key={lookup.operation}
+            className={styles.lookup}
+            data-lookup={lookup.routing}
+            data-hops={lookup.hops}
+            data-state={lookup.state}
+          >
+            <p className={lookup.wrong ? styles.wrong : styles[lookup.routing]}>
+              <svg className={styles.line} viewBox="0 0 22 8" aria-hidden="true">
+                <path className={styles[lookup.routing]} d="M0 4H22" />
+              </svg>
+              {formatLookupProgress(lookup)}
+            </p>
+            <LookupPath path={lookup.path} />
+          </div>
+        ))}
+        {mode === 'iterative' && (
+          <p className={styles.mode} data-iterative={from}>
+            Iterative lookup: node {from} itself contacts each node on the path.
           </p>
-          <LookupPath path={lookup.path} />
-        </div>
-      ))}
-      {mode === 'iterative' && (
-        <p className={styles.mode} data-iterative={from}>
-          Iterative lookup: node {from} itself contacts each node on the path.
-        </p>
-      )}
+        )}
+      </div>
       <MeanHopsPlot frame={frame} scenario={scenario} />
     </section>
   )

@@ -1,6 +1,6 @@
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { type BezierCurve, distance } from '../../../scene/graphics/geometry.ts'
-import { ringPointAtId } from '../../dht/ring/ringGeometry.ts'
+import { clockwiseAngle, ringPointAtId } from '../../dht/ring/ringGeometry.ts'
 import { areRingNodesDrawnAsDots } from '../../dht/ring/ringNodes.ts'
 import { curveAcrossRing } from '../../dht/ring/ringPointers.ts'
 import {
@@ -28,29 +28,38 @@ export interface FingerArrow {
   readonly curve: BezierCurve
   /**
    * `old` marks an arrow that is disappearing: after this step, no finger points to its target. `faint` is a finger
-   * that
-   * the current lookup does not use. `test` and `selected` match the highlighted row of the table. `wrong` leads to a
-   * crashed successor.
+   * that the current lookup does not use. `test` and `selected` match the highlighted row of the table. `wrong` leads
+   * to a crashed successor.
    */
   readonly tone: 'plain' | 'new' | 'old' | 'faint' | 'test' | 'selected' | 'wrong'
 }
 
 /** On a ring with many nodes, a finger arrow shorter than this is not drawn. In pixels before zoom. */
 const MIN_FINGER_LENGTH = 26
+/** How far the long fingers on each side of an arriving hop bend, to leave space for it and for the next message. */
+const BEND_AROUND_HOP = { before: 0.1, after: 0.38 } as const
 
 /**
  * Lays out the fingers of one node. Fingers with the same target share one arrow, and a finger to the node itself has
  * no arrow.
+ *
+ * @param previous the node from which a drawn hop arrives at this node.
  */
 export function layOutFingerArrows(
   { frame, focus, layout, snapshot, radiusOf, clip }: RingWithPositionedNodes,
   id: DhtId,
+  previous?: DhtId,
 ): FingerArrow[] {
   const state = frame.state(id)
   if (state === undefined || frame.status(id) !== 'up') return []
+  const bendOf = (to: DhtId) => {
+    const angle = clockwiseAngle(layout, id, to)
+    if (previous === undefined || angle < Math.PI / 2) return 0
+    return BEND_AROUND_HOP[angle > clockwiseAngle(layout, id, previous) ? 'after' : 'before']
+  }
   const minLength = areRingNodesDrawnAsDots(snapshot.ids.length) ? MIN_FINGER_LENGTH * layout.zoom : 0
   const arrowTo = (to: DhtId, tone: FingerArrow['tone'], range?: FingerIndexRange): FingerArrow[] => {
-    const curve = clip(curveAcrossRing(layout, id, to, radiusOf(id), radiusOf(to)))
+    const curve = clip(curveAcrossRing(layout, id, to, radiusOf(id), radiusOf(to), bendOf(to)))
     if (curve === undefined || distance(ringPointAtId(layout, id), ringPointAtId(layout, to)) <= minLength) return []
     const noun = range?.first === range?.last ? 'finger' : 'fingers'
     const label = range ? `${noun} ${formatFingerNumberRange(range, getFirstFingerNumber(frame))}` : ''

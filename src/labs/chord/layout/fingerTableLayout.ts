@@ -32,6 +32,9 @@ export const FINGER_TABLE_HEADING_HEIGHT = 60
 const ROW_HEIGHT = { min: 17, unmerged: 20, merged: 23, max: 39 } as const
 const DIGIT_WIDTH = estimateTextWidth('0', 15, 'code')
 const RESULT_WIDTH = 166
+const INDEX_WIDTH = 72
+/** In a narrower table, the calculations would fit beside the intervals but not beside the results of a search. */
+const MIN_WIDTH_FOR_SUMS = 400
 const STRIP_HEADING_WIDTH = 42
 
 /**
@@ -50,16 +53,20 @@ export function layOutFingerTable(table: FingerTableModel, { width, height }: El
   const hasKey = table.soughtKey !== undefined
   const hasChange = table.rows.some(isFingerChanged) || (digits <= 4 && !hasKey)
   const choice = (hasSums: boolean, hasDetails: boolean) => {
+    const startWidth = hasSums ? 2 * idWidth + 110 : Math.max(52, idWidth + 12)
+    const nodeWidth = Math.max(46, idWidth + 14)
+    // The first two widths do not depend on the step, so that the columns hold still when a search begins.
+    const spare = Math.max(0, width - INDEX_WIDTH - startWidth - nodeWidth - RESULT_WIDTH)
     const columns: FingerTableLayout['columns'][number][] = [
-      { name: 'index', width: 72 },
-      { name: 'start', width: hasSums ? 2 * idWidth + 110 : Math.max(52, idWidth + 12) },
+      { name: 'index', width: INDEX_WIDTH },
+      { name: 'start', width: startWidth + spare / 2 },
+      { name: 'node', width: hasChange ? 2 * idWidth + 36 : nodeWidth },
     ]
-    if (hasDetails && !hasKey) columns.push({ name: 'interval', width: 2 * idWidth + 22 })
-    columns.push({ name: 'node', width: hasChange ? 2 * idWidth + 36 : Math.max(46, idWidth + 14) })
-    if (hasDetails && hasKey) columns.push({ name: 'result', width: RESULT_WIDTH })
+    if (hasDetails)
+      columns.push(hasKey ? { name: 'result', width: RESULT_WIDTH } : { name: 'interval', width: 2 * idWidth + 22 })
     return { hasSums, columns }
   }
-  const fitting = [choice(true, true), choice(false, true), choice(false, false)].find(
+  const fitting = [choice(width >= MIN_WIDTH_FOR_SUMS, true), choice(false, true), choice(false, false)].find(
     ({ columns }) => sum(columns, (column) => column.width) <= width,
   )
   if (fitting !== undefined && rowHeight >= ROW_HEIGHT.min) return { shape: 'rows', lines, rowHeight, ...fitting }

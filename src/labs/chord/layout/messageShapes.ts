@@ -29,7 +29,7 @@ import { messagesByImportance } from '../../../scene/visibleMessages.ts'
 import type { ForwardedRequestHop } from '../../dht/ring/requestRoute.ts'
 import { clockwiseAngle, KEY_RANGE_BAND_WIDTH, ringAngleAtId, ringPointAtAngle } from '../../dht/ring/ringGeometry.ts'
 import { areRingNodesDrawnAsDots } from '../../dht/ring/ringNodes.ts'
-import { curveAcrossRing, RING_MESSAGE_CURVATURES, ringMessageCurve } from '../../dht/ring/ringPointers.ts'
+import { hopCurveAcrossRing, RING_MESSAGE_CURVATURES, ringMessageCurve } from '../../dht/ring/ringPointers.ts'
 import { getChordQueryFromMessage } from '../model/getChordQueryFromMessage.ts'
 import { type RingWithPositionedNodes, squareAroundRingNode } from './nodeShapes.ts'
 
@@ -72,7 +72,7 @@ export function layOutCompletedHopArrows(
             control: interpolatePoints(interpolatePoints(inside(0), inside(1), 0.5), inside(0.5), 2),
             to: inside(1),
           }
-        : curveAcrossRing(layout, from, to, radiusOf(from), radiusOf(to)),
+        : hopCurveAcrossRing(layout, from, to, radiusOf(from), radiusOf(to)),
     )
     return curve ? [{ name: `${i} ${from} ${to}`, curve, hop: isNumbered ? i + 1 : undefined, isAlongRing }] : []
   })
@@ -110,6 +110,8 @@ function withVisibleArrowhead(
 
 /** The penalty for covering an arrow. It is tiny, so it only decides between positions that cover nothing else. */
 const ARROW_WEIGHT = 0.0001
+/** The space that a label leaves around a node if it can, in pixels before zoom. Avoiding an arrow matters more. */
+const NODE_CLEARANCE = { width: 16, weight: ARROW_WEIGHT / 200 } as const
 
 /** Lays out the messages in flight, and places their labels where they cover nothing. */
 export function layOutChordMessages(
@@ -129,7 +131,7 @@ export function layOutChordMessages(
     }
     // A request that crosses the ring travels along the curve that will then show its hop, so that the line holds
     // still. That matters more than keeping a user's request off the unused fingers.
-    const hopCurve = curveAcrossRing(layout, from, to, radiusOf(from), radiusOf(to))
+    const hopCurve = hopCurveAcrossRing(layout, from, to, radiusOf(from), radiusOf(to))
     const isLongHop = message.kind === 'query' && !area && distance(hopCurve.from, hopCurve.to) > layout.radius
     const fullLabel = formatChordMessageLabel(message)
     const label = fullLabel.length <= maxLabelLength ? fullLabel : formatShortChordMessageLabel(message)
@@ -159,6 +161,12 @@ export function layOutChordMessages(
     zoom,
     obstacles: [
       ...nodes.map(squareAroundRingNode),
+      ...nodes
+        .filter(({ hasLabelInside }) => hasLabelInside)
+        .map(({ at, radius }) => ({
+          ...rectCenteredAt(at, 2 * (radius + NODE_CLEARANCE.width * zoom)),
+          weight: NODE_CLEARANCE.weight,
+        })),
       // The node that runs the step has a second circle.
       ...nodes
         .filter(({ id }) => id === frame.last?.node)

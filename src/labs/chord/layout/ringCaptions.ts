@@ -79,18 +79,20 @@ export function layOutRingCaptions(shapes: ChordRingShapes, note?: CaptionReques
   }
   const captionsOfLine = (text: string, tone: CaptionRequest['tone'], line: readonly Point[], isInward = true) => {
     const anchors = anchorsAlong(line)
-    const beside = { text, tone, anchors, gap: tone === 'changed' ? 10 : 6, isInward }
+    // On a phone, the only space outside the ring may be in a corner, above the arrowhead.
+    const nearEnd = isInward ? [] : line.slice(-3)
+    const beside = { text, tone, anchors: [...anchors, ...nearEnd], gap: tone === 'changed' ? 10 : 6, isInward }
     const isLong = distance(line[0] as Point, line.at(-1) as Point) >= MIN_INTERRUPTED_LENGTH * zoom
     const onLine = { text, tone, anchors, line }
     return isLong && tone !== 'changed' ? [onLine, beside] : [beside, onLine]
   }
 
-  const markers = (measurements?.markers ?? []).map(({ id, offset, tone, text, isPinned }): CaptionRequest => {
+  const markers = (measurements?.markers ?? []).map(({ id, offset, tone, text, heading, isPinned }): CaptionRequest => {
     const at = ringPointAtId(layout, id, offset)
-    if (!isPinned) return { text, tone, size: 13, anchors: [at], gap: 7 }
+    if (!isPinned) return { text, tone, anchors: [at], gap: 7 }
     const anchors = [at, ringPointAtId(layout, id)]
     addLine(sampleSegment(at, ringPointAtId(layout, id)))
-    return { text, tone, size: 17, anchors: [at], gap: 9, fallback: { text, tone, anchors, gap: 16 } }
+    return { text, heading, tone, size: 17, anchors: [at], gap: 9, fallback: { text, tone, anchors, gap: 16 } }
   })
 
   const arcs = (measurements?.arcs ?? []).toReversed().map(({ from, to, offset, tone, text }): CaptionRequest => {
@@ -115,10 +117,13 @@ export function layOutRingCaptions(shapes: ChordRingShapes, note?: CaptionReques
 
   const fingers = shapes.fingers.toReversed().flatMap(({ label, curve, tone }) => {
     const line = addLine(samplePointsOnCurve(curve))
-    // A short arrow has space only for the numbers of several fingers. A single number could be mistaken for a node.
-    const texts = label.startsWith('fingers') && tone !== 'faint' ? [label, label.replace('fingers ', '')] : [label]
     const captionTone = FINGER_CAPTION_TONES[tone]
-    const captions: CaptionRequest[] = texts.flatMap((text) => captionsOfLine(text, captionTone, line))
+    const captions: CaptionRequest[] = captionsOfLine(label, captionTone, line)
+    if (label.startsWith('fingers') && tone !== 'faint') {
+      // Beside a short arrow, the label needs two lines, or has space only for the numbers.
+      const numbers = captionsOfLine(label.replace('fingers ', ''), captionTone, line)
+      captions.push(...numbers.map((caption) => ({ ...caption, heading: 'fingers' })), ...numbers)
+    }
     if (label.startsWith('successor')) {
       // The arrows to the other successors leave no space beside the first, but the outside of the ring is free.
       const onRing = ringPointAtId(layout, ringIdAtPoint(layout, pointOnCurve(curve, 0.5)))
@@ -219,6 +224,8 @@ function createIntervalCaption(
   const short = { text: notation, tone, size: 16 }
   return firstThatFits([
     { ...caption, anchors },
+    // Beside a wide sector, a caption would be too far from the arc that it names.
+    ...(span > Math.PI / 3 ? [{ ...short, anchors }] : []),
     { ...caption, anchors: onEdges, gap: 9 },
     { ...short, anchors },
     { ...short, anchors: onEdges, gap: 7 },

@@ -1,7 +1,7 @@
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { RingLayout } from '../../dht/ring/ringGeometry.ts'
 import type { FingerRow } from '../model/fingerRows.ts'
-import { type FingerHighlight, type FingerTableModel, fingerRangesOverlap } from '../model/fingerTable.ts'
+import type { FingerHighlight, FingerTableModel } from '../model/fingerTable.ts'
 import { getDistanceOpacity, type LookupDistances } from '../model/lookupDistances.ts'
 import type { CaptionRequest } from './captionPlacement.ts'
 
@@ -24,6 +24,8 @@ export interface IdentifierMarker {
   readonly offset: number
   readonly tone: CaptionRequest['tone']
   readonly text: string
+  /** A smaller line above the text. */
+  readonly heading?: string
   /** Whether a line connects the marker to the ring. */
   readonly isPinned: boolean
 }
@@ -58,22 +60,27 @@ export function layOutDistanceArcs({ key, nodes }: LookupDistances, { zoom }: Ri
 
 export const FINGER_HIGHLIGHT_TONES = { changed: 'changed', used: 'test', selected: 'selected' } as const
 
-/** Lays out a ruler from a node to the starts of its fingers, which shows that each start is twice as far away. */
+/**
+ * Lays out a ruler from a node to the start of the highlighted finger, or else of the last finger. The earlier starts
+ * are labeled with their distances from the node, which double each time.
+ */
 export function layOutFingerStarts(
   { owner, rows }: FingerTableModel,
   highlight: FingerHighlight | undefined,
   { zoom }: RingLayout,
 ): RingMeasurements {
   const offset = (ARC_OFFSETS[0] + 3) * zoom
-  const arcTo = (i: number) => ({ from: owner, to: (rows[i] as FingerRow).start, offset })
-  const arcs: MeasuringArc[] = [{ ...arcTo(rows.length - 1), tone: 'muted', opacity: 0.22, text: '' }]
+  const last = highlight?.last ?? rows.length - 1
   const tone = highlight ? FINGER_HIGHLIGHT_TONES[highlight.tone] : 'muted'
-  if (highlight) arcs.push({ ...arcTo(highlight.last), tone, opacity: 1, text: `${owner} + ${2 ** highlight.last}` })
-  const markers = rows.toReversed().map(({ i, start }): IdentifierMarker => {
-    const isNamed = i === (highlight?.last ?? rows.length - 1)
-    const isHighlighted = highlight !== undefined && fingerRangesOverlap({ first: i, last: i }, highlight)
-    const text = isNamed ? `start ${start}` : `${start}`
-    return { id: start, offset, tone: isHighlighted ? tone : 'muted', text, isPinned: isNamed && isHighlighted }
+  const markers = rows.slice(0, last + 1).map(({ i, start }): IdentifierMarker => {
+    const marker = { id: start, offset, tone, isPinned: i === last } as const
+    return i === last
+      ? { ...marker, heading: `${owner} + ${2 ** i}`, text: `start ${start}` }
+      : { ...marker, text: `+${2 ** i}` }
   })
-  return { arcs, markers }
+  const to = (rows[last] as FingerRow).start
+  return {
+    arcs: [{ from: owner, to, offset, tone, opacity: highlight ? 0.5 : 0.22, text: '' }],
+    markers: markers.toReversed(),
+  }
 }

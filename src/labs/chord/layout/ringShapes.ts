@@ -116,8 +116,9 @@ export function layOutChordRing(
   const nodes = layOutRingNodes(scene, selected, inFocus, onRoute, table, hovered)
   const clip = (curve: BezierCurve) => (scene.box === undefined ? curve : clipCurve(curve, scene.box))
   const ring = { ...scene, frame, focus, nodes, radiusOf: createRingNodeRadiusGetter(nodes), clip }
+  const previous = route.findLast(({ to }) => to === fingerOwner)?.from as DhtId | undefined
   const fingers = [
-    ...(fingerOwner === undefined ? [] : layOutFingerArrows(ring, fingerOwner)),
+    ...(fingerOwner === undefined ? [] : layOutFingerArrows(ring, fingerOwner, previous)),
     ...(listOwner === undefined ? [] : layOutSuccessorListArrows(ring, listOwner)),
   ]
   const newcomer = findNextJoiningNode(frame)

@@ -80,8 +80,10 @@ export function layOutChordStage(box: ElementSize, textScale: number, content: C
   const isNarrow = box.width < STAGE_PHONE_BREAKPOINT_px * scale
   const beside = Math.max(OUTSIDE_RING[isNarrow ? 'besideOnPhone' : 'beside'], nodeLabel) * zoom
   const radius = Math.max(44, Math.min(width / 2 - beside, height / 2 - above))
+  // The arrows that the cards describe often fill the space next to the cards, so the ring leaves more space there.
+  const shift = content.aside === 'cards' && bounds.left > 0 ? clamp(width / 2 - radius - beside, 0, beside / 2) : 0
   // On a wide stage the ring stands in the middle of the page, instead of in the middle of the space beside the cards.
-  const x = Math.min(bounds.left + width / 2, Math.max(box.width / 2, bounds.left + 2.4 * beside + radius))
+  const x = Math.min(bounds.left + width / 2 + shift, Math.max(box.width / 2, bounds.left + 2.4 * beside + radius))
   const ring = { centre: { x, y: height / 2 }, radius, size: 2 ** bits, zoom, bounds, lettered }
 
   const spare = bounds.right - MARGIN.wide - (x + radius + beside)

@@ -6,7 +6,7 @@ import { mapVirtualNodesToMachines } from '../../../protocols/chord/virtualNodes
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { getDisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import { getSvgFillForCategory } from '../../../scene/graphics/categoryStyle.ts'
-import { useMediaQuery } from '../../../ui/hooks/useMediaQuery.ts'
+import { PHONE_MEDIA_QUERY, useMediaQuery } from '../../../ui/hooks/useMediaQuery.ts'
 import { useSelectedNode } from '../../../ui/hooks/useSelectedNode.ts'
 import { NodeChip } from '../../../ui/narration/NodeChip.tsx'
 import pane from '../../../ui/panes/NodeInspector.module.css'
@@ -89,12 +89,10 @@ export function ChordInspector() {
   )
 }
 
-/** On a screen this narrow, the stage has no space for the lookup statistics, so the inspector shows them. */
-const PHONE_MEDIA_QUERY = '(max-width: 559px)'
-
 /** The state of one node, before and after the event. */
 function NodePane({ frame, scenario }: ChordRun) {
   const { config } = scenario
+  // On a phone, the stage has no space for the lookup statistics, so the inspector shows them.
   const onPhone = useMediaQuery(PHONE_MEDIA_QUERY)
   const id = useSelectedNode() as DhtId | undefined
   const state = id === undefined ? undefined : frame.state(id)

@@ -19,8 +19,8 @@ import {
   ringPointAtId,
 } from './ringGeometry.ts'
 
-/** The distance that a pointer keeps from the edge of the figure, in pixels. */
-const LINE_MARGIN = 8
+/** The distance that a pointer keeps from the edges of the figure, in pixels. */
+const LINE_MARGIN = { side: 16, topOrBottom: 8 } as const
 
 const smoothLine = line<Point>(
   (p) => roundToTenth(p.x),
@@ -118,8 +118,8 @@ export function distanceFromRingToFigureEdge(
   // A ring that the user has zoomed into extends beyond its bounds anyway.
   if (bounds === undefined || unzoomedRadius !== undefined) return Number.POSITIVE_INFINITY
   const { x, y } = pointAroundOrigin(angle, 1)
-  const toSide = (x > 0 ? bounds.right - centre.x : centre.x - bounds.left) - LINE_MARGIN
-  const toTopOrBottom = (y > 0 ? bounds.bottom - centre.y : centre.y - bounds.top) - LINE_MARGIN
+  const toSide = (x > 0 ? bounds.right - centre.x : centre.x - bounds.left) - LINE_MARGIN.side
+  const toTopOrBottom = (y > 0 ? bounds.bottom - centre.y : centre.y - bounds.top) - LINE_MARGIN.topOrBottom
   return Math.min(toSide / Math.abs(x), toTopOrBottom / Math.abs(y)) - radius
 }
 
@@ -148,12 +148,20 @@ export function predecessorArrowCurve(
 }
 
 /**
- * Returns the curve of a finger or of a lookup's hop. A shorter curve bends more toward the center, so the curves that
- * meet at one node fan out without crossing.
+ * Returns the curve of a finger. A shorter curve bends more toward the center, so the curves that meet at one node fan
+ * out without crossing.
+ *
+ * @param bend an additional bulge to the right of the direction of travel, as a fraction of the curve's length.
  */
-export function curveAcrossRing(layout: RingLayout, a: number, b: number, rFrom: number, rTo: number): BezierCurve {
-  // The offset of the control point to the right of the direction of travel, as a fraction of the curve's length.
-  const bulge = 0.9 * (0.5 - clockwiseAngle(layout, a, b) / (2 * Math.PI))
+export function curveAcrossRing(
+  layout: RingLayout,
+  a: number,
+  b: number,
+  rFrom: number,
+  rTo: number,
+  bend = 0,
+): BezierCurve {
+  const bulge = bend + 0.9 * (0.5 - clockwiseAngle(layout, a, b) / (2 * Math.PI))
   const [from, to] = [ringPointAtId(layout, a), ringPointAtId(layout, b)]
   const middle = interpolatePoints(from, to, 0.5)
   const control = { x: middle.x - bulge * (to.y - from.y), y: middle.y + bulge * (to.x - from.x) }
@@ -161,6 +169,25 @@ export function curveAcrossRing(layout: RingLayout, a: number, b: number, rFrom:
     from: pointBeforeEndOfLine(control, from, rFrom + 2),
     control,
     to: pointBeforeEndOfLine(control, to, rTo + 6 * layout.zoom),
+  }
+}
+
+const HOP_ARRIVAL_BEND = -0.22
+
+/**
+ * Returns the curve of a lookup's hop. A long hop leaves along its finger but arrives from the side, so that its
+ * arrowhead stays clear of the arrows that leave the next node.
+ */
+export function hopCurveAcrossRing(layout: RingLayout, a: number, b: number, rFrom: number, rTo: number): BezierCurve {
+  const finger = curveAcrossRing(layout, a, b, rFrom, rTo)
+  // The curves of a zoomed ring are clipped, which works only for a curve with one control point.
+  if (layout.unzoomedRadius !== undefined || distance(finger.from, finger.to) <= layout.radius) return finger
+  const { control, to } = curveAcrossRing(layout, a, b, rFrom, rTo, HOP_ARRIVAL_BEND)
+  return {
+    from: finger.from,
+    control: interpolatePoints(finger.from, finger.control, 2 / 3),
+    control2: interpolatePoints(to, control, 2 / 3),
+    to,
   }
 }
 

@@ -74,7 +74,8 @@ describe('the layout of a finger table', () => {
       layOutFingerTable(tableAt(lookup, step, 7), { width: 488, height: 370 }),
     )
     expect(searching.columns.map(({ name }) => name)).toEqual(['index', 'start', 'node', 'result'])
-    expect(idle.columns.map(({ name }) => name)).toEqual(['index', 'start', 'interval', 'node'])
+    expect(idle.columns.map(({ name }) => name)).toEqual(['index', 'start', 'node', 'interval'])
+    expect(searching.columns.slice(0, 2)).toEqual(idle.columns.slice(0, 2))
     expect(searching.rowHeight).toBe(idle.rowHeight)
   })
 

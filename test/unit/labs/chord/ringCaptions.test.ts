@@ -98,7 +98,17 @@ test('C5: after a crash, the figure shows the successor list that bridges the ga
 
 test('C4: the start of the changed finger is marked with its calculation', () => {
   const { shapesAt } = openChordStage('chord-fingers-80')
-  expect(textsOf(shapesAt(17))).toEqual(expect.arrayContaining(['start 16', '80 + 64', 'finger 6', '0 to 4']))
+  expect(textsOf(shapesAt(17))).toEqual(
+    expect.arrayContaining(['80 + 64 start 16', '+32', '+16', '+8', 'finger 6', 'fingers 0 to 4']),
+  )
+})
+
+test('on a phone, the figure of join(50) labels the successor, and the interval inside its sector', () => {
+  const { ring, shapesAt } = openChordStage('chord-join-50', BOXES.phone)
+  const shapes = shapesAt(6)
+  expect(textsOf(shapes)).toContain('successor')
+  const { rect } = shapes.captions.find(({ text }) => text === '(44, 58]')
+  expect(rect.x + rect.width).toBeLessThan(ring.centre.x)
 })
 
 test.each([

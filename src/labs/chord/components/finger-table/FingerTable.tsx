@@ -1,4 +1,3 @@
-import { sum } from 'd3-array'
 import type { CSSProperties, KeyboardEvent, ReactNode } from 'react'
 import { NodeChip } from '../../../../ui/narration/NodeChip.tsx'
 import type { DisplayedFingerRow, FingerTableColumnName, FingerTableLayout } from '../../layout/fingerTableLayout.ts'
@@ -66,7 +65,6 @@ export function FingerTable({
       ? `${formatFingerStartFormula(owner, line.first, bits)} = ${line.start}`
       : line.start
   }
-  const totalWidth = sum(columns, ({ width }) => width)
   return (
     <table
       className={`${styles.table} ${styles[shape]} ${highlight ? tones[FINGER_HIGHLIGHT_TONES[highlight.tone]] : ''}`}
@@ -82,19 +80,22 @@ export function FingerTable({
     >
       <thead>
         <tr>
-          {columns.map(({ name, width }) => (
+          {columns.map(({ name, width }, i) => (
             <th
               key={name}
               scope="col"
               className={styles[name]}
-              style={shape === 'rows' ? { width: `${(100 * width) / totalWidth}%` } : undefined}
+              style={
+                shape === 'rows' && i < columns.length - 1 ? { width: `calc(${width}px * var(--scale))` } : undefined
+              }
             >
               {headings[name]}
             </th>
           ))}
         </tr>
       </thead>
-      <tbody>
+      {/* A long table folds equal fingers into one row, and which fingers are equal depends on the node. */}
+      <tbody data-arrangement={lines.length < bits ? lines.map(({ first }) => first).join() : undefined}>
         {lines.map((line) => (
           <tr
             key={line.first}

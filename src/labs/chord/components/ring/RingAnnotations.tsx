@@ -117,8 +117,8 @@ export function RingMeasurementArcs({ measurements, layout }: { measurements: Ri
 
 /** A blue arrow for a hop. It draws its own head, because the shared arrowheads are too small for a bold line. */
 export function HopArrow({ curve, width, hasHead }: { curve: BezierCurve; width: number; hasHead: boolean }) {
-  const { control, to } = curve
-  const base = hasHead ? pointBeforeEndOfLine(control, to, 5 + 2.2 * width) : to
+  const { control, control2 = control, to } = curve
+  const base = hasHead ? pointBeforeEndOfLine(control2, to, 5 + 2.2 * width) : to
   const wing = (side: number) =>
     formatSvgPoint({ x: base.x + side * (to.y - base.y), y: base.y - side * (to.x - base.x) })
   return (
