@@ -52,7 +52,7 @@ export interface NumberedLookupHopArrow {
   /** Points along the path, for collision tests. */
   readonly points: readonly Point[]
   readonly numberAt: Point
-  /** Whether a message's label lies on the number, which is then not drawn. */
+  /** Whether a message's label or a node lies on the number, which is then not drawn. */
   readonly isNumberCovered?: boolean
   readonly side: 'inside' | 'outside'
   /** The routing method. Each method has its own line style, which the list and the plot beside the ring also use. */

@@ -164,7 +164,9 @@ export function withComparedLookupPaths(
   const labels = messages.map((message) => getMessageRectBetweenSteps(message, layout.zoom))
   const paths = layOutLookupPaths(comparison, layout, radiusOf, mode, shown).map((path) => ({
     ...path,
-    isNumberCovered: !isRectClearOfObstacles(rectCenteredAt(path.numberAt, 14 * layout.zoom), labels),
+    isNumberCovered:
+      !isRectClearOfObstacles(rectCenteredAt(path.numberAt, 14 * layout.zoom), labels) ||
+      shapes.nodes.some(({ at, radius }) => distance(at, path.numberAt) < radius + 7 * layout.zoom),
   }))
   return { ...shapes, pointers: [], messages, paths }
 }
