@@ -104,7 +104,7 @@ test('C4: the start of the changed finger is marked with its calculation', () =>
 })
 
 test('on a phone, the figure of join(50) labels the successor, and the interval inside its sector', () => {
-  const { ring, shapesAt } = openChordStage('chord-join-50', BOXES.phone)
+  const { ring, shapesAt } = openChordStage('chord-join-50', { ...BOXES.phone, height: 470 })
   const shapes = shapesAt(6)
   expect(textsOf(shapes)).toContain('successor')
   const { rect } = shapes.captions.find(({ text }) => text === '(44, 58]')
