@@ -1,3 +1,4 @@
+import { useEffect, useRef } from 'react'
 import type { MessageRecord } from '../../../engine/record/step.ts'
 import { formatQuorumMessage } from '../../../protocols/quorum/messages.ts'
 import { truncateLabel } from '../../../scene/graphics/fitText.ts'
@@ -19,8 +20,14 @@ interface OperationMessagesTableProps {
  */
 export function OperationMessagesTable({ title, messages, cursor }: OperationMessagesTableProps) {
   const hoverMessage = useView((view) => view.hoverMessage)
+  const table = useRef<HTMLTableElement>(null)
+  const firstId = messages[0]?.id
+  // The table opens below the history, where it may be out of view.
+  useEffect(() => {
+    if (firstId !== undefined) table.current?.scrollIntoView({ block: 'nearest' })
+  }, [firstId])
   return (
-    <table className={styles.table}>
+    <table ref={table} className={styles.table}>
       <caption>{title}</caption>
       <ColumnHeaderRow titles={['Message', 'From, to', 'Sent', 'Arrived']} />
       <tbody>
