@@ -79,13 +79,14 @@ export const QuorumFigure = memo(function QuorumFigure({
 })
 
 function QuorumRegion({ region, fontSize }: { region: QuorumRegionShape; fontSize: number }) {
-  const { kind, members, earlierPath, pathAt, label, title, labelBounds } = region
+  const { kind, members, earlierPath, isGrowing, pathAt, label, title, labelBounds } = region
   const growing = useRef<SVGPathElement>(null)
+  // If no member joins, there is no element, so no outline is computed during the animation.
   useStateChangeAnimation((progress) => growing.current?.setAttribute('d', pathAt(progress)))
   return (
     <g className={styles[kind]} data-quorum={kind} data-members={members.join(' ')}>
       <path d={earlierPath} />
-      <path ref={growing} d={pathAt(1)} />
+      {isGrowing && <path ref={growing} d={pathAt(1)} />}
       <text dy="0.35em" {...rectCenter(labelBounds)} fontSize={fontSize}>
         <tspan className={styles.bold}>{title}</tspan>
         {label.slice(title.length)}
@@ -101,7 +102,7 @@ function QuorumOverlap({ path, isNew }: QuorumShapes['overlaps'][number]) {
   return <path ref={outline} className={styles.overlap} d={path} />
 }
 
-/** Makes the whole read quorum draggable. Arrows on both sides of its label show that it can move. */
+/** Makes the whole read quorum draggable. On hover, arrows beside its label show that it can move. */
 function ReadQuorumDragHandles({ region: { pathAt, labelBounds } }: { region: QuorumRegionShape }) {
   const { x, y, width } = labelBounds
   const top = y + labelBounds.height / 2 - 4
@@ -115,7 +116,9 @@ function ReadQuorumDragHandles({ region: { pathAt, labelBounds } }: { region: Qu
   )
 }
 
-function PastMessageArrow({ arrow: { name, messages, path, tone, crossAt, label } }: { arrow: PastMessageArrowShape }) {
+function PastMessageArrow({ arrow }: { arrow: PastMessageArrowShape }) {
+  const { name, messages, path, tone, crossAt, label, isResult } = arrow
+  const head = tone === 'response' ? 'url(#head-message)' : 'url(#head-waiting)'
   const isMarked = useView((view) => messages?.some((id) => view.markedMessages.has(id)))
   return (
     <g
@@ -123,8 +126,10 @@ function PastMessageArrow({ arrow: { name, messages, path, tone, crossAt, label 
       data-way={name}
       data-lost={tone === 'lost' || undefined}
       data-marked={isMarked || undefined}
+      data-returned={isResult || undefined}
     >
-      <path d={path} markerEnd={crossAt ? undefined : 'url(#head-waiting)'} />
+      <path d={path} markerEnd={crossAt ? undefined : head} />
+      {label && (tone === 'response' || tone === 'surplus') && <rect {...label.bounds} rx={label.bounds.height / 2} />}
       {crossAt && <path className={styles.cross} d={createCrossMarkSvgPath(crossAt, 6)} />}
       {label && (
         <text dy="0.35em" {...rectCenter(label.bounds)}>

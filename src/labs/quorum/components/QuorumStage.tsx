@@ -131,11 +131,11 @@ function Stage({ opened }: { opened: QuorumRun }) {
         <div
           className={styles.aside}
           style={{
-            left: aside.x * zoom,
-            top: aside.y * zoom,
+            left: aside.x,
+            top: aside.y,
             width: aside.width,
             height: aside.height,
-            scale: String(zoom),
+            zoom,
             fontSize,
           }}
         >

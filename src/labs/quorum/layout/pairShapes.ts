@@ -70,7 +70,11 @@ export function layOutQuorumPair(n: number, pair: WriteAndReadQuorumPair, readTi
     pastMessages: (layout.dense ? [] : layout.cards).flatMap((card) =>
       membersOf(card).map((name): PastMessageArrowShape => {
         const { curve } = routeBetweenCardAndReplica(card, name, card === writer ? 'replica' : 'card', layout)
-        return { name: `${card.kind} ${name}`, path: travelPathToSvg(curve), tone: 'plain' }
+        return {
+          name: `${card.kind} ${name}`,
+          path: travelPathToSvg(curve),
+          tone: card === writer ? 'plain' : 'response',
+        }
       }),
     ),
   }

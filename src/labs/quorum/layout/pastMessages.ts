@@ -7,7 +7,7 @@ import { pointOnTravelPath, travelPathToSvg } from '../../../scene/graphics/trav
 import { type DisplayedPutAndGet, readQuorumOf } from '../model/displayedOperations.ts'
 import { messagesOfQuorumOperation } from '../model/operationMessages.ts'
 import type { QuorumMessageRecord } from '../model/typedFrame.ts'
-import { formatShortQuorumMessageLabel, type ReadRepairPolicy } from '../text.ts'
+import { formatGetResult, formatShortQuorumMessageLabel, type ReadRepairPolicy } from '../text.ts'
 import { routeBetweenCardAndReplica, routeQuorumMessage, stopRouteAtPartition } from './messagePath.ts'
 import { findClientCard, type QuorumKind, type QuorumStageLayout } from './stageLayout.ts'
 
@@ -23,6 +23,8 @@ export interface PastMessageArrowShape {
    */
   readonly tone: 'plain' | 'response' | 'surplus' | 'handoff' | 'lost' | 'refused'
   readonly crossAt?: Point
+  /** Whether this response carried the value that the get returned. */
+  readonly isResult?: boolean
   readonly label?: { readonly text: string; readonly bounds: PixelRect }
 }
 
@@ -43,17 +45,18 @@ export function layOutPastMessages(
   const taken = [...obstacles]
   const labeledTexts = new Set<string>()
 
-  /** Places a label beside its arrow. Each kind of failure is labeled once, but every response shows its value. */
+  /** Places a response's value on its arrow. Any other label is placed beside its arrow, and only once. */
   function placeLabel({ text, tone }: ExchangeSummary, { x, y }: Point): PastMessageArrowShape['label'] {
-    const width = estimateTextWidth(text, layout.captionSize + 1, tone === 'response' ? 'code' : 'ui')
-    const gap = tone === 'lost' || tone === 'refused' ? 13 : 8
+    const isCapsule = tone === 'response'
+    const width = estimateTextWidth(text, layout.captionSize + 1, isCapsule ? 'code' : 'ui') + (isCapsule ? 24 : 0)
+    const gap = isCapsule ? 1 : tone === 'plain' ? 8 : 13
     if (text === '' || labeledTexts.has(text) || width + 2 * gap > layout.spacing) return undefined
-    const bounds = [1, -1]
-      .map((side) => rectCenteredAt({ x: x + side * (gap + width / 2), y }, width, 18))
+    const bounds = (isCapsule ? [0] : [1, -1])
+      .map((side) => rectCenteredAt({ x: x + side * (gap + width / 2), y }, width, isCapsule ? 26 : 18))
       .find((rect) => rect.x >= 0 && rect.x + width <= layout.width && isRectClearOfObstacles(rect, taken))
     if (bounds === undefined) return undefined
     taken.push(bounds)
-    if (tone !== 'response') labeledTexts.add(text)
+    if (!isCapsule) labeledTexts.add(text)
     return { text, bounds }
   }
 
@@ -93,6 +96,7 @@ export function layOutPastMessages(
           path: travelPathToSvg(curve, 0, hasFailed ? rest : 1),
           tone: tone === 'response' && !readQuorumOf(get).includes(replica) ? 'surplus' : tone,
           crossAt: hasFailed ? at : undefined,
+          isResult: get?.status === 'ok' && summary.text === formatGetResult(get.status, get.copy),
           // The partition's line already explains why a message ends there.
           label: stopped ? undefined : placeLabel(summary, at),
         },

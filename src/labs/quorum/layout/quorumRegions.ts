@@ -33,17 +33,20 @@ export function layOutQuorumRegion(card: ClientCardBounds, content: QuorumRegion
   const widthOf = (text: string) => estimateTextWidth(text, fontSize)
   const fullLabel = [title, size].filter(Boolean).join(', ')
   const isShort = widthOf(fullLabel) + CARD_PADDING / 2 > card.width
-  const label = isShort ? size : fullLabel
+  const label = !layout.hasQuorumLabels ? '' : isShort ? size : fullLabel
+  const path = quorumRegionPath(card, members, layout)
+  const isGrowing = earlier.length < members.length
   return {
     kind: card.kind,
     members,
     /** The part of the region that does not move during the step. */
-    earlierPath: quorumRegionPath(card, earlier, layout),
+    earlierPath: isGrowing ? quorumRegionPath(card, earlier, layout) : path,
+    isGrowing,
     /** Returns the region while the new members join it, for `progress` from 0 to 1. */
-    pathAt: (progress: number) => quorumRegionPath(card, members, layout, progress, earlier),
+    pathAt: (progress: number) => (progress < 1 ? quorumRegionPath(card, members, layout, progress, earlier) : path),
     label,
     /** The bold beginning of the label. */
-    title: isShort ? '' : title,
+    title: label === fullLabel ? title : '',
     labelBounds: rectCenteredAt({ x: card.at.x, y: layout.lanes[card.kind].labelY }, widthOf(label), fontSize + 2),
   }
 }
@@ -60,10 +63,18 @@ export function quorumRegionPath(
 ): string {
   const { outerY, cardEdgeY, innerY } = layout.lanes[card.kind]
   const runs = findRunsOfAdjacentReplicas(members, layout)
-  // In a grid, a lobe would cover the rows in between, so the members are tinted separately.
-  const lobes = layout.dense ? [] : runs
+
   const padding = Math.min(card.bypassY === undefined ? CARD_PADDING : CARD_PADDING / 2, layout.width / 60)
   const [tabLeft, tabRight] = [card.at.x - card.width / 2 - padding, card.at.x + card.width / 2 + padding]
+  // A lobe widens to the edge of the band if no replica is in the way, so that the band does not bulge.
+  const slack = card.bypassY === undefined ? layout.spacing - layout.cell.width - CARD_PADDING : 0
+  const widen = (run: PixelRect): PixelRect => {
+    const end = run.x + run.width
+    const x = tabLeft < run.x && run.x - tabLeft < slack ? tabLeft : run.x
+    return { ...run, x, width: (tabRight > end && tabRight - end < slack ? tabRight : end) - x }
+  }
+  // In a grid, a lobe would cover the rows in between, so the members are tinted separately.
+  const lobes = layout.dense ? [] : runs.map(widen)
   const extentOf = (rects: readonly PixelRect[]) => ({
     left: Math.min(tabLeft, ...rects.map(({ x }) => x)),
     right: Math.max(tabRight, ...rects.map(({ x, width }) => x + width)),
@@ -143,7 +154,7 @@ const roundedRectPath = ({ x, y, width, height }: PixelRect, layout: QuorumStage
 /** Returns a closed SVG path of horizontal and vertical edges, with corners rounded as far as space allows. */
 function roundedPolygonPath(corners: readonly Corner[], { radius }: QuorumStageLayout): string {
   const neighborsOf = (i: number, all: readonly Point[]) => [all.at(i - 1), all[(i + 1) % all.length]] as [Point, Point]
-  return `${corners
+  const path = corners
     .map(([x, y]) => ({ x, y }))
     .filter((point, i, all) => distance(point, neighborsOf(i, all)[0]) > 0)
     // A point in the middle of an edge would limit the radius of the corners beside it.
@@ -157,5 +168,7 @@ function roundedPolygonPath(corners: readonly Corner[], { radius }: QuorumStageL
       )
       return `${i === 0 ? 'M' : 'L'}${start}Q${formatSvgPoint(point)} ${end}`
     })
-    .join('')}Z`
+    .join('')
+  // A polygon without area has no corners, and a lone Z is not a valid path.
+  return path && `${path}Z`
 }

@@ -41,6 +41,7 @@ export interface QuorumStageLayout extends ElementSize {
   readonly cell: PixelRect
   /** Whether the replicas are drawn small and in several rows. */
   readonly dense: boolean
+  readonly hasQuorumLabels: boolean
   /** The font size of names and quorum labels. */
   readonly titleSize: number
   readonly captionSize: number
@@ -59,7 +60,7 @@ export interface QuorumStageLayout extends ElementSize {
 const sizeByHeight = (...sizes: [number, number, number]) => scaleLinear([240, 376, 552], sizes).clamp(true)
 
 const SIZES = {
-  margin: sizeByHeight(2, 4, 14),
+  margin: sizeByHeight(2, 8, 22),
   label: sizeByHeight(21, 26, 36),
   card: sizeByHeight(28, 36, 48),
   radius: sizeByHeight(17, 32, 48),
@@ -74,6 +75,8 @@ const SIZES = {
 
 /** A taller box does not stretch the figure any further. */
 const MAX_HEIGHT = 580
+/** In a shorter box, the quorums have no labels, so that the replicas still fit between the cards. */
+const MIN_HEIGHT_FOR_LABELS = 220
 /** In a shorter box, the replicas have no status line, so that messages still fit beside the cards. */
 const MIN_HEIGHT_FOR_STATUS = { withoutNotes: 270, withNotes: 340 } as const
 /** In a shorter box with several readers, a line for versions would make the circles too small for siblings. */
@@ -110,7 +113,8 @@ export function layOutQuorumStage(participants: QuorumParticipants, { width, hei
     usableWidth / Math.max(participants.writers.length, participants.readers.length) < TWO_LINE_CARD.width + CARD.gap
   const cardHeight = Math.max(SIZES.card(height), isCrowded && height >= 300 ? TWO_LINE_CARD.height : 0)
   const margin = SIZES.margin(height) + Math.max(0, height - MAX_HEIGHT) / 2
-  const cardEdge = margin + SIZES.label(height) + cardHeight
+  const hasQuorumLabels = height >= MIN_HEIGHT_FOR_LABELS
+  const cardEdge = margin + (hasQuorumLabels ? SIZES.label(height) : 3) + cardHeight
   const innerHeight = height - 2 * cardEdge
   const dense = usableWidth / row.slots < MIN_SPACING
   const [hasSeveralWriters, hasSeveralReaders] = [participants.writers.length > 1, participants.readers.length > 1]
@@ -131,6 +135,9 @@ export function layOutQuorumStage(participants: QuorumParticipants, { width, hei
       ? [{ left: 0, right: width, holds: () => true }]
       : layOutClientPlacementAreas(participants.sides, row, xOfSlot, width)
 
+  const askedXs = dense ? [] : (participants.asked ?? []).flatMap((name) => row.slotOf.get(name) ?? []).map(xOfSlot)
+  const askedCenter = (Math.min(...askedXs) + Math.max(...askedXs) + spacing) / 2
+
   function layOutClients(kind: QuorumKind, clients: readonly QuorumNodeName[]) {
     const yAt = (depth: number) => (kind === 'write' ? depth : height - depth)
     const free = kind === 'write' ? rowsTop - cardEdge : height - cardEdge - rowsTop - rowsHeight
@@ -150,10 +157,14 @@ export function layOutQuorumStage(participants: QuorumParticipants, { width, hei
         // The cards spread over the width of the row, so that their paths cross as little as possible.
         const pitch = Math.min(Math.max(CARD.width + gap, (columns * spacing) / length), (right - left - gap) / length)
         const rank = hasNeighbors && participants.isConcurrent ? clients.indexOf(name) / (clients.length - 1) - 0.5 : 0
+        const x =
+          kind === 'read' && !hasNeighbors && askedXs.length > 0
+            ? clamp(askedCenter, left + pitch / 2, right - pitch / 2)
+            : (left + right) / 2 + (i - (length - 1) / 2) * pitch
         return {
           name,
           kind,
-          at: { x: (left + right) / 2 + (i - (length - 1) / 2) * pitch, y: lane.cardY },
+          at: { x, y: lane.cardY },
           width: Math.min(CARD.width, pitch - gap),
           height: cardHeight,
           pathOffset: rank * clamp(spacing / 2, grid.radius, PATH_SPREAD),
@@ -170,6 +181,7 @@ export function layOutQuorumStage(participants: QuorumParticipants, { width, hei
     width,
     height,
     dense,
+    hasQuorumLabels,
     captionSize: SIZES.caption(height),
     lanes: { write: write.lane, read: read.lane },
     cards: [...write.cards, ...read.cards],

@@ -40,6 +40,7 @@ export function quorumParticipantsOf(
     hasVersions,
     isConcurrent: actions.some((action) => action.client !== undefined && action.at_ms !== undefined),
     order: showsOthers ? order : order.filter((name) => replicas.includes(name)),
+    asked: actions.flatMap((action) => (action.do === 'get' ? ((action.from as QuorumNodeName[]) ?? order) : [])),
     writers: mostRecent(frame, writing),
     readers: mostRecent(frame, reading),
     hasNotes: config.scheme !== 'quorum' || config.votes !== undefined || config.hintedHandoff,

@@ -57,6 +57,7 @@ export function QuorumSliderScreen({ topicLine }: { topicLine: ReactNode }) {
           <QuorumPairFigure
             className={styles.figure}
             data-figure=""
+            data-arrangement="sliders"
             n={sizes.n}
             pair={findLeastOverlappingQuorums(sizes)}
             description={describeLeastQuorumOverlapFigure(sizes)}
