@@ -22,7 +22,7 @@ import { type ClientCardBounds, layOutQuorumStage } from './stageLayout.ts'
 /** Returns the shapes of a completed write and a later read with the given quorums. No run is needed. */
 export function layOutQuorumPair(n: number, pair: WriteAndReadQuorumPair, readTitle: string, size: ElementSize) {
   const order = range(n).map(replicaIndexToName)
-  const clients = { writers: ['1. Writer'], readers: ['2. Reader'] }
+  const clients = { writers: ['1. Writer'], readers: ['2. Reader'], asked: pair.read.map(replicaIndexToName) }
   const layout = layOutQuorumStage(
     { ...clients, replicas: order, order, hasNotes: false, sides: [], isPartitioned: false },
     size,

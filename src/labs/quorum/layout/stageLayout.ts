@@ -157,15 +157,17 @@ export function layOutQuorumStage(participants: QuorumParticipants, { width, hei
         // The cards spread over the width of the row, so that their paths cross as little as possible.
         const pitch = Math.min(Math.max(CARD.width + gap, (columns * spacing) / length), (right - left - gap) / length)
         const rank = hasNeighbors && participants.isConcurrent ? clients.indexOf(name) / (clients.length - 1) - 0.5 : 0
+        const cardWidth = Math.min(CARD.width, pitch - gap)
+        const inset = Math.min(pitch / 2, cardWidth / 2 + gap)
         const x =
           kind === 'read' && !hasNeighbors && askedXs.length > 0
-            ? clamp(askedCenter, left + pitch / 2, right - pitch / 2)
+            ? clamp(askedCenter, left + inset, right - inset)
             : (left + right) / 2 + (i - (length - 1) / 2) * pitch
         return {
           name,
           kind,
           at: { x, y: lane.cardY },
-          width: Math.min(CARD.width, pitch - gap),
+          width: cardWidth,
           height: cardHeight,
           pathOffset: rank * clamp(spacing / 2, grid.radius, PATH_SPREAD),
           bypassY: hasNeighbors ? yAt(cardEdge + band * (0.6 + 0.3 * rank)) : undefined,
