@@ -1,4 +1,5 @@
 import { use, useMemo } from 'react'
+import { Frame } from '../../../engine/record/frame.ts'
 import { propertySuiteOf } from '../../../engine/run/protocol.ts'
 import type { QuorumNodeName } from '../../../protocols/quorum/messages.ts'
 import { convertMessagesToScreenPixels } from '../../../scene/graphics/messagePlacement.ts'
@@ -54,7 +55,8 @@ function Stage({ opened }: { opened: QuorumRun }) {
   const isKeyStepMode = usePlayer((player) => player.steppingMode === 'keySteps')
   // In presenter mode, written headlines already explain a wrong result, so the figure does not repeat it.
   const hasHeadlines = stage.presenting && isKeyStepMode && keyStepsOfRun(opened).every(({ isDerived }) => !isDerived)
-  const hasExplanations = useHasViolation(opened) && toggles.captions && !hasHeadlines
+  const reservedLength = useFinalExplanationLength(opened)
+  const hasExplanations = reservedLength !== undefined && toggles.captions && !hasHeadlines
   // The current branch's scenario includes the user's actions.
   const { actions } = opened.tree.branch(opened.branch).scenario
 
@@ -78,7 +80,7 @@ function Stage({ opened }: { opened: QuorumRun }) {
   const hasTrees = toggles.trees && (reservesTrees || comparison !== undefined)
   const asideContent = hasTrees ? 'trees' : hasExplanations ? 'explanation' : undefined
   const anomaly = hasExplanations && !shown.handoff ? consistencyAnomalyAt(opened, shown) : undefined
-  const textLength = anomaly && anomaly.label.length + anomaly.why.length
+  const textLength = Math.max(reservedLength ?? 0, lengthOf(anomaly))
   const { figure, aside, fontSize } = useMemo(
     () => divideQuorumStage({ width: width / zoom, height: height / zoom }, asideContent, textLength),
     [width, height, zoom, asideContent, textLength],
@@ -155,10 +157,20 @@ function Stage({ opened }: { opened: QuorumRun }) {
   )
 }
 
-/** Returns whether any step of the run violates an invariant. It is recomputed only when the recording grows. */
-function useHasViolation({ recording, length, protocol, scenario: { config } }: QuorumRun): boolean {
+const lengthOf = (anomaly: ReturnType<typeof consistencyAnomalyAt>): number =>
+  anomaly ? anomaly.label.length + anomaly.why.length : 0
+
+/** Returns the length of the explanation at the run's last step, or undefined if no step violates an invariant. */
+function useFinalExplanationLength({
+  recording,
+  length,
+  protocol,
+  scenario: { config },
+}: QuorumRun): number | undefined {
   return useMemo(() => {
     const { properties } = propertySuiteOf(protocol, { config })
-    return findViolationRanges(recording, properties, { first: 0, last: length }, config).length > 0
+    if (findViolationRanges(recording, properties, { first: 0, last: length }, config).length === 0) return undefined
+    const frame = new Frame(recording, length)
+    return lengthOf(consistencyAnomalyAt({ frame, recording, cursor: length }, displayedOperationsAt(frame)))
   }, [recording, length, protocol, config])
 }

@@ -69,11 +69,13 @@ export function fitClientCard(card: ClientCardBounds, { calls, statuses, detail 
   const maxCallWidth = hasTwoLines ? inner : free - statusWidth(status) - TEXT_GAP
   const showsDetail = !hasTwoLines && card.height >= MIN_HEIGHT_FOR_DETAIL && estimateTextWidth(detail, 13) <= inner
   const textWidth = Math.max(nameWidth - TEXT_GAP, showsDetail ? estimateTextWidth(detail, 13) : 0)
+  // Without an operation, a full card would be a large empty box. It shrinks to the left, so that the name stays put.
+  const width = calls.length === 0 && status === '' ? textWidth + 2 * padding : card.width
   return {
     ...card,
     ...content,
-    // Without an operation, a full card would be a large empty box.
-    width: calls.length === 0 && status === '' ? textWidth + 2 * padding : card.width,
+    width,
+    at: { x: card.at.x - (card.width - width) / 2, y: card.at.y },
     detail: showsDetail ? detail : '',
     shortName,
     status,
@@ -131,12 +133,12 @@ export function layOutQuorumClient(card: ClientCardBounds, scene: QuorumDrawingC
 /** Returns the version of a client's put and the skew of its clock, which together explain why a write wins. */
 function describeClock(name: string, put: ShownOperation | undefined, { frame }: QuorumDrawingContext): string {
   const { skew_us } = frame.state(name) as QuorumClientState
-  return [
+  const parts = [
     put?.do === 'put' && `${put.version.clock ? 'vector clock ' : ''}${formatShortWriteVersion(put.version)}`,
     skew_us && `clock is ${Math.abs(skew_us) / 1000} ms ${skew_us < 0 ? 'behind' : 'ahead'}`,
   ]
-    .filter(Boolean)
-    .join(', ')
+  // The line is never empty, so that the name above it does not move.
+  return parts.filter(Boolean).join(', ') || 'no write'
 }
 
 /**

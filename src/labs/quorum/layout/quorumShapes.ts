@@ -46,8 +46,8 @@ export function layOutQuorumShapes(scene: QuorumDrawingContext) {
     replicas: layOutQuorumReplicas(scene, shared),
     cards: layout.cards
       .map((card) => layOutQuorumClient(card, scene))
-      // A client needs its second card only when that card has an operation to show.
-      .filter(({ tone, isSecondary }) => tone !== 'idle' || !isSecondary),
+      // A client that writes and reads needs its lower card only when that card has an operation to show.
+      .filter(({ kind, tone, isSecondary }) => kind === 'write' || tone !== 'idle' || !isSecondary),
     pastMessages: toggles.ways ? layOutPastMessages(frame, shown, layout, read, [...obstacles, ...messageBounds]) : [],
     messages,
     partitionLines,

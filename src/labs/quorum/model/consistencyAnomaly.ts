@@ -6,7 +6,10 @@ import type { DisplayedPutAndGet } from './displayedOperations.ts'
 import { explainStaleRead, findWriteMissedByRead } from './missedPut.ts'
 
 /** Explains a stale read or a non-linearizable history of the displayed key. Returns undefined if there is neither. */
-export function consistencyAnomalyAt({ frame, recording, cursor }: QuorumRun, { key, get }: DisplayedPutAndGet) {
+export function consistencyAnomalyAt(
+  { frame, recording, cursor }: Pick<QuorumRun, 'frame' | 'recording' | 'cursor'>,
+  { key, get }: DisplayedPutAndGet,
+) {
   const missed = findWriteMissedByRead(frame, get)
   if (missed !== undefined && get !== undefined)
     return { kind: 'stale', label: 'Stale read', why: explainStaleRead(get, missed, recording) }
