@@ -129,6 +129,7 @@ test('a link opens the same frame in another browser', async ({ page, browser, b
   const other = await (await browser.newContext({ baseURL, reducedMotion: 'reduce' })).newPage()
   await open(other, link)
   await expectStep(other, 11)
+  await showState(other)
   expect(await frameOf(other)).toBe(await frameOf(page))
   await other.close()
 })
@@ -184,7 +185,7 @@ test('changing a parameter edits the scenario, and Back restores the original wi
   await expect.poll(() => page.evaluate(() => location.hash)).toBe(link)
   await expect(common.branchMenu(page, 2, 2)).toBeVisible()
   // The node identifiers would not fit in fewer bits.
-  await expect(parameters.decreaseBits(page)).toBeDisabled()
+  await changeSettings(page, () => expect(parameters.decreaseBits(page)).toBeDisabled())
 })
 
 test('a link with a percent-encoded # opens the right step if the server responds with 404.html', async ({

@@ -1,7 +1,7 @@
 import { formatOwnedKeyRange } from '../../src/labs/chord/model/nodeText.ts'
 import { chord, dht } from './locators/chord.ts'
 import { common } from './locators/common.ts'
-import { enterPresenterMode, expect, open, test } from './support/fixtures.ts'
+import { enterPresenterMode, expect, open, showPanel, test } from './support/fixtures.ts'
 import { expectNarration, modelOf } from './support/model.ts'
 import { pointersOf, setTableView } from './support/ringTable.ts'
 import { expectSameHash } from './support/sameHash.ts'
@@ -42,6 +42,7 @@ test('change highlighting, the run hash, a lookup with successors, and the keys 
   await test.step('C3: the figure and the card mark a change by more than color', async () => {
     const model = await modelOf('chord-join-50')
     await open(page, '#/chord/chord-join-50/10')
+    await showPanel(page, 'Code')
     await expectNarration(page, model, 10)
     await expect(page.locator('[data-pointer][data-tone="new"]')).toHaveCount(0)
     await expect(page.locator('[data-line="stabilize.notify"]')).toHaveAttribute('aria-current', 'step')
@@ -59,6 +60,7 @@ test('change highlighting, the run hash, a lookup with successors, and the keys 
   await test.step('C1 (CS162 slide 13): the inspector lists each hop of lookup(37) while it is in flight', async () => {
     const model = await modelOf('chord-lookup-37')
     await open(page, '#/chord/chord-lookup-37')
+    await showPanel(page, 'State')
     for (const [i, receiver] of [8, 15, 20, 32, 35, 44].entries()) {
       await pressTo(page, 'ArrowRight', i + 1)
       await expect(page.locator('[data-flying]')).toHaveAccessibleName(new RegExp(`\\b${receiver}\\b\\D*$`))

@@ -39,18 +39,13 @@ export function LoadTestLatencyDistribution({
       ? `${formatCount(down, 'node')} down`
       : `predicted: ${formatPercentOneDecimal(slowRequestProbability(config))}`
   return (
-    <>
+    <g aria-busy={state === 'playing'}>
       {hasDots &&
         tallies.map((tally, i) => {
           const name = tallies.length === 1 ? '' : i > 0 ? 'Hedged: ' : 'Not hedged: '
           const lines = summaryLines(tally, name, note, plan).slice(0, Math.max(1, Math.floor(height / 26)))
           return (
-            <g
-              key={i}
-              transform={`translate(0 ${plan.border + (i + 1) * height})`}
-              data-tail={i}
-              aria-busy={state === 'playing'}
-            >
+            <g key={i} transform={`translate(0 ${plan.border + (i + 1) * height})`} data-tail={i}>
               <Dots tally={tally} height={height} below={16 * lines.length + 4} isHedged={i > 0} {...scale} />
               <path className={styles.rule} d={`M${xOf(0)} 0H${xOf(span_ms)}`} />
               {lines.map((line, row) => (
@@ -76,7 +71,7 @@ export function LoadTestLatencyDistribution({
           </text>
         </g>
       ))}
-    </>
+    </g>
   )
 }
 
