@@ -20,7 +20,7 @@ interface HdfsBlockIconProps {
   look: BlockIconStyle
   /** The block's ID. It is shortened or left out if it does not fit. */
   id?: string | undefined
-  /** A second line, such as the block's size. */
+  /** A second line, such as the block's size. It is the only line until the namenode has given the block an ID. */
   detail?: string
   /** The appended records, which are drawn to scale below the ID, in place of `detail`. */
   parts?: readonly RecordOrPaddingInBlock[] | undefined
@@ -33,9 +33,9 @@ export function HdfsBlockIcon({ box, look, id = '', detail = '', parts, blockByt
   const cut = Math.min(12, width * 0.2, height * 0.28)
   const fontSize = height > 30 && width > 64 ? 16 : 13
   const label = height >= 15 && firstTextThatFits([id, shortenBlockId(id)], width - 3, fontSize)
-  const hasDetail = height >= 40 && (parts !== undefined || firstTextThatFits([detail], width - 4, 13))
+  const hasDetail = height >= (id ? 40 : 15) && (parts !== undefined || firstTextThatFits([detail], width - 10, 13))
   const upper = hasDetail ? { ...box, y: y + 2, height: height - 23 } : box
-  const lower = { ...box, y: y + height - 23, height: 19 }
+  const lower = id ? { ...box, y: y + height - (height > 56 ? 28 : 23), height: 19 } : box
   const xAt = (offset: number) => x + 3 + ((width - 6) * offset) / blockBytes
   return (
     <g className={`${styles.sheet} ${styles[look]}`}>

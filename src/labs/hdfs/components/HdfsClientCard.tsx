@@ -17,8 +17,8 @@ import { nodeCardAttributes } from './nodeCardAttributes.ts'
 const MIN_REALISTIC_BLOCK_BYTES = 2 ** 20
 /** A file with narrower blocks than this is drawn as one bar. */
 const MIN_BLOCK_WIDTH = 4
-/** A short block is drawn to scale, but stays wide enough for its ID. */
-const LABELED_BLOCK_WIDTH = 64
+/** A short block is drawn to scale, but stays wide enough for its ID and its size. */
+const LABELED_BLOCK_WIDTH = 84
 
 /** Draws the client with its latest request, the files cut into blocks, and the data that a read returned. */
 export function HdfsClientCard({ drawing }: { drawing: HdfsFigureAtStep }) {
@@ -97,7 +97,7 @@ function FileBlocks({ file, caption, strip, blockWidth, drawing }: FileStripShap
               <HdfsBlockIcon
                 box={{ ...strip, x: strip.x + i * blockWidth, width }}
                 look={block && drawing.shadedBlocks.has(block.id) ? 'chosen' : 'plain'}
-                id={block?.id ?? firstTextThatFits([`block ${i + 1}`, `${i + 1}`], width - 3, 16)}
+                id={block?.id}
                 detail={file.bytes === undefined ? '' : formatFileSize(bytes)}
                 parts={block?.parts}
                 blockBytes={blockBytes}

@@ -4,7 +4,6 @@ import { MAPREDUCE_CLIENT, NAMENODE } from '../../../protocols/mapreduce/state.t
 import { padRect } from '../../../scene/graphics/geometry.ts'
 import { CenteredText } from '../../mapreduce/components/shapes.tsx'
 import type { HdfsFigureAtStep } from '../layout/hdfsFrameLayout.ts'
-import { RACK_LABEL_HEIGHT } from '../layout/hdfsLayout.ts'
 import { formatRackName } from '../model/placementReasons.ts'
 import { DatanodeCard } from './DatanodeCard.tsx'
 import styles from './figure.module.css'
@@ -37,7 +36,7 @@ export const HdfsFigure = memo(function HdfsFigure({
         <g key={name} data-rack={name}>
           <rect className={styles.rack} {...box} rx={Math.min(14, box.width / 12)} />
           <CenteredText
-            box={{ ...box, y: box.y + box.height - RACK_LABEL_HEIGHT, height: RACK_LABEL_HEIGHT }}
+            box={{ ...box, y: box.y + box.height - layout.rackLabelHeight, height: layout.rackLabelHeight }}
             className={styles.rackName}
             fontSize={14}
           >

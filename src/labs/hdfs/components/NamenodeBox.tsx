@@ -40,19 +40,27 @@ export function NamenodeBox({ drawing }: { drawing: HdfsFigureAtStep }) {
               </CenteredText>
             )),
           )}
-          {table.rows.map(({ block, ...box }, i) => (
-            <g key={i}>
-              <path className={styles.hairline} d={`M${box.x} ${box.y}h${box.width}`} />
-              {block && <MetadataRow block={block} box={box} drawing={drawing} />}
-            </g>
-          ))}
+          {table.rows.map(
+            ({ block, ...box }, i) =>
+              block && (
+                <g key={i}>
+                  <path className={styles.hairline} d={`M${box.x} ${box.y}h${box.width}`} />
+                  <MetadataRow block={block} box={box} drawing={drawing} />
+                </g>
+              ),
+          )}
         </g>
       )}
     </g>
   )
 }
 
-function listSubtitles({ toggles, viewModel: { up, files, blocks }, table }: HdfsFigureAtStep): string[] {
+function listSubtitles({
+  toggles,
+  viewModel: { up, files, blocks },
+  table,
+  isWriteRefused,
+}: HdfsFigureAtStep): string[] {
   if (!up.has(NAMENODE)) return ['has crashed, so no block can be found', 'has crashed']
   if (table.hiddenCount > 0) {
     const total = formatCountWithSeparators(blocks.length, 'block')
@@ -60,7 +68,8 @@ function listSubtitles({ toggles, viewModel: { up, files, blocks }, table }: Hdf
   }
   if (toggles.daemons) return ['and jobtracker (master), on one machine', 'and jobtracker']
   const general = ['stores only metadata', 'only metadata']
-  const leased = files.find(({ leaseHolder }) => leaseHolder !== undefined)
+  // A lease matters only when it keeps another writer out, or when it must expire because its holder has crashed.
+  const leased = files.find(({ leaseHolder }) => leaseHolder !== undefined && (isWriteRefused || !up.has(leaseHolder)))
   if (leased) return [`stores only metadata; ${leased.name} is leased to ${leased.leaseHolder}`, ...general]
   return files.length === 0 ? ['stores only metadata, and has no files yet', ...general] : general
 }
@@ -72,7 +81,7 @@ interface MetadataRowProps {
 }
 
 function MetadataRow({ block, box, drawing: { table, viewModel, shadedBlocks } }: MetadataRowProps) {
-  const { columns, locationWidth, fontSize } = table
+  const { columns, locationWidth, locationGap, fontSize } = table
   const { lacking, targetReplicas } = viewModel
   const live = countLiveReplicas(block)
   const isClosed = block.bytes !== undefined
@@ -99,8 +108,8 @@ function MetadataRow({ block, box, drawing: { table, viewModel, shadedBlocks } }
       {cell('block', isShaded ? 'blockId' : 'strong', block.id)}
       {locations &&
         block.locations.map(({ datanode, status }, i) => {
-          const x = box.x + locations.offset + i * locationWidth
-          const chip = { x, y: box.y + (box.height - chipHeight) / 2, width: locationWidth - 2, height: chipHeight }
+          const x = box.x + locations.offset + i * (locationWidth + locationGap)
+          const chip = { x, y: box.y + (box.height - chipHeight) / 2, width: locationWidth, height: chipHeight }
           return (
             <g key={datanode} className={`${styles.location} ${styles[status]}`}>
               <rect {...chip} rx={chipHeight / 2} />

@@ -63,7 +63,8 @@ export function layOutHdfsMessages(
     const small = ['heartbeat', 'ping', 'pong'].includes(message.kind) && look.tone !== 'told'
     if (small && !hasHeartbeats) return []
     const [from, to] = findDrawnEndsOfMessage(record, clientHost)
-    const label = mapReduceMessageLabel(message)
+    // In a pipeline, a block has the same label as on a disk. The client's card shows its size.
+    const label = message.kind === 'write' ? message.block : mapReduceMessageLabel(message)
     const isData = 'data' in message && message.data !== null
     const onHop = isData
       ? hops.find((hop) => hop.from === from && hop.to === to)?.route
@@ -83,7 +84,8 @@ export function layOutHdfsMessages(
     }
     // The arrival of an acknowledgment is a routine step, but its journey is part of the pipeline's story.
     const isNewAck = message.kind === 'stored' && look.sentNow && look.tone !== 'lost'
-    return { record, look: isNewAck ? { ...look, tone: 'told' as const } : look, label, isData, small, candidates }
+    const content = { label, isData, small, variant: isData ? 'fileData' : 'control' }
+    return { record, look: isNewAck ? { ...look, tone: 'told' as const } : look, ...content, candidates }
   })
   return placeMessages(routes, { obstacles: [client, namenode], maxLabelLength })
 }

@@ -24,7 +24,7 @@ export interface ClientCardLayout {
 }
 
 const CAPTION_HEIGHT = 21
-const STRIP_HEIGHT = { min: 20, max: 68 } as const
+const STRIP_HEIGHT = { min: 20, max: 64 } as const
 const MIN_WIDTH_FOR_SUBTITLE = 250
 const MAX_BLOCK_WIDTH = 190
 
@@ -52,10 +52,11 @@ export function layOutClientCard(
     const i = names.indexOf(file.name) % (rows * columns)
     const cell = rowOfRect(columnOfRect(area, columns, 10, i % columns), rows, 4, Math.floor(i / columns))
     const height = Math.min(STRIP_HEIGHT.max, cell.height - CAPTION_HEIGHT - (rows === 1 ? 8 : 3))
+    const padding = clamp(cell.height - CAPTION_HEIGHT - height - 8, 0, 6)
     return {
       file,
       caption: { ...cell, height: CAPTION_HEIGHT - 3 },
-      strip: { ...cell, y: cell.y + CAPTION_HEIGHT, height },
+      strip: { ...cell, y: cell.y + CAPTION_HEIGHT + padding, height },
       blockWidth: Math.min(MAX_BLOCK_WIDTH, cell.width / Math.max(1, maxBlocksPerFile)),
     }
   })

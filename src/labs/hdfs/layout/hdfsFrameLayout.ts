@@ -33,6 +33,8 @@ export interface HdfsFigureAtStep {
   readonly shadedBlocks: ReadonlySet<BlockId>
   /** The worker on which the user of the latest request runs, if the client's card stands for that user. */
   readonly clientHost: Address | undefined
+  /** Whether the namenode refuses a write or an append in this step. */
+  readonly isWriteRefused: boolean
   readonly client: ClientCardLayout
   readonly table: MetadataTableLayout
   readonly datanodes: readonly DatanodeShape[]
@@ -82,12 +84,14 @@ export function layOutHdfsFigureAtStep(
   const linkName = toggles.heartbeats ? 'heartbeats' : `locations of ${shadedBlocks.size > 1 ? 'the blocks' : block}`
 
   const currentFile = blocks.find(({ id }) => id === block)?.file ?? lastRequest?.file
+  const facts = frame.recording.step(frame.cursor)?.facts ?? []
   return {
     viewModel,
     layout,
     toggles,
     shadedBlocks,
     clientHost,
+    isWriteRefused: facts.some(({ kind }) => kind === 'writeRefused' || kind === 'appendToLeasedFile'),
     client: layOutClientCard(layout, viewModel, reserved, currentFile || undefined),
     table: layOutMetadataTable(layout, viewModel, reserved, block),
     datanodes: layOutDatanodes(layout, viewModel, toggles, reserved),

@@ -29,6 +29,7 @@ export interface HdfsLayout {
   /** The y coordinates at which messages and data cross the corridor, starting next to the racks. */
   readonly lanes: readonly number[]
   readonly racks: readonly (PixelRect & { readonly name: string })[]
+  readonly rackLabelHeight: number
   readonly cards: readonly DatanodeCardPosition[]
 }
 
@@ -36,7 +37,6 @@ export interface HdfsLayout {
 const NOMINAL_SIZE = { width: 1366, height: 552 } as const
 const LANE_HEIGHT = 33
 export const NOTE_LINE_HEIGHT = 15
-export const RACK_LABEL_HEIGHT = 24
 
 export function layOutHdfsFigure(stage: ElementSize, textScale: number, racks: readonly RackViewModel[]): HdfsLayout {
   const zoom = Math.max(textScale, Math.min(stage.width / NOMINAL_SIZE.width, stage.height / NOMINAL_SIZE.height))
@@ -44,9 +44,10 @@ export function layOutHdfsFigure(stage: ElementSize, textScale: number, racks: r
   const isNarrow = size.width < STAGE_PHONE_BREAKPOINT_px
   const isWide = size.width >= STAGE_WIDE_BREAKPOINT_px
   const x = isNarrow ? 8 : 32 / zoom
-  const [y, width, height] = [10, size.width - 2 * x, Math.max(190, size.height - 22)]
+  const y = size.height > 500 ? 17 : 10
+  const [width, height] = [size.width - 2 * x, Math.max(190, size.height - 2 * y - 2)]
   const head = { y, height: clamp(0.33 * height, 84, 176) }
-  const corridor = clamp(0.23 * height, 40, 122)
+  const corridor = clamp(0.23 * (size.height - 22), 40, 120)
   // On a wide stage, the messages between the client and the namenode have their own gap.
   const gap = isWide ? clamp(0.24 * width, 244, 310) : 8
   const client = { ...head, x, width: (isNarrow ? 0.38 : 0.43) * (width - gap) }
@@ -69,7 +70,10 @@ const MIN_CARD_WIDTH = 50
 const MAX_CARD_WIDTH = 240
 
 /** Places the racks side by side. Each rack is as wide as its columns of datanodes. */
-function placeRacks(area: PixelRect, racks: readonly RackViewModel[]): Pick<HdfsLayout, 'racks' | 'cards'> {
+function placeRacks(
+  area: PixelRect,
+  racks: readonly RackViewModel[],
+): Pick<HdfsLayout, 'racks' | 'rackLabelHeight' | 'cards'> {
   const counts = racks.map(({ datanodes }) => datanodes.length)
   const columnsFor = (rows: number) => counts.map((count) => Math.ceil(count / rows))
   const rowCounts = inclusiveIntegerRange(1, Math.max(1, ...counts))
@@ -83,9 +87,10 @@ function placeRacks(area: PixelRect, racks: readonly RackViewModel[]): Pick<Hdfs
   const gapCount = sum(columns) + 3 * racks.length - 2
   const width = Math.min(MAX_CARD_WIDTH, (area.width - gapCount * gap) / sum(columns))
   const noteLines = rows > 1 || area.height < 110 ? 0 : width > 120 ? 1 : area.height < 150 ? 2 : 3
-  const noteHeight = noteLines * NOTE_LINE_HEIGHT + (noteLines > 0 ? 6 : 0)
+  const [noteGap, rackLabelHeight] = noteLines === 1 && area.height > 200 ? [9, 34] : [5, 24]
+  const noteHeight = noteLines * NOTE_LINE_HEIGHT + (noteLines > 0 ? noteGap + 1 : 0)
   const top = Math.min(10, 2 * gap)
-  const rowPitch = (area.height - top - noteHeight - RACK_LABEL_HEIGHT) / rows
+  const rowPitch = (area.height - top - noteHeight - rackLabelHeight) / rows
   const height = rowPitch - (rows > 1 ? Math.min(gap, rowPitch / 5) : 0)
   const cards: DatanodeCardPosition[] = []
   let next = area.x + (area.width - gapCount * gap - width * sum(columns)) / 2
@@ -96,12 +101,12 @@ function placeRacks(area: PixelRect, racks: readonly RackViewModel[]): Pick<Hdfs
     for (const [k, datanode] of datanodes.entries()) {
       const x = box.x + gap + (k % count) * (width + gap)
       const y = area.y + top + Math.floor(k / count) * rowPitch
-      const note = { x: x - gap / 2, y: y + height + 5, width: width + gap, height: noteLines * NOTE_LINE_HEIGHT }
+      const note = { x: x - gap / 2, y: y + height + noteGap, width: width + gap, height: noteLines * NOTE_LINE_HEIGHT }
       cards.push({ name: datanode.name, x, y, width, height, aisle: k < count ? undefined : x - gap / 2, note })
     }
     return box
   })
-  return { racks: boxes, cards }
+  return { racks: boxes, rackLabelHeight, cards }
 }
 
 /** Returns the area below the title in the card of the client or the namenode. */

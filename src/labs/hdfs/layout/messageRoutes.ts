@@ -23,7 +23,7 @@ export interface HopShape extends TransferHop {
 export const cornersOfRoute = ({ out, into }: CorridorRoute): Point[] => [...out, ...into]
 
 /** A path in a lower lane starts farther from a card's middle, so that nested paths do not cross. */
-const PORT_OFFSETS = [0.27, 0.12, 0.02]
+const PORT_OFFSETS = [0.28, 0.14, 0.04]
 
 export function routeThroughCorridor(layout: HdfsLayout, from: Address, to: Address, lane: number): CorridorRoute {
   const { cards, lanes, client, namenode } = layout
@@ -69,11 +69,14 @@ export function routeToNamenode({ namenode, lanes, cards }: HdfsLayout, datanode
   }
 }
 
-/** Gives each hop the lowest lane in which it overlaps no other hop. The paths back take the lanes above them. */
+/** Gives each hop the first lane in which it overlaps no other hop. The paths back take the remaining lanes. */
 export function layOutTransferHops(layout: HdfsLayout, transfers: readonly BlockTransfer[]): HopShape[] {
   const taken: { lane: number; left: number; right: number }[] = []
+  // In the middle lane, a hop leaves a card close to where the previous hop arrived, so the hops read as one route.
+  const preferredLanes = layout.lanes.length === 3 && (layout.cards[0]?.width ?? 0) > 100 ? [1, 2, 0] : []
   const routeInFreeLane = (from: Address, to: Address): CorridorRoute => {
-    for (let lane = 0; ; lane++) {
+    for (let attempt = 0; ; attempt++) {
+      const lane = preferredLanes[attempt] ?? attempt
       const route = routeThroughCorridor(layout, from, to, lane)
       const xs = cornersOfRoute(route).map(({ x }) => x)
       const [left, right] = [Math.min(...xs) - 1, Math.max(...xs) + 1]

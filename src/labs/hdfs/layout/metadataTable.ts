@@ -14,6 +14,7 @@ export interface MetadataTableLayout {
   readonly columns: ReadonlyMap<MetadataColumn, { readonly offset: number; readonly width: number }>
   /** The width of one datanode's name in the column of locations. */
   readonly locationWidth: number
+  readonly locationGap: number
   readonly fontSize: number
   /** The row of headings above each part of the table. Empty if the headings do not fit. */
   readonly headings: readonly PixelRect[]
@@ -47,10 +48,11 @@ export function layOutMetadataTable(
   const widest = (texts: readonly string[]) => gap + (max(texts, (text) => estimateTextWidth(text, fontSize)) ?? 0)
   const padding = area.width < 260 ? 1 : 5
   const locationWidth = widest(datanodes.map(({ name }) => name)) + padding
+  const locationCount = Math.max(targetReplicas, reserved.maxLocationsPerBlock)
   const widths = new Map<MetadataColumn, number>([
     ['file', clamp(widest(reserved.files), 40, 120) + 4],
     ['block', widest(['blk_1', reserved.blocks.at(-1) ?? '']) + 2 * padding],
-    ['locations', Math.max(targetReplicas, reserved.maxLocationsPerBlock) * locationWidth + 4],
+    ['locations', locationCount * locationWidth + 4],
     ['count', widest(['3 of 3']) + (isLarge ? 12 : 0)],
     ['queue', 2 * locationWidth + 2 * fontSize],
   ])
@@ -81,9 +83,10 @@ export function layOutMetadataTable(
   }))
   return {
     columns,
-    locationWidth,
+    locationWidth: locationWidth - 2,
+    locationGap: 2 + Math.min(6, spare / locationCount),
     fontSize,
-    headings: top === 0 ? [] : range(parts).map((i) => ({ ...partAt(i), height: top })),
+    headings: top === 0 ? [] : range(parts).map((i) => ({ ...partAt(i), height: top - 5 })),
     rows,
     hiddenCount: blocks.length - rows.filter(({ block }) => block).length,
   }
