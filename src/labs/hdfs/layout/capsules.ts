@@ -56,7 +56,7 @@ export function layOutHdfsMessages(
   // describes.
   const hasHeartbeats = showsHeartbeats && hops.length === 0 && visible.every(({ look }) => look.tone !== 'told')
   const maxLabelLength = countMonospaceCharsThatFit(size.width - 60, MESSAGE_LABEL_DIMENSIONS.fontSize)
-  // Data takes the lower lanes, so the other messages start with the top lane. Without data, they start in the middle.
+  // Data prefers a lower lane, so the other messages start with the top lane. Otherwise they start in the middle.
   const laneOrder = (hops.length > 0 ? [2, 1, 0] : [1, 2, 0]).filter((lane) => lane < lanes.length)
   const routes = visible.flatMap(({ record, look }) => {
     const message = record.message as MapReduceMessage

@@ -61,11 +61,16 @@ export function placeLineCaptions(
   }
   const { y } = rectCenter(client)
   place('metadata only', 'control', [{ out: [{ x: client.x + client.width, y }], into: [{ x: namenode.x, y }] }])
+  // A message draws its own line along its route, and that line would strike through a caption.
+  const isUnused = ({ out, into }: CorridorRoute) => {
+    const [a, b] = [out.at(-1), into[0]] as [Point, Point]
+    return isRectClearOfObstacles(rectCenteredAt(interpolatePoints(a, b, 0.5), Math.abs(a.x - b.x), 2), messages)
+  }
   const [first] = hops
   const pipes = hops.flatMap(({ transfer, route }) => (transfer === first?.transfer ? route : []))
-  if (first) place(TRANSFER_NAMES[first.transfer.kind], 'data', pipes)
+  if (first) place(TRANSFER_NAMES[first.transfer.kind], 'data', pipes.filter(isUnused))
   const acknowledgments = hops.flatMap(({ transfer, back }) => (transfer.isAcknowledging ? back : []))
-  place('acknowledgments', 'control', acknowledgments)
+  place('acknowledgments', 'control', acknowledgments.filter(isUnused))
   place(linkName, 'control', linkRoutes)
   return captions
 }
