@@ -73,7 +73,8 @@ export function routeToNamenode({ namenode, lanes, cards }: HdfsLayout, datanode
 export function layOutTransferHops(layout: HdfsLayout, transfers: readonly BlockTransfer[]): HopShape[] {
   const taken: { lane: number; left: number; right: number }[] = []
   // In the middle lane, a hop leaves a card close to where the previous hop arrived, so the hops read as one route.
-  const preferredLanes = layout.lanes.length === 3 && (layout.cards[0]?.width ?? 0) > 100 ? [1, 2, 0] : []
+  const isRoomy = transfers.length === 1 && layout.lanes.length === 3 && (layout.cards[0]?.width ?? 0) > 100
+  const preferredLanes = isRoomy ? [1, 2, 0] : []
   const routeInFreeLane = (from: Address, to: Address): CorridorRoute => {
     for (let attempt = 0; ; attempt++) {
       const lane = preferredLanes[attempt] ?? attempt
