@@ -5,7 +5,6 @@ import { columnOfRect, rowOfRect } from '../../mapreduce/layout/evenDivision.ts'
 import type { DatanodeViewModel, DiskBlockViewModel, HdfsViewModel } from '../model/hdfsViewModel.ts'
 import type { ReservedBlockPositions } from '../model/reservedSlots.ts'
 import { type DatanodeCardLayout, layOutDatanodeCard } from './datanodeCard.ts'
-import type { HdfsViewToggles } from './hdfsFrameLayout.ts'
 import type { DatanodeCardPosition, HdfsLayout } from './hdfsLayout.ts'
 
 /** A datanode's card with the blocks on its disk. */
@@ -28,7 +27,7 @@ const LABEL_SIZE = { width: 30, height: 18 } as const
 export function layOutDatanodes(
   { cards }: HdfsLayout,
   { datanodes, blockBytes }: HdfsViewModel,
-  toggles: HdfsViewToggles,
+  toggles: Readonly<Record<'disks' | 'daemons', boolean>>,
   { disks }: ReservedBlockPositions,
 ): DatanodeShape[] {
   const capacityOf = ({ disk }: DatanodeViewModel) =>

@@ -20,7 +20,7 @@ import type { HdfsLayout } from './hdfsLayout.ts'
 import { type HopShape, layOutTransferHops, routeToNamenode } from './messageRoutes.ts'
 import { layOutMetadataTable, type MetadataTableLayout } from './metadataTable.ts'
 
-export type HdfsViewToggles = Readonly<
+type HdfsViewToggles = Readonly<
   Record<'files' | 'metadata' | 'pipeline' | 'readPath' | 'reasons' | 'disks' | 'heartbeats' | 'daemons', boolean>
 >
 

@@ -1,4 +1,5 @@
 import { least } from 'd3-array'
+import type { Address } from '../../../engine/kernel/role.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import { isRoutineStep, type Step } from '../../../engine/record/step.ts'
 import type { HdfsFact } from '../../../protocols/hdfs/facts.ts'
@@ -6,7 +7,22 @@ import type { BlockId } from '../../../protocols/hdfs/state.ts'
 import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
 import { messagesMentionedInNarration } from '../../../scene/visibleMessages.ts'
 import { findInRecentSteps } from '../../mapreduce/recordingScans.ts'
-import type { HdfsBlockViewModel, HdfsStorageViewModel } from './hdfsViewModel.ts'
+import type { HdfsRequestSummary } from './lastRequest.ts'
+
+interface LocatedBlock {
+  readonly id: BlockId
+  readonly file: string
+  readonly index: number
+  readonly locations: readonly { readonly datanode: string; readonly status: string }[]
+}
+
+/** The part of the view model that decides which blocks are current. */
+interface BlockStorage {
+  readonly blocks: readonly LocatedBlock[]
+  readonly blockBytes: number
+  readonly up: ReadonlySet<Address>
+  readonly lastRequest: HdfsRequestSummary | undefined
+}
 
 function blockIdsOfMessage(message: unknown): readonly BlockId[] | undefined {
   const { kind, block, blocks } = message as { kind: string; block?: BlockId | null; blocks?: readonly BlockId[] }
@@ -16,7 +32,7 @@ function blockIdsOfMessage(message: unknown): readonly BlockId[] | undefined {
 }
 
 /** Returns the blocks that a step concerns, if that step is about a file or a datanode and not about one message. */
-function findBlocksOfStep(step: Step, storage: HdfsStorageViewModel): readonly HdfsBlockViewModel[] | undefined {
+function findBlocksOfStep(step: Step, storage: BlockStorage): readonly LocatedBlock[] | undefined {
   const { blocks, up, lastRequest, blockBytes } = storage
   const storedOn = (node: unknown) => blocks.filter(({ locations }) => locations.some((at) => at.datanode === node))
   if (step.kind === 'crash' && lastRequest?.isOver !== false) {
@@ -49,10 +65,7 @@ function findBlocksOfStep(step: Step, storage: HdfsStorageViewModel): readonly H
  * Returns the blocks of the current event. They come from the latest step that is not routine, from the messages that
  * the narration mentions, or else from the messages of earlier steps.
  */
-export function findBlocksOfCurrentEvent(
-  frame: Frame<MapReduceState>,
-  storage: HdfsStorageViewModel,
-): readonly BlockId[] {
+export function findBlocksOfCurrentEvent(frame: Frame<MapReduceState>, storage: BlockStorage): readonly BlockId[] {
   const event = findInRecentSteps(frame, (step) => (isRoutineStep(step) ? undefined : step))
   return (
     (event && findBlocksOfStep(event, storage))?.map(({ id }) => id) ??
