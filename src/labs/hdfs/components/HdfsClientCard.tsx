@@ -90,7 +90,7 @@ function FileBlocks({ file, caption, strip, blockWidth, drawing }: FileStripShap
         <HdfsBlockIcon box={strip} look="plain" id={blockCount} />
       ) : (
         file.pieces.map(({ block, bytes }, i) => {
-          const toScale = block?.parts ? blockWidth : (blockWidth * bytes) / blockBytes
+          const toScale = block && drawing.appendedBlocks.has(block.id) ? blockWidth : (blockWidth * bytes) / blockBytes
           const width = Math.max(toScale, Math.min(blockWidth, LABELED_BLOCK_WIDTH)) - gap
           return (
             <g key={i} data-node={block?.id}>

@@ -35,6 +35,7 @@ export interface HdfsFigureAtStep {
   readonly clientHost: Address | undefined
   /** Whether the namenode refuses a write or an append in this step. */
   readonly isWriteRefused: boolean
+  readonly appendedBlocks: ReadonlySet<BlockId>
   readonly client: ClientCardLayout
   readonly table: MetadataTableLayout
   readonly datanodes: readonly DatanodeShape[]
@@ -92,6 +93,7 @@ export function layOutHdfsFigureAtStep(
     shadedBlocks,
     clientHost,
     isWriteRefused: facts.some(({ kind }) => kind === 'writeRefused' || kind === 'appendToLeasedFile'),
+    appendedBlocks: reserved.appendedBlocks,
     client: layOutClientCard(layout, viewModel, reserved, currentFile || undefined),
     table: layOutMetadataTable(layout, viewModel, reserved, block),
     datanodes: layOutDatanodes(layout, viewModel, toggles, reserved),

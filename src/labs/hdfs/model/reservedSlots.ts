@@ -18,6 +18,8 @@ export interface ReservedBlockPositions {
   readonly maxBlocksPerFile: number
   readonly maxLocationsPerBlock: number
   readonly hasQueue: boolean
+  /** The blocks that receive a record at some time. They are drawn with room for their records from the start. */
+  readonly appendedBlocks: ReadonlySet<BlockId>
   /** The slot number of each block on each disk, by datanode. */
   readonly disks: ReadonlyMap<string, ReadonlyMap<BlockId, number>>
 }
@@ -56,6 +58,7 @@ export function reserveBlockPositions(snapshots: readonly HdfsStorageViewModel[]
     blocks: [...new Set(groups(blocks, ({ file }) => file).flatMap(([, ofFile]) => ofFile.map(({ id }) => id)))],
     maxBlocksPerFile: max(strips, ({ pieces }) => pieces.length) ?? 0,
     maxLocationsPerBlock: max(blocks, ({ locations }) => locations.length) ?? 0,
+    appendedBlocks: new Set(blocks.flatMap(({ id, parts }) => (parts ? id : []))),
     hasQueue: snapshots.some(({ lacking }) => lacking.length > 0),
     disks: new Map(groups(datanodes, ({ name }) => name).map(([name, all]) => [name, aligned ?? assignDiskSlots(all)])),
   }
