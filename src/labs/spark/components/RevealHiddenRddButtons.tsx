@@ -4,6 +4,9 @@ import type { SpaceAvailableToFigure } from '../../../ui/stage/fitFigureIntoStag
 import type { LineageLayout } from '../layout/lineageLayout.ts'
 import styles from './lineage.module.css'
 
+/** The icon and two lines of text need this height. Beside a single row, the button extends up between the headings. */
+const MIN_BUTTON_HEIGHT = 54
+
 interface FoldButtonsProps {
   layout: LineageLayout
   space: SpaceAvailableToFigure
@@ -23,6 +26,7 @@ export function RevealHiddenRddButtons({
   const focusIndex = slots.findIndex(({ columns }) =>
     columns.some(({ chain }) => chain.some(({ id }) => id === focusRdd)),
   )
+  const height = Math.max(MIN_BUTTON_HEIGHT, bottom - top)
   return slots.map(({ isFold, columns, x, width }, index) => {
     const isEarlier = index < focusIndex
     const nearest = columns.at(isEarlier ? -1 : 0)
@@ -39,9 +43,9 @@ export function RevealHiddenRddButtons({
         className={styles.fold}
         style={{
           left: origin.x + x * zoom,
-          top: origin.y + top * zoom,
+          top: origin.y + (bottom - height) * zoom,
           width: width * zoom,
-          height: (bottom - top) * zoom,
+          height: height * zoom,
           fontSize: 13 * zoom,
         }}
         title={label}
