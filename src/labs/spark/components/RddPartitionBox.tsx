@@ -49,7 +49,7 @@ export function RddPartitionBox({ rect, partition, isFile, name, showsRecords, n
   const baseline = (line: number) => center.y + 4.5 + lineHeight * (line - (lineCount - 1) / 2)
   const withExecutor = `${partition?.task.executor}: ${rest}`
   const summary =
-    namesExecutor && partition && estimateTextWidth(withExecutor, 13) < rect.width - 4 ? withExecutor : rest
+    rest && namesExecutor && partition && estimateTextWidth(withExecutor, 13) < rect.width - 4 ? withExecutor : rest
   return (
     <g data-status={status} data-recomputed={isPartitionRecomputed(partition) || undefined}>
       {partition && (
