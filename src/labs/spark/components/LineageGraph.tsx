@@ -46,8 +46,8 @@ export function LineageGraph(props: LineageGraphProps) {
 }
 
 /** Shades the partitions that the tasks of this step compute or read. Neighbors in one task share a band. */
-function TaskBands({ model, layout: { slots, rows, hasNotes } }: LineageDrawingProps) {
-  const above = hasNotes ? 18 : 2
+function TaskBands({ model, layout: { slots, rows, hasNotes, noteGap } }: LineageDrawingProps) {
+  const above = hasNotes ? noteGap + 14 : 2
   return rows.flatMap(({ partition, y, height }) => {
     const tasks = slots.map(({ rddId }) => model.tasksOfStep.get(rddBlockId(rddId, partition)))
     return slots.map((slot, index) => {
@@ -57,10 +57,10 @@ function TaskBands({ model, layout: { slots, rows, hasNotes } }: LineageDrawingP
           <rect
             key={`${partition} ${index}`}
             className={styles.task}
-            x={slot.x - 5}
+            x={slot.x - 6}
             y={y - above}
-            width={last.x + last.width - slot.x + 10}
-            height={height + above + 3}
+            width={last.x + last.width - slot.x + 12}
+            height={height + above + noteGap - 1}
             rx={9}
           />
         )
@@ -96,9 +96,8 @@ function StageHeaders({ outline, model, layout }: LineageGraphProps) {
 /** Shows the results of the latest actions. Before any action has returned, it labels a wide dependency instead. */
 function Footer({ model, layout, boundaries }: LineageDrawingProps & { boundaries: readonly number[] }) {
   const { rows, rowCount, width } = layout
-  const y = layout.bottom + 13
-  const range =
-    rows.length < rowCount ? `Partitions ${rows[0]?.partition}–${rows.at(-1)?.partition} of ${rowCount}` : ''
+  const y = layout.bottom + 15
+  const range = rows.length < rowCount ? `${rows.length} of ${rowCount} partitions` : ''
   const left = range ? estimateTextWidth(range, 13) + 16 : 0
   const results = model.results.map(({ call, value }) => `${call} = ${value}`)
   const resultWidth = width - left - 50

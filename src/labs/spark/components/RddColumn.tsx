@@ -69,7 +69,7 @@ export function RddColumn({
               <text
                 className={styles.note}
                 x={x}
-                y={rect.y - 4}
+                y={rect.y - layout.noteGap}
                 data-tone={isPartitionRecomputed(partition) ? 'recomputed' : partition?.status}
               >
                 {note}

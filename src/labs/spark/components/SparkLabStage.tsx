@@ -25,7 +25,6 @@ const SIZING: FigureSizingRule = () => ({
   normal: { maxZoom: 1.4, width: 1000, height: 500 },
   presenter: { maxZoom: 2.1, width: 900, height: 385 },
   top: 12,
-  bottom: 8,
   minHeight: 190,
 })
 

@@ -21,8 +21,8 @@ const FOOTER_HEIGHT = 20
 const CLUSTER_HEIGHT = { full: 116, compact: 68 }
 /** A partition without records is drawn at most this high, so that it does not look like a large empty box. */
 const EMPTY_BOX_HEIGHT = 32
-/** The height of the line above a partition's box that names its executor. */
-const NOTE_HEIGHT = 16
+/** The height of the line above a partition's box that names its executor. It grows with the row. */
+const NOTE_HEIGHT = { min: 16, max: 26 }
 /** The space below a box for arrows that pass it. */
 const BYPASS_HEIGHT = 7
 const MIN_BOX_HEIGHT = 19
@@ -55,6 +55,8 @@ export interface LineageLayout {
   readonly gutter: number
   /** Whether there is space above each box to name its executor. */
   readonly hasNotes: boolean
+  /** The distance from a note's baseline to its box. */
+  readonly noteGap: number
   /** One header for each sequence of columns in the same stage. */
   readonly headers: readonly { stage: SparkStage; x: number; width: number; columns: readonly LineageColumn[] }[]
   /** The vertical extent of the rows. */
@@ -92,11 +94,11 @@ export function layOutLineage(
   const rowCount = Math.max(1, ...chosen.filter(({ isFold }) => !isFold).map(partitionsOf))
   const clusterHeight = height >= 440 && width >= 560 ? CLUSTER_HEIGHT.full : CLUSTER_HEIGHT.compact
   const available = height - HEADER_HEIGHT - FOOTER_HEIGHT - clusterHeight
-  const hasNotes = available / rowCount >= NOTE_HEIGHT + MIN_BOX_HEIGHT + BYPASS_HEIGHT
+  const hasNotes = available / rowCount >= NOTE_HEIGHT.min + MIN_BOX_HEIGHT + BYPASS_HEIGHT
   const rowsPerPage = clamp(Math.floor(available / (MIN_BOX_HEIGHT + BYPASS_HEIGHT)), 1, rowCount)
   const focusedRow = focusRdd === model.focus.rdd ? model.focus.partition : 0
   const firstRow = Math.min(focusedRow - (focusedRow % rowsPerPage), rowCount - rowsPerPage)
-  const noteHeight = hasNotes ? NOTE_HEIGHT : 0
+  const noteHeight = hasNotes ? clamp((available / rowCount - 20) / 2.5, NOTE_HEIGHT.min, NOTE_HEIGHT.max) : 0
   const pitch = Math.min(available / rowsPerPage, noteHeight + MAX_BOX_HEIGHT + BYPASS_HEIGHT)
   const rows = range(rowsPerPage).map((index) => ({
     partition: firstRow + index,
@@ -150,6 +152,7 @@ export function layOutLineage(
     rowCount,
     gutter,
     hasNotes,
+    noteGap: Math.max(4, noteHeight / 4),
     headers: placeHeaders(slots, model, width),
     top: HEADER_HEIGHT,
     bottom: HEADER_HEIGHT + rowsPerPage * pitch,

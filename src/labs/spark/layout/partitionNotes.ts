@@ -4,7 +4,8 @@ import { describePartitionLocation, type LineageModel } from '../model/lineageMo
 import type { LineageLayout } from './lineageLayout.ts'
 
 /** Returns the possible notes for a partition, longest first. */
-function listNoteTexts(model: LineageModel, id: string): string[] {
+function listNoteTexts(model: LineageModel, rdd: number, row: number): string[] {
+  const id = rddBlockId(rdd, row)
   const partition = model.partitions.get(id)
   const task = partition?.task ?? model.tasksOfStep.get(id)
   if (task === undefined) return []
@@ -13,8 +14,16 @@ function listNoteTexts(model: LineageModel, id: string): string[] {
   if (partition === undefined) return [`task ${task.partition} will run on ${executor}`, shortest]
   const { status, wasStored, recomputed } = partition
   if (status === 'computing' && !recomputed) return [`task ${task.partition} runs on ${executor}`, shortest]
-  if (status === 'computed' && !wasStored && recomputed === null)
-    return [`passed through ${executor}, not stored`, `via ${executor}`]
+  if (status === 'cached' && model.cacheReads.has(id))
+    return [`read from ${executor}’s cache`, `read on ${executor}`, shortest]
+  if (status === 'computed' && !wasStored && recomputed === null) {
+    if (model.driver.rdds[rdd]?.operation !== 'textFile')
+      return [`passed through ${executor}, not stored`, `via ${executor}`]
+    // The header above the column names the latest job, which may not be the job that read the file.
+    const job = model.driver.stages[task.stage]?.job
+    const read = `read by ${executor}`
+    return job === model.stageOfRdd.get(rdd)?.job ? [read, shortest] : [`${read} in job ${job}`, read, shortest]
+  }
   return [describePartitionLocation(partition), `${recomputed ? 'again' : status} on ${executor}`, shortest]
 }
 
@@ -28,7 +37,7 @@ export function choosePartitionCaption(
   index: number,
   row: number,
 ): string | undefined {
-  const notes = slots.map(({ rddId }) => listNoteTexts(model, rddBlockId(rddId, row)))
+  const notes = slots.map(({ rddId }) => listNoteTexts(model, rddId, row))
   const texts = notes[index] ?? []
   if (!hasNotes || notes[index - 1]?.[0] === texts[0]) return undefined
   const next = slots.find((_, i) => i > index && notes[i]?.[0] !== texts[0])

@@ -15,6 +15,7 @@ import {
   type SparkStage,
   type SparkTask,
   sparkDriverOf,
+  sparkExecutorOf,
 } from '../../../protocols/spark/state.ts'
 import { formatRddActionResult, formatRecordForFigure, formatShuffleBlock } from './recordText.ts'
 import { assignRddsToStages } from './stageHeaders.ts'
@@ -35,7 +36,8 @@ export interface LineageModel extends PartitionAndShuffleFileStatuses {
   readonly driver: SparkDriverState
   /** The stage whose header appears above each RDD, by RDD id. */
   readonly stageOfRdd: ReadonlyMap<number, SparkStage>
-
+  /** The cached partitions that a running task reads, by `rddBlockId`. */
+  readonly cacheReads: ReadonlySet<string>
   /** The tasks that the last step launched, ran or finished, by the `rddBlockId` of each partition that they touch. */
   readonly tasksOfStep: ReadonlyMap<string, SparkTask>
   /** The partition that the figure keeps in view. */
@@ -83,12 +85,14 @@ function findTasksOfStep({ last }: Frame<SparkNodeState>): LineageModel['tasksOf
 export function buildLineageModel(world: Frame<SparkNodeState>): LineageModel {
   const driver = sparkDriverOf(world)
   const stageOfRdd = assignRddsToStages(driver)
-
+  const inputs = Object.keys(driver.executors).flatMap(
+    (name) => sparkExecutorOf(world, name).running?.task.inputs ?? [],
+  )
   return {
     ...partitionAndShuffleFileStatusesOf(world),
     driver,
     stageOfRdd,
-
+    cacheReads: new Set(inputs.filter(({ block }) => block === null).map(({ id }) => id)),
     tasksOfStep: findTasksOfStep(world),
     focus: findFocus(driver),
     results: listResults(driver),

@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { layOutSparkNodes } from '../../../../src/labs/spark/layout/clusterRow.ts'
 import { layOutDependencyArrows } from '../../../../src/labs/spark/layout/dependencyArrows.ts'
 import { layOutLineage } from '../../../../src/labs/spark/layout/lineageLayout.ts'
+import { choosePartitionCaption } from '../../../../src/labs/spark/layout/partitionNotes.ts'
 import { buildLineageModel, buildLineageOfWholeRun } from '../../../../src/labs/spark/model/lineageModel.ts'
 import {
   formatRecordForFigure,
@@ -86,6 +87,15 @@ describe('the lineage graph', { tags: ['slow'] }, () => {
   test('a cache does not divide the stage of a later job', () => {
     const { at } = recordProgram(`const a = ${pairs(3)}\nconst b = a.map((x) => x).cache()\nb.count()\nb.collect()`)
     expect(at().layout.headers.map(({ stage, columns }) => [stage.job, columns.length])).toEqual([[1, 2]])
+  })
+
+  test('a note says when a task reads a partition from the cache', () => {
+    const { at, length } = recordProgram(`const a = ${pairs(1)}.cache()\na.count()\na.map((x) => x).collect()`)
+    const notes = Array.from({ length }, (_, step) => {
+      const { model, layout } = at(DESKTOP, step)
+      return choosePartitionCaption(model, layout, 0, 0)
+    })
+    expect(notes).toContainEqual(expect.stringMatching(/^read from E\d’s cache/))
   })
 
   test('a long loop folds, and keeps the cached RDD that the current iteration reads', () => {
