@@ -1,4 +1,4 @@
-import { useCallback, useMemo, useState } from 'react'
+import { useCallback, useEffect, useMemo, useState } from 'react'
 import { typedObjectKeys } from '../../../engine/text/collections.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { plannedJobsOf } from '../../../protocols/mapreduce/chain/jobs.ts'
@@ -29,6 +29,19 @@ import { useJobLayout } from './useJobLayout.ts'
 
 /** A narrow stage shows only the open columns, so it has a button for each of these. */
 const FOCUS_BUTTON_LABELS = { map: 'Map', shuffle: 'Shuffle', output: 'Output' } as const
+
+/** The columns move, and then their content fades in. This time covers both. */
+const FOLD_DURATION_ms = 700
+
+/** Returns true from a change of `focus` until the columns have settled. */
+function useIsFolding(focus: JobFocus): boolean {
+  const [settledFocus, setSettledFocus] = useState(focus)
+  useEffect(() => {
+    const timer = setTimeout(() => setSettledFocus(focus), FOLD_DURATION_ms)
+    return () => clearTimeout(timer)
+  }, [focus])
+  return focus !== settledFocus
+}
 
 /** Shows a job as columns, from the input splits to the output files. */
 export function JobStage({ opened }: { opened: MapReduceRun }) {
@@ -61,6 +74,7 @@ export function JobStage({ opened }: { opened: MapReduceRun }) {
   const chooseFocus = useCallback((focus: JobFocus) => setChosen({ cursor, focus }), [cursor])
   const defaultFocus = toggles.shuffle ? 'shuffle' : currentJobFocus(target?.viewModel ?? viewModel)
   const focus = chosen?.cursor === cursor ? chosen.focus : defaultFocus
+  const isFolding = useIsFolding(focus)
   const jobs = useMemo(() => plannedJobsOf(config), [config])
   const isChain = jobs.length > 1
   const layout = useJobLayout(opened, viewModel, { size, zoom, hasNodes: toggles.nodes }, focus)
@@ -75,7 +89,7 @@ export function JobStage({ opened }: { opened: MapReduceRun }) {
   return (
     <StageFigure
       stage={stage}
-      figureClass={`${styles.figure} ${target ? styles.moving : ''}`}
+      figureClass={`${styles.figure} ${target ? styles.moving : ''} ${isFolding ? styles.folding : ''}`}
       label={`${isChain ? `${formatChainedJobTitle(jobs, chainPositionOfDisplayedJob(frame))}. ` : ''}MapReduce job with ${formatCount(maps, 'map task')} and ${formatCount(reducers, 'reducer')}`}
       ids={[...listNonWorkerNodes(frame), ...listWorkerNames(frame)]}
       menuTitle={String}
