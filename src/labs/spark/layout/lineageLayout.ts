@@ -22,7 +22,7 @@ const CLUSTER_HEIGHT = { full: 116, compact: 68 }
 /** A partition without records is drawn at most this high, so that it does not look like a large empty box. */
 const EMPTY_BOX_HEIGHT = 32
 /** The height of the line above a partition's box that names its executor. It grows with the row. */
-const NOTE_HEIGHT = { min: 16, max: 26 }
+const NOTE_HEIGHT = { min: 16, max: 24 }
 /** The space below a box for arrows that pass it. */
 const BYPASS_HEIGHT = 7
 const MIN_BOX_HEIGHT = 19
