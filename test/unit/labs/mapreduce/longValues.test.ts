@@ -14,7 +14,7 @@ test('a reducer wraps long values if it has spare lines, and otherwise omits who
   expect(textsOf([first, second])).toEqual(rows[0].values)
   expect([first.y, second.x]).toEqual([key.y, first.x])
   expect(second.y).toBeGreaterThan(first.y + first.height)
-  expect(textsOf(place(rows, 60).rows[0].tokens)).toEqual(['u2', '["order","ink"]', '…'])
+  expect(textsOf(place(rows, 50).rows[0].tokens)).toEqual(['u2', '["order","ink"]', '…'])
 })
 
 test('a long key and a long list are truncated to the width of the box', () => {
