@@ -2,14 +2,9 @@ import { sum } from 'd3-array'
 import { formatPairValue } from '../../../protocols/mapreduce/text/phrases.ts'
 import type { JobViewModel } from '../model/jobViewModel.ts'
 import { valuesInReduceOrder } from '../model/reduceTasks.ts'
+import type { JobContentLines } from './jobLayout.ts'
 import { tokensOfEmittedPairs, tokensOfInputText } from './text/boxText.ts'
 import { createTokenForPair, type WordOrPairToken, wrapTextTokensIntoLines } from './text/flowTokens.ts'
-
-/** The number of text lines that the boxes of each task need. */
-export interface JobContentLines {
-  readonly maps: readonly number[]
-  readonly reducers: readonly number[]
-}
 
 /** The typical widths of the open boxes, in characters. */
 const COLUMNS = { split: 14, pairs: 24, values: 16 } as const

@@ -4,7 +4,12 @@ import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
 import { STAGE_PHONE_BREAKPOINT_px } from '../../../ui/stage/fitFigureIntoStage.ts'
 import type { JobFocus } from '../model/jobPhase.ts'
 import { type JobColumn, type JobColumnExtent, type JobDataKind, layOutJobColumns } from './columnWidths.ts'
-import type { JobContentLines } from './contentLines.ts'
+
+/** The number of text lines that the boxes of each task need. */
+export interface JobContentLines {
+  readonly maps: readonly number[]
+  readonly reducers: readonly number[]
+}
 
 interface VerticalExtent {
   readonly y: number
