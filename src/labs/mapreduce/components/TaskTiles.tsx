@@ -36,11 +36,9 @@ export function TaskTiles({ tiles, layout, viewModel }: JobFigureAtStep) {
         <Grid grid={reduces} className={styles.outlines} letter="r" />
       </g>
       {fetched > 0 && (
-        <text className={ink.plain} x={shuffleX} y={maps.area.y + 26 * layout.zoom} textAnchor="middle">
+        <text className={ink.plain} x={shuffleX} y={y} textAnchor="middle">
           <tspan className={ink.strong}>{fetched.toLocaleString('en')}</tspan>
-          <tspan x={shuffleX} dy="1.4em">
-            fetches done
-          </tspan>
+          {layout.columns.lanes.width >= 140 * layout.zoom ? ' fetches done' : ' fetched'}
         </text>
       )}
     </g>
