@@ -23,7 +23,7 @@ import { useProgramWarningNotice } from './useProgramWarningNotice.ts'
 
 const SIZING: FigureSizingRule = () => ({
   normal: { maxZoom: 1.4, width: 1000, height: 500 },
-  presenter: { maxZoom: 2.1, width: 900, height: 385 },
+  presenter: { maxZoom: 2.1, width: 900, height: 360 },
   top: 12,
   minHeight: 190,
 })
