@@ -30,7 +30,7 @@ export const timeline = {
   stepBack: button('Step back'),
   play: button('Play'),
   pause: button('Pause'),
-  stepForward: button('Next step'),
+  stepForward: button(/^(Next step|Step forward)$/),
   speedMenu: (speed: number) => button(`Speed ${speed}×`)(),
   stepDetails: button('Details of this step'),
   branchMenu: (branch: number, count: number) => button(new RegExp(`^Branch ${branch} of ${count}`))(),
