@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test'
+import { cross } from 'd3-array'
 import { listLectureScreens } from '../../src/engine/lecture/lecture.ts'
 import { LECTURE_IDS, publicLecture } from '../support/lectures.ts'
 import { publicText } from '../support/scenarios.ts'
@@ -47,7 +48,7 @@ async function walkKeySteps(page: Page, mode: string): Promise<string[]> {
   for (let previous = -1; ; await page.keyboard.press('ArrowRight')) {
     await waitUntilReady(page)
     const step = Number(await main.getAttribute('data-step'))
-    if (step === previous) return found
+    if (step === previous) return [...found, `${mode}: the walk stops at step ${step} of ${last}`]
     found.push(...(await findCollisions(page, `${mode}, step ${step}`)))
     if (step === last) return found
     previous = step
@@ -73,9 +74,12 @@ for (const route of routes) {
   })
 }
 
-for (const id of LECTURE_IDS) {
-  test(`nothing collides in the screens of ${id}`, async ({ page }) => {
+const LECTURE_WINDOWS = { projector: { width: 1366, height: 768 }, phone: PHONE }
+
+for (const [id, [device, size]] of cross(LECTURE_IDS, Object.entries(LECTURE_WINDOWS))) {
+  test(`nothing collides in the screens of ${id} on a ${device}`, async ({ page }) => {
     test.slow()
+    await page.setViewportSize(size)
     const screens = listLectureScreens(await publicLecture(id))
     await open(page, `#/${id}`)
     await lecture.start(page).click()

@@ -140,6 +140,10 @@ test('in presenter mode, the ring stays in place and every card stays fully visi
     await page.keyboard.press('ArrowRight')
   }
   expect([...rings]).toHaveLength(1)
+  const [left, , right] = [...rings].join().split(',').map(Number)
+  const cardsEnd = Number([...places.get('44')].join().split(',')[2])
+  // The ring lies in the middle third of the space beside the cards.
+  expect(Math.abs((left + right) / 2 - (cardsEnd + 1920) / 2)).toBeLessThan((1920 - cardsEnd) / 6)
 
   const bottom =
     (await page

@@ -26,10 +26,12 @@ export const PanelToggles = memo(function PanelToggles({ panes, open, badgeRef }
   const showsMessages = usePreferences((preferences) => preferences.showsMessages)
   // The panes would reveal the answer to a Predict question.
   const isPredicting = useView((view) => !view.revealsFuture)
+  const hasSelection = useView((view) => view.selected !== undefined)
   return (
     <div className={styles.toggles} role="group" aria-label="Panels">
       {TOGGLES.map(([id, label, Icon]) => {
-        const pane = panes.find((item) => toggleOfPane(item.id) === id)
+        const tabs = panes.filter((item) => toggleOfPane(item.id) === id)
+        const pane = tabs.find((item) => hasSelection && item.id === 'State') ?? tabs[0]
         if (id !== 'Messages' && pane === undefined) return null
         const isOpen = pane ? open !== undefined && toggleOfPane(open.id) === id : showsMessages
         const toggle = () => {

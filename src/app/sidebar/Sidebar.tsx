@@ -43,9 +43,11 @@ export function Sidebar({ panes, open, alertRef, summary }: Props) {
 function SidebarHeader({ tabs, open }: { tabs: readonly SidebarPane[]; open: SidebarPane | undefined }) {
   const selected = useView((view) => view.selected)
   const hasStateTab = tabs.some(({ id }) => id === 'State')
+  const selectedBefore = useRef(selected)
   useEffect(() => {
-    // The user has selected a node, so its state replaces any other tab.
-    if (selected !== undefined && hasStateTab && useSidebar.getState().pane !== 'State') revealPane('State')
+    // The user has just selected a node, so its state replaces any other tab.
+    if (selected !== undefined && selected !== selectedBefore.current && hasStateTab) revealPane('State')
+    selectedBefore.current = selected
   }, [selected, hasStateTab])
   const header = useRef<HTMLElement>(null)
   // At the end of a run, the summary comes first and could hide the pane that the user has just opened.

@@ -34,7 +34,7 @@ export function useSidePanes(views: LabViews, scenario: Scenario): SidePanes {
     panes.find(({ id }) => id === wanted) ?? panes.find(({ id }) => toggleOfPane(id) === wanted)
   if (presenting) return { panes, open: panes.find((pane) => pane.id === paneOfKeyStep && pane.showsInPresenterMode) }
   if (isPrinting) return { panes, open: find('State') }
-  if (hasChosenEvents && chosen !== 'Checks') return { panes, open: LOGICAL_TIME_EVENTS_PANE }
+  if (hasChosenEvents && (chosen ?? 'Events') === 'Events') return { panes, open: LOGICAL_TIME_EVENTS_PANE }
   if (chosen !== undefined) return { panes, open: find(chosen) }
   const ofLesson = panes.find(
     ({ id, opensByDefault }) =>

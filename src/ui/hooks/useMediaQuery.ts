@@ -15,7 +15,7 @@ export function useMediaQuery(query: string): boolean {
   return useSyncExternalStore(subscribe, () => list.matches)
 }
 
-/** Matches a phone, where the timeline shows only the scrubber and no diagram. */
+/** Matches a phone in either orientation. */
 export const PHONE_MEDIA_QUERY = `${BREAKPOINTS.phone}, ${BREAKPOINTS.short}`
 /**
  * Matches a short window, or a window so narrow that the sidebar is below the stage. The timeline is then shorter and

@@ -89,14 +89,27 @@ export function PseudocodeListing({
           ))}
         </div>
       ))}
-      {others.length > 0 && (
-        <div className={styles.others}>
-          {others.map((procedure) => (
-            <FoldedProcedure key={procedure.name} procedure={procedure} />
-          ))}
-        </div>
-      )}
+      {others.length > 0 && <OtherProcedures procedures={others} />}
     </section>
+  )
+}
+
+/** A longer list would draw attention away from the running procedure. */
+const MAX_FOLDED_PROCEDURES = 4
+
+function OtherProcedures({ procedures }: { procedures: readonly PseudocodeProcedure[] }) {
+  const [showsAll, setShowsAll] = useState(false)
+  return (
+    <div className={styles.others}>
+      {procedures.slice(0, showsAll ? undefined : MAX_FOLDED_PROCEDURES).map((procedure) => (
+        <FoldedProcedure key={procedure.name} procedure={procedure} />
+      ))}
+      {procedures.length > MAX_FOLDED_PROCEDURES && (
+        <button type="button" className={`${styles.folded} ${styles.more}`} onClick={() => setShowsAll(!showsAll)}>
+          {showsAll ? 'Show fewer procedures' : 'Show all procedures'}
+        </button>
+      )}
+    </div>
   )
 }
 

@@ -52,7 +52,7 @@ export function NetworkPartitionForm({
   ) : (
     <ActionForm
       {...form}
-      label={hasShortLabels ? 'Partition' : PARTITION_FORM_LABEL}
+      label={PARTITION_FORM_LABEL}
       fields={[checkboxesField('side', prompt, world.addresses.map(String), initialSide.join(','))]}
       onSubmit={({ side }) => performNetworkPartition(world.addresses, side)}
     />

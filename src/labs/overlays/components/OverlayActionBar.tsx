@@ -1,4 +1,5 @@
 import { Button } from '../../../ui/controls/Button.tsx'
+import { MoreActionsMenu } from '../../../ui/menus/MoreActionsMenu.tsx'
 import { ActionBar } from '../../../ui/stage/ActionBar.tsx'
 import { DhtActionForms } from '../../dht/DhtActionForms.tsx'
 import { runMaintenanceOnAllNodes } from '../../dht/maintenance.ts'
@@ -12,7 +13,9 @@ export function OverlayActionBar({ model: { frame, ids, rules, focusedNode, requ
   const key = request && isRequestTargetAKey(request) ? request.task.key : Math.floor((5 / 16) * 2 ** rules.bits)
   return (
     <ActionBar>
-      {live.length > 0 && (
+      {live.length === 0 ? (
+        <MoreActionsMenu />
+      ) : (
         <DhtActionForms
           bits={rules.bits}
           world={frame}

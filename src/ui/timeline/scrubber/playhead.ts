@@ -24,7 +24,8 @@ export function getPlayheadStepPosition({ cursor, recording, frame }: LoadedRun)
   return { cursor, next, messagesInFlight: frame.inFlight.length > 0 }
 }
 
-/* * Returns the position of the timeline slider's thumb. Below the space-time diagram, it is drawn past the current step
+/**
+ * Returns the position of the timeline slider's thumb. Below the space-time diagram, it is drawn past the current step
  * while messages are in flight. Without the diagram, and in Key steps mode, it stays exactly on the step's marker.
  */
 export function getSliderThumbPosition(opened: LoadedRun, axis: StepAxis, hasDiagram = true): PlayheadPositionOnAxis {
