@@ -23,7 +23,7 @@ export const threadsViews = defineLabViews<ThreadsNodeState, ThreadsConfig>({
   compareView: { toggles: { orders: false, trace: false } },
   loadQuestions: () => import('./questions.ts'),
   panes: [
-    createCodePane(ThreadsCodePane, { opensByDefault: true }),
+    createCodePane(ThreadsCodePane, { opensByDefault: 'besideFigure' }),
     createSidebarPane('State', ThreadsStatePane),
     createSidebarPane('Orders', InterleavingsPane, {
       label: 'Interleavings',

@@ -124,7 +124,7 @@ function TableStatus({ survey, x, y, isSmall }: Point & { survey: ThreadsSnapsho
   return (
     <>
       {problem && (
-        <text className={styles.violation} x={x} y={isSmall ? y + 5 : y - 2} fontSize={isSmall ? 15 : 24}>
+        <text className={styles.violation} x={x} y={isSmall ? y + 5 : y - 2} fontSize={isSmall ? 13 : 24}>
           {problem}
         </text>
       )}

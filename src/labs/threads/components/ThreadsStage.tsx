@@ -67,7 +67,7 @@ function divideSpace(
   presenting: boolean,
   hasSide: boolean,
 ) {
-  const side = hasSide && stageWidth / zoom >= 640 ? Math.min(presenting ? 375 * zoom : 350, stageWidth * 0.44) : 0
+  const side = hasSide && stageWidth / zoom >= 640 ? Math.min(presenting ? 375 * zoom : 420, stageWidth * 0.44) : 0
   return {
     area: { x: origin.x / zoom, y: 4, width: side > 0 ? width - (side + origin.x) / zoom : width, height: height - 4 },
     side: side > 0 && { right: origin.x, width: side, height: height * zoom },
