@@ -19,7 +19,7 @@ const pathOf = (route: CorridorRoute) => travelPathToSvg({ corners: cornersOfRou
 const crossNear = ([start, next]: readonly Point[]) =>
   createCrossMarkSvgPath(pointBeforeEndOfLine(next as Point, start as Point, 20), 6)
 
-/** Draws the lines between the cards: thin lines for metadata, and wide bands for the data of a block. */
+/** Draws the lines between the cards: thin lines for metadata, and thick lines for the data of a block. */
 export function HdfsCorridor({
   drawing: { layout, hops, links, captions, shadedBlocks },
 }: {
@@ -27,16 +27,16 @@ export function HdfsCorridor({
 }) {
   const { client, namenode, cards } = layout
   const opacityOf = ({ block }: BlockTransfer) => (block === undefined || shadedBlocks.has(block) ? 1 : 0.35)
-  const bandWidth = clamp(0.14 * (cards[0]?.width ?? 0), 9, 22)
+  const headSize = clamp(0.08 * (cards[0]?.width ?? 0), 10, 13)
   return (
     <g className={styles.corridor}>
       <marker
         id="head-block-data"
         viewBox="0 0 10 10"
-        refX="8"
+        refX="7"
         refY="5"
-        markerWidth={bandWidth * 0.5 + 7}
-        markerHeight={bandWidth * 0.5 + 7}
+        markerWidth={headSize}
+        markerHeight={headSize}
         markerUnits="userSpaceOnUse"
         orient="auto"
       >
@@ -48,9 +48,6 @@ export function HdfsCorridor({
           <path className={styles.link} d={pathOf(route)} />
           {isBroken && <path className={styles.cross} d={crossNear(route.out)} />}
         </g>
-      ))}
-      {hops.map(({ route, transfer }, i) => (
-        <path key={i} opacity={opacityOf(transfer)} className={styles.band} d={pathOf(route)} strokeWidth={bandWidth} />
       ))}
       {hops.map(({ route, back, status, transfer, from, to }, i) => (
         <g key={i} data-hop={`${from} ${to}`} data-status={status} opacity={opacityOf(transfer)}>

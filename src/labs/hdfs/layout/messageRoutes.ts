@@ -1,6 +1,6 @@
 import type { Address } from '../../../engine/kernel/role.ts'
 import { MAPREDUCE_CLIENT } from '../../../protocols/mapreduce/state.ts'
-import { clamp, type Point, rectCenter } from '../../../scene/graphics/geometry.ts'
+import { clamp, distance, type Point, pointBeforeEndOfLine, rectCenter } from '../../../scene/graphics/geometry.ts'
 import type { BlockTransfer, TransferHop } from '../model/blockTransfers.ts'
 import type { DatanodeCardPosition, HdfsLayout } from './hdfsLayout.ts'
 
@@ -69,6 +69,12 @@ export function routeToNamenode({ namenode, lanes, cards }: HdfsLayout, datanode
   }
 }
 
+/** Shortens a route, so that its arrowhead stops before the receiver's border. */
+function stopBeforeBorder({ out, into }: CorridorRoute): CorridorRoute {
+  const [before, end] = into.slice(-2) as [Point, Point]
+  return { out, into: into.with(-1, pointBeforeEndOfLine(before, end, Math.min(7, distance(before, end) / 2))) }
+}
+
 /** Gives each hop the first lane in which it overlaps no other hop. The paths back take the remaining lanes. */
 export function layOutTransferHops(layout: HdfsLayout, transfers: readonly BlockTransfer[]): HopShape[] {
   const taken: { lane: number; left: number; right: number }[] = []
@@ -88,7 +94,7 @@ export function layOutTransferHops(layout: HdfsLayout, transfers: readonly Block
   }
   const hops = transfers.flatMap((transfer) =>
     transfer.hops.flatMap((hop) =>
-      hop.from === hop.to ? [] : { ...hop, transfer, route: routeInFreeLane(hop.from, hop.to) },
+      hop.from === hop.to ? [] : { ...hop, transfer, route: stopBeforeBorder(routeInFreeLane(hop.from, hop.to)) },
     ),
   )
   return hops.map((hop) => ({ ...hop, back: routeInFreeLane(hop.to, hop.from) }))

@@ -1,4 +1,3 @@
-import { groups, sum } from 'd3-array'
 import { memo } from 'react'
 import { areEqualAsJson } from '../../../engine/record/difference.ts'
 import { formatResourceShare, resourceAmount } from '../../../protocols/mesos/resources.ts'
@@ -38,16 +37,17 @@ export const DominantShareDiagram = memo(function DominantShareDiagram({
   master,
 }: DominantShareDiagramProps) {
   const { bars, queues, brackets, captions, isEqual } = diagram
-  const names = queues.map(({ framework }) => framework.name).toSorted()
+  const masterTitles = [formatMesosMasterTitle(master.name), 'Master']
+  const masterCaption =
+    master.status === 'down'
+      ? { titles: masterTitles, notes: ['crashed'] }
+      : brackets.length > 0
+        ? { titles: ['Shares'], notes: ['at the master', 'at master'] }
+        : { titles: masterTitles }
   return (
     <g data-dominant-shares="" data-equal={isEqual}>
-      {agent && <NodeCaption node={agent} box={captions.agent} titles={[`Agent ${agent.name}`, agent.name, 'Agent']} />}
-      <NodeCaption
-        node={master}
-        box={captions.master}
-        titles={[formatMesosMasterTitle(master.name), 'Master']}
-        notes={master.status === 'down' ? ['crashed'] : [`ranks ${names.join(' and ')}`, 'allocates']}
-      />
+      {agent && <NodeCaption node={agent} box={captions.agent} />}
+      <NodeCaption node={master} box={captions.master} {...masterCaption} />
       {brackets.map((row) => (
         <Bracket key={row.framework.name} row={row} diagram={diagram} />
       ))}
@@ -55,7 +55,7 @@ export const DominantShareDiagram = memo(function DominantShareDiagram({
         <Queue key={row.framework.name} row={row} diagram={diagram} />
       ))}
       {bars.map((bar) => (
-        <Bar key={bar.kind} bar={bar} diagram={diagram} />
+        <Bar key={bar.kind} bar={bar} diagram={diagram} agentName={agent?.name} />
       ))}
     </g>
   )
@@ -64,12 +64,12 @@ export const DominantShareDiagram = memo(function DominantShareDiagram({
 interface NodeCaptionProps {
   node: MesosNodeAppearance
   box: PixelRect
-  titles: readonly string[]
+  titles?: readonly string[]
   notes?: readonly string[]
 }
 
 /** A selectable node without a card, because the diagram is about the frameworks. */
-function NodeCaption({ node: { name, status, selected }, box, titles, notes = [] }: NodeCaptionProps) {
+function NodeCaption({ node: { name, status, selected }, box, titles = [], notes = [] }: NodeCaptionProps) {
   const isDown = status === 'down'
   const shared = { x: box.x + 4, width: box.width - 4, size: 13.5, fill: isDown ? 'var(--fail-ink)' : 'var(--ink-3)' }
   return (
@@ -121,6 +121,9 @@ function Queue({ row, diagram: { bars } }: DiagramProps & { row: ShareDiagramRow
   const margin = Math.min(12, (slot?.width ?? 0) / 2)
   const toX = slot ? clamp(fromX, slot.x + margin, slot.x + slot.width - margin) : fromX
   const length = Math.abs(toY - fromY)
+  // The label is centered on the slot, unless it would touch the arrow there.
+  const slotX = slot ? rectCenter(slot).x : toX
+  const isLabelCentered = toX === fromX && Math.abs(slotX - toX) > 48
   return (
     <>
       <g className={styles.clickable} data-node={name} data-standing={status}>
@@ -154,12 +157,12 @@ function Queue({ row, diagram: { bars } }: DiagramProps & { row: ShareDiagramRow
         <>
           <path className={styles.ahead} d={`M${fromX} ${fromY}L${toX} ${toY}`} markerEnd="url(#head-message)" />
           <MesosTitle
-            x={fromX + (toX > fromX ? -16 : 16)}
+            x={isLabelCentered ? slotX : fromX + (toX > fromX ? -16 : 16)}
             y={(fromY + toY) / 2}
             text="next task"
             size={isWide ? 15 : 13}
             fill="var(--msg-ink)"
-            anchor={toX > fromX ? 'end' : 'start'}
+            anchor={isLabelCentered ? 'middle' : toX > fromX ? 'end' : 'start'}
           />
         </>
       )}
@@ -167,7 +170,12 @@ function Queue({ row, diagram: { bars } }: DiagramProps & { row: ShareDiagramRow
   )
 }
 
-function Bar({ bar, diagram: { area, queues, brackets } }: DiagramProps & { bar: ShareDiagramBar }) {
+interface BarProps extends DiagramProps {
+  bar: ShareDiagramBar
+  agentName: string | undefined
+}
+
+function Bar({ bar, agentName, diagram: { area, queues } }: BarProps) {
   const { kind, capacity, box, slots, free } = bar
   const unit = box.width / capacity
   const { y } = rectCenter(box)
@@ -181,8 +189,8 @@ function Bar({ bar, diagram: { area, queues, brackets } }: DiagramProps & { bar:
     inset(box.x + from * unit, (to - from) * unit),
   )
   /** A name, and an amount below it if the amount fits. */
-  const caption = (x: number, name: string, amount: number, width: number, fill: string, anchor?: 'middle') => {
-    const note = box.height >= 42 ? pickTextThatFits([formatAmountInWords(kind, amount)], width, 13.5) : ''
+  const caption = (x: number, name: string, notes: string[], width: number, fill: string, anchor?: 'middle') => {
+    const note = box.height >= 42 ? pickTextThatFits(notes, width, 13.5) : ''
     const shared = { x, fill, anchor }
     return (
       <>
@@ -192,12 +200,8 @@ function Bar({ bar, diagram: { area, queues, brackets } }: DiagramProps & { bar:
     )
   }
   const isFull = free[1] - free[0] < 1e-6 && slots.every(({ state }) => state !== 'next')
-  // The shares of the other frameworks fit beside the bracket that touches this bar.
-  const neighbor = brackets.find(({ framework, box: row }) => framework.kind === kind && row.height >= 60)
-  const lesserShares = groups(
-    slots.filter(({ framework, state }) => framework.kind !== kind && state !== 'next'),
-    ({ framework }) => framework,
-  )
+  const total = formatAmountInWords(kind, capacity)
+  const totals = agentName ? [`${total} on ${agentName}`, total] : [total]
   return (
     <g data-bar={kind}>
       {isFull && box.height >= 60 && box.x - area.x > 100 && (
@@ -206,24 +210,7 @@ function Bar({ bar, diagram: { area, queues, brackets } }: DiagramProps & { bar:
           <MesosTitle x={area.x + 37} y={y + 37} text="all in use" size={13.5} anchor="middle" />
         </g>
       )}
-      {neighbor &&
-        lesserShares.map(([{ name, identity }, own]) => {
-          const width = sum(own, (slot) => slot.box.width)
-          const percent = formatResourceShare(width / box.width)
-          return (
-            <g key={name} data-sent-now={own.some(({ state }) => state === 'new')}>
-              <MesosLabel
-                x={Math.min(...own.map((slot) => slot.box.x)) + width / 2}
-                y={y + neighbor.side * (box.height / 2 + 14)}
-                text={[`${name}: ${percent}`, percent]}
-                width={width}
-                fill={getFrameworkColors(identity).ink}
-                anchor="middle"
-              />
-            </g>
-          )
-        })}
-      {caption(area.x, RESOURCE_TITLES[kind], capacity, box.x - area.x, 'var(--ink)')}
+      {caption(area.x, RESOURCE_TITLES[kind], totals, box.x - area.x, 'var(--ink)')}
       {freeCells.map((cell) => (
         <rect key={cell.x} {...cell} fill="var(--sunken)" opacity={0.75} />
       ))}
@@ -263,7 +250,7 @@ function Bar({ bar, diagram: { area, queues, brackets } }: DiagramProps & { bar:
               {caption(
                 center.x,
                 label,
-                resourceAmount(amount, kind),
+                [formatAmountInWords(kind, resourceAmount(amount, kind))],
                 shape.width - 2,
                 state === 'next' ? ink : 'var(--ink)',
                 'middle',

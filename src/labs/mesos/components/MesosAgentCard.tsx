@@ -13,13 +13,8 @@ import { MesosLabel, MesosNodeCard, MesosTaskChip, MesosTitle, widthOfMesosTaskC
 import styles from './MesosFigure.module.css'
 import { ResourceCells } from './ResourceCells.tsx'
 
-interface MesosAgentCardProps {
-  agent: AgentShape
-  isDimmed?: boolean
-}
-
 /** Draws an agent with its name, a row of cells for each resource, and its executors. */
-export const MesosAgentCard = memo(function MesosAgentCard({ agent, isDimmed }: MesosAgentCardProps) {
+export const MesosAgentCard = memo(function MesosAgentCard({ agent }: { agent: AgentShape }) {
   const { name, place, status, cells, executors, file } = agent
   const { box, padding, titleY, cellsAt, scale, total, executorsY } = place
   const [x, width] = [box.x + padding, box.width - 2 * padding]
@@ -66,9 +61,7 @@ export const MesosAgentCard = memo(function MesosAgentCard({ agent, isDimmed }: 
           rx={4}
         />
       )}
-      <g className={isDimmed ? styles.dimmed : undefined}>
-        <ResourceCells {...cellsAt} groups={cells} scale={scale} capacity={total} />
-      </g>
+      <ResourceCells {...cellsAt} groups={cells} scale={scale} capacity={total} />
       {executors && executorsY !== undefined && <Executors x={x} y={executorsY} width={width} executors={executors} />}
     </MesosNodeCard>
   )
@@ -78,10 +71,10 @@ const EXECUTOR_GAP = 6
 
 /** Returns the versions of a row of executors, from the widest to the narrowest. */
 function listExecutorVersions(executors: readonly ExecutorShape[]) {
-  const version = (suffix: string, nameField: 'name' | 'letters', hasTasks: boolean, verb = '') =>
+  const version = (suffix: string, nameField: 'name' | 'letters', hasTasks: boolean) =>
     executors.map((executor) => {
       const chips = hasTasks ? executor.tasks : []
-      const title = executor.identity[nameField] + suffix + (chips.length > 0 ? verb : '')
+      const title = executor.identity[nameField] + suffix
       const titleWidth = estimateTextWidth(title, 13) + 16
       return {
         ...executor,
@@ -92,8 +85,6 @@ function listExecutorVersions(executors: readonly ExecutorShape[]) {
       }
     })
   return [
-    version('’s executor', 'name', true, ' process runs'),
-    version(' executor', 'name', true, ' runs'),
     version(' executor', 'name', true),
     version(' executor', 'name', false),
     version('', 'name', true),

@@ -65,24 +65,17 @@ export const MesosFigure = memo(function MesosFigure({ agentSummary, onOpenMessa
           {firstFramework && <Heading box={firstFramework} title="Frameworks" notes={['place tasks']} />}
         </>
       )}
-      {shapes.rows.map(({ name, box, isOffered, isHighlighted }, i) => {
+      {shapes.rows.map(({ name, box, isOffered }, i) => {
         const hasTask = shapes.taskCards.some(({ place }) => place.name === name)
         const place = layout.hasRows ? layout.agents[i] : undefined
         return (
           isOffered && (
-            <OfferBand
-              key={box.y}
-              from={place?.box ?? agentArea}
-              to={box}
-              place={place}
-              hasLabel={!hasTask}
-              tone={isHighlighted ? 'highlighted' : shapes.dimmedRows.includes(name) ? 'dimmed' : 'normal'}
-            />
+            <OfferBand key={box.y} from={place?.box ?? agentArea} to={box} place={place} hasLabel={!hasTask} />
           )
         )
       })}
       {shapes.agents.map((agent) => (
-        <MesosAgentCard key={agent.name} agent={agent} isDimmed={shapes.dimmedRows.includes(agent.name)} />
+        <MesosAgentCard key={agent.name} agent={agent} />
       ))}
       {shapes.frameworks.map((framework) => (
         <FrameworkCard key={framework.name} framework={framework} master={layout.isWide ? master : undefined} />
@@ -111,23 +104,15 @@ interface OfferBandProps {
   /** Undefined if the band comes from a grid of agents. */
   place: AgentLayout | undefined
   hasLabel: boolean
-  tone: keyof typeof BAND_COLORS
 }
 
-const BAND_COLORS = {
-  normal: { tint: 'var(--msg-tint)', ink: 'var(--msg-ink)' },
-  highlighted: { tint: 'var(--chg-tint)', ink: 'var(--ink)' },
-  dimmed: { tint: 'color-mix(in oklab, var(--msg-tint) 45%, var(--paper))', ink: 'var(--ink-3)' },
-} as const
-
 /** The band that carries an agent's free cells into its part of the offer. */
-function OfferBand({ from, to, place, hasLabel, tone }: OfferBandProps) {
-  const { tint, ink } = BAND_COLORS[tone]
+function OfferBand({ from, to, place, hasLabel }: OfferBandProps) {
   const [x, y] = [from.x + from.width, place?.middle ?? rectCenter(to).y]
   const [width, height] = [to.x - x, place ? heightOfResourceCells(place.scale) + 8 : 56]
   return (
     <>
-      <rect x={x} y={y - height / 2} width={width} height={height} fill={tint} />
+      <rect x={x} y={y - height / 2} width={width} height={height} fill="var(--msg-tint)" />
       {hasLabel && (
         <MesosLabel
           x={x + width / 2}
@@ -136,7 +121,7 @@ function OfferBand({ from, to, place, hasLabel, tone }: OfferBandProps) {
           width={width - 6}
           size={15}
           weight={500}
-          fill={ink}
+          fill="var(--msg-ink)"
           anchor="middle"
         />
       )}

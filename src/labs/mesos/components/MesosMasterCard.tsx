@@ -83,7 +83,6 @@ export function MesosMasterCard({ shapes, layout, onAnswer }: MesosFigureProps) 
               key={row.box.y}
               row={row}
               isFirst={i === 0}
-              isDimmed={shapes.dimmedRows.includes(row.name)}
               capacities={shapes.rowCapacities}
               agentX={layout.agents[i]?.cellsAt.x}
             />
@@ -114,14 +113,13 @@ export function MesosMasterCard({ shapes, layout, onAnswer }: MesosFigureProps) 
 interface TicketRowProps {
   row: OfferTicketRow
   isFirst: boolean
-  isDimmed: boolean
   /** The capacities of all rows, which determine the size of the cells. */
   capacities: readonly Resources[]
   /** Where the agent's own cells start. The cells of a new offer slide in from there. */
   agentX: number | undefined
 }
 
-const TicketRow = memo(function TicketRow({ row, isFirst, isDimmed, capacities, agentX }: TicketRowProps) {
+const TicketRow = memo(function TicketRow({ row, isFirst, capacities, agentX }: TicketRowProps) {
   const { name, box, amounts, cells, notes, acceptedBy, isOffered, isNewOffer, isHighlighted } = row
   const padding = box.width > 200 ? 20 : 11
   const [x, width] = [box.x + padding, box.width - 2 * padding]
@@ -138,38 +136,30 @@ const TicketRow = memo(function TicketRow({ row, isFirst, isDimmed, capacities, 
   const cellsY = top + textHeight - line
   // On a phone with an open panel, the card can be too low for any text.
   if (cellsY > box.y + box.height + 4) return null
+  const amountX = isWrapped ? x : x + nameWidth
+  const amount = pickTextThatFits([...amounts, String(amounts[0]).replace(/,.*/, '')], x + width - amountX, size)
   return (
     <g data-offered={isOffered ? name : undefined}>
-      {isHighlighted && (
+      {isHighlighted && amount && (
         <MesosHighlight
-          x={x - padding / 2}
-          y={top - (cellsHeight > 0 ? 3 : 0)}
-          width={width + padding}
-          height={cellsY - top + (cellsHeight > 0 ? cellsHeight + 6 : 2)}
+          x={amountX - 4}
+          y={cellsY - line / 2 - size * 0.7}
+          width={estimateTextWidth(amount, size) + 8}
+          height={size * 1.4}
         />
       )}
-      <MesosTitle
-        x={x}
-        y={top + line / 2}
-        text={name}
-        width={width}
-        size={size}
-        fill={isDimmed ? 'var(--ink-3)' : 'var(--ink)'}
-      />
+      <MesosTitle x={x} y={top + line / 2} text={name} width={width} size={size} />
       <MesosLabel
-        x={isWrapped ? x : x + nameWidth}
+        x={amountX}
         y={cellsY - line / 2}
-        text={[...amounts, String(amounts[0]).replace(/,.*/, '')]}
-        width={isWrapped ? width : width - nameWidth}
+        text={amount}
         size={size}
         weight={isHighlighted ? 600 : 450}
-        fill={isHighlighted ? 'var(--ink)' : isOffered && !isDimmed ? 'var(--ink-2)' : 'var(--ink-3)'}
+        fill={isHighlighted ? 'var(--ink)' : isOffered ? 'var(--ink-2)' : 'var(--ink-3)'}
       />
       {cellsHeight > 0 && (
         <MesosMovingShapes during={isNewOffer && 'changing'} offset={{ x: (agentX ?? box.x - 100) - x, y: 0 }}>
-          <g className={isDimmed ? styles.dimmed : undefined}>
-            <ResourceCells x={x} y={cellsY + 2} groups={cells} scale={scale} />
-          </g>
+          <ResourceCells x={x} y={cellsY + 2} groups={cells} scale={scale} />
         </MesosMovingShapes>
       )}
       <MesosLabel

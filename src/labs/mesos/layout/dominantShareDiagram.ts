@@ -68,7 +68,7 @@ export interface DominantShareDiagramLayout {
   readonly bars: readonly ShareDiagramBar[]
   readonly queues: readonly ShareDiagramRow[]
   readonly brackets: readonly ShareDiagramRow[]
-  /** The places for the names of the agent and of the master, to the left of the bars and of the brackets. */
+  /** The click targets of the agent and of the master, which are the captions of the first bar and of the brackets. */
   readonly captions: Readonly<Record<'agent' | 'master', PixelRect>>
   /** Whether all frameworks have the same nonzero share. */
   readonly isEqual: boolean
@@ -131,7 +131,7 @@ export function layOutDominantShareDiagram(
   return {
     area,
     captions: {
-      agent: { ...column, y: Math.min(bracketsTop, (bars[0] as ShareDiagramBar).box.y) - 24, height: 24 },
+      agent: { ...(bars[0] as ShareDiagramBar).box, ...column },
       master: { ...column, y: (bracketsTop + bracketsBottom) / 2 - 17, height: 34 },
     },
     measure: master.allocator === 'fair' ? 'CPU share' : 'dominant share',

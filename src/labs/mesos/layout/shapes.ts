@@ -94,8 +94,6 @@ export function buildMesosShapes(
   const taskCards = agents.flatMap((agent) =>
     buildTaskCard(agent, (toggles.messages && launchesByAgent.get(agent.name)) || [], identities, layout),
   )
-  const rows = buildOfferTicketRows(master, offered, identities, layout, focus.highlightedText)
-  const hasHighlight = rows.some(({ isHighlighted }) => isHighlighted)
   const receivers = [...new Set([...offered.values()].map(({ framework }) => framework))]
   return {
     /** If defined, this diagram is drawn instead of the cluster. */
@@ -104,9 +102,7 @@ export function buildMesosShapes(
     frameworks,
     taskCards,
     master: appearanceOf(mesosLeaderOf(frame)),
-    rows,
-    /** The names of the rows that fade, because the sentence highlights another row. */
-    dimmedRows: rows.flatMap(({ name, isHighlighted }) => (hasHighlight && !isHighlighted ? name : [])),
+    rows: buildOfferTicketRows(master, offered, identities, layout, focus.highlightedText),
     rowCapacities: layout.hasRows ? capacities : [sumResources(capacities)],
     /** The frameworks to which the ticket is addressed. If there are none, the master is drawn as a plain card. */
     receivers,

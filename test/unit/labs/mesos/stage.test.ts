@@ -109,15 +109,14 @@ describe('M7 (CS162 slide 60) on the stage', () => {
     expect(nodes).toEqual(['S2', 'master', 'Hadoop'])
   })
 
-  test('the row with the amount that the sentence highlights stands out, and the other rows fade', () => {
+  test('the row with the amount that the sentence highlights stands out', () => {
     const step = at('offer(MPI)')
     const { frame, layout, marks } = layOutMesosFrame(lecture, step)
     const definition = { at: 'offer(MPI)', claim: 'The offer includes *<4 CPU, 12 GB>*.', check: [] }
     const focus = getMesosStepFocus(frame, { step, definition })
-    const { rows, dimmedRows } = buildMesosShapes(frame, focus, layout, undefined, { offers: true })
+    const { rows } = buildMesosShapes(frame, focus, layout, undefined, { offers: true })
     expect(rows.map(({ isHighlighted }) => isHighlighted)).toEqual([false, true, false])
-    expect(dimmedRows).toEqual(['S1', 'S3'])
-    expect(marks.dimmedRows).toEqual([])
+    expect(marks.rows.some(({ isHighlighted }) => isHighlighted)).toBe(false)
   })
 
   test('between key steps, only the offer, the reply and the task move', () => {
