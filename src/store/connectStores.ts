@@ -45,12 +45,8 @@ function onViewChange(view: ViewState, before: ViewState): void {
   // The pane of a followed word was opened for that word, so the side panel returns to the user's own choice.
   if (view.followedWord === undefined && before.followedWord !== undefined && useSidebar.getState().pane === 'Word')
     useSidebar.setState({ pane: undefined })
-  const events = view.logicalTime?.events
-  if (events !== before.logicalTime?.events) {
-    if (events?.length) revealPane('Events')
-    else if (useSidebar.getState().pane === 'Events') useSidebar.setState({ pane: undefined })
-  }
-  // The user switched to another layer (one system of a combined run). Abort the animation, because its target step was
+  // The user switched to another layer (one system of a combined run). Abort the animation, because its target step
+  // was
   // chosen for the previous layer.
   if (view.lens !== before.lens) abortPlayback()
 }

@@ -2,6 +2,7 @@ import type { LogicalTimeSettingsOfKeyStep } from '../../engine/scenario/scenari
 import { findDisplayedKeyStep } from '../../store/player/keyStepDisplay.ts'
 import { usePlayer, useSteppingMode } from '../../store/player/player.ts'
 import { anyKeyStepShowsLogicalTime, mainSession, useLoadedRun, useSession } from '../../store/session/session.ts'
+import { revealPane, useSidebar } from '../../store/sidebar.ts'
 import { LOGICAL_TIME_DIAGRAM_CLOSED, mainView, useView } from '../../store/view.ts'
 
 /**
@@ -32,6 +33,8 @@ export function parseLogicalTimeSettings(segment: string): LogicalTimeSettings {
 
 export function showLogicalTime(settings: LogicalTimeSettings = DEFAULT_SETTINGS): void {
   mainView.setState({ logicalTime: formatLogicalTimeSettings(settings) })
+  if (settings.events?.length) revealPane('Events')
+  else if (useSidebar.getState().pane === 'Events') useSidebar.setState({ pane: undefined })
 }
 
 export function closeLogicalTime(): void {

@@ -39,7 +39,7 @@ function newReplica(): QuorumReplicaState {
  * Returns the clients that the scenario's actions name, split into those that put and the others. Actions that the user
  * added during the run (those with `at_step`) are ignored.
  */
-export function getClientsNamedInScenarioActions(actions: readonly ScenarioAction[]): {
+function getClientsNamedInScenarioActions(actions: readonly ScenarioAction[]): {
   writers: QuorumNodeName[]
   others: QuorumNodeName[]
 } {

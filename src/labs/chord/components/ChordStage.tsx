@@ -80,14 +80,11 @@ function Stage({ opened }: { opened: ChordRun }) {
   const asideContent = hasSidePanel ? 'panel' : toggles.cards ? 'cards' : 'none'
   const isAtEnd = isAtEndOfRun(opened)
   const hasDots = areRingNodesDrawnAsDots(frame.addresses.length)
-  const {
-    ring: layout,
-    aside,
-    summaryWidth,
-  } = useMemo(
+  const stageLayout = useMemo(
     () => size && layOutChordStage(size, stage.zoom, { config, hasDots, aside: asideContent, isAtEnd }),
     [size, stage.zoom, config, hasDots, asideContent, isAtEnd],
-  ) ?? {}
+  )
+  const { ring: layout, aside, summaryWidth } = stageLayout ?? {}
   const hasPageControls =
     !presenting && use(ComparedRunLetterContext) === undefined && use(NodeMenusInStackLayerContext) === undefined
 

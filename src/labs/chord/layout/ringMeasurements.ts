@@ -6,7 +6,7 @@ import { getDistanceOpacity, type LookupDistances } from '../model/lookupDistanc
 import type { CaptionRequest } from './captionPlacement.ts'
 
 /** A clockwise arc outside the ring that measures a distance between two identifiers. */
-export interface MeasuringArc {
+interface MeasuringArc {
   readonly from: DhtId
   readonly to: DhtId
   /** The distance from the ring, in pixels. */
@@ -19,7 +19,7 @@ export interface MeasuringArc {
 }
 
 /** A dot outside the ring that marks an identifier. */
-export interface IdentifierMarker {
+interface IdentifierMarker {
   readonly id: DhtId
   readonly offset: number
   readonly tone: CaptionRequest['tone']

@@ -20,7 +20,7 @@ import { findLastHdfsRequest, type HdfsRequestSummary } from './lastRequest.ts'
  * The location of a replica as the namenode sees it. The replica is on a live datanode, on a datanode that is marked
  * dead, or in transfer.
  */
-export interface BlockReplicaLocation {
+interface BlockReplicaLocation {
   readonly datanode: string
   readonly status: 'live' | 'dead' | 'coming'
 }
@@ -42,7 +42,7 @@ export const shortenBlockId = (id: BlockId): string => id.replace('blk_', '')
 export const countLiveReplicas = ({ locations }: HdfsBlockViewModel): number =>
   locations.filter(({ status }) => status === 'live').length
 
-export interface HdfsFileViewModel {
+interface HdfsFileViewModel {
   readonly name: string
   /**
    * Whether the file is still being written. The namenode does not know the replicas of such a file yet, so their

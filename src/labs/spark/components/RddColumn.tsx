@@ -44,7 +44,8 @@ export function RddColumn({
           Shuffle file
         </text>
       )}
-      {boxes.map(({ partition: row, rowBottom: _, ...rect }) => {
+      {boxes.map(({ partition: row, x, y, width, height }) => {
+        const rect = { x, y, width, height }
         if (!isDefined) return <rect key={row} className={styles.placeholder} {...rect} rx={7} />
         const id = rddBlockId(rdd.id, row)
         const partition = model.partitions.get(id)

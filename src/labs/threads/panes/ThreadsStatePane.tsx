@@ -1,17 +1,13 @@
-import { threadProgramSetupOf } from '../../../protocols/threads/code.ts'
 import type { ThreadProgramSetup } from '../../../protocols/threads/state.ts'
 import { NodeChip } from '../../../ui/narration/NodeChip.tsx'
 import { ColumnHeaderRow } from '../../../ui/page/tableRows.tsx'
 import { describeThreadStatus } from '../model/threadsViewModel.ts'
 import { useThreadsViewModel } from '../model/useThreadsViewModel.ts'
-import type { ThreadsScenario } from '../typedRun.ts'
 import { InterleavingPathGrid } from './InterleavingPathGrid.tsx'
 import styles from './ThreadsStatePane.module.css'
 
 const fitsGrid = ({ program, threads, rounds }: ThreadProgramSetup) =>
   program === 'counter' && threads === 2 && rounds === 1
-
-export const hasInterleavingPathGrid = (scenario: ThreadsScenario): boolean => fitsGrid(threadProgramSetupOf(scenario))
 
 /**
  * Lists the locks and the next line of each thread. If two threads each increment a counter once, the pane shows their

@@ -38,14 +38,6 @@ export function sizeOfPairInPartitionFile(pair: KeyValuePair): number {
   return hadoopLengthPrefixBytes(bytes - value) + hadoopLengthPrefixBytes(value) + bytes
 }
 
-/** Orders keys by their bytes, as Hadoop compares Text. */
-export function comparePairKeys(
-  a: readonly [ByteString, ...unknown[]],
-  b: readonly [ByteString, ...unknown[]],
-): number {
-  return compareByteStrings(a[0], b[0])
-}
-
 /** Serializes pairs as one `key\tvalue\n` line each. */
 export function serializePairs(pairs: readonly KeyValuePair[]): ByteString {
   return pairs.map(([key, value]) => `${key}\t${value}\n`).join('')

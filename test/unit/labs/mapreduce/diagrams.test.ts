@@ -12,7 +12,7 @@ const lastStepOf = (run) => run.recording.steps.at(-1).index
 const listsAt = (run, step) =>
   jobViewModelAt(run, step).reduces.map(({ rows }) =>
     listKeysReceivedByReducer(rows)
-      .map(([key, values]) => `${key}:${values}`)
+      .map(([key, values]) => `${key}:${values.map(String).join()}`)
       .join(' '),
   )
 
