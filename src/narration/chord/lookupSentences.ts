@@ -19,6 +19,9 @@ import {
 import { changedValueInSentence, conditionInSentence, keyInSentence, messageInSentence, say } from '../sentence.ts'
 import { describeChordNextHop, formatKeysForSentence } from './phrases.ts'
 
+/** In a larger identifier space, two more long numbers would make the sentence about a hop too long. */
+const MAX_SIZE_FOR_DISTANCES = 128
+
 export const chordLookupSentences: SentencesByFactKind<ChordLookupFact, DhtId> = {
   ownIdTested: ({ key }, self) => ({ line: 'lookup.own', value: `${key} = ${self}`, outcome: key === self }),
   ownRangeTested: ({ key, predecessor, isOwner }, self) => ({
@@ -27,7 +30,7 @@ export const chordLookupSentences: SentencesByFactKind<ChordLookupFact, DhtId> =
     outcome: isOwner,
   }),
   ownerReached: ({ isTold }, self) => ({ line: isTold ? 'answer.return' : 'lookup.answer', value: `${self}` }),
-  hopChosen({ query, hop, isAsking }, self) {
+  hopChosen({ query, hop, isAsking, idSpaceSize }, self) {
     const { key, next, owner, isRetry } = hop
     const procedure = query.do === 'join' ? 'find' : 'lookup'
     // After a timeout, the node tests the key against its first live successor, not against the dead one.
@@ -39,6 +42,15 @@ export const chordLookupSentences: SentencesByFactKind<ChordLookupFact, DhtId> =
     const reason = isRetry
       ? say`It tries ${hop.tested ? 'the next closest preceding node' : 'its next successor'}`
       : say`${subject(self)} finds that ${describeHopChoice(sought, hop)}`
+    const distanceFrom = (id: DhtId) => (key - id + idSpaceSize) % idSpaceSize
+    const destination =
+      query.do === 'lookup' &&
+      hop.tested &&
+      !isRetry &&
+      idSpaceSize <= MAX_SIZE_FOR_DISTANCES &&
+      distanceFrom(next) < distanceFrom(self)
+        ? say`there, so ${changedValueInSentence(`the distance shrinks from ${distanceFrom(self)} to ${distanceFrom(next)}`)}`
+        : say`to ${node(next)}${owner && !isRetry ? ', the key’s owner' : ''}`
     const forwarding = {
       line: owner ? 'lookup.last' : `${procedure}.forward`,
       value: owner ? `${next}` : `${next}.${procedure === 'find' ? 'find_successor' : procedure}(${key})`,
@@ -46,7 +58,7 @@ export const chordLookupSentences: SentencesByFactKind<ChordLookupFact, DhtId> =
       says: query.do === 'finger' && query.origin === self ? undefined : reason,
       sends: isAsking
         ? say`asks ${node(next)} for the next hop`
-        : say`${query.path.length > 1 ? 'forwards' : 'sends'} ${messageInSentence(formatChordQueryLabel(query))} to ${node(next)}${owner && !isRetry ? ', the key’s owner' : ''}`,
+        : say`${query.path.length > 1 ? 'forwards' : 'sends'} ${messageInSentence(formatChordQueryLabel(query))} ${destination}`,
     }
     return [test, ...annotateFingerSearch(query, hop, self), forwarding]
   },

@@ -29,7 +29,7 @@ export const chordMembershipSentences: SentencesByFactKind<ChordMembershipFact, 
       value: `${next}.find_successor(${key})`,
       says:
         next === successor
-          ? say`${subject(self)} finds that ${conditionInSentence(`identifier ${key} is not in (${self}, ${next}]`)}, between itself and its successor`
+          ? say`${subject(self)} finds that ${conditionInSentence(`identifier ${key} is not in (${self},\u00a0${next}]`)}, between itself and its successor`
           : say`${subject(self)} finds that its closest preceding node for identifier ${key} is ${describeChordNextHop(hop)}`,
       sends: say`forwards ${messageInSentence(`join(${key})`)} to ${node(next)}`,
     }
@@ -37,7 +37,7 @@ export const chordMembershipSentences: SentencesByFactKind<ChordMembershipFact, 
   joinAnswered: ({ joining, successor, includesList }, self) => ({
     line: 'find.return',
     value: `${successor}`,
-    says: say`${subject(self)} finds that ${conditionInSentence(`identifier ${joining} is in (${self}, ${successor}]`)}, between itself and its successor`,
+    says: say`${subject(self)} finds that ${conditionInSentence(`identifier ${joining} is in (${self},\u00a0${successor}]`)}, between itself and its successor`,
     sends: say`replies to ${node(joining)} with ${messageInSentence(`succ = ${successor}`)}${includesList ? ' and its successor list' : ''}`,
   }),
   repeatedJoinReplyIgnored: (_, self) => ({

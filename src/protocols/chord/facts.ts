@@ -42,7 +42,7 @@ export type ChordLookupFact = FactUnionFromTable<{
    * `isAsking` is true in an iterative lookup, where the node asks the chosen node for a next hop instead of forwarding
    * the query.
    */
-  hopChosen: { query: ChordQuery; hop: ChordHopWithTestedFingers; isAsking: boolean }
+  hopChosen: { query: ChordQuery; hop: ChordHopWithTestedFingers; isAsking: boolean; idSpaceSize: number }
   hopSuggested: { query: ChordQuery; hop: ChordHopWithTestedFingers; to: DhtId; isOwner: boolean }
   noHopToSuggest: { key: DhtId; to: DhtId }
   hopLearned: { query: ChordQuery; from: DhtId; next: DhtId; owner: boolean }

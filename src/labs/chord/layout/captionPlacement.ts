@@ -5,6 +5,7 @@ import {
   type BezierCurve,
   clamp,
   distance,
+  interpolatePoints,
   isRectClearOfObstacles,
   type PixelRect,
   type Point,
@@ -135,6 +136,9 @@ const PATH_SAMPLES = 40
 
 export const samplePointsOnCurve = (curve: BezierCurve): Point[] =>
   range(PATH_SAMPLES + 1).map((i) => pointOnCurve(curve, i / PATH_SAMPLES))
+
+export const samplePointsOnSegment = (from: Point, to: Point): Point[] =>
+  samplePointsOnCurve({ from, control: interpolatePoints(from, to, 0.5), to })
 
 /** Returns small squares along a curve, which a label can avoid like any other obstacle. */
 export const rectsAlongCurve = (curve: BezierCurve, zoom: number): PixelRect[] =>

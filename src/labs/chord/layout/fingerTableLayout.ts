@@ -33,6 +33,8 @@ const ROW_HEIGHT = { min: 17, unmerged: 20, merged: 23, max: 39 } as const
 const DIGIT_WIDTH = estimateTextWidth('0', 15, 'code')
 const RESULT_WIDTH = 166
 const INDEX_WIDTH = 72
+/** The heading of the intervals is wider than a short interval. */
+const MIN_INTERVAL_WIDTH = 84
 /** In a narrower table, the calculations would fit beside the intervals but not beside the results of a search. */
 const MIN_WIDTH_FOR_SUMS = 400
 const STRIP_HEADING_WIDTH = 42
@@ -63,7 +65,11 @@ export function layOutFingerTable(table: FingerTableModel, { width, height }: El
       { name: 'node', width: hasChange ? 2 * idWidth + 36 : nodeWidth },
     ]
     if (hasDetails)
-      columns.push(hasKey ? { name: 'result', width: RESULT_WIDTH } : { name: 'interval', width: 2 * idWidth + 22 })
+      columns.push(
+        hasKey
+          ? { name: 'result', width: RESULT_WIDTH }
+          : { name: 'interval', width: Math.max(MIN_INTERVAL_WIDTH, 2 * idWidth + 22) },
+      )
     return { hasSums, columns }
   }
   const fitting = [choice(width >= MIN_WIDTH_FOR_SUMS, true), choice(false, true), choice(false, false)].find(

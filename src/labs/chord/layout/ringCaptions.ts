@@ -1,14 +1,7 @@
 import { range, sort } from 'd3-array'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
-import {
-  distance,
-  interpolatePoints,
-  type PixelRect,
-  type Point,
-  pointOnCurve,
-  rectCenteredAt,
-} from '../../../scene/graphics/geometry.ts'
+import { distance, type PixelRect, type Point, pointOnCurve, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
 import { getMessageRectBetweenSteps } from '../../../scene/graphics/messagePlacement.ts'
 import {
   clockwiseAngle,
@@ -23,7 +16,14 @@ import { areRingNodesDrawnAsDots } from '../../dht/ring/ringNodes.ts'
 import { layOutRingTicks } from '../../dht/ring/ringTicks.ts'
 import { CHORD_POINTER_NAMES, type PointerChangesSinceCrashOrStart } from '../model/pointerChanges.ts'
 import type { ShadedInterval } from '../model/stepInterval.ts'
-import { type CaptionRequest, placeRingCaptions, type RingCaption, samplePointsOnCurve } from './captionPlacement.ts'
+import {
+  type CaptionRequest,
+  placeRingCaptions,
+  type RingCaption,
+  rectsAlongCurve,
+  samplePointsOnCurve,
+  samplePointsOnSegment,
+} from './captionPlacement.ts'
 import { squareAroundRingNode } from './nodeShapes.ts'
 import type { ChordRingShapes } from './ringShapes.ts'
 import type { RingViewport } from './ringViewport.ts'
@@ -34,6 +34,8 @@ const LINE_FRACTIONS = [0.55, 0.65, 0.45, 0.75, 0.35, 0.25, 0.85] as const
 const MAX_CAPTIONS_OF_A_KIND = 8
 /** In a smaller ring, the labels of the ticks would fill the whole inside. In pixels. */
 const MIN_RADIUS_FOR_SCALE = 105
+/** In pixels before zoom. */
+const MIN_RADIUS_FOR_ALL_KEYS = 175
 /** The distance between the points that stand for an arc in collision tests, in pixels. */
 const ARC_SAMPLE_DISTANCE = 10
 
@@ -59,9 +61,6 @@ const firstThatFits = (requests: readonly CaptionRequest[]): CaptionRequest[] =>
 
 const anchorsAlong = (line: readonly Point[]): Point[] =>
   LINE_FRACTIONS.map((fraction) => line[Math.round(fraction * (line.length - 1))] as Point)
-
-const sampleSegment = (from: Point, to: Point): Point[] =>
-  samplePointsOnCurve({ from, control: interpolatePoints(from, to, 0.5), to })
 
 /**
  * Labels the marks on the ring, the most important first.
@@ -89,9 +88,10 @@ export function layOutRingCaptions(shapes: ChordRingShapes, note?: CaptionReques
 
   const markers = (measurements?.markers ?? []).map(({ id, offset, tone, text, heading, isPinned }): CaptionRequest => {
     const at = ringPointAtId(layout, id, offset)
-    if (!isPinned) return { text, tone, anchors: [at], gap: 7 }
+    // The first starts lie close together, so a label may have to stand farther out.
+    if (!isPinned) return { text, tone, anchors: [at, ringPointAtId(layout, id, offset + 12 * zoom)], gap: 7 }
     const anchors = [at, ringPointAtId(layout, id)]
-    addLine(sampleSegment(at, ringPointAtId(layout, id)))
+    addLine(samplePointsOnSegment(at, ringPointAtId(layout, id)))
     return { text, heading, tone, size: 17, anchors: [at], gap: 9, fallback: { text, tone, anchors, gap: 16 } }
   })
 
@@ -149,7 +149,7 @@ export function layOutRingCaptions(shapes: ChordRingShapes, note?: CaptionReques
   })
 
   const edges = interval ? [interval.from, interval.to] : []
-  for (const id of edges) addLine(sampleSegment(centre, ringPointAtId(layout, id)))
+  for (const id of edges) addLine(samplePointsOnSegment(centre, ringPointAtId(layout, id)))
 
   const pinnedKey = measurements?.markers.find(({ tone }) => tone === 'key')?.id
   const [targets, otherKeys] = [true, false].map((isTarget) => {
@@ -158,10 +158,13 @@ export function layOutRingCaptions(shapes: ChordRingShapes, note?: CaptionReques
         tone !== 'faint' && tone !== 'identifier' && key !== pinnedKey && (tone === 'target') === isTarget,
     )
     if (named.length > MAX_CAPTIONS_OF_A_KIND) return []
-    return sort(named, ({ at }) => at.y).map(({ key, at }, i): CaptionRequest => {
+    // The sector of a small ring has space for only one example of the keys that the step leaves alone.
+    const isCrowded = interval !== undefined && layout.radius < MIN_RADIUS_FOR_ALL_KEYS * zoom
+    const labeled = sort(named, ({ at }) => at.y).filter(({ tone }, i) => !isCrowded || i === 0 || tone !== 'plain')
+    return labeled.map(({ key, at }, i): CaptionRequest => {
       // Beside a node, the caption needs to move a little along the ring.
       const { x, y } = unitVectorTowardRingId(layout, key)
-      const anchors = [0, 12, -12].map((shift) => ({ x: at.x - shift * y * zoom, y: at.y + shift * x * zoom }))
+      const anchors = [0, 6, -6, 12, -12].map((shift) => ({ x: at.x - shift * y * zoom, y: at.y + shift * x * zoom }))
       const short = { text: `${key}`, tone: 'key', size: 13, anchors, gap: 11 } as const
       if (isTarget) return { ...short, text: `key ${key}`, size: 17, gap: 14, fallback: { ...short, gap: 24 } }
       return i === 0 ? { ...short, text: `key ${key}`, fallback: short } : short
@@ -188,6 +191,8 @@ export function layOutRingCaptions(shapes: ChordRingShapes, note?: CaptionReques
     ...listNodeObstacles(shapes, zoom),
     ...messages.map((message) => getMessageRectBetweenSteps(message, zoom)),
     ...keys.map(({ at }) => rectCenteredAt(at, 10 * zoom)),
+    // The caption of another finger must not seem to belong to the new one.
+    ...shapes.fingers.flatMap(({ tone, curve }) => (tone === 'new' ? rectsAlongCurve(curve, 8 * zoom) : [])),
     ...paths.map(({ numberAt }) => rectCenteredAt(numberAt, 22 * zoom)),
     ...replicas.map(({ at, key }) => rectCenteredAt(at, 2 * estimateTextWidth(`${key}0`, 14 * zoom), 16 * zoom)),
   ]

@@ -13,7 +13,7 @@ import {
 } from '../../../scene/graphics/geometry.ts'
 import { getMessageRectBetweenSteps } from '../../../scene/graphics/messagePlacement.ts'
 import { findHopsOfCurrentRequest, listMessageEndpoints } from '../../dht/ring/requestRoute.ts'
-import type { RingLayout } from '../../dht/ring/ringGeometry.ts'
+import { clockwiseAngle, type RingLayout, ringPointAtId } from '../../dht/ring/ringGeometry.ts'
 import type { RingNodeLabel } from '../../dht/ring/ringLabels.ts'
 import { findNearestRingNode } from '../../dht/ring/ringViewport.ts'
 import type { VisibleLookupPaths } from '../components/useVisibleLookupPaths.ts'
@@ -22,7 +22,7 @@ import { buildRingSnapshot, findNextJoiningNode } from '../model/ringSnapshot.ts
 import type { ChordToggleValues } from '../model/ringToggles.ts'
 import type { ShadedInterval } from '../model/stepInterval.ts'
 import type { ChordFrame } from '../typedRun.ts'
-import { type RingCaption, samplePointsOnCurve } from './captionPlacement.ts'
+import { type RingCaption, samplePointsOnCurve, samplePointsOnSegment } from './captionPlacement.ts'
 import { findKeyTransfer, type RingKeyTransfer } from './changeAnimation.ts'
 import { type FingerArrow, layOutFingerArrows, layOutSuccessorListArrows } from './fingerArrows.ts'
 import {
@@ -128,7 +128,13 @@ export function layOutChordRing(
   const otherFingers = fingers.filter(
     ({ to, tone }) => tone === 'new' || !frame.inFlight.some((message) => message.to === to),
   )
+  // Only a wide sector has space for a message's label between its edges.
+  const edges =
+    interval && clockwiseAngle(scene.layout, interval.from, interval.to) > Math.PI / 3
+      ? [interval.from, interval.to]
+      : []
   const messages = layOutChordMessages(ring, [
+    ...edges.map((id) => samplePointsOnSegment(scene.layout.centre, ringPointAtId(scene.layout, id))),
     ...[...otherFingers, ...hops].map(({ curve }) => samplePointsOnCurve(curve)),
     ...pointers.filter(({ tone }) => tone === 'new').map(({ points }) => points),
   ])

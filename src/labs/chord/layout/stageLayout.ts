@@ -40,7 +40,7 @@ const NORMAL_BOX = { width: 1366, height: 552 } as const
 const MAX_ENLARGEMENT = 1.3
 /** The text scale is limited so that the box is at least this large after scaling. */
 const MIN_SCALED_BOX = { width: 600, height: 340 } as const
-const MARGIN = { wide: 32, narrow: 12 } as const
+const MARGIN = { wide: 32, narrow: 12, phoneText: 18 } as const
 const CARD_WIDTH = { full: 212, short: 212, compact: 132 } as const
 /** The smallest boxes in which three cards of each size fit beside a ring. */
 const MIN_BOX_FOR_CARDS = { width: 760, full: 490, short: 350, compact: 250 } as const
@@ -105,7 +105,8 @@ function layOutAside(
   const wraps = aside === 'panel' && config.bits > HEIGHT_BELOW_RING.maxBitsInOneLine
   if (isPhone && height >= MIN_NARROW_BOX.height[wraps ? 'wrapped' : aside]) {
     const below = HEIGHT_BELOW_RING[wraps ? 'wrapped' : 'oneLine']
-    const rect = { x: margin, y: height - below, width: width - 2 * margin, height: below }
+    const x = aside === 'cards' ? MARGIN.phoneText : margin
+    const rect = { x, y: height - below, width: width - 2 * x, height: below }
     return { ...rect, scale, isBelowRing: true, cardSize: 'compact' }
   }
   if (width < MIN_NARROW_BOX.width) return undefined

@@ -172,23 +172,16 @@ export function curveAcrossRing(
   }
 }
 
-const HOP_ARRIVAL_BEND = -0.22
+const LONG_HOP_BEND = -0.16
 
 /**
- * Returns the curve of a lookup's hop. A long hop leaves along its finger but arrives from the side, so that its
- * arrowhead stays clear of the arrows that leave the next node.
+ * Returns the curve of a lookup's hop. A long hop bends to the side, so that its arrowhead stays clear of the arrows
+ * that leave the next node.
  */
 export function hopCurveAcrossRing(layout: RingLayout, a: number, b: number, rFrom: number, rTo: number): BezierCurve {
   const finger = curveAcrossRing(layout, a, b, rFrom, rTo)
-  // The curves of a zoomed ring are clipped, which works only for a curve with one control point.
-  if (layout.unzoomedRadius !== undefined || distance(finger.from, finger.to) <= layout.radius) return finger
-  const { control, to } = curveAcrossRing(layout, a, b, rFrom, rTo, HOP_ARRIVAL_BEND)
-  return {
-    from: finger.from,
-    control: interpolatePoints(finger.from, finger.control, 2 / 3),
-    control2: interpolatePoints(to, control, 2 / 3),
-    to,
-  }
+  const isLong = layout.unzoomedRadius === undefined && distance(finger.from, finger.to) > layout.radius
+  return isLong ? curveAcrossRing(layout, a, b, rFrom, rTo, LONG_HOP_BEND) : finger
 }
 
 /**

@@ -112,7 +112,13 @@ export function createLookupHandlers(settings: ChordSettings, internalQueries: I
     if (hop === null)
       return dead.length === 0 ? ctx.note?.({ kind: 'queryDiscarded', query }) : reportNoRoute(n, query, ctx)
     const isAsking = settings.mode === 'iterative' && query.origin === self && query.do !== 'join' && !hop.owner
-    ctx.noteDetail?.({ kind: 'hopChosen', query, hop: trace(n, query, hop, dead, ctx), isAsking })
+    ctx.noteDetail?.({
+      kind: 'hopChosen',
+      query,
+      hop: trace(n, query, hop, dead, ctx),
+      isAsking,
+      idSpaceSize: settings.size,
+    })
     if (hop.owner && query.do === 'finger') replyWithFinger(n, query, hop.next, ctx)
     else if (hop.owner && query.do === 'join') internalQueries.answerJoin(n, query, hop.next, ctx)
     else sendHop(n, isAsking ? 'ask' : 'query', hop.next, { query, owner: hop.owner, via: self, dead }, ctx)

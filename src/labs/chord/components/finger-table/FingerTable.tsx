@@ -50,7 +50,7 @@ export function FingerTable({
     ) : (
       'Start'
     ),
-    interval: 'Interval',
+    interval: 'Covers keys',
     node: 'Node',
     result: 'Position',
   }

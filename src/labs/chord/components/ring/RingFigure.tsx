@@ -188,7 +188,6 @@ function Fingers({
     const grow = tone === 'new' ? (t: number) => curveToSvgPath(curveSection(curve, 0, t)) : undefined
     return (
       <g key={`${to} ${label}`}>
-        {grow && <AnimatedRingPath className={styles.glow} d={d} draw={grow} strokeWidth={10 * zoom} />}
         <AnimatedRingPath
           className={styles.arrow}
           d={d}
