@@ -61,7 +61,7 @@ export function ChordTableView({ frame, focus, ids, config, selected }: ChordTab
       {selected !== undefined && selectedState && config.routing === 'finger' && (
         <DataTable
           caption={`Finger table of node ${selected}`}
-          titles={['Finger', 'Start', 'Covers keys', 'Node']}
+          titles={['Finger', 'Start', 'Interval', 'Node']}
           rows={buildFingerRows(selected, selectedState, focus, config.bits).map(
             ({ i, start, end, before, after }) => ({
               'data-twin-finger': i,

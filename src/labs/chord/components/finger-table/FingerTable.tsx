@@ -50,7 +50,7 @@ export function FingerTable({
     ) : (
       'Start'
     ),
-    interval: 'Covers keys',
+    interval: 'Interval',
     node: 'Node',
     result: 'Position',
   }
