@@ -58,6 +58,8 @@ test('missed writes: hints, siblings, read repair, anti-entropy, and a lost disk
     await showState(page)
     await expect(page.locator('[data-field="sibling pen"]')).toContainText('[bob 1]')
     await expect(page.locator('[data-field="sibling book"]')).toContainText('[alice 1]')
+    // Above the Messages drawer, a replica is too small for the whole merged value.
+    await common.panelToggle(page, 'Messages').click()
     await goToEnd(page)
     await expect(node(page, 'N1')).toHaveAttribute('data-value', 'book+pen')
   })
@@ -216,10 +218,15 @@ test('in presenter mode, nodes keep their positions, and all text is large enoug
     for (let i = 0; i < 6; i++) {
       await page.keyboard.press('ArrowRight')
       const { where, smallest } = await page.locator('[data-figure]').evaluate((figure) => ({
-        where: [...figure.querySelectorAll('svg g[data-node]')].map(
+        where: [...figure.querySelectorAll('svg g[data-node]')].map((item, index) => {
+          // An idle client's card is narrower, so the name is tracked, not the card's center.
+          const { node } = item.dataset
+          const { x, y } = [...item.querySelectorAll('text')]
+            .find((text) => text.textContent === node)
+            .getBoundingClientRect()
           // A client can have two cards, so the position in the document is part of the name.
-          (item, index) => `${item.getAttribute('data-node')}/${index} ${item.getAttribute('transform')}`,
-        ),
+          return `${node}/${index} ${Math.round(x)},${Math.round(y)}`
+        }),
         smallest: Math.min(
           ...[...figure.querySelectorAll<SVGTextElement>('svg text')].map(
             (text) => Number.parseFloat(getComputedStyle(text).fontSize) * (text.getScreenCTM()?.a ?? 1),

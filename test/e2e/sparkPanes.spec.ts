@@ -158,10 +158,12 @@ test('Settings changes the executors and the input', async ({ page }) => {
   await expectFinalResults(page, ['1', '["fire"]'])
 })
 
-test('on a phone, the State tab opens the editor and shows the result', async ({ page }) => {
+test('on a phone, the editor runs a program, and the State panel shows the result', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 })
   await open(page, LAZY)
-  await showPanel(page, 'State', 'State')
+  // On a phone, an open panel takes the place of the actions.
+  await common.closePanel(page).click()
   await runProgram(page, DOUBLE)
+  await showPanel(page, 'State', 'State')
   await expectFinalResults(page, ['[2,4,6]'])
 })

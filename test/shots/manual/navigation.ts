@@ -7,6 +7,8 @@ import { lastStep } from '../../e2e/support/stepping.ts'
 export async function openKeyStep(page: Page, url: string, number: number) {
   await openAsUser(page, `${url}/0/x/key-steps`)
   await lastStep(page)
+  // From the end, Home goes to the first key step, which need not be step 0.
+  await goToEnd(page)
   await page.keyboard.press('Home')
   for (let current = 1; current < number; current++) await page.keyboard.press('ArrowRight')
   await expect(page.locator('[data-counter]')).toContainText(new RegExp(`^\\D+${number}\\b`))

@@ -10,6 +10,7 @@ export const TOPIC_PICTURES: readonly Picture[] = [
     show: async (page) => {
       await openAsUser(page, '#/quorum/quorum-put-at-3-get-at-3')
       await goToEnd(page)
+      await showPanel(page, 'State', 'Sizes')
     },
     callouts: [
       {
@@ -333,7 +334,7 @@ export const TOPIC_PICTURES: readonly Picture[] = [
       },
       {
         target: inMain('input[type="range"]'),
-        side: 'below',
+        side: 'left',
         legend: 'The slider sets k, the number of servers that each request needs.',
       },
       {
