@@ -145,8 +145,8 @@ export const TOPIC_PICTURES: readonly Picture[] = [
     show: (page) => openKeyStep(page, '#/mapreduce/mapreduce-hdfs-write', 4),
     callouts: [
       {
-        target: inFigure('[data-file="book.txt"] [data-node="blk_1"]'),
-        side: 'right',
+        target: inFigure('[data-node="namenode"]'),
+        side: 'below',
         legend:
           'The namenode records the blocks of each file and the datanodes that store them. The data itself never passes through the namenode.',
       },
@@ -334,7 +334,7 @@ export const TOPIC_PICTURES: readonly Picture[] = [
       },
       {
         target: inMain('input[type="range"]'),
-        side: 'left',
+        side: 'above',
         legend: 'The slider sets k, the number of servers that each request needs.',
       },
       {
