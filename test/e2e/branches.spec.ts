@@ -102,8 +102,8 @@ test('manual node actions: crash, recover, leave, join, lookup, put, and an inva
 
   await test.step('a node leaves gracefully and can join again', async () => {
     await open(page, '#/chord/chord-join-50/16')
-    await page.locator('svg [data-node="15"]').click()
-    await actions.leave(page).click()
+    // Node 15 is still selected.
+    await actions.leave(common.nodePanel(page, 15)).click()
     await expect(page.locator('svg [data-node="15"]')).toHaveAttribute('data-standing', 'left')
     await page.keyboard.press('End')
     const left = (await modelOf('chord-join-50')).withActions({ do: 'leave', node: 15, at_step: 16 })

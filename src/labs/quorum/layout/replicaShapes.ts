@@ -68,7 +68,8 @@ export function fitReplica(name: QuorumNodeName, content: ReplicaContent, layout
   const { values, statuses, before, note, ...rest } = content
   const { radius, cell, titleSize, captionSize, captionYs } = layout
   const valueWidth = MAX_VALUE_WIDTH_IN_RADII * radius
-  const fitValue = (value: string) => truncateTextToWidth(value, valueWidth, MIN_FONT_SIZE)
+  // A value may come close to the circle's edge before it is truncated.
+  const fitValue = (value: string) => truncateTextToWidth(value, Math.max(valueWidth, 2 * radius - 4), MIN_FONT_SIZE)
   const [first = 'NIL', ...others] = values
   // A circle fits at most two lines, so the second line may be a count such as "+2".
   const siblings = [first, ...(others.length > 1 ? [`+${others.length}`] : others)]
