@@ -58,6 +58,8 @@ test('missed writes: hints, siblings, read repair, anti-entropy, and a lost disk
     await showState(page)
     await expect(page.locator('[data-field="sibling pen"]')).toContainText('[bob 1]')
     await expect(page.locator('[data-field="sibling book"]')).toContainText('[alice 1]')
+    // Above the Messages drawer, a replica is too small for the whole merged value.
+    await common.panelToggle(page, 'Messages').click()
     await goToEnd(page)
     await expect(node(page, 'N1')).toHaveAttribute('data-value', 'book+pen')
   })
