@@ -13,7 +13,13 @@ inEachBrowser(() => {
     })
 
     await test.step('a dashed arrow has a solid head', async () => {
-      const region = await reference.rect(selectors.predecessorArrow)
+      // The arrow's whole box contains text, whose pixels differ between browsers. Compare only the head.
+      await reference.waitFor(selectors.predecessorArrow)
+      const region = await reference.evaluate((selector) => {
+        const arrow = document.querySelector(selector) as SVGPathElement
+        const { x, y } = arrow.getPointAtLength(arrow.getTotalLength() - 4).matrixTransform(arrow.getScreenCTM())
+        return { x: x - 12, y: y - 12, width: 24, height: 24 }
+      }, selectors.predecessorArrow)
       await expectSameScreen('arrowhead', app, reference, { blockSize: 6, tolerance: 30, region })
     })
 
