@@ -36,10 +36,10 @@ const MAX_CAPTIONS_OF_A_KIND = 8
 const MIN_RADIUS_FOR_SCALE = 105
 /** In pixels before zoom. */
 const MIN_RADIUS_FOR_ALL_KEYS = 175
-/** The distance between the points that stand for an arc in collision tests, in pixels. */
+/** The distance between the points that represent an arc in collision tests, in pixels. */
 const ARC_SAMPLE_DISTANCE = 10
 
-/** A caption would hide most of a shorter arrow, so it stands beside that arrow. In pixels before zoom. */
+/** A caption would hide most of a shorter arrow, so it goes beside that arrow. In pixels before zoom. */
 const MIN_INTERRUPTED_LENGTH = 130
 
 const FINGER_CAPTION_TONES = {
@@ -88,7 +88,7 @@ export function layOutRingCaptions(shapes: ChordRingShapes, note?: CaptionReques
 
   const markers = (measurements?.markers ?? []).map(({ id, offset, tone, text, heading, isPinned }): CaptionRequest => {
     const at = ringPointAtId(layout, id, offset)
-    // The first starts lie close together, so a label may have to stand farther out.
+    // The first starts lie close together, so a label may have to move farther out.
     if (!isPinned) return { text, tone, anchors: [at, ringPointAtId(layout, id, offset + 12 * zoom)], gap: 7 }
     const anchors = [at, ringPointAtId(layout, id)]
     addLine(samplePointsOnSegment(at, ringPointAtId(layout, id)))
