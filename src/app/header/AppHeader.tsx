@@ -1,10 +1,12 @@
 import { Download, MessageCircleQuestion, Monitor, Settings2 } from 'lucide-react'
-import { Suspense } from 'react'
+import { Suspense, useRef } from 'react'
 import { setPredictMode, useIsInPredictMode } from '../../features/predict/quizControls.ts'
 import type { LabViews, LabWithContents } from '../../labs/lab.ts'
 import { useSession } from '../../store/session/session.ts'
 import type { PageRoute } from '../../store/view.ts'
+import { BREAKPOINTS } from '../../ui/breakpoints.ts'
 import { Button } from '../../ui/controls/Button.tsx'
+import { useMediaQuery } from '../../ui/hooks/useMediaQuery.ts'
 import parameterMenu from '../../ui/menus/ParameterMenu.module.css'
 import { useMenuLibrary } from '../../ui/menus/useMenuLibrary.ts'
 import { createDialogOpener } from '../dialogs/dialogStore.ts'
@@ -18,6 +20,7 @@ import { MainMenu, ShareMenu } from './CommandMenus.tsx'
 import { NavigationMenus } from './NavigationMenus.tsx'
 import { ScenarioPicker } from './ScenarioPicker.tsx'
 import { useCurrentTopic } from './useCurrentTopic.ts'
+import { type FoldedMenu, useFoldedMenu } from './useFoldedMenu.ts'
 
 const LectureEditorToolbar = lazyComponent(
   async () => (await import('../lecture/editor/components/LectureEditorToolbar.tsx')).LectureEditorToolbar,
@@ -47,15 +50,25 @@ export function AppHeader({ lab, page, views }: Props) {
   const problemType = topic && PROBLEM_TYPE_OF_TOPIC[topic.id]
   const offersPractice = lab ? topic?.isCore || problemType !== undefined : page?.kind !== 'editor'
   const isChallenge = useSession(({ opened }) => opened?.scenario.goal !== undefined)
+  const hasSettings = views !== undefined && !isChallenge
+  // On a phone, the scenario's title needs the whole bar.
+  const isFolded = useMediaQuery(BREAKPOINTS.phone) && lab !== undefined
+  const mainMenuButton = useRef<HTMLButtonElement>(null)
+  const topicsMenu = useFoldedMenu(mainMenuButton, isFolded)
+  const settingsMenu = useFoldedMenu(mainMenuButton, isFolded)
+  const foldedMenus = [
+    { label: 'Topics', run: () => topicsMenu.onOpenChange(true) },
+    ...(hasSettings ? [{ label: 'Settings', run: () => settingsMenu.onOpenChange(true) }] : []),
+  ]
   return (
-    <header className={styles.bar} data-part="header">
+    <header className={`${styles.bar} ${isFolded ? styles.folded : ''}`} data-part="header">
       <a className={styles.brand} href="#/" aria-label="Clusterscope">
         <Logo />
         <span>Clusterscope</span>
       </a>
-      <NavigationMenus page={page} />
+      <NavigationMenus page={page} topicsMenu={topicsMenu} />
       {lab && <ScenarioPicker lab={lab} page={page} />}
-      {views && !isChallenge && <SettingsMenu views={views} />}
+      {hasSettings && <SettingsMenu views={views} menu={settingsMenu} />}
       <Suspense>{page?.kind === 'editor' && <LectureEditorToolbar placement="header" />}</Suspense>
       <span className={styles.tools}>
         {isRun && <PredictButton />}
@@ -82,7 +95,12 @@ export function AppHeader({ lab, page, views }: Props) {
             <span className={styles.label}>Present</span>
           </Button>
         )}
-        <MainMenu lab={isRun ? lab : undefined} page={page} />
+        <MainMenu
+          lab={isRun ? lab : undefined}
+          page={page}
+          foldedMenus={isFolded ? foldedMenus : []}
+          buttonRef={mainMenuButton}
+        />
       </span>
     </header>
   )
@@ -104,12 +122,13 @@ function PredictButton() {
 }
 
 /** The parameters of the scenario. */
-function SettingsMenu({ views }: { views: LabViews }) {
+function SettingsMenu({ views, menu }: { views: LabViews; menu: FoldedMenu }) {
   const fields = useInertWhileNavigating<HTMLDivElement>()
   const Popup = useMenuLibrary()?.Popup
   if (Popup === undefined) return null
   return (
     <Popup
+      {...menu}
       trigger={
         <Button weight="quiet" className={styles.settings} title="Change the parameters of this scenario">
           <Settings2 size={18} />

@@ -1,4 +1,5 @@
 import { Menu, Share } from 'lucide-react'
+import { type Ref, useRef } from 'react'
 import { setPredictMode, useIsInPredictMode } from '../../features/predict/quizControls.ts'
 import type { Lab } from '../../labs/lab.ts'
 import { openComparisonPage } from '../../store/compareSide.ts'
@@ -80,21 +81,47 @@ export function ShareMenu({ page }: { page: PageRoute | undefined }) {
   )
 }
 
+interface MainMenuProps {
+  readonly lab: Lab | undefined
+  readonly page: PageRoute | undefined
+  /** Items that open the header's other menus. They are listed first. */
+  readonly foldedMenus: readonly MenuItem[]
+  readonly buttonRef: Ref<HTMLButtonElement>
+}
+
 /**
  * The menu with help and page commands. On a page that can be shared, it also offers the commands of the header's
  * buttons, because those buttons do not fit on a phone.
  */
-export function MainMenu({ lab, page }: { lab: Lab | undefined; page: PageRoute | undefined }) {
+export function MainMenu({ lab, page, foldedMenus, buttonRef }: MainMenuProps) {
+  // Another menu opens only after this menu has closed. Otherwise the returning focus would close that menu at once.
+  const chosenMenu = useRef<MenuItem>(undefined)
+  const openChosenMenu = () => {
+    chosenMenu.current?.run()
+    chosenMenu.current = undefined
+  }
   const predicting = useIsInPredictMode()
   return (
     <AppMenu
       trigger={
-        <Button weight="quiet" aria-label="More" title="More">
+        <Button ref={buttonRef} weight="quiet" aria-label="More" title="More">
           <Menu size={18} />
         </Button>
       }
       align="end"
+      onCloseAutoFocus={openChosenMenu}
     >
+      {foldedMenus.map((item) => (
+        <AppMenuItem
+          key={item.label}
+          onSelect={() => {
+            chosenMenu.current = item
+          }}
+        >
+          {item.label}
+        </AppMenuItem>
+      ))}
+      {foldedMenus.length > 0 && <AppMenuSeparator />}
       {renderItems(PAGE_ITEMS)}
       {page?.kind === 'practice' && renderSection([PRESENT_ITEM, ...SHARE_PROBLEM_ITEMS])}
       {page?.kind === 'lab' && renderSection([PRESENT_ITEM, ...SHARE_PAGE_ITEMS, dialogItem('Export…', 'take-along')])}

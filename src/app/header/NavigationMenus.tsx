@@ -6,9 +6,10 @@ import menu from '../../ui/menus/ContextMenu.module.css'
 import { listLectureEditorCommands } from '../lecture/editor/editorCommands.ts'
 import { useLecture } from '../lecture/lectureStore.ts'
 import { LECTURE_1, LECTURE_2 } from '../lecture/lectureTitles.ts'
-import { AppMenu, AppMenuItem, AppMenuSeparator } from '../shell/AppMenu.tsx'
+import { AppMenu, AppMenuContent, AppMenuItem, AppMenuRoot, AppMenuSeparator } from '../shell/AppMenu.tsx'
 import styles from './AppHeader.module.css'
 import { useCurrentTopic } from './useCurrentTopic.ts'
+import type { FoldedMenu } from './useFoldedMenu.ts'
 
 const menuButton = (label: string, className?: string) => (
   <Button weight="quiet" className={className}>
@@ -18,7 +19,7 @@ const menuButton = (label: string, className?: string) => (
 )
 
 /** The Lectures and Topics menus. A narrow screen lists the lectures in the Topics menu. */
-export function NavigationMenus({ page }: { page: PageRoute | undefined }) {
+export function NavigationMenus({ page, topicsMenu }: { page: PageRoute | undefined; topicsMenu: FoldedMenu }) {
   const followedLecture = useLecture(({ id, isActive }) => (isActive ? id : undefined))
   const currentLecture = page?.kind === 'lecture' ? page.id : followedLecture
   const currentTopic = useCurrentTopic()
@@ -44,17 +45,19 @@ export function NavigationMenus({ page }: { page: PageRoute | undefined }) {
         <AppMenuSeparator />
         <EditorMenuItems />
       </AppMenu>
-      <AppMenu trigger={menuButton('Topics')}>
-        {lectureLinks(styles.onlyNarrow)}
-        <div className={menu.title}>Core topics</div>
-        {topicLinks(true)}
-        <div className={menu.title}>More topics</div>
-        {topicLinks(false)}
-        <AppMenuSeparator />
-        <MenuLink path="/practice" title="Practice" isCurrent={page?.kind === 'practice'} />
-        <div className={`${menu.title} ${styles.link} ${styles.onlyNarrow}`}>Your lectures</div>
-        <EditorMenuItems className={styles.onlyNarrow} />
-      </AppMenu>
+      <AppMenuRoot trigger={menuButton('Topics')} open={topicsMenu.open} onOpenChange={topicsMenu.onOpenChange}>
+        <AppMenuContent onCloseAutoFocus={topicsMenu.onCloseAutoFocus}>
+          {lectureLinks(styles.onlyNarrow)}
+          <div className={menu.title}>Core topics</div>
+          {topicLinks(true)}
+          <div className={menu.title}>More topics</div>
+          {topicLinks(false)}
+          <AppMenuSeparator />
+          <MenuLink path="/practice" title="Practice" isCurrent={page?.kind === 'practice'} />
+          <div className={`${menu.title} ${styles.link} ${styles.onlyNarrow}`}>Your lectures</div>
+          <EditorMenuItems className={styles.onlyNarrow} />
+        </AppMenuContent>
+      </AppMenuRoot>
     </nav>
   )
 }
