@@ -1,6 +1,7 @@
 import { chord, dht } from './locators/chord.ts'
 import { common } from './locators/common.ts'
 import { expect, open, test } from './support/fixtures.ts'
+import { openSettingsFromMainMenu } from './support/header.ts'
 import { expectNarration, modelOf } from './support/model.ts'
 import { setViewOption } from './support/stageMenus.ts'
 import { frameOf, pressTo } from './support/stepping.ts'
@@ -143,7 +144,7 @@ test.describe('on a phone', () => {
   test('the protocol options are in Settings, and the finger table is below the ring', async ({ page }) => {
     await open(page, '#/chord/chord-lookup-54/2')
     await expect(page.locator('[data-fingers]')).toBeInViewport({ ratio: 1 })
-    await common.settings(page).click()
+    await openSettingsFromMainMenu(page)
     await chord.routingField(page).selectOption({ value: 'successor' })
     await expect(page.locator('[data-fingers]')).toHaveCount(0)
     const overflow = await page.evaluate(() => document.documentElement.scrollWidth > innerWidth)

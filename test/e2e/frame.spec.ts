@@ -4,6 +4,7 @@ import { common } from './locators/common.ts'
 import { home } from './locators/home.ts'
 import { expectNoViolations } from './support/accessibility.ts'
 import { expect, open, openAsUser, showPanel, test, waitUntilReady } from './support/fixtures.ts'
+import { openSettingsFromMainMenu } from './support/header.ts'
 
 const LAPTOP = { width: 1366, height: 768 }
 test.use({ viewport: LAPTOP, contextOptions: { reducedMotion: 'reduce' } })
@@ -86,4 +87,22 @@ test('on a phone, the figure comes first, and Next stays in view below an open p
   expect((await figureBox(page)).y).toBeLessThan((await common.narration(page).boundingBox()).y)
   await showPanel(page, 'State')
   await expect(common.stepForward(page)).toBeInViewport({ ratio: 1 })
+})
+
+test('on a phone, the header shows the whole title, and its menu opens Topics and Settings', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 })
+  await open(page, '#/chord/chord-join-50/6')
+  await expect(page.getByRole('banner').getByRole('button')).toHaveCount(2)
+  const title = page.locator('[data-scenario-picker] > span')
+  expect(await title.evaluate((text) => text.scrollHeight - text.clientHeight)).toBeLessThanOrEqual(1)
+
+  await openSettingsFromMainMenu(page)
+  await expect(common.settingsMenu(page)).toBeInViewport({ ratio: 1 })
+  await page.keyboard.press('Escape')
+  await expect(common.moreMenu(page)).toBeFocused()
+
+  await common.moreMenu(page).click()
+  await common.topicsItem(page).click()
+  await page.locator('[role="menuitem"][href^="#/quorum"]').first().click()
+  await expect(page.locator('main')).toHaveAttribute('data-lab', 'quorum')
 })

@@ -84,7 +84,7 @@ for (const viewport of [
   { width: 360, height: 740 },
 ]) {
   test.describe(`at a width of ${viewport.width} px`, () => {
-    // The actions need no panel, and open panels leave no room for them on a phone.
+    // The actions need no panel.
     test.use({ viewport, preferences: {} })
     test('append, rebalance, crash, recover and delete', ({ page }) => expectEveryAction(page))
   })

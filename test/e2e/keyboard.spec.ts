@@ -165,6 +165,7 @@ test.describe('on a phone', () => {
     await showPanel(page, 'Checks')
     await expect(page.locator('[data-property="Ideal"]')).toBeVisible()
     await common.closePanel(page).click()
+    await common.phoneActions(page).click()
     await expect(actions.join(page)).toBeVisible()
     const wide = await page.evaluate(() => document.documentElement.scrollWidth)
     expect(wide).toBeLessThanOrEqual(390)

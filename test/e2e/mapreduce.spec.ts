@@ -11,7 +11,7 @@ import { EXAMPLE_JOBS, exampleJobFunctions } from '../../src/protocols/mapreduce
 import { common } from './locators/common.ts'
 import { job, jobActions, result } from './locators/mapreduce.ts'
 import { expect, open, openAsUser, showInvariants, test, waitUntilReady } from './support/fixtures.ts'
-import { changeSettings } from './support/header.ts'
+import { changeSettings, openSettingsFromMainMenu } from './support/header.ts'
 import { expectOutput, openFunctions, seek, stepOnLine } from './support/mapreduce.ts'
 import { expectNarration, modelOf, type RunModel } from './support/model.ts'
 import { setViewOption } from './support/stageMenus.ts'
@@ -346,7 +346,7 @@ test.describe('on a phone', () => {
     expect(sideways, 'the page does not scroll sideways').toBeLessThanOrEqual(0)
 
     await page.setViewportSize({ width: 360, height: 740 })
-    await common.settings(page).click()
+    await openSettingsFromMainMenu(page)
     await job.jobMenu(page).click()
     await expect(job.moreReplicas(page)).toBeInViewport({ ratio: 1 })
     await page.keyboard.press('Escape')
@@ -354,6 +354,7 @@ test.describe('on a phone', () => {
     await expect(job.runFunctions(page)).toBeInViewport()
     await page.keyboard.press('Escape')
     await page.keyboard.press('Escape')
+    await common.phoneActions(page).click()
     await job.textMenu(page).click()
     await job.textField(page).fill('one two two')
     await job.runText(page).click()

@@ -26,6 +26,7 @@ import {
   test,
   waitUntilReady,
 } from './support/fixtures.ts'
+import { openSettingsFromMainMenu } from './support/header.ts'
 import { expectNarration, modelOf, plainNarration } from './support/model.ts'
 import { clickMoreAction } from './support/stageMenus.ts'
 import { expectStep, frameOf, lastStep, pressTo, setTableView } from './support/stepping.ts'
@@ -439,8 +440,10 @@ test.describe('on a phone', () => {
     await expect(ui.shares(page, 'Hadoop')).toBeVisible()
     await showState(page)
     await common.panelToggle(page, 'State').click()
+    await common.phoneActions(page).click()
     await expect(ui.submitTasks.open(page)).toBeVisible()
-    await common.settings(page).click()
+    await page.keyboard.press('Escape')
+    await openSettingsFromMainMenu(page)
     await expect(ui.allocator(page)).toBeVisible()
     const overflow = await page.evaluate(() => document.documentElement.scrollWidth > innerWidth)
     expect(overflow).toBe(false)

@@ -265,7 +265,9 @@ test.describe('on a phone', () => {
     const pageWidth = () => page.evaluate(() => document.documentElement.scrollWidth)
     expect(await pageWidth()).toBeLessThanOrEqual(390)
     await common.closePanel(page).click()
+    await common.phoneActions(page).click()
     await expect(quorum.put(page)).toBeVisible()
+    await page.keyboard.press('Escape')
 
     await open(page, '#/quorum/quorum-new-then-old/20')
     await showPanel(page, 'State', 'History')

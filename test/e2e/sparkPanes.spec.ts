@@ -161,7 +161,7 @@ test('Settings changes the executors and the input', async ({ page }) => {
 test('on a phone, the editor runs a program, and the State panel shows the result', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 })
   await open(page, LAZY)
-  // On a phone, an open panel takes the place of the actions.
+  // On a phone, an open panel takes the place of the editor's button.
   await common.closePanel(page).click()
   await runProgram(page, DOUBLE)
   await showPanel(page, 'State', 'State')

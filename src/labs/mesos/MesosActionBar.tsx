@@ -109,8 +109,7 @@ export function MesosActionBar() {
     </>
   )
   return (
-    <ActionBar>
-      <OfferAnswerButtons world={world} />
+    <ActionBar primaryActions={<OfferAnswerButtons world={world} />}>
       {live.length > 0 && (
         <ActionForm
           label="Submit tasks"

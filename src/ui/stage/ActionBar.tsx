@@ -7,21 +7,33 @@ import { ActionForm, type ActionFormProps } from '../controls/ActionForm.tsx'
 import { checkboxesField } from '../controls/actionFields.ts'
 import { Button } from '../controls/Button.tsx'
 import { ExpandedActionFormContext } from '../controls/openActionForm.ts'
-import { MoreActionsMenu } from '../menus/MoreActionsMenu.tsx'
+import { MoreActionsMenu, useHasSingleActionsMenu } from '../menus/MoreActionsMenu.tsx'
 import styles from './ActionBar.module.css'
 import { NodeMenusInStackLayerContext } from './stackLayerContext.ts'
+
+interface ActionBarProps {
+  readonly children: ReactNode
+  /** The buttons that continue the run or open its code. They come first, and stay outside the menu on a phone. */
+  readonly primaryActions?: ReactNode
+  readonly layerActions?: ReactNode
+}
 
 /**
  * A lab's action buttons and forms, which end with a `MoreActionsMenu`. If the figure shows one system of a run that
  * combines several systems, the lab's actions do not apply, and only `layerActions` and that menu are shown.
  */
-export function ActionBar({ children, layerActions }: { children: ReactNode; layerActions?: ReactNode }) {
+export function ActionBar({ children, primaryActions, layerActions }: ActionBarProps) {
   const openForm = useState<string>()
   const isLayer = use(NodeMenusInStackLayerContext)
+  const hasSingleMenu = useHasSingleActionsMenu()
+  const actions = isLayer ? layerActions : children
   return (
     <div className={styles.bar}>
-      <ExpandedActionFormContext value={openForm}>{isLayer ? layerActions : children}</ExpandedActionFormContext>
-      {isLayer && <MoreActionsMenu />}
+      {!isLayer && primaryActions}
+      <ExpandedActionFormContext value={openForm}>
+        {hasSingleMenu ? <MoreActionsMenu>{actions}</MoreActionsMenu> : actions}
+      </ExpandedActionFormContext>
+      {isLayer && !hasSingleMenu && <MoreActionsMenu />}
     </div>
   )
 }

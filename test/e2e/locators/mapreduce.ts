@@ -9,7 +9,8 @@ export function actionForm(name: string, isInMoreActions = false) {
     field: (scope: Scope, field: string) => form(scope).locator(`[name="${field}"]`),
     /** Opens the form, enters the values by field name, and submits it. */
     async perform(scope: Scope, values: Record<string, string> = {}) {
-      if (isInMoreActions) await common.moreActions(scope).first().click()
+      if (isInMoreActions || (await common.phoneActions(scope).isVisible()))
+        await common.moreActions(scope).first().click()
       await this.opener(scope).click()
       for (const [field, value] of Object.entries(values)) {
         const control = this.field(scope, field)

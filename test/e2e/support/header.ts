@@ -7,6 +7,12 @@ export async function openSettings(page: Page) {
   await common.settings(page).click()
 }
 
+/** Opens Settings on a phone, where the header has no button for it. */
+export async function openSettingsFromMainMenu(page: Page) {
+  await common.moreMenu(page).click()
+  await common.settingsItem(page).click()
+}
+
 /** Closes the Settings menu, so that keys and clicks reach the run again. */
 export async function closeSettings(page: Page) {
   if (!(await common.settingsMenu(page).isVisible())) return

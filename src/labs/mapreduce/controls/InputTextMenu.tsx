@@ -1,4 +1,4 @@
-import { type ChangeEvent, type FormEvent, useState } from 'react'
+import { type ChangeEvent, type FormEvent, use, useState } from 'react'
 import { decodeUtf8, encodeUtf8 } from '../../../engine/input/utf8.ts'
 import { thrownErrorMessage } from '../../../engine/text/errorMessage.ts'
 import { MAPREDUCE_LIMITS } from '../../../protocols/mapreduce/config.ts'
@@ -7,6 +7,7 @@ import { readTextFile } from '../../../store/loading/readTextFile.ts'
 import { fetchTextFile } from '../../../store/loading/scenarioFiles.ts'
 import { NOTICE_UNTIL_PAGE_CHANGES, showErrorNotice } from '../../../store/notices.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
+import { CloseMoreActionsMenuContext } from '../../../ui/menus/MoreActionsMenu.tsx'
 import { Popup } from '../../../ui/menus/Popup.tsx'
 import { contentsOfJobInputFiles, totalBytesOfFiles } from '../jobSizes.ts'
 import { isWordCountJob, urlSegmentForFile } from '../pages/word-counts/inputUrl.ts'
@@ -32,8 +33,10 @@ export function InputTextMenu() {
   const [edited, setEdited] = useState<string>()
   const typed = edited ?? (open && scenario ? editableText(scenario) : '')
   const openLargeFile = hasOwnFunctions ? refuseLargeFile : openWordCountPage
+  const closeMenu = use(CloseMoreActionsMenuContext)
   const run = (title: string, text: string) => {
     setOpen(false)
+    closeMenu?.()
     if (encodeUtf8(text).length > MAPREDUCE_LIMITS.bytes) return openLargeFile(new File([text], title))
     // Restart at step 0, because the steps for the new text are unrelated to the steps of the previous run.
     editMapReduceScenario('text', (old) => createScenarioFromText(title, text, old), 0)

@@ -1,5 +1,5 @@
 import { ChartBarDecreasing, Play } from 'lucide-react'
-import { useState } from 'react'
+import { use, useState } from 'react'
 import type { Address } from '../../../engine/kernel/role.ts'
 import type { World } from '../../../engine/kernel/world.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
@@ -12,7 +12,7 @@ import { useView } from '../../../store/view.ts'
 import { ActionForm } from '../../../ui/controls/ActionForm.tsx'
 import { choiceField, integerField } from '../../../ui/controls/actionFields.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
-import { MoreActionsMenu } from '../../../ui/menus/MoreActionsMenu.tsx'
+import { CloseMoreActionsMenuContext, MoreActionsMenu } from '../../../ui/menus/MoreActionsMenu.tsx'
 import { Popup } from '../../../ui/menus/Popup.tsx'
 import { ActionBar } from '../../../ui/stage/ActionBar.tsx'
 import { WordToFollowPicker } from '../follow-word/FollowedWordPane.tsx'
@@ -126,6 +126,9 @@ function FollowWordMenu() {
   const [open, setOpen] = useState(false)
   const followed = useView((view) => view.followedWord)
   const noun = useNounForJobKeys()
+  const closeMenu = use(CloseMoreActionsMenuContext)
+  // The word that was followed when the popup opened.
+  const [wordAtOpening, setWordAtOpening] = useState(followed)
   const [before, setBefore] = useState(followed)
   if (before !== followed) {
     setBefore(followed)
@@ -134,7 +137,12 @@ function FollowWordMenu() {
   return (
     <Popup
       open={open}
-      onOpenChange={setOpen}
+      onOpenChange={(isOpen) => {
+        setOpen(isOpen)
+        if (isOpen) setWordAtOpening(followed)
+      }}
+      // A menu around this popup would hide the chosen word in the figure.
+      onCloseAutoFocus={() => followed !== wordAtOpening && closeMenu?.()}
       aria-label={`Choose a ${noun} to follow`}
       trigger={<Button>Follow a {noun}</Button>}
     >

@@ -29,9 +29,8 @@ export function SparkActionBar() {
   const cacheSwitch = isEditable ? createCacheToggleAction(run) : undefined
   const { status } = sparkDriverOf(frame)
   return (
-    <ActionBar>
+    <ActionBar primaryActions={isEditable && <ProgramEditorButton label="Edit the program" />}>
       {renderExecutorForm('Crash', 'crash', 'up')}
-      {isEditable && <ProgramEditorButton label="Edit the program" />}
       {cacheSwitch && <Button onClick={() => cacheSwitch.run()}>{cacheSwitch.label}</Button>}
       <MoreActionsMenu>
         {renderExecutorForm('Recover an executor', 'recover', 'crashed')}

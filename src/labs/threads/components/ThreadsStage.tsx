@@ -115,19 +115,24 @@ function Stage({ picture }: { picture: ThreadsViewModel }) {
       zoom={space.zoom}
       tableView={<ThreadsTables survey={survey} />}
       actions={
-        <ActionBar>
-          <span>Run next:</span>
-          {code.threads.map((name) => (
-            // Uses aria-disabled, so that the button keeps the focus when its thread blocks.
-            <Button
-              key={name}
-              aria-label={`Run thread ${name}`}
-              aria-disabled={!ready.includes(name)}
-              onClick={() => ready.includes(name) && runNextLineOfThread(name)}
-            >
-              {name}
-            </Button>
-          ))}
+        <ActionBar
+          primaryActions={
+            <>
+              <span>Run next:</span>
+              {code.threads.map((name) => (
+                // Uses aria-disabled, so that the button keeps the focus when its thread blocks.
+                <Button
+                  key={name}
+                  aria-label={`Run thread ${name}`}
+                  aria-disabled={!ready.includes(name)}
+                  onClick={() => ready.includes(name) && runNextLineOfThread(name)}
+                >
+                  {name}
+                </Button>
+              ))}
+            </>
+          }
+        >
           <MoreActionsMenu>
             {!isChallenge && (
               <Button
