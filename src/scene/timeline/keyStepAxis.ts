@@ -6,11 +6,13 @@ import type { StepAxis, StepToTimelinePositionMapping } from './stepAxis.ts'
  * over the space between them.
  *
  * @param stops the step numbers of at least two key steps, in ascending order.
+ * @param snapsToKeySteps whether a position maps to the nearest key step, or to the nearest step of any kind.
  */
 export function createAxisWithEvenKeyStepSpacing(
   stops: readonly number[],
   width: number,
   recording: StepToTimelinePositionMapping,
+  snapsToKeySteps = true,
 ): StepAxis {
   const positions = stops.map((step) => recording.timelinePositionOf(step))
   const intervals = stops.length - 1
@@ -29,7 +31,13 @@ export function createAxisWithEvenKeyStepSpacing(
       const i = Math.max(0, reached)
       return (i + (position - positionAt(i)) / (positionAt(i + 1) - positionAt(i))) * interval
     },
-    stepAt: (x) => stops[clamp(Math.round(x / interval), 0, intervals)] as number,
+    stepAt(x) {
+      const index = clamp(x / interval, 0, intervals)
+      if (snapsToKeySteps || index === intervals) return stops[Math.round(index)] as number
+      const i = Math.floor(index)
+      const position = positionAt(i) + (index - i) * (positionAt(i + 1) - positionAt(i))
+      return clamp(recording.stopAt(Math.round(position)), stops[i] as number, stops[i + 1] as number)
+    },
     ticks: () => [],
   }
 }

@@ -33,8 +33,8 @@ import { useOverviewDrag } from './scrubber/useTimelineSliderDrag.ts'
 import styles from './TimelinePlot.module.css'
 import { useTimelineAxis } from './useTimelineAxis.ts'
 
-const DESKTOP_TRACK_SIZES = { height: 3, dot: 4, thumb: 9 }
-const PHONE_TRACK_SIZES = { height: 3, dot: 4, thumb: 10 }
+const DESKTOP_TRACK_SIZES = { height: 3, dot: 3.75, thumb: 9.5 }
+const PHONE_TRACK_SIZES = { height: 3, dot: 3.75, thumb: 10 }
 /** Dots that are closer than this many pixels would overlap. */
 const MIN_DOT_GAP = 13
 
@@ -60,7 +60,7 @@ export function TimelinePlot({ opened, lab, hidesDiagram }: TimelinePlotProps) {
   const tipId = useId()
 
   const [dragging, setDragging] = useState(false)
-  const { axis, window, isPartial } = useTimelineAxis(opened, width, dragging)
+  const { axis, window, isPartial } = useTimelineAxis(opened, width, dragging, hasDiagram)
   const lastRevealedStep = opened.frame.revealsFuture ? length : opened.cursor
   const recorded = Math.min(lastRevealedStep, window.last)
   const lastOnAxis = Math.min(lastRevealedStep, axis.last)

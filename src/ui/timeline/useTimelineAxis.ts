@@ -21,31 +21,32 @@ interface PlotAxis {
 }
 
 /**
- * Returns the timeline's axis. In Key steps mode, it shows the whole run. In All messages mode, it shows the steps
- * around the current step, evenly spaced.
+ * Returns the timeline's axis. It shows the whole run, with evenly spaced key steps. In All messages mode, the
+ * space-time diagram and a long run need evenly spaced steps instead, so the axis shows the steps around the cursor.
  */
-export function useTimelineAxis(opened: LoadedRun, width: number, dragging: boolean): PlotAxis {
-  const { recording, isRecording, cursor } = opened
-  const byKeySteps = useSteppingMode() === 'keySteps' && !isRecording
+export function useTimelineAxis(opened: LoadedRun, width: number, dragging: boolean, hasDiagram: boolean): PlotAxis {
+  const { recording, isRecording, cursor, length } = opened
+  const isKeyStepMode = useSteppingMode() === 'keySteps'
+  const isLong = countStepsVisitedByPlayback(recording) > MAX_VISIBLE_STEPS
+  const byKeySteps = !isRecording && (isKeyStepMode || !(hasDiagram || isLong))
   const nearCursor = useVisibleStepRange(opened, dragging)
   const evenAxis = useStepAxis(opened, nearCursor, width)
   const stops = byKeySteps ? listStepsVisitedInKeyStepMode(opened) : []
-  if (cursor < (stops[0] ?? 0)) stops.unshift(0)
+  // In All messages mode, the steps before the first key step and after the last key step must be reachable too.
+  if ((isKeyStepMode ? cursor : 0) < (stops[0] ?? 0)) stops.unshift(0)
+  if (!isKeyStepMode && (stops.at(-1) ?? length) < length) stops.push(length)
   const stableStops = useStableValue(stops, areEqualAsJson)
   const axis = useMemo(
-    () => (stableStops.length > 1 ? createAxisWithEvenKeyStepSpacing(stableStops, width, recording) : undefined),
-    [stableStops, width, recording],
+    () =>
+      stableStops.length > 1
+        ? createAxisWithEvenKeyStepSpacing(stableStops, width, recording, isKeyStepMode)
+        : undefined,
+    [stableStops, width, recording, isKeyStepMode],
   )
   return useMemo(() => {
-    if (axis === undefined) {
-      return {
-        axis: evenAxis,
-        window: nearCursor,
-        isPartial: countStepsVisitedByPlayback(recording) > MAX_VISIBLE_STEPS,
-      }
-    }
+    if (axis === undefined) return { axis: evenAxis, window: nearCursor, isPartial: isLong }
     const fits = width / axis.spacing <= MAX_DRAWN_STEPS
     const window = fits ? axis : { first: Math.max(axis.first, nearCursor.first), last: nearCursor.last }
     return { axis, window, isPartial: false }
-  }, [axis, evenAxis, nearCursor, recording, width])
+  }, [axis, evenAxis, nearCursor, isLong, width])
 }

@@ -266,3 +266,9 @@ test('the axis of Key steps mode spaces them evenly and snaps to them', () => {
   expect([10, 11, 12, 32, 52, 53].map(axis.x)).toEqual([0, 50, 100, 150, 200, 200])
   expect([-30, 60, 170].map(axis.stepAt)).toEqual([10, 12, 52])
 })
+
+test('in All messages mode, the same axis reaches the steps between the key steps', () => {
+  const everyStep = { timelinePositionOf: (step: number) => step, stopAt: (number: number) => number }
+  const axis = createAxisWithEvenKeyStepSpacing([10, 12, 52], 200, everyStep, false)
+  expect([-30, 60, 100, 150, 230].map(axis.stepAt)).toEqual([10, 11, 12, 32, 52])
+})

@@ -53,6 +53,8 @@ export function TimelineSlider(props: TimelineSliderProps) {
   const playhead = getSliderThumbPosition(opened, axis, lineTop !== undefined)
   usePlayheadAnimation(playhead, (x) => thumb.current?.setAttribute('transform', `translate(${x.toFixed(1)} 0)`))
   const thumbX = axis.x(getFractionalStepOfPlayhead(playhead, currentStepAnimation()))
+  // A key step's label names the phase that leads up to the key step.
+  const phaseEnd = axis.keyStepInterval === undefined ? cursor : milestones.find(({ step }) => step >= cursor)?.step
   const drag = useTimelineSliderDrag(origin, axis, cursor, thumbX, onDragging)
   return (
     <>
@@ -64,7 +66,6 @@ export function TimelineSlider(props: TimelineSliderProps) {
           sizes={sizes}
           milestones={milestones}
           violations={violations}
-          end={opened.recording.complete ? opened.length : undefined}
           showTicks={lineTop !== undefined}
         />
         {children}
@@ -85,6 +86,7 @@ export function TimelineSlider(props: TimelineSliderProps) {
             dir="auto"
             style={{ left: labelX, width: labelWidth, top: trackY + 11 }}
             data-milestone={step}
+            data-current-phase={step === phaseEnd || undefined}
             data-tense={step <= cursor ? 'past' : 'future'}
             aria-current={step === cursor ? 'step' : undefined}
             title={`Go to “${text}”`}

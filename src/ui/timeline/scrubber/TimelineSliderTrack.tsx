@@ -21,13 +21,11 @@ interface Props {
   sizes: TimelineSliderSizes
   milestones: readonly PositionedTimelineMilestone[]
   violations: readonly StepRangeWithViolation[]
-  /** The last step of a complete run. Its mark is square. */
-  end: number | undefined
   showTicks: boolean
 }
 
 /** Draws the track behind the scrubber's thumb, with its ticks, milestones and invariant violations. */
-export function TimelineSliderTrack({ playhead, y, sizes, milestones, violations, end, showTicks }: Props) {
+export function TimelineSliderTrack({ playhead, y, sizes, milestones, violations, showTicks }: Props) {
   const { axis, cursor } = playhead
   const fill = useRef<SVGRectElement>(null)
   usePlayheadAnimation(playhead, (x) => fill.current?.setAttribute('width', clamp(x, 0, axis.width).toFixed(1)))
@@ -46,7 +44,7 @@ export function TimelineSliderTrack({ playhead, y, sizes, milestones, violations
           data-tense={step <= cursor ? 'past' : 'future'}
           data-step={step}
           {...rectCenteredAt({ x, y }, 2 * sizes.dot)}
-          rx={step === end ? 2 : sizes.dot}
+          rx={sizes.dot}
         />
       ))}
     </g>
