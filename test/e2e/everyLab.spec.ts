@@ -188,7 +188,7 @@ for (const [lab, { scenario, node }] of runs) {
     await press(page, 'ArrowRight')
     const frame = await frameOf(page)
     const here = await step(page)
-    const title = await narration(page).innerText()
+    const title = await narration(page).textContent()
     await page.waitForFunction(() => location.hash.split('/')[3] === document.querySelector('main')?.dataset.step)
     await page.reload()
     await waitUntilReady(page)
@@ -212,6 +212,6 @@ for (const [lab, { scenario, node }] of runs) {
     await page.keyboard.press('Home')
     await expectStep(page, 0)
     while ((await step(page)) < here) await press(page, '>')
-    expect(await narration(page).innerText()).toBe(title)
+    expect(await narration(page).textContent()).toBe(title)
   })
 }

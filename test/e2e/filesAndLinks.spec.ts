@@ -105,7 +105,7 @@ test('exporting and importing a run preserves its manual actions', async ({ page
   await expect(other.locator('main')).toHaveAttribute('data-steps', '15')
   for (let step = 0; step < 11; step++) await other.keyboard.press('ArrowRight')
   await expectStep(other, 11)
-  expect(await common.narration(other).innerText()).toBe(await common.narration(page).innerText())
+  expect(await common.narration(other).textContent()).toBe(await common.narration(page).textContent())
   const again = other.waitForEvent('download')
   await common.moreMenu(other).click()
   await scenarios.exportItem(other).click()

@@ -1,4 +1,4 @@
-import { useContext } from 'react'
+import { Fragment, type Ref, useContext } from 'react'
 import { type Sentence, type SentenceSegment, sentenceToText } from '../../engine/record/stepNote.ts'
 import { truncateLabel } from '../../scene/graphics/fitText.ts'
 import { sentenceSegmentToMentionedItem } from '../../scene/mention.ts'
@@ -7,6 +7,7 @@ import { LectureHeadlineContext } from './lectureClaimContext.ts'
 import styles from './Narration.module.css'
 import { getPlainNodeChipStyle, NodeChip, type NodeChipStyleGetter } from './NodeChip.tsx'
 import { useNodeChipStyle } from './useNodeChipStyle.ts'
+import { useSentenceBreaks } from './useSentenceBreaks.ts'
 
 interface NarrationProps {
   sentence: Sentence
@@ -23,18 +24,21 @@ interface NarrationProps {
  */
 export function Narration({ sentence, isLive = true, isOutdated, toneOf }: NarrationProps) {
   const toneInRun = useNodeChipStyle()
+  const text = sentenceToText(sentence)
+  const paragraph = useSentenceBreaks(text)
 
   return (
     <>
       <NarrationWithoutAriaLive
         sentence={sentence}
+        ref={paragraph}
         toneOf={toneOf ?? toneInRun}
         data-outdated={isOutdated || undefined}
         data-testid="narration"
         aria-hidden="true"
       />
       <p className="visually-hidden" aria-live={isLive ? 'polite' : 'off'}>
-        {sentenceToText(sentence)}
+        {text}
       </p>
     </>
   )
@@ -53,7 +57,7 @@ export function NarrationWithoutAriaLive({
   sentence,
   toneOf = getPlainNodeChipStyle,
   ...attributes
-}: Omit<NarrationProps, 'isLive' | 'isOutdated'>) {
+}: Omit<NarrationProps, 'isLive' | 'isOutdated'> & { ref?: Ref<HTMLParagraphElement> }) {
   const isLong = sentenceToText(sentence).length > MAX_SENTENCE_LENGTH
   return (
     <p className={`${styles.narration} ${isLong ? styles.long : ''}`} {...attributes}>
@@ -68,12 +72,15 @@ const MAX_SENTENCE_LENGTH = 150
 function SentenceSegments({ sentence, toneOf }: { sentence: Sentence; toneOf: NodeChipStyleGetter }) {
   return sentence.map((segment, i) => {
     if (typeof segment === 'string')
-      return (
-        <TextWithGlossaryTerms
-          key={i}
-          text={truncateLongWords(isNode(sentence[i - 1]) ? segment.replace(LEADING_PUNCTUATION, '') : segment)}
-        />
-      )
+      return segment.split(SPACE_BETWEEN_SENTENCES).map((part, j) => (
+        <Fragment key={`${i}.${j}`}>
+          {j > 0 && ' '}
+          {j > 0 && <br hidden />}
+          <TextWithGlossaryTerms
+            text={truncateLongWords(j === 0 && isNode(sentence[i - 1]) ? part.replace(LEADING_PUNCTUATION, '') : part)}
+          />
+        </Fragment>
+      ))
     const next = sentence[i + 1]
     const first = isNode(segment) && sentence.findIndex((other) => isNode(other) && other.node === segment.node) === i
     const piece = <Piece key={i} segment={segment} toneOf={toneOf} first={first} />
@@ -86,6 +93,8 @@ function SentenceSegments({ sentence, toneOf }: { sentence: Sentence; toneOf: No
     )
   })
 }
+
+const SPACE_BETWEEN_SENTENCES = /(?<=[.?!]”?) (?=\p{Lu}|$)/u
 
 /** Browsers may break a line between a node chip and the punctuation after it, so both are wrapped in one element. */
 const LEADING_PUNCTUATION = /^[.,:;)]+/

@@ -1,0 +1,42 @@
+import { type RefObject, useLayoutEffect, useRef } from 'react'
+import { useFontsLoaded } from '../hooks/useFontsLoaded.ts'
+
+/**
+ * Starts each sentence of a paragraph on a new line, unless that makes the paragraph taller. The paragraph must have a
+ * hidden `<br>` between its sentences.
+ */
+export function useSentenceBreaks(text: string): RefObject<HTMLParagraphElement | null> {
+  const ref = useRef<HTMLParagraphElement>(null)
+  const fontsLoaded = useFontsLoaded()
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the text and its font determine the line breaks
+  useLayoutEffect(() => {
+    const paragraph = ref.current
+    if (!paragraph?.querySelector('br')) return
+    chooseBreaks(paragraph)
+    let frame = 0
+    // A resize inside the observer's callback would be reported as an error, so wait for the next frame.
+    const observer = new ResizeObserver(() => {
+      cancelAnimationFrame(frame)
+      frame = requestAnimationFrame(() => chooseBreaks(paragraph))
+    })
+    observer.observe(paragraph)
+    return () => {
+      observer.disconnect()
+      cancelAnimationFrame(frame)
+    }
+  }, [text, fontsLoaded])
+  return ref
+}
+
+/** Chips and highlights can change the height of a line by a few pixels, which is not an extra line. */
+const HEIGHT_TOLERANCE_PX = 6
+
+function chooseBreaks(paragraph: HTMLElement): void {
+  const breaks = paragraph.querySelectorAll('br')
+  for (const lineBreak of breaks) lineBreak.hidden = true
+  const maxHeight = paragraph.scrollHeight + HEIGHT_TOLERANCE_PX
+  for (const lineBreak of breaks) {
+    lineBreak.hidden = false
+    lineBreak.hidden = paragraph.scrollHeight > maxHeight
+  }
+}
