@@ -1,5 +1,5 @@
 import { ChevronDown } from 'lucide-react'
-import { memo, useEffect, useRef, useState } from 'react'
+import { type CSSProperties, memo, useEffect, useRef, useState } from 'react'
 import type { Address } from '../../engine/kernel/role.ts'
 import { lastPseudocodeLineId, type Step } from '../../engine/record/step.ts'
 import type { StepNote } from '../../engine/record/stepNote.ts'
@@ -30,6 +30,11 @@ interface PseudocodeListingProps extends PseudocodeListingOptions {
   toneOf: NodeChipStyleGetter
 }
 
+export interface WaitingCaller {
+  readonly procedure: PseudocodeProcedure
+  readonly node: Address
+}
+
 /** Lets a lab show more procedures than the one that is running. */
 export interface PseudocodeListingOptions {
   nodesAtLine?: PausedNodesByPseudocodeLine
@@ -37,6 +42,8 @@ export interface PseudocodeListingOptions {
   idleProcedure?: string
   /** The names of procedures that belong together. If one of them is shown, all are. */
   procedureGroup?: readonly string[]
+  /** The procedure that waits for the result of the running procedure, and the node on which it waits. */
+  caller?: WaitingCaller
 }
 
 /** The pseudocode of the procedure that ran in a step, with the values that its lines computed. */
@@ -47,6 +54,7 @@ export function PseudocodeListing({
   nodesAtLine,
   idleProcedure,
   procedureGroup = [],
+  caller,
 }: PseudocodeListingProps) {
   const lineId = lastStep && lastPseudocodeLineId(lastStep)
   const running = lineId === undefined ? undefined : findPseudocodeLine(listing, lineId)?.procedure
@@ -55,7 +63,10 @@ export function PseudocodeListing({
   const shown = listing
     .filter((procedure) => nodesAtLine !== undefined || names.includes(procedure.name))
     .map((procedure) => ({ procedure, step: procedure === running ? lastStep : undefined }))
+  if (caller) shown.unshift({ procedure: caller.procedure, step: undefined })
   const others = listing.filter((other) => !shown.some(({ procedure }) => procedure === other))
+  const shownRows = shown.reduce((rows, { procedure }) => rows + 1 + procedure.lines.length, 0)
+  const rowsOfPanel = Math.min(PANEL_ROWS, listing.length + Math.max(0, ...listing.map(({ lines }) => lines.length)))
   const box = useRef<HTMLElement>(null)
   const height = useElementSize(box)?.height
   // Scroll the running line into view if the pane is too short for the whole listing.
@@ -72,14 +83,26 @@ export function PseudocodeListing({
     box.current.scrollTop = fits ? start : offsetTop - linesAbove * offsetHeight
   }, [lastStep, height])
   return (
-    <section ref={box} className={styles.listing} aria-label="Pseudocode" data-listing>
+    <section
+      ref={box}
+      className={styles.listing}
+      style={{ '--rows': rowsOfPanel } as CSSProperties}
+      aria-label="Pseudocode"
+      data-listing
+      data-compact={(listing.length > 1 && !nodesAtLine?.size) || undefined}
+    >
       {shown.length === 0 && (
         <p className={styles.idle}>{lastStep === undefined ? 'No code has run yet.' : 'No code runs in this step.'}</p>
       )}
       {shown.map(({ procedure, step }) => (
         <div key={procedure.name} data-procedure={procedure.name}>
           <div className={styles.signature}>
-            <span>{procedure.signature}</span>
+            <span className={procedure === caller?.procedure ? styles.skipped : undefined}>{procedure.signature}</span>
+            {procedure === caller?.procedure && (
+              <em>
+                <NodeChip address={caller.node} tone={toneOf(caller.node)} /> is waiting
+              </em>
+            )}
             {step && (
               <em>running on {step.node !== null && <NodeChip address={step.node} tone={toneOf(step.node)} />}</em>
             )}
@@ -89,22 +112,25 @@ export function PseudocodeListing({
           ))}
         </div>
       ))}
-      {others.length > 0 && <OtherProcedures procedures={others} />}
+      {others.length > 0 && <OtherProcedures procedures={others} freeRows={PANEL_ROWS - shownRows} />}
     </section>
   )
 }
 
-/** A longer list would draw attention away from the running procedure. */
-const MAX_FOLDED_PROCEDURES = 4
+/** The folded procedures fill the side panel up to this many rows, so that it keeps its height from step to step. */
+const PANEL_ROWS = 10
+const MIN_FOLDED_PROCEDURES = 2
 
-function OtherProcedures({ procedures }: { procedures: readonly PseudocodeProcedure[] }) {
+function OtherProcedures({ procedures, freeRows }: { procedures: readonly PseudocodeProcedure[]; freeRows: number }) {
   const [showsAll, setShowsAll] = useState(false)
+  // The button that shows all procedures needs a row too.
+  const limit = procedures.length <= freeRows ? freeRows : Math.max(MIN_FOLDED_PROCEDURES, freeRows - 1)
   return (
     <div className={styles.others}>
-      {procedures.slice(0, showsAll ? undefined : MAX_FOLDED_PROCEDURES).map((procedure) => (
+      {procedures.slice(0, showsAll ? undefined : limit).map((procedure) => (
         <FoldedProcedure key={procedure.name} procedure={procedure} />
       ))}
-      {procedures.length > MAX_FOLDED_PROCEDURES && (
+      {procedures.length > limit && (
         <button type="button" className={`${styles.folded} ${styles.more}`} onClick={() => setShowsAll(!showsAll)}>
           {showsAll ? 'Show fewer procedures' : 'Show all procedures'}
         </button>

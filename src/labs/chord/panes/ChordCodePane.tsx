@@ -1,18 +1,47 @@
 import { lastPseudocodeLineId } from '../../../engine/record/step.ts'
 import { findPseudocodeLine } from '../../../narration/stepSentence.ts'
 import type { LoadedRun } from '../../../store/session/openRun.ts'
-import { useSession } from '../../../store/session/session.ts'
+import { useLoadedRun } from '../../../store/session/session.ts'
 import { useView } from '../../../store/view.ts'
 import { CodePane } from '../../../ui/panes/CodePane.tsx'
+import type { WaitingCaller } from '../../../ui/panes/PseudocodeListing.tsx'
 
 /** In presenter mode, the code pane shows these three procedures together, as CS162 slide 14 does. */
 const STABILIZATION_PROCEDURES = ['stabilize', 'pred', 'notify']
 
 /** The pseudocode. Before the first step, it shows the procedure that the run begins with. */
 export function ChordCodePane() {
-  const idleProcedure = useSession(({ opened }) => (opened?.cursor === 0 ? firstProcedure(opened) : undefined))
+  const opened = useLoadedRun()
   const presenting = useView((view) => view.presenting)
-  return <CodePane idleProcedure={idleProcedure} procedureGroup={presenting ? STABILIZATION_PROCEDURES : undefined} />
+  return (
+    <CodePane
+      idleProcedure={opened?.cursor === 0 ? firstProcedure(opened) : undefined}
+      procedureGroup={presenting ? STABILIZATION_PROCEDURES : undefined}
+      caller={opened && !presenting ? findWaitingCaller(opened) : undefined}
+    />
+  )
+}
+
+/** The lines that call a procedure on another node and wait for its result, by the name of that procedure. */
+const CALLING_LINES: Readonly<Record<string, readonly string[]>> = {
+  find: ['join.ask', 'fix.ask'],
+  pred: ['stabilize.ask'],
+}
+
+/** Follows the messages that led to the current step back to the remote call that started them. */
+function findWaitingCaller({ frame, recording, listing }: LoadedRun): WaitingCaller | undefined {
+  const procedureOf = (line = '') => findPseudocodeLine(listing, line)?.procedure
+  const running = frame.last && procedureOf(lastPseudocodeLineId(frame.last))
+  const callingLines = running && CALLING_LINES[running.name]
+  if (callingLines === undefined) return undefined
+  for (let step = frame.last; step !== undefined; step = recording.step(step.causedBy ?? 0)) {
+    const line = step.notes.findLast((note) => callingLines.includes(note.line ?? ''))?.line
+    const procedure = procedureOf(line)
+    if (procedure && step.node !== null)
+      return recording.statusAt(step.node, frame.cursor) === 'up' ? { procedure, node: step.node } : undefined
+    if (step.kind !== 'message') break
+  }
+  return undefined
 }
 
 /**
