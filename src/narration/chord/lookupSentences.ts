@@ -43,22 +43,25 @@ export const chordLookupSentences: SentencesByFactKind<ChordLookupFact, DhtId> =
       ? say`It tries ${hop.tested ? 'the next closest preceding node' : 'its next successor'}`
       : say`${subject(self)} finds that ${describeHopChoice(sought, hop)}`
     const distanceFrom = (id: DhtId) => (key - id + idSpaceSize) % idSpaceSize
-    const destination =
+    const showsDistance =
       query.do === 'lookup' &&
       hop.tested &&
       !isRetry &&
+      !isAsking &&
       idSpaceSize <= MAX_SIZE_FOR_DISTANCES &&
       distanceFrom(next) < distanceFrom(self)
-        ? say`there, so ${changedValueInSentence(`the distance shrinks from ${distanceFrom(self)} to ${distanceFrom(next)}`)}`
-        : say`to ${node(next)}${owner && !isRetry ? ', the key’s owner' : ''}`
+    const verb = query.path.length > 1 ? 'forwards' : 'sends'
     const forwarding = {
       line: owner ? 'lookup.last' : `${procedure}.forward`,
       value: owner ? `${next}` : `${next}.${procedure === 'find' ? 'find_successor' : procedure}(${key})`,
-      // The node that starts a finger lookup needs no reason here, because the sentence about fix_fingers gives one.
-      says: query.do === 'finger' && query.origin === self ? undefined : reason,
-      sends: isAsking
-        ? say`asks ${node(next)} for the next hop`
-        : say`${query.path.length > 1 ? 'forwards' : 'sends'} ${messageInSentence(formatChordQueryLabel(query))} ${destination}`,
+      // The node that starts a finger lookup needs no reason here, because the sentence about fix_fingers gives
+      // one.
+      says: showsDistance || (query.do === 'finger' && query.origin === self) ? undefined : reason,
+      sends: showsDistance
+        ? say`${verb} the lookup to ${node(next)}, ${describeClosestNode(hop)} key ${key}. ${changedValueInSentence(`The distance to the key shrinks from ${distanceFrom(self)} to ${distanceFrom(next)}`)}`
+        : isAsking
+          ? say`asks ${node(next)} for the next hop`
+          : say`${verb} ${messageInSentence(formatChordQueryLabel(query))} to ${node(next)}${owner && !isRetry ? ', the key’s owner' : ''}`,
     }
     return [test, ...annotateFingerSearch(query, hop, self), forwarding]
   },
@@ -138,6 +141,12 @@ export const chordLookupSentences: SentencesByFactKind<ChordLookupFact, DhtId> =
     says: say`${subject(self)} ${describeAck(request, from, self)}`,
   }),
   lateReplyIgnored: ({ from }, self) => ({ says: describeIgnoredDhtReply(self, from, 'the reply arrived too late') }),
+}
+
+/** Describes the result of a finger search. The name of the key follows this phrase. */
+function describeClosestNode({ fingerRule, fingerIndex }: ChordHopWithTestedFingers): string {
+  if (fingerRule === 'atMostKey') return 'the closest node that it knows at or before'
+  return `its closest preceding ${fingerIndex < 0 ? 'node' : 'finger'} for`
 }
 
 /** Says why a node chose this next hop. `sought` names the key or identifier that the query looks for. */

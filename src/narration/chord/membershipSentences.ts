@@ -38,7 +38,7 @@ export const chordMembershipSentences: SentencesByFactKind<ChordMembershipFact, 
     line: 'find.return',
     value: `${successor}`,
     says: say`${subject(self)} finds that ${conditionInSentence(`identifier ${joining} is in (${self},\u00a0${successor}]`)}, between itself and its successor`,
-    sends: say`replies to ${node(joining)} with ${messageInSentence(`succ = ${successor}`)}${includesList ? ' and its successor list' : ''}`,
+    sends: say`replies that the successor of ${node(joining)} is ${node(successor)}${includesList ? ', and sends its successor list' : ''}`,
   }),
   repeatedJoinReplyIgnored: (_, self) => ({
     says: say`${subject(self)} ignores this reply, because its join request has already been answered`,

@@ -42,6 +42,10 @@ export interface CaptionRequest extends CaptionContent {
   readonly isInward?: boolean
   /** The line that the caption interrupts. The caption avoids every other line. */
   readonly line?: readonly Point[]
+  /** The distance from the lines that the anchor is not on, and from later captions, before zoom. */
+  readonly clearance?: number
+  /** The distance from the left and right edges of the figure, in pixels. The caption slides sideways to keep it. */
+  readonly sideMargin?: number
   /** A shorter caption to try if this caption fits nowhere. */
   readonly fallback?: CaptionRequest | undefined
 }
@@ -77,21 +81,32 @@ export function placeRingCaptions(
   const taken = [...rects]
 
   function place(request: CaptionRequest): RingCaption[] {
-    const { text, heading, tone, anchors, line, fallback } = request
+    const { text, heading, tone, anchors, line, clearance = 0, sideMargin, fallback } = request
     const size = (request.size ?? CAPTION_FONT_SIZE) * scale
     const headingSize = heading === undefined ? 0 : CAPTION_FONT_SIZE * scale
     const width = Math.max(estimateTextWidth(text, size), estimateTextWidth(heading ?? '', headingSize)) + 4 * scale
     const height = LINE_HEIGHT * (size + headingSize)
-    const crossesLine = (rect: PixelRect) =>
-      lines.some((other) => other !== line && other.some((point) => rectContains(rect, point)))
+    const crossesLine = (rect: PixelRect, own: readonly Point[] | undefined) =>
+      lines.some((other) => other !== own && other.some((point) => rectContains(rect, point)))
+    const { left = -Infinity, right = Infinity } = (sideMargin && layout.bounds) || {}
+    const inset = (sideMargin ?? 0) + width / 2
     for (const anchor of anchors)
-      for (const center of listCentersAround(layout, anchor, request, width, height)) {
-        const rect = rectCenteredAt(center, width, height)
+      for (const { x, y } of listCentersAround(layout, anchor, request, width, height)) {
+        const rect = rectCenteredAt({ x: clamp(x, left + inset, right - inset), y }, width, height)
         // A caption on a line has a background, which must not seem to touch a key or a node.
         const reserved = padRect(rect, line ? 6 * scale : 0)
         if (!isOffRingAndInBounds(layout, reserved) || !isRectClearOfObstacles(reserved, taken)) continue
-        if (crossesLine(padRect(rect, 2 * scale))) continue
-        taken.push(padRect(rect, scale))
+        if (crossesLine(padRect(rect, 2 * scale), line)) continue
+        const surroundings = padRect(rect, (clearance || 1) * scale)
+        if (
+          clearance &&
+          crossesLine(
+            surroundings,
+            lines.find((other) => other.includes(anchor)),
+          )
+        )
+          continue
+        taken.push(surroundings)
         return [{ text, heading, tone, size, rect, isOnLine: line !== undefined }]
       }
     return fallback ? place(fallback) : []

@@ -27,7 +27,14 @@ import {
 } from '../../../scene/graphics/messagePlacement.ts'
 import { messagesByImportance } from '../../../scene/visibleMessages.ts'
 import type { ForwardedRequestHop } from '../../dht/ring/requestRoute.ts'
-import { clockwiseAngle, KEY_RANGE_BAND_WIDTH, ringAngleAtId, ringPointAtAngle } from '../../dht/ring/ringGeometry.ts'
+import {
+  clockwiseAngle,
+  KEY_RANGE_BAND_WIDTH,
+  ringAngleAtId,
+  ringIdAtPoint,
+  ringPointAtAngle,
+  ringPointAtId,
+} from '../../dht/ring/ringGeometry.ts'
 import { areRingNodesDrawnAsDots } from '../../dht/ring/ringNodes.ts'
 import { hopCurveAcrossRing, RING_MESSAGE_CURVATURES, ringMessageCurve } from '../../dht/ring/ringPointers.ts'
 import { getChordQueryFromMessage } from '../model/getChordQueryFromMessage.ts'
@@ -113,6 +120,9 @@ const ARROW_WEIGHT = 0.0001
 /** The space that a label leaves around a node if it can, in pixels before zoom. Avoiding an arrow matters more. */
 const NODE_CLEARANCE = { width: 16, weight: ARROW_WEIGHT / 200 } as const
 
+/** The squares that a label leaves free if it can: around its arrowhead, and around the keys beside its path. */
+const PATH_CLEARANCE = { size: 52, weight: ARROW_WEIGHT / 4 } as const
+
 /** Lays out the messages in flight, and places their labels where they cover nothing. */
 export function layOutChordMessages(
   { frame, layout, area, nodes, radiusOf, clip }: RingWithPositionedNodes,
@@ -136,12 +146,17 @@ export function layOutChordMessages(
     const fullLabel = formatChordMessageLabel(message)
     const label = fullLabel.length <= maxLabelLength ? fullLabel : formatShortChordMessageLabel(message)
     const keepsName = message.kind === 'query' && layout.radius >= MIN_RADIUS_FOR_NAMES
+    const besidePath = ringPointAtId(layout, ringIdAtPoint(layout, pointOnCurve(curveAt(0), 0.5)))
+    const clearances = [curveAt(RING_MESSAGE_CURVATURES[2]).to, besidePath].map((at) => ({
+      ...rectCenteredAt(at, PATH_CLEARANCE.size * zoom),
+      weight: PATH_CLEARANCE.weight,
+    }))
     return {
       record,
       look,
       label: keepsName ? label : truncateLabel(label, maxLabelLength),
       mayOverlap: rank === 0,
-      obstacles: isLongHop && message.query.operation ? [] : arrowObstacles,
+      obstacles: isLongHop && message.query.operation ? [] : [...arrowObstacles, ...clearances],
       candidates(isDot) {
         const curves = [...(isLongHop ? [hopCurve] : []), ...RING_MESSAGE_CURVATURES.map(curveAt)]
         const positions = [...candidatePositionsAlongPaths(isDot ? curves.slice(0, 1) : curves)]

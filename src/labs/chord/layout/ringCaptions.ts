@@ -24,6 +24,7 @@ import {
   samplePointsOnCurve,
   samplePointsOnSegment,
 } from './captionPlacement.ts'
+import type { RingKeyShape } from './keyShapes.ts'
 import { squareAroundRingNode } from './nodeShapes.ts'
 import type { ChordRingShapes } from './ringShapes.ts'
 import type { RingViewport } from './ringViewport.ts'
@@ -41,6 +42,11 @@ const ARC_SAMPLE_DISTANCE = 10
 
 /** A caption would hide most of a shorter arrow, so it goes beside that arrow. In pixels before zoom. */
 const MIN_INTERRUPTED_LENGTH = 130
+
+/** The space that a hop's caption keeps from other arrows if it can, so that it clearly belongs to its own arrow. */
+const HOP_CLEARANCE = 22
+/** A caption outside the ring stays within the margins of the text on a phone. In pixels. */
+const SIDE_MARGIN = 16
 
 const FINGER_CAPTION_TONES = {
   plain: 'muted',
@@ -80,16 +86,20 @@ export function layOutRingCaptions(shapes: ChordRingShapes, note?: CaptionReques
     const anchors = anchorsAlong(line)
     // On a phone, the only space outside the ring may be in a corner, above the arrowhead.
     const nearEnd = isInward ? [] : line.slice(-3)
-    const beside = { text, tone, anchors: [...anchors, ...nearEnd], gap: tone === 'changed' ? 10 : 6, isInward }
+    const gap = tone === 'changed' ? 10 : isInward ? 6 : 9
+    const beside = { text, tone, anchors: [...anchors, ...nearEnd], gap, isInward, sideMargin: SIDE_MARGIN }
     const isLong = distance(line[0] as Point, line.at(-1) as Point) >= MIN_INTERRUPTED_LENGTH * zoom
-    const onLine = { text, tone, anchors, line }
+    // Fingers fan out from one node, so they have more space toward their ends.
+    const nearTarget = isInward ? [line[Math.round(0.7 * (line.length - 1))] as Point] : []
+    const onLine = { text, tone, anchors: [...nearTarget, ...anchors], line }
+    // The background of a caption on a line would be a hole in the sector of a finger's jump.
+    if (interval?.tone === 'changed') return [beside, { ...beside, gap: 2 * gap }]
     return isLong && tone !== 'changed' ? [onLine, beside] : [beside, onLine]
   }
 
   const markers = (measurements?.markers ?? []).map(({ id, offset, tone, text, heading, isPinned }): CaptionRequest => {
     const at = ringPointAtId(layout, id, offset)
-    // The first starts lie close together, so a label may have to move farther out.
-    if (!isPinned) return { text, tone, anchors: [at, ringPointAtId(layout, id, offset + 12 * zoom)], gap: 7 }
+    if (!isPinned) return { text, tone, anchors: [at], gap: 9 }
     const anchors = [at, ringPointAtId(layout, id)]
     addLine(samplePointsOnSegment(at, ringPointAtId(layout, id)))
     return { text, heading, tone, size: 17, anchors: [at], gap: 9, fallback: { text, tone, anchors, gap: 16 } }
@@ -112,7 +122,8 @@ export function layOutRingCaptions(shapes: ChordRingShapes, note?: CaptionReques
   const hops = [...shapes.route, ...messages].map(({ curve, hop }): CaptionRequest => {
     const anchors = anchorsAlong(addLine(samplePointsOnCurve(curve)))
     const text = hop === undefined || shapes.route.length > MAX_CAPTIONS_OF_A_KIND ? '' : `hop ${hop}`
-    return { text, tone: 'test', size: 15, anchors, gap: 8, isInward: true }
+    const caption = { text, tone: 'test', size: 15, anchors, gap: 8, isInward: true } as const
+    return { ...caption, clearance: HOP_CLEARANCE, fallback: caption }
   })
 
   const fingers = shapes.fingers.toReversed().flatMap(({ label, curve, tone }) => {
@@ -160,8 +171,10 @@ export function layOutRingCaptions(shapes: ChordRingShapes, note?: CaptionReques
     if (named.length > MAX_CAPTIONS_OF_A_KIND) return []
     // The sector of a small ring has space for only one example of the keys that the step leaves alone.
     const isCrowded = interval !== undefined && layout.radius < MIN_RADIUS_FOR_ALL_KEYS * zoom
-    const labeled = sort(named, ({ at }) => at.y).filter(({ tone }, i) => !isCrowded || i === 0 || tone !== 'plain')
-    return labeled.map(({ key, at }, i): CaptionRequest => {
+    const sorted = sort(named, ({ at }) => at.y)
+    const examples = sorted.filter(({ tone }) => isCrowded && tone === 'plain')
+    const labeled = sorted.filter((key) => !examples.includes(key))
+    const captions = labeled.map(({ key, at }, i): CaptionRequest => {
       // Beside a node, the caption needs to move a little along the ring.
       const { x, y } = unitVectorTowardRingId(layout, key)
       const anchors = [0, 6, -6, 12, -12].map((shift) => ({ x: at.x - shift * y * zoom, y: at.y + shift * x * zoom }))
@@ -169,6 +182,7 @@ export function layOutRingCaptions(shapes: ChordRingShapes, note?: CaptionReques
       if (isTarget) return { ...short, text: `key ${key}`, size: 17, gap: 14, fallback: { ...short, gap: 24 } }
       return i === 0 ? { ...short, text: `key ${key}`, fallback: short } : short
     })
+    return [...captions, ...firstThatFits(examples.map((key) => createCaptionBesideKey(key, layout)))]
   }) as [CaptionRequest[], CaptionRequest[]]
 
   const hasScale = areRingNodesDrawnAsDots(scene.snapshot.ids.length) && layout.radius >= MIN_RADIUS_FOR_SCALE
@@ -211,6 +225,14 @@ export function listNodeObstacles(
   ]
 }
 
+/** Labels a key on the same line as its diamond, inside the ring, so that the label cannot belong to a neighbor. */
+function createCaptionBesideKey({ key, at }: RingKeyShape, { centre, zoom }: RingLayout): CaptionRequest {
+  const text = `key ${key}`
+  const x = at.x + Math.sign(centre.x - at.x) * (13 + estimateTextWidth(text, 13) / 2) * Math.max(1, zoom)
+  const anchors = [0, 3, 6].map((shift) => ({ x, y: at.y + Math.sign(centre.y - at.y) * shift }))
+  return { text, tone: 'key', size: 13, anchors }
+}
+
 /** Labels a shaded interval inside its sector, or else beside one of the sector's edges. */
 function createIntervalCaption(
   { from, to, notation, heading, tone }: ShadedInterval,
@@ -227,7 +249,12 @@ function createIntervalCaption(
     [to, from].map((id) => ringPointAtId(layout, id, (share - 1) * layout.radius)),
   )
   const short = { text: notation, tone, size: 16 }
+  const beyondTip = [0.3, 0.4].map((share) =>
+    ringPointAtAngle(layout, start + span / 2 + Math.PI, (share - 1) * layout.radius),
+  )
   return firstThatFits([
+    // The arrows of the fingers fill the narrow sector of a jump, so its caption stands at the tip.
+    ...(tone === 'changed' && span < 0.6 * Math.PI ? [{ ...caption, anchors: beyondTip }] : []),
     { ...caption, anchors },
     // Beside a wide sector, a caption would be too far from the arc that it names.
     ...(span > Math.PI / 3 ? [{ ...short, anchors }] : []),

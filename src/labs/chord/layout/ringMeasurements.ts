@@ -60,27 +60,33 @@ export function layOutDistanceArcs({ key, nodes }: LookupDistances, { zoom }: Ri
 
 export const FINGER_HIGHLIGHT_TONES = { changed: 'changed', used: 'test', selected: 'selected' } as const
 
+/** A start that is closer than this to the next start has no label. In pixels before zoom. */
+const MIN_LABELED_START_GAP = 36
+
 /**
- * Lays out a ruler from a node to the start of the highlighted finger, or else of the last finger. The earlier starts
- * are labeled with their distances from the node, which double each time.
+ * Lays out a ruler from a node to the start of its last finger, colored up to the start of the highlighted finger. The
+ * other starts are labeled with their distances from the node, which double each time.
  */
 export function layOutFingerStarts(
   { owner, rows }: FingerTableModel,
   highlight: FingerHighlight | undefined,
-  { zoom }: RingLayout,
+  { zoom, radius, size }: RingLayout,
 ): RingMeasurements {
   const offset = (ARC_OFFSETS[0] + 3) * zoom
-  const last = highlight?.last ?? rows.length - 1
+  const final = rows.at(-1) as FingerRow
+  const pinned = (highlight && rows[highlight.last]) ?? final
   const tone = highlight ? FINGER_HIGHLIGHT_TONES[highlight.tone] : 'muted'
-  const markers = rows.slice(0, last + 1).map(({ i, start }): IdentifierMarker => {
-    const marker = { id: start, offset, tone, isPinned: i === last } as const
-    return i === last
-      ? { ...marker, heading: `${owner} + ${2 ** i}`, text: `start ${start}` }
-      : { ...marker, text: `+${2 ** i}` }
+  const pixelsPerId = (2 * Math.PI * (radius + offset)) / size
+  const markers = rows.map(({ i, start: id }): IdentifierMarker => {
+    if (i === pinned.i)
+      return { id, offset, tone, isPinned: true, heading: `${owner} + ${2 ** i}`, text: `start ${id}` }
+    const hasSpace = 2 ** i * pixelsPerId >= MIN_LABELED_START_GAP * zoom
+    return { id, offset, tone: 'muted', isPinned: false, text: hasSpace ? `+${2 ** i}` : '' }
   })
-  const to = (rows[last] as FingerRow).start
+  const ruler = { from: owner, to: pinned.start, offset, tone, opacity: highlight ? 0.7 : 0.22, text: '' } as const
+  const rest = { ...ruler, from: pinned.start, to: final.start, tone: 'muted', opacity: 0.16 } as const
   return {
-    arcs: [{ from: owner, to, offset, tone, opacity: highlight ? 0.5 : 0.22, text: '' }],
+    arcs: pinned === final ? [ruler] : [rest, ruler],
     markers: markers.toReversed(),
   }
 }

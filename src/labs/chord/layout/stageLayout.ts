@@ -47,8 +47,8 @@ const MIN_BOX_FOR_CARDS = { width: 760, full: 490, short: 350, compact: 250 } as
 const PANEL_WIDTH = { min: 280, max: 488, share: 0.42 } as const
 /** With long identifiers, the finger table below the ring wraps onto three lines. */
 const HEIGHT_BELOW_RING = { oneLine: 88, wrapped: 140, maxBitsInOneLine: 10 } as const
-/** The space around the ring: for pointers only, for arcs or node labels, and for replicas or machine letters. */
-const OUTSIDE_RING = { pointers: 34, labels: 54, stacks: 62, beside: 76, besideOnPhone: 60 } as const
+/** The space around the ring: for pointers only, for arcs, for node labels, and for replicas or machine letters. */
+const OUTSIDE_RING = { pointers: 34, arcs: 46, labels: 54, stacks: 62, beside: 76, besideOnPhone: 60 } as const
 /** In a very short box, the ring matters more than the arrows around it. Node labels always keep their space. */
 const MAX_MARGIN_SHARE = 0.18
 /** A narrow box has space for something below the ring or beside it only if it is at least this high or this wide. */
@@ -74,7 +74,8 @@ export function layOutChordStage(box: ElementSize, textScale: number, content: C
   const zoom = scale === 1 && Math.min(width, height) < SMALL_RING.area ? SMALL_RING.zoom : scale
   const lettered = virtualNodes > 1
   const hasLabels = content.hasDots || content.aside === 'panel'
-  const needed = OUTSIDE_RING[lettered || replicas > 1 ? 'stacks' : hasLabels ? 'labels' : 'pointers'] * zoom
+  const marks = content.hasDots ? 'labels' : hasLabels ? 'arcs' : 'pointers'
+  const needed = OUTSIDE_RING[lettered || replicas > 1 ? 'stacks' : marks] * zoom
   const above = content.hasDots || lettered ? needed : Math.min(needed, MAX_MARGIN_SHARE * height)
   const nodeLabel = (lettered ? 48 : 20) + estimateTextWidth(String(2 ** bits), 15)
   const isNarrow = box.width < STAGE_PHONE_BREAKPOINT_px * scale

@@ -6,12 +6,18 @@ import { distance } from '../../../scene/graphics/geometry.ts'
 import { areRingNodesDrawnAsDots } from '../../dht/ring/ringNodes.ts'
 import type { FingerTableWithHighlight } from '../components/finger-table/useFingerTable.ts'
 import type { VisibleLookupPaths } from '../components/useVisibleLookupPaths.ts'
+import { getFirstFingerNumber } from '../model/fingerRows.ts'
 import { type FingerHighlight, fingerRangesOverlap } from '../model/fingerTable.ts'
 import type { SameKeyLookupPair } from '../model/lookupComparison.ts'
 import { findLookupDistances, findOpeningRequest } from '../model/lookupDistances.ts'
 import type { PointerChangesSinceCrashOrStart } from '../model/pointerChanges.ts'
 import type { ChordStageToggleValues } from '../model/ringToggles.ts'
-import { findIntervalTestedInStep, getKeyRangeInterval, type ShadedInterval } from '../model/stepInterval.ts'
+import {
+  findIntervalTestedInStep,
+  getFingerJumpInterval,
+  getKeyRangeInterval,
+  type ShadedInterval,
+} from '../model/stepInterval.ts'
 import type { ChordFrame, ChordScenario } from '../typedRun.ts'
 import { createSuccessorArrowBuilder, withFirstLiveSuccessorArrows } from './bestSuccessors.ts'
 import type { FingerArrow } from './fingerArrows.ts'
@@ -123,8 +129,12 @@ export function buildChordStageShapes(scene: RingViewport, inputs: ChordStageInp
   if (fingers && isSpaceAroundRingFree(shapes)) {
     if (distances && !isPointingAtRow) {
       if (toggles.distances) shapes = { ...shapes, measurements: layOutDistanceArcs(distances, layout) }
-    } else if (toggles.starts && isAboutFingers)
-      shapes = { ...shapes, measurements: layOutFingerStarts(fingers.table, fingers.highlight, layout) }
+    } else if (toggles.starts && isAboutFingers) {
+      const { table, highlight } = fingers
+      const row = toggles.interval && highlight?.tone === 'changed' ? table.rows[highlight.last] : undefined
+      const jump = row && getFingerJumpInterval(table.owner, row.start, row.i, row.i + getFirstFingerNumber(frame))
+      shapes = { ...shapes, interval: interval ?? jump, measurements: layOutFingerStarts(table, highlight, layout) }
+    }
   }
   const note = runChanges && createChangedPointersCaption(runChanges, layout)
   return { ...shapes, captions: layOutRingCaptions(shapes, note) }

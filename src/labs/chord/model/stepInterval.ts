@@ -10,7 +10,7 @@ export interface ShadedInterval {
   readonly notation: string
   /** The words that introduce the notation, such as "key 37 is in". */
   readonly heading: string
-  readonly tone: 'test' | 'key' | 'selected'
+  readonly tone: 'test' | 'key' | 'selected' | 'changed'
 }
 
 function describeTest(subject: string, isInside: boolean, from: DhtId, to: DhtId, bracket: ')' | ']'): ShadedInterval {
@@ -28,6 +28,13 @@ export function getKeyRangeInterval(node: DhtId, predecessor: DhtId | null | und
     heading: `node ${node} owns`,
     tone: 'key',
   }
+}
+
+/** Returns the jump from a node to the start of one of its fingers. `index` counts from 0, and `number` is shown. */
+export function getFingerJumpInterval(node: DhtId, start: DhtId, index: number, number: number): ShadedInterval {
+  const exponent = String(index).replace(/\d/g, (digit) => '⁰¹²³⁴⁵⁶⁷⁸⁹'.charAt(Number(digit)))
+  const notation = `2${exponent} = ${2 ** index}`
+  return { from: node, to: start, notation, heading: `jump of finger ${number}`, tone: 'changed' }
 }
 
 /** Returns the interval that decided a step, or undefined if the step tested none. */

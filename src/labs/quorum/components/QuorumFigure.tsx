@@ -64,19 +64,29 @@ export const QuorumFigure = memo(function QuorumFigure({
       {cards.map((card) => (
         <ClientCard key={`${card.kind} ${card.name}`} card={card} />
       ))}
-      {rowCaption && (
-        <g className={styles.rowCaption} transform={`translate(${rowCaption.at.x} ${rowCaption.at.y})`}>
-          <text dy="0.35em" y={-11}>
-            {rowCaption.title}
-          </text>
-          <text dy="0.35em" y={11}>
-            {rowCaption.size}
-          </text>
-        </g>
-      )}
+      {rowCaption && <RowCaption {...rowCaption} />}
     </g>
   )
 })
+
+function RowCaption({ title, size, rule, at }: NonNullable<QuorumShapes['rowCaption']>) {
+  return (
+    <g className={styles.rowCaption} transform={`translate(${at.x} ${at.y - (rule ? 38 : 6)})`}>
+      <text>{title}</text>
+      <text y={22}>{size}</text>
+      {rule?.inequalities.map((line, i) => (
+        <text key={line} className={styles.inequality} y={60 + 22 * i}>
+          {line}
+        </text>
+      ))}
+      {rule?.consequence.map((line, i) => (
+        <text key={line} y={104 + 19 * i}>
+          {line}
+        </text>
+      ))}
+    </g>
+  )
+}
 
 function QuorumRegion({ region, fontSize }: { region: QuorumRegionShape; fontSize: number }) {
   const { kind, members, earlierPath, isGrowing, pathAt, label, title, labelBounds } = region
@@ -151,6 +161,7 @@ function ClientCard({ card }: { card: QuorumClientShape }) {
       transform={`translate(${at.x} ${at.y})`}
       fontSize={fontSize}
       data-node={card.name}
+      data-arrangement={card.centeredBelow}
       data-active={card.active || undefined}
       data-secondary={card.isSecondary || undefined}
       data-outcome={card.outcome}

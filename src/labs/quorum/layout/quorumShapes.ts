@@ -105,14 +105,37 @@ function replicaBoundsOf({ positions, radius, cell }: QuorumStageLayout): PixelR
   ])
 }
 
-const ROW_CAPTION = { left: 32, gap: 12, maxKeyLength: 8 } as const
+const ROW_CAPTION = { left: 32, gap: 12, maxKeyLength: 8, minHeightForRule: 300 } as const
 
-/** Names the key and N in the left margin, if the margin is wide enough. The cards also show the key. */
-function layOutRowCaption({ shown: { key }, participants, layout }: QuorumDrawingContext) {
+/** Returns the lines that say whether the quorums must overlap. Only unweighted quorums compare W + R with N. */
+function describeOverlapRule({ shown, participants, scheme, votes, sloppy, ...sizes }: QuorumDrawingContext) {
+  if (scheme !== 'quorum' || votes) return undefined
+  const [w, r, n] = [shown.put?.need ?? sizes.w, shown.get?.need ?? sizes.r, participants.replicas.length]
+  const sign = w + r > n ? '>' : '≤'
+  const consequence =
+    w + r <= n
+      ? ['so quorums can', 'be disjoint']
+      : sloppy
+        ? ['but the quorums', 'are sloppy']
+        : ['so the quorums', 'must overlap']
+  return { inequalities: [`W + R ${sign} N`, `${w} + ${r} ${sign} ${n}`], consequence }
+}
+
+/** Names the key, N and the overlap rule in the left margin, if it is wide enough. The cards also show the key. */
+function layOutRowCaption(scene: QuorumDrawingContext) {
+  const { shown, participants, layout } = scene
+  const { key } = shown
   const [first] = layout.positions.values()
   if (key === undefined || first === undefined) return undefined
   const title = `Replicas of ${truncateLabel(key, ROW_CAPTION.maxKeyLength)}`
-  const right = ROW_CAPTION.left + estimateTextWidth(title, layout.captionSize) + ROW_CAPTION.gap
-  if (right > first.x + layout.cell.x) return undefined
-  return { title, size: `N = ${participants.replicas.length}`, at: { x: ROW_CAPTION.left, y: first.y } }
+  const maxWidth = first.x + layout.cell.x - ROW_CAPTION.left - ROW_CAPTION.gap
+  const fits = (text: string) => estimateTextWidth(text, layout.captionSize) <= maxWidth
+  if (!fits(title)) return undefined
+  const rule = layout.height >= ROW_CAPTION.minHeightForRule ? describeOverlapRule(scene) : undefined
+  return {
+    title,
+    size: `N = ${participants.replicas.length}`,
+    rule: rule?.consequence.every(fits) ? rule : undefined,
+    at: { x: ROW_CAPTION.left, y: first.y },
+  }
 }

@@ -14,7 +14,7 @@ export interface QuorumParticipants {
   readonly writers: readonly QuorumNodeName[]
   /** The clients that have a card below the replicas. A client that writes and reads has both cards. */
   readonly readers: readonly QuorumNodeName[]
-  /** The replicas that the run's reads ask first. A lone reader is centered below them for the whole run. */
+  /** The replicas that the current read asks first. A lone reader is centered below them. */
   readonly asked?: readonly QuorumNodeName[]
   /** Whether the replicas need a line for notes: their votes, the order of their updates, or their hints. */
   readonly hasNotes: boolean

@@ -16,6 +16,8 @@ export interface ClientCardBounds extends ElementSize {
   readonly pathOffset: number
   /** The height at which this client's messages pass the neighboring cards. Undefined if the card has no neighbors. */
   readonly bypassY: number | undefined
+  /** The replicas below which a lone reader is centered. The card moves only when they change. */
+  readonly centeredBelow?: string | undefined
 }
 
 /** The y coordinates of the space between one row of cards and the replicas, from the outside to the inside. */
@@ -97,12 +99,16 @@ const MIN_LANES_HEIGHT = 88
 const MIN_READABLE_RADIUS = 15
 /** The distance between the paths of the first and the last client, so that two short labels fit side by side. */
 const PATH_SPREAD = 40
-const CARD = { width: 330, gap: 28 } as const
+const CARD = { width: 330, gap: 28, sideEntry: 36 } as const
 /** A narrower card has two lines of text if it is at least `height` high. */
 export const TWO_LINE_CARD = { width: 250, height: 36 } as const
 
 /** Returns the left and right margin. A wide box with few replicas also has space for the caption of the row. */
-const sideMargin = (width: number, slots: number): number => (width < 560 ? 8 : width >= 1100 && slots <= 6 ? 170 : 32)
+function sideMargin(width: number, slots: number): number {
+  if (width < 1100 || slots > 6) return width < 560 ? 8 : 32
+  // Few replicas do not fill their slots, so the caption can use a part of the first slot.
+  return slots <= 3 ? 128 : 170
+}
 
 /** Lays out the replicas of a key, with the writers above them and the readers below them. */
 export function layOutQuorumStage(participants: QuorumParticipants, { width, height }: ElementSize): QuorumStageLayout {
@@ -138,6 +144,9 @@ export function layOutQuorumStage(participants: QuorumParticipants, { width, hei
   const askedXs = dense ? [] : (participants.asked ?? []).flatMap((name) => row.slotOf.get(name) ?? []).map(xOfSlot)
   const askedCenter = (Math.min(...askedXs) + Math.max(...askedXs) + spacing) / 2
 
+  // A card of this width lets the responses of the outermost replicas enter it from both sides.
+  const widthBetweenAsked = Math.max(...askedXs) - Math.min(...askedXs) - 2 * CARD.sideEntry
+
   function layOutClients(kind: QuorumKind, clients: readonly QuorumNodeName[]) {
     const yAt = (depth: number) => (kind === 'write' ? depth : height - depth)
     const free = kind === 'write' ? rowsTop - cardEdge : height - cardEdge - rowsTop - rowsHeight
@@ -157,18 +166,20 @@ export function layOutQuorumStage(participants: QuorumParticipants, { width, hei
         // The cards spread over the width of the row, so that their paths cross as little as possible.
         const pitch = Math.min(Math.max(CARD.width + gap, (columns * spacing) / length), (right - left - gap) / length)
         const rank = hasNeighbors && participants.isConcurrent ? clients.indexOf(name) / (clients.length - 1) - 0.5 : 0
-        const cardWidth = Math.min(CARD.width, pitch - gap)
+        const isUnderQuorum = kind === 'read' && !hasNeighbors && askedXs.length > 0
+        const fitsBetween = isUnderQuorum && widthBetweenAsked >= TWO_LINE_CARD.width
+        const cardWidth = Math.min(CARD.width, pitch - gap, fitsBetween ? widthBetweenAsked : Infinity)
         const inset = Math.min(pitch / 2, cardWidth / 2 + gap)
-        const x =
-          kind === 'read' && !hasNeighbors && askedXs.length > 0
-            ? clamp(askedCenter, left + inset, right - inset)
-            : (left + right) / 2 + (i - (length - 1) / 2) * pitch
+        const x = isUnderQuorum
+          ? clamp(askedCenter, left + inset, right - inset)
+          : (left + right) / 2 + (i - (length - 1) / 2) * pitch
         return {
           name,
           kind,
           at: { x, y: lane.cardY },
           width: cardWidth,
           height: cardHeight,
+          centeredBelow: isUnderQuorum ? participants.asked?.join(' ') : undefined,
           pathOffset: rank * clamp(spacing / 2, grid.radius, PATH_SPREAD),
           bypassY: hasNeighbors ? yAt(cardEdge + band * (0.6 + 0.3 * rank)) : undefined,
         }

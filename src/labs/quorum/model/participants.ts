@@ -6,13 +6,14 @@ import type { QuorumNodeName, QuorumReplicaState } from '../../../protocols/quor
 import { createReplicaPlacement } from '../../../protocols/quorum/placement.ts'
 
 import type { QuorumParticipants } from '../layout/replicaRow.ts'
+import { displayedOperationsAt } from './displayedOperations.ts'
 import { getLabeledPartitionSides } from './partitionSides.ts'
 import { quorumClientsOf, quorumOperationsOf, quorumOperationsOnKey } from './typedFrame.ts'
 
 const MAX_CLIENTS_PER_ROW = 4
 
 /**
- * Returns the nodes to show for a key, and their order. The result is the same at every step, unless the user
+ * Returns the nodes to show for a key, and their order. Only `asked` differs between steps, unless the user
  * partitions the network.
  *
  * @param required Nodes that must be drawn even if they do not store the key, such as the selected node.
@@ -40,7 +41,7 @@ export function quorumParticipantsOf(
     hasVersions,
     isConcurrent: actions.some((action) => action.client !== undefined && action.at_ms !== undefined),
     order: showsOthers ? order : order.filter((name) => replicas.includes(name)),
-    asked: actions.flatMap((action) => (action.do === 'get' ? ((action.from as QuorumNodeName[]) ?? order) : [])),
+    asked: findAskedReplicas(frame, actions, order),
     writers: mostRecent(frame, writing),
     readers: mostRecent(frame, reading),
     hasNotes: config.scheme !== 'quorum' || config.votes !== undefined || config.hintedHandoff,
@@ -50,6 +51,16 @@ export function quorumParticipantsOf(
     }),
     isPartitioned: frame.networkPartition !== undefined,
   }
+}
+
+/** Returns the replicas that the displayed read asks first. Before any read, returns those of the first read. */
+function findAskedReplicas(frame: Frame, actions: readonly ScenarioAction[], all: readonly QuorumNodeName[]) {
+  const lists = actions.flatMap((action) => (action.do === 'get' ? [(action.from as QuorumNodeName[]) ?? all] : []))
+  const asked = displayedOperationsAt(frame).get?.asked
+  if (asked === undefined) return lists[0]
+  const isCurrent = (list: readonly QuorumNodeName[]) =>
+    list.length === asked.length && list.every((name) => asked.includes(name))
+  return lists.find(isCurrent) ?? lists.flat()
 }
 
 /** Whether the nodes that do not store the displayed key (`others`) can take part in the run. */

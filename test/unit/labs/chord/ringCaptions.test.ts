@@ -99,7 +99,15 @@ test('C5: after a crash, the figure shows the successor list that bridges the ga
 test('C4: the start of the changed finger is marked with its calculation', () => {
   const { shapesAt } = openChordStage('chord-fingers-80')
   expect(textsOf(shapesAt(17))).toEqual(
-    expect.arrayContaining(['80 + 64 start 16', '+32', '+16', '+8', 'finger 6', 'fingers 0 to 4']),
+    expect.arrayContaining([
+      '80 + 64 start 16',
+      'jump of finger 6 2⁶ = 64',
+      '+32',
+      '+16',
+      '+8',
+      'finger 6',
+      'fingers 0 to 4',
+    ]),
   )
 })
 

@@ -249,13 +249,26 @@ describe('layout', () => {
     }
   })
 
-  test.each(quorumNames)('%s: no node moves between steps, even during a network partition', (name) => {
+  test.each(quorumNames)('%s: no node moves between steps, except a lone reader to its next replicas', (name) => {
     const { recording, draw } = recordQuorumRun(name)
-    const places = Array.from({ length: recording.length + 1 }, (_, cursor) => {
-      const { positions, cards, radius } = draw(cursor).layout
-      return JSON.stringify([...positions, ...cards, radius])
-    })
-    expect(new Set(places).size).toBe(1)
+    const layouts = Array.from({ length: recording.length + 1 }, (_, cursor) => draw(cursor).layout)
+    const countDistinct = (values: unknown[]) => new Set(values.map((value) => JSON.stringify(value))).size
+    const fixedPlaces = layouts.map(({ positions, cards, radius }) => [
+      ...positions,
+      ...cards.map((card) => (card.centeredBelow ? card.at.y : card)),
+      radius,
+    ])
+    expect(countDistinct(fixedPlaces)).toBe(1)
+    const readers = layouts.flatMap(({ cards }) => cards.filter(({ centeredBelow }) => centeredBelow))
+    expect(countDistinct(readers)).toBe(countDistinct(readers.map(({ centeredBelow }) => centeredBelow)))
+  })
+
+  test('the reader is centered below each read quorum, and the caption says why the quorums overlap', () => {
+    const { recording, draw } = recordQuorumRun('quorum-put-k14')
+    const { layout, regions, rowCaption } = draw(recording.length)
+    const [left, right] = regions[1].members.map((name) => layout.positions.get(name).x)
+    expect(layout.cards.at(-1).at.x).toBeCloseTo((left + right) / 2)
+    expect(rowCaption.rule.inequalities).toEqual(['W + R > N', '2 + 2 > 3'])
   })
 
   test.each([7, 12, 25, 50])('with %i replicas, nothing overlaps, and the region covers exactly its members', (n) => {

@@ -46,7 +46,7 @@ test('the pseudocode and the narration follow the finger rule and the numbering'
       "44 ∈ (4, 44]",
       "i = 6",
       "44",
-      "Node 4 finds that the closest node that it knows at or before key 44 is node 44 (finger 6). It sends lookup(44) there, so the distance shrinks from 40 to 0.",
+      "Node 4 sends the lookup to node 44, the closest node that it knows at or before key 44. The distance to the key shrinks from 40 to 0.",
       "Node 4 keeps node 8 as fingers 1 to 3. It looks up identifier 12 to find finger 4. It sends find_successor(12) to node 8.",
     ]
   `)

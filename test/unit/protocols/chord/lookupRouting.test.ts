@@ -61,7 +61,7 @@ describe('C4 (CS162 slide 29): looking up key 42 from node 80, with fingers and 
   test('the narration names the finger', () => {
     const step = recording.step(1)
     expect(step && narrateStepAsText(step, narratedChordProtocol)).toMatchInlineSnapshot(
-      `"Node 80 finds that its closest preceding node for key 42 is node 20 (finger 6). It sends lookup(42) there, so the distance shrinks from 90 to 22."`,
+      `"Node 80 sends the lookup to node 20, its closest preceding finger for key 42. The distance to the key shrinks from 90 to 22."`,
     )
   })
 

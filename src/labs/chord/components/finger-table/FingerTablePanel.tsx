@@ -1,4 +1,4 @@
-import type { ReactNode } from 'react'
+import type { CSSProperties, ReactNode } from 'react'
 import { clamp } from '../../../../scene/graphics/geometry.ts'
 import { usePlayer } from '../../../../store/player/player.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
@@ -16,8 +16,10 @@ const FOOTER_HEIGHT = { min: 48, max: 156 } as const
 const COMFORTABLE_ROW_HEIGHT = 28
 /** The heights of the distance chart's title and of one bar, in pixels before scaling. */
 const DISTANCE_CHART = { title: 44, row: 28 } as const
-/** The explanation needs a footer of this height, because it has up to three lines. */
-const MIN_HEIGHT_FOR_EXPLANATION = 76
+/** With this much height to spare for the title and for each bar, the chart spreads out fully. */
+const CHART_SPREAD = { title: 15, row: 6 } as const
+/** The footer heights that the explanation needs, alone and above the button. It has up to three lines. */
+const MIN_HEIGHT_FOR_EXPLANATION = { alone: 76, withButton: 124 } as const
 
 interface FingerTablePanelProps {
   view: FingerTableWithHighlight
@@ -30,8 +32,9 @@ interface FingerTablePanelProps {
 }
 
 /**
- * The finger table with its title. The footer shows a notice, the distances of the current lookup, a "Skip to the full
- * table" button, or an explanation. The footer's height is the same in every step, so that the rows hold still.
+ * The finger table with its title. The footer shows a notice, the distances of the current lookup, or an explanation
+ * and
+ * a "Skip to the full table" button. The footer's height is the same in every step, so that the rows hold still.
  */
 export function FingerTablePanel({ view, frame, panel, notice, distances, canSkip }: FingerTablePanelProps) {
   const { owner, rows, stale } = view.table
@@ -41,9 +44,11 @@ export function FingerTablePanel({ view, frame, panel, notice, distances, canSki
   const footerHeight = panel.isBelowRing ? 0 : clamp(spare, FOOTER_HEIGHT.min, FOOTER_HEIGHT.max)
   const layout = layOutFingerTable(view.table, { width, height: height - footerHeight })
   const maxBars = Math.floor((footerHeight - DISTANCE_CHART.title) / DISTANCE_CHART.row)
-  const isExplained = footerHeight >= MIN_HEIGHT_FOR_EXPLANATION && !distances
+  const isExplained = footerHeight >= MIN_HEIGHT_FOR_EXPLANATION[completion === undefined ? 'alone' : 'withButton']
+  const unused = height - footerHeight - FINGER_TABLE_HEADING_HEIGHT - layout.lines.length * layout.rowHeight
+  const spread = clamp(unused / (CHART_SPREAD.title + Math.max(0, maxBars) * CHART_SPREAD.row), 0, 1)
   return (
-    <section className={styles.panel}>
+    <section className={styles.panel} style={{ '--spread': spread } as CSSProperties}>
       <h2>
         Finger table of node {owner}
         {stale.size > 0 && ' (* stale)'}
@@ -53,18 +58,21 @@ export function FingerTablePanel({ view, frame, panel, notice, distances, canSki
         <div className={styles.footer}>{notice}</div>
       ) : distances && maxBars >= 2 ? (
         <DistanceChart distances={distances} maxBars={maxBars} />
-      ) : completion !== undefined ? (
-        <Button className={styles.skip} onClick={() => usePlayer.getState().seek(completion)}>
-          Skip to the full table
-        </Button>
       ) : (
-        isExplained && (
-          <p className={styles.footer}>
-            {stale.size > 0
-              ? `* Stale: a closer node has joined. Node ${owner} corrects this when it runs fix_fingers().`
-              : 'Each interval is twice as long as the previous one, so a lookup can skip far ahead. Click a node to see its table.'}
-          </p>
-        )
+        <>
+          {isExplained && !distances && (
+            <p className={styles.footer}>
+              {stale.size > 0
+                ? `* Stale: a closer node has joined. Node ${owner} corrects this when it runs fix_fingers().`
+                : 'Each finger jumps twice as far as the previous one, so a lookup can skip far ahead. Click a node to see its table.'}
+            </p>
+          )}
+          {completion !== undefined && (
+            <Button className={styles.skip} onClick={() => usePlayer.getState().seek(completion)}>
+              Skip to the full table
+            </Button>
+          )}
+        </>
       )}
     </section>
   )
@@ -73,6 +81,7 @@ export function FingerTablePanel({ view, frame, panel, notice, distances, canSki
 /** Shows the latest distances to the key as bars, on the scale of the lookup's first distance. */
 function DistanceChart({ distances: { key, nodes }, maxBars }: { distances: LookupDistances; maxBars: number }) {
   const longest = nodes[0]?.distance || 1
+  const fullWidth = `(100% - ${String(longest).length}ch - 0.7em)`
   return (
     <>
       <h2 className={styles.chartTitle}>Clockwise distance to key {key}</h2>
@@ -82,7 +91,10 @@ function DistanceChart({ distances: { key, nodes }, maxBars }: { distances: Look
             <dt>From node {id}</dt>
             <dd>
               <i
-                style={{ width: `${(80 * distance) / longest}%`, opacity: getDistanceOpacity(shown.length - 1 - i) }}
+                style={{
+                  width: `calc(${fullWidth} * ${distance / longest})`,
+                  opacity: getDistanceOpacity(shown.length - 1 - i),
+                }}
               />
               {distance}
             </dd>

@@ -53,7 +53,7 @@ export function RingSector({
   const { from, to, notation, tone } = interval
   const { zoom, radius } = layout
   const arc = (t: number) => arcPath(layout, from, to, 0, t)
-  const sector = (t: number) => `${arc(t)}L0 0z`
+  const sector = (t: number) => `${arcPath(layout, from, to, (-KEY_RANGE_BAND_WIDTH * zoom) / 2, t)}L0 0z`
   const edge = (id: DhtId, isIncluded: boolean) => (
     <path
       d={`M0 0L${formatSvgPoint(pointAroundOrigin(ringAngleAtId(layout, id), radius))}`}
@@ -86,7 +86,7 @@ export function RingMeasurementArcs({ measurements, layout }: { measurements: Ri
   return (
     <g transform={translateToCenter(layout)} pointerEvents="none">
       {measurements.arcs.map(({ from, to, offset, tone, opacity, text, previousFrom = from }) => (
-        <g key={text} className={styles[tone]} opacity={opacity}>
+        <g key={`${tone} ${text}`} className={styles[tone]} opacity={opacity}>
           <AnimatedRingPath
             className={styles.line}
             d={arcPath(layout, from, to, offset)}
