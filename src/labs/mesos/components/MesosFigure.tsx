@@ -4,13 +4,13 @@ import { areEqualAsJson } from '../../../engine/record/difference.ts'
 import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
 import { type PixelRect, type Point, rectCenter } from '../../../scene/graphics/geometry.ts'
 import type { FrameworkShape } from '../layout/frameworkShape.ts'
-import { heightOfResourceCells } from '../layout/resourceCells.ts'
+import { heightOfResourceCells, widthOfResourceCells } from '../layout/resourceCells.ts'
 import type { AgentLayout, MesosStageLayout } from '../layout/stageLayout.ts'
 import { TASK_CARD_PADDING, type TaskCardShape } from '../layout/taskCards.ts'
 import { getFrameworkColors, getFrameworkFill } from '../model/frameworkStyle.ts'
 import { formatMesosMasterTitle, formatResourcesInWords } from '../text.ts'
-import { DominantShareDiagram } from './DominantShareDiagram.tsx'
 import {
+  MesosDottedArrow,
   MesosHighlight,
   MesosLabel,
   MesosMovingShapes,
@@ -24,6 +24,7 @@ import { MesosAgentCard } from './MesosAgentCard.tsx'
 import styles from './MesosFigure.module.css'
 import { type MesosFigureProps, MesosMasterCard } from './MesosMasterCard.tsx'
 import { ResourceCells } from './ResourceCells.tsx'
+import { DominantShareDiagram } from './share-diagram/DominantShareDiagram.tsx'
 
 interface ClusterFigureProps extends MesosFigureProps {
   /** Replaces the heading of the agents, from the longest version to the shortest. */
@@ -62,15 +63,24 @@ export const MesosFigure = memo(function MesosFigure({ agentSummary, onOpenMessa
                   ]
             }
           />
-          {firstFramework && <Heading box={firstFramework} title="Frameworks" notes={['place tasks']} />}
+          {firstFramework && (
+            <Heading box={{ ...firstFramework, y: master.y }} title="Frameworks" notes={['place tasks']} />
+          )}
         </>
       )}
-      {shapes.rows.map(({ name, box, isOffered }, i) => {
+      {shapes.rows.map(({ name, box, isOffered, isHighlighted }, i) => {
         const hasTask = shapes.taskCards.some(({ place }) => place.name === name)
         const place = layout.hasRows ? layout.agents[i] : undefined
         return (
           isOffered && (
-            <OfferBand key={box.y} from={place?.box ?? agentArea} to={box} place={place} hasLabel={!hasTask} />
+            <OfferBand
+              key={box.y}
+              from={place?.box ?? agentArea}
+              to={box}
+              place={place}
+              hasLabel={!hasTask}
+              isHighlighted={isHighlighted}
+            />
           )
         )
       })}
@@ -78,7 +88,10 @@ export const MesosFigure = memo(function MesosFigure({ agentSummary, onOpenMessa
         <MesosAgentCard key={agent.name} agent={agent} />
       ))}
       {shapes.frameworks.map((framework) => (
-        <FrameworkCard key={framework.name} framework={framework} master={layout.isWide ? master : undefined} />
+        <g key={framework.name}>
+          {layout.isWide && <ReceivedOfferArrow framework={framework} master={master} taskCards={shapes.taskCards} />}
+          <FrameworkCard framework={framework} />
+        </g>
       ))}
       <MesosMasterCard {...props} />
       {shapes.taskCards.map((card) => (
@@ -104,24 +117,31 @@ interface OfferBandProps {
   /** Undefined if the band comes from a grid of agents. */
   place: AgentLayout | undefined
   hasLabel: boolean
+  isHighlighted: boolean
 }
 
 /** The band that carries an agent's free cells into its part of the offer. */
-function OfferBand({ from, to, place, hasLabel }: OfferBandProps) {
+function OfferBand({ from, to, place, hasLabel, isHighlighted }: OfferBandProps) {
   const [x, y] = [from.x + from.width, place?.middle ?? rectCenter(to).y]
   const [width, height] = [to.x - x, place ? heightOfResourceCells(place.scale) + 8 : 56]
   return (
     <>
-      <rect x={x} y={y - height / 2} width={width} height={height} fill="var(--msg-tint)" />
+      <rect
+        x={x}
+        y={y - height / 2}
+        width={width}
+        height={height}
+        fill={isHighlighted ? 'var(--chg-tint)' : 'var(--msg-tint)'}
+      />
       {hasLabel && (
         <MesosLabel
           x={x + width / 2}
           y={y}
-          text={['free →', '→']}
+          text={[...(isHighlighted ? ['free resources →'] : []), 'free →', '→']}
           width={width - 6}
           size={15}
-          weight={500}
-          fill="var(--msg-ink)"
+          weight={isHighlighted ? 600 : 500}
+          fill={isHighlighted ? 'var(--ink)' : 'var(--msg-ink)'}
           anchor="middle"
         />
       )}
@@ -129,13 +149,29 @@ function OfferBand({ from, to, place, hasLabel }: OfferBandProps) {
   )
 }
 
-interface FrameworkCardProps {
+interface ReceivedOfferArrowProps {
   framework: FrameworkShape
-  /** The master's card, if it is to the left of the frameworks. */
-  master: PixelRect | undefined
+  master: PixelRect
+  taskCards: readonly TaskCardShape[]
 }
 
-const FrameworkCard = memo(function FrameworkCard({ framework, master }: FrameworkCardProps) {
+/** Recalls the offer that a framework holds, or that it is answering if the reply passes below the arrow. */
+function ReceivedOfferArrow({ framework: { name, box, holdsOffer }, master, taskCards }: ReceivedOfferArrowProps) {
+  const [x, y] = [master.x + master.width + 8, box.y + 30]
+  const hasReplyBelow = taskCards.some(
+    ({ launches: [{ framework, isForwarded }], place: { middle } }) =>
+      framework === name && !isForwarded && middle > y + 30 && middle < box.y + box.height - 8,
+  )
+  if (box.height < 80 || !(holdsOffer || hasReplyBelow)) return null
+  return (
+    <>
+      <path d={`M${x} ${y}H${box.x - 7}`} stroke="var(--ink-3)" strokeWidth={1.5} markerEnd="url(#head-route)" />
+      <MesosLabel x={(x + box.x) / 2} y={y - 13} text="offer" fill="var(--ink-3)" anchor="middle" />
+    </>
+  )
+}
+
+const FrameworkCard = memo(function FrameworkCard({ framework }: { framework: FrameworkShape }) {
   const { name, identity, box, lineHeight, lines, status } = framework
   const padding = box.width > 180 ? 15 : 9
   const [x, right] = [box.x + padding, box.x + box.width - padding]
@@ -150,60 +186,40 @@ const FrameworkCard = memo(function FrameworkCard({ framework, master }: Framewo
     13,
   )
   const highlightWidth = estimateTextWidth(note, 13) + 6
-  const [arrowX, arrowY] = [master ? master.x + master.width + 8 : 0, rectCenter(box).y]
   return (
-    <>
-      {framework.holdsOffer && master && box.height >= 80 && (
-        <>
-          <path
-            d={`M${arrowX} ${arrowY}H${box.x - 7}`}
-            stroke="var(--ink-3)"
-            strokeWidth={1.5}
-            markerEnd="url(#head-route)"
-          />
-          <MesosLabel x={(arrowX + box.x) / 2} y={arrowY + 14} text="offer" fill="var(--ink-3)" anchor="middle" />
-        </>
+    <MesosNodeCard node={framework} box={box}>
+      <rect
+        x={x}
+        y={y - size / 2}
+        width={size}
+        height={size}
+        rx={4}
+        fill={getFrameworkFill(identity)}
+        stroke={getFrameworkColors(identity).base}
+      />
+      <MesosTitle x={x + size + 7} y={y} text={title} size={size} />
+      {framework.hasShareChanged && note && (
+        <MesosHighlight x={right - highlightWidth + 3} y={y - 10} width={highlightWidth} height={21} />
       )}
-      <MesosNodeCard node={framework} box={box}>
-        <rect
-          x={x}
-          y={y - size / 2}
-          width={size}
-          height={size}
-          rx={4}
-          fill={getFrameworkFill(identity)}
-          stroke={getFrameworkColors(identity).base}
-        />
-        <MesosTitle x={x + size + 7} y={y} text={title} size={size} />
-        {framework.hasShareChanged && note && (
-          <MesosHighlight x={right - highlightWidth + 3} y={y - 10} width={highlightWidth} height={21} />
-        )}
-        <MesosLabel
-          x={right}
-          y={y}
-          text={note}
-          size={13}
-          fill={isDown ? 'var(--fail-ink)' : 'var(--ink-3)'}
-          anchor="end"
-        />
-        {lines.map(({ task, texts, isActive }, i) => {
-          const lineY = y + (i + 1) * lineHeight
-          const chip = { x, y: lineY - 10, width: task ? widthOfMesosTaskChip(task) : -7, height: 20 }
-          return (
-            <g key={lineY}>
-              {task && <MesosTaskChip box={chip} label={task} identity={identity} isSolid={isActive} />}
-              <MesosLabel
-                x={x + chip.width + 7}
-                y={lineY}
-                text={texts}
-                width={right - x - chip.width - 3}
-                size={13.5}
-              />
-            </g>
-          )
-        })}
-      </MesosNodeCard>
-    </>
+      <MesosLabel
+        x={right}
+        y={y}
+        text={note}
+        size={13}
+        fill={isDown ? 'var(--fail-ink)' : 'var(--ink-3)'}
+        anchor="end"
+      />
+      {lines.map(({ task, texts, isActive }, i) => {
+        const lineY = y + (i + 1) * lineHeight
+        const chip = { x, y: lineY - 10, width: task ? widthOfMesosTaskChip(task) : -7, height: 20 }
+        return (
+          <g key={lineY}>
+            {task && <MesosTaskChip box={chip} label={task} identity={identity} isSolid={isActive} />}
+            <MesosLabel x={x + chip.width + 7} y={lineY} text={texts} width={right - x - chip.width - 3} size={13.5} />
+          </g>
+        )
+      })}
+    </MesosNodeCard>
   )
 }, areEqualAsJson)
 
@@ -213,13 +229,14 @@ interface TaskCardProps {
   onOpen: ClusterFigureProps['onOpenMessage']
 }
 
-/** Draws tasks that are in flight to an agent. The card is dashed until the master has forwarded them. */
+/** Draws tasks that are in flight to an agent. The path from the master is dotted until it has forwarded them. */
 function TaskCard({ card, layout, onOpen }: TaskCardProps) {
   const { place, launches, identity, titles, amount, box, scale } = card
   const [{ record, look, isForwarded }] = launches
   const { ink, tint } = getFrameworkColors(identity)
   const [x, width] = [box.x + TASK_CARD_PADDING, box.width - 2 * TASK_CARD_PADDING + 6]
   const cellsBottom = place.cellsAt.y + heightOfResourceCells(place.scale)
+  const cellsEnd = place.cellsAt.x + widthOfResourceCells(place.scale, place.total)
   const source = layout.frameworks.get(identity.name) ?? layout.master
   const isLanding = isForwarded && look.arrives && launches.length === 1
   const open = (event: MouseEvent) => {
@@ -228,9 +245,11 @@ function TaskCard({ card, layout, onOpen }: TaskCardProps) {
   }
   return (
     <>
-      <g className={styles.ahead} data-sent-now={look.sentNow}>
-        {!isForwarded && <path d={`M${layout.master.x - 4} ${place.middle}H${box.x + box.width}`} />}
-        <path d={`M${box.x} ${place.middle}H${place.box.x + place.box.width + 4}`} markerEnd="url(#head-message)" />
+      <g data-sent-now={look.sentNow}>
+        {!isForwarded && (
+          <path className={styles.ahead} d={`M${layout.master.x - 4} ${place.middle}H${box.x + box.width}`} />
+        )}
+        <MesosDottedArrow from={{ x: box.x, y: place.middle }} to={{ x: cellsEnd + 6, y: place.middle }} />
       </g>
       <MesosMovingShapes
         during={isLanding ? 'landing' : !isForwarded && look.sentNow && 'settingOut'}
@@ -244,14 +263,7 @@ function TaskCard({ card, layout, onOpen }: TaskCardProps) {
           onClick={open}
           onContextMenu={open}
         >
-          <rect
-            {...box}
-            rx={13}
-            fill={tint}
-            stroke={ink}
-            strokeWidth={isForwarded ? 2.5 : 1.75}
-            strokeDasharray={isForwarded ? undefined : '6 4'}
-          />
+          <rect {...box} rx={13} fill={tint} stroke={ink} strokeWidth={2.5} />
           <MesosTitle
             x={x}
             y={(box.y + place.cellsAt.y) / 2 + 1}

@@ -85,6 +85,7 @@ export function MesosMasterCard({ shapes, layout, onAnswer }: MesosFigureProps) 
               isFirst={i === 0}
               capacities={shapes.rowCapacities}
               agentX={layout.agents[i]?.cellsAt.x}
+              agentMiddle={layout.hasRows ? layout.agents[i]?.middle : undefined}
             />
           ))}
       </MesosNodeCard>
@@ -117,11 +118,13 @@ interface TicketRowProps {
   capacities: readonly Resources[]
   /** Where the agent's own cells start. The cells of a new offer slide in from there. */
   agentX: number | undefined
+  /** The vertical center of the agent's own cells. In a high row, the ticket's cells line up with them. */
+  agentMiddle: number | undefined
 }
 
-const TicketRow = memo(function TicketRow({ row, isFirst, capacities, agentX }: TicketRowProps) {
+const TicketRow = memo(function TicketRow({ row, isFirst, capacities, agentX, agentMiddle }: TicketRowProps) {
   const { name, box, amounts, cells, notes, acceptedBy, isOffered, isNewOffer, isHighlighted } = row
-  const padding = box.width > 200 ? 20 : 11
+  const padding = box.width > 200 ? 18 : 11
   const [x, width] = [box.x + padding, box.width - 2 * padding]
   const size = box.width > 200 ? 15 : 13
   const nameWidth = Math.min(width, estimateTextWidth(name, size) + 8)
@@ -129,10 +132,13 @@ const TicketRow = memo(function TicketRow({ row, isFirst, capacities, agentX }: 
   const isWrapped = pickTextThatFits(amounts, width - nameWidth, size) === ''
   const line = size + (box.height > 120 ? 10 : 3)
   const textHeight = (isWrapped ? 3 : 2) * line
-  const scale = fitResourceCells(capacities, width + 3, 9, box.height > 120 ? 18 : 12)
+  const scale = fitResourceCells(capacities, width + 3, 9, box.height > 120 ? 22 : 12)
   const cellsHeight =
     textHeight + heightOfResourceCells(scale) + 22 <= box.height ? heightOfResourceCells(scale) + 4 : 0
-  const top = box.y + Math.max(isFirst ? TAB_OVERHANG : 0, (box.height - textHeight - cellsHeight) / 2 + 5)
+  const centeredTop = box.y + (box.height - textHeight - cellsHeight) / 2 + 5
+  const alignedTop = (agentMiddle ?? 0) - cellsHeight / 2 - textHeight + line
+  const isAligned = agentMiddle !== undefined && box.height > 140 && !isWrapped
+  const top = Math.max(box.y + (isFirst ? TAB_OVERHANG : 0), isAligned ? alignedTop : centeredTop)
   const cellsY = top + textHeight - line
   // On a phone with an open panel, the card can be too low for any text.
   if (cellsY > box.y + box.height + 4) return null
@@ -167,7 +173,7 @@ const TicketRow = memo(function TicketRow({ row, isFirst, capacities, agentX }: 
         y={cellsY + cellsHeight + line / 2}
         text={top + textHeight <= box.y + box.height + 8 ? notes : []}
         width={width + padding / 2}
-        size={13.5}
+        size={box.width > 280 ? 14.5 : 13.5}
         weight={acceptedBy ? 620 : 450}
         fill={acceptedBy ? getFrameworkColors(acceptedBy).ink : 'var(--ink-3)'}
       />

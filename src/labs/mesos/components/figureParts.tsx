@@ -87,6 +87,20 @@ export function MesosHighlight({ x, y, width, height }: PixelRect) {
   )
 }
 
+/** The path that a task has not traveled yet. */
+export function MesosDottedArrow({ from, to }: { from: Point; to: Point }) {
+  const length = Math.hypot(to.x - from.x, to.y - from.y)
+  const degrees = (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI
+  const transform = `translate(${to.x} ${to.y}) rotate(${degrees})`
+  const head = Math.min(14, length / 2)
+  return (
+    <>
+      <path className={styles.ahead} transform={transform} d={`M${-length} 0H${-head}`} />
+      <path fill="var(--msg)" transform={transform} d={`M0 0l${-head} ${-head / 2}v${head}z`} />
+    </>
+  )
+}
+
 interface MesosNodeCardProps {
   node: MesosNodeAppearance
   box: PixelRect

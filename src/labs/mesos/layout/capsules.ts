@@ -1,4 +1,4 @@
-import { mean } from 'd3-array'
+import { least } from 'd3-array'
 import type { MessageRecord } from '../../../engine/record/step.ts'
 import type { MesosMessage } from '../../../protocols/mesos/messages.ts'
 import type { TaskLaunch } from '../../../protocols/mesos/state.ts'
@@ -115,11 +115,16 @@ function getMessagePath(
     isToMaster ? [atNode, atMaster] : [atMaster, atNode]
   const box = frameworks.get(node)
   if (box && isWide) {
-    const y = clamp(rectCenter(box).y - offset, box.y + 8, box.y + box.height - 8)
-    // A reply that launches tasks points to the rows of their agents.
+    const center = rectCenter(box).y
+    const middles = (list: typeof agents) => (hasRows ? list.map(({ middle }) => middle) : [])
+    const nearest = (ys: number[]) => least(ys, (one) => Math.abs(one - center))
+    // A path continues the row beside the framework's card, so that it meets that row's cells.
+    const rowY = nearest(middles(agents).filter((one) => one > box.y + 8 && one < box.y + box.height - 8))
+    const y = clamp((rowY ?? center) - offset, box.y + 8, box.y + box.height - 8)
+    // A reply that launches tasks points to the nearest row of their agents.
     const { launches = [] } = message as { launches?: readonly TaskLaunch[] }
-    const rows = agents.filter(({ name }) => hasRows && launches.some(({ agent }) => agent === name))
-    const atMaster = { x: master.x + master.width + 2, y: mean(rows, ({ middle }) => middle) ?? y }
+    const rows = agents.filter(({ name }) => launches.some(({ agent }) => agent === name))
+    const atMaster = { x: master.x + master.width + 2, y: nearest(middles(rows)) ?? y }
     return curveBetweenColumns(...connect(atMaster, { x: box.x - 2, y }))
   }
   if (box) {

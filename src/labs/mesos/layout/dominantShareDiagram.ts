@@ -65,6 +65,8 @@ export interface DominantShareDiagramLayout {
   readonly area: PixelRect
   /** The name of the value that the brackets measure. */
   readonly measure: string
+  /** False if the master picks frameworks by their priority. */
+  readonly ranksByShare: boolean
   readonly bars: readonly ShareDiagramBar[]
   readonly queues: readonly ShareDiagramRow[]
   readonly brackets: readonly ShareDiagramRow[]
@@ -102,7 +104,7 @@ export function layOutDominantShareDiagram(
   const heightAt = (end: 0 | 1) => kinds.length * bar[end] + frameworks.length * (queue[end] + bracket[end])
   if (heightAt(0) > area.height || kinds.length === 0 || frameworks.length < 2) return undefined
   const growth = Math.min(1, (area.height - heightAt(0)) / (heightAt(1) - heightAt(0)))
-  const gutter = area.width < 600 ? 68 : 114
+  const gutter = area.width < 600 ? 68 : 124
   let y = area.y + Math.max(0, area.height - heightAt(1)) / 2
   const nextBox = ([min, max]: readonly [number, number]): PixelRect => {
     const height = min + growth * (max - min)
@@ -132,9 +134,10 @@ export function layOutDominantShareDiagram(
     area,
     captions: {
       agent: { ...(bars[0] as ShareDiagramBar).box, ...column },
-      master: { ...column, y: (bracketsTop + bracketsBottom) / 2 - 17, height: 34 },
+      master: { ...column, y: (bracketsTop + bracketsBottom) / 2 - 26, height: 52 },
     },
     measure: master.allocator === 'fair' ? 'CPU share' : 'dominant share',
+    ranksByShare: master.allocator !== 'priority',
     bars,
     queues,
     brackets: toggles.shares ? brackets : [],

@@ -23,6 +23,8 @@ export interface ResourceCellGroup {
   readonly use: 'task' | 'planned' | 'offered' | 'free'
   readonly amount: Resources
   readonly identity?: FrameworkStyle | undefined
+  /** Whether the sentence talks about these offered cells. */
+  readonly isHighlighted?: boolean
 }
 
 /** Narrower cells could not be counted, so they are merged into a bar. */

@@ -54,6 +54,8 @@ export function buildMesosShapes(
   const shares = getSharesBeforeAndAfterStep(master, focus)
   const module = ALLOCATION_MODULES[master.allocator]
 
+  const rows = buildOfferTicketRows(master, offered, identities, layout, focus.highlightedText)
+
   const agents = layout.agents.map((place): AgentShape => {
     const { name } = place
     const arriving = launchesByAgent.get(name) ?? []
@@ -61,7 +63,9 @@ export function buildMesosShapes(
     const accepted = sumResources(arriving.filter(({ isForwarded }) => !isForwarded))
     const unused = part?.isOpen ? subtractResources(part, accepted) : NO_RESOURCES
     const before = frame.last?.node === name ? (frame.last.before as AgentState | undefined) : undefined
-    const { cells, executors } = buildAgentContents(frame, name, identities, arriving, unused, before)
+    const { cells: plainCells, executors } = buildAgentContents(frame, name, identities, arriving, unused, before)
+    const isHighlighted = rows.some((row) => row.name === name && row.isHighlighted)
+    const cells = isHighlighted ? plainCells.map((cell) => ({ ...cell, isHighlighted })) : plainCells
     const file = files?.get(name)
     return { ...appearanceOf(name), place, cells, executors: toggles.executors ? executors : undefined, file }
   })
@@ -102,7 +106,7 @@ export function buildMesosShapes(
     frameworks,
     taskCards,
     master: appearanceOf(mesosLeaderOf(frame)),
-    rows: buildOfferTicketRows(master, offered, identities, layout, focus.highlightedText),
+    rows,
     rowCapacities: layout.hasRows ? capacities : [sumResources(capacities)],
     /** The frameworks to which the ticket is addressed. If there are none, the master is drawn as a plain card. */
     receivers,

@@ -1,3 +1,4 @@
+import { mean, range, sort } from 'd3-array'
 import { nonzeroResourceKinds, type Resources, sumResources } from '../../../protocols/mesos/resources.ts'
 import { namesOf } from '../../../protocols/mesos/scenario/specs.ts'
 import { clamp, type PixelRect, type Point } from '../../../scene/graphics/geometry.ts'
@@ -14,8 +15,8 @@ type Agents = readonly { readonly name: string; readonly total: Resources }[]
 
 export interface MesosAgentsAndFrameworks {
   readonly frameworks: readonly string[]
-  /** The number of tasks of each framework, which limits the height of its card. */
-  readonly taskCounts: readonly number[]
+  /** The tasks of each framework, which determine the height and the position of its card. */
+  readonly tasks: readonly (readonly { readonly prefers: readonly string[] }[])[]
   readonly agents: Agents
 }
 
@@ -77,7 +78,7 @@ const CARD_HEIGHTS = { title: 22, executors: 26, labeledRow: 16, unlabeledRow: 8
  * of the master, and offers in the gap to its right.
  */
 export function layOutMesosStage(
-  { agents, frameworks, taskCounts }: MesosAgentsAndFrameworks,
+  { agents, frameworks, tasks }: MesosAgentsAndFrameworks,
   size: ElementSize,
   textScale: number,
 ): MesosStageLayout {
@@ -101,10 +102,10 @@ export function layOutMesosStage(
   const y = area.y + top + (isWide ? (area.height - top - height) / 2 : 0)
 
   const frameworkWidth = clamp(0.16 * width, 164, 220)
-  const right = x + width - (isWide ? frameworkWidth + clamp(0.125 * width, 116, 180) : 0)
-  const masterWidth = isWide ? clamp(0.195 * width, 168, 284) : clamp(0.3 * width, 132, 254)
+  const right = x + width - (isWide ? frameworkWidth + clamp(0.115 * width, 116, 180) : 0)
+  const masterWidth = isWide ? clamp(0.32 * width - 117, 168, 310) : clamp(0.3 * width, 132, 254)
 
-  const taskLane = width < 560 ? 26 : clamp(0.135 * width, 120, 190)
+  const taskLane = width < 560 ? 26 : clamp(0.125 * width, 120, 190)
 
   const kindCount = nonzeroResourceKinds(sumResources(agents.map(({ total }) => total))).length
   const hasRows = height / agents.length >= CARD_HEIGHTS.title + kindCount * CARD_HEIGHTS.labeledRow + 10
@@ -124,15 +125,21 @@ export function layOutMesosStage(
     ? divideIntoGrid(frameworkColumn, frameworkSlots, 1).map((box) => ({ ...box, height: Math.min(box.height, 176) }))
     : divideIntoGrid({ ...area, height: frameworkRows * frameworkPitch }, frameworks.length, perRow)
   const slotHeight = frameworkBoxes[0]?.height ?? 0
-  const frameworkLineHeight = Math.min(slotHeight, slotHeight < 110 ? 24 : 32)
+  const frameworkLineHeight = Math.min(slotHeight, slotHeight < 110 ? 24 : slotHeight < 150 ? 32 : 36)
   const fitToTasks = (box: PixelRect, taskCount = 0): PixelRect =>
     isWide ? { ...box, height: Math.min(box.height, (Math.max(1, taskCount) + 1.5) * frameworkLineHeight) } : box
+  // A framework is drawn near the agents that its tasks prefer, so that its replies travel in a straight line.
+  const preferredRow = (i: number) =>
+    mean(tasks[i]?.flatMap(({ prefers }) => prefers) ?? [], (agent) => agents.findIndex(({ name }) => name === agent))
+  const order = sort(range(frameworks.length), (i) => (isWide && hasRows ? preferredRow(i) : undefined) ?? i)
   const mapArea = { x: x * zoom, y: y * zoom, width: agentArea.width * zoom, height: height * zoom }
   return {
     zoom,
     area,
     isWide,
-    frameworks: new Map(frameworks.map((name, i) => [name, fitToTasks(frameworkBoxes[i] as PixelRect, taskCounts[i])])),
+    frameworks: new Map(
+      frameworks.map((name, i) => [name, fitToTasks(frameworkBoxes[order.indexOf(i)] as PixelRect, tasks[i]?.length)]),
+    ),
     frameworkLineHeight,
     master,
     agentArea,
@@ -177,7 +184,7 @@ export function layOutAgentCards(agents: Agents, area: PixelRect, columns: numbe
     const slot = slots[i] as PixelRect
     const y = slot.y + (slotHeight - height) / 2
     const cellsY = y + title + 2 * gap
-    const ownWidth = Math.min(width, Math.max(330, 0.8 * width, indent + widthOfResourceCells(scale, total) + padding))
+    const ownWidth = Math.min(width, Math.max(330, 0.74 * width, indent + widthOfResourceCells(scale, total) + padding))
     return {
       name,
       total,

@@ -61,6 +61,9 @@ export function buildOfferTicketRows(
     const identity = identities.get(part?.framework ?? '')
     const isOffered = parts.some(({ isOpen }) => isOpen)
     const words = formatResourcesInWords(amount)
+    // An author may also write an amount as the lecture does: <6 CPU, 4 GB>.
+    const isHighlighted =
+      active.length > 0 && [` ${words}`, formatResources(amount)].some((text) => ` ${highlightedText}`.includes(text))
     const verb = own.length > 0 ? 'accepts' : 'declines'
     const answer = `${part?.framework} ${verb}`
     const notes = own.length > 0 ? [`${answer} ${formatResourcesInWords(accepted)}`, answer, verb] : [answer, verb]
@@ -75,13 +78,13 @@ export function buildOfferTicketRows(
           : [INACTIVE_AGENT_LABELS[entries[0]?.state ?? 'active'] ?? 'not registered'],
       cells: [
         { id: 'accepted', use: 'task', amount: accepted, identity },
-        { id: 'rest', use: isOffered ? 'offered' : 'free', amount: subtractResources(amount, accepted) },
+        { id: 'rest', use: isOffered ? 'offered' : 'free', amount: subtractResources(amount, accepted), isHighlighted },
       ],
       notes: part?.reply ? notes : offerNotes,
       acceptedBy: own.length > 0 ? identity : undefined,
       isOffered,
       isNewOffer: parts.some(({ isNew }) => isNew),
-      isHighlighted: active.length > 0 && highlightedText.includes(formatResources(amount)),
+      isHighlighted,
     }
   })
 }

@@ -9,8 +9,8 @@ export function getMesosAgentsAndFrameworks(world: MesosWorld): MesosAgentsAndFr
     .filter(([name]) => world.status(name) !== 'stopped')
     .map(([name, { total }]) => ({ name, total }))
   const frameworks = [...getActiveFrameworkStyles(world).keys()]
-  const taskCounts = frameworks.map((name) => Object.keys(frameworkStateOf(world, name).tasks).length)
-  return { frameworks, taskCounts, agents }
+  const tasks = frameworks.map((name) => Object.values(frameworkStateOf(world, name).tasks))
+  return { frameworks, tasks, agents }
 }
 
 /** Returns the first framework whose offers the user answers, or undefined if there is none. */

@@ -119,6 +119,22 @@ describe('M7 (CS162 slide 60) on the stage', () => {
     expect(marks.rows.some(({ isHighlighted }) => isHighlighted)).toBe(false)
   })
 
+  test('the highlighted amount “16 CPUs, 4 GB” does not select the row with 6 CPUs', () => {
+    const { frame, layout } = layOutMesosFrame(lecture, at('offer(MPI)'))
+    const highlightedRows = (highlightedText: string) =>
+      buildMesosShapes(frame, { ...getMesosStepFocus(frame), highlightedText }, layout, undefined, { offers: true })
+        .rows.filter(({ isHighlighted }) => isHighlighted)
+        .map(({ name }) => name)
+    expect(highlightedRows('6 CPUs, 4 GB')).toEqual(['S1'])
+    expect(highlightedRows('16 CPUs, 4 GB')).toEqual([])
+  })
+
+  test('MPI is beside the agent that its task prefers, so its reply is in line with that agent’s cells', () => {
+    const { layout, marks } = layOutMesosFrame(lecture, at('accept(MPI)'))
+    const { path } = marks.messages.find((message) => messageOf(message).kind === 'accept')
+    expect([path.from.y, path.to.y]).toEqual([layout.agents[0].middle, layout.agents[0].middle])
+  })
+
   test('between key steps, only the offer, the reply and the task move', () => {
     const steps = lecture.steps.slice(at('offer(MPI)') - 4, acceptArrives('MPI') + 4)
     const moves = selectMovesOfCluster(true)(steps, lecture)

@@ -1,0 +1,105 @@
+import { resourceAmount } from '../../../../protocols/mesos/resources.ts'
+import { clamp, padRect, rectCenter } from '../../../../scene/graphics/geometry.ts'
+import type { DominantShareDiagramLayout, ShareDiagramBar, ShareDiagramRow } from '../../layout/dominantShareDiagram.ts'
+import { splitIntoResourceCells } from '../../layout/resourceCells.ts'
+import { getFrameworkColors } from '../../model/frameworkStyle.ts'
+import { formatAmountInWords, RESOURCE_TITLES } from '../../text.ts'
+import { MesosHighlight, MesosLabel, MesosMovingShapes, MesosTitle, pickTextThatFits } from '../figureParts.tsx'
+import { getQueueHead } from './queueGeometry.ts'
+
+interface ResourceShareBarProps {
+  diagram: DominantShareDiagramLayout
+  bar: ShareDiagramBar
+  agentName: string | undefined
+}
+
+/** Draws one resource of the cluster, divided into its tasks and its free cells. */
+export function ResourceShareBar({ bar, agentName, diagram }: ResourceShareBarProps) {
+  const { area, queues } = diagram
+  const { kind, capacity, box, slots, free } = bar
+  const unit = box.width / capacity
+  const { y } = rectCenter(box)
+
+  const size = clamp(box.height / 4, 14, box.width > 600 ? 19 : 14)
+  const inset = (x: number, width: number) => {
+    const gap = Math.min(4, width / 5)
+    return { ...box, x: x + gap / 2, width: width - gap, rx: Math.min(7, width / 4) }
+  }
+  const freeCells = splitIntoResourceCells(...free, unit / 2).map(([from, to]) =>
+    inset(box.x + from * unit, (to - from) * unit),
+  )
+  /** A name, and an amount below it if the amount fits. */
+  const caption = (x: number, name: string, notes: string[], width: number, fill: string, anchor?: 'middle') => {
+    const note = box.height >= 42 ? pickTextThatFits(notes, width, 13.5) : ''
+    const shared = { x, fill, anchor }
+    return (
+      <>
+        <MesosTitle {...shared} y={note ? y - size * 0.55 : y} text={[name]} width={width} size={size} />
+        <MesosLabel {...shared} y={y + size * 0.68} text={note} size={13.5} fill={anchor ? fill : 'var(--ink-3)'} />
+      </>
+    )
+  }
+  const isFull = free[1] - free[0] < 1e-6 && slots.every(({ state }) => state !== 'next')
+  const total = formatAmountInWords(kind, capacity)
+  const totals = agentName ? [`${total} on ${agentName}`, total] : [total]
+  return (
+    <g data-bar={kind}>
+      {isFull && box.height >= 60 && box.x - area.x > 100 && (
+        <g data-sent-now={slots.some(({ state }) => state === 'new')}>
+          <MesosHighlight x={area.x} y={y + 26} width={74} height={23} />
+          <MesosTitle x={area.x + 37} y={y + 37} text="all in use" size={13.5} anchor="middle" />
+        </g>
+      )}
+      {caption(area.x, RESOURCE_TITLES[kind], totals, box.x - area.x, 'var(--ink)')}
+      {freeCells.map((cell) => (
+        <rect key={cell.x} {...cell} fill="var(--sunken)" opacity={0.75} />
+      ))}
+      {freeCells[0] && (
+        <MesosLabel
+          {...rectCenter(freeCells[0])}
+          text={['free']}
+          width={freeCells[0].width}
+          fill="var(--ink-3)"
+          anchor="middle"
+        />
+      )}
+      {slots.map(({ framework, label, amount, state, box: slot }) => {
+        const { base, ink } = getFrameworkColors(framework.identity)
+        const queue = queues.find((row) => row.framework === framework) as ShareDiagramRow
+        const head = getQueueHead(queue, diagram, 'new')
+        const [center, origin] = [rectCenter(slot), rectCenter(head)]
+        const shape = inset(slot.x, slot.width)
+        return (
+          <g key={slot.x}>
+            {/* A new task covers its dashed slot when it has arrived. */}
+            {state !== 'allocated' && (
+              <rect
+                {...padRect(shape, -Math.min(1.5, shape.width / 4))}
+                rx={shape.rx}
+                data-next-task={state === 'next' ? label : undefined}
+                fill="var(--paper)"
+                stroke={base}
+                strokeWidth={2}
+                strokeDasharray="6 5"
+              />
+            )}
+            <MesosMovingShapes
+              during={state === 'new' && 'changing'}
+              offset={{ x: origin.x - center.x, y: origin.y - center.y }}
+            >
+              {state !== 'next' && <rect {...shape} fill={`color-mix(in oklab, ${base} 55%, var(--paper))`} />}
+              {caption(
+                center.x,
+                label,
+                [formatAmountInWords(kind, resourceAmount(amount, kind))],
+                shape.width - 2,
+                state === 'next' ? ink : 'var(--ink)',
+                'middle',
+              )}
+            </MesosMovingShapes>
+          </g>
+        )
+      })}
+    </g>
+  )
+}

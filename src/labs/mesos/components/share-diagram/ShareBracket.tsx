@@ -1,0 +1,119 @@
+import { formatResourceShare } from '../../../../protocols/mesos/resources.ts'
+import { estimateTextWidth } from '../../../../scene/graphics/fitText.ts'
+import { clamp } from '../../../../scene/graphics/geometry.ts'
+import type { DominantShareDiagramLayout, ShareDiagramRow } from '../../layout/dominantShareDiagram.ts'
+import { getFrameworkColors } from '../../model/frameworkStyle.ts'
+import { formatAmountInWords } from '../../text.ts'
+import { MesosHighlight, MesosLabel, MesosMovingShapes, MesosTitle, pickTextThatFits } from '../figureParts.tsx'
+
+/** Measures a framework's share from the left edge of the bars. */
+export function ShareBracket({ row, diagram }: { row: ShareDiagramRow; diagram: DominantShareDiagramLayout }) {
+  const { framework, box, side } = row
+  const { name, identity, kind, held, fraction, fractionBefore, weight } = framework
+  const { ink, tint } = getFrameworkColors(identity)
+  const depth = box.height * 0.68
+  const length = fraction * box.width
+  const capacity = diagram.bars.find((bar) => bar.kind === kind)?.capacity ?? 0
+  const amount = `${held} of ${formatAmountInWords(kind, capacity)}${weight === 1 ? '' : `, weight ${weight}`}`
+  const areAllLong = diagram.brackets.every((one) => one.framework.fraction * box.width > 300)
+  const labelSize = box.height > 60 && areAllLong ? 17 : box.height > 50 && box.width > 600 ? 15 : 13
+  const measure = `${name}’s ${diagram.measure}`
+  const labels = [`${measure}: ${amount}`, `${name}’s share: ${amount}`, `${name}: ${amount}`, amount]
+  const label = pickTextThatFits(labels, length - (fraction > 0.8 ? 70 : 6), labelSize)
+
+  const percent = formatResourceShare(fraction)
+  const size = clamp(Math.min(box.height / 2, box.width / 12), 16, 44)
+  const percentWidth = estimateTextWidth(percent, size)
+  const percentX = length + 16
+  const isInside = percentX + percentWidth > box.width
+  const verdictX = percentX + percentWidth + 14
+  const verdictSize = clamp(size / 2, 14, 20)
+  const isEqualityShown =
+    diagram.isEqual &&
+    row === diagram.brackets[0] &&
+    diagram.brackets.every((one) => one.framework.verdict.length === 0)
+  const verdicts = isEqualityShown
+    ? [`The ${diagram.measure}s are equal`, 'The shares are equal', 'equal']
+    : framework.verdict
+  const verdict = pickTextThatFits(verdicts, box.width - verdictX - 16, verdictSize)
+  const verdictWidth = estimateTextWidth(verdict, verdictSize) + 16
+  const during = fraction > 0 && fraction !== fractionBefore && 'changing'
+  const tick = Math.min(8, box.height / 9)
+  return (
+    <g
+      data-dominant-share={name}
+      transform={`translate(${box.x} ${side > 0 ? box.y + depth : box.y + box.height - depth})`}
+    >
+      <MesosMovingShapes during={during} stretch={during ? fractionBefore / fraction : 1}>
+        <rect
+          x={2}
+          y={side > 0 ? -depth : 0}
+          width={Math.max(0, length - 4)}
+          height={depth}
+          fill={tint}
+          opacity={0.6}
+        />
+        <path
+          d={`M3 ${-tick}V${tick}M3 0H${Math.max(3, length - 3)}m0 ${-tick}V${tick}`}
+          fill="none"
+          stroke={ink}
+          strokeWidth={box.height > 50 ? 4 : 2.5}
+          strokeLinecap="round"
+          vectorEffect="non-scaling-stroke"
+        />
+      </MesosMovingShapes>
+      {/* The shared styles hide the new values until the bracket has grown. */}
+      <g data-sent-now={during !== false}>
+        <MesosLabel
+          x={(length - (isInside ? 56 : 0)) / 2}
+          anchor="middle"
+          y={(-side * (depth + 2)) / 2}
+          text={label}
+          size={labelSize}
+          weight={560}
+          fill={ink}
+        />
+        {isInside ? (
+          <MesosTitle
+            x={length - 10}
+            y={(-side * (depth + 2)) / 2}
+            text={percent}
+            size={Math.min(size, 20)}
+            fill={ink}
+            anchor="end"
+          />
+        ) : (
+          <MesosTitle x={percentX} y={0} text={percent} size={size} fill={ink} />
+        )}
+        {!label && !verdict && (
+          <MesosLabel
+            x={verdictX}
+            y={0}
+            text={[`is ${measure}`, name]}
+            width={box.width - verdictX}
+            size={labelSize}
+            fill={ink}
+          />
+        )}
+      </g>
+      {verdict && (
+        <g
+          data-picked={!isEqualityShown}
+          data-sent-now={
+            isEqualityShown && diagram.brackets.some(({ framework: one }) => one.fraction !== one.fractionBefore)
+          }
+        >
+          <MesosHighlight x={verdictX} y={-verdictSize * 0.85} width={verdictWidth} height={verdictSize * 1.8} />
+          <MesosTitle
+            x={verdictX + verdictWidth / 2}
+            y={0}
+            anchor="middle"
+            text={verdict}
+            size={verdictSize}
+            weight={600}
+          />
+        </g>
+      )}
+    </g>
+  )
+}
