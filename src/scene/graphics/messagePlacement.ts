@@ -22,13 +22,15 @@ import {
 
 /**
  * The sizes of a drawn message, in pixels before zoom. A message is drawn as a capsule (a rounded box with a label) or
- * as a dot. `cross` is the width of the ✕ before the label of a lost message.
+ * as a dot. `cross` is the width of the ✕ before the label of a lost message, and `diamond` is the width of the diamond
+ * before a label.
  */
 export const MESSAGE_LABEL_DIMENSIONS = {
   height: 28,
   fontSize: 15,
   padding: 22,
   cross: 18,
+  diamond: 14,
   dot: 11,
   margin: 2,
 } as const
@@ -57,6 +59,10 @@ interface MessageContent {
    * its path is thicker.
    */
   readonly isData?: boolean
+  /** Whether a diamond comes before the label, because the message carries the highlighted key. */
+  readonly hasDiamond?: boolean
+  /** Whether the message's path leaves a small gap in each line that it crosses. */
+  readonly hasCasing?: boolean
   /**
    * Space-separated words that a lab's CSS can select with `[data-variant~=…]`. A lab that draws one message as several
    * capsules gives each capsule a different variant.
@@ -220,7 +226,7 @@ export function placeMessages<Path extends MessageTravelPath>(
         ...content,
         id: record.id,
         label,
-        width: messageLabelWidth(label) * zoom,
+        width: (messageLabelWidth(label) + (content.hasDiamond ? MESSAGE_LABEL_DIMENSIONS.diamond : 0)) * zoom,
         small: false,
       }
       const hasLabel = (!route.small && labelCount++ < maxLabels) || look.isFeatured

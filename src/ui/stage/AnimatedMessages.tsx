@@ -77,6 +77,15 @@ function MessagePath({ message, zoom }: { message: MessageDrawingModel<MessageTr
       data-sent-now={message.sentNow}
       data-variant={message.variant}
     >
+      {message.hasCasing && (
+        <path
+          data-casing
+          d={travelPathToSvg(curve, 0.05, 0.9)}
+          fill="none"
+          stroke="var(--paper)"
+          strokeWidth={10 * zoom}
+        />
+      )}
       <path ref={tail} className={styles.tail} strokeWidth={width} />
       <path
         ref={ahead}
@@ -111,6 +120,7 @@ function MessageCapsule({ message, zoom, onOpen }: MessageCapsuleProps) {
   })
   const box = messageRect(message, zoom, 0, ORIGIN_POINT)
   const { x, y, width, height } = box
+  const diamondWidth = message.hasDiamond && !small ? MESSAGE_LABEL_DIMENSIONS.diamond * zoom : 0
   const open = (event: MouseEvent) => {
     event.preventDefault()
     event.stopPropagation()
@@ -146,9 +156,21 @@ function MessageCapsule({ message, zoom, onOpen }: MessageCapsuleProps) {
       {small ? (
         <title>{label}</title>
       ) : (
-        <text className={styles.label} fontSize={MESSAGE_LABEL_DIMENSIONS.fontSize * zoom} dy="0.34em">
+        <text
+          className={styles.label}
+          x={diamondWidth / 2}
+          fontSize={MESSAGE_LABEL_DIMENSIONS.fontSize * zoom}
+          dy="0.34em"
+        >
           {label}
         </text>
+      )}
+      {diamondWidth > 0 && (
+        <polygon
+          points="-5,0 0,-5 5,0 0,5"
+          transform={`translate(${x + diamondWidth} 0) scale(${zoom})`}
+          fill="var(--on-ink)"
+        />
       )}
       <FeatureSlot name="MessageBadge" message={message.id} x={x - 8 * zoom} y={y} zoom={zoom} />
     </g>
