@@ -30,6 +30,7 @@ export function DatanodeCard({ mark, drawing }: { mark: DatanodeShape; drawing: 
     <g
       {...nodeCardAttributes(drawing.viewModel, name)}
       data-involved={hasShadedBlock || shadedBlocks.size === 0}
+      data-has-current-block={hasShadedBlock}
       data-shaded={hasShadedBlock && !blockShapes}
     >
       <title>{[name, failure].filter(Boolean).join(', ')}</title>

@@ -25,11 +25,11 @@ export function HdfsCorridor({
 }: {
   drawing: HdfsFigureAtStep
 }) {
-  const { client, namenode, cards } = layout
+  const { client, namenode, cards, hasBoldLines } = layout
   const opacityOf = ({ block }: BlockTransfer) => (block === undefined || shadedBlocks.has(block) ? 1 : 0.35)
-  const headSize = clamp(0.08 * (cards[0]?.width ?? 0), 10, 13)
+  const headSize = hasBoldLines ? 18 : clamp(0.08 * (cards[0]?.width ?? 0), 10, 13)
   return (
-    <g className={styles.corridor}>
+    <g className={styles.corridor} data-bold={hasBoldLines}>
       <marker
         id="head-block-data"
         viewBox="0 0 10 10"
@@ -49,6 +49,13 @@ export function HdfsCorridor({
           {isBroken && <path className={styles.cross} d={crossNear(route.out)} />}
         </g>
       ))}
+      {hasBoldLines &&
+        hops.map(
+          ({ route, status, transfer }, i) =>
+            status !== 'failed' && (
+              <path key={i} className={styles.band} d={pathOf(route)} opacity={opacityOf(transfer)} />
+            ),
+        )}
       {hops.map(({ route, back, status, transfer, from, to }, i) => (
         <g key={i} data-hop={`${from} ${to}`} data-status={status} opacity={opacityOf(transfer)}>
           <path

@@ -32,15 +32,11 @@ export const HdfsFigure = memo(function HdfsFigure({
         : layout.cards.find(({ name }) => name === selected)
   return (
     <g className={styles.figure} transform={`scale(${layout.zoom})`} data-key-object>
-      {layout.racks.map(({ name, ...box }) => (
+      {layout.racks.map(({ name, label, ...box }) => (
         <g key={name} data-rack={name}>
           <rect className={styles.rack} {...box} rx={Math.min(14, box.width / 12)} />
-          <CenteredText
-            box={{ ...box, y: box.y + box.height - layout.rackLabelHeight, height: layout.rackLabelHeight }}
-            className={styles.rackName}
-            fontSize={14}
-          >
-            {firstTextThatFits([formatRackName(name).replace('r', 'R'), name], box.width, 14)}
+          <CenteredText box={label} className={styles.rackName} fontSize={14}>
+            {firstTextThatFits([formatRackName(name).replace('r', 'R'), name], label.width, 14)}
           </CenteredText>
         </g>
       ))}

@@ -1,3 +1,4 @@
+import { range } from 'd3-array'
 import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
 import { NAMENODE } from '../../../protocols/mapreduce/state.ts'
 import { truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
@@ -40,15 +41,13 @@ export function NamenodeBox({ drawing }: { drawing: HdfsFigureAtStep }) {
               </CenteredText>
             )),
           )}
-          {table.rows.map(
-            ({ block, ...box }, i) =>
-              block && (
-                <g key={i}>
-                  <path className={styles.hairline} d={`M${box.x} ${box.y}h${box.width}`} />
-                  <MetadataRow block={block} box={box} drawing={drawing} />
-                </g>
-              ),
-          )}
+          {table.rows.map(({ block, unfinishedFile, ...box }, i) => (
+            <g key={i}>
+              <path className={styles.hairline} d={`M${box.x} ${box.y}h${box.width}`} />
+              {block && <MetadataRow block={block} box={box} drawing={drawing} />}
+              {!block && unfinishedFile && <UnallocatedRow file={unfinishedFile} box={box} drawing={drawing} />}
+            </g>
+          ))}
         </g>
       )}
     </g>
@@ -80,8 +79,42 @@ interface MetadataRowProps {
   drawing: HdfsFigureAtStep
 }
 
+/** Returns the box of the datanode at position `index` in a row's list of locations. */
+function locationChipBox(row: PixelRect, index: number, table: HdfsFigureAtStep['table']): PixelRect {
+  const { columns, locationWidth: width, locationGap } = table
+  const height = Math.min(24, row.height - 3)
+  const x = row.x + (columns.get('locations')?.offset ?? 0) + index * (width + locationGap)
+  return { x, y: row.y + (row.height - height) / 2, width, height }
+}
+
+/** Draws a placeholder for a block that the writer has not requested from the namenode yet. */
+function UnallocatedRow({ file, box, drawing }: Omit<MetadataRowProps, 'block'> & { file: string }) {
+  const { table, viewModel } = drawing
+  const { columns, fontSize } = table
+  const texts: Partial<Record<MetadataColumn, string[]>> = {
+    // The namenode learns the file's name from the request for the first block.
+    file: [viewModel.files.some(({ name }) => name === file) ? file : '–'],
+    block: ['not allocated', '–'],
+    count: [`0 of ${viewModel.targetReplicas}`],
+  }
+  return (
+    <>
+      {[...columns].map(([name, { offset, width }]) => (
+        <CenteredText key={name} box={box} x={box.x + offset} className={styles.faint} fontSize={fontSize}>
+          {firstTextThatFits(texts[name] ?? [], width - 4, fontSize)}
+        </CenteredText>
+      ))}
+      {columns.has('locations') &&
+        range(viewModel.targetReplicas).map((i) => {
+          const chip = locationChipBox(box, i, table)
+          return <rect key={i} className={styles.unallocated} {...chip} rx={chip.height / 2} />
+        })}
+    </>
+  )
+}
+
 function MetadataRow({ block, box, drawing: { table, viewModel, shadedBlocks } }: MetadataRowProps) {
-  const { columns, locationWidth, locationGap, fontSize } = table
+  const { columns, fontSize } = table
   const { lacking, targetReplicas } = viewModel
   const live = countLiveReplicas(block)
   const isClosed = block.bytes !== undefined
@@ -99,20 +132,18 @@ function MetadataRow({ block, box, drawing: { table, viewModel, shadedBlocks } }
       )
     )
   }
-  const locations = columns.get('locations')
-  const chipHeight = Math.min(26, box.height - 3)
+
   return (
     <g data-node={block.id} data-file={block.file} data-lacking={position < 0 ? undefined : block.id}>
       <rect className={isShaded ? styles.row : styles.target} {...box} x={box.x - 5} width={box.width + 10} rx={6} />
       {cell('file', 'subtitle', block.file)}
       {cell('block', isShaded ? 'blockId' : 'strong', block.id)}
-      {locations &&
+      {columns.has('locations') &&
         block.locations.map(({ datanode, status }, i) => {
-          const x = box.x + locations.offset + i * (locationWidth + locationGap)
-          const chip = { x, y: box.y + (box.height - chipHeight) / 2, width: locationWidth, height: chipHeight }
+          const chip = locationChipBox(box, i, table)
           return (
             <g key={datanode} className={`${styles.location} ${styles[status]}`}>
-              <rect {...chip} rx={chipHeight / 2} />
+              <rect {...chip} rx={chip.height / 2} />
               <CenteredText box={chip} fontSize={fontSize}>
                 {datanode}
               </CenteredText>

@@ -84,7 +84,8 @@ export function layOutHdfsMessages(
     }
     // The arrival of an acknowledgment is a routine step, but its journey is part of the pipeline's story.
     const isNewAck = message.kind === 'stored' && look.sentNow && look.tone !== 'lost'
-    const content = { label, isData, small, variant: isData ? 'fileData' : 'control' }
+    const dataVariant = layout.hasBoldLines ? 'fileData bold' : 'fileData'
+    const content = { label, isData, small, variant: isData ? dataVariant : 'control' }
     return { record, look: isNewAck ? { ...look, tone: 'told' as const } : look, ...content, candidates }
   })
   return placeMessages(routes, { obstacles: [client, namenode], maxLabelLength })

@@ -1,6 +1,6 @@
 import { range, sum } from 'd3-array'
 import { inclusiveIntegerRange } from '../../../engine/text/collections.ts'
-import { clamp, type PixelRect } from '../../../scene/graphics/geometry.ts'
+import { clamp, type PixelRect, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
 import { STAGE_PHONE_BREAKPOINT_px, STAGE_WIDE_BREAKPOINT_px } from '../../../ui/stage/fitFigureIntoStage.ts'
 import type { RackViewModel } from '../model/hdfsViewModel.ts'
@@ -28,8 +28,9 @@ export interface HdfsLayout {
   readonly titleHeight: number
   /** The y coordinates at which messages and data cross the corridor, starting next to the racks. */
   readonly lanes: readonly number[]
-  readonly racks: readonly (PixelRect & { readonly name: string })[]
-  readonly rackLabelHeight: number
+  readonly racks: readonly (PixelRect & { readonly name: string; readonly label: PixelRect })[]
+  /** Whether the cards are far enough apart for thick lines of data. */
+  readonly hasBoldLines: boolean
   readonly cards: readonly DatanodeCardPosition[]
 }
 
@@ -44,10 +45,10 @@ export function layOutHdfsFigure(stage: ElementSize, textScale: number, racks: r
   const isNarrow = size.width < STAGE_PHONE_BREAKPOINT_px
   const isWide = size.width >= STAGE_WIDE_BREAKPOINT_px
   const x = isNarrow ? 8 : 32 / zoom
-  const y = size.height > 500 ? 17 : 10
-  const [width, height] = [size.width - 2 * x, Math.max(190, size.height - 2 * y - 2)]
+  const [y, bottomMargin] = size.height > 500 ? [28, 18] : [10, 12]
+  const [width, height] = [size.width - 2 * x, Math.max(190, size.height - y - bottomMargin)]
   const head = { y, height: clamp(0.33 * height, 84, 176) }
-  const corridor = clamp(0.23 * (size.height - 22), 40, 120)
+  const corridor = clamp(0.23 * (size.height - 22), 40, 116)
   // On a wide stage, the messages between the client and the namenode have their own gap.
   const gap = isWide ? clamp(0.24 * width, 244, 310) : 8
   const client = { ...head, x, width: (isNarrow ? 0.38 : 0.43) * (width - gap) }
@@ -73,7 +74,7 @@ const MAX_CARD_WIDTH = 240
 function placeRacks(
   area: PixelRect,
   racks: readonly RackViewModel[],
-): Pick<HdfsLayout, 'racks' | 'rackLabelHeight' | 'cards'> {
+): Pick<HdfsLayout, 'racks' | 'hasBoldLines' | 'cards'> {
   const counts = racks.map(({ datanodes }) => datanodes.length)
   const columnsFor = (rows: number) => counts.map((count) => Math.ceil(count / rows))
   const rowCounts = inclusiveIntegerRange(1, Math.max(1, ...counts))
@@ -87,10 +88,13 @@ function placeRacks(
   const gapCount = sum(columns) + 3 * racks.length - 2
   const width = Math.min(MAX_CARD_WIDTH, (area.width - gapCount * gap) / sum(columns))
   const noteLines = rows > 1 || area.height < 110 ? 0 : width > 120 ? 1 : area.height < 150 ? 2 : 3
-  const [noteGap, rackLabelHeight] = noteLines === 1 && area.height > 200 ? [9, 34] : [5, 24]
+  const [noteGap, labelHeight] = noteLines === 1 && area.height > 200 ? [9, 32] : [5, 24]
+  // Lines enter the cards from above. A rack's name fits between them only above the gap between two wide cards.
+  const isLabelOnTop = noteLines === 1 && counts.every((count) => count > 1)
   const noteHeight = noteLines * NOTE_LINE_HEIGHT + (noteLines > 0 ? noteGap + 1 : 0)
-  const top = Math.min(10, 2 * gap)
-  const rowPitch = (area.height - top - noteHeight - rackLabelHeight) / rows
+  const padding = Math.min(isLabelOnTop ? 8 : 10, 2 * gap)
+  const top = isLabelOnTop ? labelHeight : padding
+  const rowPitch = (area.height - padding - noteHeight - labelHeight) / rows
   const height = rowPitch - (rows > 1 ? Math.min(gap, rowPitch / 5) : 0)
   const cards: DatanodeCardPosition[] = []
   let next = area.x + (area.width - gapCount * gap - width * sum(columns)) / 2
@@ -104,9 +108,13 @@ function placeRacks(
       const note = { x: x - gap / 2, y: y + height + noteGap, width: width + gap, height: noteLines * NOTE_LINE_HEIGHT }
       cards.push({ name: datanode.name, x, y, width, height, aisle: k < count ? undefined : x - gap / 2, note })
     }
-    return box
+    const middleGapX = box.x + Math.floor(count / 2) * (width + gap) + gap / 2
+    const label = isLabelOnTop
+      ? rectCenteredAt({ x: middleGapX, y: box.y + labelHeight / 2 }, 0.44 * width + gap, labelHeight)
+      : { x: box.x, y: box.y + box.height - labelHeight, width: box.width, height: labelHeight }
+    return { ...box, label }
   })
-  return { racks: boxes, rackLabelHeight, cards }
+  return { racks: boxes, hasBoldLines: noteLines === 1 && area.height > 170, cards }
 }
 
 /** Returns the area below the title in the card of the client or the namenode. */

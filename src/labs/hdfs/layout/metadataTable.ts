@@ -2,11 +2,19 @@ import { max, range, sum } from 'd3-array'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import { clamp, type PixelRect } from '../../../scene/graphics/geometry.ts'
 import { columnOfRect } from '../../mapreduce/layout/evenDivision.ts'
+import { listFileStrips } from '../model/fileStrips.ts'
 import type { HdfsBlockViewModel, HdfsViewModel } from '../model/hdfsViewModel.ts'
 import type { ReservedBlockPositions } from '../model/reservedSlots.ts'
 import { bodyOfHdfsCard, type HdfsLayout } from './hdfsLayout.ts'
 
 export type MetadataColumn = 'file' | 'block' | 'locations' | 'count' | 'queue'
+
+interface MetadataRowShape extends PixelRect {
+  /** Undefined while the row's block does not exist. */
+  readonly block: HdfsBlockViewModel | undefined
+  /** The file of the row's block, if a user is writing that file and still needs blocks for it. */
+  readonly unfinishedFile: string | undefined
+}
 
 /** The namenode's table, with one row for each block. */
 export interface MetadataTableLayout {
@@ -18,8 +26,7 @@ export interface MetadataTableLayout {
   readonly fontSize: number
   /** The row of headings above each part of the table. Empty if the headings do not fit. */
   readonly headings: readonly PixelRect[]
-  /** A row is blank while its block does not exist. */
-  readonly rows: readonly (PixelRect & { readonly block: HdfsBlockViewModel | undefined })[]
+  readonly rows: readonly MetadataRowShape[]
   /** The number of blocks that do not fit. */
   readonly hiddenCount: number
 }
@@ -36,10 +43,12 @@ const OPTIONAL_COLUMNS = ['queue', 'file', 'count', 'locations'] as const
  */
 export function layOutMetadataTable(
   layout: HdfsLayout,
-  { blocks, datanodes, targetReplicas }: HdfsViewModel,
+  viewModel: HdfsViewModel,
   reserved: ReservedBlockPositions,
   current: string | undefined,
 ): MetadataTableLayout {
+  const { blocks, datanodes, targetReplicas } = viewModel
+  const unfinishedFiles = listFileStrips(viewModel).filter(({ pieces }) => pieces.some(({ block }) => !block))
   const area = bodyOfHdfsCard(layout.namenode, layout)
   const rowCount = Math.max(MIN_ROWS, reserved.blocks.length)
   const maxRows = Math.max(1, Math.floor(area.height / ROW_HEIGHT.min))
@@ -80,6 +89,8 @@ export function layOutMetadataTable(
     y: area.y + top + (i % rowsPerPart) * height,
     height,
     block: blocks.find(({ id }) => id === reserved.blocks[first + i]),
+    unfinishedFile: unfinishedFiles.find(({ name }) => name === reserved.fileOfBlock.get(reserved.blocks[first + i]))
+      ?.name,
   }))
   return {
     columns,

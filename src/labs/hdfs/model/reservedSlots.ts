@@ -15,6 +15,7 @@ export interface ReservedBlockPositions {
   readonly files: readonly string[]
   /** The blocks of all files, file by file. */
   readonly blocks: readonly BlockId[]
+  readonly fileOfBlock: ReadonlyMap<BlockId | undefined, string>
   readonly maxBlocksPerFile: number
   readonly maxLocationsPerBlock: number
   readonly hasQueue: boolean
@@ -56,6 +57,7 @@ export function reserveBlockPositions(snapshots: readonly HdfsStorageViewModel[]
   return {
     files: [...new Set(strips.map(({ name }) => name))],
     blocks: [...new Set(groups(blocks, ({ file }) => file).flatMap(([, ofFile]) => ofFile.map(({ id }) => id)))],
+    fileOfBlock: new Map(blocks.map(({ id, file }) => [id, file])),
     maxBlocksPerFile: max(strips, ({ pieces }) => pieces.length) ?? 0,
     maxLocationsPerBlock: max(blocks, ({ locations }) => locations.length) ?? 0,
     appendedBlocks: new Set(blocks.flatMap(({ id, parts }) => (parts ? id : []))),
