@@ -1,4 +1,4 @@
-import { range, sum } from 'd3-array'
+import { range, sort, sum } from 'd3-array'
 import { encodeUtf8 } from '../../../engine/input/utf8.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
@@ -10,6 +10,7 @@ import { getCategoryStyleForIndex } from '../../../scene/graphics/categoryStyle.
 import { type PixelRect, padRect, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
 import {
   candidatePositionsAlongPaths,
+  MESSAGE_LABEL_DIMENSIONS,
   type MessageDrawingModel,
   type MessageWithCandidatePositions,
   messageLabelWidth,
@@ -23,6 +24,7 @@ import { JOB_COLUMNS } from './columnWidths.ts'
 import { findJobFigureBox } from './jobLayout.ts'
 import { type JobFigureShapes, pathOfJobMessage } from './messageCurves.ts'
 import { findJobMessageSourceAndTarget, shortJobMessageLabel } from './messageEndpoints.ts'
+import type { ShuffleLineShape } from './shuffleLines.ts'
 import { createTokenForPair } from './text/flowTokens.ts'
 
 const MAX_LISTED_PAIRS = 3
@@ -33,11 +35,15 @@ const MAX_LABELED_MESSAGES = 10
  * The positions to try for a label, as fractions of the path. They are dense, because only short stretches are free.
  */
 const CONTROL_POSITIONS = range(0.02, 1, 0.02).sort((a, b) => Math.abs(a - 0.5) - Math.abs(b - 0.5))
-/** The first pair of a partition rests past the middle of its lane, and the other pairs line up behind it. */
+/** The enlarged pair rests past the middle of its lane. The other pairs stay as close to that position as they can. */
 const FIRST_PAIR_POSITION = 0.64
-const PAIR_POSITIONS = [...range(FIRST_PAIR_POSITION, 0.05, -0.06), ...range(0.7, 0.95, 0.06)]
+const PAIR_POSITIONS = sort(range(0.08, 0.92, 0.02), (t) => Math.abs(t - FIRST_PAIR_POSITION))
+/** With more lanes than this, a pair covers another lane wherever it rests. */
+const MAX_AVOIDED_LANES = 16
+/** A pair keeps this extra distance from a lane on which other pairs travel. */
+const BUSY_LANE_MARGIN = 24
 /** The style sheet enlarges a pair with the marked key to about this size, if the lanes are long enough. */
-const LARGE_PAIR = { widthFactor: 1.7, height: 64, minLaneWidth: 400 } as const
+const LARGE_PAIR = { widthFactor: 1.9, height: 64, minLaneWidth: 400 } as const
 
 /** The key that the figure marks in every phase, because the user follows it or the headline quotes it. */
 export interface MarkedJobKey {
@@ -96,15 +102,26 @@ export function layOutJobMessages(
       const emphasisOf = (key: string | undefined, position: number) =>
         isLarge && position === 0 ? 'marked large' : isMarked(key) ? 'marked' : ''
       const isAside = hasHeadline && !partition && look.tone !== 'told' && look.tone !== 'lost'
+      const positionsOf = (label: string, position: number): number[] => {
+        if (isLarge && position === 0) return [FIRST_PAIR_POSITION, ...PAIR_POSITIONS]
+        const positions = sortPositionsByClearance(path, label, shapes.shuffle, layout.zoom)
+        if (position === 0 || first === undefined) return positions
+        // The path is solid up to the first pair, so the other pairs stay behind that pair if they can.
+        const [front = 1] = positionsOf(first.label, 0)
+        return sort(positions, (t) => Number(t > front))
+      }
       return capsules.map(({ label, key }, position) => ({
         record,
         look,
         label,
         words,
         ...(style && { variant: `pair reducer${style} position${position} ${emphasisOf(key, position)}` }),
+        hasDiamond: isLarge && position === 0 && look.tone !== 'lost',
+        hasCasing: Boolean(style) && layout.focus === 'shuffle' && layout.scale === 'boxes',
         obstacles: isLarge && position === 0 ? [] : largePair,
         small: isAside || (!keepsLabel && (crowded || layout.scale === 'tiles' || isHeartbeat(message))),
-        candidates: () => candidatePositionsAlongPaths([path], partition ? PAIR_POSITIONS : CONTROL_POSITIONS),
+        candidates: () =>
+          candidatePositionsAlongPaths([path], partition ? positionsOf(label, position) : CONTROL_POSITIONS),
       }))
     },
   )
@@ -126,6 +143,32 @@ export function layOutJobMessages(
     ],
     area: { left: 2, right: layout.size.width - 2 },
     maxLabelLength: MAX_LABEL_LENGTH,
+  })
+}
+
+/** Returns the positions for a pair's label, starting with those where it covers the least of the other lanes. */
+function sortPositionsByClearance(
+  path: MessageTravelPath,
+  label: string,
+  lanes: readonly ShuffleLineShape[],
+  zoom: number,
+): number[] {
+  if (lanes.length > MAX_AVOIDED_LANES) return PAIR_POSITIONS
+  const halfWidth = (messageLabelWidth(label) / 2 + 4) * zoom
+  const halfHeight = (MESSAGE_LABEL_DIMENSIONS.height / 2 + 4) * zoom
+  const points = lanes
+    .filter(({ curve }) => curve !== path)
+    .flatMap(({ curve, status }) =>
+      range(0, 1, 0.02).map((t) => ({
+        ...pointOnTravelPath(curve, t),
+        margin: status === 'moving' ? BUSY_LANE_MARGIN * zoom : 0,
+      })),
+    )
+  return sort(PAIR_POSITIONS, (t) => {
+    const center = pointOnTravelPath(path, t)
+    return points.filter(
+      ({ x, y, margin }) => Math.abs(x - center.x) < halfWidth + margin && Math.abs(y - center.y) < halfHeight + margin,
+    ).length
   })
 }
 

@@ -119,9 +119,9 @@ export function layOutJobFigure(
   const nodeRow = { y: (chainRow?.height ?? 0) + topMargin, height: (isShort ? 24 : 26) * zoom, lines } as const
   const nodesEnd = nodeRow.y + lines * nodeRow.height + (lines - 1) * 5
   const corridorY = nodesEnd + (isShort ? 18 : 23) * zoom
-  const headingsY = hasNodes ? corridorY + (isShort ? 17 : 15) * zoom : (chainRow?.height ?? 0) + 4
-  const headings = { y: headingsY, height: (isShort ? 24 : hasNodes ? 32 : 39) * zoom }
-  const top = headings.y + headings.height + (isShort ? 6 : hasNodes ? 10 : 15) * zoom
+  const headingsY = hasNodes ? corridorY + (isShort ? 17 : 15) * zoom : (chainRow?.height ?? 0) + (isShort ? 4 : 16)
+  const headings = { y: headingsY, height: (isShort ? 24 : 32) * zoom }
+  const top = headings.y + headings.height + (isShort ? 6 : hasNodes ? 10 : 12) * zoom
   const bottom = size.height - (isShort ? 6 : 14)
   const rowGap = (isShort || maps > 6 ? 5 : 10) * zoom
   const heightOfEach = (count: number) => (bottom - top + rowGap) / Math.max(1, count) - rowGap

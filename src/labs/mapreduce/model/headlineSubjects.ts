@@ -20,7 +20,7 @@ export function findSubjectsOfHeadline(headline: string): JobHeadlineSubjects {
     numbers.split(' and ').flatMap((index) => (COLUMNS_BY_NOUN[noun] ?? []).map((column) => `${column} ${index}`)),
   )
   return {
-    key: /(?<=")[^"]+(?=")|\[\d+(,\d+)+\]/.exec(headline)?.[0],
+    key: /(?<=["“])[^"”]+(?=["”])|\[\d+(,\d+)+\]/.exec(headline)?.[0],
     boxes: new Set(boxes),
     hasBarrier: /barrier/i.test(headline),
   }

@@ -93,7 +93,7 @@ test.each(['word-count', 'pairs', 'pairs-combined', 'hello-world', 'block-bounda
     const recorded = runOf(`mapreduce-${name}`)
     const steps = keyStepsOf(recorded)
     const quoted = recorded.scenario.beats.flatMap(({ claim }, i) =>
-      [...claim.matchAll(/"(\w+)" → \[(.*?)\]/g)].map(([, key, values]) => ({ step: steps[i], key, values })),
+      [...claim.matchAll(/“(\w+)” → \[(.*?)\]/g)].map(([, key, values]) => ({ step: steps[i], key, values })),
     )
     expect(quoted).not.toEqual([])
     for (const { step, key, values } of quoted) {
@@ -104,7 +104,7 @@ test.each(['word-count', 'pairs', 'pairs-combined', 'hello-world', 'block-bounda
 )
 
 test('a headline highlights the key that it quotes and the tasks that it names', () => {
-  expect(findSubjectsOfHeadline('Reducer 0 waits at the barrier for "be" from map tasks 6 and 7.')).toEqual({
+  expect(findSubjectsOfHeadline('Reducer 0 waits at the barrier for “be” from map tasks 6 and 7.')).toEqual({
     key: 'be',
     boxes: new Set(['reduce 0', 'output 0', 'map 6', 'partition 6', 'map 7', 'partition 7']),
     hasBarrier: true,

@@ -92,7 +92,7 @@ function ReducerKeyRows({
   const { layout, viewModel, shuffle, markedKey } = drawing
   const { zoom } = layout
   const expected = shuffle
-    .filter(({ reducer, status }) => reducer === reduce.index && (status === 'moving' || status === 'asked'))
+    .filter(({ reducer, status }) => reducer === reduce.index && status !== 'here' && status !== 'none')
     .flatMap(({ map }) => viewModel.maps[map]?.partitions?.[reduce.index]?.pairs ?? [])
   const { rows, note } = layOutReducerRows(reduce.rows, box, layout, markedKey, expected)
   return (
