@@ -77,9 +77,10 @@ export function layOutChordStage(box: ElementSize, textScale: number, content: C
   const marks = content.hasDots ? 'labels' : hasLabels ? 'arcs' : 'pointers'
   const needed = OUTSIDE_RING[lettered || replicas > 1 ? 'stacks' : marks] * zoom
   const above = content.hasDots || lettered ? needed : Math.min(needed, MAX_MARGIN_SHARE * height)
-  const nodeLabel = (lettered ? 48 : 20) + estimateTextWidth(String(2 ** bits), 15)
+  // With replication, a node has its keys beside it, and each key has a diamond before its label.
+  const label = (replicas > 1 ? 54 : lettered ? 48 : 20) + estimateTextWidth(String(2 ** bits), 15)
   const isNarrow = box.width < STAGE_PHONE_BREAKPOINT_px * scale
-  const beside = Math.max(OUTSIDE_RING[isNarrow ? 'besideOnPhone' : 'beside'], nodeLabel) * zoom
+  const beside = Math.max(OUTSIDE_RING[isNarrow ? 'besideOnPhone' : 'beside'], label) * zoom
   const radius = Math.max(44, Math.min(width / 2 - beside, height / 2 - above))
   // The arrows that the cards describe often fill the space next to the cards, so the ring leaves more space there.
   const shift = content.aside === 'cards' && bounds.left > 0 ? clamp(width / 2 - radius - beside, 0, beside / 2) : 0
