@@ -40,7 +40,7 @@ export function StoredFileFigure({ file, written_mb, size: { width, height } }: 
         const padding_mb = size_mb - Math.max(0, original_mb) - records.length * APPENDED_RECORD_MB
         return (
           <g key={index} data-block={index + 1}>
-            <DiagramText x={from} y={FILE_ROW.y - 26} size={isNarrow ? 28 : 32}>
+            <DiagramText x={from} y={FILE_ROW.y - 26} size={isNarrow ? 30 : 32}>
               {isNarrow ? '' : 'Block '}
               {index + 1}: {size_mb} MB
             </DiagramText>
@@ -58,7 +58,7 @@ export function StoredFileFigure({ file, written_mb, size: { width, height } }: 
             {padding_mb > 0 && (
               <>
                 <DiagramBox box={boxOf(size_mb - padding_mb, padding_mb)} radius={4} look="group" />
-                <DiagramText x={from + size} y={FILE_ROW.y + FILE_ROW.height + 26} anchor="end" size={28} tone="faint">
+                <DiagramText x={from + size} y={FILE_ROW.y + FILE_ROW.height + 26} anchor="end" tone="faint">
                   padding ↑
                 </DiagramText>
               </>
