@@ -139,7 +139,7 @@ function OwnOrRentTables({ load, owned }: { load: LoadProfile; owned: number }) 
 /** Draws five service models side by side, from fully self-managed to fully managed by the provider. */
 function CloudServiceModelsFigure() {
   return (
-    <section className={styles.layers}>
+    <section className={styles.layers} data-flows>
       <div className={styles.key}>
         <h2>Who manages each layer?</h2>
         <p className={styles.layer} data-yours="true">
