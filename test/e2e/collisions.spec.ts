@@ -10,10 +10,11 @@ import { findLayoutProblems } from './support/layoutProblems.ts'
 import { withoutPainting } from './support/painting.ts'
 import { lastStep } from './support/stepping.ts'
 
-// Opens every key step, and fails on text that overlaps, is cut off or is too small, and on a message over a node.
-test.use({ viewport: { width: 1366, height: 768 }, contextOptions: { reducedMotion: 'reduce' } })
-
+const LAPTOP = { width: 1366, height: 768 }
 const PHONE = { width: 390, height: 844 }
+
+// Opens every key step, and fails on text that overlaps, is cut off or is too small, and on a message over a node.
+test.use({ viewport: LAPTOP, contextOptions: { reducedMotion: 'reduce' } })
 
 /** Runs in the page. Each node is measured by its label, because its group also holds marks that lie far from it. */
 function findMessagesOverNodes(): string[] {
@@ -74,22 +75,25 @@ for (const route of routes) {
   })
 }
 
-// A lecture is walked only at the projector's size. On a phone, some of its pages still have clipped or small text.
-for (const id of LECTURE_IDS) {
-  test(`nothing collides in the screens of ${id}`, async ({ page }) => {
-    test.slow()
-    const screens = listLectureScreens(await publicLecture(id))
-    await open(page, `#/${id}`)
-    await lecture.start(page).click()
-    const found: string[] = []
-    await withoutPainting(page, async () => {
-      for (const number of screens.keys()) {
-        await expect(page.locator('main[inert], [aria-busy=true]')).toHaveCount(0)
-        await waitUntilReady(page)
-        found.push(...(await findCollisions(page, `screen ${number + 1}`)))
-        await page.keyboard.press('ArrowRight')
-      }
+// A lecture is shown on a projector in class, and students go through it again on their phones.
+for (const [device, viewport] of Object.entries({ laptop: LAPTOP, phone: PHONE })) {
+  for (const id of LECTURE_IDS) {
+    test(`nothing collides in the screens of ${id} on a ${device}`, async ({ page }) => {
+      test.slow()
+      const screens = listLectureScreens(await publicLecture(id))
+      await page.setViewportSize(viewport)
+      await open(page, `#/${id}`)
+      await lecture.start(page).click()
+      const found: string[] = []
+      await withoutPainting(page, async () => {
+        for (const number of screens.keys()) {
+          await expect(page.locator('main[inert], [aria-busy=true]')).toHaveCount(0)
+          await waitUntilReady(page)
+          found.push(...(await findCollisions(page, `screen ${number + 1}`)))
+          await page.keyboard.press('ArrowRight')
+        }
+      })
+      expect(found).toEqual([])
     })
-    expect(found).toEqual([])
-  })
+  }
 }
