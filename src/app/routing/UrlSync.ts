@@ -67,7 +67,7 @@ export class UrlSync {
       // determine whether the link includes the stepping mode.
       const hasEnded = before.isRecording && !opened.isRecording
       const isBehindPage = mainView.getState().page !== undefined
-            if (isBehindPage) return
+      if (isBehindPage) return
       if (opened.cursor !== before.cursor || hasEnded) writer.writeSoon()
       // Do not wait: until this write, a reload would open the step in the wrong mode.
       if (hasEnded) writer.flush()
