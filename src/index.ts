@@ -1,4 +1,5 @@
 import { parseHistoryAndCheckLinearizability } from './cli/portable/checkHistoryText.ts'
+import { explainScenario } from './cli/portable/explainScenario.ts'
 import { InputError } from './cli/portable/inputError.ts'
 import { convertToScenarioJsonThenCall } from './cli/portable/libraryInput.ts'
 import { loadScenarioFromText } from './cli/portable/loadScenario.ts'
@@ -17,6 +18,7 @@ import type {
   ProtocolOptions,
   RecordedNode,
   RecordedRun,
+  RunExplanation,
   RunOptions,
   RunResult,
   Scalar,
@@ -44,6 +46,7 @@ export type {
   ProtocolOptions,
   RecordedNode,
   RecordedRun,
+  RunExplanation,
   RunOptions,
   RunResult,
   Scalar,
@@ -109,6 +112,16 @@ function recordScenario(scenario: Scenario, { violations }: RunOptions): Recorde
 }
 
 /**
+ * Explains a run of a scenario or a protocol: its key steps, and its outcome with the cause.
+ *
+ * @param input the same input as for `run`.
+ * @returns the object that `explain FILE` prints.
+ */
+export async function explain(input: string | object, options: ProtocolOptions = {}): Promise<RunExplanation> {
+  return withScenario(input, options, explainScenario)
+}
+
+/**
  * Runs the model checker, which searches all orders of events for a violated invariant. The search blocks its thread,
  * so call this function from a worker in a web page.
  *
@@ -155,7 +168,7 @@ export function linearizability(
 function withScenario<Result>(
   input: string | object,
   options: ProtocolOptions,
-  task: (scenario: Scenario) => Result,
+  task: (scenario: Scenario) => Result | Promise<Result>,
 ): Promise<Result> {
   return convertToScenarioJsonThenCall(input, options, async (text) =>
     task(await loadScenarioFromText(text, { printsWarnings: false })),

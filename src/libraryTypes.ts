@@ -168,6 +168,13 @@ export interface TraceStep {
   readonly mark_id: string | null
 }
 
+/** The key steps and the conclusion of a run in plain text, as the app shows them. */
+export interface RunExplanation {
+  readonly keySteps: readonly { readonly step: number; readonly label: string; readonly headline: string }[]
+  /** The outcome and its cause. */
+  readonly conclusion: string
+}
+
 /** A finished run with all its steps. */
 export interface RecordedRun {
   /** All steps of the run, in order. */

@@ -68,6 +68,14 @@ export const CLI_SUBCOMMANDS: Readonly<Record<string, CliSubcommand | CliSubcomm
         (await import('./trace.ts')).runTraceCommand(text, 'full' in options, violationOptions(options)),
       ),
   },
+  explain: {
+    ...FILE_OPERAND,
+    description: ['prints the key steps and the conclusion of a run, as the app shows them, in one JSON object'],
+    options: async () => PROTOCOL_FILE_OPTIONS,
+    switches: { fifo },
+    run: async (file, options) =>
+      runSubcommandOnScenarioFile(file, options, (await import('./explain.ts')).runExplainCommand),
+  },
   check: {
     ...FILE_OPERAND,
     description: [

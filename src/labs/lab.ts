@@ -165,11 +165,7 @@ export interface LabViews<State = unknown, Config = unknown>
   /** The one or two parameters that the lesson invites users to change. They appear first in the Settings menu. */
   readonly QuickSettings?: ComponentType
   readonly lessons?: LabLessons<LoadedRun<State, Config>>
-  /**
-   * Whether it is normal for operations to be unfinished at the end of a run, such as a Mesos task that is still
-   * running. If so, the run's summary does not report on operations.
-   */
-  readonly hasOpenEndedOperations?: true
+
   readonly tryIt?: TryItTabOptions<LoadedRun<State, Config>>
   /**
    * Returns a button that fixes a stuck run by changing the scenario's settings. If it returns one, this button is

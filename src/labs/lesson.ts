@@ -8,10 +8,12 @@ export interface LessonLink {
 }
 
 /** One experiment that the summary suggests. Its button opens `path` or calls `run`. */
-export type SuggestedLessonExperiment = { readonly question: string; readonly label: string } & (
-  | { readonly path: string }
-  | { run(): void }
-)
+export type SuggestedLessonExperiment = {
+  readonly question: string
+  readonly label: string
+  /** Needed unless the conclusion of the new run answers the question. */
+  readonly answer?: string
+} & ({ readonly path: string } | { run(): void })
 
 /** The texts that accompany a run: its subject, shown at the start, and its summary, shown at the end. */
 export interface Lesson {
@@ -30,7 +32,7 @@ export interface Lesson {
 
 /** A lesson as the build copies it from a scenario file. It is plain data, so its suggestion has no `run` function. */
 export interface SerializableLesson extends Omit<Lesson, 'suggestion'> {
-  readonly suggestion: Pick<SuggestedLessonExperiment, 'question' | 'label'> & {
+  readonly suggestion: Pick<SuggestedLessonExperiment, 'question' | 'label' | 'answer'> & {
     readonly path?: string
     /** Runs the scenario again with these `config` values. `setting` names the change in the Undo button. */
     readonly rerun?: { readonly setting: string; readonly config: object }

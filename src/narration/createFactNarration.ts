@@ -3,6 +3,7 @@ import type { Milestone } from '../engine/kernel/milestone.ts'
 import type { Address } from '../engine/kernel/role.ts'
 import type { StepExplanation, StepTimelineAnnotation } from '../engine/record/stepNote.ts'
 import type { FactNarrator, LabProtocol, ProtocolNarration } from '../engine/run/protocol.ts'
+import type { LabStory } from './story/labStory.ts'
 
 type FactTable<F extends Fact, Result, Self> = {
   readonly [Kind in F['kind']]: (fact: Extract<F, { kind: Kind }>, self: Self) => Result
@@ -46,14 +47,19 @@ export function createFactNarration<F extends Fact, Self extends Address = Addre
 
 /** The text that a lab adds to its protocol. `stuck` and `userCodeFailure` replace those of `Protocol.progress`. */
 type LabNarration<S, M, T, C> = ProtocolNarration<S, M> &
-  Pick<NonNullable<LabProtocol<S, M, T, C>['progress']>, 'stuck' | 'userCodeFailure'>
+  Pick<NonNullable<LabProtocol<S, M, T, C>['progress']>, 'stuck' | 'userCodeFailure'> & {
+    /** A story reads a `FinishedRun` with the lab's own types. */
+    readonly story?: LabStory<never>
+  }
 
 export function withNarration<S, M, T, C>(
   protocol: LabProtocol<S, M, T, C>,
-  { stuck, userCodeFailure, ...narration }: NoInfer<LabNarration<S, M, T, C>>,
-): LabProtocol<S, M, T, C> {
+  { stuck, userCodeFailure, story, ...narration }: NoInfer<LabNarration<S, M, T, C>>,
+): LabProtocol<S, M, T, C> & { readonly story?: LabStory } {
   return {
     ...protocol,
+    // The cast is safe, because a story is given only runs of its own lab.
+    story: story as LabStory | undefined,
     narration,
     progress: { ...protocol.progress, ...(stuck && { stuck }), ...(userCodeFailure && { userCodeFailure }) },
   }

@@ -1,8 +1,9 @@
 import type { LabProtocol } from '../engine/run/protocol.ts'
 import type { ScenarioParsingRules } from '../engine/scenario/parse.ts'
+import type { LabStory } from './story/labStory.ts'
 
 /** A protocol for callers that do not need to know its state and message types. */
-export type AnyProtocol = LabProtocol<unknown, unknown, unknown, unknown>
+export type AnyProtocol = LabProtocol<unknown, unknown, unknown, unknown> & { readonly story?: LabStory }
 
 /** Loads each lab's protocol with its narration, on demand. A new lab needs one line here. */
 const loaders: Readonly<Record<string, () => Promise<unknown>>> = {

@@ -1,5 +1,5 @@
 import type { Locator, Page } from '@playwright/test'
-import { stripHeadlineMarkup } from '../../src/scene/keyStepClaims.ts'
+import { stripHeadlineMarkup } from '../../src/narration/story/keyStepClaims.ts'
 import { compressForUrl } from '../../src/store/url/urlCompression.ts'
 import { common } from './locators/common.ts'
 import { labPages } from './locators/labPages.ts'

@@ -1,5 +1,5 @@
 import { formatCountWithSeparators } from '../../engine/text/plural.ts'
-import { findEditedScenarioParameters, serializeRunParameters } from '../../store/session/editDescription.ts'
+import { findEditedScenarioParameters, serializeRunParameters } from '../../narration/story/editDescription.ts'
 import { describeBranch } from '../../ui/timeline/controls/BranchMenuItems.tsx'
 import { formatNumberWithSeparators } from '../../ui/timeline/timelineText.ts'
 import type { FrameDifferences } from './frameDifferences.ts'

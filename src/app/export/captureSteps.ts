@@ -1,7 +1,7 @@
 import { sentenceToText } from '../../engine/record/stepNote.ts'
 import { narrationBeforeFirstStep, narrationForFrame } from '../../scene/caption.ts'
 import { getVisibleRun } from '../../store/activeLayer.ts'
-import { currentKeyStepHeadline, keyStepsOfRun } from '../../store/player/keySteps.ts'
+import { currentKeyStepHeadline, currentStoryHeadline, keyStepsOfRun } from '../../store/player/keySteps.ts'
 import { usePlayer } from '../../store/player/player.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { mainSession } from '../../store/session/session.ts'
@@ -55,7 +55,7 @@ export async function captureKeyStepsForExport(
   return withLightThemeAndPresenterMode(async () => {
     const screens: ExportedScreen[] = []
     for await (const now of visitSteps(opened, [...new Set(steps)].slice(0, MAX_EXPORT_FRAMES), progress)) {
-      const claim = currentKeyStepHeadline(now)
+      const claim = currentKeyStepHeadline(now) ?? currentStoryHeadline(now)
       // The question and notes were written for the key step's headline. If the headline is not true in this run, leave
       // them out and export the step's normal narration.
       const definition = claim && keySteps.find(({ step }) => step === now.cursor)?.definition

@@ -1,5 +1,5 @@
 import type { LectureDocument } from '../../engine/lecture/lecture.ts'
-import { stripHeadlineMarkup } from '../../scene/keyStepClaims.ts'
+import { stripHeadlineMarkup } from '../../narration/story/keyStepClaims.ts'
 import { findKeyStepOfScreen } from '../lecture/lectureScreens.ts'
 import { showLectureScreenAndWait } from '../lecture/presentLecture.ts'
 import { CAPTURE_READY_EVENT, type LectureScreenCapturer } from './captureFrame.ts'

@@ -24,10 +24,10 @@ export function prepareScenarioForExport(opened: LoadedRun): Scenario {
   const names = ['start', ...stableNamesOfSteps(opened.recording)]
   const keySteps = shown.map(({ step, definition, isDerived }) => {
     if (!isDerived) return definition
-    // The scenario format requires a `check` that verifies each key step's headline. A generated headline only
-    // describes its event, so it is enough to check the kind of the event.
+    // The scenario format requires a `check` that verifies each key step's headline. A generated headline was
+    // derived from this very run, so it is enough to check the kind of the event.
     const check = [{ path: 'event.kind', equals: opened.recording.step(step)?.kind ?? null }]
-    return { at: names[step] ?? 'end', claim: truncateClaim(definition.claim), check }
+    return { ...definition, at: names[step] ?? 'end', claim: truncateClaim(definition.claim), check }
   })
   const { changed_at_step: _, ...rest } = scenario
   return { ...rest, beats: keySteps }

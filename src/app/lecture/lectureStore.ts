@@ -90,12 +90,15 @@ export function doesArrowKeyChangeLectureScreen(direction: -1 | 1): boolean {
   return !player.isWaitingForRecording() && (getNextStepForPlayback(run) <= run.cursor || player.isPastKeySteps())
 }
 
-let stepper: ((direction: -1 | 1) => void) | undefined
+let stepper: ((direction: -1 | 0 | 1) => void) | undefined
 
 /** Registers the implementation of `stepThroughLecture`. It is loaded only when the first lecture is opened. */
-export function registerLectureStepHandler(step: (direction: -1 | 1) => void): void {
+export function registerLectureStepHandler(step: typeof stepper): void {
   stepper = step
 }
 
 /** Goes to the next (1) or previous (-1) screen of the lecture. Shows a notice at the end of the lecture. */
 export const stepThroughLecture = (direction: -1 | 1): void => stepper?.(direction)
+
+/** Returns from a changed run to the screen at which the lecturer left the lecture. */
+export const returnToLectureScreen = (): void => stepper?.(0)

@@ -1,7 +1,7 @@
 import { useEffect, useId, useMemo, useRef } from 'react'
+import { parseKeyStepHeadline } from '../../narration/story/keyStepClaims.ts'
 import { parseStudentAnswer } from '../../problems/marking.ts'
 import type { PracticeProblem, ProblemPartValue, ProblemType } from '../../problems/problem.ts'
-import { parseKeyStepHeadline } from '../../scene/keyStepClaims.ts'
 import { NarrationWithoutAriaLive } from '../../ui/narration/Narration.tsx'
 import { AnswerForm } from './AnswerForm.tsx'
 import { GradedPracticeAnswer } from './GradedPracticeAnswer.tsx'

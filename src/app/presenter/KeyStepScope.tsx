@@ -1,5 +1,5 @@
 import { type ReactNode, useMemo } from 'react'
-import type { KeyStepWithStepNumber } from '../../scene/keyStepClaims.ts'
+import type { KeyStepWithStepNumber } from '../../narration/story/keyStepClaims.ts'
 import {
   applyViewTogglesOfKeyStep,
   findDisplayedKeyStep,

@@ -4,10 +4,11 @@ import { LogicalTimeDiagramOrChildren } from '../../features/logical-time/logica
 import { useHeadlineIfSelectionChanged, useLogicalTimeSettings } from '../../features/logical-time/settings.ts'
 import type { Lab, LabViews, LabWithContents } from '../../labs/lab.ts'
 import { useCurrentPanel } from '../../store/panel.ts'
+import { currentConclusion } from '../../store/player/keySteps.ts'
 import { usePlayer } from '../../store/player/player.ts'
 import { usePresenterZoom } from '../../store/presenterZoom.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
-import { useLoadedRun } from '../../store/session/session.ts'
+import { mainSession, useLoadedRun } from '../../store/session/session.ts'
 import { useIsPresenting, useView } from '../../store/view.ts'
 import { HoverHighlight } from '../../ui/highlight/HoverHighlight.tsx'
 import { InvariantPortalTargetsContext } from '../../ui/invariants/InvariantSummary.tsx'
@@ -22,6 +23,7 @@ import { FigureZoomContext } from '../../ui/stage/zoom/figureZoom.ts'
 import { formatStepPosition } from '../../ui/timeline/controls/stepCounterText.ts'
 import { Timeline } from '../../ui/timeline/Timeline.tsx'
 import { RUN_PAGE_FEATURES } from '../features.ts'
+import { WhatIfStrip } from '../outcome/WhatIfStrip.tsx'
 import { KeyStepTogglesProvider, SessionBeforeDeliveryProvider } from '../presenter/KeyStepScope.tsx'
 import { useInertWhileNavigating } from '../routing/pendingNavigation.ts'
 import { PanelToggles } from '../sidebar/PanelToggles.tsx'
@@ -113,6 +115,7 @@ function RunPageLayout({ lab, views, WholeRunScope = Fragment, children, opened 
   const zoom = pageZoom * (isFullWidth ? FULL_WIDTH_ZOOM : presenting && panel ? ZOOM_BESIDE_PANEL : 1)
   const hasIntro = opened.cursor === 0 && revealsFuture && !panel && !logicalTime && views.intro?.isFor(opened)
   const Intro = hasIntro ? views.intro?.Screen : undefined
+  const hasConclusion = currentConclusion(opened) !== undefined
   const editor = presenting ? undefined : views.editor
   const topicLine = (
     <BackToExerciseLink opened={opened}>
@@ -148,13 +151,14 @@ function RunPageLayout({ lab, views, WholeRunScope = Fragment, children, opened 
             ) : (
               <section className={styles.stage} aria-label="Figure" data-stage>
                 <RunPageActionsContext value={actions}>
+                  <WhatIfStrip opened={isLayer ? mainSession.getState().opened : opened} />
                   <div className={styles.story}>
-                    <div className={styles.narration}>
+                    <div className={styles.narration} data-conclusion={hasConclusion || undefined}>
                       <div className={styles.topic}>{topicLine}</div>
                       <div className={styles.sentence}>
                         <StepNarration headline={diagramHeadline} opened={opened} />
                       </div>
-                      {said === undefined && !(presenting && isKeyStepMode) && (
+                      {said === undefined && !hasConclusion && !(presenting && isKeyStepMode) && (
                         <RunFailureNotice opened={opened} views={views} presenting={presenting} />
                       )}
                     </div>

@@ -1,5 +1,5 @@
 import { useRef, useState } from 'react'
-import type { KeyStepWithStepNumber } from '../../scene/keyStepClaims.ts'
+import type { KeyStepWithStepNumber } from '../../narration/story/keyStepClaims.ts'
 import { keyStepsOfRun } from '../../store/player/keySteps.ts'
 import { lectureKeyStepsOf } from '../../store/player/lectureKeySteps.ts'
 import { usePlayer } from '../../store/player/player.ts'

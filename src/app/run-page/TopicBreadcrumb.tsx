@@ -1,8 +1,8 @@
 import type { LabLessons } from '../../labs/lesson.ts'
 import { findCourseTopicOfScenario } from '../../labs/topics.ts'
+import { hasEditedCode } from '../../narration/story/editDescription.ts'
 import { getCachedBuiltInScenario } from '../../store/loading/builtInScenarios.ts'
 import { useCurrentLectureStopStore } from '../../store/presentedStop.ts'
-import { hasEditedCode } from '../../store/session/editDescription.ts'
 import { builtInScenarioNameOf, type LoadedRun } from '../../store/session/openRun.ts'
 import styles from './TopicBreadcrumb.module.css'
 

@@ -4,13 +4,14 @@ import { doAllResultChecksPass } from '../../engine/run/resultSnapshot.ts'
 import type { ScenarioKeyStep } from '../../engine/scenario/scenario.ts'
 import type { LabPageProps, LabWithContents } from '../../labs/lab.ts'
 import { findCourseTopic } from '../../labs/topics.ts'
-import { parseKeyStepHeadline } from '../../scene/keyStepClaims.ts'
+import { parseKeyStepHeadline } from '../../narration/story/keyStepClaims.ts'
 import { showLoadErrorNotice } from '../../store/notices.ts'
 import { useCurrentLectureStopStore } from '../../store/presentedStop.ts'
 import { type PageRoute, useIsPresenting } from '../../store/view.ts'
 import { LectureHeadlineContext } from '../../ui/narration/lectureClaimContext.ts'
 import { LabPageTopicContext } from '../../ui/page/LabPageFrame.tsx'
 import { SharedSvgDefs } from '../../ui/stage/SharedSvgDefs.tsx'
+import { WhatIfStrip } from '../outcome/WhatIfStrip.tsx'
 import { TopicLine } from '../presenter/TopicLine.tsx'
 import { savePageStateInUrl } from '../routing/links.ts'
 import styles from './LabPageHost.module.css'
@@ -49,6 +50,7 @@ export function LabPageHost({ lab, page }: { lab: LabWithContents; page: LabPage
       data-ready={Content ? 'true' : undefined}
     >
       <SharedSvgDefs />
+      {!presenting && <WhatIfStrip />}
       {presenting && <TopicLine topic={`${topic} · ${entry?.title ?? ''}`} />}
       {Content && (
         <LectureHeadlineContext value={claim}>

@@ -1,27 +1,47 @@
 import { ArrowRight } from 'lucide-react'
 import { use, useMemo } from 'react'
+import { sentenceToText } from '../../engine/record/stepNote.ts'
 import type { LabViews } from '../../labs/lab.ts'
-import type { Lesson, LessonLink, SuggestedLessonExperiment } from '../../labs/lesson.ts'
-import { summarizeRun } from '../../scene/runSummary.ts'
+import type { Lesson, LessonLink } from '../../labs/lesson.ts'
+import { concludeRun } from '../../narration/story/tellStory.ts'
+import { currentConclusion } from '../../store/player/keySteps.ts'
+import { finishedRunOf } from '../../store/session/finishedRunOf.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { useLoadedRun } from '../../store/session/session.ts'
 import { Button } from '../../ui/controls/Button.tsx'
 import { isInLecture, stepThroughLecture, useLecture } from '../lecture/lectureStore.ts'
+import { trySuggestion, useAskedQuestion } from '../outcome/askedQuestion.ts'
+import { ComparisonTable } from '../outcome/ComparisonTable.tsx'
+import { compareWithOriginalRun } from '../outcome/compareRuns.ts'
+import { suggestNextChange } from '../outcome/suggestNextChange.ts'
 import { navigateToPath } from '../routing/openPath.ts'
 import { LabContext } from '../run-page/labContext.ts'
 import styles from './SummaryCard.module.css'
 import { getRunSummaryTexts } from './summaryContent.ts'
 
-/** The card at the end of a run: its main idea or outcome, one thing to try, and the next topic. */
+/**
+ * The card at the end of a run. After a lesson, it has the main idea. After any other run, it has the facts behind the
+ * conclusion. Both end with one thing to try and the next topic.
+ */
 export function SummaryCard() {
   const opened = useLoadedRun()
   const views = use(LabContext)?.views
-  if (opened === undefined || views === undefined) return null
-  const { summary, suggestion, next }: Partial<Lesson> = views.lessons ? getRunSummaryTexts(opened, views.lessons) : {}
+  return opened && views && <CardOfRun opened={opened} views={views} />
+}
+
+function CardOfRun({ opened, views }: { opened: LoadedRun; views: LabViews }) {
+  const answer = useAskedQuestion()?.answer
+  const { summary, rows, suggestion, next } = useMemo(() => buildCardContent(opened, views), [opened, views])
+  const idea = answer ?? summary
   return (
     <section className={styles.card} aria-label="Summary" data-summary>
-      <h2>Summary</h2>
-      <p className={styles.idea}>{summary ?? <Outcome opened={opened} views={views} />}</p>
+      {idea && (
+        <>
+          <h2>{answer ? 'Answer' : 'Summary'}</h2>
+          <p className={styles.idea}>{idea}</p>
+        </>
+      )}
+      {rows.length > 0 && <ComparisonTable rows={rows} />}
       {suggestion && (
         <div className={styles.suggestion}>
           <h3>Try this</h3>
@@ -30,7 +50,7 @@ export function SummaryCard() {
       )}
       <div className={styles.buttons}>
         {suggestion && (
-          <Button onClick={() => applySuggestion(suggestion)} data-suggestion>
+          <Button onClick={() => trySuggestion(suggestion)} data-suggestion>
             {suggestion.label}
           </Button>
         )}
@@ -40,11 +60,17 @@ export function SummaryCard() {
   )
 }
 
-const applySuggestion = (suggestion: SuggestedLessonExperiment) =>
-  'path' in suggestion ? navigateToPath(suggestion.path) : suggestion.run()
-
-function Outcome({ opened: { recording, protocol, scenario }, views }: { opened: LoadedRun; views: LabViews }) {
-  return useMemo(() => summarizeRun(recording, protocol, scenario, views), [recording, protocol, scenario, views])
+function buildCardContent(opened: LoadedRun, views: LabViews) {
+  const lesson: Partial<Lesson> = views.lessons ? getRunSummaryTexts(opened, views.lessons) : {}
+  if (lesson.summary !== undefined) return { ...lesson, rows: [] }
+  // The conclusion is normally the headline. It moves to the card if an author has written the last headline.
+  const conclusion = currentConclusion(opened) ? undefined : concludeRun(opened.protocol, finishedRunOf(opened))
+  return {
+    summary: conclusion && sentenceToText(conclusion.says),
+    rows: conclusion ? [] : compareWithOriginalRun(opened),
+    suggestion: suggestNextChange(opened, views) ?? lesson.suggestion,
+    next: lesson.next,
+  }
 }
 
 /** During a lecture, the button continues the lecture instead of opening the next topic. */

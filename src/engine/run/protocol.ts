@@ -223,22 +223,6 @@ export interface ProtocolNarration<S, M> {
    * appended to the step's narration. Called after the step's properties have been checked.
    */
   remark?(operation: UserOperation, world: World<S>): Sentence | undefined
-  /**
-   * The kind of milestone that ends the setup phase of a run, such as `inputWritten`. When key steps are chosen
-   * automatically, the first milestone of this kind is their default starting point.
-   */
-  readonly lessonStartsAt?: string
-  /**
-   * Chooses the automatic key steps of a long run, such as a chain of MapReduce jobs. Returns undefined to use the
-   * general rules.
-   */
-  outline?(milestones: readonly (Milestone & { readonly step: number })[]): readonly StepNumberWithLabel[] | undefined
-}
-
-/** A step number with its label on the timeline. */
-export interface StepNumberWithLabel {
-  readonly step: number
-  readonly label: string
 }
 
 /** How node states and scenario settings are presented. By default, every state field appears under its own name. */

@@ -26,7 +26,7 @@ export const mesosViews = defineLabViews<MesosNodeState, MesosConfig>({
   listToggles: ({ config }) => listMesosToggles(toAgentSpecs(config.agents).length, config.frameworks),
   Parameters: MesosParameterControls,
   lessons: mesosLessons,
-  hasOpenEndedOperations: true,
+
   loadQuestions: () => import('./questions.ts'),
   panes: [
     createCodePane(MesosCodePane),

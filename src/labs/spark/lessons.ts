@@ -1,7 +1,7 @@
 import texts from 'virtual:lessons/spark'
 import type { World } from '../../engine/kernel/world.ts'
 import { type SparkNodeState, sparkDriverOf } from '../../protocols/spark/state.ts'
-import { summarizeRun } from '../../scene/runSummary.ts'
+
 import { attachButtonHandlersToLessons } from '../builtInLessons.ts'
 import type { LabLessons, Lesson, SuggestedLessonExperiment } from '../lesson.ts'
 import { describeRepeatedSparkWork } from './model/repeatedWork.ts'
@@ -31,13 +31,13 @@ const FALLBACK: LabLessons['fallback'] = {
 /**
  * Summarizes an edited run, including the work that Spark repeated. Suggests an experiment that this run does not show.
  */
-function summarizeEditedRun({ recording, protocol, scenario }: SparkRun): Lesson {
+function summarizeEditedRun({ recording, scenario }: SparkRun): Lesson {
   const world = recording.frame(recording.length) as World<SparkNodeState>
   const hasCrash = recording.steps.some(({ kind }) => kind === 'crash')
   const hasCache = sparkDriverOf(world).rdds.some(({ isCached }) => isCached)
   return {
     subject: scenario.title,
-    summary: [describeRepeatedSparkWork(world), summarizeRun(recording, protocol, scenario)].filter(Boolean).join(' '),
+    summary: describeRepeatedSparkWork(world) ?? '',
     suggestion: hasCrash ? CRASH_A_WORKER : hasCache ? CRASH_AN_EXECUTOR : FALLBACK.suggestion,
     next: FALLBACK.next,
   }

@@ -48,7 +48,7 @@ export const combinedSystemsViews = defineLabViews<unknown, CombinedSystemsConfi
     createInvariantsPane(InvariantsPane),
   ],
   lessons: stackLessons,
-  hasOpenEndedOperations: true,
+
   glossary: stackGlossary,
   legend: stackLegend,
   ...stackTimelineLanes,

@@ -1,5 +1,4 @@
 import type { RecordedMilestone } from '../../engine/record/recording.ts'
-import type { StepNumberWithLabel } from '../../engine/run/protocol.ts'
 
 /** More key steps than this leave no space for their labels on the timeline. */
 const MAX_KEY_STEPS = 8
@@ -12,7 +11,9 @@ const PHASES = [
 ]
 
 /** Chooses key steps that are spread evenly over the jobs of a chain. Returns undefined if no chained job finishes. */
-export function chooseKeyStepsOfJobChain(milestones: readonly RecordedMilestone[]): StepNumberWithLabel[] | undefined {
+export function chooseKeyStepsOfJobChain(
+  milestones: readonly RecordedMilestone[],
+): { step: number; label: string }[] | undefined {
   const ends = milestones.filter(({ kind }) => kind === 'chainedJobDone').map(({ step }) => step)
   if (ends.length === 0) return undefined
   const phases = PHASES.slice(0, Math.max(1, Math.floor(MAX_KEY_STEPS / ends.length)))

@@ -5,7 +5,7 @@ import { hdfsClientSentences } from '../hdfs/clientSentences.ts'
 import { datanodeSentences } from '../hdfs/datanodeSentences.ts'
 import { hdfsTimelineMarks } from '../hdfs/milestones.ts'
 import { namenodeSentences } from '../hdfs/namenodeSentences.ts'
-import { chooseKeyStepsOfJobChain } from './chainKeySteps.ts'
+
 import { jobClientSentences } from './clientSentences.ts'
 import { jobMasterSentences } from './masterSentences.ts'
 import { mapReduceTimelineMarks } from './milestones.ts'
@@ -24,8 +24,7 @@ export const narratedMapReduceProtocol = withNarration(mapReduceProtocol, {
     },
     { ...hdfsTimelineMarks, ...mapReduceTimelineMarks },
   ),
-  lessonStartsAt: 'inputWritten',
-  outline: chooseKeyStepsOfJobChain,
+
   stuck: findStuckMapReduceWork,
   userCodeFailure: findUserFunctionFailure,
 })

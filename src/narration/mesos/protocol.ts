@@ -21,7 +21,7 @@ export const narratedMesosProtocol = withNarration(mesosProtocol, {
     mesosTimelineMarks,
   ),
   stuck: diagnoseStuckMesosTasks,
-  lessonStartsAt: 'offer',
+
   explainCrash: (node, world) => describeMesosCrash(String(node), world),
   // The loss of these messages is not worth showing, because they are sent again anyway. For example, a new master
   // repeats its announcement until every node has registered.

@@ -10,14 +10,13 @@ import { createFactNarration, withNarration } from '../createFactNarration.ts'
 import { nodeInSentence, say } from '../sentence.ts'
 import { sparkDriverSentences } from './driverSentences.ts'
 import { sparkExecutorSentences } from './executorSentences.ts'
-import { chooseSparkKeySteps, sparkTimelineMarks } from './milestones.ts'
+import { sparkTimelineMarks } from './milestones.ts'
 
 export const loadNarratedSparkProtocol = async () =>
   withNarration(await loadSparkProtocol(), {
     facts: createFactNarration<SparkFact>({ ...sparkDriverSentences, ...sparkExecutorSentences }, sparkTimelineMarks),
     stuck: findStuckWork,
     isLossRoutine: ({ kind }) => kind === 'restartExecutor',
-    outline: chooseSparkKeySteps,
   })
 
 function findStuckWork(world: World<SparkNodeState>): BlockedWorkExplanation[] {

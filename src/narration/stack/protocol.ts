@@ -8,7 +8,7 @@ import { findStuckWorkInLayers } from './stuckWork.ts'
 export const narratedCombinedSystemsProtocol = withNarration(combinedSystemsProtocol, {
   facts: stackLayersNarration,
   stuck: findStuckWorkInLayers,
-  lessonStartsAt: 'inputWritten',
+
   isLossRoutine: ({ kind, part, body, isHandover }) =>
     isHandover
       ? isReplicaMaintenanceRequest(body)

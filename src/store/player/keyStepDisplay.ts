@@ -1,5 +1,5 @@
 import { Frame } from '../../engine/record/frame.ts'
-import type { KeyStepWithStepNumber } from '../../scene/keyStepClaims.ts'
+import type { KeyStepWithStepNumber } from '../../narration/story/keyStepClaims.ts'
 import type { LoadedRun } from '../session/openRun.ts'
 import type { ViewState } from '../view.ts'
 import { keyStepsOfRun } from './keySteps.ts'

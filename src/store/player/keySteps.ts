@@ -1,21 +1,16 @@
 import type { Recording } from '../../engine/record/recording.ts'
 import type { Sentence } from '../../engine/record/stepNote.ts'
-import { doAllResultChecksPass, resultSnapshotOfFrame } from '../../engine/run/resultSnapshot.ts'
 import type { ScenarioKeyStep } from '../../engine/scenario/scenario.ts'
-import { narrateStepAsText } from '../../narration/stepSentence.ts'
-import { chooseKeyStepsAutomatically, stepsShowingEffectOfAction } from '../../scene/derivedKeySteps.ts'
-import { type KeyStepWithStepNumber, locateKeySteps, parseKeyStepHeadline } from '../../scene/keyStepClaims.ts'
-import { describeUserCodeFailure } from '../../scene/runSummary.ts'
+import { type KeyStepWithStepNumber, locateKeySteps } from '../../narration/story/keyStepClaims.ts'
+import { describeUserCodeFailure, findWrittenHeadline, tellStoryOfRun } from '../../narration/story/tellStory.ts'
 import { isEmbedded } from '../embedded.ts'
-import { getCachedBuiltInScenario } from '../loading/builtInScenarios.ts'
+import { finishedRunOf } from '../session/finishedRunOf.ts'
 import { firstStepChangedByUser, NO_CHANGED_STEP } from '../session/firstStepChangedByUser.ts'
-import { builtInScenarioNameOf, type LoadedRun, lastStepCausedByAction } from '../session/openRun.ts'
+import type { LoadedRun } from '../session/openRun.ts'
 import { type LectureKeySteps, lectureKeyStepsOf } from './lectureKeySteps.ts'
 
 /** A run with more steps than this opens in Key steps mode. */
 export const KEY_STEPS_MODE_THRESHOLD_STEPS = 25
-const MIN_KEY_STEPS = 6
-const DEFAULT_KEY_STEPS = 8
 
 interface CacheEntry {
   readonly length: number
@@ -37,7 +32,12 @@ const canDerive = ({ scenario }: LoadedRun) => !isEmbedded && scenario.goal === 
 /** Whether the run has key steps, or will have them once it is recorded. */
 export function hasKeySteps(opened: LoadedRun): boolean {
   if (lectureKeyStepsOf(opened) !== undefined) return true
-  return Boolean(opened.scenario.beats?.length) || (canDerive(opened) && opened.length > KEY_STEPS_MODE_THRESHOLD_STEPS)
+  const { scenario, source, branch, length } = opened
+  // A short built-in scenario without key steps waits for the user to act, so it has no story yet.
+  const isUsersRun = (source.builtIn === undefined || branch > 0) && length > 0
+  return (
+    Boolean(scenario.beats?.length) || (canDerive(opened) && (isUsersRun || length > KEY_STEPS_MODE_THRESHOLD_STEPS))
+  )
 }
 
 /**
@@ -49,7 +49,7 @@ export const firstStepWithOutdatedHeadlines = (opened: LoadedRun): number =>
 
 /**
  * Returns the key steps in the recorded part of a run. They normally come from the lecture's stop or from the scenario
- * file. If the file has none, or if the user changed the run, they are chosen automatically.
+ * file. If the file has none, or if the user changed the run, the lab's story chooses them.
  */
 export function keyStepsOfRun(opened: LoadedRun): readonly KeyStepWithStepNumber[] {
   if (!hasKeySteps(opened)) return NONE
@@ -60,13 +60,12 @@ export function keyStepsOfRun(opened: LoadedRun): readonly KeyStepWithStepNumber
   const listed = lecture?.stop.beats ?? scenario.beats ?? []
   const located = keepEndBeforeAppendedActions(opened, locateKeySteps(recording, listed, !isRecording))
   const written = lecture === undefined ? located : keepOnePerStep(located, lecture.current)
-  const changedAtStep = firstStepWithOutdatedHeadlines(opened)
-  const isAdapted = listed.length === 0 || (changedAtStep !== NO_CHANGED_STEP && scenario.goal === undefined)
-  const keySteps = (isAdapted ? adaptKeySteps(opened, listed, written, changedAtStep === 0) : written).map((keyStep) =>
-    keyStep.step < changedAtStep || keyStep.isDerived
-      ? keyStep
-      : createNarratedKeyStep(opened, keyStep.step, keyStep.definition),
-  )
+  const changedAtStep = listed.length === 0 ? 0 : firstStepWithOutdatedHeadlines(opened)
+  // A story needs the whole run, and it would give away the solution of a challenge.
+  const keySteps =
+    changedAtStep === NO_CHANGED_STEP || isRecording || scenario.goal !== undefined
+      ? written.filter(({ step }) => step < changedAtStep)
+      : tellStoryOfRun(opened.protocol, finishedRunOf(opened), written, changedAtStep)
   cache.set(recording, { length, isRecording, lecture, keySteps })
   return keySteps
 }
@@ -98,108 +97,30 @@ function keepOnePerStep(
 }
 
 /**
- * Creates a key step whose headline is the step's narration. If it replaces a key step from a file (`written`), it
- * keeps that key step's `at` and `show` fields.
- */
-function createNarratedKeyStep(opened: LoadedRun, step: number, written?: ScenarioKeyStep): KeyStepWithStepNumber {
-  const event = opened.recording.step(step)
-  const claim = event === undefined ? opened.scenario.title : narrateStepAsText(event, opened.protocol)
-  const { at = '', show } = written ?? {}
-  return { step, definition: { at, claim, check: [], ...(show && { show }) }, isDerived: true }
-}
-
-/**
- * Chooses key steps for a run that has none, or that the user has changed. Keeps the positions of the file's key steps
- * whose checks still pass, and adds the user's actions and the run's milestones.
- *
- * @param isEdited whether the user's change affects the whole run, and not only the steps after a user action.
- */
-function adaptKeySteps(
-  opened: LoadedRun,
-  listed: readonly ScenarioKeyStep[],
-  written: readonly KeyStepWithStepNumber[],
-  isEdited: boolean,
-): readonly KeyStepWithStepNumber[] {
-  const { protocol, recording, isRecording, length } = opened
-  const actions = userActionSteps(opened)
-  // While the run is still being recorded, return only the key steps before the user's first action. Choosing the later
-  // ones requires the complete run.
-  if (isRecording) return written.filter(({ step }) => actions.every((action) => step < action))
-  const effects = actions.flatMap((at) => stepsShowingEffectOfAction(recording, at))
-  const outline = isEdited || listed.length === 0 ? protocol.narration?.outline?.(recording.milestones) : undefined
-  if (outline !== undefined) {
-    const labels = new Map(outline.map(({ step, label }) => [step, label]))
-    return [...new Set([...labels.keys(), ...effects])]
-      .sort((a, b) => a - b)
-      .map((step) => {
-        const derived = createNarratedKeyStep(opened, step)
-        const label = labels.get(step)
-        return label === undefined ? derived : { ...derived, definition: { ...derived.definition, label } }
-      })
-  }
-  // Keep the file's key steps whose checks still pass. Leave out a key step that has the same step number as a user's
-  // action, because the headline there must describe that action.
-  const kept = written.filter(
-    ({ step, definition }) =>
-      !actions.includes(step) &&
-      doAllResultChecksPass(definition, resultSnapshotOfFrame(protocol, recording.frame(step))),
-  )
-  const start =
-    written.find(({ definition }) => definition === listed[0])?.step ??
-    recording.milestones.find(({ kind }) => kind === protocol.narration?.lessonStartsAt)?.step ??
-    0
-  const minimum = length > KEY_STEPS_MODE_THRESHOLD_STEPS ? MIN_KEY_STEPS : 0
-  const steps = chooseKeyStepsAutomatically(recording, {
-    required: [start, ...kept.map(({ step }) => step), ...effects],
-    preferred: written.map(({ step }) => step),
-    target: Math.max(minimum, listed.length || DEFAULT_KEY_STEPS),
-    minimum,
-  })
-  return steps.map((step) => kept.find((item) => item.step === step) ?? createNarratedKeyStep(opened, step))
-}
-
-/**
- * Returns the step numbers of the user's actions that should become key steps. In a branch, these are the first and the
- * latest action. In a scenario that the user extended, it is the last action.
- */
-function userActionSteps(opened: LoadedRun): number[] {
-  const { tree, branch, scenario, recording } = opened
-  const { origin } = tree.branch(branch)
-  if (origin !== undefined) {
-    return [origin.action, ...(origin.later?.slice(-1) ?? [])].map(({ at_step = 0 }) => at_step + 1)
-  }
-  const scripted = getCachedBuiltInScenario(builtInScenarioNameOf(opened))?.actions.length ?? 1
-  if (scenario.actions.length <= scripted) return []
-  return [lastStepCausedByAction(recording)]
-}
-
-/** Returns the error of a function that the user wrote, such as a map function, once the run has been recorded. */
-function findUserCodeFailure({ protocol, recording }: LoadedRun): Sentence | undefined {
-  const text = recording.complete ? describeUserCodeFailure(protocol, recording) : undefined
-  return text === undefined ? undefined : [text]
-}
-
-/**
  * If a function that the user wrote fails, returns that error as the headline for the start and the end of the run. The
  * key steps in between keep their narration, which shows how the failure spreads.
  */
 export function getHeadlineForUserCodeError(opened: LoadedRun): Sentence | undefined {
   const { cursor, length, frame } = opened
   const isAtStart = frame.revealsFuture && cursor <= (keyStepsOfRun(opened)[0]?.step ?? 0)
-  return isAtStart || cursor === length ? findUserCodeFailure(opened) : undefined
+  return isAtStart || cursor === length ? describeUserCodeFailure(opened.protocol, opened.recording) : undefined
 }
 
-/**
- * Returns the headline of the key step on screen. Returns undefined if the step is not a key step, if it was chosen
- * automatically, or if its checks fail in this run. A run in which a user's function fails has no such headlines.
- */
+/** Returns the author's headline of the key step on screen, if there is one and it is true of this run. */
 export function currentKeyStepHeadline(opened: LoadedRun): Sentence | undefined {
-  const { cursor, frame, protocol, recording } = opened
-  const found = keyStepsOfRun(opened).find(({ step }) => step === cursor)
-  if (found === undefined || found.isDerived || findUserCodeFailure(opened) !== undefined) return undefined
-  if (!doAllResultChecksPass(found.definition, resultSnapshotOfFrame(protocol, frame))) return undefined
-  // Use the nodes of the whole run, because the headline may name a node that does not exist yet at this step.
-  return parseKeyStepHeadline(found.definition.claim, recording.addressesAt(recording.length))
+  const found = keyStepsOfRun(opened).find(({ step }) => step === opened.cursor)
+  return found && findWrittenHeadline(opened.protocol, opened.recording, found, opened.frame)
+}
+
+/** Returns the headline that the lab's story gives to the step on screen, if any. */
+export const currentStoryHeadline = (opened: LoadedRun): Sentence | undefined =>
+  keyStepsOfRun(opened).find(({ step }) => step === opened.cursor)?.headline
+
+/** At the end of a run that no author has described, returns its conclusion. It replaces the last step's narration. */
+export function currentConclusion(opened: LoadedRun): Sentence | undefined {
+  const { recording, cursor, frame } = opened
+  const isAtEnd = recording.complete && cursor === recording.length && cursor > 0
+  return isAtEnd && frame.revealsFuture && !isEmbedded ? currentStoryHeadline(opened) : undefined
 }
 
 /**

@@ -1,6 +1,6 @@
 import type { LectureStop } from '../../engine/lecture/lecture.ts'
 import type { Scenario, ScenarioKeyStep } from '../../engine/scenario/scenario.ts'
-import { serializeRunParameters } from '../session/editDescription.ts'
+import { serializeRunParameters } from '../../narration/story/editDescription.ts'
 import type { SessionSnapshot } from '../session/openRun.ts'
 
 /**

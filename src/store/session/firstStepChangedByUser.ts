@@ -1,6 +1,6 @@
-import type { Scenario, ScenarioKeyStep } from '../../engine/scenario/scenario.ts'
-import { getCachedBuiltInScenario, hasSameKeyStepsAsBuiltIn } from '../loading/builtInScenarios.ts'
-import { producesSameRun } from './editDescription.ts'
+import type { ScenarioKeyStep } from '../../engine/scenario/scenario.ts'
+import { findFirstOutdatedStep } from '../../narration/story/editDescription.ts'
+import { getCachedBuiltInScenario } from '../loading/builtInScenarios.ts'
 import type { SessionSnapshot } from './openRun.ts'
 
 export const NO_CHANGED_STEP = Infinity
@@ -18,14 +18,5 @@ export const areSameKeySteps = (a: KeySteps, b: KeySteps): boolean => a === b ||
 export function firstStepChangedByUser({ scenario, tree, branch }: SessionSnapshot, keySteps = scenario.beats): number {
   const { changedAtStep } = tree.branch(branch)
   if (!areSameKeySteps(keySteps, scenario.beats)) return changedAtStep
-  return isEditedBuiltIn(scenario) ? 0 : Math.min(changedAtStep, scenario.changed_at_step ?? NO_CHANGED_STEP)
-}
-
-/**
- * Whether the scenario is an edited built-in scenario that still has the original's key steps. This compares the two
- * scenarios instead of reading `changed_at_step`, because a scenario from a link lacks that field.
- */
-function isEditedBuiltIn(scenario: Scenario): boolean {
-  const original = getCachedBuiltInScenario(scenario.basedOn)
-  return original !== undefined && hasSameKeyStepsAsBuiltIn(scenario) && !producesSameRun(scenario, original)
+  return Math.min(changedAtStep, findFirstOutdatedStep(scenario, getCachedBuiltInScenario(scenario.basedOn)))
 }

@@ -8,6 +8,7 @@ import { UserCodeError } from '../../engine/scenario/userCodeError.ts'
 import { thrownErrorMessage } from '../../engine/text/errorMessage.ts'
 import { assertScenarioFitsInBrowser } from '../../loading/pageLimits.ts'
 import { getLoadedProtocol } from '../../narration/registry.ts'
+import { isEmbedded } from '../embedded.ts'
 import { getCachedBuiltInScenario, loadBuiltInScenario } from '../loading/builtInScenarios.ts'
 import { NOTICE_UNTIL_PAGE_CHANGES, showErrorNotice, showInfoNotice } from '../notices.ts'
 import { type ReadOnlyStore, useStoreSelector } from '../runStore.ts'
@@ -15,6 +16,7 @@ import { showNoticeAboutSkippedActions } from '../skippedActionNotice.ts'
 import { precomputeUserFunctionResults } from '../user-code/precompute.ts'
 import { mainView } from '../view.ts'
 import { type BranchDefinition, type BranchId, BranchTree } from './branchTree.ts'
+import { appendContinuation } from './continueRun.ts'
 import type { LoadedRun, ScenarioSource, SessionSnapshot } from './openRun.ts'
 import { recordRunIncrementally } from './recordInSlices.ts'
 import {
@@ -42,6 +44,13 @@ export interface BranchAndStepToOpen {
   readonly tree?: BranchTree
   readonly branch?: BranchId
   readonly cursor?: number
+}
+
+interface RecordingOptions {
+  /** The step at which recording stops. */
+  readonly maxSteps?: number
+  /** Called when recording stops, if the run is still on screen. */
+  readonly onRecorded?: () => void
 }
 
 export interface SessionState {
@@ -148,12 +157,12 @@ export const createSessionStore = (initial?: LoadedRun) =>
      * Shows a branch and records its missing steps. Resolves when the requested step is recorded or recording ends.
      *
      * @param undoHistory the undo history that belongs to this state.
-     * @param maxSteps the step at which recording stops.
+     
      */
     async function show(
       shown: SessionSnapshot,
       undoHistory: UndoHistory,
-      maxSteps = recordingStepLimit(shown.protocol),
+      { maxSteps = recordingStepLimit(shown.protocol), onRecorded }: RecordingOptions = {},
     ): Promise<boolean> {
       const { protocol, tree, branch } = shown
       const { scenario } = tree.branch(branch)
@@ -199,6 +208,8 @@ export const createSessionStore = (initial?: LoadedRun) =>
                 )
             })
             if (!inProgress || isStepRecorded()) resolve(isStepRecorded())
+            // Use a microtask, because a short run is recorded before `cancel` is set.
+            if (!inProgress) queueMicrotask(() => get().opened?.recording === recording && onRecorded?.())
           },
           onError(error) {
             publish(false)
@@ -217,10 +228,21 @@ export const createSessionStore = (initial?: LoadedRun) =>
       show(snapshot, { ...get().undoHistory, position }).catch(showSimulationError)
     }
 
+    /** Lets the run go on until the consequence of the user's action shows. One Undo removes both. */
+    function continueUntilConsequence(): void {
+      const { opened, undoHistory } = get()
+      const entry = entryToUndo(undoHistory)
+      const after = opened && appendContinuation(opened)
+      if (after === undefined || entry === undefined) return
+      const earlier = { ...undoHistory, position: undoHistory.position - 1 }
+      show(after, pushUndoEntry(earlier, { ...entry, after })).catch(showSimulationError)
+    }
+
     /** Applies a user's action or edit to the open run, shows the result, and adds it to the undo history. */
     function commitChange(
       applyChange: (opened: LoadedRun) => SessionChangeResult,
       what: UndoEntry['change'],
+      continues = false,
     ): readonly ValidationError[] {
       const { opened, undoHistory } = get()
       if (opened === undefined) return []
@@ -237,7 +259,8 @@ export const createSessionStore = (initial?: LoadedRun) =>
         after: next,
         done_ms: performance.now(),
       }
-      show(next, pushUndoEntry(undoHistory, entry)).catch(showSimulationError)
+      const onRecorded = continues && !isEmbedded ? continueUntilConsequence : undefined
+      show(next, pushUndoEntry(undoHistory, entry), { onRecorded }).catch(showSimulationError)
       // Show the notice after the new run, because showing a run clears the notices about the previous run.
       if (removedActions !== undefined) showRemovedActionsNotice(removedActions)
       return []
@@ -282,7 +305,7 @@ export const createSessionStore = (initial?: LoadedRun) =>
 
       act(action, steps = 1) {
         const actions = 'do' in action ? [action] : action
-        return commitChange((opened) => applyUserActions(opened, actions, steps), actions)
+        return commitChange((opened) => applyUserActions(opened, actions, steps), actions, true)
       },
 
       addBranch(origin) {
@@ -331,7 +354,9 @@ export const createSessionStore = (initial?: LoadedRun) =>
       resumeRecording() {
         const { opened, undoHistory } = get()
         if (opened !== undefined)
-          show(opened, undoHistory, opened.length + recordingStepLimit(opened.protocol)).catch(showSimulationError)
+          show(opened, undoHistory, { maxSteps: opened.length + recordingStepLimit(opened.protocol) }).catch(
+            showSimulationError,
+          )
       },
 
       refreshFrame() {

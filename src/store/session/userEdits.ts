@@ -13,10 +13,14 @@ import {
 } from '../../engine/scenario/scenario.ts'
 import type { AnyProtocol } from '../../narration/registry.ts'
 import { scenarioFormats } from '../../narration/registry.ts'
+import {
+  producesSameRun,
+  serializeRunParameters,
+  withTitleDescribingEdits,
+} from '../../narration/story/editDescription.ts'
 import { getCachedBuiltInScenario } from '../loading/builtInScenarios.ts'
 import { validateChallengeActions } from './allowedMoves.ts'
 import { actionsForNewBranch, BranchTree } from './branchTree.ts'
-import { producesSameRun, serializeRunParameters, withTitleDescribingEdits } from './editDescription.ts'
 import { areSameKeySteps, firstStepChangedByUser } from './firstStepChangedByUser.ts'
 import { type LoadedRun, lastStepCausedByAction, type SessionSnapshot } from './openRun.ts'
 

@@ -1,7 +1,7 @@
 import { ArrowRight } from 'lucide-react'
 import type { ReactNode } from 'react'
 import type { Sentence } from '../../engine/record/stepNote.ts'
-import { parseKeyStepHeadline } from '../../scene/keyStepClaims.ts'
+import { parseKeyStepHeadline } from '../../narration/story/keyStepClaims.ts'
 import { openExerciseAsRun, type UnvalidatedExerciseScenario } from '../../store/url/openExerciseAsRun.ts'
 import { Button } from '../controls/Button.tsx'
 import { NarrationOrLectureHeadline } from '../narration/Narration.tsx'

@@ -1,6 +1,8 @@
 import { narrationBeforeFirstStep, narrationForFrame } from '../../scene/caption.ts'
 import {
+  currentConclusion,
   currentKeyStepHeadline,
+  currentStoryHeadline,
   finalKeyStepHeadline,
   getHeadlineForUserCodeError,
 } from '../../store/player/keySteps.ts'
@@ -32,8 +34,10 @@ export function StepNarration({ opened, headline }: StepNarrationProps) {
     ? (getHeadlineForUserCodeError(shown) ??
       (headline ? [headline] : undefined) ??
       currentKeyStepHeadline(shown) ??
+      // A story's headline may give away the answer to a Predict question.
+      (shown.frame.revealsFuture ? currentStoryHeadline(shown) : undefined) ??
       finalKeyStepHeadline(shown))
-    : undefined
+    : currentConclusion(shown)
   return (
     <Narration
       isOutdated={heldStep !== undefined}

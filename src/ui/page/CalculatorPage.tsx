@@ -1,5 +1,5 @@
 import { type ReactNode, useRef, useState } from 'react'
-import { parseKeyStepHeadline } from '../../scene/keyStepClaims.ts'
+import { parseKeyStepHeadline } from '../../narration/story/keyStepClaims.ts'
 import { useIsPresenting } from '../../store/view.ts'
 import { LabeledCheckbox } from '../controls/LabeledCheckbox.tsx'
 import { type ElementSize, useElementSize } from '../hooks/useElementSize.ts'

@@ -1,6 +1,6 @@
 import { useMemo } from 'react'
 import { addNumbersToRepeatedMilestones } from '../../engine/record/milestoneNames.ts'
-import type { KeyStepWithStepNumber } from '../../scene/keyStepClaims.ts'
+import type { KeyStepWithStepNumber } from '../../narration/story/keyStepClaims.ts'
 import { formatStepNumber } from '../../scene/stepNumber.ts'
 import {
   milestonesInStepRange,

@@ -7,13 +7,13 @@ import { withQuorumConfig, withReplicaCount } from '../../../src/labs/quorum/act
 import { withRaftServerCount } from '../../../src/labs/raft/model/scenarioEdits.ts'
 import { withMachineCount, withSubprotocolConfig } from '../../../src/labs/stack/edits.ts'
 import { getLoadedProtocol } from '../../../src/narration/registry.ts'
-import { toAgentSpecs } from '../../../src/protocols/mesos/scenario/specs.ts'
-import { narrationBeforeFirstStep } from '../../../src/scene/caption.ts'
 import {
   findEditedScenarioParameters,
   producesSameRun,
   withTitleDescribingEdits,
-} from '../../../src/store/session/editDescription.ts'
+} from '../../../src/narration/story/editDescription.ts'
+import { toAgentSpecs } from '../../../src/protocols/mesos/scenario/specs.ts'
+import { narrationBeforeFirstStep } from '../../../src/scene/caption.ts'
 import { publicScenario, publicScenarioNames, read, validationErrors } from '../../support/scenarios.ts'
 import { testScenarios } from '../../support/testScenarios.ts'
 

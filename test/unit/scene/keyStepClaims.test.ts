@@ -11,7 +11,7 @@ import {
   parseKeyStepHeadline,
   shortenKeyStepHeadline,
   stripHeadlineMarkup,
-} from '../../../src/scene/keyStepClaims.ts'
+} from '../../../src/narration/story/keyStepClaims.ts'
 import { publicScenario, publicScenarioNames, recorded, recordedChord } from '../../support/scenarios.ts'
 
 describe('the key steps of a scenario', () => {

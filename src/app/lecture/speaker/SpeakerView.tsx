@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from 'react'
 import type { LectureDocument } from '../../../engine/lecture/lecture.ts'
-import { parseKeyStepHeadline } from '../../../scene/keyStepClaims.ts'
+import { parseKeyStepHeadline } from '../../../narration/story/keyStepClaims.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { combineCleanups, listenToWindow } from '../../../ui/dom/listenToWindow.ts'
 import { useElementSize } from '../../../ui/hooks/useElementSize.ts'

@@ -1,7 +1,7 @@
 import type { LectureDocument, LectureScreen } from '../../../engine/lecture/lecture.ts'
 import type { Sentence } from '../../../engine/record/stepNote.ts'
 import type { ScenarioKeyStep } from '../../../engine/scenario/scenario.ts'
-import { shortenKeyStepHeadline } from '../../../scene/keyStepClaims.ts'
+import { shortenKeyStepHeadline } from '../../../narration/story/keyStepClaims.ts'
 import type { SteppingMode } from '../../../store/player/stops.ts'
 import { findKeyStepOfScreen, findScreenOutsideCurrentStop } from '../lectureScreens.ts'
 import { findLectureStopOfScreen } from '../lectureStore.ts'

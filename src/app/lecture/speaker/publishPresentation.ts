@@ -1,8 +1,9 @@
 import type { LectureDocument } from '../../../engine/lecture/lecture.ts'
-import { parseKeyStepHeadline } from '../../../scene/keyStepClaims.ts'
+import { parseKeyStepHeadline } from '../../../narration/story/keyStepClaims.ts'
 import { getVisibleRun } from '../../../store/activeLayer.ts'
 import {
   currentKeyStepHeadline,
+  currentStoryHeadline,
   firstStepWithOutdatedHeadlines,
   keyStepsOfRun,
 } from '../../../store/player/keySteps.ts'
@@ -98,7 +99,7 @@ function getPresentationState(): PresentationState {
     pace: usePlayer.getState().steppingMode,
     cursor: run?.cursor ?? 0,
     keySteps: run ? keyStepsOfRun(run) : [],
-    claim: run && currentKeyStepHeadline(run),
+    claim: run && (currentKeyStepHeadline(run) ?? currentStoryHeadline(run)),
     isChanged: run !== undefined && run.cursor >= firstStepWithOutdatedHeadlines(run),
     position: undefined,
   }

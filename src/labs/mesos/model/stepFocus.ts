@@ -1,6 +1,6 @@
+import { type KeyStepWithStepNumber, parseKeyStepHeadline } from '../../../narration/story/keyStepClaims.ts'
 import type { MesosMessage } from '../../../protocols/mesos/messages.ts'
 import { type DisplayedStepDetails, getDisplayedStepDetails } from '../../../scene/frameFocus.ts'
-import { type KeyStepWithStepNumber, parseKeyStepHeadline } from '../../../scene/keyStepClaims.ts'
 import { type VisibleMessage, visibleMessages } from '../../../scene/visibleMessages.ts'
 import type { MesosFrame } from '../typedRun.ts'
 import { isRoutineMesosMessage } from './mainMoves.ts'

@@ -1,7 +1,7 @@
 import type { ReplicaCountAndQuorumSizes } from '../../../experiments/quorum/wars.ts'
+import { producesSameRun } from '../../../narration/story/editDescription.ts'
 import { usePlayer } from '../../../store/player/player.ts'
 import { whenRunIsFullyRecorded } from '../../../store/player/steppingMode.ts'
-import { producesSameRun } from '../../../store/session/editDescription.ts'
 import { builtInScenarioNameOf } from '../../../store/session/openRun.ts'
 import { formatChangedQuorumParameters, MAX_REPLICAS_ON_SLIDER } from '../actions/scenarioEdits.ts'
 import type { QuorumRun, QuorumScenario } from '../typedRun.ts'

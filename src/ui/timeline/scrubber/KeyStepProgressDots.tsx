@@ -1,4 +1,4 @@
-import { stripHeadlineMarkup } from '../../../scene/keyStepClaims.ts'
+import { stripHeadlineMarkup } from '../../../narration/story/keyStepClaims.ts'
 import styles from './KeyStepProgressDots.module.css'
 
 interface KeyStepDotsTrackProps {

@@ -6,7 +6,7 @@ import {
   isPlacementGoalMet,
 } from '../../../../src/labs/mesos/answer/goal.ts'
 import { findOffersAwaitingUser } from '../../../../src/labs/mesos/model/openOffers.ts'
-import { locateKeySteps } from '../../../../src/scene/keyStepClaims.ts'
+import { locateKeySteps } from '../../../../src/narration/story/keyStepClaims.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
 import { run } from '../../protocols/mesos/support.ts'
 import { layOutMesosFrame, publicRun, recordedMesos } from './support.ts'

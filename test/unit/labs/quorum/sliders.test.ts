@@ -20,8 +20,8 @@ import {
   findSizesWithOppositeOverlapResult,
 } from '../../../../src/labs/quorum/sliders/worstCase.ts'
 import { getLoadedProtocol } from '../../../../src/narration/registry.ts'
+import { locateKeySteps } from '../../../../src/narration/story/keyStepClaims.ts'
 import { countQuorumPairs } from '../../../../src/protocols/quorum/combinatorics.ts'
-import { locateKeySteps } from '../../../../src/scene/keyStepClaims.ts'
 import { publicScenario, recorded } from '../../../support/scenarios.ts'
 import { isInsideRegion } from './support.ts'
 

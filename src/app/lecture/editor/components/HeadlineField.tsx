@@ -1,6 +1,6 @@
 import { Highlighter } from 'lucide-react'
 import { useId, useRef } from 'react'
-import { HEADLINE_HIGHLIGHT_MARKUP_REGEX } from '../../../../scene/keyStepClaims.ts'
+import { HEADLINE_HIGHLIGHT_MARKUP_REGEX } from '../../../../narration/story/keyStepClaims.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
 import { TextTooLongWarning } from '../../../../ui/controls/TextTooLongWarning.tsx'
 import { editDraft } from '../editorStore.ts'

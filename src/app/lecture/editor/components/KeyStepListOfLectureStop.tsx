@@ -1,6 +1,6 @@
 import { TriangleAlert } from 'lucide-react'
 import { doAllResultChecksPass } from '../../../../engine/run/resultSnapshot.ts'
-import { stripHeadlineMarkup } from '../../../../scene/keyStepClaims.ts'
+import { stripHeadlineMarkup } from '../../../../narration/story/keyStepClaims.ts'
 import type { LectureStopAnalysis } from '../analyzeLectureStop.ts'
 import type { DraftItemId, DraftKeyStep, DraftLectureStop } from '../model/lectureDraft.ts'
 import { DragHandle, getSelectRowButtonProps } from './DragHandle.tsx'

@@ -1,5 +1,5 @@
 import { type Sentence, sentenceToText } from '../../../../engine/record/stepNote.ts'
-import { HEADLINE_HIGHLIGHT_MARKUP_REGEX, LETTER_OR_DIGIT_REGEX } from '../../../../scene/keyStepClaims.ts'
+import { HEADLINE_HIGHLIGHT_MARKUP_REGEX, LETTER_OR_DIGIT_REGEX } from '../../../../narration/story/keyStepClaims.ts'
 
 /** The limit of the lecture format for a headline and for a question. */
 export const MAX_HEADLINE_LENGTH = 200

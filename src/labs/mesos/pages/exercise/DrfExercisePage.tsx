@@ -1,4 +1,5 @@
 import { useMemo } from 'react'
+import { parseKeyStepHeadline } from '../../../../narration/story/keyStepClaims.ts'
 import { drfExerciseUrlCodec, toDrfExercise } from '../../../../page-models/mesos/drf-exercise/drfInput.ts'
 import {
   type DrfSolution,
@@ -7,7 +8,6 @@ import {
 } from '../../../../page-models/mesos/drf-exercise/drfRounds.ts'
 import { createDrfScenario } from '../../../../page-models/mesos/drf-exercise/drfScenario.ts'
 import { formatDrfTaskCounts } from '../../../../page-models/mesos/drf-exercise/drfText.ts'
-import { parseKeyStepHeadline } from '../../../../scene/keyStepClaims.ts'
 import { ExercisePage } from '../../../../ui/exercise/ExercisePage.tsx'
 import { usePageState } from '../../../../ui/page/usePageState.ts'
 import type { LabPageProps } from '../../../lab.ts'

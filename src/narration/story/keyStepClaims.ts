@@ -1,20 +1,19 @@
-import type { Address } from '../engine/kernel/role.ts'
-import { findStepNumbersOfKeySteps } from '../engine/record/keySteps.ts'
-import type { Recording } from '../engine/record/recording.ts'
-import type { Sentence, SentenceSegment } from '../engine/record/stepNote.ts'
-import { sentenceToText } from '../engine/record/stepNote.ts'
-import type { ScenarioKeyStep } from '../engine/scenario/scenario.ts'
-import { changedValueInSentence, nodeInSentence } from '../narration/sentence.ts'
+import type { Address } from '../../engine/kernel/role.ts'
+import { findStepNumbersOfKeySteps } from '../../engine/record/keySteps.ts'
+import type { Recording } from '../../engine/record/recording.ts'
+import type { Sentence, SentenceSegment } from '../../engine/record/stepNote.ts'
+import { sentenceToText } from '../../engine/record/stepNote.ts'
+import type { ScenarioKeyStep } from '../../engine/scenario/scenario.ts'
+import { changedValueInSentence, nodeInSentence } from '../sentence.ts'
 
 /** A key step together with its step number in a recorded run. */
 export interface KeyStepWithStepNumber {
   readonly step: number
   readonly definition: ScenarioKeyStep
-  /**
-   * True if the key step was chosen automatically and is not in the scenario file. Its headline (`definition.claim`) is
-   * then the ordinary narration of the step.
-   */
+  /** True if the lab's story chose the key step, and no author wrote it. */
   readonly isDerived?: boolean
+  /** The headline of a derived key step. `definition.claim` has the same text, which is not markup. */
+  readonly headline?: Sentence
 }
 
 /**

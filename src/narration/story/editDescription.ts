@@ -1,6 +1,6 @@
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
-import type { AnyProtocol } from '../../narration/registry.ts'
-import { findPseudocodeLine } from '../../narration/stepSentence.ts'
+import type { AnyProtocol } from '../registry.ts'
+import { findPseudocodeLine } from '../stepSentence.ts'
 
 const LIST = new Intl.ListFormat('en-GB')
 
@@ -126,8 +126,17 @@ function formatChange({ now, before }: ParameterChange): string {
 export function producesSameRun(scenario: Scenario, original: Scenario): boolean {
   return (
     serializeRunParameters(scenario) === serializeRunParameters(original) &&
-    scenario.actions.map(serializeAction).join() === original.actions.map(serializeAction).join()
+    scenario.actions.map(serializeScenarioAction).join() === original.actions.map(serializeScenarioAction).join()
   )
+}
+
+/**
+ * Returns the first step at which a scenario's key steps may be false, or `Infinity`. An edited built-in scenario is
+ * compared with its original, because a scenario from a link lacks the field `changed_at_step`.
+ */
+export function findFirstOutdatedStep(scenario: Scenario, builtIn: Scenario | undefined): number {
+  const hasSameKeySteps = builtIn !== undefined && JSON.stringify(scenario.beats) === JSON.stringify(builtIn.beats)
+  return hasSameKeySteps && !producesSameRun(scenario, builtIn) ? 0 : (scenario.changed_at_step ?? Infinity)
 }
 
 /**
@@ -140,7 +149,7 @@ export const serializeRunParameters = ({ seed, network, config, until_ms, withou
 /**
  * Serializes an action for comparison. Omits the numbers and names of steps and messages, which differ between runs.
  */
-function serializeAction(action: ScenarioAction): string {
+export function serializeScenarioAction(action: ScenarioAction): string {
   const {
     mark: _mark,
     mark_id: _markId,

@@ -1,0 +1,65 @@
+import { useEffect, useState } from 'react'
+import { createPortal } from 'react-dom'
+import type { RunMeasure } from '../../narration/story/labStory.ts'
+import { getElementRectInViewport } from '../../ui/dom/cssZoom.ts'
+import styles from './ComparisonTable.module.css'
+
+/** More marks than this for one fact would cover the figure. */
+const MAX_MARKS_PER_FACT = 4
+
+interface NodeMarks {
+  readonly left: number
+  readonly top: number
+  /** The indices of the facts that the node shows. */
+  readonly facts: readonly number[]
+}
+
+/** Puts the number of each fact beside the nodes that show it. It measures the drawn nodes, so it suits every lab. */
+export function EvidenceMarks({ rows }: { rows: readonly RunMeasure[] }) {
+  const [shown, setShown] = useState<{ figure: Element; marks: readonly NodeMarks[] }>()
+  useEffect(() => {
+    const figure = document.querySelector('main [data-figure]')
+    if (figure === null) return
+    let previous = ''
+    const measure = () => {
+      const marks = locateMarks(figure, rows)
+      // Drawing the marks changes the figure, which calls this function again.
+      if (JSON.stringify(marks) !== previous) setShown({ figure, marks })
+      previous = JSON.stringify(marks)
+    }
+    const observer = new MutationObserver(measure)
+    observer.observe(figure, { subtree: true, childList: true, attributes: true })
+    figure.addEventListener('transitionend', measure)
+    measure()
+    return () => {
+      observer.disconnect()
+      figure.removeEventListener('transitionend', measure)
+    }
+  }, [rows])
+  if (shown === undefined) return null
+  return createPortal(
+    shown.marks.map(({ left, top, facts }, i) => (
+      <div key={i} className={styles.marks} style={{ left, top }} aria-hidden="true" data-evidence>
+        {facts.map((fact) => (
+          <span key={fact} className={styles.number} data-bad={rows[fact]?.isBad || undefined}>
+            {fact + 1}
+          </span>
+        ))}
+      </div>
+    )),
+    shown.figure,
+  )
+}
+
+function locateMarks(figure: Element, rows: readonly RunMeasure[]): NodeMarks[] {
+  const origin = getElementRectInViewport(figure)
+  const evidence = rows.map(({ evidence = [] }) => evidence.slice(0, MAX_MARKS_PER_FACT).map(String))
+  return [...new Set(evidence.flat())].flatMap((address) => {
+    const node = figure.querySelector(`[data-node="${CSS.escape(address)}"]`)
+    if (node === null) return []
+    // A node's group may also hold marks that lie far from it, so measure its shape.
+    const { left, top, width } = getElementRectInViewport(node.querySelector(':scope > :is(circle, rect)') ?? node)
+    const facts = evidence.flatMap((nodes, i) => (nodes.includes(address) ? i : []))
+    return width > 0 ? { left: Math.round(left - origin.left), top: Math.round(top - origin.top), facts } : []
+  })
+}

@@ -1,0 +1,54 @@
+import { GitBranch, Undo2 } from 'lucide-react'
+import { useMemo } from 'react'
+import { usePlayer } from '../../store/player/player.ts'
+import type { LoadedRun } from '../../store/session/openRun.ts'
+import { mainSession } from '../../store/session/session.ts'
+import { isInLecture, returnToLectureScreen, useLecture } from '../lecture/lectureStore.ts'
+import { navigateToPath } from '../routing/openPath.ts'
+import { forgetAskedQuestion, useAskedQuestion } from './askedQuestion.ts'
+import { describeChangesOfRun } from './describeChanges.ts'
+import styles from './WhatIfStrip.module.css'
+
+/** Shows the user's changes or the question that the screen answers, and leads back to the lesson. */
+export function WhatIfStrip({ opened }: { opened?: LoadedRun }) {
+  const asked = useAskedQuestion()
+  const isLecture = useLecture(isInLecture)
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the changes do not depend on the cursor
+  const changes = useMemo(() => opened && describeChangesOfRun(opened), [opened?.recording, opened?.isRecording])
+  if (asked === undefined && changes === undefined) return null
+  const hasLesson = asked?.lessonPath ?? opened?.source.builtIn ?? opened?.scenario.basedOn
+  const goBack = () => {
+    forgetAskedQuestion()
+    if (isLecture) returnToLectureScreen()
+    else if (asked?.lessonPath !== undefined) navigateToPath(asked.lessonPath)
+    else if (opened !== undefined) returnToOriginalRun(opened)
+  }
+  return (
+    <div className={styles.strip} data-what-if-strip>
+      <GitBranch size={15} />
+      <p title={asked?.question ?? changes}>
+        <b>{asked ? 'Try this:' : 'What if:'}</b> <bdi>{asked?.question ?? changes}</bdi>
+      </p>
+      <button type="button" onClick={goBack} data-back-to-lesson>
+        <Undo2 size={15} />
+        Back to the {isLecture ? 'lecture' : hasLesson ? 'lesson' : 'original run'}
+      </button>
+      {/* A run gives the answer at its end. A page has no end. */}
+      {opened === undefined && asked?.answer && (
+        <details>
+          <summary>Show the answer</summary>
+          {asked.answer}
+        </details>
+      )}
+    </div>
+  )
+}
+
+function returnToOriginalRun({ scenario: { lab, basedOn }, tree, branch }: LoadedRun): void {
+  if (basedOn !== undefined) {
+    navigateToPath(`/${lab}/${basedOn}`)
+    return
+  }
+  mainSession.getState().switchTo(0)
+  usePlayer.getState().seek(tree.branch(branch).changedAtStep - 1)
+}

@@ -1,0 +1,33 @@
+import { sentenceToText } from '../../engine/record/stepNote.ts'
+import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
+import type { LabViews } from '../../labs/lab.ts'
+import type { SuggestedLessonExperiment } from '../../labs/lesson.ts'
+import { editConfigAndShowLastStep } from '../../labs/showOutcome.ts'
+import { usePlayer } from '../../store/player/player.ts'
+import { findContinuation } from '../../store/session/continueRun.ts'
+import { finishedRunOf } from '../../store/session/finishedRunOf.ts'
+import type { LoadedRun } from '../../store/session/openRun.ts'
+import { performAction } from '../../store/session/performAction.ts'
+
+/** Starts playback, because the user wants to see the effect of the actions. */
+const play = (actions: readonly ScenarioAction[]) => () => performAction(actions) && usePlayer.getState().play()
+
+/** Returns one thing to try at the end of a run: letting it go on, the story's suggestion, or a repair. */
+export function suggestNextChange(opened: LoadedRun, views: LabViews): SuggestedLessonExperiment | undefined {
+  const { story, progress } = opened.protocol
+  const continuation = findContinuation(opened)
+  if (continuation !== undefined)
+    return { question: 'What happens if the run goes on?', label: 'Continue', run: play([continuation]) }
+  const run = finishedRunOf(opened)
+  const suggested = story?.suggest?.(run)
+  if (suggested !== undefined) {
+    const { question, label } = suggested
+    if ('actions' in suggested) return { question, label, run: play(suggested.actions) }
+    return { question, label, run: () => editConfigAndShowLastStep('the settings', suggested.config) }
+  }
+  const [stuck] = progress?.stuck?.(run.end, run.scenario) ?? []
+  if (stuck === undefined) return undefined
+  const question = `${sentenceToText(stuck.says).replace(/[.]?$/, '.')} Does this help?`
+  const repair = views.remedy?.(opened) ?? (stuck.remedy && { ...stuck.remedy, run: play(stuck.remedy.actions) })
+  return repair && { question, label: repair.label, run: repair.run }
+}

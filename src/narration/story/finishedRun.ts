@@ -1,0 +1,101 @@
+import type { Fact } from '../../engine/kernel/fact.ts'
+import { Recorder } from '../../engine/record/recorder.ts'
+import type { Recording } from '../../engine/record/recording.ts'
+import { isRoutineStep } from '../../engine/record/step.ts'
+import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
+import type { AnyProtocol } from '../registry.ts'
+import { producesSameRun, serializeScenarioAction } from './editDescription.ts'
+import type { FinishedRun, ReportedFact, UserChange } from './labStory.ts'
+
+/** Both limits keep the explanation of a run from blocking the page. */
+const MAX_STEPS_WITH_FACTS = 5_000
+const MAX_STEPS_OF_ORIGINAL = 20_000
+
+/**
+ * Prepares a recorded run for its lab's story.
+ *
+ * @param scenario the scenario of the recording, including the user's actions.
+ * @param builtIn the built-in scenario that the run is based on, if any.
+ */
+export function createFinishedRun(
+  protocol: AnyProtocol,
+  scenario: Scenario,
+  recording: Recording,
+  builtIn?: Scenario,
+): FinishedRun {
+  const before = findOriginalScenario(scenario, builtIn)
+  let factsByKind: Map<string, ReportedFact<Fact>[]> | undefined
+  const facts = (kind: string) => {
+    if (recording.timelinePositionOf(recording.length) > MAX_STEPS_WITH_FACTS) return undefined
+    factsByKind ??= groupFactsByKind(recording)
+    return factsByKind.get(kind) ?? []
+  }
+  return {
+    scenario,
+    recording,
+    end: recording.frame(recording.length),
+    changes: before === undefined ? [] : findUserChanges(scenario, before, recording),
+    get original() {
+      return before && recordOriginalRun(protocol, before)
+    },
+    facts: facts as FinishedRun['facts'],
+  }
+}
+
+/** Returns the scenario before the user's changes, or undefined if it is unchanged. */
+function findOriginalScenario(scenario: Scenario, builtIn: Scenario | undefined): Scenario | undefined {
+  if (builtIn?.lab === scenario.lab) return producesSameRun(scenario, builtIn) ? undefined : builtIn
+  // Key steps without `changed_at_step` were written for the run with all its actions.
+  const changedAtStep = scenario.changed_at_step ?? (scenario.beats ? Infinity : 0)
+  const actions = scenario.actions.filter(({ at_step }) => at_step === undefined || at_step + 1 < changedAtStep)
+  return actions.length === scenario.actions.length ? undefined : { ...scenario, actions }
+}
+
+/** Returns the actions that `original` lacks, by their index. Waiting is not a change. */
+export function findActionsAddedByUser(
+  actions: readonly ScenarioAction[],
+  original: Scenario,
+): Map<number, ScenarioAction> {
+  const unmatched = original.actions.map(serializeScenarioAction)
+  const added = new Map<number, ScenarioAction>()
+  for (const [index, action] of actions.entries()) {
+    const match = unmatched.indexOf(serializeScenarioAction(action))
+    if (match >= 0) unmatched.splice(match, 1)
+    else if (action.do !== 'advance') added.set(index, action)
+  }
+  return added
+}
+
+function findUserChanges({ actions }: Scenario, original: Scenario, recording: Recording): UserChange[] {
+  const added = findActionsAddedByUser(actions, original)
+  return recording.steps
+    .filter((step) => step.action !== undefined && added.delete(step.action))
+    .map((step) => ({ action: actions[step.action as number] as ScenarioAction, step }))
+}
+
+const originalRuns = new WeakMap<Scenario, FinishedRun | undefined>()
+
+function recordOriginalRun(protocol: AnyProtocol, scenario: Scenario): FinishedRun | undefined {
+  if (!originalRuns.has(scenario)) {
+    const recorder = new Recorder(protocol, scenario)
+    const isComplete = recorder.advance(MAX_STEPS_OF_ORIGINAL)
+    originalRuns.set(
+      scenario,
+      isComplete ? createFinishedRun(protocol, scenario, recorder.recording, scenario) : undefined,
+    )
+  }
+  return originalRuns.get(scenario)
+}
+
+function groupFactsByKind({ steps }: Recording): Map<string, ReportedFact<Fact>[]> {
+  const byKind = new Map<string, ReportedFact<Fact>[]>()
+  for (const step of steps) {
+    if (isRoutineStep(step)) continue
+    for (const fact of step.facts) {
+      const list = byKind.get(fact.kind) ?? []
+      list.push({ fact, step })
+      byKind.set(fact.kind, list)
+    }
+  }
+  return byKind
+}

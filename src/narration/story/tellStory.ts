@@ -1,0 +1,92 @@
+import type { Recording } from '../../engine/record/recording.ts'
+import { type Sentence, sentenceToText } from '../../engine/record/stepNote.ts'
+import { doAllResultChecksPass, resultSnapshotOfFrame } from '../../engine/run/resultSnapshot.ts'
+import type { AnyProtocol } from '../registry.ts'
+import { narrateStep, nodeNounPhrase } from '../stepSentence.ts'
+import { type KeyStepWithStepNumber, parseKeyStepHeadline } from './keyStepClaims.ts'
+import type { Conclusion, FinishedRun, StoryStep, UserChange } from './labStory.ts'
+
+/** Of many actions, only the first and the latest ones become key steps. */
+const MAX_LATEST_CHANGES = 2
+
+/**
+ * Returns the key steps of a run. An author's key steps are kept up to the user's first change, and the lab's story
+ * takes over from there.
+ *
+ * @param changedAtStep the first step that differs from the run for which `written` was written. 0 if there is none.
+ */
+export function tellStoryOfRun(
+  protocol: AnyProtocol,
+  run: FinishedRun,
+  written: readonly KeyStepWithStepNumber[],
+  changedAtStep: number,
+): KeyStepWithStepNumber[] {
+  const { recording, changes } = run
+  const byStep = new Map<number, StoryStep>()
+  for (const change of [...changes.slice(0, 1), ...changes.slice(-MAX_LATEST_CHANGES)]) {
+    const { step } = change
+    byStep.set(step.index, { step: step.index, label: labelUserChange(change), headline: narrateStep(step, protocol) })
+  }
+  // If the lab names a step twice, its first choice wins.
+  for (const chosen of (protocol.story?.keySteps(run) ?? []).toReversed()) byStep.set(chosen.step, chosen)
+  const conclusion = concludeRun(protocol, run)
+  if (conclusion !== undefined && recording.length > 0)
+    byStep.set(recording.length, { step: recording.length, label: 'Outcome', headline: conclusion.says })
+  const derived = [...byStep.values()]
+    .filter(({ step }) => step >= changedAtStep)
+    .map(({ step, headline, ...rest }) => ({
+      step,
+      headline,
+      definition: { at: '', claim: sentenceToText(headline), check: [], ...rest },
+      isDerived: true,
+    }))
+  return [...written.filter(({ step }) => step < changedAtStep), ...derived].sort((a, b) => a.step - b.step)
+}
+
+const CHANGE_LABELS: Readonly<Record<string, string>> = {
+  partition: 'Partition',
+  heal: 'Partition heals',
+  drop: 'Message lost',
+  delay: 'Message delayed',
+  duplicate: 'Duplicate',
+  deliver: 'Early delivery',
+}
+
+function labelUserChange({ step: { kind, node, milestone } }: UserChange): string {
+  if (node !== null && (kind === 'crash' || kind === 'recover')) {
+    const name = typeof node === 'number' ? sentenceToText(nodeNounPhrase(node, true)) : node
+    return `${name} ${kind === 'crash' ? 'crashes' : 'recovers'}`
+  }
+  return CHANGE_LABELS[kind] ?? milestone?.label ?? 'Your action'
+}
+
+const conclusions = new WeakMap<FinishedRun, Conclusion | undefined>()
+
+/** Returns the outcome of a run and its cause. Returns undefined if the recording stops before the run ends. */
+export function concludeRun(protocol: AnyProtocol, run: FinishedRun): Conclusion | undefined {
+  if (!run.recording.complete) return undefined
+  if (!conclusions.has(run)) {
+    const failure = describeUserCodeFailure(protocol, run.recording)
+    conclusions.set(run, failure ? { kind: 'userCodeFailed', says: failure } : protocol.story?.conclude(run))
+  }
+  return conclusions.get(run)
+}
+
+/** If a function that the user wrote, such as a map function, has failed by the end of the run, returns the error. */
+export function describeUserCodeFailure(protocol: AnyProtocol, recording: Recording): Sentence | undefined {
+  const failure = recording.complete && protocol.progress?.userCodeFailure?.(recording.frame(recording.length))
+  return failure ? [sentenceToText(failure.says).replace(/[.]?$/, '.')] : undefined
+}
+
+/** Returns an author's headline, unless its checks fail in this run or a function that the user wrote fails. */
+export function findWrittenHeadline(
+  protocol: AnyProtocol,
+  recording: Recording,
+  { step, definition, isDerived }: KeyStepWithStepNumber,
+  frame = recording.frame(step),
+): Sentence | undefined {
+  if (isDerived || describeUserCodeFailure(protocol, recording) !== undefined) return undefined
+  if (!doAllResultChecksPass(definition, resultSnapshotOfFrame(protocol, frame))) return undefined
+  // Use the nodes of the whole run, because the headline may name a node that does not exist yet at this step.
+  return parseKeyStepHeadline(definition.claim, recording.addressesAt(recording.length))
+}

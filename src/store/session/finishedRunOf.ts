@@ -1,0 +1,18 @@
+import type { Recording } from '../../engine/record/recording.ts'
+import { createFinishedRun } from '../../narration/story/finishedRun.ts'
+import type { FinishedRun } from '../../narration/story/labStory.ts'
+import { getCachedBuiltInScenario } from '../loading/builtInScenarios.ts'
+import { builtInScenarioNameOf, type LoadedRun, scenarioOfCurrentBranch } from './openRun.ts'
+
+const cache = new WeakMap<Recording, FinishedRun>()
+
+/** Returns the open run as its lab's story reads it. Call it only when recording has stopped. */
+export function finishedRunOf(opened: LoadedRun): FinishedRun {
+  const { protocol, recording } = opened
+  const known = cache.get(recording)
+  if (known?.end.cursor === recording.length) return known
+  const builtIn = getCachedBuiltInScenario(builtInScenarioNameOf(opened))
+  const run = createFinishedRun(protocol, scenarioOfCurrentBranch(opened), recording, builtIn)
+  cache.set(recording, run)
+  return run
+}
